@@ -170,6 +170,13 @@ export class WriteAheadLog {
     return startsSegment ? size : this.#sealedEnd + size
   }
 
+  /** Length of the current segment's file with its preallocated space, in bytes; 0 before its first write. */
+  get segmentFileBytes(): number {
+    if (this.#filling.startsSegment) return 0
+    const step = Math.max(1, this.#options.preallocBytes)
+    return Math.ceil(this.segmentBytes / step) * step
+  }
+
   /** Waiting time of the oldest pending commit in milliseconds; 0 when there is none. */
   oldestWaitMs(nowMs: number): number {
     for (const group of [...this.#inFlight, ...this.#waiting, this.#filling]) {

@@ -256,7 +256,7 @@ export const SETTING_SUPPORT: readonly SettingSupport[] = [
   honoured('snapCount', 'sets the number of transactions between two snapshots. The server uses a random number between half of this value and the full value'),
   honoured('snapshot.compression.method', 'with gz, snapshots are compressed with gzip. With snappy, the server also uses gzip and logs a warning'),
   honoured('snapshotSizeFactor', 'sets how much of the log is kept for servers that are behind, as a share of the newest snapshot, up to 32 MiB. Without this setting, the server keeps 32 MiB'),
-  honoured('snapSizeLimitInKb', 'sets the KiB of log between two snapshots, if snapCount is not reached first. The server uses a random size between half of this value and the full value. 0 or a negative value disables it. Apache also counts the preallocated space of the log file (preAllocSize)'),
+  honoured('snapSizeLimitInKb', 'sets the KiB of log between two snapshots, if snapCount is not reached first. The server uses a random size between half of this value and the full value. 0 or a negative value disables it. Preallocated space counts (preAllocSize)'),
 
   // storage
   honoured('autopurge.purgeInterval', 'sets the hours between two purges of old snapshots and logs, starting when the server starts; 0 disables them. Without this setting, the server purges after each new snapshot, so that the disk does not fill up. Apache does not purge by default'),
@@ -273,7 +273,7 @@ export const SETTING_SUPPORT: readonly SettingSupport[] = [
   honoured('maxWriteQueuePollTime', 'with flushDelay, the server syncs early if no write arrives for this time'),
   honoured('preAllocSize', 'sets by how many KiB a log file grows at a time; with 0 it grows with every write'),
   honoured('snapshot.trust.empty', 'a voter that has a log but no snapshots can start. It does not vote until it has copied all data from a leader. Without this setting, the server refuses to start; a standalone server always does. A log that contains all transactions since the first one needs no snapshot'),
-  honoured('txnLogSizeLimitInKb', 'sets the KiB after which a new log file starts; with 0 or a negative value, a new file starts only with a snapshot'),
+  honoured('txnLogSizeLimitInKb', 'sets the KiB after which a new log file starts, including preallocated space; with 0 or a negative value, a new file starts only with a snapshot'),
 
   // threads
   notApplicable('commitProcessor.maxCommitBatchSize', 'apache-internal', 'it divides time between reads and writes; the built-in engine does not need this'),
@@ -300,7 +300,7 @@ export const SETTING_SUPPORT: readonly SettingSupport[] = [
   honoured('connection_throttle_tokens', 'sets the maximum number of tokens for new connections. Without enough tokens, the server closes a connection without a reply; 0 disables the throttle'),
   honoured('connection_throttle_weight_enabled', 'new, renewed and local sessions take different numbers of tokens'),
   honoured('enforceQuota', 'rejects writes through this server that exceed a hard quota'),
-  honoured('globalOutstandingLimit', 'sets the number of requests in progress above which a server stops reading from connections that already have one. Leader and followers share the limit'),
+  honoured('globalOutstandingLimit', 'sets the number of requests in progress above which a server stops reading from connections that already have one. Reads count until their replies are sent. Leader and followers share the limit'),
   honoured('largeRequestMaxBytes', 'sets the maximum total size of large requests in progress; the server closes the connection of the next one'),
   honoured('largeRequestThreshold', 'sets the size in bytes above which a request is large; -1 disables the check'),
   notApplicable('netty.server.earlyDropSecureConnectionHandshakes', 'by-design', 'the built-in engine always completes the TLS handshake, so that it can answer four-letter commands over TLS at any time. netty.server.outstandingHandshake.limit limits the cost'),

@@ -85,12 +85,16 @@ export const storageObservations: Observations = {
   },
 
   snapSizeLimitInKb: async () => {
-    const snapshotsWith = async (limit: string): Promise<number> => {
-      const { server } = await written({ snapSizeLimitInKb: limit }, 40, 1_000)
+    const snapshotsWith = async (limit: string, preAllocSize = '0', more: Lines = {}): Promise<number> => {
+      const { server } = await written({ snapSizeLimitInKb: limit, preAllocSize, ...more }, 40, 1_000)
       return server.snapshots().length
     }
     expect(await snapshotsWith('-1')).toBe(0)
     expect(await snapshotsWith('10')).toBeGreaterThanOrEqual(3)
+    // The 40 KiB of writes reach this limit only with the preallocated space, of one file or of several.
+    expect(await snapshotsWith('200', '64')).toBe(0)
+    expect(await snapshotsWith('200', '256')).toBeGreaterThanOrEqual(3)
+    expect(await snapshotsWith('200', '64', { txnLogSizeLimitInKb: '10' })).toBeGreaterThanOrEqual(3)
   },
 
   'snapshot.compression.method': async () => {
@@ -111,12 +115,14 @@ export const storageObservations: Observations = {
   },
 
   txnLogSizeLimitInKb: async () => {
-    const filesWith = async (limit: string): Promise<number> => {
-      const { server } = await written({ txnLogSizeLimitInKb: limit }, 40, 1_000)
+    const filesWith = async (limit: string, preAllocSize = '0'): Promise<number> => {
+      const { server } = await written({ txnLogSizeLimitInKb: limit, preAllocSize }, 40, 1_000)
       return server.logFiles().length
     }
     expect(await filesWith('-1')).toBe(1)
     expect(await filesWith('10')).toBeGreaterThanOrEqual(3)
+    expect(await filesWith('200', '64')).toBe(1)
+    expect(await filesWith('200', '256')).toBeGreaterThanOrEqual(40)
   },
 
   'zktune.logSync': async () => {

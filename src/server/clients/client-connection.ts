@@ -100,6 +100,8 @@ export class ClientConnection implements ConnectionHandler, FrameSink, PipelineH
   /** True while received data is being processed; `#isFilled` records output written meanwhile. */
   #isTakingIn = false
   #isFilled = false
+  /** Requests that were answered at once. As in Apache, they are outstanding until their replies are sent. */
+  #unsentCount = 0
   readonly #touches = new Touches(() => this.#touch())
   readonly #onGone: () => void
 
@@ -320,6 +322,8 @@ export class ClientConnection implements ConnectionHandler, FrameSink, PipelineH
     const nowMs = this.#owner.nowMs()
     this.figures.lastResponseMs = nowMs
     if (nowMs > this.#owner.service.freshUntilMs || !this.output.flush()) this.destroy()
+    else if (this.#unsentCount > 0) this.onAnswered()
+    this.#unsentCount = 0
   }
 
   /** Ends a round of reporting active sessions to the service. */
@@ -443,6 +447,7 @@ export class ClientConnection implements ConnectionHandler, FrameSink, PipelineH
       default:
     }
     this.#pipeline.take(kind, xid, type, bytes, recordAt, end)
+    if (this.#pipeline.length === 0) this.#unsentCount++
   }
 
   #onAuth(xid: number, from: ByteReader): void {
@@ -486,9 +491,9 @@ export class ClientConnection implements ConnectionHandler, FrameSink, PipelineH
 
   #mayRead(): boolean {
     if (this.#state !== 'open' || this.output.isBlocked) return false
-    if (this.#pipeline.length === 0) return true
+    if (this.#pipeline.length + this.#unsentCount === 0) return true
     if (this.#pipeline.isFull) return false
-    if (this.#owner.pool.inUse <= this.#owner.settings.limits.globalOutstandingLimit) return true
+    if (this.#owner.pool.inUse + this.#unsentCount <= this.#owner.settings.limits.globalOutstandingLimit) return true
     this.#owner.onThrottled(this)
     return false
   }

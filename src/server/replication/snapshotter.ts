@@ -39,6 +39,8 @@ const PURGE_TIMER_MAX_MS = 24 * 3_600_000
  * writing at the same time (as in ZooKeeper's SyncRequestProcessor). The tree is pinned and written in pieces between
  * turns, so writes continue and the snapshot shows exactly one slot.
  *
+ * Like ZooKeeper's FileTxnLog, both size limits count the length of the log files, which includes preallocated space.
+ *
  * Old snapshots, and the log before the oldest one that is kept, are deleted after each new snapshot. If
  * autopurge.purgeInterval is set, they are deleted only at that interval, as in ZooKeeper.
  */
@@ -47,8 +49,8 @@ export class Snapshotter {
   #appliedSince = 0
   #threshold: number
   #bytesThreshold: number
-  /** The log's byte count when the last snapshot was started. */
-  #bytesAtLast: number
+  /** Length of the log files that have ended since the last snapshot was started. */
+  #endedFilesBytes = 0
   #newestSizeBytes: number | null
   #purgeTimer: Timer | null = null
   #current: { readonly writer: SnapshotWriter; readonly pin: Pin } | null = null
@@ -58,7 +60,6 @@ export class Snapshotter {
     this.#options = options
     this.#threshold = this.#nextThreshold()
     this.#bytesThreshold = this.#nextBytesThreshold()
-    this.#bytesAtLast = options.log.byteCount
     this.#newestSizeBytes = options.store.newestSizeBytes
     if ((options.settings.purgeIntervalMs ?? 0) > 0) this.#purgeByClock()
   }
@@ -77,9 +78,14 @@ export class Snapshotter {
     const { keepsLog, log, settings } = this.#options
     if (!keepsLog) return
     this.#appliedSince++
-    const isDue = this.#appliedSince > this.#threshold || log.byteCount - this.#bytesAtLast > this.#bytesThreshold
-    if (isDue && this.#current === null) this.take(slot, tree)
-    else if (log.segmentBytes > (settings.txnLogSizeLimitBytes ?? Infinity)) this.#startSegment()
+    const fileBytes = log.segmentFileBytes
+    const isDue = this.#appliedSince > this.#threshold || this.#endedFilesBytes + fileBytes > this.#bytesThreshold
+    if (isDue && this.#current === null) {
+      this.take(slot, tree)
+    } else if (fileBytes > (settings.txnLogSizeLimitBytes ?? Infinity)) {
+      this.#endedFilesBytes += fileBytes
+      this.#startSegment()
+    }
   }
 
   /** The state was replaced by a snapshot that is already on disk. */
@@ -163,7 +169,7 @@ export class Snapshotter {
 
   #restartCounts(): void {
     this.#appliedSince = 0
-    this.#bytesAtLast = this.#options.log.byteCount
+    this.#endedFilesBytes = 0
     this.#threshold = this.#nextThreshold()
     this.#bytesThreshold = this.#nextBytesThreshold()
   }

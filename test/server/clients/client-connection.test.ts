@@ -490,6 +490,18 @@ test('beyond globalOutstandingLimit, stops reading only from clients with outsta
   expect(server.sessions.pool.inUse).toBe(0)
 })
 
+test('counts reads against globalOutstandingLimit until their replies are sent', () => {
+  const server = new FakeServer({ globalOutstandingLimit: '4' })
+  const client = server.connect()
+  const xids = Array.from({ length: 30 }, (_unused, index) => index + 1)
+  client.connection.handler.onData(Buffer.concat(xids.map((xid) => getData(xid, '/'))))
+  expect(client.takeReplies()).toHaveLength(5)
+  expect(client.connection.isPaused).toBe(true)
+  server.clock.endTurn()
+  expect(client.takeOrder()).toEqual(xids.slice(5).map((xid) => `${xid}:0`))
+  expect(client.connection.isPaused).toBe(false)
+})
+
 test('stops reading from a client with too many waiting requests', () => {
   const server = new FakeServer({ globalOutstandingLimit: '1000000' })
   const client = server.connect()
