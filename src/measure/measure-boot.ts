@@ -22,7 +22,7 @@ import type { HostUseWatch } from './run-hosts.ts'
 import type { KeptPhase } from './run-record.ts'
 import { ServerCosts } from './server-costs.ts'
 import { judge, parseThreshold } from './threshold.ts'
-import { warmUntilSteady, type WarmupResult } from './warm-up.ts'
+import { warmUntilSteady, withCounterQueries, type WarmupResult } from './warm-up.ts'
 
 /** Share of the duration for finding the capacity; the fixed rates divide the rest. */
 const CAPACITY_PART = 0.4
@@ -332,6 +332,10 @@ class BootRun {
 
   /** @param limitMs the warm-up continues until the servers are steady, or until this limit; absent: it has a fixed duration */
   async warmUp(phase: CrewPhase, limitMs?: number): Promise<void> {
+    await withCounterQueries(this.#ensemble, () => this.#loadUntilWarm(phase, limitMs))
+  }
+
+  async #loadUntilWarm(phase: CrewPhase, limitMs: number | undefined): Promise<void> {
     if (limitMs === undefined) {
       if (phase.durationMs <= 0) return
       this.#options.onPhase(phase)

@@ -26,6 +26,7 @@ export interface WarmupLimits {
 }
 
 const STEP_MS = 1_000
+const QUERY_EVERY_MS = 1_500
 /** Steps that must be steady. The JVM reports a compilation when it ends, and a large one takes seconds. */
 const WINDOW = 5
 /** The same for servers that were warm before. */
@@ -74,6 +75,24 @@ export async function warmUntilSteady(
     isSteady = passedMs() >= leastMs && isWarm(steps, isAgain)
   }
   return { seconds: passedMs() / 1_000, isSteady }
+}
+
+/**
+ * Asks Apache servers for their counters throughout the warm-up. A measurement starts with this query, which takes rare paths through the
+ * code for connections. A JVM that has compiled this code without those paths discards it, and is slow for seconds.
+ */
+export async function withCounterQueries(
+  ensemble: Pick<Ensemble, 'kind' | 'counters'>,
+  warmUp: () => Promise<void>,
+): Promise<void> {
+  if (ensemble.kind !== 'apache') return await warmUp()
+  // The measurement reports servers that do not answer.
+  const timer = setInterval(() => void ensemble.counters().catch(() => undefined), QUERY_EVERY_MS)
+  try {
+    await warmUp()
+  } finally {
+    clearInterval(timer)
+  }
 }
 
 /** Of all servers; null when one does not report it. */

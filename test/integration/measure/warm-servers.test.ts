@@ -57,3 +57,15 @@ test('runs that differ only in live settings share warm Apache servers', async (
   expect(compilationMs(pid ?? 0)).toBeNull()
   expect(readdirSync(folder)).toEqual([])
 })
+
+test('Apache servers get the query for their counters during the warm-up, not only after it', async () => {
+  const flags = { engine: 'apache', zookeeperHome: HOME, closed: true, warmup: '2s', duration: '500ms' }
+  const profiles = [{ flag: '--profile' as const, profile: 'standalone' }]
+  const plan = planOf({ library: ProfileLibrary.read(shippedProfiles()), profiles, config: null, flags, freshSeed: 1 })
+  await using servers = new WarmEnsemble()
+  await runBench(plan, { probesDisks: false, opens: (own, options) => servers.open(own, options) })
+  await using same = await servers.open(plan, {})
+  const queries = (await same.logs()).get(1)?.match(/Processing mntr command/g) ?? []
+  // One before the measurement, and one after it.
+  expect(queries.length).toBeGreaterThan(2)
+}, 60_000)
