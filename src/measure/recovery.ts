@@ -73,8 +73,11 @@ export async function measureRecovery(plan: Plan, tree: TreeSize, options: Recov
   await using writers = await SteadyClients.open(ensemble, signal)
   const followers = (await ensemble.servers()).filter(({ role }) => role === 'follower').slice(0, SERVERS)
   const returns: RecoveredServer[] = []
-  for (const lost of ['nothing', 'data'] as const) {
-    for (const { id } of followers) {
+  // All restarts of one server come before those of the next. Apache servers send their last vote again on a new connection, so a server
+  // that restarts in between can adopt an old vote for the first one and later return it. The first one then elects itself, and waits
+  // for followers until initLimit.
+  for (const { id } of followers) {
+    for (const lost of ['nothing', 'data'] as const) {
       tell(lost === 'data' ? `restarting server ${id} without its data` : `restarting server ${id}`)
       await settled(ensemble, signal)
       returns.push(await comeBack({ control, writers, signal }, id, lost))
