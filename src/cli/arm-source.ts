@@ -3,7 +3,9 @@ import { randomInt } from 'node:crypto'
 
 import { gather } from '../kernel/faults.ts'
 import type { Fault } from '../kernel/faults.ts'
+import { refuseFlags } from '../profile/engine-flags.ts'
 import { refuseUnlessCan } from '../profile/engine.ts'
+import { withJavaEnv } from '../profile/java-env.ts'
 import { ProfileLibrary } from '../profile/library.ts'
 import { readProfile } from '../profile/profile-text.ts'
 import type { Profile } from '../profile/profile.ts'
@@ -12,8 +14,8 @@ import { replayTrialMs } from '../profile/recorded-load.ts'
 import type { Arm } from '../tune/arm.ts'
 import type { CompareFlags } from './options.ts'
 import { readPlan } from './plan-source.ts'
-import { readProfileFile, readShippedProfiles } from './profile-files.ts'
-import { isConfigurationName } from './server-files.ts'
+import { checkedText, readProfileFile, readShippedProfiles } from './profile-files.ts'
+import { isConfigurationName, jvmFileBeside } from './server-files.ts'
 
 const ARMS_MAX = 8
 const FRESH_SEED_END = 1_000_000_000
@@ -48,6 +50,11 @@ export function readArms(names: readonly string[], flags: CompareFlags, faults: 
     const seed = flags.seed === undefined ? { seed: freshSeed } : {}
     return [{ label: String.fromCharCode(65 + index), name, plan: { ...plan, ...length, ...seed } }]
   })
+  if (found.length === 0 && arms.every(({ plan }) => plan.apache?.javaEnv?.file === null)) {
+    const what = 'no configuration has a java.env or zookeeper-env.sh in its folder'
+    const mend = 'Put each zoo.cfg and its java.env in a separate folder, or remove the flag.'
+    found.push({ code: 'UsageConflict', where: '--java-env', what, mend })
+  }
   // A wrong flag is found once per configuration.
   const told = new Set<string>()
   for (const fault of found) {
@@ -71,7 +78,19 @@ function planOfArm(name: string, flags: CompareFlags, faults: Fault[]): Plan | n
   }
   const own = kind === 'zoo.cfg' ? { config: name } : { profile: [...(flags.profile ?? []), asArgument(name, kind)] }
   const { profile, ...shared } = flags
-  return readPlan({ ...shared, ...(profile === undefined ? {} : { profile }), ...own })
+  const plan = readPlan({ ...shared, ...(profile === undefined ? {} : { profile }), ...own })
+  refuseFlags(plan.engine, { '--java-env': flags.javaEnv }, faults)
+  return withJvmFile(plan, kind === 'zoo.cfg' ? name : null, flags)
+}
+
+/** Applies the JVM options beside a zoo.cfg, or says that they are not applied. */
+function withJvmFile(plan: Plan, config: string | null, { javaEnv }: CompareFlags): Plan {
+  const source = config === null || plan.apache === null ? null : jvmFileBeside(config)
+  if (source === null) return javaEnv === true ? withJavaEnv(plan, null) : plan
+  const { file, text } = source
+  if (javaEnv === true) return withJavaEnv(plan, { file, text: checkedText(file, text, 'configuration') })
+  const remark = { where: file, what: 'the options of the JVM are not applied', mend: 'Add --java-env.' }
+  return { ...plan, remarks: [...plan.remarks, remark] }
 }
 
 /** `./` makes a file name without a folder a path. */

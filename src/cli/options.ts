@@ -93,6 +93,7 @@ export interface CompareFlags
   readonly metric?: readonly string[]
   readonly failover?: boolean
   readonly acrossDurability?: boolean
+  readonly javaEnv?: boolean
   readonly failOn?: string
   readonly markdown?: boolean
   readonly plain?: boolean

@@ -274,9 +274,15 @@ function severalServers(path: string, what: string, servers: readonly NamedServe
 }
 
 function jvmBeside(file: string): JvmOptions | null {
+  const found = jvmFileBeside(file)
+  return found === null ? null : readJvmOptions(found.file, found.text)
+}
+
+/** The file with the options of the JVM in the folder of a zoo.cfg; null without one. */
+export function jvmFileBeside(file: string): TextFile | null {
   for (const name of JVM_FILES) {
     const found = textFile(join(dirname(file), name))
-    if (found !== null) return readJvmOptions(found.file, found.text)
+    if (found !== null) return found
   }
   return null
 }

@@ -1,5 +1,5 @@
 /** Writes a plan as the flags that lead to it, for commands that repeat or continue a run. */
-import type { Plan, PlannedLink } from './plan.ts'
+import type { Plan, PlannedApache, PlannedLink } from './plan.ts'
 import { STEADY } from './steady-warmup.ts'
 import { valueSizesText } from './value-sizes.ts'
 
@@ -46,8 +46,13 @@ export function loadFlags(plan: Plan): readonly string[] {
     ...(dataParent === null ? [] : flag(origins.dataParent, '--data-dir', quoted(dataParent))),
     ...(logParent === null ? [] : flag(origins.logParent, '--log-dir', quoted(logParent))),
     ...(apache === null || apache.zookeeperHome === null ? [] : [`--zookeeper-home ${quoted(apache.zookeeperHome)}`]),
-    ...(apache === null || apache.heapBytes === null ? [] : [`--heap ${sizeText(apache.heapBytes)}`]),
+    ...(apache === null ? [] : javaFlags(apache)),
   ]
+}
+
+function javaFlags({ heapBytes, javaEnv }: PlannedApache): readonly string[] {
+  const bytes = javaEnv === undefined ? heapBytes : javaEnv.fallbackHeapBytes
+  return [...(bytes === null ? [] : [`--heap ${sizeText(bytes)}`]), ...(javaEnv === undefined ? [] : ['--java-env'])]
 }
 
 /** The exact size, in the largest unit without a fraction. */

@@ -6,6 +6,7 @@ import type { Capability, EngineKind } from './engine.ts'
 const NEEDS: Readonly<Record<string, Capability>> = {
   '--zookeeper-home': 'java',
   '--heap': 'java',
+  '--java-env': 'java',
   '--link-delay': 'links',
   '--link-jitter': 'links',
   '--link-loss': 'links',

@@ -32,6 +32,23 @@ export function withJvmOption(plan: Plan, key: JvmKey, value: string): Plan {
     : { ...plan, apache: { ...apache, jvm: { ...apache.jvm, [key]: value } } }
 }
 
+/** The value of an option with its source: a file, `--heap`, `recommend` or `default`. */
+export function jvmOptionOf(
+  { apache }: Pick<Plan, 'apache'>,
+  key: JvmKey,
+): { readonly value: string; readonly from: string } {
+  const { heapBytes = null, jvm, javaEnv } = apache ?? {}
+  if (key !== 'jvm.heapMiB') {
+    const value = jvm?.[key]
+    return value === undefined
+      ? { value: 'chosen by the JVM', from: 'default' }
+      : { value, from: javaEnv?.file ?? 'recommend' }
+  }
+  if (heapBytes === null) return { value: `up to ${HEAP_DEFAULT_MIB}`, from: 'default' }
+  const file = heapBytes === javaEnv?.fallbackHeapBytes ? null : javaEnv?.file
+  return { value: String(heapBytes / MIB), from: file ?? '--heap' }
+}
+
 /** The options besides the heap, as arguments of `java`. */
 export function jvmFlags(jvm: PlannedJvm | undefined): readonly string[] {
   const { 'jvm.collector': collector, 'jvm.gcThreads': threads } = jvm ?? {}

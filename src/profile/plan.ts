@@ -193,6 +193,13 @@ export interface PlannedApache {
   readonly heapBytes: number | null
   /** Options of each server's JVM; absent: the JVM chooses them. */
   readonly jvm?: PlannedJvm
+  /** Present with `--java-env`. */
+  readonly javaEnv?: {
+    /** The source of `jvm`; null: the configuration has no such file. */
+    readonly file: string | null
+    /** `--heap`, which applies if the file sets no heap. */
+    readonly fallbackHeapBytes: number | null
+  }
   /** Version of the installation, such as `3.9.3`; null or absent: unknown. */
   readonly version?: string | null
 }

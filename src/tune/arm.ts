@@ -1,6 +1,8 @@
 /** The compared configurations, and how they differ before anything is measured. */
 import { plannedDurability } from '../measure/environment.ts'
+import { jvmOptionOf } from '../profile/jvm-options.ts'
 import type { Plan, PlannedSetting } from '../profile/plan.ts'
+import { JVM_KEYS } from '../profile/planned-jvm.ts'
 import { effectiveValues } from '../zoocfg/effective.ts'
 import { RELEASE_DEFAULT } from '../zoocfg/lint/lint.ts'
 import { releaseOfVersion } from '../zoocfg/release.ts'
@@ -156,6 +158,7 @@ const PLAN_PARTS: readonly PlanPart[] = [
     effect:
       'A log on its own device is faster. Use --log-dir to measure that: the run does not use the paths in the files.',
   },
+  ...JVM_KEYS.map((key) => ({ key, read: (plan: Plan) => jvmOptionOf(plan, key), effect: null })),
   {
     key: 'durability',
     read: (plan) => ({ value: plannedDurability(plan), from: 'forceSync and the file system of the log' }),

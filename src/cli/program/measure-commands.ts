@@ -85,7 +85,7 @@ export function addMeasureCommands({ program, shell, onDone }: ProgramContext): 
   networkFlags(compare)
   hostsFlag(compare)
   folderFlags(compare)
-  apacheFlags(compare)
+  apacheFlags(compare).option('--java-env', 'take heap and garbage collector from the java.env beside each file')
   compare
     .optionsGroup('Output:')
     .option(...JSON_FLAG)

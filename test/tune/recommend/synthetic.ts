@@ -17,12 +17,18 @@ import { shippedProfiles } from '../../profile/shipped-profiles.ts'
 const library = ProfileLibrary.read(shippedProfiles())
 
 /** @param text of a zoo.cfg; without server lines, it has three servers */
-export function planWith(text: string): Plan {
+export function planWith(text: string, engine = 'builtin'): Plan {
   const profiles = [
     { flag: '--workload', profile: 'write-heavy' } as const,
     ...(text.includes('server.') ? [] : [{ flag: '--profile', profile: 'small-cluster' } as const]),
   ]
-  return planOf({ library, profiles, config: { file: 'zoo.cfg', text }, flags: { closed: true }, freshSeed: 1 })
+  return planOf({
+    library,
+    profiles,
+    config: { file: 'zoo.cfg', text },
+    flags: { closed: true, ...(engine === 'builtin' ? {} : { engine }) },
+    freshSeed: 1,
+  })
 }
 
 /** A simulated ensemble: small batches and frequent snapshots reduce the throughput, and it fails with globalOutstandingLimit below 3. */
@@ -55,6 +61,8 @@ export interface SyntheticOptions {
   readonly triesDefaults?: boolean
   readonly fixedCost?: number
   readonly canShare?: CanShare
+  /** Default: the usual knobs of the built-in engine. */
+  readonly space?: ConfigurationSpace
 }
 
 export async function tuned(text: string, options: SyntheticOptions = {}): Promise<TuningResult> {
@@ -70,7 +78,7 @@ export async function tuned(text: string, options: SyntheticOptions = {}): Promi
     fixedCost = 0.3,
     canShare,
   } = options
-  const space = new ConfigurationSpace(searchSpaceOf(planWith(text), DEFAULT_SPACE_OPTIONS, 2))
+  const space = options.space ?? new ConfigurationSpace(searchSpaceOf(planWith(text), DEFAULT_SPACE_OPTIONS, 2))
   const log = new TrialLog({
     known,
     keep: (record) => kept.push(record),

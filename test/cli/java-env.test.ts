@@ -1,0 +1,85 @@
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, expect, test } from 'vitest'
+import { loadFlags } from '../../src/profile/command-flags.ts'
+import { withJvmOption } from '../../src/profile/jvm-options.ts'
+import type { Plan } from '../../src/profile/plan.ts'
+import { javaEnv } from '../../src/tune/output/java-env.ts'
+import { planWith } from '../tune/recommend/synthetic.ts'
+import { zktune } from './zktune.ts'
+
+const MIB = 2 ** 20
+const APACHE = ['--engine', 'apache', '--java-env']
+const root = mkdtempSync(join(tmpdir(), 'java-env-test-'))
+afterAll(() => rmSync(root, { recursive: true }))
+
+/** Two equal files, the second with this java.env. */
+async function compared(text: string | Buffer | null, ...flags: string[]): ReturnType<typeof zktune> {
+  const folder = mkdtempSync(join(root, 'case-'))
+  mkdirSync(join(folder, 'new'))
+  const files = [join(folder, 'zoo.cfg'), join(folder, 'new', 'zoo.cfg')]
+  for (const file of files) writeFileSync(file, 'tickTime=2000\ndataDir=/data\nclientPort=2181\n')
+  if (text !== null) writeFileSync(join(folder, 'new', 'java.env'), text)
+  return await zktune('compare', ...files, '--print-config', ...flags)
+}
+
+async function plansWith(text: string, flags = APACHE): Promise<[Plan, Plan]> {
+  const { stdout, stderr } = await compared(text, ...flags, '--json')
+  expect(stderr).toBe('')
+  return (JSON.parse(stdout) as { arms: { plan: Plan }[] }).arms.map(({ plan }) => plan) as [Plan, Plan]
+}
+
+test.each(['G1', 'Serial', 'Parallel'])('applies all options that recommend writes for %s', async (collector) => {
+  const threads = withJvmOption(planWith('', 'apache'), 'jvm.gcThreads', '1')
+  const text = javaEnv(withJvmOption(threads, 'jvm.collector', collector), { znodes: 1, valueBytes: 1 }, 2 ** 34)
+  const [baseline, { apache, notHonoured }] = await plansWith(text)
+  expect(apache).toMatchObject({ heapBytes: 1_024 * MIB, jvm: { 'jvm.collector': collector, 'jvm.gcThreads': '1' } })
+  expect([baseline.apache?.jvm, notHonoured]).toEqual([undefined, []])
+})
+
+test('lists the options as differences, with their file', async () => {
+  const { stdout } = await compared('JVMFLAGS="-Xmx2g -XX:+UseSerialGC"\n', ...APACHE)
+  expect(stdout).toMatch(/jvm\.collector\n.*default.*\n +B: Serial\s+\(\S*java\.env\)/)
+  expect(stdout).toMatch(/jvm\.heapMiB\n +A: up to 1000 \(default\)\n +B: 2048\s+\(\S*java\.env\)/)
+})
+
+test.each([
+  ['export JVMFLAGS="-Xms256m -Xmx768m $JVMFLAGS"', 768, ['-Xms256m']],
+  ['JVMFLAGS="-Xmx1g -Xms3G -Xmx3072M"', 3_072, []],
+  ['\ufeff# -Xmx9g\r\nZK_SERVER_HEAP="640" # or -Xmx8g\r\n', 640, []],
+  ['JVMFLAGS="\\\n  -Xmx2g\\\n  -XX:+UseZGC"\nCLIENT_JVMFLAGS="-Dx=1 \\\n -Xmx64m"', 2_048, ['-XX:+UseZGC']],
+  ['JVMFLAGS=${JVMFLAGS:--Xmx2g}', 2_048, []],
+  ['JVMFLAGS="-Xmx${HEAP}m"\nJAVA_HOME=/opt/jdk-x64', null, ['-Xmx${HEAP}m']],
+  ['JVMFLAGS="-Dzookeeper.ssl.keyStore.password=secret"', null, ['-Dzookeeper.ssl.keyStore.password']],
+])('takes the heap of the server from %j, and names what it ignores', async (text, heapMiB, ignored) => {
+  const [, plan] = await plansWith(text)
+  expect(plan.apache?.heapBytes).toBe(heapMiB === null ? null : heapMiB * MIB)
+  expect(plan.notHonoured.map(({ key }) => key)).toEqual(ignored)
+  expect(JSON.stringify(plan)).not.toContain('secret')
+})
+
+test('--heap applies where no file sets a heap, and the repeating command keeps both flags', async () => {
+  const plans = await plansWith('ZK_SERVER_HEAP=300', [...APACHE, '--heap', '2GiB'])
+  expect(plans.map(({ apache }) => apache?.heapBytes)).toEqual([2_048 * MIB, 300 * MIB])
+  for (const plan of plans) expect(loadFlags(plan)).toEqual(['--heap 2GiB', '--java-env'])
+})
+
+test('without the flag, says that a java.env is not applied', async () => {
+  const [, { apache, remarks }] = await plansWith('ZK_SERVER_HEAP=300', ['--engine', 'apache'])
+  expect(apache?.heapBytes).toBeNull()
+  expect(remarks).toMatchObject([{ mend: 'Add --java-env.' }])
+})
+
+test.each([
+  ['Write -Xmx2g', 'JVMFLAGS=-Xmx2GB', APACHE],
+  ['jvm.heapMiB', 'JVMFLAGS=-Xmx512', APACHE],
+  ['several collectors', 'JVMFLAGS="-XX:+UseG1GC -XX:+UseSerialGC"', APACHE],
+  ['UTF-16', Buffer.from('JVMFLAGS=-Xmx2g', 'utf16le'), APACHE],
+  ['no configuration has a java.env', null, APACHE],
+  ['--java-env', 'JVMFLAGS=-Xmx2g', ['--java-env']],
+])('refuses with "%s"', async (message, text, flags) => {
+  const { code, stderr } = await compared(text, ...flags)
+  expect(code).toBe(2)
+  expect(stderr.replaceAll(/\s+/g, ' ')).toContain(message)
+})
