@@ -46,6 +46,7 @@ import { isUnreachableHost } from '../tune/trial.ts'
 import { tolerableChoices } from '../tune/space/plan-choice.ts'
 import { startingJvm } from '../tune/space/jvm-knobs.ts'
 import { boundedByDisk } from '../tune/space/disk-bounds.ts'
+import { promisingChanges } from '../tune/space/promising-changes.ts'
 import { searchSpaceOf } from '../tune/space/search-space.ts'
 import { adviseRemote } from './advise-command.ts'
 import type { ExitCode } from './failure.ts'
@@ -268,6 +269,7 @@ function taskOf(
     budget,
     mayExceedBudget,
     keepsServers: plan.engine === 'apache' && (resumed === null || resumed.began?.keepsServers === true),
+    promising: resumed === null ? promisingChanges(plan) : (resumed.began?.promising ?? []),
     seed: plan.seed,
     line: lineOf(flags, plan.seed),
     zookeeperVersion: target.version,
@@ -303,10 +305,11 @@ function startOf(file: string, text: string, release: Release, resumed: ResumedS
   return fixedStart(file, text, release, resumed?.schemaVersion === 1 ? FIXED_BY_0_1_0 : null)
 }
 
-function beginningOf({ task: { space, plan, keepsServers }, startText, startFixes }: Begun): Beginning {
+function beginningOf({ task: { space, plan, keepsServers, promising = [] }, startText, startFixes }: Begun): Beginning {
   return {
     keepsBudget: true,
     ...(keepsServers === true ? { keepsServers } : {}),
+    ...(promising.length === 0 ? {} : { promising }),
     startText,
     fixes: startFixes,
     searchedKeys: space.dimensions.map(({ key }) => key),

@@ -1,6 +1,7 @@
 import type { PlannedJvm } from '../profile/planned-jvm.ts'
 import type { AppliedFix } from '../tune/recommend/fixed-start.ts'
 import type { RecommendTask } from '../tune/recommend/run-recommendation.ts'
+import type { PromisingChange } from '../tune/space/promising-changes.ts'
 import type { RecommendFlags } from './options.ts'
 
 /** The first record of the journal: everything that is needed to resume the search. */
@@ -33,6 +34,8 @@ export interface Beginning {
   readonly jvm?: PlannedJvm
   /** See `RecommendTask`. */
   readonly keepsServers?: true
+  /** See `RecommendTask`. */
+  readonly promising?: readonly PromisingChange[]
   /** The budget is an upper limit; absent in searches of earlier builds. */
   readonly keepsBudget?: true
 }

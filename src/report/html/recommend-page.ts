@@ -87,10 +87,10 @@ function effectChart({ recommendation: { tuning }, kept }: ToldRecommendation): 
   if (measured.length === 0) return NOTHING
   const axis = ratioAxis(measured.flatMap(({ effect: { ratio, low, high } }) => [ratio, low, high]))
   const isKept = (key: string): boolean => kept.some((change) => change.key === key)
-  const rows = measured.map(({ key, from, to, effect: { ratio, low, high } }) => {
+  const rows = measured.map(({ key, from, to, together, effect: { ratio, low, high } }) => {
     const values = `${significant(ratio, 3)} (${significant(low, 3)} to ${significant(high, 3)})`
     return {
-      name: `${key}: ${shown(from)} → ${shown(to)}`,
+      name: `${key}: ${shown(from)} → ${shown(to)}${together === undefined ? '' : ` (with ${together.join(', ')})`}`,
       result: `${values}, ${isKept(key) ? 'kept' : 'rejected'}`,
       marks: [interval(isKept(key) ? 'pass' : 'quiet', axis, { low, centre: ratio, high }, `${key}: ${values}`)],
     }

@@ -2,7 +2,9 @@
 import type { Plan } from '../../profile/plan.ts'
 import { metricName } from '../../measure/metric.ts'
 import { findKnob } from '../../zoocfg/catalogue.ts'
-import { hostsFlag, quoted, workloadFlags } from '../../profile/command-flags.ts'
+import { loadFlags, quoted, workloadFlags } from '../../profile/command-flags.ts'
+import { isJvmKey } from '../../profile/jvm-options.ts'
+import { withSteadyWarmup } from '../../profile/steady-warmup.ts'
 import type { Objective } from '../recommend/objective.ts'
 import type { ChangeVerdict } from '../recommend/tuning.ts'
 import type { LoggedTrial } from '../recommend/trial-log.ts'
@@ -11,8 +13,8 @@ import { CHOICE_TRADES } from '../space/plan-choice.ts'
 import { SEARCH_KNOBS } from '../space/search-knob-data.ts'
 import { apacheNote, tradesOf } from '../space/search-space.ts'
 import { code, markdownTable, page, section } from '../../text/markdown.ts'
-import { rounded } from '../../text/numbers.ts'
-import { confirmingServers, gainText, keptChanges } from './recommendation.ts'
+import { counted, rounded } from '../../text/numbers.ts'
+import { confirmingServers, gainText, isUntested, keptChanges } from './recommendation.ts'
 import type { Recommendation } from './recommendation.ts'
 import { diskText } from './disk-text.ts'
 import { capacitySection } from './capacity-section.ts'
@@ -21,6 +23,7 @@ import { openFindingsText } from './open-findings.ts'
 import { verdictText } from './verdict-text.ts'
 import type { LintFinding } from '../../zoocfg/lint/lint-rule.ts'
 
+const DEPENDS_ON_CORES = /Threads$|^jvm\.collector$/
 /** Source: pkg/zk/generators.go of pravega/zookeeper-operator. */
 const PRAVEGA =
   'There is no file for the Pravega operator. It adds `skipACL=yes` and its own list of four-letter words, so its servers would differ ' +
@@ -83,8 +86,9 @@ function changesTable(recommendation: Recommendation): string {
   return markdownTable(['setting', 'before', 'after', 'effect (95 % interval)', 'trade-off'], rows)
 }
 
-function effectText({ effect }: ChangeVerdict): string {
-  return effect === null ? 'trials fail without it' : gainText(effect)
+function effectText({ effect, together }: ChangeVerdict): string {
+  const others = together === undefined ? '' : `, together with ${together.map((key) => code(key)).join(', ')}`
+  return `${effect === null ? 'trials fail without it' : gainText(effect)}${others}`
 }
 
 function derivedTable({ derived }: Recommendation): string {
@@ -119,14 +123,19 @@ function putBackTable({ tuning }: Recommendation): string {
       effectText(change),
       `gain not confirmed on ${confirmingServers({ tuning })}`,
     ]),
-    ...back.map(({ key, to, effect }) => [
-      code(key),
-      code(to),
-      effect === null ? '-' : gainText(effect),
-      effect === null ? 'no predicted benefit' : 'gain not confirmed',
+    ...back.map((change) => [
+      code(change.key),
+      code(change.to),
+      change.effect === null ? '-' : effectText(change),
+      rejectionText(change),
     ]),
   ]
   return markdownTable(['setting', 'tried', 'effect', 'reason'], rows)
+}
+
+function rejectionText(change: ChangeVerdict): string {
+  if (change.effect !== null) return 'gain not confirmed'
+  return isUntested(change) ? 'predicted benefit, but no trials were left to test it' : 'no predicted benefit'
 }
 
 function risks(recommendation: Recommendation): string {
@@ -142,6 +151,7 @@ function risks(recommendation: Recommendation): string {
           `- **Different security**: ${recommendedPlan.profiles.security} instead of ${plan.profiles.security}. The end of zoo.cfg lists the required settings.`,
         ]
       : []),
+    ...sharedCoresRisk(recommendation),
     ...(plan.engine === 'builtin' ? [`- ${transferRisk(objective)}`] : []),
     ...(tuning.records.some(({ outcome }) => outcome.kind === 'measured' && !outcome.steady)
       ? ['- Some trials were not steady: throughput or latency drifted during the measurement.']
@@ -150,6 +160,15 @@ function risks(recommendation: Recommendation): string {
     '- Another workload may need other settings.',
   ]
   return lines.join('\n')
+}
+
+function sharedCoresRisk(recommendation: Recommendation): readonly string[] {
+  const keys = keptChanges(recommendation).flatMap(({ key }) => (DEPENDS_ON_CORES.test(key) ? [code(key)] : []))
+  if (keys.length === 0 || recommendation.plan.hosts !== undefined) return []
+  return [
+    `- The effect of ${keys.join(', ')} depends on the free CPU cores. Here servers and clients shared ` +
+      `${counted(recommendation.host.cores, 'core')}. Servers with more cores can gain less, or lose: check on yours with \`--hosts\`.`,
+  ]
 }
 
 /** How well results of the built-in engine transfer to Apache ZooKeeper. The figures are in docs/recommend.md. */
@@ -182,7 +201,7 @@ function provenance({
     `- engine ${plan.engine}, ${hostText(host)}`,
     ...host.disks.map((disk) => `- ${diskText(disk)}`),
     `- objective: ${objective.text} (\`${metricName(objective.metric)}\`); constraints: ${constraints.join(', ')}`,
-    `- ${tuning.records.length} trials in ${minutes.toFixed(0)} minutes: ${by('given')} baseline, ${by('search')} search, ` +
+    `- ${tuning.records.length} trials in ${minutes.toFixed(0)} minutes: ${by('given')} for the baseline and known candidates, ${by('search')} search, ` +
       `${by('ablation')} for the effect of single changes, ${by('validation')} for confirmation; ` +
       `${failed} failed, ${stopped} stopped early`,
     ...lostHostLines(tuning.records),
@@ -207,15 +226,15 @@ function hostText({ names, cores, memoryBytes, cgroup }: Recommendation['host'])
 }
 
 function checks({ plan, zookeeperVersion, tuning, startFile }: Recommendation): string {
-  const other = plan.engine === 'builtin' ? 'apache' : 'builtin'
   // A file without server lines needs the cluster profile for both configurations.
   const [, cluster] = /^profile (\S+)$/.exec(plan.origins.voters) ?? []
   const profile = cluster === undefined ? '' : ` --profile ${cluster}`
-  const flags = [...hostsFlag(plan), ...workloadFlags(plan)].map((flag) => ` ${flag}`).join('')
-  const compare = `zktune compare ${quoted(startFile ?? '')} zoo.cfg --engine ${other}${profile}${flags}`
   const changed = changedKeys(tuning.start, tuning.recommended)
+  const jvm = plan.engine === 'apache' ? ['--java-env'] : []
+  const flags = [...jvm, ...loadFlags(withSteadyWarmup(plan)), ...workloadFlags(plan)].join(' ')
+  const compare = `zktune compare ${quoted(startFile ?? '')} zoo.cfg --engine apache${profile} ${flags}`
   // Two files cannot show a different size, security or log folder.
-  const isOtherEnsemble = changed.some((key) => key in CHOICE_TRADES)
+  const isOtherEnsemble = changed.some((key) => key in CHOICE_TRADES && !isJvmKey(key))
   return [
     '```',
     `zktune lint zoo.cfg --zookeeper-version ${zookeeperVersion}`,

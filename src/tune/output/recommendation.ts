@@ -77,6 +77,11 @@ export function keptChanges({ tuning }: Pick<Recommendation, 'tuning'>): readonl
   return changes.filter(({ kind }) => kind === 'kept')
 }
 
+/** True for a change with a predicted benefit that was reverted without a trial. */
+export function isUntested(change: ChangeVerdict): boolean {
+  return change.kind === 'put-back' && change.isUntested === true
+}
+
 /** The servers of the confirmation trials. With settings that running servers can change, both configurations have the same. */
 export function confirmingServers({
   tuning,

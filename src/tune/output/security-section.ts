@@ -86,6 +86,10 @@ function costCommand(plan: Plan, rules: readonly string[]): string | null {
   const profile = isFor(OF_SERVERS) ? (clients === null ? 'tls-quorum' : 'mtls-everything') : clients
   if (profile === null) return null
   const cluster = CLUSTERS.get(plan.voters) ?? 'small-cluster'
-  const flags = [`--profile ${cluster}`, `--engine ${plan.engine}`]
+  const flags = [
+    `--profile ${cluster}`,
+    `--engine ${plan.engine}`,
+    ...(plan.engine === 'apache' ? ['--warmup steady'] : []),
+  ]
   return ['zktune compare open', profile, ...flags, ...workloadFlags(plan)].join(' ')
 }

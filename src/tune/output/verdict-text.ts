@@ -1,5 +1,5 @@
 import { counted } from '../../text/numbers.ts'
-import { confirmingServers, gainText, keptChanges } from './recommendation.ts'
+import { confirmingServers, gainText, isUntested, keptChanges } from './recommendation.ts'
 import type { Recommendation } from './recommendation.ts'
 import type { RatioInterval } from '../recommend/ablation.ts'
 import type { ChangeVerdict } from '../recommend/tuning.ts'
@@ -21,7 +21,7 @@ export function verdictText(recommendation: Recommendation): string {
       : ` ${counted(derived.length, 'more setting')} ${derived.length === 1 ? 'follows' : 'follow'} from rules.`
   switch (verdict.kind) {
     case 'better':
-      return `${objective.text}: ${gainText(verdict.gain)} with ${changes} (95 % interval), measured ${on}.${more}`
+      return `${objective.text}: ${gainText(verdict.gain)} with ${changes} (95 % interval), measured ${on}.${more}${untestedText(tuning.changes)}`
     case 'already-fine':
       return `${fineText(verdict.gain, tuning.changes, on)}${more}`
     case 'start-fails':
@@ -32,6 +32,13 @@ export function verdictText(recommendation: Recommendation): string {
     case 'nothing-works':
       return `No configuration met the constraints: ${verdict.what}. There is no recommendation.`
   }
+}
+
+function untestedText(changes: readonly ChangeVerdict[]): string {
+  const keys = changes.filter(isUntested).map(({ key }) => key)
+  return keys.length === 0
+    ? ''
+    : ` No trials were left to test ${keys.join(', ')}; a search from the new file may gain more.`
 }
 
 /** Distinguishes no gain from a gain that the noise may hide, and from one that was not measured. */

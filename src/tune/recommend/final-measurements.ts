@@ -20,6 +20,8 @@ import { measureSecurity, openProtections, type SecurityPrice } from './security
 /** The load generator counts as one process. With fewer cores, a stopped server gives its CPU time to the others. */
 const CORES_PER_PROCESS = 2
 
+const TIME_OVER = 'the time budget was used up'
+
 export type Measured<T> =
   | { readonly kind: 'measured'; readonly value: T }
   /** The reason, as a clause without a full stop. */
@@ -52,6 +54,8 @@ export interface FinalMeasurementsTask {
 export interface FinalMeasurementsOptions {
   /** Whether the budget has time for another measurement. */
   readonly hasTime: () => boolean
+  /** Aborted at the end of a time budget, which also ends a running measurement. Absent: no limit. */
+  readonly deadline?: AbortSignal
   readonly signal: AbortSignal
   readonly onProgress: (progress: BenchProgress) => void
   readonly onLeftBehind: (error: Error) => void
@@ -80,14 +84,20 @@ export async function runFinalMeasurements(
   measurements: Measurements,
   options: FinalMeasurementsOptions,
 ): Promise<FinalMeasurements> {
-  const { signal, hasTime } = options
-  const late = (): Measured<never> | null => (hasTime() ? null : notMeasured('the time budget was used up'))
+  const { signal, hasTime, deadline } = options
+  const limited = deadline === undefined ? options : { ...options, signal: AbortSignal.any([signal, deadline]) }
+  const inTime = async <T>(name: string, measure: () => Promise<T>): Promise<Measured<T>> => {
+    try {
+      return kept.find<T>(name) ?? (hasTime() ? await kept.once(name, limited.signal, measure) : notMeasured(TIME_OVER))
+    } catch (error) {
+      if (signal.aborted || deadline?.aborted !== true) throw error
+      return notMeasured(TIME_OVER)
+    }
+  }
   const recovery =
     plan.voters < RECOVERY_VOTERS_MIN
       ? notMeasured(`with fewer than ${RECOVERY_VOTERS_MIN} voters there is no quorum while one is stopped`)
-      : (kept.find<RecoveryResult>('recovery') ??
-        late() ??
-        (await kept.once('recovery', signal, () => measurements.recovery(plan, tree, options))))
+      : await inTime('recovery', () => measurements.recovery(plan, tree, limited))
   // HTTP clients have no request rate and no adjustable concurrency.
   const byHttp = plan.workload.shape.via === 'sessions' ? null : notMeasured('the workload uses HTTP clients')
   // With hosts, the load usually comes from other machines.
@@ -101,19 +111,10 @@ export async function runFinalMeasurements(
     (isShown
       ? null
       : notMeasured(`servers and clients share ${counted(cores, 'core')}, so fewer servers look faster`)) ??
-    kept.find<readonly CarriedLoad[]>('losses') ??
-    late() ??
-    (await kept.once('losses', signal, () => measurements.losses(plan, { lost, constraints }, options)))
-  const knee =
-    byHttp ??
-    kept.find<KneeResult>('knee') ??
-    late() ??
-    (await kept.once('knee', signal, () => measurements.knee(plan, options)))
+    (await inTime('losses', () => measurements.losses(plan, { lost, constraints }, limited)))
+  const knee = byHttp ?? (await inTime('knee', () => measurements.knee(plan, limited)))
   if (!pricesSecurity || byHttp !== null || openProtections(plan).length === 0) return { recovery, losses, knee }
-  const security =
-    kept.find<readonly SecurityPrice[]>('security') ??
-    late() ??
-    (await kept.once('security', signal, () => measurements.security(plan, options)))
+  const security = await inTime('security', () => measurements.security(plan, limited))
   return { recovery, losses, knee, security }
 }
 

@@ -15,10 +15,11 @@ import type { Recommendation } from '../output/recommendation.ts'
 import { ConfigurationSpace, changedKeys } from '../space/configuration-space.ts'
 import type { Configuration } from '../space/configuration-space.ts'
 import { fasterLog } from '../space/disk-bounds.ts'
+import type { PromisingChange } from '../space/promising-changes.ts'
 import type { SearchSpace } from '../space/search-space.ts'
 import { budgetText } from './budget.ts'
 import { SavedMeasurements, runFinalMeasurements, MEASUREMENTS } from './final-measurements.ts'
-import type { FinalMeasurements, Measurements } from './final-measurements.ts'
+import type { FinalMeasurements, FinalMeasurementsOptions, Measurements } from './final-measurements.ts'
 import { configuredPlan } from './configured-plan.ts'
 import { connectionLimit, derivedSettings } from './derived-settings.ts'
 import type { DerivedFacts } from './derived-settings.ts'
@@ -40,6 +41,8 @@ export interface RecommendTask {
   readonly mayExceedBudget: boolean
   /** Measures configurations on the same servers if these can change all settings that differ. Only for Apache ZooKeeper. */
   readonly keepsServers?: boolean
+  /** Tried before the search, each on top of the best configuration so far. Absent: none. */
+  readonly promising?: readonly PromisingChange[]
   readonly seed: number
   readonly line: string
   readonly zookeeperVersion: string
@@ -95,7 +98,7 @@ export async function runRecommendation(task: RecommendTask, options: RecommendO
       load: trialLoad(task.plan, task.objective, task.constraints),
       repeats: 1,
     }
-    const space = new ConfigurationSpace(task.space)
+    const space = new ConfigurationSpace(task.space, task.promising)
     const starting = { plan, start: space.start, choices: task.space.choices }
     const log: TrialLog = new TrialLog({
       known: opened.entries.flatMap((entry) => readRecord(entry) ?? []),
@@ -148,7 +151,7 @@ export async function runRecommendation(task: RecommendTask, options: RecommendO
             options.measurements ?? MEASUREMENTS,
             {
               signal,
-              hasTime: timeKeeper(budget, log, mayExceedBudget),
+              ...timeKeeper(budget, log, mayExceedBudget),
               onProgress: (progress) => options.onFinalMeasurement?.(progress),
               onLeftBehind: (error) => onLeftBehind?.(error),
               ...(hosts === undefined ? {} : { hosts }),
@@ -184,12 +187,19 @@ function canShareServers(one: Configuration, other: Configuration): boolean {
   return changedKeys(one, other).every(isLive)
 }
 
-/** Tells whether a time budget allows another measurement, which takes about as long as two trials. */
-function timeKeeper(budget: Budget, { tookMs, records }: TrialLog, mayExceedBudget: boolean): () => boolean {
-  if (budget.kind === 'trials' || mayExceedBudget) return () => true
+/** The limits that a time budget sets for the final measurements. Each takes about as long as two trials. */
+function timeKeeper(
+  budget: Budget,
+  { tookMs, records }: TrialLog,
+  mayExceedBudget: boolean,
+): Pick<FinalMeasurementsOptions, 'hasTime' | 'deadline'> {
+  if (budget.kind === 'trials' || mayExceedBudget) return { hasTime: () => true }
   const beganMs = performance.now()
   const neededMs = (2 * tookMs) / Math.max(1, records.length)
-  return () => tookMs + performance.now() - beganMs + neededMs <= budget.ms
+  return {
+    hasTime: () => tookMs + performance.now() - beganMs + neededMs <= budget.ms,
+    deadline: AbortSignal.timeout(Math.max(0, Math.floor(budget.ms - tookMs))),
+  }
 }
 
 export interface SavedSearch {

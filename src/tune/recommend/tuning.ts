@@ -1,7 +1,7 @@
 /**
  * A complete tuning, from the starting configuration to a validated recommendation:
  *
- * 1. Trials of the starting configuration and of rule-based proposals.
+ * 1. Trials of the starting configuration, of rule-based proposals and of promising changes.
  * 2. Search.
  * 3. Reduction: changes without a predicted benefit are reverted.
  * 4. Ablation: the winner is compared with itself without each change, in blocks.
@@ -60,14 +60,19 @@ export type ChangeVerdict =
       readonly to: string
       /** The recommended configuration divided by itself without this change; null when it fails without the change. */
       readonly effect: RatioInterval | null
+      /** Keys that changed with this one; the effect is that of all together. Absent: none. */
+      readonly together?: readonly string[]
     }
   | {
       readonly kind: 'put-back'
       readonly key: string
       readonly from: string
       readonly to: string
-      /** Null when the model predicted no benefit, so that no trial was run. */
+      /** Null when no trial was run. */
       readonly effect: RatioInterval | null
+      /** The model predicted a benefit, but other changes promised more and took the remaining trials. */
+      readonly isUntested?: true
+      readonly together?: readonly string[]
     }
 
 export type TuningVerdict =
@@ -105,6 +110,8 @@ const NEAR_START = 0.1
 /** How much worse than the chosen value the default may be, as a logarithm, when the model cannot distinguish them. */
 const DEFAULT_TOLERANCE_LOG = 0.05
 const PAIRS = { min: 4, max: 10 } as const
+/** Enough to confirm a gain of about 20 % when trials vary by 10 %. */
+const PAIRS_FOR_PROMISING = 6
 /** The ablation needs up to this many trials for each change, and for the winner itself. */
 const ABLATION_ROUNDS = 4
 /** Time for the measurements after the search, as a share of a time budget. */
@@ -188,23 +195,42 @@ class Tuning {
   async #searchOn(first: LoggedTrial): Promise<void> {
     const { budget, proposals, space, log, onStage } = this.#task
     const units = budget.kind === 'trials' ? budget.count : this.#limitMs / Math.max(1, first.tookMs)
-    const forSearch = searchBudget(units)
-    this.#search = this.#searchOf(forSearch)
+    const forSearch = this.#searchUnits(units)
     onStage?.({ kind: 'search', trials: Math.floor(units), reserved: Math.floor(units - forSearch) })
     for (const proposal of proposals) await this.#observe('given', proposal, 1)
-    for (;;) {
-      if (log.tookMs >= this.#limitMs * (forSearch / units)) return
+    const isWithin = (trials: number): boolean => log.tookMs < this.#limitMs * (trials / units)
+    for (const change of space.promising) {
+      const changed = space.withChange(this.#bestSoFar(), change)
+      if (changed !== null && isWithin(searchBudget(units))) await this.#observe('given', changed, 1)
+    }
+    this.#search = this.#searchOf(forSearch)
+    while (isWithin(forSearch)) {
       const proposal = this.#search.propose(this.#history)
       if (proposal === null) return
       await this.#observe('search', space.configurationOf(proposal.point), proposal.fraction)
     }
   }
 
+  /** With promising changes, a small budget gains more from confirming one of them than from a few more guesses. */
+  #searchUnits(units: number): number {
+    const { proposals, space } = this.#task
+    if (space.promising.length === 0) return searchBudget(units)
+    const given = 1 + proposals.length + space.promising.length
+    return Math.min(searchBudget(units), Math.max(given, units - 2 * PAIRS_FOR_PROMISING))
+  }
+
+  /** The configuration of the best single trial; the start when all have failed. */
+  #bestSoFar(): Configuration {
+    const values = this.#history.map(({ value, isAllowed }) => (isAllowed && value !== null ? value : -Infinity))
+    return this.#configurationOf(values.indexOf(Math.max(...values)))
+  }
+
+  /** A search that continues after the trials so far. */
   #searchOf(units: number): BayesianSearch {
-    const { space, seed, proposals, budget } = this.#task
+    const { space, seed, budget } = this.#task
     // In a budget of trials, a short trial counts like a long one.
     const fixedCost = this.#isStrict && budget.kind === 'trials' ? 1 : this.#task.fixedCost
-    const given = [space.start, ...proposals].map((configuration) => space.pointOf(configuration))
+    const given = this.#history.map(({ point }) => point)
     const isAlwaysLong = this.#task.fixedCost > SHORT_TRIAL_COST_MAX
     const tuning = isAlwaysLong ? { tuning: { screeningFraction: 1, modelFraction: 1 } } : {}
     return new BayesianSearch(space, { seed, budget: units, fixedCost, given, ...tuning })
@@ -262,8 +288,9 @@ class Tuning {
       const [least] = options
       const isTooMany = options.length > most
       if (least === undefined || (!isTooMany && (doesStartFail || least.mean < whole - GAIN_MIN_LOG))) break
+      const untested = least.mean < predict(reduced) - GAIN_MIN_LOG ? ({ isUntested: true } as const) : {}
       reduced = withKeysOf(reduced, start, least.keys)
-      putBack.push(...least.keys.map((key) => this.#change('put-back', key, winner, null)))
+      putBack.push(...this.#changes('put-back', least.keys, winner, null).map((change) => ({ ...change, ...untested })))
     }
     return { reduced: this.#preferDefaults(reduced, whole), putBack }
   }
@@ -303,7 +330,7 @@ class Tuning {
 
   #single(reduced: Configuration): { readonly recommended: Configuration; readonly changes: readonly ChangeVerdict[] } {
     const keys = changedKeys(this.#task.space.start, reduced)
-    return { recommended: reduced, changes: keys.map((key) => this.#change('kept', key, reduced, null)) }
+    return { recommended: reduced, changes: this.#changes('kept', keys, reduced, null) }
   }
 
   /** @returns the winner without the changes that showed no gain */
@@ -325,20 +352,24 @@ class Tuning {
       onRound: (keys, trials) => onStage?.({ kind: 'ablation', keys, trials }),
     })
     const changes = verdicts.flatMap(({ keys, isConfirmed, effect }) =>
-      keys.map((key) => this.#change(isConfirmed ? 'kept' : 'put-back', key, reduced, effect)),
+      this.#changes(isConfirmed ? 'kept' : 'put-back', keys, reduced, effect),
     )
     const back = changes.filter(({ kind }) => kind === 'put-back').map(({ key }) => key)
     return { recommended: withKeysOf(reduced, space.start, back), changes }
   }
 
-  #change(
+  /** @param keys changed together */
+  #changes(
     kind: ChangeVerdict['kind'],
-    key: string,
+    keys: readonly string[],
     configuration: Configuration,
     effect: RatioInterval | null,
-  ): ChangeVerdict {
-    const from = this.#task.space.start.get(key) ?? ''
-    return { kind, key, from, to: configuration.get(key) ?? '', effect }
+  ): readonly ChangeVerdict[] {
+    return keys.map((key) => {
+      const from = this.#task.space.start.get(key) ?? ''
+      const together = keys.length === 1 ? {} : { together: keys.filter((other) => other !== key) }
+      return { kind, key, from, to: configuration.get(key) ?? '', effect, ...together }
+    })
   }
 
   /**

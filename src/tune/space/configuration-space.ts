@@ -1,6 +1,7 @@
 /** Converts the configurations of a search space to points and back, for the search. */
 import { encodeText, codedDimension, decodeText } from './knob-range.ts'
 import type { CodedDimension } from './knob-range.ts'
+import type { PromisingChange } from './promising-changes.ts'
 import type { SearchSpace } from './search-space.ts'
 
 /** The text of every searched knob, by key. */
@@ -22,9 +23,11 @@ const COMBINATION_RULES: readonly ((number: (key: string) => number | null) => b
 export class ConfigurationSpace {
   readonly dimensions: readonly CodedDimension[]
   readonly start: Configuration
+  readonly promising: readonly PromisingChange[]
   readonly #space: SearchSpace
 
-  constructor(space: SearchSpace) {
+  constructor(space: SearchSpace, promising: readonly PromisingChange[] = []) {
+    this.promising = promising
     this.#space = space
     this.dimensions = space.dimensions.map(({ range }) => codedDimension(range))
     this.start = new Map(space.dimensions.map(({ key, start }) => [key, start]))
@@ -57,11 +60,24 @@ export class ConfigurationSpace {
     })
   }
 
-  /** Groups keys that have no effect without each other. */
+  /**
+   * Applies a change to the knobs that are searched, with the nearest values of their ranges.
+   *
+   * @returns null when nothing changes, or when the combination is not allowed
+   */
+  withChange(configuration: Configuration, change: PromisingChange): Configuration | null {
+    const point = this.pointOf(new Map([...configuration, ...Object.entries(change)]))
+    const changed = withKeysOf(configuration, this.configurationOf(point), Object.keys(change))
+    return this.isFeasible(point) && changedKeys(configuration, changed).length > 0 ? changed : null
+  }
+
+  /** Groups keys that have no effect without each other, or that belong to one promising change. */
   dependentGroups(keys: readonly string[]): readonly (readonly string[])[] {
     const leaderOf = (key: string): string => {
       const needed = this.#space.dimensions.find((dimension) => dimension.key === key)?.knob.needs?.key
-      return needed !== undefined && keys.includes(needed) ? needed : key
+      if (needed !== undefined && keys.includes(needed)) return needed
+      const change = this.promising.find((each) => key in each) ?? {}
+      return Object.keys(change).find((other) => keys.includes(other)) ?? key
     }
     const groups = new Map<string, string[]>()
     for (const key of keys) groups.set(leaderOf(key), [...(groups.get(leaderOf(key)) ?? []), key])

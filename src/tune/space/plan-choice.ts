@@ -41,8 +41,8 @@ export const CHOICE_TRADES: Readonly<Record<ChoiceKey, string>> = {
   security: 'protection against eavesdropping and unauthorised access; more CPU time',
   dataLogDir: 'log writes do not compete with other I/O; needs another device',
   'jvm.collector': 'Serial and Parallel need less CPU time; their pauses are longer, above all with a large heap',
-  'jvm.heapMiB': 'fewer garbage collections; less memory for the page cache',
-  'jvm.gcThreads': 'shorter pauses; the threads compete with the servers for CPU cores',
+  'jvm.heapMiB': 'higher value: fewer garbage collections; less memory for the page cache',
+  'jvm.gcThreads': 'higher value: shorter pauses; the threads compete with the servers for CPU cores',
 }
 
 const COUNT_MAX = { size: 254, observers: 253 } as const

@@ -340,3 +340,23 @@ test('the page has the limits of the machine and the cost of a sync', () => {
   expect(page).toContain('- engine builtin, 2 cores, 8 GiB memory (cgroup limit: 1.5 cores)')
   expect(page).toMatch(/- .*: a sync takes .* ms; up to [\d,]+ writes per second/)
 })
+
+test('a result from Apache ZooKeeper names joint effects, untested changes, the shared cores, and a check on Apache', () => {
+  const usual = recommendationWith()
+  const [key, other] = ['nio.numWorkerThreads', 'commitProcessor.numWorkerThreads']
+  const effect = { ratio: 1.3, low: 1.2, high: 1.4 }
+  const changes = [
+    { kind: 'kept', key, from: '4', to: '0', effect, together: [other] },
+    { kind: 'put-back', key: 'snapCount', from: '100000', to: '300000', effect: null, isUntested: true },
+  ] as const
+  const [start, recommended] = [new Map([['jvm.collector', 'G1']]), new Map([['jvm.collector', 'Serial']])]
+  const tuning = { ...usual.tuning, changes, start, recommended }
+  const files = filesOf({ ...usual, plan: { ...usual.plan, engine: 'apache' }, tuning })
+  const page = files.get('RECOMMENDATION.md')
+  expect(page).toContain(`+30 % [+20 %, +40 %], together with \`${other}\``)
+  expect(page).toContain('No trials were left to test snapCount')
+  expect(page).not.toContain('no predicted benefit')
+  expect(page).toContain(`The effect of \`${key}\` depends on the free CPU cores`)
+  expect(page).toMatch(/^zktune compare start\.cfg zoo\.cfg --engine apache .*--java-env .*--warmup steady /m)
+  expect(files.get('zoo.cfg')).toContain(`without this change and that of ${other}`)
+})

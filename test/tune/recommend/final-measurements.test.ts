@@ -128,6 +128,19 @@ test('starts no measurement after the end of a time budget', async () => {
   expect(times()).toBe(0)
 })
 
+test('ends a running measurement at the end of a time budget', async () => {
+  const time = new AbortController()
+  const recovery: Measurements['recovery'] = (_plan, _tree, { signal }) =>
+    new Promise((_resolve, reject) => {
+      signal.addEventListener('abort', () => reject(new Error('ended')))
+      time.abort()
+    })
+  const measurements = { ...counted(recovery).measurements, recovery }
+  const result = await runFinalMeasurements(TASK, new Lines().kept, measurements, { ...options, deadline: time.signal })
+  const late = { kind: 'not-measured', why: 'the time budget was used up' }
+  expect(result).toEqual({ recovery: late, losses: late, knee: late })
+})
+
 test('does not measure losses and concurrency for HTTP clients', async () => {
   const { measurements } = counted(() => Promise.resolve(RECOVERY))
   const { workload } = PLAN
