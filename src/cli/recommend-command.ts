@@ -160,7 +160,7 @@ async function search(
   for (const remark of task.plan.remarks) progress.note(errorText(remark))
   if (task.plan.warmupLimitMs !== undefined) {
     progress.note(
-      'Each trial warms up the servers until they are steady, usually for 20 to 40 s. The budget includes this time.',
+      'Each trial warms up the servers until they are steady, usually for 30 to 60 s. The budget includes this time.',
     )
   }
   const told = new TuningProgress(progress, metricName(task.objective.metric), task.budget)

@@ -5,7 +5,7 @@ import type { Plan } from './plan.ts'
 export const STEADY = 'steady'
 export const STEADY_WARMUP = { leastMs: 2_000, limitMs: 60_000 } as const
 /** Typical for three Apache servers on two cores. */
-const USUAL_MS = 20_000
+const USUAL_MS = 45_000
 
 /** About how long the warm-up takes; its exact duration is known only afterwards. */
 export function expectedWarmupMs({ warmupMs, warmupLimitMs }: Pick<Plan, 'warmupMs' | 'warmupLimitMs'>): number {

@@ -1,3 +1,4 @@
+import { isJvmKey } from '../../profile/jvm-options.ts'
 import { counted } from '../../text/numbers.ts'
 import { confirmingServers, gainText, isUntested, keptChanges } from './recommendation.ts'
 import type { Recommendation } from './recommendation.ts'
@@ -36,9 +37,11 @@ export function verdictText(recommendation: Recommendation): string {
 
 function untestedText(changes: readonly ChangeVerdict[]): string {
   const keys = changes.filter(isUntested).map(({ key }) => key)
-  return keys.length === 0
-    ? ''
-    : ` No trials were left to test ${keys.join(', ')}; a search from the new file may gain more.`
+  if (keys.length === 0) return ''
+  // The new zoo.cfg does not contain the options of the JVM.
+  const pins = changes.flatMap(({ kind, key, to }) => (kind === 'kept' && isJvmKey(key) ? `--pin ${key}=${to}` : []))
+  const flags = pins.length === 0 ? '' : ` with ${pins.join(' ')}`
+  return ` No trials were left to test ${keys.join(', ')}; a search from the new file${flags} may gain more.`
 }
 
 /** Distinguishes no gain from a gain that the noise may hide, and from one that was not measured. */

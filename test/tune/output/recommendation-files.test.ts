@@ -347,6 +347,7 @@ test('a result from Apache ZooKeeper names joint effects, untested changes, the 
   const effect = { ratio: 1.3, low: 1.2, high: 1.4 }
   const changes = [
     { kind: 'kept', key, from: '4', to: '0', effect, together: [other] },
+    { kind: 'kept', key: 'jvm.heapMiB', from: '1000', to: '2000', effect },
     { kind: 'put-back', key: 'snapCount', from: '100000', to: '300000', effect: null, isUntested: true },
   ] as const
   const [start, recommended] = [new Map([['jvm.collector', 'G1']]), new Map([['jvm.collector', 'Serial']])]
@@ -354,7 +355,9 @@ test('a result from Apache ZooKeeper names joint effects, untested changes, the 
   const files = filesOf({ ...usual, plan: { ...usual.plan, engine: 'apache' }, tuning })
   const page = files.get('RECOMMENDATION.md')
   expect(page).toContain(`+30 % [+20 %, +40 %], together with \`${other}\``)
-  expect(page).toContain('No trials were left to test snapCount')
+  expect(page).toContain(
+    'No trials were left to test snapCount; a search from the new file with --pin jvm.heapMiB=2000',
+  )
   expect(page).not.toContain('no predicted benefit')
   expect(page).toContain(`The effect of \`${key}\` depends on the free CPU cores`)
   expect(page).toMatch(/^zktune compare start\.cfg zoo\.cfg --engine apache .*--java-env .*--warmup steady /m)
