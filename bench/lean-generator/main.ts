@@ -1,10 +1,10 @@
 /**
  * Compares zktune's load generator with a minimal one in C, on the same Apache server: first the measured capacity, then the latency at the
- * same rate. The generators take turns for several rounds; the results are medians of the ratios.
+ * same rate. The generators take turns for several rounds; the results are medians of the ratios. `--rate` leaves out the capacity.
  *
  *   npm run bench -- lean-generator --rounds 5 --seconds 10 --servers 1 [--mix reads] [--rate 2000]
  *
- * PASS when zktune measures at least 80 % of the capacity, and when p50 and p99 differ by at most 10 % or the phase reports an overloaded
+ * PASS when zktune measures at least 80 % of the capacity, and when p50 and p99 differ by at most 10 % or most turns report an overloaded
  * load generator. The exit code is 1 otherwise.
  */
 import { mkdtempSync, rmSync } from 'node:fs'
@@ -23,8 +23,9 @@ const CAPACITY_RATIO_MIN = 0.8
 const LATENCY_DIFFERENCE_MAX = 0.1
 /** Request rate without --rate, as a share of the smaller capacity: busy, but without a growing queue. */
 const RATE_SHARE = 0.5
-const WARMUP_SECONDS = 3
-const OPEN_WARMUP_MS = 1_000
+const FIRST_WARMUP_MS = 15_000
+/** Before each turn, with the load of the turn. */
+const WARMUP_SECONDS = 0.5
 
 const { values } = parseArgs({
   options: {
@@ -62,6 +63,8 @@ interface Seen {
   readonly clientLimited: string | null
 }
 
+type Pair = readonly [own: Seen, lean: Seen]
+
 const folder = mkdtempSync(join(tmpdir(), 'zktune-lean-'))
 try {
   const program = buildLean(folder)
@@ -80,43 +83,49 @@ try {
 }
 
 async function compare(ensemble: ComparedEnsemble, program: string, mix: Mix): Promise<boolean> {
-  const pairs = async (ratePerSecond: number | null): Promise<[Seen, Seen][]> => {
-    const seen: [Seen, Seen][] = []
-    // The first pair only warms up the server. Then the generators take turns in starting.
+  await using crew = crewOf(ensemble, mix)
+  await crew.open()
+  // Only once: full load before each of its turns would leave the snapshots and garbage of that load to one generator.
+  await crew.run({ name: 'warming up', load: { kind: 'closed' }, durationMs: FIRST_WARMUP_MS })
+  const pairs = async (ratePerSecond: number | null): Promise<Pair[]> => {
+    const seen: Pair[] = []
+    // The first pair only warms up. Then the generators take turns in starting.
     for (let round = 0; round <= rounds; round++) {
-      const isOursFirst = round % 2 === 0
-      const early = isOursFirst ? await ours(ensemble, mix, ratePerSecond, round) : null
+      const early = round % 2 === 0 ? await ours(crew, ratePerSecond) : null
       const theirs = await lean(ensemble, program, mix, ratePerSecond)
-      const own = early ?? (await ours(ensemble, mix, ratePerSecond, round))
+      const own = early ?? (await ours(crew, ratePerSecond))
       if (round > 0) seen.push([own, theirs])
     }
     return seen
   }
-  const closed = await pairs(null)
-  const ratios = closed.map(([own, theirs]) => own.opsPerSecond / theirs.opsPerSecond)
-  const capacity = median(ratios)
-  const [own, theirs] = [0, 1].map((index) => median(closed.map((pair) => (pair[index] as Seen).opsPerSecond)))
-  const rate = Number(values.rate ?? Math.round(RATE_SHARE * Math.min(own ?? 0, theirs ?? 0)))
-  const open = await pairs(rate)
-  const ratioOf = (figure: 'p50' | 'p99'): number => median(open.map(([mine, other]) => mine[figure] / other[figure]))
-  const [p50, p99] = [ratioOf('p50'), ratioOf('p99')]
-  const limited = open.find(([mine]) => mine.clientLimited !== null)?.[0].clientLimited ?? null
-  const isNear = (ratio: number): boolean => Math.abs(ratio - 1) <= LATENCY_DIFFERENCE_MAX
-  const isHeld = capacity >= CAPACITY_RATIO_MIN && ((isNear(p50) && isNear(p99)) || limited !== null)
-  const at = (index: 0 | 1, figure: 'p50' | 'p99'): string =>
-    (median(open.map((pair) => pair[index][figure])) / 1_000).toFixed(3)
   console.log(`\n${mix.name}, ${sessions} x ${inFlight}, ${engine}, ${values.servers} server(s), ${rounds} pairs`)
-  const range = `${Math.min(...ratios).toFixed(2)} to ${Math.max(...ratios).toFixed(2)}`
-  console.log(
-    `  capacity   zktune ${own?.toFixed(0)}/s   lean ${theirs?.toFixed(0)}/s   ratio ${capacity.toFixed(3)} (${range})`,
+  const { rate, isFast } =
+    values.rate === undefined ? judgeCapacity(await pairs(null)) : { rate: Number(values.rate), isFast: true }
+  const open = await pairs(rate)
+  await crew.close()
+  const ratios = (['p50', 'p99'] as const).map((figure) =>
+    printedRatio(`${figure} at ${rate}/s, µs`, open, (seen) => seen[figure]),
   )
-  const cpuUs = (index: 0 | 1): string =>
-    median(closed.map((pair) => (pair[index].cpuSeconds * 1e6) / (pair[index].opsPerSecond * seconds))).toFixed(1)
-  console.log(`  generator CPU per operation   zktune ${cpuUs(0)} µs   lean ${cpuUs(1)} µs`)
-  console.log(`  at ${rate}/s   p50 zktune ${at(0, 'p50')} ms, lean ${at(1, 'p50')} ms, ratio ${p50.toFixed(3)}`)
-  console.log(`  at ${rate}/s   p99 zktune ${at(0, 'p99')} ms, lean ${at(1, 'p99')} ms, ratio ${p99.toFixed(3)}`)
-  console.log(`  load generator overloaded: ${limited ?? 'no'}   ${isHeld ? 'PASS' : 'FAIL'}`)
-  return isHeld
+  const limited = open.filter(([mine]) => mine.clientLimited !== null).length
+  console.log(`  load generator overloaded in ${limited} of ${rounds} pairs`)
+  return isFast && (ratios.every((ratio) => Math.abs(ratio - 1) <= LATENCY_DIFFERENCE_MAX) || limited > rounds / 2)
+}
+
+/** @returns also the rate at which to compare the latency */
+function judgeCapacity(pairs: readonly Pair[]): { readonly rate: number; readonly isFast: boolean } {
+  const ratio = printedRatio('capacity, ops/s', pairs, ({ opsPerSecond }) => opsPerSecond)
+  printedRatio('CPU per operation, µs', pairs, (seen) => (seen.cpuSeconds * 1e6) / (seen.opsPerSecond * seconds))
+  const smaller = median(pairs.map(([own, theirs]) => Math.min(own.opsPerSecond, theirs.opsPerSecond)))
+  return { rate: Math.round(RATE_SHARE * smaller), isFast: ratio >= CAPACITY_RATIO_MIN }
+}
+
+/** Prints the medians of a figure. @returns the median of its ratios */
+function printedRatio(name: string, pairs: readonly Pair[], read: (seen: Seen) => number): number {
+  const ratios = pairs.map(([own, theirs]) => read(own) / read(theirs))
+  const of = (index: 0 | 1): string => median(pairs.map((pair) => read(pair[index]))).toFixed(1)
+  const range = `${Math.min(...ratios).toFixed(2)} to ${Math.max(...ratios).toFixed(2)}`
+  console.log(`  ${name}: zktune ${of(0)}, lean ${of(1)}, ratio ${median(ratios).toFixed(2)} (${range})`)
+  return median(ratios)
 }
 
 async function lean(
@@ -133,12 +142,7 @@ async function lean(
   return { opsPerSecond, cpuSeconds, p50: latencyUs.p50, p99: latencyUs.p99, clientLimited: null }
 }
 
-async function ours(
-  { hosts }: ComparedEnsemble,
-  { name, get, set }: Mix,
-  ratePerSecond: number | null,
-  seed: number,
-): Promise<Seen> {
+function crewOf({ hosts }: ComparedEnsemble, { name, get, set }: Mix): GeneratorCrew {
   const workload: Workload = {
     name,
     mix: { ...(get > 0 ? { get } : {}), ...(set > 0 ? { set } : {}) },
@@ -148,20 +152,19 @@ async function ours(
     keyCount: 1_000,
     shape: plainShape(1_024),
   }
-  const task = { hosts, chroot: '', workload, seed, sessionTimeoutMs: 10_000, tls: null, digest: null, urls: [] }
-  await using crew = GeneratorCrew.start(task, 1)
-  await crew.open()
+  const task = { hosts, chroot: '', workload, seed: 1, sessionTimeoutMs: 10_000, tls: null, digest: null, urls: [] }
+  return GeneratorCrew.start(task, 1)
+}
+
+async function ours(crew: GeneratorCrew, ratePerSecond: number | null): Promise<Seen> {
   const load: CrewPhase['load'] =
     ratePerSecond === null ? { kind: 'closed' } : { kind: 'open', ratePerSecond, arrivals: 'constant' }
-  // At full load, as in `zktune bench`: Node compiles code that runs often.
-  await crew.run({ name: 'warming up', load: { kind: 'closed' }, durationMs: WARMUP_SECONDS * 1_000 })
-  if (ratePerSecond !== null) await crew.run({ name: 'warming up', load, durationMs: OPEN_WARMUP_MS })
+  await crew.run({ name: 'warming up', load, durationMs: WARMUP_SECONDS * 1_000 })
   const { figures, boot } = PhaseFigures.ofBoot(
     await crew.run({ name: 'measuring', load, durationMs: seconds * 1_000 }),
   )
-  await crew.close()
   const { opsPerSecond, latencyUs, errors, clientLimited } = figures.result()
-  if (Object.keys(errors).length > 0) throw new Error(`${name}: ${JSON.stringify(errors)}`)
+  if (Object.keys(errors).length > 0) throw new Error(`requests failed: ${JSON.stringify(errors)}`)
   const cpuSeconds = boot.generators.reduce((sum, each) => sum + each.cpuSeconds, 0)
   return { opsPerSecond, cpuSeconds, p50: latencyUs.p50 ?? NaN, p99: latencyUs.p99 ?? NaN, clientLimited }
 }

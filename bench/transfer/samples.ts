@@ -1,0 +1,68 @@
+/** Measures every configuration with every workload, on one engine. */
+import { readShippedProfiles } from '../../src/cli/profile-files.ts'
+import type { Prng } from '../../src/kernel/prng.ts'
+import type * as Warm from '../../src/measure/warm-ensemble.ts'
+import { ProfileLibrary } from '../../src/profile/library.ts'
+import { planOf } from '../../src/profile/plan-of.ts'
+import { overlaidPlan } from '../../src/profile/plan-overlay.ts'
+import type * as Trials from '../../src/tune/trial.ts'
+import type { Engine } from '../engines.ts'
+import type { NamedSettings } from './configurations.ts'
+
+export interface Sample {
+  readonly workload: string
+  readonly configuration: string
+  /** Empty when the trial failed. */
+  readonly metrics: Trials.Metrics
+}
+
+export interface RoundTask {
+  readonly engine: Engine
+  readonly configurations: readonly NamedSettings[]
+  readonly workloads: readonly string[]
+  readonly flags: Readonly<Record<'duration' | 'profile' | 'heap', string>>
+  readonly prng: Prng
+}
+
+/**
+ * For the first workload, and for later ones. Apache servers keep getting faster for minutes, so each configuration has new servers, and is
+ * measured at the same age.
+ */
+const WARMUPS = { builtin: ['2s', '2s'], apache: ['15s', '3s'] } as const
+
+export async function measureRound({ engine, configurations, workloads, flags, prng }: RoundTask): Promise<Sample[]> {
+  const { runTrial } = (await built('tune/trial')) as typeof Trials
+  const { WarmEnsemble } = (await built('measure/warm-ensemble')) as typeof Warm
+  const library = ProfileLibrary.read(readShippedProfiles())
+  const { duration, profile, heap } = flags
+  const own = engine === 'apache' ? { heap } : {}
+  const samples: Sample[] = []
+  for (const { name, settings } of prng.shuffle([...configurations])) {
+    await using servers = new WarmEnsemble()
+    const opens = engine === 'apache' ? { opens: servers.open.bind(servers) } : {}
+    for (const [index, workload] of workloads.entries()) {
+      const warmup = WARMUPS[engine][index === 0 ? 0 : 1]
+      const plan = planOf({
+        library,
+        profiles: [
+          { flag: '--profile', profile },
+          { flag: '--workload', profile: workload },
+        ],
+        config: null,
+        flags: { engine, duration, warmup, closed: true, seed: '1', ...own },
+        freshSeed: 1,
+      })
+      const trial = await runTrial(overlaidPlan(plan, settings, name), { probesDisks: false, ...opens })
+      const metrics = trial.kind === 'measured' ? trial.metrics : {}
+      const outcome = trial.kind === 'measured' ? `${Math.round(metrics['all.opsPerSecond'] ?? 0)} ops/s` : trial.what
+      console.log(`${engine} ${workload} ${name}: ${outcome} (${Math.round(trial.tookMs / 1_000)} s)`)
+      samples.push({ workload, configuration: name, metrics })
+    }
+  }
+  return samples
+}
+
+/** Modules of the build start their processes as for users, without seconds for compiling TypeScript. */
+function built(module: string): Promise<unknown> {
+  return import(new URL(`../../dist/${module}.js`, import.meta.url).href)
+}
