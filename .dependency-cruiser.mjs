@@ -1,138 +1,183 @@
-/** Which folder of src/ may import which. A new arrow is a reviewed change to this file. */
+/**
+ * The import map of src/, on two levels. Folders and their subfolders are listed lowest first. A subfolder may import
+ * `base/kernel`, `base/text` and the entries of its list. An entry is a whole lower folder, or a subfolder that stands
+ * earlier in the map. A new entry is a reviewed change to this file.
+ */
 export const mayImport = {
-  kernel: [],
-  text: [],
-  protocol: ['kernel'],
-  sasl: ['kernel'],
-  paxos: ['kernel'],
-  storage: ['kernel'],
-  io: ['kernel'],
-  zoocfg: ['kernel'],
-  kubernetes: ['kernel', 'text'],
-  stats: ['kernel'],
-  audit: [],
-  profile: ['kernel', 'zoocfg'],
-  trace: ['kernel', 'io', 'profile'],
-  tree: ['kernel', 'protocol'],
-  client: ['kernel', 'protocol', 'sasl'],
-  server: ['kernel', 'protocol', 'sasl', 'paxos', 'tree', 'storage', 'zoocfg'],
-  'server-process': ['kernel', 'sasl', 'zoocfg', 'server', 'io'],
-  fsck: ['kernel', 'io', 'zoocfg', 'paxos', 'tree', 'storage', 'server'],
-  learn: ['kernel', 'io', 'client', 'protocol', 'stats', 'profile', 'trace', 'tree', 'fsck'],
-  load: ['kernel', 'protocol', 'sasl', 'stats', 'profile', 'trace', 'client', 'io'],
-  ensemble: ['kernel', 'protocol', 'sasl', 'zoocfg', 'profile', 'client', 'io', 'server-process'],
-  fault: ['kernel', 'profile', 'ensemble'],
-  verify: ['kernel', 'protocol', 'sasl', 'profile', 'audit', 'client', 'io', 'ensemble', 'fault'],
-  measure: [
-    'kernel',
-    'text',
-    'stats',
-    'zoocfg',
-    'profile',
-    'client',
-    'io',
-    'load',
-    'server-process',
-    'ensemble',
-    'fault',
-  ],
-  agent: ['kernel', 'io', 'profile', 'load', 'ensemble', 'fault', 'measure'],
-  hosts: ['kernel', 'io', 'sasl', 'zoocfg', 'profile', 'load', 'ensemble', 'measure', 'agent'],
-  tune: ['kernel', 'stats', 'zoocfg', 'profile', 'measure', 'io', 'text'],
-  report: ['kernel', 'text', 'stats', 'zoocfg', 'profile', 'measure', 'tune', 'fsck', 'learn', 'audit', 'verify'],
-  cli: [
-    'kernel',
-    'text',
-    'io',
-    'stats',
-    'zoocfg',
-    'kubernetes',
-    'profile',
-    'fsck',
-    'trace',
-    'learn',
-    'server-process',
-    'ensemble',
-    'fault',
-    'audit',
-    'verify',
-    'measure',
-    'agent',
-    'hosts',
-    'tune',
-    'report',
-  ],
-  sim: ['kernel', 'protocol', 'paxos', 'tree', 'storage', 'client', 'server', 'zoocfg'],
+  base: {
+    kernel: [],
+    text: [],
+    stats: [],
+    io: [],
+  },
+  protocol: {
+    wire: [],
+    sasl: [],
+    client: ['protocol/wire', 'protocol/sasl'],
+  },
+  config: {
+    catalogue: [],
+    zoocfg: ['config/catalogue'],
+    formats: ['config/catalogue', 'config/zoocfg'],
+    lint: ['config/catalogue', 'config/zoocfg', 'config/formats'],
+    explain: ['config/catalogue', 'config/zoocfg', 'config/lint'],
+    profile: ['config/catalogue', 'config/zoocfg', 'config/lint'],
+    files: ['base/io', 'config/catalogue', 'config/zoocfg', 'config/formats', 'config/lint', 'config/profile'],
+  },
+  engine: {
+    paxos: [],
+    tree: ['protocol/wire'],
+    storage: [],
+    server: ['protocol/wire', 'protocol/sasl', 'config/zoocfg', 'engine/paxos', 'engine/tree', 'engine/storage'],
+    process: ['base/io', 'protocol/sasl', 'config/catalogue', 'config/zoocfg', 'engine/server'],
+  },
+  harness: {
+    ensemble: ['base/io', 'protocol', 'config/catalogue', 'config/zoocfg', 'config/profile', 'engine/process'],
+    fault: ['config/profile', 'harness/ensemble'],
+    load: ['base', 'protocol', 'config/profile'],
+    measure: [
+      'base',
+      'protocol/client',
+      'config/profile',
+      'engine/process',
+      'harness/ensemble',
+      'harness/fault',
+      'harness/load',
+    ],
+    trial: ['base', 'config/profile', 'harness/ensemble', 'harness/measure'],
+    hosts: [
+      'base',
+      'protocol/sasl',
+      'config/zoocfg',
+      'config/profile',
+      'harness/ensemble',
+      'harness/fault',
+      'harness/load',
+      'harness/measure',
+    ],
+  },
+  tools: {
+    compare: ['base/stats', 'config', 'harness/measure', 'harness/trial'],
+    recommend: ['base/stats', 'config', 'harness/measure', 'harness/trial'],
+    verify: ['base', 'protocol', 'config/profile', 'harness/ensemble', 'harness/fault'],
+    fsck: ['base', 'config/zoocfg', 'engine'],
+    learn: ['base', 'protocol', 'config/profile', 'engine/tree', 'harness/load', 'tools/fsck'],
+  },
+  report: {
+    document: [],
+    config: ['config', 'report/document'],
+    bench: ['base/stats', 'config', 'harness/measure', 'report/document', 'report/config'],
+    compare: ['config', 'tools/compare', 'report/document', 'report/config', 'report/bench'],
+    recommend: ['config', 'harness/measure', 'harness/trial', 'tools/recommend', 'report/document', 'report/config'],
+    runs: ['config', 'harness/measure', 'tools/compare', 'report/document', 'report/config', 'report/bench'],
+    servers: ['report/document', 'report/config'],
+    verify: ['config', 'tools/verify', 'tools/fsck', 'report/document'],
+    workload: ['tools/learn', 'report/document'],
+  },
+  cli: {
+    shell: ['base', 'config', 'harness', 'tools', 'report'],
+    plan: ['base', 'config', 'harness', 'cli/shell'],
+    config: command(),
+    bench: command(),
+    compare: command('tools/compare'),
+    recommend: command('tools/recommend', 'cli/config'),
+    runs: command('cli/compare'),
+    servers: command('engine/process'),
+    hosts: command(),
+    verify: command('tools/verify', 'tools/fsck'),
+    workload: command('engine/process', 'tools/learn'),
+    program: command(
+      ...['config', 'bench', 'compare', 'recommend', 'runs', 'servers', 'hosts', 'verify', 'workload'].map(
+        (name) => `cli/${name}`,
+      ),
+    ),
+  },
 }
 
-const within = (folders) => `^src/(${folders.join('|')})/`
-const mayUseNode = [
-  'io',
-  'fsck',
-  'trace',
-  'learn',
-  'server-process',
-  'load',
-  'ensemble',
-  'fault',
-  'verify',
-  'measure',
-  'agent',
-  'hosts',
-  'cli',
-]
-const mayUsePureNode = ['storage', 'tree', 'server']
+function command(...more) {
+  return ['base', 'config', 'harness', 'report', 'cli/shell', 'cli/plan', ...more]
+}
+
+const within = (paths) => `^src/(${paths.join('|')})/`
+const folders = Object.keys(mayImport)
+const subfolders = folders.flatMap((folder) =>
+  Object.entries(mayImport[folder]).map(([name, entries]) => ({ path: `${folder}/${name}`, entries })),
+)
+const paths = subfolders.map(({ path }) => path)
+
+const mayUseNode = ['base/io', 'config/files', 'engine/process', 'harness', 'tools/(verify|fsck|learn)', 'cli']
+const mayUsePureNode = ['protocol/sasl', 'engine/(storage|tree|server)']
 
 export default {
   forbidden: [
-    ...Object.entries(mayImport).map(([folder, below]) => ({
-      name: `${folder}-imports-only-what-the-map-allows`,
-      severity: 'error',
+    ...folders.slice(0, -1).map((folder, index) => ({
+      name: `${folder}-imports-no-higher-folder`,
       from: { path: within([folder]) },
-      to: { path: '^src/', pathNot: within([folder, ...below]) },
+      to: { path: within(folders.slice(index + 1)) },
+    })),
+    ...subfolders.slice(0, -1).map(({ path }, index) => ({
+      name: `${path}-imports-no-later-subfolder`,
+      from: { path: within([path]) },
+      to: { path: within(paths.slice(index + 1)) },
+    })),
+    ...subfolders.map(({ path, entries }) => ({
+      name: `${path}-imports-only-what-the-map-allows`,
+      from: { path: within([path]) },
+      to: { path: '^src/', pathNot: within([path, 'base/kernel', 'base/text', ...entries]) },
     })),
     {
+      name: 'every-file-is-in-a-subfolder-of-the-map',
+      module: {
+        path: '^src/',
+        pathNot: [within(paths), '^src/(index|cli/[^/]+)\\.ts$'],
+        numberOfDependentsLessThan: 100,
+      },
+      from: {},
+    },
+    {
       name: 'no-cycles',
-      severity: 'error',
       from: { path: '^src/' },
       to: { circular: true },
     },
     {
       name: 'node-builtins-only-in-the-shell',
-      severity: 'error',
-      from: { path: '^src/[^/]+/', pathNot: within([...mayUseNode, ...mayUsePureNode]) },
+      from: {
+        path: '^src/[^/]+/',
+        pathNot: within([...mayUseNode, ...mayUsePureNode]),
+      },
       to: { dependencyTypes: ['core'] },
     },
     {
-      name: 'only-deterministic-builtins-in-storage-tree-and-server',
-      severity: 'error',
+      name: 'no-node-builtins-in-the-pure-parts-of-the-shell',
+      from: { path: within(['harness/hosts/kubernetes', 'tools/verify/audit']) },
+      to: { dependencyTypes: ['core'] },
+    },
+    {
+      name: 'only-deterministic-builtins-in-simulated-code',
       from: { path: within(mayUsePureNode) },
       to: { dependencyTypes: ['core'], pathNot: '^(node:)?(zlib|crypto)$' },
     },
     {
-      name: 'report-takes-only-types-from-below',
-      severity: 'error',
+      // Code that starts processes or reads files must not load with a report.
+      name: 'report-takes-only-types-from-the-shell',
       from: { path: within(['report']) },
       to: {
-        path: within(['measure', 'tune', 'fsck', 'learn', 'audit', 'verify', 'profile', 'zoocfg', 'stats']),
-        // Text, and no calculation.
-        pathNot: '^src/profile/command-flags\\.ts$',
+        path: within(mayUseNode),
+        pathNot: '^src/harness/measure/(metric|disk-probe)\\.ts$',
         dependencyTypesNot: ['type-only'],
       },
     },
     {
       name: 'server-takes-only-the-shape-of-settings',
-      severity: 'error',
-      from: { path: within(['server']) },
-      to: { path: within(['zoocfg']), dependencyTypesNot: ['type-only'] },
+      from: { path: within(['engine/server']) },
+      to: { path: within(['config']), dependencyTypesNot: ['type-only'] },
     },
     {
-      name: 'index-joins-all-but-cli-and-sim',
-      severity: 'error',
+      name: 'the-library-does-not-import-the-command-line',
       from: { path: '^src/index\\.ts$' },
-      to: { path: within(['cli', 'sim']) },
+      to: { path: within(['cli']) },
     },
-  ],
+  ].map((rule) => ({ ...rule, severity: 'error' })),
   options: {
     tsConfig: { fileName: 'tsconfig.json' },
     tsPreCompilationDeps: true,

@@ -14,11 +14,11 @@ import { dirname } from 'node:path'
 
 /** A relative path, so that a compiler in a parent folder is never used. */
 const COMPILER = 'node_modules/typescript/bin/tsc'
-const BUNDLED = ['server-process/server-main', 'load/generator-main']
+const BUNDLED = ['engine/process/server-main', 'harness/load/generator-main']
 const CHUNKS = 'chunks'
 const UPLOT = 'node_modules/uplot'
-/** Runs in a browser. `src/cli/page-assets.ts` reads the result. */
-const PAGE = 'report/html/browser/page'
+/** Runs in a browser. `src/cli/shell/page-assets.ts` reads the result. */
+const PAGE = 'report/document/html/browser/page'
 
 const isPreparing = process.argv.includes('--prepare')
 

@@ -6,10 +6,15 @@
  * Expected: agreement in at least 9 of 10 pairs. On a busy machine, disagreement may come from the machine.
  */
 import { parseArgs } from 'node:util'
-import { readPlan } from '../src/cli/plan-source.ts'
-import type { BenchResult } from '../src/measure/bench-result.ts'
-import { runBench } from '../src/measure/run-bench.ts'
-import { REPRODUCTION_RULE, reproductionOf, reproducedFigures, type Reproduction } from '../src/measure/reproduction.ts'
+import { readPlan } from '../src/cli/plan/plan-source.ts'
+import type { BenchResult } from '../src/harness/measure/bench-result.ts'
+import { runBench } from '../src/harness/measure/run-bench.ts'
+import {
+  REPRODUCTION_RULE,
+  reproductionOf,
+  reproducedFigures,
+  type Reproduction,
+} from '../src/harness/measure/reproduction.ts'
 
 const { values } = parseArgs({
   options: {

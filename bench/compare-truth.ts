@@ -16,14 +16,14 @@
 import { writeFileSync } from 'node:fs'
 import { loadavg, tmpdir } from 'node:os'
 import { parseArgs } from 'node:util'
-import { readArms } from '../src/cli/arm-source.ts'
-import type { CompareFlags } from '../src/cli/options.ts'
-import { throwFaults, type Fault } from '../src/kernel/faults.ts'
-import { probeFolder } from '../src/measure/disk-probe.ts'
-import type { PairedVerdict } from '../src/stats/paired-verdict.ts'
-import { comparedMetric } from '../src/tune/compared-metric.ts'
-import type { ComparedFigure, CompareResult } from '../src/tune/compare-result.ts'
-import { runCompare } from '../src/tune/run-compare.ts'
+import { readArms } from '../src/cli/compare/arm-source.ts'
+import type { CompareFlags } from '../src/cli/shell/options.ts'
+import { throwFaults, type Fault } from '../src/base/kernel/faults.ts'
+import { probeFolder } from '../src/harness/measure/disk-probe.ts'
+import type { PairedVerdict } from '../src/base/stats/paired-verdict.ts'
+import { comparedMetric } from '../src/tools/compare/compared-metric.ts'
+import type { ComparedFigure, CompareResult } from '../src/tools/compare/compare-result.ts'
+import { runCompare } from '../src/tools/compare/run-compare.ts'
 
 const MIN_EFFECT = 0.05
 const QUESTIONS = ['same', 'force-sync', 'batched-sync'] as const

@@ -1,12 +1,12 @@
 /** The two engines that benchmarks compare, each started as users start it. */
 import { spawnSync } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
-import { apacheEngine } from '../src/ensemble/apache/apache-engine.ts'
-import { findZooKeeper } from '../src/ensemble/apache/find-zookeeper.ts'
-import { builtinEngine, type LocalEngine } from '../src/ensemble/local-engine.ts'
-import { startLocalEnsemble } from '../src/ensemble/start-ensemble.ts'
-import type { ServerEvent } from '../src/ensemble/server-event.ts'
-import { parseSizeBytes } from '../src/kernel/quantity.ts'
+import { apacheEngine } from '../src/harness/ensemble/apache/apache-engine.ts'
+import { findZooKeeper } from '../src/harness/ensemble/apache/find-zookeeper.ts'
+import { builtinEngine, type LocalEngine } from '../src/harness/ensemble/local-engine.ts'
+import { startLocalEnsemble } from '../src/harness/ensemble/start-ensemble.ts'
+import type { ServerEvent } from '../src/harness/ensemble/server-event.ts'
+import { parseSizeBytes } from '../src/base/kernel/quantity.ts'
 
 export const ENGINES = ['builtin', 'apache'] as const
 export type Engine = (typeof ENGINES)[number]
@@ -73,4 +73,4 @@ async function engineOf(engine: Engine, { heap = '1GiB' }: CompareOptions): Prom
 }
 
 const ROOT = fileURLToPath(new URL('..', import.meta.url))
-const BUILT_SERVER = new URL('../dist/server-process/server-main.js', import.meta.url)
+const BUILT_SERVER = new URL('../dist/engine/process/server-main.js', import.meta.url)

@@ -7,7 +7,7 @@
 import tls, { type ConnectionOptions } from 'node:tls'
 import { parseArgs } from 'node:util'
 import { startEnsemble } from '../src/index.ts'
-import { median } from '../src/stats/quantile.ts'
+import { median } from '../src/base/stats/quantile.ts'
 import { ENGINES, prepareEngines } from './engines.ts'
 
 const PARALLEL = 8

@@ -9,8 +9,8 @@ import { setTimeout as delay } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
 
-import { shareReads } from '../src/io/shared-reads.ts'
-import { quantile } from '../src/stats/quantile.ts'
+import { shareReads } from '../src/base/io/shared-reads.ts'
+import { quantile } from '../src/base/stats/quantile.ts'
 
 const WAYS = {
   events: 'data events, new buffer for each read',

@@ -11,11 +11,11 @@ import os from 'node:os'
 import path from 'node:path'
 import { setTimeout } from 'node:timers/promises'
 import { parseArgs } from 'node:util'
-import { fileSystemType } from '../src/io/file-system-type.ts'
-import { RealClock } from '../src/io/real-clock.ts'
-import { RealDisk } from '../src/io/real-disk.ts'
-import { LogGroup } from '../src/storage/log-group.ts'
-import { openLog } from '../src/storage/write-ahead-log.ts'
+import { fileSystemType } from '../src/base/io/file-system-type.ts'
+import { RealClock } from '../src/base/io/real-clock.ts'
+import { RealDisk } from '../src/base/io/real-disk.ts'
+import { LogGroup } from '../src/engine/storage/log-group.ts'
+import { openLog } from '../src/engine/storage/write-ahead-log.ts'
 
 const DEPTHS = [1, 16, 256, 1024]
 const SEGMENT_BYTES = 64 * 1024 * 1024

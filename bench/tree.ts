@@ -2,19 +2,19 @@
  * CPU cost of the data tree alone, on one core, without network or disk: `npm run bench -- tree`. Prints µs of CPU time per applied command
  * and per read, including the response. CPU time is hardly affected by other load on the machine.
  */
-import { ByteReader, ByteWriter } from '../src/kernel/bytes.ts'
-import { OPEN_ACL } from '../src/protocol/acl.ts'
-import { writeCreateRequest } from '../src/protocol/create.ts'
-import { writeGetDataRequest } from '../src/protocol/get-data.ts'
-import { OpCode } from '../src/protocol/op-code.ts'
-import { writeSetDataRequest } from '../src/protocol/set-data.ts'
-import { encodeCommand, patchCommandTime, tryEncodeIds, NO_IDS } from '../src/tree/command.ts'
-import { encodeCreateSession } from '../src/tree/create-session.ts'
-import { DataTree } from '../src/tree/data-tree.ts'
-import { loadTree } from '../src/tree/load-tree.ts'
-import { writeOutcome } from '../src/tree/outcome.ts'
-import { executeRead, type Reader } from '../src/tree/reads.ts'
-import { serialiseTree } from '../src/tree/serialise-tree.ts'
+import { ByteReader, ByteWriter } from '../src/base/kernel/bytes.ts'
+import { OPEN_ACL } from '../src/protocol/wire/acl.ts'
+import { writeCreateRequest } from '../src/protocol/wire/create.ts'
+import { writeGetDataRequest } from '../src/protocol/wire/get-data.ts'
+import { OpCode } from '../src/protocol/wire/op-code.ts'
+import { writeSetDataRequest } from '../src/protocol/wire/set-data.ts'
+import { encodeCommand, patchCommandTime, tryEncodeIds, NO_IDS } from '../src/engine/tree/command.ts'
+import { encodeCreateSession } from '../src/engine/tree/operations/create-session.ts'
+import { DataTree } from '../src/engine/tree/data-tree.ts'
+import { loadTree } from '../src/engine/tree/snapshot/load-tree.ts'
+import { writeOutcome } from '../src/engine/tree/outcome.ts'
+import { executeRead, type Reader } from '../src/engine/tree/operations/reads.ts'
+import { serialiseTree } from '../src/engine/tree/snapshot/serialise-tree.ts'
 
 const ZNODES = 100_000
 const DATA = Buffer.alloc(1024, 7)

@@ -6,16 +6,16 @@
  * Self time of V8's sampling profiler. `node` is JavaScript inside Node (streams, timers, buffers), `native` is what it calls (socket and
  * file system calls, transfer to the thread pool), `gc` is the garbage collector.
  */
-import { plainShape } from '../src/profile/workload-shape.ts'
+import { plainShape } from '../src/config/profile/workload-shape.ts'
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
-import { startEnsemble } from '../src/ensemble/start-ensemble.ts'
-import { GeneratorCrew } from '../src/measure/generator-crew.ts'
-import { PhaseFigures } from '../src/measure/phase-figures.ts'
-import { cpuSecondsOf } from '../src/io/process-totals.ts'
-import type { OperationKind } from '../src/profile/plan.ts'
+import { startEnsemble } from '../src/harness/ensemble/start-ensemble.ts'
+import { GeneratorCrew } from '../src/harness/measure/generator-crew.ts'
+import { PhaseFigures } from '../src/harness/measure/phase-figures.ts'
+import { cpuSecondsOf } from '../src/base/io/process-totals.ts'
+import type { OperationKind } from '../src/config/profile/plan.ts'
 
 interface Load {
   readonly operations: number
@@ -154,7 +154,9 @@ function sumBy(profiles: readonly Profile[], nameOf: (frame: Frame) => string): 
 }
 
 function folderOf({ functionName, url }: Frame): string {
-  const sourceFolder = url.startsWith(ROOT) ? /^(?:src|dist)\/([a-z]+)\//.exec(url.slice(ROOT.length))?.[1] : undefined
+  const sourceFolder = url.startsWith(ROOT)
+    ? /^(?:src|dist)\/[a-z]+\/([a-z]+)\//.exec(url.slice(ROOT.length))?.[1]
+    : undefined
   if (sourceFolder !== undefined) return sourceFolder
   // Inspector activity: starting and stopping the profile.
   if (functionName === '(idle)' || functionName === 'dispatch') return 'idle'

@@ -8,17 +8,9 @@ import { describe, expect, test } from 'vitest'
 const ROOT = fileURLToPath(new URL('..', import.meta.url))
 
 const PURE_FOLDERS = [
-  'kernel',
-  'protocol',
-  'paxos',
-  'tree',
-  'zoocfg',
-  'kubernetes',
-  'profile',
-  'stats',
-  'audit',
-  'report',
-  'text',
+  ...['base/kernel', 'base/stats', 'base/text', 'protocol/wire', 'protocol/sasl', 'engine/paxos', 'engine/tree'],
+  ...['catalogue', 'zoocfg', 'formats', 'lint', 'explain', 'profile'].map((name) => `config/${name}`),
+  ...['harness/hosts/kubernetes', 'tools/verify/audit', 'report'],
 ]
 
 /** Sources of non-determinism: clocks, randomness, timers, promises and the process. */
@@ -37,7 +29,6 @@ const IMPURE_NAMES = new Set([
 ])
 
 function filesUnder(folder: string, skipped: readonly string[] = []): string[] {
-  if (!existsSync(folder)) return []
   return readdirSync(folder).flatMap((name) => {
     const path = join(folder, name)
     if (skipped.includes(name)) return []
@@ -81,7 +72,7 @@ describe('pure folders', () => {
         impureUses(readFileSync(path, 'utf8')).map((use) => `${relative(ROOT, path)}:${use}`),
       )
       // The Http port uses the types of the Fetch standard, which include promises. A type alone is harmless.
-      expect(found.filter((use) => !/^src\/kernel\/ports\.ts:\d+: Promise$/.test(use))).toEqual([])
+      expect(found.filter((use) => !/^src\/base\/kernel\/ports\.ts:\d+: Promise$/.test(use))).toEqual([])
     })
   }
 
@@ -103,9 +94,9 @@ describe('the process', () => {
   const entries = [
     'cli/main.ts',
     'cli/run-process.ts',
-    'server-process/server-main.ts',
-    'ensemble/apache/watchdog-main.ts',
-    'load/generator-main.ts',
+    'engine/process/server-main.ts',
+    'harness/ensemble/apache/watchdog-main.ts',
+    'harness/load/generator-main.ts',
   ]
 
   test('is used for output and exit only by the entry files', () => {

@@ -11,12 +11,12 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
-import type { CrewPhase, GeneratorCrew } from '../../src/measure/generator-crew.ts'
-import { PhaseFigures } from '../../src/measure/phase-figures.ts'
-import type { Workload } from '../../src/profile/plan.ts'
-import { plainShape } from '../../src/profile/workload-shape.ts'
-import { median } from '../../src/stats/quantile.ts'
-import { hodgesLehmann, signedRankInterval } from '../../src/stats/signed-rank.ts'
+import type { CrewPhase, GeneratorCrew } from '../../src/harness/measure/generator-crew.ts'
+import { PhaseFigures } from '../../src/harness/measure/phase-figures.ts'
+import type { Workload } from '../../src/config/profile/plan.ts'
+import { plainShape } from '../../src/config/profile/workload-shape.ts'
+import { median } from '../../src/base/stats/quantile.ts'
+import { hodgesLehmann, signedRankInterval } from '../../src/base/stats/signed-rank.ts'
 import { built, ENGINES, prepareEngines, startEngine, type ComparedEnsemble, type Engine } from '../engines.ts'
 import { buildLean, runLean, type LeanLoad } from './lean.ts'
 
@@ -159,7 +159,7 @@ async function crewOf({ hosts }: ComparedEnsemble, { name, get, set }: Mix): Pro
     shape: plainShape(1_024),
   }
   const task = { hosts, chroot: '', workload, seed: 1, sessionTimeoutMs: 10_000, tls: null, digest: null, urls: [] }
-  const crews = (await built('measure/generator-crew')) as { GeneratorCrew: typeof GeneratorCrew }
+  const crews = (await built('harness/measure/generator-crew')) as { GeneratorCrew: typeof GeneratorCrew }
   return crews.GeneratorCrew.start(task, 1)
 }
 

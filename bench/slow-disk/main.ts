@@ -11,7 +11,7 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
 
-import { parseDurationMs } from '../../src/kernel/quantity.ts'
+import { parseDurationMs } from '../../src/base/kernel/quantity.ts'
 
 const SOURCE = fileURLToPath(new URL('slow-disk.c', import.meta.url))
 const BENCH = fileURLToPath(new URL('../main.ts', import.meta.url))

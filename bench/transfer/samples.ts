@@ -1,11 +1,11 @@
 /** Measures every configuration with every workload, on one engine. */
-import { readShippedProfiles } from '../../src/cli/profile-files.ts'
-import type { Prng } from '../../src/kernel/prng.ts'
-import type * as Warm from '../../src/measure/warm-ensemble.ts'
-import { ProfileLibrary } from '../../src/profile/library.ts'
-import { planOf } from '../../src/profile/plan-of.ts'
-import { overlaidPlan } from '../../src/profile/plan-overlay.ts'
-import type * as Trials from '../../src/tune/trial.ts'
+import { readShippedProfiles } from '../../src/config/files/profile-files.ts'
+import type { Prng } from '../../src/base/kernel/prng.ts'
+import type * as Warm from '../../src/harness/trial/warm-ensemble.ts'
+import { ProfileLibrary } from '../../src/config/profile/library.ts'
+import { planOf } from '../../src/config/profile/plan-of.ts'
+import { overlaidPlan } from '../../src/config/profile/plan-overlay.ts'
+import type * as Trials from '../../src/harness/trial/trial.ts'
 import { built, type Engine } from '../engines.ts'
 import type { NamedSettings } from './configurations.ts'
 
@@ -31,8 +31,8 @@ export interface RoundTask {
 const WARMUPS = { builtin: ['2s', '2s'], apache: ['steady', '8s'] } as const
 
 export async function measureRound({ engine, configurations, workloads, flags, prng }: RoundTask): Promise<Sample[]> {
-  const { runTrial } = (await built('tune/trial')) as typeof Trials
-  const { WarmEnsemble } = (await built('measure/warm-ensemble')) as typeof Warm
+  const { runTrial } = (await built('harness/trial/trial')) as typeof Trials
+  const { WarmEnsemble } = (await built('harness/trial/warm-ensemble')) as typeof Warm
   const library = ProfileLibrary.read(readShippedProfiles())
   const { duration, profile, heap } = flags
   const own = engine === 'apache' ? { heap } : {}

@@ -7,8 +7,8 @@
  */
 import { parseArgs } from 'node:util'
 
-import { Prng } from '../../src/kernel/prng.ts'
-import { quantile } from '../../src/stats/quantile.ts'
+import { Prng } from '../../src/base/kernel/prng.ts'
+import { quantile } from '../../src/base/stats/quantile.ts'
 import { bayesian } from './families/bayesian.ts'
 import { cmaEs } from './families/cma-es.ts'
 import { forest } from './families/forest.ts'

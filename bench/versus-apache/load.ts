@@ -1,6 +1,6 @@
-import { GeneratorCrew } from '../../src/measure/generator-crew.ts'
-import { PhaseFigures } from '../../src/measure/phase-figures.ts'
-import { cpuSecondsOf } from '../../src/io/process-totals.ts'
+import { GeneratorCrew } from '../../src/harness/measure/generator-crew.ts'
+import { PhaseFigures } from '../../src/harness/measure/phase-figures.ts'
+import { cpuSecondsOf } from '../../src/base/io/process-totals.ts'
 import type { ComparedEnsemble } from '../engines.ts'
 import type { Cell } from './cells.ts'
 

@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 import { startsEnsemble } from './starts-ensemble.ts'
-import { Progress } from './progress.ts'
-import { terminalOf } from './terminal.ts'
+import { Progress } from './shell/progress.ts'
+import { terminalOf } from './shell/terminal.ts'
 
 // Only what the first progress line needs is imported here; everything else loads after it is on the screen.
 

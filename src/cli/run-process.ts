@@ -1,14 +1,14 @@
 import { readFileSync } from 'node:fs'
 
-import { ZktuneError } from '../kernel/errors.ts'
-import { EXIT } from './failure.ts'
-import { Interrupt, onlyReads } from './interrupt.ts'
-import { watchNpmParent } from './npm-parent.ts'
-import type { Progress } from './progress.ts'
+import { ZktuneError } from '../base/kernel/errors.ts'
+import { EXIT } from './shell/failure.ts'
+import { Interrupt, onlyReads } from './shell/interrupt.ts'
+import { watchNpmParent } from './shell/npm-parent.ts'
+import type { Progress } from './shell/progress.ts'
 import { reportFailure, runCli } from './run.ts'
-import type { Shell } from './shell.ts'
-import { terminalOf } from './terminal.ts'
-import type { Environment } from './terminal.ts'
+import type { Shell } from './shell/shell.ts'
+import { terminalOf } from './shell/terminal.ts'
+import type { Environment } from './shell/terminal.ts'
 
 export interface ProcessContext {
   /** The words after `zktune`. */

@@ -1,14 +1,14 @@
 import { CommanderError } from 'commander'
 
-import { didYouMean } from '../kernel/did-you-mean.ts'
-import { ZktuneError } from '../kernel/errors.ts'
-import { annotation, isOnGitHub } from './github.ts'
-import { COMMANDS } from './program/examples.ts'
-import type { ExitCode } from './failure.ts'
-import { EXIT, exitCodeOf, failureJson, failuresOf, failureText, stackText } from './failure.ts'
+import { didYouMean } from '../base/kernel/did-you-mean.ts'
+import { ZktuneError } from '../base/kernel/errors.ts'
+import { annotation, isOnGitHub } from './shell/github.ts'
+import { COMMANDS } from './shell/examples.ts'
+import type { ExitCode } from './shell/failure.ts'
+import { EXIT, exitCodeOf, failureJson, failuresOf, failureText, stackText } from './shell/failure.ts'
 import { buildProgram, SHORT_HELP } from './program/program.ts'
-import type { AppliedSetting } from './settings.ts'
-import type { Shell } from './shell.ts'
+import type { AppliedSetting } from './shell/settings.ts'
+import type { Shell } from './shell/shell.ts'
 
 /** Codes that commander throws after it has printed help or the version. */
 const ANSWERED = ['commander.helpDisplayed', 'commander.help', 'commander.version']
@@ -41,7 +41,7 @@ export async function runCli(context: CliContext): Promise<ExitCode> {
     const program = buildProgram({ shell, version: versionText, onDone: (done) => (code = done) })
     program.hook('preAction', async (_, command) => {
       // Not needed for help and most usage errors, which should appear quickly.
-      const { applySettings } = await import('./settings.ts')
+      const { applySettings } = await import('./shell/settings.ts')
       applied.push(
         ...applySettings(program, command, { environment: shell.environment, folder: folder ?? process.cwd() }),
       )
@@ -65,7 +65,7 @@ function noCommand(words: readonly string[]): ZktuneError {
 
 /** Versions of zktune, the engines and Node. */
 async function allVersions({ version, environment }: Shell): Promise<string> {
-  const { apacheVersions } = await import('../ensemble/apache/apache-engine.ts')
+  const { apacheVersions } = await import('../harness/ensemble/apache/apache-engine.ts')
   return [
     `zktune ${version}`,
     `engine builtin ${version}`,

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 
-import { cgroupCores, cgroupMemoryBytes } from '../../src/io/cgroup.ts'
+import { cgroupCores, cgroupMemoryBytes } from '../../src/base/io/cgroup.ts'
 
 let root: string
 

@@ -7,11 +7,11 @@ test('main.ts imports only what the first progress line needs', () => {
     const text = readFileSync(new URL(`../../src/cli/${file}`, import.meta.url), 'utf8')
     return [...text.matchAll(/^import (?!type).* from '(.*)'$/gm)].map(([, path]) => path ?? '')
   }
-  expect(loadedBy('main.ts')).toEqual(['./starts-ensemble.ts', './progress.ts', './terminal.ts'])
+  expect(loadedBy('main.ts')).toEqual(['./starts-ensemble.ts', './shell/progress.ts', './shell/terminal.ts'])
   expect(loadedBy('starts-ensemble.ts')).toEqual([])
-  expect(loadedBy('progress.ts')).toEqual(['../report/sparkline.ts'])
-  expect(loadedBy('../report/sparkline.ts')).toEqual([])
-  expect(loadedBy('terminal.ts')).toEqual([])
+  expect(loadedBy('shell/progress.ts')).toEqual(['../../report/document/sparkline.ts'])
+  expect(loadedBy('../report/document/sparkline.ts')).toEqual([])
+  expect(loadedBy('shell/terminal.ts')).toEqual([])
 })
 
 test('only commands that start ensembles show progress before the other modules load', () => {

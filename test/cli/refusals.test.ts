@@ -3,10 +3,10 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { readServerFiles } from '../../src/cli/server-files.ts'
-import { lint } from '../../src/zoocfg/lint/lint.ts'
-import { RULE_TEXTS } from '../../src/zoocfg/lint/rule-texts.ts'
-import { OF_LATER_RELEASES, portsOf, REFUSALS, writeRefusal } from '../zoocfg/refusals.ts'
+import { readServerFiles } from '../../src/config/files/server-files.ts'
+import { lint } from '../../src/config/lint/lint.ts'
+import { RULE_TEXTS } from '../../src/config/lint/rule-texts.ts'
+import { OF_LATER_RELEASES, portsOf, REFUSALS, writeRefusal } from '../config/lint/refusals.ts'
 
 let folder: string
 

@@ -2,8 +2,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import type { Plan } from '../../src/profile/plan.ts'
-import { TraceWriter } from '../../src/trace/trace-writer.ts'
+import type { Plan } from '../../src/config/profile/plan.ts'
+import { TraceWriter } from '../../src/harness/load/trace/trace-writer.ts'
 import { zktune } from './zktune.ts'
 
 let folder: string

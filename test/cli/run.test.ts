@@ -4,8 +4,8 @@ import { join } from 'node:path'
 
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 
-import { EXAMPLES } from '../../src/cli/program/examples.ts'
-import { faultsOf } from '../schema/published-schema.ts'
+import { EXAMPLES } from '../../src/cli/shell/examples.ts'
+import { faultsOf } from './schema/published-schema.ts'
 import { zktune } from './zktune.ts'
 
 describe('examples in the help', () => {

@@ -2,8 +2,8 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { allKnobs } from '../../src/zoocfg/catalogue.ts'
-import { isSecret } from '../../src/zoocfg/secrets.ts'
+import { allKnobs } from '../../src/config/catalogue/catalogue.ts'
+import { isSecret } from '../../src/config/zoocfg/secrets.ts'
 import { zktune } from './zktune.ts'
 
 /** All secret settings, each twice, also misspelt and with a doubled prefix. */

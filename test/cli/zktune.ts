@@ -3,10 +3,10 @@ import { PassThrough } from 'node:stream'
 import type { Command } from 'commander'
 
 import { buildProgram } from '../../src/cli/program/program.ts'
-import { Progress } from '../../src/cli/progress.ts'
+import { Progress } from '../../src/cli/shell/progress.ts'
 import { runCli } from '../../src/cli/run.ts'
-import type { Shell } from '../../src/cli/shell.ts'
-import type { Environment, Terminal } from '../../src/cli/terminal.ts'
+import type { Shell } from '../../src/cli/shell/shell.ts'
+import type { Environment, Terminal } from '../../src/cli/shell/terminal.ts'
 
 const TERMINAL: Terminal = { isInteractive: false, hasColour: false, hasUnicode: true, columns: 80 }
 

@@ -1,10 +1,10 @@
 import { spawn, type ChildProcess } from 'node:child_process'
 import { openSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { nodeArguments } from '../../src/ensemble/local-process.ts'
-import { TLS_CLASSPATH } from './clients/tls/secure-servers.ts'
+import { nodeArguments } from '../../src/harness/ensemble/local-process.ts'
+import { TLS_CLASSPATH } from './engine/clients/tls/secure-servers.ts'
 
-const SERVER_MAIN = new URL('../../dist/server-process/server-main.js', import.meta.url)
+const SERVER_MAIN = new URL('../../dist/engine/process/server-main.js', import.meta.url)
 
 export type ServerEngine = 'builtin' | 'apache'
 

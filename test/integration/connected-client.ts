@@ -1,8 +1,8 @@
-import { ZooKeeperClient } from '../../src/client/zookeeper-client.ts'
-import type { ClientSettings } from '../../src/client/client-options.ts'
-import { RealClock } from '../../src/io/real-clock.ts'
-import { RealEntropy } from '../../src/io/real-entropy.ts'
-import { RealNetwork } from '../../src/io/real-network.ts'
+import { ZooKeeperClient } from '../../src/protocol/client/zookeeper-client.ts'
+import type { ClientSettings } from '../../src/protocol/client/client-options.ts'
+import { RealClock } from '../../src/base/io/real-clock.ts'
+import { RealEntropy } from '../../src/base/io/real-entropy.ts'
+import { RealNetwork } from '../../src/base/io/real-network.ts'
 
 const CONNECTED_DEADLINE_MS = 30_000
 

@@ -1,9 +1,9 @@
 import { spawn, type ChildProcess } from 'node:child_process'
 import { existsSync } from 'node:fs'
-import { askRole, askServer } from '../../src/ensemble/four-letter-word.ts'
-import type { LocalEnsemble, LocalRunningServer } from '../../src/ensemble/local-ensemble.ts'
-import { nodeArguments } from '../../src/ensemble/local-process.ts'
-import { startEnsemble } from '../../src/ensemble/start-ensemble.ts'
+import { askRole, askServer } from '../../src/harness/ensemble/four-letter-word.ts'
+import type { LocalEnsemble, LocalRunningServer } from '../../src/harness/ensemble/local-ensemble.ts'
+import { nodeArguments } from '../../src/harness/ensemble/local-process.ts'
+import { startEnsemble } from '../../src/harness/ensemble/start-ensemble.ts'
 
 /** Three servers, Apache or zktune, that tests can kill and restart. */
 export interface ServersUnderTest extends AsyncDisposable {
@@ -52,7 +52,7 @@ export type ExtraSettings = Readonly<Record<string, string>>
 /** Starts three servers of the built-in engine. */
 export async function startZktune(settings: ExtraSettings = {}): Promise<ServersUnderTest> {
   const ensemble = await startEnsemble({ replicas: 3, settings, readyTimeoutMs: SERVING_DEADLINE_MS })
-  const entry = new URL('../../dist/server-process/server-main.js', import.meta.url)
+  const entry = new URL('../../dist/engine/process/server-main.js', import.meta.url)
   return await underTest(ensemble, ({ config }) => [process.execPath, ...nodeArguments(entry), config])
 }
 

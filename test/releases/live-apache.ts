@@ -3,11 +3,11 @@ import { spawn } from 'node:child_process'
 import { writeFileSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
 
-import { findJava } from '../../src/ensemble/apache/find-java.ts'
-import type { Java } from '../../src/ensemble/apache/find-java.ts'
-import { findZooKeeper } from '../../src/ensemble/apache/find-zookeeper.ts'
-import type { ZooKeeperInstallation } from '../../src/ensemble/apache/find-zookeeper.ts'
-import { LOGBACK } from '../../src/ensemble/apache/log-config.ts'
+import { findJava } from '../../src/harness/ensemble/apache/find-java.ts'
+import type { Java } from '../../src/harness/ensemble/apache/find-java.ts'
+import { findZooKeeper } from '../../src/harness/ensemble/apache/find-zookeeper.ts'
+import type { ZooKeeperInstallation } from '../../src/harness/ensemble/apache/find-zookeeper.ts'
+import { LOGBACK } from '../../src/harness/ensemble/apache/log-config.ts'
 
 export type Start =
   | { readonly kind: 'refused'; readonly exitCode: number | null; readonly printed: string }

@@ -19,7 +19,7 @@ export function homeOf(version: string): string {
 
 /** @param pom path from the root of the repository @returns a class path with its runtime dependencies */
 export function jarsOf(pom: string, name: string): string {
-  return join(outputOf('test/jars', [pom, name]), 'lib', '*')
+  return join(outputOf('test/releases/jars', [pom, name]), 'lib', '*')
 }
 
 /** @throws with the messages of Maven when it fails */

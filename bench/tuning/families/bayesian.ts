@@ -1,5 +1,5 @@
-import { BayesianSearch } from '../../../src/tune/search/bayesian-search.ts'
-import type { Observation, SearchTuning } from '../../../src/tune/search/bayesian-search.ts'
+import { BayesianSearch } from '../../../src/tools/recommend/search/bayesian-search.ts'
+import type { Observation, SearchTuning } from '../../../src/tools/recommend/search/bayesian-search.ts'
 import { FIXED_COST } from './tuner.ts'
 import type { Tuner } from './tuner.ts'
 

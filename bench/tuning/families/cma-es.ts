@@ -1,6 +1,6 @@
 /** CMA-ES with a diagonal covariance matrix; categories are rounded. Ros and Hansen (2008). */
-import { normal } from '../../../src/tune/search/coded-space.ts'
-import type { Point } from '../../../src/tune/search/coded-space.ts'
+import { normal } from '../../../src/tools/recommend/search/coded-space.ts'
+import type { Point } from '../../../src/tools/recommend/search/coded-space.ts'
 import { bestOf } from './tuner.ts'
 import type { EvaluatedPoint, Tuner } from './tuner.ts'
 

@@ -1,8 +1,8 @@
 /** Expected improvement with a random forest as the model, like SMAC. Hutter, Hoos and Leyton-Brown (2011). */
-import type { Prng } from '../../../src/kernel/prng.ts'
-import { latinHypercube, mutated, randomPoint } from '../../../src/tune/search/coded-space.ts'
-import type { CodedDimension, Point } from '../../../src/tune/search/coded-space.ts'
-import { expectedImprovement } from '../../../src/tune/search/expected-improvement.ts'
+import type { Prng } from '../../../src/base/kernel/prng.ts'
+import { latinHypercube, mutated, randomPoint } from '../../../src/tools/recommend/search/coded-space.ts'
+import type { CodedDimension, Point } from '../../../src/tools/recommend/search/coded-space.ts'
+import { expectedImprovement } from '../../../src/tools/recommend/search/expected-improvement.ts'
 import { anywhere } from './simple.ts'
 import type { EvaluatedPoint, Tuner } from './tuner.ts'
 

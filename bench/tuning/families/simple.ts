@@ -1,5 +1,5 @@
 /** Search methods without a model. */
-import { latinHypercube, mutated, randomPoint } from '../../../src/tune/search/coded-space.ts'
+import { latinHypercube, mutated, randomPoint } from '../../../src/tools/recommend/search/coded-space.ts'
 import { bestOf, costOf } from './tuner.ts'
 import type { BudgetedTrials, EvaluatedPoint, Tuner } from './tuner.ts'
 

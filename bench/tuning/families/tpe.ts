@@ -2,9 +2,9 @@
  * Tree-structured Parzen estimators: compares, for each knob separately, the values of good trials with those of the others. Bergstra,
  * Bardenet, Bengio and Kégl (2011).
  */
-import type { Prng } from '../../../src/kernel/prng.ts'
-import { latinHypercube, normal } from '../../../src/tune/search/coded-space.ts'
-import type { CodedDimension, Point } from '../../../src/tune/search/coded-space.ts'
+import type { Prng } from '../../../src/base/kernel/prng.ts'
+import { latinHypercube, normal } from '../../../src/tools/recommend/search/coded-space.ts'
+import type { CodedDimension, Point } from '../../../src/tools/recommend/search/coded-space.ts'
 import { anywhere } from './simple.ts'
 import { bestOf } from './tuner.ts'
 import type { EvaluatedPoint, Tuner } from './tuner.ts'

@@ -1,5 +1,5 @@
-import type { Prng } from '../../../src/kernel/prng.ts'
-import type { Point } from '../../../src/tune/search/coded-space.ts'
+import type { Prng } from '../../../src/base/kernel/prng.ts'
+import type { Point } from '../../../src/tools/recommend/search/coded-space.ts'
 import { measured } from '../surfaces/surface.ts'
 import type { Surface } from '../surfaces/surface.ts'
 

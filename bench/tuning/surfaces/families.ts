@@ -1,6 +1,6 @@
-import type { Prng } from '../../../src/kernel/prng.ts'
-import { normal } from '../../../src/tune/search/coded-space.ts'
-import type { CodedDimension, Point } from '../../../src/tune/search/coded-space.ts'
+import type { Prng } from '../../../src/base/kernel/prng.ts'
+import { normal } from '../../../src/tools/recommend/search/coded-space.ts'
+import type { CodedDimension, Point } from '../../../src/tools/recommend/search/coded-space.ts'
 import { at, category, NUMBER, snapped } from './surface.ts'
 import type { Surface, SurfaceFamily, TrialNoise } from './surface.ts'
 

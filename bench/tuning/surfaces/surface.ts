@@ -2,9 +2,9 @@
  * Response surfaces for comparing search methods: throughput as a function of the configuration, known without noise, so that the distance
  * from the optimum is known. Each surface is drawn from a seed.
  */
-import type { CodedSpace, Point } from '../../../src/tune/search/coded-space.ts'
-import { mutated, normal, randomPoint } from '../../../src/tune/search/coded-space.ts'
-import type { Prng } from '../../../src/kernel/prng.ts'
+import type { CodedSpace, Point } from '../../../src/tools/recommend/search/coded-space.ts'
+import { mutated, normal, randomPoint } from '../../../src/tools/recommend/search/coded-space.ts'
+import type { Prng } from '../../../src/base/kernel/prng.ts'
 
 export interface Surface extends CodedSpace {
   /** The starting point of every search. */

@@ -10,7 +10,7 @@ export function addAgentCommand({ program, shell, onDone }: ProgramContext): voi
         'it has started and removes the files.',
     )
     .action(async () => {
-      const command = await import('../agent-command.ts')
+      const command = await import('../hosts/agent-command.ts')
       onDone(await command.agent(shell))
     })
 }

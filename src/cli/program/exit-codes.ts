@@ -1,4 +1,4 @@
-import { EXIT, type ExitCode } from '../failure.ts'
+import { EXIT, type ExitCode } from '../shell/failure.ts'
 
 type Meanings = readonly (readonly [ExitCode, string])[]
 

@@ -1,4 +1,4 @@
-import type { DiffFlags, ExplainFlags, LintFlags, ProfilesFlags } from '../options.ts'
+import type { DiffFlags, ExplainFlags, LintFlags, ProfilesFlags } from '../shell/options.ts'
 import type { ProgramContext } from './program-context.ts'
 import { JSON_FLAG, releaseFlag } from './shared-flags.ts'
 
@@ -19,7 +19,7 @@ export function addFileCommands({ program, shell, onDone }: ProgramContext): voi
     .option('--plain', 'tab-separated lines: location, severity, rule, message')
     .option('--quiet', 'print only the summary line')
     .action(async (paths: string[], flags: LintFlags) => {
-      const command = await import('../lint-command.ts')
+      const command = await import('../config/lint-command.ts')
       onDone(command.lintFiles(paths, flags, shell))
     })
 
@@ -33,7 +33,7 @@ export function addFileCommands({ program, shell, onDone }: ProgramContext): voi
     .option(...JSON_FLAG)
     .option('--plain', 'tab-separated lines, one setting or property each')
     .action(async (subject: string, flags: ExplainFlags) => {
-      const command = await import('../explain-command.ts')
+      const command = await import('../config/explain-command.ts')
       onDone(command.explain(subject, flags, shell))
     })
 
@@ -48,7 +48,7 @@ export function addFileCommands({ program, shell, onDone }: ProgramContext): voi
     .option('--plain', 'tab-separated lines: key, value in a, value in b')
     .option('--quiet', 'print only the number of differences')
     .action(async (one: string, other: string, flags: DiffFlags) => {
-      const command = await import('../explain-command.ts')
+      const command = await import('../config/explain-command.ts')
       onDone(command.diff([one, other], flags, shell))
     })
 
@@ -60,7 +60,7 @@ export function addFileCommands({ program, shell, onDone }: ProgramContext): voi
     .option(...JSON_FLAG)
     .option('--plain', 'tab-separated lines: name, concern, description')
     .action(async (name: string | undefined, flags: ProfilesFlags) => {
-      const command = await import('../profiles-command.ts')
+      const command = await import('../config/profiles-command.ts')
       onDone(command.profiles(name ?? null, flags, shell))
     })
 }

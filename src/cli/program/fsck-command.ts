@@ -1,4 +1,4 @@
-import type { FsckFlags } from '../options.ts'
+import type { FsckFlags } from '../shell/options.ts'
 import type { ProgramContext } from './program-context.ts'
 import { JSON_FLAG } from './shared-flags.ts'
 
@@ -15,7 +15,7 @@ export function addFsckCommand({ program, shell, onDone }: ProgramContext): void
     .option(...JSON_FLAG)
     .option('--quiet', 'print only the verdict')
     .action(async (path: string, flags: FsckFlags) => {
-      const command = await import('../fsck-command.ts')
+      const command = await import('../verify/fsck-command.ts')
       onDone(await command.fsck(path, flags, shell))
     })
 }

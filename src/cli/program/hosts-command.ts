@@ -1,4 +1,4 @@
-import type { HostsFlags } from '../options.ts'
+import type { HostsFlags } from '../shell/options.ts'
 import type { ProgramContext } from './program-context.ts'
 import { repeatable } from './shared-flags.ts'
 
@@ -34,7 +34,7 @@ export function addHostsCommand({ program, shell, onDone }: ProgramContext): voi
     .option('--image <image>', 'image with Node (default: node:26-slim; node:26 for a Git URL)')
     .option('--apache-image <image>', 'also copy Apache ZooKeeper and Java from this image, such as zookeeper:3.9')
     .action(async (flags: HostsFlags) => {
-      const command = await import('../hosts-command.ts')
+      const command = await import('../hosts/hosts-command.ts')
       onDone(command.hosts(flags, shell))
     })
 }

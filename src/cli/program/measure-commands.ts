@@ -1,4 +1,4 @@
-import type { BenchFlags, CompareFlags, DiskFlags } from '../options.ts'
+import type { BenchFlags, CompareFlags, DiskFlags } from '../shell/options.ts'
 import type { ProgramContext } from './program-context.ts'
 import {
   apacheFlags,
@@ -56,7 +56,7 @@ export function addMeasureCommands({ program, shell, onDone }: ProgramContext): 
     .option('--plain', 'tab-separated lines: metric, value, unit, phase, interval')
     .option('--quiet', 'print only headline results, warnings and thresholds')
   resultsFlags(exportFlag(bench, '.json, .csv, .md, .html')).action(async (flags: BenchFlags) => {
-    const command = await import('../bench-command.ts')
+    const command = await import('../bench/bench-command.ts')
     onDone(await command.bench({ ...flags, verbose: program.opts()['verbose'] === true }, shell))
   })
 
@@ -93,7 +93,7 @@ export function addMeasureCommands({ program, shell, onDone }: ProgramContext): 
     .option('--plain', 'tab-separated lines: configuration, metric, verdict, ratio, interval, medians')
   resultsFlags(exportFlag(compare, '.json, .md, .html')).action(
     async (first: string, others: string[], flags: CompareFlags) => {
-      const command = await import('../compare-command.ts')
+      const command = await import('../compare/compare-command.ts')
       onDone(await command.compare([first, ...others], flags, shell))
     },
   )
@@ -107,7 +107,7 @@ export function addMeasureCommands({ program, shell, onDone }: ProgramContext): 
     .optionsGroup('Output:')
     .option(...JSON_FLAG)
     .action(async (folders: string[], flags: DiskFlags) => {
-      const command = await import('../disk-command.ts')
+      const command = await import('../bench/disk-command.ts')
       onDone(await command.disk(folders, flags, shell))
     })
 }

@@ -1,7 +1,7 @@
 import type { Command } from 'commander'
 
-import type { ExitCode } from '../failure.ts'
-import type { Shell } from '../shell.ts'
+import type { ExitCode } from '../shell/failure.ts'
+import type { Shell } from '../shell/shell.ts'
 
 export interface ProgramOptions {
   readonly shell: Shell

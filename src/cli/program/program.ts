@@ -1,7 +1,7 @@
 import { Command, Help, Option } from 'commander'
 
-import { wrapped } from '../../text/wrap.ts'
-import { COMMANDS, EXAMPLES, examplesText } from './examples.ts'
+import { wrapped } from '../../base/text/wrap.ts'
+import { COMMANDS, EXAMPLES, examplesText } from '../shell/examples.ts'
 import { commandExitCodesText, EXIT_CODES_TEXT } from './exit-codes.ts'
 import { addAgentCommand } from './agent-command.ts'
 import { addFileCommands } from './file-commands.ts'
@@ -80,7 +80,7 @@ export function buildProgram({ shell, version, onDone }: ProgramOptions): Comman
     .description('Print a completion script for your shell.')
     .argument('<shell>', 'bash, zsh or fish')
     .action(async (name: string) => {
-      const { completion } = await import('../completion-command.ts')
+      const { completion } = await import('./completion-command.ts')
       onDone(completion(name, program, shell))
     })
   program.helpCommand('help [command]', 'Print the help of a command.')

@@ -1,4 +1,4 @@
-import type { CleanFlags, HistoryFlags, ReportFlags, RerunFlags } from '../options.ts'
+import type { CleanFlags, HistoryFlags, ReportFlags, RerunFlags } from '../shell/options.ts'
 import type { ProgramContext } from './program-context.ts'
 import { exportFlag, JSON_FLAG, keepFlag, resultsFlags } from './shared-flags.ts'
 
@@ -19,7 +19,7 @@ export function addRunCommands({ program, shell, onDone }: ProgramContext): void
     .option('--plain', 'tab-separated lines, one metric each, as printed by bench and compare')
     .option('--quiet', 'print only headline results, warnings and thresholds')
   exportFlag(report, '.json, .csv, .md, .html').action(async (runs: string[], flags: ReportFlags) => {
-    const command = await import('../report-command.ts')
+    const command = await import('../runs/report-command.ts')
     onDone(command.report(runs, flags, shell))
   })
 
@@ -33,7 +33,7 @@ export function addRunCommands({ program, shell, onDone }: ProgramContext): void
       .optionsGroup('Output:')
       .option(...JSON_FLAG),
   ).action(async (run: string, flags: RerunFlags) => {
-    const command = await import('../rerun-command.ts')
+    const command = await import('../runs/rerun-command.ts')
     onDone(await command.rerun(run, flags, shell))
   })
 
@@ -46,7 +46,7 @@ export function addRunCommands({ program, shell, onDone }: ProgramContext): void
     .option('--plain', 'tab-separated lines, one run each')
     .option('--html', 'print a page with the runs of each workload over time')
     .action(async (flags: HistoryFlags) => {
-      const command = await import('../report-command.ts')
+      const command = await import('../runs/report-command.ts')
       onDone(command.history(flags, shell))
     })
 
@@ -59,7 +59,7 @@ export function addRunCommands({ program, shell, onDone }: ProgramContext): void
     .optionsGroup('Output:')
     .option(...JSON_FLAG)
     .action(async (folders: string[], flags: CleanFlags) => {
-      const command = await import('../clean-command.ts')
+      const command = await import('../servers/clean-command.ts')
       onDone(await command.clean(folders, flags, shell))
     })
 }

@@ -1,4 +1,4 @@
-import type { CertsFlags, InspectFlags, ServerFlags, UpFlags } from '../options.ts'
+import type { CertsFlags, InspectFlags, ServerFlags, UpFlags } from '../shell/options.ts'
 import type { ProgramContext } from './program-context.ts'
 import {
   apacheFlags,
@@ -25,7 +25,7 @@ export function addServerCommands({ program, shell, onDone }: ProgramContext): v
     .optionsGroup('Output:')
     .option(...JSON_FLAG)
     .action(async (flags: UpFlags) => {
-      const command = await import('../up-command.ts')
+      const command = await import('../servers/up-command.ts')
       onDone(await command.up(flags, shell))
     })
 
@@ -35,7 +35,7 @@ export function addServerCommands({ program, shell, onDone }: ProgramContext): v
     .argument('<zoo.cfg>', 'configuration file, in the format of Apache ZooKeeper')
     .option('--reaches <id=port>', 'connect to server <id> through this local port (tunnel); repeatable', repeatable)
     .action(async (config: string, flags: ServerFlags) => {
-      const command = await import('../server-command.ts')
+      const command = await import('../servers/server-command.ts')
       onDone(await command.server(config, flags, shell))
     })
 
@@ -47,7 +47,7 @@ export function addServerCommands({ program, shell, onDone }: ProgramContext): v
     .optionsGroup('Output:')
     .option(...JSON_FLAG)
     .action(async (folder: string, flags: CertsFlags) => {
-      const command = await import('../certs-command.ts')
+      const command = await import('../servers/certs-command.ts')
       onDone(await command.certs(folder, flags, shell))
     })
 
@@ -61,7 +61,7 @@ export function addServerCommands({ program, shell, onDone }: ProgramContext): v
     .option('--duration <time>', 'time over which --save-workload counts requests (default: 10s)')
     .option(...JSON_FLAG)
     .action(async (flags: InspectFlags) => {
-      const command = await import('../inspect-command.ts')
+      const command = await import('../config/inspect-command.ts')
       onDone(await command.inspect(flags, shell))
     })
 }

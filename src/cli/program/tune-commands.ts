@@ -1,4 +1,4 @@
-import type { KnobsFlags, RecommendFlags } from '../options.ts'
+import type { KnobsFlags, RecommendFlags } from '../shell/options.ts'
 import type { ProgramContext } from './program-context.ts'
 import {
   apacheFlags,
@@ -53,7 +53,7 @@ export function addTuneCommands({ program, shell, onDone }: ProgramContext): voi
     .option('--resume <folder>', 'continue the interrupted search in this folder, with its flags')
     .option(...JSON_FLAG)
     .action(async (flags: RecommendFlags) => {
-      const command = await import('../recommend-command.ts')
+      const command = await import('../recommend/recommend-command.ts')
       onDone(await command.recommend(flags, shell))
     })
 
@@ -69,7 +69,7 @@ export function addTuneCommands({ program, shell, onDone }: ProgramContext): voi
     .optionsGroup('Output:')
     .option(...JSON_FLAG)
     .action(async (flags: KnobsFlags) => {
-      const command = await import('../knobs-command.ts')
+      const command = await import('../recommend/knobs-command.ts')
       onDone(command.knobs(flags, shell))
     })
 }

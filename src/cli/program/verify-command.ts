@@ -1,4 +1,4 @@
-import type { VerifyFlags } from '../verify-flags.ts'
+import type { VerifyFlags } from '../verify/verify-flags.ts'
 import type { ProgramContext } from './program-context.ts'
 import {
   apacheFlags,
@@ -38,7 +38,7 @@ export function addVerifyCommand({ program, shell, onDone }: ProgramContext): vo
     .option('--ignore <promise>', 'do not fail if this promise is broken, such as synced-reads; repeatable', repeatable)
     .option(...JSON_FLAG)
     .action(async (flags: VerifyFlags) => {
-      const command = await import('../verify-command.ts')
+      const command = await import('../verify/verify-command.ts')
       onDone(await command.verify(flags, shell))
     })
 }

@@ -1,4 +1,4 @@
-import type { RecordFlags, WorkloadFlags } from '../options.ts'
+import type { RecordFlags, WorkloadFlags } from '../shell/options.ts'
 import type { ProgramContext } from './program-context.ts'
 import { JSON_FLAG, tlsFlags } from './shared-flags.ts'
 
@@ -19,7 +19,7 @@ export function addWorkloadCommand({ program, shell, onDone }: ProgramContext): 
     .option('--keep-paths', 'keep the paths in the trace (default: replaced by made-up names)')
     .option(...JSON_FLAG)
     .action(async (flags: WorkloadFlags) => {
-      const command = await import('../workload-command.ts')
+      const command = await import('../workload/workload-command.ts')
       onDone(await command.workload(flags, shell))
     })
 
@@ -44,7 +44,7 @@ export function addWorkloadCommand({ program, shell, onDone }: ProgramContext): 
     .option('--keep-paths', 'keep the paths in the trace (default: replaced by made-up names)')
     .option(...JSON_FLAG)
     .action(async (flags: RecordFlags) => {
-      const command = await import('../record-command.ts')
+      const command = await import('../workload/record-command.ts')
       onDone(await command.record(flags, shell))
     })
 }

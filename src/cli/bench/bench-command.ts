@@ -1,0 +1,72 @@
+import { parseFault, plannedFaults } from '../../harness/fault/fault-plan.ts'
+import { gather } from '../../base/kernel/faults.ts'
+import type { Fault } from '../../base/kernel/faults.ts'
+import { parseThreshold } from '../../harness/measure/threshold.ts'
+import type { Plan } from '../../config/profile/plan.ts'
+import { shownPlan } from '../../config/profile/shown-plan.ts'
+import { BENCH_ENDINGS, benchForms } from '../../report/bench/bench-export.ts'
+import { benchBrief, benchSummary } from '../../report/bench/bench-summary.ts'
+import { benchText } from '../../report/bench/bench-table.ts'
+import { planText } from '../../report/config/plan-text.ts'
+import { sentenceOf } from '../../report/bench/threshold-text.ts'
+import { annotationsOf } from './annotations.ts'
+import { runPlan } from '../plan/run-plan.ts'
+import { checkExports, writeExports } from '../shell/export-files.ts'
+import type { ExitCode } from '../shell/failure.ts'
+import { errorText } from '../../base/kernel/errors.ts'
+import { EXIT } from '../shell/failure.ts'
+import { hasApache } from '../plan/installed-apache.ts'
+import { isOnGitHub } from '../shell/github.ts'
+import type { BenchFlags } from '../shell/options.ts'
+import { recordsText, refuseTwoFormats } from '../shell/output-form.ts'
+import { pageAssets } from '../shell/page-assets.ts'
+import { benchRecords } from '../shell/plain-records.ts'
+import { readPlan, sourceOf, withSources } from '../plan/plan-source.ts'
+import type { Shell } from '../shell/shell.ts'
+
+export async function bench(flags: BenchFlags, shell: Shell): Promise<ExitCode> {
+  const { progress } = shell
+  refuseTwoFormats(flags, 'zktune bench')
+  const faults: Fault[] = []
+  const thresholds = (flags.threshold ?? []).flatMap((text) => gather(faults, () => parseThreshold(text)) ?? [])
+  if (flags.findRate !== undefined) gather(faults, () => parseThreshold(flags.findRate ?? '', '--find-rate'))
+  const exports = flags.export ?? []
+  checkExports(exports, BENCH_ENDINGS, faults)
+  for (const text of flags.fault ?? []) gather(faults, () => parseFault(text))
+  const read = withSources(readPlan(flags, faults), shell.settings)
+  const plan = flags.fault === undefined ? withKnee(read) : { ...read, faults: flags.fault }
+  plannedFaults(plan)
+  if (flags.printConfig === true) {
+    const shown = shownPlan(plan)
+    shell.print(
+      flags.json === true
+        ? `${JSON.stringify(shown, null, 2)}\n`
+        : planText(shown, shell.terminal, (flag) => sourceOf(flag, shell.settings)),
+    )
+    return EXIT.done
+  }
+  for (const remark of plan.remarks) progress.note(errorText(remark))
+  const { result, folder, hasLeftSomething } = await runPlan(plan, flags, { thresholds }, shell)
+  const isSummary = ![flags.json, flags.plain, flags.quiet].includes(true)
+  // The summary itself ends with this command.
+  if (folder !== null && (!isSummary || flags.verbose === true)) progress.note(`Saved run: zktune report ${folder}`)
+  const forms = benchForms(result, pageAssets)
+  if (flags.json === true) shell.print(forms['.json']())
+  else if (flags.plain === true) shell.print(recordsText(benchRecords(result)))
+  else if (flags.quiet === true) shell.print(benchBrief(result, shell.terminal))
+  else if (flags.verbose === true) shell.print(benchText(result, shell.terminal))
+  else shell.print(benchSummary(result, folder, shell.terminal, hasApache(shell)))
+  writeExports(exports, forms)
+  const breached = result.thresholds.filter(({ isKept }) => !isKept)
+  if (flags.json === true) for (const verdict of breached) progress.note(`Threshold failed: ${sentenceOf(verdict)}`)
+  if (isOnGitHub(shell.environment)) for (const line of annotationsOf(result)) progress.note(line)
+  if (hasLeftSomething) return EXIT.failed
+  if (result.partial) return EXIT.interrupted
+  return breached.length > 0 ? EXIT.breached : EXIT.done
+}
+
+/** The cores of this machine say nothing about servers elsewhere, and faults would distort the search. */
+function withKnee(plan: Plan): Plan {
+  if (plan.load.kind !== 'capacity' || plan.remote !== null || plan.hosts !== undefined) return plan
+  return { ...plan, load: { ...plan.load, findsKnee: true } }
+}

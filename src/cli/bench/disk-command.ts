@@ -1,0 +1,41 @@
+import { gather, throwFaults } from '../../base/kernel/faults.ts'
+import type { Fault } from '../../base/kernel/faults.ts'
+import { parseDurationMs } from '../../base/kernel/quantity.ts'
+import { probeFolder, writesOf } from '../../harness/measure/disk-probe.ts'
+import type { DiskFigures } from '../../harness/measure/disk-probe.ts'
+import { disksText } from '../../report/bench/disk-text.ts'
+import type { DiskDocument } from '../shell/documents.ts'
+import type { ExitCode } from '../shell/failure.ts'
+import { EXIT } from '../shell/failure.ts'
+import type { DiskFlags } from '../shell/options.ts'
+import { readPlan } from '../plan/plan-source.ts'
+import { requireFolder } from '../../config/files/profile-files.ts'
+import type { Shell } from '../shell/shell.ts'
+
+const DURATION_MS = 2_000
+
+/** Measures one folder after the other and removes the test files. */
+export async function disk(folders: readonly string[], flags: DiskFlags, shell: Shell): Promise<ExitCode> {
+  const faults: Fault[] = []
+  const { duration, json, ...ofWorkload } = flags
+  const range = { where: '--duration', min: 50, max: 600_000 }
+  const durationMs = duration === undefined ? DURATION_MS : gather(faults, () => parseDurationMs(duration, range))
+  const { workload } = readPlan(ofWorkload, faults)
+  for (const folder of folders) gather(faults, () => requireFolder('zktune disk', folder))
+  throwFaults(faults)
+  const writes = writesOf(workload)
+  const found: DiskFigures[] = []
+  for (const folder of folders) {
+    shell.progress.show({ phase: `measuring ${folder}`, totalMs: durationMs, opsPerSecond: null })
+    found.push(await probeFolder(folder, writes, durationMs ?? DURATION_MS, shell.signal))
+  }
+  shell.progress.end()
+  const sameDevice = found.length < 2 ? null : new Set(found.map(({ device }) => device)).size === 1
+  const document: DiskDocument = { schemaVersion: 1, command: 'disk', folders: found, sameDevice }
+  shell.print(
+    json === true
+      ? `${JSON.stringify(document, null, 2)}\n`
+      : disksText({ folders: found, sameDevice }, shell.terminal),
+  )
+  return EXIT.done
+}

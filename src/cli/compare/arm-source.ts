@@ -1,0 +1,114 @@
+import { existsSync } from 'node:fs'
+import { randomInt } from 'node:crypto'
+
+import { gather } from '../../base/kernel/faults.ts'
+import type { Fault } from '../../base/kernel/faults.ts'
+import { refuseFlags } from '../../config/profile/engine-flags.ts'
+import { refuseUnlessCan } from '../../config/profile/engine.ts'
+import { withJavaEnv } from '../../config/profile/java-env.ts'
+import { ProfileLibrary } from '../../config/profile/library.ts'
+import { readProfile } from '../../config/profile/profile-text.ts'
+import type { Profile } from '../../config/profile/profile.ts'
+import type { Plan } from '../../config/profile/plan.ts'
+import { replayTrialMs } from '../../config/profile/recorded-load.ts'
+import type { Arm } from '../../tools/compare/arm.ts'
+import type { CompareFlags } from '../shell/options.ts'
+import { readPlan } from '../plan/plan-source.ts'
+import { checkedText, readProfileFile, readShippedProfiles } from '../../config/files/profile-files.ts'
+import { isConfigurationName, jvmFileBeside } from '../../config/files/server-files.ts'
+
+const ARMS_MAX = 8
+const FRESH_SEED_END = 1_000_000_000
+/** Per phase. */
+const PHASE_MS = 3_000
+
+/** A path is recognized by its form, or because the file exists. Anything else is a profile name. */
+export function armKind(argument: string): 'zoo.cfg' | 'profile-file' | 'profile' {
+  if (argument.endsWith('.ini')) return 'profile-file'
+  return /[/\\]/.test(argument) || isConfigurationName(argument) || existsSync(argument) ? 'zoo.cfg' : 'profile'
+}
+
+/**
+ * One plan per argument, with the same flags, seed and load. Errors are added to `faults`, each once.
+ *
+ * @returns the configurations without errors
+ */
+export function readArms(names: readonly string[], flags: CompareFlags, faults: Fault[]): readonly Arm[] {
+  const found: Fault[] = []
+  if (names.length < 2 || names.length > ARMS_MAX) {
+    const what = `a comparison needs 2 to ${ARMS_MAX} configurations, got ${names.length}`
+    const mend = 'Name zoo.cfg files or profiles. The same one twice shows the variation of the machine.'
+    found.push({ code: 'UsageConflict', where: 'zktune compare', what, mend })
+  }
+  refuseRemote(flags, faults)
+  if (flags.engine === 'remote') return []
+  const freshSeed = randomInt(FRESH_SEED_END)
+  const arms = names.flatMap((name, index): readonly Arm[] => {
+    const plan = gather(found, () => planOfArm(name, flags, found))
+    if (plan === null) return []
+    const length = flags.duration === undefined ? { durationMs: usualMs(plan) } : {}
+    const seed = flags.seed === undefined ? { seed: freshSeed } : {}
+    return [{ label: String.fromCharCode(65 + index), name, plan: { ...plan, ...length, ...seed } }]
+  })
+  if (found.length === 0 && arms.every(({ plan }) => plan.apache?.javaEnv?.file === null)) {
+    const what = 'no configuration has a java.env or zookeeper-env.sh in its folder'
+    const mend = 'Put each zoo.cfg and its java.env in a separate folder, or remove the flag.'
+    found.push({ code: 'UsageConflict', where: '--java-env', what, mend })
+  }
+  // A wrong flag is found once per configuration.
+  const told = new Set<string>()
+  for (const fault of found) {
+    const text = `${fault.where}\n${fault.what}`
+    if (!told.has(text)) faults.push(fault)
+    told.add(text)
+  }
+  return arms
+}
+
+function planOfArm(name: string, flags: CompareFlags, faults: Fault[]): Plan | null {
+  const kind = armKind(name)
+  if (kind !== 'zoo.cfg') {
+    const profile = profileOf(name, kind)
+    if (profile.concern === 'workload') {
+      const what = `"${name}" is a workload profile, and all configurations must have the same workload`
+      const mend = `Use --workload ${name}.`
+      faults.push({ code: 'UsageConflict', where: name, what, mend })
+      return null
+    }
+  }
+  const own = kind === 'zoo.cfg' ? { config: name } : { profile: [...(flags.profile ?? []), asArgument(name, kind)] }
+  const { profile, ...shared } = flags
+  const plan = readPlan({ ...shared, ...(profile === undefined ? {} : { profile }), ...own })
+  refuseFlags(plan.engine, { '--java-env': flags.javaEnv }, faults)
+  return withJvmFile(plan, kind === 'zoo.cfg' ? name : null, flags)
+}
+
+/** Applies the JVM options beside a zoo.cfg, or says that they are not applied. */
+function withJvmFile(plan: Plan, config: string | null, { javaEnv }: CompareFlags): Plan {
+  const source = config === null || plan.apache === null ? null : jvmFileBeside(config)
+  if (source === null) return javaEnv === true ? withJavaEnv(plan, null) : plan
+  const { file, text } = source
+  if (javaEnv === true) return withJavaEnv(plan, { file, text: checkedText(file, text, 'configuration') })
+  const remark = { where: file, what: 'the options of the JVM are not applied', mend: 'Add --java-env.' }
+  return { ...plan, remarks: [...plan.remarks, remark] }
+}
+
+/** `./` makes a file name without a folder a path. */
+function asArgument(name: string, kind: 'profile-file' | 'profile'): string {
+  return kind === 'profile-file' && !name.includes('/') ? `./${name}` : name
+}
+
+function profileOf(name: string, kind: 'profile-file' | 'profile'): Profile {
+  if (kind === 'profile-file') return readProfile(readProfileFile(name))
+  return ProfileLibrary.read(readShippedProfiles()).get(name, `zktune compare ${name}`)
+}
+
+function refuseRemote({ engine }: CompareFlags, faults: Fault[]): void {
+  if (engine === 'remote') refuseUnlessCan('remote', 'boot', '--engine remote', faults)
+}
+
+/** The default duration of all phases of a trial. */
+function usualMs({ load, durationMs }: Plan): number {
+  if (load.kind === 'replay') return replayTrialMs(load, durationMs)
+  return load.kind === 'capacity' ? 2 * PHASE_MS : PHASE_MS
+}

@@ -1,0 +1,261 @@
+import { requireEngine } from '../../harness/ensemble/open-ensemble.ts'
+import { gather, throwFaults } from '../../base/kernel/faults.ts'
+import type { Fault } from '../../base/kernel/faults.ts'
+import { durationText } from '../../base/kernel/duration-text.ts'
+import { parseCount, parseDurationMs } from '../../base/kernel/quantity.ts'
+import { MIN_EFFECT_DEFAULT } from '../../config/profile/comparison-defaults.ts'
+import { shownPlan } from '../../config/profile/shown-plan.ts'
+import { expectedWarmupMs } from '../../config/profile/steady-warmup.ts'
+import { planDifferencesText } from '../../report/compare/compare-text.ts'
+import { armDifferences, ignoredSettings, type Arm } from '../../tools/compare/arm.ts'
+import { comparedMetric, FAILOVER, usualMetrics, type ComparedMetric } from '../../tools/compare/compared-metric.ts'
+import type { CompareResult, TrialRecord } from '../../tools/compare/compare-result.ts'
+import type { CompareLength, CompareRequest } from '../../tools/compare/run-compare.ts'
+import { readArms } from './arm-source.ts'
+import { CompareRecord } from './compare-record.ts'
+import { COMPARISON_ENDINGS, comparisonForms, comparisonText } from './comparison-text.ts'
+import { checkExports, writeExports } from '../shell/export-files.ts'
+import type { ExitCode } from '../shell/failure.ts'
+import type { ConnectedHosts } from '../../harness/hosts/connected-hosts.ts'
+import { errorText } from '../../base/kernel/errors.ts'
+import { EXIT } from '../shell/failure.ts'
+import type { CompareFlags } from '../shell/options.ts'
+import { refuseTwoFormats } from '../shell/output-form.ts'
+import { openHosts } from '../plan/plan-hosts.ts'
+import { resultsParent } from '../shell/results-place.ts'
+import type { Shell } from '../shell/shell.ts'
+
+const PAIRS_DEFAULT = 10
+const PAIRS_MAX = 1_000
+const MAX_TIME_DEFAULT_MS = 20 * 60_000
+const DAY_MS = 86_400_000
+
+type FailOn = 'worse' | 'inconclusive'
+
+const FAIL_ON: readonly FailOn[] = ['worse', 'inconclusive']
+
+/** Prints the comparison. After an interruption it covers the completed pairs. */
+export async function compare(names: readonly string[], flags: CompareFlags, shell: Shell): Promise<ExitCode> {
+  const { progress } = shell
+  const faults: Fault[] = []
+  refuseTwoFormats(flags, 'zktune compare')
+  const failOn = readFailOn(flags.failOn, faults)
+  const arms = readArms(names, flags, faults)
+  const request = readRequest(arms, flags, faults)
+  checkExports(flags.export ?? [], COMPARISON_ENDINGS, faults)
+  throwFaults(faults)
+  const { checkRequest, gateAnalyses, tooFewPairs } = await import('../../tools/compare/run-compare.ts')
+  checkRequest(request)
+  if (flags.printConfig === true) {
+    printConfig(arms, flags, shell)
+    return EXIT.done
+  }
+  for (const text of remarksOf(arms)) progress.note(text)
+  if (request.length.kind === 'pairs') {
+    for (const text of tooFewPairs(request, request.length.pairs)) progress.note(text)
+  }
+  if (request.length.kind === 'gate') progress.note(gateText(request, gateAnalyses(request, request.length.pairs).at))
+  // All configurations share one --engine.
+  const [first] = arms
+  // All configurations run on the same machines, which stay connected between the trials.
+  const hosts = first === undefined ? null : await openHosts(first.plan, shell)
+  try {
+    if (first !== undefined && hosts === null) await requireEngine(first.plan)
+    const placed =
+      hosts === null ? request : { ...request, arms: arms.map((arm) => ({ ...arm, plan: hosts.planned(arm.plan) })) }
+    return await measure(placed, hosts, flags, failOn, shell)
+  } finally {
+    await hosts?.[Symbol.asyncDispose]()
+  }
+}
+
+async function measure(
+  request: CompareRequest,
+  hosts: ConnectedHosts | null,
+  flags: CompareFlags,
+  failOn: readonly FailOn[],
+  shell: Shell,
+): Promise<ExitCode> {
+  const { progress, signal } = shell
+  const { arms } = request
+  const { runCompare } = await import('../../tools/compare/run-compare.ts')
+  const record =
+    flags.results === false ? null : CompareRecord.begin(resultsParent(flags.results, shell.environment), seedOf(arms))
+  // A trial has seven phases. In a log file one line per pair is enough.
+  if (!progress.isInteractive)
+    progress.note(`Measuring ${arms.map(({ label, name }) => `${label} ${name}`).join(', ')}.`)
+  let hasLeftSomething = false
+  const result = await runCompare(request, {
+    signal,
+    ...(hosts === null ? {} : { hosts }),
+    ...(record === null ? {} : { results: record.trials }),
+    onProgress: (step) => {
+      if (progress.isInteractive) progress.show(step)
+    },
+    onTrial: (trial) => {
+      record?.addTrial(trial)
+      if (trial.kind === 'failed')
+        progress.note(`Configuration ${trial.arm} failed (${trial.why ?? ''}): ${trial.what ?? ''}`)
+    },
+    onBlock: (block, trials) => progress.note(pairText(block, arms, request.metrics, trials)),
+    onLeftBehind: (error) => {
+      hasLeftSomething = true
+      progress.note(errorText(error))
+    },
+  })
+  record?.end(result)
+  progress.end()
+  if (record !== null) progress.note(`Saved run: zktune report ${record.folder}`)
+  shell.print(comparisonText(result, flags, shell))
+  writeExports(flags.export ?? [], comparisonForms(result))
+  return hasLeftSomething ? EXIT.failed : exitCodeOf(result, failOn)
+}
+
+/** A failed configuration gives exit code 1, whatever `failOn` holds. */
+export function exitCodeOf({ comparisons, arms, notes, partial }: CompareResult, failOn: readonly FailOn[]): ExitCode {
+  if (partial) return notes.some(({ kind }) => kind === 'lost-host') ? EXIT.failed : EXIT.interrupted
+  if (arms.some(({ failed }) => failed > 0) || comparisons.some(({ verdict }) => verdict === 'failed'))
+    return EXIT.failed
+  const isAny = (isSo: (comparison: CompareResult['comparisons'][number]) => boolean): boolean => comparisons.some(isSo)
+  const figuresAre = (wanted: FailOn) => isAny(({ figures }) => figures.some(({ verdict }) => verdict === wanted))
+  if (failOn.includes('worse') && (figuresAre('worse') || isAny(({ verdict }) => verdict === 'mixed')))
+    return EXIT.worse
+  return failOn.includes('inconclusive') && figuresAre('inconclusive') ? EXIT.inconclusive : EXIT.done
+}
+
+function readRequest(arms: readonly Arm[], flags: CompareFlags, faults: Fault[]): CompareRequest {
+  const metrics = readMetrics(arms, flags, faults)
+  return {
+    arms,
+    metrics,
+    length: readLength(flags, faults),
+    minEffect: readShare(flags.minEffect, faults),
+    failover: flags.failover === true,
+    acrossDurability: flags.acrossDurability === true,
+  }
+}
+
+function readMetrics(
+  [first]: readonly Arm[],
+  { metric, failover }: CompareFlags,
+  faults: Fault[],
+): readonly ComparedMetric[] {
+  const asked = (metric ?? []).flatMap((name) => gather(faults, () => comparedMetric(name, '--metric')) ?? [])
+  const load = first?.plan.load
+  const usual = load === undefined ? [] : usualMetrics(load)
+  const ofLoad = metric === undefined ? usual : asked
+  for (const { name, unit } of asked) {
+    if (unit !== 'us' || load?.kind !== 'closed') continue
+    const what = `${name} cannot be compared with --closed: a closed loop at full load measures the queue that it creates`
+    faults.push({
+      code: 'UsageConflict',
+      where: '--metric',
+      what,
+      mend: 'Remove --closed, to measure latency at a fixed rate.',
+    })
+  }
+  return failover === true ? [...ofLoad, FAILOVER] : ofLoad
+}
+
+function readLength({ pairs, untilConclusive, maxTime, failOn }: CompareFlags, faults: Fault[]): CompareLength {
+  if (untilConclusive !== true) {
+    if (maxTime !== undefined) {
+      const what = 'this flag has an effect only with --until-conclusive'
+      faults.push({
+        code: 'UsageConflict',
+        where: '--max-time',
+        what,
+        mend: 'Add --until-conclusive, or remove --max-time.',
+      })
+    }
+    const limits = { where: '--pairs', min: 1, max: PAIRS_MAX }
+    return {
+      kind: failOn === undefined ? 'pairs' : 'gate',
+      pairs: (pairs === undefined ? null : gather(faults, () => parseCount(pairs, limits))) ?? PAIRS_DEFAULT,
+    }
+  }
+  if (pairs !== undefined) {
+    const what = 'this flag cannot be combined with --until-conclusive, which determines the number of pairs'
+    faults.push({ code: 'UsageConflict', where: '--pairs', what, mend: 'Remove one of them.' })
+  }
+  const limits = { where: '--max-time', min: 1_000, max: DAY_MS }
+  const maxTimeMs = maxTime === undefined ? null : gather(faults, () => parseDurationMs(maxTime, limits))
+  return { kind: 'conclusive', maxTimeMs: maxTimeMs ?? MAX_TIME_DEFAULT_MS }
+}
+
+function readShare(text: string | undefined, faults: Fault[]): number {
+  if (text === undefined) return MIN_EFFECT_DEFAULT
+  const match = /^(\d+(?:\.\d+)?)\s*%$/.exec(text.trim())
+  const share = Number(match?.[1] ?? Number.NaN) / 100
+  if (share >= 0.001 && share <= 1) return share
+  const what = `the value must be a percentage from 0.1% to 100%, got "${text}"`
+  faults.push({ code: 'BadConfigValue', where: '--min-effect', what, mend: 'Write --min-effect 5%, for example.' })
+  return MIN_EFFECT_DEFAULT
+}
+
+function readFailOn(text: string | undefined, faults: Fault[]): readonly FailOn[] {
+  const words = (text ?? '').split(',').filter((word) => word !== '')
+  return words.flatMap((word) => {
+    const known = FAIL_ON.find((each) => each === word.trim())
+    if (known !== undefined) return [known]
+    const what = `unknown verdict "${word}"`
+    faults.push({
+      code: 'BadConfigValue',
+      where: '--fail-on',
+      what,
+      mend: 'Use worse, inconclusive or worse,inconclusive.',
+    })
+    return []
+  })
+}
+
+/** Time of a trial besides its load: starting and ending an ensemble, and creating the znodes. */
+const TRIAL_OVERHEAD_MS = 3_000
+
+/** `--fail-on: 9 to 14 pairs, about 2 min to 4 min. …` */
+function gateText({ arms }: CompareRequest, analyses: readonly number[]): string {
+  const blockMs = arms.reduce((sum, { plan }) => sum + expectedWarmupMs(plan) + plan.durationMs + TRIAL_OVERHEAD_MS, 0)
+  const [least, most] = [analyses[0] ?? 0, analyses.at(-1) ?? 0]
+  const timeOf = (pairs: number): string => durationText(Math.ceil((pairs * blockMs) / 60_000) * 60_000)
+  return `--fail-on: ${least} to ${most} pairs, about ${timeOf(least)} to ${timeOf(most)}. The comparison ends as soon as the verdict is certain.`
+}
+
+function printConfig(arms: readonly Arm[], { json }: CompareFlags, shell: Shell): void {
+  const [first, ...others] = arms
+  const differences = others.map((arm) => ({
+    arm: arm.label,
+    differences: first === undefined ? [] : armDifferences(first, arm),
+    unheeded: first === undefined ? [] : ignoredSettings(first, arm),
+  }))
+  const shown = arms.map(({ label, name, plan }) => ({ label, name, plan: shownPlan(plan) }))
+  shell.print(
+    json === true
+      ? `${JSON.stringify({ arms: shown, differences }, null, 2)}\n`
+      : planDifferencesText(shown, differences, shell.terminal),
+  )
+}
+
+/** Each remark once. */
+function remarksOf(arms: readonly Arm[]): readonly string[] {
+  const texts = arms.flatMap(({ plan }) => plan.remarks.map(errorText))
+  return [...new Set(texts)]
+}
+
+function seedOf([first]: readonly Arm[]): number {
+  return first?.plan.seed ?? 0
+}
+
+/** `Pair 3: A 1,234, B 1,301 (all.opsPerSecond, ops/s)` */
+function pairText(
+  block: number,
+  arms: readonly Arm[],
+  [metric]: readonly ComparedMetric[],
+  trials: readonly TrialRecord[],
+): string {
+  const values = arms.map(({ label }) => {
+    const trial = trials.find((each) => each.block === block && each.arm === label)
+    const value = metric === undefined ? undefined : trial?.metrics[metric.name]
+    return `${label} ${value === undefined ? '-' : Math.round(value).toLocaleString('en-US')}`
+  })
+  return `Pair ${block}: ${values.join(', ')} ${metric === undefined ? '' : `(${metric.name}, ${metric.unit})`}`
+}

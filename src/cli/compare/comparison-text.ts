@@ -1,0 +1,36 @@
+import { compareMarkdown } from '../../report/compare/compare-markdown.ts'
+import { comparePage } from '../../report/compare/compare-page.ts'
+import { compareText } from '../../report/compare/compare-text.ts'
+import type { CompareResult } from '../../tools/compare/compare-result.ts'
+import type { ReportFlags } from '../shell/options.ts'
+import { recordsText } from '../shell/output-form.ts'
+import { hasApache } from '../plan/installed-apache.ts'
+import { pageAssets } from '../shell/page-assets.ts'
+import { comparisonRecords } from '../shell/plain-records.ts'
+import type { Shell } from '../shell/shell.ts'
+
+export const COMPARISON_ENDINGS = ['.json', '.md', '.html'] as const
+
+/** The text of a comparison by file extension. */
+export function comparisonForms(
+  result: CompareResult,
+): Readonly<Record<(typeof COMPARISON_ENDINGS)[number], () => string>> {
+  return {
+    '.json': () => `${JSON.stringify(result, null, 2)}\n`,
+    '.md': () => compareMarkdown(result),
+    '.html': () => comparePage(result, pageAssets()),
+  }
+}
+
+/** In the format that the flags of `compare` or `report` select. */
+export function comparisonText(
+  result: CompareResult,
+  { json, markdown, html, plain }: Pick<ReportFlags, 'json' | 'markdown' | 'html' | 'plain'>,
+  shell: Shell,
+): string {
+  const forms = comparisonForms(result)
+  if (json === true) return forms['.json']()
+  if (html === true) return forms['.html']()
+  if (plain === true) return recordsText(comparisonRecords(result))
+  return markdown === true ? forms['.md']() : compareText(result, shell.terminal, hasApache(shell))
+}

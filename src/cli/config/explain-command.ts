@@ -1,0 +1,119 @@
+import { existsSync } from 'node:fs'
+
+import { ZktuneError } from '../../base/kernel/errors.ts'
+import { looksLikePath } from '../../config/profile/library.ts'
+import {
+  differenceCountText,
+  effectiveText,
+  knobRecords,
+  knobText,
+  originText,
+  valueDiffText,
+} from '../../report/config/explain-text.ts'
+import { consequencesOf, effectiveValues } from '../../config/explain/effective.ts'
+import type { EffectiveValue } from '../../config/explain/effective.ts'
+import { suggestKey } from '../../config/catalogue/catalogue.ts'
+import { explainKnob } from '../../config/explain/explain.ts'
+import { explainJvmOption } from '../../config/explain/explain-jvm.ts'
+import { ServerView } from '../../config/lint/server-view.ts'
+import { shownValue } from '../../config/zoocfg/secrets.ts'
+import { valueDifferences } from '../../config/explain/value-diff.ts'
+import type { ExitCode } from '../shell/failure.ts'
+import { EXIT } from '../shell/failure.ts'
+import type { DiffFlags, ExplainFlags } from '../shell/options.ts'
+import { recordsText, refuseTwoFormats } from '../shell/output-form.ts'
+import { STDIN } from '../../config/files/profile-files.ts'
+import { releaseFor } from '../plan/release-flag.ts'
+import { isConfigurationName, readOneServer } from '../../config/files/server-files.ts'
+import type { Shell } from '../shell/shell.ts'
+
+/** @param subject a key, or the path of a configuration file */
+export function explain(subject: string, flags: ExplainFlags, shell: Shell): ExitCode {
+  refuseTwoFormats(flags, 'zktune explain')
+  const isFile = subject === STDIN || looksLikePath(subject) || isConfigurationName(subject) || existsSync(subject)
+  if (isFile) explainFile(subject, flags, shell)
+  else explainKey(subject, flags, shell)
+  return EXIT.done
+}
+
+export function diff(paths: readonly [string, string], flags: DiffFlags, shell: Shell): ExitCode {
+  refuseTwoFormats(flags, 'zktune diff')
+  if (paths.every((path) => path === STDIN)) {
+    const mend = 'Name a file for one of the two.'
+    throw new ZktuneError('UsageConflict', {
+      where: 'zktune diff',
+      what: 'both configurations cannot come from stdin',
+      mend,
+    })
+  }
+  const [one, other] = paths.map((path) => viewOf(path, flags, shell)) as [ServerView, ServerView]
+  const differences = valueDifferences(one, other)
+  if (flags.plain === true) {
+    shell.print(recordsText(differences.map(({ key, values: [left, right] }) => [key, left.value, right.value])))
+    return EXIT.done
+  }
+  if (flags.quiet === true) {
+    shell.print(`${differenceCountText(differences.length)}\n`)
+    return EXIT.done
+  }
+  shell.print(
+    flags.json === true
+      ? documentOf('diff', { files: paths, differences })
+      : valueDiffText(paths, differences, shell.terminal),
+  )
+  return EXIT.done
+}
+
+function explainKey(key: string, flags: ExplainFlags, shell: Shell): void {
+  const explanation = explainKnob(key) ?? explainJvmOption(key)
+  if (explanation === null) {
+    const meant = suggestKey(key)
+    throw new ZktuneError('UnknownName', {
+      where: key === '' ? 'zktune explain' : key,
+      what: 'unknown ZooKeeper setting',
+      mend: meant === null ? 'Look it up in docs/reference/settings.md.' : `Did you mean ${meant}?`,
+    })
+  }
+  if (flags.plain === true) shell.print(recordsText(knobRecords(explanation)))
+  else shell.print(flags.json === true ? documentOf('explain', explanation) : knobText(explanation, shell.terminal))
+}
+
+function explainFile(file: string, flags: ExplainFlags, shell: Shell): void {
+  const view = viewOf(file, flags, shell)
+  const values = effectiveValues(view).map(withoutSecret)
+  const consequences = consequencesOf(view)
+  if (flags.json === true) {
+    shell.print(documentOf('explain', { file, settings: values.map(asDocument), consequences }))
+    return
+  }
+  if (flags.plain === true) {
+    const given = values.filter(({ origin }) => flags.all === true || origin.kind !== 'default')
+    shell.print(recordsText(given.map(({ key, value, origin }) => [key, value, originText(origin)])))
+    return
+  }
+  const shown = flags.all === true ? values.map(asShown) : values
+  shell.print(effectiveText(file, shown, consequences, shell.terminal))
+}
+
+function viewOf(path: string, flags: Pick<ExplainFlags, 'zookeeperVersion'>, shell: Shell): ServerView {
+  const files = readOneServer(path)
+  if (files.note !== undefined) shell.progress.note(files.note)
+  return new ServerView(files, releaseFor(flags.zookeeperVersion, files))
+}
+
+function withoutSecret(value: EffectiveValue): EffectiveValue {
+  return value.value === null ? value : { ...value, value: shownValue(value.key, value.value) }
+}
+
+function asDocument({ key, knob, value, origin }: EffectiveValue): object {
+  return { key, group: knob.group, unit: knob.unit ?? null, value, origin }
+}
+
+/** With --all, defaults are shown like configured values. */
+function asShown(value: EffectiveValue): EffectiveValue {
+  return value.origin.kind === 'default' ? { ...value, origin: { kind: 'derived', rule: 'default' } } : value
+}
+
+function documentOf(command: string, content: object): string {
+  return `${JSON.stringify({ schemaVersion: 1, command, ...content }, null, 2)}\n`
+}

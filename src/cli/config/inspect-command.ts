@@ -1,0 +1,63 @@
+import { gather, throwFaults } from '../../base/kernel/faults.ts'
+import type { Fault } from '../../base/kernel/faults.ts'
+import { parseCount, parseDurationMs } from '../../base/kernel/quantity.ts'
+import { readAccessFlags } from '../../config/profile/remote-flags.ts'
+import { countedProfile, countedSummary } from '../../report/workload/counted-workload-text.ts'
+import { inspectText } from '../../report/config/inspect-text.ts'
+import { countedWorkload } from './counted-workload.ts'
+import type { ExitCode } from '../shell/failure.ts'
+import { EXIT } from '../shell/failure.ts'
+import { askServers, type ReadingOptions } from './inspected.ts'
+import { profileNameFor, writeNewFile } from '../shell/new-profile.ts'
+import type { InspectFlags } from '../shell/options.ts'
+import type { Shell } from '../shell/shell.ts'
+
+/** Default of metricsProvider.httpPort. */
+const METRICS_PORT = 7_000
+const DURATION_DEFAULT_MS = 10_000
+const DURATION_MS_MAX = 24 * 3_600_000
+
+/** Queries running servers, without a session and without writes. */
+export async function inspect(flags: InspectFlags, shell: Shell): Promise<ExitCode> {
+  const faults: Fault[] = []
+  const connect = flags.connect ?? ''
+  if (connect === '') {
+    const what = '--connect is required'
+    faults.push({ code: 'UsageConflict', where: 'zktune inspect', what, mend: 'Add --connect host:port,host:port.' })
+  }
+  const access = readAccessFlags(flags, faults)
+  const { saveWorkload } = flags
+  if (saveWorkload === undefined && flags.duration !== undefined) {
+    const what = 'this flag has an effect only with --save-workload'
+    faults.push({ code: 'UsageConflict', where: '--duration', what, mend: 'Add --save-workload, or remove it.' })
+  }
+  const name = saveWorkload === undefined ? null : gather(faults, () => profileNameFor(saveWorkload, '--save-workload'))
+  const reading = readingOf(flags, faults)
+  throwFaults(faults)
+  const { inspection, readings } = await askServers(connect, access, shell, reading)
+  const workload = name === null ? null : countedWorkload(connect, readings)
+  if (workload !== null && name !== null && saveWorkload !== undefined)
+    writeNewFile(saveWorkload, countedProfile(workload, name), '--save-workload')
+  shell.print(
+    flags.json === true
+      ? `${JSON.stringify({ schemaVersion: 1, command: 'inspect', ...inspection }, null, 2)}\n`
+      : inspectText(inspection, shell.terminal),
+  )
+  if (workload !== null && saveWorkload !== undefined) {
+    const summary = countedSummary(workload, saveWorkload, shell.terminal.columns)
+    if (flags.json === true) shell.progress.note(summary.trimEnd())
+    else shell.print(`\n${summary}`)
+  }
+  return EXIT.done
+}
+
+function readingOf({ saveWorkload, duration, metricsPort }: InspectFlags, faults: Fault[]): ReadingOptions {
+  const durationLimits = { where: '--duration', min: 1_000, max: DURATION_MS_MAX }
+  const portLimits = { where: '--metrics-port', min: 1, max: 65_535 }
+  const port = metricsPort === undefined ? null : gather(faults, () => parseCount(metricsPort, portLimits))
+  const overMs = duration === undefined ? null : gather(faults, () => parseDurationMs(duration, durationLimits))
+  return {
+    metricsPort: port ?? METRICS_PORT,
+    ...(saveWorkload === undefined ? {} : { overMs: overMs ?? DURATION_DEFAULT_MS }),
+  }
+}

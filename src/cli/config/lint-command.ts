@@ -1,0 +1,161 @@
+import { existsSync, readFileSync, realpathSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs'
+
+import { errorText, ZktuneError } from '../../base/kernel/errors.ts'
+import { lineDiff } from '../../report/document/line-diff.ts'
+import { githubAnnotations, lintJson, lintSarif } from '../../report/config/lint-exchange.ts'
+import { lintSummary, lintText } from '../../report/config/lint-text.ts'
+import type { LintedFiles } from '../../report/config/lint-text.ts'
+import { ensemblesOf } from '../../config/lint/ensembles.ts'
+import { fixed } from '../../config/lint/fix.ts'
+import { lint } from '../../config/lint/lint.ts'
+import type { LintFinding, Severity } from '../../config/lint/lint-rule.ts'
+import { RULE_TEXTS } from '../../config/lint/rule-texts.ts'
+import { hideSecrets } from '../../config/zoocfg/secrets.ts'
+import { RISK_TEXTS } from '../../config/lint/security/risk-texts.ts'
+import { securityRisks, worstFirst } from '../../config/lint/security/security-risks.ts'
+import type { ExitCode } from '../shell/failure.ts'
+import { EXIT } from '../shell/failure.ts'
+import { LOCAL_FILES } from '../../config/files/local-files.ts'
+import type { LintFlags } from '../shell/options.ts'
+import { recordsText, refuseTwoFormats } from '../shell/output-form.ts'
+import { STDIN } from '../../config/files/profile-files.ts'
+import { releaseFor, releaseOf } from '../plan/release-flag.ts'
+import { configurationsAt, readServers } from '../../config/files/server-files.ts'
+import type { Shell } from '../shell/shell.ts'
+
+const FAIL_ON: Readonly<Record<string, readonly Severity[]>> = {
+  error: ['error'],
+  warning: ['error', 'warning'],
+  info: ['error', 'warning', 'info'],
+  never: [],
+}
+
+/** Checks all configurations at the paths. Files of one ensemble are also checked against each other. */
+export function lintFiles(paths: readonly string[], flags: LintFlags, shell: Shell): ExitCode {
+  refuseTwoFormats(flags, 'zktune lint')
+  refuseFixOf(paths, flags)
+  const failing = failingOf(flags.failOn)
+  const files = [...new Set(paths.flatMap(configurationsAt))].flatMap(readServers)
+  const notes = files.flatMap(({ note, unread }) => [note ?? [], unread === undefined ? [] : errorText(unread)].flat())
+  for (const note of new Set(notes)) shell.progress.note(note)
+  // Which servers belong together does not depend on the release.
+  const found = ensemblesOf(files, releaseOf(flags.zookeeperVersion)).flatMap((ensemble) => {
+    const released = ensemble.find((server) => server.release !== undefined) ?? ensemble[0]
+    if (released === undefined) return []
+    const release = releaseFor(flags.zookeeperVersion, released)
+    return flags.security === true ? securityRisks(ensemble, release, LOCAL_FILES) : lint(ensemble, release)
+  })
+  const findings = flags.security === true ? worstFirst(found) : found
+  const corrected = new Map<string, string>()
+  if (flags.fix === true) {
+    for (const { file, text } of files.filter(({ made }) => made === undefined)) {
+      const target = fixFile(file, text, findings, flags, shell)
+      if (target !== null) corrected.set(file, target)
+    }
+    if (corrected.size === 0) shell.progress.note('--fix wrote nothing: no finding has an automatic fix.')
+  }
+  const fileCount = new Set(files.map(({ file }) => file)).size
+  shell.print(textOf(findings, { fileCount, corrected, joinsFiles: flags.security === true }, flags, shell))
+  return findings.some(({ severity }) => failing.includes(severity)) ? EXIT.failed : EXIT.done
+}
+
+function textOf(findings: readonly LintFinding[], looked: LintedFiles, flags: LintFlags, shell: Shell): string {
+  if (flags.sarif === true) return lintSarif(findings, flags.security === true ? RISK_TEXTS : RULE_TEXTS, shell.version)
+  if (flags.json === true) return lintJson(findings)
+  if (flags.plain === true) return recordsText(findings.map(recordOf))
+  const annotations = shell.environment['GITHUB_ACTIONS'] === 'true' ? githubAnnotations(findings) : ''
+  if (flags.quiet === true) return `${annotations}${lintSummary(findings, looked)}\n`
+  return annotations + lintText(findings, looked, shell.terminal)
+}
+
+function recordOf({ file, line, column, severity, rule, message }: LintFinding): readonly string[] {
+  return [`${file}:${line}:${column}`, severity, rule, message]
+}
+
+function refuseFixOf(paths: readonly string[], flags: LintFlags): void {
+  const refuse = (what: string, mend: string): never => {
+    throw new ZktuneError('UsageConflict', { where: 'zktune lint', what, mend })
+  }
+  if (flags.inPlace === true && flags.fix !== true) refuse('--in-place has an effect only with --fix', 'Add --fix.')
+  if (flags.fix === true && flags.security === true)
+    refuse('--fix cannot close security risks', 'Change the file as the findings say, and check it again.')
+  if (flags.fix === true && paths.includes(STDIN)) refuse('--fix cannot change stdin', 'Name the file.')
+}
+
+/**
+ * Writes a corrected copy, or with --in-place the file itself and a backup. Prints the difference on stderr.
+ *
+ * @returns the file with the corrections; null when there are none
+ */
+function fixFile(
+  file: string,
+  text: string,
+  findings: readonly LintFinding[],
+  flags: LintFlags,
+  shell: Shell,
+): string | null {
+  const fixedText = fixed(file, text, findings)
+  if (fixedText === text) return null
+  const isInPlace = flags.inPlace === true
+  const earlier = isInPlace ? null : copyWith(`${file}.fixed`, fixedText)
+  if (earlier !== null) {
+    shell.progress.note(`${earlier} has these fixes already.`)
+    return earlier
+  }
+  const target = isInPlace ? file : freshName(`${file}.fixed`)
+  shell.progress.note(
+    lineDiff({ name: file, text: hideSecrets(text) }, { name: target, text: hideSecrets(fixedText) }).trimEnd(),
+  )
+  if (isInPlace) {
+    const backup = freshName(`${file}.bak`)
+    write(backup, text)
+    shell.progress.note(`Backup: ${backup}`)
+  }
+  write(target, fixedText)
+  shell.progress.note(`Written: ${target}`)
+  return target
+}
+
+/** Atomic, so that a full disk cannot destroy the existing file. */
+function write(file: string, text: string): void {
+  const target = existsSync(file) ? realpathSync(file) : file
+  const draft = freshName(`${target}.draft`)
+  try {
+    writeFileSync(draft, text, { encoding: 'latin1', ...(existsSync(target) ? { mode: statSync(target).mode } : {}) })
+    renameSync(draft, target)
+  } catch (error) {
+    rmSync(draft, { force: true })
+    throw new ZktuneError('DiskFailed', {
+      where: file,
+      what: `the file cannot be written: ${error instanceof Error ? error.message : String(error)}`,
+      mend: 'Check the permissions and free space of the folder, or remove --fix.',
+      cause: error,
+    })
+  }
+}
+
+/** A name that no file has: `name`, `name.2`, … */
+function freshName(name: string): string {
+  for (let number = 1; ; number++) if (!existsSync(numbered(name, number))) return numbered(name, number)
+}
+
+/** The file of an earlier run with this text; null: none. */
+function copyWith(name: string, text: string): string | null {
+  for (let number = 1; existsSync(numbered(name, number)); number++)
+    if (readFileSync(numbered(name, number), 'latin1') === text) return numbered(name, number)
+  return null
+}
+
+function numbered(name: string, number: number): string {
+  return number === 1 ? name : `${name}.${number}`
+}
+
+function failingOf(text = 'warning'): readonly Severity[] {
+  const severities = FAIL_ON[text]
+  if (severities !== undefined) return severities
+  throw new ZktuneError('BadConfigValue', {
+    where: '--fail-on',
+    what: `unknown severity "${text}"`,
+    mend: `Use one of ${Object.keys(FAIL_ON).join(', ')}.`,
+  })
+}

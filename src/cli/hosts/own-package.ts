@@ -1,0 +1,67 @@
+/** The package of zktune for other machines: this installation, or a file that `npm pack` wrote. */
+import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
+import { join, relative, sep } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { gzipSync } from 'node:zlib'
+
+import { explainSystemError } from '../../base/io/system-error.ts'
+import { ZktuneError } from '../../base/kernel/errors.ts'
+import { tarArchive } from './tar-archive.ts'
+
+/** Also right for a run from the sources. */
+const ROOT = fileURLToPath(new URL('../../..', import.meta.url))
+const NEEDED = ['package.json', 'zktune.mjs', 'LICENSE', 'profiles', 'dist']
+const PROGRAM = 'dist/cli/main.js'
+const BYTES_MAX = 16 * 1024 ** 2
+const GZIP_MAGIC = 0x1f8b
+
+/**
+ * This installation without type declarations and documentation, in the form that `npm install` accepts.
+ *
+ * @throws ZktuneError NotSupported if it is not built
+ */
+export function ownPackage(): Uint8Array {
+  if (!existsSync(join(ROOT, PROGRAM))) {
+    throw new ZktuneError('NotSupported', {
+      where: 'zktune hosts',
+      what: 'zktune is not built, so it cannot be copied into the pods',
+      mend: 'Run `npm ci` in the folder of zktune, or name another package with --package.',
+    })
+  }
+  const files = NEEDED.flatMap((name) => filesOf(join(ROOT, name))).filter(
+    (path) => !/\.d\.ts$|\.tsbuildinfo$/.test(path),
+  )
+  const archived = files.map((path) => {
+    return { name: `package/${relative(ROOT, path).replaceAll(sep, '/')}`, bytes: readFileSync(path) }
+  })
+  return gzipSync(tarArchive(archived), { level: 9 })
+}
+
+/** @throws ZktuneError BadConfigValue for a file that is not a package */
+export function readPackage(file: string): Uint8Array {
+  const where = `--package ${file}`
+  const mend = 'Name a file that `npm pack` wrote, such as zktune-0.1.0.tgz.'
+  let bytes: Buffer
+  try {
+    const { size } = statSync(file)
+    if (size > BYTES_MAX) {
+      const what = `the file has ${Math.round(size / 1024 ** 2)} MiB, and a manifest can hold ${BYTES_MAX / 1024 ** 2} MiB`
+      throw new ZktuneError('BadConfigValue', { where, what, mend })
+    }
+    bytes = readFileSync(file)
+  } catch (error) {
+    if (error instanceof ZktuneError) throw error
+    const what = `the file cannot be read: ${explainSystemError(error).what}`
+    throw new ZktuneError('BadConfigValue', { where, what, mend, cause: error })
+  }
+  if (bytes.length > 2 && bytes.readUInt16BE(0) === GZIP_MAGIC) return bytes
+  throw new ZktuneError('BadConfigValue', { where, what: 'this is not an npm package', mend })
+}
+
+/** A file, or all files below a folder, sorted. */
+function filesOf(path: string): readonly string[] {
+  if (!statSync(path).isDirectory()) return [path]
+  return readdirSync(path)
+    .sort()
+    .flatMap((name) => filesOf(join(path, name)))
+}

@@ -1,0 +1,33 @@
+/** The machines of `--hosts`. */
+import type { ConnectedHosts, HostsOptions } from '../../harness/hosts/connected-hosts.ts'
+import { nodeArguments } from '../../harness/ensemble/local-process.ts'
+import { readHostsFile, type HostsFile } from '../../config/profile/hosts-file.ts'
+import type { Plan } from '../../config/profile/plan.ts'
+import { counted } from '../../base/text/numbers.ts'
+import { readGivenFile } from '../../config/files/profile-files.ts'
+import type { Shell } from '../shell/shell.ts'
+
+/** @throws FaultyInput; ZktuneError BadConfigValue when the file cannot be read */
+export function readHosts(file: string): HostsFile {
+  return readHostsFile(file, readGivenFile(file, 'profile'))
+}
+
+/**
+ * Connects to the hosts of a plan.
+ *
+ * @returns null for a plan without hosts
+ * @throws FaultyInput with the problems of all hosts
+ */
+export async function openHosts({ hosts }: Plan, shell: Shell): Promise<ConnectedHosts | null> {
+  if (hosts === undefined) return null
+  const file = readHosts(hosts.file)
+  const count = new Set([...file.servers, ...file.load]).size
+  shell.progress.show({ phase: `connecting to ${counted(count, 'host')}`, totalMs: null, opsPerSecond: null })
+  const { ConnectedHosts: Hosts } = await import('../../harness/hosts/connected-hosts.ts')
+  return await Hosts.open(file, agentOptions(shell))
+}
+
+export function agentOptions({ version, signal }: Pick<Shell, 'version' | 'signal'>): HostsOptions {
+  const main = new URL(import.meta.url.endsWith('.ts') ? '../main.ts' : '../main.js', import.meta.url)
+  return { version, signal, localAgent: [process.execPath, ...nodeArguments(main), 'agent'] }
+}

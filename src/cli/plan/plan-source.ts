@@ -1,0 +1,97 @@
+import { randomInt } from 'node:crypto'
+
+import { installedVersion } from '../../harness/ensemble/apache/find-zookeeper.ts'
+import { gather, throwFaults } from '../../base/kernel/faults.ts'
+import type { Fault } from '../../base/kernel/faults.ts'
+import { looksLikePath, ProfileLibrary } from '../../config/profile/library.ts'
+import { planOf } from '../../config/profile/plan-of.ts'
+import type { ProfileChoice } from '../../config/profile/plan-of.ts'
+import type { Plan } from '../../config/profile/plan.ts'
+import { readProfile } from '../../config/profile/profile-text.ts'
+import type { BenchFlags, EnsembleFlags } from '../shell/options.ts'
+import { replaySourceOf } from './replay-source.ts'
+import type { AppliedSetting } from '../shell/settings.ts'
+import { readHosts } from './plan-hosts.ts'
+import { readProfileFile, readShippedProfiles, requireFolder } from '../../config/files/profile-files.ts'
+import { readStart } from '../../config/files/server-files.ts'
+
+/** Short enough to type again. */
+const FRESH_SEED_END = 1_000_000_000
+
+/** All flags that affect a plan. Other commands than `bench` have only some of them. */
+export type PlanSource = EnsembleFlags & Omit<BenchFlags, keyof EnsembleFlags>
+
+/** The origin of a flag value: the flag itself, or the settings file or variable that set it. */
+export function sourceOf(flag: string, settings: readonly AppliedSetting[]): string {
+  return settings.find((setting) => setting.flag === flag)?.origin ?? flag
+}
+
+/** Replaces flags in the origins of a plan by the file or variable that set them. An origin may be several flags, `a, b`. */
+export function withSources(plan: Plan, settings: readonly AppliedSetting[]): Plan {
+  if (settings.length === 0) return plan
+  const sources = (origin: string): string =>
+    origin
+      .split(', ')
+      .map((flag) => sourceOf(flag, settings))
+      .join(', ')
+  const origins = Object.fromEntries(Object.entries(plan.origins).map(([name, origin]) => [name, sources(origin)]))
+  return { ...plan, origins: origins as Plan['origins'] }
+}
+
+/** Version of the Apache ZooKeeper that the run would use; null for another engine or other hosts, or if it is unknown. */
+export function installedFor({
+  engine,
+  zookeeperHome,
+  hosts,
+}: Pick<PlanSource, 'engine' | 'zookeeperHome' | 'hosts'>): string | null {
+  if (engine !== 'apache') return null
+  // apache-zookeeper-3.9.3-bin.tar.gz
+  if (hosts !== undefined) return /(\d+\.\d+\.\d+)[^/]*\.(?:tar\.gz|tgz)$/.exec(zookeeperHome ?? '')?.[1] ?? null
+  return installedVersion({ home: zookeeperHome ?? null, environment: process.env })
+}
+
+/**
+ * Reads the files that the flags name and makes the plan.
+ *
+ * @param faults errors found so far
+ * @param fixedConfig text to use instead of the content of the zoo.cfg
+ * @param readsAs010 see `PlanInputs`
+ * @throws FaultyInput with all errors, those in `faults` included
+ */
+export function readPlan(
+  flags: PlanSource,
+  faults: Fault[] = [],
+  fixedConfig: string | null = null,
+  readsAs010 = false,
+): Plan {
+  const library = ProfileLibrary.read(readShippedProfiles())
+  const choices: ProfileChoice[] = []
+  const choose = (flag: ProfileChoice['flag'], profile: string): void => {
+    if (!looksLikePath(profile)) choices.push({ flag, profile })
+    else gather(faults, () => choices.push({ flag, profile: readProfile(readProfileFile(profile)) }))
+  }
+  for (const profile of flags.profile ?? []) choose('--profile', profile)
+  const traceFile = flags.replay ?? null
+  const replay = traceFile === null ? null : gather(faults, () => replaySourceOf(traceFile))
+  if (replay !== null) choices.push({ flag: '--workload', profile: replay.workload })
+  if (flags.workload !== undefined) choose('--workload', flags.workload)
+  gather(faults, () => requireFolder('--data-dir', flags.dataDir))
+  gather(faults, () => requireFolder('--log-dir', flags.logDir))
+  const hosts = flags.hosts === undefined ? null : gather(faults, () => readHosts(flags.hosts ?? ''))
+  const file = flags.config ?? null
+  const start = file === null ? null : gather(faults, () => readStart(file))
+  const config = start === null || fixedConfig === null ? start : { ...start, text: fixedConfig }
+  const plan = gather(faults, () =>
+    planOf({
+      ...{ library, profiles: choices, config, flags, freshSeed: randomInt(FRESH_SEED_END) },
+      hosts,
+      installedVersion: installedFor(flags),
+      trace: replay?.trace ?? null,
+      readsAs010,
+    }),
+  )
+  throwFaults(faults)
+  if (plan === null) throw new TypeError('there are no errors, so the plan exists')
+  const unread = start?.unread ?? null
+  return unread === null ? plan : { ...plan, remarks: [...plan.remarks, unread] }
+}

@@ -1,0 +1,87 @@
+import type { ConnectedHosts } from '../../harness/hosts/connected-hosts.ts'
+import type { BenchResult } from '../../harness/measure/bench-result.ts'
+import type { BenchOptions } from '../../harness/measure/run-bench.ts'
+import type { Plan } from '../../config/profile/plan.ts'
+import { expectedWarmupMs } from '../../config/profile/steady-warmup.ts'
+import { errorText } from '../../base/kernel/errors.ts'
+import { openHosts } from './plan-hosts.ts'
+import { resultsParent } from '../shell/results-place.ts'
+import type { Shell } from '../shell/shell.ts'
+
+/** Usual time to measure the disk, start an ensemble and create the znodes. */
+const STARTUP_MS = 3_000
+
+export interface PlanRun {
+  readonly result: BenchResult
+  /** Where the run is saved; null: with --no-results. */
+  readonly folder: string | null
+  /** Test data could not be removed; a note named it. */
+  readonly hasLeftSomething: boolean
+}
+
+export interface PlanRunFlags {
+  readonly keep?: boolean
+  /** False: `--no-results`. */
+  readonly results?: string | false
+}
+
+export type PlanRunOptions = Pick<BenchOptions, 'thresholds' | 'capacity' | 'knee'>
+
+/** Runs a plan and prints its progress and events on stderr. */
+export async function runPlan(
+  plan: Plan,
+  flags: PlanRunFlags,
+  options: PlanRunOptions,
+  shell: Shell,
+): Promise<PlanRun> {
+  await using hosts = await openHosts(plan, shell)
+  return await runOn(hosts, hosts?.planned(plan) ?? plan, flags, options, shell)
+}
+
+async function runOn(
+  hosts: ConnectedHosts | null,
+  plan: Plan,
+  flags: PlanRunFlags,
+  options: PlanRunOptions,
+  { progress, signal, environment }: Shell,
+): Promise<PlanRun> {
+  let hasLeftSomething = false
+  let kept: string | null = null
+  const { runBench } = await import('../../harness/measure/run-bench.ts')
+  let isAnnounced = false
+  const result = await runBench(plan, {
+    ...options,
+    ...(hosts === null ? {} : { hosts }),
+    signal,
+    keep: flags.keep === true,
+    ...(flags.results === false ? {} : { results: resultsParent(flags.results, environment) }),
+    onRecord: (folder) => (kept = folder),
+    onProgress: (step) => {
+      // Not before the checks that may refuse the run.
+      if (!isAnnounced) progress.expect(plan.repeats * (STARTUP_MS + expectedWarmupMs(plan) + plan.durationMs))
+      isAnnounced = true
+      progress.show(step)
+    },
+    onBooted: ({ folder, hosts, chroot }) => {
+      if (flags.keep === true && folder !== null) progress.note(`Data folder: ${folder}`)
+      if (chroot !== '') progress.note(`Test data: ${chroot} on ${hosts} (removed at the end)`)
+    },
+    onFault: ({ fault, stage, servers }) => {
+      if (stage === 'started')
+        progress.note(`Fault ${fault.text}: ${servers.length === 1 ? 'server' : 'servers'} ${servers.join(', ')}`)
+    },
+    onLeftBehind: (error) => {
+      hasLeftSomething = true
+      progress.note(errorText(error))
+    },
+    onHostLost: ({ host, servers, what }) => {
+      const own = `${servers.length === 1 ? 'server' : 'servers'} ${servers.join(', ')}`
+      progress.note(`Warning: host ${host} was lost with ${own}: ${what}. The run continues.`)
+    },
+    onServerExit: (id, code, killedBy) => {
+      progress.note(`Warning: server ${id} ended unexpectedly (${killedBy ?? `exit code ${code}`}). The run continues.`)
+    },
+  })
+  progress.end()
+  return { result, folder: kept, hasLeftSomething }
+}

@@ -1,0 +1,209 @@
+/** `zktune recommend --engine remote`: advice from rules and a measurement. The servers are neither restarted nor reconfigured. */
+import { resolve } from 'node:path'
+
+import { ZktuneError } from '../../base/kernel/errors.ts'
+import { gather, throwFaults } from '../../base/kernel/faults.ts'
+import type { Fault } from '../../base/kernel/faults.ts'
+import { allMetrics } from '../../harness/measure/metric.ts'
+import { RECORD_OVERHEAD_BYTES, writesOf } from '../../harness/measure/disk-probe.ts'
+import { readAccessFlags } from '../../config/profile/remote-flags.ts'
+import type { Plan } from '../../config/profile/plan.ts'
+import { shownPlan } from '../../config/profile/shown-plan.ts'
+import type { InspectedWorkload, Inspection } from '../../report/config/inspect-text.ts'
+import { planText } from '../../report/config/plan-text.ts'
+import { heapFor } from '../../report/recommend/files/java-env.ts'
+import { remoteAdviceFiles, remoteAdviceText } from '../../report/recommend/remote-advice.ts'
+import type { RemoteAdvice, RemoteMeasurement } from '../../report/recommend/remote-advice.ts'
+import { connectionLimit, derivedSettings } from '../../tools/recommend/derived-settings.ts'
+import type { DerivedFacts } from '../../tools/recommend/derived-settings.ts'
+import { fixedStart } from '../../tools/recommend/fixed-start.ts'
+import type { FixedStart } from '../../tools/recommend/fixed-start.ts'
+import { releaseText } from '../../config/catalogue/release.ts'
+import type { Release } from '../../config/catalogue/release.ts'
+import { toldText } from '../../config/explain/running-settings.ts'
+import type { ToldSettings } from '../../config/explain/running-settings.ts'
+import { hideSecrets } from '../../config/zoocfg/secrets.ts'
+import { readZooCfg } from '../../config/zoocfg/zoo-cfg.ts'
+import { runPlan } from '../plan/run-plan.ts'
+import type { ExitCode } from '../shell/failure.ts'
+import { EXIT } from '../shell/failure.ts'
+import { askServers } from '../config/inspected.ts'
+import type { Inspected } from '../config/inspected.ts'
+import type { RecommendFlags } from '../shell/options.ts'
+import { readPlan } from '../plan/plan-source.ts'
+import { lineOf, OUTPUT_DEFAULT, refuseUsed, writeRecommendation } from './recommendation-folder.ts'
+import { releaseOf } from '../plan/release-flag.ts'
+import type { Shell } from '../shell/shell.ts'
+import { averageWritesOf, withFirstLogDir } from './search-space-flags.ts'
+
+/** Flags that only a search uses. */
+const OF_A_SEARCH: readonly (keyof RecommendFlags)[] = [
+  'config',
+  'knobs',
+  'pin',
+  'search',
+  'allowUnsafe',
+  'objective',
+  'slo',
+  'tolerate',
+  'tree',
+  'budget',
+  'resume',
+  'keep',
+  'heap',
+  'zookeeperHome',
+  'linkDelay',
+  'linkJitter',
+  'linkLoss',
+  'dataDir',
+  'logDir',
+  'hosts',
+]
+/** Flags that only a measurement uses. */
+const OF_A_MEASUREMENT: readonly (keyof RecommendFlags)[] = [
+  'workload',
+  'profile',
+  'duration',
+  'warmup',
+  'sessions',
+  'inFlight',
+  'size',
+  'generators',
+  'seed',
+  'chroot',
+  'printConfig',
+]
+
+export async function adviseRemote(flags: RecommendFlags, shell: Shell): Promise<ExitCode> {
+  const faults: Fault[] = faultsOf(flags)
+  gather(faults, () => averageWritesOf(flags))
+  const given = flags.zookeeperVersion === undefined ? null : releaseOf(flags.zookeeperVersion)
+  const access = readAccessFlags(flags, faults)
+  if (flags.allowRemoteWrites !== true) throwFaults(faults)
+  const plan = flags.allowRemoteWrites === true ? readPlan(withFirstLogDir(flags), faults) : null
+  if (plan !== null && flags.printConfig === true) {
+    const shown = shownPlan(plan)
+    shell.print(flags.json === true ? `${JSON.stringify(shown, null, 2)}\n` : planText(shown, shell.terminal))
+    return EXIT.done
+  }
+  const asGiven = flags.output ?? OUTPUT_DEFAULT
+  const folder = resolve(asGiven)
+  refuseUsed(folder, asGiven)
+  const startedAt = new Date().toISOString()
+  const inspected = await askServers(flags.connect ?? '', access, shell)
+  const release = given ?? inspected.release ?? releaseOf(undefined)
+  const told = inspected.told[0] ?? null
+  const start = told === null ? null : fixedStart(told.name, hideSecrets(toldText(told)), release)
+  const measured = plan === null ? null : await measure(plan, shell)
+  const advice = adviceOf(flags, { startedAt, inspected, release, told, start, plan, measured })
+  writeRecommendation(folder, remoteAdviceFiles(advice, start?.text ?? null))
+  const next =
+    start === null
+      ? `Next: read ${folder}/RECOMMENDATION.md. There is no zoo.cfg, because no server reported its settings.`
+      : `Next: read ${folder}/RECOMMENDATION.md. The current settings with the advice applied are in ${folder}/zoo.cfg.`
+  shell.print(
+    flags.json === true
+      ? `${JSON.stringify({ folder, ...advice }, null, 2)}\n`
+      : `${remoteAdviceText(advice)}\n\n${next}\n`,
+  )
+  return EXIT.done
+}
+
+function faultsOf(flags: RecommendFlags): Fault[] {
+  const faults: Fault[] = []
+  const fault = (where: string, what: string, mend: string): number =>
+    faults.push({ code: 'UsageConflict', where, what, mend })
+  const isGiven = (name: keyof RecommendFlags): boolean => flags[name] !== undefined && flags[name] !== false
+  if ((flags.connect ?? '') === '')
+    fault('--engine remote', '--connect is required', 'Add --connect host:port,host:port.')
+  for (const name of OF_A_SEARCH.filter(isGiven)) {
+    const what = 'this flag is for a search, which needs to restart the servers with other settings'
+    fault(flagOf(name), what, 'Remove it, or use --engine apache or builtin.')
+  }
+  if (flags.allowRemoteWrites === true) return faults
+  for (const name of OF_A_MEASUREMENT.filter(isGiven)) {
+    const what = 'this flag is for a measurement, which writes test data to the ensemble and puts load on it'
+    fault(flagOf(name), what, 'Add --allow-remote-writes, or remove the flag to get advice from rules only.')
+  }
+  return faults
+}
+
+function flagOf(name: string): string {
+  return `--${name.replaceAll(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`
+}
+
+async function measure(plan: Plan, shell: Shell): Promise<RemoteMeasurement> {
+  const { result } = await runPlan(plan, { results: false }, {}, shell)
+  if (result.partial) {
+    const mend = 'Run the command again. No test data is left on the servers.'
+    throw new ZktuneError('Interrupted', {
+      where: 'zktune recommend',
+      what: 'interrupted during the measurement',
+      mend,
+    })
+  }
+  return { workload: plan.workload.name, durationMs: plan.durationMs, metrics: allMetrics(result) }
+}
+
+interface Gathered {
+  readonly startedAt: string
+  readonly inspected: Inspected
+  readonly release: Release
+  readonly told: ToldSettings | null
+  readonly start: FixedStart | null
+  readonly plan: Plan | null
+  readonly measured: RemoteMeasurement | null
+}
+
+function adviceOf(flags: RecommendFlags, gathered: Gathered): RemoteAdvice {
+  const { startedAt, inspected, release, told, start, plan, measured } = gathered
+  const { inspection } = inspected
+  const { workload } = inspection
+  return {
+    schemaVersion: 1,
+    command: 'recommend',
+    engine: 'remote',
+    startedAt,
+    line: lineOf(flags, plan?.seed ?? null),
+    connect: inspection.connect,
+    zookeeperVersion: releaseText(release),
+    servers: inspection.servers.map(({ endpoint, role, version }) => ({ endpoint, role, version })),
+    settings: inspection.settings.filter(({ origin }) => origin === 'given' || origin === 'property'),
+    findings: inspection.findings,
+    mends: start?.fixes ?? [],
+    derived: start === null ? [] : derivedOf(start.text, inspection, plan, averageWritesOf(flags)),
+    heap: heapOf(workload),
+    measured,
+    configuredBy: told?.name ?? null,
+  }
+}
+
+/** From the counters of the servers. Settings that depend on the failover time are left out. */
+function derivedOf(
+  text: string,
+  { servers, workload }: Inspection,
+  plan: Plan | null,
+  averageWrites: number | null,
+): RemoteAdvice['derived'] {
+  const { settings } = readZooCfg('told', text)
+  const server = { settings: [...settings].map(([key, { value }]) => ({ key, value })) }
+  const uptimeMs = Math.max(0, ...servers.map((each) => each.uptimeMs ?? 0))
+  // Each write is counted by every server that logs it.
+  const counted = (workload?.writes ?? 0) / Math.max(1, servers.length)
+  const told = uptimeMs > 0 && counted > 0 ? (counted * 1_000) / uptimeMs : null
+  const facts: DerivedFacts = {
+    writesPerSecond: averageWrites ?? told,
+    writesFrom: averageWrites === null ? 'reported' : 'stated',
+    bytesPerWrite:
+      plan === null ? (workload?.meanZnodeBytes ?? 0) + RECORD_OVERHEAD_BYTES : writesOf(plan.workload).bytes,
+    failoverMs: null,
+  }
+  const sessions = Math.max(workload?.sessions ?? 0, plan?.workload.sessions ?? 0)
+  return [...connectionLimit(server, sessions), ...derivedSettings(server, facts)]
+}
+
+function heapOf(workload: InspectedWorkload | null): RemoteAdvice['heap'] {
+  const { znodes = null, meanZnodeBytes = null } = workload ?? {}
+  if (znodes === null || meanZnodeBytes === null) return null
+  return heapFor({ znodes, valueBytes: Math.ceil(meanZnodeBytes) }, Infinity)
+}

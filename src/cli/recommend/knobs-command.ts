@@ -1,0 +1,45 @@
+import { throwFaults } from '../../base/kernel/faults.ts'
+import type { Fault } from '../../base/kernel/faults.ts'
+import { usableCores, usableMemoryBytes } from '../../base/io/machine-room.ts'
+import { refuseUnlessCan } from '../../config/profile/engine.ts'
+import { knobsText } from '../../report/recommend/knobs-text.ts'
+import { searchSpaceOf } from '../../tools/recommend/space/search-space.ts'
+import type { KnobsDocument } from '../shell/documents.ts'
+import type { ExitCode } from '../shell/failure.ts'
+import { EXIT } from '../shell/failure.ts'
+import type { KnobsFlags } from '../shell/options.ts'
+import { readPlan } from '../plan/plan-source.ts'
+import { targetRelease } from '../plan/release-flag.ts'
+import type { Shell } from '../shell/shell.ts'
+import { choicesOf, wishesOf } from './search-space-flags.ts'
+
+/** Lists what `recommend` would vary with the same flags. */
+export function knobs(flags: KnobsFlags, shell: Shell): ExitCode {
+  const faults: Fault[] = []
+  if (flags.engine === 'remote') refuseUnlessCan('remote', 'settings', '--engine remote', faults)
+  throwFaults(faults)
+  const plan = readPlan(flags, faults)
+  const choices = choicesOf(plan, flags, null, faults)
+  throwFaults(faults)
+  const { release } = targetRelease(flags.zookeeperVersion, plan.apache?.version ?? null)
+  const wishes = wishesOf(flags, release, choices)
+  const space = searchSpaceOf(plan, { ...wishes, memoryBytes: usableMemoryBytes() }, usableCores())
+  if (flags.json === true) {
+    const shown = space.dimensions.map(({ key, knob, range, start, fallback, because }) => {
+      return { key, tier: knob.tier, range, start, default: fallback, trades: knob.trades, because }
+    })
+    const document: KnobsDocument = {
+      schemaVersion: 1,
+      command: 'knobs',
+      engine: plan.engine,
+      workload: plan.workload.name,
+      searched: shown,
+      left: space.left,
+    }
+    shell.print(`${JSON.stringify(document, null, 2)}\n`)
+  } else {
+    const subject = `engine ${plan.engine}, workload ${plan.workload.name}`
+    shell.print(knobsText(space, subject, shell.terminal))
+  }
+  return EXIT.done
+}

@@ -1,0 +1,453 @@
+import { existsSync } from 'node:fs'
+import { createHash } from 'node:crypto'
+import { resolve } from 'node:path'
+
+import { requireEngine } from '../../harness/ensemble/open-ensemble.ts'
+import { RealDisk } from '../../base/io/real-disk.ts'
+import type { ConnectedHosts } from '../../harness/hosts/connected-hosts.ts'
+import { errorText, ZktuneError } from '../../base/kernel/errors.ts'
+import { gather, throwFaults } from '../../base/kernel/faults.ts'
+import type { Fault } from '../../base/kernel/faults.ts'
+import { parseCount } from '../../base/kernel/quantity.ts'
+import { metricName } from '../../harness/measure/metric.ts'
+import { parseThreshold } from '../../harness/measure/threshold.ts'
+import type { Threshold } from '../../harness/measure/threshold.ts'
+import { isJvmKey, withJvmOption } from '../../config/profile/jvm-options.ts'
+import { looksLikePath } from '../../config/profile/library.ts'
+import type { Plan } from '../../config/profile/plan.ts'
+import { replayTrialMs } from '../../config/profile/recorded-load.ts'
+import { isArchive } from '../../config/profile/planned-hosts.ts'
+import { shownPlan } from '../../config/profile/shown-plan.ts'
+import { withSteadyWarmup } from '../../config/profile/steady-warmup.ts'
+import { quoted, workloadFlags } from '../../config/profile/command-flags.ts'
+import { isForApache } from '../../report/bench/bench-summary.ts'
+import { knobsText } from '../../report/recommend/knobs-text.ts'
+import { planText } from '../../report/config/plan-text.ts'
+import { diskText } from '../../tools/recommend/disk-text.ts'
+import { recommendPage } from '../../report/recommend/recommend-page.ts'
+import { recommendationFiles, recommendationJson, REPORT_FILE } from '../../report/recommend/recommendation-files.ts'
+import type { OutputFile } from '../../report/recommend/recommendation-files.ts'
+import { openFindings, openFindingsText } from '../../report/recommend/open-findings.ts'
+import { keptChanges } from '../../tools/recommend/recommendation.ts'
+import type { Recommendation } from '../../tools/recommend/recommendation.ts'
+import { verdictText } from '../../report/recommend/verdict-text.ts'
+import { readTraceHeader } from '../../harness/load/trace/trace-reader.ts'
+import { parseBudget } from '../../tools/recommend/budget.ts'
+import { JOURNAL_FILE } from '../../tools/recommend/journal.ts'
+import { fixedStart, appliedFixText } from '../../tools/recommend/fixed-start.ts'
+import type { FixedStart } from '../../tools/recommend/fixed-start.ts'
+import type { Release } from '../../config/catalogue/release.ts'
+import { checkObjective, parseObjective, trialLoad } from '../../tools/recommend/objective.ts'
+import { readSession, runRecommendation } from '../../tools/recommend/run-recommendation.ts'
+import type { RecommendTask } from '../../tools/recommend/run-recommendation.ts'
+import { parseTree, treeOf } from '../../tools/recommend/tree-size.ts'
+import { checkTolerance } from '../../tools/recommend/tolerance.ts'
+import { isUnreachableHost } from '../../harness/trial/trial.ts'
+import { tolerableChoices } from '../../tools/recommend/space/plan-choice.ts'
+import { startingJvm } from '../../tools/recommend/space/jvm-knobs.ts'
+import { boundedByDisk } from '../../tools/recommend/space/disk-bounds.ts'
+import { promisingChanges } from '../../tools/recommend/space/promising-changes.ts'
+import { searchSpaceOf } from '../../tools/recommend/space/search-space.ts'
+import { adviseRemote } from './advise-command.ts'
+import type { ExitCode } from '../shell/failure.ts'
+import { EXIT } from '../shell/failure.ts'
+import type { RecommendFlags } from '../shell/options.ts'
+import { openHosts } from '../plan/plan-hosts.ts'
+import { installedFor, readPlan, sourceOf, withSources } from '../plan/plan-source.ts'
+import { hostNow, hostOf, probeHostDisks, probeLogDisks } from './recommending-host.ts'
+import { hasApache } from '../plan/installed-apache.ts'
+import { pageAssets } from '../shell/page-assets.ts'
+import { givenNames, lineOf, OUTPUT_DEFAULT, refuseUsed, writeRecommendation } from './recommendation-folder.ts'
+import { FIXED_BY_0_1_0, WARMUP_0_1_0_MS, type Beginning, type Session } from './recommend-session.ts'
+import { targetRelease } from '../plan/release-flag.ts'
+import { readStart } from '../../config/files/server-files.ts'
+import type { StartingConfiguration } from '../../config/files/server-files.ts'
+import type { Shell } from '../shell/shell.ts'
+import { averageWritesOf, choicesOf, withFirstLogDir, wishesOf } from './search-space-flags.ts'
+import { TuningProgress } from './tuning-progress.ts'
+
+/** Written by zktune 0.1.0. */
+const PRAVEGA_FILE = 'kubernetes/pravega.yaml'
+const BUDGET_DEFAULT = '80 trials'
+/** Of zktune 0.1.0, which counted short trials in part. */
+const BUDGET_0_1_0 = '60 trials'
+const DURATION_DEFAULT_MS = 6_000
+const NO_CHOICES = { choices: [], dropped: [] } as const
+/** Always applies: failed requests must not count as fast. */
+const NO_ERRORS = 'errors==0'
+
+export async function recommend(given: RecommendFlags, shell: Shell): Promise<ExitCode> {
+  if (given.engine === 'remote') return await adviseRemote(given, shell)
+  const resumed = given.resume === undefined ? null : readResumed(given, given.resume)
+  const flags = resumed === null ? absolute(given) : { ...resumed.flags, ...printing(given) }
+  const start = flags.config === undefined ? null : readStart(flags.config)
+  const fileText = start?.text ?? null
+  // Finds usage errors before it connects to hosts, whose size the search space depends on.
+  const checked = taskOf(flags, start, resumed)
+  await using hosts = await openHosts(checked.task.plan, shell)
+  const begun =
+    hosts === null ? checked : onHosts(hosts, taskOf(flags, start, resumed, hostOf(hosts, checked.task.plan)))
+  const { task, startText, dropped } = begun
+  const began = beginningOf(begun)
+  const configHash = fileText === null ? null : hashOf(fileText)
+  if (resumed !== null && resumed.configHash !== configHash) throw otherStart(flags.config ?? '')
+  const traceHash = flags.replay === undefined ? null : hashOf(JSON.stringify(readTraceHeader(flags.replay)))
+  if (resumed !== null && (resumed.traceHash ?? null) !== traceHash) throw otherStart(flags.replay ?? '')
+  if (flags.printConfig === true) {
+    const settings = resumed === null ? shell.settings : []
+    const shown = shownPlan(withSources(task.plan, settings))
+    const knobs = knobsText(
+      task.space,
+      `engine ${task.plan.engine}, workload ${task.plan.workload.name}`,
+      shell.terminal,
+    )
+    shell.print(
+      flags.json === true
+        ? `${JSON.stringify(shown, null, 2)}\n`
+        : `${planText(shown, shell.terminal, (flag) => sourceOf(flag, settings))}\n${knobs}`,
+    )
+    return EXIT.done
+  }
+  const folder = resolve(given.resume ?? flags.output ?? OUTPUT_DEFAULT)
+  if (resumed === null) refuseUsed(folder, flags.output ?? OUTPUT_DEFAULT)
+  if (hosts === null) await requireEngine(task.plan)
+  for (const what of dropped) shell.progress.note(`Skipped: ${what}.`)
+  const host = resumed?.host ?? {
+    ...task.host,
+    disks:
+      hosts === null
+        ? await probeLogDisks(task.plan, flags.logDir ?? [], shell.signal)
+        : await probeHostDisks(hosts, task.plan),
+  }
+  for (const disk of host.disks) shell.progress.note(`Log device: ${diskText(disk)}.`)
+  const session: Session = {
+    schemaVersion: 2,
+    zktune: shell.version,
+    seed: task.seed,
+    flags,
+    configHash,
+    ...(traceHash === null ? {} : { traceHash }),
+    host,
+    began,
+  }
+  const bounded = { ...task, host, space: boundedByDisk(task.space, host.disks) }
+  const recommendation = await search(bounded, { folder, session, hosts }, shell)
+  const files = recommendationFiles(recommendation, startText)
+  const findings = findingsText(recommendation, files)
+  writeRecommendation(folder, [...files, reportFile(recommendation, files, findings)])
+  if (existsSync(resolve(folder, PRAVEGA_FILE))) {
+    shell.progress.note(`${PRAVEGA_FILE} is not part of this recommendation. RECOMMENDATION.md gives the reason.`)
+  }
+  shell.print(
+    flags.json === true
+      ? `${JSON.stringify({ folder, ...recommendationJson(recommendation) }, null, 2)}\n`
+      : summary(recommendation, { findings, folder, isApacheInstalled: hasApache(shell) }),
+  )
+  return recommendation.tuning.verdict.kind === 'nothing-works' ? EXIT.failed : EXIT.done
+}
+
+async function search(
+  task: RecommendTask,
+  {
+    folder,
+    session,
+    hosts,
+  }: { readonly folder: string; readonly session: Session; readonly hosts: ConnectedHosts | null },
+  shell: Shell,
+): Promise<Recommendation> {
+  const { progress, signal } = shell
+  for (const mend of task.mends) progress.note(appliedFixText(session.flags.config ?? '', mend))
+  for (const remark of task.plan.remarks) progress.note(errorText(remark))
+  if (task.plan.warmupLimitMs !== undefined) {
+    progress.note(
+      'Each trial warms up the servers until they are steady, usually for 30 to 60 s. The budget includes this time.',
+    )
+  }
+  const told = new TuningProgress(progress, metricName(task.objective.metric), task.budget)
+  try {
+    return await runRecommendation(task, {
+      disk: new RealDisk(),
+      folder,
+      session,
+      signal,
+      keep: session.flags.keep === true,
+      ...(hosts === null ? {} : { hosts }),
+      onStage: (stage) => told.onStage(stage),
+      onRecord: (record, isReplayed) => told.onRecord(record, isReplayed),
+      onProgress: (request, step) => told.onProgress(request, step),
+      onFinalMeasurement: (step) => told.onAfterwards(step),
+      onLeftBehind: (error) => progress.note(error.message),
+    })
+  } catch (error) {
+    if (error instanceof ZktuneError && isUnreachableHost(error)) {
+      const { code, where, what } = error
+      const mend = `Repair the host. Then continue with: zktune recommend --resume ${folder}`
+      throw new ZktuneError(code, { where, what, mend, cause: error })
+    }
+    if (!signal.aborted) throw error
+    throw new ZktuneError('Interrupted', {
+      where: 'zktune recommend',
+      what: `interrupted after ${told.trials} trials, which are saved`,
+      mend: `Continue with: zktune recommend --resume ${folder}`,
+      cause: error,
+    })
+  } finally {
+    progress.end()
+  }
+}
+
+function onHosts(hosts: ConnectedHosts, begun: Begun): Begun {
+  return { ...begun, task: { ...begun.task, plan: hosts.planned(begun.task.plan) } }
+}
+
+interface Begun {
+  readonly task: RecommendTask
+  /** The starting file with the automatic fixes of lint; null without --config. */
+  readonly startText: string | null
+  /** With line numbers of that text. */
+  readonly startFixes: FixedStart['fixes']
+  /** Requested choices that are not tried, each with its reason. */
+  readonly dropped: readonly string[]
+}
+
+/**
+ * @param file the starting file; null without --config
+ * @param resumed the session to resume; null: a new search
+ * @param machine of the servers; null: this one
+ * @throws FaultyInput with all errors
+ */
+function taskOf(
+  flags: RecommendFlags,
+  file: StartingConfiguration | null,
+  resumed: ResumedSession | null,
+  machine: RecommendTask['host'] | null = null,
+): Begun {
+  const seed = resumed?.seed ?? null
+  const isFrom010 = resumed?.schemaVersion === 1
+  const faults: Fault[] = []
+  const isRecorded = flags.replay !== undefined || flags.speed !== undefined
+  const objective = gather(faults, () => parseObjective(flags.objective ?? (isRecorded ? 'p99' : 'throughput')))
+  const constraints = [NO_ERRORS, ...(flags.slo ?? [])].flatMap(
+    (text) => gather(faults, () => parseThreshold(text)) ?? [],
+  )
+  const mayExceedBudget = resumed !== null && resumed.began?.keepsBudget !== true
+  const budget = gather(faults, () => parseBudget(flags.budget ?? (mayExceedBudget ? BUDGET_0_1_0 : BUDGET_DEFAULT)))
+  const target = gather(faults, () => targetRelease(flags.zookeeperVersion, installedFor(flags), file))
+  const release = target?.release ?? null
+  const tolerate = gather(faults, () => parseCount(flags.tolerate ?? '0', { where: '--tolerate', min: 0, max: 127 }))
+  const averageWrites = gather(faults, () => averageWritesOf(flags))
+  const tree = flags.tree === undefined ? null : gather(faults, () => parseTree(flags.tree ?? ''))
+  const start = file === null || release === null ? null : startOf(flags.config ?? '', file.text, release, resumed)
+  const seeded = seed === null ? flags : { ...flags, seed: String(seed) }
+  const read = readPlan(withFirstLogDir(seeded), faults, start?.text ?? null, isFrom010)
+  const host = resumed?.host ?? machine ?? hostNow(flags, start?.text ?? null)
+  if (objective !== null) gather(faults, () => checkObjective(objective, read))
+  const usualMs = read.load.kind === 'replay' ? replayTrialMs(read.load, read.durationMs) : DURATION_DEFAULT_MS
+  const timed = { ...read, ...(flags.duration === undefined ? { durationMs: usualMs } : {}) }
+  const plan = withJvm(warmedUp(timed, flags, resumed), host, resumed)
+  const bear = (other: Plan): void => checkTolerance(other, tolerate ?? 0)
+  gather(faults, () => bear(plan))
+  const asked = choicesOf(plan, seeded, start?.text ?? null, faults, isFrom010)
+  const { choices, dropped } = gather(faults, () => tolerableChoices(plan, asked, bear)) ?? NO_CHOICES
+  const space =
+    release === null
+      ? null
+      : gather(faults, () => {
+          const searchedKeys = resumed?.searchedKeys ?? null
+          const options = { ...wishesOf(flags, release, choices), memoryBytes: host.memoryBytes }
+          return searchSpaceOf(plan, searchedKeys === null ? options : { ...options, searchedKeys }, host.cores)
+        })
+  throwFaults(faults)
+  if (objective === null || budget === null || target === null || space === null) {
+    throw new TypeError('there are no errors, so all parts of the task exist')
+  }
+  const task: RecommendTask = {
+    plan: pinned(plan, space.pinned, objective, constraints),
+    space,
+    objective,
+    constraints,
+    budget,
+    mayExceedBudget,
+    keepsServers: plan.engine === 'apache' && (resumed === null || resumed.began?.keepsServers === true),
+    promising: resumed === null ? promisingChanges(plan) : (resumed.began?.promising ?? []),
+    seed: plan.seed,
+    line: lineOf(flags, plan.seed),
+    zookeeperVersion: target.version,
+    mends: (start?.fixes ?? []).map((fix) => ({
+      ...fix,
+      line: lineInFile(file, fix.line),
+      why: fix.why.replace(/\bline (\d+)$/, (_, line: string) => `line ${lineInFile(file, Number(line))}`),
+    })),
+    startFile: flags.config ?? null,
+    tree: tree ?? treeOf(plan.workload),
+    host,
+    tolerate: flags.tolerate === undefined ? null : tolerate,
+    averageWrites,
+  }
+  return {
+    task,
+    startText: start?.text ?? null,
+    startFixes: start?.fixes ?? [],
+    dropped: dropped.map(({ what }) => what),
+  }
+}
+
+/** The line in the user's file, for a zoo.cfg that is made of another file. */
+function lineInFile(file: StartingConfiguration | null, line: number): number {
+  const place = file?.places?.[line - 1]
+  return Number(/:(\d+)$/.exec(place ?? '')?.[1] ?? line)
+}
+
+/** The starting file with the automatic fixes; those of a resumed search are the ones that it began with. */
+function startOf(file: string, text: string, release: Release, resumed: ResumedSession | null): FixedStart {
+  const { startText = null, fixes = [] } = resumed?.began ?? {}
+  if (startText !== null) return { text: startText, fixes }
+  return fixedStart(file, text, release, resumed?.schemaVersion === 1 ? FIXED_BY_0_1_0 : null)
+}
+
+function beginningOf({ task: { space, plan, keepsServers, promising = [] }, startText, startFixes }: Begun): Beginning {
+  return {
+    keepsBudget: true,
+    ...(keepsServers === true ? { keepsServers } : {}),
+    ...(promising.length === 0 ? {} : { promising }),
+    startText,
+    fixes: startFixes,
+    searchedKeys: space.dimensions.map(({ key }) => key),
+    warmupMs: plan.warmupMs,
+    ...(plan.warmupLimitMs === undefined ? {} : { warmupLimitMs: plan.warmupLimitMs }),
+    ...(plan.apache?.jvm === undefined ? {} : { jvm: plan.apache.jvm }),
+  }
+}
+
+/** A resumed search keeps the JVM options that it began with. */
+function withJvm(plan: Plan, host: RecommendTask['host'], resumed: ResumedSession | null): Plan {
+  if (plan.apache === null) return plan
+  const jvm = resumed === null ? startingJvm(plan, host) : resumed.began?.jvm
+  return jvm === undefined ? plan : { ...plan, apache: { ...plan.apache, jvm } }
+}
+
+/** With Apache, the warm-up lasts until the servers are steady. A resumed search keeps the warm-up that it began with. */
+function warmedUp(plan: Plan, { warmup }: RecommendFlags, resumed: ResumedSession | null): Plan {
+  if (warmup !== undefined) return plan
+  if (resumed === null) return plan.engine === 'apache' ? withSteadyWarmup(plan) : plan
+  const { warmupMs = WARMUP_0_1_0_MS, warmupLimitMs } = resumed.began ?? {}
+  return { ...plan, warmupMs, ...(warmupLimitMs === undefined ? {} : { warmupLimitMs }) }
+}
+
+/** The plan that all trials start from. */
+function pinned(
+  plan: Plan,
+  pins: RecommendTask['space']['pinned'],
+  objective: RecommendTask['objective'],
+  constraints: readonly Threshold[],
+): Plan {
+  const others = plan.settings.filter(({ key }) => !pins.some((pin) => pin.key === key))
+  const ofJvm = pins.flatMap(({ key, value }) => (isJvmKey(key) ? [{ key, value }] : []))
+  const ofServer = pins.filter(({ key }) => !isJvmKey(key))
+  const settings = [...others, ...ofServer.map(({ key, value }) => ({ key, value, origin: '--pin' }))]
+  const started = ofJvm.reduce((changed, { key, value }) => withJvmOption(changed, key, value), plan)
+  return { ...started, settings, load: trialLoad(plan, objective, constraints), repeats: 1 }
+}
+
+/** A saved session, with the keys that its trials varied; null before the first trial. */
+type ResumedSession = Session & { readonly searchedKeys: readonly string[] | null }
+
+function readResumed(given: RecommendFlags, folder: string): ResumedSession {
+  const other = givenNames(given).find((name) => !['resume', 'json', 'printConfig'].includes(name))
+  if (other !== undefined) {
+    throw new ZktuneError('UsageConflict', {
+      where: '--resume',
+      what: `the search in ${folder} continues with its own flags, and others cannot be added`,
+      mend: 'Use --resume alone, or start a new search with another --output folder.',
+    })
+  }
+  if (!existsSync(resolve(folder, JOURNAL_FILE))) {
+    throw new ZktuneError('BadConfigValue', {
+      where: `--resume ${folder}`,
+      what: 'there is no saved search in this folder',
+      mend: 'Name the --output folder of an earlier search.',
+    })
+  }
+  const saved = readSession(new RealDisk(), resolve(folder))
+  const session = saved.session as Session
+  return { ...session, searchedKeys: session.began?.searchedKeys ?? saved.searchedKeys }
+}
+
+function printing({ json, printConfig }: RecommendFlags): RecommendFlags {
+  return { ...(json === undefined ? {} : { json }), ...(printConfig === undefined ? {} : { printConfig }) }
+}
+
+/** The search may be resumed from another working directory. */
+function absolute(flags: RecommendFlags): RecommendFlags {
+  const path = (name: string): string => (looksLikePath(name) ? resolve(name) : name)
+  const { profile, workload, replay, config, dataDir, logDir, zookeeperHome, hosts } = flags
+  return {
+    ...flags,
+    ...(profile === undefined ? {} : { profile: profile.map(path) }),
+    ...(workload === undefined ? {} : { workload: path(workload) }),
+    ...(replay === undefined ? {} : { replay: resolve(replay) }),
+    ...(config === undefined ? {} : { config: resolve(config) }),
+    ...(dataDir === undefined ? {} : { dataDir: resolve(dataDir) }),
+    ...(logDir === undefined ? {} : { logDir: logDir.map((folder) => resolve(folder)) }),
+    // With hosts, a folder is one of theirs.
+    ...(zookeeperHome === undefined || (hosts !== undefined && !isArchive(zookeeperHome))
+      ? {}
+      : { zookeeperHome: resolve(zookeeperHome) }),
+    ...(hosts === undefined ? {} : { hosts: resolve(hosts) }),
+  }
+}
+
+function hashOf(text: string): string {
+  return createHash('sha256').update(text, 'latin1').digest('hex')
+}
+
+function otherStart(file: string): ZktuneError {
+  return new ZktuneError('UsageConflict', {
+    where: file,
+    what: 'the file has changed since the search began',
+    mend: 'Restore the file, or start a new search with another --output folder.',
+  })
+}
+
+function findingsText(recommendation: Recommendation, files: readonly OutputFile[]): string {
+  const zooCfg = files.find(({ name }) => name === 'zoo.cfg')?.text
+  return zooCfg === undefined ? '' : openFindingsText(openFindings(recommendation, zooCfg))
+}
+
+function reportFile(recommendation: Recommendation, files: readonly OutputFile[], findings: string): OutputFile {
+  const told = {
+    recommendation,
+    findings,
+    verdict: verdictText(recommendation),
+    kept: keptChanges(recommendation),
+    zooCfg: files.find(({ name }) => name === 'zoo.cfg')?.text ?? null,
+  }
+  return { name: REPORT_FILE, text: recommendPage(told, pageAssets()) }
+}
+
+/** The command that checks the result where it will be used. */
+function apacheCommand(recommendation: Recommendation, startFile: string, folder: string): string {
+  const { plan, tuning } = recommendation
+  const load = ['--engine apache', ...workloadFlags(plan)].join(' ')
+  return tuning.verdict.kind === 'better'
+    ? `\nThen: zktune compare ${quoted(startFile)} ${quoted(`${folder}/zoo.cfg`)} ${load} --warmup steady`
+    : `\nThen: zktune recommend --config ${quoted(startFile)} ${load} --output ${quoted(`${folder}-apache`)}`
+}
+
+function summary(
+  recommendation: Recommendation,
+  {
+    findings,
+    folder,
+    isApacheInstalled,
+  }: { readonly findings: string; readonly folder: string; readonly isApacheInstalled: boolean },
+): string {
+  const { tuning, plan, startFile } = recommendation
+  const apache =
+    isApacheInstalled && isForApache(plan) && startFile !== null ? apacheCommand(recommendation, startFile, folder) : ''
+  const next =
+    tuning.verdict.kind === 'nothing-works'
+      ? `Next: read ${folder}/RECOMMENDATION.md, and check the starting file with zktune lint.`
+      : `Next: read ${folder}/RECOMMENDATION.md. The configuration is ${folder}/zoo.cfg.`
+  return `${findings}${findings === '' ? '' : '\n'}${verdictText(recommendation)}\n\n${next}${apache}\n`
+}

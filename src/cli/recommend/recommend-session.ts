@@ -1,0 +1,58 @@
+import type { PlannedJvm } from '../../config/profile/planned-jvm.ts'
+import type { AppliedFix } from '../../tools/recommend/fixed-start.ts'
+import type { RecommendTask } from '../../tools/recommend/run-recommendation.ts'
+import type { PromisingChange } from '../../tools/recommend/space/promising-changes.ts'
+import type { RecommendFlags } from '../shell/options.ts'
+
+/** The first record of the journal: everything that is needed to resume the search. */
+export interface Session {
+  readonly schemaVersion: 1 | 2
+  readonly zktune: string
+  readonly seed: number
+  /** With absolute paths. */
+  readonly flags: RecommendFlags
+  /** SHA-256 of the starting file; null without --config. */
+  readonly configHash: string | null
+  /** The same of the first line of the trace; absent without --replay. */
+  readonly traceHash?: string
+  /** The machine when the search began: the search space depends on it. */
+  readonly host: RecommendTask['host']
+  /** From schema version 2. */
+  readonly began?: Beginning
+}
+
+/** Decisions of the release that began the search. A later release could decide differently, and earlier trials would not fit. */
+export interface Beginning {
+  /** The starting file with the automatic fixes, as latin1; null without --config. */
+  readonly startText: string | null
+  readonly fixes: readonly AppliedFix[]
+  readonly searchedKeys: readonly string[]
+  readonly warmupMs: number
+  /** Absent: the warm-up has a fixed duration. */
+  readonly warmupLimitMs?: number
+  /** JVM options of the starting configuration; absent: the JVM chose them. */
+  readonly jvm?: PlannedJvm
+  /** See `RecommendTask`. */
+  readonly keepsServers?: true
+  /** See `RecommendTask`. */
+  readonly promising?: readonly PromisingChange[]
+  /** The budget is an upper limit; absent in searches of earlier builds. */
+  readonly keepsBudget?: true
+}
+
+/** The rules of lint that zktune 0.1.0 fixed automatically. */
+export const FIXED_BY_0_1_0: ReadonlySet<string> = new Set([
+  'backslash-vanishes',
+  'boolean-key-invalid',
+  'comment-in-value',
+  'commit-log-count-below-500',
+  'duplicate-key',
+  'integer-key-not-a-number',
+  'passthrough-boolean-not-true',
+  'snap-retain-below-three',
+  'snapsize-zero-crash',
+  'yes-no-switch-wrong-word',
+])
+
+/** The default of zktune 0.1.0. */
+export const WARMUP_0_1_0_MS = 2_000

@@ -1,0 +1,68 @@
+import { existsSync, mkdirSync, readdirSync, renameSync, writeFileSync } from 'node:fs'
+import { dirname, join } from 'node:path'
+
+import { ZktuneError } from '../../base/kernel/errors.ts'
+import { quoted } from '../../config/profile/command-flags.ts'
+import type { OutputFile } from '../../report/recommend/recommendation-files.ts'
+import { JOURNAL_FILE } from '../../tools/recommend/journal.ts'
+import type { RecommendFlags } from '../shell/options.ts'
+
+export const OUTPUT_DEFAULT = 'zktune-recommendation'
+
+/** Writes each file atomically. @throws ZktuneError DiskFailed */
+export function writeRecommendation(folder: string, files: readonly OutputFile[]): void {
+  for (const { name, text } of files) {
+    const path = join(folder, name)
+    try {
+      mkdirSync(dirname(path), { recursive: true })
+      // Latin-1 keeps the bytes of the user's zoo.cfg.
+      writeFileSync(`${path}.new`, text, name === 'zoo.cfg' ? 'latin1' : 'utf8')
+      renameSync(`${path}.new`, path)
+    } catch (error) {
+      throw new ZktuneError('DiskFailed', {
+        where: path,
+        what: `the file cannot be written: ${error instanceof Error ? error.message : String(error)}`,
+        mend: `The trials are saved. Write the result again with: zktune recommend --resume ${folder}`,
+        cause: error,
+      })
+    }
+  }
+}
+
+/** Refuses a folder that is not empty, so that nothing is overwritten. */
+export function refuseUsed(folder: string, asGiven: string): void {
+  if (!existsSync(folder)) return
+  const names = readdirSync(folder)
+  if (names.length === 0) return
+  const hasJournal = names.includes(JOURNAL_FILE)
+  throw new ZktuneError('UsageConflict', {
+    where: `--output ${asGiven}`,
+    what: hasJournal ? 'this folder already has a search' : 'this folder is not empty',
+    mend: hasJournal ? `Continue it with: zktune recommend --resume ${asGiven}` : 'Name a new folder.',
+  })
+}
+
+/** The flags that were set. `tlsVerifyHost` is true by default and counts only when false. */
+export function givenNames(flags: RecommendFlags): readonly string[] {
+  return Object.entries(flags).flatMap(([name, value]: [string, unknown]) => {
+    return value === undefined || (name === 'tlsVerifyHost' && value === true) ? [] : [name]
+  })
+}
+
+/** The command line that starts the same search again, without its output folder. @param seed null: no seed */
+export function lineOf(flags: RecommendFlags, seed: number | null): string {
+  const names = givenNames(flags)
+  const words = Object.entries(flags).flatMap(([name, value]: [string, unknown]) => {
+    if (!names.includes(name)) return []
+    if (value === false) return [`--no-${dashed(name)}`]
+    if (['output', 'resume', 'json', 'seed', 'printConfig'].includes(name)) return []
+    const flag = `--${dashed(name)}`
+    const values: readonly unknown[] = Array.isArray(value) ? (value as unknown[]) : [value]
+    return values.flatMap((each) => (each === true ? [flag] : [flag, quoted(String(each))]))
+  })
+  return ['zktune recommend', ...words, ...(seed === null ? [] : ['--seed', String(seed)])].join(' ')
+}
+
+function dashed(name: string): string {
+  return name.replaceAll(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)
+}

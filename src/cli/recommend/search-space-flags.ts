@@ -1,0 +1,68 @@
+/** The search space that the flags ask for: knobs, ensemble sizes, security profiles, log folders. */
+import { assert } from '../../base/kernel/assert.ts'
+import { gather, throwFaults } from '../../base/kernel/faults.ts'
+import type { Fault } from '../../base/kernel/faults.ts'
+import { parseCount } from '../../base/kernel/quantity.ts'
+import type { Plan } from '../../config/profile/plan.ts'
+import { planChoices } from '../../tools/recommend/space/plan-choice.ts'
+import type { PlanChoice } from '../../tools/recommend/space/plan-choice.ts'
+import type { SpaceOptions } from '../../tools/recommend/space/search-space.ts'
+import type { Release } from '../../config/catalogue/release.ts'
+import type { RecommendFlags, SpaceFlags } from '../shell/options.ts'
+import { readPlan } from '../plan/plan-source.ts'
+import type { PlanSource } from '../plan/plan-source.ts'
+import { requireFolder } from '../../config/files/profile-files.ts'
+
+export function wishesOf(
+  { knobs: keys, pin, allowUnsafe }: SpaceFlags,
+  release: Release,
+  choices: readonly PlanChoice[],
+): SpaceOptions {
+  return { knobs: keys ?? null, pins: pin ?? [], allowUnsafe: allowUnsafe ?? [], choices, release }
+}
+
+/** @returns null without --average-writes; @throws ZktuneError BadConfigValue */
+export function averageWritesOf({ averageWrites }: Pick<RecommendFlags, 'averageWrites'>): number | null {
+  const limits = { where: '--average-writes', min: 0, max: 10_000_000 }
+  return averageWrites === undefined ? null : parseCount(averageWrites, limits)
+}
+
+/** The flags of one plan, with the first of several --log-dir folders. */
+export function withFirstLogDir({
+  logDir,
+  ...flags
+}: Omit<PlanSource, 'logDir'> & Pick<RecommendFlags, 'logDir'>): PlanSource {
+  const [first] = logDir ?? []
+  return { ...flags, ...(first === undefined ? {} : { logDir: first }) }
+}
+
+/**
+ * What the search varies besides settings.
+ *
+ * @param plan the plan of these flags
+ * @param fixedConfig text to use instead of the content of the zoo.cfg
+ */
+export function choicesOf(
+  plan: Plan,
+  flags: Omit<PlanSource, 'logDir'> & Pick<RecommendFlags, 'logDir' | 'search'>,
+  fixedConfig: string | null,
+  faults: Fault[],
+  readsAs010 = false,
+): readonly PlanChoice[] {
+  const { search = [], logDir = [] } = flags
+  for (const folder of logDir.slice(1)) gather(faults, () => requireFolder('--log-dir', folder))
+  const withSecurity = (name: string): Plan => {
+    // Replaces the given profile; as an overlay it would keep lines of that profile.
+    const others = (flags.profile ?? []).filter((profile) => profile !== plan.profiles.security)
+    const changed = { ...withFirstLogDir(flags), profile: [...others, name], seed: String(plan.seed) }
+    const own: Fault[] = []
+    const secured = gather(own, () => readPlan(changed, [], fixedConfig, readsAs010))
+    // The other profiles are already checked, so the error is in the --search value.
+    throwFaults(
+      own.map((fault) => (fault.where === '--profile' ? { ...fault, where: `--search security=${name}` } : fault)),
+    )
+    assert(secured !== null, 'there are no errors, so the plan exists')
+    return secured
+  }
+  return gather(faults, () => planChoices(plan, { search, logDirs: logDir }, withSecurity)) ?? []
+}

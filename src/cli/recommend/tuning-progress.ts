@@ -1,0 +1,115 @@
+import type { BenchProgress } from '../../harness/measure/run-bench.ts'
+import { trialName } from '../../report/recommend/trial-name.ts'
+import type { LoggedTrial, TrialRequest } from '../../tools/recommend/trial-log.ts'
+import { timeBudgetMs, USEFUL_TRIALS_MIN, type Budget, type TuningStage } from '../../tools/recommend/tuning.ts'
+import type { Progress } from '../shell/progress.ts'
+
+/** Prints a line per completed trial and, on a terminal, a progress line. */
+export class TuningProgress {
+  readonly #progress: Progress
+  readonly #metric: string
+  #stage = 'baseline'
+  #expected: number | null = null
+  /** Of the budget; null for a budget of time. */
+  #limit: number | null = null
+  #tookMs = 0
+  #best: number | null = null
+  /** Completed trials, including those of an earlier process. */
+  trials = 0
+  #replayed = 0
+  #isOver = false
+
+  /** @param metric the metric of the objective */
+  constructor(progress: Progress, metric: string, budget: Budget) {
+    this.#progress = progress
+    this.#limit = budget.kind === 'trials' ? budget.count : null
+    this.#metric = metric
+  }
+
+  onStage(stage: TuningStage): void {
+    switch (stage.kind) {
+      case 'search':
+        this.#stage = 'search'
+        this.#expected = Math.max(stage.trials - stage.reserved, 1)
+        this.#progress.note(
+          `The budget allows ${this.#limit === null ? 'about' : 'at most'} ${stage.trials} trials` +
+            `${this.trials === 0 ? '' : `, about ${minutes((stage.trials * this.#tookMs) / this.trials)} including warm-up`}: ` +
+            `${stage.trials - stage.reserved} to search, ${stage.reserved} to confirm the result.`,
+        )
+        if (stage.trials < USEFUL_TRIALS_MIN && this.trials > 0) this.#progress.note(this.#shortBudgetText())
+        return
+      case 'ablation':
+        this.#stage = `effect of ${stage.keys.join(', ')}`
+        this.#expected = this.trials + stage.trials
+        return
+      case 'validation':
+        this.#stage = 'confirmation against the baseline'
+        this.#expected = this.trials + 2 * stage.pairs
+    }
+  }
+
+  #shortBudgetText(): string {
+    const leastMs = timeBudgetMs(USEFUL_TRIALS_MIN, this.#tookMs / this.trials)
+    return `With so few trials, only a very large gain can be confirmed. Fix: --budget ${Math.ceil(leastMs / 60_000)}m or more.`
+  }
+
+  onRecord(record: LoggedTrial, isReplayed: boolean): void {
+    this.trials++
+    this.#tookMs += record.tookMs
+    const { outcome } = record
+    const value = outcome.kind === 'measured' ? (outcome.metrics[this.#metric] ?? null) : null
+    const isLatency = !this.#metric.endsWith('opsPerSecond')
+    if (value !== null && (this.#best === null || (isLatency ? value < this.#best : value > this.#best)))
+      this.#best = value
+    if (isReplayed) {
+      this.#replayed++
+      return
+    }
+    if (this.#replayed > 0) this.#progress.note(`${this.#replayed} trials loaded from the interrupted search.`)
+    this.#replayed = 0
+    this.#progress.note(`trial ${this.#counter(record.number)} (${trialName(record)}): ${this.#outcomeText(record)}`)
+  }
+
+  onProgress({ number }: TrialRequest & { readonly number: number }, step: BenchProgress): void {
+    // In a log file one line per trial is enough.
+    if (!this.#progress.isInteractive) return
+    const best = this.#best === null ? '' : `, best ${this.#figure(this.#best)}`
+    const left = this.#expected === null || this.trials === 0 ? null : Math.max(0, this.#expected - this.trials)
+    const time = left === null ? '' : `, about ${minutes((left * this.#tookMs) / this.trials)} left in this stage`
+    const phase = `trial ${this.#counter(number)}, ${this.#stage}${best}${time}: ${step.phase}`
+    this.#progress.show({ phase, totalMs: step.totalMs, opsPerSecond: step.opsPerSecond })
+  }
+
+  /** After the search: measurements that are not trials. */
+  onAfterwards(step: BenchProgress): void {
+    if (!this.#isOver) this.#progress.note('Search finished. Measuring limits and capacity of the result.')
+    this.#isOver = true
+    if (this.#progress.isInteractive) this.#progress.show(step)
+  }
+
+  #counter(number: number): string {
+    return this.#limit === null || number > this.#limit ? String(number) : `${number} of at most ${this.#limit}`
+  }
+
+  #outcomeText({ outcome }: LoggedTrial): string {
+    switch (outcome.kind) {
+      case 'measured': {
+        const value = outcome.metrics[this.#metric]
+        return `${value === undefined ? 'too few samples' : this.#figure(value)}${outcome.steady ? '' : ' (throughput not steady)'}`
+      }
+      case 'failed':
+        return `failed (${outcome.why}): ${outcome.what}`
+      case 'stopped':
+        return `stopped early: ${outcome.what}`
+    }
+  }
+
+  #figure(value: number): string {
+    if (this.#metric.endsWith('opsPerSecond')) return `${Math.round(value).toLocaleString('en-US')} ops/s`
+    return `${(value / 1000).toPrecision(3)} ms`
+  }
+}
+
+function minutes(ms: number): string {
+  return ms < 90_000 ? `${Math.ceil(ms / 1000)} s` : `${Math.ceil(ms / 60_000)} min`
+}

@@ -1,0 +1,114 @@
+import { basename, join, resolve } from 'node:path'
+
+import { ZktuneError } from '../../base/kernel/errors.ts'
+import { throwFaults } from '../../base/kernel/faults.ts'
+import type { Fault } from '../../base/kernel/faults.ts'
+import { keptRuns, readRun } from '../../harness/measure/read-run.ts'
+import { BENCH_ENDINGS, benchForms, besideText } from '../../report/bench/bench-export.ts'
+import { benchBrief } from '../../report/bench/bench-summary.ts'
+import { benchText } from '../../report/bench/bench-table.ts'
+import { historyRecord, historyText } from '../../report/runs/history-text.ts'
+import { historyPage, runsPage } from '../../report/runs/runs-page.ts'
+import { COMPARISON_ENDINGS, comparisonForms, comparisonText } from '../compare/comparison-text.ts'
+import { readComparison } from '../compare/compare-record.ts'
+import type { HistoryDocument } from '../shell/documents.ts'
+import { checkExports, writeExports } from '../shell/export-files.ts'
+import type { ExitCode } from '../shell/failure.ts'
+import { EXIT } from '../shell/failure.ts'
+import type { HistoryFlags, ReportFlags } from '../shell/options.ts'
+import { recordsText, refuseTwoFormats } from '../shell/output-form.ts'
+import { pageAssets } from '../shell/page-assets.ts'
+import { benchRecords } from '../shell/plain-records.ts'
+import { resultsParent } from '../shell/results-place.ts'
+import type { Shell } from '../shell/shell.ts'
+
+/** Prints a saved run, or several on one page. */
+export function report([path = '', ...others]: readonly string[], flags: ReportFlags, shell: Shell): ExitCode {
+  refuseTwoFormats(flags, 'zktune report')
+  if (others.length > 0) return reportSeveral([path, ...others], flags, shell)
+  const form = (['json', 'csv', 'markdown', 'html', 'plain', 'quiet'] as const).find((each) => flags[each] === true)
+  if (flags.against !== undefined && form !== undefined) {
+    const what = `--against prints only tables and cannot be combined with --${form}`
+    throw new ZktuneError('UsageConflict', { where: 'zktune report', what, mend: 'Remove one of them.' })
+  }
+  const exports = flags.export ?? []
+  const comparison = readComparison(path)
+  const faults: Fault[] = []
+  checkExports(exports, comparison === null ? BENCH_ENDINGS : COMPARISON_ENDINGS, faults)
+  throwFaults(faults)
+  if (comparison !== null) {
+    const lacks =
+      flags.csv === true ? '--csv' : flags.quiet === true ? '--quiet' : flags.against === undefined ? null : '--against'
+    if (lacks !== null) {
+      const what = `a saved comparison does not support ${lacks}`
+      const mend = `Use --json, --markdown or --plain. Each trial is a run in ${join(path, 'trials')}.`
+      throw new ZktuneError('UsageConflict', { where: path, what, mend })
+    }
+    shell.print(comparisonText(comparison, flags, shell))
+    writeExports(exports, comparisonForms(comparison))
+    return EXIT.done
+  }
+  const result = readRun(path)
+  const forms = benchForms(result, pageAssets)
+  if (flags.json === true) shell.print(forms['.json']())
+  else if (flags.csv === true) shell.print(forms['.csv']())
+  else if (flags.markdown === true) shell.print(forms['.md']())
+  else if (flags.html === true) shell.print(forms['.html']())
+  else if (flags.plain === true) shell.print(recordsText(benchRecords(result)))
+  else if (flags.quiet === true) shell.print(benchBrief(result, shell.terminal))
+  else if (flags.against === undefined) shell.print(benchText(result, shell.terminal))
+  else {
+    const other = { name: nameOf(flags.against), result: readRun(flags.against) }
+    shell.print(besideText({ name: nameOf(path), result }, other, shell.terminal))
+  }
+  writeExports(exports, forms)
+  return EXIT.done
+}
+
+function reportSeveral(paths: readonly string[], flags: ReportFlags, shell: Shell): ExitCode {
+  if (flags.html !== true || flags.against !== undefined) {
+    throw new ZktuneError('UsageConflict', {
+      where: 'zktune report',
+      what: 'several runs are supported only as a page',
+      mend: `Use --html without --against, or --against for two runs as tables.`,
+    })
+  }
+  const exports = flags.export ?? []
+  const faults: Fault[] = []
+  checkExports(exports, ['.html'], faults)
+  throwFaults(faults)
+  const runs = paths.map((path) => ({ path, result: readRun(path) }))
+  const forms = { '.html': () => runsPage(runs, pageAssets()) }
+  shell.print(forms['.html']())
+  writeExports(exports, forms)
+  return EXIT.done
+}
+
+/** Lists the saved runs, oldest first. */
+export function history(flags: HistoryFlags, shell: Shell): ExitCode {
+  refuseTwoFormats(flags, 'zktune history')
+  const parent = resultsParent(flags.results, shell.environment)
+  const runs = keptRuns(parent).map((run) => {
+    return { ...run, comparison: run.result === null ? readComparison(run.folder) : null }
+  })
+  if (flags.json === true) {
+    const shown = runs.map(({ folder, result, comparison }) => {
+      const startedAt = result?.startedAt ?? comparison?.startedAt ?? null
+      return { folder, startedAt, headline: result?.headline ?? null }
+    })
+    const document: HistoryDocument = { schemaVersion: 1, command: 'history', parent, runs: shown }
+    shell.print(`${JSON.stringify(document, null, 2)}\n`)
+  } else if (flags.html === true) {
+    const measured = runs.flatMap(({ folder, result }) => (result === null ? [] : [{ path: folder, result }]))
+    shell.print(historyPage(parent, measured, pageAssets()))
+  } else if (flags.plain === true) {
+    shell.print(recordsText(runs.map(historyRecord)))
+  } else {
+    shell.print(historyText(parent, runs, shell.terminal))
+  }
+  return EXIT.done
+}
+
+function nameOf(path: string): string {
+  return basename(resolve(path))
+}

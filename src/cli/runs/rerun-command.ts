@@ -1,0 +1,86 @@
+import { resolve } from 'node:path'
+
+import { throwFaults, type Fault } from '../../base/kernel/faults.ts'
+import { parseCount } from '../../base/kernel/quantity.ts'
+import type { BenchResult } from '../../harness/measure/bench-result.ts'
+import { KNEE } from '../../harness/measure/headline.ts'
+import { readRun } from '../../harness/measure/read-run.ts'
+import {
+  REPRODUCTION_RULE,
+  reproductionOf,
+  reproducedFigures,
+  surroundingsChanged,
+} from '../../harness/measure/reproduction.ts'
+import { parseThreshold } from '../../harness/measure/threshold.ts'
+import type { Plan } from '../../config/profile/plan.ts'
+import { rerunText } from '../../report/bench/rerun-text.ts'
+import { HIDDEN } from '../../config/zoocfg/secrets.ts'
+import { runPlan } from '../plan/run-plan.ts'
+import type { RerunDocument } from '../shell/documents.ts'
+import type { ExitCode } from '../shell/failure.ts'
+import { EXIT } from '../shell/failure.ts'
+import type { RerunFlags } from '../shell/options.ts'
+import { readPlan } from '../plan/plan-source.ts'
+import type { Shell } from '../shell/shell.ts'
+
+/** Fewer runs give no confidence interval to judge by. */
+const RUNS_MIN = 3
+
+/** Repeats a saved run at the same rates and prints whether its results are reproduced. */
+export async function rerun(path: string, flags: RerunFlags, shell: Shell): Promise<ExitCode> {
+  const earlier = readRun(path)
+  refuseUnrepeatable(path, earlier)
+  const repeats =
+    flags.repeat === undefined
+      ? Math.max(RUNS_MIN, earlier.plan.repeats)
+      : parseCount(flags.repeat, { where: '--repeat', min: 1, max: 1_000 })
+  const plan: Plan = { ...earlier.plan, repeats }
+  const options = {
+    thresholds: earlier.thresholds.map(({ threshold }) => parseThreshold(threshold.text)),
+    // The same capacity gives the same rates; latencies at other rates cannot be compared.
+    capacity: capacityOf(earlier),
+    knee: earlier.phases.find(({ name }) => name === KNEE)?.ratePerSecond ?? null,
+  }
+  const { result, folder, hasLeftSomething } = await runPlan(plan, flags, options, shell)
+  if (folder !== null) shell.progress.note(`Saved run: zktune report ${folder}`)
+  const figures = reproducedFigures(earlier, result)
+  const document: RerunDocument = {
+    schemaVersion: 1,
+    command: 'rerun',
+    earlier: { folder: resolve(path), startedAt: earlier.startedAt },
+    folder,
+    verdict: reproductionOf(figures),
+    rule: REPRODUCTION_RULE,
+    figures,
+    surroundings: surroundingsChanged(earlier, result),
+    result,
+  }
+  shell.print(flags.json === true ? `${JSON.stringify(document, null, 2)}\n` : rerunText(document, shell.terminal))
+  if (result.partial) return EXIT.interrupted
+  return hasLeftSomething || document.verdict === 'not-reproduced' ? EXIT.failed : EXIT.done
+}
+
+function capacityOf({ boots }: BenchResult): number | null {
+  return boots[0]?.phases.find(({ kind }) => kind === 'closed')?.opsPerSecond ?? null
+}
+
+/** @throws FaultyInput with all reasons why the run cannot be repeated */
+function refuseUnrepeatable(path: string, { plan, partial }: BenchResult): void {
+  const faults: Fault[] = []
+  const refuse = (what: string, mend: string): void => {
+    faults.push({ code: 'NotSupported', where: path, what, mend })
+  }
+  if (partial) {
+    refuse('the run was interrupted, so its results are incomplete', 'Name a completed run.')
+  }
+  for (const { key, value } of plan.settings) {
+    if (value === HIDDEN)
+      refuse(`the value of ${key} is a secret and was not saved`, `Run zktune bench again, with ${key}.`)
+  }
+  // Later versions add parts to a plan. Defaults for missing parts could change the results.
+  for (const key of Object.keys(readPlan({}))) {
+    if (!(key in plan))
+      refuse(`the saved plan has no "${key}", which this version of zktune requires`, 'Run zktune bench again.')
+  }
+  throwFaults(faults)
+}

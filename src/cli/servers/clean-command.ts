@@ -1,0 +1,30 @@
+import { tmpdir } from 'node:os'
+
+import { findLeftovers, removeLeftover } from '../../harness/ensemble/leftovers.ts'
+import { gather, throwFaults, type Fault } from '../../base/kernel/faults.ts'
+import { cleanText } from '../../report/servers/clean-text.ts'
+import type { CleanDocument } from '../shell/documents.ts'
+import type { ExitCode } from '../shell/failure.ts'
+import { EXIT } from '../shell/failure.ts'
+import type { CleanFlags } from '../shell/options.ts'
+import { cleanHosts } from './clean-hosts.ts'
+import { requireFolder } from '../../config/files/profile-files.ts'
+import type { Shell } from '../shell/shell.ts'
+
+/** Removes folders that zktune marked as its own, and stops the servers that still use them. */
+export async function clean(parents: readonly string[], flags: CleanFlags, shell: Shell): Promise<ExitCode> {
+  const faults: Fault[] = []
+  for (const parent of parents) gather(faults, () => requireFolder('zktune clean', parent))
+  throwFaults(faults)
+  const { leftovers, leftAlone } = findLeftovers([tmpdir(), ...parents])
+  const isDryRun = flags.dryRun === true
+  const hosts = flags.hosts === undefined ? null : await cleanHosts(flags.hosts, isDryRun, shell)
+  if (!isDryRun) for (const leftover of leftovers) await removeLeftover(leftover)
+  const document: CleanDocument = {
+    ...{ schemaVersion: 1, command: 'clean', dryRun: isDryRun, leftovers, leftAlone },
+    ...(hosts === null ? {} : { hosts: hosts.cleaned }),
+  }
+  shell.print(flags.json === true ? `${JSON.stringify(document, null, 2)}\n` : cleanText(document))
+  throwFaults(hosts?.faults ?? [])
+  return EXIT.done
+}

@@ -1,0 +1,28 @@
+import { readPeerRelays, withPeerRelays } from '../../engine/process/peer-relays.ts'
+import { runServer } from '../../engine/process/run-server.ts'
+import { readServerFiles } from '../../engine/process/server-files.ts'
+import { startServer } from '../../engine/process/start-server.ts'
+import { errorText } from '../../base/kernel/errors.ts'
+import type { ExitCode } from '../shell/failure.ts'
+import { EXIT } from '../shell/failure.ts'
+import type { ServerFlags } from '../shell/options.ts'
+import { readGivenFile } from '../../config/files/profile-files.ts'
+import type { Shell } from '../shell/shell.ts'
+
+/** Runs one server in this process until the signal. Its messages go to stderr. */
+export async function server(file: string, flags: ServerFlags, shell: Shell): Promise<ExitCode> {
+  const { progress, signal } = shell
+  const reaches = readPeerRelays(flags.reaches ?? [])
+  readGivenFile(file, 'configuration') // gives a clear error when the file is missing
+  const { settings, config, remarks } = readServerFiles(file)
+  for (const remark of remarks) progress.note(errorText(remark))
+  for (const { key, reason } of config.notHonoured) progress.note(`${key} is ignored by the built-in engine: ${reason}`)
+  await runServer({
+    start: (hooks) =>
+      startServer(withPeerRelays(settings, reaches), { ...hooks, onNote: (note) => progress.note(note) }),
+    orphanRemoves: [],
+    signal,
+  })
+  progress.note('Stopped.')
+  return EXIT.interrupted
+}

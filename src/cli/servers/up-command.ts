@@ -1,0 +1,158 @@
+import { once } from 'node:events'
+import { resolve } from 'node:path'
+
+import type { LocalEnsemble, LocalRunningServer } from '../../harness/ensemble/local-ensemble.ts'
+import { startPlannedEnsemble } from '../../harness/ensemble/start-ensemble.ts'
+import type { RunOptions } from '../../harness/ensemble/start-ensemble.ts'
+import { errorText, ZktuneError } from '../../base/kernel/errors.ts'
+import { gather, throwFaults } from '../../base/kernel/faults.ts'
+import type { Fault } from '../../base/kernel/faults.ts'
+import { parseCount } from '../../base/kernel/quantity.ts'
+import { ensembleSizeText } from '../../config/profile/ensemble-size.ts'
+import { refuseUnlessCan } from '../../config/profile/engine.ts'
+import { DEFAULT_PROFILES } from '../../config/profile/plan-of.ts'
+import type { Plan } from '../../config/profile/plan.ts'
+import { shownPlan } from '../../config/profile/shown-plan.ts'
+import { linksText } from '../../report/config/links-text.ts'
+import { planText } from '../../report/config/plan-text.ts'
+import { upText } from '../../report/servers/up-text.ts'
+import type { ExitCode } from '../shell/failure.ts'
+import { EXIT } from '../shell/failure.ts'
+import type { UpFlags } from '../shell/options.ts'
+import { readPlan, sourceOf, withSources } from '../plan/plan-source.ts'
+import { ServerWatch } from './server-watch.ts'
+import type { Shell } from '../shell/shell.ts'
+import { upOnHosts } from './up-hosts.ts'
+
+const ZOOKEEPER_PORT = 2181
+const PORT_MAX = 65_535
+const WORDS_KEY = '4lw.commands.whitelist'
+
+/** Starts an ensemble, prints its address and runs it until the signal. */
+export async function up(flags: UpFlags, shell: Shell): Promise<ExitCode> {
+  const { progress, signal } = shell
+  const faults: Fault[] = []
+  const port = gather(faults, () => readPort(flags))
+  refuseTwoPlaces(flags, faults)
+  if (flags.engine === 'remote') refuseUnlessCan('remote', 'boot', '--engine remote', faults)
+  throwFaults(faults)
+  const plan = withFileWords(withSources(readPlan(flags, faults), shell.settings), flags)
+  refuseWorkload(plan)
+  if (flags.printConfig === true) {
+    const shown = shownPlan(plan)
+    shell.print(
+      flags.json === true
+        ? `${JSON.stringify(shown, null, 2)}\n`
+        : planText(shown, shell.terminal, (flag) => sourceOf(flag, shell.settings)),
+    )
+    return EXIT.done
+  }
+
+  if (plan.hosts !== undefined) return await upOnHosts(plan, flags, shell)
+  for (const remark of plan.remarks) progress.note(errorText(remark))
+  progress.show({
+    phase: `starting ${ensembleSizeText(plan)}`,
+    totalMs: null,
+    opsPerSecond: null,
+  })
+  const watch = new ServerWatch((text) => progress.note(text))
+  const ensemble = await start(plan, port, shell, {
+    signal,
+    keep: flags.keep === true,
+    folder: flags.data === undefined ? null : resolve(flags.data),
+    onServerExit: (id, code, killedBy) => watch.onExit(id, killedBy ?? `exit code ${code}`),
+  })
+  try {
+    const servers = await ensemble.servers()
+    watch.start(ensemble, servers)
+    progress.end()
+    shell.print(flags.json === true ? readyLine(ensemble, servers) : readyText(plan, ensemble, servers, flags, shell))
+    if (!signal.aborted) await once(signal, 'abort')
+  } finally {
+    watch.stop()
+    await ensemble.stop()
+  }
+  progress.note(
+    flags.keep === true && flags.data === undefined ? `Stopped. Data folder: ${ensemble.folder}` : 'Stopped.',
+  )
+  return EXIT.interrupted
+}
+
+/**
+ * The default profile allows all four-letter words, because measurements need them. Here the file's own default counts, so that
+ * monitoring sees the same answers as from Apache.
+ */
+function withFileWords(plan: Plan, { config, profile = [] }: UpFlags): Plan {
+  if (config === undefined || profile.includes(DEFAULT_PROFILES.security)) return plan
+  const isAdded = ({ key, origin }: Plan['settings'][number]): boolean =>
+    key === WORDS_KEY && origin === `profile ${DEFAULT_PROFILES.security}`
+  return { ...plan, settings: plan.settings.filter((setting) => !isAdded(setting)) }
+}
+
+function readPort(flags: UpFlags): number | null {
+  if (flags.port === undefined) return null
+  return parseCount(flags.port, { where: '--port', min: 1, max: PORT_MAX })
+}
+
+function refuseTwoPlaces(flags: UpFlags, faults: Fault[]): void {
+  const other = flags.dataDir !== undefined ? '--data-dir' : '--log-dir'
+  if (flags.data === undefined || (flags.dataDir === undefined && flags.logDir === undefined)) return
+  const what = `--data stores all server data in one folder and cannot be combined with ${other}`
+  faults.push({ code: 'UsageConflict', where: '--data', what, mend: 'Remove one of them.' })
+}
+
+/** `up` creates no load, so a workload profile would be silently ignored. */
+function refuseWorkload(plan: Plan): void {
+  const { name } = plan.workload
+  if (name === DEFAULT_PROFILES.workload) return
+  throw new ZktuneError('UsageConflict', {
+    where: '--profile',
+    what: `"${name}" is a workload profile, but zktune up creates no load`,
+    mend: `Remove it, or measure it with: zktune bench --workload ${name}`,
+  })
+}
+
+/** @param port null: the default ports of ZooKeeper if they are free, otherwise any free ports */
+async function start(plan: Plan, port: number | null, shell: Shell, options: RunOptions): Promise<LocalEnsemble> {
+  if (port !== null) return await startPlannedEnsemble(plan, { ...options, firstClientPort: port })
+  try {
+    return await startPlannedEnsemble(plan, { ...options, firstClientPort: ZOOKEEPER_PORT })
+  } catch (error) {
+    if (!(error instanceof ZktuneError) || error.code !== 'PortInUse') throw error
+    shell.progress.note(`${error.where} is in use. Using free ports instead.`)
+    return await startPlannedEnsemble(plan, options)
+  }
+}
+
+function readyLine(ensemble: LocalEnsemble, servers: readonly LocalRunningServer[]): string {
+  const shown = servers.map(({ id, pid, role, clientPort, adminPort, dataDir, config }) => {
+    return { id, pid, role, clientPort, adminPort, dataDir, config }
+  })
+  return `${JSON.stringify({ hosts: ensemble.hosts, tls: ensemble.tls?.files ?? null, sasl: ensemble.saslFiles, servers: shown })}\n`
+}
+
+function readyText(
+  plan: Plan,
+  ensemble: LocalEnsemble,
+  servers: readonly LocalRunningServer[],
+  flags: UpFlags,
+  shell: Shell,
+): string {
+  const { isUnsafe, notHonoured } = plan
+  const keptIn = flags.data === undefined ? null : resolve(flags.data)
+  return upText(
+    {
+      hosts: ensemble.hosts,
+      bootMs: ensemble.bootMs,
+      tls: ensemble.tls?.files ?? null,
+      auth: plan.clients.auth,
+      sasl: ensemble.saslFiles,
+      servers,
+      keptIn,
+      isUnsafe,
+      links: linksText(plan.links),
+      notHonoured,
+    },
+    shell.terminal,
+  )
+}

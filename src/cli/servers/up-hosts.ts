@@ -1,0 +1,80 @@
+import { once } from 'node:events'
+import type { RunningServer } from '../../harness/ensemble/ensemble.ts'
+import { errorText } from '../../base/kernel/errors.ts'
+import { throwFaults, type Fault } from '../../base/kernel/faults.ts'
+import { ensembleSizeText } from '../../config/profile/ensemble-size.ts'
+import type { Plan } from '../../config/profile/plan.ts'
+import { upText } from '../../report/servers/up-text.ts'
+import type { ExitCode } from '../shell/failure.ts'
+import { EXIT } from '../shell/failure.ts'
+import type { UpFlags } from '../shell/options.ts'
+import { openHosts } from '../plan/plan-hosts.ts'
+import type { Shell } from '../shell/shell.ts'
+
+/** `zktune up --hosts`: starts the ensemble on the hosts of the plan and runs it until the signal. */
+export async function upOnHosts(plan: Plan, flags: UpFlags, shell: Shell): Promise<ExitCode> {
+  const { progress, signal } = shell
+  refuseLocalFlags(flags)
+  await using hosts = await openHosts(plan, shell)
+  if (hosts === null) throw new TypeError('the plan must have hosts')
+  await hosts.check(plan)
+  for (const remark of plan.remarks) progress.note(errorText(remark))
+  progress.show({ phase: `starting ${ensembleSizeText(plan)}`, totalMs: null, opsPerSecond: null })
+  await using ensemble = await hosts.open(plan, {
+    signal,
+    keep: flags.keep === true,
+    onServerExit: (id, code, killedBy) =>
+      progress.note(`Server ${id} ended unexpectedly (${killedBy ?? `exit code ${code}`}).`),
+    onHostLost: ({ host, servers, what }) =>
+      progress.note(`Host ${host} was lost with ${servers.map((id) => `server ${id}`).join(', ')}: ${what}`),
+  })
+  const servers = await ensemble.servers()
+  progress.end()
+  const facts = {
+    hosts: ensemble.hosts,
+    bootMs: ensemble.bootMs,
+    tls: ensemble.tls?.files ?? null,
+    auth: plan.clients.auth,
+    sasl: ensemble.saslFiles,
+    servers,
+    keptIn: null,
+    isUnsafe: plan.isUnsafe,
+    links: null,
+    notHonoured: plan.notHonoured,
+  }
+  shell.print(flags.json === true ? readyLine(facts) : upText(facts, shell.terminal))
+  if (!signal.aborted) await once(signal, 'abort')
+  await ensemble.stop()
+  progress.note(flags.keep === true ? `Stopped. Data folders: ${ensemble.folder}` : 'Stopped.')
+  return EXIT.interrupted
+}
+
+function readyLine({
+  hosts,
+  tls,
+  sasl,
+  servers,
+}: {
+  readonly hosts: string
+  readonly tls: object | null
+  readonly sasl: object | null
+  readonly servers: readonly RunningServer[]
+}): string {
+  const shown = servers.map(({ id, machine, pid, role, host, clientPort, adminPort, dataDir, config }) => {
+    return { id, machine, pid, role, host, clientPort, adminPort, dataDir, config }
+  })
+  return `${JSON.stringify({ hosts, tls, sasl, servers: shown })}\n`
+}
+
+function refuseLocalFlags({ data, port }: UpFlags): void {
+  const faults: Fault[] = []
+  if (data !== undefined) {
+    const what = 'the servers run on other hosts, which keep no data after the end'
+    faults.push({ code: 'UsageConflict', where: '--data', what, mend: 'Remove it, or use --keep.' })
+  }
+  if (port !== undefined) {
+    const what = 'servers on other hosts use free ports there'
+    faults.push({ code: 'UsageConflict', where: '--port', what, mend: 'Remove it.' })
+  }
+  throwFaults(faults)
+}

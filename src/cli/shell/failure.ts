@@ -1,0 +1,90 @@
+import { CommanderError } from 'commander'
+
+import type { ErrorCode } from '../../base/kernel/errors.ts'
+import { errorText, ZktuneError } from '../../base/kernel/errors.ts'
+import { FaultyInput } from '../../base/kernel/faults.ts'
+import { EXAMPLES } from './examples.ts'
+
+export const EXIT = {
+  done: 0,
+  failed: 1,
+  usage: 2,
+  worse: 3,
+  violated: 3,
+  inconclusive: 4,
+  undecided: 4,
+  breached: 99,
+  interrupted: 130,
+} as const
+
+export type ExitCode = (typeof EXIT)[keyof typeof EXIT]
+
+/** One error, for people and programs. `Defect` is a bug in zktune. */
+export interface Failure {
+  readonly code: ErrorCode | 'Defect'
+  readonly where: string
+  readonly what: string
+  readonly mend: string
+}
+
+const USAGE_CODES: readonly Failure['code'][] = ['BadConfigValue', 'UnknownName', 'UsageConflict', 'NotSupported']
+
+/** All failures of an error, at least one. */
+export function failuresOf(error: unknown, command: string): readonly Failure[] {
+  if (error instanceof ZktuneError) {
+    const faults = error instanceof FaultyInput ? error.faults : [error]
+    return faults.map(({ code, where, what, mend }) => ({ code, where, what, mend }))
+  }
+  if (error instanceof CommanderError) return [usageFailure(error, command)]
+  return [
+    {
+      code: 'Defect',
+      where: command,
+      what: `internal error (a bug in zktune): ${error instanceof Error ? `${error.name}: ${error.message}` : String(error)}`,
+      mend: 'Run the command again with --verbose and report the output.',
+    },
+  ]
+}
+
+export function exitCodeOf(failures: readonly Failure[]): ExitCode {
+  if (failures.some((failure) => failure.code === 'Interrupted')) return EXIT.interrupted
+  return failures.every((failure) => USAGE_CODES.includes(failure.code)) ? EXIT.usage : EXIT.failed
+}
+
+export function failureText(failures: readonly Failure[]): string {
+  return failures.map((failure) => `${errorText(failure)}\n`).join('')
+}
+
+/** The document that a failed command prints with `--json`. Other errors of the same input are in `others`. */
+export function failureJson(failures: readonly Failure[], command: string): string {
+  const [error, ...others] = failures
+  const document = { schemaVersion: 1, command, error: others.length === 0 ? error : { ...error, others } }
+  return `${JSON.stringify(document)}\n`
+}
+
+/** The stack traces of an error and its causes, for `--verbose`. */
+export function stackText(error: unknown): string {
+  const lines: string[] = []
+  for (let each = error; each instanceof Error; each = each.cause) {
+    lines.push(`${lines.length === 0 ? '' : 'caused by '}${each.stack ?? each.message}`)
+  }
+  return lines.length === 0 ? '' : `${lines.join('\n')}\n`
+}
+
+/** commander says `error: unknown option '--durtion'\n(Did you mean --duration?)`. */
+function usageFailure(error: CommanderError, command: string): Failure {
+  const [first = '', second = ''] = error.message.split('\n')
+  const what = first.replace(/^error: /, '').replace(/\.$/, '')
+  const guess = /\(Did you mean (.*)\?\)/.exec(second)?.[1]
+  const help = command === 'zktune' ? 'zktune --help' : `zktune ${command} --help`
+  const isName = error.code === 'commander.unknownCommand' || error.code === 'commander.unknownOption'
+  const examples = Object.entries(EXAMPLES).find(([name]) => name === command)?.[1] ?? EXAMPLES.zktune
+  const isArgument = error.code === 'commander.missingArgument' || error.code === 'commander.excessArguments'
+  const example = isArgument ? `Example: \`${examples[0]?.line}\`. ` : ''
+  return {
+    code: isName ? 'UnknownName' : 'BadConfigValue',
+    where: command === 'zktune' ? 'zktune' : `zktune ${command}`,
+    what,
+    mend: `${guess === undefined ? example : `Did you mean ${guess}? `}See \`${help}\`.`,
+  }
+}

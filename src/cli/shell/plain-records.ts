@@ -1,0 +1,48 @@
+/** `--plain`: one metric per line, for grep and awk. Numbers have no thousands separators; the unit is a separate field. */
+import type { BenchResult } from '../../harness/measure/bench-result.ts'
+import { allMetrics, FAILOVER_METRIC, isLatency, parseMetric, readMetric } from '../../harness/measure/metric.ts'
+import type { CompareResult } from '../../tools/compare/compare-result.ts'
+
+/** The fields of a line; null: no value. */
+export type PlainRecord = readonly (string | null)[]
+
+/** Metric, value, unit, phase, and lower and upper bound of the confidence interval, for every metric of the run. */
+export function benchRecords(result: BenchResult): readonly PlainRecord[] {
+  return [...metricRecords(result), ...faultRecords(result)]
+}
+
+/** One line for each fault, duration and run, with the fault in place of the phase. */
+function faultRecords({ boots }: BenchResult): readonly PlainRecord[] {
+  return boots
+    .flatMap(({ faults }) => faults ?? [])
+    .flatMap(({ fault, withoutWritesMs, withoutReadsMs, catchUpMs }) =>
+      Object.entries({ withoutWritesMs, withoutReadsMs, catchUpMs }).map(([name, value]) => {
+        return [`fault.${name}`, numberText(value), 'ms', fault, null, null]
+      }),
+    )
+}
+
+function metricRecords(result: BenchResult): readonly PlainRecord[] {
+  return Object.entries(allMetrics(result)).map(([name, value]) => {
+    if (name === FAILOVER_METRIC) return [name, numberText(value), 'ms', 'failover', null, null]
+    const metric = parseMetric(name, '--plain')
+    const { phase } = readMetric(metric, result)
+    const told = result.headline.find((figure) => figure.metric === name && figure.phase === phase)
+    const unit = isLatency(metric) ? 'us' : metric.figure === 'errors' ? 'count' : 'ops/s'
+    return [name, numberText(value), unit, phase, numberText(told?.low), numberText(told?.high)]
+  })
+}
+
+/** Configuration, metric, verdict, ratio to the baseline with lower and upper bound, and both medians with their unit. */
+export function comparisonRecords({ comparisons }: CompareResult): readonly PlainRecord[] {
+  return comparisons.flatMap(({ arm, figures }) =>
+    figures.map(({ metric, verdict, ratio, low, high, baseline, value, unit }) => {
+      const ratios = [ratio, low, high].map((each) => each?.toPrecision(4) ?? null)
+      return [arm, metric, verdict, ...ratios, numberText(baseline), numberText(value), unit]
+    }),
+  )
+}
+
+function numberText(value: number | null | undefined): string | null {
+  return value === null || value === undefined ? null : String(Math.round(value * 10) / 10)
+}

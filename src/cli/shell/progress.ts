@@ -1,0 +1,129 @@
+import { sparkline } from '../../report/document/sparkline.ts'
+import type { Terminal } from './terminal.ts'
+
+/** The current state, as the progress line shows it. */
+export interface Step {
+  /** For people: `starting 3 servers`, `measuring`. */
+  readonly phase: string
+  /** Planned length of the phase in milliseconds; null: unknown. */
+  readonly totalMs: number | null
+  /** Current throughput; null while there is no load. */
+  readonly opsPerSecond: number | null
+  /** Current 99th percentile of latency in microseconds; null or absent: unknown. */
+  readonly p99Us?: number | null
+}
+
+/** At most 5 Hz: avoids flicker and keeps the CPU free for the measurement. */
+const REDRAW_MS = 200
+
+/** Width and number of sparkline bars: the last ten seconds. */
+const BAR_MS = 500
+const BARS_MAX = 20
+
+const CLEAR_LINE = '\r\x1b[K'
+
+export interface ProgressOptions {
+  readonly terminal: Terminal
+  /** Writes to stderr, unchanged. */
+  readonly write: (text: string) => void
+  /** Monotonic milliseconds. */
+  readonly nowMs: () => number
+}
+
+/** A terminal gets one line that is redrawn; a file or pipe gets one plain line per phase. */
+export class Progress {
+  readonly #terminal: Terminal
+  readonly #write: (text: string) => void
+  readonly #nowMs: () => number
+  readonly #startMs: number
+  #phaseStartMs: number
+  #step: Step | null = null
+  #timer: NodeJS.Timeout | null = null
+  /** Throughput in operations per second, oldest first. */
+  #bars: number[] = []
+  #barDueMs = 0
+  #expectedMs: number | null = null
+
+  constructor(options: ProgressOptions) {
+    this.#terminal = options.terminal
+    this.#write = options.write
+    this.#nowMs = options.nowMs
+    this.#startMs = this.#nowMs()
+    this.#phaseStartMs = this.#startMs
+  }
+
+  get isInteractive(): boolean {
+    return this.#terminal.isInteractive
+  }
+
+  /** Announces how long the rest of the command takes. A terminal shows the time left. */
+  expect(totalMs: number): void {
+    this.#expectedMs = this.#nowMs() - this.#startMs + totalMs
+    if (!this.#terminal.isInteractive) this.#write(`This takes about ${Math.round(totalMs / 1_000)} s.\n`)
+  }
+
+  show(step: Step): void {
+    const isNewPhase = step.phase !== this.#step?.phase
+    if (isNewPhase) this.#phaseStartMs = this.#nowMs()
+    // Some intervals have too few operations for a percentile.
+    const p99Us = step.p99Us ?? (isNewPhase ? null : (this.#step?.p99Us ?? null))
+    this.#step = { ...step, p99Us }
+    if (!this.#terminal.isInteractive) {
+      if (isNewPhase) this.#write(`${this.#phaseText(step)}\n`)
+      return
+    }
+    if (isNewPhase) this.#draw()
+    this.#timer ??= setInterval(() => this.#draw(), REDRAW_MS).unref()
+  }
+
+  /** Prints a permanent line above the redrawn one. */
+  note(text: string): void {
+    this.#write(this.#terminal.isInteractive && this.#timer !== null ? `${CLEAR_LINE}${text}\n` : `${text}\n`)
+    if (this.#timer !== null) this.#draw()
+  }
+
+  /** Removes the redrawn line. Idempotent; `show` starts it again. */
+  end(): void {
+    if (this.#timer === null) return
+    clearInterval(this.#timer)
+    this.#timer = null
+    this.#write(CLEAR_LINE)
+  }
+
+  #draw(): void {
+    if (this.#step === null) return
+    const nowMs = this.#nowMs()
+    const total = seconds(nowMs - this.#startMs)
+    const leftMs = this.#expectedMs === null ? 0 : this.#expectedMs - (nowMs - this.#startMs)
+    const left = leftMs < 1_000 ? '' : `, ${Math.round(leftMs / 1_000)} s left`
+    const parts = [`${total} s${left}`, this.#phaseText(this.#step, nowMs - this.#phaseStartMs)]
+    if (this.#step.opsPerSecond !== null) {
+      parts.push(`${Math.round(this.#step.opsPerSecond).toLocaleString('en')} ops/s`)
+      const { p99Us } = this.#step
+      if (typeof p99Us === 'number') parts.push(`p99 ${Number((p99Us / 1_000).toPrecision(3))} ms`)
+    }
+    const line = parts.join('  ')
+    const room = this.#terminal.columns - 1 - line.length - 2
+    const bars = this.#step.opsPerSecond === null ? '' : this.#sparkline(this.#step.opsPerSecond, nowMs, room)
+    this.#write(CLEAR_LINE + (bars === '' ? line : `${line}  ${bars}`).slice(0, this.#terminal.columns - 1))
+  }
+
+  /** The latest bars that fit into `room` characters. */
+  #sparkline(opsPerSecond: number, nowMs: number, room: number): string {
+    if (nowMs >= this.#barDueMs) {
+      this.#barDueMs = nowMs + BAR_MS
+      this.#bars = [...this.#bars, opsPerSecond].slice(-BARS_MAX)
+    }
+    return this.#terminal.hasUnicode && room > 0 ? sparkline(this.#bars.slice(-room)) : ''
+  }
+
+  #phaseText(step: Step, elapsedMs?: number): string {
+    if (step.totalMs === null) return step.phase
+    if (elapsedMs === undefined) return `${step.phase} (${seconds(step.totalMs)} s)`
+    return `${step.phase} (${seconds(Math.min(elapsedMs, step.totalMs))} of ${seconds(step.totalMs)} s)`
+  }
+}
+
+function seconds(ms: number): string {
+  return (ms / 1000).toFixed(1)
+}

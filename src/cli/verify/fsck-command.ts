@@ -1,0 +1,32 @@
+import { checkData } from '../../tools/fsck/fsck.ts'
+import { fsckText, fsckVerdicts } from '../../report/verify/fsck-text.ts'
+import type { FsckDocument } from '../shell/documents.ts'
+import type { ExitCode } from '../shell/failure.ts'
+import { EXIT } from '../shell/failure.ts'
+import type { FsckFlags } from '../shell/options.ts'
+import { refuseTwoFormats } from '../shell/output-form.ts'
+import type { Shell } from '../shell/shell.ts'
+
+/** Checks the data files of one or more servers, and changes nothing. */
+export async function fsck(path: string, flags: FsckFlags, shell: Shell): Promise<ExitCode> {
+  refuseTwoFormats(flags, 'zktune fsck')
+  const { progress } = shell
+  const servers = await checkData({
+    path,
+    dataLogDir: flags.dataLogDir ?? null,
+    onFile: (file) => {
+      if (progress.isInteractive) progress.show({ phase: `reading ${file}`, totalMs: null, opsPerSecond: null })
+    },
+  })
+  progress.end()
+  const isDamaged = servers.some(({ verdict }) => verdict === 'damaged')
+  const document: FsckDocument = {
+    schemaVersion: 1,
+    command: 'fsck',
+    verdict: isDamaged ? 'damaged' : 'healthy',
+    servers,
+  }
+  if (flags.json === true) shell.print(`${JSON.stringify(document, null, 2)}\n`)
+  else shell.print(flags.quiet === true ? fsckVerdicts(servers, shell.terminal) : fsckText(servers, shell.terminal))
+  return isDamaged ? EXIT.worse : EXIT.done
+}

@@ -1,0 +1,197 @@
+import { basename, dirname, join, resolve } from 'node:path'
+
+import { PROMISES, verdictOf, type PromiseName } from '../../tools/verify/audit/audit-history.ts'
+import { checkFaults, parseFault, type PlannedFault } from '../../harness/fault/fault-plan.ts'
+import { errorText, ZktuneError } from '../../base/kernel/errors.ts'
+import { gather, throwFaults, type Fault } from '../../base/kernel/faults.ts'
+import { checkSessionRoom } from '../../harness/measure/session-room.ts'
+import { refuseUnlessCan } from '../../config/profile/engine.ts'
+import { DEFAULT_PROFILES } from '../../config/profile/plan-of.ts'
+import type { Plan } from '../../config/profile/plan.ts'
+import { shownPlan } from '../../config/profile/shown-plan.ts'
+import { planText } from '../../report/config/plan-text.ts'
+import { verifyText } from '../../report/verify/verify-text.ts'
+import { auditRun, countsOf } from '../../tools/verify/audit-run.ts'
+import { defaultFaults } from '../../tools/verify/default-faults.ts'
+import { readHistory, writeHistory, type SavedHistory } from '../../tools/verify/history-file.ts'
+import type { VerifyResult } from '../../tools/verify/verify-result.ts'
+import type { ExitCode } from '../shell/failure.ts'
+import { EXIT } from '../shell/failure.ts'
+import { readPlan, sourceOf, withSources } from '../plan/plan-source.ts'
+import { resultsParent } from '../shell/results-place.ts'
+import type { Shell } from '../shell/shell.ts'
+import type { VerifyFlags } from './verify-flags.ts'
+
+const DURATION = { ms: 60_000, minMs: 5_000 }
+const SESSIONS = 10
+const WITHOUT_FAULTS = 'none'
+/** Start of the ensemble, and the audit. */
+const REST_MS = 5_000
+
+/** Runs a load with faults, or reads the history of an earlier run, and checks all answers. */
+export async function verify(flags: VerifyFlags, shell: Shell): Promise<ExitCode> {
+  const ignored = (flags.ignore ?? []).map(promiseNamed)
+  if (flags.history !== undefined) {
+    refuseRunFlags(flags, shell)
+    return await judge(readHistory(flags.history), { saved: resolve(flags.history), flags, ignored }, shell)
+  }
+  const faults: Fault[] = []
+  if (flags.engine === 'remote') {
+    refuseUnlessCan('remote', 'boot', '--engine remote', faults)
+    throwFaults(faults)
+  }
+  const plan = planned(flags, shell, faults)
+  const schedule = scheduled(plan, flags)
+  if (flags.printConfig === true) {
+    const shown = shownPlan(plan)
+    shell.print(
+      flags.json === true
+        ? `${JSON.stringify(shown, null, 2)}\n`
+        : planText(shown, shell.terminal, (flag) => sourceOf(flag, shell.settings)),
+    )
+    return EXIT.done
+  }
+  return await judge(await run(plan, schedule, flags, shell), { saved: null, flags, ignored }, shell)
+}
+
+/** Short names are enough: `synced-reads` for `synced-reads-linearizable`. */
+function promiseNamed(text: string): PromiseName {
+  const found = PROMISES.filter((name) => name === text || name.startsWith(`${text}-`))
+  const [name] = found
+  if (name !== undefined && found.length === 1) return name
+  throw new ZktuneError('UnknownName', {
+    where: '--ignore',
+    what: `there is no promise "${text}"`,
+    mend: `Use one of ${PROMISES.join(', ')}.`,
+  })
+}
+
+/** The flags for a run have no effect on a saved history. */
+function refuseRunFlags(flags: VerifyFlags, { settings }: Shell): void {
+  const allowed = ['history', 'ignore', 'json', ...settings.map(({ flag }) => nameOf(flag))]
+  const other = Object.keys(flags).find((name) => !allowed.includes(name))
+  if (other === undefined) return
+  const flag = `--${other.replaceAll(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`
+  throw new ZktuneError('UsageConflict', {
+    where: flag,
+    what: '--history checks a saved history and starts no servers, so this flag would have no effect',
+    mend: `Remove ${flag} or --history.`,
+  })
+}
+
+/** `--save-history`: `saveHistory` */
+function nameOf(flag: string): string {
+  return flag.slice(2).replaceAll(/-([a-z])/g, (_, letter: string) => letter.toUpperCase())
+}
+
+function planned(flags: VerifyFlags, shell: Shell, faults: Fault[]): Plan {
+  const { sessions = String(SESSIONS) } = flags
+  const read = withSources(readPlan({ ...flags, sessions }, faults), shell.settings)
+  refuseWorkload(read)
+  const durationMs = flags.duration === undefined ? DURATION.ms : read.durationMs
+  if (durationMs < DURATION.minMs) {
+    throw new ZktuneError('BadConfigValue', {
+      where: '--duration',
+      what: `"${flags.duration}" is too short for faults and their consequences`,
+      mend: `Use at least ${DURATION.minMs / 1_000}s.`,
+    })
+  }
+  const plan = { ...read, durationMs }
+  checkSessionRoom(plan)
+  return plan
+}
+
+/** `verify` has a load of its own, so a workload profile would be silently ignored. */
+function refuseWorkload({ workload: { name } }: Plan): void {
+  if (name === DEFAULT_PROFILES.workload) return
+  throw new ZktuneError('UsageConflict', {
+    where: '--profile',
+    what: `"${name}" is a workload profile, but zktune verify has its own load`,
+    mend: 'Remove it. --sessions and --duration change the load.',
+  })
+}
+
+function scheduled(plan: Plan, { fault }: VerifyFlags): readonly PlannedFault[] {
+  const faults: Fault[] = []
+  const texts = fault ?? defaultFaults(plan)
+  if (texts.length === 1 && texts[0] === WITHOUT_FAULTS) return []
+  const schedule = texts.flatMap((text) => gather(faults, () => parseFault(text)) ?? [])
+  gather(faults, () => checkFaults(schedule, plan))
+  for (const { text, atMs } of schedule) {
+    if (atMs < plan.durationMs) continue
+    const what = `the fault starts after the end of the load (${plan.durationMs / 1_000} s)`
+    faults.push({
+      code: 'UsageConflict',
+      where: `--fault ${text}`,
+      what,
+      mend: 'Use an earlier time or a longer --duration.',
+    })
+  }
+  throwFaults(faults)
+  return schedule
+}
+
+async function run(
+  plan: Plan,
+  faults: readonly PlannedFault[],
+  flags: VerifyFlags,
+  { progress, signal }: Shell,
+): Promise<SavedHistory> {
+  for (const remark of plan.remarks) progress.note(errorText(remark))
+  const { runVerify } = await import('../../tools/verify/run-verify.ts')
+  progress.expect(plan.durationMs + REST_MS)
+  return await runVerify(plan, {
+    sessions: plan.workload.sessions,
+    faults,
+    signal,
+    keep: flags.keep === true,
+    onProgress: (step) => progress.show(step),
+    onFault: ({ fault, stage, servers }) => {
+      if (stage === 'started') progress.note(`${fault.text}: server ${servers.join(', ')}`)
+    },
+    onBooted: ({ folder }) => {
+      if (flags.keep === true && folder !== null) progress.note(`Data folder: ${folder}`)
+    },
+    onServerExit: (id, code, killedBy) => {
+      progress.note(`Warning: server ${id} ended unexpectedly (${killedBy ?? `exit code ${code}`}).`)
+    },
+  })
+}
+
+/** Checks a history, prints the result, and saves the history if a promise did not hold. */
+async function judge(
+  saved: SavedHistory,
+  given: { readonly saved: string | null; readonly flags: VerifyFlags; readonly ignored: readonly PromiseName[] },
+  shell: Shell,
+): Promise<ExitCode> {
+  const { progress } = shell
+  const { saved: file, flags, ignored } = given
+  progress.show({ phase: 'checking all answers', totalMs: null, opsPerSecond: null })
+  const audit = await auditRun(saved.history, (share) => {
+    // A log file gets a line for each phase, so one is enough.
+    if (!progress.isInteractive) return
+    progress.show({ phase: `checking all answers: ${Math.floor(share * 100)} %`, totalMs: null, opsPerSecond: null })
+  })
+  const isWanted = flags.saveHistory !== undefined || audit.verdict !== 'held'
+  const historyFile = file ?? (isWanted ? historyPlace(flags.saveHistory, saved, shell) : null)
+  if (file === null && historyFile !== null) writeHistory(historyFile, saved)
+  progress.end()
+  const result: VerifyResult = {
+    ...{ schemaVersion: 1, command: 'verify', ...audit, ...saved.run },
+    verdict: verdictOf(audit.promises, ignored),
+    operations: countsOf(saved.history),
+    ignored,
+    historyFile,
+  }
+  shell.print(flags.json === true ? `${JSON.stringify(result, null, 2)}\n` : verifyText(result, shell.terminal))
+  if (result.verdict === 'violated') return EXIT.violated
+  if (saved.run.partial && file === null) return EXIT.interrupted
+  return result.verdict === 'undecided' ? EXIT.undecided : EXIT.done
+}
+
+/** By default beside the folder of saved runs: `zktune/histories/2026-01-31T12-00-00.jsonl`. */
+function historyPlace(given: string | undefined, { run }: SavedHistory, { environment }: Shell): string {
+  if (given !== undefined) return join(resolve(dirname(given)), basename(given))
+  const name = run.startedAt.slice(0, 19).replaceAll(':', '-')
+  return join(dirname(resultsParent(undefined, environment)), 'histories', `${name}.jsonl`)
+}

@@ -1,0 +1,11 @@
+import type { EnsembleFlags } from '../shell/options.ts'
+
+export interface VerifyFlags extends EnsembleFlags {
+  readonly duration?: string
+  readonly sessions?: string
+  readonly seed?: string
+  readonly ignore?: readonly string[]
+  readonly fault?: readonly string[]
+  readonly saveHistory?: string
+  readonly history?: string
+}

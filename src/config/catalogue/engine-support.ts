@@ -1,0 +1,36 @@
+/** Whether the built-in engine supports a setting, and if not, why. */
+import { assert } from '../../base/kernel/assert.ts'
+import { findKnob, suggestKey } from './catalogue.ts'
+import { SETTING_SUPPORT } from './setting-support-data.ts'
+import type { NotApplicableWhy, SettingSupport } from './setting-support.ts'
+
+export type NotHonouredWhy =
+  | NotApplicableWhy
+  | 'not-yet' // not implemented yet
+  | 'unknown' // not a setting of ZooKeeper
+
+export type Support =
+  | { readonly honoured: true; readonly how: string }
+  | { readonly honoured: false; readonly why: NotHonouredWhy; readonly reason: string }
+
+const byKey: ReadonlyMap<string, SettingSupport> = new Map(SETTING_SUPPORT.map((support) => [support.key, support]))
+
+/** @param key as in zoo.cfg: `server.3`, not `server.N` */
+export function engineSupport(key: string): Support {
+  const knob = findKnob(key)
+  if (knob === null) {
+    const meant = suggestKey(key)
+    const guess = meant === null ? '' : `; did you mean "${meant}"?`
+    return { honoured: false, why: 'unknown', reason: `ZooKeeper has no setting of this name${guess}` }
+  }
+  const support = byKey.get(knob.key)
+  assert(support !== undefined, 'every setting of the catalogue has support data')
+  switch (support.kind) {
+    case 'honoured':
+      return { honoured: true, how: support.how }
+    case 'not-applicable':
+      return { honoured: false, why: support.why, reason: support.reason }
+    case 'not-yet':
+      return { honoured: false, why: 'not-yet', reason: support.instead }
+  }
+}

@@ -1,0 +1,28 @@
+import { readFileSync, statSync } from 'node:fs'
+import { dirname, resolve } from 'node:path'
+
+import type { LocalFiles } from '../lint/security/risk-check.ts'
+
+const OTHERS_READ = 0o4
+const OTHERS_ENTER = 0o1
+
+export const LOCAL_FILES: LocalFiles = {
+  isReadableByAll(path) {
+    const full = resolve(path)
+    const facts = statSync(full, { throwIfNoEntry: false })
+    if (facts === undefined) return false
+    const needed = facts.isDirectory() ? OTHERS_READ | OTHERS_ENTER : OTHERS_READ
+    if ((facts.mode & needed) !== needed) return false
+    for (let folder = dirname(full); ; folder = dirname(folder)) {
+      if ((statSync(folder).mode & OTHERS_ENTER) === 0) return false
+      if (folder === dirname(folder)) return true
+    }
+  },
+  textOf(path) {
+    try {
+      return readFileSync(path, 'latin1')
+    } catch {
+      return null
+    }
+  },
+}

@@ -1,0 +1,108 @@
+import { readdirSync, readFileSync, statSync } from 'node:fs'
+import { basename, join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+
+import { ZktuneError } from '../../base/kernel/errors.ts'
+import { CONCERNS } from '../profile/profile.ts'
+import type { ProfileText } from '../profile/profile-text.ts'
+
+/** At the same relative path from `dist/` and from `src/`. */
+const SHIPPED = fileURLToPath(new URL('../../../profiles', import.meta.url))
+
+/** The built-in profiles: `profiles/<concern>/<name>.ini`. */
+export function readShippedProfiles(): readonly ProfileText[] {
+  return CONCERNS.flatMap((concern) =>
+    readdirSync(join(SHIPPED, concern))
+      .filter((file) => file.endsWith('.ini'))
+      .map((file) => readProfileFile(join(SHIPPED, concern, file))),
+  )
+}
+
+/** @throws ZktuneError BadConfigValue when it cannot be read */
+export function readProfileFile(file: string): ProfileText {
+  return { file, name: basename(file, '.ini'), text: readGivenFile(file, 'profile') }
+}
+
+/**
+ * Checks a folder that a flag or argument names.
+ *
+ * @param path undefined: the flag is not set
+ * @throws ZktuneError BadConfigValue when it is not an existing folder
+ */
+export function requireFolder(flag: string, path: string | undefined): void {
+  if (path === undefined || path === '') return
+  const found = whatIsAt(path)
+  if (found === 'folder') return
+  const what = found === 'nothing' ? 'folder not found' : 'this is a file, not a folder'
+  const mend = found === 'nothing' ? `Create it with: mkdir -p ${path}` : 'Name a folder.'
+  throw new ZktuneError('BadConfigValue', { where: `${flag} ${path}`, what, mend })
+}
+
+/** `nothing` also when the path cannot be read; its later use then fails with the reason. */
+export function whatIsAt(path: string): 'folder' | 'file' | 'nothing' {
+  try {
+    return statSync(path).isDirectory() ? 'folder' : 'file'
+  } catch {
+    return 'nothing'
+  }
+}
+
+/** The file name that means stdin. */
+export const STDIN = '-'
+
+/** Far above the size of any real configuration file. */
+const CHARACTERS_MAX = 1024 * 1024
+
+/**
+ * The text of a file that the user named. Apache ZooKeeper reads a zoo.cfg as Latin-1, so this does the same.
+ *
+ * @throws ZktuneError BadConfigValue when the file cannot be read or is not text
+ */
+export function readGivenFile(file: string, kind: 'profile' | 'configuration'): string {
+  return checkedText(file, readText(file, kind), kind)
+}
+
+/**
+ * The bytes of a file that the user named, in any encoding.
+ *
+ * @returns decoded as latin1
+ * @throws ZktuneError BadConfigValue when it cannot be read
+ */
+export function readGivenBytes(file: string): string {
+  return readText(file, 'configuration')
+}
+
+/** @throws ZktuneError BadConfigValue for a text that is too long or has zero bytes */
+export function checkedText(file: string, text: string, kind: 'profile' | 'configuration'): string {
+  const refuse = (what: string, mend: string): never => {
+    throw new ZktuneError('BadConfigValue', { where: file, what, mend })
+  }
+  if (text.includes('\0')) {
+    refuse('this is not a text file: it contains zero bytes', 'Save it as UTF-8 if it is UTF-16, or name another file.')
+  }
+  if (text.length > CHARACTERS_MAX) {
+    refuse(`the file has ${text.length} characters; the limit for a ${kind} is ${CHARACTERS_MAX}`, 'Check the path.')
+  }
+  return text
+}
+
+function readText(file: string, kind: 'profile' | 'configuration'): string {
+  try {
+    return readFileSync(file === STDIN ? process.stdin.fd : file, kind === 'profile' ? 'utf8' : 'latin1')
+  } catch (error) {
+    const message = error instanceof Error ? error.message : String(error)
+    if (error instanceof Error && 'code' in error && error.code === 'EISDIR') throw isFolder(file, kind)
+    const isMissing = error instanceof Error && 'code' in error && error.code === 'ENOENT'
+    throw new ZktuneError('BadConfigValue', {
+      where: file,
+      what: isMissing ? 'file not found' : `the file cannot be read: ${message}`,
+      mend: isMissing ? 'Check the path.' : 'Check the permissions of the file.',
+      cause: error,
+    })
+  }
+}
+
+function isFolder(file: string, kind: string): ZktuneError {
+  const what = `this is a folder, not a ${kind}`
+  return new ZktuneError('BadConfigValue', { where: file, what, mend: 'Name a file in it.' })
+}

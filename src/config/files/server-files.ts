@@ -1,0 +1,304 @@
+/** Reads the ZooKeeper configurations that a user names, in every format that zktune accepts. All commands read them here. */
+import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
+import { basename, dirname, isAbsolute, join, resolve } from 'node:path'
+
+import { ZktuneError } from '../../base/kernel/errors.ts'
+import type { ErrorFacts } from '../../base/kernel/errors.ts'
+import type { Fault } from '../../base/kernel/faults.ts'
+import { noFindings } from '../zoocfg/findings.ts'
+import { readMembers } from '../zoocfg/members.ts'
+import { isOwnName } from './own-names.ts'
+import { decodedText, formatOf, isOtherFormat } from '../formats/configuration-format.ts'
+import { readHadoopXml, rootElement } from '../formats/hadoop-xml.ts'
+import { hasServerSettings, hbaseLines } from '../formats/hbase-site.ts'
+import type { JvmOptions } from '../lint/host-facts.ts'
+import { readJvmOptions } from '../lint/jvm-options.ts'
+import type { ServerFiles, TextFile } from '../lint/server-view.ts'
+import { findEntry, javaTrim, readProperties } from '../zoocfg/properties.ts'
+import type { Release } from '../catalogue/release.ts'
+import { isSolrFile, solrLines } from '../formats/solr-defaults.ts'
+import { readZooCfg } from '../zoocfg/zoo-cfg.ts'
+import { unknownName, variableServers, yamlServers } from './container-files.ts'
+import type { NamedServer } from './container-files.ts'
+import { hostFactsOf } from './host-facts.ts'
+import { checkedText, readGivenBytes, STDIN } from './profile-files.ts'
+
+const FOLDER_DEPTH_MAX = 4
+/** The last is Debian's. */
+const JVM_FILES = ['java.env', 'zookeeper-env.sh', 'environment']
+/** Statements of Jinja, Go templates, FreeMarker and ERB. A single placeholder may also be a mistake in a real zoo.cfg. */
+const TEMPLATE = /\{%-?\s*\w|\{\{-?\s*(?:range|if|with|end)\b|<#(?:list|if|assign|compress)\b|<%[-=]?\s/
+const CONFIGURATION_NAME = /\.cfg$|^zookeeper\.(properties|conf)$/i
+
+/** Whether an argument is the name of a configuration file, even if there is none. */
+export function isConfigurationName(argument: string): boolean {
+  const name = argument.replace(/#[^#]+$/, '')
+  return /\.(cfg|conf|properties)$/i.test(name) || isOtherFormat(name)
+}
+
+/** The configuration of an ensemble, to start servers with. */
+export interface StartingConfiguration {
+  /** As the user named it. */
+  readonly file: string
+  /** The text of a zoo.cfg, decoded as latin1. */
+  readonly text: string
+  /** The place of each line for errors, such as `docker-compose.yml:9`; undefined: the lines are those of `file`. */
+  readonly places?: readonly string[]
+  /** The dynamic file; null: there is none. */
+  readonly members: TextFile | null
+  /** Set if the file names a dynamic file that is not here. */
+  readonly missingMembers: Fault | null
+  /** From the tag of a container image; null: unknown. */
+  readonly release: Release | null
+  /** Another file that can change the settings and is not read; null: none. */
+  readonly unread: ErrorFacts | null
+}
+
+/**
+ * The configuration files that a path stands for: itself, or those in a folder and its subfolders.
+ *
+ * @throws ZktuneError BadConfigValue when there is none
+ */
+export function configurationsAt(path: string): readonly string[] {
+  if (!existsSync(path) || !statSync(path).isDirectory()) return [path]
+  const found = [...configurationsBelow(path, FOLDER_DEPTH_MAX)].sort()
+  if (found.length > 0) return found
+  throw new ZktuneError('BadConfigValue', {
+    where: path,
+    what: 'no configuration file such as *.cfg found in this folder or below',
+    mend: 'Name the configuration file.',
+  })
+}
+
+/** The servers that a file describes. @param path of the file; `FILE#NAME` selects one of several */
+export function readServers(path: string): readonly ServerFiles[] {
+  return distinctServers(path).map(({ files }) => files)
+}
+
+/**
+ * The one server that a path describes.
+ *
+ * @throws ZktuneError BadConfigValue when there are several
+ */
+export function readOneServer(path: string): ServerFiles {
+  const servers = distinctServers(path)
+  const [server, ...others] = servers
+  if (server !== undefined && others.length === 0) return server.files
+  throw severalServers(path, `the file describes ${servers.length} servers`, servers)
+}
+
+/**
+ * The configuration of the ensemble that a path describes.
+ *
+ * @throws ZktuneError BadConfigValue when its servers differ in their settings
+ */
+export function readStart(path: string): StartingConfiguration {
+  const servers = distinctServers(path)
+  const [first] = servers
+  if (first === undefined) throw new TypeError('a file has at least one server')
+  const { text, file, made, dynamic, release } = first.files
+  const different = servers.map((server) => differentKey(first.files, server.files)).find((key) => key !== null)
+  if (different !== undefined) throw severalServers(path, `its servers differ in ${different}`, servers)
+  return {
+    file: path,
+    text,
+    ...(made === undefined ? {} : { places: made.lines.map(({ place }) => `${file}:${place.line}`) }),
+    members: dynamic ?? null,
+    missingMembers: dynamic === null ? missingMembers(first.files) : null,
+    release: release ?? null,
+    unread: first.files.unread ?? null,
+  }
+}
+
+/** The files of a server with a zoo.cfg, as far as they are on this machine. */
+export function readServerFiles(file: string): ServerFiles {
+  return serverFilesOf(file, checkedText(file, readGivenBytes(file), 'configuration'))
+}
+
+/** Several containers can mount the same file: it counts once. */
+function distinctServers(path: string): readonly NamedServer[] {
+  const byFile = new Map<unknown, NamedServer>()
+  for (const server of namedServers(path)) {
+    const { files } = server
+    const identity = files.made === undefined ? files.file : files
+    if (!byFile.has(identity)) byFile.set(identity, server)
+  }
+  return [...byFile.values()]
+}
+
+function namedServers(path: string): readonly NamedServer[] {
+  const [, file = path, name = null] = existsSync(path) ? [] : (/^(.+)#([^#/\\]+)$/.exec(path) ?? [])
+  const bytes = readGivenBytes(file)
+  const text = decodedText(bytes)
+  const format = formatOf(file, text)
+  if (format !== 'yaml' && TEMPLATE.test(text)) throw template(file)
+  // Programs that read the other formats accept UTF-16, but Apache and Compose read variables and zoo.cfg byte by byte.
+  checkedText(file, format === 'properties' || format === 'variables' ? bytes : text, 'configuration')
+  if (format === 'yaml') return yamlServers(file, text, name, readServerFiles)
+  if (name !== null) throw unknownName(file, name, [])
+  switch (format) {
+    case 'variables':
+      return variableServers(file, text)
+    case 'xml':
+      return [{ name: null, files: hbaseServer(file, text) }]
+    case 'properties':
+      return [{ name: null, files: serverFilesOf(file, bytes) }]
+  }
+}
+
+/** @param text decoded as latin1 */
+function serverFilesOf(file: string, text: string): ServerFiles {
+  const properties = readProperties(text)
+  const isStdin = file === STDIN
+  const folders = isStdin ? [] : resolve(file).split(/[\\/]/).slice(-3)
+  if (isSolrFile(properties, folders)) return solrServer(file, text)
+  const valueOf = (key: string): string | null => javaTrim(findEntry(properties, key)?.value ?? '') || null
+  const dataDir = valueOf('dataDir')
+  const dynamic = valueOf('dynamicConfigFile')
+  const members = dynamic === null ? null : dynamicFile(dynamic, file)
+  const facts = dataDir === null ? null : hostFactsOf(dataDir, valueOf('dataLogDir'))
+  const isForOthers = facts !== null && isOfOtherHosts(members?.text ?? text, valueOf('clientPortAddress'))
+  const host = isForOthers ? null : facts
+  const myid = host === null || dataDir === null ? undefined : textFile(join(dataDir, 'myid'))
+  const name = isStdin ? 'stdin' : file
+  return {
+    file: name,
+    text,
+    ...(isForOthers
+      ? { note: `${name}: no server line names this machine, so its folders, myid and limits are not checked.` }
+      : {}),
+    host,
+    jvm: isStdin ? null : jvmBeside(file),
+    // Pulsar's start script changes to the folder of Pulsar.
+    ...(/^zookeeper\.conf$/i.test(basename(file)) ? { hasFixedFolder: true } : {}),
+    ...(dynamic === null ? {} : { dynamic: members }),
+    ...(myid === undefined ? {} : { myid }),
+  }
+}
+
+/** @param text with the server list; without one, the file is taken for a standalone server on this machine */
+function isOfOtherHosts(text: string, clientAddress: string | null): boolean {
+  const { servers } = readMembers(readZooCfg('zoo.cfg', text).settings, noFindings())
+  const hosts = servers.flatMap(({ endpoints }) => endpoints.map(({ host }) => host))
+  const named = hosts.length > 0 ? hosts : clientAddress === null ? [] : [clientAddress]
+  return named.length > 0 && !named.some((host) => isOwnName(host))
+}
+
+/** The zoo.cfg of Solr's embedded ZooKeeper, with what Solr adds. */
+function solrServer(file: string, text: string): ServerFiles {
+  const own = text.split(/\r\n|\n|\r/).map((line, index) => ({ text: line, place: { line: index + 1, column: 1 } }))
+  const place = { line: 1, column: 1 }
+  // At the end, so that the lines keep their numbers.
+  const added = solrLines(readProperties(text)).map((line) => ({ text: line, place, variable: null }))
+  return {
+    file: file === STDIN ? 'stdin' : file,
+    text: `${[...own, ...added].map((line) => line.text).join('\n')}\n`,
+    made: { writer: 'Solr', lines: [...own, ...added], place, name: null, variables: [] },
+  }
+}
+
+/** @throws ZktuneError BadConfigValue for XML without settings of ZooKeeper servers */
+function hbaseServer(file: string, text: string): ServerFiles {
+  const properties = readHadoopXml(text)
+  if (hasServerSettings(properties)) {
+    const lines = hbaseLines(properties)
+    const made = { writer: 'HBase', lines, place: { line: 1, column: 1 }, name: null, variables: [] } as const
+    const note = `${file}: these are the settings of ZooKeeper servers that HBase starts (HBASE_MANAGES_ZK=true). For other servers, name their zoo.cfg.`
+    return { file, text: `${lines.map((line) => line.text).join('\n')}\n`, made, note }
+  }
+  throw new ZktuneError('BadConfigValue', {
+    where: file,
+    what: `this is XML, not a zoo.cfg: ${xmlContent(text)}`,
+    mend: 'Name the zoo.cfg that the ZooKeeper servers read.',
+  })
+}
+
+function template(file: string): ZktuneError {
+  return new ZktuneError('BadConfigValue', {
+    where: file,
+    what: 'this is a template, from which another program makes the configuration',
+    mend: 'Name the file that it makes, such as the zoo.cfg that a server reads.',
+  })
+}
+
+function xmlContent(text: string): string {
+  const root = rootElement(text)
+  if (root === 'clickhouse' || root === 'yandex') {
+    return text.includes('<keeper_server')
+      ? 'it configures ClickHouse Keeper, which has other settings than ZooKeeper'
+      : 'it configures ClickHouse, which is a client of ZooKeeper'
+  }
+  if (root !== 'configuration') return root === null ? 'it has no element' : `its root element is <${root}>`
+  return text.includes('hbase.')
+    ? 'it says where HBase finds ZooKeeper, and has no hbase.zookeeper.property.* for the servers'
+    : 'it is a Hadoop configuration without hbase.zookeeper.property.*'
+}
+
+/** Apache opens the path as written; next to a copied zoo.cfg, only the name is right. */
+function dynamicFile(path: string, configuration: string): TextFile | null {
+  const beside = join(dirname(configuration), isAbsolute(path) ? basename(path) : path)
+  return textFile(path) ?? textFile(beside)
+}
+
+function missingMembers({ file, text }: ServerFiles): Fault {
+  const entry = findEntry(readProperties(text), 'dynamicConfigFile')
+  return {
+    code: 'BadConfigValue',
+    where: `${file}:${entry?.line ?? 1}`,
+    what: `the servers of the ensemble are in ${entry?.value ?? 'the dynamic file'}, which is not here`,
+    mend: `Copy it next to ${file}, or choose a size: --profile small-cluster.`,
+  }
+}
+
+/** The first setting in which two servers of an ensemble differ; null: none. Hosts and folders may differ. */
+function differentKey(one: ServerFiles, other: ServerFiles): string | null {
+  if (one === other) return null
+  const settingsOf = ({ file, text }: ServerFiles): ReadonlyMap<string, string> => {
+    const { settings } = readZooCfg(file, text)
+    const isCompared = (key: string): boolean =>
+      !/^(data(Log)?Dir|(secureC|c)lientPort(Address)?|.*\.(serverPort|httpPort))$/.test(key)
+    const ports = [...settings.values()].filter(({ key }) => isCompared(key))
+    return new Map(ports.map(({ key, value }) => [key, key.startsWith('server.') ? '' : value]))
+  }
+  const [left, right] = [settingsOf(one), settingsOf(other)]
+  return [...left.keys(), ...right.keys()].find((key) => left.get(key) !== right.get(key)) ?? null
+}
+
+function severalServers(path: string, what: string, servers: readonly NamedServer[]): ZktuneError {
+  const names = servers.flatMap(({ name }) => name ?? [])
+  return new ZktuneError('BadConfigValue', {
+    where: path,
+    what,
+    mend: `Select one: ${names.map((name) => `${path}#${name}`).join(', ')}.`,
+  })
+}
+
+function jvmBeside(file: string): JvmOptions | null {
+  const found = jvmFileBeside(file)
+  return found === null ? null : readJvmOptions(found.file, found.text)
+}
+
+/** The file with the options of the JVM in the folder of a zoo.cfg; null without one. */
+export function jvmFileBeside(file: string): TextFile | null {
+  for (const name of JVM_FILES) {
+    const found = textFile(join(dirname(file), name))
+    if (found !== null) return found
+  }
+  return null
+}
+
+function textFile(file: string): TextFile | null {
+  try {
+    return { file, text: readFileSync(file, 'latin1') }
+  } catch {
+    return null
+  }
+}
+
+function* configurationsBelow(folder: string, depth: number): Iterable<string> {
+  for (const entry of readdirSync(folder, { withFileTypes: true })) {
+    const path = join(folder, entry.name)
+    if (entry.isDirectory() && depth > 1 && entry.name !== 'node_modules') yield* configurationsBelow(path, depth - 1)
+    else if (entry.isFile() && CONFIGURATION_NAME.test(entry.name)) yield path
+  }
+}

@@ -1,0 +1,81 @@
+/** Rules about JVM options that ZooKeeper does not read. */
+import { findKnob, suggestKey } from '../catalogue/catalogue.ts'
+import { KNOB_TEXTS } from '../catalogue/knob-texts.ts'
+import { shownValue } from '../zoocfg/secrets.ts'
+import type { Checks } from './check.ts'
+
+const PREFIX = 'zookeeper.'
+/** Options of the start scripts and of their logging configuration. */
+const OF_SCRIPTS = /^zookeeper\.(?:log\.|root\.logger$|console\.|tracelog\.|auditlog\.|audit\.|jmx)/
+/** Apache reads every property that starts like this. */
+const FAMILIES = /^zookeeper\.(?:authProvider|superUser)\./
+
+/** Property names by their lower case. */
+const PROPERTIES: ReadonlyMap<string, string> = new Map(
+  Object.values(KNOB_TEXTS).flatMap(({ property }) =>
+    property === undefined ? [] : [[property.toLowerCase(), property] as const],
+  ),
+)
+
+export const JVM_CHECKS: Checks = {
+  'jvm-option-refused': function* (server) {
+    for (const { option, line, meant } of server.jvm?.refused ?? []) {
+      yield {
+        entry: null,
+        key: null,
+        file: server.jvm?.file ?? server.files.file,
+        at: { line, column: 1 },
+        what: `Java has no option "${option}"`,
+        ...(meant === null ? {} : { mend: `Write ${meant}.` }),
+      }
+    }
+  },
+  'jvm-option-without-effect': function* (server) {
+    if (server.jvm === null) return
+    const { properties, lines, file } = server.jvm
+    for (const [name, value] of properties) {
+      const meant = meantBy(name)
+      if (meant === null) continue
+      const shown = shownValue(meant.key, value)
+      yield {
+        entry: null,
+        key: meant.key,
+        file,
+        at: { line: lines.get(name) ?? 1, column: 1 },
+        what:
+          meant.property === null
+            ? `-D${name} has no effect: Apache reads ${meant.key} only from zoo.cfg`
+            : `ZooKeeper has no JVM property "${name}"`,
+        mend:
+          meant.property === null
+            ? `Write ${meant.key}=${shown} in zoo.cfg.`
+            : `Did you mean -D${meant.property}=${shown}?`,
+      }
+    }
+  },
+}
+
+interface Meant {
+  readonly key: string
+  /** Null: only zoo.cfg has the setting. */
+  readonly property: string | null
+}
+
+/** @returns null for an option that works, or that has nothing to do with ZooKeeper */
+function meantBy(name: string): Meant | null {
+  const known = PROPERTIES.get(name.toLowerCase())
+  if (known === name || OF_SCRIPTS.test(name) || FAMILIES.test(name)) return null
+  if (known !== undefined) return { key: keyOf(known), property: known }
+  const bare = name.startsWith(PREFIX) ? name.slice(PREFIX.length) : name
+  // Without the prefix, only an exact key is certainly meant for ZooKeeper.
+  const key = findKnob(bare) !== null ? bare : name === bare ? null : suggestKey(bare)
+  const knob = key === null ? null : findKnob(key)
+  if (key === null || knob === null || knob.group === 'client-side' || knob.group === 'zktune') return null
+  const property = KNOB_TEXTS[knob.key]?.property ?? null
+  return property === null && knob.inZooCfg === false ? null : { key, property }
+}
+
+function keyOf(property: string): string {
+  const bare = property.startsWith(PREFIX) ? property.slice(PREFIX.length) : property
+  return findKnob(bare) === null ? property : bare
+}

@@ -1,0 +1,341 @@
+/** Rules about the server list: `server.N`, `group.N`, `weight.N`, the dynamic file and myid. */
+import { javaLong } from '../zoocfg/java-number.ts'
+import { isMemberKey, voterCount } from '../zoocfg/members.ts'
+import { isBefore } from '../catalogue/release.ts'
+import type { Release } from '../catalogue/release.ts'
+import { readServerLine } from '../zoocfg/server-line.ts'
+import type { LineProblem, ServerLine } from '../zoocfg/server-line.ts'
+import { onKey, onWord } from './check.ts'
+import type { Check, Checks } from './check.ts'
+import type { RuleId } from './rule-texts.ts'
+import type { Line, ServerView } from './server-view.ts'
+import type { Site } from './lint-rule.ts'
+
+const VOTERS_MANY = 7
+const OBSERVERS_MANY = 10
+const SERVER_ID_MAX_WITH_TYPES = 254
+/** The second client part is the TLS port. */
+const TWO_CLIENT_PARTS: Release = { major: 3, minor: 10 }
+const PROBLEM_RULES: Readonly<Record<LineProblem['problem'], RuleId>> = {
+  format: 'server-line-format',
+  port: 'server-line-port-not-a-number',
+  'equal-ports': 'server-line-equal-ports',
+  role: 'server-line-role-unknown',
+}
+
+export const MEMBER_CHECKS: Checks = {
+  'server-line-format': badServerLine('server-line-format'),
+  'server-line-port-not-a-number': badServerLine('server-line-port-not-a-number'),
+  'server-line-equal-ports': badServerLine('server-line-equal-ports'),
+  'server-line-role-unknown': badServerLine('server-line-role-unknown'),
+  'server-id-not-a-number': eachMemberLine((line) =>
+    line.key.startsWith('server.') && numberOf(line.key) === null ? `${line.key} has no number after the dot` : null,
+  ),
+  'group-key-malformed': eachMemberLine((line) =>
+    /^(group|weight)/.test(line.key) && numberOf(line.key) === null ? `${line.key} has no number after a dot` : null,
+  ),
+  'group-missing-voter': function* (server) {
+    if (!server.listLines.some(({ key }) => key.startsWith('group'))) return
+    // Apache stops at the malformed key, which another rule reports.
+    if (server.listLines.some(({ key }) => numberOf(key) === null)) return
+    const grouped = new Set([...server.members.groups.values()].flat())
+    for (const { id } of server.voters) {
+      if (!grouped.has(id)) yield server.atMember(`server.${id}`, `server ${id} is not in a group`)
+    }
+  },
+  'weight-without-group': function* (server) {
+    const weight = server.listLines.find(({ key }) => key.startsWith('weight'))
+    const hasGroup = server.listLines.some(({ key }) => key.startsWith('group'))
+    if (weight !== undefined && !hasGroup)
+      yield server.atMember(weight.key, `${weight.key} is set, but there are no groups`)
+  },
+  'group-duplicate-server': function* (server) {
+    const groupOf = new Map<number, number>()
+    for (const [group, ids] of server.members.groups) {
+      for (const id of ids) {
+        const earlier = groupOf.get(id)
+        if (earlier !== undefined) {
+          yield server.atMember(`group.${group}`, `server ${id} is in two groups: ${earlier} and ${group}`)
+        }
+        groupOf.set(id, group)
+      }
+    }
+  },
+  'all-weights-zero': function* (server) {
+    const { groups, weights } = server.members
+    const ids = [...groups.values()].flat()
+    if (ids.length > 0 && ids.every((id) => weights.get(id) === 0))
+      yield atFirstOf(server, 'weight', 'all weights are 0')
+  },
+  'groups-without-weights': function* (server) {
+    if (server.members.groups.size > 0 && server.members.weights.size === 0)
+      yield atFirstOf(server, 'group', 'there are groups, but no weights')
+  },
+  'two-groups-only': function* (server) {
+    const { groups, weights } = server.members
+    const counted = [...groups.values()].filter((ids) => ids.some((id) => (weights.get(id) ?? 1) > 0))
+    if (counted.length === 2) yield atFirstOf(server, 'group', 'there are only two groups')
+  },
+  'multiaddress-disabled': function* (server) {
+    if (server.isTrue('multiAddress.enabled') || isGivenToJvm(server, 'zookeeper.multiAddress.enabled')) return
+    yield* severalAddresses(server)
+  },
+  'multiaddress-only-in-zoocfg': function* (server) {
+    if (!server.isTrue('multiAddress.enabled')) return
+    if (!isGivenToJvm(server, 'zookeeper.multiAddress.enabled')) yield* severalAddresses(server)
+  },
+  'no-participants': wholeList((server) =>
+    server.voters.length === 0 && server.observers.length > 0 ? 'there are observers, but no participants' : null,
+  ),
+  'one-voter-with-observers': wholeList((server) =>
+    server.voters.length === 1 && server.observers.length > 0 && server.isTrue('standaloneEnabled')
+      ? 'there are observers, but only one participant, and standaloneEnabled is true'
+      : null,
+  ),
+  'standalone-disabled-no-servers': onKey('standaloneEnabled', (server) =>
+    !server.isTrue('standaloneEnabled') &&
+    !server.isListUnknown &&
+    server.members.servers.length === 0 &&
+    server.listLines.length === 0
+      ? 'standaloneEnabled is false, but there is no server line'
+      : null,
+  ),
+  'single-server-line': function* (server) {
+    const [voter] = server.voters
+    if (server.voters.length !== 1 || server.observers.length > 0 || !server.isTrue('standaloneEnabled')) return
+    // The container image writes this line if no variable sets the servers.
+    if (server.listLines[0]?.variable === null) return
+    const what = 'there is only one server line, which Apache ignores'
+    const port = server.line('clientPort') === null ? (voter?.client?.port ?? null) : null
+    const site = atFirstOf(server, 'server.', port === null ? what : `${what} except for its client port`)
+    yield port === null ? site : { ...site, mend: `Replace the line with clientPort=${port}.` }
+  },
+  'two-voters': wholeList((server) =>
+    server.isDistributed && voterCount(server.members) <= 2
+      ? `there ${server.voters.length === 1 ? 'is only one voter' : 'are only two voters'}`
+      : null,
+  ),
+  'even-number-of-voters': wholeList((server) => {
+    const count = voterCount(server.members)
+    const failures = count / 2 - 1
+    return count > 2 && count % 2 === 0 && server.members.groups.size === 0
+      ? `${count} voters survive ${failures === 1 ? '1 failure' : `${failures} failures`}, the same as ${count - 1} voters`
+      : null
+  }),
+  'too-many-voters': wholeList((server) =>
+    voterCount(server.members) > VOTERS_MANY ? `there are ${voterCount(server.members)} voters` : null,
+  ),
+  'leader-serves-large-ensemble': wholeList((server) =>
+    voterCount(server.members) > 3 && server.written('leaderServes') !== 'no'
+      ? `the leader of ${voterCount(server.members)} voters also serves clients`
+      : null,
+  ),
+  'peertype-disagrees': onKey('peerType', (server) => {
+    const type = server.written('peerType')?.toLowerCase()
+    const lines = ownLines(server)
+    const [line] = lines
+    return type !== undefined && line !== undefined && lines.every(({ role }) => role !== type)
+      ? `peerType is ${type}, but the role is ${line.role} in ${nameOf(lines)}`
+      : null
+  }),
+  'duplicate-server-address': function* (server) {
+    const taken = new Map<string, number>()
+    for (const { id, endpoints, client, secureClient } of server.members.servers) {
+      const ports = endpoints.flatMap(({ host, quorumPort, electionPort }) =>
+        [quorumPort, electionPort, client?.port, secureClient?.port]
+          .filter((port) => port !== undefined && port > 0)
+          .map((port) => `${host.toLowerCase()}:${port}`),
+      )
+      for (const address of new Set(ports)) {
+        const other = taken.get(address)
+        if (other !== undefined) yield server.atMember(`server.${id}`, `server ${other} already uses ${address}`)
+        else taken.set(address, id)
+      }
+    }
+  },
+  'loopback-in-multi-host-ensemble': function* (server) {
+    const hosts = server.members.servers.flatMap(({ id, endpoints }) => endpoints.map(({ host }) => ({ id, host })))
+    if (hosts.every(({ host }) => isLoopback(host))) return
+    for (const { id, host } of hosts) {
+      if (isLoopback(host))
+        yield server.atMember(
+          `server.${id}`,
+          `server ${id} has the address ${host}, but other servers are on other machines`,
+        )
+    }
+  },
+  'dynamic-and-static-members': function* (server) {
+    if (server.line('dynamicConfigFile') === null) return
+    for (const { key, entry } of server.lines) {
+      if (isMemberKey(key)) yield { entry, key, what: `${key} is in the static file, but dynamicConfigFile is set` }
+    }
+  },
+  // Without the data folder, this is another machine.
+  'dynamic-file-missing': onKey('dynamicConfigFile', (server) =>
+    server.files.dynamic === null && server.files.host !== null
+      ? `dynamicConfigFile (${server.written('dynamicConfigFile')}) cannot be read`
+      : null,
+  ),
+  'dynamic-file-foreign-key': function* (server) {
+    const file = server.dynamic?.file
+    for (const { key, entry } of server.dynamicLines) {
+      if (file !== undefined && key !== 'version' && !isMemberKey(key)) {
+        yield { entry, key, what: `${key} is in the dynamic file`, file }
+      }
+    }
+  },
+  'dynamic-file-version-inside': function* (server) {
+    const line = server.dynamicLines.find(({ key }) => key === 'version')
+    const file = server.dynamic?.file
+    if (line !== undefined && file !== undefined) {
+      yield { entry: line.entry, key: 'version', what: 'the dynamic file has a version line', file }
+    }
+  },
+  'client-port-conflict-static-dynamic': onKey('clientPort', (server) => {
+    const written = javaLong(server.written('clientPort') ?? '')
+    const lines = ownLines(server)
+    const [port] = lines.map(({ client }) => client?.port)
+    const isConflict = lines.every(({ client }) => client !== null && client.port !== written)
+    return written !== null && port !== undefined && isConflict
+      ? `clientPort is ${written}, but the client port is ${port} in ${nameOf(lines)}`
+      : null
+  }),
+  'myid-missing': function* (server) {
+    if (!server.isDistributed || server.files.myid !== null) return
+    const file = `${server.written('dataDir') ?? '<dataDir>'}/myid`
+    const known = server.members.servers.map(({ id }) => id).join(', ')
+    yield {
+      entry: null,
+      key: null,
+      file,
+      what: 'the file does not exist',
+      mend: `Create it. Write only the id of this server into it (${known}).`,
+    }
+  },
+  'myid-not-a-number': function* (server) {
+    const { myid } = server
+    if (myid === null || server.id !== null) return
+    const [first = ''] = myid.text.split(/\r\n|\n|\r/)
+    yield { entry: null, key: null, file: myid.file, what: `the first line must be a number, got "${first}"` }
+  },
+  'myid-not-in-server-list': function* (server) {
+    const { myid } = server
+    if (myid === null || server.id === null || !server.isDistributed || server.ownLine !== null) return
+    const known = server.members.servers.map(({ id }) => id).join(', ')
+    yield { entry: null, key: null, file: myid.file, what: `there is no server.${server.id} line, only ${known}` }
+  },
+  'extended-types-large-id': onKey('extendedTypesEnabled', (server) => {
+    const large = server.members.servers.find(({ id }) => id > SERVER_ID_MAX_WITH_TYPES)
+    return server.isTrue('extendedTypesEnabled') && large !== undefined
+      ? `extendedTypesEnabled is true, but there is a server with id ${large.id}`
+      : null
+  }),
+  'many-observers-on-leader': wholeList((server) =>
+    server.observers.length > OBSERVERS_MANY && (server.number('observerMasterPort') ?? 0) <= 0
+      ? `all ${server.observers.length} observers connect to the leader`
+      : null,
+  ),
+  'observer-reconnect-storm': wholeList((server) =>
+    server.observers.length > OBSERVERS_MANY && server.number('observer.reconnectDelayMs') === 0
+      ? `${server.observers.length} observers reconnect without delay (observer.reconnectDelayMs is 0)`
+      : null,
+  ),
+  'observer-sync-off': onKey('syncEnabled', (server) => {
+    const isObserver = server.ownLine?.role === 'observer' || server.written('peerType')?.toLowerCase() === 'observer'
+    return isObserver && !server.isTrue('syncEnabled') ? 'syncEnabled is false on an observer' : null
+  }),
+  'oracle-with-groups': onKey('oraclePath', (server) =>
+    server.line('oraclePath') !== null && server.members.groups.size > 0
+      ? 'oraclePath is set, but there are groups'
+      : null,
+  ),
+  'oracle-with-more-than-two': onKey('oraclePath', (server) =>
+    server.line('oraclePath') !== null && server.voters.length !== 2
+      ? `oraclePath is set, but the number of voters is ${server.voters.length}`
+      : null,
+  ),
+  'reconfig-with-groups': onKey('reconfigEnabled', (server) =>
+    server.isTrue('reconfigEnabled') && server.members.groups.size > 0
+      ? 'reconfigEnabled is true, and there are groups'
+      : null,
+  ),
+  'reconfig-static-clientport': onKey('clientPort', (server) =>
+    server.isTrue('reconfigEnabled') && server.line('clientPort') !== null
+      ? 'reconfigEnabled is true, but clientPort is in the static file'
+      : null,
+  ),
+  'reconfig-without-acl': onKey('skipACL', (server) =>
+    server.isTrue('reconfigEnabled') && server.written('skipACL') === 'yes'
+      ? 'reconfigEnabled is true and skipACL is yes'
+      : null,
+  ),
+  'local-upgrade-without-local': onKey('localSessionsUpgradingEnabled', (server) =>
+    server.isTrue('localSessionsUpgradingEnabled') && !server.isTrue('localSessionsEnabled')
+      ? 'localSessionsUpgradingEnabled is true, but localSessionsEnabled is not'
+      : null,
+  ),
+  'read-only-mode': onWord('readonlymode.enabled', ['true']),
+}
+
+/** The line of this server, or all lines if its id is not known. */
+function ownLines(server: ServerView): readonly ServerLine[] {
+  return server.ownLine === null ? server.members.servers : [server.ownLine]
+}
+
+function nameOf(lines: readonly ServerLine[]): string {
+  const [first] = lines
+  return lines.length === 1 ? `server.${first?.id}` : 'all server lines'
+}
+
+function eachMemberLine(look: (line: Line, server: ServerView) => string | null): Check {
+  return function* (server) {
+    for (const line of server.listLines) {
+      const what = look(line, server)
+      if (what !== null) yield server.atMember(line.key, what)
+    }
+  }
+}
+
+function badServerLine(rule: RuleId): Check {
+  return eachMemberLine((line, { release }) => {
+    const id = line.key.startsWith('server.') ? numberOf(line.key) : null
+    const read = id === null ? null : readServerLine(id, line.value)
+    if (rule === 'server-line-format' && read !== null && 'secureClient' in read && read.secureClient !== null) {
+      return isBefore(release, TWO_CLIENT_PARTS)
+        ? `${line.key} has two client parts, which requires release 3.10`
+        : null
+    }
+    return read !== null && 'what' in read && PROBLEM_RULES[read.problem] === rule ? `${line.key}: ${read.what}` : null
+  })
+}
+
+function numberOf(key: string): number | null {
+  return javaLong(key.slice(key.indexOf('.') + 1))
+}
+
+/** A condition on the whole list, reported at its first line. */
+function wholeList(what: (server: ServerView) => string | null): Check {
+  return function* (server) {
+    const text = what(server)
+    if (text !== null) yield atFirstOf(server, 'server.', text)
+  }
+}
+
+function atFirstOf(server: ServerView, prefix: string, what: string): Site {
+  const first = server.listLines.find(({ key }) => key.startsWith(prefix))
+  return first === undefined ? { entry: null, key: null, what } : server.atMember(first.key, what)
+}
+
+function* severalAddresses(server: ServerView): Iterable<Site> {
+  for (const { id, endpoints } of server.members.servers) {
+    if (endpoints.length > 1) yield server.atMember(`server.${id}`, `server ${id} has ${endpoints.length} addresses`)
+  }
+}
+
+function isGivenToJvm(server: ServerView, property: string): boolean {
+  return server.jvm?.properties.get(property) === 'true'
+}
+
+export function isLoopback(host: ServerLine['endpoints'][0]['host']): boolean {
+  return host === 'localhost' || host === '::1' || host.startsWith('127.')
+}

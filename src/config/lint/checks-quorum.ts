@@ -1,0 +1,90 @@
+/** Rules about ensembles that cannot elect a leader, or that depend on one server. */
+import { canBeHost } from '../zoocfg/host-name.ts'
+import { isMemberKey } from '../zoocfg/members.ts'
+import { readServerLine } from '../zoocfg/server-line.ts'
+import type { Checks } from './check.ts'
+import { hintOf } from '../zoocfg/hint.ts'
+import type { ServerView } from './server-view.ts'
+
+/** A server line inside a comment, with the text before it. */
+const IN_COMMENT = /^[ \t\f]*[#!]([^\r\n]*?)server\.(\d+)[ \t]*=[ \t]*([^\s,]+)/gm
+
+export const QUORUM_CHECKS: Checks = {
+  'group-of-absent-server': function* (server) {
+    for (const [group, ids] of server.members.groups) {
+      const absent = ids.filter((id) => !hasLine(server, id))
+      if (absent.length === 0) continue
+      const who = absent.length === 1 ? `server ${absent[0]}` : `servers ${absent.join(', ')}`
+      const outcome = hasQuorum(server, idsOf(server)) ? '' : ', and the other servers are no quorum'
+      yield server.atMember(`group.${group}`, `group.${group} contains ${who}, but there is no server line${outcome}`)
+    }
+  },
+  'one-server-is-quorum': function* (server) {
+    if (server.voters.length < 2 || server.members.groups.size === 0) return
+    const alone = server.voters.find(({ id }) => hasQuorum(server, [id]))
+    if (alone === undefined) return
+    const weight = server.memberLines.find(({ key }) => key.startsWith('weight'))?.key ?? `server.${alone.id}`
+    yield server.atMember(weight, `server ${alone.id} alone is a quorum`)
+  },
+  'impossible-host-name': function* (server) {
+    for (const { id, endpoints, client, secureClient } of server.members.servers) {
+      const hosts = [...endpoints.map(({ host }) => host), client?.host ?? '', secureClient?.host ?? '']
+      const wrong = hosts.find((host) => !canBeHost(host))
+      if (wrong === undefined) continue
+      yield server.atMember(`server.${id}`, `"${wrong}" in server.${id} cannot be a host name${hintOf(wrong)}`)
+    }
+  },
+  'server-line-in-comment': function* (server) {
+    const text = server.memberFile === null ? server.properties.text : (server.dynamic?.text ?? '')
+    const ids = idsOf(server)
+    for (const { index, 0: comment, 1: before = '', 2: number = '', 3: value = '' } of text.matchAll(IN_COMMENT)) {
+      const id = Number(number)
+      // A line that is only commented out was probably removed on purpose. After the last id, it is probably an example.
+      const isLost = before.trim() !== '' && !hasLine(server, id) && ids.some((other) => other > id)
+      if (!isLost || 'what' in readServerLine(id, value)) continue
+      yield {
+        entry: null,
+        key: `server.${id}`,
+        at: {
+          line: text.slice(0, index).split(/\r\n|\n|\r/).length,
+          column: comment.length - comment.trimStart().length + 1,
+        },
+        what: `server.${id} is inside a comment`,
+        ...(server.memberFile === null ? {} : { file: server.memberFile }),
+      }
+    }
+  },
+  'server-id-gap': function* (server) {
+    const ids = idsOf(server)
+    const [first = 0] = ids
+    const last = ids.at(-1) ?? 0
+    // Two ranges of ids, such as 1 to 3 for voters and 101 to 103 for observers, are a plan.
+    if (ids.length < 2 || last - first !== ids.length) return
+    const missing = ids.map((id) => id + 1).find((id) => !ids.includes(id))
+    if (missing === undefined || hasLine(server, missing)) return
+    yield server.atMember(
+      `server.${missing + 1}`,
+      `there is a server.${missing - 1} and a server.${missing + 1}, but no server.${missing}`,
+    )
+  },
+}
+
+function idsOf({ members }: ServerView): readonly number[] {
+  return members.servers.map(({ id }) => id)
+}
+
+/** Also true for a line that Apache cannot read; another rule reports it. */
+function hasLine(server: ServerView, id: number): boolean {
+  return server.memberLines.some(({ key }) => isMemberKey(key) && key === `server.${id}`)
+}
+
+/**
+ * Whether these servers can elect a leader: more than half of the weight in more than half of the groups that have weight
+ * (QuorumHierarchical.containsQuorum).
+ */
+function hasQuorum({ members: { groups, weights } }: ServerView, ids: readonly number[]): boolean {
+  const weightOf = (of: readonly number[]): number => of.reduce((sum, id) => sum + (weights.get(id) ?? 1), 0)
+  const counted = [...groups.values()].filter((group) => weightOf(group) > 0)
+  const won = counted.filter((group) => 2 * weightOf(group.filter((id) => ids.includes(id))) > weightOf(group))
+  return 2 * won.length > counted.length
+}

@@ -1,0 +1,170 @@
+/** Rules about folders, the transaction log, snapshots and durability. */
+import { javaLong } from '../zoocfg/java-number.ts'
+import { onKey, onNumber, onWord } from './check.ts'
+import type { Check, Checks } from './check.ts'
+import { hintOf } from '../zoocfg/hint.ts'
+import type { FolderFacts } from './host-facts.ts'
+import type { ServerView } from './server-view.ts'
+
+const VOLATILE_PATHS = /^(\/tmp|\/var\/tmp|\/dev\/shm)(\/|$)/
+const VOLATILE_FILE_SYSTEMS = ['tmpfs', 'ramfs']
+const PREALLOC_DEFAULT_KIB = 65_536
+const SNAP_SIZE_DEFAULT_KIB = 4_194_304
+const PREALLOC_LARGE_KIB = 1024 ** 2
+const PURGE_INTERVAL_MAX_HOURS = 31 * 24
+/** Even the requests of an ordinary client are larger than this now and then. */
+const JUTE_MAX_BUFFER_SMALL_BYTES = 8 * 1024
+const JUTE_MAX_BUFFER_LARGE_BYTES = 4 * 1024 * 1024
+
+export const STORAGE_CHECKS: Checks = {
+  'datadir-unset': function* (server) {
+    if ((server.written('dataDir') ?? '') === '') yield server.at('dataDir', 'dataDir is not set')
+  },
+  'datadir-not-creatable': eachFolder((key, path, facts) =>
+    facts !== null && !facts.isWritable ? `${key} (${path}) is not writable` : null,
+  ),
+  'datadir-missing-autocreate-off': eachFolder((key, path, facts, server) =>
+    server.written('datadir.autocreate') === 'false' && facts !== null && facts.dataFiles === null
+      ? `${key} (${path}) has no version-2 folder, and datadir.autocreate is false`
+      : null,
+  ),
+  'snapshots-in-log-dir': onKey('dataLogDir', (server) =>
+    isSplit(server) && filesIn(server.dataLogDir, 'snapshot.').length > 0
+      ? `dataLogDir (${server.written('dataLogDir')}) contains snapshots`
+      : null,
+  ),
+  'logs-in-snap-dir': onKey('dataDir', (server) =>
+    isSplit(server) && filesIn(server.dataDir, 'log.').length > 0
+      ? `dataDir (${server.written('dataDir')}) contains transaction logs, but dataLogDir is set`
+      : null,
+  ),
+  'logs-without-snapshot': onKey('dataDir', (server) => {
+    const { dataDir, dataLogDir } = server
+    const hasLogs = filesIn(isSplit(server) ? dataLogDir : dataDir, 'log.').length > 0
+    const isTrusted = server.isTrue('snapshot.trust.empty')
+    return dataDir !== null && hasLogs && filesIn(dataDir, 'snapshot.').length === 0 && !isTrusted
+      ? 'there are transaction logs, but no snapshot'
+      : null
+  }),
+  'log-dir-shared': onKey('dataLogDir', (server) => {
+    if (!isSplit(server)) return 'the transaction log and the snapshots are in the same folder'
+    const { dataDir, dataLogDir } = server
+    const isShared = dataDir !== null && dataLogDir !== null && dataDir.device === dataLogDir.device
+    return isShared ? 'dataLogDir and dataDir are on the same device' : null
+  }),
+  'data-dir-volatile': eachFolder((key, path, facts) => {
+    if (VOLATILE_PATHS.test(path)) return `${key} is ${path}, a folder for temporary files`
+    const fileSystem = facts?.fileSystem ?? ''
+    return VOLATILE_FILE_SYSTEMS.includes(fileSystem)
+      ? `${key} (${path}) is on ${fileSystem}, which is in memory only`
+      : null
+  }),
+  'data-dir-relative': eachFolder((key, path, _facts, { files }) =>
+    files.hasFixedFolder !== true &&
+    path !== '' &&
+    !path.startsWith('/') &&
+    !path.startsWith('./') &&
+    !/^[A-Za-z]:/.test(path)
+      ? `${key} is the relative path ${path}${hintOf(path)}`
+      : null,
+  ),
+  'autopurge-disabled': onKey('autopurge.purgeInterval', (server) => {
+    const written = server.written('autopurge.purgeInterval')
+    if (written !== null && javaLong(written) === null) return null // another rule reports it
+    const hours = server.number('autopurge.purgeInterval') ?? 0
+    return hours <= 0 ? `autopurge.purgeInterval is ${written ?? 'not set'}` : null
+  }),
+  'purge-interval-long': onNumber(
+    'autopurge.purgeInterval',
+    (hours) => hours > PURGE_INTERVAL_MAX_HOURS,
+    'in hours: more than a month',
+  ),
+  'snapshot-at-every-write': logSizeNear(1, Infinity),
+  'snapshot-at-many-writes': logSizeNear(0.5, 1),
+  'prealloc-large': onKey('preAllocSize', (server) => {
+    const sizeKib = longOf(server, 'preAllocSize', PREALLOC_DEFAULT_KIB)
+    return sizeKib >= PREALLOC_LARGE_KIB ? `preAllocSize is ${kibText(sizeKib)}, because the unit is KiB` : null
+  }),
+  'snapcount-extreme': onNumber('snapCount', (value) => value >= 2 && (value < 1_000 || value > 10_000_000)),
+  'log-size-limit-near-prealloc': onNumber(
+    'txnLogSizeLimitInKb',
+    (value, server) => value > 0 && value < 2 * (server.number('preAllocSize') ?? 65_536),
+    'less than twice preAllocSize',
+    (server) => 2 * (server.number('preAllocSize') ?? PREALLOC_DEFAULT_KIB),
+  ),
+  'force-sync-off': onWord('forceSync', ['no']),
+  'flush-delay-long': onNumber('flushDelay', (value) => value > 50),
+  'write-queue-poll-without-flush-delay': onKey('maxWriteQueuePollTime', (server) =>
+    server.line('maxWriteQueuePollTime') !== null && (server.number('flushDelay') ?? 0) === 0
+      ? 'maxWriteQueuePollTime is set, but flushDelay is 0'
+      : null,
+  ),
+  'db-autocreate-on': onKey('db.autocreate', (server) =>
+    server.isDistributed && server.written('db.autocreate')?.toLowerCase() !== 'false'
+      ? 'a voter with an empty data folder may vote (db.autocreate is not false)'
+      : null,
+  ),
+  'trust-empty-left-on': onWord('snapshot.trust.empty', ['true']),
+  'digest-off': onWord('digest.enabled', ['false']),
+  'maxbuffer-too-small': onNumber(
+    'jute.maxbuffer',
+    (bytes) => bytes > 0 && bytes < JUTE_MAX_BUFFER_SMALL_BYTES,
+    'and the unit is bytes',
+  ),
+  'maxbuffer-large': onNumber('jute.maxbuffer', (bytes) => bytes > JUTE_MAX_BUFFER_LARGE_BYTES),
+}
+
+function eachFolder(
+  look: (key: string, path: string, facts: FolderFacts | null, server: ServerView) => string | null,
+): Check {
+  return function* (server) {
+    for (const key of ['dataDir', 'dataLogDir'] as const) {
+      const path = server.written(key)
+      const what = path === null ? null : look(key, path, server[key], server)
+      if (what !== null) yield server.at(key, what)
+    }
+  }
+}
+
+function isSplit(server: ServerView): boolean {
+  const log = server.written('dataLogDir')
+  return log !== null && log !== '' && log !== server.written('dataDir')
+}
+
+function filesIn(folder: FolderFacts | null, prefix: string): readonly string[] {
+  return (folder?.dataFiles ?? []).filter((name) => name.startsWith(prefix))
+}
+
+/**
+ * Apache compares the length of the log file with a random value between half of snapSizeLimitInKb and the full value. The
+ * length includes the preallocated space (SyncRequestProcessor.shouldSnapshot, FileTxnLog.getCurrentLogSize).
+ *
+ * @param from lowest share of snapSizeLimitInKb that preAllocSize has
+ */
+function logSizeNear(from: number, below: number): Check {
+  return function* (server) {
+    const sizeKib = longOf(server, 'preAllocSize', PREALLOC_DEFAULT_KIB)
+    const limitKib = longOf(server, 'snapSizeLimitInKb', SNAP_SIZE_DEFAULT_KIB)
+    if (sizeKib <= 0 || limitKib <= 0 || sizeKib < from * limitKib || sizeKib >= below * limitKib) return
+    const isLogLarge = server.written('preAllocSize') !== null && sizeKib > PREALLOC_DEFAULT_KIB
+    const inBytes = sizeKib >= PREALLOC_LARGE_KIB && sizeKib % 1024 === 0 ? sizeKib / 1024 : null
+    const mend =
+      inBytes !== null && inBytes < limitKib / 2
+        ? `The unit is KiB: write preAllocSize=${inBytes} for ${sizeKib} bytes.`
+        : isLogLarge
+          ? `Lower preAllocSize (KiB) to ${Math.floor(limitKib / 4)} or less.`
+          : `Set snapSizeLimitInKb to at least ${4 * sizeKib}, or lower preAllocSize to ${Math.floor(limitKib / 4)}.`
+    const often = from < 1 ? 'at many writes' : 'at nearly every write'
+    const what = `Apache takes a snapshot ${often}: preAllocSize is ${kibText(sizeKib)}, and snapSizeLimitInKb is ${kibText(limitKib)}`
+    yield server.at(isLogLarge ? 'preAllocSize' : 'snapSizeLimitInKb', what, { mend })
+  }
+}
+
+function longOf(server: ServerView, key: string, fallback: number): number {
+  return javaLong(server.written(key) ?? '') ?? fallback
+}
+
+function kibText(kib: number): string {
+  const [size, unit] = kib >= 1024 ** 2 ? [kib / 1024 ** 2, 'GiB'] : kib >= 1024 ? [kib / 1024, 'MiB'] : [kib, 'KiB']
+  return `${Math.round(size * 10) / 10} ${unit}`
+}

@@ -1,0 +1,126 @@
+/** Rules about the file format: byte order marks, backslashes, comments, duplicates. */
+import { findKnob } from '../catalogue/catalogue.ts'
+import { unknownVariable } from '../formats/container.ts'
+import { shownValue } from '../zoocfg/secrets.ts'
+import type { Checks } from './check.ts'
+import type { Site } from './lint-rule.ts'
+import type { Line, ServerView } from './server-view.ts'
+
+/** Of UTF-8, decoded as latin1. */
+const BYTE_ORDER_MARK = '\u00ef\u00bb\u00bf'
+const DRIVE = /^[A-Za-z]:/
+const CONTROLS: ReadonlyMap<string, string> = new Map([
+  ['\t', '<tab>'],
+  ['\n', '<line feed>'],
+  ['\r', '<return>'],
+  ['\f', '<form feed>'],
+])
+
+export const TEXT_CHECKS: Checks = {
+  'malformed-escape': function* (server) {
+    for (const { line, column } of server.properties.malformed) {
+      yield { entry: null, key: null, what: '\\u is not followed by four hexadecimal digits', at: { line, column } }
+    }
+  },
+  'byte-order-mark': function* (server) {
+    const [first] = server.lines
+    if (first === undefined || !hasMark(first)) return
+    const word = first.key.slice(BYTE_ORDER_MARK.length)
+    const what = `the file starts with a byte order mark, which Apache reads as part of "${word}"`
+    yield { entry: first.entry, key: null, what }
+  },
+  'duplicate-key': function* (server) {
+    yield* duplicates(server.lines, server.files.file)
+    if (server.memberFile !== null) yield* duplicates(server.dynamicLines, server.memberFile)
+  },
+  'server-line-replaced': function* (server) {
+    const file = server.memberFile ?? server.files.file
+    for (const { line, last } of replaced(server.memberLines)) {
+      if (!isOtherServer(line, last)) continue
+      const what = `${line.key} is set again on line ${last.entry.line}, with another address`
+      yield { entry: line.entry, key: line.key, what, file }
+    }
+  },
+  'unknown-variable': function* ({ files }) {
+    for (const { name, place } of files.made?.variables ?? []) {
+      const unknown = unknownVariable(name)
+      if (unknown === undefined) continue
+      const mend =
+        unknown.meant === null
+          ? 'Delete the variable, or put the setting into ZOO_CFG_EXTRA.'
+          : `Did you mean ${unknown.meant}?`
+      yield { entry: null, key: null, at: place, what: `the container image has no variable ${name}`, mend }
+    }
+  },
+  'backslash-vanishes': function* (server) {
+    for (const line of server.lines) {
+      const raw = rawValue(server, line)
+      const isPath = findKnob(line.key)?.type === 'path' || DRIVE.test(raw)
+      if (!isPath || /[\r\n]/.test(raw) || !hasVanishing(raw)) continue
+      const fix = raw.includes('\\\\') ? {} : { fix: { kind: 'set', value: raw } as const }
+      yield { entry: line.entry, key: line.key, what: `Apache reads ${line.key} as "${visible(line.value)}"`, ...fix }
+    }
+  },
+  'line-continued': function* (server) {
+    for (const line of server.lines) {
+      for (const [, swallowed = ''] of rawValue(server, line).matchAll(/\\(?:\r\n|\n|\r)[ \t\f]*([\w.]+)[ \t]*[=:]/g)) {
+        if (findKnob(swallowed) === null) continue
+        const what = `the line ends with a backslash, so ${swallowed} on the next line becomes part of ${line.key}`
+        yield { entry: line.entry, key: line.key, what }
+      }
+    }
+  },
+  'comment-in-value': function* (server) {
+    for (const { key, value, entry } of server.lines) {
+      const type = findKnob(key)?.type
+      const [, before = ''] = /^(.*?)\s+#/.exec(value) ?? []
+      if ((type !== 'path' && type !== 'string') || before === '') continue
+      yield {
+        entry,
+        key,
+        what: `${key} is "${shownValue(key, value)}", including the comment`,
+        fix: { kind: 'set', value: before },
+      }
+    }
+  },
+}
+
+/** Whether the key starts with a byte order mark, as the first key of a file can. */
+export function hasMark({ key }: Line): boolean {
+  return key.startsWith(BYTE_ORDER_MARK)
+}
+
+function* duplicates(lines: readonly Line[], file: string): Iterable<Site> {
+  for (const { line, last } of replaced(lines)) {
+    if (isOtherServer(line, last)) continue
+    const what = `${line.key} is set again on line ${last.entry.line}`
+    const mend = `Delete this line. Apache uses line ${last.entry.line}: ${line.key}=${shownValue(line.key, last.value)}.`
+    yield { entry: line.entry, key: line.key, what, file, mend, fix: { kind: 'delete' } }
+  }
+}
+
+/** The lines that a later line with the same key replaces. */
+function* replaced(lines: readonly Line[]): Iterable<{ readonly line: Line; readonly last: Line }> {
+  const lastByKey = new Map(lines.map((line) => [line.key, line]))
+  for (const line of lines) {
+    const last = lastByKey.get(line.key)
+    if (last !== undefined && last !== line) yield { line, last }
+  }
+}
+
+function isOtherServer(line: Line, last: Line): boolean {
+  return line.key.startsWith('server.') && line.value !== last.value
+}
+
+function rawValue({ properties }: ServerView, { entry }: Line): string {
+  return properties.text.slice(entry.valueStart, entry.valueEnd)
+}
+
+/** True for a backslash that is probably a mistake, as in `\z` and `\t`; false for `\\`, `\:` and `\u0041`. */
+function hasVanishing(raw: string): boolean {
+  return [...raw.matchAll(/\\(u[\dA-Fa-f]{4}|.)/g)].some(([, escaped = '']) => /^[\w.-]$/.test(escaped))
+}
+
+function visible(value: string): string {
+  return value.replaceAll(/[\t\n\r\f]/g, (control) => CONTROLS.get(control) ?? control)
+}

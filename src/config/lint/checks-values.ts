@@ -1,0 +1,363 @@
+/** Rules about single lines: keys and values. */
+import { findKnob, keyOfHeading, ownKnobs, suggestKey } from '../catalogue/catalogue.ts'
+import { noFindings } from '../zoocfg/findings.ts'
+import { javaDecodedInt, javaLong, javaSwitch } from '../zoocfg/java-number.ts'
+import type { Knob } from '../catalogue/knob.ts'
+import { KNOB_TEXTS } from '../catalogue/knob-texts.ts'
+import { isMemberKey } from '../zoocfg/members.ts'
+import { isBefore, parseRelease, releaseText } from '../catalogue/release.ts'
+import type { Release } from '../catalogue/release.ts'
+import { shownValue } from '../zoocfg/secrets.ts'
+import { checkSetting } from '../zoocfg/setting-check.ts'
+import { onKey, onNumber } from './check.ts'
+import { hasMark } from './checks-text.ts'
+import { hintOf, numberMeant } from '../zoocfg/hint.ts'
+import type { Check, Checks } from './check.ts'
+import type { Site } from './lint-rule.ts'
+import type { Line, ServerView } from './server-view.ts'
+
+const INTEGERS: readonly Knob['type'][] = ['int', 'duration-ms', 'bytes']
+const YES_NO = ['forceSync', 'skipACL', 'leaderServes']
+/** Releases before 3.7 read most switches as false when the text is neither true nor false. */
+const STRICT_SWITCHES: Release = { major: 3, minor: 7 }
+/** From this release on, the AdminServer is off unless admin.enableServer is true. */
+const ADMIN_SERVER_OFF: Release = { major: 3, minor: 10 }
+const EARLY_STRICT_SWITCHES = ['standaloneEnabled', 'reconfigEnabled']
+const CODECS = ['', 'gz', 'snappy']
+const DIGESTS = /^(MD5|SHA-?1|SHA-?224|SHA-?256|SHA-?384|SHA-?512(\/(224|256))?|SHA3-(224|256|384|512))$/i
+/** Before 3.10 Apache refuses a unit here. */
+const PURGE_SUFFIX = /^\d+\s*(ms|s|m|h|d)$/
+
+export const VALUE_CHECKS: Checks = {
+  'integer-key-not-a-number': eachLine((line, knob) => {
+    const isParsed = knob.onInvalid === 'refuse' && INTEGERS.includes(knob.type) && !isMemberKey(line.key)
+    if (!isParsed || javaLong(line.value) !== null || hasOwnRule(line)) return null
+    const [, number] = /^([+-]?\d+)\s+#/.exec(line.value) ?? []
+    const fix =
+      number === undefined
+        ? mendOf(line, knob)
+        : {
+            mend: `Write ${line.key}=${number}, and put the comment on its own line.`,
+            fix: { kind: 'set', value: number } as const,
+          }
+    return { what: `${line.key} must be a whole number, got "${line.value}"${hintOf(line.value)}`, ...fix }
+  }),
+  'cnx-timeout-malformed': eachLine((line) =>
+    line.key === 'cnxTimeout' && javaLong(line.value) === null
+      ? { what: `cnxTimeout must be a whole number, got "${line.value}"${hintOf(line.value)}` }
+      : null,
+  ),
+  'purge-interval-suffix-pre-310': onKey('autopurge.purgeInterval', (server) => {
+    const value = server.written('autopurge.purgeInterval') ?? ''
+    return PURGE_SUFFIX.test(value) ? `autopurge.purgeInterval must be a whole number of hours, got "${value}"` : null
+  }),
+  'boolean-key-invalid': eachLine((line, knob, server) => {
+    if (!refusesOtherWords(knob, server) || javaSwitch(line.value) !== null) return null
+    const meant = switchMeant(line.value)
+    const fix =
+      meant === null ? {} : { mend: `Write ${line.key}=${meant}.`, fix: { kind: 'set', value: meant } as const }
+    return { what: `${line.key} must be true or false, got "${line.value}"${hintOf(line.value)}`, ...fix }
+  }),
+  'float-property-malformed': eachLine((line, knob) => {
+    if (knob.onInvalid !== 'refuse' || knob.type !== 'float' || isDecimal(line.value)) return null
+    return { what: `${line.key} must be a decimal number, got "${line.value}"` }
+  }),
+  'passthrough-integer-malformed': eachLine((line, knob) => {
+    const isPassed = knob.onInvalid === 'silent-default' && INTEGERS.includes(knob.type)
+    if (!isPassed || javaDecodedInt(line.value) !== null || javaLong(line.value) !== null) return null
+    const what = `${line.key} must be a whole number, got "${line.value}"${hintOf(line.value)}`
+    return { what: `${what}; Apache uses the default${defaultText(knob)}`, ...mendOf(line, knob) }
+  }),
+  'prealloc-malformed': onKey('preAllocSize', (server) => {
+    const value = server.written('preAllocSize')
+    return value === null || javaLong(value) !== null
+      ? null
+      : `preAllocSize must be a whole number of KiB, got "${value}"; Apache uses 65536`
+  }),
+  'admin-server-not-off': onKey('admin.enableServer', (server) => {
+    const value = server.written('admin.enableServer')
+    return value === null || value === 'false' || value.toLowerCase() === 'true'
+      ? null
+      : `admin.enableServer is "${value}", so the AdminServer is on`
+  }),
+  'passthrough-boolean-not-true': eachLine((line, knob, server) => {
+    const isPassed = knob.type === 'bool' && isFalseForOtherWords(knob, server)
+    if (!isPassed || javaSwitch(line.value) !== null) return null
+    const what = `${line.key} must be true or false, got "${line.value}"; Apache uses false`
+    return { what, fix: { kind: 'set', value: 'false' } }
+  }),
+  'yes-no-switch-wrong-word': eachLine((line) => {
+    if (!YES_NO.includes(line.key) || ['yes', 'no'].includes(line.value)) return null
+    const used = line.key === 'skipACL' ? 'no' : 'yes'
+    return {
+      what: `${line.key} must be yes or no, got "${line.value}"; Apache uses ${used}`,
+      mend: `Write ${line.key}=${used}, which Apache uses.`,
+      fix: { kind: 'set', value: used },
+    }
+  }),
+  'snapshot-codec-unknown': onKey('snapshot.compression.method', (server) => {
+    const value = server.written('snapshot.compression.method')
+    return value === null || CODECS.includes(value)
+      ? null
+      : `snapshot.compression.method must be gz or snappy, got "${value}"`
+  }),
+  'election-alg-not-3': onKey('electionAlg', (server) => {
+    const value = server.written('electionAlg')
+    return value === null || javaLong(value) === null || javaLong(value) === 3
+      ? null
+      : `electionAlg must be 3, got ${value}`
+  }),
+  'peer-type-unknown': onKey('peerType', (server) => {
+    const value = server.written('peerType')
+    return value === null || ['observer', 'participant'].includes(value.toLowerCase())
+      ? null
+      : `peerType must be participant or observer, got "${value}"`
+  }),
+  'digest-algorithm-unknown': onKey('DigestAuthenticationProvider.digestAlg', (server) => {
+    const value = server.written('DigestAuthenticationProvider.digestAlg')
+    return value === null || DIGESTS.test(value)
+      ? null
+      : `DigestAuthenticationProvider.digestAlg is "${value}", an unknown algorithm`
+  }),
+  'cnxn-factory-class-missing': onClass('serverCnxnFactory'),
+  'watch-manager-class-missing': onClass('watchManagerName'),
+  'metrics-provider-class-missing': onClass('metricsProvider.className'),
+  'auth-provider-class-missing': eachLine((line) =>
+    line.key.startsWith('authProvider.') && !isClassName(line.value)
+      ? { what: `${line.key} must be a full class name, got "${line.value}"` }
+      : null,
+  ),
+  'audit-class-missing': onKey('audit.impl.class', (server) => {
+    const value = server.written('audit.impl.class')
+    return value !== null && server.isTrue('audit.enable') && !isClassName(value)
+      ? `audit.impl.class must be a full class name, got "${value}"`
+      : null
+  }),
+  'selector-threads-below-one': onNumber(
+    'nio.numSelectorThreads',
+    (value, server) => value < 1 && !(server.written('serverCnxnFactory') ?? '').includes('Netty'),
+  ),
+  'int-buffer-too-small': onNumber('intBufferStartingSizeBytes', (value) => value < 32),
+  'snapsize-zero-crash': function* (server) {
+    if (server.written('snapSizeLimitInKb') !== null && server.number('snapSizeLimitInKb') === 0)
+      yield server.at('snapSizeLimitInKb', 'snapSizeLimitInKb is 0', { fix: { kind: 'set', value: '-1' } })
+  },
+  'commit-batch-not-positive': onNumber(
+    'commitProcessor.maxCommitBatchSize',
+    (value, server) => value <= 0 && server.isDistributed,
+  ),
+  'snapcount-below-two': onNumber('snapCount', (value) => value < 2, 'below the minimum of 2'),
+  'snap-retain-below-three': function* (server) {
+    const line = server.line('autopurge.snapRetainCount')
+    const count = line === null ? null : javaLong(line.value)
+    if (count !== null && count < 3) {
+      const what = `autopurge.snapRetainCount is ${count}, below the minimum of 3`
+      yield server.at('autopurge.snapRetainCount', what, { fix: { kind: 'set', value: '3' } })
+    }
+  },
+  'commit-log-count-below-500': function* (server) {
+    const count = server.written('commitLogCount') === null ? null : server.number('commitLogCount')
+    if (count !== null && count < 500)
+      yield server.at('commitLogCount', `commitLogCount is ${count}, below the minimum of 500`, {
+        fix: { kind: 'set', value: '500' },
+      })
+  },
+  'snapshot-size-factor-above-one': onKey('snapshotSizeFactor', (server) => {
+    const value = Number(server.written('snapshotSizeFactor') ?? '0')
+    return value > 1 ? `snapshotSizeFactor is ${value}, above the maximum of 1` : null
+  }),
+  'cnxn-threads-below-default': onNumber(
+    'quorum.cnxn.threads.size',
+    (value) => value <= 20,
+    'not above the minimum of 20',
+  ),
+  'port-out-of-range': eachLine((line, knob) => {
+    const port = knob.unit === 'port' ? javaLong(line.value) : null
+    const isUnset = port !== null && port < 0 && UNSET_BY_NEGATIVE.includes(line.key)
+    if (port === null || isUnset || (port >= 0 && port <= 65_535)) return null
+    return { what: `${line.key} is ${port}, not a port from 0 to 65535` }
+  }),
+  'unknown-key': eachUnknownLine((line) => {
+    if (line.key.startsWith('zookeeper.') || keyOfHeading(line.key) !== undefined) return null
+    const meant = suggestKey(line.key)
+    const [, family] = /^(server|group|weight)\.N$/.exec(meant ?? '') ?? []
+    if (family !== undefined) {
+      const value = { server: 'zk1:2888:3888', group: '1:2:3', weight: '1' }[family]
+      return {
+        what: `ZooKeeper has no setting "${line.key}"`,
+        mend: `Replace the line with one line for each ${family}, such as ${family}.1=${value}.`,
+      }
+    }
+    return {
+      what: `ZooKeeper has no setting "${line.key}"`,
+      mend: meant === null ? 'Delete the line, or correct the key.' : `Did you mean "${meant}"?`,
+    }
+  }),
+  'key-with-zookeeper-prefix': eachUnknownLine((line) => {
+    if (!line.key.startsWith('zookeeper.')) return null
+    const bare = suggestKey(line.key)
+    if (bare === null || bare.startsWith('zookeeper.')) return { what: `${line.key} starts with "zookeeper."` }
+    const knob = findKnob(bare)
+    const mend = `Write ${bare}, without the prefix.`
+    const what = `Apache reads ${line.key} as zookeeper.${line.key}, which is not a setting`
+    return knob?.inZooCfg === false ? { what } : { what, mend }
+  }),
+  'documented-alias-without-effect': eachUnknownLine((line) => {
+    const key = keyOfHeading(line.key)
+    return key === undefined
+      ? null
+      : { what: `${line.key} is a heading in the administrator's guide, not a key`, mend: `Write ${key}.` }
+  }),
+  'bare-property-in-zoocfg': eachLine((line, knob, { files }) => {
+    if (knob.inZooCfg !== false || knob.group === 'client-side') return null
+    const option = `-D${KNOB_TEXTS[knob.key]?.property ?? knob.key}=${shownValue(line.key, line.value)}`
+    return {
+      what: `${line.key} has no effect in zoo.cfg`,
+      mend:
+        files.made === undefined
+          ? `Delete the line and start the JVM with ${option}.`
+          : `Did you mean SERVER_JVMFLAGS="${option}"?`,
+    }
+  }),
+  'deprecated-key': eachLine((line, knob) => {
+    const successor = KNOB_TEXTS[knob.key]?.deprecatedBy
+    return successor === undefined
+      ? null
+      : { what: `${line.key} was replaced by ${successor}`, mend: `Use ${successor}.` }
+  }),
+  'test-switches': eachLine((line) => {
+    const isTest =
+      /^(testingonly|test)\./.test(line.key) || ['forceSnapshotSync', 'emulate353TTLNodes'].includes(line.key)
+    return isTest ? { what: `${line.key} is not for production` } : null
+  }),
+  'zoocfg-overrides-jvm-flag': function* (server) {
+    for (const line of server.lines) {
+      const property = findKnob(line.key) === null ? undefined : KNOB_TEXTS[line.key]?.property
+      const given = property === undefined ? undefined : server.jvm?.properties.get(property)
+      if (given === undefined || given === line.value) continue
+      const [here, there] = [line.value, given].map((value) => shownValue(line.key, value))
+      yield server.at(line.key, `${line.key} is ${here} here, but ${there} in the JVM property -D${property}`)
+    }
+  },
+  'key-newer-than-release': eachLine(({ key }, knob, { release }) => {
+    const since = KNOB_TEXTS[knob.key]?.since ?? ''
+    const first = parseRelease(since)
+    if (first === null || !isBefore(release, first)) return null
+    return { what: `${key} requires release ${since}, but the selected release is ${releaseText(release)}` }
+  }),
+  'value-out-of-documented-range': eachLine((line, knob) => {
+    const isNumber = [...INTEGERS, 'float'].includes(knob.type) && knob.unit !== 'port'
+    if (!isNumber || OWN_RANGE_RULES.has(knob.key) || !isDecimal(line.value)) return null
+    const value = Number(line.value)
+    const low = knob.min ?? -Infinity
+    const high = knob.max ?? Infinity
+    if (value >= low && value <= high) return null
+    return value < low
+      ? { what: `${line.key} is ${value}, below the minimum of ${low}`, mend: `Use ${low} or more.` }
+      : { what: `${line.key} is ${value}, above the maximum of ${high}`, mend: `Use ${high} or less.` }
+  }),
+  'own-setting-refused': function* (server) {
+    for (const { key, value, entry } of server.lines) {
+      if (!OWN_KEYS.has(key)) continue
+      const findings = noFindings()
+      checkSetting({ key, value, where: '' }, findings)
+      for (const { what, mend } of findings.faults) yield { entry, key, what, mend }
+    }
+  },
+}
+
+/** Apache's rules do not apply to the settings of the built-in engine. */
+const OWN_KEYS: ReadonlySet<string> = new Set(ownKnobs().map(({ key }) => key))
+
+/** A negative number disables these ports. */
+const UNSET_BY_NEGATIVE = ['observerMasterPort', 'metricsProvider.httpPort', 'metricsProvider.httpsPort']
+
+/** Other rules report their limits in more detail. */
+const OWN_RANGE_RULES: ReadonlySet<string> = new Set([
+  ...['tickTime', 'initLimit', 'syncLimit', 'minSessionTimeout', 'maxSessionTimeout', 'snapCount'],
+  ...['autopurge.snapRetainCount', 'autopurge.purgeInterval', 'commitLogCount', 'snapshotSizeFactor'],
+  ...[
+    'quorum.cnxn.threads.size',
+    'snapSizeLimitInKb',
+    'commitProcessor.maxCommitBatchSize',
+    'intBufferStartingSizeBytes',
+  ],
+  ...[
+    'nio.numSelectorThreads',
+    'globalOutstandingLimit',
+    'flushDelay',
+    'txnLogSizeLimitInKb',
+    'weight.N',
+    'electionAlg',
+  ],
+])
+
+type Found = Pick<Site, 'what' | 'mend' | 'fix'> | null
+
+/** @returns whether Apache refuses to start when the value of a switch is neither true nor false */
+function refusesOtherWords(knob: Knob, { release }: ServerView): boolean {
+  if (knob.type !== 'bool' || knob.onInvalid !== 'refuse') return false
+  return !isBefore(release, STRICT_SWITCHES) || EARLY_STRICT_SWITCHES.includes(knob.key)
+}
+
+function isFalseForOtherWords(knob: Knob, server: ServerView): boolean {
+  // The rule admin-server-not-off reports it.
+  if (knob.key === 'admin.enableServer' && isBefore(server.release, ADMIN_SERVER_OFF)) return false
+  return knob.onInvalid === 'silent-false' || (knob.onInvalid === 'refuse' && !refusesOtherWords(knob, server))
+}
+
+/** Looks at the lines whose setting Apache knows. */
+function eachLine(look: (line: Line, knob: Knob, server: ServerView) => Found): Check {
+  return function* (server) {
+    for (const line of server.lines) {
+      const knob = findKnob(line.key)
+      const found = knob === null || OWN_KEYS.has(knob.key) ? null : look(line, knob, server)
+      if (found !== null) yield { entry: line.entry, key: line.key, ...found }
+    }
+  }
+}
+
+function eachUnknownLine(look: (line: Line) => Found): Check {
+  return function* (server) {
+    for (const line of server.lines) {
+      if (findKnob(line.key) !== null || isMemberKey(line.key) || hasMark(line)) continue
+      const found = look(line)
+      if (found !== null) yield { entry: line.entry, key: line.key, ...found }
+    }
+  }
+}
+
+/** The corrected line, if the value is a number with a unit. */
+function mendOf({ key, value }: Line, { unit }: Knob): Pick<Site, 'mend'> {
+  const number = numberMeant(value, unit)
+  return number === null ? {} : { mend: `Write ${key}=${number}.` }
+}
+
+function hasOwnRule({ key, value }: Line): boolean {
+  return key === 'cnxTimeout' || (key === 'autopurge.purgeInterval' && PURGE_SUFFIX.test(value))
+}
+
+function onClass(key: string): Check {
+  return onKey(key, (server) => {
+    const value = server.written(key)
+    return value === null || isClassName(value) ? null : `${key} must be a full class name, got "${value}"`
+  })
+}
+
+function isClassName(value: string): boolean {
+  return /^([A-Za-z_$][\w$]*\.)+[A-Za-z_$][\w$]*$/.test(value)
+}
+
+function isDecimal(value: string): boolean {
+  return value !== '' && Number.isFinite(Number(value))
+}
+
+function defaultText({ default: fallback }: Knob): string {
+  return fallback === undefined ? '' : ` of ${fallback}`
+}
+
+function switchMeant(value: string): 'true' | 'false' | null {
+  const word = value.toLowerCase()
+  if (['yes', 'on', '1'].includes(word)) return 'true'
+  return ['no', 'off', '0'].includes(word) ? 'false' : null
+}

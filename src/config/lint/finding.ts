@@ -1,0 +1,58 @@
+import { variableFor } from '../formats/container.ts'
+import { hbasePropertyFor } from '../formats/hbase-site.ts'
+import { shownValue } from '../zoocfg/secrets.ts'
+import type { Enforcement, LintFinding, RuleText, Site } from './lint-rule.ts'
+import type { ServerView } from './server-view.ts'
+
+/** The first sentence of a finding's effect; null if Apache does nothing special. */
+const EFFECTS: Readonly<Record<Enforcement, string | null>> = {
+  'startup-refusal': 'Apache refuses to start',
+  'jvm-refusal': 'Java refuses to start',
+  'own-refusal': 'The built-in engine refuses to start. Apache ignores the line',
+  'runtime-crash': 'Apache starts, then crashes',
+  'runtime-failure': 'Apache starts, but does not work correctly',
+  'warning-log': 'Apache logs a warning',
+  silent: 'Apache reports no error',
+  advice: null,
+}
+
+/**
+ * Words a place where a rule applies for people.
+ *
+ * @param fixText adds to the fix where the program that writes the file takes the settings from
+ */
+export function findingOf(rule: RuleText, site: Site, view: ServerView, fixText = mendOf): LintFinding {
+  const { made } = view.files
+  return {
+    rule: rule.id,
+    severity: site.severity ?? rule.severity,
+    key: site.key,
+    file: site.file ?? view.files.file,
+    line: site.entry?.line ?? site.at?.line ?? made?.place.line ?? 1,
+    column: site.entry?.column ?? site.at?.column ?? made?.place.column ?? 1,
+    message: site.what,
+    effect: site.effect ?? effectOf(rule, site),
+    mend: fixText(rule, site, view),
+    // The container image generates these lines at each start, so only the variables can be changed.
+    fix: site.entry === null || made !== undefined ? null : (site.fix ?? null),
+  }
+}
+
+function effectOf({ enforcement, says, why }: RuleText, { entry, key }: Site): string {
+  const effect = EFFECTS[enforcement]
+  if (effect === null) return why
+  if (says === undefined) return `${effect}. ${why}`
+  const value = entry === null || key === null ? '<v>' : shownValue(key, entry.value.trim())
+  return `${effect}: "${says.replaceAll('<v>', () => value).replaceAll('<key>', () => key ?? '<key>')}". ${why}`
+}
+
+function mendOf(rule: RuleText, site: Site, { files }: ServerView): string {
+  const mend = site.mend ?? rule.mend
+  // The fix may be about another setting than the problem.
+  const key = /\b([a-z][\w.]*)=/i.exec(mend)?.[1] ?? site.key
+  if (site.key === null || key === null) return mend
+  if (files.made?.writer === 'container image')
+    return `${mend} The container image sets ${key} from the variable ${variableFor(key)}.`
+  if (files.made?.writer === 'HBase') return `${mend} HBase sets ${key} from the property ${hbasePropertyFor(key)}.`
+  return mend
+}

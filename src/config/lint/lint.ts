@@ -1,0 +1,108 @@
+/** Lint: finds errors and risky settings in configuration files, for one release of Apache ZooKeeper. */
+import { findKnob } from '../catalogue/catalogue.ts'
+import { KNOB_TEXTS } from '../catalogue/knob-texts.ts'
+import { isBefore, isWithin, parseRelease } from '../catalogue/release.ts'
+import type { Release } from '../catalogue/release.ts'
+import type { Checks } from './check.ts'
+import { ENSEMBLE_CHECKS } from './checks-ensemble.ts'
+import { JVM_CHECKS } from './checks-jvm.ts'
+import { LOAD_CHECKS } from './checks-load.ts'
+import { MEMBER_CHECKS } from './checks-members.ts'
+import { PORT_CHECKS } from './checks-ports.ts'
+import { QUORUM_CHECKS } from './checks-quorum.ts'
+import { SECURITY_CHECKS } from './checks-security.ts'
+import { STORAGE_CHECKS } from './checks-storage.ts'
+import { TEXT_CHECKS } from './checks-text.ts'
+import { TIME_CHECKS } from './checks-time.ts'
+import { VALUE_CHECKS } from './checks-values.ts'
+import { findingOf } from './finding.ts'
+import { SEVERITIES } from './lint-rule.ts'
+import type { LintFinding, RuleText, Site } from './lint-rule.ts'
+import { RULE_TEXTS } from './rule-texts.ts'
+import { ServerView } from './server-view.ts'
+import type { ServerFiles } from './server-view.ts'
+
+export const RELEASE_DEFAULT: Release = { major: 3, minor: 8 }
+
+const CHECKS: Checks = {
+  ...TEXT_CHECKS,
+  ...VALUE_CHECKS,
+  ...TIME_CHECKS,
+  ...MEMBER_CHECKS,
+  ...QUORUM_CHECKS,
+  ...PORT_CHECKS,
+  ...STORAGE_CHECKS,
+  ...SECURITY_CHECKS,
+  ...LOAD_CHECKS,
+  ...JVM_CHECKS,
+}
+
+/**
+ * @param servers the files of one ensemble, or of one server of it
+ * @returns findings by file, then by severity (errors first), then by line; those that need facts of this machine say so
+ */
+export function lint(servers: readonly ServerFiles[], release: Release = RELEASE_DEFAULT): readonly LintFinding[] {
+  const findings = findingsIn(servers, release)
+  if (!servers.some(isOnThisMachine)) return findings
+  const anywhere = new Set(findingsIn(servers.map(withoutMachine), release).map(identityOf))
+  return findings.map((finding) =>
+    anywhere.has(identityOf(finding)) ? finding : { ...finding, message: `${finding.message} (on this machine)` },
+  )
+}
+
+/** The facts about a container come from its own description. */
+function isOnThisMachine({ host, made }: ServerFiles): boolean {
+  return host !== undefined && host !== null && made === undefined
+}
+
+function withoutMachine(files: ServerFiles): ServerFiles {
+  if (!isOnThisMachine(files)) return files
+  const { myid, ...others } = files
+  void myid
+  return { ...others, host: null }
+}
+
+function identityOf({ file, rule, message }: LintFinding): string {
+  return `${file} ${rule} ${message}`
+}
+
+function findingsIn(servers: readonly ServerFiles[], release: Release): readonly LintFinding[] {
+  const views = servers.map((files) => new ServerView(files, release))
+  const findings: LintFinding[] = []
+  for (const rule of RULE_TEXTS as readonly (RuleText & { readonly id: keyof Checks })[]) {
+    if (!isWithin(release, rule.releases)) continue
+    for (const view of views) {
+      for (const site of CHECKS[rule.id]?.(view) ?? []) {
+        if (!isUnknownSetting(rule, site, release)) findings.push(findingOf(rule, site, view))
+      }
+    }
+    for (const { server, site } of ENSEMBLE_CHECKS[rule.id]?.(views) ?? []) {
+      findings.push(findingOf(rule, site, server))
+    }
+  }
+  return inOrder(findings, servers)
+}
+
+/** A release ignores settings of later ones, so their values do no harm; `key-newer-than-release` reports them. */
+function isUnknownSetting({ enforcement }: RuleText, { entry, key }: Site, release: Release): boolean {
+  if (enforcement !== 'startup-refusal' || entry === null || key === null) return false
+  const since = parseRelease(KNOB_TEXTS[findKnob(key)?.key ?? '']?.since ?? '')
+  return since !== null && isBefore(release, since)
+}
+
+/** The rules that have a check. */
+export function checkedRules(): ReadonlySet<string> {
+  return new Set([...Object.keys(CHECKS), ...Object.keys(ENSEMBLE_CHECKS)])
+}
+
+function inOrder(findings: readonly LintFinding[], servers: readonly ServerFiles[]): readonly LintFinding[] {
+  const fileOrder = new Map(servers.map(({ file }, index) => [file, index]))
+  const orderOf = ({ file }: LintFinding): number => fileOrder.get(file) ?? servers.length
+  return [...findings].sort(
+    (one, other) =>
+      orderOf(one) - orderOf(other) ||
+      SEVERITIES.indexOf(one.severity) - SEVERITIES.indexOf(other.severity) ||
+      one.line - other.line ||
+      one.column - other.column,
+  )
+}

@@ -1,0 +1,77 @@
+import { isKnownTo } from '../../catalogue/known-since.ts'
+import { isLoopback } from '../checks-members.ts'
+import type { ServerView } from '../server-view.ts'
+import { hostPortText } from '../../zoocfg/server-line.ts'
+import { isOn, wordOf } from './risk-check.ts'
+
+export interface ClientPort {
+  readonly port: string
+  /** Whether other machines reach it. */
+  readonly isReachable: boolean
+  /** The part of the server line that sets it, such as `0.0.0.0:2181`; null if `clientPort` or `secureClientPort` does. */
+  readonly serverLinePart: string | null
+}
+
+/** Any client can make up an id of these schemes. */
+const SCHEMES_WITHOUT_PROOF = ['digest', 'ip', 'world', 'auth']
+const SASL_PROVIDER = /SASLAuthenticationProvider$/
+
+/** The port for clients without TLS; null if there is none. */
+export function plainPort(server: ServerView): ClientPort | null {
+  return clientPort(server, 'clientPort', 'client')
+}
+
+/** The port for clients with TLS; null if there is none. */
+export function tlsPort(server: ServerView): ClientPort | null {
+  return clientPort(server, 'secureClientPort', 'secureClient')
+}
+
+function clientPort(
+  server: ServerView,
+  key: 'clientPort' | 'secureClientPort',
+  part: 'client' | 'secureClient',
+): ClientPort | null {
+  const port = server.written(key)
+  if (port !== null && port !== '') {
+    const address = server.written(`${key}Address`) ?? ''
+    return { port: /\d+/.exec(port)?.[0] ?? '2181', isReachable: !isLoopback(address), serverLinePart: null }
+  }
+  // Without myid, any server line can be the one of this server.
+  const lines = server.ownLine === null ? server.members.servers : [server.ownLine]
+  const found = lines.flatMap((line) => line[part] ?? [])
+  const open = found.find(({ host }) => host === null || !isLoopback(host)) ?? found[0]
+  if (open === undefined) return null
+  const isReachable = open.host === null || !isLoopback(open.host)
+  return { port: String(open.port), isReachable, serverLinePart: hostPortText(open) }
+}
+
+/** Whether every request needs an identity that a client cannot make up. */
+export function requiresLogin(server: ServerView): boolean {
+  if (isOn(server, 'sessionRequireClientSASLAuth')) return true
+  if (!isOn(server, 'enforce.auth.enabled')) return false
+  const schemes = (server.written('enforce.auth.schemes') ?? '').split(',').map((scheme) => scheme.trim())
+  return schemes.every((scheme) => !SCHEMES_WITHOUT_PROOF.includes(scheme))
+}
+
+/** Whether clients of the TLS port must show a certificate. */
+export function requiresCertificate(server: ServerView): boolean {
+  return wordOf(server, 'ssl.clientAuth') === 'need'
+}
+
+export function hasSasl(server: ServerView): boolean {
+  const inFile = server.lines.some(({ key, value }) => key.startsWith('authProvider.') && SASL_PROVIDER.test(value))
+  const properties = [...(server.jvm?.properties ?? [])]
+  return inFile || properties.some(([name, value]) => /authProvider\./.test(name) && SASL_PROVIDER.test(value))
+}
+
+/** Whether releases of this kind can require SASL logins. */
+export function canRequireSasl(server: ServerView): boolean {
+  return hasSasl(server) && isKnownTo('sessionRequireClientSASLAuth', server.release)
+}
+
+/** Who can use the client ports, as the subject of a sentence. */
+export function whoReachesClients(server: ServerView): string {
+  const ports = [plainPort(server), tlsPort(server)].flatMap((each) => (each?.isReachable === true ? [each.port] : []))
+  if (ports.length === 0) return 'Every program on the machine of the server'
+  return `Anyone who reaches port ${ports.join(' or ')}`
+}

@@ -1,0 +1,117 @@
+/** What hosts can do that reach the ports between the servers. */
+import { isLoopback } from '../checks-members.ts'
+import type { ServerView } from '../server-view.ts'
+import type { ServerLine } from '../../zoocfg/server-line.ts'
+import { hasSasl } from './client-ports.ts'
+import { CERTS_HINT, isOn, listed, wordOf } from './risk-check.ts'
+import type { LocalFiles, RiskChecks } from './risk-check.ts'
+
+const STORES = 'ssl.quorum.keyStore.location and ssl.quorum.trustStore.location'
+const KERBEROS_KEYS = ['quorum.auth.kerberos.servicePrincipal', 'kerberos.removeHostFromPrincipal']
+
+export const PEER_RISKS: RiskChecks = {
+  'peers-unauthenticated': function* (server) {
+    const member = reachableMember(server)
+    if (member === null || requiresPeerLogin(server)) return
+    const effect = `Anyone who reaches ${portsText(member)} can join as a server, read all data and, as leader, replace it.`
+    if (!isOn(server, 'sslQuorum')) {
+      const isSaslOptional = isOn(server, 'quorum.auth.enableSasl')
+      yield server.at(
+        isSaslOptional ? 'quorum.auth.serverRequireSasl' : 'sslQuorum',
+        isSaslOptional ? 'servers may connect without their SASL login' : 'any host can join as a server',
+        {
+          effect,
+          mend: isSaslOptional
+            ? 'Set quorum.auth.learnerRequireSasl=true and quorum.auth.serverRequireSasl=true.'
+            : `Set sslQuorum=true, ${isOn(server, 'portUnification') ? 'portUnification=false, ' : ''}${STORES}. ${CERTS_HINT}`,
+        },
+      )
+      return
+    }
+    const open = [
+      ...(isOn(server, 'portUnification') ? ['portUnification'] : []),
+      ...(wordOf(server, 'ssl.quorum.clientAuth') === 'need' ? [] : ['ssl.quorum.clientAuth']),
+    ]
+    const [first] = open
+    if (first === undefined) return
+    const values = open.map((key) => `${key}=${server.written(key)}`)
+    yield server.at(first, `servers accept other servers without a certificate (${values.join(', ')})`, {
+      effect,
+      mend: `Delete ${listed(open)}.`,
+    })
+  },
+  'peers-unencrypted': function* (server) {
+    const member = reachableMember(server)
+    const isMixed = isOn(server, 'portUnification')
+    const isTls = isOn(server, 'sslQuorum')
+    // In the other cases, the fix of peers-unauthenticated is TLS.
+    const isOwnRisk = isTls ? isMixed && requiresPeerLogin(server) : isOn(server, 'quorum.auth.enableSasl')
+    if (member === null || !isOwnRisk) return
+    yield server.at(
+      isMixed ? 'portUnification' : 'sslQuorum',
+      isMixed ? 'servers may connect without TLS (portUnification=true)' : 'there is no TLS between servers',
+      {
+        mend: isTls
+          ? 'Delete portUnification.'
+          : `Set sslQuorum=true, ${isMixed ? 'portUnification=false, ' : ''}${STORES}. ${CERTS_HINT}`,
+      },
+    )
+  },
+  'peer-names-unchecked': function* (server) {
+    if (reachableMember(server) === null || !isOn(server, 'sslQuorum') || requiresPeerLogin(server)) return
+    const off = ['ssl.quorum.hostnameVerification', 'ssl.quorum.clientHostnameVerification'].filter(
+      (key) => server.written(key) !== null && !isOn(server, key),
+    )
+    const isFips = isOn(server, 'fips-mode')
+    const [first = 'fips-mode'] = off
+    if (off.length === 0 && !isFips) return
+    const causes = [...off.map((key) => `${key}=${server.written(key)}`), ...(isFips ? ['fips-mode=true'] : [])]
+    const isDefault = isFips && server.written('fips-mode') === null
+    const steps = [...(off.length === 0 ? [] : [`delete ${listed(off)}`]), ...(isFips ? ['set fips-mode=false'] : [])]
+    yield server.at(
+      first,
+      `servers do not check the host name in each other's certificates (${causes.join(', ')}${isDefault ? ' by default' : ''})`,
+      { mend: `${capitalized(steps.join(' and '))}.` },
+    )
+  },
+  'passwords-refused': function* (server, local) {
+    if (!isOn(server, 'fips-mode') || isKerberos(server, local)) return
+    const logins = [
+      ...(hasSasl(server) ? ['clients'] : []),
+      ...(isOn(server, 'quorum.auth.enableSasl') ? ['servers'] : []),
+    ]
+    if (logins.length === 0) return
+    const how = server.written('fips-mode') === null ? 'fips-mode is on by default' : 'fips-mode is on'
+    yield server.at('fips-mode', `${listed(logins)} cannot log in with a password, because ${how}`)
+  },
+}
+
+/** Whether servers must log in to each other with SASL. */
+function requiresPeerLogin(server: ServerView): boolean {
+  return ['enableSasl', 'learnerRequireSasl', 'serverRequireSasl'].every((name) => isOn(server, `quorum.auth.${name}`))
+}
+
+/** A member whose port other machines reach; null if there is none. */
+function reachableMember(server: ServerView): ServerLine | null {
+  if (!server.isDistributed) return null
+  const lines = server.ownLine === null ? server.members.servers : [server.ownLine]
+  const isOpen = ({ endpoints }: ServerLine): boolean => endpoints.some(({ host }) => !isLoopback(host))
+  return lines.find((line) => isOpen(line) || isOn(server, 'quorumListenOnAllIPs')) ?? null
+}
+
+function portsText({ endpoints: [{ quorumPort, electionPort }] }: ServerLine): string {
+  return `port ${quorumPort} or ${electionPort}`
+}
+
+function isKerberos(server: ServerView, local: LocalFiles): boolean {
+  const login = server.jvm?.properties.get('java.security.auth.login.config')
+  // In a container, the path is another one.
+  const jaas = login === undefined || server.files.made !== undefined ? null : local.textOf(login)
+  if (jaas !== null) return !jaas.includes('DigestLoginModule')
+  const isNamed = KERBEROS_KEYS.some((key) => server.written(key) !== null)
+  return isNamed || server.jvm?.properties.has('java.security.krb5.conf') === true
+}
+
+function capitalized(text: string): string {
+  return text.slice(0, 1).toUpperCase() + text.slice(1)
+}

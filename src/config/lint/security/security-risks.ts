@@ -1,0 +1,55 @@
+/** Finds what a configuration leaves open to people who reach its ports or its machine. */
+import { findKnob } from '../../catalogue/catalogue.ts'
+import { variableFor } from '../../formats/container.ts'
+import { findingOf } from '../finding.ts'
+import { SEVERITIES } from '../lint-rule.ts'
+import type { LintFinding, RuleText, Site } from '../lint-rule.ts'
+import { RELEASE_DEFAULT } from '../lint.ts'
+import { ServerView } from '../server-view.ts'
+import type { ServerFiles } from '../server-view.ts'
+import type { Release } from '../../catalogue/release.ts'
+import { CLIENT_RISKS } from './client-risks.ts'
+import { MACHINE_RISKS } from './machine-risks.ts'
+import { PEER_RISKS } from './peer-risks.ts'
+import { listed, NO_LOCAL_FILES } from './risk-check.ts'
+import type { LocalFiles, RiskChecks } from './risk-check.ts'
+import { RISK_TEXTS } from './risk-texts.ts'
+
+const CHECKS: RiskChecks = { ...CLIENT_RISKS, ...PEER_RISKS, ...MACHINE_RISKS }
+
+/** The open risks, worst first, whatever file they are in. */
+export function securityRisks(
+  servers: readonly ServerFiles[],
+  release: Release = RELEASE_DEFAULT,
+  local: LocalFiles = NO_LOCAL_FILES,
+): readonly LintFinding[] {
+  const views = servers.map((files) => new ServerView(files, release))
+  const findings = RISK_TEXTS.flatMap((risk) =>
+    views.flatMap((view) =>
+      [...(CHECKS[risk.id]?.(view, local) ?? [])].map((site) => findingOf(risk, site, view, fixText)),
+    ),
+  )
+  return worstFirst(findings)
+}
+
+/** Findings of one severity keep the order of `RISK_TEXTS`. */
+export function worstFirst(findings: readonly LintFinding[]): readonly LintFinding[] {
+  return [...findings].sort((one, other) => SEVERITIES.indexOf(one.severity) - SEVERITIES.indexOf(other.severity))
+}
+
+/** Says where the program that writes the file takes the settings from. One fix can need several variables of a container. */
+function fixText(risk: RuleText, site: Site, view: ServerView): string {
+  const mend = site.mend ?? risk.mend
+  const writer = view.files.made?.writer ?? null
+  if (writer === 'HBase') return `${mend} In hbase-site.xml, each name begins with hbase.zookeeper.property.`
+  if (writer !== 'container image') return mend
+  const keys = (mend.match(/\w[-\w.]*\w/g) ?? []).filter(
+    (word) => findKnob(word) !== null && !word.startsWith('server.'),
+  )
+  const variables = [...new Set(keys.map(variableFor))]
+  if (variables.length === 0) return mend
+  const names = variables.map((name) =>
+    variables.length === 1 ? name : `${name} (${listed(keys.filter((key) => variableFor(key) === name))})`,
+  )
+  return `${mend} In the container, use the variable${variables.length === 1 ? '' : 's'} ${listed(names)}.`
+}

@@ -1,0 +1,270 @@
+import type { ErrorFacts } from '../../base/kernel/errors.ts'
+import { findKnob } from '../catalogue/catalogue.ts'
+import type { MadeLine, Place, Variable } from '../formats/container.ts'
+import { noFindings } from '../zoocfg/findings.ts'
+import type { Setting } from '../zoocfg/findings.ts'
+import { javaDecodedInt, javaSwitch } from '../zoocfg/java-number.ts'
+import type { Knob } from '../catalogue/knob.ts'
+import { KNOB_TEXTS } from '../catalogue/knob-texts.ts'
+import { isMemberKey, readMembers, voterCount } from '../zoocfg/members.ts'
+import type { Members } from '../zoocfg/members.ts'
+import { javaTrim, readProperties } from '../zoocfg/properties.ts'
+import type { Properties, PropertyEntry } from '../zoocfg/properties.ts'
+import { isBefore } from '../catalogue/release.ts'
+import type { Release } from '../catalogue/release.ts'
+import type { ServerLine } from '../zoocfg/server-line.ts'
+import type { FolderFacts, HostFacts, JvmOptions } from './host-facts.ts'
+import type { Site } from './lint-rule.ts'
+
+export interface TextFile {
+  readonly file: string
+  readonly text: string
+}
+
+/** The origin of a zoo.cfg that another program generates, or that stands inside of another file. */
+export interface MadeOf {
+  /** The program that writes it; null: it stands in the other file as it is. */
+  readonly writer: 'container image' | 'HBase' | 'Solr' | null
+  /** In the order of the lines of the text. */
+  readonly lines: readonly MadeLine[]
+  /** Variables of the container. */
+  readonly variables: readonly Variable[]
+  /** Position of the container or text in its file. */
+  readonly place: Place
+  /** Name of the container, if any. */
+  readonly name: string | null
+}
+
+/** The files of one server. */
+export interface ServerFiles {
+  /** The name for findings. */
+  readonly file: string
+  /** Decoded as latin1. */
+  readonly text: string
+  /** Undefined: unknown; null: the file does not exist. */
+  readonly myid?: TextFile | null
+  readonly dynamic?: TextFile | null
+  readonly jvm?: JvmOptions | null
+  readonly host?: HostFacts | null
+  /** Set for a container: `file` and all positions then refer to the file with its variables. */
+  readonly made?: MadeOf
+  /** Another file that can change the settings and is not read. */
+  readonly unread?: ErrorFacts
+  /** What to know about the origin of the settings, as a sentence. */
+  readonly note?: string
+  /** True if the server always starts in the same folder, so that relative paths are safe. */
+  readonly hasFixedFolder?: boolean
+  /** The release in the tag of the container image; undefined: unknown. */
+  readonly release?: Release
+}
+
+/** A setting from a JVM property. */
+export interface JvmSetting {
+  readonly property: string
+  readonly value: string
+  readonly file: string
+  readonly line: number
+}
+
+/** One line of a file; key and value are trimmed like in Apache. */
+export interface Line {
+  readonly key: string
+  readonly value: string
+  readonly entry: PropertyEntry
+  /** For a container: the variable that sets it; null for a default of the image. */
+  readonly variable?: string | null
+}
+
+const MASTER: Release = { major: 3, minor: 10 }
+
+/** Defaults of releases before `until`. */
+const EARLIER_DEFAULTS: ReadonlyMap<string, readonly [until: Release, value: boolean | number | string]> = new Map([
+  ['admin.enableServer', [MASTER, true]],
+  ['fips-mode', [{ major: 3, minor: 9 }, false]],
+  ['metricsProvider.httpPort', [MASTER, 7_000]],
+  ['metricsProvider.numWorkerThreads', [MASTER, 1]],
+  ['znode.container.maxNeverUsedIntervalMs', [MASTER, 0]],
+])
+
+/** Replaces texts of the rule. */
+export type SiteTexts = Pick<Site, 'mend' | 'fix' | 'effect' | 'severity'>
+
+/** The effective configuration of one server in one release of Apache, for lint checks. */
+export class ServerView {
+  readonly files: ServerFiles
+  readonly release: Release
+  readonly properties: Properties
+  /** All lines, including duplicates, in the order of the file. */
+  readonly lines: readonly Line[]
+  /** Lines of the dynamic file, if any. */
+  readonly dynamicLines: readonly Line[]
+  readonly members: Members
+  readonly #byKey: ReadonlyMap<string, Line>
+
+  constructor(files: ServerFiles, release: Release) {
+    this.files = files
+    this.release = release
+    this.properties = readProperties(files.text)
+    this.lines = linesOf(this.properties).map((line) => inItsPlace(line, files.made))
+    this.dynamicLines = this.dynamic === null ? [] : linesOf(readProperties(this.dynamic.text))
+    this.#byKey = new Map(this.lines.map((line) => [line.key, line]))
+    this.members = readMembers(settingsOf(this.memberLines), noFindings())
+  }
+
+  get dynamic(): TextFile | null {
+    return this.files.dynamic ?? null
+  }
+
+  get myid(): TextFile | null {
+    return this.files.myid ?? null
+  }
+
+  get jvm(): JvmOptions | null {
+    return this.files.jvm ?? null
+  }
+
+  get dataDir(): FolderFacts | null {
+    return this.files.host?.dataDir ?? null
+  }
+
+  get dataLogDir(): FolderFacts | null {
+    return this.files.host?.dataLogDir ?? null
+  }
+
+  /** The lines that contain the server list. */
+  get memberLines(): readonly Line[] {
+    return this.dynamicLines.length > 0 ? this.dynamicLines : this.lines
+  }
+
+  /** The file of `memberLines`, if it is not zoo.cfg. */
+  get memberFile(): string | null {
+    return this.dynamicLines.length > 0 ? (this.dynamic?.file ?? null) : null
+  }
+
+  /** The effective line for a key. */
+  line(key: string): Line | null {
+    return this.#byKey.get(key) ?? null
+  }
+
+  /** The effective text of a setting. zoo.cfg overrides JVM properties, except for settings that are only JVM properties. */
+  written(key: string): string | null {
+    return this.jvmSetting(key)?.value ?? (isOfJvmAlone(key) ? null : (this.line(key)?.value ?? null))
+  }
+
+  /** The effective JVM property for a key; null if there is none or zoo.cfg overrides it. */
+  jvmSetting(key: string): JvmSetting | null {
+    if (this.line(key) !== null && !isOfJvmAlone(key)) return null
+    const property = KNOB_TEXTS[key]?.property ?? (isOfJvmAlone(key) ? key : undefined)
+    const value = property === undefined ? undefined : this.jvm?.properties.get(property)
+    if (property === undefined || value === undefined || this.jvm === null) return null
+    return { property, value, file: this.jvm.file, line: this.jvm.lines.get(property) ?? 1 }
+  }
+
+  /** The effective number: the value if it is valid, otherwise the default; null if there is no default. */
+  number(key: string): number | null {
+    const value = this.written(key)
+    const number = value === null ? null : javaDecodedInt(value)
+    if (number !== null) return number
+    const fallback = this.defaultOf(key)
+    return typeof fallback === 'number' ? fallback : null
+  }
+
+  /**
+   * The effective boolean. Every value except "true" is false. If Apache rejects the value, the default is returned, so that
+   * one mistake is not reported twice.
+   */
+  isTrue(key: string): boolean {
+    const value = this.written(key)
+    // Before 3.10, only the exact text "false" turns the AdminServer off (AdminServerFactory).
+    if (key === 'admin.enableServer' && isBefore(this.release, MASTER)) return value !== 'false'
+    const word = value === null ? null : javaSwitch(value)
+    if (word !== null) return word
+    return value === null || findKnob(key)?.onInvalid === 'refuse' ? this.defaultOf(key) === true : false
+  }
+
+  /** The default in the selected release. */
+  defaultOf(key: string): Knob['default'] {
+    const [until, earlier] = EARLIER_DEFAULTS.get(key) ?? []
+    return until !== undefined && isBefore(this.release, until) ? earlier : findKnob(key)?.default
+  }
+
+  get tickTimeMs(): number {
+    return this.number('tickTime') ?? 0
+  }
+
+  /** The server list is in a dynamic file that is missing. */
+  get isListUnknown(): boolean {
+    return this.line('dynamicConfigFile') !== null && this.dynamic === null
+  }
+
+  get voters(): readonly ServerLine[] {
+    return this.members.servers.filter(({ role }) => role === 'participant')
+  }
+
+  get observers(): readonly ServerLine[] {
+    return this.members.servers.filter(({ role }) => role === 'observer')
+  }
+
+  /** Whether the server is part of an ensemble (possibly of one), not standalone. */
+  get isDistributed(): boolean {
+    const voters = voterCount(this.members)
+    return voters > 1 || (voters === 1 && !this.isTrue('standaloneEnabled'))
+  }
+
+  /** The number in myid; null when it is not known. */
+  get id(): number | null {
+    const [first = ''] = this.myid?.text.split(/\r\n|\n|\r/) ?? []
+    return /^[+-]?\d+$/.test(first) ? Number(first) : null
+  }
+
+  get ownLine(): ServerLine | null {
+    return this.members.servers.find(({ id }) => id === this.id) ?? null
+  }
+
+  /** For people: the file, and the container in it. */
+  get name(): string {
+    const name = this.files.made?.name ?? null
+    return name === null ? this.files.file : `${this.files.file} (${name})`
+  }
+
+  /** A site at the line that counts for a key, or at the file as a whole when it lacks the key. */
+  at(key: string, what: string, more: SiteTexts = {}): Site {
+    const given = this.jvmSetting(key)
+    if (given !== null) {
+      const { file, line, property } = given
+      return { entry: null, key, what: `${what} (-D${property})`, ...more, file, at: { line, column: 1 } }
+    }
+    return { entry: this.line(key)?.entry ?? null, key, what, ...more }
+  }
+
+  /** A site at a line of the server list. */
+  atMember(key: string, what: string, more: SiteTexts = {}): Site {
+    const entry = this.memberLines.findLast((line) => line.key === key)?.entry ?? null
+    const file = this.memberFile
+    return { entry, key, what, ...more, ...(file === null ? {} : { file }) }
+  }
+
+  /** The lines that make the server list, well formed or not. */
+  get listLines(): readonly Line[] {
+    return this.memberLines.filter(({ key }) => isMemberKey(key))
+  }
+}
+
+function linesOf({ entries }: Properties): readonly Line[] {
+  return entries.map((entry) => ({ key: javaTrim(entry.key), value: javaTrim(entry.value), entry }))
+}
+
+function isOfJvmAlone(key: string): boolean {
+  return findKnob(key)?.inZooCfg === false
+}
+
+function inItsPlace(line: Line, made: MadeOf | undefined): Line {
+  const source = made?.lines[line.entry.line - 1]
+  if (source === undefined) return line
+  const { place, variable } = source
+  return { ...line, entry: { ...line.entry, ...place }, ...(variable === undefined ? {} : { variable }) }
+}
+
+function settingsOf(lines: readonly Line[]): ReadonlyMap<string, Setting> {
+  return new Map(lines.map(({ key, value }) => [key, { key, value, where: '' }]))
+}

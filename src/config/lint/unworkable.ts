@@ -1,0 +1,19 @@
+import type { ZooCfg } from '../zoocfg/zoo-cfg.ts'
+import { lint } from './lint.ts'
+import type { LintFinding, RuleText } from './lint-rule.ts'
+import { RULE_TEXTS } from './rule-texts.ts'
+
+/** The effect of each rule, without the general part about Apache. */
+const EFFECTS: ReadonlyMap<string, string> = new Map(
+  (RULE_TEXTS as readonly RuleText[])
+    .filter(({ enforcement }) => enforcement === 'runtime-failure' || enforcement === 'runtime-crash')
+    .map(({ id, why }) => [id, why]),
+)
+
+/** The errors of a file that Apache accepts at startup, but that make the service useless. */
+export function unworkable({ file, properties }: ZooCfg): readonly LintFinding[] {
+  return lint([{ file, text: properties.text }]).flatMap((finding) => {
+    const effect = EFFECTS.get(finding.rule)
+    return finding.severity === 'error' && effect !== undefined ? [{ ...finding, effect }] : []
+  })
+}

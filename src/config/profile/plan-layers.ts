@@ -1,0 +1,269 @@
+import { assert } from '../../base/kernel/assert.ts'
+import type { Fault } from '../../base/kernel/faults.ts'
+import { refuseUnlessCan } from './engine.ts'
+import type { EngineKind } from './engine.ts'
+import { placementReason } from './placement.ts'
+import type { Sourced } from './plan-flags.ts'
+import type { ClientAuthentication, PlannedSetting, Workload } from './plan.ts'
+import { VOTERS_MAX } from './profile.ts'
+import type { LinksPart } from './links.ts'
+import type { Concern, Profile } from './profile.ts'
+import { apacheSupport } from '../catalogue/apache-support.ts'
+import { engineSupport } from '../catalogue/engine-support.ts'
+import type { NotHonoured, Remark, Setting } from '../zoocfg/findings.ts'
+import { unworkable } from '../lint/unworkable.ts'
+import { isMemberKey, readMembers, voterCount } from '../zoocfg/members.ts'
+import { QUORUM_KEY } from '../zoocfg/quorum-rule.ts'
+import type { Release } from '../catalogue/release.ts'
+import { PLAIN_SHAPE } from './workload-shape.ts'
+import { groupSettings } from './local-members.ts'
+import { checkSetting } from '../zoocfg/setting-check.ts'
+import type { ZooCfg } from '../zoocfg/zoo-cfg.ts'
+
+/** A setting with its origin for `--print-config`. */
+interface LayeredSetting extends Setting {
+  readonly origin: string
+}
+
+/** Combines profiles and a zoo.cfg; later layers override earlier ones. */
+export class PlanLayers {
+  readonly remarks: Remark[] = []
+  readonly replaced: NotHonoured[] = []
+  /** The last profile of each concern. */
+  readonly names: Record<Concern, string> = { cluster: '', storage: '', security: '', workload: '' }
+  readonly #unsafe: Record<Concern, boolean> = { cluster: false, storage: false, security: false, workload: false }
+  readonly #settings = new Map<string, LayeredSetting>()
+  readonly #notHonoured = new Map<string, string>()
+  readonly #engine: EngineKind
+  readonly #release: Release | null
+  readonly #faults: Fault[]
+  #voters: Sourced<number> | null = null
+  #observers: Sourced<number> = { value: 0, origin: 'default' }
+  #links: Sourced<LinksPart | null> = { value: null, origin: 'default' }
+  #splitsLog: Sourced<boolean> = { value: false, origin: 'default' }
+  #clientTls: Sourced<boolean> | null = null
+  #clientAuth: Sourced<ClientAuthentication> | null = null
+  #mix: Sourced<Workload['mix']> | null = null
+  #ratePerSecond: number | null = null
+  #sessions: Sourced<number> | null = null
+  #inFlight: Sourced<number> | null = null
+  #valueSizes: Sourced<Workload['shape']['valueSizes']> | null = null
+  #shape: Sourced<Omit<Workload['shape'], 'valueSizes'>> = { value: PLAIN_SHAPE, origin: 'default' }
+  #keyCount: Sourced<number> | null = null
+
+  /** @param release of the installed Apache ZooKeeper; null if unknown, or for other engines */
+  constructor(engine: EngineKind, release: Release | null, faults: Fault[]) {
+    this.#engine = engine
+    this.#release = release
+    this.#faults = faults
+  }
+
+  get voters(): Sourced<number> {
+    return given(this.#voters)
+  }
+  get observers(): Sourced<number> {
+    return this.#observers
+  }
+  /** Null: not set. */
+  get links(): Sourced<LinksPart | null> {
+    return this.#links
+  }
+  get splitsLog(): Sourced<boolean> {
+    return this.#splitsLog
+  }
+  get clientTls(): Sourced<boolean> {
+    return given(this.#clientTls)
+  }
+  get clientAuth(): Sourced<ClientAuthentication> {
+    return given(this.#clientAuth)
+  }
+  get mix(): Sourced<Workload['mix']> {
+    return given(this.#mix)
+  }
+  /** Of a recording; null for other workloads. */
+  get ratePerSecond(): number | null {
+    return this.#ratePerSecond
+  }
+  get sessions(): Sourced<number> {
+    return given(this.#sessions)
+  }
+  get inFlight(): Sourced<number> {
+    return given(this.#inFlight)
+  }
+  get valueSizes(): Sourced<Workload['shape']['valueSizes']> {
+    return given(this.#valueSizes)
+  }
+  /** The shape without value sizes. Its origin is the last layer that changed it. */
+  get shape(): Sourced<Omit<Workload['shape'], 'valueSizes'>> {
+    return this.#shape
+  }
+  get keyCount(): Sourced<number> {
+    return given(this.#keyCount)
+  }
+
+  /** The settings that the engine supports, by key. */
+  get settings(): ReadonlyMap<string, Setting> {
+    return this.#settings
+  }
+
+  plannedSettings(): readonly PlannedSetting[] {
+    return [...this.#settings.values()].map(({ key, value, origin }) => ({ key, value, origin }))
+  }
+
+  notHonoured(): readonly NotHonoured[] {
+    return [...this.#notHonoured].map(([key, reason]) => ({ key, reason }))
+  }
+
+  /** Whether a profile is marked unsafe, or forceSync=no is set. */
+  isUnsafe(): boolean {
+    return Object.values(this.#unsafe).includes(true) || this.#settings.get('forceSync')?.value === 'no'
+  }
+
+  /** @param lineage the profile and, before it, the profiles that it extends */
+  addProfile(lineage: readonly Profile[]): void {
+    const profile = lineage.at(-1)
+    assert(profile !== undefined, 'a lineage ends with its profile')
+    this.names[profile.concern] = profile.name
+    this.#unsafe[profile.concern] = lineage.reduce((isUnsafe, each) => each.isUnsafe ?? isUnsafe, false)
+    for (const each of lineage) this.#addOne(each)
+  }
+
+  #addOne(profile: Profile): void {
+    const { name, voters, observers, links, splitsLog, settings, apacheSettings, workload, security } = profile
+    const origin = `profile ${name}`
+    const layer = <T>(value: T | null, below: Sourced<T> | null): Sourced<T> | null =>
+      value === null ? below : { value, origin }
+    this.#voters = layer(voters, this.#voters)
+    // A profile that sets the voters also resets the observers.
+    if (voters !== null || observers !== null) this.#observers = { value: observers ?? 0, origin }
+    // Links belong to the servers of the same profile.
+    if (voters !== null || observers !== null || links !== null) this.#links = { value: links, origin }
+    if (splitsLog !== null) this.#splitsLog = { value: splitsLog, origin }
+    this.#clientTls = layer(security.clientTls, this.#clientTls)
+    this.#clientAuth = layer(security.clientAuth, this.#clientAuth)
+    this.#mix = layer(workload.mix, this.#mix)
+    // A rate belongs to the mix of the same recording.
+    if (workload.mix !== null) this.#ratePerSecond = null
+    this.#ratePerSecond = workload.ratePerSecond ?? this.#ratePerSecond
+    this.#sessions = layer(workload.sessions, this.#sessions)
+    this.#inFlight = layer(workload.inFlight, this.#inFlight)
+    this.#valueSizes = layer(workload.valueSizes, this.#valueSizes)
+    const { keyOrder, folderSize, depth, multiSize, watchers, parties, stormSize, stormSpreadMs, via } = workload
+    const shape = { keyOrder, folderSize, depth, multiSize, watchers, parties, stormSize, stormSpreadMs, via }
+    const said = Object.entries(shape).filter(([, of]) => of !== null)
+    if (said.length > 0) this.#shape = { value: { ...this.#shape.value, ...Object.fromEntries(said) }, origin }
+    this.#keyCount = layer(workload.keyCount, this.#keyCount)
+    for (const setting of settings) this.#addSetting(setting, origin, false)
+    if (this.#engine !== 'apache') return
+    for (const setting of apacheSettings) {
+      if (apacheSupport(setting.key, false, this.#release).honoured) this.#addSetting(setting, origin, false)
+    }
+  }
+
+  /** Uses the settings and the number of servers; the run replaces hosts, ports and paths. */
+  addZooCfg(cfg: ZooCfg, readsAs010 = false): void {
+    this.#faults.push(...cfg.findings.faults)
+    this.remarks.push(...cfg.findings.remarks)
+    for (const setting of cfg.settings.values()) {
+      const placement = placementReason(setting.key)
+      if (isMemberKey(setting.key) && placement === null) continue // groups come with the members
+      if (placement === null) {
+        checkSetting(setting, { faults: this.#faults, remarks: this.remarks })
+        this.#addSetting(setting, setting.where, true)
+      } else if (!setting.key.startsWith('server.')) {
+        this.replaced.push({ key: setting.key, reason: placement })
+      }
+    }
+    if (!readsAs010) this.#addUnworkable(cfg)
+    const secure = cfg.settings.get('secureClientPort')
+    // A file with both ports uses the security profile; a file with only a TLS port needs TLS clients.
+    if (secure !== undefined && !cfg.settings.has('clientPort')) {
+      this.#clientTls = { value: true, origin: secure.where }
+    }
+    if (!readsAs010) {
+      this.#readLogFolder(cfg)
+      this.#readRequiredLogin(cfg)
+    }
+    this.#addMembers(cfg)
+  }
+
+  /** A run that fails because of the file, or that measures more than Apache would reach with it, must say so. */
+  #addUnworkable(cfg: ZooCfg): void {
+    for (const { rule, key, line, message, effect, mend } of unworkable(cfg)) {
+      const where = cfg.settings.get(key ?? '')?.where ?? `${cfg.file}:${line}`
+      const isReplaced = key !== null && placementReason(key) !== null
+      const isKnown = this.#faults.some((fault) => fault.where === where)
+      if (isKnown || (isReplaced && rule !== 'server-line-in-comment')) continue
+      // No client could keep its session.
+      if (rule === 'sessions-too-short') this.#faults.push({ code: 'BadConfigValue', where, what: message, mend })
+      else {
+        const what = `${message}. ${effect.replace(/\.$/, '')}`
+        this.remarks.push({ kind: 'unworkable', key: key ?? '', where, what, mend })
+      }
+    }
+  }
+
+  /** The run has its own folders. What counts is whether the log has one of its own, and `--log-dir` puts it on another device. */
+  #readLogFolder({ settings }: ZooCfg): void {
+    const [data, log] = [settings.get('dataDir'), settings.get('dataLogDir')]
+    if (log !== undefined) this.#splitsLog = { value: log.value !== data?.value, origin: log.where }
+  }
+
+  /** The clients of a run log in if the file requires it. */
+  #readRequiredLogin({ settings }: ZooCfg): void {
+    const isOn = (key: string): boolean => settings.get(key)?.value.trim().toLowerCase() === 'true'
+    const needsSasl = isOn('sessionRequireClientSASLAuth')
+    const setting = settings.get(needsSasl ? 'sessionRequireClientSASLAuth' : 'enforce.auth.schemes')
+    if (setting === undefined || (!needsSasl && !isOn('enforce.auth.enabled'))) return
+    const schemes = needsSasl ? ['sasl'] : setting.value.split(',').map((scheme) => scheme.trim())
+    const possible = (['digest', 'sasl'] as const).filter((scheme) => schemes.includes(scheme))
+    const [first] = possible
+    if (first === undefined || schemes.includes('ip') || possible.some((scheme) => scheme === this.#clientAuth?.value))
+      return
+    this.#clientAuth = { value: first, origin: setting.where }
+  }
+
+  #addMembers(cfg: ZooCfg): void {
+    const found: { readonly faults: Fault[]; readonly remarks: Remark[] } = { faults: [], remarks: [] }
+    const members = readMembers(cfg.settings, found)
+    this.#faults.push(...found.faults)
+    if (members.servers.length === 0) {
+      // Apache runs a file without server lines as a single server.
+      if (this.#voters !== null) return
+      this.names.cluster = cfg.file
+      this.#voters = { value: 1, origin: cfg.file }
+      return
+    }
+    for (const { id } of members.servers) {
+      const key = `server.${id}`
+      this.replaced.push({ key, reason: placementReason(key) ?? '' })
+    }
+    const voters = voterCount(members)
+    this.names.cluster = cfg.file
+    this.#voters = { value: voters, origin: cfg.file }
+    this.#observers = { value: members.servers.length - voters, origin: cfg.file }
+    this.#links = { value: null, origin: cfg.file }
+    for (const setting of groupSettings(members, cfg.settings)) this.#addSetting(setting, setting.where, true)
+    if (voters >= 1 && voters <= VOTERS_MAX) return
+    this.#faults.push({
+      code: 'BadConfigValue',
+      where: cfg.file,
+      what: `there are ${voters} voters in the server.N lines`,
+      mend: `Use 1 to ${VOTERS_MAX} voters.`,
+    })
+  }
+
+  #addSetting(setting: Setting, origin: string, isInZooCfg: boolean): void {
+    const { key, value, where } = setting
+    if (key === QUORUM_KEY && value !== 'majority') refuseUnlessCan(this.#engine, 'quorum-rule', where, this.#faults)
+    const support = this.#engine === 'apache' ? apacheSupport(key, isInZooCfg, this.#release) : engineSupport(key)
+    if (support.honoured) this.#settings.set(setting.key, { ...setting, origin })
+    else this.#notHonoured.set(setting.key, support.reason)
+  }
+}
+
+/** The default profiles set all values; a test of the shipped profiles checks this. */
+function given<T>(value: T | null): T {
+  assert(value !== null, 'the default profiles set every value of a plan')
+  return value
+}

@@ -1,0 +1,329 @@
+/** Creates the plan of a run from profiles, a zoo.cfg and flags. */
+import { gather, throwFaults } from '../../base/kernel/faults.ts'
+import type { Fault } from '../../base/kernel/faults.ts'
+import type { HostsFile } from './hosts-file.ts'
+import type { ProfileLibrary } from './library.ts'
+import { plannedLinks } from './links.ts'
+import { checkLocalMembers } from './local-members.ts'
+import { readFlags } from './plan-flags.ts'
+import { refuseUnlessCan } from './engine.ts'
+import { checkHttp, loadOf } from './http-workload.ts'
+import type { CheckedFlags, PlanFlags, Sourced } from './plan-flags.ts'
+import { PlanLayers } from './plan-layers.ts'
+import { withHosts } from './planned-hosts.ts'
+import type { Plan, SweptKey } from './plan.ts'
+import { CONCERNS } from './profile.ts'
+import { atRecordedRate, type ReplayedTrace } from './recorded-load.ts'
+import { largestBytes } from './value-sizes.ts'
+import type { Concern, Profile } from './profile.ts'
+import { readEngineSettings } from '../zoocfg/engine-settings.ts'
+import { releaseOfVersion } from '../catalogue/release.ts'
+import { readZooCfg, withMembers } from '../zoocfg/zoo-cfg.ts'
+import type { ZooCfg } from '../zoocfg/zoo-cfg.ts'
+import type { EngineSettings } from '../zoocfg/engine-settings.ts'
+
+/** The lowest layer, below everything that the user sets. */
+export const DEFAULT_PROFILES: Readonly<Record<Concern, string>> = {
+  cluster: 'small-cluster',
+  storage: 'durable',
+  security: 'open',
+  workload: 'mixed',
+}
+
+export interface ProfileChoice {
+  /** `--workload` takes workload profiles only. */
+  readonly flag: '--profile' | '--workload'
+  /** The name of a shipped profile, or a profile from a file. */
+  readonly profile: string | Profile
+}
+
+export interface GivenConfiguration {
+  /** As the user named it. */
+  readonly file: string
+  /** The text of a zoo.cfg. */
+  readonly text: string
+  /** The place of each line for errors; undefined: the lines are those of `file`. */
+  readonly places?: readonly string[]
+  /** The dynamic file, which has the server list; null: there is none. */
+  readonly members?: { readonly file: string; readonly text: string } | null
+  /** Set if there should be a dynamic file: without it, the number of servers must come from a profile. */
+  readonly missingMembers?: Fault | null
+}
+
+export interface PlanInputs {
+  readonly library: ProfileLibrary
+  /** Later profiles override earlier ones. */
+  readonly profiles: readonly ProfileChoice[]
+  /** A zoo.cfg for any ensemble. Files and hosts in it are not accessed. */
+  readonly config: GivenConfiguration | null
+  readonly flags: PlanFlags
+  /** The file of `--replay`; null or absent without it. */
+  readonly trace?: ReplayedTrace | null
+  /** The machines of the run; null or absent: this one. */
+  readonly hosts?: HostsFile | null
+  /** Used without `--seed`. */
+  readonly freshSeed: number
+  /**
+   * Reads the zoo.cfg as zktune 0.1.0 did: without server lines, the cluster profile sets the servers, and dataLogDir has no effect.
+   * Searches that began with that release are resumed this way.
+   */
+  readonly readsAs010?: boolean
+  /** Version of the Apache ZooKeeper that `--engine apache` uses; null or absent if unknown. */
+  readonly installedVersion?: string | null
+}
+
+/** Additional bytes of a request: header, path, ACL. */
+const REQUEST_OVERHEAD_BYTES = 256
+
+/**
+ * Combines, from low to high priority: the default profiles, the chosen profiles in their order, the zoo.cfg and the flags.
+ *
+ * @throws FaultyInput with all errors
+ */
+export function planOf(inputs: PlanInputs): Plan {
+  const faults: Fault[] = []
+  const chosen = chooseProfiles(inputs, faults)
+  const readsAs010 = inputs.readsAs010 === true
+  const cfg =
+    inputs.config === null ? null : readConfiguration(readsAs010 ? { ...inputs.config, members: null } : inputs.config)
+  const flagFaults: Fault[] = []
+  const flags = readFlags(inputs.flags, inputs.trace ?? null, flagFaults)
+  const layers = new PlanLayers(flags.engine.value, releaseOfVersion(inputs.installedVersion ?? null), faults)
+  const hasServerLines = cfg !== null && [...cfg.settings.keys()].some((key) => key.startsWith('server.'))
+  const hasClusterProfile = chosen.some(({ profile }) => profile.concern === 'cluster')
+  const setsEnsemble = cfg !== null && (hasServerLines || (!hasClusterProfile && !readsAs010))
+  if (!hasClusterProfile && !readsAs010) faults.push(...[inputs.config?.missingMembers ?? []].flat())
+  for (const concern of CONCERNS) {
+    // A zoo.cfg replaces the default cluster profile. Missing settings then have the defaults of ZooKeeper.
+    if (concern === 'cluster' && setsEnsemble) continue
+    const name = DEFAULT_PROFILES[concern]
+    const profile = gather(faults, () => inputs.library.get(name, 'the shipped defaults', concern))
+    if (profile !== null) gather(faults, () => layers.addProfile(inputs.library.lineage(profile)))
+  }
+  if (flags.engine.value === 'remote') refuseForRemote(inputs, chosen, flagFaults)
+  for (const { flag, profile } of chosen) {
+    if (profile.concern === 'cluster' && hasServerLines)
+      faults.push(twoClusters(flag, profile, inputs.config?.file ?? ''))
+    gather(faults, () => layers.addProfile(inputs.library.lineage(profile)))
+  }
+  if (cfg !== null) layers.addZooCfg(cfg, readsAs010)
+  faults.push(...flagFaults)
+  throwFaults(faults)
+
+  const settings = checkTogether(layers, setsEnsemble ? (inputs.config?.file ?? null) : null, faults)
+  const last = chosen.findLast(({ profile }) => profile.concern === 'workload')
+  const workloadFile = last?.isOwn === true ? last.profile.file : null
+  const assembled = assemble(inputs, layers, { ...flags, workloadFile }, settings, faults)
+  const hasOwnSize = setsEnsemble || hasClusterProfile
+  const { hosts = null } = inputs
+  const plan = hosts === null ? assembled : withHosts(assembled, hosts, hasOwnSize, faults)
+  if (plan.engine === 'apache') checkLinksHold(plan, layers, faults)
+  checkValueSize(plan, settings, faults)
+  checkHttp(plan, faults)
+  throwFaults(faults)
+  const profileFiles = chosen
+    .filter(({ isOwn, profile }) => isOwn && profile.concern !== 'workload')
+    .map(({ profile: { name, file } }) => ({ name, file }))
+  return profileFiles.length === 0 ? plan : { ...plan, profileFiles }
+}
+
+function readConfiguration({ file, text, places, members = null }: GivenConfiguration): ZooCfg {
+  const cfg = readZooCfg(file, text, places)
+  return members === null ? cfg : withMembers(cfg, readZooCfg(members.file, members.text))
+}
+
+interface ChosenProfile {
+  readonly flag: ProfileChoice['flag']
+  readonly profile: Profile
+  /** The profile comes from a file of the user. */
+  readonly isOwn: boolean
+}
+
+function chooseProfiles({ library, profiles }: PlanInputs, faults: Fault[]): readonly ChosenProfile[] {
+  return profiles.flatMap(({ flag, profile: choice }) => {
+    const concern = flag === '--workload' ? 'workload' : null
+    const profile = typeof choice === 'string' ? gather(faults, () => library.get(choice, flag, concern)) : choice
+    if (profile === null) return []
+    if (concern === null || profile.concern === concern) return [{ flag, profile, isOwn: typeof choice !== 'string' }]
+    faults.push({
+      code: 'UsageConflict',
+      where: flag,
+      what: `"${profile.name}" is a ${profile.concern} profile, not a workload`,
+      mend: `Write --profile ${typeof choice === 'string' ? choice : profile.file}.`,
+    })
+    return []
+  })
+}
+
+/** The size and settings of a running ensemble cannot be changed, only the workload. */
+function refuseForRemote({ config, library }: PlanInputs, chosen: readonly ChosenProfile[], faults: Fault[]): void {
+  if (config !== null) refuseUnlessCan('remote', 'settings', '--config', faults)
+  for (const { flag, profile } of chosen) {
+    const where = `${flag} ${profile.name}`
+    if (profile.concern === 'cluster' || profile.concern === 'storage') {
+      refuseUnlessCan('remote', 'settings', where, faults)
+    }
+    // Errors in parents are reported when the profile is added.
+    const lineage = gather([], () => library.lineage(profile)) ?? []
+    const has = (test: (part: Profile) => boolean): boolean => lineage.some(test)
+    if (has(({ settings }) => settings.some(({ key }) => key === 'sslQuorum'))) {
+      refuseUnlessCan('remote', 'settings', where, faults)
+    }
+    if (has(({ security }) => security.clientTls === true)) refuseUnlessCan('remote', 'certificates', where, faults)
+    if (has(({ security }) => security.clientAuth === 'sasl')) refuseUnlessCan('remote', 'users', where, faults)
+  }
+}
+
+function twoClusters(flag: string, profile: Profile, file: string): Fault {
+  return {
+    code: 'UsageConflict',
+    where: flag,
+    what: `the cluster profile "${profile.name}" conflicts with the server.N lines in ${file}`,
+    mend: `Remove --profile ${profile.name}, or delete the server.N lines.`,
+  }
+}
+
+/** Checks that the settings fit together. @param ensembleFile the zoo.cfg, if it has server lines */
+function checkTogether(layers: PlanLayers, ensembleFile: string | null, faults: Fault[]): EngineSettings {
+  // The warnings about single settings were already added with their layer.
+  const settings = readEngineSettings(layers.settings, { faults, remarks: [] })
+  const size = { voters: layers.voters.value, observers: layers.observers.value }
+  const quorum = settings.cluster.quorum
+  checkLocalMembers(size, quorum, layers.settings, ensembleFile ?? layers.voters.origin, {
+    faults,
+    remarks: layers.remarks,
+  })
+  const between = layers.settings.get('sslQuorum')
+  if (layers.voters.value === 1 && between !== undefined && settings.peers.tls !== null) {
+    const what = 'TLS between servers has no effect, because there is only one server'
+    const mend = 'Use a cluster profile with several servers, for example small-cluster.'
+    layers.remarks.push({ kind: 'members', key: between.key, where: between.where, what, mend })
+  }
+  if (layers.voters.value > 1) {
+    const where = ensembleFile ?? layers.voters.origin
+    const missing = (key: string, value: number): Fault => ({
+      code: 'BadConfigValue',
+      where,
+      what: `${key} is required in an ensemble, but is not set`,
+      mend: `Add ${key}=${value}.`,
+    })
+    if (settings.cluster.initLimitTicks === null) faults.push(missing('initLimit', 10))
+    if (settings.cluster.syncLimitTicks === null) faults.push(missing('syncLimit', 5))
+  }
+  return settings
+}
+
+function checkValueSize(plan: Plan, { limits: { juteMaxBufferBytes } }: EngineSettings, faults: Fault[]): void {
+  const { valueSizeBytes } = plan.workload
+  if (valueSizeBytes + REQUEST_OVERHEAD_BYTES <= juteMaxBufferBytes) return
+  faults.push({
+    code: 'BadConfigValue',
+    where: plan.origins['workload.valueSizeBytes'],
+    what: `values of ${valueSizeBytes} bytes are too large for requests of at most ${juteMaxBufferBytes} bytes`,
+    mend: 'Use smaller values, or raise jute.maxbuffer.',
+  })
+}
+
+/** With reconfigEnabled, Apache servers use the addresses of their leader and so bypass the simulated network. */
+function checkLinksHold({ links, profiles }: Plan, layers: PlanLayers, faults: Fault[]): void {
+  const reconfig = layers.settings.get('reconfigEnabled')
+  if (links.length === 0 || reconfig?.value.trim().toLowerCase() !== 'true') return
+  faults.push({
+    code: 'UsageConflict',
+    where: reconfig.where,
+    what: 'with reconfigEnabled=true, Apache servers bypass the simulated network between them',
+    mend: `Delete reconfigEnabled, or use no network simulation (--link flags, profile ${profiles.cluster}).`,
+  })
+}
+
+function assemble(
+  inputs: PlanInputs,
+  layers: PlanLayers,
+  flags: CheckedFlags & { readonly workloadFile: string | null },
+  settings: EngineSettings,
+  faults: Fault[],
+): Plan {
+  const swept = (over: SweptKey): Sourced<number> | null =>
+    flags.load.value.kind === 'sweep' && flags.load.value.over === over
+      ? { value: flags.load.value.values.at(-1) ?? 1, origin: '--sweep' }
+      : null
+  const sessions = swept('sessions') ?? flags.sessions ?? layers.sessions
+  const inFlight = swept('inFlight') ?? flags.inFlight ?? layers.inFlight
+  const valueSizes = flags.valueSizes ?? layers.valueSizes
+  const seed = flags.seed ?? { value: inputs.freshSeed, origin: 'default' }
+  const { generators, repeats, durationMs, warmupMs, warmupLimitMs, dataParent, logParent, remote } = flags
+  const recorded = layers.ratePerSecond === null ? {} : { ratePerSecond: layers.ratePerSecond }
+  const load = atRecordedRate(loadOf(flags.load, layers.shape), { name: layers.names.workload, ...recorded }, faults)
+  const tls = layers.clientTls.value ? (settings.tls.clientAuth === 'none' ? 'server' : 'mutual') : 'none'
+  const remoteTls = remote?.access.tls ?? null
+  const isSaslRemote = (remote?.access.saslFile ?? null) !== null
+  const servers = layers.voters.value + layers.observers.value
+  return {
+    engine: flags.engine.value,
+    apache:
+      flags.engine.value === 'apache'
+        ? { zookeeperHome: flags.zookeeperHome, heapBytes: flags.heapBytes, version: inputs.installedVersion ?? null }
+        : null,
+    seed: seed.value,
+    remote,
+    profiles: { cluster: layers.names.cluster, storage: layers.names.storage, security: layers.names.security },
+    voters: remote === null ? layers.voters.value : remote.connect.split(',').length,
+    observers: remote === null ? layers.observers.value : 0,
+    links: remote === null ? plannedLinks(layers.links.value, flags.links, servers, faults) : [],
+    settings: remote === null ? layers.plannedSettings() : [],
+    isUnsafe: layers.isUnsafe(),
+    clients: {
+      tls: remote === null ? tls : remoteTls === null ? 'none' : remoteTls.cert === null ? 'server' : 'mutual',
+      auth: isSaslRemote ? 'sasl' : layers.clientAuth.value,
+    },
+    workload: {
+      name: layers.names.workload,
+      ...(flags.workloadFile === null ? {} : { file: flags.workloadFile }),
+      mix: layers.mix.value,
+      sessions: sessions.value,
+      inFlight: inFlight.value,
+      valueSizeBytes: largestBytes(valueSizes.value),
+      keyCount: layers.keyCount.value,
+      shape: { ...layers.shape.value, valueSizes: valueSizes.value },
+      ...recorded,
+    },
+    load: load.value,
+    generators: generators.value,
+    repeats: repeats.value,
+    durationMs: durationMs.value,
+    warmupMs: warmupMs.value,
+    ...(warmupLimitMs === null ? {} : { warmupLimitMs }),
+    dataParent: dataParent.value,
+    logParent: logParent.value,
+    splitsLog: layers.splitsLog.value,
+    notHonoured: layers.notHonoured(),
+    replaced: layers.replaced,
+    remarks: layers.remarks.map(({ kind, where, what, mend }) => ({
+      ...{ where, what, mend },
+      ...(kind === 'unworkable' ? { isUnworkable: true } : {}),
+    })),
+    origins: {
+      engine: flags.engine.origin,
+      voters: layers.voters.origin,
+      observers: layers.observers.origin,
+      links:
+        [...(layers.links.value === null ? [] : [layers.links.origin]), ...flags.links.names].join(', ') || 'default',
+      seed: seed.origin,
+      load: load.origin,
+      generators: generators.origin,
+      repeats: repeats.origin,
+      durationMs: durationMs.origin,
+      warmupMs: warmupMs.origin,
+      dataParent: dataParent.origin,
+      logParent: logParent.value === null ? layers.splitsLog.origin : logParent.origin,
+      'clients.tls': layers.clientTls.origin,
+      'clients.auth': isSaslRemote ? '--sasl-file' : layers.clientAuth.origin,
+      'workload.mix': layers.mix.origin,
+      'workload.sessions': sessions.origin,
+      'workload.inFlight': inFlight.origin,
+      'workload.valueSizeBytes': valueSizes.origin,
+      'workload.keyCount': layers.keyCount.origin,
+      'workload.shape': layers.shape.origin,
+    },
+  }
+}

@@ -1,0 +1,78 @@
+/** Changes settings of a plan, for searches and comparisons. */
+import { throwFaults, type Fault } from '../../base/kernel/faults.ts'
+import { apacheSupport } from '../catalogue/apache-support.ts'
+import { readEngineSettings } from '../zoocfg/engine-settings.ts'
+import { engineSupport } from '../catalogue/engine-support.ts'
+import type { Findings, Setting } from '../zoocfg/findings.ts'
+import { releaseOfVersion } from '../catalogue/release.ts'
+import { checkSetting } from '../zoocfg/setting-check.ts'
+import { refuseUnlessCan } from './engine.ts'
+import { checkLocalMembers } from './local-members.ts'
+import { isPlacement, placementReason } from './placement.ts'
+import type { Origin, Plan, PlannedSetting } from './plan.ts'
+
+/** By key; null removes the setting, so that the engine uses its default. */
+export type SettingOverlay = Readonly<Record<string, string | null>>
+
+/**
+ * Adds a layer of settings with the highest priority. forceSync=no marks the plan as unsafe; an unsafe plan stays unsafe.
+ *
+ * @param origin for reports and errors, such as `trial 7`
+ * @throws FaultyInput with all errors: invalid values, settings that the engine ignores, and folders, ports and hosts
+ */
+export function overlaidPlan(plan: Plan, overlay: SettingOverlay, origin: Origin): Plan {
+  const faults: Fault[] = []
+  const findings: Findings = { faults, remarks: [] }
+  refuseUnlessCan(plan.engine, 'settings', origin, faults)
+  const settings = new Map<string, PlannedSetting>(plan.settings.map((setting) => [setting.key, setting]))
+  for (const [key, value] of Object.entries(overlay)) {
+    if (value === null) {
+      settings.delete(key)
+      continue
+    }
+    const setting: Setting = { key, value, where: origin }
+    const reason = refusal(plan, key)
+    if (reason !== null) {
+      const mend = 'Remove the setting.'
+      faults.push({ code: 'NotSupported', where: origin, what: `${key} cannot be changed: ${reason}`, mend })
+      continue
+    }
+    checkSetting(setting, findings)
+    settings.set(key, { key, value, origin })
+  }
+  throwFaults(faults)
+  const all = [...settings.values()]
+  checkTogether(plan, all, findings)
+  throwFaults(faults)
+  return {
+    ...plan,
+    settings: all,
+    isUnsafe: plan.isUnsafe || settings.get('forceSync')?.value === 'no',
+    remarks: [...plan.remarks, ...findings.remarks.map(({ where, what, mend }) => ({ where, what, mend }))],
+  }
+}
+
+/** @returns why the setting cannot be changed; null if it can */
+function refusal({ engine, apache }: Plan, key: string): string | null {
+  if (isPlacement(key)) return placementReason(key)
+  const support =
+    engine === 'apache' ? apacheSupport(key, false, releaseOfVersion(apache?.version ?? null)) : engineSupport(key)
+  return support.honoured ? null : support.reason
+}
+
+/** Checks that the settings fit together. */
+function checkTogether(plan: Plan, settings: readonly PlannedSetting[], findings: Findings): void {
+  const byKey = new Map<string, Setting>(
+    settings.map(({ key, value, origin }) => [key, { key, value, where: origin }] as const),
+  )
+  const { cluster } = readEngineSettings(byKey, { faults: findings.faults, remarks: [] })
+  const size = { voters: plan.voters, observers: plan.observers }
+  checkLocalMembers(size, cluster.quorum, byKey, plan.origins.voters, { faults: findings.faults, remarks: [] })
+  if (plan.voters === 1) return
+  const needed = { initLimit: cluster.initLimitTicks, syncLimit: cluster.syncLimitTicks }
+  for (const [key, value] of Object.entries(needed)) {
+    if (value !== null) continue
+    const what = `${key} is required in an ensemble, but is removed`
+    findings.faults.push({ code: 'BadConfigValue', where: plan.origins.voters, what, mend: `Keep ${key}.` })
+  }
+}

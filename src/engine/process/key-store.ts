@@ -1,0 +1,255 @@
+import { createPrivateKey, X509Certificate, type KeyObject } from 'node:crypto'
+import { readFileSync } from 'node:fs'
+import { readPkcs12, Pkcs12Error } from './pkcs12.ts'
+import { ZktuneError } from '../../base/kernel/errors.ts'
+import type { TlsIdentity } from '../../base/kernel/ports.ts'
+import type { StoreSettings } from '../../config/zoocfg/settings/tls-parts.ts'
+
+type StoreType = 'PEM' | 'PKCS12'
+
+const TYPE_BY_SUFFIX: Readonly<Record<string, string>> = {
+  '.pem': 'PEM',
+  '.p12': 'PKCS12',
+  '.pfx': 'PKCS12',
+  '.jks': 'JKS',
+  '.bcfks': 'BCFKS',
+}
+const PEM_BLOCK = /-----BEGIN ([A-Z0-9 ]+)-----[^-]*-----END \1-----/g
+
+/** How messages name the places that a store and its password come from. */
+export interface StoreNames {
+  readonly location: string
+  readonly passwordPath: string
+  /** Null: the password cannot be given directly. */
+  readonly password: string | null
+  /** Null: the file extension always decides about the type. */
+  readonly type: string | null
+}
+
+/**
+ * Reads a server's private key and certificate chain. A PEM file contains one private key (PKCS#8) and the
+ * certificates, the server's own first. From a PKCS12 file, the key and the chain of its certificate are used.
+ * @param names prefix of the settings in zoo.cfg, `ssl.keyStore`, or other names
+ * @throws ZktuneError BadConfigValue or DiskFailed; messages contain no password and no key
+ */
+export function readKeyStore(store: StoreSettings, names: string | StoreNames): TlsIdentity {
+  const known = namesOf(names)
+  const { location, type, where } = typedStore(store, known)
+  const password = passwordOf(store, known)
+  const bytes = readStore(location, where, known.location)
+  const { key, certificates } =
+    type === 'PEM'
+      ? identityInPem(bytes, password, location, known)
+      : identityInPkcs12(bytes, password, location, known)
+  const [own] = certificates
+  if (own === undefined)
+    throw fault(location, 'the file contains no certificate', 'Append the certificate and its chain.')
+  if (!own.checkPrivateKey(key)) {
+    throw fault(
+      location,
+      'the private key does not match the first certificate',
+      'Put the certificate of this key first.',
+    )
+  }
+  return {
+    keyPem: key.export({ type: 'pkcs8', format: 'pem' }).toString(),
+    chainPem: certificates.map((certificate) => certificate.toString()).join(''),
+  }
+}
+
+/** Reads the CA certificates for client certificates, as PEM. Parameters and errors as for `readKeyStore`. */
+export function readTrustStore(store: StoreSettings, names: string | StoreNames): string {
+  const known = namesOf(names)
+  const { location, type, where } = typedStore(store, known)
+  const bytes = readStore(location, where, known.location)
+  const certificates =
+    type === 'PEM'
+      ? certificatesInPem(bytes, location)
+      : certificatesOf(openPkcs12(bytes, passwordOf(store, known), location, known).certificates, location)
+  if (certificates.length === 0) {
+    throw fault(location, 'the file contains no certificate', 'Add the CA certificates.')
+  }
+  return certificates.map((certificate) => certificate.toString()).join('')
+}
+
+function namesOf(names: string | StoreNames): StoreNames {
+  if (typeof names !== 'string') return names
+  const [location, passwordPath, password, type] = ['location', 'passwordPath', 'password', 'type'].map(
+    (key) => `${names}.${key}`,
+  ) as [string, string, string, string]
+  return { location, passwordPath, password, type }
+}
+
+function typedStore(
+  store: StoreSettings,
+  names: StoreNames,
+): { readonly location: string; readonly type: StoreType; readonly where: string } {
+  const { location } = store
+  const where = store.where ?? names.location
+  if (location === null) {
+    throw fault(where, `${names.location} is not set`, 'Set it to the path of the file.')
+  }
+  const suffix = /\.[^./\\]*$/.exec(location)?.[0].toLowerCase() ?? ''
+  const type = store.type === null ? TYPE_BY_SUFFIX[suffix] : store.type.toUpperCase()
+  switch (type) {
+    case 'PEM':
+    case 'PKCS12':
+      return { location, type, where }
+    case 'JKS':
+      throw fault(
+        where,
+        `${location} is a Java key store (JKS), which zktune cannot read`,
+        `Convert it: keytool -importkeystore -srckeystore ${location} -destkeystore ${withSuffix(location, '.p12')} ` +
+          `-deststoretype PKCS12. Then use the new file; Apache ZooKeeper supports it too.`,
+      )
+    case 'BCFKS':
+      throw fault(
+        where,
+        `${location} is a Bouncy Castle key store (BCFKS), which zktune cannot read`,
+        `Convert it with keytool and Bouncy Castle's provider: keytool -importkeystore -srcstoretype BCFKS ` +
+          `-srckeystore ${location} -destkeystore ${withSuffix(location, '.p12')} -deststoretype PKCS12 -providerpath ` +
+          `bc-fips.jar -provider org.bouncycastle.jcajce.provider.BouncyCastleFipsProvider. Then use the new file.`,
+      )
+    case undefined:
+      throw fault(
+        where,
+        `cannot determine the type of ${location} from its name`,
+        `Use the suffix .pem or .p12${names.type === null ? '' : `, or set ${names.type}=PEM or ${names.type}=PKCS12`}.`,
+      )
+    default:
+      throw fault(where, `${names.type} must be PEM or PKCS12, got "${store.type}"`, 'Use PEM or PKCS12.')
+  }
+}
+
+function withSuffix(location: string, suffix: string): string {
+  return `${location.replace(/\.[^./\\]*$/, '')}${suffix}`
+}
+
+function passwordOf(store: StoreSettings, { passwordPath }: StoreNames): string {
+  if (store.passwordPath === null) return store.password
+  const [line = ''] = readStore(store.passwordPath, passwordPath, passwordPath)
+    .toString('utf8')
+    .split(/\r\n|\n|\r/)
+  return line
+}
+
+function readStore(path: string, where: string, key: string): Buffer {
+  try {
+    return readFileSync(path)
+  } catch (cause) {
+    const code = cause instanceof Error && 'code' in cause ? String(cause.code) : 'unknown error'
+    throw new ZktuneError('DiskFailed', {
+      where,
+      what: `cannot read ${path}, set by ${key} (${code})`,
+      mend: 'Correct the path, or grant the user that runs the server read permission.',
+      cause,
+    })
+  }
+}
+
+interface Identity {
+  readonly key: KeyObject
+  readonly certificates: readonly X509Certificate[]
+}
+
+function identityInPem(bytes: Buffer, password: string, file: string, names: StoreNames): Identity {
+  const text = bytes.toString('latin1')
+  const keys = [...text.matchAll(PEM_BLOCK)].filter(([, label = '']) => label.endsWith('PRIVATE KEY'))
+  const [block] = keys
+  if (block === undefined) {
+    throw fault(file, 'the file contains no private key', 'Put the key (BEGIN PRIVATE KEY) before the certificates.')
+  }
+  const [pem, label = ''] = block
+  if (label !== 'PRIVATE KEY' && label !== 'ENCRYPTED PRIVATE KEY') {
+    const mend = `Convert the key: openssl pkcs8 -topk8 -nocrypt -in ${file} -out key.pem`
+    throw fault(
+      file,
+      `the private key has the format "${label}", but only PKCS#8 is supported, as in Apache ZooKeeper`,
+      mend,
+    )
+  }
+  if (label === 'ENCRYPTED PRIVATE KEY' && password === '') throw passwordMissing(file, names)
+  return {
+    key: openKey({ key: pem, format: 'pem', passphrase: password }, file, names),
+    certificates: certificatesInPem(bytes, file),
+  }
+}
+
+function certificatesInPem(bytes: Buffer, file: string): readonly X509Certificate[] {
+  const blocks = [...bytes.toString('latin1').matchAll(PEM_BLOCK)]
+  const wanted = blocks.filter(([, label]) => label === 'CERTIFICATE' || label === 'X509 CERTIFICATE')
+  return certificatesOf(
+    wanted.map(([pem]) => Buffer.from(pem)),
+    file,
+  )
+}
+
+/** @param encoded certificates, each as DER or PEM */
+function certificatesOf(encoded: readonly Buffer[], file: string): readonly X509Certificate[] {
+  return encoded.map((bytes, index) => {
+    try {
+      return new X509Certificate(bytes)
+    } catch (cause) {
+      throw fault(file, `certificate ${index + 1} in the file is invalid`, 'Create the file again.', cause)
+    }
+  })
+}
+
+function identityInPkcs12(bytes: Buffer, password: string, file: string, names: StoreNames): Identity {
+  const content = openPkcs12(bytes, password, file, names)
+  const [entry] = content.keys
+  if (entry === undefined)
+    throw fault(file, 'the file contains no private key', 'Use the key store that contains the key.')
+  const key = openKey({ key: entry.der, format: 'der', type: 'pkcs8', passphrase: password }, file, names)
+  const all = certificatesOf(content.certificates, file)
+  const own = all.find((certificate) => certificate.checkPrivateKey(key))
+  return { key, certificates: own === undefined ? all : chainFrom(own, all) }
+}
+
+/** @returns the certificate followed by its issuers, as far as the file contains them */
+function chainFrom(own: X509Certificate, all: readonly X509Certificate[]): X509Certificate[] {
+  const chain = [own]
+  for (let last = own; ;) {
+    const issuer = all.find((each) => !chain.includes(each) && last.checkIssued(each))
+    if (issuer === undefined) return chain
+    chain.push(issuer)
+    last = issuer
+  }
+}
+
+function openPkcs12(bytes: Buffer, password: string, file: string, names: StoreNames): ReturnType<typeof readPkcs12> {
+  try {
+    return readPkcs12(bytes, password)
+  } catch (cause) {
+    if (!(cause instanceof Pkcs12Error)) throw cause
+    const mend =
+      `${checkText(names)}; test it with keytool -list -keystore ${file}. ` +
+      'Convert an old file with keytool -importkeystore.'
+    throw fault(file, `the file ${cause.message}`, mend, cause)
+  }
+}
+
+function openKey(input: Parameters<typeof createPrivateKey>[0], file: string, names: StoreNames): KeyObject {
+  try {
+    return createPrivateKey(input)
+  } catch (cause) {
+    const mend = `${checkText(names)}.`
+    // The message omits OpenSSL's error, which may reveal the structure of the key.
+    throw fault(file, 'cannot decrypt the private key with the configured password', mend, cause)
+  }
+}
+
+function checkText({ password, passwordPath }: StoreNames): string {
+  return password === null
+    ? `Check the password in the file of ${passwordPath}`
+    : `Check ${password} and ${passwordPath}`
+}
+
+function passwordMissing(file: string, { password, passwordPath }: StoreNames): ZktuneError {
+  const mend = `Set ${passwordPath} to a file with the password${password === null ? '' : `, or set ${password}`}.`
+  return fault(file, 'the private key is encrypted, but no password is configured', mend)
+}
+
+function fault(where: string, what: string, mend: string, cause?: unknown): ZktuneError {
+  return new ZktuneError('BadConfigValue', { where, what, mend, ...(cause === undefined ? {} : { cause }) })
+}

@@ -1,0 +1,51 @@
+import { readFileSync, statSync } from 'node:fs'
+import { ZktuneError } from '../../base/kernel/errors.ts'
+import { readLoginFile, usesKerberos, type LoginModule } from '../../protocol/sasl/login-file.ts'
+import type { Setting } from '../../config/zoocfg/findings.ts'
+
+/** Permissions of the file's group and of other users. */
+const OTHERS = 0o077
+
+/**
+ * Reads one section of the JAAS login file that zoo.cfg names.
+ *
+ * @returns null if the file has no such section
+ *
+ * @throws ZktuneError BadConfigValue, DiskFailed or NotSupported (Kerberos); messages contain no password
+ */
+export function readLoginSection(loginFile: Setting, section: string): readonly LoginModule[] | null {
+  const modules = readLoginFile(readSecrets(loginFile), loginFile.value).get(section) ?? null
+  if (modules !== null && usesKerberos(modules)) {
+    throw new ZktuneError('NotSupported', {
+      where: loginFile.value,
+      what: `the section "${section}" uses Kerberos, which the built-in engine does not support`,
+      mend: 'Use DigestLoginModule, or run this server with Apache ZooKeeper.',
+    })
+  }
+  return modules
+}
+
+/** @throws ZktuneError DiskFailed */
+export function readSecrets({ key, value: path, where }: Setting): string {
+  try {
+    return readFileSync(path, 'utf8')
+  } catch (cause) {
+    const code = cause instanceof Error && 'code' in cause ? String(cause.code) : 'unknown error'
+    throw new ZktuneError('DiskFailed', {
+      where,
+      what: `cannot read ${path}, set by ${key} (${code})`,
+      mend: 'Correct the path, or grant the user that runs the server read permission.',
+      cause,
+    })
+  }
+}
+
+/** @throws ZktuneError BadConfigValue if other users of the machine may read or change the file */
+export function refuseSharedFile(path: string): void {
+  if ((statSync(path).mode & OTHERS) === 0) return
+  throw new ZktuneError('BadConfigValue', {
+    where: path,
+    what: 'other users can access this file, which contains passwords',
+    mend: `Run chmod 600 ${path}`,
+  })
+}

@@ -1,0 +1,25 @@
+import type { ErrorCode } from '../../base/kernel/errors.ts'
+
+export type ServerRole = 'leader' | 'follower' | 'observer' | 'standalone' | 'read-only' | 'down'
+
+/** Messages from a server process to its parent, over Node's IPC channel. */
+export type ServerMessage =
+  | {
+      /** Sent each time the server starts to serve clients. */
+      readonly kind: 'serving'
+      readonly role: ServerRole
+    }
+  | {
+      /** Why the process is about to exit with code 1 or 2. */
+      readonly kind: 'failed'
+      readonly code: ErrorCode
+      readonly where: string
+      readonly what: string
+      readonly mend: string
+    }
+
+/** @returns null for any other message */
+export function asServerMessage(value: unknown): ServerMessage | null {
+  if (typeof value !== 'object' || value === null || !('kind' in value)) return null
+  return value.kind === 'serving' || value.kind === 'failed' ? (value as ServerMessage) : null
+}

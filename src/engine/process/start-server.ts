@@ -1,0 +1,126 @@
+import { RealClock } from '../../base/io/real-clock.ts'
+import { RealDisk } from '../../base/io/real-disk.ts'
+import { RealEntropy } from '../../base/io/real-entropy.ts'
+import { RealHost } from '../../base/io/real-host.ts'
+import { RealHttp } from '../../base/io/real-http.ts'
+import { RealNetwork } from '../../base/io/real-network.ts'
+import { HttpServers } from '../server/admin/http-servers.ts'
+import type { ServerSettings } from '../server/settings.ts'
+import { ZooServer } from '../server/zoo-server.ts'
+import type { TlsSettings } from '../../config/zoocfg/settings/tls-settings.ts'
+import { tlsOptionsOf } from './client-tls.ts'
+import { peerTlsOf } from './peer-tls.ts'
+import { removePidFile, writePidFile } from './pid-file.ts'
+import { StoreWatch } from './store-watch.ts'
+import type { RunnableServer, ServerHooks } from './run-server.ts'
+
+/**
+ * HTTP starts after the server has begun to serve clients, which speeds up its startup, but at the latest after this
+ * time.
+ */
+const HTTP_START_MS = 1_000
+
+/**
+ * Starts one built-in server in this process, with the real disk and network.
+ * @param onNote receives each line of the server's log
+ * @throws ZktuneError ForeignData, DamagedFile or DiskFailed
+ */
+export function startServer(
+  settings: ServerSettings,
+  hooks: ServerHooks & { readonly onNote: (note: string) => void },
+): RunnableServer {
+  const world = {
+    clock: new RealClock(),
+    disk: new RealDisk(),
+    network: new RealNetwork(),
+    entropy: new RealEntropy(),
+    host: new RealHost(),
+  }
+  const server = new ZooServer(settings, world, {
+    onListening: ({ plain, secure }) => {
+      if (plain !== null) hooks.onNote(`listening for clients on ${settings.clientHost}:${plain}`)
+      if (secure !== null) hooks.onNote(`listening for clients with TLS on ${settings.secureClient?.host}:${secure}`)
+      // HTTP must also be available while the server has no quorum, so that administrators can find the reason.
+      world.clock.setTimer(HTTP_START_MS, () => httpServers.start())
+    },
+    onServing: (isServing, mode) => {
+      hooks.onNote(isServing ? `serving as ${mode}` : 'not serving')
+      if (!isServing) return
+      hooks.onServing(mode)
+      httpServers.start()
+    },
+    onFatal: (error) => hooks.onFatal(error),
+    onNote: hooks.onNote,
+    onApplied: null,
+  })
+  const httpServers = new HttpServers({ facts: server.admin, http: new RealHttp(), onNote: hooks.onNote })
+  noteMissingUsers(settings, hooks.onNote)
+  writePidFile(settings.dataDir)
+  server.start()
+  const watches = watchStores(settings, server, hooks.onNote)
+  return {
+    stop: () =>
+      new Promise((resolve) => {
+        for (const watch of watches) watch.stop()
+        httpServers.stop(() => {
+          server.stop(() => {
+            removePidFile(settings.dataDir)
+            resolve()
+          })
+        })
+      }),
+  }
+}
+
+/** A JAAS file may be for servers or other programs only, so this is no error. */
+function noteMissingUsers({ saslUsers, peerSasl, security }: ServerSettings, onNote: (note: string) => void): void {
+  const { loginFile, section } = security.sasl
+  if (loginFile === null || saslUsers !== null || peerSasl !== null) return
+  onNote(`${loginFile.value} has no section "${section}", so clients cannot log in with SASL`)
+}
+
+/** @returns one watch for each set of stores whose changes apply without a restart */
+function watchStores(
+  { secureClient, tls, peerTls, peers }: ServerSettings,
+  server: ZooServer,
+  onNote: (note: string) => void,
+): readonly { stop(): void }[] {
+  const watches: { stop(): void }[] = []
+  const watch = <T>(
+    stores: Pick<TlsSettings, 'keyStore' | 'trustStore'>,
+    of: string,
+    read: () => T,
+    use: (options: T) => void,
+  ): void => {
+    watches.push(
+      new StoreWatch({
+        stores: [stores.keyStore, stores.trustStore],
+        read,
+        onChange: (options) => {
+          use(options)
+          onNote(`reloaded keys and certificates; new ${of} connections use them`)
+        },
+        onFault: (error) =>
+          onNote(`cannot reload keys and certificates, so the previous ones stay in use: ${error.message}`),
+      }),
+    )
+  }
+  if (secureClient !== null && tls.reloadsCertificates) {
+    watch(
+      tls,
+      'client',
+      () => tlsOptionsOf(tls),
+      (options) => server.setTls(options),
+    )
+  }
+  const between = peers.tls
+  if (peerTls !== null && between?.reloadsCertificates === true) {
+    watch(
+      between,
+      'server',
+      () => peerTlsOf(between),
+      (options) => server.setPeerTls(options),
+    )
+  }
+  return watches
+}

@@ -1,0 +1,51 @@
+import type { Clock } from '../../../base/kernel/ports.ts'
+
+const REPEAT_MS = 3_600_000
+/** A stranger decides which texts arrive here, so their number and size are limited. */
+const LINES_MAX = 100
+const LINE_LENGTH_MAX = 2_000
+const CONTROL_CHARACTERS = /\p{Cc}/gu
+
+interface Told {
+  readonly peer: number | null
+  readonly atMs: number
+  /** Number of equal refusals since the line was logged. */
+  untold: number
+}
+
+/**
+ * Logs refused connections between servers. The other side usually tries again at once and forever, so each line is
+ * logged once, and again after an hour.
+ */
+export class RefusalLog {
+  readonly #clock: Clock
+  readonly #onNote: (note: string) => void
+  readonly #told = new Map<string, Told>()
+
+  constructor(clock: Clock, onNote: (note: string) => void) {
+    this.#clock = clock
+    this.#onNote = onNote
+  }
+
+  /** @param peer the id that the other side has or claims; null if unknown */
+  tell(peer: number | null, text: string): void {
+    const line = text.slice(0, LINE_LENGTH_MAX).replace(CONTROL_CHARACTERS, '?')
+    const nowMs = this.#clock.nowMs()
+    const last = this.#told.get(line)
+    if (last !== undefined && nowMs - last.atMs < REPEAT_MS) {
+      last.untold++
+      return
+    }
+    if (last === undefined && this.#told.size >= LINES_MAX) {
+      for (const [old, { atMs }] of this.#told) if (nowMs - atMs >= REPEAT_MS) this.#told.delete(old)
+      if (this.#told.size >= LINES_MAX) return
+    }
+    this.#told.set(line, { peer, atMs: nowMs, untold: 0 })
+    this.#onNote(last === undefined ? line : `${line} (and ${last.untold} times in the last hour)`)
+  }
+
+  /** A peer is connected, so its next refusal is news again. */
+  forget(peer: number): void {
+    for (const [line, told] of this.#told) if (told.peer === peer) this.#told.delete(line)
+  }
+}

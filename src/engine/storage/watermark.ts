@@ -1,0 +1,234 @@
+/**
+ * The watermark records how far the log was synced, in a small file apart from the log. A log that ends earlier at the
+ * next start has lost acknowledged data: a segment was removed or truncated, or the log comes from an older backup.
+ * The log alone cannot show this, because a lost tail looks like the end of the log.
+ *
+ * The file lags behind the log by up to `WRITE_EVERY_MS` after a crash of the process and by up to `SYNC_EVERY_MS` after
+ * a power failure, so it costs no sync per write. It never claims more than the log has synced.
+ *
+ *   offset 0      synced copy ┐ written in turn
+ *   offset 512    synced copy ┘
+ *   offset 1024   unsynced copy      The valid copy with the highest sequence number counts.
+ *
+ *   ┌─────────┬──────────┬──────────┬─────────┬─────────┬──────────────┬─────────┐
+ *   │ "zkwm"  │ flags u32│ sequence │ group   │ segment │ slot         │ crc32   │   numbers: 64-bit floats
+ *   └─────────┴──────────┴──────────┴─────────┴─────────┴──────────────┴─────────┘
+ */
+import { crc32 } from 'node:zlib'
+import type { Clock, Disk, OpenFile, Timer } from '../../base/kernel/ports.ts'
+
+/** A position in the log up to which everything is synced. */
+export interface LogPosition {
+  /** Number of the last group, see log-recovery.ts. */
+  readonly group: number
+  /** Sequence number of the segment that contains it. */
+  readonly segment: number
+  /** The last mark up to there. */
+  readonly slot: number
+}
+
+export const WATERMARK_FILE = 'watermark'
+
+const WRITE_EVERY_MS = 20
+const SYNC_EVERY_MS = 1_000
+
+const MAGIC = 0x7a6b776d
+const FLAG_RECOVERING = 1
+const COPY_SIZE = 44
+const SYNCED_OFFSET = 512
+const UNSYNCED_OFFSET = 1024
+const FILE_SIZE = 1536
+
+interface Copy extends LogPosition {
+  readonly sequence: number
+  readonly isRecovering: boolean
+}
+
+export class Watermark {
+  readonly path: string
+  /** The position in the file at startup; null if unknown: the file is missing or damaged. */
+  readonly stored: LogPosition | null
+  readonly #clock: Pick<Clock, 'nowMs' | 'setTimer'>
+  readonly #file: OpenFile
+  readonly #onFailure: (error: Error) => void
+  #isRecovering: boolean
+  #sequence: number
+  #group: number
+  #segment: number
+  #slot: number
+  #timer: Timer | null = null
+  #isWriting = false
+  #isClosed = false
+  #syncedAtMs: number
+  /** Index of the synced copy that is older or damaged. A torn write then leaves the other one. */
+  #nextSynced: number
+
+  /**
+   * Reads the file, and creates it if it is missing. Blocks.
+   *
+   * @param onFailure the file could not be updated. The log is not affected
+   * @throws ZktuneError `DiskFailed`
+   */
+  constructor(disk: Disk, folder: string, clock: Pick<Clock, 'nowMs' | 'setTimer'>, onFailure: (error: Error) => void) {
+    this.path = `${folder}/${WATERMARK_FILE}`
+    this.#clock = clock
+    this.#onFailure = onFailure
+    this.#syncedAtMs = clock.nowMs()
+    const isNew = !disk.exists(this.path)
+    const copy = isNew ? null : copiesIn(disk.read(this.path))
+    this.stored = copy?.newest ?? null
+    this.#nextSynced = copy?.nextSynced ?? 0
+    this.#isRecovering = copy?.newest?.isRecovering ?? false
+    this.#sequence = copy?.newest?.sequence ?? 0
+    this.#group = copy?.newest?.group ?? 0
+    this.#segment = copy?.newest?.segment ?? 0
+    this.#slot = copy?.newest?.slot ?? 0
+    this.#file = disk.open(this.path)
+    if (!isNew) return
+    this.#file.resizeNow(FILE_SIZE)
+    disk.syncFolder(folder)
+  }
+
+  /** This server lost acknowledged data and has not received a complete log since. */
+  get isRecovering(): boolean {
+    return this.#isRecovering
+  }
+
+  /** Call it when the log is synced up to this position. */
+  advance(group: number, segment: number, slot: number): void {
+    this.#group = group
+    this.#segment = segment
+    this.#slot = slot
+    if (this.#timer === null && !this.#isClosed) this.#writeLater()
+  }
+
+  /** Records the loss, so that a restart does not forget it. Durable when it returns. @throws ZktuneError `DiskFailed` */
+  beginRecovery(position: LogPosition): void {
+    this.#replace(position, true)
+  }
+
+  /**
+   * The log was found to differ from the ensemble's. Durable when it returns, unless the disk fails: then the next start
+   * finds the difference again.
+   */
+  distrustLog(): void {
+    this.#isRecovering = true
+    try {
+      this.#writeNow()
+    } catch (error) {
+      this.#fail(error)
+    }
+  }
+
+  /** Accepts the position of the log as it is. Durable when it returns. @throws ZktuneError `DiskFailed` */
+  accept(position: LogPosition): void {
+    this.#replace(position, false)
+  }
+
+  #replace({ group, segment, slot }: LogPosition, isRecovering: boolean): void {
+    this.#isRecovering = isRecovering
+    this.#group = group
+    this.#segment = segment
+    this.#slot = slot
+    this.#writeNow()
+  }
+
+  /** The log is complete and synced. Until this is durable, a restart only recovers once more. */
+  endRecovery(): void {
+    if (!this.#isRecovering) return
+    this.#isRecovering = false
+    this.#syncedAtMs = -Infinity
+    if (this.#timer === null && !this.#isClosed) this.#writeLater()
+  }
+
+  /** Writes the last position and closes the file. Blocks. */
+  close(): void {
+    if (this.#isClosed) return
+    this.#isClosed = true
+    this.#timer?.cancel()
+    try {
+      this.#writeNow()
+      if (!this.#isWriting) this.#file.closeNow()
+    } catch (error) {
+      this.#fail(error)
+    }
+  }
+
+  #writeLater(): void {
+    this.#timer = this.#clock.setTimer(WRITE_EVERY_MS, this.#onTimer)
+  }
+
+  readonly #onTimer = (): void => {
+    this.#timer = null
+    if (this.#isWriting) return this.#writeLater()
+    this.#isWriting = true
+    const nowMs = this.#clock.nowMs()
+    const isSynced = nowMs - this.#syncedAtMs >= SYNC_EVERY_MS
+    const bytes = this.#next()
+    const onDone = (error: Error | null): void => {
+      this.#isWriting = false
+      if (this.#isClosed) this.#file.closeNow()
+      if (error !== null) this.#fail(error)
+    }
+    if (!isSynced) return this.#file.write(bytes, UNSYNCED_OFFSET, onDone)
+    this.#syncedAtMs = nowMs
+    this.#file.writeAndSync(bytes, this.#takeSyncedOffset(), onDone)
+  }
+
+  #writeNow(): void {
+    this.#file.writeAndSyncNow(this.#next(), this.#takeSyncedOffset())
+    this.#syncedAtMs = this.#clock.nowMs()
+  }
+
+  #takeSyncedOffset(): number {
+    const offset = this.#nextSynced === 0 ? 0 : SYNCED_OFFSET
+    this.#nextSynced = 1 - this.#nextSynced
+    return offset
+  }
+
+  #next(): Buffer {
+    this.#sequence++
+    const bytes = Buffer.alloc(COPY_SIZE)
+    bytes.writeUInt32BE(MAGIC, 0)
+    bytes.writeUInt32BE(this.#isRecovering ? FLAG_RECOVERING : 0, 4)
+    bytes.writeDoubleBE(this.#sequence, 8)
+    bytes.writeDoubleBE(this.#group, 16)
+    bytes.writeDoubleBE(this.#segment, 24)
+    bytes.writeDoubleBE(this.#slot, 32)
+    bytes.writeUInt32BE(crc32(bytes.subarray(0, 40)), 40)
+    return bytes
+  }
+
+  #fail(error: unknown): void {
+    this.#onFailure(error instanceof Error ? error : new Error(String(error)))
+  }
+}
+
+/** @returns the position in a watermark file; null if it has no valid copy */
+export function readWatermark(bytes: Buffer): LogPosition | null {
+  return copiesIn(bytes).newest
+}
+
+function copiesIn(bytes: Buffer): { readonly newest: Copy | null; readonly nextSynced: number } {
+  const [first, second, unsynced] = [0, SYNCED_OFFSET, UNSYNCED_OFFSET].map((offset) =>
+    copyAt(bytes.subarray(offset, offset + COPY_SIZE)),
+  ) as [Copy | null, Copy | null, Copy | null]
+  const synced = newer(first, second)
+  return { newest: newer(synced, unsynced), nextSynced: synced === first && first !== null ? 1 : 0 }
+}
+
+function newer(one: Copy | null, other: Copy | null): Copy | null {
+  return (one?.sequence ?? -1) >= (other?.sequence ?? -1) ? one : other
+}
+
+function copyAt(bytes: Buffer): Copy | null {
+  if (bytes.length < COPY_SIZE || bytes.readUInt32BE(0) !== MAGIC) return null
+  if (crc32(bytes.subarray(0, 40)) !== bytes.readUInt32BE(40)) return null
+  return {
+    isRecovering: (bytes.readUInt32BE(4) & FLAG_RECOVERING) !== 0,
+    sequence: bytes.readDoubleBE(8),
+    group: bytes.readDoubleBE(16),
+    segment: bytes.readDoubleBE(24),
+    slot: bytes.readDoubleBE(32),
+  }
+}

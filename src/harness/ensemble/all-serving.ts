@@ -1,0 +1,89 @@
+/** Waits until started servers serve clients. */
+import { setTimeout as delay } from 'node:timers/promises'
+import { ZktuneError } from '../../base/kernel/errors.ts'
+import type { TlsClientOptions } from '../../base/kernel/ports.ts'
+import { askServer, parseRole, isNotServing, LOCAL_ASK_TIMEOUT_MS } from './four-letter-word.ts'
+import type { LocalServer } from './local-server.ts'
+import { tailOf } from './local-process.ts'
+
+const ROLE_POLL_MS = 20
+
+/** How long to wait, and a signal to stop waiting. */
+export interface WaitOptions {
+  readonly timeoutMs: number
+  readonly signal?: AbortSignal | undefined
+}
+
+/**
+ * Resolves when all servers serve at the same time. Rejects when one of them ends, at the timeout, or when the signal
+ * aborts.
+ */
+export async function allServing(
+  servers: readonly LocalServer[],
+  tls: TlsClientOptions | null,
+  { timeoutMs, signal }: WaitOptions,
+): Promise<void> {
+  let waiting = servers
+  const all = async (): Promise<void> => {
+    await Promise.all(
+      servers.map(async (server) => {
+        await server.process.serving
+        waiting = waiting.filter((each) => each !== server)
+      }),
+    )
+    // A server that starts a moment after the first election may become leader instead. The others stop serving until
+    // it does.
+    while ((waiting = await unsettled(servers, tls)).length > 0) await delay(ROLE_POLL_MS)
+  }
+  let deadline: NodeJS.Timeout | undefined
+  let onAbort: (() => void) | undefined
+  const gaveUp = new Promise<never>((_, reject) => {
+    deadline = setTimeout(() => reject(notReady(waiting, timeoutMs)), timeoutMs)
+    onAbort = () => reject(interrupted())
+    signal?.addEventListener('abort', onAbort)
+    if (signal?.aborted === true) onAbort()
+  })
+  try {
+    await Promise.race([all(), gaveUp])
+  } finally {
+    clearTimeout(deadline)
+    if (onAbort !== undefined) signal?.removeEventListener('abort', onAbort)
+  }
+}
+
+/**
+ * @returns servers that are not serving, and all leaders while there is more than one: all but one of them are about to
+ * step down
+ */
+async function unsettled(
+  servers: readonly LocalServer[],
+  tls: TlsClientOptions | null,
+): Promise<readonly LocalServer[]> {
+  const requests = servers.map(async (server) => {
+    const address = { host: server.host, port: server.clientPort }
+    return { server, answer: await askServer(address, 'srvr', LOCAL_ASK_TIMEOUT_MS, tls).catch(() => '') }
+  })
+  const answers = await Promise.all(requests)
+  const down = answers.filter(({ answer }) => isNotServing(answer))
+  const leaders = answers.filter(({ answer }) => parseRole(answer) === 'leader')
+  return [...down, ...(leaders.length > 1 ? leaders : [])].map(({ server }) => server)
+}
+
+function notReady(waiting: readonly LocalServer[], timeoutMs: number): ZktuneError {
+  const ids = waiting.map(({ paths }) => paths.id).join(', ')
+  const first = waiting[0]
+  const tail = first === undefined ? '' : tailOf(first.paths.output)
+  return new ZktuneError('Timeout', {
+    where: waiting.length === 1 ? `server ${ids}` : `servers ${ids}`,
+    what: `not serving after ${timeoutMs} ms${tail === '' ? '' : `; last output of server ${first?.paths.id}:\n${tail}\n`}`,
+    mend: 'Check the output of the servers, and whether the machine is overloaded.',
+  })
+}
+
+export function interrupted(): ZktuneError {
+  return new ZktuneError('Interrupted', {
+    where: 'ensemble',
+    what: 'startup was interrupted',
+    mend: 'Start the ensemble again.',
+  })
+}

@@ -1,0 +1,174 @@
+import { existsSync, readdirSync, readlinkSync, statSync } from 'node:fs'
+import { basename, dirname, join, resolve } from 'node:path'
+import { ZktuneError } from '../../../base/kernel/errors.ts'
+
+/** An installation of Apache ZooKeeper on this machine. */
+export interface ZooKeeperInstallation {
+  /** Location for display: folder of an unpacked release, or path of Debian's jar. */
+  readonly home: string
+  /** Derived from file names; null when they do not contain it. */
+  readonly version: string | null
+  /** Jar files for the class path. The server's jar is first. */
+  readonly jars: readonly string[]
+  readonly layout: 'tarball' | 'debian'
+}
+
+export interface FindZooKeeperOptions {
+  /** Value of `--zookeeper-home`; null: search for an installation. */
+  readonly home: string | null
+  readonly environment: Readonly<Record<string, string | undefined>>
+  /** Root folder for the search, replaced in tests. */
+  readonly root?: string
+}
+
+/** Matches `zookeeper-3.8.4.jar`, but not `zookeeper-jute-3.8.4.jar` or `zookeeper-prometheus-metrics-…`. */
+const SERVER_JAR = /^zookeeper-(\d+\.\d+\.\d+(?:-[\w.]+)?)\.jar$/
+const TARBALL_FOLDER = /^(?:apache-)?zookeeper-\d.*$/
+const DEBIAN_JARS = 'usr/share/java'
+/** Folders in which users unpack releases, and package managers create links to them. */
+const USUAL_PARENTS = ['opt', 'usr/local', 'usr/local/share', 'srv']
+const USUAL_HOMES = [
+  'opt/zookeeper',
+  'usr/local/zookeeper',
+  'usr/lib/zookeeper',
+  'opt/homebrew/opt/zookeeper/libexec',
+  'usr/local/opt/zookeeper/libexec',
+]
+/**
+ * Jars that a Debian server needs in addition to those listed in its manifest: for TLS, the AdminServer and logging.
+ */
+const DEBIAN_EXTRAS = [
+  'netty-codec.jar',
+  'netty-resolver.jar',
+  'netty-transport-native-unix-common.jar',
+  'servlet-api.jar',
+  'jetty9-util-ajax.jar',
+  'slf4j-simple.jar',
+]
+const HOW_TO_INSTALL =
+  'Install it (Debian: apt-get install zookeeper libslf4j-java), or unpack a binary release ' +
+  '(apache-zookeeper-3.9.3-bin.tar.gz) and set --zookeeper-home or ZOOKEEPER_HOME to its folder.'
+const ALTERNATIVE = '--engine builtin needs neither ZooKeeper nor Java.'
+
+/**
+ * Finds ZooKeeper with the flag, then with ZOOKEEPER_HOME, then in the usual locations.
+ * @throws ZktuneError BadConfigValue when the flag or the variable names a wrong folder, NotSupported when ZooKeeper is
+ * not installed
+ */
+export function findZooKeeper({ home, environment, root = '/' }: FindZooKeeperOptions): ZooKeeperInstallation {
+  if (home !== null) return named(home, '--zookeeper-home', root)
+  const fromEnvironment = environment['ZOOKEEPER_HOME'] ?? ''
+  if (fromEnvironment !== '') return named(fromEnvironment, 'ZOOKEEPER_HOME', root)
+  const debian = debianIn(join(root, DEBIAN_JARS))
+  if (debian !== null) return debian
+  for (const folder of [...USUAL_HOMES.map((path) => join(root, path)), ...unpackedIn(root)]) {
+    const found = tarballIn(folder)
+    if (found !== null) return found
+  }
+  throw new ZktuneError('NotSupported', {
+    where: '--engine apache',
+    what: 'Apache ZooKeeper is not installed',
+    mend: `${HOW_TO_INSTALL} ${ALTERNATIVE}`,
+  })
+}
+
+/** Version of the installation that `findZooKeeper` finds; null if it is unknown or nothing is installed. */
+export function installedVersion(options: FindZooKeeperOptions): string | null {
+  try {
+    return findZooKeeper(options).version
+  } catch (error) {
+    if (error instanceof ZktuneError) return null
+    throw error
+  }
+}
+
+function named(given: string, where: string, root: string): ZooKeeperInstallation {
+  const home = resolve(given)
+  const found = tarballIn(home) ?? onlyOneBelow(home) ?? debianIn(home) ?? debianOf(home, root)
+  if (found !== null) return found
+  const isSource = existsSync(join(home, 'zookeeper-server', 'pom.xml')) || existsSync(join(home, 'pom.xml'))
+  const what = !existsSync(home)
+    ? `${home} does not exist`
+    : isSource
+      ? `${home} contains the source code of ZooKeeper, not a binary release`
+      : `lib/zookeeper-VERSION.jar not found in ${home}`
+  throw new ZktuneError('BadConfigValue', {
+    where,
+    what,
+    mend: `Use the folder of an unpacked binary release (apache-zookeeper-3.9.3-bin). ${ALTERNATIVE}`,
+  })
+}
+
+/** Releases 3.5 to 3.9 need all jars in lib/. @returns null when the folder is not an unpacked release */
+function tarballIn(home: string): ZooKeeperInstallation | null {
+  const lib = join(home, 'lib')
+  const names = filesIn(lib).filter((name) => name.endsWith('.jar'))
+  const server = names.find((name) => SERVER_JAR.test(name))
+  if (server === undefined) return null
+  const others = names.filter((name) => name !== server).sort()
+  return {
+    home,
+    version: SERVER_JAR.exec(server)?.[1] ?? null,
+    jars: [server, ...others].map((name) => join(lib, name)),
+    layout: 'tarball',
+  }
+}
+
+/** Also accepts a folder that contains exactly one unpacked release. */
+function onlyOneBelow(folder: string): ZooKeeperInstallation | null {
+  const found = filesIn(folder)
+    .filter((name) => TARBALL_FOLDER.test(name))
+    .flatMap((name) => tarballIn(join(folder, name)) ?? [])
+  return found.length === 1 ? (found[0] ?? null) : null
+}
+
+/** Debian's package keeps its scripts in /usr/share/zookeeper, so users take that folder for its home. */
+function debianOf(home: string, root: string): ZooKeeperInstallation | null {
+  return home === join(root, 'usr/share/zookeeper') ? debianIn(join(root, DEBIAN_JARS)) : null
+}
+
+/** @param folder with Java libraries, including `zookeeper.jar`; its manifest lists most of the other jars */
+function debianIn(folder: string): ZooKeeperInstallation | null {
+  const jar = join(folder, 'zookeeper.jar')
+  if (!existsSync(jar)) return null
+  const extras = DEBIAN_EXTRAS.map((name) => join(folder, name)).filter((path) => existsSync(path))
+  return { home: jar, version: versionBeside(folder), jars: [jar, ...extras], layout: 'debian' }
+}
+
+/** Debian has a link from `zookeeper-3.8.0.jar` to `zookeeper.jar`. */
+function versionBeside(folder: string): string | null {
+  for (const name of filesIn(folder)) {
+    const version = SERVER_JAR.exec(name)?.[1]
+    if (version === undefined) continue
+    try {
+      if (basename(readlinkSync(join(folder, name))) === 'zookeeper.jar') return version
+    } catch {
+      // not a link
+    }
+  }
+  return null
+}
+
+/** Sorted by version, newest first. */
+function unpackedIn(root: string): string[] {
+  const found = USUAL_PARENTS.flatMap((parent) => {
+    const folder = join(root, parent)
+    return filesIn(folder)
+      .filter((name) => TARBALL_FOLDER.test(name))
+      .map((name) => join(folder, name))
+  })
+  return found.sort((one, other) => basename(other).localeCompare(basename(one), 'en', { numeric: true }))
+}
+
+function filesIn(folder: string): string[] {
+  try {
+    return statSync(folder).isDirectory() ? readdirSync(folder) : []
+  } catch {
+    return []
+  }
+}
+
+/** Version and location for `-V --verbose`: folder of the release, or folder of Debian's jar. */
+export function installationText({ home, version, layout }: ZooKeeperInstallation): string {
+  return `${version ?? 'unknown version'} (${layout === 'debian' ? `Debian, ${dirname(home)}` : home})`
+}

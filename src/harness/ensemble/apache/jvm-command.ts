@@ -1,0 +1,75 @@
+import { dirname, delimiter } from 'node:path'
+import { jvmFlags } from '../../../config/profile/jvm-options.ts'
+import type { PlannedJvm } from '../../../config/profile/planned-jvm.ts'
+import { findKnob } from '../../../config/catalogue/catalogue.ts'
+import type { ServerPaths } from '../run-folders.ts'
+import type { ConfigLine } from '../server-config.ts'
+import type { Java } from './find-java.ts'
+import type { ZooKeeperInstallation } from './find-zookeeper.ts'
+import { SIMPLE_LOGGER } from './log-config.ts'
+
+/** File name in the server's folder, which is the working directory of its JVM. */
+export const GC_LOG = 'gc.log'
+
+export const MAIN_CLASS = 'org.apache.zookeeper.server.quorum.QuorumPeerMain'
+/** Default heap of zkServer.sh. Source: zkEnv.sh, ZK_SERVER_HEAP. */
+const DEFAULT_HEAP = '-Xmx1000m'
+/** Major version of Java that introduced -Xlog. It rejects the older options. */
+const UNIFIED_LOGGING_SINCE = 9
+
+export interface JvmOptions {
+  readonly java: Java
+  readonly zooKeeper: ZooKeeperInstallation
+  /** Heap of each server in bytes, allocated at startup; null: the default of zkServer.sh. */
+  readonly heapBytes: number | null
+  /** Absent: the JVM chooses. */
+  readonly jvm?: PlannedJvm | undefined
+}
+
+/** @returns whether Apache ZooKeeper reads a setting only as a JVM property of the same name, never from zoo.cfg */
+export function isJvmProperty(key: string): boolean {
+  const knob = findKnob(key)
+  return knob?.inZooCfg === false && knob.group !== 'client-side'
+}
+
+/** @returns the `java` arguments of one server; its working directory must be the folder of its zoo.cfg */
+export function jvmArguments(paths: ServerPaths, settings: readonly ConfigLine[], options: JvmOptions): string[] {
+  const { java, zooKeeper, heapBytes, jvm } = options
+  const kib = heapBytes === null ? null : Math.floor(heapBytes / 1024)
+  const properties = {
+    // ZooKeeper looks for the log4j MBean even without log4j.
+    'zookeeper.jmx.log4j.disable': 'true',
+    ...(zooKeeper.layout === 'debian' ? SIMPLE_LOGGER : {}),
+    ...Object.fromEntries(settings.filter(({ key }) => isJvmProperty(key)).map(({ key, value }) => [key, value])),
+  }
+  return [
+    ...(kib === null ? [DEFAULT_HEAP] : [`-Xms${kib}k`, `-Xmx${kib}k`]),
+    ...jvmFlags(jvm),
+    // After an out-of-memory error the server would continue in an undefined state and distort the results.
+    '-XX:+ExitOnOutOfMemoryError',
+    ...(java.major >= UNIFIED_LOGGING_SINCE
+      ? [`-Xlog:gc:file=${GC_LOG}:time:filecount=0`]
+      : [`-Xloggc:${GC_LOG}`, '-XX:+PrintGCDateStamps']),
+    ...Object.entries(properties).map(([key, value]) => `-D${key}=${value}`),
+    '-cp',
+    // The server's folder comes first, because it contains the logging configuration.
+    [dirname(paths.config), ...zooKeeper.jars].join(delimiter),
+    MAIN_CLASS,
+    paths.config,
+  ]
+}
+
+/** @returns a shell script that restarts the server and writes its pid to a file, where the ensemble finds it */
+export function restartScript(java: string, words: readonly string[], folder: string, pidFile: string): string {
+  return [
+    '#!/bin/sh',
+    `cd ${quoted(folder)} || exit 1`,
+    `echo $$ > ${quoted(pidFile)}`,
+    `exec ${[java, ...words].map(quoted).join(' ')}`,
+    '',
+  ].join('\n')
+}
+
+function quoted(word: string): string {
+  return `'${word.replaceAll("'", `'\\''`)}'`
+}

@@ -1,0 +1,58 @@
+import { spawn, type ChildProcess } from 'node:child_process'
+import { closeSync, openSync } from 'node:fs'
+import type { ServerRole } from '../../engine/process/server-message.ts'
+import type { ServerPaths } from './run-folders.ts'
+import { writeServerArguments, type ServerArguments } from '../../engine/process/server-arguments.ts'
+import { ServerChild } from './server-child.ts'
+import { asServerMessage } from '../../engine/process/server-message.ts'
+import { endedEarly, exitText, nodeArguments, notStarted, type ServerProcess } from './local-process.ts'
+import { ZktuneError } from '../../base/kernel/errors.ts'
+
+/**
+ * One built-in server as a child process, with its output in a file. The IPC channel closes when either process ends,
+ * which tells the server that its parent is gone.
+ */
+export class BuiltinProcess extends ServerChild implements ServerProcess {
+  readonly serving: Promise<ServerRole>
+
+  private constructor(paths: ServerPaths, child: ChildProcess, pid: number) {
+    super(paths.id, child, pid)
+    this.serving = new Promise((resolve, reject) => {
+      let failure: ZktuneError | null = null
+      child.on('message', (value) => {
+        const message = asServerMessage(value)
+        if (message?.kind === 'serving') resolve(message.role)
+        if (message?.kind === 'failed') {
+          failure = new ZktuneError(message.code, { ...message, where: `server ${paths.id}, ${message.where}` })
+        }
+      })
+      child.once('exit', (code, signal) => reject(failure ?? endedEarly(paths, exitText({ code, signal }))))
+    })
+    // Prevents an unhandled rejection when a caller stops the server during startup.
+    this.serving.catch(() => undefined)
+  }
+
+  /**
+   * @param entry script that runs a server
+   * @throws ZktuneError ServerFailed when the operating system cannot start the process
+   */
+  static start(
+    paths: ServerPaths,
+    entry: URL,
+    options: Pick<ServerArguments, 'orphanRemoves' | 'reaches'>,
+  ): BuiltinProcess {
+    const printed = openSync(paths.output, 'a')
+    try {
+      const child = spawn(
+        process.execPath,
+        [...nodeArguments(entry), ...writeServerArguments({ config: paths.config, ...options })],
+        { stdio: ['ignore', printed, printed, 'ipc'] },
+      )
+      child.on('error', () => undefined) // a failed spawn has no pid; a failed send or kill is followed by `exit`
+      if (child.pid === undefined) throw notStarted(paths, process.execPath)
+      return new BuiltinProcess(paths, child, child.pid)
+    } finally {
+      closeSync(printed)
+    }
+  }
+}

@@ -1,0 +1,84 @@
+import { readFile } from 'node:fs/promises'
+import type { TlsClientOptions } from '../../base/kernel/ports.ts'
+import { eventsInBuiltinLog } from './builtin-log.ts'
+import { BuiltinProcess } from './builtin-process.ts'
+import type { Software } from './ensemble.ts'
+import type { PeerPorts } from './link-relay.ts'
+import { relayArgument } from '../../engine/process/peer-relays.ts'
+import type { ServerPaths } from './run-folders.ts'
+import type { ConfigLine } from './server-config.ts'
+import type { LoggedEvent } from './server-event.ts'
+import type { ServerProcess } from './local-process.ts'
+
+/** Parameters of a server whose files have been written. */
+export interface ServerToStart {
+  readonly paths: ServerPaths
+  /** Address of its client port. */
+  readonly host: string
+  readonly clientPort: number
+  /** Null without TLS. */
+  readonly tls: TlsClientOptions | null
+  /** All settings of the plan, including those that zoo.cfg cannot contain. */
+  readonly settings: readonly ConfigLine[]
+  /** Relay ports through which the server reaches the others, by server id; only for servers with a link. */
+  readonly relayPorts: ReadonlyMap<number, PeerPorts>
+  /** Folders that the server removes when this process ends without doing so. */
+  readonly orphanRemoves: readonly string[]
+}
+
+/** Starts the servers of a local ensemble: built-in ones or Apache ZooKeeper. One object per ensemble. */
+export interface LocalEngine {
+  readonly kind: 'builtin' | 'apache'
+  /** Software besides zktune and Node. Complete once a server has served clients. */
+  readonly software: readonly Software[]
+  /** Subfolder of dataDir with the data of this engine. */
+  readonly dataFolder: string
+  /**
+   * True when the servers know each other only from zoo.cfg. Each zoo.cfg then contains the relay ports of its server.
+   */
+  readonly hasRelayPortsInConfig: boolean
+  /** @returns the settings that belong into zoo.cfg */
+  inZooCfg(settings: readonly ConfigLine[]): readonly ConfigLine[]
+  /** Called before the first server starts. Further calls have no effect. */
+  prepare(): Promise<void>
+  start(server: ServerToStart): ServerProcess
+  /** @returns shell command that restarts a server after its process was killed */
+  restartCommand(server: Pick<ServerToStart, 'paths' | 'relayPorts'>): string
+  /** @returns whether a serving server has an AdminServer, if one was configured */
+  hasAdminServer(paths: ServerPaths): Promise<boolean>
+  eventsOf(paths: ServerPaths): Promise<readonly LoggedEvent[]>
+  /** Called after the last server has stopped. */
+  close(): Promise<void>
+}
+
+const SERVER_MAIN = new URL(
+  import.meta.url.endsWith('.ts') ? '../../engine/process/server-main.ts' : '../../engine/process/server-main.js',
+  import.meta.url,
+)
+
+/** @param entry script of a server process; tests use their own */
+export function builtinEngine(entry: URL = SERVER_MAIN): LocalEngine {
+  return {
+    kind: 'builtin',
+    software: [],
+    dataFolder: 'zktune-1',
+    hasRelayPortsInConfig: false,
+    inZooCfg: (settings) => settings,
+    prepare: () => Promise.resolve(),
+    start: ({ paths, orphanRemoves, relayPorts }) => {
+      return BuiltinProcess.start(paths, entry, { orphanRemoves, reaches: peerPorts(relayPorts) })
+    },
+    restartCommand: ({ paths: { config }, relayPorts }) => {
+      const words = [...peerPorts(relayPorts)].map(([id, port]) => ` --reaches ${relayArgument(id, port)}`)
+      return `zktune server ${config}${words.join('')}`
+    },
+    hasAdminServer: () => Promise.resolve(true),
+    eventsOf: async ({ output }) => eventsInBuiltinLog(await readFile(output, 'utf8')),
+    close: () => Promise.resolve(),
+  }
+}
+
+/** The built-in engine uses a single peer port, also for elections. */
+function peerPorts(reaches: ReadonlyMap<number, PeerPorts>): ReadonlyMap<number, number> {
+  return new Map([...reaches].map(([id, { peer }]) => [id, peer]))
+}

@@ -1,0 +1,208 @@
+import { readFile } from 'node:fs/promises'
+import { memoryBytesOf, processTotals } from '../../base/io/process-totals.ts'
+import { compilationMs } from './apache/jvm-counters.ts'
+import { sortedByTime, serverEvents, type ServerEvent } from './server-event.ts'
+import type { EnsembleTls } from './run-certificates.ts'
+import type { EnsembleSasl } from './run-users.ts'
+import type { ChangeableEnsemble, RunningServer, ServerCounters, ServerUse, Software } from './ensemble.ts'
+import { countersById } from './server-figures.ts'
+import type { LocalEngine } from './local-engine.ts'
+import { askRole, askServer, LOCAL_ASK_TIMEOUT_MS } from './four-letter-word.ts'
+import { readPidFile } from '../../engine/process/pid-file.ts'
+import type { SaslLogin } from '../../protocol/sasl/digest-client.ts'
+import type { LocalServer } from './local-server.ts'
+import type { ConfigLine } from './server-config.ts'
+import type { LocalServerControl } from './server-control.ts'
+import { ZktuneError } from '../../base/kernel/errors.ts'
+import { hostPortText } from '../../config/zoocfg/server-line.ts'
+
+const STOP_DEADLINE_MS = 5_000
+const POLL_MS = 50
+
+/** A server on this machine. All of its properties are known. */
+export interface LocalRunningServer extends RunningServer {
+  readonly pid: number
+  readonly dataDir: string
+  readonly config: string
+  readonly restartCommand: string
+}
+
+/** An ensemble on this machine, with one child process per server. */
+export class LocalEnsemble implements ChangeableEnsemble {
+  readonly chroot = ''
+  readonly digest = null
+  readonly sasl: SaslLogin | null
+  /** Files with the SASL login of the run, for other clients; null without SASL. */
+  readonly saslFiles: EnsembleSasl['files'] | null
+  readonly hosts: string
+  readonly bootMs: number
+  readonly tls: EnsembleTls | null
+  /** Folder with the configurations, and by default the data, of the run. */
+  readonly folder: string
+  readonly control: LocalServerControl
+  readonly #engine: LocalEngine
+  readonly #servers: readonly LocalServer[]
+  readonly #onStopping: () => void
+  readonly #onStopped: () => void
+  #stopped: Promise<void> | null = null
+
+  constructor(
+    engine: LocalEngine,
+    servers: readonly LocalServer[],
+    run: {
+      readonly bootMs: number
+      readonly folder: string
+      readonly tls: EnsembleTls | null
+      readonly sasl: EnsembleSasl | null
+      readonly control: LocalServerControl
+      /** Each is called once: before the first server is stopped, and after the last one has stopped. */
+      readonly onStopping: () => void
+      readonly onStopped: () => void
+    },
+  ) {
+    this.#engine = engine
+    this.#servers = servers
+    this.hosts = servers.map(({ host, clientPort }) => hostPortText({ host, port: clientPort })).join(',')
+    this.bootMs = run.bootMs
+    this.folder = run.folder
+    this.tls = run.tls
+    this.sasl = run.sasl?.login ?? null
+    this.saslFiles = run.sasl?.files ?? null
+    this.control = run.control
+    this.#onStopping = run.onStopping
+    this.#onStopped = run.onStopped
+  }
+
+  get kind(): 'builtin' | 'apache' {
+    return this.#engine.kind
+  }
+
+  get software(): readonly Software[] {
+    return this.#engine.software
+  }
+
+  servers(): Promise<readonly LocalRunningServer[]> {
+    return Promise.all(this.#servers.map((server) => this.#describe(server)))
+  }
+
+  async events(): Promise<readonly ServerEvent[]> {
+    const perServer = this.#servers.map(async ({ paths }) => {
+      return serverEvents(paths.id, await this.#engine.eventsOf(paths))
+    })
+    return sortedByTime((await Promise.all(perServer)).flat())
+  }
+
+  async counters(): Promise<ServerCounters> {
+    return countersById(await this.control.ask('mntr', LOCAL_ASK_TIMEOUT_MS))
+  }
+
+  async logs(): Promise<ReadonlyMap<number, string>> {
+    const texts = this.#servers.map(async ({ paths }) => {
+      const text = await readFile(paths.output, 'utf8').catch(() => '') // already removed
+      return [paths.id, text] as const
+    })
+    return new Map(await Promise.all(texts))
+  }
+
+  usage(): Promise<ReadonlyMap<number, ServerUse>> {
+    const hasJvm = this.kind === 'apache'
+    const perServer = this.#servers.map((server) => {
+      const pid = pidOf(server)
+      const compiledMs = hasJvm ? compilationMs(pid) : null
+      return [
+        server.paths.id,
+        { pid, ...processTotals(pid), memoryBytes: memoryBytesOf(pid), compilationMs: compiledMs },
+      ] as const
+    })
+    return Promise.resolve(new Map(perServer))
+  }
+
+  async changeSettings(settings: readonly ConfigLine[]): Promise<void> {
+    await Promise.all(
+      this.#servers.map(async ({ process: server }) => {
+        await server.change?.(settings)
+      }),
+    )
+  }
+
+  stop(): Promise<void> {
+    this.#stopped ??= this.#stop()
+    return this.#stopped
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.stop()
+  }
+
+  async #stop(): Promise<void> {
+    this.#onStopping()
+    await Promise.all(this.#servers.map((server) => stopServer(server, this.tls)))
+    await this.#engine.close()
+    this.#onStopped()
+  }
+
+  async #describe(server: LocalServer): Promise<LocalRunningServer> {
+    const { paths, host, clientPort, adminPort, gatewayPort } = server
+    const address = { host, port: clientPort }
+    return {
+      id: paths.id,
+      pid: pidOf(server),
+      role: await askRole(address, LOCAL_ASK_TIMEOUT_MS, this.tls?.client ?? null),
+      host,
+      clientPort,
+      adminPort,
+      gatewayPort,
+      dataDir: paths.dataDir,
+      config: paths.config,
+      restartCommand: this.#engine.restartCommand(server),
+    }
+  }
+}
+
+/** A killed server may have been restarted manually. The server's pid file then contains the new pid. */
+function pidOf(server: LocalServer): number {
+  if (server.process.isAlive) return server.process.pid
+  return readPidFile(server.paths.dataDir) ?? server.process.pid
+}
+
+async function stopServer(server: LocalServer, tls: EnsembleTls | null): Promise<void> {
+  if (server.process.isAlive) {
+    await server.process.stop(STOP_DEADLINE_MS)
+    return
+  }
+  // A manually restarted server uses folders that are about to be removed, so it must stop as well.
+  const pid = readPidFile(server.paths.dataDir)
+  if (pid === null || !(await isListening(server, tls)) || !signal(pid, 'SIGTERM')) return
+  const deadlineMs = performance.now() + STOP_DEADLINE_MS
+  while (signal(pid, 0)) {
+    if (performance.now() > deadlineMs) {
+      signal(pid, 'SIGKILL')
+      return
+    }
+    await new Promise((resolve) => setTimeout(resolve, POLL_MS))
+  }
+}
+
+/**
+ * @returns whether a server listens on the client port. It need not serve clients: the others are stopping, and without
+ * a leader none does
+ */
+async function isListening(server: LocalServer, tls: EnsembleTls | null): Promise<boolean> {
+  try {
+    const address = { host: server.host, port: server.clientPort }
+    return (await askServer(address, 'srvr', LOCAL_ASK_TIMEOUT_MS, tls?.client ?? null)) !== ''
+  } catch (error) {
+    if (error instanceof ZktuneError) return error.code === 'Timeout'
+    throw error
+  }
+}
+
+/** @returns false when the process does not exist or belongs to another user */
+function signal(pid: number, name: NodeJS.Signals | 0): boolean {
+  try {
+    process.kill(pid, name)
+    return true
+  } catch {
+    return false
+  }
+}

@@ -1,0 +1,80 @@
+import { readFileSync } from 'node:fs'
+import { createRequire } from 'node:module'
+import { fileURLToPath, pathToFileURL } from 'node:url'
+import type { ServerRole } from '../../engine/process/server-message.ts'
+import type { ServerPaths } from './run-folders.ts'
+import type { ConfigLine } from './server-config.ts'
+import { ZktuneError } from '../../base/kernel/errors.ts'
+
+const TAIL_LINES = 12
+
+/** How a server process ended: with an exit code or by a signal. */
+export interface Exit {
+  readonly code: number | null
+  readonly signal: NodeJS.Signals | null
+}
+
+/** One server of a local ensemble. The process ends with zktune. */
+export interface ServerProcess {
+  readonly id: number
+  readonly pid: number
+  /** Role of the server when it first served clients. Rejects with a ZktuneError when the process ended earlier. */
+  readonly serving: Promise<ServerRole>
+  readonly exited: Promise<Exit>
+  readonly isAlive: boolean
+  /** Asks the process to stop, and kills it after `deadlineMs`. */
+  stop(deadlineMs: number): Promise<void>
+  killNow(): void
+  /**
+   * Changes settings of the running server. Absent: this is not possible.
+   * @throws ZktuneError ServerFailed when the server refuses
+   */
+  change?(settings: readonly ConfigLine[]): Promise<void>
+}
+
+/** @returns Node arguments that run a script of zktune: directly when built, through tsx when run from source */
+export function nodeArguments(entry: URL): string[] {
+  const script = fileURLToPath(entry)
+  if (!script.endsWith('.ts')) return [script]
+  // Full path, because Node would search for `--import tsx` relative to the working directory.
+  const tsx = createRequire(import.meta.url).resolve('tsx')
+  return ['--import', pathToFileURL(tsx).href, script]
+}
+
+/** @returns the last lines of a server's output for error messages; empty when there is none */
+export function tailOf(path: string): string {
+  let text: string
+  try {
+    text = readFileSync(path, 'utf8')
+  } catch {
+    return ''
+  }
+  return lastLines(text)
+}
+
+export function lastLines(text: string): string {
+  return text.trimEnd().split('\n').slice(-TAIL_LINES).join('\n')
+}
+
+export function exitText({ code, signal }: Exit): string {
+  return signal ?? `exit code ${code}`
+}
+
+/** @param how for example `exit code 1` or `SIGKILL` */
+export function endedEarly(paths: ServerPaths, how: string): ZktuneError {
+  const tail = tailOf(paths.output)
+  return new ZktuneError('ServerFailed', {
+    where: `server ${paths.id}`,
+    what: `the server ended during startup with ${how}${tail === '' ? ' and without output' : `; last output:\n${tail}\n`}`,
+    mend: `Check its configuration ${paths.config}. Use --keep to keep the folders of the run.`,
+  })
+}
+
+/** @param program that the operating system could not start */
+export function notStarted(paths: ServerPaths, program: string): ZktuneError {
+  return new ZktuneError('ServerFailed', {
+    where: `server ${paths.id}`,
+    what: `cannot start ${program}`,
+    mend: 'Check the limits on processes and open files (ulimit -a).',
+  })
+}

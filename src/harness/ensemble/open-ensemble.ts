@@ -1,0 +1,29 @@
+import type { Plan } from '../../config/profile/plan.ts'
+import { apacheEngine } from './apache/apache-engine.ts'
+import type { Ensemble } from './ensemble.ts'
+import { RemoteEnsemble } from './remote/remote-ensemble.ts'
+import { startPlannedEnsemble, type RunOptions } from './start-ensemble.ts'
+
+/**
+ * Checks that the software for the plan's engine is installed and runs. Useful before other work that precedes the
+ * start.
+ * @throws ZktuneError see `apacheEngine`
+ */
+export async function requireEngine({ apache }: Plan): Promise<void> {
+  if (apache !== null) await apacheEngine({ ...apache, environment: process.env })
+}
+
+/**
+ * Starts the ensemble of a plan, or connects to a remote one.
+ * @throws ZktuneError see `startEnsemble`; for a remote ensemble, see `RemoteEnsemble.connect`
+ */
+export async function openEnsemble(plan: Plan, options: RunOptions = {}): Promise<Ensemble> {
+  if (plan.remote === null) return await startPlannedEnsemble(plan, options)
+  const { signal, onLeftBehind } = options
+  return await RemoteEnsemble.connect(plan.remote, {
+    chroot: plan.remote.chroot,
+    provesUser: plan.clients.auth === 'digest',
+    ...(signal === undefined ? {} : { signal }),
+    ...(onLeftBehind === undefined ? {} : { onLeftBehind }),
+  })
+}

@@ -1,0 +1,213 @@
+import { get } from 'node:http'
+import { endpointText, parseConnectString, type Endpoint } from '../../../protocol/client/connect-string.ts'
+import type { TlsClientOptions } from '../../../base/kernel/ports.ts'
+import { ZktuneError } from '../../../base/kernel/errors.ts'
+import { askServer, parseRole } from '../four-letter-word.ts'
+import type { ServerRole } from '../../../engine/process/server-message.ts'
+import { readBasicCounters, readCounters, type Counters } from '../server-figures.ts'
+
+/** What a remote server reports about itself. */
+export interface ServerReport {
+  /** As in the connect string: `zk1:2181`. */
+  readonly endpoint: string
+  readonly host: string
+  readonly port: number
+  readonly role: ServerRole
+  /** For example `3.8.0`; null when not reported. */
+  readonly version: string | null
+  /** Id from the server's myid; null when not reported, or for a standalone server without myid. */
+  readonly id: number | null
+  /** Settings from `conf` or the AdminServer, by key; null when neither reports them. */
+  readonly settings: ReadonlyMap<string, string> | null
+  /** Source of the settings. */
+  readonly settingsFrom: 'conf' | 'AdminServer' | null
+  /** Lines of the server list, as in zoo.cfg; empty when not reported or standalone. */
+  readonly members: readonly string[]
+  /** JVM properties that begin with `zookeeper.`, from the AdminServer; null when not reported. */
+  readonly properties: ReadonlyMap<string, string> | null
+  /** From `mntr`, the AdminServer or the Prometheus metrics; null when the server offers none of them. */
+  readonly counters: Counters | null
+  /** The few counters that `srvr` reports; empty when the server does not answer it. */
+  readonly basicCounters: Counters
+  /** True when the AdminServer answered. */
+  readonly hasAdminServer: boolean
+  /** Why information is missing, in sentences. */
+  readonly notes: readonly string[]
+}
+
+export interface AskOptions {
+  readonly tls: TlsClientOptions | null
+  readonly timeoutMs: number
+  /** Port of every server's AdminServer; null: do not query it. */
+  readonly adminPort: number | null
+  /** Port of every server's Prometheus metrics, for servers that allow neither mntr nor an AdminServer; null or absent: none. */
+  readonly metricsPort?: number | null
+}
+
+const ADMIN_ANSWER_MAX = 4 * 1024 * 1024
+const NOT_ALLOWED = 'is not executed because it is not in the whitelist'
+
+/**
+ * Queries all servers of a connect string, see `reportOf`.
+ * @throws ZktuneError BadConfigValue for an invalid connect string
+ */
+export function reportsOf(connect: string, options: AskOptions): Promise<readonly ServerReport[]> {
+  return Promise.all(parseConnectString(connect).hosts.map((endpoint) => reportOf(endpoint, options)))
+}
+
+/** Queries everything that a server reports without a session. Never rejects because of the server. */
+export async function reportOf(endpoint: Endpoint, options: AskOptions): Promise<ServerReport> {
+  const { tls, timeoutMs, adminPort } = options
+  const notes: string[] = []
+  const ask = async (word: string): Promise<string> => {
+    try {
+      const answer = await askServer(endpoint, word, timeoutMs, tls)
+      if (!answer.includes(NOT_ALLOWED)) return answer
+      notes.push(`${word} is not allowed by 4lw.commands.whitelist.`)
+    } catch (error) {
+      if (!(error instanceof ZktuneError)) throw error
+      if (word === 'srvr') notes.push(`Not reachable: ${error.what}.`)
+    }
+    return ''
+  }
+  const srvr = await ask('srvr')
+  const isReachable = srvr !== ''
+  const [conf, mntr] = isReachable ? await Promise.all([ask('conf'), ask('mntr')]) : ['', '']
+  const adminOf = (command: string): Promise<AdminAnswer | null> =>
+    adminPort === null ? Promise.resolve(null) : askAdmin(endpoint.host, adminPort, command, timeoutMs)
+  const [configuration, system] = await Promise.all([adminOf('configuration'), adminOf('system_properties')])
+
+  const told = readConf(conf)
+  const settings = told.settings.size > 0 ? told.settings : settingsOfAdmin(configuration)
+  if (isReachable && settings === null && adminPort !== null) {
+    notes.push(`No AdminServer at ${endpoint.host}:${adminPort}. Use --admin-port for another port.`)
+  }
+  const id = Number(settings?.get('serverId') ?? Number.NaN)
+  return {
+    endpoint: endpointText(endpoint),
+    host: endpoint.host,
+    port: endpoint.port,
+    role: parseRole(srvr),
+    version: /^Zookeeper version: ([^,\s]+?)(?:--?[0-9a-f]{40}|-\$\{.*?\})?(?:,|\s)/m.exec(srvr)?.[1] ?? null,
+    id: Number.isInteger(id) ? id : null,
+    settings,
+    settingsFrom: settings === null ? null : told.settings.size > 0 ? 'conf' : 'AdminServer',
+    members: told.members,
+    properties: propertiesOfAdmin(system),
+    counters: mntr === '' ? await countersByHttp(endpoint.host, options) : readCounters(mntr),
+    basicCounters: readBasicCounters(srvr),
+    hasAdminServer: configuration !== null || system !== null,
+    notes,
+  }
+}
+
+/**
+ * The counters only, for a second reading.
+ *
+ * @returns null for a server that offers none
+ * @throws ZktuneError BadConfigValue for an invalid connect string
+ */
+export function countersAt(connect: string, options: AskOptions): Promise<readonly (Counters | null)[]> {
+  return Promise.all(parseConnectString(connect).hosts.map((endpoint) => countersOf(endpoint, options)))
+}
+
+async function countersOf(endpoint: Endpoint, options: AskOptions): Promise<Counters | null> {
+  const answer = await askServer(endpoint, 'mntr', options.timeoutMs, options.tls).catch(() => '')
+  const counters = readCounters(answer)
+  return counters.size > 0 ? counters : await countersByHttp(endpoint.host, options)
+}
+
+/** Servers have the same counters in `mntr`, in the command `monitor` of the AdminServer, and as Prometheus metrics. */
+async function countersByHttp(
+  host: string,
+  { adminPort, metricsPort = null, timeoutMs }: AskOptions,
+): Promise<Counters | null> {
+  const monitor = adminPort === null ? null : await askAdmin(host, adminPort, 'monitor', timeoutMs)
+  if (monitor !== null) {
+    const entries = Object.entries(monitor).filter(
+      ([, value]) => typeof value === 'number' || typeof value === 'string',
+    )
+    return new Map(entries.map(([key, value]) => [key, String(value)] as const))
+  }
+  const metrics = metricsPort === null ? '' : await textAt({ host, port: metricsPort, path: '/metrics' }, timeoutMs)
+  const counters = readMetrics(metrics)
+  return counters.has('znode_count') ? counters : null
+}
+
+/** @param answer metrics in the text format of Prometheus. Those with labels, such as quantiles, are left out */
+export function readMetrics(answer: string): Counters {
+  const lines = answer.split('\n').map((line) => /^([A-Za-z_]\w*) ([\d.eE+-]+)$/.exec(line.trim()))
+  return new Map(lines.flatMap((match) => (match === null ? [] : [[match[1] ?? '', match[2] ?? ''] as const])))
+}
+
+/** @param answer to `conf`: `key=value` lines, then `membership: ` and the server list */
+export function readConf(answer: string): {
+  readonly settings: ReadonlyMap<string, string>
+  readonly members: readonly string[]
+} {
+  const [own = '', members = ''] = answer.split(/^membership: *$/m)
+  const lines = own.split('\n').map((line) => /^([\w.]+)=(.*)$/.exec(line))
+  return {
+    settings: new Map(lines.flatMap((match) => (match === null ? [] : [[match[1] ?? '', (match[2] ?? '').trim()]]))),
+    members: members
+      .split('\n')
+      .map((line) => line.trim())
+      .filter((line) => /^(server|group|weight)\.\d+=/.test(line)),
+  }
+}
+
+type AdminAnswer = Readonly<Record<string, unknown>>
+
+/** @returns null when no AdminServer answers, or when it does not support the command */
+async function askAdmin(host: string, port: number, command: string, timeoutMs: number): Promise<AdminAnswer | null> {
+  return asAnswer(await textAt({ host, port, path: `/commands/${command}` }, timeoutMs), command)
+}
+
+/** @returns '' without an answer */
+function textAt(
+  at: { readonly host: string; readonly port: number; readonly path: string },
+  timeoutMs: number,
+): Promise<string> {
+  return new Promise((resolve) => {
+    const request = get({ ...at, timeout: timeoutMs }, (response) => {
+      const chunks: Buffer[] = []
+      let size = 0
+      response.on('data', (chunk: Buffer) => {
+        size += chunk.length
+        if (size > ADMIN_ANSWER_MAX) response.destroy()
+        else chunks.push(chunk)
+      })
+      response.once('error', () => resolve(''))
+      response.once('close', () => resolve(Buffer.concat(chunks).toString()))
+    })
+    request.once('timeout', () => request.destroy())
+    request.once('error', () => resolve(''))
+  })
+}
+
+function asAnswer(text: string, command: string): AdminAnswer | null {
+  try {
+    const answer: unknown = JSON.parse(text)
+    const isOne = typeof answer === 'object' && answer !== null && 'command' in answer && answer.command === command
+    return isOne ? answer : null
+  } catch {
+    return null // another program answers on this port
+  }
+}
+
+/** The AdminServer reports `tick_time` where `conf` has `tickTime`. */
+function settingsOfAdmin(answer: AdminAnswer | null): ReadonlyMap<string, string> | null {
+  if (answer === null) return null
+  const entries = Object.entries(answer).flatMap(([key, value]) => {
+    const isSetting = key !== 'command' && key !== 'error' && (typeof value === 'string' || typeof value === 'number')
+    const name = key.replaceAll(/_(\w)/g, (_, letter: string) => letter.toUpperCase())
+    return isSetting ? [[name, String(value)] as const] : []
+  })
+  return entries.length === 0 ? null : new Map(entries)
+}
+
+function propertiesOfAdmin(answer: AdminAnswer | null): ReadonlyMap<string, string> | null {
+  if (answer === null) return null
+  const known = Object.entries(answer).filter(([key]) => key.startsWith('zookeeper.') || key === 'jute.maxbuffer')
+  return new Map(known.flatMap(([key, value]) => (typeof value === 'string' ? [[key, value] as const] : [])))
+}

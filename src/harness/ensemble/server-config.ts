@@ -1,0 +1,141 @@
+import type { EnsembleTls, PeerStores, RunCertificates } from './run-certificates.ts'
+import type { ServerPaths } from './run-folders.ts'
+import { propertyLine } from '../../config/zoocfg/properties.ts'
+import { serverLineText } from '../../config/zoocfg/server-line.ts'
+
+export const LOOPBACK = '127.0.0.1'
+
+/** Ports of one server. The built-in engine uses only `peer` for its peers; zoo.cfg requires both. */
+export interface ServerPorts {
+  /** Address on which the server listens for clients and other servers. Absent: the loopback address. */
+  readonly host?: string
+  readonly client: number
+  readonly peer: number
+  readonly election: number
+  /** Always on the loopback address. */
+  readonly admin: number
+  /** Null without a REST gateway. */
+  readonly gateway: number | null
+}
+
+export interface ConfigLine {
+  readonly key: string
+  readonly value: string
+}
+
+/** Keys that zktune sets for each server, overriding the settings of the run. */
+const OWN_KEYS: ReadonlySet<string> = new Set(['admin.enableServer', 'admin.serverAddress', 'admin.serverPort'])
+const GATEWAY_KEY = 'zktune.gatewayPort'
+/** Settings for ports that servers on one machine cannot share. */
+const PORT_KEYS: ReadonlySet<string> = new Set(['metricsProvider.httpPort', 'metricsProvider.httpsPort', GATEWAY_KEY])
+
+const NO_CERTIFICATES = { clients: null, peers: null }
+
+/** The servers of one ensemble. */
+export interface EnsembleServers {
+  /** Ports of all servers, by id from 1. */
+  readonly ports: readonly ServerPorts[]
+  /** Number of voters. They have the lowest ids; the other servers are observers. */
+  readonly voters: number
+}
+
+/**
+ * Creates the zoo.cfg of one server: the shared settings, its own folders and ports, and the members. A single server
+ * gets no `server.N` lines and runs standalone.
+ * @param certificates if it contains certificates for clients, the server has only a TLS port for them
+ */
+export function serverConfig(
+  paths: ServerPaths,
+  { ports, voters }: EnsembleServers,
+  settings: readonly ConfigLine[],
+  certificates: Pick<RunCertificates, 'clients' | 'peers'> = NO_CERTIFICATES,
+): string {
+  const { clients: tls, peers } = certificates
+  const own = ports[paths.id - 1]
+  if (own === undefined) throw new RangeError(`server ${paths.id} has no ports`)
+  const lines: ConfigLine[] = [
+    ...settings
+      .filter(({ key }) => !OWN_KEYS.has(key) && !(key === GATEWAY_KEY && own.gateway !== null))
+      .map((setting) => spread(setting, paths.id - 1)),
+    { key: 'dataDir', value: paths.dataDir },
+    ...(paths.dataLogDir === null ? [] : [{ key: 'dataLogDir', value: paths.dataLogDir }]),
+    ...clientLines(own, tls),
+    ...peerTlsLines(peers),
+    ...(hasAdminServer(settings) ? adminLines(own.admin) : [{ key: 'admin.enableServer', value: 'false' }]),
+    ...(own.gateway === null ? [] : [{ key: GATEWAY_KEY, value: String(own.gateway) }]),
+    ...(ports.length === 1 ? [] : ports.map((peer, index) => memberLine(peer, index, voters, tls === null))),
+  ]
+  return lines.map(({ key, value }) => `${propertyLine(key, value)}\n`).join('')
+}
+
+/** Each server of a local ensemble has an AdminServer on its own port, unless the settings disable it. */
+export function hasAdminServer(settings: readonly ConfigLine[]): boolean {
+  const setting = settings.findLast(({ key }) => key === 'admin.enableServer')
+  return setting === undefined || setting.value.trim().toLowerCase() === 'true'
+}
+
+function adminLines(port: number): ConfigLine[] {
+  return [
+    { key: 'admin.enableServer', value: 'true' },
+    { key: 'admin.serverAddress', value: LOOPBACK },
+    { key: 'admin.serverPort', value: String(port) },
+  ]
+}
+
+/** The first server gets the configured port, the others the ports after it. */
+function spread({ key, value }: ConfigLine, index: number): ConfigLine {
+  const isPort = PORT_KEYS.has(key) && /^[1-9]\d*$/.test(value.trim())
+  return { key, value: isPort ? String(Number(value) + index) : value }
+}
+
+/** @param hasClientPort adds the client address, which clients read from `/zookeeper/config`; Apache 3.9 has none for TLS */
+function memberLine(ports: ServerPorts, index: number, voters: number, hasClientPort: boolean): ConfigLine {
+  const { host = LOOPBACK, peer, election, client } = ports
+  const value = serverLineText({
+    endpoints: [{ host, quorumPort: peer, electionPort: election }],
+    role: index < voters ? 'participant' : 'observer',
+    client: hasClientPort ? { host, port: client } : null,
+    secureClient: null,
+  })
+  return { key: `server.${index + 1}`, value }
+}
+
+/** Whether the settings enable TLS between servers, or allow it (`portUnification`). */
+export function hasPeerTls(settings: readonly ConfigLine[]): boolean {
+  return connectsWithTls(settings) || isTrue(settings, 'portUnification')
+}
+
+/** Whether servers connect to each other with TLS. */
+export function connectsWithTls(settings: readonly ConfigLine[]): boolean {
+  return isTrue(settings, 'sslQuorum')
+}
+
+function isTrue(settings: readonly ConfigLine[], name: string): boolean {
+  const setting = settings.findLast(({ key }) => key === name)
+  return setting?.value.trim().toLowerCase() === 'true'
+}
+
+function peerTlsLines(stores: PeerStores | null): readonly ConfigLine[] {
+  if (stores === null) return []
+  return [
+    { key: 'ssl.quorum.keyStore.location', value: stores.keyStore },
+    { key: 'ssl.quorum.trustStore.location', value: stores.trustStore },
+  ]
+}
+
+/** The TLS lines also work for Apache ZooKeeper, which requires Netty for TLS. */
+function clientLines({ host = LOOPBACK, client }: ServerPorts, tls: EnsembleTls | null): readonly ConfigLine[] {
+  if (tls === null) {
+    return [
+      { key: 'clientPort', value: String(client) },
+      { key: 'clientPortAddress', value: host },
+    ]
+  }
+  return [
+    { key: 'secureClientPort', value: String(client) },
+    { key: 'secureClientPortAddress', value: host },
+    { key: 'serverCnxnFactory', value: 'org.apache.zookeeper.server.NettyServerCnxnFactory' },
+    { key: 'ssl.keyStore.location', value: tls.server.keyStore },
+    { key: 'ssl.trustStore.location', value: tls.server.trustStore },
+  ]
+}

@@ -1,0 +1,165 @@
+import { rmSync } from 'node:fs'
+import { connect } from 'node:net'
+import { dirname, join } from 'node:path'
+import { setTimeout as delay } from 'node:timers/promises'
+import { ZktuneError } from '../../base/kernel/errors.ts'
+import type { TlsClientOptions } from '../../base/kernel/ports.ts'
+import { allServing, type WaitOptions } from './all-serving.ts'
+import { DiskFiller } from './disk-filler.ts'
+import type { DiskDisturbance, ServerControl, ServerReturn } from './ensemble.ts'
+import { askServer } from './four-letter-word.ts'
+import type { LinkRelays } from './link-relay.ts'
+import type { LocalServer } from './local-server.ts'
+import type { ServerProcess } from './local-process.ts'
+import { PausedProcess } from './paused-process.ts'
+import { SlowSyncs } from './slow-syncs.ts'
+
+const STOP_DEADLINE_MS = 5_000
+const LISTEN_POLL_MS = 5
+
+/** How to start the servers of an ensemble. */
+export interface StartOptions {
+  /** Subfolder of dataDir with the engine's data. */
+  readonly dataFolder: string
+  /** Null without TLS. */
+  readonly tls: TlsClientOptions | null
+  readonly relays: LinkRelays
+  readonly launch: (server: LocalServer) => ServerProcess
+  /** Called when a process was replaced. */
+  readonly onStarted: () => void
+}
+
+/** Stops and options the servers of a local ensemble. Each keeps its folders, ports and configuration. */
+export class LocalServerControl implements ServerControl {
+  readonly #servers: readonly LocalServer[]
+  readonly #options: StartOptions
+  readonly #stopRequested = new Set<ServerProcess>()
+  readonly #pauses = new Map<number, PausedProcess>()
+
+  constructor(servers: readonly LocalServer[], options: StartOptions) {
+    this.#servers = servers
+    this.#options = options
+  }
+
+  /** @returns whether `stop` was called for this process */
+  wasStopRequested(server: ServerProcess): boolean {
+    return this.#stopRequested.has(server)
+  }
+
+  async stop(id: number): Promise<void> {
+    const { process: server } = this.#serverOf(id)
+    this.#stopRequested.add(server)
+    await server.stop(STOP_DEADLINE_MS)
+  }
+
+  async kill(id: number): Promise<void> {
+    const { process: server } = this.#serverOf(id)
+    this.#stopRequested.add(server)
+    server.killNow()
+    await server.exited
+  }
+
+  isRunning(id: number): Promise<boolean> {
+    return Promise.resolve(this.#serverOf(id).process.isAlive)
+  }
+
+  async ask(word: string, timeoutMs: number): Promise<ReadonlyMap<number, string>> {
+    const answers = this.#servers.map(async ({ paths, host, clientPort }) => {
+      const answer = await askServer({ host, port: clientPort }, word, timeoutMs, this.#options.tls).catch(() => '')
+      return [paths.id, answer] as const
+    })
+    return new Map(await Promise.all(answers))
+  }
+
+  allowExit(id: number): void {
+    this.#stopRequested.add(this.#serverOf(id).process)
+  }
+
+  pause(id: number): Promise<void> {
+    const { process: server } = this.#serverOf(id)
+    if (server.isAlive && !this.#pauses.has(id)) this.#pauses.set(id, new PausedProcess(server.pid))
+    return Promise.resolve()
+  }
+
+  resume(id: number): Promise<void> {
+    this.#pauses.get(id)?.end()
+    this.#pauses.delete(id)
+    return Promise.resolve()
+  }
+
+  async slowDisk(id: number, delayMs: number): Promise<DiskDisturbance> {
+    return await SlowSyncs.begin(this.#serverOf(id).process.pid, delayMs)
+  }
+
+  async fillDisk(id: number): Promise<DiskDisturbance> {
+    const { dataDir, dataLogDir } = this.#serverOf(id).paths
+    return await DiskFiller.begin(dirname(dataLogDir ?? dataDir))
+  }
+
+  disturbLink(one: number, other: number, delayMs: number): () => void {
+    const link = this.#options.relays.linkBetween(one, other)
+    if (link === null) throw new RangeError(`there is no relay between the servers ${one} and ${other}`)
+    return link.disturb(delayMs)
+  }
+
+  loseData(id: number): Promise<void> {
+    const { paths } = this.#stopped(id)
+    const folders = [paths.dataDir, ...(paths.dataLogDir === null ? [] : [paths.dataLogDir])]
+    // The server gets no file `initialize`, so it must not vote before it has received the data, see
+    // `RunFolders.write`.
+    for (const folder of folders) rmSync(join(folder, this.#options.dataFolder), { recursive: true, force: true })
+    return Promise.resolve()
+  }
+
+  async start(id: number, patience: WaitOptions): Promise<ServerReturn> {
+    const server = this.#stopped(id)
+    const { launch, onStarted, tls } = this.#options
+    const startMs = performance.now()
+    server.process = launch(server)
+    onStarted()
+    const listening = listeningMs(server)
+    await allServing([server], tls, patience)
+    const endMs = performance.now()
+    const listenedMs = Math.min(endMs, (await listening) ?? endMs)
+    return { startMs: listenedMs - startMs, syncMs: endMs - listenedMs }
+  }
+
+  #serverOf(id: number): LocalServer {
+    const server = this.#servers.find(({ paths }) => paths.id === id)
+    if (server === undefined) throw new RangeError(`there is no server ${id}`)
+    return server
+  }
+
+  #stopped(id: number): LocalServer {
+    const server = this.#serverOf(id)
+    if (!server.process.isAlive) return server
+    throw new ZktuneError('UsageConflict', {
+      where: `server ${id}`,
+      what: 'the server is running',
+      mend: 'Stop the server first.',
+    })
+  }
+}
+
+/**
+ * @returns when the client port accepted the first connection, by `performance.now()`; null when the process ended
+ * earlier
+ */
+async function listeningMs({ host, clientPort, process: server }: LocalServer): Promise<number | null> {
+  while (server.isAlive) {
+    if (await acceptsConnections(host, clientPort)) return performance.now()
+    await delay(LISTEN_POLL_MS)
+  }
+  return null
+}
+
+function acceptsConnections(host: string, port: number): Promise<boolean> {
+  return new Promise((resolve) => {
+    const socket = connect({ host, port })
+    socket.once('connect', () => {
+      socket.destroy()
+      resolve(true)
+    })
+    socket.once('error', () => resolve(false))
+  })
+}

@@ -1,0 +1,419 @@
+import { allServing, interrupted } from './all-serving.ts'
+import { apacheEngine } from './apache/apache-engine.ts'
+import { LocalEnsemble } from './local-ensemble.ts'
+import type { LocalServer } from './local-server.ts'
+import { builtinEngine, type LocalEngine } from './local-engine.ts'
+import { ensembleForm } from './ensemble-form.ts'
+import { RunFolders, type ServerPaths } from './run-folders.ts'
+import {
+  makeRunCertificates,
+  writeRunCertificates,
+  type EnsembleTlsMode,
+  type IssuedCertificates,
+  type RunCertificates,
+} from './run-certificates.ts'
+import { hasQuorumSasl, makeRunUsers, withRunUsers, type EnsembleSasl } from './run-users.ts'
+import { LocalServerControl } from './server-control.ts'
+import { choosePorts, portsOf } from './server-ports.ts'
+import {
+  connectsWithTls,
+  hasAdminServer,
+  hasPeerTls,
+  LOOPBACK,
+  serverConfig,
+  type ServerPorts,
+  type ConfigLine,
+} from './server-config.ts'
+import type { Exit, ServerProcess } from './local-process.ts'
+import { ZktuneError } from '../../base/kernel/errors.ts'
+import type { Plan, PlannedLink } from '../../config/profile/plan.ts'
+import type { PlannedJvm } from '../../config/profile/planned-jvm.ts'
+import { LinkRelays } from './link-relay.ts'
+
+const READY_TIMEOUT_MS = 30_000
+/**
+ * A server of Apache ZooKeeper that misses the first election, as TLS makes more likely, waits for initLimit (20 s)
+ * before the next one.
+ */
+const APACHE_READY_TIMEOUT_MS = 60_000
+/** Another program may take a port after it was released and before the server listens on it. */
+const PORT_ATTEMPTS = 5
+const SERVERS_MAX = 254
+
+/**
+ * Settings of ZooKeeper's sample file, with all four-letter words allowed, because the servers listen only on
+ * 127.0.0.1.
+ */
+const DEFAULT_SETTINGS: readonly ConfigLine[] = [
+  { key: 'tickTime', value: '2000' },
+  { key: 'initLimit', value: '10' },
+  { key: 'syncLimit', value: '5' },
+  { key: '4lw.commands.whitelist', value: '*' },
+]
+
+export interface EnsembleOptions {
+  /**
+   * `builtin` (servers that come with zktune) or `apache` (Apache ZooKeeper, installed on this machine). Default
+   * `builtin`.
+   */
+  readonly engine?: 'builtin' | 'apache'
+  /** Installation folder of Apache ZooKeeper. Default: ZOOKEEPER_HOME, then the usual locations. */
+  readonly zookeeperHome?: string | null
+  /** Heap of each Apache server's JVM in bytes. Default: at most 1,000 MiB, as with zkServer.sh. */
+  readonly heapBytes?: number | null
+  /** Options of each Apache server's JVM, such as its garbage collector. Default: the JVM chooses. */
+  readonly jvm?: PlannedJvm | undefined
+  /** Allows `changeSettings` for the settings of `isLive`; only for Apache. Default false. */
+  readonly isChangeable?: boolean
+  /** Number of voting servers; 1 starts a standalone server. Default 3. */
+  readonly replicas?: number
+  /** Number of additional non-voting servers. Default 0. */
+  readonly observers?: number
+  /** zoo.cfg settings for every server. The ensemble itself sets ports, folders and members. */
+  readonly settings?: Readonly<Record<string, string>>
+  /**
+   * `server`: clients must use TLS, with certificates created for this run. `mutual`: the servers also require client
+   * certificates. Default `none`.
+   */
+  readonly tls?: 'none' | EnsembleTlsMode
+  /**
+   * Creates a SASL user for this run: `connect(ensemble.hosts, { sasl: ensemble.sasl })` logs in. Add the setting
+   * `sessionRequireClientSASLAuth=true` to refuse other clients. Default false.
+   */
+  readonly sasl?: boolean
+  /** Cancels the start. Has no effect on a running ensemble. */
+  readonly signal?: AbortSignal
+  /** Keeps the temporary folders after the ensemble has stopped. Default false. */
+  readonly keep?: boolean
+  /** A permanent folder: an ensemble that is started on it again has its earlier data. Null: a temporary folder. */
+  readonly folder?: string | null
+  /**
+   * Existing folders, for example on other disks, in which the run creates subfolders for data and logs. Null: with the
+   * other files.
+   */
+  readonly dataParent?: string | null
+  readonly logParent?: string | null
+  /** Simulated network links between pairs of servers. Default: none. */
+  readonly links?: readonly PlannedLink[]
+  /** Sends all data between servers through relays, so that faults can delay or stop it. Costs some speed. Default false. */
+  readonly hasRelays?: boolean
+  /** Seed of the random numbers for jitter and losses of the links. Default 0. */
+  readonly seed?: number
+  /** Stores each transaction log in a folder of its own, next to the data unless `logParent` is set. Default false. */
+  readonly splitsLog?: boolean
+  /** Gives each server a REST gateway on a free port; only for the built-in engine. Default false. */
+  readonly hasGateway?: boolean
+  /** Client port of the first server. The others use the ports after it. Null: free ports. */
+  readonly firstClientPort?: number | null
+  /** Time limit for the start of all servers, in milliseconds. Default 30,000, and 60,000 for Apache ZooKeeper. */
+  readonly readyTimeoutMs?: number
+  /** Called when a server process ends unexpectedly. The other servers continue, and nothing restarts it. */
+  readonly onServerExit?: (id: number, code: number | null, signal: NodeJS.Signals | null) => void
+}
+
+/**
+ * Starts an ensemble on this machine: one process per server, listening on 127.0.0.1.
+ *
+ *     await using ensemble = await startEnsemble({ replicas: 3 })
+ *     await using client = await connect(ensemble.hosts)
+ *
+ * @throws ZktuneError PortInUse, ServerFailed, Timeout, Interrupted or DiskFailed, or the error with which a server
+ * refused to start
+ */
+export function startEnsemble(options: EnsembleOptions = {}): Promise<LocalEnsemble> {
+  const clientAuth = options.tls === 'server' ? { 'ssl.clientAuth': 'none' } : {}
+  const given = Object.entries({ ...clientAuth, ...options.settings }).map(([key, value]) => ({ key, value }))
+  const settings = [...DEFAULT_SETTINGS.filter(({ key }) => !given.some((setting) => setting.key === key)), ...given]
+  return startWithEngine(options.replicas ?? 3, settings, options)
+}
+
+/** Options of a single run that are not part of its plan. */
+export type RunOptions = Pick<
+  EnsembleOptions,
+  'signal' | 'keep' | 'hasRelays' | 'isChangeable' | 'folder' | 'firstClientPort' | 'readyTimeoutMs' | 'onServerExit'
+> & {
+  /**
+   * Called when the run could not remove its data from a remote ensemble. The results are still valid. Without this
+   * callback the error is thrown.
+   */
+  readonly onLeftBehind?: (error: ZktuneError) => void
+  /** Called when a host with servers cannot be reached any more. Only with `--hosts`. */
+  readonly onHostLost?: (lost: LostHost) => void
+}
+
+export interface LostHost {
+  readonly host: string
+  /** Ids of its servers. */
+  readonly servers: readonly number[]
+  /** For example `it has not answered for 20 s`. */
+  readonly what: string
+}
+
+/** The servers of an ensemble that run on this machine, while others run elsewhere. */
+export interface EnsemblePart {
+  readonly ids: readonly number[]
+  /** Addresses and ports of all servers, by id from 1. */
+  readonly ports: readonly ServerPorts[]
+  /** Null: no server uses TLS. */
+  readonly certificates: IssuedCertificates | null
+  /** Password of the SASL user of the run; null without SASL. */
+  readonly saslPassword: string | null
+}
+
+/**
+ * Starts the ensemble of a plan.
+ * @param part the servers to start; absent: all
+ * @throws ZktuneError see `startEnsemble`
+ */
+export function startPlannedEnsemble(
+  plan: Plan,
+  options: RunOptions = {},
+  part: EnsemblePart | null = null,
+): Promise<LocalEnsemble> {
+  const { observers, links, seed, dataParent, logParent, splitsLog, clients } = plan
+  const all: EnsembleOptions = {
+    ...options,
+    links,
+    seed,
+    engine: plan.apache === null ? 'builtin' : 'apache',
+    zookeeperHome: plan.apache?.zookeeperHome ?? null,
+    heapBytes: plan.apache?.heapBytes ?? null,
+    jvm: plan.apache?.jvm,
+    observers,
+    tls: clients.tls,
+    sasl: clients.auth === 'sasl',
+    hasGateway: plan.workload.shape.via === 'gateway',
+    dataParent,
+    logParent,
+    splitsLog,
+  }
+  return startWithEngine(plan.voters, plan.settings, all, part)
+}
+
+/** Looks for the required software first, so that a missing installation is reported before any folder is created. */
+async function startWithEngine(
+  voters: number,
+  settings: readonly ConfigLine[],
+  options: EnsembleOptions,
+  part: EnsemblePart | null = null,
+): Promise<LocalEnsemble> {
+  const { engine = 'builtin', zookeeperHome = null, heapBytes = null, jvm, isChangeable } = options
+  if (engine === 'builtin') return await startLocalEnsemble(voters, settings, options, builtinEngine(), part)
+  const apache = await apacheEngine({ zookeeperHome, heapBytes, jvm, isChangeable, environment: process.env })
+  return await startLocalEnsemble(voters, settings, options, apache, part)
+}
+
+/** @param voters number of voting servers; 1 without observers starts a standalone server */
+export async function startLocalEnsemble(
+  voters: number,
+  settings: readonly ConfigLine[],
+  options: EnsembleOptions,
+  engine: LocalEngine = builtinEngine(),
+  part: EnsemblePart | null = null,
+): Promise<LocalEnsemble> {
+  const observers = options.observers ?? 0
+  const replicas = voters + observers
+  const isNumber = Number.isInteger(voters) && Number.isInteger(observers) && voters >= 1 && observers >= 0
+  if (!isNumber || replicas > SERVERS_MAX || (voters === 1 && observers > 0)) {
+    throw new ZktuneError('BadConfigValue', {
+      where: 'replicas',
+      what: `an ensemble cannot have ${voters} voters and ${observers} observers`,
+      mend: `Use 1 to ${SERVERS_MAX} servers, typically 3 or 5 voters. Observers require at least two voters.`,
+    })
+  }
+  const folders = await RunFolders.make({
+    replicas,
+    ...(part === null ? {} : { ids: part.ids }),
+    form: ensembleForm(voters, settings),
+    dataParent: options.dataParent ?? null,
+    logParent: options.logParent ?? null,
+    splitsLog: options.splitsLog ?? false,
+    folder: options.folder ?? null,
+    isKept: options.keep ?? false,
+    dataFolder: engine.dataFolder,
+  })
+  const isKept = options.keep === true || !folders.isTemporary
+  const removeFolders = (): void => {
+    if (!isKept) folders.removeNow()
+  }
+  for (let attempt = 1; ; attempt++) {
+    try {
+      return await startOnPorts(folders, voters, settings, options, engine, { isKept, part })
+    } catch (error) {
+      const isPortTaken = error instanceof ZktuneError && error.code === 'PortInUse'
+      const canUseOtherPorts = (options.firstClientPort ?? null) === null && part === null
+      if (isPortTaken && canUseOtherPorts && attempt < PORT_ATTEMPTS) continue
+      await engine.close()
+      removeFolders()
+      throw error
+    }
+  }
+}
+
+async function startOnPorts(
+  folders: RunFolders,
+  voters: number,
+  settings: readonly ConfigLine[],
+  options: EnsembleOptions,
+  engine: LocalEngine,
+  { isKept, part }: { readonly isKept: boolean; readonly part: EnsemblePart | null },
+): Promise<LocalEnsemble> {
+  const certificates = await certificatesFor(folders, settings, options, part)
+  const sasl = needsSasl(settings, options) ? makeRunUsers(folders.run, part?.saslPassword ?? undefined) : null
+  const ports =
+    part?.ports ??
+    (await choosePorts(folders.servers.length, options.firstClientPort ?? null, options.hasGateway ?? false))
+  const planned = options.links ?? []
+  const links = options.hasRelays === true ? linksOfAll(ports.length, planned) : planned
+  const relays = await LinkRelays.start(ports, links, {
+    seed: options.seed ?? 0,
+    peerStores: connectsWithTls(settings) ? (certificates?.peers ?? null) : null,
+  })
+  try {
+    const lines = sasl === null ? settings : withRunUsers(settings, sasl, engine.kind, options.sasl === true)
+    return await startServers(folders, { ports, voters, relays, certificates, sasl }, lines, options, engine, isKept)
+  } catch (error) {
+    relays.close()
+    throw error
+  }
+}
+
+async function certificatesFor(
+  folders: RunFolders,
+  settings: readonly ConfigLine[],
+  { tls = 'none' }: EnsembleOptions,
+  part: EnsemblePart | null,
+): Promise<RunCertificates | null> {
+  if (part !== null) return part.certificates === null ? null : writeRunCertificates(folders.run, part.certificates)
+  const isPeerTls = folders.servers.length > 1 && hasPeerTls(settings)
+  return tls === 'none' && !isPeerTls ? null : await makeRunCertificates(folders.run, tls, isPeerTls)
+}
+
+/** Whether the run has a SASL user, for clients or between servers. */
+export function needsSasl(settings: readonly ConfigLine[], { sasl }: Pick<EnsembleOptions, 'sasl'>): boolean {
+  return sasl === true || hasQuorumSasl(settings)
+}
+
+/** The planned links, and one without delay for each other pair of servers. */
+function linksOfAll(servers: number, planned: readonly PlannedLink[]): readonly PlannedLink[] {
+  const links: PlannedLink[] = []
+  for (let a = 1; a <= servers; a++) {
+    for (let b = a + 1; b <= servers; b++) {
+      const link = planned.find((each) => each.a === a && each.b === b)
+      links.push(link ?? { a, b, delayMs: 0, jitterMs: 0, lossPercent: 0 })
+    }
+  }
+  return links
+}
+
+interface EnsembleNetwork {
+  readonly ports: readonly ServerPorts[]
+  readonly voters: number
+  readonly relays: LinkRelays
+  /** Null without TLS. */
+  readonly certificates: RunCertificates | null
+  /** Null without SASL. */
+  readonly sasl: EnsembleSasl | null
+}
+
+async function startServers(
+  folders: RunFolders,
+  { ports, voters, relays, certificates, sasl }: EnsembleNetwork,
+  settings: readonly ConfigLine[],
+  options: EnsembleOptions,
+  engine: LocalEngine,
+  isKept: boolean,
+): Promise<LocalEnsemble> {
+  const tls = certificates?.clients ?? null
+  const lines = engine.inZooCfg(settings)
+  /** Ports as seen from this server: relay ports where it has links. */
+  const portsSeenFrom = (paths: ServerPaths): readonly ServerPorts[] => {
+    if (!engine.hasRelayPortsInConfig) return ports
+    return ports.map((own, index) => ({ ...own, ...relays.relayPortsOf(paths.id).get(index + 1) }))
+  }
+  folders.write((paths) =>
+    serverConfig(paths, { ports: portsSeenFrom(paths), voters }, lines, certificates ?? undefined),
+  )
+  await engine.prepare()
+  if (options.signal?.aborted === true) throw interrupted()
+
+  const started: LocalServer[] = []
+  // Runs at every exit of this process except SIGKILL. After a SIGKILL the servers detect that their parent is gone.
+  const onProcessExit = (): void => {
+    for (const { process: server } of started) server.killNow()
+    if (!isKept) folders.removeNow()
+  }
+  const launch = (paths: ServerPaths): ServerProcess => {
+    // The first server also removes the folders with secrets if this process ends without doing so.
+    const isFirst = paths === folders.servers[0]
+    const secrets = [certificates, sasl].flatMap((made) => (made === null || !isFirst ? [] : [made.folder]))
+    const orphanRemoves = [...paths.ownFolders, ...secrets]
+    return engine.start({
+      paths,
+      host: portsOf(ports, paths).host ?? LOOPBACK,
+      clientPort: portsOf(ports, paths).client,
+      relayPorts: relays.relayPortsOf(paths.id),
+      tls: tls?.client ?? null,
+      settings,
+      orphanRemoves: isKept ? [] : orphanRemoves,
+    })
+  }
+  const noteServers = (): void => folders.noteServers(started.map(({ process: server }) => server.pid))
+  process.on('exit', onProcessExit)
+  const startedMs = performance.now()
+  try {
+    for (const paths of folders.servers) {
+      const { host = LOOPBACK, client: clientPort, admin, gateway: gatewayPort } = portsOf(ports, paths)
+      const adminPort = hasAdminServer(settings) ? admin : null
+      const relayPorts = relays.relayPortsOf(paths.id)
+      started.push({ paths, host, clientPort, adminPort, gatewayPort, relayPorts, process: launch(paths) })
+    }
+    noteServers()
+    await allServing(started, tls?.client ?? null, {
+      timeoutMs: options.readyTimeoutMs ?? (engine.kind === 'apache' ? APACHE_READY_TIMEOUT_MS : READY_TIMEOUT_MS),
+      signal: options.signal,
+    })
+  } catch (error) {
+    await Promise.all(started.map(({ process: server }) => server.stop(0)))
+    process.off('exit', onProcessExit)
+    throw error
+  }
+  const bootMs = performance.now() - startedMs
+
+  let isStopping = false
+  const control = new LocalServerControl(started, {
+    dataFolder: engine.dataFolder,
+    tls: tls?.client ?? null,
+    relays,
+    launch: ({ paths }) => {
+      const again = launch(paths)
+      watch(again)
+      return again
+    },
+    onStarted: noteServers,
+  })
+  const watch = (server: ServerProcess): void => {
+    void server.exited.then(({ code, signal }: Exit) => {
+      if (!isStopping && !control.wasStopRequested(server)) options.onServerExit?.(server.id, code, signal)
+    })
+  }
+  for (const server of started) {
+    watch(server.process)
+    if (server.adminPort !== null && !(await engine.hasAdminServer(server.paths))) server.adminPort = null
+  }
+  return new LocalEnsemble(engine, started, {
+    control,
+    bootMs,
+    folder: folders.run,
+    tls,
+    sasl: options.sasl === true ? sasl : null,
+    onStopping: () => {
+      isStopping = true
+    },
+    onStopped: () => {
+      relays.close()
+      process.off('exit', onProcessExit)
+      if (!isKept) folders.removeNow()
+    },
+  })
+}

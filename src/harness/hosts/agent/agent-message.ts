@@ -1,0 +1,177 @@
+/**
+ * What `zktune agent` reads and writes, as JSON, one message a line. Its first message is an `AgentHello`. Then
+ * it answers each `ToAgent` with one `FromAgent` of the same id, in any order, and sends events in between.
+ *
+ * All times are by `machineMs` of the agent's host. The other side converts them.
+ */
+import type { RunningServer, ServerReturn, ServerUse, Software } from '../../ensemble/ensemble.ts'
+import type { Found } from '../../ensemble/leftovers.ts'
+import type { ConfigLine, ServerPorts } from '../../ensemble/server-config.ts'
+import type { ServerEvent } from '../../ensemble/server-event.ts'
+import type { EnsemblePart } from '../../ensemble/start-ensemble.ts'
+import type { ErrorCode, ErrorFacts } from '../../../base/kernel/errors.ts'
+import type { ConnectTo, TlsSession } from '../../../base/kernel/ports.ts'
+import type { FromGenerator, ToGenerator } from '../../load/generator-message.ts'
+import type { DiskResult, ProbedWrites } from '../../measure/disk-probe.ts'
+import type { Environment } from '../../measure/bench-result.ts'
+import type { PortRange } from '../../../config/profile/hosts-file.ts'
+import type { Plan } from '../../../config/profile/plan.ts'
+
+export interface AgentHello {
+  readonly kind: 'zktune-agent'
+  /** Version of zktune. Both sides must have the same. */
+  readonly version: string
+  /** A terminal changes and repeats what it gets, so it cannot carry messages. */
+  readonly isTerminal: boolean
+}
+
+/** Facts about the host that do not change during a run. */
+export interface HostFacts {
+  readonly environment: Omit<Environment, 'tls'>
+  /** What servers can use: less than the machine has when the cgroup has limits. */
+  readonly room: { readonly cores: number; readonly memoryBytes: number; readonly freeBytes: number | null }
+  /** IP addresses at which other hosts may reach this one. */
+  readonly addresses: readonly string[]
+}
+
+export interface ClockReading {
+  readonly machineMs: number
+  /** Wall time in milliseconds since 1970. */
+  readonly wallMs: number
+}
+
+/** Load of the whole machine since its start. */
+export interface MachineUse {
+  /** Time that all its cores together were idle, and that has passed for all of them. */
+  readonly idleMs: number
+  readonly totalMs: number
+  readonly memoryUsedBytes: number
+}
+
+/** The result of connecting to another host. */
+export type Reached =
+  | { readonly kind: 'reached'; /** The shortest of several TCP round trips. */ readonly roundTripMs: number }
+  | { readonly kind: 'failed'; readonly why: string }
+
+export interface HostEndpoint {
+  readonly host: string
+  readonly port: number
+}
+
+/** The part of a plan that one host carries out. */
+export interface HostWork {
+  /** Has the voters, sessions, load generators and folders of this host only. */
+  readonly plan: Plan
+  /** As in `--fault`. */
+  readonly faults: readonly string[]
+}
+
+export interface PartOptions {
+  readonly keep: boolean
+  readonly isChangeable: boolean
+  readonly readyTimeoutMs: number | null
+}
+
+export interface StartedPart {
+  readonly bootMs: number
+  readonly folder: string
+  readonly software: readonly Software[]
+}
+
+/** Every request that an agent answers. `part` names servers that were started together. */
+export interface AgentCalls {
+  facts(dataDir: string | null, logDir: string | null): Promise<HostFacts>
+  clock(): Promise<ClockReading>
+  machineUse(): Promise<MachineUse>
+  /** @throws FaultyInput with everything that prevents the work on this host */
+  check(work: HostWork): Promise<void>
+  probeDisks(dataDir: string | null, logDir: string | null, writes: ProbedWrites, ms: number): Promise<DiskResult>
+  /** Reserves free ports for servers. Until `start` or `release` they answer with what they receive. */
+  hold(part: string, servers: number, address: string, ports: PortRange | null): Promise<readonly ServerPorts[]>
+  release(part: string): Promise<void>
+  /** Connects to ports that another agent holds. */
+  reach(endpoints: readonly HostEndpoint[]): Promise<readonly Reached[]>
+
+  /** Resolves when the servers of the part serve clients. */
+  start(part: string, plan: Plan, own: EnsemblePart, options: PartOptions): Promise<StartedPart>
+  /** Stops the servers, or cancels their start, and removes their folders. */
+  stop(part: string): Promise<void>
+  servers(part: string): Promise<readonly RunningServer[]>
+  /** `atMs` is by `machineMs`. */
+  events(part: string): Promise<readonly ServerEvent[]>
+  logs(part: string): Promise<readonly (readonly [id: number, text: string])[]>
+  usage(part: string): Promise<readonly (readonly [id: number, use: ServerUse])[]>
+  ask(part: string, word: string, timeoutMs: number): Promise<readonly (readonly [id: number, answer: string])[]>
+  change(part: string, settings: readonly ConfigLine[]): Promise<void>
+
+  stopServer(part: string, id: number): Promise<void>
+  killServer(part: string, id: number): Promise<void>
+  startServer(part: string, id: number, timeoutMs: number): Promise<ServerReturn>
+  /** Cancels `startServer`. */
+  cancelStart(part: string, id: number): Promise<void>
+  isRunning(part: string, id: number): Promise<boolean>
+  allowExit(part: string, id: number): Promise<void>
+  pause(part: string, id: number): Promise<void>
+  resume(part: string, id: number): Promise<void>
+  loseData(part: string, id: number): Promise<void>
+  /** Begins a disturbance of a disk, which `endDisk` ends. */
+  slowDisk(part: string, id: number, delayMs: number): Promise<void>
+  fillDisk(part: string, id: number): Promise<void>
+  endDisk(part: string, id: number): Promise<void>
+
+  /** Appends bytes to a temporary file. @param bytes as base64 @returns its path */
+  receive(name: string, bytes: string): Promise<string>
+  /** @param path of a received `.tar.gz` @returns the folder with its content */
+  unpack(path: string): Promise<string>
+
+  /** @param generator an id that the caller chooses */
+  startGenerator(generator: number): Promise<void>
+  tellGenerator(generator: number, message: ToGenerator): Promise<void>
+  killGenerator(generator: number): Promise<void>
+
+  /** Connects to a server for a client on the other side. @param connection an id that the caller chooses */
+  connect(connection: number, to: ConnectTo): Promise<Tunnelled>
+  /** @param bytes as base64 */
+  write(connection: number, bytes: string): Promise<void>
+  disconnect(connection: number): Promise<void>
+
+  /** @param folders to search besides the temporary folder */
+  findLeftovers(folders: readonly string[]): Promise<Found>
+  removeLeftovers(folders: readonly string[]): Promise<Found>
+}
+
+export interface Tunnelled {
+  readonly remoteHost: string
+  readonly remotePort: number
+  readonly tls: Omit<TlsSession, 'peerCertificate'> | null
+}
+
+export interface ToAgent {
+  readonly id: number
+  readonly call: keyof AgentCalls
+  readonly args: readonly unknown[]
+}
+
+export type SentFailure = Omit<ErrorFacts, 'cause'> & { readonly code: ErrorCode }
+
+export type FromAgent =
+  | { readonly kind: 'done'; readonly id: number; readonly result: unknown }
+  /** At least one failure. */
+  | { readonly kind: 'failed'; readonly id: number; readonly failures: readonly SentFailure[] }
+  | AgentEvent
+
+export type AgentEvent =
+  /** A server ended although nothing stopped it. */
+  | {
+      readonly kind: 'server-exit'
+      readonly part: string
+      readonly server: number
+      readonly code: number | null
+      readonly signal: NodeJS.Signals | null
+    }
+  | { readonly kind: 'generator'; readonly generator: number; readonly message: FromGenerator }
+  | { readonly kind: 'generator-end'; readonly generator: number; readonly how: string; readonly printed: string }
+  /** Bytes from a server, as base64. */
+  | { readonly kind: 'data'; readonly connection: number; readonly bytes: string }
+  /** @param why null when the connection ended cleanly */
+  | { readonly kind: 'closed'; readonly connection: number; readonly why: SentFailure | null }

@@ -1,0 +1,91 @@
+import type { Readable, Writable } from 'node:stream'
+import { readLines, writeMessage } from '../../../base/io/message-lines.ts'
+import { FaultyInput } from '../../../base/kernel/faults.ts'
+import { ZktuneError } from '../../../base/kernel/errors.ts'
+import type { AgentHello, FromAgent, SentFailure, ToAgent } from './agent-message.ts'
+import { AgentService } from './agent-service.ts'
+
+export interface AgentOptions {
+  readonly input: Readable
+  readonly output: Writable
+  readonly version: string
+  readonly signal: AbortSignal
+  /** Time without any message after which the other side counts as lost, in milliseconds. Default 30,000. */
+  readonly silenceMs?: number
+}
+
+/**
+ * The other side sends a message every few seconds. A connection that is cut without notice, as by a power failure, would
+ * otherwise keep the servers running for hours.
+ */
+const SILENCE_MS = 30_000
+
+/** Serves one zktune process on another machine until its connection ends, then stops everything that it has started. */
+export async function runAgent({
+  input,
+  output,
+  version,
+  signal,
+  silenceMs = SILENCE_MS,
+}: AgentOptions): Promise<void> {
+  const send = (message: FromAgent): void => writeMessage(output, message)
+  const service = new AgentService(send)
+  const hello: AgentHello = { kind: 'zktune-agent', version, isTerminal: 'isTTY' in input && input.isTTY === true }
+  // A login script may have printed something without an end of line, such as the title of a window.
+  output.write('\n')
+  writeMessage(output, hello)
+  await new Promise<void>((resolve) => {
+    const silence = setTimeout(resolve, silenceMs)
+    const end = (): void => {
+      clearTimeout(silence)
+      resolve()
+    }
+    signal.addEventListener('abort', end, { once: true })
+    if (signal.aborted) end()
+    output.on('error', end)
+    readLines(input, {
+      onLine: (line) => {
+        silence.refresh()
+        const message = requestIn(line)
+        if (message !== null) void answer(service, message).then(send)
+      },
+      onEnd: end,
+    })
+  })
+  await service.close()
+}
+
+async function answer(service: AgentService, { id, call, args }: ToAgent): Promise<FromAgent> {
+  try {
+    const methods = service as unknown as Readonly<Record<string, (...given: readonly unknown[]) => Promise<unknown>>>
+    return { kind: 'done', id, result: (await methods[call]?.(...args)) ?? null }
+  } catch (error) {
+    return { kind: 'failed', id, failures: failuresOf(error) }
+  }
+}
+
+/** @returns null for a line that is no request, such as what a person types who tries the command */
+function requestIn(line: string): ToAgent | null {
+  try {
+    const message = JSON.parse(line) as Partial<ToAgent> | null
+    const isRequest = typeof message?.id === 'number' && Array.isArray(message.args)
+    const isKnown = typeof message?.call === 'string' && isCall(message.call)
+    return isRequest && isKnown ? (message as ToAgent) : null
+  } catch {
+    return null
+  }
+}
+
+function isCall(name: string): boolean {
+  const own = Object.getOwnPropertyNames(AgentService.prototype)
+  return own.includes(name) && name !== 'constructor' && name !== 'close'
+}
+
+function failuresOf(error: unknown): readonly SentFailure[] {
+  if (error instanceof ZktuneError) {
+    const faults = error instanceof FaultyInput ? error.faults : [error]
+    return faults.map(({ code, where, what, mend }) => ({ code, where, what, mend }))
+  }
+  const what = error instanceof Error ? (error.stack ?? error.message) : String(error)
+  return [{ code: 'ServerFailed', where: 'zktune agent', what, mend: 'Report this bug in zktune.' }]
+}

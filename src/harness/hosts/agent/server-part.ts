@@ -1,0 +1,86 @@
+import type { DiskDisturbance, ServerReturn } from '../../ensemble/ensemble.ts'
+import type { LocalEnsemble } from '../../ensemble/local-ensemble.ts'
+import { startPlannedEnsemble, type EnsemblePart } from '../../ensemble/start-ensemble.ts'
+import { ZktuneError } from '../../../base/kernel/errors.ts'
+import type { Plan } from '../../../config/profile/plan.ts'
+import type { AgentEvent, PartOptions, StartedPart } from './agent-message.ts'
+
+/** The servers of one ensemble on this host, from their start until they are stopped. */
+export class ServerPart {
+  readonly #name: string
+  readonly #tell: (event: AgentEvent) => void
+  readonly #abort = new AbortController()
+  readonly #starts = new Map<number, AbortController>()
+  readonly #disks = new Map<number, DiskDisturbance>()
+  #ensemble: Promise<LocalEnsemble> | null = null
+
+  constructor(name: string, tell: (event: AgentEvent) => void) {
+    this.#name = name
+    this.#tell = tell
+  }
+
+  /** @throws ZktuneError see `startPlannedEnsemble` */
+  async start(plan: Plan, own: EnsemblePart, options: PartOptions): Promise<StartedPart> {
+    const { keep, isChangeable, readyTimeoutMs } = options
+    this.#ensemble = startPlannedEnsemble(
+      plan,
+      {
+        keep,
+        isChangeable,
+        ...(readyTimeoutMs === null ? {} : { readyTimeoutMs }),
+        signal: this.#abort.signal,
+        onServerExit: (server, code, signal) =>
+          this.#tell({ kind: 'server-exit', part: this.#name, server, code, signal }),
+      },
+      own,
+    )
+    const { bootMs, folder, software } = await this.#ensemble
+    return { bootMs, folder, software }
+  }
+
+  /** @throws the error of a failed start */
+  get ensemble(): Promise<LocalEnsemble> {
+    if (this.#ensemble !== null) return this.#ensemble
+    throw new ZktuneError('UsageConflict', {
+      where: `servers ${this.#name}`,
+      what: 'they were not started',
+      mend: 'Start them first.',
+    })
+  }
+
+  async startServer(id: number, timeoutMs: number): Promise<ServerReturn> {
+    const abort = new AbortController()
+    this.#starts.set(id, abort)
+    try {
+      const { control } = await this.ensemble
+      return await control.start(id, { timeoutMs, signal: AbortSignal.any([abort.signal, this.#abort.signal]) })
+    } finally {
+      this.#starts.delete(id)
+    }
+  }
+
+  cancelStart(id: number): void {
+    this.#starts.get(id)?.abort()
+  }
+
+  /** Further disturbances of the same disk wait for nobody: the last one counts. */
+  async disturbDisk(id: number, begin: () => Promise<DiskDisturbance>): Promise<void> {
+    await this.endDisk(id)
+    this.#disks.set(id, await begin())
+  }
+
+  async endDisk(id: number): Promise<void> {
+    const disk = this.#disks.get(id)
+    this.#disks.delete(id)
+    await disk?.end()
+  }
+
+  /** Also cancels a start. Never rejects. */
+  async stop(): Promise<void> {
+    this.#abort.abort()
+    await Promise.all([...this.#disks.keys()].map((id) => this.endDisk(id))).catch(() => undefined)
+    // A failed start has removed everything itself.
+    const ensemble = await this.#ensemble?.catch(() => null)
+    await ensemble?.stop()
+  }
+}

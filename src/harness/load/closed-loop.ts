@@ -1,0 +1,113 @@
+import type { OperationKind } from '../../config/profile/plan.ts'
+import { WireError } from '../../protocol/wire/wire-error.ts'
+import type { RequestPool, RequestOwner, SentRequest } from './load-request.ts'
+import type { PhaseRecorder } from './phase-recorder.ts'
+
+/** A way to generate load during one phase. */
+export interface LoadLoop {
+  /** Starts to send, without blocking. */
+  start(nowMs: number): void
+  /** Stops sending requests that are due at `nowMs` or later. @param onIdle called once, after the last reply */
+  stop(nowMs: number, onIdle: () => void): void
+  /** Ignores all replies that have not arrived yet. */
+  abandon(): void
+  /** Number of requests in flight. */
+  readonly unansweredCount: number
+}
+
+export interface ClosedLoopOptions {
+  readonly pools: readonly RequestPool[]
+  /** Number of requests that each session keeps in flight. */
+  readonly inFlight: number
+  readonly recorder: PhaseRecorder
+  /** Monotonic milliseconds, with a fraction. */
+  readonly nowMs: () => number
+  /** Runs a callback after a delay. It prevents a busy loop when a session fails immediately. */
+  readonly later: (delayMs: number, callback: () => void) => void
+}
+
+/** Delay in milliseconds before a request is repeated that was refused without reaching the ensemble. */
+const REFUSED_PAUSE_MS = 20
+
+/**
+ * Closed-loop load: each session keeps a fixed number of requests in flight and sends the next one after each reply. A
+ * slow server therefore receives fewer requests, and the latency is the service time.
+ */
+export class ClosedLoop implements LoadLoop, RequestOwner {
+  readonly #options: ClosedLoopOptions
+  #busyCount = 0
+  /** Number of busy requests that wait after a refusal. */
+  #pausedCount = 0
+  #isStopping = false
+  #isAbandoned = false
+  #onIdle: (() => void) | null = null
+
+  constructor(options: ClosedLoopOptions) {
+    this.#options = options
+  }
+
+  get unansweredCount(): number {
+    return this.#busyCount - this.#pausedCount
+  }
+
+  start(nowMs: number): void {
+    for (const pool of this.#options.pools) {
+      for (let count = 0; count < this.#options.inFlight; count++) {
+        this.#busyCount++
+        pool.take().send(this, nowMs, nowMs)
+      }
+    }
+  }
+
+  stop(_nowMs: number, onIdle: () => void): void {
+    this.#isStopping = true
+    this.#onIdle = onIdle
+    if (this.#busyCount === 0) this.#tellIdle()
+  }
+
+  abandon(): void {
+    this.#isAbandoned = true
+  }
+
+  onAnswered(request: SentRequest, error: number, nowMs: number): void {
+    if (!this.#isAbandoned) this.#options.recorder.record(request.kind, error, nowMs, request.sentMs, request.sentMs)
+    this.onOver(request, error, nowMs)
+  }
+
+  onPart(kind: OperationKind, error: number, nowMs: number, dueMs: number, sentMs: number): void {
+    if (!this.#isAbandoned) this.#options.recorder.record(kind, error, nowMs, dueMs, sentMs)
+  }
+
+  onOver(request: SentRequest, error: number, nowMs: number): void {
+    if (this.#isStopping || !isRefusal(error)) {
+      this.#next(request, nowMs)
+      return
+    }
+    this.#pausedCount++
+    this.#options.later(REFUSED_PAUSE_MS, () => {
+      this.#pausedCount--
+      this.#next(request, this.#options.nowMs())
+    })
+  }
+
+  #next(request: SentRequest, nowMs: number): void {
+    if (!this.#isStopping) {
+      request.send(this, nowMs, nowMs)
+      return
+    }
+    request.pool.release(request)
+    this.#busyCount--
+    if (this.#busyCount === 0) this.#tellIdle()
+  }
+
+  #tellIdle(): void {
+    const onIdle = this.#onIdle
+    this.#onIdle = null
+    onIdle?.()
+  }
+}
+
+/** @returns whether the client or a server reports the error immediately, and would do so again */
+function isRefusal(error: number): boolean {
+  return error === WireError.sessionExpired || error === WireError.authFailed || error === WireError.throttledOp
+}

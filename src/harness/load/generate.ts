@@ -1,0 +1,125 @@
+import { untilAborted } from '../../base/io/until-aborted.ts'
+import type { Timer } from '../../base/kernel/ports.ts'
+import { Prng } from '../../base/kernel/prng.ts'
+import { OPEN_ACL } from '../../protocol/wire/acl.ts'
+import { scheduleOf } from './arrivals.ts'
+import { ClosedLoop, type LoadLoop } from './closed-loop.ts'
+import type { GeneratorTask, PhaseTask, RecordedPhase } from './generator-message.ts'
+import { tellProgress, type GeneratorWorld, type LoadSession } from './generator-world.ts'
+import { KeySet, OWN_ACL } from './key-set.ts'
+import { RequestPool } from './load-request.ts'
+import type { LoadSource } from './load-source.ts'
+import { OpenLoop } from './open-loop.ts'
+import { OperationMix } from './operation-mix.ts'
+import { prepareAll } from './prepare.ts'
+import { RecipeBook } from './recipes/recipe-book.ts'
+import { runPhase, UNANSWERED_MAX, type LoopTimes } from './run-phase.ts'
+import { ShortSessions } from './short-session.ts'
+
+export type { CostMeter, GeneratorWorld, LoadSession } from './generator-world.ts'
+
+const CONNECT_TIMEOUT_MS = 30_000
+
+/** Generates the load of one process. */
+export interface Generator extends AsyncDisposable {
+  /**
+   * Connects to the servers, and creates the znodes if this generator is the one to do so.
+   * @param signal makes the promise resolve early when it aborts
+   */
+  open(signal: AbortSignal): Promise<void>
+  /** @param signal ends the phase early when it aborts; the result contains the measurements so far */
+  runPhase(phase: PhaseTask, signal: AbortSignal): Promise<RecordedPhase>
+}
+
+/** A load generator for ZooKeeper sessions. Runs one phase after the other. */
+export class LoadGenerator implements Generator {
+  readonly #task: GeneratorTask
+  readonly #world: GeneratorWorld
+  readonly #prng: Prng
+  readonly #source: LoadSource
+  readonly #sessions: readonly LoadSession[]
+  readonly #pools: RequestPool[] = []
+  readonly #recipes: RecipeBook
+  #phaseCount = 0
+  #temporarySessionCount = 0
+
+  constructor(task: GeneratorTask, world: GeneratorWorld) {
+    const { workload, firstSession, sessionCount } = task
+    this.#task = task
+    this.#world = world
+    this.#prng = new Prng(task.seed)
+    const isAnonymous = task.digest === null && (task.sasl ?? null) === null
+    const acl = isAnonymous ? OPEN_ACL : OWN_ACL
+    const nowMs = (): number => world.clock.nowMs()
+    const setTimer = (delayMs: number, onFire: () => void): Timer => world.clock.setTimer(delayMs, onFire)
+    const openTemporarySession = (): LoadSession =>
+      world.openSession(firstSession + this.#temporarySessionCount++, () => undefined)
+    const keys = new KeySet(task.root, workload, this.#prng.fork('values'), acl)
+    this.#sessions = Array.from({ length: sessionCount }, (_, index) =>
+      world.openSession(firstSession + index, (path) => this.#pools[index]?.onNotified(path)),
+    )
+    const prng = this.#prng.fork(`recipes from session ${firstSession}`)
+    const recipeWorld = {
+      root: keys.ownRoot,
+      acl,
+      sessions: this.#sessions,
+      openSession: openTemporarySession,
+      prng,
+      nowMs,
+      setTimer,
+    }
+    this.#recipes = new RecipeBook(String(firstSession), recipeWorld, workload.shape)
+    const source: LoadSource = {
+      mix: new OperationMix(workload.mix),
+      keys,
+      prng: this.#prng.fork(`load from session ${firstSession}`),
+      nowMs,
+      setTimer,
+      visits: new ShortSessions(openTemporarySession),
+      watchers: workload.shape.watchers,
+      pools: this.#pools,
+      recipes: this.#recipes,
+    }
+    this.#source = source
+    this.#pools.push(...this.#sessions.map((session, index) => new RequestPool(session, firstSession + index, source)))
+  }
+
+  async open(signal: AbortSignal): Promise<void> {
+    const [first] = this.#sessions
+    if (first === undefined) throw new RangeError('a generator needs a session')
+    tellProgress(this.#world, 'connecting')
+    await untilAborted(Promise.all(this.#sessions.map((each) => each.connected(CONNECT_TIMEOUT_MS, signal))), signal)
+    if (this.#task.makesZnodes && !signal.aborted) await prepareAll(first, this.#source.keys, this.#world, signal)
+    this.#world.report({ kind: 'ready', tls: first.tls })
+  }
+
+  runPhase(phase: PhaseTask, signal: AbortSignal): Promise<RecordedPhase> {
+    return runPhase(phase, this.#world, (times) => this.#loopOf(phase, times), signal)
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    this.#recipes.close()
+    await this.#source.visits.close()
+    await Promise.all(this.#pools.map((pool) => pool.close()))
+    await Promise.all(this.#sessions.map((session) => session.close()))
+  }
+
+  #loopOf({ load }: PhaseTask, { recorder, startMs, endMs }: LoopTimes): LoadLoop {
+    const { clock } = this.#world
+    const pools = this.#pools
+    if (load.kind === 'closed') {
+      const { inFlight } = this.#task.workload
+      return new ClosedLoop({
+        pools,
+        inFlight,
+        recorder,
+        nowMs: this.#source.nowMs,
+        later: (delayMs, callback) => clock.setTimer(delayMs, callback),
+      })
+    }
+    const { arrivals, ratePerSecond, offset } = load
+    const prng = this.#prng.fork(`arrivals of phase ${this.#phaseCount++}, session ${this.#task.firstSession}`)
+    const schedule = scheduleOf({ arrivals, ratePerSecond, startMs, offset, prng })
+    return new OpenLoop({ pools, schedule, endMs, recorder, clock, unansweredMax: UNANSWERED_MAX })
+  }
+}

@@ -1,0 +1,129 @@
+/**
+ * Process of a load generator. It receives tasks from its parent over the IPC channel, sends back results, and ends
+ * with its parent. It ignores SIGINT, because Ctrl-C reaches every process of a terminal and the parent handles it.
+ */
+import { ZktuneError } from '../../base/kernel/errors.ts'
+import { endWithParent } from '../../base/io/parent-watch.ts'
+import { RealEntropy } from '../../base/io/real-entropy.ts'
+import { RealNetwork } from '../../base/io/real-network.ts'
+import { ClientLoadSession } from './client-load-session.ts'
+import { LoadGenerator, type Generator, type GeneratorWorld } from './generate.ts'
+import type { FromGenerator, GeneratorTask, ToGenerator } from './generator-message.ts'
+import { MachineClock } from './machine-clock.ts'
+import { ProcessCosts } from './process-costs.ts'
+
+/** Time to react to the closed IPC channel after the parent has ended. */
+const ORPHAN_GRACE_MS = 1_000
+
+const clock = new MachineClock()
+const ports = { clock, network: new RealNetwork(), entropy: new RealEntropy() }
+const closeAbort = new AbortController()
+let phaseAbort = new AbortController()
+let generator: Generator | null = null
+
+/** Resolves when the last message has been sent. Messages are lost if the process exits earlier. */
+let lastSent: Promise<void> = Promise.resolve()
+
+process.on('SIGINT', () => undefined)
+process.once('disconnect', () => process.exit(0))
+if (!process.connected) process.exit(0)
+endWithParent(ORPHAN_GRACE_MS)
+process.on('message', (message: ToGenerator) => {
+  carryOut(message).catch((error: unknown) => {
+    tell(failed(error))
+    return end()
+  })
+})
+
+async function carryOut(message: ToGenerator): Promise<void> {
+  switch (message.kind) {
+    case 'open':
+      generator = await generatorOf(message.task)
+      await generator.open(closeAbort.signal)
+      return
+    case 'phase': {
+      if (generator === null) throw new TypeError('received a phase before the task')
+      phaseAbort = new AbortController()
+      const signal = AbortSignal.any([phaseAbort.signal, closeAbort.signal])
+      tell({ kind: 'ended', recorded: await generator.runPhase(message.phase, signal) })
+      return
+    }
+    case 'cut':
+      phaseAbort.abort()
+      return
+    case 'close':
+      closeAbort.abort()
+      await generator?.[Symbol.asyncDispose]()
+      await end()
+  }
+}
+
+async function generatorOf(task: GeneratorTask): Promise<Generator> {
+  const world = worldOf(task)
+  if (task.urls.length === 0) {
+    clock.prepareToFollow()
+    if (task.replay === undefined) return new LoadGenerator(task, world)
+    const { ReplayGenerator } = await import('./replay/replay-generator.ts')
+    return new ReplayGenerator(task, task.replay, world)
+  }
+  const { HttpGenerator } = await import('./http/http-generator.ts')
+  return new HttpGenerator(task, world)
+}
+
+function worldOf(task: GeneratorTask): GeneratorWorld {
+  const hosts = task.hosts.split(',')
+  let expiredMs: number[] = []
+  return {
+    openSession: (index, onNotified) =>
+      new ClientLoadSession({
+        ...ports,
+        onWatch: ({ path }) => onNotified(path),
+        onExpired: () => expiredMs.push(clock.nowMs()),
+        connectString: rotated(hosts, index).join(','),
+        sessionTimeoutMs: task.sessionTimeoutMs,
+        digest: task.digest,
+        sasl: task.sasl ?? null,
+        ...(task.tls === null ? {} : { tls: task.tls }),
+      }),
+    takeExpiries: () => {
+      const taken = expiredMs
+      expiredMs = []
+      return taken
+    },
+    costs: new ProcessCosts(),
+    clock,
+    report: tell,
+  }
+}
+
+async function end(): Promise<void> {
+  clock[Symbol.dispose]()
+  await lastSent
+  if (process.connected) process.disconnect()
+}
+
+function tell(message: FromGenerator): void {
+  lastSent = new Promise((resolve) => {
+    if (process.send === undefined || !process.connected) resolve()
+    else process.send(message, undefined, undefined, () => resolve())
+  })
+}
+
+function failed(error: unknown): FromGenerator {
+  if (error instanceof ZktuneError) {
+    const { code, where, what, mend } = error
+    return { kind: 'failed', code, where, what, mend }
+  }
+  return {
+    kind: 'failed',
+    code: 'ServerFailed',
+    where: 'load generator',
+    what: error instanceof Error ? (error.stack ?? error.message) : String(error),
+    mend: 'Report this bug in zktune.',
+  }
+}
+
+function rotated<T>(items: readonly T[], by: number): T[] {
+  const start = by % items.length
+  return [...items.slice(start), ...items.slice(0, start)]
+}

@@ -1,0 +1,50 @@
+import type { Timer } from '../../base/kernel/ports.ts'
+import type { AgreedTls, FromGenerator, RecordedCosts } from './generator-message.ts'
+import type { LoadClient, TemporarySession } from './load-source.ts'
+import type { SendClock } from './open-loop.ts'
+import type { PhaseRecorder } from './phase-recorder.ts'
+import type { RecipeSession } from './recipes/recipe.ts'
+
+export interface LoadSession extends LoadClient, TemporarySession, RecipeSession {
+  /** TLS parameters of the latest connection; null without TLS. */
+  readonly tls: AgreedTls | null
+}
+
+/** Measures the resources that this process uses during a phase. */
+export interface CostMeter {
+  start(): void
+  stop(): RecordedCosts
+}
+
+export interface GeneratorWorld {
+  /**
+   * @param index number of the session within the run; any number for temporary sessions
+   * @param onNotified receives the path of each watch event
+   */
+  openSession(index: number, onNotified: (path: string) => void): LoadSession
+  /** @returns when sessions have expired since the last call, by `machineMs` */
+  readonly takeExpiries?: () => readonly number[]
+  readonly costs: CostMeter
+  /** Time common to all processes of this machine, see `machineMs`. */
+  readonly clock: SendClock & { setTimer(delayMs: number, onFire: () => void): Timer }
+  readonly report: (message: FromGenerator) => void
+}
+
+/** @param recorder null: the phase has no load */
+export function tellProgress(
+  world: GeneratorWorld,
+  phase: string,
+  opsPerSecond = 0,
+  recorder: PhaseRecorder | null = null,
+): void {
+  const { operations, errors } = recorder ?? { operations: 0, errors: 0 }
+  const isLoad = recorder !== null || opsPerSecond > 0
+  world.report({
+    kind: 'progress',
+    phase,
+    operations,
+    errors,
+    opsPerSecond: isLoad ? opsPerSecond : null,
+    p99Us: recorder?.recentP99Us ?? null,
+  })
+}

@@ -1,0 +1,240 @@
+import { ByteWriter } from '../../base/kernel/bytes.ts'
+import type { Prng } from '../../base/kernel/prng.ts'
+import type { ValueSizes, Workload, WorkloadShape } from '../../config/profile/plan.ts'
+import { largestBytes } from '../../config/profile/value-sizes.ts'
+import { keyPickerOf, type KeyPicker } from './key-picker.ts'
+import { OPEN_ACL, Permission, type Acl } from '../../protocol/wire/acl.ts'
+import { CreateMode } from '../../protocol/wire/create-mode.ts'
+import { writeCreateRequest } from '../../protocol/wire/create.ts'
+import { writeDeleteRequest } from '../../protocol/wire/delete.ts'
+import { writeExistsRequest } from '../../protocol/wire/exists.ts'
+import { writeGetChildrenRequest } from '../../protocol/wire/get-children.ts'
+import { writeGetDataRequest } from '../../protocol/wire/get-data.ts'
+import { writeMultiRequest, type MultiOperation } from '../../protocol/wire/multi.ts'
+import { writeSetDataRequest } from '../../protocol/wire/set-data.ts'
+
+/**
+ * Number of different values, written in rotation. Each range of sizes has its exact share of them, also one of 0.1 %, the
+ * smallest share that recorded workloads have.
+ */
+const VALUE_COUNT = 4_096
+/** The values are parts of the same random bytes, with different beginnings. */
+const BEGINNINGS = 4_096
+/** Size of a path's length in a record, and of a value that is null. */
+const PATH_LENGTH_BYTES = 4
+const NO_VALUE_BYTES = 4
+/** Version argument of `setData` and `delete` that matches every version. */
+const ANY_VERSION = -1
+
+/** Grants all permissions to the authenticated creator, and none to others. */
+export const OWN_ACL: readonly Acl[] = [{ perms: Permission.all, scheme: 'auth', id: '' }]
+
+/** A znode that exists before the load starts. */
+export interface PreparedZnode {
+  readonly path: string
+  readonly createRecord: Buffer
+}
+
+/** A znode that one request creates and deletes repeatedly. */
+export interface OwnZnode {
+  /** For a sequential znode, the server appends a number. */
+  readonly path: string
+  /** The creation record before and behind the value. */
+  readonly before: Buffer
+  readonly behind: Buffer
+}
+
+/**
+ * Znodes of a run, below one new root znode, and the requests for them.
+ *
+ * Only the path of each key is stored, so that a run may have millions of keys. Building the path for each request
+ * instead would cost 0.3 µs of the 4 µs that a request may take.
+ *
+ *     <root>/f0/k0 … k15   <root>/f1/k16 …       read and written; with a depth of 3: <root>/f0/d/d/k0 …
+ *     <root>/own/c<session>-<index>              created and deleted
+ */
+export class KeySet {
+  readonly keyCount: number
+  readonly folderCount: number
+  readonly #root: string
+  readonly #shape: WorkloadShape
+  readonly #picker: KeyPicker
+  /** Paths by key. */
+  readonly #paths: readonly string[]
+  readonly #values: readonly Buffer[]
+  /** Reused for each request, because the writers read them immediately. */
+  readonly #read: { path: string; watch: boolean }
+  readonly #set: { path: string; data: Buffer; version: number }
+  readonly #delete = { path: '', version: ANY_VERSION }
+  #valueCount = 0
+
+  readonly #acl: readonly Acl[]
+
+  /** @param acl access control list of every znode */
+  constructor(root: string, workload: Workload, prng: Prng, acl: readonly Acl[] = OPEN_ACL) {
+    const { keyCount, shape } = workload
+    this.#acl = acl
+    this.#root = root
+    this.#shape = shape
+    this.keyCount = keyCount
+    this.folderCount = Math.ceil(keyCount / shape.folderSize)
+    this.#picker = keyPickerOf(shape.keyOrder, keyCount, prng.fork('popular keys'))
+    this.#paths = Array.from({ length: keyCount }, (_, key) => {
+      return `${this.#folderPath(Math.floor(key / shape.folderSize))}/k${key}`
+    })
+    this.#values = valuesOf(shape.valueSizes, prng)
+    this.#read = { path: root, watch: false }
+    this.#set = { path: root, data: this.#valueOf(0), version: ANY_VERSION }
+  }
+
+  /** Parent of the znodes that requests create and delete. */
+  get ownRoot(): string {
+    return `${this.#root}/own`
+  }
+
+  /** Number of znodes that `prepared` yields. */
+  get preparedCount(): number {
+    return 2 + this.folderCount * this.#shape.depth + this.keyCount
+  }
+
+  /** Yields all znodes that exist before the load starts, parents first. */
+  *prepared(): Generator<PreparedZnode, void> {
+    const acl = this.#acl
+    yield znode(this.#root, null, acl)
+    yield znode(this.ownRoot, null, acl)
+    for (let depth = 1; depth <= this.#shape.depth; depth++) {
+      for (let folder = 0; folder < this.folderCount; folder++) yield znode(this.#folderPath(folder, depth), null, acl)
+    }
+    for (let key = 0; key < this.keyCount; key++) yield znode(this.#keyPath(key), this.#valueOf(key), acl)
+  }
+
+  /** @returns a number for the methods that write a value, so that all requests together use the values in turn */
+  nextValue(): number {
+    return this.#valueCount++
+  }
+
+  /** @param value any non-negative integer; the values are used in rotation */
+  valueAt(value: number): Buffer {
+    return this.#valueOf(value)
+  }
+
+  pathOf(key: number): string {
+    return this.#keyPath(key)
+  }
+
+  folderOf(folder: number): string {
+    return this.#folderPath(folder)
+  }
+
+  /** @returns a key according to the workload's key order */
+  pickKey(prng: Prng): number {
+    return this.#picker.pick(prng)
+  }
+
+  pickFolder(prng: Prng): number {
+    return prng.below(this.folderCount)
+  }
+
+  /** Prepares the znode of one request. @param name unique within the run */
+  ownZnode(name: string, flags: number): OwnZnode {
+    const path = `${this.ownRoot}/${name}`
+    const { createRecord } = znode(path, null, this.#acl, flags)
+    const valueAt = PATH_LENGTH_BYTES + Buffer.byteLength(path)
+    return {
+      path,
+      before: createRecord.subarray(0, valueAt),
+      behind: createRecord.subarray(valueAt + NO_VALUE_BYTES),
+    }
+  }
+
+  /** @param value as for `writeSet` */
+  writeCreate(out: ByteWriter, { before, behind }: OwnZnode, value: number): void {
+    out.raw(before).buffer(this.#valueOf(value)).raw(behind)
+  }
+
+  writeDelete(out: ByteWriter, path: string): void {
+    this.#delete.path = path
+    writeDeleteRequest(out, this.#delete)
+  }
+
+  writeSetAt(out: ByteWriter, path: string, value: number): void {
+    this.#set.path = path
+    this.#set.data = this.#valueOf(value)
+    writeSetDataRequest(out, this.#set)
+  }
+
+  /** Sets the key and the following ones, as many as the workload specifies, in one transaction. */
+  writeMulti(out: ByteWriter, key: number, value: number): void {
+    const operations = Array.from({ length: this.#shape.multiSize }, (_, index): MultiOperation => {
+      const path = this.#keyPath((key + index) % this.keyCount)
+      return { kind: 'setData', request: { path, data: this.#valueOf(value + index), version: ANY_VERSION } }
+    })
+    writeMultiRequest(out, operations)
+  }
+
+  writeGet(out: ByteWriter, key: number): void {
+    this.#read.path = this.#keyPath(key)
+    writeGetDataRequest(out, this.#read)
+  }
+
+  writeExists(out: ByteWriter, key: number): void {
+    this.#read.path = this.#keyPath(key)
+    writeExistsRequest(out, this.#read)
+  }
+
+  writeChildren(out: ByteWriter, folder: number): void {
+    this.#read.path = this.#folderPath(folder)
+    writeGetChildrenRequest(out, this.#read)
+  }
+
+  /** @param value any non-negative integer; the values are used in rotation */
+  writeSet(out: ByteWriter, key: number, value: number): void {
+    this.#set.path = this.#keyPath(key)
+    this.#set.data = this.#valueOf(value)
+    writeSetDataRequest(out, this.#set)
+  }
+
+  #folderPath(folder: number, depth = this.#shape.depth): string {
+    return `${this.#root}/f${folder}${'/d'.repeat(depth - 1)}`
+  }
+
+  #keyPath(key: number): string {
+    return this.#paths[key] as string
+  }
+
+  #valueOf(index: number): Buffer {
+    return this.#values[index % VALUE_COUNT] as Buffer
+  }
+}
+
+function znode(
+  path: string,
+  data: Buffer | null,
+  acl: readonly Acl[],
+  flags: number = CreateMode.persistent,
+): PreparedZnode {
+  const out = new ByteWriter(256 + (data?.length ?? 0))
+  writeCreateRequest(out, { path, data, acl, flags })
+  return { path, createRecord: out.take() }
+}
+
+/** Values with the sizes of the distribution, in random order. */
+function valuesOf(sizes: readonly ValueSizes[], prng: Prng): readonly Buffer[] {
+  const bytes = Buffer.alloc(largestBytes(sizes) + BEGINNINGS)
+  prng.fill(bytes)
+  const drawn = Array.from({ length: VALUE_COUNT }, (_, index) => sizeAt(sizes, (index + prng.float()) / VALUE_COUNT))
+  return prng.shuffle(drawn).map((size) => {
+    const start = prng.below(BEGINNINGS)
+    return bytes.subarray(start, start + size)
+  })
+}
+
+/** @param point share of the values before this one, 0 up to 1 */
+function sizeAt(sizes: readonly ValueSizes[], point: number): number {
+  let before = point * sizes.reduce((sum, { weight }) => sum + weight, 0)
+  const range = sizes.find(({ weight }) => (before -= weight) < 0) ?? sizes.at(-1)
+  if (range === undefined) return 0
+  const { weight, minBytes, maxBytes } = range
+  const within = Math.min(1, Math.max(0, 1 + before / weight))
+  return Math.min(maxBytes, minBytes + Math.floor(within * (maxBytes - minBytes + 1)))
+}

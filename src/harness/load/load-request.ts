@@ -1,0 +1,314 @@
+import type { ClientRequest } from '../../protocol/client/client-request.ts'
+import type { ByteReader, ByteWriter } from '../../base/kernel/bytes.ts'
+import type { OperationKind } from '../../config/profile/plan.ts'
+import { CreateMode } from '../../protocol/wire/create-mode.ts'
+import { readMultiHeader } from '../../protocol/wire/multi.ts'
+import { OpCode } from '../../protocol/wire/op-code.ts'
+import { writeSyncRequest } from '../../protocol/wire/sync.ts'
+import { WireError } from '../../protocol/wire/wire-error.ts'
+import type { OwnZnode } from './key-set.ts'
+import type { LoadClient, LoadSource, WatchingSession } from './load-source.ts'
+import type { Action } from './operation-mix.ts'
+import type { RecipeKind } from './recipes/recipe-book.ts'
+import type { RecipePlayer } from './recipes/recipe-player.ts'
+import { WatchedZnode } from './watched-znode.ts'
+
+/** A reusable request. */
+export interface SentRequest {
+  readonly kind: OperationKind
+  /** When the request was due; same as `sentMs` in a closed loop. */
+  readonly dueMs: number
+  readonly sentMs: number
+  readonly pool: { release(request: SentRequest): void }
+  send(owner: RequestOwner, dueMs: number, nowMs: number): void
+}
+
+/** Sends requests and processes their results. */
+export interface RequestOwner {
+  /** The request has completed and is counted. */
+  onAnswered(request: SentRequest, error: number, nowMs: number): void
+  /**
+   * Part of a request that is counted separately: the write or a notification of a `watch`, or the round of a recipe.
+   */
+  onPart(kind: OperationKind, error: number, nowMs: number, dueMs: number, sentMs: number): void
+  /**
+   * The request has completed, and `onPart` was called for all of its parts.
+   * @param error of the last part that failed
+   */
+  onOver(request: SentRequest, error: number, nowMs: number): void
+}
+
+const OP_CODES: Readonly<Record<OperationKind, number>> = {
+  get: OpCode.getData,
+  set: OpCode.setData,
+  exists: OpCode.exists,
+  children: OpCode.getChildren,
+  create: OpCode.create,
+  delete: OpCode.delete,
+  ephemeral: OpCode.create,
+  sequential: OpCode.create,
+  multi: OpCode.multi,
+  sync: OpCode.getData,
+  // These operations consist of several requests with their own types.
+  connect: 0,
+  close: 0,
+  watch: 0,
+  lock: 0,
+  election: 0,
+  queue: 0,
+  barrier: 0,
+  storm: 0,
+  reconnect: 0,
+  admin: 0,
+}
+
+const RECIPES: Readonly<Record<RecipeKind, true>> = {
+  lock: true,
+  election: true,
+  queue: true,
+  barrier: true,
+  storm: true,
+}
+
+/** Znodes that a request creates and deletes itself. */
+type OwnKind = 'create' | 'ephemeral' | 'sequential'
+
+const OWN_FLAGS: Readonly<Record<OwnKind, number>> = {
+  create: CreateMode.persistent,
+  ephemeral: CreateMode.ephemeral,
+  sequential: CreateMode.persistentSequential,
+}
+
+interface Own extends OwnZnode {
+  readonly kind: OwnKind
+  /** Path to delete; null while the znode does not exist. */
+  madePath: string | null
+}
+
+/**
+ * A reusable request: selects an operation, sends it, and repeats after the reply. It allocates no promise, closure or
+ * buffer per operation, except for operations that open sessions or wait for watches. Creating and deleting alternate
+ * on znodes that belong to this request, so the size of the tree stays constant.
+ */
+export class LoadRequest implements ClientRequest, SentRequest {
+  type: number = OpCode.getData
+  kind: OperationKind = 'get'
+  /** When the request was due; same as `sentMs` in a closed loop. */
+  dueMs = 0
+  sentMs = 0
+  /** The pool that this request belongs to; it also provides the session. */
+  readonly pool: RequestPool
+  readonly #source: LoadSource
+  readonly #index: number
+  #owner: RequestOwner | null = null
+  /** Key or folder of the current operation. */
+  #key = 0
+  #value = 0
+  /** Znode of the current operation, if it creates or deletes one. */
+  #own: Own | null = null
+  readonly #owns: Own[] = []
+  #watched: WatchedZnode | null = null
+  readonly #players: Partial<Record<RecipeKind, RecipePlayer>> = {}
+
+  constructor(pool: RequestPool, source: LoadSource, index: number) {
+    this.pool = pool
+    this.#source = source
+    this.#index = index
+  }
+
+  /** Selects an operation and sends it. */
+  send(owner: RequestOwner, dueMs: number, nowMs: number): void {
+    this.#owner = owner
+    this.dueMs = dueMs
+    this.sentMs = nowMs
+    const move = this.#source.mix.draw(this.#source.prng)
+    if (move === 'visit') this.#sendVisit()
+    else if (move === 'watch') this.#sendWatch(owner)
+    else if (isRecipe(move)) this.#sendRecipe(move, owner)
+    else this.#sendOne(move)
+  }
+
+  writeTo(out: ByteWriter): void {
+    const { keys } = this.#source
+    switch (this.kind) {
+      case 'get':
+      case 'sync':
+        keys.writeGet(out, this.#key)
+        return
+      case 'exists':
+        keys.writeExists(out, this.#key)
+        return
+      case 'children':
+        keys.writeChildren(out, this.#key)
+        return
+      case 'set':
+        keys.writeSet(out, this.#key, this.#value)
+        return
+      case 'multi':
+        keys.writeMulti(out, this.#key, this.#value)
+        return
+      case 'create':
+      case 'ephemeral':
+      case 'sequential':
+        if (this.#own !== null) keys.writeCreate(out, this.#own, this.#value)
+        return
+      case 'delete':
+        keys.writeDelete(out, this.#own?.madePath ?? '')
+        return
+      case 'connect':
+      case 'close':
+      case 'watch':
+      case 'lock':
+      case 'election':
+      case 'queue':
+      case 'barrier':
+      case 'storm':
+      case 'reconnect':
+      case 'admin':
+      // Never sent as a single request.
+    }
+  }
+
+  onReply(error: number, _zxid: number, from: ByteReader): void {
+    const nowMs = this.#source.nowMs()
+    if (this.#own !== null) this.#noteOwn(this.#own, error, from)
+    const isMulti = this.kind === 'multi' && error === WireError.ok
+    this.#owner?.onAnswered(this, isMulti ? multiError(from) : error, nowMs)
+  }
+
+  /** Closes the sessions of this request. */
+  async close(): Promise<void> {
+    await Promise.all(Object.values(this.#players).map((player) => player.close()))
+  }
+
+  #sendOne(move: Exclude<Action, 'visit' | 'watch' | RecipeKind>): void {
+    const { keys, prng } = this.#source
+    if (move === 'churn' || move === 'ephemeral' || move === 'sequential') {
+      const own = this.#ownOf(move === 'churn' ? 'create' : move)
+      this.#own = own
+      this.kind = own.madePath === null ? own.kind : 'delete'
+    } else {
+      this.#own = null
+      this.kind = move
+      this.#key = move === 'children' ? keys.pickFolder(prng) : keys.pickKey(prng)
+    }
+    this.#value = keys.nextValue()
+    this.type = OP_CODES[this.kind]
+    // A server answers the requests of a session in order, so the reply to the get also confirms the sync.
+    if (move === 'sync') this.pool.client.submit(this.pool.sync)
+    this.pool.client.submit(this)
+  }
+
+  #sendVisit(): void {
+    this.#own = null
+    this.kind = this.#source.visits.toggle((error) => this.#owner?.onAnswered(this, error, this.#source.nowMs()))
+  }
+
+  #sendWatch(owner: RequestOwner): void {
+    this.#watched ??= new WatchedZnode(this.pool, this.#source, `w${this.pool.session}-${this.#index}`)
+    this.#own = null
+    this.kind = 'watch'
+    this.#watched.change({
+      onPart: (kind, error, nowMs, sinceMs) => owner.onPart(kind, error, nowMs, sinceMs, sinceMs),
+      onOver: (error) => owner.onOver(this, error, this.#source.nowMs()),
+    })
+  }
+
+  #sendRecipe(kind: RecipeKind, owner: RequestOwner): void {
+    const { nowMs, recipes } = this.#source
+    this.#own = null
+    this.kind = kind
+    const { session } = this.pool
+    const player = (this.#players[kind] ??= recipes.player(kind, `${session}-${this.#index}`, session))
+    void player.play({
+      onBegin: () => (this.dueMs = this.sentMs = nowMs()),
+      count: (part, error, sinceMs) => owner.onPart(part, error, nowMs(), sinceMs, sinceMs),
+      onDone: (error) => owner.onPart(kind, error, nowMs(), this.dueMs, this.sentMs),
+      onOver: (error) => owner.onOver(this, error, nowMs()),
+    })
+  }
+
+  /** Records whether the znode exists. After an unclear result the state stays as before the request. */
+  #noteOwn(own: Own, error: number, from: ByteReader): void {
+    if (this.kind === 'delete') {
+      if (error === WireError.ok || error === WireError.noNode) own.madePath = null
+    } else if (error === WireError.ok) {
+      own.madePath = own.kind === 'sequential' ? from.string('create.path') : own.path
+    } else if (error === WireError.nodeExists) {
+      own.madePath = own.path
+    }
+  }
+
+  #ownOf(kind: OwnKind): Own {
+    const known = this.#owns.find((own) => own.kind === kind)
+    if (known !== undefined) return known
+    const name = `${kind.slice(0, 1)}${this.pool.session}-${this.#index}${kind === 'sequential' ? '-' : ''}`
+    const own: Own = { ...this.#source.keys.ownZnode(name, OWN_FLAGS[kind]), kind, madePath: null }
+    this.#owns.push(own)
+    return own
+  }
+}
+
+/** A session and its reusable requests. Free requests are kept in a stack. */
+export class RequestPool implements WatchingSession {
+  readonly client: LoadClient
+  /** Number of the session within the run. */
+  readonly session: number
+  /** The reply is ignored. */
+  readonly sync: ClientRequest = {
+    type: OpCode.sync,
+    writeTo: (out) => writeSyncRequest(out, { path: '/' }),
+    onReply: () => undefined,
+  }
+  readonly #source: LoadSource
+  readonly #made: LoadRequest[] = []
+  readonly #free: LoadRequest[] = []
+  readonly #watches = new Map<string, (nowMs: number) => void>()
+
+  constructor(client: LoadClient, session: number, source: LoadSource) {
+    this.client = client
+    this.session = session
+    this.#source = source
+  }
+
+  take(): LoadRequest {
+    const free = this.#free.pop()
+    if (free !== undefined) return free
+    const request = new LoadRequest(this, this.#source, this.#made.length)
+    this.#made.push(request)
+    return request
+  }
+
+  release(request: LoadRequest): void {
+    this.#free.push(request)
+  }
+
+  watch(path: string, onNotified: (nowMs: number) => void): void {
+    this.#watches.set(path, onNotified)
+  }
+
+  unwatch(path: string): void {
+    this.#watches.delete(path)
+  }
+
+  /** Called for a watch event on the path. */
+  onNotified(path: string): void {
+    const onNotified = this.#watches.get(path)
+    this.#watches.delete(path)
+    onNotified?.(this.#source.nowMs())
+  }
+
+  async close(): Promise<void> {
+    await Promise.all(this.#made.map((request) => request.close()))
+  }
+}
+
+function isRecipe(move: Action): move is RecipeKind {
+  return Object.hasOwn(RECIPES, move)
+}
+
+/** A failed transaction reports its error in the first result, not in the reply header. */
+export function multiError(from: ByteReader): number {
+  const { type, error } = readMultiHeader(from)
+  return type === -1 ? error : WireError.ok
+}

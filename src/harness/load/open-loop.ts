@@ -1,0 +1,153 @@
+import type { OperationKind } from '../../config/profile/plan.ts'
+import { LatencyHistogram } from '../../base/stats/latency-histogram.ts'
+import type { Schedule } from './arrivals.ts'
+import type { FollowedSchedule } from './due-waker.ts'
+import type { LoadLoop } from './closed-loop.ts'
+import type { RequestOwner, SentRequest } from './load-request.ts'
+import type { PhaseRecorder } from './phase-recorder.ts'
+
+export interface SendClock {
+  nowMs(): number
+  /**
+   * Calls `onDue` as soon as possible after each time of the schedule that has not been passed by then, but never before
+   * this call returns.
+   *
+   * @returns the schedule to use from now on
+   */
+  follow(schedule: Schedule, onDue: () => void): FollowedSchedule
+}
+
+/** Where an open loop gets its requests. */
+export interface SendingPool {
+  take(): SentRequest
+}
+
+export interface OpenLoopOptions {
+  /** Used in turn. */
+  readonly pools: readonly SendingPool[]
+  readonly schedule: Schedule
+  /** No request is due at or after this time. */
+  readonly endMs: number
+  readonly recorder: PhaseRecorder
+  readonly clock: SendClock
+  /**
+   * Maximum number of unanswered requests of all sessions. Further requests wait, which adds to their response time.
+   */
+  readonly unansweredMax: number
+}
+
+/**
+ * Open-loop load: a schedule determines when requests are due, independent of the replies. A request that cannot be
+ * sent in time is sent as soon as possible, and its response time counts from its due time. A stall of the ensemble or
+ * of this process therefore affects every request that was due during it. No request is skipped. There is no queue:
+ * requests that wait are the rest of the schedule.
+ */
+export class OpenLoop implements LoadLoop, RequestOwner {
+  readonly #options: OpenLoopOptions
+  /** Delay of the requests that were late only because of this process. */
+  readonly lateness = new LatencyHistogram()
+  #poolIndex = 0
+  #sentCount = 0
+  #heldBackCount = 0
+  #unansweredCount = 0
+  /** Requests that were due until this time had to wait for a reply. */
+  #heldBackUntilMs = -Infinity
+  #isAbandoned = false
+  #schedule: Schedule
+  #followed: FollowedSchedule | null = null
+  #onIdle: (() => void) | null = null
+  #endMs: number
+
+  constructor(options: OpenLoopOptions) {
+    this.#options = options
+    this.#schedule = options.schedule
+    this.#endMs = options.endMs
+  }
+
+  get unansweredCount(): number {
+    return this.#unansweredCount
+  }
+
+  get sentCount(): number {
+    return this.#sentCount
+  }
+
+  /** Number of sent requests that had to wait because too many were unanswered. */
+  get heldBackCount(): number {
+    return this.#heldBackCount
+  }
+
+  start(nowMs: number): void {
+    const { clock, schedule } = this.#options
+    this.#followed = clock.follow(schedule, () => this.#sendDue(clock.nowMs()))
+    this.#schedule = this.#followed
+    this.#sendDue(nowMs)
+  }
+
+  /** Requests that were due before `nowMs` are still sent. */
+  stop(nowMs: number, onIdle: () => void): void {
+    this.#endMs = Math.min(this.#endMs, nowMs)
+    this.#onIdle = onIdle
+    this.#tellIdleIfSo()
+  }
+
+  abandon(): void {
+    this.#isAbandoned = true
+    this.#followed?.cancel()
+  }
+
+  /** Counts the requests that were due but never sent. Consumes the schedule, so call it at the end. */
+  countUnsent(): number {
+    const schedule = this.#schedule
+    let count = 0
+    for (; schedule.dueMs < this.#endMs; schedule.advance()) count++
+    return count
+  }
+
+  onAnswered(request: SentRequest, error: number, nowMs: number): void {
+    if (!this.#isAbandoned) this.#options.recorder.record(request.kind, error, nowMs, request.dueMs, request.sentMs)
+    this.onOver(request, error, nowMs)
+  }
+
+  onPart(kind: OperationKind, error: number, nowMs: number, dueMs: number, sentMs: number): void {
+    if (!this.#isAbandoned) this.#options.recorder.record(kind, error, nowMs, dueMs, sentMs)
+  }
+
+  onOver(request: SentRequest, _error: number, nowMs: number): void {
+    request.pool.release(request)
+    this.#unansweredCount--
+    if (this.#isAbandoned) return
+    // The process is awake because of the reply, so it sends due requests without waiting for the timer.
+    if (this.#schedule.dueMs <= nowMs) this.#sendDue(nowMs)
+    if (this.#onIdle !== null) this.#tellIdleIfSo()
+  }
+
+  #sendDue(nowMs: number): void {
+    const schedule = this.#schedule
+    const { pools, unansweredMax } = this.#options
+    while (schedule.dueMs <= nowMs && schedule.dueMs < this.#endMs) {
+      if (this.#unansweredCount >= unansweredMax) {
+        this.#heldBackUntilMs = nowMs
+        return // continues after the next reply
+      }
+      const { dueMs } = schedule
+      const pool = pools[this.#poolIndex] as SendingPool
+      this.#poolIndex = this.#poolIndex + 1 === pools.length ? 0 : this.#poolIndex + 1
+      this.#unansweredCount++
+      this.#sentCount++
+      if (dueMs <= this.#heldBackUntilMs) this.#heldBackCount++
+      else this.lateness.record((nowMs - dueMs) * 1_000)
+      pool.take().send(this, dueMs, nowMs)
+      schedule.advance()
+    }
+    if (schedule.dueMs >= this.#endMs) this.#followed?.cancel()
+  }
+
+  #tellIdleIfSo(): void {
+    if (this.#unansweredCount > 0 || this.#schedule.dueMs < this.#endMs) return
+    this.#followed?.cancel()
+    const onIdle = this.#onIdle
+    this.#onIdle = null
+    onIdle?.()
+  }
+}

@@ -1,0 +1,48 @@
+import { ZooKeeperError } from '../../../protocol/client/zookeeper-error.ts'
+import { ZktuneError } from '../../../base/kernel/errors.ts'
+import { httpErrorName } from '../http/http-fault.ts'
+import { WireError, wireErrorName } from '../../../protocol/wire/wire-error.ts'
+
+/** Violations of a recipe's guarantees, reported as errors. The codes are positive; protocol errors are negative. */
+export const RecipeFaultCode = {
+  /** A second session acquired a lock while the first one was still connected and had not released it. */
+  twoHolders: 1,
+  twoLeaders: 2,
+  /** Two consumers received the same item. */
+  takenTwice: 3,
+  /** An item was added and has disappeared, but no consumer received it. */
+  itemLost: 4,
+  /** A barrier opened before all participants had entered. */
+  releasedEarly: 5,
+} as const
+
+const NAMES: ReadonlyMap<number, string> = new Map([
+  [RecipeFaultCode.twoHolders, 'TWOHOLDERS'],
+  [RecipeFaultCode.twoLeaders, 'TWOLEADERS'],
+  [RecipeFaultCode.takenTwice, 'TAKENTWICE'],
+  [RecipeFaultCode.itemLost, 'ITEMLOST'],
+  [RecipeFaultCode.releasedEarly, 'RELEASEDEARLY'],
+])
+
+/** A violated guarantee of a recipe. */
+export class RecipeFault extends Error {
+  readonly code: number
+
+  constructor(code: number) {
+    super(NAMES.get(code) ?? `fault ${code}`)
+    this.code = code
+  }
+}
+
+/** @returns name of an error of the protocol, a recipe or HTTP, as used in results */
+export function errorName(code: number): string {
+  return NAMES.get(code) ?? httpErrorName(code) ?? wireErrorName(code)
+}
+
+/** @returns error code for a rejected promise. @throws the error itself when it is unexpected */
+export function errorCodeOf(error: unknown): number {
+  if (error instanceof RecipeFault || error instanceof ZooKeeperError) return error.code
+  // A session that could not be opened in time.
+  if (error instanceof ZktuneError) return WireError.connectionLoss
+  throw error
+}

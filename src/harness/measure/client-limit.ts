@@ -1,0 +1,46 @@
+import { significant } from '../../base/text/numbers.ts'
+import type { GeneratorCost, LatencySummary } from './bench-result.ts'
+
+/** Share of one core from which on a load generator may limit the results. */
+const CPU_SHARE_MAX = 0.9
+/** From this share of a latency on, late sending distorts it. */
+const LATENESS_SHARE_MAX = 0.25
+/** The same for p99 and the event loop delay, which postpones the handling of replies. */
+const DELAY_SHARE_MAX = 0.5
+/** Node's timers, which measure the event loop delay, are late by up to this time even in an idle process. */
+const TIMER_PRECISION_US = 1_000
+
+export interface ClientSigns {
+  readonly generators: readonly GeneratorCost[]
+  readonly responseUs: LatencySummary
+  /** Measured from sending; empty for a closed loop. */
+  readonly serviceUs: LatencySummary
+  /** Lateness of sending in microseconds; empty for a closed loop. */
+  readonly lateness: LatencySummary
+}
+
+/**
+ * Whether the load generators, and not the ensemble, may have limited the results of a phase.
+ *
+ * @returns the reason as a clause; null without a sign of that
+ */
+export function clientLimit({ generators, responseUs, serviceUs, lateness }: ClientSigns): string | null {
+  const busiest = Math.max(0, ...generators.map(({ cpuShare }) => cpuShare))
+  if (busiest >= CPU_SHARE_MAX) return `a process used ${Math.round(busiest * 100)} % of a core`
+  const p99 = responseUs.p99 ?? responseUs.max
+  if (p99 === null) return null
+  for (const name of ['p50', 'p99'] as const) {
+    const [response, service, late] = [responseUs[name], serviceUs[name], lateness[name]]
+    if (response === null || service === null || late === null) continue
+    // Requests that had to wait for replies are not late because of the generator.
+    const addedUs = Math.min(late, response - service)
+    if (addedUs > LATENESS_SHARE_MAX * response) {
+      return `late sending added ${significant(addedUs / 1_000, 2)} ms to the ${name} latency`
+    }
+  }
+  const delayUs = 1_000 * Math.max(0, ...generators.map(({ eventLoopDelayMs }) => eventLoopDelayMs.p99))
+  if (delayUs - TIMER_PRECISION_US > DELAY_SHARE_MAX * p99) {
+    return `the event loop was delayed by ${significant(delayUs / 1_000, 2)} ms (p99)`
+  }
+  return null
+}

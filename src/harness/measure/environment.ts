@@ -1,0 +1,92 @@
+import { readFileSync, statSync } from 'node:fs'
+import os from 'node:os'
+import { fileSystemType } from '../../base/io/file-system-type.ts'
+import type { Plan } from '../../config/profile/plan.ts'
+import type { Durability, Environment } from './bench-result.ts'
+
+/** The parent folders of all servers. */
+export interface DataFolders {
+  readonly dataFolder: string
+  /** Null: same as the data folder. */
+  readonly logFolder: string | null
+}
+
+/** The parent folders for the data of a run. */
+export function foldersOf({
+  dataParent,
+  logParent,
+  splitsLog,
+}: Pick<Plan, 'dataParent' | 'logParent' | 'splitsLog'>): DataFolders {
+  const dataFolder = dataParent ?? os.tmpdir()
+  return { dataFolder, logFolder: logParent ?? (splitsLog ? dataFolder : null) }
+}
+
+/** File systems in memory: a sync does not make data durable there. */
+const MEMORY_FILE_SYSTEMS: readonly string[] = ['tmpfs', 'ramfs']
+
+export function environmentOf({ dataFolder, logFolder }: DataFolders): Omit<Environment, 'tls'> {
+  return {
+    zktune: ownVersion(),
+    node: process.version,
+    platform: `${os.platform()} ${os.release()} ${os.arch()}`,
+    cpu: os.cpus()[0]?.model.trim() ?? 'unknown',
+    cores: os.availableParallelism(),
+    memoryBytes: os.totalmem(),
+    clockResolutionUs: clockResolutionUs(),
+    dataFileSystem: fileSystemType(dataFolder),
+    logFileSystem: fileSystemType(logFolder ?? dataFolder),
+    isLogApart: logFolder === null ? null : isOnOtherDevice(dataFolder, logFolder),
+  }
+}
+
+/** @returns null when a folder cannot be read */
+function isOnOtherDevice(one: string, other: string): boolean | null {
+  try {
+    return statSync(one).dev !== statSync(other).dev
+  } catch {
+    return null
+  }
+}
+
+/**
+ * The durability of an acknowledged write. On Linux, fdatasync reaches the device; on macOS, it can stop in the cache of the
+ * drive; other systems are unknown.
+ */
+export function durabilityOf(
+  plan: Pick<Plan, 'isUnsafe'>,
+  logFileSystem: string | null,
+  platform: NodeJS.Platform,
+): Durability {
+  if (plan.isUnsafe) return 'unsynced'
+  if (logFileSystem !== null && MEMORY_FILE_SYSTEMS.includes(logFileSystem)) return 'unsynced'
+  return platform === 'linux' && logFileSystem !== null ? 'synced' : 'unknown'
+}
+
+/** The expected durability of a plan. */
+export function plannedDurability(plan: Plan): Durability {
+  // The file systems of this machine say nothing about remote servers.
+  if (plan.remote !== null) return 'unknown'
+  if (plan.hosts !== undefined) return durabilityOf(plan, plan.hosts.logFileSystem ?? null, process.platform)
+  return durabilityOf(plan, fileSystemType(plan.logParent ?? plan.dataParent ?? os.tmpdir()), process.platform)
+}
+
+function ownVersion(): string {
+  const text = readFileSync(new URL('../../../package.json', import.meta.url), 'utf8')
+  const { version } = JSON.parse(text) as { readonly version: string }
+  return version
+}
+
+const CLOCK_STEPS = 1_000
+
+/** The smallest of many steps in microseconds: the tick of a coarse clock, or the duration of a clock read. */
+function clockResolutionUs(): number {
+  let least = Infinity
+  for (let steps = 0, last = performance.now(); steps < CLOCK_STEPS;) {
+    const now = performance.now()
+    if (now <= last) continue
+    least = Math.min(least, now - last)
+    last = now
+    steps++
+  }
+  return Number((least * 1_000).toPrecision(3))
+}

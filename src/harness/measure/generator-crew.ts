@@ -1,0 +1,159 @@
+import type { Arrivals } from '../../config/profile/plan.ts'
+import type { AgreedTls, GeneratorTask, LoadProgress, PhaseTask, RecordedPhase } from '../load/generator-message.ts'
+import type { StartGenerator } from './generator-channel.ts'
+import { GeneratorProcess } from './generator-process.ts'
+import { machineMs } from '../load/machine-clock.ts'
+
+/** The task of all load generators of a run; each gets a part of the sessions. */
+export interface CrewTask extends Omit<GeneratorTask, 'root' | 'firstSession' | 'sessionCount' | 'makesZnodes'> {
+  /** The parent znode for the znodes of the load; '' is the root. */
+  readonly chroot: string
+}
+
+/** A phase for all load generators; each gets a share of the rate. */
+export interface CrewPhase {
+  readonly name: string
+  readonly load: { readonly kind: 'closed' } | OpenCrewLoad
+  readonly durationMs: number
+}
+
+export interface OpenCrewLoad {
+  readonly kind: 'open'
+  readonly ratePerSecond: number
+  readonly arrivals: Arrivals
+}
+
+/** Load generators on other machines. */
+export interface GeneratorPlaces {
+  /** @param index of the load generator, from 0 @returns starts it on its machine */
+  at(index: number): StartGenerator
+  /** Time for a message to reach the farthest of them. */
+  readonly reachMs: number
+}
+
+export interface CrewHooks {
+  /** Null or absent: all load generators run on this machine. */
+  readonly places?: GeneratorPlaces | null
+  /** Called with the sum over all load generators. */
+  readonly onProgress?: (progress: LoadProgress) => void
+}
+
+/** Delay before a phase begins, so that every load generator gets the message in time. */
+const BEGIN_AFTER_MS = 30
+
+/** Target number of intervals per phase, and the possible lengths. */
+const INTERVALS = 20
+const INTERVAL_STEPS_MS: readonly number[] = [50, 100, 200, 250, 500, 1_000]
+const INTERVALS_MAX = 600
+
+/**
+ * All load generators of a run. The sessions are spread over them, each gets a share of the rate in proportion to its sessions, and
+ * phases begin on all of them at the same time.
+ */
+export class GeneratorCrew implements AsyncDisposable {
+  readonly #generators: readonly GeneratorProcess[]
+  readonly #tasks: readonly GeneratorTask[]
+  readonly #hooks: CrewHooks
+  readonly #progress: (LoadProgress | null)[]
+  #isCut = false
+
+  private constructor(task: CrewTask, count: number, hooks: CrewHooks) {
+    const { sessions } = task.workload
+    const used = Math.min(count, sessions)
+    const name = `zktune-${Math.floor(task.seed % 2 ** 32).toString(16)}-${Math.trunc(machineMs()).toString(36)}`
+    const root = `${task.chroot}/${name}`
+    this.#hooks = hooks
+    this.#progress = Array.from({ length: used }, () => null)
+    this.#tasks = Array.from({ length: used }, (_, index) => {
+      const firstSession = Math.floor((sessions * index) / used)
+      const sessionCount = Math.floor((sessions * (index + 1)) / used) - firstSession
+      return { ...task, root, firstSession, sessionCount, makesZnodes: index === 0 }
+    })
+    this.#generators = this.#tasks.map((_, index) => {
+      const own = { onProgress: (progress: LoadProgress) => this.#onProgress(index, progress) }
+      return new GeneratorProcess(own, hooks.places?.at(index))
+    })
+  }
+
+  /** @param count number of processes; limited to the number of sessions */
+  static start(task: CrewTask, count: number, hooks: CrewHooks = {}): GeneratorCrew {
+    return new GeneratorCrew(task, count, hooks)
+  }
+
+  /**
+   * Connects every session and creates the znodes.
+   *
+   * @returns the negotiated TLS parameters; null without TLS
+   * @throws ZktuneError when a load generator failed
+   */
+  async open(): Promise<AgreedTls | null> {
+    const agreed = await Promise.all(
+      this.#generators.map((generator, index) => generator.open(this.#tasks[index] as GeneratorTask)),
+    )
+    return agreed[0] ?? null
+  }
+
+  /**
+   * Runs one phase on all load generators.
+   *
+   * @returns the recording of each load generator; empty after `cut`
+   */
+  async run(phase: CrewPhase): Promise<readonly RecordedPhase[]> {
+    if (this.#isCut) return []
+    this.#progress.fill(null)
+    const startMs = machineMs() + BEGIN_AFTER_MS + (this.#hooks.places?.reachMs ?? 0)
+    const intervalMs = intervalMsOf(phase.durationMs)
+    return await Promise.all(
+      this.#generators.map((generator, index) =>
+        generator.run({ ...phase, load: this.#shareOf(phase.load, index), startMs, intervalMs }),
+      ),
+    )
+  }
+
+  /** Ends the current phase immediately and prevents further phases. */
+  cut(): void {
+    this.#isCut = true
+    for (const generator of this.#generators) generator.cut()
+  }
+
+  /** Closes every session, then stops the processes. */
+  async close(): Promise<void> {
+    await Promise.all(this.#generators.map((generator) => generator.close()))
+  }
+
+  /** Kills the processes. */
+  async [Symbol.asyncDispose](): Promise<void> {
+    await Promise.all(this.#generators.map((generator) => generator[Symbol.asyncDispose]()))
+  }
+
+  #shareOf(load: CrewPhase['load'], index: number): PhaseTask['load'] {
+    if (load.kind === 'closed') return load
+    const task = this.#tasks[index] as GeneratorTask
+    const share = task.sessionCount / task.workload.sessions
+    return { ...load, ratePerSecond: load.ratePerSecond * share, offset: index / this.#generators.length }
+  }
+
+  #onProgress(index: number, progress: LoadProgress): void {
+    // One load generator creates the znodes while the others are connected and wait.
+    if (progress.phase === 'connecting' && this.#progress.some((each) => each?.phase === 'preparing')) return
+    this.#progress[index] = progress
+    const told = this.#progress.filter((each) => each !== null && each.phase === progress.phase)
+    const sum = (of: (each: LoadProgress) => number): number =>
+      told.reduce((total, each) => total + (each === null ? 0 : of(each)), 0)
+    this.#hooks.onProgress?.({
+      phase: progress.phase,
+      operations: sum((each) => each.operations),
+      errors: sum((each) => each.errors),
+      opsPerSecond: progress.opsPerSecond === null ? null : sum((each) => each.opsPerSecond ?? 0),
+      // Percentiles cannot be added; the slowest generator shows a problem first.
+      p99Us: told.reduce<number | null>((most, each) => Math.max(most ?? 0, each?.p99Us ?? 0) || null, null),
+    })
+  }
+}
+
+/** Enough intervals to judge a short phase, and a limited number for a long one. */
+export function intervalMsOf(durationMs: number): number {
+  const longest = durationMs / INTERVALS
+  const step = INTERVAL_STEPS_MS.findLast((each) => each <= longest) ?? Math.max(1, longest)
+  return durationMs / step > INTERVALS_MAX ? Math.ceil(durationMs / INTERVALS_MAX / 1_000) * 1_000 : step
+}

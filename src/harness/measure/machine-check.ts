@@ -1,0 +1,101 @@
+import { getHeapStatistics } from 'node:v8'
+import { freeBytesAt, openFilesLimit, usableMemoryBytes } from '../../base/io/machine-room.ts'
+import { ZktuneError } from '../../base/kernel/errors.ts'
+import type { Plan } from '../../config/profile/plan.ts'
+
+/** The limits of this machine. */
+export interface MachineRoom {
+  readonly memoryBytes: number
+  /** Heap limit of one Node process. */
+  readonly heapBytes: number
+  /** Per process; null if unknown. */
+  readonly openFiles: number | null
+  /** Free space for the data and for the log of the servers; null if unknown. */
+  readonly dataBytes: number | null
+  readonly logBytes: number | null
+}
+
+/** Heap of a load generator per request in flight, without the value. Measured with `--sessions 100 --in-flight 10000`. */
+const REQUEST_BYTES = 500
+/** Memory of a server per znode, in addition to its value. */
+const ZNODE_BYTES = 150
+/** Files that a process has open besides its connections. */
+const OTHER_FILES = 64
+
+export function machineRoom(dataFolder: string, logFolder: string | null): MachineRoom {
+  const dataBytes = freeBytesAt([dataFolder])
+  return {
+    memoryBytes: usableMemoryBytes(),
+    heapBytes: getHeapStatistics().heap_size_limit,
+    openFiles: openFilesLimit(),
+    dataBytes,
+    logBytes: logFolder === null ? dataBytes : freeBytesAt([logFolder]),
+  }
+}
+
+/**
+ * Refuses a plan that cannot fit on this machine. The estimates are lower limits, so a plan that passes may still run
+ * out of space.
+ *
+ * @throws ZktuneError UsageConflict
+ */
+export function checkMachine(plan: Plan, room: MachineRoom): void {
+  const { sessions, inFlight, keyCount, shape } = plan.workload
+  const requests = sessions * inFlight
+  const requestBytes = requests * REQUEST_BYTES
+  const heapBytes = Math.min(room.memoryBytes, plan.generators * room.heapBytes)
+  if (requestBytes > heapBytes) {
+    refuse(
+      plan.origins['workload.inFlight'],
+      `${sessions} sessions with ${inFlight} requests in flight each are ${requests} requests, which need at least ` +
+        `${formatBytes(requestBytes)} of memory; the load generators can use ${formatBytes(heapBytes)}`,
+      'Use fewer sessions or fewer requests in flight.',
+    )
+  }
+  const files = Math.ceil(sessions / plan.generators) + OTHER_FILES
+  if (room.openFiles !== null && files > room.openFiles) {
+    refuse(
+      plan.origins['workload.sessions'],
+      `${sessions} sessions need ${files} open files in a load generator, and the limit is ${room.openFiles}`,
+      'Raise the limit with ulimit -n, use fewer sessions, or more --generators.',
+    )
+  }
+  if (plan.remote !== null) return
+  const weights = shape.valueSizes.reduce((sum, { weight }) => sum + weight, 0)
+  const valueBytes = shape.valueSizes.reduce(
+    (sum, { weight, minBytes, maxBytes }) => sum + (weight / weights) * ((minBytes + maxBytes) / 2),
+    0,
+  )
+  const servers = plan.voters + plan.observers
+  const where = plan.origins['workload.keyCount']
+  const data = `${keyCount} znodes of ${formatBytes(valueBytes)} on ${servers} ${servers === 1 ? 'server' : 'servers'}`
+  const fix = 'Use fewer znodes or smaller values.'
+  const memoryBytes = keyCount * (valueBytes + ZNODE_BYTES) * servers
+  if (memoryBytes > room.memoryBytes) {
+    refuse(
+      where,
+      `${data} need at least ${formatBytes(memoryBytes)} of memory; this machine has ${formatBytes(room.memoryBytes)}`,
+      fix,
+    )
+  }
+  const diskBytes = keyCount * valueBytes * servers
+  if (room.logBytes !== null && diskBytes > room.logBytes) {
+    refuse(
+      where,
+      `${data} need at least ${formatBytes(diskBytes)} of disk space; ${formatBytes(room.logBytes)} are free`,
+      `${fix} Or use --data-dir for a folder on a larger disk.`,
+    )
+  }
+}
+
+const UNITS = ['bytes', 'KiB', 'MiB', 'GiB', 'TiB'] as const
+
+function formatBytes(bytes: number): string {
+  const power = Math.min(UNITS.length - 1, Math.floor(Math.log2(Math.max(1, bytes)) / 10))
+  const value = bytes / 1024 ** power
+  return `${value < 10 ? Number(value.toFixed(1)) : Math.round(value)} ${UNITS[power]}`
+}
+
+function refuse(where: string, what: string, mend: string): never {
+  throw new ZktuneError('UsageConflict', { where, what, mend })
+}

@@ -1,0 +1,496 @@
+/** Measures one fresh ensemble: the phases of the planned load, one after the other. */
+import { untilAborted } from '../../base/io/until-aborted.ts'
+import type { Ensemble, ServerCounters } from '../ensemble/ensemble.ts'
+import { serverFigures, numberOf } from '../ensemble/server-figures.ts'
+import type { Arrivals, Plan, PlannedLoad } from '../../config/profile/plan.ts'
+import type { BootPhase, BootResult, RateTryResult, Threshold } from './bench-result.ts'
+import { CORE_TRIES, CoreSearch, CoreUse } from './core-search.ts'
+import {
+  GeneratorCrew,
+  intervalMsOf,
+  type CrewHooks,
+  type CrewPhase,
+  type CrewTask,
+  type OpenCrewLoad,
+} from './generator-crew.ts'
+import type { AgreedTls } from '../load/generator-message.ts'
+import { KNEE } from './headline.ts'
+import { machineOffsetMs } from '../load/machine-clock.ts'
+import { PhaseFigures } from './phase-figures.ts'
+import { RateSearch } from './rate-search.ts'
+import type { HostUseWatch } from './run-hosts.ts'
+import type { KeptPhase } from './run-record.ts'
+import { ServerCosts } from './server-costs.ts'
+import { judge, parseThreshold } from './threshold.ts'
+import { warmUntilSteady, withCounterQueries, type WarmupResult } from './warm-up.ts'
+
+/** Share of the duration for finding the capacity; the fixed rates divide the rest. */
+const CAPACITY_PART = 0.4
+/** The same when the knee is measured too. */
+const CAPACITY_PART_WITH_KNEE = 0.3
+/** Of the rest: for the rates in percent of the capacity. */
+const PERCENTS_PART_WITH_KNEE = 0.5
+/** Of the whole duration, but not longer than the maximum: for finding the knee. */
+const FIND_KNEE_PART = 0.1
+const FIND_KNEE_MAX_MS = 4_000
+/** Loads at and below the knee, in percent of it. */
+const KNEE_PERCENTS: readonly number[] = [50, 100]
+/** The same with a single rate after it. */
+const CAPACITY_HALF = 0.5
+/** The same before a rate search, which starts from the capacity. */
+const FIND_CAPACITY_PART = 0.15
+const TRIES_MAX = 16
+/** A try at a low rate is longer, so that its percentile has enough samples; up to this factor. */
+const LENGTHENED_MAX = 5
+/** Minimum throughput of a successful try, as a share of its rate. */
+const ANSWERED_MIN = 0.95
+const SWEPT_WARMUP_MS = 500
+const WARMING = 'warming up'
+const REPLAY = 'replay'
+const WARMING_ZNODES_MAX = 1_000
+
+export interface BootOptions extends CrewHooks {
+  /** Called before each phase. */
+  readonly onPhase: (phase: CrewPhase) => void
+  /** Operations per second of an earlier run, so that all runs use the same rates; null: use the capacity of this run. */
+  readonly capacity: number | null
+  /** The knee of an earlier run, for the same reason; null: find it. */
+  readonly knee: number | null
+  /** Called before each measured phase. */
+  readonly onMeasuring?: () => void
+  /** Awaited after the load, before the final state of the servers is read. */
+  readonly untilSettled?: () => Promise<void>
+  /** Null or absent without `--hosts`. */
+  readonly hostUse?: HostUseWatch | null
+  /** When aborted, the result covers the part that was measured. */
+  readonly signal: AbortSignal | null
+}
+
+export interface MeasuredBoot {
+  readonly boot: BootResult
+  readonly phases: readonly PhaseFigures[]
+  /** The recordings of each phase, for the saved run. */
+  readonly kept: readonly KeptPhase[]
+  /** Operations per second; null when not measured, or when no operation succeeded. */
+  readonly capacity: number | null
+  /** The highest rate at which requests did not wait for a CPU core; null when not found or not searched. */
+  readonly knee: number | null
+  /** The tries of a rate search, in order; empty without a search. */
+  readonly tries: readonly RateTryResult[]
+  /** The rate that the search found; null: none, or no search. */
+  readonly foundRate: number | null
+  readonly tls: AgreedTls | null
+  /** Start of the load by `performance.now()`, the zero of all times in the result. */
+  readonly startMs: number
+}
+
+/** @throws ZktuneError when a generator failed */
+export async function measureBoot(
+  plan: Plan,
+  task: CrewTask,
+  ensemble: Ensemble,
+  options: BootOptions,
+): Promise<MeasuredBoot> {
+  const { signal } = options
+  const costs = new ServerCosts(ensemble)
+  const startMs = performance.now()
+  const run = new BootRun(costs, ensemble, options)
+  let capacity: number | null = null
+  let foundRate: number | null = null
+  let tls: AgreedTls | null = null
+  for (const each of crewTasksOf(plan, task)) {
+    if (signal?.aborted === true && run.phases.length > 0) break
+    tls = await withCrew(plan, each.task, run, options, async () => {
+      if (each.name !== null) await runStep(plan, run, each.name)
+      else capacity = await runLoad(plan, run, options)
+      if (plan.load.kind === 'find-rate' && capacity !== null) foundRate = await findRate(plan, run, capacity)
+    })
+  }
+  await options.untilSettled?.()
+  const counters = await ensemble.counters()
+  return {
+    boot: await resultOf(ensemble, costs, run, { startMs, counters, hostUse: options.hostUse ?? null }),
+    phases: run.figures,
+    kept: run.kept,
+    capacity,
+    knee: run.knee,
+    tries: run.tries,
+    foundRate,
+    tls,
+    startMs,
+  }
+}
+
+/** The load generator tasks of a run: one, or one for each step of a sweep. A null name stands for the planned load. */
+function crewTasksOf(plan: Plan, task: CrewTask): readonly { readonly task: CrewTask; readonly name: string | null }[] {
+  const { load } = plan
+  if (load.kind === 'replay') return replayTasksOf(plan, load, task)
+  if (load.kind !== 'sweep') return [{ task, name: null }]
+  return load.values.map((value) => {
+    const workload = { ...task.workload, [load.over]: value }
+    return { task: { ...task, workload }, name: `${load.over === 'sessions' ? 'sessions' : 'in flight'} ${value}` }
+  })
+}
+
+/**
+ * The servers warm up with a load that resembles the trace, on znodes of their own, because each request of a trace can be
+ * sent only once.
+ */
+function replayTasksOf(
+  { warmupMs, durationMs }: Plan,
+  { file, speed }: Extract<PlannedLoad, { readonly kind: 'replay' }>,
+  task: CrewTask,
+): readonly { readonly task: CrewTask; readonly name: string }[] {
+  const { workload } = task
+  const warming = { ...workload, keyCount: Math.min(workload.keyCount, WARMING_ZNODES_MAX) }
+  const replay = { file, speed, lengthMs: durationMs * speed }
+  return [
+    ...(warmupMs === 0 ? [] : [{ task: { ...task, workload: warming }, name: WARMING }]),
+    { task: { ...task, replay }, name: REPLAY },
+  ]
+}
+
+/** Starts the load generators, does the work unless the run was interrupted, and closes them. */
+async function withCrew(
+  plan: Plan,
+  task: CrewTask,
+  run: BootRun,
+  options: BootOptions,
+  work: () => Promise<void>,
+): Promise<AgreedTls | null> {
+  const { signal } = options
+  await using crew = GeneratorCrew.start(task, plan.generators, options)
+  const cut = (): void => crew.cut()
+  signal?.addEventListener('abort', cut, { once: true })
+  try {
+    if (signal?.aborted === true) cut()
+    const tls = signal === null ? await crew.open() : await untilAborted(crew.open(), signal)
+    run.crew = crew
+    if (signal?.aborted !== true) await work()
+    if (signal?.aborted !== true) await crew.close()
+    return tls
+  } finally {
+    signal?.removeEventListener('abort', cut)
+  }
+}
+
+/** Measures one concurrency of a sweep, or one part of a replay. */
+async function runStep(plan: Plan, run: BootRun, name: string): Promise<void> {
+  const { load, warmupMs, warmupLimitMs, durationMs } = plan
+  const closed = { kind: 'closed' } as const
+  if (load.kind === 'replay') {
+    const recorded = { kind: 'open', ratePerSecond: load.ratePerSecond, arrivals: 'recorded' } as const
+    if (name === WARMING) await run.warmUp({ name, load: closed, durationMs: warmupMs }, warmupLimitMs)
+    else {
+      // A phase has whole intervals, and the last request must not be behind them.
+      const intervalMs = intervalMsOf(durationMs)
+      await run.measure({ name, load: recorded, durationMs: Math.ceil(durationMs / intervalMs) * intervalMs })
+    }
+    return
+  }
+  if (load.kind !== 'sweep') return
+  // After the first step the servers are warm, but the sessions are new.
+  const isFirst = run.phases.length === 0
+  const ownWarmupMs = isFirst ? warmupMs : Math.min(warmupMs, SWEPT_WARMUP_MS)
+  await run.warmUp({ name: 'warming up', load: closed, durationMs: ownWarmupMs }, isFirst ? warmupLimitMs : undefined)
+  await run.measure({ name, load: closed, durationMs: durationMs / load.values.length })
+}
+
+/** @returns the highest rate that meets the objective; null: none */
+async function findRate({ load, durationMs }: Plan, run: BootRun, capacity: number): Promise<number | null> {
+  if (load.kind !== 'find-rate') return null
+  const objective = parseThreshold(load.objective)
+  const search = new RateSearch(capacity, TRIES_MAX)
+  const shareOfSubject = subjectShare(objective, run.phases)
+  const usualMs = (durationMs * (1 - FIND_CAPACITY_PART)) / TRIES_MAX
+  for (let next = search.next; next !== null; next = search.next) {
+    const { ratePerSecond, purpose } = next
+    const neededMs = (1_100 * samplesNeeded(objective)) / (ratePerSecond * shareOfSubject)
+    const tried = await run.tryRate(
+      {
+        name: `try ${run.tries.length + 1}: ${rateText(ratePerSecond)}/s`,
+        load: { kind: 'open', ratePerSecond, arrivals: load.arrivals },
+        durationMs: Math.max(usualMs, Math.min(neededMs, usualMs * LENGTHENED_MAX)),
+      },
+      objective,
+      purpose,
+    )
+    if (tried === null) return null
+    search.report(tried.isKept)
+  }
+  return search.found
+}
+
+/** The share of all operations that the objective covers. */
+function subjectShare({ subject }: Threshold, phases: readonly BootPhase[]): number {
+  const [phase] = phases
+  if (phase === undefined || subject === 'all') return 1
+  const part = subject === 'read' || subject === 'write' ? phase[subject] : phase.byOperation[subject]
+  return Math.max(0.001, (part?.operations ?? 0) / Math.max(1, phase.operations))
+}
+
+/** Enough samples for ten above the percentile. */
+function samplesNeeded({ figure }: Threshold): number {
+  return { p50: 20, p90: 100, p95: 200, p99: 1_000, p999: 10_000, mean: 1, max: 1, opsPerSecond: 1, errors: 1 }[figure]
+}
+
+/** @returns the capacity that this run used */
+async function runLoad(
+  plan: Plan,
+  run: BootRun,
+  known: Pick<BootOptions, 'capacity' | 'knee'>,
+): Promise<number | null> {
+  const { load, warmupMs, warmupLimitMs, durationMs } = plan
+  const warmup = load.kind === 'open' ? load : ({ kind: 'closed' } as const)
+  await run.warmUp({ name: 'warming up', load: warmup, durationMs: warmupMs }, warmupLimitMs)
+  const atRate = (open: OpenCrewLoad, lengthMs: number): Promise<BootPhase | null> =>
+    run.measure({ name: `${rateText(open.ratePerSecond)}/s`, load: open, durationMs: lengthMs })
+  if (load.kind === 'open') {
+    await atRate(load, durationMs)
+    return null
+  }
+  const isAlone = load.kind === 'closed'
+  const found = await run.measure({
+    name: 'capacity',
+    load: { kind: 'closed' },
+    durationMs: isAlone ? durationMs : durationMs * capacityPart(load),
+  })
+  const capacity = known.capacity ?? (found === null || found.opsPerSecond === 0 ? null : found.opsPerSecond)
+  if (isAlone || capacity === null || !('arrivals' in load) || load.kind === 'find-rate') return capacity
+  if (load.kind === 'capacity-and-rate') {
+    await atRate({ ...load, kind: 'open' }, durationMs * (1 - capacityPart(load)))
+    return capacity
+  }
+  const { arrivals, percents, findsKnee = false } = load
+  const restMs = durationMs * (1 - capacityPart(load))
+  const percentsMs = restMs * (findsKnee ? PERCENTS_PART_WITH_KNEE : 1)
+  const shares = (whole: number, of: string, some: readonly number[], lengthMs: number): Promise<void> =>
+    measureShares(run, { whole, of, percents: some, arrivals, lengthMs })
+  await shares(capacity, 'capacity', percents, percentsMs)
+  if (!findsKnee) return capacity
+  const findMs = Math.min(durationMs * FIND_KNEE_PART, FIND_KNEE_MAX_MS)
+  run.knee = known.knee ?? (await run.findKnee(capacity, findMs))
+  if (run.knee !== null) await shares(run.knee, KNEE, KNEE_PERCENTS, restMs - percentsMs - findMs)
+  return capacity
+}
+
+/** Measures latency at several rates, one phase for each. */
+async function measureShares(
+  run: BootRun,
+  step: {
+    readonly whole: number
+    readonly of: string
+    readonly percents: readonly number[]
+    readonly arrivals: Arrivals
+    readonly lengthMs: number
+  },
+): Promise<void> {
+  const { whole, of, percents, arrivals, lengthMs } = step
+  for (const percent of percents) {
+    await run.measure({
+      name: percent === 100 ? of : `${percent} % of ${of}`,
+      load: { kind: 'open', ratePerSecond: rounded((whole * percent) / 100), arrivals },
+      durationMs: lengthMs / percents.length,
+    })
+  }
+}
+
+function capacityPart(load: PlannedLoad): number {
+  if (load.kind === 'find-rate') return FIND_CAPACITY_PART
+  if (load.kind === 'capacity' && load.findsKnee === true) return CAPACITY_PART_WITH_KNEE
+  return load.kind === 'capacity-and-rate' ? CAPACITY_HALF : CAPACITY_PART
+}
+
+class BootRun {
+  readonly figures: PhaseFigures[] = []
+  readonly phases: BootPhase[] = []
+  readonly kept: KeptPhase[] = []
+  readonly tries: RateTryResult[] = []
+  /** The load generators for the next phase. */
+  crew: GeneratorCrew | null = null
+  /** See `MeasuredBoot`. */
+  knee: number | null = null
+  /** Null: a warm-up of fixed duration. */
+  warmup: WarmupResult | null = null
+  /** Completed operations of all measured phases. */
+  operations = 0
+  readonly #costs: ServerCosts
+  readonly #ensemble: Ensemble
+  readonly #options: BootOptions
+  #countersBefore: ServerCounters | null = null
+
+  constructor(costs: ServerCosts, ensemble: Ensemble, options: BootOptions) {
+    this.#costs = costs
+    this.#ensemble = ensemble
+    this.#options = options
+  }
+
+  /** The counters of the servers before the first measured phase; null: no phase has begun. */
+  get countersBefore(): ServerCounters | null {
+    return this.#countersBefore
+  }
+
+  /** @param limitMs the warm-up continues until the servers are steady, or until this limit; absent: it has a fixed duration */
+  async warmUp(phase: CrewPhase, limitMs?: number): Promise<void> {
+    await withCounterQueries(this.#ensemble, () => this.#loadUntilWarm(phase, limitMs))
+  }
+
+  async #loadUntilWarm(phase: CrewPhase, limitMs: number | undefined): Promise<void> {
+    if (limitMs === undefined) {
+      if (phase.durationMs <= 0) return
+      this.#options.onPhase(phase)
+      await this.crew?.run(phase)
+      return
+    }
+    this.#options.onPhase({ ...phase, durationMs: limitMs })
+    const limits = { leastMs: phase.durationMs, mostMs: limitMs, isAgain: this.#ensemble.isWarm === true }
+    this.warmup = await warmUntilSteady(this.#ensemble, phase.load, limits, async (step) => {
+      const recorded = (await this.crew?.run(step)) ?? []
+      if (recorded.length === 0) return null
+      const { boot } = PhaseFigures.ofBoot(recorded)
+      return operationsWith(boot) / (boot.seconds + boot.cutSeconds)
+    })
+  }
+
+  /** @returns the highest rate at which requests do not wait for a CPU core; null: none, or interrupted */
+  async findKnee(capacity: number, durationMs: number): Promise<number | null> {
+    const search = new CoreSearch(capacity)
+    const name = 'finding the knee'
+    this.#options.onPhase({ name, load: { kind: 'closed' }, durationMs })
+    for (let next = search.next; next !== null; next = search.next) {
+      if (this.#options.signal?.aborted === true) return null
+      const use = new CoreUse()
+      const load = { kind: 'open', ratePerSecond: next, arrivals: 'constant' } as const
+      await this.crew?.run({ name, load, durationMs: durationMs / CORE_TRIES })
+      search.report(use.read())
+    }
+    return search.found
+  }
+
+  /** @returns null when the run was interrupted before the phase */
+  async measure(phase: CrewPhase): Promise<BootPhase | null> {
+    const measured = await this.#run(phase)
+    if (measured === null) return null
+    this.figures.push(measured.figures)
+    this.phases.push(measured.boot)
+    return measured.boot
+  }
+
+  /** Tries are not phases of the result, because each run tries other rates. @returns null as `measure` */
+  async tryRate(
+    phase: CrewPhase & { readonly load: OpenCrewLoad },
+    objective: Threshold,
+    purpose: RateTryResult['purpose'],
+  ): Promise<RateTryResult | null> {
+    const measured = await this.#run(phase)
+    if (measured === null) return null
+    const { name, seconds, opsPerSecond, sending, clientLimited } = measured.boot
+    const told = { phase: name, metric: '', value: null, low: null, high: null, boots: 1 }
+    const headline = [{ ...told, unit: 'us' } as const, { ...told, unit: 'ops/s' } as const]
+    const [verdict] = judge([objective], { phases: [measured.boot], headline })
+    const { ratePerSecond } = phase.load
+    const isAnswered = opsPerSecond >= ANSWERED_MIN * ratePerSecond && sending?.unsent === 0
+    const tried: RateTryResult = {
+      ratePerSecond,
+      purpose,
+      seconds,
+      value: verdict?.value ?? null,
+      opsPerSecond,
+      isKept: verdict?.isKept === true && isAnswered,
+      clientLimited,
+    }
+    this.tries.push(tried)
+    return tried
+  }
+
+  async #run(phase: CrewPhase): Promise<{ readonly figures: PhaseFigures; readonly boot: BootPhase } | null> {
+    if (this.#options.signal?.aborted === true) return null
+    this.#countersBefore ??= await this.#ensemble.counters()
+    this.#options.onPhase(phase)
+    this.#options.onMeasuring?.()
+    await Promise.all([this.#costs.begin(), this.#options.hostUse?.begin()])
+    const recorded = (await this.crew?.run(phase)) ?? []
+    await Promise.all([this.#costs.end(), this.#options.hostUse?.end()])
+    if (recorded.length === 0) return null
+    const { figures, boot } = PhaseFigures.ofBoot(recorded)
+    this.operations += operationsWith(boot)
+    this.kept.push({ phase: boot, recorded })
+    return { figures, boot }
+  }
+}
+
+/**
+ * @param times `startMs`: start of the load by `performance.now()`, the zero of all times in the result; `counters`: of the servers after
+ *   the last phase
+ */
+async function resultOf(
+  ensemble: Ensemble,
+  costs: ServerCosts,
+  { phases, operations, countersBefore, warmup }: BootRun,
+  {
+    startMs: zeroMs,
+    counters,
+    hostUse,
+  }: { readonly startMs: number; readonly counters: ServerCounters; readonly hostUse: HostUseWatch | null },
+): Promise<BootResult> {
+  const servers = await ensemble.servers()
+  return {
+    engine: ensemble.kind,
+    software: ensemble.software,
+    bootMs: ensemble.bootMs,
+    failover: null,
+    ...(warmup === null ? {} : { warmup }),
+    ...(hostUse === null ? {} : { hosts: hostUse.results() }),
+    servers: servers.map(({ id, pid, role, clientPort, machine }) => {
+      const { cpuSeconds, bytesWritten, memoryBytes } = costs.costOf(id, pid)
+      const [now, before] = [counters.get(id) ?? null, countersBefore?.get(id) ?? null]
+      const figures = now === null || before === null ? null : serverFigures(now, before)
+      const each = (total: number | null): number | null =>
+        total === null || operations === 0 ? null : total / operations
+      return {
+        id,
+        ...(machine === undefined ? {} : { host: machine }),
+        pid,
+        role,
+        clientPort,
+        cpuSeconds,
+        cpuUsPerOperation: each(cpuSeconds === null ? null : cpuSeconds * 1e6),
+        memoryBytes,
+        bytesWritten,
+        bytesWrittenPerOperation: each(bytesWritten),
+        syncsPerOperation: each(figures?.syncs ?? null),
+        figures,
+      }
+    }),
+    znodes: znodesOf(countersBefore, counters),
+    phases: phases.map((phase) => ({ ...phase, startMs: phase.startMs - machineOffsetMs() - zeroMs })),
+    events: (await ensemble.events())
+      .map((event) => ({ ...event, atMs: event.atMs - zeroMs }))
+      .filter(({ atMs, durationMs }) => atMs + (durationMs ?? 0) >= 0),
+  }
+}
+
+/** From the server with the highest count, because the others may lag behind. */
+function znodesOf(before: ServerCounters | null, after: ServerCounters): BootResult['znodes'] {
+  const most = (counters: ServerCounters | null): number =>
+    Math.max(
+      ...[...(counters?.values() ?? [])].map((each) => (each === null ? null : numberOf(each, 'znode_count')) ?? -1),
+      -1,
+    )
+  const [first, last] = [most(before), most(after)]
+  return first < 0 || last < 0 ? null : { before: first, after: last }
+}
+
+/** Includes the warm-up that was cut, because CPU time includes it too. */
+function operationsWith({ series }: BootPhase): number {
+  return series.points.reduce((sum, { operations }) => sum + operations, 0)
+}
+
+/** Three significant digits are enough for a target rate. */
+function rounded(ratePerSecond: number): number {
+  return Math.max(1, Number(ratePerSecond.toPrecision(3)))
+}
+
+function rateText(ratePerSecond: number): string {
+  return ratePerSecond.toLocaleString('en-US')
+}

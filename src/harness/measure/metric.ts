@@ -1,0 +1,98 @@
+/** Metric names: `<operation | read | write | all>.<p50 … p999 | mean | max | opsPerSecond | errors>`. */
+import { didYouMean } from '../../base/kernel/did-you-mean.ts'
+import { ZktuneError } from '../../base/kernel/errors.ts'
+import { OPERATION_KINDS } from '../../config/profile/plan.ts'
+import type { BenchResult, Metric, MetricSubject, OperationResult, PhaseResult } from './bench-result.ts'
+
+export type { Metric }
+
+const SUBJECTS: readonly MetricSubject[] = [...OPERATION_KINDS, 'read', 'write', 'all']
+const LATENCIES = ['p50', 'p90', 'p95', 'p99', 'p999', 'mean', 'max'] as const
+const FIGURES = [...LATENCIES, 'opsPerSecond', 'errors'] as const
+const SHORT: Readonly<Record<string, string>> = { throughput: 'all.opsPerSecond', errors: 'all.errors' }
+
+/** The part of a result that metrics are read from. */
+export type MeasuredPhases = Pick<BenchResult, 'phases' | 'headline'>
+
+export interface MetricValue {
+  /** Microseconds, operations per second, or a count; null when not measured or with too few samples. */
+  readonly value: number | null
+  /** The phase of the value. */
+  readonly phase: string
+}
+
+/**
+ * @param name `set.p99`, `throughput`
+ * @param where the flag or file of the name, for the error
+ * @throws ZktuneError UnknownName
+ */
+export function parseMetric(name: string, where: string): Metric {
+  const [subjectName = '', figureName = '', ...more] = (SHORT[name] ?? name).split('.')
+  const subject = SUBJECTS.find((known) => known === subjectName)
+  const figure = FIGURES.find((known) => known === figureName)
+  if (subject !== undefined && figure !== undefined && more.length === 0) return { subject, figure }
+  const guess = subject !== undefined ? didYouMean(figureName, FIGURES) : didYouMean(subjectName, SUBJECT_NAMES)
+  throw new ZktuneError('UnknownName', {
+    where,
+    what: `unknown metric "${name}"`,
+    mend: `Use SUBJECT.FIGURE, throughput or errors. Subjects: ${SUBJECTS.join(', ')}. Figures: ${FIGURES.join(', ')}.${guess}`,
+  })
+}
+
+const SUBJECT_NAMES: readonly string[] = [...SUBJECTS, ...Object.keys(SHORT)]
+
+export function metricName({ subject, figure }: Metric): string {
+  return `${subject}.${figure}`
+}
+
+/** Whether the value is a time in microseconds. */
+export function isLatency({ figure }: Metric): boolean {
+  return LATENCIES.some((known) => known === figure)
+}
+
+/**
+ * Latencies come from the phase of the headline latency, throughput from the phase of the headline throughput, and errors from all
+ * phases.
+ */
+export function readMetric({ subject, figure }: Metric, result: MeasuredPhases): MetricValue {
+  if (figure === 'errors') return { value: errorsOf(subject, result), phase: 'all phases' }
+  const phase = phaseFor(figure, result)
+  const measured = phase === null ? null : subjectOf(subject, phase)
+  const value =
+    measured === null ? null : figure === 'opsPerSecond' ? measured.opsPerSecond : measured.latencyUs[figure]
+  return { value, phase: phase?.name ?? 'nothing' }
+}
+
+/** Milliseconds without an acknowledged write after the leader was killed; the mean over the runs. */
+export const FAILOVER_METRIC = 'failover.withoutWritesMs'
+
+/** All measured metrics of a run by name. */
+export function allMetrics(result: MeasuredPhases & Pick<BenchResult, 'boots'>): Readonly<Record<string, number>> {
+  const metrics: Record<string, number> = {}
+  for (const subject of SUBJECTS) {
+    for (const figure of FIGURES) {
+      const { value } = readMetric({ subject, figure }, result)
+      if (value !== null) metrics[metricName({ subject, figure })] = value
+    }
+  }
+  const gaps = result.boots.flatMap(({ failover }) => failover?.withoutWritesMs ?? [])
+  if (gaps.length > 0) metrics[FAILOVER_METRIC] = gaps.reduce((sum, each) => sum + each, 0) / gaps.length
+  return metrics
+}
+
+function phaseFor(figure: Metric['figure'], { phases, headline }: MeasuredPhases): PhaseResult | null {
+  const unit = figure === 'opsPerSecond' ? 'ops/s' : 'us'
+  const name = headline.find((each) => each.unit === unit)?.phase
+  return phases.find((phase) => phase.name === name) ?? null
+}
+
+function subjectOf(subject: MetricSubject, phase: PhaseResult): OperationResult | null {
+  if (subject === 'all') return phase
+  return subject === 'read' || subject === 'write' ? phase[subject] : (phase.byOperation[subject] ?? null)
+}
+
+function errorsOf(subject: MetricSubject, { phases }: MeasuredPhases): number | null {
+  const measured = phases.flatMap((phase) => subjectOf(subject, phase) ?? [])
+  if (measured.length === 0) return null
+  return measured.flatMap(({ errors }) => Object.values(errors)).reduce((sum, count) => sum + count, 0)
+}

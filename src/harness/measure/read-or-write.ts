@@ -1,0 +1,24 @@
+import { OPERATION_KINDS, type OperationKind } from '../../config/profile/plan.ts'
+
+const READS: readonly OperationKind[] = ['get', 'exists', 'children', 'sync', 'admin']
+
+/**
+ * Neither reads nor writes: a watch notification is not a request, and a reconnect is part of its storm. They have their own
+ * results.
+ */
+export const PARTS: readonly OperationKind[] = ['watch', 'reconnect']
+
+export const REQUESTS: readonly OperationKind[] = OPERATION_KINDS.filter((kind) => !PARTS.includes(kind))
+
+export function isRequest(kind: OperationKind): boolean {
+  return REQUESTS.includes(kind)
+}
+
+/** Whether the operation leaves the data unchanged. */
+export function isRead(kind: OperationKind): boolean {
+  return READS.includes(kind)
+}
+
+export function isWrite(kind: OperationKind): boolean {
+  return isRequest(kind) && !isRead(kind)
+}

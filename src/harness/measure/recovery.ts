@@ -1,0 +1,155 @@
+/** Measures how long a restarted server needs to rejoin, with its data and without. */
+import { setTimeout as sleep } from 'node:timers/promises'
+import type { Ensemble, ServerControl, ServerReturn } from '../ensemble/ensemble.ts'
+import { openEnsemble } from '../ensemble/open-ensemble.ts'
+import { ZktuneError } from '../../base/kernel/errors.ts'
+import { overlaidPlan } from '../../config/profile/plan-overlay.ts'
+import type { Plan } from '../../config/profile/plan.ts'
+import type { BenchProgress } from './run-bench.ts'
+import type { RunHosts } from './run-hosts.ts'
+import { clientOf, SteadyClients } from './steady-clients.ts'
+
+/** The size of the data tree during the restarts. */
+export interface TreeSize {
+  readonly znodes: number
+  /** Size of each value. */
+  readonly valueBytes: number
+}
+
+export interface RecoveryResult {
+  readonly tree: TreeSize
+  readonly returns: readonly RecoveredServer[]
+}
+
+export interface RecoveredServer extends ServerReturn {
+  readonly server: number
+  /** data: its data was deleted, as after the loss of its machine; nothing: it was only stopped. */
+  readonly lost: 'nothing' | 'data'
+  /** Time between stop and start. */
+  readonly awayMs: number
+  /** Writes that the other servers acknowledged during that time. */
+  readonly missedWrites: number
+}
+
+export interface RecoveryOptions {
+  readonly signal: AbortSignal
+  readonly onProgress?: (progress: BenchProgress) => void
+  readonly onLeftBehind?: (error: Error) => void
+  /** The machines of a plan with hosts. */
+  readonly hosts?: RunHosts
+}
+
+/** With fewer voters, the rest has no quorum while one is stopped. */
+export const RECOVERY_VOTERS_MIN = 3
+/** Number of servers to restart; the slowest one counts. */
+const SERVERS = 2
+/** About as long as a restart by hand or by a process supervisor. */
+const AWAY_MS = 2_000
+const GIVE_UP_MS = 600_000
+const SETTLED_POLL_MS = 50
+const IN_FLIGHT = 128
+const FOLDER_SIZE = 1_000
+const ROOT = '/zktune-tree'
+
+/**
+ * Starts the ensemble of the plan, creates the znodes, and restarts followers under light writes: first with their data, then without.
+ * initLimit and syncLimit are raised for this, so that no server gives up before it has synced.
+ *
+ * @throws ZktuneError Interrupted; Timeout, ServerFailed and the like when a server does not come back
+ */
+export async function measureRecovery(plan: Plan, tree: TreeSize, options: RecoveryOptions): Promise<RecoveryResult> {
+  const { signal, onLeftBehind, hosts } = options
+  const tell = (phase: string): void =>
+    options.onProgress?.({ phase, totalMs: null, operations: 0, errors: 0, opsPerSecond: null, p99Us: null })
+  tell('starting servers for the restart test')
+  const open = hosts?.open.bind(hosts) ?? openEnsemble
+  await using ensemble = await open(patient(plan), {
+    signal,
+    ...(onLeftBehind === undefined ? {} : { onLeftBehind }),
+  })
+  const { control } = ensemble
+  if (control === null) throw new RangeError('remote servers cannot be restarted')
+  await growTree(ensemble, tree, signal, (made) => tell(`creating znodes: ${made} of ${tree.znodes}`))
+  await using writers = await SteadyClients.open(ensemble, signal)
+  const followers = (await ensemble.servers()).filter(({ role }) => role === 'follower').slice(0, SERVERS)
+  const returns: RecoveredServer[] = []
+  // All restarts of one server come before those of the next. Apache servers send their last vote again on a new connection, so a server
+  // that restarts in between can adopt an old vote for the first one and later return it. The first one then elects itself, and waits
+  // for followers until initLimit.
+  for (const { id } of followers) {
+    for (const lost of ['nothing', 'data'] as const) {
+      tell(lost === 'data' ? `restarting server ${id} without its data` : `restarting server ${id}`)
+      await settled(ensemble, signal)
+      returns.push(await comeBack({ control, writers, signal }, id, lost))
+    }
+  }
+  return { tree, returns }
+}
+
+async function comeBack(
+  { control, writers, signal }: { control: ServerControl; writers: SteadyClients; signal: AbortSignal },
+  server: number,
+  lost: RecoveredServer['lost'],
+): Promise<RecoveredServer> {
+  await control.stop(server)
+  const stoppedMs = performance.now()
+  const before = writers.acknowledged
+  if (lost === 'data') await control.loseData(server)
+  await sleep(AWAY_MS)
+  signal.throwIfAborted()
+  const [awayMs, missedWrites] = [performance.now() - stoppedMs, writers.acknowledged - before]
+  const took = await control.start(server, { timeoutMs: GIVE_UP_MS, signal })
+  return { server, lost, awayMs, missedWrites, ...took }
+}
+
+/** Waits until all servers are ready and one leads. */
+async function settled(ensemble: Ensemble, signal: AbortSignal): Promise<void> {
+  const deadlineMs = performance.now() + GIVE_UP_MS
+  for (;;) {
+    const roles = (await ensemble.servers()).map(({ role }) => role)
+    if (!roles.includes('down') && roles.filter((role) => role === 'leader').length === 1) return
+    signal.throwIfAborted()
+    if (performance.now() > deadlineMs) {
+      throw new ZktuneError('Timeout', {
+        where: 'ensemble',
+        what: `no stable leader after ${GIVE_UP_MS / 1_000} s; server roles: ${roles.join(', ')}`,
+        mend: 'Read the server logs; --keep keeps them.',
+      })
+    }
+    await sleep(SETTLED_POLL_MS)
+  }
+}
+
+function patient(plan: Plan): Plan {
+  const numberOf = (key: string, fallback: number): number =>
+    Number(plan.settings.findLast((setting) => setting.key === key)?.value ?? fallback)
+  const ticks = Math.ceil(GIVE_UP_MS / numberOf('tickTime', 3_000))
+  const limit = (key: string): string => String(Math.max(ticks, numberOf(key, 0)))
+  return overlaidPlan(plan, { initLimit: limit('initLimit'), syncLimit: limit('syncLimit') }, 'recovery')
+}
+
+async function growTree(
+  ensemble: Ensemble,
+  { znodes, valueBytes }: TreeSize,
+  signal: AbortSignal,
+  onMade: (count: number) => void,
+): Promise<void> {
+  const client = clientOf(ensemble)
+  try {
+    await client.connected({ signal, timeoutMs: GIVE_UP_MS })
+    await client.create(ROOT)
+    const value = Buffer.alloc(valueBytes, 'zktune times a sync ')
+    let next = 0
+    const grow = async (): Promise<void> => {
+      for (let index = next++; index < znodes; index = next++) {
+        signal.throwIfAborted()
+        if (index % FOLDER_SIZE === 0) onMade(index)
+        await client.create(`${ROOT}/${Math.floor(index / FOLDER_SIZE)}/${index}`, value)
+      }
+    }
+    for (let folder = 0; folder * FOLDER_SIZE < znodes; folder++) await client.create(`${ROOT}/${folder}`)
+    await Promise.all(Array.from({ length: IN_FLIGHT }, grow))
+  } finally {
+    await client.close({ deadlineMs: 1_000 })
+  }
+}

@@ -1,0 +1,374 @@
+import { randomBytes } from 'node:crypto'
+import type { Ensemble, RunningServer } from '../ensemble/ensemble.ts'
+import { openEnsemble, requireEngine } from '../ensemble/open-ensemble.ts'
+import type { RunOptions } from '../ensemble/start-ensemble.ts'
+import { ZktuneError } from '../../base/kernel/errors.ts'
+import { ensembleSizeText } from '../../config/profile/ensemble-size.ts'
+import type { Plan } from '../../config/profile/plan.ts'
+import { shownPlan } from '../../config/profile/shown-plan.ts'
+import type { BenchResult, BootResult, RateSearchResult, ScalabilityResult, Threshold } from './bench-result.ts'
+import { probeDisks, writesOf, type DiskResult } from './disk-probe.ts'
+import { durabilityOf, environmentOf, foldersOf } from './environment.ts'
+import type { CrewTask } from './generator-crew.ts'
+import type { LoadProgress } from '../load/generator-message.ts'
+import { measureConnections } from './connections.ts'
+import { measureFailover } from './failover.ts'
+import { checkMachineFor } from '../fault/check-machine.ts'
+import { plannedFaults, startOptionsFor, type PlannedFault } from '../fault/fault-plan.ts'
+import type { FaultProgress } from '../fault/inject-faults.ts'
+import { FaultRun } from './fault-run.ts'
+import { LostServers } from './lost-servers.ts'
+import { checkMachine, machineRoom } from './machine-check.ts'
+import { headlineOf } from './headline.ts'
+import { measureBoot, type BootOptions, type MeasuredBoot } from './measure-boot.ts'
+import { PhaseFigures } from './phase-figures.ts'
+import type { RunHosts } from './run-hosts.ts'
+import { RunRecord } from './run-record.ts'
+import { checkSessionRoom } from './session-room.ts'
+import { judge, parseThreshold } from './threshold.ts'
+import { Prng } from '../../base/kernel/prng.ts'
+import { meanInterval } from '../../base/stats/mean-interval.ts'
+import { fitScalabilityLaw } from '../../base/stats/scalability-law.ts'
+
+/** Long enough for an election, short enough to notice a lost server during a run. */
+const SESSION_TIMEOUT_MS = 10_000
+/** Total for both folders. */
+const PROBE_MS = 400
+
+export interface BenchProgress extends LoadProgress {
+  /** `starting 3 servers`, `connecting`, `preparing`, `warming up`, or the name of a measured phase. */
+  readonly phase: string
+  /** Planned length of the phase in milliseconds; null when unknown. */
+  readonly totalMs: number | null
+}
+
+export interface BenchOptions extends Pick<RunOptions, 'keep' | 'onServerExit' | 'onLeftBehind' | 'onHostLost'> {
+  /** The machines of a plan with hosts. */
+  readonly hosts?: RunHosts
+  /** Conditions for the results; the result says whether each was met. */
+  readonly thresholds?: readonly Threshold[]
+  /** Operations per second of an earlier run, from which the target rates follow; null or absent: the measured capacity. */
+  readonly capacity?: number | null
+  /** The same for the knee. */
+  readonly knee?: number | null
+  /** Whether to measure the disks before the first run. Default true. */
+  readonly probesDisks?: boolean
+  /** Opens the ensemble of the plan. Default: a fresh one. */
+  readonly opens?: (plan: Plan, options: RunOptions) => Promise<Ensemble>
+  /** Number of followers to stop before the load begins. Default 0. */
+  readonly losses?: number
+  /** Kills the leader of each ensemble after all phases, and measures the write outage. Default false. */
+  readonly failover?: boolean
+  /** Measures after all phases how fast clients connect. Default false. */
+  readonly connections?: boolean
+  /** The parent folder for the saved run; absent: the run is not saved. */
+  readonly results?: string
+  /** @param folder the folder of this run, as soon as it exists */
+  readonly onRecord?: (folder: string) => void
+  readonly onProgress?: (progress: BenchProgress) => void
+  readonly onFault?: (progress: FaultProgress) => void
+  /** Called when an ensemble is ready and the load begins. */
+  readonly onBooted?: (ensemble: Pick<Ensemble, 'folder' | 'hosts' | 'chroot'>) => void
+  /**
+   * Aborted while the first ensemble starts: the run rejects with Interrupted. Later: it resolves early with a partial result
+   * (`partial` is true).
+   */
+  readonly signal?: AbortSignal
+}
+
+/**
+ * Runs a plan: starts a fresh ensemble and load generators for each repeat, measures all phases, and returns the result. When the
+ * promise settles, all processes, ports and folders are released (with `keep`, the folders stay).
+ *
+ * @throws ZktuneError UsageConflict for more sessions than the servers accept; errors of a missing engine, of the start of the ensemble
+ *   and of the load generators
+ */
+export async function runBench(plan: Plan, options: BenchOptions = {}): Promise<BenchResult> {
+  checkSessionRoom(plan)
+  const faults = plannedFaults(plan)
+  await checkMachines(plan, faults, options.hosts ?? null)
+  const startedAt = new Date().toISOString()
+  const record = options.results === undefined ? null : RunRecord.begin(options.results, plan, startedAt)
+  if (record !== null) options.onRecord?.(record.folder)
+  const disk = await probe(plan, options)
+  const boots: MeasuredBoot[] = []
+  for (let repeat = 1; repeat <= plan.repeats; repeat++) {
+    if (repeat > 1 && options.signal?.aborted === true) break
+    const capacity = options.capacity ?? boots[0]?.capacity ?? null
+    const knee = options.knee ?? boots[0]?.knee ?? null
+    try {
+      const killed = new Set<number>()
+      const lost = new LostServers(plan, options.losses ?? 0)
+      const onServerExit: BenchOptions['onServerExit'] = (id, code, killedBy) => {
+        if (!killed.has(id) && lost.add(id, code, killedBy)) options.onServerExit?.(id, code, killedBy)
+      }
+      const onHostLost: BenchOptions['onHostLost'] = (host) => {
+        if (lost.addHost(host)) options.onHostLost?.(host)
+      }
+      const signal = options.signal === undefined ? lost.signal : AbortSignal.any([options.signal, lost.signal])
+      await using ensemble = await boot(plan, repeat, {
+        ...options,
+        ...startOptionsFor(faults),
+        onServerExit,
+        onHostLost,
+      })
+      await loseFollowers(ensemble, options.losses ?? 0)
+      options.onBooted?.(ensemble)
+      await using faultRun = await FaultRun.open(ensemble, faults, { ...options, signal })
+      const task = await taskOf(plan, ensemble)
+      const measured = await measureEnd(
+        await measure(plan, task, ensemble, { repeat, capacity, knee, faultRun }, { ...options, signal }).catch(
+          async (error: unknown) => {
+            throw (await lost.error(ensemble)) ?? error
+          },
+        ),
+        task,
+        ensemble,
+        { ...options, signal },
+        (id) => killed.add(id),
+      )
+      // Before the ensemble is closed, which deletes the server logs.
+      record?.addBoot(repeat, measured.kept, await ensemble.logs())
+      const failure = await lost.error(ensemble)
+      if (failure !== null) throw failure
+      boots.push(measured)
+    } catch (error) {
+      // An interruption keeps the results of earlier runs.
+      if (repeat === 1 || options.signal?.aborted !== true) throw error
+    }
+  }
+  const result = resultOf(plan, {
+    startedAt,
+    disk,
+    boots,
+    thresholds: options.thresholds ?? [],
+    isPartial: options.signal?.aborted === true,
+    hosts: options.hosts ?? null,
+  })
+  record?.end(result)
+  return result
+}
+
+/** Each machine checks its part of the plan. */
+async function checkMachines(plan: Plan, faults: readonly PlannedFault[], hosts: RunHosts | null): Promise<void> {
+  if (hosts !== null) return await hosts.check(plan)
+  const { dataFolder, logFolder } = foldersOf(plan)
+  checkMachine(plan, machineRoom(dataFolder, logFolder))
+  await requireEngine(plan)
+  await checkMachineFor(faults, plan)
+}
+
+/** Measures the disks before any server uses them. */
+async function probe(plan: Plan, options: BenchOptions): Promise<DiskResult | null> {
+  if (plan.remote !== null || options.probesDisks === false) return null
+  tell(options, { phase: 'measuring the disk', totalMs: null })
+  if (options.hosts !== undefined) {
+    await options.hosts.probeDisks(plan, writesOf(plan.workload), PROBE_MS)
+    return null
+  }
+  return await probeDisks(foldersOf(plan), writesOf(plan.workload), PROBE_MS, options.signal ?? null)
+}
+
+async function boot(
+  plan: Plan,
+  repeat: number,
+  options: BenchOptions & Pick<RunOptions, 'hasRelays'>,
+): Promise<Ensemble> {
+  const { keep, hasRelays, onServerExit, onHostLost, onLeftBehind, signal, hosts } = options
+  const opens = options.opens ?? hosts?.open.bind(hosts) ?? openEnsemble
+  const doing = plan.remote === null ? `starting ${ensembleSizeText(plan)}` : `connecting to ${plan.remote.connect}`
+  tell(options, { phase: nthText(plan, repeat) + doing, totalMs: null })
+  return await opens(plan, {
+    ...(keep === undefined ? {} : { keep }),
+    ...(hasRelays === undefined ? {} : { hasRelays }),
+    ...(onServerExit === undefined ? {} : { onServerExit }),
+    ...(onHostLost === undefined ? {} : { onHostLost }),
+    ...(onLeftBehind === undefined ? {} : { onLeftBehind }),
+    ...(signal === undefined ? {} : { signal }),
+  })
+}
+
+/** @throws ZktuneError ServerFailed with fewer followers, or when this process cannot stop them */
+async function loseFollowers(ensemble: Ensemble, count: number): Promise<void> {
+  if (count === 0) return
+  const { control } = ensemble
+  const followers = (await ensemble.servers()).filter(({ role }) => role === 'follower').slice(0, count)
+  if (control === null || followers.length < count) {
+    throw new ZktuneError('ServerFailed', {
+      where: 'ensemble',
+      what: `cannot stop ${count} followers: only ${control === null ? 0 : followers.length} available`,
+      mend: 'Read the server logs; --keep keeps them.',
+    })
+  }
+  await Promise.all(followers.map(({ id }) => control.stop(id)))
+}
+
+/** @throws ZktuneError NotSupported when a server has no such port, which is only known after its start */
+function urlsOf({ workload: { shape, name } }: Plan, servers: readonly RunningServer[]): string[] {
+  const { via } = shape
+  if (via === 'sessions') return []
+  return servers.map(({ id, host, adminPort, gatewayPort }) => {
+    const port = via === 'admin' ? adminPort : gatewayPort
+    if (port !== null) return `http://${host}:${port}`
+    throw new ZktuneError('NotSupported', {
+      where: `--workload ${name}`,
+      what: `the ${via === 'admin' ? 'AdminServer' : 'REST gateway'} of server ${id} does not answer`,
+      mend:
+        via === 'admin'
+          ? 'Check admin.enableServer in its zoo.cfg, --admin-port for running servers, and for Apache ZooKeeper that Jetty is on the class path.'
+          : 'Read the server log: another process may use the port.',
+    })
+  })
+}
+
+/** Kills the leader last, because that changes the ensemble. */
+async function measureEnd(
+  measured: MeasuredBoot,
+  task: CrewTask,
+  ensemble: Ensemble,
+  options: BenchOptions,
+  onKill: (id: number) => void,
+): Promise<MeasuredBoot> {
+  const { signal = null } = options
+  let { boot } = measured
+  if (options.connections === true && signal?.aborted !== true) {
+    tell(options, { phase: 'connecting clients', totalMs: null })
+    boot = { ...boot, connections: await measureConnections(task, signal, options.hosts) }
+  }
+  if (options.failover === true && signal?.aborted !== true) {
+    boot = { ...boot, failover: await measureFailover(ensemble, { signal, onKill }) }
+  }
+  return { ...measured, boot }
+}
+
+async function taskOf(plan: Plan, ensemble: Ensemble): Promise<CrewTask> {
+  return {
+    hosts: ensemble.hosts,
+    chroot: ensemble.chroot,
+    workload: plan.workload,
+    // Every run gets the same load on a fresh ensemble.
+    seed: plan.seed,
+    sessionTimeoutMs: SESSION_TIMEOUT_MS,
+    tls: ensemble.tls?.client ?? null,
+    // Random credentials that only this run uses.
+    urls: urlsOf(plan, await ensemble.servers()),
+    sasl: ensemble.sasl,
+    digest: ensemble.digest ?? (plan.clients.auth === 'digest' ? `zktune:${randomBytes(16).toString('hex')}` : null),
+  }
+}
+
+async function measure(
+  plan: Plan,
+  task: CrewTask,
+  ensemble: Ensemble,
+  {
+    repeat,
+    capacity,
+    knee,
+    faultRun,
+  }: Pick<BootOptions, 'capacity' | 'knee'> & { readonly repeat: number; readonly faultRun: FaultRun | null },
+  options: BenchOptions,
+): Promise<MeasuredBoot> {
+  const nth = nthText(plan, repeat)
+  let current: { readonly name: string; readonly totalMs: number } | null = null
+  const measured = await measureBoot(plan, task, ensemble, {
+    capacity,
+    knee,
+    places: options.hosts ?? null,
+    hostUse: options.hosts?.watchUse() ?? null,
+    signal: options.signal ?? null,
+    onMeasuring: () => faultRun?.begin(),
+    untilSettled: async () => await faultRun?.ended(),
+    onPhase: ({ name, durationMs }) => {
+      current = { name, totalMs: durationMs }
+      tell(options, { phase: nth + name, totalMs: durationMs })
+    },
+    onProgress: (progress) => {
+      const totalMs = current?.name === progress.phase ? current.totalMs : null
+      tell(options, { ...progress, phase: nth + progress.phase, totalMs })
+    },
+  })
+  if (faultRun === null) return measured
+  return { ...measured, boot: { ...measured.boot, faults: faultRun.results(measured) } }
+}
+
+function resultOf(
+  plan: Plan,
+  run: {
+    readonly startedAt: string
+    readonly disk: DiskResult | null
+    readonly boots: readonly MeasuredBoot[]
+    readonly thresholds: readonly Threshold[]
+    readonly isPartial: boolean
+    readonly hosts: RunHosts | null
+  },
+): BenchResult {
+  const own = run.hosts?.environment() ?? environmentOf(foldersOf(plan))
+  const environment = {
+    ...own,
+    // The file systems of this machine say nothing about remote servers.
+    ...(plan.remote === null ? {} : { dataFileSystem: null, logFileSystem: null, isLogApart: null }),
+    tls: run.boots[0]?.tls ?? null,
+  }
+  const boots = run.boots.map(({ boot }) => boot)
+  const names = [...new Set(run.boots.flatMap(({ phases }) => phases.map(({ name }) => name)))]
+  const phases = names.map((name) =>
+    PhaseFigures.merged(
+      run.boots.flatMap(({ phases: measured }) => measured.filter((phase) => phase.name === name)),
+    ).result(),
+  )
+  const headline = headlineOf({ phases, boots })
+  return {
+    schemaVersion: 1,
+    command: 'bench',
+    startedAt: run.startedAt,
+    seed: plan.seed,
+    plan: shownPlan(plan),
+    environment,
+    durability: durabilityOf(plan, environment.logFileSystem, process.platform),
+    disk: run.disk,
+    ...(run.hosts === null ? {} : { hosts: run.hosts.results(plan) }),
+    headline,
+    phases,
+    boots,
+    rateSearch: rateSearchOf(plan, run.boots),
+    scalability: scalabilityOf(plan, boots),
+    thresholds: judge(run.thresholds, { phases, headline }),
+    notHonoured: plan.notHonoured,
+    partial: run.isPartial,
+  }
+}
+
+function rateSearchOf({ load }: Plan, boots: readonly MeasuredBoot[]): RateSearchResult | null {
+  if (load.kind !== 'find-rate') return null
+  const rates = boots.flatMap(({ foundRate }) => foundRate ?? [])
+  const isFound = rates.length > 0 && rates.length === boots.length
+  const interval = isFound ? meanInterval(rates) : null
+  return {
+    objective: parseThreshold(load.objective),
+    ratePerSecond: isFound ? (interval?.value ?? rates[0] ?? null) : null,
+    low: interval?.low ?? null,
+    high: interval?.high ?? null,
+    boots: boots.map(({ foundRate, tries }) => ({ ratePerSecond: foundRate, tries })),
+  }
+}
+
+function scalabilityOf({ load, seed }: Plan, boots: readonly BootResult[]): ScalabilityResult | null {
+  if (load.kind !== 'sweep') return null
+  const points = boots.flatMap(({ phases }) =>
+    phases.map(({ opsPerSecond }, index) => ({ concurrency: load.values[index] ?? 0, opsPerSecond })),
+  )
+  return { over: load.over, points, ...fitScalabilityLaw(points, new Prng(seed)) }
+}
+
+/** `run 2 of 5: `; '' for a single run. */
+function nthText(plan: Plan, repeat: number): string {
+  return plan.repeats === 1 ? '' : `run ${repeat} of ${plan.repeats}: `
+}
+
+function tell(
+  options: BenchOptions,
+  progress: Partial<BenchProgress> & Pick<BenchProgress, 'phase' | 'totalMs'>,
+): void {
+  options.onProgress?.({ operations: 0, errors: 0, opsPerSecond: null, p99Us: null, ...progress })
+}

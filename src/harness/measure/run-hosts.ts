@@ -1,0 +1,33 @@
+/** The machines of a run with `--hosts`, as a measurement uses them. */
+import type { ChangeableEnsemble } from '../ensemble/ensemble.ts'
+import type { LostHost, RunOptions } from '../ensemble/start-ensemble.ts'
+import type { Plan } from '../../config/profile/plan.ts'
+import type { Environment, HostResult, HostUse } from './bench-result.ts'
+import type { ProbedWrites } from './disk-probe.ts'
+import type { GeneratorPlaces } from './generator-crew.ts'
+
+export interface RunHosts extends GeneratorPlaces {
+  /** The hosts that cannot be reached at the moment. */
+  readonly lost: readonly Pick<LostHost, 'host' | 'what'>[]
+  /**
+   * Connects to lost hosts again, and checks that every host can do its part of the plan.
+   *
+   * @throws FaultyInput with the problems of all hosts
+   */
+  check(plan: Plan): Promise<void>
+  /** Starts the servers of the plan on their hosts. */
+  open(plan: Plan, options: RunOptions): Promise<ChangeableEnsemble>
+  /** Measures the disks of all hosts with servers, for `results`. */
+  probeDisks(plan: Plan, writes: ProbedWrites, durationMs: number): Promise<void>
+  /** The first server's host. */
+  environment(): Omit<Environment, 'tls'>
+  results(plan: Plan): readonly HostResult[]
+  watchUse(): HostUseWatch
+}
+
+/** CPU time and memory of all hosts during the measured phases of one run. */
+export interface HostUseWatch {
+  begin(): Promise<void>
+  end(): Promise<void>
+  results(): readonly HostUse[]
+}

@@ -1,0 +1,50 @@
+import { ZktuneError } from '../../base/kernel/errors.ts'
+import type { OperationKind, Plan } from '../../config/profile/plan.ts'
+
+/** ZooKeeper's default. Source: QuorumPeerConfig, ServerCnxnFactory. */
+const MAX_CLIENT_CNXNS_DEFAULT = 60
+/** Times the duration of an average request. */
+const VISIT_LENGTH = 10
+const SPARE_VISITS = 5
+
+/**
+ * Checks that the servers accept all sessions: they come from one address, and each server limits those with `maxClientCnxns`.
+ *
+ * @throws ZktuneError UsageConflict for too many sessions
+ */
+export function checkSessionRoom(
+  plan: Pick<Plan, 'remote' | 'hosts' | 'settings' | 'voters' | 'observers' | 'workload'>,
+): void {
+  if (plan.remote !== null) return // the settings of remote servers are unknown
+  const setting = plan.settings.findLast(({ key }) => key === 'maxClientCnxns')
+  const maxClientCnxns = setting === undefined ? MAX_CLIENT_CNXNS_DEFAULT : Number(setting.value)
+  if (maxClientCnxns === 0) return // no limit
+  const { inFlight, mix } = plan.workload
+  const { parties, stormSize } = plan.workload.shape
+  const has = (...kinds: readonly OperationKind[]): boolean => kinds.some((kind) => (mix[kind] ?? 0) > 0)
+  // These operations open additional sessions for each request in flight.
+  const own = (has('election') ? parties : 0) + (has('storm', 'reconnect') ? stormSize : 0)
+  const requests = plan.workload.sessions * inFlight
+  const sessions = plan.workload.sessions + own * requests + visitsOf(mix, requests)
+  const servers = plan.voters + plan.observers - (servesNobody(plan) ? 1 : 0)
+  const addresses = Math.max(1, plan.hosts?.load.length ?? 1)
+  if (sessions <= addresses * servers * maxClientCnxns) return
+  throw new ZktuneError('UsageConflict', {
+    where: 'workload.sessions',
+    what:
+      `the workload needs ${sessions} sessions, and ${servers} ` +
+      `${servers === 1 ? 'server accepts' : 'servers accept'} ${servers * maxClientCnxns} from one address (maxClientCnxns=${maxClientCnxns})`,
+    mend: `Use fewer sessions, or set maxClientCnxns=0 (no limit).`,
+  })
+}
+
+/** The most sessions that `connect` has open at the same time. Opening one takes longer than other requests. */
+function visitsOf(mix: Plan['workload']['mix'], requestsInFlight: number): number {
+  const share = ((mix.connect ?? 0) + (mix.close ?? 0)) / Object.values(mix).reduce((sum, weight) => sum + weight, 0)
+  return share === 0 ? 0 : Math.min(requestsInFlight, Math.ceil(VISIT_LENGTH * share * requestsInFlight) + SPARE_VISITS)
+}
+
+/** Whether the leader accepts no clients. */
+function servesNobody({ settings, voters }: Pick<Plan, 'settings' | 'voters'>): boolean {
+  return voters > 1 && settings.findLast(({ key }) => key === 'leaderServes')?.value === 'no'
+}

@@ -1,0 +1,318 @@
+/**
+ * A trial: one configuration, measured once on a fresh ensemble. Comparisons repeat trials, and searches propose them.
+ *
+ * ```ts
+ * const trial = await runTrial(overlaidPlan(plan, { snapCount: '400000' }, 'trial 7'), {
+ *   signal,                                       // ends the trial, which rejects as Interrupted
+ *   lengthShare: 0.5,                             // half of the plan's duration
+ *   constraints: [parseThreshold('errors==0')],   // a trial that breaks one has failed
+ *   giveUp: ({ phase, opsPerSecond }) =>          // called five times a second
+ *     phase === 'capacity' && opsPerSecond !== null && opsPerSecond < 1_000 ? 'half of the best' : null,
+ * })
+ * if (trial.kind === 'measured') trial.metrics['all.p99']
+ * ```
+ */
+import { ZktuneError, type ErrorCode } from '../../base/kernel/errors.ts'
+import type { BenchResult, Durability, ServerEvent } from '../measure/bench-result.ts'
+import { plannedDurability } from '../measure/environment.ts'
+import { allMetrics } from '../measure/metric.ts'
+import { runBench, type BenchOptions, type BenchProgress } from '../measure/run-bench.ts'
+import { judge, type Threshold, type Verdict } from '../measure/threshold.ts'
+import type { Plan } from '../../config/profile/plan.ts'
+
+/**
+ * Values by metric name, as in thresholds and objectives: `all.opsPerSecond`, `set.p99`. In operations per second, microseconds or a count.
+ * Metrics without a measurement, or with too few samples, are absent.
+ */
+export type Metrics = Readonly<Record<string, number>>
+
+interface TrialBase {
+  /** ISO 8601, UTC. */
+  readonly startedAt: string
+  /** Total time: startup, load and shutdown. */
+  readonly tookMs: number
+  /** Folder of the saved run, in the format of a bench run; null when it was not saved. */
+  readonly folder: string | null
+  /** Expected durability, from the plan and the file systems. */
+  readonly durability: Durability
+  /** Why the trial was repeated: hosts that were lost, with the reason. Absent: it was not. */
+  readonly lostHosts?: readonly string[]
+}
+
+/** The measurement is complete and met every constraint. */
+export interface MeasuredTrial extends TrialBase {
+  readonly kind: 'measured'
+  readonly metrics: Metrics
+  readonly health: TrialHealth
+  readonly result: BenchResult
+}
+
+/** The trial has no comparable results because the configuration did not work. */
+export interface FailedTrial extends TrialBase {
+  readonly kind: 'failed'
+  /**
+   * - `refused`: the engine rejected the configuration before the start
+   * - `did-not-boot`: a server exited, or was not ready in time
+   * - `crashed`: a server exited under load, the clients lost their connection for good, or no request succeeded
+   * - `broke-constraint`: it ran, but did not meet a constraint
+   */
+  readonly why: 'refused' | 'did-not-boot' | 'crashed' | 'broke-constraint'
+  /** The reason, as a clause without a full stop. */
+  readonly what: string
+  /** The constraints that were not met; empty for other failures. */
+  readonly breaches: readonly Verdict[]
+  /** Null without a complete result. */
+  readonly result: BenchResult | null
+}
+
+/** The trial was ended early by `giveUp`. */
+export interface StoppedTrial extends TrialBase {
+  readonly kind: 'stopped'
+  /** The reason that `giveUp` returned. */
+  readonly what: string
+  /** Measured until the trial was ended. */
+  readonly metrics: Metrics
+}
+
+export type Trial = MeasuredTrial | FailedTrial | StoppedTrial
+
+/** Whether the results of a trial are reliable. */
+export interface TrialHealth {
+  readonly steady: boolean
+  /** The first phase that was not steady, with the reason; null when all were steady. */
+  readonly unsteadyBecause: string | null
+  /** Why the load generator may have limited the results; null when it did not. */
+  readonly clientLimited: string | null
+  /** Events in the servers under load. */
+  readonly events: readonly ServerEvent[]
+}
+
+/** Progress of a running trial. */
+export interface TrialProgress {
+  /** `warming up`, `capacity`, `5,000/s`: see BenchProgress. */
+  readonly phase: string
+  /** Time since the start of the phase, and its planned duration; null when it has no fixed duration. */
+  readonly phaseMs: number
+  readonly plannedMs: number | null
+  /** Mean over the phase so far; null without load. */
+  readonly opsPerSecond: number | null
+  readonly errors: number
+}
+
+export interface TrialOptions extends Pick<
+  BenchOptions,
+  'keep' | 'results' | 'onProgress' | 'onLeftBehind' | 'probesDisks' | 'opens' | 'hosts'
+> {
+  /** When aborted, the trial ends, cleans up, and rejects as Interrupted. */
+  readonly signal?: AbortSignal
+  /** Thresholds that must be met. Default: none. */
+  readonly constraints?: readonly Threshold[]
+  /** Also measures `failover.withoutWritesMs`, at the end. Default false. */
+  readonly failover?: boolean
+  /** Also measures how fast clients connect. Default false. */
+  readonly connections?: boolean
+  /** Length as a share of the plan's duration, above 0 to 1. The warm-up is not shortened. Default 1. */
+  readonly lengthShare?: number
+  /** Called with every progress report. @returns why to end the trial early, or null to continue */
+  readonly giveUp?: (soFar: TrialProgress) => string | null
+}
+
+/** The part of `runBench` that a trial needs; tests pass a fake. */
+export type Bench = typeof runBench
+
+/** A host that is lost more often than this during one trial may be lost because of it. */
+const LOSSES_MAX = 2
+/** Shorter phases have too few intervals to judge. */
+const PHASE_MIN_MS = 200
+
+const REFUSALS: readonly ErrorCode[] = ['BadConfigValue', 'UnknownName', 'UsageConflict', 'NotSupported']
+/** Failures of the servers, or of clients that lost them. Other errors are problems of this machine, not results. */
+const FAILURES: readonly ErrorCode[] = [
+  'ServerFailed',
+  'Timeout',
+  'CannotConnect',
+  'ConnectionLost',
+  'DiskLost',
+  'DamagedFile',
+  'ForeignData',
+]
+
+/**
+ * Starts the plan's ensemble once (ignoring its `repeats`), applies the load, and stops it. A trial during which a host was lost
+ * is repeated, because it says nothing about the configuration.
+ *
+ * @throws ZktuneError Interrupted when the signal was aborted; DiskFailed, CannotConnect for a host and similar errors when a machine
+ * failed, not the configuration
+ */
+export async function runTrial(plan: Plan, options: TrialOptions = {}, bench: Bench = runBench): Promise<Trial> {
+  const lostHosts: string[] = []
+  for (;;) {
+    const trial = await tryOnce(plan, options, bench)
+    const lost = options.hosts?.lost ?? []
+    if (lost.length === 0 || lostHosts.length >= LOSSES_MAX) {
+      return lostHosts.length === 0 ? trial : { ...trial, lostHosts }
+    }
+    lostHosts.push(...lost.map(({ host, what }) => `${host} (${what.split('\n')[0] ?? ''})`))
+  }
+}
+
+async function tryOnce(plan: Plan, options: TrialOptions, bench: Bench): Promise<Trial> {
+  const { signal, lengthShare = 1, constraints = [] } = options
+  signal?.throwIfAborted()
+  const startMs = performance.now()
+  const watch = new TrialWatch(options)
+  const tried = (): TrialBase => ({
+    startedAt: watch.startedAt,
+    tookMs: performance.now() - startMs,
+    folder: watch.folder,
+    durability: plannedDurability(plan),
+  })
+  try {
+    const result = await bench(shortened(plan, lengthShare), watch.benchOptions)
+    signal?.throwIfAborted()
+    if (watch.crash !== null) return { ...tried(), ...failure('crashed', watch.crash) }
+    if (watch.hopeless !== null) {
+      return { ...tried(), kind: 'stopped', what: watch.hopeless, metrics: allMetrics(result) }
+    }
+    return { ...tried(), ...judged(result, constraints) }
+  } catch (error) {
+    signal?.throwIfAborted()
+    if (watch.crash !== null) return { ...tried(), ...failure('crashed', watch.crash) }
+    if (watch.hopeless !== null) return { ...tried(), kind: 'stopped', what: watch.hopeless, metrics: {} }
+    if (!(error instanceof ZktuneError)) throw error
+    if (!watch.isBooted && isUnreachableHost(error)) throw error
+    const why = whyOf(error.code, watch.isBooted)
+    if (why === null) throw error
+    return { ...tried(), ...failure(why, `${error.where}: ${error.what}`) }
+  } finally {
+    watch.end()
+  }
+}
+
+/** A host that was lost and has not returned. */
+export function isUnreachableHost({ code, where }: ZktuneError): boolean {
+  return code === 'CannotConnect' && where.startsWith('host ')
+}
+
+/** Records events of a running trial, and holds the signal that ends it early. */
+class TrialWatch {
+  readonly startedAt = new Date().toISOString()
+  readonly benchOptions: BenchOptions
+  folder: string | null = null
+  isBooted = false
+  /** Why a server exited; null while all are running. */
+  crash: string | null = null
+  hopeless: string | null = null
+  readonly #controller = new AbortController()
+  readonly #options: TrialOptions
+  readonly #onAbort = (): void => this.#controller.abort(this.#options.signal?.reason)
+  #phase = ''
+  #phaseStartMs = 0
+
+  constructor(options: TrialOptions) {
+    const { keep, results, failover, connections, onLeftBehind, probesDisks, opens, hosts, signal } = options
+    this.#options = options
+    signal?.addEventListener('abort', this.#onAbort, { once: true })
+    this.benchOptions = {
+      ...(keep === undefined ? {} : { keep }),
+      ...(results === undefined ? {} : { results }),
+      ...(failover === undefined ? {} : { failover }),
+      ...(connections === undefined ? {} : { connections }),
+      ...(onLeftBehind === undefined ? {} : { onLeftBehind }),
+      ...(probesDisks === undefined ? {} : { probesDisks }),
+      ...(opens === undefined ? {} : { opens }),
+      ...(hosts === undefined ? {} : { hosts }),
+      signal: this.#controller.signal,
+      onRecord: (folder) => (this.folder = folder),
+      onBooted: () => (this.isBooted = true),
+      onServerExit: (id, code, killedBy) => {
+        this.crash ??= `server ${id} exited under load (${killedBy ?? `exit code ${code}`})`
+        this.#controller.abort()
+      },
+      onHostLost: ({ host, what }) => {
+        this.crash ??= `host ${host} was lost: ${what}`
+        this.#controller.abort()
+      },
+      onProgress: (progress) => this.#onProgress(progress),
+    }
+  }
+
+  end(): void {
+    this.#options.signal?.removeEventListener('abort', this.#onAbort)
+  }
+
+  #onProgress(progress: BenchProgress): void {
+    this.#options.onProgress?.(progress)
+    const nowMs = performance.now()
+    if (progress.phase !== this.#phase) {
+      this.#phase = progress.phase
+      this.#phaseStartMs = nowMs
+    }
+    const { giveUp } = this.#options
+    if (giveUp === undefined || this.#controller.signal.aborted) return
+    const phaseMs = nowMs - this.#phaseStartMs
+    const { phase, totalMs, operations, errors } = progress
+    const isLoad = progress.opsPerSecond !== null && phaseMs > 0
+    const opsPerSecond = isLoad ? (operations * 1_000) / phaseMs : null
+    this.hopeless = giveUp({ phase, phaseMs, plannedMs: totalMs, opsPerSecond, errors })
+    if (this.hopeless !== null) this.#controller.abort()
+  }
+}
+
+function shortened(plan: Plan, share: number): Plan {
+  if (!(share > 0 && share <= 1)) throw new RangeError('the length of a trial must be above 0 and at most 1')
+  const durationMs = Math.max(PHASE_MIN_MS, plan.durationMs * share)
+  // The warm-up keeps its length: servers and clients need it even before a short load.
+  return { ...plan, repeats: 1, durationMs }
+}
+
+function judged(
+  result: BenchResult,
+  constraints: readonly Threshold[],
+): Omit<MeasuredTrial, keyof TrialBase> | Omit<FailedTrial, keyof TrialBase> {
+  const metrics = allMetrics(result)
+  if (result.phases.every(({ operations }) => operations === 0)) {
+    return { ...failure('crashed', 'no request succeeded'), result }
+  }
+  if (result.boots.some(({ failover }) => failover?.withoutWritesMs === null)) {
+    return { ...failure('crashed', 'no write was acknowledged within 30 s after the leader was stopped'), result }
+  }
+  const breaches = judge(constraints, result).filter(({ isKept }) => !isKept)
+  if (breaches.length > 0) {
+    const what = breaches.map(breachText).join(', ')
+    return { ...failure('broke-constraint', what), breaches, result }
+  }
+  return { kind: 'measured', metrics, health: healthOf(result), result }
+}
+
+/** A constraint with too few samples counts as not met; a longer trial may meet it. */
+function breachText({ threshold: { text }, value }: Verdict): string {
+  return value === null ? `too few samples to check ${text}` : `${text} was not met`
+}
+
+function healthOf({ phases, boots }: BenchResult): TrialHealth {
+  const cold = boots.find(({ warmup }) => warmup?.isSteady === false)?.warmup
+  const unsteady = phases.find(({ steady }) => !steady)
+  return {
+    steady: unsteady === undefined && cold === undefined,
+    unsteadyBecause:
+      cold !== undefined
+        ? `the servers were still getting faster after ${Math.round(cold.seconds)} s of warm-up`
+        : unsteady === undefined
+          ? null
+          : `${unsteady.name}: ${unsteady.unsteadyBecause ?? 'not steady'}`,
+    clientLimited: phases.find(({ clientLimited }) => clientLimited !== null)?.clientLimited ?? null,
+    events: boots.flatMap(({ events }) => events),
+  }
+}
+
+function failure(why: FailedTrial['why'], what: string): Omit<FailedTrial, keyof TrialBase> {
+  return { kind: 'failed', why, what, breaches: [], result: null }
+}
+
+/** @returns null when the configuration is not the cause */
+function whyOf(code: ErrorCode, isBooted: boolean): FailedTrial['why'] | null {
+  if (REFUSALS.includes(code)) return 'refused'
+  if (!FAILURES.includes(code)) return null
+  return isBooted ? 'crashed' : 'did-not-boot'
+}

@@ -1,0 +1,44 @@
+import { ZktuneError } from '../../base/kernel/errors.ts'
+import type { SaslLogin } from './digest-client.ts'
+import { loginOf, readLoginFile, usesKerberos } from './login-file.ts'
+
+/** The section of a JAAS login file from which Apache's client takes its login. */
+const SECTION = 'Client'
+const JAAS = /^\s*(?:[\w$*.-]+|"[^"]*")\s*\{/m
+
+/**
+ * Reads the login of a client: a JAAS login file with the section `Client`, or a file whose first line is
+ * `user:password`.
+ *
+ * @param path for error messages
+ *
+ * @throws ZktuneError BadConfigValue or NotSupported (Kerberos); messages contain no password
+ */
+export function readClientLogin(text: string, path: string): SaslLogin {
+  return JAAS.test(text) ? loginInJaas(text, path) : loginInLine(text.split(/\r?\n/)[0] ?? '', path)
+}
+
+function loginInJaas(text: string, path: string): SaslLogin {
+  const section = readLoginFile(text, path).get(SECTION)
+  if (section !== undefined && usesKerberos(section)) {
+    const what = `the section "${SECTION}" uses Kerberos, which zktune does not support`
+    throw new ZktuneError('NotSupported', { where: path, what, mend: 'Use DigestLoginModule.' })
+  }
+  const login = section === undefined ? null : loginOf(section)
+  if (login !== null) return login
+  throw new ZktuneError('BadConfigValue', {
+    where: path,
+    what: section === undefined ? `there is no section "${SECTION}"` : `the section "${SECTION}" has no login`,
+    mend: `Write ${SECTION} { org.apache.zookeeper.server.auth.DigestLoginModule required username="USER" password="PASSWORD"; };`,
+  })
+}
+
+function loginInLine(line: string, path: string): SaslLogin {
+  const colon = line.indexOf(':')
+  if (colon > 0 && colon < line.length - 1) return { user: line.slice(0, colon), password: line.slice(colon + 1) }
+  throw new ZktuneError('BadConfigValue', {
+    where: path,
+    what: 'the first line must be user:password',
+    mend: 'Write the user name, a colon and the password in plain text, or use a JAAS file.',
+  })
+}

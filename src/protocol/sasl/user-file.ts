@@ -1,0 +1,24 @@
+import { throwFaults, type Fault } from '../../base/kernel/faults.ts'
+
+/**
+ * Reads a file with one `user:password` a line. Empty lines, and lines that start with `#`, are ignored. The password is
+ * everything after the first colon.
+ *
+ * @param path for error messages
+ *
+ * @throws FaultyInput with the numbers of all invalid lines; messages contain no password
+ */
+export function readUserFile(text: string, path: string): Map<string, string> {
+  const users = new Map<string, string>()
+  const faults: Fault[] = []
+  for (const [index, line] of text.split(/\r?\n/).entries()) {
+    if (line.trim() === '' || line.startsWith('#')) continue
+    const colon = line.indexOf(':')
+    const user = line.slice(0, Math.max(0, colon))
+    const what = colon < 1 ? 'expected user:password' : users.has(user) ? `the user "${user}" occurs twice` : null
+    if (what === null) users.set(user, line.slice(colon + 1))
+    else faults.push({ code: 'BadConfigValue', where: `${path}:${index + 1}`, what, mend: 'Correct the line.' })
+  }
+  throwFaults(faults)
+  return users
+}

@@ -1,0 +1,165 @@
+/** What weakens the results of a run: one warning for each cause, with what to do about it. */
+import type { BenchResult, PhaseResult } from '../../harness/measure/bench-result.ts'
+import type { Plan } from '../../config/profile/plan.ts'
+import { KNEE, placeOf } from './bench-headline.ts'
+import { otherAnswersText } from './replay-text.ts'
+import { counted, grouped, seconds } from '../../base/text/numbers.ts'
+
+/** The errors that the load generator counts itself: no server answered these requests. */
+const UNSENT = 'UNSENT'
+/** Of `zktune bench`. */
+export const DURATION_DEFAULT_MS = 20_000
+const KEYS_SHOWN = 3
+/** There, requests wait for CPU cores, so varying latencies and late sending are normal. */
+const ABOVE_KNEE = /^\d+ % of capacity$/
+
+/** Sentences, the most serious cause first. */
+export function warningsOf(result: BenchResult): readonly string[] {
+  const { plan, phases, durability, environment, notHonoured } = result
+  const judged = phases.some(({ name }) => name === KNEE) ? phases.filter(({ name }) => !ABOVE_KNEE.test(name)) : phases
+  const unsteady = judged.filter(({ steady }) => !steady)
+  const overloaded = judged.filter(({ clientLimited }) => clientLimited !== null)
+  return [
+    ...(result.partial
+      ? [`interrupted; the results cover only part of the run. Fix: run it again (same load: --seed ${result.seed}).`]
+      : []),
+    // A planned fault causes errors, and its table lists them.
+    ...(hasFaults(plan) ? faultProblems(result) : failedRequests(result)),
+    ...unsentRequests(result),
+    ...[otherAnswersText(result) ?? []].flat(),
+    ...(durability === 'unsynced' ? [`a power failure can lose acknowledged writes. Fix: ${syncFix(plan)}.`] : []),
+    ...plan.remarks
+      .filter(({ isUnworkable }) => isUnworkable === true)
+      .map(({ where, what, mend }) => `${where}: ${what}. Fix: ${mend}`),
+    ...(overloaded.length === 0
+      ? []
+      : [
+          `the load generator was overloaded ${placesText(overloaded, phases)}, so the servers may be faster than measured. ` +
+            `Fix: ${overloadFix(plan, environment.cores)}.`,
+        ]),
+    ...(unsteady.length === 0 || hasFaults(plan)
+      ? []
+      : [`throughput or latency was unstable ${placesText(unsteady, phases)}. Fix: ${steadyFix(plan)}.`]),
+    ...(environment.isLogApart === false
+      ? [`the transaction log and the snapshots are on the same device. Fix: ${otherDeviceFix(plan)}.`]
+      : []),
+    ...(notHonoured.length === 0 ? [] : [ignoredText(plan, notHonoured)]),
+  ]
+}
+
+function otherDeviceFix({ hosts }: BenchResult['plan']): string {
+  return hosts === undefined ? '--log-dir on another device' : 'log-dir on another device, in the hosts file'
+}
+
+export function hasFaults({ faults }: Pick<Plan, 'faults'>): boolean {
+  return (faults ?? []).length > 0
+}
+
+/** Planned faults that found no target, and servers that did not return. */
+function faultProblems({ boots }: BenchResult): readonly string[] {
+  return boots.flatMap(({ faults }) => (faults ?? []).flatMap(({ problem }) => problem ?? []))
+}
+
+/** What weakens the figures of one phase, in words; without advice. */
+export function phaseNotes({ unsteadyBecause, clientLimited, sending, cutSeconds }: PhaseResult): readonly string[] {
+  return [
+    ...(unsteadyBecause === null ? [] : [`not steady: ${unsteadyBecause}`]),
+    ...(cutSeconds > 0 ? [`the first ${cutSeconds.toFixed(1)} s are cut as warm-up`] : []),
+    ...(clientLimited === null ? [] : [`load generator overloaded: ${clientLimited}`]),
+    ...(sending === null || sending.unsent === 0 ? [] : [`${counted(sending.unsent, 'request')} never sent`]),
+  ]
+}
+
+export function errorCount({ errors }: Pick<PhaseResult, 'errors'>): number {
+  return Object.values(errors).reduce((sum, count) => sum + count, 0)
+}
+
+/** `CONNECTIONLOSS 1,204, SESSIONEXPIRED 3` */
+export function errorsText(errors: PhaseResult['errors']): string {
+  return Object.entries(errors)
+    .map(([code, count]) => `${code} ${grouped(count)}`)
+    .join(', ')
+}
+
+/** Requests that were sent and did not succeed. */
+export function failedCount(result: Pick<BenchResult, 'phases'>): number {
+  return errorCount({ errors: failuresOf(result) })
+}
+
+function failuresOf({ phases }: Pick<BenchResult, 'phases'>): Readonly<Record<string, number>> {
+  const failed: Record<string, number> = {}
+  for (const [code, count] of phases.flatMap(({ errors }) => Object.entries(errors)))
+    if (code !== UNSENT) failed[code] = (failed[code] ?? 0) + count
+  return failed
+}
+
+function failedRequests({ phases, plan }: BenchResult): readonly string[] {
+  const failed = failuresOf({ phases })
+  const total = errorCount({ errors: failed })
+  if (total === 0) return []
+  const logs = plan.remote === null ? 'read the server logs (--keep keeps them)' : 'read the logs of the servers'
+  return [`${counted(total, 'request')} failed: ${errorsText(failed)}. Fix: ${logs}.`]
+}
+
+function unsentRequests({ phases, plan }: BenchResult): readonly string[] {
+  const behind = phases.filter(({ sending }) => (sending?.unsent ?? 0) > 0)
+  const count = behind.reduce((sum, { sending }) => sum + (sending?.unsent ?? 0), 0)
+  if (count === 0) return []
+  const fix =
+    plan.load.kind === 'open'
+      ? 'a lower --rate'
+      : plan.load.kind === 'replay'
+        ? 'a lower --speed'
+        : 'a longer --duration finds a more reliable capacity'
+  return [
+    `the servers could not keep up with the target rate ${placesText(behind, phases)}; ` +
+      `${counted(count, 'request')} ${count === 1 ? 'was' : 'were'} never sent. Fix: ${fix}.`,
+  ]
+}
+
+/** `in all 4 phases`, `at capacity and at 70 % of capacity` */
+function placesText(some: readonly PhaseResult[], all: readonly PhaseResult[]): string {
+  if (some.length === all.length && all.length > 1) return `in all ${all.length} phases`
+  const shares = some.flatMap(({ name }) => /^(\d+) % of capacity$/.exec(name)?.[1] ?? [])
+  const others = some.map(({ name }) => name).filter((name) => !/^\d+ % of capacity$/.test(name))
+  return listText([...others.map(placeOf), ...(shares.length === 0 ? [] : [`at ${listText(shares)} % of capacity`])])
+}
+
+function listText(items: readonly string[]): string {
+  return items.length < 2 ? items.join('') : `${items.slice(0, -1).join(', ')} and ${items.at(-1) ?? ''}`
+}
+
+/** The advice depends on the machine and on what the user has set already. */
+function overloadFix(plan: Plan, cores: number): string {
+  const servers = plan.remote === null ? plan.voters + plan.observers : 0
+  const { generators, load, workload } = plan
+  if (cores > servers + generators && workload.sessions > generators) return `--generators ${generators + 1}`
+  const lower =
+    load.kind === 'replay'
+      ? 'a lower --speed'
+      : load.kind === 'open'
+        ? `a --rate below ${load.ratePerSecond}`
+        : 'a lower load with --rate'
+  const uses = servers === 0 ? '' : ` (${cores} here, for ${counted(servers, 'server')} and the load generator)`
+  return `more CPU cores${uses}, or ${lower}`
+}
+
+function steadyFix({ durationMs }: Plan): string {
+  if (durationMs < DURATION_DEFAULT_MS)
+    return `--duration ${DURATION_DEFAULT_MS / 1_000}s (this run: ${seconds(durationMs)} s)`
+  return `stop other programs, or use --duration ${Math.ceil((3 * durationMs) / 1_000)}s`
+}
+
+/** The log lost its sync by a setting or by its file system. */
+function syncFix({ isUnsafe }: Plan): string {
+  return isUnsafe ? 'forceSync=yes (--profile durable)' : '--log-dir on a disk instead of a file system in memory'
+}
+
+function ignoredText({ engine }: Plan, ignored: BenchResult['notHonoured']): string {
+  const keys = ignored.slice(0, KEYS_SHOWN).map(({ key }) => key)
+  const more = ignored.length > KEYS_SHOWN ? ` and ${ignored.length - KEYS_SHOWN} more` : ''
+  const names = `${keys.join(', ')}${more}`
+  return engine === 'builtin'
+    ? `the built-in engine ignores ${names}. Fix: measure with --engine apache.`
+    : `this run ignores ${names}; the details give the reasons.`
+}

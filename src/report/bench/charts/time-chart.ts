@@ -1,0 +1,114 @@
+/** Throughput and latency over time with the events of the servers. The page's script draws it with uPlot. */
+import type { BenchResult, BootResult } from '../../../harness/measure/bench-result.ts'
+import { EVENT_TEXT, eventsText } from '../bench-table.ts'
+import { figure, type PageTable } from '../../document/html/document.ts'
+import { markup, NOTHING, type Markup } from '../../document/html/markup.ts'
+import type { TimeRun } from '../../document/html/time-run.ts'
+
+/** More events hide the lines below them; the JSON has all. */
+const EVENTS_MAX = 500
+
+export function timeRuns({ boots }: Pick<BenchResult, 'boots'>): readonly TimeRun[] {
+  return boots.map((boot, index) => timeRun(boot, `Run ${index + 1}`))
+}
+
+export function timeChart(result: BenchResult): Markup {
+  const { boots, phases, plan } = result
+  if (boots.every((boot) => boot.phases.every(({ series }) => series.points.length < 2))) return NOTHING
+  const unsteady = phases.filter(({ steady }) => !steady).length
+  const all = phases.length === 1 ? 'during the measurement' : `in all ${phases.length} phases`
+  const steadiness =
+    unsteady === 0
+      ? `Throughput and latency were steady ${all}`
+      : `Throughput or latency was unstable ${unsteady === phases.length ? all : `in ${unsteady} of ${phases.length} phases`}`
+  const events = boots.flatMap((boot) => boot.events)
+  const finding = events.length === 0 || plan.remote !== null ? steadiness : `${steadiness}, with ${eventsText(boots)}`
+  const choice =
+    boots.length === 1
+      ? NOTHING
+      : markup`<p class="choice"><label>Run <select data-run>${boots.map((_, index) => markup`<option value="${index}">${index + 1} of ${boots.length}</option>`)}</select></label></p>`
+  const chart = markup`${choice}<div class="time" data-chart="time" tabindex="0" role="group" aria-label="Throughput and latency over time. Use the arrow keys to read the values.">
+<p class="readout" role="status"></p>
+<p class="axis-title">Throughput (ops/s)</p><div class="time-panel" data-panel="throughput"></div>
+<p class="axis-title">Latency (ms, logarithmic): <span class="key series-1">p50</span> <span class="key series-2">p99</span> <span class="key series-3">maximum</span></p><div class="time-panel" data-panel="latency"></div>
+<p class="axis-title below">Time since the load began (s)</p>
+<noscript><p>This chart needs JavaScript. The tables below have the results.</p></noscript>
+</div>
+`
+  return figure(finding, howText(boots), chart, eventTable(boots))
+}
+
+function howText(boots: readonly BootResult[]): string {
+  const [series] = boots.flatMap(({ phases }) => phases.map((phase) => phase.series))
+  const every = series === undefined ? '' : `One value every ${series.intervalMs} ms. `
+  const hasFaults = boots.some(({ faults = [] }) => faults.length > 0)
+  return `${every}Shaded: cut as warm-up. Vertical lines: ${hasFaults ? 'faults and events' : 'events'} in the servers.`
+}
+
+function eventTable(boots: readonly BootResult[]): PageTable | null {
+  const rows = boots.flatMap(({ events, faults = [] }, index) => {
+    const row = (atMs: number, server: string, kind: string, durationMs: number | null, detail: string): string[] => [
+      `${(atMs / 1_000).toFixed(2)} s`,
+      boots.length === 1 ? server : `${server}, run ${index + 1}`,
+      kind,
+      durationMs === null ? '-' : `${Math.round(durationMs)} ms`,
+      detail,
+    ]
+    return [
+      ...faults.map((each) => row(each.startMs, each.servers.join(', ') || '-', 'fault', each.durationMs, each.fault)),
+      ...events.map((each) =>
+        row(each.atMs, String(each.server), EVENT_TEXT[each.kind][0], each.durationMs, each.detail),
+      ),
+    ]
+  })
+  if (rows.length === 0) return null
+  return { head: ['time', 'server', 'event', 'duration', 'detail'], rows: rows.slice(0, EVENTS_MAX) }
+}
+
+function timeRun({ phases, events, faults = [] }: BootResult, name: string): TimeRun {
+  const points = phases.flatMap(({ startMs, series: { intervalMs, points: all } }, phaseIndex) => {
+    const own = all.map(({ operations, p50, p99, max }, index) => ({
+      seconds: (startMs + index * intervalMs) / 1_000,
+      opsPerSecond: operations / (intervalMs / 1_000),
+      p50: inMs(p50),
+      p99: inMs(p99),
+      max: inMs(max),
+    }))
+    const gap = {
+      seconds: (startMs + all.length * intervalMs) / 1_000,
+      opsPerSecond: null,
+      p50: null,
+      p99: null,
+      max: null,
+    }
+    return phaseIndex === phases.length - 1 ? own : [...own, gap]
+  })
+  return {
+    name,
+    columns: {
+      seconds: points.map(({ seconds }) => Number(seconds.toFixed(3))),
+      opsPerSecond: points.map(({ opsPerSecond }) => opsPerSecond),
+      p50: points.map(({ p50 }) => p50),
+      p99: points.map(({ p99 }) => p99),
+      max: points.map(({ max }) => max),
+    },
+    phases: phases.map(({ name: phase, startMs, series: { intervalMs, cut, points: all } }) => ({
+      name: phase,
+      from: startMs / 1_000,
+      to: (startMs + all.length * intervalMs) / 1_000,
+      cutTo: (startMs + cut * intervalMs) / 1_000,
+    })),
+    events: [
+      ...faults.map(({ fault, startMs }) => ({ at: startMs / 1_000, kind: 'fault', text: `fault ${fault}` })),
+      ...events.slice(0, EVENTS_MAX).map(({ atMs, server, kind, durationMs }) => ({
+        at: atMs / 1_000,
+        kind,
+        text: `${EVENT_TEXT[kind][0]} on server ${server}${durationMs === null ? '' : ` (${durationMs} ms)`}`,
+      })),
+    ],
+  }
+}
+
+function inMs(us: number | null): number | null {
+  return us === null ? null : us / 1_000
+}

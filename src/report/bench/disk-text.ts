@@ -1,0 +1,61 @@
+/** The cost of a sync on a disk, in words and as a table. */
+import type { DiskFigures, DiskResult, SyncFigures } from '../../harness/measure/disk-probe.ts'
+import { grouped, milliseconds, withinReach } from '../../base/text/numbers.ts'
+import type { Style } from '../document/style.ts'
+import { strong } from '../document/style.ts'
+import { plainTable } from '../document/table.ts'
+
+/** The result of `zktune disk`. */
+export interface ProbedFolders {
+  readonly folders: readonly DiskFigures[]
+  /** Null for a single one. */
+  readonly sameDevice: boolean | null
+}
+
+/** For a run: the cost of a log sync, and the writes per second that it allows. */
+export function diskText({ log, data, sameDevice }: DiskResult): string {
+  const apart = sameDevice === true ? ', on the same device as the data' : ', on its own device'
+  const ofData = data === null ? '' : `; data: ${syncText(data.alone)}`
+  return `log${data === null ? '' : apart}: ${syncText(log.alone)}; ${ceilingText(log)}${ofData}`
+}
+
+/** `zktune disk`. Ends with a newline. */
+export function disksText({ folders, sameDevice }: ProbedFolders, style: Style): string {
+  const columns = ['writes', 'bytes', 'syncs/s', 'p50', 'p99', 'max'].map(
+    (title) => ({ title, align: 'right' }) as const,
+  )
+  const row = (writes: number, { writeBytes, syncsPerSecond, syncUs }: SyncFigures): string[] => [
+    grouped(writes),
+    grouped(writeBytes),
+    withinReach(syncsPerSecond, null),
+    milliseconds(syncUs.p50),
+    milliseconds(syncUs.p99),
+    milliseconds(syncUs.max),
+  ]
+  const lines = folders.flatMap((disk) => [
+    strong(`${disk.folder} (${disk.fileSystem ?? 'unknown file system'})`, style),
+    plainTable(columns, [row(1, disk.alone), row(disk.grouped.writes, disk.grouped)], style),
+    ceilingText(disk),
+    ...(isMemory(disk) ? ['Warning: this file system is in memory; a power failure loses all data.'] : []),
+    '',
+  ])
+  if (sameDevice !== null) lines.push(sameDevice ? SAME_DEVICE : 'The folders are on different devices.', '')
+  lines.push('writes: writes per sync; p50, p99, max: write and sync in ms', 'Next: zktune bench --log-dir DIR')
+  return `${lines.join('\n')}\n`
+}
+
+const SAME_DEVICE = 'The folders are on the same device: snapshots in one slow down the syncs in the other.'
+
+function isMemory({ fileSystem }: DiskFigures): boolean {
+  return fileSystem === 'tmpfs' || fileSystem === 'ramfs'
+}
+
+function syncText({ writeBytes, syncUs: { p50, p99, max } }: SyncFigures): string {
+  const tail = p99 === null ? `max ${milliseconds(max)}` : `p99 ${milliseconds(p99)}`
+  return `sync of ${grouped(writeBytes)} bytes: p50 ${milliseconds(p50)} ms, ${tail} ms`
+}
+
+function ceilingText({ alone, grouped: { writes }, writesPerSecondMax }: DiskFigures): string {
+  const lone = `up to ${withinReach(alone.syncsPerSecond, null)} writes/s with one write per sync`
+  return writes === 1 ? lone : `${lone}, ${withinReach(writesPerSecondMax, null)} with ${writes}`
+}

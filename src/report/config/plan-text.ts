@@ -1,0 +1,147 @@
+import type { Plan, PlannedLoad, ValueSizes, Workload } from '../../config/profile/plan.ts'
+import { grouped, rounded, seconds } from '../../base/text/numbers.ts'
+import { linkRows } from './links-text.ts'
+import type { Style } from '../document/style.ts'
+import { wrapped } from '../../base/text/wrap.ts'
+import { plainTable } from '../document/table.ts'
+
+/**
+ * `--print-config`: every value of the plan and its source. Ends with a newline.
+ *
+ * @param sourceOf where the value of a flag was set: the flag itself, or a file
+ */
+export function planText(plan: Plan, style: Style, sourceOf: (flag: string) => string = (flag) => flag): string {
+  const { origins, workload } = plan
+  const mix = Object.entries(workload.mix).map(([kind, weight]) => `${kind} ${weight}`)
+  const observers: [string, string, string] = ['observers', String(plan.observers), origins.observers]
+  const values: [string, string, string][] = [
+    ...engineRows(plan, sourceOf),
+    ['voters', String(plan.voters), origins.voters],
+    ...(plan.observers === 0 ? [] : [observers]),
+    ...linkRows(plan.links).map(([name, text]): [string, string, string] => [name, text, origins.links]),
+    ['data', plan.dataParent ?? 'temporary folder of the system', origins.dataParent],
+    [
+      'log',
+      plan.logParent ?? (plan.splitsLog ? 'own folder, next to the data' : 'same folder as the data'),
+      origins.logParent,
+    ],
+    ...(plan.faults ?? []).map((fault): [string, string, string] => ['fault', fault, '--fault']),
+    ['client TLS', plan.clients.tls, origins['clients.tls']],
+    ['client auth', plan.clients.auth, origins['clients.auth']],
+    ['mix', mix.join(', '), origins['workload.mix']],
+    ['sessions', grouped(workload.sessions), origins['workload.sessions']],
+    ['in flight', grouped(workload.inFlight), origins['workload.inFlight']],
+    ['value bytes', sizesText(workload.shape.valueSizes), origins['workload.valueSizeBytes']],
+    ['znodes', grouped(workload.keyCount), origins['workload.keyCount']],
+    ['layout', shapeText(workload), origins['workload.shape']],
+    ['load', plannedLoadText(plan.load), origins.load],
+    ['load generators', grouped(plan.generators), origins.generators],
+    ['runs', grouped(plan.repeats), origins.repeats],
+    ['warm-up', warmupText(plan), origins.warmupMs],
+    ['duration', `${seconds(plan.durationMs)} s`, origins.durationMs],
+    ['seed', String(plan.seed), origins.seed],
+  ]
+  const settings = plan.settings.map(({ key, value, origin }): [string, string, string] => [key, value, origin])
+  const lines = [
+    `${Object.values(plan.profiles).join(', ')}, ${workload.name} (${plan.engine})`,
+    ...(plan.isUnsafe ? ['Warning: a power failure can lose acknowledged writes.'] : []),
+    '',
+    originTable('run', values, style),
+    '',
+    originTable('zoo.cfg', settings, style),
+    ...[
+      reasonLines(plan.notHonoured, style),
+      titledReasons('Replaced for this run:', plan.replaced, style),
+      ...plan.remarks.map(({ where, what, mend }) => wrapped(`${where}: ${what}. ${mend}`, style.columns)),
+    ].flatMap((block) => (block.length === 0 ? [] : ['', ...block])),
+  ]
+  return `${lines.join('\n')}\n`
+}
+
+/** Empty for the built-in engine, which the title names. */
+function engineRows({ apache, origins }: Plan, sourceOf: (flag: string) => string): [string, string, string][] {
+  if (apache === null) return []
+  const { zookeeperHome, heapBytes, jvm } = apache
+  const home = zookeeperHome ?? '$ZOOKEEPER_HOME, or the first installation found'
+  const heap = heapBytes === null ? 'up to 1000 MiB' : `${grouped(heapBytes / 2 ** 20)} MiB`
+  return [
+    ['engine', 'apache', origins.engine],
+    ['zookeeper', home, zookeeperHome === null ? 'default' : sourceOf('--zookeeper-home')],
+    ['heap', heap, heapBytes === null ? 'default' : sourceOf('--heap')],
+    ...Object.entries(jvm ?? {}).map(([key, value]): [string, string, string] => [key, value, 'recommend']),
+  ]
+}
+
+function originTable(title: string, rows: readonly (readonly string[])[], style: Style): string {
+  const columns = [title, 'value', 'source'].map((each) => ({ title: each, align: 'left' }) as const)
+  return plainTable(columns, rows, style)
+}
+
+/** The settings that the engine ignores, each with its reason; empty without any. */
+export function reasonLines(ignored: Plan['notHonoured'], style: Style): readonly string[] {
+  return titledReasons('Settings that the engine ignores:', ignored, style)
+}
+
+function titledReasons(title: string, reasons: Plan['notHonoured'], style: Style): readonly string[] {
+  if (reasons.length === 0) return []
+  const lines = reasons.flatMap(({ key, reason }) =>
+    wrapped(`${key}: ${reason}`, style.columns - 4).map((line, index) => `${index === 0 ? '  ' : '    '}${line}`),
+  )
+  return [title, ...lines]
+}
+
+/** `folders of 16, depth 1, uniform`, and the parameters of the operations that the mix has. */
+function shapeText({ mix, shape }: Workload): string {
+  const { keyOrder, folderSize, depth, multiSize, watchers, parties, stormSize, stormSpreadMs, via } = shape
+  const multi = mix.multi === undefined ? '' : `, multi of ${grouped(multiSize)}`
+  const watch = mix.watch === undefined ? '' : `, ${grouped(watchers)} watchers`
+  const hasParties = [mix.lock, mix.election, mix.queue, mix.barrier].some((weight) => weight !== undefined)
+  const party = hasParties ? `, ${grouped(parties)} parties` : ''
+  const back = stormSpreadMs === 0 ? 'at once' : `over ${grouped(stormSpreadMs)} ms`
+  const storm =
+    mix.storm === undefined && mix.reconnect === undefined
+      ? ''
+      : `, storms of ${grouped(stormSize)} sessions, reconnect ${back}`
+  return `folders of ${grouped(folderSize)}, depth ${depth}, ${keyOrder}${multi}${watch}${party}${storm}${via === 'sessions' ? '' : `, over HTTP (${via})`}`
+}
+
+/** `8 sessions × 8 requests in flight, 1,024-byte values, 1,000 znodes` */
+export function loadText({ sessions, inFlight, shape, keyCount }: Workload, style: Style): string {
+  const load = `${sessions} ${sessions === 1 ? 'session' : 'sessions'} ${style.hasUnicode ? '×' : 'x'} ${inFlight} requests in flight`
+  if (shape.via !== 'sessions') return load.replace(/sessions?/, (word) => word.replace('session', 'connection'))
+  return `${load}, ${sizesText(shape.valueSizes)}-byte values, ${grouped(keyCount)} znodes`
+}
+
+/** `capacity, then 50, 70, 90 % (constant)` */
+export function plannedLoadText(load: PlannedLoad): string {
+  switch (load.kind) {
+    case 'closed':
+      return 'capacity (closed loop)'
+    case 'open':
+      return `${grouped(load.ratePerSecond)} requests/s (${load.arrivals})`
+    case 'replay':
+      return `replay of ${load.file}${load.speed === 1 ? '' : ` at ${load.speed} times its speed`}, on average ${rounded(load.ratePerSecond)} requests/s`
+    case 'find-rate':
+      return `capacity, then the highest rate with ${load.objective} (${load.arrivals})`
+    case 'sweep':
+      return `capacity with ${load.values.join(', ')} ${load.over === 'sessions' ? 'sessions' : 'requests in flight per session'}`
+    case 'capacity-and-rate':
+      return `capacity, then ${grouped(load.ratePerSecond)} requests/s (${load.arrivals})`
+    case 'capacity':
+      return `capacity, then ${load.percents.join(', ')} %${load.findsKnee === true ? ', and the knee' : ''} (${load.arrivals})`
+  }
+}
+
+/** `1,024`, `100..4,096` or `90:100, 10:65,536` (weight:bytes), as in a profile. */
+function sizesText(sizes: readonly ValueSizes[]): string {
+  const texts = sizes.map(({ weight, minBytes, maxBytes }) => {
+    const span = minBytes === maxBytes ? grouped(minBytes) : `${grouped(minBytes)}..${grouped(maxBytes)}`
+    return sizes.length === 1 ? span : `${weight}:${span}`
+  })
+  return texts.join(', ')
+}
+
+function warmupText({ warmupMs, warmupLimitMs }: Plan): string {
+  if (warmupLimitMs === undefined) return `${seconds(warmupMs)} s`
+  return `until the servers are steady, ${seconds(warmupMs)} to ${seconds(warmupLimitMs)} s`
+}

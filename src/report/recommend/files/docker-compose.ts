@@ -1,0 +1,59 @@
+import { propertyLine } from '../../../config/zoocfg/properties.ts'
+import { effectiveValue, heldSettings, serverIds, serverJvmFlags, serverLine, yamlFile } from './container-settings.ts'
+import type { ContainerFile, ContainerInput } from './container-settings.ts'
+
+/** docker-entrypoint.sh of the official image writes zoo.cfg from these. */
+const VARIABLES: Readonly<Record<string, string>> = {
+  tickTime: 'ZOO_TICK_TIME',
+  initLimit: 'ZOO_INIT_LIMIT',
+  syncLimit: 'ZOO_SYNC_LIMIT',
+  'autopurge.purgeInterval': 'ZOO_AUTOPURGE_PURGEINTERVAL',
+  'autopurge.snapRetainCount': 'ZOO_AUTOPURGE_SNAPRETAINCOUNT',
+  maxClientCnxns: 'ZOO_MAX_CLIENT_CNXNS',
+  'admin.enableServer': 'ZOO_ADMINSERVER_ENABLED',
+  '4lw.commands.whitelist': 'ZOO_4LW_COMMANDS_WHITELIST',
+}
+
+export function dockerCompose(input: ContainerInput): ContainerFile {
+  const { plan, zookeeperVersion } = input
+  const ids = serverIds(plan)
+  const servers = ids.map((id) => serverLine(id, `zookeeper-${id}`, plan)).join(' ')
+  const held = heldSettings(input, (key, value) =>
+    key in VARIABLES || !/\s/.test(value) ? null : 'its value contains spaces, which ZOO_CFG_EXTRA does not support',
+  )
+  const named = held.settings.flatMap(([key, value]) => (key in VARIABLES ? [[VARIABLES[key] ?? key, value]] : []))
+  const extra = held.settings.filter(([key]) => !(key in VARIABLES)).map(([key, value]) => propertyLine(key, value))
+  const variables = {
+    // The image has its own default for this one.
+    ZOO_TICK_TIME: effectiveValue(input, 'tickTime') ?? '',
+    ...(Object.fromEntries(named) as Record<string, string>),
+    ...(extra.length === 0 ? {} : { ZOO_CFG_EXTRA: extra.join(' ') }),
+    SERVER_JVMFLAGS: serverJvmFlags(input, held),
+  }
+  // Compose replaces $NAME; $$ is a dollar sign.
+  const escaped = Object.entries(variables).map(([name, value]) => [name, value.replaceAll('$', '$$$$')])
+  const services = Object.fromEntries(
+    ids.map((id) => [
+      `zookeeper-${id}`,
+      {
+        image: `zookeeper:${zookeeperVersion}`,
+        hostname: `zookeeper-${id}`,
+        restart: 'always',
+        environment: {
+          ZOO_MY_ID: String(id),
+          ...(ids.length === 1 ? {} : { ZOO_SERVERS: servers }),
+          ...(Object.fromEntries(escaped) as Record<string, string>),
+        },
+        // Two volumes, so that the log can have its own device.
+        volumes: [`data-${id}:/data`, `datalog-${id}:/datalog`],
+      },
+    ]),
+  )
+  const volumes = Object.fromEntries(ids.flatMap((id) => [`data-${id}`, `datalog-${id}`].map((name) => [name, {}])))
+  const notes = ['The transaction log is in /datalog: put that volume on the fastest device.']
+  return {
+    name: 'docker/compose.yaml',
+    about: 'Docker Compose with the official image and its ZOO_* variables',
+    text: yamlFile(input, notes, held.leftOut, [{ services, volumes }]),
+  }
+}

@@ -1,0 +1,104 @@
+import { propertyLine } from '../../../config/zoocfg/properties.ts'
+import {
+  CLIENT_PORT,
+  ELECTION_PORT,
+  heldSettings,
+  QUORUM_PORT,
+  serverIds,
+  serverJvmFlags,
+  serverLine,
+  withStatusWord,
+  yamlFile,
+} from './container-settings.ts'
+import type { ContainerFile, ContainerInput } from './container-settings.ts'
+
+/** User and group `zookeeper` of the official image. */
+const IMAGE_USER = 1000
+const PORTS = [
+  { name: 'client', port: CLIENT_PORT },
+  { name: 'quorum', port: QUORUM_PORT },
+  { name: 'election', port: ELECTION_PORT },
+]
+const START = 'echo $(( ${HOSTNAME##*-} + 1 )) > /data/myid && exec zkServer.sh start-foreground'
+/** Succeeds when the server serves clients. Needs no program besides bash and grep. */
+const SERVES = `exec 5<>/dev/tcp/127.0.0.1/${CLIENT_PORT} && echo srvr >&5 && grep -q ^Mode: <&5`
+
+export function statefulSet(input: ContainerInput): ContainerFile {
+  const { plan, zookeeperVersion, heapMiB } = input
+  const held = heldSettings(input, () => null)
+  const ids = serverIds(plan)
+  const members = ids.map((id) => serverLine(id, `zookeeper-${id - 1}.zookeeper-headless`, plan))
+  const listensOnAll = ids.length === 1 || input.settings.has('quorumListenOnAllIPs')
+  const zooCfg = [
+    'dataDir=/data',
+    'dataLogDir=/datalog',
+    ...(ids.length === 1 ? [`clientPort=${CLIENT_PORT}`] : members),
+    ...(listensOnAll ? [] : ['quorumListenOnAllIPs=true']),
+    ...withStatusWord(held.settings).map(([key, value]) => propertyLine(key, value)),
+    '',
+  ].join('\n')
+  const labels = { app: 'zookeeper' }
+  const claim = (name: string): object => {
+    const spec = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '10Gi' } } }
+    return { metadata: { name }, spec }
+  }
+  const container = {
+    name: 'zookeeper',
+    image: `zookeeper:${zookeeperVersion}`,
+    command: ['bash', '-c', START],
+    env: [{ name: 'SERVER_JVMFLAGS', value: serverJvmFlags(input, held) }],
+    ports: PORTS.map(({ name, port }) => ({ name, containerPort: port })),
+    // An update replaces the next pod only when the last one serves clients.
+    readinessProbe: { exec: { command: ['bash', '-c', SERVES] }, periodSeconds: 5, timeoutSeconds: 5 },
+    resources: { requests: { memory: `${2 * heapMiB}Mi` }, limits: { memory: `${2 * heapMiB}Mi` } },
+    volumeMounts: [
+      { name: 'config', mountPath: '/conf/zoo.cfg', subPath: 'zoo.cfg' },
+      { name: 'data', mountPath: '/data' },
+      { name: 'datalog', mountPath: '/datalog' },
+    ],
+  }
+  const pod = {
+    securityContext: { runAsUser: IMAGE_USER, runAsGroup: IMAGE_USER, fsGroup: IMAGE_USER, runAsNonRoot: true },
+    containers: [container],
+    volumes: [{ name: 'config', configMap: { name: 'zookeeper' } }],
+  }
+  const documents = [
+    { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'zookeeper', labels }, data: { 'zoo.cfg': zooCfg } },
+    {
+      apiVersion: 'v1',
+      kind: 'Service',
+      metadata: { name: 'zookeeper-headless', labels },
+      // Servers need the addresses of the others before they are ready.
+      spec: { clusterIP: 'None', publishNotReadyAddresses: true, selector: labels, ports: PORTS },
+    },
+    {
+      apiVersion: 'policy/v1',
+      kind: 'PodDisruptionBudget',
+      metadata: { name: 'zookeeper', labels },
+      // One at a time, to leave a reserve for a failure.
+      spec: { maxUnavailable: 1, selector: { matchLabels: labels } },
+    },
+    {
+      apiVersion: 'apps/v1',
+      kind: 'StatefulSet',
+      metadata: { name: 'zookeeper', labels },
+      spec: {
+        serviceName: 'zookeeper-headless',
+        replicas: ids.length,
+        podManagementPolicy: 'Parallel',
+        selector: { matchLabels: labels },
+        template: { metadata: { labels }, spec: pod },
+        volumeClaimTemplates: [claim('data'), claim('datalog')],
+      },
+    },
+  ]
+  const notes = [
+    'Choose storage sizes and classes; use the fastest class for datalog.',
+    ...(listensOnAll ? [] : ['quorumListenOnAllIPs: DNS may not know the name of a new pod when its server starts.']),
+  ]
+  return {
+    name: 'kubernetes/statefulset.yaml',
+    about: 'a plain StatefulSet with its ConfigMap and Service',
+    text: yamlFile(input, notes, held.leftOut, documents),
+  }
+}

@@ -1,0 +1,156 @@
+/** The recommended zoo.cfg: the user's file with commented changes, or a new file. */
+import { isJvmKey } from '../../../config/profile/jvm-options.ts'
+import type { Plan } from '../../../config/profile/plan.ts'
+import { findKnob } from '../../../config/catalogue/catalogue.ts'
+import { ignoredBy } from '../../../config/catalogue/known-since.ts'
+import { propertyLine } from '../../../config/zoocfg/properties.ts'
+import { releaseOfVersion } from '../../../config/catalogue/release.ts'
+import type { ChangeVerdict } from '../../../tools/recommend/tuning.ts'
+import { SEARCHED_CHOICES } from '../../../tools/recommend/space/plan-choice.ts'
+import { apacheNote } from '../../../tools/recommend/space/search-space.ts'
+import { withMembers } from './member-lines.ts'
+import { gainText, keptChanges } from '../../../tools/recommend/recommendation.ts'
+import type { Recommendation } from '../../../tools/recommend/recommendation.ts'
+import { commentedText } from './zoo-cfg-text.ts'
+import type { CommentedSetting } from './zoo-cfg-text.ts'
+
+const WORDS_KEY = '4lw.commands.whitelist'
+const WORDS = 'srvr,ruok,mntr'
+
+/** @param startText the user's file; null without one */
+export function zooCfgFile(recommendation: Recommendation, startText: string | null): string {
+  const settings = recommendedSettings(recommendation)
+  if (startText === null) return freshFile(recommendation, settings) + securityNote(recommendation, true)
+  const { plan, recommendedPlan } = recommendation
+  const isOtherSize = plan.voters !== recommendedPlan.voters || plan.observers !== recommendedPlan.observers
+  const text = isOtherSize ? withMembers(startText, recommendedPlan) : startText
+  return commentedText(text, settings) + securityNote(recommendation, false)
+}
+
+/**
+ * The security settings that need the user's own keys and certificates. Empty when the security is unchanged and the user's file has
+ * them already.
+ */
+function securityNote({ plan, recommendedPlan }: Recommendation, isFresh: boolean): string {
+  const { clients, profiles, settings } = recommendedPlan
+  const hasPeerTls = settings.findLast(({ key }) => key === 'sslQuorum')?.value === 'true'
+  const isChanged = plan.profiles.security !== profiles.security
+  if (!isChanged && !(isFresh && (clients.tls !== 'none' || hasPeerTls))) return ''
+  const forClients =
+    clients.tls === 'none'
+      ? isChanged
+        ? ['Clients connect without TLS: set clientPort, and remove secureClientPort.']
+        : []
+      : [
+          'Create keys and certificates, then add these lines:',
+          `ssl.clientAuth=${clients.tls === 'server' ? 'none' : 'need'}`,
+          'secureClientPort=2281',
+          'serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory',
+          'ssl.keyStore.location=/path/to/keystore.p12',
+          'ssl.trustStore.location=/path/to/truststore.p12',
+        ]
+  const forServers = hasPeerTls
+    ? [
+        'Servers connect to each other with TLS. Create keys and certificates for them, then add these lines:',
+        'sslQuorum=true',
+        'ssl.quorum.keyStore.location=/path/to/peer-keystore.p12',
+        'ssl.quorum.trustStore.location=/path/to/peer-truststore.p12',
+      ]
+    : []
+  const was = isChanged ? ` (was ${plan.profiles.security})` : ''
+  const lines = [`Measured with the security profile ${profiles.security}${was}.`, ...forClients, ...forServers]
+  return `\n${lines.map((line) => `# ${line}\n`).join('')}`
+}
+
+/** Every setting that differs from the starting configuration, with its evidence as a comment. */
+export function recommendedSettings(recommendation: Recommendation): readonly CommentedSetting[] {
+  const { plan, derived, tuning, mends, zookeeperVersion } = recommendation
+  const settings = keptChanges(recommendation).filter(
+    ({ key }) => !isJvmKey(key) && !SEARCHED_CHOICES.some((choice) => choice === key),
+  )
+  const searched = settings.map((change): CommentedSetting => {
+    const note = apacheNote(change.key, plan)
+    const comment = [evidenceText(change, recommendation), ...(note === null ? [] : [note])]
+    return { key: change.key, value: change.to, comment }
+  })
+  const ruled = derived.map(({ key, from, to, why, basis }): CommentedSetting => {
+    return { key, value: to, comment: [`${from === null ? 'was not set' : `was ${from}`}; ${basis}: ${why}`] }
+  })
+  const fixedSettings = mends.flatMap(({ key, from, to, why, rule }): readonly CommentedSetting[] => {
+    return to === null
+      ? []
+      : [{ key, value: to, comment: [`was "${from}"; fixed before the search: ${why} (${rule})`] }]
+  })
+  const pinned = tuning.verdict.kind === 'nothing-works' ? [] : searched
+  // Apache ZooKeeper does not know the keys of the built-in engine.
+  const changed = new Set([...pinned, ...ruled].map(({ key }) => key))
+  return [...fixedSettings.filter(({ key }) => !changed.has(key)), ...pinned, ...ruled].filter(
+    ({ key }) => !isIgnored(key, zookeeperVersion) && (plan.engine === 'builtin' || findKnob(key)?.group !== 'zktune'),
+  )
+}
+
+/** The kept changes of JVM options with their evidence, for java.env. */
+export function jvmEvidence(recommendation: Recommendation): readonly string[] {
+  return keptChanges(recommendation)
+    .filter(({ key }) => isJvmKey(key))
+    .map((change) => `${change.key}=${change.to}: ${evidenceText(change, recommendation)}`)
+}
+
+/** `was 1000; without this change: -12 % [-15 %, -9.1 %] (95 % interval); measured on 2026-11-22 with Apache ZooKeeper` */
+function evidenceText({ from, effect, together }: ChangeVerdict, { startedAt, plan }: Recommendation): string {
+  const engine = plan.engine === 'builtin' ? 'the built-in engine' : 'Apache ZooKeeper'
+  const change = together === undefined ? 'this change' : `this change and that of ${together.join(', ')}`
+  const gain =
+    effect === null
+      ? `trials fail without ${change}`
+      : `without ${change}: ${gainText({ ratio: 1 / effect.ratio, low: 1 / effect.high, high: 1 / effect.low })} (95 % interval)`
+  return `was ${from === '' ? 'none' : from}; ${gain}; measured on ${startedAt.slice(0, 10)} with ${engine}`
+}
+
+/** A new file with example hosts and folders. */
+function freshFile(recommendation: Recommendation, settings: readonly CommentedSetting[]): string {
+  const { recommendedPlan: plan, tuning, zookeeperVersion } = recommendation
+  const byKey = new Map(settings.map((setting) => [setting.key, setting]))
+  const logLine = byKey.get('dataLogDir')?.comment ?? ['Put the log on its own device if possible.']
+  byKey.delete('dataLogDir')
+  const lines = [
+    '# Replace the example hosts and folders.',
+    'dataDir=/var/lib/zookeeper/data',
+    ...logLine.map((line) => `# ${line}`),
+    `dataLogDir=${tuning.recommended.get('dataLogDir') ?? '/var/lib/zookeeper/log'}`,
+    'clientPort=2181',
+    '# The AdminServer has no authentication.',
+    'admin.serverAddress=127.0.0.1',
+    ...memberLines(plan),
+    '',
+  ]
+  for (const { key, value } of plan.settings) {
+    const changed = byKey.get(key)
+    byKey.delete(key)
+    const knob = findKnob(key)
+    if (knob?.inZooCfg === false || knob?.group === 'zktune' || isIgnored(key, zookeeperVersion)) continue
+    if (changed !== undefined) lines.push(...changed.comment.map((line) => `# ${line}`))
+    lines.push(propertyLine(key, changed?.value ?? inProduction(key, value)))
+  }
+  for (const { key, value, comment } of byKey.values())
+    lines.push('', ...comment.map((line) => `# ${line}`), propertyLine(key, value))
+  return `${lines.join('\n')}\n`
+}
+
+function isIgnored(key: string, zookeeperVersion: string): boolean {
+  const release = releaseOfVersion(zookeeperVersion)
+  return release !== null && ignoredBy(key, release) !== null
+}
+
+/** Trials allow all four-letter words; some are expensive in production. */
+export function inProduction(key: string, value: string): string {
+  return key === WORDS_KEY && value === '*' ? WORDS : value
+}
+
+export function memberLines({ voters, observers }: Pick<Plan, 'voters' | 'observers'>): readonly string[] {
+  if (voters + observers === 1) return []
+  return Array.from({ length: voters + observers }, (_, index) => {
+    const role = index < voters ? '' : ':observer'
+    return `server.${index + 1}=zookeeper-${index + 1}:2888:3888${role}`
+  })
+}

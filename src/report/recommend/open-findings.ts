@@ -1,0 +1,27 @@
+import { lint, RELEASE_DEFAULT } from '../../config/lint/lint.ts'
+import type { LintFinding } from '../../config/lint/lint-rule.ts'
+import { releaseOfVersion } from '../../config/catalogue/release.ts'
+import { counted } from '../../base/text/numbers.ts'
+import type { Recommendation } from '../../tools/recommend/recommendation.ts'
+
+/** Errors and warnings that remain in the recommended file. A search does not find them, because most do not change the speed. */
+export function openFindings(
+  { startFile, zookeeperVersion }: Pick<Recommendation, 'startFile' | 'zookeeperVersion'>,
+  zooCfg: string,
+): readonly LintFinding[] {
+  // A new file has example hosts.
+  if (startFile === null) return []
+  const findings = lint([{ file: 'zoo.cfg', text: zooCfg }], releaseOfVersion(zookeeperVersion) ?? RELEASE_DEFAULT)
+  return findings.filter(({ severity }) => severity !== 'info')
+}
+
+/** `Lint reports 1 error and 2 warnings in the recommended zoo.cfg.`; empty without findings. */
+export function openFindingsText(findings: readonly LintFinding[]): string {
+  const parts = (['error', 'warning'] as const).flatMap((severity) => {
+    const count = findings.filter((finding) => finding.severity === severity).length
+    return count === 0 ? [] : [counted(count, severity)]
+  })
+  return parts.length === 0
+    ? ''
+    : `Lint reports ${parts.join(' and ')} in the recommended zoo.cfg, which the search does not fix.`
+}

@@ -1,0 +1,192 @@
+/**
+ * Advice for running servers that must not be restarted: lint findings, derived settings, and a measurement of the current
+ * configuration. Nothing is compared, so nothing is called a gain.
+ */
+import type { Metrics } from '../../harness/trial/trial.ts'
+import type { LintFinding } from '../../config/lint/lint-rule.ts'
+import type { RunningSetting } from '../../config/explain/running-settings.ts'
+import type { AppliedFix } from '../../tools/recommend/fixed-start.ts'
+import type { HeapAdvice } from './files/java-env.ts'
+import type { DerivedSetting } from '../../tools/recommend/recommendation.ts'
+import type { OutputFile } from './recommendation-files.ts'
+import { code, markdownTable, page, section } from '../../base/text/markdown.ts'
+import { counted, rounded, significant } from '../../base/text/numbers.ts'
+import { commentedText } from './files/zoo-cfg-text.ts'
+import type { CommentedSetting } from './files/zoo-cfg-text.ts'
+
+export interface AdvisedServer {
+  readonly endpoint: string
+  readonly role: string
+  /** Null when unknown. */
+  readonly version: string | null
+}
+
+/** A measurement of the current configuration. */
+export interface RemoteMeasurement {
+  readonly workload: string
+  /** Length of the measured load. */
+  readonly durationMs: number
+  /** Operations per second, microseconds or counts, by metric name. */
+  readonly metrics: Metrics
+}
+
+export interface RemoteAdvice {
+  readonly schemaVersion: 1
+  readonly command: 'recommend'
+  readonly engine: 'remote'
+  /** The folder of the files; absent in result.json. */
+  readonly folder?: string
+  /** ISO 8601, UTC. */
+  readonly startedAt: string
+  /** The command as typed, without --output. */
+  readonly line: string
+  readonly connect: string
+  readonly zookeeperVersion: string
+  readonly servers: readonly AdvisedServer[]
+  /** Settings that differ from the defaults of the release, as reported by the servers; secrets are hidden. */
+  readonly settings: readonly (RunningSetting & { readonly servers: readonly string[] })[]
+  /** Lint findings. */
+  readonly findings: readonly LintFinding[]
+  /** The findings that are fixed in the generated zoo.cfg. */
+  readonly mends: readonly AppliedFix[]
+  readonly derived: readonly DerivedSetting[]
+  /** For Apache ZooKeeper, from the current data tree; null when its size is unknown. */
+  readonly heap: HeapAdvice | null
+  /** Null: not measured, because a measurement writes znodes. */
+  readonly measured: RemoteMeasurement | null
+  /** The server whose settings the zoo.cfg contains; null: no server reported settings, so there is no zoo.cfg. */
+  readonly configuredBy: string | null
+}
+
+/** @param text a zoo.cfg with the reported settings and fixes, without secrets; null: no server reported settings */
+export function remoteAdviceFiles(advice: RemoteAdvice, text: string | null): readonly OutputFile[] {
+  const zooCfg = text === null ? [] : [{ name: 'zoo.cfg', text: advisedText(advice, text) }]
+  return [
+    ...zooCfg,
+    { name: 'result.json', text: `${JSON.stringify(advice, null, 2)}\n` },
+    { name: 'RECOMMENDATION.md', text: advicePage(advice, zooCfg.length > 0) },
+  ]
+}
+
+function advisedText({ derived, mends, findings, configuredBy, startedAt }: RemoteAdvice, text: string): string {
+  const made = mends.flatMap(({ key, from, to, why, rule }): readonly CommentedSetting[] => {
+    return to === null ? [] : [{ key, value: to, comment: [`was "${from}"; lint rule ${rule}: ${why}`] }]
+  })
+  const ruled = derived.map(({ key, from, to, why, basis }): CommentedSetting => {
+    const how = basis
+    return { key, value: to, comment: [`${from === null ? 'was not set' : `was ${from}`}; ${how}: ${why}`] }
+  })
+  const open = findings.filter(({ fix, file }) => fix === null && file === configuredBy)
+  const head = [
+    `# Settings that ${configuredBy ?? ''} reported at ${startedAt}, with advice. Unreported settings are missing.`,
+    '# A comment above a line marks a change. No change was tested on the servers.',
+    ...open.map(({ rule, message, mend }) =>
+      `# Open finding, lint rule ${rule}: ${message}. Fix: ${mend}`.replaceAll(/\s+/g, ' '),
+    ),
+    '',
+  ]
+  return `${head.join('\n')}\n${commentedText(text, [...made, ...ruled])}`
+}
+
+function advicePage(advice: RemoteAdvice, hasZooCfg: boolean): string {
+  const parts = [
+    `# Advice for ${advice.connect}`,
+    remoteAdviceText(advice),
+    section('Servers', serverTable(advice)),
+    section('Lint findings', findingList(advice)),
+    section('Derived settings', derivedTable(advice)),
+    section('Measurement', measuredText(advice)),
+    section('Non-default settings', settingsTable(advice)),
+    section('Not tested', untried(advice, hasZooCfg)),
+  ]
+  return page(parts)
+}
+
+/** The summary for the page and the terminal. */
+export function remoteAdviceText({ findings, mends, derived, measured }: RemoteAdvice): string {
+  const serious = findings.filter(({ severity }) => severity !== 'info').length
+  const told = [
+    `${counted(findings.length, 'lint finding')} (${serious} errors or warnings, ${mends.length} fixed in the zoo.cfg)`,
+    counted(derived.length, 'derived setting'),
+  ].join(', ')
+  const figures =
+    measured === null ? 'Nothing was measured; --allow-remote-writes permits a measurement.' : headline(measured)
+  return `${told}. ${figures} No other settings were tested on these servers, so the gain is unknown.`
+}
+
+function headline({ workload, metrics }: RemoteMeasurement): string {
+  const ops = metrics['all.opsPerSecond']
+  const p99 = metrics['all.p99']
+  const latency = p99 === undefined ? '' : `, p99 ${significant(p99 / 1_000, 3)} ms`
+  return ops === undefined
+    ? `The measurement of ${workload} has no results.`
+    : `Current configuration: ${rounded(ops)} operations per second with workload ${workload}${latency}.`
+}
+
+function serverTable({ servers }: RemoteAdvice): string {
+  return markdownTable(
+    ['server', 'role', 'version'],
+    servers.map(({ endpoint, role, version }) => [endpoint, role, version ?? 'unknown']),
+  )
+}
+
+function findingList({ findings, mends }: RemoteAdvice): string {
+  if (findings.length === 0) return 'None.'
+  const isMade = ({ rule, key }: LintFinding): boolean => mends.some((mend) => mend.rule === rule && mend.key === key)
+  return findings
+    .map((finding) => {
+      const { severity, file, rule, message, effect, mend } = finding
+      const made = isMade(finding) ? ' Fixed in the zoo.cfg.' : ''
+      return `- **${severity}**, ${file}, \`${rule}\`: ${message}. ${effect} Fix: ${mend}${made}`
+    })
+    .join('\n')
+}
+
+function derivedTable({ derived, heap }: RemoteAdvice): string {
+  const rows = derived.map(({ key, from, to, why, basis }) => [
+    code(key),
+    from === null ? 'not set' : code(from),
+    code(to),
+    basis,
+    why,
+  ])
+  const heapRow = heap === null ? [] : [['JVM heap', 'unknown', `${heap.heapMiB} MiB`, 'computed', heap.why]]
+  const all = [...rows, ...heapRow]
+  return all.length === 0 ? '' : markdownTable(['setting', 'current', 'recommended', 'basis', 'reason'], all)
+}
+
+function measuredText({ measured }: RemoteAdvice): string {
+  if (measured === null) return 'None: a measurement writes znodes, which needs --allow-remote-writes.'
+  const { metrics, workload, durationMs } = measured
+  const rows = Object.entries(metrics)
+    .filter(([name]) => /^(all|read|write)\.(opsPerSecond|p50|p99|errors)$/.test(name))
+    .map(([name, value]) => {
+      const isTime = /\.p\d+$/.test(name)
+      return [`\`${name}\``, isTime ? `${significant(value / 1_000, 3)} ms` : rounded(value)]
+    })
+  const lead = `Workload ${workload} for ${durationMs / 1_000} s, in addition to the normal load of the servers. Single run, no confidence interval.`
+  return `${lead}\n\n${markdownTable(['metric', 'current configuration'], rows)}`
+}
+
+function settingsTable({ settings }: RemoteAdvice): string {
+  const rows = settings.map(({ key, value, unit, servers }) => [
+    `\`${key}\``,
+    `\`${value}\`${unit === null ? '' : ` ${unit}`}`,
+    servers.join(', '),
+  ])
+  return rows.length === 0 ? '' : markdownTable(['setting', 'value', 'reported by'], rows)
+}
+
+function untried({ zookeeperVersion }: RemoteAdvice, hasZooCfg: boolean): string {
+  return [
+    'A search restarts servers with other settings, so it does not run on these servers. Run it on a test machine:',
+    '',
+    '```',
+    ...(hasZooCfg ? [`zktune lint zoo.cfg --zookeeper-version ${zookeeperVersion}`] : []),
+    `zktune recommend ${hasZooCfg ? '--config zoo.cfg ' : ''}--engine apache --zookeeper-version ${zookeeperVersion}`,
+    '```',
+    '',
+    'syncLimit and the session timeouts depend on the write outage after the loss of a leader. That search measures it by killing a',
+    'leader. Neither command measures initLimit, which must allow the transfer of the whole data tree.',
+  ].join('\n')
+}

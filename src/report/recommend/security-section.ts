@@ -1,0 +1,95 @@
+import { quoted, workloadFlags } from '../../config/profile/command-flags.ts'
+import type { Plan } from '../../config/profile/plan.ts'
+import { markdownTable } from '../../base/text/markdown.ts'
+import { counted } from '../../base/text/numbers.ts'
+import { RELEASE_DEFAULT } from '../../config/lint/lint.ts'
+import { releaseOfVersion } from '../../config/catalogue/release.ts'
+import { securityRisks } from '../../config/lint/security/security-risks.ts'
+import type { Measured } from '../../tools/recommend/final-measurements.ts'
+import type { SecurityPrice } from '../../tools/recommend/security-price.ts'
+import type { Recommendation } from '../../tools/recommend/recommendation.ts'
+import { signedPercent } from '../../tools/recommend/recommendation.ts'
+
+const SHOWN_MAX = 3
+/** Profiles with the number of voters. */
+const CLUSTERS: ReadonlyMap<number, string> = new Map([
+  [1, 'standalone'],
+  [3, 'small-cluster'],
+  [5, 'medium-cluster'],
+  [7, 'large-cluster'],
+])
+const OF_CLIENTS = ['clients-unauthenticated', 'clients-unencrypted']
+const OF_SERVERS = ['peers-unauthenticated', 'peers-unencrypted']
+
+/**
+ * The worst open risks of the starting file, and the command that measures what TLS costs; empty without risks.
+ *
+ * @param startText null without a starting file
+ */
+export function securitySection(
+  {
+    startFile,
+    zookeeperVersion,
+    plan,
+    afterwards,
+  }: Pick<Recommendation, 'startFile' | 'zookeeperVersion' | 'plan' | 'afterwards'>,
+  startText: string | null,
+): string {
+  if (startFile === null || startText === null) return ''
+  const release = releaseOfVersion(zookeeperVersion) ?? RELEASE_DEFAULT
+  const risks = securityRisks([{ file: startFile, text: startText }], release)
+  if (risks.length === 0) return ''
+  const shown = risks
+    .slice(0, SHOWN_MAX)
+    .map(({ message, effect, rule }) => `- **${message}** (\`${rule}\`). ${effect}`)
+  const all = `zktune lint --security ${quoted(startFile)} --zookeeper-version ${zookeeperVersion}`
+  const rules = risks.map(({ rule }) => rule)
+  const cost = costCommand(plan, rules)
+  return [
+    `The starting file leaves ${counted(risks.length, 'security risk')} open${risks.length > SHOWN_MAX ? '. The worst are' : ''}:`,
+    shown.join('\n'),
+    `All risks and their fixes:\n\n\`\`\`\n${all}\n\`\`\``,
+    ...pricesText(afterwards?.security ?? null),
+    ...(cost === null
+      ? []
+      : [`To measure the cost of TLS with intervals, with default settings:\n\n\`\`\`\n${cost}\n\`\`\``]),
+  ].join('\n\n')
+}
+
+const PROTECTIONS: Readonly<Record<SecurityPrice['protection'], string>> = {
+  clients: 'TLS for clients, with certificates',
+  servers: 'TLS between servers',
+}
+
+function pricesText(security: Measured<readonly SecurityPrice[]> | null): readonly string[] {
+  if (security === null) return []
+  if (security.kind === 'not-measured') return [`The cost of TLS was not measured: ${security.why}.`]
+  const change = (ratio: number | null): string => (ratio === null ? '-' : signedPercent(ratio))
+  const rows = security.value.map(({ protection, throughputRatio, cpuRatio }) => [
+    PROTECTIONS[protection],
+    change(throughputRatio),
+    change(cpuRatio),
+  ])
+  return [
+    `Cost with the recommended settings on this machine, one measurement each, so small differences are noise:\n\n${markdownTable(
+      ['protection', 'throughput', 'server CPU per operation'],
+      rows,
+      ['left', 'right', 'right'],
+    )}`,
+  ]
+}
+
+/** Null if no risk needs TLS. */
+function costCommand(plan: Plan, rules: readonly string[]): string | null {
+  const isFor = (names: readonly string[]): boolean => rules.some((rule) => names.includes(rule))
+  const clients = isFor(OF_CLIENTS) ? 'mtls-client' : null
+  const profile = isFor(OF_SERVERS) ? (clients === null ? 'tls-quorum' : 'mtls-everything') : clients
+  if (profile === null) return null
+  const cluster = CLUSTERS.get(plan.voters) ?? 'small-cluster'
+  const flags = [
+    `--profile ${cluster}`,
+    `--engine ${plan.engine}`,
+    ...(plan.engine === 'apache' ? ['--warmup steady'] : []),
+  ]
+  return ['zktune compare open', profile, ...flags, ...workloadFlags(plan)].join(' ')
+}

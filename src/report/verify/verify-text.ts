@@ -1,0 +1,211 @@
+import type { PromiseName, PromiseResult, AuditVerdict } from '../../tools/verify/audit/audit-history.ts'
+import type { Contradiction, Counterexample } from '../../tools/verify/audit/counterexample.ts'
+import type { TreeDifference } from '../../tools/verify/audit/final-tree.ts'
+import type { RecordedOperation } from '../../tools/verify/audit/recorded-operation.ts'
+import { quoted } from '../../config/profile/command-flags.ts'
+import type { VerifiedFault, VerifyResult } from '../../tools/verify/verify-result.ts'
+import { counted, grouped, seconds } from '../../base/text/numbers.ts'
+import { wrapped } from '../../base/text/wrap.ts'
+import type { Style } from '../document/style.ts'
+import { strong, warned } from '../document/style.ts'
+import { plainTable } from '../document/table.ts'
+
+const PROMISES: Readonly<Record<PromiseName, string>> = {
+  'writes-present': 'Acknowledged writes are present at the end',
+  'writes-once': 'No write was applied twice',
+  'trees-equal': 'All servers have the same tree',
+  'writes-linearizable': 'Writes are linearizable',
+  'synced-reads-linearizable': 'Reads after sync are linearizable',
+  'sessions-in-order': 'No session reads older data than before',
+}
+
+const CONTRADICTIONS: Readonly<Record<Contradiction, string>> = {
+  'went-back': 'The session read older data than it had seen before.',
+  'zxid-went-back': 'A write has a lower zxid than an earlier one.',
+  'not-yet-written': 'A read returned a value before a client wrote it.',
+  'never-written': 'A read returned a value that no client wrote.',
+  'refused-write': 'A read returned a value whose write the server had refused.',
+  'older-than-acknowledged': 'A newer write was acknowledged before this operation started.',
+  'same-version': 'Two writes were acknowledged with the same version, so one of them is lost.',
+  gone: 'The znode existed, and no client has deleted it since.',
+  'no-order': 'No order of these operations explains all answers.',
+  lost: 'This write was acknowledged, but a server does not have it.',
+  'applied-twice': 'One request created several znodes.',
+}
+
+const APACHE_SYNC =
+  'This is a known limit of Apache ZooKeeper: its leader answers sync without asking the other servers, so a leader that ' +
+  'was paused or cut off can return old data. To accept this: --ignore synced-reads.'
+
+const DIFFERENCES_SHOWN = 3
+
+/** `zktune verify`. Ends with a newline. */
+export function verifyText(result: VerifyResult, style: Style): string {
+  const { promises, faults, differences, historyFile, settings, partial } = result
+  const smallest = smallestOf(promises)
+  const reasons = [...new Set(promises.flatMap(({ reason }) => reason ?? []))]
+  const isUnsafe = settings.some(({ key, value }) => key === 'forceSync' && value === 'no')
+  const blocks = [
+    [strong(headline(result), style), runLine(result)],
+    partial ? [warned('Interrupted: the result covers only the first part of the run.', style)] : [],
+    [promiseTable(result, style)],
+    reasons.flatMap((reason) => wrapped(`Undecided: ${reason}`, style.columns)),
+    smallest === null ? [] : counterexampleLines(smallest, faults, style),
+    hasKnownLimit(result) ? wrapped(APACHE_SYNC, style.columns) : [],
+    differences.length === 0 ? [] : differenceLines(differences),
+    faults.length === 0 ? [] : [faultTable(faults, style)],
+    faults.flatMap(({ problem }) => (problem === null ? [] : [warned(`Warning: ${problem}`, style)])),
+    isUnsafe
+      ? wrapped('forceSync=no: killed processes lose nothing, but a power failure can lose writes.', style.columns)
+      : [],
+    historyFile === null ? [] : [`Check the saved history again: zktune verify --history ${quoted(historyFile)}`],
+  ]
+  return `${blocks
+    .filter((lines) => lines.length > 0)
+    .map((lines) => lines.join('\n'))
+    .join('\n\n')}\n`
+}
+
+function hasKnownLimit({ engine, promises, ignored }: VerifyResult): boolean {
+  const name = 'synced-reads-linearizable'
+  const isBroken = promises.some(({ promise, verdict }) => promise === name && verdict === 'violated')
+  return engine === 'apache' && isBroken && !ignored.includes(name)
+}
+
+function headline({ verdict, promises, ignored }: VerifyResult): string {
+  const count = promises.filter((each) => each.verdict === verdict && !ignored.includes(each.promise)).length
+  const words: Readonly<Record<AuditVerdict, string>> = {
+    held: `HELD: the ensemble kept all promises${ignored.length === 0 ? '' : ' that count'}`,
+    violated: `VIOLATED: the ensemble broke ${counted(count, 'promise')}`,
+    undecided: `UNDECIDED: ${counted(count, 'promise')} could not be checked`,
+  }
+  return words[verdict]
+}
+
+function runLine({ engine, software, servers, operations, durationMs, seed }: VerifyResult): string {
+  const { acknowledged, refused, unanswered } = operations
+  const name = engine === 'builtin' ? 'built-in engine' : (software[0] ?? engine)
+  const count = grouped(acknowledged + refused + unanswered)
+  const parts = [
+    counted(servers, 'server'),
+    name,
+    `${count} operations in ${seconds(durationMs)} s`,
+    `${grouped(unanswered)} without an answer`,
+    `seed ${seed}`,
+  ]
+  return parts.join(' · ')
+}
+
+function promiseTable({ promises, ignored }: VerifyResult, style: Style): string {
+  return plainTable(
+    [
+      { title: 'promise', align: 'left' },
+      { title: 'result', align: 'left' },
+    ],
+    promises.map(({ promise, verdict }) => [
+      PROMISES[promise],
+      (verdict === 'violated' ? strong('VIOLATED', style) : verdict) + (ignored.includes(promise) ? ' (ignored)' : ''),
+    ]),
+    style,
+  )
+}
+
+function faultTable(faults: readonly VerifiedFault[], style: Style): string {
+  return plainTable(
+    [
+      { title: 'fault', align: 'left' },
+      { title: 'servers', align: 'left' },
+      { title: 'from', align: 'right' },
+      { title: 'to', align: 'right' },
+      { title: 'caught up', align: 'right' },
+    ],
+    faults.map(({ fault, servers, startMs, endMs, caughtUpMs }) => [
+      fault.replace(/[=@].*$/, ''),
+      servers.join(', '),
+      `${seconds(startMs)} s`,
+      `${seconds(endMs)} s`,
+      caughtUpMs === null ? '-' : `${seconds(caughtUpMs)} s`,
+    ]),
+    style,
+  )
+}
+
+function smallestOf(promises: readonly PromiseResult[]): Counterexample | null {
+  return promises.reduce<Counterexample | null>((least, { counterexample }) => {
+    if (counterexample === null) return least
+    return least === null || counterexample.operations.length < least.operations.length ? counterexample : least
+  }, null)
+}
+
+function counterexampleLines(
+  { contradiction, operation, operations }: Counterexample,
+  faults: readonly VerifiedFault[],
+  style: Style,
+): string[] {
+  const paths = [...new Set(operations.map(({ path }) => path))]
+  const mark = style.hasUnicode ? ' ◀' : ' <'
+  const rows = operations.map((each) => [
+    seconds3(each.startMs),
+    each.outcome.kind === 'unknown' ? '-' : seconds3(each.endMs),
+    each.session < 0 ? `server ${-each.session}` : `session ${each.session}`,
+    `${requestText(each)}${paths.length > 1 ? ` ${each.path}` : ''}`,
+    `${answerText(each)}${each === operation ? mark : ''}`,
+  ])
+  const [first, last] = [operations[0], operations.at(-1)]
+  const during = faults.filter(({ startMs, caughtUpMs, endMs }) => {
+    return startMs <= (last?.endMs ?? 0) && (caughtUpMs ?? endMs) >= (first?.startMs ?? 0)
+  })
+  return [
+    `Smallest counterexample${paths.length === 1 ? `, znode ${paths[0]}` : ''}`,
+    contradiction === 'older-than-acknowledged' && operation.session < 0
+      ? 'The latest acknowledged write is missing at the end.'
+      : CONTRADICTIONS[contradiction],
+    '',
+    plainTable(
+      [
+        { title: 'start, s', align: 'right' },
+        { title: 'end, s', align: 'right' },
+        { title: 'client', align: 'left' },
+        { title: 'request', align: 'left' },
+        { title: 'answer', align: 'left' },
+      ],
+      rows,
+      style,
+    ),
+    ...(during.length === 0 ? [] : ['', `Faults at that time: ${during.map(({ fault }) => fault).join(', ')}`]),
+  ]
+}
+
+function requestText({ kind, value, ifVersion, isSynced, session }: RecordedOperation): string {
+  const condition = ifVersion === null ? '' : ` if version ${ifVersion}`
+  if (kind === 'read') return session < 0 ? 'final read' : isSynced ? 'sync, read' : 'read'
+  return `${kind}${value === null ? '' : ` "${value}"`}${condition}`
+}
+
+function answerText({ kind, outcome, value }: RecordedOperation): string {
+  if (outcome.kind === 'unknown') return 'none'
+  if (outcome.kind === 'refused') return outcome.why
+  if (kind === 'delete') return 'ok'
+  if (outcome.version === null) return 'no znode'
+  return `version ${outcome.version}${kind === 'read' ? `, "${value}"` : ''}`
+}
+
+function seconds3(ms: number): string {
+  return (ms / 1_000).toFixed(4)
+}
+
+function differenceLines(differences: readonly TreeDifference[]): string[] {
+  const shown = differences.slice(0, DIFFERENCES_SHOWN).flatMap(({ path, versions, missingOn }) => [
+    `  ${path}`,
+    ...versions.map(({ servers, value, stat }) => {
+      const differing = Object.entries(stat).filter(([field, of]) =>
+        versions.some((other) => Object.entries(other.stat).some(([name, own]) => name === field && own !== of)),
+      )
+      const fields = differing.map(([field, of]) => `${field} ${of}`).join(', ')
+      return `    server ${servers.join(', ')}: "${(value ?? '').slice(0, 40)}"${fields === '' ? '' : `, ${fields}`}`
+    }),
+    ...(missingOn.length === 0 ? [] : [`    server ${missingOn.join(', ')}: no znode`]),
+  ])
+  const more = differences.length - DIFFERENCES_SHOWN
+  return ['Znodes that differ between servers', ...shown, ...(more > 0 ? [`  and ${more} more`] : [])]
+}

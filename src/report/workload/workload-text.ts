@@ -1,0 +1,148 @@
+import type { LearnedFrom } from '../../tools/learn/learn-workload.ts'
+import type { LearnedWorkload } from '../../tools/learn/learned-workload.ts'
+import type { RecordedFrom } from '../../tools/learn/record-traffic.ts'
+import type { RecordedTrace } from '../../tools/learn/trace-recorder.ts'
+import type { TransactionKind } from '../../tools/learn/transaction.ts'
+import { counted, grouped, percent, significant } from '../../base/text/numbers.ts'
+import { hanging, wrapped } from '../../base/text/wrap.ts'
+import type { Style } from '../document/style.ts'
+import { warned } from '../document/style.ts'
+
+interface Learned {
+  readonly source: LearnedFrom | RecordedFrom
+  readonly workload: LearnedWorkload
+}
+
+const FORMATS: Readonly<Record<LearnedFrom['format'], string>> = {
+  apache: 'Apache ZooKeeper',
+  builtin: 'the built-in engine',
+}
+/** Kinds of requests in the order of the summary. */
+const KINDS: readonly (readonly [TransactionKind, string])[] = [
+  ['get', 'get'],
+  ['exists', 'exists'],
+  ['children', 'get children'],
+  ['sync', 'sync'],
+  ['set', 'set'],
+  ['create', 'create'],
+  ['ephemeral', 'create ephemeral'],
+  ['sequential', 'create sequential'],
+  ['delete', 'delete'],
+  ['multi', 'multi'],
+  ['open-session', 'open a session'],
+  ['close-session', 'close a session'],
+  ['failed', 'failed'],
+  ['other', 'other'],
+]
+const LABEL_WIDTH = 11
+const COLUMNS_MAX = 100
+const COMMENT_COLUMNS = 100
+const NOTICED_SHARE = 0.01
+
+/** The profile as an INI file. @param name must be the name of its file without `.ini` */
+export function workloadProfile({ source, workload }: Learned, name: string): string {
+  const comments = [
+    `${originText(source)} from ${workload.from} to ${workload.to}: ${rateText(workload)}.`,
+    ...limitsOf(source, workload),
+  ]
+  const lines = [
+    ...comments.flatMap((comment) => wrapped(comment, COMMENT_COLUMNS - 2).map((line) => `; ${line}`)),
+    '',
+    '[profile]',
+    `name=${name}`,
+    'concern=workload',
+    `description=recorded on ${workload.from.slice(0, 10)}`,
+    'extends=mixed',
+    '',
+    '[workload]',
+    ...Object.entries(workload.profile).map(([key, value]) => `${key}=${value}`),
+  ]
+  return `${lines.join('\n')}\n`
+}
+
+/** What was read, and how to continue. */
+export function workloadSummary({ source, workload }: Learned, file: string, style: Style): string {
+  const width = Math.min(style.columns, COLUMNS_MAX)
+  const { counts, requestCount } = workload
+  const kinds = KINDS.flatMap(([kind, text]) => {
+    const count = counts[kind] ?? 0
+    return count === 0 ? [] : [`${text} ${percent(count / requestCount, 2)}`]
+  })
+  const facts: readonly (readonly [string, string])[] = [
+    ['Source', `${originText(source)}, ${workload.from} to ${workload.to}`],
+    ['Rate', rateText(workload)],
+    ['Requests', kinds.join(', ')],
+    ...treeFacts(source, workload),
+  ]
+  const notes = [
+    ...limitsOf(source, workload).flatMap((limit) => wrapped(limit, width)),
+    ...warningsOf(source).flatMap((warning) => wrapped(warned(`Warning: ${warning}`, style), width)),
+  ]
+  const lines = [
+    `${file}: a workload like ${counted(requestCount, isFiles(source) ? 'transaction' : 'request')}`,
+    '',
+    ...facts.flatMap(([label, text]) => hanging(label, text, LABEL_WIDTH, width)),
+    ...(notes.length === 0 ? [] : ['', ...notes]),
+    '',
+    `Next: zktune bench --workload ${file.includes('/') ? file : `./${file}`}`,
+  ]
+  return `${lines.join('\n')}\n`
+}
+
+/** `orders.trace.gz: 12,034 requests and 82 znodes. Replay them with zktune bench --replay orders.trace.gz` */
+export function traceText({ file, requestCount, znodeCount, leftOutCount, isFull }: RecordedTrace): string {
+  const why = isFull ? 'did not fit into the largest size of a trace' : 'cannot be repeated'
+  const leftOut = leftOutCount === 0 ? '' : ` ${counted(leftOutCount, 'request')} ${why} and were left out.`
+  return (
+    `Trace: ${file} has ${counted(requestCount, 'request')} and ${counted(znodeCount, 'znode')} at the start.${leftOut} ` +
+    `Replay it: zktune bench --replay ${file}`
+  )
+}
+
+function isFiles(source: Learned['source']): source is LearnedFrom {
+  return 'format' in source
+}
+
+function originText(source: Learned['source']): string {
+  return isFiles(source)
+    ? `Writes in the transaction log of ${FORMATS[source.format]}`
+    : `Requests of ${counted(source.connectionCount, 'connection')}`
+}
+
+function treeFacts(source: Learned['source'], { znodeCount }: LearnedWorkload): readonly (readonly [string, string])[] {
+  const unknown = isFiles(source) ? 'no snapshot has znodes yet' : 'the requests show no znodes'
+  const seen = isFiles(source) ? '' : ' in the requests and answers'
+  return [['Tree', znodeCount === null ? `unknown, because ${unknown}` : `${counted(znodeCount, 'znode')}${seen}`]]
+}
+
+function warningsOf(source: Learned['source']): readonly string[] {
+  if (isFiles(source)) return source.unread.map((unread) => `${unread}. The rest was used.`)
+  const { unreadableCount: count } = source
+  return count === 0
+    ? []
+    : [
+        `${counted(count, 'connection')} used TLS or another protocol and could not be read. Add --listen-cert for clients with TLS.`,
+      ]
+}
+
+function rateText({ requestsPerSecond, busiestSecond }: LearnedWorkload): string {
+  return `${significant(requestsPerSecond, 2)} a second on average, ${grouped(busiestSecond)} in the busiest second`
+}
+
+/** What the profile does not contain. */
+function limitsOf(source: Learned['source'], { profile, leftOutShare }: LearnedWorkload): readonly string[] {
+  const ofLog = [
+    ...('mix.get' in profile
+      ? []
+      : ['A log has no reads. `zktune inspect` shows their share on a running server, and --reads adds them.']),
+    'A log does not show how many requests a session has in flight; set inFlight if you know it.',
+  ]
+  return [
+    ...(isFiles(source) ? ofLog : []),
+    ...(leftOutShare < NOTICED_SHARE
+      ? []
+      : [
+          `${percent(leftOutShare, 2)} of the requests failed or have no equivalent in a workload, such as changes of access rights.`,
+        ]),
+  ]
+}

@@ -1,0 +1,177 @@
+/** The compared configurations, and how they differ before anything is measured. */
+import { plannedDurability } from '../../harness/measure/environment.ts'
+import { jvmOptionOf } from '../../config/profile/jvm-options.ts'
+import type { Plan, PlannedSetting } from '../../config/profile/plan.ts'
+import { JVM_KEYS } from '../../config/profile/planned-jvm.ts'
+import { effectiveValues } from '../../config/explain/effective.ts'
+import { RELEASE_DEFAULT } from '../../config/lint/lint.ts'
+import { releaseOfVersion } from '../../config/catalogue/release.ts'
+import { ServerView } from '../../config/lint/server-view.ts'
+import { propertyLine } from '../../config/zoocfg/properties.ts'
+import { shownValue } from '../../config/zoocfg/secrets.ts'
+import { valueDifferences, type DifferingValue } from '../../config/explain/value-diff.ts'
+
+/** One of the compared configurations. The first one, A, is the baseline. */
+export interface Arm {
+  /** `A`, `B`, … */
+  readonly label: string
+  /** As given on the command line: a profile name or a path. */
+  readonly name: string
+  readonly plan: Plan
+}
+
+export interface ArmValue {
+  /** In the unit of the setting; null when there is no value. */
+  readonly value: string | null
+  /** `profile durable`, `zoo.cfg:3`, `default`, `2 ticks`. */
+  readonly from: string
+}
+
+/** A relevant difference between a configuration and the baseline. */
+export interface ArmDifference {
+  /** A key of zoo.cfg, a part of the plan such as `voters`, or a consequence in words. */
+  readonly key: string
+  /** The group of the setting; `run` for a part of the plan, `consequence` for a derived value. */
+  readonly group: string
+  readonly unit: string | null
+  readonly baseline: ArmValue
+  readonly arm: ArmValue
+  /** What the setting affects; null when unknown. */
+  readonly effect: string | null
+}
+
+/** A setting that only one configuration has and that the engine ignores. */
+export interface IgnoredSetting {
+  /** Label of the configuration that has it. */
+  readonly label: string
+  readonly key: string
+  readonly reason: string
+}
+
+/** Only differences that affect the run: explicit defaults and ignored settings do not count. */
+export function armDifferences(baseline: Arm, arm: Arm): readonly ArmDifference[] {
+  const [one, other] = [viewOf(baseline.plan), viewOf(arm.plan)]
+  const settings = valueDifferences(one, other).flatMap(({ key, group, unit, values: [left, right], effect }) => {
+    if (isMember(key)) return []
+    const values = { baseline: valueOf(key, left, baseline.plan), arm: valueOf(key, right, arm.plan) }
+    return [{ key, group, unit, ...values, effect }]
+  })
+  const judged = new Set([one, other].flatMap((view) => effectiveValues(view).map(({ key }) => key)))
+  return [...planDifferences(baseline.plan, arm.plan), ...otherSettings(baseline.plan, arm.plan, judged), ...settings]
+}
+
+export function ignoredSettings(baseline: Arm, arm: Arm): readonly IgnoredSetting[] {
+  const only = ({ label, plan }: Arm, other: Plan): readonly IgnoredSetting[] =>
+    plan.notHonoured
+      .filter(({ key }) => !other.notHonoured.some((each) => each.key === key))
+      .map(({ key, reason }) => ({ label, key, reason }))
+  return [...only(baseline, arm.plan), ...only(arm, baseline.plan)]
+}
+
+/** The part of the configuration that all servers share. */
+function viewOf({ settings, voters, observers, apache }: Plan): ServerView {
+  const servers = voters + observers
+  const members = Array.from({ length: servers === 1 ? 0 : servers }, (_, index) =>
+    propertyLine(`server.${index + 1}`, `127.0.0.1:2888:3888${index < voters ? '' : ':observer'}`),
+  )
+  const lines = [...settings.map(({ key, value }) => propertyLine(key, value)), ...members]
+  const release = releaseOfVersion(apache?.version ?? null) ?? RELEASE_DEFAULT
+  return new ServerView({ file: 'plan', text: `${lines.join('\n')}\n` }, release)
+}
+
+function isMember(key: string): boolean {
+  return /^server\.\d+$/.test(key)
+}
+
+function valueOf(key: string, { value, origin }: DifferingValue, plan: Plan): ArmValue {
+  const setting = settingOf(plan, key)
+  switch (origin.kind) {
+    case 'default':
+      return { value, from: 'default' }
+    case 'derived':
+      return { value, from: origin.rule }
+    case 'file':
+    case 'jvm':
+      return { value, from: setting?.origin ?? 'default' }
+    case 'replaced':
+      return { value, from: `${setting?.origin ?? ''} has "${shownValue(key, origin.written)}", but ${origin.because}` }
+  }
+}
+
+function settingOf({ settings }: Plan, key: string): PlannedSetting | undefined {
+  return settings.findLast((setting) => setting.key === key)
+}
+
+/** Settings that Apache's zoo.cfg does not have, passed to the servers of a run in other ways. */
+function otherSettings(baseline: Plan, arm: Plan, judged: ReadonlySet<string>): readonly ArmDifference[] {
+  const keys = new Set([...baseline.settings, ...arm.settings].map(({ key }) => key))
+  return [...keys].flatMap((key) => {
+    const [left, right] = [settingOf(baseline, key), settingOf(arm, key)]
+    if (judged.has(key) || isMember(key) || left?.value === right?.value) return []
+    const of = (setting: PlannedSetting | undefined): ArmValue => ({
+      value: setting === undefined ? null : shownValue(key, setting.value),
+      from: setting?.origin ?? 'default',
+    })
+    return [{ key, group: 'run', unit: null, baseline: of(left), arm: of(right), effect: null }]
+  })
+}
+
+/** Parts of the plan that are not settings of a server. */
+function planDifferences(baseline: Plan, arm: Plan): readonly ArmDifference[] {
+  return PLAN_PARTS.flatMap(({ key, read, effect }) => {
+    const [left, right] = [read(baseline), read(arm)]
+    if (left.value === right.value) return []
+    return [{ key, group: 'run', unit: null, baseline: left, arm: right, effect }]
+  })
+}
+
+interface PlanPart {
+  readonly key: string
+  readonly read: (plan: Plan) => ArmValue
+  readonly effect: string | null
+}
+
+const PLAN_PARTS: readonly PlanPart[] = [
+  { key: 'voters', read: ({ voters, origins }) => ({ value: String(voters), from: origins.voters }), effect: null },
+  {
+    key: 'observers',
+    read: ({ observers, origins }) => ({ value: String(observers), from: origins.observers }),
+    effect: null,
+  },
+  { key: 'links', read: ({ links, origins }) => ({ value: linksText(links), from: origins.links }), effect: null },
+  {
+    key: 'clients by TLS',
+    read: ({ clients, origins }) => ({ value: clients.tls, from: origins['clients.tls'] }),
+    effect: null,
+  },
+  {
+    key: 'clients prove',
+    read: ({ clients, origins }) => ({ value: clients.auth, from: origins['clients.auth'] }),
+    effect: null,
+  },
+  {
+    key: 'log',
+    read: ({ logParent, splitsLog, origins }) => ({
+      value: logParent ?? (splitsLog ? 'separate folder on the same device' : 'same folder as the data'),
+      from: origins.logParent,
+    }),
+    effect:
+      'A log on its own device is faster. Use --log-dir to measure that: the run does not use the paths in the files.',
+  },
+  ...JVM_KEYS.map((key) => ({ key, read: (plan: Plan) => jvmOptionOf(plan, key), effect: null })),
+  {
+    key: 'durability',
+    read: (plan) => ({ value: plannedDurability(plan), from: 'forceSync and the file system of the log' }),
+    effect: 'A power failure loses acknowledged writes that were not synced.',
+  },
+]
+
+function linksText(links: Plan['links']): string {
+  const texts = links.map(({ a, b, delayMs, jitterMs, lossPercent }) => {
+    const more = [jitterMs > 0 ? ` + up to ${jitterMs} ms` : '', lossPercent > 0 ? `, ${lossPercent} % lost` : ''].join(
+      '',
+    )
+    return `${a}-${b} ${delayMs} ms each way${more}`
+  })
+  return texts.length === 0 ? 'no added latency' : texts.join('; ')
+}

@@ -1,0 +1,184 @@
+/** Notes that a reader needs to interpret the results of a comparison. */
+import { linearRegression } from 'simple-statistics'
+import { minPairs } from '../../base/stats/paired-verdict.ts'
+import { armDifferences, type Arm } from './arm.ts'
+import { errorsOf, familySize } from './compare-judge.ts'
+import type { ComparedMetric } from './compared-metric.ts'
+import type { CompareNote, TrialRecord } from './compare-result.ts'
+import { plannedDurability } from '../../harness/measure/environment.ts'
+
+/** Fewer blocks do not show a drift. */
+const DRIFT_BLOCKS_MIN = 6
+/** Minimum size of a trend over the blocks, in standard errors. */
+const DRIFT_CERTAINTY = 3
+/** Minimum drift that is reported, as a share. */
+const DRIFT_LEAST = 0.05
+
+export function compareNotes(
+  arms: readonly Arm[],
+  metrics: readonly ComparedMetric[],
+  trials: readonly TrialRecord[],
+  { alpha, pairs }: { readonly alpha: number; readonly pairs: number },
+): readonly CompareNote[] {
+  const counted = trials.filter(({ block }) => block > 0)
+  return [
+    ...sameNotes(arms),
+    ...durabilityNotes(arms),
+    ...pairsNotes(familySize(arms, metrics), alpha, pairs),
+    ...failureNotes(arms, trials),
+    ...lostHostNotes(trials),
+    ...errorNotes(arms, counted),
+    ...driftNotes(arms, metrics, counted),
+    ...eventNotes(arms, counted),
+    ...countNotes(arms, counted, {
+      kind: 'client-limited',
+      read: ({ clientLimited }) => clientLimited,
+      problem: 'The load generator was overloaded',
+      hint: ' The real difference between the configurations may be larger.',
+    }),
+    ...countNotes(arms, counted, {
+      kind: 'unsteady',
+      read: ({ unsteadyBecause }) => unsteadyBecause,
+      problem: 'A phase was not steady',
+      hint: '',
+    }),
+  ]
+}
+
+function sameNotes([first, ...others]: readonly Arm[]): readonly CompareNote[] {
+  return others.flatMap((arm) => {
+    if (first === undefined || armDifferences(first, arm).length > 0) return []
+    const text = `${first.label} and ${arm.label} have the same effective configuration. Any measured difference is noise.`
+    return [{ kind: 'same', text } as const]
+  })
+}
+
+function durabilityNotes(arms: readonly Arm[]): readonly CompareNote[] {
+  const classes = arms.map(({ label, plan }) => ({ label, durability: plannedDurability(plan) }))
+  if (new Set(classes.map(({ durability }) => durability)).size === 1) return []
+  const of = classes.map(({ label, durability }) => `${label} is ${durability}`)
+  const text = `The configurations differ in durability: ${of.join(', ')}. A faster configuration with weaker durability is not an improvement.`
+  return [{ kind: 'durability', text }]
+}
+
+/** Warns when there are too few pairs for a significant result. */
+export function pairsNotes(figures: number, alpha: number, pairs: number): readonly CompareNote[] {
+  const least = minPairs(alpha / figures)
+  if (pairs >= least) return []
+  const of = figures === 1 ? 'one metric' : `${figures} metrics`
+  const text = `${pairs} ${pairs === 1 ? 'pair is' : 'pairs are'} too few for a verdict on ${of}. Use at least ${least}.`
+  return [{ kind: 'too-few-pairs', text }]
+}
+
+function failureNotes(arms: readonly Arm[], trials: readonly TrialRecord[]): readonly CompareNote[] {
+  return arms.flatMap(({ label }) => {
+    const own = trials.filter(({ arm }) => arm === label)
+    const failed = own.filter(({ kind }) => kind === 'failed')
+    if (failed.length === 0) return []
+    const reasons = [...new Set(failed.map(({ why, what }) => `${why ?? ''}: ${what ?? ''}`))]
+    const text = `${label} failed in ${failed.length} of ${own.length} trials (${reasons.join('; ')}). Their pairs are not counted.`
+    return [{ kind: 'failures', text } as const]
+  })
+}
+
+function lostHostNotes(trials: readonly TrialRecord[]): readonly CompareNote[] {
+  const lost = trials.flatMap(({ lostHosts }) => lostHosts ?? [])
+  if (lost.length === 0) return []
+  const text = `Hosts were lost during the measurement: ${[...new Set(lost)].join('; ')}. These trials were repeated.`
+  return [{ kind: 'lost-host', text }]
+}
+
+function errorNotes(arms: readonly Arm[], trials: readonly TrialRecord[]): readonly CompareNote[] {
+  const failed = arms
+    .map((arm) => ({ label: arm.label, count: errorsOf(trials, arm) }))
+    .filter(({ count }) => count > 0)
+  if (failed.length === 0) return []
+  const text = `Failed requests: ${failed.map(({ label, count }) => `${count.toLocaleString('en-US')} with ${label}`).join(', ')}.`
+  return [{ kind: 'errors', text }]
+}
+
+/** Drift of the machine, from the mean over all configurations in each block. */
+function driftNotes(
+  arms: readonly Arm[],
+  metrics: readonly ComparedMetric[],
+  trials: readonly TrialRecord[],
+): readonly CompareNote[] {
+  const [metric] = metrics
+  if (metric === undefined) return []
+  const points = [...new Set(trials.map(({ block }) => block))].flatMap((block) => {
+    const values = trials
+      .filter((trial) => trial.block === block && trial.kind === 'measured')
+      .flatMap(({ metrics: measured }) => measured[metric.name] ?? [])
+    if (values.length < arms.length || values.some((value) => value <= 0)) return []
+    return [[block, values.reduce((sum, value) => sum + Math.log(value), 0) / values.length]]
+  })
+  const change = trendOf(points)
+  if (change === null || Math.abs(change) < DRIFT_LEAST) return []
+  const moved = `${change > 0 ? 'rose' : 'fell'} by ${Math.round(Math.abs(change) * 100)} %`
+  const text = `${metric.name} ${moved} for all configurations from the first block to the last: the machine drifted. Ratios are taken within blocks and are not affected; medians are.`
+  return [{ kind: 'drift', text }]
+}
+
+/** @returns the change from the first to the last block, as a share; null when it is not significant */
+function trendOf(points: readonly (readonly number[])[]): number | null {
+  if (points.length < DRIFT_BLOCKS_MIN) return null
+  const { m: slope, b: start } = linearRegression(points.map((point) => [...point]))
+  const xs = points.map(([x = 0]) => x)
+  const middle = xs.reduce((sum, x) => sum + x, 0) / xs.length
+  const spread = xs.reduce((sum, x) => sum + (x - middle) ** 2, 0)
+  const residual = points.reduce((sum, [x = 0, y = 0]) => sum + (y - start - slope * x) ** 2, 0)
+  const error = Math.sqrt(residual / (points.length - 2) / spread)
+  if (Math.abs(slope) <= DRIFT_CERTAINTY * error) return null
+  return Math.expm1(slope * (Math.max(...xs) - Math.min(...xs)))
+}
+
+/**
+ * A snapshot or an election in only one configuration may be chance and not an effect of its settings. A longer run would show it in all.
+ */
+function eventNotes(arms: readonly Arm[], trials: readonly TrialRecord[]): readonly CompareNote[] {
+  const counts = (read: (trial: TrialRecord) => number): readonly { readonly label: string; readonly in: number }[] =>
+    arms.map(({ label }) => ({ label, in: trials.filter((trial) => trial.arm === label && read(trial) > 0).length }))
+  const note = (what: string, read: (trial: TrialRecord) => number, hint: string): readonly CompareNote[] => {
+    const all = counts(read)
+    const [some, none] = [all.filter((each) => each.in > 0), all.filter((each) => each.in === 0)]
+    if (some.length === 0 || none.length === 0) return []
+    const labels = (of: typeof all): string => of.map(({ label }) => label).join(', ')
+    const text = `${what} in ${some.map((each) => `${each.in} trials of ${each.label}`).join(', ')}, but in none of ${labels(none)}. ${hint}`
+    return [{ kind: 'snapshots', text }]
+  }
+  return [
+    ...note(
+      'Snapshots were taken',
+      ({ snapshots }) => snapshots,
+      'Use a longer --duration to include snapshots in all trials.',
+    ),
+    ...note('Elections took place', ({ elections }) => elections, 'They affect its results.'),
+  ]
+}
+
+function countNotes(
+  arms: readonly Arm[],
+  trials: readonly TrialRecord[],
+  {
+    kind,
+    read,
+    problem,
+    hint,
+  }: {
+    readonly kind: CompareNote['kind']
+    readonly read: (trial: TrialRecord) => string | null
+    readonly problem: string
+    readonly hint: string
+  },
+): readonly CompareNote[] {
+  const counts = arms.map(({ label }) => {
+    const own = trials.filter((trial) => trial.arm === label && trial.kind === 'measured')
+    return { label, of: own.length, marked: own.filter((trial) => read(trial) !== null) }
+  })
+  const marked = counts.filter((each) => each.marked.length > 0)
+  const [first] = marked
+  if (first === undefined) return []
+  const where = marked.map((each) => `${each.marked.length} of ${each.of} trials of ${each.label}`).join(', ')
+  const [example] = first.marked
+  return [{ kind, text: `${problem} in ${where} (${example === undefined ? '' : (read(example) ?? '')}).${hint}` }]
+}

@@ -1,0 +1,144 @@
+/** The document that `compare --json` prints. */
+import type { BootResult, Durability, Environment } from '../../harness/measure/bench-result.ts'
+import type { Plan } from '../../config/profile/plan.ts'
+import type { PairedVerdict } from '../../base/stats/paired-verdict.ts'
+import type { ArmDifference, IgnoredSetting } from './arm.ts'
+import type { SecurityCosts } from './security-costs.ts'
+import type { FailedTrial, Metrics } from '../../harness/trial/trial.ts'
+
+export interface CompareResult {
+  readonly schemaVersion: 1
+  readonly command: 'compare'
+  /** ISO 8601, UTC. */
+  readonly startedAt: string
+  readonly tookMs: number
+  readonly seed: number
+  /** Null when nothing was measured. */
+  readonly environment: Environment | null
+  readonly design: CompareDesign
+  /** The first one is the baseline. */
+  readonly arms: readonly ComparedArm[]
+  /** One for each configuration except the baseline. */
+  readonly comparisons: readonly ArmComparison[]
+  /** One for each configuration; absent if all protect connections in the same way. */
+  readonly securityCosts?: readonly SecurityCosts[]
+  /** Limitations of the results. */
+  readonly notes: readonly CompareNote[]
+  /** In the order in which they ran. */
+  readonly trials: readonly TrialRecord[]
+  /** True when the comparison was interrupted: the results are based on the pairs measured until then. */
+  readonly partial: boolean
+}
+
+export interface CompareDesign {
+  /** Planned number of pairs. With `untilConclusive`, the number that the time allows, or null before it is known. */
+  readonly pairs: number | null
+  readonly untilConclusive: boolean
+  /** Null without a time limit. */
+  readonly maxTimeMs: number | null
+  /** Minimum relevant difference, as a share. */
+  readonly minEffect: number
+  /** Probability of a wrong verdict in the whole comparison. */
+  readonly alpha: number
+  /** Confidence level of each displayed interval; higher with several interim analyses. */
+  readonly confidence: number
+  /** Numbers of pairs after which the results are judged; only the last one unless `untilConclusive`. */
+  readonly looks: readonly number[]
+  /** Request rate for the latency measurement, the same for all configurations, per second; null without one. */
+  readonly ratePerSecond: number | null
+  /** How the rate was chosen; null without a rate. */
+  readonly rateFrom: string | null
+}
+
+export interface ComparedArm {
+  readonly label: string
+  readonly name: string
+  readonly plan: Plan
+  readonly durability: Durability
+  readonly software: BootResult['software']
+  /** Number of measured and of failed trials, without the calibration block. */
+  readonly measured: number
+  readonly failed: number
+}
+
+/**
+ * - `better`, `worse`: in at least one metric, and the opposite in none
+ * - `mixed`: better in one metric and worse in another, or better but with failed requests
+ * - `failed`: it crashed or did not start
+ */
+export type ArmVerdict = PairedVerdict | 'mixed' | 'failed'
+
+export interface ArmComparison {
+  /** Label of the configuration that is compared with the baseline. */
+  readonly arm: string
+  readonly verdict: ArmVerdict
+  /** The reason, as a clause that follows the verdict. */
+  readonly because: string
+  readonly differences: readonly ArmDifference[]
+  readonly unheeded: readonly IgnoredSetting[]
+  readonly figures: readonly ComparedFigure[]
+}
+
+export type FigureUnit = 'ops/s' | 'us' | 'ms'
+
+export interface ComparedFigure {
+  /** `all.opsPerSecond`, `set.p99`, `failover.withoutWritesMs`. */
+  readonly metric: string
+  readonly unit: FigureUnit
+  readonly isHigherBetter: boolean
+  /** Medians over the pairs; null without pairs. */
+  readonly baseline: number | null
+  readonly value: number | null
+  /** Configuration / baseline: the Hodges-Lehmann estimate over the pairs. */
+  readonly ratio: number | null
+  /** Bootstrap interval at `design.confidence`; null with fewer than two pairs. */
+  readonly low: number | null
+  readonly high: number | null
+  /** p-value of the exact signed-rank test for this metric alone, and corrected for the other metrics. */
+  readonly p: number
+  readonly adjustedP: number
+  readonly pairs: number
+  readonly verdict: PairedVerdict
+  /** Estimated number of additional pairs for a verdict; null when there is a verdict or no estimate. */
+  readonly morePairs: number | null
+}
+
+export type NoteKind =
+  | 'drift'
+  | 'snapshots'
+  | 'client-limited'
+  | 'unsteady'
+  | 'errors'
+  | 'failures'
+  | 'durability'
+  | 'same'
+  | 'too-few-pairs'
+  | 'lost-host'
+
+export interface CompareNote {
+  readonly kind: NoteKind
+  /** One or two sentences. */
+  readonly text: string
+}
+
+export interface TrialRecord {
+  /** From 1; block 0 only calibrates the request rate. */
+  readonly block: number
+  readonly arm: string
+  readonly startedAt: string
+  readonly tookMs: number
+  readonly kind: 'measured' | 'failed'
+  /** Why the trial failed; null when it was measured. */
+  readonly why: FailedTrial['why'] | null
+  readonly what: string | null
+  readonly metrics: Metrics
+  readonly unsteadyBecause: string | null
+  readonly clientLimited: string | null
+  /** Number of snapshots and elections under load. */
+  readonly snapshots: number
+  readonly elections: number
+  /** Why the trial was repeated: hosts that were lost, with the reason; absent: it was not. */
+  readonly lostHosts?: readonly string[]
+  /** Folder name of the saved run, inside the folder of the comparison; null when it was not saved. */
+  readonly run: string | null
+}

@@ -1,0 +1,53 @@
+import type { BenchResult } from '../../harness/measure/bench-result.ts'
+import type { Plan } from '../../config/profile/plan.ts'
+import { median } from '../../base/stats/quantile.ts'
+import type { Arm } from './arm.ts'
+
+/** What encryption and logins cost besides throughput and latency. Medians over the trials, null where nothing was measured. */
+export interface SecurityCosts {
+  readonly arm: string
+  /** New sessions per second in a closed loop. */
+  readonly opensPerSecond: number | null
+  /** Time until 25 sessions whose connections broke at the same time are back, in milliseconds. */
+  readonly returnMs: number | null
+  /** CPU time of all servers for each operation of the load, in microseconds. */
+  readonly cpuUsPerOperation: number | null
+}
+
+/** Settings that protect the connections between servers. */
+const BETWEEN_SERVERS = ['sslQuorum', 'quorum.auth.enableSasl']
+
+/** Whether the configurations protect connections in different ways. */
+export function differInSecurity(arms: readonly Arm[]): boolean {
+  return new Set(arms.map(({ plan }) => protectionOf(plan))).size > 1
+}
+
+function protectionOf({ clients, settings }: Plan): string {
+  const between = BETWEEN_SERVERS.map((key) => settings.findLast((setting) => setting.key === key)?.value === 'true')
+  return JSON.stringify([clients.tls, clients.auth, ...between])
+}
+
+/** Collects the costs of each configuration. */
+export class SecurityCostSamples {
+  readonly #results = new Map<string, BenchResult[]>()
+
+  add(arm: string, result: BenchResult): void {
+    this.#results.set(arm, [...(this.#results.get(arm) ?? []), result])
+  }
+
+  costsOf(arm: string): SecurityCosts {
+    const boots = (this.#results.get(arm) ?? []).flatMap((result) => result.boots)
+    const middle = (values: readonly number[]): number | null => (values.length === 0 ? null : median(values))
+    return {
+      arm,
+      opensPerSecond: middle(boots.flatMap(({ connections }) => connections?.opensPerSecond ?? [])),
+      returnMs: middle(boots.flatMap(({ connections }) => connections?.returnMs ?? [])),
+      cpuUsPerOperation: middle(
+        boots.flatMap(({ servers }) => {
+          const each = servers.flatMap(({ cpuUsPerOperation }) => cpuUsPerOperation ?? [])
+          return each.length < servers.length ? [] : each.reduce((sum, cpuUs) => sum + cpuUs, 0)
+        }),
+      ),
+    }
+  }
+}

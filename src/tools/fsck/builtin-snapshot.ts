@@ -1,0 +1,89 @@
+import { ByteReader, DecodeError } from '../../base/kernel/bytes.ts'
+import { ZktuneError } from '../../base/kernel/errors.ts'
+import type { Disk } from '../../base/kernel/ports.ts'
+import { readSnapshot, type SnapshotName } from '../../engine/storage/snapshot-file.ts'
+import { chunkRecords } from '../../engine/tree/snapshot/chunk-records.ts'
+import type { OnZnode } from './apache-snapshot.ts'
+import { SNAPSHOT_MAGIC, SNAPSHOT_VERSION, SnapshotTag } from '../../engine/tree/snapshot/snapshot-format.ts'
+
+export interface BuiltinSnapshot {
+  readonly name: SnapshotName
+  readonly sizeBytes: number
+  /** Null: the file is intact. */
+  readonly fault: ZktuneError | null
+  /** Null: the header is unreadable. */
+  readonly zxid: number | null
+  readonly znodeCount: number
+  readonly sessionCount: number
+}
+
+/** Reads a whole snapshot of the built-in engine, one chunk at a time. @param onZnode called for each znode except the root */
+export function scanBuiltinSnapshot(
+  disk: Disk,
+  folder: string,
+  name: SnapshotName,
+  onZnode: OnZnode | null = null,
+): BuiltinSnapshot {
+  const sizeBytes = disk.sizeBytes(`${folder}/${name.name}`)
+  const found = { zxid: null as number | null, znodeCount: 0, sessionCount: 0 }
+  let fault: ZktuneError | null = null
+  try {
+    count(readSnapshot(disk, folder, name), found, onZnode)
+  } catch (error) {
+    fault = faultOf(error, `${folder}/${name.name}`)
+  }
+  return { name, sizeBytes, fault, ...found }
+}
+
+function count(
+  chunks: Iterable<Buffer>,
+  found: { zxid: number | null; znodeCount: number; sessionCount: number },
+  onZnode: OnZnode | null,
+): void {
+  const from = new ByteReader(Buffer.alloc(0))
+  let hasEnded = false
+  for (const record of chunkRecords(chunks)) {
+    from.reset(record, 0, record.length)
+    const tag = from.byte('record.tag')
+    if (hasEnded) throw new DecodeError('there is data after the end record')
+    if ((tag === SnapshotTag.header) !== (found.zxid === null)) throw new DecodeError('the header must come first')
+    if (tag === SnapshotTag.header) {
+      if (from.uint32('header.magic') !== SNAPSHOT_MAGIC) throw new DecodeError('this is not a zktune snapshot')
+      const version = from.int32('header.version')
+      if (version !== SNAPSHOT_VERSION) throw new DecodeError(`unsupported format version ${version}`)
+      found.zxid = from.safeLong('header.lastZxid')
+    } else if (tag === SnapshotTag.session) {
+      found.sessionCount++
+    } else if (tag === SnapshotTag.znode) {
+      found.znodeCount++
+      if (onZnode !== null) tellZnode(record, onZnode)
+    } else if (tag === SnapshotTag.end) {
+      hasEnded = true
+      const [sessions, znodes] = [from.uint32('end.sessions'), from.uint32('end.znodes')]
+      if (sessions !== found.sessionCount || znodes !== found.znodeCount) throw new DecodeError('records are missing')
+    }
+  }
+  if (!hasEnded) throw new DecodeError('the end record is missing')
+}
+
+function faultOf(error: unknown, where: string): ZktuneError {
+  if (error instanceof ZktuneError && error.code === 'DamagedFile') return error
+  if (!(error instanceof DecodeError)) throw error
+  const mend =
+    'Move the file away. The server then starts from an older snapshot and the log, or gets a snapshot from the leader.'
+  return new ZktuneError('DamagedFile', {
+    where,
+    what: `the snapshot is damaged: ${error.message}`,
+    mend,
+    cause: error,
+  })
+}
+
+/** @param record tag u8, path and value, each after its length; acl u32, czxid u64, …, owner u64 at the end */
+function tellZnode(record: Buffer, onZnode: OnZnode): void {
+  const end = 5 + record.readInt32BE(1)
+  if (end <= 6) return
+  const valueBytes = Math.max(0, record.readInt32BE(end))
+  const createdBy = Number(record.readBigUInt64BE(end + 4 + valueBytes + 4))
+  onZnode(record, 5, end, valueBytes, createdBy, record.length - 8)
+}

@@ -1,0 +1,179 @@
+import { errnoOf, explainSystemError } from '../../base/io/system-error.ts'
+import { ZktuneError } from '../../base/kernel/errors.ts'
+import { logsIn, snapshotsIn } from '../fsck/apache-files.ts'
+import { scanLog } from '../fsck/apache-log.ts'
+import { scanSnapshot, type OnZnode } from '../fsck/apache-snapshot.ts'
+import { builtinSnapshotsIn, readBuiltinLog } from '../fsck/builtin-commands.ts'
+import { scanBuiltinSnapshot } from '../fsck/builtin-snapshot.ts'
+import { findData, type DataFolders } from '../fsck/data-folders.ts'
+import { ReadOnlyDisk } from '../fsck/read-only-disk.ts'
+import { readApacheEntry } from './apache-entry.ts'
+import { readBuiltinCommand } from './builtin-command.ts'
+import { learnTransaction } from './answer.ts'
+import { KnownTree } from './known-tree.ts'
+import { learnedWorkload, type LearnedWorkload } from './learned-workload.ts'
+import { startTrace, type TraceOptions } from './start-trace.ts'
+import { traceLog } from './trace-log.ts'
+import type { RecordedTrace } from './trace-recorder.ts'
+import { Transaction } from './transaction.ts'
+import { TreeShape } from './tree-shape.ts'
+import { RequestStatistics } from './request-statistics.ts'
+
+export interface LearnOptions {
+  /** See `findData`. */
+  readonly path: string
+  /** Null: as in zoo.cfg, otherwise the same folder. */
+  readonly dataLogDir: string | null
+  readonly readShare: number
+  /** Also writes a trace; null: only statistics. */
+  readonly trace: TraceOptions | null
+  /** Called before each file. */
+  readonly onFile: (file: string) => void
+}
+
+/** Where a workload comes from. */
+export interface LearnedFrom {
+  readonly format: 'apache' | 'builtin'
+  readonly folder: string
+  readonly logFolder: string
+  readonly logFileCount: number
+  /** Files that could not be read completely, with the reason. */
+  readonly unread: readonly string[]
+}
+
+export interface Learned {
+  readonly source: LearnedFrom
+  readonly workload: LearnedWorkload
+  /** Null: without a trace. */
+  readonly trace: RecordedTrace | null
+}
+
+/**
+ * Derives a workload from the data files of one server. Only reads, so the server may be running.
+ *
+ * @throws ZktuneError DiskFailed when there is no data, no write, or a file cannot be read
+ */
+export async function learnWorkload(options: LearnOptions): Promise<Learned> {
+  const [folders, ...others] = findData(options.path, options.dataLogDir)
+  if (folders === undefined || others.length > 0) {
+    const what = `the folder has the data of ${others.length + 1} servers`
+    throw nothingIn(options.path, what, 'Name the dataDir of one server. All servers of an ensemble have the same log.')
+  }
+  try {
+    return await learnFrom(folders, options)
+  } catch (error) {
+    if (error instanceof ZktuneError || errnoOf(error) === null) throw error
+    const where = error instanceof Error && 'path' in error ? String(error.path) : options.path
+    const { what, mend } = explainSystemError(error)
+    throw new ZktuneError('DiskFailed', { where, what: `cannot read the file: ${what}`, mend, cause: error })
+  }
+}
+
+async function learnFrom(
+  folders: DataFolders,
+  { readShare, onFile, trace: traceOptions }: LearnOptions,
+): Promise<Learned> {
+  const { format, folder, logFolder } = folders
+  const trace = startTrace(traceOptions)
+  const requests = new RequestStatistics()
+  const unread: string[] = []
+  const saved = await (format === 'apache' ? readApacheTree : readBuiltinTree)(folder, unread, onFile)
+  // The log of a young server has its whole tree.
+  const young = saved === null || saved.znodeCount === 0 ? new KnownTree(null) : null
+  const transaction = new Transaction(young !== null)
+  const add = (): void => {
+    requests.add(transaction)
+    if (young !== null) learnTransaction(transaction, young)
+  }
+  const read = format === 'apache' ? readApacheLogs : readBuiltinLogs
+  const logFileCount = read(logFolder, { transaction, add, unread, onFile })
+  const tree = young?.shape ?? saved
+  const workload = learnedWorkload({
+    requests,
+    tree: tree === null || tree.znodeCount === 0 ? null : tree,
+    readShare,
+    inFlight: null,
+    watches: null,
+  })
+  if (workload === null) {
+    await trace?.end(null)
+    const mend = 'Name a server that clients have written to. A separate transaction log needs --data-log-dir.'
+    throw nothingIn(logFolder, 'the transaction log has no writes of clients', mend)
+  }
+  if (trace !== null) {
+    onFile(logFolder)
+    await traceLog(folders, trace)
+  }
+  const source = { format, folder, logFolder, logFileCount, unread }
+  return { source, workload, trace: (await trace?.end(workload)) ?? null }
+}
+
+interface LogListener {
+  readonly transaction: Transaction
+  /** Called when the transaction has been read. */
+  readonly add: () => void
+  readonly unread: string[]
+  readonly onFile: (file: string) => void
+}
+
+/** @returns the number of files */
+type ReadLogs = (folder: string, listener: LogListener) => number
+
+const readApacheLogs: ReadLogs = (folder, { transaction, add, unread, onFile }) => {
+  const files = logsIn(folder)
+  for (const { path, zxid } of files) {
+    onFile(path)
+    const { ending, endOffset } = scanLog(path, zxid, (bytes, start, end) => {
+      readApacheEntry(bytes, start, end, transaction)
+      add()
+    })
+    if (ending !== 'clean' && ending !== 'empty')
+      unread.push(`${path}: damaged or incomplete from byte ${endOffset} on`)
+  }
+  return files.length
+}
+
+const readBuiltinLogs: ReadLogs = (folder, { transaction, add, unread, onFile }) => {
+  onFile(folder)
+  const { fileCount, fault } = readBuiltinLog(folder, (command) => {
+    readBuiltinCommand(command, transaction)
+    add()
+  })
+  if (fault !== null) unread.push(`${fault.where}: ${fault.what}`)
+  return fileCount
+}
+
+/** The newest complete snapshot; null when there is none. */
+async function readApacheTree(
+  folder: string,
+  unread: string[],
+  onFile: (file: string) => void,
+): Promise<TreeShape | null> {
+  for (const { path, zxid } of snapshotsIn(folder)) {
+    onFile(path)
+    const tree = new TreeShape()
+    const { fault } = await scanSnapshot(path, zxid, addTo(tree))
+    if (fault === null) return tree
+    unread.push(`${path}: ${fault}`)
+  }
+  return null
+}
+
+function readBuiltinTree(folder: string, unread: string[], onFile: (file: string) => void): TreeShape | null {
+  for (const name of builtinSnapshotsIn(folder)) {
+    onFile(`${folder}/${name.name}`)
+    const tree = new TreeShape()
+    const { fault } = scanBuiltinSnapshot(new ReadOnlyDisk(), folder, name, addTo(tree))
+    if (fault === null) return tree
+    unread.push(`${fault.where}: ${fault.what}`)
+  }
+  return null
+}
+
+function addTo(tree: TreeShape): OnZnode {
+  return (bytes, start, end, valueBytes) => tree.add(bytes, start, end, valueBytes)
+}
+
+function nothingIn(where: string, what: string, mend: string): ZktuneError {
+  return new ZktuneError('DiskFailed', { where, what, mend })
+}

@@ -1,0 +1,188 @@
+import { ByteReader, DecodeError } from '../../base/kernel/bytes.ts'
+import { Ring } from '../../base/kernel/ring.ts'
+import { readConnectRequest, readConnectResponse } from '../../protocol/wire/connect.ts'
+import { FrameReader } from '../../protocol/wire/frame-reader.ts'
+import { OpCode } from '../../protocol/wire/op-code.ts'
+import { readWatchEvent } from '../../protocol/wire/watch-event.ts'
+import { learnAnswer, type Asked } from './answer.ts'
+import { readRequest } from './builtin-command.ts'
+import type { WaitingLine } from './trace-recorder.ts'
+import type { Traffic } from './traffic.ts'
+import { sessionNumber, Transaction } from './transaction.ts'
+
+/** Above any value of jute.maxbuffer that is in use. Larger frames end the reading of a connection, not the connection. */
+const FRAME_BYTES_MAX = 64 * 1024 * 1024
+const NOTIFICATION_XID = -1
+/** Replies that are not in the order of the requests: to pings, auth packets and restored watches. */
+const OWN_XIDS: readonly number[] = [-2, -4, -8]
+/** Requests with such replies. */
+const WITH_OWN_XID: readonly number[] = [OpCode.ping, OpCode.auth, OpCode.setWatches, OpCode.setWatches2]
+const ZXID_BYTES = 8
+/** A four-letter word stands where the length of the first frame would be. */
+const isWord = (length: number): boolean => [24, 16, 8, 0].every((shift) => isLetter((length >>> shift) & 0xff))
+const isLetter = (code: number): boolean => code >= 0x61 && code <= 0x7a
+
+/** A client that sends so much faster than its server answers does not speak the protocol. */
+const PENDING_MAX = 100_000
+
+/**
+ * Reads the requests of one client and the replies to it, as far as a workload needs them. Values are not kept, nor logins.
+ * Bytes that are not ZooKeeper's protocol, such as TLS, make it unreadable.
+ */
+export class TrafficReader {
+  readonly #traffic: Traffic
+  readonly #nowMs: () => number
+  readonly #transaction = new Transaction(true)
+  readonly #requests: FrameReader
+  readonly #replies: FrameReader
+  readonly #from = new ByteReader(Buffer.alloc(0))
+  /** Requests without a reply; null: nothing to learn from the reply. */
+  readonly #pending = new Ring<Asked | null>()
+  /** Null until the server has accepted the client, and after the client has closed its session. */
+  #session: { readonly number: number; readonly timeoutMs: number } | null = null
+  /** When the client asked for a new session; null: it has one. */
+  #openingMs: number | null = null
+  #opening: WaitingLine | null = null
+  #isConnected = false
+  #isAnswered = false
+  #isReadable = true
+  #isCommand = false
+
+  /** @param nowMs the wall clock, with a fraction */
+  constructor(traffic: Traffic, nowMs: () => number) {
+    this.#traffic = traffic
+    this.#nowMs = nowMs
+    const frames = (onFrame: (from: ByteReader) => void): FrameReader =>
+      new FrameReader(FRAME_BYTES_MAX, {
+        onFrame: (bytes, start, end) => {
+          this.#attempt(() => onFrame(this.#from.reset(bytes, start, end)))
+          return true
+        },
+      })
+    this.#requests = frames((from) => this.#onRequest(from))
+    this.#replies = frames((from) => this.#onReply(from))
+  }
+
+  /** `command`: a four-letter word of an administrator. */
+  get kind(): 'client' | 'command' | 'unreadable' | 'silent' {
+    if (this.#isCommand) return 'command'
+    if (!this.#isReadable) return 'unreadable'
+    return this.#isConnected ? 'client' : 'silent'
+  }
+
+  onClientData(bytes: Buffer): void {
+    if (!this.#isReadable || this.#requests.push(bytes) !== 'badLength') return
+    this.#isCommand = !this.#isConnected && isWord(this.#requests.badLength)
+    this.#giveUp()
+  }
+
+  onServerData(bytes: Buffer): void {
+    if (this.#isReadable && this.#replies.push(bytes) === 'badLength') this.#giveUp()
+  }
+
+  onClosed(): void {
+    this.#leaveOutPending()
+    if (this.#session !== null) {
+      this.#traffic.lost(this.#session.number, this.#nowMs() + this.#session.timeoutMs)
+    }
+  }
+
+  #attempt(read: () => void): void {
+    if (!this.#isReadable) return
+    try {
+      read()
+    } catch (error) {
+      if (!(error instanceof DecodeError)) throw error
+      this.#giveUp()
+    }
+  }
+
+  #giveUp(): void {
+    this.#isReadable = false
+    this.#leaveOutPending()
+  }
+
+  /** Their answers will not be read, and other lines wait for them. */
+  #leaveOutPending(): void {
+    if (this.#opening?.state === 'waiting') this.#opening.state = 'left-out'
+    for (let asked = this.#pending.shift(); asked !== undefined; asked = this.#pending.shift()) {
+      if (asked?.line?.state === 'waiting') asked.line.state = 'answered'
+    }
+  }
+
+  #onRequest(from: ByteReader): void {
+    const nowMs = this.#nowMs()
+    if (!this.#isConnected) {
+      this.#onConnect(from, nowMs)
+      return
+    }
+    from.int32('xid')
+    const type = from.int32('type')
+    if (WITH_OWN_XID.includes(type)) return
+    if (type === OpCode.closeSession && this.#session !== null) {
+      this.#traffic.closed(this.#session.number, nowMs)
+      this.#session = null
+    }
+    if (type === OpCode.sasl || type === OpCode.closeSession) {
+      this.#pending.push(null)
+      return
+    }
+    const { requests, inFlight, trace } = this.#traffic
+    const transaction = this.#transaction.reset(nowMs, this.#session?.number ?? -1)
+    readRequest(type, from, transaction)
+    requests.add(transaction)
+    if (this.#pending.length >= PENDING_MAX) throw new DecodeError('too many requests without an answer')
+    const { kind, path, valueBytes, parts } = transaction
+    this.#pending.push({ kind, type, path, valueBytes, parts, line: trace?.request(transaction, false) ?? null })
+    inFlight.add(this.#pending.length)
+  }
+
+  #onConnect(from: ByteReader, nowMs: number): void {
+    const { sessionHigh, sessionLow } = readConnectRequest(from)
+    this.#isConnected = true
+    if (sessionHigh !== 0 || sessionLow !== 0) return
+    this.#openingMs = nowMs
+    const event = this.#transaction.reset(nowMs, -1)
+    event.kind = 'open-session'
+    this.#opening = this.#traffic.trace?.request(event, false) ?? null
+  }
+
+  #onReply(from: ByteReader): void {
+    if (!this.#isAnswered) {
+      this.#isAnswered = true
+      this.#onConnected(from)
+      return
+    }
+    const xid = from.int32('xid')
+    if (OWN_XIDS.includes(xid)) return
+    const asked = xid === NOTIFICATION_XID ? null : (this.#pending.shift() ?? null)
+    if (asked === null && xid !== NOTIFICATION_XID) return
+    from.skip(ZXID_BYTES, 'zxid')
+    const error = from.int32('error')
+    if (asked === null) {
+      this.#traffic.watches.add(this, readWatchEvent(from), this.#nowMs())
+      return
+    }
+    const { requests, tree, trace } = this.#traffic
+    const valueBytes = learnAnswer(asked, error, from, tree)
+    if (asked.kind === 'get' && valueBytes >= 0) requests.sizes.add(valueBytes)
+    trace?.flush()
+  }
+
+  /** A timeout of 0 refuses the session. */
+  #onConnected(from: ByteReader): void {
+    const { timeoutMs, sessionHigh, sessionLow } = readConnectResponse(from)
+    const { trace } = this.#traffic
+    const number = sessionNumber(sessionHigh, sessionLow)
+    if (this.#opening !== null) {
+      this.#opening.state = timeoutMs > 0 ? 'answered' : 'left-out'
+      if (timeoutMs > 0) this.#opening.session = trace?.knowSession(number) ?? null
+      trace?.flush()
+    }
+    if (timeoutMs <= 0) return
+    this.#session = { number, timeoutMs }
+    this.#traffic.connected(number)
+    if (this.#openingMs !== null) this.#traffic.opened(number, this.#openingMs)
+    else trace?.knowSession(number)
+  }
+}

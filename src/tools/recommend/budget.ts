@@ -1,0 +1,25 @@
+import { ZktuneError } from '../../base/kernel/errors.ts'
+import { parseCount, parseDurationMs } from '../../base/kernel/quantity.ts'
+import type { Budget } from './tuning.ts'
+
+/** A smaller budget does not allow a search and a validation. */
+const TRIALS = { min: 20, max: 10_000 } as const
+const TIME_MS = { min: 60_000, max: 7 * 86_400_000 } as const
+
+/** Parses `60 trials`, `60trials` or `20m`. @throws ZktuneError BadConfigValue */
+export function parseBudget(text: string): Budget {
+  const where = '--budget'
+  const trials = /^\s*(\S+?)\s*trials?\s*$/.exec(text)?.[1]
+  if (trials !== undefined) return { kind: 'trials', count: parseCount(trials, { where, ...TRIALS }) }
+  if (/^\s*\d+\s*$/.test(text)) {
+    const mend = `Use '${text.trim()} trials', or a time such as 20m.`
+    throw new ZktuneError('BadConfigValue', { where, what: `"${text}" has no unit`, mend })
+  }
+  return { kind: 'time', ms: parseDurationMs(text.trim(), { where, ...TIME_MS }) }
+}
+
+export function budgetText(budget: Budget): string {
+  return budget.kind === 'trials'
+    ? `${budget.count} trials`
+    : `${(budget.ms / 60_000).toFixed(1).replace(/\.0$/, '')} minutes`
+}

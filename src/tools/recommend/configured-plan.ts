@@ -1,0 +1,31 @@
+import { overlaidPlan } from '../../config/profile/plan-overlay.ts'
+import type { Plan } from '../../config/profile/plan.ts'
+import { changedKeys } from './space/configuration-space.ts'
+import type { Configuration } from './space/configuration-space.ts'
+import { chosenPlan } from './space/plan-choice.ts'
+import type { PlanChoice } from './space/plan-choice.ts'
+
+/** The starting plan of a tuning, and the choices besides settings that a configuration may change. */
+export interface StartingPlan {
+  readonly plan: Plan
+  readonly start: Configuration
+  readonly choices: readonly PlanChoice[]
+}
+
+/**
+ * The plan that runs a configuration.
+ *
+ * @param origin for reports and errors: `trial 7`
+ * @throws FaultyInput for values that the engine rejects
+ */
+export function configuredPlan(
+  { plan, start, choices }: StartingPlan,
+  configuration: Configuration,
+  origin: string,
+): Plan {
+  const changed = changedKeys(start, configuration)
+  const isChoice = (key: string): boolean => choices.some((choice) => choice.key === key)
+  const booted = chosenPlan(plan, choices, (key) => (changed.includes(key) ? configuration.get(key) : undefined))
+  const overlay = changed.filter((key) => !isChoice(key)).map((key) => [key, configuration.get(key) ?? ''] as const)
+  return overlaidPlan(booted, Object.fromEntries(overlay), origin)
+}

@@ -1,0 +1,105 @@
+/** Runs the trials of a tuning on real ensembles. */
+import { FaultyInput } from '../../base/kernel/faults.ts'
+import { allMetrics, metricName } from '../../harness/measure/metric.ts'
+import type { BenchProgress } from '../../harness/measure/run-bench.ts'
+import type { RunHosts } from '../../harness/measure/run-hosts.ts'
+import type { WarmEnsemble } from '../../harness/trial/warm-ensemble.ts'
+import type { Threshold } from '../../harness/measure/threshold.ts'
+import { changedKeys } from './space/configuration-space.ts'
+import { runTrial } from '../../harness/trial/trial.ts'
+import type { Trial, TrialProgress } from '../../harness/trial/trial.ts'
+import { configuredPlan } from './configured-plan.ts'
+import type { StartingPlan } from './configured-plan.ts'
+import type { Objective } from './objective.ts'
+import type { RunTrial, TrialOutcome, TrialRequest } from './trial-log.ts'
+
+/** The load of the starting plan measures the objective. */
+export interface EnsembleTrialOptions extends StartingPlan {
+  readonly objective: Objective
+  readonly constraints: readonly Threshold[]
+  readonly signal: AbortSignal
+  readonly keep: boolean
+  readonly onProgress: (request: TrialRequest & { readonly number: number }, progress: BenchProgress) => void
+  readonly onLeftBehind: (error: Error) => void
+  /** The best value of the objective so far; null without one. */
+  readonly best: () => number | null
+  /** Keeps servers for the next trial; null: every trial has new ones. */
+  readonly servers: WarmEnsemble | null
+  /** The machines of a plan with hosts; null: this one. */
+  readonly hosts: RunHosts | null
+}
+
+/** A trial is stopped when its throughput is below this share of the best, after this share of the phase. */
+const HOPELESS_SHARE = 0.4
+const HOPELESS_AFTER = 0.35
+/** Servers and clients are slow directly after the start. */
+const HOPELESS_AFTER_MS = 1_000
+/** Smaller ensembles have no quorum after the loss of the leader. */
+const FAILOVER_VOTERS_MIN = 3
+const FAILOVERS_OF_KEPT_SERVERS = 2
+
+export function ensembleTrials(options: EnsembleTrialOptions): RunTrial {
+  const { start, objective, constraints, signal, keep, onProgress, onLeftBehind, best, servers, hosts } = options
+  let failovers = 0
+  return async (request) => {
+    const { configuration, fraction, number, purpose, isFresh } = request
+    const startedAt = new Date().toISOString()
+    let share = 0
+    const giveUp = (soFar: TrialProgress): string | null => {
+      share = soFar.plannedMs === null ? 0 : soFar.phaseMs / soFar.plannedMs
+      // Trials for comparisons, and the given configurations, always run to the end.
+      return purpose === 'search' ? hopeless(objective, soFar, share, best()) : null
+    }
+    // The validation trials also measure the failover of the recommended configuration. Servers that are kept cannot be used after it.
+    const isRecommended = purpose === 'validation' && changedKeys(start, configuration).length > 0
+    const isOften = servers !== null && failovers >= FAILOVERS_OF_KEPT_SERVERS
+    try {
+      const own = configuredPlan(options, configuration, `trial ${number}`)
+      const trial = await runTrial(own, {
+        signal,
+        keep,
+        constraints,
+        giveUp,
+        lengthShare: fraction,
+        // The disks are measured once, before the first trial.
+        probesDisks: false,
+        ...(hosts === null ? {} : { hosts }),
+        ...(servers === null ? {} : { opens: (booted, settings) => servers.open(booted, settings, isFresh) }),
+        failover: isRecommended && !isOften && own.voters >= FAILOVER_VOTERS_MIN,
+        onProgress: (progress) => onProgress(request, progress),
+        onLeftBehind,
+      })
+      if (isRecommended) failovers++
+      const { startedAt: trialStartedAt, tookMs, lostHosts } = trial
+      const lost = lostHosts === undefined ? {} : { lostHosts }
+      return { outcome: outcomeOf(trial, share), startedAt: trialStartedAt, tookMs, ...lost }
+    } catch (error) {
+      if (!(error instanceof FaultyInput)) throw error
+      // The value would have been rejected at the start of a server.
+      const outcome = { kind: 'failed', why: 'refused', what: error.what, metrics: null } as const
+      return { outcome, startedAt, tookMs: 0 }
+    }
+  }
+}
+
+function hopeless(objective: Objective, soFar: TrialProgress, share: number, best: number | null): string | null {
+  if (metricName(objective.metric) !== 'all.opsPerSecond' || best === null) return null
+  if (soFar.phase !== 'capacity' || soFar.opsPerSecond === null) return null
+  if (share < HOPELESS_AFTER || soFar.phaseMs < HOPELESS_AFTER_MS) return null
+  if (soFar.opsPerSecond >= HOPELESS_SHARE * best) return null
+  return `only ${Math.round(soFar.opsPerSecond)} operations/s; the best trial reached ${Math.round(best)}`
+}
+
+/** @param share how much of its length a stopped trial had completed */
+function outcomeOf(trial: Trial, share: number): TrialOutcome {
+  switch (trial.kind) {
+    case 'measured':
+      return { kind: 'measured', metrics: trial.metrics, steady: trial.health.steady }
+    case 'stopped':
+      return { kind: 'stopped', what: trial.what, metrics: trial.metrics, share: Math.min(1, share) }
+    case 'failed': {
+      const metrics = trial.result === null || trial.why !== 'broke-constraint' ? null : allMetrics(trial.result)
+      return { kind: 'failed', why: trial.why, what: trial.what, metrics }
+    }
+  }
+}

@@ -1,0 +1,79 @@
+/** The objective of a tuning: `throughput`, `p99 at 5000/s`, `set.p99`, `write.p99 at 2k/s`. */
+import { ZktuneError } from '../../base/kernel/errors.ts'
+import { parseCount } from '../../base/kernel/quantity.ts'
+import { isLatency, metricName, parseMetric } from '../../harness/measure/metric.ts'
+import type { Metric } from '../../harness/measure/metric.ts'
+import type { Threshold } from '../../harness/measure/threshold.ts'
+import type { Plan, PlannedLoad } from '../../config/profile/plan.ts'
+import type { Metrics } from '../../harness/trial/trial.ts'
+
+export interface Objective {
+  /** As given on the command line. */
+  readonly text: string
+  readonly metric: Metric
+  readonly direction: 'raise' | 'lower'
+  /** Request rate for the measurement, per second; null for the capacity of the ensemble. */
+  readonly ratePerSecond: number | null
+}
+
+const RATE_MAX = 10_000_000
+/** Load for latency objectives without a rate, as a percentage of the capacity. */
+const BUSY_PERCENT = 70
+
+/** @throws ZktuneError UnknownName for an unknown metric, BadConfigValue for one that cannot be an objective */
+export function parseObjective(text: string): Objective {
+  const where = `--objective '${text}'`
+  const [, name = '', rate] = /^\s*(\S+?)(?:\s+at\s+(\S+?)(?:\/s)?)?\s*$/.exec(text) ?? []
+  if (name === '') {
+    const mend = "Use throughput, write.p99, or 'p99 at 5000/s'."
+    throw new ZktuneError('BadConfigValue', { where, what: 'this is not an objective', mend })
+  }
+  // `p99` stands for `all.p99`.
+  const metric = parseMetric(/^(p\d+|mean|max)$/.test(name) ? `all.${name}` : name, where)
+  if (metric.figure === 'errors') {
+    const mend = "Use errors as a constraint: --slo 'errors==0', which is always active."
+    throw new ZktuneError('BadConfigValue', { where, what: 'errors cannot be an objective', mend })
+  }
+  const ratePerSecond = rate === undefined ? null : parseCount(rate, { where, min: 1, max: RATE_MAX })
+  if (!isLatency(metric) && ratePerSecond !== null) {
+    const mend = 'Remove the rate.'
+    throw new ZktuneError('BadConfigValue', { where, what: 'throughput cannot be optimised at a fixed rate', mend })
+  }
+  return { text: text.trim(), metric, direction: isLatency(metric) ? 'lower' : 'raise', ratePerSecond }
+}
+
+/** @returns a logarithm, higher is better; null when it was not measured */
+export function objectiveValue({ metric, direction }: Objective, metrics: Metrics): number | null {
+  const value = metrics[metricName(metric)]
+  if (value === undefined || value <= 0) return null
+  return direction === 'raise' ? Math.log(value) : -Math.log(value)
+}
+
+/** The load of a trial. A recorded load is used as it is. */
+export function trialLoad(
+  { load, origins }: Pick<Plan, 'load' | 'origins'>,
+  objective: Objective,
+  constraints: readonly Threshold[],
+): PlannedLoad {
+  return isRecorded({ load, origins }) ? load : loadFor(objective, constraints)
+}
+
+/** @throws ZktuneError UsageConflict for an objective that a recorded load cannot have */
+export function checkObjective(objective: Objective, plan: Pick<Plan, 'load' | 'origins'>): void {
+  if (!isRecorded(plan) || (isLatency(objective.metric) && objective.ratePerSecond === null)) return
+  const what = 'the recording determines the request rate, so only a latency without a rate can be the objective'
+  const mend = 'Use --objective p99 or write.p99.'
+  throw new ZktuneError('UsageConflict', { where: `--objective '${objective.text}'`, what, mend })
+}
+
+function isRecorded({ load, origins }: Pick<Plan, 'load' | 'origins'>): boolean {
+  return load.kind === 'replay' || origins.load === '--speed'
+}
+
+/** The smallest load that measures the objective and all constraints, to keep trials short. */
+export function loadFor(objective: Objective, constraints: readonly Threshold[]): PlannedLoad {
+  const arrivals = 'poisson'
+  if (objective.ratePerSecond !== null) return { kind: 'open', ratePerSecond: objective.ratePerSecond, arrivals }
+  const hasLatency = isLatency(objective.metric) || constraints.some(isLatency)
+  return hasLatency ? { kind: 'capacity', percents: [BUSY_PERCENT], arrivals } : { kind: 'closed' }
+}

@@ -1,0 +1,105 @@
+/** The result of a tuning with everything that its files contain. */
+import type { Plan } from '../../config/profile/plan.ts'
+import type { AppliedFix } from './fixed-start.ts'
+import type { RatioInterval } from './ablation.ts'
+import type { ChangeVerdict, TuningResult } from './tuning.ts'
+import type { FinalMeasurements } from './final-measurements.ts'
+import type { Objective } from './objective.ts'
+import type { DiskFigures } from '../../harness/measure/disk-probe.ts'
+import type { TreeSize } from '../../harness/measure/recovery.ts'
+
+/** A setting that follows from a rule instead of the search: from the machine, the load and the ensemble. */
+export interface DerivedSetting {
+  readonly key: string
+  /** Null: not set in the starting configuration. */
+  readonly from: string | null
+  readonly to: string
+  /** The values behind the rule and the margin, as a clause. */
+  readonly why: string
+  /** measured: from a trial of this tuning; computed: from the plan. */
+  readonly basis: 'measured' | 'computed'
+}
+
+/** The machine of the measurement. */
+export interface RecommendingHost {
+  /** The hosts of the servers with `--hosts`; the other values are those of the smallest one. Absent: this machine. */
+  readonly names?: readonly string[]
+  /** Usable cores: of the machine, or the CPU limit of the cgroup, rounded up. */
+  readonly cores: number
+  /** Usable memory: the smaller value of machine and cgroup. */
+  readonly memoryBytes: number
+  /** Free space in the dataDir of the starting file, or in the folder of the flags; null when the folder does not exist here. */
+  readonly roomBytes: number | null
+  /** Limits of the cgroup; null: no limit. */
+  readonly cgroup: { readonly cores: number | null; readonly memoryBytes: number | null }
+  /** The possible folders for the transaction log, measured before the first trial; empty when nothing was measured. */
+  readonly disks: readonly DiskFigures[]
+}
+
+export interface Recommendation {
+  readonly schemaVersion: 1
+  readonly command: 'recommend'
+  /** Start of the first trial: ISO 8601, UTC. */
+  readonly startedAt: string
+  readonly seed: number
+  /** The command as typed, without --output and --resume. */
+  readonly line: string
+  /** The plan of the starting configuration. */
+  readonly plan: Plan
+  /** The plan of the recommended configuration, without derived settings. */
+  readonly recommendedPlan: Plan
+  readonly objective: Objective
+  readonly constraints: readonly string[]
+  /** `60 trials`, `20m`. */
+  readonly budget: string
+  readonly tuning: TuningResult
+  readonly derived: readonly DerivedSetting[]
+  /** The expected data tree: `--tree`, or the znodes of the workload. */
+  readonly tree: TreeSize
+  /** `--average-writes`: writes per second in production; absent when it was not given. */
+  readonly averageWrites?: number
+  /** Measurements of the recommended configuration after the search; null without a working configuration. */
+  readonly afterwards: FinalMeasurements | null
+  /** Fixes by lint in the starting file before the first trial. */
+  readonly mends: readonly AppliedFix[]
+  /** The release that the files are for, as precise as it is known: `3.8` or `3.9.6`. */
+  readonly zookeeperVersion: string
+  /** The starting file; null without one. */
+  readonly startFile: string | null
+  readonly host: RecommendingHost
+}
+
+/** The changes in the recommended configuration. */
+export function keptChanges({ tuning }: Pick<Recommendation, 'tuning'>): readonly ChangeVerdict[] {
+  const { verdict, changes } = tuning
+  // Without a confirmed gain, the starting configuration stays.
+  if (verdict.kind === 'already-fine' || verdict.kind === 'nothing-works') return []
+  return changes.filter(({ kind }) => kind === 'kept')
+}
+
+/** True for a change with a predicted benefit that was reverted without a trial. */
+export function isUntested(change: ChangeVerdict): boolean {
+  return change.kind === 'put-back' && change.isUntested === true
+}
+
+/** The servers of the confirmation trials. With settings that running servers can change, both configurations have the same. */
+export function confirmingServers({
+  tuning,
+}: Pick<Recommendation, 'tuning'>): 'the same warm servers' | 'fresh ensembles' {
+  const trials = tuning.records.filter(({ purpose }) => purpose === 'validation')
+  return trials.length > 0 && trials.every(({ isFresh }) => isFresh === false)
+    ? 'the same warm servers'
+    : 'fresh ensembles'
+}
+
+/** `+18 % [+12 %, +25 %]`; for a latency, how much faster. */
+export function gainText({ ratio, low, high }: RatioInterval): string {
+  return `${signedPercent(ratio)} [${signedPercent(low)}, ${signedPercent(high)}]`
+}
+
+export function signedPercent(ratio: number): string {
+  if (!Number.isFinite(ratio)) return '?'
+  if (ratio >= 2) return `x${ratio < 10 ? ratio.toFixed(1) : Math.round(ratio)}`
+  const percent = (ratio - 1) * 100
+  return `${percent < 0 ? '-' : '+'}${Math.abs(percent).toFixed(Math.abs(percent) < 10 ? 1 : 0)} %`
+}

@@ -1,0 +1,304 @@
+/**
+ * Bayesian optimisation: a Latin hypercube of short trials, then one trial at a time where a Gaussian process expects the largest
+ * improvement. Each proposal depends only on the space, the options and the trials so far, so an interrupted search continues with the same
+ * next trial.
+ */
+import { Prng } from '../../../base/kernel/prng.ts'
+import { isSamePoint, latinHypercube, mutated, randomPoint } from './coded-space.ts'
+import type { CodedSpace, Point } from './coded-space.ts'
+import { augmentedImprovement, expectedImprovement, normalShare } from './expected-improvement.ts'
+import { fitProcess } from './fit-process.ts'
+import { GaussianProcess } from './gaussian-process.ts'
+import type { Prediction, ProcessShape, Sample } from './gaussian-process.ts'
+
+/** A finished trial, as input for the search. */
+export interface Observation {
+  readonly point: Point
+  /** The value to maximise, on a scale where equal differences are equally important (a logarithm); null when the trial failed. */
+  readonly value: number | null
+  /** True when the trial ran and met every constraint, so the configuration may be recommended. */
+  readonly isAllowed: boolean
+  /** Length as a share of a full trial, 0 to 1. */
+  readonly fraction: number
+}
+
+export interface Proposal {
+  readonly point: Point
+  readonly fraction: number
+  readonly stage: 'given' | 'screening' | 'model' | 'random'
+}
+
+export interface SearchOptions {
+  readonly seed: number
+  /** In full-length trials. */
+  readonly budget: number
+  /** Share of a trial's cost that does not depend on its length, 0 to 1: startup, connecting, creating znodes. */
+  readonly fixedCost: number
+  /** Configurations to try first, in this order: the starting configuration, then the rule-based proposals. */
+  readonly given: readonly Point[]
+  readonly tuning?: Partial<SearchTuning>
+}
+
+/** Parameters tuned with `bench/tuning`, which is the only caller that overrides them. */
+export interface SearchTuning {
+  /** Share of the budget for the short trials at the beginning. */
+  readonly screeningShare: number
+  readonly screeningFraction: number
+  /** Length of the trials after the screening, as a share of a full trial. */
+  readonly modelFraction: number
+  /** Number of new trials after which the hyperparameters are fitted again. */
+  readonly refitEvery: number
+  readonly fitSteps: number
+  readonly isAdditive: boolean
+  /** Allows a configuration to be tried again when that has the highest expected improvement. */
+  readonly mayRepeat: boolean
+  /** Number of random candidates per proposal. The same number is drawn near the best configurations, and fewer in a local search. */
+  readonly candidates: number
+  /**
+   * Uses the augmented expected improvement: it discounts trials whose noise would hide the gain, and compares with the best reliable
+   * configuration.
+   */
+  readonly isAugmented: boolean
+}
+
+export const SEARCH_TUNING: SearchTuning = {
+  screeningShare: 0.3,
+  screeningFraction: 0.5,
+  modelFraction: 0.5,
+  refitEvery: 3,
+  fitSteps: 60,
+  isAdditive: false,
+  mayRepeat: false,
+  candidates: 1_200,
+  isAugmented: true,
+}
+
+export interface Recommended {
+  /** Index into the observations. */
+  readonly index: number
+  readonly prediction: Prediction
+}
+
+const FIRST_FIT_STEPS = 150
+/** With fewer samples, each fit starts from the priors. */
+const FIRST_MILESTONE = 12
+const NEAR_COUNT = 5
+/** Number of local search steps, as a share of the number of candidates. */
+const CLIMB_SHARE = 0.4
+/** Step size of the local search, which shrinks from the first value to the last. */
+const STEP_FIRST = 0.2
+const STEP_LAST = 0.017
+const IMPORTANCE_STEPS: readonly number[] = [0, 0.25, 0.5, 0.75, 1]
+/** Length scale of the failure model, in coordinate units. */
+const LABEL_LENGTH = 0.7
+/** Configurations with a lower probability of success are only tried when there is nothing else. */
+const CHANCE_MIN = 0.3
+const HOPELESS = 1e-9
+/** A value this many standard deviations below the prediction from all other trials is treated as an outlier. */
+const OUTLIER_DEVIATIONS = 3
+
+export class BayesianSearch {
+  readonly #space: CodedSpace
+  readonly #options: SearchOptions
+  readonly #tuning: SearchTuning
+  /** Hyperparameters by number of samples they were fitted to. They depend on these samples only. */
+  readonly #shapes = new Map<number, ProcessShape>()
+  #screening: readonly Point[] | null = null
+
+  constructor(space: CodedSpace, options: SearchOptions) {
+    this.#space = space
+    this.#options = options
+    this.#tuning = { ...SEARCH_TUNING, ...options.tuning }
+  }
+
+  /** Cost in full-length trials. */
+  costOf(fraction: number): number {
+    const { fixedCost } = this.#options
+    return fixedCost + (1 - fixedCost) * fraction
+  }
+
+  spentOn(history: readonly Observation[]): number {
+    return history.reduce((sum, { fraction }) => sum + this.costOf(fraction), 0)
+  }
+
+  /** @returns null when the budget is spent or every feasible configuration was tried */
+  propose(history: readonly Observation[]): Proposal | null {
+    const { given, budget } = this.#options
+    const { screeningFraction, modelFraction } = this.#tuning
+    const left = budget - this.spentOn(history)
+    const next = given[history.length]
+    if (next !== undefined) return left > 0 ? { point: next, fraction: 1, stage: 'given' } : null
+    const screening = this.#screeningPoints()[history.length - given.length]
+    if (screening !== undefined && left >= this.costOf(screeningFraction) - 1e-9) {
+      return { point: screening, fraction: screeningFraction, stage: 'screening' }
+    }
+    if (left < this.costOf(modelFraction) - 1e-9) return null
+    const prng = new Prng(this.#options.seed).fork(`trial ${history.length}`)
+    const point = this.#byModel(history, prng)
+    if (point !== null) return { point, fraction: modelFraction, stage: 'model' }
+    const random = randomPoint(this.#space, prng)
+    return random === null ? null : { point: random, fraction: modelFraction, stage: 'random' }
+  }
+
+  /**
+   * The tried configuration with the best prediction of the model, which is not always the best single trial. Null when none is allowed.
+   */
+  recommend(history: readonly Observation[]): Recommended | null {
+    const process = this.#process(history)
+    let best: Recommended | null = null
+    history.forEach(({ point, isAllowed, value }, index) => {
+      if (!isAllowed || value === null || process === null) return
+      const prediction = process.predict(point)
+      if (best === null || prediction.mean > best.prediction.mean) best = { index, prediction }
+    })
+    return best
+  }
+
+  /** The prediction for a full-length trial; null without enough data. */
+  predict(history: readonly Observation[], point: Point): Prediction | null {
+    return this.#process(history)?.predict(point) ?? null
+  }
+
+  /**
+   * How much each dimension alone changes the prediction, averaged over the tried configurations: the variance over the values of the
+   * dimension, as a share of the sum over all dimensions. All 0 without data.
+   */
+  importance(history: readonly Observation[]): readonly number[] {
+    const process = this.#process(history)
+    const { dimensions } = this.#space
+    if (process === null) return dimensions.map(() => 0)
+    const variances = dimensions.map((dimension, index) => {
+      const values = dimension.kind === 'number' ? IMPORTANCE_STEPS : [...Array(dimension.count).keys()]
+      const spreads = history.map(({ point }) => {
+        const means = values.map((value) => {
+          const other = Float64Array.from(point)
+          other[index] = value
+          return process.predict(this.#space.snap(other)).mean
+        })
+        const mean = means.reduce((sum, each) => sum + each, 0) / means.length
+        return means.reduce((sum, each) => sum + (each - mean) ** 2, 0) / means.length
+      })
+      return spreads.reduce((sum, spread) => sum + spread, 0) / spreads.length
+    })
+    const total = variances.reduce((sum, variance) => sum + variance, 0)
+    return variances.map((variance) => (total === 0 ? 0 : variance / total))
+  }
+
+  #screeningPoints(): readonly Point[] {
+    if (this.#screening !== null) return this.#screening
+    const { budget, given, seed } = this.#options
+    const { screeningShare, screeningFraction } = this.#tuning
+    const count = Math.floor((budget * screeningShare - given.length) / this.costOf(screeningFraction))
+    this.#screening = latinHypercube(this.#space, Math.max(0, count), new Prng(seed).fork('screening'))
+    return this.#screening
+  }
+
+  #byModel(history: readonly Observation[], prng: Prng): Point | null {
+    const process = this.#process(history)
+    if (process === null) return null
+    const allowed = history.filter(({ isAllowed, value }) => isAllowed && value !== null)
+    const ranked = (allowed.length > 0 ? allowed : history)
+      .map(({ point }) => ({ point, ...process.predict(point) }))
+      .sort((one, other) => other.mean - one.mean)
+    const improvement = this.#improvement(process, ranked)
+    const chance = this.#chanceAllowed(history)
+    const scoreOf = (point: Point): number => improvement(process.predict(point)) * chance(point)
+
+    let top: Point | null = null
+    let topScore = -Infinity
+    const consider = (point: Point): void => {
+      if (!this.#space.isFeasible(point)) return
+      if (!this.#tuning.mayRepeat && history.some((each) => isSamePoint(each.point, point))) return
+      const score = scoreOf(point)
+      if (score > topScore) {
+        top = point
+        topScore = score
+      }
+    }
+    const { candidates } = this.#tuning
+    for (let draw = 0; draw < candidates; draw++) {
+      const point = randomPoint(this.#space, prng)
+      if (point !== null) consider(point)
+    }
+    const near = ranked.slice(0, NEAR_COUNT)
+    for (let draw = 0; draw < candidates && near.length > 0; draw++) {
+      const { point } = prng.pick(near)
+      consider(mutated(this.#space, point, { chance: prng.pick([0.1, 0.25, 0.5]), step: 0.2 }, prng))
+    }
+    if (this.#tuning.mayRepeat) for (const { point } of near) consider(point)
+    const steps = Math.round(candidates * CLIMB_SHARE)
+    for (let step = 0; step < steps && top !== null; step++) {
+      const stride = STEP_FIRST * (STEP_LAST / STEP_FIRST) ** (step / steps)
+      consider(mutated(this.#space, top, { chance: 0.15, step: stride }, prng))
+    }
+    return top
+  }
+
+  /** @param ranked tried configurations, best first */
+  #improvement(process: GaussianProcess, ranked: readonly Prediction[]): (prediction: Prediction) => number {
+    if (!this.#tuning.isAugmented) {
+      const best = ranked[0]?.mean ?? 0
+      return (prediction) => expectedImprovement(prediction, best)
+    }
+    const surest = ranked.reduce((one, other) => {
+      return other.mean - other.deviation > one.mean - one.deviation ? other : one
+    })
+    const noiseVariance = process.noiseVariance / this.#tuning.modelFraction
+    return (prediction) => augmentedImprovement(prediction, surest.mean, noiseVariance)
+  }
+
+  #process(history: readonly Observation[]): GaussianProcess | null {
+    const samples = history.flatMap(({ point, value, fraction }): readonly Sample[] => {
+      return value === null ? [] : [{ point, value, noiseFactor: 1 / fraction, isShort: fraction < 1 }]
+    })
+    if (samples.length < 2) return null
+    const { dimensions } = this.#space
+    const shape = this.#shapeFor(samples)
+    const process = new GaussianProcess(dimensions, samples, shape)
+    const distances = process.leaveOneOut()
+    if (distances.every((distance) => distance > -OUTLIER_DEVIATIONS)) return process
+    const trusted = samples.map((sample, at) => {
+      const distance = distances[at] as number
+      if (distance > -OUTLIER_DEVIATIONS) return sample
+      return { ...sample, noiseFactor: sample.noiseFactor * distance ** 2 }
+    })
+    return new GaussianProcess(dimensions, trusted, shape)
+  }
+
+  /** The hyperparameters fitted to the samples up to the last milestone. Each fit starts from the previous one, back to the first. */
+  #shapeFor(samples: readonly Sample[]): ProcessShape {
+    const { refitEvery, fitSteps, isAdditive } = this.#tuning
+    const milestone = Math.max(
+      Math.min(FIRST_MILESTONE, samples.length),
+      samples.length - (samples.length % refitEvery),
+    )
+    const known = this.#shapes.get(milestone)
+    if (known !== undefined) return known
+    const isFirst = milestone <= FIRST_MILESTONE
+    const shape = fitProcess(this.#space.dimensions, samples.slice(0, milestone), {
+      from: isFirst ? null : this.#shapeFor(samples.slice(0, milestone - 1)),
+      steps: isFirst ? FIRST_FIT_STEPS : fitSteps,
+      prng: new Prng(this.#options.seed).fork(`fit ${milestone}`),
+      isAdditive,
+    })
+    this.#shapes.set(milestone, shape)
+    return shape
+  }
+
+  /** The estimated probability that a configuration runs and meets the constraints, from the trials near it. */
+  #chanceAllowed(history: readonly Observation[]): (point: Point) => number {
+    if (history.every(({ isAllowed }) => isAllowed)) return () => 1
+    const labels = history.map(({ point, isAllowed }): Sample => {
+      return { point, value: isAllowed ? 1 : 0, noiseFactor: 1, isShort: false }
+    })
+    const { dimensions } = this.#space
+    const lengths = new Float64Array(dimensions.length).fill(LABEL_LENGTH)
+    const process = new GaussianProcess(dimensions, labels, { lengths, additiveShare: 0.5, noise: 0.05, shortBias: 0 })
+    return (point) => {
+      const { mean, deviation } = process.predict(point)
+      const chance = normalShare((mean - 0.5) / (0.1 + 0.5 * deviation))
+      // The model of the objective has no data beyond a failure boundary and may predict high values there.
+      return chance < CHANCE_MIN ? chance * HOPELESS : chance
+    }
+  }
+}

@@ -1,0 +1,91 @@
+/** The options of the JVM as knobs of a search: garbage collector, heap and threads of the collector. Only for Apache ZooKeeper. */
+import { COLLECTORS, HEAP_DEFAULT_MIB, withJvmOption } from '../../../config/profile/jvm-options.ts'
+import type { Plan } from '../../../config/profile/plan.ts'
+import { serversPerMachine } from '../../../config/profile/planned-hosts.ts'
+import { JVM_KEYS } from '../../../config/profile/planned-jvm.ts'
+import type { JvmKey, PlannedJvm } from '../../../config/profile/planned-jvm.ts'
+import { CHOICE_TRADES } from './plan-choice.ts'
+import type { PlanChoice } from './plan-choice.ts'
+import type { SearchKnob } from './search-knob.ts'
+
+/** HotSpot chooses the serial collector on smaller machines. Source: is_server_class_machine in HotSpot's os.cpp. */
+const SERVER_CLASS = { cores: 2, memoryBytes: 1_792 * 2 ** 20 } as const
+/** The pauses of other collectors than G1 grow with the heap: above this size they approach the time limits of an ensemble. */
+const LONG_PAUSES_MIB = 4_096
+/** The heaps of all servers together; the rest is for the page cache and the load generator. */
+const HEAPS_SHARE_MAX = 0.5
+/** Smaller heaps are left out: `java.env` never has less than the default. */
+const HEAP_FACTORS: readonly number[] = [2, 4]
+const GC_THREADS_FULL = 8
+
+export interface JvmMachine {
+  readonly cores: number
+  readonly memoryBytes: number
+}
+
+export interface JvmKnob {
+  readonly knob: SearchKnob & { readonly key: JvmKey }
+  /** The first one is the starting value. */
+  readonly words: readonly string[]
+}
+
+/** All JVM knobs with the values that suit the machine. @param plan with the engine apache */
+export function jvmKnobs(plan: Plan, machine: JvmMachine): readonly JvmKnob[] {
+  return JVM_KEYS.map((key) => {
+    const words = wordsOf(key, plan, machine)
+    const range = { kind: 'words', words } as const
+    const needs = key === 'jvm.gcThreads' ? { needs: { key: 'jvm.collector', not: 'Serial' } } : {}
+    const knob = {
+      key,
+      tier: 'usual',
+      affects: ['writes', 'reads'],
+      range,
+      trades: CHOICE_TRADES[key],
+      ...needs,
+    } as const
+    return { knob, words }
+  })
+}
+
+/** A JVM knob as a choice that changes the plan. */
+export function jvmChoice({ knob: { key }, words: [start = '', ...others] }: JvmKnob, because: string): PlanChoice {
+  return { key, words: [start, ...others], because, apply: (plan, word) => withJvmOption(plan, key, word) }
+}
+
+/** The options of the starting configuration. They are explicit, so that `java.env` has exactly what was measured. */
+export function startingJvm(plan: Plan, machine: JvmMachine): PlannedJvm {
+  const [collector = ''] = wordsOf('jvm.collector', plan, machine)
+  return { ...plan.apache?.jvm, 'jvm.collector': collector }
+}
+
+function wordsOf(key: JvmKey, plan: Plan, machine: JvmMachine): readonly string[] {
+  const heapMiB = heapMiBOf(plan)
+  const given = key === 'jvm.heapMiB' ? undefined : plan.apache?.jvm?.[key]
+  switch (key) {
+    case 'jvm.collector': {
+      const isServer = machine.cores >= SERVER_CLASS.cores && machine.memoryBytes >= SERVER_CLASS.memoryBytes
+      const others = heapMiB > LONG_PAUSES_MIB ? [] : COLLECTORS
+      return startingWith(given ?? (isServer ? 'G1' : 'Serial'), others)
+    }
+    case 'jvm.heapMiB': {
+      const most = (HEAPS_SHARE_MAX * machine.memoryBytes) / 2 ** 20 / serversPerMachine(plan)
+      const sizes = HEAP_FACTORS.map((factor) => Math.round(factor * heapMiB)).filter((size) => size <= most)
+      return startingWith(String(heapMiB), sizes.map(String))
+    }
+    case 'jvm.gcThreads': {
+      const { cores } = machine
+      const start = cores <= GC_THREADS_FULL ? cores : GC_THREADS_FULL + Math.floor((5 * (cores - GC_THREADS_FULL)) / 8)
+      const fewer = [Math.ceil(start / 2), 1].filter((count) => count < start)
+      return startingWith(given ?? String(start), fewer.map(String))
+    }
+  }
+}
+
+function heapMiBOf({ apache }: Plan): number {
+  const heapBytes = apache?.heapBytes ?? null
+  return heapBytes === null ? HEAP_DEFAULT_MIB : Math.round(heapBytes / 2 ** 20)
+}
+
+function startingWith(start: string, others: readonly string[]): readonly string[] {
+  return [...new Set([start, ...others])]
+}

@@ -1,0 +1,301 @@
+/** Selects the knobs that a search varies, with range and starting value, and gives the reason for each knob that it does not vary. */
+import { assert } from '../../../base/kernel/assert.ts'
+import { closestName } from '../../../base/kernel/did-you-mean.ts'
+import { throwFaults } from '../../../base/kernel/faults.ts'
+import type { Fault } from '../../../base/kernel/faults.ts'
+import { refuseUnlessCan } from '../../../config/profile/engine.ts'
+import { isJvmKey, jvmOptionProblem } from '../../../config/profile/jvm-options.ts'
+import { JVM_KEYS } from '../../../config/profile/planned-jvm.ts'
+import type { Plan } from '../../../config/profile/plan.ts'
+import { apacheSupport } from '../../../config/catalogue/apache-support.ts'
+import { findKnob } from '../../../config/catalogue/catalogue.ts'
+import { engineSupport } from '../../../config/catalogue/engine-support.ts'
+import type { Setting } from '../../../config/zoocfg/findings.ts'
+import { noFindings } from '../../../config/zoocfg/findings.ts'
+import { RELEASE_DEFAULT } from '../../../config/lint/lint.ts'
+import { releaseOfVersion } from '../../../config/catalogue/release.ts'
+import type { Release } from '../../../config/catalogue/release.ts'
+import { checkSetting } from '../../../config/zoocfg/setting-check.ts'
+import { knobDefault } from './knob-default.ts'
+import { ignoredBy } from '../../../config/catalogue/known-since.ts'
+import { jvmChoice, jvmKnobs } from './jvm-knobs.ts'
+import type { JvmKnob } from './jvm-knobs.ts'
+import { rangeOf } from './knob-range.ts'
+import type { KnobRange } from './knob-range.ts'
+import { CHOICE_TRADES } from './plan-choice.ts'
+import type { PlanChoice } from './plan-choice.ts'
+import { SEARCH_KNOBS } from './search-knob-data.ts'
+import type { SearchKnob, Tier } from './search-knob.ts'
+import { activitiesOf } from './workload-activities.ts'
+
+export interface SearchDimension {
+  readonly key: string
+  readonly knob: SearchKnob
+  readonly range: KnobRange
+  /** The value in the starting configuration, or its default. */
+  readonly start: string
+  /** The value when zoo.cfg does not set the key; null without a default. */
+  readonly fallback: string | null
+  /** `searched by default`, `--knobs`, `--allow-unsafe`, `set in zoo.cfg:3`. */
+  readonly because: string
+}
+
+/** A knob that the search does not vary. */
+export interface ExcludedKnob {
+  readonly key: string
+  readonly tier: Tier
+  /** The reason, as a clause. */
+  readonly because: string
+}
+
+export interface SearchSpace {
+  readonly dimensions: readonly SearchDimension[]
+  /** The dimensions that are not settings. */
+  readonly choices: readonly PlanChoice[]
+  /** Fixed by `--pin`, also in the starting configuration. */
+  readonly pinned: readonly Setting[]
+  readonly left: readonly ExcludedKnob[]
+}
+
+export interface SpaceOptions {
+  /** `--knobs`: search only these; null for the default selection. */
+  readonly knobs: readonly string[] | null
+  /** `--pin key=value` */
+  readonly pins: readonly string[]
+  /** `--allow-unsafe` */
+  readonly allowUnsafe: readonly string[]
+  /** `--search`, and several `--log-dir`. */
+  readonly choices: readonly PlanChoice[]
+  /** The release that will use the recommended file. */
+  readonly release: Release
+  /** The knobs that a resumed search began with; they replace the selection. */
+  readonly searchedKeys?: readonly string[]
+  /** Of this machine: it limits the heap of Apache servers. Default: unlimited. */
+  readonly memoryBytes?: number
+}
+
+export const DEFAULT_SPACE_OPTIONS: SpaceOptions = {
+  knobs: null,
+  pins: [],
+  allowUnsafe: [],
+  choices: [],
+  release: RELEASE_DEFAULT,
+}
+
+/** @throws FaultyInput with every unknown knob, every unsafe one that was not allowed, and every invalid pin */
+export function searchSpaceOf(plan: Plan, options: SpaceOptions, cores: number): SearchSpace {
+  const faults: Fault[] = []
+  checkNames('--knobs', options.knobs ?? [], faults)
+  checkNames('--allow-unsafe', options.allowUnsafe, faults)
+  for (const key of options.allowUnsafe) if (tierOf(key) !== 'unsafe') faults.push(notUnsafe(key))
+  for (const key of options.knobs ?? []) if (tierOf(key) === 'unsafe') checkAllowed(key, '--knobs', options, faults)
+  const pinned = options.pins.flatMap((text) => readPin(text, plan, options, faults) ?? [])
+  throwFaults(faults)
+
+  const given = new Map(plan.settings.map((setting) => [setting.key, setting]))
+  const active = activitiesOf(plan.workload)
+  const valueOf = (key: string): string | null => {
+    const pin = pinned.find((each) => each.key === key)
+    return pin?.value ?? given.get(key)?.value ?? knobDefault(key, cores, valueOf)
+  }
+  const dimensions = options.choices.map((choice) => choiceDimension(choice))
+  const left: ExcludedKnob[] = []
+  for (const knob of SEARCH_KNOBS) {
+    const { key, tier } = knob
+    const isResumed = options.searchedKeys?.includes(key)
+    const because = isResumed === true ? null : reasonAgainst(knob, largest(plan, options.choices), options)
+    if (because !== null) {
+      left.push({ key, tier, because })
+      continue
+    }
+    const pin = pinned.find((each) => each.key === key)
+    if (pin !== undefined) {
+      left.push({ key, tier, because: `pinned to ${pin.value}` })
+      continue
+    }
+    const fallback = knobDefault(key, cores, valueOf)
+    const start = given.get(key)?.value ?? fallback
+    assert(start !== null, 'every searched knob must have a default')
+    const line = given.get(key)
+    const isOdd = line !== undefined && line.value !== fallback && /:\d+$/.test(line.origin)
+    const chosen = reasonFor(knob, options, isOdd ? line.origin : null, active)
+    if (isResumed ?? chosen.isSearched) {
+      dimensions.push({
+        key,
+        knob,
+        range: rangeOf(knob.range, cores, [start, fallback]),
+        start,
+        fallback,
+        because: chosen.because,
+      })
+    } else left.push({ key, tier, because: chosen.because })
+  }
+  const choices = [...options.choices]
+  for (const jvm of jvmKnobs(plan, { cores, memoryBytes: options.memoryBytes ?? Infinity })) {
+    const { key, tier } = jvm.knob
+    const { isSearched, because } = reasonForJvm(jvm, plan, options, pinned)
+    if (!isSearched) {
+      left.push({ key, tier, because })
+      continue
+    }
+    const choice = jvmChoice(jvm, because)
+    choices.push(choice)
+    dimensions.push(choiceDimension(choice, jvm.knob))
+  }
+  return { dimensions, choices, pinned, left }
+}
+
+/** @param own the knob of the choice; absent: one that only this choice has */
+function choiceDimension({ key, words, because }: PlanChoice, own?: SearchKnob): SearchDimension {
+  const range = { kind: 'words', words } as const
+  const knob = own ?? ({ key, tier: 'asked', affects: [], range, trades: CHOICE_TRADES[key] } as const)
+  // A choice has no default that would apply without it.
+  return { key, knob, range, start: words[0], fallback: null, because }
+}
+
+function reasonForJvm(
+  { knob: { key }, words }: JvmKnob,
+  plan: Plan,
+  { knobs, searchedKeys }: SpaceOptions,
+  pinned: readonly Setting[],
+): { readonly isSearched: boolean; readonly because: string } {
+  const no = (because: string): { readonly isSearched: false; readonly because: string } => ({
+    isSearched: false,
+    because,
+  })
+  if (plan.engine !== 'apache') return no('it configures the Java runtime, which the built-in engine does not use')
+  const pin = pinned.find((each) => each.key === key)
+  if (pin !== undefined) return no(`pinned to ${pin.value}`)
+  if (key === 'jvm.gcThreads' && pinned.some((each) => each.key === 'jvm.collector' && each.value === 'Serial')) {
+    return no('no effect with the Serial collector')
+  }
+  const isAsked = knobs?.includes(key) === true
+  if (searchedKeys !== undefined && !searchedKeys.includes(key)) return no('not part of the search when it began')
+  if (knobs !== null && !isAsked) return no('not selected by --knobs')
+  if (words.length < 2) return no('this machine allows only one value')
+  return { isSearched: true, because: isAsked ? '--knobs' : 'searched by default' }
+}
+
+/** The plan with the largest ensemble size of the search, so that knobs which only affect that size are included. */
+function largest(plan: Plan, choices: readonly PlanChoice[]): Plan {
+  const size = choices.find(({ key }) => key === 'size')
+  return size === undefined ? plan : { ...plan, voters: Math.max(...size.words.map(Number)) }
+}
+
+/** Benefit and cost of a dimension; empty for an unknown key. */
+export function tradesOf(key: string): string {
+  const choice = Object.entries(CHOICE_TRADES).find(([name]) => name === key)
+  return choice?.[1] ?? SEARCH_KNOBS.find((knob) => knob.key === key)?.trades ?? ''
+}
+
+/**
+ * @returns how the effect differs on Apache ZooKeeper from a measurement on the built-in engine, as a sentence; null if
+ *   the effect is similar or the measurement was on Apache ZooKeeper
+ */
+export function apacheNote(key: string, { engine }: Pick<Plan, 'engine'>): string | null {
+  const note = engine === 'builtin' ? SEARCH_KNOBS.find((knob) => knob.key === key)?.onApache : undefined
+  return note === undefined ? null : `On Apache ZooKeeper, ${note}.`
+}
+
+/** Why a knob cannot be searched regardless of the options; null when it can. */
+function reasonAgainst({ key, votersMin = 1, tier }: SearchKnob, plan: Plan, options: SpaceOptions): string | null {
+  const installed = releaseOfVersion(plan.apache?.version ?? null)
+  const support = plan.engine === 'apache' ? apacheSupport(key, true, installed) : engineSupport(key)
+  if (!support.honoured) return support.reason
+  const ignored = ignoredBy(key, options.release)
+  if (ignored !== null) return ignored
+  if (tier === 'unsafe' && !options.allowUnsafe.includes(key)) return 'unsafe; add it with --allow-unsafe'
+  if (plan.voters < votersMin) return `no effect with fewer than ${votersMin} voters`
+  return null
+}
+
+/** @param origin position of a line in the file that differs from the default; null without one */
+function reasonFor(
+  { key, tier, affects }: SearchKnob,
+  { knobs }: SpaceOptions,
+  origin: string | null,
+  active: ReadonlySet<string>,
+): { readonly isSearched: boolean; readonly because: string } {
+  if (tier === 'unsafe') return { isSearched: true, because: '--allow-unsafe' }
+  if (knobs !== null) {
+    const isAsked = knobs.includes(key)
+    return { isSearched: isAsked, because: isAsked ? '--knobs' : 'not selected by --knobs' }
+  }
+  if (!affects.some((activity) => active.has(activity))) {
+    return { isSearched: false, because: `the workload has no ${affects.join(' and no ')}` }
+  }
+  if (origin !== null) return { isSearched: true, because: `set in ${origin}` }
+  if (tier === 'usual') return { isSearched: true, because: 'searched by default' }
+  return { isSearched: false, because: 'optional; add it with --knobs' }
+}
+
+function tierOf(key: string): Tier | null {
+  return SEARCH_KNOBS.find((knob) => knob.key === key)?.tier ?? null
+}
+
+function checkNames(where: string, keys: readonly string[], faults: Fault[]): void {
+  const known = [...SEARCH_KNOBS.map(({ key }) => key), ...JVM_KEYS]
+  for (const key of keys) {
+    if (known.includes(key)) continue
+    const closest = closestName(key, known)
+    const isSetting = findKnob(key) !== null
+    faults.push({
+      code: 'UnknownName',
+      where: `${where} ${key}`,
+      what: isSetting ? 'this setting cannot be searched' : 'unknown knob',
+      mend:
+        closest === null
+          ? '\`zktune knobs\` lists all knobs.'
+          : `Did you mean ${closest}? \`zktune knobs\` lists all knobs.`,
+    })
+  }
+}
+
+function checkAllowed(key: string, where: string, { allowUnsafe }: SpaceOptions, faults: Fault[]): void {
+  if (allowUnsafe.includes(key)) return
+  const trades = SEARCH_KNOBS.find((knob) => knob.key === key)?.trades ?? ''
+  faults.push({
+    code: 'UsageConflict',
+    where: `${where} ${key}`,
+    what: `this setting is unsafe (${trades})`,
+    mend: `Remove it, or allow it with --allow-unsafe ${key}.`,
+  })
+}
+
+function notUnsafe(key: string): Fault {
+  const what = 'this knob is not unsafe'
+  return { code: 'UsageConflict', where: `--allow-unsafe ${key}`, what, mend: `Use --knobs ${key}.` }
+}
+
+/** Any ZooKeeper setting can be pinned, also outside the search range. */
+function readPin(text: string, plan: Plan, options: SpaceOptions, faults: Fault[]): Setting | null {
+  const at = text.indexOf('=')
+  const where = `--pin ${text}`
+  if (at < 1) {
+    faults.push({ code: 'BadConfigValue', where, what: 'this is not a setting', mend: 'Use key=value.' })
+    return null
+  }
+  const setting = { key: text.slice(0, at).trim(), value: text.slice(at + 1).trim(), where }
+  if (isJvmKey(setting.key)) {
+    if (plan.engine !== 'apache') refuseUnlessCan(plan.engine, 'java', where, faults)
+    const problem = jvmOptionProblem(setting.key, setting.value)
+    if (problem !== null) faults.push({ code: 'BadConfigValue', where, ...problem })
+    return setting
+  }
+  if (findKnob(setting.key) === null) {
+    const mend = `\`zktune knobs\` lists all knobs.`
+    faults.push({ code: 'UnknownName', where, what: `unknown ZooKeeper setting "${setting.key}"`, mend })
+    return null
+  }
+  const findings = noFindings()
+  checkSetting(setting, findings)
+  faults.push(...findings.faults)
+  const unsafe = SEARCH_KNOBS.find((knob) => knob.key === setting.key && knob.tier === 'unsafe')
+  if (unsafe !== undefined && setting.value !== safeWord(unsafe)) checkAllowed(setting.key, where, options, faults)
+  return setting
+}
+
+/** The first word of an unsafe knob is the safe one. */
+function safeWord({ range }: SearchKnob): string | null {
+  return range.kind === 'words' ? (range.words[0] ?? null) : null
+}

@@ -1,0 +1,32 @@
+import type { OperationKind, Workload } from '../../../config/profile/plan.ts'
+import type { WorkloadActivity } from './search-knob.ts'
+
+/** The activities of each operation kind. Unlisted kinds count as all activities. */
+const ACTIVITIES: Readonly<Partial<Record<OperationKind, readonly WorkloadActivity[]>>> = {
+  get: ['reads'],
+  exists: ['reads'],
+  children: ['reads'],
+  set: ['writes'],
+  create: ['writes'],
+  delete: ['writes'],
+  ephemeral: ['writes'],
+  sequential: ['writes'],
+  multi: ['writes'],
+  // A sync is a quorum round, followed by a get.
+  sync: ['writes', 'reads'],
+  // Opening and closing a session are writes too.
+  connect: ['connections', 'writes'],
+  close: ['connections', 'writes'],
+  watch: ['watches', 'writes', 'reads'],
+}
+const EVERYTHING: readonly WorkloadActivity[] = ['writes', 'reads', 'connections', 'watches']
+
+/** The activities of a server under a workload. */
+export function activitiesOf({ mix }: Workload): ReadonlySet<WorkloadActivity> {
+  const activities = new Set<WorkloadActivity>()
+  for (const [kind, weight] of Object.entries(mix)) {
+    if (weight <= 0) continue
+    for (const activity of ACTIVITIES[kind as OperationKind] ?? EVERYTHING) activities.add(activity)
+  }
+  return activities
+}

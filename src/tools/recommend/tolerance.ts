@@ -1,0 +1,24 @@
+import { ZktuneError } from '../../base/kernel/errors.ts'
+import type { Plan } from '../../config/profile/plan.ts'
+
+/**
+ * Checks that the ensemble keeps its quorum when `tolerate` voters fail. The size is a requirement of the user, not a knob.
+ *
+ * @throws ZktuneError UsageConflict when it does not
+ */
+export function checkTolerance({ voters, settings, origins }: Plan, tolerate: number): void {
+  const quorum = settings.find(({ key }) => key === 'zktune.quorum')?.value ?? 'majority'
+  const needed =
+    quorum === 'unanimous' ? voters : quorum === 'majority' ? Math.floor(voters / 2) + 1 : largestOf(quorum)
+  if (voters - needed >= tolerate) return
+  throw new ZktuneError('UsageConflict', {
+    where: `--tolerate ${tolerate}`,
+    what: `${voters} ${voters === 1 ? 'voter' : 'voters'} (${origins.voters}) can lose at most ${Math.max(0, voters - needed)}`,
+    mend: `Use at least ${2 * tolerate + 1} voters: ${2 * tolerate + 1 <= 3 ? '--profile small-cluster' : 'a larger cluster profile, or more server lines in the file'}.`,
+  })
+}
+
+/** The larger quorum of `p1:p2`, because both are needed: one for elections and one for writes. */
+function largestOf(quorum: string): number {
+  return Math.max(...quorum.split(':').map(Number).filter(Number.isFinite), 1)
+}

@@ -1,0 +1,36 @@
+/** The order of trials that are compared with each other. */
+import type { Configuration } from './space/configuration-space.ts'
+
+/** Whether running servers can change from one configuration to the other. Then both are measured on the same warm servers. */
+export type CanShare = (one: Configuration, other: Configuration) => boolean
+
+export interface BlockStep<T> {
+  readonly item: T
+  /**
+   * True for new servers, also if the previous ones would do. Otherwise the servers of one configuration would be in two blocks, and the
+   * differences between the blocks would not show how much servers differ by chance.
+   */
+  readonly isFresh: boolean
+}
+
+/**
+ * Puts configurations that can share servers next to each other, and otherwise keeps the order.
+ *
+ * @param canShare absent: every trial has new servers
+ */
+export function blockSteps<T>(
+  items: readonly T[],
+  configurationOf: (item: T) => Configuration,
+  canShare: CanShare | undefined,
+): readonly BlockStep<T>[] {
+  if (canShare === undefined) return items.map((item) => ({ item, isFresh: true }))
+  const groups: T[][] = []
+  for (const item of items) {
+    const group = groups.find(
+      ([first]) => first !== undefined && canShare(configurationOf(first), configurationOf(item)),
+    )
+    if (group === undefined) groups.push([item])
+    else group.push(item)
+  }
+  return groups.flat().map((item, index) => ({ item, isFresh: index === 0 && groups.length > 1 }))
+}

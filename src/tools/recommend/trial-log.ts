@@ -1,0 +1,130 @@
+/**
+ * Runs each trial of a tuning only once: trials in the journal are not run again. Each request depends only on the previous trials, so a
+ * resumed tuning repeats the same requests and gets the saved results.
+ */
+import { ZktuneError } from '../../base/kernel/errors.ts'
+import type { Configuration } from './space/configuration-space.ts'
+import type { FailedTrial, Metrics } from '../../harness/trial/trial.ts'
+
+/**
+ * - `given`: the starting configuration, and rule-based proposals
+ * - `search`: proposals of the search
+ * - `ablation`: the winner, and the winner without one of its changes
+ * - `validation`: the recommended and the starting configuration, in turns
+ */
+export type TrialPurpose = 'given' | 'search' | 'ablation' | 'validation'
+
+export interface TrialRequest {
+  readonly purpose: TrialPurpose
+  readonly configuration: Configuration
+  /** Length as a share of a full trial. */
+  readonly fraction: number
+  /** Whether the trial needs new servers. Default true, without a search that keeps servers. */
+  readonly isFresh?: boolean
+}
+
+export type TrialOutcome =
+  | { readonly kind: 'measured'; readonly metrics: Metrics; readonly steady: boolean }
+  /** The trial crashed or did not meet a constraint. It never counts as a slow one. */
+  | {
+      readonly kind: 'failed'
+      readonly why: FailedTrial['why']
+      readonly what: string
+      readonly metrics: Metrics | null
+    }
+  /** The trial was stopped early; the metrics cover this share of its length. */
+  | { readonly kind: 'stopped'; readonly what: string; readonly metrics: Metrics; readonly share: number }
+
+export interface LoggedTrial extends TrialRequest {
+  /** From 1. */
+  readonly number: number
+  readonly outcome: TrialOutcome
+  readonly startedAt: string
+  readonly tookMs: number
+  /** Why the trial was repeated: hosts that were lost, with the reason; absent: it was not. */
+  readonly lostHosts?: readonly string[]
+}
+
+/** Measures one configuration on a fresh ensemble; tests pass a fake. */
+export type RunTrial = (
+  request: TrialRequest & { readonly number: number },
+) => Promise<Pick<LoggedTrial, 'outcome' | 'startedAt' | 'tookMs' | 'lostHosts'>>
+
+export interface TrialLogOptions {
+  /** Trials from the journal. */
+  readonly known: readonly LoggedTrial[]
+  readonly run: RunTrial
+  /** Saves the record durably before the next trial starts. */
+  readonly keep: (record: LoggedTrial) => void
+  /** Also called for trials from the journal. */
+  readonly onRecord?: (record: LoggedTrial, isReplayed: boolean) => void
+}
+
+export class TrialLog {
+  readonly #options: TrialLogOptions
+  readonly #records: LoggedTrial[] = []
+
+  constructor(options: TrialLogOptions) {
+    this.#options = options
+  }
+
+  get records(): readonly LoggedTrial[] {
+    return this.#records
+  }
+
+  /** Total duration of all trials so far. */
+  get tookMs(): number {
+    return this.#records.reduce((sum, { tookMs }) => sum + tookMs, 0)
+  }
+
+  /** @throws ZktuneError UsageConflict when the journal has a different trial at this position, because it belongs to another tuning */
+  async trial(request: TrialRequest): Promise<LoggedTrial> {
+    const number = this.#records.length + 1
+    const known = this.#options.known[number - 1]
+    if (known !== undefined) {
+      if (!isSameRequest(known, request)) throw differs(number)
+      this.#records.push(known)
+      this.#options.onRecord?.(known, true)
+      return known
+    }
+    const ended = await this.#options.run({ ...request, number })
+    const record = { ...request, ...ended, number }
+    this.#options.keep(record)
+    this.#records.push(record)
+    this.#options.onRecord?.(record, false)
+    return record
+  }
+}
+
+function isSameRequest(one: TrialRequest, other: TrialRequest): boolean {
+  return (
+    one.purpose === other.purpose &&
+    one.fraction === other.fraction &&
+    one.configuration.size === other.configuration.size &&
+    [...one.configuration].every(([key, text]) => other.configuration.get(key) === text)
+  )
+}
+
+function differs(number: number): ZktuneError {
+  return new ZktuneError('UsageConflict', {
+    where: `trial ${number} of the journal`,
+    what: 'the journal has a different trial at this position: flags, files, the machine or the zktune version have changed',
+    mend: 'Start again in another folder, or resume with the original flags and files.',
+  })
+}
+
+/** The journal entry of a trial. */
+export function recordJson({ configuration, ...rest }: LoggedTrial): object {
+  return { kind: 'trial', ...rest, configuration: Object.fromEntries(configuration) }
+}
+
+/** @param entry created by `recordJson`; @returns null for other entries */
+export function readRecord(entry: unknown): LoggedTrial | null {
+  if (typeof entry !== 'object' || entry === null || !('kind' in entry) || entry.kind !== 'trial') return null
+  const { configuration, kind, ...rest } = entry as Omit<LoggedTrial, 'configuration'> & {
+    readonly kind: unknown
+    readonly configuration: Readonly<Record<string, string>>
+  }
+  void kind
+  return { ...rest, configuration: new Map(Object.entries(configuration)) }
+}

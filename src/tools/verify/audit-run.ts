@@ -1,0 +1,27 @@
+import { setImmediate as nextTurn } from 'node:timers/promises'
+import { auditHistory, type AuditResult, type History } from './audit/audit-history.ts'
+import type { OperationCounts } from './verify-result.ts'
+
+/** Between two turns of the event loop, so that Ctrl-C and the progress line work. */
+const TURN_MS = 100
+
+/** @param onShare called with the share of the work that is done, from 0 to 1 */
+export async function auditRun(history: History, onShare: (share: number) => void): Promise<AuditResult> {
+  const audit = auditHistory(history)
+  let turnMs = performance.now()
+  for (let step = audit.next(); ; step = audit.next()) {
+    if (step.done === true) return step.value
+    if (performance.now() - turnMs < TURN_MS) continue
+    onShare(step.value)
+    await nextTurn()
+    turnMs = performance.now()
+  }
+}
+
+export function countsOf({ operations, creates }: Pick<History, 'operations' | 'creates'>): OperationCounts {
+  const counts = { acknowledged: 0, refused: 0, unanswered: 0 }
+  for (const all of [operations, creates])
+    for (const { outcome } of all)
+      counts[outcome.kind === 'done' ? 'acknowledged' : outcome.kind === 'refused' ? 'refused' : 'unanswered']++
+  return counts
+}

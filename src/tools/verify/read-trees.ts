@@ -1,0 +1,96 @@
+import type { FinalStat, FinalTrees, FinalZnode } from './audit/final-tree.ts'
+import type { ZooKeeperClient } from '../../protocol/client/zookeeper-client.ts'
+import type { ZnodeStat } from '../../protocol/client/znode-stat.ts'
+import type { Ensemble } from '../../harness/ensemble/ensemble.ts'
+import { ZktuneError } from '../../base/kernel/errors.ts'
+import { openClient, type ClientAccess } from './session-client.ts'
+
+/** Every Apache server writes it at its own start. */
+const OWN_OF_SERVER = '/zookeeper/config'
+const CONNECT_TIMEOUT_MS = 30_000
+const IN_FLIGHT = 64
+
+/**
+ * Reads the whole tree of every server, after a sync. Nothing may write meanwhile.
+ *
+ * @param nowMs the clock of the recorded operations
+ * @throws ZktuneError CannotConnect for a server that does not serve clients; ZooKeeperError when a request fails
+ */
+export async function readTrees(
+  ensemble: Pick<Ensemble, 'servers'>,
+  access: ClientAccess,
+  { signal, nowMs }: { readonly signal: AbortSignal; readonly nowMs: () => number },
+): Promise<FinalTrees> {
+  const startMs = nowMs()
+  const servers = await ensemble.servers()
+  const trees = await Promise.all(
+    servers.map(async ({ id, host, clientPort }) => {
+      const client = openClient(`${host}:${clientPort}`, access)
+      try {
+        await connected(client, id, signal)
+        await client.sync('/')
+        return { id, tree: await readTree(client, signal) }
+      } finally {
+        await client.close({ deadlineMs: 2_000 })
+      }
+    }),
+  )
+  return { servers: servers.map(({ id }) => id), znodes: merged(trees), startMs, endMs: nowMs() }
+}
+
+async function connected(client: ZooKeeperClient, id: number, signal: AbortSignal): Promise<void> {
+  try {
+    await client.connected({ signal, timeoutMs: CONNECT_TIMEOUT_MS })
+  } catch (error) {
+    if (!(error instanceof ZktuneError) || error.code !== 'CannotConnect') throw error
+    throw new ZktuneError('CannotConnect', {
+      where: `server ${id}`,
+      what: `the server did not serve clients within ${CONNECT_TIMEOUT_MS / 1_000} s after the last fault`,
+      mend: 'Read its log; --keep keeps it.',
+      cause: error,
+    })
+  }
+}
+
+type OwnZnode = Omit<FinalZnode, 'servers'>
+
+async function readTree(client: ZooKeeperClient, signal: AbortSignal): Promise<readonly OwnZnode[]> {
+  const found: OwnZnode[] = []
+  let level = ['/']
+  while (level.length > 0) {
+    const children: string[] = []
+    let next = 0
+    const work = async (): Promise<void> => {
+      for (let path = level[next++]; path !== undefined; path = level[next++]) {
+        signal.throwIfAborted()
+        const { data, stat } = await client.getData(path)
+        found.push({ path, value: data?.toString('latin1') ?? null, stat: statOf(stat) })
+        if (stat.numChildren === 0) continue
+        const prefix = path === '/' ? path : `${path}/`
+        const paths = (await client.getChildren(path)).map((name) => prefix + name)
+        children.push(...paths.filter((each) => each !== OWN_OF_SERVER))
+      }
+    }
+    await Promise.all(Array.from({ length: IN_FLIGHT }, work))
+    level = children
+  }
+  return found
+}
+
+function statOf({ czxid, mzxid, pzxid, ctime, mtime, version, cversion, aversion, numChildren }: ZnodeStat): FinalStat {
+  return { czxid, mzxid, pzxid, ctime, mtime, version, cversion, aversion, numChildren }
+}
+
+/** Equal znodes of several servers become one entry. */
+function merged(trees: readonly { readonly id: number; readonly tree: readonly OwnZnode[] }[]): readonly FinalZnode[] {
+  const found = new Map<string, OwnZnode & { readonly servers: number[] }>()
+  for (const { id, tree } of trees) {
+    for (const znode of tree) {
+      const key = JSON.stringify(znode)
+      const known = found.get(key)
+      if (known === undefined) found.set(key, { ...znode, servers: [id] })
+      else known.servers.push(id)
+    }
+  }
+  return [...found.values()]
+}

@@ -1,0 +1,64 @@
+import { ZooKeeperClient } from '../../protocol/client/zookeeper-client.ts'
+import type { Ensemble } from '../../harness/ensemble/ensemble.ts'
+import { RealClock } from '../../base/io/real-clock.ts'
+import { RealEntropy } from '../../base/io/real-entropy.ts'
+import { RealNetwork } from '../../base/io/real-network.ts'
+import { OPEN_ACL, Permission, type Acl } from '../../protocol/wire/acl.ts'
+import { writeDeleteRequest } from '../../protocol/wire/delete.ts'
+import { OpCode } from '../../protocol/wire/op-code.ts'
+import { WireError } from '../../protocol/wire/wire-error.ts'
+import { ZooKeeperError } from '../../protocol/client/zookeeper-error.ts'
+import type { SaslLogin } from '../../protocol/sasl/digest-client.ts'
+
+/** Clients with this session timeout leave a paused server soon. */
+const SESSION_TIMEOUT_MS = 6_000
+/** These stay until it continues, and ask it again before it knows that it has missed something. */
+export const PATIENT_TIMEOUT_MS = 30_000
+
+/** How the clients of a run connect. */
+export interface ClientAccess {
+  readonly tls: Ensemble['tls']
+  /** `user:password` of a digest login; null: none. */
+  readonly digest: string | null
+  /** Null: no SASL login. */
+  readonly sasl: SaslLogin | null
+}
+
+/** A client that connects to any of the hosts, and keeps trying. */
+export function openClient(
+  hosts: string,
+  { tls, digest, sasl }: ClientAccess,
+  sessionTimeoutMs = SESSION_TIMEOUT_MS,
+): ZooKeeperClient {
+  const client = new ZooKeeperClient({
+    network: new RealNetwork(),
+    clock: new RealClock(),
+    entropy: new RealEntropy(),
+    connectString: hosts,
+    sessionTimeoutMs,
+    ...(tls === null ? {} : { tls: tls.client }),
+    sasl,
+  })
+  // An error ends the session, which its user notices.
+  if (digest !== null) client.addAuth('digest', digest).catch(() => undefined)
+  return client
+}
+
+/** Only the creator of a znode may use it, if the clients log in. */
+export function aclFor({ digest, sasl }: Pick<ClientAccess, 'digest' | 'sasl'>): readonly Acl[] {
+  return digest === null && sasl === null ? OPEN_ACL : [{ perms: Permission.all, scheme: 'auth', id: '' }]
+}
+
+/** Deletes a znode. @returns the zxid of the change, which the client's own method does not tell */
+export function deleteZnode(client: ZooKeeperClient, path: string, version: number): Promise<number> {
+  return new Promise((resolve, reject) => {
+    client.submit({
+      type: OpCode.delete,
+      writeTo: (out) => writeDeleteRequest(out, { path: client.absolutePath(path), version }),
+      onReply: (error, zxid) => {
+        if (error === WireError.ok) resolve(zxid)
+        else reject(new ZooKeeperError(error, 'delete', path))
+      },
+    })
+  })
+}

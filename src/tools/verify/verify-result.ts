@@ -1,0 +1,57 @@
+import type { AuditResult, PromiseName } from './audit/audit-history.ts'
+
+/** The facts about a run that its history file keeps. Times are milliseconds since the start of the load. */
+export interface VerifiedRun {
+  /** ISO 8601, UTC. */
+  readonly startedAt: string
+  readonly engine: string
+  /** Software of the servers with its version; empty for the built-in engine. */
+  readonly software: readonly string[]
+  /** Number of servers, observers included. */
+  readonly servers: number
+  readonly settings: readonly VerifiedSetting[]
+  readonly seed: number
+  /** Duration of the load. */
+  readonly durationMs: number
+  readonly faults: readonly VerifiedFault[]
+  /** Ended early by an interruption. */
+  readonly partial: boolean
+}
+
+/** A setting of zoo.cfg. */
+export interface VerifiedSetting {
+  readonly key: string
+  readonly value: string
+}
+
+export interface VerifiedFault {
+  /** As in `--fault`. */
+  readonly fault: string
+  /** Ids of the affected servers. */
+  readonly servers: readonly number[]
+  readonly startMs: number
+  readonly endMs: number
+  /** When the servers had applied all earlier writes again; null: not within the time limit. */
+  readonly caughtUpMs: number | null
+  /** Null without a problem. */
+  readonly problem: string | null
+}
+
+export interface OperationCounts {
+  readonly acknowledged: number
+  /** Answered with an expected error, such as a wrong version. */
+  readonly refused: number
+  /** Lost with their connection: they may have been executed or not. */
+  readonly unanswered: number
+}
+
+/** `zktune verify --json`. */
+export interface VerifyResult extends VerifiedRun, AuditResult {
+  readonly schemaVersion: 1
+  readonly command: 'verify'
+  readonly operations: OperationCounts
+  /** Promises that do not count for the verdict (`--ignore`). */
+  readonly ignored: readonly PromiseName[]
+  /** The file with all operations, in JSON lines; null: not saved. */
+  readonly historyFile: string | null
+}

@@ -1,0 +1,87 @@
+import fc from 'fast-check'
+import { expect, test } from 'vitest'
+import { Prng } from '../../../src/base/kernel/prng.ts'
+import { CentreBootstrap } from '../../../src/base/stats/bootstrap.ts'
+import { hodgesLehmann, signedRankInterval, signedRankP } from '../../../src/base/stats/signed-rank.ts'
+import { normal } from './simulated-boots.ts'
+
+/** Computes the p-value by enumerating all signs. */
+function slowP(differences: readonly number[]): number {
+  const given = differences.filter((each) => each !== 0)
+  const size = given.map((each) => Math.abs(each))
+  const ranks = size.map((each) =>
+    size.reduce((sum, other) => sum + (other < each ? 1 : other === each ? 0.5 : 0), 0.5),
+  )
+  const plus = (isPlus: (index: number) => boolean): number =>
+    ranks.reduce((sum, rank, index) => sum + (isPlus(index) ? rank : 0), 0)
+  const seen = plus((index) => (given[index] ?? 0) > 0)
+  const all = 2 ** ranks.length
+  const sums = Array.from({ length: all }, (_, signs) => plus((index) => ((signs >> index) & 1) === 1))
+  const share = (isFar: (sum: number) => boolean): number => sums.filter(isFar).length / all
+  return Math.min(
+    1,
+    2 *
+      Math.min(
+        share((sum) => sum <= seen),
+        share((sum) => sum >= seen),
+      ),
+  )
+}
+
+test('signedRankP equals the enumeration of all signs, including ties and zeros', () => {
+  const differences = fc.array(fc.integer({ min: -6, max: 6 }), { maxLength: 9 })
+  fc.assert(
+    fc.property(differences, (some) => {
+      expect(signedRankP(some)).toBeCloseTo(slowP(some), 12)
+    }),
+  )
+})
+
+test('signedRankP needs six pairs that agree to fall below 5 %', () => {
+  expect(signedRankP([1, 2, 3, 4, 5])).toBe(0.0625)
+  expect(signedRankP([1, 2, 3, 4, 5, 6])).toBe(0.03125)
+})
+
+test('signedRankP gives the published value for the depression scale data of Hollander and Wolfe', () => {
+  // Nonparametric Statistical Methods (1973), 29: before and after; R: wilcox.test(x, y, paired = TRUE), V = 40, one-sided 0.01953.
+  const before = [1.83, 0.5, 1.62, 2.48, 1.68, 1.88, 1.55, 3.06, 1.3]
+  const after = [0.878, 0.647, 0.598, 2.05, 1.06, 1.29, 1.06, 3.14, 1.29]
+  expect(signedRankP(before.map((each, index) => each - (after[index] ?? 0)))).toBeCloseTo(2 * 0.01953, 4)
+})
+
+test('signedRankInterval contains exactly the centres that the test does not reject', () => {
+  const some = fc.uniqueArray(fc.integer({ min: -50, max: 50 }), { minLength: 6, maxLength: 12 })
+  fc.assert(
+    fc.property(some, fc.integer({ min: -50, max: 50 }), (samples, near) => {
+      const centre = near + 0.25 // avoids ties between the differences
+      const interval = signedRankInterval(samples, 0.05)
+      if (interval === null) throw new Error('six samples must be enough for 5 %')
+      const isHeld = centre > interval.low && centre < interval.high
+      expect(signedRankP(samples.map((each) => each - centre)) > 0.05).toBe(isHeld)
+    }),
+  )
+  expect(signedRankInterval([1, 2, 3, 4, 5], 0.05)).toBeNull()
+  expect(signedRankInterval([3, 1, 2, 5, 4], 0.0625)).toEqual({ low: 1, high: 5 })
+})
+
+test('hodgesLehmann hardly changes with one outlier', () => {
+  expect(hodgesLehmann([1, 2, 3, 4, 5])).toBe(3)
+  expect(hodgesLehmann([1, 2, 3, 4, 5_000])).toBeLessThanOrEqual(4)
+})
+
+test('the bootstrap interval of eight samples contains the true centre in at least 93 % of the cases', () => {
+  let held = 0
+  for (let seed = 1; seed <= 300; seed++) {
+    const prng = new Prng(seed)
+    const samples = Array.from({ length: 8 }, () => normal(prng))
+    const interval = new CentreBootstrap(samples, prng.fork('bootstrap'), 400).interval(0.05)
+    if (interval !== null && interval.low <= 0 && interval.high >= 0) held++
+  }
+  expect(held).toBeGreaterThanOrEqual(279) // 93 %: the nominal level is 95 %
+})
+
+test('the bootstrap interval depends only on the seed, and is null for a single sample', () => {
+  const draw = (): unknown => new CentreBootstrap([1, 2, 4, 8], new Prng(7), 200).interval(0.05)
+  expect(draw()).toEqual(draw())
+  expect(new CentreBootstrap([1], new Prng(7)).interval(0.05)).toBeNull()
+})

@@ -1,0 +1,243 @@
+import { chmodSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+
+import { afterEach, beforeEach, expect, test } from 'vitest'
+import { zktune } from '../zktune.ts'
+
+let folder: string
+
+beforeEach(() => {
+  folder = mkdtempSync(join(tmpdir(), 'zktune-lint-'))
+})
+
+afterEach(() => {
+  rmSync(folder, { recursive: true, force: true })
+})
+
+const CLEAN =
+  'dataDir=/zktune/data\ndataLogDir=/zktune/log\nclientPort=2181\nautopurge.purgeInterval=1\nadmin.enableServer=false\n'
+
+function put(name: string, text: string): string {
+  const file = join(folder, name)
+  writeFileSync(file, text, 'latin1')
+  return file
+}
+
+test('exits with 0 for a clean file, and with 1 for a warning unless --fail-on error', async () => {
+  expect(await zktune('lint', put('clean.cfg', CLEAN))).toEqual({
+    code: 0,
+    stdout: 'No findings in 1 file.\n',
+    stderr: '',
+  })
+  const file = put('warned.cfg', `${CLEAN}flushDelay=100\n`)
+  expect((await zktune('lint', file)).code).toBe(1)
+  expect((await zktune('lint', file, '--fail-on', 'error')).code).toBe(0)
+})
+
+test('checks all *.cfg files below a folder', async () => {
+  mkdirSync(join(folder, 'deep/er'), { recursive: true })
+  put('deep/er/zoo.cfg', CLEAN)
+  put('other.cfg', CLEAN)
+  put('notes.txt', 'x')
+  expect((await zktune('lint', folder)).stdout).toBe('No findings in 2 files.\n')
+})
+
+test('a missing file, an empty folder and an unknown flag value exit with 2', async () => {
+  const missing = await zktune('lint', join(folder, 'none.cfg'))
+  expect([missing.code, missing.stderr]).toEqual([2, expect.stringContaining(`${folder}/none.cfg: file not found`)])
+  expect((await zktune('lint', folder)).code).toBe(2)
+  expect((await zktune('lint', put('a.cfg', CLEAN), '--zookeeper-version', '4.0')).stderr).toContain('3.5, 3.6')
+  expect((await zktune('lint', put('a.cfg', CLEAN), '--fail-on', 'all')).code).toBe(2)
+})
+
+test('--fix writes a corrected copy, shows the difference and keeps the file', async () => {
+  const file = put('zoo.cfg', `# caf\xe9\n${CLEAN}forceSync=false\n`)
+  const { stderr } = await zktune('lint', file, '--fix')
+  expect(stderr).toContain('-forceSync=false\n+forceSync=yes')
+  expect(readFileSync(file, 'latin1')).toContain('forceSync=false')
+  expect(readFileSync(`${file}.fixed`, 'latin1')).toBe(`# caf\xe9\n${CLEAN}forceSync=yes\n`)
+})
+
+test('--fix writes a second copy only when the first one differs', async () => {
+  const file = put('zoo.cfg', `${CLEAN}forceSync=false\n`)
+  const copies = (): readonly string[] => readdirSync(folder).sort()
+  await zktune('lint', file, '--fix')
+  expect((await zktune('lint', file, '--fix')).stderr).toBe(`${file}.fixed has these fixes already.\n`)
+  expect(copies()).toEqual(['zoo.cfg', 'zoo.cfg.fixed'])
+  put('zoo.cfg.fixed', 'edited by hand')
+  await zktune('lint', file, '--fix')
+  expect(copies()).toEqual(['zoo.cfg', 'zoo.cfg.fixed', 'zoo.cfg.fixed.2'])
+})
+
+test('--fix says what it fixed, and that it wrote nothing', async () => {
+  const file = put('zoo.cfg', `${CLEAN}forceSync=false\nflushDelay=100\n`)
+  const fixed = (await zktune('lint', file, '--fix', '--in-place')).stdout
+  expect(fixed).toMatch(/Fixed in \S+zoo\.cfg\.\n[^]* in 1 file\. 1 fixed\.\n$/)
+  expect(fixed).not.toContain('fixable')
+  const again = await zktune('lint', file, '--fix', '--in-place')
+  expect(again.stderr).toBe('--fix wrote nothing: no finding has an automatic fix.\n')
+})
+
+test('uses myid and folders of this machine only for files that name this machine', async () => {
+  const data = join(folder, 'data')
+  mkdirSync(data)
+  const limits = `dataDir=${data}\nclientPort=2181\ninitLimit=10\nsyncLimit=5\n`
+  const others = put('others.cfg', `${limits}server.1=zk1.invalid:2888:3888\nserver.2=zk2.invalid:2888:3888\n`)
+  const own = put('own.cfg', `${limits}server.1=localhost:2888:3888\nserver.2=localhost:2889:3889\n`)
+  const ofOthers = await zktune('lint', others)
+  expect(ofOthers.stdout).not.toMatch(/myid|on this machine/)
+  expect(ofOthers.stderr).toContain('no server line names this machine')
+  expect((await zktune('lint', own)).stdout).toContain('the file does not exist (on this machine) [myid-missing]')
+})
+
+test('shows a problem that all servers of a Compose file have once', async () => {
+  const server = (id: number): string[] => [
+    `  zk${id}:`,
+    '    image: zookeeper:3.8',
+    `    environment: {ZOO_MY_ID: ${id}, ZOO_SERVERS: "server.1=zk1:2888:3888;2181 server.2=zk2:2888:3888;2181 server.3=zk3:2888:3888;2181"}`,
+  ]
+  const { stdout } = await zktune('lint', put('compose.yml', ['services:', ...[1, 2, 3].flatMap(server)].join('\n')))
+  expect(stdout.match(/\[autopurge-disabled\]/g)).toHaveLength(1)
+  expect(stdout).toMatch(/ZOO_AUTOPURGE_PURGEINTERVAL\.\n {4}Also in line 5, line 8\./)
+  expect(stdout).toMatch(/sets\s+admin\.forceHttps\s+from the variable/)
+})
+
+test('says that it does not read the other files of a Compose project', async () => {
+  const service = 'services:\n  zk:\n    image: zookeeper:3.9\n'
+  put('compose.override.yaml', service)
+  const file = put('compose.yml', service)
+  expect((await zktune('lint', file)).stderr).toMatch(
+    /compose\.override\.yaml is not read.*Fix: .*docker compose config/,
+  )
+  const including = put('docker-compose.yml', 'include:\n  - compose.yml\n')
+  expect((await zktune('lint', including)).stderr).toMatch(/:2: .*included files are not read/)
+})
+
+test('--fix --in-place changes the file and keeps a backup', async () => {
+  const file = put('zoo.cfg', `${CLEAN}forceSync=false\n`)
+  await zktune('lint', file, '--fix', '--in-place')
+  expect(readFileSync(file, 'latin1')).toBe(`${CLEAN}forceSync=yes\n`)
+  expect(readFileSync(`${file}.bak`, 'latin1')).toBe(`${CLEAN}forceSync=false\n`)
+  expect(readdirSync(folder).sort()).toEqual(['zoo.cfg', 'zoo.cfg.bak'])
+})
+
+test('checks the data folder and JVM options of a server on this machine', async () => {
+  const data = join(folder, 'data')
+  mkdirSync(join(data, 'version-2'), { recursive: true })
+  writeFileSync(join(data, 'version-2/log.1'), '')
+  put('java.env', 'export SERVER_JVMFLAGS="-Xmx9000g"')
+  const file = put('zoo.cfg', `dataDir=${data}\nclientPort=2181\nautopurge.purgeInterval=1\nadmin.enableServer=false\n`)
+  const { stdout } = await zktune('lint', file, '--json')
+  const { findings } = JSON.parse(stdout) as { readonly findings: readonly { readonly rule: string }[] }
+  const rules = findings.map(({ rule }) => rule)
+  expect(rules).toContain('logs-without-snapshot')
+  expect(rules).toContain('whole-heap-vs-ram')
+})
+
+test('checks container variables as the zoo.cfg that the official image makes of them', async () => {
+  const file = put(
+    'docker-compose.yml',
+    [
+      'services:',
+      '  zk:',
+      '    image: zookeeper:3.9',
+      '    mem_limit: 512m',
+      '    environment:',
+      '      ZOO_STANDALONE_ENABLED: yes',
+      '      ZOO_TIK_TIME: 3000',
+      '      ZOO_AUTOPURGE_PURGEINTERVAL: 1',
+      '      ZOO_ADMINSERVER_ENABLED: false',
+    ].join('\n'),
+  )
+  const { stdout, code } = await zktune('lint', file, '--json')
+  const { findings } = JSON.parse(stdout) as {
+    readonly findings: readonly { rule: string; line: number; mend: string; fixable: boolean }[]
+  }
+  expect(code).toBe(1)
+  expect(findings.map(({ rule, line }) => `${rule}@${line}`)).toEqual([
+    'boolean-key-invalid@6',
+    'whole-heap-vs-ram@2',
+    'unknown-variable@7',
+  ])
+  expect(findings[0]?.mend).toContain('ZOO_STANDALONE_ENABLED')
+  expect(findings.some(({ fixable }) => fixable)).toBe(false)
+  expect((await zktune('explain', file)).stdout).toContain('ZOO_AUTOPURGE_PURGEINTERVAL in line 8')
+})
+
+test('rejects files that are not text or too long', async () => {
+  expect((await zktune('lint', put('zoo.cfg', '\xff\xfet\0i\0'))).stderr).toContain('UTF-16')
+  expect((await zktune('lint', put('long.cfg', `a=${'x'.repeat(1024 * 1024)}`))).stderr).toContain('1048576')
+})
+
+test('--plain prints one finding per line, --quiet only the summary, and formats cannot be combined', async () => {
+  const file = put('zoo.cfg', `${CLEAN}flushDelay=100\nforceSync=off\n`)
+  const records = (await zktune('lint', file, '--plain')).stdout.split('\n').map((line) => line.split('\t'))
+  expect(records).toEqual([
+    [`${file}:7:1`, 'error', 'yes-no-switch-wrong-word', expect.stringContaining('"off"')],
+    [`${file}:6:1`, 'warning', 'flush-delay-long', expect.stringContaining('100')],
+    [''],
+  ])
+  expect((await zktune('lint', file, '--quiet')).stdout).toBe(
+    '1 error, 1 warning, 0 info in 1 file. 1 fixable with --fix.\n',
+  )
+  const both = await zktune('lint', file, '--json', '--sarif')
+  expect([both.code, both.stderr]).toEqual([2, expect.stringContaining('--json and --sarif')])
+})
+
+test('rejects --in-place without --fix, and --fix for stdin', async () => {
+  const file = put('zoo.cfg', CLEAN)
+  expect((await zktune('lint', file, '--in-place')).stderr).toMatch(/^zktune lint: --in-place .*Fix: Add --fix\./)
+  expect((await zktune('lint', '-', '--fix')).code).toBe(2)
+})
+
+test('--security lists the open risks instead, with the formats and exit codes of lint', async () => {
+  const file = put('zoo.cfg', `${CLEAN}skipACL=yes\nssl.keyStore.password=hunter2\n`)
+  chmodSync(file, 0o600)
+  const { code, stdout } = await zktune('lint', '--security', file)
+  expect(code).toBe(1)
+  expect(stdout).toContain(`${file}:6:1 error: access control is off (skipACL=yes) [skip-acl]`)
+  expect(stdout).toContain('2 errors, 0 warnings, 0 info in 1 file.')
+  expect(stdout).not.toContain('hunter2')
+  const { findings } = JSON.parse((await zktune('lint', '--security', '--json', file)).stdout) as {
+    findings: { rule: string; effect: string }[]
+  }
+  expect(findings.map(({ rule }) => rule)).toEqual(['skip-acl', 'clients-unauthenticated'])
+  const sarif = (await zktune('lint', '--security', '--sarif', file)).stdout
+  expect(sarif).not.toContain('"ruleIndex": -1')
+  expect((await zktune('lint', '--security', file, '--fail-on', 'never')).code).toBe(0)
+  expect(await zktune('lint', '--security', '--fix', file)).toMatchObject({ code: 2, stdout: '' })
+  const closed = put('closed.cfg', `${CLEAN}clientPortAddress=127.0.0.1\n`)
+  expect(await zktune('lint', '--security', closed)).toMatchObject({ code: 0, stdout: 'No findings in 1 file.\n' })
+})
+
+test('--security finds a file with passwords that every user can read', async () => {
+  chmodSync(folder, 0o755)
+  const file = put('zoo.cfg', `${CLEAN}clientPortAddress=127.0.0.1\nssl.keyStore.password=hunter2\n`)
+  chmodSync(file, 0o644)
+  const { stdout } = await zktune('lint', '--security', file)
+  expect(stdout).toContain('every user of this machine can read ssl.keyStore.password [files-readable]')
+  chmodSync(folder, 0o700)
+  expect((await zktune('lint', '--security', file)).stdout).toBe('No findings in 1 file.\n')
+})
+
+test('--security names the variables of a container', async () => {
+  const file = put('compose.yml', 'services:\n  zk:\n    image: zookeeper:3.9\n')
+  const { findings } = JSON.parse((await zktune('lint', '--security', '--json', file)).stdout) as {
+    findings: { mend: string }[]
+  }
+  expect(findings.map(({ mend }) => mend)).toEqual([
+    expect.stringMatching(/^Set the variable ZOO_SERVERS to .* In the container, use the variable ZOO_CFG_EXTRA\.$/),
+    'Set admin.serverAddress=127.0.0.1, or admin.enableServer=false. In the container, use the variables ZOO_CFG_EXTRA (admin.serverAddress) and ZOO_ADMINSERVER_ENABLED (admin.enableServer).',
+  ])
+})
+
+test('--security reports a risk of several files once, with all places', async () => {
+  const [first, second] = ['one', 'two'].map((name) =>
+    put(`${name}.cfg`, `${CLEAN}clientPortAddress=127.0.0.1\nskipACL=yes\n`),
+  )
+  const { stdout } = await zktune('lint', '--security', folder)
+  expect(stdout.match(/\[skip-acl\]/g)).toHaveLength(1)
+  expect(stdout).toContain(`${first}:7:1 error`)
+  expect(stdout).toContain(`Also in ${second}:7.`)
+})

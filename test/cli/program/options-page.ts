@@ -1,0 +1,99 @@
+import { COMMANDS } from '../../../src/cli/shell/examples.ts'
+import { zktune } from '../zktune.ts'
+
+const INTRODUCTION = `# Options and exit codes
+
+The options of each command, as \`zktune COMMAND --help\` prints them.
+
+`
+
+const GENERAL = `
+## Exit codes
+
+| code | meaning |
+|---|---|
+| 0 | done |
+| 1 | the work failed, or \`lint\` found something |
+| 2 | wrong usage or configuration; nothing was started |
+| 3 | \`compare --fail-on worse\`: a metric is worse; \`fsck\`: damaged data; \`verify\`: a promise is broken |
+| 4 | \`compare --fail-on inconclusive\`: a metric has no verdict; \`verify\`: undecided |
+| 99 | a \`--threshold\` failed |
+| 130 | interrupted by Ctrl-C |
+
+The section of each command says which of them it uses.
+
+## Defaults from files and the environment
+
+Options can also be set in \`zktune.ini\` or as environment variables. The first source in this list wins:
+
+1. the flag, \`--warmup 5s\`
+2. the environment variable, \`ZKTUNE_WARMUP=5s\`
+3. \`zktune.ini\` in the working directory
+4. \`zktune.ini\` in \`$XDG_CONFIG_HOME/zktune\` (\`~/.config/zktune\`)
+
+\`\`\`ini
+; for every command that has the option
+heap=1GiB
+
+[bench]
+warmup=5s
+\`\`\`
+
+Flags only: \`--allow-remote-writes\`, \`--allow-unsafe\`, \`--dry-run\`, \`--fix\`, \`--in-place\`, \`--json\` and \`--print-config\`.
+\`--verbose\` and \`--print-config\` show where each value came from. \`zktune completion bash|zsh|fish\` prints a completion script.
+`
+
+const GLOBAL = 'For every command'
+
+interface Section {
+  readonly title: string
+  /** Text in the left column, and its description. */
+  readonly rows: [string, string][]
+}
+
+/** docs/reference/options.md, from the help of every command. */
+export async function optionsPage(): Promise<string> {
+  const helps = await Promise.all(COMMANDS.map(async (name) => ({ name, help: (await zktune(name, '--help')).stdout })))
+  const contents = helps.map(({ name }) => `[${name}](#${name})`).join(' · ')
+  const common = sectionsOf(helps[0]?.help ?? '').filter(({ title }) => title === GLOBAL)
+  return [
+    INTRODUCTION,
+    `${contents}\n`,
+    GENERAL,
+    `\n## Options of every command\n${common.map(({ rows }) => table('Option', rows)).join('')}`,
+    ...helps.map(({ name, help }) => commandText(name, help)),
+  ].join('')
+}
+
+function commandText(name: string, help: string): string {
+  const usage = /^Usage: (.+)$/m.exec(help)?.[1] ?? ''
+  const about = /^Usage: .+\n\n([^]+?)\n\n/m.exec(help)?.[1]?.replaceAll('\n', ' ') ?? ''
+  const sections = sectionsOf(help).filter(({ title }) => title !== GLOBAL && title !== 'Examples')
+  const tables = sections.map(({ title, rows }) => {
+    const own = rows.filter(([left]) => !left.startsWith('-h, '))
+    return own.length === 0 ? '' : table(title, own)
+  })
+  return `\n## ${name}\n\n${about}\n\n\`\`\`sh\n${usage}\n\`\`\`\n${tables.join('')}`
+}
+
+/** A row begins two columns in; what is further in goes on with its description. */
+function sectionsOf(help: string): readonly Section[] {
+  const sections: Section[] = []
+  for (const line of help.split('\n')) {
+    const title = /^([A-Z][\w -]*):$/.exec(line)?.[1]
+    const [, left, right] = /^ {2}(\S.*?)(?: {2,}(\S.*))?$/.exec(line) ?? []
+    const rows = sections.at(-1)?.rows
+    const last = rows?.at(-1)
+    if (title !== undefined) sections.push({ title, rows: [] })
+    else if (left !== undefined) rows?.push([left, right ?? ''])
+    else if (last !== undefined && line !== '') last[1] = `${last[1]} ${line.trim()}`.trim()
+  }
+  return sections
+}
+
+function table(head: string, rows: readonly (readonly [string, string])[]): string {
+  const lines = rows.map(
+    ([left, right]) => `| \`${left}\` | ${right.replaceAll('|', '\\|').replaceAll(/<(?=[a-z])/gi, '\\<')} |\n`,
+  )
+  return `\n| ${head} | |\n|---|---|\n${lines.join('')}`
+}

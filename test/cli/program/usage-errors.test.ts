@@ -1,0 +1,128 @@
+import { expect, test } from 'vitest'
+
+import { zktune } from '../zktune.ts'
+
+/** Where the error is, and key facts of the problem and its fix. */
+type ExpectedError = readonly [where: string, ...facts: string[]]
+
+const METRICS = ['set.p98', 'get', 'p99', 'opsPerSecond', 'throughput']
+
+/** Each command line with all errors that it must report, one per line and in this order. */
+const CASES: readonly (readonly [line: string, ...errors: ExpectedError[]])[] = [
+  ['bech', ['zktune', "'bech'", 'Did you mean bench?', 'zktune --help']],
+  ['help bnech', ['zktune help', '"bnech"', 'Did you mean "bench"?', 'zktune --help']],
+  ['bench --durtion 3s', ['zktune bench', "'--durtion'", 'Did you mean --duration?', 'zktune bench --help']],
+  ['bench --sessions', ['zktune bench', '--sessions <count>', 'missing', 'zktune bench --help']],
+  ['bench small-cluster', ['zktune bench', 'too many arguments', 'bench --profile small-cluster']],
+  [
+    'bench --find-rate write.p99<1 --sweep clients=1,2 --rate 5',
+    ['--find-rate', '"write.p99<1"', 'unit', '1ms'],
+    ['--sweep', '--find-rate', '--rate'],
+    ['--sweep', '"clients=1,2"', 'sessions=1,2', 'in-flight='],
+  ],
+  [
+    'bench --profile smal-cluster --duration 3 --size 1k',
+    ['--profile', '"smal-cluster"', 'zktune profiles', '"small-cluster"'],
+    ['--duration', '"3"', '3s', '3ms'],
+    ['--size', '"1k"', '1KiB', '1KB'],
+  ],
+  ['bench --profile ./none.ini', ['./none.ini', 'not found']],
+  ['bench --config none.cfg', ['none.cfg', 'not found']],
+  [
+    'bench --threshold set.p98<20ms --threshold x',
+    ['--threshold set.p98<20ms', ...METRICS],
+    ['--threshold', '"x"', 'set.p99<20ms', 'errors==0'],
+  ],
+  ['compare durable', ['zktune compare', "'other'", 'zktune compare durable batched-sync', 'compare --help']],
+  [
+    'compare durable read-heavy durabel none.cfg',
+    ['read-heavy', 'workload', '--workload read-heavy'],
+    ['zktune compare durabel', '"durabel"', '"durable"'],
+    ['none.cfg', 'not found'],
+  ],
+  ['compare durable volatile', ['zktune compare', 'durable is synced', 'volatile is unsynced', '--across-durability']],
+  ['compare durable batched-sync --engine remote', ['--engine remote', '"remote"', 'zktune bench', 'zktune inspect']],
+  [
+    'compare durable batched-sync --max-time 5m --min-effect 5 --fail-on slower',
+    ['--fail-on', '"slower"', 'worse', 'inconclusive'],
+    ['--max-time', '--until-conclusive'],
+    ['--min-effect', '"5"', '0.1%', '100%', '5%'],
+  ],
+  [
+    'compare durable batched-sync --until-conclusive --pairs 3 --metric set.p98 --metric errors',
+    ['--metric', ...METRICS],
+    ['--metric', 'errors', 'ratio'],
+    ['--pairs', '--until-conclusive'],
+  ],
+  ['compare durable batched-sync --closed --metric all.p99', ['--metric', 'all.p99', '--closed']],
+  ['compare standalone small-cluster --failover', ['--failover', 'standalone', 'voters']],
+  ['disk', ['zktune disk', "'folder'", 'zktune disk .', 'zktune disk --help']],
+  [
+    'disk ./none package.json',
+    ['zktune disk ./none', 'not found', 'mkdir -p ./none'],
+    ['zktune disk package.json', 'not a folder'],
+  ],
+  [
+    'clean ./none package.json',
+    ['zktune clean ./none', 'not found', 'mkdir -p ./none'],
+    ['zktune clean package.json', 'not a folder'],
+  ],
+  ['up --port 99999 --data x --log-dir y', ['--port', '99999', '65535'], ['--data', '--log-dir']],
+  ['up --profile read-heavy', ['--profile', '"read-heavy"', 'workload', 'zktune bench --workload read-heavy']],
+  ['profiles durabel', ['zktune profiles', '"durabel"', '"durable"']],
+  ['server', ['zktune server', "'zoo.cfg'", 'zktune server conf/zoo.cfg', 'zktune server --help']],
+  ['inspect zk1:2181', ['zktune inspect', 'too many arguments', 'zktune inspect --connect zk1:2181']],
+  ['inspect', ['zktune inspect', '--connect host:port,host:port']],
+  ['explain', ['zktune explain', "'key|file'", 'zktune explain snapCount']],
+  ['report ./no-such-run', ['./no-such-run', 'zktune history']],
+  ['report package.json', ['package.json', 'zktune bench', '--json']],
+  ['report a --csv --markdown', ['zktune report', '--csv', '--markdown']],
+  [
+    'knobs --knobs flushdelay,forceSync --pin nix=3 --pin forceSync=no',
+    ['--knobs flushdelay', 'flushDelay', 'zktune knobs'],
+    ['--knobs forceSync', '--allow-unsafe forceSync'],
+    ['--pin nix=3', '"nix"', 'zktune knobs'],
+    ['--pin forceSync=no', '--allow-unsafe forceSync'],
+  ],
+  ['knobs --engine remote', ['--engine remote', '"remote"', 'builtin', 'apache']],
+  [
+    'recommend --objective p98 --slo x --budget 60 --tolerate 2',
+    ["--objective 'p98'", '"all.p98"', 'p99'],
+    ['--threshold', '"x"', 'set.p99<20ms'],
+    ['--budget', '"60"', '60 trials', '20m'],
+  ],
+  ['recommend --objective errors --budget 3,trials', ["--objective 'errors'", "--slo 'errors==0'"], ['--budget', '3']],
+  ['recommend --engine remote', ['--engine remote', '--connect host:port,host:port']],
+  [
+    'recommend --engine remote --connect x:1 --budget 20m --workload mixed',
+    ['--budget', 'search', '--engine apache or builtin'],
+    ['--workload', 'measurement', '--allow-remote-writes'],
+  ],
+  ['recommend --output src', ['--output src', 'not empty']],
+  ['recommend --resume src', ['--resume src', 'no saved search', '--output']],
+  ['recommend --resume src --budget 20m', ['--resume', 'src', '--output']],
+]
+
+test.each(CASES.map(([line, ...errors]) => ({ line, errors })))(
+  'zktune $line: exits with 2 and reports place, problem and fix of each error',
+  async ({ line, errors }) => {
+    // A comma between a number and a word stands for a blank within one argument.
+    const words = line.split(' ').map((word) => word.replace(/^(\d+),([a-z]+)$/, '$1 $2'))
+    const { code, stdout, stderr } = await zktune(...words)
+    expect([code, stdout]).toEqual([2, ''])
+    const lines = stderr.trimEnd().split('\n')
+    expect(lines).toHaveLength(errors.length)
+    for (const [index, [where, ...facts]] of errors.entries()) {
+      const text = lines[index] ?? ''
+      expect(text.startsWith(`${where}: `) || text.startsWith(`${where} `), text).toBe(true)
+      expect(text).toMatch(/\. (Fix: |Did you mean |See |Example: )/)
+      for (const fact of facts) expect(text).toContain(fact)
+    }
+  },
+)
+
+test('zktune explain with an empty key exits with 2 and names the list of settings', async () => {
+  const { code, stderr } = await zktune('explain', '')
+  expect(code).toBe(2)
+  expect(stderr).toMatch(/^zktune explain: .*settings\.md/)
+})

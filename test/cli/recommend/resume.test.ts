@@ -1,0 +1,52 @@
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { afterEach, beforeEach, expect, test } from 'vitest'
+import { zktune } from '../zktune.ts'
+
+/** A search that zktune 0.1.0 began, with its starting file; FOLDER stands for the working directory. */
+const JOURNAL = fileURLToPath(new URL('journals/0.1.0.ndjson', import.meta.url))
+const START = fileURLToPath(new URL('journals/0.1.0.cfg', import.meta.url))
+
+let folder: string
+beforeEach(() => {
+  folder = mkdtempSync(join(tmpdir(), 'resume-test-'))
+  cpSync(START, join(folder, 'zoo.cfg'))
+  mkdirSync(join(folder, 'adv'))
+  writeFileSync(join(folder, 'adv', 'journal.ndjson'), readFileSync(JOURNAL, 'utf8').replaceAll('FOLDER', folder))
+})
+afterEach(() => {
+  rmSync(folder, { recursive: true })
+})
+
+test('a search of zktune 0.1.0 is resumed with its ensemble, log folder, fixes, warm-up and search space', async () => {
+  const { code, stdout, stderr } = await zktune('recommend', '--resume', join(folder, 'adv'), '--print-config')
+  expect([code, stderr]).toEqual([0, ''])
+  expect(stdout).toMatch(/\nvoters +3 +profile small-cluster\n/)
+  expect(stdout).toMatch(/\nlog +same folder as the data /)
+  expect(stdout).toMatch(/\nwarm-up +0\.5 s /)
+  expect(stdout).toMatch(/\nmaxBatchSize +0x /)
+  const { configuration } = JSON.parse(readFileSync(JOURNAL, 'utf8').split('\n')[1] ?? '') as { configuration: object }
+  const searched = stdout.split('\nSearched: ')[1]?.split('\n\n')[1]?.split('\n').slice(2) ?? []
+  expect(searched.map((line) => line.split(' ')[0])).toEqual(Object.keys(configuration))
+})
+
+test('a new search of the same file has one server and a separate log folder', async () => {
+  const { stdout } = await zktune('recommend', '--config', join(folder, 'zoo.cfg'), '--print-config')
+  expect(stdout).toMatch(/\nvoters +1 /)
+  expect(stdout).toMatch(/\nlog +own folder/)
+})
+
+test('a search on Apache ZooKeeper is resumed without the JVM options and the longer warm-up of new searches', async () => {
+  const journal = join(folder, 'adv', 'journal.ndjson')
+  writeFileSync(journal, readFileSync(journal, 'utf8').replace('"flags":{', '"flags":{"engine":"apache",'))
+  const resumed = await zktune('recommend', '--resume', join(folder, 'adv'), '--print-config')
+  expect(resumed.stdout).toMatch(/\nengine +apache /)
+  expect(resumed.stdout).toMatch(/\nwarm-up +0\.5 s /)
+  expect(resumed.stdout.split('\nNot searched')[0]).not.toContain('jvm.')
+  const flags = ['--config', join(folder, 'zoo.cfg'), '--engine', 'apache', '--print-config']
+  const { stdout } = await zktune('recommend', ...flags)
+  expect(stdout).toMatch(/\nwarm-up +until the servers are steady, 2\.0 to 60\.0 s +recommend\n/)
+  expect(stdout.split('\nNot searched')[0]).toMatch(/\njvm\.collector +\w+ +\w+, Parallel\n/)
+})

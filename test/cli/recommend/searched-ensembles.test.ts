@@ -1,0 +1,44 @@
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterEach, beforeEach, expect, test } from 'vitest'
+
+import { zktune } from '../zktune.ts'
+
+let folder: string
+
+beforeEach(() => {
+  folder = mkdtempSync(join(tmpdir(), 'search-test-'))
+})
+
+afterEach(() => {
+  rmSync(folder, { recursive: true })
+})
+
+test('knobs lists ensemble sizes and security profiles of --search', async () => {
+  const { stdout, code } = await zktune('knobs', '--search', 'size=3,5', '--search', 'security=open,tls-client')
+  expect(code).toBe(0)
+  expect(stdout).toMatch(/^size +3 +5$/m)
+  expect(stdout).toMatch(/^security +open +tls-client$/m)
+})
+
+test('recommend leaves out sizes that cannot tolerate the required failures', async () => {
+  const words = ['recommend', '--search', 'size=1,3,5', '--tolerate', '1', '--log-dir', folder, '--log-dir', tmpdir()]
+  const { stdout, code } = await zktune(...words, '--print-config')
+  expect(code).toBe(0)
+  expect(stdout).toMatch(/^size +3 +5$/m)
+  expect(stdout).toMatch(/^dataLogDir +\S+ +\S+$/m)
+})
+
+test.each([
+  [['--search', 'size=1,3', '--tolerate', '1'], 'only the starting size 3 is left'],
+  [['--search', 'snapCount=1,2'], 'For settings, use --knobs'],
+  [['--search', 'security=open,small-cluster'], 'is not a security profile'],
+  [['--search', 'security=nope'], '--search security=nope: there is no profile "nope"'],
+  [['--log-dir', '/tmp', '--log-dir', '/no/such/folder'], '/no/such/folder'],
+  [['--tree', '5 GB'], '--tree'],
+])('recommend %j is an error', async (words, what) => {
+  const { stderr, code } = await zktune('recommend', ...words, '--print-config')
+  expect(code).toBe(2)
+  expect(stderr).toContain(what)
+})

@@ -1,0 +1,37 @@
+import { expect, test } from 'vitest'
+import { Progress } from '../../../src/cli/shell/progress.ts'
+import { TuningProgress } from '../../../src/cli/recommend/tuning-progress.ts'
+import type { Budget } from '../../../src/tools/recommend/tuning.ts'
+
+/** The lines of a search with 13 trials. */
+function linesOf(budget: Budget, trials = 20): readonly string[] {
+  const lines: string[] = []
+  const terminal = { isInteractive: false, hasColour: false, hasUnicode: false, columns: 80 }
+  const progress = new Progress({ terminal, write: (text) => lines.push(text), nowMs: () => 0 })
+  const told = new TuningProgress(progress, 'all.opsPerSecond', budget)
+  for (let number = 1; number <= 13; number++) {
+    const outcome = { kind: 'measured', metrics: { 'all.opsPerSecond': 900 }, steady: true } as const
+    const purpose = number <= 2 ? 'given' : 'search'
+    const request = { purpose, configuration: new Map<string, string>(), fraction: 1 } as const
+    told.onRecord({ ...request, number, outcome, startedAt: '', tookMs: 1_000 }, false)
+    if (number === 1) told.onStage({ kind: 'search', trials, reserved: trials / 2 })
+  }
+  return lines
+}
+
+test('announces how the budget is used, and counts trials up to it', () => {
+  const lines = linesOf({ kind: 'trials', count: 20 })
+  expect(lines[0]).toBe('trial 1 of at most 20 (baseline): 900 ops/s\n')
+  expect(lines[1]).toBe(
+    'The budget allows at most 20 trials, about 20 s including warm-up: 10 to search, 10 to confirm the result.\n',
+  )
+  expect(lines[2]).toBe('trial 2 of at most 20 (known candidate): 900 ops/s\n')
+  expect(lines.at(-1)).toBe('trial 13 of at most 20 (search): 900 ops/s\n')
+  expect(linesOf({ kind: 'time', ms: 60_000 }).at(-1)).toBe('trial 13 (search): 900 ops/s\n')
+})
+
+test('says how long a search takes that can confirm more than very large gains', () => {
+  const advice = 'With so few trials, only a very large gain can be confirmed. Fix: --budget 1m or more.\n'
+  expect(linesOf({ kind: 'time', ms: 12_000 }, 10)).toContain(advice)
+  expect(linesOf({ kind: 'time', ms: 60_000 }, 20)).not.toContain(advice)
+})

@@ -1,0 +1,45 @@
+import { EventEmitter } from 'node:events'
+
+import { expect, test } from 'vitest'
+
+import { Interrupt } from '../../../src/cli/shell/interrupt.ts'
+import { ZktuneError } from '../../../src/base/kernel/errors.ts'
+
+function interruptWithLog(): { interrupt: Interrupt; log: string[] } {
+  const log: string[] = []
+  const interrupt = new Interrupt({
+    onFirst: (cause) => log.push(`first ${cause}`),
+    onSecond: () => log.push('second'),
+  })
+  return { interrupt, log }
+}
+
+test.each(['SIGINT', 'SIGTERM', 'SIGHUP'])('%s aborts the signal', (name) => {
+  const { interrupt, log } = interruptWithLog()
+  const source = new EventEmitter()
+  interrupt.listenTo(source)
+  source.emit(name)
+  expect(interrupt.signal.aborted).toBe(true)
+  expect(log).toEqual([`first ${name}`])
+  const reason: unknown = interrupt.signal.reason
+  expect(reason instanceof ZktuneError && reason.code).toBe('Interrupted')
+})
+
+test('Ctrl-C exits immediately if the program is already stopping', () => {
+  const { interrupt, log } = interruptWithLog()
+  const source = new EventEmitter()
+  interrupt.listenTo(source)
+  interrupt.end('npm has ended')
+  source.emit('SIGINT')
+  expect(log).toEqual(['first npm has ended', 'second'])
+})
+
+test('SIGHUP and internal reasons never cause an immediate exit', () => {
+  const { interrupt, log } = interruptWithLog()
+  const source = new EventEmitter()
+  interrupt.listenTo(source)
+  source.emit('SIGINT')
+  source.emit('SIGHUP')
+  interrupt.end('the output pipe is closed')
+  expect(log).toEqual(['first SIGINT'])
+})

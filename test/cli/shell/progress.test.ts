@@ -1,0 +1,93 @@
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
+
+import { Progress } from '../../../src/cli/shell/progress.ts'
+import type { Terminal } from '../../../src/cli/shell/terminal.ts'
+
+const TERMINAL: Terminal = { isInteractive: true, hasColour: true, hasUnicode: true, columns: 60 }
+const LOG_FILE: Terminal = { ...TERMINAL, isInteractive: false, hasColour: false }
+
+function progressOn(terminal: Terminal): { progress: Progress; written: string[] } {
+  const written: string[] = []
+  const progress = new Progress({ terminal, write: (text) => written.push(text), nowMs: () => Date.now() })
+  return { progress, written }
+}
+
+beforeEach(() => vi.useFakeTimers({ now: 0 }))
+afterEach(() => vi.useRealTimers())
+
+describe('progress on a terminal', () => {
+  test('appears at once and is redrawn at most five times per second', () => {
+    const { progress, written } = progressOn(TERMINAL)
+    progress.show({ phase: 'measuring', totalMs: 10_000, opsPerSecond: null })
+    expect(written.join('')).toContain('measuring (0.0 of 10.0 s)')
+    for (let ms = 0; ms < 1000; ms += 20) {
+      vi.advanceTimersByTime(20)
+      progress.show({ phase: 'measuring', totalMs: 10_000, opsPerSecond: 12_345 })
+    }
+    expect(written.length).toBeLessThanOrEqual(1 + 5)
+    expect(written.at(-1)).toBe('\r\x1b[K1.0 s  measuring (1.0 of 10.0 s)  12,345 ops/s  ██')
+    progress.end()
+  })
+
+  test('shows the throughput of the last ten seconds as bars', () => {
+    const { progress, written } = progressOn({ ...TERMINAL, columns: 120 })
+    for (let half = 0; half < 60; half++) {
+      progress.show({ phase: 'measuring', totalMs: null, opsPerSecond: half < 50 ? 10 : 20 })
+      vi.advanceTimersByTime(500)
+    }
+    expect(written.at(-1)).toMatch(/20 ops\/s {2}(?=[▅█]{20}$)▅+█+$/)
+    progress.end()
+  })
+
+  test('shows the time left and the current 99th percentile', () => {
+    const { progress, written } = progressOn({ ...TERMINAL, hasUnicode: false, columns: 100 })
+    progress.expect(23_500)
+    progress.show({ phase: 'capacity', totalMs: 8_000, opsPerSecond: 12_345, p99Us: 15_300 })
+    vi.advanceTimersByTime(3_500)
+    expect(written.at(-1)).toBe('\r\x1b[K3.4 s, 20 s left  capacity (3.4 of 8.0 s)  12,345 ops/s  p99 15.3 ms')
+    progress.end()
+  })
+
+  test('has no bars on a terminal without Unicode', () => {
+    const { progress, written } = progressOn({ ...TERMINAL, hasUnicode: false })
+    progress.show({ phase: 'measuring', totalMs: null, opsPerSecond: 10 })
+    expect(written.at(-1)).toBe('\r\x1b[K0.0 s  measuring  10 ops/s')
+    progress.end()
+  })
+
+  test('is never wider than the terminal, because a wrapped line cannot be erased', () => {
+    const { progress, written } = progressOn({ ...TERMINAL, columns: 20 })
+    progress.show({ phase: 'a phase with a very long name', totalMs: null, opsPerSecond: null })
+    expect(written[0]?.replace('\r\x1b[K', '').length).toBe(19)
+    progress.end()
+  })
+
+  test('erases its line when it ends, and stops drawing', () => {
+    const { progress, written } = progressOn(TERMINAL)
+    progress.show({ phase: 'starting', totalMs: null, opsPerSecond: null })
+    progress.end()
+    expect(written.at(-1)).toBe('\r\x1b[K')
+    const count = written.length
+    vi.advanceTimersByTime(2_000)
+    expect(written).toHaveLength(count)
+  })
+
+  test('prints notes above the progress line', () => {
+    const { progress, written } = progressOn(TERMINAL)
+    progress.show({ phase: 'serving', totalMs: null, opsPerSecond: null })
+    progress.note('server 2 has ended')
+    expect(written.slice(1)).toEqual(['\r\x1b[Kserver 2 has ended\n', '\r\x1b[K0.0 s  serving'])
+    progress.end()
+  })
+})
+
+test('in a file or pipe, progress is one plain line per phase', () => {
+  const { progress, written } = progressOn(LOG_FILE)
+  progress.expect(23_500)
+  progress.show({ phase: 'starting 3 servers', totalMs: null, opsPerSecond: null })
+  progress.show({ phase: 'measuring', totalMs: 10_000, opsPerSecond: null })
+  vi.advanceTimersByTime(5_000)
+  progress.show({ phase: 'measuring', totalMs: 10_000, opsPerSecond: 5_000 })
+  progress.end()
+  expect(written).toEqual(['This takes about 24 s.\n', 'starting 3 servers\n', 'measuring (10.0 s)\n'])
+})

@@ -1,0 +1,121 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+
+import { expect, test } from 'vitest'
+import { readServerFiles } from '../../../src/engine/process/server-files.ts'
+import { startServer } from '../../../src/engine/process/start-server.ts'
+import { lint } from '../../../src/config/lint/lint.ts'
+import { RULE_TEXTS } from '../../../src/config/lint/rule-texts.ts'
+import { readServerConfig } from '../../../src/config/zoocfg/server-config.ts'
+import { readCorpus } from './corpus.ts'
+import { REFUSALS } from './refusals.ts'
+import { followed } from './advice.ts'
+import type { Advised } from './advice.ts'
+import { CLEAN_ENSEMBLE, CLEAN_STANDALONE, ENSEMBLE_CASES, STANDALONE_CASES, withLines } from './cases.ts'
+
+/** For `{port}` and the like in the refusals. */
+const PLACES: Readonly<Record<string, string>> = {
+  ...{ folder: '/srv', data: '/srv/data', log: '/srv/log' },
+  ...{ port: '2181', securePort: '2281', quorumPort: '2888', electionPort: '3888', adminPort: '8081' },
+}
+const WRONG = [
+  ...STANDALONE_CASES.map(([lines]) => withLines(CLEAN_STANDALONE, lines).join('\n')),
+  ...ENSEMBLE_CASES.map(([lines]) => withLines(CLEAN_ENSEMBLE, lines).join('\n')),
+  ...REFUSALS.flatMap(({ zooCfg, isOfTheMoment }) =>
+    zooCfg === null || isOfTheMoment === true
+      ? []
+      : [zooCfg.join('\n').replaceAll(/\{(\w+)\}/g, (_, name: string) => PLACES[name] ?? name)],
+  ),
+  ...readCorpus().flatMap(({ servers }) => (servers.length === 1 ? servers.map(({ text }) => text) : [])),
+]
+
+interface Problem extends Advised {
+  readonly name: string
+  readonly isError: boolean
+}
+
+/** What lint and the built-in engine say about a file. */
+function problemsIn(text: string): readonly Problem[] {
+  const findings = lint([{ file: 'zoo.cfg', text, myid: { file: 'myid', text: '1' } }])
+  const { faults } = readServerConfig({ file: 'zoo.cfg', text, myid: '1', dynamic: null })
+  return [
+    ...findings.map((finding) => ({ ...finding, name: finding.rule, isError: finding.severity === 'error' })),
+    ...faults.map(({ where, what, mend }) => {
+      const [, line = '1'] = /^zoo\.cfg:(\d+)/.exec(where) ?? []
+      return { name: what, mend, key: /^[\w.]+/.exec(what)?.[0] ?? null, line: Number(line), isError: true }
+    }),
+  ]
+}
+
+/** What is still or newly wrong after following an advice. */
+function leftAfter(before: readonly Problem[], problem: Problem, changed: string): readonly string[] {
+  const after = problemsIn(changed)
+  const countIn = (problems: readonly Problem[]): number =>
+    problems.filter(({ name, key }) => name === problem.name && key === problem.key).length
+  const isThere = countIn(after) >= countIn(before)
+  const added = after.filter(({ name, isError }) => isError && !before.some((each) => each.name === name))
+  return [...(isThere ? [problem.name] : []), ...added.map(({ name }) => name)]
+}
+
+test('advice that names a line removes the finding and causes no error', () => {
+  const failed = new Set<string>()
+  const followedRules = new Set<string>()
+  const seen = new Set<string>()
+  for (const text of WRONG) {
+    const before = problemsIn(text)
+    for (const problem of before) {
+      const advice = `${problem.name} ${problem.key} ${problem.mend}`
+      if (seen.has(advice)) continue
+      seen.add(advice)
+      for (const changed of followed(text, problem)) {
+        followedRules.add(problem.name)
+        const left = leftAfter(before, problem, changed)
+        // A file whose every server has a wrong role still needs a voter.
+        const isRole = problem.mend.startsWith('Write participant or observer')
+        if (left.length > 0 && !isRole)
+          failed.add(`${problem.name} (${problem.key}): ${problem.mend} Then: ${left.join('; ')}`)
+      }
+    }
+  }
+  expect([...failed]).toEqual([])
+  // Advice with a line to write must not go unnoticed because of its wording.
+  const unfollowed = RULE_TEXTS.filter(
+    ({ id, mend }) => /^(Set|Write|Add) [\w.]+=/.test(mend) && !followedRules.has(id),
+  )
+  // The first applies to a later release, the second needs the data tree.
+  expect(unfollowed.map(({ id }) => id)).toEqual(['prometheus-port-required-310', 'quota-not-enforced'])
+})
+
+test('the built-in engine starts with a file that follows the advice of its errors', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'advice-'))
+  try {
+    const file = join(folder, 'zoo.cfg')
+    const lines = [
+      'tickTime=2s',
+      'initLimit=ten',
+      'syncLimit=5x',
+      'minSessionTimeout=',
+      'syncEnabled=maybe',
+      'cnxTimeout=0',
+    ]
+    let text = `${lines.join('\n')}\nmaxClientCnxns=many\ndataDir=${folder}\nclientPort=x\nadmin.enableServer=false\n`
+    for (let step = 0; step < 20; step++) {
+      const [fault] = problemsIn(text).filter(({ name }) => name.includes(' '))
+      if (fault === undefined) break
+      text = followed(text, fault)[0] ?? ''
+    }
+    writeFileSync(file, text.replace('clientPort=2181', 'clientPort=0'))
+    const { settings } = readServerFiles(file)
+    const server = await new Promise<{ readonly stop: () => Promise<void> }>((resolve, reject) => {
+      const started = startServer(settings, {
+        onServing: () => setImmediate(() => resolve(started)),
+        onFatal: reject,
+        onNote: () => undefined,
+      })
+    })
+    await server.stop()
+  } finally {
+    rmSync(folder, { recursive: true, force: true })
+  }
+})

@@ -1,0 +1,21 @@
+import type { LocalEnsemble } from '../../../src/harness/ensemble/local-ensemble.ts'
+
+/** What a program needs for its run. */
+export interface ProgramRun {
+  readonly ensemble: LocalEnsemble
+  /** Connect string for the program: the servers, or a proxy in front of them. */
+  readonly connect: string
+  /** Called at the start of each step, with what happens in it. */
+  readonly onStep: (step: string) => Promise<void> | void
+}
+
+const START_LIMIT_MS = 60_000
+
+/** Kills the leader of the ensemble, calls `work` while the server is missing, and starts it again. */
+export async function withoutLeader({ ensemble }: ProgramRun, work: () => Promise<unknown>): Promise<void> {
+  const leader = (await ensemble.servers()).find(({ role }) => role === 'leader')
+  if (leader === undefined) throw new Error('the ensemble has no leader')
+  await ensemble.control.kill(leader.id)
+  await work()
+  await ensemble.control.start(leader.id, { timeoutMs: START_LIMIT_MS })
+}

@@ -1,0 +1,60 @@
+import { plainShape } from '../../../src/config/profile/workload-shape.ts'
+import type { Workload } from '../../../src/config/profile/plan.ts'
+import { expect, test } from 'vitest'
+import { checkSessionRoom } from '../../../src/harness/measure/session-room.ts'
+
+function check(sessions: number, voters: number, maxClientCnxns: string | null): void {
+  const setting = { key: 'maxClientCnxns', value: maxClientCnxns ?? '', origin: 'test' }
+  checkSessionRoom({
+    remote: null,
+    settings: maxClientCnxns === null ? [] : [setting],
+    voters,
+    observers: 0,
+    workload: {
+      name: 'test',
+      mix: { get: 1 },
+      sessions,
+      inFlight: 1,
+      valueSizeBytes: 1,
+      keyCount: 1,
+      shape: plainShape(1),
+    },
+  })
+}
+
+test('each server accepts 60 sessions from this machine by default', () => {
+  check(180, 3, null)
+  expect(() => check(181, 3, null)).toThrow(/181 sessions, and 3 servers accept 180 .*maxClientCnxns=60/)
+  check(10_000, 1, '0')
+  check(100, 1, '100')
+  expect(() => check(101, 1, '100')).toThrow(expect.objectContaining({ code: 'UsageConflict' }))
+})
+
+test('observers accept sessions, a leader with leaderServes=no does not', () => {
+  const workload = {
+    name: 'test',
+    mix: { get: 1 },
+    sessions: 300,
+    inFlight: 1,
+    valueSizeBytes: 1,
+    keyCount: 1,
+    shape: plainShape(1),
+  }
+  const leaderServes = { key: 'leaderServes', value: 'no', origin: 'test' }
+  checkSessionRoom({ remote: null, settings: [], voters: 3, observers: 2, workload })
+  const check = (): void =>
+    checkSessionRoom({ remote: null, settings: [leaderServes], voters: 3, observers: 2, workload })
+  expect(check).toThrow(/300 sessions, and 4 servers/)
+})
+
+test('short sessions of the workload count too', () => {
+  const room = (mix: Workload['mix']): void => {
+    const shape = { ...plainShape(1), parties: 3, stormSize: 25 }
+    const workload = { name: 'test', mix, sessions: 2, inFlight: 2, valueSizeBytes: 1, keyCount: 1, shape }
+    const setting = { key: 'maxClientCnxns', value: '1', origin: 'test' }
+    checkSessionRoom({ remote: null, settings: [setting], voters: 1, observers: 0, workload })
+  }
+  expect(() => room({ connect: 1 })).toThrow(/needs 6 sessions/)
+  expect(() => room({ election: 1 })).toThrow(/needs 14 sessions/)
+  expect(() => room({ storm: 1, get: 9 })).toThrow(/needs 102 sessions/)
+})

@@ -1,0 +1,68 @@
+import { execFileSync } from 'node:child_process'
+import { readFileSync } from 'node:fs'
+import { basename, dirname, join } from 'node:path'
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import type { BenchResult } from '../../../../src/harness/measure/bench-result.ts'
+import { leftIn, processesIn, Run } from '../../command-line.ts'
+import { until } from '../../processes.ts'
+import { TestNetwork } from './test-network.ts'
+
+const SHORT = ['--closed', '--duration', '1s', '--warmup', '0', '--no-results', '--json']
+const FAR_MS = 5
+const RELEASE = readFileSync('test/releases/versions.txt', 'utf8').trim().split('\n').at(-1) ?? ''
+
+describe.runIf(TestNetwork.isPossible() && TestNetwork.hasSsh())('zktune bench over SSH', () => {
+  let network: TestNetwork
+  let runs: ReadonlyMap<string, string>
+
+  beforeAll(async () => {
+    // The first host is 5 ms away from the others.
+    network = new TestNetwork(['far', 'zk1', 'zk2', 'load1', 'load2'], FAR_MS)
+    const commands = network.hosts.map(async (host) => [host.name, await network.runBySsh(host)] as const)
+    runs = new Map(await Promise.all(commands))
+  })
+  afterAll(async () => await network[Symbol.asyncDispose]())
+
+  async function bench(servers: string, load: string, ...words: string[]): Promise<BenchResult> {
+    const run = new Run(
+      ['bench', '--hosts', network.hostsFile(runs, { servers, load }), ...words, ...SHORT],
+      network.folder,
+    )
+    expect([await run.ended, run.stderr]).toEqual([0, expect.any(String)])
+    await until(() => network.hosts.every(({ folder }) => processesIn(folder).length === 0))
+    expect(network.hosts.map(({ folder }) => leftIn(folder))).toEqual(network.hosts.map(() => []))
+    return JSON.parse(run.stdout) as BenchResult
+  }
+
+  /** A release that no host has installed. */
+  function archive(): string {
+    const home = execFileSync('test/releases/install', [RELEASE], { encoding: 'utf8' }).trim()
+    const file = join(network.folder, `apache-zookeeper-${RELEASE}-bin.tar.gz`)
+    execFileSync('tar', ['-czhf', file, '-C', dirname(home), basename(home)])
+    return file
+  }
+
+  test.each([
+    ['built-in servers', [], []],
+    ['Apache servers from an archive', ['--engine', 'apache', '--zookeeper-home'], [RELEASE]],
+  ])('measures three %s with load from two hosts', async (_, engine, versions) => {
+    const flags = [...engine, ...(versions.length === 0 ? [] : [archive()]), '--profile', 'mtls-everything']
+    const result = await bench('zk1, zk2, far', 'load1, load2', ...flags)
+    const [boot] = result.boots
+    expect(boot?.software.slice(0, 1).map(({ version }) => version)).toEqual(versions)
+    expect(boot?.servers.map(({ host }) => host)).toEqual(['zk1', 'zk2', 'far'])
+    expect(boot?.phases[0]?.generators).toHaveLength(2)
+    expect(result.phases[0]?.operations).toBeGreaterThan(0)
+    expect(result.phases[0]?.errors).toEqual({})
+  })
+
+  // On a busy machine, a round trip can take a millisecond longer.
+  test('shows the delay of a link in the round trips and in the latency of writes', { retry: 3 }, async () => {
+    const one = ['--profile', 'standalone', '--workload', 'write-heavy', '--sessions', '1', '--in-flight', '1']
+    const [near, far] = [await bench('zk1', 'load1', ...one), await bench('far', 'load1', ...one)]
+    const tripMs = (result: BenchResult, server: string): number => result.hosts?.[1]?.roundTripsMs[server] ?? 0
+    const writeMs = ({ phases }: BenchResult): number => (phases[0]?.byOperation.set?.latencyUs.min ?? 0) / 1_000
+    const addedMs = [tripMs(far, 'far') - tripMs(near, 'zk1'), writeMs(far) - writeMs(near)]
+    for (const ms of addedMs) expect(Math.abs(ms - 2 * FAR_MS)).toBeLessThan(0.1 * 2 * FAR_MS)
+  })
+})

@@ -1,0 +1,119 @@
+import { readFileSync, rmSync, mkdtempSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { pageAssets } from '../../../src/cli/shell/page-assets.ts'
+import type { BenchResult } from '../../../src/harness/measure/bench-result.ts'
+import { benchPage } from '../../../src/report/bench/bench-page.ts'
+import { grouped, milliseconds } from '../../../src/base/text/numbers.ts'
+import { Run } from '../command-line.ts'
+import { hasChromium, openBrowser, type Browser } from './browser.ts'
+import { drawnCharts, overflowOf, pointTexts, WIDTHS, withPage } from './opened-page.ts'
+
+const CHARTS = ['load', 'percentiles', 'time', 'cpu', 'memory', 'syncs']
+
+describe.skipIf(!hasChromium)('the page of a benchmark in Chromium', () => {
+  let browser: Browser
+  let folder: string
+  let html: string
+  let result: BenchResult
+
+  beforeAll(async () => {
+    folder = mkdtempSync(join(tmpdir(), 'zktune-html-'))
+    browser = await openBrowser()
+    const file = join(folder, 'report.html')
+    const flags = ['--duration', '4s', '--warmup', '200ms', '--no-results', '--export', file, '--json']
+    const run = new Run(['bench', ...flags], folder)
+    expect(await run.ended).toBe(0)
+    result = JSON.parse(run.stdout) as BenchResult
+    html = readFileSync(file, 'utf8')
+  })
+
+  afterAll(async () => {
+    await browser.close()
+    rmSync(folder, { recursive: true })
+  })
+
+  test.each(WIDTHS)('draws every chart without overflow at %i pixels', async (width) => {
+    await withPage(browser, html, { width }, async (page) => {
+      expect(await drawnCharts(page)).toEqual(CHARTS)
+      expect(await overflowOf(page)).toBe(0)
+    })
+  })
+
+  test('is smaller than 1 MB', () => {
+    expect(html.length).toBeLessThan(1_000_000)
+  })
+
+  test('shows the numbers of the JSON result', async () => {
+    await withPage(browser, html, { width: 1_024, colorScheme: 'dark' }, async (page) => {
+      const [load, percentiles, cpu] = await Promise.all(
+        ['load', 'percentiles', 'cpu'].map((name) => pointTexts(page, name)),
+      )
+      for (const { name, kind, opsPerSecond, latencyUs } of result.phases) {
+        expect(percentiles).toContain(`${name}: p50 ${milliseconds(latencyUs.p50)} ms`)
+        if (kind === 'open')
+          expect(load).toContain(`${name}: ${grouped(opsPerSecond)} ops/s, p50 ${milliseconds(latencyUs.p50)} ms`)
+      }
+      expect(cpu).toHaveLength(result.boots[0]?.servers.length ?? 0)
+    })
+  })
+
+  test('shows the values over time with the arrow keys and on hover', async () => {
+    await withPage(browser, html, { width: 1_024 }, async (page) => {
+      const readout = async (): Promise<string> => await page.evaluate(`document.querySelector('.readout').textContent`)
+      await page.evaluate(`document.querySelector('.time').focus()`)
+      await page.keyboard.press('Home')
+      const [phase] = result.boots[0]?.phases ?? []
+      const [point] = phase?.series.points ?? []
+      const perSecond = ((point?.operations ?? 0) * 1_000) / (phase?.series.intervalMs ?? 1)
+      expect(await readout()).toContain(`capacity · ${grouped(perSecond)} ops/s`)
+      const { x, y } = await page.evaluate<{ x: number; y: number }>(`(() => {
+        const panel = document.querySelector('.u-over')
+        panel.scrollIntoView({ block: 'center' })
+        const { left, top, width, height } = panel.getBoundingClientRect()
+        return { x: left + width - 4, y: top + height / 2 }
+      })()`)
+      await page.mouse.move(x, y)
+      await expect.poll(readout).toContain(`${result.boots[0]?.phases.at(-1)?.name ?? ''} · `)
+    })
+  })
+
+  test('shows the numbers of a point with the arrow keys, and hides them with Escape', async () => {
+    await withPage(browser, html, { width: 360 }, async (page) => {
+      const shown = `document.querySelector('[data-chart="load"] .tip.shown')?.textContent ?? null`
+      await page.evaluate(`document.querySelector('[data-chart="load"]').focus()`)
+      await page.keyboard.press('ArrowRight')
+      expect(await page.evaluate(shown)).toBe((await pointTexts(page, 'load'))[0])
+      await page.keyboard.press('Escape')
+      expect(await page.evaluate(shown)).toBeNull()
+    })
+  })
+
+  test('shows hostile names as text', async () => {
+    const hostile = `"'><img src=x onerror=alert(1)></script><script>alert(2)</script>`
+    const { plan, phases, boots, headline } = result
+    const named: BenchResult = {
+      ...result,
+      headline: headline.map((each) => ({ ...each, phase: `${each.phase}${hostile}` })),
+      phases: phases.map((phase) => ({ ...phase, name: `${phase.name}${hostile}` })),
+      boots: boots.map((boot) => ({
+        ...boot,
+        phases: boot.phases.map((phase) => ({ ...phase, name: `${phase.name}${hostile}` })),
+      })),
+      plan: {
+        ...plan,
+        profiles: { ...plan.profiles, cluster: hostile },
+        workload: { ...plan.workload, name: hostile },
+        settings: [{ key: 'tickTime', value: hostile, origin: `${hostile}.cfg:3` }],
+      },
+    }
+    await withPage(browser, benchPage(named, pageAssets()), { width: 360 }, async (page) => {
+      expect(await page.evaluate(`document.querySelectorAll('img').length`)).toBe(0)
+      expect(await page.evaluate(`document.querySelectorAll('script').length`)).toBe(2)
+      expect(await page.evaluate(`document.body.textContent`)).toContain(hostile)
+      expect(await overflowOf(page)).toBe(0)
+      expect(await drawnCharts(page)).toEqual(CHARTS)
+    })
+  })
+})

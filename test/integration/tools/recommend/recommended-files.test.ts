@@ -1,0 +1,81 @@
+import { execFileSync, spawn, spawnSync } from 'node:child_process'
+import type { ChildProcess } from 'node:child_process'
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { dirname, join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { afterEach, beforeEach, expect, test } from 'vitest'
+import { parseAllDocuments } from 'yaml'
+import { askServer } from '../../../../src/harness/ensemble/four-letter-word.ts'
+import { recommendationFiles } from '../../../../src/report/recommend/recommendation-files.ts'
+import { BETTER, recommendationWith } from '../../../report/recommend/recommendation-example.ts'
+import { freePorts } from '../../../releases/free-ports.ts'
+import { leaderPort, untilServing } from '../../servers-under-test.ts'
+
+const INSTALL = fileURLToPath(new URL('../../../releases/install', import.meta.url))
+const VERSION = '3.9.6'
+
+let folder: string
+let servers: ChildProcess[]
+
+beforeEach(() => {
+  folder = mkdtempSync(join(tmpdir(), 'recommended-files-test-'))
+  servers = []
+})
+
+afterEach(async () => {
+  for (const server of servers) {
+    const ended = new Promise((resolve) => server.once('exit', resolve))
+    if (server.exitCode === null && server.kill('SIGKILL')) await ended
+  }
+  rmSync(folder, { recursive: true, force: true, maxRetries: 5 })
+})
+
+test('Apache ZooKeeper 3.9 starts with the recommended files, without changes', async () => {
+  const home = execFileSync(INSTALL, [VERSION], { encoding: 'utf8' }).trim()
+  const ports = await freePorts(9)
+  const [clients, members] = [ports.slice(0, 3), ports.slice(3)]
+  const lines = clients.map(
+    (port, index) => `server.${index + 1}=127.0.0.1:${members[2 * index]}:${members[2 * index + 1]};127.0.0.1:${port}`,
+  )
+  // Each server has its own working directory.
+  const start = `tickTime=2000\ninitLimit=10\nsyncLimit=5\ndataDir=data\nadmin.enableServer=false\n${lines.join('\n')}\n`
+  const example = recommendationWith(BETTER, start)
+  const host = { ...example.host, memoryBytes: 256 * 2 ** 20 }
+  const files = recommendationFiles({ ...example, host, zookeeperVersion: VERSION }, start)
+  for (const { name, text } of files) {
+    mkdirSync(dirname(join(folder, name)), { recursive: true })
+    writeFileSync(join(folder, name), text)
+  }
+  for (const id of [1, 2, 3]) {
+    const own = join(folder, `server-${id}`)
+    mkdirSync(join(own, 'data'))
+    writeFileSync(join(own, 'data', 'myid'), readFileSync(join(own, 'myid')))
+    const command = `. ../java.env && exec java $SERVER_JVMFLAGS -cp "$0/lib/*" org.apache.zookeeper.server.quorum.QuorumPeerMain ../zoo.cfg`
+    servers.push(spawn('setpriv', ['--pdeathsig', 'KILL', 'bash', '-c', command, home], { cwd: own, stdio: 'ignore' }))
+  }
+  for (const port of clients) await untilServing(port)
+  await leaderPort(clients)
+  expect(await askServer({ host: '127.0.0.1', port: clients[0] ?? 0 }, 'srvr', 5_000)).toContain(`version: ${VERSION}`)
+
+  const probe = (port: number): number | null => {
+    const documents = parseAllDocuments(readFileSync(join(folder, 'kubernetes/statefulset.yaml'), 'utf8'))
+    const command = documents.at(-1)?.getIn(['spec', 'template', 'spec', 'containers', 0, 'readinessProbe', 'exec'])
+    const [program = '', ...words] = (command as { toJSON(): { command: string[] } }).toJSON().command
+    const local = words.map((word) => word.replace('/2181', `/${port}`))
+    return spawnSync(program, local, { timeout: 10_000 }).status
+  }
+  expect(probe(clients[0] ?? 0)).toBe(0)
+  expect(probe(members[0] ?? 0)).not.toBe(0)
+})
+
+const hasPyYaml = spawnSync('/usr/bin/python3', ['-c', 'import yaml']).status === 0
+
+test.runIf(hasPyYaml)('PyYAML, a YAML 1.1 parser, reads the same types from the files for containers', () => {
+  const texts = recommendationFiles(recommendationWith(), null).filter(({ name }) => name.endsWith('.yaml'))
+  const script = 'import json, sys, yaml; print(json.dumps(list(yaml.safe_load_all(sys.stdin))))'
+  for (const { name, text } of texts) {
+    const read = execFileSync('/usr/bin/python3', ['-c', script], { input: text, encoding: 'utf8' })
+    expect(JSON.parse(read), name).toEqual(parseAllDocuments(text).map((document) => document.toJS() as unknown))
+  }
+})

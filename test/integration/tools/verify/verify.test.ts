@@ -1,0 +1,48 @@
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterEach, beforeEach, expect, test } from 'vitest'
+import type { VerifyResult } from '../../../../src/tools/verify/verify-result.ts'
+import { leftIn, processesIn, Run } from '../../command-line.ts'
+
+let folder: string
+beforeEach(() => {
+  folder = mkdtempSync(join(tmpdir(), 'verify-run-'))
+})
+afterEach(() => {
+  rmSync(folder, { recursive: true })
+})
+
+test('three servers keep all promises while they fail, and a lost write in the history is found', async () => {
+  const file = join(folder, 'history.jsonl')
+  const faults = ['--fault', 'pause-leader=1s@1s', '--fault', 'kill-all=0.2s@3s']
+  const words = [
+    'verify',
+    '--profile',
+    'small-cluster',
+    '--duration',
+    '5s',
+    ...faults,
+    '--save-history',
+    file,
+    '--json',
+  ]
+  const run = new Run(words, folder)
+  expect([await run.ended, run.stderr]).toEqual([0, expect.stringContaining('kill-all')])
+  const result = JSON.parse(run.stdout) as VerifyResult
+  expect(result).toMatchObject({ verdict: 'held', servers: 3, historyFile: file, differences: [] })
+  expect(result.faults.map(({ problem, servers }) => [problem, servers.length])).toEqual([
+    [null, 1],
+    [null, 3],
+  ])
+  expect(result.operations.acknowledged).toBeGreaterThan(100)
+  expect(processesIn(folder)).toEqual([])
+  expect(leftIn(folder)).toEqual(['history.jsonl'])
+
+  const lines = readFileSync(file, 'utf8').split('\n')
+  const created = lines.find((line) => line.includes('"line":"create"') && line.includes('"kind":"done"')) ?? '{}'
+  const { path } = JSON.parse(created) as { path: string }
+  writeFileSync(file, lines.filter((line) => !line.startsWith(`{"line":"znode","path":"${path}"`)).join('\n'))
+  const again = new Run(['verify', '--history', file], folder)
+  expect([await again.ended, again.stdout]).toEqual([3, expect.stringContaining(path)])
+})

@@ -1,5 +1,0 @@
-import { testRelease } from '../../releases/release-tests.ts'
-import { RELEASES } from '../../releases/releases.ts'
-import { REFUSALS } from '../../zoocfg/refusals.ts'
-
-for (const version of RELEASES) testRelease(version, REFUSALS)

@@ -1,0 +1,118 @@
+import { describe, expect, test } from 'vitest'
+import { judge, parseThreshold } from '../../../src/harness/measure/threshold.ts'
+import type { BenchResult } from '../../../src/harness/measure/bench-result.ts'
+import { benchBrief, benchSummary, nextText } from '../../../src/report/bench/bench-summary.ts'
+import type { Style } from '../../../src/report/document/style.ts'
+import { bootOf, CAPACITY, OPEN, RESULT, resultWith } from './bench-example.ts'
+
+const STYLE: Style = { hasColour: false, hasUnicode: true, columns: 80 }
+const SAVED_IN = '/runs/2026-11-22T20-00-00-mixed-42'
+
+const OVERLOADED = { clientLimited: 'it used 97 % of a core' }
+const UNSTEADY = { steady: false, unsteadyBecause: 'it varied by 52 %' }
+
+const summaryOf = (result: BenchResult): string => benchSummary(result, SAVED_IN, STYLE)
+
+describe('the summary of a bench', () => {
+  test('begins with the subject, throughput, latency and precision', () => {
+    expect(summaryOf(RESULT)).toMatchInlineSnapshot(`
+      "small-cluster: 3 servers · built-in engine · workload mixed
+
+      Throughput    120,000 ops/s at capacity
+      Latency       p50 0.21 ms, p99 12 ms at 70 % of capacity (86,400 ops/s)
+      Precision     single run, no confidence interval; use --repeat 5
+
+      Details: zktune report /runs/2026-11-22T20-00-00-mixed-42
+      Next: zktune bench --profile small-cluster --repeat 5
+      "
+    `)
+  })
+
+  test('names the configuration file and the version of Apache ZooKeeper', () => {
+    const { plan } = RESULT
+    const software = [{ name: 'Apache ZooKeeper', version: '3.8.0' }]
+    const result = resultWith([CAPACITY], {
+      plan: {
+        ...plan,
+        engine: 'apache',
+        profiles: { ...plan.profiles, cluster: 'conf/zoo.cfg' },
+        origins: { ...plan.origins, voters: 'conf/zoo.cfg' },
+      },
+      boots: [{ ...bootOf([CAPACITY]), software }],
+    })
+    const text = summaryOf(result)
+    expect(text).toMatch(/^conf\/zoo\.cfg: 3 servers · Apache ZooKeeper 3\.8\.0 · /)
+    expect(text).toContain('Next: zktune bench --engine apache --config conf/zoo.cfg --repeat 5\n')
+  })
+
+  test('suggests Apache ZooKeeper for a file, where it is installed', () => {
+    const { plan } = RESULT
+    const ofFile = resultWith([CAPACITY], { plan: { ...plan, origins: { ...plan.origins, voters: 'conf/zoo.cfg' } } })
+    expect(nextText(ofFile, true)).toMatch(/^Next: zktune bench --config \S+ .*--engine apache$/)
+    expect(nextText(ofFile, false)).not.toContain('apache')
+    expect(nextText(resultWith([CAPACITY]), true)).not.toContain('apache')
+  })
+
+  test('shows confidence intervals with the digits that they support', () => {
+    const boots = [120_000, 124_000, 128_000].map((opsPerSecond) => bootOf([{ ...CAPACITY, opsPerSecond }]))
+    const text = summaryOf(resultWith([CAPACITY], { boots }))
+    expect(text).toContain('124,000 ops/s (114,000–134,000) at capacity')
+    expect(text).toContain('95 % confidence intervals from 3 runs')
+  })
+
+  test('has one warning for each cause, which names the phases', () => {
+    const phases = [
+      CAPACITY,
+      { ...OPEN, ...OVERLOADED, name: '50 % of capacity' },
+      { ...OPEN, ...OVERLOADED, ...UNSTEADY },
+    ]
+    const text = summaryOf(resultWith(phases)).replaceAll(/\n +/g, ' ')
+    expect(text.match(/Warning:/g)).toHaveLength(2)
+    expect(text).toContain('the load generator was overloaded at 50 and 70 % of capacity')
+    expect(text).toContain('unstable at 70 % of capacity')
+  })
+
+  test('advises according to the machine and the flags', () => {
+    const adviceWith = (cores: number, durationMs: number): string => {
+      const changes = { environment: { ...RESULT.environment, cores }, plan: { ...RESULT.plan, durationMs } }
+      const phases = [{ ...CAPACITY, ...OVERLOADED, ...UNSTEADY }]
+      return summaryOf(resultWith(phases, changes)).replaceAll(/\n +/g, ' ')
+    }
+    expect(adviceWith(2, 3_000)).toContain('Fix: more CPU cores (2 here, for 3 servers and the load generator)')
+    expect(adviceWith(2, 3_000)).toMatch(/Next: .* --duration 20s\n$/)
+    expect(adviceWith(32, 3_000)).toContain('Fix: --generators 2.')
+    expect(adviceWith(32, 60_000)).toContain('use --duration 180s')
+  })
+
+  test('fits 24 lines of 80 columns with every warning, and counts those that it leaves out', () => {
+    const errors = { CONNECTIONLOSS: 1_204, SESSIONEXPIRED: 3, UNSENT: 12 }
+    const sending = OPEN.sending === null ? null : { ...OPEN.sending, unsent: 12 }
+    const phases = [CAPACITY, OPEN].map((phase) => ({ ...phase, ...OVERLOADED, ...UNSTEADY, errors }))
+    const result = resultWith([...phases, { ...OPEN, sending, name: '90 % of capacity' }], {
+      partial: true,
+      durability: 'unsynced',
+      environment: { ...RESULT.environment, isLogApart: false },
+      notHonoured: [{ key: 'flushDelay', reason: 'not supported' }],
+    })
+    const thresholds = judge([parseThreshold('errors==0'), parseThreshold('all.p99<1us')], result)
+    const lines = summaryOf({ ...result, thresholds })
+      .trimEnd()
+      .split('\n')
+    expect(lines.length).toBeLessThanOrEqual(24)
+    expect(Math.max(...lines.map((line) => line.length))).toBeLessThanOrEqual(80)
+    expect(lines.some((line) => /^\d more warnings: see the details$/.test(line))).toBe(true)
+  })
+})
+
+test('--quiet prints results, warnings and thresholds only', () => {
+  const thresholds = judge([parseThreshold('errors==0'), parseThreshold('all.p99<1us')], RESULT)
+  const lines = benchBrief({ ...resultWith([{ ...CAPACITY, ...UNSTEADY }, OPEN]), thresholds }, STYLE)
+    .trimEnd()
+    .split('\n')
+  const words = lines.filter((line) => !line.startsWith(' ')).map((line) => line.split(' ')[0])
+  expect(words).toEqual(['Throughput', 'Latency', 'Precision', 'Warning:', 'PASS', 'FAIL'])
+})
+
+test('says that nothing was measured', () => {
+  expect(benchBrief(resultWith([]), STYLE)).toMatch(/^No results/)
+})

@@ -1,0 +1,57 @@
+import { expect, test } from 'vitest'
+import { benchRecords } from '../../../src/cli/shell/plain-records.ts'
+import type { FaultResult } from '../../../src/harness/measure/bench-result.ts'
+import { benchMarkdown } from '../../../src/report/bench/bench-export.ts'
+import { benchSummary } from '../../../src/report/bench/bench-summary.ts'
+import { faultLines } from '../../../src/report/bench/faults-text.ts'
+import { timeRuns } from '../../../src/report/bench/charts/time-chart.ts'
+import { bootOf, CAPACITY, RESULT, resultWith } from './bench-example.ts'
+
+const STYLE = { hasColour: false, hasUnicode: false, columns: 100 }
+const KILL: FaultResult = {
+  fault: 'kill-leader@10s',
+  servers: [2],
+  startMs: 12_000,
+  durationMs: 2_000,
+  catchUpMs: 850.4,
+  withoutWritesMs: 1_240.2,
+  withoutReadsMs: 35,
+  errors: { CONNECTIONLOSS: 1_204, SESSIONEXPIRED: 3 },
+  sessionsLost: 1,
+  problem: null,
+}
+const boots = [{ ...bootOf([CAPACITY]), faults: [KILL] }]
+
+test('lists what each fault did', () => {
+  const lines = faultLines({ boots }, true, STYLE).join('\n').split('\n')
+  expect(lines).toEqual([
+    'Faults',
+    'fault            server  no writes  no reads  caught up  errors  expired',
+    expect.stringMatching(/^-+$/),
+    'kill-leader@10s       2   1,240 ms     35 ms     850 ms   1,207        1',
+    'kill-leader@10s: CONNECTIONLOSS 1,204, SESSIONEXPIRED 3',
+  ])
+  expect(faultLines(RESULT, true, STYLE)).toEqual([])
+})
+
+test('marks each fault in the chart over time', () => {
+  expect(timeRuns({ boots })[0]?.events).toContainEqual({ at: 12, kind: 'fault', text: 'fault kill-leader@10s' })
+})
+
+test('exports the effect of each fault as Markdown and as plain lines', () => {
+  const result = { ...RESULT, boots }
+  const text = '1,240 ms without writes; 35 ms without reads; caught up: 850 ms; errors: CONNECTIONLOSS 1,204'
+  expect(benchMarkdown(result)).toContain(`\`kill-leader@10s\`: server 2; ${text}`)
+  expect(benchRecords(result)).toContainEqual(['fault.withoutWritesMs', '1240.2', 'ms', 'kill-leader@10s', null, null])
+})
+
+test('warns about the problem of a fault, but not about the errors that it causes', () => {
+  const failed = { ...CAPACITY, errors: { CONNECTIONLOSS: 1_204 } }
+  const faults = [{ ...KILL, catchUpMs: null, problem: 'fault kill-leader@10s: not back' }]
+  const plan = { ...RESULT.plan, faults: ['kill-leader@10s'] }
+  const text = benchSummary(resultWith([failed], { plan, boots: [{ ...bootOf([failed]), faults }] }), null, STYLE)
+  expect(text).toContain('Warning: fault kill-leader@10s: not back')
+  expect(text).toContain('never')
+  expect(text).toContain('--fault kill-leader@10s')
+  expect(text).not.toContain('requests failed')
+})

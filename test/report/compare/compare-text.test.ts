@@ -1,0 +1,117 @@
+import { describe, expect, test } from 'vitest'
+import { compareMarkdown } from '../../../src/report/compare/compare-markdown.ts'
+import { compareText } from '../../../src/report/compare/compare-text.ts'
+import { IntervalChart } from '../../../src/report/document/interval-chart.ts'
+import { comparisonExample } from './compare-example.ts'
+
+const STYLE = { hasColour: false, hasUnicode: true, columns: 80 }
+
+describe('a comparison on a terminal', () => {
+  test('has the verdicts first, then differences, figures, the chart of intervals, and notes', () => {
+    expect(compareText(comparisonExample(), STYLE)).toMatchSnapshot()
+  })
+
+  test('fits 80 columns with and without Unicode', () => {
+    for (const style of [STYLE, { ...STYLE, hasUnicode: false }, { ...STYLE, columns: 200 }]) {
+      const lines = compareText(comparisonExample({ noise: 0.2 }), style).split('\n')
+      expect(Math.max(...lines.map((line) => line.length))).toBeLessThanOrEqual(80)
+    }
+    const plain = compareText(comparisonExample(), { ...STYLE, hasUnicode: false })
+    expect(plain).toMatch(/^[\x20-\x7e\n]*$/)
+  })
+
+  test.each([
+    [1.15, 1.03, 1.32, /1\.15\W+1\.03 to 1\.32/],
+    [0.8, 0.6, 0.998, /0\.800\W+0\.600 to 0\.998/],
+    [1.2, 0.97, 1.5, /1\.20\W+0\.97 to 1\.50/],
+    [3, 1.4, 6.2, /3\.00\W+1\.40 to 6\.20/],
+    [2.08, 1.66, 2.23, /2\.1\W+1\.7 to 2\.2/],
+  ])('shows on which side of 1 the interval of %d ends', (ratio, low, high, expected) => {
+    const example = comparisonExample()
+    const comparisons = example.comparisons.map((each) => ({
+      ...each,
+      figures: each.figures.map((figure) => ({ ...figure, ratio, low, high })),
+    }))
+    expect(compareText({ ...example, comparisons }, STYLE)).toMatch(expected)
+    expect(compareMarkdown({ ...example, comparisons })).toMatch(expected)
+  })
+
+  test('explains a ratio that differs from the medians beside it', () => {
+    const example = comparisonExample()
+    const [comparison] = example.comparisons
+    const [figure] = comparison?.figures ?? []
+    if (comparison === undefined || figure === undefined) throw new Error('the example has a figure')
+    const apart = { ...figure, metric: 'all.p99', unit: 'us', baseline: 11_400, value: 275_000, ratio: 8 } as const
+    const result = { ...example, comparisons: [{ ...comparison, figures: [apart] }] }
+    const note = /all\.p99: the pairs vary much, so the ratio differs from that of the medians/
+    expect(compareText(result, { ...STYLE, columns: 200 }).replaceAll('\n', ' ')).toMatch(note)
+    expect(compareMarkdown(result)).toMatch(note)
+    expect(compareText(example, STYLE)).not.toContain('the pairs vary much')
+  })
+
+  test('suggests Apache ZooKeeper for files, where it is installed', () => {
+    const next = 'Next: zktune compare old.cfg new.cfg --engine apache --profile small-cluster --warmup steady'
+    expect(compareText(comparisonExample(), STYLE, true)).toContain(next)
+    expect(compareText(comparisonExample(), STYLE)).not.toContain(next)
+    const example = comparisonExample()
+    const onHosts = example.arms.map((arm) => ({ ...arm, plan: { ...arm.plan, hosts: { file: 'hosts.ini' } } }))
+    const text = compareText(
+      { ...example, arms: onHosts } as unknown as typeof example,
+      { ...STYLE, columns: 200 },
+      true,
+    )
+    expect(text).toContain('--engine apache --profile small-cluster --hosts hosts.ini')
+  })
+
+  test('keeps load and metrics in the command for Apache ZooKeeper, on one line', () => {
+    const example = comparisonExample()
+    const arms = example.arms.map(({ plan, ...arm }) => ({
+      ...arm,
+      plan: {
+        ...plan,
+        load: { kind: 'open', ratePerSecond: 500, arrivals: 'constant' } as const,
+        durationMs: 9_000,
+        profiles: { ...plan.profiles, security: 'tls-client' },
+        origins: { ...plan.origins, durationMs: '--duration', warmupMs: '--warmup' },
+      },
+    }))
+    const comparisons = example.comparisons.map((each) => ({
+      ...each,
+      figures: each.figures
+        .slice(0, 1)
+        .flatMap((figure) => [
+          { ...figure, metric: 'set.p99', unit: 'us' } as const,
+          { ...figure, metric: 'failover', unit: 'ms' } as const,
+        ]),
+    }))
+    const notes = [{ kind: 'durability', text: '' } as const]
+    const result = { ...example, arms, comparisons, notes, design: { ...example.design, minEffect: 0.07 } }
+    const next = compareText(result, STYLE, true).trimEnd().split('\n').at(-1)
+    expect(next).toMatch(/^Next: zktune compare .* --profile tls-client .*--rate 500 .*--duration 9s /)
+    expect(next).toContain('--metric set.p99 --failover --min-effect 7% --across-durability')
+    expect(next?.match(/--warmup \S+/g)).toEqual(['--warmup steady'])
+  })
+
+  test('warns about an interruption', () => {
+    expect(compareText({ ...comparisonExample(), partial: true }, STYLE)).toContain('Warning: interrupted')
+  })
+})
+
+test('a comparison in Markdown has a heading, tables and notes', () => {
+  expect(compareMarkdown(comparisonExample())).toMatchSnapshot()
+})
+
+describe('the chart of intervals', () => {
+  const chart = new IntervalChart([{ low: 0.9, centre: 0.95, high: 1.1 }], 0.05, 25, STYLE)
+
+  test('has a logarithmic axis around 1 with marks at the smallest difference that matters', () => {
+    expect(chart.scale).toBe('0.90        1        1.11')
+    expect(chart.row(null)).toBe('      ┊     │     ┊')
+    expect(chart.row({ low: 0.9, centre: 0.95, high: 1.1 })).toBe('├─────●────────────────┤')
+  })
+
+  test('marks intervals beyond the axis with an arrow', () => {
+    const wide = new IntervalChart([{ low: 0.01, centre: 1, high: 90 }], 0.05, 25, STYLE)
+    expect(wide.row({ low: 0.01, centre: 1, high: 90 })).toBe('◄───────────●───────────►')
+  })
+})

@@ -1,0 +1,96 @@
+import type { RecoveryResult } from '../../../src/harness/measure/recovery.ts'
+import type { Recommendation } from '../../../src/tools/recommend/recommendation.ts'
+import type { FinalMeasurements } from '../../../src/tools/recommend/final-measurements.ts'
+import { parseObjective } from '../../../src/tools/recommend/objective.ts'
+import type { TuningVerdict } from '../../../src/tools/recommend/tuning.ts'
+import { DISK } from '../bench/bench-example.ts'
+import { planWith } from '../../tools/recommend/synthetic.ts'
+
+const SERVERS = [1, 2, 3].map((id) => `server.${id}=zk${id}:2888:3888\n`).join('')
+export const START = `# mine\ntickTime=2000\ninitLimit=10\nsyncLimit=5\ndataDir=/data\nclientPort : 2181\nmaxBatchSize = 20\n${SERVERS}`
+const RETURN = { server: 2, awayMs: 2_010, missedWrites: 3_456, startMs: 420 }
+const RECOVERY: RecoveryResult = {
+  tree: { znodes: 1_000, valueBytes: 100 },
+  returns: [
+    { ...RETURN, lost: 'nothing', syncMs: 160 },
+    { ...RETURN, lost: 'data', syncMs: 800 },
+  ],
+}
+const POINTS = [
+  { concurrency: 16, opsPerSecond: 4_000, p99Ms: 5 },
+  { concurrency: 32, opsPerSecond: 7_000, p99Ms: 6 },
+  { concurrency: 64, opsPerSecond: 7_100, p99Ms: 11 },
+]
+export const AFTERWARDS: FinalMeasurements = {
+  recovery: { kind: 'measured', value: RECOVERY },
+  losses: {
+    kind: 'measured',
+    value: [
+      { lost: 0, slo: null, opsPerSecond: 7_000, writesPerSecond: 6_300, p99Ms: 9 },
+      { lost: 1, slo: null, opsPerSecond: 6_000, writesPerSecond: 5_400, p99Ms: 12 },
+    ],
+  },
+  knee: {
+    kind: 'measured',
+    value: { points: POINTS, knee: POINTS[1] ?? null, law: { law: null, refused: 'it takes 6 concurrencies' } },
+  },
+}
+const HOST: Recommendation['host'] = {
+  cores: 2,
+  memoryBytes: 8 * 2 ** 30,
+  roomBytes: null,
+  cgroup: { cores: 1.5, memoryBytes: null },
+  disks: [DISK],
+}
+export const BETTER: TuningVerdict = { kind: 'better', gain: { ratio: 1.5, low: 1.3, high: 1.7 } }
+
+/** A recommendation that raises maxBatchSize from 20 to 900. */
+export function recommendationWith(verdict: TuningVerdict = BETTER, text = START): Recommendation {
+  const start = new Map([
+    ['maxBatchSize', '20'],
+    ['snapCount', '100000'],
+  ])
+  const recommended = verdict.kind === 'better' ? new Map([...start, ['maxBatchSize', '900']]) : start
+  const metrics = { 'all.opsPerSecond': 9_000, 'write.opsPerSecond': 8_000, 'failover.withoutWritesMs': 812 }
+  return {
+    schemaVersion: 1,
+    command: 'recommend',
+    startedAt: '2026-11-22T20:00:00.000Z',
+    seed: 7,
+    line: 'zktune recommend --config zoo.cfg --seed 7',
+    plan: planWith(text),
+    recommendedPlan: planWith(text),
+    objective: parseObjective('throughput'),
+    constraints: ['errors==0'],
+    budget: '60 trials',
+    tuning: {
+      verdict,
+      start,
+      recommended,
+      changes: [
+        { kind: 'kept', key: 'maxBatchSize', from: '20', to: '900', effect: { ratio: 1.5, low: 1.25, high: 1.8 } },
+        { kind: 'put-back', key: 'snapCount', from: '100000', to: '300000', effect: null },
+      ],
+      importance: [{ key: 'maxBatchSize', share: 0.9 }],
+      spentTrials: 58.2,
+      records: [
+        {
+          number: 1,
+          purpose: 'validation',
+          configuration: recommended,
+          fraction: 1,
+          outcome: { kind: 'measured', metrics, steady: true },
+          startedAt: '2026-11-22T20:00:00.000Z',
+          tookMs: 9_000,
+        },
+      ],
+    },
+    mends: [],
+    tree: { znodes: 1_000, valueBytes: 100 },
+    afterwards: AFTERWARDS,
+    derived: [{ key: 'autopurge.purgeInterval', from: null, to: '1', why: 'the disk fills up', basis: 'measured' }],
+    zookeeperVersion: '3.8',
+    startFile: 'start.cfg',
+    host: HOST,
+  }
+}

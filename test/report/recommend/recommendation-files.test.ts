@@ -1,0 +1,365 @@
+import { describe, expect, test } from 'vitest'
+import { parseAllDocuments } from 'yaml'
+
+import { recommendationFiles } from '../../../src/report/recommend/recommendation-files.ts'
+import type { Recommendation } from '../../../src/tools/recommend/recommendation.ts'
+import { verdictText } from '../../../src/report/recommend/verdict-text.ts'
+import { commentedText } from '../../../src/report/recommend/files/zoo-cfg-text.ts'
+import { parseObjective } from '../../../src/tools/recommend/objective.ts'
+import { lint } from '../../../src/config/lint/lint.ts'
+import { readZooCfg } from '../../../src/config/zoocfg/zoo-cfg.ts'
+import { AFTERWARDS, BETTER, recommendationWith, START } from './recommendation-example.ts'
+
+function filesOf(recommendation: Recommendation, startText: string | null = START): ReadonlyMap<string, string> {
+  return new Map(recommendationFiles(recommendation, startText).map(({ name, text }) => [name, text]))
+}
+
+describe('the zoo.cfg', () => {
+  test('is the user’s file with commented changes', () => {
+    expect(filesOf(recommendationWith()).get('zoo.cfg')).toBe(
+      START.replace(
+        'maxBatchSize = 20\n',
+        '# was 20; without this change: -33 % [-44 %, -20 %] (95 % interval); measured on 2026-11-22 with the built-in engine\n# On Apache ZooKeeper, small batches cost less throughput.\nmaxBatchSize=900\n',
+      ) + '\n# Added by zktune recommend\n# was not set; measured: the disk fills up\nautopurge.purgeInterval=1\n',
+    )
+  })
+
+  test('shows the old value above a line that lint fixed', () => {
+    const slip = { rule: 'snap-retain', key: 'tickTime', line: 2, from: '2s', to: '2000', why: 'tickTime is "2s"' }
+    const files = filesOf({ ...recommendationWith(), mends: [slip] })
+    expect(files.get('zoo.cfg')).toContain(
+      '# mine\n# was "2s"; fixed before the search: tickTime is "2s" (snap-retain)\ntickTime=2000\n',
+    )
+    expect(files.get('RECOMMENDATION.md')).toContain('| `tickTime` | 2 | `2s` | `2000` | tickTime is "2s"')
+  })
+
+  test('has only derived settings when the start is already fine', () => {
+    const text = filesOf(recommendationWith({ kind: 'already-fine', gain: null })).get('zoo.cfg')
+    expect(text).toContain('maxBatchSize = 20')
+    expect(text).toContain('autopurge.purgeInterval=1')
+  })
+
+  test('has no new lint findings', () => {
+    const found = (text: string): readonly string[] =>
+      lint([{ file: 'zoo.cfg', text }]).flatMap(({ severity, rule }) => (severity === 'info' ? [] : [rule]))
+    const own = filesOf(recommendationWith()).get('zoo.cfg') ?? ''
+    expect(found(START)).toEqual(expect.arrayContaining([...found(own)]))
+    const fresh = filesOf(recommendationWith(), null).get('zoo.cfg') ?? ''
+    expect(found(fresh)).toEqual(['quorum-unauthenticated'])
+    expect(readZooCfg('zoo.cfg', fresh).findings.faults).toEqual([])
+  })
+
+  test('has no settings of the built-in engine after a search on Apache ZooKeeper', () => {
+    const { plan, ...rest } = recommendationWith()
+    const derived = [{ key: 'zktune.logSync', from: null, to: 'inline', why: 'x', basis: 'measured' as const }]
+    const text = filesOf({ ...rest, plan: { ...plan, engine: 'apache' }, derived }).get('zoo.cfg')
+    expect(text).not.toContain('zktune.')
+  })
+
+  test('keeps continued lines, unusual separators and a missing last newline', () => {
+    const text = 'a=1\\\n  2\nmaxBatchSize:20'
+    const settings = [{ key: 'maxBatchSize', value: '5', comment: ['two\nlines'] }]
+    expect(commentedText(text, settings)).toBe('a=1\\\n  2\n# two lines\nmaxBatchSize=5')
+    const added = commentedText('a=1\\\n  2\nb', [{ key: 'c', value: '3', comment: [] }])
+    expect(readZooCfg('x', added).settings.get('c')?.value).toBe('3')
+    expect(readZooCfg('x', added).settings.get('b')?.value).toBe('')
+  })
+})
+
+test('the verdict says whether both configurations were measured on the same servers', () => {
+  const { tuning, ...rest } = recommendationWith()
+  const records = tuning.records.map((record) => ({ ...record, isFresh: false }))
+  expect(verdictText({ ...rest, tuning: { ...tuning, records } })).toContain('with the same warm servers.')
+  expect(verdictText({ ...rest, tuning })).toContain('with fresh ensembles.')
+})
+
+test('java.env and the container files have the measured JVM options, with their effect', () => {
+  const { plan, recommendedPlan, tuning, ...rest } = recommendationWith()
+  const apache = { zookeeperHome: null, heapBytes: 2_000 * 2 ** 20, jvm: { 'jvm.collector': 'Serial' } } as const
+  const change = { kind: 'kept', key: 'jvm.collector', from: 'G1', to: 'Serial' } as const
+  const files = filesOf({
+    ...rest,
+    plan: { ...plan, engine: 'apache' },
+    recommendedPlan: { ...recommendedPlan, engine: 'apache', apache },
+    tuning: { ...tuning, changes: [{ ...change, effect: { ratio: 1.25, low: 1.2, high: 1.333 } }] },
+  })
+  const env = files.get('java.env')
+  expect(env).toContain(
+    '# jvm.collector=Serial: was G1; without this change: -20 % [-25 %, -17 %] (95 % interval); measured on 2026-11-22 with Apache ZooKeeper\n',
+  )
+  expect(env).toContain('SERVER_JVMFLAGS="-Xms2000m -Xmx2000m -XX:+UseSerialGC"')
+  expect(files.get('zoo.cfg')).not.toContain('jvm.')
+  for (const name of ['docker/compose.yaml', 'kubernetes/statefulset.yaml']) {
+    expect(files.get(name), name).toContain('-Xms2000m -Xmx2000m -XX:+UseSerialGC')
+  }
+  expect(files.get('kubernetes/stackable.yaml')).toContain('-XX:+UseSerialGC')
+})
+
+test('files for containers contain the recommended settings and the measured limits', () => {
+  const files = filesOf(recommendationWith(BETTER, 'tickTime=2000\nmaxBatchSize=20\n'))
+  const [config] = parseAllDocuments(files.get('kubernetes/statefulset.yaml') ?? '')
+  const text = (config?.toJS() as { readonly data: Record<string, string> }).data['zoo.cfg'] ?? ''
+  const { settings } = readZooCfg('zoo.cfg', text)
+  expect(settings.get('maxBatchSize')?.value).toBe('900')
+  // From the profile of the measured ensemble.
+  expect(settings.get('initLimit')?.value).toBe('10')
+  expect(settings.get('4lw.commands.whitelist')?.value).toBe('srvr,ruok,mntr')
+})
+
+test('the page gives the reason for the missing file of the Pravega operator', () => {
+  const files = filesOf(recommendationWith())
+  expect([...files.keys()]).not.toContain('kubernetes/pravega.yaml')
+  expect(files.get('RECOMMENDATION.md')).toContain('There is no file for the Pravega operator. It adds `skipACL=yes`')
+})
+
+test('no setting is written that the release ignores', () => {
+  const files = filesOf({ ...recommendationWith(), zookeeperVersion: '3.5.10' }, null)
+  expect(files.get('zoo.cfg')).toContain('\nsnapCount=')
+  expect(files.get('zoo.cfg')).not.toMatch(/^maxBatchSize=/m)
+})
+
+test('the page begins with what lint reports in the recommended file, and lists it', () => {
+  const fine = recommendationWith({ kind: 'already-fine', gain: null })
+  const page = filesOf(fine, `${START}forceSync=no\n`).get('RECOMMENDATION.md') ?? ''
+  expect(page).toMatch(/^# .*\n\nLint reports 1 error and \d warnings in the recommended zoo\.cfg/)
+  expect(page).toMatch(/## Lint findings\n\n- \*\*error\*\*, line 11: forceSync is no \(`force-sync-off`\)\. Fix: /)
+  expect(page).not.toMatch(/already fine|Influence of each setting/)
+})
+
+test('the page lists the worst security risks of the starting file and names the command that measures TLS', () => {
+  const members = [1, 2, 3].map((id) => `server.${id}=zk${id}:2888:3888\n`).join('')
+  const securityOf = (start: string | null): string =>
+    (filesOf(recommendationWith(), start).get('RECOMMENDATION.md') ?? '')
+      .split(/^## /m)
+      .find((section) => section.startsWith('Security')) ?? ''
+  const text = securityOf(`${START}skipACL=yes\nclientPort=2181\n${members}`)
+  expect(text).toContain('leaves 4 security risks open. The worst are:\n\n- **access control is off (skipACL=yes)**')
+  expect(text).toContain('zktune lint --security start.cfg --zookeeper-version 3.8')
+  expect(text).toMatch(
+    /^zktune compare open mtls-everything --profile small-cluster --engine \w+ --workload write-heavy/m,
+  )
+  expect(text).toContain('To measure the cost of TLS with intervals')
+  expect(securityOf('dataDir=/data\nclientPort=2181\nclientPortAddress=127.0.0.1\nadmin.enableServer=false\n')).toBe('')
+})
+
+test('a change measured on the built-in engine says how its effect differs on Apache ZooKeeper', () => {
+  const note = 'On Apache ZooKeeper, small batches cost less throughput.'
+  const recommendation = recommendationWith()
+  const onApache = { ...recommendation, plan: { ...recommendation.plan, engine: 'apache' as const } }
+  for (const file of ['RECOMMENDATION.md', 'zoo.cfg']) {
+    expect(filesOf(recommendation).get(file)).toContain(note)
+    expect(filesOf(onApache).get(file)).not.toContain(note)
+  }
+})
+
+test('the page has changes, rejected changes, capacity and risks', () => {
+  const page = filesOf(recommendationWith()).get('RECOMMENDATION.md') ?? ''
+  expect(page).toContain('throughput: +50 % [+30 %, +70 %] with 1 change')
+  expect(page).toContain('| `maxBatchSize` | `20` | `900` | +50 % [+25 %, +80 %] |')
+  expect(page).toContain('| `snapCount` | `300000` | - | no predicted benefit |')
+  expect(page).toContain('no writes for 812 ms after the loss of the leader')
+  expect(page).toMatch(/^zktune compare start\.cfg zoo\.cfg --engine apache .*--workload write-heavy$/m)
+  expect(page).toContain('- budget: 60 trials')
+})
+
+test('the page says how well results transfer from the built-in engine to Apache ZooKeeper', () => {
+  const risksOf = (objective: string, plan: Partial<Recommendation['plan']> = {}): string => {
+    const made = recommendationWith()
+    const page = filesOf({ ...made, objective: parseObjective(objective), plan: { ...made.plan, ...plan } })
+    return (
+      page
+        .get('RECOMMENDATION.md')
+        ?.split(/^## /m)
+        .find((section) => section.startsWith('Risks')) ?? ''
+    )
+  }
+  expect(risksOf('throughput')).toContain('A large difference in write throughput usually has the same direction there')
+  expect(risksOf('p99 at 5000/s')).toContain('A large difference in the latency of writes')
+  expect(risksOf('p99 at 5000/s')).not.toContain(
+    'A large difference in write throughput usually has the same direction there',
+  )
+  expect(risksOf('throughput', { engine: 'apache' })).not.toContain('not on Apache ZooKeeper')
+})
+
+test('the compare command repeats the workload flags', () => {
+  const { plan, ...rest } = recommendationWith()
+  const valueSizes = [
+    { weight: 9, minBytes: 100, maxBytes: 100 },
+    { weight: 1, minBytes: 1_024, maxBytes: 4_096 },
+  ]
+  const shape = { ...plan.workload.shape, valueSizes }
+  const asked = { ...plan, workload: { ...plan.workload, sessions: 4, shape }, origins: { ...plan.origins } }
+  asked.origins['workload.sessions'] = '--sessions'
+  asked.origins['workload.valueSizeBytes'] = '--size'
+  const page = filesOf({ ...rest, plan: asked }).get('RECOMMENDATION.md')
+  expect(page).toMatch(/^zktune compare .* --workload write-heavy --sessions 4 --size 9:100B,1:1024B..4096B$/m)
+})
+
+test('the verdict distinguishes no gain from too much noise', () => {
+  const wide = { kind: 'already-fine', gain: { ratio: 1.1, low: 0.7, high: 1.9 } } as const
+  expect(verdictText(recommendationWith(wide))).toMatch(/^No gain was confirmed/)
+  const narrow = { kind: 'already-fine', gain: { ratio: 1.01, low: 0.98, high: 1.04 } } as const
+  expect(verdictText(recommendationWith(narrow))).toMatch(/^No faster configuration was found/)
+})
+
+describe('how servers come back', () => {
+  test('is compared with initLimit and syncLimit', () => {
+    const page = filesOf(recommendationWith()).get('RECOMMENDATION.md')
+    expect(page).toContain('| 2 | all data | 2.0 s, 3,460 writes | 0.42 s | 0.80 s |')
+    expect(page).toContain('`initLimit=10` allows 20.0 s, 25 times the slowest sync without data')
+    expect(page).toContain('`syncLimit=5` allows 10.0 s, 63 times the slowest sync with its data')
+  })
+
+  test('has a reason when it was not measured', () => {
+    const recovery = { kind: 'not-measured', why: 'server 2: not serving after 600000 ms' } as const
+    const page = filesOf({ ...recommendationWith(), afterwards: { ...AFTERWARDS, recovery } }).get('RECOMMENDATION.md')
+    expect(page).toContain('## Recovery of servers\n\nNot measured: server 2: not serving after 600000 ms.\n')
+  })
+})
+
+describe('an ensemble that is another', () => {
+  const changed = (key: string, from: string, to: string, plan: Partial<Recommendation['plan']>): Recommendation => {
+    const recommendation = recommendationWith()
+    const { tuning } = recommendation
+    const change = { kind: 'kept', key, from, to, effect: { ratio: 1.4, low: 1.2, high: 1.6 } } as const
+    const [start, recommended] = [tuning.start, tuning.recommended].map((each, at) => {
+      return new Map([...each, [key, at === 0 ? from : to]])
+    })
+    return {
+      ...recommendation,
+      recommendedPlan: { ...recommendation.plan, ...plan },
+      tuning: { ...tuning, start: start ?? new Map(), recommended: recommended ?? new Map(), changes: [change] },
+    }
+  }
+
+  test('lists its servers in every file', () => {
+    const files = filesOf(changed('size', '3', '5', { voters: 5 }))
+    expect(files.get('zoo.cfg')).toContain('\nserver.5=zookeeper-5:2888:3888\n')
+    expect(files.get('zoo.cfg')).not.toMatch(/^size/m)
+    expect(files.get('server-5/myid')).toBe('5\n')
+    expect(files.get('docker/compose.yaml')).toContain('hostname: zookeeper-5')
+    expect(files.get('kubernetes/statefulset.yaml')).toContain('replicas: 5')
+    const page = files.get('RECOMMENDATION.md')
+    expect(page).toContain('# Recommendation for write-heavy on 5 voters\n')
+    expect(page).toContain('| `size` | `3` | `5` | +40 % [+20 %, +60 %] |')
+    expect(page).not.toContain('zktune compare start.cfg')
+  })
+
+  test('keeps the log folder that the search found', () => {
+    const files = filesOf(changed('dataLogDir', '/slow', '/fast', { logParent: '/fast' }))
+    expect(files.get('zoo.cfg')).toMatch(/# was \/slow; without this change: .*\ndataLogDir=\/fast\n/)
+    const fresh = filesOf(changed('dataLogDir', '/slow', '/fast', { logParent: '/fast' }), null).get('zoo.cfg')
+    expect(fresh).toMatch(/# was \/slow; without this change: .*\ndataLogDir=\/fast\nclientPort/)
+  })
+
+  test('lists the settings for a changed security at the end of zoo.cfg', () => {
+    const { plan } = recommendationWith()
+    const profiles = { ...plan.profiles, security: 'tls-client' }
+    const files = filesOf(
+      changed('security', 'open', 'tls-client', { profiles, clients: { tls: 'server', auth: 'none' } }),
+    )
+    expect(files.get('zoo.cfg')).toMatch(
+      /# Measured with the security profile tls-client \(was open\)\.\n(# .*\n)*# ssl\.keyStore\.location/,
+    )
+    expect(files.get('zoo.cfg')).not.toMatch(/^security/m)
+    expect(files.get('RECOMMENDATION.md')).toContain('**Different security**: tls-client instead of open')
+  })
+})
+
+test('a new zoo.cfg lists the settings for its security', () => {
+  const recommendation = recommendationWith()
+  const { plan } = recommendation
+  const tls = {
+    ...plan,
+    profiles: { ...plan.profiles, security: 'tls-client' },
+    clients: { tls: 'server', auth: 'none' } as const,
+  }
+  const secured = { ...recommendation, plan: tls, recommendedPlan: tls }
+  const fresh = filesOf(secured, null).get('zoo.cfg')
+  expect(fresh).toMatch(/# Measured with the security profile tls-client\.\n(# .*\n)*# secureClientPort=2281\n/)
+  expect(filesOf(recommendation, null).get('zoo.cfg')).not.toContain('security profile')
+  const sslQuorum = { key: 'sslQuorum', value: 'true', origin: 'profile tls-quorum' }
+  const between = { ...plan, settings: [...plan.settings, sslQuorum] }
+  const withPeers = filesOf({ ...recommendation, plan: between, recommendedPlan: between }, null).get('zoo.cfg')
+  expect(withPeers).toMatch(/^sslQuorum=true\n[^]*\n# ssl\.quorum\.keyStore\.location=/m)
+  // The user's own file has its lines already.
+  expect(filesOf(secured).get('zoo.cfg')).not.toContain('security profile')
+})
+
+describe('the capacity card', () => {
+  const card = (recommendation: Recommendation): string => {
+    const page = filesOf(recommendation).get('RECOMMENDATION.md') ?? ''
+    return /## Capacity\n([^]*?)\n## /.exec(page)?.[1] ?? ''
+  }
+
+  test('has the capacity after server losses, the knee and the disk limit', () => {
+    const text = card(recommendationWith())
+    expect(text).toContain(
+      '- 9,000 operations per second, including 8,000 writes, with 256 requests in flight; a single trial',
+    )
+    expect(text).toContain('no writes for 812 ms after the loss of the leader')
+    expect(text).toContain('| 0 | 7,000 | 6,300 | 9.00 ms |\n| 1 | 6,000 | 5,400 | 12.0 ms |')
+    expect(text).toContain('The knee is at 32 requests in flight.')
+    expect(text).toContain('No fit of the Universal Scalability Law: it takes 6 concurrencies.')
+    expect(text).toContain('| 16 | 56 % | 5.00 ms |\n| 32 | 99 % | 6.00 ms |')
+    expect(text).toMatch(/disk limit of .*: [\d,]+ synced writes per second/)
+  })
+
+  test('derives the log growth only from the rate that the user states', () => {
+    expect(card(recommendationWith())).not.toContain('GiB per day')
+    // 200 writes of 1,152 bytes per second.
+    expect(card({ ...recommendationWith(), averageWrites: 200 })).toContain(
+      '200 writes per second: about 19 GiB per day',
+    )
+  })
+
+  test('has the highest rate within a latency limit, or none', () => {
+    const slo = 'set.p99<20ms'
+    const value = [
+      { lost: 0, slo, opsPerSecond: 5_000, writesPerSecond: 4_500, p99Ms: null },
+      { lost: 1, slo, opsPerSecond: null, writesPerSecond: null, p99Ms: null },
+    ]
+    const text = card({
+      ...recommendationWith(),
+      afterwards: { ...AFTERWARDS, losses: { kind: 'measured', value } },
+    })
+    expect(text).toContain('Highest rate with `set.p99<20ms`')
+    expect(text).toContain('| 0 | 5,000 | 4,500 |\n| 1 | none found | - |')
+  })
+
+  test('has reasons for missing measurements', () => {
+    const why = { kind: 'not-measured', why: 'its clients come by HTTP' } as const
+    const text = card({ ...recommendationWith(), afterwards: { ...AFTERWARDS, losses: why, knee: why } })
+    expect(text).toContain('Capacity after the loss of servers was not measured: its clients come by HTTP.')
+    expect(text).not.toContain('The knee is at')
+  })
+})
+
+test('the page has the limits of the machine and the cost of a sync', () => {
+  const page = filesOf(recommendationWith()).get('RECOMMENDATION.md')
+  expect(page).toContain('- engine builtin, 2 cores, 8 GiB memory (cgroup limit: 1.5 cores)')
+  expect(page).toMatch(/- .*: a sync takes .* ms; up to [\d,]+ writes per second/)
+})
+
+test('a result from Apache ZooKeeper names joint effects, untested changes, the shared cores, and a check on Apache', () => {
+  const usual = recommendationWith()
+  const [key, other] = ['nio.numWorkerThreads', 'commitProcessor.numWorkerThreads']
+  const effect = { ratio: 1.3, low: 1.2, high: 1.4 }
+  const changes = [
+    { kind: 'kept', key, from: '4', to: '0', effect, together: [other] },
+    { kind: 'kept', key: 'jvm.heapMiB', from: '1000', to: '2000', effect },
+    { kind: 'put-back', key: 'snapCount', from: '100000', to: '300000', effect: null, isUntested: true },
+  ] as const
+  const [start, recommended] = [new Map([['jvm.collector', 'G1']]), new Map([['jvm.collector', 'Serial']])]
+  const tuning = { ...usual.tuning, changes, start, recommended }
+  const files = filesOf({ ...usual, plan: { ...usual.plan, engine: 'apache' }, tuning })
+  const page = files.get('RECOMMENDATION.md')
+  expect(page).toContain(`+30 % [+20 %, +40 %], together with \`${other}\``)
+  expect(page).toContain(
+    'No trials were left to test snapCount; a search from the new file with --pin jvm.heapMiB=2000',
+  )
+  expect(page).not.toContain('no predicted benefit')
+  expect(page).toContain(`The effect of \`${key}\` depends on the free CPU cores`)
+  expect(page).toMatch(/^zktune compare start\.cfg zoo\.cfg --engine apache .*--java-env .*--warmup steady /m)
+  expect(files.get('zoo.cfg')).toContain(`without this change and that of ${other}`)
+})

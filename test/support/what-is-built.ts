@@ -1,0 +1,22 @@
+import { fileURLToPath } from 'node:url'
+import type { Plugin } from 'vitest/config'
+
+const SOURCES = fileURLToPath(new URL('../../src/', import.meta.url))
+const BUILT = fileURLToPath(new URL('../../dist/', import.meta.url))
+
+/**
+ * Replaces imports of src/ in tests with the compiled files in dist/. Users run those, and child processes start faster
+ * because they need not compile the sources.
+ */
+export function whatIsBuilt(): Plugin {
+  return {
+    name: 'what-is-built',
+    enforce: 'pre',
+    async resolveId(source, importer) {
+      if (!source.endsWith('.ts')) return null
+      const resolved = await this.resolve(source, importer, { skipSelf: true })
+      if (resolved === null || !resolved.id.startsWith(SOURCES)) return null
+      return BUILT + resolved.id.slice(SOURCES.length).replace(/\.ts$/, '.js')
+    },
+  }
+}

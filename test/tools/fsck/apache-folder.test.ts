@@ -1,0 +1,151 @@
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, readdirSync, writeFileSync, chmodSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { gunzipSync } from 'node:zlib'
+import { afterEach, beforeEach, describe, expect, test } from 'vitest'
+import type { DataReport } from '../../../src/tools/fsck/data-report.ts'
+import { checkData } from '../../../src/tools/fsck/fsck.ts'
+import { zktune } from '../../cli/zktune.ts'
+import { faultsOf } from '../../cli/schema/published-schema.ts'
+import { DAMAGES } from './damages.ts'
+
+/** Written by ZooKeeper 3.8.0, killed after each of three starts: gzip in base64. */
+const FILES = JSON.parse(readFileSync(new URL('apache-files.json', import.meta.url), 'utf8')) as Record<string, string>
+
+let dataDir: string
+let folder: string
+beforeEach(() => {
+  dataDir = mkdtempSync(join(tmpdir(), 'fsck-test-'))
+  folder = join(dataDir, 'version-2')
+  mkdirSync(folder)
+  for (const name of Object.keys(FILES)) if (/^(log|snapshot)\.[0-9a-f]+$/.test(name)) put(name)
+})
+afterEach(() => rmSync(dataDir, { recursive: true }))
+
+function put(name: string): void {
+  writeFileSync(join(folder, name), gunzipSync(Buffer.from(FILES[name] ?? '', 'base64')))
+}
+
+async function check(path = dataDir, dataLogDir: string | null = null): Promise<DataReport> {
+  const [report, ...others] = await checkData({ path, dataLogDir, onFile: () => undefined })
+  if (report === undefined || others.length > 0) throw new Error('expected one server')
+  return report
+}
+
+test('counts what a server wrote in three runs of 44 transactions', async () => {
+  const { log, snapshots, load, verdict, findings } = await check()
+  expect([verdict, findings]).toEqual(['healthy', []])
+  expect(log).toMatchObject({ fileCount: 3, transactionCount: 132, firstZxid: '0x1', lastZxid: '0x84' })
+  // Each run creates 41 znodes that stay; a new tree has the root and three more.
+  expect(snapshots.map(({ znodeCount }) => znodeCount)).toEqual([86, 45, 4])
+  expect(load).toEqual({ snapshot: join(folder, 'snapshot.58'), replayedCount: 44, lastZxid: '0x84' })
+})
+
+test.each(DAMAGES)('predicts the start of a server: $name', async ({ apply, start, lastZxid, rule }) => {
+  apply(folder)
+  const report = await check()
+  expect(report.start).toBe(start)
+  if (start !== 'refused') expect(report.load.lastZxid).toBe(lastZxid)
+  if (rule === null) expect(report.findings).toEqual([])
+  else expect(report.findings.map((finding) => finding.rule)).toContain(rule)
+})
+
+test.each(['gz', 'snappy'])('reads snapshots compressed with %s, also incomplete and damaged ones', async (suffix) => {
+  rmSync(join(folder, 'snapshot.58'))
+  const name = `snapshot.58.${suffix}`
+  put(name)
+  expect((await check()).snapshots[0]).toMatchObject({ zxid: '0x58', isComplete: true, znodeCount: 86 })
+  const whole = readFileSync(join(folder, name))
+  writeFileSync(join(folder, name), whole.subarray(0, whole.length - 40))
+  expect((await check()).findings).toMatchObject([{ rule: 'incomplete-snapshot', severity: 'info' }])
+  whole[whole.length >> 1] = (whole[whole.length >> 1] ?? 0) ^ 1
+  writeFileSync(join(folder, name), whole)
+  expect((await check()).load.snapshot).toBe(join(folder, 'snapshot.2c'))
+})
+
+describe('a member of an ensemble', () => {
+  const write = (accepted: string, current: string): void => {
+    writeFileSync(join(dataDir, 'myid'), '2\n')
+    writeFileSync(join(folder, 'acceptedEpoch'), accepted)
+    writeFileSync(join(folder, 'currentEpoch'), current)
+  }
+
+  test('has its id and epochs in the report', async () => {
+    write('3', '2')
+    expect(await check()).toMatchObject({ verdict: 'healthy', myid: 2, acceptedEpoch: 3, currentEpoch: 2 })
+  })
+
+  test.each([
+    ['', '2', 'invalid-epoch'],
+    ['1', '2', 'old-epoch'],
+  ])('does not start with the epochs "%s" and "%s"', async (accepted, current, rule) => {
+    write(accepted, current)
+    expect(await check()).toMatchObject({ start: 'refused', findings: [{ rule }] })
+  })
+
+  test('lacks an epoch file', async () => {
+    write('2', '2')
+    rmSync(join(folder, 'acceptedEpoch'))
+    expect(await check()).toMatchObject({ verdict: 'healthy', findings: [{ rule: 'missing-epoch' }] })
+  })
+})
+
+describe('the folder is found', () => {
+  test('from version-2, from a file in it, and from zoo.cfg', async () => {
+    const config = join(dataDir, 'zoo.cfg')
+    writeFileSync(config, `dataDir=${dataDir}\nclientPort=2181\n`)
+    for (const path of [folder, join(folder, 'log.1'), config]) expect((await check(path)).folder).toBe(folder)
+  })
+
+  test('with a separate dataLogDir', async () => {
+    const logDir = join(dataDir, 'logs')
+    mkdirSync(join(logDir, 'version-2'), { recursive: true })
+    for (const name of ['log.1', 'log.2d', 'log.59']) {
+      writeFileSync(join(logDir, 'version-2', name), readFileSync(join(folder, name)))
+      rmSync(join(folder, name))
+    }
+    expect((await check(dataDir, logDir)).log).toMatchObject({ fileCount: 3, lastZxid: '0x84' })
+    put('log.1')
+    expect(await check(dataDir, logDir)).toMatchObject({ start: 'refused', findings: [{ rule: 'misplaced-files' }] })
+  })
+})
+
+describe('zktune fsck', () => {
+  test('exits with 0 for healthy data, 3 for damaged data and 1 without data', async () => {
+    const healthy = await zktune('fsck', dataDir)
+    expect(healthy.code).toBe(0)
+    expect(healthy.stdout).toMatch(/^healthy: /)
+    rmSync(join(folder, 'snapshot.58'))
+    rmSync(join(folder, 'log.2d'))
+    const damaged = await zktune('fsck', dataDir)
+    expect(damaged.code).toBe(3)
+    expect(damaged.stdout).toMatch(/^damaged: [^]*Fix: /)
+    for (const path of [tmpdir() + '/none', join(dataDir, 'empty')]) {
+      mkdirSync(join(dataDir, 'empty'), { recursive: true })
+      const { code, stdout, stderr } = await zktune('fsck', path)
+      expect([code, stdout]).toEqual([1, ''])
+      expect(stderr).toContain('Fix: ')
+    }
+  })
+
+  test('prints a JSON document that matches the schema', async () => {
+    rmSync(join(folder, 'log.1'))
+    writeFileSync(join(folder, 'log.59'), '')
+    const { stdout } = await zktune('fsck', dataDir, '--json')
+    expect(faultsOf(JSON.parse(stdout), 'FsckDocument')).toEqual([])
+  })
+
+  test('changes nothing, not even in a folder without write permission', async () => {
+    const state = (): unknown => readdirSync(folder).map((name) => [name, statSync(join(folder, name)).mtimeMs])
+    truncateNewest()
+    const before = state()
+    chmodSync(folder, 0o555)
+    await zktune('fsck', dataDir)
+    chmodSync(folder, 0o755)
+    expect(state()).toEqual(before)
+  })
+
+  function truncateNewest(): void {
+    writeFileSync(join(folder, 'log.59'), readFileSync(join(folder, 'log.59')).subarray(0, 3_000))
+  }
+})

@@ -1,0 +1,42 @@
+import { expect, test } from 'vitest'
+
+import { fixedStart, appliedFixText } from '../../../src/tools/recommend/fixed-start.ts'
+import { lint } from '../../../src/config/lint/lint.ts'
+import { readProperties } from '../../../src/config/zoocfg/properties.ts'
+
+const RELEASE = { major: 3, minor: 8 }
+const MISTAKES = [
+  'tickTime=2000',
+  'snapCount=5000',
+  'commitLogCount = 40',
+  'forceSync=true',
+  'snapCount=9000',
+  'dataDir=/data # the disk',
+  '',
+].join('\n')
+
+test('fixedStart applies the safe fixes of lint and keeps the line numbers', () => {
+  const { text, fixes } = fixedStart('zoo.cfg', MISTAKES, RELEASE)
+  expect(fixes.map(({ line, key, to }) => [line, key, to])).toEqual([
+    [2, 'snapCount', null],
+    [3, 'commitLogCount', '500'],
+    [4, 'forceSync', 'yes'],
+    [6, 'dataDir', '/data'],
+  ])
+  const [, second, ...rest] = text.split('\n')
+  expect(second).toMatch(/^# snapCount removed by zktune recommend: /)
+  expect(rest).toEqual(['commitLogCount = 500', 'forceSync=yes', 'snapCount=9000', 'dataDir=/data', ''])
+  expect(readProperties(text).entries).toHaveLength(5)
+  expect(lint([{ file: 'zoo.cfg', text }], RELEASE).filter(({ fix }) => fix !== null)).toEqual([])
+})
+
+test('appliedFixText gives the position, the problem and the change', () => {
+  const fix = { rule: 'rule', key: 'forceSync', line: 4, from: 'true', to: 'yes', why: 'the problem' }
+  expect(appliedFixText('zoo.cfg', fix)).toBe('zoo.cfg:4: the problem; changed to forceSync=yes')
+  expect(appliedFixText('zoo.cfg', { ...fix, to: null })).toBe('zoo.cfg:4: the problem; line removed')
+})
+
+test('fixedStart leaves harmful but valid values for the search', () => {
+  const text = 'tickTime=2000\nmaxBatchSize=1\nsnapCount=20\n'
+  expect(fixedStart('zoo.cfg', text, RELEASE)).toEqual({ text, fixes: [] })
+})

@@ -1,0 +1,51 @@
+import { expect, test } from 'vitest'
+import { normal } from '../../../src/tools/recommend/search/coded-space.ts'
+import { changedKeys, ConfigurationSpace } from '../../../src/tools/recommend/space/configuration-space.ts'
+import { promisingChanges } from '../../../src/tools/recommend/space/promising-changes.ts'
+import { DEFAULT_SPACE_OPTIONS, searchSpaceOf } from '../../../src/tools/recommend/space/search-space.ts'
+import type { SpaceOptions } from '../../../src/tools/recommend/space/search-space.ts'
+import { planWith, tuned, type outcomeOf } from './synthetic.ts'
+
+const NIO = 'nio.numWorkerThreads'
+const COMMIT = 'commitProcessor.numWorkerThreads'
+
+/** A search of 15 trials on simulated servers. @param gain of each pool without workers, as a logarithm */
+async function searched(gain: number, options: Partial<SpaceOptions> = {}, text = ''): ReturnType<typeof tuned> {
+  const plan = planWith(text, 'apache')
+  const knobs = searchSpaceOf(plan, { ...DEFAULT_SPACE_OPTIONS, memoryBytes: 2 ** 34, ...options }, 2)
+  const outcome: typeof outcomeOf = (configuration, prng) => {
+    const pools = [NIO, COMMIT].filter((key) => configuration.get(key) === '0').length
+    const collector = configuration.get('jvm.collector') === 'Serial' ? 0.5 : 0
+    const log = 9 + gain * (pools + collector) - 0.02 * Number(configuration.get('flushDelay') ?? 0)
+    return { kind: 'measured', steady: true, metrics: { 'all.opsPerSecond': Math.exp(log + 0.02 * normal(prng)) } }
+  }
+  const space = new ConfigurationSpace(knobs, promisingChanges(plan))
+  return await tuned(text, { space, outcome, trials: 15, fixedCost: 0.85 })
+}
+
+test('a small budget confirms the best promising change, and names the one that it could not test', async () => {
+  const { verdict, changes, records } = await searched(0.2)
+  expect(verdict.kind === 'better' && verdict.gain.ratio).toBeCloseTo(Math.exp(0.4), 1)
+  expect(changes).toMatchObject([
+    { kind: 'kept', key: NIO, to: '0', together: [COMMIT] },
+    { kind: 'kept', key: COMMIT, to: '0', together: [NIO] },
+    { kind: 'put-back', key: 'jvm.collector', isUntested: true },
+  ])
+  expect(records.filter(({ purpose }) => purpose === 'validation')).toHaveLength(10)
+  expect(records.length).toBeLessThanOrEqual(15)
+})
+
+test('a promising change that harms is neither recommended nor part of the next trial', async () => {
+  const { verdict, records, start } = await searched(-0.2)
+  expect(verdict.kind).toBe('already-fine')
+  expect(records.slice(1, 3).map(({ configuration }) => changedKeys(start, configuration))).toEqual([
+    [NIO, COMMIT],
+    ['jvm.collector'],
+  ])
+})
+
+test('promising changes leave out knobs that are not searched, and values that the file has', async () => {
+  const { records, start } = await searched(0.2, { knobs: [NIO, COMMIT, 'snapCount'] }, `${NIO}=0\n`)
+  const given = records.filter(({ purpose }) => purpose === 'given')
+  expect(given.map(({ configuration }) => changedKeys(start, configuration))).toEqual([[], [COMMIT]])
+})

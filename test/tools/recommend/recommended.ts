@@ -1,0 +1,77 @@
+import type { Disk } from '../../../src/base/kernel/ports.ts'
+import { Prng } from '../../../src/base/kernel/prng.ts'
+import { parseThreshold } from '../../../src/harness/measure/threshold.ts'
+import type { Recommendation } from '../../../src/tools/recommend/recommendation.ts'
+import { parseObjective } from '../../../src/tools/recommend/objective.ts'
+import { runRecommendation } from '../../../src/tools/recommend/run-recommendation.ts'
+import { DEFAULT_SPACE_OPTIONS, searchSpaceOf } from '../../../src/tools/recommend/space/search-space.ts'
+import { DISK } from '../../report/bench/bench-example.ts'
+import { outcomeOf, planWith } from './synthetic.ts'
+
+const TREE = { znodes: 1_000, valueBytes: 100 }
+const RETURN = { server: 2, awayMs: 2_010, missedWrites: 3_456, startMs: 420 }
+
+/**
+ * Runs a complete tuning with simulated trials and a journal in `folder`. `ran` counts the trials and measurements that were not taken from
+ * the journal.
+ */
+export async function recommended(
+  disk: Disk,
+  folder: string,
+  outcome: typeof outcomeOf = outcomeOf,
+): Promise<{
+  readonly recommendation: Recommendation
+  readonly ran: { readonly trials: number; readonly measurements: number }
+}> {
+  const plan = planWith('tickTime=2000\nmaxBatchSize=20\n')
+  const ran = { trials: 0, measurements: 0 }
+  const measured = <T>(value: T): Promise<T> => {
+    ran.measurements++
+    return Promise.resolve(value)
+  }
+  const point = { concurrency: 16, opsPerSecond: 4_000, p99Ms: null }
+  const recommendation = await runRecommendation(
+    {
+      plan,
+      space: searchSpaceOf(plan, DEFAULT_SPACE_OPTIONS, 2),
+      objective: parseObjective('throughput'),
+      constraints: [parseThreshold('errors==0')],
+      budget: { kind: 'trials', count: 20 },
+      mayExceedBudget: false,
+      seed: 3,
+      line: 'zktune recommend --seed 3',
+      zookeeperVersion: '3.8',
+      mends: [],
+      startFile: 'zoo.cfg',
+      host: {
+        cores: 2,
+        memoryBytes: 2 ** 33,
+        roomBytes: 2 ** 34,
+        cgroup: { cores: null, memoryBytes: null },
+        disks: [DISK],
+      },
+      tree: TREE,
+      tolerate: null,
+      averageWrites: null,
+    },
+    {
+      disk,
+      folder,
+      session: { schemaVersion: 1 },
+      signal: new AbortController().signal,
+      keep: false,
+      run: ({ configuration, fraction, number }) => {
+        ran.trials++
+        const ended = outcome(configuration, new Prng(3).fork(`noise ${number}`), fraction)
+        return Promise.resolve({ outcome: ended, startedAt: '2026-11-23T00:00:00Z', tookMs: 10_000 })
+      },
+      measurements: {
+        recovery: () => measured({ tree: TREE, returns: [{ ...RETURN, lost: 'data', syncMs: 900 }] }),
+        losses: () => measured([{ lost: 1, slo: null, opsPerSecond: 9, writesPerSecond: null, p99Ms: 7 }]),
+        security: () => measured([{ protection: 'clients', throughputRatio: 0.8, cpuRatio: 1.1 }]),
+        knee: () => measured({ points: [point], knee: null, law: { law: null, refused: 'there is only one point' } }),
+      },
+    },
+  )
+  return { recommendation, ran }
+}

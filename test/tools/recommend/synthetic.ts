@@ -1,0 +1,101 @@
+import { Prng } from '../../../src/base/kernel/prng.ts'
+import { ProfileLibrary } from '../../../src/config/profile/library.ts'
+import { planOf } from '../../../src/config/profile/plan-of.ts'
+import type { Plan } from '../../../src/config/profile/plan.ts'
+import { parseObjective } from '../../../src/tools/recommend/objective.ts'
+import { TrialLog } from '../../../src/tools/recommend/trial-log.ts'
+import type { TrialOutcome, LoggedTrial } from '../../../src/tools/recommend/trial-log.ts'
+import type { CanShare } from '../../../src/tools/recommend/trial-block.ts'
+import { runTuning } from '../../../src/tools/recommend/tuning.ts'
+import type { TuningResult } from '../../../src/tools/recommend/tuning.ts'
+import { normal } from '../../../src/tools/recommend/search/coded-space.ts'
+import { ConfigurationSpace } from '../../../src/tools/recommend/space/configuration-space.ts'
+import type { Configuration } from '../../../src/tools/recommend/space/configuration-space.ts'
+import { DEFAULT_SPACE_OPTIONS, searchSpaceOf } from '../../../src/tools/recommend/space/search-space.ts'
+import { shippedProfiles } from '../../config/profile/shipped-profiles.ts'
+
+const library = ProfileLibrary.read(shippedProfiles())
+
+/** @param text of a zoo.cfg; without server lines, it has three servers */
+export function planWith(text: string, engine = 'builtin'): Plan {
+  const profiles = [
+    { flag: '--workload', profile: 'write-heavy' } as const,
+    ...(text.includes('server.') ? [] : [{ flag: '--profile', profile: 'small-cluster' } as const]),
+  ]
+  return planOf({
+    library,
+    profiles,
+    config: { file: 'zoo.cfg', text },
+    flags: { closed: true, ...(engine === 'builtin' ? {} : { engine }) },
+    freshSeed: 1,
+  })
+}
+
+/** A simulated ensemble: small batches and frequent snapshots reduce the throughput, and it fails with globalOutstandingLimit below 3. */
+export function outcomeOf(configuration: Configuration, prng: Prng, fraction: number): TrialOutcome {
+  const number = (key: string): number => Number(configuration.get(key))
+  const batch = number('maxBatchSize') === 0 ? 10_000 : number('maxBatchSize')
+  if (number('globalOutstandingLimit') < 3)
+    return { kind: 'failed', why: 'crashed', what: 'a server exited', metrics: null }
+  const log =
+    9 +
+    0.35 * Math.log(Math.min(batch, 500) / 500) +
+    0.2 * Math.log(Math.min(number('snapCount'), 60_000) / 60_000) -
+    0.01 * Math.abs(number('flushDelay'))
+  const seen = Math.exp(log + (0.04 * normal(prng)) / Math.sqrt(fraction))
+  return { kind: 'measured', metrics: { 'all.opsPerSecond': seen }, steady: true }
+}
+
+export interface SyntheticOptions {
+  readonly seed?: number
+  readonly trials?: number
+  /** Instead of a number of trials. */
+  readonly budgetMs?: number
+  readonly known?: readonly LoggedTrial[]
+  /** Receives each trial that was not taken from the journal. */
+  readonly kept?: LoggedTrial[]
+  /** Number of the trial that fails with an unexpected error. */
+  readonly dieIn?: number
+  readonly outcome?: typeof outcomeOf
+  /** Tries all searched settings at their defaults, as the command does. */
+  readonly triesDefaults?: boolean
+  readonly fixedCost?: number
+  readonly canShare?: CanShare
+  /** Default: the usual knobs of the built-in engine. */
+  readonly space?: ConfigurationSpace
+}
+
+export async function tuned(text: string, options: SyntheticOptions = {}): Promise<TuningResult> {
+  const {
+    seed = 1,
+    trials = 60,
+    budgetMs,
+    known = [],
+    kept = [],
+    dieIn,
+    outcome = outcomeOf,
+    triesDefaults = false,
+    fixedCost = 0.3,
+    canShare,
+  } = options
+  const space = options.space ?? new ConfigurationSpace(searchSpaceOf(planWith(text), DEFAULT_SPACE_OPTIONS, 2))
+  const log = new TrialLog({
+    known,
+    keep: (record) => kept.push(record),
+    run: ({ configuration, fraction, number }) => {
+      if (number === dieIn) return Promise.reject(new Error('killed'))
+      const ended = outcome(configuration, new Prng(seed).fork(`noise ${number}`), fraction)
+      return Promise.resolve({ outcome: ended, startedAt: '2026-11-22T00:00:00Z', tookMs: 10_000 })
+    },
+  })
+  return await runTuning({
+    space,
+    objective: parseObjective('throughput'),
+    budget: budgetMs === undefined ? { kind: 'trials', count: trials } : { kind: 'time', ms: budgetMs },
+    seed,
+    proposals: triesDefaults ? [space.fallbacks] : [],
+    fixedCost,
+    canShare,
+    log,
+  })
+}

@@ -1,0 +1,161 @@
+import { describe, expect, test } from 'vitest'
+
+import { readRecord, recordJson } from '../../../src/tools/recommend/trial-log.ts'
+import type { LoggedTrial } from '../../../src/tools/recommend/trial-log.ts'
+import { changedKeys } from '../../../src/tools/recommend/space/configuration-space.ts'
+import type { Configuration } from '../../../src/tools/recommend/space/configuration-space.ts'
+import { normal } from '../../../src/tools/recommend/search/coded-space.ts'
+import { outcomeOf, tuned } from './synthetic.ts'
+
+const HARMLESS = 'preAllocSize=32768\ntickTime=2000\nadmin.enableServer=false\n'
+
+describe('runTuning', () => {
+  test('reverts harmful settings of the starting file and keeps harmless ones', async () => {
+    const { verdict, changes, recommended } = await tuned(`maxBatchSize=20\nsnapCount=500\n${HARMLESS}`, { trials: 50 })
+    expect(verdict.kind).toBe('better')
+    const kept = changes.filter(({ kind }) => kind === 'kept').map(({ key }) => key)
+    expect(kept.sort()).toEqual(['maxBatchSize', 'snapCount'])
+    expect(Number(recommended.get('maxBatchSize'))).toBeGreaterThan(200)
+    expect(recommended.get('preAllocSize')).toBe('32768')
+    // (500/20)^0.35 × (60000/500)^0.2 = 8.04
+    expect(verdict.kind === 'better' && verdict.gain.ratio).toBeGreaterThan(5)
+  })
+
+  test('prefers the default when the model cannot distinguish it from the chosen value', async () => {
+    // All batch sizes from 500 are equally good.
+    const kept: LoggedTrial[] = []
+    const text = `maxBatchSize=20\nsnapCount=500\n${HARMLESS}`
+    const { recommended } = await tuned(text, { trials: 50, seed: 3, kept })
+    expect(recommended.get('maxBatchSize')).toBe('1000')
+    const searched = kept.filter(({ purpose }) => purpose === 'search')
+    expect(searched.map(({ configuration }) => configuration.get('maxBatchSize'))).not.toContain('1000')
+  })
+
+  test('uses full-length trials when most of a trial is start and warm-up', async () => {
+    const kept: LoggedTrial[] = []
+    await tuned(`maxBatchSize=20\n${HARMLESS}`, { trials: 30, fixedCost: 0.85, kept })
+    expect(kept.filter(({ fraction }) => fraction < 1)).toEqual([])
+  })
+
+  test('compares live settings on the same servers, and others on new ones', async () => {
+    const canShare = (one: Configuration, other: Configuration): boolean =>
+      changedKeys(one, other).every((key) => key === 'maxBatchSize')
+    const confirming = async (text: string): Promise<readonly (boolean | undefined)[]> => {
+      const kept: LoggedTrial[] = []
+      await tuned(text, { trials: 50, canShare, kept })
+      return kept.filter(({ purpose }) => purpose === 'validation').map(({ isFresh }) => isFresh)
+    }
+    expect(new Set(await confirming(`maxBatchSize=20\n${HARMLESS}`))).toEqual(new Set([false]))
+    // The first trial of each pair.
+    const ofBoth = await confirming(`maxBatchSize=20\nsnapCount=500\n${HARMLESS}`)
+    expect(ofBoth.filter((isFresh) => isFresh === true)).toHaveLength(ofBoth.length / 2)
+  })
+
+  test('removes a delay that is caused by two settings together', async () => {
+    const outcome: typeof outcomeOf = (configuration, prng) => {
+      const number = (key: string): number => Number(configuration.get(key))
+      const delay = Math.min(number('flushDelay'), number('maxWriteQueuePollTime'))
+      const seen = Math.exp(9 - 0.01 * delay + 0.04 * normal(prng))
+      return { kind: 'measured', metrics: { 'all.opsPerSecond': seen }, steady: true }
+    }
+    const text = `flushDelay=300\nmaxWriteQueuePollTime=300\n${HARMLESS}`
+    const { verdict, recommended } = await tuned(text, { outcome, trials: 36 })
+    expect(verdict.kind).toBe('better')
+    const left = ['flushDelay', 'maxWriteQueuePollTime'].map((key) => Number(recommended.get(key)))
+    expect(Math.min(...left)).toBeLessThan(30)
+  })
+
+  test('changes at most one of ten good files despite strong noise', async () => {
+    const outcome: typeof outcomeOf = (_, prng) => {
+      return { kind: 'measured', metrics: { 'all.opsPerSecond': Math.exp(9 + 0.1 * normal(prng)) }, steady: true }
+    }
+    const verdicts: string[] = []
+    for (let seed = 1; seed <= 10; seed++)
+      verdicts.push((await tuned(HARMLESS, { outcome, trials: 20, seed })).verdict.kind)
+    expect(verdicts.filter((kind) => kind !== 'already-fine').length).toBeLessThanOrEqual(1)
+  })
+
+  test('reports that a good file needs no change', async () => {
+    const { verdict, recommended, start } = await tuned(HARMLESS, { trials: 24 })
+    expect(verdict.kind).toBe('already-fine')
+    expect(recommended).toEqual(start)
+  })
+
+  test('finds a working configuration when the start fails, and reports no gain', async () => {
+    // With some of these seeds the search changes more settings than can be tested one by one, and the model, without a value for the
+    // start, predicts no benefit for the one change that matters.
+    for (const seed of [1, 4, 6, 9]) {
+      const { verdict, changes } = await tuned('globalOutstandingLimit=1\n', { trials: 36, seed })
+      expect(verdict).toEqual({ kind: 'start-fails', what: 'a server exited' })
+      expect(changes.find(({ key }) => key === 'globalOutstandingLimit')).toMatchObject({ kind: 'kept', effect: null })
+    }
+  })
+
+  test('reports the reason when no configuration works, and recommends nothing', async () => {
+    const outcome = () => ({ kind: 'failed', why: 'did-not-boot', what: 'no Java', metrics: null }) as const
+    const { verdict, changes } = await tuned(HARMLESS, { trials: 12, outcome })
+    expect([verdict, changes]).toEqual([{ kind: 'nothing-works', what: 'no Java' }, []])
+  })
+
+  test.each([20, 28, 44])('runs at most %d trials when that is the budget, and confirms the result', async (trials) => {
+    const { records, verdict } = await tuned(`maxBatchSize=20\nsnapCount=500\n${HARMLESS}`, {
+      trials,
+      triesDefaults: true,
+    })
+    expect(records.length).toBeLessThanOrEqual(trials)
+    expect(records.filter(({ purpose }) => purpose === 'validation').length).toBeGreaterThanOrEqual(8)
+    expect(verdict.kind).toBe('better')
+  })
+
+  test('ends within a budget of time', async () => {
+    for (const minutes of [4, 10]) {
+      const { records, verdict } = await tuned(`maxBatchSize=20\n${HARMLESS}`, {
+        budgetMs: minutes * 60_000,
+        triesDefaults: true,
+      })
+      expect(records.reduce((sum, { tookMs }) => sum + tookMs, 0)).toBeLessThanOrEqual(minutes * 60_000)
+      expect(verdict.kind).toBe('better')
+    }
+  })
+
+  test('gives a single change the effect that the confirmation measured', async () => {
+    const { verdict, changes } = await tuned(`maxBatchSize=20\n${HARMLESS}`, { trials: 20 })
+    const [kept] = changes.filter(({ kind }) => kind === 'kept')
+    expect(verdict).toEqual({ kind: 'better', gain: kept?.effect })
+  })
+})
+
+describe('a resumed tuning', () => {
+  test('runs the same trials and returns the same result as an uninterrupted one', async () => {
+    const text = `maxBatchSize=20\n${HARMLESS}`
+    const whole = await tuned(text, { trials: 16 })
+    for (const dieIn of [1, 9, whole.records.length]) {
+      const kept: LoggedTrial[] = []
+      await expect(tuned(text, { trials: 16, kept, dieIn })).rejects.toThrow('killed')
+      expect(kept).toHaveLength(dieIn - 1)
+      const known = kept.map((record) => readRecord(JSON.parse(JSON.stringify(recordJson(record)))))
+      const more: LoggedTrial[] = []
+      const resumed = await tuned(text, { trials: 16, known: known.filter((record) => record !== null), kept: more })
+      expect(more).toHaveLength(whole.records.length - dieIn + 1)
+      expect(resumed).toEqual(whole)
+    }
+  })
+
+  test('is rejected when the journal belongs to another tuning', async () => {
+    const { records } = await tuned('maxBatchSize=20\n', { trials: 12 })
+    await expect(tuned('maxBatchSize=20\n', { trials: 12, known: records, seed: 2 })).rejects.toThrow(
+      'the journal has a different trial at this position',
+    )
+  })
+})
+
+test('runTuning never recommends a configuration that broke a constraint, even when it is the fastest', async () => {
+  const outcome: typeof outcomeOf = (configuration, prng, fraction) => {
+    const seen = outcomeOf(configuration, prng, fraction)
+    if (seen.metrics === null || Number(configuration.get('flushDelay')) === 0) return seen
+    const metrics = { 'all.opsPerSecond': 2 * (seen.metrics['all.opsPerSecond'] ?? 0) }
+    return { kind: 'failed', why: 'broke-constraint', what: 'set.p99<20ms', metrics }
+  }
+  const { recommended } = await tuned('maxBatchSize=20\n', { outcome, trials: 24 })
+  expect(recommended.get('flushDelay')).toBe('0')
+})
