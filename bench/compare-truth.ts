@@ -18,7 +18,7 @@ import { loadavg, tmpdir } from 'node:os'
 import { parseArgs } from 'node:util'
 import { readArms } from '../src/cli/compare/arm-source.ts'
 import type { CompareFlags } from '../src/cli/shell/options.ts'
-import { throwFaults, type Fault } from '../src/base/kernel/faults.ts'
+import { throwProblems, type Problem } from '../src/base/kernel/problems.ts'
 import { probeFolder } from '../src/harness/measure/disk-probe.ts'
 import type { PairedVerdict } from '../src/base/stats/paired-verdict.ts'
 import { comparedMetric } from '../src/tools/compare/compared-metric.ts'
@@ -111,10 +111,10 @@ async function ask(
   names: readonly string[],
   flags: CompareFlags,
 ): Promise<{ readonly figures: CompareResult['comparisons'][number]['figures']; readonly delayMs: number }> {
-  const faults: Fault[] = []
+  const problems: Problem[] = []
   const { duration, warmup, cluster, folder } = values
-  const arms = readArms(names, { ...flags, duration, warmup, dataDir: folder, profile: [cluster] }, faults)
-  throwFaults(faults)
+  const arms = readArms(names, { ...flags, duration, warmup, dataDir: folder, profile: [cluster] }, problems)
+  throwProblems(problems)
   const delay = arms[1]?.plan.settings.find(({ key }) => key === 'flushDelay')?.value
   const { comparisons } = await runCompare(
     {

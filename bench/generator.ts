@@ -9,7 +9,7 @@ import { plainShape } from '../src/config/profile/workload-shape.ts'
 import { parseArgs } from 'node:util'
 import { Worker } from 'node:worker_threads'
 import type { BootPhase } from '../src/harness/measure/bench-result.ts'
-import { GeneratorCrew } from '../src/harness/measure/generator-crew.ts'
+import { GeneratorPool } from '../src/harness/measure/generator-pool.ts'
 import { scheduleOf, type Schedule } from '../src/harness/load/arrivals.ts'
 import type { FollowedSchedule } from '../src/harness/load/due-waker.ts'
 import { MachineClock } from '../src/harness/load/machine-clock.ts'
@@ -89,7 +89,7 @@ const workload = {
   keyCount: 1_000,
   shape: plainShape(100),
 }
-await using crew = GeneratorCrew.start(
+await using pool = GeneratorPool.start(
   {
     hosts: `127.0.0.1:${port}`,
     chroot: '',
@@ -102,14 +102,14 @@ await using crew = GeneratorCrew.start(
   },
   1,
 )
-await crew.open()
-await crew.run({ name: 'warming up', load: { kind: 'closed' }, durationMs: 2_000 })
-tell('closed', PhaseFigures.ofBoot(await crew.run({ name: 'closed', load: { kind: 'closed' }, durationMs })).boot)
+await pool.open()
+await pool.run({ name: 'warming up', load: { kind: 'closed' }, durationMs: 2_000 })
+tell('closed', PhaseFigures.ofBoot(await pool.run({ name: 'closed', load: { kind: 'closed' }, durationMs })).boot)
 for (const rate of rates) {
   const load = { kind: 'open', ratePerSecond: rate, arrivals: 'poisson' } as const
-  tell(`${rate}/s`, PhaseFigures.ofBoot(await crew.run({ name: String(rate), load, durationMs })).boot)
+  tell(`${rate}/s`, PhaseFigures.ofBoot(await pool.run({ name: String(rate), load, durationMs })).boot)
 }
-await crew.close()
+await pool.close()
 await server.terminate()
 
 /** As `MachineClock.follow`, with the timers of Node. */

@@ -12,7 +12,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
 import { startEnsemble } from '../src/harness/ensemble/start-ensemble.ts'
-import { GeneratorCrew } from '../src/harness/measure/generator-crew.ts'
+import { GeneratorPool } from '../src/harness/measure/generator-pool.ts'
 import { PhaseFigures } from '../src/harness/measure/phase-figures.ts'
 import { cpuSecondsOf } from '../src/base/io/process-totals.ts'
 import type { OperationKind } from '../src/config/profile/plan.ts'
@@ -96,14 +96,14 @@ async function load(): Promise<Load> {
     digest: null,
     urls: [],
   }
-  await using crew = GeneratorCrew.start(task, 1)
-  await crew.open()
-  await crew.run({ name: 'warming up', load: { kind: 'closed' }, durationMs: 3000 })
+  await using pool = GeneratorPool.start(task, 1)
+  await pool.open()
+  await pool.run({ name: 'warming up', load: { kind: 'closed' }, durationMs: 3000 })
   const cpuSeconds = (): number => pids.reduce((total, pid) => total + (cpuSecondsOf(pid) ?? NaN), 0)
   const toggleProfiles = (): void => pids.forEach((pid) => process.kill(pid, 'SIGUSR2'))
   const before = cpuSeconds()
   toggleProfiles()
-  const recorded = await crew.run({
+  const recorded = await pool.run({
     name: 'measuring',
     load: { kind: 'closed' },
     durationMs: Number(values.seconds) * 1000,

@@ -11,7 +11,7 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
-import type { CrewPhase, GeneratorCrew } from '../../src/harness/measure/generator-crew.ts'
+import type { PoolPhase, GeneratorPool } from '../../src/harness/measure/generator-pool.ts'
 import { PhaseFigures } from '../../src/harness/measure/phase-figures.ts'
 import type { Workload } from '../../src/config/profile/plan.ts'
 import { plainShape } from '../../src/config/profile/workload-shape.ts'
@@ -84,17 +84,17 @@ try {
 }
 
 async function compare(ensemble: ComparedEnsemble, program: string, mix: Mix): Promise<boolean> {
-  await using crew = await crewOf(ensemble, mix)
-  await crew.open()
+  await using pool = await poolOf(ensemble, mix)
+  await pool.open()
   // Only once: full load before each of its turns would leave the snapshots and garbage of that load to one generator.
-  await crew.run({ name: 'warming up', load: { kind: 'closed' }, durationMs: FIRST_WARMUP_MS })
+  await pool.run({ name: 'warming up', load: { kind: 'closed' }, durationMs: FIRST_WARMUP_MS })
   const pairs = async (ratePerSecond: number | null): Promise<Pair[]> => {
     const seen: Pair[] = []
     // The first pair only warms up. Then the generators take turns in starting.
     for (let round = 0; round <= rounds; round++) {
-      const early = round % 2 === 0 ? await ours(crew, ratePerSecond) : null
+      const early = round % 2 === 0 ? await ours(pool, ratePerSecond) : null
       const theirs = await lean(ensemble, program, mix, ratePerSecond)
-      const own = early ?? (await ours(crew, ratePerSecond))
+      const own = early ?? (await ours(pool, ratePerSecond))
       if (round > 0) seen.push([own, theirs])
     }
     return seen
@@ -103,7 +103,7 @@ async function compare(ensemble: ComparedEnsemble, program: string, mix: Mix): P
   const { rate, isFast } =
     values.rate === undefined ? judgeCapacity(await pairs(null)) : { rate: Number(values.rate), isFast: true }
   const open = await pairs(rate)
-  await crew.close()
+  await pool.close()
   const ratios = (['p50', 'p99'] as const).map((figure) =>
     printedRatio(`${figure} at ${rate}/s, µs`, open, (seen) => seen[figure]),
   )
@@ -148,7 +148,7 @@ async function lean(
   return { opsPerSecond, cpuSeconds, p50: latencyUs.p50, p99: latencyUs.p99, clientLimited: null }
 }
 
-async function crewOf({ hosts }: ComparedEnsemble, { name, get, set }: Mix): Promise<GeneratorCrew> {
+async function poolOf({ hosts }: ComparedEnsemble, { name, get, set }: Mix): Promise<GeneratorPool> {
   const workload: Workload = {
     name,
     mix: { ...(get > 0 ? { get } : {}), ...(set > 0 ? { set } : {}) },
@@ -159,16 +159,16 @@ async function crewOf({ hosts }: ComparedEnsemble, { name, get, set }: Mix): Pro
     shape: plainShape(1_024),
   }
   const task = { hosts, chroot: '', workload, seed: 1, sessionTimeoutMs: 10_000, tls: null, digest: null, urls: [] }
-  const crews = (await built('harness/measure/generator-crew')) as { GeneratorCrew: typeof GeneratorCrew }
-  return crews.GeneratorCrew.start(task, 1)
+  const pools = (await built('harness/measure/generator-pool')) as { GeneratorPool: typeof GeneratorPool }
+  return pools.GeneratorPool.start(task, 1)
 }
 
-async function ours(crew: GeneratorCrew, ratePerSecond: number | null): Promise<Seen> {
-  const load: CrewPhase['load'] =
+async function ours(pool: GeneratorPool, ratePerSecond: number | null): Promise<Seen> {
+  const load: PoolPhase['load'] =
     ratePerSecond === null ? { kind: 'closed' } : { kind: 'open', ratePerSecond, arrivals: 'constant' }
-  await crew.run({ name: 'warming up', load, durationMs: WARMUP_SECONDS * 1_000 })
+  await pool.run({ name: 'warming up', load, durationMs: WARMUP_SECONDS * 1_000 })
   const { figures, boot } = PhaseFigures.ofBoot(
-    await crew.run({ name: 'measuring', load, durationMs: seconds * 1_000 }),
+    await pool.run({ name: 'measuring', load, durationMs: seconds * 1_000 }),
   )
   const { opsPerSecond, latencyUs, errors, clientLimited } = figures.result()
   if (Object.keys(errors).length > 0) throw new Error(`requests failed: ${JSON.stringify(errors)}`)

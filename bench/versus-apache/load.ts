@@ -1,4 +1,4 @@
-import { GeneratorCrew } from '../../src/harness/measure/generator-crew.ts'
+import { GeneratorPool } from '../../src/harness/measure/generator-pool.ts'
 import { PhaseFigures } from '../../src/harness/measure/phase-figures.ts'
 import { cpuSecondsOf } from '../../src/base/io/process-totals.ts'
 import type { ComparedEnsemble } from '../engines.ts'
@@ -28,14 +28,14 @@ export async function measureLoad(
     digest: null,
     urls: [],
   }
-  await using crew = GeneratorCrew.start(task, 1)
-  await crew.open()
-  await crew.run({ name: 'warming up', load: { kind: 'closed' }, durationMs: WARMUP_MS })
+  await using pool = GeneratorPool.start(task, 1)
+  await pool.open()
+  await pool.run({ name: 'warming up', load: { kind: 'closed' }, durationMs: WARMUP_MS })
   const before = cpuSeconds(ensemble)
-  const recorded = await crew.run({ name: 'measuring', load: { kind: 'closed' }, durationMs: seconds * 1000 })
+  const recorded = await pool.run({ name: 'measuring', load: { kind: 'closed' }, durationMs: seconds * 1000 })
   const serverSeconds = cpuSeconds(ensemble) - before
   const { figures, boot } = PhaseFigures.ofBoot(recorded)
-  await crew.close()
+  await pool.close()
   const measured = figures.result()
   const errors = Object.entries(measured.errors)
   if (errors.length > 0) throw new Error(`${workload.name}: ${errors.map(([code, n]) => `${n} ${code}`).join(', ')}`)

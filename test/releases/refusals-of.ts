@@ -38,12 +38,12 @@ async function disagreement(apache: LiveApache, release: Release, refusal: Refus
   const holder = refusal.taken === undefined ? null : await listenOn(ports[refusal.taken])
   try {
     const start = await apache.start(config, folder, expected)
-    const title = `${refusal.rule} (${refusal.says})`
+    const title = `${refusal.rule} (${refusal.message})`
     if (start.kind !== expected)
       return [`${title}: ${start.kind} instead of ${expected}\n${complaintsIn(start.printed)}`]
     if (start.kind !== 'refused') return []
     if (start.exitCode !== refusal.exitCode) return [`${title}: exit code ${start.exitCode}`]
-    const isSaid = isBefore(release, SAYS_SINCE) || start.printed.includes(refusal.says)
+    const isSaid = isBefore(release, SAYS_SINCE) || start.printed.includes(refusal.message)
     return isSaid ? [] : [`${title}: prints something else\n${complaintsIn(start.printed)}`]
   } finally {
     holder?.close()

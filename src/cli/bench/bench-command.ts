@@ -1,6 +1,6 @@
 import { parseFault, plannedFaults } from '../../harness/fault/fault-plan.ts'
-import { gather } from '../../base/kernel/faults.ts'
-import type { Fault } from '../../base/kernel/faults.ts'
+import { gather } from '../../base/kernel/problems.ts'
+import type { Problem } from '../../base/kernel/problems.ts'
 import { parseThreshold } from '../../harness/measure/threshold.ts'
 import type { Plan } from '../../config/profile/plan.ts'
 import { shownPlan } from '../../config/profile/shown-plan.ts'
@@ -27,13 +27,13 @@ import type { Shell } from '../shell/shell.ts'
 export async function bench(flags: BenchFlags, shell: Shell): Promise<ExitCode> {
   const { progress } = shell
   refuseTwoFormats(flags, 'zktune bench')
-  const faults: Fault[] = []
-  const thresholds = (flags.threshold ?? []).flatMap((text) => gather(faults, () => parseThreshold(text)) ?? [])
-  if (flags.findRate !== undefined) gather(faults, () => parseThreshold(flags.findRate ?? '', '--find-rate'))
+  const problems: Problem[] = []
+  const thresholds = (flags.threshold ?? []).flatMap((text) => gather(problems, () => parseThreshold(text)) ?? [])
+  if (flags.findRate !== undefined) gather(problems, () => parseThreshold(flags.findRate ?? '', '--find-rate'))
   const exports = flags.export ?? []
-  checkExports(exports, BENCH_ENDINGS, faults)
-  for (const text of flags.fault ?? []) gather(faults, () => parseFault(text))
-  const read = withSources(readPlan(flags, faults), shell.settings)
+  checkExports(exports, BENCH_ENDINGS, problems)
+  for (const text of flags.fault ?? []) gather(problems, () => parseFault(text))
+  const read = withSources(readPlan(flags, problems), shell.settings)
   const plan = flags.fault === undefined ? withKnee(read) : { ...read, faults: flags.fault }
   plannedFaults(plan)
   if (flags.printConfig === true) {

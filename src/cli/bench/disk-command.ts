@@ -1,5 +1,5 @@
-import { gather, throwFaults } from '../../base/kernel/faults.ts'
-import type { Fault } from '../../base/kernel/faults.ts'
+import { gather, throwProblems } from '../../base/kernel/problems.ts'
+import type { Problem } from '../../base/kernel/problems.ts'
 import { parseDurationMs } from '../../base/kernel/quantity.ts'
 import { probeFolder, writesOf } from '../../harness/measure/disk-probe.ts'
 import type { DiskFigures } from '../../harness/measure/disk-probe.ts'
@@ -16,13 +16,13 @@ const DURATION_MS = 2_000
 
 /** Measures one folder after the other and removes the test files. */
 export async function disk(folders: readonly string[], flags: DiskFlags, shell: Shell): Promise<ExitCode> {
-  const faults: Fault[] = []
+  const problems: Problem[] = []
   const { duration, json, ...ofWorkload } = flags
   const range = { where: '--duration', min: 50, max: 600_000 }
-  const durationMs = duration === undefined ? DURATION_MS : gather(faults, () => parseDurationMs(duration, range))
-  const { workload } = readPlan(ofWorkload, faults)
-  for (const folder of folders) gather(faults, () => requireFolder('zktune disk', folder))
-  throwFaults(faults)
+  const durationMs = duration === undefined ? DURATION_MS : gather(problems, () => parseDurationMs(duration, range))
+  const { workload } = readPlan(ofWorkload, problems)
+  for (const folder of folders) gather(problems, () => requireFolder('zktune disk', folder))
+  throwProblems(problems)
   const writes = writesOf(workload)
   const found: DiskFigures[] = []
   for (const folder of folders) {

@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs'
 import { randomInt } from 'node:crypto'
 
-import { gather } from '../../base/kernel/faults.ts'
-import type { Fault } from '../../base/kernel/faults.ts'
+import { gather } from '../../base/kernel/problems.ts'
+import type { Problem } from '../../base/kernel/problems.ts'
 import { refuseFlags } from '../../config/profile/engine-flags.ts'
 import { refuseUnlessCan } from '../../config/profile/engine.ts'
 import { withJavaEnv } from '../../config/profile/java-env.ts'
@@ -33,14 +33,14 @@ export function armKind(argument: string): 'zoo.cfg' | 'profile-file' | 'profile
  *
  * @returns the configurations without errors
  */
-export function readArms(names: readonly string[], flags: CompareFlags, faults: Fault[]): readonly Arm[] {
-  const found: Fault[] = []
+export function readArms(names: readonly string[], flags: CompareFlags, problems: Problem[]): readonly Arm[] {
+  const found: Problem[] = []
   if (names.length < 2 || names.length > ARMS_MAX) {
     const what = `a comparison needs 2 to ${ARMS_MAX} configurations, got ${names.length}`
     const mend = 'Name zoo.cfg files or profiles. The same one twice shows the variation of the machine.'
     found.push({ code: 'UsageConflict', where: 'zktune compare', what, mend })
   }
-  refuseRemote(flags, faults)
+  refuseRemote(flags, problems)
   if (flags.engine === 'remote') return []
   const freshSeed = randomInt(FRESH_SEED_END)
   const arms = names.flatMap((name, index): readonly Arm[] => {
@@ -56,30 +56,30 @@ export function readArms(names: readonly string[], flags: CompareFlags, faults: 
     found.push({ code: 'UsageConflict', where: '--java-env', what, mend })
   }
   // A wrong flag is found once per configuration.
-  const told = new Set<string>()
-  for (const fault of found) {
-    const text = `${fault.where}\n${fault.what}`
-    if (!told.has(text)) faults.push(fault)
-    told.add(text)
+  const seen = new Set<string>()
+  for (const problem of found) {
+    const text = `${problem.where}\n${problem.what}`
+    if (!seen.has(text)) problems.push(problem)
+    seen.add(text)
   }
   return arms
 }
 
-function planOfArm(name: string, flags: CompareFlags, faults: Fault[]): Plan | null {
+function planOfArm(name: string, flags: CompareFlags, problems: Problem[]): Plan | null {
   const kind = armKind(name)
   if (kind !== 'zoo.cfg') {
     const profile = profileOf(name, kind)
     if (profile.concern === 'workload') {
       const what = `"${name}" is a workload profile, and all configurations must have the same workload`
       const mend = `Use --workload ${name}.`
-      faults.push({ code: 'UsageConflict', where: name, what, mend })
+      problems.push({ code: 'UsageConflict', where: name, what, mend })
       return null
     }
   }
   const own = kind === 'zoo.cfg' ? { config: name } : { profile: [...(flags.profile ?? []), asArgument(name, kind)] }
   const { profile, ...shared } = flags
   const plan = readPlan({ ...shared, ...(profile === undefined ? {} : { profile }), ...own })
-  refuseFlags(plan.engine, { '--java-env': flags.javaEnv }, faults)
+  refuseFlags(plan.engine, { '--java-env': flags.javaEnv }, problems)
   return withJvmFile(plan, kind === 'zoo.cfg' ? name : null, flags)
 }
 
@@ -103,8 +103,8 @@ function profileOf(name: string, kind: 'profile-file' | 'profile'): Profile {
   return ProfileLibrary.read(readShippedProfiles()).get(name, `zktune compare ${name}`)
 }
 
-function refuseRemote({ engine }: CompareFlags, faults: Fault[]): void {
-  if (engine === 'remote') refuseUnlessCan('remote', 'boot', '--engine remote', faults)
+function refuseRemote({ engine }: CompareFlags, problems: Problem[]): void {
+  if (engine === 'remote') refuseUnlessCan('remote', 'boot', '--engine remote', problems)
 }
 
 /** The default duration of all phases of a trial. */

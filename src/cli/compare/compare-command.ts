@@ -1,6 +1,6 @@
 import { requireEngine } from '../../harness/ensemble/open-ensemble.ts'
-import { gather, throwFaults } from '../../base/kernel/faults.ts'
-import type { Fault } from '../../base/kernel/faults.ts'
+import { gather, throwProblems } from '../../base/kernel/problems.ts'
+import type { Problem } from '../../base/kernel/problems.ts'
 import { durationText } from '../../base/kernel/duration-text.ts'
 import { parseCount, parseDurationMs } from '../../base/kernel/quantity.ts'
 import { MIN_EFFECT_DEFAULT } from '../../config/profile/comparison-defaults.ts'
@@ -37,13 +37,13 @@ const FAIL_ON: readonly FailOn[] = ['worse', 'inconclusive']
 /** Prints the comparison. After an interruption it covers the completed pairs. */
 export async function compare(names: readonly string[], flags: CompareFlags, shell: Shell): Promise<ExitCode> {
   const { progress } = shell
-  const faults: Fault[] = []
+  const problems: Problem[] = []
   refuseTwoFormats(flags, 'zktune compare')
-  const failOn = readFailOn(flags.failOn, faults)
-  const arms = readArms(names, flags, faults)
-  const request = readRequest(arms, flags, faults)
-  checkExports(flags.export ?? [], COMPARISON_ENDINGS, faults)
-  throwFaults(faults)
+  const failOn = readFailOn(flags.failOn, problems)
+  const arms = readArms(names, flags, problems)
+  const request = readRequest(arms, flags, problems)
+  checkExports(flags.export ?? [], COMPARISON_ENDINGS, problems)
+  throwProblems(problems)
   const { checkRequest, gateAnalyses, tooFewPairs } = await import('../../tools/compare/run-compare.ts')
   checkRequest(request)
   if (flags.printConfig === true) {
@@ -123,13 +123,13 @@ export function exitCodeOf({ comparisons, arms, notes, partial }: CompareResult,
   return failOn.includes('inconclusive') && figuresAre('inconclusive') ? EXIT.inconclusive : EXIT.done
 }
 
-function readRequest(arms: readonly Arm[], flags: CompareFlags, faults: Fault[]): CompareRequest {
-  const metrics = readMetrics(arms, flags, faults)
+function readRequest(arms: readonly Arm[], flags: CompareFlags, problems: Problem[]): CompareRequest {
+  const metrics = readMetrics(arms, flags, problems)
   return {
     arms,
     metrics,
-    length: readLength(flags, faults),
-    minEffect: readShare(flags.minEffect, faults),
+    length: readLength(flags, problems),
+    minEffect: readShare(flags.minEffect, problems),
     failover: flags.failover === true,
     acrossDurability: flags.acrossDurability === true,
   }
@@ -138,16 +138,16 @@ function readRequest(arms: readonly Arm[], flags: CompareFlags, faults: Fault[])
 function readMetrics(
   [first]: readonly Arm[],
   { metric, failover }: CompareFlags,
-  faults: Fault[],
+  problems: Problem[],
 ): readonly ComparedMetric[] {
-  const asked = (metric ?? []).flatMap((name) => gather(faults, () => comparedMetric(name, '--metric')) ?? [])
+  const asked = (metric ?? []).flatMap((name) => gather(problems, () => comparedMetric(name, '--metric')) ?? [])
   const load = first?.plan.load
   const usual = load === undefined ? [] : usualMetrics(load)
   const ofLoad = metric === undefined ? usual : asked
   for (const { name, unit } of asked) {
     if (unit !== 'us' || load?.kind !== 'closed') continue
     const what = `${name} cannot be compared with --closed: a closed loop at full load measures the queue that it creates`
-    faults.push({
+    problems.push({
       code: 'UsageConflict',
       where: '--metric',
       what,
@@ -157,11 +157,11 @@ function readMetrics(
   return failover === true ? [...ofLoad, FAILOVER] : ofLoad
 }
 
-function readLength({ pairs, untilConclusive, maxTime, failOn }: CompareFlags, faults: Fault[]): CompareLength {
+function readLength({ pairs, untilConclusive, maxTime, failOn }: CompareFlags, problems: Problem[]): CompareLength {
   if (untilConclusive !== true) {
     if (maxTime !== undefined) {
       const what = 'this flag has an effect only with --until-conclusive'
-      faults.push({
+      problems.push({
         code: 'UsageConflict',
         where: '--max-time',
         what,
@@ -171,35 +171,35 @@ function readLength({ pairs, untilConclusive, maxTime, failOn }: CompareFlags, f
     const limits = { where: '--pairs', min: 1, max: PAIRS_MAX }
     return {
       kind: failOn === undefined ? 'pairs' : 'gate',
-      pairs: (pairs === undefined ? null : gather(faults, () => parseCount(pairs, limits))) ?? PAIRS_DEFAULT,
+      pairs: (pairs === undefined ? null : gather(problems, () => parseCount(pairs, limits))) ?? PAIRS_DEFAULT,
     }
   }
   if (pairs !== undefined) {
     const what = 'this flag cannot be combined with --until-conclusive, which determines the number of pairs'
-    faults.push({ code: 'UsageConflict', where: '--pairs', what, mend: 'Remove one of them.' })
+    problems.push({ code: 'UsageConflict', where: '--pairs', what, mend: 'Remove one of them.' })
   }
   const limits = { where: '--max-time', min: 1_000, max: DAY_MS }
-  const maxTimeMs = maxTime === undefined ? null : gather(faults, () => parseDurationMs(maxTime, limits))
+  const maxTimeMs = maxTime === undefined ? null : gather(problems, () => parseDurationMs(maxTime, limits))
   return { kind: 'conclusive', maxTimeMs: maxTimeMs ?? MAX_TIME_DEFAULT_MS }
 }
 
-function readShare(text: string | undefined, faults: Fault[]): number {
+function readShare(text: string | undefined, problems: Problem[]): number {
   if (text === undefined) return MIN_EFFECT_DEFAULT
   const match = /^(\d+(?:\.\d+)?)\s*%$/.exec(text.trim())
   const share = Number(match?.[1] ?? Number.NaN) / 100
   if (share >= 0.001 && share <= 1) return share
   const what = `the value must be a percentage from 0.1% to 100%, got "${text}"`
-  faults.push({ code: 'BadConfigValue', where: '--min-effect', what, mend: 'Write --min-effect 5%, for example.' })
+  problems.push({ code: 'BadConfigValue', where: '--min-effect', what, mend: 'Write --min-effect 5%, for example.' })
   return MIN_EFFECT_DEFAULT
 }
 
-function readFailOn(text: string | undefined, faults: Fault[]): readonly FailOn[] {
+function readFailOn(text: string | undefined, problems: Problem[]): readonly FailOn[] {
   const words = (text ?? '').split(',').filter((word) => word !== '')
   return words.flatMap((word) => {
     const known = FAIL_ON.find((each) => each === word.trim())
     if (known !== undefined) return [known]
     const what = `unknown verdict "${word}"`
-    faults.push({
+    problems.push({
       code: 'BadConfigValue',
       where: '--fail-on',
       what,

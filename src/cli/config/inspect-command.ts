@@ -1,5 +1,5 @@
-import { gather, throwFaults } from '../../base/kernel/faults.ts'
-import type { Fault } from '../../base/kernel/faults.ts'
+import { gather, throwProblems } from '../../base/kernel/problems.ts'
+import type { Problem } from '../../base/kernel/problems.ts'
 import { parseCount, parseDurationMs } from '../../base/kernel/quantity.ts'
 import { readAccessFlags } from '../../config/profile/remote-flags.ts'
 import { countedProfile, countedSummary } from '../../report/workload/counted-workload-text.ts'
@@ -19,21 +19,22 @@ const DURATION_MS_MAX = 24 * 3_600_000
 
 /** Queries running servers, without a session and without writes. */
 export async function inspect(flags: InspectFlags, shell: Shell): Promise<ExitCode> {
-  const faults: Fault[] = []
+  const problems: Problem[] = []
   const connect = flags.connect ?? ''
   if (connect === '') {
     const what = '--connect is required'
-    faults.push({ code: 'UsageConflict', where: 'zktune inspect', what, mend: 'Add --connect host:port,host:port.' })
+    problems.push({ code: 'UsageConflict', where: 'zktune inspect', what, mend: 'Add --connect host:port,host:port.' })
   }
-  const access = readAccessFlags(flags, faults)
+  const access = readAccessFlags(flags, problems)
   const { saveWorkload } = flags
   if (saveWorkload === undefined && flags.duration !== undefined) {
     const what = 'this flag has an effect only with --save-workload'
-    faults.push({ code: 'UsageConflict', where: '--duration', what, mend: 'Add --save-workload, or remove it.' })
+    problems.push({ code: 'UsageConflict', where: '--duration', what, mend: 'Add --save-workload, or remove it.' })
   }
-  const name = saveWorkload === undefined ? null : gather(faults, () => profileNameFor(saveWorkload, '--save-workload'))
-  const reading = readingOf(flags, faults)
-  throwFaults(faults)
+  const name =
+    saveWorkload === undefined ? null : gather(problems, () => profileNameFor(saveWorkload, '--save-workload'))
+  const reading = readingOf(flags, problems)
+  throwProblems(problems)
   const { inspection, readings } = await askServers(connect, access, shell, reading)
   const workload = name === null ? null : countedWorkload(connect, readings)
   if (workload !== null && name !== null && saveWorkload !== undefined)
@@ -51,11 +52,11 @@ export async function inspect(flags: InspectFlags, shell: Shell): Promise<ExitCo
   return EXIT.done
 }
 
-function readingOf({ saveWorkload, duration, metricsPort }: InspectFlags, faults: Fault[]): ReadingOptions {
+function readingOf({ saveWorkload, duration, metricsPort }: InspectFlags, problems: Problem[]): ReadingOptions {
   const durationLimits = { where: '--duration', min: 1_000, max: DURATION_MS_MAX }
   const portLimits = { where: '--metrics-port', min: 1, max: 65_535 }
-  const port = metricsPort === undefined ? null : gather(faults, () => parseCount(metricsPort, portLimits))
-  const overMs = duration === undefined ? null : gather(faults, () => parseDurationMs(duration, durationLimits))
+  const port = metricsPort === undefined ? null : gather(problems, () => parseCount(metricsPort, portLimits))
+  const overMs = duration === undefined ? null : gather(problems, () => parseDurationMs(duration, durationLimits))
   return {
     metricsPort: port ?? METRICS_PORT,
     ...(saveWorkload === undefined ? {} : { overMs: overMs ?? DURATION_DEFAULT_MS }),

@@ -11,7 +11,7 @@ import type { InspectedServer, InspectedWorkload, Inspection } from '../../repor
 import { parseRelease } from '../../config/catalogue/release.ts'
 import type { Release } from '../../config/catalogue/release.ts'
 import { lintRunning, runningSettings } from '../../config/explain/running-settings.ts'
-import type { ToldSettings } from '../../config/explain/running-settings.ts'
+import type { ReportedSettings } from '../../config/explain/running-settings.ts'
 import type { Shell } from '../shell/shell.ts'
 
 const ASK_TIMEOUT_MS = 3_000
@@ -21,7 +21,7 @@ const RATE_OVER_MS = 1_000
 export interface Inspected {
   readonly inspection: Inspection
   /** Only of servers that report their settings. */
-  readonly told: readonly ToldSettings[]
+  readonly reported: readonly ReportedSettings[]
   /** Null: no server reported its version. */
   readonly release: Release | null
   readonly readings: CounterReadings
@@ -86,7 +86,7 @@ function whyNot(reports: readonly ServerReport[]): string {
 }
 
 function inspectedOf(connect: string, reports: readonly ServerReport[], readings: CounterReadings): Inspected {
-  const told = reports.flatMap((report): ToldSettings[] => {
+  const reported = reports.flatMap((report): ReportedSettings[] => {
     const { endpoint, settings, members, properties } = report
     return settings === null ? [] : [{ name: endpoint, conf: settings, members, properties }]
   })
@@ -94,11 +94,11 @@ function inspectedOf(connect: string, reports: readonly ServerReport[], readings
   const inspection: Inspection = {
     connect,
     servers: reports.map(serverOf),
-    settings: settingsOf(told, release),
-    findings: release === null ? lintRunning(told) : lintRunning(told, release),
+    settings: settingsOf(reported, release),
+    findings: release === null ? lintRunning(reported) : lintRunning(reported, release),
     workload: workloadOf(readings),
   }
-  return { inspection, told, release, readings }
+  return { inspection, reported, release, readings }
 }
 
 function releaseOf(reports: readonly ServerReport[]): Release | null {
@@ -124,10 +124,10 @@ function serverOf({ endpoint, id, role, version, counters, basicCounters, notes 
 }
 
 /** By key, in the order reported. A setting that differs between servers has one row per value. */
-function settingsOf(told: readonly ToldSettings[], release: Release | null): Inspection['settings'] {
+function settingsOf(reported: readonly ReportedSettings[], release: Release | null): Inspection['settings'] {
   type Row = Inspection['settings'][number]
   const rows = new Map<string, Map<string, Row>>()
-  for (const server of told) {
+  for (const server of reported) {
     for (const setting of release === null ? runningSettings(server) : runningSettings(server, release)) {
       const ofKey = rows.get(setting.key) ?? new Map<string, Row>()
       const known = ofKey.get(setting.value)

@@ -3,7 +3,7 @@ import { readFileSync, statSync, writeFileSync } from 'node:fs'
 import { explainSystemError } from '../../base/io/system-error.ts'
 import { assert } from '../../base/kernel/assert.ts'
 import { ZktuneError } from '../../base/kernel/errors.ts'
-import { gather, throwFaults, type Fault } from '../../base/kernel/faults.ts'
+import { gather, throwProblems, type Problem } from '../../base/kernel/problems.ts'
 import { HOSTS_FILE_MARK, hostsFile } from '../../harness/hosts/kubernetes/hosts-file.ts'
 import { podManifest } from '../../harness/hosts/kubernetes/manifest.ts'
 import { remotePackage, type PackageSource } from '../../harness/hosts/kubernetes/package-source.ts'
@@ -26,10 +26,10 @@ export function hosts(flags: HostsFlags, shell: Shell): ExitCode {
       mend: 'Run `zktune hosts --kubernetes`. For other hosts, write the hosts file yourself: docs/several-machines.md.',
     })
   }
-  const faults: Fault[] = []
-  const plan = gather(faults, () => planPods(flags))
-  const source = gather(faults, () => packageSource(flags.package))
-  throwFaults(faults)
+  const problems: Problem[] = []
+  const plan = gather(problems, () => planPods(flags))
+  const source = gather(problems, () => packageSource(flags.package))
+  throwProblems(problems)
   assert(plan !== null && source !== null, 'flags without faults give a plan and a package')
   const { hostsFile: file } = flags
   if (file !== undefined) writeHostsFile(file, hostsFile(plan, source))

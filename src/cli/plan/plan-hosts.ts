@@ -7,7 +7,7 @@ import { counted } from '../../base/text/numbers.ts'
 import { readGivenFile } from '../../config/files/profile-files.ts'
 import type { Shell } from '../shell/shell.ts'
 
-/** @throws FaultyInput; ZktuneError BadConfigValue when the file cannot be read */
+/** @throws InvalidInput; ZktuneError BadConfigValue when the file cannot be read */
 export function readHosts(file: string): HostsFile {
   return readHostsFile(file, readGivenFile(file, 'profile'))
 }
@@ -16,7 +16,7 @@ export function readHosts(file: string): HostsFile {
  * Connects to the hosts of a plan.
  *
  * @returns null for a plan without hosts
- * @throws FaultyInput with the problems of all hosts
+ * @throws InvalidInput with the problems of all hosts
  */
 export async function openHosts({ hosts }: Plan, shell: Shell): Promise<ConnectedHosts | null> {
   if (hosts === undefined) return null

@@ -1,8 +1,8 @@
 import { randomInt } from 'node:crypto'
 
 import { installedVersion } from '../../harness/ensemble/apache/find-zookeeper.ts'
-import { gather, throwFaults } from '../../base/kernel/faults.ts'
-import type { Fault } from '../../base/kernel/faults.ts'
+import { gather, throwProblems } from '../../base/kernel/problems.ts'
+import type { Problem } from '../../base/kernel/problems.ts'
 import { looksLikePath, ProfileLibrary } from '../../config/profile/library.ts'
 import { planOf } from '../../config/profile/plan-of.ts'
 import type { ProfileChoice } from '../../config/profile/plan-of.ts'
@@ -56,11 +56,11 @@ export function installedFor({
  * @param faults errors found so far
  * @param fixedConfig text to use instead of the content of the zoo.cfg
  * @param readsAs010 see `PlanInputs`
- * @throws FaultyInput with all errors, those in `faults` included
+ * @throws InvalidInput with all errors, those in `faults` included
  */
 export function readPlan(
   flags: PlanSource,
-  faults: Fault[] = [],
+  problems: Problem[] = [],
   fixedConfig: string | null = null,
   readsAs010 = false,
 ): Plan {
@@ -68,20 +68,20 @@ export function readPlan(
   const choices: ProfileChoice[] = []
   const choose = (flag: ProfileChoice['flag'], profile: string): void => {
     if (!looksLikePath(profile)) choices.push({ flag, profile })
-    else gather(faults, () => choices.push({ flag, profile: readProfile(readProfileFile(profile)) }))
+    else gather(problems, () => choices.push({ flag, profile: readProfile(readProfileFile(profile)) }))
   }
   for (const profile of flags.profile ?? []) choose('--profile', profile)
   const traceFile = flags.replay ?? null
-  const replay = traceFile === null ? null : gather(faults, () => replaySourceOf(traceFile))
+  const replay = traceFile === null ? null : gather(problems, () => replaySourceOf(traceFile))
   if (replay !== null) choices.push({ flag: '--workload', profile: replay.workload })
   if (flags.workload !== undefined) choose('--workload', flags.workload)
-  gather(faults, () => requireFolder('--data-dir', flags.dataDir))
-  gather(faults, () => requireFolder('--log-dir', flags.logDir))
-  const hosts = flags.hosts === undefined ? null : gather(faults, () => readHosts(flags.hosts ?? ''))
+  gather(problems, () => requireFolder('--data-dir', flags.dataDir))
+  gather(problems, () => requireFolder('--log-dir', flags.logDir))
+  const hosts = flags.hosts === undefined ? null : gather(problems, () => readHosts(flags.hosts ?? ''))
   const file = flags.config ?? null
-  const start = file === null ? null : gather(faults, () => readStart(file))
+  const start = file === null ? null : gather(problems, () => readStart(file))
   const config = start === null || fixedConfig === null ? start : { ...start, text: fixedConfig }
-  const plan = gather(faults, () =>
+  const plan = gather(problems, () =>
     planOf({
       ...{ library, profiles: choices, config, flags, freshSeed: randomInt(FRESH_SEED_END) },
       hosts,
@@ -90,7 +90,7 @@ export function readPlan(
       readsAs010,
     }),
   )
-  throwFaults(faults)
+  throwProblems(problems)
   if (plan === null) throw new TypeError('there are no errors, so the plan exists')
   const unread = start?.unread ?? null
   return unread === null ? plan : { ...plan, remarks: [...plan.remarks, unread] }

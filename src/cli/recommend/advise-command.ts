@@ -2,8 +2,8 @@
 import { resolve } from 'node:path'
 
 import { ZktuneError } from '../../base/kernel/errors.ts'
-import { gather, throwFaults } from '../../base/kernel/faults.ts'
-import type { Fault } from '../../base/kernel/faults.ts'
+import { gather, throwProblems } from '../../base/kernel/problems.ts'
+import type { Problem } from '../../base/kernel/problems.ts'
 import { allMetrics } from '../../harness/measure/metric.ts'
 import { RECORD_OVERHEAD_BYTES, writesOf } from '../../harness/measure/disk-probe.ts'
 import { readAccessFlags } from '../../config/profile/remote-flags.ts'
@@ -20,8 +20,8 @@ import { fixedStart } from '../../tools/recommend/fixed-start.ts'
 import type { FixedStart } from '../../tools/recommend/fixed-start.ts'
 import { releaseText } from '../../config/catalogue/release.ts'
 import type { Release } from '../../config/catalogue/release.ts'
-import { toldText } from '../../config/explain/running-settings.ts'
-import type { ToldSettings } from '../../config/explain/running-settings.ts'
+import { reportedText } from '../../config/explain/running-settings.ts'
+import type { ReportedSettings } from '../../config/explain/running-settings.ts'
 import { hideSecrets } from '../../config/zoocfg/secrets.ts'
 import { readZooCfg } from '../../config/zoocfg/zoo-cfg.ts'
 import { runPlan } from '../plan/run-plan.ts'
@@ -75,12 +75,12 @@ const OF_A_MEASUREMENT: readonly (keyof RecommendFlags)[] = [
 ]
 
 export async function adviseRemote(flags: RecommendFlags, shell: Shell): Promise<ExitCode> {
-  const faults: Fault[] = faultsOf(flags)
-  gather(faults, () => averageWritesOf(flags))
+  const problems: Problem[] = problemsOf(flags)
+  gather(problems, () => averageWritesOf(flags))
   const given = flags.zookeeperVersion === undefined ? null : releaseOf(flags.zookeeperVersion)
-  const access = readAccessFlags(flags, faults)
-  if (flags.allowRemoteWrites !== true) throwFaults(faults)
-  const plan = flags.allowRemoteWrites === true ? readPlan(withFirstLogDir(flags), faults) : null
+  const access = readAccessFlags(flags, problems)
+  if (flags.allowRemoteWrites !== true) throwProblems(problems)
+  const plan = flags.allowRemoteWrites === true ? readPlan(withFirstLogDir(flags), problems) : null
   if (plan !== null && flags.printConfig === true) {
     const shown = shownPlan(plan)
     shell.print(flags.json === true ? `${JSON.stringify(shown, null, 2)}\n` : planText(shown, shell.terminal))
@@ -92,10 +92,10 @@ export async function adviseRemote(flags: RecommendFlags, shell: Shell): Promise
   const startedAt = new Date().toISOString()
   const inspected = await askServers(flags.connect ?? '', access, shell)
   const release = given ?? inspected.release ?? releaseOf(undefined)
-  const told = inspected.told[0] ?? null
-  const start = told === null ? null : fixedStart(told.name, hideSecrets(toldText(told)), release)
+  const reported = inspected.reported[0] ?? null
+  const start = reported === null ? null : fixedStart(reported.name, hideSecrets(reportedText(reported)), release)
   const measured = plan === null ? null : await measure(plan, shell)
-  const advice = adviceOf(flags, { startedAt, inspected, release, told, start, plan, measured })
+  const advice = adviceOf(flags, { startedAt, inspected, release, reported, start, plan, measured })
   writeRecommendation(folder, remoteAdviceFiles(advice, start?.text ?? null))
   const next =
     start === null
@@ -109,23 +109,23 @@ export async function adviseRemote(flags: RecommendFlags, shell: Shell): Promise
   return EXIT.done
 }
 
-function faultsOf(flags: RecommendFlags): Fault[] {
-  const faults: Fault[] = []
-  const fault = (where: string, what: string, mend: string): number =>
-    faults.push({ code: 'UsageConflict', where, what, mend })
+function problemsOf(flags: RecommendFlags): Problem[] {
+  const problems: Problem[] = []
+  const problem = (where: string, what: string, mend: string): number =>
+    problems.push({ code: 'UsageConflict', where, what, mend })
   const isGiven = (name: keyof RecommendFlags): boolean => flags[name] !== undefined && flags[name] !== false
   if ((flags.connect ?? '') === '')
-    fault('--engine remote', '--connect is required', 'Add --connect host:port,host:port.')
+    problem('--engine remote', '--connect is required', 'Add --connect host:port,host:port.')
   for (const name of OF_A_SEARCH.filter(isGiven)) {
     const what = 'this flag is for a search, which needs to restart the servers with other settings'
-    fault(flagOf(name), what, 'Remove it, or use --engine apache or builtin.')
+    problem(flagOf(name), what, 'Remove it, or use --engine apache or builtin.')
   }
-  if (flags.allowRemoteWrites === true) return faults
+  if (flags.allowRemoteWrites === true) return problems
   for (const name of OF_A_MEASUREMENT.filter(isGiven)) {
     const what = 'this flag is for a measurement, which writes test data to the ensemble and puts load on it'
-    fault(flagOf(name), what, 'Add --allow-remote-writes, or remove the flag to get advice from rules only.')
+    problem(flagOf(name), what, 'Add --allow-remote-writes, or remove the flag to get advice from rules only.')
   }
-  return faults
+  return problems
 }
 
 function flagOf(name: string): string {
@@ -149,14 +149,14 @@ interface Gathered {
   readonly startedAt: string
   readonly inspected: Inspected
   readonly release: Release
-  readonly told: ToldSettings | null
+  readonly reported: ReportedSettings | null
   readonly start: FixedStart | null
   readonly plan: Plan | null
   readonly measured: RemoteMeasurement | null
 }
 
 function adviceOf(flags: RecommendFlags, gathered: Gathered): RemoteAdvice {
-  const { startedAt, inspected, release, told, start, plan, measured } = gathered
+  const { startedAt, inspected, release, reported, start, plan, measured } = gathered
   const { inspection } = inspected
   const { workload } = inspection
   return {
@@ -174,7 +174,7 @@ function adviceOf(flags: RecommendFlags, gathered: Gathered): RemoteAdvice {
     derived: start === null ? [] : derivedOf(start.text, inspection, plan, averageWritesOf(flags)),
     heap: heapOf(workload),
     measured,
-    configuredBy: told?.name ?? null,
+    configuredBy: reported?.name ?? null,
   }
 }
 
@@ -185,14 +185,14 @@ function derivedOf(
   plan: Plan | null,
   averageWrites: number | null,
 ): RemoteAdvice['derived'] {
-  const { settings } = readZooCfg('told', text)
+  const { settings } = readZooCfg('reported', text)
   const server = { settings: [...settings].map(([key, { value }]) => ({ key, value })) }
   const uptimeMs = Math.max(0, ...servers.map((each) => each.uptimeMs ?? 0))
   // Each write is counted by every server that logs it.
   const counted = (workload?.writes ?? 0) / Math.max(1, servers.length)
-  const told = uptimeMs > 0 && counted > 0 ? (counted * 1_000) / uptimeMs : null
+  const reported = uptimeMs > 0 && counted > 0 ? (counted * 1_000) / uptimeMs : null
   const facts: DerivedFacts = {
-    writesPerSecond: averageWrites ?? told,
+    writesPerSecond: averageWrites ?? reported,
     writesFrom: averageWrites === null ? 'reported' : 'stated',
     bytesPerWrite:
       plan === null ? (workload?.meanZnodeBytes ?? 0) + RECORD_OVERHEAD_BYTES : writesOf(plan.workload).bytes,

@@ -1,5 +1,5 @@
-import { throwFaults } from '../../base/kernel/faults.ts'
-import type { Fault } from '../../base/kernel/faults.ts'
+import { throwProblems } from '../../base/kernel/problems.ts'
+import type { Problem } from '../../base/kernel/problems.ts'
 import { usableCores, usableMemoryBytes } from '../../base/io/machine-room.ts'
 import { refuseUnlessCan } from '../../config/profile/engine.ts'
 import { knobsText } from '../../report/recommend/knobs-text.ts'
@@ -15,12 +15,12 @@ import { choicesOf, wishesOf } from './search-space-flags.ts'
 
 /** Lists what `recommend` would vary with the same flags. */
 export function knobs(flags: KnobsFlags, shell: Shell): ExitCode {
-  const faults: Fault[] = []
-  if (flags.engine === 'remote') refuseUnlessCan('remote', 'settings', '--engine remote', faults)
-  throwFaults(faults)
-  const plan = readPlan(flags, faults)
-  const choices = choicesOf(plan, flags, null, faults)
-  throwFaults(faults)
+  const problems: Problem[] = []
+  if (flags.engine === 'remote') refuseUnlessCan('remote', 'settings', '--engine remote', problems)
+  throwProblems(problems)
+  const plan = readPlan(flags, problems)
+  const choices = choicesOf(plan, flags, null, problems)
+  throwProblems(problems)
   const { release } = targetRelease(flags.zookeeperVersion, plan.apache?.version ?? null)
   const wishes = wishesOf(flags, release, choices)
   const space = searchSpaceOf(plan, { ...wishes, memoryBytes: usableMemoryBytes() }, usableCores())

@@ -6,8 +6,8 @@ import { requireEngine } from '../../harness/ensemble/open-ensemble.ts'
 import { RealDisk } from '../../base/io/real-disk.ts'
 import type { ConnectedHosts } from '../../harness/hosts/connected-hosts.ts'
 import { errorText, ZktuneError } from '../../base/kernel/errors.ts'
-import { gather, throwFaults } from '../../base/kernel/faults.ts'
-import type { Fault } from '../../base/kernel/faults.ts'
+import { gather, throwProblems } from '../../base/kernel/problems.ts'
+import type { Problem } from '../../base/kernel/problems.ts'
 import { parseCount } from '../../base/kernel/quantity.ts'
 import { metricName } from '../../harness/measure/metric.ts'
 import { parseThreshold } from '../../harness/measure/threshold.ts'
@@ -85,10 +85,10 @@ export async function recommend(given: RecommendFlags, shell: Shell): Promise<Ex
   // Finds usage errors before it connects to hosts, whose size the search space depends on.
   const checked = taskOf(flags, start, resumed)
   await using hosts = await openHosts(checked.task.plan, shell)
-  const begun =
+  const prepared =
     hosts === null ? checked : onHosts(hosts, taskOf(flags, start, resumed, hostOf(hosts, checked.task.plan)))
-  const { task, startText, dropped } = begun
-  const began = beginningOf(begun)
+  const { task, startText, dropped } = prepared
+  const began = beginningOf(prepared)
   const configHash = fileText === null ? null : hashOf(fileText)
   if (resumed !== null && resumed.configHash !== configHash) throw otherStart(flags.config ?? '')
   const traceHash = flags.replay === undefined ? null : hashOf(JSON.stringify(readTraceHeader(flags.replay)))
@@ -163,7 +163,7 @@ async function search(
       'Each trial warms up the servers until they are steady, usually for 30 to 60 s. The budget includes this time.',
     )
   }
-  const told = new TuningProgress(progress, metricName(task.objective.metric), task.budget)
+  const shown = new TuningProgress(progress, metricName(task.objective.metric), task.budget)
   try {
     return await runRecommendation(task, {
       disk: new RealDisk(),
@@ -172,10 +172,10 @@ async function search(
       signal,
       keep: session.flags.keep === true,
       ...(hosts === null ? {} : { hosts }),
-      onStage: (stage) => told.onStage(stage),
-      onRecord: (record, isReplayed) => told.onRecord(record, isReplayed),
-      onProgress: (request, step) => told.onProgress(request, step),
-      onFinalMeasurement: (step) => told.onAfterwards(step),
+      onStage: (stage) => shown.onStage(stage),
+      onRecord: (record, isReplayed) => shown.onRecord(record, isReplayed),
+      onProgress: (request, step) => shown.onProgress(request, step),
+      onFinalMeasurement: (step) => shown.onAfterwards(step),
       onLeftBehind: (error) => progress.note(error.message),
     })
   } catch (error) {
@@ -187,7 +187,7 @@ async function search(
     if (!signal.aborted) throw error
     throw new ZktuneError('Interrupted', {
       where: 'zktune recommend',
-      what: `interrupted after ${told.trials} trials, which are saved`,
+      what: `interrupted after ${shown.trials} trials, which are saved`,
       mend: `Continue with: zktune recommend --resume ${folder}`,
       cause: error,
     })
@@ -196,11 +196,11 @@ async function search(
   }
 }
 
-function onHosts(hosts: ConnectedHosts, begun: Begun): Begun {
-  return { ...begun, task: { ...begun.task, plan: hosts.planned(begun.task.plan) } }
+function onHosts(hosts: ConnectedHosts, prepared: PreparedSearch): PreparedSearch {
+  return { ...prepared, task: { ...prepared.task, plan: hosts.planned(prepared.task.plan) } }
 }
 
-interface Begun {
+interface PreparedSearch {
   readonly task: RecommendTask
   /** The starting file with the automatic fixes of lint; null without --config. */
   readonly startText: string | null
@@ -214,50 +214,50 @@ interface Begun {
  * @param file the starting file; null without --config
  * @param resumed the session to resume; null: a new search
  * @param machine of the servers; null: this one
- * @throws FaultyInput with all errors
+ * @throws InvalidInput with all errors
  */
 function taskOf(
   flags: RecommendFlags,
   file: StartingConfiguration | null,
   resumed: ResumedSession | null,
   machine: RecommendTask['host'] | null = null,
-): Begun {
+): PreparedSearch {
   const seed = resumed?.seed ?? null
   const isFrom010 = resumed?.schemaVersion === 1
-  const faults: Fault[] = []
+  const problems: Problem[] = []
   const isRecorded = flags.replay !== undefined || flags.speed !== undefined
-  const objective = gather(faults, () => parseObjective(flags.objective ?? (isRecorded ? 'p99' : 'throughput')))
+  const objective = gather(problems, () => parseObjective(flags.objective ?? (isRecorded ? 'p99' : 'throughput')))
   const constraints = [NO_ERRORS, ...(flags.slo ?? [])].flatMap(
-    (text) => gather(faults, () => parseThreshold(text)) ?? [],
+    (text) => gather(problems, () => parseThreshold(text)) ?? [],
   )
   const mayExceedBudget = resumed !== null && resumed.began?.keepsBudget !== true
-  const budget = gather(faults, () => parseBudget(flags.budget ?? (mayExceedBudget ? BUDGET_0_1_0 : BUDGET_DEFAULT)))
-  const target = gather(faults, () => targetRelease(flags.zookeeperVersion, installedFor(flags), file))
+  const budget = gather(problems, () => parseBudget(flags.budget ?? (mayExceedBudget ? BUDGET_0_1_0 : BUDGET_DEFAULT)))
+  const target = gather(problems, () => targetRelease(flags.zookeeperVersion, installedFor(flags), file))
   const release = target?.release ?? null
-  const tolerate = gather(faults, () => parseCount(flags.tolerate ?? '0', { where: '--tolerate', min: 0, max: 127 }))
-  const averageWrites = gather(faults, () => averageWritesOf(flags))
-  const tree = flags.tree === undefined ? null : gather(faults, () => parseTree(flags.tree ?? ''))
+  const tolerate = gather(problems, () => parseCount(flags.tolerate ?? '0', { where: '--tolerate', min: 0, max: 127 }))
+  const averageWrites = gather(problems, () => averageWritesOf(flags))
+  const tree = flags.tree === undefined ? null : gather(problems, () => parseTree(flags.tree ?? ''))
   const start = file === null || release === null ? null : startOf(flags.config ?? '', file.text, release, resumed)
   const seeded = seed === null ? flags : { ...flags, seed: String(seed) }
-  const read = readPlan(withFirstLogDir(seeded), faults, start?.text ?? null, isFrom010)
+  const read = readPlan(withFirstLogDir(seeded), problems, start?.text ?? null, isFrom010)
   const host = resumed?.host ?? machine ?? hostNow(flags, start?.text ?? null)
-  if (objective !== null) gather(faults, () => checkObjective(objective, read))
+  if (objective !== null) gather(problems, () => checkObjective(objective, read))
   const usualMs = read.load.kind === 'replay' ? replayTrialMs(read.load, read.durationMs) : DURATION_DEFAULT_MS
   const timed = { ...read, ...(flags.duration === undefined ? { durationMs: usualMs } : {}) }
   const plan = withJvm(warmedUp(timed, flags, resumed), host, resumed)
   const bear = (other: Plan): void => checkTolerance(other, tolerate ?? 0)
-  gather(faults, () => bear(plan))
-  const asked = choicesOf(plan, seeded, start?.text ?? null, faults, isFrom010)
-  const { choices, dropped } = gather(faults, () => tolerableChoices(plan, asked, bear)) ?? NO_CHOICES
+  gather(problems, () => bear(plan))
+  const asked = choicesOf(plan, seeded, start?.text ?? null, problems, isFrom010)
+  const { choices, dropped } = gather(problems, () => tolerableChoices(plan, asked, bear)) ?? NO_CHOICES
   const space =
     release === null
       ? null
-      : gather(faults, () => {
+      : gather(problems, () => {
           const searchedKeys = resumed?.searchedKeys ?? null
           const options = { ...wishesOf(flags, release, choices), memoryBytes: host.memoryBytes }
           return searchSpaceOf(plan, searchedKeys === null ? options : { ...options, searchedKeys }, host.cores)
         })
-  throwFaults(faults)
+  throwProblems(problems)
   if (objective === null || budget === null || target === null || space === null) {
     throw new TypeError('there are no errors, so all parts of the task exist')
   }
@@ -305,7 +305,11 @@ function startOf(file: string, text: string, release: Release, resumed: ResumedS
   return fixedStart(file, text, release, resumed?.schemaVersion === 1 ? FIXED_BY_0_1_0 : null)
 }
 
-function beginningOf({ task: { space, plan, keepsServers, promising = [] }, startText, startFixes }: Begun): Beginning {
+function beginningOf({
+  task: { space, plan, keepsServers, promising = [] },
+  startText,
+  startFixes,
+}: PreparedSearch): Beginning {
   return {
     keepsBudget: true,
     ...(keepsServers === true ? { keepsServers } : {}),
@@ -415,14 +419,14 @@ function findingsText(recommendation: Recommendation, files: readonly OutputFile
 }
 
 function reportFile(recommendation: Recommendation, files: readonly OutputFile[], findings: string): OutputFile {
-  const told = {
+  const shown = {
     recommendation,
     findings,
     verdict: verdictText(recommendation),
     kept: keptChanges(recommendation),
     zooCfg: files.find(({ name }) => name === 'zoo.cfg')?.text ?? null,
   }
-  return { name: REPORT_FILE, text: recommendPage(told, pageAssets()) }
+  return { name: REPORT_FILE, text: recommendPage(shown, pageAssets()) }
 }
 
 /** The command that checks the result where it will be used. */

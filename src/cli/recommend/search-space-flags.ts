@@ -1,7 +1,7 @@
 /** The search space that the flags ask for: knobs, ensemble sizes, security profiles, log folders. */
 import { assert } from '../../base/kernel/assert.ts'
-import { gather, throwFaults } from '../../base/kernel/faults.ts'
-import type { Fault } from '../../base/kernel/faults.ts'
+import { gather, throwProblems } from '../../base/kernel/problems.ts'
+import type { Problem } from '../../base/kernel/problems.ts'
 import { parseCount } from '../../base/kernel/quantity.ts'
 import type { Plan } from '../../config/profile/plan.ts'
 import { planChoices } from '../../tools/recommend/space/plan-choice.ts'
@@ -46,23 +46,25 @@ export function choicesOf(
   plan: Plan,
   flags: Omit<PlanSource, 'logDir'> & Pick<RecommendFlags, 'logDir' | 'search'>,
   fixedConfig: string | null,
-  faults: Fault[],
+  problems: Problem[],
   readsAs010 = false,
 ): readonly PlanChoice[] {
   const { search = [], logDir = [] } = flags
-  for (const folder of logDir.slice(1)) gather(faults, () => requireFolder('--log-dir', folder))
+  for (const folder of logDir.slice(1)) gather(problems, () => requireFolder('--log-dir', folder))
   const withSecurity = (name: string): Plan => {
     // Replaces the given profile; as an overlay it would keep lines of that profile.
     const others = (flags.profile ?? []).filter((profile) => profile !== plan.profiles.security)
     const changed = { ...withFirstLogDir(flags), profile: [...others, name], seed: String(plan.seed) }
-    const own: Fault[] = []
+    const own: Problem[] = []
     const secured = gather(own, () => readPlan(changed, [], fixedConfig, readsAs010))
     // The other profiles are already checked, so the error is in the --search value.
-    throwFaults(
-      own.map((fault) => (fault.where === '--profile' ? { ...fault, where: `--search security=${name}` } : fault)),
+    throwProblems(
+      own.map((problem) =>
+        problem.where === '--profile' ? { ...problem, where: `--search security=${name}` } : problem,
+      ),
     )
     assert(secured !== null, 'there are no errors, so the plan exists')
     return secured
   }
-  return gather(faults, () => planChoices(plan, { search, logDirs: logDir }, withSecurity)) ?? []
+  return gather(problems, () => planChoices(plan, { search, logDirs: logDir }, withSecurity)) ?? []
 }

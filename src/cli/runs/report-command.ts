@@ -1,8 +1,8 @@
 import { basename, join, resolve } from 'node:path'
 
 import { ZktuneError } from '../../base/kernel/errors.ts'
-import { throwFaults } from '../../base/kernel/faults.ts'
-import type { Fault } from '../../base/kernel/faults.ts'
+import { throwProblems } from '../../base/kernel/problems.ts'
+import type { Problem } from '../../base/kernel/problems.ts'
 import { keptRuns, readRun } from '../../harness/measure/read-run.ts'
 import { BENCH_ENDINGS, benchForms, besideText } from '../../report/bench/bench-export.ts'
 import { benchBrief } from '../../report/bench/bench-summary.ts'
@@ -33,9 +33,9 @@ export function report([path = '', ...others]: readonly string[], flags: ReportF
   }
   const exports = flags.export ?? []
   const comparison = readComparison(path)
-  const faults: Fault[] = []
-  checkExports(exports, comparison === null ? BENCH_ENDINGS : COMPARISON_ENDINGS, faults)
-  throwFaults(faults)
+  const problems: Problem[] = []
+  checkExports(exports, comparison === null ? BENCH_ENDINGS : COMPARISON_ENDINGS, problems)
+  throwProblems(problems)
   if (comparison !== null) {
     const lacks =
       flags.csv === true ? '--csv' : flags.quiet === true ? '--quiet' : flags.against === undefined ? null : '--against'
@@ -74,9 +74,9 @@ function reportSeveral(paths: readonly string[], flags: ReportFlags, shell: Shel
     })
   }
   const exports = flags.export ?? []
-  const faults: Fault[] = []
-  checkExports(exports, ['.html'], faults)
-  throwFaults(faults)
+  const problems: Problem[] = []
+  checkExports(exports, ['.html'], problems)
+  throwProblems(problems)
   const runs = paths.map((path) => ({ path, result: readRun(path) }))
   const forms = { '.html': () => runsPage(runs, pageAssets()) }
   shell.print(forms['.html']())

@@ -1,6 +1,6 @@
 import { resolve } from 'node:path'
 
-import { throwFaults, type Fault } from '../../base/kernel/faults.ts'
+import { throwProblems, type Problem } from '../../base/kernel/problems.ts'
 import { parseCount } from '../../base/kernel/quantity.ts'
 import type { BenchResult } from '../../harness/measure/bench-result.ts'
 import { KNEE } from '../../harness/measure/headline.ts'
@@ -64,11 +64,11 @@ function capacityOf({ boots }: BenchResult): number | null {
   return boots[0]?.phases.find(({ kind }) => kind === 'closed')?.opsPerSecond ?? null
 }
 
-/** @throws FaultyInput with all reasons why the run cannot be repeated */
+/** @throws InvalidInput with all reasons why the run cannot be repeated */
 function refuseUnrepeatable(path: string, { plan, partial }: BenchResult): void {
-  const faults: Fault[] = []
+  const problems: Problem[] = []
   const refuse = (what: string, mend: string): void => {
-    faults.push({ code: 'NotSupported', where: path, what, mend })
+    problems.push({ code: 'NotSupported', where: path, what, mend })
   }
   if (partial) {
     refuse('the run was interrupted, so its results are incomplete', 'Name a completed run.')
@@ -82,5 +82,5 @@ function refuseUnrepeatable(path: string, { plan, partial }: BenchResult): void 
     if (!(key in plan))
       refuse(`the saved plan has no "${key}", which this version of zktune requires`, 'Run zktune bench again.')
   }
-  throwFaults(faults)
+  throwProblems(problems)
 }

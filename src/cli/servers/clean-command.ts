@@ -1,7 +1,7 @@
 import { tmpdir } from 'node:os'
 
 import { findLeftovers, removeLeftover } from '../../harness/ensemble/leftovers.ts'
-import { gather, throwFaults, type Fault } from '../../base/kernel/faults.ts'
+import { gather, throwProblems, type Problem } from '../../base/kernel/problems.ts'
 import { cleanText } from '../../report/servers/clean-text.ts'
 import type { CleanDocument } from '../shell/documents.ts'
 import type { ExitCode } from '../shell/failure.ts'
@@ -13,9 +13,9 @@ import type { Shell } from '../shell/shell.ts'
 
 /** Removes folders that zktune marked as its own, and stops the servers that still use them. */
 export async function clean(parents: readonly string[], flags: CleanFlags, shell: Shell): Promise<ExitCode> {
-  const faults: Fault[] = []
-  for (const parent of parents) gather(faults, () => requireFolder('zktune clean', parent))
-  throwFaults(faults)
+  const problems: Problem[] = []
+  for (const parent of parents) gather(problems, () => requireFolder('zktune clean', parent))
+  throwProblems(problems)
   const { leftovers, leftAlone } = findLeftovers([tmpdir(), ...parents])
   const isDryRun = flags.dryRun === true
   const hosts = flags.hosts === undefined ? null : await cleanHosts(flags.hosts, isDryRun, shell)
@@ -25,6 +25,6 @@ export async function clean(parents: readonly string[], flags: CleanFlags, shell
     ...(hosts === null ? {} : { hosts: hosts.cleaned }),
   }
   shell.print(flags.json === true ? `${JSON.stringify(document, null, 2)}\n` : cleanText(document))
-  throwFaults(hosts?.faults ?? [])
+  throwProblems(hosts?.problems ?? [])
   return EXIT.done
 }

@@ -1,5 +1,5 @@
 import { AgentConnection } from '../../harness/hosts/agent-connection.ts'
-import { gather, type Fault } from '../../base/kernel/faults.ts'
+import { gather, type Problem } from '../../base/kernel/problems.ts'
 import type { CleanedHost } from '../shell/documents.ts'
 import { readHosts } from '../plan/plan-hosts.ts'
 import type { Shell } from '../shell/shell.ts'
@@ -13,8 +13,8 @@ export async function cleanHosts(
   file: string,
   isDryRun: boolean,
   { version, signal }: Pick<Shell, 'version' | 'signal'>,
-): Promise<{ readonly cleaned: readonly CleanedHost[]; readonly faults: readonly Fault[] }> {
-  const faults: Fault[] = []
+): Promise<{ readonly cleaned: readonly CleanedHost[]; readonly problems: readonly Problem[] }> {
+  const problems: Problem[] = []
   const cleaned = await Promise.all(
     readHosts(file).hosts.map(async ({ name, run, dataDir, logDir }) => {
       const folders = [dataDir, logDir].filter((folder) => folder !== null)
@@ -27,12 +27,12 @@ export async function cleanHosts(
           await agent.close()
         }
       } catch (error) {
-        gather(faults, () => {
+        gather(problems, () => {
           throw error
         })
         return []
       }
     }),
   )
-  return { cleaned: cleaned.flat(), faults }
+  return { cleaned: cleaned.flat(), problems }
 }

@@ -5,8 +5,8 @@ import type { LocalEnsemble, LocalRunningServer } from '../../harness/ensemble/l
 import { startPlannedEnsemble } from '../../harness/ensemble/start-ensemble.ts'
 import type { RunOptions } from '../../harness/ensemble/start-ensemble.ts'
 import { errorText, ZktuneError } from '../../base/kernel/errors.ts'
-import { gather, throwFaults } from '../../base/kernel/faults.ts'
-import type { Fault } from '../../base/kernel/faults.ts'
+import { gather, throwProblems } from '../../base/kernel/problems.ts'
+import type { Problem } from '../../base/kernel/problems.ts'
 import { parseCount } from '../../base/kernel/quantity.ts'
 import { ensembleSizeText } from '../../config/profile/ensemble-size.ts'
 import { refuseUnlessCan } from '../../config/profile/engine.ts'
@@ -31,12 +31,12 @@ const WORDS_KEY = '4lw.commands.whitelist'
 /** Starts an ensemble, prints its address and runs it until the signal. */
 export async function up(flags: UpFlags, shell: Shell): Promise<ExitCode> {
   const { progress, signal } = shell
-  const faults: Fault[] = []
-  const port = gather(faults, () => readPort(flags))
-  refuseTwoPlaces(flags, faults)
-  if (flags.engine === 'remote') refuseUnlessCan('remote', 'boot', '--engine remote', faults)
-  throwFaults(faults)
-  const plan = withFileWords(withSources(readPlan(flags, faults), shell.settings), flags)
+  const problems: Problem[] = []
+  const port = gather(problems, () => readPort(flags))
+  refuseTwoPlaces(flags, problems)
+  if (flags.engine === 'remote') refuseUnlessCan('remote', 'boot', '--engine remote', problems)
+  throwProblems(problems)
+  const plan = withFileWords(withSources(readPlan(flags, problems), shell.settings), flags)
   refuseWorkload(plan)
   if (flags.printConfig === true) {
     const shown = shownPlan(plan)
@@ -94,11 +94,11 @@ function readPort(flags: UpFlags): number | null {
   return parseCount(flags.port, { where: '--port', min: 1, max: PORT_MAX })
 }
 
-function refuseTwoPlaces(flags: UpFlags, faults: Fault[]): void {
+function refuseTwoPlaces(flags: UpFlags, problems: Problem[]): void {
   const other = flags.dataDir !== undefined ? '--data-dir' : '--log-dir'
   if (flags.data === undefined || (flags.dataDir === undefined && flags.logDir === undefined)) return
   const what = `--data stores all server data in one folder and cannot be combined with ${other}`
-  faults.push({ code: 'UsageConflict', where: '--data', what, mend: 'Remove one of them.' })
+  problems.push({ code: 'UsageConflict', where: '--data', what, mend: 'Remove one of them.' })
 }
 
 /** `up` creates no load, so a workload profile would be silently ignored. */

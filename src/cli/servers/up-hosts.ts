@@ -1,7 +1,7 @@
 import { once } from 'node:events'
 import type { RunningServer } from '../../harness/ensemble/ensemble.ts'
 import { errorText } from '../../base/kernel/errors.ts'
-import { throwFaults, type Fault } from '../../base/kernel/faults.ts'
+import { throwProblems, type Problem } from '../../base/kernel/problems.ts'
 import { ensembleSizeText } from '../../config/profile/ensemble-size.ts'
 import type { Plan } from '../../config/profile/plan.ts'
 import { upText } from '../../report/servers/up-text.ts'
@@ -67,14 +67,14 @@ function readyLine({
 }
 
 function refuseLocalFlags({ data, port }: UpFlags): void {
-  const faults: Fault[] = []
+  const problems: Problem[] = []
   if (data !== undefined) {
     const what = 'the servers run on other hosts, which keep no data after the end'
-    faults.push({ code: 'UsageConflict', where: '--data', what, mend: 'Remove it, or use --keep.' })
+    problems.push({ code: 'UsageConflict', where: '--data', what, mend: 'Remove it, or use --keep.' })
   }
   if (port !== undefined) {
     const what = 'servers on other hosts use free ports there'
-    faults.push({ code: 'UsageConflict', where: '--port', what, mend: 'Remove it.' })
+    problems.push({ code: 'UsageConflict', where: '--port', what, mend: 'Remove it.' })
   }
-  throwFaults(faults)
+  throwProblems(problems)
 }

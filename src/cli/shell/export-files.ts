@@ -2,7 +2,7 @@
 import { accessSync, constants, statSync, writeFileSync } from 'node:fs'
 import { dirname, extname } from 'node:path'
 import { ZktuneError } from '../../base/kernel/errors.ts'
-import type { Fault } from '../../base/kernel/faults.ts'
+import type { Problem } from '../../base/kernel/problems.ts'
 
 /** The text of a result by file extension, such as `.json`. */
 export type ExportForms = Readonly<Record<string, () => string>>
@@ -10,12 +10,12 @@ export type ExportForms = Readonly<Record<string, () => string>>
 const MEND = 'Name a file in an existing, writable folder.'
 
 /** Runs before anything starts, so that no result of a long run is lost. */
-export function checkExports(files: readonly string[], endings: readonly string[], faults: Fault[]): void {
+export function checkExports(files: readonly string[], endings: readonly string[], problems: Problem[]): void {
   for (const file of files) {
     const where = `--export ${file}`
     if (!endings.includes(extname(file))) {
       const what = 'unsupported file extension'
-      faults.push({ code: 'BadConfigValue', where, what, mend: `Use ${endings.join(' or ')}.` })
+      problems.push({ code: 'BadConfigValue', where, what, mend: `Use ${endings.join(' or ')}.` })
       continue
     }
     try {
@@ -23,7 +23,7 @@ export function checkExports(files: readonly string[], endings: readonly string[
       accessSync(dirname(file), constants.W_OK)
     } catch (error) {
       const what = `the file cannot be written: ${error instanceof Error ? error.message : String(error)}`
-      faults.push({ code: 'BadConfigValue', where, what, mend: MEND })
+      problems.push({ code: 'BadConfigValue', where, what, mend: MEND })
     }
   }
 }

@@ -2,7 +2,7 @@ import { CommanderError } from 'commander'
 
 import type { ErrorCode } from '../../base/kernel/errors.ts'
 import { errorText, ZktuneError } from '../../base/kernel/errors.ts'
-import { FaultyInput } from '../../base/kernel/faults.ts'
+import { InvalidInput } from '../../base/kernel/problems.ts'
 import { EXAMPLES } from './examples.ts'
 
 export const EXIT = {
@@ -32,8 +32,8 @@ const USAGE_CODES: readonly Failure['code'][] = ['BadConfigValue', 'UnknownName'
 /** All failures of an error, at least one. */
 export function failuresOf(error: unknown, command: string): readonly Failure[] {
   if (error instanceof ZktuneError) {
-    const faults = error instanceof FaultyInput ? error.faults : [error]
-    return faults.map(({ code, where, what, mend }) => ({ code, where, what, mend }))
+    const problems = error instanceof InvalidInput ? error.problems : [error]
+    return problems.map(({ code, where, what, mend }) => ({ code, where, what, mend }))
   }
   if (error instanceof CommanderError) return [usageFailure(error, command)]
   return [

@@ -27,9 +27,9 @@ function metricRecords(result: BenchResult): readonly PlainRecord[] {
     if (name === FAILOVER_METRIC) return [name, numberText(value), 'ms', 'failover', null, null]
     const metric = parseMetric(name, '--plain')
     const { phase } = readMetric(metric, result)
-    const told = result.headline.find((figure) => figure.metric === name && figure.phase === phase)
+    const headline = result.headline.find((figure) => figure.metric === name && figure.phase === phase)
     const unit = isLatency(metric) ? 'us' : metric.figure === 'errors' ? 'count' : 'ops/s'
-    return [name, numberText(value), unit, phase, numberText(told?.low), numberText(told?.high)]
+    return [name, numberText(value), unit, phase, numberText(headline?.low), numberText(headline?.high)]
   })
 }
 

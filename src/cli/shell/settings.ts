@@ -9,7 +9,7 @@ import type { Command, Option } from 'commander'
 import { parse } from 'ini'
 
 import { didYouMean } from '../../base/kernel/did-you-mean.ts'
-import { throwFaults, type Fault } from '../../base/kernel/faults.ts'
+import { throwProblems, type Problem } from '../../base/kernel/problems.ts'
 import { isFlagFor } from '../../config/profile/engine-flags.ts'
 import { ENGINES } from '../../config/profile/engine.ts'
 import type { EngineKind } from '../../config/profile/engine.ts'
@@ -58,19 +58,19 @@ const GROUPS: readonly (readonly string[])[] = [['rate', 'closed', 'findRate', '
  * Sets the options that the command line leaves open.
  *
  * @param program all commands, to distinguish unknown names from flags of other commands
- * @throws FaultyInput with all errors, each with its file and line or variable
+ * @throws InvalidInput with all errors, each with its file and line or variable
  */
 export function applySettings(
   program: Command,
   command: Command,
   { environment, folder }: { readonly environment: Environment; readonly folder: string },
 ): readonly AppliedSetting[] {
-  const faults: Fault[] = []
+  const problems: Problem[] = []
   const layers = [
     fromEnvironment(command, environment),
-    ...filesOf(environment, folder).map((file) => fromFile(program, command, file, faults)),
+    ...filesOf(environment, folder).map((file) => fromFile(program, command, file, problems)),
   ]
-  throwFaults(faults)
+  throwProblems(problems)
   const applied: AppliedSetting[] = []
   const isSet = (name: string): boolean => command.getOptionValueSource(name) !== undefined
   const engine = engineOf(command, layers)
@@ -82,14 +82,14 @@ export function applySettings(
       if (group.some((each) => before.has(each))) continue
       if (engine !== null && !isFlagFor(engine, option.long ?? '')) continue
       const value = valueOf(option, values)
-      if (value === undefined) faults.push(badValue(option, values, origin))
+      if (value === undefined) problems.push(badValue(option, values, origin))
       else {
         command.setOptionValueWithSource(name, value, 'config')
         applied.push({ flag: option.long ?? name, value: values.join(', '), origin })
       }
     }
   }
-  throwFaults(faults)
+  throwProblems(problems)
   return applied
 }
 
@@ -132,7 +132,7 @@ function filesOf(environment: Environment, folder: string): SettingsFile[] {
 }
 
 /** Keys before the first section apply to all commands. Keys of a section named like a command override them. */
-function fromFile(program: Command, command: Command, { path, text }: SettingsFile, faults: Fault[]): Given[] {
+function fromFile(program: Command, command: Command, { path, text }: SettingsFile, problems: Problem[]): Given[] {
   const entries = Object.entries(parse(text))
   const sections = entries.flatMap(([name, value]) => (isSection(value) ? [[name, value] as const] : []))
   const top = Object.fromEntries(entries.filter(([, value]) => !isSection(value)))
@@ -143,7 +143,7 @@ function fromFile(program: Command, command: Command, { path, text }: SettingsFi
     if (own === undefined) {
       const names = commands.map((each) => each.name())
       const mend = `Use the name of a command.${didYouMean(section, names)}`
-      faults.push({
+      problems.push({
         code: 'UnknownName',
         where: placeOf(path, text, section, null),
         what: `unknown section "${section}"`,
@@ -156,12 +156,12 @@ function fromFile(program: Command, command: Command, { path, text }: SettingsFi
       const owners = own === null ? commands : [own]
       if (FLAGS_ONLY.includes(key)) {
         const what = `--${key} works only on the command line`
-        faults.push({ code: 'UsageConflict', where, what, mend: 'Delete this line.' })
+        problems.push({ code: 'UsageConflict', where, what, mend: 'Delete this line.' })
       } else if (owners.every((each) => optionOf(each, key) === undefined)) {
         const names = owners.flatMap((each) => each.options.flatMap(({ long }) => long?.slice(2) ?? []))
         const mend = `Use the long name of a flag without dashes.${didYouMean(key, names)}`
         const of = own === null ? 'no command has a flag' : `zktune ${section} has no flag`
-        faults.push({ code: 'UnknownName', where, what: `${of} "${key}"`, mend })
+        problems.push({ code: 'UnknownName', where, what: `${of} "${key}"`, mend })
       } else {
         const option = own === null || own === command ? optionOf(command, key) : undefined
         const texts = (Array.isArray(value) ? value : [value]).map(String)
@@ -192,7 +192,7 @@ function valueOf(option: Option, values: readonly string[]): unknown {
   return option.long === '--results' && (first === 'no' || first === 'false') ? false : first
 }
 
-function badValue({ long, required, optional }: Option, values: readonly string[], where: string): Fault {
+function badValue({ long, required, optional }: Option, values: readonly string[], where: string): Problem {
   const isSwitch = !required && !optional
   const what = isSwitch
     ? `${long} must be yes or no, got "${values.join(', ')}"`

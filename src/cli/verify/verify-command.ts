@@ -3,7 +3,7 @@ import { basename, dirname, join, resolve } from 'node:path'
 import { PROMISES, verdictOf, type PromiseName } from '../../tools/verify/audit/audit-history.ts'
 import { checkFaults, parseFault, type PlannedFault } from '../../harness/fault/fault-plan.ts'
 import { errorText, ZktuneError } from '../../base/kernel/errors.ts'
-import { gather, throwFaults, type Fault } from '../../base/kernel/faults.ts'
+import { gather, throwProblems, type Problem } from '../../base/kernel/problems.ts'
 import { checkSessionRoom } from '../../harness/measure/session-room.ts'
 import { refuseUnlessCan } from '../../config/profile/engine.ts'
 import { DEFAULT_PROFILES } from '../../config/profile/plan-of.ts'
@@ -35,12 +35,12 @@ export async function verify(flags: VerifyFlags, shell: Shell): Promise<ExitCode
     refuseRunFlags(flags, shell)
     return await judge(readHistory(flags.history), { saved: resolve(flags.history), flags, ignored }, shell)
   }
-  const faults: Fault[] = []
+  const problems: Problem[] = []
   if (flags.engine === 'remote') {
-    refuseUnlessCan('remote', 'boot', '--engine remote', faults)
-    throwFaults(faults)
+    refuseUnlessCan('remote', 'boot', '--engine remote', problems)
+    throwProblems(problems)
   }
-  const plan = planned(flags, shell, faults)
+  const plan = planned(flags, shell, problems)
   const schedule = scheduled(plan, flags)
   if (flags.printConfig === true) {
     const shown = shownPlan(plan)
@@ -84,9 +84,9 @@ function nameOf(flag: string): string {
   return flag.slice(2).replaceAll(/-([a-z])/g, (_, letter: string) => letter.toUpperCase())
 }
 
-function planned(flags: VerifyFlags, shell: Shell, faults: Fault[]): Plan {
+function planned(flags: VerifyFlags, shell: Shell, problems: Problem[]): Plan {
   const { sessions = String(SESSIONS) } = flags
-  const read = withSources(readPlan({ ...flags, sessions }, faults), shell.settings)
+  const read = withSources(readPlan({ ...flags, sessions }, problems), shell.settings)
   refuseWorkload(read)
   const durationMs = flags.duration === undefined ? DURATION.ms : read.durationMs
   if (durationMs < DURATION.minMs) {
@@ -112,22 +112,22 @@ function refuseWorkload({ workload: { name } }: Plan): void {
 }
 
 function scheduled(plan: Plan, { fault }: VerifyFlags): readonly PlannedFault[] {
-  const faults: Fault[] = []
+  const problems: Problem[] = []
   const texts = fault ?? defaultFaults(plan)
   if (texts.length === 1 && texts[0] === WITHOUT_FAULTS) return []
-  const schedule = texts.flatMap((text) => gather(faults, () => parseFault(text)) ?? [])
-  gather(faults, () => checkFaults(schedule, plan))
+  const schedule = texts.flatMap((text) => gather(problems, () => parseFault(text)) ?? [])
+  gather(problems, () => checkFaults(schedule, plan))
   for (const { text, atMs } of schedule) {
     if (atMs < plan.durationMs) continue
     const what = `the fault starts after the end of the load (${plan.durationMs / 1_000} s)`
-    faults.push({
+    problems.push({
       code: 'UsageConflict',
       where: `--fault ${text}`,
       what,
       mend: 'Use an earlier time or a longer --duration.',
     })
   }
-  throwFaults(faults)
+  throwProblems(problems)
   return schedule
 }
 

@@ -1,5 +1,5 @@
-import { gather } from '../../base/kernel/faults.ts'
-import type { Fault } from '../../base/kernel/faults.ts'
+import { gather } from '../../base/kernel/problems.ts'
+import type { Problem } from '../../base/kernel/problems.ts'
 import type { TlsServerOptions } from '../../base/kernel/ports.ts'
 import { readKeyStore, readTrustStore, type StoreNames } from '../../engine/process/key-store.ts'
 import type { RecordFlags } from '../shell/options.ts'
@@ -12,19 +12,20 @@ const HANDSHAKES_MAX = 250
 const HANDSHAKE_TIMEOUT_MS = 10_000
 
 /** TLS for clients that connect to zktune. @returns null without `--listen-cert` */
-export function listeningTls(flags: RecordFlags, faults: Fault[]): TlsServerOptions | null {
+export function listeningTls(flags: RecordFlags, problems: Problem[]): TlsServerOptions | null {
   const { listenCert, listenCa, listenPassphraseFile: passwordPath = null } = flags
   if (listenCert === undefined) {
     const other = listenCa !== undefined ? '--listen-ca' : passwordPath === null ? null : '--listen-passphrase-file'
     if (other !== null) {
       const what = `${other} requires --listen-cert`
-      faults.push({ code: 'UsageConflict', where: other, what, mend: 'Add --listen-cert.' })
+      problems.push({ code: 'UsageConflict', where: other, what, mend: 'Add --listen-cert.' })
     }
     return null
   }
   const store = (location: string) => ({ location, where: null, password: '', passwordPath, type: null })
-  const identity = gather(faults, () => readKeyStore(store(listenCert), CERTIFICATE))
-  const authorityPem = listenCa === undefined ? null : gather(faults, () => readTrustStore(store(listenCa), AUTHORITY))
+  const identity = gather(problems, () => readKeyStore(store(listenCert), CERTIFICATE))
+  const authorityPem =
+    listenCa === undefined ? null : gather(problems, () => readTrustStore(store(listenCa), AUTHORITY))
   if (identity === null) return null
   return {
     ...{ identity, authorityPem, minVersion: 'TLSv1.2', maxVersion: 'TLSv1.3', ciphers: null },

@@ -1,7 +1,7 @@
 import { readAccess } from '../../harness/ensemble/remote/remote-access.ts'
 import { errorText, ZktuneError } from '../../base/kernel/errors.ts'
-import { gather, throwFaults } from '../../base/kernel/faults.ts'
-import type { Fault } from '../../base/kernel/faults.ts'
+import { gather, throwProblems } from '../../base/kernel/problems.ts'
+import type { Problem } from '../../base/kernel/problems.ts'
 import { parseCount, parseDurationMs } from '../../base/kernel/quantity.ts'
 import { recordTraffic, type Address } from '../../tools/learn/record-traffic.ts'
 import { readAccessFlags } from '../../config/profile/remote-flags.ts'
@@ -29,11 +29,11 @@ export async function record(flags: RecordFlags, shell: Shell): Promise<ExitCode
     flags.duration === undefined
       ? null
       : parseDurationMs(flags.duration, { where: '--duration', min: 1_000, max: DURATION_MS_MAX })
-  const faults: Fault[] = []
-  const access = readAccessFlags(flags, faults)
-  const serverTls = gather(faults, () => readAccess(access).tls)
-  const clientTls = listeningTls(flags, faults)
-  throwFaults(faults)
+  const problems: Problem[] = []
+  const access = readAccessFlags(flags, problems)
+  const serverTls = gather(problems, () => readAccess(access).tls)
+  const clientTls = listeningTls(flags, problems)
+  throwProblems(problems)
   const over = durationMs === null ? [] : [AbortSignal.timeout(durationMs)]
   const { source, workload, trace } = await recordTraffic({
     listen,

@@ -9,7 +9,7 @@ import { ServerView } from '../lint/server-view.ts'
 import type { ServerFiles } from '../lint/server-view.ts'
 
 /** The answers of one server. */
-export interface ToldSettings {
+export interface ReportedSettings {
   /** For findings: `zk1:2181`. */
   readonly name: string
   /** Output of `conf`: settings by their zoo.cfg keys, and some statistics. */
@@ -36,19 +36,22 @@ const PREFIX = 'zookeeper.'
 const DATA_FOLDER = /\/(?:version|zktune)-\d+$/
 
 /** In the order of the answers. @param release decides which values are defaults */
-export function runningSettings(told: ToldSettings, release: Release = RELEASE_DEFAULT): readonly RunningSetting[] {
-  const view = new ServerView(filesOf(told), release)
+export function runningSettings(
+  reported: ReportedSettings,
+  release: Release = RELEASE_DEFAULT,
+): readonly RunningSetting[] {
+  const view = new ServerView(filesOf(reported), release)
   const found = new Map<string, RunningSetting>()
-  for (const [key, written] of told.conf) {
+  for (const [key, written] of reported.conf) {
     if (FIGURES.includes(key) || isUnset(key, written)) continue
     const knob = findKnob(key)
     const value = asWritten(key, written)
     const fallback = view.defaultOf(key)
     const isDefault = fallback !== undefined && String(fallback) === value
-    const origin = isDerived(key, written, told.conf) ? 'derived' : isDefault ? 'default' : 'given'
+    const origin = isDerived(key, written, reported.conf) ? 'derived' : isDefault ? 'default' : 'given'
     found.set(key, { key, unit: knob?.unit ?? null, value: shownValue(key, value), origin })
   }
-  for (const [name, value] of told.properties ?? []) {
+  for (const [name, value] of reported.properties ?? []) {
     const key = name.startsWith(PREFIX) ? name.slice(PREFIX.length) : name
     const knob = findKnob(key)
     if (knob === null || found.has(key)) continue
@@ -59,27 +62,27 @@ export function runningSettings(told: ToldSettings, release: Release = RELEASE_D
 
 /** Lint findings about known settings. Settings that the server does not show are not reported as missing. */
 export function lintRunning(
-  servers: readonly ToldSettings[],
+  servers: readonly ReportedSettings[],
   release: Release = RELEASE_DEFAULT,
 ): readonly LintFinding[] {
-  const told = new Map(servers.map((server) => [server.name, keysOf(server)]))
+  const reported = new Map(servers.map((server) => [server.name, keysOf(server)]))
   return lint(servers.map(filesOf), release).filter(
-    ({ key, file }) => key === null || told.get(file)?.has(key) === true,
+    ({ key, file }) => key === null || reported.get(file)?.has(key) === true,
   )
 }
 
-function keysOf({ conf, members, properties }: ToldSettings): ReadonlySet<string> {
+function keysOf({ conf, members, properties }: ReportedSettings): ReadonlySet<string> {
   const names = [...(properties?.keys() ?? [])].map((name) => name.replace(/^zookeeper\./, ''))
   return new Set([...conf.keys(), ...members.map((line) => line.slice(0, line.indexOf('='))), ...names])
 }
 
 /** A zoo.cfg with the known settings of the server. */
-export function toldText(told: ToldSettings): string {
-  return filesOf(told).text
+export function reportedText(reported: ReportedSettings): string {
+  return filesOf(reported).text
 }
 
 /** The input for lint. */
-function filesOf({ name, conf, members, properties }: ToldSettings): ServerFiles {
+function filesOf({ name, conf, members, properties }: ReportedSettings): ServerFiles {
   const lines: string[] = []
   for (const [key, value] of conf) {
     if (FIGURES.includes(key) || isUnset(key, value) || isDerived(key, value, conf)) continue

@@ -4,8 +4,8 @@ import { basename, dirname, isAbsolute, join, resolve } from 'node:path'
 
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import type { ErrorFacts } from '../../base/kernel/errors.ts'
-import { throwFaults } from '../../base/kernel/faults.ts'
-import type { Fault } from '../../base/kernel/faults.ts'
+import { throwProblems } from '../../base/kernel/problems.ts'
+import type { Problem } from '../../base/kernel/problems.ts'
 import { composeContainers } from '../formats/compose.ts'
 import { decodedText } from '../formats/configuration-format.ts'
 import { serverOf } from '../formats/container-server.ts'
@@ -61,7 +61,7 @@ export function variableServers(file: string, text: string): readonly NamedServe
  *
  * @param only the name of a container, or of a text in a ConfigMap; null: all containers
  * @param readFile reads a zoo.cfg that is mounted into a container
- * @throws FaultyInput when a server's configuration is missing
+ * @throws InvalidInput when a server's configuration is missing
  */
 export function yamlServers(
   file: string,
@@ -101,7 +101,7 @@ export function yamlServers(
     const names = [...servers.map(({ container }) => container.name), ...texts.map(({ name }) => name)]
     throw unknownName(file, only, names)
   }
-  throwFaults(faultsOf(file, chosen, texts))
+  throwProblems(problemsOf(file, chosen, texts))
   const unread = unreadPart(file, documents)
   return [
     ...chosen.map(({ container, server }) => ({
@@ -144,14 +144,14 @@ interface FoundServer {
   readonly server: ContainerServer
 }
 
-/** Containers with the same reason share one fault. */
-function faultsOf(file: string, servers: readonly FoundServer[], texts: readonly EmbeddedText[]): readonly Fault[] {
-  const faults = new Map<string, { readonly fault: Fault; readonly names: string[] }>()
+/** Containers with the same reason share one problem. */
+function problemsOf(file: string, servers: readonly FoundServer[], texts: readonly EmbeddedText[]): readonly Problem[] {
+  const problems = new Map<string, { readonly problem: Problem; readonly names: string[] }>()
   for (const { container, server } of servers) {
     if (server.kind !== 'unreadable') continue
     const { what, copy, place } = server
     const name = container.name ?? 'the container'
-    const known = faults.get(what)
+    const known = problems.get(what)
     if (known !== undefined) {
       known.names.push(name)
       continue
@@ -159,10 +159,13 @@ function faultsOf(file: string, servers: readonly FoundServer[], texts: readonly
     const [text] = texts
     const alternative = text === undefined ? '' : ` The one in the ConfigMap is ${file}#${text.name}.`
     const mend = `${copyText(container, copy)}${alternative}`
-    faults.set(what, { names: [name], fault: { code: 'BadConfigValue', where: `${file}:${place.line}`, what, mend } })
+    problems.set(what, {
+      names: [name],
+      problem: { code: 'BadConfigValue', where: `${file}:${place.line}`, what, mend },
+    })
   }
-  return [...faults.values()].map(({ fault, names }) => {
-    return { ...fault, what: `zktune cannot read the configuration of ${names.join(', ')}: ${fault.what}` }
+  return [...problems.values()].map(({ problem, names }) => {
+    return { ...problem, what: `zktune cannot read the configuration of ${names.join(', ')}: ${problem.what}` }
   })
 }
 
@@ -182,7 +185,7 @@ function filesOf(
   server: ContainerServer,
   readFile: (path: string) => ServerFiles,
 ): ServerFiles {
-  if (server.kind === 'unreadable') throw new TypeError('unreadable servers are faults')
+  if (server.kind === 'unreadable') throw new TypeError('unreadable servers are problems')
   const release = server.release === null ? {} : { release: server.release }
   const { memoryBytes, variables } = container
   switch (server.kind) {

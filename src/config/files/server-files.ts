@@ -4,7 +4,7 @@ import { basename, dirname, isAbsolute, join, resolve } from 'node:path'
 
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import type { ErrorFacts } from '../../base/kernel/errors.ts'
-import type { Fault } from '../../base/kernel/faults.ts'
+import type { Problem } from '../../base/kernel/problems.ts'
 import { noFindings } from '../zoocfg/findings.ts'
 import { readMembers } from '../zoocfg/members.ts'
 import { isOwnName } from './own-names.ts'
@@ -47,7 +47,7 @@ export interface StartingConfiguration {
   /** The dynamic file; null: there is none. */
   readonly members: TextFile | null
   /** Set if the file names a dynamic file that is not here. */
-  readonly missingMembers: Fault | null
+  readonly missingMembers: Problem | null
   /** From the tag of a container image; null: unknown. */
   readonly release: Release | null
   /** Another file that can change the settings and is not read; null: none. */
@@ -240,7 +240,7 @@ function dynamicFile(path: string, configuration: string): TextFile | null {
   return textFile(path) ?? textFile(beside)
 }
 
-function missingMembers({ file, text }: ServerFiles): Fault {
+function missingMembers({ file, text }: ServerFiles): Problem {
   const entry = findEntry(readProperties(text), 'dynamicConfigFile')
   return {
     code: 'BadConfigValue',

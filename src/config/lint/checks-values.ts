@@ -261,7 +261,7 @@ export const VALUE_CHECKS: Checks = {
       if (!OWN_KEYS.has(key)) continue
       const findings = noFindings()
       checkSetting({ key, value, where: '' }, findings)
-      for (const { what, mend } of findings.faults) yield { entry, key, what, mend }
+      for (const { what, mend } of findings.problems) yield { entry, key, what, mend }
     }
   },
 }

@@ -38,12 +38,12 @@ export function findingOf(rule: RuleText, site: Site, view: ServerView, fixText 
   }
 }
 
-function effectOf({ enforcement, says, why }: RuleText, { entry, key }: Site): string {
+function effectOf({ enforcement, message, why }: RuleText, { entry, key }: Site): string {
   const effect = EFFECTS[enforcement]
   if (effect === null) return why
-  if (says === undefined) return `${effect}. ${why}`
+  if (message === undefined) return `${effect}. ${why}`
   const value = entry === null || key === null ? '<v>' : shownValue(key, entry.value.trim())
-  return `${effect}: "${says.replaceAll('<v>', () => value).replaceAll('<key>', () => key ?? '<key>')}". ${why}`
+  return `${effect}: "${message.replaceAll('<v>', () => value).replaceAll('<key>', () => key ?? '<key>')}". ${why}`
 }
 
 function mendOf(rule: RuleText, site: Site, { files }: ServerView): string {

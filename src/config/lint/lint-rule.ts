@@ -28,7 +28,7 @@ export interface RuleText {
   /** What to write, in full sentences. */
   readonly mend: string
   /** The message that Apache prints; `<v>` stands for the value, `<key>` for the key. */
-  readonly says?: string
+  readonly message?: string
   /** `<3.10` or `>=3.6`; absent: every release. */
   readonly releases?: string
   /** The class in Apache that makes the decision. */

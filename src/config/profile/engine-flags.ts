@@ -1,4 +1,4 @@
-import type { Fault } from '../../base/kernel/faults.ts'
+import type { Problem } from '../../base/kernel/problems.ts'
 import { can, refuseUnlessCan } from './engine.ts'
 import type { Capability, EngineKind } from './engine.ts'
 
@@ -33,10 +33,10 @@ export function isFlagFor(engine: EngineKind, flag: string): boolean {
   return needed === undefined || can(engine, needed)
 }
 
-/** Adds a fault for each flag that the engine does not support. @param given undefined or false: the flag is not set */
-export function refuseFlags(engine: EngineKind, given: Readonly<Record<string, unknown>>, faults: Fault[]): void {
+/** Adds a problem for each flag that the engine does not support. @param given undefined or false: the flag is not set */
+export function refuseFlags(engine: EngineKind, given: Readonly<Record<string, unknown>>, problems: Problem[]): void {
   for (const [flag, value] of Object.entries(given)) {
     const needed = NEEDS[flag]
-    if (needed !== undefined && value !== undefined && value !== false) refuseUnlessCan(engine, needed, flag, faults)
+    if (needed !== undefined && value !== undefined && value !== false) refuseUnlessCan(engine, needed, flag, problems)
   }
 }

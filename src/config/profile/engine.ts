@@ -1,5 +1,5 @@
 /** The engines, and what each of them supports. */
-import type { Fault } from '../../base/kernel/faults.ts'
+import type { Problem } from '../../base/kernel/problems.ts'
 
 /** `builtin` comes with zktune, `apache` is installed locally, `remote` is already running. */
 export type EngineKind = 'builtin' | 'apache' | 'remote'
@@ -107,9 +107,9 @@ export function can(engine: EngineKind, capability: Capability): boolean {
   return CAPABILITIES[capability].engines.includes(engine)
 }
 
-/** Adds a fault if the engine lacks the capability. @param where the flag, profile or line that needs it */
-export function refuseUnlessCan(engine: EngineKind, capability: Capability, where: string, faults: Fault[]): void {
+/** Adds a problem if the engine lacks the capability. @param where the flag, profile or line that needs it */
+export function refuseUnlessCan(engine: EngineKind, capability: Capability, where: string, problems: Problem[]): void {
   if (can(engine, capability)) return
   const { problem, mend } = CAPABILITIES[capability]
-  faults.push({ code: 'NotSupported', where, what: `the engine "${engine}" ${problem}`, mend })
+  problems.push({ code: 'NotSupported', where, what: `the engine "${engine}" ${problem}`, mend })
 }

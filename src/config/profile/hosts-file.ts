@@ -15,8 +15,8 @@
  * Only whole lines are comments, because `;` and `#` have a meaning in shell commands.
  */
 import { didYouMean } from '../../base/kernel/did-you-mean.ts'
-import { throwFaults } from '../../base/kernel/faults.ts'
-import type { Fault } from '../../base/kernel/faults.ts'
+import { throwProblems } from '../../base/kernel/problems.ts'
+import type { Problem } from '../../base/kernel/problems.ts'
 import { canBeHost } from '../zoocfg/host-name.ts'
 
 /** A machine that a command reaches. */
@@ -70,27 +70,27 @@ const PORTS_MIN = 3
 const WILDCARDS = ['0.0.0.0', '::', '*']
 const SECTIONS_TEXT = 'Use [host.NAME] for each host, and [place].'
 
-/** @throws FaultyInput with all errors */
+/** @throws InvalidInput with all errors */
 export function readHostsFile(file: string, text: string): HostsFile {
-  const faults: Fault[] = []
-  const sections = readSections(file, text, faults)
+  const problems: Problem[] = []
+  const sections = readSections(file, text, problems)
   const hosts = [...sections].flatMap(([name, section]) => {
-    return name.startsWith(HOST_PREFIX) ? [readHost(name.slice(HOST_PREFIX.length), section, faults)] : []
+    return name.startsWith(HOST_PREFIX) ? [readHost(name.slice(HOST_PREFIX.length), section, problems)] : []
   })
   const place = sections.get(PLACE)
-  refuseUnknownKeys(place, PLACE, PLACE_KEYS, faults)
+  refuseUnknownKeys(place, PLACE, PLACE_KEYS, problems)
   const names = hosts.map(({ name }) => name)
-  const servers = readNames(place?.lines.get('servers'), names, faults)
-  const load = readNames(place?.lines.get('load'), names, faults)
-  if (servers.length === 0 && !faults.some(({ where }) => where === place?.lines.get('servers')?.where)) {
+  const servers = readNames(place?.lines.get('servers'), names, problems)
+  const load = readNames(place?.lines.get('load'), names, problems)
+  if (servers.length === 0 && !problems.some(({ where }) => where === place?.lines.get('servers')?.where)) {
     const mend = `Add servers = ${names.length === 0 ? 'zk1, zk2, zk3' : names.join(', ')} to [place].`
-    faults.push({ code: 'BadConfigValue', where: place?.where ?? file, what: 'no host has a server', mend })
+    problems.push({ code: 'BadConfigValue', where: place?.where ?? file, what: 'no host has a server', mend })
   }
-  throwFaults(faults)
+  throwProblems(problems)
   return { file, hosts, servers, load: [...new Set(load)] }
 }
 
-function readSections(file: string, text: string, faults: Fault[]): ReadonlyMap<string, Section> {
+function readSections(file: string, text: string, problems: Problem[]): ReadonlyMap<string, Section> {
   const sections = new Map<string, { readonly where: string; readonly lines: Map<string, Line> }>()
   let current: Map<string, Line> | null = null
   let isKnown = true
@@ -102,20 +102,21 @@ function readSections(file: string, text: string, faults: Fault[]): ReadonlyMap<
     if (header !== undefined) {
       isKnown = header === PLACE || (header.startsWith(HOST_PREFIX) && HOST_NAME.test(header.slice(HOST_PREFIX.length)))
       current = isKnown ? new Map<string, Line>() : null
-      if (!isKnown) faults.push(unknownSection(header, where))
-      else if (sections.has(header)) faults.push(twice(`[${header}]`, where))
+      if (!isKnown) problems.push(unknownSection(header, where))
+      else if (sections.has(header)) problems.push(twice(`[${header}]`, where))
       else if (current !== null) sections.set(header, { where, lines: current })
       continue
     }
     const [, key = '', value = ''] = /^([^=]*?)\s*=\s*(.*)$/.exec(line) ?? []
     if (key === '') {
       const what = `expected key = value, got "${line}"`
-      faults.push({ code: 'BadConfigValue', where, what, mend: 'Write a line such as address = 10.0.0.11.' })
+      problems.push({ code: 'BadConfigValue', where, what, mend: 'Write a line such as address = 10.0.0.11.' })
     } else if (current === null) {
       // The keys of an unknown section are no errors of their own.
-      if (isKnown) faults.push({ code: 'BadConfigValue', where, what: `${key} is in no section`, mend: SECTIONS_TEXT })
+      if (isKnown)
+        problems.push({ code: 'BadConfigValue', where, what: `${key} is in no section`, mend: SECTIONS_TEXT })
     } else if (current.has(key)) {
-      faults.push(twice(key, where))
+      problems.push(twice(key, where))
     } else {
       current.set(key, { value, where })
     }
@@ -123,7 +124,7 @@ function readSections(file: string, text: string, faults: Fault[]): ReadonlyMap<
   return sections
 }
 
-function unknownSection(header: string, where: string): Fault {
+function unknownSection(header: string, where: string): Problem {
   const name = header.startsWith(HOST_PREFIX) ? header.slice(HOST_PREFIX.length) : null
   return name === null
     ? { code: 'UnknownName', where, what: `unknown section [${header}]`, mend: SECTIONS_TEXT }
@@ -135,7 +136,7 @@ function unknownSection(header: string, where: string): Fault {
       }
 }
 
-function twice(what: string, where: string): Fault {
+function twice(what: string, where: string): Problem {
   return { code: 'BadConfigValue', where, what: `${what} is set twice`, mend: 'Delete one of them.' }
 }
 
@@ -143,34 +144,34 @@ function refuseUnknownKeys(
   section: Section | undefined,
   name: string,
   known: readonly string[],
-  faults: Fault[],
+  problems: Problem[],
 ): void {
   for (const [key, { where }] of section?.lines ?? []) {
     if (known.includes(key)) continue
     const mend = `The keys are ${known.join(', ')}.${didYouMean(key, known)}`
-    faults.push({ code: 'UnknownName', where, what: `[${name}] has no key "${key}"`, mend })
+    problems.push({ code: 'UnknownName', where, what: `[${name}] has no key "${key}"`, mend })
   }
 }
 
-function readHost(name: string, section: Section, faults: Fault[]): HostEntry {
+function readHost(name: string, section: Section, problems: Problem[]): HostEntry {
   const { lines, where } = section
-  refuseUnknownKeys(section, `${HOST_PREFIX}${name}`, HOST_KEYS, faults)
+  refuseUnknownKeys(section, `${HOST_PREFIX}${name}`, HOST_KEYS, problems)
   const run = lines.get('run')?.value ?? ''
   if (run === '') {
     const mend = `Add run = ssh ${name} zktune agent, or another command that starts the agent there.`
-    faults.push({ code: 'BadConfigValue', where, what: `host ${name} has no run command`, mend })
+    problems.push({ code: 'BadConfigValue', where, what: `host ${name} has no run command`, mend })
   }
   return {
     name,
     run,
-    address: readAddress(lines.get('address'), faults),
-    dataDir: readFolder('data-dir', lines.get('data-dir'), faults),
-    logDir: readFolder('log-dir', lines.get('log-dir'), faults),
-    ports: readPorts(lines.get('ports'), faults),
+    address: readAddress(lines.get('address'), problems),
+    dataDir: readFolder('data-dir', lines.get('data-dir'), problems),
+    logDir: readFolder('log-dir', lines.get('log-dir'), problems),
+    ports: readPorts(lines.get('ports'), problems),
   }
 }
 
-function readAddress(line: Line | undefined, faults: Fault[]): string | null {
+function readAddress(line: Line | undefined, problems: Problem[]): string | null {
   if (line === undefined) return null
   const { value, where } = line
   const address = /^\[(.*)\]$/.exec(value)?.[1] ?? value
@@ -183,26 +184,26 @@ function readAddress(line: Line | undefined, faults: Fault[]): string | null {
       ? `"${value}" has a port, and the run chooses the ports`
       : `"${value}" is not an address`
   const mend = 'Write the IP address or the name at which the other hosts reach this one.'
-  faults.push({ code: 'BadConfigValue', where, what, mend })
+  problems.push({ code: 'BadConfigValue', where, what, mend })
   return null
 }
 
 /** Relative paths would depend on the working directory of the agent. */
-function readFolder(key: string, line: Line | undefined, faults: Fault[]): string | null {
+function readFolder(key: string, line: Line | undefined, problems: Problem[]): string | null {
   if (line === undefined || line.value.startsWith('/')) return line?.value ?? null
   const { value, where } = line
   const what = `${key} must be an absolute path, got "${value}"`
-  faults.push({ code: 'BadConfigValue', where, what, mend: 'Write an existing folder of this host, such as /data.' })
+  problems.push({ code: 'BadConfigValue', where, what, mend: 'Write an existing folder of this host, such as /data.' })
   return null
 }
 
 /** `21000-21099` */
-function readPorts(line: Line | undefined, faults: Fault[]): PortRange | null {
+function readPorts(line: Line | undefined, problems: Problem[]): PortRange | null {
   if (line === undefined) return null
   const [, first, last] = /^(\d+)\s*-\s*(\d+)$/.exec(line.value) ?? []
   const range = { first: Number(first), last: Number(last) }
   if (range.first >= 1 && range.last <= PORT_MAX && range.last - range.first + 1 >= PORTS_MIN) return range
-  faults.push({
+  problems.push({
     code: 'BadConfigValue',
     where: line.where,
     what: `"${line.value}" is not a range of at least ${PORTS_MIN} ports`,
@@ -211,7 +212,7 @@ function readPorts(line: Line | undefined, faults: Fault[]): PortRange | null {
   return null
 }
 
-function readNames(line: Line | undefined, known: readonly string[], faults: Fault[]): readonly string[] {
+function readNames(line: Line | undefined, known: readonly string[], problems: Problem[]): readonly string[] {
   const names = (line?.value ?? '')
     .split(',')
     .map((name) => name.trim())
@@ -219,7 +220,7 @@ function readNames(line: Line | undefined, known: readonly string[], faults: Fau
   for (const name of new Set(names)) {
     if (known.includes(name)) continue
     const mend = `Add a section [host.${name}].${didYouMean(name, known)}`
-    faults.push({ code: 'UnknownName', where: line?.where ?? '', what: `there is no host "${name}"`, mend })
+    problems.push({ code: 'UnknownName', where: line?.where ?? '', what: `there is no host "${name}"`, mend })
   }
   return names
 }

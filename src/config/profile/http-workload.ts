@@ -1,5 +1,5 @@
 /** Checks for HTTP workloads, which use autocannon. */
-import type { Fault } from '../../base/kernel/faults.ts'
+import type { Problem } from '../../base/kernel/problems.ts'
 import { refuseUnlessCan } from './engine.ts'
 import type { Sourced } from './plan-flags.ts'
 import type { OperationKind, Plan, PlannedLoad, Via, Workload } from './plan.ts'
@@ -18,31 +18,31 @@ export function loadOf(
   return { value: { kind: 'closed' }, origin: shape.origin }
 }
 
-export function checkHttp(plan: Plan, faults: Fault[]): void {
+export function checkHttp(plan: Plan, problems: Problem[]): void {
   const { workload, origins, clients, engine, load } = plan
   const { via } = workload.shape
   const kinds = Object.keys(workload.mix)
   if (via === 'sessions') {
-    if (kinds.includes('admin')) faults.push(wrongKind('admin', via, 'Add via=admin to the workload profile.', plan))
+    if (kinds.includes('admin')) problems.push(wrongKind('admin', via, 'Add via=admin to the workload profile.', plan))
     return
   }
   for (const kind of kinds) {
     if (KINDS[via].some((known) => known === kind)) continue
-    faults.push(wrongKind(kind, via, `Use only ${KINDS[via].join(', ')}.`, plan))
+    problems.push(wrongKind(kind, via, `Use only ${KINDS[via].join(', ')}.`, plan))
   }
-  if (via === 'gateway') refuseUnlessCan(engine, 'gateway', origins['workload.shape'], faults)
+  if (via === 'gateway') refuseUnlessCan(engine, 'gateway', origins['workload.shape'], problems)
   if (load.kind !== 'closed') {
     const what = 'HTTP workloads support only a closed loop, because autocannon does not keep a request rate precisely'
-    faults.push({ code: 'NotSupported', where: origins.load, what, mend: `Remove it, or use --closed.` })
+    problems.push({ code: 'NotSupported', where: origins.load, what, mend: `Remove it, or use --closed.` })
   }
   if (via === 'gateway' && clients.auth !== 'none') {
     const what = 'the REST gateway does not authenticate, so it cannot access the znodes of a user'
     const mend = 'Remove the security profile, or use another workload.'
-    faults.push({ code: 'UsageConflict', where: origins['clients.auth'], what, mend })
+    problems.push({ code: 'UsageConflict', where: origins['clients.auth'], what, mend })
   }
 }
 
-function wrongKind(kind: string, via: Via, mend: string, { origins }: Plan): Fault {
+function wrongKind(kind: string, via: Via, mend: string, { origins }: Plan): Problem {
   const what = `the mix contains "${kind}", which is not possible with via=${via}`
   return { code: 'BadConfigValue', where: origins['workload.mix'], what, mend }
 }

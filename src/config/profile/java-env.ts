@@ -1,5 +1,5 @@
 /** Applies the heap and the garbage collector of a `java.env` to a plan. The file is a shell script; it is read, never run. */
-import { throwFaults, type Fault } from '../../base/kernel/faults.ts'
+import { throwProblems, type Problem } from '../../base/kernel/problems.ts'
 import { readJvmOptions } from '../lint/jvm-options.ts'
 import { COLLECTORS, jvmFlags, jvmOptionProblem, withJvmOption } from './jvm-options.ts'
 import type { Plan } from './plan.ts'
@@ -11,7 +11,7 @@ const REASON = 'only the maximum heap, the collectors G1, Serial and Parallel, a
  * Other options of the file are added to the ignored settings. Has no effect with other engines than Apache ZooKeeper.
  *
  * @param source null: the configuration has no such file
- * @throws FaultyInput for options with which Java does not start
+ * @throws InvalidInput for options with which Java does not start
  */
 export function withJavaEnv(plan: Plan, source: { readonly file: string; readonly text: string } | null): Plan {
   if (plan.apache === null) return plan
@@ -70,7 +70,7 @@ function valuesOf(file: string, words: readonly string[]): readonly (readonly [J
       return problem === null ? [] : [{ what: `${key}: ${problem.what}`, mend: `Write ${example}, for example.` }]
     }),
   ]
-  throwFaults(problems.map((problem): Fault => ({ code: 'BadConfigValue', where: file, ...problem })))
+  throwProblems(problems.map((problem): Problem => ({ code: 'BadConfigValue', where: file, ...problem })))
   return values
 }
 

@@ -1,7 +1,7 @@
 import { didYouMean } from '../../base/kernel/did-you-mean.ts'
 import { ZktuneError } from '../../base/kernel/errors.ts'
-import { gather, throwFaults } from '../../base/kernel/faults.ts'
-import type { Fault } from '../../base/kernel/faults.ts'
+import { gather, throwProblems } from '../../base/kernel/problems.ts'
+import type { Problem } from '../../base/kernel/problems.ts'
 import { readProfile } from './profile-text.ts'
 import type { ProfileText } from './profile-text.ts'
 import { CONCERNS } from './profile.ts'
@@ -11,27 +11,27 @@ import type { Concern, Profile } from './profile.ts'
 export class ProfileLibrary {
   readonly #byName: ReadonlyMap<string, Profile>
 
-  /** @throws FaultyInput for two profiles of one name */
+  /** @throws InvalidInput for two profiles of one name */
   constructor(profiles: readonly Profile[]) {
-    const faults: Fault[] = []
+    const problems: Problem[] = []
     const byName = new Map<string, Profile>()
     for (const profile of profiles) {
       const other = byName.get(profile.name)
       if (other !== undefined) {
         const what = `${other.file} already uses the profile name "${profile.name}"`
-        faults.push({ code: 'UsageConflict', where: profile.file, what, mend: 'Rename one of the two files.' })
+        problems.push({ code: 'UsageConflict', where: profile.file, what, mend: 'Rename one of the two files.' })
       }
       byName.set(profile.name, profile)
     }
-    throwFaults(faults)
+    throwProblems(problems)
     this.#byName = byName
   }
 
-  /** @throws FaultyInput with all errors in all texts */
+  /** @throws InvalidInput with all errors in all texts */
   static read(texts: readonly ProfileText[]): ProfileLibrary {
-    const faults: Fault[] = []
-    const profiles = texts.map((text) => gather(faults, () => readProfile(text)))
-    throwFaults(faults)
+    const problems: Problem[] = []
+    const profiles = texts.map((text) => gather(problems, () => readProfile(text)))
+    throwProblems(problems)
     return new ProfileLibrary(profiles.filter((profile) => profile !== null))
   }
 

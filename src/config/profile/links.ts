@@ -1,6 +1,6 @@
 /** The simulated network between the servers of a local ensemble, from a profile and flags. */
-import { gather } from '../../base/kernel/faults.ts'
-import type { Fault } from '../../base/kernel/faults.ts'
+import { gather } from '../../base/kernel/problems.ts'
+import type { Problem } from '../../base/kernel/problems.ts'
 import { parseDurationMs } from '../../base/kernel/quantity.ts'
 import type { QuantityRange } from '../../base/kernel/quantity.ts'
 import { ZktuneError } from '../../base/kernel/errors.ts'
@@ -42,7 +42,10 @@ const PAIR_KEY = /^delay\.([1-9]\d*)-([1-9]\d*)$/
 const SECTION_MEND = 'Use delay=20ms (one way), delay.1-2=20ms (for one pair), jitter=1ms or loss=0.1%.'
 
 /** `delay=20ms`, `delay.1-2=5ms`, `jitter=1ms`, `loss=0.1%`; null without the section. */
-export function readLinksSection(section: ReadonlyMap<string, Setting> | undefined, faults: Fault[]): LinksPart | null {
+export function readLinksSection(
+  section: ReadonlyMap<string, Setting> | undefined,
+  problems: Problem[],
+): LinksPart | null {
   if (section === undefined) return null
   const pairs = new Map<string, { readonly delayMs: number; readonly where: string }>()
   const read = { delay: 0, jitter: 0, loss: 0 }
@@ -50,30 +53,30 @@ export function readLinksSection(section: ReadonlyMap<string, Setting> | undefin
     const [, one = '', other = ''] = PAIR_KEY.exec(key) ?? []
     if (one !== other) {
       const pair = [Number(one), Number(other)].sort((a, b) => a - b).join('-')
-      const delayMs = gather(faults, () => parseDelayMs(value, where))
+      const delayMs = gather(problems, () => parseDelayMs(value, where))
       if (delayMs !== null) pairs.set(pair, { delayMs, where })
     } else if (key === 'delay' || key === 'jitter') {
-      read[key] = gather(faults, () => parseDelayMs(value, where)) ?? 0
+      read[key] = gather(problems, () => parseDelayMs(value, where)) ?? 0
     } else if (key === 'loss') {
-      read.loss = gather(faults, () => parseLossPercent(value, { where })) ?? 0
+      read.loss = gather(problems, () => parseLossPercent(value, { where })) ?? 0
     } else {
-      faults.push({ code: 'UnknownName', where, what: `[links] has no key "${key}"`, mend: SECTION_MEND })
+      problems.push({ code: 'UnknownName', where, what: `[links] has no key "${key}"`, mend: SECTION_MEND })
     }
   }
   return { delayMs: read.delay, pairs, jitterMs: read.jitter, lossPercent: read.loss }
 }
 
-export function readLinkFlags(engine: EngineKind, flags: LinkFlags, faults: Fault[]): CheckedLinkFlags {
+export function readLinkFlags(engine: EngineKind, flags: LinkFlags, problems: Problem[]): CheckedLinkFlags {
   const given: Readonly<Record<string, string | undefined>> = {
     '--link-delay': flags.linkDelay,
     '--link-jitter': flags.linkJitter,
     '--link-loss': flags.linkLoss,
   }
   const names = Object.keys(given).filter((name) => given[name] !== undefined)
-  refuseFlags(engine, given, faults)
+  refuseFlags(engine, given, problems)
   const read = <T>(name: string, parse: (text: string) => T): T | null => {
     const text = given[name]
-    return text === undefined ? null : gather(faults, () => parse(text))
+    return text === undefined ? null : gather(problems, () => parse(text))
   }
   return {
     delayMs: read('--link-delay', (text) => parseDelayMs(text, '--link-delay')),
@@ -92,16 +95,16 @@ export function plannedLinks(
   part: LinksPart | null,
   flags: CheckedLinkFlags,
   servers: number,
-  faults: Fault[],
+  problems: Problem[],
 ): readonly PlannedLink[] {
   for (const [pair, { where }] of part?.pairs ?? []) {
     if (pair.split('-').every((id) => Number(id) <= servers)) continue
     const mend = 'Delete the line, or use more servers.'
-    faults.push({ code: 'BadConfigValue', where, what: `the ensemble has only ${servers} servers`, mend })
+    problems.push({ code: 'BadConfigValue', where, what: `the ensemble has only ${servers} servers`, mend })
   }
   if (flags.names.length > 0 && servers === 1) {
     const mend = 'Remove the flag, or use a cluster profile with more servers.'
-    faults.push({ code: 'UsageConflict', where: flags.names.join(', '), what: 'one server has no links', mend })
+    problems.push({ code: 'UsageConflict', where: flags.names.join(', '), what: 'one server has no links', mend })
   }
   const links: PlannedLink[] = []
   const jitterMs = flags.jitterMs ?? part?.jitterMs ?? 0

@@ -32,7 +32,7 @@ export function checkLocalMembers(
 ): void {
   if (voters === 1 && observers > 0) {
     const what = `there are ${observers} observers, but only one voter, which runs in standalone mode`
-    findings.faults.push({ code: 'BadConfigValue', where, what, mend: 'Use at least two voters.' })
+    findings.problems.push({ code: 'BadConfigValue', where, what, mend: 'Use at least two voters.' })
     return
   }
   const lines = new Map<string, Setting>([...settings].filter(([key]) => isMemberKey(key)))

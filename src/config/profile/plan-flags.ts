@@ -1,6 +1,6 @@
 import { didYouMean } from '../../base/kernel/did-you-mean.ts'
-import { gather } from '../../base/kernel/faults.ts'
-import type { Fault } from '../../base/kernel/faults.ts'
+import { gather } from '../../base/kernel/problems.ts'
+import type { Problem } from '../../base/kernel/problems.ts'
 import { parseCount, parseDurationMs, parseSizeBytes } from '../../base/kernel/quantity.ts'
 import type { QuantityRange } from '../../base/kernel/quantity.ts'
 import { ENGINES } from './engine.ts'
@@ -85,7 +85,7 @@ const DAY_MS = 86_400_000
 const HEAP_LIMITS = { min: 32 * 2 ** 20, max: 2 ** 42 }
 
 /** @param trace the file of `--replay`; null without it */
-export function readFlags(flags: PlanFlags, trace: ReplayedTrace | null, faults: Fault[]): CheckedFlags {
+export function readFlags(flags: PlanFlags, trace: ReplayedTrace | null, problems: Problem[]): CheckedFlags {
   const quantity = <T = number>(
     flag: string,
     text: string | undefined,
@@ -93,17 +93,17 @@ export function readFlags(flags: PlanFlags, trace: ReplayedTrace | null, faults:
     limits: { readonly min: number; readonly max: number },
   ): Sourced<T> | null => {
     if (text === undefined) return null
-    const value = gather(faults, () => parse(text, { where: flag, ...limits }))
+    const value = gather(problems, () => parse(text, { where: flag, ...limits }))
     return value === null ? null : { value, origin: flag }
   }
-  const engine = readEngine(flags.engine, faults)
-  refuseFlags(engine.value, { '--zookeeper-home': flags.zookeeperHome, '--heap': flags.heap }, faults)
+  const engine = readEngine(flags.engine, problems)
+  refuseFlags(engine.value, { '--zookeeper-home': flags.zookeeperHome, '--heap': flags.heap }, problems)
   const durationLimits = { min: 100, max: DAY_MS }
   const { sessions, inFlight, valueSizeBytes } = WORKLOAD_LIMITS
   const isRecorded = flags.replay !== undefined || flags.speed !== undefined
   const load = isRecorded
-    ? readRecordedLoad(flags, trace, readArrivals(flags.arrivals, faults), faults)
-    : readLoad(flags, faults)
+    ? readRecordedLoad(flags, trace, readArrivals(flags.arrivals, problems), problems)
+    : readLoad(flags, problems)
   const thorough = <T>(value: T): Sourced<T> | null =>
     flags.thorough === true ? { value, origin: '--thorough' } : null
   const traceMs = trace === null ? Infinity : traceDurationMs(trace, load.value)
@@ -131,13 +131,13 @@ export function readFlags(flags: PlanFlags, trace: ReplayedTrace | null, faults:
     sessions: quantity('--sessions', flags.sessions, parseCount, sessions),
     inFlight: quantity('--in-flight', flags.inFlight, parseCount, inFlight),
     valueSizes: quantity('--size', flags.size, parseValueSizes, valueSizeBytes),
-    seed: readSeed(flags.seed, faults),
-    dataParent: readFolder('--data-dir', flags.dataDir, faults),
-    logParent: readFolder('--log-dir', flags.logDir, faults),
+    seed: readSeed(flags.seed, problems),
+    dataParent: readFolder('--data-dir', flags.dataDir, problems),
+    logParent: readFolder('--log-dir', flags.logDir, problems),
     engine,
-    zookeeperHome: readFolder('--zookeeper-home', flags.zookeeperHome, faults).value,
-    links: readLinkFlags(engine.value, flags, faults),
-    remote: readRemote(engine.value, flags, faults),
+    zookeeperHome: readFolder('--zookeeper-home', flags.zookeeperHome, problems).value,
+    links: readLinkFlags(engine.value, flags, problems),
+    remote: readRemote(engine.value, flags, problems),
     heapBytes: quantity('--heap', flags.heap, parseSizeBytes, HEAP_LIMITS)?.value ?? null,
   }
 }
@@ -154,8 +154,8 @@ function usualDurationMsOf(load: PlannedLoad): number {
   return load.kind === 'sweep' ? SWEPT_DURATION_MS * load.values.length : ONE_PHASE_DURATION_MS
 }
 
-function readLoad(flags: PlanFlags, faults: Fault[]): Sourced<PlannedLoad> {
-  const arrivals = readArrivals(flags.arrivals, faults)
+function readLoad(flags: PlanFlags, problems: Problem[]): Sourced<PlannedLoad> {
+  const arrivals = readArrivals(flags.arrivals, problems)
   const wanted = [
     ...(flags.sweep === undefined ? [] : ['--sweep']),
     ...(flags.findRate === undefined ? [] : ['--find-rate']),
@@ -164,9 +164,9 @@ function readLoad(flags: PlanFlags, faults: Fault[]): Sourced<PlannedLoad> {
   ]
   if (wanted.length > 1 && (flags.sweep !== undefined || flags.findRate !== undefined)) {
     const what = `${wanted.join(' and ')} cannot be combined`
-    faults.push({ code: 'UsageConflict', where: wanted[0] ?? '', what, mend: 'Use only one of them.' })
+    problems.push({ code: 'UsageConflict', where: wanted[0] ?? '', what, mend: 'Use only one of them.' })
   }
-  if (flags.sweep !== undefined) return { value: readSweep(flags.sweep, faults), origin: '--sweep' }
+  if (flags.sweep !== undefined) return { value: readSweep(flags.sweep, problems), origin: '--sweep' }
   if (flags.findRate !== undefined) {
     return { value: { kind: 'find-rate', objective: flags.findRate, arrivals }, origin: '--find-rate' }
   }
@@ -174,7 +174,7 @@ function readLoad(flags: PlanFlags, faults: Fault[]): Sourced<PlannedLoad> {
     const other = flags.rate !== undefined ? '--rate' : flags.arrivals !== undefined ? '--arrivals' : null
     if (other !== null) {
       const what = `--closed cannot be combined with ${other}`
-      faults.push({ code: 'UsageConflict', where: '--closed', what, mend: 'Use only one of them.' })
+      problems.push({ code: 'UsageConflict', where: '--closed', what, mend: 'Use only one of them.' })
     }
     return { value: { kind: 'closed' }, origin: '--closed' }
   }
@@ -183,16 +183,16 @@ function readLoad(flags: PlanFlags, faults: Fault[]): Sourced<PlannedLoad> {
     return { value: { kind: 'capacity', percents: CAPACITY_PERCENTS, arrivals }, origin }
   }
   const text = flags.rate.replace(/\/s$/, '')
-  const ratePerSecond = gather(faults, () => parseCount(text, { where: '--rate', min: 1, max: RATE_MAX }))
+  const ratePerSecond = gather(problems, () => parseCount(text, { where: '--rate', min: 1, max: RATE_MAX }))
   return { value: { kind: 'open', ratePerSecond: ratePerSecond ?? 1, arrivals }, origin: '--rate' }
 }
 
 /** `sessions=1,2,4,8` */
-function readSweep(text: string, faults: Fault[]): PlannedLoad {
+function readSweep(text: string, problems: Problem[]): PlannedLoad {
   const [name = '', list = ''] = text.split('=')
   const over = name === 'sessions' ? 'sessions' : name === 'in-flight' ? 'inFlight' : null
   if (over === null) {
-    faults.push({
+    problems.push({
       code: 'BadConfigValue',
       where: '--sweep',
       what: `"${text}" must start with sessions= or in-flight=`,
@@ -202,15 +202,15 @@ function readSweep(text: string, faults: Fault[]): PlannedLoad {
   }
   const limits = over === 'sessions' ? WORKLOAD_LIMITS.sessions : WORKLOAD_LIMITS.inFlight
   const values = list.split(',').map((each) => {
-    return gather(faults, () => parseCount(each, { where: '--sweep', ...limits })) ?? 1
+    return gather(problems, () => parseCount(each, { where: '--sweep', ...limits })) ?? 1
   })
   return { kind: 'sweep', over, values: [...new Set(values)].toSorted((one, other) => one - other) }
 }
 
-function readArrivals(text: string | undefined, faults: Fault[]): Arrivals {
+function readArrivals(text: string | undefined, problems: Problem[]): Arrivals {
   const arrivals = ARRIVALS.find((known) => known === (text ?? 'constant'))
   if (arrivals !== undefined) return arrivals
-  faults.push({
+  problems.push({
     code: 'BadConfigValue',
     where: '--arrivals',
     what: `unknown arrival pattern "${text}"`,
@@ -223,11 +223,11 @@ function byDefault<T>(value: T): Sourced<T> {
   return { value, origin: 'default' }
 }
 
-function readEngine(text: string | undefined, faults: Fault[]): Sourced<EngineKind> {
+function readEngine(text: string | undefined, problems: Problem[]): Sourced<EngineKind> {
   if (text === undefined) return byDefault('builtin')
   const engine = ENGINES.find((known) => known === text)
   if (engine !== undefined) return { value: engine, origin: '--engine' }
-  faults.push({
+  problems.push({
     code: 'UnknownName',
     where: '--engine',
     what: `unknown engine "${text}"`,
@@ -236,20 +236,25 @@ function readEngine(text: string | undefined, faults: Fault[]): Sourced<EngineKi
   return byDefault('builtin')
 }
 
-function readSeed(text: string | undefined, faults: Fault[]): Sourced<number> | null {
+function readSeed(text: string | undefined, problems: Problem[]): Sourced<number> | null {
   if (text === undefined) return null
   const seed = /^\d+$/.test(text) ? Number(text) : Number.NaN
   if (Number.isSafeInteger(seed)) return { value: seed, origin: '--seed' }
   const what = `"${text}" is not a seed`
   const mend = `Write a whole number from 0 to ${Number.MAX_SAFE_INTEGER}.`
-  faults.push({ code: 'BadConfigValue', where: '--seed', what, mend })
+  problems.push({ code: 'BadConfigValue', where: '--seed', what, mend })
   return null
 }
 
-function readFolder(flag: string, path: string | undefined, faults: Fault[]): Sourced<string | null> {
+function readFolder(flag: string, path: string | undefined, problems: Problem[]): Sourced<string | null> {
   if (path === undefined) return byDefault(null)
   if (path === '') {
-    faults.push({ code: 'BadConfigValue', where: flag, what: 'the path is empty', mend: 'Write the path of a folder.' })
+    problems.push({
+      code: 'BadConfigValue',
+      where: flag,
+      what: 'the path is empty',
+      mend: 'Write the path of a folder.',
+    })
   }
   return { value: path, origin: flag }
 }

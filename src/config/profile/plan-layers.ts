@@ -1,5 +1,5 @@
 import { assert } from '../../base/kernel/assert.ts'
-import type { Fault } from '../../base/kernel/faults.ts'
+import type { Problem } from '../../base/kernel/problems.ts'
 import { refuseUnlessCan } from './engine.ts'
 import type { EngineKind } from './engine.ts'
 import { placementReason } from './placement.ts'
@@ -36,7 +36,7 @@ export class PlanLayers {
   readonly #notHonoured = new Map<string, string>()
   readonly #engine: EngineKind
   readonly #release: Release | null
-  readonly #faults: Fault[]
+  readonly #problems: Problem[]
   #voters: Sourced<number> | null = null
   #observers: Sourced<number> = { value: 0, origin: 'default' }
   #links: Sourced<LinksPart | null> = { value: null, origin: 'default' }
@@ -52,10 +52,10 @@ export class PlanLayers {
   #keyCount: Sourced<number> | null = null
 
   /** @param release of the installed Apache ZooKeeper; null if unknown, or for other engines */
-  constructor(engine: EngineKind, release: Release | null, faults: Fault[]) {
+  constructor(engine: EngineKind, release: Release | null, problems: Problem[]) {
     this.#engine = engine
     this.#release = release
-    this.#faults = faults
+    this.#problems = problems
   }
 
   get voters(): Sourced<number> {
@@ -150,8 +150,8 @@ export class PlanLayers {
     this.#valueSizes = layer(workload.valueSizes, this.#valueSizes)
     const { keyOrder, folderSize, depth, multiSize, watchers, parties, stormSize, stormSpreadMs, via } = workload
     const shape = { keyOrder, folderSize, depth, multiSize, watchers, parties, stormSize, stormSpreadMs, via }
-    const said = Object.entries(shape).filter(([, of]) => of !== null)
-    if (said.length > 0) this.#shape = { value: { ...this.#shape.value, ...Object.fromEntries(said) }, origin }
+    const set = Object.entries(shape).filter(([, of]) => of !== null)
+    if (set.length > 0) this.#shape = { value: { ...this.#shape.value, ...Object.fromEntries(set) }, origin }
     this.#keyCount = layer(workload.keyCount, this.#keyCount)
     for (const setting of settings) this.#addSetting(setting, origin, false)
     if (this.#engine !== 'apache') return
@@ -162,13 +162,13 @@ export class PlanLayers {
 
   /** Uses the settings and the number of servers; the run replaces hosts, ports and paths. */
   addZooCfg(cfg: ZooCfg, readsAs010 = false): void {
-    this.#faults.push(...cfg.findings.faults)
+    this.#problems.push(...cfg.findings.problems)
     this.remarks.push(...cfg.findings.remarks)
     for (const setting of cfg.settings.values()) {
       const placement = placementReason(setting.key)
       if (isMemberKey(setting.key) && placement === null) continue // groups come with the members
       if (placement === null) {
-        checkSetting(setting, { faults: this.#faults, remarks: this.remarks })
+        checkSetting(setting, { problems: this.#problems, remarks: this.remarks })
         this.#addSetting(setting, setting.where, true)
       } else if (!setting.key.startsWith('server.')) {
         this.replaced.push({ key: setting.key, reason: placement })
@@ -192,10 +192,10 @@ export class PlanLayers {
     for (const { rule, key, line, message, effect, mend } of unworkable(cfg)) {
       const where = cfg.settings.get(key ?? '')?.where ?? `${cfg.file}:${line}`
       const isReplaced = key !== null && placementReason(key) !== null
-      const isKnown = this.#faults.some((fault) => fault.where === where)
+      const isKnown = this.#problems.some((problem) => problem.where === where)
       if (isKnown || (isReplaced && rule !== 'server-line-in-comment')) continue
       // No client could keep its session.
-      if (rule === 'sessions-too-short') this.#faults.push({ code: 'BadConfigValue', where, what: message, mend })
+      if (rule === 'sessions-too-short') this.#problems.push({ code: 'BadConfigValue', where, what: message, mend })
       else {
         const what = `${message}. ${effect.replace(/\.$/, '')}`
         this.remarks.push({ kind: 'unworkable', key: key ?? '', where, what, mend })
@@ -224,9 +224,9 @@ export class PlanLayers {
   }
 
   #addMembers(cfg: ZooCfg): void {
-    const found: { readonly faults: Fault[]; readonly remarks: Remark[] } = { faults: [], remarks: [] }
+    const found: { readonly problems: Problem[]; readonly remarks: Remark[] } = { problems: [], remarks: [] }
     const members = readMembers(cfg.settings, found)
-    this.#faults.push(...found.faults)
+    this.#problems.push(...found.problems)
     if (members.servers.length === 0) {
       // Apache runs a file without server lines as a single server.
       if (this.#voters !== null) return
@@ -245,7 +245,7 @@ export class PlanLayers {
     this.#links = { value: null, origin: cfg.file }
     for (const setting of groupSettings(members, cfg.settings)) this.#addSetting(setting, setting.where, true)
     if (voters >= 1 && voters <= VOTERS_MAX) return
-    this.#faults.push({
+    this.#problems.push({
       code: 'BadConfigValue',
       where: cfg.file,
       what: `there are ${voters} voters in the server.N lines`,
@@ -255,7 +255,7 @@ export class PlanLayers {
 
   #addSetting(setting: Setting, origin: string, isInZooCfg: boolean): void {
     const { key, value, where } = setting
-    if (key === QUORUM_KEY && value !== 'majority') refuseUnlessCan(this.#engine, 'quorum-rule', where, this.#faults)
+    if (key === QUORUM_KEY && value !== 'majority') refuseUnlessCan(this.#engine, 'quorum-rule', where, this.#problems)
     const support = this.#engine === 'apache' ? apacheSupport(key, isInZooCfg, this.#release) : engineSupport(key)
     if (support.honoured) this.#settings.set(setting.key, { ...setting, origin })
     else this.#notHonoured.set(setting.key, support.reason)

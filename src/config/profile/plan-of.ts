@@ -1,6 +1,6 @@
 /** Creates the plan of a run from profiles, a zoo.cfg and flags. */
-import { gather, throwFaults } from '../../base/kernel/faults.ts'
-import type { Fault } from '../../base/kernel/faults.ts'
+import { gather, throwProblems } from '../../base/kernel/problems.ts'
+import type { Problem } from '../../base/kernel/problems.ts'
 import type { HostsFile } from './hosts-file.ts'
 import type { ProfileLibrary } from './library.ts'
 import { plannedLinks } from './links.ts'
@@ -47,7 +47,7 @@ export interface GivenConfiguration {
   /** The dynamic file, which has the server list; null: there is none. */
   readonly members?: { readonly file: string; readonly text: string } | null
   /** Set if there should be a dynamic file: without it, the number of servers must come from a profile. */
-  readonly missingMembers?: Fault | null
+  readonly missingMembers?: Problem | null
 }
 
 export interface PlanInputs {
@@ -78,49 +78,49 @@ const REQUEST_OVERHEAD_BYTES = 256
 /**
  * Combines, from low to high priority: the default profiles, the chosen profiles in their order, the zoo.cfg and the flags.
  *
- * @throws FaultyInput with all errors
+ * @throws InvalidInput with all errors
  */
 export function planOf(inputs: PlanInputs): Plan {
-  const faults: Fault[] = []
-  const chosen = chooseProfiles(inputs, faults)
+  const problems: Problem[] = []
+  const chosen = chooseProfiles(inputs, problems)
   const readsAs010 = inputs.readsAs010 === true
   const cfg =
     inputs.config === null ? null : readConfiguration(readsAs010 ? { ...inputs.config, members: null } : inputs.config)
-  const flagFaults: Fault[] = []
-  const flags = readFlags(inputs.flags, inputs.trace ?? null, flagFaults)
-  const layers = new PlanLayers(flags.engine.value, releaseOfVersion(inputs.installedVersion ?? null), faults)
+  const flagProblems: Problem[] = []
+  const flags = readFlags(inputs.flags, inputs.trace ?? null, flagProblems)
+  const layers = new PlanLayers(flags.engine.value, releaseOfVersion(inputs.installedVersion ?? null), problems)
   const hasServerLines = cfg !== null && [...cfg.settings.keys()].some((key) => key.startsWith('server.'))
   const hasClusterProfile = chosen.some(({ profile }) => profile.concern === 'cluster')
   const setsEnsemble = cfg !== null && (hasServerLines || (!hasClusterProfile && !readsAs010))
-  if (!hasClusterProfile && !readsAs010) faults.push(...[inputs.config?.missingMembers ?? []].flat())
+  if (!hasClusterProfile && !readsAs010) problems.push(...[inputs.config?.missingMembers ?? []].flat())
   for (const concern of CONCERNS) {
     // A zoo.cfg replaces the default cluster profile. Missing settings then have the defaults of ZooKeeper.
     if (concern === 'cluster' && setsEnsemble) continue
     const name = DEFAULT_PROFILES[concern]
-    const profile = gather(faults, () => inputs.library.get(name, 'the shipped defaults', concern))
-    if (profile !== null) gather(faults, () => layers.addProfile(inputs.library.lineage(profile)))
+    const profile = gather(problems, () => inputs.library.get(name, 'the shipped defaults', concern))
+    if (profile !== null) gather(problems, () => layers.addProfile(inputs.library.lineage(profile)))
   }
-  if (flags.engine.value === 'remote') refuseForRemote(inputs, chosen, flagFaults)
+  if (flags.engine.value === 'remote') refuseForRemote(inputs, chosen, flagProblems)
   for (const { flag, profile } of chosen) {
     if (profile.concern === 'cluster' && hasServerLines)
-      faults.push(twoClusters(flag, profile, inputs.config?.file ?? ''))
-    gather(faults, () => layers.addProfile(inputs.library.lineage(profile)))
+      problems.push(twoClusters(flag, profile, inputs.config?.file ?? ''))
+    gather(problems, () => layers.addProfile(inputs.library.lineage(profile)))
   }
   if (cfg !== null) layers.addZooCfg(cfg, readsAs010)
-  faults.push(...flagFaults)
-  throwFaults(faults)
+  problems.push(...flagProblems)
+  throwProblems(problems)
 
-  const settings = checkTogether(layers, setsEnsemble ? (inputs.config?.file ?? null) : null, faults)
+  const settings = checkTogether(layers, setsEnsemble ? (inputs.config?.file ?? null) : null, problems)
   const last = chosen.findLast(({ profile }) => profile.concern === 'workload')
   const workloadFile = last?.isOwn === true ? last.profile.file : null
-  const assembled = assemble(inputs, layers, { ...flags, workloadFile }, settings, faults)
+  const assembled = assemble(inputs, layers, { ...flags, workloadFile }, settings, problems)
   const hasOwnSize = setsEnsemble || hasClusterProfile
   const { hosts = null } = inputs
-  const plan = hosts === null ? assembled : withHosts(assembled, hosts, hasOwnSize, faults)
-  if (plan.engine === 'apache') checkLinksHold(plan, layers, faults)
-  checkValueSize(plan, settings, faults)
-  checkHttp(plan, faults)
-  throwFaults(faults)
+  const plan = hosts === null ? assembled : withHosts(assembled, hosts, hasOwnSize, problems)
+  if (plan.engine === 'apache') checkLinksHold(plan, layers, problems)
+  checkValueSize(plan, settings, problems)
+  checkHttp(plan, problems)
+  throwProblems(problems)
   const profileFiles = chosen
     .filter(({ isOwn, profile }) => isOwn && profile.concern !== 'workload')
     .map(({ profile: { name, file } }) => ({ name, file }))
@@ -139,13 +139,13 @@ interface ChosenProfile {
   readonly isOwn: boolean
 }
 
-function chooseProfiles({ library, profiles }: PlanInputs, faults: Fault[]): readonly ChosenProfile[] {
+function chooseProfiles({ library, profiles }: PlanInputs, problems: Problem[]): readonly ChosenProfile[] {
   return profiles.flatMap(({ flag, profile: choice }) => {
     const concern = flag === '--workload' ? 'workload' : null
-    const profile = typeof choice === 'string' ? gather(faults, () => library.get(choice, flag, concern)) : choice
+    const profile = typeof choice === 'string' ? gather(problems, () => library.get(choice, flag, concern)) : choice
     if (profile === null) return []
     if (concern === null || profile.concern === concern) return [{ flag, profile, isOwn: typeof choice !== 'string' }]
-    faults.push({
+    problems.push({
       code: 'UsageConflict',
       where: flag,
       what: `"${profile.name}" is a ${profile.concern} profile, not a workload`,
@@ -156,25 +156,25 @@ function chooseProfiles({ library, profiles }: PlanInputs, faults: Fault[]): rea
 }
 
 /** The size and settings of a running ensemble cannot be changed, only the workload. */
-function refuseForRemote({ config, library }: PlanInputs, chosen: readonly ChosenProfile[], faults: Fault[]): void {
-  if (config !== null) refuseUnlessCan('remote', 'settings', '--config', faults)
+function refuseForRemote({ config, library }: PlanInputs, chosen: readonly ChosenProfile[], problems: Problem[]): void {
+  if (config !== null) refuseUnlessCan('remote', 'settings', '--config', problems)
   for (const { flag, profile } of chosen) {
     const where = `${flag} ${profile.name}`
     if (profile.concern === 'cluster' || profile.concern === 'storage') {
-      refuseUnlessCan('remote', 'settings', where, faults)
+      refuseUnlessCan('remote', 'settings', where, problems)
     }
     // Errors in parents are reported when the profile is added.
     const lineage = gather([], () => library.lineage(profile)) ?? []
     const has = (test: (part: Profile) => boolean): boolean => lineage.some(test)
     if (has(({ settings }) => settings.some(({ key }) => key === 'sslQuorum'))) {
-      refuseUnlessCan('remote', 'settings', where, faults)
+      refuseUnlessCan('remote', 'settings', where, problems)
     }
-    if (has(({ security }) => security.clientTls === true)) refuseUnlessCan('remote', 'certificates', where, faults)
-    if (has(({ security }) => security.clientAuth === 'sasl')) refuseUnlessCan('remote', 'users', where, faults)
+    if (has(({ security }) => security.clientTls === true)) refuseUnlessCan('remote', 'certificates', where, problems)
+    if (has(({ security }) => security.clientAuth === 'sasl')) refuseUnlessCan('remote', 'users', where, problems)
   }
 }
 
-function twoClusters(flag: string, profile: Profile, file: string): Fault {
+function twoClusters(flag: string, profile: Profile, file: string): Problem {
   return {
     code: 'UsageConflict',
     where: flag,
@@ -184,13 +184,13 @@ function twoClusters(flag: string, profile: Profile, file: string): Fault {
 }
 
 /** Checks that the settings fit together. @param ensembleFile the zoo.cfg, if it has server lines */
-function checkTogether(layers: PlanLayers, ensembleFile: string | null, faults: Fault[]): EngineSettings {
+function checkTogether(layers: PlanLayers, ensembleFile: string | null, problems: Problem[]): EngineSettings {
   // The warnings about single settings were already added with their layer.
-  const settings = readEngineSettings(layers.settings, { faults, remarks: [] })
+  const settings = readEngineSettings(layers.settings, { problems, remarks: [] })
   const size = { voters: layers.voters.value, observers: layers.observers.value }
   const quorum = settings.cluster.quorum
   checkLocalMembers(size, quorum, layers.settings, ensembleFile ?? layers.voters.origin, {
-    faults,
+    problems,
     remarks: layers.remarks,
   })
   const between = layers.settings.get('sslQuorum')
@@ -201,22 +201,22 @@ function checkTogether(layers: PlanLayers, ensembleFile: string | null, faults: 
   }
   if (layers.voters.value > 1) {
     const where = ensembleFile ?? layers.voters.origin
-    const missing = (key: string, value: number): Fault => ({
+    const missing = (key: string, value: number): Problem => ({
       code: 'BadConfigValue',
       where,
       what: `${key} is required in an ensemble, but is not set`,
       mend: `Add ${key}=${value}.`,
     })
-    if (settings.cluster.initLimitTicks === null) faults.push(missing('initLimit', 10))
-    if (settings.cluster.syncLimitTicks === null) faults.push(missing('syncLimit', 5))
+    if (settings.cluster.initLimitTicks === null) problems.push(missing('initLimit', 10))
+    if (settings.cluster.syncLimitTicks === null) problems.push(missing('syncLimit', 5))
   }
   return settings
 }
 
-function checkValueSize(plan: Plan, { limits: { juteMaxBufferBytes } }: EngineSettings, faults: Fault[]): void {
+function checkValueSize(plan: Plan, { limits: { juteMaxBufferBytes } }: EngineSettings, problems: Problem[]): void {
   const { valueSizeBytes } = plan.workload
   if (valueSizeBytes + REQUEST_OVERHEAD_BYTES <= juteMaxBufferBytes) return
-  faults.push({
+  problems.push({
     code: 'BadConfigValue',
     where: plan.origins['workload.valueSizeBytes'],
     what: `values of ${valueSizeBytes} bytes are too large for requests of at most ${juteMaxBufferBytes} bytes`,
@@ -225,10 +225,10 @@ function checkValueSize(plan: Plan, { limits: { juteMaxBufferBytes } }: EngineSe
 }
 
 /** With reconfigEnabled, Apache servers use the addresses of their leader and so bypass the simulated network. */
-function checkLinksHold({ links, profiles }: Plan, layers: PlanLayers, faults: Fault[]): void {
+function checkLinksHold({ links, profiles }: Plan, layers: PlanLayers, problems: Problem[]): void {
   const reconfig = layers.settings.get('reconfigEnabled')
   if (links.length === 0 || reconfig?.value.trim().toLowerCase() !== 'true') return
-  faults.push({
+  problems.push({
     code: 'UsageConflict',
     where: reconfig.where,
     what: 'with reconfigEnabled=true, Apache servers bypass the simulated network between them',
@@ -241,7 +241,7 @@ function assemble(
   layers: PlanLayers,
   flags: CheckedFlags & { readonly workloadFile: string | null },
   settings: EngineSettings,
-  faults: Fault[],
+  problems: Problem[],
 ): Plan {
   const swept = (over: SweptKey): Sourced<number> | null =>
     flags.load.value.kind === 'sweep' && flags.load.value.over === over
@@ -253,7 +253,7 @@ function assemble(
   const seed = flags.seed ?? { value: inputs.freshSeed, origin: 'default' }
   const { generators, repeats, durationMs, warmupMs, warmupLimitMs, dataParent, logParent, remote } = flags
   const recorded = layers.ratePerSecond === null ? {} : { ratePerSecond: layers.ratePerSecond }
-  const load = atRecordedRate(loadOf(flags.load, layers.shape), { name: layers.names.workload, ...recorded }, faults)
+  const load = atRecordedRate(loadOf(flags.load, layers.shape), { name: layers.names.workload, ...recorded }, problems)
   const tls = layers.clientTls.value ? (settings.tls.clientAuth === 'none' ? 'server' : 'mutual') : 'none'
   const remoteTls = remote?.access.tls ?? null
   const isSaslRemote = (remote?.access.saslFile ?? null) !== null
@@ -269,7 +269,7 @@ function assemble(
     profiles: { cluster: layers.names.cluster, storage: layers.names.storage, security: layers.names.security },
     voters: remote === null ? layers.voters.value : remote.connect.split(',').length,
     observers: remote === null ? layers.observers.value : 0,
-    links: remote === null ? plannedLinks(layers.links.value, flags.links, servers, faults) : [],
+    links: remote === null ? plannedLinks(layers.links.value, flags.links, servers, problems) : [],
     settings: remote === null ? layers.plannedSettings() : [],
     isUnsafe: layers.isUnsafe(),
     clients: {

@@ -1,5 +1,5 @@
 /** Changes settings of a plan, for searches and comparisons. */
-import { throwFaults, type Fault } from '../../base/kernel/faults.ts'
+import { throwProblems, type Problem } from '../../base/kernel/problems.ts'
 import { apacheSupport } from '../catalogue/apache-support.ts'
 import { readEngineSettings } from '../zoocfg/engine-settings.ts'
 import { engineSupport } from '../catalogue/engine-support.ts'
@@ -18,12 +18,12 @@ export type SettingOverlay = Readonly<Record<string, string | null>>
  * Adds a layer of settings with the highest priority. forceSync=no marks the plan as unsafe; an unsafe plan stays unsafe.
  *
  * @param origin for reports and errors, such as `trial 7`
- * @throws FaultyInput with all errors: invalid values, settings that the engine ignores, and folders, ports and hosts
+ * @throws InvalidInput with all errors: invalid values, settings that the engine ignores, and folders, ports and hosts
  */
 export function overlaidPlan(plan: Plan, overlay: SettingOverlay, origin: Origin): Plan {
-  const faults: Fault[] = []
-  const findings: Findings = { faults, remarks: [] }
-  refuseUnlessCan(plan.engine, 'settings', origin, faults)
+  const problems: Problem[] = []
+  const findings: Findings = { problems, remarks: [] }
+  refuseUnlessCan(plan.engine, 'settings', origin, problems)
   const settings = new Map<string, PlannedSetting>(plan.settings.map((setting) => [setting.key, setting]))
   for (const [key, value] of Object.entries(overlay)) {
     if (value === null) {
@@ -34,16 +34,16 @@ export function overlaidPlan(plan: Plan, overlay: SettingOverlay, origin: Origin
     const reason = refusal(plan, key)
     if (reason !== null) {
       const mend = 'Remove the setting.'
-      faults.push({ code: 'NotSupported', where: origin, what: `${key} cannot be changed: ${reason}`, mend })
+      problems.push({ code: 'NotSupported', where: origin, what: `${key} cannot be changed: ${reason}`, mend })
       continue
     }
     checkSetting(setting, findings)
     settings.set(key, { key, value, origin })
   }
-  throwFaults(faults)
+  throwProblems(problems)
   const all = [...settings.values()]
   checkTogether(plan, all, findings)
-  throwFaults(faults)
+  throwProblems(problems)
   return {
     ...plan,
     settings: all,
@@ -65,14 +65,14 @@ function checkTogether(plan: Plan, settings: readonly PlannedSetting[], findings
   const byKey = new Map<string, Setting>(
     settings.map(({ key, value, origin }) => [key, { key, value, where: origin }] as const),
   )
-  const { cluster } = readEngineSettings(byKey, { faults: findings.faults, remarks: [] })
+  const { cluster } = readEngineSettings(byKey, { problems: findings.problems, remarks: [] })
   const size = { voters: plan.voters, observers: plan.observers }
-  checkLocalMembers(size, cluster.quorum, byKey, plan.origins.voters, { faults: findings.faults, remarks: [] })
+  checkLocalMembers(size, cluster.quorum, byKey, plan.origins.voters, { problems: findings.problems, remarks: [] })
   if (plan.voters === 1) return
   const needed = { initLimit: cluster.initLimitTicks, syncLimit: cluster.syncLimitTicks }
   for (const [key, value] of Object.entries(needed)) {
     if (value !== null) continue
     const what = `${key} is required in an ensemble, but is removed`
-    findings.faults.push({ code: 'BadConfigValue', where: plan.origins.voters, what, mend: `Keep ${key}.` })
+    findings.problems.push({ code: 'BadConfigValue', where: plan.origins.voters, what, mend: `Keep ${key}.` })
   }
 }

@@ -1,4 +1,4 @@
-import type { Fault } from '../../base/kernel/faults.ts'
+import type { Problem } from '../../base/kernel/problems.ts'
 import type { HostsFile } from './hosts-file.ts'
 import type { Origin, Plan } from './plan.ts'
 
@@ -10,10 +10,15 @@ const FLAG = '--hosts'
  * @param hasOwnSize a profile or a zoo.cfg sets the number of servers; otherwise each one in the hosts file is a voter
  * @param faults get everything that is not possible on several machines
  */
-export function withHosts(plan: Plan, { file, servers, load }: HostsFile, hasOwnSize: boolean, faults: Fault[]): Plan {
+export function withHosts(
+  plan: Plan,
+  { file, servers, load }: HostsFile,
+  hasOwnSize: boolean,
+  problems: Problem[],
+): Plan {
   const { origins, workload } = plan
   const refuse = (where: string, what: string, mend: string): void => {
-    faults.push({ code: 'UsageConflict', where, what, mend })
+    problems.push({ code: 'UsageConflict', where, what, mend })
   }
   if (plan.engine === 'remote') {
     refuse(FLAG, 'the servers of --engine remote are already running', `Remove ${FLAG}, or use another engine.`)
@@ -21,7 +26,7 @@ export function withHosts(plan: Plan, { file, servers, load }: HostsFile, hasOwn
   }
   const voters = hasOwnSize ? plan.voters : servers.length
   const hosts = { file, servers, load }
-  faults.push(...missingHosts({ hosts, voters, observers: plan.observers }))
+  problems.push(...missingHosts({ hosts, voters, observers: plan.observers }))
   if (plan.links.length > 0) {
     const mend = 'Use another cluster profile, or remove the --link flags.'
     refuse(origins.links, 'delays cannot be simulated between hosts, which have a network of their own', mend)
@@ -74,7 +79,7 @@ export function missingHosts({
   hosts,
   voters,
   observers,
-}: Pick<Plan, 'hosts' | 'voters' | 'observers'>): readonly Fault[] {
+}: Pick<Plan, 'hosts' | 'voters' | 'observers'>): readonly Problem[] {
   const needed = voters + observers
   if (hosts === undefined || needed <= hosts.servers.length) return []
   const what = `the configuration has ${needed} servers, and only ${hosts.servers.length} have a host`

@@ -2,8 +2,8 @@
 import { parse } from 'ini'
 import { assert } from '../../base/kernel/assert.ts'
 import { didYouMean } from '../../base/kernel/did-you-mean.ts'
-import { gather, throwFaults } from '../../base/kernel/faults.ts'
-import type { Fault } from '../../base/kernel/faults.ts'
+import { gather, throwProblems } from '../../base/kernel/problems.ts'
+import type { Problem } from '../../base/kernel/problems.ts'
 import { parseCount, parseDurationMs } from '../../base/kernel/quantity.ts'
 import { KEY_ORDERS, OPERATION_KINDS, VIAS } from './plan.ts'
 import type { OperationKind } from './plan.ts'
@@ -48,74 +48,74 @@ const SHAPE_KEYS = [
 ]
 const WORKLOAD_KEYS = [...OPERATION_KINDS.map((kind) => `mix.${kind}`), ...SHAPE_KEYS]
 
-/** @throws FaultyInput with every fault of the text: UnknownName, BadConfigValue */
+/** @throws InvalidInput with every problem of the text: UnknownName, BadConfigValue */
 export function readProfile(source: ProfileText): Profile {
-  const faults: Fault[] = []
-  const sections = readSections(source, faults)
-  const about = knownKeys(sections, 'profile', PROFILE_KEYS, faults)
-  const concern = readConcern(about, source.file, faults)
-  const cluster = knownKeys(sections, 'cluster', CLUSTER_KEYS, faults)
-  const storage = knownKeys(sections, 'storage', STORAGE_KEYS, faults)
-  const load = knownKeys(sections, 'workload', WORKLOAD_KEYS, faults)
-  const security = knownKeys(sections, 'security', SECURITY_KEYS, faults)
+  const problems: Problem[] = []
+  const sections = readSections(source, problems)
+  const about = knownKeys(sections, 'profile', PROFILE_KEYS, problems)
+  const concern = readConcern(about, source.file, problems)
+  const cluster = knownKeys(sections, 'cluster', CLUSTER_KEYS, problems)
+  const storage = knownKeys(sections, 'storage', STORAGE_KEYS, problems)
+  const load = knownKeys(sections, 'workload', WORKLOAD_KEYS, problems)
+  const security = knownKeys(sections, 'security', SECURITY_KEYS, problems)
   if (concern !== null && concern !== 'security')
-    refuseSection(sections.get('security'), source.file, 'security', concern, faults)
+    refuseSection(sections.get('security'), source.file, 'security', concern, problems)
   if (concern !== null && concern !== 'cluster') {
-    refuseSection(sections.get('cluster'), source.file, 'cluster', concern, faults)
-    refuseSection(sections.get('links'), source.file, 'links', concern, faults)
+    refuseSection(sections.get('cluster'), source.file, 'cluster', concern, problems)
+    refuseSection(sections.get('links'), source.file, 'links', concern, problems)
   }
   if (concern !== null && concern !== 'storage')
-    refuseSection(sections.get('storage'), source.file, 'storage', concern, faults)
+    refuseSection(sections.get('storage'), source.file, 'storage', concern, problems)
   if (concern !== null && concern !== 'workload')
-    refuseSection(sections.get('workload'), source.file, 'workload', concern, faults)
+    refuseSection(sections.get('workload'), source.file, 'workload', concern, problems)
   const countOf = (key: string, min: number, max: number): number | null => {
     const setting = cluster.get(key)
     return setting === undefined
       ? null
-      : gather(faults, () => parseCount(setting.value, { where: setting.where, min, max }))
+      : gather(problems, () => parseCount(setting.value, { where: setting.where, min, max }))
   }
   const profile = {
-    name: readName(about, source, faults),
+    name: readName(about, source, problems),
     file: source.file,
-    description: readDescription(about, source.file, faults),
-    isUnsafe: readTruth(about, 'unsafe', faults),
+    description: readDescription(about, source.file, problems),
+    isUnsafe: readTruth(about, 'unsafe', problems),
     parents: (about.get('extends')?.value ?? '')
       .split(',')
       .flatMap((name) => (name.trim() === '' ? [] : [name.trim()])),
     voters: countOf('voters', 1, VOTERS_MAX),
     observers: countOf('observers', 0, OBSERVERS_MAX),
-    links: readLinksSection(sections.get('links'), faults),
-    splitsLog: readTruth(storage, 'splitLog', faults),
-    settings: readSettings(sections.get('settings'), faults),
-    apacheSettings: readSettings(sections.get('apache'), faults),
-    workload: readWorkload(load, faults),
-    security: readSecurity(security, faults),
+    links: readLinksSection(sections.get('links'), problems),
+    splitsLog: readTruth(storage, 'splitLog', problems),
+    settings: readSettings(sections.get('settings'), problems),
+    apacheSettings: readSettings(sections.get('apache'), problems),
+    workload: readWorkload(load, problems),
+    security: readSecurity(security, problems),
   }
-  throwFaults(faults)
-  assert(concern !== null, 'a profile without faults has a concern')
+  throwProblems(problems)
+  assert(concern !== null, 'a profile without problems has a concern')
   return { ...profile, concern }
 }
 
 type Section = ReadonlyMap<string, Setting>
 
-function readSections({ file, text }: ProfileText, faults: Fault[]): ReadonlyMap<string, Section> {
+function readSections({ file, text }: ProfileText, problems: Problem[]): ReadonlyMap<string, Section> {
   const sections = new Map<string, Section>()
   const parsed: unknown = parse(text)
   for (const [name, content] of entriesOf(parsed)) {
     if (typeof content !== 'object' || content === null) {
       const mend = `Move it into one of the sections ${SECTIONS.map(bracketed).join(', ')}.`
-      faults.push({ code: 'BadConfigValue', where: file, what: `"${name}" is not in a section`, mend })
+      problems.push({ code: 'BadConfigValue', where: file, what: `"${name}" is not in a section`, mend })
     } else if (!SECTIONS.includes(name)) {
       const mend = `The sections are ${SECTIONS.map(bracketed).join(', ')}.${didYouMean(name, SECTIONS)}`
-      faults.push({ code: 'UnknownName', where: file, what: `there is no section [${name}]`, mend })
+      problems.push({ code: 'UnknownName', where: file, what: `there is no section [${name}]`, mend })
     } else {
-      sections.set(name, readSection(file, name, content, faults))
+      sections.set(name, readSection(file, name, content, problems))
     }
   }
   return sections
 }
 
-function readSection(file: string, section: string, content: object, faults: Fault[]): Section {
+function readSection(file: string, section: string, content: object, problems: Problem[]): Section {
   const settings = new Map<string, Setting>()
   for (const [key, value] of entriesOf(content)) {
     const where = `${file} [${section}] ${key}`
@@ -124,7 +124,7 @@ function readSection(file: string, section: string, content: object, faults: Fau
     // The INI parser converts true, false and null; settings need the text.
     if (isWord) settings.set(key, { key, value: String(value).trim(), where })
     else
-      faults.push({
+      problems.push({
         code: 'BadConfigValue',
         where,
         what: 'lists are not supported',
@@ -142,13 +142,13 @@ function knownKeys(
   sections: ReadonlyMap<string, Section>,
   section: string,
   known: readonly string[],
-  faults: Fault[],
+  problems: Problem[],
 ): Section {
   const settings = sections.get(section) ?? new Map<string, Setting>()
   for (const { key, where } of settings.values()) {
     if (known.includes(key)) continue
     const mend = `The keys of [${section}] are ${known.join(', ')}.${didYouMean(key, known)}`
-    faults.push({ code: 'UnknownName', where, what: `[${section}] has no key "${key}"`, mend })
+    problems.push({ code: 'UnknownName', where, what: `[${section}] has no key "${key}"`, mend })
   }
   return settings
 }
@@ -158,10 +158,10 @@ function refuseSection(
   file: string,
   name: string,
   concern: Concern,
-  faults: Fault[],
+  problems: Problem[],
 ): void {
   if (section === undefined) return
-  faults.push({
+  problems.push({
     code: 'BadConfigValue',
     where: file,
     what: `a ${concern} profile cannot have the section [${name}]`,
@@ -169,12 +169,12 @@ function refuseSection(
   })
 }
 
-function readConcern(about: Section, file: string, faults: Fault[]): Concern | null {
+function readConcern(about: Section, file: string, problems: Problem[]): Concern | null {
   const setting = about.get('concern')
   const concern = CONCERNS.find((known) => known === setting?.value)
   if (concern !== undefined) return concern
   const word = setting?.value ?? ''
-  faults.push({
+  problems.push({
     code: 'BadConfigValue',
     where: setting?.where ?? `${file} [profile]`,
     what: setting === undefined ? 'concern is not set' : `unknown concern "${word}"`,
@@ -183,52 +183,52 @@ function readConcern(about: Section, file: string, faults: Fault[]): Concern | n
   return null
 }
 
-function readName(about: Section, { name }: ProfileText, faults: Fault[]): string {
+function readName(about: Section, { name }: ProfileText, problems: Problem[]): string {
   const written = about.get('name')
   if (written !== undefined && written.value !== name) {
     const mend = `Write name=${name}, or rename the file to ${written.value}.ini.`
     const what = `the name "${written.value}" differs from the file name "${name}"`
-    faults.push({ code: 'BadConfigValue', where: written.where, what, mend })
+    problems.push({ code: 'BadConfigValue', where: written.where, what, mend })
   }
   return name
 }
 
-function readDescription(about: Section, file: string, faults: Fault[]): string {
+function readDescription(about: Section, file: string, problems: Problem[]): string {
   const description = about.get('description')?.value ?? ''
   if (description === '') {
     const mend = 'Add description= with a short description of the profile.'
-    faults.push({ code: 'BadConfigValue', where: `${file} [profile]`, what: 'description is not set', mend })
+    problems.push({ code: 'BadConfigValue', where: `${file} [profile]`, what: 'description is not set', mend })
   }
   return description
 }
 
-function readTruth(section: Section, key: string, faults: Fault[]): boolean | null {
+function readTruth(section: Section, key: string, problems: Problem[]): boolean | null {
   const setting = section.get(key)
   if (setting === undefined) return null
   if (setting.value === 'true' || setting.value === 'false') return setting.value === 'true'
   const what = `${key} must be true or false, got "${setting.value}"`
-  faults.push({ code: 'BadConfigValue', where: setting.where, what, mend: `Write ${key}=true or ${key}=false.` })
+  problems.push({ code: 'BadConfigValue', where: setting.where, what, mend: `Write ${key}=true or ${key}=false.` })
   return null
 }
 
 /** Stricter than zoo.cfg: invalid values are errors, even if Apache would use the default. */
-function readSettings(section: Section | undefined, faults: Fault[]): readonly Setting[] {
+function readSettings(section: Section | undefined, problems: Problem[]): readonly Setting[] {
   const settings = [...(section?.values() ?? [])]
   for (const setting of settings) {
     if (isPlacement(setting.key)) {
       const what = `${setting.key} cannot be set in a profile, because it differs between servers`
       const mend = 'Delete the line. The run chooses hosts, ports and folders.'
-      faults.push({ code: 'BadConfigValue', where: setting.where, what, mend })
+      problems.push({ code: 'BadConfigValue', where: setting.where, what, mend })
       continue
     }
     const findings = noFindings()
     checkSetting(setting, findings)
-    faults.push(...findings.faults)
+    problems.push(...findings.problems)
     for (const { kind, where, what, mend } of findings.remarks) {
-      if (kind === 'bad-value' || kind === 'clamped') faults.push({ code: 'BadConfigValue', where, what, mend })
+      if (kind === 'bad-value' || kind === 'clamped') problems.push({ code: 'BadConfigValue', where, what, mend })
       if (kind !== 'unknown-key') continue
       const meant = suggestKey(setting.key)
-      faults.push({
+      problems.push({
         code: 'UnknownName',
         where,
         what: `ZooKeeper has no setting "${setting.key}"`,
@@ -239,22 +239,22 @@ function readSettings(section: Section | undefined, faults: Fault[]): readonly S
   return settings
 }
 
-function readSecurity(section: Section, faults: Fault[]): SecurityPart {
-  const clientTls = readWord(section, 'clientTls', ['true', 'false'], faults)
+function readSecurity(section: Section, problems: Problem[]): SecurityPart {
+  const clientTls = readWord(section, 'clientTls', ['true', 'false'], problems)
   return {
     clientTls: clientTls === null ? null : clientTls === 'true',
-    clientAuth: readWord(section, 'clientAuth', ['none', 'digest', 'sasl'], faults),
+    clientAuth: readWord(section, 'clientAuth', ['none', 'digest', 'sasl'], problems),
   }
 }
 
-/** @returns null if the key is not set or has another value; the latter is a fault */
-function readWord<T extends string>(section: Section, key: string, words: readonly T[], faults: Fault[]): T | null {
+/** @returns null if the key is not set or has another value; the latter is a problem */
+function readWord<T extends string>(section: Section, key: string, words: readonly T[], problems: Problem[]): T | null {
   const setting = section.get(key)
   if (setting === undefined) return null
   const found = words.find((known) => known === setting.value)
   if (found !== undefined) return found
   const what = `${key} must be ${words.join(' or ')}, got "${setting.value}"`
-  faults.push({
+  problems.push({
     code: 'BadConfigValue',
     where: setting.where,
     what,
@@ -263,15 +263,15 @@ function readWord<T extends string>(section: Section, key: string, words: readon
   return null
 }
 
-function readSizes(section: Section, faults: Fault[]): WorkloadPart['valueSizes'] {
+function readSizes(section: Section, problems: Problem[]): WorkloadPart['valueSizes'] {
   const setting = section.get('valueSize')
   if (setting === undefined) return null
-  return gather(faults, () =>
+  return gather(problems, () =>
     parseValueSizes(setting.value, { where: setting.where, ...WORKLOAD_LIMITS.valueSizeBytes }),
   )
 }
 
-function readWorkload(section: Section, faults: Fault[]): WorkloadPart {
+function readWorkload(section: Section, problems: Problem[]): WorkloadPart {
   const number = (
     key: string,
     limits: { readonly min: number; readonly max: number },
@@ -279,16 +279,16 @@ function readWorkload(section: Section, faults: Fault[]): WorkloadPart {
   ): number | null => {
     const setting = section.get(key)
     if (setting === undefined) return null
-    return gather(faults, () => parse(setting.value, { where: setting.where, ...limits }))
+    return gather(problems, () => parse(setting.value, { where: setting.where, ...limits }))
   }
   return {
-    mix: readMix(section, faults),
-    ratePerSecond: readRate(section, faults),
+    mix: readMix(section, problems),
+    ratePerSecond: readRate(section, problems),
     sessions: number('sessions', WORKLOAD_LIMITS.sessions, parseCount),
     inFlight: number('inFlight', WORKLOAD_LIMITS.inFlight, parseCount),
-    valueSizes: readSizes(section, faults),
+    valueSizes: readSizes(section, problems),
     keyCount: number('keys', WORKLOAD_LIMITS.keyCount, parseCount),
-    keyOrder: readWord(section, 'keyOrder', KEY_ORDERS, faults),
+    keyOrder: readWord(section, 'keyOrder', KEY_ORDERS, problems),
     folderSize: number('folderSize', WORKLOAD_LIMITS.folderSize, parseCount),
     depth: number('depth', WORKLOAD_LIMITS.depth, parseCount),
     multiSize: number('multiSize', WORKLOAD_LIMITS.multiSize, parseCount),
@@ -296,21 +296,21 @@ function readWorkload(section: Section, faults: Fault[]): WorkloadPart {
     parties: number('parties', WORKLOAD_LIMITS.parties, parseCount),
     stormSize: number('stormSize', WORKLOAD_LIMITS.stormSize, parseCount),
     stormSpreadMs: number('stormSpread', WORKLOAD_LIMITS.stormSpreadMs, parseDurationMs),
-    via: readWord(section, 'via', VIAS, faults),
+    via: readWord(section, 'via', VIAS, problems),
   }
 }
 
-function readRate(section: Section, faults: Fault[]): number | null {
+function readRate(section: Section, problems: Problem[]): number | null {
   const setting = section.get('rate')
   if (setting === undefined) return null
   const rate = /^\d+(\.\d+)?$/.test(setting.value) ? Number(setting.value) : 0
   if (rate > 0) return rate
   const what = `rate must be a number of requests per second above 0, got "${setting.value}"`
-  faults.push({ code: 'BadConfigValue', where: setting.where, what, mend: 'Write a number such as 350.' })
+  problems.push({ code: 'BadConfigValue', where: setting.where, what, mend: 'Write a number such as 350.' })
   return null
 }
 
-function readMix(section: Section, faults: Fault[]): WorkloadPart['mix'] {
+function readMix(section: Section, problems: Problem[]): WorkloadPart['mix'] {
   const mix: Partial<Record<OperationKind, number>> = {}
   let first: Setting | null = null
   let sum = 0
@@ -320,7 +320,7 @@ function readMix(section: Section, faults: Fault[]): WorkloadPart['mix'] {
     first ??= setting
     if (!/^\d+(\.\d+)?$/.test(setting.value)) {
       const what = `mix.${kind} must be a number of at least 0, got "${setting.value}"`
-      faults.push({ code: 'BadConfigValue', where: setting.where, what, mend: 'Write a number such as 90.' })
+      problems.push({ code: 'BadConfigValue', where: setting.where, what, mend: 'Write a number such as 90.' })
       return null
     }
     const weight = Number(setting.value)
@@ -330,7 +330,7 @@ function readMix(section: Section, faults: Fault[]): WorkloadPart['mix'] {
   if (first === null) return null
   if (sum === 0) {
     const mend = 'Give at least one operation a weight above 0.'
-    faults.push({ code: 'BadConfigValue', where: first.where, what: 'all weights of the mix are 0', mend })
+    problems.push({ code: 'BadConfigValue', where: first.where, what: 'all weights of the mix are 0', mend })
   }
   return mix
 }

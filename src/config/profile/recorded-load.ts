@@ -1,5 +1,5 @@
 /** Loads that repeat a recording: `--replay` and `--speed`. */
-import type { Fault } from '../../base/kernel/faults.ts'
+import type { Problem } from '../../base/kernel/problems.ts'
 import type { Arrivals, Origin, PlannedLoad, Workload } from './plan.ts'
 
 /** A trace, as far as a plan needs it. */
@@ -41,19 +41,19 @@ export function readRecordedLoad(
   flags: RecordingFlags,
   trace: ReplayedTrace | null,
   spacing: Arrivals,
-  faults: Fault[],
+  problems: Problem[],
 ): SourcedLoad {
   const { rate, closed, findRate, sweep, arrivals, sessions, inFlight, size } = flags
   const loads: Given = { '--rate': rate, '--closed': closed, '--find-rate': findRate, '--sweep': sweep }
-  const speed = readSpeed(flags.speed, faults)
+  const speed = readSpeed(flags.speed, problems)
   if (flags.replay === undefined) {
-    refuse('--speed', loads, 'determines the request rate', faults)
+    refuse('--speed', loads, 'determines the request rate', problems)
     // The rate of the workload is not known yet, see `atRecordedRate`.
     const load = { kind: 'open', ratePerSecond: speed, arrivals: spacing } as const
     return { value: load, origin: '--speed' }
   }
   const others: Given = { '--arrivals': arrivals, '--sessions': sessions, '--in-flight': inFlight, '--size': size }
-  refuse('--replay', { ...loads, ...others }, 'determines all requests and their times', faults)
+  refuse('--replay', { ...loads, ...others }, 'determines all requests and their times', problems)
   const { file = flags.replay, requestCount = 1, seconds = 1 } = trace ?? {}
   const ratePerSecond = Number(((speed * requestCount) / Math.max(seconds, 0.001)).toPrecision(3))
   return { value: { kind: 'replay', file, speed, ratePerSecond }, origin: '--replay' }
@@ -79,11 +79,11 @@ export function replayTrialMs({ ratePerSecond }: { readonly ratePerSecond: numbe
 export function atRecordedRate(
   load: SourcedLoad,
   { name, ratePerSecond }: Pick<Workload, 'name' | 'ratePerSecond'>,
-  faults: Fault[],
+  problems: Problem[],
 ): SourcedLoad {
   if (load.origin !== '--speed' || load.value.kind !== 'open') return load
   if (ratePerSecond === undefined) {
-    faults.push({
+    problems.push({
       code: 'UsageConflict',
       where: '--speed',
       what: `the workload "${name}" has no recorded rate`,
@@ -95,19 +95,19 @@ export function atRecordedRate(
   return { ...load, value: { ...load.value, ratePerSecond: rate } }
 }
 
-function refuse(flag: string, given: Given, why: string, faults: Fault[]): void {
+function refuse(flag: string, given: Given, why: string, problems: Problem[]): void {
   for (const [other, value] of Object.entries(given)) {
     if (value === undefined || value === false) continue
     const what = `${flag} cannot be combined with ${other}, because the recording ${why}`
-    faults.push({ code: 'UsageConflict', where: flag, what, mend: `Remove ${other}.` })
+    problems.push({ code: 'UsageConflict', where: flag, what, mend: `Remove ${other}.` })
   }
 }
 
-function readSpeed(text: string | undefined, faults: Fault[]): number {
+function readSpeed(text: string | undefined, problems: Problem[]): number {
   if (text === undefined) return 1
   const speed = /^(\d+(\.\d+)?|\.\d+)x?$/.test(text) ? Number.parseFloat(text) : 0
   if (speed >= SPEED_LIMITS.min && speed <= SPEED_LIMITS.max) return speed
   const what = `"${text}" is not a factor from ${SPEED_LIMITS.min} to ${SPEED_LIMITS.max}`
-  faults.push({ code: 'BadConfigValue', where: '--speed', what, mend: 'Write 2 for twice the recorded speed.' })
+  problems.push({ code: 'BadConfigValue', where: '--speed', what, mend: 'Write 2 for twice the recorded speed.' })
   return 1
 }

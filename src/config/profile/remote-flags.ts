@@ -1,5 +1,5 @@
-import { gather } from '../../base/kernel/faults.ts'
-import type { Fault } from '../../base/kernel/faults.ts'
+import { gather } from '../../base/kernel/problems.ts'
+import type { Problem } from '../../base/kernel/problems.ts'
 import { parseCount } from '../../base/kernel/quantity.ts'
 import { refuseFlags } from './engine-flags.ts'
 import type { EngineKind, PlannedRemote, RemoteAccess, RemoteTls } from './engine.ts'
@@ -32,7 +32,7 @@ const ADMIN_PORT = 8080
 const CHROOT = /^(?:\/[^/\s]+)+$/
 
 /** @returns null for engines that the run starts */
-export function readRemote(engine: EngineKind, flags: RemoteFlags, faults: Fault[]): PlannedRemote | null {
+export function readRemote(engine: EngineKind, flags: RemoteFlags, problems: Problem[]): PlannedRemote | null {
   const given: Readonly<Record<string, unknown>> = {
     '--connect': flags.connect,
     '--chroot': flags.chroot,
@@ -50,38 +50,38 @@ export function readRemote(engine: EngineKind, flags: RemoteFlags, faults: Fault
     '--log-dir': flags.logDir,
     '--keep': flags.keep,
   }
-  refuseFlags(engine, given, faults)
+  refuseFlags(engine, given, problems)
   if (engine !== 'remote') return null
   const connect = flags.connect ?? ''
   if (connect === '') {
     const what = '--connect is required'
-    faults.push({ code: 'UsageConflict', where: '--engine remote', what, mend: 'Add --connect host:port,host:port.' })
+    problems.push({ code: 'UsageConflict', where: '--engine remote', what, mend: 'Add --connect host:port,host:port.' })
   }
   if (flags.allowRemoteWrites !== true) {
-    faults.push({
+    problems.push({
       code: 'UsageConflict',
       where: '--engine remote',
       what: 'the run writes test data to this ensemble and puts load on it, which can slow down other clients',
       mend: 'Add --allow-remote-writes to allow this. The test data is below a new znode and is removed afterwards.',
     })
   }
-  return { connect, chroot: readChroot(flags.chroot, faults), access: readAccessFlags(flags, faults) }
+  return { connect, chroot: readChroot(flags.chroot, problems), access: readAccessFlags(flags, problems) }
 }
 
-export function readAccessFlags(flags: AccessFlags, faults: Fault[]): RemoteAccess {
+export function readAccessFlags(flags: AccessFlags, problems: Problem[]): RemoteAccess {
   const { adminPort } = flags
   return {
-    tls: readTls(flags, faults),
+    tls: readTls(flags, problems),
     authFile: flags.authFile ?? null,
     saslFile: flags.saslFile ?? null,
     adminPort:
       (adminPort === undefined
         ? null
-        : gather(faults, () => parseCount(adminPort, { where: '--admin-port', min: 1, max: 65_535 }))) ?? ADMIN_PORT,
+        : gather(problems, () => parseCount(adminPort, { where: '--admin-port', min: 1, max: 65_535 }))) ?? ADMIN_PORT,
   }
 }
 
-function readTls(flags: AccessFlags, faults: Fault[]): RemoteTls | null {
+function readTls(flags: AccessFlags, problems: Problem[]): RemoteTls | null {
   const { tlsCa: ca, tlsCert: cert, tlsKey: key, tlsPassphraseFile: passphraseFile } = flags
   const verifiesHost = flags.tlsVerifyHost !== false
   const isAsked =
@@ -89,7 +89,7 @@ function readTls(flags: AccessFlags, faults: Fault[]): RemoteTls | null {
   if (!isAsked) return null
   if (key !== undefined && cert === undefined) {
     const what = '--tls-key requires --tls-cert'
-    faults.push({ code: 'UsageConflict', where: '--tls-key', what, mend: 'Add --tls-cert.' })
+    problems.push({ code: 'UsageConflict', where: '--tls-key', what, mend: 'Add --tls-cert.' })
   }
   return {
     ca: ca ?? null,
@@ -100,11 +100,11 @@ function readTls(flags: AccessFlags, faults: Fault[]): RemoteTls | null {
   }
 }
 
-function readChroot(chroot: string | undefined, faults: Fault[]): string | null {
+function readChroot(chroot: string | undefined, problems: Problem[]): string | null {
   if (chroot === undefined) return null
   if (!CHROOT.test(chroot) || chroot === '/zookeeper' || chroot.startsWith('/zookeeper/')) {
     const what = `"${chroot}" cannot be used for test data`
-    faults.push({
+    problems.push({
       code: 'BadConfigValue',
       where: '--chroot',
       what,

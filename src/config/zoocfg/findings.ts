@@ -1,5 +1,5 @@
 import type { ErrorFacts } from '../../base/kernel/errors.ts'
-import type { Fault } from '../../base/kernel/faults.ts'
+import type { Problem } from '../../base/kernel/problems.ts'
 
 export type RemarkKind =
   | 'unknown-key' // ZooKeeper accepts and ignores it
@@ -22,14 +22,14 @@ export interface NotHonoured {
   readonly reason: string
 }
 
-/** The errors and warnings found while reading settings. If there are faults, the values must not be used. */
+/** The errors and warnings found while reading settings. If there are problems, the values must not be used. */
 export interface Findings {
-  readonly faults: Fault[]
+  readonly problems: Problem[]
   readonly remarks: Remark[]
 }
 
 export function noFindings(): Findings {
-  return { faults: [], remarks: [] }
+  return { problems: [], remarks: [] }
 }
 
 /** A setting and its origin: a line of zoo.cfg, a profile or a flag. */

@@ -26,32 +26,32 @@ export function readMembers(settings: ReadonlyMap<string, Setting>, findings: Fi
   const servers = new Map<number, ServerLine>()
   const groups = new Map<number, readonly number[]>()
   const weights = new Map<number, number>()
-  const fault = (setting: Setting, what: string, mend: string): void => {
-    findings.faults.push({ code: 'BadConfigValue', where: setting.where, what, mend })
+  const problem = (setting: Setting, what: string, mend: string): void => {
+    findings.problems.push({ code: 'BadConfigValue', where: setting.where, what, mend })
   }
   for (const setting of settings.values()) {
     if (setting.key === 'version' && !/^[0-9a-f]+$/i.test(setting.value)) {
-      fault(setting, `version must be a hexadecimal number, got "${setting.value}"`, 'Delete the line.')
+      problem(setting, `version must be a hexadecimal number, got "${setting.value}"`, 'Delete the line.')
     }
     if (!isMemberKey(setting.key)) continue
     const number = javaLong(setting.key.slice(setting.key.indexOf('.') + 1))
     if (number === null) {
       const family = /^(server|group|weight)/.exec(setting.key)?.[0] ?? 'server'
-      fault(
+      problem(
         setting,
         `${setting.key} has no number after the dot`,
         `Delete the line, or give the key a number such as ${family}.1.`,
       )
     } else if (setting.key.startsWith('server.')) {
       const line = readServerLine(number, setting.value)
-      if ('what' in line) fault(setting, `${setting.key}: ${line.what}`, line.mend)
-      else if (servers.has(number)) fault(setting, `server ${number} has two lines`, 'Delete one of the two lines.')
+      if ('what' in line) problem(setting, `${setting.key}: ${line.what}`, line.mend)
+      else if (servers.has(number)) problem(setting, `server ${number} has two lines`, 'Delete one of the two lines.')
       else servers.set(number, line)
       if ('endpoints' in line) remarkAddresses(setting, line, findings)
     } else if (setting.key.startsWith('group')) {
       const ids = setting.value.split(':').map(javaLong)
       if (ids.includes(null)) {
-        fault(setting, `${setting.key} must be a list of server ids, got "${setting.value}"`, 'Write ids like 1:2:3.')
+        problem(setting, `${setting.key} must be a list of server ids, got "${setting.value}"`, 'Write ids like 1:2:3.')
       } else
         groups.set(
           number,
@@ -61,7 +61,7 @@ export function readMembers(settings: ReadonlyMap<string, Setting>, findings: Fi
       const weight = javaLong(setting.value)
       // Apache accepts negative weights, but then quorums are wrong.
       if (weight === null || weight < 0) {
-        fault(
+        problem(
           setting,
           `${setting.key} must be a whole number of at least 0, got "${setting.value}"`,
           'Write 1, or delete the line.',
@@ -92,22 +92,25 @@ function checkGroups(members: Members, settings: ReadonlyMap<string, Setting>, f
   for (const id of [...members.groups.values()].flat()) seen.set(id, (seen.get(id) ?? 0) + 1)
   const twice = [...seen].filter(([, count]) => count > 1).map(([id]) => id)
   const missing = members.servers.filter(({ id, role }) => role === 'participant' && !seen.has(id)).map(({ id }) => id)
-  const fault = (what: string, mend: string): void => {
-    findings.faults.push({ code: 'BadConfigValue', where: first.where, what, mend })
+  const problem = (what: string, mend: string): void => {
+    findings.problems.push({ code: 'BadConfigValue', where: first.where, what, mend })
   }
   const known = new Set(
     [...settings.keys()].filter((key) => key.startsWith('server.')).map((key) => Number(key.slice(7))),
   )
   const strange = [...seen.keys()].filter((id) => !known.has(id))
   if (strange.length > 0) {
-    fault(
+    problem(
       `${serversText(strange)} in a group, but there is no server.N line`,
       'Add the server line, or remove the id from the group.',
     )
   }
-  if (twice.length > 0) fault(`${serversText(twice)} in more than one group`, 'Keep each server in one group only.')
+  if (twice.length > 0) problem(`${serversText(twice)} in more than one group`, 'Keep each server in one group only.')
   if (missing.length > 0) {
-    fault(`${serversText(missing)} not in a group`, 'Add each voter to a group, or delete all group and weight lines.')
+    problem(
+      `${serversText(missing)} not in a group`,
+      'Add each voter to a group, or delete all group and weight lines.',
+    )
   }
 }
 

@@ -35,7 +35,7 @@ export function readCountedQuorum(from: SettingReader): CountedQuorum {
   if (phase1 !== undefined && phase2 !== undefined) {
     return { kind: 'sizes', phase1: Number(phase1), phase2: Number(phase2) }
   }
-  from.fault(
+  from.problem(
     setting,
     `${QUORUM_KEY} must be majority, unanimous or two sizes, got "${setting.value}"`,
     'Write majority, unanimous, or two sizes such as 4:2 (voters that elect a leader, voters that accept a write).',
@@ -55,13 +55,13 @@ export function quorumRuleOf(
   where: string,
   findings: Findings,
 ): QuorumRule {
-  const fault = (what: string, mend: string): void => {
-    findings.faults.push({ code: 'BadConfigValue', where: setting?.where ?? where, what, mend })
+  const problem = (what: string, mend: string): void => {
+    findings.problems.push({ code: 'BadConfigValue', where: setting?.where ?? where, what, mend })
   }
   const groups = groupsOf(members)
   if (groups === null) {
     const voters = members.servers.filter(({ role }) => role === 'participant').length
-    if (counted.kind === 'sizes' && voters > 0) checkSizes(counted, voters, fault)
+    if (counted.kind === 'sizes' && voters > 0) checkSizes(counted, voters, problem)
     if (counted.kind === 'unanimous' && voters > 1) {
       findings.remarks.push({
         kind: 'members',
@@ -74,10 +74,10 @@ export function quorumRuleOf(
     return counted
   }
   if (setting !== null) {
-    fault(`${QUORUM_KEY} cannot be combined with group or weight lines`, 'Delete one of the two.')
+    problem(`${QUORUM_KEY} cannot be combined with group or weight lines`, 'Delete one of the two.')
   }
   if (groups.every((group) => group.every(({ weight }) => weight === 0))) {
-    fault('all voters have weight 0, so no leader can be elected', 'Give some voters a weight above 0.')
+    problem('all voters have weight 0, so no leader can be elected', 'Give some voters a weight above 0.')
   }
   return { kind: 'groups', groups }
 }
@@ -94,17 +94,17 @@ function groupsOf({ servers, groups, weights }: Members): QuorumGroups['groups']
 function checkSizes(
   { phase1, phase2 }: QuorumSizes,
   voters: number,
-  fault: (what: string, mend: string) => void,
+  problem: (what: string, mend: string) => void,
 ): void {
   const text = `${QUORUM_KEY} is ${phase1}:${phase2}`
   const least = voters + 1
   if (phase1 < 1 || phase2 < 1 || phase1 > voters || phase2 > voters) {
-    fault(
+    problem(
       `${text}, but there are ${voters} voters`,
       `Write two numbers from 1 to ${voters} whose sum is at least ${least}.`,
     )
   } else if (phase1 + phase2 <= voters) {
     const apart = `${phase1} voters could elect a leader while ${phase2} others accept a write`
-    fault(`${text}, but then ${apart}, which can lose it`, `Write two numbers whose sum is at least ${least}.`)
+    problem(`${text}, but then ${apart}, which can lose it`, `Write two numbers whose sum is at least ${least}.`)
   }
 }

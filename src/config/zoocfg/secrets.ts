@@ -35,15 +35,15 @@ export function hideSecrets(text: string): string {
 }
 
 /** A key and its value in a comment: `ssl.keyStore.password=x`, `-Dzookeeper.ssl.keyStore.password=x`, `Password: x`. */
-const SAID = /([\w.-]*\w)([ \t]*[=:][ \t]*|[ \t]+)(?=\S)/g
+const ASSIGNMENT = /([\w.-]*\w)([ \t]*[=:][ \t]*|[ \t]+)(?=\S)/g
 
 /** @param gap the text between two entries: comments and whitespace */
 function hideInComments(gap: string): string {
   return gap.replace(/^[ \t\f]*[#!].*/gm, (comment) => {
-    for (const { index, 0: said, 1: word = '', 2: separator = '' } of comment.matchAll(SAID)) {
+    for (const { index, 0: match, 1: word = '', 2: separator = '' } of comment.matchAll(ASSIGNMENT)) {
       // A space separates key and value only after a key with a dot; otherwise the comment is normal text.
-      const isSaid = /[=:]/.test(separator) || word.includes('.')
-      if (isSaid && isSecret(word.replace(/^-D/, ''))) return comment.slice(0, index + said.length) + HIDDEN
+      const isAssignment = /[=:]/.test(separator) || word.includes('.')
+      if (isAssignment && isSecret(word.replace(/^-D/, ''))) return comment.slice(0, index + match.length) + HIDDEN
     }
     return comment
   })

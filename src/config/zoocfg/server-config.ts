@@ -3,8 +3,8 @@
  * in one pass.
  */
 import { assert } from '../../base/kernel/assert.ts'
-import { throwFaults } from '../../base/kernel/faults.ts'
-import type { Fault } from '../../base/kernel/faults.ts'
+import { throwProblems } from '../../base/kernel/problems.ts'
+import type { Problem } from '../../base/kernel/problems.ts'
 import { readEngineSettings } from './engine-settings.ts'
 import type { EngineSettings } from './engine-settings.ts'
 import type { Findings, NotHonoured, Remark, Setting } from './findings.ts'
@@ -46,9 +46,9 @@ export interface ServerConfig {
 }
 
 export interface ServerConfigReading {
-  /** Null if there are faults. */
+  /** Null if there are problems. */
   readonly config: ServerConfig | null
-  readonly faults: readonly Fault[]
+  readonly problems: readonly Problem[]
   readonly remarks: readonly Remark[]
 }
 
@@ -103,8 +103,8 @@ export function readServerConfig(source: ServerConfigSource): ServerConfigReadin
   const isObserver = self?.role === 'observer'
   if (self !== undefined) remarkPeerType(from, self, findings)
   const voters = isDistributed ? voterCount(members) : 1
-  const { faults, remarks } = findings
-  if (faults.length > 0 || dataDir === null) return { config: null, faults, remarks }
+  const { problems, remarks } = findings
+  if (problems.length > 0 || dataDir === null) return { config: null, problems, remarks }
   return {
     config: {
       file: source.file,
@@ -122,15 +122,15 @@ export function readServerConfig(source: ServerConfigSource): ServerConfigReadin
       outstandingLimit: outstandingLimitPerServer(settings.limits.globalOutstandingLimit, voters, isObserver),
       notHonoured,
     },
-    faults,
+    problems,
     remarks,
   }
 }
 
-/** @throws FaultyInput with every fault of the reading */
+/** @throws InvalidInput with every problem of the reading */
 export function checkedConfig(reading: ServerConfigReading): ServerConfig {
-  throwFaults(reading.faults)
-  assert(reading.config !== null, 'a reading without faults has a configuration')
+  throwProblems(reading.problems)
+  assert(reading.config !== null, 'a reading without problems has a configuration')
   return reading.config
 }
 
@@ -138,28 +138,32 @@ export function checkedConfig(reading: ServerConfigReading): ServerConfig {
 function memberSettings(cfg: ZooCfg, dynamic: ServerConfigSource['dynamic']): ReadonlyMap<string, Setting> {
   const pointer = cfg.settings.get('dynamicConfigFile')
   if (pointer === undefined) return cfg.settings
-  const fault = (where: string, what: string, mend: string): void => {
-    cfg.findings.faults.push({ code: 'BadConfigValue', where, what, mend })
+  const problem = (where: string, what: string, mend: string): void => {
+    cfg.findings.problems.push({ code: 'BadConfigValue', where, what, mend })
   }
   for (const { key, where } of cfg.settings.values()) {
     if (isMemberKey(key))
-      fault(
+      problem(
         where,
         `${key} must be in the dynamic file, because dynamicConfigFile is set`,
         `Move it to ${pointer.value}.`,
       )
   }
   if (dynamic === null) {
-    fault(pointer.where, `dynamicConfigFile (${pointer.value}) cannot be read`, 'Correct the path.')
+    problem(pointer.where, `dynamicConfigFile (${pointer.value}) cannot be read`, 'Correct the path.')
     return new Map()
   }
   const list = readZooCfg(dynamic.file, dynamic.text)
-  cfg.findings.faults.push(...list.findings.faults)
+  cfg.findings.problems.push(...list.findings.problems)
   cfg.findings.remarks.push(...list.findings.remarks)
   for (const { key, where } of list.settings.values()) {
     if (key === 'version')
-      fault(where, 'the dynamic file must not have a version line', 'Delete the line. The version is in the file name.')
-    else if (!isMemberKey(key)) fault(where, `${key} is not allowed in the dynamic file`, `Move it to ${cfg.file}.`)
+      problem(
+        where,
+        'the dynamic file must not have a version line',
+        'Delete the line. The version is in the file name.',
+      )
+    else if (!isMemberKey(key)) problem(where, `${key} is not allowed in the dynamic file`, `Move it to ${cfg.file}.`)
   }
   return list.settings
 }
@@ -223,7 +227,7 @@ function readMyId(text: string | null, dataDir: string, findings: Findings): num
 function readFolder(from: SettingReader, key: 'dataDir' | 'dataLogDir'): string | null {
   const setting = from.get(key)
   if (setting === null) return null
-  if (setting.value === '') from.fault(setting, `${key} is empty`, 'Write the path of a folder.')
+  if (setting.value === '') from.problem(setting, `${key} is empty`, 'Write the path of a folder.')
   return setting.value
 }
 
@@ -237,12 +241,12 @@ function readClientAddress(
   const written = from.get('clientPort')
   const port = written === null ? null : from.refusedInt('clientPort', { fallback: 0, min: 0, max: 65_535 }, '')
   if (address !== null && port === null) {
-    from.fault(address, 'clientPortAddress is set, but clientPort is not', 'Add clientPort=2181.')
+    from.problem(address, 'clientPortAddress is set, but clientPort is not', 'Add clientPort=2181.')
   }
   const own = members.servers.find((server) => server.id === id)?.client ?? null
   if (own !== null && written !== null && port !== 0 && port !== own.port) {
     const mend = 'Delete clientPort.'
-    from.fault(written, `clientPort is ${port}, but server.${id} has the client port ${own.port}`, mend)
+    from.problem(written, `clientPort is ${port}, but server.${id} has the client port ${own.port}`, mend)
   }
   const host = own === null ? (address?.value ?? null) : own.host
   return { host: host === null || isWildcard(host) ? null : host, port: own?.port ?? port }
@@ -260,11 +264,11 @@ function readSecureClientAddress(
   const own = members.servers.find((server) => server.id === id)?.secureClient ?? null
   if (address !== null && port === null && own === null) {
     const what = 'secureClientPortAddress is set, but secureClientPort is not'
-    from.fault(address, what, 'Delete the line, or set up TLS with secureClientPort.')
+    from.problem(address, what, 'Delete the line, or set up TLS with secureClientPort.')
   }
   if (own !== null && written !== null && port !== 0 && port !== own.port) {
     const mend = 'Delete secureClientPort.'
-    from.fault(written, `secureClientPort is ${port}, but server.${id} has the TLS client port ${own.port}`, mend)
+    from.problem(written, `secureClientPort is ${port}, but server.${id} has the TLS client port ${own.port}`, mend)
   }
   const host = own === null ? (address?.value ?? null) : own.host
   return { host: host === null || isWildcard(host) ? null : host, port: own?.port ?? port }
@@ -299,5 +303,5 @@ function unusedAddresses(members: Members, settings: EngineSettings): readonly N
 }
 
 function missing(where: string, what: string, mend: string, findings: Findings): void {
-  findings.faults.push({ code: 'BadConfigValue', where, what, mend })
+  findings.problems.push({ code: 'BadConfigValue', where, what, mend })
 }

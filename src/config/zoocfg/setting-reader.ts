@@ -40,7 +40,7 @@ export class SettingReader {
     return this.get(key)?.where ?? null
   }
 
-  /** A 32-bit integer; an invalid value is a fault. */
+  /** A 32-bit integer; an invalid value is a problem. */
   refusedInt(key: string, rule: NumberRule, unit: string): number {
     const setting = this.get(key)
     if (setting === null) return rule.fallback
@@ -81,7 +81,7 @@ export class SettingReader {
     return value ?? false
   }
 
-  /** A decimal number in a range; an invalid value is a fault. */
+  /** A decimal number in a range; an invalid value is a problem. */
   refusedDecimal(key: string, rule: NumberRule): number {
     const setting = this.get(key)
     if (setting === null) return rule.fallback
@@ -186,12 +186,12 @@ export class SettingReader {
     }
   }
 
-  fault(setting: Setting, what: string, mend: string): void {
-    this.#findings.faults.push({ code: 'BadConfigValue', where: setting.where, what, mend })
+  problem(setting: Setting, what: string, mend: string): void {
+    this.#findings.problems.push({ code: 'BadConfigValue', where: setting.where, what, mend })
   }
 
   #refuse(setting: Setting, must: string, rule: { readonly fallback?: number | string }): void {
-    this.#findings.faults.push({
+    this.#findings.problems.push({
       code: 'BadConfigValue',
       where: setting.where,
       what: `${setting.key} ${must}, got "${setting.value}"${hintOf(setting.value)}`,

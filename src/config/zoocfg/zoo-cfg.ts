@@ -27,7 +27,7 @@ export function readZooCfg(file: string, text: string, places: readonly string[]
   const findings = noFindings()
   const placeOf = (line: number): string => places[line - 1] ?? `${file}:${line}`
   for (const { line } of properties.malformed) {
-    findings.faults.push({
+    findings.problems.push({
       code: 'BadConfigValue',
       where: placeOf(line),
       what: '\\u is not followed by four hexadecimal digits',
@@ -58,7 +58,7 @@ export function withMembers(cfg: ZooCfg, members: ZooCfg): ZooCfg {
   const own = [...cfg.settings].filter(([key]) => !isMemberKey(key))
   const list = [...members.settings].filter(([key]) => isMemberKey(key))
   const findings = {
-    faults: [...cfg.findings.faults, ...members.findings.faults],
+    problems: [...cfg.findings.problems, ...members.findings.problems],
     remarks: [...cfg.findings.remarks, ...members.findings.remarks],
   }
   return { ...cfg, settings: new Map([...own, ...list]), findings }

@@ -33,7 +33,7 @@ interface Peer {
   /** The last slot of the log that was sent when the peer joined. */
   joinedThrough: Slot
   /** The highest chosen slot that the peer was told. */
-  toldChosen: Slot
+  sentChosen: Slot
   ticksWithoutProgress: number
 }
 
@@ -129,7 +129,7 @@ export class Leadership {
         sentThrough: NO_SLOT,
         acceptedThrough: NO_SLOT,
         joinedThrough: NO_SLOT,
-        toldChosen: NO_SLOT,
+        sentChosen: NO_SLOT,
         ticksWithoutProgress: 0,
       })
     }
@@ -318,11 +318,11 @@ export class Leadership {
       }
       out.sendNow.push({ to: peer.id, message: last })
       peer.sentThrough = slotOf(peer.sentThrough + last.entries.length)
-      peer.toldChosen = last.chosenSlot
+      peer.sentChosen = last.chosenSlot
     }
-    if (peer.toldChosen < chosen) {
+    if (peer.sentChosen < chosen) {
       out.sendNow.push({ to: peer.id, message: { kind: 'chosen', ballot: this.ballot, slot: chosen } })
-      peer.toldChosen = chosen
+      peer.sentChosen = chosen
     }
     return last
   }
@@ -377,7 +377,7 @@ export class Leadership {
     } while (after < end)
     peer.sentThrough = end
     peer.joinedThrough = end
-    peer.toldChosen = this.#chosen()
+    peer.sentChosen = this.#chosen()
   }
 
   /** An open connection loses no messages. This handles peers that restarted without closing the connection. */

@@ -1,5 +1,5 @@
-import { throwFaults } from '../../base/kernel/faults.ts'
-import type { Fault } from '../../base/kernel/faults.ts'
+import { throwProblems } from '../../base/kernel/problems.ts'
+import type { Problem } from '../../base/kernel/problems.ts'
 import type { TlsServerOptions } from '../../base/kernel/ports.ts'
 import type { ServerConfig } from '../../config/zoocfg/server-config.ts'
 import type { TlsSettings } from '../../config/zoocfg/settings/tls-settings.ts'
@@ -9,7 +9,7 @@ import { readServerTls, refuseRevocation } from './server-tls.ts'
 /**
  * Reads the TLS settings for clients of a server, including the files named in its zoo.cfg.
  * @returns null when zoo.cfg does not enable TLS
- * @throws FaultyInput with all errors in the settings and the files
+ * @throws InvalidInput with all errors in the settings and the files
  */
 export function clientTlsOf(config: ServerConfig): SecureClientSettings | null {
   const { tls } = config.settings
@@ -18,12 +18,12 @@ export function clientTlsOf(config: ServerConfig): SecureClientSettings | null {
   return { host: config.secureClientHost ?? '0.0.0.0', port: config.secureClientPort, tls: tlsOptionsOf(tls) }
 }
 
-/** @throws FaultyInput with all errors in the settings and the files */
+/** @throws InvalidInput with all errors in the settings and the files */
 export function tlsOptionsOf(tls: TlsSettings): TlsServerOptions {
-  const faults: Fault[] = []
-  const options = readServerTls({ ...tls, prefix: 'ssl', mode: 'tls' }, faults)
-  refuseRevocation(tls.checksRevocation, faults)
-  throwFaults(faults)
+  const problems: Problem[] = []
+  const options = readServerTls({ ...tls, prefix: 'ssl', mode: 'tls' }, problems)
+  refuseRevocation(tls.checksRevocation, problems)
+  throwProblems(problems)
   if (options === null) throw new TypeError('a valid key store must contain an identity')
   return options
 }

@@ -1,5 +1,5 @@
-import { throwFaults } from '../../base/kernel/faults.ts'
-import type { Fault } from '../../base/kernel/faults.ts'
+import { throwProblems } from '../../base/kernel/problems.ts'
+import type { Problem } from '../../base/kernel/problems.ts'
 import type { TlsServerOptions } from '../../base/kernel/ports.ts'
 import type { HttpTls } from '../server/settings.ts'
 import type { AdminSettings } from '../../config/zoocfg/settings/admin-settings.ts'
@@ -12,10 +12,10 @@ const HANDSHAKES_MAX = 100
 
 /**
  * Reads the TLS settings for the HTTP ports of a server, including the files named in its zoo.cfg.
- * @throws FaultyInput with all errors in the files
+ * @throws InvalidInput with all errors in the files
  */
 export function httpTlsOf({ adminServer, metrics }: AdminSettings): HttpTls {
-  const faults: Fault[] = []
+  const problems: Problem[] = []
   const read = (settings: HttpTlsSettings | null): TlsServerOptions | null => {
     if (settings === null) return null
     const limits = {
@@ -23,9 +23,9 @@ export function httpTlsOf({ adminServer, metrics }: AdminSettings): HttpTls {
       detectionTimeoutMs: DETECTION_TIMEOUT_MS,
       handshakesMax: HANDSHAKES_MAX,
     }
-    return readServerTls({ ...settings, ...limits }, faults)
+    return readServerTls({ ...settings, ...limits }, problems)
   }
   const tls = { admin: read(adminServer?.tls ?? null), metrics: read(metrics?.https?.tls ?? null) }
-  throwFaults(faults)
+  throwProblems(problems)
   return tls
 }

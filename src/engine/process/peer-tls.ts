@@ -1,5 +1,5 @@
-import { throwFaults } from '../../base/kernel/faults.ts'
-import type { Fault } from '../../base/kernel/faults.ts'
+import { throwProblems } from '../../base/kernel/problems.ts'
+import type { Problem } from '../../base/kernel/problems.ts'
 import type { PeerTls } from '../server/settings.ts'
 import type { PeerTlsSettings } from '../../config/zoocfg/settings/peer-tls-settings.ts'
 import { readServerTls, refuseRevocation } from './server-tls.ts'
@@ -9,15 +9,15 @@ const HANDSHAKES_MAX = 500
 
 /**
  * Reads the TLS settings for connections between servers, including the files named in zoo.cfg.
- * @throws FaultyInput with all errors in the settings and the files
+ * @throws InvalidInput with all errors in the settings and the files
  */
 export function peerTlsOf(settings: PeerTlsSettings): PeerTls {
-  const faults: Fault[] = []
+  const problems: Problem[] = []
   // The listener does not know yet which server connects, so the certificate's name is checked with the hello.
   const limits = { verifiesClientAddress: false, handshakesMax: HANDSHAKES_MAX }
-  const accept = readServerTls({ ...settings, ...limits, prefix: 'ssl.quorum' }, faults)
-  refuseRevocation(settings.checksRevocation, faults)
-  throwFaults(faults)
+  const accept = readServerTls({ ...settings, ...limits, prefix: 'ssl.quorum' }, problems)
+  refuseRevocation(settings.checksRevocation, problems)
+  throwProblems(problems)
   if (accept === null) throw new TypeError('a valid key store must contain an identity')
   const { identity, authorityPem, minVersion, maxVersion, ciphers } = accept
   return {

@@ -1,5 +1,5 @@
-import { throwFaults } from '../../base/kernel/faults.ts'
-import type { Fault } from '../../base/kernel/faults.ts'
+import { throwProblems } from '../../base/kernel/problems.ts'
+import type { Problem } from '../../base/kernel/problems.ts'
 import type { PeerAddress, ServerSettings } from '../server/settings.ts'
 import { membersText } from '../../config/zoocfg/members-text.ts'
 import type { ServerConfig } from '../../config/zoocfg/server-config.ts'
@@ -20,7 +20,7 @@ const STANDALONE_ID = 1
 /**
  * Derives the settings of a built-in server from its zoo.cfg, including its key, certificate and user files.
  * @param isInitial true for a new ensemble, whose servers may vote without data
- * @throws FaultyInput for configurations that only Apache ZooKeeper supports (an id above 254, no client port), and for
+ * @throws InvalidInput for configurations that only Apache ZooKeeper supports (an id above 254, no client port), and for
  * errors in the TLS and user files
  */
 export function serverSettingsOf(config: ServerConfig, options: { readonly isInitial: boolean }): ServerSettings {
@@ -67,11 +67,11 @@ function membersOf(config: ServerConfig): readonly PeerAddress[] {
 }
 
 function checkEngineLimits(config: ServerConfig, ownId: number): void {
-  const faults: Fault[] = []
+  const problems: Problem[] = []
   const ids = config.isDistributed ? config.members.servers.map(({ id }) => id) : [ownId]
   for (const id of ids) {
     if (id >= 1 && id <= ID_MAX) continue
-    faults.push({
+    problems.push({
       code: 'BadConfigValue',
       where: config.file,
       what: `server id ${id} is not supported by the built-in engine`,
@@ -79,12 +79,12 @@ function checkEngineLimits(config: ServerConfig, ownId: number): void {
     })
   }
   if (config.clientPort === null && config.secureClientPort === null) {
-    faults.push({
+    problems.push({
       code: 'BadConfigValue',
       where: config.file,
       what: 'no client port is configured',
       mend: 'Add clientPort=2181, or append ;2181 to the server.N line of this server.',
     })
   }
-  throwFaults(faults)
+  throwProblems(problems)
 }

@@ -1,5 +1,5 @@
-import { gather } from '../../base/kernel/faults.ts'
-import type { Fault } from '../../base/kernel/faults.ts'
+import { gather } from '../../base/kernel/problems.ts'
+import type { Problem } from '../../base/kernel/problems.ts'
 import type { TlsServerOptions } from '../../base/kernel/ports.ts'
 import type { CipherSuite } from '../../config/catalogue/cipher-suites.ts'
 import type { Setting } from '../../config/zoocfg/findings.ts'
@@ -24,15 +24,15 @@ export interface ServerTls extends Pick<
 
 /**
  * Reads the key store and the trust store.
- * @param faults receives all errors in the files
- * @returns null when the key store cannot be used; `faults` then contains the reason
+ * @param problems receives all errors in the files
+ * @returns null when the key store cannot be used; `problems` then contains the reason
  */
-export function readServerTls(tls: ServerTls, faults: Fault[]): TlsServerOptions | null {
+export function readServerTls(tls: ServerTls, problems: Problem[]): TlsServerOptions | null {
   const { prefix, keyStore, trustStore, versions, cipherSuites } = tls
-  const identity = gather(faults, () => readKeyStore(keyStore, `${prefix}.keyStore`))
+  const identity = gather(problems, () => readKeyStore(keyStore, `${prefix}.keyStore`))
   // Without a trust store, Java uses its built-in CA certificates. Node does the same.
   const authorityPem =
-    trustStore.location === null ? null : gather(faults, () => readTrustStore(trustStore, `${prefix}.trustStore`))
+    trustStore.location === null ? null : gather(problems, () => readTrustStore(trustStore, `${prefix}.trustStore`))
   if (identity === null) return null
   // Excludes versions without a configured cipher suite, for which OpenSSL would use its defaults.
   const usable = versions.filter((version) => cipherSuites.some((suite) => suite.version === version))
@@ -52,9 +52,9 @@ export function readServerTls(tls: ServerTls, faults: Fault[]): TlsServerOptions
 }
 
 /** @param setting the one that asks for revocation checks; null if there is none */
-export function refuseRevocation(setting: Setting | null, faults: Fault[]): void {
+export function refuseRevocation(setting: Setting | null, problems: Problem[]): void {
   if (setting === null) return
-  faults.push({
+  problems.push({
     code: 'NotSupported',
     where: setting.where,
     what: `${setting.key} enables revocation checks, which the built-in engine does not support`,

@@ -230,8 +230,8 @@ export class WriteAheadLog {
       filling.needsSync = true // the end of a segment is always synced
       this.#waiting.push(this.#seal())
     }
-    const isBegun = this.#filling.startsSegment
-    this.#beginSegment([...(isBegun ? this.#preamble : []), ...preamble])
+    const hasPreamble = this.#filling.startsSegment
+    this.#beginSegment([...(hasPreamble ? this.#preamble : []), ...preamble])
     this.#wake()
   }
 

@@ -194,11 +194,11 @@ class FaultSchedule {
     onEnd: () => void,
   ): Promise<number> {
     const running = await this.#running(servers)
-    const begun = await Promise.allSettled(running.map((id) => this.#control.slowDisk(id, delayMs)))
-    const slow = begun.flatMap((each) => (each.status === 'fulfilled' ? [each.value] : []))
+    const started = await Promise.allSettled(running.map((id) => this.#control.slowDisk(id, delayMs)))
+    const slow = started.flatMap((each) => (each.status === 'fulfilled' ? [each.value] : []))
     if (slow.length === running.length) await pause(durationMs, this.#options.signal)
     await Promise.all(slow.map((each) => each.end()))
-    for (const each of begun) if (each.status === 'rejected') throw each.reason
+    for (const each of started) if (each.status === 'rejected') throw each.reason
     onEnd()
     return performance.now()
   }

@@ -1,6 +1,6 @@
 import { spawn, type ChildProcess, type SpawnOptions } from 'node:child_process'
 import { readLines, writeMessage } from '../../base/io/message-lines.ts'
-import { throwFaults } from '../../base/kernel/faults.ts'
+import { throwProblems } from '../../base/kernel/problems.ts'
 import { ZktuneError, type ErrorCode } from '../../base/kernel/errors.ts'
 import { machineMs } from '../load/machine-clock.ts'
 import type { AgentCalls, AgentEvent, AgentHello, FromAgent, SentFailure, ToAgent } from './agent/agent-message.ts'
@@ -296,7 +296,7 @@ function shown(printed: string): string {
 
 function errorOf(failures: readonly SentFailure[]): Error {
   try {
-    throwFaults(failures)
+    throwProblems(failures)
   } catch (error) {
     if (error instanceof Error) return error
   }

@@ -1,7 +1,7 @@
 import type { HostFacts, Reached } from './agent/agent-message.ts'
 import { FREE_PORTS } from '../ensemble/ports.ts'
 import type { LostHost, RunOptions } from '../ensemble/start-ensemble.ts'
-import { gather, throwFaults, type Fault } from '../../base/kernel/faults.ts'
+import { gather, throwProblems, type Problem } from '../../base/kernel/problems.ts'
 import { machineMs } from '../load/machine-clock.ts'
 import type { Environment, HostResult } from '../measure/bench-result.ts'
 import type { DiskResult, ProbedWrites } from '../measure/disk-probe.ts'
@@ -59,7 +59,7 @@ export class ConnectedHosts implements RunHosts, AsyncDisposable {
   /**
    * Connects to all hosts at the same time and checks them and the network between them.
    *
-   * @throws FaultyInput with the problems of all hosts
+   * @throws InvalidInput with the problems of all hosts
    */
   static async open(file: HostsFile, options: HostsOptions): Promise<ConnectedHosts> {
     const hosts = new ConnectedHosts(file, options)
@@ -97,15 +97,15 @@ export class ConnectedHosts implements RunHosts, AsyncDisposable {
   }
 
   async check(plan: Plan): Promise<void> {
-    throwFaults(missingHosts(plan))
+    throwProblems(missingHosts(plan))
     await this.#connect()
     const servers = this.#serversOf(plan)
-    const faults: Fault[] = []
+    const problems: Problem[] = []
     await Promise.all(
       [...new Set([...servers, ...this.#load])].map(async (host) => {
         const generators = this.#generatorsOn(plan, host)
         const own: Plan = {
-          ...(servers.includes(host) ? await this.#unpacked(plan, host, faults) : plan),
+          ...(servers.includes(host) ? await this.#unpacked(plan, host, problems) : plan),
           voters: servers.filter((each) => each === host).length,
           observers: 0,
           generators: Math.max(1, generators),
@@ -113,10 +113,10 @@ export class ConnectedHosts implements RunHosts, AsyncDisposable {
           dataParent: host.entry?.dataDir ?? null,
           logParent: host.entry?.logDir ?? null,
         }
-        await gatherFrom(host.name, faults, () => host.agent.call('check', { plan: own, faults: plan.faults ?? [] }))
+        await gatherFrom(host.name, problems, () => host.agent.call('check', { plan: own, faults: plan.faults ?? [] }))
       }),
     )
-    throwFaults(faults)
+    throwProblems(problems)
   }
 
   async open(plan: Plan, options: RunOptions): Promise<HostsEnsemble> {
@@ -127,9 +127,9 @@ export class ConnectedHosts implements RunHosts, AsyncDisposable {
       const { agent, address, entry } = host
       const { dataDir = null, logDir = null, ports = null } = entry ?? {}
       if (address === null || hosts.has(host)) continue
-      const faults: Fault[] = []
-      const { apache } = await this.#unpacked(plan, host, faults)
-      throwFaults(faults)
+      const problems: Problem[] = []
+      const { apache } = await this.#unpacked(plan, host, problems)
+      throwProblems(problems)
       hosts.set(host, { agent, address, dataDir, logDir, ports, apache })
     }
     const perServer = this.#serversOf(plan).map((host) => hosts.get(host) as ServerHost)
@@ -199,7 +199,7 @@ export class ConnectedHosts implements RunHosts, AsyncDisposable {
   async #connect(): Promise<void> {
     const { signal } = this.#options
     signal?.throwIfAborted()
-    const faults: Fault[] = []
+    const problems: Problem[] = []
     const missing = this.#commands().filter(({ host }) => {
       const known = this.#hosts.get(host)
       return known === undefined || known.agent.error !== null
@@ -207,14 +207,14 @@ export class ConnectedHosts implements RunHosts, AsyncDisposable {
     if (missing.length === 0) return
     const connected = await Promise.all(
       missing.map(async (command) => {
-        const host = await gatherFrom(command.host, faults, () => this.#add(command, faults))
+        const host = await gatherFrom(command.host, problems, () => this.#add(command, problems))
         return host === null ? [] : [host]
       }),
     )
     signal?.throwIfAborted()
     const added = connected.flat()
-    await this.#measureNetwork(added, faults)
-    throwFaults(faults)
+    await this.#measureNetwork(added, problems)
+    throwProblems(problems)
   }
 
   #commands(): readonly AgentCommand[] {
@@ -224,21 +224,21 @@ export class ConnectedHosts implements RunHosts, AsyncDisposable {
     return [...used.map(({ name, run }) => ({ host: name, run })), ...own]
   }
 
-  async #add(command: AgentCommand, faults: Fault[]): Promise<Host> {
+  async #add(command: AgentCommand, problems: Problem[]): Promise<Host> {
     const entry = this.#file.hosts.find(({ name }) => name === command.host) ?? null
     const agent = await AgentConnection.open(command, this.#options)
     try {
       await agent.compareClocks(CLOCK_READINGS)
       const facts = await agent.call('facts', entry?.dataDir ?? null, entry?.logDir ?? null)
       const hasServers = this.#file.servers.includes(command.host)
-      const address = hasServers ? addressOf(command.host, entry, facts, faults) : null
+      const address = hasServers ? addressOf(command.host, entry, facts, problems) : null
       const host: Host = {
         ...{ entry, name: command.host, agent, files: new FileCopies(agent), facts, address },
         disk: this.#hosts.get(command.host)?.disk ?? null,
         roundTripsMs: new Map(),
       }
       const { wallAheadMs } = agent.clock.difference(machineMs())
-      if (Math.abs(wallAheadMs) > CLOCK_DIFFERENCE_MAX_MS) faults.push(clockFault(command.host, wallAheadMs))
+      if (Math.abs(wallAheadMs) > CLOCK_DIFFERENCE_MAX_MS) problems.push(clockProblem(command.host, wallAheadMs))
       const before = this.#hosts.get(command.host)
       if (before !== undefined) this.#lostAgents.push(before.agent)
       this.#hosts.set(command.host, host)
@@ -250,14 +250,14 @@ export class ConnectedHosts implements RunHosts, AsyncDisposable {
   }
 
   /** Every host connects to ports that the hosts of the servers hold, which also shows whether a firewall is in between. */
-  async #measureNetwork(added: readonly Host[], faults: Fault[]): Promise<void> {
+  async #measureNetwork(added: readonly Host[], problems: Problem[]): Promise<void> {
     const hosts = this.#connected
     const held = await Promise.all(
       hosts.map(async (host) => {
         const { address, agent, entry } = host
         if (address === null) return []
         const range = entry?.ports ?? null
-        const ports = await gatherFrom(host.name, faults, () => agent.call('hold', CHECK_PART, 1, address, range))
+        const ports = await gatherFrom(host.name, problems, () => agent.call('hold', CHECK_PART, 1, address, range))
         return (ports ?? []).map(({ client }) => ({ host, at: { host: address, port: client } }))
       }),
     )
@@ -265,7 +265,7 @@ export class ConnectedHosts implements RunHosts, AsyncDisposable {
     for (const from of hosts) {
       // Nothing has changed between two hosts that were there before.
       const others = targets.filter(({ host }) => host !== from && (added.includes(host) || added.includes(from)))
-      const reached = await gatherFrom(from.name, faults, () =>
+      const reached = await gatherFrom(from.name, problems, () =>
         from.agent.call(
           'reach',
           others.map(({ at }) => at),
@@ -275,7 +275,7 @@ export class ConnectedHosts implements RunHosts, AsyncDisposable {
         const to = others[index]
         if (to === undefined) continue
         if (result.kind === 'reached') from.roundTripsMs.set(to.host.name, result.roundTripMs)
-        else faults.push(unreachable(from, to.host, to.at, result))
+        else problems.push(unreachable(from, to.host, to.at, result))
       }
     }
     await Promise.all(hosts.map(({ agent }) => agent.call('release', CHECK_PART).catch(() => undefined)))
@@ -287,11 +287,11 @@ export class ConnectedHosts implements RunHosts, AsyncDisposable {
   }
 
   /** Unpacks an archive of Apache ZooKeeper on the host, if the plan names one. */
-  async #unpacked(plan: Plan, { name, files }: Host, faults: Fault[]): Promise<Plan> {
+  async #unpacked(plan: Plan, { name, files }: Host, problems: Problem[]): Promise<Plan> {
     const { apache } = plan
     const archive = apache?.zookeeperHome ?? null
     if (apache === null || archive === null || !isArchive(archive)) return plan
-    const zookeeperHome = await gatherFrom(name, faults, () => files.contentOf(archive))
+    const zookeeperHome = await gatherFrom(name, problems, () => files.contentOf(archive))
     return zookeeperHome === null ? plan : { ...plan, apache: { ...apache, zookeeperHome } }
   }
 
@@ -318,16 +318,16 @@ export class ConnectedHosts implements RunHosts, AsyncDisposable {
 }
 
 /** Adds the errors of one host to those of the others. @returns null when the step failed */
-async function gatherFrom<T>(host: string, faults: Fault[], step: () => Promise<T>): Promise<T | null> {
+async function gatherFrom<T>(host: string, problems: Problem[], step: () => Promise<T>): Promise<T | null> {
   try {
     return await step()
   } catch (error) {
-    const own: Fault[] = []
+    const own: Problem[] = []
     gather(own, () => {
       throw error
     })
     const name = `host ${host}`
-    faults.push(
+    problems.push(
       ...own.map(({ code, where, what, mend }) => {
         return { code, where: where.startsWith(name) ? where : `${name}, ${where}`, what, mend }
       }),
@@ -336,18 +336,18 @@ async function gatherFrom<T>(host: string, faults: Fault[], step: () => Promise<
   }
 }
 
-function addressOf(name: string, entry: HostEntry | null, facts: HostFacts, faults: Fault[]): string | null {
+function addressOf(name: string, entry: HostEntry | null, facts: HostFacts, problems: Problem[]): string | null {
   if (entry !== null && entry.address !== null) return entry.address
   const [only, ...others] = facts.addresses
   if (only !== undefined && others.length === 0) return only
   const what =
     only === undefined ? 'it has no address in a network' : `it has several addresses: ${facts.addresses.join(', ')}`
   const mend = `Add address = ${only ?? '10.0.0.11'} to [host.${name}], with the address for the other hosts.`
-  faults.push({ code: 'BadConfigValue', where: `host ${name}`, what, mend })
+  problems.push({ code: 'BadConfigValue', where: `host ${name}`, what, mend })
   return null
 }
 
-function clockFault(name: string, aheadMs: number): Fault {
+function clockProblem(name: string, aheadMs: number): Problem {
   const seconds = Math.round(Math.abs(aheadMs) / 1_000)
   return {
     code: 'UsageConflict',
@@ -362,7 +362,7 @@ function unreachable(
   to: Host,
   at: { readonly host: string; readonly port: number },
   result: Reached,
-): Fault {
+): Problem {
   const why = result.kind === 'failed' ? result.why : ''
   const { first, last } = to.entry?.ports ?? FREE_PORTS
   return {

@@ -1,6 +1,6 @@
 import { PLAIN_SHAPE } from '../../config/profile/workload-shape.ts'
 import type { Workload } from '../../config/profile/plan.ts'
-import { GeneratorCrew, type CrewTask, type GeneratorPlaces } from './generator-crew.ts'
+import { GeneratorPool, type PoolTask, type GeneratorPlaces } from './generator-pool.ts'
 import { PhaseFigures } from './phase-figures.ts'
 import type { ConnectionsResult, PhaseResult } from './bench-result.ts'
 
@@ -24,7 +24,7 @@ const BASE: Omit<Workload, 'name' | 'mix'> = {
 
 /** @param task of the run; its workload is replaced @param places null: this machine */
 export async function measureConnections(
-  task: CrewTask,
+  task: PoolTask,
   signal: AbortSignal | null,
   places: GeneratorPlaces | null = null,
 ): Promise<ConnectionsResult> {
@@ -45,21 +45,21 @@ export async function measureConnections(
 }
 
 async function measure(
-  task: CrewTask,
+  task: PoolTask,
   signal: AbortSignal | null,
   places: GeneratorPlaces | null,
 ): Promise<PhaseResult | null> {
-  await using crew = GeneratorCrew.start({ ...task, urls: [] }, 1, { places })
-  const cut = (): void => crew.cut()
+  await using pool = GeneratorPool.start({ ...task, urls: [] }, 1, { places })
+  const cut = (): void => pool.cut()
   const isCut = (): boolean => signal?.aborted === true
   signal?.addEventListener('abort', cut, { once: true })
   try {
     if (isCut()) return null
-    await crew.open()
+    await pool.open()
     const { name } = task.workload
-    await crew.run({ name, load: { kind: 'closed' }, durationMs: WARMUP_MS })
-    const recorded = await crew.run({ name, load: { kind: 'closed' }, durationMs: MEASURED_MS })
-    if (!isCut()) await crew.close()
+    await pool.run({ name, load: { kind: 'closed' }, durationMs: WARMUP_MS })
+    const recorded = await pool.run({ name, load: { kind: 'closed' }, durationMs: MEASURED_MS })
+    if (!isCut()) await pool.close()
     return recorded.length === 0 ? null : PhaseFigures.ofBoot(recorded).boot
   } finally {
     signal?.removeEventListener('abort', cut)

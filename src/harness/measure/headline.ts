@@ -2,7 +2,7 @@ import { meanInterval } from '../../base/stats/mean-interval.ts'
 import type { BenchResult, HeadlineFigure, PhaseResult } from './bench-result.ts'
 
 /** The open-loop phase for the headline latency. */
-const TOLD_PERCENT = '70 % of capacity'
+const HEADLINE_PHASE = '70 % of capacity'
 /** The phase at the knee. Its latency is part of the headline too, after the others. */
 export const KNEE = 'knee'
 
@@ -14,7 +14,7 @@ export function headlineOf({ phases, boots }: Pick<BenchResult, 'phases' | 'boot
     .reduce<PhaseResult | undefined>((best, phase) => {
       return best === undefined || phase.opsPerSecond > best.opsPerSecond ? phase : best
     }, undefined)
-  const open = phases.find(({ name }) => name === TOLD_PERCENT) ?? phases.find(({ kind }) => kind === 'open')
+  const open = phases.find(({ name }) => name === HEADLINE_PHASE) ?? phases.find(({ kind }) => kind === 'open')
   const latencyOf = open ?? closed
   const knee = phases.find(({ name }) => name === KNEE)
   const figure = (

@@ -6,13 +6,13 @@ import type { Arrivals, Plan, PlannedLoad } from '../../config/profile/plan.ts'
 import type { BootPhase, BootResult, RateTryResult, Threshold } from './bench-result.ts'
 import { CORE_TRIES, CoreSearch, CoreUse } from './core-search.ts'
 import {
-  GeneratorCrew,
+  GeneratorPool,
   intervalMsOf,
-  type CrewHooks,
-  type CrewPhase,
-  type CrewTask,
-  type OpenCrewLoad,
-} from './generator-crew.ts'
+  type PoolHooks,
+  type PoolPhase,
+  type PoolTask,
+  type OpenPoolLoad,
+} from './generator-pool.ts'
 import type { AgreedTls } from '../load/generator-message.ts'
 import { KNEE } from './headline.ts'
 import { machineOffsetMs } from '../load/machine-clock.ts'
@@ -49,9 +49,9 @@ const WARMING = 'warming up'
 const REPLAY = 'replay'
 const WARMING_ZNODES_MAX = 1_000
 
-export interface BootOptions extends CrewHooks {
+export interface BootOptions extends PoolHooks {
   /** Called before each phase. */
-  readonly onPhase: (phase: CrewPhase) => void
+  readonly onPhase: (phase: PoolPhase) => void
   /** Operations per second of an earlier run, so that all runs use the same rates; null: use the capacity of this run. */
   readonly capacity: number | null
   /** The knee of an earlier run, for the same reason; null: find it. */
@@ -87,7 +87,7 @@ export interface MeasuredBoot {
 /** @throws ZktuneError when a generator failed */
 export async function measureBoot(
   plan: Plan,
-  task: CrewTask,
+  task: PoolTask,
   ensemble: Ensemble,
   options: BootOptions,
 ): Promise<MeasuredBoot> {
@@ -98,9 +98,9 @@ export async function measureBoot(
   let capacity: number | null = null
   let foundRate: number | null = null
   let tls: AgreedTls | null = null
-  for (const each of crewTasksOf(plan, task)) {
+  for (const each of poolTasksOf(plan, task)) {
     if (signal?.aborted === true && run.phases.length > 0) break
-    tls = await withCrew(plan, each.task, run, options, async () => {
+    tls = await withGenerators(plan, each.task, run, options, async () => {
       if (each.name !== null) await runStep(plan, run, each.name)
       else capacity = await runLoad(plan, run, options)
       if (plan.load.kind === 'find-rate' && capacity !== null) foundRate = await findRate(plan, run, capacity)
@@ -122,7 +122,7 @@ export async function measureBoot(
 }
 
 /** The load generator tasks of a run: one, or one for each step of a sweep. A null name stands for the planned load. */
-function crewTasksOf(plan: Plan, task: CrewTask): readonly { readonly task: CrewTask; readonly name: string | null }[] {
+function poolTasksOf(plan: Plan, task: PoolTask): readonly { readonly task: PoolTask; readonly name: string | null }[] {
   const { load } = plan
   if (load.kind === 'replay') return replayTasksOf(plan, load, task)
   if (load.kind !== 'sweep') return [{ task, name: null }]
@@ -139,8 +139,8 @@ function crewTasksOf(plan: Plan, task: CrewTask): readonly { readonly task: Crew
 function replayTasksOf(
   { warmupMs, durationMs }: Plan,
   { file, speed }: Extract<PlannedLoad, { readonly kind: 'replay' }>,
-  task: CrewTask,
-): readonly { readonly task: CrewTask; readonly name: string }[] {
+  task: PoolTask,
+): readonly { readonly task: PoolTask; readonly name: string }[] {
   const { workload } = task
   const warming = { ...workload, keyCount: Math.min(workload.keyCount, WARMING_ZNODES_MAX) }
   const replay = { file, speed, lengthMs: durationMs * speed }
@@ -151,23 +151,23 @@ function replayTasksOf(
 }
 
 /** Starts the load generators, does the work unless the run was interrupted, and closes them. */
-async function withCrew(
+async function withGenerators(
   plan: Plan,
-  task: CrewTask,
+  task: PoolTask,
   run: BootRun,
   options: BootOptions,
   work: () => Promise<void>,
 ): Promise<AgreedTls | null> {
   const { signal } = options
-  await using crew = GeneratorCrew.start(task, plan.generators, options)
-  const cut = (): void => crew.cut()
+  await using pool = GeneratorPool.start(task, plan.generators, options)
+  const cut = (): void => pool.cut()
   signal?.addEventListener('abort', cut, { once: true })
   try {
     if (signal?.aborted === true) cut()
-    const tls = signal === null ? await crew.open() : await untilAborted(crew.open(), signal)
-    run.crew = crew
+    const tls = signal === null ? await pool.open() : await untilAborted(pool.open(), signal)
+    run.pool = pool
     if (signal?.aborted !== true) await work()
-    if (signal?.aborted !== true) await crew.close()
+    if (signal?.aborted !== true) await pool.close()
     return tls
   } finally {
     signal?.removeEventListener('abort', cut)
@@ -243,7 +243,7 @@ async function runLoad(
   const { load, warmupMs, warmupLimitMs, durationMs } = plan
   const warmup = load.kind === 'open' ? load : ({ kind: 'closed' } as const)
   await run.warmUp({ name: 'warming up', load: warmup, durationMs: warmupMs }, warmupLimitMs)
-  const atRate = (open: OpenCrewLoad, lengthMs: number): Promise<BootPhase | null> =>
+  const atRate = (open: OpenPoolLoad, lengthMs: number): Promise<BootPhase | null> =>
     run.measure({ name: `${rateText(open.ratePerSecond)}/s`, load: open, durationMs: lengthMs })
   if (load.kind === 'open') {
     await atRate(load, durationMs)
@@ -307,7 +307,7 @@ class BootRun {
   readonly kept: KeptPhase[] = []
   readonly tries: RateTryResult[] = []
   /** The load generators for the next phase. */
-  crew: GeneratorCrew | null = null
+  pool: GeneratorPool | null = null
   /** See `MeasuredBoot`. */
   knee: number | null = null
   /** Null: a warm-up of fixed duration. */
@@ -331,21 +331,21 @@ class BootRun {
   }
 
   /** @param limitMs the warm-up continues until the servers are steady, or until this limit; absent: it has a fixed duration */
-  async warmUp(phase: CrewPhase, limitMs?: number): Promise<void> {
+  async warmUp(phase: PoolPhase, limitMs?: number): Promise<void> {
     await withCounterQueries(this.#ensemble, () => this.#loadUntilWarm(phase, limitMs))
   }
 
-  async #loadUntilWarm(phase: CrewPhase, limitMs: number | undefined): Promise<void> {
+  async #loadUntilWarm(phase: PoolPhase, limitMs: number | undefined): Promise<void> {
     if (limitMs === undefined) {
       if (phase.durationMs <= 0) return
       this.#options.onPhase(phase)
-      await this.crew?.run(phase)
+      await this.pool?.run(phase)
       return
     }
     this.#options.onPhase({ ...phase, durationMs: limitMs })
     const limits = { leastMs: phase.durationMs, mostMs: limitMs, isAgain: this.#ensemble.isWarm === true }
     this.warmup = await warmUntilSteady(this.#ensemble, phase.load, limits, async (step) => {
-      const recorded = (await this.crew?.run(step)) ?? []
+      const recorded = (await this.pool?.run(step)) ?? []
       if (recorded.length === 0) return null
       const { boot } = PhaseFigures.ofBoot(recorded)
       return operationsWith(boot) / (boot.seconds + boot.cutSeconds)
@@ -361,14 +361,14 @@ class BootRun {
       if (this.#options.signal?.aborted === true) return null
       const use = new CoreUse()
       const load = { kind: 'open', ratePerSecond: next, arrivals: 'constant' } as const
-      await this.crew?.run({ name, load, durationMs: durationMs / CORE_TRIES })
+      await this.pool?.run({ name, load, durationMs: durationMs / CORE_TRIES })
       search.report(use.read())
     }
     return search.found
   }
 
   /** @returns null when the run was interrupted before the phase */
-  async measure(phase: CrewPhase): Promise<BootPhase | null> {
+  async measure(phase: PoolPhase): Promise<BootPhase | null> {
     const measured = await this.#run(phase)
     if (measured === null) return null
     this.figures.push(measured.figures)
@@ -378,15 +378,15 @@ class BootRun {
 
   /** Tries are not phases of the result, because each run tries other rates. @returns null as `measure` */
   async tryRate(
-    phase: CrewPhase & { readonly load: OpenCrewLoad },
+    phase: PoolPhase & { readonly load: OpenPoolLoad },
     objective: Threshold,
     purpose: RateTryResult['purpose'],
   ): Promise<RateTryResult | null> {
     const measured = await this.#run(phase)
     if (measured === null) return null
     const { name, seconds, opsPerSecond, sending, clientLimited } = measured.boot
-    const told = { phase: name, metric: '', value: null, low: null, high: null, boots: 1 }
-    const headline = [{ ...told, unit: 'us' } as const, { ...told, unit: 'ops/s' } as const]
+    const figure = { phase: name, metric: '', value: null, low: null, high: null, boots: 1 }
+    const headline = [{ ...figure, unit: 'us' } as const, { ...figure, unit: 'ops/s' } as const]
     const [verdict] = judge([objective], { phases: [measured.boot], headline })
     const { ratePerSecond } = phase.load
     const isAnswered = opsPerSecond >= ANSWERED_MIN * ratePerSecond && sending?.unsent === 0
@@ -403,13 +403,13 @@ class BootRun {
     return tried
   }
 
-  async #run(phase: CrewPhase): Promise<{ readonly figures: PhaseFigures; readonly boot: BootPhase } | null> {
+  async #run(phase: PoolPhase): Promise<{ readonly figures: PhaseFigures; readonly boot: BootPhase } | null> {
     if (this.#options.signal?.aborted === true) return null
     this.#countersBefore ??= await this.#ensemble.counters()
     this.#options.onPhase(phase)
     this.#options.onMeasuring?.()
     await Promise.all([this.#costs.begin(), this.#options.hostUse?.begin()])
-    const recorded = (await this.crew?.run(phase)) ?? []
+    const recorded = (await this.pool?.run(phase)) ?? []
     await Promise.all([this.#costs.end(), this.#options.hostUse?.end()])
     if (recorded.length === 0) return null
     const { figures, boot } = PhaseFigures.ofBoot(recorded)

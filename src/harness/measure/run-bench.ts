@@ -9,7 +9,7 @@ import { shownPlan } from '../../config/profile/shown-plan.ts'
 import type { BenchResult, BootResult, RateSearchResult, ScalabilityResult, Threshold } from './bench-result.ts'
 import { probeDisks, writesOf, type DiskResult } from './disk-probe.ts'
 import { durabilityOf, environmentOf, foldersOf } from './environment.ts'
-import type { CrewTask } from './generator-crew.ts'
+import type { PoolTask } from './generator-pool.ts'
 import type { LoadProgress } from '../load/generator-message.ts'
 import { measureConnections } from './connections.ts'
 import { measureFailover } from './failover.ts'
@@ -224,7 +224,7 @@ function urlsOf({ workload: { shape, name } }: Plan, servers: readonly RunningSe
 /** Kills the leader last, because that changes the ensemble. */
 async function measureEnd(
   measured: MeasuredBoot,
-  task: CrewTask,
+  task: PoolTask,
   ensemble: Ensemble,
   options: BenchOptions,
   onKill: (id: number) => void,
@@ -241,7 +241,7 @@ async function measureEnd(
   return { ...measured, boot }
 }
 
-async function taskOf(plan: Plan, ensemble: Ensemble): Promise<CrewTask> {
+async function taskOf(plan: Plan, ensemble: Ensemble): Promise<PoolTask> {
   return {
     hosts: ensemble.hosts,
     chroot: ensemble.chroot,
@@ -259,7 +259,7 @@ async function taskOf(plan: Plan, ensemble: Ensemble): Promise<CrewTask> {
 
 async function measure(
   plan: Plan,
-  task: CrewTask,
+  task: PoolTask,
   ensemble: Ensemble,
   {
     repeat,

@@ -4,7 +4,7 @@ import type { LostHost, RunOptions } from '../ensemble/start-ensemble.ts'
 import type { Plan } from '../../config/profile/plan.ts'
 import type { Environment, HostResult, HostUse } from './bench-result.ts'
 import type { ProbedWrites } from './disk-probe.ts'
-import type { GeneratorPlaces } from './generator-crew.ts'
+import type { GeneratorPlaces } from './generator-pool.ts'
 
 export interface RunHosts extends GeneratorPlaces {
   /** The hosts that cannot be reached at the moment. */
@@ -12,7 +12,7 @@ export interface RunHosts extends GeneratorPlaces {
   /**
    * Connects to lost hosts again, and checks that every host can do its part of the plan.
    *
-   * @throws FaultyInput with the problems of all hosts
+   * @throws InvalidInput with the problems of all hosts
    */
   check(plan: Plan): Promise<void>
   /** Starts the servers of the plan on their hosts. */

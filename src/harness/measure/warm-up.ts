@@ -3,7 +3,7 @@
  * it serves a fraction of its later throughput, and the compiler takes CPU time from the servers.
  */
 import type { Ensemble } from '../ensemble/ensemble.ts'
-import type { CrewPhase } from './generator-crew.ts'
+import type { PoolPhase } from './generator-pool.ts'
 
 /** One step of the warm-up load. */
 export interface WarmupStep {
@@ -56,9 +56,9 @@ export function isWarm(steps: readonly WarmupStep[], isAgain = false): boolean {
  */
 export async function warmUntilSteady(
   ensemble: Pick<Ensemble, 'usage'>,
-  load: CrewPhase['load'],
+  load: PoolPhase['load'],
   { leastMs, mostMs, isAgain }: WarmupLimits,
-  run: (phase: CrewPhase) => Promise<number | null>,
+  run: (phase: PoolPhase) => Promise<number | null>,
 ): Promise<WarmupResult> {
   const steps: WarmupStep[] = []
   const beganMs = performance.now()

@@ -1,4 +1,4 @@
-import { throwFaults, type Fault } from '../../base/kernel/faults.ts'
+import { throwProblems, type Problem } from '../../base/kernel/problems.ts'
 
 /**
  * Reads a file with one `user:password` a line. Empty lines, and lines that start with `#`, are ignored. The password is
@@ -6,19 +6,19 @@ import { throwFaults, type Fault } from '../../base/kernel/faults.ts'
  *
  * @param path for error messages
  *
- * @throws FaultyInput with the numbers of all invalid lines; messages contain no password
+ * @throws InvalidInput with the numbers of all invalid lines; messages contain no password
  */
 export function readUserFile(text: string, path: string): Map<string, string> {
   const users = new Map<string, string>()
-  const faults: Fault[] = []
+  const problems: Problem[] = []
   for (const [index, line] of text.split(/\r?\n/).entries()) {
     if (line.trim() === '' || line.startsWith('#')) continue
     const colon = line.indexOf(':')
     const user = line.slice(0, Math.max(0, colon))
     const what = colon < 1 ? 'expected user:password' : users.has(user) ? `the user "${user}" occurs twice` : null
     if (what === null) users.set(user, line.slice(colon + 1))
-    else faults.push({ code: 'BadConfigValue', where: `${path}:${index + 1}`, what, mend: 'Correct the line.' })
+    else problems.push({ code: 'BadConfigValue', where: `${path}:${index + 1}`, what, mend: 'Correct the line.' })
   }
-  throwFaults(faults)
+  throwProblems(problems)
   return users
 }

@@ -137,11 +137,11 @@ function settingLines(settings: Inspection['settings'], serverCount: number, sty
   if (settings.length === 0) return ['Settings unknown: neither the conf command nor an AdminServer answers.', '']
   const keys = [...new Set(settings.map(({ key }) => key))]
   const rows = keys.map((name) => {
-    const told = settings.filter(({ key }) => key === name)
-    const [first] = told
+    const reported = settings.filter(({ key }) => key === name)
+    const [first] = reported
     if (first === undefined) throw new RangeError('a key has a setting')
     const { value, unit, origin, servers } = first
-    const differs = told.length > 1 ? ', differs' : servers.length < serverCount ? `, ${servers.join(' ')}` : ''
+    const differs = reported.length > 1 ? ', differs' : servers.length < serverCount ? `, ${servers.join(' ')}` : ''
     return [name, `${cut(value)}${unit === null || unit === 'port' ? '' : ` ${unit}`}`, ORIGINS[origin] + differs]
   })
   const columns = ['setting', 'value', 'source'].map((title) => ({ title, align: 'left' }) as const)

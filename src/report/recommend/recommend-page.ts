@@ -20,7 +20,7 @@ import { legend, marker, plot } from '../document/html/plot.ts'
 import { bar, interval, reference, rowChart } from '../document/html/row-chart.ts'
 
 /** A recommendation with the texts that its other files share. */
-export interface ToldRecommendation {
+export interface DescribedRecommendation {
   readonly recommendation: Recommendation
   /** What lint reports in the recommended file, as a sentence; empty without findings. */
   readonly findings: string
@@ -39,22 +39,22 @@ const PURPOSES: readonly (readonly [TrialPurpose, look: string, text: string])[]
   ['validation', 'series-1', 'confirmation'],
 ]
 
-export function recommendPage(told: ToldRecommendation, assets: PageAssets): string {
-  const { recommendation, findings, verdict, zooCfg } = told
+export function recommendPage(described: DescribedRecommendation, assets: PageAssets): string {
+  const { recommendation, findings, verdict, zooCfg } = described
   const { plan, line, startedAt, seed, host, budget, objective, constraints, tuning, zookeeperVersion } = recommendation
   return documentText(
     {
       subject: `Recommendation for workload ${plan.workload.name}${recommendation.startFile === null ? '' : `, from ${recommendation.startFile}`}`,
-      title: titleOf(told),
+      title: titleOf(described),
       version: null,
       data: null,
       sections: [
         findings === '' ? NOTHING : markup`<p>${findings}</p>\n`,
         markup`<p>${verdict}</p>\n`,
         section('Evidence', [
-          effectChart(told),
+          effectChart(described),
           searchChart(recommendation),
-          importanceChart(told),
+          importanceChart(described),
           capacityChart(recommendation),
         ]),
         zooCfg === null ? NOTHING : section('The resulting zoo.cfg', [fileMarkup(zooCfg)]),
@@ -79,7 +79,7 @@ export function recommendPage(told: ToldRecommendation, assets: PageAssets): str
   )
 }
 
-function titleOf({ recommendation: { tuning, objective }, verdict, kept }: ToldRecommendation): string {
+function titleOf({ recommendation: { tuning, objective }, verdict, kept }: DescribedRecommendation): string {
   if (tuning.verdict.kind !== 'better') return verdict.split(/[:;(]/)[0]?.trim() ?? verdict
   const { ratio } = tuning.verdict.gain
   const changes = counted(kept.length, 'change')
@@ -89,7 +89,7 @@ function titleOf({ recommendation: { tuning, objective }, verdict, kept }: ToldR
   return `${factor} ${ratio >= 2 ? 'the' : 'more'} throughput with ${changes}`
 }
 
-function effectChart({ recommendation: { tuning }, kept }: ToldRecommendation): Markup {
+function effectChart({ recommendation: { tuning }, kept }: DescribedRecommendation): Markup {
   const measured = tuning.changes.flatMap((change) =>
     change.effect === null ? [] : [{ ...change, effect: change.effect }],
   )
@@ -154,7 +154,7 @@ function valueText({ figure: name }: Metric, value: number): string {
 }
 
 /** Only for changes with a confirmed gain: the model can also see influence in settings whose measured effect is none. */
-function importanceChart({ recommendation: { tuning }, kept }: ToldRecommendation): Markup {
+function importanceChart({ recommendation: { tuning }, kept }: DescribedRecommendation): Markup {
   const shares = tuning.importance.filter(({ key }) => kept.some((change) => change.key === key))
   const [first] = shares
   if (first === undefined) return NOTHING

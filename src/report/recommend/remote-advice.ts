@@ -105,13 +105,13 @@ function advicePage(advice: RemoteAdvice, hasZooCfg: boolean): string {
 /** The summary for the page and the terminal. */
 export function remoteAdviceText({ findings, mends, derived, measured }: RemoteAdvice): string {
   const serious = findings.filter(({ severity }) => severity !== 'info').length
-  const told = [
+  const sentence = [
     `${counted(findings.length, 'lint finding')} (${serious} errors or warnings, ${mends.length} fixed in the zoo.cfg)`,
     counted(derived.length, 'derived setting'),
   ].join(', ')
   const figures =
     measured === null ? 'Nothing was measured; --allow-remote-writes permits a measurement.' : headline(measured)
-  return `${told}. ${figures} No other settings were tested on these servers, so the gain is unknown.`
+  return `${sentence}. ${figures} No other settings were tested on these servers, so the gain is unknown.`
 }
 
 function headline({ workload, metrics }: RemoteMeasurement): string {

@@ -90,16 +90,16 @@ function verdictOf(
 ): { readonly verdict: ArmVerdict; readonly because: string } {
   const ofArm = trials.filter(({ arm: label }) => label === arm.label)
   const failures = ofArm.filter(({ kind }) => kind === 'failed')
-  const told = (verdict: ComparedFigure['verdict']): readonly string[] =>
+  const metricsWith = (verdict: ComparedFigure['verdict']): readonly string[] =>
     figures.filter((figure) => figure.verdict === verdict).map(({ metric }) => metric)
   const parts = (['worse', 'better', 'no-difference', 'inconclusive'] as const).flatMap((verdict) => {
-    const metrics = told(verdict)
+    const metrics = metricsWith(verdict)
     return metrics.length === 0 ? [] : [`${verdict.replace('-', ' ')} in ${metrics.join(', ')}`]
   })
   const all = parts.join('; ')
   // With a single part, the verdict is already in the heading.
   const because = parts.length === 1 ? all.replace(/^.* in /, 'in ') : all
-  const [isWorse, isBetter] = [told('worse').length > 0, told('better').length > 0]
+  const [isWorse, isBetter] = [metricsWith('worse').length > 0, metricsWith('better').length > 0]
   if (failures.length > 0) {
     const what = failures[0]?.what ?? ''
     return { verdict: 'failed', because: `${failures.length} of ${ofArm.length} trials: ${what}` }
@@ -110,7 +110,7 @@ function verdictOf(
   }
   if (isWorse && isBetter) return { verdict: 'mixed', because }
   if (isWorse || isBetter) return { verdict: isWorse ? 'worse' : 'better', because }
-  return { verdict: told('inconclusive').length > 0 ? 'inconclusive' : 'no-difference', because }
+  return { verdict: metricsWith('inconclusive').length > 0 ? 'inconclusive' : 'no-difference', because }
 }
 
 /** Number of failed requests in the measured trials of a configuration, without the calibration block. */

@@ -44,7 +44,7 @@ export class ForwardingProxy {
   readonly #sockets = new Set<Socket>()
   /** Of the open connections. */
   readonly #listeners = new Set<TrafficListener>()
-  readonly #told = new Set<string>()
+  readonly #reported = new Set<string>()
   #count = 0
 
   constructor(options: ProxyOptions) {
@@ -132,8 +132,8 @@ export class ForwardingProxy {
   }
 
   #tell(problem: Omit<ErrorFacts, 'cause'>): void {
-    if (this.#told.has(problem.what)) return
-    this.#told.add(problem.what)
+    if (this.#reported.has(problem.what)) return
+    this.#reported.add(problem.what)
     this.#options.onProblem(problem)
   }
 

@@ -16,7 +16,7 @@ export interface StartingPlan {
  * The plan that runs a configuration.
  *
  * @param origin for reports and errors: `trial 7`
- * @throws FaultyInput for values that the engine rejects
+ * @throws InvalidInput for values that the engine rejects
  */
 export function configuredPlan(
   { plan, start, choices }: StartingPlan,

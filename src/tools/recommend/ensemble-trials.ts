@@ -1,5 +1,5 @@
 /** Runs the trials of a tuning on real ensembles. */
-import { FaultyInput } from '../../base/kernel/faults.ts'
+import { InvalidInput } from '../../base/kernel/problems.ts'
 import { allMetrics, metricName } from '../../harness/measure/metric.ts'
 import type { BenchProgress } from '../../harness/measure/run-bench.ts'
 import type { RunHosts } from '../../harness/measure/run-hosts.ts'
@@ -74,7 +74,7 @@ export function ensembleTrials(options: EnsembleTrialOptions): RunTrial {
       const lost = lostHosts === undefined ? {} : { lostHosts }
       return { outcome: outcomeOf(trial, share), startedAt: trialStartedAt, tookMs, ...lost }
     } catch (error) {
-      if (!(error instanceof FaultyInput)) throw error
+      if (!(error instanceof InvalidInput)) throw error
       // The value would have been rejected at the start of a server.
       const outcome = { kind: 'failed', why: 'refused', what: error.what, metrics: null } as const
       return { outcome, startedAt, tookMs: 0 }

@@ -3,8 +3,8 @@ import { describe, expect, test } from 'vitest'
 
 import { exitCodeOf, failureJson, failuresOf, failureText, stackText } from '../../../src/cli/shell/failure.ts'
 import { ZktuneError } from '../../../src/base/kernel/errors.ts'
-import { FaultyInput } from '../../../src/base/kernel/faults.ts'
-import type { Fault } from '../../../src/base/kernel/faults.ts'
+import { InvalidInput } from '../../../src/base/kernel/problems.ts'
+import type { Problem } from '../../../src/base/kernel/problems.ts'
 
 const badTick = new ZktuneError('BadConfigValue', {
   where: 'zoo.cfg:3',
@@ -20,8 +20,11 @@ const serverDied = new ZktuneError('ServerFailed', {
 
 describe('a failure', () => {
   test('prints one line per error of the same input', () => {
-    const faults: [Fault, Fault] = [badTick, { ...badTick, where: 'zoo.cfg:7', what: 'b is wrong', mend: 'Set b.' }]
-    const failures = failuresOf(new FaultyInput(faults), 'bench')
+    const problems: [Problem, Problem] = [
+      badTick,
+      { ...badTick, where: 'zoo.cfg:7', what: 'b is wrong', mend: 'Set b.' },
+    ]
+    const failures = failuresOf(new InvalidInput(problems), 'bench')
     expect(failures.map(({ where }) => where)).toEqual([badTick.where, 'zoo.cfg:7'])
     expect(failureText(failures)).toMatch(/\nzoo.cfg:7: b is wrong\. Fix: Set b\.\n$/)
   })

@@ -38,7 +38,7 @@ function settingsWith(key: string, value: string | null): EngineSettings {
   )
   const findings = noFindings()
   const read = readEngineSettings(new Map(settings.map((setting) => [setting.key, setting])), findings)
-  expect(findings.faults).toEqual([])
+  expect(findings.problems).toEqual([])
   return read
 }
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { lintRunning, runningSettings, type ToldSettings } from '../../../src/config/explain/running-settings.ts'
+import { lintRunning, runningSettings, type ReportedSettings } from '../../../src/config/explain/running-settings.ts'
 
-function told(lines: Record<string, string>, more: Partial<ToldSettings> = {}): ToldSettings {
+function told(lines: Record<string, string>, more: Partial<ReportedSettings> = {}): ReportedSettings {
   return { name: 'zk1:2181', conf: new Map(Object.entries(lines)), members: [], properties: null, ...more }
 }
 

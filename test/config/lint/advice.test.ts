@@ -38,10 +38,10 @@ interface Problem extends Advised {
 /** What lint and the built-in engine say about a file. */
 function problemsIn(text: string): readonly Problem[] {
   const findings = lint([{ file: 'zoo.cfg', text, myid: { file: 'myid', text: '1' } }])
-  const { faults } = readServerConfig({ file: 'zoo.cfg', text, myid: '1', dynamic: null })
+  const { problems } = readServerConfig({ file: 'zoo.cfg', text, myid: '1', dynamic: null })
   return [
     ...findings.map((finding) => ({ ...finding, name: finding.rule, isError: finding.severity === 'error' })),
-    ...faults.map(({ where, what, mend }) => {
+    ...problems.map(({ where, what, mend }) => {
       const [, line = '1'] = /^zoo\.cfg:(\d+)/.exec(where) ?? []
       return { name: what, mend, key: /^[\w.]+/.exec(what)?.[0] ?? null, line: Number(line), isError: true }
     }),
@@ -101,9 +101,9 @@ test('the built-in engine starts with a file that follows the advice of its erro
     ]
     let text = `${lines.join('\n')}\nmaxClientCnxns=many\ndataDir=${folder}\nclientPort=x\nadmin.enableServer=false\n`
     for (let step = 0; step < 20; step++) {
-      const [fault] = problemsIn(text).filter(({ name }) => name.includes(' '))
-      if (fault === undefined) break
-      text = followed(text, fault)[0] ?? ''
+      const [problem] = problemsIn(text).filter(({ name }) => name.includes(' '))
+      if (problem === undefined) break
+      text = followed(text, problem)[0] ?? ''
     }
     writeFileSync(file, text.replace('clientPort=2181', 'clientPort=0'))
     const { settings } = readServerFiles(file)

@@ -25,9 +25,9 @@ export interface Expected {
   readonly release: string
   readonly apache:
     | { readonly kind: 'starts' }
-    | { readonly kind: 'refuses'; readonly says: string }
+    | { readonly kind: 'refuses'; readonly message: string }
     /** Not for what the file says, but for what comes of it. */
-    | { readonly kind: 'ends'; readonly says: string }
+    | { readonly kind: 'ends'; readonly message: string }
     | { readonly kind: 'untried'; readonly why: string }
   /** Further files for the server: a login for SASL, a replacement of the Prometheus provider. */
   readonly needs: readonly ('login' | 'metrics-provider')[]
@@ -66,7 +66,7 @@ export function readExpected({ findingsFile }: Corpus): Expected {
 
 function apacheOf(kind: string, rest: string, file: string): Expected['apache'] {
   if (kind === 'starts') return { kind }
-  if (kind === 'refuses' || kind === 'ends') return { kind, says: rest }
+  if (kind === 'refuses' || kind === 'ends') return { kind, message: rest }
   if (kind === 'untried') return { kind, why: rest }
   throw new Error(`${file} does not say what Apache does`)
 }

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { readShippedProfiles } from '../../../src/config/files/profile-files.ts'
-import { FaultyInput } from '../../../src/base/kernel/faults.ts'
+import { InvalidInput } from '../../../src/base/kernel/problems.ts'
 import { ProfileLibrary } from '../../../src/config/profile/library.ts'
 import { overlaidPlan } from '../../../src/config/profile/plan-overlay.ts'
 import { planOf } from '../../../src/config/profile/plan-of.ts'
@@ -11,11 +11,11 @@ function plan(flags: Parameters<typeof planOf>[0]['flags'] = {}): Plan {
   return planOf({ library, profiles: [], config: null, flags, freshSeed: 1 })
 }
 
-function faultsOf(run: () => unknown): readonly string[] {
+function problemsOf(run: () => unknown): readonly string[] {
   try {
     run()
   } catch (error) {
-    if (error instanceof FaultyInput) return error.faults.map(({ code, where, what }) => `${code} ${where}: ${what}`)
+    if (error instanceof InvalidInput) return error.problems.map(({ code, where, what }) => `${code} ${where}: ${what}`)
     throw error
   }
   return []
@@ -39,7 +39,7 @@ describe('settings that are changed in a plan', () => {
   test('can be removed, unless they are required', () => {
     const with4 = overlaidPlan(plan(), { snapCount: '5000' }, 'one')
     expect(valueOf(overlaidPlan(with4, { snapCount: null }, 'two'), 'snapCount')).toBeUndefined()
-    expect(faultsOf(() => overlaidPlan(plan(), { initLimit: null }, 'trial 1'))).toEqual([
+    expect(problemsOf(() => overlaidPlan(plan(), { initLimit: null }, 'trial 1'))).toEqual([
       expect.stringMatching(/^BadConfigValue profile small-cluster: initLimit/),
     ])
   })
@@ -50,16 +50,16 @@ describe('settings that are changed in a plan', () => {
   })
 
   test('are rejected together if they have no effect or are invalid', () => {
-    const faults = faultsOf(() =>
+    const problems = problemsOf(() =>
       overlaidPlan(plan(), { dataDir: '/x', 'netty.server.flush': '1', tickTime: 'two' }, 'trial 1'),
     )
-    expect(faults.map((fault) => fault.split(' ')[0])).toEqual(['NotSupported', 'NotSupported', 'BadConfigValue'])
+    expect(problems.map((problem) => problem.split(' ')[0])).toEqual(['NotSupported', 'NotSupported', 'BadConfigValue'])
   })
 
   test('are rejected if they contradict each other', () => {
-    const faults = faultsOf(() =>
+    const problems = problemsOf(() =>
       overlaidPlan(plan(), { minSessionTimeout: '9000', maxSessionTimeout: '5000' }, 'trial 1'),
     )
-    expect(faults).toHaveLength(1)
+    expect(problems).toHaveLength(1)
   })
 })

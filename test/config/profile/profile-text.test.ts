@@ -95,8 +95,8 @@ test.each([
   ['keyOrder=zip', /keyOrder must be uniform or zipf or sequential, got "zip"/],
   ['depth=0', /out of range/],
   ['mix.gt=1', /Did you mean "mix.get"/],
-])('rejects %s with a fix', (line, says) => {
-  expect(messageOf(`${workload}[workload]\n${line}\n`)).toMatch(says)
+])('rejects %s with a fix', (line, message) => {
+  expect(messageOf(`${workload}[workload]\n${line}\n`)).toMatch(message)
 })
 
 test('reports all errors together, with section and key', () => {

@@ -3,10 +3,10 @@ import { readMembers } from '../../../src/config/zoocfg/members.ts'
 import { membersText } from '../../../src/config/zoocfg/members-text.ts'
 
 function textOf(lines: Readonly<Record<string, string>>): string {
-  const findings = { faults: [], remarks: [] }
+  const findings = { problems: [], remarks: [] }
   const settings = new Map(Object.entries(lines).map(([key, value]) => [key, { key, value, where: 'zoo.cfg' }]))
   const text = membersText(readMembers(settings, findings))
-  expect(findings.faults).toEqual([])
+  expect(findings.problems).toEqual([])
   return text
 }
 

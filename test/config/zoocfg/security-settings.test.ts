@@ -2,11 +2,11 @@ import { expect, test } from 'vitest'
 import { readEngineSettings } from '../../../src/config/zoocfg/engine-settings.ts'
 import type { Findings } from '../../../src/config/zoocfg/findings.ts'
 
-function faultsOf(lines: Readonly<Record<string, string>>): readonly string[] {
+function problemsOf(lines: Readonly<Record<string, string>>): readonly string[] {
   const settings = new Map(Object.entries(lines).map(([key, value]) => [key, { key, value, where: 'zoo.cfg:1' }]))
-  const findings: Findings = { faults: [], remarks: [] }
+  const findings: Findings = { problems: [], remarks: [] }
   readEngineSettings(settings, findings)
-  return findings.faults.map(({ what }) => what)
+  return findings.problems.map(({ what }) => what)
 }
 
 const ENFORCED = { 'enforce.auth.enabled': 'true' }
@@ -37,7 +37,7 @@ test.each([
   ],
   ['an unknown digest', { 'DigestAuthenticationProvider.digestAlg': 'MD2' }, '"MD2"'],
 ])('rejects %s', (_title, lines, text) => {
-  expect(faultsOf(lines)).toEqual([expect.stringContaining(text)])
+  expect(problemsOf(lines)).toEqual([expect.stringContaining(text)])
 })
 
 test.each([
@@ -48,14 +48,14 @@ test.each([
   { 'enforce.auth.schemes': 'nonsense' },
   { 'DigestAuthenticationProvider.digestAlg': 'sha-256' },
 ])('accepts %j', (lines) => {
-  expect(faultsOf(lines)).toEqual([])
+  expect(problemsOf(lines)).toEqual([])
 })
 
 test('rejects probabilities of the connection throttle outside 0 to 1', () => {
   for (const name of ['drop_increase', 'drop_decrease', 'decrease_ratio']) {
     for (const value of ['-0.1', '1.1', 'much', '']) {
-      expect(faultsOf({ [`connection_throttle_${name}`]: value })).toHaveLength(1)
+      expect(problemsOf({ [`connection_throttle_${name}`]: value })).toHaveLength(1)
     }
-    expect(faultsOf({ [`connection_throttle_${name}`]: '0.5' })).toEqual([])
+    expect(problemsOf({ [`connection_throttle_${name}`]: '0.5' })).toEqual([])
   }
 })

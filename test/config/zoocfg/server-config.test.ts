@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { FaultyInput } from '../../../src/base/kernel/faults.ts'
+import { InvalidInput } from '../../../src/base/kernel/problems.ts'
 import { engineSupport } from '../../../src/config/catalogue/engine-support.ts'
 import { outstandingLimitPerServer } from '../../../src/config/zoocfg/settings/limit-settings.ts'
 import { propertyLine } from '../../../src/config/zoocfg/properties.ts'
@@ -31,8 +31,8 @@ function config(text: string, myid: string | null = null): ServerConfig {
   return checkedConfig(read(text, myid))
 }
 
-function faultTexts(reading: ServerConfigReading): string[] {
-  return reading.faults.map(({ where, what }) => `${where}: ${what}`)
+function problemTexts(reading: ServerConfigReading): string[] {
+  return reading.problems.map(({ where, what }) => `${where}: ${what}`)
 }
 
 test('uses the defaults of Apache for missing settings', () => {
@@ -95,7 +95,7 @@ test('reports all errors in one pass, with their lines', () => {
     'tickTime=2s\nclientPort=70000\nmaxClientCnxns=\nserver.1=zk1:2888\nsslQuorum=yes\nserver.x=a:1:2\n',
   )
   expect(reading.config).toBeNull()
-  expect(faultTexts(reading).map((text) => text.split(' ', 2).join(' '))).toEqual([
+  expect(problemTexts(reading).map((text) => text.split(' ', 2).join(' '))).toEqual([
     'zoo.cfg:4: server.1:',
     'zoo.cfg:6: server.x',
     'zoo.cfg:1: tickTime',
@@ -104,11 +104,11 @@ test('reports all errors in one pass, with their lines', () => {
     'zoo.cfg: dataDir',
     'zoo.cfg:2: clientPort',
   ])
-  expect(reading.faults.find(({ where }) => where === 'zoo.cfg:1')).toMatchObject({
+  expect(reading.problems.find(({ where }) => where === 'zoo.cfg:1')).toMatchObject({
     what: expect.stringContaining('"2s"') as string,
     mend: 'Write tickTime=2000.',
   })
-  expect(() => checkedConfig(reading)).toThrow(FaultyInput)
+  expect(() => checkedConfig(reading)).toThrow(InvalidInput)
 })
 
 // QuorumPeerConfig of Apache ZooKeeper 3.8.0 rejects each of these.
@@ -139,33 +139,33 @@ describe('rejects, like Apache,', () => {
     [`${standalone}secureClientPortAddress=::1`, 'secureClientPort is not'],
     [`${standalone}snapCount=\\u12`, 'four hexadecimal digits'],
   ])('%j', (text, what) => {
-    expect(faultTexts(read(text, '1')).join('\n')).toContain(what)
+    expect(problemTexts(read(text, '1')).join('\n')).toContain(what)
   })
 
   test('an ensemble without initLimit and syncLimit', () => {
     const text = ensemble.replace(/(initLimit|syncLimit)=.*\n/g, '')
-    expect(faultTexts(read(text, '1'))).toEqual(['zoo.cfg: initLimit is not set', 'zoo.cfg: syncLimit is not set'])
+    expect(problemTexts(read(text, '1'))).toEqual(['zoo.cfg: initLimit is not set', 'zoo.cfg: syncLimit is not set'])
   })
 
   test('a missing or invalid myid file', () => {
     const dir = '/var/lib/zookeeper/myid'
-    expect(read(ensemble).faults).toMatchObject([{ where: dir, what: expect.stringContaining('missing') as string }])
+    expect(read(ensemble).problems).toMatchObject([{ where: dir, what: expect.stringContaining('missing') as string }])
     for (const text of ['one', '1 ', '']) {
-      expect(read(ensemble, `${text}\n`).faults).toMatchObject([
+      expect(read(ensemble, `${text}\n`).problems).toMatchObject([
         { where: dir, what: expect.stringContaining(`got "${text}"`) as string },
       ])
     }
-    expect(read(ensemble, '9\n').faults).toMatchObject([
+    expect(read(ensemble, '9\n').problems).toMatchObject([
       { where: dir, what: expect.stringContaining('server.9') as string },
     ])
   })
 
   test('a clientPort that differs from the server line', () => {
     const text = ensemble.replace('zk1:2888:3888', 'zk1:2888:3888;2182')
-    expect(read(text, '1').faults).toMatchObject([
+    expect(read(text, '1').problems).toMatchObject([
       { where: 'zoo.cfg:5', what: expect.stringMatching(/clientPort is 2181.*server\.1.*2182/) as string },
     ])
-    expect(read(text, '2').faults).toEqual([])
+    expect(read(text, '2').problems).toEqual([])
   })
 })
 
@@ -183,14 +183,14 @@ describe('accepts, like Apache, but with a warning,', () => {
     ['jute.maxbuffer=0x400000', 'differs-from-apache', { limits: { juteMaxBufferBytes: 4_194_304 } }],
   ])('%s', (line, kind, settings) => {
     const reading = read(`${standalone}${line}\n`)
-    expect(reading.faults).toEqual([])
+    expect(reading.problems).toEqual([])
     expect(reading.config?.settings).toMatchObject(settings)
     expect(reading.remarks.map((remark) => remark.kind)).toEqual([kind])
   })
 
   test('an unknown key, with a suggestion', () => {
     const reading = read(`${standalone}tickTme=2000\nzookeeper.snapCount=5\nrequestThrottleLimit=10\nfoo=bar\n`)
-    expect(reading.faults).toEqual([])
+    expect(reading.problems).toEqual([])
     expect(reading.remarks.map(({ where, mend }) => `${where} ${mend}`)).toEqual([
       'zoo.cfg:3 Did you mean "tickTime"?',
       'zoo.cfg:4 Did you mean "snapCount"?',
@@ -247,21 +247,21 @@ describe('a dynamic file', () => {
   test('contains the server list', () => {
     expect(pathsIn(fixed)).toEqual({ dataDir: '/var/lib/zookeeper', dynamicConfigFile: '/etc/zoo.cfg.dynamic' })
     const reading = read(fixed, '1', servers)
-    expect(reading.faults).toEqual([])
+    expect(reading.problems).toEqual([])
     expect(reading.config?.members.servers).toHaveLength(3)
   })
 
   test('must exist and contain all server lines', () => {
-    expect(read(fixed, null).faults).toMatchObject([
+    expect(read(fixed, null).problems).toMatchObject([
       { where: 'zoo.cfg:6', what: expect.stringContaining('/etc/zoo.cfg.dynamic') as string },
     ])
-    expect(read(`${fixed}server.1=a:1:2\n`, '1', servers).faults).toMatchObject([
+    expect(read(`${fixed}server.1=a:1:2\n`, '1', servers).problems).toMatchObject([
       { where: 'zoo.cfg:7', what: expect.stringContaining('server.1') as string },
     ])
   })
 
   test('must not contain other settings', () => {
-    expect(read(fixed, '1', `${servers}\nversion=100\ntickTime=1\n`).faults).toMatchObject([
+    expect(read(fixed, '1', `${servers}\nversion=100\ntickTime=1\n`).problems).toMatchObject([
       { where: 'zoo.cfg.dynamic:4', what: expect.stringContaining('version') as string },
       { where: 'zoo.cfg.dynamic:5', what: expect.stringContaining('tickTime') as string },
     ])
@@ -282,7 +282,7 @@ test('lists ignored settings with the reason', () => {
 
 test('warns if peerType differs from the server line', () => {
   const reading = read(`${ensemble}peerType=observer\n`, '1')
-  expect(reading.faults).toEqual([])
+  expect(reading.problems).toEqual([])
   expect(reading.remarks).toMatchObject([{ kind: 'members', key: 'peerType' }])
   expect(read(`${ensemble}peerType=Participant\n`, '1').remarks).toEqual([])
 })

@@ -5,18 +5,18 @@ import { readTlsSettings, type TlsSettings } from '../../../src/config/zoocfg/se
 
 function read(lines: Readonly<Record<string, string>>): {
   readonly tls: TlsSettings
-  readonly faults: string[]
+  readonly problems: string[]
   readonly remarks: string[]
 } {
   const settings = new Map(Object.entries(lines).map(([key, value]) => [key, { key, value, where: 'zoo.cfg' }]))
   const findings = noFindings()
   const tls = readTlsSettings(new SettingReader(settings, findings), findings)
-  return { tls, faults: findings.faults.map(({ what }) => what), remarks: findings.remarks.map(({ what }) => what) }
+  return { tls, problems: findings.problems.map(({ what }) => what), remarks: findings.remarks.map(({ what }) => what) }
 }
 
 test('uses TLS 1.2 and 1.3 with forward secrecy and client certificates by default', () => {
-  const { tls, faults, remarks } = read({})
-  expect([faults, remarks]).toEqual([[], []])
+  const { tls, problems, remarks } = read({})
+  expect([problems, remarks]).toEqual([[], []])
   expect(tls).toMatchObject({
     clientAuth: 'need',
     versions: ['TLSv1.2', 'TLSv1.3'],
@@ -42,9 +42,9 @@ test('ignores old TLS versions with a warning, and rejects unknown ones', () => 
   const old = read({ 'ssl.enabledProtocols': 'TLSv1.1,TLSv1.2' })
   expect(old.tls.versions).toEqual(['TLSv1.2'])
   expect(old.remarks).toEqual([expect.stringContaining('TLSv1.1')])
-  expect(read({ 'ssl.enabledProtocols': 'TLSv1,TLSv1.1' }).faults).toHaveLength(1)
-  expect(read({ 'ssl.enabledProtocols': 'TLSv1.4' }).faults).toEqual([expect.stringContaining('"TLSv1.4"')])
-  expect(read({ 'ssl.protocol': 'QUIC' }).faults).toEqual([expect.stringContaining('"QUIC"')])
+  expect(read({ 'ssl.enabledProtocols': 'TLSv1,TLSv1.1' }).problems).toHaveLength(1)
+  expect(read({ 'ssl.enabledProtocols': 'TLSv1.4' }).problems).toEqual([expect.stringContaining('"TLSv1.4"')])
+  expect(read({ 'ssl.protocol': 'QUIC' }).problems).toEqual([expect.stringContaining('"QUIC"')])
 })
 
 test('reads cipher suites by their Java names, in order', () => {
@@ -54,17 +54,17 @@ test('reads cipher suites by their Java names, in order', () => {
     'TLS_AES_128_GCM_SHA256',
     'AES128-SHA',
   ])
-  expect(read({ 'ssl.ciphersuites': 'ECDHE-RSA-AES256-GCM-SHA384' }).faults).toEqual([
+  expect(read({ 'ssl.ciphersuites': 'ECDHE-RSA-AES256-GCM-SHA384' }).problems).toEqual([
     expect.stringContaining('"ECDHE-RSA-AES256-GCM-SHA384"'),
   ])
   const neverMet = { 'ssl.ciphersuites': 'TLS_AES_128_GCM_SHA256', 'ssl.enabledProtocols': 'TLSv1.2' }
-  expect(read(neverMet).faults).toEqual([expect.stringContaining('TLSv1.2')])
+  expect(read(neverMet).problems).toEqual([expect.stringContaining('TLSv1.2')])
 })
 
 test('accepts need, want and none in any case for ssl.clientAuth', () => {
   expect(read({ 'ssl.clientAuth': 'WANT' }).tls.clientAuth).toBe('want')
   expect(read({ 'ssl.clientAuth': '' }).tls.clientAuth).toBe('need')
-  expect(read({ 'ssl.clientAuth': 'maybe' }).faults).toEqual([expect.stringContaining('"maybe"')])
+  expect(read({ 'ssl.clientAuth': 'maybe' }).problems).toEqual([expect.stringContaining('"maybe"')])
 })
 
 test('checks the address of clients only if both settings are true', () => {

@@ -195,9 +195,9 @@ export function serverSettings(
 ): ServerSettings {
   const all = { tickTime: '2000', initLimit: '10', syncLimit: '5', '4lw.commands.whitelist': '*', ...lines }
   const settings = new Map(Object.entries(all).map(([key, value]) => [key, { key, value, where: 'zoo.cfg' }]))
-  const findings = { faults: [], remarks: [] }
+  const findings = { problems: [], remarks: [] }
   const read = readEngineSettings(settings, findings)
-  assert.deepEqual(findings.faults, [])
+  assert.deepEqual(findings.problems, [])
   return {
     ...read,
     id: 3,

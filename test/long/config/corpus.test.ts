@@ -46,5 +46,5 @@ test.each(TRIED)('$name behaves on Apache as the corpus says', async ({ server, 
 })
 
 function saidBy({ apache: told }: Expected): string {
-  return told.kind === 'refuses' || told.kind === 'ends' ? told.says : ''
+  return told.kind === 'refuses' || told.kind === 'ends' ? told.message : ''
 }

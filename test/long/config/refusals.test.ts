@@ -37,7 +37,7 @@ test.each(REFUSALS.map((refusal, index) => ({ ...refusal, number: index + 1 })))
     const start = await apache.start(config, folder, 'refused')
     await new Promise((resolve) => (holder === null ? resolve(null) : holder.close(resolve)))
     expect(start.kind, start.printed).toBe('refused')
-    expect(start.printed).toContain(refusal.says)
+    expect(start.printed).toContain(refusal.message)
     expect(start).toMatchObject({ exitCode: refusal.exitCode })
   },
 )

@@ -46,7 +46,7 @@ describe('the zoo.cfg', () => {
     expect(found(START)).toEqual(expect.arrayContaining([...found(own)]))
     const fresh = filesOf(recommendationWith(), null).get('zoo.cfg') ?? ''
     expect(found(fresh)).toEqual(['quorum-unauthenticated'])
-    expect(readZooCfg('zoo.cfg', fresh).findings.faults).toEqual([])
+    expect(readZooCfg('zoo.cfg', fresh).findings.problems).toEqual([])
   })
 
   test('has no settings of the built-in engine after a search on Apache ZooKeeper', () => {

@@ -351,6 +351,6 @@ function settingsOf(lines: Lines): EngineSettings {
   const findings = noFindings()
   const settings = Object.entries(lines).map(([key, value]) => [key, { key, value, where: 'a drawn line' }] as const)
   const read = readEngineSettings(new Map(settings), findings)
-  assert(findings.faults.length === 0, 'drawn lines must form a valid zoo.cfg')
+  assert(findings.problems.length === 0, 'drawn lines must form a valid zoo.cfg')
   return read
 }

@@ -42,5 +42,5 @@ function refuseWithout(from: SettingReader, part: string, missing: readonly stri
   if (setting === null || missing.length === 0) return
   const keys = missing.map((name) => `${PREFIX}.${name}`)
   const what = `${setting.key} is true, but ${keys.join(' and ')} ${keys.length === 1 ? 'is' : 'are'} not`
-  from.fault(setting, what, `Add ${keys.map((key) => `${key}=true`).join(' and ')}.`)
+  from.problem(setting, what, `Add ${keys.map((key) => `${key}=true`).join(' and ')}.`)
 }

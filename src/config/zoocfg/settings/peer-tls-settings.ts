@@ -10,7 +10,7 @@ export interface PeerTlsSettings {
   readonly keyStore: StoreSettings
   readonly trustStore: StoreSettings
   readonly clientAuth: ClientAuth
-  /** Oldest first; not empty unless there is a fault. */
+  /** Oldest first; not empty unless there is a problem. */
   readonly versions: readonly TlsVersion[]
   /** Best first. */
   readonly cipherSuites: readonly CipherSuite[]

@@ -36,7 +36,7 @@ export function readSaslSettings(from: SettingReader): SaslSettings {
   }
   const [loginFile, userFile] = [from.get(LOGIN_FILE_KEY), from.get(USER_FILE_KEY)]
   if (loginFile !== null && userFile !== null) {
-    from.fault(userFile, `both ${USER_FILE_KEY} and ${LOGIN_FILE_KEY} are set`, 'Delete one of the two lines.')
+    from.problem(userFile, `both ${USER_FILE_KEY} and ${LOGIN_FILE_KEY} are set`, 'Delete one of the two lines.')
   }
   return {
     isRegistered: providers.some(({ value }) => value === SASL_PROVIDER),

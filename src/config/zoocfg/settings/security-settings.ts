@@ -60,7 +60,7 @@ function readDigest(from: SettingReader): DigestSettings | null {
   const named = from.get(`${PREFIX}.digestAlg`)
   const algorithm = named === null ? 'sha1' : ALGORITHMS.get(named.value.toUpperCase())
   if (named !== null && algorithm === undefined) {
-    from.fault(
+    from.problem(
       named,
       `${PREFIX}.digestAlg is "${named.value}", an unknown algorithm`,
       `Write one of ${[...ALGORITHMS.keys()].join(', ')}, the same on every server.`,
@@ -84,7 +84,7 @@ function readRequiredSchemes(from: SettingReader, hasDigest: boolean, sasl: Sasl
     .map((scheme) => scheme.trim())
     .filter((scheme) => scheme !== '')
   if (schemes.length === 0) {
-    from.fault(
+    from.problem(
       enabled,
       'enforce.auth.enabled is true, but enforce.auth.schemes is empty',
       'Add the schemes, for example enforce.auth.schemes=digest, or delete the line.',
@@ -97,7 +97,7 @@ function readRequiredSchemes(from: SettingReader, hasDigest: boolean, sasl: Sasl
       checkSasl(from, listed, 'enforce.auth.schemes requires sasl', sasl)
       continue
     }
-    from.fault(
+    from.problem(
       listed,
       `enforce.auth.schemes requires ${scheme}, but this server does not offer it`,
       `Use only these schemes: ${[...known].join(', ')}.`,
@@ -109,5 +109,5 @@ function readRequiredSchemes(from: SettingReader, hasDigest: boolean, sasl: Sasl
 function checkSasl(from: SettingReader, setting: Setting, claim: string, sasl: SaslSettings): void {
   if (sasl.isRegistered) return
   const mend = `Add authProvider.sasl=${SASL_PROVIDER}.`
-  from.fault(setting, `${claim}, but there is no SASL provider`, mend)
+  from.problem(setting, `${claim}, but there is no SASL provider`, mend)
 }

@@ -24,7 +24,7 @@ export function readSessionSettings(from: SettingReader, tickTimeMs: number): Se
   if (minSessionTimeoutMs > maxSessionTimeoutMs && culprit !== null) {
     const minText = `${durationText(minSessionTimeoutMs)}${min === UNSET ? ', 2 ticks' : ''}`
     const maxText = `${durationText(maxSessionTimeoutMs)}${max === UNSET ? ', 20 ticks' : ''}`
-    from.fault(
+    from.problem(
       culprit,
       `minSessionTimeout (${minText}) is longer than maxSessionTimeout (${maxText})`,
       'Correct the two values, or delete both lines to use 2 and 20 ticks.',

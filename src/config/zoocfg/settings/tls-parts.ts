@@ -43,7 +43,7 @@ export function readClientAuth(from: SettingReader, prefix: string): ClientAuth 
   const word = (setting?.value ?? '').toLowerCase()
   if (setting === null || word === '') return 'need'
   if (word === 'need' || word === 'want' || word === 'none') return word
-  from.fault(
+  from.problem(
     setting,
     `${key} must be need, want or none, got "${setting.value}"`,
     'Write need (the default), want or none.',
@@ -81,7 +81,7 @@ export function versionsIn(
       unknown === undefined
         ? `${setting.key} is "${setting.value}", which includes no supported TLS version`
         : `${setting.key} has the unknown TLS version "${unknown}"`
-    from.fault(setting, what, 'Write TLSv1.2, TLSv1.3 or TLSv1.2,TLSv1.3.')
+    from.problem(setting, what, 'Write TLSv1.2, TLSv1.3 or TLSv1.2,TLSv1.3.')
     return VERSIONS
   }
   const dead = names.filter((name) => DEAD_VERSIONS.includes(name))
@@ -111,10 +111,10 @@ export function readCipherSuites(
   const unknown = names.find((name) => cipherSuite(name) === null)
   if (unknown !== undefined) {
     const mend = "Use Java's names, such as TLS_AES_256_GCM_SHA384 or TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256."
-    from.fault(setting, `${key} has the unknown cipher suite "${unknown}"`, mend)
+    from.problem(setting, `${key} has the unknown cipher suite "${unknown}"`, mend)
   } else if (!suites.some(usable)) {
     const mend = `Add a cipher suite for ${versions.join(' or ')}, or delete the line.`
-    from.fault(setting, `${key} has no cipher suite for ${versions.join(' or ')}`, mend)
+    from.problem(setting, `${key} has no cipher suite for ${versions.join(' or ')}`, mend)
   }
   return suites.filter(usable)
 }

@@ -11,7 +11,7 @@ export class ClientRefusals {
   readonly #statistics: ServerStatistics
   readonly #nowMs: () => number
   readonly #onNote: (note: string) => void
-  readonly #told = new Map<Kind, { atMs: number; untold: number }>()
+  readonly #logged = new Map<Kind, { atMs: number; suppressedCount: number }>()
 
   constructor(statistics: ServerStatistics, nowMs: () => number, onNote: (note: string) => void) {
     this.#statistics = statistics
@@ -63,13 +63,13 @@ export class ClientRefusals {
 
   #tell(kind: Kind, line: string): void {
     const nowMs = this.#nowMs()
-    const last = this.#told.get(kind)
+    const last = this.#logged.get(kind)
     if (last !== undefined && nowMs - last.atMs < LINE_EVERY_MS) {
-      last.untold++
+      last.suppressedCount++
       return
     }
-    const untold = last?.untold ?? 0
-    this.#told.set(kind, { atMs: nowMs, untold: 0 })
-    this.#onNote(untold === 0 ? line : `${line} (and ${untold} similar ones before)`)
+    const suppressedCount = last?.suppressedCount ?? 0
+    this.#logged.set(kind, { atMs: nowMs, suppressedCount: 0 })
+    this.#onNote(suppressedCount === 0 ? line : `${line} (and ${suppressedCount} similar ones before)`)
   }
 }

@@ -5,7 +5,7 @@
 export class Touches {
   readonly #touch: () => void
   /** Activity in this round: none, reported, or more since the report. */
-  #heard: 'no' | 'told' | 'again' = 'no'
+  #heard: 'no' | 'reported' | 'again' = 'no'
 
   constructor(touch: () => void) {
     this.#touch = touch
@@ -13,7 +13,7 @@ export class Touches {
 
   hear(): void {
     if (this.#heard === 'no') {
-      this.#heard = 'told'
+      this.#heard = 'reported'
       this.#touch()
     } else {
       this.#heard = 'again'
@@ -23,7 +23,7 @@ export class Touches {
   endRound(): void {
     if (this.#heard === 'again') {
       this.#touch()
-      this.#heard = 'told'
+      this.#heard = 'reported'
     } else {
       this.#heard = 'no'
     }

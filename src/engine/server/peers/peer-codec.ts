@@ -43,8 +43,8 @@ const KINDS = [
   'chosen',
   'heartbeat',
   'heartbeatAck',
-  'historyAsked',
-  'historyTold',
+  'historyRequest',
+  'historyAnswer',
   'loginStep',
 ] as const satisfies readonly PeerMessage['kind'][]
 
@@ -119,10 +119,10 @@ export function writePeerMessage(out: ByteWriter, message: PeerMessage): void {
     case 'digest':
       out.float64(message.slot).uint32(message.digest)
       return
-    case 'historyAsked':
+    case 'historyRequest':
       out.float64(message.slot).float64(message.epoch).boolean(message.mayWait)
       return
-    case 'historyTold':
+    case 'historyAnswer':
       out
         .float64(message.slot)
         .float64(message.digest ?? -1)
@@ -273,14 +273,14 @@ export function readPeerMessage(from: ByteReader): PeerMessage {
       return { kind, slot: readSlot(from, 'slot'), index: from.int32('index') }
     case 'digest':
       return { kind, slot: readSlot(from, 'slot'), digest: from.uint32('digest') }
-    case 'historyAsked':
+    case 'historyRequest':
       return {
         kind,
         slot: readSlot(from, 'slot'),
         epoch: whole(from.float64('epoch'), 'epoch'),
         mayWait: from.boolean('mayWait'),
       }
-    case 'historyTold': {
+    case 'historyAnswer': {
       const slot = readSlot(from, 'slot')
       const digest = from.float64('digest')
       return {

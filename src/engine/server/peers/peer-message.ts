@@ -9,7 +9,7 @@ export interface Hello {
   readonly from: number
   /** The members as text. Servers with different member lists must not count each other's votes. */
   readonly ensemble: string
-  /** The sender answers `historyAsked`. False for servers of earlier releases. */
+  /** The sender answers `historyRequest`. False for servers of earlier releases. */
   readonly tellsHistory: boolean
 }
 
@@ -103,8 +103,8 @@ export interface DigestAnnounced {
 }
 
 /** A server that joins asks for the digest of the peer's tree after a slot that it knows to be chosen. */
-export interface HistoryAsked {
-  readonly kind: 'historyAsked'
+export interface HistoryRequest {
+  readonly kind: 'historyRequest'
   readonly slot: Slot
   /** The epoch of the sender's last applied command. */
   readonly epoch: number
@@ -115,8 +115,8 @@ export interface HistoryAsked {
   readonly mayWait: boolean
 }
 
-export interface HistoryTold {
-  readonly kind: 'historyTold'
+export interface HistoryAnswer {
+  readonly kind: 'historyAnswer'
   /** As asked. */
   readonly slot: Slot
   /** Null: unknown, because the slot is too old or not applied yet. */
@@ -143,7 +143,7 @@ export type ServerMessage =
   | SnapshotPart
   | SnapshotTaken
   | DigestAnnounced
-  | HistoryAsked
-  | HistoryTold
+  | HistoryRequest
+  | HistoryAnswer
 
 export type PeerMessage = ServerMessage | Message

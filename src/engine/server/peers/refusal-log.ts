@@ -6,11 +6,11 @@ const LINES_MAX = 100
 const LINE_LENGTH_MAX = 2_000
 const CONTROL_CHARACTERS = /\p{Cc}/gu
 
-interface Told {
+interface LoggedLine {
   readonly peer: number | null
   readonly atMs: number
   /** Number of equal refusals since the line was logged. */
-  untold: number
+  suppressedCount: number
 }
 
 /**
@@ -20,7 +20,7 @@ interface Told {
 export class RefusalLog {
   readonly #clock: Clock
   readonly #onNote: (note: string) => void
-  readonly #told = new Map<string, Told>()
+  readonly #logged = new Map<string, LoggedLine>()
 
   constructor(clock: Clock, onNote: (note: string) => void) {
     this.#clock = clock
@@ -31,21 +31,21 @@ export class RefusalLog {
   tell(peer: number | null, text: string): void {
     const line = text.slice(0, LINE_LENGTH_MAX).replace(CONTROL_CHARACTERS, '?')
     const nowMs = this.#clock.nowMs()
-    const last = this.#told.get(line)
+    const last = this.#logged.get(line)
     if (last !== undefined && nowMs - last.atMs < REPEAT_MS) {
-      last.untold++
+      last.suppressedCount++
       return
     }
-    if (last === undefined && this.#told.size >= LINES_MAX) {
-      for (const [old, { atMs }] of this.#told) if (nowMs - atMs >= REPEAT_MS) this.#told.delete(old)
-      if (this.#told.size >= LINES_MAX) return
+    if (last === undefined && this.#logged.size >= LINES_MAX) {
+      for (const [old, { atMs }] of this.#logged) if (nowMs - atMs >= REPEAT_MS) this.#logged.delete(old)
+      if (this.#logged.size >= LINES_MAX) return
     }
-    this.#told.set(line, { peer, atMs: nowMs, untold: 0 })
-    this.#onNote(last === undefined ? line : `${line} (and ${last.untold} times in the last hour)`)
+    this.#logged.set(line, { peer, atMs: nowMs, suppressedCount: 0 })
+    this.#onNote(last === undefined ? line : `${line} (and ${last.suppressedCount} times in the last hour)`)
   }
 
   /** A peer is connected, so its next refusal is news again. */
   forget(peer: number): void {
-    for (const [line, told] of this.#told) if (told.peer === peer) this.#told.delete(line)
+    for (const [line, logged] of this.#logged) if (logged.peer === peer) this.#logged.delete(line)
   }
 }

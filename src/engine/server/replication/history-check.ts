@@ -2,7 +2,7 @@ import { ZktuneError } from '../../../base/kernel/errors.ts'
 import type { Slot } from '../../paxos/entry.ts'
 import type { Fetched, Install } from '../../paxos/message.ts'
 import type { Replica } from '../../paxos/replica.ts'
-import type { HistoryAsked, HistoryTold, PeerMessage, SnapshotPart } from '../peers/peer-message.ts'
+import type { HistoryRequest, HistoryAnswer, PeerMessage, SnapshotPart } from '../peers/peer-message.ts'
 import type { AppliedDigests } from './applied-digests.ts'
 
 /** The messages with which a peer changes this server's log or state. */
@@ -39,14 +39,14 @@ interface Peer {
  *
  *   leader                             this server
  *   install, or a snapshot ──────────→            held back, once per link
- *   ←────────────────────── historyAsked (slot)
- *   historyTold (digest) ────────────→            equal: continues
+ *   ←────────────────────── historyRequest (slot)
+ *   historyAnswer (digest) ────────────→            equal: continues
  */
 export class HistoryCheck {
   readonly #options: HistoryCheckOptions
   readonly #peers = new Map<number, Peer>()
   /** Questions about slots that this leader has not applied yet, by peer. */
-  readonly #open = new Map<number, HistoryAsked>()
+  readonly #open = new Map<number, HistoryRequest>()
   /** The highest slot that this server reported as chosen. A leader is sure to apply it soon. */
   #reported: Slot | null = null
 
@@ -84,7 +84,7 @@ export class HistoryCheck {
     peer.asked = slot
     peer.held = [message]
     this.#options.send(from, {
-      kind: 'historyAsked',
+      kind: 'historyRequest',
       slot,
       epoch: this.#options.epoch(),
       mayWait: this.#options.replica.isVoting,
@@ -93,7 +93,7 @@ export class HistoryCheck {
   }
 
   /** A peer asks for this server's digest. */
-  onAsked(from: number, question: HistoryAsked): void {
+  onAsked(from: number, question: HistoryRequest): void {
     const { replica, applied } = this.#options
     const mayApplySoon = replica.state === 'leading' && question.slot <= replica.log.end && question.slot > applied()
     if (mayApplySoon) this.#open.set(from, question)
@@ -115,7 +115,7 @@ export class HistoryCheck {
     this.#open.clear()
   }
 
-  onTold(from: number, answer: HistoryTold): void {
+  onAnswer(from: number, answer: HistoryAnswer): void {
     const peer = this.#peers.get(from)
     if (peer === undefined || peer.asked !== answer.slot) return
     const { digests, replica, deliver, onDiverged } = this.#options
@@ -138,12 +138,12 @@ export class HistoryCheck {
     for (const message of held) deliver(from, message)
   }
 
-  #answer(to: number, { slot, epoch }: HistoryAsked): void {
+  #answer(to: number, { slot, epoch }: HistoryRequest): void {
     const { digests, replica, send } = this.#options
     const { log, logBallot } = replica
     const end = digests.endOf(epoch)
     send(to, {
-      kind: 'historyTold',
+      kind: 'historyAnswer',
       slot,
       digest: digests.at(slot),
       lastSlot: log.end,
@@ -152,11 +152,11 @@ export class HistoryCheck {
     })
   }
 
-  #lacks(from: number, { slot, lastSlot }: HistoryTold): Error {
+  #lacks(from: number, { slot, lastSlot }: HistoryAnswer): Error {
     return this.#error(`the log of server ${from} ends at slot ${lastSlot}, but slots up to ${slot} were committed`)
   }
 
-  #differs(from: number, { slot, differsFrom }: HistoryTold): Error {
+  #differs(from: number, { slot, differsFrom }: HistoryAnswer): Error {
     const slots = differsFrom === slot ? `slot ${slot} and possibly earlier ones` : `slots ${differsFrom} to ${slot}`
     return this.#error(
       `server ${from} has other writes in ${slots}, which were committed with the writes of this server`,

@@ -12,7 +12,7 @@ export class QuotaReports {
   readonly refusedByNamespace = new Map<string, number>()
   readonly #clock: Clock
   readonly #onNote: (note: string) => void
-  #toldCount = 0
+  #reportedCount = 0
   #silentCount = 0
   #nextNoteMs = -Infinity
 
@@ -23,12 +23,12 @@ export class QuotaReports {
 
   /** Number of writes that exceeded a quota but were executed, because the limit is soft or not enforced. */
   get toleratedCount(): number {
-    return this.#toldCount
+    return this.#reportedCount
   }
 
   onExcess(excess: QuotaExcess): void {
     if (excess.isRefused) this.#countRefused(excess.path)
-    else this.#toldCount++
+    else this.#reportedCount++
     const nowMs = this.#clock.nowMs()
     if (nowMs < this.#nextNoteMs) {
       this.#silentCount++

@@ -299,10 +299,10 @@ export class ReplicatedServer implements ReplicatedService {
       case 'snapshotPart':
         if (!this.#history.holds(from, message)) this.#onHistoryMessage(from, message)
         return
-      case 'historyAsked':
+      case 'historyRequest':
         return this.#history.onAsked(from, message)
-      case 'historyTold':
-        return this.#history.onTold(from, message)
+      case 'historyAnswer':
+        return this.#history.onAnswer(from, message)
       case 'snapshotTaken':
         return this.#options.transfer.onTaken(from, message)
       case 'digest':

@@ -24,11 +24,11 @@ export function eventsInApacheLog(text: string): LoggedEvent[] {
     const [, time = '', hours = '', minutes = '', entry = ''] = TIMED.exec(line) ?? []
     if (time === '') continue
     const wallMs = Date.parse(`${time}${hours}:${minutes}`)
-    const begun = /\bSnapshotting: (0x[0-9a-f]+) to /.exec(entry)?.[1]
-    if (begun !== undefined) {
+    const startedZxid = /\bSnapshotting: (0x[0-9a-f]+) to /.exec(entry)?.[1]
+    if (startedZxid !== undefined) {
       // Versions before 3.6 do not log the end of a snapshot.
       if (snapshot !== null) events.push({ kind: 'snapshot', durationMs: null, ...snapshot })
-      snapshot = { wallMs, detail: `snapshot of zxid ${begun}` }
+      snapshot = { wallMs, detail: `snapshot of zxid ${startedZxid}` }
     }
     // While a server loads an empty data folder it writes a snapshot, before it has clients.
     if (/\bSnapshot loaded in \d+ ms/.test(entry)) snapshot = null

@@ -77,8 +77,8 @@ export async function reportOf(endpoint: Endpoint, options: AskOptions): Promise
     adminPort === null ? Promise.resolve(null) : askAdmin(endpoint.host, adminPort, command, timeoutMs)
   const [configuration, system] = await Promise.all([adminOf('configuration'), adminOf('system_properties')])
 
-  const told = readConf(conf)
-  const settings = told.settings.size > 0 ? told.settings : settingsOfAdmin(configuration)
+  const reported = readConf(conf)
+  const settings = reported.settings.size > 0 ? reported.settings : settingsOfAdmin(configuration)
   if (isReachable && settings === null && adminPort !== null) {
     notes.push(`No AdminServer at ${endpoint.host}:${adminPort}. Use --admin-port for another port.`)
   }
@@ -91,8 +91,8 @@ export async function reportOf(endpoint: Endpoint, options: AskOptions): Promise
     version: /^Zookeeper version: ([^,\s]+?)(?:--?[0-9a-f]{40}|-\$\{.*?\})?(?:,|\s)/m.exec(srvr)?.[1] ?? null,
     id: Number.isInteger(id) ? id : null,
     settings,
-    settingsFrom: settings === null ? null : told.settings.size > 0 ? 'conf' : 'AdminServer',
-    members: told.members,
+    settingsFrom: settings === null ? null : reported.settings.size > 0 ? 'conf' : 'AdminServer',
+    members: reported.members,
     properties: propertiesOfAdmin(system),
     counters: mntr === '' ? await countersByHttp(endpoint.host, options) : readCounters(mntr),
     basicCounters: readBasicCounters(srvr),

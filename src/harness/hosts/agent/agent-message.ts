@@ -83,7 +83,7 @@ export interface AgentCalls {
   facts(dataDir: string | null, logDir: string | null): Promise<HostFacts>
   clock(): Promise<ClockReading>
   machineUse(): Promise<MachineUse>
-  /** @throws FaultyInput with everything that prevents the work on this host */
+  /** @throws InvalidInput with everything that prevents the work on this host */
   check(work: HostWork): Promise<void>
   probeDisks(dataDir: string | null, logDir: string | null, writes: ProbedWrites, ms: number): Promise<DiskResult>
   /** Reserves free ports for servers. Until `start` or `release` they answer with what they receive. */

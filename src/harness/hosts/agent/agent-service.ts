@@ -8,7 +8,7 @@ import type { EnsemblePart } from '../../ensemble/start-ensemble.ts'
 import { checkMachineFor } from '../../fault/check-machine.ts'
 import { parseFault } from '../../fault/fault-plan.ts'
 import { freeBytesAt, usableCores, usableMemoryBytes } from '../../../base/io/machine-room.ts'
-import { throwFaults, FaultyInput, type Fault } from '../../../base/kernel/faults.ts'
+import { throwProblems, InvalidInput, type Problem } from '../../../base/kernel/problems.ts'
 import { ZktuneError } from '../../../base/kernel/errors.ts'
 import type { ConnectTo } from '../../../base/kernel/ports.ts'
 import type { ToGenerator } from '../../load/generator-message.ts'
@@ -89,13 +89,13 @@ export class AgentService implements AgentCalls {
   }
 
   async check({ plan, faults }: HostWork): Promise<void> {
-    const found: Fault[] = []
+    const found: Problem[] = []
     const attempt = async (step: () => void | Promise<void>): Promise<void> => {
       try {
         await step()
       } catch (error) {
         if (!(error instanceof ZktuneError)) throw error
-        found.push(...(error instanceof FaultyInput ? error.faults : [error]))
+        found.push(...(error instanceof InvalidInput ? error.problems : [error]))
       }
     }
     const { dataFolder, logFolder } = foldersOf(plan)
@@ -105,7 +105,7 @@ export class AgentService implements AgentCalls {
       const planned = faults.map((text) => parseFault(text))
       await attempt(() => checkMachineFor(planned, plan))
     }
-    throwFaults(found)
+    throwProblems(found)
   }
 
   probeDisks(dataDir: string | null, logDir: string | null, writes: ProbedWrites, ms: number): Promise<DiskResult> {

@@ -1,6 +1,6 @@
 import type { Readable, Writable } from 'node:stream'
 import { readLines, writeMessage } from '../../../base/io/message-lines.ts'
-import { FaultyInput } from '../../../base/kernel/faults.ts'
+import { InvalidInput } from '../../../base/kernel/problems.ts'
 import { ZktuneError } from '../../../base/kernel/errors.ts'
 import type { AgentHello, FromAgent, SentFailure, ToAgent } from './agent-message.ts'
 import { AgentService } from './agent-service.ts'
@@ -83,8 +83,8 @@ function isCall(name: string): boolean {
 
 function failuresOf(error: unknown): readonly SentFailure[] {
   if (error instanceof ZktuneError) {
-    const faults = error instanceof FaultyInput ? error.faults : [error]
-    return faults.map(({ code, where, what, mend }) => ({ code, where, what, mend }))
+    const problems = error instanceof InvalidInput ? error.problems : [error]
+    return problems.map(({ code, where, what, mend }) => ({ code, where, what, mend }))
   }
   const what = error instanceof Error ? (error.stack ?? error.message) : String(error)
   return [{ code: 'ServerFailed', where: 'zktune agent', what, mend: 'Report this bug in zktune.' }]

@@ -1,7 +1,7 @@
 /** The flags of `zktune hosts --kubernetes`, checked. */
 import { didYouMean } from '../../../base/kernel/did-you-mean.ts'
 import { ZktuneError } from '../../../base/kernel/errors.ts'
-import { gather, throwFaults, type Fault } from '../../../base/kernel/faults.ts'
+import { gather, throwProblems, type Problem } from '../../../base/kernel/problems.ts'
 import { parseCount } from '../../../base/kernel/quantity.ts'
 import { checkImage, checkLabel, checkStorageClass, parseNodeLabel, parseToleration } from './names.ts'
 import type { NodeLabel, Toleration } from './names.ts'
@@ -76,11 +76,11 @@ const CPU_LIMITS = { min: '100m', max: '1000' }
 const MEMORY_LIMITS = { min: '512Mi', max: '24Ti' }
 const STORAGE_LIMITS = { min: '1Gi', max: '64Ti' }
 
-/** @throws FaultyInput with all errors */
+/** @throws InvalidInput with all errors */
 export function planPods(flags: PodFlags): PodPlan {
-  const faults: Fault[] = []
+  const problems: Problem[] = []
   const value = <T, D>(text: string | undefined, fallback: D, read: (text: string) => T): T | D =>
-    text === undefined ? fallback : (gather(faults, () => read(text)) ?? fallback)
+    text === undefined ? fallback : (gather(problems, () => read(text)) ?? fallback)
   const count = (where: string, text: string | undefined, fallback: number): number =>
     value(text, fallback, (given) => parseCount(given, { where, min: 1, max: COUNT_MAX }))
   const cpu = (where: string, text: string | undefined, fallback: string): string =>
@@ -104,16 +104,16 @@ export function planPods(flags: PodFlags): PodPlan {
     },
     spread: value(flags.spread, 'servers', parseSpread),
     nodeLabels: (flags.nodeSelector ?? []).flatMap(
-      (text) => gather(faults, () => parseNodeLabel(text, '--node-selector')) ?? [],
+      (text) => gather(problems, () => parseNodeLabel(text, '--node-selector')) ?? [],
     ),
     tolerations: (flags.toleration ?? []).flatMap(
-      (text) => gather(faults, () => parseToleration(text, '--toleration')) ?? [],
+      (text) => gather(problems, () => parseToleration(text, '--toleration')) ?? [],
     ),
-    storage: storageOf(flags, faults),
+    storage: storageOf(flags, problems),
     image: value(flags.image, null, (text) => checkImage(text, '--image')),
     apacheImage: value(flags.apacheImage, null, (text) => checkImage(text, '--apache-image')),
   }
-  throwFaults(faults)
+  throwProblems(problems)
   return plan
 }
 
@@ -127,17 +127,17 @@ function parseSpread(text: string): Spread {
   })
 }
 
-function storageOf({ storage, storageClass, logStorageClass }: PodFlags, faults: Fault[]): Storage | null {
+function storageOf({ storage, storageClass, logStorageClass }: PodFlags, problems: Problem[]): Storage | null {
   const classOf = (text: string | undefined, where: string): string | null =>
-    text === undefined ? null : gather(faults, () => checkStorageClass(text, where))
+    text === undefined ? null : gather(problems, () => checkStorageClass(text, where))
   const dataClass = classOf(storageClass, '--storage-class')
   const logClass = classOf(logStorageClass, '--log-storage-class') ?? dataClass
   if (storage !== undefined) {
-    const size = gather(faults, () => checkBytes(storage, { where: '--storage', ...STORAGE_LIMITS }))
+    const size = gather(problems, () => checkBytes(storage, { where: '--storage', ...STORAGE_LIMITS }))
     return size === null ? null : { size, dataClass, logClass }
   }
   if (storageClass !== undefined || logStorageClass !== undefined) {
-    faults.push({
+    problems.push({
       code: 'UsageConflict',
       where: storageClass === undefined ? '--log-storage-class' : '--storage-class',
       what: 'it applies only to persistent volumes',

@@ -24,8 +24,8 @@ const CHANGE_MIN = 1.2
 /** One line for each load step. */
 export function percentileChart(result: BenchResult): Markup {
   const phases = result.phases.filter(({ latencyUs }) => latencyUs.p50 !== null)
-  const told = phases.find(({ name }) => name === result.headline.find(({ unit }) => unit === 'us')?.phase)
-  if (told === undefined) return NOTHING
+  const headline = phases.find(({ name }) => name === result.headline.find(({ unit }) => unit === 'us')?.phase)
+  if (headline === undefined) return NOTHING
   const values = phases.flatMap(({ latencyUs }) => PERCENTILES.flatMap(([name]) => latencyUs[name] ?? []))
   const x = stepAxis(
     PERCENTILES.map(([, percentile]) => percentile),
@@ -39,10 +39,10 @@ export function percentileChart(result: BenchResult): Markup {
       return us === null ? [] : [{ x: percentile, y: us, text: `${phase.name}: p${percentile} ${milliseconds(us)} ms` }]
     }),
   }))
-  const { p50, p99 } = told.latencyUs
+  const { p50, p99 } = headline.latencyUs
   const tail = p99 === null ? '' : `, and 1 in 100 over ${shortMs(p99)} ms`
   return figure(
-    `Half of the requests took up to ${shortMs(p50 ?? 0)} ms${tail} ${placeOf(told.name)}`,
+    `Half of the requests took up to ${shortMs(p50 ?? 0)} ms${tail} ${placeOf(headline.name)}`,
     'Latency by percentile for each load step; logarithmic scale.',
     markup`${legend(phases.map(({ name }, index) => ({ look: stepLook(index, phases.length), text: name })))}
 ${plot({ name: 'percentiles', label: 'Latency by percentile', x, y, xTitle: 'Percentile of all requests', yTitle: 'Latency (ms)', lines })}`,

@@ -3,8 +3,8 @@
  * JVM. They change how the ensemble is started; only dataLogDir is a line in zoo.cfg.
  */
 import { ZktuneError } from '../../../base/kernel/errors.ts'
-import { gather, throwFaults } from '../../../base/kernel/faults.ts'
-import type { Fault } from '../../../base/kernel/faults.ts'
+import { gather, throwProblems } from '../../../base/kernel/problems.ts'
+import type { Problem } from '../../../base/kernel/problems.ts'
 import { parseCount } from '../../../base/kernel/quantity.ts'
 import type { JvmKey } from '../../../config/profile/planned-jvm.ts'
 import { overlaidPlan } from '../../../config/profile/plan-overlay.ts'
@@ -49,19 +49,19 @@ const COUNT_MAX = { size: 254, observers: 253 } as const
 
 /**
  * @param withSecurity returns the plan for the same input with another security profile
- * @throws FaultyInput with all errors, including every value that cannot start
+ * @throws InvalidInput with all errors, including every value that cannot start
  */
 export function planChoices(
   plan: Plan,
   { search, logDirs }: ChoiceOptions,
   withSecurity: (profile: string) => Plan,
 ): readonly PlanChoice[] {
-  const faults: Fault[] = []
-  const choices = search.flatMap((text) => gather(faults, () => searchedChoice(plan, text, withSecurity)) ?? [])
+  const problems: Problem[] = []
+  const choices = search.flatMap((text) => gather(problems, () => searchedChoice(plan, text, withSecurity)) ?? [])
   for (const { key } of choices) {
     if (choices.filter((choice) => choice.key === key).length === 1) continue
     const mend = 'Combine all values in one option.'
-    faults.push({ code: 'UsageConflict', where: `--search ${key}`, what: 'this option is given twice', mend })
+    problems.push({ code: 'UsageConflict', where: `--search ${key}`, what: 'this option is given twice', mend })
     break
   }
   const [firstDir, ...otherDirs] = [...new Set(logDirs)]
@@ -69,9 +69,9 @@ export function planChoices(
     const apply = (other: Plan, logParent: string): Plan => ({ ...other, logParent })
     choices.push({ key: 'dataLogDir', words: [firstDir, ...otherDirs], because: '--log-dir', apply })
   }
-  throwFaults(faults)
-  checkEach(plan, choices, faults)
-  throwFaults(faults)
+  throwProblems(problems)
+  checkEach(plan, choices, problems)
+  throwProblems(problems)
   return choices
 }
 
@@ -97,8 +97,8 @@ export function tolerableChoices(
   plan: Plan,
   choices: readonly PlanChoice[],
   check: (plan: Plan) => void,
-): { readonly choices: readonly PlanChoice[]; readonly dropped: readonly Fault[] } {
-  const dropped: Fault[] = []
+): { readonly choices: readonly PlanChoice[]; readonly dropped: readonly Problem[] } {
+  const dropped: Problem[] = []
   const left = choices.map((choice) => {
     if (choice.key !== 'size') return choice
     const [start, ...others] = choice.words
@@ -169,12 +169,12 @@ function securedPlan(plan: Plan, start: Plan, profiled: Plan): Plan {
 }
 
 /** Checks every value together with the starting values of the other choices. Combinations of size and observers are left to the search. */
-function checkEach(plan: Plan, choices: readonly PlanChoice[], faults: Fault[]): void {
+function checkEach(plan: Plan, choices: readonly PlanChoice[], problems: Problem[]): void {
   const grows = choices.some(({ key }) => key === 'size' || key === 'observers')
   if (grows && plan.links.length > 0) {
     const what = `the links in ${plan.origins.links} are defined for the current servers`
     const mend = 'Remove the links, or do not search the size.'
-    faults.push({ code: 'UsageConflict', where: '--search size', what, mend })
+    problems.push({ code: 'UsageConflict', where: '--search size', what, mend })
     return
   }
   for (const { key, words, apply } of choices) {
@@ -184,8 +184,8 @@ function checkEach(plan: Plan, choices: readonly PlanChoice[], faults: Fault[]):
       // A single server cannot have observers. When both are searched, the search excludes that combination.
       const isPair = choices.some((other) => other.key === (key === 'size' ? 'observers' : 'size'))
       if (booted.voters === 1 && booted.observers > 0 && isPair) continue
-      faults.push(...missingHosts(booted))
-      gather(faults, () => overlaidPlan(needed(booted), {}, `--search ${key}=${word}`))
+      problems.push(...missingHosts(booted))
+      gather(problems, () => overlaidPlan(needed(booted), {}, `--search ${key}=${word}`))
     }
   }
 }

@@ -1,8 +1,8 @@
 /** Selects the knobs that a search varies, with range and starting value, and gives the reason for each knob that it does not vary. */
 import { assert } from '../../../base/kernel/assert.ts'
 import { closestName } from '../../../base/kernel/did-you-mean.ts'
-import { throwFaults } from '../../../base/kernel/faults.ts'
-import type { Fault } from '../../../base/kernel/faults.ts'
+import { throwProblems } from '../../../base/kernel/problems.ts'
+import type { Problem } from '../../../base/kernel/problems.ts'
 import { refuseUnlessCan } from '../../../config/profile/engine.ts'
 import { isJvmKey, jvmOptionProblem } from '../../../config/profile/jvm-options.ts'
 import { JVM_KEYS } from '../../../config/profile/planned-jvm.ts'
@@ -82,15 +82,15 @@ export const DEFAULT_SPACE_OPTIONS: SpaceOptions = {
   release: RELEASE_DEFAULT,
 }
 
-/** @throws FaultyInput with every unknown knob, every unsafe one that was not allowed, and every invalid pin */
+/** @throws InvalidInput with every unknown knob, every unsafe one that was not allowed, and every invalid pin */
 export function searchSpaceOf(plan: Plan, options: SpaceOptions, cores: number): SearchSpace {
-  const faults: Fault[] = []
-  checkNames('--knobs', options.knobs ?? [], faults)
-  checkNames('--allow-unsafe', options.allowUnsafe, faults)
-  for (const key of options.allowUnsafe) if (tierOf(key) !== 'unsafe') faults.push(notUnsafe(key))
-  for (const key of options.knobs ?? []) if (tierOf(key) === 'unsafe') checkAllowed(key, '--knobs', options, faults)
-  const pinned = options.pins.flatMap((text) => readPin(text, plan, options, faults) ?? [])
-  throwFaults(faults)
+  const problems: Problem[] = []
+  checkNames('--knobs', options.knobs ?? [], problems)
+  checkNames('--allow-unsafe', options.allowUnsafe, problems)
+  for (const key of options.allowUnsafe) if (tierOf(key) !== 'unsafe') problems.push(notUnsafe(key))
+  for (const key of options.knobs ?? []) if (tierOf(key) === 'unsafe') checkAllowed(key, '--knobs', options, problems)
+  const pinned = options.pins.flatMap((text) => readPin(text, plan, options, problems) ?? [])
+  throwProblems(problems)
 
   const given = new Map(plan.settings.map((setting) => [setting.key, setting]))
   const active = activitiesOf(plan.workload)
@@ -233,13 +233,13 @@ function tierOf(key: string): Tier | null {
   return SEARCH_KNOBS.find((knob) => knob.key === key)?.tier ?? null
 }
 
-function checkNames(where: string, keys: readonly string[], faults: Fault[]): void {
+function checkNames(where: string, keys: readonly string[], problems: Problem[]): void {
   const known = [...SEARCH_KNOBS.map(({ key }) => key), ...JVM_KEYS]
   for (const key of keys) {
     if (known.includes(key)) continue
     const closest = closestName(key, known)
     const isSetting = findKnob(key) !== null
-    faults.push({
+    problems.push({
       code: 'UnknownName',
       where: `${where} ${key}`,
       what: isSetting ? 'this setting cannot be searched' : 'unknown knob',
@@ -251,10 +251,10 @@ function checkNames(where: string, keys: readonly string[], faults: Fault[]): vo
   }
 }
 
-function checkAllowed(key: string, where: string, { allowUnsafe }: SpaceOptions, faults: Fault[]): void {
+function checkAllowed(key: string, where: string, { allowUnsafe }: SpaceOptions, problems: Problem[]): void {
   if (allowUnsafe.includes(key)) return
   const trades = SEARCH_KNOBS.find((knob) => knob.key === key)?.trades ?? ''
-  faults.push({
+  problems.push({
     code: 'UsageConflict',
     where: `${where} ${key}`,
     what: `this setting is unsafe (${trades})`,
@@ -262,36 +262,36 @@ function checkAllowed(key: string, where: string, { allowUnsafe }: SpaceOptions,
   })
 }
 
-function notUnsafe(key: string): Fault {
+function notUnsafe(key: string): Problem {
   const what = 'this knob is not unsafe'
   return { code: 'UsageConflict', where: `--allow-unsafe ${key}`, what, mend: `Use --knobs ${key}.` }
 }
 
 /** Any ZooKeeper setting can be pinned, also outside the search range. */
-function readPin(text: string, plan: Plan, options: SpaceOptions, faults: Fault[]): Setting | null {
+function readPin(text: string, plan: Plan, options: SpaceOptions, problems: Problem[]): Setting | null {
   const at = text.indexOf('=')
   const where = `--pin ${text}`
   if (at < 1) {
-    faults.push({ code: 'BadConfigValue', where, what: 'this is not a setting', mend: 'Use key=value.' })
+    problems.push({ code: 'BadConfigValue', where, what: 'this is not a setting', mend: 'Use key=value.' })
     return null
   }
   const setting = { key: text.slice(0, at).trim(), value: text.slice(at + 1).trim(), where }
   if (isJvmKey(setting.key)) {
-    if (plan.engine !== 'apache') refuseUnlessCan(plan.engine, 'java', where, faults)
+    if (plan.engine !== 'apache') refuseUnlessCan(plan.engine, 'java', where, problems)
     const problem = jvmOptionProblem(setting.key, setting.value)
-    if (problem !== null) faults.push({ code: 'BadConfigValue', where, ...problem })
+    if (problem !== null) problems.push({ code: 'BadConfigValue', where, ...problem })
     return setting
   }
   if (findKnob(setting.key) === null) {
     const mend = `\`zktune knobs\` lists all knobs.`
-    faults.push({ code: 'UnknownName', where, what: `unknown ZooKeeper setting "${setting.key}"`, mend })
+    problems.push({ code: 'UnknownName', where, what: `unknown ZooKeeper setting "${setting.key}"`, mend })
     return null
   }
   const findings = noFindings()
   checkSetting(setting, findings)
-  faults.push(...findings.faults)
+  problems.push(...findings.problems)
   const unsafe = SEARCH_KNOBS.find((knob) => knob.key === setting.key && knob.tier === 'unsafe')
-  if (unsafe !== undefined && setting.value !== safeWord(unsafe)) checkAllowed(setting.key, where, options, faults)
+  if (unsafe !== undefined && setting.value !== safeWord(unsafe)) checkAllowed(setting.key, where, options, problems)
   return setting
 }
 

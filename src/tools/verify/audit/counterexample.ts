@@ -67,11 +67,11 @@ function sameVersion(operations: readonly RecordedOperation[]): Counterexample |
 
 /** Zxids tell the order of the writes, so two answers are enough to show that one of them is too old. */
 function olderThanAcknowledged(operations: readonly RecordedOperation[]): Counterexample | null {
-  const told = operations.filter(({ zxid }) => zxid !== null)
-  const ended = told.toSorted((one, other) => one.endMs - other.endMs)
+  const withZxid = operations.filter(({ zxid }) => zxid !== null)
+  const ended = withZxid.toSorted((one, other) => one.endMs - other.endMs)
   let highest: RecordedOperation | null = null
   let next = 0
-  for (const operation of told.toSorted((one, other) => one.startMs - other.startMs)) {
+  for (const operation of withZxid.toSorted((one, other) => one.startMs - other.startMs)) {
     for (let each = ended[next]; each !== undefined && each.endMs < operation.startMs; each = ended[++next]) {
       // Of two answers with the same zxid, the write itself says more than a read.
       if (highest === null || (each.zxid ?? 0) > (highest.zxid ?? 0)) highest = each

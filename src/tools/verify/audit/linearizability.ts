@@ -246,8 +246,8 @@ class Search {
 /** @returns the data version that an operation finds, by its answer; Infinity when the answer does not tell */
 function versionBefore({ kind, outcome }: ZnodeOperation): number {
   if (outcome.kind !== 'done') return Infinity
-  const told = outcome.version ?? ABSENT
-  return kind === 'read' ? told : told - 1
+  const answered = outcome.version ?? ABSENT
+  return kind === 'read' ? answered : answered - 1
 }
 
 function isNeutral({ kind, outcome }: ZnodeOperation): boolean {
@@ -271,14 +271,14 @@ function applied(
           : exists && ifVersion !== null && ifVersion !== version
     return fits ? { version, value } : null
   }
-  const told = hasAnswer && outcome.kind === 'done' ? outcome.version : undefined
+  const answered = hasAnswer && outcome.kind === 'done' ? outcome.version : undefined
   switch (kind) {
     case 'read':
-      return told === null
+      return answered === null
         ? exists
           ? null
           : { version, value }
-        : told === version && written === value
+        : answered === version && written === value
           ? { version, value }
           : null
     case 'create':
@@ -287,7 +287,7 @@ function applied(
       return exists && (ifVersion === null || ifVersion === version) ? { version: ABSENT, value: UNSEEN } : null
     case 'set': {
       if (!exists || (ifVersion !== null && ifVersion !== version)) return null
-      return told === undefined || told === null || told === version + 1
+      return answered === undefined || answered === null || answered === version + 1
         ? { version: version + 1, value: written }
         : null
     }

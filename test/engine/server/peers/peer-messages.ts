@@ -55,9 +55,9 @@ export const peerMessage: fc.Arbitrary<PeerMessage> = fc.oneof(
   fc.record({ kind: kind('snapshotPart'), slot, index: fc.nat(), bytes, isLast: flag }),
   fc.record({ kind: kind('snapshotTaken'), slot, index: fc.nat() }),
   fc.record({ kind: kind('digest'), slot, digest: uint }),
-  fc.record({ kind: kind('historyAsked'), slot, epoch: fc.maxSafeNat(), mayWait: flag }),
+  fc.record({ kind: kind('historyRequest'), slot, epoch: fc.maxSafeNat(), mayWait: flag }),
   fc.record({
-    kind: kind('historyTold'),
+    kind: kind('historyAnswer'),
     slot,
     digest: fc.option(uint),
     lastSlot: slot,

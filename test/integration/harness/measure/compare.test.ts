@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { readArms } from '../../../../src/cli/compare/arm-source.ts'
-import type { Fault } from '../../../../src/base/kernel/faults.ts'
+import type { Problem } from '../../../../src/base/kernel/problems.ts'
 import { readRun } from '../../../../src/harness/measure/read-run.ts'
 import { comparedMetric, FAILOVER } from '../../../../src/tools/compare/compared-metric.ts'
 import { runCompare } from '../../../../src/tools/compare/run-compare.ts'
@@ -21,10 +21,10 @@ afterEach(() => {
 })
 
 test('compares real ensembles with failovers, and leaves only the saved runs', async () => {
-  const faults: Fault[] = []
+  const problems: Problem[] = []
   const flags = { closed: true, duration: '600ms', warmup: '0s', seed: '7', dataDir: join(scratch) }
-  const arms = readArms(['durable', 'batched-sync'], flags, faults)
-  expect(faults).toEqual([])
+  const arms = readArms(['durable', 'batched-sync'], flags, problems)
+  expect(problems).toEqual([])
   const results = mkdtempSync(join(scratch, 'kept-'))
   const result = await runCompare(
     {

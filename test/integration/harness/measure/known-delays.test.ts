@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import type { CrewPhase } from '../../../../src/harness/measure/generator-crew.ts'
-import { GeneratorCrew } from '../../../../src/harness/measure/generator-crew.ts'
+import type { PoolPhase } from '../../../../src/harness/measure/generator-pool.ts'
+import { GeneratorPool } from '../../../../src/harness/measure/generator-pool.ts'
 import { PhaseFigures } from '../../../../src/harness/measure/phase-figures.ts'
 import type { BootPhase } from '../../../../src/harness/measure/bench-result.ts'
 import { plainShape } from '../../../../src/config/profile/workload-shape.ts'
@@ -20,18 +20,18 @@ describe('with real sockets and a server with known delays', () => {
   // test/long/harness/measure runs the same check for 10 s with the complete command.
   test('percentiles match known delays, including a stall that a closed loop hides', async () => {
     await using server = await RunningServer.start()
-    await using crew = GeneratorCrew.start(
+    await using pool = GeneratorPool.start(
       {
         ...{ hosts: server.hosts, chroot: '', workload, seed: 1, sessionTimeoutMs: 10_000 },
         ...{ tls: null, digest: null, urls: [] },
       },
       1,
     )
-    await crew.open()
+    await pool.open()
 
-    const phase = async (delays: Delays, load: CrewPhase['load'], seconds: number): Promise<BootPhase> => {
+    const phase = async (delays: Delays, load: PoolPhase['load'], seconds: number): Promise<BootPhase> => {
       await server.play(delays)
-      return PhaseFigures.ofBoot(await crew.run({ name: 'test', load, durationMs: seconds * 1_000 })).boot
+      return PhaseFigures.ofBoot(await pool.run({ name: 'test', load, durationMs: seconds * 1_000 })).boot
     }
     const expectAgreement = async (delays: Delays, load: ConstantLoad): Promise<void> => {
       const { ratePerSecond, seconds } = load
@@ -51,6 +51,6 @@ describe('with real sockets and a server with known delays', () => {
     const closed = await phase({ ...BIMODAL, slowMs: 20, stall: { fromMs: 300, toMs: 600 } }, { kind: 'closed' }, 1)
     expect(closed.latencyUs.max).toBeGreaterThanOrEqual(300_000)
     expect(closed.latencyUs.p90).toBeLessThan(150_000)
-    await crew.close()
+    await pool.close()
   })
 })

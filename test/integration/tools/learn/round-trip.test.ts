@@ -6,7 +6,7 @@ import { startEnsemble } from '../../../../src/harness/ensemble/start-ensemble.t
 import { learnWorkload } from '../../../../src/tools/learn/learn-workload.ts'
 import type { LearnedWorkload } from '../../../../src/tools/learn/learned-workload.ts'
 import { recordTraffic, type Address } from '../../../../src/tools/learn/record-traffic.ts'
-import { GeneratorCrew } from '../../../../src/harness/measure/generator-crew.ts'
+import { GeneratorPool } from '../../../../src/harness/measure/generator-pool.ts'
 import type { OperationResult } from '../../../../src/harness/measure/bench-result.ts'
 import { PhaseFigures } from '../../../../src/harness/measure/phase-figures.ts'
 import type { OperationKind, Plan, Workload } from '../../../../src/config/profile/plan.ts'
@@ -52,17 +52,17 @@ interface Observed {
 async function sendKnownLoad(hosts: string, workload: Workload): Promise<Observed['sent']> {
   const sent: Partial<Record<OperationKind, number>> = {}
   const task = { hosts, workload, chroot: '', seed: 1, sessionTimeoutMs: 10_000, tls: null, urls: [], digest: null }
-  await using crew = GeneratorCrew.start(task, 1)
-  await crew.open()
+  await using pool = GeneratorPool.start(task, 1)
+  await pool.open()
   for (let count = 0; count < OPERATIONS;) {
-    const recorded = await crew.run({ name: 'known load', load: { kind: 'closed' }, durationMs: STEP_MS })
+    const recorded = await pool.run({ name: 'known load', load: { kind: 'closed' }, durationMs: STEP_MS })
     const { byOperation } = PhaseFigures.ofBoot(recorded).boot
     for (const [kind, { operations }] of Object.entries(byOperation) as [OperationKind, OperationResult][]) {
       sent[kind] = (sent[kind] ?? 0) + operations
       count += operations
     }
   }
-  await crew.close()
+  await pool.close()
   return sent
 }
 

@@ -43,9 +43,9 @@ describe('a file for another number of servers', () => {
             .join('|')};2181\n`
         })
         const text = withMembers(lines.join(''), counts)
-        const findings = { faults: [], remarks: [] }
+        const findings = { problems: [], remarks: [] }
         const { servers } = readMembers(readZooCfg('zoo.cfg', text).settings, findings)
-        expect(findings.faults).toEqual([])
+        expect(findings.problems).toEqual([])
         const countOf = (role: string): number => servers.filter((each) => each.role === role).length
         expect([countOf('participant'), countOf('observer')]).toEqual([counts.voters, counts.observers])
       }),

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 
-import type { FaultyInput } from '../../../../src/base/kernel/faults.ts'
+import type { InvalidInput } from '../../../../src/base/kernel/problems.ts'
 import { jvmFlags } from '../../../../src/config/profile/jvm-options.ts'
 import { ProfileLibrary } from '../../../../src/config/profile/library.ts'
 import { planOf } from '../../../../src/config/profile/plan-of.ts'
@@ -60,21 +60,21 @@ describe('JVM options', () => {
   })
 
   test('are refused with an invalid value, and with another engine', () => {
-    const faultsOf = (plan: Plan, pin: string): readonly string[] => {
+    const problemsOf = (plan: Plan, pin: string): readonly string[] => {
       try {
         spaceOf(plan, { pins: [pin] })
         return []
       } catch (error) {
-        return (error as FaultyInput).faults.map(({ where, what }) => `${where}: ${what}`)
+        return (error as InvalidInput).problems.map(({ where, what }) => `${where}: ${what}`)
       }
     }
-    expect(faultsOf(planWith(), 'jvm.collector=CMS')).toEqual([
+    expect(problemsOf(planWith(), 'jvm.collector=CMS')).toEqual([
       '--pin jvm.collector=CMS: unknown garbage collector "CMS"',
     ])
-    expect(faultsOf(planWith(), 'jvm.gcThreads=0')).toEqual([
+    expect(problemsOf(planWith(), 'jvm.gcThreads=0')).toEqual([
       '--pin jvm.gcThreads=0: "0" is not a whole number from 1 to 256',
     ])
-    expect(faultsOf(planWith({}), 'jvm.gcThreads=2')).toHaveLength(1)
+    expect(problemsOf(planWith({}), 'jvm.gcThreads=2')).toHaveLength(1)
   })
 
   test('change the command line of the servers, and no line of zoo.cfg', () => {

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 
-import type { FaultyInput } from '../../../../src/base/kernel/faults.ts'
+import type { InvalidInput } from '../../../../src/base/kernel/problems.ts'
 import { ProfileLibrary } from '../../../../src/config/profile/library.ts'
 import { planOf } from '../../../../src/config/profile/plan-of.ts'
 import type { PlanFlags } from '../../../../src/config/profile/plan-flags.ts'
@@ -108,7 +108,7 @@ describe('the searched knobs', () => {
       spaceOf(planWith(), wishes)
       expect.unreachable()
     } catch (error) {
-      expect((error as FaultyInput).faults.map(({ where }) => where)).toEqual([
+      expect((error as InvalidInput).problems.map(({ where }) => where)).toEqual([
         '--knobs flushdelay',
         '--knobs tickTime',
         '--allow-unsafe snapCount',

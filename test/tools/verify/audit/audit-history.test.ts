@@ -95,7 +95,7 @@ describe('auditHistory', () => {
   })
 
   test('shows only the answers that contradict each other when the zxids are unknown', () => {
-    const untold = honest.map((each) => ({ ...each, zxid: null, czxid: null }))
+    const suppressedCount = honest.map((each) => ({ ...each, zxid: null, czxid: null }))
     const stale = {
       ...earlier,
       kind: 'read',
@@ -104,7 +104,7 @@ describe('auditHistory', () => {
       czxid: null,
       startMs: last.endMs + 0.001,
     } as const
-    const operations = [...untold, { ...stale, session: 99, endMs: last.endMs + 0.002 }]
+    const operations = [...suppressedCount, { ...stale, session: 99, endMs: last.endMs + 0.002 }]
     const counterexample = audit({ operations }).promises[4]?.counterexample
     expect(counterexample).toMatchObject({ contradiction: 'no-order' })
     expect(counterexample?.operations.map(({ session }) => session)).toContain(99)

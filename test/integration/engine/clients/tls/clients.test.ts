@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { CertificateAuthority } from '../../../../../src/harness/ensemble/certificate-authority.ts'
 import { connect } from '../../../../../src/index.ts'
-import { GeneratorCrew } from '../../../../../src/harness/measure/generator-crew.ts'
+import { GeneratorPool } from '../../../../../src/harness/measure/generator-pool.ts'
 import { Dialogue } from '../dialogue.ts'
 import { PYTHON, ZKCLI } from '../../../servers-under-test.ts'
 import {
@@ -115,7 +115,7 @@ describe.each([
     })
 
     test('the load generator uses the certificate in each session', async () => {
-      await using crew = GeneratorCrew.start(
+      await using pool = GeneratorPool.start(
         {
           hosts: `127.0.0.1:${server.securePort}`,
 
@@ -137,11 +137,11 @@ describe.each([
         },
         1,
       )
-      expect(await crew.open()).toEqual({ protocol: 'TLSv1.3', cipher: 'TLS_AES_256_GCM_SHA384' })
-      const [recorded] = await crew.run({ name: 'measuring', load: { kind: 'closed' }, durationMs: 300 })
+      expect(await pool.open()).toEqual({ protocol: 'TLSv1.3', cipher: 'TLS_AES_256_GCM_SHA384' })
+      const [recorded] = await pool.run({ name: 'measuring', load: { kind: 'closed' }, durationMs: 300 })
       const kinds = recorded?.intervals.flatMap(({ operations }) => operations.map(({ kind }) => kind))
       expect([...new Set(kinds)].sort()).toEqual(['get', 'set'])
-      await crew.close()
+      await pool.close()
     })
 
     test('accepts TLS 1.2 and 1.3, refuses older versions, and answers four letter words over TLS', async () => {

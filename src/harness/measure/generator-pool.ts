@@ -5,19 +5,19 @@ import { GeneratorProcess } from './generator-process.ts'
 import { machineMs } from '../load/machine-clock.ts'
 
 /** The task of all load generators of a run; each gets a part of the sessions. */
-export interface CrewTask extends Omit<GeneratorTask, 'root' | 'firstSession' | 'sessionCount' | 'makesZnodes'> {
+export interface PoolTask extends Omit<GeneratorTask, 'root' | 'firstSession' | 'sessionCount' | 'makesZnodes'> {
   /** The parent znode for the znodes of the load; '' is the root. */
   readonly chroot: string
 }
 
 /** A phase for all load generators; each gets a share of the rate. */
-export interface CrewPhase {
+export interface PoolPhase {
   readonly name: string
-  readonly load: { readonly kind: 'closed' } | OpenCrewLoad
+  readonly load: { readonly kind: 'closed' } | OpenPoolLoad
   readonly durationMs: number
 }
 
-export interface OpenCrewLoad {
+export interface OpenPoolLoad {
   readonly kind: 'open'
   readonly ratePerSecond: number
   readonly arrivals: Arrivals
@@ -31,7 +31,7 @@ export interface GeneratorPlaces {
   readonly reachMs: number
 }
 
-export interface CrewHooks {
+export interface PoolHooks {
   /** Null or absent: all load generators run on this machine. */
   readonly places?: GeneratorPlaces | null
   /** Called with the sum over all load generators. */
@@ -50,14 +50,14 @@ const INTERVALS_MAX = 600
  * All load generators of a run. The sessions are spread over them, each gets a share of the rate in proportion to its sessions, and
  * phases begin on all of them at the same time.
  */
-export class GeneratorCrew implements AsyncDisposable {
+export class GeneratorPool implements AsyncDisposable {
   readonly #generators: readonly GeneratorProcess[]
   readonly #tasks: readonly GeneratorTask[]
-  readonly #hooks: CrewHooks
+  readonly #hooks: PoolHooks
   readonly #progress: (LoadProgress | null)[]
   #isCut = false
 
-  private constructor(task: CrewTask, count: number, hooks: CrewHooks) {
+  private constructor(task: PoolTask, count: number, hooks: PoolHooks) {
     const { sessions } = task.workload
     const used = Math.min(count, sessions)
     const name = `zktune-${Math.floor(task.seed % 2 ** 32).toString(16)}-${Math.trunc(machineMs()).toString(36)}`
@@ -76,8 +76,8 @@ export class GeneratorCrew implements AsyncDisposable {
   }
 
   /** @param count number of processes; limited to the number of sessions */
-  static start(task: CrewTask, count: number, hooks: CrewHooks = {}): GeneratorCrew {
-    return new GeneratorCrew(task, count, hooks)
+  static start(task: PoolTask, count: number, hooks: PoolHooks = {}): GeneratorPool {
+    return new GeneratorPool(task, count, hooks)
   }
 
   /**
@@ -98,7 +98,7 @@ export class GeneratorCrew implements AsyncDisposable {
    *
    * @returns the recording of each load generator; empty after `cut`
    */
-  async run(phase: CrewPhase): Promise<readonly RecordedPhase[]> {
+  async run(phase: PoolPhase): Promise<readonly RecordedPhase[]> {
     if (this.#isCut) return []
     this.#progress.fill(null)
     const startMs = machineMs() + BEGIN_AFTER_MS + (this.#hooks.places?.reachMs ?? 0)
@@ -126,7 +126,7 @@ export class GeneratorCrew implements AsyncDisposable {
     await Promise.all(this.#generators.map((generator) => generator[Symbol.asyncDispose]()))
   }
 
-  #shareOf(load: CrewPhase['load'], index: number): PhaseTask['load'] {
+  #shareOf(load: PoolPhase['load'], index: number): PhaseTask['load'] {
     if (load.kind === 'closed') return load
     const task = this.#tasks[index] as GeneratorTask
     const share = task.sessionCount / task.workload.sessions
@@ -137,16 +137,16 @@ export class GeneratorCrew implements AsyncDisposable {
     // One load generator creates the znodes while the others are connected and wait.
     if (progress.phase === 'connecting' && this.#progress.some((each) => each?.phase === 'preparing')) return
     this.#progress[index] = progress
-    const told = this.#progress.filter((each) => each !== null && each.phase === progress.phase)
+    const reports = this.#progress.filter((each) => each !== null && each.phase === progress.phase)
     const sum = (of: (each: LoadProgress) => number): number =>
-      told.reduce((total, each) => total + (each === null ? 0 : of(each)), 0)
+      reports.reduce((total, each) => total + (each === null ? 0 : of(each)), 0)
     this.#hooks.onProgress?.({
       phase: progress.phase,
       operations: sum((each) => each.operations),
       errors: sum((each) => each.errors),
       opsPerSecond: progress.opsPerSecond === null ? null : sum((each) => each.opsPerSecond ?? 0),
       // Percentiles cannot be added; the slowest generator shows a problem first.
-      p99Us: told.reduce<number | null>((most, each) => Math.max(most ?? 0, each?.p99Us ?? 0) || null, null),
+      p99Us: reports.reduce<number | null>((most, each) => Math.max(most ?? 0, each?.p99Us ?? 0) || null, null),
     })
   }
 }
