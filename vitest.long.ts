@@ -1,7 +1,7 @@
 import { defineConfig } from 'vitest/config'
 import { whatIsBuilt } from './test/support/what-is-built.ts'
 
-/** What takes too long for every commit: see test/long/README.md. One file at a time, for most of them start servers. */
+/** Tests that take too long for every commit: see test/long/README.md. One file at a time, because most start servers. */
 export default defineConfig({
   plugins: [whatIsBuilt()],
   test: {

@@ -23,7 +23,7 @@ export interface ComparedEnsemble extends AsyncDisposable {
   events(): Promise<readonly ServerEvent[]>
 }
 
-export interface CompareOptions {
+interface CompareOptions {
   readonly replicas: number
   /** Settings in zoo.cfg for both engines. */
   readonly settings: Readonly<Record<string, string>>

@@ -5,6 +5,8 @@ import { fileURLToPath } from 'node:url'
 import ts from 'typescript'
 import { describe, expect, test } from 'vitest'
 
+import { unusedExports } from './support/unused-exports.ts'
+
 const ROOT = fileURLToPath(new URL('..', import.meta.url))
 
 const PURE_FOLDERS = [
@@ -133,6 +135,26 @@ describe('the repository', () => {
     const lock = readFileSync(join(ROOT, 'package-lock.json'), 'utf8')
     expect(lock).toContain('"integrity": "sha512-')
     expect(lock).not.toContain('"resolved": "http')
+  })
+
+  const code = new Map(
+    files.filter((path) => path.endsWith('.ts')).map((path) => [relative(ROOT, path), readFileSync(path, 'utf8')]),
+  )
+
+  test('exports only names that another file imports', () => {
+    // Users import the first file, and the JSON schema is generated from the second.
+    const published = ['src/index.ts', 'src/cli/shell/documents.ts']
+    expect(unusedExports(code).filter(([path]) => !published.includes(path))).toEqual([])
+  })
+
+  test('is checked by a search that finds an unused export', () => {
+    const sources = { 'a/a.ts': 'export const x = 1, y = 2\nexport type Z = 1', 'b.ts': "import { x } from './a/a.ts'" }
+    expect(unusedExports(new Map(Object.entries(sources))).map(([, name]) => name)).toEqual(['y', 'Z'])
+  })
+
+  test('has comments that open with their subject', () => {
+    const riddle = /^ *(\/\*\*|\/\/|\*) (Of|What|Whose|Whoever) .*/gm
+    expect([...code].flatMap(([path, text]) => text.match(riddle)?.map((line) => `${path}: ${line}`) ?? [])).toEqual([])
   })
 
   test('has no to-do marks in its sources', () => {

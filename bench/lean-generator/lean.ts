@@ -17,7 +17,7 @@ export interface LeanLoad {
   readonly ratePerSecond: number | null
 }
 
-export interface LeanFigures {
+interface LeanFigures {
   readonly opsPerSecond: number
   readonly cpuSeconds: number
   readonly latencyUs: { readonly p50: number; readonly p99: number }

@@ -1,4 +1,4 @@
-export interface EngineValues {
+interface EngineValues {
   readonly builtin: number
   readonly apache: number
 }

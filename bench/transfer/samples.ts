@@ -16,7 +16,7 @@ export interface Sample {
   readonly metrics: Trials.Metrics
 }
 
-export interface RoundTask {
+interface RoundTask {
   readonly engine: Engine
   readonly configurations: readonly NamedSettings[]
   readonly workloads: readonly string[]

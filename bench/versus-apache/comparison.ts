@@ -2,7 +2,7 @@ import { median } from '../../src/base/stats/quantile.ts'
 import { type Engine, ENGINES } from '../engines.ts'
 
 /** A row of the table: one metric of both engines, with one sample per pair. */
-export interface Row {
+interface Row {
   readonly name: string
   readonly builtin: number
   readonly apache: number

@@ -9,7 +9,7 @@ const WARMUP_MS = 3000
 /** In the order of the table, the metric with the least noise first. Server CPU is the sum over all servers. */
 export const METRICS = ['server CPU µs/op', 'ops/s', 'p50 µs', 'p99 µs', 'generator CPU µs/op'] as const
 /** Results of one load on one ensemble; NaN when there were too few operations. */
-export type LoadSample = Readonly<Record<(typeof METRICS)[number], number>>
+type LoadSample = Readonly<Record<(typeof METRICS)[number], number>>
 
 /** @throws Error when an operation failed, because results with errors are not comparable */
 export async function measureLoad(

@@ -10,7 +10,7 @@ import type { Shell } from './shell/shell.ts'
 import { terminalOf } from './shell/terminal.ts'
 import type { Environment } from './shell/terminal.ts'
 
-export interface ProcessContext {
+interface ProcessContext {
   /** The words after `zktune`. */
   readonly words: readonly string[]
   readonly environment: Environment

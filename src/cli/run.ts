@@ -13,7 +13,7 @@ import type { Shell } from './shell/shell.ts'
 /** Codes that commander throws after it has printed help or the version. */
 const ANSWERED = ['commander.helpDisplayed', 'commander.help', 'commander.version']
 
-export interface CliContext {
+interface CliContext {
   /** The words after `zktune`. */
   readonly words: readonly string[]
   readonly shell: Omit<Shell, 'settings'>

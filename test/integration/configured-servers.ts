@@ -6,7 +6,7 @@ import { TLS_CLASSPATH } from './engine/clients/tls/secure-servers.ts'
 
 const SERVER_MAIN = new URL('../../dist/engine/process/server-main.js', import.meta.url)
 
-export type ServerEngine = 'builtin' | 'apache'
+type ServerEngine = 'builtin' | 'apache'
 
 /** Servers that run with configuration files exactly as they are written. */
 export class ConfiguredServers implements AsyncDisposable {

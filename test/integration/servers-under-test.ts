@@ -47,7 +47,7 @@ export function requirePackages(): void {
 }
 
 /** Additional lines in the zoo.cfg of each server. */
-export type ExtraSettings = Readonly<Record<string, string>>
+type ExtraSettings = Readonly<Record<string, string>>
 
 /** Starts three servers of the built-in engine. */
 export async function startZktune(settings: ExtraSettings = {}): Promise<ServersUnderTest> {

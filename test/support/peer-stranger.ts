@@ -6,7 +6,7 @@ import type { PeerMessage } from '../../src/engine/server/peers/peer-message.ts'
 
 const DEADLINE_MS = 20_000
 
-export interface Reception {
+interface Reception {
   /** Everything that the server sent before it closed the connection. */
   readonly received: Buffer
   /** Whether the TLS handshake succeeded on this side. */

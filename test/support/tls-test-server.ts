@@ -10,7 +10,7 @@ import { authority, clientIdentity, serverIdentity } from './tls-certificates.ts
 const DEADLINE_MS = 20_000
 
 /** Reply to a client that sent one command right after connecting. */
-export interface Answer {
+interface Answer {
   /** Empty when the server sent nothing. */
   readonly text: string
   /** Negotiated TLS version; null without TLS or when the server refused the client. */

@@ -42,10 +42,10 @@ function surfaceOf({ dimensions, start, noise, logValue, isFeasible, shortTrialG
 }
 
 /** Smooth hills on a logarithmic scale: few important knobs, interactions between pairs, and an optimum that depends on a category. */
-export const smooth: SurfaceFamily = (prng) => hills(prng, QUIET, null)
+const smooth: SurfaceFamily = (prng) => hills(prng, QUIET, null)
 
 /** Like `smooth`, with cliffs that cost part of the throughput, and twice the noise. */
-export const rugged: SurfaceFamily = (prng) => hills(prng, SHARED, { cliffs: 5, depth: 0.45 })
+const rugged: SurfaceFamily = (prng) => hills(prng, SHARED, { cliffs: 5, depth: 0.45 })
 
 function hills(
   prng: Prng,
@@ -100,7 +100,7 @@ function hills(
  * Several stages in sequence, each with a few knobs. The slowest stage limits the throughput, so a knob only has an effect while its stage
  * is the bottleneck.
  */
-export const bottlenecks: SurfaceFamily = (prng) => {
+const bottlenecks: SurfaceFamily = (prng) => {
   const stages = Array.from({ length: 4 }, () => {
     const knobs = prng.shuffle([...TEN.keys()]).slice(0, 3)
     return knobs.map((index) => ({
@@ -135,7 +135,7 @@ export const bottlenecks: SurfaceFamily = (prng) => {
 }
 
 /** Two pairs of knobs that must change together along a curved ridge, like batch size and delay; otherwise nearly flat. */
-export const ridges: SurfaceFamily = (prng) => {
+const ridges: SurfaceFamily = (prng) => {
   const order = prng.shuffle([...Array(NUMBERS).keys()])
   const [a = 0, b = 1, c = 2, d = 3, e = 4] = order
   const bend = 0.5 + prng.float()
@@ -159,7 +159,7 @@ export const ridges: SurfaceFamily = (prng) => {
 }
 
 /** Steps instead of slopes (powers of two, pages, thread counts) on top of hills, on a shared machine. */
-export const steps: SurfaceFamily = (prng) => {
+const steps: SurfaceFamily = (prng) => {
   const under = hills(prng.fork('hills'), SHARED, null)
   const treads = Array.from({ length: NUMBERS }, () => prng.between(3, 7))
   const sags = Array.from({ length: NUMBERS }, () =>

@@ -5,7 +5,7 @@ const NEWLINE = 10
 /** Results of a long phase have some megabytes. */
 const LINE_MAX_BYTES = 256 * 2 ** 20
 
-export interface LineHooks {
+interface LineHooks {
   readonly onLine: (line: string) => void
   /** Called once, when no further line can arrive. */
   readonly onEnd: () => void

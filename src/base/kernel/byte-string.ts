@@ -5,7 +5,7 @@
  * a third less memory.
  */
 declare const brand: unique symbol
-export type ByteString = string & { readonly [brand]: true }
+type ByteString = string & { readonly [brand]: true }
 
 /** Immutable bytes in the form that needs the least memory. */
 export type CompactBytes = ByteString | Uint8Array

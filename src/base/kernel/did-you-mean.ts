@@ -125,7 +125,7 @@ function sharedAtMost(one: Characters, other: Characters): number {
   )
 }
 
-/** Of a 32-bit number (Warren, Hacker's Delight, section 5-1). */
+/** Counts the set bits of a 32-bit number (Warren, Hacker's Delight, section 5-1). */
 function bitCount(bits: number): number {
   const pairs = bits - ((bits >>> 1) & 0x5555_5555)
   const nibbles = (pairs & 0x3333_3333) + ((pairs >>> 2) & 0x3333_3333)

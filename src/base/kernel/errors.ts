@@ -20,7 +20,7 @@ export type ErrorCode =
 export interface ErrorFacts {
   /** The file and line, endpoint, path or flag: `zoo.cfg:3`, `127.0.0.1:2181`, `--duration`. */
   readonly where: string
-  /** What is wrong, without a full stop. */
+  /** The problem, without a full stop. */
   readonly what: string
   /** The fix, as an imperative sentence. People see it after "Fix:". */
   readonly mend: string
@@ -29,7 +29,7 @@ export interface ErrorFacts {
 
 /** `zoo.cfg:3: tickTime must be a positive number, got "2s". Fix: Write tickTime=2000.` */
 export function errorText({ where, what, mend }: Pick<ErrorFacts, 'where' | 'what' | 'mend'>): string {
-  // What happened may end with lines of its own, such as the end of a server's output.
+  // The problem may end with further lines, such as the end of a server's output.
   const label = /^(Did you mean|See|Example:) /.test(mend) ? '' : 'Fix: '
   return `${where}: ${what}${what.endsWith('\n') ? '' : '. '}${label}${mend}`
 }

@@ -129,7 +129,7 @@ export interface TlsParameters {
  * - `tls`: accepts only TLS
  * - `either`: the first bytes decide between TLS and plaintext
  */
-export type TlsMode = 'tls' | 'either'
+type TlsMode = 'tls' | 'either'
 
 export interface TlsServerOptions extends TlsParameters {
   readonly identity: TlsIdentity

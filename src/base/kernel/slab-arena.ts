@@ -70,7 +70,7 @@ export function viewOf(bytes: Uint8Array): DataView {
 }
 
 /** A piece of a slab. */
-export interface Piece {
+interface Piece {
   slab: Slab
   /** Offset of its first byte. */
   start: number

@@ -5,7 +5,7 @@
  */
 import { studentPoint } from './student.ts'
 
-export interface Effect {
+interface Effect {
   /** Difference of the logarithms: configuration minus reference. */
   readonly difference: number
   /** 95 % interval of the difference; infinite when there are too few blocks. */

@@ -2,7 +2,7 @@ import type { Prng } from '../kernel/prng.ts'
 import type { Interval } from './signed-rank.ts'
 import { normalBelow, studentPoint } from './student.ts'
 
-export const RESAMPLES = 4_000
+const RESAMPLES = 4_000
 
 /**
  * Bootstrap distribution of the Hodges-Lehmann estimate, and percentile intervals from it. The levels are expanded for small samples;

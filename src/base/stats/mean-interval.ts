@@ -1,6 +1,6 @@
 import { studentPoint } from './student.ts'
 
-export interface MeanInterval {
+interface MeanInterval {
   /** The geometric mean. */
   readonly value: number
   readonly low: number

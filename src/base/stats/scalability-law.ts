@@ -38,7 +38,7 @@ export type ScalabilityFit =
   { readonly law: ScalabilityLaw; readonly refused: null } | { readonly law: null; readonly refused: string }
 
 /** Twice the number of parameters. */
-export const CONCURRENCIES_MIN = 6
+const CONCURRENCIES_MIN = 6
 const R_SQUARED_MIN = 0.95
 const RESIDUAL_MAX = 0.2
 const RESAMPLES = 200

@@ -32,7 +32,7 @@ export function minP(count: number): number {
  * Walsh averages, ascending: the means of all pairs of samples, including each sample with itself. Their median is the Hodges-Lehmann
  * estimate of the centre. It is nearly as precise as the mean without outliers, and outliers hardly affect it.
  */
-export function walshAverages(samples: readonly number[]): Float64Array {
+function walshAverages(samples: readonly number[]): Float64Array {
   const averages: number[] = []
   samples.forEach((one, first) => {
     for (let second = first; second < samples.length; second++) averages.push((one + (samples[second] ?? one)) / 2)

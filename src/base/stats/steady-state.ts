@@ -1,6 +1,6 @@
 /** How much a series may vary and still count as steady, as shares of its mean. */
 export interface SteadyLimits {
-  /** What the series measures, for messages: `throughput`. */
+  /** The measured quantity, for messages: `throughput`. */
   readonly quantity: string
   /** Change from the first to the last kept value, when it is statistically significant. */
   readonly trend: number

@@ -1,6 +1,6 @@
 /** The parts of a Markdown page. */
 
-export type Alignment = 'left' | 'right'
+type Alignment = 'left' | 'right'
 
 /** The non-empty parts with an empty line between them; ends with a newline. */
 export function page(parts: readonly string[]): string {

@@ -4,7 +4,7 @@
 const DIGITS_WITHOUT_INTERVAL = 2
 const DIGITS_MAX = 4
 
-export interface Interval {
+interface Interval {
   readonly low: number
   readonly high: number
 }

@@ -23,7 +23,7 @@ const FRESH_SEED_END = 1_000_000_000
 const PHASE_MS = 3_000
 
 /** A path is recognized by its form, or because the file exists. Anything else is a profile name. */
-export function armKind(argument: string): 'zoo.cfg' | 'profile-file' | 'profile' {
+function armKind(argument: string): 'zoo.cfg' | 'profile-file' | 'profile' {
   if (argument.endsWith('.ini')) return 'profile-file'
   return /[/\\]/.test(argument) || isConfigurationName(argument) || existsSync(argument) ? 'zoo.cfg' : 'profile'
 }

@@ -2,7 +2,7 @@ const BLOCK = 512
 const NAME_BYTES_MAX = 100
 const PREFIX_BYTES_MAX = 155
 
-export interface ArchivedFile {
+interface ArchivedFile {
   /** With `/` between folders. */
   readonly name: string
   readonly bytes: Uint8Array

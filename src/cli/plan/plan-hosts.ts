@@ -27,7 +27,7 @@ export async function openHosts({ hosts }: Plan, shell: Shell): Promise<Connecte
   return await Hosts.open(file, agentOptions(shell))
 }
 
-export function agentOptions({ version, signal }: Pick<Shell, 'version' | 'signal'>): HostsOptions {
+function agentOptions({ version, signal }: Pick<Shell, 'version' | 'signal'>): HostsOptions {
   const main = new URL(import.meta.url.endsWith('.ts') ? '../main.ts' : '../main.js', import.meta.url)
   return { version, signal, localAgent: [process.execPath, ...nodeArguments(main), 'agent'] }
 }

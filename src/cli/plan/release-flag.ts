@@ -9,7 +9,7 @@ import {
 } from '../../config/catalogue/release.ts'
 import type { Release } from '../../config/catalogue/release.ts'
 
-export interface TargetRelease {
+interface TargetRelease {
   readonly release: Release
   /** As precise as it is known: `3.8` or `3.9.6`. */
   readonly version: string

@@ -5,7 +5,7 @@ import type { ReplayedTrace } from '../../config/profile/recorded-load.ts'
 import { readTraceHeader } from '../../harness/load/trace/trace-reader.ts'
 
 /** The file of `--replay`, and the workload that resembles it. */
-export interface ReplaySource {
+interface ReplaySource {
   readonly trace: ReplayedTrace
   /** Plans and warm-ups use it, unless `--workload` names another one. */
   readonly workload: Profile

@@ -11,7 +11,7 @@ import type { Shell } from '../shell/shell.ts'
 /** Usual time to measure the disk, start an ensemble and create the znodes. */
 const STARTUP_MS = 3_000
 
-export interface PlanRun {
+interface PlanRun {
   readonly result: BenchResult
   /** Where the run is saved; null: with --no-results. */
   readonly folder: string | null
@@ -19,13 +19,13 @@ export interface PlanRun {
   readonly hasLeftSomething: boolean
 }
 
-export interface PlanRunFlags {
+interface PlanRunFlags {
   readonly keep?: boolean
   /** False: `--no-results`. */
   readonly results?: string | false
 }
 
-export type PlanRunOptions = Pick<BenchOptions, 'thresholds' | 'capacity' | 'knee'>
+type PlanRunOptions = Pick<BenchOptions, 'thresholds' | 'capacity' | 'knee'>
 
 /** Runs a plan and prints its progress and events on stderr. */
 export async function runPlan(

@@ -3,10 +3,10 @@ import type { Command } from 'commander'
 
 export const SHELLS = ['bash', 'zsh', 'fish'] as const
 
-export type CompletedShell = (typeof SHELLS)[number]
+type CompletedShell = (typeof SHELLS)[number]
 
 /** The possible values of an option, if there is a fixed list. */
-export type KnownWords = Readonly<Record<string, readonly string[]>>
+type KnownWords = Readonly<Record<string, readonly string[]>>
 
 interface CompletedCommand {
   readonly name: string

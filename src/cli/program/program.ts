@@ -25,7 +25,7 @@ Defaults for flags:
   --verbose prints the source of each value.
 `
 
-/** What `zktune` without arguments prints. */
+/** The output of `zktune` without arguments. */
 export const SHORT_HELP = `zktune measures, compares and tunes ZooKeeper configurations.
 
 ${examplesText(EXAMPLES.zktune)}

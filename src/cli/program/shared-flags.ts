@@ -6,7 +6,7 @@ export function repeatable(value: string, all: readonly string[] = []): readonly
 }
 
 /** `a,b`; repeatable as well. */
-export function commaSeparated(values: string, all: readonly string[] = []): readonly string[] {
+function commaSeparated(values: string, all: readonly string[] = []): readonly string[] {
   return [...all, ...values.split(',').filter((value) => value !== '')]
 }
 
@@ -45,7 +45,7 @@ export function workloadFlags(command: Command): Command {
     .option('--size <size>', 'value size: 1KiB, 100B..4KiB (range) or 90:100B,10:64KiB (weighted)')
 }
 
-export interface LoadTimes {
+interface LoadTimes {
   /** Default of `--duration`, as the help shows it. */
   readonly duration: string
   readonly per: 'run' | 'trial'

@@ -69,7 +69,7 @@ import { TuningProgress } from './tuning-progress.ts'
 /** Written by zktune 0.1.0. */
 const PRAVEGA_FILE = 'kubernetes/pravega.yaml'
 const BUDGET_DEFAULT = '80 trials'
-/** Of zktune 0.1.0, which counted short trials in part. */
+/** The default budget of zktune 0.1.0, which counted short trials in part. */
 const BUDGET_0_1_0 = '60 trials'
 const DURATION_DEFAULT_MS = 6_000
 const NO_CHOICES = { choices: [], dropped: [] } as const

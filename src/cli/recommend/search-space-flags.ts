@@ -37,7 +37,7 @@ export function withFirstLogDir({
 }
 
 /**
- * What the search varies besides settings.
+ * The choices that the search varies besides settings.
  *
  * @param plan the plan of these flags
  * @param fixedConfig text to use instead of the content of the zoo.cfg

@@ -10,7 +10,7 @@ export class TuningProgress {
   readonly #metric: string
   #stage = 'baseline'
   #expected: number | null = null
-  /** Of the budget; null for a budget of time. */
+  /** The number of trials in the budget; null for a budget of time. */
   #limit: number | null = null
   #tookMs = 0
   #best: number | null = null

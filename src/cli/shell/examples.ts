@@ -1,4 +1,4 @@
-export interface Example {
+interface Example {
   readonly line: string
   readonly does: string
 }

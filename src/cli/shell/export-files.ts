@@ -5,7 +5,7 @@ import { ZktuneError } from '../../base/kernel/errors.ts'
 import type { Problem } from '../../base/kernel/problems.ts'
 
 /** The text of a result by file extension, such as `.json`. */
-export type ExportForms = Readonly<Record<string, () => string>>
+type ExportForms = Readonly<Record<string, () => string>>
 
 const MEND = 'Name a file in an existing, writable folder.'
 

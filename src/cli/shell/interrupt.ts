@@ -1,7 +1,7 @@
 import { ZktuneError } from '../../base/kernel/errors.ts'
 
 /** The part of `process` that is used here; a plain EventEmitter in tests. */
-export interface SignalSource {
+interface SignalSource {
   on(signal: 'SIGINT' | 'SIGTERM' | 'SIGHUP', onSignal: () => void): unknown
 }
 

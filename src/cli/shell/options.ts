@@ -22,7 +22,7 @@ export interface EnsembleFlags {
 }
 
 /** Access to a running ensemble. */
-export interface AccessFlags {
+interface AccessFlags {
   readonly connect?: string
   readonly tls?: boolean
   readonly tlsCa?: string
@@ -168,7 +168,7 @@ export interface FsckFlags {
   readonly quiet?: boolean
 }
 
-/** Of the commands that derive a workload. */
+/** The flags of the commands that derive a workload. */
 interface TraceFlags {
   readonly trace?: string
   readonly keepPaths?: boolean

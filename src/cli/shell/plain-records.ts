@@ -4,7 +4,7 @@ import { allMetrics, FAILOVER_METRIC, isLatency, parseMetric, readMetric } from 
 import type { CompareResult } from '../../tools/compare/compare-result.ts'
 
 /** The fields of a line; null: no value. */
-export type PlainRecord = readonly (string | null)[]
+type PlainRecord = readonly (string | null)[]
 
 /** Metric, value, unit, phase, and lower and upper bound of the confidence interval, for every metric of the run. */
 export function benchRecords(result: BenchResult): readonly PlainRecord[] {

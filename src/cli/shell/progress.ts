@@ -2,7 +2,7 @@ import { sparkline } from '../../report/document/sparkline.ts'
 import type { Terminal } from './terminal.ts'
 
 /** The current state, as the progress line shows it. */
-export interface Step {
+interface Step {
   /** For people: `starting 3 servers`, `measuring`. */
   readonly phase: string
   /** Planned length of the phase in milliseconds; null: unknown. */
@@ -22,7 +22,7 @@ const BARS_MAX = 20
 
 const CLEAR_LINE = '\r\x1b[K'
 
-export interface ProgressOptions {
+interface ProgressOptions {
   readonly terminal: Terminal
   /** Writes to stderr, unchanged. */
   readonly write: (text: string) => void

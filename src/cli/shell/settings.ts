@@ -36,7 +36,7 @@ interface SettingsFile {
   readonly text: string
 }
 
-export const SETTINGS_FILE = 'zktune.ini'
+const SETTINGS_FILE = 'zktune.ini'
 const VARIABLE = /^ZKTUNE_([A-Z0-9_]+)$/
 
 /** Permissions, and flags that make sense only for a single command line. */

@@ -4,7 +4,7 @@ import { findKnob, suggestKey } from './catalogue.ts'
 import { SETTING_SUPPORT } from './setting-support-data.ts'
 import type { NotApplicableWhy, SettingSupport } from './setting-support.ts'
 
-export type NotHonouredWhy =
+type NotHonouredWhy =
   | NotApplicableWhy
   | 'not-yet' // not implemented yet
   | 'unknown' // not a setting of ZooKeeper

@@ -15,7 +15,7 @@ export type KnobGroup =
   | 'watch'
   | 'zktune' // only in the built-in engine
 
-export type KnobType =
+type KnobType =
   'bool' | 'bytes' | 'duration-ms' | 'enum' | 'float' | 'host-list' | 'int' | 'path' | 'server-line' | 'string'
 
 /** How Apache reacts to an invalid value. */

@@ -3,7 +3,7 @@ import { isBefore, parseRelease, releaseText } from './release.ts'
 import type { Release } from './release.ts'
 
 /** The first Apache release that supports the key; null for a key of the built-in engine. */
-export function knownSince(key: string): string | null {
+function knownSince(key: string): string | null {
   return KNOB_TEXTS[key]?.since ?? null
 }
 

@@ -16,7 +16,7 @@ export interface ValueDifference {
   readonly group: string
   readonly unit: string | null
   readonly values: readonly [DifferingValue, DifferingValue]
-  /** What the setting influences; null if there is no text. */
+  /** The effect of the setting; null if there is no text. */
   readonly effect: string | null
 }
 

@@ -10,7 +10,7 @@ export function isOwnName(host: string, own: ReadonlySet<string> = ownNames()): 
 }
 
 /** In lower case, without those of the loopback interface. */
-export function ownNames(): ReadonlySet<string> {
+function ownNames(): ReadonlySet<string> {
   const addresses = Object.values(os.networkInterfaces()).flatMap((all) => all ?? [])
   const own = new Set(addresses.map(({ address }) => address.toLowerCase()))
   const hostName = os.hostname().toLowerCase()

@@ -1,6 +1,6 @@
 /** Recognises the formats in which ZooKeeper configurations are kept, by content first and then by file name. */
 
-export type ConfigurationFormat =
+type ConfigurationFormat =
   /** `key=value`: zoo.cfg, Kafka's zookeeper.properties, Pulsar's zookeeper.conf. */
   | 'properties'
   /** Compose files and Kubernetes manifests, also as JSON. */

@@ -25,7 +25,7 @@ export interface MadeLine {
   readonly variable?: string | null
 }
 
-export interface ContainerFiles {
+interface ContainerFiles {
   readonly lines: readonly MadeLine[]
   /** The content of the myid file. */
   readonly myid: string

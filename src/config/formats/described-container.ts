@@ -19,7 +19,7 @@ export interface DescribedContainer {
   readonly command: string | null
   /** Memory limit; null if there is none. */
   readonly memoryBytes: number | null
-  /** What the server finds at an absolute path; null: what the image has there. */
+  /** Finds the file that is mounted at an absolute path; null: the file of the image. */
   readonly mountedAt: (path: string) => MountedFile | null
 }
 

@@ -4,11 +4,11 @@ import type { Document } from 'yaml'
 
 import type { Place } from './container.ts'
 
-export interface YamlProblem extends Place {
+interface YamlProblem extends Place {
   readonly what: string
 }
 
-export interface YamlField {
+interface YamlField {
   readonly name: string
   readonly key: YamlNode
   readonly value: YamlNode

@@ -8,7 +8,7 @@ export type Check = (server: ServerView) => Iterable<Site>
 export type Checks = Partial<Record<RuleId, Check>>
 
 /** A message with a fix text that names the line to write. */
-export type Advised = Required<Pick<Site, 'what' | 'mend'>>
+type Advised = Required<Pick<Site, 'what' | 'mend'>>
 
 /** @param look returns the message, or null if the rule does not apply */
 export function onKey(key: string, look: (server: ServerView) => string | Advised | null): Check {

@@ -7,12 +7,12 @@ import type { Site } from './lint-rule.ts'
 import type { ServerView } from './server-view.ts'
 
 /** A site in the files of one of the servers. */
-export interface EnsembleSite {
+interface EnsembleSite {
   readonly server: ServerView
   readonly site: Site
 }
 
-export type EnsembleCheck = (servers: readonly ServerView[]) => Iterable<EnsembleSite>
+type EnsembleCheck = (servers: readonly ServerView[]) => Iterable<EnsembleSite>
 
 const EQUAL_KEYS = [
   'tickTime',

@@ -6,7 +6,7 @@ import type { Checks } from './check.ts'
 import type { Site } from './lint-rule.ts'
 import type { Line, ServerView } from './server-view.ts'
 
-/** Of UTF-8, decoded as latin1. */
+/** The byte order mark of UTF-8, decoded as latin1. */
 const BYTE_ORDER_MARK = '\u00ef\u00bb\u00bf'
 const DRIVE = /^[A-Za-z]:/
 const CONTROLS: ReadonlyMap<string, string> = new Map([

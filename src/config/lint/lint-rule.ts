@@ -23,9 +23,9 @@ export interface RuleText {
   readonly enforcement: Enforcement
   /** The condition under which the rule reports. */
   readonly when: string
-  /** What happens on the server, in full sentences. */
+  /** The effect on the server, in full sentences. */
   readonly why: string
-  /** What to write, in full sentences. */
+  /** The fix, in full sentences. */
   readonly mend: string
   /** The message that Apache prints; `<v>` stands for the value, `<key>` for the key. */
   readonly message?: string
@@ -70,11 +70,11 @@ export interface LintFinding {
   /** From 1; 1 if the finding is about the whole file. */
   readonly line: number
   readonly column: number
-  /** What is wrong, with the value. */
+  /** The problem, with the value. */
   readonly message: string
-  /** What happens on the server. */
+  /** The effect on the server. */
   readonly effect: string
-  /** What to write; people see it with the label "Fix:". */
+  /** The change to make; people see it with the label "Fix:". */
   readonly mend: string
   /** For `lint --fix`; null if there is no safe automatic change. */
   readonly fix: Fix | null

@@ -22,7 +22,7 @@ export interface TextFile {
 }
 
 /** The origin of a zoo.cfg that another program generates, or that stands inside of another file. */
-export interface MadeOf {
+interface MadeOf {
   /** The program that writes it; null: it stands in the other file as it is. */
   readonly writer: 'container image' | 'HBase' | 'Solr' | null
   /** In the order of the lines of the text. */
@@ -50,7 +50,7 @@ export interface ServerFiles {
   readonly made?: MadeOf
   /** Another file that can change the settings and is not read. */
   readonly unread?: ErrorFacts
-  /** What to know about the origin of the settings, as a sentence. */
+  /** A sentence about the origin of the settings. */
   readonly note?: string
   /** True if the server always starts in the same folder, so that relative paths are safe. */
   readonly hasFixedFolder?: boolean
@@ -59,7 +59,7 @@ export interface ServerFiles {
 }
 
 /** A setting from a JVM property. */
-export interface JvmSetting {
+interface JvmSetting {
   readonly property: string
   readonly value: string
   readonly file: string
@@ -87,7 +87,7 @@ const EARLIER_DEFAULTS: ReadonlyMap<string, readonly [until: Release, value: boo
 ])
 
 /** Replaces texts of the rule. */
-export type SiteTexts = Pick<Site, 'mend' | 'fix' | 'effect' | 'severity'>
+type SiteTexts = Pick<Site, 'mend' | 'fix' | 'effect' | 'severity'>
 
 /** The effective configuration of one server in one release of Apache, for lint checks. */
 export class ServerView {

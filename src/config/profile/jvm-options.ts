@@ -58,7 +58,7 @@ export function jvmFlags(jvm: PlannedJvm | undefined): readonly string[] {
   ]
 }
 
-/** What is wrong with a value, with a fix; null for a valid one. */
+/** The problem of a value, with a fix; null for a valid value. */
 export function jvmOptionProblem(key: JvmKey, value: string): { readonly what: string; readonly mend: string } | null {
   if (key === 'jvm.collector') {
     return value in COLLECTOR_FLAGS

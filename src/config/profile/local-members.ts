@@ -5,7 +5,7 @@ import type { Members } from '../zoocfg/members.ts'
 import { QUORUM_KEY, quorumRuleOf } from '../zoocfg/quorum-rule.ts'
 import type { CountedQuorum } from '../zoocfg/quorum-rule.ts'
 
-export interface LocalSize {
+interface LocalSize {
   readonly voters: number
   readonly observers: number
 }

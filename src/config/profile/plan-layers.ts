@@ -80,7 +80,7 @@ export class PlanLayers {
   get mix(): Sourced<Workload['mix']> {
     return given(this.#mix)
   }
-  /** Of a recording; null for other workloads. */
+  /** The rate of a recording; null for other workloads. */
   get ratePerSecond(): number | null {
     return this.#ratePerSecond
   }

@@ -37,7 +37,7 @@ export interface ProfileChoice {
   readonly profile: string | Profile
 }
 
-export interface GivenConfiguration {
+interface GivenConfiguration {
   /** As the user named it. */
   readonly file: string
   /** The text of a zoo.cfg. */

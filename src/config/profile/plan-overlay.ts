@@ -12,7 +12,7 @@ import { isPlacement, placementReason } from './placement.ts'
 import type { Origin, Plan, PlannedSetting } from './plan.ts'
 
 /** By key; null removes the setting, so that the engine uses its default. */
-export type SettingOverlay = Readonly<Record<string, string | null>>
+type SettingOverlay = Readonly<Record<string, string | null>>
 
 /**
  * Adds a layer of settings with the highest priority. forceSync=no marks the plan as unsafe; an unsafe plan stays unsafe.

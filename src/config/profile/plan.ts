@@ -178,7 +178,7 @@ export type SweptKey = 'sessions' | 'inFlight'
 export type ClientAuthentication = 'none' | 'digest' | 'sasl'
 
 /** How clients connect to the servers. */
-export interface PlannedClients {
+interface PlannedClients {
   /** `mutual`: servers also request client certificates. */
   readonly tls: 'none' | 'server' | 'mutual'
   /** Clients log in with this scheme and create znodes that only they can access. */
@@ -218,7 +218,7 @@ export interface PlannedLink {
 }
 
 /** The machines of a run with `--hosts`. */
-export interface PlannedHosts {
+interface PlannedHosts {
   /** The file that says how to reach them. */
   readonly file: string
   /** Name of the host of each server, by id from 1. A plan with fewer servers uses the first ones. */
@@ -240,7 +240,7 @@ export interface PlannedSetting {
 }
 
 /** Paths of the values in a plan other than settings. */
-export type OriginPath =
+type OriginPath =
   | 'engine'
   | 'voters'
   | 'observers'
@@ -262,7 +262,7 @@ export type OriginPath =
   | 'generators'
   | 'repeats'
 
-export interface PlanRemark {
+interface PlanRemark {
   readonly where: string
   readonly what: string
   readonly mend: string

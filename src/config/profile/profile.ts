@@ -2,7 +2,7 @@ import type { LinksPart } from './links.ts'
 import type { ClientAuthentication, KeyOrder, OperationKind, ValueSizes, Via } from './plan.ts'
 import type { Setting } from '../zoocfg/findings.ts'
 
-/** What a profile configures. Profile names are unique across all concerns. */
+/** The kind of a profile. Profile names are unique across all concerns. */
 export type Concern = 'cluster' | 'storage' | 'security' | 'workload'
 
 export const CONCERNS: readonly Concern[] = ['cluster', 'storage', 'security', 'workload']
@@ -11,7 +11,7 @@ export const CONCERNS: readonly Concern[] = ['cluster', 'storage', 'security', '
 export interface WorkloadPart {
   /** The complete mix; missing operations have weight 0. */
   readonly mix: Readonly<Partial<Record<OperationKind, number>>> | null
-  /** Of the recording that the workload comes from. */
+  /** The rate of the recording that the workload comes from. */
   readonly ratePerSecond: number | null
   readonly sessions: number | null
   readonly inFlight: number | null

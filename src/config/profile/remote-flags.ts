@@ -5,7 +5,7 @@ import { refuseFlags } from './engine-flags.ts'
 import type { EngineKind, PlannedRemote, RemoteAccess, RemoteTls } from './engine.ts'
 
 /** Flags for connecting to running servers, as typed. */
-export interface AccessFlags {
+interface AccessFlags {
   readonly tls?: boolean | undefined
   readonly tlsCa?: string | undefined
   readonly tlsCert?: string | undefined

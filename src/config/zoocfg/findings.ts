@@ -1,7 +1,7 @@
 import type { ErrorFacts } from '../../base/kernel/errors.ts'
 import type { Problem } from '../../base/kernel/problems.ts'
 
-export type RemarkKind =
+type RemarkKind =
   | 'unknown-key' // ZooKeeper accepts and ignores it
   | 'bad-value' // the default is used, as in Apache
   | 'clamped' // the nearest allowed value is used, as in Apache

@@ -34,7 +34,7 @@ export interface PropertyEntry {
 }
 
 /** A `\u` without four hexadecimal digits: `Properties.load` refuses the whole file. */
-export interface MalformedEscape {
+interface MalformedEscape {
   readonly line: number
   readonly column: number
 }

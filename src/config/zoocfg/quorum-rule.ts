@@ -7,14 +7,14 @@ import type { Members } from './members.ts'
 import type { SettingReader } from './setting-reader.ts'
 
 /** Number of voters that must promise (phase 1) and accept (phase 2). */
-export interface QuorumSizes {
+interface QuorumSizes {
   readonly kind: 'sizes'
   readonly phase1: number
   readonly phase2: number
 }
 
 /** A majority of the weight in a majority of the groups with weight. */
-export interface QuorumGroups {
+interface QuorumGroups {
   readonly kind: 'groups'
   readonly groups: readonly (readonly { readonly id: number; readonly weight: number }[])[]
 }

@@ -52,7 +52,7 @@ export interface ServerConfigReading {
   readonly remarks: readonly Remark[]
 }
 
-export interface ServerConfigSource {
+interface ServerConfigSource {
   /** The path of zoo.cfg, for errors. */
   readonly file: string
   readonly text: string

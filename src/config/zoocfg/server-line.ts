@@ -8,9 +8,9 @@
  */
 import { javaInt } from './java-number.ts'
 
-export type PeerRole = 'participant' | 'observer'
+type PeerRole = 'participant' | 'observer'
 
-export interface PeerEndpoint {
+interface PeerEndpoint {
   /** Without brackets. */
   readonly host: string
   /** The followers connect to the leader on this port. */

@@ -8,7 +8,7 @@ import { hintOf, numberMeant } from './hint.ts'
 /** QuorumPeerConfig treats this value as "not set". */
 export const UNSET = -1
 
-export interface NumberRule {
+interface NumberRule {
   readonly fallback: number
   readonly min?: number
   readonly max?: number

@@ -11,7 +11,7 @@ import { bitOf } from './quorum.ts'
  */
 const DEFERRING_ATTEMPTS = 2
 
-export interface LogPosition {
+interface LogPosition {
   readonly promised: Ballot
   readonly logBallot: Ballot
   readonly lastSlot: Slot

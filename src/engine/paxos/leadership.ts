@@ -50,7 +50,7 @@ export interface CatchUp {
   readonly forcesSnapshots: boolean
 }
 
-export interface LeadershipOptions {
+interface LeadershipOptions {
   readonly ballot: Ballot
   readonly self: ReplicaId
   readonly members: readonly ReplicaId[]

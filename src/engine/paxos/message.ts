@@ -18,7 +18,7 @@ import type { Entry, Slot } from './entry.ts'
  */
 
 /** A candidate asks the other voters before it raises a ballot. */
-export interface Ask {
+interface Ask {
   readonly kind: 'ask'
   readonly attempt: number
 }
@@ -37,7 +37,7 @@ export interface Answer {
 }
 
 /** Phase 1a. A leader also sends it to a replica that joins late; the promise reports the position of its log. */
-export interface Prepare {
+interface Prepare {
   readonly kind: 'prepare'
   readonly ballot: Ballot
 }
@@ -55,7 +55,7 @@ export interface PromiseMade {
   readonly chosenSlot: Slot
 }
 
-export interface Reject {
+interface Reject {
   readonly kind: 'reject'
   /** The ballot that the sender has promised. */
   readonly promised: Ballot
@@ -102,20 +102,20 @@ export interface Accept {
 }
 
 /** Phase 2b, cumulative: "my disk holds your log of this ballot through this slot". */
-export interface Accepted {
+interface Accepted {
   readonly kind: 'accepted'
   readonly ballot: Ballot
   readonly slot: Slot
 }
 
 /** The sender's log of this ballot ends before the entries that it received. */
-export interface Gap {
+interface Gap {
   readonly kind: 'gap'
   readonly ballot: Ballot
   readonly lastSlot: Slot
 }
 
-export interface Chosen {
+interface Chosen {
   readonly kind: 'chosen'
   readonly ballot: Ballot
   readonly slot: Slot
@@ -133,7 +133,7 @@ export interface Heartbeat {
  * Sent only after the sync of everything that the sender wrote before. A replica whose disk hangs therefore stays
  * silent.
  */
-export interface HeartbeatAck {
+interface HeartbeatAck {
   readonly kind: 'heartbeatAck'
   readonly ballot: Ballot
   readonly round: number

@@ -34,7 +34,7 @@ export type Input =
   /** The requested snapshot will not arrive. */
   | { readonly kind: 'snapshotFailed' }
 
-export interface ReplicaOptions {
+interface ReplicaOptions {
   readonly self: ReplicaId
   /** All members, including this replica and observers. */
   readonly members: readonly ReplicaId[]

@@ -2,7 +2,7 @@ import { createDecipheriv, createHash, createHmac, pbkdf2Sync, timingSafeEqual }
 import { derChildren, derElement, DerError, DerTag, objectIdentifier, type DerElement } from '../../base/kernel/der.ts'
 
 /** The parts of a PKCS12 file that TLS needs. */
-export interface Pkcs12Content {
+interface Pkcs12Content {
   /** PKCS#8 as DER. Encrypted keys are not decrypted. */
   readonly keys: readonly { readonly der: Buffer; readonly isEncrypted: boolean }[]
   /** DER. */

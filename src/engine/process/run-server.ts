@@ -23,7 +23,7 @@ export interface ServerHooks {
   onFatal(error: Error): void
 }
 
-export interface RunServerOptions {
+interface RunServerOptions {
   /** Starts the server. Throws a ZktuneError when the server refuses to start. */
   readonly start: (hooks: ServerHooks) => RunnableServer | Promise<RunnableServer>
   /** Folders to remove after the server has stopped because its parent has ended. */

@@ -9,7 +9,7 @@ import { INITIALIZE_FLAG } from '../server/zoo-server.ts'
 import { serverSettingsOf } from './server-settings.ts'
 
 /** Configuration of one server, read from its files. */
-export interface ServerFiles {
+interface ServerFiles {
   readonly settings: ServerSettings
   readonly config: ServerConfig
   /** Warnings that do not prevent the server from starting. */

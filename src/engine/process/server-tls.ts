@@ -10,7 +10,7 @@ import { readKeyStore, readTrustStore } from './key-store.ts'
 const HANDSHAKE_TIMEOUT_MS = 10_000
 
 /** TLS settings of one port, including the files named in zoo.cfg. */
-export interface ServerTls extends Pick<
+interface ServerTls extends Pick<
   TlsServerOptions,
   'clientAuth' | 'verifiesClientAddress' | 'mode' | 'detectionTimeoutMs' | 'handshakesMax'
 > {

@@ -3,7 +3,7 @@ import type { StoreSettings } from '../../config/zoocfg/settings/tls-parts.ts'
 
 const CHECK_INTERVAL_MS = 1_000
 
-export interface StoreWatchOptions<T> {
+interface StoreWatchOptions<T> {
   readonly stores: readonly StoreSettings[]
   /** Reads the changed files. Throws when they are invalid. */
   readonly read: () => T

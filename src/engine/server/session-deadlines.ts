@@ -1,5 +1,5 @@
 /** An object that expires unless it is renewed. */
-export interface Expiring {
+interface Expiring {
   readonly timeoutMs: number
   /** In session time; only `SessionDeadlines` sets it. */
   deadlineMs: number

@@ -42,7 +42,7 @@ const RETRY_TICKS = 4
 /** Space in a peer's frame for a batch of entries, in addition to the largest command. */
 const PEER_FRAME_EXTRA_BYTES = 4 * 1024 * 1024
 
-export interface World {
+interface World {
   readonly clock: Clock
   readonly disk: Disk
   readonly network: Network
@@ -51,7 +51,7 @@ export interface World {
   readonly host?: Host
 }
 
-export interface ZooServerCallbacks {
+interface ZooServerCallbacks {
   /** The server listens for clients and peers. */
   readonly onListening: (ports: { readonly plain: number | null; readonly secure: number | null }) => void
   /** The server started or stopped serving clients. */

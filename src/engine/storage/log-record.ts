@@ -27,7 +27,7 @@ export const FLAG_LAST = 1
  * All earlier groups were synced when this group's write began, except the overtaken ones. The two bits above this one
  * hold the number of overtaken groups. The flag is absent after a group that was written without a sync.
  */
-export const FLAG_SYNCED_BEFORE = 2
+const FLAG_SYNCED_BEFORE = 2
 const OVERTAKEN_SHIFT = 2
 /** Maximum number of overtaken groups that the flags can state. */
 export const OVERTAKEN_MAX = 3

@@ -46,7 +46,7 @@ export interface LogRecord {
 }
 
 /** A torn tail that was removed. */
-export interface TailCut {
+interface TailCut {
   readonly path: string
   /** End of the kept part. */
   readonly offset: number
@@ -80,7 +80,7 @@ export interface RecoveredLog {
 }
 
 /** Selects the records to return. @param payload a view, valid only during the call */
-export type RecordFilter = (type: number, mark: number, payload: Buffer) => boolean
+type RecordFilter = (type: number, mark: number, payload: Buffer) => boolean
 
 /**
  * @param isNeeded selects the records to return

@@ -35,7 +35,7 @@ export interface StartRecord {
 export const LAYOUT_VERSION = 2
 const LAYOUTS_READ: readonly number[] = [1, 2]
 
-export const START_SIZE = 24
+const START_SIZE = 24
 
 const NAME = /^log\.([0-9a-f]+)-([0-9]+)-([0-9a-f]{8})$/
 const TWO_32 = 2 ** 32

@@ -11,7 +11,7 @@ export interface LogTail {
   readonly allocatedBytes: number
 }
 
-export interface TailFacts {
+interface TailFacts {
   /** Everything before this offset is known to be synced. */
   readonly provenEnd: number
   /** End of the kept data. */

@@ -4,13 +4,13 @@ import { HEADER_SIZE, payloadCrc, readHeader, RECORD_ALIGNMENT, RecordHeader, ST
 const WINDOW_BYTES = 1024 * 1024
 
 /** A valid header found by `scan`. */
-export interface FoundHeader {
+interface FoundHeader {
   readonly offset: number
   readonly group: number
   readonly mark: number
 }
 
-export interface TailScan {
+interface TailScan {
   /** The range contains bytes other than zero. */
   readonly hasBytes: boolean
   /** The first header that proves that the damaged group was synced; null when there is none. */

@@ -15,7 +15,7 @@ import { ZktuneError } from '../../base/kernel/errors.ts'
 import type { Disk } from '../../base/kernel/ports.ts'
 import { GzipSource } from './gzip-member.ts'
 
-export const HEADER_SIZE = 20
+const HEADER_SIZE = 20
 const TRAILER_SIZE = 16
 const TRAILER_MARK = 0xffffffff
 const MAGIC = Buffer.from('zktsnap1', 'latin1')

@@ -4,7 +4,7 @@ import { readSnapshot, readSnapshotName, snapshotName } from './snapshot-file.ts
 import type { SnapshotName } from './snapshot-file.ts'
 import { SnapshotWriter } from './snapshot-writer.ts'
 
-export interface Snapshot {
+interface Snapshot {
   /** The last slot that the snapshot includes. */
   readonly slot: number
   readonly sizeBytes: number
@@ -17,7 +17,7 @@ export interface Snapshot {
 }
 
 /** A damaged snapshot that was skipped. */
-export interface DamagedSnapshot {
+interface DamagedSnapshot {
   readonly path: string
   readonly slot: number
   /** The error message, including the file and offset. */

@@ -6,7 +6,7 @@ import { SnapshotEncoder } from './snapshot-file.ts'
 /** Sync interval. One large sync at the end would delay the log's syncs on the same device. */
 const SYNC_EVERY_BYTES = 8 * 1024 * 1024
 
-export type SnapshotCallback = (error: Error | null) => void
+type SnapshotCallback = (error: Error | null) => void
 
 /**
  * Writes one snapshot to a temporary file. Wait for the callback of each call before the next `write` or `finish`, so

@@ -54,7 +54,7 @@ const OVERTAKE_AFTER_MS = 1
 const WATCHED_SYNCS = 100
 
 /** A record that `roll` writes at the head of a segment. */
-export interface PreambleRecord {
+interface PreambleRecord {
   readonly type: number
   readonly mark: number
   readonly payload: Uint8Array

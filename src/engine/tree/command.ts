@@ -34,7 +34,7 @@ import { ByteReader, ByteWriter } from '../../base/kernel/bytes.ts'
 import { OpCode } from '../../protocol/wire/op-code.ts'
 import type { AuthId, Credentials } from './access/credentials.ts'
 
-export const COMMAND_VERSION = 1
+const COMMAND_VERSION = 1
 
 /** Bits of the flags byte. */
 export const COMMAND_FLAG = {
@@ -72,7 +72,7 @@ const HEADER_SIZE_MIN = IDS_AT + 2
 /** The encoded ids of a connection without any. */
 export const NO_IDS: Buffer = encodeIds([])
 
-export interface CommandFields {
+interface CommandFields {
   /** Sum of COMMAND_FLAG bits. */
   readonly flags: number
   readonly origin: number

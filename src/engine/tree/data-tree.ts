@@ -27,7 +27,7 @@ import { WatchTable } from './watches/watch-table.ts'
 import type { Znode } from './znode.ts'
 
 /** The contents of a snapshot. */
-export interface TreeParts {
+interface TreeParts {
   readonly history: History
   readonly sessions: SessionTable
   readonly store: NodeStore

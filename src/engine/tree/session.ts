@@ -28,7 +28,7 @@ export class Session {
   }
 }
 
-export interface SessionId {
+interface SessionId {
   readonly high: number
   readonly low: number
 }

@@ -1,6 +1,6 @@
 import type { Znode } from './znode.ts'
 
-export type UndoStep =
+type UndoStep =
   | { readonly kind: 'linked'; readonly node: Znode }
   | { readonly kind: 'unlinked'; readonly node: Znode }
   | { readonly kind: 'changed'; readonly node: Znode; readonly before: Znode }

@@ -10,7 +10,7 @@ import type { AclList } from './access/acl-list.ts'
  *   container   0x8000000000000000
  *   ttl         0xff in the high byte, then the TTL in milliseconds, 40 bits
  */
-export type ZnodeKind = 'persistent' | 'ephemeral' | 'container' | 'ttl'
+type ZnodeKind = 'persistent' | 'ephemeral' | 'container' | 'ttl'
 
 export const CONTAINER_OWNER_HIGH = 0x80000000 | 0
 const TTL_HIGH_BYTE = 0xff
@@ -25,7 +25,7 @@ export function ttlOwnerLow(ttlMs: number): number {
 }
 
 /** The initial fields of a new znode. */
-export interface ZnodeOrigin {
+interface ZnodeOrigin {
   readonly path: string
   /** Null only for the root. */
   readonly parent: Znode | null

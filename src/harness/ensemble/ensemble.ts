@@ -36,7 +36,7 @@ export interface RunningServer {
 }
 
 /** TLS settings for clients of the ensemble. */
-export interface ClientTls {
+interface ClientTls {
   /** Settings for zktune's own client. Contains a private key, so do not write it to a report. */
   readonly client: TlsClientOptions
   /** PEM files for other clients; null when the run did not create certificates. */
@@ -143,7 +143,7 @@ export interface Ensemble extends AsyncDisposable {
    * Events inside the servers that may have affected clients, by time. Reads the server logs, so avoid frequent calls.
    */
   events(): Promise<readonly ServerEvent[]>
-  /** What each server has printed, its log included; empty for a remote ensemble. */
+  /** The output of each server, its log included; empty for a remote ensemble. */
   logs(): Promise<ReadonlyMap<number, string>>
   /** Resources used by each server; without remote servers. */
   usage(): Promise<ReadonlyMap<number, ServerUse>>

@@ -18,7 +18,7 @@ const RETRY_MS = 20
  */
 const CONNECT_TIMEOUT_MS = 5_000
 
-export interface RelayOptions {
+interface RelayOptions {
   /** Seed of the random numbers for jitter and losses. */
   readonly seed: number
   /** Set if the servers connect to each other with TLS. */

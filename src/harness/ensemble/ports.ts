@@ -19,7 +19,7 @@ export interface HeldPorts extends AsyncDisposable {
 }
 
 /** Where ports are reserved. */
-export interface HoldOptions {
+interface HoldOptions {
   /** An address of this machine. Default: the loopback address. */
   readonly host?: string
   /** The ports to choose from. Default `FREE_PORTS`. */

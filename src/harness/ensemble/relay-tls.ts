@@ -4,7 +4,7 @@ import tls, { type TLSSocket } from 'node:tls'
 import type { PeerStores } from './run-certificates.ts'
 
 /** The two sides of a relayed connection after their TLS handshakes. */
-export type OnSecured = (near: TLSSocket, far: TLSSocket) => void
+type OnSecured = (near: TLSSocket, far: TLSSocket) => void
 
 /**
  * TLS on both sides of a relay, with the certificate of the servers. The relay needs it to rewrite the first message of

@@ -23,7 +23,7 @@ export interface ServerPaths {
   readonly ownFolders: readonly string[]
 }
 
-export interface RunFoldersOptions {
+interface RunFoldersOptions {
   readonly replicas: number
   /** The servers that run on this machine. Absent: all, from 1 to `replicas`. */
   readonly ids?: readonly number[]

@@ -32,7 +32,7 @@ const PORT_KEYS: ReadonlySet<string> = new Set(['metricsProvider.httpPort', 'met
 const NO_CERTIFICATES = { clients: null, peers: null }
 
 /** The servers of one ensemble. */
-export interface EnsembleServers {
+interface EnsembleServers {
   /** Ports of all servers, by id from 1. */
   readonly ports: readonly ServerPorts[]
   /** Number of voters. They have the lowest ids; the other servers are observers. */

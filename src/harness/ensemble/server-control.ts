@@ -18,7 +18,7 @@ const STOP_DEADLINE_MS = 5_000
 const LISTEN_POLL_MS = 5
 
 /** How to start the servers of an ensemble. */
-export interface StartOptions {
+interface StartOptions {
   /** Subfolder of dataDir with the engine's data. */
   readonly dataFolder: string
   /** Null without TLS. */

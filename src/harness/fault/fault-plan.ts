@@ -14,7 +14,7 @@ import type { Plan } from '../../config/profile/plan.ts'
  * - `slow-disk`: a delay of each synced write
  * - `fill-disk`: no free space on the file system of all servers; servers that stop are started again afterwards
  */
-export type FaultKind = 'kill' | 'pause' | 'restart-rolling' | 'partition' | 'slow-link' | 'slow-disk' | 'fill-disk'
+type FaultKind = 'kill' | 'pause' | 'restart-rolling' | 'partition' | 'slow-link' | 'slow-disk' | 'fill-disk'
 
 /** The affected servers. A number is a server id; `follower` is the running follower with the lowest id. */
 export type FaultTarget = 'leader' | 'follower' | 'all' | number

@@ -26,7 +26,7 @@ export interface FaultProgress {
   readonly servers: readonly number[]
 }
 
-export interface InjectOptions {
+interface InjectOptions {
   /**
    * Ends all faults at once: paused servers continue, killed servers are started without waiting for them, and the faults
    * that have not begun are left out.

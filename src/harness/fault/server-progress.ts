@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import type { RunningServer, ServerControl } from '../ensemble/ensemble.ts'
 import { parseRole } from '../ensemble/four-letter-word.ts'
 
-export interface ServerProgress {
+interface ServerProgress {
   readonly id: number
   readonly role: RunningServer['role']
   /** The last transaction that the server has applied; -1 while it does not serve clients. */

@@ -1,7 +1,7 @@
 import type { ClockReading } from './agent/agent-message.ts'
 
 /** How the clock of a host differs from the clock of this machine. */
-export interface ClockDifference {
+interface ClockDifference {
   /** Add it to a time by `machineMs` here to get the time by `machineMs` there. */
   readonly offsetMs: number
   /** The true offset differs by at most this. */

@@ -40,7 +40,7 @@ export interface ServerHost {
   readonly apache: Plan['apache']
 }
 
-export interface StartOptions extends RunOptions {
+interface StartOptions extends RunOptions {
   /** How clients in this process reach the servers. */
   readonly network: Network
 }
@@ -214,7 +214,7 @@ export class HostsEnsemble implements ChangeableEnsemble {
   }
 }
 
-/** What clients on this machine need to connect, with its files. */
+/** The credentials that clients on this machine need to connect, with their files. */
 class ClientAccess {
   readonly tls: Ensemble['tls']
   readonly sasl: EnsembleSasl | null

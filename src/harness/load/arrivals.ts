@@ -11,7 +11,7 @@ export interface Schedule {
   advance(): void
 }
 
-export interface ScheduleOptions {
+interface ScheduleOptions {
   readonly arrivals: Arrivals
   readonly ratePerSecond: number
   readonly startMs: number

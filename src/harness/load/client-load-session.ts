@@ -7,7 +7,7 @@ import type { SaslLogin } from '../../protocol/sasl/digest-client.ts'
 import type { AgreedTls } from './generator-message.ts'
 import type { LoadSession } from './generate.ts'
 
-export interface ClientLoadSessionOptions extends ClientPorts {
+interface ClientLoadSessionOptions extends ClientPorts {
   /** The session starts with the first server. */
   readonly connectString: string
   readonly sessionTimeoutMs: number

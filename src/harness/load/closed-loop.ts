@@ -15,7 +15,7 @@ export interface LoadLoop {
   readonly unansweredCount: number
 }
 
-export interface ClosedLoopOptions {
+interface ClosedLoopOptions {
   readonly pools: readonly RequestPool[]
   /** Number of requests that each session keeps in flight. */
   readonly inFlight: number

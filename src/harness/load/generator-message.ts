@@ -97,7 +97,7 @@ export interface RecordedPhase {
   readonly replayed?: RecordedReplay
 }
 
-export interface RecordedSending {
+interface RecordedSending {
   readonly sentCount: number
   /** Requests that were due during the phase but never sent. */
   readonly unsentCount: number

@@ -90,7 +90,7 @@ interface Own extends OwnZnode {
  * buffer per operation, except for operations that open sessions or wait for watches. Creating and deleting alternate
  * on znodes that belong to this request, so the size of the tree stays constant.
  */
-export class LoadRequest implements ClientRequest, SentRequest {
+class LoadRequest implements ClientRequest, SentRequest {
   type: number = OpCode.getData
   kind: OperationKind = 'get'
   /** When the request was due; same as `sentMs` in a closed loop. */

@@ -22,7 +22,7 @@ export interface SendingPool {
   take(): SentRequest
 }
 
-export interface OpenLoopOptions {
+interface OpenLoopOptions {
   /** Used in turn. */
   readonly pools: readonly SendingPool[]
   readonly schedule: Schedule

@@ -23,7 +23,7 @@ export interface RecordedInterval {
   readonly operations: readonly RecordedOperation[]
 }
 
-export interface RecorderOptions {
+interface RecorderOptions {
   readonly startMs: number
   readonly intervalMs: number
   readonly intervalCount: number

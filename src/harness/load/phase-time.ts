@@ -1,7 +1,7 @@
 import type { Timer } from '../../base/kernel/ports.ts'
 
 /** Clock of a generator, see `machineMs`. */
-export interface PhaseClock {
+interface PhaseClock {
   nowMs(): number
   setTimer(delayMs: number, onFire: () => void): Timer
 }

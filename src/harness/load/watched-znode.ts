@@ -14,7 +14,7 @@ import type { LoadSource, WatchingSession } from './load-source.ts'
  */
 const NOTIFIED_MAX_MS = 5_000
 
-export interface ChangeHooks {
+interface ChangeHooks {
   /**
    * Called once with `set` when the write is answered, and once with `watch` for each watcher, measured from that
    * reply.

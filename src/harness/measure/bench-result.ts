@@ -81,7 +81,7 @@ export interface Series {
   readonly points: readonly SeriesPoint[]
 }
 
-export interface SeriesPoint {
+interface SeriesPoint {
   readonly operations: number
   readonly errors: number
   /** Microseconds. */
@@ -160,7 +160,7 @@ export interface HostUse {
 /** The operations of a metric: one kind, all reads, all writes, or all. */
 export type MetricSubject = OperationKind | 'read' | 'write' | 'all'
 
-export type MetricFigure = 'p50' | 'p90' | 'p95' | 'p99' | 'p999' | 'mean' | 'max' | 'opsPerSecond' | 'errors'
+type MetricFigure = 'p50' | 'p90' | 'p95' | 'p99' | 'p999' | 'mean' | 'max' | 'opsPerSecond' | 'errors'
 
 export interface Metric {
   readonly subject: MetricSubject
@@ -271,7 +271,7 @@ export interface ConnectionsResult {
   readonly returnMs: number | null
 }
 
-/** What a planned fault did to the ensemble, and what clients noticed of it. */
+/** The effect of a planned fault on the ensemble and on its clients. */
 export interface FaultResult {
   /** As given: `kill-leader@10s`. */
   readonly fault: string

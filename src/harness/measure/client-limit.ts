@@ -10,7 +10,7 @@ const DELAY_SHARE_MAX = 0.5
 /** Node's timers, which measure the event loop delay, are late by up to this time even in an idle process. */
 const TIMER_PRECISION_US = 1_000
 
-export interface ClientSigns {
+interface ClientSigns {
   readonly generators: readonly GeneratorCost[]
   readonly responseUs: LatencySummary
   /** Measured from sending; empty for a closed loop. */

@@ -5,7 +5,7 @@ import type { Plan } from '../../config/profile/plan.ts'
 import type { Durability, Environment } from './bench-result.ts'
 
 /** The parent folders of all servers. */
-export interface DataFolders {
+interface DataFolders {
   readonly dataFolder: string
   /** Null: same as the data folder. */
   readonly logFolder: string | null

@@ -15,7 +15,7 @@ const PAUSE_MS = 10
 const FLOWING_DEADLINE_MS = 30_000
 const POLL_MS = 20
 
-export interface FaultRunOptions {
+interface FaultRunOptions {
   readonly signal: AbortSignal
   readonly onFault?: (progress: FaultProgress) => void
 }

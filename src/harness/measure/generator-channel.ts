@@ -3,7 +3,7 @@ import { spawn } from 'node:child_process'
 import { nodeArguments } from '../ensemble/local-process.ts'
 import type { FromGenerator, ToGenerator } from '../load/generator-message.ts'
 
-export interface GeneratorEvents {
+interface GeneratorEvents {
   readonly onMessage: (message: FromGenerator) => void
   /**
    * Called once, after the last message.

@@ -12,7 +12,7 @@ import { startLocalGenerator, type GeneratorChannel, type StartGenerator } from 
 /** Applies after `close`; closing the sessions has its own, shorter deadline. */
 const CLOSE_DEADLINE_MS = 5_000
 
-export interface GeneratorHooks {
+interface GeneratorHooks {
   readonly onProgress: (progress: LoadProgress) => void
 }
 

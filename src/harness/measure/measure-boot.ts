@@ -28,9 +28,9 @@ import { warmUntilSteady, withCounterQueries, type WarmupResult } from './warm-u
 const CAPACITY_PART = 0.4
 /** The same when the knee is measured too. */
 const CAPACITY_PART_WITH_KNEE = 0.3
-/** Of the rest: for the rates in percent of the capacity. */
+/** The share of the remaining time for the rates in percent of the capacity. */
 const PERCENTS_PART_WITH_KNEE = 0.5
-/** Of the whole duration, but not longer than the maximum: for finding the knee. */
+/** The share of the whole duration for finding the knee; a maximum limits that time. */
 const FIND_KNEE_PART = 0.1
 const FIND_KNEE_MAX_MS = 4_000
 /** Loads at and below the knee, in percent of it. */

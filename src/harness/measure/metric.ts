@@ -14,7 +14,7 @@ const SHORT: Readonly<Record<string, string>> = { throughput: 'all.opsPerSecond'
 /** The part of a result that metrics are read from. */
 export type MeasuredPhases = Pick<BenchResult, 'phases' | 'headline'>
 
-export interface MetricValue {
+interface MetricValue {
   /** Microseconds, operations per second, or a count; null when not measured or with too few samples. */
   readonly value: number | null
   /** The phase of the value. */

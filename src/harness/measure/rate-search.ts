@@ -1,9 +1,9 @@
 /** Searches the highest rate that meets an objective, with noisy tries. */
 
 /** The step of the search. */
-export type TryPurpose = 'bracket' | 'narrow' | 'confirm'
+type TryPurpose = 'bracket' | 'narrow' | 'confirm'
 
-export interface RateTry {
+interface RateTry {
   readonly ratePerSecond: number
   readonly purpose: TryPurpose
 }

@@ -31,7 +31,7 @@ export function readRun(path: string): BenchResult {
   })
 }
 
-export interface KeptRun {
+interface KeptRun {
   readonly folder: string
   /** Null: the run has not ended, or it failed. */
   readonly result: BenchResult | null

@@ -21,7 +21,7 @@ export interface RecoveryResult {
   readonly returns: readonly RecoveredServer[]
 }
 
-export interface RecoveredServer extends ServerReturn {
+interface RecoveredServer extends ServerReturn {
   readonly server: number
   /** data: its data was deleted, as after the loss of its machine; nothing: it was only stopped. */
   readonly lost: 'nothing' | 'data'
@@ -31,7 +31,7 @@ export interface RecoveredServer extends ServerReturn {
   readonly missedWrites: number
 }
 
-export interface RecoveryOptions {
+interface RecoveryOptions {
   readonly signal: AbortSignal
   readonly onProgress?: (progress: BenchProgress) => void
   readonly onLeftBehind?: (error: Error) => void

@@ -33,9 +33,9 @@ export interface SurroundingsChange {
 }
 
 /** Smaller differences are negligible, even when significant. */
-export const MINIMUM_EFFECT = 0.05
+const MINIMUM_EFFECT = 0.05
 /** With a wider interval (factor in either direction), the verdict is inconclusive. */
-export const INTERVAL_MAX = 1.5
+const INTERVAL_MAX = 1.5
 /** Probability of a false difference, over all metrics together. */
 const ERROR_RATE = 0.05
 

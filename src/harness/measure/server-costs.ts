@@ -2,7 +2,7 @@ import type { Ensemble, ServerUse } from '../ensemble/ensemble.ts'
 import type { ProcessTotals } from '../../base/io/process-totals.ts'
 
 /** Resources that one server used during the measured phases. */
-export interface ServerCost extends ProcessTotals {
+interface ServerCost extends ProcessTotals {
   /** Resident memory at the end of the last phase. */
   readonly memoryBytes: number | null
 }

@@ -28,7 +28,7 @@ export function clientOf({ hosts, chroot, tls, digest, sasl, network = new RealN
 }
 
 /** The longest time between two successful operations since a given moment. */
-export class Gap {
+class Gap {
   readonly sinceMs: number
   lastMs: number
   longestMs = 0
@@ -50,7 +50,7 @@ export class Gap {
   }
 }
 
-export interface SteadyOptions {
+interface SteadyOptions {
   /** Default `write`. */
   readonly operation?: 'write' | 'read'
   /** Pause of each session between two operations. Default 0. */

@@ -18,7 +18,7 @@ export interface WarmupResult {
   readonly isSteady: boolean
 }
 
-export interface WarmupLimits {
+interface WarmupLimits {
   readonly leastMs: number
   readonly mostMs: number
   /** Whether the servers were warm before, with other settings. */
@@ -95,7 +95,7 @@ export async function withCounterQueries(
   }
 }
 
-/** Of all servers; null when one does not report it. */
+/** The compilation time of all servers; null when one does not report it. */
 async function compiledMs(ensemble: Pick<Ensemble, 'usage'>): Promise<number | null> {
   const servers = [...(await ensemble.usage()).values()]
   if (servers.length === 0) return null

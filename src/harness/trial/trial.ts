@@ -66,7 +66,7 @@ export interface FailedTrial extends TrialBase {
 }
 
 /** The trial was ended early by `giveUp`. */
-export interface StoppedTrial extends TrialBase {
+interface StoppedTrial extends TrialBase {
   readonly kind: 'stopped'
   /** The reason that `giveUp` returned. */
   readonly what: string
@@ -77,7 +77,7 @@ export interface StoppedTrial extends TrialBase {
 export type Trial = MeasuredTrial | FailedTrial | StoppedTrial
 
 /** Whether the results of a trial are reliable. */
-export interface TrialHealth {
+interface TrialHealth {
   readonly steady: boolean
   /** The first phase that was not steady, with the reason; null when all were steady. */
   readonly unsteadyBecause: string | null

@@ -21,7 +21,7 @@ interface Kept {
   readonly ensemble: ChangeableEnsemble
   /** Everything that running servers cannot change. */
   readonly fixed: string
-  /** Of the current run. */
+  /** The listener of the current run. */
   onServerExit: OnServerExit | null
   onHostLost: OnHostLost | null
   hasLostServer: boolean

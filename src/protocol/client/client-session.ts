@@ -34,13 +34,13 @@ import type { WatchRegistry } from './watch-registry.ts'
 export type ClientState =
   'connecting' | 'connected' | 'connectedReadOnly' | 'closing' | 'closed' | 'expired' | 'authFailed'
 
-export interface SessionIdentity {
+interface SessionIdentity {
   readonly high: number
   readonly low: number
   readonly password: Uint8Array
 }
 
-export interface SessionOptions {
+interface SessionOptions {
   readonly network: Network
   readonly clock: Clock
   readonly entropy: Entropy

@@ -25,7 +25,7 @@ export interface LinkOwner {
   onClosed(reason: string): void
 }
 
-export interface LinkOptions {
+interface LinkOptions {
   readonly clock: Clock
   readonly connection: Connection
   readonly owner: LinkOwner

@@ -8,7 +8,7 @@ export interface SaslLogin {
   readonly password: string
 }
 
-export interface DigestClientOptions {
+interface DigestClientOptions {
   readonly names: DigestNames
   readonly login: SaslLogin
   readonly entropy: Entropy

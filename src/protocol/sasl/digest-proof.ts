@@ -12,7 +12,7 @@ export const CLIENT_DIGEST: DigestNames = { protocol: 'zookeeper', realm: 'zk-sa
 /** Between the servers of an ensemble. */
 export const QUORUM_DIGEST: DigestNames = { protocol: 'zookeeper-quorum', realm: 'zk-quorum-sasl-md5' }
 
-/** What the two proofs of an exchange depend on. */
+/** The inputs of the two proofs of an exchange. */
 export interface DigestFacts {
   readonly user: string
   readonly password: string

@@ -2,14 +2,14 @@ import type { Entropy } from '../../base/kernel/ports.ts'
 import { digestProof, isSameProof, NONCE_COUNT, newNonce, type DigestFacts, type DigestNames } from './digest-proof.ts'
 import { onlyValue, quoted, readDirectives, type Directives } from './directives.ts'
 
-export interface DigestServerOptions {
+interface DigestServerOptions {
   readonly names: DigestNames
   /** @returns null for an unknown user */
   readonly passwordOf: (user: string) => string | null
   readonly entropy: Entropy
 }
 
-export type DigestVerdict =
+type DigestVerdict =
   | {
       readonly kind: 'accepted'
       readonly user: string

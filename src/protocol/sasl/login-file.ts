@@ -10,7 +10,7 @@ export interface LoginModule {
 }
 
 /** The sections of a JAAS login file by name, such as `Server`, `Client`, `QuorumServer` and `QuorumLearner`. */
-export type LoginFile = ReadonlyMap<string, readonly LoginModule[]>
+type LoginFile = ReadonlyMap<string, readonly LoginModule[]>
 
 const FLAGS = ['required', 'requisite', 'sufficient', 'optional']
 const USER_PREFIX = 'user_'

@@ -8,7 +8,7 @@ import type { ByteReader, ByteWriter } from '../../base/kernel/bytes.ts'
  *
  * Source: zookeeper.jute, AddWatchRequest and ErrorResponse (Apache ZooKeeper 3.9).
  */
-export interface AddWatchRequest {
+interface AddWatchRequest {
   readonly path: string
   /** One of AddWatchMode; servers reject other values with MARSHALLINGERROR. */
   readonly mode: number

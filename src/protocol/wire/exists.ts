@@ -9,7 +9,7 @@ import { readStat, writeStat, type Stat } from './stat.ts'
  *
  * Source: zookeeper.jute, ExistsRequest and ExistsResponse (Apache ZooKeeper 3.9).
  */
-export interface ExistsRequest {
+interface ExistsRequest {
   readonly path: string
   readonly watch: boolean
 }

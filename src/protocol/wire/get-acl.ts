@@ -10,7 +10,7 @@ import { readStat, writeStat, type Stat } from './stat.ts'
  *
  * Source: zookeeper.jute, GetACLRequest and GetACLResponse (Apache ZooKeeper 3.9).
  */
-export interface GetAclRequest {
+interface GetAclRequest {
   readonly path: string
 }
 

@@ -8,7 +8,7 @@ import type { ByteReader, ByteWriter } from '../../base/kernel/bytes.ts'
  *
  * Source: zookeeper.jute, GetAllChildrenNumberRequest and GetAllChildrenNumberResponse (Apache ZooKeeper 3.9).
  */
-export interface GetAllChildrenNumberRequest {
+interface GetAllChildrenNumberRequest {
   readonly path: string
 }
 

@@ -9,7 +9,7 @@ import { readStringVector, writeStringVector } from './string-vector.ts'
  *
  * Source: zookeeper.jute, GetEphemeralsRequest and GetEphemeralsResponse (Apache ZooKeeper 3.9).
  */
-export interface GetEphemeralsRequest {
+interface GetEphemeralsRequest {
   /** A string prefix, not a path prefix: `/a` matches `/ab`. Null, blank and `/` match all. */
   readonly prefixPath: string | null
 }

@@ -114,7 +114,7 @@ export function readMultiReadOperation(from: ByteReader): MultiReadOperation | n
   }
 }
 
-export interface MultiHeader {
+interface MultiHeader {
   readonly type: number
   readonly isEnd: boolean
   /** -1 in requests, the error code in results. */

@@ -9,7 +9,7 @@ import type { ByteReader, ByteWriter } from '../../base/kernel/bytes.ts'
  *
  * Source: zookeeper.jute, RemoveWatchesRequest and CheckWatchesRequest (Apache ZooKeeper 3.9).
  */
-export interface RemoveWatchesRequest {
+interface RemoveWatchesRequest {
   readonly path: string
   /** One of WatcherType; servers reject other values with MARSHALLINGERROR. */
   readonly type: number

@@ -7,7 +7,7 @@ import type { ByteReader, ByteWriter } from '../../base/kernel/bytes.ts'
  *
  * Source: zookeeper.jute, RequestHeader (Apache ZooKeeper 3.9).
  */
-export interface RequestHeader {
+interface RequestHeader {
   /** Returned unchecked in the reply. Xid lists the special values. */
   readonly xid: number
   /** One of OpCode for a valid request. */

@@ -11,7 +11,7 @@ import { readStringVector, writeStringVector } from './string-vector.ts'
  *
  * Source: zookeeper.jute, SetWatches and SetWatches2 (Apache ZooKeeper 3.9).
  */
-export interface SetWatchesRequest {
+interface SetWatchesRequest {
   /** The last zxid that the client has seen, clamped to the safe range; use it only for comparisons. */
   readonly relativeZxid: number
   readonly dataWatches: readonly string[]

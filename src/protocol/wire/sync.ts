@@ -9,7 +9,7 @@ import type { ByteReader, ByteWriter } from '../../base/kernel/bytes.ts'
  *
  * Source: zookeeper.jute, SyncRequest and SyncResponse (Apache ZooKeeper 3.9).
  */
-export interface SyncRequest {
+interface SyncRequest {
   readonly path: string | null
 }
 

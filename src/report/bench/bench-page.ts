@@ -61,7 +61,7 @@ function capitalised(text: string): string {
   return text.charAt(0).toUpperCase() + text.slice(1)
 }
 
-export function thresholdList({ thresholds }: Pick<BenchResult, 'thresholds'>): Markup {
+function thresholdList({ thresholds }: Pick<BenchResult, 'thresholds'>): Markup {
   if (thresholds.length === 0) return NOTHING
   const items = thresholds.map((verdict) => {
     const [look, word] = verdict.isKept ? ['pass', 'PASS'] : ['fail', 'FAIL']

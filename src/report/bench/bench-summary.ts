@@ -1,4 +1,4 @@
-/** What `zktune bench` prints by default: the answer, how certain it is, warnings, and what to run next. */
+/** The default output of `zktune bench`: the answer, its precision, warnings, and the next command. */
 import type { BenchResult } from '../../harness/measure/bench-result.ts'
 import { durationFlag, loadFlags, profileFlags, quoted, workloadFlags } from '../../config/profile/command-flags.ts'
 import type { Plan } from '../../config/profile/plan.ts'
@@ -53,7 +53,7 @@ export function benchBrief(result: BenchResult, style: Style): string {
   return `${lines.join('\n')}\n`
 }
 
-/** What was measured, an empty line, and the results. */
+/** The subject of the measurement, an empty line, and the results. */
 export function summaryHead(result: BenchResult, style: Style): readonly string[] {
   return [strong(titleText(result, style), style), '', ...headlineLines(result, style)]
 }
@@ -105,7 +105,7 @@ export function repeatCommand({ plan, seed }: BenchResult): string {
 }
 
 /** The configuration file of a run; null: it used profiles only. */
-export function configurationFileOf({ settings, profiles, origins }: Plan): string | null {
+function configurationFileOf({ settings, profiles, origins }: Plan): string | null {
   if (!/^(profile |default$|--)/.test(origins.voters)) return profiles.cluster
   return settings.flatMap(({ origin }) => /^(.+):\d+$/.exec(origin)?.[1] ?? [])[0] ?? null
 }

@@ -280,7 +280,7 @@ function phasesTable(phases: readonly PhaseResult[], style: Style): readonly str
   return [title, tableOf('phase', PHASE_COLUMNS, rows, style)]
 }
 
-/** What weakens the figures of each phase. */
+/** The caveats of each phase. */
 function notesOf(phases: readonly PhaseResult[], style: Style): readonly string[] {
   const lines = phases
     .filter((phase) => phaseNotes(phase).length > 0)

@@ -1,4 +1,4 @@
-/** What weakens the results of a run: one warning for each cause, with what to do about it. */
+/** The warnings of a run: one for each cause, with its fix. */
 import type { BenchResult, PhaseResult } from '../../harness/measure/bench-result.ts'
 import type { Plan } from '../../config/profile/plan.ts'
 import { KNEE, placeOf } from './bench-headline.ts'
@@ -7,7 +7,7 @@ import { counted, grouped, seconds } from '../../base/text/numbers.ts'
 
 /** The errors that the load generator counts itself: no server answered these requests. */
 const UNSENT = 'UNSENT'
-/** Of `zktune bench`. */
+/** The default duration of `zktune bench`. */
 export const DURATION_DEFAULT_MS = 20_000
 const KEYS_SHOWN = 3
 /** There, requests wait for CPU cores, so varying latencies and late sending are normal. */
@@ -60,7 +60,7 @@ function faultProblems({ boots }: BenchResult): readonly string[] {
   return boots.flatMap(({ faults }) => (faults ?? []).flatMap(({ problem }) => problem ?? []))
 }
 
-/** What weakens the figures of one phase, in words; without advice. */
+/** The caveats of one phase, in words; without advice. */
 export function phaseNotes({ unsteadyBecause, clientLimited, sending, cutSeconds }: PhaseResult): readonly string[] {
   return [
     ...(unsteadyBecause === null ? [] : [`not steady: ${unsteadyBecause}`]),

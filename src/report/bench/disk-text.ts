@@ -6,7 +6,7 @@ import { strong } from '../document/style.ts'
 import { plainTable } from '../document/table.ts'
 
 /** The result of `zktune disk`. */
-export interface ProbedFolders {
+interface ProbedFolders {
   readonly folders: readonly DiskFigures[]
   /** Null for a single one. */
   readonly sameDevice: boolean | null

@@ -1,4 +1,4 @@
-/** What the planned faults of a run did, as a table. */
+/** The effects of the planned faults of a run, as a table. */
 import type { BenchResult, FaultResult } from '../../harness/measure/bench-result.ts'
 import { counted, grouped } from '../../base/text/numbers.ts'
 import { hanging } from '../../base/text/wrap.ts'

@@ -5,7 +5,7 @@ import { strong, warned } from '../document/style.ts'
 import { wrapped } from '../../base/text/wrap.ts'
 import { plainTable } from '../document/table.ts'
 
-export interface ShownRerun {
+interface ShownRerun {
   readonly earlier: { readonly folder: string; readonly startedAt: string }
   readonly verdict: Reproduction
   readonly rule: string

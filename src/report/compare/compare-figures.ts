@@ -10,7 +10,7 @@ import type {
 import type { ArmDifference, ArmValue } from '../../tools/compare/arm.ts'
 import { counted, grouped, milliseconds, percent, seconds, withinReach } from '../../base/text/numbers.ts'
 
-export const VERDICT_WORDS: Readonly<Record<ArmVerdict, string>> = {
+const VERDICT_WORDS: Readonly<Record<ArmVerdict, string>> = {
   better: 'BETTER',
   worse: 'WORSE',
   'no-difference': 'NO DIFFERENCE',

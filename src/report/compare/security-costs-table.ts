@@ -8,7 +8,7 @@ const ROWS: readonly (readonly [Exclude<keyof SecurityCosts, 'arm'>, string])[] 
   ['cpuUsPerOperation', 'server CPU per operation, µs'],
 ]
 
-export interface CostsTable {
+interface CostsTable {
   readonly head: readonly string[]
   readonly rows: readonly (readonly string[])[]
 }

@@ -1,6 +1,6 @@
 import { createTwoFilesPatch, FILE_HEADERS_ONLY } from 'diff'
 
-export interface DiffSide {
+interface DiffSide {
   readonly name: string
   readonly text: string
 }

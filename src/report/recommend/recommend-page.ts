@@ -20,9 +20,9 @@ import { legend, marker, plot } from '../document/html/plot.ts'
 import { bar, interval, reference, rowChart } from '../document/html/row-chart.ts'
 
 /** A recommendation with the texts that its other files share. */
-export interface DescribedRecommendation {
+interface DescribedRecommendation {
   readonly recommendation: Recommendation
-  /** What lint reports in the recommended file, as a sentence; empty without findings. */
+  /** The findings of lint in the recommended file, as a sentence; empty without findings. */
   readonly findings: string
   /** The outcome in sentences. */
   readonly verdict: string

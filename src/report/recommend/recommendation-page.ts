@@ -29,10 +29,10 @@ const PRAVEGA =
   'There is no file for the Pravega operator. It adds `skipACL=yes` and its own list of four-letter words, so its servers would differ ' +
   'from the measured ones. Use the StatefulSet or the Stackable operator.'
 
-export interface PageContent {
+interface PageContent {
   /** The other files in its folder, each with its purpose. */
   readonly files: readonly { readonly name: string; readonly about: string }[]
-  /** Of lint, in the recommended zoo.cfg. */
+  /** The findings of lint in the recommended zoo.cfg. */
   readonly findings: readonly LintFinding[]
   /** Open risks of the starting file; empty without any. */
   readonly security: string

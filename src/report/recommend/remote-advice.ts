@@ -14,7 +14,7 @@ import { counted, rounded, significant } from '../../base/text/numbers.ts'
 import { commentedText } from './files/zoo-cfg-text.ts'
 import type { CommentedSetting } from './files/zoo-cfg-text.ts'
 
-export interface AdvisedServer {
+interface AdvisedServer {
   readonly endpoint: string
   readonly role: string
   /** Null when unknown. */

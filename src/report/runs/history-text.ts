@@ -7,7 +7,7 @@ import { narrowedTable } from '../document/table.ts'
 /** Fills a line of 80 columns together with the other columns. */
 const WHAT_WIDTH = 34
 
-export interface ListedRun {
+interface ListedRun {
   readonly folder: string
   /** Null: the run has not ended, or it failed. */
   readonly result: BenchResult | null

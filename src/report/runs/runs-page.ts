@@ -12,7 +12,7 @@ import { interval, rowChart, bar } from '../document/html/row-chart.ts'
 
 const STYLE: Style = { hasColour: false, hasUnicode: true, columns: 1_000 }
 
-export interface NamedRun {
+interface NamedRun {
   /** Folder or file. */
   readonly path: string
   readonly result: BenchResult

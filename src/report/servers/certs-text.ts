@@ -3,7 +3,7 @@ import { strong } from '../document/style.ts'
 import type { ClientFiles } from './up-text.ts'
 import { javaFlags, kazooText } from './up-text.ts'
 
-export interface CertsFacts {
+interface CertsFacts {
   readonly folder: string
   /** ISO 8601. */
   readonly validUntil: string

@@ -1,6 +1,6 @@
 import { counted, grouped } from '../../base/text/numbers.ts'
 
-export interface ShownLeftovers {
+interface ShownLeftovers {
   readonly leftovers: readonly ShownLeftover[]
   readonly leftAlone: readonly { readonly folder: string; readonly because: string }[]
   /** True: nothing was removed. */
@@ -9,7 +9,7 @@ export interface ShownLeftovers {
   readonly hosts?: readonly (Pick<ShownLeftovers, 'leftovers' | 'leftAlone'> & { readonly host: string })[]
 }
 
-export interface ShownLeftover {
+interface ShownLeftover {
   readonly folder: string
   readonly startedAt: string
   readonly pid: number

@@ -5,7 +5,7 @@ import { strong, warned } from '../document/style.ts'
 import { plainTable } from '../document/table.ts'
 
 /** A running server. */
-export interface ShownServer {
+interface ShownServer {
   readonly id: number
   /** Name of its host; absent: this machine. */
   readonly machine?: string

@@ -1,7 +1,7 @@
 import { counted, significant } from '../../base/text/numbers.ts'
 import { wrapped } from '../../base/text/wrap.ts'
 
-/** What the counters of running servers show about their clients, between two moments. */
+/** The load of the clients between two moments, according to the counters of running servers. */
 export interface CountedWorkload {
   readonly seconds: number
   readonly reads: number
@@ -47,8 +47,8 @@ export function countedProfile(workload: CountedWorkload, name: string): string 
   return `${lines.join('\n')}\n`
 }
 
-/** What counters cannot tell. */
-export function countedLimits({ silentServerCount }: CountedWorkload): readonly string[] {
+/** The properties of a workload that counters do not show. */
+function countedLimits({ silentServerCount }: CountedWorkload): readonly string[] {
   return [
     'Counters do not tell the kind of a write (all count as set), the size of its value (the profile has the mean size of a ' +
       'znode), which znodes are popular, the requests in flight, or bursts. Pings of idle sessions count as reads. ' +

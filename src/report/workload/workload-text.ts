@@ -60,7 +60,7 @@ export function workloadProfile({ source, workload }: Learned, name: string): st
   return `${lines.join('\n')}\n`
 }
 
-/** What was read, and how to continue. */
+/** A summary of the source, and the next command. */
 export function workloadSummary({ source, workload }: Learned, file: string, style: Style): string {
   const width = Math.min(style.columns, COLUMNS_MAX)
   const { counts, requestCount } = workload
@@ -129,7 +129,7 @@ function rateText({ requestsPerSecond, busiestSecond }: LearnedWorkload): string
   return `${significant(requestsPerSecond, 2)} a second on average, ${grouped(busiestSecond)} in the busiest second`
 }
 
-/** What the profile does not contain. */
+/** The parts of the load that the profile does not contain. */
 function limitsOf(source: Learned['source'], { profile, leftOutShare }: LearnedWorkload): readonly string[] {
   const ofLog = [
     ...('mix.get' in profile

@@ -36,7 +36,7 @@ export interface ArmDifference {
   readonly unit: string | null
   readonly baseline: ArmValue
   readonly arm: ArmValue
-  /** What the setting affects; null when unknown. */
+  /** The effect of the setting; null when unknown. */
   readonly effect: string | null
 }
 

@@ -30,7 +30,7 @@ export interface CompareResult {
   readonly partial: boolean
 }
 
-export interface CompareDesign {
+interface CompareDesign {
   /** Planned number of pairs. With `untilConclusive`, the number that the time allows, or null before it is known. */
   readonly pairs: number | null
   readonly untilConclusive: boolean
@@ -103,7 +103,7 @@ export interface ComparedFigure {
   readonly morePairs: number | null
 }
 
-export type NoteKind =
+type NoteKind =
   | 'drift'
   | 'snapshots'
   | 'client-limited'

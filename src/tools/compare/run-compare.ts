@@ -46,14 +46,14 @@ export interface CompareRequest {
   readonly acrossDurability: boolean
 }
 
-export interface CompareProgress {
+interface CompareProgress {
   /** `pair 3 of 10, B: capacity` */
   readonly phase: string
   readonly totalMs: number | null
   readonly opsPerSecond: number | null
 }
 
-export interface CompareOptions {
+interface CompareOptions {
   /** When aborted, the current trial ends, and the result is based on the pairs measured until then. */
   readonly signal?: AbortSignal
   readonly onProgress?: (progress: CompareProgress) => void
@@ -72,7 +72,7 @@ export interface CompareOptions {
 export type TrialRunner = (plan: Plan, options: TrialOptions) => Promise<Trial>
 
 /** Probability of a wrong verdict in a comparison. Strict, so that it stays well below 5 % for any kind of noise. */
-export const ALPHA = 0.02
+const ALPHA = 0.02
 /** Complement of the confidence level of the displayed intervals. */
 const ALPHA_SHOWN = 0.05
 /** Request rate as a percentage of the slowest configuration's capacity: a busy server that is not overloaded. */

@@ -3,7 +3,7 @@ import type { Plan } from '../../config/profile/plan.ts'
 import { median } from '../../base/stats/quantile.ts'
 import type { Arm } from './arm.ts'
 
-/** What encryption and logins cost besides throughput and latency. Medians over the trials, null where nothing was measured. */
+/** The costs of encryption and logins besides throughput and latency. Medians over the trials, null where nothing was measured. */
 export interface SecurityCosts {
   readonly arm: string
   /** New sessions per second in a closed loop. */

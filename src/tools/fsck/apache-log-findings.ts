@@ -2,7 +2,7 @@ import { follows, type LogEnding, type LogScan } from './apache-log.ts'
 import type { SnapshotScan } from './apache-snapshot.ts'
 import { zxidText, type FsckFinding } from './data-report.ts'
 
-export interface Replay {
+interface Replay {
   /** Transactions after the snapshot that a server reads. */
   readonly count: number
   /** The last one; null: there is none after the snapshot. */

@@ -28,14 +28,14 @@ const RECORD_SIZE_MAX = RECORD_HEADER_SIZE + LENGTH_MAX + 1
 /** Why reading a file stopped. `clean`: zeros or the end of the file follow the last record. */
 export type LogEnding = 'clean' | 'incomplete' | 'checksum' | 'length' | 'empty' | 'short-header' | 'foreign'
 
-export interface Zxids {
+interface Zxids {
   readonly first: number
   readonly last: number
   readonly count: number
 }
 
 /** Two neighbouring transactions of a file between which others are missing. */
-export interface ZxidGap {
+interface ZxidGap {
   readonly before: number
   readonly after: number
   readonly offset: number
@@ -70,7 +70,7 @@ export function epochOf(zxid: number): number {
 }
 
 /** Receives the entry between `start` and `end`. The bytes are valid during the call only. */
-export type OnLogEntry = (bytes: Buffer, start: number, end: number) => void
+type OnLogEntry = (bytes: Buffer, start: number, end: number) => void
 
 /**
  * Reads one file of the log to its end.

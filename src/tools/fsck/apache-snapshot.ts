@@ -21,7 +21,7 @@ export interface SnapshotScan {
   /** From the file name. */
   readonly zxid: number
   readonly sizeBytes: number
-  /** What is wrong; null: the snapshot is complete and its checksums match. */
+  /** The damage; null: the snapshot is complete and its checksums match. */
   readonly fault: string | null
   /** The file ends early, as after a crash during the write. */
   readonly isCutShort: boolean
@@ -92,7 +92,7 @@ function ends(path: string): { readonly sizeBytes: number; readonly head: Buffer
 
 type Part = 'header' | 'sessions' | 'acls' | 'znodes' | 'seal' | 'digest' | 'applied' | 'end'
 
-/** What follows each seal. */
+/** The part that follows each seal. */
 const AFTER_SEAL: readonly Part[] = ['digest', 'applied', 'end']
 
 /** Checks the content as it arrives. Only an incomplete record stays in memory. */

@@ -8,7 +8,7 @@ import { builtinSnapshotsIn, readBuiltinLog } from './builtin-commands.ts'
 import { scanBuiltinSnapshot } from './builtin-snapshot.ts'
 import { ReadOnlyDisk } from './read-only-disk.ts'
 
-export interface HistoryListener {
+interface HistoryListener {
   /** Called first, for each znode of the snapshot. */
   readonly onZnode: OnZnode
   /** Both objects are valid during the call only. */

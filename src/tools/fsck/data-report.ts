@@ -1,11 +1,11 @@
-/** What `zktune fsck` found. These types are also its JSON document. */
+/** The result of `zktune fsck`. These types are also its JSON document. */
 
 /** `error`: damage or a state with which the server cannot work. `info`: a normal trace of a crash or of an upgrade. */
-export type FsckSeverity = 'error' | 'warning' | 'info'
+type FsckSeverity = 'error' | 'warning' | 'info'
 
 /**
- * What a server that starts with these files does because of the finding: nothing special, start without some
- * transactions, or not start.
+ * The effect of the finding on a server that starts with these files: none, a start without some
+ * transactions, or no start.
  */
 export type StartEffect = 'none' | 'loss' | 'refusal'
 
@@ -22,7 +22,7 @@ export interface FsckFinding {
 }
 
 /** The transaction log. For the built-in engine, transactions are slots. */
-export interface LogFacts {
+interface LogFacts {
   readonly fileCount: number
   readonly sizeBytes: number
   /** Readable transactions in all files. */
@@ -32,7 +32,7 @@ export interface LogFacts {
   readonly lastZxid: string | null
 }
 
-export interface SnapshotFacts {
+interface SnapshotFacts {
   readonly file: string
   /** Hexadecimal; null: the file is unreadable. */
   readonly zxid: string | null
@@ -42,8 +42,8 @@ export interface SnapshotFacts {
   readonly sessionCount: number
 }
 
-/** What a server would load from these files. */
-export interface LoadFacts {
+/** The state that a server would load from these files. */
+interface LoadFacts {
   /** Null: it starts with an empty tree. */
   readonly snapshot: string | null
   /** Transactions from the log after the snapshot. */

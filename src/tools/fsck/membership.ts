@@ -4,7 +4,7 @@ import type { DataFolders } from './data-folders.ts'
 import type { FsckFinding } from './data-report.ts'
 
 /** Who the server is in its ensemble; null: the file is missing or invalid. */
-export interface Membership {
+interface Membership {
   readonly myid: number | null
   readonly acceptedEpoch: number | null
   readonly currentEpoch: number | null

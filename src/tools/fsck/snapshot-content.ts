@@ -9,7 +9,7 @@ const SNAPPY_HEADER_SIZE = 16
 /** The largest block that snappy-java writes by default has 32 KiB. */
 const SNAPPY_BLOCK_MAX = 64 * 1024 * 1024
 
-export type Compression = 'none' | 'gzip' | 'snappy'
+type Compression = 'none' | 'gzip' | 'snappy'
 
 /** The compressed data is invalid or ends early. */
 export class InvalidContent extends Error {

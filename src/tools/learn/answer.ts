@@ -14,7 +14,7 @@ export interface Asked {
   /** Op code. */
   readonly type: number
   readonly path: string
-  /** Of the value that the request writes; -1: none. */
+  /** The size of the value that the request writes; -1: none. */
   readonly valueBytes: number
   readonly parts: readonly TracedPart[]
   /** Null: there is no trace. */

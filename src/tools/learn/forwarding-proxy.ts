@@ -14,7 +14,7 @@ export interface Address {
 }
 
 /** Gets copies of the bytes of one client and of its server, in the order of their arrival. */
-export interface TrafficListener {
+interface TrafficListener {
   onClientData(bytes: Buffer): void
   onServerData(bytes: Buffer): void
   onClosed(): void
@@ -42,7 +42,7 @@ export class ForwardingProxy {
   readonly #server: Server
   readonly #acceptor: TlsAcceptor | null
   readonly #sockets = new Set<Socket>()
-  /** Of the open connections. */
+  /** The listeners of the open connections. */
   readonly #listeners = new Set<TrafficListener>()
   readonly #reported = new Set<string>()
   #count = 0

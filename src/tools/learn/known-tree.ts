@@ -4,7 +4,7 @@ import { TreeShape } from './tree-shape.ts'
 const ZNODES_MAX = 1_000_000
 
 /** Called for a znode that existed before the first request. */
-export type OnEarlier = (path: string, valueBytes: number, owner: number) => void
+type OnEarlier = (path: string, valueBytes: number, owner: number) => void
 
 /** The znodes that requests and their answers show. Its memory is limited. */
 export class KnownTree {

@@ -19,7 +19,7 @@ import { Transaction } from './transaction.ts'
 import { TreeShape } from './tree-shape.ts'
 import { RequestStatistics } from './request-statistics.ts'
 
-export interface LearnOptions {
+interface LearnOptions {
   /** See `findData`. */
   readonly path: string
   /** Null: as in zoo.cfg, otherwise the same folder. */
@@ -41,7 +41,7 @@ export interface LearnedFrom {
   readonly unread: readonly string[]
 }
 
-export interface Learned {
+interface Learned {
   readonly source: LearnedFrom
   readonly workload: LearnedWorkload
   /** Null: without a trace. */

@@ -24,7 +24,7 @@ export interface LearnedWorkload {
   readonly leftOutShare: number
 }
 
-export interface LearningOptions {
+interface LearningOptions {
   readonly requests: RequestStatistics
   readonly tree: TreeShape | null
   /** Share of reads to add, 0 to below 1, because a log does not show them. */

@@ -12,7 +12,7 @@ import { Traffic } from './traffic.ts'
 
 export type { Address }
 
-export interface RecordOptions extends Pick<ProxyOptions, 'onProblem'> {
+interface RecordOptions extends Pick<ProxyOptions, 'onProblem'> {
   readonly listen: Address
   /** The connect string. Each client is connected to the next of its servers. */
   readonly connect: string
@@ -39,7 +39,7 @@ export interface RecordedFrom {
   readonly addedMs: number | null
 }
 
-export interface Recorded {
+interface Recorded {
   readonly source: RecordedFrom
   /** Null: no request of an application arrived. */
   readonly workload: LearnedWorkload | null

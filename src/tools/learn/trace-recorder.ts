@@ -37,7 +37,7 @@ export interface WaitingLine {
   state: 'waiting' | 'answered' | 'left-out'
 }
 
-/** What a trace has, for the summary of a command. */
+/** The content of a trace, for the summary of a command. */
 export interface RecordedTrace {
   readonly file: string
   readonly requestCount: number

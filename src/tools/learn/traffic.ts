@@ -5,7 +5,7 @@ import type { TraceRecorder } from './trace-recorder.ts'
 import { Transaction } from './transaction.ts'
 import { WatchCounts } from './watch-counts.ts'
 
-/** What all connections together did. */
+/** The traffic of all connections together. */
 export class Traffic {
   readonly requests = new RequestStatistics()
   /** The requests in flight on a connection, counted with each new request. */

@@ -2,7 +2,7 @@ import { OpCode } from '../../protocol/wire/op-code.ts'
 import type { TracedPart } from '../../harness/load/trace/trace-format.ts'
 
 /**
- * What a request did, as far as a workload needs it. `ephemeral` and `sequential` are creations; a znode that is both counts
+ * The kind of a request, for a workload. `ephemeral` and `sequential` are creations; a znode that is both counts
  * as `sequential`. Only recorded traffic has reads, from `get` to `sync`.
  */
 export type TransactionKind =
@@ -21,7 +21,7 @@ export type TransactionKind =
   | 'failed'
   | 'other'
 
-/** What both logs write in the same way. @returns null for other types */
+/** Reads the types that both logs write in the same way. @returns null for other types */
 export function eventOf(type: number): TransactionKind | null {
   if (type === OpCode.createSession) return 'open-session'
   if (type === OpCode.closeSession) return 'close-session'

@@ -13,7 +13,7 @@ const SHARE_MIN = 0.05
 
 interface Folder {
   children: number
-  /** Of its path, like the key of this folder; -1 for the root. */
+  /** The key of the parent folder, derived from its path like the key of this folder; -1 for the root. */
   readonly parent: number
   /** Number of folders above its children, itself included. */
   readonly depth: number

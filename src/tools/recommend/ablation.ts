@@ -16,7 +16,7 @@ export interface RatioInterval {
   readonly high: number
 }
 
-export interface AblationTask {
+interface AblationTask {
   readonly winner: Configuration
   /** The changes, grouped by keys that have no effect without each other. */
   readonly units: readonly (readonly string[])[]

@@ -31,7 +31,7 @@ export const INIT_MARGIN = 3
 export const SYNC_MARGIN = 2
 
 /** The part of a server's configuration that the rules use. */
-export interface WrittenSettings {
+interface WrittenSettings {
   readonly settings: readonly { readonly key: string; readonly value: string }[]
 }
 

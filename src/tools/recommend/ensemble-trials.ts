@@ -14,7 +14,7 @@ import type { Objective } from './objective.ts'
 import type { RunTrial, TrialOutcome, TrialRequest } from './trial-log.ts'
 
 /** The load of the starting plan measures the objective. */
-export interface EnsembleTrialOptions extends StartingPlan {
+interface EnsembleTrialOptions extends StartingPlan {
   readonly objective: Objective
   readonly constraints: readonly Threshold[]
   readonly signal: AbortSignal

@@ -34,18 +34,18 @@ export interface FinalMeasurements {
   readonly losses: Measured<readonly CarriedLoad[]>
   /** The concurrency beyond which more load adds latency but no throughput. */
   readonly knee: Measured<KneeResult>
-  /** What encryption costs; absent if nothing is open, or without a starting file whose risks it belongs to. */
+  /** The costs of encryption; absent if nothing is open, or without a starting file whose risks it belongs to. */
   readonly security?: Measured<readonly SecurityPrice[]>
 }
 
-export interface FinalMeasurementsTask {
+interface FinalMeasurementsTask {
   /** The plan of the recommended configuration. */
   readonly plan: Plan
   readonly tree: TreeSize
   /** Number of servers to lose at the same time; null for as many as the ensemble tolerates. */
   readonly tolerate: number | null
   readonly constraints: readonly Threshold[]
-  /** Of this machine. */
+  /** The cores of this machine. */
   readonly cores: number
   /** Whether to measure what encryption costs. */
   readonly pricesSecurity: boolean
@@ -118,7 +118,7 @@ export async function runFinalMeasurements(
   return { recovery, losses, knee, security }
 }
 
-export function notMeasured(why: string): { readonly kind: 'not-measured'; readonly why: string } {
+function notMeasured(why: string): { readonly kind: 'not-measured'; readonly why: string } {
   return { kind: 'not-measured', why }
 }
 

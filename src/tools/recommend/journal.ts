@@ -7,7 +7,7 @@ import type { Disk, OpenFile } from '../../base/kernel/ports.ts'
 
 export const JOURNAL_FILE = 'journal.ndjson'
 
-export interface OpenedJournal {
+interface OpenedJournal {
   readonly journal: Journal
   /** The existing entries, in order. */
   readonly entries: readonly unknown[]

@@ -71,7 +71,7 @@ function isRecorded({ load, origins }: Pick<Plan, 'load' | 'origins'>): boolean 
 }
 
 /** The smallest load that measures the objective and all constraints, to keep trials short. */
-export function loadFor(objective: Objective, constraints: readonly Threshold[]): PlannedLoad {
+function loadFor(objective: Objective, constraints: readonly Threshold[]): PlannedLoad {
   const arrivals = 'poisson'
   if (objective.ratePerSecond !== null) return { kind: 'open', ratePerSecond: objective.ratePerSecond, arrivals }
   const hasLatency = isLatency(objective.metric) || constraints.some(isLatency)

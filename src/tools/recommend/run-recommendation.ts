@@ -56,7 +56,7 @@ export interface RecommendTask {
   readonly averageWrites: number | null
 }
 
-export interface RecommendOptions {
+interface RecommendOptions {
   readonly disk: Disk
   /** Folder of the journal. */
   readonly folder: string
@@ -202,7 +202,7 @@ function timeKeeper(
   }
 }
 
-export interface SavedSearch {
+interface SavedSearch {
   /** The first entry of the journal. */
   readonly session: object
   /** Keys that the trials varied; null before the first trial. */

@@ -1,4 +1,4 @@
-/** What encrypted connections cost the recommended configuration. */
+/** The costs of encrypted connections for the recommended configuration. */
 import type { BenchResult } from '../../harness/measure/bench-result.ts'
 import { runBench } from '../../harness/measure/run-bench.ts'
 import { overlaidPlan } from '../../config/profile/plan-overlay.ts'
@@ -8,7 +8,7 @@ import { releaseOfVersion } from '../../config/catalogue/release.ts'
 import type { Bench, CapacityOptions } from './capacity.ts'
 
 /** `clients`: TLS with certificates on both sides; `servers`: the same between the servers. */
-export type Protection = 'clients' | 'servers'
+type Protection = 'clients' | 'servers'
 
 /** One measurement each, so small differences are noise. */
 export interface SecurityPrice {

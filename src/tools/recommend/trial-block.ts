@@ -4,7 +4,7 @@ import type { Configuration } from './space/configuration-space.ts'
 /** Whether running servers can change from one configuration to the other. Then both are measured on the same warm servers. */
 export type CanShare = (one: Configuration, other: Configuration) => boolean
 
-export interface BlockStep<T> {
+interface BlockStep<T> {
   readonly item: T
   /**
    * True for new servers, also if the previous ones would do. Otherwise the servers of one configuration would be in two blocks, and the

@@ -50,7 +50,7 @@ export type RunTrial = (
   request: TrialRequest & { readonly number: number },
 ) => Promise<Pick<LoggedTrial, 'outcome' | 'startedAt' | 'tookMs' | 'lostHosts'>>
 
-export interface TrialLogOptions {
+interface TrialLogOptions {
   /** Trials from the journal. */
   readonly known: readonly LoggedTrial[]
   readonly run: RunTrial

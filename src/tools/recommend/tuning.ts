@@ -28,7 +28,7 @@ import type { TrialLog, TrialPurpose, LoggedTrial } from './trial-log.ts'
 export type Budget =
   { readonly kind: 'trials'; readonly count: number } | { readonly kind: 'time'; readonly ms: number }
 
-export interface TuningTask {
+interface TuningTask {
   readonly space: ConfigurationSpace
   readonly objective: Objective
   readonly budget: Budget
@@ -126,7 +126,7 @@ export function timeBudgetMs(trials: number, trialMs: number): number {
 }
 
 /** The part of the budget for the search, in full-length trials. */
-export function searchBudget(trials: number): number {
+function searchBudget(trials: number): number {
   return Math.max(SEARCH_SHARE_LEAST * trials, Math.min(SEARCH_SHARE * trials, trials - TRIALS_AFTER_SEARCH))
 }
 

@@ -3,10 +3,10 @@ import type { OperationOutcome, Refusal } from './audit/znode-operation.ts'
 import { ZooKeeperError } from '../../protocol/client/zookeeper-error.ts'
 import { WireError } from '../../protocol/wire/wire-error.ts'
 
-/** What a session asks for. */
+/** The request of a session. */
 export type Request = Pick<RecordedOperation, 'session' | 'path' | 'kind' | 'value' | 'ifVersion' | 'isSynced'>
 
-/** What a successful answer tells. */
+/** The content of a successful answer. */
 export interface Answer {
   /** Null after a delete, or when a read found no znode. */
   readonly version: number | null

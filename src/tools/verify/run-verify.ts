@@ -32,7 +32,7 @@ const TAIL_MS = 1_000
 const LAST_ANSWER_MS = 5_000
 const PROGRESS_MS = 500
 
-export interface VerifyProgress {
+interface VerifyProgress {
   readonly phase: string
   /** Planned length of the phase in milliseconds; null: unknown. */
   readonly totalMs: number | null
@@ -40,7 +40,7 @@ export interface VerifyProgress {
   readonly opsPerSecond: number | null
 }
 
-export interface VerifyOptions extends Pick<RunOptions, 'keep' | 'onServerExit'> {
+interface VerifyOptions extends Pick<RunOptions, 'keep' | 'onServerExit'> {
   readonly sessions: number
   /** Times count from the start of the load. */
   readonly faults: readonly PlannedFault[]

@@ -19,7 +19,7 @@ export interface VerifiedRun {
 }
 
 /** A setting of zoo.cfg. */
-export interface VerifiedSetting {
+interface VerifiedSetting {
   readonly key: string
   readonly value: string
 }

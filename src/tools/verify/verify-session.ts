@@ -24,7 +24,7 @@ const OPERATIONS = [
 /** Moves the session to another server. */
 const RECONNECT_CHANCE = 0.002
 
-export interface SessionOptions {
+interface SessionOptions {
   readonly hosts: string
   readonly access: ClientAccess
   readonly recorder: Recorder

@@ -1,7 +1,7 @@
 import ts from 'typescript'
 
 /** The subset of JSON Schema that plain data types need. */
-export type Schema = Readonly<Record<string, unknown>>
+type Schema = Readonly<Record<string, unknown>>
 
 /**
  * Generates the JSON Schema (draft 2020-12) of a plain data type. Each named interface and alias gets a definition, and

@@ -35,7 +35,7 @@ interface Problem extends Advised {
   readonly isError: boolean
 }
 
-/** What lint and the built-in engine say about a file. */
+/** The problems that lint and the built-in engine find in a file. */
 function problemsIn(text: string): readonly Problem[] {
   const findings = lint([{ file: 'zoo.cfg', text, myid: { file: 'myid', text: '1' } }])
   const { problems } = readServerConfig({ file: 'zoo.cfg', text, myid: '1', dynamic: null })
@@ -48,7 +48,7 @@ function problemsIn(text: string): readonly Problem[] {
   ]
 }
 
-/** What is still or newly wrong after following an advice. */
+/** The problems that remain or are new after following an advice. */
 function leftAfter(before: readonly Problem[], problem: Problem, changed: string): readonly string[] {
   const after = problemsIn(changed)
   const countIn = (problems: readonly Problem[]): number =>

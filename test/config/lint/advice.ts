@@ -3,7 +3,7 @@ import { findKnob } from '../../../src/config/catalogue/catalogue.ts'
 import { readProperties } from '../../../src/config/zoocfg/properties.ts'
 import type { PropertyEntry } from '../../../src/config/zoocfg/properties.ts'
 
-/** What the advice is about. */
+/** The subject of the advice. */
 export interface Advised {
   readonly mend: string
   readonly key: string | null

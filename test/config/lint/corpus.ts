@@ -10,13 +10,13 @@ import type { ServerFiles } from '../../../src/config/lint/server-view.ts'
 import { findEntry, readProperties } from '../../../src/config/zoocfg/properties.ts'
 import { parseRelease } from '../../../src/config/catalogue/release.ts'
 
-export const CORPUS = fileURLToPath(new URL('corpus', import.meta.url))
+const CORPUS = fileURLToPath(new URL('corpus', import.meta.url))
 
-export interface Corpus {
+interface Corpus {
   readonly name: string
   readonly servers: readonly ServerFiles[]
   readonly findingsFile: string
-  /** What lint finds: `5 error rule`. */
+  /** The findings of lint: `5 error rule`. */
   readonly find: (release: string) => readonly string[]
 }
 

@@ -26,8 +26,8 @@ export interface Refusal {
 }
 
 const PORT_NAMES = ['port', 'securePort', 'quorumPort', 'electionPort', 'adminPort'] as const
-export type PortName = (typeof PORT_NAMES)[number]
-export type Ports = Readonly<Record<PortName, number>>
+type PortName = (typeof PORT_NAMES)[number]
+type Ports = Readonly<Record<PortName, number>>
 export const PORT_COUNT = PORT_NAMES.length
 
 export function portsOf(numbers: readonly number[]): Ports {

@@ -4,7 +4,7 @@ import type { Target } from './conversation.ts'
 /** A planted bug: changes a frame from the server. It does not see the handshake reply. */
 export type Flaw = (payload: Buffer) => readonly Buffer[]
 
-export interface FlawedProxy extends Target, AsyncDisposable {
+interface FlawedProxy extends Target, AsyncDisposable {
   /** Closes every connection, as a server does after losing its leader. */
   interrupt(): void
 }

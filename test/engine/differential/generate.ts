@@ -4,7 +4,7 @@ import { drawAuth, drawRequest, drawSetWatches, oddly, type Flavour } from './re
 import { endsConnection, type NumberedStep, type RequestFrame, type Sequence, type Step } from './sequence.ts'
 
 /** Properties of the servers that affect the generated sequences. */
-export interface Setting {
+interface Setting {
   readonly servers: number
 }
 

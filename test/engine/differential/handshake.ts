@@ -1,6 +1,6 @@
 import { ByteReader, ByteWriter } from '../../../src/base/kernel/bytes.ts'
 
-export interface HandshakeRequest {
+interface HandshakeRequest {
   readonly zxid: number
   readonly timeoutMs: number
   readonly id: bigint
@@ -9,7 +9,7 @@ export interface HandshakeRequest {
   readonly readOnly: boolean | null
 }
 
-export interface HandshakeReply {
+interface HandshakeReply {
   /** 0: the server refused the session. */
   readonly timeoutMs: number
   readonly id: bigint

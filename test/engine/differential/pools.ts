@@ -127,7 +127,7 @@ export function digestId(user: string): string {
   return `${user.split(':')[0]}:${createHash('sha1').update(user).digest('base64')}`
 }
 
-export const WORLD = { scheme: 'world', id: 'anyone' } as const
+const WORLD = { scheme: 'world', id: 'anyone' } as const
 export const OPEN: readonly AclEntry[] = [{ perms: 31, ...WORLD }]
 
 const BAD_ACLS: readonly (readonly (AclEntry | null)[] | null)[] = [

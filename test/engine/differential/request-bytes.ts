@@ -4,7 +4,7 @@ import { QUOTAS } from './pools.ts'
 import type { AclEntry, Request, RequestFrame, Since } from './sequence.ts'
 
 /** Values besides the request that its bytes depend on. */
-export interface Surroundings {
+interface Surroundings {
   /** The path that replaces `~`. */
   readonly root: string
   zxidOf(since: Since): number
@@ -20,12 +20,12 @@ export function frameOf(frame: RequestFrame, xid: number, around: Surroundings):
   return out.raw(Buffer.alloc(frame.extra ?? 0, 0x7f)).take()
 }
 
-export function codeOf(request: Request): number {
+function codeOf(request: Request): number {
   return request.op === 'unknown' ? request.code : OpCode[request.op]
 }
 
 /** Replaces `~`, at the start of a path or after the quota prefix, with the subtree of the sequence. */
-export function fullPath(path: string | null, root: string): string | null {
+function fullPath(path: string | null, root: string): string | null {
   if (path?.startsWith('~') === true) return root + path.slice(1)
   return path?.startsWith(`${QUOTAS}~`) === true ? QUOTAS + root + path.slice(QUOTAS.length + 1) : path
 }

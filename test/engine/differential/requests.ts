@@ -43,7 +43,7 @@ export interface Flavour {
 
 type RequestOnPath = Request & { readonly path: string | null }
 
-export type Draw = (prng: Prng, flavour: Flavour, session: string) => Request
+type Draw = (prng: Prng, flavour: Flavour, session: string) => Request
 
 /** Relative frequency of each request. */
 const WEIGHTS: readonly (readonly [number, Draw])[] = [

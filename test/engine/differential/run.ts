@@ -87,7 +87,7 @@ interface Side {
 /** Each run has its own subtree. Each side has its own as well, because both may use the same server. */
 let rootCount = 0
 
-export interface RunOptions {
+interface RunOptions {
   /** Number of sequences that run at the same time. */
   readonly width: number
   readonly onOutcome: (outcome: Outcome) => void

@@ -24,7 +24,7 @@ export interface CreateFields {
   readonly flags: number
 }
 
-export interface WatchLists {
+interface WatchLists {
   readonly since: Since
   readonly data: readonly string[] | null
   readonly exist: readonly string[] | null

@@ -5,7 +5,7 @@ import { Prng } from '../../../src/base/kernel/prng.ts'
 import { FuzzWorld } from './fuzz-world.ts'
 import { TARGETS, type FuzzTarget } from './targets.ts'
 
-export interface FuzzOptions {
+interface FuzzOptions {
   readonly seed: number
   /** Number of inputs; with one target, the number of cases. */
   readonly inputs: number
@@ -16,7 +16,7 @@ export interface FuzzOptions {
   readonly onProgress?: (done: number) => void
 }
 
-export interface FuzzResult {
+interface FuzzResult {
   readonly inputs: Readonly<Record<string, number>>
   /** Requests of the honest client. */
   readonly honest: number

@@ -2,7 +2,7 @@ import type { ConnectTo, ListenOptions } from '../../../src/base/kernel/ports.ts
 import type { KnobWorld } from './knob-world.ts'
 
 /** Requests of all hosts to their network, in order. */
-export interface Asked {
+interface Asked {
   readonly listens: ListenOptions[]
   readonly connects: ConnectTo[]
 }

@@ -6,7 +6,7 @@ import { freePorts } from '../../releases/free-ports.ts'
 import { jarsOf } from '../../releases/releases.ts'
 import { startJava, Worker } from './java-program.ts'
 
-/** What the start script of HBase passes to Java 11 and newer. */
+/** The start script of HBase opens these packages on Java 11 and newer. */
 const OPEN_PACKAGES = ['nio', 'lang', 'lang.reflect', 'util', 'util.concurrent'].map((name) => `java.base/java.${name}`)
 const JVM_FLAGS = [
   ...[...OPEN_PACKAGES, 'java.base/sun.nio.ch', 'java.base/jdk.internal.ref'].flatMap((name) => [

@@ -7,7 +7,7 @@ import { jarsOf } from '../../releases/releases.ts'
 import { PATIENCE_MS, startJava, Worker } from './java-program.ts'
 
 /** How brokers connect to ZooKeeper; absent: without TLS and login. */
-export interface KafkaSecurity {
+interface KafkaSecurity {
   /** Lines of `server.properties`. */
   readonly settings: readonly string[]
   readonly jvmFlags: readonly string[]

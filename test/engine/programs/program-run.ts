@@ -1,6 +1,6 @@
 import type { LocalEnsemble } from '../../../src/harness/ensemble/local-ensemble.ts'
 
-/** What a program needs for its run. */
+/** The surroundings that a program needs for its run. */
 export interface ProgramRun {
   readonly ensemble: LocalEnsemble
   /** Connect string for the program: the servers, or a proxy in front of them. */

@@ -8,7 +8,7 @@ import { runSolr } from './run-solr.ts'
 export interface Program {
   /** With its version, as in the `.pom.xml` file. */
   readonly title: string
-  /** Of the profile. */
+  /** The description of the profile. */
   readonly description: string
   /** Size of the run for the profile. */
   readonly scale: number

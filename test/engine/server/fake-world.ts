@@ -139,7 +139,7 @@ export class FakeConnection implements Connection {
 }
 
 /** A replicated service that applies submitted commands only when the test says so. */
-export class FakeService implements ReplicatedService {
+class FakeService implements ReplicatedService {
   readonly tree = new DataTree()
   isServing = true
   isReadOnly = false
@@ -218,7 +218,7 @@ export function serverSettings(
 }
 
 /** Fixed replication data for administrators. */
-export class FakeFigures implements ReplicationFigures {
+class FakeFigures implements ReplicationFigures {
   expiring: readonly Expiry[] | null = null
   leads = false
   following: LearnerFigures[] = []

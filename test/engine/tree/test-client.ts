@@ -38,7 +38,7 @@ export interface Written {
   readonly results: readonly MultiResult[]
 }
 
-export interface CreateOptions {
+interface CreateOptions {
   readonly data?: Uint8Array | null
   readonly acl?: readonly Acl[] | null
   readonly flags?: number
@@ -47,7 +47,7 @@ export interface CreateOptions {
   readonly type?: number
 }
 
-export const NO_STAT: Stat = {
+const NO_STAT: Stat = {
   czxid: -1,
   mzxid: -1,
   pzxid: -1,
@@ -62,7 +62,7 @@ export const NO_STAT: Stat = {
   numChildren: -1,
 }
 
-export interface SeenEvent {
+interface SeenEvent {
   readonly type: number
   readonly path: string
   readonly zxid: number

@@ -29,13 +29,13 @@ export interface ModelNode {
   session: number
 }
 
-export interface ModelState {
+interface ModelState {
   zxid: number
   nodes: Record<string, ModelNode>
   sessions: number[]
 }
 
-export interface ModelAnswer {
+interface ModelAnswer {
   readonly error: number
   readonly path: string
   /** For a multi: the errors of its operations; null when all succeeded. */

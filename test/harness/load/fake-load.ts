@@ -122,7 +122,7 @@ export function workloadOf(changes: Partial<Workload> = {}): Workload {
   }
 }
 
-export interface LanesOptions {
+interface LanesOptions {
   readonly nowMs: () => number
   readonly setTimer?: LoadSource['setTimer']
   readonly visits?: ShortSessions

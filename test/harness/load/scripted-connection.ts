@@ -13,7 +13,7 @@ import { OpCode, opName } from '../../../src/protocol/wire/op-code.ts'
 import { readSetDataRequest } from '../../../src/protocol/wire/set-data.ts'
 import { readSyncRequest } from '../../../src/protocol/wire/sync.ts'
 
-export interface Asked {
+interface Asked {
   readonly operation: string
   readonly path: string
   readonly data: Buffer | null

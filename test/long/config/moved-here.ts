@@ -11,7 +11,7 @@ const PORT_COUNT = 10
 const PORT_KEYS = ['clientPort', 'secureClientPort', 'admin.serverPort']
 const ADDRESS_KEYS = ['clientPortAddress', 'secureClientPortAddress']
 
-export interface Moved {
+interface Moved {
   readonly config: string
   /** For files that do not set it, because 8080 may be in use. */
   readonly adminPort: string

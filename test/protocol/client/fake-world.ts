@@ -13,7 +13,7 @@ import { KeeperState, writeWatchEvent } from '../../../src/protocol/wire/watch-e
 import { withTemporaryCopy } from '../../simulator/world/temporary-copy.ts'
 
 /** A clock that advances only when the test says so. */
-export class FakeClock implements Clock {
+class FakeClock implements Clock {
   #nowMs = 1_000
   #timers: { readonly atMs: number; readonly onFire: () => void }[] = []
   #turn: (() => void)[] = []
@@ -92,7 +92,7 @@ class FakeConnection implements Connection {
   }
 }
 
-export interface Asked {
+interface Asked {
   readonly xid: number
   readonly type: number
   /** Positioned at the start of the record. */

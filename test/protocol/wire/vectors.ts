@@ -7,7 +7,7 @@ import { halvesOf } from '../../../src/base/kernel/session-id.ts'
  * Frames captured from a live Apache ZooKeeper 3.8.0, one JSON document per line: the bytes in hexadecimal and the
  * fields as decoded by an independent program. 64-bit values are decimal strings, buffers are `{ hex }`.
  */
-export interface Vector {
+interface Vector {
   readonly name: string
   readonly description: string
   readonly record: string

@@ -61,7 +61,7 @@ export const OPEN: PhaseResult = {
   sending: { sent: 345_600, unsent: 0, heldBack: 0, late: 12, latenessUs: { ...LATENCY, p99: 120, max: 2_000 } },
 }
 
-export function bootPhaseOf(phase: PhaseResult): BootPhase {
+function bootPhaseOf(phase: PhaseResult): BootPhase {
   return {
     ...phase,
     startMs: 1_000,

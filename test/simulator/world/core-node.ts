@@ -50,7 +50,7 @@ export interface CoreWire {
   onEvent(node: CoreNode, event: ReplicaEvent): void
 }
 
-export interface CoreNodeOptions {
+interface CoreNodeOptions {
   readonly id: ReplicaId
   readonly disk: CoreDisk
   readonly prng: Prng

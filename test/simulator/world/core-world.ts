@@ -14,7 +14,7 @@ import { drawForm, formText, type Form, type FormKind } from './form.ts'
 import { Scheduler } from './scheduler.ts'
 import { SimProcess } from './sim-process.ts'
 
-export interface CoreWorldOptions {
+interface CoreWorldOptions {
   readonly seed: number
   /** Number of voters. */
   readonly replicas: 3 | 5
@@ -29,7 +29,7 @@ export interface CoreWorldOptions {
   readonly parts?: CoreParts
 }
 
-export interface CoreResult {
+interface CoreResult {
   /** Empty when the run found no bug. The run stops at the first violation. */
   readonly violations: readonly string[]
   readonly chosenCount: number

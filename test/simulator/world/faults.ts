@@ -94,7 +94,7 @@ export interface Machine {
   loseLog(prng: Prng): boolean
 }
 
-export interface FaultTargets {
+interface FaultTargets {
   readonly scheduler: Scheduler
   readonly network: SimNetwork
   readonly machines: readonly Machine[]

@@ -30,7 +30,7 @@ export interface Form {
   readonly lines: Lines
 }
 
-export interface FormOptions {
+interface FormOptions {
   readonly replicas: 3 | 5
   /** Null for the core simulator, which always syncs. */
   readonly faults: FaultPlan | null

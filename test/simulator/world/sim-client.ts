@@ -26,7 +26,7 @@ const IN_FLIGHT_MAX = 4
 /** Pause between two sessions of a client. */
 const SESSION_PAUSE_MS = 200
 
-export interface SimClientOptions {
+interface SimClientOptions {
   readonly index: number
   readonly process: SimProcess
   readonly clock: SimClock

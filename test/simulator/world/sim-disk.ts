@@ -7,7 +7,7 @@ import { SimFolders, type DiskImage } from './sim-folders.ts'
 import type { SimProcess } from './sim-process.ts'
 
 /** Behaviour of a disk; a world changes it at run time. Each duration is drawn from the range [low, high]. */
-export interface DiskConditions {
+interface DiskConditions {
   writeMs: readonly [number, number]
   syncMs: readonly [number, number]
   /** Chance that a sync fails. The writes it covered never become durable, even if later syncs succeed. */

@@ -135,7 +135,7 @@ export class SimFolders {
   }
 }
 
-export function folderOf(path: string): string {
+function folderOf(path: string): string {
   const slashAt = path.lastIndexOf('/')
   return slashAt <= 0 ? '/' : path.slice(0, slashAt)
 }

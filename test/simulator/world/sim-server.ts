@@ -18,7 +18,7 @@ const SUPERVISOR_MS = 500
 /** The message of a server that has writes which the ensemble lost. */
 const LOST_WRITES = 'the other servers lost committed writes that this server has'
 
-export interface SimServerOptions {
+interface SimServerOptions {
   readonly settings: ServerSettings
   readonly process: SimProcess
   readonly disk: SimDisk

@@ -22,7 +22,7 @@ import { SimNetwork } from './sim-network.ts'
 import { SimProcess } from './sim-process.ts'
 import { SimServer } from './sim-server.ts'
 
-export interface WorldOptions {
+interface WorldOptions {
   readonly seed: number
   /** Number of replicas. With five, the seed may make two of them observers. */
   readonly replicas: 3 | 5
@@ -48,7 +48,7 @@ export interface WorldOptions {
   readonly tamper?: LinkTamper | null
 }
 
-export interface WorldResult {
+interface WorldResult {
   /** Empty when the run found no bug. The run stops at the first violation. */
   readonly violations: readonly string[]
   readonly slotCount: number

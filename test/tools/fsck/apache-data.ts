@@ -8,7 +8,7 @@ import type { ZooKeeperClient } from '../../../src/protocol/client/zookeeper-cli
 import { freePorts } from '../../releases/free-ports.ts'
 import type { LiveApache } from '../../releases/live-apache.ts'
 
-export interface DataOptions {
+interface DataOptions {
   /** Each start writes a snapshot and a new log file. */
   readonly starts: number
   readonly writesPerStart: number

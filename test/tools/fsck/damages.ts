@@ -4,9 +4,9 @@ import { join } from 'node:path'
 
 export interface Damage {
   readonly name: string
-  /** What ZooKeeper 3.8.0 does with the files. `partial`: it starts without some transactions that are in them. */
+  /** The start of ZooKeeper 3.8.0 with the files. `partial`: it starts without some transactions that are in them. */
   readonly start: 'complete' | 'partial' | 'refused'
-  /** What releases from 3.9 on do instead; absent: the same. */
+  /** The start of releases from 3.9 on; absent: the same. */
   readonly startLater?: 'complete' | 'refused'
   /** The last transaction that it has then; null: none, or it does not start. */
   readonly lastZxid: string | null
@@ -17,7 +17,7 @@ export interface Damage {
 }
 
 /** Start offsets of the records of a log file, and the end of the last one. */
-export function recordOffsets(file: string): readonly number[] {
+function recordOffsets(file: string): readonly number[] {
   const bytes = readFileSync(file)
   const offsets = [16]
   for (let at = 16; at + 12 < bytes.length && bytes.readUInt32BE(at + 8) > 0;) {

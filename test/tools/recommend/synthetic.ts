@@ -46,7 +46,7 @@ export function outcomeOf(configuration: Configuration, prng: Prng, fraction: nu
   return { kind: 'measured', metrics: { 'all.opsPerSecond': seen }, steady: true }
 }
 
-export interface SyntheticOptions {
+interface SyntheticOptions {
   readonly seed?: number
   readonly trials?: number
   /** Instead of a number of trials. */

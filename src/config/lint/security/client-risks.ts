@@ -1,4 +1,4 @@
-/** What clients can do who reach the client ports. */
+/** The risks from clients that reach the client ports. */
 import type { Site } from '../lint-rule.ts'
 import type { ServerView } from '../server-view.ts'
 import {

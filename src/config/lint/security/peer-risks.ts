@@ -1,4 +1,4 @@
-/** What hosts can do that reach the ports between the servers. */
+/** The risks from hosts that reach the ports between the servers. */
 import { isLoopback } from '../checks-members.ts'
 import type { ServerView } from '../server-view.ts'
 import type { ServerLine } from '../../zoocfg/server-line.ts'

@@ -14,7 +14,7 @@ export interface LocalFiles {
 export const NO_LOCAL_FILES: LocalFiles = { isReadableByAll: () => false, textOf: () => null }
 
 /** Yields each place in one server's files that leaves the risk open. */
-export type RiskCheck = (server: ServerView, local: LocalFiles) => Iterable<Site>
+type RiskCheck = (server: ServerView, local: LocalFiles) => Iterable<Site>
 
 export type RiskChecks = Partial<Record<RiskId, RiskCheck>>
 

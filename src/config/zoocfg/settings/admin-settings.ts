@@ -16,7 +16,7 @@ export interface AdminSettings {
   readonly gateway: GatewaySettings | null
 }
 
-export interface AdminServerSettings {
+interface AdminServerSettings {
   readonly host: string
   readonly port: number
   readonly idleTimeoutMs: number
@@ -26,7 +26,7 @@ export interface AdminServerSettings {
   readonly tls: HttpTlsSettings | null
 }
 
-export interface MetricsSettings {
+interface MetricsSettings {
   readonly host: string
   /** HTTP port; null: off. */
   readonly port: number | null

@@ -38,7 +38,7 @@ export interface StorageSettings {
   readonly trustsEmpty: boolean
 }
 
-export type SnapshotCompression = 'none' | 'gzip'
+type SnapshotCompression = 'none' | 'gzip'
 
 const SNAP_RETAIN_MIN = 3
 const HOUR_MS = 3_600_000

@@ -54,7 +54,7 @@ export interface ReplicationFigures {
   resetObservers(): void
 }
 
-export interface AdminFactsOptions {
+interface AdminFactsOptions {
   readonly sessions: ClientSessions
   readonly figures: ReplicationFigures
   readonly clock: Clock

@@ -3,7 +3,7 @@ import type { ClientConnection } from '../clients/client-connection.ts'
 import { hostText, shortOperationName } from './connection-lines.ts'
 import type { Fields } from './command-result.ts'
 
-export interface Time {
+interface Time {
   readonly nowMs: number
   readonly wallMs: number
 }

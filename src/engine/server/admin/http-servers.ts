@@ -10,7 +10,7 @@ import type { GatewaySettings } from '../../../config/zoocfg/settings/admin-sett
 import type { AdminFacts } from './admin-facts.ts'
 import type { Gateway } from './gateway/gateway.ts'
 
-export interface HttpServersOptions {
+interface HttpServersOptions {
   readonly facts: AdminFacts
   readonly http: Http
   readonly onNote: (note: string) => void

@@ -55,7 +55,7 @@ export function summarySet(name: string, summaries: ReadonlyMap<string, Summary>
 }
 
 /** A single value: one line of mntr, or one field of `/commands/monitor`. */
-export interface FlatMetric {
+interface FlatMetric {
   readonly name: string
   readonly value: number | string
   /** Printed with a decimal point even if it is an integer. */

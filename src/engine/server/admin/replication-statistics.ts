@@ -11,7 +11,7 @@ import { counter, counterSet, gauge, summary, summarySet, text } from './metric.
 import type { ReplicationCounters, StartFigures } from './replication-counters.ts'
 import { Summary } from './summary.ts'
 
-export interface ReplicationStatisticsOptions {
+interface ReplicationStatisticsOptions {
   readonly settings: ServerSettings
   readonly clock: Clock
   readonly links: PeerLinks

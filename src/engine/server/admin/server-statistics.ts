@@ -5,7 +5,7 @@ import { Summary } from './summary.ts'
 const OPERATIONS = 128
 
 /** Counters that the code increments directly where the event occurs. */
-export class ServerCounters {
+class ServerCounters {
   /** Connections opened by clients, including rejected ones. */
   connectionRequests = 0
   /** Connections closed because there were too many of them or because handshakes came too fast. */

@@ -76,7 +76,7 @@ function connectionLine({ address, remotePort, hasSession, sessionHigh, sessionL
 }
 
 /** Formats a time like Java's Date, in UTC: `Sun Nov 22 09:59:12 UTC 2026`. */
-export function javaDate(wallMs: number): string {
+function javaDate(wallMs: number): string {
   const date = new Date(wallMs)
   const day = `${DAYS[date.getUTCDay()]} ${MONTHS[date.getUTCMonth()]} ${twoDigits(date.getUTCDate())}`
   const time = [date.getUTCHours(), date.getUTCMinutes(), date.getUTCSeconds()].map(twoDigits).join(':')

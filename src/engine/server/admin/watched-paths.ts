@@ -31,7 +31,7 @@ export function watchersByPath(facts: AdminFacts): ReadonlyMap<string, readonly 
   return byPath
 }
 
-export interface WatchSummary {
+interface WatchSummary {
   readonly connections: number
   readonly paths: number
   readonly watches: number

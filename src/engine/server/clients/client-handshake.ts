@@ -16,10 +16,10 @@ import { LocalSession } from './local-sessions.ts'
 const NO_PASSWORD = Buffer.alloc(PASSWORD_SIZE_BYTES)
 
 /** Reasons to close a connection without answering its first frame. */
-export type HandshakeFault = 'not serving' | 'malformed' | 'throttled' | 'ahead of this server' | 'no local sessions'
+type HandshakeFault = 'not serving' | 'malformed' | 'throttled' | 'ahead of this server' | 'no local sessions'
 
 /** `asked`: the service will answer later; `local` and `refused`: this server has decided. */
-export type HandshakeAnswer = 'asked' | 'local' | 'refused'
+type HandshakeAnswer = 'asked' | 'local' | 'refused'
 
 /**
  * One client's request for a session, from its first frame to the answer. A new session is created by a replicated

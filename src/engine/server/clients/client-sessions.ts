@@ -21,7 +21,7 @@ import type { AuditLog } from '../audit-log.ts'
 import { ServerStatistics } from '../admin/server-statistics.ts'
 import { ClientRefusals } from './client-refusals.ts'
 
-export interface ClientSessionsOptions {
+interface ClientSessionsOptions {
   readonly service: ReplicatedService
   readonly settings: ServerSettings
   readonly clock: Clock
@@ -33,7 +33,7 @@ export interface ClientSessionsOptions {
 }
 
 /** Answers the four letter word whose letters form this number; returns null if it is not a command. */
-export type WordAnswerer = (word: number, argument: Buffer, asker: ClientConnection | null) => string | null
+type WordAnswerer = (word: number, argument: Buffer, asker: ClientConnection | null) => string | null
 
 /**
  * All client connections of one server. Passes each outcome to the connection that waits for it, and sends everything

@@ -11,7 +11,7 @@ import type { RequestKind } from './request-kind.ts'
 /** Apache's reply to an unknown operation has no zxid. */
 const NO_ZXID = -1
 
-/** What is needed to answer a request locally. */
+/** The state that a server needs to answer a request locally. */
 export interface AnswerContext {
   readonly tree: DataTree
   readonly output: ClientOutput

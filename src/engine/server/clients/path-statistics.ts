@@ -30,7 +30,7 @@ const WRITES: ReadonlySet<number> = new Set([
   OpCode.setACL,
 ])
 
-export interface PathStatisticsOptions {
+interface PathStatisticsOptions {
   readonly settings: PathStatsSettings
   readonly clock: Clock
   readonly prng: Prng

@@ -8,7 +8,7 @@ import type { RequestKind } from './request-kind.ts'
  * - `submitted`: waits for its outcome
  * - `settled`: its answer is known and is sent in order
  */
-export type PendingStage = 'throttled' | 'held' | 'submitted' | 'settled'
+type PendingStage = 'throttled' | 'held' | 'submitted' | 'settled'
 
 const NOTHING = Buffer.alloc(0)
 

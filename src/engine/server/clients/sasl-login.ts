@@ -8,7 +8,7 @@ import type { ServerSettings } from '../settings.ts'
 import type { Caller } from './caller.ts'
 
 /** The answer to one SASL packet. */
-export interface SaslAnswer {
+interface SaslAnswer {
   /** Any error closes the connection after the reply. */
   readonly error: number
   readonly token: Uint8Array | null
@@ -16,7 +16,7 @@ export interface SaslAnswer {
   readonly refusal: string | null
 }
 
-export interface SaslLoginParts {
+interface SaslLoginParts {
   readonly settings: ServerSettings
   readonly fill: (bytes: Uint8Array) => void
 }

@@ -13,7 +13,7 @@ import type { AttachedSession } from '../replication/replicated-service.ts'
  * slots, grants and request numbers are 64-bit floats that hold safe integers. The format is not public; `PEER_VERSION`
  * in the hello rejects incompatible builds.
  */
-export const PEER_VERSION = 1
+const PEER_VERSION = 1
 
 const KINDS = [
   'hello',
@@ -348,11 +348,11 @@ export function readPeerMessage(from: ByteReader): PeerMessage {
 }
 
 /** Writes the kind byte and payload of an entry. The log uses the same format. */
-export function writeEntry(out: ByteWriter, entry: Entry): void {
+function writeEntry(out: ByteWriter, entry: Entry): void {
   out.byte(entry.kind === 'opening' ? 0 : 1).buffer(entry.payload)
 }
 
-export function readEntry(from: ByteReader): Entry {
+function readEntry(from: ByteReader): Entry {
   const code = from.byte('entry.kind')
   if (code > 1) throw new DecodeError(`a log entry has unknown kind ${code}`)
   return { kind: code === 0 ? 'opening' : 'command', payload: ownBytes(from, 'entry.payload') }

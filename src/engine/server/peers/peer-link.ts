@@ -14,7 +14,7 @@ const SLAB_BYTES = 256 * 1024
  */
 const KEPT_ROOM_BYTES = 1024 * 1024
 
-export interface PeerLinkCallbacks {
+interface PeerLinkCallbacks {
   readonly onMessage: (message: PeerMessage) => void
   /** @param reason null if the other end closed the connection */
   readonly onBroken: (reason: string | null) => void

@@ -27,7 +27,7 @@ const UNIDENTIFIED_MAX = 500
 /** A hello lists all members. */
 const HELLO_BYTES_MIN = 64 * 1024
 
-export interface PeerLinksOptions {
+interface PeerLinksOptions {
   readonly self: PeerAddress
   /** The other members. Observers have no links to each other. */
   readonly peers: readonly PeerAddress[]

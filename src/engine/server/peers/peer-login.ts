@@ -18,7 +18,7 @@ const IDS = /^server (\d+) to server (\d+)$/
 /** A user with such a name belongs to one server. */
 const OWN_USER = /^server\.(\d+)$/
 
-export interface OutgoingLogin {
+interface OutgoingLogin {
   readonly login: SaslLogin
   readonly entropy: Entropy
   /** Ids of this server and of the one to which it connects. */

@@ -4,7 +4,7 @@ import type { Message } from '../../paxos/message.ts'
 import type { AttachedSession, AttachRequest, Refusal } from '../replication/replicated-service.ts'
 
 /** The first record in each direction on a link, apart from a SASL login: identifies the sender and its ensemble. */
-export interface Hello {
+interface Hello {
   readonly kind: 'hello'
   readonly from: number
   /** The members as text. Servers with different member lists must not count each other's votes. */
@@ -14,7 +14,7 @@ export interface Hello {
 }
 
 /** One message of a SASL login, in either direction. */
-export interface LoginStep {
+interface LoginStep {
   readonly kind: 'loginStep'
   readonly token: Buffer
 }
@@ -28,32 +28,32 @@ export interface Forward {
   readonly command: Buffer
 }
 
-export interface Refused {
+interface Refused {
   readonly kind: 'refused'
   readonly requestNumber: number
   readonly refusal: Refusal
 }
 
-export interface SyncAsked {
+interface SyncAsked {
   readonly kind: 'syncAsked'
   readonly ballot: Ballot
   readonly requestNumber: number
 }
 
 /** The requesting server answers its client once it has applied `slot`. */
-export interface SyncDone {
+interface SyncDone {
   readonly kind: 'syncDone'
   readonly requestNumber: number
   readonly slot: Slot
 }
 
-export interface AttachAsked {
+interface AttachAsked {
   readonly kind: 'attachAsked'
   readonly ballot: Ballot
   readonly request: AttachRequest
 }
 
-export interface AttachDone {
+interface AttachDone {
   readonly kind: 'attachDone'
   readonly requestNumber: number
   /** Null: rejected. */
@@ -61,20 +61,20 @@ export interface AttachDone {
 }
 
 /** Sessions with client activity since the sender's last report. */
-export interface Touches {
+interface Touches {
   readonly kind: 'touches'
   /** High and low halves of the ids, alternating. */
   readonly sessions: readonly number[]
 }
 
 /** All sessions with a connection at the sender. Sent to a new leader before any write. */
-export interface SessionReport {
+interface SessionReport {
   readonly kind: 'sessionReport'
   readonly ballot: Ballot
   readonly sessions: readonly AttachedSession[]
 }
 
-export interface SnapshotWanted {
+interface SnapshotWanted {
   readonly kind: 'snapshotWanted'
 }
 
@@ -96,7 +96,7 @@ export interface SnapshotTaken {
 }
 
 /** The digest of the leader's tree after a slot. A replica with a different digest stops. */
-export interface DigestAnnounced {
+interface DigestAnnounced {
   readonly kind: 'digest'
   readonly slot: Slot
   readonly digest: number
@@ -128,7 +128,7 @@ export interface HistoryAnswer {
   readonly differsFrom: Slot
 }
 
-export type ServerMessage =
+type ServerMessage =
   | Hello
   | LoginStep
   | Forward

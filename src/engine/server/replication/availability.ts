@@ -8,7 +8,7 @@ import type { ClientAccess } from './replicated-service.ts'
  */
 const READ_ONLY_AFTER_MS = 2_000
 
-export interface AvailabilityOptions {
+interface AvailabilityOptions {
   readonly settings: Pick<
     ServerClusterSettings,
     'tickTimeMs' | 'syncLimitTicks' | 'leaderServes' | 'isReadOnlyModeEnabled'

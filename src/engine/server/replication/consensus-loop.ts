@@ -11,7 +11,7 @@ import { appendRecord } from './replica-log.ts'
 /** Length of the core's ticks. The core's timeouts are multiples of it. */
 export const CORE_TICK_MS = 25
 
-export interface ConsensusLoopOptions {
+interface ConsensusLoopOptions {
   readonly self: number
   readonly replica: Replica
   readonly log: WriteAheadLog

@@ -9,7 +9,7 @@ const STEP_MS = 100
 const LOOK_MAX = 10_000
 const MINUTE_MS = 60_000
 
-export interface ContainerReaperOptions {
+interface ContainerReaperOptions {
   readonly settings: TreeSettings
   readonly clock: Clock
   readonly tree: () => DataTree

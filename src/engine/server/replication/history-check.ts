@@ -8,7 +8,7 @@ import type { AppliedDigests } from './applied-digests.ts'
 /** The messages with which a peer changes this server's log or state. */
 export type HistoryMessage = Install | Fetched | SnapshotPart
 
-export interface HistoryCheckOptions {
+interface HistoryCheckOptions {
   /** The folder of this server's data, for errors. */
   readonly folder: string
   readonly replica: Pick<Replica, 'log' | 'logBallot' | 'state' | 'isVoting'>

@@ -18,7 +18,7 @@ export interface LeasedSession {
 }
 
 /** A session and the connection that claims it. The highest grant owns the session. */
-export interface ClaimedSession extends LeasedSession {
+interface ClaimedSession extends LeasedSession {
   readonly connection: number
   readonly grant: number
 }
@@ -27,9 +27,9 @@ export interface ClaimedSession extends LeasedSession {
  * Whether a connection may write in a session. `moved`: another connection owns the session, or none does. `closing`:
  * its closeSession was proposed. `unknown`: it was closed, has expired or never existed.
  */
-export type OwnerVerdict = 'ok' | 'moved' | 'closing' | 'unknown'
+type OwnerVerdict = 'ok' | 'moved' | 'closing' | 'unknown'
 
-export interface LeaderSessionsOptions {
+interface LeaderSessionsOptions {
   readonly tickTimeMs: number
   /**
    * The zxid of this leader's opening command. Grants start above it, so they are higher than those of all earlier

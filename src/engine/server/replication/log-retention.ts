@@ -14,7 +14,7 @@ export interface MeasuredLog {
 }
 
 /** The other inputs of the decision. */
-export interface RetentionState {
+interface RetentionState {
   readonly applied: Slot
   /**
    * The lowest slot of the snapshots that are being sent: their receivers need the log after it. Null: none is being

@@ -70,7 +70,7 @@ export function appendRecord(log: WriteAheadLog, record: PersistRecord): void {
 }
 
 /** The state that the next segment must repeat. */
-export interface Preamble {
+interface Preamble {
   readonly promised: Ballot
   readonly logBallot: Ballot
   readonly isVoting: boolean
@@ -105,7 +105,7 @@ export function neededAfter(snapshotSlot: Slot): (type: number, mark: number) =>
 }
 
 /** Stand for the bytes of a command in `outlineOf`. */
-export const ANY_COMMAND = Buffer.from('command')
+const ANY_COMMAND = Buffer.from('command')
 export const CONFIGURE_COMMAND = Buffer.from('configure')
 
 /**

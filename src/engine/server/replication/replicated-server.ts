@@ -31,7 +31,7 @@ import { TouchedSessions } from './touched-sessions.ts'
 
 const EPOCH_SIZE = 2 ** 32
 
-export interface ReplicatedServerOptions {
+interface ReplicatedServerOptions {
   readonly settings: ServerSettings
   readonly clock: Clock
   readonly entropy: Entropy

@@ -54,7 +54,7 @@ export class Looking implements LeaderRequests {
   }
 }
 
-export interface FollowingOptions {
+interface FollowingOptions {
   /** Server id. */
   readonly leader: number
   readonly ballot: Ballot
@@ -108,7 +108,7 @@ export class Following implements LeaderRequests {
   }
 }
 
-export interface LeadingOptions {
+interface LeadingOptions {
   readonly self: number
   /** The opening slot: clients are served once it is applied. */
   readonly serveFrom: Slot

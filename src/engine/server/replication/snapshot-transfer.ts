@@ -15,7 +15,7 @@ import { beginSnapshot } from './snapshotter.ts'
 const PARTS_UNDER_WAY_MAX = 32
 const NOTHING = Buffer.alloc(0)
 
-export interface SnapshotTransferOptions {
+interface SnapshotTransferOptions {
   readonly store: SnapshotStore
   readonly links: PeerLinks
   readonly clock: Clock
@@ -32,7 +32,7 @@ export interface SnapshotTransferOptions {
 }
 
 /** The state at the start of a transfer. */
-export interface SentState {
+interface SentState {
   readonly tree: DataTree
   /** The last slot applied to `tree`. */
   readonly slot: Slot

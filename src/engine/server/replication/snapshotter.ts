@@ -14,7 +14,7 @@ import { serialiseTree } from '../../tree/snapshot/serialise-tree.ts'
 import { installedRecord, preambleOf } from './replica-log.ts'
 import { SnapshotPieces } from './snapshot-pieces.ts'
 
-export interface SnapshotterOptions {
+interface SnapshotterOptions {
   readonly store: SnapshotStore
   readonly log: WriteAheadLog
   readonly replica: Replica

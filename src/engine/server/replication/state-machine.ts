@@ -8,7 +8,7 @@ import type { AuditLog } from '../audit-log.ts'
 import type { Divergence } from './digest-watch.ts'
 import { DigestWatch } from './digest-watch.ts'
 
-export interface StateMachineOptions {
+interface StateMachineOptions {
   readonly tree: DataTree
   readonly clock: Clock
   readonly counters: ReplicationCounters

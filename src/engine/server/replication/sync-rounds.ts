@@ -1,7 +1,7 @@
 import { NO_SLOT, type Slot } from '../../paxos/entry.ts'
 
 /** The origin of a sync request, as stored by the leader. */
-export interface SyncOrigin {
+interface SyncOrigin {
   readonly replica: number
   readonly requestNumber: number
 }

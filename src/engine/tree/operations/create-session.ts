@@ -8,7 +8,7 @@ import type { Transaction } from '../transaction.ts'
  *
  *   timeoutMs: int · password: buffer
  */
-export interface CreateSessionRecord {
+interface CreateSessionRecord {
   readonly timeoutMs: number
   readonly password: Uint8Array
 }

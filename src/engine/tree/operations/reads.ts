@@ -163,7 +163,7 @@ function descendantCount(tree: DataTree, top: Znode): number {
   return count
 }
 
-export function childNames(node: Znode): string[] {
+function childNames(node: Znode): string[] {
   return node.children === null ? [] : Array.from(node.children.keys())
 }
 

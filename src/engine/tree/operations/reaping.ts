@@ -1,6 +1,6 @@
 import type { DataTree } from '../data-tree.ts'
 
-export interface ReapingRules {
+interface ReapingRules {
   /**
    * Time in ms after which a container that never had a child is deleted; 0 for never
    * (`znode.container.maxNeverUsedIntervalMs`).
@@ -9,7 +9,7 @@ export interface ReapingRules {
 }
 
 /** Limits for one step of a search. */
-export interface SearchStep {
+interface SearchStep {
   /** The leader's wall clock in ms since 1970, as in its commands. */
   readonly nowMs: number
   /** Maximum number of paths to find. */

@@ -5,7 +5,7 @@
  *
  * A missing limit or -1 means no limit.
  */
-export interface QuotaFigures {
+interface QuotaFigures {
   /** Number of znodes, including the one with the quota. */
   readonly count: number
   /** Size of the data. */

@@ -23,7 +23,7 @@ import type { Transaction } from '../transaction.ts'
 import { childPath, type Znode } from '../znode.ts'
 
 /** The change in usage caused by a write; negative when it decreases. */
-export interface QuotaChange {
+interface QuotaChange {
   readonly count: number
   readonly bytes: number
 }

@@ -3,7 +3,7 @@ import type { NodeStore } from '../node-store.ts'
 import type { SessionTable } from '../session-table.ts'
 import { TreeView } from './tree-view.ts'
 
-export interface WindowedState {
+interface WindowedState {
   readonly history: History
   readonly store: NodeStore
   readonly sessions: SessionTable

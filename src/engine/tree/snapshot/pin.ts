@@ -3,7 +3,7 @@ import type { Session } from '../session.ts'
 import { TreeView, type ViewedState } from './tree-view.ts'
 import type { Znode } from '../znode.ts'
 
-export interface PinnedState extends ViewedState {
+interface PinnedState extends ViewedState {
   readonly digest: number
 }
 

@@ -21,7 +21,7 @@ import { LOG4J, LOGBACK } from './log-config.ts'
 
 const RESTART_SCRIPT = 'start.sh'
 
-export interface ApacheOptions {
+interface ApacheOptions {
   /** Installation folder; null: search the usual locations. */
   readonly zookeeperHome: string | null
   /** Heap of each server's JVM in bytes, allocated at startup; null: at most 1,000 MiB, as with zkServer.sh. */

@@ -13,7 +13,7 @@ export interface ZooKeeperInstallation {
   readonly layout: 'tarball' | 'debian'
 }
 
-export interface FindZooKeeperOptions {
+interface FindZooKeeperOptions {
   /** Value of `--zookeeper-home`; null: search for an installation. */
   readonly home: string | null
   readonly environment: Readonly<Record<string, string | undefined>>

@@ -13,7 +13,7 @@ import { endedEarly, exitText, notStarted, tailOf, type Exit, type ServerProcess
 
 const POLL_MS = 25
 
-export interface JvmToStart {
+interface JvmToStart {
   readonly paths: ServerPaths
   readonly java: string
   readonly words: readonly string[]

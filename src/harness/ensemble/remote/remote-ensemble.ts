@@ -21,7 +21,7 @@ const SESSION_TIMEOUT_MS = 30_000
 /** Time limit for removing the run's data, long enough for an ensemble to recover from a failure. */
 const REMOVE_DEADLINE_MS = 60_000
 
-export interface RemoteOptions {
+interface RemoteOptions {
   /** Root znode of the run; null: a new one with a random name. */
   readonly chroot: string | null
   /** Authenticate the clients of the run as a temporary user if no user is configured. */
@@ -185,7 +185,7 @@ export class RemoteEnsemble implements Ensemble {
   }
 }
 
-export function hostsText({ hosts }: ConnectString): string {
+function hostsText({ hosts }: ConnectString): string {
   return hosts.map(endpointText).join(',')
 }
 

@@ -6,7 +6,7 @@ import { askServer, parseRole } from '../four-letter-word.ts'
 import type { ServerRole } from '../../../engine/process/server-message.ts'
 import { readBasicCounters, readCounters, type Counters } from '../server-figures.ts'
 
-/** What a remote server reports about itself. */
+/** The report of a remote server about itself. */
 export interface ServerReport {
   /** As in the connect string: `zk1:2181`. */
   readonly endpoint: string
@@ -135,7 +135,7 @@ async function countersByHttp(
 }
 
 /** @param answer metrics in the text format of Prometheus. Those with labels, such as quantiles, are left out */
-export function readMetrics(answer: string): Counters {
+function readMetrics(answer: string): Counters {
   const lines = answer.split('\n').map((line) => /^([A-Za-z_]\w*) ([\d.eE+-]+)$/.exec(line.trim()))
   return new Map(lines.flatMap((match) => (match === null ? [] : [[match[1] ?? '', match[2] ?? ''] as const])))
 }

@@ -1,5 +1,5 @@
 /**
- * What `zktune agent` reads and writes, as JSON, one message a line. Its first message is an `AgentHello`. Then
+ * `zktune agent` reads and writes these messages as JSON, one a line. Its first message is an `AgentHello`. Then
  * it answers each `ToAgent` with one `FromAgent` of the same id, in any order, and sends events in between.
  *
  * All times are by `machineMs` of the agent's host. The other side converts them.
@@ -28,7 +28,7 @@ export interface AgentHello {
 /** Facts about the host that do not change during a run. */
 export interface HostFacts {
   readonly environment: Omit<Environment, 'tls'>
-  /** What servers can use: less than the machine has when the cgroup has limits. */
+  /** The resources for servers: less than the machine has when the cgroup has limits. */
   readonly room: { readonly cores: number; readonly memoryBytes: number; readonly freeBytes: number | null }
   /** IP addresses at which other hosts may reach this one. */
   readonly addresses: readonly string[]

@@ -5,7 +5,7 @@ import { ZktuneError } from '../../../base/kernel/errors.ts'
 import type { AgentHello, FromAgent, SentFailure, ToAgent } from './agent-message.ts'
 import { AgentService } from './agent-service.ts'
 
-export interface AgentOptions {
+interface AgentOptions {
   readonly input: Readable
   readonly output: Writable
   readonly version: string

@@ -1,6 +1,6 @@
 import type { PodPlan } from './pod-plan.ts'
 
-export interface Metadata {
+interface Metadata {
   readonly name: string
   readonly namespace?: string
   readonly labels: Readonly<Record<string, string>>

@@ -36,7 +36,7 @@ export interface PodSize {
 }
 
 /** Which pods never share a node: the servers with each other, all pods, or none. */
-export type Spread = 'servers' | 'pods' | 'none'
+type Spread = 'servers' | 'pods' | 'none'
 
 export interface Storage {
   /** Size of each volume. */

@@ -19,7 +19,7 @@ const BYTES_PER_UNIT = new Map([
   ['Ei', 2 ** 60],
 ])
 
-export interface QuantityLimits {
+interface QuantityLimits {
   /** The flag that the error names. */
   readonly where: string
   /** In the notation of Kubernetes: `500m`, `1Gi`. */

@@ -4,7 +4,7 @@ import type { PodName } from './pod-names.ts'
 import type { PodPlan } from './pod-plan.ts'
 
 /** A volume with the installed software, in all containers of a pod. */
-export const SOFTWARE = '/zktune'
+const SOFTWARE = '/zktune'
 const PACKAGE = '/package'
 
 /** The newest Node release that zktune is tested with. */
@@ -23,7 +23,7 @@ export function zktuneProgram(source: PackageSource): string {
   return source.kind === 'image' ? 'zktune' : `${SOFTWARE}/node_modules/.bin/zktune`
 }
 
-export interface PackagePart {
+interface PackagePart {
   readonly name: string
   readonly base64: string
 }
@@ -39,7 +39,7 @@ export function packageParts({ name }: PodPlan, source: PackageSource): readonly
   })
 }
 
-export interface InstallStep {
+interface InstallStep {
   readonly name: string
   readonly image: string
   readonly command: readonly string[]

@@ -15,7 +15,7 @@ const CYCLE = 100
 const BYTES = { 'content-type': 'application/octet-stream', accept: 'application/octet-stream' }
 
 /** @param code of the failure; 0 without one */
-export type OnAnswer = (kind: OperationKind, code: number) => void
+type OnAnswer = (kind: OperationKind, code: number) => void
 
 /** Creates the requests of a workload in random order. Each request selects a new znode every time it is sent. */
 export function httpRequests(workload: Workload, keys: KeySet, prng: Prng, onAnswer: OnAnswer): readonly Request[] {

@@ -5,7 +5,7 @@ import type { CountPart, Recipe, RecipeWorld } from './recipe.ts'
 /** Time limit for a round. A longer round usually waits for a notification that was lost with its session. */
 const ROUND_MAX_MS = 10_000
 
-export interface PlayHooks {
+interface PlayHooks {
   /** Called after the preparation, when the measured round starts. */
   readonly onBegin: () => void
   readonly count: CountPart

@@ -6,7 +6,7 @@ import type { CountPart, OwnSession, Recipe, RecipeWorld } from './recipe.ts'
 /** Time limit for opening a session. */
 const CONNECT_MAX_MS = 8_000
 
-export interface StormShape {
+interface StormShape {
   /** Number of sessions that lose their connections together. */
   readonly size: number
   /** The sessions reconnect at random times within this period; 0: all at once. */

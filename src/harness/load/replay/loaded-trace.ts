@@ -18,7 +18,7 @@ export interface StartZnode {
   readonly owner: number | null
 }
 
-export interface TraceSelection {
+interface TraceSelection {
   readonly file: string
   /** Milliseconds since the first request; later requests are not needed. */
   readonly untilMs: number

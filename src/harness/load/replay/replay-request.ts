@@ -49,7 +49,7 @@ const ABOUT_THE_TREE: readonly number[] = [
   WireError.runtimeInconsistency,
 ]
 
-export interface ReplaySource {
+interface ReplaySource {
   readonly trace: LoadedTrace
   readonly root: string
   readonly acl: readonly Acl[]

@@ -1,12 +1,12 @@
 import type { OperationKind } from '../../../config/profile/plan.ts'
 
 /** Length of the periods in which requests are counted, to show how bursty they are. */
-export const BURST_MS = 100
+const BURST_MS = 100
 
 /** The requests of a phase, as recorded or as sent. */
 export interface ReplayCounts {
   readonly byOperation: Readonly<Partial<Record<OperationKind, number>>>
-  /** Of written values. */
+  /** The total size of the written values. */
   readonly valueBytes: number
   /** Requests in each period of 100 ms. */
   readonly bursts: readonly number[]

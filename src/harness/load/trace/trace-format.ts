@@ -8,7 +8,7 @@ export const TRACE_FORMAT = 'zktune-trace'
 /** Files with a higher version have changes that older readers would misunderstand. New fields do not need one. */
 export const TRACE_VERSION = 1
 
-/** What a trace can repeat. The names are those of workloads. */
+/** The operations that a trace can repeat. The names are those of workloads. */
 export type TracedKind = Extract<
   OperationKind,
   | 'get'
@@ -57,7 +57,7 @@ export interface TraceHeader {
 }
 
 /** A znode that exists before the first request. A later line for the same znode replaces an earlier one. */
-export interface TracedZnode {
+interface TracedZnode {
   readonly znode: string
   /** Size of its value. */
   readonly bytes: number

@@ -57,7 +57,7 @@ export async function readTrace(file: string, onLine: (line: TraceLine) => boole
 }
 
 class Lines {
-  /** Of the last complete line, from 1. */
+  /** The number of the last complete line, from 1. */
   number = 0
   #wantsRequests = true
   readonly #file: string

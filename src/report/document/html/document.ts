@@ -10,7 +10,7 @@ export interface PageAssets {
   readonly styleHash: string
 }
 
-export interface ReportPage {
+interface ReportPage {
   /** The command and its subject, above the title. */
   readonly subject: string
   /** The answer in a sentence. */

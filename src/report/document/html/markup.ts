@@ -4,7 +4,7 @@ export interface Markup {
   readonly markup: string
 }
 
-export type Part = Markup | string | number | readonly Part[]
+type Part = Markup | string | number | readonly Part[]
 
 /** Tag of a template: `` markup`<p>${text}</p>` ``. Quote every attribute that has an inserted value. */
 export function markup(texts: TemplateStringsArray, ...parts: readonly Part[]): Markup {

@@ -5,7 +5,7 @@
 import type { Axis } from './axis.ts'
 import { markup, type Markup } from './markup.ts'
 
-export interface PlotPoint {
+interface PlotPoint {
   readonly x: number
   readonly y: number
   /** The numbers for people, shown on hover and with the arrow keys. */
@@ -18,7 +18,7 @@ export interface PlotLine {
   readonly points: readonly PlotPoint[]
 }
 
-export interface Plot {
+interface Plot {
   /** For tests and for screen readers. */
   readonly name: string
   readonly label: string

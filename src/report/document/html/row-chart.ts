@@ -3,14 +3,14 @@ import type { Axis } from './axis.ts'
 import { across, dot, percent } from './plot.ts'
 import { markup, type Markup } from './markup.ts'
 
-export interface ChartRow {
+interface ChartRow {
   readonly name: string
   /** The result in words, at the end of the row. */
   readonly result: string
   readonly marks: readonly Markup[]
 }
 
-export interface RowChart {
+interface RowChart {
   /** For tests. */
   readonly name: string
   readonly axis: Axis
@@ -21,7 +21,7 @@ export interface RowChart {
 }
 
 const HEIGHT = 36
-export const MIDDLE = HEIGHT / 2
+const MIDDLE = HEIGHT / 2
 
 export function rowChart({ name, axis, axisTitle, rows, below = [] }: RowChart): Markup {
   const grid = axis.ticks.map(({ value }) => {

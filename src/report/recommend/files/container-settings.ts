@@ -1,4 +1,4 @@
-/** What the files for containers have in common: which settings they can hold, and how they are written. */
+/** The common part of the files for containers: the settings that they can hold, and their notation. */
 
 import { findKnob } from '../../../config/catalogue/catalogue.ts'
 import { ignoredBy } from '../../../config/catalogue/known-since.ts'
@@ -28,7 +28,7 @@ export interface ContainerFile {
 
 type Pair = readonly [key: string, value: string]
 
-export interface HeldSettings {
+interface HeldSettings {
   /** For zoo.cfg. */
   readonly settings: readonly Pair[]
   /** Options for the JVM besides the heap: `-XX:+UseG1GC`, `-Djute.maxbuffer=4194304`. */
@@ -38,7 +38,7 @@ export interface HeldSettings {
 }
 
 export const [CLIENT_PORT, QUORUM_PORT, ELECTION_PORT] = [2181, 2888, 3888] as const
-export const WHITELIST = '4lw.commands.whitelist'
+const WHITELIST = '4lw.commands.whitelist'
 const TLS = /^ssl|secure|portUnification|forceHttps|httpsPort|needClientAuth/i
 /** Platforms provide these in their own way. */
 const PROVIDED = /^(?:server\.\d+|clientPort|dataDir|dataLogDir|dynamicConfigFile|standaloneEnabled|peerType)$/

@@ -2,7 +2,7 @@
 import { readProperties } from '../../../config/zoocfg/properties.ts'
 import { commentedText } from './zoo-cfg-text.ts'
 
-export interface MemberCount {
+interface MemberCount {
   readonly voters: number
   readonly observers: number
 }

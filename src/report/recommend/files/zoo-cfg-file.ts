@@ -63,7 +63,7 @@ function securityNote({ plan, recommendedPlan }: Recommendation, isFresh: boolea
 }
 
 /** Every setting that differs from the starting configuration, with its evidence as a comment. */
-export function recommendedSettings(recommendation: Recommendation): readonly CommentedSetting[] {
+function recommendedSettings(recommendation: Recommendation): readonly CommentedSetting[] {
   const { plan, derived, tuning, mends, zookeeperVersion } = recommendation
   const settings = keptChanges(recommendation).filter(
     ({ key }) => !isJvmKey(key) && !SEARCHED_CHOICES.some((choice) => choice === key),
@@ -147,7 +147,7 @@ export function inProduction(key: string, value: string): string {
   return key === WORDS_KEY && value === '*' ? WORDS : value
 }
 
-export function memberLines({ voters, observers }: Pick<Plan, 'voters' | 'observers'>): readonly string[] {
+function memberLines({ voters, observers }: Pick<Plan, 'voters' | 'observers'>): readonly string[] {
   if (voters + observers === 1) return []
   return Array.from({ length: voters + observers }, (_, index) => {
     const role = index < voters ? '' : ':observer'

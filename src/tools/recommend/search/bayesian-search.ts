@@ -22,13 +22,13 @@ export interface Observation {
   readonly fraction: number
 }
 
-export interface Proposal {
+interface Proposal {
   readonly point: Point
   readonly fraction: number
   readonly stage: 'given' | 'screening' | 'model' | 'random'
 }
 
-export interface SearchOptions {
+interface SearchOptions {
   readonly seed: number
   /** In full-length trials. */
   readonly budget: number
@@ -61,7 +61,7 @@ export interface SearchTuning {
   readonly isAugmented: boolean
 }
 
-export const SEARCH_TUNING: SearchTuning = {
+const SEARCH_TUNING: SearchTuning = {
   screeningShare: 0.3,
   screeningFraction: 0.5,
   modelFraction: 0.5,
@@ -73,7 +73,7 @@ export const SEARCH_TUNING: SearchTuning = {
   isAugmented: true,
 }
 
-export interface Recommended {
+interface Recommended {
   /** Index into the observations. */
   readonly index: number
   readonly prediction: Prediction

@@ -24,7 +24,7 @@ const SHARE_PRIOR = { logit: 0.5, deviation: 1.5 }
 const LENGTH_LIMITS = [0.05, 30] as const
 const NOISE_LIMITS = [1e-4, 2] as const
 
-export interface FitOptions {
+interface FitOptions {
   /** Result of an earlier fit on fewer samples; null starts from the medians of the priors. */
   readonly from: ProcessShape | null
   /** Number of likelihood evaluations. */

@@ -18,7 +18,7 @@ const HEAPS_SHARE_MAX = 0.5
 const HEAP_FACTORS: readonly number[] = [2, 4]
 const GC_THREADS_FULL = 8
 
-export interface JvmMachine {
+interface JvmMachine {
   readonly cores: number
   readonly memoryBytes: number
 }

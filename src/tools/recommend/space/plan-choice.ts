@@ -14,7 +14,7 @@ import type { Plan } from '../../../config/profile/plan.ts'
 /** Valid names for `--search`. */
 export const SEARCHED_CHOICES = ['size', 'observers', 'security'] as const
 
-export type ChoiceKey = (typeof SEARCHED_CHOICES)[number] | 'dataLogDir' | JvmKey
+type ChoiceKey = (typeof SEARCHED_CHOICES)[number] | 'dataLogDir' | JvmKey
 
 export interface PlanChoice {
   readonly key: ChoiceKey
@@ -27,7 +27,7 @@ export interface PlanChoice {
 }
 
 /** Values of the command-line options. */
-export interface ChoiceOptions {
+interface ChoiceOptions {
   /** Each like `size=3,5`, `observers=0,2` or `security=open,tls-client`. */
   readonly search: readonly string[]
   /** With a single folder, the log is there and nothing is varied. */

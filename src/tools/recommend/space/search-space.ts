@@ -70,7 +70,7 @@ export interface SpaceOptions {
   readonly release: Release
   /** The knobs that a resumed search began with; they replace the selection. */
   readonly searchedKeys?: readonly string[]
-  /** Of this machine: it limits the heap of Apache servers. Default: unlimited. */
+  /** The memory of this machine: it limits the heap of Apache servers. Default: unlimited. */
   readonly memoryBytes?: number
 }
 

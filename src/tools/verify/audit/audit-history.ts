@@ -6,7 +6,7 @@ import { byPath, type RecordedOperation } from './recorded-operation.ts'
 import { checkSessionOrder } from './session-order.ts'
 
 /**
- * What a ZooKeeper ensemble promises its clients:
+ * A ZooKeeper ensemble promises its clients:
  *
  * - `writes-present`: every acknowledged write is there after the run
  * - `writes-once`: no write was applied twice

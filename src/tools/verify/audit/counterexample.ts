@@ -73,7 +73,7 @@ function olderThanAcknowledged(operations: readonly RecordedOperation[]): Counte
   let next = 0
   for (const operation of withZxid.toSorted((one, other) => one.startMs - other.startMs)) {
     for (let each = ended[next]; each !== undefined && each.endMs < operation.startMs; each = ended[++next]) {
-      // Of two answers with the same zxid, the write itself says more than a read.
+      // If two answers have the same zxid, the write is better evidence than a read.
       if (highest === null || (each.zxid ?? 0) > (highest.zxid ?? 0)) highest = each
       else if (each.zxid === highest.zxid && each.kind !== 'read') highest = each
     }

@@ -63,7 +63,7 @@ export function sessionOfServer(id: number): number {
   return -id
 }
 
-/** What each server had at a path, as synced reads after the run. */
+/** The final state of each server at a path, as synced reads after the run. */
 export function finalReads(trees: FinalTrees, paths: ReadonlySet<string>): readonly RecordedOperation[] {
   const found = new Map<string, FinalZnode[]>()
   for (const znode of trees.znodes) {

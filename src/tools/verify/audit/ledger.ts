@@ -7,7 +7,7 @@ import type { RecordedOperation } from './recorded-operation.ts'
  * and no request has made two znodes.
  */
 
-export interface LedgerFaults {
+interface LedgerFaults {
   /** An acknowledged znode that at least one server does not have. */
   readonly lost: Counterexample | null
   /** A request that made more than one znode. */

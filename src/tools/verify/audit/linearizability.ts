@@ -6,7 +6,7 @@ import type { ZnodeOperation } from './znode-operation.ts'
  * its place only when its answer forces one (just-in-time linearization: Lowe, Testing for linearizability, 2017).
  */
 
-export type LinearizabilityVerdict =
+type LinearizabilityVerdict =
   | { readonly kind: 'linearizable' }
   | ({ readonly kind: 'violated' } & Violation)
   /** The search ended at its limit. */
@@ -62,7 +62,7 @@ interface Step {
 
 /** A state that the znode may have, and the unfinished operations that have taken effect in it. */
 interface Candidate {
-  /** Of the data; ABSENT without a znode. */
+  /** The version of the data; ABSENT without a znode. */
   readonly version: number
   readonly value: number
   /** Sorted indexes of unfinished operations that have taken effect. */

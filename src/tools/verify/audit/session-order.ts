@@ -19,7 +19,7 @@ export type OrderFault =
   /** The server had refused the write. */
   | 'refused-write'
 
-export interface OrderViolation {
+interface OrderViolation {
   readonly fault: OrderFault
   readonly operation: RecordedOperation
   /** The earlier answer that contradicts it; null: `never-written`. */
@@ -36,7 +36,7 @@ interface State {
   readonly source: RecordedOperation
 }
 
-/** What is known about the writes to one znode. */
+/** The known writes to one znode. */
 interface ZnodeHistory {
   /** By zxid. */
   readonly states: readonly State[]

@@ -94,7 +94,7 @@ export class FakeZooKeeper {
 }
 
 /** A session. */
-export class FakeClient implements RecipeClient {
+class FakeClient implements RecipeClient {
   state: RecipeClient['state'] = 'connected'
   sessionId: bigint
   readonly name: string

@@ -7,14 +7,14 @@
  * a line of the answer
  * ! an event
  */
-export interface Step {
+interface Step {
   readonly command: string
   readonly answer: readonly string[]
   readonly events: readonly string[]
 }
 
 /** The functions of a shell that a transcript needs. */
-export interface Shell {
+interface Shell {
   /** @returns the lines of the answer, with values that differ between runs masked */
   ask(command: string): Promise<readonly string[]>
   /** Waits for this number of events. @returns all events received so far, in order */

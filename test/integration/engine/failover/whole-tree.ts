@@ -1,6 +1,6 @@
 import { connectedClient } from '../../connected-client.ts'
 
-export interface SeenZnode {
+interface SeenZnode {
   readonly data: string | null
   readonly version: number
   /** All fields of its Stat, as text. */

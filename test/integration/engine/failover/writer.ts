@@ -2,7 +2,7 @@ import type { ZooKeeperClient } from '../../../../src/protocol/client/zookeeper-
 import { ZooKeeperError } from '../../../../src/protocol/client/zookeeper-error.ts'
 
 /** Requested and acknowledged writes to a znode that only one writer uses. */
-export interface Register {
+interface Register {
   readonly path: string
   /** Number of values sent. The values 1, 2, 3… are written in order. */
   attempted: number

@@ -15,7 +15,7 @@ const SSHD = '/usr/sbin/sshd'
 const DELAY = fileURLToPath(new URL('./delay.py', import.meta.url))
 const SUBNET = '10.77.33'
 
-export interface TestHost {
+interface TestHost {
   readonly name: string
   readonly address: string
   /** Its temporary files, and nothing else. */

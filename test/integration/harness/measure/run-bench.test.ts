@@ -204,7 +204,7 @@ test('a run survives the death of the leader and counts the errors', async () =>
   const onProgress = ({ phase, operations }: BenchProgress): void => {
     if (isKilled || phase !== 'capacity' || operations === 0) return
     isKilled = true
-    // Of three servers with empty logs the last one leads: elections favour the highest id.
+    // The last of three servers with empty logs leads: elections favour the highest id.
     const [last] = childrenRunning(join('server-3', 'zoo.cfg'))
     if (last !== undefined) process.kill(last, 'SIGKILL')
   }

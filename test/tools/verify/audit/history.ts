@@ -1,7 +1,7 @@
 import { Prng } from '../../../../src/base/kernel/prng.ts'
 import type { ZnodeOperation } from '../../../../src/tools/verify/audit/znode-operation.ts'
 
-export interface HistoryOptions {
+interface HistoryOptions {
   readonly seed: number
   readonly operations: number
   readonly sessions: number

@@ -9,7 +9,7 @@ import { WireError } from '../../../../protocol/wire/wire-error.ts'
 import { Xid } from '../../../../protocol/wire/xid.ts'
 import { LocalPipe, type PipeClient } from './local-pipe.ts'
 
-export interface LocalReply {
+interface LocalReply {
   readonly error: number
   /** For a read, the zxid of the newest change it could see; for a write, its own zxid. */
   readonly zxid: number

@@ -5,7 +5,7 @@ import { OpCode } from '../../../../protocol/wire/op-code.ts'
 import { WireError } from '../../../../protocol/wire/wire-error.ts'
 import { LocalLink } from './local-link.ts'
 
-export interface LocalSessionOptions {
+interface LocalSessionOptions {
   readonly clock: Clock
   /** Accepts a connection like the server's listener. */
   readonly accept: (connection: Connection) => void
@@ -14,7 +14,7 @@ export interface LocalSessionOptions {
   readonly kind: 'shared' | 'own'
 }
 
-export interface Answer<T> {
+interface Answer<T> {
   readonly error: number
   readonly zxid: number
   /** Null unless the error is `ok`. */

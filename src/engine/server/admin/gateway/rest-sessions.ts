@@ -2,7 +2,7 @@ import type { Clock, Connection, Timer } from '../../../../base/kernel/ports.ts'
 import { WireError } from '../../../../protocol/wire/wire-error.ts'
 import { LocalSession } from './local-session.ts'
 
-export interface RestSessionsOptions {
+interface RestSessionsOptions {
   readonly clock: Clock
   readonly accept: (connection: Connection) => void
   /** Fills the buffer with unpredictable bytes. */

@@ -1,5 +1,5 @@
 /** The structure of a JSON text without its values. Whole numbers and doubles are different types, as in Java. */
-export type Shape = string | readonly Shape[] | { readonly [key: string]: Shape }
+type Shape = string | readonly Shape[] | { readonly [key: string]: Shape }
 
 /** Objects with variable keys, such as ids, times and paths. All their values have the same shape. */
 const DYNAMIC = /_to_|^current_config$/

@@ -19,7 +19,7 @@ const PORT_COUNT = 30
 const SUITE_DEADLINE_MS = 330_000
 const END_DEADLINE_MS = 30_000
 
-export interface KazooTests {
+interface KazooTests {
   /** An interpreter with kazoo and pytest. */
   readonly python: string
   /** Folder of kazoo's tests. */

@@ -16,7 +16,7 @@ export const SECURITIES = [
   // Not shipped: see EVERYTHING.
   'everything',
 ] as const
-export type Security = (typeof SECURITIES)[number]
+type Security = (typeof SECURITIES)[number]
 
 /** A profile of a user: certificates on both sides and logins, for clients and between servers. */
 const EVERYTHING = `[profile]
@@ -54,7 +54,7 @@ interface TlsFiles {
   readonly keyStore: string | null
 }
 
-/** What a client uses to prove who it is, and to check the servers. */
+/** The credentials of a client, and the certificates with which it checks the servers. */
 export interface Credentials {
   readonly tls: TlsFiles | null
   readonly sasl: { readonly jaas: string; readonly login: string } | null

@@ -19,7 +19,7 @@ const STORE_PASSWORD = 'not-to-be-told'
 const SILENCE_MS = 20_000
 
 /** Key stores and trust store in PKCS12 format, with the password `STORE_PASSWORD`. */
-export interface Pkcs12Stores {
+interface Pkcs12Stores {
   readonly server: string
   readonly client: string
   readonly trust: string
@@ -37,9 +37,7 @@ export interface SecureServer extends AsyncDisposable {
 }
 
 /** @param lines lines of zoo.cfg that override the defaults */
-export type StartSecureServer = (
-  lines?: (pkcs12: Pkcs12Stores) => Readonly<Record<string, string>>,
-) => Promise<SecureServer>
+type StartSecureServer = (lines?: (pkcs12: Pkcs12Stores) => Readonly<Record<string, string>>) => Promise<SecureServer>
 
 export const startSecureApache: StartSecureServer = (lines) =>
   startSecure('java', lines, (config, folder) => [
@@ -131,7 +129,7 @@ function pkcs12Stores(folder: string, { server, files }: EnsembleTls): Pkcs12Sto
 }
 
 /** Reply to a client that sent one command right after connecting. */
-export interface Heard {
+interface Heard {
   /** Empty when the server closed the connection without an answer. */
   readonly text: string
   /** Negotiated TLS version; null without TLS or when the server refused the client. */

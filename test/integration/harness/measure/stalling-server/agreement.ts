@@ -11,7 +11,7 @@ const HDR_SHARE = 0.001
  */
 const TIMERS_MS = 2
 
-export interface Told {
+interface Told {
   readonly load: ConstantLoad
   readonly delays: Delays
   readonly latencyUs: LatencySummary
