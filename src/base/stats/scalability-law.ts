@@ -23,9 +23,9 @@ export interface ScalabilityLaw {
   readonly contention: Estimate
   /** Cost of keeping each pair of workers consistent, as a share of one worker's work: β. */
   readonly coherency: Estimate
-  /** The concurrency with the highest throughput; null when it is more than ten times the largest measured concurrency. */
+  /** The peak: the concurrency with the highest throughput; null when it is more than ten times the largest measured concurrency. */
   readonly knee: Estimate | null
-  /** Throughput at the knee according to the law; null without a knee. */
+  /** Throughput at the peak according to the law; null without a peak. */
   readonly peakPerSecond: number | null
   /** Share of the variance that the law explains. */
   readonly rSquared: number
@@ -45,8 +45,8 @@ const RESAMPLES = 200
 const ITERATIONS = 30
 /** Fewer iterations, because a resample starts from the fitted law. */
 const ITERATIONS_OF_RESAMPLE = 8
-/** Limit for the knee, as a multiple of the largest measured concurrency. Beyond it the knee is only an extrapolation. */
-const KNEE_REACH = 10
+/** Limit for the peak, as a multiple of the largest measured concurrency. Beyond it the peak is only an extrapolation. */
+const PEAK_REACH = 10
 
 interface Parameters {
   readonly single: number
@@ -88,17 +88,17 @@ export function fitScalabilityLaw(points: readonly ScalabilityPoint[], prng: Prn
     const values = Float64Array.from(resampled.map(read)).sort()
     return { value: read(fitted), low: quantile(values, 0.025), high: quantile(values, 0.975) }
   }
-  const reach = KNEE_REACH * Math.max(...usable.map(({ concurrency }) => concurrency))
-  const knee = estimate((parameters) => Math.min(reach, kneeOf(parameters)))
-  const hasKnee = knee.value < reach
+  const reach = PEAK_REACH * Math.max(...usable.map(({ concurrency }) => concurrency))
+  const peak = estimate((parameters) => Math.min(reach, peakOf(parameters)))
+  const hasPeak = peak.value < reach
   return {
     refused: null,
     law: {
       single: estimate(({ single }) => single),
       contention: estimate(({ contention }) => contention),
       coherency: estimate(({ coherency }) => coherency),
-      knee: hasKnee ? knee : null,
-      peakPerSecond: hasKnee ? lawAt(fitted, knee.value) : null,
+      knee: hasPeak ? peak : null,
+      peakPerSecond: hasPeak ? lawAt(fitted, peak.value) : null,
       rSquared,
       worstResidual,
     },
@@ -106,7 +106,7 @@ export function fitScalabilityLaw(points: readonly ScalabilityPoint[], prng: Prn
 }
 
 /** The maximum of the law: √((1 − α) / β); infinite without coherency cost. */
-function kneeOf({ contention, coherency }: Parameters): number {
+function peakOf({ contention, coherency }: Parameters): number {
   if (coherency <= 0) return Infinity
   return Math.max(1, Math.sqrt(Math.max(0, 1 - contention) / coherency))
 }

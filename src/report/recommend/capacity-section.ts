@@ -1,4 +1,4 @@
-/** The capacity of the recommended configuration: throughput, the knee, the loss of servers, and log growth. */
+/** The capacity of the recommended configuration: throughput, the saturation point, the loss of servers, and log growth. */
 import { writesOf } from '../../harness/measure/disk-probe.ts'
 import { FAILOVER_METRIC } from '../../harness/measure/metric.ts'
 import type { Measured } from '../../tools/recommend/final-measurements.ts'
@@ -50,7 +50,7 @@ export function capacitySection(recommendation: Recommendation): string {
       ? ['- servers and clients shared one machine; on separate machines the results differ']
       : []),
   ]
-  const more = afterwards === null ? [] : [lossesText(afterwards.losses), kneeText(afterwards.knee)]
+  const more = afterwards === null ? [] : [lossesText(afterwards.losses), saturationText(afterwards.knee)]
   return [lines.join('\n'), ...more].join('\n\n')
 }
 
@@ -89,9 +89,9 @@ function lossesText(losses: Measured<readonly CarriedLoad[]>): string {
   return `${lead}\n\n${markdownTable(head, rows)}${lost ? '' : `\n\n${NO_LOSSES}`}`
 }
 
-function kneeText(knee: Measured<KneeResult>): string {
-  if (knee.kind === 'not-measured') return `The knee was not measured: ${knee.why}.`
-  const { points, knee: at, law } = knee.value
+function saturationText(sweep: Measured<KneeResult>): string {
+  if (sweep.kind === 'not-measured') return `The saturation point was not measured: ${sweep.why}.`
+  const { points, knee: at, law } = sweep.value
   const highest = Math.max(...points.map(({ opsPerSecond }) => opsPerSecond))
   // Shares, because a single short measurement gives another absolute figure than the median of the trials.
   const rows = points.map(({ concurrency, opsPerSecond, p99Ms }) => [
@@ -103,10 +103,10 @@ function kneeText(knee: Measured<KneeResult>): string {
   const beyond = points.filter(({ concurrency }) => at !== null && concurrency > at.concurrency)
   const isNoisy = beyond.some(({ opsPerSecond }) => opsPerSecond < NOISY_SHARE * highest)
   const found = isNoisy
-    ? 'The measurements at different concurrencies vary too much to show a knee. Measure on an idle machine.'
+    ? 'The measurements at different concurrencies vary too much to show where the throughput saturates. Measure on an idle machine.'
     : at === null
-      ? `No knee up to ${last?.concurrency ?? 0} requests in flight; more may raise the throughput further.`
-      : `The knee is at ${at.concurrency} requests in flight. ` +
+      ? `The throughput does not saturate up to ${last?.concurrency ?? 0} requests in flight; more may raise it further.`
+      : `The throughput saturates at ${at.concurrency} requests in flight. ` +
         'More requests in flight raise the latency, and the throughput by less than 5 %.'
   const lawText =
     law.law === null

@@ -170,13 +170,13 @@ function importanceChart({ recommendation: { tuning }, kept }: DescribedRecommen
   )
 }
 
-/** Throughput against concurrency with the knee, and the capacity after the loss of servers. */
+/** Throughput against concurrency with the saturation point, and the capacity after the loss of servers. */
 function capacityChart({ afterwards, recommendedPlan }: Recommendation): Markup {
   if (afterwards === null) return NOTHING
-  const { knee, losses } = afterwards
+  const { knee: sweep, losses } = afterwards
   const lost = losses.kind === 'measured' ? lossTable(losses.value) : NOTHING
-  if (knee.kind === 'not-measured') return lost
-  const { points, knee: at } = knee.value
+  if (sweep.kind === 'not-measured') return lost
+  const { points, knee: at } = sweep.value
   const x = linearAxis(Math.max(...points.map(({ concurrency }) => concurrency)), grouped)
   const y = linearAxis(Math.max(...points.map(({ opsPerSecond }) => opsPerSecond)), grouped)
   const last = points.at(-1)?.concurrency ?? 0
@@ -192,7 +192,7 @@ function capacityChart({ afterwards, recommendedPlan }: Recommendation): Markup 
       y,
       xTitle: 'Requests in flight',
       yTitle: 'Throughput (ops/s)',
-      below: at === null ? [] : [marker(`knee at ${grouped(at.concurrency)}`, at.concurrency, x)],
+      below: at === null ? [] : [marker(`saturated at ${grouped(at.concurrency)}`, at.concurrency, x)],
       lines: [
         {
           look: 'series-1',

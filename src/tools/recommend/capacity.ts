@@ -6,14 +6,15 @@ import { runBench } from '../../harness/measure/run-bench.ts'
 import type { BenchOptions } from '../../harness/measure/run-bench.ts'
 import type { Threshold } from '../../harness/measure/threshold.ts'
 import type { Plan, Workload } from '../../config/profile/plan.ts'
-import { kneeOf } from '../../base/stats/knee.ts'
-import type { LoadPoint } from '../../base/stats/knee.ts'
+import { saturationPoint } from '../../base/stats/saturation.ts'
+import type { LoadPoint } from '../../base/stats/saturation.ts'
 import type { ScalabilityFit } from '../../base/stats/scalability-law.ts'
 
+/** Throughput by concurrency, with the saturation point. */
 export interface KneeResult {
   /** Ascending by concurrency. */
   readonly points: readonly LoadPoint[]
-  /** Null when the highest concurrency still increased the throughput. */
+  /** The saturation point; null when the highest concurrency still increased the throughput. */
   readonly knee: LoadPoint | null
   /** The Universal Scalability Law fitted to the same points, by requests in flight per session. */
   readonly law: ScalabilityFit
@@ -45,7 +46,11 @@ const POINTS_MAX = 9
 export type Bench = typeof runBench
 
 /** @throws ZktuneError as `runBench` */
-export async function measureKnee(plan: Plan, options: CapacityOptions, bench: Bench = runBench): Promise<KneeResult> {
+export async function measureSaturation(
+  plan: Plan,
+  options: CapacityOptions,
+  bench: Bench = runBench,
+): Promise<KneeResult> {
   const values = inFlightValues(plan.workload)
   const { sessions } = plan.workload
   const load = { kind: 'sweep', over: 'inFlight', values } as const
@@ -55,7 +60,7 @@ export async function measureKnee(plan: Plan, options: CapacityOptions, bench: B
   const points = result.phases.map(({ opsPerSecond, latencyUs }, index) => {
     return { concurrency: sessions * (values[index] ?? 0), opsPerSecond, p99Ms: inMs(latencyUs.p99) }
   })
-  return { points, knee: kneeOf(points), law: lawOf(result.scalability) }
+  return { points, knee: saturationPoint(points), law: lawOf(result.scalability) }
 }
 
 function lawOf(fit: ScalabilityResult | null): ScalabilityFit {

@@ -12,7 +12,7 @@ import type { Threshold } from '../../harness/measure/threshold.ts'
 import { counted } from '../../base/text/numbers.ts'
 import { serversPerMachine } from '../../config/profile/planned-hosts.ts'
 import type { Plan } from '../../config/profile/plan.ts'
-import { measureKnee, measureLosses } from './capacity.ts'
+import { measureLosses, measureSaturation } from './capacity.ts'
 import type { CarriedLoad, KneeResult } from './capacity.ts'
 import type { Journal } from './journal.ts'
 import { measureSecurity, openProtections, type SecurityPrice } from './security-price.ts'
@@ -32,7 +32,7 @@ export interface FinalMeasurements {
   readonly recovery: Measured<RecoveryResult>
   /** The load that the ensemble sustains, first without a lost server. */
   readonly losses: Measured<readonly CarriedLoad[]>
-  /** The concurrency beyond which more load adds latency but no throughput. */
+  /** The saturation point: the concurrency beyond which more load adds latency but no throughput. */
   readonly knee: Measured<KneeResult>
   /** The costs of encryption; absent if nothing is open, or without a starting file whose risks it belongs to. */
   readonly security?: Measured<readonly SecurityPrice[]>
@@ -67,14 +67,14 @@ export interface FinalMeasurementsOptions {
 export interface Measurements {
   readonly recovery: typeof measureRecovery
   readonly losses: typeof measureLosses
-  readonly knee: typeof measureKnee
+  readonly saturation: typeof measureSaturation
   readonly security: typeof measureSecurity
 }
 
 export const MEASUREMENTS: Measurements = {
   recovery: measureRecovery,
   losses: measureLosses,
-  knee: measureKnee,
+  saturation: measureSaturation,
   security: measureSecurity,
 }
 
@@ -112,7 +112,7 @@ export async function runFinalMeasurements(
       ? null
       : notMeasured(`servers and clients share ${counted(cores, 'core')}, so fewer servers look faster`)) ??
     (await inTime('losses', () => measurements.losses(plan, { lost, constraints }, limited)))
-  const knee = byHttp ?? (await inTime('knee', () => measurements.knee(plan, limited)))
+  const knee = byHttp ?? (await inTime('knee', () => measurements.saturation(plan, limited)))
   if (!pricesSecurity || byHttp !== null || openProtections(plan).length === 0) return { recovery, losses, knee }
   const security = await inTime('security', () => measurements.security(plan, limited))
   return { recovery, losses, knee, security }

@@ -16,7 +16,7 @@ describe('fitScalabilityLaw', () => {
     [0.2, 0.001],
     [0.01, 0.00002],
     [0.5, 0.0002],
-  ])('finds contention %d, coherency %d and the knee from exact points', (alpha, beta) => {
+  ])('finds contention %d, coherency %d and the peak from exact points', (alpha, beta) => {
     const { law } = fitScalabilityLaw(pointsOf(alpha, beta), new Prng(1))
     expect(law?.single.value).toBeCloseTo(1_000, -1)
     expect((law?.contention.value ?? 0) / alpha).toBeCloseTo(1, 1)
@@ -26,21 +26,21 @@ describe('fitScalabilityLaw', () => {
     expect(law?.rSquared).toBeGreaterThan(0.9999)
   })
 
-  test('finds no contention, no coherency cost and no knee in linear growth', () => {
+  test('finds no contention, no coherency cost and no peak in linear growth', () => {
     const { law } = fitScalabilityLaw(pointsOf(0, 0), new Prng(1))
     expect(law?.contention.value).toBeLessThan(1e-3)
     expect(law?.knee).toBeNull()
     expect(law?.peakPerSecond).toBeNull()
   })
 
-  test('has intervals that contain the true knee despite noise', () => {
+  test('has intervals that contain the true peak despite noise', () => {
     const prng = new Prng(3)
     let held = 0
     for (let trial = 0; trial < 6; trial++) {
       const points = [1, 2, 3].flatMap(() => pointsOf(0.1, 0.001, () => 1 + 0.08 * (prng.float() - 0.5)))
       const { law } = fitScalabilityLaw(points, prng)
-      const knee = Math.sqrt(0.9 / 0.001)
-      if (law !== null && law.knee !== null && law.knee.low <= knee && knee <= law.knee.high) held++
+      const peak = Math.sqrt(0.9 / 0.001)
+      if (law !== null && law.knee !== null && law.knee.low <= peak && peak <= law.knee.high) held++
     }
     expect(held).toBeGreaterThanOrEqual(4)
   })

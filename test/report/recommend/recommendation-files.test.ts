@@ -292,14 +292,14 @@ describe('the capacity card', () => {
     return /## Capacity\n([^]*?)\n## /.exec(page)?.[1] ?? ''
   }
 
-  test('has the capacity after server losses, the knee and the disk limit', () => {
+  test('has the capacity after server losses, the saturation point and the disk limit', () => {
     const text = card(recommendationWith())
     expect(text).toContain(
       '- 9,000 operations per second, including 8,000 writes, with 256 requests in flight; a single trial',
     )
     expect(text).toContain('no writes for 812 ms after the loss of the leader')
     expect(text).toContain('| 0 | 7,000 | 6,300 | 9.00 ms |\n| 1 | 6,000 | 5,400 | 12.0 ms |')
-    expect(text).toContain('The knee is at 32 requests in flight.')
+    expect(text).toContain('The throughput saturates at 32 requests in flight.')
     expect(text).toContain('No fit of the Universal Scalability Law: it takes 6 concurrencies.')
     expect(text).toContain('| 16 | 56 % | 5.00 ms |\n| 32 | 99 % | 6.00 ms |')
     expect(text).toMatch(/disk limit of .*: [\d,]+ synced writes per second/)
@@ -331,7 +331,7 @@ describe('the capacity card', () => {
     const why = { kind: 'not-measured', why: 'its clients come by HTTP' } as const
     const text = card({ ...recommendationWith(), afterwards: { ...AFTERWARDS, losses: why, knee: why } })
     expect(text).toContain('Capacity after the loss of servers was not measured: its clients come by HTTP.')
-    expect(text).not.toContain('The knee is at')
+    expect(text).not.toContain('The throughput saturates at')
   })
 })
 

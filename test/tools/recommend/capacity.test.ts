@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import type { BenchOptions } from '../../../src/harness/measure/run-bench.ts'
 import { parseThreshold } from '../../../src/harness/measure/threshold.ts'
 import type { Plan } from '../../../src/config/profile/plan.ts'
-import { inFlightValues, measureKnee, measureLosses } from '../../../src/tools/recommend/capacity.ts'
+import { inFlightValues, measureLosses, measureSaturation } from '../../../src/tools/recommend/capacity.ts'
 import type { Bench } from '../../../src/tools/recommend/capacity.ts'
 import { CAPACITY, resultWith } from '../../report/bench/bench-example.ts'
 import { planWith } from './synthetic.ts'
@@ -32,10 +32,10 @@ test("inFlightValues doubles from 1 to at least twice the workload's requests in
   expect(inFlightValues({ inFlight: 10_000 })).toHaveLength(9)
 })
 
-test('measureKnee runs one sweep on one ensemble and counts the requests of all sessions', async () => {
+test('measureSaturation runs one sweep on one ensemble and counts the requests of all sessions', async () => {
   const rates = [100, 200, 390, 400, 398, 401]
   const { bench, asked } = benchOf({ scalability: { over: 'inFlight', points: [], law: null, refused: 'why' } }, rates)
-  const { knee, points, law } = await measureKnee(PLAN, {}, bench)
+  const { knee, points, law } = await measureSaturation(PLAN, {}, bench)
   expect(asked.map(({ plan }) => [plan.load, plan.repeats])).toEqual([
     [{ kind: 'sweep', over: 'inFlight', values: [1, 2, 4, 8, 16, 32] }, 1],
   ])

@@ -39,7 +39,7 @@ function counted(recovery: Measurements['recovery']): { measurements: Measuremen
   return {
     measurements: {
       losses: (_, { lost }) => Promise.resolve([carried(lost)]),
-      knee: () => Promise.resolve({ points: [], knee: null, law: { law: null, refused: 'why' } }),
+      saturation: () => Promise.resolve({ points: [], knee: null, law: { law: null, refused: 'why' } }),
       security: () => Promise.resolve([]),
       recovery: async (...given) => {
         times++

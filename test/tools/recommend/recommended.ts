@@ -69,7 +69,8 @@ export async function recommended(
         recovery: () => measured({ tree: TREE, returns: [{ ...RETURN, lost: 'data', syncMs: 900 }] }),
         losses: () => measured([{ lost: 1, slo: null, opsPerSecond: 9, writesPerSecond: null, p99Ms: 7 }]),
         security: () => measured([{ protection: 'clients', throughputRatio: 0.8, cpuRatio: 1.1 }]),
-        knee: () => measured({ points: [point], knee: null, law: { law: null, refused: 'there is only one point' } }),
+        saturation: () =>
+          measured({ points: [point], knee: null, law: { law: null, refused: 'there is only one point' } }),
       },
     },
   )

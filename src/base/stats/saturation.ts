@@ -11,12 +11,12 @@ export interface LoadPoint {
 const ENOUGH = 0.95
 
 /**
- * Finds the knee: the lowest concurrency that reaches 95 % of the highest throughput. Beyond it, more load adds latency but no throughput.
+ * Finds the saturation point: the lowest concurrency that reaches 95 % of the highest throughput. Beyond it, more load adds latency but no throughput.
  *
  * @param points by concurrency, ascending
  * @returns null when only the last point reaches it, because a higher concurrency may bring more throughput
  */
-export function kneeOf(points: readonly LoadPoint[]): LoadPoint | null {
+export function saturationPoint(points: readonly LoadPoint[]): LoadPoint | null {
   const most = Math.max(...points.map(({ opsPerSecond }) => opsPerSecond))
   const at = points.findIndex(({ opsPerSecond }) => opsPerSecond >= ENOUGH * most)
   return at === points.length - 1 ? null : (points[at] ?? null)
