@@ -7,6 +7,7 @@ export default defineConfig({
   test: {
     include: ['test/long/**/*.test.ts'],
     globalSetup: 'test/support/build.ts',
+    setupFiles: 'test/support/property-seed.ts',
     testTimeout: 600_000,
     hookTimeout: 120_000,
     fileParallelism: false,

@@ -2,7 +2,7 @@
  * `npm run sim` runs simulated worlds, each from a seed.
  *
  * npm run sim -- --seed 8417 repeats one world
- * npm run sim -- --seeds 1000 1,000 worlds; the first seed comes from the hash of the commit
+ * npm run sim -- --seeds 1000 1,000 worlds; the first seed is random
  *
  * It prints its options first. For each failed world it prints the command that repeats it, and one for the smallest
  * world that fails in the same way.
@@ -13,12 +13,12 @@ import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
 import { FAULT_KINDS } from './world/faults.ts'
 import { FORM_KINDS, type FormKind } from './world/form.ts'
-import { seedOfCommit } from '../support/seed-of-commit.ts'
+import { testSeed } from '../support/test-seed.ts'
 import { shrink } from './shrink.ts'
 import { PLANTS, replayCommand, runSeed, worldOfSeed, type Plant, type SeedRun, type WorldKind } from './seed-run.ts'
 
 const USAGE = `npm run sim -- [options]
-  --seed N        the (first) seed; default: drawn from the hash of the commit
+  --seed N        the (first) seed; default: random
   --seeds COUNT   how many; default 1
   --world KIND    server (real servers and clients) or core (the consensus core alone); default: by the seed
   --replicas N    3 or 5; default: by the seed
@@ -66,7 +66,7 @@ function main(): void {
     },
   })
   if (values.help) return console.log(USAGE)
-  const first = values.seed === undefined ? seedOfCommit() : whole('--seed', values.seed)
+  const first = values.seed === undefined ? testSeed('random') : whole('--seed', values.seed)
   const count = whole('--seeds', values.seeds)
   // Most forms need whole servers.
   const worldFor = (seed: number): WorldKind => (values.form === undefined ? worldOfSeed(seed).world : 'server')

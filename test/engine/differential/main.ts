@@ -2,14 +2,14 @@
  * `npm run differential` sends random sequences of operations to Apache ZooKeeper and to the built-in engine, and
  * compares the replies.
  *
- * npm run differential -- --seeds 5000 5,000 sequences; the first seed comes from the hash of the commit
+ * npm run differential -- --seeds 5000 5,000 sequences; the first seed is random
  * npm run differential -- --seed 8417 repeats one sequence
  * npm run differential -- --seed 8417 --trace also prints both transcripts
  *
  * A sequence with a difference is shortened, then printed with both transcripts and the command that repeats it.
  */
 import { parseArgs } from 'node:util'
-import { seedOfCommit } from '../../support/seed-of-commit.ts'
+import { testSeed } from '../../support/test-seed.ts'
 import { transcriptText } from './compare.ts'
 import { Coverage } from './coverage.ts'
 import { sequenceOf } from './generate.ts'
@@ -21,7 +21,7 @@ import { withParts } from './shrink.ts'
 import { startApacheTarget, startOwnTarget } from './targets.ts'
 
 const USAGE = `npm run differential -- [options]
-  --seed N        the (first) seed; default: drawn from the hash of the commit
+  --seed N        the (first) seed; default: random
   --seeds COUNT   how many; default 1
   --servers N     1 (default) or 3, of each kind
   --release V      Apache release, for example 3.9.6; default 3.8.0 as installed by Debian
@@ -47,7 +47,7 @@ async function main(): Promise<void> {
     },
   })
   if (values.help) return console.log(USAGE)
-  const first = values.seed === undefined ? seedOfCommit() : whole('--seed', values.seed)
+  const first = values.seed === undefined ? testSeed('random') : whole('--seed', values.seed)
   const count = whole('--seeds', values.seeds)
   const servers = whole('--servers', values.servers)
   const release = values.release ?? null

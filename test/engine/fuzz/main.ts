@@ -2,17 +2,17 @@
  * `npm run fuzz` sends random and damaged input to a server that it starts on loopback, and to the readers of files. The
  * server must survive, an honest client beside it must notice nothing, and memory must not grow.
  *
- * npm run fuzz -- --inputs 1000000 is the long run; the first seed comes from the hash of the commit
+ * npm run fuzz -- --inputs 1000000 is the long run; the first seed is random
  * npm run fuzz -- --target http --seed 8417 --inputs 1 repeats one case
  */
 import { parseArgs } from 'node:util'
-import { seedOfCommit } from '../../support/seed-of-commit.ts'
+import { testSeed } from '../../support/test-seed.ts'
 import { runFuzz } from './run-fuzz.ts'
 import { TARGETS } from './targets.ts'
 
 const USAGE = `npm run fuzz -- [options]
   --inputs COUNT  frames, requests and files; default 100000
-  --seed N        seed of the first case; default: from the hash of the commit
+  --seed N        seed of the first case; default: random
   --target NAME   only this kind: ${TARGETS.map(({ name }) => name).join(', ')}
   --width N       cases at once; default 8, or 1 with --inputs 1`
 
@@ -30,7 +30,7 @@ async function main(): Promise<void> {
   })
   if (values.help) return console.log(USAGE)
   const inputs = Number(values.inputs)
-  const seed = values.seed === undefined ? seedOfCommit() : Number(values.seed)
+  const seed = values.seed === undefined ? testSeed('random') : Number(values.seed)
   console.log(`seed ${seed}, ${inputs} inputs`)
   const startMs = performance.now()
   const seconds = (): string => ((performance.now() - startMs) / 1_000).toFixed(1)

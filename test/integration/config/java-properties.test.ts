@@ -6,8 +6,7 @@ import { generatedTexts, readByJava, readByUs } from '../../config/zoocfg/java/j
 
 const PLANTED = ['a=1\na=2\nb=\\u0041', 'a=\\u00']
 const MET = readCorpus().flatMap(({ servers }) => servers.map(({ text }) => text))
-/** Fixed seed; `npm run long` tries other texts. A failure message contains the text. */
-const GENERATED = fc.sample(generatedTexts, { numRuns: 2_000, seed: 1 })
+const GENERATED = fc.sample(generatedTexts, 2_000)
 const TEXTS = [...PLANTED, ...MET, ...GENERATED]
 
 let byJava: readonly Values[]

@@ -34,7 +34,7 @@ test('calculates the same MD5 hash as OpenSSL', () => {
     fc.property(fc.uint8Array({ maxLength: 200 }), (message) => {
       expect(Buffer.from(md5(message))).toEqual(createHash('md5').update(message).digest())
     }),
-    { seed: 7, numRuns: 300 },
+    { numRuns: 300 },
   )
 })
 
@@ -120,7 +120,7 @@ test('survives random responses and challenges', () => {
       expect(serverOf().judge(message).kind).toBe('refused')
       clientOf('bob').respond(message)
     }),
-    { seed: 7, numRuns: 300 },
+    { numRuns: 300 },
   )
 })
 

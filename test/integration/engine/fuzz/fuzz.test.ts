@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { runFuzz } from '../../../engine/fuzz/run-fuzz.ts'
-import { seedOfCommit } from '../../../support/seed-of-commit.ts'
+import { testSeed } from '../../../support/test-seed.ts'
 
 const INPUTS = 10_000
 /** The server keeps the newest entries of its log in memory. */
@@ -8,7 +8,7 @@ const GROWTH_BYTES_MAX = 32 * 1024 * 1024
 
 test('ten thousand random inputs disturb neither the server nor another client', async () => {
   const { inputs, honest, growthBytes } = await runFuzz({
-    seed: seedOfCommit(),
+    seed: testSeed(),
     inputs: INPUTS,
     target: null,
     width: 8,
