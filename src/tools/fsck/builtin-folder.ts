@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import type { Disk } from '../../base/kernel/ports.ts'
 import { NO_SLOT, slotOf, type Slot } from '../../engine/paxos/entry.ts'
-import { missingData } from '../../engine/server/replication/lost-vote.ts'
+import { missingData } from '../../engine/server/replication/vote-at-start.ts'
 import {
   CONFIGURE_COMMAND,
   neededAfter,

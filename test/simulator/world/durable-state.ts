@@ -6,7 +6,7 @@ import {
   recoverReplica,
   type RecoveredReplica,
 } from '../../../src/engine/server/replication/replica-log.ts'
-import { STATE_FOLDER } from '../../../src/engine/server/zoo-server.ts'
+import { STATE_FOLDER } from '../../../src/engine/server/stored-state.ts'
 import { recoverLog } from '../../../src/engine/storage/log-recovery.ts'
 import { SnapshotStore } from '../../../src/engine/storage/snapshot-store.ts'
 import { Scheduler } from './scheduler.ts'
