@@ -42,7 +42,7 @@ export function requirePackages(): void {
     '/usr/lib/python3/dist-packages/pytest',
   ].filter((path) => !existsSync(path))
   if (missing.length > 0) {
-    throw new Error(`missing: ${missing.join(', ')}. See the Debian packages in .ci/run.`)
+    throw new Error(`missing: ${missing.join(', ')}. Fix: .ci/software`)
   }
 }
 

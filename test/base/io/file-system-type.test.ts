@@ -1,6 +1,6 @@
-import fs from 'node:fs'
 import { expect, test } from 'vitest'
 import { fileSystemType, fileSystemTypeIn } from '../../../src/base/io/file-system-type.ts'
+import { has } from '../../support/machine.ts'
 
 const TABLE = [
   '22 28 0:20 / /proc rw,nosuid shared:12 - proc proc rw',
@@ -28,7 +28,7 @@ test('returns null for an empty mount table', () => {
   expect(fileSystemTypeIn('', '/x')).toBeNull()
 })
 
-test.runIf(fs.existsSync('/proc/self/mountinfo'))(
+test.runIf(has('Linux'))(
   'finds the file system of /proc and of a path that does not exist yet',
   () => {
     expect(fileSystemType('/proc/self')).toBe('proc')

@@ -2,6 +2,7 @@ import { closeSync, fsyncSync, mkdtempSync, openSync, rmSync, writeSync } from '
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { cpuSecondsIn, cpuSecondsOf, memoryBytesOf, processTotals } from '../../../src/base/io/process-totals.ts'
+import { has } from '../../support/machine.ts'
 
 test('reads the CPU time after a process name with spaces and parentheses', () => {
   // proc(5): pid (comm) state ppid pgrp session tty tpgid flags minflt cminflt majflt cmajflt utime stime …
@@ -14,17 +15,17 @@ test('returns null for a process that does not exist', () => {
   expect(cpuSecondsOf(2 ** 30)).toBeNull()
 })
 
-test.runIf(process.platform === 'linux')('reports the same CPU time of this process as Node', () => {
+test.runIf(has('Linux'))('reports the same CPU time of this process as Node', () => {
   const { user, system } = process.cpuUsage()
   expect(Math.abs((cpuSecondsOf(process.pid) ?? 0) - (user + system) / 1e6)).toBeLessThan(1)
 })
 
-test.runIf(process.platform === 'linux')('reports the same memory use of this process as Node', () => {
+test.runIf(has('Linux'))('reports the same memory use of this process as Node', () => {
   expect((memoryBytesOf(process.pid) ?? 0) / process.memoryUsage.rss()).toBeCloseTo(1, 0)
   expect(memoryBytesOf(2 ** 30)).toBeNull()
 })
 
-test.runIf(process.platform === 'linux')('counts the bytes that this process has written to disk', () => {
+test.runIf(has('Linux'))('counts the bytes that this process has written to disk', () => {
   const folder = mkdtempSync(join(process.cwd(), 'node_modules', '.written-'))
   const before = processTotals(process.pid).bytesWritten
   const file = openSync(join(folder, 'file'), 'w')

@@ -4,6 +4,7 @@ import path from 'node:path'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { RealDisk } from '../../../src/base/io/real-disk.ts'
 import { ZktuneError } from '../../../src/base/kernel/errors.ts'
+import { has } from '../../support/machine.ts'
 
 const disk = new RealDisk()
 let folder = ''
@@ -62,7 +63,7 @@ test('keeps all writes, synced or not, in any order and of any length', async ()
   expect(disk.read(file).equals(expected)).toBe(true)
 })
 
-test.runIf(process.platform === 'linux')('leaves no file descriptor open after synced writes and close', async () => {
+test.runIf(has('Linux'))('leaves no file descriptor open after synced writes and close', async () => {
   const file = path.join(folder, 'log')
   const openOnes = (): number =>
     fs.readdirSync('/proc/self/fd').filter((fd) => {
@@ -116,7 +117,7 @@ test('reports path, operation, errno and fix of a failure', () => {
   expect(errorOf(() => disk.rename(missing, `${missing}2`)).where).toBe(missing)
 })
 
-test.runIf(fs.existsSync('/dev/full'))('passes DiskFailed to the callback when the device is full', async () => {
+test.runIf(has('/dev/full'))('passes DiskFailed to the callback when the device is full', async () => {
   const open = disk.open('/dev/full')
   let hasReturned = false
   const failure = await new Promise<Error | null>((resolve) => {
@@ -132,7 +133,7 @@ test.runIf(fs.existsSync('/dev/full'))('passes DiskFailed to the callback when t
   open.closeNow()
 })
 
-test('removes a file immediately and closes its descriptor soon after', async () => {
+test.runIf(has('Linux'))('removes a file immediately and closes its descriptor soon after', async () => {
   const file = path.join(folder, 'segment')
   fs.writeFileSync(file, 'records')
   disk.remove(file)
@@ -149,12 +150,9 @@ test('removes a dangling symbolic link', () => {
   expect(disk.list(folder)).toEqual([])
 })
 
-/**
- * @returns how many descriptors this process has for the file, removed or not; 0 where the system does not report them
- */
+/** @returns how many descriptors this process has for the file, removed or not */
 function handlesOf(file: string): number {
   const handles = '/proc/self/fd'
-  if (!fs.existsSync(handles)) return 0
   return fs.readdirSync(handles).filter((fd) => {
     try {
       return fs.readlinkSync(path.join(handles, fd)).startsWith(file)

@@ -6,6 +6,7 @@ import type { Connection, Listener } from '../../../src/base/kernel/ports.ts'
 import { tlsClient } from '../../support/tls-certificates.ts'
 import { Recorder } from './recorder.ts'
 import { silentListener } from './silent-listener.ts'
+import { has } from '../../support/machine.ts'
 
 const HOST = '127.0.0.1'
 const network = new RealNetwork()
@@ -233,7 +234,7 @@ test('calls no callback after cancel, and ignores a cancel after the result', as
   expect(accepted).toBeLessThanOrEqual(2)
 })
 
-test.runIf(process.platform === 'linux').each([true, false])(
+test.runIf(has('Linux')).each([true, false])(
   'with keepsAlive %s sets TCP keep-alive accordingly on both sides',
   async (keepsAlive) => {
     const listener = await new Promise<Listener>((resolve, reject) => {

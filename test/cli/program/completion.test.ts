@@ -1,6 +1,7 @@
 import { spawnSync } from 'node:child_process'
 import { expect, test } from 'vitest'
 import { zktune } from '../zktune.ts'
+import { has } from '../../support/machine.ts'
 
 /** The completions that bash offers for the last word. */
 function offered(script: string, ...words: string[]): string[] {
@@ -11,7 +12,7 @@ function offered(script: string, ...words: string[]): string[] {
   return stdout.split('\n').filter((word) => word !== '')
 }
 
-test('bash completes commands, flags and known values of flags', async () => {
+test.runIf(has('bash'))('bash completes commands, flags and known values of flags', async () => {
   const { stdout } = await zktune('completion', 'bash')
   expect(offered(stdout, 'zktune', 'be')).toEqual(['bench'])
   expect(offered(stdout, 'zktune', '')).toEqual(

@@ -24,6 +24,7 @@ import {
   writeOwner,
   type RunOwner,
 } from '../../../src/base/io/run-owner.ts'
+import { has } from '../../support/machine.ts'
 
 /** No process has this pid: pids end at 2^22. */
 const NO_PROCESS = { pid: 2 ** 30, startTicks: 1 }
@@ -70,7 +71,7 @@ describe('leftovers of a crashed run', () => {
     expect(readdirSync(parent)).toEqual([])
   })
 
-  test.runIf(process.platform === 'linux')(
+  test.runIf(has('Linux'))(
     'include its servers, which are ended, but no other process that reuses a pid',
     async () => {
       const [mine, other] = [sleeper(), sleeper()]
@@ -92,10 +93,12 @@ describe('leftovers of a crashed run', () => {
     expect(findLeftovers([parent]).leftovers).toMatchObject([{ servers: [] }])
   })
 
-  test('lose their servers but keep their folders with --keep', async () => {
+  test('do not include a run with --keep whose servers have ended', () => {
     runOf({ isKept: true })
     expect(findLeftovers([parent])).toEqual({ leftovers: [], leftAlone: [] })
-    if (process.platform !== 'linux') return
+  })
+
+  test.runIf(has('Linux'))('lose their servers but keep their folders with --keep', async () => {
     const pid = sleeper()
     const folder = runOf({ isKept: true, servers: [processMarkOf(pid)] })
     const [leftover] = findLeftovers([parent]).leftovers

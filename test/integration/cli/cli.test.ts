@@ -10,6 +10,7 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 
 import { leftIn, MAIN, processesIn, Run } from '../command-line.ts'
 import { isRunning, until } from '../processes.ts'
+import { has } from '../../support/machine.ts'
 
 interface Ready {
   readonly hosts: string
@@ -234,7 +235,7 @@ test.each(['SIGINT', 'SIGTERM'] as const)('zktune lint ends at once on %s, even 
   expect(run.child.signalCode).toBe(signal)
 })
 
-test.runIf(existsSync('/dev/full'))('exits with 1 when the output cannot be written', () => {
+test.runIf(has('/dev/full'))('exits with 1 when the output cannot be written', () => {
   const full = openSync('/dev/full', 'w')
   const { status, stderr } = spawnSync(process.execPath, [MAIN, 'profiles'], { stdio: ['ignore', full, 'pipe'] })
   closeSync(full)

@@ -7,12 +7,13 @@ import type { BenchResult } from '../../../src/harness/measure/bench-result.ts'
 import { benchPage } from '../../../src/report/bench/bench-page.ts'
 import { grouped, milliseconds } from '../../../src/base/text/numbers.ts'
 import { Run } from '../command-line.ts'
-import { hasChromium, openBrowser, type Browser } from './browser.ts'
+import { openBrowser, type Browser } from './browser.ts'
 import { drawnCharts, overflowOf, pointTexts, WIDTHS, withPage } from './opened-page.ts'
+import { has } from '../../support/machine.ts'
 
 const CHARTS = ['load', 'percentiles', 'time', 'cpu', 'memory', 'syncs']
 
-describe.skipIf(!hasChromium)('the page of a benchmark in Chromium', () => {
+describe.runIf(has('chromium'))('the page of a benchmark in Chromium', () => {
   let browser: Browser
   let folder: string
   let html: string

@@ -6,8 +6,6 @@ const CHROMIUM = (process.env['PATH'] ?? '')
   .map((folder) => join(folder, 'chromium'))
   .find((path) => existsSync(path))
 
-export const hasChromium = CHROMIUM !== undefined
-
 /** The used part of playwright-core, whose own types need the DOM library. Scripts are texts for the same reason. */
 export interface BrowserPage {
   goto(url: string): Promise<unknown>

@@ -10,8 +10,9 @@ import { keptChanges } from '../../../src/tools/recommend/recommendation.ts'
 import { RESULT } from '../../report/bench/bench-example.ts'
 import { comparisonExample } from '../../report/compare/compare-example.ts'
 import { recommendationWith } from '../../report/recommend/recommendation-example.ts'
-import { hasChromium, openBrowser, type Browser } from './browser.ts'
+import { openBrowser, type Browser } from './browser.ts'
 import { drawnCharts, overflowOf, pointTexts, WIDTHS, withPage } from './opened-page.ts'
+import { has } from '../../support/machine.ts'
 
 const HOSTILE = `<img src=x onerror=alert(1)>"'`
 
@@ -134,7 +135,7 @@ const PAGES: readonly Page[] = [
   },
 ]
 
-describe.skipIf(!hasChromium)('report pages in Chromium', () => {
+describe.runIf(has('chromium'))('report pages in Chromium', () => {
   let browser: Browser
 
   beforeAll(async () => {

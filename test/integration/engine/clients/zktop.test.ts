@@ -13,7 +13,7 @@ const LINE = /^zk_(\w[\w.-]*)\s+([\w.-]+)/
  * contents after a timeout
  */
 async function untilShown(servers: string, expected: readonly RegExp[]): Promise<void> {
-  if (!existsSync(ZKTOP)) throw new Error(`missing: ${ZKTOP}. See the Debian packages in .ci/run.`)
+  if (!existsSync(ZKTOP)) throw new Error(`missing: ${ZKTOP}. Fix: .ci/software`)
   const command = `stty rows 40 cols 120; exec ${ZKTOP} --servers=${servers}`
   const terminal = spawn('script', ['-qefc', command, '/dev/null'], {
     env: { ...process.env, TERM: 'xterm' },

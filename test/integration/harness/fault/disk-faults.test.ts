@@ -9,12 +9,11 @@ import { parseFault } from '../../../../src/harness/fault/fault-plan.ts'
 import { injectFaults } from '../../../../src/harness/fault/inject-faults.ts'
 import { MAIN } from '../../command-line.ts'
 import { connectedClient } from '../../connected-client.ts'
+import { has } from '../../../support/machine.ts'
 
 const DELAY_MS = 300
-const isRoot = process.getuid?.() === 0
-const hasStrace = spawnSync('strace', ['-V']).error === undefined
 
-describe.runIf(isRoot)('a small file system', () => {
+describe.runIf(has('root'))('a small file system', () => {
   let folder: string
   beforeEach(() => {
     folder = mkdtempSync(join(tmpdir(), 'small-disk-'))
@@ -52,7 +51,7 @@ describe.runIf(isRoot)('a small file system', () => {
   })
 })
 
-test.runIf(isRoot && hasStrace)('slow-disk delays writes', { timeout: 60_000 }, async () => {
+test.runIf(has('root', 'strace'))('slow-disk delays writes', { timeout: 60_000 }, async () => {
   await using ensemble = await startEnsemble({ replicas: 1 })
   await using client = await connectedClient(ensemble.hosts)
   await client.create('/written', '')

@@ -3,12 +3,13 @@ import type { BenchResult } from '../../../../src/harness/measure/bench-result.t
 import { leftIn, processesIn, Run } from '../../command-line.ts'
 import { until } from '../../processes.ts'
 import { TestNetwork } from './test-network.ts'
+import { has } from '../../../support/machine.ts'
 
 const SHORT = ['--closed', '--duration', '1s', '--warmup', '0']
 const LONG = ['--closed', '--duration', '5s', '--warmup', '0']
 const OUTPUT = ['--no-results', '--json']
 
-describe.runIf(TestNetwork.isPossible())('zktune bench on several machines', () => {
+describe.runIf(has('iproute2', 'network namespaces'))('zktune bench on several machines', () => {
   let network: TestNetwork
   beforeEach(() => {
     network = new TestNetwork(['zk1', 'zk2', 'zk3', 'load1', 'load2'])

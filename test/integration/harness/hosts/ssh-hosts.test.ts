@@ -6,12 +6,13 @@ import type { BenchResult } from '../../../../src/harness/measure/bench-result.t
 import { leftIn, processesIn, Run } from '../../command-line.ts'
 import { until } from '../../processes.ts'
 import { TestNetwork } from './test-network.ts'
+import { has } from '../../../support/machine.ts'
 
 const SHORT = ['--closed', '--duration', '1s', '--warmup', '0', '--no-results', '--json']
 const FAR_MS = 5
 const RELEASE = readFileSync('test/releases/versions.txt', 'utf8').trim().split('\n').at(-1) ?? ''
 
-describe.runIf(TestNetwork.isPossible() && TestNetwork.hasSsh())('zktune bench over SSH', () => {
+describe.runIf(has('iproute2', 'OpenSSH', 'network namespaces'))('zktune bench over SSH', () => {
   let network: TestNetwork
   let runs: ReadonlyMap<string, string>
 

@@ -31,20 +31,6 @@ export class TestNetwork implements AsyncDisposable {
   readonly #bridge: string
   readonly #children: ChildProcess[] = []
 
-  /** Whether this process may create namespaces. */
-  static isPossible(): boolean {
-    if (process.platform !== 'linux' || process.getuid?.() !== 0) return false
-    const name = `zkt-${process.pid}-try`
-    const isMade = spawnSync('ip', ['netns', 'add', name]).status === 0
-    const isUsable = isMade && spawnSync('ip', ['-n', name, 'link', 'set', 'lo', 'up']).status === 0
-    spawnSync('ip', ['netns', 'del', name])
-    return isUsable
-  }
-
-  static hasSsh(): boolean {
-    return spawnSync(SSHD, ['-V']).error === undefined && spawnSync('ssh', ['-V']).error === undefined
-  }
-
   /** @param delayMs one-way delay between the first host and the others */
   constructor(names: readonly string[], delayMs = 0) {
     const prefix = `zkt-${process.pid}-${nextNetwork++}`

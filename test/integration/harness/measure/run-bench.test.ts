@@ -7,6 +7,7 @@ import { runBench, type BenchProgress } from '../../../../src/harness/measure/ru
 import type { Plan } from '../../../../src/config/profile/plan.ts'
 import { faultsOf } from '../../../cli/schema/published-schema.ts'
 import { childrenRunning } from '../../processes.ts'
+import { has } from '../../../support/machine.ts'
 
 const GENERATOR = 'generator-main'
 const SERVER = 'server-main'
@@ -221,7 +222,7 @@ test('a run survives the death of the leader and counts the errors', async () =>
   expect(result.partial).toBe(false)
 })
 
-test.runIf(process.platform === 'linux')('reports a load generator that dies', async () => {
+test.runIf(has('Linux'))('reports a load generator that dies', async () => {
   const onProgress = ({ phase }: BenchProgress): void => {
     if (phase !== 'capacity') return
     for (const pid of childrenRunning(GENERATOR)) process.kill(pid, 'SIGKILL')

@@ -11,6 +11,7 @@ import { recommendationFiles } from '../../../../src/report/recommend/recommenda
 import { BETTER, recommendationWith } from '../../../report/recommend/recommendation-example.ts'
 import { freePorts } from '../../../releases/free-ports.ts'
 import { leaderPort, untilServing } from '../../servers-under-test.ts'
+import { has } from '../../../support/machine.ts'
 
 const INSTALL = fileURLToPath(new URL('../../../releases/install', import.meta.url))
 const VERSION = '3.9.6'
@@ -69,9 +70,7 @@ test('Apache ZooKeeper 3.9 starts with the recommended files, without changes', 
   expect(probe(members[0] ?? 0)).not.toBe(0)
 })
 
-const hasPyYaml = spawnSync('/usr/bin/python3', ['-c', 'import yaml']).status === 0
-
-test.runIf(hasPyYaml)('PyYAML, a YAML 1.1 parser, reads the same types from the files for containers', () => {
+test.runIf(has('PyYAML'))('PyYAML, a YAML 1.1 parser, reads the same types from the files for containers', () => {
   const texts = recommendationFiles(recommendationWith(), null).filter(({ name }) => name.endsWith('.yaml'))
   const script = 'import json, sys, yaml; print(json.dumps(list(yaml.safe_load_all(sys.stdin))))'
   for (const { name, text } of texts) {

@@ -23,20 +23,9 @@ const newestJars = readdirSync(join(newest, 'lib'))
   .filter((name) => !name.startsWith('logback'))
   .map((name) => join(newest, 'lib', name))
   .join(delimiter)
-const cHome = buildCClient()
-const cClient = cHome === null ? null : new CClient(cHome)
-afterAll(() => cClient?.[Symbol.dispose]())
-
-/** @returns null if this machine cannot build it */
-function buildCClient(): string | null {
-  try {
-    const script = fileURLToPath(new URL('../../../releases/c-client', import.meta.url))
-    return execFileSync(script, { encoding: 'utf8', stdio: ['ignore', 'pipe', 'pipe'] }).trim()
-  } catch (error) {
-    console.warn(`The tests of the C client are skipped, because it cannot be built: ${String(error)}`)
-    return null
-  }
-}
+const buildCClient = fileURLToPath(new URL('../../../releases/c-client', import.meta.url))
+const cClient = new CClient(execFileSync(buildCClient, { encoding: 'utf8', stdio: 'pipe' }).trim())
+afterAll(() => cClient[Symbol.dispose]())
 
 describe.each([
   ['built-in engine', 'builtin', null],
@@ -61,14 +50,12 @@ describe.each([
     })
 
     // ZOOKEEPER-3482: this client cannot log in with SASL over TLS.
-    test.skipIf(cClient === null || security === 'everything')(
-      "Apache's C client works, and is refused with wrong credentials",
-      async () => {
-        if (cClient === null) return
+    if (security !== 'everything') {
+      test("Apache's C client works, and is refused with wrong credentials", async () => {
         checkClient(cClient.client, servers)
         await checkRefusal(cClient.client, servers)
-      },
-    )
+      })
+    }
 
     test('openssl s_client works where the port uses TLS', async () => {
       const { credentials, peers } = servers

@@ -1,0 +1,45 @@
+/** The conditions under which a test is skipped: `test.runIf(has('root', 'strace'))`. */
+import { spawnSync } from 'node:child_process'
+import { existsSync } from 'node:fs'
+
+const succeeds = (program: string, ...words: string[]): boolean => spawnSync(program, words).status === 0
+const isInstalled = (program: string): boolean => succeeds('sh', '-c', 'command -v "$0"', program)
+
+/** `.ci/software` cannot provide these, so a test that needs one may be skipped anywhere. */
+const ABILITIES = {
+  Linux: () => process.platform === 'linux',
+  bash: () => isInstalled('bash'),
+  root: () => process.getuid?.() === 0,
+  '/dev/full': () => existsSync('/dev/full'),
+  'network namespaces': () => process.getuid?.() === 0 && canCreateNamespace(),
+}
+
+/** `.ci/software` installs these. */
+const SOFTWARE = {
+  chromium: () => isInstalled('chromium'),
+  iproute2: () => isInstalled('ip'),
+  OpenSSH: () => isInstalled('ssh') && isInstalled('/usr/sbin/sshd'),
+  PyYAML: () => succeeds('/usr/bin/python3', '-c', 'import yaml'),
+  strace: () => isInstalled('strace'),
+}
+
+const PROBES = { ...ABILITIES, ...SOFTWARE }
+
+/**
+ * Checks the needs in their order, up to the first one that is not met.
+ *
+ * @throws for missing software when the variable CI is set, as by `.ci/run` and `npm run long`
+ */
+export function has(...needs: readonly (keyof typeof PROBES)[]): boolean {
+  const missing = needs.find((need) => !PROBES[need]())
+  if (missing === undefined) return true
+  if (missing in SOFTWARE && process.env['CI']) throw new Error(`${missing} is not installed. Fix: .ci/software`)
+  return false
+}
+
+function canCreateNamespace(): boolean {
+  const name = `zkt-${process.pid}-try`
+  const isUsable = succeeds('ip', 'netns', 'add', name) && succeeds('ip', '-n', name, 'link', 'set', 'lo', 'up')
+  succeeds('ip', 'netns', 'del', name)
+  return isUsable
+}
