@@ -1,6 +1,8 @@
 import { defineConfig } from 'vitest/config'
+import { tally } from './test/support/tally.ts'
 
 export default defineConfig({
+  plugins: [tally()],
   test: {
     include: ['test/**/*.test.ts'],
     exclude: ['test/integration/**', 'test/long/**', 'node_modules/**'],

@@ -1,9 +1,10 @@
 import { defineConfig } from 'vitest/config'
+import { tally } from './test/support/tally.ts'
 import { whatIsBuilt } from './test/support/what-is-built.ts'
 
 /** Tests that take too long for every commit: see test/long/README.md. One file at a time, because most start servers. */
 export default defineConfig({
-  plugins: [whatIsBuilt()],
+  plugins: [whatIsBuilt(), tally()],
   test: {
     include: ['test/long/**/*.test.ts'],
     globalSetup: 'test/support/build.ts',

@@ -28,10 +28,7 @@ test('returns null for an empty mount table', () => {
   expect(fileSystemTypeIn('', '/x')).toBeNull()
 })
 
-test.runIf(has('Linux'))(
-  'finds the file system of /proc and of a path that does not exist yet',
-  () => {
-    expect(fileSystemType('/proc/self')).toBe('proc')
-    expect(fileSystemType('/proc/no/such/folder')).toBe('proc')
-  },
-)
+test.runIf(has('Linux'))('finds the file system of /proc and of a path that does not exist yet', () => {
+  expect(fileSystemType('/proc/self')).toBe('proc')
+  expect(fileSystemType('/proc/no/such/folder')).toBe('proc')
+})

@@ -71,22 +71,19 @@ describe('leftovers of a crashed run', () => {
     expect(readdirSync(parent)).toEqual([])
   })
 
-  test.runIf(has('Linux'))(
-    'include its servers, which are ended, but no other process that reuses a pid',
-    async () => {
-      const [mine, other] = [sleeper(), sleeper()]
-      const { startTicks } = processMarkOf(other)
-      runOf({ servers: [processMarkOf(mine), { pid: other, startTicks: (startTicks ?? 0) - 1 }] })
-      const [leftover] = findLeftovers([parent]).leftovers
-      expect(leftover?.servers).toEqual([mine])
-      if (leftover !== undefined) await removeLeftover(leftover)
-      expect([
-        processStatus({ pid: mine, startTicks: processMarkOf(mine).startTicks }),
-        processMarkOf(mine).startTicks,
-      ]).toEqual(['gone', null])
-      expect(processStatus(processMarkOf(other))).toBe('alive')
-    },
-  )
+  test.runIf(has('Linux'))('include its servers, which are ended, but no other process that reuses a pid', async () => {
+    const [mine, other] = [sleeper(), sleeper()]
+    const { startTicks } = processMarkOf(other)
+    runOf({ servers: [processMarkOf(mine), { pid: other, startTicks: (startTicks ?? 0) - 1 }] })
+    const [leftover] = findLeftovers([parent]).leftovers
+    expect(leftover?.servers).toEqual([mine])
+    if (leftover !== undefined) await removeLeftover(leftover)
+    expect([
+      processStatus({ pid: mine, startTicks: processMarkOf(mine).startTicks }),
+      processMarkOf(mine).startTicks,
+    ]).toEqual(['gone', null])
+    expect(processStatus(processMarkOf(other))).toBe('alive')
+  })
 
   test('include no processes after a reboot', () => {
     runOf({ bootId: 'another', process: processMarkOf(process.pid), servers: [processMarkOf(process.pid)] })

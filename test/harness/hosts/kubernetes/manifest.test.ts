@@ -157,9 +157,9 @@ describe('zktune in the pods', () => {
   })
 })
 
-test('uses the newest release of Node that CI tests', () => {
-  const ci = readFileSync(new URL('../../../../.ci/run', import.meta.url), 'utf8')
-  const tested = [...ci.matchAll(/^on_node (\d+)\./gm)].map(([, major]) => Number(major))
+test('uses the newest release of Node that is tested', () => {
+  const ci = readFileSync(new URL('../../../../.ci/long', import.meta.url), 'utf8')
+  const tested = [...ci.matchAll(/ on_node (\d+)\./gm)].map(([, major]) => Number(major))
   expect(podsOf()[0]?.spec.containers[0].image).toBe(`node:${Math.max(...tested)}-slim`)
 })
 
