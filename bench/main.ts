@@ -9,6 +9,10 @@ const BENCHES: Readonly<Record<string, { readonly about: string; readonly load: 
     about: 'the built-in engine and Apache ZooKeeper in alternating runs',
     load: () => import('./versus-apache/main.ts'),
   },
+  overview: {
+    about: 'the opening table of docs/performance.md, in one run',
+    load: () => import('./versus-apache/overview.ts'),
+  },
   crowd: {
     about: '10,000 idle sessions and 1,000,000 znodes, compared with Apache ZooKeeper',
     load: () => import('./crowd/main.ts'),

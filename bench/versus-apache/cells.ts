@@ -24,6 +24,9 @@ const LOADS: readonly { readonly name: string; readonly mix: Workload['mix']; re
   { name: '90 % get, 10 % set', mix: { get: 9, set: 1 }, sizes: [1024] },
 ]
 
+/** The zoo.cfg of both engines. */
+export const SETTINGS = { tickTime: '2000', initLimit: '10', syncLimit: '5', maxClientCnxns: '0' }
+
 const KEY_COUNT = 1000
 
 /** Load for the warm-up, until both engines have compiled their code. */

@@ -55,7 +55,7 @@ export function markdownOf(rows: readonly Row[]): string {
   return [head, '|---|---|---|---|', ...lines].join('\n')
 }
 
-function rounded(value: number): string {
+export function rounded(value: number): string {
   if (!Number.isFinite(value)) return '–'
   return value >= 100 ? String(Math.round(value)) : value.toPrecision(3)
 }

@@ -4,8 +4,6 @@ import { cpuSecondsOf } from '../../src/base/io/process-totals.ts'
 import type { ComparedEnsemble } from '../engines.ts'
 import type { Cell } from './cells.ts'
 
-const WARMUP_MS = 3000
-
 /** In the order of the table, the metric with the least noise first. Server CPU is the sum over all servers. */
 export const METRICS = ['server CPU µs/op', 'ops/s', 'p50 µs', 'p99 µs', 'generator CPU µs/op'] as const
 /** Results of one load on one ensemble; NaN when there were too few operations. */
@@ -17,6 +15,7 @@ export async function measureLoad(
   { workload }: Cell,
   seed: number,
   seconds: number,
+  warmupSeconds = 3,
 ): Promise<LoadSample> {
   const task = {
     hosts: ensemble.hosts,
@@ -30,7 +29,7 @@ export async function measureLoad(
   }
   await using pool = GeneratorPool.start(task, 1)
   await pool.open()
-  await pool.run({ name: 'warming up', load: { kind: 'closed' }, durationMs: WARMUP_MS })
+  await pool.run({ name: 'warming up', load: { kind: 'closed' }, durationMs: warmupSeconds * 1000 })
   const before = cpuSeconds(ensemble)
   const recorded = await pool.run({ name: 'measuring', load: { kind: 'closed' }, durationMs: seconds * 1000 })
   const serverSeconds = cpuSeconds(ensemble) - before

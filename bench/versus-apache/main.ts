@@ -13,13 +13,11 @@ import { writeFileSync } from 'node:fs'
 import { availableParallelism, loadavg } from 'node:os'
 import { parseArgs } from 'node:util'
 import { ENGINES, prepareEngines, startEngine } from '../engines.ts'
-import { cellsNamed, WARMUP } from './cells.ts'
+import { cellsNamed, SETTINGS, WARMUP } from './cells.ts'
 import { Comparison, markdownOf } from './comparison.ts'
 import { withoutAcknowledgedWritesMs } from './failover.ts'
 import { measureLoad, METRICS } from './load.ts'
 import { memoryOf } from './memory.ts'
-
-const SETTINGS = { tickTime: '2000', initLimit: '10', syncLimit: '5', maxClientCnxns: '0' }
 
 const { values } = parseArgs({
   options: {
