@@ -26,7 +26,10 @@ try {
   })
   const text = readFileSync(readme, 'utf8')
   if (!OUTPUT_BLOCK.test(text)) throw new Error('README.md has no text block for the output')
-  writeFileSync(readme, text.replace(OUTPUT_BLOCK, () => `${output.trimEnd()}\n`))
+  writeFileSync(
+    readme,
+    text.replace(OUTPUT_BLOCK, () => `${output.trimEnd()}\n`),
+  )
   const tab = await browser.newPage({ viewport: { width: 960, height: 1000 }, colorScheme: 'light' })
   await tab.goto(pathToFileURL(page).href)
   await tab.screenshot({ path: fileURLToPath(new URL('report.png', import.meta.url)) })

@@ -171,7 +171,7 @@ function sharedCoresRisk(recommendation: Recommendation): readonly string[] {
   ]
 }
 
-/** How well results of the built-in engine transfer to Apache ZooKeeper. The figures are in docs/recommend.md. */
+/** How well results of the built-in engine transfer to Apache ZooKeeper. The figures are in docs/recommend/studies.md. */
 function transferRisk({ direction }: Objective): string {
   const figure = direction === 'raise' ? 'write throughput' : 'the latency of writes'
   return (
