@@ -11,6 +11,7 @@ import os from 'node:os'
 import path from 'node:path'
 import { setTimeout } from 'node:timers/promises'
 import { parseArgs } from 'node:util'
+import { median } from '../src/base/stats/quantile.ts'
 import { fileSystemType } from '../src/base/io/file-system-type.ts'
 import { RealClock } from '../src/base/io/real-clock.ts'
 import { RealDisk } from '../src/base/io/real-disk.ts'
@@ -173,8 +174,8 @@ const WAYS: readonly (readonly [string, (disk: RealDisk, file: string) => void])
 ]
 for (const [way, remove] of WAYS) {
   const took = await removals(options.folder, remove)
-  const [median, longest] = [took[REMOVALS >> 1] ?? 0, took.at(-1) ?? 0]
+  const [typical, longest] = [median(took), took.at(-1) ?? 0]
   console.log(
-    `removal of a 64 MiB segment ${way}: event loop blocked for ${median.toFixed(1)} ms (median), ${longest.toFixed(1)} ms (maximum)`,
+    `removal of a 64 MiB segment ${way}: event loop blocked for ${typical.toFixed(1)} ms (median), ${longest.toFixed(1)} ms (maximum)`,
   )
 }

@@ -2,6 +2,7 @@
  * CPU cost of the data tree alone, on one core, without network or disk: `npm run bench -- tree`. Prints µs of CPU time per applied command
  * and per read, including the response. CPU time is hardly affected by other load on the machine.
  */
+import { median } from '../src/base/stats/quantile.ts'
 import { ByteReader, ByteWriter } from '../src/base/kernel/bytes.ts'
 import { OPEN_ACL } from '../src/protocol/wire/acl.ts'
 import { writeCreateRequest } from '../src/protocol/wire/create.ts'
@@ -63,7 +64,7 @@ function measure(name: string, make: (index: number) => Buffer, run: (bytes: Buf
     us.push((spent.user + spent.system) / BATCH)
   }
   us.sort((a, b) => a - b)
-  console.log(`${name.padEnd(34)} ${us[0]?.toFixed(2)} µs best, ${us[ROUNDS / 2]?.toFixed(2)} µs median`)
+  console.log(`${name.padEnd(34)} ${us[0]?.toFixed(2)} µs best, ${median(us).toFixed(2)} µs median`)
 }
 
 apply(command(OpCode.createSession, encodeCreateSession({ timeoutMs: 10_000, password: Buffer.alloc(16) })))

@@ -12,10 +12,11 @@ const UNITS: readonly (readonly [unit: string, ms: number])[] = [
  * rest below the second unit is dropped.
  *
  * @param ms not negative
+ * @param digits significant digits below a minute; the default keeps whole milliseconds
  */
-export function durationText(ms: number): string {
-  if (ms < SECOND_MS) return `${ms} ms`
-  if (ms < MINUTE_MS) return `${ms / SECOND_MS} s`
+export function durationText(ms: number, digits = 5): string {
+  if (ms < SECOND_MS) return `${Number(ms.toPrecision(digits))} ms`
+  if (ms < MINUTE_MS) return `${Number((ms / SECOND_MS).toPrecision(digits))} s`
   const first = UNITS.findIndex(([, unitMs]) => ms >= unitMs)
   let rest = ms
   const parts = UNITS.slice(first, first + 2).map(([unit, unitMs]) => {

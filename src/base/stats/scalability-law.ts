@@ -1,5 +1,6 @@
 /** The Universal Scalability Law: throughput as a function of concurrency, with terms for contention and coherency. */
 import { levenbergMarquardt } from 'ml-levenberg-marquardt'
+import { percent } from '../text/numbers.ts'
 import type { Prng } from '../kernel/prng.ts'
 import { quantile } from './quantile.ts'
 
@@ -74,8 +75,8 @@ export function fitScalabilityLaw(points: readonly ScalabilityPoint[], prng: Prn
   const left = usable.reduce((sum, each) => sum + (each.opsPerSecond - lawAt(fitted, each.concurrency)) ** 2, 0)
   const rSquared = total === 0 ? 0 : 1 - left / total
   if (rSquared < R_SQUARED_MIN || worstResidual > RESIDUAL_MAX) {
-    const explains = `the law explains only ${Math.round(Math.max(0, rSquared) * 100)} % of the variance`
-    return refused(`${explains} and deviates by up to ${Math.round(worstResidual * 100)} % from a measurement`)
+    const explains = `the law explains only ${percent(Math.max(0, rSquared), 'whole')} of the variance`
+    return refused(`${explains} and deviates by up to ${percent(worstResidual, 'whole')} from a measurement`)
   }
   const resampled = Array.from({ length: RESAMPLES }, () => {
     const drawn = usable.map(({ concurrency }) => {

@@ -1,3 +1,5 @@
+import { percent } from '../text/numbers.ts'
+
 /** How much a series may vary and still count as steady, as shares of its mean. */
 export interface SteadyLimits {
   /** The measured quantity, for messages: `throughput`. */
@@ -62,10 +64,12 @@ function movementOf(kept: readonly number[], limits: SteadyLimits): string | nul
   const error = Math.sqrt(residual / (kept.length - 2) / spread)
   const change = (slope * (kept.length - 1)) / mean
   if (Math.abs(change) > limits.trend && Math.abs(slope) > TREND_CERTAINTY * error) {
-    return `${limits.quantity} drifted by ${change > 0 ? '+' : '-'}${percent(Math.abs(change))} during the measurement`
+    return `${limits.quantity} drifted by ${change > 0 ? '+' : '-'}${percent(Math.abs(change), 'whole')} during the measurement`
   }
   const variation = Math.sqrt(squares / (kept.length - 1)) / mean
-  return variation > limits.variation ? `${limits.quantity} varied by ${percent(variation)} between intervals` : null
+  return variation > limits.variation
+    ? `${limits.quantity} varied by ${percent(variation, 'whole')} between intervals`
+    : null
 }
 
 function meanOf(values: readonly number[]): number {
@@ -74,8 +78,4 @@ function meanOf(values: readonly number[]): number {
 
 function squaresAround(values: readonly number[], centre: number): number {
   return values.reduce((sum, value) => sum + (value - centre) ** 2, 0)
-}
-
-function percent(share: number): string {
-  return `${Math.round(share * 100)} %`
 }

@@ -3,6 +3,7 @@
 /** Digits of a figure without an interval: nothing shows that more of them are true. */
 const DIGITS_WITHOUT_INTERVAL = 2
 const DIGITS_MAX = 4
+const SIZE_UNITS = ['bytes', 'KiB', 'MiB', 'GiB', 'TiB'] as const
 
 interface Interval {
   readonly low: number
@@ -46,8 +47,20 @@ export function significant(value: number, digits: number): string {
 }
 
 /** A share as a percentage with up to `digits` significant digits: `5 %`, `0.25 %`. */
-export function percent(share: number, digits = 3): string {
-  return `${Number((share * 100).toPrecision(digits))} %`
+export function percent(share: number, digits: number | 'whole' = 3): string {
+  return `${percentNumber(share, digits)} %`
+}
+
+/** The number of `percent`, for ranges and files. */
+export function percentNumber(share: number, digits: number | 'whole' = 3): number {
+  return digits === 'whole' ? Math.round(share * 100) : Number((share * 100).toPrecision(digits))
+}
+
+/** A size in the largest binary unit that it reaches, with up to three significant digits: `512 bytes`, `1.5 GiB`. */
+export function sizeText(bytes: number): string {
+  const power = Math.min(SIZE_UNITS.length - 1, Math.floor(Math.log2(Math.max(1, bytes)) / 10))
+  const value = bytes / 1024 ** power
+  return `${value < 100 ? Number(value.toPrecision(3)) : Math.round(value)} ${SIZE_UNITS[power]}`
 }
 
 /** `1 server`, `3 servers`; for nouns that form the plural with an s. */

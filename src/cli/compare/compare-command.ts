@@ -2,7 +2,7 @@ import { requireEngine } from '../../harness/ensemble/open-ensemble.ts'
 import { gather, throwProblems } from '../../base/kernel/problems.ts'
 import type { Problem } from '../../base/kernel/problems.ts'
 import { durationText } from '../../base/kernel/duration-text.ts'
-import { parseCount, parseDurationMs } from '../../base/kernel/quantity.ts'
+import { parseCount, parseDurationMs, percentOf } from '../../base/kernel/quantity.ts'
 import { MIN_EFFECT_DEFAULT } from '../../config/profile/comparison-defaults.ts'
 import { shownPlan } from '../../config/profile/shown-plan.ts'
 import { expectedWarmupMs } from '../../config/profile/steady-warmup.ts'
@@ -185,8 +185,7 @@ function readLength({ pairs, untilConclusive, maxTime, failOn }: CompareFlags, p
 
 function readShare(text: string | undefined, problems: Problem[]): number {
   if (text === undefined) return MIN_EFFECT_DEFAULT
-  const match = /^(\d+(?:\.\d+)?)\s*%$/.exec(text.trim())
-  const share = Number(match?.[1] ?? Number.NaN) / 100
+  const share = percentOf(text) / 100
   if (share >= 0.001 && share <= 1) return share
   const what = `the value must be a percentage from 0.1% to 100%, got "${text}"`
   problems.push({ code: 'BadConfigValue', where: '--min-effect', what, mend: 'Write --min-effect 5%, for example.' })

@@ -4,6 +4,7 @@ import { join, relative, sep } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { gzipSync } from 'node:zlib'
 
+import { sizeText } from '../../base/text/numbers.ts'
 import { explainSystemError } from '../../base/io/system-error.ts'
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import { tarArchive } from './tar-archive.ts'
@@ -45,7 +46,7 @@ export function readPackage(file: string): Uint8Array {
   try {
     const { size } = statSync(file)
     if (size > BYTES_MAX) {
-      const what = `the file has ${Math.round(size / 1024 ** 2)} MiB, and a manifest can hold ${BYTES_MAX / 1024 ** 2} MiB`
+      const what = `the file has ${sizeText(size)}, and a manifest can hold ${sizeText(BYTES_MAX)}`
       throw new ZktuneError('BadConfigValue', { where, what, mend })
     }
     bytes = readFileSync(file)

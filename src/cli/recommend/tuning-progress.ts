@@ -1,3 +1,4 @@
+import { durationText } from '../../base/kernel/duration-text.ts'
 import type { BenchProgress } from '../../harness/measure/run-bench.ts'
 import { trialName } from '../../report/recommend/trial-name.ts'
 import type { LoggedTrial, TrialRequest } from '../../tools/recommend/trial-log.ts'
@@ -33,7 +34,7 @@ export class TuningProgress {
         this.#expected = Math.max(stage.trials - stage.reserved, 1)
         this.#progress.note(
           `The budget allows ${this.#limit === null ? 'about' : 'at most'} ${stage.trials} trials` +
-            `${this.trials === 0 ? '' : `, about ${minutes((stage.trials * this.#tookMs) / this.trials)} including warm-up`}: ` +
+            `${this.trials === 0 ? '' : `, about ${estimateText((stage.trials * this.#tookMs) / this.trials)} including warm-up`}: ` +
             `${stage.trials - stage.reserved} to search, ${stage.reserved} to confirm the result.`,
         )
         if (stage.trials < USEFUL_TRIALS_MIN && this.trials > 0) this.#progress.note(this.#shortBudgetText())
@@ -75,7 +76,7 @@ export class TuningProgress {
     if (!this.#progress.isInteractive) return
     const best = this.#best === null ? '' : `, best ${this.#figure(this.#best)}`
     const left = this.#expected === null || this.trials === 0 ? null : Math.max(0, this.#expected - this.trials)
-    const time = left === null ? '' : `, about ${minutes((left * this.#tookMs) / this.trials)} left in this stage`
+    const time = left === null ? '' : `, about ${estimateText((left * this.#tookMs) / this.trials)} left in this stage`
     const phase = `trial ${this.#counter(number)}, ${this.#stage}${best}${time}: ${step.phase}`
     this.#progress.show({ phase, totalMs: step.totalMs, opsPerSecond: step.opsPerSecond })
   }
@@ -106,10 +107,11 @@ export class TuningProgress {
 
   #figure(value: number): string {
     if (this.#metric.endsWith('opsPerSecond')) return `${Math.round(value).toLocaleString('en-US')} ops/s`
-    return `${(value / 1000).toPrecision(3)} ms`
+    return durationText(value / 1_000, 3)
   }
 }
 
-function minutes(ms: number): string {
-  return ms < 90_000 ? `${Math.ceil(ms / 1000)} s` : `${Math.ceil(ms / 60_000)} min`
+function estimateText(ms: number): string {
+  const stepMs = ms < 60_000 ? 1_000 : 60_000
+  return durationText(Math.ceil(ms / stepMs) * stepMs)
 }

@@ -1,3 +1,5 @@
+import { seconds } from '../../base/text/numbers.ts'
+import { durationText } from '../../base/kernel/duration-text.ts'
 import { sparkline } from '../../report/document/sparkline.ts'
 import type { Terminal } from './terminal.ts'
 
@@ -59,7 +61,8 @@ export class Progress {
   /** Announces how long the rest of the command takes. A terminal shows the time left. */
   expect(totalMs: number): void {
     this.#expectedMs = this.#nowMs() - this.#startMs + totalMs
-    if (!this.#terminal.isInteractive) this.#write(`This takes about ${Math.round(totalMs / 1_000)} s.\n`)
+    if (!this.#terminal.isInteractive)
+      this.#write(`This takes about ${durationText(Math.round(totalMs / 1_000) * 1_000)}.\n`)
   }
 
   show(step: Step): void {
@@ -95,12 +98,12 @@ export class Progress {
     const nowMs = this.#nowMs()
     const total = seconds(nowMs - this.#startMs)
     const leftMs = this.#expectedMs === null ? 0 : this.#expectedMs - (nowMs - this.#startMs)
-    const left = leftMs < 1_000 ? '' : `, ${Math.round(leftMs / 1_000)} s left`
+    const left = leftMs < 1_000 ? '' : `, ${durationText(Math.round(leftMs / 1_000) * 1_000)} left`
     const parts = [`${total} s${left}`, this.#phaseText(this.#step, nowMs - this.#phaseStartMs)]
     if (this.#step.opsPerSecond !== null) {
       parts.push(`${Math.round(this.#step.opsPerSecond).toLocaleString('en')} ops/s`)
       const { p99Us } = this.#step
-      if (typeof p99Us === 'number') parts.push(`p99 ${Number((p99Us / 1_000).toPrecision(3))} ms`)
+      if (typeof p99Us === 'number') parts.push(`p99 ${durationText(p99Us / 1_000, 3)}`)
     }
     const line = parts.join('  ')
     const room = this.#terminal.columns - 1 - line.length - 2
@@ -122,8 +125,4 @@ export class Progress {
     if (elapsedMs === undefined) return `${step.phase} (${seconds(step.totalMs)} s)`
     return `${step.phase} (${seconds(Math.min(elapsedMs, step.totalMs))} of ${seconds(step.totalMs)} s)`
   }
-}
-
-function seconds(ms: number): string {
-  return (ms / 1000).toFixed(1)
 }

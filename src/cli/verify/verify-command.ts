@@ -1,5 +1,8 @@
 import { basename, dirname, join, resolve } from 'node:path'
 
+import { durationArgument } from '../../base/kernel/quantity.ts'
+import { durationText } from '../../base/kernel/duration-text.ts'
+import { percent } from '../../base/text/numbers.ts'
 import { PROMISES, verdictOf, type PromiseName } from '../../tools/verify/audit/audit-history.ts'
 import { checkFaults, parseFault, type PlannedFault } from '../../harness/fault/fault-plan.ts'
 import { errorText, ZktuneError } from '../../base/kernel/errors.ts'
@@ -93,7 +96,7 @@ function planned(flags: VerifyFlags, shell: Shell, problems: Problem[]): Plan {
     throw new ZktuneError('BadConfigValue', {
       where: '--duration',
       what: `"${flags.duration}" is too short for faults and their consequences`,
-      mend: `Use at least ${DURATION.minMs / 1_000}s.`,
+      mend: `Use at least ${durationArgument(DURATION.minMs)}.`,
     })
   }
   const plan = { ...read, durationMs }
@@ -119,7 +122,7 @@ function scheduled(plan: Plan, { fault }: VerifyFlags): readonly PlannedFault[] 
   gather(problems, () => checkFaults(schedule, plan))
   for (const { text, atMs } of schedule) {
     if (atMs < plan.durationMs) continue
-    const what = `the fault starts after the end of the load (${plan.durationMs / 1_000} s)`
+    const what = `the fault starts after the end of the load (${durationText(plan.durationMs)})`
     problems.push({
       code: 'UsageConflict',
       where: `--fault ${text}`,
@@ -170,7 +173,7 @@ async function judge(
   const audit = await auditRun(saved.history, (share) => {
     // A log file gets a line for each phase, so one is enough.
     if (!progress.isInteractive) return
-    progress.show({ phase: `checking all answers: ${Math.floor(share * 100)} %`, totalMs: null, opsPerSecond: null })
+    progress.show({ phase: `checking all answers: ${percent(share, 'whole')}`, totalMs: null, opsPerSecond: null })
   })
   const isWanted = flags.saveHistory !== undefined || audit.verdict !== 'held'
   const historyFile = file ?? (isWanted ? historyPlace(flags.saveHistory, saved, shell) : null)

@@ -1,3 +1,4 @@
+import { percentOf } from '../../base/kernel/quantity.ts'
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import { learnWorkload } from '../../tools/learn/learn-workload.ts'
 import { traceText, workloadProfile, workloadSummary } from '../../report/workload/workload-text.ts'
@@ -35,8 +36,8 @@ export async function workload(flags: WorkloadFlags, shell: Shell): Promise<Exit
 
 function readShareOf(text: string | undefined): number {
   if (text === undefined) return 0
-  const [, percent] = /^(\d+(?:\.\d+)?)\s*%?$/.exec(text.trim()) ?? []
-  if (percent !== undefined && Number(percent) < 100) return Number(percent) / 100
+  const percent = percentOf(text, 'optional')
+  if (percent < 100) return percent / 100
   throw new ZktuneError('BadConfigValue', {
     where: '--reads',
     what: `"${text}" is not a percentage from 0 to below 100`,

@@ -1,8 +1,9 @@
 /** Finds containers in Compose files, and in other YAML that describes containers in the same way. */
+import { bytesOf } from '../../base/kernel/quantity.ts'
 import { interpolated } from './compose-variables.ts'
 import type { Interpolated } from './compose-variables.ts'
 import type { Place, Variable } from './container.ts'
-import { below, memoryOf } from './described-container.ts'
+import { below } from './described-container.ts'
 import type { DescribedContainer, FilesBeside, MissingVariable, MountedFile } from './described-container.ts'
 import { readEnvFile } from './env-file.ts'
 import { YamlNode } from './yaml-node.ts'
@@ -136,7 +137,7 @@ class ComposeReader {
     for (const layer of layers) {
       for (const path of [['mem_limit'], ['deploy', 'resources', 'limits', 'memory']]) {
         const { text } = layer.at(...path)
-        if (text !== null) return memoryOf(this.#interpolated(text).text)
+        if (text !== null) return bytesOf(this.#interpolated(text).text, 'docker')
       }
     }
     return null

@@ -65,10 +65,3 @@ export function below(folder: string, path: string): string | null {
   const parent = folder.endsWith('/') ? folder : `${folder}/`
   return path.startsWith(parent) ? path.slice(parent.length) : null
 }
-
-/** `512m`, `2Gi`; null for other texts. */
-export function memoryOf(text: string): number | null {
-  const [, number, unit = ''] = /^(\d+(?:\.\d+)?)\s*([bkmg]?)(?:i|b|ib)?$/i.exec(text) ?? []
-  const powers = ['k', 'm', 'g']
-  return number === undefined ? null : Number(number) * 1024 ** (powers.indexOf(unit.toLowerCase()) + 1)
-}

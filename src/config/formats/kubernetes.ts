@@ -1,6 +1,7 @@
 /** Finds containers, ConfigMaps and Secrets in Kubernetes manifests. */
+import { bytesOf } from '../../base/kernel/quantity.ts'
 import type { Variable } from './container.ts'
-import { below, memoryOf } from './described-container.ts'
+import { below } from './described-container.ts'
 import type {
   DescribedContainer,
   EmbeddedText,
@@ -57,7 +58,7 @@ export class Manifests {
       missing: missing.filter(({ name }) => name === null || !variables.some((variable) => variable.name === name)),
       entrypoint: wordsOf(container.at('command')),
       command: wordsOf(container.at('args')),
-      memoryBytes: memory === null ? null : memoryOf(memory),
+      memoryBytes: memory === null ? null : bytesOf(memory, 'kubernetes'),
       mountedAt: (path) => this.#mountedAt(path, container, pod),
     }
   }

@@ -1,4 +1,5 @@
 /** Rules about limits, threads, memory and file descriptors. */
+import { sizeText } from '../../base/text/numbers.ts'
 import { onKey, onNumber } from './check.ts'
 import type { Checks } from './check.ts'
 
@@ -66,18 +67,14 @@ export const LOAD_CHECKS: Checks = {
     if (heap !== null && memory !== null && heap > HEAP_SHARE_MAX * memory) {
       yield {
         ...site,
-        what: `the heap (-Xmx) is ${mebibytes(heap)}, more than 75 % of the memory (${mebibytes(memory)})`,
+        what: `the heap (-Xmx) is ${sizeText(heap)}, more than 75 % of the memory (${sizeText(memory)})`,
       }
     }
     if (heap !== null && snapshot !== null && heap < HEAP_PER_SNAPSHOT * snapshot) {
       yield {
         ...site,
-        what: `the heap (-Xmx) is ${mebibytes(heap)}, less than 3 times the newest snapshot (${mebibytes(snapshot)})`,
+        what: `the heap (-Xmx) is ${sizeText(heap)}, less than 3 times the newest snapshot (${sizeText(snapshot)})`,
       }
     }
   },
-}
-
-function mebibytes(bytes: number): string {
-  return `${Math.round(bytes / 1024 / 1024)} MiB`
 }

@@ -1,4 +1,5 @@
 /** Rules about folders, the transaction log, snapshots and durability. */
+import { sizeText } from '../../base/text/numbers.ts'
 import { javaLong } from '../zoocfg/java-number.ts'
 import { onKey, onNumber, onWord } from './check.ts'
 import type { Check, Checks } from './check.ts'
@@ -83,7 +84,7 @@ export const STORAGE_CHECKS: Checks = {
   'snapshot-at-many-writes': logSizeNear(0.5, 1),
   'prealloc-large': onKey('preAllocSize', (server) => {
     const sizeKib = longOf(server, 'preAllocSize', PREALLOC_DEFAULT_KIB)
-    return sizeKib >= PREALLOC_LARGE_KIB ? `preAllocSize is ${kibText(sizeKib)}, because the unit is KiB` : null
+    return sizeKib >= PREALLOC_LARGE_KIB ? `preAllocSize is ${sizeText(1024 * sizeKib)}, because the unit is KiB` : null
   }),
   'snapcount-extreme': onNumber('snapCount', (value) => value >= 2 && (value < 1_000 || value > 10_000_000)),
   'log-size-limit-near-prealloc': onNumber(
@@ -155,16 +156,11 @@ function logSizeNear(from: number, below: number): Check {
           ? `Lower preAllocSize (KiB) to ${Math.floor(limitKib / 4)} or less.`
           : `Set snapSizeLimitInKb to at least ${4 * sizeKib}, or lower preAllocSize to ${Math.floor(limitKib / 4)}.`
     const often = from < 1 ? 'at many writes' : 'at nearly every write'
-    const what = `Apache takes a snapshot ${often}: preAllocSize is ${kibText(sizeKib)}, and snapSizeLimitInKb is ${kibText(limitKib)}`
+    const what = `Apache takes a snapshot ${often}: preAllocSize is ${sizeText(1024 * sizeKib)}, and snapSizeLimitInKb is ${sizeText(1024 * limitKib)}`
     yield server.at(isLogLarge ? 'preAllocSize' : 'snapSizeLimitInKb', what, { mend })
   }
 }
 
 function longOf(server: ServerView, key: string, fallback: number): number {
   return javaLong(server.written(key) ?? '') ?? fallback
-}
-
-function kibText(kib: number): string {
-  const [size, unit] = kib >= 1024 ** 2 ? [kib / 1024 ** 2, 'GiB'] : kib >= 1024 ? [kib / 1024, 'MiB'] : [kib, 'KiB']
-  return `${Math.round(size * 10) / 10} ${unit}`
 }

@@ -1,12 +1,5 @@
+import { bytesOf } from '../../base/kernel/quantity.ts'
 import type { JvmOptions, RefusedOption } from './host-facts.ts'
-
-const UNITS: ReadonlyMap<string, number> = new Map([
-  ['', 1],
-  ['k', 1024],
-  ['m', 1024 ** 2],
-  ['g', 1024 ** 3],
-  ['t', 1024 ** 4],
-])
 
 const JMX_PORT = 'com.sun.management.jmxremote.port'
 const JMX_AUTHENTICATE = 'com.sun.management.jmxremote.authenticate'
@@ -38,8 +31,8 @@ export function readJvmOptions(file: string, text: string): JvmOptions {
       properties.set(name, jmx[2] ?? '')
       lines.set(name, index + 1)
     }
-    const size = /(?<![\w-])-Xmx(\d+)([kmgt]?)(?!\w)/i.exec(line)
-    if (size !== null) heapMaxBytes = Number(size[1]) * (UNITS.get((size[2] ?? '').toLowerCase()) ?? 1)
+    const size = /(?<![\w-])-Xmx(\d+[kmgt]?)(?!\w)/i.exec(line)?.[1]
+    if (size !== undefined) heapMaxBytes = bytesOf(size, 'java')
   }
   // zkServer.sh turns authentication off if only the port is set.
   if (/^\s*(?:export\s+)?JMXPORT=/m.test(text) && !properties.has(JMX_AUTHENTICATE)) {

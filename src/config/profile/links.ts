@@ -1,7 +1,7 @@
 /** The simulated network between the servers of a local ensemble, from a profile and flags. */
 import { gather } from '../../base/kernel/problems.ts'
 import type { Problem } from '../../base/kernel/problems.ts'
-import { parseDurationMs } from '../../base/kernel/quantity.ts'
+import { parseDurationMs, percentOf } from '../../base/kernel/quantity.ts'
 import type { QuantityRange } from '../../base/kernel/quantity.ts'
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import { refuseFlags } from './engine-flags.ts'
@@ -124,7 +124,7 @@ function parseDelayMs(text: string, where: string): number {
 
 /** `0.1%`; a bare `0` needs no sign. */
 function parseLossPercent(text: string, { where }: QuantityRange): number {
-  const percent = /^(?:\d+(?:\.\d+)?%|0)$/.test(text) ? Number.parseFloat(text) : Number.NaN
+  const percent = percentOf(text)
   if (percent <= LOSS_MAX_PERCENT) return percent
   const what = `"${text}" is not a percentage from 0% to ${LOSS_MAX_PERCENT}%`
   throw new ZktuneError('BadConfigValue', { where, what, mend: 'Write a value such as 0.1%.' })

@@ -2,7 +2,7 @@
 import { didYouMean } from '../../base/kernel/did-you-mean.ts'
 import { durationText } from '../../base/kernel/duration-text.ts'
 import { ZktuneError } from '../../base/kernel/errors.ts'
-import { parseDurationMs } from '../../base/kernel/quantity.ts'
+import { durationArgument, parseDurationMs } from '../../base/kernel/quantity.ts'
 import type { Plan } from '../../config/profile/plan.ts'
 
 /**
@@ -88,7 +88,7 @@ export function parseFault(text: string, where = '--fault'): PlannedFault {
     throw new ZktuneError('BadConfigValue', {
       where,
       what: endMs <= atMs ? `"${text}" ends before it starts` : `"${text}" has a duration and an end`,
-      mend: `Write ${name}${isDelay && value !== undefined ? `=${value}` : ''}@${time}-${(atMs + 5_000) / 1_000}s.`,
+      mend: `Write ${name}${isDelay && value !== undefined ? `=${value}` : ''}@${time}-${durationArgument(atMs + 5_000)}.`,
     })
   }
   const durationMs = value === undefined || isDelay ? defaultDurationMs : parseDurationMs(value, range)

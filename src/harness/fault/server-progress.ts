@@ -1,5 +1,6 @@
 /** Roles of the servers, and how much of the history each of them has applied. */
 import { setTimeout as sleep } from 'node:timers/promises'
+import { parseZxid } from '../../base/kernel/zxid.ts'
 import type { RunningServer, ServerControl } from '../ensemble/ensemble.ts'
 import { parseRole } from '../ensemble/four-letter-word.ts'
 
@@ -19,8 +20,8 @@ const COUNTER_MASK = 0xffff_ffffn
 export async function progressOf(control: Pick<ServerControl, 'ask'>): Promise<readonly ServerProgress[]> {
   return [...(await control.ask('srvr', ASK_TIMEOUT_MS))].map(([id, answer]) => {
     const role = parseRole(answer)
-    const [, zxid] = /^Zxid: (0x[\da-f]+)$/m.exec(answer) ?? []
-    return { id, role, zxid: role === 'down' || zxid === undefined ? -1n : BigInt(zxid) }
+    const zxid = parseZxid(/^Zxid: (.+)$/m.exec(answer)?.[1] ?? '')
+    return { id, role, zxid: role === 'down' || zxid === null ? -1n : zxid }
   })
 }
 

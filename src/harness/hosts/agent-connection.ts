@@ -1,4 +1,5 @@
 import { spawn, type ChildProcess, type SpawnOptions } from 'node:child_process'
+import { durationText } from '../../base/kernel/duration-text.ts'
 import { readLines, writeMessage } from '../../base/io/message-lines.ts'
 import { throwProblems } from '../../base/kernel/problems.ts'
 import { ZktuneError, type ErrorCode } from '../../base/kernel/errors.ts'
@@ -104,7 +105,7 @@ export class AgentConnection {
       const onAbort = (): void => refuse('the connection was interrupted', 'Run it again.', 'Interrupted')
       const check = `Check that this command prints "zktune-agent": ${commandText(run)}`
       const timer = setTimeout(
-        () => refuse(`no agent answered within ${HELLO_TIMEOUT_MS / 1_000} s${outputText(printed)}`, check),
+        () => refuse(`no agent answered within ${durationText(HELLO_TIMEOUT_MS)}${outputText(printed)}`, check),
         HELLO_TIMEOUT_MS,
       )
       signal?.addEventListener('abort', onAbort, { once: true })
@@ -213,7 +214,7 @@ export class AgentConnection {
 
   #keepAlive(): void {
     const silentMs = performance.now() - this.#heardMs
-    if (silentMs > this.#silenceMs) this.#lose(`it has not answered for ${Math.round(silentMs / 1_000)} s`)
+    if (silentMs > this.#silenceMs) this.#lose(`it has not answered for ${durationText(silentMs, 2)}`)
     else this.#readClock().catch(() => undefined) // a loss is reported to the listeners
   }
 

@@ -1,5 +1,6 @@
 import { isIP } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { durationText } from '../../base/kernel/duration-text.ts'
 import type {
   ChangeableEnsemble,
   Ensemble,
@@ -205,7 +206,7 @@ export class HostsEnsemble implements ChangeableEnsemble {
       if (performance.now() > deadlineMs) {
         throw new ZktuneError('Timeout', {
           where: 'ensemble',
-          what: `the servers did not agree on a leader within ${SETTLED_TIMEOUT_MS / 1_000} s`,
+          what: `the servers did not agree on a leader within ${durationText(SETTLED_TIMEOUT_MS)}`,
           mend: 'Check the network between the hosts.',
         })
       }

@@ -1,4 +1,5 @@
-import { significant } from '../../base/text/numbers.ts'
+import { durationText } from '../../base/kernel/duration-text.ts'
+import { percent } from '../../base/text/numbers.ts'
 import type { GeneratorCost, LatencySummary } from './bench-result.ts'
 
 /** Share of one core from which on a load generator may limit the results. */
@@ -26,7 +27,7 @@ interface ClientSigns {
  */
 export function clientLimit({ generators, responseUs, serviceUs, lateness }: ClientSigns): string | null {
   const busiest = Math.max(0, ...generators.map(({ cpuShare }) => cpuShare))
-  if (busiest >= CPU_SHARE_MAX) return `a process used ${Math.round(busiest * 100)} % of a core`
+  if (busiest >= CPU_SHARE_MAX) return `a process used ${percent(busiest, 'whole')} of a core`
   const p99 = responseUs.p99 ?? responseUs.max
   if (p99 === null) return null
   for (const name of ['p50', 'p99'] as const) {
@@ -35,12 +36,12 @@ export function clientLimit({ generators, responseUs, serviceUs, lateness }: Cli
     // Requests that had to wait for replies are not late because of the generator.
     const addedUs = Math.min(late, response - service)
     if (addedUs > LATENESS_SHARE_MAX * response) {
-      return `late sending added ${significant(addedUs / 1_000, 2)} ms to the ${name} latency`
+      return `late sending added ${durationText(addedUs / 1_000, 2)} to the ${name} latency`
     }
   }
   const delayUs = 1_000 * Math.max(0, ...generators.map(({ eventLoopDelayMs }) => eventLoopDelayMs.p99))
   if (delayUs - TIMER_PRECISION_US > DELAY_SHARE_MAX * p99) {
-    return `the event loop was delayed by ${significant(delayUs / 1_000, 2)} ms (p99)`
+    return `the event loop was delayed by ${durationText(delayUs / 1_000, 2)} (p99)`
   }
   return null
 }

@@ -1,4 +1,5 @@
 import { getHeapStatistics } from 'node:v8'
+import { sizeText } from '../../base/text/numbers.ts'
 import { freeBytesAt, openFilesLimit, usableMemoryBytes } from '../../base/io/machine-room.ts'
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import type { Plan } from '../../config/profile/plan.ts'
@@ -48,7 +49,7 @@ export function checkMachine(plan: Plan, room: MachineRoom): void {
     refuse(
       plan.origins['workload.inFlight'],
       `${sessions} sessions with ${inFlight} requests in flight each are ${requests} requests, which need at least ` +
-        `${formatBytes(requestBytes)} of memory; the load generators can use ${formatBytes(heapBytes)}`,
+        `${sizeText(requestBytes)} of memory; the load generators can use ${sizeText(heapBytes)}`,
       'Use fewer sessions or fewer requests in flight.',
     )
   }
@@ -68,13 +69,13 @@ export function checkMachine(plan: Plan, room: MachineRoom): void {
   )
   const servers = plan.voters + plan.observers
   const where = plan.origins['workload.keyCount']
-  const data = `${keyCount} znodes of ${formatBytes(valueBytes)} on ${servers} ${servers === 1 ? 'server' : 'servers'}`
+  const data = `${keyCount} znodes of ${sizeText(valueBytes)} on ${servers} ${servers === 1 ? 'server' : 'servers'}`
   const fix = 'Use fewer znodes or smaller values.'
   const memoryBytes = keyCount * (valueBytes + ZNODE_BYTES) * servers
   if (memoryBytes > room.memoryBytes) {
     refuse(
       where,
-      `${data} need at least ${formatBytes(memoryBytes)} of memory; this machine has ${formatBytes(room.memoryBytes)}`,
+      `${data} need at least ${sizeText(memoryBytes)} of memory; this machine has ${sizeText(room.memoryBytes)}`,
       fix,
     )
   }
@@ -82,18 +83,10 @@ export function checkMachine(plan: Plan, room: MachineRoom): void {
   if (room.logBytes !== null && diskBytes > room.logBytes) {
     refuse(
       where,
-      `${data} need at least ${formatBytes(diskBytes)} of disk space; ${formatBytes(room.logBytes)} are free`,
+      `${data} need at least ${sizeText(diskBytes)} of disk space; ${sizeText(room.logBytes)} are free`,
       `${fix} Or use --data-dir for a folder on a larger disk.`,
     )
   }
-}
-
-const UNITS = ['bytes', 'KiB', 'MiB', 'GiB', 'TiB'] as const
-
-function formatBytes(bytes: number): string {
-  const power = Math.min(UNITS.length - 1, Math.floor(Math.log2(Math.max(1, bytes)) / 10))
-  const value = bytes / 1024 ** power
-  return `${value < 10 ? Number(value.toFixed(1)) : Math.round(value)} ${UNITS[power]}`
 }
 
 function refuse(where: string, what: string, mend: string): never {

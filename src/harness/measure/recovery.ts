@@ -1,5 +1,6 @@
 /** Measures how long a restarted server needs to rejoin, with its data and without. */
 import { setTimeout as sleep } from 'node:timers/promises'
+import { durationText } from '../../base/kernel/duration-text.ts'
 import type { Ensemble, ServerControl, ServerReturn } from '../ensemble/ensemble.ts'
 import { openEnsemble } from '../ensemble/open-ensemble.ts'
 import { ZktuneError } from '../../base/kernel/errors.ts'
@@ -112,7 +113,7 @@ async function settled(ensemble: Ensemble, signal: AbortSignal): Promise<void> {
     if (performance.now() > deadlineMs) {
       throw new ZktuneError('Timeout', {
         where: 'ensemble',
-        what: `no stable leader after ${GIVE_UP_MS / 1_000} s; server roles: ${roles.join(', ')}`,
+        what: `no stable leader after ${durationText(GIVE_UP_MS)}; server roles: ${roles.join(', ')}`,
         mend: 'Read the server logs; --keep keeps them.',
       })
     }

@@ -1,4 +1,5 @@
 /** Compares a repeated run with the earlier one. The runs are not paired, so changes on the machine between them affect the verdict. */
+import { sizeText, percent } from '../../base/text/numbers.ts'
 import { studentPoint } from '../../base/stats/student.ts'
 import type { BenchResult, HeadlineFigure } from './bench-result.ts'
 
@@ -41,7 +42,7 @@ const ERROR_RATE = 0.05
 
 /** Printed next to the verdict. */
 export const REPRODUCTION_RULE =
-  `reproduced if the interval of the ratio contains 1, or the ratio is within ${MINIMUM_EFFECT * 100} % of 1; ` +
+  `reproduced if the interval of the ratio contains 1, or the ratio is within ${percent(MINIMUM_EFFECT)} of 1; ` +
   `inconclusive if the interval is wider than a factor of ${INTERVAL_MAX} in either direction. ` +
   'Unpaired t-test on the logarithms of the runs, pooled variance, 95 % over all metrics (Bonferroni)'
 
@@ -138,7 +139,7 @@ function surroundingsOf({ environment, boots, durability }: BenchResult): Readon
     ['Node', node],
     ['platform', platform],
     ['processor', `${cores} × ${cpu}`],
-    ['memory', `${Math.round(memoryBytes / 2 ** 20)} MiB`],
+    ['memory', sizeText(memoryBytes)],
     ['file systems', `${dataFileSystem ?? 'unknown'}, ${logFileSystem ?? 'unknown'}`],
     ['durability', durability],
     ...software,

@@ -1,9 +1,8 @@
 /** Conditions for results: `set.p99<20ms`, `errors==0`, `throughput>5000`. */
+import { US_PER_UNIT } from '../../base/kernel/quantity.ts'
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import type { Threshold, Verdict } from './bench-result.ts'
 import { isLatency, parseMetric, readMetric, type MeasuredPhases } from './metric.ts'
-
-const US_PER_UNIT: Readonly<Record<string, number>> = { us: 1, µs: 1, ms: 1_000, s: 1_000_000 }
 
 const COMPARED = {
   '<': (value: number, limit: number) => value < limit,
@@ -23,7 +22,7 @@ export function parseThreshold(text: string, flag = '--threshold'): Threshold {
   const [, name = '', comparison = '', number = '', unit = ''] = match
   const metric = parseMetric(name, `${flag} ${text}`)
   const isTime = isLatency(metric)
-  const factor = isTime ? US_PER_UNIT[unit] : unit === '' ? 1 : undefined
+  const factor = isTime ? US_PER_UNIT.get(unit) : unit === '' ? 1 : undefined
   if (factor === undefined) {
     const mend = isTime ? `Add a unit: ${number}ms, ${number}us or ${number}s.` : `Remove the unit: ${number}.`
     throw bad(flag, text, unit === '' ? 'has no unit' : `has an invalid unit: ${unit}`, mend)

@@ -2,6 +2,7 @@
  * Decides when servers are warm. A JVM compiles the code that it runs often, first simply and later again with more optimisation. Until then
  * it serves a fraction of its later throughput, and the compiler takes CPU time from the servers.
  */
+import { median } from '../../base/stats/quantile.ts'
 import type { Ensemble } from '../ensemble/ensemble.ts'
 import type { PoolPhase } from './generator-pool.ts'
 
@@ -105,6 +106,5 @@ async function compiledMs(ensemble: Pick<Ensemble, 'usage'>): Promise<number | n
 }
 
 function medianRate(steps: readonly WarmupStep[]): number {
-  const rates = steps.map(({ opsPerSecond }) => opsPerSecond).sort((one, other) => one - other)
-  return rates[Math.floor(rates.length / 2)] ?? 0
+  return steps.length === 0 ? 0 : median(steps.map(({ opsPerSecond }) => opsPerSecond))
 }

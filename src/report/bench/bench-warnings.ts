@@ -1,4 +1,5 @@
 /** The warnings of a run: one for each cause, with its fix. */
+import { durationArgument } from '../../base/kernel/quantity.ts'
 import type { BenchResult, PhaseResult } from '../../harness/measure/bench-result.ts'
 import type { Plan } from '../../config/profile/plan.ts'
 import { KNEE, placeOf } from './bench-headline.ts'
@@ -146,7 +147,7 @@ function overloadFix(plan: Plan, cores: number): string {
 
 function steadyFix({ durationMs }: Plan): string {
   if (durationMs < DURATION_DEFAULT_MS)
-    return `--duration ${DURATION_DEFAULT_MS / 1_000}s (this run: ${seconds(durationMs)} s)`
+    return `--duration ${durationArgument(DURATION_DEFAULT_MS)} (this run: ${seconds(durationMs)} s)`
   return `stop other programs, or use --duration ${Math.ceil((3 * durationMs) / 1_000)}s`
 }
 

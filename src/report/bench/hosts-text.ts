@@ -1,6 +1,6 @@
 /** The machines of a run with `--hosts`. */
 import type { BenchResult, HostResult } from '../../harness/measure/bench-result.ts'
-import { counted, milliseconds, percent, rounded } from '../../base/text/numbers.ts'
+import { counted, milliseconds, percent, sizeText } from '../../base/text/numbers.ts'
 import type { LabelledText } from './bench-headline.ts'
 
 /** One row for each host: what ran there, how busy the machine was, its disk, its network and its clock. */
@@ -33,7 +33,7 @@ function useText({ name }: HostResult, boots: BenchResult['boots']): string {
   if (uses.some(({ cpuShare }) => cpuShare === null)) return ', lost during the run'
   return [
     ...(shares.length === 0 ? [] : [`, ${percent(mean(shares), 2)} in use`]),
-    ...(memory.length === 0 ? [] : [`, ${rounded(mean(memory) / 2 ** 30)} GiB of memory in use`]),
+    ...(memory.length === 0 ? [] : [`, ${sizeText(mean(memory))} of memory in use`]),
   ].join('')
 }
 

@@ -1,7 +1,7 @@
 /** Results of a search for the highest rate, and of a sweep over concurrencies. */
 import type { RateSearchResult, ScalabilityResult } from '../../harness/measure/bench-result.ts'
 import type { Estimate } from '../../base/stats/scalability-law.ts'
-import { grouped, milliseconds, withinReach } from '../../base/text/numbers.ts'
+import { grouped, milliseconds, percent, percentNumber, withinReach } from '../../base/text/numbers.ts'
 import { hanging, wrapped } from '../../base/text/wrap.ts'
 import type { Style } from '../document/style.ts'
 import { strong } from '../document/style.ts'
@@ -59,14 +59,14 @@ export function scalabilityLines({ over, points, law, refused }: ScalabilityResu
   const largest = largestOf(points)
   const dash = style.hasUnicode ? '–' : '-'
   const share = ({ value, low, high }: Estimate): string =>
-    `${percentage(value)} % (${percentage(low)}${dash}${percentage(high)})`
+    `${percent(value, 2)} (${percentNumber(low, 2)}${dash}${percentNumber(high, 2)})`
   const peak =
     law.knee === null
       ? `none up to ${grouped(10 * largest)} ${unitOf(over)}`
       : `${withinReach(law.peakPerSecond ?? 0, null)} ops/s at ${grouped(law.knee.value)} ${unitOf(over)} ` +
         `(${grouped(law.knee.low)}${dash}${grouped(law.knee.high)})` +
         (law.knee.value > largest ? `; extrapolated: the sweep ends at ${grouped(largest)}` : '')
-  const fit = `explains ${percentage(law.rSquared)} % of the variance; largest error ${percentage(law.worstResidual)} %`
+  const fit = `explains ${percent(law.rSquared, 2)} of the variance; largest error ${percent(law.worstResidual, 2)}`
   return [
     `${strong('Universal Scalability Law', style)} (95 % confidence intervals)`,
     `contention   ${share(law.contention)}`,
@@ -82,8 +82,4 @@ function unitOf(over: ScalabilityResult['over']): string {
 
 function largestOf(points: ScalabilityResult['points']): number {
   return Math.max(...points.map(({ concurrency }) => concurrency))
-}
-
-function percentage(share: number): string {
-  return Number((share * 100).toPrecision(2)).toString()
 }

@@ -1,6 +1,7 @@
+import { durationText } from '../../base/kernel/duration-text.ts'
 import type { LintFinding } from '../../config/lint/lint-rule.ts'
 import type { RunningSetting } from '../../config/explain/running-settings.ts'
-import { grouped } from '../../base/text/numbers.ts'
+import { grouped, percent } from '../../base/text/numbers.ts'
 import type { Style } from '../document/style.ts'
 import { strong, warned } from '../document/style.ts'
 import { plainTable } from '../document/table.ts'
@@ -86,7 +87,7 @@ function serverTable(servers: readonly InspectedServer[], style: Style): string 
     shown(server.znodes),
     server.meanLatencyMs === null ? '-' : server.meanLatencyMs.toFixed(2),
     shown(server.maxLatencyMs),
-    server.uptimeMs === null ? '-' : durationText(server.uptimeMs),
+    server.uptimeMs === null ? '-' : durationText(server.uptimeMs, 2),
   ])
   return plainTable([...columns, right('mean ms'), right('max ms'), right('up')], rows, style)
 }
@@ -96,8 +97,8 @@ function workloadLines(workload: InspectedWorkload | null): string[] {
   const { reads, writes, syncs, sessions, znodes, ephemerals, watches, requestsPerSecond } = workload
   const lines: string[] = []
   if (reads !== null && writes !== null && reads + writes > 0) {
-    const percent = Math.round((100 * reads) / (reads + writes))
-    lines.push(`requests     ${grouped(reads)} reads, ${grouped(writes)} writes (${percent} % reads) since the start`)
+    const share = percent(reads / (reads + writes), 'whole')
+    lines.push(`requests     ${grouped(reads)} reads, ${grouped(writes)} writes (${share} reads) since the start`)
     const means = [
       ...(workload.readMeanMs === null ? [] : [`read ${workload.readMeanMs.toFixed(2)} ms`]),
       ...(workload.writeMeanMs === null ? [] : [`write ${workload.writeMeanMs.toFixed(2)} ms`]),
@@ -184,11 +185,4 @@ function findingLines(findings: readonly LintFinding[], style: Style): string[] 
 
 function shown(value: number | null): string {
   return value === null ? '-' : grouped(value)
-}
-
-function durationText(ms: number): string {
-  const minutes = ms / 60_000
-  if (minutes < 2) return `${Math.round(ms / 1_000)} s`
-  if (minutes < 120) return `${Math.round(minutes)} min`
-  return minutes < 2_880 ? `${Math.round(minutes / 60)} h` : `${Math.round(minutes / 1_440)} d`
 }

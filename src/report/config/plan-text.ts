@@ -1,5 +1,5 @@
 import type { Plan, PlannedLoad, ValueSizes, Workload } from '../../config/profile/plan.ts'
-import { grouped, rounded, seconds } from '../../base/text/numbers.ts'
+import { grouped, rounded, seconds, sizeText } from '../../base/text/numbers.ts'
 import { linkRows } from './links-text.ts'
 import type { Style } from '../document/style.ts'
 import { wrapped } from '../../base/text/wrap.ts'
@@ -63,7 +63,7 @@ function engineRows({ apache, origins }: Plan, sourceOf: (flag: string) => strin
   if (apache === null) return []
   const { zookeeperHome, heapBytes, jvm } = apache
   const home = zookeeperHome ?? '$ZOOKEEPER_HOME, or the first installation found'
-  const heap = heapBytes === null ? 'up to 1000 MiB' : `${grouped(heapBytes / 2 ** 20)} MiB`
+  const heap = heapBytes === null ? 'up to 1000 MiB' : sizeText(heapBytes)
   return [
     ['engine', 'apache', origins.engine],
     ['zookeeper', home, zookeeperHome === null ? 'default' : sourceOf('--zookeeper-home')],

@@ -1,4 +1,6 @@
 /** The capacity of the recommended configuration: throughput, the saturation point, the loss of servers, and log growth. */
+import { durationText } from '../../base/kernel/duration-text.ts'
+import { median } from '../../base/stats/quantile.ts'
 import { writesOf } from '../../harness/measure/disk-probe.ts'
 import { FAILOVER_METRIC } from '../../harness/measure/metric.ts'
 import type { Measured } from '../../tools/recommend/final-measurements.ts'
@@ -6,7 +8,7 @@ import type { CarriedLoad, KneeResult } from '../../tools/recommend/capacity.ts'
 import type { LoggedTrial } from '../../tools/recommend/trial-log.ts'
 import { changedKeys } from '../../tools/recommend/space/configuration-space.ts'
 import { code, markdownTable } from '../../base/text/markdown.ts'
-import { percent, rounded, significant } from '../../base/text/numbers.ts'
+import { percent, rounded, significant, sizeText } from '../../base/text/numbers.ts'
 import type { Recommendation } from '../../tools/recommend/recommendation.ts'
 
 const DAY_S = 86_400
@@ -19,7 +21,10 @@ const NO_LOSSES =
 export function capacitySection(recommendation: Recommendation): string {
   const { recommendedPlan, tuning, constraints, afterwards, host, averageWrites } = recommendation
   const own = tuning.records.filter(({ configuration }) => changedKeys(configuration, tuning.recommended).length === 0)
-  const figure = (name: string): number | null => median(own.flatMap((record) => metricOf(record, name)))
+  const figure = (name: string): number | null => {
+    const values = own.flatMap((record) => metricOf(record, name))
+    return values.length === 0 ? null : median(values)
+  }
   const all = figure('all.opsPerSecond')
   if (all === null) return ''
   const writes = figure('write.opsPerSecond')
@@ -34,12 +39,12 @@ export function capacitySection(recommendation: Recommendation): string {
       `${limits.length === 0 ? '' : `, within ${limits.map(code).join(', ')}`}; ${spreadText(rates)}`,
     ...['p50', 'p99'].flatMap((name) => {
       const us = figure(`all.${name}`)
-      return us === null ? [] : [`- ${name}: ${significant(us / 1000, 3)} ms${latencyLoadText(recommendedPlan)}`]
+      return us === null ? [] : [`- ${name}: ${durationText(us / 1000, 3)}${latencyLoadText(recommendedPlan)}`]
     }),
     ...(failover === null ? [] : [`- failover: no writes for ${Math.round(failover)} ms after the loss of the leader`]),
     daily === null
       ? '- log growth: not known; add --average-writes with the writes per second in production'
-      : `- log growth at ${rounded(daily)} writes per second: about ${significant((daily * write.bytes * DAY_S) / 2 ** 30, 2)} GiB per day on each server`,
+      : `- log growth at ${rounded(daily)} writes per second: about ${sizeText(daily * write.bytes * DAY_S)} per day on each server`,
     ...(disk === undefined
       ? []
       : [
@@ -121,8 +126,4 @@ function saturationText(sweep: Measured<KneeResult>): string {
 function metricOf({ outcome }: LoggedTrial, name: string): readonly number[] {
   const value = outcome.kind === 'measured' ? outcome.metrics[name] : undefined
   return value === undefined ? [] : [value]
-}
-
-function median(values: readonly number[]): number | null {
-  return [...values].sort((one, other) => one - other)[Math.floor((values.length - 1) / 2)] ?? null
 }

@@ -3,7 +3,7 @@ import type { Metric } from '../../harness/measure/bench-result.ts'
 import type { Recommendation } from '../../tools/recommend/recommendation.ts'
 import type { ChangeVerdict } from '../../tools/recommend/tuning.ts'
 import type { LoggedTrial, TrialPurpose } from '../../tools/recommend/trial-log.ts'
-import { counted, grouped, milliseconds, percent, rounded, significant } from '../../base/text/numbers.ts'
+import { counted, grouped, milliseconds, percent, rounded, significant, sizeText } from '../../base/text/numbers.ts'
 import { trialName } from './trial-name.ts'
 import { linearAxis, logAxis, ratioAxis } from '../document/html/axis.ts'
 import {
@@ -65,7 +65,7 @@ export function recommendPage(described: DescribedRecommendation, assets: PageAs
             ['Engine', plan.engine],
             [
               host.names === undefined ? 'Machine' : `Hosts ${host.names.join(', ')}`,
-              `${host.cores} cores, ${rounded(host.memoryBytes / 2 ** 30)} GiB memory`,
+              `${host.cores} cores, ${sizeText(host.memoryBytes)} memory`,
             ],
             ['Release', `settings for ZooKeeper ${zookeeperVersion}`],
             ['Started', startedAt],

@@ -13,7 +13,7 @@ import { CHOICE_TRADES } from '../../tools/recommend/space/plan-choice.ts'
 import { SEARCH_KNOBS } from '../../tools/recommend/space/search-knob-data.ts'
 import { apacheNote, tradesOf } from '../../tools/recommend/space/search-space.ts'
 import { code, markdownTable, page, section } from '../../base/text/markdown.ts'
-import { counted, rounded } from '../../base/text/numbers.ts'
+import { counted, sizeText } from '../../base/text/numbers.ts'
 import { confirmingServers, gainText, isUntested, keptChanges } from '../../tools/recommend/recommendation.ts'
 import type { Recommendation } from '../../tools/recommend/recommendation.ts'
 import { diskText } from '../../tools/recommend/disk-text.ts'
@@ -40,7 +40,7 @@ interface PageContent {
 
 export function recommendationPage(recommendation: Recommendation, { files, findings, security }: PageContent): string {
   const parts = [
-    `# Recommendation for ${recommendation.plan.workload.name} on ${sizeText(recommendation)}`,
+    `# Recommendation for ${recommendation.plan.workload.name} on ${ensembleText(recommendation)}`,
     openFindingsText(findings),
     verdictText(recommendation),
     section('Lint findings', findingList(findings)),
@@ -59,7 +59,7 @@ export function recommendationPage(recommendation: Recommendation, { files, find
   return page(parts)
 }
 
-function sizeText({ recommendedPlan: plan }: Recommendation): string {
+function ensembleText({ recommendedPlan: plan }: Recommendation): string {
   const observers = plan.observers === 0 ? '' : ` and ${plan.observers} observers`
   return plan.voters + plan.observers === 1 ? 'one server' : `${plan.voters} voters${observers}`
 }
@@ -222,7 +222,7 @@ function hostText({ names, cores, memoryBytes, cgroup }: Recommendation['host'])
   ]
   const limit = allowed.length === 0 ? '' : ` (cgroup limit: ${allowed.join(' and ')})`
   const where = names === undefined ? '' : `servers on ${names.join(', ')}, each with at least `
-  return `${where}${cores} cores, ${rounded(memoryBytes / 2 ** 30)} GiB memory${limit}`
+  return `${where}${cores} cores, ${sizeText(memoryBytes)} memory${limit}`
 }
 
 function checks({ plan, zookeeperVersion, tuning, startFile }: Recommendation): string {

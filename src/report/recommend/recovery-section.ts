@@ -1,4 +1,5 @@
 /** Restart times of servers, and how they compare with initLimit and syncLimit. */
+import { durationText } from '../../base/kernel/duration-text.ts'
 import type { RecoveryResult } from '../../harness/measure/recovery.ts'
 import { INIT_MARGIN, slowestSyncMs, SYNC_MARGIN, tickOf, written } from '../../tools/recommend/derived-settings.ts'
 import { treeText } from '../../tools/recommend/tree-size.ts'
@@ -15,9 +16,9 @@ export function recoverySection(recommendation: Recommendation): string {
   const rows = returns.map(({ server, lost, awayMs, missedWrites, startMs, syncMs }) => [
     String(server),
     lost === 'data' ? 'all data' : 'nothing',
-    `${secondsText(awayMs)}, ${rounded(missedWrites)} writes`,
-    secondsText(startMs),
-    secondsText(syncMs),
+    `${durationText(awayMs, 3)}, ${rounded(missedWrites)} writes`,
+    durationText(startMs, 3),
+    durationText(syncMs, 3),
   ])
   const head = ['server', 'lost', 'downtime', 'process start', 'sync until ready']
   return [
@@ -36,13 +37,9 @@ function limitLines({ plan, derived }: Recommendation, recovery: RecoveryResult)
     if (ms === null || !(ticks > 0)) return []
     const limitMs = ticks * tickOf(plan)
     return [
-      `- \`${key}=${ticks}\` allows ${secondsText(limitMs)}, ${significant(limitMs / ms, 2)} times the slowest sync ${what}. ` +
+      `- \`${key}=${ticks}\` allows ${durationText(limitMs, 3)}, ${significant(limitMs / ms, 2)} times the slowest sync ${what}. ` +
         `The rule raises it to at least ${margin} times, as a margin for networks and busier machines, and never lowers it.`,
     ]
   })
   return lines.length === 0 ? [] : [lines.join('\n')]
-}
-
-function secondsText(ms: number): string {
-  return `${significant(ms / 1_000, ms < 10_000 ? 2 : 3)} s`
 }

@@ -2,6 +2,7 @@
  * Advice for running servers that must not be restarted: lint findings, derived settings, and a measurement of the current
  * configuration. Nothing is compared, so nothing is called a gain.
  */
+import { durationText } from '../../base/kernel/duration-text.ts'
 import type { Metrics } from '../../harness/trial/trial.ts'
 import type { LintFinding } from '../../config/lint/lint-rule.ts'
 import type { RunningSetting } from '../../config/explain/running-settings.ts'
@@ -10,7 +11,7 @@ import type { HeapAdvice } from './files/java-env.ts'
 import type { DerivedSetting } from '../../tools/recommend/recommendation.ts'
 import type { OutputFile } from './recommendation-files.ts'
 import { code, markdownTable, page, section } from '../../base/text/markdown.ts'
-import { counted, rounded, significant } from '../../base/text/numbers.ts'
+import { counted, rounded } from '../../base/text/numbers.ts'
 import { commentedText } from './files/zoo-cfg-text.ts'
 import type { CommentedSetting } from './files/zoo-cfg-text.ts'
 
@@ -117,7 +118,7 @@ export function remoteAdviceText({ findings, mends, derived, measured }: RemoteA
 function headline({ workload, metrics }: RemoteMeasurement): string {
   const ops = metrics['all.opsPerSecond']
   const p99 = metrics['all.p99']
-  const latency = p99 === undefined ? '' : `, p99 ${significant(p99 / 1_000, 3)} ms`
+  const latency = p99 === undefined ? '' : `, p99 ${durationText(p99 / 1_000, 3)}`
   return ops === undefined
     ? `The measurement of ${workload} has no results.`
     : `Current configuration: ${rounded(ops)} operations per second with workload ${workload}${latency}.`
@@ -162,9 +163,9 @@ function measuredText({ measured }: RemoteAdvice): string {
     .filter(([name]) => /^(all|read|write)\.(opsPerSecond|p50|p99|errors)$/.test(name))
     .map(([name, value]) => {
       const isTime = /\.p\d+$/.test(name)
-      return [`\`${name}\``, isTime ? `${significant(value / 1_000, 3)} ms` : rounded(value)]
+      return [`\`${name}\``, isTime ? durationText(value / 1_000, 3) : rounded(value)]
     })
-  const lead = `Workload ${workload} for ${durationMs / 1_000} s, in addition to the normal load of the servers. Single run, no confidence interval.`
+  const lead = `Workload ${workload} for ${durationText(durationMs)}, in addition to the normal load of the servers. Single run, no confidence interval.`
   return `${lead}\n\n${markdownTable(['metric', 'current configuration'], rows)}`
 }
 

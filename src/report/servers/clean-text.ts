@@ -1,4 +1,4 @@
-import { counted, grouped } from '../../base/text/numbers.ts'
+import { counted, sizeText } from '../../base/text/numbers.ts'
 
 interface ShownLeftovers {
   readonly leftovers: readonly ShownLeftover[]
@@ -39,7 +39,7 @@ function lineOf(
   dryRun: boolean,
 ): string {
   const doing = dryRun ? 'would remove' : 'removed     '
-  const size = `${grouped(sizeBytes / 2 ** 20)} MiB in ${counted(folders.length, 'folder')}`
+  const size = `${sizeText(sizeBytes)} in ${counted(folders.length, 'folder')}`
   const running = servers.length === 0 ? '' : `, running servers: ${servers.join(', ')}`
   const what = isKept ? 'folders kept' : size
   return `${doing} ${folder} (run of ${startedAt}, pid ${pid}: ${what}${running})`

@@ -1,4 +1,4 @@
-import { counted, significant } from '../../base/text/numbers.ts'
+import { counted, percentNumber, significant } from '../../base/text/numbers.ts'
 import { wrapped } from '../../base/text/wrap.ts'
 
 /** The load of the clients between two moments, according to the counters of running servers. */
@@ -27,7 +27,7 @@ export function countedProfile(workload: CountedWorkload, name: string): string 
   const sessionChanges = 2 * openedSessions
   const shares = { get: reads, set: writes - sessionChanges, connect: sessionChanges }
   const mix = Object.entries(shares).flatMap(([kind, count]) => {
-    const percent = Number(((100 * count) / (reads + writes)).toPrecision(3))
+    const percent = percentNumber(count / (reads + writes))
     return percent < 0.05 ? [] : [`mix.${kind}=${percent}`]
   })
   const comments = [

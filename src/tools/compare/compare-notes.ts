@@ -1,5 +1,6 @@
 /** Notes that a reader needs to interpret the results of a comparison. */
 import { linearRegression } from 'simple-statistics'
+import { percent } from '../../base/text/numbers.ts'
 import { minPairs } from '../../base/stats/paired-verdict.ts'
 import { armDifferences, type Arm } from './arm.ts'
 import { errorsOf, familySize } from './compare-judge.ts'
@@ -114,7 +115,7 @@ function driftNotes(
   })
   const change = trendOf(points)
   if (change === null || Math.abs(change) < DRIFT_LEAST) return []
-  const moved = `${change > 0 ? 'rose' : 'fell'} by ${Math.round(Math.abs(change) * 100)} %`
+  const moved = `${change > 0 ? 'rose' : 'fell'} by ${percent(Math.abs(change), 'whole')}`
   const text = `${metric.name} ${moved} for all configurations from the first block to the last: the machine drifted. Ratios are taken within blocks and are not affected; medians are.`
   return [{ kind: 'drift', text }]
 }

@@ -1,9 +1,10 @@
 import { readdirSync } from 'node:fs'
+import { zxidText } from '../../base/kernel/zxid.ts'
 import { COPY_FROM_LEADER, judgeLogs } from './apache-log-findings.ts'
 import { epochOf, scanLog, type LogScan } from './apache-log.ts'
 import { logsIn, snapshotsIn } from './apache-files.ts'
 import { scanSnapshot, type SnapshotScan } from './apache-snapshot.ts'
-import { zxidText, type FormatReport, type FsckFinding } from './data-report.ts'
+import { type FormatReport, type FsckFinding } from './data-report.ts'
 import { judgeEpochs, readMembership } from './membership.ts'
 import type { DataFolders } from './data-folders.ts'
 

@@ -1,6 +1,7 @@
+import { zxidText } from '../../base/kernel/zxid.ts'
 import { follows, type LogEnding, type LogScan } from './apache-log.ts'
 import type { SnapshotScan } from './apache-snapshot.ts'
-import { zxidText, type FsckFinding } from './data-report.ts'
+import { type FsckFinding } from './data-report.ts'
 
 interface Replay {
   /** Transactions after the snapshot that a server reads. */

@@ -76,10 +76,6 @@ export interface DataReport {
 /** The parts of a report that depend on the format of the files. */
 export type FormatReport = Omit<DataReport, 'verdict' | 'start' | 'pid'>
 
-export function zxidText(zxid: number | null): string | null {
-  return zxid === null ? null : `0x${zxid.toString(16)}`
-}
-
 const EFFECTS: readonly StartEffect[] = ['none', 'loss', 'refusal']
 const STARTS = ['complete', 'partial', 'refused'] as const
 

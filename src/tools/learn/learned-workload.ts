@@ -1,3 +1,4 @@
+import { percentNumber } from '../../base/text/numbers.ts'
 import { valueSizesText } from '../../config/profile/value-sizes.ts'
 import { WORKLOAD_LIMITS } from '../../config/profile/profile.ts'
 import type { OperationKind } from '../../config/profile/plan.ts'
@@ -55,7 +56,7 @@ export function learnedWorkload({
   const seconds = Math.max(1, (time.lastMs - time.firstMs) / 1_000)
   const weights = Object.entries(mix).flatMap(([kind, count]) => {
     const share = (count / operationCount) * (1 - readShare) + (kind === 'get' ? readShare : 0)
-    return share < SHARE_MIN ? [] : [[`mix.${kind}`, percentOf(share)] as const]
+    return share < SHARE_MIN ? [] : [[`mix.${kind}`, percentNumber(share)] as const]
   })
   const { sizes } = requests.sizes.count > 0 || tree === null ? requests : tree
   return {
@@ -132,10 +133,6 @@ function withWatches(mix: Mix, { writes, notifications }: WatchTotals): Mix {
 
 function totalOf(mix: Mix): number {
   return Object.values(mix).reduce((sum, count) => sum + count, 0)
-}
-
-function percentOf(share: number): number {
-  return Number((100 * share).toPrecision(3))
 }
 
 function within(key: keyof typeof WORKLOAD_LIMITS, value: number): number {

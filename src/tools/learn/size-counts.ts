@@ -1,3 +1,4 @@
+import { percentNumber } from '../../base/text/numbers.ts'
 import type { ValueSizes } from '../../config/profile/plan.ts'
 
 /** Larger sizes are counted with three digits, which limits the number of counters. */
@@ -65,7 +66,7 @@ export class SizeCounts {
       const mean = sum / count
       const reach = Math.min(mean - min, max - mean)
       return {
-        weight: Number(((100 * count) / this.#total).toPrecision(3)),
+        weight: percentNumber(count / this.#total),
         minBytes: Math.round(mean - reach),
         maxBytes: Math.round(mean + reach),
       }

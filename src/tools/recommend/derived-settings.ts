@@ -1,7 +1,7 @@
 /** Settings that are derived instead of searched: limits that do not affect a trial until they are exceeded. */
 import type { RecoveryResult } from '../../harness/measure/recovery.ts'
 import type { DerivedSetting } from './recommendation.ts'
-import { rounded } from '../../base/text/numbers.ts'
+import { rounded, sizeText } from '../../base/text/numbers.ts'
 import { treeText } from './tree-size.ts'
 
 /** Factor for clients that reconnect before the old connections are closed, and for several clients per machine. */
@@ -95,11 +95,11 @@ function autopurge(server: WrittenSettings, facts: DerivedFacts): readonly Deriv
     facts.writesFrom === 'stated'
       ? `at ${rounded(facts.writesPerSecond ?? 0)} writes per second (--average-writes)`
       : 'at the write rate that the servers report'
-  const ofRoom = room === null ? '' : ` (free space: ${gibibytes(room)})`
+  const ofRoom = room === null ? '' : ` (free space: ${sizeText(room)})`
   const growth =
     dailyBytes === null
       ? 'without a purge the disk eventually fills up'
-      : `${rate} the log grows by ${gibibytes(dailyBytes)} per day${ofRoom}, and without a purge the disk fills up`
+      : `${rate} the log grows by ${sizeText(dailyBytes)} per day${ofRoom}, and without a purge the disk fills up`
   const settings: DerivedSetting[] = []
   if (from === null || Number(from) === 0 || Number(from) > hours) {
     settings.push({
@@ -135,8 +135,8 @@ function snapshotCount(
   const fits = Math.floor((roomBytes * FREE_SPACE_SHARE) / kept / bytesPerWrite)
   if (count <= fits || fits < 2) return []
   const why =
-    `${kept} logs with ${count} writes of ${bytesPerWrite} bytes need ${gibibytes(kept * count * bytesPerWrite)}, ` +
-    `but should use at most half of the free ${gibibytes(roomBytes)}`
+    `${kept} logs with ${count} writes of ${bytesPerWrite} bytes need ${sizeText(kept * count * bytesPerWrite)}, ` +
+    `but should use at most half of the free ${sizeText(roomBytes)}`
   return [{ key: 'snapCount', from, to: String(Number(fits.toPrecision(2))), why, basis: 'computed' }]
 }
 
@@ -218,9 +218,4 @@ export function tickOf(server: WrittenSettings): number {
 
 export function written({ settings }: WrittenSettings, key: string): string | null {
   return settings.findLast((setting) => setting.key === key)?.value ?? null
-}
-
-function gibibytes(bytes: number): string {
-  const gib = bytes / 2 ** 30
-  return `${gib < 10 ? gib.toFixed(1) : Math.round(gib)} GiB`
 }

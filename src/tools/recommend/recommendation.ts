@@ -1,4 +1,5 @@
 /** The result of a tuning with everything that its files contain. */
+import { percent } from '../../base/text/numbers.ts'
 import type { Plan } from '../../config/profile/plan.ts'
 import type { AppliedFix } from './fixed-start.ts'
 import type { RatioInterval } from './ablation.ts'
@@ -100,6 +101,5 @@ export function gainText({ ratio, low, high }: RatioInterval): string {
 export function signedPercent(ratio: number): string {
   if (!Number.isFinite(ratio)) return '?'
   if (ratio >= 2) return `x${ratio < 10 ? ratio.toFixed(1) : Math.round(ratio)}`
-  const percent = (ratio - 1) * 100
-  return `${percent < 0 ? '-' : '+'}${Math.abs(percent).toFixed(Math.abs(percent) < 10 ? 1 : 0)} %`
+  return `${ratio < 1 ? '-' : '+'}${percent(Math.round(Math.abs(ratio - 1) * 1_000) / 1_000, 2)}`
 }

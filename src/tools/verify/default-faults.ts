@@ -1,3 +1,4 @@
+import { durationArgument } from '../../base/kernel/quantity.ts'
 import type { Plan } from '../../config/profile/plan.ts'
 
 const TICK_TIME_MS = 3_000
@@ -35,7 +36,7 @@ export function defaultFaults(plan: Pick<Plan, 'voters' | 'settings' | 'duration
     const { name, ms, ownMs = 0 } = cycle[next % cycle.length] ?? { name: 'kill-leader', ms: 0 }
     const lastsMs = ms + ownMs + RECOVERY_MS
     if (atMs + lastsMs > durationMs) break
-    found.push(`${name}=${ms / 1_000}s@${atMs / 1_000}s`)
+    found.push(`${name}=${durationArgument(ms)}@${durationArgument(atMs)}`)
     atMs += lastsMs
   }
   if (found.length >= 2) return found

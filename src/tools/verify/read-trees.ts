@@ -1,3 +1,4 @@
+import { durationText } from '../../base/kernel/duration-text.ts'
 import type { FinalStat, FinalTrees, FinalZnode } from './audit/final-tree.ts'
 import type { ZooKeeperClient } from '../../protocol/client/zookeeper-client.ts'
 import type { ZnodeStat } from '../../protocol/client/znode-stat.ts'
@@ -45,7 +46,7 @@ async function connected(client: ZooKeeperClient, id: number, signal: AbortSigna
     if (!(error instanceof ZktuneError) || error.code !== 'CannotConnect') throw error
     throw new ZktuneError('CannotConnect', {
       where: `server ${id}`,
-      what: `the server did not serve clients within ${CONNECT_TIMEOUT_MS / 1_000} s after the last fault`,
+      what: `the server did not serve clients within ${durationText(CONNECT_TIMEOUT_MS)} after the last fault`,
       mend: 'Read its log; --keep keeps it.',
       cause: error,
     })

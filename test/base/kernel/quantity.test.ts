@@ -1,5 +1,6 @@
+import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { parseCount, parseDurationMs, parseSizeBytes } from '../../../src/base/kernel/quantity.ts'
+import { bytesOf, durationArgument, parseCount, parseDurationMs, parseSizeBytes, percentOf, sizeArgument } from '../../../src/base/kernel/quantity.ts'
 
 const where = '--duration'
 
@@ -60,4 +61,31 @@ test('names the limit that a value exceeds', () => {
     '--sessions: "0" is out of range. Fix: Use a value that is at least 1.',
   )
   expect(() => parseDurationMs('2h', { where, max: 3_600_000 })).toThrow('Use a value that is at most 3600000 ms.')
+})
+
+test.each([
+  ['1G', 'java', 2 ** 30],
+  ['1G', 'kubernetes', 1e9],
+  ['1Gi', 'kubernetes', 2 ** 30],
+  ['129e6', 'kubernetes', 129e6],
+  ['1.5 GB', 'docker', 1.5 * 2 ** 30],
+  ['1GB', 'zktune', 1e9],
+  ['1GB', 'java', null],
+  ['1g', 'kubernetes', null],
+] as const)('%s in the notation of %s is %s bytes', (text, notation, bytes) => {
+  expect(bytesOf(text, notation)).toBe(bytes)
+})
+
+test('a percentage needs its sign, unless it is 0 or the sign is optional', () => {
+  expect(['5%', '0.1 %', '0', '5', '%', '-1%'].map((text) => percentOf(text))).toEqual([5, 0.1, 0, NaN, NaN, NaN])
+  expect(percentOf('80', 'optional')).toBe(80)
+})
+
+test('sizes and durations are written so that their parsers return the same value', () => {
+  fc.assert(
+    fc.property(fc.nat(), fc.constantFrom(1, 2 ** 10, 2 ** 20), (value, factor) => {
+      expect(parseSizeBytes(sizeArgument(value * factor), { where: '' })).toBe(value * factor)
+      expect(parseDurationMs(durationArgument(value), { where: '' })).toBe(value)
+    }),
+  )
 })

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 
-import { grouped, milliseconds, seconds, withinReach } from '../../../src/base/text/numbers.ts'
+import { grouped, milliseconds, seconds, sizeText, withinReach } from '../../../src/base/text/numbers.ts'
 
 test('latencies have three significant digits', () => {
   expect([12, 213.4, 9_999.6, 12_400, 99_960, 1_234_567].map(milliseconds)).toEqual([
@@ -30,4 +30,9 @@ test('a figure has the digits that its interval supports, and two without an int
   expect(withinReach(1.2345, { low: 0.6, high: 2.4 })).toBe('1.2')
   expect(withinReach(5, { low: 1, high: 40 })).toBe('5')
   expect(withinReach(0.61234, { low: 0.6123, high: 0.61235 })).toBe('0.6123')
+})
+
+test('sizeText uses the largest binary unit that a size reaches', () => {
+  const texts = [0, 1023, 1536, 1000 * 2 ** 20, 23.456 * 2 ** 30].map(sizeText)
+  expect(texts).toEqual(['0 bytes', '1023 bytes', '1.5 KiB', '1000 MiB', '23.5 GiB'])
 })

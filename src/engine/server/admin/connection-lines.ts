@@ -1,3 +1,4 @@
+import { zxidText } from '../../../base/kernel/zxid.ts'
 import { sessionText } from '../../../base/kernel/session-id.ts'
 import { OpCode } from '../../../protocol/wire/op-code.ts'
 import type { ClientConnection } from '../clients/client-connection.ts'
@@ -69,11 +70,6 @@ export function fullLine(
     ['maxlat', Math.floor(figures.maxLatencyMs)],
   )
   return `${start}${fields.map(([name, value]) => `,${name}=${value}`).join('')})`
-}
-
-/** Formats a zxid like a Java long in hexadecimal: negative values as two's complement. */
-export function zxidText(zxid: number): string {
-  return zxid < 0 ? `0x${BigInt.asUintN(64, BigInt(zxid)).toString(16)}` : `0x${zxid.toString(16)}`
 }
 
 /**

@@ -1,3 +1,4 @@
+import { zxidText } from '../../../base/kernel/zxid.ts'
 import { sessionText } from '../../../base/kernel/session-id.ts'
 import type { ClientConnection } from '../clients/client-connection.ts'
 import type { AdminFacts } from './admin-facts.ts'
@@ -106,7 +107,7 @@ function summary(facts: AdminFacts): string {
     `Latency min/avg/max: ${latencies}\n` +
     `Received: ${statistics.packetsReceived}\nSent: ${statistics.packetsSent}\n` +
     `Connections: ${count}\nOutstanding: ${pool.inUse}\n` +
-    `Zxid: 0x${service.tree.lastZxid.toString(16)}\n` +
+    `Zxid: ${zxidText(service.tree.lastZxid)}\n` +
     `Mode: ${service.mode}\nNode count: ${service.tree.nodeCount}\n` +
     (sizes === null ? '' : `Proposal sizes last/min/max: ${sizes.last}/${sizes.min}/${sizes.max}\n`)
   )

@@ -1,7 +1,7 @@
+import { zxidText } from '../../../base/kernel/zxid.ts'
 import type { PeerAddress, ServerSettings } from '../settings.ts'
 import type { CommandResult, Fields } from './command-result.ts'
 import type { AdminFacts } from './admin-facts.ts'
-import { zxidText } from './connection-lines.ts'
 
 const NOT_IN_AN_ENSEMBLE = { error: 'server is not initialized' }
 const EPOCH_SIZE = 2 ** 32

@@ -1,3 +1,4 @@
+import { durationText } from '../../../base/kernel/duration-text.ts'
 import { TlsFailure } from '../../../base/kernel/errors.ts'
 import type { Clock, Connection, Entropy, Listener, Network, Timer, TlsRefusal } from '../../../base/kernel/ports.ts'
 import type { Prng } from '../../../base/kernel/prng.ts'
@@ -304,7 +305,7 @@ export class PeerLinks {
     }
     this.#unidentified.add(link)
     this.#later(HELLO_TIMEOUT_MS, () => {
-      if (this.#unidentified.delete(link)) link.fail(`no hello within ${HELLO_TIMEOUT_MS / 1_000} s`)
+      if (this.#unidentified.delete(link)) link.fail(`no hello within ${durationText(HELLO_TIMEOUT_MS)}`)
     })
   }
 

@@ -1,4 +1,5 @@
 import { randomBytes } from 'node:crypto'
+import { durationText } from '../../../base/kernel/duration-text.ts'
 import { endpointText, parseConnectString, type ConnectString } from '../../../protocol/client/connect-string.ts'
 import { ZooKeeperClient } from '../../../protocol/client/zookeeper-client.ts'
 import { ZooKeeperError } from '../../../protocol/client/zookeeper-error.ts'
@@ -219,7 +220,7 @@ async function connected(client: ZooKeeperClient, target: ConnectString, signal?
     if (signal?.aborted === true || !(error instanceof ZktuneError)) throw error
     throw new ZktuneError('CannotConnect', {
       where: hostsText(target),
-      what: `no session within ${CONNECT_TIMEOUT_MS / 1_000} s: ${error.what}`,
+      what: `no session within ${durationText(CONNECT_TIMEOUT_MS)}: ${error.what}`,
       mend: 'Check the servers with zktune inspect --connect …, and whether they require --tls-ca, --auth-file or --sasl-file.',
       cause: error,
     })

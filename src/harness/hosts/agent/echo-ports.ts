@@ -1,6 +1,7 @@
 /** Ports that are reserved for the servers of this host, and measurements of the way to those of other hosts. */
 import { createServer, connect, type Socket } from 'node:net'
 import { networkInterfaces } from 'node:os'
+import { durationText } from '../../../base/kernel/duration-text.ts'
 import { holdFreePorts, type HeldPorts } from '../../ensemble/ports.ts'
 import type { ServerPorts } from '../../ensemble/server-config.ts'
 import { explainSystemError } from '../../../base/io/system-error.ts'
@@ -94,7 +95,7 @@ export function reach({ host, port }: HostEndpoint): Promise<Reached> {
       resolve(reached)
     }
     const deadline = setTimeout(
-      () => end({ kind: 'failed', why: `no answer within ${REACH_TIMEOUT_MS / 1_000} s` }),
+      () => end({ kind: 'failed', why: `no answer within ${durationText(REACH_TIMEOUT_MS)}` }),
       REACH_TIMEOUT_MS,
     )
     const ping = (): void => {

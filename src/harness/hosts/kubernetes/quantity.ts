@@ -1,23 +1,8 @@
 /** Quantities of the Kubernetes API: `2`, `500m`, `4Gi`. */
+import { bytesOf } from '../../../base/kernel/quantity.ts'
 import { ZktuneError } from '../../../base/kernel/errors.ts'
 
 const QUANTITY = /^((?:\d+(?:\.\d*)?|\.\d+)(?:[eE][+-]?\d+)?)\s*([A-Za-z]*)$/
-
-const BYTES_PER_UNIT = new Map([
-  ['', 1],
-  ['k', 1e3],
-  ['M', 1e6],
-  ['G', 1e9],
-  ['T', 1e12],
-  ['P', 1e15],
-  ['E', 1e18],
-  ['Ki', 2 ** 10],
-  ['Mi', 2 ** 20],
-  ['Gi', 2 ** 30],
-  ['Ti', 2 ** 40],
-  ['Pi', 2 ** 50],
-  ['Ei', 2 ** 60],
-])
 
 interface QuantityLimits {
   /** The flag that the error names. */
@@ -49,8 +34,9 @@ export function checkCpu(text: string, limits: QuantityLimits): string {
  * @throws ZktuneError BadConfigValue
  */
 export function checkBytes(text: string, limits: QuantityLimits): string {
-  const bytes = bytesOf(text)
-  if (bytes !== null) return within(text, bytes, bytesOf, limits)
+  const read = (size: string): number | null => bytesOf(size, 'kubernetes')
+  const bytes = read(text)
+  if (bytes !== null) return within(text, bytes, read, limits)
   const [, digits = '', unit = ''] = QUANTITY.exec(text.trim()) ?? []
   const mend = /^[KMGT]i?b?$/i.test(unit)
     ? `Write ${digits}${unit.slice(0, 1).toUpperCase()}i.`
@@ -65,12 +51,6 @@ function coresOf(text: string): number | null {
   const cores = unit === 'm' ? Number(digits) / 1_000 : Number(digits)
   // The API refuses parts of a thousandth.
   return Math.abs(cores * 1_000 - Math.round(cores * 1_000)) > 1e-6 ? null : cores
-}
-
-function bytesOf(text: string): number | null {
-  const [, digits, unit = ''] = QUANTITY.exec(text) ?? []
-  const factor = BYTES_PER_UNIT.get(unit)
-  return digits === undefined || factor === undefined || /\s/.test(text) ? null : Number(digits) * factor
 }
 
 function within(text: string, value: number, read: (text: string) => number | null, limits: QuantityLimits): string {

@@ -1,3 +1,4 @@
+import { sizeText } from '../../../base/text/numbers.ts'
 import type { TreeSize } from '../../../harness/measure/recovery.ts'
 import { jvmFlags } from '../../../config/profile/jvm-options.ts'
 import type { Plan } from '../../../config/profile/plan.ts'
@@ -26,8 +27,8 @@ export function heapFor(size: TreeSize, memoryBytes: number): HeapAdvice {
   const wanted = BASE_BYTES + HEAP_PER_VALUE * tree
   const limit = HEAP_SHARE_MAX * memoryBytes
   const heapMiB = Math.ceil(Math.min(Math.max(wanted, 1024 * MIB), limit) / (64 * MIB)) * 64
-  const takes = `a tree of ${treeText(size)} needs about ${Math.ceil(tree / MIB)} MiB`
-  const why = `${takes}; the heap is ${HEAP_PER_VALUE} times that plus ${BASE_BYTES / MIB} MiB, at least 1 GiB and at most half of the memory`
+  const takes = `a tree of ${treeText(size)} needs about ${sizeText(tree)}`
+  const why = `${takes}; the heap is ${HEAP_PER_VALUE} times that plus ${sizeText(BASE_BYTES)}, at least 1 GiB and at most half of the memory`
   return { heapMiB, why }
 }
 

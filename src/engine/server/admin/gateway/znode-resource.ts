@@ -1,3 +1,4 @@
+import { parseZxid, zxidText } from '../../../../base/kernel/zxid.ts'
 import type { ByteReader, ByteWriter } from '../../../../base/kernel/bytes.ts'
 import { OPEN_ACL, Permission } from '../../../../protocol/wire/acl.ts'
 import { readCreateResponse, writeCreateRequest } from '../../../../protocol/wire/create.ts'
@@ -204,15 +205,10 @@ function versionOf({ path, query }: ZnodeRequest): number {
   return version
 }
 
-/** Accepts hexadecimal with the prefix `0x`, as everywhere in ZooKeeper, or decimal. */
 function zxidOf(text: string): number {
-  const zxid = /^(0x[0-9a-f]{1,13}|\d{1,15})$/i.test(text) ? Number(text) : NaN
+  const zxid = Number(parseZxid(text) ?? NaN)
   if (!Number.isSafeInteger(zxid)) throw new RestError(400, `bad zxid ${text}`)
   return zxid
-}
-
-function zxidText(zxid: number): string {
-  return `0x${zxid.toString(16)}`
 }
 
 function goneText(zxid: number, floorZxid: number | null): string {
