@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
-import { loadFlags } from '../../src/config/profile/command-flags.ts'
+import { planFlags } from '../../src/config/profile/command-flags.ts'
 import { withJvmOption } from '../../src/config/profile/jvm-options.ts'
 import type { Plan } from '../../src/config/profile/plan.ts'
 import { javaEnv } from '../../src/report/recommend/files/java-env.ts'
@@ -62,7 +62,7 @@ test.each([
 test('--heap applies where no file sets a heap, and the repeating command keeps both flags', async () => {
   const plans = await plansWith('ZK_SERVER_HEAP=300', [...APACHE, '--heap', '2GiB'])
   expect(plans.map(({ apache }) => apache?.heapBytes)).toEqual([2_048 * MIB, 300 * MIB])
-  for (const plan of plans) expect(loadFlags(plan)).toEqual(['--heap 2GiB', '--java-env'])
+  for (const plan of plans) expect(planFlags(plan)).toMatchObject({ '--heap': '2GiB', '--java-env': true })
 })
 
 test('without the flag, says that a java.env is not applied', async () => {

@@ -56,11 +56,11 @@ export function percentNumber(share: number, digits: number | 'whole' = 3): numb
   return digits === 'whole' ? Math.round(share * 100) : Number((share * 100).toPrecision(digits))
 }
 
-/** A size in the largest binary unit that it reaches, with up to three significant digits: `512 bytes`, `1.5 GiB`. */
+/** A size in the largest binary unit that it reaches: `512 bytes`, `1.5 GiB`, `23 GiB`. */
 export function sizeText(bytes: number): string {
   const power = Math.min(SIZE_UNITS.length - 1, Math.floor(Math.log2(Math.max(1, bytes)) / 10))
   const value = bytes / 1024 ** power
-  return `${value < 100 ? Number(value.toPrecision(3)) : Math.round(value)} ${SIZE_UNITS[power]}`
+  return `${value < 10 ? Number(value.toFixed(1)) : Math.round(value)} ${SIZE_UNITS[power]}`
 }
 
 /** `1 server`, `3 servers`; for nouns that form the plural with an s. */

@@ -1,3 +1,4 @@
+import { commandLine } from '../../base/text/command-line.ts'
 import { parseFault, plannedFaults } from '../../harness/fault/fault-plan.ts'
 import { gather } from '../../base/kernel/problems.ts'
 import type { Problem } from '../../base/kernel/problems.ts'
@@ -49,7 +50,8 @@ export async function bench(flags: BenchFlags, shell: Shell): Promise<ExitCode> 
   const { result, folder, hasLeftSomething } = await runPlan(plan, flags, { thresholds }, shell)
   const isSummary = ![flags.json, flags.plain, flags.quiet].includes(true)
   // The summary itself ends with this command.
-  if (folder !== null && (!isSummary || flags.verbose === true)) progress.note(`Saved run: zktune report ${folder}`)
+  if (folder !== null && (!isSummary || flags.verbose === true))
+    progress.note(`Saved run: ${commandLine('zktune report', [folder])}`)
   const forms = benchForms(result, pageAssets)
   if (flags.json === true) shell.print(forms['.json']())
   else if (flags.plain === true) shell.print(recordsText(benchRecords(result)))

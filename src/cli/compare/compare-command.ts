@@ -1,3 +1,4 @@
+import { commandLine } from '../../base/text/command-line.ts'
 import { requireEngine } from '../../harness/ensemble/open-ensemble.ts'
 import { gather, throwProblems } from '../../base/kernel/problems.ts'
 import type { Problem } from '../../base/kernel/problems.ts'
@@ -105,7 +106,7 @@ async function measure(
   })
   record?.end(result)
   progress.end()
-  if (record !== null) progress.note(`Saved run: zktune report ${record.folder}`)
+  if (record !== null) progress.note(`Saved run: ${commandLine('zktune report', [record.folder])}`)
   shell.print(comparisonText(result, flags, shell))
   writeExports(flags.export ?? [], comparisonForms(result))
   return hasLeftSomething ? EXIT.failed : exitCodeOf(result, failOn)

@@ -1,5 +1,6 @@
 import { readFileSync, statSync, writeFileSync } from 'node:fs'
 
+import { commandLine } from '../../base/text/command-line.ts'
 import { explainSystemError } from '../../base/io/system-error.ts'
 import { assert } from '../../base/kernel/assert.ts'
 import { ZktuneError } from '../../base/kernel/errors.ts'
@@ -38,7 +39,7 @@ export function hosts(flags: HostsFlags, shell: Shell): ExitCode {
   shell.progress.note(
     file === undefined
       ? 'Add --hosts-file hosts.ini to write the matching file for --hosts.'
-      : `Next, when the pods exist: ${waitCommand(plan)} && zktune bench --hosts ${file}`,
+      : `Next, when the pods exist: ${waitCommand(plan)} && ${commandLine('zktune bench', [], { '--hosts': file })}`,
   )
   return EXIT.done
 }
@@ -78,6 +79,5 @@ function withoutLongValues(manifest: string): string {
 }
 
 function waitCommand({ name, namespace }: PodPlan): string {
-  const words = ['kubectl', 'wait', ...(namespace === null ? [] : ['-n', namespace])]
-  return [...words, '--for=condition=Ready', 'pod', '-l', `app=${name}`, '--timeout=5m'].join(' ')
+  return `${commandLine('kubectl wait', [], { '-n': namespace })} --for=condition=Ready pod -l app=${name} --timeout=5m`
 }

@@ -53,10 +53,10 @@ export function installedFor({
 /**
  * Reads the files that the flags name and makes the plan.
  *
- * @param faults errors found so far
+ * @param problems errors found so far
  * @param fixedConfig text to use instead of the content of the zoo.cfg
  * @param readsAs010 see `PlanInputs`
- * @throws InvalidInput with all errors, those in `faults` included
+ * @throws InvalidInput with all errors, those in `problems` included
  */
 export function readPlan(
   flags: PlanSource,
@@ -93,5 +93,6 @@ export function readPlan(
   throwProblems(problems)
   if (plan === null) throw new TypeError('there are no errors, so the plan exists')
   const unread = start?.unread ?? null
-  return unread === null ? plan : { ...plan, remarks: [...plan.remarks, unread] }
+  const named = { config: file, profiles: flags.profile ?? [], workload: flags.workload ?? null }
+  return { ...plan, named, remarks: [...plan.remarks, ...(unread === null ? [] : [unread])] }
 }

@@ -2,6 +2,8 @@ import { existsSync } from 'node:fs'
 import { createHash } from 'node:crypto'
 import { resolve } from 'node:path'
 
+import { checkCommand } from '../../report/recommend/check-command.ts'
+import { commandLine } from '../../base/text/command-line.ts'
 import { requireEngine } from '../../harness/ensemble/open-ensemble.ts'
 import { RealDisk } from '../../base/io/real-disk.ts'
 import type { ConnectedHosts } from '../../harness/hosts/connected-hosts.ts'
@@ -19,7 +21,7 @@ import { replayTrialMs } from '../../config/profile/recorded-load.ts'
 import { isArchive } from '../../config/profile/planned-hosts.ts'
 import { shownPlan } from '../../config/profile/shown-plan.ts'
 import { withSteadyWarmup } from '../../config/profile/steady-warmup.ts'
-import { quoted, workloadFlags } from '../../config/profile/command-flags.ts'
+import { namedBy, workloadFlags } from '../../config/profile/command-flags.ts'
 import { isForApache } from '../../report/bench/bench-summary.ts'
 import { knobsText } from '../../report/recommend/knobs-text.ts'
 import { planText } from '../../report/config/plan-text.ts'
@@ -57,7 +59,14 @@ import { installedFor, readPlan, sourceOf, withSources } from '../plan/plan-sour
 import { hostNow, hostOf, probeHostDisks, probeLogDisks } from './recommending-host.ts'
 import { hasApache } from '../plan/installed-apache.ts'
 import { pageAssets } from '../shell/page-assets.ts'
-import { givenNames, lineOf, OUTPUT_DEFAULT, refuseUsed, writeRecommendation } from './recommendation-folder.ts'
+import {
+  givenNames,
+  lineOf,
+  OUTPUT_DEFAULT,
+  refuseUsed,
+  resumeCommand,
+  writeRecommendation,
+} from './recommendation-folder.ts'
 import { FIXED_BY_0_1_0, WARMUP_0_1_0_MS, type Beginning, type Session } from './recommend-session.ts'
 import { targetRelease } from '../plan/release-flag.ts'
 import { readStart } from '../../config/files/server-files.ts'
@@ -181,14 +190,14 @@ async function search(
   } catch (error) {
     if (error instanceof ZktuneError && isUnreachableHost(error)) {
       const { code, where, what } = error
-      const mend = `Repair the host. Then continue with: zktune recommend --resume ${folder}`
+      const mend = `Repair the host. Then continue with: ${resumeCommand(folder)}`
       throw new ZktuneError(code, { where, what, mend, cause: error })
     }
     if (!signal.aborted) throw error
     throw new ZktuneError('Interrupted', {
       where: 'zktune recommend',
       what: `interrupted after ${shown.trials} trials, which are saved`,
-      mend: `Continue with: zktune recommend --resume ${folder}`,
+      mend: `Continue with: ${resumeCommand(folder)}`,
       cause: error,
     })
   } finally {
@@ -432,10 +441,14 @@ function reportFile(recommendation: Recommendation, files: readonly OutputFile[]
 /** The command that checks the result where it will be used. */
 function apacheCommand(recommendation: Recommendation, startFile: string, folder: string): string {
   const { plan, tuning } = recommendation
-  const load = ['--engine apache', ...workloadFlags(plan)].join(' ')
-  return tuning.verdict.kind === 'better'
-    ? `\nThen: zktune compare ${quoted(startFile)} ${quoted(`${folder}/zoo.cfg`)} ${load} --warmup steady`
-    : `\nThen: zktune recommend --config ${quoted(startFile)} ${load} --output ${quoted(`${folder}-apache`)}`
+  if (tuning.verdict.kind === 'better') return `\nThen: ${checkCommand(plan, startFile, `${folder}/zoo.cfg`)}`
+  const flags = {
+    '--config': startFile,
+    '--profile': namedBy(plan).profiles,
+    '--engine': 'apache',
+    ...workloadFlags(plan),
+  }
+  return `\nThen: ${commandLine('zktune recommend', [], { ...flags, '--output': `${folder}-apache` })}`
 }
 
 function summary(

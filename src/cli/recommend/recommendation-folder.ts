@@ -1,8 +1,8 @@
 import { existsSync, mkdirSync, readdirSync, renameSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 
+import { commandLine, type Flags } from '../../base/text/command-line.ts'
 import { ZktuneError } from '../../base/kernel/errors.ts'
-import { quoted } from '../../config/profile/command-flags.ts'
 import type { OutputFile } from '../../report/recommend/recommendation-files.ts'
 import { JOURNAL_FILE } from '../../tools/recommend/journal.ts'
 import type { RecommendFlags } from '../shell/options.ts'
@@ -22,7 +22,7 @@ export function writeRecommendation(folder: string, files: readonly OutputFile[]
       throw new ZktuneError('DiskFailed', {
         where: path,
         what: `the file cannot be written: ${error instanceof Error ? error.message : String(error)}`,
-        mend: `The trials are saved. Write the result again with: zktune recommend --resume ${folder}`,
+        mend: `The trials are saved. Write the result again with: ${resumeCommand(folder)}`,
         cause: error,
       })
     }
@@ -38,7 +38,7 @@ export function refuseUsed(folder: string, asGiven: string): void {
   throw new ZktuneError('UsageConflict', {
     where: `--output ${asGiven}`,
     what: hasJournal ? 'this folder already has a search' : 'this folder is not empty',
-    mend: hasJournal ? `Continue it with: zktune recommend --resume ${asGiven}` : 'Name a new folder.',
+    mend: hasJournal ? `Continue it with: ${resumeCommand(asGiven)}` : 'Name a new folder.',
   })
 }
 
@@ -52,15 +52,15 @@ export function givenNames(flags: RecommendFlags): readonly string[] {
 /** The command line that starts the same search again, without its output folder. @param seed null: no seed */
 export function lineOf(flags: RecommendFlags, seed: number | null): string {
   const names = givenNames(flags)
-  const words = Object.entries(flags).flatMap(([name, value]: [string, unknown]) => {
-    if (!names.includes(name)) return []
-    if (value === false) return [`--no-${dashed(name)}`]
-    if (['output', 'resume', 'json', 'seed', 'printConfig'].includes(name)) return []
-    const flag = `--${dashed(name)}`
-    const values: readonly unknown[] = Array.isArray(value) ? (value as unknown[]) : [value]
-    return values.flatMap((each) => (each === true ? [flag] : [flag, quoted(String(each))]))
+  const given = Object.entries(flags).flatMap(([name, value]: [string, Flags[string]]) => {
+    if (!names.includes(name) || ['output', 'resume', 'json', 'seed', 'printConfig'].includes(name)) return []
+    return [value === false ? ([`--no-${dashed(name)}`, true] as const) : ([`--${dashed(name)}`, value] as const)]
   })
-  return ['zktune recommend', ...words, ...(seed === null ? [] : ['--seed', String(seed)])].join(' ')
+  return commandLine('zktune recommend', [], { ...Object.fromEntries(given), '--seed': seed })
+}
+
+export function resumeCommand(folder: string): string {
+  return commandLine('zktune recommend', [], { '--resume': folder })
 }
 
 function dashed(name: string): string {

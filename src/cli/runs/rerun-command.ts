@@ -1,5 +1,6 @@
 import { resolve } from 'node:path'
 
+import { commandLine } from '../../base/text/command-line.ts'
 import { throwProblems, type Problem } from '../../base/kernel/problems.ts'
 import { parseCount } from '../../base/kernel/quantity.ts'
 import type { BenchResult } from '../../harness/measure/bench-result.ts'
@@ -42,7 +43,7 @@ export async function rerun(path: string, flags: RerunFlags, shell: Shell): Prom
     knee: earlier.phases.find(({ name }) => name === KNEE)?.ratePerSecond ?? null,
   }
   const { result, folder, hasLeftSomething } = await runPlan(plan, flags, options, shell)
-  if (folder !== null) shell.progress.note(`Saved run: zktune report ${folder}`)
+  if (folder !== null) shell.progress.note(`Saved run: ${commandLine('zktune report', [folder])}`)
   const figures = reproducedFigures(earlier, result)
   const document: RerunDocument = {
     schemaVersion: 1,

@@ -1,6 +1,7 @@
 import { once } from 'node:events'
 import { resolve } from 'node:path'
 
+import { commandLine } from '../../base/text/command-line.ts'
 import type { LocalEnsemble, LocalRunningServer } from '../../harness/ensemble/local-ensemble.ts'
 import { startPlannedEnsemble } from '../../harness/ensemble/start-ensemble.ts'
 import type { RunOptions } from '../../harness/ensemble/start-ensemble.ts'
@@ -108,7 +109,7 @@ function refuseWorkload(plan: Plan): void {
   throw new ZktuneError('UsageConflict', {
     where: '--profile',
     what: `"${name}" is a workload profile, but zktune up creates no load`,
-    mend: `Remove it, or measure it with: zktune bench --workload ${name}`,
+    mend: `Remove it, or measure it with: ${commandLine('zktune bench', [], { '--workload': plan.workload.file ?? name })}`,
   })
 }
 

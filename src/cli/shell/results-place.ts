@@ -1,6 +1,7 @@
 import { homedir } from 'node:os'
 import { join, resolve } from 'node:path'
 
+import { commandLine } from '../../base/text/command-line.ts'
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import { whatIsAt } from '../../config/files/profile-files.ts'
 import type { Environment } from './terminal.ts'
@@ -24,6 +25,6 @@ function noFolder(given: string): ZktuneError {
   return new ZktuneError('BadConfigValue', {
     where: `--results ${given}`,
     what: 'this is a file, not a folder',
-    mend: `Name the folder of the runs. To print this run: zktune report ${given}`,
+    mend: `Name the folder of the runs. To print this run: ${commandLine('zktune report', [given])}`,
   })
 }

@@ -1,138 +1,128 @@
 /** Writes a plan as the flags that lead to it, for commands that repeat or continue a run. */
-import { MIN_EFFECT_DEFAULT, usualMetricNames } from './comparison-defaults.ts'
-import type { Plan, PlannedApache, PlannedLink } from './plan.ts'
+import { durationArgument, sizeArgument } from '../../base/kernel/quantity.ts'
+import { commandLine, pathArgument, type Flags } from '../../base/text/command-line.ts'
+import type { PlannedRemote } from './engine.ts'
+import type { Plan, PlannedLink } from './plan.ts'
+import { ADMIN_PORT } from './remote-flags.ts'
 import { STEADY } from './steady-warmup.ts'
 import { valueSizesText } from './value-sizes.ts'
 
-const SIZE_UNITS = [
-  ['GiB', 2 ** 30],
-  ['MiB', 2 ** 20],
-  ['KiB', 2 ** 10],
-] as const
+/** For a command on Apache ZooKeeper, whose JVMs need a longer warm-up. */
+export const ON_APACHE: Flags = { '--engine': 'apache', '--warmup': STEADY }
+
+/** @param changes flags to add, replace or remove */
+export function benchCommand(plan: Plan, changes: Flags = {}): string {
+  const { faults, repeats, remote } = plan
+  return commandLine('zktune bench', [], {
+    ...planFlags(plan),
+    ...(remote === null ? {} : { ...connectFlags(remote), '--chroot': remote.chroot, '--allow-remote-writes': true }),
+    '--fault': faults,
+    '--repeat': repeats === 1 ? null : repeats,
+    ...changes,
+  })
+}
+
+/** The flags of a plan that `bench` and `compare` share, and its `--config`. The seed is not among them. */
+export function planFlags(plan: Plan): Flags {
+  const { engine, load, warmupMs, warmupLimitMs, apache, origins } = plan
+  const heapBytes = apache?.javaEnv === undefined ? (apache?.heapBytes ?? null) : apache.javaEnv.fallbackHeapBytes
+  const { config, profiles } = namedBy(plan)
+  return {
+    '--engine': engine === 'builtin' ? null : engine,
+    '--config': config,
+    '--profile': profiles,
+    ...workloadFlags(plan),
+    '--hosts': plan.hosts?.file,
+    ...kindFlags(plan),
+    '--arrivals': 'arrivals' in load && load.arrivals !== 'constant' ? load.arrivals : null,
+    '--warmup': given(origins.warmupMs, warmupLimitMs === undefined ? durationArgument(warmupMs) : STEADY),
+    '--generators': given(origins.generators, plan.generators),
+    ...linkFlags(origins.links, plan.links),
+    '--data-dir': given(origins.dataParent, plan.dataParent),
+    '--log-dir': given(origins.logParent, plan.logParent),
+    '--zookeeper-home': apache?.zookeeperHome,
+    '--heap': heapBytes === null ? null : sizeArgument(heapBytes),
+    '--java-env': apache?.javaEnv !== undefined,
+    '--duration': given(origins.durationMs, durationArgument(plan.durationMs)),
+  }
+}
 
 /** The flags that choose the workload or the recording, and those that changed it. */
-export function workloadFlags(plan: Pick<Plan, 'workload' | 'load' | 'origins'>): readonly string[] {
+export function workloadFlags(plan: Plan): Flags {
   const { workload, load, origins } = plan
-  return [
-    ...(load.kind === 'replay'
-      ? [`--replay ${quoted(load.file)}`, ...(load.speed === 1 ? [] : [`--speed ${load.speed}`])]
-      : nameFlag(workload)),
-    ...flag(origins['workload.sessions'], '--sessions', workload.sessions),
-    ...flag(origins['workload.inFlight'], '--in-flight', workload.inFlight),
-    ...flag(origins['workload.valueSizeBytes'], '--size', valueSizesText(workload.shape.valueSizes)),
-  ]
+  return {
+    ...(load.kind === 'replay' ? { '--replay': load.file, '--speed': load.speed === 1 ? null : load.speed } : {}),
+    '--workload': namedBy(plan).workload,
+    '--sessions': given(origins['workload.sessions'], workload.sessions),
+    '--in-flight': given(origins['workload.inFlight'], workload.inFlight),
+    '--size': given(origins['workload.valueSizeBytes'], valueSizesText(workload.shape.valueSizes)),
+  }
 }
 
-/** Nothing for the default. */
-function nameFlag({ name, file }: Plan['workload']): readonly string[] {
-  if (file !== undefined) return [`--workload ${quoted(file.includes('/') ? file : `./${file}`)}`]
-  return name === 'mixed' ? [] : [`--workload ${name}`]
+/** The flags that reach running servers. */
+export function connectFlags({ connect, access: { tls, authFile, saslFile, adminPort } }: PlannedRemote): Flags {
+  return {
+    '--connect': connect,
+    '--tls': tls !== null,
+    '--tls-ca': tls?.ca,
+    '--tls-cert': tls?.cert,
+    '--tls-key': tls?.key,
+    '--tls-passphrase-file': tls?.passphraseFile,
+    '--no-tls-verify-host': tls?.verifiesHost === false,
+    '--auth-file': authFile,
+    '--sasl-file': saslFile,
+    '--admin-port': adminPort === ADMIN_PORT ? null : adminPort,
+  }
 }
 
-/** The flags that choose the cluster, storage and security profiles. */
-export function profileFlags(plan: Plan): readonly string[] {
-  const { storage, security } = plan.profiles
-  return [...clusterFlag(plan), ...profileFlag(plan, storage, 'durable'), ...profileFlag(plan, security, 'open')]
+/** The files and profiles of a plan. Plans of earlier releases lack the list, and name only the last profile of each concern. */
+export function namedBy(plan: Plan): NonNullable<Plan['named']> {
+  if (plan.named !== undefined) return plan.named
+  const { profiles, profileFiles = [], settings, origins, workload, load, remote } = plan
+  const fileOf = (name: string): string | undefined => profileFiles.findLast((each) => each.name === name)?.file
+  const isProfile = /^(profile |default$|--)/.test(origins.voters)
+  const settingFiles = settings.flatMap(({ origin }) => /^(.+):\d+$/.exec(origin)?.[1] ?? [])
+  const names = [...(isProfile && remote === null ? [profiles.cluster] : []), profiles.storage, profiles.security]
+  const workloadName = workload.name === 'mixed' || load.kind === 'replay' ? null : workload.name
+  return {
+    config: isProfile ? (settingFiles[0] ?? null) : profiles.cluster,
+    profiles: names.map((name) => fileOf(name) ?? name).filter((name) => name !== 'durable' && name !== 'open'),
+    workload: workload.file === undefined || load.kind === 'replay' ? workloadName : pathArgument(workload.file),
+  }
 }
 
-/** Nothing if a zoo.cfg defines the ensemble. */
-export function clusterFlag(plan: Plan): readonly string[] {
-  return plan.origins.voters.startsWith('profile ') ? profileFlag(plan, clusterName(plan)) : []
-}
-
-/** A profile of the user can inherit its size, so the origin of the size may name another profile. */
-function clusterName({ profiles, profileFiles = [], origins }: Plan): string {
-  const isOwn = profileFiles.some(({ name }) => name === profiles.cluster)
-  return isOwn ? profiles.cluster : origins.voters.slice('profile '.length)
-}
-
-function profileFlag({ profileFiles = [] }: Plan, name: string, defaultName?: string): readonly string[] {
-  const argument = profileFiles.findLast((each) => each.name === name)?.file ?? name
-  return argument === defaultName ? [] : [`--profile ${quoted(argument)}`]
-}
-
-/** Nothing for a default duration. */
-export function durationFlag({ origins, durationMs }: Plan): readonly string[] {
-  return /^(default|profile )/.test(origins.durationMs) ? [] : [`--duration ${durationMs / 1_000}s`]
-}
-
-/** Nothing for the default metrics of a comparison. */
-export function metricFlags({ load }: Plan, names: readonly string[]): readonly string[] {
-  return usualMetricNames(load).join() === names.join() ? [] : names.map((name) => `--metric ${name}`)
-}
-
-export function minEffectFlag(share: number): readonly string[] {
-  return share === MIN_EFFECT_DEFAULT ? [] : [`--min-effect ${Number((share * 100).toFixed(6))}%`]
-}
-
-function hostsFlag({ hosts }: Pick<Plan, 'hosts'>): readonly string[] {
-  return hosts === undefined ? [] : [`--hosts ${quoted(hosts.file)}`]
-}
-
-/** The flags that changed the load, the network and the servers, without duration, number of runs and seed. */
-export function loadFlags(plan: Plan): readonly string[] {
-  const { load, warmupMs, warmupLimitMs, generators, dataParent, logParent, links, apache, origins } = plan
-  return [
-    ...hostsFlag(plan),
-    ...kindFlags(plan),
-    ...('arrivals' in load && load.arrivals !== 'constant' ? [`--arrivals ${load.arrivals}`] : []),
-    ...flag(origins.warmupMs, '--warmup', warmupLimitMs === undefined ? `${warmupMs / 1_000}s` : STEADY),
-    ...flag(origins.generators, '--generators', generators),
-    ...linkFlags(origins.links, links),
-    ...(plan.faults ?? []).map((fault) => `--fault ${quoted(fault)}`),
-    ...(dataParent === null ? [] : flag(origins.dataParent, '--data-dir', quoted(dataParent))),
-    ...(logParent === null ? [] : flag(origins.logParent, '--log-dir', quoted(logParent))),
-    ...(apache === null || apache.zookeeperHome === null ? [] : [`--zookeeper-home ${quoted(apache.zookeeperHome)}`]),
-    ...(apache === null ? [] : javaFlags(apache)),
-  ]
-}
-
-function javaFlags({ heapBytes, javaEnv }: PlannedApache): readonly string[] {
-  const bytes = javaEnv === undefined ? heapBytes : javaEnv.fallbackHeapBytes
-  return [...(bytes === null ? [] : [`--heap ${sizeText(bytes)}`]), ...(javaEnv === undefined ? [] : ['--java-env'])]
-}
-
-/** The exact size, in the largest unit without a fraction. */
-function sizeText(bytes: number): string {
-  const [unit, size] = SIZE_UNITS.find(([, each]) => bytes >= each && bytes % each === 0) ?? ['B', 1]
-  return `${bytes / size}${unit}`
-}
-
-/** A word for a shell. */
-export function quoted(word: string): string {
-  return /^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`
-}
-
-function kindFlags({ load, origins }: Plan): readonly string[] {
+function kindFlags({ load, origins, workload }: Plan): Flags {
   switch (load.kind) {
     case 'capacity':
     case 'capacity-and-rate':
     case 'replay':
-      return []
+      return {}
     case 'closed':
-      return flag(origins.load, '--closed')
+      return { '--closed': given(origins.load, true) }
     case 'open':
-      return [`--rate ${load.ratePerSecond}`]
+      // Only --speed leads to a rate with a fraction, and --rate takes none.
+      return Number.isInteger(load.ratePerSecond)
+        ? { '--rate': load.ratePerSecond }
+        : { '--speed': Number((load.ratePerSecond / (workload.ratePerSecond ?? 1)).toPrecision(6)) }
     case 'find-rate':
-      return [`--find-rate ${quoted(load.objective)}`]
+      return { '--find-rate': load.objective }
     case 'sweep':
-      return [`--sweep ${load.over === 'sessions' ? 'sessions' : 'in-flight'}=${load.values.join(',')}`]
+      return { '--sweep': `${load.over === 'sessions' ? 'sessions' : 'in-flight'}=${load.values.join(',')}` }
   }
 }
 
-/** The flags apply to all links, so the first one has their values. */
-function linkFlags(origin: string, [link]: readonly PlannedLink[]): readonly string[] {
-  if (link === undefined) return []
-  const set = origin.split(', ')
-  return [
-    ...(set.includes('--link-delay') ? [`--link-delay ${link.delayMs}ms`] : []),
-    ...(set.includes('--link-jitter') ? [`--link-jitter ${link.jitterMs}ms`] : []),
-    ...(set.includes('--link-loss') ? [`--link-loss ${link.lossPercent}%`] : []),
-  ]
+/** The flags apply to all links, so the first one has their values. A plan lists no links whose values are all 0. */
+function linkFlags(origin: string, [link]: readonly PlannedLink[]): Flags {
+  const flag = (name: string, value: number | undefined, unit: string): Flags =>
+    origin.split(', ').includes(name) ? { [name]: `${value ?? 0}${unit}` } : {}
+  return {
+    ...flag('--link-delay', link?.delayMs, 'ms'),
+    ...flag('--link-jitter', link?.jitterMs, 'ms'),
+    ...flag('--link-loss', link?.lossPercent, '%'),
+  }
 }
 
-/** Nothing for a value that the defaults, a profile, --sweep or --hosts set. */
-function flag(origin: string, name: string, value?: string | number): readonly string[] {
-  if (/^(profile |default$|--sweep$|--hosts$)/.test(origin)) return []
-  return [value === undefined ? name : `${name} ${value}`]
+/** Null for a value that the defaults, a profile, --sweep or --hosts set. */
+function given<T>(origin: string, value: T): T | null {
+  return /^(profile |default$|--sweep$|--hosts$)/.test(origin) ? null : value
 }

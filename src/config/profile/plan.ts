@@ -186,7 +186,7 @@ interface PlannedClients {
 }
 
 /** How the Apache ZooKeeper servers are started. */
-export interface PlannedApache {
+interface PlannedApache {
   /** Folder of the installation; null: from ZOOKEEPER_HOME, otherwise detected. */
   readonly zookeeperHome: string | null
   /** Heap size of each server's JVM; null: the default of zkServer.sh. */
@@ -284,6 +284,12 @@ export interface Plan {
   readonly profiles: { readonly cluster: string; readonly storage: string; readonly security: string }
   /** The files of cluster, storage and security profiles that zktune does not ship. */
   readonly profileFiles?: readonly { readonly name: string; readonly file: string }[]
+  /** The values of `--config`, `--profile` and `--workload`, as given. Absent in plans of earlier releases. */
+  readonly named?: {
+    readonly config: string | null
+    readonly profiles: readonly string[]
+    readonly workload: string | null
+  }
   /** Voting servers of the local ensemble, ids 1 to n; 1 is standalone. */
   readonly voters: number
   /** Number of observers. Their ids follow those of the voters. */

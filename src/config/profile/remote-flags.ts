@@ -28,7 +28,7 @@ export interface RemoteFlags extends AccessFlags {
 }
 
 /** Default of admin.serverPort. */
-const ADMIN_PORT = 8080
+export const ADMIN_PORT = 8080
 const CHROOT = /^(?:\/[^/\s]+)+$/
 
 /** @returns null for engines that the run starts */

@@ -1,5 +1,6 @@
 import { createPrivateKey, X509Certificate, type KeyObject } from 'node:crypto'
 import { readFileSync } from 'node:fs'
+import { shellWord } from '../../base/text/command-line.ts'
 import { readPkcs12, Pkcs12Error } from './pkcs12.ts'
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import type { TlsIdentity } from '../../base/kernel/ports.ts'
@@ -99,7 +100,7 @@ function typedStore(
       throw fault(
         where,
         `${location} is a Java key store (JKS), which zktune cannot read`,
-        `Convert it: keytool -importkeystore -srckeystore ${location} -destkeystore ${withSuffix(location, '.p12')} ` +
+        `Convert it: keytool -importkeystore -srckeystore ${shellWord(location)} -destkeystore ${shellWord(withSuffix(location, '.p12'))} ` +
           `-deststoretype PKCS12. Then use the new file; Apache ZooKeeper supports it too.`,
       )
     case 'BCFKS':
@@ -107,7 +108,7 @@ function typedStore(
         where,
         `${location} is a Bouncy Castle key store (BCFKS), which zktune cannot read`,
         `Convert it with keytool and Bouncy Castle's provider: keytool -importkeystore -srcstoretype BCFKS ` +
-          `-srckeystore ${location} -destkeystore ${withSuffix(location, '.p12')} -deststoretype PKCS12 -providerpath ` +
+          `-srckeystore ${shellWord(location)} -destkeystore ${shellWord(withSuffix(location, '.p12'))} -deststoretype PKCS12 -providerpath ` +
           `bc-fips.jar -provider org.bouncycastle.jcajce.provider.BouncyCastleFipsProvider. Then use the new file.`,
       )
     case undefined:
@@ -223,7 +224,7 @@ function openPkcs12(bytes: Buffer, password: string, file: string, names: StoreN
   } catch (cause) {
     if (!(cause instanceof Pkcs12Error)) throw cause
     const mend =
-      `${checkText(names)}; test it with keytool -list -keystore ${file}. ` +
+      `${checkText(names)}; test it with keytool -list -keystore ${shellWord(file)}. ` +
       'Convert an old file with keytool -importkeystore.'
     throw fault(file, `the file ${cause.message}`, mend, cause)
   }

@@ -1,4 +1,5 @@
 import { readFileSync, statSync } from 'node:fs'
+import { commandLine } from '../../base/text/command-line.ts'
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import { readLoginFile, usesKerberos, type LoginModule } from '../../protocol/sasl/login-file.ts'
 import type { Setting } from '../../config/zoocfg/findings.ts'
@@ -46,6 +47,6 @@ export function refuseSharedFile(path: string): void {
   throw new ZktuneError('BadConfigValue', {
     where: path,
     what: 'other users can access this file, which contains passwords',
-    mend: `Run chmod 600 ${path}`,
+    mend: `Run ${commandLine('chmod 600', [path])}`,
   })
 }

@@ -1,4 +1,5 @@
 import { readFile } from 'node:fs/promises'
+import { commandLine } from '../../base/text/command-line.ts'
 import type { TlsClientOptions } from '../../base/kernel/ports.ts'
 import { eventsInBuiltinLog } from './builtin-log.ts'
 import { BuiltinProcess } from './builtin-process.ts'
@@ -69,8 +70,8 @@ export function builtinEngine(entry: URL = SERVER_MAIN): LocalEngine {
       return BuiltinProcess.start(paths, entry, { orphanRemoves, reaches: peerPorts(relayPorts) })
     },
     restartCommand: ({ paths: { config }, relayPorts }) => {
-      const words = [...peerPorts(relayPorts)].map(([id, port]) => ` --reaches ${relayArgument(id, port)}`)
-      return `zktune server ${config}${words.join('')}`
+      const relays = [...peerPorts(relayPorts)].map(([id, port]) => relayArgument(id, port))
+      return commandLine('zktune server', [config], { '--reaches': relays })
     },
     hasAdminServer: () => Promise.resolve(true),
     eventsOf: async ({ output }) => eventsInBuiltinLog(await readFile(output, 'utf8')),

@@ -1,7 +1,8 @@
 /** The page of a benchmark run: the answer, the evidence, and how it was measured. */
+import { benchCommand } from '../../config/profile/command-flags.ts'
 import type { BenchResult } from '../../harness/measure/bench-result.ts'
 import { headlineRows } from './bench-headline.ts'
-import { repeatCommand, titleText } from './bench-summary.ts'
+import { titleText } from './bench-summary.ts'
 import { factRows } from './bench-table.ts'
 import { faultFacts } from './faults-text.ts'
 import { phaseNotes, warningsOf } from './bench-warnings.ts'
@@ -88,5 +89,5 @@ function settings({ plan }: BenchResult): Markup {
 }
 
 function command(result: BenchResult): Markup {
-  return markup`<h3>Repeat this run</h3>\n${commandMarkup(repeatCommand(result))}`
+  return markup`<h3>Repeat this run</h3>\n${commandMarkup(benchCommand(result.plan, { '--seed': result.seed }))}`
 }

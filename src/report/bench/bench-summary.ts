@@ -1,6 +1,8 @@
 /** The default output of `zktune bench`: the answer, its precision, warnings, and the next command. */
+import { commandLine, type Flags } from '../../base/text/command-line.ts'
+import { durationArgument } from '../../base/kernel/quantity.ts'
 import type { BenchResult } from '../../harness/measure/bench-result.ts'
-import { durationFlag, loadFlags, profileFlags, quoted, workloadFlags } from '../../config/profile/command-flags.ts'
+import { benchCommand, connectFlags, namedBy, workloadFlags } from '../../config/profile/command-flags.ts'
 import type { Plan } from '../../config/profile/plan.ts'
 import { counted } from '../../base/text/numbers.ts'
 import { hanging } from '../../base/text/wrap.ts'
@@ -29,7 +31,7 @@ export function benchSummary(result: BenchResult, savedIn: string | null, style:
   const head = summaryHead(result, style)
   const faults = faultLines(result, false, style)
   const thresholds = thresholdLines(result.thresholds, style)
-  const details = savedIn === null ? 'Details: add --verbose' : `Details: zktune report ${savedIn}`
+  const details = savedIn === null ? 'Details: add --verbose' : `Details: ${commandLine('zktune report', [savedIn])}`
   const end = [
     ...(faults.length === 0 ? [] : ['', ...faults]),
     ...(thresholds.length === 0 ? [] : ['', ...thresholds]),
@@ -79,35 +81,28 @@ export function warningLines(result: BenchResult, linesMax: number, style: Style
 /** A command that continues from this result; it never repeats what was just run. */
 export function nextText(result: BenchResult, hasApache = false): string {
   const { plan, boots, phases, partial } = result
-  if (plan.remote !== null) return `Next: zktune inspect --connect ${plan.remote.connect}`
+  if (plan.remote !== null) return `Next: ${commandLine('zktune inspect', [], connectFlags(plan.remote))}`
   // A shorter run could end before a fault.
-  const command = [`zktune bench${flagsOf(plan)}`, ...(hasFaults(plan) ? durationFlag(plan) : [])].join(' ')
-  if (partial) return `Next: ${command} --seed ${result.seed}`
-  if (failedCount(result) > 0 && !hasFaults(plan)) return `Next: ${command} --keep`
+  const next = (changes: Flags): string =>
+    `Next: ${benchCommand(plan, { ...(hasFaults(plan) ? {} : { '--duration': null }), ...changes })}`
+  if (partial) return next({ '--seed': result.seed })
+  if (failedCount(result) > 0 && !hasFaults(plan)) return next({ '--keep': true })
   const isTooShort = !hasFaults(plan) && phases.some(({ steady }) => !steady) && plan.durationMs < DURATION_DEFAULT_MS
-  if (isTooShort) return `Next: ${command} --duration ${DURATION_DEFAULT_MS / 1_000}s`
-  if (hasApache && isForApache(plan)) return `Next: ${command} --engine apache`
-  if (boots.length === 1) return `Next: ${command} --repeat 5`
-  const file = configurationFileOf(plan)
-  if (file !== null) return `Next: zktune recommend --config ${file}`
-  return `Next: zktune compare ${plan.profiles.cluster} YOUR-zoo.cfg`
+  if (isTooShort) return next({ '--duration': durationArgument(DURATION_DEFAULT_MS) })
+  if (hasApache && isForApache(plan)) return next({ '--engine': 'apache' })
+  if (boots.length === 1) return next({ '--repeat': 5 })
+  const { config, profiles } = namedBy(plan)
+  if (config !== null) {
+    return `Next: ${commandLine('zktune recommend', [], { '--config': config, '--profile': profiles, ...workloadFlags(plan) })}`
+  }
+  const cluster = plan.profileFiles?.find(({ name }) => name === plan.profiles.cluster)?.file ?? plan.profiles.cluster
+  return `Next: ${commandLine('zktune compare', [cluster, 'YOUR-zoo.cfg'], workloadFlags(plan))}`
 }
 
 /** Whether the built-in engine ran a file that is written for Apache ZooKeeper. */
 export function isForApache(plan: Plan): boolean {
   const isOwn = plan.settings.some(({ key, origin }) => key.startsWith('zktune.') && /:\d+$/.test(origin))
-  return plan.engine === 'builtin' && configurationFileOf(plan) !== null && !isOwn
-}
-
-/** The command that repeats a run with the same load. */
-export function repeatCommand({ plan, seed }: BenchResult): string {
-  return [`zktune bench${flagsOf(plan)}`, ...durationFlag(plan), `--seed ${seed}`].join(' ')
-}
-
-/** The configuration file of a run; null: it used profiles only. */
-function configurationFileOf({ settings, profiles, origins }: Plan): string | null {
-  if (!/^(profile |default$|--)/.test(origins.voters)) return profiles.cluster
-  return settings.flatMap(({ origin }) => /^(.+):\d+$/.exec(origin)?.[1] ?? [])[0] ?? null
+  return plan.engine === 'builtin' && namedBy(plan).config !== null && !isOwn
 }
 
 function headlineLines(result: BenchResult, style: Style): readonly string[] {
@@ -130,7 +125,7 @@ export function titleText({ plan, boots }: BenchResult, style: Style): string {
 
 /** The configuration file, the profile or the servers. */
 export function subjectText({ plan }: Pick<BenchResult, 'plan'>): string {
-  return plan.remote?.connect ?? configurationFileOf(plan) ?? plan.profiles.cluster
+  return plan.remote?.connect ?? namedBy(plan).config ?? plan.profiles.cluster
 }
 
 /** `built-in engine`, `Apache ZooKeeper 3.8.0` */
@@ -139,22 +134,4 @@ function engineText({ engine }: Plan, boots: BenchResult['boots']): string {
   const zookeeper = boots[0]?.software.find(({ name }) => name.includes('ZooKeeper'))
   const version = zookeeper === undefined ? '' : ` ${zookeeper.version}`
   return engine === 'remote' ? `running ensemble${version}` : `Apache ZooKeeper${version}`
-}
-
-/** The flags that repeat the ensemble, the workload and the load. */
-function flagsOf(plan: Plan): string {
-  return [...ensembleFlags(plan), ...loadFlags(plan), ...(plan.repeats === 1 ? [] : [`--repeat ${plan.repeats}`])]
-    .map((flag) => ` ${flag}`)
-    .join('')
-}
-
-function ensembleFlags(plan: Plan): readonly string[] {
-  const { engine } = plan
-  const file = configurationFileOf(plan)
-  return [
-    ...(engine === 'builtin' ? [] : [`--engine ${engine}`]),
-    ...(file === null ? [] : [`--config ${quoted(file)}`]),
-    ...profileFlags(plan),
-    ...workloadFlags(plan),
-  ]
 }

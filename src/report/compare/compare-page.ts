@@ -1,7 +1,6 @@
 /** The page of a comparison: the verdict, the ratios with every pair, and the settings that differ. */
+import { repeatedComparison } from './compare-command.ts'
 import type { ArmComparison, ComparedFigure, CompareResult, TrialRecord } from '../../tools/compare/compare-result.ts'
-import { loadFlags, quoted, workloadFlags } from '../../config/profile/command-flags.ts'
-import type { Plan } from '../../config/profile/plan.ts'
 import { grouped, percent, significant } from '../../base/text/numbers.ts'
 import {
   armOf,
@@ -78,28 +77,12 @@ export function comparePage(result: CompareResult, assets: PageAssets): string {
           ]),
           first === undefined
             ? NOTHING
-            : markup`<h3>Repeat this comparison</h3>\n${commandMarkup(repeatCommand(result, first.plan))}`,
+            : markup`<h3>Repeat this comparison</h3>\n${commandMarkup(repeatedComparison(result))}`,
         ]),
       ],
     },
     assets,
   )
-}
-
-function repeatCommand({ arms, comparisons, design, seed }: CompareResult, plan: Plan): string {
-  const metrics = [...new Set(comparisons.flatMap(({ figures }) => figures.map(({ metric }) => metric)))]
-  const isFailover = (metric: string): boolean => metric.startsWith('failover.')
-  return [
-    'zktune compare',
-    ...arms.map(({ name }) => quoted(name)),
-    ...(plan.engine === 'builtin' ? [] : [`--engine ${plan.engine}`]),
-    ...workloadFlags(plan),
-    ...loadFlags(plan),
-    ...(design.untilConclusive ? ['--until-conclusive'] : design.pairs === null ? [] : [`--pairs ${design.pairs}`]),
-    ...(metrics.some(isFailover) ? ['--failover'] : []),
-    ...metrics.filter((metric) => !isFailover(metric)).map((metric) => `--metric ${metric}`),
-    `--duration ${plan.durationMs / 1_000}s --seed ${seed}`,
-  ].join(' ')
 }
 
 function trialsText({ measured, failed }: CompareResult['arms'][number]): string {

@@ -1,4 +1,5 @@
 /** A comparison for a terminal: verdict, differences, figures with a chart of their intervals, and notes. */
+import { ON_APACHE } from '../../config/profile/command-flags.ts'
 import type { ArmComparison, ComparedArm, ComparedFigure, CompareResult } from '../../tools/compare/compare-result.ts'
 import {
   armOf,
@@ -15,7 +16,7 @@ import {
   verdictLine,
 } from './compare-figures.ts'
 import { isForApache } from '../bench/bench-summary.ts'
-import { commandOnApache } from './compare-on-apache.ts'
+import { compareCommand } from './compare-command.ts'
 import { IntervalChart, type DrawnInterval } from '../document/interval-chart.ts'
 import { securityCostsTable } from './security-costs-table.ts'
 import { strong, type Style } from '../document/style.ts'
@@ -147,7 +148,7 @@ function nextText(result: CompareResult, hasApache: boolean): string {
   if (failed !== undefined) return `Next: find out why ${failed.label} failed: run zktune bench with it and --keep.`
   if (result.partial) return `Next: run the same command again (--seed ${result.seed} repeats the order and the load).`
   if (hasApache && result.arms.some(({ plan }) => isForApache(plan))) {
-    return `Next: ${commandOnApache(result)}${isOpen ? ' --until-conclusive' : ''}`
+    return `Next: ${compareCommand(result, { ...ON_APACHE, '--until-conclusive': isOpen })}`
   }
   if (isOpen && !result.design.untilConclusive)
     return 'Next, for a verdict: add --until-conclusive --max-time 20m, or use more --pairs.'

@@ -1,4 +1,5 @@
 /** Settings for people: one setting, a file, or the differences between two files. */
+import { commandLine } from '../../base/text/command-line.ts'
 import { durationText } from '../../base/kernel/duration-text.ts'
 import type { Consequence, EffectiveValue, ValueOrigin } from '../../config/explain/effective.ts'
 import type { KnobExplanation } from '../../config/explain/explain.ts'
@@ -120,8 +121,7 @@ export function valueDiffText(
 
 /** compare needs two files: stdin has been read. */
 function nextLines(names: readonly [string, string]): string[] {
-  const isComparable = names.every((name) => /^[\w./@%+,:=#-]+$/.test(name) && name !== '-')
-  return isComparable ? [`Next: zktune compare ${names.join(' ')}`] : []
+  return names.includes('-') ? [] : [`Next: ${commandLine('zktune compare', names)}`]
 }
 
 export function differenceCountText(count: number): string {

@@ -1,10 +1,10 @@
 /** RECOMMENDATION.md: the changes, their measured effects, risks and open questions. */
+import { checkCommand } from './check-command.ts'
+import { commandLine } from '../../base/text/command-line.ts'
 import type { Plan } from '../../config/profile/plan.ts'
 import { metricName } from '../../harness/measure/metric.ts'
 import { findKnob } from '../../config/catalogue/catalogue.ts'
-import { clusterFlag, loadFlags, quoted, workloadFlags } from '../../config/profile/command-flags.ts'
 import { isJvmKey } from '../../config/profile/jvm-options.ts'
-import { withSteadyWarmup } from '../../config/profile/steady-warmup.ts'
 import type { Objective } from '../../tools/recommend/objective.ts'
 import type { ChangeVerdict } from '../../tools/recommend/tuning.ts'
 import type { LoggedTrial } from '../../tools/recommend/trial-log.ts'
@@ -226,18 +226,15 @@ function hostText({ names, cores, memoryBytes, cgroup }: Recommendation['host'])
 }
 
 function checks({ plan, zookeeperVersion, tuning, startFile }: Recommendation): string {
-  // A file without server lines needs the cluster profile for both configurations.
-  const ensemble = ['--engine apache', ...clusterFlag(plan)].join(' ')
   const changed = changedKeys(tuning.start, tuning.recommended)
-  const jvm = plan.engine === 'apache' ? ['--java-env'] : []
-  const flags = [...jvm, ...loadFlags(withSteadyWarmup(plan)), ...workloadFlags(plan)].join(' ')
-  const compare = `zktune compare ${quoted(startFile ?? '')} zoo.cfg ${ensemble} ${flags}`
   // Two files cannot show a different size, security or log folder.
   const isOtherEnsemble = changed.some((key) => key in CHOICE_TRADES && !isJvmKey(key))
   return [
     '```',
-    `zktune lint zoo.cfg --zookeeper-version ${zookeeperVersion}`,
-    ...(startFile === null || changed.length === 0 || isOtherEnsemble ? [] : [compare]),
+    commandLine('zktune lint', ['zoo.cfg'], { '--zookeeper-version': zookeeperVersion }),
+    ...(startFile === null || changed.length === 0 || isOtherEnsemble
+      ? []
+      : [checkCommand(plan, startFile, 'zoo.cfg')]),
     '```',
   ].join('\n')
 }

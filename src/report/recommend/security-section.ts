@@ -1,4 +1,5 @@
-import { quoted, workloadFlags } from '../../config/profile/command-flags.ts'
+import { commandLine } from '../../base/text/command-line.ts'
+import { ON_APACHE, workloadFlags } from '../../config/profile/command-flags.ts'
 import type { Plan } from '../../config/profile/plan.ts'
 import { markdownTable } from '../../base/text/markdown.ts'
 import { counted } from '../../base/text/numbers.ts'
@@ -42,7 +43,7 @@ export function securitySection(
   const shown = risks
     .slice(0, SHOWN_MAX)
     .map(({ message, effect, rule }) => `- **${message}** (\`${rule}\`). ${effect}`)
-  const all = `zktune lint --security ${quoted(startFile)} --zookeeper-version ${zookeeperVersion}`
+  const all = commandLine('zktune lint --security', [startFile], { '--zookeeper-version': zookeeperVersion })
   const rules = risks.map(({ rule }) => rule)
   const cost = costCommand(plan, rules)
   return [
@@ -86,10 +87,6 @@ function costCommand(plan: Plan, rules: readonly string[]): string | null {
   const profile = isFor(OF_SERVERS) ? (clients === null ? 'tls-quorum' : 'mtls-everything') : clients
   if (profile === null) return null
   const cluster = CLUSTERS.get(plan.voters) ?? 'small-cluster'
-  const flags = [
-    `--profile ${cluster}`,
-    `--engine ${plan.engine}`,
-    ...(plan.engine === 'apache' ? ['--warmup steady'] : []),
-  ]
-  return ['zktune compare open', profile, ...flags, ...workloadFlags(plan)].join(' ')
+  const engine = plan.engine === 'apache' ? ON_APACHE : { '--engine': plan.engine }
+  return commandLine('zktune compare', ['open', profile], { '--profile': cluster, ...engine, ...workloadFlags(plan) })
 }

@@ -1,3 +1,4 @@
+import { commandLine } from '../../base/text/command-line.ts'
 import type { BenchResult } from '../../harness/measure/bench-result.ts'
 import type { CompareResult } from '../../tools/compare/compare-result.ts'
 import { grouped, milliseconds } from '../../base/text/numbers.ts'
@@ -52,7 +53,7 @@ export function historyText(parent: string, runs: readonly ListedRun[], style: S
     return [name, what, rate === null ? '-' : grouped(rate), ...latencies]
   })
   const last = runs.findLast(({ result, comparison }) => result !== null || comparison !== null)
-  const next = last === undefined ? '' : ` Next: zktune report ${last.folder}`
+  const next = last === undefined ? '' : ` Next: ${commandLine('zktune report', [last.folder])}`
   return `${parent}\n\n${narrowedTable(columns, rows, style)}\n\nLatency in ms.${next}\n`
 }
 

@@ -1,3 +1,4 @@
+import { shellWord } from '../../base/text/command-line.ts'
 import { counted, grouped } from '../../base/text/numbers.ts'
 import { reasonLines } from '../config/plan-text.ts'
 import type { Style } from '../document/style.ts'
@@ -145,7 +146,7 @@ export function javaFlags({ tls, sasl }: Pick<UpFacts, 'tls' | 'sasl'>): string 
     ...(sasl === null ? [] : [`java.security.auth.login.config=${sasl.jaas}`, 'zookeeper.fips-mode=false']),
     ...(tls === null ? [] : tlsFlags(tls).map((flag) => `zookeeper.${flag}`)),
   ]
-  return `CLIENT_JVMFLAGS="${flags.map((flag) => `-D${flag}`).join(' ')}"`
+  return `CLIENT_JVMFLAGS=${shellWord(flags.map((flag) => `-D${flag}`).join(' '))}`
 }
 
 function tlsFlags(tls: ClientFiles): readonly string[] {

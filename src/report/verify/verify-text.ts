@@ -1,8 +1,8 @@
+import { commandLine } from '../../base/text/command-line.ts'
 import type { PromiseName, PromiseResult, AuditVerdict } from '../../tools/verify/audit/audit-history.ts'
 import type { Contradiction, Counterexample } from '../../tools/verify/audit/counterexample.ts'
 import type { TreeDifference } from '../../tools/verify/audit/final-tree.ts'
 import type { RecordedOperation } from '../../tools/verify/audit/recorded-operation.ts'
-import { quoted } from '../../config/profile/command-flags.ts'
 import type { VerifiedFault, VerifyResult } from '../../tools/verify/verify-result.ts'
 import { counted, grouped, seconds } from '../../base/text/numbers.ts'
 import { wrapped } from '../../base/text/wrap.ts'
@@ -58,7 +58,9 @@ export function verifyText(result: VerifyResult, style: Style): string {
     isUnsafe
       ? wrapped('forceSync=no: killed processes lose nothing, but a power failure can lose writes.', style.columns)
       : [],
-    historyFile === null ? [] : [`Check the saved history again: zktune verify --history ${quoted(historyFile)}`],
+    historyFile === null
+      ? []
+      : [`Check the saved history again: ${commandLine('zktune verify', [], { '--history': historyFile })}`],
   ]
   return `${blocks
     .filter((lines) => lines.length > 0)

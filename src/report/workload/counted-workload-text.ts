@@ -1,3 +1,4 @@
+import { commandLine, pathArgument } from '../../base/text/command-line.ts'
 import { counted, percentNumber, significant } from '../../base/text/numbers.ts'
 import { wrapped } from '../../base/text/wrap.ts'
 
@@ -64,8 +65,8 @@ export function countedSummary(workload: CountedWorkload, file: string, columns:
   const { reads, writes, seconds } = workload
   const rates = `${significant(reads / seconds, 2)} reads and ${significant(writes / seconds, 2)} writes a second`
   const lines = [`${file}: a workload with ${rates}.`, ...countedLimits(workload)]
-  const path = file.includes('/') ? file : `./${file}`
-  return `${lines.flatMap((line) => wrapped(line, columns)).join('\n')}\nNext: zktune bench --workload ${path}\n`
+  const next = commandLine('zktune bench', [], { '--workload': pathArgument(file) })
+  return `${lines.flatMap((line) => wrapped(line, columns)).join('\n')}\nNext: ${next}\n`
 }
 
 function within(value: number, max: number): number {

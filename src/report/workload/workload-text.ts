@@ -1,3 +1,4 @@
+import { commandLine, pathArgument } from '../../base/text/command-line.ts'
 import type { LearnedFrom } from '../../tools/learn/learn-workload.ts'
 import type { LearnedWorkload } from '../../tools/learn/learned-workload.ts'
 import type { RecordedFrom } from '../../tools/learn/record-traffic.ts'
@@ -84,7 +85,7 @@ export function workloadSummary({ source, workload }: Learned, file: string, sty
     ...facts.flatMap(([label, text]) => hanging(label, text, LABEL_WIDTH, width)),
     ...(notes.length === 0 ? [] : ['', ...notes]),
     '',
-    `Next: zktune bench --workload ${file.includes('/') ? file : `./${file}`}`,
+    `Next: ${commandLine('zktune bench', [], { '--workload': pathArgument(file) })}`,
   ]
   return `${lines.join('\n')}\n`
 }
@@ -95,7 +96,7 @@ export function traceText({ file, requestCount, znodeCount, leftOutCount, isFull
   const leftOut = leftOutCount === 0 ? '' : ` ${counted(leftOutCount, 'request')} ${why} and were left out.`
   return (
     `Trace: ${file} has ${counted(requestCount, 'request')} and ${counted(znodeCount, 'znode')} at the start.${leftOut} ` +
-    `Replay it: zktune bench --replay ${file}`
+    `Replay it: ${commandLine('zktune bench', [], { '--replay': file })}`
   )
 }
 

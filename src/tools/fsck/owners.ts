@@ -1,5 +1,6 @@
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
+import { commandLine } from '../../base/text/command-line.ts'
 import type { DataFolders } from './data-folders.ts'
 import type { FsckFinding } from './data-report.ts'
 
@@ -31,7 +32,7 @@ function judgeFolder(folder: string): FsckFinding[] {
       severity: unreadable === undefined ? 'warning' : 'error',
       where: foreign.length === 1 ? join(folder, first.name) : folder,
       what: names + consequence,
-      mend: `Run \`chown -R USER ${folder}\` with the user that runs the server.`,
+      mend: `Run \`${commandLine('chown -R USER', [folder])}\` with the user that runs the server.`,
       effect: unreadable === undefined ? 'none' : 'refusal',
     },
   ]

@@ -1,6 +1,14 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { bytesOf, durationArgument, parseCount, parseDurationMs, parseSizeBytes, percentOf, sizeArgument } from '../../../src/base/kernel/quantity.ts'
+import {
+  bytesOf,
+  durationArgument,
+  parseCount,
+  parseDurationMs,
+  parseSizeBytes,
+  percentOf,
+  sizeArgument,
+} from '../../../src/base/kernel/quantity.ts'
 
 const where = '--duration'
 

@@ -34,5 +34,5 @@ test('a figure has the digits that its interval supports, and two without an int
 
 test('sizeText uses the largest binary unit that a size reaches', () => {
   const texts = [0, 1023, 1536, 1000 * 2 ** 20, 23.456 * 2 ** 30].map(sizeText)
-  expect(texts).toEqual(['0 bytes', '1023 bytes', '1.5 KiB', '1000 MiB', '23.5 GiB'])
+  expect(texts).toEqual(['0 bytes', '1023 bytes', '1.5 KiB', '1000 MiB', '23 GiB'])
 })

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { loadFlags, profileFlags, quoted, workloadFlags } from '../../../src/config/profile/command-flags.ts'
+import { benchCommand } from '../../../src/config/profile/command-flags.ts'
 import { ProfileLibrary } from '../../../src/config/profile/library.ts'
 import { planOf, type PlanInputs } from '../../../src/config/profile/plan-of.ts'
 import { readProfile } from '../../../src/config/profile/profile-text.ts'
@@ -9,7 +9,7 @@ const library = ProfileLibrary.read(shippedProfiles())
 
 function flagsOf(flags: PlanInputs['flags']): string {
   const plan = planOf({ library, profiles: [], config: null, flags, freshSeed: 1 })
-  return [...workloadFlags(plan), ...loadFlags(plan)].join(' ')
+  return benchCommand(plan).replace('zktune bench --profile small-cluster', '').trim()
 }
 
 test('a default run needs no flags', () => {
@@ -23,19 +23,18 @@ test.each<[PlanInputs['flags'], string]>([
   [{ findRate: 'p99<20ms' }, "--find-rate 'p99<20ms'"],
   [{ sweep: 'sessions=1,2,4' }, '--sweep sessions=1,2,4'],
   [{ linkDelay: '5ms', linkLoss: '0.1%' }, '--link-delay 5ms --link-loss 0.1%'],
-  [{ engine: 'apache', heap: '512MiB' }, '--heap 512MiB'],
   [{ logDir: '/my ssd' }, "--log-dir '/my ssd'"],
 ])('%j is written as %s', (flags, text) => {
   expect(flagsOf(flags)).toBe(text)
 })
 
-test('quoted protects a word with blanks and quotes', () => {
-  expect(quoted("it's")).toBe(`'it'\\''s'`)
+test('writes the heap in its largest unit', () => {
+  expect(flagsOf({ engine: 'apache', heap: '512MiB' })).toMatch(/--engine apache .*--heap 512MiB$/)
 })
 
 test.each(['medium-cluster', 'small-snapshots', 'tls-client'])('names a copy of %s by its file', (name) => {
   const text = shippedProfiles().find((each) => each.name === name)?.text ?? ''
   const profile = readProfile({ file: 'my files/own.ini', name: 'own', text: text.replace(/^name.*$/m, 'name=own') })
   const plan = planOf({ library, profiles: [{ flag: '--profile', profile }], config: null, flags: {}, freshSeed: 1 })
-  expect(profileFlags(plan)).toContain("--profile 'my files/own.ini'")
+  expect(benchCommand(plan)).toContain("--profile 'my files/own.ini'")
 })

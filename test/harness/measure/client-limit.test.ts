@@ -30,7 +30,7 @@ describe('the load generator counts as overloaded', () => {
   })
 
   test('when its event loop is delayed for as long as requests take', () => {
-    expect(clientLimit({ ...quiet, generators: [generator({ delayMs: 3 })] })).toContain('delayed by 3.0 ms')
+    expect(clientLimit({ ...quiet, generators: [generator({ delayMs: 3 })] })).toContain('delayed by 3 ms')
   })
 
   test('but not because the timers that measure the delay have a precision of 1 ms', () => {

@@ -210,7 +210,7 @@ test.each([
   const shell = /^CLIENT_JVMFLAGS=.*$/m.exec(run.stdout)?.[0] ?? ''
   // Debian's package does not have Netty on its class path, Apache's own distribution does.
   const line = shell
-    .replace('="', `="-Xmx128m -cp ${TLS_CLASSPATH} `)
+    .replace("='", `='-Xmx128m -cp ${TLS_CLASSPATH} `)
     .replace('zkCli.sh', `${ZKCLI} -waitforconnection`)
   const cli = spawnSync('bash', ['-c', line], { input: 'ls /\nquit\n', encoding: 'utf8', timeout: 60_000 })
   expect(cli.stdout.split('\n'), cli.stderr).toContain('[py, zookeeper]')

@@ -48,7 +48,7 @@ describe('the summary of a bench', () => {
   test('suggests Apache ZooKeeper for a file, where it is installed', () => {
     const { plan } = RESULT
     const ofFile = resultWith([CAPACITY], { plan: { ...plan, origins: { ...plan.origins, voters: 'conf/zoo.cfg' } } })
-    expect(nextText(ofFile, true)).toMatch(/^Next: zktune bench --config \S+ .*--engine apache$/)
+    expect(nextText(ofFile, true)).toMatch(/^Next: zktune bench --engine apache --config \S+/)
     expect(nextText(ofFile, false)).not.toContain('apache')
     expect(nextText(resultWith([CAPACITY]), true)).not.toContain('apache')
   })

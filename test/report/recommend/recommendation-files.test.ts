@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { parseAllDocuments } from 'yaml'
 
+import { changedKeys } from '../../../src/tools/recommend/space/configuration-space.ts'
 import { recommendationFiles } from '../../../src/report/recommend/recommendation-files.ts'
 import type { Recommendation } from '../../../src/tools/recommend/recommendation.ts'
 import { verdictText } from '../../../src/report/recommend/verdict-text.ts'
@@ -158,7 +159,7 @@ test('the page has changes, rejected changes, capacity and risks', () => {
   expect(page).toContain('| `maxBatchSize` | `20` | `900` | +50 % [+25 %, +80 %] |')
   expect(page).toContain('| `snapCount` | `300000` | - | no predicted benefit |')
   expect(page).toContain('no writes for 812 ms after the loss of the leader')
-  expect(page).toMatch(/^zktune compare start\.cfg zoo\.cfg --engine apache .*--workload write-heavy$/m)
+  expect(page).toMatch(/^zktune compare start\.cfg zoo\.cfg --engine apache --workload write-heavy .*--warmup steady$/m)
   expect(page).toContain('- budget: 60 trials')
 })
 
@@ -205,9 +206,9 @@ test('the verdict distinguishes no gain from too much noise', () => {
 describe('how servers come back', () => {
   test('is compared with initLimit and syncLimit', () => {
     const page = filesOf(recommendationWith()).get('RECOMMENDATION.md')
-    expect(page).toContain('| 2 | all data | 2.0 s, 3,460 writes | 0.42 s | 0.80 s |')
-    expect(page).toContain('`initLimit=10` allows 20.0 s, 25 times the slowest sync without data')
-    expect(page).toContain('`syncLimit=5` allows 10.0 s, 63 times the slowest sync with its data')
+    expect(page).toContain('| 2 | all data | 2.01 s, 3,460 writes | 420 ms | 800 ms |')
+    expect(page).toContain('`initLimit=10` allows 20 s, 25 times the slowest sync without data')
+    expect(page).toContain('`syncLimit=5` allows 10 s, 63 times the slowest sync with its data')
   })
 
   test('has a reason when it was not measured', () => {
@@ -305,6 +306,21 @@ describe('the capacity card', () => {
     expect(text).toMatch(/disk limit of .*: [\d,]+ synced writes per second/)
   })
 
+  test('has the median of an even number of trials between the two middle ones', () => {
+    const recommendation = recommendationWith()
+    const { tuning } = recommendation
+    const [trial] = tuning.records.filter(
+      ({ configuration }) => changedKeys(configuration, tuning.recommended).length === 0,
+    )
+    if (trial?.outcome.kind !== 'measured') throw new Error('the example has a measured trial')
+    const { outcome } = trial
+    const records = [10_447, 12_630, 13_104, 26_573, 27_359, 28_491].map((rate) => ({
+      ...trial,
+      outcome: { ...outcome, metrics: { ...outcome.metrics, 'all.opsPerSecond': rate } },
+    }))
+    expect(card({ ...recommendation, tuning: { ...tuning, records } })).toContain('- 19,800 operations per second')
+  })
+
   test('derives the log growth only from the rate that the user states', () => {
     expect(card(recommendationWith())).not.toContain('GiB per day')
     // 200 writes of 1,152 bytes per second.
@@ -360,6 +376,6 @@ test('a result from Apache ZooKeeper names joint effects, untested changes, the 
   )
   expect(page).not.toContain('no predicted benefit')
   expect(page).toContain(`The effect of \`${key}\` depends on the free CPU cores`)
-  expect(page).toMatch(/^zktune compare start\.cfg zoo\.cfg --engine apache .*--java-env .*--warmup steady /m)
+  expect(page).toMatch(/^zktune compare start\.cfg zoo\.cfg --engine apache .*--warmup steady --java-env$/m)
   expect(files.get('zoo.cfg')).toContain(`without this change and that of ${other}`)
 })

@@ -59,7 +59,7 @@ test('shows the files and the commands for SASL clients, but no password', () =>
   const text = upText({ ...FACTS, hosts: '127.0.0.1:2181', auth: 'sasl', sasl }, PLAIN)
   expect(text).toContain("KazooClient('127.0.0.1:2181', sasl_options={'mechanism': 'DIGEST-MD5', **dict(zip(")
   expect(text).toContain(
-    'CLIENT_JVMFLAGS="-Djava.security.auth.login.config=/run/sasl/jaas.conf -Dzookeeper.fips-mode=false" zkCli.sh -server 127.0.0.1:2181',
+    "CLIENT_JVMFLAGS='-Djava.security.auth.login.config=/run/sasl/jaas.conf -Dzookeeper.fips-mode=false' zkCli.sh -server 127.0.0.1:2181",
   )
 })
 
@@ -77,7 +77,7 @@ test('shows the files and the commands for TLS clients', () => {
     Data is deleted on exit; --data DIR keeps it.
 
     Stop with Ctrl-C. Connect from another terminal:
-    CLIENT_JVMFLAGS="-Dzookeeper.client.secure=true -Dzookeeper.clientCnxnSocket=org.apache.zookeeper.ClientCnxnSocketNetty -Dzookeeper.ssl.trustStore.location=/run/tls/ca.pem" zkCli.sh -server 127.0.0.1:2181
+    CLIENT_JVMFLAGS='-Dzookeeper.client.secure=true -Dzookeeper.clientCnxnSocket=org.apache.zookeeper.ClientCnxnSocketNetty -Dzookeeper.ssl.trustStore.location=/run/tls/ca.pem' zkCli.sh -server 127.0.0.1:2181
     "
   `)
 })
@@ -87,7 +87,7 @@ test('includes the client certificate for mutual TLS', () => {
   const text = upText({ ...FACTS, tls: { ...TLS_FILES, ...own } }, PLAIN)
   expect(text).toContain("certfile='/run/tls/client-cert.pem', keyfile='/run/tls/client-key.pem')")
   expect(text).toContain("cert: '/run/tls/client-cert.pem', key: '/run/tls/client-key.pem' } })")
-  expect(text).toContain('-Dzookeeper.ssl.keyStore.location=/run/tls/client.pem" zkCli.sh')
+  expect(text).toContain("-Dzookeeper.ssl.keyStore.location=/run/tls/client.pem' zkCli.sh")
 })
 
 test('shows how to use digest authentication', () => {

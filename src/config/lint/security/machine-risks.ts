@@ -1,4 +1,5 @@
 /** Administration ports, TLS parameters, and files with secrets. */
+import { commandLine } from '../../../base/text/command-line.ts'
 import { isKnownTo } from '../../catalogue/known-since.ts'
 import { isLoopback } from '../checks-members.ts'
 import { isPrometheus, isWildcard } from '../checks-ports.ts'
@@ -102,14 +103,16 @@ export const MACHINE_RISKS: RiskChecks = {
       yield {
         ...{ entry: first.entry, key: first.key },
         what: `every user of this machine can read ${listed(keys)}`,
-        mend: `Run: chmod o= ${file}`,
+        mend: `Run: ${commandLine('chmod o=', [file])}`,
       }
     }
     // Other paths are those of the container or the other machine.
     if (made !== undefined) return
     for (const [key, path] of secretFiles(server)) {
       if (local.isReadableByAll(path))
-        yield server.at(key, `every user of this machine can read ${path}`, { mend: `Run: chmod o= ${path}` })
+        yield server.at(key, `every user of this machine can read ${path}`, {
+          mend: `Run: ${commandLine('chmod o=', [path])}`,
+        })
     }
     const folders = host?.dataDir?.exists === true ? ['dataDir', 'dataLogDir'] : []
     for (const key of folders) {
@@ -117,7 +120,7 @@ export const MACHINE_RISKS: RiskChecks = {
       if (path === null || !local.isReadableByAll(`${path}/version-2`)) continue
       yield server.at(key, `every user of this machine can read the znodes in ${path}`, {
         effect: 'This includes znodes that an ACL protects.',
-        mend: `Run: chmod o= ${path}`,
+        mend: `Run: ${commandLine('chmod o=', [path])}`,
       })
     }
   },

@@ -1,4 +1,5 @@
 import { dirname, delimiter } from 'node:path'
+import { shellWord } from '../../../base/text/command-line.ts'
 import { jvmFlags } from '../../../config/profile/jvm-options.ts'
 import type { PlannedJvm } from '../../../config/profile/planned-jvm.ts'
 import { findKnob } from '../../../config/catalogue/catalogue.ts'
@@ -63,13 +64,9 @@ export function jvmArguments(paths: ServerPaths, settings: readonly ConfigLine[]
 export function restartScript(java: string, words: readonly string[], folder: string, pidFile: string): string {
   return [
     '#!/bin/sh',
-    `cd ${quoted(folder)} || exit 1`,
-    `echo $$ > ${quoted(pidFile)}`,
-    `exec ${[java, ...words].map(quoted).join(' ')}`,
+    `cd ${shellWord(folder)} || exit 1`,
+    `echo $$ > ${shellWord(pidFile)}`,
+    `exec ${[java, ...words].map(shellWord).join(' ')}`,
     '',
   ].join('\n')
-}
-
-function quoted(word: string): string {
-  return `'${word.replaceAll("'", `'\\''`)}'`
 }

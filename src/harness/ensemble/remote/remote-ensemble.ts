@@ -1,4 +1,5 @@
 import { randomBytes } from 'node:crypto'
+import { shellWord } from '../../../base/text/command-line.ts'
 import { durationText } from '../../../base/kernel/duration-text.ts'
 import { endpointText, parseConnectString, type ConnectString } from '../../../protocol/client/connect-string.ts'
 import { ZooKeeperClient } from '../../../protocol/client/zookeeper-client.ts'
@@ -173,7 +174,7 @@ export class RemoteEnsemble implements Ensemble {
     const error = new ZktuneError('ConnectionLost', {
       where: this.hosts,
       what: `cannot remove the test data below ${this.chroot}`,
-      mend: `Remove it manually: zkCli.sh -server ${this.hosts.split(',')[0]} deleteall ${this.chroot}`,
+      mend: `Remove it manually: zkCli.sh -server ${this.hosts.split(',')[0]} deleteall ${shellWord(this.chroot)}`,
       cause,
     })
     if (this.#onLeftBehind === undefined) throw error

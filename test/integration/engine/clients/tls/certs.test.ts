@@ -29,7 +29,7 @@ test.each(['builtin', 'apache'] as const)(
     const lines = [...run.stdout.matchAll(/^ {2}([\w.-]+=\S+)$/gm)].map(([, line = '']) => line)
     expect(lines.length).toBeGreaterThan(6)
     const kazoo = /KazooClient\(.*\)/.exec(run.stdout)?.[0] ?? ''
-    const [, flags = '', words = ''] = /CLIENT_JVMFLAGS="(.*)" zkCli\.sh (.*)$/m.exec(run.stdout) ?? []
+    const [, flags = '', words = ''] = /CLIENT_JVMFLAGS='(.*)' zkCli\.sh (.*)$/m.exec(run.stdout) ?? []
 
     const ports = await freePorts(9)
     const members = [0, 1, 2].map((index) => `server.${index + 1}=localhost:${ports[index]}:${ports[index + 3]}`)

@@ -1,0 +1,43 @@
+import { durationArgument } from '../../base/kernel/quantity.ts'
+import { commandLine, type Flags } from '../../base/text/command-line.ts'
+import { percentNumber } from '../../base/text/numbers.ts'
+import { namedBy, planFlags } from '../../config/profile/command-flags.ts'
+import { MIN_EFFECT_DEFAULT, usualMetricNames } from '../../config/profile/comparison-defaults.ts'
+import type { CompareResult } from '../../tools/compare/compare-result.ts'
+
+/** The command that repeats a comparison, with its length and seed. */
+export function repeatedComparison(result: CompareResult): string {
+  const { untilConclusive, maxTimeMs, pairs } = result.design
+  return compareCommand(result, {
+    '--until-conclusive': untilConclusive,
+    '--max-time': untilConclusive && maxTimeMs !== null ? durationArgument(maxTimeMs) : null,
+    '--pairs': untilConclusive ? null : pairs,
+    '--seed': result.seed,
+  })
+}
+
+/** The same configurations, profiles, load and metrics. @param changes flags to add, replace or remove */
+export function compareCommand({ arms, comparisons, design, notes }: CompareResult, changes: Flags): string {
+  const figures = comparisons[0]?.figures ?? []
+  // Only the failover time is in milliseconds.
+  const metrics = figures.filter(({ unit }) => unit !== 'ms').map(({ metric }) => metric)
+  const plan = arms[0]?.plan
+  // A configuration that is a profile is the last profile of its plan.
+  const [profiles = [], ...others] = arms.map(({ plan }) =>
+    plan.named?.config === null ? plan.named.profiles.slice(0, -1) : namedBy(plan).profiles,
+  )
+  return commandLine(
+    'zktune compare',
+    arms.map(({ name }) => name),
+    {
+      ...(plan === undefined ? {} : planFlags(plan)),
+      '--config': null,
+      '--profile': profiles.filter((name) => others.every((each) => each.includes(name))),
+      '--metric': plan !== undefined && usualMetricNames(plan.load).join() === metrics.join() ? null : metrics,
+      '--failover': metrics.length < figures.length,
+      '--min-effect': design.minEffect === MIN_EFFECT_DEFAULT ? null : `${percentNumber(design.minEffect, 9)}%`,
+      '--across-durability': notes.some(({ kind }) => kind === 'durability'),
+      ...changes,
+    },
+  )
+}

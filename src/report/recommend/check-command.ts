@@ -1,0 +1,19 @@
+import { commandLine } from '../../base/text/command-line.ts'
+import { ON_APACHE, planFlags } from '../../config/profile/command-flags.ts'
+import type { Plan } from '../../config/profile/plan.ts'
+
+/** The comparison on Apache ZooKeeper that checks a recommendation, with the profiles and the load of its search. */
+export function checkCommand(plan: Plan, startFile: string, recommendedFile: string): string {
+  return commandLine('zktune compare', [startFile, recommendedFile], {
+    ...planFlags(plan),
+    ...ON_APACHE,
+    '--config': null,
+    // A search of release 0.1.0 ran a file without server lines on the default cluster profile.
+    ...(plan.origins.voters.startsWith('profile ') && plan.named?.profiles.length === 0
+      ? { '--profile': plan.profiles.cluster }
+      : {}),
+    '--java-env': plan.engine === 'apache',
+    // The trials of a search are shorter than those of a comparison.
+    '--duration': null,
+  })
+}
