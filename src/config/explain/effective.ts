@@ -4,7 +4,7 @@ import { allKnobs, findKnob } from '../catalogue/catalogue.ts'
 import { javaDecodedInt, javaInt, javaLong } from '../zoocfg/java-number.ts'
 import type { Knob } from '../catalogue/knob.ts'
 import { outstandingLimitPerServer } from '../zoocfg/settings/limit-settings.ts'
-import type { ServerView } from '../lint/server-view.ts'
+import type { ServerView } from '../deployment/server-view.ts'
 
 export type ValueOrigin =
   | {

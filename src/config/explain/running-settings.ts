@@ -5,8 +5,8 @@ import type { Release } from '../catalogue/release.ts'
 import { shownValue } from '../zoocfg/secrets.ts'
 import { lint, RELEASE_DEFAULT } from '../lint/lint.ts'
 import type { LintFinding } from '../lint/lint-rule.ts'
-import { ServerView } from '../lint/server-view.ts'
-import type { ServerFiles } from '../lint/server-view.ts'
+import { ServerView } from '../deployment/server-view.ts'
+import type { ServerFiles } from '../deployment/server-view.ts'
 
 /** The answers of one server. */
 export interface ReportedSettings {

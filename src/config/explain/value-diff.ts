@@ -1,7 +1,7 @@
 import { consequencesOf, effectiveValues } from './effective.ts'
 import type { EffectiveValue, ValueOrigin } from './effective.ts'
 import { KNOB_TEXTS } from '../catalogue/knob-texts.ts'
-import type { ServerView } from '../lint/server-view.ts'
+import type { ServerView } from '../deployment/server-view.ts'
 import { shownValue } from '../zoocfg/secrets.ts'
 
 export interface DifferingValue {

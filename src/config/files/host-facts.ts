@@ -3,7 +3,7 @@ import { dirname, join, resolve } from 'node:path'
 
 import { fileSystemType } from '../../base/io/file-system-type.ts'
 import { openFilesLimit, usableCores, usableMemoryBytes } from '../../base/io/machine-room.ts'
-import type { FolderFacts, HostFacts } from '../lint/host-facts.ts'
+import type { FolderFacts, HostFacts } from '../deployment/host-facts.ts'
 
 /**
  * Facts about the folders and limits of a server on this machine. Null when its dataDir does not exist here: then the

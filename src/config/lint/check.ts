@@ -1,5 +1,5 @@
 import type { RuleId } from './rule-texts.ts'
-import type { ServerView } from './server-view.ts'
+import type { ServerView } from '../deployment/server-view.ts'
 import type { Site } from './lint-rule.ts'
 
 /** Yields each place in one server's files where the rule applies. */

@@ -8,7 +8,7 @@ import type { LineProblem, ServerLine } from '../zoocfg/server-line.ts'
 import { onKey, onWord } from './check.ts'
 import type { Check, Checks } from './check.ts'
 import type { RuleId } from './rule-texts.ts'
-import type { Line, ServerView } from './server-view.ts'
+import type { Line, ServerView } from '../deployment/server-view.ts'
 import type { Site } from './lint-rule.ts'
 
 const VOTERS_MANY = 7

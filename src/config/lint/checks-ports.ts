@@ -5,7 +5,7 @@ import type { Checks } from './check.ts'
 import { isLoopback } from './checks-members.ts'
 import type { Site } from './lint-rule.ts'
 import type { ServerLine } from '../zoocfg/server-line.ts'
-import type { ServerView } from './server-view.ts'
+import type { ServerView } from '../deployment/server-view.ts'
 
 const PROMETHEUS = 'PrometheusMetricsProvider'
 

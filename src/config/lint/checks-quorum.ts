@@ -4,7 +4,7 @@ import { isMemberKey } from '../zoocfg/members.ts'
 import { readServerLine } from '../zoocfg/server-line.ts'
 import type { Checks } from './check.ts'
 import { hintOf } from '../zoocfg/hint.ts'
-import type { ServerView } from './server-view.ts'
+import type { ServerView } from '../deployment/server-view.ts'
 
 /** A server line inside a comment, with the text before it. */
 const IN_COMMENT = /^[ \t\f]*[#!]([^\r\n]*?)server\.(\d+)[ \t]*=[ \t]*([^\s,]+)/gm

@@ -3,7 +3,7 @@ import { isSecret } from '../zoocfg/secrets.ts'
 import { onKey, onWord } from './check.ts'
 import type { Check, Checks } from './check.ts'
 import { isLoopback } from './checks-members.ts'
-import type { ServerView } from './server-view.ts'
+import type { ServerView } from '../deployment/server-view.ts'
 
 const NETTY = 'NettyServerCnxnFactory'
 const OLD_PROTOCOLS = /^(SSLv2|SSLv3|TLSv1|TLSv1\.1)$/i

@@ -4,8 +4,8 @@ import { javaLong } from '../zoocfg/java-number.ts'
 import { onKey, onNumber, onWord } from './check.ts'
 import type { Check, Checks } from './check.ts'
 import { hintOf } from '../zoocfg/hint.ts'
-import type { FolderFacts } from './host-facts.ts'
-import type { ServerView } from './server-view.ts'
+import type { FolderFacts } from '../deployment/host-facts.ts'
+import type { ServerView } from '../deployment/server-view.ts'
 
 const VOLATILE_PATHS = /^(\/tmp|\/var\/tmp|\/dev\/shm)(\/|$)/
 const VOLATILE_FILE_SYSTEMS = ['tmpfs', 'ramfs']

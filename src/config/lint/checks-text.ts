@@ -4,7 +4,7 @@ import { unknownVariable } from '../formats/container.ts'
 import { shownValue } from '../zoocfg/secrets.ts'
 import type { Checks } from './check.ts'
 import type { Site } from './lint-rule.ts'
-import type { Line, ServerView } from './server-view.ts'
+import type { Line, ServerView } from '../deployment/server-view.ts'
 
 /** The byte order mark of UTF-8, decoded as latin1. */
 const BYTE_ORDER_MARK = '\u00ef\u00bb\u00bf'

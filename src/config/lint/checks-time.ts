@@ -3,7 +3,7 @@ import { durationText } from '../../base/kernel/duration-text.ts'
 import { javaInt } from '../zoocfg/java-number.ts'
 import { onKey, onNumber } from './check.ts'
 import type { Checks } from './check.ts'
-import type { ServerView } from './server-view.ts'
+import type { ServerView } from '../deployment/server-view.ts'
 
 const MIN_SESSION_TICKS = 2
 const MAX_SESSION_TICKS = 20

@@ -14,7 +14,7 @@ import { hasMark } from './checks-text.ts'
 import { hintOf, numberMeant } from '../zoocfg/hint.ts'
 import type { Check, Checks } from './check.ts'
 import type { Site } from './lint-rule.ts'
-import type { Line, ServerView } from './server-view.ts'
+import type { Line, ServerView } from '../deployment/server-view.ts'
 
 const INTEGERS: readonly Knob['type'][] = ['int', 'duration-ms', 'bytes']
 const YES_NO = ['forceSync', 'skipACL', 'leaderServes']

@@ -1,5 +1,5 @@
-import { ServerView } from './server-view.ts'
-import type { ServerFiles } from './server-view.ts'
+import { ServerView } from '../deployment/server-view.ts'
+import type { ServerFiles } from '../deployment/server-view.ts'
 import type { Release } from '../catalogue/release.ts'
 
 /** Groups files by ensemble: server lists with a common address belong together. A file without a server list is alone. */

@@ -19,8 +19,8 @@ import { findingOf } from './finding.ts'
 import { SEVERITIES } from './lint-rule.ts'
 import type { LintFinding, RuleText, Site } from './lint-rule.ts'
 import { RULE_TEXTS } from './rule-texts.ts'
-import { ServerView } from './server-view.ts'
-import type { ServerFiles } from './server-view.ts'
+import { ServerView } from '../deployment/server-view.ts'
+import type { ServerFiles } from '../deployment/server-view.ts'
 
 export const RELEASE_DEFAULT: Release = { major: 3, minor: 8 }
 

@@ -1,6 +1,6 @@
 /** Applies the heap and the garbage collector of a `java.env` to a plan. The file is a shell script; it is read, never run. */
 import { throwProblems, type Problem } from '../../base/kernel/problems.ts'
-import { readJvmOptions } from '../lint/jvm-options.ts'
+import { readJvmOptions } from '../deployment/jvm-options.ts'
 import { COLLECTORS, jvmFlags, jvmOptionProblem, withJvmOption } from './jvm-options.ts'
 import type { Plan } from './plan.ts'
 import type { JvmKey } from './planned-jvm.ts'

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { consequencesOf, effectiveValues } from '../../../src/config/explain/effective.ts'
 import type { ValueOrigin } from '../../../src/config/explain/effective.ts'
-import { ServerView } from '../../../src/config/lint/server-view.ts'
+import { ServerView } from '../../../src/config/deployment/server-view.ts'
 import { parseRelease } from '../../../src/config/catalogue/release.ts'
 import { valueDifferences } from '../../../src/config/explain/value-diff.ts'
 

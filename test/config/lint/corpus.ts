@@ -4,9 +4,9 @@ import { basename, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
 import { ensemblesOf } from '../../../src/config/lint/ensembles.ts'
-import { readJvmOptions } from '../../../src/config/lint/jvm-options.ts'
+import { readJvmOptions } from '../../../src/config/deployment/jvm-options.ts'
 import { lint } from '../../../src/config/lint/lint.ts'
-import type { ServerFiles } from '../../../src/config/lint/server-view.ts'
+import type { ServerFiles } from '../../../src/config/deployment/server-view.ts'
 import { findEntry, readProperties } from '../../../src/config/zoocfg/properties.ts'
 import { parseRelease } from '../../../src/config/catalogue/release.ts'
 

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
-import type { FolderFacts, HostFacts } from '../../../src/config/lint/host-facts.ts'
-import { readJvmOptions } from '../../../src/config/lint/jvm-options.ts'
+import type { FolderFacts, HostFacts } from '../../../src/config/deployment/host-facts.ts'
+import { readJvmOptions } from '../../../src/config/deployment/jvm-options.ts'
 import { checkedRules, lint } from '../../../src/config/lint/lint.ts'
 import { RULE_TEXTS } from '../../../src/config/lint/rule-texts.ts'
-import type { ServerFiles } from '../../../src/config/lint/server-view.ts'
+import type { ServerFiles } from '../../../src/config/deployment/server-view.ts'
 import { parseRelease } from '../../../src/config/catalogue/release.ts'
 import { CLEAN_ENSEMBLE, CLEAN_STANDALONE, ENSEMBLE_CASES, STANDALONE_CASES, withLines } from './cases.ts'
 

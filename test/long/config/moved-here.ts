@@ -1,8 +1,8 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 
-import { ServerView } from '../../../src/config/lint/server-view.ts'
-import type { ServerFiles } from '../../../src/config/lint/server-view.ts'
+import { ServerView } from '../../../src/config/deployment/server-view.ts'
+import type { ServerFiles } from '../../../src/config/deployment/server-view.ts'
 import { findEntry, readProperties, setProperty } from '../../../src/config/zoocfg/properties.ts'
 import { freePorts } from '../../releases/free-ports.ts'
 

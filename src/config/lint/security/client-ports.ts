@@ -1,6 +1,6 @@
 import { isKnownTo } from '../../catalogue/known-since.ts'
 import { isLoopback } from '../checks-members.ts'
-import type { ServerView } from '../server-view.ts'
+import type { ServerView } from '../../deployment/server-view.ts'
 import { hostPortText } from '../../zoocfg/server-line.ts'
 import { isOn, wordOf } from './risk-check.ts'
 

@@ -1,6 +1,6 @@
 /** The risks from clients that reach the client ports. */
 import type { Site } from '../lint-rule.ts'
-import type { ServerView } from '../server-view.ts'
+import type { ServerView } from '../../deployment/server-view.ts'
 import {
   canRequireSasl,
   plainPort,

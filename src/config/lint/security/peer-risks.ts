@@ -1,6 +1,6 @@
 /** The risks from hosts that reach the ports between the servers. */
 import { isLoopback } from '../checks-members.ts'
-import type { ServerView } from '../server-view.ts'
+import type { ServerView } from '../../deployment/server-view.ts'
 import type { ServerLine } from '../../zoocfg/server-line.ts'
 import { hasSasl } from './client-ports.ts'
 import { CERTS_HINT, isOn, listed, wordOf } from './risk-check.ts'

@@ -1,6 +1,6 @@
 import { isKnownTo } from '../../catalogue/known-since.ts'
 import type { Site } from '../lint-rule.ts'
-import type { ServerView } from '../server-view.ts'
+import type { ServerView } from '../../deployment/server-view.ts'
 import type { RiskId } from './risk-texts.ts'
 
 /** The files of this machine. */

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { readJvmOptions } from '../../../../src/config/lint/jvm-options.ts'
-import type { ServerFiles } from '../../../../src/config/lint/server-view.ts'
+import { readJvmOptions } from '../../../../src/config/deployment/jvm-options.ts'
+import type { ServerFiles } from '../../../../src/config/deployment/server-view.ts'
 import { parseRelease } from '../../../../src/config/catalogue/release.ts'
 import type { LocalFiles } from '../../../../src/config/lint/security/risk-check.ts'
 import { RISK_TEXTS } from '../../../../src/config/lint/security/risk-texts.ts'

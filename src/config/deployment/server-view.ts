@@ -14,7 +14,7 @@ import { isBefore } from '../catalogue/release.ts'
 import type { Release } from '../catalogue/release.ts'
 import type { ServerLine } from '../zoocfg/server-line.ts'
 import type { FolderFacts, HostFacts, JvmOptions } from './host-facts.ts'
-import type { Site } from './lint-rule.ts'
+import type { Site } from '../lint/lint-rule.ts'
 
 export interface TextFile {
   readonly file: string
