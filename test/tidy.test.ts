@@ -11,7 +11,7 @@ const ROOT = fileURLToPath(new URL('..', import.meta.url))
 
 const PURE_FOLDERS = [
   ...['base/kernel', 'base/stats', 'base/text', 'protocol/wire', 'protocol/sasl', 'engine/paxos', 'engine/tree'],
-  ...['catalogue', 'zoocfg', 'formats', 'lint', 'explain', 'profile'].map((name) => `config/${name}`),
+  ...['catalogue', 'zoocfg', 'formats', 'deployment', 'lint', 'explain', 'profile'].map((name) => `config/${name}`),
   ...['harness/hosts/kubernetes', 'tools/verify/audit', 'report'],
 ]
 

@@ -8,7 +8,8 @@ import type { LintedFiles } from '../../report/config/lint-text.ts'
 import { ensemblesOf } from '../../config/lint/ensembles.ts'
 import { fixed } from '../../config/lint/fix.ts'
 import { lint } from '../../config/lint/lint.ts'
-import type { LintFinding, Severity } from '../../config/lint/lint-rule.ts'
+import type { LintFinding } from '../../config/lint/lint-rule.ts'
+import type { Severity } from '../../config/deployment/site.ts'
 import { RULE_TEXTS } from '../../config/lint/rule-texts.ts'
 import { hideSecrets } from '../../config/zoocfg/secrets.ts'
 import { RISK_TEXTS } from '../../config/lint/security/risk-texts.ts'
@@ -20,7 +21,7 @@ import type { LintFlags } from '../shell/options.ts'
 import { recordsText, refuseTwoFormats } from '../shell/output-form.ts'
 import { STDIN } from '../../config/files/profile-files.ts'
 import { releaseFor, releaseOf } from '../plan/release-flag.ts'
-import { configurationsAt, readServers } from '../../config/files/server-files.ts'
+import { configurationsAt, readDeployment } from '../../config/files/server-files.ts'
 import type { Shell } from '../shell/shell.ts'
 
 const FAIL_ON: Readonly<Record<string, readonly Severity[]>> = {
@@ -35,7 +36,7 @@ export function lintFiles(paths: readonly string[], flags: LintFlags, shell: She
   refuseTwoFormats(flags, 'zktune lint')
   refuseFixOf(paths, flags)
   const failing = failingOf(flags.failOn)
-  const files = [...new Set(paths.flatMap(configurationsAt))].flatMap(readServers)
+  const files = [...new Set(paths.flatMap(configurationsAt))].flatMap((path) => readDeployment(path).servers)
   const notes = files.flatMap(({ note, unread }) => [note ?? [], unread === undefined ? [] : errorText(unread)].flat())
   for (const note of new Set(notes)) shell.progress.note(note)
   // Which servers belong together does not depend on the release.

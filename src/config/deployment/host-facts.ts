@@ -25,24 +25,3 @@ export interface HostFacts {
   readonly openFiles: number | null
   readonly somaxconn: number | null
 }
-
-/** JVM options from `java.env`, `zookeeper-env.sh` or the command line. */
-export interface JvmOptions {
-  /** For findings. */
-  readonly file: string
-  /** `-D` options by name, with the prefix `zookeeper.`. */
-  readonly properties: ReadonlyMap<string, string>
-  /** Line number of each property, from 1. */
-  readonly lines: ReadonlyMap<string, number>
-  readonly heapMaxBytes: number | null
-  /** Options that the Java runtime rejects. */
-  readonly refused: readonly RefusedOption[]
-}
-
-export interface RefusedOption {
-  readonly option: string
-  /** From 1. */
-  readonly line: number
-  /** The probable option; null: unknown. */
-  readonly meant: string | null
-}

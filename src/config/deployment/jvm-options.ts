@@ -1,5 +1,28 @@
 import { bytesOf } from '../../base/kernel/quantity.ts'
-import type { JvmOptions, RefusedOption } from './host-facts.ts'
+
+/** JVM options from `java.env`, `zookeeper-env.sh` or the command line. */
+export interface JvmOptions {
+  /** For findings. */
+  readonly file: string
+  /** `-D` options by name, with the prefix `zookeeper.`. */
+  readonly properties: ReadonlyMap<string, string>
+  /** Line number of each property, from 1. */
+  readonly lines: ReadonlyMap<string, number>
+  /** All options of the server's JVM that the user has set, in the order of its command line. */
+  readonly options: readonly { readonly text: string; readonly file: string; readonly line: number }[]
+  /** Null: the user has set none. */
+  readonly heapMaxBytes: number | null
+  /** Options that the Java runtime rejects. */
+  readonly refused: readonly RefusedOption[]
+}
+
+interface RefusedOption {
+  readonly option: string
+  /** From 1. */
+  readonly line: number
+  /** The probable option; null: unknown. */
+  readonly meant: string | null
+}
 
 const JMX_PORT = 'com.sun.management.jmxremote.port'
 const JMX_AUTHENTICATE = 'com.sun.management.jmxremote.authenticate'
@@ -12,6 +35,7 @@ export function readJvmOptions(file: string, text: string): JvmOptions {
   const properties = new Map<string, string>()
   const lines = new Map<string, number>()
   const refused: RefusedOption[] = []
+  const options: JvmOptions['options'][number][] = []
   let heapMaxBytes: number | null = null
   for (const [index, line] of text.split(/\r\n|\n|\r/).entries()) {
     if (/^\s*#/.test(line)) continue
@@ -24,6 +48,13 @@ export function readJvmOptions(file: string, text: string): JvmOptions {
       properties.set(name, value)
       lines.set(name, index + 1)
     }
+    options.push(
+      ...[...line.matchAll(/(?<![\w-])-(?:[XD]|javaagent:)[^\s"']+/g)].map(([text]) => ({
+        text,
+        file,
+        line: index + 1,
+      })),
+    )
     refused.push(...refusedIn(line).map((each) => ({ ...each, line: index + 1 })))
     const jmx = /^\s*(?:export\s+)?(JMX(?:PORT|AUTH))=["']?(\w+)["']?\s*$/.exec(line)
     if (jmx !== null) {
@@ -38,7 +69,7 @@ export function readJvmOptions(file: string, text: string): JvmOptions {
   if (/^\s*(?:export\s+)?JMXPORT=/m.test(text) && !properties.has(JMX_AUTHENTICATE)) {
     properties.set(JMX_AUTHENTICATE, 'false')
   }
-  return { file, properties, lines, heapMaxBytes, refused }
+  return { file, properties, lines, options, heapMaxBytes, refused }
 }
 
 /** Options for memory and `-XX:` in the wrong letter case, and sizes that Java cannot read. */

@@ -1,6 +1,4 @@
-import type { ErrorFacts } from '../../base/kernel/errors.ts'
 import { findKnob } from '../catalogue/catalogue.ts'
-import type { MadeLine, Place, Variable } from '../formats/container.ts'
 import { noFindings } from '../zoocfg/findings.ts'
 import type { Setting } from '../zoocfg/findings.ts'
 import { javaDecodedInt, javaSwitch } from '../zoocfg/java-number.ts'
@@ -13,50 +11,10 @@ import type { Properties, PropertyEntry } from '../zoocfg/properties.ts'
 import { isBefore } from '../catalogue/release.ts'
 import type { Release } from '../catalogue/release.ts'
 import type { ServerLine } from '../zoocfg/server-line.ts'
-import type { FolderFacts, HostFacts, JvmOptions } from './host-facts.ts'
-import type { Site } from '../lint/lint-rule.ts'
-
-export interface TextFile {
-  readonly file: string
-  readonly text: string
-}
-
-/** The origin of a zoo.cfg that another program generates, or that stands inside of another file. */
-interface MadeOf {
-  /** The program that writes it; null: it stands in the other file as it is. */
-  readonly writer: 'container image' | 'HBase' | 'Solr' | null
-  /** In the order of the lines of the text. */
-  readonly lines: readonly MadeLine[]
-  /** Variables of the container. */
-  readonly variables: readonly Variable[]
-  /** Position of the container or text in its file. */
-  readonly place: Place
-  /** Name of the container, if any. */
-  readonly name: string | null
-}
-
-/** The files of one server. */
-export interface ServerFiles {
-  /** The name for findings. */
-  readonly file: string
-  /** Decoded as latin1. */
-  readonly text: string
-  /** Undefined: unknown; null: the file does not exist. */
-  readonly myid?: TextFile | null
-  readonly dynamic?: TextFile | null
-  readonly jvm?: JvmOptions | null
-  readonly host?: HostFacts | null
-  /** Set for a container: `file` and all positions then refer to the file with its variables. */
-  readonly made?: MadeOf
-  /** Another file that can change the settings and is not read. */
-  readonly unread?: ErrorFacts
-  /** A sentence about the origin of the settings. */
-  readonly note?: string
-  /** True if the server always starts in the same folder, so that relative paths are safe. */
-  readonly hasFixedFolder?: boolean
-  /** The release in the tag of the container image; undefined: unknown. */
-  readonly release?: Release
-}
+import type { EffectiveSetting, MadeOf, DeployedServer, TextFile } from './deployment.ts'
+import type { FolderFacts } from './host-facts.ts'
+import type { JvmOptions } from './jvm-options.ts'
+import type { Site } from './site.ts'
 
 /** A setting from a JVM property. */
 interface JvmSetting {
@@ -89,9 +47,9 @@ const EARLIER_DEFAULTS: ReadonlyMap<string, readonly [until: Release, value: boo
 /** Replaces texts of the rule. */
 type SiteTexts = Pick<Site, 'mend' | 'fix' | 'effect' | 'severity'>
 
-/** The effective configuration of one server in one release of Apache, for lint checks. */
+/** The effective configuration of one server in one release of Apache. */
 export class ServerView {
-  readonly files: ServerFiles
+  readonly files: DeployedServer
   readonly release: Release
   readonly properties: Properties
   /** All lines, including duplicates, in the order of the file. */
@@ -101,7 +59,7 @@ export class ServerView {
   readonly members: Members
   readonly #byKey: ReadonlyMap<string, Line>
 
-  constructor(files: ServerFiles, release: Release) {
+  constructor(files: DeployedServer, release: Release) {
     this.files = files
     this.release = release
     this.properties = readProperties(files.text)
@@ -144,6 +102,34 @@ export class ServerView {
   /** The effective line for a key. */
   line(key: string): Line | null {
     return this.#byKey.get(key) ?? null
+  }
+
+  /** The effective value of a setting with its source. No conclusion may follow from an unknown value. */
+  setting(key: string): EffectiveSetting {
+    const { unknown, isRunning, file } = this.files
+    const why = unknown?.keys.get(key)
+    if (why !== undefined) return { kind: 'unknown', why }
+    const option = this.jvmSetting(key)
+    if (option !== null) {
+      const source = { kind: '-D option', file: option.file, line: option.line, name: option.property } as const
+      return { kind: 'known', value: option.value, source }
+    }
+    const member = isMemberKey(key) ? this.dynamicLines.findLast((line) => line.key === key) : undefined
+    const line = member ?? (isOfJvmAlone(key) ? null : this.line(key))
+    if (line === null)
+      return unknown === undefined || unknown.others === null
+        ? { kind: 'default' }
+        : { kind: 'unknown', why: unknown.others }
+    const { value, variable, entry } = line
+    const written = variable === undefined ? 'zoo.cfg' : variable === null ? 'start script' : 'variable'
+    const kind = isRunning === true ? 'running server' : member === undefined ? written : 'dynamic file'
+    const source = {
+      kind,
+      file: member === undefined ? file : (this.memberFile ?? file),
+      line: entry.line,
+      name: variable ?? null,
+    } as const
+    return { kind: 'known', value, source }
   }
 
   /** The effective text of a setting. zoo.cfg overrides JVM properties, except for settings that are only JVM properties. */

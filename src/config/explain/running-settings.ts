@@ -6,7 +6,7 @@ import { shownValue } from '../zoocfg/secrets.ts'
 import { lint, RELEASE_DEFAULT } from '../lint/lint.ts'
 import type { LintFinding } from '../lint/lint-rule.ts'
 import { ServerView } from '../deployment/server-view.ts'
-import type { ServerFiles } from '../deployment/server-view.ts'
+import type { DeployedServer } from '../deployment/deployment.ts'
 
 /** The answers of one server. */
 export interface ReportedSettings {
@@ -82,7 +82,7 @@ export function reportedText(reported: ReportedSettings): string {
 }
 
 /** The input for lint. */
-function filesOf({ name, conf, members, properties }: ReportedSettings): ServerFiles {
+function filesOf({ name, conf, members, properties }: ReportedSettings): DeployedServer {
   const lines: string[] = []
   for (const [key, value] of conf) {
     if (FIGURES.includes(key) || isUnset(key, value) || isDerived(key, value, conf)) continue

@@ -16,7 +16,7 @@ import type { DescribedContainer, EmbeddedText, FilesBeside } from '../formats/d
 import { readEnvFile } from '../formats/env-file.ts'
 import { isManifest, Manifests } from '../formats/kubernetes.ts'
 import { readJvmOptions } from '../deployment/jvm-options.ts'
-import type { ServerFiles } from '../deployment/server-view.ts'
+import type { DeployedServer } from '../deployment/deployment.ts'
 import { findEntry, readProperties } from '../zoocfg/properties.ts'
 import { YamlNode } from '../formats/yaml-node.ts'
 import { STDIN } from './profile-files.ts'
@@ -24,7 +24,7 @@ import { STDIN } from './profile-files.ts'
 /** A server and its name for `FILE#NAME`; null: it has none. */
 export interface NamedServer {
   readonly name: string | null
-  readonly files: ServerFiles
+  readonly files: DeployedServer
 }
 
 const JVM_VARIABLES = ['ZK_SERVER_HEAP', 'SERVER_JVMFLAGS', 'JVMFLAGS', 'JMXPORT', 'JMXAUTH']
@@ -67,7 +67,7 @@ export function yamlServers(
   file: string,
   text: string,
   only: string | null,
-  readFile: (path: string) => ServerFiles,
+  readFile: (path: string) => DeployedServer,
 ): readonly NamedServer[] {
   const documents = YamlNode.documents(text)
   if (HELM.test(text)) throw helmTemplate(file)
@@ -183,8 +183,8 @@ function filesOf(
   file: string,
   container: DescribedContainer,
   server: ContainerServer,
-  readFile: (path: string) => ServerFiles,
-): ServerFiles {
+  readFile: (path: string) => DeployedServer,
+): DeployedServer {
   if (server.kind === 'unreadable') throw new TypeError('unreadable servers are problems')
   const release = server.release === null ? {} : { release: server.release }
   const { memoryBytes, variables } = container
@@ -211,7 +211,7 @@ function filesOf(
 }
 
 /** The start script does not change a zoo.cfg that is there. */
-function unusedNote(file: string, { name, variables }: DescribedContainer): Pick<ServerFiles, 'note'> {
+function unusedNote(file: string, { name, variables }: DescribedContainer): Pick<DeployedServer, 'note'> {
   const unused = variables.filter((each) => each.name !== 'ZOO_MY_ID' && isSettingVariable(each.name))
   if (unused.length === 0) return {}
   const names = [...new Set(unused.map((each) => each.name))].join(', ')
@@ -224,7 +224,7 @@ function madeFiles(
   file: string,
   container: Pick<DescribedContainer, 'name' | 'variables' | 'place' | 'memoryBytes'>,
   isIdKnown: boolean,
-): ServerFiles {
+): DeployedServer {
   const { name, variables, place, memoryBytes } = container
   const { lines, myid } = containerFiles(variables, place)
   return {
@@ -238,7 +238,7 @@ function madeFiles(
 }
 
 /** A zoo.cfg that stands in a manifest. */
-function embeddedFiles(file: string, { name, text, placeOfLine, others }: EmbeddedText): ServerFiles {
+function embeddedFiles(file: string, { name, text, placeOfLine, others }: EmbeddedText): DeployedServer {
   const lines = text.split(/\r\n|\n|\r/).map((line, index) => ({ text: line, place: placeOfLine(index) }))
   const bytes = Buffer.from(text).toString('latin1')
   const dynamic = findEntry(readProperties(bytes), 'dynamicConfigFile')?.value.trim()
@@ -262,11 +262,11 @@ function checkIsComplete(file: string, { name, placeOfLine, others }: EmbeddedTe
   })
 }
 
-function hostOf(memoryBytes: number | null): NonNullable<ServerFiles['host']> {
+function hostOf(memoryBytes: number | null): NonNullable<DeployedServer['host']> {
   return { dataDir: null, dataLogDir: null, cores: null, openFiles: null, somaxconn: null, memoryBytes }
 }
 
-function jvmOf(file: string, variables: readonly Variable[]): NonNullable<ServerFiles['jvm']> {
+function jvmOf(file: string, variables: readonly Variable[]): NonNullable<DeployedServer['jvm']> {
   const given = variables.filter(({ name }) => JVM_VARIABLES.includes(name))
   const options = readJvmOptions(file, given.map(({ name, value }) => `${name}="${value}"`).join('\n'))
   const lines = new Map([...options.lines].map(([name, line]) => [name, given[line - 1]?.place.line ?? 1]))

@@ -11,9 +11,9 @@ import { isOwnName } from './own-names.ts'
 import { decodedText, formatOf, isOtherFormat } from '../formats/configuration-format.ts'
 import { readHadoopXml, rootElement } from '../formats/hadoop-xml.ts'
 import { hasServerSettings, hbaseLines } from '../formats/hbase-site.ts'
-import type { JvmOptions } from '../deployment/host-facts.ts'
+import type { JvmOptions } from '../deployment/jvm-options.ts'
 import { readJvmOptions } from '../deployment/jvm-options.ts'
-import type { ServerFiles, TextFile } from '../deployment/server-view.ts'
+import type { DeployedServer, Deployment, TextFile } from '../deployment/deployment.ts'
 import { findEntry, javaTrim, readProperties } from '../zoocfg/properties.ts'
 import type { Release } from '../catalogue/release.ts'
 import { isSolrFile, solrLines } from '../formats/solr-defaults.ts'
@@ -71,8 +71,8 @@ export function configurationsAt(path: string): readonly string[] {
 }
 
 /** The servers that a file describes. @param path of the file; `FILE#NAME` selects one of several */
-export function readServers(path: string): readonly ServerFiles[] {
-  return distinctServers(path).map(({ files }) => files)
+export function readDeployment(path: string): Deployment {
+  return { name: path, servers: distinctServers(path).map(({ files }) => files) }
 }
 
 /**
@@ -80,7 +80,7 @@ export function readServers(path: string): readonly ServerFiles[] {
  *
  * @throws ZktuneError BadConfigValue when there are several
  */
-export function readOneServer(path: string): ServerFiles {
+export function readOneServer(path: string): DeployedServer {
   const servers = distinctServers(path)
   const [server, ...others] = servers
   if (server !== undefined && others.length === 0) return server.files
@@ -111,7 +111,7 @@ export function readStart(path: string): StartingConfiguration {
 }
 
 /** The files of a server with a zoo.cfg, as far as they are on this machine. */
-export function readServerFiles(file: string): ServerFiles {
+export function readServerFiles(file: string): DeployedServer {
   return serverFilesOf(file, checkedText(file, readGivenBytes(file), 'configuration'))
 }
 
@@ -147,7 +147,7 @@ function namedServers(path: string): readonly NamedServer[] {
 }
 
 /** @param text decoded as latin1 */
-function serverFilesOf(file: string, text: string): ServerFiles {
+function serverFilesOf(file: string, text: string): DeployedServer {
   const properties = readProperties(text)
   const isStdin = file === STDIN
   const folders = isStdin ? [] : resolve(file).split(/[\\/]/).slice(-3)
@@ -185,7 +185,7 @@ function isOfOtherHosts(text: string, clientAddress: string | null): boolean {
 }
 
 /** The zoo.cfg of Solr's embedded ZooKeeper, with what Solr adds. */
-function solrServer(file: string, text: string): ServerFiles {
+function solrServer(file: string, text: string): DeployedServer {
   const own = text.split(/\r\n|\n|\r/).map((line, index) => ({ text: line, place: { line: index + 1, column: 1 } }))
   const place = { line: 1, column: 1 }
   // At the end, so that the lines keep their numbers.
@@ -198,7 +198,7 @@ function solrServer(file: string, text: string): ServerFiles {
 }
 
 /** @throws ZktuneError BadConfigValue for XML without settings of ZooKeeper servers */
-function hbaseServer(file: string, text: string): ServerFiles {
+function hbaseServer(file: string, text: string): DeployedServer {
   const properties = readHadoopXml(text)
   if (hasServerSettings(properties)) {
     const lines = hbaseLines(properties)
@@ -240,7 +240,7 @@ function dynamicFile(path: string, configuration: string): TextFile | null {
   return textFile(path) ?? textFile(beside)
 }
 
-function missingMembers({ file, text }: ServerFiles): Problem {
+function missingMembers({ file, text }: DeployedServer): Problem {
   const entry = findEntry(readProperties(text), 'dynamicConfigFile')
   return {
     code: 'BadConfigValue',
@@ -251,9 +251,9 @@ function missingMembers({ file, text }: ServerFiles): Problem {
 }
 
 /** The first setting in which two servers of an ensemble differ; null: none. Hosts and folders may differ. */
-function differentKey(one: ServerFiles, other: ServerFiles): string | null {
+function differentKey(one: DeployedServer, other: DeployedServer): string | null {
   if (one === other) return null
-  const settingsOf = ({ file, text }: ServerFiles): ReadonlyMap<string, string> => {
+  const settingsOf = ({ file, text }: DeployedServer): ReadonlyMap<string, string> => {
     const { settings } = readZooCfg(file, text)
     const isCompared = (key: string): boolean =>
       !/^(data(Log)?Dir|(secureC|c)lientPort(Address)?|.*\.(serverPort|httpPort))$/.test(key)

@@ -1,6 +1,6 @@
 import type { RuleId } from './rule-texts.ts'
 import type { ServerView } from '../deployment/server-view.ts'
-import type { Site } from './lint-rule.ts'
+import type { Site } from '../deployment/site.ts'
 
 /** Yields each place in one server's files where the rule applies. */
 export type Check = (server: ServerView) => Iterable<Site>

@@ -3,7 +3,7 @@ import type { RuleId } from './rule-texts.ts'
 import type { ServerLine } from '../zoocfg/server-line.ts'
 import { isLoopback } from './checks-members.ts'
 import { isWildcard } from './checks-ports.ts'
-import type { Site } from './lint-rule.ts'
+import type { Site } from '../deployment/site.ts'
 import type { ServerView } from '../deployment/server-view.ts'
 
 /** A site in the files of one of the servers. */

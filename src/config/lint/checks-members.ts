@@ -9,7 +9,7 @@ import { onKey, onWord } from './check.ts'
 import type { Check, Checks } from './check.ts'
 import type { RuleId } from './rule-texts.ts'
 import type { Line, ServerView } from '../deployment/server-view.ts'
-import type { Site } from './lint-rule.ts'
+import type { Site } from '../deployment/site.ts'
 
 const VOTERS_MANY = 7
 const OBSERVERS_MANY = 10

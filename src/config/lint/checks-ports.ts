@@ -3,7 +3,7 @@ import { javaLong } from '../zoocfg/java-number.ts'
 import { onKey } from './check.ts'
 import type { Checks } from './check.ts'
 import { isLoopback } from './checks-members.ts'
-import type { Site } from './lint-rule.ts'
+import type { Site } from '../deployment/site.ts'
 import type { ServerLine } from '../zoocfg/server-line.ts'
 import type { ServerView } from '../deployment/server-view.ts'
 

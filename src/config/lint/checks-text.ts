@@ -3,7 +3,7 @@ import { findKnob } from '../catalogue/catalogue.ts'
 import { unknownVariable } from '../formats/container.ts'
 import { shownValue } from '../zoocfg/secrets.ts'
 import type { Checks } from './check.ts'
-import type { Site } from './lint-rule.ts'
+import type { Site } from '../deployment/site.ts'
 import type { Line, ServerView } from '../deployment/server-view.ts'
 
 /** The byte order mark of UTF-8, decoded as latin1. */

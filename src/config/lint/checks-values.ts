@@ -13,7 +13,7 @@ import { onKey, onNumber } from './check.ts'
 import { hasMark } from './checks-text.ts'
 import { hintOf, numberMeant } from '../zoocfg/hint.ts'
 import type { Check, Checks } from './check.ts'
-import type { Site } from './lint-rule.ts'
+import type { Site } from '../deployment/site.ts'
 import type { Line, ServerView } from '../deployment/server-view.ts'
 
 const INTEGERS: readonly Knob['type'][] = ['int', 'duration-ms', 'bytes']

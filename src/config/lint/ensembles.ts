@@ -1,10 +1,13 @@
 import { ServerView } from '../deployment/server-view.ts'
-import type { ServerFiles } from '../deployment/server-view.ts'
+import type { DeployedServer } from '../deployment/deployment.ts'
 import type { Release } from '../catalogue/release.ts'
 
 /** Groups files by ensemble: server lists with a common address belong together. A file without a server list is alone. */
-export function ensemblesOf(files: readonly ServerFiles[], release: Release): readonly (readonly ServerFiles[])[] {
-  const ensembles: { readonly members: ServerFiles[]; readonly addresses: Set<string> }[] = []
+export function ensemblesOf(
+  files: readonly DeployedServer[],
+  release: Release,
+): readonly (readonly DeployedServer[])[] {
+  const ensembles: { readonly members: DeployedServer[]; readonly addresses: Set<string> }[] = []
   for (const each of files) {
     const addresses = addressesIn(each, release)
     const known = ensembles.filter((ensemble) => [...addresses].some((address) => ensemble.addresses.has(address)))
@@ -25,7 +28,7 @@ export function ensemblesOf(files: readonly ServerFiles[], release: Release): re
   return ensembles.map(({ members }) => members)
 }
 
-function addressesIn(files: ServerFiles, release: Release): Set<string> {
+function addressesIn(files: DeployedServer, release: Release): Set<string> {
   const { servers } = new ServerView(files, release).members
   return new Set(
     servers.flatMap(({ endpoints }) => endpoints.map(({ host, quorumPort }) => `${host.toLowerCase()}:${quorumPort}`)),

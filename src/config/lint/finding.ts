@@ -1,7 +1,8 @@
 import { variableFor } from '../formats/container.ts'
 import { hbasePropertyFor } from '../formats/hbase-site.ts'
 import { shownValue } from '../zoocfg/secrets.ts'
-import type { Enforcement, LintFinding, RuleText, Site } from './lint-rule.ts'
+import type { Enforcement, LintFinding, RuleText } from './lint-rule.ts'
+import type { Site } from '../deployment/site.ts'
 import type { ServerView } from '../deployment/server-view.ts'
 
 /** The first sentence of a finding's effect; null if Apache does nothing special. */

@@ -1,6 +1,7 @@
 import { escapeValue, readProperties } from '../zoocfg/properties.ts'
 import type { PropertyEntry } from '../zoocfg/properties.ts'
-import type { Fix, LintFinding } from './lint-rule.ts'
+import type { LintFinding } from './lint-rule.ts'
+import type { Fix } from '../deployment/site.ts'
 
 /**
  * Applies the fixes of all findings to a text and changes nothing else. A fix replaces a value or deletes the whole line.

@@ -1,6 +1,4 @@
-import type { PropertyEntry } from '../zoocfg/properties.ts'
-
-export type Severity = 'error' | 'warning' | 'info'
+import { type Fix, type Severity } from '../deployment/site.ts'
 
 /** Worst first. */
 export const SEVERITIES: readonly Severity[] = ['error', 'warning', 'info']
@@ -35,31 +33,6 @@ export interface RuleText {
   readonly source: string
   /** The release on which the rule was verified; absent: verified only in Apache's source code. */
   readonly tried?: string
-}
-
-/** A change of one line that removes the finding and does not change anything else in Apache's behavior. */
-export type Fix = { readonly kind: 'set'; readonly value: string } | { readonly kind: 'delete' }
-
-/** A place in the files where a rule applies. */
-export interface Site {
-  /** Null: the whole file, for example if a setting is missing. */
-  readonly entry: PropertyEntry | null
-  /** The wrong or missing key; null if the finding is not about a single key. */
-  readonly key: string | null
-  /** The position if there is no entry. */
-  readonly at?: { readonly line: number; readonly column: number }
-  /** The message, without a full stop. */
-  readonly what: string
-  /** Replaces the fix text of the rule with a more specific one. */
-  readonly mend?: string
-  /** Replaces the effect of the rule with a more specific one. */
-  readonly effect?: string
-  /** Replaces the severity of the rule. */
-  readonly severity?: Severity
-  /** Only if it is safe: Apache behaves the same afterwards, or as the line obviously intended. */
-  readonly fix?: Fix
-  /** Set if it is not zoo.cfg: the dynamic file or myid. */
-  readonly file?: string
 }
 
 export interface LintFinding {

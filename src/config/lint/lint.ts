@@ -17,10 +17,11 @@ import { TIME_CHECKS } from './checks-time.ts'
 import { VALUE_CHECKS } from './checks-values.ts'
 import { findingOf } from './finding.ts'
 import { SEVERITIES } from './lint-rule.ts'
-import type { LintFinding, RuleText, Site } from './lint-rule.ts'
+import type { LintFinding, RuleText } from './lint-rule.ts'
+import type { Site } from '../deployment/site.ts'
 import { RULE_TEXTS } from './rule-texts.ts'
 import { ServerView } from '../deployment/server-view.ts'
-import type { ServerFiles } from '../deployment/server-view.ts'
+import type { DeployedServer } from '../deployment/deployment.ts'
 
 export const RELEASE_DEFAULT: Release = { major: 3, minor: 8 }
 
@@ -41,7 +42,7 @@ const CHECKS: Checks = {
  * @param servers the files of one ensemble, or of one server of it
  * @returns findings by file, then by severity (errors first), then by line; those that need facts of this machine say so
  */
-export function lint(servers: readonly ServerFiles[], release: Release = RELEASE_DEFAULT): readonly LintFinding[] {
+export function lint(servers: readonly DeployedServer[], release: Release = RELEASE_DEFAULT): readonly LintFinding[] {
   const findings = findingsIn(servers, release)
   if (!servers.some(isOnThisMachine)) return findings
   const anywhere = new Set(findingsIn(servers.map(withoutMachine), release).map(identityOf))
@@ -51,11 +52,11 @@ export function lint(servers: readonly ServerFiles[], release: Release = RELEASE
 }
 
 /** The facts about a container come from its own description. */
-function isOnThisMachine({ host, made }: ServerFiles): boolean {
+function isOnThisMachine({ host, made }: DeployedServer): boolean {
   return host !== undefined && host !== null && made === undefined
 }
 
-function withoutMachine(files: ServerFiles): ServerFiles {
+function withoutMachine(files: DeployedServer): DeployedServer {
   if (!isOnThisMachine(files)) return files
   const { myid, ...others } = files
   void myid
@@ -66,7 +67,7 @@ function identityOf({ file, rule, message }: LintFinding): string {
   return `${file} ${rule} ${message}`
 }
 
-function findingsIn(servers: readonly ServerFiles[], release: Release): readonly LintFinding[] {
+function findingsIn(servers: readonly DeployedServer[], release: Release): readonly LintFinding[] {
   const views = servers.map((files) => new ServerView(files, release))
   const findings: LintFinding[] = []
   for (const rule of RULE_TEXTS as readonly (RuleText & { readonly id: keyof Checks })[]) {
@@ -95,7 +96,7 @@ export function checkedRules(): ReadonlySet<string> {
   return new Set([...Object.keys(CHECKS), ...Object.keys(ENSEMBLE_CHECKS)])
 }
 
-function inOrder(findings: readonly LintFinding[], servers: readonly ServerFiles[]): readonly LintFinding[] {
+function inOrder(findings: readonly LintFinding[], servers: readonly DeployedServer[]): readonly LintFinding[] {
   const fileOrder = new Map(servers.map(({ file }, index) => [file, index]))
   const orderOf = ({ file }: LintFinding): number => fileOrder.get(file) ?? servers.length
   return [...findings].sort(

@@ -1,5 +1,6 @@
 /** Findings for programs: JSON, SARIF 2.1.0 and workflow commands of GitHub Actions. */
-import type { LintFinding, RuleText, Severity } from '../../config/lint/lint-rule.ts'
+import type { LintFinding, RuleText } from '../../config/lint/lint-rule.ts'
+import type { Severity } from '../../config/deployment/site.ts'
 
 const SARIF_LEVELS: Readonly<Record<Severity, string>> = { error: 'error', warning: 'warning', info: 'note' }
 const GITHUB_LEVELS: Readonly<Record<Severity, string>> = { error: 'error', warning: 'warning', info: 'notice' }

@@ -1,4 +1,5 @@
-import type { LintFinding, Severity } from '../../config/lint/lint-rule.ts'
+import type { LintFinding } from '../../config/lint/lint-rule.ts'
+import type { Severity } from '../../config/deployment/site.ts'
 import type { Style } from '../document/style.ts'
 import { strong, warned } from '../document/style.ts'
 import { wrapped } from '../../base/text/wrap.ts'

@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url'
 import { ensemblesOf } from '../../../src/config/lint/ensembles.ts'
 import { readJvmOptions } from '../../../src/config/deployment/jvm-options.ts'
 import { lint } from '../../../src/config/lint/lint.ts'
-import type { ServerFiles } from '../../../src/config/deployment/server-view.ts'
+import type { DeployedServer } from '../../../src/config/deployment/deployment.ts'
 import { findEntry, readProperties } from '../../../src/config/zoocfg/properties.ts'
 import { parseRelease } from '../../../src/config/catalogue/release.ts'
 
@@ -14,7 +14,7 @@ const CORPUS = fileURLToPath(new URL('corpus', import.meta.url))
 
 interface Corpus {
   readonly name: string
-  readonly servers: readonly ServerFiles[]
+  readonly servers: readonly DeployedServer[]
   readonly findingsFile: string
   /** The findings of lint: `5 error rule`. */
   readonly find: (release: string) => readonly string[]
@@ -79,7 +79,7 @@ function needsOf(text: string, file: string): Expected['needs'] {
   })
 }
 
-function finder(servers: readonly ServerFiles[], isFolder: boolean): Corpus['find'] {
+function finder(servers: readonly DeployedServer[], isFolder: boolean): Corpus['find'] {
   return (text) => {
     const release = parseRelease(text)
     if (release === null) throw new Error(`${text} is no release`)
@@ -89,7 +89,7 @@ function finder(servers: readonly ServerFiles[], isFolder: boolean): Corpus['fin
 }
 
 /** Without the machine: the folders that the files name are those of others. */
-function readServer(folder: string, file: string, isFolder: boolean): ServerFiles {
+function readServer(folder: string, file: string, isFolder: boolean): DeployedServer {
   const text = readFileSync(join(folder, file), 'latin1')
   const beside = (name: string): string | null =>
     isFolder && existsSync(join(folder, name)) ? readFileSync(join(folder, name), 'latin1') : null

@@ -3,7 +3,7 @@ import type { FolderFacts, HostFacts } from '../../../src/config/deployment/host
 import { readJvmOptions } from '../../../src/config/deployment/jvm-options.ts'
 import { checkedRules, lint } from '../../../src/config/lint/lint.ts'
 import { RULE_TEXTS } from '../../../src/config/lint/rule-texts.ts'
-import type { ServerFiles } from '../../../src/config/deployment/server-view.ts'
+import type { DeployedServer } from '../../../src/config/deployment/deployment.ts'
 import { parseRelease } from '../../../src/config/catalogue/release.ts'
 import { CLEAN_ENSEMBLE, CLEAN_STANDALONE, ENSEMBLE_CASES, STANDALONE_CASES, withLines } from './cases.ts'
 
@@ -26,7 +26,7 @@ const HOST: HostFacts = {
 
 interface Looked {
   readonly release?: string
-  readonly files?: Partial<ServerFiles>
+  readonly files?: Partial<DeployedServer>
 }
 
 /** `rule@line` for every finding. */
@@ -212,7 +212,7 @@ describe('releases', () => {
 })
 
 describe('on the machine of the server', () => {
-  const on = (host: Partial<HostFacts>, more: Partial<ServerFiles> = {}): Looked => ({
+  const on = (host: Partial<HostFacts>, more: Partial<DeployedServer> = {}): Looked => ({
     files: { host: { ...HOST, ...host }, ...more },
   })
 
@@ -236,7 +236,7 @@ describe('on the machine of the server', () => {
   })
 
   test('reports a heap that is too large for the memory or too small for the snapshot', () => {
-    const jvm = (options: string): Partial<ServerFiles> => ({
+    const jvm = (options: string): Partial<DeployedServer> => ({
       jvm: readJvmOptions('java.env', `JVMFLAGS="${options}"`),
     })
     expect(found(CLEAN_STANDALONE, on({}, jvm('-Xmx7g')))).toEqual(['whole-heap-vs-ram@1'])
@@ -314,7 +314,7 @@ describe('JVM options', () => {
 })
 
 describe('several servers', () => {
-  const server = (number: number, lines: readonly string[], id = number): ServerFiles => ({
+  const server = (number: number, lines: readonly string[], id = number): DeployedServer => ({
     file: `${number}/zoo.cfg`,
     text: lines.join('\n'),
     myid: { file: `${number}/myid`, text: `${id}\n` },

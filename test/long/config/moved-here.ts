@@ -2,7 +2,7 @@ import { mkdirSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 
 import { ServerView } from '../../../src/config/deployment/server-view.ts'
-import type { ServerFiles } from '../../../src/config/deployment/server-view.ts'
+import type { DeployedServer } from '../../../src/config/deployment/deployment.ts'
 import { findEntry, readProperties, setProperty } from '../../../src/config/zoocfg/properties.ts'
 import { freePorts } from '../../releases/free-ports.ts'
 
@@ -21,7 +21,7 @@ interface Moved {
  * Writes a server's files so that they work on this machine: folders below an empty one, local addresses, free ports. A port or host that
  * appears twice stays the same in both places.
  */
-export async function movedHere(server: ServerFiles, into: string): Promise<Moved> {
+export async function movedHere(server: DeployedServer, into: string): Promise<Moved> {
   const free = await freePorts(PORT_COUNT)
   const ports = new Map<string, string>()
   const hosts = new Map<string, string>()

@@ -1,5 +1,5 @@
 /** The risks from clients that reach the client ports. */
-import type { Site } from '../lint-rule.ts'
+import type { Site } from '../../deployment/site.ts'
 import type { ServerView } from '../../deployment/server-view.ts'
 import {
   canRequireSasl,

@@ -1,5 +1,5 @@
 import { isKnownTo } from '../../catalogue/known-since.ts'
-import type { Site } from '../lint-rule.ts'
+import type { Site } from '../../deployment/site.ts'
 import type { ServerView } from '../../deployment/server-view.ts'
 import type { RiskId } from './risk-texts.ts'
 

@@ -3,10 +3,11 @@ import { findKnob } from '../../catalogue/catalogue.ts'
 import { variableFor } from '../../formats/container.ts'
 import { findingOf } from '../finding.ts'
 import { SEVERITIES } from '../lint-rule.ts'
-import type { LintFinding, RuleText, Site } from '../lint-rule.ts'
+import type { LintFinding, RuleText } from '../lint-rule.ts'
+import type { Site } from '../../deployment/site.ts'
 import { RELEASE_DEFAULT } from '../lint.ts'
 import { ServerView } from '../../deployment/server-view.ts'
-import type { ServerFiles } from '../../deployment/server-view.ts'
+import type { DeployedServer } from '../../deployment/deployment.ts'
 import type { Release } from '../../catalogue/release.ts'
 import { CLIENT_RISKS } from './client-risks.ts'
 import { MACHINE_RISKS } from './machine-risks.ts'
@@ -19,7 +20,7 @@ const CHECKS: RiskChecks = { ...CLIENT_RISKS, ...PEER_RISKS, ...MACHINE_RISKS }
 
 /** The open risks, worst first, whatever file they are in. */
 export function securityRisks(
-  servers: readonly ServerFiles[],
+  servers: readonly DeployedServer[],
   release: Release = RELEASE_DEFAULT,
   local: LocalFiles = NO_LOCAL_FILES,
 ): readonly LintFinding[] {

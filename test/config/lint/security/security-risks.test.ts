@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { readJvmOptions } from '../../../../src/config/deployment/jvm-options.ts'
-import type { ServerFiles } from '../../../../src/config/deployment/server-view.ts'
+import type { DeployedServer } from '../../../../src/config/deployment/deployment.ts'
 import { parseRelease } from '../../../../src/config/catalogue/release.ts'
 import type { LocalFiles } from '../../../../src/config/lint/security/risk-check.ts'
 import { RISK_TEXTS } from '../../../../src/config/lint/security/risk-texts.ts'
@@ -36,7 +36,7 @@ const PROMETHEUS = 'metricsProvider.className=org.apache.zookeeper.metrics.prome
 
 interface Looked {
   readonly release?: string
-  readonly files?: Partial<ServerFiles>
+  readonly files?: Partial<DeployedServer>
   readonly local?: Partial<LocalFiles>
 }
 

@@ -1,0 +1,108 @@
+/** The user's servers, as far as zktune can see them. Every reader produces this model, and every command reads only it. */
+import type { ErrorFacts } from '../../base/kernel/errors.ts'
+import type { Release } from '../catalogue/release.ts'
+import type { MadeLine, Place, Variable } from '../formats/container.ts'
+import type { HostFacts } from './host-facts.ts'
+import type { JvmOptions } from './jvm-options.ts'
+
+export interface Deployment {
+  /** The file or the connect string, as the user named it. */
+  readonly name: string
+  /** At least one. A zoo.cfg describes one server, which stands for all members of its list. */
+  readonly servers: readonly DeployedServer[]
+}
+
+/** One server. `ServerView` computes its effective settings for a release. */
+export interface DeployedServer {
+  /** The name for findings. */
+  readonly file: string
+  /** The zoo.cfg that the server reads, decoded as latin1. */
+  readonly text: string
+  /** Undefined: unknown; null: the file does not exist. */
+  readonly myid?: TextFile | null
+  /** Undefined: unknown; null: the file does not exist. */
+  readonly dynamic?: TextFile | null
+  /** Null or undefined: zktune has seen no options. */
+  readonly jvm?: JvmOptions | null
+  /** For a container: its limits. */
+  readonly host?: HostFacts | null
+  /** Set if another file describes the zoo.cfg: `file` and all positions then refer to that file. */
+  readonly made?: MadeOf
+  readonly container?: ContainerFacts
+  /** Undefined: the text is complete, and all its values are known. */
+  readonly unknown?: UnknownSettings
+  /** True if the settings are the answers of a running server. */
+  readonly isRunning?: boolean
+  /** Another file that can change the settings and is not read. */
+  readonly unread?: ErrorFacts
+  /** A sentence about the origin of the settings. */
+  readonly note?: string
+  /** True if the server always starts in the same folder, so that relative paths are safe. */
+  readonly hasFixedFolder?: boolean
+  /** The release in the tag of the container image, or of the running server; undefined: unknown. */
+  readonly release?: Release
+}
+
+export interface TextFile {
+  readonly file: string
+  readonly text: string
+}
+
+/** Each reason is a clause, such as `the template computes it`. */
+interface UnknownSettings {
+  /** The keys that are set to an unknown value, with the reason. */
+  readonly keys: ReadonlyMap<string, string>
+  /** The reason why keys without a line may still be set; null: they have their defaults. */
+  readonly others: string | null
+}
+
+/** The origin of a zoo.cfg that another program generates, or that stands inside of another file. */
+export interface MadeOf {
+  /** The program that writes it; null: it stands in the other file as it is. */
+  readonly writer: 'container image' | 'HBase' | 'Solr' | null
+  /** In the order of the lines of the text. */
+  readonly lines: readonly MadeLine[]
+  /** Variables of the container. */
+  readonly variables: readonly Variable[]
+  /** Position of the container or text in its file. */
+  readonly place: Place
+  /** Name of the container, if any. */
+  readonly name: string | null
+}
+
+interface ContainerFacts {
+  readonly platform: 'compose' | 'kubernetes'
+  /** The file that describes the container, and the position in it. */
+  readonly file: string
+  readonly place: Place
+  readonly name: string | null
+  /** Null: not set. */
+  readonly image: string | null
+  /** The mounts that the file declares. */
+  readonly volumes: readonly {
+    /** Absolute, in the container. */
+    readonly path: string
+    /** False for a volume that a new container does not get: anonymous, tmpfs or emptyDir. */
+    readonly isPersistent: boolean
+    readonly place: Place
+  }[]
+  /** The ports that Compose publishes, or that Kubernetes declares; null: unknown. */
+  readonly ports:
+    readonly { readonly containerPort: number; readonly hostPort: number | null; readonly place: Place }[] | null
+  /** True if the container uses the ports of its host. */
+  readonly hasHostNetwork: boolean
+}
+
+export type EffectiveSetting =
+  | { readonly kind: 'known'; readonly value: string; readonly source: SettingSource }
+  | { readonly kind: 'default' }
+  /** `why` is a clause. */
+  | { readonly kind: 'unknown'; readonly why: string }
+
+interface SettingSource {
+  readonly kind: 'zoo.cfg' | 'dynamic file' | '-D option' | 'variable' | 'start script' | 'running server'
+  readonly file: string
+  readonly line: number
+  /** The property or the variable; null for other sources. */
+  readonly name: string | null
+}
