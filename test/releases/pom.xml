@@ -12,6 +12,8 @@
   <properties>
     <!-- For slf4j 1.7 -->
     <logback.version>1.2.13</logback.version>
+    <servlet.group>org.eclipse.jetty</servlet.group>
+    <servlet.artifact>jetty-servlet</servlet.artifact>
   </properties>
   <dependencyManagement>
     <dependencies>
@@ -38,8 +40,8 @@
       <scope>runtime</scope>
     </dependency>
     <dependency>
-      <groupId>org.eclipse.jetty</groupId>
-      <artifactId>jetty-servlet</artifactId>
+      <groupId>${servlet.group}</groupId>
+      <artifactId>${servlet.artifact}</artifactId>
       <scope>runtime</scope>
     </dependency>
     <dependency>
@@ -75,6 +77,15 @@
       <id>since-3.8</id>
       <properties>
         <logback.version>1.3.15</logback.version>
+      </properties>
+    </profile>
+    <!-- Jetty 12 -->
+    <profile>
+      <id>since-3.10</id>
+      <properties>
+        <logback.version>1.5.37</logback.version>
+        <servlet.group>org.eclipse.jetty.ee10</servlet.group>
+        <servlet.artifact>jetty-ee10-servlet</servlet.artifact>
       </properties>
     </profile>
   </profiles>

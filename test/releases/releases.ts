@@ -9,6 +9,8 @@ export const RELEASES: readonly string[] = readFileSync(new URL('versions.txt', 
   .split('\n')
 export const OLDEST_RELEASE = RELEASES[0] ?? ''
 export const NEWEST_RELEASE = RELEASES.at(-1) ?? ''
+/** The newest release with the defaults and rules from before 3.10. */
+export const RELEASE_3_9 = RELEASES.find((version) => version.startsWith('3.9.')) ?? ''
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url))
 

@@ -5,7 +5,7 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { freePorts } from '../../releases/free-ports.ts'
 import { LiveApache } from '../../releases/live-apache.ts'
 import type { Start } from '../../releases/live-apache.ts'
-import { homeOf, NEWEST_RELEASE, OLDEST_RELEASE } from '../../releases/releases.ts'
+import { homeOf, RELEASE_3_9, OLDEST_RELEASE } from '../../releases/releases.ts'
 
 const TEST_MS = 120_000
 let folder: string
@@ -37,7 +37,7 @@ describe('Apache ZooKeeper behaves as the lint rules say', { timeout: TEST_MS },
     ['FALSE', true],
     ['false', false],
   ])('admin.enableServer=%s: the AdminServer listens: %s', async (value, isListening) => {
-    const start = await started(NEWEST_RELEASE, ['clientPort={0}', `admin.enableServer=${value}`], 'started')
+    const start = await started(RELEASE_3_9, ['clientPort={0}', `admin.enableServer=${value}`], 'started')
     expect(start.kind, start.printed).toBe('started')
     expect(start.printed.includes('Started AdminServer')).toBe(isListening)
   })
@@ -46,18 +46,18 @@ describe('Apache ZooKeeper behaves as the lint rules say', { timeout: TEST_MS },
     'refuses a server line with the client parts %s before release 3.10',
     async (clients) => {
       const lines = [`server.1=127.0.0.1:{0}:{1}${clients}`, 'server.2=127.0.0.1:{2}:{3}']
-      expect(await started(NEWEST_RELEASE, lines, 'refused')).toMatchObject({ kind: 'refused', exitCode: 2 })
+      expect(await started(RELEASE_3_9, lines, 'refused')).toMatchObject({ kind: 'refused', exitCode: 2 })
     },
   )
 
   test('reads an authProvider line with any suffix', async () => {
     const lines = ['clientPort={0}', 'admin.enableServer=false', 'authProvider.sasl=NoSuchClass']
-    expect((await started(NEWEST_RELEASE, lines, 'started')).printed).toContain('Problems loading NoSuchClass')
+    expect((await started(RELEASE_3_9, lines, 'started')).printed).toContain('Problems loading NoSuchClass')
   })
 
   test.each([
     [OLDEST_RELEASE, false],
-    [NEWEST_RELEASE, true],
+    [RELEASE_3_9, true],
   ])('release %s knows flushDelay: %s', async (version, isKnown) => {
     const lines = ['clientPort={0}', 'admin.enableServer=false', 'flushDelay=7']
     const { printed } = await started(version, lines, 'started')
@@ -66,7 +66,7 @@ describe('Apache ZooKeeper behaves as the lint rules say', { timeout: TEST_MS },
 
   test('exits when a group contains a server without a server line and without a weight', async () => {
     const servers = ['server.1=127.0.0.1:{0}:{1}', 'server.2=127.0.0.1:{2}:{3}', 'clientPort={4}']
-    const start = await started(NEWEST_RELEASE, [...servers, 'group.1=1:2:3'], 'refused')
+    const start = await started(RELEASE_3_9, [...servers, 'group.1=1:2:3'], 'refused')
     expect(start).toMatchObject({ kind: 'refused', exitCode: 1 })
   })
 })

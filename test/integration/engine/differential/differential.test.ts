@@ -9,7 +9,7 @@ import { Bench, runAll, type Outcome } from '../../../engine/differential/run.ts
 import { shrink, withParts } from '../../../engine/differential/shrink.ts'
 import { startApacheTarget, startOwnTarget, type RunningTarget } from '../../../engine/differential/targets.ts'
 import type { OpName, Sequence } from '../../../engine/differential/sequence.ts'
-import { NEWEST_RELEASE } from '../../../releases/releases.ts'
+import { RELEASE_3_9 } from '../../../releases/releases.ts'
 
 /** The seeds are fixed, so that a new commit is tested with known sequences. `npm run differential` uses new ones. */
 const FIRST_SEED = 1
@@ -141,15 +141,15 @@ test.each([
   [NEWEST_SEQUENCES, 1],
   [ENSEMBLE_SEQUENCES, 3],
 ])(
-  `%i sequences get the same replies from Apache ZooKeeper ${NEWEST_RELEASE} and zktune, servers: %i`,
+  `%i sequences get the same replies from Apache ZooKeeper ${RELEASE_3_9} and zktune, servers: %i`,
   async (count, servers) => {
-    await using newest = await startApacheTarget(servers, NEWEST_RELEASE)
+    await using newest = await startApacheTarget(servers, RELEASE_3_9)
     await using own = await startOwnTarget(servers)
     const targets = { reference: newest, ours: own }
     const different = await differencesOf(targets, seedsFrom(FIRST_SEED, count), new Coverage(), withoutChangesOf39)
     await using bench = await Bench.open(newest, own)
     const reports: string[] = []
-    for (const outcome of different) reports.push(await reportOf(outcome, bench, servers, NEWEST_RELEASE))
+    for (const outcome of different) reports.push(await reportOf(outcome, bench, servers, RELEASE_3_9))
     expect(reports.join('\n\n')).toBe('')
   },
   300_000,
