@@ -1,6 +1,7 @@
 import { readFileSync, statSync } from 'node:fs'
 import { commandLine } from '../../base/text/command-line.ts'
 import { ZktuneError } from '../../base/kernel/errors.ts'
+import { md5Problem } from '../../protocol/sasl/digest-proof.ts'
 import { readLoginFile, usesKerberos, type LoginModule } from '../../protocol/sasl/login-file.ts'
 import type { Setting } from '../../config/zoocfg/findings.ts'
 
@@ -49,4 +50,12 @@ export function refuseSharedFile(path: string): void {
     what: 'other users can access this file, which contains passwords',
     mend: `Run ${commandLine('chmod 600', [path])}`,
   })
+}
+
+/** Stops the start of a server that could not check any password. @throws ZktuneError NotSupported */
+export function requireMd5(where: string): void {
+  const what = md5Problem()
+  if (what === null) return
+  const mend = 'Run Node.js without FIPS mode, or replace SASL with TLS certificates.'
+  throw new ZktuneError('NotSupported', { where, what, mend })
 }

@@ -4,7 +4,7 @@ import type { PeerSasl } from '../server/settings.ts'
 import type { Setting } from '../../config/zoocfg/findings.ts'
 import type { PeerSaslSettings } from '../../config/zoocfg/settings/peer-sasl-settings.ts'
 import { LOGIN_FILE_KEY } from '../../config/zoocfg/settings/sasl-settings.ts'
-import { readLoginSection } from './login-file-source.ts'
+import { readLoginSection, requireMd5 } from './login-file-source.ts'
 
 const MODULE = 'org.apache.zookeeper.server.auth.DigestLoginModule required'
 
@@ -17,6 +17,7 @@ const MODULE = 'org.apache.zookeeper.server.auth.DigestLoginModule required'
  */
 export function peerSaslOf(settings: PeerSaslSettings, loginFile: Setting | null): PeerSasl {
   const { enabledBy, logsIn, requiresLogin, loginSection, userSection } = settings
+  requireMd5(enabledBy.where)
   if (loginFile === null) {
     throw new ZktuneError('BadConfigValue', {
       where: enabledBy.where,

@@ -3,7 +3,7 @@ import { usersOf } from '../../protocol/sasl/login-file.ts'
 import { readUserFile } from '../../protocol/sasl/user-file.ts'
 import { LOGIN_FILE_KEY, USER_FILE_KEY, type SaslSettings } from '../../config/zoocfg/settings/sasl-settings.ts'
 import type { SecuritySettings } from '../../config/zoocfg/settings/security-settings.ts'
-import { readLoginSection, readSecrets, refuseSharedFile } from './login-file-source.ts'
+import { readLoginSection, readSecrets, refuseSharedFile, requireMd5 } from './login-file-source.ts'
 
 /**
  * Reads the SASL users of a server with their passwords.
@@ -15,6 +15,7 @@ import { readLoginSection, readSecrets, refuseSharedFile } from './login-file-so
  */
 export function saslUsersOf({ sasl, requiredSchemes }: SecuritySettings): ReadonlyMap<string, string> | null {
   const users = readUsers(sasl)
+  if (users !== null) requireMd5((sasl.userFile ?? sasl.loginFile)?.where ?? 'zoo.cfg')
   if (users !== null || requiredSchemes.length === 0 || requiredSchemes.some((scheme) => scheme !== 'sasl'))
     return users
   throw new ZktuneError('BadConfigValue', {

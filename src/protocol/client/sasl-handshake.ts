@@ -2,7 +2,7 @@ import type { Entropy } from '../../base/kernel/ports.ts'
 import { OpCode } from '../wire/op-code.ts'
 import { WireError, wireErrorName } from '../wire/wire-error.ts'
 import { DigestClient, type SaslLogin } from '../sasl/digest-client.ts'
-import { CLIENT_DIGEST } from '../sasl/digest-proof.ts'
+import { CLIENT_DIGEST, md5Problem } from '../sasl/digest-proof.ts'
 import type { ClientRequest } from './client-request.ts'
 
 /**
@@ -28,6 +28,8 @@ export function logIn(
     })
   }
   ask(NO_TOKEN, (challenge) => {
+    const problem = md5Problem()
+    if (problem !== null) return onDone(problem)
     const response = challenge === null ? null : digest.respond(challenge)
     if (response === null) {
       onDone(challenge === null ? 'the server has no SASL users' : 'the server does not offer DIGEST-MD5')

@@ -1,4 +1,4 @@
-import { md5 } from './md5.ts'
+import { createHash } from 'node:crypto'
 
 /** The names that both sides of an exchange must agree on. */
 export interface DigestNames {
@@ -26,6 +26,16 @@ export interface DigestFacts {
 
 /** The only valid nonce count, because each nonce is for one login. */
 export const NONCE_COUNT = '00000001'
+
+/** @returns why this process cannot calculate proofs; null if it can. Ask before a login, because `digestProof` would throw */
+export function md5Problem(): string | null {
+  try {
+    createHash('md5')
+    return null
+  } catch {
+    return 'SASL logins (DIGEST-MD5) need MD5, which Node.js refuses in FIPS mode'
+  }
+}
 
 /** `client` proves that the client knows the password, `server` that the server does. In lower-case hexadecimal. */
 export function digestProof(from: 'client' | 'server', facts: DigestFacts): string {
@@ -59,6 +69,10 @@ function hashed(text: string): Buffer {
   return Buffer.from(text, /^[\0-\xff]*$/.test(text) ? 'latin1' : 'utf8')
 }
 
+function md5(bytes: Uint8Array): Buffer {
+  return createHash('md5').update(bytes).digest()
+}
+
 function hexMd5(bytes: Uint8Array): string {
-  return Buffer.from(md5(bytes)).toString('hex')
+  return md5(bytes).toString('hex')
 }

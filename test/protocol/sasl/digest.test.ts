@@ -1,10 +1,8 @@
-import { createHash } from 'node:crypto'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { DigestClient } from '../../../src/protocol/sasl/digest-client.ts'
 import { CLIENT_DIGEST, digestProof, QUORUM_DIGEST } from '../../../src/protocol/sasl/digest-proof.ts'
 import { DigestServer } from '../../../src/protocol/sasl/digest-server.ts'
-import { md5 } from '../../../src/protocol/sasl/md5.ts'
 
 let filled = 0
 const entropy = { fill: (bytes: Uint8Array) => void bytes.fill(++filled) }
@@ -28,15 +26,6 @@ function serverOf(): DigestServer {
 function textOf(bytes: Uint8Array | null): string {
   return Buffer.from(bytes ?? []).toString('latin1')
 }
-
-test('calculates the same MD5 hash as OpenSSL', () => {
-  fc.assert(
-    fc.property(fc.uint8Array({ maxLength: 200 }), (message) => {
-      expect(Buffer.from(md5(message))).toEqual(createHash('md5').update(message).digest())
-    }),
-    { numRuns: 300 },
-  )
-})
 
 test('calculates the proofs of the example in RFC 2831', () => {
   const facts = {
