@@ -51,7 +51,33 @@ const DEFAULT_SETTINGS: readonly ConfigLine[] = [
   { key: '4lw.commands.whitelist', value: '*' },
 ]
 
-export interface EnsembleOptions {
+/**
+ * The options that only the commands of zktune set. They are a base of `EnsembleOptions` so that code which passes them
+ * compiles.
+ * @internal
+ */
+interface InternalOptions {
+  /** Options of each Apache server's JVM, such as its garbage collector. Default: the JVM chooses. */
+  readonly jvm?: PlannedJvm | undefined
+  /** Allows `changeSettings` for the settings of `isLive`; only for Apache. Default false. */
+  readonly isChangeable?: boolean
+  /**
+   * Existing folders, for example on other disks, in which the run creates subfolders for data and logs. Null: with the
+   * other files.
+   */
+  readonly dataParent?: string | null
+  readonly logParent?: string | null
+  /** Simulated network links between pairs of servers. Default: none. */
+  readonly links?: readonly PlannedLink[]
+  /** Sends all data between servers through relays, so that faults can delay or stop it. Costs some speed. Default false. */
+  readonly hasRelays?: boolean
+  /** Seed of the random numbers for jitter and losses of the links. Default 0. */
+  readonly seed?: number
+  /** Stores each transaction log in a folder of its own, next to the data unless `logParent` is set. Default false. */
+  readonly splitsLog?: boolean
+}
+
+export interface EnsembleOptions extends InternalOptions {
   /**
    * `builtin` (servers that come with zktune) or `apache` (Apache ZooKeeper, installed on this machine). Default
    * `builtin`.
@@ -61,10 +87,6 @@ export interface EnsembleOptions {
   readonly zookeeperHome?: string | null
   /** Heap of each Apache server's JVM in bytes. Default: at most 1,000 MiB, as with zkServer.sh. */
   readonly heapBytes?: number | null
-  /** Options of each Apache server's JVM, such as its garbage collector. Default: the JVM chooses. */
-  readonly jvm?: PlannedJvm | undefined
-  /** Allows `changeSettings` for the settings of `isLive`; only for Apache. Default false. */
-  readonly isChangeable?: boolean
   /** Number of voting servers; 1 starts a standalone server. Default 3. */
   readonly replicas?: number
   /** Number of additional non-voting servers. Default 0. */
@@ -87,20 +109,6 @@ export interface EnsembleOptions {
   readonly keep?: boolean
   /** A permanent folder: an ensemble that is started on it again has its earlier data. Null: a temporary folder. */
   readonly folder?: string | null
-  /**
-   * Existing folders, for example on other disks, in which the run creates subfolders for data and logs. Null: with the
-   * other files.
-   */
-  readonly dataParent?: string | null
-  readonly logParent?: string | null
-  /** Simulated network links between pairs of servers. Default: none. */
-  readonly links?: readonly PlannedLink[]
-  /** Sends all data between servers through relays, so that faults can delay or stop it. Costs some speed. Default false. */
-  readonly hasRelays?: boolean
-  /** Seed of the random numbers for jitter and losses of the links. Default 0. */
-  readonly seed?: number
-  /** Stores each transaction log in a folder of its own, next to the data unless `logParent` is set. Default false. */
-  readonly splitsLog?: boolean
   /** Gives each server a REST gateway on a free port; only for the built-in engine. Default false. */
   readonly hasGateway?: boolean
   /** Client port of the first server. The others use the ports after it. Null: free ports. */
