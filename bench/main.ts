@@ -21,7 +21,7 @@ const BENCHES: Readonly<Record<string, { readonly about: string; readonly load: 
     about: 'agreement between rankings on the built-in engine and on Apache',
     load: () => import('./transfer/main.ts'),
   },
-  tuning: { about: 'search methods on response surfaces with a known optimum', load: () => import('./tuning/main.ts') },
+  tuning: { about: 'the search of recommend on surfaces with a known optimum', load: () => import('./tuning/main.ts') },
   'compare-truth': {
     about: 'accuracy of zktune compare for known answers',
     load: () => import('./compare-truth.ts'),

@@ -1,7 +1,7 @@
 /**
- * Compares search methods on response surfaces with a known optimum: `npm run bench -- tuning --seeds 200`.
+ * Compares the search of `recommend` with random search on surfaces with a known optimum: `npm run bench -- tuning --seeds 200`.
  *
- * Regret is 1 - f(recommended) / f(best), without noise. For each seed all methods get the same surface and the same budget, so the results
+ * Regret is 1 - f(recommended) / f(best), without noise. For each seed both methods get the same surface and the same budget, so the results
  * are paired. The interval is that of the ratio between the median regret and that of random search, by bootstrap over the seeds (Efron and
  * Tibshirani 1993). The budget is in full-length trials; a shorter trial pays the full startup cost.
  */
@@ -9,39 +9,9 @@ import { parseArgs } from 'node:util'
 
 import { Prng } from '../../src/base/kernel/prng.ts'
 import { quantile } from '../../src/base/stats/quantile.ts'
-import { bayesian } from './families/bayesian.ts'
-import { cmaEs } from './families/cma-es.ts'
-import { forest } from './families/forest.ts'
-import { halvingThenLocal, local, oneAtATime, random, randomRace, successiveHalving } from './families/simple.ts'
-import { tpe } from './families/tpe.ts'
-import { BudgetedTrials } from './families/tuner.ts'
-import type { Tuner } from './families/tuner.ts'
 import { SURFACES } from './surfaces/families.ts'
 import { bestValue } from './surfaces/surface.ts'
-
-const FAMILIES: Readonly<Record<string, Tuner>> = {
-  random,
-  'random, raced': randomRace,
-  'one at a time': oneAtATime,
-  'local (1+1)': local,
-  halving: successiveHalving,
-  'halving, local': halvingThenLocal,
-  tpe,
-  forest,
-  'cma-es': cmaEs,
-  zktune: bayesian(),
-}
-
-/** Variants of the zktune search, each with one part removed or replaced. */
-const VARIANTS: Readonly<Record<string, Tuner>> = {
-  'zktune, full-length start': bayesian({ screeningFraction: 1 }),
-  'zktune, full-length trials': bayesian({ modelFraction: 1 }),
-  'zktune, larger start': bayesian({ screeningShare: 0.4 }),
-  'zktune, additive kernel': bayesian({ isAdditive: true }),
-  'zktune, may repeat': bayesian({ mayRepeat: true }),
-  'zktune, plain improvement': bayesian({ isAugmented: false }),
-  'zktune, few candidates': bayesian({ candidates: 150 }),
-}
+import { BudgetedTrials, random, zktune } from './tuners.ts'
 
 /** Maximum median regret, as a share of that of random search, with 45 trials. */
 const TARGETS = { smooth: 0.5, rugged: 0.65 } as const
@@ -54,19 +24,12 @@ const { values } = parseArgs({
     'first-seed': { type: 'string', default: '1' },
     budget: { type: 'string', default: '45' },
     surfaces: { type: 'string', default: Object.keys(SURFACES).join(',') },
-    variants: { type: 'boolean', default: false },
-    families: { type: 'string', default: Object.keys(FAMILIES).join(';') },
   },
 })
 const seeds = Number(values.seeds)
 const firstSeed = Number(values['first-seed'])
 const budget = Number(values.budget)
-/** Random search is always included, because the other regrets are shown relative to it. */
-const tuners = values.variants
-  ? { random, zktune: bayesian(), ...VARIANTS }
-  : Object.fromEntries(
-      Object.entries(FAMILIES).filter(([name]) => name === 'random' || values.families.split(';').includes(name)),
-    )
+const tuners = { random, zktune }
 
 console.log(`${seeds} seeds starting at ${firstSeed}, budget of ${budget} full-length trials`)
 for (const name of values.surfaces.split(',')) {
@@ -85,18 +48,9 @@ for (const name of values.surfaces.split(',')) {
         `  relative to random ${ratio.toFixed(2)} [${low.toFixed(2)}, ${high.toFixed(2)}]`,
     )
   }
-  const recipe = regrets.get('zktune')
-  if (recipe !== undefined) console.log(`  target: ${targetText(surface.kind, median(recipe), regrets)}`)
-}
-
-function targetText(kind: keyof typeof TARGETS, own: number, regrets: ReadonlyMap<string, readonly number[]>): string {
-  const limit = TARGETS[kind]
-  const isMet = own <= limit * median(regrets.get('random') ?? [])
-  const better = [...regrets].filter(([family, theirs]) => !family.startsWith('zktune') && median(theirs) <= own)
-  return (
-    `at most ${limit} of random's regret: ${isMet ? 'PASS' : 'FAIL'}; ` +
-    `lowest regret of all: ${better.length === 0 ? 'PASS' : `FAIL (${better.map(([family]) => family).join(', ')})`}`
-  )
+  const limit = TARGETS[surface.kind]
+  const isMet = median(regrets.get('zktune') ?? []) <= limit * median(control)
+  console.log(`  target: at most ${limit} of random's regret: ${isMet ? 'PASS' : 'FAIL'}`)
 }
 
 function regretsOn(

@@ -232,8 +232,7 @@ class Tuning {
     const fixedCost = this.#isStrict && budget.kind === 'trials' ? 1 : this.#task.fixedCost
     const given = this.#history.map(({ point }) => point)
     const isAlwaysLong = this.#task.fixedCost > SHORT_TRIAL_COST_MAX
-    const tuning = isAlwaysLong ? { tuning: { screeningFraction: 1, modelFraction: 1 } } : {}
-    return new BayesianSearch(space, { seed, budget: units, fixedCost, given, ...tuning })
+    return new BayesianSearch(space, { seed, budget: units, fixedCost, given, ...(isAlwaysLong ? { fraction: 1 } : {}) })
   }
 
   /** Runs a trial and adds it to the data of the model. */

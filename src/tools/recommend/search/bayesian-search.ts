@@ -6,7 +6,7 @@
 import { Prng } from '../../../base/kernel/prng.ts'
 import { isSamePoint, latinHypercube, mutated, randomPoint } from './coded-space.ts'
 import type { CodedSpace, Point } from './coded-space.ts'
-import { augmentedImprovement, expectedImprovement, normalShare } from './expected-improvement.ts'
+import { augmentedImprovement, normalShare } from './expected-improvement.ts'
 import { fitProcess } from './fit-process.ts'
 import { GaussianProcess } from './gaussian-process.ts'
 import type { Prediction, ProcessShape, Sample } from './gaussian-process.ts'
@@ -36,41 +36,8 @@ interface SearchOptions {
   readonly fixedCost: number
   /** Configurations to try first, in this order: the starting configuration, then the rule-based proposals. */
   readonly given: readonly Point[]
-  readonly tuning?: Partial<SearchTuning>
-}
-
-/** Parameters tuned with `bench/tuning`, which is the only caller that overrides them. */
-export interface SearchTuning {
-  /** Share of the budget for the short trials at the beginning. */
-  readonly screeningShare: number
-  readonly screeningFraction: number
-  /** Length of the trials after the screening, as a share of a full trial. */
-  readonly modelFraction: number
-  /** Number of new trials after which the hyperparameters are fitted again. */
-  readonly refitEvery: number
-  readonly fitSteps: number
-  readonly isAdditive: boolean
-  /** Allows a configuration to be tried again when that has the highest expected improvement. */
-  readonly mayRepeat: boolean
-  /** Number of random candidates per proposal. The same number is drawn near the best configurations, and fewer in a local search. */
-  readonly candidates: number
-  /**
-   * Uses the augmented expected improvement: it discounts trials whose noise would hide the gain, and compares with the best reliable
-   * configuration.
-   */
-  readonly isAugmented: boolean
-}
-
-const SEARCH_TUNING: SearchTuning = {
-  screeningShare: 0.3,
-  screeningFraction: 0.5,
-  modelFraction: 0.5,
-  refitEvery: 3,
-  fitSteps: 60,
-  isAdditive: false,
-  mayRepeat: false,
-  candidates: 1_200,
-  isAugmented: true,
+  /** Length of all other trials, as a share of a full trial. Default 0.5. */
+  readonly fraction?: number
 }
 
 interface Recommended {
@@ -79,6 +46,15 @@ interface Recommended {
   readonly prediction: Prediction
 }
 
+// A change of any of these values changes the trials for a seed, and saved searches could not be resumed.
+const SHORT_FRACTION = 0.5
+/** Share of the budget for the Latin hypercube. */
+const SCREENING_SHARE = 0.3
+/** Number of new trials after which the hyperparameters are fitted again. */
+const REFIT_EVERY = 3
+const FIT_STEPS = 60
+/** Number of random candidates per proposal. The same number is drawn near the best configurations, and fewer in a local search. */
+const CANDIDATES = 1_200
 const FIRST_FIT_STEPS = 150
 /** With fewer samples, each fit starts from the priors. */
 const FIRST_MILESTONE = 12
@@ -100,7 +76,7 @@ const OUTLIER_DEVIATIONS = 3
 export class BayesianSearch {
   readonly #space: CodedSpace
   readonly #options: SearchOptions
-  readonly #tuning: SearchTuning
+  readonly #fraction: number
   /** Hyperparameters by number of samples they were fitted to. They depend on these samples only. */
   readonly #shapes = new Map<number, ProcessShape>()
   #screening: readonly Point[] | null = null
@@ -108,7 +84,7 @@ export class BayesianSearch {
   constructor(space: CodedSpace, options: SearchOptions) {
     this.#space = space
     this.#options = options
-    this.#tuning = { ...SEARCH_TUNING, ...options.tuning }
+    this.#fraction = options.fraction ?? SHORT_FRACTION
   }
 
   /** Cost in full-length trials. */
@@ -124,20 +100,18 @@ export class BayesianSearch {
   /** @returns null when the budget is spent or every feasible configuration was tried */
   propose(history: readonly Observation[]): Proposal | null {
     const { given, budget } = this.#options
-    const { screeningFraction, modelFraction } = this.#tuning
+    const fraction = this.#fraction
     const left = budget - this.spentOn(history)
     const next = given[history.length]
     if (next !== undefined) return left > 0 ? { point: next, fraction: 1, stage: 'given' } : null
+    if (left < this.costOf(fraction) - 1e-9) return null
     const screening = this.#screeningPoints()[history.length - given.length]
-    if (screening !== undefined && left >= this.costOf(screeningFraction) - 1e-9) {
-      return { point: screening, fraction: screeningFraction, stage: 'screening' }
-    }
-    if (left < this.costOf(modelFraction) - 1e-9) return null
+    if (screening !== undefined) return { point: screening, fraction, stage: 'screening' }
     const prng = new Prng(this.#options.seed).fork(`trial ${history.length}`)
     const point = this.#byModel(history, prng)
-    if (point !== null) return { point, fraction: modelFraction, stage: 'model' }
+    if (point !== null) return { point, fraction, stage: 'model' }
     const random = randomPoint(this.#space, prng)
-    return random === null ? null : { point: random, fraction: modelFraction, stage: 'random' }
+    return random === null ? null : { point: random, fraction, stage: 'random' }
   }
 
   /**
@@ -187,8 +161,7 @@ export class BayesianSearch {
   #screeningPoints(): readonly Point[] {
     if (this.#screening !== null) return this.#screening
     const { budget, given, seed } = this.#options
-    const { screeningShare, screeningFraction } = this.#tuning
-    const count = Math.floor((budget * screeningShare - given.length) / this.costOf(screeningFraction))
+    const count = Math.floor((budget * SCREENING_SHARE - given.length) / this.costOf(this.#fraction))
     this.#screening = latinHypercube(this.#space, Math.max(0, count), new Prng(seed).fork('screening'))
     return this.#screening
   }
@@ -208,25 +181,23 @@ export class BayesianSearch {
     let topScore = -Infinity
     const consider = (point: Point): void => {
       if (!this.#space.isFeasible(point)) return
-      if (!this.#tuning.mayRepeat && history.some((each) => isSamePoint(each.point, point))) return
+      if (history.some((each) => isSamePoint(each.point, point))) return
       const score = scoreOf(point)
       if (score > topScore) {
         top = point
         topScore = score
       }
     }
-    const { candidates } = this.#tuning
-    for (let draw = 0; draw < candidates; draw++) {
+    for (let draw = 0; draw < CANDIDATES; draw++) {
       const point = randomPoint(this.#space, prng)
       if (point !== null) consider(point)
     }
     const near = ranked.slice(0, NEAR_COUNT)
-    for (let draw = 0; draw < candidates && near.length > 0; draw++) {
+    for (let draw = 0; draw < CANDIDATES && near.length > 0; draw++) {
       const { point } = prng.pick(near)
       consider(mutated(this.#space, point, { chance: prng.pick([0.1, 0.25, 0.5]), step: 0.2 }, prng))
     }
-    if (this.#tuning.mayRepeat) for (const { point } of near) consider(point)
-    const steps = Math.round(candidates * CLIMB_SHARE)
+    const steps = Math.round(CANDIDATES * CLIMB_SHARE)
     for (let step = 0; step < steps && top !== null; step++) {
       const stride = STEP_FIRST * (STEP_LAST / STEP_FIRST) ** (step / steps)
       consider(mutated(this.#space, top, { chance: 0.15, step: stride }, prng))
@@ -234,16 +205,12 @@ export class BayesianSearch {
     return top
   }
 
-  /** @param ranked tried configurations, best first */
-  #improvement(process: GaussianProcess, ranked: readonly Prediction[]): (prediction: Prediction) => number {
-    if (!this.#tuning.isAugmented) {
-      const best = ranked[0]?.mean ?? 0
-      return (prediction) => expectedImprovement(prediction, best)
-    }
-    const surest = ranked.reduce((one, other) => {
+  /** The augmented expected improvement discounts trials whose noise would hide the gain, and compares with the best reliable configuration. */
+  #improvement(process: GaussianProcess, tried: readonly Prediction[]): (prediction: Prediction) => number {
+    const surest = tried.reduce((one, other) => {
       return other.mean - other.deviation > one.mean - one.deviation ? other : one
     })
-    const noiseVariance = process.noiseVariance / this.#tuning.modelFraction
+    const noiseVariance = process.noiseVariance / this.#fraction
     return (prediction) => augmentedImprovement(prediction, surest.mean, noiseVariance)
   }
 
@@ -267,19 +234,17 @@ export class BayesianSearch {
 
   /** The hyperparameters fitted to the samples up to the last milestone. Each fit starts from the previous one, back to the first. */
   #shapeFor(samples: readonly Sample[]): ProcessShape {
-    const { refitEvery, fitSteps, isAdditive } = this.#tuning
     const milestone = Math.max(
       Math.min(FIRST_MILESTONE, samples.length),
-      samples.length - (samples.length % refitEvery),
+      samples.length - (samples.length % REFIT_EVERY),
     )
     const known = this.#shapes.get(milestone)
     if (known !== undefined) return known
     const isFirst = milestone <= FIRST_MILESTONE
     const shape = fitProcess(this.#space.dimensions, samples.slice(0, milestone), {
       from: isFirst ? null : this.#shapeFor(samples.slice(0, milestone - 1)),
-      steps: isFirst ? FIRST_FIT_STEPS : fitSteps,
+      steps: isFirst ? FIRST_FIT_STEPS : FIT_STEPS,
       prng: new Prng(this.#options.seed).fork(`fit ${milestone}`),
-      isAdditive,
     })
     this.#shapes.set(milestone, shape)
     return shape

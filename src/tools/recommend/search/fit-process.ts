@@ -6,8 +6,8 @@ import { GaussianProcess } from './gaussian-process.ts'
 import type { ProcessShape, Sample } from './gaussian-process.ts'
 
 /*
- * The hyperparameters as free numbers: the logarithms of the length scales, then of the noise and the bias, then the logit of the additive
- * share. All have normal priors, given by median and standard deviation.
+ * The hyperparameters as free numbers: the logarithms of the length scales, then of the noise and the bias.
+ * All have normal priors, given by median and standard deviation.
  */
 
 /**
@@ -18,7 +18,6 @@ const LENGTH_PRIOR = { median: 1.5, knobs: 10, deviation: 1 }
 /** Assumes that most of the difference between two trials comes from their configurations. */
 const NOISE_PRIOR = { median: 0.1, deviation: 1.2 }
 const BIAS_PRIOR = { median: 0.02, deviation: 1 }
-const SHARE_PRIOR = { logit: 0.5, deviation: 1.5 }
 
 /** Values beyond these limits make no difference. */
 const LENGTH_LIMITS = [0.05, 30] as const
@@ -30,14 +29,12 @@ interface FitOptions {
   /** Number of likelihood evaluations. */
   readonly steps: number
   readonly prng: Prng
-  /** Whether the kernel has an additive part. Without it, knobs are only considered jointly, as in most searches. */
-  readonly isAdditive: boolean
 }
 
 export function priorShape(dimensions: readonly CodedDimension[]): ProcessShape {
   return {
     lengths: new Float64Array(dimensions.length).fill(medianLength(dimensions.length)),
-    additiveShare: 1 / (1 + Math.exp(-SHARE_PRIOR.logit)),
+    additiveShare: 0,
     noise: NOISE_PRIOR.median,
     shortBias: BIAS_PRIOR.median,
   }
@@ -51,28 +48,19 @@ function medianLength(dimensions: number): number {
 export function fitProcess(
   dimensions: readonly CodedDimension[],
   samples: readonly Sample[],
-  { from, steps, prng, isAdditive }: FitOptions,
+  { from, steps, prng }: FitOptions,
 ): ProcessShape {
-  // Without an additive part, its share, the last free number, stays fixed.
-  const shapeFrom = (free: Float64Array): ProcessShape => {
-    const shape = shapeOf(free)
-    return isAdditive ? shape : { ...shape, additiveShare: 0 }
-  }
   const score = (free: Float64Array): number => {
-    return logPrior(free) + new GaussianProcess(dimensions, samples, shapeFrom(free)).logLikelihood
+    return logPrior(free) + new GaussianProcess(dimensions, samples, shapeOf(free)).logLikelihood
   }
   let best = freeOf(from ?? priorShape(dimensions))
-  if (!isAdditive) best[best.length - 1] = SHARE_PRIOR.logit
   let bestScore = score(best)
   const stride = new Float64Array(best.length).fill(0.7)
   for (let step = 0; step < steps; step++) {
     const trial = Float64Array.from(best)
-    const at = prng.below(best.length - (isAdditive ? 0 : 1))
+    const at = prng.below(best.length)
     const isJoint = step % 8 === 7
-    if (isJoint)
-      trial.forEach((value, index) => {
-        if (isAdditive || index < trial.length - 1) trial[index] = value + 0.15 * normal(prng)
-      })
+    if (isJoint) trial.forEach((value, index) => (trial[index] = value + 0.15 * normal(prng)))
     else trial[at] = (trial[at] as number) + (stride[at] as number) * normal(prng)
     const trialScore = score(trial)
     const isBetter = trialScore > bestScore
@@ -83,7 +71,7 @@ export function fitProcess(
     // Steps grow after a success and shrink otherwise, for each coordinate: roughly the one-fifth rule.
     if (!isJoint) stride[at] = Math.min(2, Math.max(0.1, (stride[at] as number) * (isBetter ? 1.5 : 0.88)))
   }
-  return shapeFrom(best)
+  return shapeOf(best)
 }
 
 function logPrior(free: Float64Array): number {
@@ -91,31 +79,29 @@ function logPrior(free: Float64Array): number {
   const add = (value: number, median: number, deviation: number): void => {
     prior -= 0.5 * ((value - median) / deviation) ** 2
   }
-  const count = free.length - 3
+  const count = free.length - 2
   const length = Math.log(medianLength(count))
   for (let at = 0; at < count; at++) add(free[at] as number, length, LENGTH_PRIOR.deviation)
   add(free[count] as number, Math.log(NOISE_PRIOR.median), NOISE_PRIOR.deviation)
   add(free[count + 1] as number, Math.log(BIAS_PRIOR.median), BIAS_PRIOR.deviation)
-  add(free[count + 2] as number, SHARE_PRIOR.logit, SHARE_PRIOR.deviation)
   return prior
 }
 
-function freeOf({ lengths, noise, shortBias, additiveShare }: ProcessShape): Float64Array {
+function freeOf({ lengths, noise, shortBias }: ProcessShape): Float64Array {
   return Float64Array.from([
     ...lengths.map(Math.log),
     Math.log(noise),
     Math.log(shortBias),
-    Math.log(additiveShare / (1 - additiveShare)),
   ])
 }
 
 function shapeOf(free: Float64Array): ProcessShape {
-  const count = free.length - 3
+  const count = free.length - 2
   const within = (value: number, [low, high]: readonly [number, number]): number => Math.min(high, Math.max(low, value))
   return {
     lengths: free.slice(0, count).map((value) => within(Math.exp(value), LENGTH_LIMITS)),
     noise: within(Math.exp(free[count] as number), NOISE_LIMITS),
     shortBias: within(Math.exp(free[count + 1] as number), NOISE_LIMITS),
-    additiveShare: 1 / (1 + Math.exp(-within(free[count + 2] as number, [-6, 6]))),
+    additiveShare: 0,
   }
 }

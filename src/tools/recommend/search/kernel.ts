@@ -9,7 +9,7 @@ import type { CodedDimension, Point } from './coded-space.ts'
 export interface KernelShape {
   /** Length scales in coordinate units, one per dimension. */
   readonly lengths: Float64Array
-  /** Share of the variance in the additive part, 0 to 1. */
+  /** Share of the variance in the additive part, 0 to 1. Only the model of failures has one. */
   readonly additiveShare: number
 }
 

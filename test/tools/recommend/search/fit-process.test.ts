@@ -21,7 +21,7 @@ test('two samples with the same value leave the length scales near the prior', (
     noiseFactor: 1,
     isShort: false,
   }))
-  const options = { from: null, steps: 1_500, prng: new Prng(1), isAdditive: false }
+  const options = { from: null, steps: 1_500, prng: new Prng(1) }
   const { lengths } = fitProcess(numbers(40), samples, options)
   const [prior = 0] = priorShape(numbers(40)).lengths
   const mean = lengths.reduce((sum, length) => sum + Math.log(length / prior), 0) / lengths.length
