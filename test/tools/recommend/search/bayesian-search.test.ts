@@ -22,9 +22,8 @@ function height([a = 0, b = 0, c = 0, word = 0]: Point): number {
   return -2 * (a - 0.7) ** 2 - (b - 0.3) ** 2 + (word === 1 ? 0.4 - (c - 0.6) ** 2 : 0)
 }
 
-function searchWith(seed: number, screeningFraction = 1): BayesianSearch {
-  const tuning = { screeningFraction }
-  return new BayesianSearch(SPACE, { seed, budget: 25, fixedCost: 0.3, given: [START], tuning })
+function searchWith(seed: number): BayesianSearch {
+  return new BayesianSearch(SPACE, { seed, budget: 25, fixedCost: 0.3, given: [START] })
 }
 
 /** Runs the search until its budget is spent. */
@@ -62,7 +61,7 @@ test('finds the maximum of a function with a category, and beats the same number
 })
 
 test('starts with the given configurations, then runs short trials, and stays within its budget', () => {
-  const search = searchWith(7, 0.5)
+  const search = searchWith(7)
   const history = run(search, new Prng(7))
   expect(history[0]).toMatchObject({ point: START, fraction: 1 })
   const short = history.filter(({ fraction }) => fraction < 1)
