@@ -35,12 +35,11 @@ import type { Recommendation } from '../../tools/recommend/recommendation.ts'
 import { verdictText } from '../../report/recommend/verdict-text.ts'
 import { readTraceHeader } from '../../harness/load/trace/trace-reader.ts'
 import { parseBudget } from '../../tools/recommend/budget.ts'
-import { JOURNAL_FILE } from '../../tools/recommend/journal.ts'
 import { fixedStart, appliedFixText } from '../../tools/recommend/fixed-start.ts'
 import type { FixedStart } from '../../tools/recommend/fixed-start.ts'
 import type { Release } from '../../config/catalogue/release.ts'
 import { checkObjective, parseObjective, trialLoad } from '../../tools/recommend/objective.ts'
-import { readSession, runRecommendation } from '../../tools/recommend/run-recommendation.ts'
+import { runRecommendation } from '../../tools/recommend/run-recommendation.ts'
 import type { RecommendTask } from '../../tools/recommend/run-recommendation.ts'
 import { parseTree, treeOf } from '../../tools/recommend/tree-size.ts'
 import { checkTolerance } from '../../tools/recommend/tolerance.ts'
@@ -67,7 +66,8 @@ import {
   resumeCommand,
   writeRecommendation,
 } from './recommendation-folder.ts'
-import { FIXED_BY_0_1_0, WARMUP_0_1_0_MS, type Beginning, type Session } from './recommend-session.ts'
+import type { SearchDecisions, Session } from './recommend-session.ts'
+import { readSavedSearch, type SavedSearch } from './saved-search.ts'
 import { targetRelease } from '../plan/release-flag.ts'
 import { readStart } from '../../config/files/server-files.ts'
 import type { StartingConfiguration } from '../../config/files/server-files.ts'
@@ -78,8 +78,6 @@ import { TuningProgress } from './tuning-progress.ts'
 /** Written by zktune 0.1.0. */
 const PRAVEGA_FILE = 'kubernetes/pravega.yaml'
 const BUDGET_DEFAULT = '80 trials'
-/** The default budget of zktune 0.1.0, which counted short trials in part. */
-const BUDGET_0_1_0 = '60 trials'
 const DURATION_DEFAULT_MS = 6_000
 const NO_CHOICES = { choices: [], dropped: [] } as const
 /** Always applies: failed requests must not count as fast. */
@@ -97,11 +95,10 @@ export async function recommend(given: RecommendFlags, shell: Shell): Promise<Ex
   const prepared =
     hosts === null ? checked : onHosts(hosts, taskOf(flags, start, resumed, hostOf(hosts, checked.task.plan)))
   const { task, startText, dropped } = prepared
-  const began = beginningOf(prepared)
   const configHash = fileText === null ? null : hashOf(fileText)
   if (resumed !== null && resumed.configHash !== configHash) throw otherStart(flags.config ?? '')
   const traceHash = flags.replay === undefined ? null : hashOf(JSON.stringify(readTraceHeader(flags.replay)))
-  if (resumed !== null && (resumed.traceHash ?? null) !== traceHash) throw otherStart(flags.replay ?? '')
+  if (resumed !== null && resumed.traceHash !== traceHash) throw otherStart(flags.replay ?? '')
   if (flags.printConfig === true) {
     const settings = resumed === null ? shell.settings : []
     const shown = shownPlan(withSources(task.plan, settings))
@@ -137,7 +134,7 @@ export async function recommend(given: RecommendFlags, shell: Shell): Promise<Ex
     configHash,
     ...(traceHash === null ? {} : { traceHash }),
     host,
-    began,
+    began: decisionsOf(prepared),
   }
   const bounded = { ...task, host, space: boundedByDisk(task.space, host.disks) }
   const recommendation = await search(bounded, { folder, session, hosts }, shell)
@@ -184,7 +181,7 @@ async function search(
       onStage: (stage) => shown.onStage(stage),
       onRecord: (record, isReplayed) => shown.onRecord(record, isReplayed),
       onProgress: (request, step) => shown.onProgress(request, step),
-      onFinalMeasurement: (step) => shown.onAfterwards(step),
+      onFinalMeasurement: (step) => shown.onFinalMeasurement(step),
       onLeftBehind: (error) => progress.note(error.message),
     })
   } catch (error) {
@@ -228,19 +225,17 @@ interface PreparedSearch {
 function taskOf(
   flags: RecommendFlags,
   file: StartingConfiguration | null,
-  resumed: ResumedSession | null,
+  resumed: SavedSearch | null,
   machine: RecommendTask['host'] | null = null,
 ): PreparedSearch {
   const seed = resumed?.seed ?? null
-  const isFrom010 = resumed?.schemaVersion === 1
   const problems: Problem[] = []
   const isRecorded = flags.replay !== undefined || flags.speed !== undefined
   const objective = gather(problems, () => parseObjective(flags.objective ?? (isRecorded ? 'p99' : 'throughput')))
   const constraints = [NO_ERRORS, ...(flags.slo ?? [])].flatMap(
     (text) => gather(problems, () => parseThreshold(text)) ?? [],
   )
-  const mayExceedBudget = resumed !== null && resumed.began?.keepsBudget !== true
-  const budget = gather(problems, () => parseBudget(flags.budget ?? (mayExceedBudget ? BUDGET_0_1_0 : BUDGET_DEFAULT)))
+  const budget = gather(problems, () => parseBudget(flags.budget ?? resumed?.defaultBudget ?? BUDGET_DEFAULT))
   const target = gather(problems, () => targetRelease(flags.zookeeperVersion, installedFor(flags), file))
   const release = target?.release ?? null
   const tolerate = gather(problems, () => parseCount(flags.tolerate ?? '0', { where: '--tolerate', min: 0, max: 127 }))
@@ -248,16 +243,16 @@ function taskOf(
   const tree = flags.tree === undefined ? null : gather(problems, () => parseTree(flags.tree ?? ''))
   const start = file === null || release === null ? null : startOf(flags.config ?? '', file.text, release, resumed)
   const seeded = seed === null ? flags : { ...flags, seed: String(seed) }
-  const read = readPlan(withFirstLogDir(seeded), problems, start?.text ?? null, isFrom010)
+  const read = readPlan(withFirstLogDir(seeded), problems, start?.text ?? null, resumed?.readsAs010)
   const host = resumed?.host ?? machine ?? hostNow(flags, start?.text ?? null)
   if (objective !== null) gather(problems, () => checkObjective(objective, read))
   const usualMs = read.load.kind === 'replay' ? replayTrialMs(read.load, read.durationMs) : DURATION_DEFAULT_MS
   const timed = { ...read, ...(flags.duration === undefined ? { durationMs: usualMs } : {}) }
   const plan = withJvm(warmedUp(timed, flags, resumed), host, resumed)
-  const bear = (other: Plan): void => checkTolerance(other, tolerate ?? 0)
-  gather(problems, () => bear(plan))
-  const asked = choicesOf(plan, seeded, start?.text ?? null, problems, isFrom010)
-  const { choices, dropped } = gather(problems, () => tolerableChoices(plan, asked, bear)) ?? NO_CHOICES
+  const checkLosses = (other: Plan): void => checkTolerance(other, tolerate ?? 0)
+  gather(problems, () => checkLosses(plan))
+  const asked = choicesOf(plan, seeded, start?.text ?? null, problems, resumed?.readsAs010)
+  const { choices, dropped } = gather(problems, () => tolerableChoices(plan, asked, checkLosses)) ?? NO_CHOICES
   const space =
     release === null
       ? null
@@ -276,9 +271,9 @@ function taskOf(
     objective,
     constraints,
     budget,
-    mayExceedBudget,
-    keepsServers: plan.engine === 'apache' && (resumed === null || resumed.began?.keepsServers === true),
-    promising: resumed === null ? promisingChanges(plan) : (resumed.began?.promising ?? []),
+    mayExceedBudget: resumed?.mayExceedBudget ?? false,
+    keepsServers: plan.engine === 'apache' && (resumed?.keepsServers ?? true),
+    promising: resumed?.promising ?? promisingChanges(plan),
     seed: plan.seed,
     line: lineOf(flags, plan.seed),
     zookeeperVersion: target.version,
@@ -308,17 +303,15 @@ function lineInFile(file: StartingConfiguration | null, line: number): number {
 }
 
 /** The starting file with the automatic fixes; those of a resumed search are the ones that it began with. */
-function startOf(file: string, text: string, release: Release, resumed: ResumedSession | null): FixedStart {
-  const { startText = null, fixes = [] } = resumed?.began ?? {}
-  if (startText !== null) return { text: startText, fixes }
-  return fixedStart(file, text, release, resumed?.schemaVersion === 1 ? FIXED_BY_0_1_0 : null)
+function startOf(file: string, text: string, release: Release, resumed: SavedSearch | null): FixedStart {
+  return resumed?.fixedStart ?? fixedStart(file, text, release, resumed?.fixedRules)
 }
 
-function beginningOf({
+function decisionsOf({
   task: { space, plan, keepsServers, promising = [] },
   startText,
   startFixes,
-}: PreparedSearch): Beginning {
+}: PreparedSearch): SearchDecisions {
   return {
     keepsBudget: true,
     ...(keepsServers === true ? { keepsServers } : {}),
@@ -333,18 +326,17 @@ function beginningOf({
 }
 
 /** A resumed search keeps the JVM options that it began with. */
-function withJvm(plan: Plan, host: RecommendTask['host'], resumed: ResumedSession | null): Plan {
+function withJvm(plan: Plan, host: RecommendTask['host'], resumed: SavedSearch | null): Plan {
   if (plan.apache === null) return plan
-  const jvm = resumed === null ? startingJvm(plan, host) : resumed.began?.jvm
+  const jvm = resumed === null ? startingJvm(plan, host) : resumed.jvm
   return jvm === undefined ? plan : { ...plan, apache: { ...plan.apache, jvm } }
 }
 
 /** With Apache, the warm-up lasts until the servers are steady. A resumed search keeps the warm-up that it began with. */
-function warmedUp(plan: Plan, { warmup }: RecommendFlags, resumed: ResumedSession | null): Plan {
+function warmedUp(plan: Plan, { warmup }: RecommendFlags, resumed: SavedSearch | null): Plan {
   if (warmup !== undefined) return plan
   if (resumed === null) return plan.engine === 'apache' ? withSteadyWarmup(plan) : plan
-  const { warmupMs = WARMUP_0_1_0_MS, warmupLimitMs } = resumed.began ?? {}
-  return { ...plan, warmupMs, ...(warmupLimitMs === undefined ? {} : { warmupLimitMs }) }
+  return { ...plan, ...resumed.warmup }
 }
 
 /** The plan that all trials start from. */
@@ -362,10 +354,7 @@ function pinned(
   return { ...started, settings, load: trialLoad(plan, objective, constraints), repeats: 1 }
 }
 
-/** A saved session, with the keys that its trials varied; null before the first trial. */
-type ResumedSession = Session & { readonly searchedKeys: readonly string[] | null }
-
-function readResumed(given: RecommendFlags, folder: string): ResumedSession {
+function readResumed(given: RecommendFlags, folder: string): SavedSearch {
   const other = givenNames(given).find((name) => !['resume', 'json', 'printConfig'].includes(name))
   if (other !== undefined) {
     throw new ZktuneError('UsageConflict', {
@@ -374,16 +363,7 @@ function readResumed(given: RecommendFlags, folder: string): ResumedSession {
       mend: 'Use --resume alone, or start a new search with another --output folder.',
     })
   }
-  if (!existsSync(resolve(folder, JOURNAL_FILE))) {
-    throw new ZktuneError('BadConfigValue', {
-      where: `--resume ${folder}`,
-      what: 'there is no saved search in this folder',
-      mend: 'Name the --output folder of an earlier search.',
-    })
-  }
-  const saved = readSession(new RealDisk(), resolve(folder))
-  const session = saved.session as Session
-  return { ...session, searchedKeys: session.began?.searchedKeys ?? saved.searchedKeys }
+  return readSavedSearch(folder)
 }
 
 function printing({ json, printConfig }: RecommendFlags): RecommendFlags {

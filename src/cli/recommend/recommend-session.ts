@@ -6,7 +6,7 @@ import type { RecommendFlags } from '../shell/options.ts'
 
 /** The first record of the journal: everything that is needed to resume the search. */
 export interface Session {
-  readonly schemaVersion: 1 | 2
+  readonly schemaVersion: 2
   readonly zktune: string
   readonly seed: number
   /** With absolute paths. */
@@ -17,12 +17,11 @@ export interface Session {
   readonly traceHash?: string
   /** The machine when the search began: the search space depends on it. */
   readonly host: RecommendTask['host']
-  /** From schema version 2. */
-  readonly began?: Beginning
+  readonly began: SearchDecisions
 }
 
 /** Decisions of the release that began the search. A later release could decide differently, and earlier trials would not fit. */
-export interface Beginning {
+export interface SearchDecisions {
   /** The starting file with the automatic fixes, as latin1; null without --config. */
   readonly startText: string | null
   readonly fixes: readonly AppliedFix[]
@@ -36,23 +35,6 @@ export interface Beginning {
   readonly keepsServers?: true
   /** See `RecommendTask`. */
   readonly promising?: readonly PromisingChange[]
-  /** The budget is an upper limit; absent in searches of earlier builds. */
-  readonly keepsBudget?: true
+  /** The budget is an upper limit. */
+  readonly keepsBudget: true
 }
-
-/** The rules of lint that zktune 0.1.0 fixed automatically. */
-export const FIXED_BY_0_1_0: ReadonlySet<string> = new Set([
-  'backslash-vanishes',
-  'boolean-key-invalid',
-  'comment-in-value',
-  'commit-log-count-below-500',
-  'duplicate-key',
-  'integer-key-not-a-number',
-  'passthrough-boolean-not-true',
-  'snap-retain-below-three',
-  'snapsize-zero-crash',
-  'yes-no-switch-wrong-word',
-])
-
-/** The default of zktune 0.1.0. */
-export const WARMUP_0_1_0_MS = 2_000

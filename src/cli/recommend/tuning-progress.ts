@@ -82,7 +82,7 @@ export class TuningProgress {
   }
 
   /** After the search: measurements that are not trials. */
-  onAfterwards(step: BenchProgress): void {
+  onFinalMeasurement(step: BenchProgress): void {
     if (!this.#isOver) this.#progress.note('Search finished. Measuring limits and capacity of the result.')
     this.#isOver = true
     if (this.#progress.isInteractive) this.#progress.show(step)

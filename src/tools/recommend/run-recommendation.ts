@@ -1,5 +1,4 @@
 /** Runs a tuning with its journal: a new one, or one resumed from the journal. */
-import { ZktuneError } from '../../base/kernel/errors.ts'
 import type { Disk } from '../../base/kernel/ports.ts'
 import { writesOf } from '../../harness/measure/disk-probe.ts'
 import { FAILOVER_METRIC, metricName } from '../../harness/measure/metric.ts'
@@ -200,29 +199,6 @@ function timeKeeper(
     hasTime: () => tookMs + performance.now() - beganMs + neededMs <= budget.ms,
     deadline: AbortSignal.timeout(Math.max(0, Math.floor(budget.ms - tookMs))),
   }
-}
-
-interface SavedSearch {
-  /** The first entry of the journal. */
-  readonly session: object
-  /** Keys that the trials varied; null before the first trial. */
-  readonly searchedKeys: readonly string[] | null
-}
-
-/** @throws ZktuneError BadConfigValue when the folder has no journal to resume */
-export function readSession(disk: Disk, folder: string): SavedSearch {
-  const opened = Journal.open(disk, folder)
-  opened.journal.close()
-  const [first] = opened.entries
-  if (typeof first === 'object' && first !== null && 'kind' in first && first.kind === 'session') {
-    const [trial] = opened.entries.flatMap((entry) => readRecord(entry) ?? [])
-    return { session: first, searchedKeys: trial === undefined ? null : [...trial.configuration.keys()] }
-  }
-  throw new ZktuneError('BadConfigValue', {
-    where: `--resume ${folder}`,
-    what: 'this folder has no journal of a tuning',
-    mend: 'Use the folder given to --output, or start again without --resume.',
-  })
 }
 
 /** Rule-based proposals: the log on the fastest disk, and all searched knobs at their defaults, which often repairs a bad file. */

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, test, vi } from 'vitest'
-import { ByteReader } from '../../../src/base/kernel/byte-reader.ts'
+import { ByteReader } from '../../../src/base/kernel/bytes.ts'
 import { readServerFiles } from '../../../src/engine/process/server-files.ts'
 import { logIn } from '../../../src/protocol/client/sasl-handshake.ts'
 import { WireError } from '../../../src/protocol/wire/wire-error.ts'
@@ -44,6 +44,6 @@ test('ends the login of a client with the reason', () => {
   const challenge = Buffer.from('\0\0\0\x1cnonce="n",algorithm=md5-sess')
   const onDone = vi.fn()
   const options = { login: { user: 'bob', password: 'builder' }, entropy: { fill: () => undefined } }
-  logIn({ submit: (request) => request.onReply(WireError.ok, 0n, new ByteReader(challenge)) }, options, onDone)
+  logIn({ submit: (request) => request.onReply(WireError.ok, 0, new ByteReader(challenge)) }, options, onDone)
   expect(onDone.mock.calls).toEqual([['SASL logins (DIGEST-MD5) need MD5, which Node.js refuses in FIPS mode']])
 })

@@ -1,0 +1,92 @@
+/**
+ * Reads the journal of a search to resume. Only this file knows the versions of the journal: where a journal does not record a decision,
+ * it supplies the decision of the release that wrote it.
+ */
+import { existsSync } from 'node:fs'
+import { resolve } from 'node:path'
+import { RealDisk } from '../../base/io/real-disk.ts'
+import { ZktuneError } from '../../base/kernel/errors.ts'
+import type { Plan } from '../../config/profile/plan.ts'
+import type { FixedStart } from '../../tools/recommend/fixed-start.ts'
+import { Journal, JOURNAL_FILE } from '../../tools/recommend/journal.ts'
+import { readRecord } from '../../tools/recommend/trial-log.ts'
+import type { SearchDecisions, Session } from './recommend-session.ts'
+
+/** Version 1 has no `began`, and the first journals of version 2 have no `keepsBudget`. */
+interface StoredSession extends Omit<Session, 'schemaVersion' | 'began'> {
+  readonly schemaVersion: 1 | 2
+  readonly began?: Partial<SearchDecisions>
+}
+
+export interface SavedSearch extends Pick<Session, 'seed' | 'flags' | 'configHash' | 'host'> {
+  readonly traceHash: string | null
+  /** Null: the starting file must be fixed again, with `fixedRules`. */
+  readonly fixedStart: FixedStart | null
+  /** Null: all rules. */
+  readonly fixedRules: ReadonlySet<string> | null
+  /** See `PlanInputs`. */
+  readonly readsAs010: boolean
+  /** Null: no trial has fixed them yet. */
+  readonly searchedKeys: readonly string[] | null
+  readonly warmup: Pick<Plan, 'warmupMs' | 'warmupLimitMs'>
+  readonly jvm: SearchDecisions['jvm']
+  readonly keepsServers: boolean
+  readonly promising: NonNullable<SearchDecisions['promising']>
+  readonly mayExceedBudget: boolean
+  /** Null: the same as for a new search. */
+  readonly defaultBudget: string | null
+}
+
+/** The rules of lint that zktune 0.1.0 fixed automatically. */
+const FIXED_BY_0_1_0: ReadonlySet<string> = new Set([
+  'backslash-vanishes',
+  'boolean-key-invalid',
+  'comment-in-value',
+  'commit-log-count-below-500',
+  'duplicate-key',
+  'integer-key-not-a-number',
+  'passthrough-boolean-not-true',
+  'snap-retain-below-three',
+  'snapsize-zero-crash',
+  'yes-no-switch-wrong-word',
+])
+
+/** The default of zktune 0.1.0. */
+const WARMUP_0_1_0_MS = 2_000
+/** The default of zktune 0.1.0, which counted short trials in part. */
+const BUDGET_0_1_0 = '60 trials'
+
+/** @throws ZktuneError BadConfigValue when the folder has no journal to resume */
+export function readSavedSearch(folder: string): SavedSearch {
+  const refuse = (what: string, mend: string): never => {
+    throw new ZktuneError('BadConfigValue', { where: `--resume ${folder}`, what, mend })
+  }
+  if (!existsSync(resolve(folder, JOURNAL_FILE))) {
+    refuse('there is no saved search in this folder', 'Name the --output folder of an earlier search.')
+  }
+  const { journal, entries } = Journal.open(new RealDisk(), resolve(folder))
+  journal.close()
+  const first = entries[0] as (StoredSession & { readonly kind?: unknown }) | null | undefined
+  if (first?.kind === 'session') return migrated(first, entries)
+  return refuse('this folder has no journal of a tuning', 'Use the folder given to --output, or start again without --resume.')
+}
+
+function migrated(session: StoredSession, entries: readonly unknown[]): SavedSearch {
+  const { schemaVersion, began: recorded = {}, traceHash = null, ...rest } = session
+  const { startText = null, fixes = [], warmupMs = WARMUP_0_1_0_MS, warmupLimitMs, keepsBudget = false } = recorded
+  const [trial] = entries.flatMap((entry) => readRecord(entry) ?? [])
+  return {
+    ...rest,
+    traceHash,
+    fixedStart: startText === null ? null : { text: startText, fixes },
+    fixedRules: schemaVersion === 1 ? FIXED_BY_0_1_0 : null,
+    readsAs010: schemaVersion === 1,
+    searchedKeys: recorded.searchedKeys ?? (trial === undefined ? null : [...trial.configuration.keys()]),
+    warmup: { warmupMs, ...(warmupLimitMs === undefined ? {} : { warmupLimitMs }) },
+    jvm: recorded.jvm,
+    keepsServers: recorded.keepsServers ?? false,
+    promising: recorded.promising ?? [],
+    mayExceedBudget: !keepsBudget,
+    defaultBudget: keepsBudget ? null : BUDGET_0_1_0,
+  }
+}
