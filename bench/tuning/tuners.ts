@@ -39,7 +39,12 @@ export const random: Tuner = (trials, prng) => {
 /** The search that `recommend` uses. */
 export const zktune: Tuner = (trials, prng) => {
   const { surface, budget } = trials
-  const search = new BayesianSearch(surface, { seed: prng.below(2 ** 32), budget, fixedCost: FIXED_COST, given: [surface.start] })
+  const search = new BayesianSearch(surface, {
+    seed: prng.below(2 ** 32),
+    budget,
+    fixedCost: FIXED_COST,
+    given: [surface.start],
+  })
   const history: Observation[] = []
   for (let next = search.propose(history); next !== null; next = search.propose(history)) {
     const { point, fraction } = next

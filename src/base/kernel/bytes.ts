@@ -45,11 +45,6 @@ export class ByteReader {
     return this
   }
 
-  /** Offset in the underlying buffer. */
-  get position(): number {
-    return this.#position
-  }
-
   get remaining(): number {
     return this.#end - this.#position
   }

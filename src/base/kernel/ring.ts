@@ -42,12 +42,6 @@ export class Ring<T> {
     return this.#places[(this.#head + index) & this.#mask]
   }
 
-  clear(): void {
-    this.#places.fill(undefined)
-    this.#head = 0
-    this.#length = 0
-  }
-
   #grow(): void {
     const grown = new Array<T | undefined>(this.#places.length * 2).fill(undefined)
     for (let index = 0; index < this.#length; index++) grown[index] = this.#places[(this.#head + index) & this.#mask]

@@ -2,7 +2,6 @@
 import type { Prng } from '../kernel/prng.ts'
 import { CentreBootstrap } from './bootstrap.ts'
 import { hodgesLehmann, minP, signedRankInterval, signedRankP, type Interval } from './signed-rank.ts'
-import { studentPoint } from './student.ts'
 
 /**
  * - `better`, `worse`: the difference is significant, and its estimate is at least the minimum effect
@@ -24,7 +23,6 @@ export interface PairedRules {
   readonly alpha: number
   /** Probability that the displayed interval of one metric misses the true ratio. */
   readonly alphaShown: number
-  readonly resamples?: number
 }
 
 export interface PairedJudgement {
@@ -64,14 +62,14 @@ function judgeOne(
   rules: PairedRules & Partial<HolmStep> & { readonly figures: number },
   prng: Prng,
 ): PairedJudgement {
-  const { minEffect, alpha, alphaShown, resamples, figures, p = 1, adjustedP = 1, divisor = figures } = rules
+  const { minEffect, alpha, alphaShown, figures, p = 1, adjustedP = 1, divisor = figures } = rules
   const pairs = logRatios.length
   if (pairs === 0) {
     return { pairs, ratio: null, interval: null, p, adjustedP, verdict: 'inconclusive', morePairs: null }
   }
   const most = Math.log(1 + minEffect)
   const centre = hodgesLehmann(logRatios)
-  const bootstrap = new CentreBootstrap(logRatios, prng, resamples)
+  const bootstrap = new CentreBootstrap(logRatios, prng)
   const shown = bootstrap.interval(alphaShown)
   const judged = { pairs, ratio: Math.exp(centre), interval: expBoth(shown), p, adjustedP }
 
@@ -96,35 +94,6 @@ function judgeOne(
   )
   return { ...judged, verdict: 'inconclusive', morePairs: needed - pairs }
 }
-
-/**
- * The number of pairs that detects a difference with the given power.
- *
- * @param deviation standard deviation of a pair's log ratio; √2 times that of a single run
- * @param effect the difference to detect, as a share
- * @param alpha probability of a false positive, already corrected for other metrics
- * @param power probability of detecting the difference
- */
-export function pairsFor({
-  deviation,
-  effect,
-  alpha,
-  power,
-}: {
-  readonly deviation: number
-  readonly effect: number
-  readonly alpha: number
-  readonly power: number
-}): number {
-  const logEffect = Math.log(1 + effect)
-  for (let pairs = Math.max(3, minPairs(alpha)); ; pairs++) {
-    const reach = studentPoint(alpha / 2, pairs - 1) + studentPoint(1 - power, pairs - 1)
-    if (reach * Math.sqrt(RANK_COST / pairs) * deviation <= logEffect) return pairs
-  }
-}
-
-/** Relative sample size of rank statistics compared with the mean, for normal noise: π / 3. */
-const RANK_COST = Math.PI / 3
 
 /**
  * Lower limit for the half-width that further pairs aim at, as a share of the minimum effect. A narrower interval would need far too many

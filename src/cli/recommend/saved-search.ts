@@ -68,7 +68,10 @@ export function readSavedSearch(folder: string): SavedSearch {
   journal.close()
   const first = entries[0] as (StoredSession & { readonly kind?: unknown }) | null | undefined
   if (first?.kind === 'session') return migrated(first, entries)
-  return refuse('this folder has no journal of a tuning', 'Use the folder given to --output, or start again without --resume.')
+  return refuse(
+    'this folder has no journal of a tuning',
+    'Use the folder given to --output, or start again without --resume.',
+  )
 }
 
 function migrated(session: StoredSession, entries: readonly unknown[]): SavedSearch {

@@ -51,10 +51,6 @@ export class Effects {
   readonly sendNow: Envelope[] = []
   readonly events: ReplicaEvent[] = []
 
-  get isEmpty(): boolean {
-    return this.persist.length + this.send.length + this.sendNow.length + this.events.length === 0
-  }
-
   clear(): void {
     this.persist.length = 0
     this.send.length = 0

@@ -110,11 +110,4 @@ export class Election {
     if (!this.#quorum.isPhase1(willing) || !this.#quorum.isPhase2(accepting)) return false
     return !isBetterThere || this.#failedAttempts >= DEFERRING_ATTEMPTS
   }
-
-  /** The highest ballot in the answers. A candidate must choose a higher one. */
-  highestPromised(): number {
-    let highest = 0
-    for (const { promised } of this.#answers.values()) if (promised > highest) highest = promised
-    return highest
-  }
 }

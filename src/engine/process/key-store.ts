@@ -1,7 +1,7 @@
 import { createPrivateKey, X509Certificate, type KeyObject } from 'node:crypto'
-import { readFileSync } from 'node:fs'
 import { shellWord } from '../../base/text/command-line.ts'
 import { readPkcs12, Pkcs12Error } from './pkcs12.ts'
+import { readSettingFile } from './setting-file.ts'
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import type { TlsIdentity } from '../../base/kernel/ports.ts'
 import type { StoreSettings } from '../../config/zoocfg/settings/tls-parts.ts'
@@ -37,7 +37,7 @@ export function readKeyStore(store: StoreSettings, names: string | StoreNames): 
   const known = namesOf(names)
   const { location, type, where } = typedStore(store, known)
   const password = passwordOf(store, known)
-  const bytes = readStore(location, where, known.location)
+  const bytes = readSettingFile(location, where, known.location)
   const { key, certificates } =
     type === 'PEM'
       ? identityInPem(bytes, password, location, known)
@@ -62,7 +62,7 @@ export function readKeyStore(store: StoreSettings, names: string | StoreNames): 
 export function readTrustStore(store: StoreSettings, names: string | StoreNames): string {
   const known = namesOf(names)
   const { location, type, where } = typedStore(store, known)
-  const bytes = readStore(location, where, known.location)
+  const bytes = readSettingFile(location, where, known.location)
   const certificates =
     type === 'PEM'
       ? certificatesInPem(bytes, location)
@@ -128,24 +128,10 @@ function withSuffix(location: string, suffix: string): string {
 
 function passwordOf(store: StoreSettings, { passwordPath }: StoreNames): string {
   if (store.passwordPath === null) return store.password
-  const [line = ''] = readStore(store.passwordPath, passwordPath, passwordPath)
+  const [line = ''] = readSettingFile(store.passwordPath, passwordPath, passwordPath)
     .toString('utf8')
     .split(/\r\n|\n|\r/)
   return line
-}
-
-function readStore(path: string, where: string, key: string): Buffer {
-  try {
-    return readFileSync(path)
-  } catch (cause) {
-    const code = cause instanceof Error && 'code' in cause ? String(cause.code) : 'unknown error'
-    throw new ZktuneError('DiskFailed', {
-      where,
-      what: `cannot read ${path}, set by ${key} (${code})`,
-      mend: 'Correct the path, or grant the user that runs the server read permission.',
-      cause,
-    })
-  }
 }
 
 interface Identity {
@@ -201,7 +187,7 @@ function identityInPkcs12(bytes: Buffer, password: string, file: string, names: 
   const [entry] = content.keys
   if (entry === undefined)
     throw fault(file, 'the file contains no private key', 'Use the key store that contains the key.')
-  const key = openKey({ key: entry.der, format: 'der', type: 'pkcs8', passphrase: password }, file, names)
+  const key = openKey({ key: entry, format: 'der', type: 'pkcs8', passphrase: password }, file, names)
   const all = certificatesOf(content.certificates, file)
   const own = all.find((certificate) => certificate.checkPrivateKey(key))
   return { key, certificates: own === undefined ? all : chainFrom(own, all) }

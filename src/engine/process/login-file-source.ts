@@ -1,7 +1,8 @@
-import { readFileSync, statSync } from 'node:fs'
 import { commandLine } from '../../base/text/command-line.ts'
+import { statSync } from 'node:fs'
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import { md5Problem } from '../../protocol/sasl/digest-proof.ts'
+import { readSettingFile } from './setting-file.ts'
 import { readLoginFile, usesKerberos, type LoginModule } from '../../protocol/sasl/login-file.ts'
 import type { Setting } from '../../config/zoocfg/findings.ts'
 
@@ -28,18 +29,8 @@ export function readLoginSection(loginFile: Setting, section: string): readonly 
 }
 
 /** @throws ZktuneError DiskFailed */
-export function readSecrets({ key, value: path, where }: Setting): string {
-  try {
-    return readFileSync(path, 'utf8')
-  } catch (cause) {
-    const code = cause instanceof Error && 'code' in cause ? String(cause.code) : 'unknown error'
-    throw new ZktuneError('DiskFailed', {
-      where,
-      what: `cannot read ${path}, set by ${key} (${code})`,
-      mend: 'Correct the path, or grant the user that runs the server read permission.',
-      cause,
-    })
-  }
+export function readSecrets({ key, value, where }: Setting): string {
+  return readSettingFile(value, where, key).toString('utf8')
 }
 
 /** @throws ZktuneError BadConfigValue if other users of the machine may read or change the file */

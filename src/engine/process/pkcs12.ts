@@ -4,7 +4,7 @@ import { derChildren, derElement, DerError, DerTag, objectIdentifier, type DerEl
 /** The parts of a PKCS12 file that TLS needs. */
 interface Pkcs12Content {
   /** PKCS#8 as DER. Encrypted keys are not decrypted. */
-  readonly keys: readonly { readonly der: Buffer; readonly isEncrypted: boolean }[]
+  readonly keys: readonly Buffer[]
   /** DER. */
   readonly certificates: readonly Buffer[]
 }
@@ -65,7 +65,7 @@ function contentOf(bytes: Buffer, password: string): Pkcs12Content {
   const [, authSafe, macData] = derChildren(derElement(bytes, DerTag.sequence), DerTag.sequence)
   const safes = dataIn(authSafe)
   if (macData !== undefined) checkMac(macData, safes, password)
-  const keys: { der: Buffer; isEncrypted: boolean }[] = []
+  const keys: Buffer[] = []
   const certificates: Buffer[] = []
   for (const safe of derChildren(derElement(safes, DerTag.sequence), DerTag.sequence)) {
     for (const bag of derChildren(derElement(safeContents(safe, password), DerTag.sequence), DerTag.sequence)) {
@@ -73,8 +73,7 @@ function contentOf(bytes: Buffer, password: string): Pkcs12Content {
       const kind = objectIdentifier(bagId)
       const value = derChildren(wrapped, DerTag.context0)[0]
       if (value === undefined) throw new DerError('an empty bag')
-      if (kind === OID.keyBag) keys.push({ der: value.bytes, isEncrypted: false })
-      else if (kind === OID.shroudedKeyBag) keys.push({ der: value.bytes, isEncrypted: true })
+      if (kind === OID.keyBag || kind === OID.shroudedKeyBag) keys.push(value.bytes)
       else if (kind === OID.certificateBag) certificates.push(...certificateIn(value))
     }
   }

@@ -28,7 +28,6 @@ interface RunServerOptions {
   readonly start: (hooks: ServerHooks) => RunnableServer | Promise<RunnableServer>
   /** Folders to remove after the server has stopped because its parent has ended. */
   readonly orphanRemoves: readonly string[]
-  readonly onServing?: (role: ServerRole) => void
   /**
    * Stops the server. With a signal, the caller handles the signals of the process; without one, this function does.
    */
@@ -48,7 +47,6 @@ export async function runServer(options: RunServerOptions): Promise<void> {
   try {
     const server = await options.start({
       onServing: (role) => {
-        options.onServing?.(role)
         void tell({ kind: 'serving', role })
       },
       onFatal: (error) => end({ kind: 'failed', error }),

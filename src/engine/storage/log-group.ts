@@ -42,8 +42,6 @@ export class LogGroup {
   preambleCount = 0
   /** Called in order once the group is durable. */
   readonly onDurable: (() => void)[] = []
-  /** Clock time of the first commit in milliseconds; 0 before it. */
-  committedAtMs = 0
   /** Clock time of the start of the write in milliseconds. */
   startedAtMs = 0
   /** The write, including a requested sync, has finished. */
@@ -74,7 +72,6 @@ export class LogGroup {
     this.recordCount = 0
     this.preambleCount = 0
     this.onDurable.length = 0
-    this.committedAtMs = 0
     this.startedAtMs = 0
     this.isWritten = false
   }

@@ -97,10 +97,7 @@ export class WriteAheadLog {
   /** The mark of the last written record that has one. */
   #writtenMark: number
   #groupCount = 0
-  #recordCount = 0
   #byteCount = 0
-  #lastSyncMs = 0
-  #maxSyncMs = 0
   #flushedAtMs: number
   #lastCommitAtMs = 0
   /** Ends the delay of the current group; null when there is no delay. */
@@ -124,14 +121,6 @@ export class WriteAheadLog {
     if (segment === undefined) this.#beginSegment([])
   }
 
-  /** Bytes that are not durable yet, including records without a commit. */
-  get pendingBytes(): number {
-    let sum = this.#filling.size
-    for (const group of this.#inFlight) sum += group.size
-    for (const group of this.#waiting) sum += group.size
-    return sum
-  }
-
   get syncCount(): number {
     return this.#syncCount
   }
@@ -141,23 +130,9 @@ export class WriteAheadLog {
     return this.#groupCount
   }
 
-  /** Number of records written so far. */
-  get recordCount(): number {
-    return this.#recordCount
-  }
-
   /** Bytes written so far, including headers. */
   get byteCount(): number {
     return this.#byteCount
-  }
-
-  /** Duration of the last write with its sync in milliseconds. */
-  get lastSyncMs(): number {
-    return this.#lastSyncMs
-  }
-
-  get maxSyncMs(): number {
-    return this.#maxSyncMs
   }
 
   get segmentCount(): number {
@@ -183,14 +158,6 @@ export class WriteAheadLog {
     return batchMax > 0 && this.#filling.recordCount - this.#filling.preambleCount >= batchMax
   }
 
-  /** Waiting time of the oldest pending commit in milliseconds; 0 when there is none. */
-  oldestWaitMs(nowMs: number): number {
-    for (const group of [...this.#inFlight, ...this.#waiting, this.#filling]) {
-      if (group.onDurable.length > 0) return nowMs - group.committedAtMs
-    }
-    return 0
-  }
-
   /**
    * Copies a record into the current group. It is written with the next commit.
    *
@@ -210,7 +177,6 @@ export class WriteAheadLog {
   commit(onDurable: () => void, needsSync = true): void {
     if (this.#isStopped) return
     const group = this.#filling
-    if (group.onDurable.length === 0) group.committedAtMs = this.#options.clock.nowMs()
     group.onDurable.push(onDurable)
     if (needsSync) group.needsSync = true
     if (this.#pace.delayMs > 0) this.#lastCommitAtMs = this.#options.clock.nowMs()
@@ -372,16 +338,14 @@ export class WriteAheadLog {
 
   #count(group: LogGroup): void {
     this.#groupCount++
-    this.#recordCount += group.recordCount
     this.#byteCount += group.size
     if (this.#pace.delayMs > 0) this.#flushedAtMs = this.#options.clock.nowMs()
     if (!group.isSynced) return
     this.#syncCount++
-    this.#lastSyncMs = this.#options.clock.nowMs() - group.startedAtMs
-    this.#maxSyncMs = Math.max(this.#maxSyncMs, this.#lastSyncMs)
-    if (this.#lastSyncMs > OVERTAKE_AFTER_MS) this.#watchedSyncs = WATCHED_SYNCS
+    const syncMs = this.#options.clock.nowMs() - group.startedAtMs
+    if (syncMs > OVERTAKE_AFTER_MS) this.#watchedSyncs = WATCHED_SYNCS
     else if (this.#watchedSyncs > 0) this.#watchedSyncs--
-    this.#options.onSynced?.(this.#lastSyncMs)
+    this.#options.onSynced?.(syncMs)
   }
 
   /** Ends the current group and starts the next one. @returns the ended group */

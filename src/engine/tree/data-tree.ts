@@ -124,7 +124,6 @@ export class DataTree {
     outcome.connection = header.connection
     outcome.sessionHigh = header.sessionHigh
     outcome.sessionLow = header.sessionLow
-    outcome.cxid = header.cxid
     tx.hash = mixLong(tx.hash, zxid)
     if (tx.session !== null && header.grant > tx.session.grant) tx.session.grant = header.grant
     outcome.error = this.#run()

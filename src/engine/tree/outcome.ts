@@ -25,7 +25,6 @@ export class Outcome {
   connection = 0
   sessionHigh = 0
   sessionLow = 0
-  cxid = 0
   /** For a create: the path including its sequence number. Otherwise empty. */
   path = ''
   /** For create, setData, setACL and reconfig: the znode in the tree, valid until the next command. Otherwise null. */

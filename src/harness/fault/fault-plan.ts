@@ -66,27 +66,26 @@ export const FAULT_NAMES: readonly string[] = KIND_NAMES.flatMap((kind) =>
  * Reads `NAME[=VALUE]@TIME[-END]`, for example `kill-leader@10s`, `pause-2=5s@10s` or `slow-link=50ms@10s-20s`. The value
  * is a delay for slow-link and slow-disk, and a duration for the others.
  *
- * @param where the flag, for errors
  * @throws ZktuneError BadConfigValue or UnknownName
  */
-export function parseFault(text: string, where = '--fault'): PlannedFault {
+export function parseFault(text: string): PlannedFault {
   const [, name, value, time, end] = FORM.exec(text.trim()) ?? []
   if (name === undefined || time === undefined) {
     throw new ZktuneError('BadConfigValue', {
-      where,
+      where: '--fault',
       what: `"${text}" is not a fault with a time`,
       mend: 'Write NAME@TIME or NAME=VALUE@TIME, such as kill-leader@10s or pause-leader=5s@10s.',
     })
   }
-  const { kind, target } = parseName(name, where)
+  const { kind, target } = parseName(name)
   const { defaultDurationMs, defaultDelayMs } = KINDS[kind]
-  const range = { where: `${where} ${text}`, max: DURATION_MAX_MS }
+  const range = { where: `--fault ${text}`, max: DURATION_MAX_MS }
   const atMs = parseDurationMs(time, range)
   const endMs = end === undefined ? null : parseDurationMs(end, range)
   const isDelay = defaultDelayMs !== null
   if (endMs !== null && (endMs <= atMs || (value !== undefined && !isDelay))) {
     throw new ZktuneError('BadConfigValue', {
-      where,
+      where: '--fault',
       what: endMs <= atMs ? `"${text}" ends before it starts` : `"${text}" has a duration and an end`,
       mend: `Write ${name}${isDelay && value !== undefined ? `=${value}` : ''}@${time}-${durationArgument(atMs + 5_000)}.`,
     })
@@ -111,7 +110,7 @@ function needsRelays({ kind }: PlannedFault): boolean {
   return kind === 'partition' || kind === 'slow-link'
 }
 
-function parseName(name: string, where: string): Pick<PlannedFault, 'kind' | 'target'> {
+function parseName(name: string): Pick<PlannedFault, 'kind' | 'target'> {
   for (const kind of KIND_NAMES) {
     const { defaultTarget } = KINDS[kind]
     if (name === kind) return { kind, target: defaultTarget ?? 'all' }
@@ -121,7 +120,7 @@ function parseName(name: string, where: string): Pick<PlannedFault, 'kind' | 'ta
     if (target !== null) return { kind, target }
   }
   throw new ZktuneError('UnknownName', {
-    where,
+    where: '--fault',
     what: `there is no fault "${name}"`,
     mend: `Use one of ${KIND_NAMES.join(', ')}. Add a target as in kill-leader, kill-follower, kill-all or kill-2.${didYouMean(name, FAULT_NAMES)}`,
   })
@@ -162,20 +161,19 @@ export function plannedFaults(plan: Plan): readonly PlannedFault[] {
 export function checkFaults(
   faults: readonly PlannedFault[],
   { engine, voters, observers, hosts }: Pick<Plan, 'engine' | 'voters' | 'observers' | 'hosts'>,
-  where = '--fault',
 ): void {
   for (const fault of faults) {
     const { text, target } = fault
     if (engine === 'remote') {
       throw new ZktuneError('NotSupported', {
-        where: `${where} ${text}`,
+        where: `--fault ${text}`,
         what: 'zktune causes faults only in servers that it has started itself',
-        mend: `Remove ${where}, or use --engine builtin or apache.`,
+        mend: 'Remove --fault, or use --engine builtin or apache.',
       })
     }
     if (hosts !== undefined && needsRelays(fault)) {
       throw new ZktuneError('NotSupported', {
-        where: `${where} ${text}`,
+        where: `--fault ${text}`,
         what: 'zktune does not disturb the network between hosts, which other programs use too',
         mend: 'Use pause or kill, or run without --hosts.',
       })
@@ -183,21 +181,21 @@ export function checkFaults(
     const servers = voters + observers
     if (target === 'follower' && voters === 1) {
       throw new ZktuneError('UsageConflict', {
-        where: `${where} ${text}`,
+        where: `--fault ${text}`,
         what: 'the ensemble has one server, so it has no follower',
         mend: 'Use at least 3 voters (--profile small-cluster).',
       })
     }
     if (needsRelays(fault) && servers === 1) {
       throw new ZktuneError('UsageConflict', {
-        where: `${where} ${text}`,
+        where: `--fault ${text}`,
         what: 'the ensemble has one server, so there is no network between servers',
         mend: 'Use at least 3 voters (--profile small-cluster).',
       })
     }
     if (typeof target === 'number' && target > servers) {
       throw new ZktuneError('UsageConflict', {
-        where: `${where} ${text}`,
+        where: `--fault ${text}`,
         what: `the ensemble has no server ${target}`,
         mend: `Use a server id from 1 to ${servers}.`,
       })

@@ -33,8 +33,6 @@ interface InjectOptions {
    */
   readonly signal: AbortSignal
   readonly onFault?: (progress: FaultProgress) => void
-  /** How long a fault waits for its target, and how long a server may take to return. Default 60,000. */
-  readonly timeoutMs?: number
 }
 
 const TIMEOUT_MS = 60_000
@@ -83,7 +81,6 @@ class FaultSchedule {
   /** Ids of all servers. */
   readonly #servers: readonly number[]
   readonly #options: InjectOptions
-  readonly #timeoutMs: number
   /** Servers that a fault has stopped and will start again. */
   readonly #stopped = new Set<number>()
 
@@ -91,7 +88,6 @@ class FaultSchedule {
     this.#control = control
     this.#servers = servers
     this.#options = options
-    this.#timeoutMs = options.timeoutMs ?? TIMEOUT_MS
   }
 
   async inject(fault: PlannedFault): Promise<InjectedFault> {
@@ -99,7 +95,7 @@ class FaultSchedule {
     const servers = await this.#find(fault.target)
     const startMs = performance.now()
     if (servers.length === 0) {
-      const problem = signal.aborted ? null : noTarget(fault, this.#timeoutMs)
+      const problem = signal.aborted ? null : noTarget(fault, TIMEOUT_MS)
       return { fault, servers, startMs, endMs: startMs, caughtUpMs: null, problem }
     }
     const tell = (stage: FaultProgress['stage']): void => this.#options.onFault?.({ fault, stage, servers })
@@ -116,7 +112,7 @@ class FaultSchedule {
     }
     const caughtUp = problem === null ? await this.#untilCaughtUp(servers) : null
     if (caughtUp !== null) tell('caught-up')
-    else if (!signal.aborted) problem ??= notBack(fault, servers, this.#timeoutMs)
+    else if (!signal.aborted) problem ??= notBack(fault, servers, TIMEOUT_MS)
     return { fault, servers, startMs, endMs, caughtUpMs: caughtUp, problem }
   }
 
@@ -242,7 +238,7 @@ class FaultSchedule {
       // A server that was paused when it was killed starts unpaused.
       await Promise.all(servers.map((id) => this.#control.resume(id)))
       const endMs = performance.now()
-      const starts = servers.map((id) => this.#control.start(id, { timeoutMs: this.#timeoutMs, signal }))
+      const starts = servers.map((id) => this.#control.start(id, { timeoutMs: TIMEOUT_MS, signal }))
       onEnd()
       const ended = await Promise.allSettled(starts)
       for (const each of ended) if (each.status === 'rejected') throw each.reason
@@ -254,7 +250,7 @@ class FaultSchedule {
 
   /** Waits for a target, because the ensemble may have no leader at the moment. */
   async #find(target: FaultTarget): Promise<readonly number[]> {
-    const deadlineMs = performance.now() + this.#timeoutMs
+    const deadlineMs = performance.now() + TIMEOUT_MS
     while (!this.#options.signal.aborted) {
       const found = await this.#targetsNow(target)
       if (found.length > 0 || performance.now() > deadlineMs) return found
@@ -277,7 +273,7 @@ class FaultSchedule {
   }
 
   async #untilCaughtUp(ids: readonly number[]): Promise<number | null> {
-    const signal = AbortSignal.any([this.#options.signal, AbortSignal.timeout(this.#timeoutMs)])
+    const signal = AbortSignal.any([this.#options.signal, AbortSignal.timeout(TIMEOUT_MS)])
     return await caughtUpMs(this.#control, ids, signal)
   }
 }

@@ -19,8 +19,6 @@ export interface ConnectOptions {
   /** Version of zktune that the agent must have. */
   readonly version: string
   readonly signal?: AbortSignal | undefined
-  /** For tests, in milliseconds. */
-  readonly silenceMs?: number
 }
 
 const HELLO_TIMEOUT_MS = 30_000
@@ -56,7 +54,6 @@ export class AgentConnection {
   readonly #waiting = new Map<number, Waiting>()
   readonly #listeners = new Set<(event: AgentEvent) => void>()
   readonly #lossListeners = new Set<(error: ZktuneError) => void>()
-  readonly #silenceMs: number
   #nextId = 1
   #heardMs = performance.now()
   #ping: NodeJS.Timeout | undefined
@@ -65,16 +62,15 @@ export class AgentConnection {
   #isClosing = false
   #hasAnswered = false
 
-  private constructor(host: string, child: ChildProcess, exited: Promise<void>, silenceMs: number) {
+  private constructor(host: string, child: ChildProcess, exited: Promise<void>) {
     this.host = host
     this.#child = child
     this.#exited = exited
-    this.#silenceMs = silenceMs
   }
 
   /** @throws ZktuneError CannotConnect when the command does not start an agent; NotSupported for another version */
   static async open({ host, run }: AgentCommand, options: ConnectOptions): Promise<AgentConnection> {
-    const { version, signal, silenceMs = SILENCE_MS } = options
+    const { version, signal } = options
     const child = startCommand(run)
     let printed = ''
     child.stderr?.on('data', (chunk: Buffer) => {
@@ -92,7 +88,7 @@ export class AgentConnection {
         resolve()
       })
     })
-    const connection = new AgentConnection(host, child, exited, silenceMs)
+    const connection = new AgentConnection(host, child, exited)
     const hello = await new Promise<AgentHello>((resolve, reject) => {
       let isOpen = false
       const refuse = (what: string, mend: string, code: ErrorCode = 'CannotConnect'): void => {
@@ -214,7 +210,7 @@ export class AgentConnection {
 
   #keepAlive(): void {
     const silentMs = performance.now() - this.#heardMs
-    if (silentMs > this.#silenceMs) this.#lose(`it has not answered for ${durationText(silentMs, 2)}`)
+    if (silentMs > SILENCE_MS) this.#lose(`it has not answered for ${durationText(silentMs, 2)}`)
     else this.#readClock().catch(() => undefined) // a loss is reported to the listeners
   }
 

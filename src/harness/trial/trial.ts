@@ -59,8 +59,6 @@ export interface FailedTrial extends TrialBase {
   readonly why: 'refused' | 'did-not-boot' | 'crashed' | 'broke-constraint'
   /** The reason, as a clause without a full stop. */
   readonly what: string
-  /** The constraints that were not met; empty for other failures. */
-  readonly breaches: readonly Verdict[]
   /** Null without a complete result. */
   readonly result: BenchResult | null
 }
@@ -280,7 +278,7 @@ function judged(
   const breaches = judge(constraints, result).filter(({ isKept }) => !isKept)
   if (breaches.length > 0) {
     const what = breaches.map(breachText).join(', ')
-    return { ...failure('broke-constraint', what), breaches, result }
+    return { ...failure('broke-constraint', what), result }
   }
   return { kind: 'measured', metrics, health: healthOf(result), result }
 }
@@ -307,7 +305,7 @@ function healthOf({ phases, boots }: BenchResult): TrialHealth {
 }
 
 function failure(why: FailedTrial['why'], what: string): Omit<FailedTrial, keyof TrialBase> {
-  return { kind: 'failed', why, what, breaches: [], result: null }
+  return { kind: 'failed', why, what, result: null }
 }
 
 /** @returns null when the configuration is not the cause */

@@ -53,11 +53,6 @@ export class WatchRegistry {
     this.#onWatch = onWatch
   }
 
-  /** Number of watched paths, counted separately for each kind of watch. */
-  get count(): number {
-    return Object.values(this.#lists).reduce((sum, list) => sum + list.size, 0)
-  }
-
   get hasPersistent(): boolean {
     return this.#lists.persistent.size + this.#lists.persistentRecursive.size > 0
   }

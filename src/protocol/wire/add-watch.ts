@@ -32,7 +32,3 @@ export function readAddWatchRequest(from: ByteReader): AddWatchRequest {
 export function writeAddWatchResponse(out: ByteWriter, error: number): void {
   out.int32(error)
 }
-
-export function readAddWatchResponse(from: ByteReader): number {
-  return from.int32('addedWatch.err')
-}

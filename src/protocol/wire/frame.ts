@@ -3,9 +3,6 @@ import type { ByteWriter } from '../../base/kernel/bytes.ts'
 /** A frame, in both directions: `length: int · payload[length]`. The length excludes its own four bytes. */
 export const FRAME_HEADER_SIZE_BYTES = 4
 
-/** Default maximum payload size: `jute.maxbuffer`, 0xfffff. A frame of exactly this size is accepted. */
-export const FRAME_SIZE_MAX_DEFAULT = 0xfffff
-
 /** Reserves space for the length. @returns the frame's offset, for `endFrame` */
 export function beginFrame(out: ByteWriter): number {
   return out.reserve(FRAME_HEADER_SIZE_BYTES)

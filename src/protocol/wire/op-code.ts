@@ -42,10 +42,3 @@ export const OpCode = {
 } as const
 
 export type OpName = keyof typeof OpCode
-
-const names = new Map<number, OpName>(Object.entries(OpCode).map(([name, code]) => [code, name as OpName]))
-
-/** @returns null for an unknown op code */
-export function opName(code: number): OpName | null {
-  return names.get(code) ?? null
-}

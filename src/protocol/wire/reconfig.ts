@@ -1,4 +1,4 @@
-import type { ByteReader, ByteWriter } from '../../base/kernel/bytes.ts'
+import type { ByteReader } from '../../base/kernel/bytes.ts'
 
 /**
  * reconfig (op code 16): changes the members of the ensemble. The response is that of getData on `/zookeeper/config`.
@@ -17,11 +17,6 @@ export interface ReconfigRequest {
   readonly newMembers: string | null
   /** Apply the change only at this version of the configuration; -1 for any. Clamped to the safe range. */
   readonly curConfigId: number
-}
-
-export function writeReconfigRequest(out: ByteWriter, request: ReconfigRequest): void {
-  out.string(request.joiningServers).string(request.leavingServers).string(request.newMembers)
-  out.safeLong(request.curConfigId)
 }
 
 export function readReconfigRequest(from: ByteReader): ReconfigRequest {

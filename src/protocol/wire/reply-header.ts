@@ -1,4 +1,4 @@
-import type { ByteReader, ByteWriter } from '../../base/kernel/bytes.ts'
+import type { ByteReader } from '../../base/kernel/bytes.ts'
 
 /**
  * ReplyHeader: precedes every response except the handshake's, and every watch event (xid -1).
@@ -14,10 +14,6 @@ export interface ReplyHeader {
   readonly zxid: number
   /** One of WireError. */
   readonly error: number
-}
-
-export function writeReplyHeader(out: ByteWriter, header: ReplyHeader): void {
-  out.int32(header.xid).safeLong(header.zxid).int32(header.error)
 }
 
 export function readReplyHeader(from: ByteReader): ReplyHeader {

@@ -1,4 +1,4 @@
-import type { ByteReader, ByteWriter } from '../../base/kernel/bytes.ts'
+import type { ByteWriter } from '../../base/kernel/bytes.ts'
 
 /**
  * RequestHeader: precedes every request except the handshake. ping, closeSession and whoAmI have no other fields.
@@ -7,7 +7,7 @@ import type { ByteReader, ByteWriter } from '../../base/kernel/bytes.ts'
  *
  * Source: zookeeper.jute, RequestHeader (Apache ZooKeeper 3.9).
  */
-interface RequestHeader {
+export interface RequestHeader {
   /** Returned unchecked in the reply. Xid lists the special values. */
   readonly xid: number
   /** One of OpCode for a valid request. */
@@ -16,8 +16,4 @@ interface RequestHeader {
 
 export function writeRequestHeader(out: ByteWriter, header: RequestHeader): void {
   out.int32(header.xid).int32(header.type)
-}
-
-export function readRequestHeader(from: ByteReader): RequestHeader {
-  return { xid: from.int32('header.xid'), type: from.int32('header.type') }
 }

@@ -1,6 +1,6 @@
 import type { ByteReader, ByteWriter } from '../../base/kernel/bytes.ts'
 import { readAclVector, writeAclVector, type Acl } from './acl.ts'
-import { readStat, writeStat, type Stat } from './stat.ts'
+import { readStat, type Stat } from './stat.ts'
 
 /**
  * setACL (op code 7): replaces a znode's ACL.
@@ -28,10 +28,6 @@ export function readSetAclRequest(from: ByteReader): SetAclRequest {
     acl: readAclVector(from, 'setACL.acl'),
     version: from.int32('setACL.version'),
   }
-}
-
-export function writeSetAclResponse(out: ByteWriter, stat: Stat): void {
-  writeStat(out, stat)
 }
 
 export function readSetAclResponse(from: ByteReader): Stat {

@@ -1,6 +1,6 @@
 import type { CompactBytes } from '../../base/kernel/byte-string.ts'
 import type { ByteReader, ByteWriter } from '../../base/kernel/bytes.ts'
-import { readStat, writeStat, type Stat } from './stat.ts'
+import { readStat, type Stat } from './stat.ts'
 
 /**
  * setData (op code 5): replaces a znode's data.
@@ -27,10 +27,6 @@ export function readSetDataRequest(from: ByteReader): SetDataRequest {
     data: from.compact('setData.data'),
     version: from.int32('setData.version'),
   }
-}
-
-export function writeSetDataResponse(out: ByteWriter, stat: Stat): void {
-  writeStat(out, stat)
 }
 
 export function readSetDataResponse(from: ByteReader): Stat {

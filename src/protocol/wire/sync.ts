@@ -24,7 +24,3 @@ export function readSyncRequest(from: ByteReader): SyncRequest {
 export function writeSyncResponse(out: ByteWriter, path: string | null): void {
   out.string(path)
 }
-
-export function readSyncResponse(from: ByteReader): string | null {
-  return from.nullableString('synced.path')
-}

@@ -1,4 +1,4 @@
-import type { ByteReader, ByteWriter } from '../../base/kernel/bytes.ts'
+import type { ByteReader } from '../../base/kernel/bytes.ts'
 
 /**
  * WatcherEvent: notifies a client that a watch fired. The server sends it after a ReplyHeader with xid -1.
@@ -36,10 +36,6 @@ export const KeeperState = {
   saslAuthenticated: 6,
   closed: 7,
 } as const
-
-export function writeWatchEvent(out: ByteWriter, event: WatchEvent): void {
-  out.int32(event.type).int32(event.state).string(event.path)
-}
 
 export function readWatchEvent(from: ByteReader): WatchEvent {
   return { type: from.int32('event.type'), state: from.int32('event.state'), path: from.string('event.path') }

@@ -53,8 +53,6 @@ export interface LogScan {
   /** Valid records behind the damage, which a server does not read; null: there are none. */
   readonly unreachable: (Zxids & { readonly offset: number }) | null
   readonly gaps: readonly ZxidGap[]
-  /** 0: the file ends with its last record, without preallocated space. */
-  readonly paddingBytes: number
   /** Number of records above each of the zxids that were passed to `scanLog`. */
   readonly countAfter: (zxid: number) => number
 }
@@ -126,7 +124,6 @@ class LogScanner {
       zxids: run === null || run.count === 0 ? null : run,
       unreachable,
       gaps: this.#gaps,
-      paddingBytes: this.#window.sizeBytes - end,
       countAfter: (zxid) => this.#countAfter(zxid),
     }
   }

@@ -232,7 +232,13 @@ class Tuning {
     const fixedCost = this.#isStrict && budget.kind === 'trials' ? 1 : this.#task.fixedCost
     const given = this.#history.map(({ point }) => point)
     const isAlwaysLong = this.#task.fixedCost > SHORT_TRIAL_COST_MAX
-    return new BayesianSearch(space, { seed, budget: units, fixedCost, given, ...(isAlwaysLong ? { fraction: 1 } : {}) })
+    return new BayesianSearch(space, {
+      seed,
+      budget: units,
+      fixedCost,
+      given,
+      ...(isAlwaysLong ? { fraction: 1 } : {}),
+    })
   }
 
   /** Runs a trial and adds it to the data of the model. */

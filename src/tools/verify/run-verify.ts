@@ -60,8 +60,7 @@ interface VerifyOptions extends Pick<RunOptions, 'keep' | 'onServerExit'> {
 export async function runVerify(plan: Plan, options: VerifyOptions): Promise<SavedHistory> {
   const { signal, keep, onServerExit } = options
   const startedAt = new Date().toISOString()
-  const tell = (phase: string, totalMs: number | null = null): void =>
-    options.onProgress?.({ phase, totalMs, opsPerSecond: null })
+  const tell = (phase: string): void => options.onProgress?.({ phase, totalMs: null, opsPerSecond: null })
   await requireEngine(plan)
   await checkMachineFor(options.faults, plan)
   tell(`starting ${ensembleSizeText(plan)}`)

@@ -23,12 +23,3 @@ test('matches an array queue for any mix of pushes and shifts', () => {
     }),
   )
 })
-
-test('is empty after clear and can be reused', () => {
-  const ring = new Ring<string>()
-  ring.push('a')
-  ring.clear()
-  expect(ring.shift()).toBeUndefined()
-  ring.push('b')
-  expect(ring.at(0)).toBe('b')
-})

@@ -1,7 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import { Prng } from '../../../src/base/kernel/prng.ts'
 import { planInterimAnalyses, type InterimAnalyses } from '../../../src/base/stats/interim-analyses.ts'
-import { judgePairs, minPairs, pairsFor, type PairedFigure } from '../../../src/base/stats/paired-verdict.ts'
+import { judgePairs, minPairs, type PairedFigure } from '../../../src/base/stats/paired-verdict.ts'
+import { studentPoint } from '../../../src/base/stats/student.ts'
 import { simulatedPairs, type BootNoise } from './simulated-boots.ts'
 
 /** The rules of `zktune compare`, with fewer resamples for speed. */
@@ -135,3 +136,31 @@ describe('interim analyses', () => {
     expect(planInterimAnalyses(4, 0.05, 3)).toEqual({ at: [4], alphaEach: 0.05 })
   })
 })
+
+/**
+ * The number of pairs that detects a difference with the given power.
+ *
+ * @param deviation standard deviation of a pair's log ratio; √2 times that of a single run
+ * @param effect the difference to detect, as a share
+ * @param alpha probability of a false positive, already corrected for other metrics
+ * @param power probability of detecting the difference
+ */
+function pairsFor({
+  deviation,
+  effect,
+  alpha,
+  power,
+}: {
+  readonly deviation: number
+  readonly effect: number
+  readonly alpha: number
+  readonly power: number
+}): number {
+  const logEffect = Math.log(1 + effect)
+  // Relative sample size of rank statistics compared with the mean, for normal noise.
+  const rankCost = Math.PI / 3
+  for (let pairs = Math.max(3, minPairs(alpha)); ; pairs++) {
+    const reach = studentPoint(alpha / 2, pairs - 1) + studentPoint(1 - power, pairs - 1)
+    if (reach * Math.sqrt(rankCost / pairs) * deviation <= logEffect) return pairs
+  }
+}

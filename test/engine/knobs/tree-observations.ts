@@ -2,12 +2,12 @@ import { expect } from 'vitest'
 import { ByteWriter } from '../../../src/base/kernel/bytes.ts'
 import { writeConnectRequest } from '../../../src/protocol/wire/connect.ts'
 import { OpCode } from '../../../src/protocol/wire/op-code.ts'
-import { writeReconfigRequest } from '../../../src/protocol/wire/reconfig.ts'
 import { WireError } from '../../../src/protocol/wire/wire-error.ts'
 import { framed, request } from '../server/fake-world.ts'
 import { KnobWorld, memberLines } from './knob-world.ts'
 import type { Lines } from './knob-world.ts'
 import type { Observations } from './observation.ts'
+import { writeReconfigRequest } from '../../protocol/wire/counterparts.ts'
 
 export const treeObservations: Observations = {
   'digest.enabled': async () => {

@@ -32,7 +32,9 @@ test('refuses to start a server with SASL users', () => {
   const jaas = join(folder, 'jaas.conf')
   writeFileSync(jaas, 'Server { org.apache.zookeeper.server.auth.DigestLoginModule required user_bob="builder"; };')
   const provider = 'authProvider.sasl=org.apache.zookeeper.server.auth.SASLAuthenticationProvider'
-  expect(() => read(`java.security.auth.login.config=${jaas}\n${provider}`)).toThrow(/zoo\.cfg:3: SASL .* FIPS mode\. Fix: /)
+  expect(() => read(`java.security.auth.login.config=${jaas}\n${provider}`)).toThrow(
+    /zoo\.cfg:3: SASL .* FIPS mode\. Fix: /,
+  )
 })
 
 test('refuses to start a server with SASL between servers', () => {

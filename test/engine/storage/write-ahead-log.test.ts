@@ -102,13 +102,11 @@ test('groups commits that arrive during a sync and calls them in order', () => {
     log.append(1, index, bytes(`record ${index}`))
     log.commit(() => order.push(index))
   }
-  expect(log.pendingBytes).toBeGreaterThan(0)
   disk.step()
   expect(order).toEqual([1])
   disk.step()
   expect(order).toEqual([1, 2, 3, 4, 5, 6, 7, 8, 9, 10])
-  expect([log.syncCount, log.groupCount, log.recordCount]).toEqual([2, 2, 10])
-  expect(log.pendingBytes).toBe(0)
+  expect([log.syncCount, log.groupCount]).toEqual([2, 2])
   expect(disk.step()).toBe(false)
 })
 
@@ -410,22 +408,20 @@ test('defers a commit made in a callback to the next turn in inline mode', () =>
   expect(open().records.length).toBeGreaterThanOrEqual(299)
 })
 
-test('reports the waiting time of the oldest commit and the duration of a sync', () => {
-  const { log } = open()
-  expect(log.oldestWaitMs(5)).toBe(0)
+test('reports the duration of each sync', () => {
+  const durationsMs: number[] = []
+  const { log } = open({ onSynced: (durationMs) => durationsMs.push(durationMs) })
   nowMs = 10
   log.append(1, 1, bytes('one'))
   log.commit(() => undefined)
   nowMs = 14
   log.append(1, 2, bytes('two'))
   log.commit(() => undefined)
-  expect(log.oldestWaitMs(20)).toBe(10)
   nowMs = 18
   disk.step()
-  expect([log.lastSyncMs, log.maxSyncMs]).toEqual([8, 8])
-  expect(log.oldestWaitMs(20)).toBe(6)
+  nowMs = 21
   disk.step()
-  expect(log.oldestWaitMs(20)).toBe(0)
+  expect(durationsMs).toEqual([8, 3])
 })
 
 test('writes a record larger than the preallocation step', () => {
@@ -478,10 +474,8 @@ describe('a write that takes longer than 1 ms', () => {
     disk.step(1)
     disk.step(1)
     expect(durable).toEqual([1])
-    expect(log.oldestWaitMs(nowMs)).toBe(6)
     disk.step()
     expect(durable).toEqual([1, 2, 3, 4])
-    expect(log.pendingBytes).toBe(0)
     expect(texts(open().records)).toEqual(['record 1', 'record 2', 'record 3', 'record 4'])
   })
 

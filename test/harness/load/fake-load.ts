@@ -1,7 +1,6 @@
 import { plainShape } from '../../../src/config/profile/workload-shape.ts'
 import type { ClientRequest } from '../../../src/protocol/client/client-request.ts'
 import { ByteReader, ByteWriter } from '../../../src/base/kernel/bytes.ts'
-import { Heap } from '../../../src/base/kernel/heap.ts'
 import type { Timer } from '../../../src/base/kernel/ports.ts'
 import { Prng } from '../../../src/base/kernel/prng.ts'
 import type { Schedule } from '../../../src/harness/load/arrivals.ts'
@@ -14,6 +13,7 @@ import { RecipeBook } from '../../../src/harness/load/recipes/recipe-book.ts'
 import { ShortSessions } from '../../../src/harness/load/short-session.ts'
 import { OperationMix } from '../../../src/harness/load/operation-mix.ts'
 import type { Workload } from '../../../src/config/profile/plan.ts'
+import { Heap } from '../../simulator/world/heap.ts'
 
 const NOTHING = new ByteReader(Buffer.alloc(0))
 

@@ -9,9 +9,10 @@ import { readExistsRequest } from '../../../src/protocol/wire/exists.ts'
 import { readGetChildrenRequest } from '../../../src/protocol/wire/get-children.ts'
 import { readGetDataRequest } from '../../../src/protocol/wire/get-data.ts'
 import { readMultiOperation } from '../../../src/protocol/wire/multi.ts'
-import { OpCode, opName } from '../../../src/protocol/wire/op-code.ts'
+import { OpCode } from '../../../src/protocol/wire/op-code.ts'
 import { readSetDataRequest } from '../../../src/protocol/wire/set-data.ts'
 import { readSyncRequest } from '../../../src/protocol/wire/sync.ts'
+import { opName } from '../../protocol/wire/counterparts.ts'
 
 interface Asked {
   readonly operation: string

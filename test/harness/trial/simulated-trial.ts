@@ -37,7 +37,7 @@ export function measured(
 
 export function failed(why: FailedTrial['why'], what: string): FailedTrial {
   const { startedAt, tookMs, folder, durability } = measured({})
-  return { kind: 'failed', startedAt, tookMs, folder, durability, why, what, breaches: [], result: null }
+  return { kind: 'failed', startedAt, tookMs, folder, durability, why, what, result: null }
 }
 
 /** Simulated servers with a capacity of 10,000/s times the factor of their storage profile, with random noise per trial. */

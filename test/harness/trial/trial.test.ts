@@ -76,7 +76,6 @@ test('fails when a constraint is not met', async () => {
   const constraints = [parseThreshold('all.p99<1ms'), parseThreshold('errors==0')]
   const trial = await runTrial(PLAN, { constraints }, () => Promise.resolve(RESULT))
   expect(trial).toMatchObject({ kind: 'failed', why: 'broke-constraint', what: 'all.p99<1ms was not met' })
-  if (trial.kind === 'failed') expect(trial.breaches.map(({ value }) => value)).toEqual([12_400.2])
 })
 
 test.each([

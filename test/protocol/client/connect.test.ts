@@ -8,8 +8,7 @@ import { readCreateRequest, writeCreateResponse } from '../../../src/protocol/wi
 import { beginFrame, endFrame } from '../../../src/protocol/wire/frame.ts'
 import { FrameReader } from '../../../src/protocol/wire/frame-reader.ts'
 import { OpCode } from '../../../src/protocol/wire/op-code.ts'
-import { writeReplyHeader } from '../../../src/protocol/wire/reply-header.ts'
-import { readRequestHeader } from '../../../src/protocol/wire/request-header.ts'
+import { readRequestHeader, writeReplyHeader } from '../wire/counterparts.ts'
 
 /** Requests that reached the server, as text. */
 const heard: string[] = []

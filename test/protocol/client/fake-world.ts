@@ -7,10 +7,9 @@ import { readConnectRequest, writeConnectResponse, type ConnectRequest } from '.
 import { beginFrame, endFrame } from '../../../src/protocol/wire/frame.ts'
 import { FrameReader } from '../../../src/protocol/wire/frame-reader.ts'
 import { OpCode, type OpName } from '../../../src/protocol/wire/op-code.ts'
-import { writeReplyHeader } from '../../../src/protocol/wire/reply-header.ts'
-import { readRequestHeader } from '../../../src/protocol/wire/request-header.ts'
-import { KeeperState, writeWatchEvent } from '../../../src/protocol/wire/watch-event.ts'
+import { KeeperState } from '../../../src/protocol/wire/watch-event.ts'
 import { withTemporaryCopy } from '../../simulator/world/temporary-copy.ts'
+import { readRequestHeader, writeReplyHeader, writeWatchEvent } from '../wire/counterparts.ts'
 
 /** A clock that advances only when the test says so. */
 class FakeClock implements Clock {

@@ -1,6 +1,5 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { FRAME_SIZE_MAX_DEFAULT } from '../../../src/protocol/wire/frame.ts'
 import { FrameReader, type FrameOutcome, type FrameSink } from '../../../src/protocol/wire/frame-reader.ts'
 import { withTemporaryCopy } from '../../simulator/world/temporary-copy.ts'
 
@@ -96,7 +95,7 @@ test('delivers frames inside one chunk without a copy', () => {
 
 test('accepts a length of exactly the limit and rejects one more', () => {
   const sink = new Collector()
-  const reader = new FrameReader(FRAME_SIZE_MAX_DEFAULT, sink)
+  const reader = new FrameReader(0xfffff, sink)
   expect(push(reader, frame(Buffer.alloc(0xfffff)))).toBe('needsData')
   expect(sink.frames[0]?.length).toBe(1_048_575)
   expect(push(reader, claim(0x100000))).toBe('badLength')

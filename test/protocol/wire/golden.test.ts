@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { compactBytes } from '../../../src/base/kernel/byte-string.ts'
 import type { CompactBytes } from '../../../src/base/kernel/byte-string.ts'
 import { ByteReader, ByteWriter, DecodeError } from '../../../src/base/kernel/bytes.ts'
-import { readAddWatchRequest, readAddWatchResponse } from '../../../src/protocol/wire/add-watch.ts'
+import { readAddWatchRequest } from '../../../src/protocol/wire/add-watch.ts'
 import { writeAddWatchRequest, writeAddWatchResponse } from '../../../src/protocol/wire/add-watch.ts'
 import { readAuthRequest, writeAuthRequest } from '../../../src/protocol/wire/auth.ts'
 import { readCheckRequest, writeCheckRequest } from '../../../src/protocol/wire/check.ts'
@@ -18,19 +18,31 @@ import * as getData from '../../../src/protocol/wire/get-data.ts'
 import * as getEphemerals from '../../../src/protocol/wire/get-ephemerals.ts'
 import * as multi from '../../../src/protocol/wire/multi.ts'
 import { readMultiResult, writeMultiResult, type MultiResult } from '../../../src/protocol/wire/multi-result.ts'
-import { OpCode, opName } from '../../../src/protocol/wire/op-code.ts'
-import { readReconfigRequest, writeReconfigRequest } from '../../../src/protocol/wire/reconfig.ts'
+import { OpCode } from '../../../src/protocol/wire/op-code.ts'
+import { readReconfigRequest } from '../../../src/protocol/wire/reconfig.ts'
 import { readRemoveWatchesRequest, writeRemoveWatchesRequest } from '../../../src/protocol/wire/remove-watches.ts'
-import { readReplyHeader, writeReplyHeader } from '../../../src/protocol/wire/reply-header.ts'
-import { readRequestHeader, writeRequestHeader } from '../../../src/protocol/wire/request-header.ts'
+import { readReplyHeader } from '../../../src/protocol/wire/reply-header.ts'
+import { writeRequestHeader } from '../../../src/protocol/wire/request-header.ts'
 import * as setAcl from '../../../src/protocol/wire/set-acl.ts'
 import * as setData from '../../../src/protocol/wire/set-data.ts'
 import * as setWatches from '../../../src/protocol/wire/set-watches.ts'
 import * as sync from '../../../src/protocol/wire/sync.ts'
-import { readWatchEvent, writeWatchEvent } from '../../../src/protocol/wire/watch-event.ts'
+import { readWatchEvent } from '../../../src/protocol/wire/watch-event.ts'
 import { readWhoAmIResponse, writeWhoAmIResponse } from '../../../src/protocol/wire/who-am-i.ts'
 import { aclOf, bytes, fieldsOf, integer, listOf, payloadOf, sessionHalves, statOf, text } from './vectors.ts'
 import { vectorNamed, vectors, type Fields } from './vectors.ts'
+import {
+  opName,
+  readSyncResponse,
+  writeMultiReadRequest,
+  writeSetAclResponse,
+  writeSetDataResponse,
+  readAddWatchResponse,
+  readRequestHeader,
+  writeReconfigRequest,
+  writeReplyHeader,
+  writeWatchEvent,
+} from './counterparts.ts'
 
 /** One record under test: converts a vector's fields to its value, writes it and reads it. */
 interface Codec<T> {
@@ -187,7 +199,7 @@ const requestRecords: { readonly [op: string]: Check } = {
   }),
   multiRead: record({
     value: (fields) => operationsOf(fields) as multi.MultiReadOperation[],
-    write: multi.writeMultiReadRequest,
+    write: writeMultiReadRequest,
     read: (from) => readAll(() => multi.readMultiReadOperation(from)),
   }),
 }
@@ -209,7 +221,7 @@ const replyRecords: { readonly [record: string]: Check } = {
   }),
   SetDataResponse: record({
     value: statResponse,
-    write: setData.writeSetDataResponse,
+    write: writeSetDataResponse,
     read: setData.readSetDataResponse,
   }),
   GetChildrenResponse: record({
@@ -229,10 +241,10 @@ const replyRecords: { readonly [record: string]: Check } = {
   }),
   SetACLResponse: record({
     value: statResponse,
-    write: setAcl.writeSetAclResponse,
+    write: writeSetAclResponse,
     read: setAcl.readSetAclResponse,
   }),
-  SyncResponse: record<string | null>({ value: path, write: sync.writeSyncResponse, read: sync.readSyncResponse }),
+  SyncResponse: record<string | null>({ value: path, write: sync.writeSyncResponse, read: readSyncResponse }),
   WatcherEvent: record({
     value: (fields) => ({ ...pathAndType(fields), state: integer(fields['state']) }),
     write: writeWatchEvent,

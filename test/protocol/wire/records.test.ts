@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { compactBytes } from '../../../src/base/kernel/byte-string.ts'
 import { ByteReader, ByteWriter, DecodeError } from '../../../src/base/kernel/bytes.ts'
 import { readAclVector, writeAclVector } from '../../../src/protocol/wire/acl.ts'
-import { readAddWatchRequest, readAddWatchResponse } from '../../../src/protocol/wire/add-watch.ts'
+import { readAddWatchRequest } from '../../../src/protocol/wire/add-watch.ts'
 import { readAuthRequest } from '../../../src/protocol/wire/auth.ts'
 import { readCheckRequest } from '../../../src/protocol/wire/check.ts'
 import { readConnectRequest, readConnectResponse, writeConnectRequest } from '../../../src/protocol/wire/connect.ts'
@@ -20,19 +20,19 @@ import { readGetEphemeralsRequest, readGetEphemeralsResponse } from '../../../sr
 import { readMultiOperation, readMultiReadOperation, writeMultiRequest } from '../../../src/protocol/wire/multi.ts'
 import type { MultiOperation } from '../../../src/protocol/wire/multi.ts'
 import { readMultiResult } from '../../../src/protocol/wire/multi-result.ts'
-import { opName, OpCode } from '../../../src/protocol/wire/op-code.ts'
+import { OpCode } from '../../../src/protocol/wire/op-code.ts'
 import { readRemoveWatchesRequest } from '../../../src/protocol/wire/remove-watches.ts'
 import { readReplyHeader } from '../../../src/protocol/wire/reply-header.ts'
-import { readRequestHeader } from '../../../src/protocol/wire/request-header.ts'
 import { readSetAclRequest } from '../../../src/protocol/wire/set-acl.ts'
 import { readSetDataRequest } from '../../../src/protocol/wire/set-data.ts'
 import { readSetWatches2Request, readSetWatchesRequest } from '../../../src/protocol/wire/set-watches.ts'
-import { readStat, STAT_SIZE_BYTES, writeStat, type Stat } from '../../../src/protocol/wire/stat.ts'
+import { readStat, writeStat, type Stat } from '../../../src/protocol/wire/stat.ts'
 import { readSyncRequest } from '../../../src/protocol/wire/sync.ts'
 import { readWatchEvent } from '../../../src/protocol/wire/watch-event.ts'
 import { readWhoAmIResponse } from '../../../src/protocol/wire/who-am-i.ts'
 import { wireErrorName } from '../../../src/protocol/wire/wire-error.ts'
 import { payloadOf, vectors } from './vectors.ts'
+import { opName, readAddWatchResponse, readRequestHeader } from './counterparts.ts'
 
 const everyReader: readonly ((from: ByteReader) => unknown)[] = [
   (from) => readAclVector(from, 'acl'),
@@ -140,7 +140,7 @@ describe('record edge cases', () => {
       fc.property(stats, (stat) => {
         const out = new ByteWriter()
         writeStat(out, stat)
-        expect(out.size).toBe(STAT_SIZE_BYTES)
+        expect(out.size).toBe(68)
         expect(readStat(new ByteReader(out.take()))).toEqual(stat)
       }),
     )

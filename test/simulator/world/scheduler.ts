@@ -1,6 +1,6 @@
 import { assert } from '../../../src/base/kernel/assert.ts'
-import { Heap } from '../../../src/base/kernel/heap.ts'
 import type { Timer } from '../../../src/base/kernel/ports.ts'
+import { Heap } from './heap.ts'
 
 /**
  * Virtual time advances in steps of 1/16 ms. Coarse steps make events coincide, as in one turn of a real event loop.

@@ -16,9 +16,10 @@ import { OpCode } from '../../../src/protocol/wire/op-code.ts'
 import { writeSetDataRequest } from '../../../src/protocol/wire/set-data.ts'
 import { writeStat } from '../../../src/protocol/wire/stat.ts'
 import { writeStringVector } from '../../../src/protocol/wire/string-vector.ts'
-import { KeeperState, WatchEventType, writeWatchEvent } from '../../../src/protocol/wire/watch-event.ts'
+import { KeeperState, WatchEventType } from '../../../src/protocol/wire/watch-event.ts'
 import type { TraceLine } from '../../../src/harness/load/trace/trace-format.ts'
 import { readTrace, readTraceHeader } from '../../../src/harness/load/trace/trace-reader.ts'
+import { writeWatchEvent } from '../../protocol/wire/counterparts.ts'
 
 let folder: string
 beforeEach(() => {

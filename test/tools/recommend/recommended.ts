@@ -4,9 +4,10 @@ import { parseThreshold } from '../../../src/harness/measure/threshold.ts'
 import type { Recommendation } from '../../../src/tools/recommend/recommendation.ts'
 import { parseObjective } from '../../../src/tools/recommend/objective.ts'
 import { runRecommendation } from '../../../src/tools/recommend/run-recommendation.ts'
-import { DEFAULT_SPACE_OPTIONS, searchSpaceOf } from '../../../src/tools/recommend/space/search-space.ts'
+import { searchSpaceOf } from '../../../src/tools/recommend/space/search-space.ts'
 import { DISK } from '../../report/bench/bench-example.ts'
 import { outcomeOf, planWith } from './synthetic.ts'
+import { DEFAULT_SPACE_OPTIONS } from './space/default-options.ts'
 
 const TREE = { znodes: 1_000, valueBytes: 100 }
 const RETURN = { server: 2, awayMs: 2_010, missedWrites: 3_456, startMs: 420 }

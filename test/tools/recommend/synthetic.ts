@@ -11,8 +11,9 @@ import type { TuningResult } from '../../../src/tools/recommend/tuning.ts'
 import { normal } from '../../../src/tools/recommend/search/coded-space.ts'
 import { ConfigurationSpace } from '../../../src/tools/recommend/space/configuration-space.ts'
 import type { Configuration } from '../../../src/tools/recommend/space/configuration-space.ts'
-import { DEFAULT_SPACE_OPTIONS, searchSpaceOf } from '../../../src/tools/recommend/space/search-space.ts'
+import { searchSpaceOf } from '../../../src/tools/recommend/space/search-space.ts'
 import { shippedProfiles } from '../../config/profile/shipped-profiles.ts'
+import { DEFAULT_SPACE_OPTIONS } from './space/default-options.ts'
 
 const library = ProfileLibrary.read(shippedProfiles())
 

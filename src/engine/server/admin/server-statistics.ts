@@ -34,8 +34,6 @@ class ServerCounters {
   /** Waiting requests that were stale when their turn came, whether they were executed or dropped. */
   staleRequests = 0
   staleRequestsDropped = 0
-  /** How often this server started to look for a leader. */
-  lookings = 0
 }
 
 /** Statistics of one server's client requests, for the four letter words, the AdminServer and Prometheus. */

@@ -57,11 +57,6 @@ export class RequestThrottle {
     return this.#line.length > 0 || !this.#hasRoom
   }
 
-  /** True if the requests of closed connections are dropped. */
-  get dropsOfClosed(): boolean {
-    return this.#settings.dropsStale && this.#settings.checksConnection
-  }
-
   wait(requests: ThrottledRequests): void {
     this.#line.push(requests)
     this.#openCount++

@@ -146,11 +146,6 @@ export class PeerLinks {
     this.#links.get(peer)?.resetFigures()
   }
 
-  /** Bytes not yet sent to a peer. */
-  bufferedBytes(peer: number): number {
-    return this.#links.get(peer)?.bufferedBytes ?? 0
-  }
-
   /** Messages are dropped if there is no link. */
   send(peer: number, message: PeerMessage): void {
     this.#links.get(peer)?.write(message)

@@ -74,11 +74,6 @@ export class LeaderDuties {
     })
   }
 
-  /** Number of existing sessions; 0 before the opening command is applied. */
-  get sessionCount(): number {
-    return this.#sessions?.count ?? 0
-  }
-
   /** Sizes of the commands proposed in this ballot, in bytes; -1 before the first. */
   get proposalSizes(): { readonly last: number; readonly min: number; readonly max: number } {
     return { last: this.#lastSize, min: this.#minSize, max: this.#maxSize }

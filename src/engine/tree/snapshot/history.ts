@@ -55,11 +55,6 @@ export class History {
     return this.#byEnd.length
   }
 
-  /** Approximate memory of these states in bytes, including data shared with the current tree. */
-  get sizeBytes(): number {
-    return this.#sizeBytes
-  }
-
   /** The lowest zxid that the window can read; null without a window. */
   get windowFloor(): number | null {
     return this.#window === null ? null : this.#floor

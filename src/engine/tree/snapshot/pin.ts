@@ -20,10 +20,6 @@ export class Pin extends TreeView {
     state.history.addPin(state.zxid)
   }
 
-  get isReleased(): boolean {
-    return this.#isReleased
-  }
-
   override getNode(path: string): Znode | null {
     this.#assertHeld()
     return super.getNode(path)

@@ -22,10 +22,6 @@ export class WatchIndex {
     return this.#count
   }
 
-  get pathCount(): number {
-    return this.#watchers.size
-  }
-
   has(path: string, watcher: Watcher): boolean {
     return this.#paths.get(watcher)?.has(path) ?? false
   }
@@ -36,10 +32,6 @@ export class WatchIndex {
 
   pathsOf(watcher: Watcher): ReadonlySet<string> | null {
     return this.#paths.get(watcher) ?? null
-  }
-
-  watchers(): IterableIterator<Watcher> {
-    return this.#paths.keys()
   }
 
   /** No effect when the watch exists. */

@@ -83,10 +83,6 @@ export class LoadedTrace {
     return trace
   }
 
-  get count(): number {
-    return this.#count
-  }
-
   /** @returns milliseconds since the first request; Infinity behind the last one */
   atMs(index: number): number {
     return index < this.#count ? (this.#atMs[index] as number) : Infinity

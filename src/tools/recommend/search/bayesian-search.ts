@@ -25,7 +25,6 @@ export interface Observation {
 interface Proposal {
   readonly point: Point
   readonly fraction: number
-  readonly stage: 'given' | 'screening' | 'model' | 'random'
 }
 
 interface SearchOptions {
@@ -103,15 +102,15 @@ export class BayesianSearch {
     const fraction = this.#fraction
     const left = budget - this.spentOn(history)
     const next = given[history.length]
-    if (next !== undefined) return left > 0 ? { point: next, fraction: 1, stage: 'given' } : null
+    if (next !== undefined) return left > 0 ? { point: next, fraction: 1 } : null
     if (left < this.costOf(fraction) - 1e-9) return null
     const screening = this.#screeningPoints()[history.length - given.length]
-    if (screening !== undefined) return { point: screening, fraction, stage: 'screening' }
+    if (screening !== undefined) return { point: screening, fraction }
     const prng = new Prng(this.#options.seed).fork(`trial ${history.length}`)
     const point = this.#byModel(history, prng)
-    if (point !== null) return { point, fraction, stage: 'model' }
+    if (point !== null) return { point, fraction }
     const random = randomPoint(this.#space, prng)
-    return random === null ? null : { point: random, fraction, stage: 'random' }
+    return random === null ? null : { point: random, fraction }
   }
 
   /**

@@ -88,11 +88,7 @@ function logPrior(free: Float64Array): number {
 }
 
 function freeOf({ lengths, noise, shortBias }: ProcessShape): Float64Array {
-  return Float64Array.from([
-    ...lengths.map(Math.log),
-    Math.log(noise),
-    Math.log(shortBias),
-  ])
+  return Float64Array.from([...lengths.map(Math.log), Math.log(noise), Math.log(shortBias)])
 }
 
 function shapeOf(free: Float64Array): ProcessShape {

@@ -12,7 +12,6 @@ import { findKnob } from '../../../config/catalogue/catalogue.ts'
 import { engineSupport } from '../../../config/catalogue/engine-support.ts'
 import type { Setting } from '../../../config/zoocfg/findings.ts'
 import { noFindings } from '../../../config/zoocfg/findings.ts'
-import { RELEASE_DEFAULT } from '../../../config/lint/lint.ts'
 import { releaseOfVersion } from '../../../config/catalogue/release.ts'
 import type { Release } from '../../../config/catalogue/release.ts'
 import { checkSetting } from '../../../config/zoocfg/setting-check.ts'
@@ -72,14 +71,6 @@ export interface SpaceOptions {
   readonly searchedKeys?: readonly string[]
   /** The memory of this machine: it limits the heap of Apache servers. Default: unlimited. */
   readonly memoryBytes?: number
-}
-
-export const DEFAULT_SPACE_OPTIONS: SpaceOptions = {
-  knobs: null,
-  pins: [],
-  allowUnsafe: [],
-  choices: [],
-  release: RELEASE_DEFAULT,
 }
 
 /** @throws InvalidInput with every unknown knob, every unsafe one that was not allowed, and every invalid pin */

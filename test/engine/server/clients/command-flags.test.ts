@@ -3,9 +3,9 @@ import { OPEN_ACL } from '../../../../src/protocol/wire/acl.ts'
 import { CreateMode } from '../../../../src/protocol/wire/create-mode.ts'
 import { writeCreateTtlRequest } from '../../../../src/protocol/wire/create.ts'
 import { OpCode } from '../../../../src/protocol/wire/op-code.ts'
-import { writeReconfigRequest } from '../../../../src/protocol/wire/reconfig.ts'
 import { WireError } from '../../../../src/protocol/wire/wire-error.ts'
 import { create, FakeServer, request } from '../fake-world.ts'
+import { writeReconfigRequest } from '../../../protocol/wire/counterparts.ts'
 
 function createTtl(xid: number, path: string): Buffer {
   const record = { path, data: null, acl: OPEN_ACL, flags: CreateMode.persistentWithTtl, ttlMs: 60_000 }

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
 import { OpCode } from '../../../../src/protocol/wire/op-code.ts'
 import { WireError } from '../../../../src/protocol/wire/wire-error.ts'
-import { writeReconfigRequest } from '../../../../src/protocol/wire/reconfig.ts'
 import { ByteWriter } from '../../../../src/base/kernel/bytes.ts'
 import { COMMAND_FLAG } from '../../../../src/engine/tree/command.ts'
 import { LeadingWorld } from './leading-world.ts'
+import { writeReconfigRequest } from '../../../protocol/wire/counterparts.ts'
 
 const MEMBERS = 'server.1=a:2888:3888:participant\nserver.2=b:2888:3888:participant'
 

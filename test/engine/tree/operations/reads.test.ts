@@ -13,12 +13,13 @@ import {
 import { readGetDataResponse, writeGetDataRequest } from '../../../../src/protocol/wire/get-data.ts'
 import { readGetEphemeralsResponse, writeGetEphemeralsRequest } from '../../../../src/protocol/wire/get-ephemerals.ts'
 import { readMultiResult, type MultiResult } from '../../../../src/protocol/wire/multi-result.ts'
-import { writeMultiEnd, writeMultiHeader, writeMultiReadRequest } from '../../../../src/protocol/wire/multi.ts'
+import { writeMultiEnd, writeMultiHeader } from '../../../../src/protocol/wire/multi.ts'
 import { OpCode } from '../../../../src/protocol/wire/op-code.ts'
 import { readWhoAmIResponse } from '../../../../src/protocol/wire/who-am-i.ts'
 import { WireError } from '../../../../src/protocol/wire/wire-error.ts'
 import { DataTree } from '../../../../src/engine/tree/data-tree.ts'
 import { TestClient } from '../test-client.ts'
+import { writeMultiReadRequest } from '../../../protocol/wire/counterparts.ts'
 
 function freshClient(): TestClient {
   return new TestClient(new DataTree())

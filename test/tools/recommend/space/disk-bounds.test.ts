@@ -4,10 +4,11 @@ import { describe, expect, test } from 'vitest'
 import type { DiskFigures } from '../../../../src/harness/measure/disk-probe.ts'
 import { ConfigurationSpace } from '../../../../src/tools/recommend/space/configuration-space.ts'
 import { boundedByDisk, fasterLog } from '../../../../src/tools/recommend/space/disk-bounds.ts'
-import { DEFAULT_SPACE_OPTIONS, searchSpaceOf } from '../../../../src/tools/recommend/space/search-space.ts'
+import { searchSpaceOf } from '../../../../src/tools/recommend/space/search-space.ts'
 import type { SearchSpace } from '../../../../src/tools/recommend/space/search-space.ts'
 import { DISK } from '../../../report/bench/bench-example.ts'
 import { planWith } from '../synthetic.ts'
+import { DEFAULT_SPACE_OPTIONS } from './default-options.ts'
 
 function disk(folder: string, syncMs: number): DiskFigures {
   return { ...DISK, folder, alone: { ...DISK.alone, syncUs: { ...DISK.alone.syncUs, p50: syncMs * 1_000 } } }

@@ -9,9 +9,10 @@ import type { Plan } from '../../../../src/config/profile/plan.ts'
 import { configuredPlan } from '../../../../src/tools/recommend/configured-plan.ts'
 import { ConfigurationSpace } from '../../../../src/tools/recommend/space/configuration-space.ts'
 import { startingJvm } from '../../../../src/tools/recommend/space/jvm-knobs.ts'
-import { DEFAULT_SPACE_OPTIONS, searchSpaceOf } from '../../../../src/tools/recommend/space/search-space.ts'
+import { searchSpaceOf } from '../../../../src/tools/recommend/space/search-space.ts'
 import type { SearchSpace, SpaceOptions } from '../../../../src/tools/recommend/space/search-space.ts'
 import { shippedProfiles } from '../../../config/profile/shipped-profiles.ts'
+import { DEFAULT_SPACE_OPTIONS } from './default-options.ts'
 
 const library = ProfileLibrary.read(shippedProfiles())
 const GIB = 2 ** 30

@@ -9,8 +9,9 @@ import { checkTolerance } from '../../../../src/tools/recommend/tolerance.ts'
 import { ConfigurationSpace } from '../../../../src/tools/recommend/space/configuration-space.ts'
 import { planChoices, tolerableChoices } from '../../../../src/tools/recommend/space/plan-choice.ts'
 import type { PlanChoice } from '../../../../src/tools/recommend/space/plan-choice.ts'
-import { DEFAULT_SPACE_OPTIONS, searchSpaceOf } from '../../../../src/tools/recommend/space/search-space.ts'
+import { searchSpaceOf } from '../../../../src/tools/recommend/space/search-space.ts'
 import { shippedProfiles } from '../../../config/profile/shipped-profiles.ts'
+import { DEFAULT_SPACE_OPTIONS } from './default-options.ts'
 
 const library = ProfileLibrary.read(shippedProfiles())
 

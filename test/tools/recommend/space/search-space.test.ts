@@ -8,11 +8,12 @@ import type { PlanFlags } from '../../../../src/config/profile/plan-flags.ts'
 import type { Plan } from '../../../../src/config/profile/plan.ts'
 import { decodeText, encodeText, rangeOf } from '../../../../src/tools/recommend/space/knob-range.ts'
 import { SEARCH_KNOBS } from '../../../../src/tools/recommend/space/search-knob-data.ts'
-import { DEFAULT_SPACE_OPTIONS, searchSpaceOf } from '../../../../src/tools/recommend/space/search-space.ts'
+import { searchSpaceOf } from '../../../../src/tools/recommend/space/search-space.ts'
 import type { SearchSpace, SpaceOptions } from '../../../../src/tools/recommend/space/search-space.ts'
 import { engineSupport } from '../../../../src/config/catalogue/engine-support.ts'
 import { findKnob } from '../../../../src/config/catalogue/catalogue.ts'
 import { shippedProfiles } from '../../../config/profile/shipped-profiles.ts'
+import { DEFAULT_SPACE_OPTIONS } from './default-options.ts'
 
 const library = ProfileLibrary.read(shippedProfiles())
 

@@ -8,11 +8,10 @@ import { FrameReader } from '../../../../../src/protocol/wire/frame-reader.ts'
 import { readGetChildrenRequest, writeGetChildrenResponse } from '../../../../../src/protocol/wire/get-children.ts'
 import { readGetDataRequest, writeGetDataResponse } from '../../../../../src/protocol/wire/get-data.ts'
 import { OpCode } from '../../../../../src/protocol/wire/op-code.ts'
-import { writeReplyHeader } from '../../../../../src/protocol/wire/reply-header.ts'
-import { readRequestHeader } from '../../../../../src/protocol/wire/request-header.ts'
 import type { Stat } from '../../../../../src/protocol/wire/stat.ts'
 import { WireError } from '../../../../../src/protocol/wire/wire-error.ts'
 import type { Script } from './script.ts'
+import { readRequestHeader, writeReplyHeader } from '../../../../protocol/wire/counterparts.ts'
 
 const FRAME_MAX = 1e6
 const NO_STAT: Stat = {

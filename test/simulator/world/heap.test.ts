@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { Heap } from '../../../src/base/kernel/heap.ts'
+import { Heap } from './heap.ts'
 
 test('returns items in sorted order', () => {
   fc.assert(

@@ -38,10 +38,6 @@ export class Heap<T> {
     return least
   }
 
-  clear(): void {
-    this.#items.length = 0
-  }
-
   /** Puts `item` at the root and moves it down to its place. */
   #sink(item: T): void {
     const items = this.#items

@@ -1,0 +1,17 @@
+import { readFileSync } from 'node:fs'
+import { ZktuneError } from '../../base/kernel/errors.ts'
+
+/** Reads a file that a setting names. @throws ZktuneError DiskFailed */
+export function readSettingFile(path: string, where: string, key: string): Buffer {
+  try {
+    return readFileSync(path)
+  } catch (cause) {
+    const code = cause instanceof Error && 'code' in cause ? String(cause.code) : 'unknown error'
+    throw new ZktuneError('DiskFailed', {
+      where,
+      what: `cannot read ${path}, set by ${key} (${code})`,
+      mend: 'Correct the path, or grant the user that runs the server read permission.',
+      cause,
+    })
+  }
+}
