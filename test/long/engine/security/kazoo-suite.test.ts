@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
-import { runKazooTests } from '../../../integration/engine/clients/kazoo_suite/run-kazoo-tests.ts'
+import { runKazooTests } from '../clients/kazoo_suite/run-kazoo-tests.ts'
 import { TLS_CLASSPATH } from '../../../integration/engine/clients/tls/secure-servers.ts'
 import { requirePackages } from '../../../integration/servers-under-test.ts'
 

@@ -3,9 +3,9 @@ import { readFileSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import type { BenchResult } from '../../../../src/harness/measure/bench-result.ts'
-import { leftIn, processesIn, Run } from '../../command-line.ts'
-import { until } from '../../processes.ts'
-import { TestNetwork } from './test-network.ts'
+import { leftIn, processesIn, Run } from '../../../integration/command-line.ts'
+import { until } from '../../../integration/processes.ts'
+import { TestNetwork } from '../../../integration/harness/hosts/test-network.ts'
 import { has } from '../../../support/machine.ts'
 
 const SHORT = ['--closed', '--duration', '1s', '--warmup', '0', '--no-results', '--json']

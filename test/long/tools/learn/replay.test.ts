@@ -7,8 +7,8 @@ import type { ZooKeeperClient } from '../../../../src/protocol/client/zookeeper-
 import { startEnsemble } from '../../../../src/harness/ensemble/start-ensemble.ts'
 import type { BenchResult } from '../../../../src/harness/measure/bench-result.ts'
 import type { CompareResult } from '../../../../src/tools/compare/compare-result.ts'
-import { Run } from '../../command-line.ts'
-import { connectedClient } from '../../connected-client.ts'
+import { Run } from '../../../integration/command-line.ts'
+import { connectedClient } from '../../../integration/connected-client.ts'
 
 let folder: string
 beforeEach(() => {

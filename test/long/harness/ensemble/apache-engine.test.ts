@@ -7,7 +7,7 @@ import type { LocalEnsemble, LocalRunningServer } from '../../../../src/harness/
 import { nodeArguments } from '../../../../src/harness/ensemble/local-process.ts'
 import { startEnsemble, type EnsembleOptions } from '../../../../src/harness/ensemble/start-ensemble.ts'
 import { unpack } from '../../../harness/ensemble/apache/layouts.ts'
-import { isRunning, until } from '../../processes.ts'
+import { isRunning, until } from '../../../integration/processes.ts'
 
 const FAKE_JAVA = new URL('./fake-java.ts', import.meta.url)
 const PARENT = new URL('./fake-apache-parent.ts', import.meta.url)

@@ -4,10 +4,10 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { freePorts } from '../../../../releases/free-ports.ts'
-import { Run } from '../../../command-line.ts'
-import { ConfiguredServers } from '../../../configured-servers.ts'
-import { poll, PYTHON, requirePackages, ZKCLI } from '../../../servers-under-test.ts'
-import { TLS_CLASSPATH } from './secure-servers.ts'
+import { Run } from '../../../../integration/command-line.ts'
+import { ConfiguredServers } from '../../../../integration/configured-servers.ts'
+import { poll, PYTHON, requirePackages, ZKCLI } from '../../../../integration/servers-under-test.ts'
+import { TLS_CLASSPATH } from '../../../../integration/engine/clients/tls/secure-servers.ts'
 
 const START_MS = 60_000
 const ASK_MS = 30_000

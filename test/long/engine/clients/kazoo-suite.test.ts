@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { PYTHON, requirePackages } from '../../servers-under-test.ts'
+import { PYTHON, requirePackages } from '../../../integration/servers-under-test.ts'
 import { runKazooTests } from './kazoo_suite/run-kazoo-tests.ts'
 
 /** Tests of kazoo 2.8 that are skipped (of 479), with the reason. All others pass with Apache ZooKeeper 3.8.0. */

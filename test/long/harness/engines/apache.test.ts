@@ -7,11 +7,11 @@ import { startEnsemble } from '../../../../src/harness/ensemble/start-ensemble.t
 import { WireError } from '../../../../src/protocol/wire/wire-error.ts'
 import type { BenchResult } from '../../../../src/harness/measure/bench-result.ts'
 import type { Inspection } from '../../../../src/report/config/inspect-text.ts'
-import { leftIn, processesIn, Run } from '../../command-line.ts'
-import { fastestWriteMs } from './fastest-write.ts'
-import { connectedClient } from '../../connected-client.ts'
-import { isRunning, until } from '../../processes.ts'
-import { requirePackages } from '../../servers-under-test.ts'
+import { leftIn, processesIn, Run } from '../../../integration/command-line.ts'
+import { fastestWriteMs } from '../../../integration/harness/engines/fastest-write.ts'
+import { connectedClient } from '../../../integration/connected-client.ts'
+import { isRunning, until } from '../../../integration/processes.ts'
+import { requirePackages } from '../../../integration/servers-under-test.ts'
 
 let ensemble: LocalEnsemble
 let folder: string

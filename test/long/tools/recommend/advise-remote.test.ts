@@ -7,8 +7,8 @@ import { expect, test } from 'vitest'
 import { startEnsemble } from '../../../../src/harness/ensemble/start-ensemble.ts'
 import type { RemoteAdvice } from '../../../../src/report/recommend/remote-advice.ts'
 import { readZooCfg } from '../../../../src/config/zoocfg/zoo-cfg.ts'
-import { Run } from '../../command-line.ts'
-import { connectedClient } from '../../connected-client.ts'
+import { Run } from '../../../integration/command-line.ts'
+import { connectedClient } from '../../../integration/connected-client.ts'
 
 test('recommend for a running ensemble gives advice, measures only with permission, and leaves no data', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'advise-test-'))

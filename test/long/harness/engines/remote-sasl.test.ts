@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import type { LocalEnsemble } from '../../../../src/harness/ensemble/local-ensemble.ts'
 import { startEnsemble } from '../../../../src/harness/ensemble/start-ensemble.ts'
 import type { BenchResult } from '../../../../src/harness/measure/bench-result.ts'
-import { Run } from '../../command-line.ts'
+import { Run } from '../../../integration/command-line.ts'
 
 const MODULE = 'org.apache.zookeeper.server.auth.DigestLoginModule required'
 const SECRET = 'builder-8217'

@@ -6,8 +6,8 @@ import { startEnsemble } from '../../../../src/harness/ensemble/start-ensemble.t
 import type { WorkloadDocument } from '../../../../src/cli/shell/documents.ts'
 import type { ZooKeeperClient } from '../../../../src/protocol/client/zookeeper-client.ts'
 import type { BenchResult } from '../../../../src/harness/measure/bench-result.ts'
-import { Run } from '../../command-line.ts'
-import { connectedClient } from '../../connected-client.ts'
+import { Run } from '../../../integration/command-line.ts'
+import { connectedClient } from '../../../integration/connected-client.ts'
 
 let folder: string
 beforeEach(() => {

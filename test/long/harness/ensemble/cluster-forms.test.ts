@@ -6,8 +6,8 @@ import { connect } from '../../../../src/index.ts'
 import type { ZooKeeperClient } from '../../../../src/protocol/client/zookeeper-client.ts'
 import type { LocalEnsemble, LocalRunningServer } from '../../../../src/harness/ensemble/local-ensemble.ts'
 import { startEnsemble } from '../../../../src/harness/ensemble/start-ensemble.ts'
-import { startServerByHand } from './server-by-hand.ts'
-import type { HandServer } from './server-by-hand.ts'
+import { startServerByHand } from '../../../integration/harness/ensemble/server-by-hand.ts'
+import type { HandServer } from '../../../integration/harness/ensemble/server-by-hand.ts'
 
 /** Real processes on two busy cores: an election or the start of seven servers may take long. */
 const PATIENCE_MS = 60_000

@@ -7,7 +7,7 @@ import { expect, test } from 'vitest'
 import { PLANTED, textOf } from '../../../../bench/planted/files.ts'
 import { judged } from '../../../../bench/planted/verdict.ts'
 import type { PlantedResult } from '../../../../bench/planted/verdict.ts'
-import { processesIn, Run } from '../../command-line.ts'
+import { processesIn, Run } from '../../../integration/command-line.ts'
 
 /** One of the files from `npm run planted`, on a single server with short trials. The harm is large enough to be detected. */
 test('recommend reverts the harmful setting of a planted file', async () => {

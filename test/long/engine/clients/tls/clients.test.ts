@@ -7,8 +7,8 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { CertificateAuthority } from '../../../../../src/harness/ensemble/certificate-authority.ts'
 import { connect } from '../../../../../src/index.ts'
 import { GeneratorPool } from '../../../../../src/harness/measure/generator-pool.ts'
-import { Dialogue } from '../dialogue.ts'
-import { PYTHON, ZKCLI } from '../../../servers-under-test.ts'
+import { Dialogue } from '../../../../integration/engine/clients/dialogue.ts'
+import { PYTHON, ZKCLI } from '../../../../integration/servers-under-test.ts'
 import {
   askPlainly,
   askSecurely,
@@ -17,7 +17,7 @@ import {
   startSecureZktune,
   TLS_CLASSPATH,
   type SecureServer,
-} from './secure-servers.ts'
+} from '../../../../integration/engine/clients/tls/secure-servers.ts'
 
 /** Apache's default list of cipher suites has none for TLS 1.3, even when TLS 1.3 is enabled. */
 const BOTH_VERSIONS = {

@@ -6,8 +6,8 @@ import { fileURLToPath } from 'node:url'
 
 import { afterEach, beforeEach, expect, test } from 'vitest'
 
-import { processesIn } from '../command-line.ts'
-import { PYTHON, requirePackages } from '../servers-under-test.ts'
+import { processesIn } from '../../integration/command-line.ts'
+import { PYTHON, requirePackages } from '../../integration/servers-under-test.ts'
 
 const ROOT = fileURLToPath(new URL('../../..', import.meta.url))
 const DEADLINE_MS = 120_000

@@ -1,14 +1,14 @@
 import { readFileSync, readdirSync } from 'node:fs'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { asText, readTranscript, replay } from './transcript.ts'
-import { ZkCli } from './zkcli.ts'
+import { asText, readTranscript, replay } from '../../../integration/engine/clients/transcript.ts'
+import { ZkCli } from '../../../integration/engine/clients/zkcli.ts'
 import {
   leaderPort,
   requirePackages,
   startApache,
   startZktune,
   type ServersUnderTest,
-} from '../../servers-under-test.ts'
+} from '../../../integration/servers-under-test.ts'
 
 const FOLDER = new URL('zkcli/', import.meta.url)
 const TRANSCRIPTS = readdirSync(FOLDER)

@@ -2,8 +2,8 @@ import { describe, expect, test } from 'vitest'
 import { startEnsemble } from '../../../../src/harness/ensemble/start-ensemble.ts'
 import { parseFault, startOptionsFor } from '../../../../src/harness/fault/fault-plan.ts'
 import { injectFaults, type FaultProgress, type InjectedFault } from '../../../../src/harness/fault/inject-faults.ts'
-import { connectedClient } from '../../connected-client.ts'
-import { until } from '../../processes.ts'
+import { connectedClient } from '../../../integration/connected-client.ts'
+import { until } from '../../../integration/processes.ts'
 
 const NEVER = new AbortController().signal
 

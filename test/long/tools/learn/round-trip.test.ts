@@ -14,7 +14,7 @@ import { parseValueSizes } from '../../../../src/config/profile/value-sizes.ts'
 import { plainShape } from '../../../../src/config/profile/workload-shape.ts'
 import { workloadProfile } from '../../../../src/report/workload/workload-text.ts'
 import { homeOf, NEWEST_RELEASE } from '../../../releases/releases.ts'
-import { Run } from '../../command-line.ts'
+import { Run } from '../../../integration/command-line.ts'
 
 let folder: string
 beforeEach(() => {
