@@ -1,6 +1,12 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { connect } from '../../../../../src/index.ts'
-import { askPlainly, askSecurely, startSecureApache, startSecureZktune, untilLogged } from '../../../../integration/engine/clients/tls/secure-servers.ts'
+import {
+  askPlainly,
+  askSecurely,
+  startSecureApache,
+  startSecureZktune,
+  untilLogged,
+} from '../../../../integration/engine/clients/tls/secure-servers.ts'
 import type { SecureServer } from '../../../../integration/engine/clients/tls/secure-servers.ts'
 
 /** First frame of a client without TLS: its length and a ConnectRequest of zeros. */

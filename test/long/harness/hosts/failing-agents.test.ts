@@ -1,13 +1,11 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import type { BenchResult } from '../../../../src/harness/measure/bench-result.ts'
-import { leftIn, processesIn, Run } from '../../../integration/command-line.ts'
-import { until } from '../../../integration/processes.ts'
+import { Run } from '../../../integration/command-line.ts'
+import { benchOnHosts, expectNothingLeft, OUTPUT, SHORT } from '../../../integration/harness/hosts/bench-on-hosts.ts'
 import { TestNetwork } from '../../../integration/harness/hosts/test-network.ts'
 import { has } from '../../../support/machine.ts'
 
-const SHORT = ['--closed', '--duration', '1s', '--warmup', '0']
 const LONG = ['--closed', '--duration', '5s', '--warmup', '0']
-const OUTPUT = ['--no-results', '--json']
 
 describe.runIf(has('iproute2', 'network namespaces'))('zktune bench on several machines', () => {
   let network: TestNetwork
@@ -16,66 +14,35 @@ describe.runIf(has('iproute2', 'network namespaces'))('zktune bench on several m
   })
   afterEach(async () => await network[Symbol.asyncDispose]())
 
-  function start(load: string, words: readonly string[]): Run {
-    const runs = new Map(network.hosts.map((host) => [host.name, network.runDirectly(host)]))
-    const file = network.hostsFile(runs, { servers: 'zk1, zk2, zk3', load })
-    return new Run(['bench', '--hosts', file, ...words, ...OUTPUT], network.folder)
-  }
-
-  async function expectNothingLeft(): Promise<void> {
-    await until(() => network.hosts.every(({ folder }) => processesIn(folder).length === 0))
-    expect(network.hosts.map(({ folder }) => leftIn(folder))).toEqual(network.hosts.map(() => []))
-    expect(leftIn(network.folder).filter((name) => name.startsWith('zktune'))).toEqual([])
-  }
-
-  test.each(['builtin', 'apache'])('places %s servers and load on hosts, and leaves nothing there', async (engine) => {
-    const run = start('load1, load2', ['--engine', engine, ...SHORT])
-    expect([await run.ended, run.stderr]).toEqual([0, expect.any(String)])
-    const result = JSON.parse(run.stdout) as BenchResult
-    const [boot] = result.boots
-    expect(result.phases[0]).toMatchObject({ name: 'capacity', errors: {} })
-    expect(boot?.servers.map(({ host }) => host)).toEqual(['zk1', 'zk2', 'zk3'])
-    expect(boot?.phases[0]?.generators).toHaveLength(2)
-    expect(result.hosts?.map(({ name, servers, generators }) => [name, servers, generators])).toEqual([
-      ['zk1', [1], 0],
-      ['zk2', [2], 0],
-      ['zk3', [3], 0],
-      ['load1', [], 1],
-      ['load2', [], 1],
-    ])
-    expect(Object.keys(result.hosts?.[3]?.roundTripsMs ?? {})).toEqual(['zk1', 'zk2', 'zk3'])
-    await expectNothingLeft()
-  })
-
   test('goes on without a host of one server, and reports the loss', async () => {
-    const run = start('load1', LONG)
+    const run = benchOnHosts(network, 'load1', LONG)
     await run.until('load', () => run.stderr.includes('capacity'))
     process.kill(network.agentOf('zk2'), 'SIGKILL')
     expect([await run.ended, run.stderr]).toEqual([0, expect.stringContaining('host zk2 was lost with server 2')])
     const [boot] = (JSON.parse(run.stdout) as BenchResult).boots
     expect(boot?.events).toContainEqual(expect.objectContaining({ kind: 'lost-host', server: 2 }))
     expect(boot?.hosts?.map(({ cpuShare }) => cpuShare === null)).toEqual([false, true, false, false])
-    await expectNothingLeft()
+    await expectNothingLeft(network)
   })
 
   test.each([
     ['the host of the load', ['load1'], 'load generator (host load1)'],
     ['the hosts of a majority', ['zk1', 'zk2'], 'without its servers there is no majority'],
   ])('fails without %s, and leaves nothing on the others', async (_, lost, message) => {
-    const run = start('load1', LONG)
+    const run = benchOnHosts(network, 'load1', LONG)
     await run.until('load', () => run.stderr.includes('capacity'))
     for (const name of lost) process.kill(network.agentOf(name), 'SIGKILL')
     expect([await run.ended, run.stderr]).toEqual([1, expect.stringContaining(message)])
-    await expectNothingLeft()
+    await expectNothingLeft(network)
   })
 
   test('leaves nothing after Ctrl-C, or when it is killed itself', async () => {
     for (const signal of ['SIGINT', 'SIGKILL'] as const) {
-      const run = start('load1', LONG)
+      const run = benchOnHosts(network, 'load1', LONG)
       await run.until('load', () => run.stderr.includes('capacity'))
       run.child.kill(signal)
       expect(await run.ended).toBe(signal === 'SIGINT' ? 130 : null)
-      await expectNothingLeft()
+      await expectNothingLeft(network)
     }
   })
 
