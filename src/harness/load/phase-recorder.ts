@@ -1,6 +1,6 @@
 import { OPERATION_KINDS, type OperationKind } from '../../config/profile/plan.ts'
 import { LatencyHistogram, type SparseHistogram } from '../../base/stats/latency-histogram.ts'
-import { errorName } from './recipes/recipe-fault.ts'
+import { errorName } from './recipes/recipe-error.ts'
 
 /** Measurements of one kind of operation in one interval, as sent to the parent process. */
 export interface RecordedOperation {

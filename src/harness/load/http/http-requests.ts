@@ -1,7 +1,7 @@
 import type { Request } from 'autocannon'
 import type { Prng } from '../../../base/kernel/prng.ts'
 import type { OperationKind, Workload } from '../../../config/profile/plan.ts'
-import { HttpFault } from './http-fault.ts'
+import { HttpFault } from './http-error.ts'
 import type { KeySet } from '../key-set.ts'
 
 /** Commands that monitoring systems use regularly. Commands that dump sessions or watches are excluded. */

@@ -1,5 +1,5 @@
 import { Deferred } from './deferred.ts'
-import { RecipeFault, RecipeFaultCode } from './recipe-fault.ts'
+import { RecipeFault, RecipeFaultCode } from './recipe-error.ts'
 import type { Recipe, RecipeClient, RecipeSession, RecipeWorld } from './recipe.ts'
 
 /**

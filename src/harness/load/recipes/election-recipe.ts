@@ -1,4 +1,4 @@
-import { RecipeFaultCode } from './recipe-fault.ts'
+import { RecipeFaultCode } from './recipe-error.ts'
 import type { OwnSession, Recipe, RecipeWorld } from './recipe.ts'
 import { LockQueue, type LockQueueEntry } from './lock-queue.ts'
 

@@ -1,6 +1,6 @@
 import { ZooKeeperError } from '../../../protocol/client/zookeeper-error.ts'
 import { WireError } from '../../../protocol/wire/wire-error.ts'
-import { RecipeFault } from './recipe-fault.ts'
+import { RecipeFault } from './recipe-error.ts'
 import type { RecipeClient, RecipeWorld } from './recipe.ts'
 
 /**

@@ -1,7 +1,7 @@
 import { WireError } from '../../../protocol/wire/wire-error.ts'
 import { ZooKeeperError } from '../../../protocol/client/zookeeper-error.ts'
 import { Deferred } from './deferred.ts'
-import { RecipeFault, RecipeFaultCode } from './recipe-fault.ts'
+import { RecipeFault, RecipeFaultCode } from './recipe-error.ts'
 import type { Recipe, RecipeClient, RecipeSession, RecipeWorld } from './recipe.ts'
 
 /** Time limit for a consumer to take an item. After it, the producer checks whether the item still exists. */

@@ -1,5 +1,5 @@
 import { WireError } from '../../../protocol/wire/wire-error.ts'
-import { errorCodeOf, RecipeFault } from './recipe-fault.ts'
+import { errorCodeOf, RecipeFault } from './recipe-error.ts'
 import type { CountPart, Recipe, RecipeWorld } from './recipe.ts'
 
 /** Time limit for a round. A longer round usually waits for a notification that was lost with its session. */

@@ -1,6 +1,6 @@
 import { ZooKeeperError } from '../../../protocol/client/zookeeper-error.ts'
 import { WireError } from '../../../protocol/wire/wire-error.ts'
-import { errorCodeOf } from './recipe-fault.ts'
+import { errorCodeOf } from './recipe-error.ts'
 import type { CountPart, OwnSession, Recipe, RecipeWorld } from './recipe.ts'
 
 /** Time limit for opening a session. */

@@ -3,7 +3,7 @@ import { BarrierRecipe } from '../../../../src/harness/load/recipes/barrier-reci
 import { ElectionRecipe } from '../../../../src/harness/load/recipes/election-recipe.ts'
 import { LockRecipe } from '../../../../src/harness/load/recipes/lock-recipe.ts'
 import { QueueRecipe, WorkQueue } from '../../../../src/harness/load/recipes/queue-recipe.ts'
-import { errorName, RecipeFaultCode } from '../../../../src/harness/load/recipes/recipe-fault.ts'
+import { errorName, RecipeFaultCode } from '../../../../src/harness/load/recipes/recipe-error.ts'
 import { RecipePlayer } from '../../../../src/harness/load/recipes/recipe-player.ts'
 import { StormRecipe } from '../../../../src/harness/load/recipes/storm-recipe.ts'
 import { LockQueue } from '../../../../src/harness/load/recipes/lock-queue.ts'

@@ -1,6 +1,6 @@
 import { ZooKeeperError } from '../../../protocol/client/zookeeper-error.ts'
 import { ZktuneError } from '../../../base/kernel/errors.ts'
-import { httpErrorName } from '../http/http-fault.ts'
+import { httpErrorName } from '../http/http-error.ts'
 import { WireError, wireErrorName } from '../../../protocol/wire/wire-error.ts'
 
 /** Violations of a recipe's guarantees, reported as errors. The codes are positive; protocol errors are negative. */
