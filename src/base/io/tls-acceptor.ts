@@ -132,7 +132,7 @@ export class TlsAcceptor {
     const server = tls.createServer({
       ...tlsServerContext(options),
       requestCert: options.clientAuth !== 'none',
-      // With `want`, clients without a certificate must pass, so `certificateFault` checks the certificates.
+      // With `want`, clients without a certificate must pass, so `certificateProblem` checks the certificates.
       rejectUnauthorized: options.clientAuth === 'need',
       handshakeTimeout: options.handshakeTimeoutMs,
     })
@@ -149,10 +149,10 @@ export class TlsAcceptor {
 
   #onSecure(socket: TLSSocket, options: TlsServerOptions): void {
     const key = keyOf(socket)
-    const fault = certificateFault(socket, options)
-    if (fault !== null) {
+    const problem = certificateProblem(socket, options)
+    if (problem !== null) {
       const handshake = this.#handshaking.get(key)
-      if (handshake !== undefined) handshake.refusal = { kind: 'certificate', reason: fault }
+      if (handshake !== undefined) handshake.refusal = { kind: 'certificate', reason: problem }
       socket.on('error', () => undefined)
       socket.destroy()
       return
@@ -165,7 +165,7 @@ export class TlsAcceptor {
 }
 
 /** @returns why the client's certificate is not accepted; null when it is, or when none is required */
-function certificateFault(socket: TLSSocket, options: TlsServerOptions): string | null {
+function certificateProblem(socket: TLSSocket, options: TlsServerOptions): string | null {
   if (options.clientAuth === 'none') return null
   const certificate = socket.getPeerX509Certificate()
   if (certificate === undefined) return options.clientAuth === 'want' ? null : 'sent no certificate'

@@ -11,7 +11,7 @@ import type { KnobsFlags } from '../shell/options.ts'
 import { readPlan } from '../plan/plan-source.ts'
 import { targetRelease } from '../plan/release-flag.ts'
 import type { Shell } from '../shell/shell.ts'
-import { choicesOf, wishesOf } from './search-space-flags.ts'
+import { choicesOf, spaceOptionsOf } from './search-space-flags.ts'
 
 /** Lists what `recommend` would vary with the same flags. */
 export function knobs(flags: KnobsFlags, shell: Shell): ExitCode {
@@ -22,8 +22,8 @@ export function knobs(flags: KnobsFlags, shell: Shell): ExitCode {
   const choices = choicesOf(plan, flags, null, problems)
   throwProblems(problems)
   const { release } = targetRelease(flags.zookeeperVersion, plan.apache?.version ?? null)
-  const wishes = wishesOf(flags, release, choices)
-  const space = searchSpaceOf(plan, { ...wishes, memoryBytes: usableMemoryBytes() }, usableCores())
+  const spaceOptions = spaceOptionsOf(flags, release, choices)
+  const space = searchSpaceOf(plan, { ...spaceOptions, memoryBytes: usableMemoryBytes() }, usableCores())
   if (flags.json === true) {
     const shown = space.dimensions.map(({ key, knob, range, start, fallback, because }) => {
       return { key, tier: knob.tier, range, start, default: fallback, trades: knob.trades, because }

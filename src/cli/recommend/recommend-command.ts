@@ -72,7 +72,7 @@ import { targetRelease } from '../plan/release-flag.ts'
 import { readStart } from '../../config/files/server-files.ts'
 import type { StartingConfiguration } from '../../config/files/server-files.ts'
 import type { Shell } from '../shell/shell.ts'
-import { averageWritesOf, choicesOf, withFirstLogDir, wishesOf } from './search-space-flags.ts'
+import { averageWritesOf, choicesOf, withFirstLogDir, spaceOptionsOf } from './search-space-flags.ts'
 import { TuningProgress } from './tuning-progress.ts'
 
 /** Written by zktune 0.1.0. */
@@ -258,7 +258,7 @@ function taskOf(
       ? null
       : gather(problems, () => {
           const searchedKeys = resumed?.searchedKeys ?? null
-          const options = { ...wishesOf(flags, release, choices), memoryBytes: host.memoryBytes }
+          const options = { ...spaceOptionsOf(flags, release, choices), memoryBytes: host.memoryBytes }
           return searchSpaceOf(plan, searchedKeys === null ? options : { ...options, searchedKeys }, host.cores)
         })
   throwProblems(problems)

@@ -13,7 +13,7 @@ import { readPlan } from '../plan/plan-source.ts'
 import type { PlanSource } from '../plan/plan-source.ts'
 import { requireFolder } from '../../config/files/profile-files.ts'
 
-export function wishesOf(
+export function spaceOptionsOf(
   { knobs: keys, pin, allowUnsafe }: SpaceFlags,
   release: Release,
   choices: readonly PlanChoice[],

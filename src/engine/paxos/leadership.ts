@@ -437,14 +437,14 @@ export class Leadership {
   }
 
   #stepDownReason(): string | null {
-    let heard = 0
+    let responding = 0
     for (let position = 0; position < this.#answeredTick.length; position++) {
-      if (this.#tick - (this.#answeredTick[position] as number) <= this.#patienceTicks) heard |= 1 << position
+      if (this.#tick - (this.#answeredTick[position] as number) <= this.#patienceTicks) responding |= 1 << position
     }
     const own = this.#quorum.voters.indexOf(this.#self)
     assert(own !== -1, 'only a voter leads')
-    if ((heard & (1 << own)) === 0) return 'its own disk does not respond'
-    if (!this.#quorum.isPhase2(heard)) return 'no quorum responds'
+    if ((responding & (1 << own)) === 0) return 'its own disk does not respond'
+    if (!this.#quorum.isPhase2(responding)) return 'no quorum responds'
     return null
   }
 }

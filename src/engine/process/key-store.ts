@@ -44,9 +44,9 @@ export function readKeyStore(store: StoreSettings, names: string | StoreNames): 
       : identityInPkcs12(bytes, password, location, known)
   const [own] = certificates
   if (own === undefined)
-    throw fault(location, 'the file contains no certificate', 'Append the certificate and its chain.')
+    throw storeError(location, 'the file contains no certificate', 'Append the certificate and its chain.')
   if (!own.checkPrivateKey(key)) {
-    throw fault(
+    throw storeError(
       location,
       'the private key does not match the first certificate',
       'Put the certificate of this key first.',
@@ -68,7 +68,7 @@ export function readTrustStore(store: StoreSettings, names: string | StoreNames)
       ? certificatesInPem(bytes, location)
       : certificatesOf(openPkcs12(bytes, passwordOf(store, known), location, known).certificates, location)
   if (certificates.length === 0) {
-    throw fault(location, 'the file contains no certificate', 'Add the CA certificates.')
+    throw storeError(location, 'the file contains no certificate', 'Add the CA certificates.')
   }
   return certificates.map((certificate) => certificate.toString()).join('')
 }
@@ -88,7 +88,7 @@ function typedStore(
   const { location } = store
   const where = store.where ?? names.location
   if (location === null) {
-    throw fault(where, `${names.location} is not set`, 'Set it to the path of the file.')
+    throw storeError(where, `${names.location} is not set`, 'Set it to the path of the file.')
   }
   const suffix = /\.[^./\\]*$/.exec(location)?.[0].toLowerCase() ?? ''
   const type = store.type === null ? TYPE_BY_SUFFIX[suffix] : store.type.toUpperCase()
@@ -97,14 +97,14 @@ function typedStore(
     case 'PKCS12':
       return { location, type, where }
     case 'JKS':
-      throw fault(
+      throw storeError(
         where,
         `${location} is a Java key store (JKS), which zktune cannot read`,
         `Convert it: keytool -importkeystore -srckeystore ${shellWord(location)} -destkeystore ${shellWord(withSuffix(location, '.p12'))} ` +
           `-deststoretype PKCS12. Then use the new file; Apache ZooKeeper supports it too.`,
       )
     case 'BCFKS':
-      throw fault(
+      throw storeError(
         where,
         `${location} is a Bouncy Castle key store (BCFKS), which zktune cannot read`,
         `Convert it with keytool and Bouncy Castle's provider: keytool -importkeystore -srcstoretype BCFKS ` +
@@ -112,13 +112,13 @@ function typedStore(
           `bc-fips.jar -provider org.bouncycastle.jcajce.provider.BouncyCastleFipsProvider. Then use the new file.`,
       )
     case undefined:
-      throw fault(
+      throw storeError(
         where,
         `cannot determine the type of ${location} from its name`,
         `Use the suffix .pem or .p12${names.type === null ? '' : `, or set ${names.type}=PEM or ${names.type}=PKCS12`}.`,
       )
     default:
-      throw fault(where, `${names.type} must be PEM or PKCS12, got "${store.type}"`, 'Use PEM or PKCS12.')
+      throw storeError(where, `${names.type} must be PEM or PKCS12, got "${store.type}"`, 'Use PEM or PKCS12.')
   }
 }
 
@@ -144,12 +144,12 @@ function identityInPem(bytes: Buffer, password: string, file: string, names: Sto
   const keys = [...text.matchAll(PEM_BLOCK)].filter(([, label = '']) => label.endsWith('PRIVATE KEY'))
   const [block] = keys
   if (block === undefined) {
-    throw fault(file, 'the file contains no private key', 'Put the key (BEGIN PRIVATE KEY) before the certificates.')
+    throw storeError(file, 'the file contains no private key', 'Put the key (BEGIN PRIVATE KEY) before the certificates.')
   }
   const [pem, label = ''] = block
   if (label !== 'PRIVATE KEY' && label !== 'ENCRYPTED PRIVATE KEY') {
     const mend = `Convert the key: openssl pkcs8 -topk8 -nocrypt -in ${file} -out key.pem`
-    throw fault(
+    throw storeError(
       file,
       `the private key has the format "${label}", but only PKCS#8 is supported, as in Apache ZooKeeper`,
       mend,
@@ -177,7 +177,7 @@ function certificatesOf(encoded: readonly Buffer[], file: string): readonly X509
     try {
       return new X509Certificate(bytes)
     } catch (cause) {
-      throw fault(file, `certificate ${index + 1} in the file is invalid`, 'Create the file again.', cause)
+      throw storeError(file, `certificate ${index + 1} in the file is invalid`, 'Create the file again.', cause)
     }
   })
 }
@@ -186,7 +186,7 @@ function identityInPkcs12(bytes: Buffer, password: string, file: string, names: 
   const content = openPkcs12(bytes, password, file, names)
   const [entry] = content.keys
   if (entry === undefined)
-    throw fault(file, 'the file contains no private key', 'Use the key store that contains the key.')
+    throw storeError(file, 'the file contains no private key', 'Use the key store that contains the key.')
   const key = openKey({ key: entry, format: 'der', type: 'pkcs8', passphrase: password }, file, names)
   const all = certificatesOf(content.certificates, file)
   const own = all.find((certificate) => certificate.checkPrivateKey(key))
@@ -212,7 +212,7 @@ function openPkcs12(bytes: Buffer, password: string, file: string, names: StoreN
     const mend =
       `${checkText(names)}; test it with keytool -list -keystore ${shellWord(file)}. ` +
       'Convert an old file with keytool -importkeystore.'
-    throw fault(file, `the file ${cause.message}`, mend, cause)
+    throw storeError(file, `the file ${cause.message}`, mend, cause)
   }
 }
 
@@ -222,7 +222,7 @@ function openKey(input: Parameters<typeof createPrivateKey>[0], file: string, na
   } catch (cause) {
     const mend = `${checkText(names)}.`
     // The message omits OpenSSL's error, which may reveal the structure of the key.
-    throw fault(file, 'cannot decrypt the private key with the configured password', mend, cause)
+    throw storeError(file, 'cannot decrypt the private key with the configured password', mend, cause)
   }
 }
 
@@ -234,9 +234,9 @@ function checkText({ password, passwordPath }: StoreNames): string {
 
 function passwordMissing(file: string, { password, passwordPath }: StoreNames): ZktuneError {
   const mend = `Set ${passwordPath} to a file with the password${password === null ? '' : `, or set ${password}`}.`
-  return fault(file, 'the private key is encrypted, but no password is configured', mend)
+  return storeError(file, 'the private key is encrypted, but no password is configured', mend)
 }
 
-function fault(where: string, what: string, mend: string, cause?: unknown): ZktuneError {
+function storeError(where: string, what: string, mend: string, cause?: unknown): ZktuneError {
   return new ZktuneError('BadConfigValue', { where, what, mend, ...(cause === undefined ? {} : { cause }) })
 }

@@ -47,7 +47,7 @@ export async function runServer(options: RunServerOptions): Promise<void> {
   try {
     const server = await options.start({
       onServing: (role) => {
-        void tell({ kind: 'serving', role })
+        void sendToParent({ kind: 'serving', role })
       },
       onFatal: (error) => end({ kind: 'failed', error }),
     })
@@ -60,7 +60,7 @@ export async function runServer(options: RunServerOptions): Promise<void> {
   } catch (error) {
     const known = error instanceof ZktuneError ? error : unexpected(error)
     const { code, where, what, mend } = known
-    await tell({ kind: 'failed', code, where, what, mend })
+    await sendToParent({ kind: 'failed', code, where, what, mend })
     throw known
   }
 }
@@ -107,7 +107,7 @@ function unexpected(error: unknown): ZktuneError {
 }
 
 /** Resolves when the message has been sent, or immediately without a parent. */
-function tell(message: ServerMessage): Promise<void> {
+function sendToParent(message: ServerMessage): Promise<void> {
   return new Promise((resolve) => {
     if (process.send === undefined || !process.connected) resolve()
     else process.send(message, undefined, undefined, () => resolve())

@@ -100,7 +100,7 @@ function watchStores(
           use(options)
           onNote(`reloaded keys and certificates; new ${of} connections use them`)
         },
-        onFault: (error) =>
+        onError: (error) =>
           onNote(`cannot reload keys and certificates, so the previous ones stay in use: ${error.message}`),
       }),
     )

@@ -9,7 +9,7 @@ interface StoreWatchOptions<T> {
   readonly read: () => T
   readonly onChange: (options: T) => void
   /** Called when the new files are invalid; the previous ones stay in use. */
-  readonly onFault: (error: Error) => void
+  readonly onError: (error: Error) => void
 }
 
 /** Checks key store and trust store files regularly, and reports changes. */
@@ -33,11 +33,11 @@ export class StoreWatch<T> {
     const fingerprint = this.#fingerprint()
     if (fingerprint === this.#lastFingerprint) return
     this.#lastFingerprint = fingerprint
-    const { read, onChange, onFault } = this.#options
+    const { read, onChange, onError } = this.#options
     try {
       onChange(read())
     } catch (error) {
-      onFault(error instanceof Error ? error : new Error(String(error)))
+      onError(error instanceof Error ? error : new Error(String(error)))
     }
   }
 

@@ -50,7 +50,7 @@ interface ZooServerCallbacks {
   readonly onApplied: ((slot: Slot, entry: Entry) => void) | null
 }
 
-/** Parts that tests replace with faulty ones, to verify that the checkers detect the faults. */
+/** Parts that tests replace with broken ones, to verify that the checkers detect the bugs. */
 export interface Parts {
   readonly makeAcceptor: (recovered: RecoveredState, isVoting: boolean) => Acceptor
   readonly makeLearner: (chosen: Slot) => Learner
@@ -172,7 +172,7 @@ export class ZooServer {
     this.#listener = new ClientListener(settings, this.#sessions)
     this.admin = this.#makeAdminFacts(counters)
     const words = new FourLetterWords(this.admin)
-    this.#sessions.answerWordsWith((word, argument, asker) => words.answer(word, argument, asker))
+    this.#sessions.answerWordsWith((word, argument, requester) => words.answer(word, argument, requester))
   }
 
   get server(): ReplicatedServer {
@@ -236,7 +236,7 @@ export class ZooServer {
       network,
       clock,
       frameBytesMax: 2 * settings.limits.juteMaxBufferBytes + PEER_FRAME_EXTRA_BYTES,
-      onUp: (peer, tellsHistory) => this.#server.onPeerUp(peer, tellsHistory),
+      onUp: (peer, sendsHistory) => this.#server.onPeerUp(peer, sendsHistory),
       onDown: (peer) => this.#server.onPeerDown(peer),
       onMessage: (peer, message) => this.#server.onPeerMessage(peer, message),
       onNote: this.#callbacks.onNote,

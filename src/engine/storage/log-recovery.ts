@@ -100,7 +100,7 @@ interface Reading {
   /** Start of the latest group that proves that everything before it was synced. */
   readonly provenEnd: number
   /** The start record and the whole preamble are present. */
-  readonly isBorn: boolean
+  readonly hasWholePreamble: boolean
 }
 
 class LogRecovery {
@@ -142,7 +142,7 @@ class LogRecovery {
     // incomplete.
     if (reading.end === 0 && reading.reader.read(0) !== null) this.#refuseBreak(previous, reading)
 
-    if (!reading.isBorn && previous === null && newest.sequence > 1) {
+    if (!reading.hasWholePreamble && previous === null && newest.sequence > 1) {
       this.#refuse(reading, 'earlier segments were purged, which happens only after the sync of this one')
     }
 
@@ -152,7 +152,7 @@ class LogRecovery {
       const { group, offset, mark } = scan.proof
       this.#refuse(reading, `group ${group} (slot ${mark}) at byte ${offset} was written after the sync of this one`)
     }
-    if (reading.isBorn) {
+    if (reading.hasWholePreamble) {
       if (!scan.hasBytes && !this.#isGroupOpen) return this.#result(segments, reading, null, null)
       const cut = { path: newest.path, offset: reading.end, group: damagedGroup, lastMark: this.#lastMark }
       return this.#result(segments, reading, { ...cut, highestGroup: Math.max(damagedGroup, scan.highestGroup) }, null)
@@ -237,7 +237,7 @@ class LogRecovery {
       this.#isGroupOpen = !header.isLast
       end += header.recordSize
     }
-    return { segment, reader, end, provenEnd, isBorn: preambleLeft === 0 }
+    return { segment, reader, end, provenEnd, hasWholePreamble: preambleLeft === 0 }
   }
 
   #startOf(path: string, offset: number, payload: Buffer): StartRecord {

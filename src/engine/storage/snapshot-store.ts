@@ -81,7 +81,7 @@ export class SnapshotStore {
    */
   newest(): Snapshot | null {
     for (const name of this.#names()) {
-      const reason = this.#faultOf(name)
+      const reason = this.#damageOf(name)
       if (reason === null) return this.#snapshot(name)
       this.#damaged.set(name.name, { path: `${this.#folder}/${name.name}`, slot: name.slot, reason })
     }
@@ -120,7 +120,7 @@ export class SnapshotStore {
     return { slot: name.slot, sizeBytes: disk.sizeBytes(`${folder}/${name.name}`), chunks }
   }
 
-  #faultOf(name: SnapshotName): string | null {
+  #damageOf(name: SnapshotName): string | null {
     try {
       for (const chunk of readSnapshot(this.#disk, this.#folder, name)) void chunk
       return null

@@ -98,12 +98,12 @@ class FaultSchedule {
       const problem = signal.aborted ? null : noTarget(fault, TIMEOUT_MS)
       return { fault, servers, startMs, endMs: startMs, caughtUpMs: null, problem }
     }
-    const tell = (stage: FaultProgress['stage']): void => this.#options.onFault?.({ fault, stage, servers })
-    tell('started')
+    const report = (stage: FaultProgress['stage']): void => this.#options.onFault?.({ fault, stage, servers })
+    report('started')
     let endMs = startMs
     let problem: ZktuneError | null = null
     try {
-      endMs = await this.#cause(fault, servers, () => tell('ended'))
+      endMs = await this.#cause(fault, servers, () => report('ended'))
     } catch (error) {
       if (!(error instanceof ZktuneError)) throw error
       endMs = performance.now()
@@ -111,7 +111,7 @@ class FaultSchedule {
       if (!signal.aborted) problem = error
     }
     const caughtUp = problem === null ? await this.#untilCaughtUp(servers) : null
-    if (caughtUp !== null) tell('caught-up')
+    if (caughtUp !== null) report('caught-up')
     else if (!signal.aborted) problem ??= notBack(fault, servers, TIMEOUT_MS)
     return { fault, servers, startMs, endMs, caughtUpMs: caughtUp, problem }
   }

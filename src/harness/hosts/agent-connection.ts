@@ -55,7 +55,7 @@ export class AgentConnection {
   readonly #listeners = new Set<(event: AgentEvent) => void>()
   readonly #lossListeners = new Set<(error: ZktuneError) => void>()
   #nextId = 1
-  #heardMs = performance.now()
+  #lastMessageMs = performance.now()
   #ping: NodeJS.Timeout | undefined
   #deadline: NodeJS.Timeout | undefined
   #error: ZktuneError | null = null
@@ -147,7 +147,7 @@ export class AgentConnection {
         mend: 'Install the same version on all machines.',
       })
     }
-    connection.#heardMs = performance.now()
+    connection.#lastMessageMs = performance.now()
     connection.#ping = setInterval(() => connection.#keepAlive(), PING_MS)
     return connection
   }
@@ -209,13 +209,13 @@ export class AgentConnection {
   }
 
   #keepAlive(): void {
-    const silentMs = performance.now() - this.#heardMs
+    const silentMs = performance.now() - this.#lastMessageMs
     if (silentMs > SILENCE_MS) this.#lose(`it has not answered for ${durationText(silentMs, 2)}`)
     else this.#readClock().catch(() => undefined) // a loss is reported to the listeners
   }
 
   #take(line: string): void {
-    this.#heardMs = performance.now()
+    this.#lastMessageMs = performance.now()
     const message = JSON.parse(line) as FromAgent
     switch (message.kind) {
       case 'done':

@@ -62,7 +62,7 @@ export class ClosedLoop implements LoadLoop, RequestOwner {
   stop(_nowMs: number, onIdle: () => void): void {
     this.#isStopping = true
     this.#onIdle = onIdle
-    if (this.#busyCount === 0) this.#tellIdle()
+    if (this.#busyCount === 0) this.#reportIdle()
   }
 
   abandon(): void {
@@ -97,10 +97,10 @@ export class ClosedLoop implements LoadLoop, RequestOwner {
     }
     request.pool.release(request)
     this.#busyCount--
-    if (this.#busyCount === 0) this.#tellIdle()
+    if (this.#busyCount === 0) this.#reportIdle()
   }
 
-  #tellIdle(): void {
+  #reportIdle(): void {
     const onIdle = this.#onIdle
     this.#onIdle = null
     onIdle?.()

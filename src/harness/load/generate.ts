@@ -5,7 +5,7 @@ import { OPEN_ACL } from '../../protocol/wire/acl.ts'
 import { scheduleOf } from './arrivals.ts'
 import { ClosedLoop, type LoadLoop } from './closed-loop.ts'
 import type { GeneratorTask, PhaseTask, RecordedPhase } from './generator-message.ts'
-import { tellProgress, type GeneratorWorld, type LoadSession } from './generator-world.ts'
+import { reportProgress, type GeneratorWorld, type LoadSession } from './generator-world.ts'
 import { KeySet, OWN_ACL } from './key-set.ts'
 import { RequestPool } from './load-request.ts'
 import type { LoadSource } from './load-source.ts'
@@ -87,7 +87,7 @@ export class LoadGenerator implements Generator {
   async open(signal: AbortSignal): Promise<void> {
     const [first] = this.#sessions
     if (first === undefined) throw new RangeError('a generator needs a session')
-    tellProgress(this.#world, 'connecting')
+    reportProgress(this.#world, 'connecting')
     await untilAborted(Promise.all(this.#sessions.map((each) => each.connected(CONNECT_TIMEOUT_MS, signal))), signal)
     if (this.#task.makesZnodes && !signal.aborted) await prepareAll(first, this.#source.keys, this.#world, signal)
     this.#world.report({ kind: 'ready', tls: first.tls })

@@ -30,7 +30,7 @@ if (!process.connected) process.exit(0)
 endWithParent(ORPHAN_GRACE_MS)
 process.on('message', (message: ToGenerator) => {
   carryOut(message).catch((error: unknown) => {
-    tell(failed(error))
+    sendToParent(failed(error))
     return end()
   })
 })
@@ -45,7 +45,7 @@ async function carryOut(message: ToGenerator): Promise<void> {
       if (generator === null) throw new TypeError('received a phase before the task')
       phaseAbort = new AbortController()
       const signal = AbortSignal.any([phaseAbort.signal, closeAbort.signal])
-      tell({ kind: 'ended', recorded: await generator.runPhase(message.phase, signal) })
+      sendToParent({ kind: 'ended', recorded: await generator.runPhase(message.phase, signal) })
       return
     }
     case 'cut':
@@ -92,7 +92,7 @@ function worldOf(task: GeneratorTask): GeneratorWorld {
     },
     costs: new ProcessCosts(),
     clock,
-    report: tell,
+    report: sendToParent,
   }
 }
 
@@ -102,7 +102,7 @@ async function end(): Promise<void> {
   if (process.connected) process.disconnect()
 }
 
-function tell(message: FromGenerator): void {
+function sendToParent(message: FromGenerator): void {
   lastSent = new Promise((resolve) => {
     if (process.send === undefined || !process.connected) resolve()
     else process.send(message, undefined, undefined, () => resolve())

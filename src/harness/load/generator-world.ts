@@ -31,7 +31,7 @@ export interface GeneratorWorld {
 }
 
 /** @param recorder null: the phase has no load */
-export function tellProgress(
+export function reportProgress(
   world: GeneratorWorld,
   phase: string,
   opsPerSecond = 0,

@@ -88,7 +88,7 @@ export class OpenLoop implements LoadLoop, RequestOwner {
   stop(nowMs: number, onIdle: () => void): void {
     this.#endMs = Math.min(this.#endMs, nowMs)
     this.#onIdle = onIdle
-    this.#tellIdleIfSo()
+    this.#reportIfIdle()
   }
 
   abandon(): void {
@@ -119,7 +119,7 @@ export class OpenLoop implements LoadLoop, RequestOwner {
     if (this.#isAbandoned) return
     // The process is awake because of the reply, so it sends due requests without waiting for the timer.
     if (this.#schedule.dueMs <= nowMs) this.#sendDue(nowMs)
-    if (this.#onIdle !== null) this.#tellIdleIfSo()
+    if (this.#onIdle !== null) this.#reportIfIdle()
   }
 
   #sendDue(nowMs: number): void {
@@ -143,7 +143,7 @@ export class OpenLoop implements LoadLoop, RequestOwner {
     if (schedule.dueMs >= this.#endMs) this.#followed?.cancel()
   }
 
-  #tellIdleIfSo(): void {
+  #reportIfIdle(): void {
     if (this.#unansweredCount > 0 || this.#schedule.dueMs < this.#endMs) return
     this.#followed?.cancel()
     const onIdle = this.#onIdle

@@ -19,7 +19,7 @@ export class RateMeter {
     this.#lastMs = clock.nowMs()
   }
 
-  tell(operations: number): void {
+  report(operations: number): void {
     const nowMs = this.#clock.nowMs()
     const opsPerSecond = ((operations - this.#lastOperations) * 1_000) / Math.max(1, nowMs - this.#lastMs)
     this.#lastMs = nowMs

@@ -4,7 +4,7 @@ import type { ByteWriter } from '../../base/kernel/bytes.ts'
 import { OpCode } from '../../protocol/wire/op-code.ts'
 import { WireError, wireErrorName } from '../../protocol/wire/wire-error.ts'
 import { untilAborted } from '../../base/io/until-aborted.ts'
-import { tellProgress, type GeneratorWorld } from './generator-world.ts'
+import { reportProgress, type GeneratorWorld } from './generator-world.ts'
 import type { LoadClient } from './load-source.ts'
 import type { PreparedZnode } from './key-set.ts'
 import { RateMeter } from './phase-time.ts'
@@ -63,9 +63,9 @@ export async function prepareAll(
   signal: AbortSignal,
 ): Promise<void> {
   let madeCount = 0
-  tellProgress(world, 'preparing')
-  const meter = new RateMeter((rate) => tellProgress(world, 'preparing', rate), world.clock)
-  const timer = setInterval(() => meter.tell(madeCount), PROGRESS_MS)
+  reportProgress(world, 'preparing')
+  const meter = new RateMeter((rate) => reportProgress(world, 'preparing', rate), world.clock)
+  const timer = setInterval(() => meter.report(madeCount), PROGRESS_MS)
   try {
     await untilAborted(
       prepareZnodes(client, tree, (count) => (madeCount = count)),

@@ -1,6 +1,6 @@
 import type { LoadLoop } from './closed-loop.ts'
 import type { PhaseTask, RecordedPhase } from './generator-message.ts'
-import { tellProgress, type GeneratorWorld } from './generator-world.ts'
+import { reportProgress, type GeneratorWorld } from './generator-world.ts'
 import { OpenLoop } from './open-loop.ts'
 import { PhaseRecorder } from './phase-recorder.ts'
 import { pause, RateMeter } from './phase-time.ts'
@@ -52,9 +52,9 @@ export async function runPhase(
   const loop = loopOf({ recorder, startMs, endMs })
   costs.start()
   loop.start(startMs - setupMs)
-  const meter = new RateMeter((rate) => tellProgress(world, phase.name, rate, recorder), clock)
+  const meter = new RateMeter((rate) => reportProgress(world, phase.name, rate, recorder), clock)
   const report = (): void => {
-    meter.tell(recorder.operations)
+    meter.report(recorder.operations)
     timer = clock.setTimer(isOpen ? OPEN_PROGRESS_MS : PROGRESS_MS, report)
   }
   let timer = clock.setTimer(PROGRESS_MS, report)

@@ -60,9 +60,9 @@ const ROOT = '/zktune-tree'
  */
 export async function measureRecovery(plan: Plan, tree: TreeSize, options: RecoveryOptions): Promise<RecoveryResult> {
   const { signal, onLeftBehind, hosts } = options
-  const tell = (phase: string): void =>
+  const report = (phase: string): void =>
     options.onProgress?.({ phase, totalMs: null, operations: 0, errors: 0, opsPerSecond: null, p99Us: null })
-  tell('starting servers for the restart test')
+  report('starting servers for the restart test')
   const open = hosts?.open.bind(hosts) ?? openEnsemble
   await using ensemble = await open(patient(plan), {
     signal,
@@ -70,7 +70,7 @@ export async function measureRecovery(plan: Plan, tree: TreeSize, options: Recov
   })
   const { control } = ensemble
   if (control === null) throw new RangeError('remote servers cannot be restarted')
-  await growTree(ensemble, tree, signal, (made) => tell(`creating znodes: ${made} of ${tree.znodes}`))
+  await growTree(ensemble, tree, signal, (made) => report(`creating znodes: ${made} of ${tree.znodes}`))
   await using writers = await SteadyClients.open(ensemble, signal)
   const followers = (await ensemble.servers()).filter(({ role }) => role === 'follower').slice(0, SERVERS)
   const returns: RecoveredServer[] = []
@@ -79,7 +79,7 @@ export async function measureRecovery(plan: Plan, tree: TreeSize, options: Recov
   // for followers until initLimit.
   for (const { id } of followers) {
     for (const lost of ['nothing', 'data'] as const) {
-      tell(lost === 'data' ? `restarting server ${id} without its data` : `restarting server ${id}`)
+      report(lost === 'data' ? `restarting server ${id} without its data` : `restarting server ${id}`)
       await settled(ensemble, signal)
       returns.push(await comeBack({ control, writers, signal }, id, lost))
     }

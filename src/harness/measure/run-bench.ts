@@ -161,7 +161,7 @@ async function checkMachines(plan: Plan, faults: readonly PlannedFault[], hosts:
 /** Measures the disks before any server uses them. */
 async function probe(plan: Plan, options: BenchOptions): Promise<DiskResult | null> {
   if (plan.remote !== null || options.probesDisks === false) return null
-  tell(options, { phase: 'measuring the disk', totalMs: null })
+  report(options, { phase: 'measuring the disk', totalMs: null })
   if (options.hosts !== undefined) {
     await options.hosts.probeDisks(plan, writesOf(plan.workload), PROBE_MS)
     return null
@@ -177,7 +177,7 @@ async function boot(
   const { keep, hasRelays, onServerExit, onHostLost, onLeftBehind, signal, hosts } = options
   const opens = options.opens ?? hosts?.open.bind(hosts) ?? openEnsemble
   const doing = plan.remote === null ? `starting ${ensembleSizeText(plan)}` : `connecting to ${plan.remote.connect}`
-  tell(options, { phase: nthText(plan, repeat) + doing, totalMs: null })
+  report(options, { phase: nthText(plan, repeat) + doing, totalMs: null })
   return await opens(plan, {
     ...(keep === undefined ? {} : { keep }),
     ...(hasRelays === undefined ? {} : { hasRelays }),
@@ -232,7 +232,7 @@ async function measureEnd(
   const { signal = null } = options
   let { boot } = measured
   if (options.connections === true && signal?.aborted !== true) {
-    tell(options, { phase: 'connecting clients', totalMs: null })
+    report(options, { phase: 'connecting clients', totalMs: null })
     boot = { ...boot, connections: await measureConnections(task, signal, options.hosts) }
   }
   if (options.failover === true && signal?.aborted !== true) {
@@ -281,11 +281,11 @@ async function measure(
     untilSettled: async () => await faultRun?.ended(),
     onPhase: ({ name, durationMs }) => {
       current = { name, totalMs: durationMs }
-      tell(options, { phase: nth + name, totalMs: durationMs })
+      report(options, { phase: nth + name, totalMs: durationMs })
     },
     onProgress: (progress) => {
       const totalMs = current?.name === progress.phase ? current.totalMs : null
-      tell(options, { ...progress, phase: nth + progress.phase, totalMs })
+      report(options, { ...progress, phase: nth + progress.phase, totalMs })
     },
   })
   if (faultRun === null) return measured
@@ -366,7 +366,7 @@ function nthText(plan: Plan, repeat: number): string {
   return plan.repeats === 1 ? '' : `run ${repeat} of ${plan.repeats}: `
 }
 
-function tell(
+function report(
   options: BenchOptions,
   progress: Partial<BenchProgress> & Pick<BenchProgress, 'phase' | 'totalMs'>,
 ): void {

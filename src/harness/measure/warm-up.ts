@@ -62,8 +62,8 @@ export async function warmUntilSteady(
   run: (phase: PoolPhase) => Promise<number | null>,
 ): Promise<WarmupResult> {
   const steps: WarmupStep[] = []
-  const beganMs = performance.now()
-  const passedMs = (): number => performance.now() - beganMs
+  const startedMs = performance.now()
+  const passedMs = (): number => performance.now() - startedMs
   let isSteady = false
   while (!isSteady && passedMs() < mostMs) {
     const stepMs = performance.now()

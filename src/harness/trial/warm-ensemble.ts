@@ -53,7 +53,7 @@ export class WarmEnsemble implements AsyncDisposable {
     if (!isFresh && isUsable && (await hasChanged(kept.ensemble, plan))) {
       kept.onServerExit = options.onServerExit ?? null
       kept.onHostLost = options.onHostLost ?? null
-      return this.#lent(kept)
+      return this.#borrow(kept)
     }
     await this[Symbol.asyncDispose]()
     const started: { current: Kept | null } = { current: null }
@@ -78,7 +78,7 @@ export class WarmEnsemble implements AsyncDisposable {
     }
     started.current = next
     this.#kept = next
-    return this.#lent(next)
+    return this.#borrow(next)
   }
 
   /** Stops the servers. */
@@ -88,7 +88,7 @@ export class WarmEnsemble implements AsyncDisposable {
     await kept?.ensemble.stop()
   }
 
-  #lent(kept: Kept): Ensemble {
+  #borrow(kept: Kept): Ensemble {
     kept.runs++
     const giveBack = async (): Promise<void> => {
       kept.onServerExit = null
@@ -98,12 +98,12 @@ export class WarmEnsemble implements AsyncDisposable {
       const isComplete = servers.every(({ role }, index) => role !== 'down' && running[index])
       if (!isComplete || !(await isCleaned(kept.ensemble))) await this[Symbol.asyncDispose]()
     }
-    return new LentEnsemble(kept.ensemble, kept.runs > 1, giveBack)
+    return new BorrowedEnsemble(kept.ensemble, kept.runs > 1, giveBack)
   }
 }
 
 /** The ensemble during one run. */
-class LentEnsemble implements Ensemble {
+class BorrowedEnsemble implements Ensemble {
   readonly isWarm: boolean
   readonly #ensemble: ChangeableEnsemble
   readonly #giveBack: () => Promise<void>

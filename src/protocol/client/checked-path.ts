@@ -12,6 +12,6 @@ import { ZooKeeperError } from './zookeeper-error.ts'
  */
 export function checkPath(operation: OpName, path: string, create?: CreateOptions): void {
   const isSequential = create !== undefined && isSequentialMode(createOperationOf(create).flags)
-  const fault = validateCreatePath(path, isSequential)
-  if (fault !== null) throw new ZooKeeperError(WireError.badArguments, operation, path, `the path ${fault}`)
+  const problem = validateCreatePath(path, isSequential)
+  if (problem !== null) throw new ZooKeeperError(WireError.badArguments, operation, path, `the path ${problem}`)
 }

@@ -30,8 +30,8 @@ export function parseConnectString(text: string): ConnectString {
     .map((part) => parseEndpoint(part, text))
   if (hosts.length === 0) throw badConnectString(text, 'contains no server')
   if (chroot === '' || chroot === '/') return { hosts, chroot: '' }
-  const fault = validatePath(chroot)
-  if (fault !== null) throw badConnectString(text, `has an invalid root "${chroot}": it ${fault}`)
+  const problem = validatePath(chroot)
+  if (problem !== null) throw badConnectString(text, `has an invalid root "${chroot}": it ${problem}`)
   return { hosts, chroot }
 }
 
@@ -48,10 +48,10 @@ function parseEndpoint(part: string, text: string): Endpoint {
   return { host, port }
 }
 
-function badConnectString(text: string, fault: string): ZktuneError {
+function badConnectString(text: string, problem: string): ZktuneError {
   return new ZktuneError('BadConfigValue', {
     where: `connect string "${text}"`,
-    what: `it ${fault}`,
+    what: `it ${problem}`,
     mend: 'Use comma-separated host:port pairs and an optional root znode: 127.0.0.1:2181,127.0.0.1:2182/app.',
   })
 }

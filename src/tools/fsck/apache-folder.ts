@@ -23,7 +23,7 @@ export async function checkApache(folders: DataFolders, onFile: (file: string) =
     onFile(path)
     snapshots.push(await scanSnapshot(path, zxid))
   }
-  const loaded = snapshots.find(({ fault, isCandidate }) => fault === null && isCandidate) ?? null
+  const loaded = snapshots.find(({ damage, isCandidate }) => damage === null && isCandidate) ?? null
   const membership = readMembership(folders)
   const isMember = folders.isMember ?? membership.acceptedEpoch !== null
   const replay = judgeLogs(logs, snapshots, loaded, isMember)
@@ -51,11 +51,11 @@ export async function checkApache(folders: DataFolders, onFile: (file: string) =
       firstZxid: zxidText(found[0]?.first ?? null),
       lastZxid: zxidText(found.at(-1)?.last ?? null),
     },
-    snapshots: snapshots.map(({ file, zxid, sizeBytes, fault, znodeCount, sessionCount }) => ({
+    snapshots: snapshots.map(({ file, zxid, sizeBytes, damage, znodeCount, sessionCount }) => ({
       file,
       zxid: zxidText(zxid),
       sizeBytes,
-      isComplete: fault === null,
+      isComplete: damage === null,
       znodeCount,
       sessionCount,
     })),
@@ -114,8 +114,8 @@ function judgeSnapshots(
 }
 
 function judgeSnapshot(snapshot: SnapshotScan, loaded: SnapshotScan | null): FsckFinding[] {
-  const { file: where, fault, isCutShort, zxid } = snapshot
-  if (fault === null) return []
+  const { file: where, damage, isCutShort, zxid } = snapshot
+  if (damage === null) return []
   const isNewest = loaded === null || zxid > loaded.zxid
   const next =
     loaded === null || !isNewest ? '' : `; the server loads the snapshot of zxid ${zxidText(loaded.zxid)} instead`
@@ -125,7 +125,7 @@ function judgeSnapshot(snapshot: SnapshotScan, loaded: SnapshotScan | null): Fsc
         rule: 'incomplete-snapshot',
         severity: loaded === null ? 'error' : 'info',
         where,
-        what: `the snapshot is incomplete: ${fault}. This is normal after a crash during a snapshot${next}`,
+        what: `the snapshot is incomplete: ${damage}. This is normal after a crash during a snapshot${next}`,
         mend: loaded === null ? REPLACE_DATA : 'Nothing to do. You can delete the file.',
         effect: 'none',
       },
@@ -137,7 +137,7 @@ function judgeSnapshot(snapshot: SnapshotScan, loaded: SnapshotScan | null): Fsc
       rule: 'damaged-snapshot',
       severity: 'error',
       where,
-      what: `the snapshot is damaged: ${fault}${next}`,
+      what: `the snapshot is damaged: ${damage}${next}`,
       mend,
       effect: 'none',
     },

@@ -22,7 +22,7 @@ export interface SnapshotScan {
   readonly zxid: number
   readonly sizeBytes: number
   /** The damage; null: the snapshot is complete and its checksums match. */
-  readonly fault: string | null
+  readonly damage: string | null
   /** The file ends early, as after a crash during the write. */
   readonly isCutShort: boolean
   /** A server tries to load it. It ignores files that do not even look like snapshots. */
@@ -53,21 +53,21 @@ export async function scanSnapshot(path: string, zxid: number, onZnode: OnZnode 
   const compression = compressionOf(path)
   const { sizeBytes, head, tail } = ends(path)
   const parser = new SnapshotParser(onZnode)
-  let fault: string | null = null
+  let damage: string | null = null
   let isCutShort = false
   try {
     for await (const chunk of contentOf(path, compression)) parser.push(chunk)
     parser.finish()
   } catch (error) {
     if (!(error instanceof InvalidContent)) throw error
-    fault = error.message
+    damage = error.message
     isCutShort = error.isCutShort
   }
   return {
     file: path,
     zxid,
     sizeBytes,
-    fault,
+    damage,
     isCutShort,
     isCandidate: sizeBytes >= 10 && looksLoadable(head, tail, compression),
     znodeCount: parser.znodeCount,

@@ -14,7 +14,7 @@ import { ReadOnlyDisk } from './read-only-disk.ts'
 export function readBuiltinLog(
   folder: string,
   onCommand: (command: Buffer, slot: number) => void,
-): { readonly fileCount: number; readonly fault: ZktuneError | null } {
+): { readonly fileCount: number; readonly damage: ZktuneError | null } {
   const disk = new ReadOnlyDisk()
   const fileCount = segmentsIn(folder, disk.list(folder)).length
   let lastSlot = 0
@@ -27,10 +27,10 @@ export function readBuiltinLog(
       }
       return false
     })
-    return { fileCount, fault: null }
+    return { fileCount, damage: null }
   } catch (error) {
     if (!(error instanceof ZktuneError) || error.code !== 'DamagedFile') throw error
-    return { fileCount, fault: error }
+    return { fileCount, damage: error }
   }
 }
 

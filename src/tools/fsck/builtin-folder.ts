@@ -38,7 +38,7 @@ export function checkBuiltin(folders: DataFolders, onFile: (file: string) => voi
     onFile(join(folder, name.name))
     return scanBuiltinSnapshot(disk, folder, name)
   })
-  const loaded = snapshots.find(({ fault }) => fault === null) ?? null
+  const loaded = snapshots.find(({ damage }) => damage === null) ?? null
   onFile(logFolder)
   const log = readLog(disk, logFolder, slotOf(loaded?.name.slot ?? 0))
   const membership = readMembership(folders)
@@ -62,11 +62,11 @@ export function checkBuiltin(folders: DataFolders, onFile: (file: string) => voi
       firstZxid: null,
       lastZxid: zxidText(lastZxid),
     },
-    snapshots: snapshots.map(({ name, zxid, sizeBytes, fault, znodeCount, sessionCount }) => ({
+    snapshots: snapshots.map(({ name, zxid, sizeBytes, damage, znodeCount, sessionCount }) => ({
       file: join(folder, name.name),
       zxid: zxidText(zxid),
       sizeBytes,
-      isComplete: fault === null,
+      isComplete: damage === null,
       znodeCount,
       sessionCount,
     })),
@@ -144,15 +144,15 @@ function readLog(disk: Disk, folder: string, snapshotSlot: Slot): ReadLog {
 
 function judgeSnapshot(
   folder: string,
-  { name, fault }: BuiltinSnapshot,
+  { name, damage }: BuiltinSnapshot,
   loaded: BuiltinSnapshot | null,
 ): FsckFinding[] {
-  if (fault === null) return []
+  if (damage === null) return []
   const next =
     loaded === null || loaded.name.slot > name.slot
       ? ''
       : `; the server loads ${join(folder, loaded.name.name)} instead`
-  return [{ ...findingOf('damaged-snapshot', fault, 'none'), what: `${fault.what}${next}` }]
+  return [{ ...findingOf('damaged-snapshot', damage, 'none'), what: `${damage.what}${next}` }]
 }
 
 function judgeWatermark(disk: Disk, { folder, logFolder }: DataFolders, report: RecoveryReport): FsckFinding[] {

@@ -27,10 +27,10 @@ export function readBuiltinHistory(
   { onZnode, onCommand }: HistoryListener,
 ): ZktuneError | null {
   const disk = new ReadOnlyDisk()
-  const start = builtinSnapshotsIn(folder).findLast((name) => scanBuiltinSnapshot(disk, folder, name).fault === null)
+  const start = builtinSnapshotsIn(folder).findLast((name) => scanBuiltinSnapshot(disk, folder, name).damage === null)
   if (start !== undefined) scanBuiltinSnapshot(disk, folder, start, onZnode)
   const tree = start === undefined ? new DataTree() : loadTree(readSnapshot(disk, folder, start))
   return readBuiltinLog(logFolder, (command, slot) => {
     if (slot > (start?.slot ?? 0)) onCommand(command, tree.apply(command))
-  }).fault
+  }).damage
 }

@@ -10,7 +10,7 @@ export interface BuiltinSnapshot {
   readonly name: SnapshotName
   readonly sizeBytes: number
   /** Null: the file is intact. */
-  readonly fault: ZktuneError | null
+  readonly damage: ZktuneError | null
   /** Null: the header is unreadable. */
   readonly zxid: number | null
   readonly znodeCount: number
@@ -26,13 +26,13 @@ export function scanBuiltinSnapshot(
 ): BuiltinSnapshot {
   const sizeBytes = disk.sizeBytes(`${folder}/${name.name}`)
   const found = { zxid: null as number | null, znodeCount: 0, sessionCount: 0 }
-  let fault: ZktuneError | null = null
+  let damage: ZktuneError | null = null
   try {
     count(readSnapshot(disk, folder, name), found, onZnode)
   } catch (error) {
-    fault = faultOf(error, `${folder}/${name.name}`)
+    damage = damageOf(error, `${folder}/${name.name}`)
   }
-  return { name, sizeBytes, fault, ...found }
+  return { name, sizeBytes, damage, ...found }
 }
 
 function count(
@@ -56,7 +56,7 @@ function count(
       found.sessionCount++
     } else if (tag === SnapshotTag.znode) {
       found.znodeCount++
-      if (onZnode !== null) tellZnode(record, onZnode)
+      if (onZnode !== null) reportZnode(record, onZnode)
     } else if (tag === SnapshotTag.end) {
       hasEnded = true
       const [sessions, znodes] = [from.uint32('end.sessions'), from.uint32('end.znodes')]
@@ -66,7 +66,7 @@ function count(
   if (!hasEnded) throw new DecodeError('the end record is missing')
 }
 
-function faultOf(error: unknown, where: string): ZktuneError {
+function damageOf(error: unknown, where: string): ZktuneError {
   if (error instanceof ZktuneError && error.code === 'DamagedFile') return error
   if (!(error instanceof DecodeError)) throw error
   const mend =
@@ -80,7 +80,7 @@ function faultOf(error: unknown, where: string): ZktuneError {
 }
 
 /** @param record tag u8, path and value, each after its length; acl u32, czxid u64, …, owner u64 at the end */
-function tellZnode(record: Buffer, onZnode: OnZnode): void {
+function reportZnode(record: Buffer, onZnode: OnZnode): void {
   const end = 5 + record.readInt32BE(1)
   if (end <= 6) return
   const valueBytes = Math.max(0, record.readInt32BE(end))

@@ -58,7 +58,7 @@ export class ForwardingProxy {
             (socket) => this.#forward(socket),
             ({ remoteHost, reason }) => {
               const mend = 'Let the client trust the CA of --listen-cert, and check --listen-ca.'
-              this.#tell({ where: `client ${remoteHost}`, what: `the client ${reason}`, mend })
+              this.#report({ where: `client ${remoteHost}`, what: `the client ${reason}`, mend })
             },
           )
     this.#server = createServer({ noDelay: true }, (socket) => {
@@ -105,7 +105,7 @@ export class ForwardingProxy {
     server.once('error', (error) => {
       if (isConnected) return
       const { what, mend } = explainTlsError(error) ?? explainSystemError(error)
-      this.#tell({ where: `${at.host}:${at.port}`, what, mend })
+      this.#report({ where: `${at.host}:${at.port}`, what, mend })
     })
     if (this.#acceptor === null) client.once('data', (bytes: Buffer) => this.#onFirst(client, bytes))
     this.#track(client)
@@ -122,7 +122,7 @@ export class ForwardingProxy {
   #onFirst(client: Socket, bytes: Buffer): void {
     if (bytes[0] !== TLS_HANDSHAKE) return
     const isForwarded = this.#options.serverTls === null
-    this.#tell({
+    this.#report({
       where: `client ${client.remoteAddress ?? ''}`,
       what: `the client uses TLS, so its requests ${isForwarded ? 'are forwarded, but cannot be recorded' : 'cannot be read'}`,
       mend: 'Add --listen-cert with a certificate for this address.',
@@ -131,7 +131,7 @@ export class ForwardingProxy {
     if (!isForwarded) client.destroy()
   }
 
-  #tell(problem: Omit<ErrorFacts, 'cause'>): void {
+  #report(problem: Omit<ErrorFacts, 'cause'>): void {
     if (this.#reported.has(problem.what)) return
     this.#reported.add(problem.what)
     this.#options.onProblem(problem)

@@ -135,11 +135,11 @@ const readApacheLogs: ReadLogs = (folder, { transaction, add, unread, onFile }) 
 
 const readBuiltinLogs: ReadLogs = (folder, { transaction, add, unread, onFile }) => {
   onFile(folder)
-  const { fileCount, fault } = readBuiltinLog(folder, (command) => {
+  const { fileCount, damage } = readBuiltinLog(folder, (command) => {
     readBuiltinCommand(command, transaction)
     add()
   })
-  if (fault !== null) unread.push(`${fault.where}: ${fault.what}`)
+  if (damage !== null) unread.push(`${damage.where}: ${damage.what}`)
   return fileCount
 }
 
@@ -152,9 +152,9 @@ async function readApacheTree(
   for (const { path, zxid } of snapshotsIn(folder)) {
     onFile(path)
     const tree = new TreeShape()
-    const { fault } = await scanSnapshot(path, zxid, addTo(tree))
-    if (fault === null) return tree
-    unread.push(`${path}: ${fault}`)
+    const { damage } = await scanSnapshot(path, zxid, addTo(tree))
+    if (damage === null) return tree
+    unread.push(`${path}: ${damage}`)
   }
   return null
 }
@@ -163,9 +163,9 @@ function readBuiltinTree(folder: string, unread: string[], onFile: (file: string
   for (const name of builtinSnapshotsIn(folder)) {
     onFile(`${folder}/${name.name}`)
     const tree = new TreeShape()
-    const { fault } = scanBuiltinSnapshot(new ReadOnlyDisk(), folder, name, addTo(tree))
-    if (fault === null) return tree
-    unread.push(`${fault.where}: ${fault.what}`)
+    const { damage } = scanBuiltinSnapshot(new ReadOnlyDisk(), folder, name, addTo(tree))
+    if (damage === null) return tree
+    unread.push(`${damage.where}: ${damage.what}`)
   }
   return null
 }

@@ -70,8 +70,8 @@ function takeZnode(trace: TraceRecorder, tree: KnownTree, lastZxid: number): OnZ
 /** @param files newest first */
 async function oldestIntact(files: readonly ApacheFile[]): Promise<ApacheFile | null> {
   for (const file of files.toReversed()) {
-    const { fault } = await scanSnapshot(file.path, file.zxid)
-    if (fault === null) return file
+    const { damage } = await scanSnapshot(file.path, file.zxid)
+    if (damage === null) return file
   }
   return null
 }

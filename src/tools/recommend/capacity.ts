@@ -85,11 +85,11 @@ export async function measureLosses(
   const slo = constraints.find((each) => isLatency(each) && each.comparison.startsWith('<')) ?? null
   const carried: CarriedLoad[] = []
   for (const losses of lost === 0 ? [0] : [0, lost]) {
-    carried.push(slo === null ? await asMuchAsGoes(losses) : await underLimit(losses, slo))
+    carried.push(slo === null ? await atFullLoad(losses) : await underLimit(losses, slo))
   }
   return carried
 
-  async function asMuchAsGoes(losses: number): Promise<CarriedLoad> {
+  async function atFullLoad(losses: number): Promise<CarriedLoad> {
     const { phases } = await bench(
       { ...longer(plan), load: { kind: 'closed' } },
       { ...options, losses, probesDisks: false },

@@ -193,10 +193,10 @@ function timeKeeper(
   mayExceedBudget: boolean,
 ): Pick<FinalMeasurementsOptions, 'hasTime' | 'deadline'> {
   if (budget.kind === 'trials' || mayExceedBudget) return { hasTime: () => true }
-  const beganMs = performance.now()
+  const startedMs = performance.now()
   const neededMs = (2 * tookMs) / Math.max(1, records.length)
   return {
-    hasTime: () => tookMs + performance.now() - beganMs + neededMs <= budget.ms,
+    hasTime: () => tookMs + performance.now() - startedMs + neededMs <= budget.ms,
     deadline: AbortSignal.timeout(Math.max(0, Math.floor(budget.ms - tookMs))),
   }
 }

@@ -115,14 +115,14 @@ const PAIRS_FOR_PROMISING = 6
 /** The ablation needs up to this many trials for each change, and for the winner itself. */
 const ABLATION_ROUNDS = 4
 /** Time for the measurements after the search, as a share of a time budget. */
-const AFTERWARDS_SHARE = 0.15
+const FINAL_MEASUREMENTS_SHARE = 0.15
 
 /** With fewer trials, there are at most two pairs to confirm the result: only a gain by a factor is confirmed. */
 export const USEFUL_TRIALS_MIN = 20
 
 /** @returns the budget of time for so many trials, in milliseconds */
 export function timeBudgetMs(trials: number, trialMs: number): number {
-  return (trials * trialMs) / (1 - AFTERWARDS_SHARE)
+  return (trials * trialMs) / (1 - FINAL_MEASUREMENTS_SHARE)
 }
 
 /** The part of the budget for the search, in full-length trials. */
@@ -189,7 +189,7 @@ class Tuning {
   get #limitMs(): number {
     const { budget } = this.#task
     if (budget.kind === 'trials') return Infinity
-    return this.#isStrict ? (1 - AFTERWARDS_SHARE) * budget.ms : budget.ms
+    return this.#isStrict ? (1 - FINAL_MEASUREMENTS_SHARE) * budget.ms : budget.ms
   }
 
   async #searchOn(first: LoggedTrial): Promise<void> {
@@ -314,14 +314,14 @@ class Tuning {
   /** Prefers the default to the chosen value when the model cannot distinguish them, because a default needs no explanation. */
   #preferDefaults(reduced: Configuration, whole: number): Configuration {
     const { space } = this.#task
-    const hope = (configuration: Configuration): number => {
+    const optimistic = (configuration: Configuration): number => {
       const prediction = this.#search.predict(this.#history, space.pointOf(configuration))
       return prediction === null ? -Infinity : prediction.mean + Math.min(prediction.deviation, DEFAULT_TOLERANCE_LOG)
     }
     return changedKeys(space.start, reduced).reduce((plainer, key) => {
       const other = withKeysOf(plainer, space.fallbacks, [key])
       const isPlain = other.get(key) === plainer.get(key) || other.get(key) === space.start.get(key)
-      const isWhole = space.isFeasible(space.pointOf(other)) && hope(other) >= whole - GAIN_MIN_LOG
+      const isWhole = space.isFeasible(space.pointOf(other)) && optimistic(other) >= whole - GAIN_MIN_LOG
       return !isPlain && isWhole ? other : plainer
     }, reduced)
   }

@@ -60,10 +60,10 @@ interface VerifyOptions extends Pick<RunOptions, 'keep' | 'onServerExit'> {
 export async function runVerify(plan: Plan, options: VerifyOptions): Promise<SavedHistory> {
   const { signal, keep, onServerExit } = options
   const startedAt = new Date().toISOString()
-  const tell = (phase: string): void => options.onProgress?.({ phase, totalMs: null, opsPerSecond: null })
+  const report = (phase: string): void => options.onProgress?.({ phase, totalMs: null, opsPerSecond: null })
   await requireEngine(plan)
   await checkMachineFor(options.faults, plan)
-  tell(`starting ${ensembleSizeText(plan)}`)
+  report(`starting ${ensembleSizeText(plan)}`)
   await using ensemble = await startPlannedEnsemble(plan, {
     ...{ signal, ...startOptionsFor(options.faults) },
     ...(keep === undefined ? {} : { keep }),
@@ -76,7 +76,7 @@ export async function runVerify(plan: Plan, options: VerifyOptions): Promise<Sav
   const recorder = new Recorder()
   const faults = await load(plan, ensemble, { access, recorder }, options)
   const durationMs = recorder.nowMs()
-  tell('reading the trees of all servers')
+  report('reading the trees of all servers')
   const trees = await treesOf(ensemble, access, recorder, signal)
   const { operations, creates, startMs } = recorder
   return {

@@ -50,9 +50,9 @@ export function recordText(request: Request, error: number, payload: Buffer, nam
     const text = error === 0 ? ` ${bodyText(request, from, namer)}` : ''
     if ('path' in request && request.path === '/zookeeper/config') return configText(text) + restText(from)
     return (isOfAll(request) && text !== '' ? ' something that all sequences share' : text) + restText(from)
-  } catch (fault) {
-    if (!(fault instanceof DecodeError)) throw fault
-    return ` a record that cannot be read (${fault.message}): ${payload.subarray(16).toString('hex')}`
+  } catch (cause) {
+    if (!(cause instanceof DecodeError)) throw cause
+    return ` a record that cannot be read (${cause.message}): ${payload.subarray(16).toString('hex')}`
   }
 }
 

@@ -9,14 +9,14 @@ const NOTES_SHOWN = 10
 /** A client that works beside others that send wrong input. It must not notice anything. */
 export class HonestClient implements AsyncDisposable {
   readonly #client: ZooKeeperClient
-  readonly #faults: string[]
+  readonly #problems: string[]
   readonly #loop: Promise<void>
   #count = 0
   #isStopped = false
 
   private constructor(client: ZooKeeperClient, faults: string[]) {
     this.#client = client
-    this.#faults = faults
+    this.#problems = faults
     this.#loop = this.#work()
   }
 
@@ -38,25 +38,25 @@ export class HonestClient implements AsyncDisposable {
 
   /** @param notes the log of the server, for the error @throws when a request failed, was slow or had a wrong result */
   check(notes: readonly string[]): void {
-    const [fault] = this.#faults
-    if (fault === undefined) return
+    const [problem] = this.#problems
+    if (problem === undefined) return
     const log = notes.slice(-NOTES_SHOWN).join('\n')
-    throw new Error(`an honest client was disturbed: ${fault}. The log of the server ends with:\n${log}`)
+    throw new Error(`an honest client was disturbed: ${problem}. The log of the server ends with:\n${log}`)
   }
 
   async #work(): Promise<void> {
-    while (!this.#isStopped && this.#faults.length === 0) {
+    while (!this.#isStopped && this.#problems.length === 0) {
       const startMs = performance.now()
       try {
         const value = String(this.#count)
         await this.#client.setData(PATH, value)
         const { data } = await this.#client.getData(PATH)
-        if (String(data) !== value) this.#faults.push(`it wrote ${value} and read ${String(data)}`)
+        if (String(data) !== value) this.#problems.push(`it wrote ${value} and read ${String(data)}`)
       } catch (error) {
-        this.#faults.push(String(error))
+        this.#problems.push(String(error))
       }
       const tookMs = performance.now() - startMs
-      if (tookMs > REPLY_MS_MAX) this.#faults.push(`its requests took ${Math.round(tookMs)} ms`)
+      if (tookMs > REPLY_MS_MAX) this.#problems.push(`its requests took ${Math.round(tookMs)} ms`)
       this.#count += 2
       await new Promise((resolve) => setTimeout(resolve, 5))
     }

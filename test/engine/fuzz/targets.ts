@@ -76,7 +76,7 @@ function framesIn(bytes: Buffer): number {
  * messages from members.
  */
 async function peerFrames(prng: Prng, { ports, ensemble }: FuzzWorld): Promise<number> {
-  const hello = encoded({ kind: 'hello', from: 2, ensemble, tellsHistory: true })
+  const hello = encoded({ kind: 'hello', from: 2, ensemble, sendsHistory: true })
   const isKnown = prng.chance(0.5)
   const seed = prng.below(2 ** 31)
   const messages = fc.sample(peerMessage, { seed, numRuns: 20 }).map(encoded)

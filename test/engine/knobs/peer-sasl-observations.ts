@@ -43,7 +43,7 @@ export const peerSaslObservations: Observations = {
   },
 
   'quorum.auth.serverRequireSasl': async () => {
-    const hello = peerFrame({ kind: 'hello', from: 2, ensemble: 'another one', tellsHistory: true })
+    const hello = peerFrame({ kind: 'hello', from: 2, ensemble: 'another one', sendsHistory: true })
     for (const [required, line] of [
       ['false', 'has different server lines'],
       ['true', 'has not logged in with SASL'],

@@ -8,7 +8,7 @@ import type { Observations } from './observation.ts'
 const FIRST = await peerIdentity(1)
 const SECOND = await peerIdentity(2)
 const SHOWN = { key: SECOND.keyPem, cert: SECOND.chainPem }
-const HELLO = peerFrame({ kind: 'hello', from: 2, ensemble: 'another one', tellsHistory: true })
+const HELLO = peerFrame({ kind: 'hello', from: 2, ensemble: 'another one', sendsHistory: true })
 /** The server logs it for a hello that it has read. */
 const READ = 'has different server lines'
 
@@ -65,9 +65,9 @@ async function faultOfStrangeHost(lines: PeerLines): Promise<string | null> {
   const [first, second] = [ensemble.member(1), ensemble.member(2)]
   await first.start({ sslQuorum: 'true', ...first.storeLines(elsewhere), ...lines })
   await second.start({ sslQuorum: 'true', ...second.storeLines(SECOND), ...lines })
-  const fault = (): string | undefined => second.noted('cannot connect to server 1')[0]
-  await until('a verdict', () => first.isServing || fault() !== undefined)
-  return fault() ?? null
+  const refusal = (): string | undefined => second.noted('cannot connect to server 1')[0]
+  await until('a verdict', () => first.isServing || refusal() !== undefined)
+  return refusal() ?? null
 }
 
 /** TLS between servers. */

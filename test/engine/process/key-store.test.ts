@@ -38,7 +38,7 @@ function subjectsIn(pem: string): string[] {
     .map((part) => new X509Certificate(part).subject.replaceAll('\n', ','))
 }
 
-function faultOf(read: () => unknown): ZktuneError {
+function errorOf(read: () => unknown): ZktuneError {
   try {
     read()
   } catch (error) {
@@ -71,16 +71,16 @@ describe('a PEM key store', () => {
   test('is rejected with file name and fix, but without its password', () => {
     const other = generateKeyPairSync('ec', { namedCurve: 'P-256' }).privateKey
     const sec1 = other.export({ type: 'sec1', format: 'pem' }).toString()
-    const faults = [
-      faultOf(() => identityOf(file('no-key.pem', chainPem))),
-      faultOf(() => identityOf(file('no-cert.pem', keyPem))),
-      faultOf(() => identityOf(file('sec1.pem', sec1, chainPem))),
-      faultOf(() => identityOf(file('other.pem', other.export({ type: 'pkcs8', format: 'pem' }).toString(), chainPem))),
-      faultOf(() => identityOf(file('locked.pem', encrypted, chainPem))),
-      faultOf(() => identityOf(file('locked.pem', encrypted, chainPem), { password: 'a wrong guess' })),
-      faultOf(() => identityOf(file('cut.pem', keyPem, chainPem.slice(0, 200), '\n-----END CERTIFICATE-----\n'))),
+    const errors = [
+      errorOf(() => identityOf(file('no-key.pem', chainPem))),
+      errorOf(() => identityOf(file('no-cert.pem', keyPem))),
+      errorOf(() => identityOf(file('sec1.pem', sec1, chainPem))),
+      errorOf(() => identityOf(file('other.pem', other.export({ type: 'pkcs8', format: 'pem' }).toString(), chainPem))),
+      errorOf(() => identityOf(file('locked.pem', encrypted, chainPem))),
+      errorOf(() => identityOf(file('locked.pem', encrypted, chainPem), { password: 'a wrong guess' })),
+      errorOf(() => identityOf(file('cut.pem', keyPem, chainPem.slice(0, 200), '\n-----END CERTIFICATE-----\n'))),
     ]
-    expect(faults.map(({ where, what, mend }) => `${where}: ${what}. ${mend}`.replaceAll(folder, '')))
+    expect(errors.map(({ where, what, mend }) => `${where}: ${what}. ${mend}`.replaceAll(folder, '')))
       .toMatchInlineSnapshot(`
         [
           "/no-key.pem: the file contains no private key. Put the key (BEGIN PRIVATE KEY) before the certificates.",
@@ -92,7 +92,7 @@ describe('a PEM key store', () => {
           "/cut.pem: certificate 1 in the file is invalid. Create the file again.",
         ]
       `)
-    for (const fault of faults) expect(fault.message).not.toContain('a wrong guess')
+    for (const error of errors) expect(error.message).not.toContain('a wrong guess')
   })
 })
 
@@ -114,13 +114,13 @@ describe('a PKCS12 key store', () => {
     const path = (name: string): string => shipped(name)
     const damaged = join(folder, 'damaged.p12')
     writeFileSync(damaged, readFileSync(path('openssl.p12')).subarray(0, 700))
-    const faults = [
-      faultOf(() => identityOf(path('openssl.p12'), { password: 'a wrong guess' })),
-      faultOf(() => identityOf(path('rc2.p12'), { password: 'changeit' })),
-      faultOf(() => identityOf(path('trust.p12'), { password: 'changeit' })),
-      faultOf(() => identityOf(damaged, { password: 'changeit' })),
+    const errors = [
+      errorOf(() => identityOf(path('openssl.p12'), { password: 'a wrong guess' })),
+      errorOf(() => identityOf(path('rc2.p12'), { password: 'changeit' })),
+      errorOf(() => identityOf(path('trust.p12'), { password: 'changeit' })),
+      errorOf(() => identityOf(damaged, { password: 'changeit' })),
     ]
-    expect(faults.map(({ what }) => what)).toMatchInlineSnapshot(`
+    expect(errors.map(({ what }) => what)).toMatchInlineSnapshot(`
       [
         "the file cannot be decrypted with the configured password",
         "the file uses an unsupported encryption (old files use RC2)",
@@ -128,7 +128,7 @@ describe('a PKCS12 key store', () => {
         "the file is not a valid PKCS12 file: the element needs 1404 bytes but 696 are left",
       ]
     `)
-    for (const fault of faults) expect(fault.message).not.toContain('a wrong guess')
+    for (const error of errors) expect(error.message).not.toContain('a wrong guess')
   })
 
   test('is either read or rejected with a Pkcs12Error when it is damaged', () => {
@@ -151,21 +151,21 @@ test('reads every certificate of a trust store', () => {
     'O=zktune,CN=server',
   ])
   expect(trustedIn(shipped('trust.p12'), { password: 'changeit' })).toEqual(['O=Ex,CN=CA'])
-  expect(faultOf(() => trustedIn(file('empty.pem', 'nothing\n'))).what).toBe('the file contains no certificate')
+  expect(errorOf(() => trustedIn(file('empty.pem', 'nothing\n'))).what).toBe('the file contains no certificate')
 })
 
 test('rejects other types of stores and names the command that converts them', () => {
-  const jks = faultOf(() => identityOf('/etc/zookeeper/keys.jks'))
+  const jks = errorOf(() => identityOf('/etc/zookeeper/keys.jks'))
   expect(jks.where).toBe('zoo.cfg:7')
   expect(jks.mend).toContain(
     'keytool -importkeystore -srckeystore /etc/zookeeper/keys.jks -destkeystore /etc/zookeeper/keys.p12 -deststoretype PKCS12',
   )
-  expect(faultOf(() => identityOf('keys.bcfks')).mend).toContain('-srcstoretype BCFKS')
-  expect(faultOf(() => identityOf('keys')).mend).toContain('ssl.keyStore.type=PEM')
-  expect(faultOf(() => identityOf('keys.pem', { type: 'ZIP' })).what).toBe(
+  expect(errorOf(() => identityOf('keys.bcfks')).mend).toContain('-srcstoretype BCFKS')
+  expect(errorOf(() => identityOf('keys')).mend).toContain('ssl.keyStore.type=PEM')
+  expect(errorOf(() => identityOf('keys.pem', { type: 'ZIP' })).what).toBe(
     'ssl.keyStore.type must be PEM or PKCS12, got "ZIP"',
   )
-  expect(faultOf(() => identityOf(null)).what).toBe('ssl.keyStore.location is not set')
-  expect(faultOf(() => identityOf('/nowhere/keys.pem'))).toMatchObject({ code: 'DiskFailed', where: 'zoo.cfg:7' })
-  expect(faultOf(() => identityOf(shipped('trust.p12'), { passwordPath: '/nowhere' })).what).toContain('/nowhere')
+  expect(errorOf(() => identityOf(null)).what).toBe('ssl.keyStore.location is not set')
+  expect(errorOf(() => identityOf('/nowhere/keys.pem'))).toMatchObject({ code: 'DiskFailed', where: 'zoo.cfg:7' })
+  expect(errorOf(() => identityOf(shipped('trust.p12'), { passwordPath: '/nowhere' })).what).toContain('/nowhere')
 })

@@ -17,7 +17,7 @@ import {
 } from '../../support/peer-ensemble.ts'
 import { intrude, peerFrame, Talk } from '../../support/peer-stranger.ts'
 
-const HELLO = { kind: 'hello', from: 2, ensemble: '', tellsHistory: true } as const
+const HELLO = { kind: 'hello', from: 2, ensemble: '', sendsHistory: true } as const
 const MODULE = 'org.apache.zookeeper.server.auth.DigestLoginModule required'
 /** Server 3 has a user of its own, the others share one. */
 const USERS = 'user_zk="right" user_server.3="third"'

@@ -9,7 +9,7 @@ import { authority, stranger } from '../../support/tls-certificates.ts'
 
 const DAY_MS = 86_400_000
 const NOTHING = Buffer.alloc(0)
-const HELLO = { kind: 'hello', from: 2, ensemble: '', tellsHistory: true } as const
+const HELLO = { kind: 'hello', from: 2, ensemble: '', sendsHistory: true } as const
 
 const identities = await Promise.all([1, 2, 3, 4].map((id) => peerIdentity(id)))
 

@@ -185,7 +185,7 @@ test.each(['builtin', 'apache'])(
     } else {
       const [, port] = /^server\.1=127\.0\.0\.1:(\d+)/m.exec(readFileSync(first, 'utf8')) ?? []
       const pem = readFileSync(join(dirname(dirname(first)), 'tls', 'peer.pem'), 'utf8')
-      const hello = peerFrame({ kind: 'hello', from: 2, ensemble: '', tellsHistory: true })
+      const hello = peerFrame({ kind: 'hello', from: 2, ensemble: '', sendsHistory: true })
       await intrude({ host: '127.0.0.1', port: Number(port) }, hello, { cert: pem, key: pem })
       await until(() => log().includes('it claims to be server 2, but has not logged in with SASL'))
     }

@@ -40,18 +40,18 @@ export function shortOperationName(type: number): string {
   return SHORT_NAMES.get(type) ?? 'NA'
 }
 
-/** @param asker the connection that sent the command; null if it came another way, for example by HTTP */
-export function briefLine(connection: ClientConnection, asker: ClientConnection | null): string {
-  return ` ${lineStart(connection, asker)})`
+/** @param requester the connection that sent the command; null if it came another way, for example by HTTP */
+export function briefLine(connection: ClientConnection, requester: ClientConnection | null): string {
+  return ` ${lineStart(connection, requester)})`
 }
 
 /** @param nowMs on the clock that sets `openedMs` of connections */
 export function fullLine(
   connection: ClientConnection,
-  asker: ClientConnection | null,
+  requester: ClientConnection | null,
   time: { readonly nowMs: number; readonly wallMs: number },
 ): string {
-  const start = ` ${lineStart(connection, asker)}`
+  const start = ` ${lineStart(connection, requester)}`
   if (!connection.hasSession) return `${start})`
   const { figures } = connection
   const fields: (readonly [string, number | string])[] = [
@@ -75,9 +75,9 @@ export function fullLine(
 /**
  * The number in brackets is the connection's interest set: 1 for reading, 0 for the connection that sent the command.
  */
-function lineStart(connection: ClientConnection, asker: ClientConnection | null): string {
+function lineStart(connection: ClientConnection, requester: ClientConnection | null): string {
   const { address, remotePort, queuedCount, figures } = connection
-  const interest = connection === asker ? 0 : 1
+  const interest = connection === requester ? 0 : 1
   const counts = `queued=${queuedCount},recved=${figures.packetsReceived},sent=${figures.packetsSent}`
   return `/${hostText(address)}:${remotePort}[${interest}](${counts}`
 }

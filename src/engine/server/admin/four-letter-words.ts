@@ -17,7 +17,7 @@ export const NOT_SERVING = 'This ZooKeeper instance is not currently serving req
 interface Word {
   /** False if a server that does not serve clients answers it too. */
   readonly needsService: boolean
-  answer(facts: AdminFacts, asker: ClientConnection | null, argument: Buffer): string
+  answer(facts: AdminFacts, requester: ClientConnection | null, argument: Buffer): string
 }
 
 function word(answer: Word['answer']): Word {
@@ -74,22 +74,22 @@ export class FourLetterWords {
    *
    * @param argument the bytes after the four letters
    *
-   * @param asker the connection that sent the command; null if it came another way
+   * @param requester the connection that sent the command; null if it came another way
    *
    * @returns null if the letters are not a command
    */
-  answer(number: number, argument: Buffer, asker: ClientConnection | null): string | null {
+  answer(number: number, argument: Buffer, requester: ClientConnection | null): string | null {
     const name = NAMES.get(number)
     const known = name === undefined ? undefined : WORDS[name]
     if (name === undefined || known === undefined) return null
     if (!this.#allowed.has(name)) return `${name} is not executed because it is not in the whitelist.\n`
     if (known.needsService && !this.#facts.isAnswering) return `${NOT_SERVING}\n`
-    return known.answer(this.#facts, asker, argument)
+    return known.answer(this.#facts, requester, argument)
   }
 }
 
-function stat(facts: AdminFacts, asker: ClientConnection | null): string {
-  const clients = facts.connections().map((connection) => `${briefLine(connection, asker)}\n`)
+function stat(facts: AdminFacts, requester: ClientConnection | null): string {
+  const clients = facts.connections().map((connection) => `${briefLine(connection, requester)}\n`)
   return `Zookeeper version: ${SERVER_VERSION}\n${readOnlyLine(facts)}Clients:\n${clients.join('')}\n${summary(facts)}`
 }
 
@@ -113,9 +113,9 @@ function summary(facts: AdminFacts): string {
   )
 }
 
-function cons(facts: AdminFacts, asker: ClientConnection | null): string {
+function cons(facts: AdminFacts, requester: ClientConnection | null): string {
   const time = { nowMs: facts.clock.nowMs(), wallMs: facts.clock.wallMs() }
-  const clients = facts.connections().map((connection) => `${fullLine(connection, asker, time)}\n`)
+  const clients = facts.connections().map((connection) => `${fullLine(connection, requester, time)}\n`)
   return `${clients.join('')}\n`
 }
 
@@ -155,7 +155,7 @@ function srst(facts: AdminFacts): string {
 }
 
 /** @param argument eight bytes; the connection has checked the length */
-function stmk(facts: AdminFacts, _asker: ClientConnection | null, argument: Buffer): string {
+function stmk(facts: AdminFacts, _requester: ClientConnection | null, argument: Buffer): string {
   facts.traceMask = argument.readBigInt64BE(0)
   return String(facts.traceMask)
 }

@@ -30,7 +30,7 @@ import { Touches } from './touches.ts'
 /** The owner of all client connections of a server, as a connection uses it. */
 export interface ConnectionOwner extends ClientSideParts {
   /** @returns null if it is not a four letter word */
-  answerWord(word: TextCommand, asker: ClientConnection): string | null
+  answerWord(word: TextCommand, requester: ClientConnection): string | null
   /** Registers for the service's answer to this sync or handshake, until `forget`. */
   expect(requestNumber: number, connection: ClientConnection): void
   forget(requestNumber: number): void

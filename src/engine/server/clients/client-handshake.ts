@@ -16,7 +16,7 @@ import { LocalSession } from './local-sessions.ts'
 const NO_PASSWORD = Buffer.alloc(PASSWORD_SIZE_BYTES)
 
 /** Reasons to close a connection without answering its first frame. */
-type HandshakeFault = 'not serving' | 'malformed' | 'throttled' | 'ahead of this server' | 'no local sessions'
+type HandshakeRefusal = 'not serving' | 'malformed' | 'throttled' | 'ahead of this server' | 'no local sessions'
 
 /** `asked`: the service will answer later; `local` and `refused`: this server has decided. */
 type HandshakeAnswer = 'asked' | 'local' | 'refused'
@@ -52,7 +52,7 @@ export class Handshake {
   }
 
   /** Decodes a connection's first frame and makes the checks that need only this server. */
-  static open(from: ByteReader, parts: ClientSideParts): Handshake | HandshakeFault {
+  static open(from: ByteReader, parts: ClientSideParts): Handshake | HandshakeRefusal {
     const { service, settings } = parts
     if (service.clientAccess === 'none') return 'not serving'
     let request: ConnectRequest
@@ -165,7 +165,7 @@ function kindOf(request: ConnectRequest, { service, settings }: ClientSideParts)
 
 /** The command that creates a global session, or upgrades a local one. */
 export function createSessionCommand(
-  asker: { readonly origin: number; readonly connection: number; readonly requestNumber: number },
+  requester: { readonly origin: number; readonly connection: number; readonly requestNumber: number },
   session: {
     readonly high: number
     readonly low: number
@@ -175,7 +175,7 @@ export function createSessionCommand(
 ): Buffer {
   const fields = {
     flags: 0,
-    ...asker,
+    ...requester,
     type: OpCode.createSession,
     sessionHigh: session.high,
     sessionLow: session.low,

@@ -22,14 +22,14 @@ export class ClientRefusals {
   onRefusal({ kind, remoteHost, reason }: TlsRefusal): void {
     if (kind === 'limit') this.#statistics.counters.exceededHandshakes++
     else this.#statistics.counters.failedHandshakes++
-    this.#tell(kind, `closed the connection of a client at ${remoteHost}, which ${reason}`)
+    this.#note(kind, `closed the connection of a client at ${remoteHost}, which ${reason}`)
   }
 
   /** A client started TLS on a port without TLS. */
   onTlsOnPlainPort(remoteHost: string): void {
     this.#statistics.counters.failedHandshakes++
     const where = 'on the port without TLS; use secureClientPort'
-    this.#tell(
+    this.#note(
       'TLS on the plain port',
       `closed the connection of a client at ${remoteHost}, which started TLS ${where}`,
     )
@@ -38,7 +38,7 @@ export class ClientRefusals {
   /** @param sizeBytes as announced by the client */
   onLargeRequest(remoteHost: string, sizeBytes: number, juteMaxBufferBytes: number): void {
     const limit = `jute.maxbuffer allows ${juteMaxBufferBytes}`
-    this.#tell(
+    this.#note(
       'large request',
       `closed the connection of a client at ${remoteHost}, which sent a request of ${sizeBytes} bytes; ${limit}`,
     )
@@ -47,21 +47,21 @@ export class ClientRefusals {
   /** @param refusal see `SaslAnswer` */
   onSaslRefused(remoteHost: string, refusal: string, isClosed: boolean): void {
     const line = `rejected the SASL login of a client at ${remoteHost}, which ${refusal}`
-    this.#tell('SASL', isClosed ? line : `${line}; it stays connected without an identity`)
+    this.#note('SASL', isClosed ? line : `${line}; it stays connected without an identity`)
   }
 
   /** @param schemes one of which the client must authenticate with first */
   onUnauthenticated(remoteHost: string, schemes: readonly string[]): void {
     const line = `closed the connection of a client at ${remoteHost}, which sent a request without authentication`
-    this.#tell('unauthenticated', `${line}; this server requires ${schemes.join(' or ')}`)
+    this.#note('unauthenticated', `${line}; this server requires ${schemes.join(' or ')}`)
   }
 
   onSilent(remoteHost: string, timeoutMs: number): void {
     const line = `closed the connection of a client at ${remoteHost}, which did not ask for a session`
-    this.#tell('silent', `${line} within ${timeoutMs} ms`)
+    this.#note('silent', `${line} within ${timeoutMs} ms`)
   }
 
-  #tell(kind: Kind, line: string): void {
+  #note(kind: Kind, line: string): void {
     const nowMs = this.#nowMs()
     const last = this.#logged.get(kind)
     if (last !== undefined && nowMs - last.atMs < LINE_EVERY_MS) {

@@ -33,7 +33,7 @@ interface ClientSessionsOptions {
 }
 
 /** Answers the four letter word whose letters form this number; returns null if it is not a command. */
-type WordAnswerer = (word: number, argument: Buffer, asker: ClientConnection | null) => string | null
+type WordAnswerer = (word: number, argument: Buffer, requester: ClientConnection | null) => string | null
 
 /**
  * All client connections of one server. Passes each outcome to the connection that waits for it, and sends everything
@@ -240,8 +240,8 @@ export class ClientSessions implements ClientSide, ConnectionOwner {
     return this.#clock.nowMs()
   }
 
-  answerWord({ number, argument }: TextCommand, asker: ClientConnection): string | null {
-    return this.#answerWord(number, argument, asker)
+  answerWord({ number, argument }: TextCommand, requester: ClientConnection): string | null {
+    return this.#answerWord(number, argument, requester)
   }
 
   expect(requestNumber: number, connection: ClientConnection): void {

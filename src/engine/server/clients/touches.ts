@@ -5,27 +5,27 @@
 export class Touches {
   readonly #touch: () => void
   /** Activity in this round: none, reported, or more since the report. */
-  #heard: 'no' | 'reported' | 'again' = 'no'
+  #activity: 'no' | 'reported' | 'again' = 'no'
 
   constructor(touch: () => void) {
     this.#touch = touch
   }
 
   hear(): void {
-    if (this.#heard === 'no') {
-      this.#heard = 'reported'
+    if (this.#activity === 'no') {
+      this.#activity = 'reported'
       this.#touch()
     } else {
-      this.#heard = 'again'
+      this.#activity = 'again'
     }
   }
 
   endRound(): void {
-    if (this.#heard === 'again') {
+    if (this.#activity === 'again') {
       this.#touch()
-      this.#heard = 'reported'
+      this.#activity = 'reported'
     } else {
-      this.#heard = 'no'
+      this.#activity = 'no'
     }
   }
 }

@@ -11,7 +11,7 @@ const IP_ADDRESS = /^(?:\d+\.\d+\.\d+\.\d+|.*:.*)$/
  *
  * @returns why the certificate does not prove the identity of the peer, as the end of a sentence; null if it does
  */
-export function certificateFault(session: TlsSession, hosts: readonly string[]): string | null {
+export function certificateProblem(session: TlsSession, hosts: readonly string[]): string | null {
   if (session.peerCertificate === null) return null // ssl.quorum.clientAuth allows it
   const certificate = new X509Certificate(session.peerCertificate)
   const isNamed = hosts.some((host) => {

@@ -75,7 +75,7 @@ export function writePeerMessage(out: ByteWriter, message: PeerMessage): void {
       return
     case 'hello':
       // Earlier releases ignore the last field.
-      out.byte(PEER_VERSION).byte(message.from).string(message.ensemble).boolean(message.tellsHistory)
+      out.byte(PEER_VERSION).byte(message.from).string(message.ensemble).boolean(message.sendsHistory)
       return
     case 'loginStep':
       out.buffer(message.token)
@@ -205,7 +205,7 @@ export function readPeerMessage(from: ByteReader): PeerMessage {
         kind,
         from: from.byte('from'),
         ensemble: from.string('ensemble'),
-        tellsHistory: from.remaining > 0 && from.boolean('tellsHistory'),
+        sendsHistory: from.remaining > 0 && from.boolean('sendsHistory'),
       }
     }
     case 'loginStep':

@@ -7,7 +7,7 @@ import type { PeerSettings } from '../../../config/zoocfg/settings/peer-settings
 import { quorumRuleText } from '../replication/quorum-of.ts'
 import type { HostAndPort, PeerAddress, PeerSasl, PeerTls } from '../settings.ts'
 import { MessageTrace } from './message-trace.ts'
-import { certificateFault } from './peer-certificate.ts'
+import { certificateProblem } from './peer-certificate.ts'
 import { PeerLink, type LinkFigures, type PeerLinkOptions } from './peer-link.ts'
 import { IncomingLogin, logIn } from './peer-login.ts'
 import type { PeerMessage } from './peer-message.ts'
@@ -46,8 +46,8 @@ interface PeerLinksOptions {
   readonly clock: Clock
   /** Maximum size of a frame from a peer, in bytes. */
   readonly frameBytesMax: number
-  /** @param tellsHistory see `Hello` */
-  readonly onUp: (peer: number, tellsHistory: boolean) => void
+  /** @param sendsHistory see `Hello` */
+  readonly onUp: (peer: number, sendsHistory: boolean) => void
   readonly onDown: (peer: number) => void
   readonly onMessage: (peer: number, message: PeerMessage) => void
   /** Receives errors of a link, for the log. */
@@ -215,11 +215,11 @@ export class PeerLinks {
       },
     })
     this.#limitHello(link)
-    const fault = settings.tls?.verifiesHost === true ? certificateFaultOf(connection, peer) : null
-    if (fault !== null) return link.fail(fault)
+    const problem = settings.tls?.verifiesHost === true ? certificateProblemOf(connection, peer) : null
+    if (problem !== null) return link.fail(problem)
     const greet = (): void => {
       link.onMessage = onHello
-      link.write({ kind: 'hello', from: self.id, ensemble: this.#ensemble, tellsHistory: true })
+      link.write({ kind: 'hello', from: self.id, ensemble: this.#ensemble, sendsHistory: true })
       link.flush()
     }
     const login = sasl?.login ?? null
@@ -232,7 +232,7 @@ export class PeerLinks {
     const count = (this.#failedGreetings.get(peer.id) ?? 0) + 1
     this.#failedGreetings.set(peer.id, count)
     const isRefused = count > PATIENT_GREETINGS
-    if (isRefused) this.#refusals.tell(peer.id, `cannot connect to server ${peer.id}: ${reason}`)
+    if (isRefused) this.#refusals.note(peer.id, `cannot connect to server ${peer.id}: ${reason}`)
     this.#redial(peer, (isRefused ? REFUSED_REDIAL_MS : this.#firstPauseMs) + this.#observerPauseMs())
   }
 
@@ -271,8 +271,8 @@ export class PeerLinks {
           return link.flush()
         }
         if (message.kind === 'hello') peer = message.from
-        const fault = peer === null ? null : login.faultOf(peer)
-        if (fault !== null) return link.fail(fault)
+        const problem = peer === null ? null : login.problemOf(peer)
+        if (problem !== null) return link.fail(problem)
         this.#onFirstMessage(link, message, peer)
       },
       onBroken: (reason) => {
@@ -280,7 +280,7 @@ export class PeerLinks {
         const line = `peer connection from ${connection.remoteHost}: ${reason}`
         const wasUp = peer !== null && this.#links.get(peer) === link
         if (reason !== null && wasUp) this.#options.onNote(line)
-        else if (reason !== null) this.#refusals.tell(peer, line)
+        else if (reason !== null) this.#refusals.note(peer, line)
         if (peer !== null) this.#onClosed(link, peer)
       },
     })
@@ -288,7 +288,7 @@ export class PeerLinks {
   }
 
   #onTlsRefusal({ remoteHost, reason }: TlsRefusal): void {
-    this.#refusals.tell(null, `closed a peer connection from ${remoteHost}, which ${reason}`)
+    this.#refusals.note(null, `closed a peer connection from ${remoteHost}, which ${reason}`)
   }
 
   /** Without this limit, a peer that hangs would hold the connection forever, and a dialled peer would not be retried. */
@@ -313,15 +313,15 @@ export class PeerLinks {
     if (!isHello || peer === undefined) return link.fail('the first message was not a hello from a member')
     const isDialled = dials(self, peer)
     if (!isDialled && settings.tls?.verifiesConnectingHost === true) {
-      const fault = certificateFaultOf(link.connection, peer)
-      if (fault !== null) return link.fail(`it claims to be server ${expected}, but ${fault}`)
+      const problem = certificateProblemOf(link.connection, peer)
+      if (problem !== null) return link.fail(`it claims to be server ${expected}, but ${problem}`)
     }
     if (message.ensemble !== this.#ensemble) {
       return link.fail(
         `server ${expected} has different server lines: "${message.ensemble}", this server has "${this.#ensemble}"`,
       )
     }
-    if (!isDialled) link.write({ kind: 'hello', from: self.id, ensemble: this.#ensemble, tellsHistory: true })
+    if (!isDialled) link.write({ kind: 'hello', from: self.id, ensemble: this.#ensemble, sendsHistory: true })
     // A peer that connects again has lost the old link, even if this end has not noticed yet.
     const old = this.#links.get(expected)
     if (old !== undefined) {
@@ -332,7 +332,7 @@ export class PeerLinks {
     link.identified((next) => this.#options.onMessage(expected, next))
     this.#failedGreetings.delete(expected)
     this.#refusals.forget(expected)
-    this.#options.onUp(expected, message.tellsHistory)
+    this.#options.onUp(expected, message.sendsHistory)
     link.flush()
   }
 
@@ -357,9 +357,9 @@ export class PeerLinks {
 const CLOSED = 'the other side closed it before its hello; its log has the reason'
 
 /** @returns null if the certificate names the peer's address, or if the connection does not use TLS */
-function certificateFaultOf({ tls }: Connection, peer: PeerAddress): string | null {
+function certificateProblemOf({ tls }: Connection, peer: PeerAddress): string | null {
   if (tls === null) return null
-  return certificateFault(
+  return certificateProblem(
     tls,
     addressesOf(peer).map(({ host }) => host),
   )

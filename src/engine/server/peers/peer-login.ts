@@ -88,7 +88,7 @@ export class IncomingLogin {
   }
 
   /** @param claimed the id in the hello @returns why the hello is refused; null if it is not */
-  faultOf(claimed: number): string | null {
+  problemOf(claimed: number): string | null {
     if (this.#peer === claimed) return null
     const claim = `it claims to be server ${claimed}, but`
     if (this.#peer !== null) return `${claim} has logged in as server ${this.#peer}`

@@ -10,7 +10,7 @@ interface Hello {
   /** The members as text. Servers with different member lists must not count each other's votes. */
   readonly ensemble: string
   /** The sender answers `historyRequest`. False for servers of earlier releases. */
-  readonly tellsHistory: boolean
+  readonly sendsHistory: boolean
 }
 
 /** One message of a SASL login, in either direction. */

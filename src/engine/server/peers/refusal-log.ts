@@ -28,7 +28,7 @@ export class RefusalLog {
   }
 
   /** @param peer the id that the other side has or claims; null if unknown */
-  tell(peer: number | null, text: string): void {
+  note(peer: number | null, text: string): void {
     const line = text.slice(0, LINE_LENGTH_MAX).replace(CONTROL_CHARACTERS, '?')
     const nowMs = this.#clock.nowMs()
     const last = this.#logged.get(line)

@@ -256,9 +256,9 @@ export class ReplicatedServer implements ReplicatedService {
 
   // Calls from peers.
 
-  /** @param tellsHistory false for a server of an earlier release */
-  onPeerUp(peer: number, tellsHistory: boolean): void {
-    this.#history.onPeerUp(peer, tellsHistory)
+  /** @param sendsHistory false for a server of an earlier release */
+  onPeerUp(peer: number, sendsHistory: boolean): void {
+    this.#history.onPeerUp(peer, sendsHistory)
     this.#forwarded.onLinkChanged(peer)
     this.#loop.offer({ kind: 'connected', peer })
   }

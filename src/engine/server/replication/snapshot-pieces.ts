@@ -41,17 +41,17 @@ export class SnapshotPieces {
 
   /** Call it once per turn. Creates more chunks if the time budget allows it. */
   makeSome(): void {
-    const beganMs = this.#clock.nowMs()
-    const elsewhereMs = beganMs - this.#endedMs
-    this.#endedMs = beganMs
+    const startedMs = this.#clock.nowMs()
+    const elsewhereMs = startedMs - this.#endedMs
+    this.#endedMs = startedMs
     this.#creditMs = Math.min(SLICE_MAX_MS, this.#creditMs + (elsewhereMs * SHARE) / (1 - SHARE))
     const isIdle = elsewhereMs < IDLE_MS
     if (!isIdle && this.#creditMs <= 0) return
-    const untilMs = beganMs + this.#creditMs
+    const untilMs = startedMs + this.#creditMs
     do this.#makeOne()
     while (!this.#isAtEnd && !this.isFull && this.#clock.nowMs() < untilMs)
     this.#endedMs = this.#clock.nowMs()
-    if (!isIdle) this.#creditMs -= this.#endedMs - beganMs
+    if (!isIdle) this.#creditMs -= this.#endedMs - startedMs
   }
 
   /** @returns the data created so far; null if there is none */

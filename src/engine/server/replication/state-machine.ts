@@ -70,13 +70,13 @@ export class StateMachine {
   digestDue(slot: Slot): number | null {
     if (!this.#options.comparesDigests || !this.#digests.isDue(slot)) return null
     const { digest } = this.#tree
-    this.#tell(this.#digests.onApplied(slot, digest))
+    this.#report(this.#digests.onApplied(slot, digest))
     return digest
   }
 
   /** @param applied the last slot applied to this replica's tree */
   onDigestAnnounced(slot: Slot, digest: number, applied: Slot): void {
-    if (this.#options.comparesDigests) this.#tell(this.#digests.onAnnounced(slot, digest, applied))
+    if (this.#options.comparesDigests) this.#report(this.#digests.onAnnounced(slot, digest, applied))
   }
 
   /** Discards the digests that the previous leader announced. */
@@ -106,7 +106,7 @@ export class StateMachine {
     if (comparesDigests && counters.digests.isDue(zxid)) counters.digests.add(zxid, this.#tree.digest)
   }
 
-  #tell(divergence: Divergence | null): void {
+  #report(divergence: Divergence | null): void {
     if (divergence === null) return
     this.#options.counters.divergences++
     this.#options.onDiverged(divergence)

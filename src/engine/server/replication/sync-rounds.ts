@@ -22,17 +22,17 @@ export class SyncRounds {
   }
 
   /** @returns the token that identifies the quorum's answer */
-  begin(asker: SyncOrigin): number {
+  begin(requester: SyncOrigin): number {
     this.#lastToken++
-    this.#askers.set(this.#lastToken, asker)
+    this.#askers.set(this.#lastToken, requester)
     return this.#lastToken
   }
 
   /** @returns the origin of the sync; null if it was discarded */
   end(token: number): SyncOrigin | null {
-    const asker = this.#askers.get(token) ?? null
+    const requester = this.#askers.get(token) ?? null
     this.#askers.delete(token)
-    return asker
+    return requester
   }
 
   awaitSlot(slot: Slot, requestNumber: number): void {

@@ -39,7 +39,7 @@ import { Tunnels } from './tunnels.ts'
 
 /** Carries out the requests of the other side with the code of a local run. `close` ends everything that was started. */
 export class AgentService implements AgentCalls {
-  readonly #tell: (event: AgentEvent) => void
+  readonly #emit: (event: AgentEvent) => void
   readonly #abort = new AbortController()
   readonly #held = new Map<string, EchoPorts>()
   readonly #parts = new Map<string, ServerPart>()
@@ -47,9 +47,9 @@ export class AgentService implements AgentCalls {
   readonly #tunnels: Tunnels
   readonly #files = new ReceivedFiles()
 
-  constructor(tell: (event: AgentEvent) => void) {
-    this.#tell = tell
-    this.#tunnels = new Tunnels(tell)
+  constructor(emit: (event: AgentEvent) => void) {
+    this.#emit = emit
+    this.#tunnels = new Tunnels(emit)
   }
 
   async close(): Promise<void> {
@@ -130,7 +130,7 @@ export class AgentService implements AgentCalls {
   }
 
   async start(name: string, plan: Plan, own: EnsemblePart, options: PartOptions): Promise<StartedPart> {
-    const part = new ServerPart(name, this.#tell)
+    const part = new ServerPart(name, this.#emit)
     this.#parts.set(name, part)
     await this.release(name)
     return await part.start(plan, own, options)
@@ -229,10 +229,10 @@ export class AgentService implements AgentCalls {
 
   startGenerator(generator: number): Promise<void> {
     const channel = startLocalGenerator({
-      onMessage: (message) => this.#tell({ kind: 'generator', generator, message }),
+      onMessage: (message) => this.#emit({ kind: 'generator', generator, message }),
       onEnd: (how, printed) => {
         this.#generators.delete(generator)
-        this.#tell({ kind: 'generator-end', generator, how, printed })
+        this.#emit({ kind: 'generator-end', generator, how, printed })
       },
     })
     this.#generators.set(generator, channel)

@@ -8,15 +8,15 @@ import type { AgentEvent, PartOptions, StartedPart } from './agent-message.ts'
 /** The servers of one ensemble on this host, from their start until they are stopped. */
 export class ServerPart {
   readonly #name: string
-  readonly #tell: (event: AgentEvent) => void
+  readonly #emit: (event: AgentEvent) => void
   readonly #abort = new AbortController()
   readonly #starts = new Map<number, AbortController>()
   readonly #disks = new Map<number, DiskDisturbance>()
   #ensemble: Promise<LocalEnsemble> | null = null
 
-  constructor(name: string, tell: (event: AgentEvent) => void) {
+  constructor(name: string, emit: (event: AgentEvent) => void) {
     this.#name = name
-    this.#tell = tell
+    this.#emit = emit
   }
 
   /** @throws ZktuneError see `startPlannedEnsemble` */
@@ -30,7 +30,7 @@ export class ServerPart {
         ...(readyTimeoutMs === null ? {} : { readyTimeoutMs }),
         signal: this.#abort.signal,
         onServerExit: (server, code, signal) =>
-          this.#tell({ kind: 'server-exit', part: this.#name, server, code, signal }),
+          this.#emit({ kind: 'server-exit', part: this.#name, server, code, signal }),
       },
       own,
     )

@@ -7,10 +7,10 @@ import type { AgentEvent, Tunnelled } from './agent-message.ts'
 export class Tunnels {
   readonly #network = new RealNetwork()
   readonly #connections = new Map<number, Connection>()
-  readonly #tell: (event: AgentEvent) => void
+  readonly #emit: (event: AgentEvent) => void
 
-  constructor(tell: (event: AgentEvent) => void) {
-    this.#tell = tell
+  constructor(emit: (event: AgentEvent) => void) {
+    this.#emit = emit
   }
 
   /** @throws ZktuneError CannotConnect */
@@ -20,12 +20,12 @@ export class Tunnels {
         if (result instanceof Error) return reject(result)
         this.#connections.set(connection, result)
         result.handler = {
-          onData: (bytes) => this.#tell({ kind: 'data', connection, bytes: bytes.toString('base64') }),
+          onData: (bytes) => this.#emit({ kind: 'data', connection, bytes: bytes.toString('base64') }),
           onDrain: () => undefined,
           onClose: (error) => {
             this.#connections.delete(connection)
             const why = error instanceof ZktuneError ? factsOf(error) : null
-            this.#tell({ kind: 'closed', connection, why })
+            this.#emit({ kind: 'closed', connection, why })
           },
         }
         const { remoteHost, remotePort, tls } = result

@@ -70,7 +70,7 @@ export class HttpGenerator implements Generator {
     costs.start()
     const instance = this.#start(autocannon, recorder, phase.durationMs)
     const meter = new RateMeter((rate) => this.#report(name, recorder.operations, recorder.errors, rate), clock)
-    const timer = setInterval(() => meter.tell(recorder.operations), PROGRESS_MS)
+    const timer = setInterval(() => meter.report(recorder.operations), PROGRESS_MS)
     await pause(endMs - clock.nowMs(), clock, signal)
     clearInterval(timer)
     const endedMs = signal.aborted ? Math.min(clock.nowMs(), endMs) : endMs

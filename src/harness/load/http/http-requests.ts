@@ -1,7 +1,7 @@
 import type { Request } from 'autocannon'
 import type { Prng } from '../../../base/kernel/prng.ts'
 import type { OperationKind, Workload } from '../../../config/profile/plan.ts'
-import { HttpFault } from './http-error.ts'
+import { HttpErrorCode } from './http-error.ts'
 import type { KeySet } from '../key-set.ts'
 
 /** Commands that monitoring systems use regularly. Commands that dump sessions or watches are excluded. */
@@ -34,7 +34,7 @@ function adminRequest(command: string, onAnswer: OnAnswer): Request {
     path: `/commands/${command}`,
     onResponse: (status, body) => {
       const isRefused = status === 200 && !/"error"\s*:\s*null/.test(body)
-      onAnswer('admin', isRefused ? HttpFault.refused : codeOf(status))
+      onAnswer('admin', isRefused ? HttpErrorCode.refused : codeOf(status))
     },
   }
 }

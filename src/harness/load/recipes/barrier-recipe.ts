@@ -1,5 +1,5 @@
 import { Deferred } from './deferred.ts'
-import { RecipeFault, RecipeFaultCode } from './recipe-error.ts'
+import { RecipeError, RecipeErrorCode } from './recipe-error.ts'
 import type { Recipe, RecipeClient, RecipeSession, RecipeWorld } from './recipe.ts'
 
 /**
@@ -15,7 +15,7 @@ export class BarrierRecipe implements Recipe {
   readonly #folder: string
   readonly #parties: readonly RecipeSession[]
   #waiting: readonly Promise<void>[] = []
-  /** True once the last participant is entering. A release before that is a fault. */
+  /** True once the last participant is entering. A release before that is an error. */
   #isLastIn = false
 
   constructor(world: RecipeWorld, parties: number) {
@@ -39,7 +39,7 @@ export class BarrierRecipe implements Recipe {
     this.#isLastIn = true
     await this.#enter(client, this.#parties.length - 1)
     const arrived = await client.getChildren(this.#arrivals)
-    if (arrived.length < this.#parties.length) throw new RecipeFault(RecipeFaultCode.releasedEarly)
+    if (arrived.length < this.#parties.length) throw new RecipeError(RecipeErrorCode.releasedEarly)
     await Promise.all([client.create(this.#ready, '', { acl: this.#world.acl }), ...this.#waiting])
   }
 
@@ -77,7 +77,7 @@ export class BarrierRecipe implements Recipe {
         waiting.push(released.promise)
         const onReady = (): void => {
           if (this.#isLastIn) released.resolve()
-          else released.reject(new RecipeFault(RecipeFaultCode.releasedEarly))
+          else released.reject(new RecipeError(RecipeErrorCode.releasedEarly))
         }
         if ((await client.exists(this.#ready, { watch: onReady })) !== null) onReady()
         await this.#enter(client, index)

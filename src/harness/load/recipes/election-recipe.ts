@@ -1,4 +1,4 @@
-import { RecipeFaultCode } from './recipe-error.ts'
+import { RecipeErrorCode } from './recipe-error.ts'
 import type { OwnSession, Recipe, RecipeWorld } from './recipe.ts'
 import { LockQueue, type LockQueueEntry } from './lock-queue.ts'
 
@@ -29,7 +29,7 @@ export class ElectionRecipe implements Recipe {
   constructor(world: RecipeWorld, parties: number) {
     this.#world = world
     this.#parties = parties
-    this.#queue = new LockQueue(world, RecipeFaultCode.twoLeaders)
+    this.#queue = new LockQueue(world, RecipeErrorCode.twoLeaders)
   }
 
   async prepare(): Promise<void> {

@@ -1,6 +1,6 @@
 import { ZooKeeperError } from '../../../protocol/client/zookeeper-error.ts'
 import { WireError } from '../../../protocol/wire/wire-error.ts'
-import { RecipeFault } from './recipe-error.ts'
+import { RecipeError } from './recipe-error.ts'
 import type { RecipeClient, RecipeWorld } from './recipe.ts'
 
 /**
@@ -11,14 +11,14 @@ import type { RecipeClient, RecipeWorld } from './recipe.ts'
 export class LockQueue {
   readonly folder: string
   readonly #world: RecipeWorld
-  readonly #faultCode: number
+  readonly #errorCode: number
   #holder: LockQueueEntry | null = null
 
-  /** @param faultCode error code for two simultaneous holders */
-  constructor(world: RecipeWorld, faultCode: number) {
+  /** @param errorCode error code for two simultaneous holders */
+  constructor(world: RecipeWorld, errorCode: number) {
     this.folder = `${world.root}/${world.name}`
     this.#world = world
-    this.#faultCode = faultCode
+    this.#errorCode = errorCode
   }
 
   async open(client: RecipeClient): Promise<void> {
@@ -31,11 +31,11 @@ export class LockQueue {
     return new LockQueueEntry(this, client, path)
   }
 
-  /** @throws RecipeFault when another session still holds the lock and could not know that it has lost it */
+  /** @throws RecipeError when another session still holds the lock and could not know that it has lost it */
   acquire(entry: LockQueueEntry): void {
     const holder = this.#holder
     this.#holder = entry
-    if (holder !== null && holder.holdsSession) throw new RecipeFault(this.#faultCode)
+    if (holder !== null && holder.holdsSession) throw new RecipeError(this.#errorCode)
   }
 
   leave(entry: LockQueueEntry): void {

@@ -1,4 +1,4 @@
-import { RecipeFaultCode } from './recipe-error.ts'
+import { RecipeErrorCode } from './recipe-error.ts'
 import type { Recipe, RecipeSession, RecipeWorld } from './recipe.ts'
 import { LockQueue, type LockQueueEntry } from './lock-queue.ts'
 
@@ -21,7 +21,7 @@ export class LockRecipe implements Recipe {
   #former: { readonly session: RecipeSession; readonly released: Promise<void> } | null = null
 
   constructor(world: RecipeWorld, parties: number) {
-    this.#queue = new LockQueue(world, RecipeFaultCode.twoHolders)
+    this.#queue = new LockQueue(world, RecipeErrorCode.twoHolders)
     this.#sessions = Array.from({ length: parties }, (_, index) => {
       return world.sessions[index % world.sessions.length] as RecipeSession
     })

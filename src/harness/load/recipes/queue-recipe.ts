@@ -1,7 +1,7 @@
 import { WireError } from '../../../protocol/wire/wire-error.ts'
 import { ZooKeeperError } from '../../../protocol/client/zookeeper-error.ts'
 import { Deferred } from './deferred.ts'
-import { RecipeFault, RecipeFaultCode } from './recipe-error.ts'
+import { RecipeError, RecipeErrorCode } from './recipe-error.ts'
 import type { Recipe, RecipeClient, RecipeSession, RecipeWorld } from './recipe.ts'
 
 /** Time limit for a consumer to take an item. After it, the producer checks whether the item still exists. */
@@ -48,7 +48,7 @@ export class WorkQueue {
   async put(client: RecipeClient): Promise<void> {
     if (this.#hasBeenTakenTwice) {
       this.#hasBeenTakenTwice = false
-      throw new RecipeFault(RecipeFaultCode.takenTwice)
+      throw new RecipeError(RecipeErrorCode.takenTwice)
     }
     const number = this.#itemCount++
     const taken = new Deferred()
@@ -145,7 +145,7 @@ export class WorkQueue {
   /** @returns the error for an item that was not taken in time */
   async #lookFor(client: RecipeClient, path: string): Promise<Error> {
     const stat = await client.exists(path)
-    return new RecipeFault(stat === null ? RecipeFaultCode.itemLost : WireError.requestTimeout)
+    return new RecipeError(stat === null ? RecipeErrorCode.itemLost : WireError.requestTimeout)
   }
 }
 

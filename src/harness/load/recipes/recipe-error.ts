@@ -4,7 +4,7 @@ import { httpErrorName } from '../http/http-error.ts'
 import { WireError, wireErrorName } from '../../../protocol/wire/wire-error.ts'
 
 /** Violations of a recipe's guarantees, reported as errors. The codes are positive; protocol errors are negative. */
-export const RecipeFaultCode = {
+export const RecipeErrorCode = {
   /** A second session acquired a lock while the first one was still connected and had not released it. */
   twoHolders: 1,
   twoLeaders: 2,
@@ -17,19 +17,19 @@ export const RecipeFaultCode = {
 } as const
 
 const NAMES: ReadonlyMap<number, string> = new Map([
-  [RecipeFaultCode.twoHolders, 'TWOHOLDERS'],
-  [RecipeFaultCode.twoLeaders, 'TWOLEADERS'],
-  [RecipeFaultCode.takenTwice, 'TAKENTWICE'],
-  [RecipeFaultCode.itemLost, 'ITEMLOST'],
-  [RecipeFaultCode.releasedEarly, 'RELEASEDEARLY'],
+  [RecipeErrorCode.twoHolders, 'TWOHOLDERS'],
+  [RecipeErrorCode.twoLeaders, 'TWOLEADERS'],
+  [RecipeErrorCode.takenTwice, 'TAKENTWICE'],
+  [RecipeErrorCode.itemLost, 'ITEMLOST'],
+  [RecipeErrorCode.releasedEarly, 'RELEASEDEARLY'],
 ])
 
 /** A violated guarantee of a recipe. */
-export class RecipeFault extends Error {
+export class RecipeError extends Error {
   readonly code: number
 
   constructor(code: number) {
-    super(NAMES.get(code) ?? `fault ${code}`)
+    super(NAMES.get(code) ?? `error ${code}`)
     this.code = code
   }
 }
@@ -41,7 +41,7 @@ export function errorName(code: number): string {
 
 /** @returns error code for a rejected promise. @throws the error itself when it is unexpected */
 export function errorCodeOf(error: unknown): number {
-  if (error instanceof RecipeFault || error instanceof ZooKeeperError) return error.code
+  if (error instanceof RecipeError || error instanceof ZooKeeperError) return error.code
   // A session that could not be opened in time.
   if (error instanceof ZktuneError) return WireError.connectionLoss
   throw error

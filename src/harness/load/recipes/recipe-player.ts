@@ -1,5 +1,5 @@
 import { WireError } from '../../../protocol/wire/wire-error.ts'
-import { errorCodeOf, RecipeFault } from './recipe-error.ts'
+import { errorCodeOf, RecipeError } from './recipe-error.ts'
 import type { CountPart, Recipe, RecipeWorld } from './recipe.ts'
 
 /** Time limit for a round. A longer round usually waits for a notification that was lost with its session. */
@@ -61,7 +61,7 @@ export class RecipePlayer {
 
   #inTime(work: Promise<void>): Promise<void> {
     return new Promise((resolve, reject) => {
-      const timer = this.#world.setTimer(ROUND_MAX_MS, () => reject(new RecipeFault(WireError.requestTimeout)))
+      const timer = this.#world.setTimer(ROUND_MAX_MS, () => reject(new RecipeError(WireError.requestTimeout)))
       const settle = (answer: () => void): void => {
         timer.cancel()
         answer()

@@ -12,7 +12,7 @@ import { WireError } from '../../../protocol/wire/wire-error.ts'
 import type { Schedule } from '../arrivals.ts'
 import type { Generator } from '../generate.ts'
 import type { GeneratorTask, PhaseTask, RecordedPhase, ReplayTask } from '../generator-message.ts'
-import { tellProgress, type GeneratorWorld, type LoadSession } from '../generator-world.ts'
+import { reportProgress, type GeneratorWorld, type LoadSession } from '../generator-world.ts'
 import { OWN_ACL, type PreparedZnode } from '../key-set.ts'
 import { OpenLoop } from '../open-loop.ts'
 import { prepareAll, type PreparedTree } from '../prepare.ts'
@@ -49,7 +49,7 @@ export class ReplayGenerator implements Generator {
   async open(signal: AbortSignal): Promise<void> {
     const { workload, firstSession, sessionCount, makesZnodes } = this.#task
     const { file, lengthMs } = this.#replay
-    tellProgress(this.#world, 'connecting')
+    reportProgress(this.#world, 'connecting')
     const isOwn = (session: number): boolean => {
       const place = session % workload.sessions
       return place >= firstSession && place < firstSession + sessionCount

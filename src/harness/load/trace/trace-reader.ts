@@ -90,14 +90,14 @@ class Lines {
     if (!isWanted) return
     const text = bytes.toString('utf8', start, end)
     const line = objectIn(text)
-    const fault = line === null ? 'this is not a JSON object' : faultIn(line)
-    if (fault !== null) throw damaged(`${this.#file}:${this.number}`, fault)
+    const problem = line === null ? 'this is not a JSON object' : problemIn(line)
+    if (problem !== null) throw damaged(`${this.#file}:${this.number}`, problem)
     if (!this.#onLine(line as unknown as TraceLine)) this.#wantsRequests = false
   }
 }
 
 /** @returns what is wrong with a line; null: nothing */
-function faultIn(line: Readonly<Record<string, unknown>>): string | null {
+function problemIn(line: Readonly<Record<string, unknown>>): string | null {
   const { znode, bytes = 0, at, session, op, path, parts } = line
   const isSize = typeof bytes === 'number' && bytes >= 0 && bytes < 2 ** 31
   if (znode !== undefined) return isPath(znode) && isSize ? null : 'a znode needs a path and a size'

@@ -83,10 +83,10 @@ export function* auditHistory(history: History): Generator<number, AuditResult> 
   }
   const violation = checkSessionOrder(operations)
   if (violation !== null) {
-    const { fault, operation, earlier, missed } = violation
+    const { contradiction, operation, earlier, missed } = violation
     const writer = operations.find(({ kind, value }) => kind !== 'read' && value !== null && value === operation.value)
-    const shown = shownOperations([fault === 'went-back' ? writer : null, missed, earlier, operation])
-    note('sessions-in-order', { contradiction: fault, operation, operations: shown })
+    const shown = shownOperations([contradiction === 'went-back' ? writer : null, missed, earlier, operation])
+    note('sessions-in-order', { contradiction, operation, operations: shown })
   }
   const differences = trees === null ? [] : treeDifferences(trees)
   if (trees === null) {

@@ -1,12 +1,12 @@
 import type { Violation } from './linearizability.ts'
 import type { RecordedOperation } from './recorded-operation.ts'
-import type { OrderFault } from './session-order.ts'
+import type { OrderContradiction } from './session-order.ts'
 import { smallestContradiction } from './smallest-contradiction.ts'
 import type { ZnodeOperation } from './znode-operation.ts'
 
 /** Why no correct ensemble can have given the answers of a counterexample. */
 export type Contradiction =
-  | OrderFault
+  | OrderContradiction
   /** A write or synced read started after a newer write was acknowledged, and its answer is older. */
   | 'older-than-acknowledged'
   /** Two writes were acknowledged with the same version, so one of them replaced the other. */
@@ -23,7 +23,7 @@ export type Contradiction =
 /** A few operations whose answers contradict each other. */
 export interface Counterexample {
   readonly contradiction: Contradiction
-  /** The operation whose answer is wrong, or that revealed an earlier fault. */
+  /** The operation whose answer is wrong, or that revealed an earlier violation. */
   readonly operation: RecordedOperation
   /** All operations to show, with `operation`, by start. */
   readonly operations: readonly RecordedOperation[]

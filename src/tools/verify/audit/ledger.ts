@@ -7,7 +7,7 @@ import type { RecordedOperation } from './recorded-operation.ts'
  * and no request has made two znodes.
  */
 
-interface LedgerFaults {
+interface LedgerViolations {
   /** An acknowledged znode that at least one server does not have. */
   readonly lost: Counterexample | null
   /** A request that made more than one znode. */
@@ -15,7 +15,7 @@ interface LedgerFaults {
 }
 
 /** @param creates sequential creates; the path of one without an answer is only its prefix */
-export function checkLedger(creates: readonly RecordedOperation[], trees: FinalTrees): LedgerFaults {
+export function checkLedger(creates: readonly RecordedOperation[], trees: FinalTrees): LedgerViolations {
   const acknowledged = creates.filter(({ outcome }) => outcome.kind === 'done')
   const serversOf = new Map<string, number>()
   const pathsOf = new Map<string, Set<string>>()

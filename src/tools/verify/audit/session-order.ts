@@ -7,7 +7,7 @@ import { byPath, type RecordedOperation } from './recorded-operation.ts'
  */
 
 /** Why an answer breaks the order. */
-export type OrderFault =
+export type OrderContradiction =
   /** The answer is older than something that the session has seen before. */
   | 'went-back'
   /** The write got a lower zxid than one that was acknowledged before it started. */
@@ -20,7 +20,7 @@ export type OrderFault =
   | 'refused-write'
 
 interface OrderViolation {
-  readonly fault: OrderFault
+  readonly contradiction: OrderContradiction
   readonly operation: RecordedOperation
   /** The earlier answer that contradicts it; null: `never-written`. */
   readonly earlier: RecordedOperation | null
@@ -81,7 +81,7 @@ function checkZxids(operations: readonly RecordedOperation[]): OrderViolation | 
       if (highest === null || (each.zxid ?? 0) > (highest.zxid ?? 0)) highest = each
     }
     if (highest !== null && (operation.zxid ?? 0) <= (highest.zxid ?? 0))
-      return { fault: 'zxid-went-back', operation, earlier: highest, missed: null }
+      return { contradiction: 'zxid-went-back', operation, earlier: highest, missed: null }
   }
   return null
 }
@@ -100,7 +100,7 @@ function checkSession(
     if (operation.zxid === null) continue
     const isNewer = operation.zxid > (seen?.zxid ?? 0)
     if (operation.kind !== 'read' && !isNewer)
-      return { fault: 'zxid-went-back', operation, earlier: seen, missed: null }
+      return { contradiction: 'zxid-went-back', operation, earlier: seen, missed: null }
     if (isNewer) seen = operation
   }
   return null
@@ -112,10 +112,10 @@ function checkRead(
   znode: ZnodeHistory,
 ): OrderViolation | null {
   const violation = (
-    fault: OrderFault,
+    contradiction: OrderContradiction,
     earlier: RecordedOperation | null,
     missed: RecordedOperation | null = null,
-  ): OrderViolation => ({ fault, operation, earlier, missed })
+  ): OrderViolation => ({ contradiction, operation, earlier, missed })
   const seenZxid = seen?.zxid ?? 0
   const { value, outcome } = operation
   if (value === null || (outcome.kind === 'done' && outcome.version === null)) {

@@ -36,7 +36,7 @@ export const peerMessage: fc.Arbitrary<PeerMessage> = fc.oneof(
     kind: kind('hello'),
     from: fc.integer({ min: 1, max: 255 }),
     ensemble: fc.string(),
-    tellsHistory: fc.boolean(),
+    sendsHistory: fc.boolean(),
   }),
   fc.record({ kind: kind('loginStep'), token: bytes }),
   fc.record({ kind: kind('forward'), ballot, number: fc.maxSafeNat(), command: bytes }),

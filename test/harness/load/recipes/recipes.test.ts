@@ -3,7 +3,7 @@ import { BarrierRecipe } from '../../../../src/harness/load/recipes/barrier-reci
 import { ElectionRecipe } from '../../../../src/harness/load/recipes/election-recipe.ts'
 import { LockRecipe } from '../../../../src/harness/load/recipes/lock-recipe.ts'
 import { QueueRecipe, WorkQueue } from '../../../../src/harness/load/recipes/queue-recipe.ts'
-import { errorName, RecipeFaultCode } from '../../../../src/harness/load/recipes/recipe-error.ts'
+import { errorName, RecipeErrorCode } from '../../../../src/harness/load/recipes/recipe-error.ts'
 import { RecipePlayer } from '../../../../src/harness/load/recipes/recipe-player.ts'
 import { StormRecipe } from '../../../../src/harness/load/recipes/storm-recipe.ts'
 import { LockQueue } from '../../../../src/harness/load/recipes/lock-queue.ts'
@@ -50,7 +50,7 @@ describe('a lock', () => {
 
   test('reports a fault when two sessions hold it, unless the first one may know that it has lost it', async () => {
     const zookeeper = new FakeZooKeeper()
-    const queue = new LockQueue(zookeeper.world(0), RecipeFaultCode.twoHolders)
+    const queue = new LockQueue(zookeeper.world(0), RecipeErrorCode.twoHolders)
     const [first, second, third] = [zookeeper.client(), zookeeper.client(), zookeeper.client()]
     await queue.open(first)
     const holder = await queue.enter(first)
@@ -152,7 +152,7 @@ describe('a queue', () => {
     zookeeper.delete('/run/it/i-0000000000')
     for (const { onFire } of [...zookeeper.timers]) onFire()
     expect(await Promise.all(outcomes)).toMatchObject([
-      { code: RecipeFaultCode.itemLost },
+      { code: RecipeErrorCode.itemLost },
       { code: WireError.requestTimeout },
     ])
   })

@@ -38,7 +38,7 @@ describe('checkSessionOrder', () => {
     const recent = operation({ ...reads.recent, session: 2, startMs: 6 })
     const old = operation({ ...reads.old, session: 2, startMs: 8 })
     expect(checkSessionOrder([created, set, recent, old])).toEqual({
-      fault: 'went-back',
+      contradiction: 'went-back',
       operation: old,
       earlier: recent,
       missed: set,
@@ -47,7 +47,7 @@ describe('checkSessionOrder', () => {
 
   test('finds a session that does not see its own write', () => {
     const old = operation({ ...reads.old, startMs: 8 })
-    expect(checkSessionOrder([created, set, old])).toMatchObject({ fault: 'went-back', earlier: set, operation: old })
+    expect(checkSessionOrder([created, set, old])).toMatchObject({ contradiction: 'went-back', earlier: set, operation: old })
   })
 
   test('finds a session that goes back from one znode to another', () => {
@@ -59,7 +59,7 @@ describe('checkSessionOrder', () => {
   test('finds a znode that disappears without a delete', () => {
     const gone = operation({ kind: 'read', startMs: 8 })
     const deleted = operation({ kind: 'delete', session: 2, outcome: lost, startMs: 6 })
-    expect(checkSessionOrder([created, gone])).toMatchObject({ fault: 'went-back', earlier: created })
+    expect(checkSessionOrder([created, gone])).toMatchObject({ contradiction: 'went-back', earlier: created })
     expect(checkSessionOrder([created, deleted, gone])).toBeNull()
   })
 
@@ -68,16 +68,16 @@ describe('checkSessionOrder', () => {
     const recent = operation({ ...reads.recent, session: 2, startMs: 6 })
     const old = operation({ ...reads.old, session: 2, startMs: 8 })
     expect(checkSessionOrder([created, unanswered, recent])).toBeNull()
-    expect(checkSessionOrder([created, unanswered, recent, old])).toMatchObject({ fault: 'went-back', missed: recent })
+    expect(checkSessionOrder([created, unanswered, recent, old])).toMatchObject({ contradiction: 'went-back', missed: recent })
   })
 
   test('finds values that nobody wrote, that were refused, and that were read too early', () => {
     const read = operation({ ...reads.recent, session: 2, startMs: 6 })
-    expect(checkSessionOrder([created, read])).toMatchObject({ fault: 'never-written', operation: read })
+    expect(checkSessionOrder([created, read])).toMatchObject({ contradiction: 'never-written', operation: read })
     const refused = { ...set, zxid: null, outcome: { kind: 'refused', why: 'bad-version' } } as const
-    expect(checkSessionOrder([created, refused, read])).toMatchObject({ fault: 'refused-write', earlier: refused })
+    expect(checkSessionOrder([created, refused, read])).toMatchObject({ contradiction: 'refused-write', earlier: refused })
     const late = { ...set, startMs: 8, endMs: 9 }
-    expect(checkSessionOrder([created, late, read])).toMatchObject({ fault: 'not-yet-written', earlier: late })
+    expect(checkSessionOrder([created, late, read])).toMatchObject({ contradiction: 'not-yet-written', earlier: late })
   })
 
   test('finds a write with a lower zxid than an earlier one, also on another znode', () => {
@@ -91,7 +91,7 @@ describe('checkSessionOrder', () => {
       startMs: 4,
     })
     expect(checkSessionOrder([{ ...created, zxid: 2 }, late])).toMatchObject({
-      fault: 'zxid-went-back',
+      contradiction: 'zxid-went-back',
       operation: late,
     })
   })
@@ -107,7 +107,7 @@ describe('checkSessionOrder', () => {
     const stale = { ...first, kind: 'read', startMs: last.endMs + 0.001, endMs: last.endMs + 0.002 } as const
     const violation = checkSessionOrder([...history, { ...stale, session: last.session }])
     expect(violation).toMatchObject({
-      fault: 'went-back',
+      contradiction: 'went-back',
       operation: stale.value === null ? {} : { value: stale.value },
     })
   })
