@@ -144,7 +144,11 @@ function identityInPem(bytes: Buffer, password: string, file: string, names: Sto
   const keys = [...text.matchAll(PEM_BLOCK)].filter(([, label = '']) => label.endsWith('PRIVATE KEY'))
   const [block] = keys
   if (block === undefined) {
-    throw storeError(file, 'the file contains no private key', 'Put the key (BEGIN PRIVATE KEY) before the certificates.')
+    throw storeError(
+      file,
+      'the file contains no private key',
+      'Put the key (BEGIN PRIVATE KEY) before the certificates.',
+    )
   }
   const [pem, label = ''] = block
   if (label !== 'PRIVATE KEY' && label !== 'ENCRYPTED PRIVATE KEY') {

@@ -50,3 +50,27 @@ test('a search on Apache ZooKeeper is resumed without the JVM options and the lo
   expect(stdout).toMatch(/\nwarm-up +until the servers are steady, 2\.0 to 60\.0 s +recommend\n/)
   expect(stdout.split('\nNot searched')[0]).toMatch(/\njvm\.collector +\w+ +\w+, Parallel\n/)
 })
+
+// The expected figures are those that the release printed when it wrote the journal. Version 1 exceeded its budget of 20 trials.
+test.each([
+  [1, { trials: 22, spentTrials: expect.closeTo(17.8) as unknown, verdict: { kind: 'already-fine' } }],
+  [2, { trials: 29, spentTrials: expect.closeTo(29) as unknown, verdict: { kind: 'already-fine' } }],
+])(
+  'a finished search with a journal of version %d repeats the same trials without a new one',
+  async (version, result) => {
+    const saved = readFileSync(new URL(`journals/finished-v${version}.ndjson`, import.meta.url), 'utf8').replaceAll(
+      'FOLDER',
+      folder,
+    )
+    const journal = join(folder, 'adv', 'journal.ndjson')
+    // Version 1 has no measurement of encryption, and a new one would start servers.
+    const security = { kind: 'measurement', name: 'security', outcome: { kind: 'not-measured', why: 'it is a test' } }
+    const text = version === 1 ? `${saved}${JSON.stringify(security)}\n` : saved
+    writeFileSync(journal, text)
+    const { code, stdout, stderr } = await zktune('recommend', '--resume', join(folder, 'adv'), '--json')
+    expect(code, stderr).toBe(0)
+    expect(JSON.parse(stdout)).toMatchObject(result)
+    expect(readFileSync(journal, 'utf8')).toBe(text)
+  },
+  60_000,
+)

@@ -47,7 +47,11 @@ describe('checkSessionOrder', () => {
 
   test('finds a session that does not see its own write', () => {
     const old = operation({ ...reads.old, startMs: 8 })
-    expect(checkSessionOrder([created, set, old])).toMatchObject({ contradiction: 'went-back', earlier: set, operation: old })
+    expect(checkSessionOrder([created, set, old])).toMatchObject({
+      contradiction: 'went-back',
+      earlier: set,
+      operation: old,
+    })
   })
 
   test('finds a session that goes back from one znode to another', () => {
@@ -68,14 +72,20 @@ describe('checkSessionOrder', () => {
     const recent = operation({ ...reads.recent, session: 2, startMs: 6 })
     const old = operation({ ...reads.old, session: 2, startMs: 8 })
     expect(checkSessionOrder([created, unanswered, recent])).toBeNull()
-    expect(checkSessionOrder([created, unanswered, recent, old])).toMatchObject({ contradiction: 'went-back', missed: recent })
+    expect(checkSessionOrder([created, unanswered, recent, old])).toMatchObject({
+      contradiction: 'went-back',
+      missed: recent,
+    })
   })
 
   test('finds values that nobody wrote, that were refused, and that were read too early', () => {
     const read = operation({ ...reads.recent, session: 2, startMs: 6 })
     expect(checkSessionOrder([created, read])).toMatchObject({ contradiction: 'never-written', operation: read })
     const refused = { ...set, zxid: null, outcome: { kind: 'refused', why: 'bad-version' } } as const
-    expect(checkSessionOrder([created, refused, read])).toMatchObject({ contradiction: 'refused-write', earlier: refused })
+    expect(checkSessionOrder([created, refused, read])).toMatchObject({
+      contradiction: 'refused-write',
+      earlier: refused,
+    })
     const late = { ...set, startMs: 8, endMs: 9 }
     expect(checkSessionOrder([created, late, read])).toMatchObject({ contradiction: 'not-yet-written', earlier: late })
   })
