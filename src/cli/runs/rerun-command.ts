@@ -78,9 +78,9 @@ function refuseUnrepeatable(path: string, { plan, partial }: BenchResult): void 
     if (value === HIDDEN)
       refuse(`the value of ${key} is a secret and was not saved`, `Run zktune bench again, with ${key}.`)
   }
-  // Later versions add parts to a plan. Defaults for missing parts could change the results.
+  // Later versions add parts to a plan. Defaults for missing parts could change the results; `named` only serves printed commands.
   for (const key of Object.keys(readPlan({}))) {
-    if (!(key in plan))
+    if (!(key in plan) && key !== 'named')
       refuse(`the saved plan has no "${key}", which this version of zktune requires`, 'Run zktune bench again.')
   }
   throwProblems(problems)

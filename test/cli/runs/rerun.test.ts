@@ -34,7 +34,7 @@ test('an interrupted run with an old plan is rejected with all reasons', async (
   const { code, stderr } = await rerunOf({ ...RESULT, partial: true, plan: plan as unknown as BenchResult['plan'] })
   expect(code).toBe(2)
   expect(stderr).toMatch(/was interrupted/)
-  expect(stderr).toMatch(/no "generators"/)
+  expect(stderr.match(/no "\w+"/g)).toEqual(['no "generators"'])
 })
 
 test('a missing run and an invalid --repeat exit with 2', async () => {
