@@ -1,7 +1,7 @@
 import { createPrivateKey, X509Certificate, type KeyObject } from 'node:crypto'
-import { readFileSync } from 'node:fs'
 import { shellWord } from '../../base/text/command-line.ts'
 import { readPkcs12, Pkcs12Error } from './pkcs12.ts'
+import { readSettingFile } from './setting-file.ts'
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import type { TlsIdentity } from '../../base/kernel/ports.ts'
 import type { StoreSettings } from '../../config/zoocfg/settings/tls-parts.ts'
@@ -37,16 +37,16 @@ export function readKeyStore(store: StoreSettings, names: string | StoreNames): 
   const known = namesOf(names)
   const { location, type, where } = typedStore(store, known)
   const password = passwordOf(store, known)
-  const bytes = readStore(location, where, known.location)
+  const bytes = readSettingFile(location, where, known.location)
   const { key, certificates } =
     type === 'PEM'
       ? identityInPem(bytes, password, location, known)
       : identityInPkcs12(bytes, password, location, known)
   const [own] = certificates
   if (own === undefined)
-    throw fault(location, 'the file contains no certificate', 'Append the certificate and its chain.')
+    throw storeError(location, 'the file contains no certificate', 'Append the certificate and its chain.')
   if (!own.checkPrivateKey(key)) {
-    throw fault(
+    throw storeError(
       location,
       'the private key does not match the first certificate',
       'Put the certificate of this key first.',
@@ -62,13 +62,13 @@ export function readKeyStore(store: StoreSettings, names: string | StoreNames): 
 export function readTrustStore(store: StoreSettings, names: string | StoreNames): string {
   const known = namesOf(names)
   const { location, type, where } = typedStore(store, known)
-  const bytes = readStore(location, where, known.location)
+  const bytes = readSettingFile(location, where, known.location)
   const certificates =
     type === 'PEM'
       ? certificatesInPem(bytes, location)
       : certificatesOf(openPkcs12(bytes, passwordOf(store, known), location, known).certificates, location)
   if (certificates.length === 0) {
-    throw fault(location, 'the file contains no certificate', 'Add the CA certificates.')
+    throw storeError(location, 'the file contains no certificate', 'Add the CA certificates.')
   }
   return certificates.map((certificate) => certificate.toString()).join('')
 }
@@ -88,7 +88,7 @@ function typedStore(
   const { location } = store
   const where = store.where ?? names.location
   if (location === null) {
-    throw fault(where, `${names.location} is not set`, 'Set it to the path of the file.')
+    throw storeError(where, `${names.location} is not set`, 'Set it to the path of the file.')
   }
   const suffix = /\.[^./\\]*$/.exec(location)?.[0].toLowerCase() ?? ''
   const type = store.type === null ? TYPE_BY_SUFFIX[suffix] : store.type.toUpperCase()
@@ -97,14 +97,14 @@ function typedStore(
     case 'PKCS12':
       return { location, type, where }
     case 'JKS':
-      throw fault(
+      throw storeError(
         where,
         `${location} is a Java key store (JKS), which zktune cannot read`,
         `Convert it: keytool -importkeystore -srckeystore ${shellWord(location)} -destkeystore ${shellWord(withSuffix(location, '.p12'))} ` +
           `-deststoretype PKCS12. Then use the new file; Apache ZooKeeper supports it too.`,
       )
     case 'BCFKS':
-      throw fault(
+      throw storeError(
         where,
         `${location} is a Bouncy Castle key store (BCFKS), which zktune cannot read`,
         `Convert it with keytool and Bouncy Castle's provider: keytool -importkeystore -srcstoretype BCFKS ` +
@@ -112,13 +112,13 @@ function typedStore(
           `bc-fips.jar -provider org.bouncycastle.jcajce.provider.BouncyCastleFipsProvider. Then use the new file.`,
       )
     case undefined:
-      throw fault(
+      throw storeError(
         where,
         `cannot determine the type of ${location} from its name`,
         `Use the suffix .pem or .p12${names.type === null ? '' : `, or set ${names.type}=PEM or ${names.type}=PKCS12`}.`,
       )
     default:
-      throw fault(where, `${names.type} must be PEM or PKCS12, got "${store.type}"`, 'Use PEM or PKCS12.')
+      throw storeError(where, `${names.type} must be PEM or PKCS12, got "${store.type}"`, 'Use PEM or PKCS12.')
   }
 }
 
@@ -128,24 +128,10 @@ function withSuffix(location: string, suffix: string): string {
 
 function passwordOf(store: StoreSettings, { passwordPath }: StoreNames): string {
   if (store.passwordPath === null) return store.password
-  const [line = ''] = readStore(store.passwordPath, passwordPath, passwordPath)
+  const [line = ''] = readSettingFile(store.passwordPath, passwordPath, passwordPath)
     .toString('utf8')
     .split(/\r\n|\n|\r/)
   return line
-}
-
-function readStore(path: string, where: string, key: string): Buffer {
-  try {
-    return readFileSync(path)
-  } catch (cause) {
-    const code = cause instanceof Error && 'code' in cause ? String(cause.code) : 'unknown error'
-    throw new ZktuneError('DiskFailed', {
-      where,
-      what: `cannot read ${path}, set by ${key} (${code})`,
-      mend: 'Correct the path, or grant the user that runs the server read permission.',
-      cause,
-    })
-  }
 }
 
 interface Identity {
@@ -158,12 +144,16 @@ function identityInPem(bytes: Buffer, password: string, file: string, names: Sto
   const keys = [...text.matchAll(PEM_BLOCK)].filter(([, label = '']) => label.endsWith('PRIVATE KEY'))
   const [block] = keys
   if (block === undefined) {
-    throw fault(file, 'the file contains no private key', 'Put the key (BEGIN PRIVATE KEY) before the certificates.')
+    throw storeError(
+      file,
+      'the file contains no private key',
+      'Put the key (BEGIN PRIVATE KEY) before the certificates.',
+    )
   }
   const [pem, label = ''] = block
   if (label !== 'PRIVATE KEY' && label !== 'ENCRYPTED PRIVATE KEY') {
     const mend = `Convert the key: openssl pkcs8 -topk8 -nocrypt -in ${file} -out key.pem`
-    throw fault(
+    throw storeError(
       file,
       `the private key has the format "${label}", but only PKCS#8 is supported, as in Apache ZooKeeper`,
       mend,
@@ -191,7 +181,7 @@ function certificatesOf(encoded: readonly Buffer[], file: string): readonly X509
     try {
       return new X509Certificate(bytes)
     } catch (cause) {
-      throw fault(file, `certificate ${index + 1} in the file is invalid`, 'Create the file again.', cause)
+      throw storeError(file, `certificate ${index + 1} in the file is invalid`, 'Create the file again.', cause)
     }
   })
 }
@@ -200,8 +190,8 @@ function identityInPkcs12(bytes: Buffer, password: string, file: string, names: 
   const content = openPkcs12(bytes, password, file, names)
   const [entry] = content.keys
   if (entry === undefined)
-    throw fault(file, 'the file contains no private key', 'Use the key store that contains the key.')
-  const key = openKey({ key: entry.der, format: 'der', type: 'pkcs8', passphrase: password }, file, names)
+    throw storeError(file, 'the file contains no private key', 'Use the key store that contains the key.')
+  const key = openKey({ key: entry, format: 'der', type: 'pkcs8', passphrase: password }, file, names)
   const all = certificatesOf(content.certificates, file)
   const own = all.find((certificate) => certificate.checkPrivateKey(key))
   return { key, certificates: own === undefined ? all : chainFrom(own, all) }
@@ -226,7 +216,7 @@ function openPkcs12(bytes: Buffer, password: string, file: string, names: StoreN
     const mend =
       `${checkText(names)}; test it with keytool -list -keystore ${shellWord(file)}. ` +
       'Convert an old file with keytool -importkeystore.'
-    throw fault(file, `the file ${cause.message}`, mend, cause)
+    throw storeError(file, `the file ${cause.message}`, mend, cause)
   }
 }
 
@@ -236,7 +226,7 @@ function openKey(input: Parameters<typeof createPrivateKey>[0], file: string, na
   } catch (cause) {
     const mend = `${checkText(names)}.`
     // The message omits OpenSSL's error, which may reveal the structure of the key.
-    throw fault(file, 'cannot decrypt the private key with the configured password', mend, cause)
+    throw storeError(file, 'cannot decrypt the private key with the configured password', mend, cause)
   }
 }
 
@@ -248,9 +238,9 @@ function checkText({ password, passwordPath }: StoreNames): string {
 
 function passwordMissing(file: string, { password, passwordPath }: StoreNames): ZktuneError {
   const mend = `Set ${passwordPath} to a file with the password${password === null ? '' : `, or set ${password}`}.`
-  return fault(file, 'the private key is encrypted, but no password is configured', mend)
+  return storeError(file, 'the private key is encrypted, but no password is configured', mend)
 }
 
-function fault(where: string, what: string, mend: string, cause?: unknown): ZktuneError {
+function storeError(where: string, what: string, mend: string, cause?: unknown): ZktuneError {
   return new ZktuneError('BadConfigValue', { where, what, mend, ...(cause === undefined ? {} : { cause }) })
 }

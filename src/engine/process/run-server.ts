@@ -28,7 +28,6 @@ interface RunServerOptions {
   readonly start: (hooks: ServerHooks) => RunnableServer | Promise<RunnableServer>
   /** Folders to remove after the server has stopped because its parent has ended. */
   readonly orphanRemoves: readonly string[]
-  readonly onServing?: (role: ServerRole) => void
   /**
    * Stops the server. With a signal, the caller handles the signals of the process; without one, this function does.
    */
@@ -48,8 +47,7 @@ export async function runServer(options: RunServerOptions): Promise<void> {
   try {
     const server = await options.start({
       onServing: (role) => {
-        options.onServing?.(role)
-        void tell({ kind: 'serving', role })
+        void sendToParent({ kind: 'serving', role })
       },
       onFatal: (error) => end({ kind: 'failed', error }),
     })
@@ -62,7 +60,7 @@ export async function runServer(options: RunServerOptions): Promise<void> {
   } catch (error) {
     const known = error instanceof ZktuneError ? error : unexpected(error)
     const { code, where, what, mend } = known
-    await tell({ kind: 'failed', code, where, what, mend })
+    await sendToParent({ kind: 'failed', code, where, what, mend })
     throw known
   }
 }
@@ -109,7 +107,7 @@ function unexpected(error: unknown): ZktuneError {
 }
 
 /** Resolves when the message has been sent, or immediately without a parent. */
-function tell(message: ServerMessage): Promise<void> {
+function sendToParent(message: ServerMessage): Promise<void> {
   return new Promise((resolve) => {
     if (process.send === undefined || !process.connected) resolve()
     else process.send(message, undefined, undefined, () => resolve())

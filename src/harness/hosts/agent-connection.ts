@@ -19,8 +19,6 @@ export interface ConnectOptions {
   /** Version of zktune that the agent must have. */
   readonly version: string
   readonly signal?: AbortSignal | undefined
-  /** For tests, in milliseconds. */
-  readonly silenceMs?: number
 }
 
 const HELLO_TIMEOUT_MS = 30_000
@@ -56,25 +54,23 @@ export class AgentConnection {
   readonly #waiting = new Map<number, Waiting>()
   readonly #listeners = new Set<(event: AgentEvent) => void>()
   readonly #lossListeners = new Set<(error: ZktuneError) => void>()
-  readonly #silenceMs: number
   #nextId = 1
-  #heardMs = performance.now()
+  #lastMessageMs = performance.now()
   #ping: NodeJS.Timeout | undefined
   #deadline: NodeJS.Timeout | undefined
   #error: ZktuneError | null = null
   #isClosing = false
   #hasAnswered = false
 
-  private constructor(host: string, child: ChildProcess, exited: Promise<void>, silenceMs: number) {
+  private constructor(host: string, child: ChildProcess, exited: Promise<void>) {
     this.host = host
     this.#child = child
     this.#exited = exited
-    this.#silenceMs = silenceMs
   }
 
   /** @throws ZktuneError CannotConnect when the command does not start an agent; NotSupported for another version */
   static async open({ host, run }: AgentCommand, options: ConnectOptions): Promise<AgentConnection> {
-    const { version, signal, silenceMs = SILENCE_MS } = options
+    const { version, signal } = options
     const child = startCommand(run)
     let printed = ''
     child.stderr?.on('data', (chunk: Buffer) => {
@@ -92,7 +88,7 @@ export class AgentConnection {
         resolve()
       })
     })
-    const connection = new AgentConnection(host, child, exited, silenceMs)
+    const connection = new AgentConnection(host, child, exited)
     const hello = await new Promise<AgentHello>((resolve, reject) => {
       let isOpen = false
       const refuse = (what: string, mend: string, code: ErrorCode = 'CannotConnect'): void => {
@@ -151,7 +147,7 @@ export class AgentConnection {
         mend: 'Install the same version on all machines.',
       })
     }
-    connection.#heardMs = performance.now()
+    connection.#lastMessageMs = performance.now()
     connection.#ping = setInterval(() => connection.#keepAlive(), PING_MS)
     return connection
   }
@@ -213,13 +209,13 @@ export class AgentConnection {
   }
 
   #keepAlive(): void {
-    const silentMs = performance.now() - this.#heardMs
-    if (silentMs > this.#silenceMs) this.#lose(`it has not answered for ${durationText(silentMs, 2)}`)
+    const silentMs = performance.now() - this.#lastMessageMs
+    if (silentMs > SILENCE_MS) this.#lose(`it has not answered for ${durationText(silentMs, 2)}`)
     else this.#readClock().catch(() => undefined) // a loss is reported to the listeners
   }
 
   #take(line: string): void {
-    this.#heardMs = performance.now()
+    this.#lastMessageMs = performance.now()
     const message = JSON.parse(line) as FromAgent
     switch (message.kind) {
       case 'done':
