@@ -1,86 +1,210 @@
+/** The command line of a server's JVM, as its start script makes it from the user's files and variables. */
 import { bytesOf } from '../../base/kernel/quantity.ts'
+import { ShellVariables } from '../formats/shell-file.ts'
+import type { ShellFile } from '../formats/shell-file.ts'
+import { commandLineOf, DEBIAN, variablesOf, ZK_SERVER } from '../formats/start-script.ts'
+import type { StartScript } from '../formats/start-script.ts'
+import { plainText, tracedWords, whyUnknown } from '../formats/traced-text.ts'
+import type { TextPiece, TracedText } from '../formats/traced-text.ts'
 
-/** JVM options from `java.env`, `zookeeper-env.sh` or the command line. */
 export interface JvmOptions {
-  /** For findings. */
+  /** For findings that concern no single option. */
   readonly file: string
-  /** `-D` options by name, with the prefix `zookeeper.`. */
+  readonly script: StartScript
+  /** The known `-D` options by name, with the prefix `zookeeper.`. */
   readonly properties: ReadonlyMap<string, string>
+  /** The effective option for each property, also for one with an unknown value. */
+  readonly sources: ReadonlyMap<string, JvmOption>
   /** Line number of each property, from 1. */
   readonly lines: ReadonlyMap<string, number>
-  /** All options of the server's JVM that the user has set, in the order of its command line. */
-  readonly options: readonly { readonly text: string; readonly file: string; readonly line: number }[]
-  /** Null: the user has set none. */
+  /** The known options that the user has set, in the order of the command line. */
+  readonly options: readonly JvmOption[]
+  /** The options that depend on a command, a condition or an unknown variable. */
+  readonly unknown: readonly JvmOption[]
+  /** The reason why the JVM may have any further option; null: the lists are complete. */
+  readonly others: string | null
+  /** The user's options that do not reach the JVM, or that lose against another one. `why` is a clause. */
+  readonly ineffective: readonly { readonly option: JvmOption; readonly why: string }[]
+  readonly heap: Heap
+  /** The heap if the user has set it; null: not set, or unknown. */
   readonly heapMaxBytes: number | null
+  readonly collector: Collector
   /** Options that the Java runtime rejects. */
   readonly refused: readonly RefusedOption[]
 }
 
+export interface JvmOption {
+  /** Can hold a secret. */
+  readonly text: string
+  readonly file: string
+  /** From 1. */
+  readonly line: number
+  /** The variable that has it, such as `JVMFLAGS` or `ZK_SERVER_HEAP`; null: none. */
+  readonly variable: string | null
+  /** True if the start script adds it, and the user has no part in it. */
+  readonly isOfScript: boolean
+  /** The reason why it is unknown, as a clause; null: it is known. */
+  readonly why: string | null
+  /** Where its parts stand. */
+  readonly pieces: TracedText
+}
+
+/** The maximum heap. */
+type Heap =
+  | { readonly kind: 'known'; readonly bytes: number; readonly option: JvmOption }
+  /** No `-Xmx`: Java takes a share of the memory. `option` null: Java's default of 25 %. */
+  | { readonly kind: 'share'; readonly percent: number; readonly option: JvmOption | null }
+  | { readonly kind: 'unknown'; readonly why: string }
+
+type Collector =
+  /** `name` as in `-XX:+Use…GC`, such as `G1` or `Z`. */
+  | { readonly kind: 'known'; readonly name: string; readonly option: JvmOption }
+  | { readonly kind: 'default' }
+  | { readonly kind: 'unknown'; readonly why: string }
+
 interface RefusedOption {
   readonly option: string
+  readonly file: string
   /** From 1. */
   readonly line: number
   /** The probable option; null: unknown. */
   readonly meant: string | null
 }
 
-const JMX_PORT = 'com.sun.management.jmxremote.port'
-const JMX_AUTHENTICATE = 'com.sun.management.jmxremote.authenticate'
+const HEAP = '-Xmx'
+const HEAP_SHARE = '-XX:MaxRAMPercentage'
+const HEAP_SHARE_DEFAULT_PERCENT = 25
+const COLLECTOR = /^-XX:\+Use(G1|Serial|Parallel|ConcMarkSweep|Z|Shenandoah|Epsilon)GC$/
 
-/**
- * Reads `-D` and `-Xmx` options, `ZK_SERVER_HEAP` (MiB) and `JMXPORT` (see `zkEnv.sh` and `zkServer.sh`) from `java.env` or `zookeeper-env.sh`. Quotes are
- * removed and comments are ignored. Values with a `$` are ignored, because the shell would expand them.
- */
+/** The options from one `java.env`, `zookeeper-env.sh` or Debian's `environment`. */
 export function readJvmOptions(file: string, text: string): JvmOptions {
-  const properties = new Map<string, string>()
-  const lines = new Map<string, number>()
-  const refused: RefusedOption[] = []
-  const options: JvmOptions['options'][number][] = []
-  let heapMaxBytes: number | null = null
-  for (const [index, line] of text.split(/\r\n|\n|\r/).entries()) {
-    if (/^\s*#/.test(line)) continue
-    const heap = /^\s*(?:export\s+)?ZK_SERVER_HEAP=["']?(\d+)["']?\s*$/.exec(line)?.[1]
-    if (heap !== undefined) heapMaxBytes ??= Number(heap) * 1024 ** 2
-    for (const [, name = '', quoted, bare] of line.matchAll(/-D([\w.-]+)(?:=(?:(["'])(?:.*?)\2|([^\s"']*)))?/g)) {
-      const value =
-        quoted === undefined ? (bare ?? '') : (new RegExp(`-D${name}=${quoted}(.*?)${quoted}`).exec(line)?.[1] ?? '')
-      if (value.includes('$')) continue
-      properties.set(name, value)
-      lines.set(name, index + 1)
-    }
-    options.push(
-      ...[...line.matchAll(/(?<![\w-])-(?:[XD]|javaagent:)[^\s"']+/g)].map(([text]) => ({
-        text,
-        file,
-        line: index + 1,
-      })),
-    )
-    refused.push(...refusedIn(line).map((each) => ({ ...each, line: index + 1 })))
-    const jmx = /^\s*(?:export\s+)?(JMX(?:PORT|AUTH))=["']?(\w+)["']?\s*$/.exec(line)
-    if (jmx !== null) {
-      const name = jmx[1] === 'JMXPORT' ? JMX_PORT : JMX_AUTHENTICATE
-      properties.set(name, jmx[2] ?? '')
-      lines.set(name, index + 1)
-    }
-    const size = /(?<![\w-])-Xmx(\d+[kmgt]?)(?!\w)/i.exec(line)?.[1]
-    if (size !== undefined) heapMaxBytes = bytesOf(size, 'java')
+  const script = /(^|[\\/])environment$/.test(file) ? DEBIAN : ZK_SERVER
+  const shell = shellFor(script)
+  shell.read({ file, text })
+  return jvmOptionsOf(file, script, shell)
+}
+
+/** The shell of a start script, before it gets variables and reads files. */
+export function shellFor(script: StartScript, included?: (path: string) => ShellFile | null): ShellVariables {
+  return new ShellVariables([...variablesOf(script), 'CLIENT_JVMFLAGS'], included)
+}
+
+/** @param shell after it has read the user's files */
+export function jvmOptionsOf(file: string, script: StartScript, shell: ShellVariables): JvmOptions {
+  const isJmxOff = !['', 'false'].includes(plainText(shell.values.get('JMXDISABLE') ?? []))
+  if (isJmxOff) shell.values.delete('JMXPORT')
+  const words = [
+    ...tracedWords(shell.expanded(commandLineOf(script))),
+    ...(shell.unread === null ? [] : [[shell.unread]]),
+  ]
+  const all = words.map((word) => optionOf(word, file)).filter(({ text }) => text !== '')
+  const last = new Map(all.map((option) => [optionName(option.text), option]))
+  const sources = new Map([...last].flatMap(([name, each]) => (name.startsWith('-D') ? [[name.slice(2), each]] : [])))
+  const options = all.filter(({ why, isOfScript }) => why === null && !isOfScript)
+  const others = all.find(isOpen)?.why ?? null
+  const heap = heapOf(last, others)
+  return {
+    ...{ file, script, sources, options, others, heap },
+    properties: new Map([...sources].flatMap(([name, { text, why }]) => (why === null ? [[name, valueOf(text)]] : []))),
+    lines: new Map([...sources].map(([name, { line }]) => [name, line])),
+    unknown: all.filter(({ why }) => why !== null),
+    ineffective: [...overridden(options, last, script), ...unused(shell, all, script, file)],
+    heapMaxBytes: heap.kind === 'known' && !heap.option.isOfScript ? heap.bytes : null,
+    collector: collectorOf(all, others),
+    refused: options.flatMap(refusalOf),
   }
-  // zkServer.sh turns authentication off if only the port is set.
-  if (/^\s*(?:export\s+)?JMXPORT=/m.test(text) && !properties.has(JMX_AUTHENTICATE)) {
-    properties.set(JMX_AUTHENTICATE, 'false')
+}
+
+/** The part that options share if the later one replaces the earlier one, such as `-Xmx` or `-Djute.maxbuffer`. */
+export function optionName(text: string): string {
+  const name = /^-X(?:m[nsx]|ss)|^-D[^=]*|^-XX:[^=]*/.exec(text)?.[0].replace(/^-XX:[+-]/, '-XX:') ?? text
+  return name === '-XX:MaxHeapSize' ? HEAP : name
+}
+
+function valueOf(text: string): string {
+  return text.startsWith(HEAP) ? text.slice(HEAP.length) : text.replace(/^[^=]*=?/, '')
+}
+
+function optionOf(pieces: TracedText, file: string): JvmOption {
+  const origin = pieces.find((piece) => piece.origin !== null)?.origin ?? null
+  return {
+    text: plainText(pieces),
+    ...{ file: origin?.file ?? file, line: origin?.line ?? 1, variable: origin?.variable ?? null },
+    ...{ isOfScript: origin === null, why: whyUnknown(pieces), pieces },
   }
-  return { file, properties, lines, options, heapMaxBytes, refused }
+}
+
+/** Whether not even the name of the option is known. */
+function isOpen({ pieces }: JvmOption): boolean {
+  const index = pieces.findIndex(({ doubt }) => doubt?.about === 'text')
+  return index >= 0 && /^(-|-X|-XX:[^=]*|-D[^=]*)?$/.test(plainText(pieces.slice(0, index)))
+}
+
+function heapOf(last: ReadonlyMap<string, JvmOption>, others: string | null): Heap {
+  const option = last.get(HEAP) ?? last.get(HEAP_SHARE) ?? null
+  const why = option?.why ?? (option === null || option.isOfScript ? others : null)
+  if (why !== null) return { kind: 'unknown', why }
+  if (option === null) return { kind: 'share', percent: HEAP_SHARE_DEFAULT_PERCENT, option }
+  const value = valueOf(option.text)
+  const bytes = /^\d+[kmgt]?$/i.test(value) ? bytesOf(value, 'java') : null
+  if (last.has(HEAP) && bytes !== null) return { kind: 'known', bytes, option }
+  if (!last.has(HEAP) && Number(value) > 0) return { kind: 'share', percent: Number(value), option }
+  return { kind: 'unknown', why: `Java does not accept ${option.text}` }
+}
+
+function collectorOf(all: readonly JvmOption[], others: string | null): Collector {
+  const off = new Map(all.map(({ text }, index) => [text.replace('-XX:-', '-XX:+'), { text, index }]))
+  const option = all.findLast(({ text }) => COLLECTOR.test(text) && off.get(text)?.text === text)
+  const why = option?.why ?? (option === undefined || option.isOfScript ? others : null)
+  if (why !== null) return { kind: 'unknown', why }
+  return option === undefined ? { kind: 'default' } : { kind: 'known', name: option.text.slice(8, -2), option }
+}
+
+function overridden(
+  options: readonly JvmOption[],
+  last: ReadonlyMap<string, JvmOption>,
+  script: StartScript,
+): JvmOptions['ineffective'] {
+  return options.flatMap((option) => {
+    const name = optionName(option.text)
+    const winner = (name === HEAP_SHARE ? last.get(HEAP) : undefined) ?? last.get(name)
+    if (winner === undefined || winner.text === option.text || winner.why !== null) return []
+    // The value of a property can be a secret.
+    const shown = name.startsWith('-D') ? name : winner.text
+    const place = winner.isOfScript ? `of ${script.name}` : `in ${winner.variable ?? `line ${winner.line}`}`
+    return [{ option, why: `${shown} ${place} overrides it` }]
+  })
+}
+
+/** The options in assignments that reach neither the server nor the client. */
+function unused(
+  shell: ShellVariables,
+  all: readonly JvmOption[],
+  script: StartScript,
+  file: string,
+): JvmOptions['ineffective'] {
+  const identity = ({ origin, text }: TextPiece): string => `${origin?.file}:${origin?.line}:${text}`
+  const ofClient = tracedWords(shell.expanded('$CLIENT_JVMFLAGS'))
+  const seen = new Set([...all.map(({ pieces }) => pieces), ...ofClient].flat().map(identity))
+  const read = variablesOf(script)
+  return shell.assignments.flatMap(({ name, value, isTemporary }) =>
+    tracedWords(value).flatMap((word) => {
+      const option = optionOf(word, file)
+      if (!/^-(?:[XD]|javaagent:)/.test(option.text) || word.some((piece) => seen.has(identity(piece)))) return []
+      for (const piece of word) seen.add(identity(piece))
+      const lost = read.includes(name) ? `a later line replaces ${name}` : `${script.name} does not read ${name}`
+      return [{ option, why: isTemporary ? `the value of ${name} has a blank and no quotes` : lost }]
+    }),
+  )
 }
 
 /** Options for memory and `-XX:` in the wrong letter case, and sizes that Java cannot read. */
-function refusedIn(line: string): readonly Omit<RefusedOption, 'line'>[] {
-  return [...line.matchAll(/(?<![\w.-])-x(?:(m[nsx]|ss)(=?)([^\s"'$]*)|x:[^\s"']*)(?=["'\s]|$)/gi)].flatMap((match) => {
-    const [option, name, separator = '', size = ''] = match
-    if (name === undefined) return option.startsWith('-XX:') ? [] : [{ option, meant: `-XX:${option.slice(4)}` }]
-    const [, digits, unit = ''] = /^(\d+)\s*([kmgt]?)(?:i?b)?$/i.exec(size) ?? []
-    const meant = digits === undefined ? null : `-X${name.toLowerCase()}${digits}${unit.toLowerCase()}`
-    const isRead =
-      separator === '' && /^-X(m[nsx]|ss)\d+[kmgt]?$/i.test(option) && option.startsWith(`-X${name.toLowerCase()}`)
-    return isRead ? [] : [{ option, meant }]
-  })
+function refusalOf({ text: option, file, line }: JvmOption): readonly RefusedOption[] {
+  if (/^-xx:/i.test(option))
+    return option.startsWith('-XX:') ? [] : [{ option, file, line, meant: `-XX:${option.slice(4)}` }]
+  const [, name, size = ''] = /^-x(m[nsx]|ss)=?(.*)$/i.exec(option) ?? []
+  if (name === undefined || /^-X(m[nsx]|ss)\d+[kmgtKMGT]?$/.test(option)) return []
+  const [, digits, unit = ''] = /^(\d+)([kmgt]?)(?:i?b)?m?$/i.exec(size) ?? []
+  const meant = digits === undefined ? null : `-X${name.toLowerCase()}${digits}${unit.toLowerCase()}`
+  return [{ option, file, line, meant }]
 }

@@ -116,10 +116,10 @@ export class ServerView {
     }
     const member = isMemberKey(key) ? this.dynamicLines.findLast((line) => line.key === key) : undefined
     const line = member ?? (isOfJvmAlone(key) ? null : this.line(key))
-    if (line === null)
-      return unknown === undefined || unknown.others === null
-        ? { kind: 'default' }
-        : { kind: 'unknown', why: unknown.others }
+    if (line === null) {
+      const reason = unknown?.others ?? this.#whyUnknownInJvm(key)
+      return reason === null ? { kind: 'default' } : { kind: 'unknown', why: reason }
+    }
     const { value, variable, entry } = line
     const written = variable === undefined ? 'zoo.cfg' : variable === null ? 'start script' : 'variable'
     const kind = isRunning === true ? 'running server' : member === undefined ? written : 'dynamic file'
@@ -142,8 +142,16 @@ export class ServerView {
     if (this.line(key) !== null && !isOfJvmAlone(key)) return null
     const property = KNOB_TEXTS[key]?.property ?? (isOfJvmAlone(key) ? key : undefined)
     const value = property === undefined ? undefined : this.jvm?.properties.get(property)
-    if (property === undefined || value === undefined || this.jvm === null) return null
-    return { property, value, file: this.jvm.file, line: this.jvm.lines.get(property) ?? 1 }
+    const option = property === undefined ? undefined : this.jvm?.sources.get(property)
+    if (property === undefined || value === undefined || option === undefined) return null
+    return { property, value, file: option.file, line: option.line }
+  }
+
+  /** The reason why a JVM option may set a key that zoo.cfg does not set; null if none can. */
+  #whyUnknownInJvm(key: string): string | null {
+    const property = KNOB_TEXTS[key]?.property ?? (isOfJvmAlone(key) ? key : undefined)
+    if (property === undefined || this.jvm === null) return null
+    return this.jvm.sources.get(property)?.why ?? this.jvm.others
   }
 
   /** The effective number: the value if it is valid, otherwise the default; null if there is no default. */

@@ -2,6 +2,7 @@
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import { basename, dirname, isAbsolute, join, resolve } from 'node:path'
 
+import { ZK_SERVER } from '../formats/start-script.ts'
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import type { ErrorFacts } from '../../base/kernel/errors.ts'
 import { throwProblems } from '../../base/kernel/problems.ts'
@@ -15,7 +16,7 @@ import type { Variable } from '../formats/container.ts'
 import type { DescribedContainer, EmbeddedText, FilesBeside } from '../formats/described-container.ts'
 import { readEnvFile } from '../formats/env-file.ts'
 import { isManifest, Manifests } from '../formats/kubernetes.ts'
-import { readJvmOptions } from '../deployment/jvm-options.ts'
+import { jvmOptionsOf, shellFor } from '../deployment/jvm-options.ts'
 import type { DeployedServer } from '../deployment/deployment.ts'
 import { findEntry, readProperties } from '../zoocfg/properties.ts'
 import { YamlNode } from '../formats/yaml-node.ts'
@@ -27,9 +28,6 @@ export interface NamedServer {
   readonly files: DeployedServer
 }
 
-const JVM_VARIABLES = ['ZK_SERVER_HEAP', 'SERVER_JVMFLAGS', 'JVMFLAGS', 'JMXPORT', 'JMXAUTH']
-/** The default of zkServer.sh. */
-const HEAP_DEFAULT_BYTES = 1_000 * 1024 ** 2
 const ZOO_CFG_NAME = /^zoo[\w.-]*\.cfg$|^zookeeper\.(properties|conf|cfg)$/i
 /** A line of a shell script that appends to a zoo.cfg or replaces text in it. */
 const CHANGES_ZOO_CFG = /(?:>>|\btee\s+-a|\bsed\s.*-i|\benvsubst\b).*zoo[\w.-]*\.cfg/
@@ -267,10 +265,13 @@ function hostOf(memoryBytes: number | null): NonNullable<DeployedServer['host']>
 }
 
 function jvmOf(file: string, variables: readonly Variable[]): NonNullable<DeployedServer['jvm']> {
-  const given = variables.filter(({ name }) => JVM_VARIABLES.includes(name))
-  const options = readJvmOptions(file, given.map(({ name, value }) => `${name}="${value}"`).join('\n'))
-  const lines = new Map([...options.lines].map(([name, line]) => [name, given[line - 1]?.place.line ?? 1]))
-  return { ...options, lines, heapMaxBytes: options.heapMaxBytes ?? HEAP_DEFAULT_BYTES }
+  const shell = shellFor(ZK_SERVER)
+  for (const { name, value, place } of variables) {
+    const origin = { file, line: place.line, offset: null, quote: '', variable: name }
+    shell.values.set(name, [{ text: value, origin, doubt: null }])
+  }
+  const options = jvmOptionsOf(file, ZK_SERVER, shell)
+  return { ...options, heapMaxBytes: options.heap.kind === 'known' ? options.heap.bytes : null }
 }
 
 function filesBeside(file: string): FilesBeside {

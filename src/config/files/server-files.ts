@@ -2,6 +2,7 @@
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import { basename, dirname, isAbsolute, join, resolve } from 'node:path'
 
+import { jvmBeside } from './jvm-files.ts'
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import type { ErrorFacts } from '../../base/kernel/errors.ts'
 import type { Problem } from '../../base/kernel/problems.ts'
@@ -11,8 +12,6 @@ import { isOwnName } from './own-names.ts'
 import { decodedText, formatOf, isOtherFormat } from '../formats/configuration-format.ts'
 import { readHadoopXml, rootElement } from '../formats/hadoop-xml.ts'
 import { hasServerSettings, hbaseLines } from '../formats/hbase-site.ts'
-import type { JvmOptions } from '../deployment/jvm-options.ts'
-import { readJvmOptions } from '../deployment/jvm-options.ts'
 import type { DeployedServer, Deployment, TextFile } from '../deployment/deployment.ts'
 import { findEntry, javaTrim, readProperties } from '../zoocfg/properties.ts'
 import type { Release } from '../catalogue/release.ts'
@@ -271,11 +270,6 @@ function severalServers(path: string, what: string, servers: readonly NamedServe
     what,
     mend: `Select one: ${names.map((name) => `${path}#${name}`).join(', ')}.`,
   })
-}
-
-function jvmBeside(file: string): JvmOptions | null {
-  const found = jvmFileBeside(file)
-  return found === null ? null : readJvmOptions(found.file, found.text)
 }
 
 /** The file with the options of the JVM in the folder of a zoo.cfg; null without one. */

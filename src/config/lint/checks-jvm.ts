@@ -19,11 +19,11 @@ const PROPERTIES: ReadonlyMap<string, string> = new Map(
 
 export const JVM_CHECKS: Checks = {
   'jvm-option-refused': function* (server) {
-    for (const { option, line, meant } of server.jvm?.refused ?? []) {
+    for (const { option, file, line, meant } of server.jvm?.refused ?? []) {
       yield {
         entry: null,
         key: null,
-        file: server.jvm?.file ?? server.files.file,
+        file,
         at: { line, column: 1 },
         what: `Java has no option "${option}"`,
         ...(meant === null ? {} : { mend: `Write ${meant}.` }),
@@ -32,7 +32,7 @@ export const JVM_CHECKS: Checks = {
   },
   'jvm-option-without-effect': function* (server) {
     if (server.jvm === null) return
-    const { properties, lines, file } = server.jvm
+    const { properties, sources } = server.jvm
     for (const [name, value] of properties) {
       const meant = meantBy(name)
       if (meant === null) continue
@@ -40,8 +40,8 @@ export const JVM_CHECKS: Checks = {
       yield {
         entry: null,
         key: meant.key,
-        file,
-        at: { line: lines.get(name) ?? 1, column: 1 },
+        file: sources.get(name)?.file ?? server.jvm.file,
+        at: { line: sources.get(name)?.line ?? 1, column: 1 },
         what:
           meant.property === null
             ? `-D${name} has no effect: Apache reads ${meant.key} only from zoo.cfg`

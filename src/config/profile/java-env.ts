@@ -48,7 +48,10 @@ function serverWords(text: string): readonly string[] {
 }
 
 function valuesOf(file: string, words: readonly string[]): readonly (readonly [JvmKey, string])[] {
-  const { heapMaxBytes, refused } = readJvmOptions(file, words.join('\n'))
+  const { heapMaxBytes, refused } = readJvmOptions(
+    file,
+    `JVMFLAGS='${words.join(' ')}'\n${words.filter((word) => word.startsWith('ZK_')).join('\n')}`,
+  )
   const collectors = COLLECTORS.filter((name) => words.includes(`-XX:+Use${name}GC`))
   const threads = words.flatMap((word) => /^-XX:ParallelGCThreads=([^$]*)$/.exec(word)?.[1] ?? []).slice(-1)
   const values = [
@@ -78,6 +81,6 @@ function isApplied(word: string, { apache }: Plan): boolean {
   if (/^(-Xmx\d+[kmgt]?|ZK_SERVER_HEAP=\d+)$/i.test(word)) return true
   if (!word.startsWith('-Xms')) return jvmFlags(apache?.jvm).includes(word)
   // The initial heap of a run is its maximum heap.
-  const { heapMaxBytes } = readJvmOptions('', word.replace('-Xms', '-Xmx'))
+  const { heapMaxBytes } = readJvmOptions('', `JVMFLAGS=${word.replace('-Xms', '-Xmx')}`)
   return heapMaxBytes !== null && heapMaxBytes === apache?.heapBytes
 }

@@ -256,17 +256,17 @@ describe('JVM options', () => {
   test('are read from shell scripts', () => {
     const { properties, heapMaxBytes } = readJvmOptions(
       'java.env',
-      '# -Xmx1g\nexport SERVER_JVMFLAGS="-Xmx512m -Djute.maxbuffer=100 -Da.b=\'x y\' -Dzookeeper.c -Dd=$E"\n',
+      '# -Xmx1g\nexport SERVER_JVMFLAGS="-Xmx512m -Djute.maxbuffer=100 -Da.b=x -Dzookeeper.c -Dd=$E"\n',
     )
     expect(heapMaxBytes).toBe(512 * 1024 ** 2)
-    expect(Object.fromEntries(properties)).toEqual({ 'jute.maxbuffer': '100', 'a.b': 'x y', 'zookeeper.c': '' })
+    expect(Object.fromEntries(properties)).toEqual({ 'jute.maxbuffer': '100', 'a.b': 'x', 'zookeeper.c': '' })
     expect(readJvmOptions('zookeeper-env.sh', 'ZK_SERVER_HEAP="2000"').heapMaxBytes).toBe(2_000 * 1024 ** 2)
   })
 
   test('are checked like lines of zoo.cfg, which override them', () => {
     const jvm = readJvmOptions(
       'java.env',
-      '# own\n-Dzookeeper.4lw.commands.whitelist=* -Dzookeeper.ssl.keyStore.password=x',
+      '# own\nJVMFLAGS="-Dzookeeper.4lw.commands.whitelist=* -Dzookeeper.ssl.keyStore.password=x"',
     )
     expect(lint([{ file: 'zoo.cfg', text: CLEAN_STANDALONE.join('\n'), jvm }])).toMatchObject([
       { rule: 'secret-in-config', file: 'java.env', line: 2 },
@@ -308,7 +308,7 @@ describe('JVM options', () => {
   })
 
   test('are reported if zoo.cfg overrides them with another value', () => {
-    const jvm = readJvmOptions('java.env', '-Dzookeeper.snapCount=5000')
+    const jvm = readJvmOptions('java.env', 'JVMFLAGS=-Dzookeeper.snapCount=5000')
     expect(added(CLEAN_STANDALONE, 'snapCount=90000', { files: { jvm } })).toEqual(['zoocfg-overrides-jvm-flag@1'])
   })
 })

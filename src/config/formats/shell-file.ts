@@ -1,0 +1,298 @@
+/** Reads the variables that a shell script assigns. The script is never run: the results of commands and conditions are unknown. */
+import { BLANK, plainText, whyUnknown } from './traced-text.ts'
+import type { Origin, TextPiece, TracedText } from './traced-text.ts'
+
+export interface ShellFile {
+  /** Null: the start script, which is no file of the user. */
+  readonly file: string | null
+  readonly text: string
+}
+
+export interface Assignment {
+  readonly name: string
+  readonly value: TracedText
+  /** True if it stands before a command, and so is valid only for that command. */
+  readonly isTemporary: boolean
+}
+
+/** Keeps the time linear for scripts that double a value again and again. */
+const EXPANDED_CHARACTERS_MAX = 2_000_000
+const NESTING_MAX = 16
+const DECLARING = ['export', 'declare', 'typeset', 'readonly', 'local']
+const OPENING = ['if', 'case', 'for', 'while', 'until', 'select', '{']
+const CLOSING = ['fi', 'esac', 'done', '}']
+const CONTINUING = ['then', 'else', 'elif', 'do', '!']
+const LITERAL = { '': /[^\s;&|()<>'"\\$`}]+/y, '"': /[^"\\$`\r\n}]+/y, "'": /[^'\r\n]+/y }
+
+/** The variables of one shell, which reads one file after the other. */
+export class ShellVariables {
+  readonly assignments: Assignment[] = []
+  readonly values = new Map<string, TracedText>()
+  /** Stands for all that an unread file or `eval` has assigned; null: there is none. */
+  unread: TextPiece | null = null
+  expandedCharacters = 0
+  readonly ownNames: ReadonlySet<string>
+  readonly included: (path: string) => ShellFile | null
+
+  /**
+   * @param ownNames the variables that are empty unless a file sets them; all others come from an unknown environment
+   * @param included finds the file of a `source` command
+   */
+  constructor(ownNames: Iterable<string>, included: (path: string) => ShellFile | null = () => null) {
+    this.ownNames = new Set(ownNames)
+    this.included = included
+  }
+
+  read(file: ShellFile): void {
+    new ShellReader(this, file, false).readCommands()
+  }
+
+  /** The value of a text in double quotes in the start script. */
+  expanded(text: string): TracedText {
+    return new ShellReader(this, { file: null, text: `"${text}"` }, false).word()
+  }
+}
+
+class ShellReader {
+  readonly #shell: ShellVariables
+  readonly #file: string | null
+  readonly #text: string
+  /** An included file includes no others, which rules out loops. */
+  readonly #isIncluded: boolean
+  readonly #blocks: string[] = []
+  #at = 0
+  #line = 1
+  #countedTo = 0
+  #nesting = 0
+  #variable: string | null = null
+  #isChained = false
+  #mayHaveEnded = false
+  #hereDocumentEnd: string | null = null
+
+  constructor(shell: ShellVariables, { file, text }: ShellFile, isIncluded: boolean) {
+    this.#shell = shell
+    this.#file = file
+    this.#text = text
+    this.#isIncluded = isIncluded
+  }
+
+  readCommands(): void {
+    this.#take(/\ufeff|\u00ef\u00bb\u00bf/y)
+    while (this.#at < this.#text.length) {
+      this.#command()
+      const separator = this.#take(/(?:&&|\|\|)\s*|\r\n|[\s\S]/y) ?? ''
+      this.#isChained = /^(&&|\|)/.test(separator)
+      if (separator === '(') this.#blocks.push('(')
+      if (separator === ')' && this.#blocks.at(-1) === '(') this.#blocks.pop()
+      if (/[\r\n]/.test(separator)) this.#skipHereDocument()
+    }
+  }
+
+  #command(): void {
+    const assigned: { readonly name: string; readonly value: TracedText; readonly old: TracedText | undefined }[] = []
+    const words: string[] = []
+    let origin: Origin | null = null
+    while (this.#hasWord()) {
+      const [program] = words
+      const target = program === undefined || DECLARING.includes(program) ? this.#take(/[A-Za-z_]\w*\+?=/y) : null
+      if (target !== null) {
+        const name = target.replace(/\+?=$/, '')
+        const old = this.#shell.values.get(name)
+        assigned.push({ name, old, value: this.#assign(name, target.endsWith('+=')) })
+        continue
+      }
+      origin ??= this.#origin('', null)
+      const word = plainText(this.word())
+      if (program === undefined && OPENING.includes(word)) this.#blocks.push(word)
+      else if (program === undefined && CLOSING.includes(word)) this.#blocks.pop()
+      else if (program === 'function' && word === '{') this.#blocks.push(words.splice(0).join(' '))
+      else if (program !== undefined || !CONTINUING.includes(word)) words.push(word)
+    }
+    const [program, ...rest] = words
+    const isTemporary = program !== undefined && !DECLARING.includes(program)
+    for (const { name, value } of assigned) this.#shell.assignments.push({ name, value, isTemporary })
+    for (const { name, old } of isTemporary ? assigned.reverse() : []) {
+      if (old === undefined) this.#shell.values.delete(name)
+      else this.#shell.values.set(name, old)
+    }
+    if (program === 'unset') for (const name of rest) this.#set(name, [])
+    if (program === 'return' && !this.#blocks.includes('{')) this.#mayHaveEnded = true
+    if (program === '.' || program === 'source' || program === 'eval') this.#include(program, rest[0] ?? '', origin)
+  }
+
+  /** Skips blanks, comments and redirections. */
+  #hasWord(): boolean {
+    for (;;) {
+      if (this.#take(/[^\S\r\n]+|\\(?:\r\n|\n|\r)|#[^\r\n]*/y) !== null) continue
+      const redirection = this.#take(/<<<|<<-?[ \t]*|[<>]+&?/y)
+      if (redirection === null) return /[^\r\n;&|()]/.test(this.#text.charAt(this.#at))
+      if (/^<<(?!<)/.test(redirection)) this.#hereDocumentEnd = plainText(this.word())
+    }
+  }
+
+  #skipHereDocument(): void {
+    while (this.#hereDocumentEnd !== null && this.#at < this.#text.length) {
+      if (this.#take(/[^\n]*\n?/y)?.trim() === this.#hereDocumentEnd) this.#hereDocumentEnd = null
+    }
+  }
+
+  #include(program: string, path: string, origin: Origin | null): void {
+    const file = program === 'eval' || this.#isIncluded ? null : this.#shell.included(path)
+    if (file !== null && this.#spend(file.text.length)) {
+      new ShellReader(this.#shell, file, true).readCommands()
+      return
+    }
+    const why = program === 'eval' ? 'the script runs eval' : `the script includes ${path}, which is not read`
+    this.#shell.unread = { text: program === 'eval' ? program : `. ${path}`, origin, doubt: { about: 'text', why } }
+  }
+
+  #assign(name: string, isAppended: boolean): TracedText {
+    this.#variable = name
+    const start = isAppended ? [this.#valueOf(name, `$${name}`)] : []
+    const parts = [...start, this.word()]
+    if (this.#take(/\(/y) !== null) {
+      while (this.#at < this.#text.length && this.#take(/\)/y) === null) {
+        if (this.#hasWord()) parts.push([BLANK], this.word())
+        else this.#take(/[^)]/y)
+      }
+    }
+    this.#variable = null
+    this.#set(name, parts.flat())
+    return parts.slice(start.length).flat()
+  }
+
+  /** After an assignment under a condition, only what the old and the new value share is certain. */
+  #set(name: string, value: TracedText): void {
+    if (this.#blocks.length === 0 && !this.#isChained && !this.#mayHaveEnded) {
+      this.#shell.values.set(name, value)
+      return
+    }
+    const old = this.#valueOf(name, `$${name}`, true)
+    const doubt = { about: 'presence', why: `${name} is set under a condition` } as const
+    const doubted = (piece: TextPiece): TextPiece => ({ ...piece, doubt: piece.doubt ?? doubt })
+    const [before, after] = [new Set(old), new Set(value)]
+    const dropped = old.filter((piece) => !after.has(piece)).map(doubted)
+    const added = value.map((piece) => (before.has(piece) ? piece : doubted(piece)))
+    this.#shell.values.set(name, dropped.length === 0 ? added : [...dropped, BLANK, ...added])
+  }
+
+  /**
+   * @param inBraces true for the text after an operator in `${…}`, which has blanks and ends at the brace
+   * @param around the quote in which the word starts
+   */
+  word(inBraces = false, around: '' | '"' = ''): TracedText {
+    const parts: TracedText[] = []
+    let quote: keyof typeof LITERAL = around
+    while (this.#at < this.#text.length) {
+      const origin = this.#origin(quote, this.#at)
+      const literal = this.#take(LITERAL[quote])
+      const next = literal ?? this.#text.charAt(this.#at)
+      if (literal === null) {
+        if (inBraces ? next === '}' && quote === around : quote === '' && /[\s;&|()<>]/.test(next)) break
+        this.#at++
+      }
+      if (literal === null && next === quote) {
+        quote = ''
+        // Marks the place of a value that is empty.
+        parts.push([{ text: '', origin, doubt: null }])
+      } else if (literal !== null || quote === "'") parts.push([{ text: next, origin, doubt: null }])
+      else if (quote === '' && (next === '"' || next === "'")) quote = next
+      else if (next === '\\') parts.push(this.#escaped(quote))
+      else if (next === '$' || next === '`') parts.push(this.#expansion(next, quote))
+      else parts.push([{ text: next, origin, doubt: null }])
+    }
+    return parts.flat()
+  }
+
+  #escaped(quote: string): TracedText {
+    if (this.#take(/\r\n|\n|\r/y) !== null) return []
+    const text = this.#take(quote === '' ? /[\s\S]/y : /["\\$`]/y) ?? '\\'
+    return [{ text, origin: this.#origin(quote, null), doubt: null }]
+  }
+
+  #expansion(sign: string, quote: '' | '"'): TracedText {
+    if (sign === '`' || this.#text.charAt(this.#at) === '(') {
+      const result = [this.#unknown('$(…)', 'a command computes it')]
+      if (sign === '`') this.#take(/[^`]*`?/y)
+      else this.#skipBrackets('(', ')', 0)
+      return result
+    }
+    const bare = this.#take(/[A-Za-z_]\w*|[\d@*#?$!]/y)
+    if (bare !== null) return this.#valueOf(bare, `$${bare}`)
+    if (this.#take(/\{/y) === null) return [{ text: '$', origin: this.#origin(quote, this.#at - 1), doubt: null }]
+    const name = this.#take(/\w+/y) ?? ''
+    this.#take(/\[[@*]\]/y)
+    if (this.#take(/\}/y) !== null) return this.#valueOf(name, `\${${name}}`)
+    const operator = this.#nesting < NESTING_MAX ? this.#take(/:?[-=+?]/y) : null
+    if (operator === null) {
+      const result = [this.#unknown(`\${${name}…}`, `the shell computes it from ${name || 'a variable'}`)]
+      this.#skipBrackets('{', '}', 1)
+      return result
+    }
+    this.#nesting++
+    const other = this.word(true, quote)
+    this.#nesting--
+    this.#take(/\}/y)
+    return this.#chosen(name, operator, other)
+  }
+
+  /** `${NAME:-other}` and its relatives. */
+  #chosen(name: string, operator: string, other: TracedText): TracedText {
+    const value = this.#valueOf(name, `\${${name}}`, !operator.endsWith('?'))
+    const why = whyUnknown(value)
+    const isSet = operator.startsWith(':') ? plainText(value) !== '' : this.#shell.values.has(name) || why !== null
+    if (operator.endsWith('+')) {
+      const doubt = why === null ? null : ({ about: 'presence', why } as const)
+      return isSet ? other.map((piece) => ({ ...piece, doubt: piece.doubt ?? doubt })) : []
+    }
+    if (isSet || operator.endsWith('?')) return value
+    if (operator.endsWith('=')) this.#set(name, other)
+    return other
+  }
+
+  /** @param mayBeUnset true if the script provides for a variable that is not set */
+  #valueOf(name: string, written: string, mayBeUnset = name === this.#variable): TracedText {
+    const { values, unread, ownNames } = this.#shell
+    const value = values.get(name)
+    if (value === undefined) {
+      if (mayBeUnset || ownNames.has(name)) return unread === null || this.#file === null ? [] : [unread]
+      return [this.#unknown(written, `${name} is not set in the files that zktune reads`)]
+    }
+    const isAffordable = this.#spend(0) && this.#spend(value.reduce((sum, { text }) => sum + text.length + 1, 0))
+    return isAffordable ? value : [this.#unknown(written, 'the values of the script are too long')]
+  }
+
+  #spend(characters: number): boolean {
+    this.#shell.expandedCharacters += characters
+    return this.#shell.expandedCharacters <= EXPANDED_CHARACTERS_MAX
+  }
+
+  #skipBrackets(open: string, close: string, openCount: number): void {
+    let depth = openCount
+    do {
+      const next = this.#take(/\\[\s\S]|'[^'\n]*'|[\s\S]/y)
+      if (next === null) return
+      depth += next === open ? 1 : next === close ? -1 : 0
+    } while (depth > 0)
+  }
+
+  #unknown(text: string, why: string): TextPiece {
+    return { text, origin: this.#origin('', null), doubt: { about: 'text', why } }
+  }
+
+  #origin(quote: string, offset: number | null): Origin | null {
+    for (; this.#countedTo < this.#at; this.#countedTo++) {
+      const character = this.#text[this.#countedTo]
+      if (character === '\n' || (character === '\r' && this.#text[this.#countedTo + 1] !== '\n')) this.#line++
+    }
+    return this.#file === null ? null : { file: this.#file, line: this.#line, offset, quote, variable: this.#variable }
+  }
+
+  /** @param pattern sticky */
+  #take(pattern: RegExp): string | null {
+    pattern.lastIndex = this.#at
+    const [found = null] = pattern.exec(this.#text) ?? []
+    this.#at += found?.length ?? 0
+    return found
+  }
+}

@@ -1,0 +1,36 @@
+/** How the scripts that start a server make the options of its JVM from variables. */
+
+export interface StartScript {
+  /** For people. */
+  readonly name: string
+  /** The options in the order of the command line, in the syntax of the shell. */
+  readonly options: string
+  /** The variable for a further option. */
+  readonly optionVariable: string
+}
+
+const JMX = '-Dcom.sun.management.jmxremote'
+const ZK_JMX = `\${JMXPORT:+${JMX}.port=$JMXPORT ${JMX}.authenticate=\${JMXAUTH:-false}}`
+
+/** Source: bin/zkEnv.sh and bin/zkServer.sh of Apache ZooKeeper 3.5 to 3.9. */
+export const ZK_SERVER: StartScript = {
+  name: 'zkServer.sh',
+  options: `-Xmx\${ZK_SERVER_HEAP:-1000}m $SERVER_JVMFLAGS $JVMFLAGS ${ZK_JMX}`,
+  optionVariable: 'SERVER_JVMFLAGS',
+}
+
+/** Debian replaces zkEnv.sh with `environment`, and sets no heap. Its service reads JAVA_OPTS, and its zkServer.sh the others. */
+export const DEBIAN: StartScript = {
+  name: "Debian's start script",
+  options: `$JAVA_OPTS $SERVER_JVMFLAGS $JVMFLAGS ${ZK_JMX}`,
+  optionVariable: 'JAVA_OPTS',
+}
+
+/** With the variables that Java itself reads. */
+export function commandLineOf({ options }: StartScript): string {
+  return `$JAVA_TOOL_OPTIONS $JDK_JAVA_OPTIONS ${options} $_JAVA_OPTIONS`
+}
+
+export function variablesOf(script: StartScript): readonly string[] {
+  return [...commandLineOf(script).matchAll(/\$\{?(\w+)/g)].map(([, name = '']) => name)
+}

@@ -1,0 +1,64 @@
+/** A value that is put together from places in the user's files, and that remembers them. */
+
+export interface TextPiece {
+  /** For an unknown piece: what the file has, such as `$HEAP`. */
+  readonly text: string
+  /** Null: the start script has it. */
+  readonly origin: Origin | null
+  /** Null: the piece is certain. */
+  readonly doubt: Doubt | null
+}
+
+export interface Origin {
+  readonly file: string
+  /** From 1. */
+  readonly line: number
+  /** The start of the piece in the decoded text of the file; null: the file spells it in another way. */
+  readonly offset: number | null
+  /** The quote around the piece; empty: none. */
+  readonly quote: string
+  /** The variable that the file assigns it to; null: none. */
+  readonly variable: string | null
+}
+
+interface Doubt {
+  /** `text`: the piece can be any text. `presence`: the value has this text, or nothing. */
+  readonly about: 'text' | 'presence'
+  /** A clause. */
+  readonly why: string
+}
+
+export type TracedText = readonly TextPiece[]
+
+export const BLANK: TextPiece = { text: ' ', origin: null, doubt: null }
+
+export function plainText(traced: TracedText): string {
+  return traced.map(({ text }) => text).join('')
+}
+
+/** The reason why the text is unknown; null if it is known. */
+export function whyUnknown(traced: TracedText): string | null {
+  return traced.find(({ doubt }) => doubt !== null)?.doubt?.why ?? null
+}
+
+/** Splits at white space, as the shell splits a variable without quotes. Quotes in the value are ordinary characters. */
+export function tracedWords(traced: TracedText): readonly TracedText[] {
+  const words: TextPiece[][] = [[]]
+  for (const piece of traced) {
+    if (piece.doubt?.about === 'text') {
+      words.at(-1)?.push(piece)
+      continue
+    }
+    for (const { 0: text, index } of piece.text.matchAll(/[ \t\r\n]+|[^ \t\r\n]+/g)) {
+      if (/^[ \t\r\n]/.test(text)) words.push([])
+      else words.at(-1)?.push(partOf(piece, index, index + text.length))
+    }
+  }
+  return words.filter((word) => word.length > 0)
+}
+
+export function partOf(piece: TextPiece, start: number, end = piece.text.length): TextPiece {
+  const { origin } = piece
+  const moved = origin === null || origin.offset === null ? origin : { ...origin, offset: origin.offset + start }
+  return { ...piece, text: piece.text.slice(start, end), origin: moved }
+}
