@@ -1,4 +1,4 @@
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { chmodSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
@@ -67,4 +67,76 @@ test('lint --fix hides secrets in its output and keeps them in the file', async 
   expect(
     readFileSync(join(folder, fixed), 'latin1').match(/^ssl\.keyStore\.password=super:hunter2\d+$/gm),
   ).toHaveLength(1)
+})
+
+const BASE = 'tickTime=2000\ndataDir=/d\nclientPort=2181\n'
+const compose = (image: string, variables: string): string =>
+  `services:\n  zk:\n    image: ${image}\n    environment:\n      ${variables}\n`
+
+test.each<Record<string, string>>([
+  { 'zoo.cfg': `${BASE}snapCount=5000 # ssl.keyStore.password=${SECRET}\n` },
+  { 'zoo.cfg': `${BASE}dataLogDir=/log # password: ${SECRET}\n` },
+  { 'zoo.cfg': `${BASE}snapshot.compression.method=gz\\\nssl.keyStore.password=${SECRET}\n` },
+  { 'zoo.cfg': `${BASE}dataLogDir=C:\\zk\\\nssl.keyStore.password=${SECRET}\n` },
+  { 'zoo.cfg': `tickTime=2000 dataDir=/d clientPort=2181 DigestAuthenticationProvider.superDigest=super:${SECRET}\n` },
+  { 'zoo.cfg': `${BASE}server.1=a:2888:3888 ssl.quorum.keyStore.password=${SECRET}\nserver.2=b:2888:3888\n` },
+  { 'zoo.cfg': `${BASE}export ZOO_TLS_PASSWORD=${SECRET}\nssl.keystore.passwrd=${SECRET}\n` },
+  { 'zoo.cfg': `${BASE}ssl.keyStore.password\\=${SECRET}\nDigestAuthenticationProvider.superDigest=${SECRET}\n` },
+  {
+    'zoo.cfg': `${BASE}# old: -Dzookeeper.ssl.keyStore.password=${SECRET} server.3=c:2888:3888\nquorumListenOnAllIPs=yes\n`,
+  },
+  {
+    'zoo.cfg': `${BASE}ssl.keyStore.password=${SECRET}1\n`,
+    'java.env':
+      `SERVER_JVMFLAGS="-Dzookeeper.ssl.keyStore.password=${SECRET} -Dssl.trustStore.pasword=${SECRET} -Djavax.net.ssl.keyStorePassword=${SECRET} ` +
+      `-Dzookeeper.DigestAuthenticationProvider.superDigest=super:${SECRET} -javaagent:/a.jar=port=1,password=${SECRET} -XX:OnError=/notify?token=${SECRET}"\n`,
+  },
+  {
+    'compose.yml': compose(
+      'zookeeper:3.9',
+      `ZOO_CFG_EXTRA: ssl.keyStore.password=${SECRET} a=b\n      ZOO_PASSWORD: ${SECRET}`,
+    ),
+  },
+  { 'compose.yml': compose('zookeeper:3.9', `JVMFLAGS: -Dzookeeper.ssl.keyStore.password=${SECRET}`) },
+  {
+    'compose.yml': compose(
+      'bitnami/zookeeper:3.9',
+      `ZOO_TLS_CLIENT_ENABLE: "true"\n      ZOO_TLS_CLIENT_KEYSTORE_PASSWORD: ${SECRET}`,
+    ),
+  },
+  {
+    'compose.yml': compose(
+      'confluentinc/cp-zookeeper:7.5.0',
+      `ZOOKEEPER_CLIENT_PORT: 2181\n      ZOOKEEPER_SSL_KEYSTORE_PASSWORD: ${SECRET}`,
+    ),
+  },
+])('no command prints the secret in %j', async (files) => {
+  const own = mkdtempSync(join(folder, 'case-'))
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(own, name), text)
+  const path = join(own, Object.keys(files)[0] ?? '')
+  const plain = join(mkdtempSync(join(folder, 'plain-')), 'zoo.cfg')
+  writeFileSync(plain, BASE)
+  const commands = [
+    ...[[], ['--security'], ['--fix']].map((flags) => ['lint', path, ...flags]),
+    ['explain', path, '--all'],
+    ['diff', plain, path],
+    ['compare', plain, path, '--print-config', '--engine', 'apache', '--java-env'],
+    ...['bench', 'up', 'verify', 'recommend'].map((command) => [command, '--config', path, '--print-config']),
+  ]
+  for (const words of commands.flatMap((each) => [each, [...each, '--json', '--verbose']])) {
+    const { stdout, stderr } = await zktune(...words)
+    expect(
+      `${stdout}${stderr}`.split('\n').filter((line) => line.includes(SECRET)),
+      words.join(' '),
+    ).toEqual([])
+  }
+})
+
+test.each([0o600, 0o640, 0o644])('the copies of lint --fix have the mode of their source, %i', async (mode) => {
+  const path = join(mkdtempSync(join(folder, 'mode-')), 'zoo.cfg')
+  writeFileSync(path, `${BASE}ssl.keyStore.password=${SECRET}\nquorumListenOnAllIPs=yes\n`)
+  chmodSync(path, mode)
+  await zktune('lint', path, '--fix')
+  await zktune('lint', path, '--fix', '--in-place')
+  expect(['', '.fixed', '.bak'].map((ending) => statSync(path + ending).mode & 0o777)).toEqual([mode, mode, mode])
 })

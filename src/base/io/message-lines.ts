@@ -1,6 +1,8 @@
 /** Messages as JSON, one a line, between two processes that share only a pair of byte streams. */
 import type { Readable, Writable } from 'node:stream'
 
+import type { revealing } from '../kernel/secret.ts'
+
 const NEWLINE = 10
 /** Results of a long phase have some megabytes. */
 const LINE_MAX_BYTES = 256 * 2 ** 20
@@ -43,6 +45,6 @@ export function readLines(input: Readable, { onLine, onEnd }: LineHooks): void {
 }
 
 /** Has no effect when the other side is gone. */
-export function writeMessage(output: Writable, message: object): void {
-  if (output.writable) output.write(`${JSON.stringify(message)}\n`)
+export function writeMessage(output: Writable, message: object, replacer?: typeof revealing): void {
+  if (output.writable) output.write(`${JSON.stringify(message, replacer)}\n`)
 }

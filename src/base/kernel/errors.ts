@@ -1,3 +1,5 @@
+import { hiddenInMessage } from './secret.ts'
+
 /** Every kind of failure whose cause is outside the code. Callers branch on these codes. */
 export type ErrorCode =
   | 'BadFrame' // bytes from a socket that violate the protocol
@@ -31,10 +33,10 @@ export interface ErrorFacts {
 export function errorText({ where, what, mend }: Pick<ErrorFacts, 'where' | 'what' | 'mend'>): string {
   // The problem may end with further lines, such as the end of a server's output.
   const label = /^(Did you mean|See|Example:) /.test(mend) ? '' : 'Fix: '
-  return `${where}: ${what}${what.endsWith('\n') ? '' : '. '}${label}${mend}`
+  return `${where}: ${hiddenInMessage(what)}${what.endsWith('\n') ? '' : '. '}${label}${hiddenInMessage(mend)}`
 }
 
-/** An operating error: where, what is wrong and how to fix it. Only `cli/` turns it into text and an exit code. */
+/** An operating error: where, what is wrong and how to fix it, without secrets. Only `cli/` turns it into text and an exit code. */
 export class ZktuneError extends Error {
   override readonly name = 'ZktuneError'
   readonly code: ErrorCode
@@ -46,8 +48,8 @@ export class ZktuneError extends Error {
     super(errorText(facts), facts.cause === undefined ? undefined : { cause: facts.cause })
     this.code = code
     this.where = facts.where
-    this.what = facts.what
-    this.mend = facts.mend
+    this.what = hiddenInMessage(facts.what)
+    this.mend = hiddenInMessage(facts.mend)
   }
 }
 

@@ -4,7 +4,6 @@ import { gather } from '../../base/kernel/problems.ts'
 import type { Problem } from '../../base/kernel/problems.ts'
 import { parseThreshold } from '../../harness/measure/threshold.ts'
 import type { Plan } from '../../config/profile/plan.ts'
-import { shownPlan } from '../../config/profile/shown-plan.ts'
 import { BENCH_ENDINGS, benchForms } from '../../report/bench/bench-export.ts'
 import { benchBrief, benchSummary } from '../../report/bench/bench-summary.ts'
 import { benchText } from '../../report/bench/bench-table.ts'
@@ -38,11 +37,10 @@ export async function bench(flags: BenchFlags, shell: Shell): Promise<ExitCode> 
   const plan = flags.fault === undefined ? withKnee(read) : { ...read, faults: flags.fault }
   plannedFaults(plan)
   if (flags.printConfig === true) {
-    const shown = shownPlan(plan)
     shell.print(
       flags.json === true
-        ? `${JSON.stringify(shown, null, 2)}\n`
-        : planText(shown, shell.terminal, (flag) => sourceOf(flag, shell.settings)),
+        ? `${JSON.stringify(plan, null, 2)}\n`
+        : planText(plan, shell.terminal, (flag) => sourceOf(flag, shell.settings)),
     )
     return EXIT.done
   }

@@ -5,7 +5,6 @@ import type { Problem } from '../../base/kernel/problems.ts'
 import { durationText } from '../../base/kernel/duration-text.ts'
 import { parseCount, parseDurationMs, percentOf } from '../../base/kernel/quantity.ts'
 import { MIN_EFFECT_DEFAULT } from '../../config/profile/comparison-defaults.ts'
-import { shownPlan } from '../../config/profile/shown-plan.ts'
 import { expectedWarmupMs } from '../../config/profile/steady-warmup.ts'
 import { planDifferencesText } from '../../report/compare/compare-text.ts'
 import { armDifferences, ignoredSettings, type Arm } from '../../tools/compare/arm.ts'
@@ -227,11 +226,10 @@ function printConfig(arms: readonly Arm[], { json }: CompareFlags, shell: Shell)
     differences: first === undefined ? [] : armDifferences(first, arm),
     unheeded: first === undefined ? [] : ignoredSettings(first, arm),
   }))
-  const shown = arms.map(({ label, name, plan }) => ({ label, name, plan: shownPlan(plan) }))
   shell.print(
     json === true
-      ? `${JSON.stringify({ arms: shown, differences }, null, 2)}\n`
-      : planDifferencesText(shown, differences, shell.terminal),
+      ? `${JSON.stringify({ arms, differences }, null, 2)}\n`
+      : planDifferencesText(arms, differences, shell.terminal),
   )
 }
 

@@ -1,5 +1,6 @@
-import { existsSync, readFileSync, realpathSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 
+import { writeDerivedFile } from '../../base/io/derived-file.ts'
 import { errorText, ZktuneError } from '../../base/kernel/errors.ts'
 import { lineDiff } from '../../report/document/line-diff.ts'
 import { githubAnnotations, lintJson, lintSarif } from '../../report/config/lint-exchange.ts'
@@ -109,23 +110,18 @@ function fixFile(
   )
   if (isInPlace) {
     const backup = freshName(`${file}.bak`)
-    write(backup, text)
+    write(backup, text, file)
     shell.progress.note(`Backup: ${backup}`)
   }
-  write(target, fixedText)
+  write(target, fixedText, file)
   shell.progress.note(`Written: ${target}`)
   return target
 }
 
-/** Atomic, so that a full disk cannot destroy the existing file. */
-function write(file: string, text: string): void {
-  const target = existsSync(file) ? realpathSync(file) : file
-  const draft = freshName(`${target}.draft`)
+function write(file: string, text: string, source: string): void {
   try {
-    writeFileSync(draft, text, { encoding: 'latin1', ...(existsSync(target) ? { mode: statSync(target).mode } : {}) })
-    renameSync(draft, target)
+    writeDerivedFile(file, Buffer.from(text, 'latin1'), [source])
   } catch (error) {
-    rmSync(draft, { force: true })
     throw new ZktuneError('DiskFailed', {
       where: file,
       what: `the file cannot be written: ${error instanceof Error ? error.message : String(error)}`,

@@ -8,7 +8,6 @@ import { allMetrics } from '../../harness/measure/metric.ts'
 import { RECORD_OVERHEAD_BYTES, writesOf } from '../../harness/measure/disk-probe.ts'
 import { readAccessFlags } from '../../config/profile/remote-flags.ts'
 import type { Plan } from '../../config/profile/plan.ts'
-import { shownPlan } from '../../config/profile/shown-plan.ts'
 import type { InspectedWorkload, Inspection } from '../../report/config/inspect-text.ts'
 import { planText } from '../../report/config/plan-text.ts'
 import { heapFor } from '../../report/recommend/files/java-env.ts'
@@ -82,8 +81,7 @@ export async function adviseRemote(flags: RecommendFlags, shell: Shell): Promise
   if (flags.allowRemoteWrites !== true) throwProblems(problems)
   const plan = flags.allowRemoteWrites === true ? readPlan(withFirstLogDir(flags), problems) : null
   if (plan !== null && flags.printConfig === true) {
-    const shown = shownPlan(plan)
-    shell.print(flags.json === true ? `${JSON.stringify(shown, null, 2)}\n` : planText(shown, shell.terminal))
+    shell.print(flags.json === true ? `${JSON.stringify(plan, null, 2)}\n` : planText(plan, shell.terminal))
     return EXIT.done
   }
   const asGiven = flags.output ?? OUTPUT_DEFAULT

@@ -19,7 +19,6 @@ import { looksLikePath } from '../../config/profile/library.ts'
 import type { Plan } from '../../config/profile/plan.ts'
 import { replayTrialMs } from '../../config/profile/recorded-load.ts'
 import { isArchive } from '../../config/profile/planned-hosts.ts'
-import { shownPlan } from '../../config/profile/shown-plan.ts'
 import { withSteadyWarmup } from '../../config/profile/steady-warmup.ts'
 import { namedBy, workloadFlags } from '../../config/profile/command-flags.ts'
 import { isForApache } from '../../report/bench/bench-summary.ts'
@@ -101,7 +100,7 @@ export async function recommend(given: RecommendFlags, shell: Shell): Promise<Ex
   if (resumed !== null && resumed.traceHash !== traceHash) throw otherStart(flags.replay ?? '')
   if (flags.printConfig === true) {
     const settings = resumed === null ? shell.settings : []
-    const shown = shownPlan(withSources(task.plan, settings))
+    const shown = withSources(task.plan, settings)
     const knobs = knobsText(
       task.space,
       `engine ${task.plan.engine}, workload ${task.plan.workload.name}`,

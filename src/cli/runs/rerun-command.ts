@@ -1,5 +1,6 @@
 import { resolve } from 'node:path'
 
+import { HIDDEN } from '../../base/kernel/secret.ts'
 import { commandLine } from '../../base/text/command-line.ts'
 import { throwProblems, type Problem } from '../../base/kernel/problems.ts'
 import { parseCount } from '../../base/kernel/quantity.ts'
@@ -15,7 +16,6 @@ import {
 import { parseThreshold } from '../../harness/measure/threshold.ts'
 import type { Plan } from '../../config/profile/plan.ts'
 import { rerunText } from '../../report/bench/rerun-text.ts'
-import { HIDDEN } from '../../config/zoocfg/secrets.ts'
 import { runPlan } from '../plan/run-plan.ts'
 import type { RerunDocument } from '../shell/documents.ts'
 import type { ExitCode } from '../shell/failure.ts'
@@ -75,7 +75,7 @@ function refuseUnrepeatable(path: string, { plan, partial }: BenchResult): void 
     refuse('the run was interrupted, so its results are incomplete', 'Name a completed run.')
   }
   for (const { key, value } of plan.settings) {
-    if (value === HIDDEN)
+    if (value.endsWith(HIDDEN))
       refuse(`the value of ${key} is a secret and was not saved`, `Run zktune bench again, with ${key}.`)
   }
   // Later versions add parts to a plan. Defaults for missing parts could change the results; `named` only serves printed commands.

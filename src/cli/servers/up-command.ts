@@ -13,7 +13,6 @@ import { ensembleSizeText } from '../../config/profile/ensemble-size.ts'
 import { refuseUnlessCan } from '../../config/profile/engine.ts'
 import { DEFAULT_PROFILES } from '../../config/profile/plan-of.ts'
 import type { Plan } from '../../config/profile/plan.ts'
-import { shownPlan } from '../../config/profile/shown-plan.ts'
 import { linksText } from '../../report/config/links-text.ts'
 import { planText } from '../../report/config/plan-text.ts'
 import { upText } from '../../report/servers/up-text.ts'
@@ -40,11 +39,10 @@ export async function up(flags: UpFlags, shell: Shell): Promise<ExitCode> {
   const plan = withFileWords(withSources(readPlan(flags, problems), shell.settings), flags)
   refuseWorkload(plan)
   if (flags.printConfig === true) {
-    const shown = shownPlan(plan)
     shell.print(
       flags.json === true
-        ? `${JSON.stringify(shown, null, 2)}\n`
-        : planText(shown, shell.terminal, (flag) => sourceOf(flag, shell.settings)),
+        ? `${JSON.stringify(plan, null, 2)}\n`
+        : planText(plan, shell.terminal, (flag) => sourceOf(flag, shell.settings)),
     )
     return EXIT.done
   }

@@ -1,5 +1,6 @@
 import { CommanderError } from 'commander'
 
+import { hiddenInMessage } from '../../base/kernel/secret.ts'
 import type { ErrorCode } from '../../base/kernel/errors.ts'
 import { errorText, ZktuneError } from '../../base/kernel/errors.ts'
 import { InvalidInput } from '../../base/kernel/problems.ts'
@@ -33,7 +34,12 @@ const USAGE_CODES: readonly Failure['code'][] = ['BadConfigValue', 'UnknownName'
 export function failuresOf(error: unknown, command: string): readonly Failure[] {
   if (error instanceof ZktuneError) {
     const problems = error instanceof InvalidInput ? error.problems : [error]
-    return problems.map(({ code, where, what, mend }) => ({ code, where, what, mend }))
+    return problems.map(({ code, where, what, mend }) => ({
+      code,
+      where,
+      what: hiddenInMessage(what),
+      mend: hiddenInMessage(mend),
+    }))
   }
   if (error instanceof CommanderError) return [usageFailure(error, command)]
   return [

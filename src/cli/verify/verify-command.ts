@@ -11,7 +11,6 @@ import { checkSessionRoom } from '../../harness/measure/session-room.ts'
 import { refuseUnlessCan } from '../../config/profile/engine.ts'
 import { DEFAULT_PROFILES } from '../../config/profile/plan-of.ts'
 import type { Plan } from '../../config/profile/plan.ts'
-import { shownPlan } from '../../config/profile/shown-plan.ts'
 import { planText } from '../../report/config/plan-text.ts'
 import { verifyText } from '../../report/verify/verify-text.ts'
 import { auditRun, countsOf } from '../../tools/verify/audit-run.ts'
@@ -46,11 +45,10 @@ export async function verify(flags: VerifyFlags, shell: Shell): Promise<ExitCode
   const plan = planned(flags, shell, problems)
   const schedule = scheduled(plan, flags)
   if (flags.printConfig === true) {
-    const shown = shownPlan(plan)
     shell.print(
       flags.json === true
-        ? `${JSON.stringify(shown, null, 2)}\n`
-        : planText(shown, shell.terminal, (flag) => sourceOf(flag, shell.settings)),
+        ? `${JSON.stringify(plan, null, 2)}\n`
+        : planText(plan, shell.terminal, (flag) => sourceOf(flag, shell.settings)),
     )
     return EXIT.done
   }

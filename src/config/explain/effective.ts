@@ -1,4 +1,5 @@
 /** The effective value of each setting in Apache ZooKeeper, and where it comes from. */
+import { shownValue } from '../zoocfg/secrets.ts'
 import { durationText } from '../../base/kernel/duration-text.ts'
 import { allKnobs, findKnob } from '../catalogue/catalogue.ts'
 import { javaDecodedInt, javaInt, javaLong } from '../zoocfg/java-number.ts'
@@ -142,7 +143,7 @@ function effectiveValue(knob: Knob, server: ServerView): EffectiveValue {
   const { variable } = line
   const place = { file: server.files.file, line: line.entry.line, ...madeBy(server, variable) }
   const replaced = (value: string | null, because: string): EffectiveValue => {
-    return { key, knob, value, origin: { kind: 'replaced', ...place, written: line.value, because } }
+    return { key, knob, value, origin: { kind: 'replaced', ...place, written: shownValue(key, line.value), because } }
   }
   if (NUMBERS.includes(knob.type)) {
     const number = javaDecodedInt(line.value) ?? javaLong(line.value)

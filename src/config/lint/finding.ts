@@ -1,3 +1,4 @@
+import { hiddenInMessage } from '../../base/kernel/secret.ts'
 import { variableFor } from '../formats/container.ts'
 import { hbasePropertyFor } from '../formats/hbase-site.ts'
 import { shownValue } from '../zoocfg/secrets.ts'
@@ -27,13 +28,13 @@ export function findingOf(rule: RuleText, site: Site, view: ServerView, fixText 
   return {
     rule: rule.id,
     severity: site.severity ?? rule.severity,
-    key: site.key,
+    key: site.key === null ? null : hiddenInMessage(site.key),
     file: site.file ?? view.files.file,
     line: site.entry?.line ?? site.at?.line ?? made?.place.line ?? 1,
     column: site.entry?.column ?? site.at?.column ?? made?.place.column ?? 1,
-    message: site.what,
-    effect: site.effect ?? effectOf(rule, site),
-    mend: fixText(rule, site, view),
+    message: hiddenInMessage(site.what),
+    effect: hiddenInMessage(site.effect ?? effectOf(rule, site)),
+    mend: hiddenInMessage(fixText(rule, site, view)),
     // The container image generates these lines at each start, so only the variables can be changed.
     fix: site.entry === null || made !== undefined ? null : (site.fix ?? null),
   }

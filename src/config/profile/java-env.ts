@@ -23,7 +23,7 @@ export function withJavaEnv(plan: Plan, source: { readonly file: string; readonl
   const changed = valuesOf(file, words).reduce<Plan>((each, [key, value]) => withJvmOption(each, key, value), marked)
   // The value of a property can be a password.
   const ignored = new Set(
-    words.filter((word) => !isApplied(word, changed)).map((word) => word.replace(/^(-D[^=]*)=.*/, '$1')),
+    words.filter((word) => !isApplied(word, changed)).map((word) => word.replace(/^(-D[^=]*|-XX:On\w+)=.*/, '$1')),
   )
   if (ignored.size === 0) return changed
   const remark = {

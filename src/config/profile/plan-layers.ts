@@ -1,3 +1,4 @@
+import { plannedSetting } from './planned-setting.ts'
 import { assert } from '../../base/kernel/assert.ts'
 import type { Problem } from '../../base/kernel/problems.ts'
 import { refuseUnlessCan } from './engine.ts'
@@ -107,7 +108,7 @@ export class PlanLayers {
   }
 
   plannedSettings(): readonly PlannedSetting[] {
-    return [...this.#settings.values()].map(({ key, value, origin }) => ({ key, value, origin }))
+    return [...this.#settings.values()].map(({ key, value, origin }) => plannedSetting(key, value, origin))
   }
 
   notHonoured(): readonly NotHonoured[] {

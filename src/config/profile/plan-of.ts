@@ -1,4 +1,5 @@
 /** Creates the plan of a run from profiles, a zoo.cfg and flags. */
+import { hiddenInMessage } from '../../base/kernel/secret.ts'
 import { gather, throwProblems } from '../../base/kernel/problems.ts'
 import type { Problem } from '../../base/kernel/problems.ts'
 import type { HostsFile } from './hosts-file.ts'
@@ -296,10 +297,10 @@ function assemble(
     dataParent: dataParent.value,
     logParent: logParent.value,
     splitsLog: layers.splitsLog.value,
-    notHonoured: layers.notHonoured(),
+    notHonoured: layers.notHonoured().map(({ key, reason }) => ({ key: hiddenInMessage(key), reason })),
     replaced: layers.replaced,
     remarks: layers.remarks.map(({ kind, where, what, mend }) => ({
-      ...{ where, what, mend },
+      ...{ where, what: hiddenInMessage(what), mend: hiddenInMessage(mend) },
       ...(kind === 'unworkable' ? { isUnworkable: true } : {}),
     })),
     origins: {

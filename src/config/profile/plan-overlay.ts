@@ -1,4 +1,5 @@
 /** Changes settings of a plan, for searches and comparisons. */
+import { plannedSetting, revealedSettings } from './planned-setting.ts'
 import { throwProblems, type Problem } from '../../base/kernel/problems.ts'
 import { apacheSupport } from '../catalogue/apache-support.ts'
 import { readEngineSettings } from '../zoocfg/engine-settings.ts'
@@ -38,11 +39,11 @@ export function overlaidPlan(plan: Plan, overlay: SettingOverlay, origin: Origin
       continue
     }
     checkSetting(setting, findings)
-    settings.set(key, { key, value, origin })
+    settings.set(key, plannedSetting(key, value, origin))
   }
   throwProblems(problems)
   const all = [...settings.values()]
-  checkTogether(plan, all, findings)
+  checkTogether(plan, revealedSettings(all), findings)
   throwProblems(problems)
   return {
     ...plan,

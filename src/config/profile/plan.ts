@@ -1,3 +1,4 @@
+import type { Secret } from '../../base/kernel/secret.ts'
 import type { EngineKind, PlannedRemote } from './engine.ts'
 import type { PlannedJvm } from './planned-jvm.ts'
 
@@ -235,8 +236,11 @@ export type Origin = string
 /** One setting of zoo.cfg with where it came from, for `--print-config` and the reports. */
 export interface PlannedSetting {
   readonly key: string
+  /** Secrets are hidden. */
   readonly value: string
   readonly origin: Origin
+  /** The real value, if `value` hides it. */
+  readonly secret?: Secret
 }
 
 /** Paths of the values in a plan other than settings. */

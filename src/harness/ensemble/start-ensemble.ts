@@ -1,3 +1,4 @@
+import { revealedSettings } from '../../config/profile/planned-setting.ts'
 import { allServing, interrupted } from './all-serving.ts'
 import { apacheEngine } from './apache/apache-engine.ts'
 import { LocalEnsemble } from './local-ensemble.ts'
@@ -195,7 +196,7 @@ export function startPlannedEnsemble(
     logParent,
     splitsLog,
   }
-  return startWithEngine(plan.voters, plan.settings, all, part)
+  return startWithEngine(plan.voters, revealedSettings(plan.settings), all, part)
 }
 
 /** Looks for the required software first, so that a missing installation is reported before any folder is created. */

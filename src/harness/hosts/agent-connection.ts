@@ -1,4 +1,5 @@
 import { spawn, type ChildProcess, type SpawnOptions } from 'node:child_process'
+import { revealing } from '../../base/kernel/secret.ts'
 import { durationText } from '../../base/kernel/duration-text.ts'
 import { readLines, writeMessage } from '../../base/io/message-lines.ts'
 import { throwProblems } from '../../base/kernel/problems.ts'
@@ -166,7 +167,7 @@ export class AgentConnection {
     const id = this.#nextId++
     const message: ToAgent = { id, call: name, args }
     const answered = new Promise<unknown>((resolve, reject) => this.#waiting.set(id, { resolve, reject }))
-    if (this.#child.stdin !== null) writeMessage(this.#child.stdin, message)
+    if (this.#child.stdin !== null) writeMessage(this.#child.stdin, message, revealing)
     return (await answered) as Awaited<ReturnType<AgentCalls[Name]>>
   }
 

@@ -5,7 +5,6 @@ import type { RunOptions } from '../ensemble/start-ensemble.ts'
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import { ensembleSizeText } from '../../config/profile/ensemble-size.ts'
 import type { Plan } from '../../config/profile/plan.ts'
-import { shownPlan } from '../../config/profile/shown-plan.ts'
 import type { BenchResult, BootResult, RateSearchResult, ScalabilityResult, Threshold } from './bench-result.ts'
 import { probeDisks, writesOf, type DiskResult } from './disk-probe.ts'
 import { durabilityOf, environmentOf, foldersOf } from './environment.ts'
@@ -323,7 +322,7 @@ function resultOf(
     command: 'bench',
     startedAt: run.startedAt,
     seed: plan.seed,
-    plan: shownPlan(plan),
+    plan,
     environment,
     durability: durabilityOf(plan, environment.logFileSystem, process.platform),
     disk: run.disk,

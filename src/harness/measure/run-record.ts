@@ -2,7 +2,6 @@ import { existsSync, mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import type { Plan } from '../../config/profile/plan.ts'
-import { shownPlan } from '../../config/profile/shown-plan.ts'
 import type { SparseHistogram } from '../../base/stats/latency-histogram.ts'
 import type { BenchResult, BootPhase } from './bench-result.ts'
 import type { RecordedPhase } from '../load/generator-message.ts'
@@ -44,7 +43,7 @@ export class RunRecord {
       let folder = join(parent, name)
       for (let copy = 2; existsSync(folder); copy++) folder = join(parent, `${name}-${copy}`)
       mkdirSync(folder, { recursive: true })
-      writeFileSync(join(folder, 'plan.json'), `${JSON.stringify(shownPlan(plan), null, 2)}\n`)
+      writeFileSync(join(folder, 'plan.json'), `${JSON.stringify(plan, null, 2)}\n`)
       return new RunRecord(folder)
     })
   }

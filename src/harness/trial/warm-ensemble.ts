@@ -2,6 +2,7 @@
  * Keeps the Apache ensemble of the last run, and lends it to the next run if that differs only in settings that running servers can change.
  * Both runs then have the same warm JVMs, so their difference is due to the settings.
  */
+import { revealedSettings } from '../../config/profile/planned-setting.ts'
 import type { ChangeableEnsemble, Ensemble } from '../ensemble/ensemble.ts'
 import { isLive } from '../ensemble/apache/live-settings.ts'
 import { startPlannedEnsemble, type RunOptions } from '../ensemble/start-ensemble.ts'
@@ -191,7 +192,9 @@ class BorrowedEnsemble implements Ensemble {
 
 function fixedPart({ apache, voters, observers, links, settings, clients, ...plan }: Plan): string {
   const { dataParent, logParent, splitsLog, workload } = plan
-  const fixed = settings.filter(({ key }) => !isLive(key)).map(({ key, value }) => `${key}=${value}`)
+  const fixed = revealedSettings(settings)
+    .filter(({ key }) => !isLive(key))
+    .map(({ key, value }) => `${key}=${value}`)
   const { via } = workload.shape
   return JSON.stringify([
     { apache, voters, observers, links, clients, dataParent, logParent, splitsLog, via },

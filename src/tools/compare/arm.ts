@@ -1,4 +1,5 @@
 /** The compared configurations, and how they differ before anything is measured. */
+import { revealedSettings } from '../../config/profile/planned-setting.ts'
 import { plannedDurability } from '../../harness/measure/environment.ts'
 import { jvmOptionOf } from '../../config/profile/jvm-options.ts'
 import type { Plan, PlannedSetting } from '../../config/profile/plan.ts'
@@ -74,7 +75,7 @@ function viewOf({ settings, voters, observers, apache }: Plan): ServerView {
   const members = Array.from({ length: servers === 1 ? 0 : servers }, (_, index) =>
     propertyLine(`server.${index + 1}`, `127.0.0.1:2888:3888${index < voters ? '' : ':observer'}`),
   )
-  const lines = [...settings.map(({ key, value }) => propertyLine(key, value)), ...members]
+  const lines = [...revealedSettings(settings).map(({ key, value }) => propertyLine(key, value)), ...members]
   const release = releaseOfVersion(apache?.version ?? null) ?? RELEASE_DEFAULT
   return new ServerView({ file: 'plan', text: `${lines.join('\n')}\n` }, release)
 }
@@ -94,12 +95,12 @@ function valueOf(key: string, { value, origin }: DifferingValue, plan: Plan): Ar
     case 'jvm':
       return { value, from: setting?.origin ?? 'default' }
     case 'replaced':
-      return { value, from: `${setting?.origin ?? ''} has "${shownValue(key, origin.written)}", but ${origin.because}` }
+      return { value, from: `${setting?.origin ?? ''} has "${origin.written}", but ${origin.because}` }
   }
 }
 
 function settingOf({ settings }: Plan, key: string): PlannedSetting | undefined {
-  return settings.findLast((setting) => setting.key === key)
+  return revealedSettings(settings).findLast((setting) => setting.key === key)
 }
 
 /** Settings that Apache's zoo.cfg does not have, passed to the servers of a run in other ways. */

@@ -14,7 +14,6 @@ import { Prng } from '../../base/kernel/prng.ts'
 import { plannedDurability } from '../../harness/measure/environment.ts'
 import { checkCanFailOver } from '../../harness/measure/failover.ts'
 import type { RunHosts } from '../../harness/measure/run-hosts.ts'
-import { shownPlan } from '../../config/profile/shown-plan.ts'
 import type { Arrivals, Plan } from '../../config/profile/plan.ts'
 import { planInterimAnalyses, type InterimAnalyses } from '../../base/stats/interim-analyses.ts'
 import { minPairs } from '../../base/stats/paired-verdict.ts'
@@ -321,7 +320,7 @@ class Comparison {
         return {
           label,
           name,
-          plan: shownPlan(plan),
+          plan,
           durability: plannedDurability(plan),
           software: this.#software.get(label) ?? [],
           measured: own.filter(({ kind }) => kind === 'measured').length,

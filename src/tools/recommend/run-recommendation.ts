@@ -9,7 +9,6 @@ import type { Threshold } from '../../harness/measure/threshold.ts'
 import { isLive, WarmEnsemble } from '../../harness/trial/warm-ensemble.ts'
 import { overlaidPlan } from '../../config/profile/plan-overlay.ts'
 import type { Plan } from '../../config/profile/plan.ts'
-import { shownPlan } from '../../config/profile/shown-plan.ts'
 import type { Recommendation } from './recommendation.ts'
 import { ConfigurationSpace, changedKeys } from './space/configuration-space.ts'
 import type { Configuration } from './space/configuration-space.ts'
@@ -162,8 +161,8 @@ export async function runRecommendation(task: RecommendTask, options: RecommendO
       startedAt: tuning.records[0]?.startedAt ?? new Date().toISOString(),
       seed,
       line: task.line,
-      plan: shownPlan(plan),
-      recommendedPlan: shownPlan(recommendedPlan),
+      plan,
+      recommendedPlan,
       objective,
       constraints: task.constraints.map(({ text }) => text),
       budget: budgetText(budget),

@@ -13,7 +13,6 @@ import { errorText, ZktuneError } from '../../base/kernel/errors.ts'
 import { Prng } from '../../base/kernel/prng.ts'
 import { ensembleSizeText } from '../../config/profile/ensemble-size.ts'
 import type { Plan } from '../../config/profile/plan.ts'
-import { shownPlan } from '../../config/profile/shown-plan.ts'
 import type { SavedHistory } from './history-file.ts'
 import { Pace } from './pace.ts'
 import { readTrees } from './read-trees.ts'
@@ -85,7 +84,7 @@ export async function runVerify(plan: Plan, options: VerifyOptions): Promise<Sav
       engine: plan.engine,
       software: ensemble.software.map(({ name, version }) => `${name} ${version}`),
       servers: plan.voters + plan.observers,
-      settings: shownPlan(plan).settings.map(({ key, value }) => ({ key, value })),
+      settings: plan.settings.map(({ key, value }) => ({ key, value })),
       seed: plan.seed,
       durationMs,
       faults: faults.map((each) => faultOf(each, startMs)),

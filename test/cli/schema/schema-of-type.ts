@@ -113,7 +113,13 @@ class SchemaMaker {
     if (type.getCallSignatures().length > 0) throw new Error('functions are not valid in JSON')
     const index = type.getStringIndexType()
     if (index !== undefined) return { type: 'object', additionalProperties: this.#reference(index) }
-    const properties = type.getProperties()
+    // JSON omits secrets.
+    const properties = type
+      .getProperties()
+      .filter(
+        (property) =>
+          this.#checker.getNonNullableType(this.#checker.getTypeOfSymbol(property)).getSymbol()?.name !== 'Secret',
+      )
     const schemas = properties.map((property) => {
       const schema = this.#reference(this.#checker.getTypeOfSymbol(property))
       return [property.name, { ...this.#described(property), ...schema }] as const

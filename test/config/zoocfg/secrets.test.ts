@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
+import { HIDDEN, hiddenInMessage } from '../../../src/base/kernel/secret.ts'
 import { allKnobs } from '../../../src/config/catalogue/catalogue.ts'
-import { HIDDEN, hideSecrets, isSecret, shownValue } from '../../../src/config/zoocfg/secrets.ts'
+import { hideSecrets, isSecret, shownValue } from '../../../src/config/zoocfg/secrets.ts'
 
 test('passwords and digests are secrets, and paths of password files are not', () => {
   const named = allKnobs().flatMap(({ key }) => (/password|digest$/i.test(key) ? [key] : []))
@@ -48,3 +49,23 @@ test('hideSecrets keeps comments that only mention passwords', () => {
     expect(hideSecrets(comment)).toBe(comment)
   }
 })
+
+test.each([
+  ['export SERVER_JVMFLAGS="-Xmx1g -Dzookeeper.ssl.keyStore.password=x"', '-Xmx1g -Dzookeeper.ssl.keyStore.password='],
+  ['+      ZOO_SERVER_PASSWORDS: x', 'ZOO_SERVER_PASSWORDS: '],
+  ['- name: ZOO_CLIENT_PASSWORD\n  value: "x"', '\n  value: '],
+  ['<name>hbase.zookeeper.property.ssl.keyStore.password</name>\n  <value>x</value>', '<value>'],
+  ['"ssl.keyStore.pasword": "x"', 'pasword": '],
+  ['  user_bob="x";', 'user_bob='],
+  ['dataDir=/data # password: x', '/data # password: '],
+])('hideSecrets ends %j at its secret', (text, before) => {
+  expect(hideSecrets(text).slice(-before.length - HIDDEN.length)).toBe(before + HIDDEN)
+})
+
+test.each(['a', 'a.', 'a ', 'a=', 'name:', '"', 'keyStore=1 '])(
+  'hides nothing in a comment of 200,000 times %j',
+  (piece) => {
+    const text = `# ${piece.repeat(200_000)}`
+    expect(hideSecrets(text) === text && hiddenInMessage(text) === text).toBe(true)
+  },
+)

@@ -91,7 +91,7 @@ class ApacheEngine implements LocalEngine {
     const java = this.#options.java.path
     const words = jvmArguments(paths, settings, this.#options)
     const script = restartScript(java, words, folder, join(paths.dataDir, PID_FILE))
-    writeFileSync(join(folder, RESTART_SCRIPT), script, { mode: 0o755 })
+    writeFileSync(join(folder, RESTART_SCRIPT), script, { mode: 0o700 })
     const isChangeable = this.#isChangeable
     const own = isChangeable ? changeable(words, folder) : words
     const server = JvmProcess.start({ paths, java, words: own, host, clientPort, tls, isChangeable }, (answer) => {

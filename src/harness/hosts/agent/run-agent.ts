@@ -1,4 +1,5 @@
 import type { Readable, Writable } from 'node:stream'
+import { concealing } from '../../../base/kernel/secret.ts'
 import { readLines, writeMessage } from '../../../base/io/message-lines.ts'
 import { InvalidInput } from '../../../base/kernel/problems.ts'
 import { ZktuneError } from '../../../base/kernel/errors.ts'
@@ -67,7 +68,7 @@ async function answer(service: AgentService, { id, call, args }: ToAgent): Promi
 /** @returns null for a line that is no request, such as what a person types who tries the command */
 function requestIn(line: string): ToAgent | null {
   try {
-    const message = JSON.parse(line) as Partial<ToAgent> | null
+    const message = JSON.parse(line, concealing) as Partial<ToAgent> | null
     const isRequest = typeof message?.id === 'number' && Array.isArray(message.args)
     const isKnown = typeof message?.call === 'string' && isCall(message.call)
     return isRequest && isKnown ? (message as ToAgent) : null

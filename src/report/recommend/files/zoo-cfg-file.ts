@@ -1,4 +1,5 @@
 /** The recommended zoo.cfg: the user's file with commented changes, or a new file. */
+import { revealedSettings } from '../../../config/profile/planned-setting.ts'
 import { isJvmKey } from '../../../config/profile/jvm-options.ts'
 import type { Plan } from '../../../config/profile/plan.ts'
 import { findKnob } from '../../../config/catalogue/catalogue.ts'
@@ -124,7 +125,7 @@ function freshFile(recommendation: Recommendation, settings: readonly CommentedS
     ...memberLines(plan),
     '',
   ]
-  for (const { key, value } of plan.settings) {
+  for (const { key, value } of revealedSettings(plan.settings)) {
     const changed = byKey.get(key)
     byKey.delete(key)
     const knob = findKnob(key)
