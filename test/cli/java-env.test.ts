@@ -65,10 +65,10 @@ test('--heap applies where no file sets a heap, and the repeating command keeps 
   for (const plan of plans) expect(planFlags(plan)).toMatchObject({ '--heap': '2GiB', '--java-env': true })
 })
 
-test('without the flag, says that a java.env is not applied', async () => {
+test('without the flag, names the heap that is not applied', async () => {
   const [, { apache, remarks }] = await plansWith('ZK_SERVER_HEAP=300', ['--engine', 'apache'])
   expect(apache?.heapBytes).toBeNull()
-  expect(remarks).toMatchObject([{ mend: 'Add --java-env.' }])
+  expect(remarks).toMatchObject([{ what: expect.stringContaining('-Xmx300m') as string }])
 })
 
 test.each([

@@ -5,7 +5,6 @@ import { gather } from '../../base/kernel/problems.ts'
 import type { Problem } from '../../base/kernel/problems.ts'
 import { refuseFlags } from '../../config/profile/engine-flags.ts'
 import { refuseUnlessCan } from '../../config/profile/engine.ts'
-import { withJavaEnv } from '../../config/profile/java-env.ts'
 import { ProfileLibrary } from '../../config/profile/library.ts'
 import { readProfile } from '../../config/profile/profile-text.ts'
 import type { Profile } from '../../config/profile/profile.ts'
@@ -80,17 +79,9 @@ function planOfArm(name: string, flags: CompareFlags, problems: Problem[]): Plan
   const { profile, ...shared } = flags
   const plan = readPlan({ ...shared, ...(profile === undefined ? {} : { profile }), ...own })
   refuseFlags(plan.engine, { '--java-env': flags.javaEnv }, problems)
-  return withJvmFile(plan, kind === 'zoo.cfg' ? name : null, flags)
-}
-
-/** Applies the JVM options beside a zoo.cfg, or says that they are not applied. */
-function withJvmFile(plan: Plan, config: string | null, { javaEnv }: CompareFlags): Plan {
-  const source = config === null || plan.apache === null ? null : jvmFileBeside(config)
-  if (source === null) return javaEnv === true ? withJavaEnv(plan, null) : plan
-  const { file, text } = source
-  if (javaEnv === true) return withJavaEnv(plan, { file, text: checkedText(file, text, 'configuration') })
-  const remark = { where: file, what: 'the options of the JVM are not applied', mend: 'Add --java-env.' }
-  return { ...plan, remarks: [...plan.remarks, remark] }
+  const source = kind === 'zoo.cfg' && flags.javaEnv === true ? jvmFileBeside(name) : null
+  if (source !== null) checkedText(source.file, source.text, 'configuration')
+  return plan
 }
 
 /** `./` makes a file name without a folder a path. */

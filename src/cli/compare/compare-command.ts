@@ -46,11 +46,12 @@ export async function compare(names: readonly string[], flags: CompareFlags, she
   throwProblems(problems)
   const { checkRequest, gateAnalyses, tooFewPairs } = await import('../../tools/compare/run-compare.ts')
   checkRequest(request)
+  // The JSON of --print-config has the remarks.
+  if (flags.printConfig !== true || flags.json !== true) for (const text of remarksOf(arms)) progress.note(text)
   if (flags.printConfig === true) {
     printConfig(arms, flags, shell)
     return EXIT.done
   }
-  for (const text of remarksOf(arms)) progress.note(text)
   if (request.length.kind === 'pairs') {
     for (const text of tooFewPairs(request, request.length.pairs)) progress.note(text)
   }

@@ -4,6 +4,7 @@ import { installedVersion } from '../../harness/ensemble/apache/find-zookeeper.t
 import { gather, throwProblems } from '../../base/kernel/problems.ts'
 import type { Problem } from '../../base/kernel/problems.ts'
 import { looksLikePath, ProfileLibrary } from '../../config/profile/library.ts'
+import type { EarlierReading } from '../../config/profile/deployed-settings.ts'
 import { planOf } from '../../config/profile/plan-of.ts'
 import type { ProfileChoice } from '../../config/profile/plan-of.ts'
 import type { Plan } from '../../config/profile/plan.ts'
@@ -19,7 +20,7 @@ import { readStart } from '../../config/files/server-files.ts'
 const FRESH_SEED_END = 1_000_000_000
 
 /** All flags that affect a plan. Other commands than `bench` have only some of them. */
-export type PlanSource = EnsembleFlags & Omit<BenchFlags, keyof EnsembleFlags>
+export type PlanSource = EnsembleFlags & Omit<BenchFlags, keyof EnsembleFlags> & { readonly javaEnv?: boolean }
 
 /** The origin of a flag value: the flag itself, or the settings file or variable that set it. */
 export function sourceOf(flag: string, settings: readonly AppliedSetting[]): string {
@@ -55,14 +56,14 @@ export function installedFor({
  *
  * @param problems errors found so far
  * @param fixedConfig text to use instead of the content of the zoo.cfg
- * @param readsAs010 see `PlanInputs`
+ * @param readsAs see `PlanInputs`
  * @throws InvalidInput with all errors, those in `problems` included
  */
 export function readPlan(
   flags: PlanSource,
   problems: Problem[] = [],
   fixedConfig: string | null = null,
-  readsAs010 = false,
+  readsAs: EarlierReading | null = null,
 ): Plan {
   const library = ProfileLibrary.read(readShippedProfiles())
   const choices: ProfileChoice[] = []
@@ -87,7 +88,8 @@ export function readPlan(
       hosts,
       installedVersion: installedFor(flags),
       trace: replay?.trace ?? null,
-      readsAs010,
+      readsAs,
+      javaEnv: flags.javaEnv === true,
     }),
   )
   throwProblems(problems)

@@ -69,7 +69,8 @@ import type { SearchDecisions, Session } from './recommend-session.ts'
 import { readSavedSearch, type SavedSearch } from './saved-search.ts'
 import { targetRelease } from '../plan/release-flag.ts'
 import { readStart } from '../../config/files/server-files.ts'
-import type { StartingConfiguration } from '../../config/files/server-files.ts'
+import { deployedSettings } from '../../config/profile/deployed-settings.ts'
+import type { StartingServer } from '../../config/profile/deployed-settings.ts'
 import type { Shell } from '../shell/shell.ts'
 import { averageWritesOf, choicesOf, withFirstLogDir, spaceOptionsOf } from './search-space-flags.ts'
 import { TuningProgress } from './tuning-progress.ts'
@@ -96,6 +97,8 @@ export async function recommend(given: RecommendFlags, shell: Shell): Promise<Ex
   const { task, startText, dropped } = prepared
   const configHash = fileText === null ? null : hashOf(fileText)
   if (resumed !== null && resumed.configHash !== configHash) throw otherStart(flags.config ?? '')
+  const optionsHash = optionsHashOf(start)
+  if ((resumed?.optionsHash ?? optionsHash) !== optionsHash) throw otherStart(start?.jvm?.file ?? flags.config ?? '')
   const traceHash = flags.replay === undefined ? null : hashOf(JSON.stringify(readTraceHeader(flags.replay)))
   if (resumed !== null && resumed.traceHash !== traceHash) throw otherStart(flags.replay ?? '')
   if (flags.printConfig === true) {
@@ -131,6 +134,7 @@ export async function recommend(given: RecommendFlags, shell: Shell): Promise<Ex
     seed: task.seed,
     flags,
     configHash,
+    ...((resumed?.readsAs ?? null) === null ? { optionsHash } : {}),
     ...(traceHash === null ? {} : { traceHash }),
     host,
     began: decisionsOf(prepared),
@@ -223,7 +227,7 @@ interface PreparedSearch {
  */
 function taskOf(
   flags: RecommendFlags,
-  file: StartingConfiguration | null,
+  file: StartingServer | null,
   resumed: SavedSearch | null,
   machine: RecommendTask['host'] | null = null,
 ): PreparedSearch {
@@ -242,7 +246,7 @@ function taskOf(
   const tree = flags.tree === undefined ? null : gather(problems, () => parseTree(flags.tree ?? ''))
   const start = file === null || release === null ? null : startOf(flags.config ?? '', file.text, release, resumed)
   const seeded = seed === null ? flags : { ...flags, seed: String(seed) }
-  const read = readPlan(withFirstLogDir(seeded), problems, start?.text ?? null, resumed?.readsAs010)
+  const read = readPlan(withFirstLogDir(seeded), problems, start?.text ?? null, resumed?.readsAs)
   const host = resumed?.host ?? machine ?? hostNow(flags, start?.text ?? null)
   if (objective !== null) gather(problems, () => checkObjective(objective, read))
   const usualMs = read.load.kind === 'replay' ? replayTrialMs(read.load, read.durationMs) : DURATION_DEFAULT_MS
@@ -250,7 +254,7 @@ function taskOf(
   const plan = withJvm(warmedUp(timed, flags, resumed), host, resumed)
   const checkLosses = (other: Plan): void => checkTolerance(other, tolerate ?? 0)
   gather(problems, () => checkLosses(plan))
-  const asked = choicesOf(plan, seeded, start?.text ?? null, problems, resumed?.readsAs010)
+  const asked = choicesOf(plan, seeded, start?.text ?? null, problems, resumed?.readsAs)
   const { choices, dropped } = gather(problems, () => tolerableChoices(plan, asked, checkLosses)) ?? NO_CHOICES
   const space =
     release === null
@@ -296,9 +300,13 @@ function taskOf(
 }
 
 /** The line in the user's file, for a zoo.cfg that is made of another file. */
-function lineInFile(file: StartingConfiguration | null, line: number): number {
-  const place = file?.places?.[line - 1]
-  return Number(/:(\d+)$/.exec(place ?? '')?.[1] ?? line)
+function lineInFile(file: StartingServer | null, line: number): number {
+  return file?.made?.lines[line - 1]?.place.line ?? line
+}
+
+function optionsHashOf(start: StartingServer | null): string {
+  const options = start === null ? [] : deployedSettings(start).options
+  return hashOf(JSON.stringify(options.map(({ key, value }) => [key, value]).sort()))
 }
 
 /** The starting file with the automatic fixes; those of a resumed search are the ones that it began with. */

@@ -13,6 +13,8 @@ export interface Session {
   readonly flags: RecommendFlags
   /** SHA-256 of the starting file; null without --config. */
   readonly configHash: string | null
+  /** The same of the settings in `-D` options; absent in searches that do not apply them. */
+  readonly optionsHash?: string
   /** The same of the first line of the trace; absent without --replay. */
   readonly traceHash?: string
   /** The machine when the search began: the search space depends on it. */

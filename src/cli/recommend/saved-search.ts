@@ -6,6 +6,7 @@ import { existsSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { RealDisk } from '../../base/io/real-disk.ts'
 import { ZktuneError } from '../../base/kernel/errors.ts'
+import type { EarlierReading } from '../../config/profile/deployed-settings.ts'
 import type { Plan } from '../../config/profile/plan.ts'
 import type { FixedStart } from '../../tools/recommend/fixed-start.ts'
 import { Journal, JOURNAL_FILE } from '../../tools/recommend/journal.ts'
@@ -18,14 +19,14 @@ interface StoredSession extends Omit<Session, 'schemaVersion' | 'began'> {
   readonly began?: Partial<SearchDecisions>
 }
 
-export interface SavedSearch extends Pick<Session, 'seed' | 'flags' | 'configHash' | 'host'> {
+export interface SavedSearch extends Pick<Session, 'seed' | 'flags' | 'configHash' | 'optionsHash' | 'host'> {
   readonly traceHash: string | null
   /** Null: the starting file must be fixed again, with `fixedRules`. */
   readonly fixedStart: FixedStart | null
   /** Null: all rules. */
   readonly fixedRules: ReadonlySet<string> | null
   /** See `PlanInputs`. */
-  readonly readsAs010: boolean
+  readonly readsAs: EarlierReading | null
   /** Null: no trial has fixed them yet. */
   readonly searchedKeys: readonly string[] | null
   readonly warmup: Pick<Plan, 'warmupMs' | 'warmupLimitMs'>
@@ -83,7 +84,7 @@ function migrated(session: StoredSession, entries: readonly unknown[]): SavedSea
     traceHash,
     fixedStart: startText === null ? null : { text: startText, fixes },
     fixedRules: schemaVersion === 1 ? FIXED_BY_0_1_0 : null,
-    readsAs010: schemaVersion === 1,
+    readsAs: schemaVersion === 1 ? '0.1.0' : rest.optionsHash === undefined ? 'without-options' : null,
     searchedKeys: recorded.searchedKeys ?? (trial === undefined ? null : [...trial.configuration.keys()]),
     warmup: { warmupMs, ...(warmupLimitMs === undefined ? {} : { warmupLimitMs }) },
     jvm: recorded.jvm,

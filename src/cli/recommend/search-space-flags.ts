@@ -3,6 +3,7 @@ import { assert } from '../../base/kernel/assert.ts'
 import { gather, throwProblems } from '../../base/kernel/problems.ts'
 import type { Problem } from '../../base/kernel/problems.ts'
 import { parseCount } from '../../base/kernel/quantity.ts'
+import type { EarlierReading } from '../../config/profile/deployed-settings.ts'
 import type { Plan } from '../../config/profile/plan.ts'
 import { planChoices } from '../../tools/recommend/space/plan-choice.ts'
 import type { PlanChoice } from '../../tools/recommend/space/plan-choice.ts'
@@ -47,7 +48,7 @@ export function choicesOf(
   flags: Omit<PlanSource, 'logDir'> & Pick<RecommendFlags, 'logDir' | 'search'>,
   fixedConfig: string | null,
   problems: Problem[],
-  readsAs010 = false,
+  readsAs: EarlierReading | null = null,
 ): readonly PlanChoice[] {
   const { search = [], logDir = [] } = flags
   for (const folder of logDir.slice(1)) gather(problems, () => requireFolder('--log-dir', folder))
@@ -56,7 +57,7 @@ export function choicesOf(
     const others = (flags.profile ?? []).filter((profile) => profile !== plan.profiles.security)
     const changed = { ...withFirstLogDir(flags), profile: [...others, name], seed: String(plan.seed) }
     const own: Problem[] = []
-    const secured = gather(own, () => readPlan(changed, [], fixedConfig, readsAs010))
+    const secured = gather(own, () => readPlan(changed, [], fixedConfig, readsAs))
     // The other profiles are already checked, so the error is in the --search value.
     throwProblems(
       own.map((problem) =>

@@ -3,7 +3,7 @@ import { noFindings } from '../zoocfg/findings.ts'
 import type { Setting } from '../zoocfg/findings.ts'
 import { javaDecodedInt, javaSwitch } from '../zoocfg/java-number.ts'
 import type { Knob } from '../catalogue/knob.ts'
-import { KNOB_TEXTS } from '../catalogue/knob-texts.ts'
+import { propertyOf } from '../catalogue/jvm-property.ts'
 import { isMemberKey, readMembers, voterCount } from '../zoocfg/members.ts'
 import type { Members } from '../zoocfg/members.ts'
 import { javaTrim, readProperties } from '../zoocfg/properties.ts'
@@ -139,8 +139,9 @@ export class ServerView {
 
   /** The effective JVM property for a key; null if there is none or zoo.cfg overrides it. */
   jvmSetting(key: string): JvmSetting | null {
-    if (this.line(key) !== null && !isOfJvmAlone(key)) return null
-    const property = KNOB_TEXTS[key]?.property ?? (isOfJvmAlone(key) ? key : undefined)
+    // QuorumPeer.getSyncEnabled prefers the property.
+    if (this.line(key) !== null && !isOfJvmAlone(key) && key !== 'syncEnabled') return null
+    const property = propertyOf(key) ?? undefined
     const value = property === undefined ? undefined : this.jvm?.properties.get(property)
     const option = property === undefined ? undefined : this.jvm?.sources.get(property)
     if (property === undefined || value === undefined || option === undefined) return null
@@ -149,8 +150,8 @@ export class ServerView {
 
   /** The reason why a JVM option may set a key that zoo.cfg does not set; null if none can. */
   #whyUnknownInJvm(key: string): string | null {
-    const property = KNOB_TEXTS[key]?.property ?? (isOfJvmAlone(key) ? key : undefined)
-    if (property === undefined || this.jvm === null) return null
+    const property = propertyOf(key)
+    if (property === null || this.jvm === null) return null
     return this.jvm.sources.get(property)?.why ?? this.jvm.others
   }
 

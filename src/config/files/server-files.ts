@@ -4,8 +4,6 @@ import { basename, dirname, isAbsolute, join, resolve } from 'node:path'
 
 import { jvmBeside } from './jvm-files.ts'
 import { ZktuneError } from '../../base/kernel/errors.ts'
-import type { ErrorFacts } from '../../base/kernel/errors.ts'
-import type { Problem } from '../../base/kernel/problems.ts'
 import { noFindings } from '../zoocfg/findings.ts'
 import { readMembers } from '../zoocfg/members.ts'
 import { isOwnName } from './own-names.ts'
@@ -14,7 +12,8 @@ import { readHadoopXml, rootElement } from '../formats/hadoop-xml.ts'
 import { hasServerSettings, hbaseLines } from '../formats/hbase-site.ts'
 import type { DeployedServer, Deployment, TextFile } from '../deployment/deployment.ts'
 import { findEntry, javaTrim, readProperties } from '../zoocfg/properties.ts'
-import type { Release } from '../catalogue/release.ts'
+import { deployedSettings } from '../profile/deployed-settings.ts'
+import type { StartingServer } from '../profile/deployed-settings.ts'
 import { isSolrFile, solrLines } from '../formats/solr-defaults.ts'
 import { readZooCfg } from '../zoocfg/zoo-cfg.ts'
 import { unknownName, variableServers, yamlServers } from './container-files.ts'
@@ -33,24 +32,6 @@ const CONFIGURATION_NAME = /\.cfg$|^zookeeper\.(properties|conf)$/i
 export function isConfigurationName(argument: string): boolean {
   const name = argument.replace(/#[^#]+$/, '')
   return /\.(cfg|conf|properties)$/i.test(name) || isOtherFormat(name)
-}
-
-/** The configuration of an ensemble, to start servers with. */
-export interface StartingConfiguration {
-  /** As the user named it. */
-  readonly file: string
-  /** The text of a zoo.cfg, decoded as latin1. */
-  readonly text: string
-  /** The place of each line for errors, such as `docker-compose.yml:9`; undefined: the lines are those of `file`. */
-  readonly places?: readonly string[]
-  /** The dynamic file; null: there is none. */
-  readonly members: TextFile | null
-  /** Set if the file names a dynamic file that is not here. */
-  readonly missingMembers: Problem | null
-  /** From the tag of a container image; null: unknown. */
-  readonly release: Release | null
-  /** Another file that can change the settings and is not read; null: none. */
-  readonly unread: ErrorFacts | null
 }
 
 /**
@@ -87,26 +68,17 @@ export function readOneServer(path: string): DeployedServer {
 }
 
 /**
- * The configuration of the ensemble that a path describes.
+ * The server that stands for the ensemble that a path describes.
  *
  * @throws ZktuneError BadConfigValue when its servers differ in their settings
  */
-export function readStart(path: string): StartingConfiguration {
+export function readStart(path: string): StartingServer {
   const servers = distinctServers(path)
   const [first] = servers
   if (first === undefined) throw new TypeError('a file has at least one server')
-  const { text, file, made, dynamic, release } = first.files
   const different = servers.map((server) => differentKey(first.files, server.files)).find((key) => key !== null)
   if (different !== undefined) throw severalServers(path, `its servers differ in ${different}`, servers)
-  return {
-    file: path,
-    text,
-    ...(made === undefined ? {} : { places: made.lines.map(({ place }) => `${file}:${place.line}`) }),
-    members: dynamic ?? null,
-    missingMembers: dynamic === null ? missingMembers(first.files) : null,
-    release: release ?? null,
-    unread: first.files.unread ?? null,
-  }
+  return { ...first.files, name: path }
 }
 
 /** The files of a server with a zoo.cfg, as far as they are on this machine. */
@@ -239,24 +211,14 @@ function dynamicFile(path: string, configuration: string): TextFile | null {
   return textFile(path) ?? textFile(beside)
 }
 
-function missingMembers({ file, text }: DeployedServer): Problem {
-  const entry = findEntry(readProperties(text), 'dynamicConfigFile')
-  return {
-    code: 'BadConfigValue',
-    where: `${file}:${entry?.line ?? 1}`,
-    what: `the servers of the ensemble are in ${entry?.value ?? 'the dynamic file'}, which is not here`,
-    mend: `Copy it next to ${file}, or choose a size: --profile small-cluster.`,
-  }
-}
-
 /** The first setting in which two servers of an ensemble differ; null: none. Hosts and folders may differ. */
 function differentKey(one: DeployedServer, other: DeployedServer): string | null {
   if (one === other) return null
-  const settingsOf = ({ file, text }: DeployedServer): ReadonlyMap<string, string> => {
-    const { settings } = readZooCfg(file, text)
+  const settingsOf = (server: DeployedServer): ReadonlyMap<string, string> => {
+    const { cfg, options } = deployedSettings(server)
     const isCompared = (key: string): boolean =>
       !/^(data(Log)?Dir|(secureC|c)lientPort(Address)?|.*\.(serverPort|httpPort))$/.test(key)
-    const ports = [...settings.values()].filter(({ key }) => isCompared(key))
+    const ports = [...cfg.settings.values(), ...options].filter(({ key }) => isCompared(key))
     return new Map(ports.map(({ key, value }) => [key, key.startsWith('server.') ? '' : value]))
   }
   const [left, right] = [settingsOf(one), settingsOf(other)]

@@ -1,4 +1,4 @@
-import type { ZooCfg } from '../zoocfg/zoo-cfg.ts'
+import type { DeployedServer } from '../deployment/deployment.ts'
 import { lint } from './lint.ts'
 import type { LintFinding, RuleText } from './lint-rule.ts'
 import { RULE_TEXTS } from './rule-texts.ts'
@@ -11,8 +11,10 @@ const EFFECTS: ReadonlyMap<string, string> = new Map(
 )
 
 /** The errors of a file that Apache accepts at startup, but that make the service useless. */
-export function unworkable({ file, properties }: ZooCfg): readonly LintFinding[] {
-  return lint([{ file, text: properties.text }]).flatMap((finding) => {
+export function unworkable({ file, text, unknown, jvm = null }: DeployedServer): readonly LintFinding[] {
+  // A run has its own machine, heap and server list.
+  const options = jvm === null ? null : { ...jvm, heapMaxBytes: null, refused: [] }
+  return lint([{ file, text, jvm: options, ...(unknown === undefined ? {} : { unknown }) }]).flatMap((finding) => {
     const effect = EFFECTS.get(finding.rule)
     return finding.severity === 'error' && effect !== undefined ? [{ ...finding, effect }] : []
   })

@@ -1,58 +1,72 @@
-/** Applies the heap and the garbage collector of a `java.env` to a plan. The file is a shell script; it is read, never run. */
+/** The JVM options of a deployment that are no settings of ZooKeeper: a run applies the heap and the collector on request, and names the others. */
 import { throwProblems, type Problem } from '../../base/kernel/problems.ts'
-import { readJvmOptions } from '../deployment/jvm-options.ts'
+import { bytesOf, sizeArgument } from '../../base/kernel/quantity.ts'
+import { optionName } from '../deployment/jvm-options.ts'
+import type { JvmOptions } from '../deployment/jvm-options.ts'
+import type { OptionSetting } from './deployed-settings.ts'
 import { COLLECTORS, jvmFlags, jvmOptionProblem, withJvmOption } from './jvm-options.ts'
 import type { Plan } from './plan.ts'
 import type { JvmKey } from './planned-jvm.ts'
 
 const REASON = 'only the maximum heap, the collectors G1, Serial and Parallel, and ParallelGCThreads are applied'
+const ON_REQUEST = new RegExp(`^-(Xmx|XX:MaxHeapSize=|XX:\\+Use(${COLLECTORS.join('|')})GC$|XX:ParallelGCThreads=)`)
 
 /**
- * Other options of the file are added to the ignored settings. Has no effect with other engines than Apache ZooKeeper.
+ * `--java-env`. Has no effect with other engines than Apache ZooKeeper.
  *
- * @param source null: the configuration has no such file
+ * @param jvm null: the configuration has no options
  * @throws InvalidInput for options with which Java does not start
  */
-export function withJavaEnv(plan: Plan, source: { readonly file: string; readonly text: string } | null): Plan {
+export function withJavaEnv(plan: Plan, jvm: JvmOptions | null): Plan {
   if (plan.apache === null) return plan
-  const javaEnv = { file: source?.file ?? null, fallbackHeapBytes: plan.apache.heapBytes }
+  const javaEnv = { file: jvm?.file ?? null, fallbackHeapBytes: plan.apache.heapBytes }
   const marked = { ...plan, apache: { ...plan.apache, javaEnv } }
-  if (source === null) return marked
-  const { file } = source
-  const words = serverWords(source.text)
-  const changed = valuesOf(file, words).reduce<Plan>((each, [key, value]) => withJvmOption(each, key, value), marked)
-  // The value of a property can be a password.
-  const ignored = new Set(
-    words.filter((word) => !isApplied(word, changed)).map((word) => word.replace(/^(-D[^=]*|-XX:On\w+)=.*/, '$1')),
-  )
-  if (ignored.size === 0) return changed
+  return jvm === null ? marked : valuesOf(jvm).reduce<Plan>((each, pair) => withJvmOption(each, ...pair), marked)
+}
+
+/** Adds a remark that names each option that the plan does not apply. */
+export function withUnappliedOptions(plan: Plan, jvm: JvmOptions, settings: readonly OptionSetting[]): Plan {
+  const applied = settings.filter(({ key }) => plan.settings.some((each) => each.key === key))
+  const { heap, heapMaxBytes, options, unknown, ineffective } = jvm
+  const hasOtherHeap = heapMaxBytes !== null && heapMaxBytes !== plan.apache?.heapBytes
+  const known = options.filter((option) => {
+    const { text } = option
+    if (ineffective.some((each) => each.option === option)) return false
+    if (text.startsWith('-D')) return !applied.some(({ property }) => `-D${property}` === nameOf(text))
+    return optionName(text) === '-Xmx' && heap.kind === 'known' ? hasOtherHeap : !isApplied(text, plan)
+  })
+  const unapplied = [...known, ...unknown]
+  const names = [...new Set(unapplied.map(({ text }) => nameOf(text)))]
+  if (names.length === 0) return plan
+  const isRequested = plan.apache?.javaEnv !== undefined
   const remark = {
-    where: file,
-    what: `ignored ${[...ignored].join(' ')}: ${REASON}`,
-    mend: 'Move settings of ZooKeeper to zoo.cfg to measure them.',
+    where: [...new Set(unapplied.map(({ file }) => file))].join(', '),
+    what: `the run does not apply these JVM options: ${names.join(' ')}`,
+    mend:
+      isRequested || !known.some(({ text }) => ON_REQUEST.test(text))
+        ? 'Check that the result does not depend on them.'
+        : heapFix(plan, hasOtherHeap ? heapMaxBytes : null),
   }
-  return {
-    ...changed,
-    notHonoured: [...plan.notHonoured, ...[...ignored].map((key) => ({ key, reason: REASON }))],
-    remarks: [...plan.remarks, remark],
-  }
+  const ignored = isRequested ? names.map((key) => ({ key, reason: REASON })) : []
+  return { ...plan, notHonoured: [...plan.notHonoured, ...ignored], remarks: [...plan.remarks, remark] }
 }
 
-/** The `-X` and `-D` options and `ZK_SERVER_HEAP`, without comments and without the options for clients. */
-function serverWords(text: string): readonly string[] {
-  const script = text
-    .replaceAll(/(?<![^\s\xbf])#.*/g, '') // \xbf ends a byte order mark that is read as Latin-1
-    .replaceAll(/\bCLIENT_JVMFLAGS\+?=(?:"[^"]*"|'[^']*'|\S*)/g, '')
-    .replaceAll(/\bZK_SERVER_HEAP=["']/g, 'ZK_SERVER_HEAP=')
-  return script.match(/(?:(?<=[\s"'=]|:-)-[XxD]|\bZK_SERVER_HEAP=)(?:\$\{[^\s{}]*\}|[^\s"'\\;}])+/g) ?? []
+function heapFix({ apache }: Plan, heapBytes: number | null): string {
+  const engine = apache === null ? '--engine apache ' : ''
+  const compare = `In zktune compare, ${engine}--java-env applies the heap and the collector.`
+  return heapBytes === null ? compare : `Add ${engine}--heap ${sizeArgument(heapBytes)}. ${compare}`
 }
 
-function valuesOf(file: string, words: readonly string[]): readonly (readonly [JvmKey, string])[] {
-  const { heapMaxBytes, refused } = readJvmOptions(
-    file,
-    `JVMFLAGS='${words.join(' ')}'\n${words.filter((word) => word.startsWith('ZK_')).join('\n')}`,
+/** Without the value, which can be a password, unless it is a number for the JVM itself. */
+function nameOf(option: string): string {
+  return /^-XX:\w+=[\d.]+[kmg]?$/i.test(option) ? option : option.replace(/=.*/s, '')
+}
+
+function valuesOf({ file, heapMaxBytes, refused, options }: JvmOptions): readonly (readonly [JvmKey, string])[] {
+  const words = options.map(({ text }) => text)
+  const collectors = COLLECTORS.filter(
+    (name) => words.lastIndexOf(`-XX:+Use${name}GC`) > words.lastIndexOf(`-XX:-Use${name}GC`),
   )
-  const collectors = COLLECTORS.filter((name) => words.includes(`-XX:+Use${name}GC`))
   const threads = words.flatMap((word) => /^-XX:ParallelGCThreads=([^$]*)$/.exec(word)?.[1] ?? []).slice(-1)
   const values = [
     ...(heapMaxBytes === null ? [] : [['jvm.heapMiB', String(Math.round(heapMaxBytes / 2 ** 20))] as const]),
@@ -77,10 +91,8 @@ function valuesOf(file: string, words: readonly string[]): readonly (readonly [J
   return values
 }
 
-function isApplied(word: string, { apache }: Plan): boolean {
-  if (/^(-Xmx\d+[kmgt]?|ZK_SERVER_HEAP=\d+)$/i.test(word)) return true
-  if (!word.startsWith('-Xms')) return jvmFlags(apache?.jvm).includes(word)
+function isApplied(option: string, { apache }: Plan): boolean {
   // The initial heap of a run is its maximum heap.
-  const { heapMaxBytes } = readJvmOptions('', `JVMFLAGS=${word.replace('-Xms', '-Xmx')}`)
-  return heapMaxBytes !== null && heapMaxBytes === apache?.heapBytes
+  const initial = /^-Xms(\d+[kmgt]?)$/i.exec(option)?.[1]
+  return initial === undefined ? jvmFlags(apache?.jvm).includes(option) : bytesOf(initial, 'java') === apache?.heapBytes
 }

@@ -10,6 +10,8 @@ import { VOTERS_MAX } from './profile.ts'
 import type { LinksPart } from './links.ts'
 import type { Concern, Profile } from './profile.ts'
 import { apacheSupport } from '../catalogue/apache-support.ts'
+import { findKnob } from '../catalogue/catalogue.ts'
+import { shownValue } from '../zoocfg/secrets.ts'
 import { engineSupport } from '../catalogue/engine-support.ts'
 import type { NotHonoured, Remark, Setting } from '../zoocfg/findings.ts'
 import { unworkable } from '../lint/unworkable.ts'
@@ -17,6 +19,7 @@ import { isMemberKey, readMembers, voterCount } from '../zoocfg/members.ts'
 import { QUORUM_KEY } from '../zoocfg/quorum-rule.ts'
 import type { Release } from '../catalogue/release.ts'
 import { PLAIN_SHAPE } from './workload-shape.ts'
+import type { DeployedSettings, OptionSetting } from './deployed-settings.ts'
 import { groupSettings } from './local-members.ts'
 import { checkSetting } from '../zoocfg/setting-check.ts'
 import type { ZooCfg } from '../zoocfg/zoo-cfg.ts'
@@ -26,7 +29,13 @@ interface LayeredSetting extends Setting {
   readonly origin: string
 }
 
-/** Combines profiles and a zoo.cfg; later layers override earlier ones. */
+/** An ensemble needs these, and Apache has no default. The values are those of its sample file. */
+const USUAL_LIMITS: ReadonlyMap<string, string> = new Map([
+  ['initLimit', '10'],
+  ['syncLimit', '5'],
+])
+
+/** Combines profiles and a server of the user; later layers override earlier ones. */
 export class PlanLayers {
   readonly remarks: Remark[] = []
   readonly replaced: NotHonoured[] = []
@@ -162,7 +171,8 @@ export class PlanLayers {
   }
 
   /** Uses the settings and the number of servers; the run replaces hosts, ports and paths. */
-  addZooCfg(cfg: ZooCfg, readsAs010 = false): void {
+  addDeployed(deployed: DeployedSettings, readsAs010 = false): void {
+    const { cfg, options } = deployed
     this.#problems.push(...cfg.findings.problems)
     this.remarks.push(...cfg.findings.remarks)
     for (const setting of cfg.settings.values()) {
@@ -175,7 +185,9 @@ export class PlanLayers {
         this.replaced.push({ key: setting.key, reason: placement })
       }
     }
-    if (!readsAs010) this.#addUnworkable(cfg)
+    for (const option of options) this.#addOption(option)
+    this.#addUnknown(deployed)
+    if (!readsAs010) this.#addUnworkable(deployed)
     const secure = cfg.settings.get('secureClientPort')
     // A file with both ports uses the security profile; a file with only a TLS port needs TLS clients.
     if (secure !== undefined && !cfg.settings.has('clientPort')) {
@@ -183,16 +195,48 @@ export class PlanLayers {
     }
     if (!readsAs010) {
       this.#readLogFolder(cfg)
-      this.#readRequiredLogin(cfg)
+      this.#readRequiredLogin(new Map([...cfg.settings, ...options.map((each) => [each.key, each] as const)]))
     }
     this.#addMembers(cfg)
   }
 
+  #addOption(option: OptionSetting): void {
+    const { key, value, where, origin } = option
+    const remarks: Remark[] = []
+    checkSetting(option, { problems: this.#problems, remarks })
+    // That remark is about a line of zoo.cfg that Apache reads only as an option.
+    const isOptionOnly = findKnob(key)?.inZooCfg === false
+    this.remarks.push(...remarks.filter(({ kind }) => !isOptionOnly || kind !== 'differs-from-apache'))
+    this.#addSetting({ key, value, where }, origin, false)
+  }
+
+  /** Says what the run uses in place of values that zktune cannot know. */
+  #addUnknown({ unknown, cfg, server }: DeployedSettings): void {
+    const remark = (what: string, mend: string): void =>
+      void this.remarks.push({ kind: 'bad-value', key: '', where: cfg.file, what, mend })
+    const used = unknown.map(({ key, where }) => {
+      const usual = USUAL_LIMITS.get(key)
+      if (usual !== undefined && !this.#settings.has(key))
+        this.#addSetting({ key, value: usual, where }, `usual value; unknown in ${cfg.file}`, true)
+      const setting = this.#settings.get(key)
+      return setting === undefined ? `the default of ${key}` : `${key}=${shownValue(key, setting.value)}`
+    })
+    if (used.length > 0) {
+      remark(`some values are unknown, so the run uses ${used.join(', ')}`, 'Name a file that has the real values.')
+    }
+    const others = server.unknown?.others ?? server.jvm?.others ?? null
+    if (others !== null) {
+      const what = `the servers may have further settings, because ${others}; the run uses defaults for them`
+      remark(what, 'Compare the plan with zktune inspect on the running servers.')
+    }
+  }
+
   /** A run that fails because of the file, or that measures more than Apache would reach with it, must say so. */
-  #addUnworkable(cfg: ZooCfg): void {
-    for (const { rule, key, line, message, effect, mend } of unworkable(cfg)) {
-      const where = cfg.settings.get(key ?? '')?.where ?? `${cfg.file}:${line}`
-      const isReplaced = key !== null && placementReason(key) !== null
+  #addUnworkable({ cfg, options, server }: DeployedSettings): void {
+    for (const { rule, key, line, message, effect, mend } of unworkable(server)) {
+      const where =
+        (options.find((each) => each.key === key) ?? cfg.settings.get(key ?? ''))?.where ?? `${cfg.file}:${line}`
+      const isReplaced = key !== null && (placementReason(key) !== null || server.unknown?.keys.has(key) === true)
       const isKnown = this.#problems.some((problem) => problem.where === where)
       if (isKnown || (isReplaced && rule !== 'server-line-in-comment')) continue
       // No client could keep its session.
@@ -211,7 +255,7 @@ export class PlanLayers {
   }
 
   /** The clients of a run log in if the file requires it. */
-  #readRequiredLogin({ settings }: ZooCfg): void {
+  #readRequiredLogin(settings: ZooCfg['settings']): void {
     const isOn = (key: string): boolean => settings.get(key)?.value.trim().toLowerCase() === 'true'
     const needsSasl = isOn('sessionRequireClientSASLAuth')
     const setting = settings.get(needsSasl ? 'sessionRequireClientSASLAuth' : 'enforce.auth.schemes')

@@ -19,8 +19,9 @@ import { largestBytes } from './value-sizes.ts'
 import type { Concern, Profile } from './profile.ts'
 import { readEngineSettings } from '../zoocfg/engine-settings.ts'
 import { releaseOfVersion } from '../catalogue/release.ts'
-import { readZooCfg, withMembers } from '../zoocfg/zoo-cfg.ts'
-import type { ZooCfg } from '../zoocfg/zoo-cfg.ts'
+import { deployedSettings } from './deployed-settings.ts'
+import type { EarlierReading, StartingServer } from './deployed-settings.ts'
+import { withJavaEnv, withUnappliedOptions } from './java-env.ts'
 import type { EngineSettings } from '../zoocfg/engine-settings.ts'
 
 /** The lowest layer, below everything that the user sets. */
@@ -38,25 +39,14 @@ export interface ProfileChoice {
   readonly profile: string | Profile
 }
 
-interface GivenConfiguration {
-  /** As the user named it. */
-  readonly file: string
-  /** The text of a zoo.cfg. */
-  readonly text: string
-  /** The place of each line for errors; undefined: the lines are those of `file`. */
-  readonly places?: readonly string[]
-  /** The dynamic file, which has the server list; null: there is none. */
-  readonly members?: { readonly file: string; readonly text: string } | null
-  /** Set if there should be a dynamic file: without it, the number of servers must come from a profile. */
-  readonly missingMembers?: Problem | null
-}
-
 export interface PlanInputs {
   readonly library: ProfileLibrary
   /** Later profiles override earlier ones. */
   readonly profiles: readonly ProfileChoice[]
-  /** A zoo.cfg for any ensemble. Files and hosts in it are not accessed. */
-  readonly config: GivenConfiguration | null
+  /** A server of any ensemble. Its files and hosts are not accessed. */
+  readonly config: StartingServer | null
+  /** `--java-env`: apply the heap and the collector of that server. */
+  readonly javaEnv?: boolean
   readonly flags: PlanFlags
   /** The file of `--replay`; null or absent without it. */
   readonly trace?: ReplayedTrace | null
@@ -64,11 +54,8 @@ export interface PlanInputs {
   readonly hosts?: HostsFile | null
   /** Used without `--seed`. */
   readonly freshSeed: number
-  /**
-   * Reads the zoo.cfg as zktune 0.1.0 did: without server lines, the cluster profile sets the servers, and dataLogDir has no effect.
-   * Searches that began with that release are resumed this way.
-   */
-  readonly readsAs010?: boolean
+  /** For a resumed search; null or absent: the present reading. */
+  readonly readsAs?: EarlierReading | null
   /** Version of the Apache ZooKeeper that `--engine apache` uses; null or absent if unknown. */
   readonly installedVersion?: string | null
 }
@@ -77,23 +64,23 @@ export interface PlanInputs {
 const REQUEST_OVERHEAD_BYTES = 256
 
 /**
- * Combines, from low to high priority: the default profiles, the chosen profiles in their order, the zoo.cfg and the flags.
+ * Combines, from low to high priority: the default profiles, the chosen profiles in their order, the user's server and the flags.
  *
  * @throws InvalidInput with all errors
  */
 export function planOf(inputs: PlanInputs): Plan {
   const problems: Problem[] = []
   const chosen = chooseProfiles(inputs, problems)
-  const readsAs010 = inputs.readsAs010 === true
-  const cfg =
-    inputs.config === null ? null : readConfiguration(readsAs010 ? { ...inputs.config, members: null } : inputs.config)
+  const readsAs010 = inputs.readsAs === '0.1.0'
+  const deployed = inputs.config === null ? null : deployedSettings(inputs.config, inputs.readsAs)
+  const cfg = deployed?.cfg ?? null
   const flagProblems: Problem[] = []
   const flags = readFlags(inputs.flags, inputs.trace ?? null, flagProblems)
   const layers = new PlanLayers(flags.engine.value, releaseOfVersion(inputs.installedVersion ?? null), problems)
   const hasServerLines = cfg !== null && [...cfg.settings.keys()].some((key) => key.startsWith('server.'))
   const hasClusterProfile = chosen.some(({ profile }) => profile.concern === 'cluster')
   const setsEnsemble = cfg !== null && (hasServerLines || (!hasClusterProfile && !readsAs010))
-  if (!hasClusterProfile && !readsAs010) problems.push(...[inputs.config?.missingMembers ?? []].flat())
+  if (!hasClusterProfile && !readsAs010) problems.push(...[deployed?.missingMembers ?? []].flat())
   for (const concern of CONCERNS) {
     // A zoo.cfg replaces the default cluster profile. Missing settings then have the defaults of ZooKeeper.
     if (concern === 'cluster' && setsEnsemble) continue
@@ -103,15 +90,14 @@ export function planOf(inputs: PlanInputs): Plan {
   }
   if (flags.engine.value === 'remote') refuseForRemote(inputs, chosen, flagProblems)
   for (const { flag, profile } of chosen) {
-    if (profile.concern === 'cluster' && hasServerLines)
-      problems.push(twoClusters(flag, profile, inputs.config?.file ?? ''))
+    if (profile.concern === 'cluster' && hasServerLines) problems.push(twoClusters(flag, profile, cfg?.file ?? ''))
     gather(problems, () => layers.addProfile(inputs.library.lineage(profile)))
   }
-  if (cfg !== null) layers.addZooCfg(cfg, readsAs010)
+  if (deployed !== null) layers.addDeployed(deployed, readsAs010)
   problems.push(...flagProblems)
   throwProblems(problems)
 
-  const settings = checkTogether(layers, setsEnsemble ? (inputs.config?.file ?? null) : null, problems)
+  const settings = checkTogether(layers, setsEnsemble ? cfg.file : null, problems)
   const last = chosen.findLast(({ profile }) => profile.concern === 'workload')
   const workloadFile = last?.isOwn === true ? last.profile.file : null
   const assembled = assemble(inputs, layers, { ...flags, workloadFile }, settings, problems)
@@ -125,12 +111,10 @@ export function planOf(inputs: PlanInputs): Plan {
   const profileFiles = chosen
     .filter(({ isOwn, profile }) => isOwn && profile.concern !== 'workload')
     .map(({ profile: { name, file } }) => ({ name, file }))
-  return profileFiles.length === 0 ? plan : { ...plan, profileFiles }
-}
-
-function readConfiguration({ file, text, places, members = null }: GivenConfiguration): ZooCfg {
-  const cfg = readZooCfg(file, text, places)
-  return members === null ? cfg : withMembers(cfg, readZooCfg(members.file, members.text))
+  const jvm = inputs.config?.jvm ?? null
+  const withFiles = profileFiles.length === 0 ? plan : { ...plan, profileFiles }
+  const started = inputs.javaEnv === true ? withJavaEnv(withFiles, jvm) : withFiles
+  return jvm === null ? started : withUnappliedOptions(started, jvm, deployed?.options ?? [])
 }
 
 interface ChosenProfile {

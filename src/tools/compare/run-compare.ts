@@ -98,11 +98,14 @@ export async function runCompare(
 /** Also called before the comparison, to fail early. */
 export function checkRequest({ arms, failover, acrossDurability }: CompareRequest): void {
   if (failover) for (const { plan } of arms) checkCanFailOver(plan)
-  const classes = arms.map(({ label, name, plan }) => ({ label, name, durability: plannedDurability(plan) }))
+  const classes = arms.map(({ name, plan }) => {
+    const off = plan.settings.find(({ key, value }) => key === 'forceSync' && value === 'no')
+    return { name, durability: plannedDurability(plan), why: off === undefined ? '' : ` (forceSync=no, ${off.origin})` }
+  })
   if (acrossDurability || new Set(classes.map(({ durability }) => durability)).size === 1) return
   throw new ZktuneError('UsageConflict', {
     where: 'zktune compare',
-    what: `the configurations differ in durability: ${classes.map(({ name, durability }) => `${name} is ${durability}`).join(', ')}`,
+    what: `the configurations differ in durability: ${classes.map(({ name, durability, why }) => `${name} is ${durability}${why}`).join(', ')}`,
     mend: 'Compare configurations with the same durability, or add --across-durability to measure the cost of syncing.',
   })
 }

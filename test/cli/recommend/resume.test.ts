@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto'
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -74,3 +75,26 @@ test.each([
   },
   60_000,
 )
+
+test.each(['0.1.0', 'finished-v2'])('the search %s did not apply -D options, and is resumed without', async (name) => {
+  const saved = readFileSync(new URL(`journals/${name}.ndjson`, import.meta.url), 'utf8')
+  writeFileSync(join(folder, 'adv', 'journal.ndjson'), saved.replaceAll('FOLDER', folder))
+  writeFileSync(join(folder, 'java.env'), 'JVMFLAGS=-Djute.maxbuffer=5000000\n')
+  const { code, stdout, stderr } = await zktune('recommend', '--resume', join(folder, 'adv'), '--print-config')
+  expect(code, stderr).toBe(0)
+  expect(stdout).not.toContain('5000000')
+  expect(stdout).toMatch(/does not apply these JVM\s+options:\s+-Djute\.maxbuffer/)
+})
+
+test('a search that applied other -D options is not resumed', async () => {
+  const journal = join(folder, 'adv', 'journal.ndjson')
+  const saved = readFileSync(new URL('journals/finished-v2.ndjson', import.meta.url), 'utf8')
+  const hash = createHash('sha256').update('[["jute.maxbuffer","5000000"]]').digest('hex')
+  writeFileSync(journal, saved.replaceAll('FOLDER', folder).replace('"flags":', `"optionsHash":"${hash}","flags":`))
+  const resumed = async (bytes: number): ReturnType<typeof zktune> => {
+    writeFileSync(join(folder, 'java.env'), `JVMFLAGS=-Djute.maxbuffer=${bytes}\n`)
+    return await zktune('recommend', '--resume', join(folder, 'adv'), '--print-config')
+  }
+  expect((await resumed(5_000_000)).stdout).toContain('"value": "5000000"')
+  expect((await resumed(6_000_000)).stderr).toMatch(/java\.env:\s+the\s+file\s+has\s+changed/)
+})

@@ -178,10 +178,9 @@ describe('a later layer overrides earlier ones', () => {
   test('the server list of a dynamic file counts as that of its zoo.cfg', () => {
     const text = 'tickTime=2000\ninitLimit=10\nsyncLimit=5\ndynamicConfigFile=/srv/zoo.cfg.dynamic\n'
     const members = { file: 'zoo.cfg.dynamic', text: 'server.1=a:1:2;3\nserver.2=b:1:2;3\nserver.3=c:1:2:observer;3\n' }
-    expect(plan({ config: { file: 'zoo.cfg', text, members } })).toMatchObject({ voters: 2, observers: 1 })
-    const missingMembers = { code: 'BadConfigValue', where: 'zoo.cfg:4', what: 'not here', mend: 'Copy it.' } as const
-    const config = { file: 'zoo.cfg', text, missingMembers }
-    expect(() => plan({ config })).toThrow('zoo.cfg:4: not here')
+    expect(plan({ config: { file: 'zoo.cfg', text, dynamic: members } })).toMatchObject({ voters: 2, observers: 1 })
+    const config = { file: 'zoo.cfg', text }
+    expect(() => plan({ config })).toThrow(/^zoo.cfg:4: .* which is not here/)
     expect(plan({ config, ...named('small-cluster') }).voters).toBe(3)
   })
 

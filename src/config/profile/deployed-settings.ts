@@ -1,0 +1,117 @@
+/** The settings that a run takes from a server of the user. A value that zktune cannot know never reaches a server. */
+import type { Problem } from '../../base/kernel/problems.ts'
+import { findKnob } from '../catalogue/catalogue.ts'
+import { keyOfProperty } from '../catalogue/jvm-property.ts'
+import type { DeployedServer } from '../deployment/deployment.ts'
+import { ServerView } from '../deployment/server-view.ts'
+import { RELEASE_DEFAULT } from '../lint/lint.ts'
+import type { Setting } from '../zoocfg/findings.ts'
+import { isMemberKey } from '../zoocfg/members.ts'
+import { readZooCfg, withMembers } from '../zoocfg/zoo-cfg.ts'
+import type { ZooCfg } from '../zoocfg/zoo-cfg.ts'
+import { isPlacement } from './placement.ts'
+
+/** The server that stands for its ensemble. */
+export interface StartingServer extends DeployedServer {
+  /** The deployment as the user named it; absent: `file`. */
+  readonly name?: string
+}
+
+/** What an earlier release of zktune read: a search that began with it is resumed in the same way. */
+export type EarlierReading =
+  /** As `without-options`. Without server lines, the cluster profile sets the servers, and dataLogDir has no effect. */
+  | '0.1.0'
+  /** `-D` options have no effect. */
+  | 'without-options'
+
+export interface OptionSetting extends Setting {
+  readonly property: string
+  /** `-Dzookeeper.forceSync in java.env:1` */
+  readonly origin: string
+}
+
+export interface DeployedSettings {
+  readonly server: DeployedServer
+  /** The lines that count. Only those that a run replaces can have unknown values. */
+  readonly cfg: ZooCfg
+  readonly options: readonly OptionSetting[]
+  /** Settings with an unknown value, other than those that a run replaces. */
+  readonly unknown: readonly { readonly key: string; readonly where: string }[]
+  /** Set if the number of servers is unknown, so that it must come from a profile. */
+  readonly missingMembers: Problem | null
+}
+
+export function deployedSettings(start: StartingServer, earlier: EarlierReading | null = null): DeployedSettings {
+  const { file, name = file, text, made, dynamic = null } = start
+  const server = earlier === null ? start : { ...start, jvm: null }
+  const view = new ServerView(server, RELEASE_DEFAULT)
+  const places = made?.lines.map(({ place }) => `${file}:${place.line}`)
+  const own = readZooCfg(name, text, places)
+  const all = dynamic === null || earlier === '0.1.0' ? own : withMembers(own, readZooCfg(dynamic.file, dynamic.text))
+  const unknownKeys = [...(server.unknown?.keys.keys() ?? [])]
+  const unknownOptions = [...(server.jvm?.sources ?? [])].flatMap(([property, { why }]) => {
+    const key = keyOfProperty(property)
+    return key !== null && why !== null && view.setting(key).kind === 'unknown' ? [key] : []
+  })
+  const missingMembers = missingMembersOf(view, all)
+  const options = optionSettings(view)
+  const settings = [...all.settings.values()].flatMap((setting) => {
+    const { key } = setting
+    if (options.some((option) => option.key === key) || unknownOptions.includes(key)) return []
+    if (missingMembers !== null && isMemberKey(key) && !view.isListUnknown) return []
+    if (!unknownKeys.includes(key)) return [setting]
+    if (key.startsWith('server.')) return [withAnyAddress(setting)]
+    return isPlacement(key) ? [setting] : []
+  })
+  return {
+    server,
+    cfg: { ...all, settings: new Map(settings.map((setting) => [setting.key, setting])) },
+    options,
+    unknown: [...new Set([...unknownKeys, ...unknownOptions])]
+      .filter((key) => !isPlacement(key))
+      .map((key) => ({ key, where: all.settings.get(key)?.where ?? name })),
+    missingMembers,
+  }
+}
+
+/** The settings in `-D` options that count. Those that name a file or a program of the user never reach a server. */
+function optionSettings(view: ServerView): readonly OptionSetting[] {
+  return [...(view.jvm?.properties.keys() ?? [])].flatMap((property) => {
+    const key = keyOfProperty(property)
+    const given = key === null ? null : view.jvmSetting(key)
+    if (key === null || given === null || view.setting(key).kind !== 'known') return []
+    const knob = findKnob(key)
+    if (knob?.type === 'path' || knob?.group === 'client-side' || isPlacement(key)) return []
+    const where = `${given.file}:${given.line}`
+    return [{ key, value: given.value, where, property, origin: `-D${property} in ${where}` }]
+  })
+}
+
+/** A run has its own addresses, so only the role of a member counts. */
+function withAnyAddress(setting: Setting): Setting {
+  const role = /:observer\b/i.test(setting.value) ? 'observer' : 'participant'
+  return { ...setting, value: `${setting.key}.invalid:2888:3888:${role}` }
+}
+
+function missingMembersOf(view: ServerView, { file, settings }: ZooCfg): Problem | null {
+  const dynamic = settings.get('dynamicConfigFile')
+  if (view.isListUnknown && dynamic !== undefined) {
+    return {
+      code: 'BadConfigValue',
+      where: dynamic.where,
+      what: `the servers of the ensemble are in ${dynamic.value}, which is not here`,
+      mend: `Copy it next to ${view.files.file}, or choose a size: --profile small-cluster.`,
+    }
+  }
+  const why = whyListIsUnknown(view, settings)
+  if (why === null) return null
+  const what = `the number of servers is unknown, because ${why}`
+  return { code: 'BadConfigValue', where: file, what, mend: 'Choose a size: --profile small-cluster.' }
+}
+
+function whyListIsUnknown({ files: { unknown } }: ServerView, settings: ZooCfg['settings']): string | null {
+  if (unknown === undefined) return null
+  const isLiteral = (key: string): boolean => /^server\.\d+$/.test(key) && settings.has(key)
+  const computed = [...unknown.keys].find(([key]) => key.startsWith('server.') && !isLiteral(key))
+  return computed?.[1] ?? ([...settings.keys()].some(isLiteral) ? null : unknown.others)
+}

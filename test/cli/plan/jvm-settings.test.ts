@@ -1,0 +1,82 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, expect, test } from 'vitest'
+import type { Plan } from '../../../src/config/profile/plan.ts'
+import { zktune } from '../zktune.ts'
+
+const root = mkdtempSync(join(tmpdir(), 'jvm-settings-test-'))
+afterAll(() => rmSync(root, { recursive: true }))
+
+/** @returns a zoo.cfg with these lines, beside a java.env with these options */
+function serverWith(options: string, ...lines: string[]): string {
+  const folder = mkdtempSync(join(root, 'case-'))
+  writeFileSync(join(folder, 'zoo.cfg'), ['dataDir=/srv/zk', 'clientPort=2181', ...lines, ''].join('\n'))
+  writeFileSync(join(folder, 'java.env'), `# Options\nSERVER_JVMFLAGS="${options}"\n`)
+  return join(folder, 'zoo.cfg')
+}
+
+async function planOf(file: string, ...flags: string[]): Promise<Plan> {
+  const { code, stdout, stderr } = await zktune('bench', '--config', file, '--print-config', '--json', ...flags)
+  expect(code, stderr).toBe(0)
+  return JSON.parse(stdout) as Plan
+}
+
+function valuesOf({ settings }: Plan): Record<string, string> {
+  return Object.fromEntries(settings.map(({ key, value }) => [key, value]))
+}
+
+test.each(['bench', 'up', 'verify', 'recommend'].flatMap((name) => ['builtin', 'apache'].map((on) => [name, on])))(
+  '%s applies the settings in -D options with their origin, on the engine %s',
+  async (command, engine) => {
+    const file = serverWith('-Dzookeeper.snapCount=4321 -Djute.maxbuffer=5000000')
+    const { stdout, stderr } = await zktune(command, '--config', file, '--engine', engine, '--print-config')
+    expect(stdout, stderr).toMatch(/\nsnapCount +4321\s+-Dzookeeper\.snapCount in/)
+    expect(stdout).toMatch(/\njute\.maxbuffer +5000000\s+-Djute\.maxbuffer in/)
+    expect(stdout).not.toMatch(/does not apply|Apache ignores/)
+  },
+)
+
+test('compare sees the difference that diff shows', async () => {
+  const files = [serverWith(''), serverWith('-Dzookeeper.forceSync=no')]
+  expect((await zktune('diff', ...files, '--plain')).stdout).toBe('forceSync\tyes\tno\n')
+  expect((await zktune('compare', ...files)).stderr).toMatch(/forceSync=no,\s+-Dzookeeper\.forceSync/)
+  expect((await zktune('compare', ...files, '--across-durability', '--print-config')).stdout).toMatch(
+    /forceSync\n.*yes.*\n +B: no\s+\(-D/,
+  )
+})
+
+test('follows the precedence of Apache between zoo.cfg and options', async () => {
+  const options = '-Dzookeeper.snapCount=20 -Djute.maxbuffer=3000000 -Dzookeeper.observer.syncEnabled=false'
+  const lines = ['snapCount=10', 'jute.maxbuffer=2000000', 'syncEnabled=true']
+  const plan = await planOf(serverWith(`${options} -Dzookeeper.tickTime=77`, ...lines), '--engine', 'apache')
+  expect(valuesOf(plan)).toMatchObject({ snapCount: '10', 'jute.maxbuffer': '3000000', syncEnabled: 'false' })
+  expect(valuesOf(plan)).not.toHaveProperty('tickTime')
+  expect(plan.notHonoured).toEqual([])
+  expect(plan.remarks.at(-1)?.what).toMatch(/options: -Dzookeeper\.snapCount -Dzookeeper\.tickTime$/)
+})
+
+test('logs in with SASL if options require it', async () => {
+  const provider = '-Dzookeeper.authProvider.7=org.apache.zookeeper.server.auth.SASLAuthenticationProvider'
+  const plan = await planOf(serverWith(`${provider} -Dzookeeper.sessionRequireClientSASLAuth=true`))
+  expect(plan.clients.auth).toBe('sasl')
+  expect(valuesOf(plan)).toHaveProperty(['authProvider.7'])
+})
+
+test.each(['builtin', 'apache'])('names programs, files, heap and collector, and applies none: %s', async (engine) => {
+  const options = [
+    ...['-Xmx6g', '-XX:+UseSerialGC', '-javaagent:/opt/agent.jar=hunter2', '-XX:OnError=/opt/hunter2.sh'],
+    ...['-Djava.security.auth.login.config=/opt/hunter2.conf', '-Dzookeeper.kinit=/opt/hunter2'],
+    '-Dzookeeper.ssl.keyStore.password=hunter2',
+  ]
+  const plan = await planOf(serverWith(options.join(' ')), '--engine', engine)
+  expect(JSON.stringify(plan)).not.toContain('hunter2')
+  expect(plan.apache?.heapBytes ?? null).toBeNull()
+  expect(plan.remarks).toHaveLength(1)
+  for (const option of options) expect(plan.remarks[0]?.what).toContain(option.replace(/=.*/, ''))
+  expect(plan.remarks[0]?.mend).toContain('--heap 6GiB')
+})
+
+test('has no remark about a heap that --heap applies', async () => {
+  expect((await planOf(serverWith('-Xms6g -Xmx6g'), '--engine', 'apache', '--heap', '6GiB')).remarks).toEqual([])
+})
