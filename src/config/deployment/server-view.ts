@@ -12,6 +12,8 @@ import { isBefore } from '../catalogue/release.ts'
 import type { Release } from '../catalogue/release.ts'
 import type { ServerLine } from '../zoocfg/server-line.ts'
 import type { EffectiveSetting, MadeOf, DeployedServer, TextFile } from './deployment.ts'
+import { MEMBER_LIST } from './evidence.ts'
+import type { Evidence } from './evidence.ts'
 import type { FolderFacts } from './host-facts.ts'
 import type { JvmOptions } from './jvm-options.ts'
 import type { Site } from './site.ts'
@@ -52,21 +54,29 @@ export class ServerView {
   readonly files: DeployedServer
   readonly release: Release
   readonly properties: Properties
-  /** All lines, including duplicates, in the order of the file. */
+  /** All lines, including duplicates, in the order of the file. For their values, see `knownLines`. */
   readonly lines: readonly Line[]
   /** Lines of the dynamic file, if any. */
   readonly dynamicLines: readonly Line[]
-  readonly members: Members
+  readonly #members: Members
+  readonly #evidence: Evidence | null
   readonly #byKey: ReadonlyMap<string, Line>
 
-  constructor(files: DeployedServer, release: Release) {
+  /** @param evidence records every setting that is read */
+  constructor(files: DeployedServer, release: Release, evidence: Evidence | null = null) {
+    this.#evidence = evidence
     this.files = files
     this.release = release
     this.properties = readProperties(files.text)
     this.lines = linesOf(this.properties).map((line) => inItsPlace(line, files.made))
     this.dynamicLines = this.dynamic === null ? [] : linesOf(readProperties(this.dynamic.text))
     this.#byKey = new Map(this.lines.map((line) => [line.key, line]))
-    this.members = readMembers(settingsOf(this.memberLines), noFindings())
+    this.#members = readMembers(settingsOf(this.#memberLines), noFindings())
+  }
+
+  get members(): Members {
+    this.#readList()
+    return this.#members
   }
 
   get dynamic(): TextFile | null {
@@ -91,6 +101,11 @@ export class ServerView {
 
   /** The lines that contain the server list. */
   get memberLines(): readonly Line[] {
+    this.#readList()
+    return this.#memberLines
+  }
+
+  get #memberLines(): readonly Line[] {
     return this.dynamicLines.length > 0 ? this.dynamicLines : this.lines
   }
 
@@ -101,14 +116,78 @@ export class ServerView {
 
   /** The effective line for a key. */
   line(key: string): Line | null {
+    this.#read(key)
     return this.#byKey.get(key) ?? null
+  }
+
+  /** The effective lines of zoo.cfg whose value is known, for a conclusion from one line. */
+  get knownLines(): readonly Line[] {
+    return this.lines.filter((line) => this.#byKey.get(line.key) === line && this.#whyUnknown(line.key) === null)
+  }
+
+  /** The same for the server list. */
+  get knownListLines(): readonly Line[] {
+    return this.#memberLines.filter(({ key }) => isMemberKey(key) && this.#whyUnknown(key) === null)
+  }
+
+  /** The values of all settings whose key starts like this, such as `authProvider.`. */
+  family(prefix: string): readonly string[] {
+    this.#read(`${prefix}N`)
+    const options = [...(this.jvm?.sources.keys() ?? [])].filter((name) => name.startsWith(`zookeeper.${prefix}`))
+    const keys = [...this.#byKey.keys(), ...(this.files.unknown?.keys.keys() ?? [])]
+    const values = keys.filter((key) => key.startsWith(prefix)).flatMap((key) => this.line(key)?.value ?? [])
+    return [...values, ...options.flatMap((name) => this.property(name) ?? [])]
+  }
+
+  /** A JVM property by its full name; null if it is not set. */
+  property(name: string): string | null {
+    const value = this.jvm?.properties.get(name) ?? null
+    this.#evidence?.add({ server: this, subject: `-D${name}`, why: this.#whyPropertyUnknown(name, this.jvm?.others) })
+    return value
+  }
+
+  /** See `Evidence.each`. */
+  each<Item>(items: Iterable<Item>): Iterable<Item> {
+    return this.#evidence?.each(items) ?? items
+  }
+
+  /** See `Evidence.detail`. */
+  detail<Value>(read: () => Value): Value | null {
+    return this.#evidence === null ? read() : this.#evidence.detail(read)
+  }
+
+  #read(key: string): void {
+    this.#evidence?.add({ server: this, subject: key, why: this.#whyUnknown(key) })
+  }
+
+  #readList(): void {
+    this.#evidence?.add({ server: this, subject: MEMBER_LIST, why: this.whyListUnknown })
+  }
+
+  /** A clause; null if the value is known, or the default. */
+  #whyUnknown(key: string): string | null {
+    const { unknown } = this.files
+    const why = unknown?.keys.get(key)
+    if (why !== undefined) return why
+    const isWritten = this.#byKey.has(key) || this.dynamicLines.some((line) => line.key === key)
+    if (isWritten && !isOfJvmAlone(key)) return null
+    const property = propertyOf(key)
+    if (property === null) return unknown?.others ?? null
+    return this.#whyPropertyUnknown(property, unknown?.others ?? this.jvm?.others)
+  }
+
+  /** @param others the reason why it may be set without a known option */
+  #whyPropertyUnknown(name: string, others: string | null = null): string | null {
+    const option = this.jvm?.sources.get(name)
+    return option === undefined ? others : option.why
   }
 
   /** The effective value of a setting with its source. No conclusion may follow from an unknown value. */
   setting(key: string): EffectiveSetting {
-    const { unknown, isRunning, file } = this.files
-    const why = unknown?.keys.get(key)
-    if (why !== undefined) return { kind: 'unknown', why }
+    const { isRunning, file } = this.files
+    this.#read(key)
+    const why = this.#whyUnknown(key)
+    if (why !== null) return { kind: 'unknown', why }
     const option = this.jvmSetting(key)
     if (option !== null) {
       const source = { kind: '-D option', file: option.file, line: option.line, name: option.property } as const
@@ -116,10 +195,7 @@ export class ServerView {
     }
     const member = isMemberKey(key) ? this.dynamicLines.findLast((line) => line.key === key) : undefined
     const line = member ?? (isOfJvmAlone(key) ? null : this.line(key))
-    if (line === null) {
-      const reason = unknown?.others ?? this.#whyUnknownInJvm(key)
-      return reason === null ? { kind: 'default' } : { kind: 'unknown', why: reason }
-    }
+    if (line === null) return { kind: 'default' }
     const { value, variable, entry } = line
     const written = variable === undefined ? 'zoo.cfg' : variable === null ? 'start script' : 'variable'
     const kind = isRunning === true ? 'running server' : member === undefined ? written : 'dynamic file'
@@ -146,13 +222,6 @@ export class ServerView {
     const option = property === undefined ? undefined : this.jvm?.sources.get(property)
     if (property === undefined || value === undefined || option === undefined) return null
     return { property, value, file: option.file, line: option.line }
-  }
-
-  /** The reason why a JVM option may set a key that zoo.cfg does not set; null if none can. */
-  #whyUnknownInJvm(key: string): string | null {
-    const property = propertyOf(key)
-    if (property === null || this.jvm === null) return null
-    return this.jvm.sources.get(property)?.why ?? this.jvm.others
   }
 
   /** The effective number: the value if it is valid, otherwise the default; null if there is no default. */
@@ -187,9 +256,16 @@ export class ServerView {
     return this.number('tickTime') ?? 0
   }
 
-  /** The server list is in a dynamic file that is missing. */
-  get isListUnknown(): boolean {
-    return this.line('dynamicConfigFile') !== null && this.dynamic === null
+  /** The reason why the server list, or a part of it, is unknown, as a clause; null if it is known. */
+  get whyListUnknown(): string | null {
+    const { unknown, isRunning } = this.files
+    const line = [...(unknown?.keys ?? [])].find(([key]) => isMemberKey(key) || key === 'dynamicConfigFile')
+    if (line !== undefined) return line[1]
+    const file = this.#byKey.get('dynamicConfigFile')?.value
+    if (file !== undefined && this.dynamic === null) return `the dynamic file ${file} is not here`
+    // A running server reports its members, and no reader passes on a part of a list.
+    const isWhole = isRunning === true || this.#memberLines.some(({ key }) => isMemberKey(key))
+    return isWhole ? null : (unknown?.others ?? null)
   }
 
   get voters(): readonly ServerLine[] {
@@ -202,6 +278,9 @@ export class ServerView {
 
   /** Whether the server is part of an ensemble (possibly of one), not standalone. */
   get isDistributed(): boolean {
+    // Two known voters settle it, whatever the other lines say.
+    const known = this.#members.servers.filter(({ id }) => this.#whyUnknown(`server.${id}`) === null)
+    if (known.filter(({ role }) => role === 'participant').length > 1) return true
     const voters = voterCount(this.members)
     return voters > 1 || (voters === 1 && !this.isTrue('standaloneEnabled'))
   }
@@ -214,6 +293,11 @@ export class ServerView {
 
   get ownLine(): ServerLine | null {
     return this.members.servers.find(({ id }) => id === this.id) ?? null
+  }
+
+  /** The line of this server. Without myid, it can be any line. */
+  get possibleLines(): readonly ServerLine[] {
+    return this.ownLine === null ? this.members.servers : [this.ownLine]
   }
 
   /** For people: the file, and the container in it. */
@@ -234,7 +318,7 @@ export class ServerView {
 
   /** A site at a line of the server list. */
   atMember(key: string, what: string, more: SiteTexts = {}): Site {
-    const entry = this.memberLines.findLast((line) => line.key === key)?.entry ?? null
+    const entry = this.#memberLines.findLast((line) => line.key === key)?.entry ?? null
     const file = this.memberFile
     return { entry, key, what, ...more, ...(file === null ? {} : { file }) }
   }

@@ -28,8 +28,8 @@ export const ENSEMBLE_CHECKS: Partial<Record<RuleId, EnsembleCheck>> = {
   'quorum-settings-differ': function* (servers) {
     const [first, ...others] = servers
     if (first === undefined) return
-    for (const server of others) {
-      for (const key of EQUAL_KEYS) {
+    for (const server of first.each(others)) {
+      for (const key of server.each(EQUAL_KEYS)) {
         const [own, theirs] = [effective(server, key), effective(first, key)]
         if (own !== theirs) yield differs(server, key, `${key} is ${own}, but ${theirs} in ${first.name}`)
       }

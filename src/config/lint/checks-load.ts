@@ -31,10 +31,10 @@ export const LOAD_CHECKS: Checks = {
   'threads-above-cores': function* (server) {
     const cores = server.files.host?.cores ?? null
     if (cores === null) return
-    for (const [key, factor] of [
+    for (const [key, factor] of server.each([
       ['nio.numWorkerThreads', 4],
       ['commitProcessor.numWorkerThreads', 2],
-    ] as const) {
+    ] as const)) {
       const threads = server.written(key) === null ? null : server.number(key)
       if (threads !== null && threads > factor * cores) {
         yield server.at(key, `${key} is ${threads}, but the machine has only ${cores} cores`)

@@ -1,4 +1,5 @@
 /** Rules about the server list: `server.N`, `group.N`, `weight.N`, the dynamic file and myid. */
+import { hintOf } from '../zoocfg/hint.ts'
 import { javaLong } from '../zoocfg/java-number.ts'
 import { isMemberKey, voterCount } from '../zoocfg/members.ts'
 import { isBefore } from '../catalogue/release.ts'
@@ -36,8 +37,6 @@ export const MEMBER_CHECKS: Checks = {
   ),
   'group-missing-voter': function* (server) {
     if (!server.listLines.some(({ key }) => key.startsWith('group'))) return
-    // Apache stops at the malformed key, which another rule reports.
-    if (server.listLines.some(({ key }) => numberOf(key) === null)) return
     const grouped = new Set([...server.members.groups.values()].flat())
     for (const { id } of server.voters) {
       if (!grouped.has(id)) yield server.atMember(`server.${id}`, `server ${id} is not in a group`)
@@ -93,10 +92,7 @@ export const MEMBER_CHECKS: Checks = {
       : null,
   ),
   'standalone-disabled-no-servers': onKey('standaloneEnabled', (server) =>
-    !server.isTrue('standaloneEnabled') &&
-    !server.isListUnknown &&
-    server.members.servers.length === 0 &&
-    server.listLines.length === 0
+    !server.isTrue('standaloneEnabled') && server.listLines.length === 0
       ? 'standaloneEnabled is false, but there is no server line'
       : null,
   ),
@@ -132,7 +128,7 @@ export const MEMBER_CHECKS: Checks = {
   ),
   'peertype-disagrees': onKey('peerType', (server) => {
     const type = server.written('peerType')?.toLowerCase()
-    const lines = ownLines(server)
+    const lines = server.possibleLines
     const [line] = lines
     return type !== undefined && line !== undefined && lines.every(({ role }) => role !== type)
       ? `peerType is ${type}, but the role is ${line.role} in ${nameOf(lines)}`
@@ -172,7 +168,7 @@ export const MEMBER_CHECKS: Checks = {
   },
   // Without the data folder, this is another machine.
   'dynamic-file-missing': onKey('dynamicConfigFile', (server) =>
-    server.files.dynamic === null && server.files.host !== null
+    server.files.dynamic === null && server.dataDir !== null
       ? `dynamicConfigFile (${server.written('dynamicConfigFile')}) cannot be read`
       : null,
   ),
@@ -193,7 +189,7 @@ export const MEMBER_CHECKS: Checks = {
   },
   'client-port-conflict-static-dynamic': onKey('clientPort', (server) => {
     const written = javaLong(server.written('clientPort') ?? '')
-    const lines = ownLines(server)
+    const lines = server.possibleLines
     const [port] = lines.map(({ client }) => client?.port)
     const isConflict = lines.every(({ client }) => client !== null && client.port !== written)
     return written !== null && port !== undefined && isConflict
@@ -277,11 +273,6 @@ export const MEMBER_CHECKS: Checks = {
   'read-only-mode': onWord('readonlymode.enabled', ['true']),
 }
 
-/** The line of this server, or all lines if its id is not known. */
-function ownLines(server: ServerView): readonly ServerLine[] {
-  return server.ownLine === null ? server.members.servers : [server.ownLine]
-}
-
 function nameOf(lines: readonly ServerLine[]): string {
   const [first] = lines
   return lines.length === 1 ? `server.${first?.id}` : 'all server lines'
@@ -289,7 +280,7 @@ function nameOf(lines: readonly ServerLine[]): string {
 
 function eachMemberLine(look: (line: Line, server: ServerView) => string | null): Check {
   return function* (server) {
-    for (const line of server.listLines) {
+    for (const line of server.knownListLines) {
       const what = look(line, server)
       if (what !== null) yield server.atMember(line.key, what)
     }
@@ -305,7 +296,8 @@ function badServerLine(rule: RuleId): Check {
         ? `${line.key} has two client parts, which requires release 3.10`
         : null
     }
-    return read !== null && 'what' in read && PROBLEM_RULES[read.problem] === rule ? `${line.key}: ${read.what}` : null
+    if (read === null || !('what' in read) || PROBLEM_RULES[read.problem] !== rule) return null
+    return `${line.key}: ${read.what}${hintOf(line.value)}`
   })
 }
 
@@ -333,7 +325,11 @@ function* severalAddresses(server: ServerView): Iterable<Site> {
 }
 
 function isGivenToJvm(server: ServerView, property: string): boolean {
-  return server.jvm?.properties.get(property) === 'true'
+  return server.property(property) === 'true'
+}
+
+export function hasTlsInServerLines({ release }: ServerView): boolean {
+  return !isBefore(release, TWO_CLIENT_PARTS)
 }
 
 export function isLoopback(host: ServerLine['endpoints'][0]['host']): boolean {

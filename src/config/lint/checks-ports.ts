@@ -32,10 +32,8 @@ export const PORT_CHECKS: Checks = {
   ),
   'no-client-port-at-all': function* (server) {
     const hasPort = ['clientPort', 'secureClientPort'].some((key) => server.line(key) !== null)
-    if (server.isListUnknown) return
-    // Without myid, any server line can be the one of this server.
-    const lines = server.ownLine === null ? server.members.servers : [server.ownLine]
-    if (hasPort || lines.some(({ client, secureClient }) => client !== null || secureClient !== null)) return
+    if (hasPort || server.possibleLines.some(({ client, secureClient }) => client !== null || secureClient !== null))
+      return
     yield server.at('clientPort', 'no client port is set')
   },
   'clientport-equals-secureport': onKey('secureClientPort', (server) => {
@@ -56,7 +54,7 @@ export const PORT_CHECKS: Checks = {
       : null,
   ),
   'prometheus-workers-ignored-310': function* (server) {
-    for (const key of ['metricsProvider.numWorkerThreads', 'metricsProvider.maxQueueSize']) {
+    for (const key of server.each(['metricsProvider.numWorkerThreads', 'metricsProvider.maxQueueSize'])) {
       if (server.line(key) !== null) yield server.at(key, `${key} is set`)
     }
   },

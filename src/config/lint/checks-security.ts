@@ -2,7 +2,7 @@
 import { isSecret } from '../zoocfg/secrets.ts'
 import { onKey, onWord } from './check.ts'
 import type { Check, Checks } from './check.ts'
-import { isLoopback } from './checks-members.ts'
+import { hasTlsInServerLines, isLoopback } from './checks-members.ts'
 import type { ServerView } from '../deployment/server-view.ts'
 
 const NETTY = 'NettyServerCnxnFactory'
@@ -74,10 +74,10 @@ export const SECURITY_CHECKS: Checks = {
     server.written(SUPER_DIGEST) === null ? null : `${SUPER_DIGEST} is set`,
   ),
   'secret-in-config': function* (server) {
-    for (const { key, value, entry } of server.lines) {
+    for (const { key, value, entry } of server.knownLines) {
       if (key !== SUPER_DIGEST && isSecret(key) && value !== '') yield { entry, key, what: `${key} is in clear text` }
     }
-    for (const [property, value] of server.jvm?.properties ?? []) {
+    for (const [property, value] of server.each(server.jvm?.properties ?? [])) {
       const key = property.replace(/^zookeeper\./, '')
       const given = server.jvmSetting(key)
       if (given !== null && key !== SUPER_DIGEST && isSecret(key) && value !== '')
@@ -139,7 +139,7 @@ export const SECURITY_CHECKS: Checks = {
       : null,
   ),
   'ocsp-without-crl-310': function* (server) {
-    for (const prefix of ['ssl.', 'ssl.quorum.']) {
+    for (const prefix of server.each(['ssl.', 'ssl.quorum.'])) {
       if (server.isTrue(`${prefix}ocsp`) && !server.isTrue(`${prefix}crl`))
         yield server.at(`${prefix}ocsp`, `${prefix}ocsp is true, but ${prefix}crl is not`)
     }
@@ -159,7 +159,7 @@ function eachOf(
   mend?: (key: string) => string,
 ): Check {
   return function* (server) {
-    for (const key of keys) {
+    for (const key of server.each(keys)) {
       const value = server.written(key)
       const what = value === null ? null : look(value)
       if (what !== null) yield server.at(key, `${key} ${what}`, mend === undefined ? {} : { mend: mend(key) })
@@ -168,7 +168,8 @@ function eachOf(
 }
 
 function hasSecurePort(server: ServerView): boolean {
-  return server.line('secureClientPort') !== null || (server.ownLine?.secureClient ?? null) !== null
+  if (server.line('secureClientPort') !== null) return true
+  return hasTlsInServerLines(server) && server.possibleLines.some(({ secureClient }) => secureClient !== null)
 }
 
 function wordsOf(server: ServerView): readonly string[] {
@@ -179,7 +180,5 @@ function wordsOf(server: ServerView): readonly string[] {
 function isAvailable(server: ServerView, scheme: string): boolean {
   if (BUILT_IN_SCHEMES.includes(scheme)) return true
   if (scheme === 'x509') return hasSecurePort(server)
-  return server.lines.some(
-    ({ key, value }) => key.startsWith('authProvider.') && value.toLowerCase().includes(scheme.toLowerCase()),
-  )
+  return server.family('authProvider.').some((value) => value.toLowerCase().includes(scheme.toLowerCase()))
 }

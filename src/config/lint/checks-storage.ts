@@ -71,7 +71,7 @@ export const STORAGE_CHECKS: Checks = {
   ),
   'autopurge-disabled': onKey('autopurge.purgeInterval', (server) => {
     const written = server.written('autopurge.purgeInterval')
-    if (written !== null && javaLong(written) === null) return null // another rule reports it
+    if (written !== null && javaLong(written) === null) return null // from 3.10 on, it can have a unit
     const hours = server.number('autopurge.purgeInterval') ?? 0
     return hours <= 0 ? `autopurge.purgeInterval is ${written ?? 'not set'}` : null
   }),
@@ -119,7 +119,7 @@ function eachFolder(
   look: (key: string, path: string, facts: FolderFacts | null, server: ServerView) => string | null,
 ): Check {
   return function* (server) {
-    for (const key of ['dataDir', 'dataLogDir'] as const) {
+    for (const key of server.each(['dataDir', 'dataLogDir'] as const)) {
       const path = server.written(key)
       const what = path === null ? null : look(key, path, server[key], server)
       if (what !== null) yield server.at(key, what)

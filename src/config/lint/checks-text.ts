@@ -30,12 +30,15 @@ export const TEXT_CHECKS: Checks = {
     yield { entry: first.entry, key: null, what }
   },
   'duplicate-key': function* (server) {
-    yield* duplicates(server.lines, server.files.file)
-    if (server.memberFile !== null) yield* duplicates(server.dynamicLines, server.memberFile)
+    // A template can choose between two lines of one key.
+    const known = (lines: readonly Line[]): readonly Line[] =>
+      lines.filter(({ key }) => server.files.unknown?.keys.has(key) !== true)
+    yield* duplicates(known(server.lines), server.files.file)
+    if (server.memberFile !== null) yield* duplicates(known(server.dynamicLines), server.memberFile)
   },
   'server-line-replaced': function* (server) {
     const file = server.memberFile ?? server.files.file
-    for (const { line, last } of replaced(server.memberLines)) {
+    for (const { line, last } of replaced(server.knownListLines)) {
       if (!isOtherServer(line, last)) continue
       const what = `${line.key} is set again on line ${last.entry.line}, with another address`
       yield { entry: line.entry, key: line.key, what, file }
@@ -53,7 +56,7 @@ export const TEXT_CHECKS: Checks = {
     }
   },
   'backslash-vanishes': function* (server) {
-    for (const line of server.lines) {
+    for (const line of server.knownLines) {
       const raw = rawValue(server, line)
       const isPath = findKnob(line.key)?.type === 'path' || DRIVE.test(raw)
       if (!isPath || /[\r\n]/.test(raw) || !hasVanishing(raw)) continue
@@ -62,7 +65,7 @@ export const TEXT_CHECKS: Checks = {
     }
   },
   'line-continued': function* (server) {
-    for (const line of server.lines) {
+    for (const line of server.knownLines) {
       for (const [, swallowed = ''] of rawValue(server, line).matchAll(/\\(?:\r\n|\n|\r)[ \t\f]*([\w.]+)[ \t]*[=:]/g)) {
         if (findKnob(swallowed) === null) continue
         const what = `the line ends with a backslash, so ${swallowed} on the next line becomes part of ${line.key}`
@@ -71,7 +74,7 @@ export const TEXT_CHECKS: Checks = {
     }
   },
   'comment-in-value': function* (server) {
-    for (const { key, value, entry } of server.lines) {
+    for (const { key, value, entry } of server.knownLines) {
       const type = findKnob(key)?.type
       const [, before = ''] = /^(.*?)\s+#/.exec(value) ?? []
       if ((type !== 'path' && type !== 'string') || before === '') continue

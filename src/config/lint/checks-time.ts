@@ -96,7 +96,7 @@ export const TIME_CHECKS: Checks = {
   'initlimit-missing': missingLimit('initLimit'),
   'synclimit-missing': missingLimit('syncLimit'),
   'initlimit-or-synclimit-negative': function* (server) {
-    for (const key of ['initLimit', 'syncLimit']) {
+    for (const key of server.each(['initLimit', 'syncLimit'])) {
       const value = writtenInt(server, key)
       if (value !== null && value < 0) yield server.at(key, `${key} is ${value}`)
     }
@@ -128,11 +128,11 @@ export const TIME_CHECKS: Checks = {
   }),
   'window-of-hours': function* (server) {
     if (!server.isDistributed) return
-    for (const [key, what] of [
+    for (const [key, what] of server.each([
       ['initLimit', 'a stuck election or synchronization can last'],
       ['connectToLearnerMasterLimit', 'a server tries to reach a dead leader for'],
       ['syncLimit', 'a failed leader is detected only after'],
-    ] as const) {
+    ] as const)) {
       const window = ticksMs(server, key)
       if (window === null || window <= WINDOW_MAX_MS) continue
       const mend = key === 'initLimit' ? 'Use 10 to 60 ticks.' : 'Use 5 to 10 ticks.'

@@ -208,7 +208,7 @@ export const VALUE_CHECKS: Checks = {
       ? null
       : { what: `${line.key} is a heading in the administrator's guide, not a key`, mend: `Write ${key}.` }
   }),
-  'bare-property-in-zoocfg': eachLine((line, knob, { files }) => {
+  'bare-property-in-zoocfg': eachKey((line, knob, { files }) => {
     if (knob.inZooCfg !== false || knob.group === 'client-side') return null
     const option = `-D${KNOB_TEXTS[knob.key]?.property ?? knob.key}=${shownValue(line.key, line.value)}`
     return {
@@ -219,19 +219,19 @@ export const VALUE_CHECKS: Checks = {
           : `Did you mean SERVER_JVMFLAGS="${option}"?`,
     }
   }),
-  'deprecated-key': eachLine((line, knob) => {
+  'deprecated-key': eachKey((line, knob) => {
     const successor = KNOB_TEXTS[knob.key]?.deprecatedBy
     return successor === undefined
       ? null
       : { what: `${line.key} was replaced by ${successor}`, mend: `Use ${successor}.` }
   }),
-  'test-switches': eachLine((line) => {
+  'test-switches': eachKey((line) => {
     const isTest =
       /^(testingonly|test)\./.test(line.key) || ['forceSnapshotSync', 'emulate353TTLNodes'].includes(line.key)
     return isTest ? { what: `${line.key} is not for production` } : null
   }),
   'zoocfg-overrides-jvm-flag': function* (server) {
-    for (const line of server.lines) {
+    for (const line of server.each(server.knownLines)) {
       const property = findKnob(line.key) === null ? undefined : KNOB_TEXTS[line.key]?.property
       const given = property === undefined ? undefined : server.jvm?.properties.get(property)
       if (given === undefined || given === line.value) continue
@@ -239,7 +239,7 @@ export const VALUE_CHECKS: Checks = {
       yield server.at(line.key, `${line.key} is ${here} here, but ${there} in the JVM property -D${property}`)
     }
   },
-  'key-newer-than-release': eachLine(({ key }, knob, { release }) => {
+  'key-newer-than-release': eachKey(({ key }, knob, { release }) => {
     const since = KNOB_TEXTS[knob.key]?.since ?? ''
     const first = parseRelease(since)
     if (first === null || !isBefore(release, first)) return null
@@ -257,7 +257,7 @@ export const VALUE_CHECKS: Checks = {
       : { what: `${line.key} is ${value}, above the maximum of ${high}`, mend: `Use ${high} or less.` }
   }),
   'own-setting-refused': function* (server) {
-    for (const { key, value, entry } of server.lines) {
+    for (const { key, value, entry } of server.knownLines) {
       if (!OWN_KEYS.has(key)) continue
       const findings = noFindings()
       checkSetting({ key, value, where: '' }, findings)
@@ -306,10 +306,18 @@ function isFalseForOtherWords(knob: Knob, server: ServerView): boolean {
   return knob.onInvalid === 'silent-false' || (knob.onInvalid === 'refuse' && !refusesOtherWords(knob, server))
 }
 
+/** For rules about the key, which hold for every value. */
+function eachKey(look: (line: Line, knob: Knob, server: ServerView) => Found): Check {
+  return eachLine(look, 'lines')
+}
+
 /** Looks at the lines whose setting Apache knows. */
-function eachLine(look: (line: Line, knob: Knob, server: ServerView) => Found): Check {
+function eachLine(
+  look: (line: Line, knob: Knob, server: ServerView) => Found,
+  lines: 'lines' | 'knownLines' = 'knownLines',
+): Check {
   return function* (server) {
-    for (const line of server.lines) {
+    for (const line of server[lines]) {
       const knob = findKnob(line.key)
       const found = knob === null || OWN_KEYS.has(knob.key) ? null : look(line, knob, server)
       if (found !== null) yield { entry: line.entry, key: line.key, ...found }

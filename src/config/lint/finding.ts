@@ -1,6 +1,8 @@
 import { hiddenInMessage } from '../../base/kernel/secret.ts'
 import { variableFor } from '../formats/container.ts'
 import { hbasePropertyFor } from '../formats/hbase-site.ts'
+import { asWritten } from '../zoocfg/as-written.ts'
+import { javaTrim } from '../zoocfg/properties.ts'
 import { shownValue } from '../zoocfg/secrets.ts'
 import type { Enforcement, LintFinding, RuleText } from './lint-rule.ts'
 import type { Site } from '../deployment/site.ts'
@@ -32,9 +34,9 @@ export function findingOf(rule: RuleText, site: Site, view: ServerView, fixText 
     file: site.file ?? view.files.file,
     line: site.entry?.line ?? site.at?.line ?? made?.place.line ?? 1,
     column: site.entry?.column ?? site.at?.column ?? made?.place.column ?? 1,
-    message: hiddenInMessage(site.what),
-    effect: hiddenInMessage(site.effect ?? effectOf(rule, site)),
-    mend: hiddenInMessage(fixText(rule, site, view)),
+    message: asWritten(hiddenInMessage(site.what)),
+    effect: asWritten(hiddenInMessage(site.effect ?? effectOf(rule, site))),
+    mend: asWritten(hiddenInMessage(fixText(rule, site, view))),
     // The container image generates these lines at each start, so only the variables can be changed.
     fix: site.entry === null || made !== undefined ? null : (site.fix ?? null),
   }
@@ -44,7 +46,7 @@ function effectOf({ enforcement, message, why }: RuleText, { entry, key }: Site)
   const effect = EFFECTS[enforcement]
   if (effect === null) return why
   if (message === undefined) return `${effect}. ${why}`
-  const value = entry === null || key === null ? '<v>' : shownValue(key, entry.value.trim())
+  const value = entry === null || key === null ? '<v>' : shownValue(key, javaTrim(entry.value))
   return `${effect}: "${message.replaceAll('<v>', () => value).replaceAll('<key>', () => key ?? '<key>')}". ${why}`
 }
 

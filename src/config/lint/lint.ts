@@ -15,15 +15,19 @@ import { STORAGE_CHECKS } from './checks-storage.ts'
 import { TEXT_CHECKS } from './checks-text.ts'
 import { TIME_CHECKS } from './checks-time.ts'
 import { VALUE_CHECKS } from './checks-values.ts'
+import { Examination } from './conclusions.ts'
+import type { Conclusions, Found, Run } from './conclusions.ts'
 import { findingOf } from './finding.ts'
 import { SEVERITIES } from './lint-rule.ts'
 import type { LintFinding, RuleText } from './lint-rule.ts'
 import type { Site } from '../deployment/site.ts'
 import { RULE_TEXTS } from './rule-texts.ts'
-import { ServerView } from '../deployment/server-view.ts'
+import type { ServerView } from '../deployment/server-view.ts'
 import type { DeployedServer } from '../deployment/deployment.ts'
 
 export const RELEASE_DEFAULT: Release = { major: 3, minor: 8 }
+
+type Rule = RuleText & { readonly id: keyof Checks }
 
 const CHECKS: Checks = {
   ...TEXT_CHECKS,
@@ -43,12 +47,18 @@ const CHECKS: Checks = {
  * @returns findings by file, then by severity (errors first), then by line; those that need facts of this machine say so
  */
 export function lint(servers: readonly DeployedServer[], release: Release = RELEASE_DEFAULT): readonly LintFinding[] {
-  const findings = findingsIn(servers, release)
-  if (!servers.some(isOnThisMachine)) return findings
-  const anywhere = new Set(findingsIn(servers.map(withoutMachine), release).map(identityOf))
-  return findings.map((finding) =>
+  return lintConclusions(servers, release).findings
+}
+
+/** The findings of `lint`, and the rules that it could not check. */
+export function lintConclusions(servers: readonly DeployedServer[], release: Release): Conclusions {
+  const { findings, unchecked } = conclusionsIn(servers, release)
+  if (!servers.some(isOnThisMachine)) return { findings, unchecked }
+  const anywhere = new Set(conclusionsIn(servers.map(withoutMachine), release).findings.map(identityOf))
+  const marked = findings.map((finding) =>
     anywhere.has(identityOf(finding)) ? finding : { ...finding, message: `${finding.message} (on this machine)` },
   )
+  return { findings: marked, unchecked }
 }
 
 /** The facts about a container come from its own description. */
@@ -67,21 +77,31 @@ function identityOf({ file, rule, message }: LintFinding): string {
   return `${file} ${rule} ${message}`
 }
 
-function findingsIn(servers: readonly DeployedServer[], release: Release): readonly LintFinding[] {
-  const views = servers.map((files) => new ServerView(files, release))
-  const findings: LintFinding[] = []
-  for (const rule of RULE_TEXTS as readonly (RuleText & { readonly id: keyof Checks })[]) {
-    if (!isWithin(release, rule.releases)) continue
-    for (const view of views) {
-      for (const site of CHECKS[rule.id]?.(view) ?? []) {
-        if (!isUnknownSetting(rule, site, release)) findings.push(findingOf(rule, site, view))
-      }
-    }
-    for (const { server, site } of ENSEMBLE_CHECKS[rule.id]?.(views) ?? []) {
-      findings.push(findingOf(rule, site, server))
-    }
-  }
-  return inOrder(findings, servers)
+function conclusionsIn(servers: readonly DeployedServer[], release: Release): Conclusions {
+  const examination = new Examination(servers, release)
+  // The error of an advice, such as skipACL=yes, is a valid value with consequences.
+  const runs = lintRuns(examination.views, release)
+  const { findings, unchecked } = examination.conclude(runs, ({ enforcement }) => enforcement !== 'advice')
+  return { findings: inOrder(findings, servers), unchecked }
+}
+
+/** Every rule of the release, for each server and for all together. */
+export function lintRuns(views: readonly ServerView[], release: Release): readonly Run[] {
+  return (RULE_TEXTS as readonly Rule[])
+    .filter((rule) => isWithin(release, rule.releases))
+    .flatMap((rule) => [
+      ...views.map((view) => ({ rule, findings: () => ofServer(rule, view) })),
+      { rule, findings: () => ofEnsemble(rule, views) },
+    ])
+}
+
+function* ofServer(rule: Rule, view: ServerView): Found {
+  for (const site of CHECKS[rule.id]?.(view) ?? [])
+    if (!isUnknownSetting(rule, site, view.release)) yield [view, findingOf(rule, site, view)]
+}
+
+function* ofEnsemble(rule: Rule, views: readonly ServerView[]): Found {
+  for (const { server, site } of ENSEMBLE_CHECKS[rule.id]?.(views) ?? []) yield [server, findingOf(rule, site, server)]
 }
 
 /** A release ignores settings of later ones, so their values do no harm; `key-newer-than-release` reports them. */

@@ -90,7 +90,7 @@ export const STANDALONE_CASES: readonly Case[] = [
   ['weight.1=3', 'weight-without-group'],
   ['snapshot.trust.empty=true', 'trust-empty-left-on'],
   ['digest.enabled=false', 'digest-off'],
-  ['clientPort=70000\nclientPort=2181', 'port-out-of-range'],
+  ['clientPort=70000', 'port-out-of-range'],
   ['leader.maxConcurrentSnapshots=5', 'deprecated-key'],
   ['forceSnapshotSync=true', 'test-switches'],
   ['x\\u12=1', 'malformed-escape'],

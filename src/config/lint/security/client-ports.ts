@@ -1,5 +1,5 @@
 import { isKnownTo } from '../../catalogue/known-since.ts'
-import { isLoopback } from '../checks-members.ts'
+import { hasTlsInServerLines, isLoopback } from '../checks-members.ts'
 import type { ServerView } from '../../deployment/server-view.ts'
 import { hostPortText } from '../../zoocfg/server-line.ts'
 import { isOn, wordOf } from './risk-check.ts'
@@ -36,9 +36,8 @@ function clientPort(
     const address = server.written(`${key}Address`) ?? ''
     return { port: /\d+/.exec(port)?.[0] ?? '2181', isReachable: !isLoopback(address), serverLinePart: null }
   }
-  // Without myid, any server line can be the one of this server.
-  const lines = server.ownLine === null ? server.members.servers : [server.ownLine]
-  const found = lines.flatMap((line) => line[part] ?? [])
+  if (part === 'secureClient' && !hasTlsInServerLines(server)) return null
+  const found = server.possibleLines.flatMap((line) => line[part] ?? [])
   const open = found.find(({ host }) => host === null || !isLoopback(host)) ?? found[0]
   if (open === undefined) return null
   const isReachable = open.host === null || !isLoopback(open.host)
@@ -59,9 +58,7 @@ export function requiresCertificate(server: ServerView): boolean {
 }
 
 export function hasSasl(server: ServerView): boolean {
-  const inFile = server.lines.some(({ key, value }) => key.startsWith('authProvider.') && SASL_PROVIDER.test(value))
-  const properties = [...(server.jvm?.properties ?? [])]
-  return inFile || properties.some(([name, value]) => /authProvider\./.test(name) && SASL_PROVIDER.test(value))
+  return server.family('authProvider.').some((value) => SASL_PROVIDER.test(value))
 }
 
 /** Whether releases of this kind can require SASL logins. */
@@ -71,7 +68,10 @@ export function canRequireSasl(server: ServerView): boolean {
 
 /** Who can use the client ports, as the subject of a sentence. */
 export function whoReachesClients(server: ServerView): string {
-  const ports = [plainPort(server), tlsPort(server)].flatMap((each) => (each?.isReachable === true ? [each.port] : []))
+  const ports = server.detail(() =>
+    [plainPort(server), tlsPort(server)].flatMap((each) => (each?.isReachable === true ? [each.port] : [])),
+  )
+  if (ports === null) return 'Anyone who reaches the client port'
   if (ports.length === 0) return 'Every program on the machine of the server'
   return `Anyone who reaches port ${ports.join(' or ')}`
 }

@@ -34,7 +34,8 @@ const PUBLISHED_DIGESTS = [
 export const CLIENT_RISKS: RiskChecks = {
   'skip-acl': function* (server) {
     if (server.written('skipACL') !== 'yes') return
-    const members = isOn(server, 'reconfigEnabled') ? ', and replace the list of servers' : ''
+    const members =
+      server.detail(() => isOn(server, 'reconfigEnabled')) === true ? ', and replace the list of servers' : ''
     yield server.at('skipACL', 'access control is off (skipACL=yes)', {
       effect: `${whoReachesClients(server)} can read, change and delete every znode, whatever its ACL says${members}.`,
     })

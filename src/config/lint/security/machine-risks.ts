@@ -60,7 +60,7 @@ export const MACHINE_RISKS: RiskChecks = {
     })
   },
   'old-tls': function* (server) {
-    for (const prefix of tlsPrefixes(server)) {
+    for (const prefix of server.each(tlsPrefixes(server))) {
       const keys = [`${prefix}enabledProtocols`, `${prefix}protocol`].filter((key) =>
         (server.written(key) ?? '').split(',').some((protocol) => OLD_PROTOCOL.test(protocol.trim())),
       )
@@ -73,7 +73,7 @@ export const MACHINE_RISKS: RiskChecks = {
     }
   },
   'weak-ciphers': function* (server) {
-    for (const prefix of tlsPrefixes(server)) {
+    for (const prefix of server.each(tlsPrefixes(server))) {
       const key = `${prefix}ciphersuites`
       const weak = (server.written(key) ?? '').split(',').filter((suite) => WEAK_SUITE.test(suite.trim()))
       if (weak.length > 0)
@@ -96,7 +96,7 @@ export const MACHINE_RISKS: RiskChecks = {
   },
   'files-readable': function* (server, local) {
     const { file, made, host } = server.files
-    const secrets = server.lines.filter(({ key, value }) => value !== '' && isSecret(key))
+    const secrets = server.knownLines.filter(({ key, value }) => value !== '' && isSecret(key))
     const [first] = secrets
     if (first !== undefined && local.isReadableByAll(file)) {
       const keys = [...new Set(secrets.map(({ key }) => key))]
@@ -108,14 +108,14 @@ export const MACHINE_RISKS: RiskChecks = {
     }
     // Other paths are those of the container or the other machine.
     if (made !== undefined) return
-    for (const [key, path] of secretFiles(server)) {
+    for (const [key, path] of server.each(secretFiles(server))) {
       if (local.isReadableByAll(path))
         yield server.at(key, `every user of this machine can read ${path}`, {
           mend: `Run: ${commandLine('chmod o=', [path])}`,
         })
     }
     const folders = host?.dataDir?.exists === true ? ['dataDir', 'dataLogDir'] : []
-    for (const key of folders) {
+    for (const key of server.each(folders)) {
       const path = server.written(key)
       if (path === null || !local.isReadableByAll(`${path}/version-2`)) continue
       yield server.at(key, `every user of this machine can read the znodes in ${path}`, {
@@ -140,7 +140,7 @@ function tlsPrefixes(server: ServerView): readonly string[] {
 
 /** The secrets that the server knows as JVM properties. */
 function secretKeys(server: ServerView): readonly string[] {
-  const lines = server.lines.filter(({ value }) => value !== '').map(({ key }) => key)
+  const lines = server.knownLines.filter(({ value }) => value !== '').map(({ key }) => key)
   return [...lines, ...(server.jvm?.properties.keys() ?? [])].filter((key) => isSecret(key.replace(/^zookeeper\./, '')))
 }
 

@@ -94,9 +94,8 @@ function requiresPeerLogin(server: ServerView): boolean {
 /** A member whose port other machines reach; null if there is none. */
 function reachableMember(server: ServerView): ServerLine | null {
   if (!server.isDistributed) return null
-  const lines = server.ownLine === null ? server.members.servers : [server.ownLine]
   const isOpen = ({ endpoints }: ServerLine): boolean => endpoints.some(({ host }) => !isLoopback(host))
-  return lines.find((line) => isOpen(line) || isOn(server, 'quorumListenOnAllIPs')) ?? null
+  return server.possibleLines.find((line) => isOpen(line) || isOn(server, 'quorumListenOnAllIPs')) ?? null
 }
 
 function portsText({ endpoints: [{ quorumPort, electionPort }] }: ServerLine): string {
@@ -104,12 +103,12 @@ function portsText({ endpoints: [{ quorumPort, electionPort }] }: ServerLine): s
 }
 
 function isKerberos(server: ServerView, local: LocalFiles): boolean {
-  const login = server.jvm?.properties.get('java.security.auth.login.config')
+  const login = server.property('java.security.auth.login.config')
   // In a container, the path is another one.
-  const jaas = login === undefined || server.files.made !== undefined ? null : local.textOf(login)
+  const jaas = login === null || server.files.made !== undefined ? null : local.textOf(login)
   if (jaas !== null) return !jaas.includes('DigestLoginModule')
   const isNamed = KERBEROS_KEYS.some((key) => server.written(key) !== null)
-  return isNamed || server.jvm?.properties.has('java.security.krb5.conf') === true
+  return isNamed || server.property('java.security.krb5.conf') !== null
 }
 
 function capitalized(text: string): string {

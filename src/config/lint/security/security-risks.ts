@@ -1,12 +1,14 @@
 /** Finds what a configuration leaves open to people who reach its ports or its machine. */
 import { findKnob } from '../../catalogue/catalogue.ts'
 import { variableFor } from '../../formats/container.ts'
+import { Examination } from '../conclusions.ts'
+import type { Conclusions, Found } from '../conclusions.ts'
 import { findingOf } from '../finding.ts'
 import { SEVERITIES } from '../lint-rule.ts'
 import type { LintFinding, RuleText } from '../lint-rule.ts'
 import type { Site } from '../../deployment/site.ts'
-import { RELEASE_DEFAULT } from '../lint.ts'
-import { ServerView } from '../../deployment/server-view.ts'
+import { lintRuns, RELEASE_DEFAULT } from '../lint.ts'
+import type { ServerView } from '../../deployment/server-view.ts'
 import type { DeployedServer } from '../../deployment/deployment.ts'
 import type { Release } from '../../catalogue/release.ts'
 import { CLIENT_RISKS } from './client-risks.ts'
@@ -24,13 +26,26 @@ export function securityRisks(
   release: Release = RELEASE_DEFAULT,
   local: LocalFiles = NO_LOCAL_FILES,
 ): readonly LintFinding[] {
-  const views = servers.map((files) => new ServerView(files, release))
-  const findings = RISK_TEXTS.flatMap((risk) =>
-    views.flatMap((view) =>
-      [...(CHECKS[risk.id]?.(view, local) ?? [])].map((site) => findingOf(risk, site, view, fixText)),
-    ),
-  )
-  return worstFirst(findings)
+  return securityConclusions(servers, release, local).findings
+}
+
+/** The open risks, and the risks that could not be checked. */
+export function securityConclusions(
+  servers: readonly DeployedServer[],
+  release: Release,
+  local: LocalFiles,
+): Conclusions {
+  const examination = new Examination(servers, release)
+  const { views } = examination
+  // With other errors Apache starts, and its risks are real.
+  examination.conclude(lintRuns(views, release), ({ enforcement }) => enforcement === 'startup-refusal')
+  const runs = RISK_TEXTS.flatMap((rule) => views.map((view) => ({ rule, findings: () => risksOf(rule, view, local) })))
+  const { findings, unchecked } = examination.conclude(runs)
+  return { findings: worstFirst(findings), unchecked }
+}
+
+function* risksOf(risk: (typeof RISK_TEXTS)[number], view: ServerView, local: LocalFiles): Found {
+  for (const site of CHECKS[risk.id]?.(view, local) ?? []) yield [view, findingOf(risk, site, view, fixText)]
 }
 
 /** Findings of one severity keep the order of `RISK_TEXTS`. */

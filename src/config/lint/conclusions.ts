@@ -1,0 +1,115 @@
+/**
+ * Runs the checks of rules. Nothing is concluded from an unknown value, or from one that has an error: the views record
+ * what a check reads, and a finding that rests on such a value is dropped here. The checks need not care.
+ */
+import type { Release } from '../catalogue/release.ts'
+import type { DeployedServer } from '../deployment/deployment.ts'
+import { Evidence, MEMBER_LIST } from '../deployment/evidence.ts'
+import type { Reading } from '../deployment/evidence.ts'
+import { ServerView } from '../deployment/server-view.ts'
+import { isMemberKey } from '../zoocfg/members.ts'
+import type { LintFinding, RuleText } from './lint-rule.ts'
+
+/** The findings of one rule for one server, or for all servers. */
+export interface Run {
+  readonly rule: RuleText
+  readonly findings: () => Found
+}
+
+/** Lazy, so that each finding follows the readings on which it rests. */
+export type Found = Iterable<readonly [ServerView, LintFinding]>
+
+export interface Conclusions {
+  readonly findings: readonly LintFinding[]
+  readonly unchecked: readonly Unchecked[]
+}
+
+/** A rule that needs a value which is unknown or wrong. */
+export interface Unchecked {
+  readonly rule: string
+  readonly file: string
+  readonly subject: string
+  /** The reason why the value is unknown, as a clause, or its error. */
+  readonly cause: string | LintFinding
+}
+
+interface Candidate {
+  readonly rule: RuleText
+  readonly server: ServerView
+  readonly finding: LintFinding
+  readonly premises: readonly Reading[]
+}
+
+interface Tried {
+  readonly candidates: readonly Candidate[]
+  readonly readings: readonly (readonly [RuleText, Reading])[]
+}
+
+/** The servers of one ensemble under examination. */
+export class Examination {
+  readonly views: readonly ServerView[]
+  readonly #evidence = new Evidence()
+  /** For each view, the first error of each subject. */
+  readonly #errors = new Map<object, Map<string, LintFinding>>()
+  /** Errors that make a value wrong. They do not hide each other. */
+  readonly #causes = new Set<LintFinding>()
+
+  constructor(servers: readonly DeployedServer[], release: Release) {
+    this.views = servers.map((files) => new ServerView(files, release, this.#evidence))
+    for (const view of this.views) this.#errors.set(view, new Map())
+  }
+
+  /**
+   * @param isCause whether an error of the rule makes its value wrong, also for later calls
+   */
+  conclude(runs: readonly Run[], isCause: (rule: RuleText) => boolean = () => false): Conclusions {
+    const { candidates, readings } = this.#try(runs)
+    const errors = candidates.filter(({ rule, finding }) => finding.severity === 'error' && isCause(rule))
+    // A wrong line of the server list comes first, because errors of the whole list can follow from it.
+    this.#markWrong(errors.filter((error) => onlySubjectOf(error) !== MEMBER_LIST))
+    this.#markWrong(errors.filter((error) => onlySubjectOf(error) === MEMBER_LIST))
+    const sound = candidates.filter(
+      ({ finding, premises }) => this.#causes.has(finding) || premises.every((each) => this.#doubtOf(each) === null),
+    )
+    const unchecked = readings.flatMap(([rule, reading]): Unchecked[] => {
+      const cause = this.#doubtOf(reading)
+      const file = this.views.find((view) => view === reading.server)?.files.file ?? ''
+      return cause === null ? [] : [{ rule: rule.id, file, subject: reading.subject, cause }]
+    })
+    return { findings: sound.map(({ finding }) => finding), unchecked }
+  }
+
+  #try(runs: readonly Run[]): Tried {
+    const candidates: Candidate[] = []
+    const readings = runs.flatMap(({ rule, findings }) => {
+      this.#evidence.clear()
+      for (const [server, finding] of findings())
+        candidates.push({ rule, server, finding, premises: this.#evidence.current })
+      return this.#evidence.all.map((reading) => [rule, reading] as const)
+    })
+    return { candidates, readings }
+  }
+
+  #markWrong(errors: readonly Candidate[]): void {
+    for (const error of errors.filter(({ premises }) => premises.every((each) => this.#doubtOf(each) === null))) {
+      const subject = onlySubjectOf(error)
+      const wrong = this.#errors.get(error.server)
+      if (subject === null || wrong === undefined) continue
+      this.#causes.add(error.finding)
+      for (const each of isMemberKey(subject) ? [subject, MEMBER_LIST] : [subject])
+        if (!wrong.has(each)) wrong.set(each, error.finding)
+    }
+  }
+
+  #doubtOf({ server, subject, why }: Reading): Unchecked['cause'] | null {
+    return why ?? this.#errors.get(server)?.get(subject) ?? null
+  }
+}
+
+/** Null for a conflict between several values, of which each can be the right one. */
+function onlySubjectOf({ server, finding: { key }, premises }: Candidate): string | null {
+  if (key === null || premises.some((each) => each.server !== server)) return null
+  const subjects = new Set([key, ...premises.map(({ subject }) => subject)])
+  if (subjects.size === 1) return key
+  return [...subjects].every((subject) => subject === MEMBER_LIST || isMemberKey(subject)) ? MEMBER_LIST : null
+}
