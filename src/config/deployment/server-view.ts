@@ -256,13 +256,17 @@ export class ServerView {
     return this.number('tickTime') ?? 0
   }
 
+  /** The server list is in a dynamic file that zktune has not read. */
+  get lacksDynamicFile(): boolean {
+    return this.#byKey.has('dynamicConfigFile') && this.dynamic === null
+  }
+
   /** The reason why the server list, or a part of it, is unknown, as a clause; null if it is known. */
   get whyListUnknown(): string | null {
     const { unknown, isRunning } = this.files
     const line = [...(unknown?.keys ?? [])].find(([key]) => isMemberKey(key) || key === 'dynamicConfigFile')
     if (line !== undefined) return line[1]
-    const file = this.#byKey.get('dynamicConfigFile')?.value
-    if (file !== undefined && this.dynamic === null) return `the dynamic file ${file} is not here`
+    if (this.lacksDynamicFile) return `the dynamic file ${this.#byKey.get('dynamicConfigFile')?.value} is not here`
     // A running server reports its members, and no reader passes on a part of a list.
     const isWhole = isRunning === true || this.#memberLines.some(({ key }) => isMemberKey(key))
     return isWhole ? null : (unknown?.others ?? null)

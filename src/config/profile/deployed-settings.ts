@@ -58,7 +58,7 @@ export function deployedSettings(start: StartingServer, earlier: EarlierReading 
   const settings = [...all.settings.values()].flatMap((setting) => {
     const { key } = setting
     if (options.some((option) => option.key === key) || unknownOptions.includes(key)) return []
-    if (missingMembers !== null && isMemberKey(key) && view.whyListUnknown === null) return []
+    if (missingMembers !== null && isMemberKey(key) && !view.lacksDynamicFile) return []
     if (!unknownKeys.includes(key)) return [setting]
     if (key.startsWith('server.')) return [withAnyAddress(setting)]
     return isPlacement(key) ? [setting] : []
@@ -95,7 +95,7 @@ function withAnyAddress(setting: Setting): Setting {
 
 function missingMembersOf(view: ServerView, { file, settings }: ZooCfg): Problem | null {
   const dynamic = settings.get('dynamicConfigFile')
-  if (view.whyListUnknown !== null && dynamic !== undefined) {
+  if (view.lacksDynamicFile && dynamic !== undefined) {
     return {
       code: 'BadConfigValue',
       where: dynamic.where,
