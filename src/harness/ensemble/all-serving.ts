@@ -1,7 +1,6 @@
 /** Waits until started servers serve clients. */
 import { setTimeout as delay } from 'node:timers/promises'
 import { ZktuneError } from '../../base/kernel/errors.ts'
-import type { TlsClientOptions } from '../../base/kernel/ports.ts'
 import { askServer, parseRole, isNotServing, LOCAL_ASK_TIMEOUT_MS } from './four-letter-word.ts'
 import type { LocalServer } from './local-server.ts'
 import { tailOf } from './local-process.ts'
@@ -20,7 +19,6 @@ export interface WaitOptions {
  */
 export async function allServing(
   servers: readonly LocalServer[],
-  tls: TlsClientOptions | null,
   { timeoutMs, signal }: WaitOptions,
 ): Promise<void> {
   let waiting = servers
@@ -33,7 +31,7 @@ export async function allServing(
     )
     // A server that starts a moment after the first election may become leader instead. The others stop serving until
     // it does.
-    while ((waiting = await unsettled(servers, tls)).length > 0) await delay(ROLE_POLL_MS)
+    while ((waiting = await unsettled(servers)).length > 0) await delay(ROLE_POLL_MS)
   }
   let deadline: NodeJS.Timeout | undefined
   let onAbort: (() => void) | undefined
@@ -57,11 +55,10 @@ export async function allServing(
  */
 async function unsettled(
   servers: readonly LocalServer[],
-  tls: TlsClientOptions | null,
 ): Promise<readonly LocalServer[]> {
   const requests = servers.map(async (server) => {
     const address = { host: server.host, port: server.clientPort }
-    return { server, answer: await askServer(address, 'srvr', LOCAL_ASK_TIMEOUT_MS, tls).catch(() => '') }
+    return { server, answer: await askServer(address, 'srvr', LOCAL_ASK_TIMEOUT_MS, server.tls).catch(() => '') }
   })
   const answers = await Promise.all(requests)
   const down = answers.filter(({ answer }) => isNotServing(answer))

@@ -43,7 +43,7 @@ export class LocalEnsemble implements ChangeableEnsemble {
   readonly #engine: LocalEngine
   readonly #servers: readonly LocalServer[]
   readonly #onStopping: () => void
-  readonly #onStopped: () => void
+  readonly #onStopped: () => Promise<void>
   #stopped: Promise<void> | null = null
 
   constructor(
@@ -57,7 +57,7 @@ export class LocalEnsemble implements ChangeableEnsemble {
       readonly control: LocalServerControl
       /** Each is called once: before the first server is stopped, and after the last one has stopped. */
       readonly onStopping: () => void
-      readonly onStopped: () => void
+      readonly onStopped: () => Promise<void>
     },
   ) {
     this.#engine = engine
@@ -136,9 +136,9 @@ export class LocalEnsemble implements ChangeableEnsemble {
 
   async #stop(): Promise<void> {
     this.#onStopping()
-    await Promise.all(this.#servers.map((server) => stopServer(server, this.tls)))
+    await Promise.all(this.#servers.map((server) => stopServer(server)))
     await this.#engine.close()
-    this.#onStopped()
+    await this.#onStopped()
   }
 
   async #describe(server: LocalServer): Promise<LocalRunningServer> {
@@ -147,7 +147,7 @@ export class LocalEnsemble implements ChangeableEnsemble {
     return {
       id: paths.id,
       pid: pidOf(server),
-      role: await askRole(address, LOCAL_ASK_TIMEOUT_MS, this.tls?.client ?? null),
+      role: await askRole(address, LOCAL_ASK_TIMEOUT_MS, server.tls),
       host,
       clientPort,
       adminPort,
@@ -165,14 +165,14 @@ function pidOf(server: LocalServer): number {
   return readPidFile(server.paths.dataDir) ?? server.process.pid
 }
 
-async function stopServer(server: LocalServer, tls: EnsembleTls | null): Promise<void> {
+async function stopServer(server: LocalServer): Promise<void> {
   if (server.process.isAlive) {
     await server.process.stop(STOP_DEADLINE_MS)
     return
   }
   // A manually restarted server uses folders that are about to be removed, so it must stop as well.
   const pid = readPidFile(server.paths.dataDir)
-  if (pid === null || !(await isListening(server, tls)) || !signal(pid, 'SIGTERM')) return
+  if (pid === null || !(await isListening(server)) || !signal(pid, 'SIGTERM')) return
   const deadlineMs = performance.now() + STOP_DEADLINE_MS
   while (signal(pid, 0)) {
     if (performance.now() > deadlineMs) {
@@ -187,10 +187,10 @@ async function stopServer(server: LocalServer, tls: EnsembleTls | null): Promise
  * @returns whether a server listens on the client port. It need not serve clients: the others are stopping, and without
  * a leader none does
  */
-async function isListening(server: LocalServer, tls: EnsembleTls | null): Promise<boolean> {
+async function isListening(server: LocalServer): Promise<boolean> {
   try {
     const address = { host: server.host, port: server.clientPort }
-    return (await askServer(address, 'srvr', LOCAL_ASK_TIMEOUT_MS, tls?.client ?? null)) !== ''
+    return (await askServer(address, 'srvr', LOCAL_ASK_TIMEOUT_MS, server.tls)) !== ''
   } catch (error) {
     if (error instanceof ZktuneError) return error.code === 'Timeout'
     throw error

@@ -1,13 +1,16 @@
+import type { TlsClientOptions } from '../../base/kernel/ports.ts'
 import type { PeerPorts } from './link-relay.ts'
 import type { ServerPaths } from './run-folders.ts'
 import type { ServerProcess } from './local-process.ts'
 
-/** A server of a local ensemble, with its current process. */
+/** A server of a local ensemble, with its current process. `LocalServerControl.configure` can change its folders and its port. */
 export interface LocalServer {
-  readonly paths: ServerPaths
+  paths: ServerPaths
   /** Address on which it listens. */
   readonly host: string
-  readonly clientPort: number
+  clientPort: number
+  /** How zktune connects to the client port; null without TLS. */
+  tls: TlsClientOptions | null
   /** Null without an AdminServer. */
   adminPort: number | null
   /** Null without a REST gateway. */

@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, readFileSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { mkdtemp } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
-import { join, resolve } from 'node:path'
+import { dirname, join, resolve } from 'node:path'
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import { formInConfig } from './ensemble-form.ts'
 import { processMarkOf, newOwner, writeOwner, type RunOwner } from '../../base/io/run-owner.ts'
@@ -145,9 +145,7 @@ export class RunFolders {
    */
   write(configText: (paths: ServerPaths) => string): void {
     for (const paths of this.servers) {
-      // The file may contain passwords.
-      writeFileSync(paths.config, configText(paths), { mode: 0o600 })
-      writeFileSync(join(paths.dataDir, 'myid'), `${paths.id}\n`)
+      writeServerFiles(paths, configText(paths))
       if (this.#isFresh) writeFileSync(join(paths.dataDir, 'initialize'), '')
     }
   }
@@ -164,6 +162,23 @@ export class RunFolders {
     if (!this.isTemporary) return
     for (const root of this.#roots) rmSync(root, { recursive: true, force: true, maxRetries: 3 })
   }
+}
+
+/** Writes zoo.cfg and myid. */
+export function writeServerFiles(paths: ServerPaths, configText: string): void {
+  // The file may contain passwords.
+  writeFileSync(paths.config, configText, { mode: 0o600 })
+  writeFileSync(join(paths.dataDir, 'myid'), `${paths.id}\n`)
+}
+
+/** The paths of a server with data folders of these names, beside its dataDir. Creates those that are missing. */
+export function withFolders(paths: ServerPaths, dataName: string, logName: string | null): ServerPaths {
+  const made = (name: string): string => {
+    const folder = join(dirname(paths.dataDir), name)
+    mkdirSync(folder, { recursive: true })
+    return folder
+  }
+  return { ...paths, dataDir: made(dataName), dataLogDir: logName === null ? null : made(logName) }
 }
 
 async function freshFolder(parent: string): Promise<string> {

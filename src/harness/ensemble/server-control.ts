@@ -2,8 +2,8 @@ import { rmSync } from 'node:fs'
 import { connect } from 'node:net'
 import { dirname, join } from 'node:path'
 import { setTimeout as delay } from 'node:timers/promises'
+import type { Plan } from '../../config/profile/plan.ts'
 import { ZktuneError } from '../../base/kernel/errors.ts'
-import type { TlsClientOptions } from '../../base/kernel/ports.ts'
 import { allServing, type WaitOptions } from './all-serving.ts'
 import { DiskFiller } from './disk-filler.ts'
 import type { DiskDisturbance, ServerControl, ServerReturn } from './ensemble.ts'
@@ -17,19 +17,29 @@ import { SlowSyncs } from './slow-syncs.ts'
 const STOP_DEADLINE_MS = 5_000
 const LISTEN_POLL_MS = 5
 
+/** Another configuration for one server. */
+export interface ServerSetup {
+  /** The plan of the ensemble, or one of its `laterPlans`. */
+  readonly plan: Plan
+  /** Names of folders of the server. It starts with `data` and `log`; any other name is a new, empty folder. */
+  readonly dataDir: string
+  readonly dataLogDir: string | null
+  /** Listens for clients on another port than at its first start. */
+  readonly hasOtherClientPort: boolean
+}
+
 /** How to start the servers of an ensemble. */
 interface StartOptions {
   /** Subfolder of dataDir with the engine's data. */
   readonly dataFolder: string
-  /** Null without TLS. */
-  readonly tls: TlsClientOptions | null
   readonly relays: LinkRelays
   readonly launch: (server: LocalServer) => ServerProcess
+  readonly configure: (server: LocalServer, setup: ServerSetup) => Promise<void>
   /** Called when a process was replaced. */
   readonly onStarted: () => void
 }
 
-/** Stops and options the servers of a local ensemble. Each keeps its folders, ports and configuration. */
+/** Stops and starts the servers of a local ensemble. Each keeps its folders, ports and configuration until `configure`. */
 export class LocalServerControl implements ServerControl {
   readonly #servers: readonly LocalServer[]
   readonly #options: StartOptions
@@ -64,8 +74,8 @@ export class LocalServerControl implements ServerControl {
   }
 
   async ask(word: string, timeoutMs: number): Promise<ReadonlyMap<number, string>> {
-    const answers = this.#servers.map(async ({ paths, host, clientPort }) => {
-      const answer = await askServer({ host, port: clientPort }, word, timeoutMs, this.#options.tls).catch(() => '')
+    const answers = this.#servers.map(async ({ paths, host, clientPort, tls }) => {
+      const answer = await askServer({ host, port: clientPort }, word, timeoutMs, tls).catch(() => '')
       return [paths.id, answer] as const
     })
     return new Map(await Promise.all(answers))
@@ -111,14 +121,19 @@ export class LocalServerControl implements ServerControl {
     return Promise.resolve()
   }
 
+  /** Replaces the configuration of a stopped server. */
+  async configure(id: number, setup: ServerSetup): Promise<void> {
+    await this.#options.configure(this.#stopped(id), setup)
+  }
+
   async start(id: number, patience: WaitOptions): Promise<ServerReturn> {
     const server = this.#stopped(id)
-    const { launch, onStarted, tls } = this.#options
+    const { launch, onStarted } = this.#options
     const startMs = performance.now()
     server.process = launch(server)
     onStarted()
     const listening = listeningMs(server)
-    await allServing([server], tls, patience)
+    await allServing([server], patience)
     const endMs = performance.now()
     const listenedMs = Math.min(endMs, (await listening) ?? endMs)
     return { startMs: listenedMs - startMs, syncMs: endMs - listenedMs }

@@ -5,7 +5,7 @@ import { LocalEnsemble } from './local-ensemble.ts'
 import type { LocalServer } from './local-server.ts'
 import { builtinEngine, type LocalEngine } from './local-engine.ts'
 import { ensembleForm } from './ensemble-form.ts'
-import { RunFolders, type ServerPaths } from './run-folders.ts'
+import { RunFolders, withFolders, writeServerFiles, type ServerPaths } from './run-folders.ts'
 import {
   makeRunCertificates,
   writeRunCertificates,
@@ -14,8 +14,8 @@ import {
   type RunCertificates,
 } from './run-certificates.ts'
 import { hasQuorumSasl, makeRunUsers, withRunUsers, type EnsembleSasl } from './run-users.ts'
-import { LocalServerControl } from './server-control.ts'
-import { choosePorts, portsOf } from './server-ports.ts'
+import { LocalServerControl, type ServerSetup } from './server-control.ts'
+import { choosePorts, freePort, portsOf } from './server-ports.ts'
 import {
   connectsWithTls,
   hasAdminServer,
@@ -76,6 +76,8 @@ interface InternalOptions {
   readonly seed?: number
   /** Stores each transaction log in a folder of its own, next to the data unless `logParent` is set. Default false. */
   readonly splitsLog?: boolean
+  /** Plans with the same members that `control.configure` may give to a server. Default: none. */
+  readonly laterPlans?: readonly Plan[]
 }
 
 export interface EnsembleOptions extends InternalOptions {
@@ -139,7 +141,7 @@ export function startEnsemble(options: EnsembleOptions = {}): Promise<LocalEnsem
 /** Options of a single run that are not part of its plan. */
 export type RunOptions = Pick<
   EnsembleOptions,
-  'signal' | 'keep' | 'hasRelays' | 'isChangeable' | 'folder' | 'firstClientPort' | 'readyTimeoutMs' | 'onServerExit'
+  'signal' | 'keep' | 'hasRelays' | 'isChangeable' | 'folder' | 'firstClientPort' | 'readyTimeoutMs' | 'onServerExit' | 'laterPlans'
 > & {
   /**
    * Called when the run could not remove its data from a remote ensemble. The results are still valid. Without this
@@ -179,9 +181,12 @@ export function startPlannedEnsemble(
   options: RunOptions = {},
   part: EnsemblePart | null = null,
 ): Promise<LocalEnsemble> {
+  return startWithEngine(plan.voters, revealedSettings(plan.settings), { ...options, ...optionsOf(plan) }, part)
+}
+
+function optionsOf(plan: Plan): EnsembleOptions {
   const { observers, links, seed, dataParent, logParent, splitsLog, clients } = plan
-  const all: EnsembleOptions = {
-    ...options,
+  return {
     links,
     seed,
     engine: plan.apache === null ? 'builtin' : 'apache',
@@ -196,7 +201,6 @@ export function startPlannedEnsemble(
     logParent,
     splitsLog,
   }
-  return startWithEngine(plan.voters, revealedSettings(plan.settings), all, part)
 }
 
 /** Looks for the required software first, so that a missing installation is reported before any folder is created. */
@@ -206,10 +210,13 @@ async function startWithEngine(
   options: EnsembleOptions,
   part: EnsemblePart | null = null,
 ): Promise<LocalEnsemble> {
+  return await startLocalEnsemble(voters, settings, options, await engineFor(options), part)
+}
+
+async function engineFor(options: EnsembleOptions): Promise<LocalEngine> {
   const { engine = 'builtin', zookeeperHome = null, heapBytes = null, jvm, isChangeable } = options
-  if (engine === 'builtin') return await startLocalEnsemble(voters, settings, options, builtinEngine(), part)
-  const apache = await apacheEngine({ zookeeperHome, heapBytes, jvm, isChangeable, environment: process.env })
-  return await startLocalEnsemble(voters, settings, options, apache, part)
+  if (engine === 'builtin') return builtinEngine()
+  return await apacheEngine({ zookeeperHome, heapBytes, jvm, isChangeable, environment: process.env })
 }
 
 /** @param voters number of voting servers; 1 without observers starts a standalone server */
@@ -268,7 +275,9 @@ async function startOnPorts(
   { isKept, part }: { readonly isKept: boolean; readonly part: EnsemblePart | null },
 ): Promise<LocalEnsemble> {
   const certificates = await certificatesFor(folders, settings, options, part)
-  const sasl = needsSasl(settings, options) ? makeRunUsers(folders.run, part?.saslPassword ?? undefined) : null
+  const hasUser =
+    needsSasl(settings, options) || (options.laterPlans ?? []).some((plan) => needsSasl(plan.settings, optionsOf(plan)))
+  const sasl = hasUser ? makeRunUsers(folders.run, part?.saslPassword ?? undefined) : null
   const ports =
     part?.ports ??
     (await choosePorts(folders.servers.length, options.firstClientPort ?? null, options.hasGateway ?? false))
@@ -279,8 +288,7 @@ async function startOnPorts(
     peerStores: connectsWithTls(settings) ? (certificates?.peers ?? null) : null,
   })
   try {
-    const lines = sasl === null ? settings : withRunUsers(settings, sasl, engine.kind, options.sasl === true)
-    return await startServers(folders, { ports, voters, relays, certificates, sasl }, lines, options, engine, isKept)
+    return await startServers(folders, { ports, voters, relays, certificates, sasl }, settings, options, engine, isKept)
   } catch (error) {
     relays.close()
     throw error
@@ -290,12 +298,14 @@ async function startOnPorts(
 async function certificatesFor(
   folders: RunFolders,
   settings: readonly ConfigLine[],
-  { tls = 'none' }: EnsembleOptions,
+  { tls = 'none', laterPlans = [] }: EnsembleOptions,
   part: EnsemblePart | null,
 ): Promise<RunCertificates | null> {
   if (part !== null) return part.certificates === null ? null : writeRunCertificates(folders.run, part.certificates)
-  const isPeerTls = folders.servers.length > 1 && hasPeerTls(settings)
-  return tls === 'none' && !isPeerTls ? null : await makeRunCertificates(folders.run, tls, isPeerTls)
+  const isPeerTls = folders.servers.length > 1 && [{ settings }, ...laterPlans].some((each) => hasPeerTls(each.settings))
+  const modes = [tls, ...laterPlans.map(({ clients }) => clients.tls)]
+  const mode = (['mutual', 'server'] as const).find((each) => modes.includes(each)) ?? 'none'
+  return mode === 'none' && !isPeerTls ? null : await makeRunCertificates(folders.run, mode, isPeerTls)
 }
 
 /** Whether the run has a SASL user, for clients or between servers. */
@@ -325,24 +335,52 @@ interface EnsembleNetwork {
   readonly sasl: EnsembleSasl | null
 }
 
+/** The software and the settings of a server. */
+interface ServerProgram {
+  readonly engine: LocalEngine
+  readonly settings: readonly ConfigLine[]
+  /** Only those that the settings need. */
+  readonly certificates: Pick<RunCertificates, 'clients' | 'peers'>
+}
+
+function programOf(
+  engine: LocalEngine,
+  settings: readonly ConfigLine[],
+  options: EnsembleOptions,
+  { certificates, sasl }: EnsembleNetwork,
+): ServerProgram {
+  const hasUser = sasl !== null && needsSasl(settings, options)
+  return {
+    engine,
+    settings: hasUser ? withRunUsers(settings, sasl, engine.kind, options.sasl === true) : settings,
+    certificates: {
+      clients: (options.tls ?? 'none') === 'none' ? null : (certificates?.clients ?? null),
+      peers: hasPeerTls(settings) ? (certificates?.peers ?? null) : null,
+    },
+  }
+}
+
 async function startServers(
   folders: RunFolders,
-  { ports, voters, relays, certificates, sasl }: EnsembleNetwork,
+  network: EnsembleNetwork,
   settings: readonly ConfigLine[],
   options: EnsembleOptions,
   engine: LocalEngine,
   isKept: boolean,
 ): Promise<LocalEnsemble> {
-  const tls = certificates?.clients ?? null
-  const lines = engine.inZooCfg(settings)
+  const { ports, voters, relays, certificates, sasl } = network
+  const first = programOf(engine, settings, options, network)
+  const tls = first.certificates.clients
   /** Ports as seen from this server: relay ports where it has links. */
   const portsSeenFrom = (paths: ServerPaths): readonly ServerPorts[] => {
     if (!engine.hasRelayPortsInConfig) return ports
     return ports.map((own, index) => ({ ...own, ...relays.relayPortsOf(paths.id).get(index + 1) }))
   }
-  folders.write((paths) =>
-    serverConfig(paths, { ports: portsSeenFrom(paths), voters }, lines, certificates ?? undefined),
-  )
+  const configOf = (paths: ServerPaths, client: number, program: ServerProgram): string => {
+    const seen = portsSeenFrom(paths).map((each, index) => (index + 1 === paths.id ? { ...each, client } : each))
+    return serverConfig(paths, { ports: seen, voters }, engine.inZooCfg(program.settings), program.certificates)
+  }
+  folders.write((paths) => configOf(paths, portsOf(ports, paths).client, first))
   await engine.prepare()
   if (options.signal?.aborted === true) throw interrupted()
 
@@ -352,18 +390,33 @@ async function startServers(
     for (const { process: server } of started) server.killNow()
     if (!isKept) folders.removeNow()
   }
-  const launch = (paths: ServerPaths): ServerProcess => {
+  /** By id, for the servers that `configure` has changed. */
+  const programs = new Map<number, ServerProgram>()
+  /** By their options. */
+  const laterEngines = new Map<string, LocalEngine>()
+  const configure = async (server: LocalServer, setup: ServerSetup): Promise<void> => {
+    const own = optionsOf(setup.plan)
+    const name = JSON.stringify(setup.plan.apache)
+    const later = laterEngines.get(name) ?? (await engineFor(own))
+    laterEngines.set(name, later)
+    await later.prepare()
+    const program = programOf(later, revealedSettings(setup.plan.settings), own, network)
+    programs.set(server.paths.id, program)
+    server.paths = withFolders(server.paths, setup.dataDir, setup.dataLogDir)
+    server.clientPort = setup.hasOtherClientPort ? await freePort() : portsOf(ports, server.paths).client
+    server.tls = program.certificates.clients?.client ?? null
+    writeServerFiles(server.paths, configOf(server.paths, server.clientPort, program))
+  }
+  const launch = ({ paths, ...server }: Omit<LocalServer, 'process'>): ServerProcess => {
+    const program = programs.get(paths.id) ?? first
     // The first server also removes the folders with secrets if this process ends without doing so.
-    const isFirst = paths === folders.servers[0]
+    const isFirst = paths.id === folders.servers[0]?.id
     const secrets = [certificates, sasl].flatMap((made) => (made === null || !isFirst ? [] : [made.folder]))
     const orphanRemoves = [...paths.ownFolders, ...secrets]
-    return engine.start({
+    return program.engine.start({
+      ...server,
       paths,
-      host: portsOf(ports, paths).host ?? LOOPBACK,
-      clientPort: portsOf(ports, paths).client,
-      relayPorts: relays.relayPortsOf(paths.id),
-      tls: tls?.client ?? null,
-      settings,
+      settings: program.settings,
       orphanRemoves: isKept ? [] : orphanRemoves,
     })
   }
@@ -375,10 +428,11 @@ async function startServers(
       const { host = LOOPBACK, client: clientPort, admin, gateway: gatewayPort } = portsOf(ports, paths)
       const adminPort = hasAdminServer(settings) ? admin : null
       const relayPorts = relays.relayPortsOf(paths.id)
-      started.push({ paths, host, clientPort, adminPort, gatewayPort, relayPorts, process: launch(paths) })
+      const server = { paths, host, clientPort, tls: tls?.client ?? null, adminPort, gatewayPort, relayPorts }
+      started.push({ ...server, process: launch(server) })
     }
     noteServers()
-    await allServing(started, tls?.client ?? null, {
+    await allServing(started, {
       timeoutMs: options.readyTimeoutMs ?? (engine.kind === 'apache' ? APACHE_READY_TIMEOUT_MS : READY_TIMEOUT_MS),
       signal: options.signal,
     })
@@ -392,10 +446,10 @@ async function startServers(
   let isStopping = false
   const control = new LocalServerControl(started, {
     dataFolder: engine.dataFolder,
-    tls: tls?.client ?? null,
     relays,
-    launch: ({ paths }) => {
-      const again = launch(paths)
+    configure,
+    launch: (server) => {
+      const again = launch(server)
       watch(again)
       return again
     },
@@ -419,7 +473,8 @@ async function startServers(
     onStopping: () => {
       isStopping = true
     },
-    onStopped: () => {
+    onStopped: async () => {
+      await Promise.all([...laterEngines.values()].map((later) => later.close()))
       relays.close()
       process.off('exit', onProcessExit)
       if (!isKept) folders.removeNow()
