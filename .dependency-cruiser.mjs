@@ -60,7 +60,7 @@ export const mayImport = {
   tools: {
     compare: ['base/stats', 'config', 'harness/measure', 'harness/trial'],
     recommend: ['base/stats', 'config', 'harness/measure', 'harness/trial'],
-    verify: ['base', 'protocol', 'config/profile', 'harness/ensemble', 'harness/fault'],
+    verify: ['base', 'protocol', 'config', 'harness/ensemble', 'harness/fault'],
     fsck: ['base', 'config/zoocfg', 'engine'],
     learn: ['base', 'protocol', 'config/profile', 'engine/tree', 'harness/load', 'tools/fsck'],
   },

@@ -1,4 +1,5 @@
 import type { AuditResult, PromiseName } from './audit/audit-history.ts'
+import type { Rehearsal } from './rehearsal/rehearsal.ts'
 
 /** The facts about a run that its history file keeps. Times are milliseconds since the start of the load. */
 export interface VerifiedRun {
@@ -54,4 +55,6 @@ export interface VerifyResult extends VerifiedRun, AuditResult {
   readonly ignored: readonly PromiseName[]
   /** The file with all operations, in JSON lines; null: not saved. */
   readonly historyFile: string | null
+  /** Only with `--change-to` or `--change-to-home`. A failed rehearsal makes the verdict `violated`. */
+  readonly rehearsal?: Rehearsal
 }

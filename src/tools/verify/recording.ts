@@ -1,0 +1,160 @@
+import { randomBytes } from 'node:crypto'
+import { setMaxListeners } from 'node:events'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { errorText, ZktuneError } from '../../base/kernel/errors.ts'
+import { Prng } from '../../base/kernel/prng.ts'
+import type { Plan } from '../../config/profile/plan.ts'
+import type { Ensemble } from '../../harness/ensemble/ensemble.ts'
+import { ZooKeeperError } from '../../protocol/client/zookeeper-error.ts'
+import type { History } from './audit/audit-history.ts'
+import type { SavedHistory } from './history-file.ts'
+import { Pace } from './pace.ts'
+import { readTrees } from './read-trees.ts'
+import { Recorder } from './recorder.ts'
+import { aclFor, openClient, type ClientAccess } from './session-client.ts'
+import type { VerifiedFault } from './verify-result.ts'
+import { ledgerOf, ROOT, VerifySession } from './verify-session.ts'
+
+const CONNECT_TIMEOUT_MS = 30_000
+/** How long the last operations may take. */
+const LAST_ANSWER_MS = 5_000
+const PROGRESS_MS = 500
+
+export interface VerifyProgress {
+  readonly phase: string
+  /** Planned length of the phase in milliseconds; null: unknown. */
+  readonly totalMs: number | null
+  /** Null while there is no load. */
+  readonly opsPerSecond: number | null
+}
+
+export type FinalState = Pick<History, 'trees' | 'treesProblem'>
+
+/** The clients of one run, and the record of their operations. */
+export class Recording {
+  readonly recorder = new Recorder()
+  readonly access: ClientAccess
+  readonly #startedAt = new Date().toISOString()
+  readonly #plan: Plan
+  readonly #ensemble: Ensemble
+  readonly #sessions: number
+  readonly #signal: AbortSignal
+  #durationMs = 0
+
+  private constructor(plan: Plan, ensemble: Ensemble, access: ClientAccess, sessions: number, signal: AbortSignal) {
+    this.#plan = plan
+    this.#ensemble = ensemble
+    this.access = access
+    this.#sessions = sessions
+    this.#signal = signal
+  }
+
+  /**
+   * Creates the folders of the sessions, and starts the clock.
+   *
+   * @param signal ends all waiting
+   * @throws ZktuneError when the ensemble accepts no client
+   */
+  static async begin(plan: Plan, ensemble: Ensemble, sessions: number, signal: AbortSignal): Promise<Recording> {
+    const { tls, sasl } = ensemble
+    // The ensemble has a client certificate also if only a later plan requires one.
+    const isAnonymous = tls !== null && plan.clients.tls === 'server'
+    const access: ClientAccess = {
+      tls: isAnonymous ? { ...tls, client: { ...tls.client, identity: null } } : tls,
+      digest: plan.clients.auth === 'digest' ? `zktune:${randomBytes(16).toString('hex')}` : null,
+      sasl,
+    }
+    const client = openClient(ensemble.hosts, access)
+    try {
+      await client.connected({ signal, timeoutMs: CONNECT_TIMEOUT_MS })
+      const folders = Array.from({ length: sessions }, (_, index) => ledgerOf(index))
+      await Promise.all([ROOT, ...folders].map((path) => client.create(path, '', { acl: aclFor(access) })))
+    } finally {
+      await client.close({ deadlineMs: 2_000 })
+    }
+    return new Recording(plan, ensemble, access, sessions, signal)
+  }
+
+  /**
+   * Runs the sessions until the work has ended.
+   *
+   * @param perSecond limit for the operations of all sessions together
+   */
+  async during<T>(work: () => Promise<T>, perSecond: number, onRate: (opsPerSecond: number) => void): Promise<T> {
+    const { access, recorder } = this
+    const stop = new AbortController()
+    const until = AbortSignal.any([this.#signal, stop.signal])
+    // One for each session and fault, which Node would take for a leak.
+    setMaxListeners(0, this.#signal, until)
+    const pace = new Pace(perSecond, this.#sessions)
+    let sessionCount = 0
+    const sessions = Array.from({ length: this.#sessions }, (_, index) => {
+      return new VerifySession(index, new Prng(this.#plan.seed).fork(`session ${index}`), {
+        ...{ hosts: this.#ensemble.hosts, access, recorder, signal: until },
+        nextSession: () => ++sessionCount,
+        turn: pace.forSession(until),
+      })
+    })
+    let before = recorder.count
+    const timer = setInterval(() => {
+      onRate(((recorder.count - before) * 1_000) / PROGRESS_MS)
+      before = recorder.count
+    }, PROGRESS_MS)
+    const running = Promise.all(sessions.map((session) => session.run()))
+    const working = work()
+    try {
+      // A bug in a session ends the run at once.
+      return await Promise.race([working, running.then(() => working)])
+    } finally {
+      clearInterval(timer)
+      stop.abort()
+      // Then no write is left that could still change a tree.
+      const answered = new AbortController()
+      await Promise.race([running, pause(LAST_ANSWER_MS, AbortSignal.any([this.#signal, answered.signal]))])
+      answered.abort()
+      await Promise.all(sessions.map((session) => session.close()))
+      await running
+      this.#durationMs = recorder.nowMs()
+    }
+  }
+
+  /** Reads the trees of all servers. Nothing may write meanwhile. */
+  async finalState(): Promise<FinalState> {
+    const signal = this.#signal
+    const interrupted = { trees: null, treesProblem: 'the run was interrupted' }
+    if (signal.aborted) return interrupted
+    try {
+      const trees = await readTrees(this.#ensemble, this.access, { signal, nowMs: () => this.recorder.nowMs() })
+      return { trees, treesProblem: null }
+    } catch (error) {
+      if (signal.aborted) return interrupted
+      if (error instanceof ZktuneError) return { trees: null, treesProblem: errorText(error) }
+      if (error instanceof ZooKeeperError) return { trees: null, treesProblem: error.message }
+      throw error
+    }
+  }
+
+  saved(state: FinalState, faults: readonly VerifiedFault[]): SavedHistory {
+    const plan = this.#plan
+    const { operations, creates } = this.recorder
+    return {
+      run: {
+        startedAt: this.#startedAt,
+        engine: plan.engine,
+        software: this.#ensemble.software.map(({ name, version }) => `${name} ${version}`),
+        servers: plan.voters + plan.observers,
+        settings: plan.settings.map(({ key, value }) => ({ key, value })),
+        seed: plan.seed,
+        durationMs: this.#durationMs,
+        faults,
+        partial: this.#signal.aborted,
+      },
+      history: { operations, creates, ...state },
+    }
+  }
+}
+
+/** Resolves after the time, or as soon as the signal aborts. */
+export async function pause(ms: number, signal: AbortSignal): Promise<void> {
+  await sleep(ms, undefined, { signal }).catch(() => undefined)
+}

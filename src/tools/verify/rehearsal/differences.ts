@@ -1,0 +1,134 @@
+/** Sorts the differences between two deployments into those that a rehearsal applies, and the others. */
+import { revealedSettings } from '../../../config/profile/planned-setting.ts'
+import { KNOB_TEXTS } from '../../../config/catalogue/knob-texts.ts'
+import type { ServerView } from '../../../config/deployment/server-view.ts'
+import { jvmFlags, jvmOptionOf } from '../../../config/profile/jvm-options.ts'
+import { placementReason } from '../../../config/profile/placement.ts'
+import type { Plan } from '../../../config/profile/plan.ts'
+import { JVM_KEYS } from '../../../config/profile/planned-jvm.ts'
+import { hasQuorumSasl } from '../../../harness/ensemble/run-users.ts'
+import type { ServerChange } from './planned-change.ts'
+import type { NotRehearsed, Rehearsal } from './rehearsal.ts'
+
+type Differences = Pick<Rehearsal, 'changes' | 'notRehearsed'>
+
+const JUTE_MAX_BUFFER_DEFAULT = 0xfffff
+const OWN_ADDRESS = 'the run uses free ports of this machine'
+const OWN_LOGIN = 'the run logs in with its own user, DIGEST-MD5 and fips-mode=false'
+const OPTION = 'of the JVM options, a run applies only settings of ZooKeeper, the heap and the collector'
+
+export function differencesOf(servers: readonly ServerChange[]): Differences {
+  const all = servers.map(differencesOfServer)
+  const byName = new Map(all.flatMap(({ notRehearsed }) => notRehearsed).map((each) => [each.name, each]))
+  return { changes: [...new Set(all.flatMap(({ changes }) => changes))], notRehearsed: [...byName.values()] }
+}
+
+function differencesOfServer({ from, to, views }: ServerChange): Differences {
+  const plans = [from.plan, to.plan] as const
+  const differs = (of: (plan: Plan) => unknown): boolean => of(from.plan) !== of(to.plan)
+  const keys = plans.flatMap(({ settings }) => settings.map(({ key }) => key))
+  const planned = [...new Set(keys)].filter((key) => differs((plan) => settingOf(plan, key)))
+  const isUpgrade = differs(({ apache }) => apache?.zookeeperHome)
+  const changes = [
+    ...(isUpgrade ? ['release'] : []),
+    ...(from.dataDir === to.dataDir ? [] : ['dataDir']),
+    ...(from.dataLogDir === to.dataLogDir ? [] : ['dataLogDir']),
+    ...(to.hasOtherClientPort ? ['client port'] : []),
+    ...(differs(({ clients }) => clients.tls === 'none') ? ['TLS for clients'] : []),
+    ...planned.filter((key) => replacedBecause(key, plans) === null),
+    ...JVM_KEYS.filter((key) => differs((plan) => jvmOptionOf(plan, key).value)),
+  ]
+  const isApplied = (key: string): boolean =>
+    changes.includes(key) ||
+    /^data(Log)?Dir$/.test(key) ||
+    (/^(secureC|c)lientPort$/.test(key) && (to.hasOtherClientPort || changes.includes('TLS for clients')))
+  const written = views === null ? [] : differingKeys(...views)
+  const settings = [...new Set([...planned, ...written])].flatMap((name) => {
+    const reason = isApplied(name) ? null : whyNot(name, plans)
+    return reason === null ? [] : [{ name, reason }]
+  })
+  const maxBuffer = (plan: Plan): number => Number(settingOf(plan, 'jute.maxbuffer') ?? JUTE_MAX_BUFFER_DEFAULT)
+  return {
+    changes,
+    notRehearsed: [
+      ...settings,
+      ...(views === null ? [] : [...optionsLeft(views, plans, changes), ...containerChanges(...views, isUpgrade)]),
+      ...(isUpgrade && plans.some(hasLogin) ? [{ name: 'SASL logins in the new release', reason: OWN_LOGIN }] : []),
+      ...(maxBuffer(to.plan) < maxBuffer(from.plan)
+        ? [{ name: 'large znodes with the lower jute.maxbuffer', reason: 'the test data has only small znodes' }]
+        : []),
+    ],
+  }
+}
+
+function settingOf({ settings }: Plan, key: string): string | undefined {
+  return revealedSettings(settings).findLast((setting) => setting.key === key)?.value
+}
+
+function hasLogin({ clients, settings }: Plan): boolean {
+  return clients.auth === 'sasl' || hasQuorumSasl(settings)
+}
+
+/** @returns why the servers of a run do not get the value in the plan; null: they get it */
+function replacedBecause(key: string, plans: readonly Plan[]): string | null {
+  if (key === 'admin.serverAddress' || key === 'admin.serverPort') return OWN_ADDRESS
+  if (key === 'fips-mode' && plans.some(hasLogin)) return OWN_LOGIN
+  if (key === 'serverCnxnFactory' && plans.some(({ clients }) => clients.tls !== 'none'))
+    return 'a run with TLS always uses Netty'
+  return placementReason(key)
+}
+
+/** @returns null if both plans have the same value, because one file only spells out a default of the run */
+function whyNot(key: string, plans: readonly Plan[]): string | null {
+  const ignored = plans.flatMap(({ notHonoured }) => notHonoured).find((each) => each.key === key)
+  const reason = replacedBecause(key, plans) ?? ignored?.reason
+  if (reason !== undefined) return reason
+  const isMemberRule = /^(group|weight)\./.test(key)
+  const isPlanned = plans.some((plan) => settingOf(plan, key) !== undefined)
+  if (key === '4lw.commands.whitelist' && isPlanned) return 'without this setting, a run allows all four-letter words'
+  return isPlanned || isMemberRule ? null : 'the run does not apply this setting'
+}
+
+/** The settings with another value, in the files or in `-D` options. */
+function differingKeys(old: ServerView, next: ServerView): readonly string[] {
+  const lines = [old, next].flatMap((view) => [...view.lines, ...view.dynamicLines])
+  const valueOf = (view: ServerView, key: string): string | undefined => {
+    const setting = view.setting(key)
+    return setting.kind === 'known' ? setting.value : view.line(key)?.value
+  }
+  const keys = new Set([...lines.map(({ key }) => key), ...Object.keys(KNOB_TEXTS)])
+  return [...keys].filter((key) => valueOf(old, key) !== valueOf(next, key))
+}
+
+/** The differing JVM options that are no known settings. Their values may be secret. */
+function optionsLeft(
+  views: readonly [ServerView, ServerView],
+  plans: readonly Plan[],
+  changes: readonly string[],
+): readonly NotRehearsed[] {
+  const [was = [], is = []] = views.map(({ jvm }) => (jvm?.options ?? []).map(({ text }) => text))
+  const differing = [...was.filter((text) => !is.includes(text)), ...is.filter((text) => !was.includes(text))]
+  const properties = new Set(Object.entries(KNOB_TEXTS).map(([key, { property }]) => `-D${property ?? key}`))
+  const applied = plans.flatMap(({ apache }) => jvmFlags(apache?.jvm))
+  const hasOtherHeap = views[0].jvm?.heapMaxBytes !== views[1].jvm?.heapMaxBytes
+  return [...differing.filter((text) => !applied.includes(text)), ...(hasOtherHeap ? ['-Xmx'] : [])]
+    .map((text) => /^(-Xm[sxn]|-XX:[^=]*|-D[^=]*|[^=:]*)/.exec(text)?.[1] ?? '')
+    .filter((name) => !properties.has(name) && !changes.includes(name.replace(/^-D(zookeeper\.)?/, '')))
+    .filter((name) => !(/^-Xm[sx]$/.test(name) && changes.includes('jvm.heapMiB')))
+    .map((name) => ({ name, reason: OPTION }))
+}
+
+function containerChanges({ files: old }: ServerView, { files: next }: ServerView, isUpgrade: boolean): NotRehearsed[] {
+  const [was, is] = [old, next].map(({ container, release }) => ({
+    image: JSON.stringify([container?.image, release]),
+    volumes: JSON.stringify(container?.volumes.map(({ path, isPersistent }) => [path, isPersistent])),
+    'published ports': JSON.stringify(container?.ports?.map((each) => [each.containerPort, each.hostPort])),
+  }))
+  const reason = 'the run starts no containers'
+  return (['image', 'volumes', 'published ports'] as const)
+    .filter((name) => was?.[name] !== is?.[name])
+    .map((name) => ({
+      name,
+      reason: name === 'image' && !isUpgrade ? `${reason}; --change-to-home rehearses another release` : reason,
+    }))
+}

@@ -1,0 +1,31 @@
+/** Reads the log that a server wrote during one start. */
+
+/** The first line of a Java stack trace, or of its cause. */
+const EXCEPTION = /^(?:Caused by: )?(?:[\w$]+\.)+(\w*(?:Exception|Error)(?:: .*)?)$/
+const ENTRY = /^\d{4}-\S+ (?:\[.*?\] )?(ERROR|WARN) +(?:\[.*?\] |\S+ - )(.*)$/
+const LENGTH_MAX = 300
+
+/** @returns the first error, or else the last warning, each with its deepest cause; null for an empty log */
+export function reasonInLog(log: string): string | null {
+  const lines = log.split('\n').filter((line) => line.trim() !== '')
+  const levelOf = (line: string): string | undefined => ENTRY.exec(line)?.[1]
+  const error = lines.findIndex((line) => levelOf(line) === 'ERROR')
+  const at = error >= 0 ? error : lines.findLastIndex((line) => levelOf(line) === 'WARN')
+  // Java itself and the built-in engine write no levels.
+  if (at < 0) return lines.length === 0 ? null : lines.slice(-2).join(' ').slice(0, LENGTH_MAX)
+  const after = lines.slice(at + 1)
+  const next = after.findIndex((line) => /^\d{4}-/.test(line))
+  const cause = (next < 0 ? after : after.slice(0, next)).flatMap((line) => EXCEPTION.exec(line)?.[1] ?? []).at(-1)
+  const message = ENTRY.exec(lines[at] ?? '')?.[2] ?? ''
+  return [message, ...(cause === undefined ? [] : [cause])].join(': ').slice(0, LENGTH_MAX)
+}
+
+/** Whether Apache ZooKeeper started with an empty tree. Source: ZKDatabase, since 3.6. */
+export function hasLoadedNothing(log: string): boolean {
+  return /Snapshot loaded in \d+ ms, highest zxid is (0x\w+)/.exec(log)?.[1] === '0x0'
+}
+
+/** Whether Apache ZooKeeper could not read a complete snapshot. Source: FileSnap. */
+export function hasSkippedSnapshot(log: string): boolean {
+  return log.includes('problem reading snap file')
+}
