@@ -35,10 +35,10 @@ const BY_COMMAND: Readonly<Record<string, Meanings>> = {
     [EXIT.interrupted, INTERRUPTED],
   ],
   verify: [
-    [EXIT.done, 'all promises held'],
+    [EXIT.done, 'all promises held, or the rehearsal passed'],
     [EXIT.failed, 'the run failed, or the ensemble did not start'],
     [EXIT.usage, USAGE],
-    [EXIT.violated, 'violated: the ensemble broke a promise'],
+    [EXIT.violated, 'violated: the ensemble broke a promise, or the rehearsal failed'],
     [EXIT.undecided, 'undecided: none is violated, but not all could be checked'],
     [EXIT.interrupted, INTERRUPTED],
   ],

@@ -16,12 +16,16 @@ export function addVerifyCommand({ program, shell, onDone }: ProgramContext): vo
     .summary('Check that an ensemble keeps its promises while servers fail.')
     .description(
       'Check that an ensemble keeps its promises while servers fail. Clients read and write while servers are paused, ' +
-        'killed and restarted. Then verify checks every answer and compares the data of all servers.',
+        'killed and restarted. Then verify checks every answer and compares the data of all servers. ' +
+        'With --change-to it rehearses a change instead: a rolling restart into the new configuration, and back.',
     )
   configurationFlags(verify, 'local')
+    .optionsGroup('Rehearsal (uses Apache ZooKeeper if it is installed):')
+    .option('--change-to <file>', 'restart the servers one by one into this configuration, then roll back')
+    .option('--change-to-home <folder>', 'the same for an upgrade to this unpacked binary release')
     .optionsGroup('Load and faults:')
     .option('--duration <time>', 'duration of the load (default: 1m)')
-    .option('--sessions <count>', 'client sessions (default: 10)')
+    .option('--sessions <count>', 'client sessions (default: 10; 5 in a rehearsal)')
     .option(
       '--fault <fault>',
       'such as kill-leader@10s or pause-leader=5s@10s; none for no faults; repeatable (default: a mix)',

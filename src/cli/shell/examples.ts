@@ -35,6 +35,7 @@ export const EXAMPLES = {
       does: 'a release of Apache ZooKeeper with your configuration, before an upgrade',
     },
     { line: 'zktune verify --fault kill-leader@10s --fault pause-leader=15s@20s', does: 'your own schedule of faults' },
+    { line: 'zktune verify --config old.cfg --change-to new.cfg', does: 'rehearse a change and its rollback' },
   ],
   disk: [
     { line: 'zktune disk .', does: 'fsync latency of the current folder' },

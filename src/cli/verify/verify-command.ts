@@ -3,7 +3,7 @@ import { basename, dirname, join, resolve } from 'node:path'
 import { durationArgument } from '../../base/kernel/quantity.ts'
 import { durationText } from '../../base/kernel/duration-text.ts'
 import { percent } from '../../base/text/numbers.ts'
-import { PROMISES, verdictOf, type PromiseName } from '../../tools/verify/audit/audit-history.ts'
+import { PROMISES, verdictOf, type AuditResult, type PromiseName } from '../../tools/verify/audit/audit-history.ts'
 import { checkFaults, parseFault, type PlannedFault } from '../../harness/fault/fault-plan.ts'
 import { errorText, ZktuneError } from '../../base/kernel/errors.ts'
 import { gather, throwProblems, type Problem } from '../../base/kernel/problems.ts'
@@ -16,6 +16,7 @@ import { verifyText } from '../../report/verify/verify-text.ts'
 import { auditRun, countsOf } from '../../tools/verify/audit-run.ts'
 import { defaultFaults } from '../../tools/verify/default-faults.ts'
 import { readHistory, writeHistory, type SavedHistory } from '../../tools/verify/history-file.ts'
+import type { Rehearsal } from '../../tools/verify/rehearsal/rehearsal.ts'
 import type { VerifyResult } from '../../tools/verify/verify-result.ts'
 import type { ExitCode } from '../shell/failure.ts'
 import { EXIT } from '../shell/failure.ts'
@@ -29,6 +30,7 @@ const SESSIONS = 10
 const WITHOUT_FAULTS = 'none'
 /** Start of the ensemble, and the audit. */
 const REST_MS = 5_000
+const VERDICTS = { passed: 'held', failed: 'violated', undecided: 'undecided' } as const
 
 /** Runs a load with faults, or reads the history of an earlier run, and checks all answers. */
 export async function verify(flags: VerifyFlags, shell: Shell): Promise<ExitCode> {
@@ -41,6 +43,12 @@ export async function verify(flags: VerifyFlags, shell: Shell): Promise<ExitCode
   if (flags.engine === 'remote') {
     refuseUnlessCan('remote', 'boot', '--engine remote', problems)
     throwProblems(problems)
+  }
+  if (flags.changeTo !== undefined || flags.changeToHome !== undefined) {
+    const { runRehearsal } = await import('./rehearsal-run.ts')
+    const { record, ...rehearsal } = await runRehearsal(flags, ignored, (own) => planned(own, shell, []), shell)
+    if (record === null) throw new TypeError('a rehearsal without a time limit has a record')
+    return finish(record.saved, record.audit, { saved: null, flags, ignored, rehearsal }, shell)
   }
   const plan = planned(flags, shell, problems)
   const schedule = scheduled(plan, flags)
@@ -159,30 +167,39 @@ async function run(
   })
 }
 
-/** Checks a history, prints the result, and saves the history if a promise did not hold. */
-async function judge(
-  saved: SavedHistory,
-  given: { readonly saved: string | null; readonly flags: VerifyFlags; readonly ignored: readonly PromiseName[] },
-  shell: Shell,
-): Promise<ExitCode> {
+interface Judging {
+  /** The file from which the history was read; null: it is new. */
+  readonly saved: string | null
+  readonly flags: VerifyFlags
+  readonly ignored: readonly PromiseName[]
+  readonly rehearsal?: Rehearsal
+}
+
+async function judge(saved: SavedHistory, given: Judging, shell: Shell): Promise<ExitCode> {
   const { progress } = shell
-  const { saved: file, flags, ignored } = given
   progress.show({ phase: 'checking all answers', totalMs: null, opsPerSecond: null })
   const audit = await auditRun(saved.history, (share) => {
     // A log file gets a line for each phase, so one is enough.
     if (!progress.isInteractive) return
     progress.show({ phase: `checking all answers: ${percent(share, 'whole')}`, totalMs: null, opsPerSecond: null })
   })
+  return finish(saved, audit, given, shell)
+}
+
+/** Prints the result, and saves the history if a promise did not hold. */
+function finish(saved: SavedHistory, audit: AuditResult, given: Judging, shell: Shell): ExitCode {
+  const { saved: file, flags, ignored, rehearsal } = given
   const isWanted = flags.saveHistory !== undefined || audit.verdict !== 'held'
   const historyFile = file ?? (isWanted ? historyPlace(flags.saveHistory, saved, shell) : null)
   if (file === null && historyFile !== null) writeHistory(historyFile, saved)
-  progress.end()
+  shell.progress.end()
   const result: VerifyResult = {
     ...{ schemaVersion: 1, command: 'verify', ...audit, ...saved.run },
-    verdict: verdictOf(audit.promises, ignored),
+    verdict: rehearsal === undefined ? verdictOf(audit.promises, ignored) : VERDICTS[rehearsal.verdict],
     operations: countsOf(saved.history),
     ignored,
     historyFile,
+    ...(rehearsal === undefined ? {} : { rehearsal }),
   }
   shell.print(flags.json === true ? `${JSON.stringify(result, null, 2)}\n` : verifyText(result, shell.terminal))
   if (result.verdict === 'violated') return EXIT.violated

@@ -8,4 +8,6 @@ export interface VerifyFlags extends EnsembleFlags {
   readonly fault?: readonly string[]
   readonly saveHistory?: string
   readonly history?: string
+  readonly changeTo?: string
+  readonly changeToHome?: string
 }

@@ -17,10 +17,7 @@ export interface WaitOptions {
  * Resolves when all servers serve at the same time. Rejects when one of them ends, at the timeout, or when the signal
  * aborts.
  */
-export async function allServing(
-  servers: readonly LocalServer[],
-  { timeoutMs, signal }: WaitOptions,
-): Promise<void> {
+export async function allServing(servers: readonly LocalServer[], { timeoutMs, signal }: WaitOptions): Promise<void> {
   let waiting = servers
   const all = async (): Promise<void> => {
     await Promise.all(
@@ -53,9 +50,7 @@ export async function allServing(
  * @returns servers that are not serving, and all leaders while there is more than one: all but one of them are about to
  * step down
  */
-async function unsettled(
-  servers: readonly LocalServer[],
-): Promise<readonly LocalServer[]> {
+async function unsettled(servers: readonly LocalServer[]): Promise<readonly LocalServer[]> {
   const requests = servers.map(async (server) => {
     const address = { host: server.host, port: server.clientPort }
     return { server, answer: await askServer(address, 'srvr', LOCAL_ASK_TIMEOUT_MS, server.tls).catch(() => '') }

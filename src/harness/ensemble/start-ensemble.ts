@@ -141,7 +141,15 @@ export function startEnsemble(options: EnsembleOptions = {}): Promise<LocalEnsem
 /** Options of a single run that are not part of its plan. */
 export type RunOptions = Pick<
   EnsembleOptions,
-  'signal' | 'keep' | 'hasRelays' | 'isChangeable' | 'folder' | 'firstClientPort' | 'readyTimeoutMs' | 'onServerExit' | 'laterPlans'
+  | 'signal'
+  | 'keep'
+  | 'hasRelays'
+  | 'isChangeable'
+  | 'folder'
+  | 'firstClientPort'
+  | 'readyTimeoutMs'
+  | 'onServerExit'
+  | 'laterPlans'
 > & {
   /**
    * Called when the run could not remove its data from a remote ensemble. The results are still valid. Without this
@@ -302,7 +310,8 @@ async function certificatesFor(
   part: EnsemblePart | null,
 ): Promise<RunCertificates | null> {
   if (part !== null) return part.certificates === null ? null : writeRunCertificates(folders.run, part.certificates)
-  const isPeerTls = folders.servers.length > 1 && [{ settings }, ...laterPlans].some((each) => hasPeerTls(each.settings))
+  const isPeerTls =
+    folders.servers.length > 1 && [{ settings }, ...laterPlans].some((each) => hasPeerTls(each.settings))
   const modes = [tls, ...laterPlans.map(({ clients }) => clients.tls)]
   const mode = (['mutual', 'server'] as const).find((each) => modes.includes(each)) ?? 'none'
   return mode === 'none' && !isPeerTls ? null : await makeRunCertificates(folders.run, mode, isPeerTls)

@@ -9,6 +9,7 @@ import { wrapped } from '../../base/text/wrap.ts'
 import type { Style } from '../document/style.ts'
 import { strong, warned } from '../document/style.ts'
 import { plainTable } from '../document/table.ts'
+import { rehearsalBlocks, rehearsalHeadline } from './rehearsal-text.ts'
 
 const PROMISES: Readonly<Record<PromiseName, string>> = {
   'writes-present': 'Acknowledged writes are present at the end',
@@ -41,12 +42,18 @@ const DIFFERENCES_SHOWN = 3
 
 /** `zktune verify`. Ends with a newline. */
 export function verifyText(result: VerifyResult, style: Style): string {
-  const { promises, faults, differences, historyFile, settings, partial } = result
+  const { promises, faults, differences, historyFile, settings, partial, rehearsal } = result
   const smallest = smallestOf(promises)
   const reasons = [...new Set(promises.flatMap(({ reason }) => reason ?? []))]
   const isUnsafe = settings.some(({ key, value }) => key === 'forceSync' && value === 'no')
   const blocks = [
-    [strong(headline(result), style), runLine(result)],
+    [
+      ...wrapped(rehearsal === undefined ? headline(result) : rehearsalHeadline(rehearsal), style.columns).map((line) =>
+        strong(line, style),
+      ),
+      runLine(result),
+    ],
+    ...(rehearsal === undefined ? [] : rehearsalBlocks(rehearsal, result, style)),
     partial ? [warned('Interrupted: the result covers only the first part of the run.', style)] : [],
     [promiseTable(result, style)],
     reasons.flatMap((reason) => wrapped(`Undecided: ${reason}`, style.columns)),

@@ -106,7 +106,9 @@ function optionsLeft(
   plans: readonly Plan[],
   changes: readonly string[],
 ): readonly NotRehearsed[] {
-  const [was = [], is = []] = views.map(({ jvm }) => (jvm?.options ?? []).map(({ text }) => text))
+  const [was = [], is = []] = views.map(({ jvm }) =>
+    [...(jvm?.options ?? []), ...(jvm?.unknown ?? [])].map(({ text }) => text),
+  )
   const differing = [...was.filter((text) => !is.includes(text)), ...is.filter((text) => !was.includes(text))]
   const properties = new Set(Object.entries(KNOB_TEXTS).map(([key, { property }]) => `-D${property ?? key}`))
   const applied = plans.flatMap(({ apache }) => jvmFlags(apache?.jvm))

@@ -147,6 +147,7 @@ function judged(
   if (changes.length === 0 && notRehearsed.length > 0)
     return { verdict: 'undecided', reason: `The rehearsal cannot apply any of the differences: ${names}.` }
   const subject = changes.length === 0 ? 'a rolling restart without any change' : 'the change and the rollback'
-  const rest = names === '' ? '' : `, but ${counted(notRehearsed.length, 'difference')} could not be rehearsed: ${names}`
+  const rest =
+    names === '' ? '' : `, but ${counted(notRehearsed.length, 'difference')} could not be rehearsed: ${names}`
   return { verdict: 'passed', reason: `The ensemble kept its data and its clients through ${subject}${rest}.` }
 }

@@ -1,0 +1,89 @@
+/** `zktune verify --change-to` and `--change-to-home`. */
+import { errorText, ZktuneError } from '../../base/kernel/errors.ts'
+import { gather, throwProblems, type Problem } from '../../base/kernel/problems.ts'
+import { checkedText } from '../../config/files/profile-files.ts'
+import { jvmFileBeside, readDeployment } from '../../config/files/server-files.ts'
+import { refuseUnlessCan } from '../../config/profile/engine.ts'
+import { withJavaEnv } from '../../config/profile/java-env.ts'
+import type { Plan } from '../../config/profile/plan.ts'
+import { findZooKeeper } from '../../harness/ensemble/apache/find-zookeeper.ts'
+import type { PromiseName } from '../../tools/verify/audit/audit-history.ts'
+import type { ChangeSide } from '../../tools/verify/rehearsal/planned-change.ts'
+import { rehearse, REHEARSAL_SESSIONS } from '../../tools/verify/rehearsal/rehearse.ts'
+import { hasApache } from '../plan/installed-apache.ts'
+import type { Shell } from '../shell/shell.ts'
+import type { VerifyFlags } from './verify-flags.ts'
+
+/** @param planOf reads the plan of `verify` from flags */
+export async function runRehearsal(
+  given: VerifyFlags,
+  ignored: readonly PromiseName[],
+  planOf: (flags: VerifyFlags) => Plan,
+  shell: Shell,
+): ReturnType<typeof rehearse> {
+  const { progress, signal } = shell
+  const { changeTo, changeToHome } = given
+  const isApache = hasApache(shell) || given.zookeeperHome !== undefined || changeToHome !== undefined
+  const flags = { engine: isApache ? 'apache' : 'builtin', sessions: String(REHEARSAL_SESSIONS), ...given }
+  checkFlags(flags, shell)
+  const problems: Problem[] = []
+  const [before = null, after = null] = [
+    flags,
+    {
+      ...flags,
+      ...(changeTo === undefined ? {} : { config: changeTo }),
+      ...(changeToHome === undefined ? {} : { zookeeperHome: changeToHome }),
+    },
+  ].map((own) => gather(problems, () => sideOf(planOf(own), own.config)))
+  throwProblems([...new Map(problems.map((problem) => [errorText(problem), problem])).values()])
+  if (before === null || after === null) throw new TypeError('there are no errors, so both plans exist')
+  if (given.engine === undefined && isApache)
+    progress.note('Rehearsing with Apache ZooKeeper. For the built-in engine, add --engine builtin.')
+  for (const remark of new Set([before, after].flatMap(({ plan }) => plan.remarks.map(errorText))))
+    progress.note(remark)
+  const keep = flags.keep === true
+  return await rehearse(before, after, {
+    ...{ signal, ignored, keep, sessions: before.plan.workload.sessions },
+    onProgress: (step) => progress.show(step),
+    onBooted: (folder) => {
+      if (keep) progress.note(`Data folder: ${folder}`)
+    },
+  })
+}
+
+function sideOf(plan: Plan, config: string | undefined): ChangeSide {
+  if (config === undefined) return { plan }
+  const found = jvmFileBeside(config)
+  const source = found === null ? null : { ...found, text: checkedText(found.file, found.text, 'configuration') }
+  return { plan: withJavaEnv(plan, source), deployment: readDeployment(config) }
+}
+
+function checkFlags(flags: VerifyFlags, { settings, environment }: Shell): void {
+  const problems: Problem[] = []
+  const unfit = [
+    ['--fault', flags.fault, 'a rehearsal restarts the servers itself and has no other faults'],
+    ['--duration', flags.duration, 'a rehearsal lasts until the servers are rolled back'],
+    ['--log-dir', flags.logDir, 'in a rehearsal, dataLogDir decides where the transaction log is'],
+    ['--print-config', flags.printConfig, 'a rehearsal has two configurations; zktune diff compares them'],
+  ] as const
+  for (const [flag, value, what] of unfit) {
+    // A default in zktune.ini is meant for other runs.
+    if (value === undefined || settings.some((setting) => setting.flag === flag)) continue
+    problems.push({ code: 'UsageConflict', where: flag, what, mend: `Remove ${flag}.` })
+  }
+  if (flags.changeTo !== undefined && flags.config === undefined) {
+    const what = 'the rehearsal also needs the configuration that the servers have today'
+    problems.push({ code: 'UsageConflict', where: '--change-to', what, mend: 'Add --config with the old file.' })
+  }
+  if (flags.changeToHome !== undefined) {
+    if (flags.engine === 'builtin') refuseUnlessCan('builtin', 'java', '--change-to-home', problems)
+    try {
+      findZooKeeper({ home: flags.changeToHome, environment })
+    } catch (error) {
+      if (!(error instanceof ZktuneError)) throw error
+      const mend = 'Use the folder of an unpacked binary release, such as apache-zookeeper-3.9.6-bin.'
+      problems.push({ code: error.code, where: '--change-to-home', what: error.what, mend })
+    }
+  }
+  throwProblems(problems)
+}
