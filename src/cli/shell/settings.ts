@@ -43,6 +43,8 @@ const VARIABLE = /^ZKTUNE_([A-Z0-9_]+)$/
 const FLAGS_ONLY: readonly string[] = [
   'allow-remote-writes',
   'allow-unsafe',
+  'change-to',
+  'change-to-home',
   'dry-run',
   'fix',
   'help',

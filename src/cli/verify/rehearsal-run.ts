@@ -1,10 +1,8 @@
 /** `zktune verify --change-to` and `--change-to-home`. */
 import { errorText, ZktuneError } from '../../base/kernel/errors.ts'
 import { gather, throwProblems, type Problem } from '../../base/kernel/problems.ts'
-import { checkedText } from '../../config/files/profile-files.ts'
-import { jvmFileBeside, readDeployment } from '../../config/files/server-files.ts'
+import { readDeployment } from '../../config/files/server-files.ts'
 import { refuseUnlessCan } from '../../config/profile/engine.ts'
-import { withJavaEnv } from '../../config/profile/java-env.ts'
 import type { Plan } from '../../config/profile/plan.ts'
 import { findZooKeeper } from '../../harness/ensemble/apache/find-zookeeper.ts'
 import type { PromiseName } from '../../tools/verify/audit/audit-history.ts'
@@ -24,7 +22,8 @@ export async function runRehearsal(
   const { progress, signal } = shell
   const { changeTo, changeToHome } = given
   const isApache = hasApache(shell) || given.zookeeperHome !== undefined || changeToHome !== undefined
-  const flags = { engine: isApache ? 'apache' : 'builtin', sessions: String(REHEARSAL_SESSIONS), ...given }
+  const { engine = isApache ? 'apache' : 'builtin', sessions = String(REHEARSAL_SESSIONS) } = given
+  const flags = { ...given, engine, sessions, javaEnv: engine === 'apache' }
   checkFlags(flags, shell)
   const problems: Problem[] = []
   const [before = null, after = null] = [
@@ -52,10 +51,7 @@ export async function runRehearsal(
 }
 
 function sideOf(plan: Plan, config: string | undefined): ChangeSide {
-  if (config === undefined) return { plan }
-  const found = jvmFileBeside(config)
-  const source = found === null ? null : { ...found, text: checkedText(found.file, found.text, 'configuration') }
-  return { plan: withJavaEnv(plan, source), deployment: readDeployment(config) }
+  return { plan, deployment: config === undefined ? null : readDeployment(config) }
 }
 
 function checkFlags(flags: VerifyFlags, { settings, environment }: Shell): void {

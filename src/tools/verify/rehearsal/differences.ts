@@ -1,6 +1,8 @@
 /** Sorts the differences between two deployments into those that a rehearsal applies, and the others. */
 import { revealedSettings } from '../../../config/profile/planned-setting.ts'
+import { propertyOf } from '../../../config/catalogue/jvm-property.ts'
 import { KNOB_TEXTS } from '../../../config/catalogue/knob-texts.ts'
+import type { JvmOption } from '../../../config/deployment/jvm-options.ts'
 import type { ServerView } from '../../../config/deployment/server-view.ts'
 import { jvmFlags, jvmOptionOf } from '../../../config/profile/jvm-options.ts'
 import { placementReason } from '../../../config/profile/placement.ts'
@@ -106,18 +108,18 @@ function optionsLeft(
   plans: readonly Plan[],
   changes: readonly string[],
 ): readonly NotRehearsed[] {
-  const [was = [], is = []] = views.map(({ jvm }) =>
-    [...(jvm?.options ?? []), ...(jvm?.unknown ?? [])].map(({ text }) => text),
-  )
-  const differing = [...was.filter((text) => !is.includes(text)), ...is.filter((text) => !was.includes(text))]
-  const properties = new Set(Object.entries(KNOB_TEXTS).map(([key, { property }]) => `-D${property ?? key}`))
+  const [was = [], is = []] = views.map(({ jvm }) => [...(jvm?.options ?? []), ...(jvm?.unknown ?? [])])
+  const onlyIn = (own: readonly JvmOption[], others: readonly JvmOption[]): readonly JvmOption[] =>
+    own.filter(({ text }) => !others.some((other) => other.text === text))
+  const properties = new Set(Object.keys(KNOB_TEXTS).map((key) => `-D${propertyOf(key)}`))
   const applied = plans.flatMap(({ apache }) => jvmFlags(apache?.jvm))
-  const hasOtherHeap = views[0].jvm?.heapMaxBytes !== views[1].jvm?.heapMaxBytes
-  return [...differing.filter((text) => !applied.includes(text)), ...(hasOtherHeap ? ['-Xmx'] : [])]
-    .map((text) => /^(-Xm[sxn]|-XX:[^=]*|-D[^=]*|[^=:]*)/.exec(text)?.[1] ?? '')
-    .filter((name) => !properties.has(name) && !changes.includes(name.replace(/^-D(zookeeper\.)?/, '')))
-    .filter((name) => !(/^-Xm[sx]$/.test(name) && changes.includes('jvm.heapMiB')))
-    .map((name) => ({ name, reason: OPTION }))
+  return [...onlyIn(was, is), ...onlyIn(is, was)].flatMap(({ text, why }) => {
+    const name = /^(-Xm[sxn]|-XX:[^=]*|-D[^=]*|[^=:]*)/.exec(text)?.[1] ?? ''
+    if (why !== null) return [{ name, reason: why }]
+    const isSetting = properties.has(name) || changes.includes(name.replace(/^-D(zookeeper\.)?/, ''))
+    const isHeap = /^-Xm[sx]$/.test(name) && changes.includes('jvm.heapMiB')
+    return isSetting || isHeap || applied.includes(text) ? [] : [{ name, reason: OPTION }]
+  })
 }
 
 function containerChanges({ files: old }: ServerView, { files: next }: ServerView, isUpgrade: boolean): NotRehearsed[] {
