@@ -17,7 +17,6 @@ import { leftIn, processesIn, Run } from '../integration/command-line.ts'
 import { until } from '../integration/processes.ts'
 import { shippedProfiles } from '../config/profile/shipped-profiles.ts'
 import { REFUSALS } from '../config/lint/refusals.ts'
-import type { Refusal } from '../config/lint/refusals.ts'
 import { freePorts } from './free-ports.ts'
 import { LiveApache } from './live-apache.ts'
 import { disagreements } from './refusals-of.ts'
@@ -30,9 +29,9 @@ const TEST_MS = 300_000
 /**
  * Defines the tests that every supported release of Apache ZooKeeper must pass.
  *
- * @param refusals configurations with which the server is started to compare it with lint
+ * @param extent `servers` leaves out the tests that start a server for each lint rule and each profile, which take minutes
  */
-export function testRelease(version: string, refusals: readonly Refusal[]): void {
+export function testRelease(version: string, extent: 'servers' | 'all'): void {
   describe(`Apache ZooKeeper ${version}`, { timeout: TEST_MS }, () => {
     let home: string
     let folder: string
@@ -56,17 +55,6 @@ export function testRelease(version: string, refusals: readonly Refusal[]): void
       expect(phases[0]?.errors).toEqual({})
       expect(leftIn(own)).toEqual([])
       expect(processesIn(own)).toEqual([])
-    })
-
-    test('refuses to start exactly where lint reports it for this release', async () => {
-      expect(await disagreements(apache, releaseOf(version), refusals)).toEqual([])
-    })
-
-    test.each(generatedProfiles())('starts with the zoo.cfg that zktune writes for profile %s', async (profile) => {
-      const own = mkdtempSync(join(folder, 'profile-'))
-      const config = await writeConfig(profile, own)
-      const start = await apache.start(config, own, 'started')
-      expect(start.kind, start.printed).toBe('started')
     })
 
     test('shows figures of servers that allow only srvr, and the election of an observer', async () => {
@@ -98,12 +86,20 @@ export function testRelease(version: string, refusals: readonly Refusal[]): void
         await ensemble.stop()
       }
     })
-  })
-}
 
-/** The first configuration of each rule. */
-export function oneForEachRule(): readonly Refusal[] {
-  return [...new Map([...REFUSALS].reverse().map((refusal) => [refusal.rule, refusal])).values()]
+    if (extent === 'servers') return
+
+    test('refuses to start exactly where lint reports it for this release', async () => {
+      expect(await disagreements(apache, releaseOf(version), REFUSALS)).toEqual([])
+    })
+
+    test.each(generatedProfiles())('starts with the zoo.cfg that zktune writes for profile %s', async (profile) => {
+      const own = mkdtempSync(join(folder, 'profile-'))
+      const config = await writeConfig(profile, own)
+      const start = await apache.start(config, own, 'started')
+      expect(start.kind, start.printed).toBe('started')
+    })
+  })
 }
 
 function releaseOf(version: string): Release {

@@ -1,5 +1,5 @@
-import { oneForEachRule, testRelease } from '../../../releases/release-tests.ts'
+import { testRelease } from '../../../releases/release-tests.ts'
 import { NEWEST_RELEASE } from '../../../releases/releases.ts'
 
-// test/long/harness/releases has every release, with all configurations of each rule.
-testRelease(NEWEST_RELEASE, oneForEachRule())
+// test/long/harness/releases runs all tests with every release.
+testRelease(NEWEST_RELEASE, 'servers')
