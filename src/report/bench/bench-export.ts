@@ -11,7 +11,7 @@ import { benchPage } from './bench-page.ts'
 import type { PageAssets } from '../document/html/document.ts'
 import { hostRows } from './hosts-text.ts'
 import type { Style } from '../document/style.ts'
-import { plainTable } from '../document/table.ts'
+import { plainTable } from '../document/terminal/table.ts'
 import { sentenceOf } from './threshold-text.ts'
 
 export const BENCH_ENDINGS = ['.json', '.csv', '.md', '.html'] as const

@@ -22,7 +22,7 @@ import { loadText, plannedLoadText, reasonLines } from '../config/plan-text.ts'
 import { scalabilityLines, triesLines } from './search-text.ts'
 import type { Style } from '../document/style.ts'
 import { strong } from '../document/style.ts'
-import { narrowedTable } from '../document/table.ts'
+import { narrowedTable } from '../document/terminal/table.ts'
 import { thresholdLines } from './threshold-text.ts'
 
 interface Column<T> {

@@ -3,7 +3,7 @@ import type { DiskFigures, DiskResult, SyncFigures } from '../../harness/measure
 import { grouped, milliseconds, withinReach } from '../../base/text/numbers.ts'
 import type { Style } from '../document/style.ts'
 import { strong } from '../document/style.ts'
-import { plainTable } from '../document/table.ts'
+import { plainTable } from '../document/terminal/table.ts'
 
 /** The result of `zktune disk`. */
 interface ProbedFolders {

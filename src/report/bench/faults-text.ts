@@ -6,7 +6,7 @@ import type { LabelledText } from './bench-headline.ts'
 import { errorCount, errorsText } from './bench-warnings.ts'
 import type { Style } from '../document/style.ts'
 import { strong } from '../document/style.ts'
-import { narrowedTable } from '../document/table.ts'
+import { narrowedTable } from '../document/terminal/table.ts'
 
 const COLUMNS = [
   { title: 'fault', align: 'left' },

@@ -3,7 +3,7 @@ import { grouped, milliseconds } from '../../base/text/numbers.ts'
 import type { Style } from '../document/style.ts'
 import { strong, warned } from '../document/style.ts'
 import { wrapped } from '../../base/text/wrap.ts'
-import { plainTable } from '../document/table.ts'
+import { plainTable } from '../document/terminal/table.ts'
 
 interface ShownRerun {
   readonly earlier: { readonly folder: string; readonly startedAt: string }

@@ -5,7 +5,7 @@ import { grouped, milliseconds, percent, percentNumber, withinReach } from '../.
 import { hanging, wrapped } from '../../base/text/wrap.ts'
 import type { Style } from '../document/style.ts'
 import { strong } from '../document/style.ts'
-import { plainTable } from '../document/table.ts'
+import { plainTable } from '../document/terminal/table.ts'
 
 const LABEL_WIDTH = 13
 

@@ -16,7 +16,7 @@ import {
   ratioNote,
 } from './compare-figures.ts'
 import { securityCostsTable } from './security-costs-table.ts'
-import { ratioAxis } from '../document/html/axis.ts'
+import { ratioAxis } from '../document/axis.ts'
 import {
   commandMarkup,
   documentText,

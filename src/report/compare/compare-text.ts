@@ -17,10 +17,10 @@ import {
 } from './compare-figures.ts'
 import { isForApache } from '../bench/bench-summary.ts'
 import { compareCommand } from './compare-command.ts'
-import { IntervalChart, type DrawnInterval } from '../document/interval-chart.ts'
+import { IntervalChart, type DrawnInterval } from '../document/terminal/interval-chart.ts'
 import { securityCostsTable } from './security-costs-table.ts'
 import { strong, type Style } from '../document/style.ts'
-import { plainTable, type TableColumn } from '../document/table.ts'
+import { plainTable, type TableColumn } from '../document/terminal/table.ts'
 import { percent } from '../../base/text/numbers.ts'
 import { wrapped } from '../../base/text/wrap.ts'
 

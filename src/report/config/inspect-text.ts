@@ -4,7 +4,7 @@ import type { RunningSetting } from '../../config/explain/running-settings.ts'
 import { grouped, percent } from '../../base/text/numbers.ts'
 import type { Style } from '../document/style.ts'
 import { strong, warned } from '../document/style.ts'
-import { plainTable } from '../document/table.ts'
+import { plainTable } from '../document/terminal/table.ts'
 import { wrapped } from '../../base/text/wrap.ts'
 
 /** The result of `zktune inspect`; also its JSON document. */

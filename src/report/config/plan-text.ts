@@ -3,7 +3,7 @@ import { grouped, rounded, seconds, sizeText } from '../../base/text/numbers.ts'
 import { linkRows } from './links-text.ts'
 import type { Style } from '../document/style.ts'
 import { wrapped } from '../../base/text/wrap.ts'
-import { plainTable } from '../document/table.ts'
+import { plainTable } from '../document/terminal/table.ts'
 
 /**
  * `--print-config`: every value of the plan and its source. Ends with a newline.

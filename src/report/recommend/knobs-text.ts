@@ -4,7 +4,7 @@ import type { ExcludedKnob, SearchDimension, SearchSpace } from '../../tools/rec
 import { counted } from '../../base/text/numbers.ts'
 import { strong } from '../document/style.ts'
 import type { Style } from '../document/style.ts'
-import { plainTable } from '../document/table.ts'
+import { plainTable } from '../document/terminal/table.ts'
 import { wrapped } from '../../base/text/wrap.ts'
 
 const COLUMNS = 80

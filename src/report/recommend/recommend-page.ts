@@ -5,7 +5,7 @@ import type { ChangeVerdict } from '../../tools/recommend/tuning.ts'
 import type { LoggedTrial, TrialPurpose } from '../../tools/recommend/trial-log.ts'
 import { counted, grouped, milliseconds, percent, rounded, significant, sizeText } from '../../base/text/numbers.ts'
 import { trialName } from './trial-name.ts'
-import { linearAxis, logAxis, ratioAxis } from '../document/html/axis.ts'
+import { linearAxis, logAxis, ratioAxis } from '../document/axis.ts'
 import {
   commandMarkup,
   documentText,

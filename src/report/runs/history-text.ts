@@ -3,7 +3,7 @@ import type { BenchResult } from '../../harness/measure/bench-result.ts'
 import type { CompareResult } from '../../tools/compare/compare-result.ts'
 import { grouped, milliseconds } from '../../base/text/numbers.ts'
 import type { Style } from '../document/style.ts'
-import { narrowedTable } from '../document/table.ts'
+import { narrowedTable } from '../document/terminal/table.ts'
 
 /** Fills a line of 80 columns together with the other columns. */
 const WHAT_WIDTH = 34

@@ -4,7 +4,7 @@ import { counted, grouped, milliseconds, percent } from '../../base/text/numbers
 import { subjectText, titleText } from '../bench/bench-summary.ts'
 import { plannedLoadText } from '../config/plan-text.ts'
 import type { Style } from '../document/style.ts'
-import { linearAxis, type Axis } from '../document/html/axis.ts'
+import { linearAxis, type Axis } from '../document/axis.ts'
 import { documentText, figure, section, tableMarkup, type PageAssets } from '../document/html/document.ts'
 import { markup, NOTHING, type Markup } from '../document/html/markup.ts'
 import { plot } from '../document/html/plot.ts'

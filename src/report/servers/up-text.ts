@@ -3,7 +3,7 @@ import { counted, grouped } from '../../base/text/numbers.ts'
 import { reasonLines } from '../config/plan-text.ts'
 import type { Style } from '../document/style.ts'
 import { strong, warned } from '../document/style.ts'
-import { plainTable } from '../document/table.ts'
+import { plainTable } from '../document/terminal/table.ts'
 
 /** A running server. */
 interface ShownServer {

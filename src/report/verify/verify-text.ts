@@ -8,7 +8,7 @@ import { counted, grouped, seconds } from '../../base/text/numbers.ts'
 import { wrapped } from '../../base/text/wrap.ts'
 import type { Style } from '../document/style.ts'
 import { strong, warned } from '../document/style.ts'
-import { plainTable } from '../document/table.ts'
+import { plainTable } from '../document/terminal/table.ts'
 
 const PROMISES: Readonly<Record<PromiseName, string>> = {
   'writes-present': 'Acknowledged writes are present at the end',

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { compareMarkdown } from '../../../src/report/compare/compare-markdown.ts'
 import { compareText } from '../../../src/report/compare/compare-text.ts'
-import { IntervalChart } from '../../../src/report/document/interval-chart.ts'
+import { IntervalChart } from '../../../src/report/document/terminal/interval-chart.ts'
 import { comparisonExample } from './compare-example.ts'
 
 const STYLE = { hasColour: false, hasUnicode: true, columns: 80 }

@@ -3,7 +3,7 @@ import type { BenchResult, LatencySummary, PhaseResult } from '../../../harness/
 import { grouped, milliseconds, withinReach } from '../../../base/text/numbers.ts'
 import { KNEE, placeOf } from '../bench-headline.ts'
 import { errorCount } from '../bench-warnings.ts'
-import { linearAxis, logAxis, stepAxis } from '../../document/html/axis.ts'
+import { linearAxis, logAxis, stepAxis } from '../../document/axis.ts'
 import { figure, type PageTable } from '../../document/html/document.ts'
 import { markup, NOTHING, type Markup } from '../../document/html/markup.ts'
 import { legend, marker, plot, type PlotLine } from '../../document/html/plot.ts'

@@ -2,7 +2,7 @@
 import type { BenchResult, ServerResult } from '../../../harness/measure/bench-result.ts'
 import { grouped, significant } from '../../../base/text/numbers.ts'
 import { costText } from '../bench-table.ts'
-import { linearAxis } from '../../document/html/axis.ts'
+import { linearAxis } from '../../document/axis.ts'
 import { figure } from '../../document/html/document.ts'
 import { NOTHING, type Markup } from '../../document/html/markup.ts'
 import { bar, rowChart } from '../../document/html/row-chart.ts'

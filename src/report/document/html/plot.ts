@@ -2,7 +2,7 @@
  * Static charts as SVG. Positions across are percentages, so a chart fits every screen and its texts keep their size. The labels of the axes
  * are outside of the SVG's own area, in the margin that the style sheet leaves.
  */
-import type { Axis } from './axis.ts'
+import type { Axis } from '../axis.ts'
 import { markup, type Markup } from './markup.ts'
 
 interface PlotPoint {

@@ -1,5 +1,5 @@
 /** Charts with one row for each item: its name, its marks on a common axis, and its result in words. */
-import type { Axis } from './axis.ts'
+import type { Axis } from '../axis.ts'
 import { across, dot, percent } from './plot.ts'
 import { markup, type Markup } from './markup.ts'
 

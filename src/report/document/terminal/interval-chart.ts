@@ -1,4 +1,4 @@
-import type { Style } from './style.ts'
+import type { Style } from '../style.ts'
 
 /** An interval of a ratio. */
 export interface DrawnInterval {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { linearAxis, logAxis } from '../../../../src/report/document/html/axis.ts'
+import { linearAxis, logAxis } from '../../../src/report/document/axis.ts'
 
 const valuesOf = ({ ticks }: ReturnType<typeof linearAxis>): readonly number[] => ticks.map(({ value }) => value)
 
