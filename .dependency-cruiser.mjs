@@ -76,6 +76,7 @@ export const mayImport = {
       'tools/recommend',
       'report/document',
       'report/config',
+      'report/bench',
     ],
     runs: ['config', 'harness/measure', 'tools/compare', 'report/document', 'report/config', 'report/bench'],
     servers: ['report/document', 'report/config'],

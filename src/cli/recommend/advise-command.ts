@@ -12,7 +12,7 @@ import { shownPlan } from '../../config/profile/shown-plan.ts'
 import type { InspectedWorkload, Inspection } from '../../report/config/inspect-text.ts'
 import { planText } from '../../report/config/plan-text.ts'
 import { heapFor } from '../../report/recommend/files/java-env.ts'
-import { remoteAdviceFiles, remoteAdviceText } from '../../report/recommend/remote-advice.ts'
+import { adviceDocument, afterAdvice, remoteAdviceFiles } from '../../report/recommend/remote-advice.ts'
 import type { RemoteAdvice, RemoteMeasurement } from '../../report/recommend/remote-advice.ts'
 import { connectionLimit, derivedSettings } from '../../tools/recommend/derived-settings.ts'
 import type { DerivedFacts } from '../../tools/recommend/derived-settings.ts'
@@ -35,6 +35,7 @@ import { lineOf, OUTPUT_DEFAULT, refuseUsed, writeRecommendation } from './recom
 import { releaseOf } from '../plan/release-flag.ts'
 import type { Shell } from '../shell/shell.ts'
 import { averageWritesOf, withFirstLogDir } from './search-space-flags.ts'
+import { terminalText } from '../../report/document/terminal.ts'
 
 /** Flags that only a search uses. */
 const OF_A_SEARCH: readonly (keyof RecommendFlags)[] = [
@@ -97,14 +98,10 @@ export async function adviseRemote(flags: RecommendFlags, shell: Shell): Promise
   const measured = plan === null ? null : await measure(plan, shell)
   const advice = adviceOf(flags, { startedAt, inspected, release, reported, start, plan, measured })
   writeRecommendation(folder, remoteAdviceFiles(advice, start?.text ?? null))
-  const next =
-    start === null
-      ? `Next: read ${folder}/RECOMMENDATION.md. There is no zoo.cfg, because no server reported its settings.`
-      : `Next: read ${folder}/RECOMMENDATION.md. The current settings with the advice applied are in ${folder}/zoo.cfg.`
   shell.print(
     flags.json === true
       ? `${JSON.stringify({ folder, ...advice }, null, 2)}\n`
-      : `${remoteAdviceText(advice)}\n\n${next}\n`,
+      : terminalText([adviceDocument(advice), afterAdvice(advice, folder)], shell.terminal),
   )
   return EXIT.done
 }

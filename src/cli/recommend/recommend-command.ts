@@ -2,8 +2,6 @@ import { existsSync } from 'node:fs'
 import { createHash } from 'node:crypto'
 import { resolve } from 'node:path'
 
-import { checkCommand } from '../../report/recommend/check-command.ts'
-import { commandLine } from '../../base/text/command-line.ts'
 import { requireEngine } from '../../harness/ensemble/open-ensemble.ts'
 import { RealDisk } from '../../base/io/real-disk.ts'
 import type { ConnectedHosts } from '../../harness/hosts/connected-hosts.ts'
@@ -21,18 +19,16 @@ import { replayTrialMs } from '../../config/profile/recorded-load.ts'
 import { isArchive } from '../../config/profile/planned-hosts.ts'
 import { shownPlan } from '../../config/profile/shown-plan.ts'
 import { withSteadyWarmup } from '../../config/profile/steady-warmup.ts'
-import { namedBy, workloadFlags } from '../../config/profile/command-flags.ts'
-import { isForApache } from '../../report/bench/bench-summary.ts'
 import { knobsText } from '../../report/recommend/knobs-text.ts'
 import { planText } from '../../report/config/plan-text.ts'
 import { diskText } from '../../tools/recommend/disk-text.ts'
-import { recommendPage } from '../../report/recommend/recommend-page.ts'
-import { recommendationFiles, recommendationJson, REPORT_FILE } from '../../report/recommend/recommendation-files.ts'
-import type { OutputFile } from '../../report/recommend/recommendation-files.ts'
-import { openFindings, openFindingsText } from '../../report/recommend/open-findings.ts'
-import { keptChanges } from '../../tools/recommend/recommendation.ts'
+import {
+  describedRecommendation,
+  recommendationFiles,
+  recommendationJson,
+  REPORT_FILE,
+} from '../../report/recommend/recommendation-files.ts'
 import type { Recommendation } from '../../tools/recommend/recommendation.ts'
-import { verdictText } from '../../report/recommend/verdict-text.ts'
 import { readTraceHeader } from '../../harness/load/trace/trace-reader.ts'
 import { parseBudget } from '../../tools/recommend/budget.ts'
 import { fixedStart, appliedFixText } from '../../tools/recommend/fixed-start.ts'
@@ -74,6 +70,9 @@ import type { StartingConfiguration } from '../../config/files/server-files.ts'
 import type { Shell } from '../shell/shell.ts'
 import { averageWritesOf, choicesOf, withFirstLogDir, spaceOptionsOf } from './search-space-flags.ts'
 import { TuningProgress } from './tuning-progress.ts'
+import { afterSearch } from '../../report/recommend/recommendation-document.ts'
+import { htmlText } from '../../report/document/html.ts'
+import { terminalText } from '../../report/document/terminal.ts'
 
 /** Written by zktune 0.1.0. */
 const PRAVEGA_FILE = 'kubernetes/pravega.yaml'
@@ -138,16 +137,16 @@ export async function recommend(given: RecommendFlags, shell: Shell): Promise<Ex
   }
   const bounded = { ...task, host, space: boundedByDisk(task.space, host.disks) }
   const recommendation = await search(bounded, { folder, session, hosts }, shell)
-  const files = recommendationFiles(recommendation, startText)
-  const findings = findingsText(recommendation, files)
-  writeRecommendation(folder, [...files, reportFile(recommendation, files, findings)])
+  const document = describedRecommendation(recommendation, startText)
+  const page = { name: REPORT_FILE, text: htmlText(document, pageAssets()) }
+  writeRecommendation(folder, [...recommendationFiles(recommendation, startText), page])
   if (existsSync(resolve(folder, PRAVEGA_FILE))) {
     shell.progress.note(`${PRAVEGA_FILE} is not part of this recommendation. RECOMMENDATION.md gives the reason.`)
   }
   shell.print(
     flags.json === true
       ? `${JSON.stringify({ folder, ...recommendationJson(recommendation) }, null, 2)}\n`
-      : summary(recommendation, { findings, folder, isApacheInstalled: hasApache(shell) }),
+      : terminalText([document, afterSearch(recommendation, folder, hasApache(shell))], shell.terminal),
   )
   return recommendation.tuning.verdict.kind === 'nothing-works' ? EXIT.failed : EXIT.done
 }
@@ -400,51 +399,4 @@ function otherStart(file: string): ZktuneError {
     what: 'the file has changed since the search began',
     mend: 'Restore the file, or start a new search with another --output folder.',
   })
-}
-
-function findingsText(recommendation: Recommendation, files: readonly OutputFile[]): string {
-  const zooCfg = files.find(({ name }) => name === 'zoo.cfg')?.text
-  return zooCfg === undefined ? '' : openFindingsText(openFindings(recommendation, zooCfg))
-}
-
-function reportFile(recommendation: Recommendation, files: readonly OutputFile[], findings: string): OutputFile {
-  const shown = {
-    recommendation,
-    findings,
-    verdict: verdictText(recommendation),
-    kept: keptChanges(recommendation),
-    zooCfg: files.find(({ name }) => name === 'zoo.cfg')?.text ?? null,
-  }
-  return { name: REPORT_FILE, text: recommendPage(shown, pageAssets()) }
-}
-
-/** The command that checks the result where it will be used. */
-function apacheCommand(recommendation: Recommendation, startFile: string, folder: string): string {
-  const { plan, tuning } = recommendation
-  if (tuning.verdict.kind === 'better') return `\nThen: ${checkCommand(plan, startFile, `${folder}/zoo.cfg`)}`
-  const flags = {
-    '--config': startFile,
-    '--profile': namedBy(plan).profiles,
-    '--engine': 'apache',
-    ...workloadFlags(plan),
-  }
-  return `\nThen: ${commandLine('zktune recommend', [], { ...flags, '--output': `${folder}-apache` })}`
-}
-
-function summary(
-  recommendation: Recommendation,
-  {
-    findings,
-    folder,
-    isApacheInstalled,
-  }: { readonly findings: string; readonly folder: string; readonly isApacheInstalled: boolean },
-): string {
-  const { tuning, plan, startFile } = recommendation
-  const apache =
-    isApacheInstalled && isForApache(plan) && startFile !== null ? apacheCommand(recommendation, startFile, folder) : ''
-  const next =
-    tuning.verdict.kind === 'nothing-works'
-      ? `Next: read ${folder}/RECOMMENDATION.md, and check the starting file with zktune lint.`
-      : `Next: read ${folder}/RECOMMENDATION.md. The configuration is ${folder}/zoo.cfg.`
-  return `${findings}${findings === '' ? '' : '\n'}${verdictText(recommendation)}\n\n${next}${apache}\n`
 }

@@ -4,13 +4,14 @@ import { containerFiles } from './files/containers.ts'
 import { javaEnv, recommendedHeap } from './files/java-env.ts'
 import type { ChangeVerdict, TuningResult, TuningVerdict } from '../../tools/recommend/tuning.ts'
 import type { Recommendation } from '../../tools/recommend/recommendation.ts'
-import { openFindings } from './open-findings.ts'
-import { recommendationPage } from './recommendation-page.ts'
-import { securitySection } from './security-section.ts'
+import { recommendationDocument } from './recommendation-document.ts'
 import { inProduction, jvmEvidence, zooCfgFile } from './files/zoo-cfg-file.ts'
+import type { Document } from '../document/document.ts'
+import { markdownText } from '../document/markdown.ts'
 
 /** Written by the command line, which has the script of the page. */
 export const REPORT_FILE = 'report.html'
+const PAGE_FILE = 'RECOMMENDATION.md'
 
 export interface OutputFile {
   readonly name: string
@@ -19,6 +20,26 @@ export interface OutputFile {
 
 /** @param startText the user's zoo.cfg, decoded as latin1; null without one */
 export function recommendationFiles(recommendation: Recommendation, startText: string | null): readonly OutputFile[] {
+  const files = describedFiles(recommendation, startText).map(({ name, text }) => ({ name, text }))
+  return [...files, { name: PAGE_FILE, text: markdownText(describedRecommendation(recommendation, startText)) }]
+}
+
+/** The content of RECOMMENDATION.md, of report.html and of the summary in the terminal. */
+export function describedRecommendation(recommendation: Recommendation, startText: string | null): Document {
+  const files = describedFiles(recommendation, startText)
+  const others = [
+    { name: PAGE_FILE, about: 'this text as Markdown' },
+    { name: REPORT_FILE, about: 'this text with charts, for a browser' },
+    { name: 'journal.ndjson', about: 'all trials in order' },
+  ]
+  const zooCfg = files.find(({ name }) => name === 'zoo.cfg')?.text ?? null
+  return recommendationDocument(recommendation, { files: [...files, ...others], zooCfg, startText })
+}
+
+function describedFiles(
+  recommendation: Recommendation,
+  startText: string | null,
+): readonly (OutputFile & { readonly about: string })[] {
   const { recommendedPlan: plan, tuning, tree, host, zookeeperVersion } = recommendation
   const zooCfg = zooCfgFile(recommendation, startText)
   const described = [
@@ -36,18 +57,8 @@ export function recommendationFiles(recommendation: Recommendation, startText: s
       about: 'the recommendation as JSON, as printed by --json',
     },
   ]
-  const journal = { name: 'journal.ndjson', about: 'all trials in order' }
-  const report = { name: REPORT_FILE, about: 'this page with charts, for a browser' }
-  const page = recommendationPage(recommendation, {
-    files: [...described, report, journal],
-    findings: tuning.verdict.kind === 'nothing-works' ? [] : openFindings(recommendation, zooCfg),
-    security: securitySection(recommendation, startText),
-  })
-  const files = described.map(({ name, text }) => ({ name, text }))
   // Without a working configuration there is nothing to deploy.
-  return tuning.verdict.kind === 'nothing-works'
-    ? [...files.filter(({ name }) => name === 'result.json'), { name: 'RECOMMENDATION.md', text: page }]
-    : [...files, { name: 'RECOMMENDATION.md', text: page }]
+  return described.filter(({ name }) => tuning.verdict.kind !== 'nothing-works' || name === 'result.json')
 
   function containersOf(): ReturnType<typeof containerFiles> {
     const { settings } = readZooCfg('zoo.cfg', zooCfg)

@@ -10,10 +10,14 @@ import type { AppliedFix } from '../../tools/recommend/fixed-start.ts'
 import type { HeapAdvice } from './files/java-env.ts'
 import type { DerivedSetting } from '../../tools/recommend/recommendation.ts'
 import type { OutputFile } from './recommendation-files.ts'
-import { code, markdownTable, page, section } from '../../base/text/markdown.ts'
 import { counted, rounded } from '../../base/text/numbers.ts'
 import { commentedText } from './files/zoo-cfg-text.ts'
 import type { CommentedSetting } from './files/zoo-cfg-text.ts'
+import { derivedRow } from './recommendation-document.ts'
+import { commandLine } from '../../base/text/command-line.ts'
+import { commands, inDepth, line, list, paragraph, section, table, type Document } from '../document/document.ts'
+import { code, strong } from '../document/text.ts'
+import { markdownText } from '../document/markdown.ts'
 
 interface AdvisedServer {
   readonly endpoint: string
@@ -65,7 +69,7 @@ export function remoteAdviceFiles(advice: RemoteAdvice, text: string | null): re
   return [
     ...zooCfg,
     { name: 'result.json', text: `${JSON.stringify(advice, null, 2)}\n` },
-    { name: 'RECOMMENDATION.md', text: advicePage(advice, zooCfg.length > 0) },
+    { name: 'RECOMMENDATION.md', text: markdownText(adviceDocument(advice)) },
   ]
 }
 
@@ -89,22 +93,36 @@ function advisedText({ derived, mends, findings, configuredBy, startedAt }: Remo
   return `${head.join('\n')}\n${commentedText(text, [...made, ...ruled])}`
 }
 
-function advicePage(advice: RemoteAdvice, hasZooCfg: boolean): string {
-  const parts = [
-    `# Advice for ${advice.connect}`,
-    remoteAdviceText(advice),
-    section('Servers', serverTable(advice)),
-    section('Lint findings', findingList(advice)),
-    section('Derived settings', derivedTable(advice)),
-    section('Measurement', measuredText(advice)),
-    section('Non-default settings', settingsTable(advice)),
-    section('Not tested', untried(advice, hasZooCfg)),
+export function adviceDocument(advice: RemoteAdvice): Document {
+  const servers = advice.servers.map(({ endpoint, role, version }) => [endpoint, role, version ?? 'unknown'])
+  const settings = advice.settings.map(({ key, value, unit, servers: by }) => [
+    code(key),
+    [code(value), unit === null ? '' : ` ${unit}`],
+    by.join(', '),
+  ])
+  return [
+    inDepth({ kind: 'title', subject: `Advice for ${advice.connect}` }),
+    line(summaryText(advice)),
+    inDepth(
+      section('Servers', table(['server', 'role', 'version'], servers)),
+      section('Lint findings', findingList(advice) ?? paragraph('None.')),
+      section('Derived settings', derivedTable(advice)),
+      section('Measurement', measurement(advice)),
+      section('Non-default settings', table(['setting', 'value', 'reported by'], settings)),
+      section('Not tested', untried(advice)),
+    ),
   ]
-  return page(parts)
 }
 
-/** The summary for the page and the terminal. */
-export function remoteAdviceText({ findings, mends, derived, measured }: RemoteAdvice): string {
+export function afterAdvice({ configuredBy }: RemoteAdvice, folder: string): Document {
+  const zooCfg =
+    configuredBy === null
+      ? 'There is no zoo.cfg, because no server reported its settings.'
+      : `The current settings with the advice applied are in ${folder}/zoo.cfg.`
+  return line(`Next: read ${folder}/RECOMMENDATION.md. ${zooCfg}`)
+}
+
+function summaryText({ findings, mends, derived, measured }: RemoteAdvice): string {
   const serious = findings.filter(({ severity }) => severity !== 'info').length
   const sentence = [
     `${counted(findings.length, 'lint finding')} (${serious} errors or warnings, ${mends.length} fixed in the zoo.cfg)`,
@@ -124,70 +142,49 @@ function headline({ workload, metrics }: RemoteMeasurement): string {
     : `Current configuration: ${rounded(ops)} operations per second with workload ${workload}${latency}.`
 }
 
-function serverTable({ servers }: RemoteAdvice): string {
-  return markdownTable(
-    ['server', 'role', 'version'],
-    servers.map(({ endpoint, role, version }) => [endpoint, role, version ?? 'unknown']),
-  )
+function findingList({ findings, mends }: RemoteAdvice): Document {
+  const items = findings.map(({ severity, file, rule, key, message, effect, mend }) => {
+    const made = mends.some((each) => each.rule === rule && each.key === key) ? ' Fixed in the zoo.cfg.' : ''
+    return [strong(severity), `, ${file}, `, code(rule), `: ${message}. ${effect} Fix: ${mend}${made}`]
+  })
+  return list(items)
 }
 
-function findingList({ findings, mends }: RemoteAdvice): string {
-  if (findings.length === 0) return 'None.'
-  const isMade = ({ rule, key }: LintFinding): boolean => mends.some((mend) => mend.rule === rule && mend.key === key)
-  return findings
-    .map((finding) => {
-      const { severity, file, rule, message, effect, mend } = finding
-      const made = isMade(finding) ? ' Fixed in the zoo.cfg.' : ''
-      return `- **${severity}**, ${file}, \`${rule}\`: ${message}. ${effect} Fix: ${mend}${made}`
-    })
-    .join('\n')
-}
-
-function derivedTable({ derived, heap }: RemoteAdvice): string {
-  const rows = derived.map(({ key, from, to, why, basis }) => [
-    code(key),
-    from === null ? 'not set' : code(from),
-    code(to),
-    basis,
-    why,
-  ])
+function derivedTable({ derived, heap }: RemoteAdvice): Document {
   const heapRow = heap === null ? [] : [['JVM heap', 'unknown', `${heap.heapMiB} MiB`, 'computed', heap.why]]
-  const all = [...rows, ...heapRow]
-  return all.length === 0 ? '' : markdownTable(['setting', 'current', 'recommended', 'basis', 'reason'], all)
+  return table(['setting', 'current', 'recommended', 'basis', 'reason'], [...derived.map(derivedRow), ...heapRow])
 }
 
-function measuredText({ measured }: RemoteAdvice): string {
-  if (measured === null) return 'None: a measurement writes znodes, which needs --allow-remote-writes.'
+function measurement({ measured }: RemoteAdvice): Document {
+  if (measured === null) return paragraph('None: a measurement writes znodes, which needs --allow-remote-writes.')
   const { metrics, workload, durationMs } = measured
   const rows = Object.entries(metrics)
     .filter(([name]) => /^(all|read|write)\.(opsPerSecond|p50|p99|errors)$/.test(name))
     .map(([name, value]) => {
       const isTime = /\.p\d+$/.test(name)
-      return [`\`${name}\``, isTime ? durationText(value / 1_000, 3) : rounded(value)]
+      return [code(name), isTime ? durationText(value / 1_000, 3) : rounded(value)]
     })
   const lead = `Workload ${workload} for ${durationText(durationMs)}, in addition to the normal load of the servers. Single run, no confidence interval.`
-  return `${lead}\n\n${markdownTable(['metric', 'current configuration'], rows)}`
+  return [paragraph(lead), table(['metric', 'current configuration'], rows)]
 }
 
-function settingsTable({ settings }: RemoteAdvice): string {
-  const rows = settings.map(({ key, value, unit, servers }) => [
-    `\`${key}\``,
-    `\`${value}\`${unit === null ? '' : ` ${unit}`}`,
-    servers.join(', '),
-  ])
-  return rows.length === 0 ? '' : markdownTable(['setting', 'value', 'reported by'], rows)
-}
-
-function untried({ zookeeperVersion }: RemoteAdvice, hasZooCfg: boolean): string {
+function untried({ zookeeperVersion, configuredBy }: RemoteAdvice): Document {
+  const release = { '--zookeeper-version': zookeeperVersion }
   return [
-    'A search restarts servers with other settings, so it does not run on these servers. Run it on a test machine:',
-    '',
-    '```',
-    ...(hasZooCfg ? [`zktune lint zoo.cfg --zookeeper-version ${zookeeperVersion}`] : []),
-    `zktune recommend ${hasZooCfg ? '--config zoo.cfg ' : ''}--engine apache --zookeeper-version ${zookeeperVersion}`,
-    '```',
-    '',
-    'syncLimit and the session timeouts depend on the write outage after the loss of a leader. That search measures it by killing a',
-    'leader. Neither command measures initLimit, which must allow the transfer of the whole data tree.',
-  ].join('\n')
+    paragraph(
+      'A search restarts servers with other settings, so it does not run on these servers. Run it on a test machine:',
+    ),
+    commands(
+      ...(configuredBy === null ? [] : [commandLine('zktune lint', ['zoo.cfg'], release)]),
+      commandLine('zktune recommend', [], {
+        '--config': configuredBy === null ? null : 'zoo.cfg',
+        '--engine': 'apache',
+        ...release,
+      }),
+    ),
+    paragraph(
+      'syncLimit and the session timeouts depend on the write outage after the loss of a leader. That search measures it by killing a ',
+      'leader. Neither command measures initLimit, which must allow the transfer of the whole data tree.',
+    ),
+  ]
 }

@@ -1,7 +1,6 @@
 import { commandLine } from '../../base/text/command-line.ts'
 import { ON_APACHE, workloadFlags } from '../../config/profile/command-flags.ts'
 import type { Plan } from '../../config/profile/plan.ts'
-import { markdownTable } from '../../base/text/markdown.ts'
 import { counted } from '../../base/text/numbers.ts'
 import { RELEASE_DEFAULT } from '../../config/lint/lint.ts'
 import { releaseOfVersion } from '../../config/catalogue/release.ts'
@@ -10,6 +9,8 @@ import type { Measured } from '../../tools/recommend/final-measurements.ts'
 import type { SecurityPrice } from '../../tools/recommend/security-price.ts'
 import type { Recommendation } from '../../tools/recommend/recommendation.ts'
 import { signedPercent } from '../../tools/recommend/recommendation.ts'
+import { commands, list, paragraph, right, table, type Document } from '../document/document.ts'
+import { code, strong } from '../document/text.ts'
 
 const SHOWN_MAX = 3
 /** Profiles with the number of voters. */
@@ -35,26 +36,29 @@ export function securitySection(
     afterwards,
   }: Pick<Recommendation, 'startFile' | 'zookeeperVersion' | 'plan' | 'afterwards'>,
   startText: string | null,
-): string {
-  if (startFile === null || startText === null) return ''
+): Document {
+  if (startFile === null || startText === null) return null
   const release = releaseOfVersion(zookeeperVersion) ?? RELEASE_DEFAULT
   const risks = securityRisks([{ file: startFile, text: startText }], release)
-  if (risks.length === 0) return ''
+  if (risks.length === 0) return null
   const shown = risks
     .slice(0, SHOWN_MAX)
-    .map(({ message, effect, rule }) => `- **${message}** (\`${rule}\`). ${effect}`)
+    .map(({ message, effect, rule }) => [strong(message), ' (', code(rule), `). ${effect}`])
   const all = commandLine('zktune lint --security', [startFile], { '--zookeeper-version': zookeeperVersion })
   const rules = risks.map(({ rule }) => rule)
   const cost = costCommand(plan, rules)
   return [
-    `The starting file leaves ${counted(risks.length, 'security risk')} open${risks.length > SHOWN_MAX ? '. The worst are' : ''}:`,
-    shown.join('\n'),
-    `All risks and their fixes:\n\n\`\`\`\n${all}\n\`\`\``,
-    ...pricesText(afterwards?.security ?? null),
-    ...(cost === null
-      ? []
-      : [`To measure the cost of TLS with intervals, with default settings:\n\n\`\`\`\n${cost}\n\`\`\``]),
-  ].join('\n\n')
+    paragraph(
+      `The starting file leaves ${counted(risks.length, 'security risk')} open${risks.length > SHOWN_MAX ? '. The worst are' : ''}:`,
+    ),
+    list(shown),
+    paragraph('All risks and their fixes:'),
+    commands(all),
+    prices(afterwards?.security ?? null),
+    cost === null
+      ? null
+      : [paragraph('To measure the cost of TLS with intervals, with default settings:'), commands(cost)],
+  ]
 }
 
 const PROTECTIONS: Readonly<Record<SecurityPrice['protection'], string>> = {
@@ -62,9 +66,9 @@ const PROTECTIONS: Readonly<Record<SecurityPrice['protection'], string>> = {
   servers: 'TLS between servers',
 }
 
-function pricesText(security: Measured<readonly SecurityPrice[]> | null): readonly string[] {
-  if (security === null) return []
-  if (security.kind === 'not-measured') return [`The cost of TLS was not measured: ${security.why}.`]
+function prices(security: Measured<readonly SecurityPrice[]> | null): Document {
+  if (security === null) return null
+  if (security.kind === 'not-measured') return paragraph(`The cost of TLS was not measured: ${security.why}.`)
   const change = (ratio: number | null): string => (ratio === null ? '-' : signedPercent(ratio))
   const rows = security.value.map(({ protection, throughputRatio, cpuRatio }) => [
     PROTECTIONS[protection],
@@ -72,11 +76,10 @@ function pricesText(security: Measured<readonly SecurityPrice[]> | null): readon
     change(cpuRatio),
   ])
   return [
-    `Cost with the recommended settings on this machine, one measurement each, so small differences are noise:\n\n${markdownTable(
-      ['protection', 'throughput', 'server CPU per operation'],
-      rows,
-      ['left', 'right', 'right'],
-    )}`,
+    paragraph(
+      'Cost with the recommended settings on this machine, one measurement each, so small differences are noise:',
+    ),
+    table(['protection', ...right('throughput', 'server CPU per operation')], rows),
   ]
 }
 

@@ -1,14 +1,15 @@
 import { isJvmKey } from '../../config/profile/jvm-options.ts'
-import { counted } from '../../base/text/numbers.ts'
+import { counted, percent, significant } from '../../base/text/numbers.ts'
 import { confirmingServers, gainText, isUntested, keptChanges } from '../../tools/recommend/recommendation.ts'
 import type { Recommendation } from '../../tools/recommend/recommendation.ts'
 import type { RatioInterval } from '../../tools/recommend/ablation.ts'
 import type { ChangeVerdict } from '../../tools/recommend/tuning.ts'
+import { commandLine } from '../../base/text/command-line.ts'
 
 /** If the interval includes a larger gain than this, the text says that the trials were too noisy. */
 const HIDDEN = 1.1
 
-/** The outcome for the page and the terminal. */
+/** The outcome in sentences. */
 export function verdictText(recommendation: Recommendation): string {
   const { tuning, objective, plan, derived } = recommendation
   const { verdict } = tuning
@@ -39,8 +40,8 @@ function untestedText(changes: readonly ChangeVerdict[]): string {
   const keys = changes.filter(isUntested).map(({ key }) => key)
   if (keys.length === 0) return ''
   // The new zoo.cfg does not contain the options of the JVM.
-  const pins = changes.flatMap(({ kind, key, to }) => (kind === 'kept' && isJvmKey(key) ? `--pin ${key}=${to}` : []))
-  const flags = pins.length === 0 ? '' : ` with ${pins.join(' ')}`
+  const pins = changes.flatMap(({ kind, key, to }) => (kind === 'kept' && isJvmKey(key) ? `${key}=${to}` : []))
+  const flags = pins.length === 0 ? '' : ` ${commandLine('with', [], { '--pin': pins })}`
   return ` No trials were left to test ${keys.join(', ')}; a search from the new file${flags} may gain more.`
 }
 
@@ -57,4 +58,16 @@ function fineText(gain: RatioInterval | null, changes: readonly ChangeVerdict[],
     `No gain was confirmed, so the starting configuration stays: ${found}. The trials were too noisy for a clear result. ` +
     `Fix: a machine without other load, a longer --duration or a larger --budget.`
   )
+}
+
+/** The outcome in a few words. */
+export function answerText(recommendation: Recommendation): string {
+  const { tuning, objective } = recommendation
+  if (tuning.verdict.kind !== 'better') return verdictText(recommendation).replace(/ ?[:;(][^]*|\. [^]*/, '')
+  const { ratio } = tuning.verdict.gain
+  const changes = counted(keptChanges(recommendation).length, 'change')
+  const factor = ratio >= 2 ? `${significant(ratio, 2)} times` : percent(ratio - 1, 2)
+  if (objective.direction === 'lower')
+    return `${objective.text}: ${factor} ${ratio >= 2 ? 'as fast' : 'faster'} with ${changes}`
+  return `${factor} ${ratio >= 2 ? 'the' : 'more'} throughput with ${changes}`
 }

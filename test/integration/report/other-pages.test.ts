@@ -3,16 +3,16 @@ import { pageAssets } from '../../../src/cli/shell/page-assets.ts'
 import type { BenchResult } from '../../../src/harness/measure/bench-result.ts'
 import { benchPage } from '../../../src/report/bench/bench-page.ts'
 import { comparePage } from '../../../src/report/compare/compare-page.ts'
-import { recommendPage } from '../../../src/report/recommend/recommend-page.ts'
 import { historyPage, runsPage } from '../../../src/report/runs/runs-page.ts'
 import { grouped } from '../../../src/base/text/numbers.ts'
-import { keptChanges } from '../../../src/tools/recommend/recommendation.ts'
 import { RESULT } from '../../report/bench/bench-example.ts'
 import { comparisonExample } from '../../report/compare/compare-example.ts'
 import { recommendationWith } from '../../report/recommend/recommendation-example.ts'
 import { openBrowser, type Browser } from './browser.ts'
 import { drawnCharts, overflowOf, pointTexts, WIDTHS, withPage } from './opened-page.ts'
 import { has } from '../../support/machine.ts'
+import { describedRecommendation } from '../../../src/report/recommend/recommendation-files.ts'
+import { htmlText } from '../../../src/report/document/html.ts'
 
 const HOSTILE = `<img src=x onerror=alert(1)>"'`
 
@@ -97,17 +97,7 @@ const PAGES: readonly Page[] = [
   },
   {
     name: 'recommendation',
-    html: () =>
-      recommendPage(
-        {
-          recommendation,
-          findings: '',
-          verdict: 'better',
-          kept: keptChanges(recommendation),
-          zooCfg: `# ${HOSTILE}\ntickTime=2000\n`,
-        },
-        pageAssets(),
-      ),
+    html: () => htmlText(describedRecommendation(recommendation, `# ${HOSTILE}\ntickTime=2000\n`), pageAssets()),
     charts: ['effects', 'importance', 'capacity'],
     shows: ['effects', 'maxBatchSize: 1.50 (1.25 to 1.80)'],
   },
@@ -175,8 +165,9 @@ describe.runIf(has('chromium'))('report pages in Chromium', () => {
 })
 
 test('the page of a recommendation shows no influence of settings without a confirmed gain', () => {
-  const told = { recommendation, findings: '', verdict: 'no change', zooCfg: null }
-  const page = (kept: ReturnType<typeof keptChanges>): string => recommendPage({ ...told, kept }, pageAssets())
-  expect(page(keptChanges(recommendation))).toContain('has the largest influence')
-  expect(page([])).not.toContain('has the largest influence')
+  const page = (shown: typeof recommendation): string => htmlText(describedRecommendation(shown, null), pageAssets())
+  expect(page(recommendation)).toContain('has the largest influence')
+  expect(page({ ...recommendation, tuning: { ...recommendation.tuning, changes: [] } })).not.toContain(
+    'has the largest influence',
+  )
 })

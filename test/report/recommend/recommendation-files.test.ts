@@ -122,7 +122,9 @@ test('no setting is written that the release ignores', () => {
 test('the page begins with what lint reports in the recommended file, and lists it', () => {
   const fine = recommendationWith({ kind: 'already-fine', gain: null })
   const page = filesOf(fine, `${START}forceSync=no\n`).get('RECOMMENDATION.md') ?? ''
-  expect(page).toMatch(/^# .*\n\nLint reports 1 error and \d warnings in the recommended zoo\.cfg/)
+  expect(page).toMatch(
+    /^# .*\n\n\*\*The budget ended .*\*\*\n\nLint reports 1 error and \d warnings in the recommended zoo\.cfg/,
+  )
   expect(page).toMatch(/## Lint findings\n\n- \*\*error\*\*, line 11: forceSync is no \(`force-sync-off`\)\. Fix: /)
   expect(page).not.toMatch(/already fine|Influence of each setting/)
 })
@@ -241,7 +243,7 @@ describe('an ensemble that is another', () => {
     expect(files.get('docker/compose.yaml')).toContain('hostname: zookeeper-5')
     expect(files.get('kubernetes/statefulset.yaml')).toContain('replicas: 5')
     const page = files.get('RECOMMENDATION.md')
-    expect(page).toContain('# Recommendation for write-heavy on 5 voters\n')
+    expect(page).toContain('# Recommendation for write-heavy on 5 voters, from start.cfg\n')
     expect(page).toContain('| `size` | `3` | `5` | +40 % [+20 %, +60 %] |')
     expect(page).not.toContain('zktune compare start.cfg')
   })

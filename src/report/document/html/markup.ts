@@ -1,4 +1,5 @@
 /** Markup in which every inserted text is escaped, so user text can never become an element or an attribute. */
+import { visible } from '../text.ts'
 
 export interface Markup {
   readonly markup: string
@@ -28,7 +29,7 @@ const ENTITIES: Readonly<Record<string, string>> = {
 }
 
 function escaped(text: string): string {
-  return text.replaceAll(/[&<>"']/g, (character) => ENTITIES[character] ?? '')
+  return visible(text).replaceAll(/[&<>"']/g, (character) => ENTITIES[character] ?? '')
 }
 
 function markupOf(part: Part): string {

@@ -1,11 +1,5 @@
+import type { DrawnInterval } from '../chart.ts'
 import type { Style } from '../style.ts'
-
-/** An interval of a ratio. */
-export interface DrawnInterval {
-  readonly low: number
-  readonly centre: number
-  readonly high: number
-}
 
 interface Glyphs {
   readonly low: string

@@ -1,0 +1,72 @@
+/** The drawings of charts, as data. A `look` is a colour of page.css: `series-1`, `step-3`, `pass`, `quiet`. */
+import type { Axis } from './axis.ts'
+import type { TimeRun } from './html/time-run.ts'
+
+/** For a page. Tests find a drawing by its `name`. */
+export type Drawing = Plot | RowChart | { readonly kind: 'time'; readonly runs: readonly TimeRun[] }
+
+export interface Point {
+  readonly x: number
+  readonly y: number
+}
+
+export interface Plot {
+  readonly kind: 'plot'
+  readonly name: string
+  /** For screen readers. */
+  readonly label: string
+  readonly x: Axis
+  readonly y: Axis
+  readonly xTitle: string
+  readonly yTitle: string
+  /** The text of a point is shown on hover and with the arrow keys. */
+  readonly lines: readonly { readonly look: string; readonly points: readonly (Point & { readonly text: string })[] }[]
+  readonly legend?: readonly { readonly look: string; readonly text: string }[]
+  /** Lines without marks, behind the others. */
+  readonly curves?: readonly { readonly look: string; readonly points: readonly Point[] }[]
+  /** Vertical lines with their meaning. */
+  readonly markers?: readonly { readonly at: number; readonly text: string }[]
+}
+
+export interface DrawnInterval {
+  readonly low: number
+  readonly centre: number
+  readonly high: number
+}
+
+/** One row for each item: its name, its mark on a common axis, and its result in words. */
+export interface RowChart {
+  readonly kind: 'rows'
+  readonly name: string
+  readonly axis: Axis
+  readonly axisTitle: string
+  readonly rows: readonly {
+    readonly name: string
+    readonly result: string
+    readonly look: string
+    /** A number is a bar. */
+    readonly value: number | DrawnInterval
+    /** Shown on hover; default: name and result. */
+    readonly text?: string
+    /** Single measurements. */
+    readonly samples?: readonly { readonly value: number; readonly text: string }[]
+  }[]
+  /** A vertical line. */
+  readonly reference?: number
+  /** A shaded range. */
+  readonly band?: readonly [low: number, high: number]
+}
+
+/** For a terminal. Bars replace the numbers of their chart; intervals of ratios follow them. */
+export type Sketch =
+  | {
+      readonly kind: 'bars'
+      readonly title: string
+      readonly rows: readonly { readonly name: string; readonly value: number; readonly result: string }[]
+    }
+  | {
+      readonly kind: 'intervals'
+      /** The smallest difference that matters, as a share. */
+      readonly minEffect: number
+      readonly rows: readonly { readonly name: string; readonly value: DrawnInterval | null; readonly result: string }[]
+    }

@@ -1,0 +1,153 @@
+/** A result for people, described once. `terminalText`, `markdownText` and `htmlText` render it. */
+import type { Drawing, Sketch } from './chart.ts'
+import { marked, type Text } from './text.ts'
+
+/** Blocks in order; null is no block. A terminal has an empty line between them, except in a group. */
+export type Document = Block | null | readonly Document[]
+
+export type Block =
+  | Title
+  | Table
+  | Chart
+  | { readonly kind: 'paragraph'; readonly text: Text; readonly wraps: boolean }
+  | { readonly kind: 'list'; readonly items: readonly Text[]; readonly hang: number }
+  | { readonly kind: 'warnings'; readonly items: readonly Text[] }
+  | { readonly kind: 'facts'; readonly rows: readonly Fact[]; readonly labelWidth: number }
+  | { readonly kind: 'listing'; readonly text: string; readonly language: 'command' | 'properties' | 'diff' }
+  | { readonly kind: 'section' | 'folded'; readonly title: string; readonly blocks: readonly Block[] }
+  | { readonly kind: 'group'; readonly title: Text; readonly blocks: readonly Block[]; readonly indent: number }
+  | { readonly kind: 'in-depth'; readonly blocks: readonly Block[] }
+
+export type Fact = readonly [label: Text, text: Text]
+
+interface Title {
+  readonly kind: 'title'
+  readonly subject: string
+  /** The result in a few words, as the headline of a page. The blocks after the title say it in full. */
+  readonly answer?: string
+  /** The release of zktune that measured. */
+  readonly version?: string | undefined
+}
+
+export interface Column {
+  readonly title: string
+  readonly align: 'left' | 'right'
+  /** The column with the lowest number is dropped first when the terminal is too narrow; absent: never dropped. */
+  readonly keep?: number | undefined
+}
+
+export interface Table {
+  readonly kind: 'table'
+  readonly columns: readonly Column[]
+  readonly rows: readonly (readonly Text[])[]
+  /** A terminal shows no head, and moves the last cell below its row when it does not fit. */
+  readonly isBare?: boolean
+}
+
+export interface Chart {
+  readonly kind: 'chart'
+  readonly finding: string
+  /** How to read the drawing. */
+  readonly how: string
+  readonly drawing: Drawing
+  readonly sketch?: Sketch
+  /** Null: there are none, or another table of the document has them. */
+  readonly numbers: Table | null
+}
+
+export function blocksOf(document: Document): readonly Block[] {
+  if (document === null) return []
+  return 'kind' in document ? [document] : document.flatMap(blocksOf)
+}
+
+// Each of the following functions returns null when it gets no content.
+
+export function paragraph(...text: readonly Text[]): Block | null {
+  return text.every((part) => part === '') ? null : { kind: 'paragraph', text, wraps: true }
+}
+
+/** A paragraph that a terminal does not wrap, so that `grep` finds it whole. */
+export function line(...text: readonly Text[]): Block | null {
+  return text.every((part) => part === '') ? null : { kind: 'paragraph', text, wraps: false }
+}
+
+/** `Next: zktune bench` */
+export function commandAfter(lead: string, command: string): Block | null {
+  return line(`${lead} `, marked('command', command))
+}
+
+/** @param hang indentation of the further lines of an item in a terminal */
+export function list(items: readonly Text[], hang = 0): Block | null {
+  return items.length === 0 ? null : { kind: 'list', items, hang }
+}
+
+export function warnings(items: readonly Text[]): Block | null {
+  return items.length === 0 ? null : { kind: 'warnings', items }
+}
+
+/** Labels with their texts, without those whose text is null. @param labelWidth in a terminal, at least */
+export function facts(all: readonly (readonly [label: Text, text: Text | null])[], labelWidth = 0): Block | null {
+  const rows = all.flatMap(([label, text]) => (text === null ? [] : [[label, text] as const]))
+  return rows.length === 0 ? null : { kind: 'facts', rows, labelWidth }
+}
+
+/** @param columns a title alone is aligned left */
+export function table(columns: readonly (string | Column)[], rows: Table['rows'], isBare = false): Table | null {
+  const all = columns.map((each): Column => (typeof each === 'string' ? { title: each, align: 'left' } : each))
+  return rows.length === 0 ? null : { kind: 'table', columns: all, rows, isBare }
+}
+
+/** Columns with numbers. */
+export function right(...titles: readonly string[]): readonly Column[] {
+  return titles.map((title) => ({ title, align: 'right' }))
+}
+
+/** Commands to paste, one a line. */
+export function commands(...lines: readonly string[]): Block | null {
+  return lines.length === 0 ? null : { kind: 'listing', text: lines.join('\n'), language: 'command' }
+}
+
+export function listing(text: string, language: 'properties' | 'diff'): Block | null {
+  return text === '' ? null : { kind: 'listing', text: text.replaceAll('\r\n', '\n').replace(/\n$/, ''), language }
+}
+
+/** A chart of rows has their names and results as its numbers, unless it gets others. */
+export function chart(parts: Omit<Chart, 'kind' | 'numbers'> & Partial<Pick<Chart, 'numbers'>>): Chart {
+  const { drawing } = parts
+  const rows = drawing.kind === 'rows' ? drawing.rows.map(({ name, result }) => [name, result]) : []
+  return { kind: 'chart', numbers: table(['', drawing.kind === 'rows' ? drawing.axisTitle : ''], rows), ...parts }
+}
+
+/** A main part of a page. A terminal shows its blocks without the title. */
+export function section(title: string, ...content: readonly Document[]): Block | null {
+  return around(content, (blocks) => ({ kind: 'section', title, blocks }))
+}
+
+/** Blocks that a page shows after a click. */
+export function folded(title: string, ...content: readonly Document[]): Block | null {
+  return around(content, (blocks) => ({ kind: 'folded', title, blocks }))
+}
+
+/** Blocks that belong together, under a small heading. */
+export function titled(title: Text, ...content: readonly Document[]): Block | null {
+  return around(content, (blocks) => ({ kind: 'group', title, blocks, indent: 0 }))
+}
+
+export function group(...content: readonly Document[]): Block | null {
+  return titled('', content)
+}
+
+/** A group that a terminal moves to the right. */
+export function indented(indent: number, ...content: readonly Document[]): Block | null {
+  return around(content, (blocks) => ({ kind: 'group', title: '', blocks, indent }))
+}
+
+/** Details that Markdown and HTML have, and that a terminal leaves out. */
+export function inDepth(...content: readonly Document[]): Block | null {
+  return around(content, (blocks) => ({ kind: 'in-depth', blocks }))
+}
+
+function around(content: Document, make: (blocks: readonly Block[]) => Block): Block | null {
+  const blocks = blocksOf(content)
+  return blocks.length === 0 ? null : make(blocks)
+}

@@ -1,0 +1,134 @@
+/**
+ * Static charts as SVG. Positions across are percentages, so a chart fits every screen and its texts keep their size. The labels of the axes
+ * are outside of the SVG's own area, in the margin that the style sheet leaves.
+ */
+import type { Axis } from '../axis.ts'
+import type { Drawing, Plot, Point, RowChart } from '../chart.ts'
+import { dataBlock, markup, type Markup } from './markup.ts'
+import type { TimeRun } from './time-run.ts'
+
+const HEIGHT = 240
+const ROW_HEIGHT = 36
+const MIDDLE = ROW_HEIGHT / 2
+/** Characters of a label that fits beside the end of an axis. */
+const LABEL_MAX = 7
+/** Vertical distance of consecutive samples from the middle of their row, in pixels, so that equal values stay visible. */
+const OFFSETS: readonly number[] = [-9, 9, -12, 12]
+
+export function drawingMarkup(drawing: Drawing): Markup {
+  if (drawing.kind === 'time') return timeChart(drawing.runs)
+  return drawing.kind === 'plot' ? plot(drawing) : rowChart(drawing)
+}
+
+/** The script of the page draws it with uPlot. */
+function timeChart(runs: readonly TimeRun[]): Markup {
+  const choice =
+    runs.length === 1
+      ? ''
+      : markup`<p class="choice"><label>Run <select data-run>${runs.map((_, index) => markup`<option value="${index}">${index + 1} of ${runs.length}</option>`)}</select></label></p>`
+  return markup`${choice}<div class="time" data-chart="time" tabindex="0" role="group" aria-label="Throughput and latency over time. Use the arrow keys to read the values.">
+<p class="readout" role="status"></p>
+<p class="axis-title">Throughput (ops/s)</p><div class="time-panel" data-panel="throughput"></div>
+<p class="axis-title">Latency (ms, logarithmic): <span class="key series-1">p50</span> <span class="key series-2">p99</span> <span class="key series-3">maximum</span></p><div class="time-panel" data-panel="latency"></div>
+<p class="axis-title below">Time since the load began (s)</p>
+<noscript><p>This chart needs JavaScript. The tables below have the results.</p></noscript>
+</div>
+${dataBlock('data', { runs })}`
+}
+
+function rowChart({ name, axis, axisTitle, rows, reference, band }: RowChart): Markup {
+  const upright = (look: string, value: number): Markup =>
+    markup`<line class="${look}" x1="${across(axis, value)}" x2="${across(axis, value)}" y1="0" y2="${ROW_HEIGHT}"/>`
+  const grid = axis.ticks.map(({ value }) => upright('grid', value))
+  const below = [
+    band === undefined
+      ? ''
+      : markup`<rect class="band" x="${across(axis, band[0])}" y="0" width="${percent(axis.place(band[1]) - axis.place(band[0]))}" height="${ROW_HEIGHT}"/>`,
+    reference === undefined ? '' : upright('reference', reference),
+  ]
+  const ticks = axis.ticks.map(({ value, text }) => {
+    return markup`<text class="tick" x="${across(axis, value)}" y="14" text-anchor="middle">${text}</text>`
+  })
+  const lines = rows.map(
+    (row) => markup`<div class="row"><div class="row-name">${row.name}</div>
+<div class="row-marks"><svg width="100%" height="${ROW_HEIGHT}" role="img" aria-label="${row.name}: ${row.result}">${grid}${below}${rowMarks(row, axis)}</svg></div>
+<div class="row-result">${row.result}</div></div>
+`,
+  )
+  return markup`<div class="rows" data-chart="${name}">
+${lines}<div class="row row-axis"><div class="row-name"></div><div class="row-marks"><svg width="100%" height="20" aria-hidden="true">${ticks}</svg><p class="axis-title">${axisTitle}</p></div><div class="row-result"></div></div>
+</div>
+`
+}
+
+function rowMarks(row: RowChart['rows'][number], axis: Axis): Markup {
+  const { look, value, text = `${row.name}: ${row.result}`, samples = [] } = row
+  if (typeof value === 'number') {
+    return markup`<g class="point ${look}"><title>${text}</title><rect class="hit" x="0" y="0" width="100%" height="${ROW_HEIGHT}"/><rect class="bar" x="0" y="9" width="${percent(Math.max(0.003, axis.place(value)))}" height="18" rx="2"/></g>`
+  }
+  const dots = samples.map((sample, index) => {
+    return markup`<g class="point sample series-2"><title>${sample.text}</title><circle class="dot" cx="${across(axis, sample.value)}" cy="${MIDDLE + (OFFSETS[index % OFFSETS.length] ?? 0)}" r="3"/></g>`
+  })
+  return markup`${dots}<line class="interval ${look}" x1="${across(axis, value.low)}" x2="${across(axis, value.high)}" y1="${MIDDLE}" y2="${MIDDLE}"/>${dot(look, across(axis, value.centre), MIDDLE, text)}`
+}
+
+function plot({ name, label, x, y, xTitle, yTitle, lines, legend = [], curves = [], markers = [] }: Plot): Markup {
+  const grid = y.ticks.map(({ value, text }) => {
+    const at = topOf(y, value)
+    return markup`<line class="grid" x1="0" x2="100%" y1="${at}" y2="${at}"/><text class="tick" x="-8" y="${at}" dy="4" text-anchor="end">${text}</text>`
+  })
+  const marks = x.ticks.map(({ value, text }) => {
+    return markup`<text class="tick" x="${across(x, value)}" y="${HEIGHT + 18}" text-anchor="${anchorOf(text, x.place(value))}">${text}</text>`
+  })
+  const keys = legend.map(({ look, text }) => markup`<li class="${look}">${text}</li>`)
+  return markup`${keys.length === 0 ? '' : markup`<ul class="legend">${keys}</ul>`}<div class="plot" data-chart="${name}">
+<p class="axis-title">${yTitle}</p>
+<svg width="100%" height="${HEIGHT}" role="img" aria-label="${label}">
+${grid}<line class="axis" x1="0" x2="100%" y1="${HEIGHT}" y2="${HEIGHT}"/>${marks}
+${curves.map(({ look, points }) => curve(look, points, x, y))}${markers.map(({ text, at }) => marker(text, at, x))}
+${lines.map(({ look, points }) => curve(look, points, x, y))}
+${lines.map(({ look, points }) => points.map((point) => dot(look, across(x, point.x), topOf(y, point.y), point.text)))}
+</svg>
+<p class="axis-title below">${xTitle}</p>
+</div>
+`
+}
+
+/** A long label at an end of the axis stays inside of the chart. */
+function anchorOf(text: string, place: number): string {
+  if (text.length <= LABEL_MAX || (place > 0 && place < 1)) return 'middle'
+  return place === 0 ? 'start' : 'end'
+}
+
+/** A line through points, without marks. */
+function curve(look: string, points: readonly Point[], x: Axis, y: Axis): Markup {
+  const parts = points.slice(1).map((point, index) => {
+    const before = points[index] ?? point
+    return markup`<line x1="${across(x, before.x)}" y1="${topOf(y, before.y)}" x2="${across(x, point.x)}" y2="${topOf(y, point.y)}"/>`
+  })
+  return markup`<g class="curve ${look}">${parts}</g>`
+}
+
+/** A vertical line with its meaning at the top. */
+function marker(text: string, at: number, x: Axis): Markup {
+  const place = x.place(at)
+  const anchor = place > 0.5 ? 'end' : 'start'
+  return markup`<line class="marker" x1="${percent(place)}" x2="${percent(place)}" y1="0" y2="${HEIGHT}"/><text class="marker-text" x="${percent(place)}" dx="${anchor === 'end' ? -6 : 6}" y="12" text-anchor="${anchor}">${text}</text>`
+}
+
+/** A point with its numbers; the larger invisible circle makes it easy to hit. */
+function dot(look: string, x: string, y: number, text: string): Markup {
+  return markup`<g class="point ${look}"><title>${text}</title><circle class="hit" cx="${x}" cy="${y}" r="12"/><circle class="dot" cx="${x}" cy="${y}" r="4.5"/></g>`
+}
+
+function across(axis: Axis, value: number): string {
+  return percent(axis.place(value))
+}
+
+function percent(share: number): string {
+  return `${Number((100 * share).toFixed(2))}%`
+}
+
+function topOf(axis: Axis, value: number): number {
+  return Number((HEIGHT * (1 - axis.place(value))).toFixed(1))
+}

@@ -1,0 +1,168 @@
+/** The evidence of a recommendation: the effect of each change, the search, and the saturation point. */
+import type { Metric } from '../../harness/measure/bench-result.ts'
+import type { Recommendation } from '../../tools/recommend/recommendation.ts'
+import type { ChangeVerdict } from '../../tools/recommend/tuning.ts'
+import type { LoggedTrial, TrialPurpose } from '../../tools/recommend/trial-log.ts'
+import { counted, grouped, milliseconds, percent, significant } from '../../base/text/numbers.ts'
+import { trialName } from './trial-name.ts'
+import { linearAxis, logAxis, ratioAxis } from '../document/axis.ts'
+import { keptChanges } from '../../tools/recommend/recommendation.ts'
+import type { KneeResult } from '../../tools/recommend/capacity.ts'
+import { chart, right, table, type Document } from '../document/document.ts'
+
+/** More requests in flight cost some throughput, but not as much as this. */
+const NOISY_SHARE = 0.5
+const NOISY =
+  'The measurements at different concurrencies vary too much to show where the throughput saturates. Measure on an idle machine.'
+
+const PURPOSES: readonly (readonly [TrialPurpose, look: string, text: string])[] = [
+  ['given', 'series-2', 'baseline and rule-based proposals'],
+  ['search', 'quiet', 'search'],
+  ['ablation', 'series-3', 'without one change'],
+  ['validation', 'series-1', 'confirmation'],
+]
+
+export function evidence(recommendation: Recommendation): Document {
+  const kept = keptChanges(recommendation)
+  return [effectChart(recommendation, kept), searchChart(recommendation), importanceChart(recommendation, kept)]
+}
+
+function effectChart({ tuning }: Recommendation, kept: readonly ChangeVerdict[]): Document {
+  const measured = tuning.changes.flatMap((change) =>
+    change.effect === null ? [] : [{ ...change, effect: change.effect }],
+  )
+  if (measured.length === 0) return null
+  const axis = ratioAxis(measured.flatMap(({ effect: { ratio, low, high } }) => [ratio, low, high]))
+  const isKept = (key: string): boolean => kept.some((change) => change.key === key)
+  const rows = measured.map(({ key, from, to, together, effect: { ratio, low, high } }) => {
+    const values = `${significant(ratio, 3)} (${significant(low, 3)} to ${significant(high, 3)})`
+    return {
+      name: `${key}: ${shown(from)} → ${shown(to)}${together === undefined ? '' : ` (with ${together.join(', ')})`}`,
+      result: `${values}, ${isKept(key) ? 'kept' : 'rejected'}`,
+      look: isKept(key) ? 'pass' : 'quiet',
+      value: { low, centre: ratio, high },
+      text: `${key}: ${values}`,
+    }
+  })
+  const [best] = measured
+    .filter(({ key }) => isKept(key))
+    .toSorted((one, other) => other.effect.ratio - one.effect.ratio)
+  return chart({
+    finding: best === undefined ? 'No change had a confirmed gain' : `${best.key} brings the largest gain`,
+    how: 'Result with the change divided by the result without it, with the 95 % interval; above 1 is better.',
+    drawing: { kind: 'rows', name: 'effects', axis, axisTitle: 'With / without the change', rows, reference: 1 },
+  })
+}
+
+function searchChart({ tuning, objective }: Recommendation): Document {
+  const name = `${objective.metric.subject}.${objective.metric.figure}`
+  const isRate = objective.metric.figure === 'opsPerSecond'
+  const trials = tuning.records.flatMap((record) => {
+    const value = record.outcome.metrics?.[name]
+    return value === undefined || value <= 0 || record.outcome.kind === 'failed' ? [] : [{ record, value }]
+  })
+  if (trials.length < 2) return null
+  const values = trials.map(({ value }) => value)
+  const x = linearAxis(tuning.records.length, grouped)
+  const y = isRate
+    ? linearAxis(Math.max(...values), grouped)
+    : logAxis(Math.min(...values), Math.max(...values), (us) => String(us / 1_000))
+  const text = (value: number): string => valueText(objective.metric, value)
+  const best = isRate ? Math.max(...values) : Math.min(...values)
+  const lookOf = ({ purpose }: LoggedTrial): string => PURPOSES.find(([each]) => each === purpose)?.[1] ?? 'quiet'
+  return chart({
+    finding: `The best of ${counted(tuning.records.length, 'trial')} reached ${text(best)}`,
+    how: 'One point for each measured trial, in order. A trial alone is noisy: only the confirmation trials decide.',
+    numbers: table(
+      [...right('trial'), 'purpose', ...right(name)],
+      trials.map(({ record, value }) => [String(record.number), trialName(record), text(value)]),
+    ),
+    drawing: {
+      kind: 'plot',
+      legend: PURPOSES.map(([, look, label]) => ({ look, text: label })),
+      name: 'search',
+      label: 'Result of each trial',
+      x,
+      y,
+      xTitle: 'Trial',
+      yTitle: isRate ? 'Throughput (ops/s)' : `${name} (ms)`,
+      lines: trials.map(({ record, value }) => ({
+        look: lookOf(record),
+        points: [{ x: record.number, y: value, text: `Trial ${record.number} (${trialName(record)}): ${text(value)}` }],
+      })),
+    },
+  })
+}
+
+function valueText({ figure: name }: Metric, value: number): string {
+  return name === 'opsPerSecond' ? `${grouped(value)} ops/s` : `${milliseconds(value)} ms`
+}
+
+/** Only for changes with a confirmed gain: the model can also see influence in settings whose measured effect is none. */
+function importanceChart({ tuning }: Recommendation, kept: readonly ChangeVerdict[]): Document {
+  const shares = tuning.importance.filter(({ key }) => kept.some((change) => change.key === key))
+  const [first] = shares
+  if (first === undefined) return null
+  const axis = linearAxis(100 * first.share, (value) => `${value} %`)
+  const rows = shares.map(({ key, share }) => ({
+    name: key,
+    result: percent(share, 2),
+    look: 'series-1',
+    value: 100 * share,
+  }))
+  return chart({
+    finding: `Of the changes, ${first.key} has the largest influence`,
+    how: 'Share of the variation between all trials that each change explains alone, as predicted by the model of the search.',
+    drawing: { kind: 'rows', name: 'importance', axis, axisTitle: 'Share of the variation', rows },
+  })
+}
+
+/** Throughput against concurrency. @param isLocal servers and clients shared one machine */
+export function saturationChart({ points, knee: at }: KneeResult, isLocal: boolean): Document {
+  const highest = Math.max(...points.map(({ opsPerSecond }) => opsPerSecond))
+  const isNoisy = points.some(
+    (each) => at !== null && each.concurrency > at.concurrency && each.opsPerSecond < NOISY_SHARE * highest,
+  )
+  const found =
+    at === null
+      ? `The throughput does not saturate up to ${grouped(points.at(-1)?.concurrency ?? 0)} requests in flight; more may raise it further.`
+      : `The throughput saturates at ${grouped(at.concurrency)} requests in flight. More requests in flight raise the latency, and the throughput by less than 5 %.`
+  const p99Text = (ms: number | null): string => (ms === null ? '-' : `${significant(ms, 3)} ms`)
+  return chart({
+    finding: isNoisy ? NOISY : found,
+    how: `One short measurement each${isLocal ? ', with servers and clients on one machine' : ''}. Compare the points with each other.`,
+    // Shares, because a single short measurement gives another absolute figure than the median of the trials.
+    numbers: table(
+      right('requests in flight', 'share of the highest throughput', 'p99'),
+      points.map(({ concurrency, opsPerSecond, p99Ms }) => [
+        grouped(concurrency),
+        percent(opsPerSecond / highest, 2),
+        p99Text(p99Ms),
+      ]),
+    ),
+    drawing: {
+      kind: 'plot',
+      name: 'capacity',
+      label: 'Throughput against requests in flight',
+      x: linearAxis(Math.max(...points.map(({ concurrency }) => concurrency)), grouped),
+      y: linearAxis(highest, grouped),
+      xTitle: 'Requests in flight',
+      yTitle: 'Throughput (ops/s)',
+      markers: at === null || isNoisy ? [] : [{ text: `saturated at ${grouped(at.concurrency)}`, at: at.concurrency }],
+      lines: [
+        {
+          look: 'series-1',
+          points: points.map(({ concurrency, opsPerSecond, p99Ms }) => ({
+            x: concurrency,
+            y: opsPerSecond,
+            text: `${grouped(concurrency)} in flight: ${grouped(opsPerSecond)} ops/s, p99 ${p99Text(p99Ms)}`,
+          })),
+        },
+      ],
+    },
+  })
+}
+
+function shown(value: string): string {
+  return value === '' ? 'none' : value
+}
