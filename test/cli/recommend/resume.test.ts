@@ -2,7 +2,8 @@ import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } f
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { afterEach, beforeEach, expect, test } from 'vitest'
+import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import * as assets from '../../../src/cli/shell/page-assets.ts'
 import { zktune } from '../zktune.ts'
 
 /** A search that zktune 0.1.0 began, with its starting file; FOLDER stands for the working directory. */
@@ -17,6 +18,7 @@ beforeEach(() => {
   writeFileSync(join(folder, 'adv', 'journal.ndjson'), readFileSync(JOURNAL, 'utf8').replaceAll('FOLDER', folder))
 })
 afterEach(() => {
+  vi.restoreAllMocks()
   rmSync(folder, { recursive: true })
 })
 
@@ -67,6 +69,8 @@ test.each([
     const security = { kind: 'measurement', name: 'security', outcome: { kind: 'not-measured', why: 'it is a test' } }
     const text = version === 1 ? `${saved}${JSON.stringify(security)}\n` : saved
     writeFileSync(journal, text)
+    // The script of the report page exists only after a build.
+    vi.spyOn(assets, 'pageAssets').mockReturnValue({ script: '', style: '', scriptHash: '', styleHash: '' })
     const { code, stdout, stderr } = await zktune('recommend', '--resume', join(folder, 'adv'), '--json')
     expect(code, stderr).toBe(0)
     expect(JSON.parse(stdout)).toMatchObject(result)

@@ -1,18 +1,25 @@
-import type * as crypto from 'node:crypto'
+import crypto from 'node:crypto'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { syncBuiltinESMExports } from 'node:module'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterAll, expect, test, vi } from 'vitest'
+import { afterAll, beforeEach, expect, test, vi } from 'vitest'
 import { ByteReader } from '../../../src/base/kernel/bytes.ts'
 import { readServerFiles } from '../../../src/engine/process/server-files.ts'
 import { logIn } from '../../../src/protocol/client/sasl-handshake.ts'
 import { WireError } from '../../../src/protocol/wire/wire-error.ts'
 
 // The official builds of Node.js have no FIPS provider.
-vi.mock('node:crypto', async (original) => {
-  const real = await original<typeof crypto>()
-  const createHash = (name: string): crypto.Hash => real.createHash(name === 'md5' ? 'unsupported' : name)
-  return { ...real, createHash }
+beforeEach(() => {
+  const { createHash } = crypto
+  const spy = vi
+    .spyOn(crypto, 'createHash')
+    .mockImplementation((name) => createHash(name === 'md5' ? 'unsupported' : name))
+  syncBuiltinESMExports()
+  return () => {
+    spy.mockRestore()
+    syncBuiltinESMExports()
+  }
 })
 
 const folder = mkdtempSync(join(tmpdir(), 'fips-test-'))
