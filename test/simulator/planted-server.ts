@@ -32,8 +32,8 @@ export const SERVER_PLANTS = {
     faults: 'powerAll',
     install: () =>
       replaced(SimDisk.prototype, 'startSync', (original) => {
-        return function (this: SimDisk, _file, path, onDone) {
-          original.call(this, new SimFile(), path, onDone)
+        return function (this: SimDisk, _file, path, mark, onDone) {
+          original.call(this, new SimFile(), path, mark, onDone)
         }
       }),
   },

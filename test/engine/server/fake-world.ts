@@ -1,14 +1,12 @@
 import { strict as assert } from 'node:assert'
 import { ByteReader, ByteWriter } from '../../../src/base/kernel/bytes.ts'
 import type {
-  Clock,
   Connection,
   ConnectionHandler,
   Disk,
   Host,
   Listener,
   Network,
-  Timer,
   TlsSession,
 } from '../../../src/base/kernel/ports.ts'
 import { Prng } from '../../../src/base/kernel/prng.ts'
@@ -36,52 +34,7 @@ import { withTemporaryCopy } from '../../simulator/world/temporary-copy.ts'
 import { patchCommandTime } from '../../../src/engine/tree/command.ts'
 import { DataTree } from '../../../src/engine/tree/data-tree.ts'
 import { readEngineSettings } from '../../../src/config/zoocfg/engine-settings.ts'
-
-/** A clock that advances only when told to. */
-export class FakeClock implements Clock {
-  #nowMs = 0
-  #turn: (() => void)[] = []
-  readonly #timers = new Set<{ atMs: number; onFire: () => void }>()
-
-  nowMs(): number {
-    return this.#nowMs
-  }
-
-  wallMs(): number {
-    return 1_700_000_000_000 + this.#nowMs
-  }
-
-  setTimer(delayMs: number, onFire: () => void): Timer {
-    const timer = { atMs: this.#nowMs + delayMs, onFire }
-    this.#timers.add(timer)
-    return { cancel: () => void this.#timers.delete(timer) }
-  }
-
-  afterTurn(callback: () => void): void {
-    this.#turn.push(callback)
-  }
-
-  endTurn(): void {
-    while (this.#turn.length > 0) {
-      const callbacks = this.#turn
-      this.#turn = []
-      for (const callback of callbacks) callback()
-    }
-  }
-
-  advance(byMs: number): void {
-    const untilMs = this.#nowMs + byMs
-    for (;;) {
-      const due = [...this.#timers].filter(({ atMs }) => atMs <= untilMs).sort((a, b) => a.atMs - b.atMs)[0]
-      if (due === undefined) break
-      this.#timers.delete(due)
-      this.#nowMs = due.atMs
-      due.onFire()
-      this.endTurn()
-    }
-    this.#nowMs = untilMs
-  }
-}
+import { ManualClock } from '../../support/manual-clock.ts'
 
 /** The server’s end of a client’s socket. */
 export class FakeConnection implements Connection {
@@ -299,7 +252,7 @@ const FAKE_HOST: Host = {
 
 /** One server’s client side, with fakes for everything around it. */
 export class FakeServer {
-  readonly clock = new FakeClock()
+  readonly clock = new ManualClock()
   readonly service = new FakeService()
   readonly sessions: ClientSessions
   readonly admin: AdminFacts

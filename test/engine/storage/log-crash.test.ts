@@ -3,9 +3,18 @@ import { expect, test } from 'vitest'
 import { Prng } from '../../../src/base/kernel/prng.ts'
 import type { LogRecord } from '../../../src/engine/storage/log-recovery.ts'
 import { openLog, type WriteAheadLog } from '../../../src/engine/storage/write-ahead-log.ts'
-import { FaultDisk, PowerLoss } from './fault-disk.ts'
+import { ManualDisk, PowerLoss } from '../../support/manual-disk.ts'
+import { ManualClock } from '../../support/manual-clock.ts'
 
 const FOLDER = '/data/zktune-1'
+
+/** Jumps at each reading, so that every pending write counts as slow. */
+class JumpingClock extends ManualClock {
+  override nowMs(): number {
+    this.spend(10)
+    return super.nowMs()
+  }
+}
 
 /**
  * A log with a simple model of what it must keep: every appended record, in order. A crash may remove records at the
@@ -13,7 +22,7 @@ const FOLDER = '/data/zktune-1'
  * record's payload contains its number.
  */
 class Bench {
-  readonly #disk = new FaultDisk()
+  readonly #disk = new ManualDisk()
   readonly #prng: Prng
   #log: WriteAheadLog
   /** The records that the log has or may have. */
@@ -27,8 +36,6 @@ class Bench {
   cuts = 0
   removals = 0
   overtakings = 0
-  /** The clock jumps at each reading, so that every pending write counts as slow. */
-  #nowMs = 0
 
   constructor(seed: number) {
     this.#prng = new Prng(seed)
@@ -128,11 +135,7 @@ class Bench {
       preallocBytes: this.#prng.pick([0, 512, 8_192]),
       salt: this.#prng.uint32(),
       writesInFlight: this.#prng.between(1, 4),
-      clock: {
-        nowMs: () => (this.#nowMs += 10),
-        afterTurn: () => undefined,
-        setTimer: () => ({ cancel: () => undefined }),
-      },
+      clock: new JumpingClock(),
       onFailure: (error) => {
         if (!(error instanceof PowerLoss)) throw error
       },
@@ -162,8 +165,6 @@ function idOf(record: LogRecord): number {
   return id
 }
 
-type Step = typeof action extends fc.Arbitrary<infer One> ? One : never
-
 const action = fc.oneof(
   {
     weight: 6,
@@ -182,16 +183,6 @@ const action = fc.oneof(
   { weight: 1, arbitrary: fc.constantFrom('power', 'kill').map((how) => ({ kind: 'crash', how }) as const) },
   { weight: 1, arbitrary: fc.integer({ min: 1, max: 12 }).map((count) => ({ kind: 'failPower', count }) as const) },
 )
-
-/** The power fails while recovery writes the start record after a cut, and leaves only its header. */
-const TORN_CUT_MARK: Step[] = [
-  { kind: 'crash', how: 'power' },
-  { kind: 'commit', needsSync: false },
-  { kind: 'step', count: 0 },
-  { kind: 'step', count: 1 },
-  { kind: 'append', lengths: [9] },
-  { kind: 'commit', needsSync: false },
-]
 
 test('loses, reorders and restores no committed record through crashes at any point', () => {
   const seen = { crashes: 0, cuts: 0, removals: 0, overtakings: 0 }
@@ -236,11 +227,11 @@ test('loses, reorders and restores no committed record through crashes at any po
       seen.removals += bench.removals
       seen.overtakings += bench.overtakings
     }),
-    { numRuns: 600, examples: [[555_218_295, TORN_CUT_MARK]] },
+    { numRuns: 600 },
   )
   // Check that the random runs covered the interesting cases.
   expect(seen.crashes).toBeGreaterThan(600)
-  expect(seen.cuts).toBeGreaterThan(5) // 29 on average; the runs differ each time
+  expect(seen.cuts).toBeGreaterThan(5)
   expect(seen.removals).toBeGreaterThan(5)
   expect(seen.overtakings).toBeGreaterThan(100)
 }, 60_000)

@@ -6,7 +6,8 @@ import { Prng } from '../../../src/base/kernel/prng.ts'
 import type { LogRecord, RecoveryReport } from '../../../src/engine/storage/log-recovery.ts'
 import { HEADER_SIZE, recordSize, writeHeader } from '../../../src/engine/storage/log-record.ts'
 import { openLog, type WriteAheadLog } from '../../../src/engine/storage/write-ahead-log.ts'
-import { FaultDisk, PowerLoss } from './fault-disk.ts'
+import { ManualDisk, PowerLoss } from '../../support/manual-disk.ts'
+import { ManualClock } from '../../support/manual-clock.ts'
 
 const FOLDER = '/data/zktune-1'
 const SALT = 0x5eed5a17
@@ -17,19 +18,19 @@ interface Opened {
   report: RecoveryReport
 }
 
-function open(disk: FaultDisk, salt = SALT): Opened {
+function open(disk: ManualDisk, salt = SALT): Opened {
   return openLog(disk, {
     folder: FOLDER,
     preallocBytes: 1024,
     salt,
-    clock: { nowMs: () => 0, afterTurn: () => undefined, setTimer: () => ({ cancel: () => undefined }) },
+    clock: new ManualClock(),
     onFailure: (error) => {
       if (!(error instanceof PowerLoss)) throw error
     },
   })
 }
 
-function refusalOf(disk: FaultDisk): ZktuneError {
+function refusalOf(disk: ManualDisk): ZktuneError {
   try {
     open(disk)
   } catch (error) {
@@ -39,7 +40,7 @@ function refusalOf(disk: FaultDisk): ZktuneError {
   throw new Error('the log was opened')
 }
 
-function commit(disk: FaultDisk, log: WriteAheadLog, marks: readonly number[], needsSync = true): void {
+function commit(disk: ManualDisk, log: WriteAheadLog, marks: readonly number[], needsSync = true): void {
   for (const mark of marks) log.append(1, mark, Buffer.from(`record ${mark}`))
   log.commit(() => undefined, needsSync)
   disk.settle()
@@ -50,8 +51,8 @@ function marksOf(records: readonly LogRecord[]): number[] {
 }
 
 /** One file with groups of one record each, and the end offset of each group. */
-function groupsOfOne(count: number): { disk: FaultDisk; path: string; ends: number[] } {
-  const disk = new FaultDisk()
+function groupsOfOne(count: number): { disk: ManualDisk; path: string; ends: number[] } {
+  const disk = new ManualDisk()
   const { log } = open(disk)
   const ends: number[] = []
   for (let mark = 1; mark <= count; mark++) {
@@ -82,7 +83,7 @@ describe('damaged logs', () => {
   })
 
   test('cuts the last group when its first header is damaged', () => {
-    const disk = new FaultDisk()
+    const disk = new ManualDisk()
     const { log } = open(disk)
     commit(disk, log, [1])
     const at = log.byteCount
@@ -95,7 +96,7 @@ describe('damaged logs', () => {
   })
 
   test('rejects a damaged first header of a group when a later group follows', () => {
-    const disk = new FaultDisk()
+    const disk = new ManualDisk()
     const { log } = open(disk)
     commit(disk, log, [1])
     const at = log.byteCount
@@ -106,7 +107,7 @@ describe('damaged logs', () => {
   })
 
   test('keeps the records before damage in the last group and cuts the valid ones after it', () => {
-    const disk = new FaultDisk()
+    const disk = new ManualDisk()
     const { log } = open(disk)
     commit(disk, log, [1])
     const at = log.byteCount + recordSize('record 2'.length)
@@ -127,7 +128,7 @@ describe('damaged logs', () => {
   })
 
   test('detects a segment that ends too early by means of the next segment', () => {
-    const disk = new FaultDisk()
+    const disk = new ManualDisk()
     const { log } = open(disk)
     commit(disk, log, [1])
     const at = log.byteCount
@@ -149,7 +150,7 @@ describe('damaged logs', () => {
   })
 
   test('names the segment in the middle whose head is damaged', () => {
-    const disk = new FaultDisk()
+    const disk = new ManualDisk()
     const { log } = open(disk)
     for (const mark of [1, 2, 3]) {
       log.roll([])
@@ -164,7 +165,7 @@ describe('damaged logs', () => {
   })
 
   test('rejects damage in the first group of the only segment after a purge', () => {
-    const disk = new FaultDisk()
+    const disk = new ManualDisk()
     const { log } = open(disk)
     commit(disk, log, [1])
     log.roll([{ type: 7, mark: 0, payload: Buffer.from('promise') }])
@@ -180,7 +181,7 @@ describe('damaged logs', () => {
   })
 
   test('names a missing or duplicate segment', () => {
-    const disk = new FaultDisk()
+    const disk = new ManualDisk()
     const { log } = open(disk)
     for (const mark of [1, 2, 3]) {
       log.roll([])
@@ -202,7 +203,7 @@ describe('damaged logs', () => {
     })
     fc.assert(
       fc.property(script, ({ groups, rollBefore, at, bit }) => {
-        const disk = new FaultDisk()
+        const disk = new ManualDisk()
         const { log } = open(disk)
         let mark = 0
         let lastGroupSize = 0
@@ -258,7 +259,7 @@ describe('client data that imitates log records', () => {
   }
 
   function openedAfterTearing(saltOfForger: number): Opened {
-    const disk = new FaultDisk()
+    const disk = new ManualDisk()
     const { log } = open(disk)
     commit(disk, log, [1])
     const at = log.byteCount
@@ -279,7 +280,7 @@ describe('client data that imitates log records', () => {
 })
 
 test('never reads bytes that reappear after a cut', () => {
-  const disk = new FaultDisk()
+  const disk = new ManualDisk()
   const { log } = open(disk)
   commit(disk, log, [1])
   const at = log.byteCount
@@ -312,34 +313,47 @@ test('never reads bytes that reappear after a cut', () => {
   expect(again.report.cut).toMatchObject({ offset: end })
 })
 
+test('cuts again when a power loss leaves only the header of the start record after a cut', () => {
+  const { disk, path, ends } = groupsOfOne(2)
+  const at = ends[0] ?? 0
+  disk.damage(path, flipped(at + HEADER_SIZE, 0))
+  expect(open(disk).report.cut).toMatchObject({ offset: at })
+  disk.damage(path, (bytes) => bytes.subarray(0, at + HEADER_SIZE))
+  const { records, report } = open(disk)
+  expect(marksOf(records)).toEqual([1])
+  expect(report.cut).toMatchObject({ offset: at })
+})
+
 test('writes recovered records again, because a failed sync may have left them only in the cache', () => {
-  const disk = new FaultDisk()
-  const failures: Error[] = []
-  const { log } = openLog(disk, {
-    folder: FOLDER,
-    preallocBytes: 1024,
-    salt: SALT,
-    clock: { nowMs: () => 0, afterTurn: () => undefined, setTimer: () => ({ cancel: () => undefined }) },
-    onFailure: (error) => failures.push(error),
-  })
-  commit(disk, log, [1])
-  for (const mark of [2, 3]) log.append(1, mark, Buffer.from(`record ${mark}`))
-  log.commit(() => undefined)
-  disk.failNext = true
-  disk.settle()
-  expect(failures).toHaveLength(1)
-  disk.kill()
-  expect(marksOf(open(disk).records)).toEqual([1, 2, 3])
-  disk.losePower(new Prng(1))
-  expect(marksOf(open(disk).records)).toEqual([1, 2, 3])
+  for (let seed = 0; seed < 20; seed++) {
+    const disk = new ManualDisk()
+    const failures: Error[] = []
+    const { log } = openLog(disk, {
+      folder: FOLDER,
+      preallocBytes: 1024,
+      salt: SALT,
+      clock: new ManualClock(),
+      onFailure: (error) => failures.push(error),
+    })
+    commit(disk, log, [1])
+    for (const mark of [2, 3]) log.append(1, mark, Buffer.from(`record ${mark}`))
+    log.commit(() => undefined)
+    disk.failNext = true
+    disk.settle()
+    expect(failures).toHaveLength(1)
+    disk.kill()
+    expect(marksOf(open(disk).records)).toEqual([1, 2, 3])
+    disk.losePower(new Prng(seed))
+    expect(marksOf(open(disk).records)).toEqual([1, 2, 3])
+  }
 })
 
 test('rejects a log with another layout version', () => {
-  const disk = new FaultDisk()
+  const disk = new ManualDisk()
   commit(disk, open(disk).log, [1])
   const path = `${FOLDER}/${disk.list(FOLDER)[0]}`
   // A start record of a later version, valid in every other respect.
-  const { log } = open(new FaultDisk())
+  const { log } = open(new ManualDisk())
   expect(log.segmentCount).toBe(0)
   disk.damage(path, () => startOfVersion(3))
   expect(refusalOf(disk)).toMatchObject({ code: 'NotSupported', where: `${path}, byte 0` })

@@ -4,14 +4,14 @@ import { beforeEach, describe, expect, test } from 'vitest'
 import { Prng } from '../../../src/base/kernel/prng.ts'
 import { SnapshotStore } from '../../../src/engine/storage/snapshot-store.ts'
 import type { SnapshotWriter } from '../../../src/engine/storage/snapshot-writer.ts'
-import { FaultDisk, PowerLoss } from './fault-disk.ts'
+import { ManualDisk, PowerLoss } from '../../support/manual-disk.ts'
 
 const FOLDER = '/data/zktune-1'
 
-let disk = new FaultDisk()
+let disk = new ManualDisk()
 
 beforeEach(() => {
-  disk = new FaultDisk()
+  disk = new ManualDisk()
 })
 
 /** Writes one snapshot and finishes each disk call. @returns true when it was reported as finished */
@@ -79,7 +79,7 @@ test('has the old or the new snapshot after a power loss at any point, and the n
       fc.integer({ min: 1, max: 30 }),
       fc.array(fc.nat(300), { maxLength: 5 }),
       (seed, calls, lengths) => {
-        disk = new FaultDisk()
+        disk = new ManualDisk()
         write(new SnapshotStore(disk, FOLDER), 5, chunksOf('old'))
         const chunks = lengths.map((length) => Buffer.alloc(length, 'x'))
         disk.failPowerAfter(calls)

@@ -1,37 +1,20 @@
 import { beforeEach, describe, expect, test } from 'vitest'
 import { Prng } from '../../../src/base/kernel/prng.ts'
 import { type LogOptions, openLog } from '../../../src/engine/storage/write-ahead-log.ts'
-import { FaultDisk } from './fault-disk.ts'
+import { ManualDisk } from '../../support/manual-disk.ts'
+import { ManualClock } from '../../support/manual-clock.ts'
 
 const FOLDER = '/data/zktune-1'
 const PREALLOC = 4096
 
-let disk = new FaultDisk()
-let nowMs = 0
-let turns: (() => void)[] = []
+let disk = new ManualDisk()
+let clock = new ManualClock()
 let failures: Error[] = []
-let timers: { readonly atMs: number; readonly onFire: () => void }[] = []
-
-function setTimer(delayMs: number, onFire: () => void): { cancel(): void } {
-  const timer = { atMs: nowMs + delayMs, onFire }
-  timers.push(timer)
-  return { cancel: () => (timers = timers.filter((other) => other !== timer)) }
-}
-
-/** Advances the clock and fires the timers that are due. */
-function advance(byMs: number): void {
-  nowMs += byMs
-  const due = timers.filter(({ atMs }) => atMs <= nowMs)
-  timers = timers.filter((timer) => !due.includes(timer))
-  for (const { onFire } of due) onFire()
-}
 
 beforeEach(() => {
-  disk = new FaultDisk()
-  nowMs = 0
-  turns = []
+  disk = new ManualDisk()
+  clock = new ManualClock()
   failures = []
-  timers = []
 })
 
 function open(changes: Partial<LogOptions> = {}): ReturnType<typeof openLog> {
@@ -39,7 +22,7 @@ function open(changes: Partial<LogOptions> = {}): ReturnType<typeof openLog> {
     folder: FOLDER,
     preallocBytes: PREALLOC,
     salt: 0x5eed5a17,
-    clock: { nowMs: () => nowMs, afterTurn: (callback) => turns.push(callback), setTimer },
+    clock,
     onFailure: (error) => failures.push(error),
     ...changes,
   })
@@ -383,8 +366,8 @@ test('shares one blocking sync per turn in inline mode and calls back after the 
   log.append(1, 4, bytes('record 4'))
   log.commit(() => order.push(4))
   expect(order).toEqual([])
-  expect(turns).toHaveLength(1)
-  for (let turn = turns.shift(); turn !== undefined; turn = turns.shift()) turn()
+  expect(clock.pendingCount).toBe(1)
+  clock.endTurn()
   expect(order).toEqual([1, 2, 3, 4])
   expect(log.syncCount).toBe(2)
   expect(texts(open().records)).toEqual(['record 1', 'record 2', 'record 3', 'record 4'])
@@ -402,7 +385,7 @@ test('defers a commit made in a callback to the next turn in inline mode', () =>
   }
   again()
   while (mark < 300) {
-    for (const turn of turns.splice(0)) turn()
+    clock.step()
     disk.settle()
   }
   expect(open().records.length).toBeGreaterThanOrEqual(299)
@@ -411,15 +394,15 @@ test('defers a commit made in a callback to the next turn in inline mode', () =>
 test('reports the duration of each sync', () => {
   const durationsMs: number[] = []
   const { log } = open({ onSynced: (durationMs) => durationsMs.push(durationMs) })
-  nowMs = 10
+  clock.runUntil(10)
   log.append(1, 1, bytes('one'))
   log.commit(() => undefined)
-  nowMs = 14
+  clock.runUntil(14)
   log.append(1, 2, bytes('two'))
   log.commit(() => undefined)
-  nowMs = 18
+  clock.runUntil(18)
   disk.step()
-  nowMs = 21
+  clock.runUntil(21)
   disk.step()
   expect(durationsMs).toEqual([8, 3])
 })
@@ -460,7 +443,7 @@ describe('a write that takes longer than 1 ms', () => {
   function writeSlowly(log: ReturnType<typeof open>['log'], ...marks: number[]): void {
     for (const mark of marks) {
       write(log, mark)
-      advance(2)
+      clock.advance(2)
     }
   }
 
@@ -491,10 +474,10 @@ describe('a write that takes longer than 1 ms', () => {
   test('is not overtaken earlier', () => {
     const { log } = openWith(3)
     write(log, 2)
-    advance(0.5)
+    clock.advance(0.5)
     write(log, 3)
     expect(disk.underWay).toBe(1)
-    advance(0.5)
+    clock.advance(0.5)
     write(log, 4)
     expect(disk.underWay).toBe(2)
     disk.settle()
@@ -505,12 +488,12 @@ describe('a write that takes longer than 1 ms', () => {
     const { log } = openWith(3)
     write(log, 2)
     write(log, 3)
-    advance(5)
+    clock.advance(5)
     expect(disk.underWay).toBe(1)
     disk.settle()
     write(log, 4)
     write(log, 5)
-    advance(5)
+    clock.advance(5)
     expect(disk.underWay).toBe(2)
     disk.settle()
     expect(durable).toEqual([1, 2, 3, 4, 5])
@@ -519,20 +502,20 @@ describe('a write that takes longer than 1 ms', () => {
   test('is not overtaken by an unsynced group, a new segment or a group that extends the file', () => {
     const { log } = openWith(3)
     write(log, 2)
-    advance(2)
+    clock.advance(2)
     write(log, 3, false)
     expect(disk.underWay).toBe(1)
     disk.settle()
 
     write(log, 4)
-    advance(2)
+    clock.advance(2)
     log.roll([])
     write(log, 5)
     expect(disk.underWay).toBe(1)
     disk.settle()
 
     write(log, 6)
-    advance(2)
+    clock.advance(2)
     log.append(1, 7, Buffer.alloc(PREALLOC))
     write(log, 8)
     expect(disk.underWay).toBe(1)
@@ -615,11 +598,11 @@ describe('a delayed flush', () => {
   test('starts when no commit arrived for the poll time, and includes everything', () => {
     const { log } = open({ pace })
     write(log, 1)
-    advance(9)
+    clock.advance(9)
     write(log, 2)
-    advance(9)
+    clock.advance(9)
     expect(disk.step()).toBe(false)
-    advance(1)
+    clock.advance(1)
     disk.settle()
     expect(durable).toEqual([1, 2])
     expect(log.syncCount).toBe(1)
@@ -629,12 +612,12 @@ describe('a delayed flush', () => {
     const { log } = open({ pace: { ...pace, batchMax: 0 } })
     for (let mark = 1; mark <= 6; mark++) {
       write(log, mark)
-      advance(5)
+      clock.advance(5)
     }
     disk.settle()
     expect(durable).toEqual([1, 2, 3, 4, 5, 6])
     expect(log.syncCount).toBe(1)
-    advance(31)
+    clock.advance(31)
     write(log, 7)
     disk.settle()
     expect(durable.at(-1)).toBe(7)
@@ -645,7 +628,7 @@ describe('a delayed flush', () => {
     write(log, 1, 2, 3, 4)
     disk.settle()
     expect(durable).toEqual([1, 2, 3])
-    advance(10)
+    clock.advance(10)
     disk.settle()
     expect(durable).toEqual([1, 2, 3, 4])
     expect(log.syncCount).toBe(2)
@@ -659,7 +642,7 @@ describe('a delayed flush', () => {
     expect(durable).toEqual([0])
     write(log, 1)
     log.close()
-    advance(100)
+    clock.advance(100)
     expect(disk.step()).toBe(false)
   })
 })

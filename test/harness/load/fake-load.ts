@@ -13,37 +13,14 @@ import { RecipeBook } from '../../../src/harness/load/recipes/recipe-book.ts'
 import { ShortSessions } from '../../../src/harness/load/short-session.ts'
 import { OperationMix } from '../../../src/harness/load/operation-mix.ts'
 import type { Workload } from '../../../src/config/profile/plan.ts'
-import { Heap } from '../../simulator/world/heap.ts'
+import { ManualClock } from '../../support/manual-clock.ts'
 
 const NOTHING = new ByteReader(Buffer.alloc(0))
 
-interface Due {
-  readonly atMs: number
-  readonly order: number
-  run: (() => void) | null
-}
-
-/** A clock that advances only when the test says so, from one timer to the next. */
-export class FakeClock implements SendClock {
-  #nowMs = 1_000
-  #order = 0
-  readonly #due = new Heap<Due>((left, right) =>
-    left.atMs === right.atMs ? left.order < right.order : left.atMs < right.atMs,
-  )
-
-  nowMs(): number {
-    return this.#nowMs
-  }
-
-  /** Simulates work that takes this long. */
-  spend(ms: number): void {
-    this.#nowMs += ms
-  }
-
-  at(atMs: number, run: () => void): Timer {
-    const due: Due = { atMs, order: this.#order++, run }
-    this.#due.push(due)
-    return { cancel: () => (due.run = null) }
+/** Adds the wake-up of an open loop to the clock. */
+export class ScheduleClock extends ManualClock implements SendClock {
+  constructor() {
+    super(1_000)
   }
 
   follow(schedule: Schedule, onDue: () => void): FollowedSchedule {
@@ -51,7 +28,7 @@ export class FakeClock implements SendClock {
     let isCancelled = false
     const arm = (): void => {
       timer?.cancel()
-      timer = isCancelled ? null : this.at(Math.max(schedule.dueMs, this.#nowMs), onDue)
+      timer = isCancelled ? null : this.at(Math.max(schedule.dueMs, this.nowMs()), onDue)
     }
     arm()
     return {
@@ -68,16 +45,6 @@ export class FakeClock implements SendClock {
       },
     }
   }
-
-  runUntil(endMs: number): void {
-    for (let next = this.#due.peek(); next !== undefined && next.atMs <= endMs; next = this.#due.peek()) {
-      this.#due.pop()
-      // A timer that is late because the process was busy fires now.
-      this.#nowMs = Math.max(this.#nowMs, next.atMs)
-      next.run?.()
-    }
-    this.#nowMs = Math.max(this.#nowMs, endMs)
-  }
 }
 
 /**
@@ -85,13 +52,13 @@ export class FakeClock implements SendClock {
  * afterwards everything at once.
  */
 export class FakeServer implements LoadClient {
-  readonly #clock: FakeClock
+  readonly #clock: ManualClock
   readonly #delayMs: (request: number) => number
   readonly #stall: { readonly fromMs: number; readonly toMs: number }
   askedCount = 0
 
   constructor(
-    clock: FakeClock,
+    clock: ManualClock,
     delayMs: (request: number) => number,
     stall: { readonly fromMs: number; readonly toMs: number } = { fromMs: 0, toMs: 0 },
   ) {

@@ -13,6 +13,7 @@ import { WireError } from '../../../src/protocol/wire/wire-error.ts'
 import { ShortSessions } from '../../../src/harness/load/short-session.ts'
 import { lanesTo, workloadOf } from './fake-load.ts'
 import { ScriptedConnection } from './scripted-connection.ts'
+import { ManualClock } from '../../support/manual-clock.ts'
 
 interface Setup {
   readonly connections?: number
@@ -22,29 +23,25 @@ interface Setup {
 
 /** One request in flight on the first connection, in a closed loop with a simulated clock. */
 class One {
-  nowMs = 0
+  readonly clock = new ManualClock()
   readonly connections: readonly ScriptedConnection[]
   readonly pools: readonly RequestPool[]
   readonly loop: ClosedLoop
-  readonly timers: (() => void)[] = []
   readonly #recorder = new PhaseRecorder({ startMs: 0, intervalMs: 1e9, intervalCount: 1, isOpen: false })
 
   constructor(mix: Workload['mix'], { connections = 1, shape = {}, ...options }: Setup = {}) {
     const workload = workloadOf({ mix, shape: { ...plainShape(8), ...shape } })
     this.connections = Array.from({ length: connections }, () => new ScriptedConnection())
     this.pools = lanesTo(this.connections, workload, {
-      nowMs: () => this.nowMs,
-      setTimer: (_, onFire) => {
-        this.timers.push(onFire)
-        return { cancel: () => undefined }
-      },
+      nowMs: () => this.clock.nowMs(),
+      setTimer: (delayMs, onFire) => this.clock.setTimer(delayMs, onFire),
       ...options,
     })
     this.loop = new ClosedLoop({
       pools: this.pools.slice(0, 1),
       inFlight: 1,
       recorder: this.#recorder,
-      nowMs: () => this.nowMs,
+      nowMs: () => this.clock.nowMs(),
       later: () => undefined,
     })
     this.loop.start(0)
@@ -117,9 +114,9 @@ describe('a request', () => {
   test('measures a sync together with the following read', () => {
     const one = new One({ sync: 1 })
     expect(one.connection.log).toEqual(['sync /', expect.stringMatching(/^getData /)])
-    one.nowMs = 3
+    one.clock.runUntil(3)
     one.connection.answer()
-    one.nowMs = 5
+    one.clock.runUntil(5)
     one.connection.answer()
     expect(one.recorded()).toEqual({ sync: [1, 5, 5, {}] })
   })
@@ -159,13 +156,13 @@ describe('a watched znode', () => {
       connection?.answer()
     }
     expect(first?.log).toEqual([`create ${path}`, 'sync /', `getData ${path}`, `setData ${path}`])
-    one.nowMs = 4
+    one.clock.runUntil(4)
     one.pools[1]?.onNotified(path) // this notification arrives before the writer's reply: latency 0
-    one.nowMs = 10
+    one.clock.runUntil(10)
     first?.answer()
-    one.nowMs = 12
+    one.clock.runUntil(12)
     one.pools[0]?.onNotified(path)
-    one.nowMs = 19
+    one.clock.runUntil(19)
     one.pools[2]?.onNotified(path)
     // All notifications have arrived, so the watches are set again.
     expect(second?.asked.map(({ operation }) => operation)).toEqual(['getData'])
@@ -181,7 +178,7 @@ describe('a watched znode', () => {
     }
     one.connection.answer()
     one.pools[0]?.onNotified('/run/own/w0-0')
-    one.timers[0]?.()
+    one.clock.step()
     expect(one.connections[1]?.asked).toHaveLength(1)
     one.pools[1]?.onNotified('/run/own/w0-0') // of the previous watch
     expect(one.recorded()).toMatchObject({ watch: [1, 0, 0, { REQUESTTIMEOUT: 1 }] })

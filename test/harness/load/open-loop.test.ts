@@ -9,7 +9,7 @@ import { PhaseFigures } from '../../../src/harness/measure/phase-figures.ts'
 import { PhaseRecorder } from '../../../src/harness/load/phase-recorder.ts'
 import type { RecordedPhase } from '../../../src/harness/load/generator-message.ts'
 import type { Arrivals } from '../../../src/config/profile/plan.ts'
-import { FakeClock, FakeServer, lanesTo, workloadOf } from './fake-load.ts'
+import { FakeServer, lanesTo, ScheduleClock, workloadOf } from './fake-load.ts'
 import { ScriptedConnection } from './scripted-connection.ts'
 
 const SECONDS = 10
@@ -24,7 +24,7 @@ interface OpenRun {
 }
 
 function openLoop(
-  clock: FakeClock,
+  clock: ScheduleClock,
   connections: readonly LoadClient[],
   run: OpenRun,
 ): { readonly loop: OpenLoop; readonly end: () => RecordedPhase } {
@@ -68,7 +68,7 @@ function expectUs(found: number | null | undefined, exactMs: number): void {
 
 describe('an open loop', () => {
   test('includes every request that was due during a stall of 1.4 s in the latencies', () => {
-    const clock = new FakeClock()
+    const clock = new ScheduleClock()
     const startMs = clock.nowMs()
     const stall = { fromMs: startMs + 4_000, toMs: startMs + 5_400 }
     const server = new FakeServer(clock, () => 1, stall)
@@ -94,7 +94,7 @@ describe('an open loop', () => {
   })
 
   test('a closed loop reports the same stall as a single slow request', () => {
-    const clock = new FakeClock()
+    const clock = new ScheduleClock()
     const startMs = clock.nowMs()
     const server = new FakeServer(clock, () => 1, { fromMs: startMs + 4_000, toMs: startMs + 5_400 })
     const recorder = new PhaseRecorder({ startMs, intervalMs: INTERVAL_MS, intervalCount: 20, isOpen: false })
@@ -124,7 +124,7 @@ describe('an open loop', () => {
   })
 
   test('reports the percentiles of two different delays: 95 of 100 at 2 ms, 5 at 80 ms', () => {
-    const clock = new FakeClock()
+    const clock = new ScheduleClock()
     const server = new FakeServer(clock, (request) => (request % 20 === 7 ? 80 : 2))
     const run = openLoop(clock, [server], { ratePerSecond: 2_000, arrivals: 'poisson' }).end()
     const { latencyUs, serviceUs, opsPerSecond } = PhaseFigures.ofBoot([run]).figures.result()
@@ -137,7 +137,7 @@ describe('an open loop', () => {
   })
 
   test('measures response time from the due time, service time from the sending time, and reports the delay', () => {
-    const clock = new FakeClock()
+    const clock = new ScheduleClock()
     const server = new FakeServer(clock, () => 1)
     const startMs = clock.nowMs()
     const { end } = openLoop(clock, [server], { ratePerSecond: 100, seconds: 1 })
@@ -151,7 +151,7 @@ describe('an open loop', () => {
   })
 
   test('delays requests above the limit instead of skipping them, and counts them', () => {
-    const clock = new FakeClock()
+    const clock = new ScheduleClock()
     const connection = new ScriptedConnection()
     const startMs = clock.nowMs()
     const { loop, end } = openLoop(clock, [connection], { ratePerSecond: 1_000, seconds: 0.5, unansweredMax: 3 })
@@ -167,14 +167,14 @@ describe('an open loop', () => {
   })
 
   test('counts a reply after the end of the phase, but not in the rate', () => {
-    const clock = new FakeClock()
+    const clock = new ScheduleClock()
     const { end } = openLoop(clock, [new FakeServer(clock, () => 400)], { ratePerSecond: 100, seconds: 1 })
     const result = PhaseFigures.ofBoot([end()]).figures.result()
     expect(result).toMatchObject({ operations: 100, errors: {}, opsPerSecond: 60 })
   })
 
   test('uses the sessions in turn', () => {
-    const clock = new FakeClock()
+    const clock = new ScheduleClock()
     const servers = [0, 1, 2].map(() => new FakeServer(clock, () => 1))
     openLoop(clock, servers, { ratePerSecond: 300, seconds: 1 }).end()
     expect(servers.map(({ askedCount }) => askedCount)).toEqual([100, 100, 100])

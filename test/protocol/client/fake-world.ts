@@ -1,5 +1,5 @@
 import { ByteReader, ByteWriter } from '../../../src/base/kernel/bytes.ts'
-import type { Clock, Connection, ConnectionHandler, Entropy, Network, Timer } from '../../../src/base/kernel/ports.ts'
+import type { Connection, ConnectionHandler, Entropy, Network } from '../../../src/base/kernel/ports.ts'
 import { Prng } from '../../../src/base/kernel/prng.ts'
 import type { ClientSettings } from '../../../src/protocol/client/client-options.ts'
 import { ZooKeeperClient } from '../../../src/protocol/client/zookeeper-client.ts'
@@ -9,55 +9,8 @@ import { FrameReader } from '../../../src/protocol/wire/frame-reader.ts'
 import { OpCode, type OpName } from '../../../src/protocol/wire/op-code.ts'
 import { KeeperState } from '../../../src/protocol/wire/watch-event.ts'
 import { withTemporaryCopy } from '../../simulator/world/temporary-copy.ts'
+import { ManualClock } from '../../support/manual-clock.ts'
 import { readRequestHeader, writeReplyHeader, writeWatchEvent } from '../wire/counterparts.ts'
-
-/** A clock that advances only when the test says so. */
-class FakeClock implements Clock {
-  #nowMs = 1_000
-  #timers: { readonly atMs: number; readonly onFire: () => void }[] = []
-  #turn: (() => void)[] = []
-
-  nowMs(): number {
-    return this.#nowMs
-  }
-
-  wallMs(): number {
-    return this.#nowMs
-  }
-
-  get timerCount(): number {
-    return this.#timers.length
-  }
-
-  setTimer(delayMs: number, onFire: () => void): Timer {
-    const timer = { atMs: this.#nowMs + delayMs, onFire }
-    this.#timers.push(timer)
-    return { cancel: () => (this.#timers = this.#timers.filter((other) => other !== timer)) }
-  }
-
-  afterTurn(callback: () => void): void {
-    this.#turn.push(callback)
-  }
-
-  /** Ends the event loop turn: runs all callbacks that wait for its end, including those that they add. */
-  endTurn(): void {
-    for (let callback = this.#turn.shift(); callback !== undefined; callback = this.#turn.shift()) callback()
-  }
-
-  advance(ms: number): void {
-    this.endTurn()
-    const untilMs = this.#nowMs + ms
-    for (;;) {
-      const next = [...this.#timers].sort((a, b) => a.atMs - b.atMs)[0]
-      if (next === undefined || next.atMs > untilMs) break
-      this.#timers = this.#timers.filter((other) => other !== next)
-      this.#nowMs = Math.max(this.#nowMs, next.atMs)
-      next.onFire()
-      this.endTurn()
-    }
-    this.#nowMs = untilMs
-  }
-}
 
 class FakeConnection implements Connection {
   handler: ConnectionHandler = { onData: () => undefined, onDrain: () => undefined, onClose: () => undefined }
@@ -100,7 +53,7 @@ interface Asked {
 
 /** The server side of one connection, controlled by the test. */
 export class ScriptedServer {
-  readonly #clock: FakeClock
+  readonly #clock: ManualClock
   readonly #connection: FakeConnection
   readonly #out = new ByteWriter()
   readonly #asked: Asked[] = []
@@ -108,7 +61,7 @@ export class ScriptedServer {
   #readCount = 0
   #handshake: ConnectRequest | null = null
 
-  constructor(clock: FakeClock, connection: FakeConnection) {
+  constructor(clock: ManualClock, connection: FakeConnection) {
     this.#clock = clock
     this.#connection = connection
     this.#frames = new FrameReader(2 ** 20, {
@@ -249,7 +202,7 @@ interface Attempt {
 }
 
 export class FakeWorld implements Network {
-  readonly clock = new FakeClock()
+  readonly clock = new ManualClock(1_000)
   readonly #prng = new Prng(7)
   readonly entropy: Entropy = { fill: (bytes) => this.#prng.fill(bytes) }
   readonly attempts: Attempt[] = []

@@ -586,7 +586,7 @@ describe('losing the connection', () => {
     expect((await errorOf(late)).code).toBe(WireError.sessionExpired)
     expect((await errorOf(client.connected())).message).toBe('createSession: SESSIONEXPIRED, the client is expired')
     expect(world.attempts).toEqual([])
-    expect(world.clock.timerCount).toBe(0)
+    expect(world.clock.pendingCount).toBe(0)
     await client.close()
   })
 
@@ -765,7 +765,7 @@ describe('closing', () => {
     expect(client.state).toBe('closed')
     expect(server.isDropped).toBe(true)
     expect((await errorOf(refused)).code).toBe(WireError.sessionExpired)
-    expect(world.clock.timerCount).toBe(0)
+    expect(world.clock.pendingCount).toBe(0)
   })
 
   test('close resolves when the server closes the connection without a reply', async () => {

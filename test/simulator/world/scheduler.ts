@@ -24,6 +24,7 @@ export class Scheduler {
   #nowMs = 0
   #sequence = 0
   #eventCount = 0
+  #pendingCount = 0
   #digest = 0
   readonly #labelHashes = new Map<string, number>()
   readonly #events = new Heap<ScheduledEvent>(isBefore)
@@ -38,6 +39,11 @@ export class Scheduler {
     return this.#eventCount
   }
 
+  /** Number of events that have neither run nor been cancelled. */
+  get pendingCount(): number {
+    return this.#pendingCount
+  }
+
   /** Hash of the times and labels of all events so far. Two runs with the same seed must have the same digest. */
   get digest(): number {
     return this.#digest >>> 0
@@ -48,6 +54,16 @@ export class Scheduler {
     assert(delayMs >= 0, 'an event cannot be scheduled in the past')
     const atMs = Math.ceil((this.#nowMs + delayMs) * STEPS_PER_MS) / STEPS_PER_MS
     return this.#push(atMs, false, label, run)
+  }
+
+  /** Runs at exactly this time, without rounding. */
+  at(atMs: number, label: string, run: () => void): Timer {
+    return this.#push(atMs, false, label, run)
+  }
+
+  /** Lets time pass without running events. Events that become due run late. */
+  spend(ms: number): void {
+    this.#nowMs += ms
   }
 
   /** Runs at the current instant, after all its other events. */
@@ -62,7 +78,8 @@ export class Scheduler {
       if (event === undefined) return false
       const run = event.run
       if (run === null) continue
-      this.#nowMs = event.atMs
+      this.#nowMs = Math.max(this.#nowMs, event.atMs)
+      this.#pendingCount--
       this.#note(event)
       event.run = null
       run()
@@ -101,10 +118,12 @@ export class Scheduler {
       sequence: this.#sequence++,
       label,
       run,
-      cancel() {
+      cancel: () => {
+        if (event.run !== null) this.#pendingCount--
         event.run = null
       },
     }
+    this.#pendingCount++
     this.#events.push(event)
     return event
   }

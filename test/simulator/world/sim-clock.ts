@@ -7,21 +7,24 @@ const WORLD_BEGAN_AT_MS = 1_767_225_600_000
 /** A real event loop runs its timers a little late. */
 const LATENESS_MAX_MS = 1
 
+type ClockHost = Pick<SimProcess, 'scheduler' | 'later' | 'afterTurn'>
+
 /** The clock of one machine. Its monotonic time may run too fast or too slow; its wall time may also jump. */
 export class SimClock implements Clock {
-  readonly #process: SimProcess
-  readonly #prng: Prng
+  readonly #process: ClockHost
+  readonly #prng: Prng | null
   #rate = 1
   #wallOffsetMs = 0
   /** The monotonic clock showed `#baseMs` at the virtual time `#baseAtMs`. */
   #baseMs: number
   #baseAtMs: number
 
-  constructor(process: SimProcess, prng: Prng) {
+  /** @param prng null: the clock shows the virtual time, and timers are never late */
+  constructor(process: ClockHost, prng: Prng | null) {
     this.#process = process
     this.#prng = prng
-    this.#baseMs = prng.below(1_000_000_000) + prng.float()
-    this.#baseAtMs = process.scheduler.nowMs
+    this.#baseMs = prng === null ? 0 : prng.below(1_000_000_000) + prng.float()
+    this.#baseAtMs = prng === null ? 0 : process.scheduler.nowMs
   }
 
   nowMs(): number {
@@ -33,7 +36,7 @@ export class SimClock implements Clock {
   }
 
   setTimer(delayMs: number, onFire: () => void): Timer {
-    const lateMs = this.#prng.float() ** 4 * LATENESS_MAX_MS
+    const lateMs = (this.#prng?.float() ?? 0) ** 4 * LATENESS_MAX_MS
     return this.#process.later(Math.max(0, delayMs) / this.#rate + lateMs, 'timer', onFire)
   }
 

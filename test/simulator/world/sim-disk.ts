@@ -2,7 +2,7 @@ import { assert } from '../../../src/base/kernel/assert.ts'
 import { ZktuneError } from '../../../src/base/kernel/errors.ts'
 import type { Disk, OpenFile } from '../../../src/base/kernel/ports.ts'
 import type { Prng } from '../../../src/base/kernel/prng.ts'
-import type { SimFile } from './sim-file.ts'
+import type { SimFile, SyncMark } from './sim-file.ts'
 import { SimFolders, type DiskImage } from './sim-folders.ts'
 import type { SimProcess } from './sim-process.ts'
 
@@ -37,6 +37,10 @@ interface PendingWrite {
   readonly position: number
 }
 
+interface DiskHost extends Pick<SimProcess, 'isUp' | 'onCrash'> {
+  later(delayMs: number, what: string, callback: () => void): void
+}
+
 /**
  * The disk of one machine. All writes survive a `kill`. After a power failure, a random part of the unsynced writes and
  * of the unsynced file creations, renames and removals survives.
@@ -44,64 +48,76 @@ interface PendingWrite {
 export class SimDisk implements Disk {
   conditions: DiskConditions = { ...HEALTHY_DISK }
   syncCount = 0
-  readonly #process: SimProcess
+  /** Makes the next write or sync fail when it finishes. */
+  failNext = false
+  /** Runs at the start of every call to the disk or one of its files. It may throw. */
+  onCall: (() => void) | null = null
+  protected readonly folders = new SimFolders()
+  readonly #process: DiskHost
   readonly #prng: Prng
   readonly #crashPrng: Prng
-  readonly #folders = new SimFolders()
   readonly #writing = new Set<PendingWrite>()
 
-  constructor(process: SimProcess, prng: Prng) {
+  constructor(process: DiskHost, prng: Prng) {
     this.#process = process
     this.#prng = prng.fork('conditions')
     this.#crashPrng = prng.fork('crash')
     process.onCrash((kind) => {
-      for (const write of this.#writing) this.#keepPartOf(write)
-      this.#writing.clear()
-      if (kind === 'power') this.#folders.losePower(this.#crashPrng)
-      else this.#folders.loseProcess(this.#crashPrng)
+      this.interruptWrites((length) => this.#crashPrng.pick([0, this.#crashPrng.below(length + 1), length]))
+      if (kind === 'power') this.folders.losePower(this.#crashPrng)
+      else this.folders.loseProcess(this.#crashPrng)
     })
   }
 
   list(folder: string): string[] {
-    return this.#folders.list(folder)
+    this.onCall?.()
+    return this.folders.list(folder)
   }
 
   exists(path: string): boolean {
-    return this.#folders.get(path) !== undefined || this.#folders.hasFolder(path)
+    this.onCall?.()
+    return this.folders.get(path) !== undefined || this.folders.hasFolder(path)
   }
 
   makeFolder(folder: string): void {
-    this.#folders.makeFolder(folder)
+    this.onCall?.()
+    this.folders.makeFolder(folder)
   }
 
   sizeBytes(path: string): number {
-    return this.#existing(path, 'measured').sizeBytes
+    this.onCall?.()
+    return this.existing(path, 'measured').sizeBytes
   }
 
   read(path: string, position = 0, length = Number.MAX_SAFE_INTEGER): Buffer {
-    const file = this.#existing(path, 'read')
+    this.onCall?.()
+    const file = this.existing(path, 'read')
     return file.read(position, Math.min(length, Math.max(0, file.sizeBytes - position)))
   }
 
   open(path: string): OpenFile {
+    this.onCall?.()
     const folder = path.slice(0, Math.max(1, path.lastIndexOf('/')))
-    if (!this.#folders.hasFolder(folder)) throw diskFailed(path, 'the folder does not exist')
-    if (this.conditions.isFull && this.#folders.get(path) === undefined) throw diskFailed(path, NO_SPACE)
-    return new SimOpenFile(this, this.#folders.get(path) ?? this.#folders.create(path), path)
+    if (!this.folders.hasFolder(folder)) throw diskFailed(path, 'the folder does not exist')
+    if (this.conditions.isFull && this.folders.get(path) === undefined) throw diskFailed(path, NO_SPACE)
+    return new SimOpenFile(this, this.folders.get(path) ?? this.folders.create(path), path)
   }
 
   rename(from: string, to: string): void {
-    this.#folders.rename(from, to, this.#existing(from, 'renamed'))
+    this.onCall?.()
+    this.folders.rename(from, to, this.existing(from, 'renamed'))
   }
 
   remove(path: string): void {
-    this.#existing(path, 'removed')
-    this.#folders.remove(path)
+    this.onCall?.()
+    this.existing(path, 'removed')
+    this.folders.remove(path)
   }
 
   syncFolder(folder: string): void {
-    if (!this.#folders.hasFolder(folder)) throw diskFailed(folder, 'cannot sync a folder that does not exist')
-    this.#folders.sync(folder)
+    this.onCall?.()
+    if (!this.folders.hasFolder(folder)) throw diskFailed(folder, 'cannot sync a folder that does not exist')
+    this.folders.sync(folder)
   }
 
   /**
@@ -111,12 +127,12 @@ export class SimDisk implements Disk {
    * @returns the path, or null when no suitable byte was found
    */
   rot(prng: Prng, mayRot: (path: string, byteAt: number) => boolean = () => true): string | null {
-    const paths = this.#folders.paths().filter((path) => this.sizeBytes(path) > 0)
+    const paths = this.folders.paths().filter((path) => this.sizeBytes(path) > 0)
     for (let attempt = 0; attempt < ROT_ATTEMPTS && paths.length > 0; attempt++) {
       const path = prng.pick(paths)
       const byteAt = prng.below(this.sizeBytes(path))
       if (!mayRot(path, byteAt)) continue
-      this.#existing(path, 'rotted').flipBit(byteAt, prng.below(8))
+      this.existing(path, 'rotted').flipBit(byteAt, prng.below(8))
       return path
     }
     return null
@@ -125,18 +141,18 @@ export class SimDisk implements Disk {
   /** Replaces the disk with an empty one. */
   wipe(): void {
     assert(!this.#process.isUp, 'a disk can be replaced only while its process is down')
-    this.#folders.wipe()
+    this.folders.wipe()
   }
 
   /** @param isDurable true: without everything that a power failure could destroy */
   image(isDurable = false): DiskImage {
-    return this.#folders.image(isDurable)
+    return this.folders.image(isDurable)
   }
 
   /** Replaces the contents by an earlier copy, of this disk or of another one. */
   restore(image: DiskImage): void {
     assert(!this.#process.isUp, 'a disk can be restored only while its process is down')
-    this.#folders.restore(image)
+    this.folders.restore(image)
   }
 
   /** Used by the open files of this disk. */
@@ -145,7 +161,7 @@ export class SimDisk implements Disk {
     path: string,
     bytes: Uint8Array,
     position: number,
-    onDone: (error: Error | null) => void,
+    onDone: (error: Error | null, sequence: number) => void,
   ): void {
     const copy = Buffer.from(bytes)
     const pending: PendingWrite = { file, bytes: copy, position }
@@ -154,8 +170,8 @@ export class SimDisk implements Disk {
       assert(copy.equals(bytes), 'bytes given to a write must stay as they are until it is done')
       this.#writing.delete(pending)
       const room = this.roomFor(file, copy, position)
-      file.write(copy.subarray(0, room), position)
-      onDone(room === copy.length ? null : diskFailed(path, NO_SPACE))
+      const sequence = file.write(copy.subarray(0, room), position)
+      onDone(room === copy.length ? null : diskFailed(path, NO_SPACE), sequence)
     })
   }
 
@@ -165,14 +181,13 @@ export class SimDisk implements Disk {
   }
 
   /** Used by the open files of this disk. */
-  startSync(file: SimFile, path: string, onDone: (error: Error | null) => void): void {
+  startSync(file: SimFile, path: string, mark: SyncMark, onDone: (error: Error | null) => void): void {
     const { conditions } = this
-    const mark = file.beginSync()
     const fails = this.#prng.chance(conditions.syncFailureChance)
     const hangs = this.#prng.chance(conditions.syncHangChance)
     this.#process.later(hangs ? conditions.hangMs : this.#draw(conditions.syncMs), 'sync', () => {
       this.syncCount++
-      if (fails) {
+      if (this.takeFailure() || fails) {
         file.failSync(mark)
         onDone(diskFailed(path, 'sync failed'))
       } else {
@@ -182,19 +197,29 @@ export class SimDisk implements Disk {
     })
   }
 
+  /** Used by the open files of this disk. */
+  takeFailure(): boolean {
+    const fails = this.failNext
+    this.failNext = false
+    return fails
+  }
+
   #draw([low, high]: readonly [number, number]): number {
     // Most devices are usually fast, so most durations are near the low end.
     return low + (high - low) * this.#prng.float() ** 2
   }
 
-  /** The process died during the write. All of it, a part or nothing is written. */
-  #keepPartOf(write: PendingWrite): void {
-    const keptBytes = this.#crashPrng.pick([0, this.#crashPrng.below(write.bytes.length + 1), write.bytes.length])
-    if (keptBytes > 0) write.file.write(write.bytes.subarray(0, keptBytes), write.position)
+  /** The process died during its writes. @param keptBytesOf decides how many bytes of a write reach the file */
+  protected interruptWrites(keptBytesOf: (length: number) => number): void {
+    for (const { file, bytes, position } of this.#writing) {
+      const keptBytes = keptBytesOf(bytes.length)
+      if (keptBytes > 0) file.write(bytes.subarray(0, keptBytes), position)
+    }
+    this.#writing.clear()
   }
 
-  #existing(path: string, verb: string): SimFile {
-    const file = this.#folders.get(path)
+  protected existing(path: string, verb: string): SimFile {
+    const file = this.folders.get(path)
     if (file === undefined) throw diskFailed(path, `cannot be ${verb}: the file does not exist`)
     return file
   }
@@ -210,45 +235,53 @@ class SimOpenFile implements OpenFile {
     this.#disk = disk
     this.#file = file
     this.#path = path
+    file.openCount++
   }
 
   write(bytes: Uint8Array, position: number, onDone: (error: Error | null) => void): void {
-    this.#assertOpen()
-    this.#disk.startWrite(this.#file, this.#path, bytes, position, onDone)
+    this.#beginCall()
+    this.#disk.startWrite(this.#file, this.#path, bytes, position, (error) => {
+      onDone(this.#disk.takeFailure() ? diskFailed(this.#path, 'write failed') : error)
+    })
   }
 
   sync(onDone: (error: Error | null) => void): void {
-    this.#assertOpen()
-    this.#disk.startSync(this.#file, this.#path, onDone)
+    this.#beginCall()
+    this.#disk.startSync(this.#file, this.#path, this.#file.beginSync(), onDone)
   }
 
   writeAndSync(bytes: Uint8Array, position: number, onDone: (error: Error | null) => void): void {
-    this.#assertOpen()
-    this.#disk.startWrite(this.#file, this.#path, bytes, position, (error) => {
+    this.#beginCall()
+    // As with O_DSYNC, other writes that finish during this call are not covered.
+    const { before } = this.#file.beginSync()
+    this.#disk.startWrite(this.#file, this.#path, bytes, position, (error, own) => {
       if (error !== null) onDone(error)
-      else this.#disk.startSync(this.#file, this.#path, onDone)
+      else this.#disk.startSync(this.#file, this.#path, { before, own }, onDone)
     })
   }
 
   writeAndSyncNow(bytes: Uint8Array, position: number): void {
-    this.#assertOpen()
+    this.#beginCall()
     if (this.#disk.roomFor(this.#file, bytes, position) < bytes.length) throw diskFailed(this.#path, NO_SPACE)
     this.#file.write(Buffer.from(bytes), position)
+    this.#disk.onCall?.()
     this.#file.endSync(this.#file.beginSync())
     this.#disk.syncCount++
   }
 
   resizeNow(sizeBytes: number): void {
-    this.#assertOpen()
+    this.#beginCall()
     this.#file.resize(sizeBytes)
   }
 
   closeNow(): void {
-    this.#assertOpen()
+    this.#beginCall()
     this.#isClosed = true
+    this.#file.openCount--
   }
 
-  #assertOpen(): void {
+  #beginCall(): void {
+    this.#disk.onCall?.()
     assert(!this.#isClosed, 'a closed file cannot be used')
   }
 }

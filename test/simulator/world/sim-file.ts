@@ -15,11 +15,18 @@ interface Change {
   isDropped: boolean
 }
 
+/** A sync covers all changes with a sequence number below `before`, and the write that is part of the same call. */
+export interface SyncMark {
+  readonly before: number
+  readonly own: number | null
+}
+
 /**
  * The contents of one file: as the operating system shows them, as they are on disk, and the unsynced changes between
  * the two.
  */
 export class SimFile {
+  openCount = 0
   #seen: Buffer
   #durable: Buffer
   #unsynced: Change[] = []
@@ -56,10 +63,12 @@ export class SimFile {
     return Buffer.from(this.#seen.subarray(position, position + length))
   }
 
-  write(bytes: Buffer, position: number): void {
+  /** @returns the sequence number of the change */
+  write(bytes: Buffer, position: number): number {
     this.#seen = written(this.#seen, bytes, position)
     this.#usedBytes = Math.max(this.#usedBytes, position + bytes.length)
-    this.#unsynced.push({ sequence: this.#sequence++, bytes, position, isDropped: false })
+    this.#unsynced.push({ sequence: this.#sequence, bytes, position, isDropped: false })
+    return this.#sequence++
   }
 
   resize(sizeBytes: number): void {
@@ -69,20 +78,20 @@ export class SimFile {
   }
 
   /** @returns the mark of this sync, which covers all changes before it */
-  beginSync(): number {
-    return this.#sequence
+  beginSync(): SyncMark {
+    return { before: this.#sequence, own: null }
   }
 
-  endSync(mark: number): void {
+  endSync(mark: SyncMark): void {
     this.#unsynced = this.#unsynced.filter((change) => {
-      if (change.isDropped || change.sequence >= mark) return true
+      if (change.isDropped || !covers(mark, change)) return true
       this.#durable = applied(this.#durable, change)
       return false
     })
   }
 
-  failSync(mark: number): void {
-    for (const change of this.#unsynced) if (change.sequence < mark) change.isDropped = true
+  failSync(mark: SyncMark): void {
+    for (const change of this.#unsynced) if (covers(mark, change)) change.isDropped = true
   }
 
   /**
@@ -94,7 +103,7 @@ export class SimFile {
   }
 
   /** The machine lost power. A random part of the unsynced changes survives. */
-  losePower(prng: Prng): void {
+  losePower(prng: Prng, sectorBytes = SECTOR_BYTES): void {
     const changes = this.#unsynced
     this.#unsynced = []
     if (changes.length > 0) {
@@ -108,7 +117,7 @@ export class SimFile {
           this.#keepPrefix(changes, prng)
           break
         default:
-          this.#keepSectors(changes, prng)
+          this.#keepSectors(changes, prng, sectorBytes)
       }
     }
     this.#seen = Buffer.from(this.#durable)
@@ -122,6 +131,14 @@ export class SimFile {
     if (byteAt < this.#durable.length) this.#durable[byteAt] = this.#seen[byteAt]
   }
 
+  /** Replaces both the visible and the durable contents. */
+  replace(bytes: Buffer): void {
+    this.#seen = Buffer.from(bytes)
+    this.#durable = Buffer.from(bytes)
+    this.#unsynced = []
+    this.#usedBytes = bytes.length
+  }
+
   #keepPrefix(changes: readonly Change[], prng: Prng): void {
     const wholeCount = prng.below(changes.length)
     for (let index = 0; index < wholeCount; index++) this.#durable = applied(this.#durable, changes[index] as Change)
@@ -131,7 +148,7 @@ export class SimFile {
     }
   }
 
-  #keepSectors(changes: readonly Change[], prng: Prng): void {
+  #keepSectors(changes: readonly Change[], prng: Prng, sectorBytes: number): void {
     for (const change of changes) {
       if (change.bytes === null) {
         if (prng.chance(0.5)) this.#durable = applied(this.#durable, change)
@@ -139,7 +156,7 @@ export class SimFile {
       }
       const end = change.position + change.bytes.length
       for (let from = change.position; from < end;) {
-        const to = Math.min(end, (Math.floor(from / SECTOR_BYTES) + 1) * SECTOR_BYTES)
+        const to = Math.min(end, (Math.floor(from / sectorBytes) + 1) * sectorBytes)
         if (prng.chance(0.5)) {
           const sector = change.bytes.subarray(from - change.position, to - change.position)
           this.#durable = written(this.#durable, sector, from)
@@ -148,6 +165,10 @@ export class SimFile {
       }
     }
   }
+}
+
+function covers({ before, own }: SyncMark, { sequence }: Change): boolean {
+  return sequence < before || sequence === own
 }
 
 function applied(contents: Buffer, change: Change): Buffer {

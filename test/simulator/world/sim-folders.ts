@@ -78,7 +78,7 @@ export class SimFolders {
   }
 
   /** The machine lost power. A random part of the unsynced entries and file contents survives. */
-  losePower(prng: Prng): void {
+  losePower(prng: Prng, sectorBytes?: number): void {
     const changes = this.#unsynced
     this.#unsynced = []
     const keptCount = prng.chance(0.5) ? prng.below(changes.length + 1) : null
@@ -88,7 +88,7 @@ export class SimFolders {
     this.#seen.clear()
     for (const [path, file] of [...this.#durable].sort(([left], [right]) => (left < right ? -1 : 1))) {
       this.#seen.set(path, file)
-      file.losePower(prng)
+      file.losePower(prng, sectorBytes)
     }
   }
 

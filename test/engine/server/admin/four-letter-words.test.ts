@@ -98,7 +98,7 @@ test('cons lists the session ids', () => {
   const server = new FakeServer()
   server.connect()
   expect(ask(server, 'cons')).toMatch(
-    /^ \/127.0.0.1:40000\[1\]\(queued=0,recved=1,sent=1,sid=0x3[0-9a-f]{14,},lop=SESS,est=1700000000000,to=10000,lzxid=0x1,/,
+    /^ \/127.0.0.1:40000\[1\]\(queued=0,recved=1,sent=1,sid=0x3[0-9a-f]{14,},lop=SESS,est=1767225600000,to=10000,lzxid=0x1,/,
   )
 })
 
@@ -111,7 +111,7 @@ test('cons shows the last operation and latencies of each connection until crst'
   expect(ask(server, 'cons')).toContain(
     'recved=2,sent=2,sid=0x' +
       sidOf(client) +
-      ',lop=CREA,est=1700000000000,to=10000,lcxid=0x7,lzxid=0x2,' +
+      ',lop=CREA,est=1767225600000,to=10000,lcxid=0x7,lzxid=0x2,' +
       'lresp=30,llat=30,minlat=0,avglat=15,maxlat=30)\n',
   )
   expect(ask(server, 'crst')).toBe('Connection stats reset.\n')

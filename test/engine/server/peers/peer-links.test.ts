@@ -2,13 +2,14 @@ import { expect, test } from 'vitest'
 import type { Connection, Network } from '../../../../src/base/kernel/ports.ts'
 import { Prng } from '../../../../src/base/kernel/prng.ts'
 import { PeerLinks } from '../../../../src/engine/server/peers/peer-links.ts'
-import { FakeClock, FakeConnection, serverSettings } from '../fake-world.ts'
+import { FakeConnection, serverSettings } from '../fake-world.ts'
+import { ManualClock } from '../../../support/manual-clock.ts'
 
 const SELF = { id: 3, host: '10.0.0.3', peerPort: 2888, isObserver: false }
 const PEER = { id: 4, host: '10.0.0.4', peerPort: 2888, isObserver: false }
 
 test('closes a connection whose other side does not introduce itself within 10 s, and logs it once', () => {
-  const clock = new FakeClock()
+  const clock = new ManualClock()
   const notes: string[] = []
   let accept: (connection: Connection) => void = () => undefined
   const network: Network = {

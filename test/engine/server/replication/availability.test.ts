@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { Summary } from '../../../../src/engine/server/admin/summary.ts'
 import { Availability } from '../../../../src/engine/server/replication/availability.ts'
-import { FakeClock } from '../fake-world.ts'
+import { ManualClock } from '../../../support/manual-clock.ts'
 
 const TICK_MS = 1_000
 const SYNC_LIMIT = 5
@@ -9,11 +9,11 @@ const SYNC_LIMIT = 5
 /** A server without a leader, its clock, and the number of times that its clients were disconnected. */
 function begun(settings: { readonly leaderServes?: boolean; readonly isReadOnlyModeEnabled?: boolean } = {}): {
   readonly availability: Availability
-  readonly clock: FakeClock
+  readonly clock: ManualClock
   readonly dismissals: () => number
   readonly electionTime: Summary
 } {
-  const clock = new FakeClock()
+  const clock = new ManualClock()
   const electionTime = new Summary()
   let dismissals = 0
   const availability = new Availability({

@@ -5,14 +5,15 @@ import { ReplicationCounters } from '../../../../src/engine/server/admin/replica
 import { LeaderDuties } from '../../../../src/engine/server/replication/leader-duties.ts'
 import { COMMAND_FLAG, CommandHeader } from '../../../../src/engine/tree/command.ts'
 import { DataTree } from '../../../../src/engine/tree/data-tree.ts'
-import { FakeClock, serverSettings } from '../fake-world.ts'
+import { serverSettings } from '../fake-world.ts'
 import { TestClient } from '../../tree/test-client.ts'
+import { ManualClock } from '../../../support/manual-clock.ts'
 
 const LEADER_ID = 3
 
 /** A leader whose proposals are chosen at once, and a client that writes to the tree. */
 export class LeadingWorld {
-  readonly clock = new FakeClock()
+  readonly clock = new ManualClock()
   readonly tree = new DataTree()
   readonly client = new TestClient(this.tree)
   duties: LeaderDuties

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
 import { QuotaReports } from '../../../../src/engine/server/replication/quota-reports.ts'
 import type { QuotaExcess } from '../../../../src/engine/tree/quota/quota-excess.ts'
-import { FakeClock } from '../fake-world.ts'
+import { ManualClock } from '../../../support/manual-clock.ts'
 
 const SOFT: QuotaExcess = { path: '/app/a', what: 'count', isHard: false, isRefused: false, usage: 3, limit: 2 }
 const HARD: QuotaExcess = { path: '/app/b', what: 'bytes', isHard: true, isRefused: true, usage: 11, limit: 10 }
 
 test('logs exceeded quotas at most once per second and counts all of them', () => {
-  const clock = new FakeClock()
+  const clock = new ManualClock()
   const notes: string[] = []
   const reports = new QuotaReports(clock, (note) => notes.push(note))
   for (const excess of [SOFT, HARD, SOFT]) reports.onExcess(excess)

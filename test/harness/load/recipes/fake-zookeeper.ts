@@ -2,6 +2,7 @@ import { ZooKeeperError } from '../../../../src/protocol/client/zookeeper-error.
 import type { OwnSession, RecipeClient, RecipeWorld } from '../../../../src/harness/load/recipes/recipe.ts'
 import { Prng } from '../../../../src/base/kernel/prng.ts'
 import { WireError } from '../../../../src/protocol/wire/wire-error.ts'
+import { ManualClock } from '../../../support/manual-clock.ts'
 
 type Change = 'created' | 'deleted' | 'children'
 
@@ -16,9 +17,7 @@ export class FakeZooKeeper {
   readonly nodes = new Map<string, { readonly data: string; readonly owner: FakeClient | null }>()
   readonly log: string[] = []
   readonly clients: FakeClient[] = []
-  /** Current time, set by the test. */
-  nowMs = 0
-  readonly timers: { readonly delayMs: number; readonly onFire: () => void }[] = []
+  readonly clock = new ManualClock()
   watches: Watch[] = []
   #sequence = 0
   /** Simulates a server fault: the next watcher of a deleted znode is not notified. */
@@ -40,12 +39,8 @@ export class FakeZooKeeper {
         return { client, close: () => client.end() }
       },
       prng: new Prng(1),
-      nowMs: () => this.nowMs,
-      setTimer: (delayMs, onFire) => {
-        const timer = { delayMs, onFire }
-        this.timers.push(timer)
-        return { cancel: () => this.timers.splice(this.timers.indexOf(timer), 1) }
-      },
+      nowMs: () => this.clock.nowMs(),
+      setTimer: (delayMs, onFire) => this.clock.setTimer(delayMs, onFire),
     }
   }
 
@@ -149,7 +144,7 @@ class FakeClient implements RecipeClient {
   reconnect(options: { readonly afterMs?: number } = {}): void {
     this.#zookeeper.log.push(`${this.name} reconnect ${(options.afterMs ?? 0).toFixed()}`)
     if (this.expiresOnReconnect) this.sessionId += 100n
-    this.#zookeeper.nowMs += 10
+    this.#zookeeper.clock.spend(10)
   }
 
   /** Deletes the session's ephemeral znodes. */

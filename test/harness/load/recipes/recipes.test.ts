@@ -150,7 +150,7 @@ describe('a queue', () => {
     const outcomes = [0, 1].map(() => queue.put(world.sessions[0]?.client as never).catch((error: unknown) => error))
     await zookeeper.settle()
     zookeeper.delete('/run/it/i-0000000000')
-    for (const { onFire } of [...zookeeper.timers]) onFire()
+    zookeeper.clock.advance(3_600_000)
     expect(await Promise.all(outcomes)).toMatchObject([
       { code: RecipeErrorCode.itemLost },
       { code: WireError.requestTimeout },
@@ -235,7 +235,7 @@ describe('a player', () => {
       ...['done CONNECTIONLOSS', 'over CONNECTIONLOSS', 'begin', 'done OK', 'over OK'],
     ])
     expect(zookeeper.childrenOf('/run').toSorted()).toEqual(['it-0', 'it-1'])
-    expect(zookeeper.timers).toEqual([])
+    expect(zookeeper.clock.pendingCount).toBe(0)
   })
 
   test('fails the round when a notification never arrives', async () => {
@@ -247,7 +247,7 @@ describe('a player', () => {
     zookeeper.forgetsWatches = true
     const playing = player.play(hooksTo(log))
     await zookeeper.settle()
-    for (const { onFire } of [...zookeeper.timers]) onFire()
+    zookeeper.clock.advance(3_600_000)
     await playing
     expect(log.slice(-2)).toEqual(['done REQUESTTIMEOUT', 'over REQUESTTIMEOUT'])
   })
