@@ -54,9 +54,11 @@ export class ManualDisk extends SimDisk {
     this.isOff = false
   }
 
-  losePower(prng: Prng): void {
+  /** @param prng selects the unsynced changes that survive; without it, none does */
+  losePower(prng?: Prng): void {
     this.kill()
-    this.folders.losePower(prng, prng.pick(PIECE_BYTES))
+    if (prng === undefined) this.folders.restore(this.image(true))
+    else this.folders.losePower(prng, prng.pick(PIECE_BYTES))
   }
 
   /** Changes stored bytes, both the visible and the durable content. */

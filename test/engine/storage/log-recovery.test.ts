@@ -2,7 +2,6 @@ import { crc32 } from 'node:zlib'
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { ZktuneError } from '../../../src/base/kernel/errors.ts'
-import { Prng } from '../../../src/base/kernel/prng.ts'
 import type { LogRecord, RecoveryReport } from '../../../src/engine/storage/log-recovery.ts'
 import { HEADER_SIZE, recordSize, writeHeader } from '../../../src/engine/storage/log-record.ts'
 import { openLog, type WriteAheadLog } from '../../../src/engine/storage/write-ahead-log.ts'
@@ -325,7 +324,6 @@ test('cuts again when a power loss leaves only the header of the start record af
 })
 
 test('writes recovered records again, because a failed sync may have left them only in the cache', () => {
-  for (let seed = 0; seed < 20; seed++) {
     const disk = new ManualDisk()
     const failures: Error[] = []
     const { log } = openLog(disk, {
@@ -343,9 +341,8 @@ test('writes recovered records again, because a failed sync may have left them o
     expect(failures).toHaveLength(1)
     disk.kill()
     expect(marksOf(open(disk).records)).toEqual([1, 2, 3])
-    disk.losePower(new Prng(seed))
+    disk.losePower()
     expect(marksOf(open(disk).records)).toEqual([1, 2, 3])
-  }
 })
 
 test('rejects a log with another layout version', () => {

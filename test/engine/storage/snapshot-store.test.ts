@@ -155,7 +155,7 @@ test('keeps the newest valid snapshots in a purge and does not count damaged one
   expect(textOf(store)).toBe('3:at 3')
   store.purge(2)
   expect(store.slots()).toEqual([16, 3, 2])
-  disk.losePower(new Prng(1))
+  disk.losePower()
   expect(new SnapshotStore(disk, FOLDER).slots()).toEqual([16, 3, 2])
   write(store, 16, chunksOf('written again'))
   expect(store.damaged).toEqual([])

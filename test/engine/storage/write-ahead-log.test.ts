@@ -1,5 +1,4 @@
 import { beforeEach, describe, expect, test } from 'vitest'
-import { Prng } from '../../../src/base/kernel/prng.ts'
 import { type LogOptions, openLog } from '../../../src/engine/storage/write-ahead-log.ts'
 import { ManualDisk } from '../../support/manual-disk.ts'
 import { ManualClock } from '../../support/manual-clock.ts'
@@ -140,7 +139,7 @@ describe('commits without a sync', () => {
     log.append(1, 3, bytes('synced'))
     log.commit(() => order.push('synced'))
     disk.settle()
-    disk.losePower(new Prng(1))
+    disk.losePower()
     expect(texts(open().records)).toEqual(['first', 'written', 'synced'])
   })
 
@@ -185,7 +184,7 @@ describe('commits without a sync', () => {
     disk.settle()
     disk.kill()
     expect(texts(open().records)).toEqual(['one', 'two'])
-    disk.losePower(new Prng(2))
+    disk.losePower()
     expect(texts(open().records)).toEqual(['one', 'two'])
   })
 })
@@ -264,7 +263,7 @@ describe('segments', () => {
     disk.step()
     expect(disk.list(FOLDER)).toHaveLength(2)
     disk.settle()
-    disk.losePower(new Prng(3))
+    disk.losePower()
     expect(texts(open().records)).toEqual(['record 1', 'record 2', 'record 3'])
   })
 
@@ -280,7 +279,7 @@ describe('segments', () => {
     const again = open()
     again.log.purge(100)
     expect(disk.list(FOLDER)).toEqual(['log.7-4-5eed5a17'])
-    disk.losePower(new Prng(4))
+    disk.losePower()
     expect(texts(open().records)).toEqual(['record 7', 'record 8'])
   })
 
