@@ -1,3 +1,4 @@
+import { spawnSync } from 'node:child_process'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { dirname, join, normalize, relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -30,6 +31,23 @@ test('sources refer only to existing files in docs/', () => {
   const missing = sources.flatMap((path) => {
     const named = readFileSync(join(ROOT, path), 'utf8').matchAll(/\bdocs\/[\w/-]+(?:\.\w+)*/g)
     return [...named].filter(([name]) => !existsSync(join(ROOT, name))).map(([name]) => `${path}: ${name}`)
+  })
+  expect(missing).toEqual([])
+})
+
+test('pages, profiles and sources name only npm scripts and benchmarks that exist', () => {
+  const { scripts } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8')) as { scripts: object }
+  const listed = spawnSync(process.execPath, ['--import', 'tsx', 'bench/main.ts'], { cwd: ROOT, encoding: 'utf8' })
+  const benchmarks: readonly string[] = listed.stdout.match(/^\S+/gm) ?? []
+  const files = [...PAGES, ...['profiles', 'src', 'test', 'bench', '.ci'].flatMap((folder) => filesIn(folder))]
+  const missing = files.flatMap((path) => {
+    // A command may continue on the next line of a comment.
+    const text = readFileSync(join(ROOT, path), 'utf8').replaceAll(/\s*\n\s*(?:\*|\/\/|#)?\s*/g, ' ')
+    return [...text.matchAll(/\bnpm run (?:-\S+ )*([a-z][\w-]*(?::[\w-]+)*)(?: -- ([a-z][\w-]*))?/g)]
+      .filter(([, script = '', word]) => {
+        return !Object.hasOwn(scripts, script) || (script === 'bench' && word !== undefined && !benchmarks.includes(word))
+      })
+      .map(([command]) => `${path}: ${command}`)
   })
   expect(missing).toEqual([])
 })
