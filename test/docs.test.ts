@@ -45,7 +45,9 @@ test('pages, profiles and sources name only npm scripts and benchmarks that exis
     const text = readFileSync(join(ROOT, path), 'utf8').replaceAll(/\s*\n\s*(?:\*|\/\/|#)?\s*/g, ' ')
     return [...text.matchAll(/\bnpm run (?:-\S+ )*([a-z][\w-]*(?::[\w-]+)*)(?: -- ([a-z][\w-]*))?/g)]
       .filter(([, script = '', word]) => {
-        return !Object.hasOwn(scripts, script) || (script === 'bench' && word !== undefined && !benchmarks.includes(word))
+        return (
+          !Object.hasOwn(scripts, script) || (script === 'bench' && word !== undefined && !benchmarks.includes(word))
+        )
       })
       .map(([command]) => `${path}: ${command}`)
   })

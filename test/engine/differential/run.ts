@@ -14,74 +14,65 @@ export interface Outcome {
 
 /** Runs sequences one after another. Several benches run several sequences at the same time. */
 export class Bench implements AsyncDisposable {
-  readonly #targets: readonly Target[]
-  #sides: readonly Side[] = []
+  readonly #reference: Side
+  readonly #ours: Side
 
-  private constructor(targets: readonly Target[]) {
-    this.#targets = targets
+  private constructor(reference: Side, ours: Side) {
+    this.#reference = reference
+    this.#ours = ours
   }
 
   static async open(reference: Target, ours: Target): Promise<Bench> {
-    const bench = new Bench([reference, ours])
-    await bench.#connect()
-    return bench
+    return new Bench(...(await Promise.all([sideOf(reference), sideOf(ours)])))
   }
 
   /**
-   * Runs a sequence against both targets. It is repeated once, with a warning on the console, when a server closes its
-   * connections. An ensemble does so when it loses its leader, for example because the machine stalled for longer than
-   * `syncLimit`.
+   * Runs a sequence against both targets. Our side has one attempt, so that a sporadic bug in zktune counts.
    *
-   * @throws Interrupted when the second attempt is interrupted too
+   * @throws Interrupted when our side closes its connections, or the reference does so twice
    */
   async run(sequence: Sequence): Promise<Outcome> {
+    const both = [this.runReference(sequence), linesFrom(this.#ours, sequence)] as const
+    await Promise.allSettled(both)
+    const [reference, ours] = await Promise.all(both)
+    return { sequence, reference, ours, difference: firstDifference(reference, ours) }
+  }
+
+  /** Runs a sequence against the reference. It is repeated once, with a warning, when a server closes its connections. */
+  async runReference(sequence: Sequence): Promise<Lines> {
+    const side = this.#reference
     try {
-      return await this.#attempt(sequence)
+      return await linesFrom(side, sequence)
     } catch (error) {
       if (!(error instanceof Interrupted)) throw error
-      console.warn(`seed ${sequence.seed}: repeating the sequence: ${error.message}`)
-      for (const auditor of this.#sides.flatMap(({ auditors }) => auditors)) auditor.cut()
-      await this.#connect()
-      return await this.#attempt(sequence)
+      console.warn(`seed ${sequence.seed}: repeating the sequence on the reference: ${error.message}`)
+      for (const auditor of side.auditors) auditor.cut()
+      side.auditors = (await sideOf(side.target)).auditors
+      return await linesFrom(side, sequence)
     }
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
-    await Promise.all(this.#sides.flatMap(({ auditors }) => auditors.map((auditor) => auditor.close())))
-  }
-
-  async #attempt(sequence: Sequence): Promise<Outcome> {
-    const number = ++rootCount
-    const sides = await Promise.allSettled(
-      this.#sides.map(async ({ target, auditors }, side) => {
-        const transcript = await new Conversation(target, `/d${number}-${side}`, auditors).run(sequence)
-        for (const auditor of auditors) auditor.expectConnected()
-        return linesOf(transcript)
-      }),
-    )
-    const [reference, ours] = sides.map((side) => {
-      if (side.status === 'rejected') throw side.reason
-      return side.value
-    })
-    if (reference === undefined || ours === undefined) throw new Error('a bench must have two sides')
-    return { sequence, reference, ours, difference: firstDifference(reference, ours) }
-  }
-
-  async #connect(): Promise<void> {
-    this.#sides = await Promise.all(
-      this.#targets.map(async (target) => ({
-        target,
-        auditors: await Promise.all(
-          target.ports.map((port, index) => Auditor.connect(port, `server ${index + 1} of ${target.name}`)),
-        ),
-      })),
-    )
+    await Promise.all([...this.#reference.auditors, ...this.#ours.auditors].map((auditor) => auditor.close()))
   }
 }
 
 interface Side {
   readonly target: Target
-  readonly auditors: readonly Auditor[]
+  auditors: readonly Auditor[]
+}
+
+async function sideOf(target: Target): Promise<Side> {
+  const auditors = target.ports.map((port, index) => Auditor.connect(port, `server ${index + 1} of ${target.name}`))
+  return { target, auditors: await Promise.all(auditors) }
+}
+
+async function linesFrom({ target, auditors }: Side, sequence: Sequence): Promise<Lines> {
+  // Roots have the same length, because some replies depend on the length of a path.
+  const root = `/d${String(++rootCount).padStart(7, '0')}`
+  const transcript = await new Conversation(target, root, auditors).run(sequence)
+  for (const auditor of auditors) auditor.expectConnected()
+  return linesOf(transcript)
 }
 
 /** Each run has its own subtree. Each side has its own as well, because both may use the same server. */
@@ -119,7 +110,7 @@ export async function runAll(
  */
 async function confirmed(outcome: Outcome, bench: Bench): Promise<Outcome> {
   if (outcome.difference === null) return outcome
-  const { reference } = await bench.run(outcome.sequence).catch(() => outcome)
+  const reference = await bench.runReference(outcome.sequence).catch(() => outcome.reference)
   if (firstDifference(reference, outcome.ours) !== null) return outcome
   console.warn(
     `seed ${outcome.sequence.seed}: the reference differs from itself: ${outcome.difference.reference?.text}`,

@@ -1,6 +1,6 @@
 /**
  * `npm run soak` keeps three servers under a mixed load, kills the leader every minute and checks that memory, open
- * files, disk space and latency stay flat.
+ * files, disk space and latency stay flat, and that requests fail only around a kill.
  *
  * npm run soak -- --duration 5m is the short version; use 2h or more before a release
  */
@@ -11,7 +11,7 @@ import type { LocalEnsemble, LocalRunningServer } from '../../../src/harness/ens
 import { startEnsemble } from '../../../src/index.ts'
 import { parseDurationMs } from '../../../src/base/kernel/quantity.ts'
 import { MixedLoad } from './mixed-load.ts'
-import { growthIn, type Sample } from './steadiness.ts'
+import { failuresIn, growthIn, type Sample } from './steadiness.ts'
 
 const USAGE = `npm run soak -- [options]
   --duration TIME    default 5m
@@ -40,9 +40,9 @@ async function main(): Promise<void> {
     max: DURATION_MS_MAX,
   })
   const samples = await soak(durationMs, killEveryMs, Number(values.seed))
-  const growth = growthIn(samples)
-  console.log(growth.length === 0 ? 'steady' : growth.join('\n'))
-  if (growth.length > 0) process.exitCode = 1
+  const problems = [...growthIn(samples), ...failuresIn(samples)]
+  console.log(problems.length === 0 ? 'steady' : problems.join('\n'))
+  if (problems.length > 0) process.exitCode = 1
 }
 
 async function soak(durationMs: number, killEveryMs: number, seed: number): Promise<readonly Sample[]> {
@@ -70,6 +70,7 @@ async function soak(durationMs: number, killEveryMs: number, seed: number): Prom
     const sample = {
       seconds: Math.round((performance.now() - startMs) / 1_000),
       requests: latencies.length,
+      failures: load.takeFailures(),
       p99Ms: latencies[Math.floor(latencies.length * 0.99)] ?? Infinity,
       // The interval after a kill still contains the end of the recovery.
       isDisturbed: isKill || wasKill,
@@ -114,11 +115,11 @@ function sizeOf(folder: string): number {
 }
 
 function print(
-  { seconds, requests, p99Ms, memoryBytes, handles, diskBytes, isDisturbed }: Sample,
+  { seconds, requests, p99Ms, memoryBytes, handles, diskBytes, failures, isDisturbed }: Sample,
   load: MixedLoad,
 ): void {
   const cells = [seconds, requests, Math.round(p99Ms), Math.round(memoryBytes / 2 ** 20), handles]
-  const columns = [...cells, Math.round(diskBytes / 2 ** 20), load.sessions, load.failures]
+  const columns = [...cells, Math.round(diskBytes / 2 ** 20), load.sessions, failures]
   console.log(
     columns.map((cell, index) => String(cell).padStart(WIDTHS[index] ?? 8)).join('  ') + (isDisturbed ? '  kill' : ''),
   )

@@ -9,8 +9,8 @@ const PAUSE_MS = 2
 
 /** Reads and writes of long sessions, and short sessions that come and go. Requests may fail while a leader is missing. */
 export class MixedLoad implements AsyncDisposable {
-  failures = 0
   sessions = 0
+  #failures = 0
   #latenciesMs: number[] = []
   #isStopped = false
   readonly #loops: readonly Promise<void>[]
@@ -37,6 +37,13 @@ export class MixedLoad implements AsyncDisposable {
     return taken
   }
 
+  /** Failures since the last call. */
+  takeFailures(): number {
+    const taken = this.#failures
+    this.#failures = 0
+    return taken
+  }
+
   async #work(client: ZooKeeperClient, prng: Prng): Promise<void> {
     while (!this.#isStopped) {
       const path = `/soak-${prng.below(ZNODES)}`
@@ -46,7 +53,7 @@ export class MixedLoad implements AsyncDisposable {
         else await client.setData(path, 'y'.repeat(prng.between(1, 1_000)))
         this.#latenciesMs.push(performance.now() - startMs)
       } catch {
-        this.failures++
+        this.#failures++
         await pause(CHURN_PAUSE_MS)
       }
       await pause(PAUSE_MS)
@@ -61,7 +68,7 @@ export class MixedLoad implements AsyncDisposable {
         await client.create('/soak-0/me-', '', { mode: 'ephemeralSequential' })
         this.sessions++
       } catch {
-        this.failures++
+        this.#failures++
       }
       await pause(CHURN_PAUSE_MS)
     }

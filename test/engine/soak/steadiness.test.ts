@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { growthIn, type Sample } from './steadiness.ts'
+import { failuresIn, growthIn, type Sample } from './steadiness.ts'
 
 const MIB = 2 ** 20
 
@@ -11,6 +11,7 @@ function samples(change: (index: number) => Partial<Sample>): Sample[] {
     diskBytes: 200 * MIB,
     requests: 10_000,
     p99Ms: 8,
+    failures: 0,
     isDisturbed: false,
     ...change(index),
   }))
@@ -33,4 +34,9 @@ test.each([
   const growing = growthIn(samples((index) => ({ [figure]: value(index) })))
   expect(growing).toHaveLength(1)
   expect(growing[0]).toContain(text)
+})
+
+test('reports failed requests, except around a kill', () => {
+  const failing = samples((index) => ({ failures: index < 2 ? 3 : 0, isDisturbed: index === 0 }))
+  expect(failuresIn(failing)).toEqual([expect.stringMatching(/^3 requests failed without a kill/)])
 })

@@ -8,6 +8,8 @@ export interface Sample {
   readonly diskBytes: number
   readonly requests: number
   readonly p99Ms: number
+  /** Requests and short sessions that failed. */
+  readonly failures: number
   /** A server was killed or started in this interval, so its figures do not count. */
   readonly isDisturbed: boolean
 }
@@ -35,6 +37,13 @@ export function growthIn(samples: readonly Sample[]): readonly string[] {
     const isFlat = after <= before * factor + extra
     return isFlat ? [] : [`${unit} grew from ${Math.round(before)} to ${Math.round(after)}`]
   })
+}
+
+/** @returns a line for each interval in which requests failed although no server was killed */
+export function failuresIn(samples: readonly Sample[]): readonly string[] {
+  return samples
+    .filter(({ isDisturbed, failures }) => !isDisturbed && failures > 0)
+    .map(({ seconds, failures }) => `${failures} requests failed without a kill in the interval before ${seconds} s`)
 }
 
 function median(values: readonly number[]): number {

@@ -324,25 +324,25 @@ test('cuts again when a power loss leaves only the header of the start record af
 })
 
 test('writes recovered records again, because a failed sync may have left them only in the cache', () => {
-    const disk = new ManualDisk()
-    const failures: Error[] = []
-    const { log } = openLog(disk, {
-      folder: FOLDER,
-      preallocBytes: 1024,
-      salt: SALT,
-      clock: new ManualClock(),
-      onFailure: (error) => failures.push(error),
-    })
-    commit(disk, log, [1])
-    for (const mark of [2, 3]) log.append(1, mark, Buffer.from(`record ${mark}`))
-    log.commit(() => undefined)
-    disk.failNext = true
-    disk.settle()
-    expect(failures).toHaveLength(1)
-    disk.kill()
-    expect(marksOf(open(disk).records)).toEqual([1, 2, 3])
-    disk.losePower()
-    expect(marksOf(open(disk).records)).toEqual([1, 2, 3])
+  const disk = new ManualDisk()
+  const failures: Error[] = []
+  const { log } = openLog(disk, {
+    folder: FOLDER,
+    preallocBytes: 1024,
+    salt: SALT,
+    clock: new ManualClock(),
+    onFailure: (error) => failures.push(error),
+  })
+  commit(disk, log, [1])
+  for (const mark of [2, 3]) log.append(1, mark, Buffer.from(`record ${mark}`))
+  log.commit(() => undefined)
+  disk.failNext = true
+  disk.settle()
+  expect(failures).toHaveLength(1)
+  disk.kill()
+  expect(marksOf(open(disk).records)).toEqual([1, 2, 3])
+  disk.losePower()
+  expect(marksOf(open(disk).records)).toEqual([1, 2, 3])
 })
 
 test('rejects a log with another layout version', () => {

@@ -200,9 +200,18 @@ test.each(FLAWS)(
   },
 )
 
-test('repeats a sequence once when the servers close every connection', async () => {
+test('fails when our side closes its connections once', async () => {
   await using proxy = await startFlawedProxy(zktune, () => (payload) => [payload])
   await using bench = await Bench.open(zktune, proxy)
+  proxy.interrupt()
+  await expect(bench.run(sequenceOf(FIRST_SEED, { servers: 1 }))).rejects.toThrow(
+    `server 1 of ${proxy.name} closed the connection of the auditor`,
+  )
+})
+
+test('repeats a sequence once when the reference closes every connection', async () => {
+  await using proxy = await startFlawedProxy(zktune, () => (payload) => [payload])
+  await using bench = await Bench.open(proxy, zktune)
   const sequence = sequenceOf(FIRST_SEED, { servers: 1 })
 
   proxy.interrupt()

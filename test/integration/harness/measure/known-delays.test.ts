@@ -1,3 +1,4 @@
+import { setTimeout } from 'node:timers/promises'
 import { describe, expect, test } from 'vitest'
 import type { PoolPhase } from '../../../../src/harness/measure/generator-pool.ts'
 import { GeneratorPool } from '../../../../src/harness/measure/generator-pool.ts'
@@ -33,24 +34,31 @@ describe('with real sockets and a server with known delays', () => {
       await server.play(delays)
       return PhaseFigures.ofBoot(await pool.run({ name: 'test', load, durationMs: seconds * 1_000 })).boot
     }
-    const expectAgreement = async (delays: Delays, load: ConstantLoad): Promise<void> => {
+    const disagreementsOf = async (delays: Delays, load: ConstantLoad): Promise<readonly string[]> => {
       const { ratePerSecond, seconds } = load
-      const open = { kind: 'open', ratePerSecond, arrivals: 'constant' } as const
-      const { latencyUs, errors, sending, generators } = await phase(delays, open, seconds)
-      const own = Math.max(...generators.map(({ eventLoopDelayMs }) => eventLoopDelayMs.max))
-      const lateMs = (await server.lateMsMax()) + own + (sending?.latenessUs.max ?? 0) / 1_000
-      expect(errors).toEqual({})
-      expect(disagreements({ load, delays, latencyUs, lateMs })).toEqual([])
+      const measured = await phase(delays, { kind: 'open', ratePerSecond, arrivals: 'constant' }, seconds)
+      expect(measured.errors).toEqual({})
+      return disagreements({ load, delays, phase: measured, serverLateMs: await server.lateMsMax() })
     }
 
-    await expectAgreement(BIMODAL, { ratePerSecond: 500, seconds: 1 })
+    expect(await disagreementsOf(BIMODAL, { ratePerSecond: 500, seconds: 1 })).toEqual([])
     const stall = { fromMs: 800, toMs: 1_100 }
-    await expectAgreement({ ...BIMODAL, stall }, { ratePerSecond: 500, seconds: 2 })
+    expect(await disagreementsOf({ ...BIMODAL, stall }, { ratePerSecond: 500, seconds: 2 })).toEqual([])
 
     // A stall of 0.3 s in a run of 1 s would affect 30 % of the requests of an open loop.
     const closed = await phase({ ...BIMODAL, slowMs: 20, stall: { fromMs: 300, toMs: 600 } }, { kind: 'closed' }, 1)
     expect(closed.latencyUs.max).toBeGreaterThanOrEqual(300_000)
     expect(closed.latencyUs.p90).toBeLessThan(150_000)
+
+    // The check itself: a generator that stands still for a second reports its lateness, and still fails.
+    const pid = closed.generators[0]?.pid
+    if (pid === undefined) throw new Error('the phase has no generator')
+    const late = disagreementsOf(BIMODAL, { ratePerSecond: 500, seconds: 3 })
+    await setTimeout(1_000)
+    process.kill(pid, 'SIGSTOP')
+    await setTimeout(1_000)
+    process.kill(pid, 'SIGCONT')
+    expect(await late).toContainEqual(expect.stringMatching(/^p99 is /))
     await pool.close()
   })
 })

@@ -57,13 +57,22 @@ describe.runIf(has('iproute2', 'OpenSSH', 'network namespaces'))('zktune bench o
     expect(result.phases[0]?.errors).toEqual({})
   })
 
-  // On a busy machine, a round trip can take a millisecond longer.
-  test('shows the delay of a link in the round trips and in the latency of writes', { retry: 3 }, async () => {
+  test('shows the delay of a link in the round trips and in the latency of writes', async () => {
     const one = ['--profile', 'standalone', '--workload', 'write-heavy', '--sessions', '1', '--in-flight', '1']
-    const [near, far] = [await bench('zk1', 'load1', ...one), await bench('far', 'load1', ...one)]
     const tripMs = (result: BenchResult, server: string): number => result.hosts?.[1]?.roundTripsMs[server] ?? 0
     const writeMs = ({ phases }: BenchResult): number => (phases[0]?.byOperation.set?.latencyUs.min ?? 0) / 1_000
-    const addedMs = [tripMs(far, 'far') - tripMs(near, 'zk1'), writeMs(far) - writeMs(near)]
-    for (const ms of addedMs) expect(Math.abs(ms - 2 * FAR_MS)).toBeLessThan(0.1 * 2 * FAR_MS)
+    const shortest = { zk1: { trip: Infinity, write: Infinity }, far: { trip: Infinity, write: Infinity } }
+    const errorMs = (of: 'trip' | 'write'): number => Math.abs(shortest.far[of] - shortest.zk1[of] - 2 * FAR_MS)
+    const worstMs = (): number => Math.max(errorMs('trip'), errorMs('write'))
+    const limitMs = 0.1 * 2 * FAR_MS
+    // A busy machine can only add time, so more runs may lower the minima. A failed run or a time too short still counts.
+    for (let round = 0; round < 4 && !(worstMs() < limitMs); round++) {
+      for (const server of ['zk1', 'far'] as const) {
+        const result = await bench(server, 'load1', ...one)
+        const { trip, write } = shortest[server]
+        shortest[server] = { trip: Math.min(trip, tripMs(result, server)), write: Math.min(write, writeMs(result)) }
+      }
+    }
+    expect(worstMs(), JSON.stringify(shortest)).toBeLessThan(limitMs)
   })
 })

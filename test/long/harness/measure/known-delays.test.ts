@@ -64,10 +64,8 @@ test.each([
   ['95 of 100 gets take 20 ms and 5 take 200 ms', BIMODAL],
   ['the same with a stall of 1.4 s', { ...BIMODAL, stall: STALL }],
 ])('bench at a fixed rate reports the calculated percentiles: %s', async (_, delays) => {
-  const { latencyUs, sending, generators } = await benchOf(delays, '--rate', String(LOAD.ratePerSecond))
-  const own = Math.max(...generators.map(({ eventLoopDelayMs }) => eventLoopDelayMs.max))
-  const lateMs = (await server.lateMsMax()) + own + (sending?.latenessUs.max ?? 0) / 1_000
-  expect(disagreements({ load: LOAD, delays, latencyUs, lateMs })).toEqual([])
+  const phase = await benchOf(delays, '--rate', String(LOAD.ratePerSecond))
+  expect(disagreements({ load: LOAD, delays, phase, serverLateMs: await server.lateMsMax() })).toEqual([])
 })
 
 test('bench in a closed loop hides a stall of 1.4 s in its p99', async () => {
