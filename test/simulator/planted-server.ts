@@ -10,7 +10,7 @@ import { SimDisk } from './world/sim-disk.ts'
 import { SimFile } from './world/sim-file.ts'
 import { SimServer } from './world/sim-server.ts'
 import { SnapshotStore } from '../../src/engine/storage/snapshot-store.ts'
-import { Watermark } from '../../src/engine/storage/watermark.ts'
+import { WATERMARK_FILE } from '../../src/engine/storage/watermark.ts'
 import { commandTimeMs, encodeCommand, NO_IDS, patchCommandTime } from '../../src/engine/tree/command.ts'
 import type { DataTree } from '../../src/engine/tree/data-tree.ts'
 import { eventsLast, resendingLink } from './planted-links.ts'
@@ -42,12 +42,15 @@ export const SERVER_PLANTS = {
     faults: 'power,powerAll',
     install: () => replaced(SimDisk.prototype, 'syncFolder', () => () => {}),
   },
+  /** The watermark is lost with the log, so the server does not notice the loss and votes. */
   'ignores-lost-log': {
     faults: 'lostLog',
     install: () =>
-      replaced(Watermark.prototype, 'beginRecovery', () => {
-        return function (this: Watermark, position) {
-          this.accept(position)
+      replaced(SimServer.prototype, 'loseLog', (original) => {
+        return function (this: SimServer, prng) {
+          if (!original.call(this, prng)) return false
+          for (const path of this.disk.image().files.keys()) if (path.endsWith(WATERMARK_FILE)) this.disk.remove(path)
+          return true
         }
       }),
   },

@@ -19,7 +19,7 @@ const FIRST_SEED: Record<Plant, number> = {
   'acknowledges-without-sync': 2,
   'skips-folder-sync': 1,
   'ignores-lost-log': 4,
-  'restores-old-disk': 9,
+  'restores-old-disk': 128,
   'joins-other-history': 2,
   'mislabels-snapshots': 2,
   'applies-local-time': 1,
