@@ -10,7 +10,7 @@ import { lineOf } from '../../src/cli/recommend/recommendation-folder.ts'
 import { benchCommand } from '../../src/config/profile/command-flags.ts'
 import type { Plan } from '../../src/config/profile/plan.ts'
 import { TraceWriter } from '../../src/harness/load/trace/trace-writer.ts'
-import { nextText } from '../../src/report/bench/bench-summary.ts'
+import { nextCommand } from '../../src/report/bench/bench-summary.ts'
 import { repeatedComparison } from '../../src/report/compare/compare-command.ts'
 import { checkCommand } from '../../src/report/recommend/check-command.ts'
 import type { ComparedArm, CompareResult } from '../../src/tools/compare/compare-result.ts'
@@ -135,7 +135,7 @@ test('the command that repeats a run has the same plan, and the next command is 
     fc.pre(plan !== null)
     const again = await printed(wordsOf(benchCommand(plan, { '--seed': plan.seed })))
     expect(withoutOrigins(again)).toEqual(withoutOrigins(plan))
-    if (plan.remote === null) await printed(wordsOf(nextText({ ...RESULT, plan }).replace('Next: ', '')))
+    if (plan.remote === null) await printed(wordsOf(nextCommand({ ...RESULT, plan })))
   })
   await fc.assert(property, { numRuns: 60, maxSkipsPerRun: 1 })
 })

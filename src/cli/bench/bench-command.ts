@@ -7,8 +7,8 @@ import type { Plan } from '../../config/profile/plan.ts'
 import { shownPlan } from '../../config/profile/shown-plan.ts'
 import { BENCH_ENDINGS, benchForms } from '../../report/bench/bench-export.ts'
 import { benchBrief, benchSummary } from '../../report/bench/bench-summary.ts'
-import { benchText } from '../../report/bench/bench-table.ts'
-import { planText } from '../../report/config/plan-text.ts'
+import { benchText } from '../../report/bench/bench-document.ts'
+import { planDocument } from '../../report/config/plan-document.ts'
 import { sentenceOf } from '../../report/bench/threshold-text.ts'
 import { annotationsOf } from './annotations.ts'
 import { runPlan } from '../plan/run-plan.ts'
@@ -24,6 +24,7 @@ import { pageAssets } from '../shell/page-assets.ts'
 import { benchRecords } from '../shell/plain-records.ts'
 import { readPlan, sourceOf, withSources } from '../plan/plan-source.ts'
 import type { Shell } from '../shell/shell.ts'
+import { terminalText } from '../../report/document/terminal.ts'
 
 export async function bench(flags: BenchFlags, shell: Shell): Promise<ExitCode> {
   const { progress } = shell
@@ -42,7 +43,10 @@ export async function bench(flags: BenchFlags, shell: Shell): Promise<ExitCode> 
     shell.print(
       flags.json === true
         ? `${JSON.stringify(shown, null, 2)}\n`
-        : planText(shown, shell.terminal, (flag) => sourceOf(flag, shell.settings)),
+        : terminalText(
+            planDocument(shown, (flag) => sourceOf(flag, shell.settings)),
+            shell.terminal,
+          ),
     )
     return EXIT.done
   }

@@ -3,7 +3,7 @@ import type { Problem } from '../../base/kernel/problems.ts'
 import { parseDurationMs } from '../../base/kernel/quantity.ts'
 import { probeFolder, writesOf } from '../../harness/measure/disk-probe.ts'
 import type { DiskFigures } from '../../harness/measure/disk-probe.ts'
-import { disksText } from '../../report/bench/disk-text.ts'
+import { disksDocument } from '../../report/bench/disk-text.ts'
 import type { DiskDocument } from '../shell/documents.ts'
 import type { ExitCode } from '../shell/failure.ts'
 import { EXIT } from '../shell/failure.ts'
@@ -11,6 +11,7 @@ import type { DiskFlags } from '../shell/options.ts'
 import { readPlan } from '../plan/plan-source.ts'
 import { requireFolder } from '../../config/files/profile-files.ts'
 import type { Shell } from '../shell/shell.ts'
+import { terminalText } from '../../report/document/terminal.ts'
 
 const DURATION_MS = 2_000
 
@@ -35,7 +36,7 @@ export async function disk(folders: readonly string[], flags: DiskFlags, shell: 
   shell.print(
     json === true
       ? `${JSON.stringify(document, null, 2)}\n`
-      : disksText({ folders: found, sameDevice }, shell.terminal),
+      : terminalText(disksDocument({ folders: found, sameDevice }), shell.terminal),
   )
   return EXIT.done
 }

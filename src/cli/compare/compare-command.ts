@@ -7,7 +7,7 @@ import { parseCount, parseDurationMs, percentOf } from '../../base/kernel/quanti
 import { MIN_EFFECT_DEFAULT } from '../../config/profile/comparison-defaults.ts'
 import { shownPlan } from '../../config/profile/shown-plan.ts'
 import { expectedWarmupMs } from '../../config/profile/steady-warmup.ts'
-import { planDifferencesText } from '../../report/compare/compare-text.ts'
+import { planDifferences } from '../../report/compare/compare-document.ts'
 import { armDifferences, ignoredSettings, type Arm } from '../../tools/compare/arm.ts'
 import { comparedMetric, FAILOVER, usualMetrics, type ComparedMetric } from '../../tools/compare/compared-metric.ts'
 import type { CompareResult, TrialRecord } from '../../tools/compare/compare-result.ts'
@@ -25,6 +25,7 @@ import { refuseTwoFormats } from '../shell/output-form.ts'
 import { openHosts } from '../plan/plan-hosts.ts'
 import { resultsParent } from '../shell/results-place.ts'
 import type { Shell } from '../shell/shell.ts'
+import { terminalText } from '../../report/document/terminal.ts'
 
 const PAIRS_DEFAULT = 10
 const PAIRS_MAX = 1_000
@@ -231,7 +232,7 @@ function printConfig(arms: readonly Arm[], { json }: CompareFlags, shell: Shell)
   shell.print(
     json === true
       ? `${JSON.stringify({ arms: shown, differences }, null, 2)}\n`
-      : planDifferencesText(shown, differences, shell.terminal),
+      : terminalText(planDifferences(shown, differences), shell.terminal),
   )
 }
 

@@ -1,6 +1,4 @@
-import { compareMarkdown } from '../../report/compare/compare-markdown.ts'
-import { comparePage } from '../../report/compare/compare-page.ts'
-import { compareText } from '../../report/compare/compare-text.ts'
+import { compareDocument, compareText } from '../../report/compare/compare-document.ts'
 import type { CompareResult } from '../../tools/compare/compare-result.ts'
 import type { ReportFlags } from '../shell/options.ts'
 import { recordsText } from '../shell/output-form.ts'
@@ -8,6 +6,8 @@ import { hasApache } from '../plan/installed-apache.ts'
 import { pageAssets } from '../shell/page-assets.ts'
 import { comparisonRecords } from '../shell/plain-records.ts'
 import type { Shell } from '../shell/shell.ts'
+import { markdownText } from '../../report/document/markdown.ts'
+import { htmlText } from '../../report/document/html.ts'
 
 export const COMPARISON_ENDINGS = ['.json', '.md', '.html'] as const
 
@@ -17,8 +17,8 @@ export function comparisonForms(
 ): Readonly<Record<(typeof COMPARISON_ENDINGS)[number], () => string>> {
   return {
     '.json': () => `${JSON.stringify(result, null, 2)}\n`,
-    '.md': () => compareMarkdown(result),
-    '.html': () => comparePage(result, pageAssets()),
+    '.md': () => markdownText(compareDocument(result), 2),
+    '.html': () => htmlText(compareDocument(result), pageAssets()),
   }
 }
 

@@ -10,7 +10,7 @@ import { readAccessFlags } from '../../config/profile/remote-flags.ts'
 import type { Plan } from '../../config/profile/plan.ts'
 import { shownPlan } from '../../config/profile/shown-plan.ts'
 import type { InspectedWorkload, Inspection } from '../../report/config/inspect-text.ts'
-import { planText } from '../../report/config/plan-text.ts'
+import { planDocument } from '../../report/config/plan-document.ts'
 import { heapFor } from '../../report/recommend/files/java-env.ts'
 import { adviceDocument, afterAdvice, remoteAdviceFiles } from '../../report/recommend/remote-advice.ts'
 import type { RemoteAdvice, RemoteMeasurement } from '../../report/recommend/remote-advice.ts'
@@ -84,7 +84,9 @@ export async function adviseRemote(flags: RecommendFlags, shell: Shell): Promise
   const plan = flags.allowRemoteWrites === true ? readPlan(withFirstLogDir(flags), problems) : null
   if (plan !== null && flags.printConfig === true) {
     const shown = shownPlan(plan)
-    shell.print(flags.json === true ? `${JSON.stringify(shown, null, 2)}\n` : planText(shown, shell.terminal))
+    shell.print(
+      flags.json === true ? `${JSON.stringify(shown, null, 2)}\n` : terminalText(planDocument(shown), shell.terminal),
+    )
     return EXIT.done
   }
   const asGiven = flags.output ?? OUTPUT_DEFAULT

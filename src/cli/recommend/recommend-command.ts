@@ -20,7 +20,7 @@ import { isArchive } from '../../config/profile/planned-hosts.ts'
 import { shownPlan } from '../../config/profile/shown-plan.ts'
 import { withSteadyWarmup } from '../../config/profile/steady-warmup.ts'
 import { knobsText } from '../../report/recommend/knobs-text.ts'
-import { planText } from '../../report/config/plan-text.ts'
+import { planDocument } from '../../report/config/plan-document.ts'
 import { diskText } from '../../tools/recommend/disk-text.ts'
 import {
   describedRecommendation,
@@ -109,7 +109,10 @@ export async function recommend(given: RecommendFlags, shell: Shell): Promise<Ex
     shell.print(
       flags.json === true
         ? `${JSON.stringify(shown, null, 2)}\n`
-        : `${planText(shown, shell.terminal, (flag) => sourceOf(flag, settings))}\n${knobs}`,
+        : `${terminalText(
+            planDocument(shown, (flag) => sourceOf(flag, settings)),
+            shell.terminal,
+          )}\n${knobs}`,
     )
     return EXIT.done
   }

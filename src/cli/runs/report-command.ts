@@ -4,11 +4,11 @@ import { ZktuneError } from '../../base/kernel/errors.ts'
 import { throwProblems } from '../../base/kernel/problems.ts'
 import type { Problem } from '../../base/kernel/problems.ts'
 import { keptRuns, readRun } from '../../harness/measure/read-run.ts'
-import { BENCH_ENDINGS, benchForms, besideText } from '../../report/bench/bench-export.ts'
+import { BENCH_ENDINGS, benchForms, besideDocument } from '../../report/bench/bench-export.ts'
 import { benchBrief } from '../../report/bench/bench-summary.ts'
-import { benchText } from '../../report/bench/bench-table.ts'
-import { historyRecord, historyText } from '../../report/runs/history-text.ts'
-import { historyPage, runsPage } from '../../report/runs/runs-page.ts'
+import { benchText } from '../../report/bench/bench-document.ts'
+import { historyRecord, historyTable } from '../../report/runs/history-text.ts'
+import { historyDocument, runsDocument } from '../../report/runs/runs-document.ts'
 import { COMPARISON_ENDINGS, comparisonForms, comparisonText } from '../compare/comparison-text.ts'
 import { readComparison } from '../compare/compare-record.ts'
 import type { HistoryDocument } from '../shell/documents.ts'
@@ -21,6 +21,8 @@ import { pageAssets } from '../shell/page-assets.ts'
 import { benchRecords } from '../shell/plain-records.ts'
 import { resultsParent } from '../shell/results-place.ts'
 import type { Shell } from '../shell/shell.ts'
+import { terminalText } from '../../report/document/terminal.ts'
+import { htmlText } from '../../report/document/html.ts'
 
 /** Prints a saved run, or several on one page. */
 export function report([path = '', ...others]: readonly string[], flags: ReportFlags, shell: Shell): ExitCode {
@@ -59,7 +61,7 @@ export function report([path = '', ...others]: readonly string[], flags: ReportF
   else if (flags.against === undefined) shell.print(benchText(result, shell.terminal))
   else {
     const other = { name: nameOf(flags.against), result: readRun(flags.against) }
-    shell.print(besideText({ name: nameOf(path), result }, other, shell.terminal))
+    shell.print(terminalText(besideDocument({ name: nameOf(path), result }, other), shell.terminal))
   }
   writeExports(exports, forms)
   return EXIT.done
@@ -78,7 +80,7 @@ function reportSeveral(paths: readonly string[], flags: ReportFlags, shell: Shel
   checkExports(exports, ['.html'], problems)
   throwProblems(problems)
   const runs = paths.map((path) => ({ path, result: readRun(path) }))
-  const forms = { '.html': () => runsPage(runs, pageAssets()) }
+  const forms = { '.html': () => htmlText(runsDocument(runs), pageAssets()) }
   shell.print(forms['.html']())
   writeExports(exports, forms)
   return EXIT.done
@@ -100,11 +102,11 @@ export function history(flags: HistoryFlags, shell: Shell): ExitCode {
     shell.print(`${JSON.stringify(document, null, 2)}\n`)
   } else if (flags.html === true) {
     const measured = runs.flatMap(({ folder, result }) => (result === null ? [] : [{ path: folder, result }]))
-    shell.print(historyPage(parent, measured, pageAssets()))
+    shell.print(htmlText(historyDocument(parent, measured), pageAssets()))
   } else if (flags.plain === true) {
     shell.print(recordsText(runs.map(historyRecord)))
   } else {
-    shell.print(historyText(parent, runs, shell.terminal))
+    shell.print(terminalText(historyTable(parent, runs), shell.terminal))
   }
   return EXIT.done
 }

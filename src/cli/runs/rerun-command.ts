@@ -14,7 +14,7 @@ import {
 } from '../../harness/measure/reproduction.ts'
 import { parseThreshold } from '../../harness/measure/threshold.ts'
 import type { Plan } from '../../config/profile/plan.ts'
-import { rerunText } from '../../report/bench/rerun-text.ts'
+import { rerunDocument } from '../../report/bench/rerun-document.ts'
 import { HIDDEN } from '../../config/zoocfg/secrets.ts'
 import { runPlan } from '../plan/run-plan.ts'
 import type { RerunDocument } from '../shell/documents.ts'
@@ -23,6 +23,7 @@ import { EXIT } from '../shell/failure.ts'
 import type { RerunFlags } from '../shell/options.ts'
 import { readPlan } from '../plan/plan-source.ts'
 import type { Shell } from '../shell/shell.ts'
+import { terminalText } from '../../report/document/terminal.ts'
 
 /** Fewer runs give no confidence interval to judge by. */
 const RUNS_MIN = 3
@@ -56,7 +57,11 @@ export async function rerun(path: string, flags: RerunFlags, shell: Shell): Prom
     surroundings: surroundingsChanged(earlier, result),
     result,
   }
-  shell.print(flags.json === true ? `${JSON.stringify(document, null, 2)}\n` : rerunText(document, shell.terminal))
+  shell.print(
+    flags.json === true
+      ? `${JSON.stringify(document, null, 2)}\n`
+      : terminalText(rerunDocument(document), shell.terminal),
+  )
   if (result.partial) return EXIT.interrupted
   return hasLeftSomething || document.verdict === 'not-reproduced' ? EXIT.failed : EXIT.done
 }

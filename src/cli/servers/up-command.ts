@@ -15,8 +15,8 @@ import { DEFAULT_PROFILES } from '../../config/profile/plan-of.ts'
 import type { Plan } from '../../config/profile/plan.ts'
 import { shownPlan } from '../../config/profile/shown-plan.ts'
 import { linksText } from '../../report/config/links-text.ts'
-import { planText } from '../../report/config/plan-text.ts'
-import { upText } from '../../report/servers/up-text.ts'
+import { planDocument } from '../../report/config/plan-document.ts'
+import { upDocument } from '../../report/servers/up-text.ts'
 import type { ExitCode } from '../shell/failure.ts'
 import { EXIT } from '../shell/failure.ts'
 import type { UpFlags } from '../shell/options.ts'
@@ -24,6 +24,7 @@ import { readPlan, sourceOf, withSources } from '../plan/plan-source.ts'
 import { ServerWatch } from './server-watch.ts'
 import type { Shell } from '../shell/shell.ts'
 import { upOnHosts } from './up-hosts.ts'
+import { terminalText } from '../../report/document/terminal.ts'
 
 const ZOOKEEPER_PORT = 2181
 const PORT_MAX = 65_535
@@ -44,7 +45,10 @@ export async function up(flags: UpFlags, shell: Shell): Promise<ExitCode> {
     shell.print(
       flags.json === true
         ? `${JSON.stringify(shown, null, 2)}\n`
-        : planText(shown, shell.terminal, (flag) => sourceOf(flag, shell.settings)),
+        : terminalText(
+            planDocument(shown, (flag) => sourceOf(flag, shell.settings)),
+            shell.terminal,
+          ),
     )
     return EXIT.done
   }
@@ -141,8 +145,8 @@ function readyText(
 ): string {
   const { isUnsafe, notHonoured } = plan
   const keptIn = flags.data === undefined ? null : resolve(flags.data)
-  return upText(
-    {
+  return terminalText(
+    upDocument({
       hosts: ensemble.hosts,
       bootMs: ensemble.bootMs,
       tls: ensemble.tls?.files ?? null,
@@ -153,7 +157,7 @@ function readyText(
       isUnsafe,
       links: linksText(plan.links),
       notHonoured,
-    },
+    }),
     shell.terminal,
   )
 }

@@ -4,12 +4,13 @@ import { errorText } from '../../base/kernel/errors.ts'
 import { throwProblems, type Problem } from '../../base/kernel/problems.ts'
 import { ensembleSizeText } from '../../config/profile/ensemble-size.ts'
 import type { Plan } from '../../config/profile/plan.ts'
-import { upText } from '../../report/servers/up-text.ts'
+import { upDocument } from '../../report/servers/up-text.ts'
 import type { ExitCode } from '../shell/failure.ts'
 import { EXIT } from '../shell/failure.ts'
 import type { UpFlags } from '../shell/options.ts'
 import { openHosts } from '../plan/plan-hosts.ts'
 import type { Shell } from '../shell/shell.ts'
+import { terminalText } from '../../report/document/terminal.ts'
 
 /** `zktune up --hosts`: starts the ensemble on the hosts of the plan and runs it until the signal. */
 export async function upOnHosts(plan: Plan, flags: UpFlags, shell: Shell): Promise<ExitCode> {
@@ -42,7 +43,7 @@ export async function upOnHosts(plan: Plan, flags: UpFlags, shell: Shell): Promi
     links: null,
     notHonoured: plan.notHonoured,
   }
-  shell.print(flags.json === true ? readyLine(facts) : upText(facts, shell.terminal))
+  shell.print(flags.json === true ? readyLine(facts) : terminalText(upDocument(facts), shell.terminal))
   if (!signal.aborted) await once(signal, 'abort')
   await ensemble.stop()
   progress.note(flags.keep === true ? `Stopped. Data folders: ${ensemble.folder}` : 'Stopped.')

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto'
 import { existsSync, readFileSync } from 'node:fs'
 
 import { ZktuneError } from '../../base/kernel/errors.ts'
-import type { PageAssets } from '../../report/document/html/document.ts'
+import type { PageAssets } from '../../report/document/html.ts'
 
 /** Made by build.mjs. The second folder is for a run from the sources. */
 const FOLDERS = ['../../report/document/html/browser/', '../../../dist/report/document/html/browser/'] as const

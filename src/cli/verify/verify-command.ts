@@ -12,7 +12,7 @@ import { refuseUnlessCan } from '../../config/profile/engine.ts'
 import { DEFAULT_PROFILES } from '../../config/profile/plan-of.ts'
 import type { Plan } from '../../config/profile/plan.ts'
 import { shownPlan } from '../../config/profile/shown-plan.ts'
-import { planText } from '../../report/config/plan-text.ts'
+import { planDocument } from '../../report/config/plan-document.ts'
 import { verifyText } from '../../report/verify/verify-text.ts'
 import { auditRun, countsOf } from '../../tools/verify/audit-run.ts'
 import { defaultFaults } from '../../tools/verify/default-faults.ts'
@@ -24,6 +24,7 @@ import { readPlan, sourceOf, withSources } from '../plan/plan-source.ts'
 import { resultsParent } from '../shell/results-place.ts'
 import type { Shell } from '../shell/shell.ts'
 import type { VerifyFlags } from './verify-flags.ts'
+import { terminalText } from '../../report/document/terminal.ts'
 
 const DURATION = { ms: 60_000, minMs: 5_000 }
 const SESSIONS = 10
@@ -50,7 +51,10 @@ export async function verify(flags: VerifyFlags, shell: Shell): Promise<ExitCode
     shell.print(
       flags.json === true
         ? `${JSON.stringify(shown, null, 2)}\n`
-        : planText(shown, shell.terminal, (flag) => sourceOf(flag, shell.settings)),
+        : terminalText(
+            planDocument(shown, (flag) => sourceOf(flag, shell.settings)),
+            shell.terminal,
+          ),
     )
     return EXIT.done
   }

@@ -1,22 +1,22 @@
-/** A result as CSV and Markdown, and two results next to each other. */
+/** A result as the text of a file, and two results next to each other. */
 import type { BenchResult, OperationResult, PhaseResult } from '../../harness/measure/bench-result.ts'
-import { markdownTable, page } from '../../base/text/markdown.ts'
-import { grouped, milliseconds } from '../../base/text/numbers.ts'
-import { wrapped } from '../../base/text/wrap.ts'
-import { headlineRows } from './bench-headline.ts'
-import { titleText } from './bench-summary.ts'
-import { errorCount, warningsOf } from './bench-warnings.ts'
-import { faultFacts } from './faults-text.ts'
-import { benchPage } from './bench-page.ts'
-import type { PageAssets } from '../document/html/document.ts'
-import { hostRows } from './hosts-text.ts'
-import type { Style } from '../document/style.ts'
-import { plainTable } from '../document/terminal/table.ts'
-import { sentenceOf } from './threshold-text.ts'
+import { grouped, milliseconds, significant } from '../../base/text/numbers.ts'
+import { errorCount } from './bench-warnings.ts'
+import { benchDocument } from './bench-document.ts'
+import { facts, paragraph, right, table, warnings, type Document } from '../document/document.ts'
+import { code } from '../document/text.ts'
+import { htmlText, type PageAssets } from '../document/html.ts'
+import { markdownText } from '../document/markdown.ts'
 
 export const BENCH_ENDINGS = ['.json', '.csv', '.md', '.html'] as const
 
-const PLAIN: Style = { hasColour: false, hasUnicode: true, columns: 1_000 }
+export const UNPAIRED = warnings([
+  [
+    'the runs were measured at different times, so other changes on the machine can explain a difference. ',
+    code('zktune compare'),
+    ' measures in pairs.',
+  ],
+])
 
 /**
  * The result as the text of a file, by file name extension.
@@ -30,8 +30,8 @@ export function benchForms(
   return {
     '.json': () => `${JSON.stringify(result, null, 2)}\n`,
     '.csv': () => benchCsv(result),
-    '.md': () => benchMarkdown(result),
-    '.html': () => benchPage(result, assets()),
+    '.md': () => markdownText(benchDocument(result), 2),
+    '.html': () => htmlText(benchDocument(result), assets()),
   }
 }
 
@@ -68,68 +68,27 @@ export function benchCsv(result: BenchResult): string {
   return `${[head, ...rows].join('\n')}\n`
 }
 
-/** The result for a pull request or a wiki. */
-export function benchMarkdown(result: BenchResult): string {
-  const { environment, thresholds, phases, durability, seed } = result
-  const facts = [
-    ...headlineRows(result, PLAIN).map(([label, text]) => `${label}: ${text}`),
-    ...faultFacts(result).map(([fault, text]) => `\`${fault}\`: ${text}`),
-    `Durability: ${durability}; ${environment.cpu}, ${environment.cores} cores; seed ${seed}`,
-    ...hostRows(result).map(([label, text]) => `${label} ${text}`),
-    ...warningsOf(result).map((text) => `**Warning:** ${text}`),
-    ...thresholds.map((verdict) => `${verdict.isKept ? 'PASS' : '**FAIL**'} \`${sentenceOf(verdict)}\``),
-  ]
-  const head = ['phase', 'target/s', 'operation', 'ops/s', 'errors', 'p50 ms', 'p99 ms', 'p99.9 ms', 'max ms', 'notes']
-  const rows = phases.flatMap((phase) =>
-    operationsOf(phase).map(([operation, figures]) => {
-      const { p50, p99, p999, max } = figures.latencyUs
-      const notes = [phase.steady ? '' : 'not steady', phase.clientLimited === null ? '' : 'load generator overloaded']
-      return [
-        phase.name,
-        phase.ratePerSecond === null ? '' : grouped(phase.ratePerSecond),
-        operation,
-        grouped(figures.opsPerSecond),
-        grouped(errorCount(figures)),
-        ...[p50, p99, p999, max].map(milliseconds),
-        notes.filter((note) => note !== '').join(', '),
-      ]
-    }),
-  )
-  const alignments = head.map((_, column) => ([0, 2, 9].includes(column) ? 'left' : 'right'))
-  return page([
-    `## ${titleText(result, PLAIN)}`,
-    facts.map((fact) => `- ${fact}`).join('\n'),
-    markdownTable(head, rows, alignments),
-  ])
-}
-
 /** Two results phase by phase. The runs are not paired, so every change on the machine between them affects the ratios. */
-export function besideText(
+export function besideDocument(
   one: { readonly name: string; readonly result: BenchResult },
   other: { readonly name: string; readonly result: BenchResult },
-  style: Style,
-): string {
+): Document {
   const rows = one.result.phases.flatMap((phase) => {
     const match = other.result.phases.find(({ name }) => name === phase.name)
     return match === undefined ? [] : comparedRows(phase, match)
   })
-  const columns = [
-    { title: 'phase', align: 'left' } as const,
-    { title: 'metric', align: 'left' } as const,
-    ...['this', 'against', 'ratio'].map((title) => ({ title, align: 'right' }) as const),
-  ]
-  const warning =
-    'Warning: the runs were measured at different times, so other changes on the machine can explain a difference. ' +
-    'zktune compare measures in pairs.'
   return [
-    `this      ${one.name} (${one.result.startedAt})`,
-    `against   ${other.name} (${other.result.startedAt})`,
-    '',
-    rows.length === 0 ? 'The runs have no phase in common.' : plainTable(columns, rows, style),
-    '',
-    ...wrapped(warning, Math.min(style.columns, 80)),
-    '',
-  ].join('\n')
+    facts(
+      [
+        ['this', `${one.name} (${one.result.startedAt})`],
+        ['against', `${other.name} (${other.result.startedAt})`],
+      ],
+      10,
+    ),
+    table(['phase', 'metric', ...right('this', 'against', 'ratio')], rows) ??
+      paragraph('The runs have no phase in common.'),
+    UNPAIRED,
+  ]
 }
 
 function comparedRows(phase: PhaseResult, match: PhaseResult): string[][] {
@@ -139,7 +98,7 @@ function comparedRows(phase: PhaseResult, match: PhaseResult): string[][] {
     theirs: number | null,
     text: (value: number | null) => string,
   ): string[] => {
-    const ratio = mine === null || theirs === null || theirs === 0 ? '-' : (mine / theirs).toPrecision(2)
+    const ratio = mine === null || theirs === null || theirs === 0 ? '-' : significant(mine / theirs, 2)
     return [phase.name, label, text(mine), text(theirs), ratio]
   }
   const rate = (value: number | null): string => (value === null ? '-' : grouped(value))

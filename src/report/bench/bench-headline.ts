@@ -2,10 +2,7 @@ import type { Plan } from '../../config/profile/plan.ts'
 import type { BenchResult, HeadlineFigure } from '../../harness/measure/bench-result.ts'
 import { counted, grouped, wholeMilliseconds, withinReach } from '../../base/text/numbers.ts'
 import { replayText } from './replay-text.ts'
-import { foundText } from './search-text.ts'
-import type { Style } from '../document/style.ts'
-
-export type LabelledText = readonly [label: string, text: string]
+import { foundText, scalabilitySummary } from './search-text.ts'
 
 /** Whether autocannon measured the latencies: its clock has a resolution of one millisecond. */
 export function hasWholeMs({ workload }: Pick<Plan, 'workload'>): boolean {
@@ -30,10 +27,10 @@ export function placeOf(phase: string): string {
  * Throughput and latency of a run, and how certain they are. A figure has no more digits than its interval supports, and two
  * without an interval.
  */
-export function headlineRows(result: BenchResult, style: Style): readonly LabelledText[] {
-  const { headline, boots, partial, plan, phases, rateSearch } = result
-  if (headline.length === 0) return []
-  const rowOf = (label: string, figures: readonly HeadlineFigure[]): readonly LabelledText[] => {
+export function headlineRows(result: BenchResult): readonly (readonly [label: string, text: string])[] {
+  const { headline, boots, partial, plan, phases, rateSearch, scalability } = result
+  if (headline.length === 0) return scalability === null ? [] : [['Scaling', scalabilitySummary(scalability)]]
+  const rowOf = (label: string, figures: readonly HeadlineFigure[]): [string, string][] => {
     const [first] = figures
     if (first === undefined) return []
     const rate = phases.find(({ name }) => name === first.phase)?.ratePerSecond ?? null
@@ -43,7 +40,7 @@ export function headlineRows(result: BenchResult, style: Style): readonly Labell
       first.phase === KNEE
         ? `at ${grouped(rate ?? 0)} ops/s, without waiting for a CPU core`
         : `${placeOf(first.phase)}${target}`
-    return [[label, `${figures.map((figure) => figureText(figure, hasWholeMs(plan), style)).join(', ')} ${place}`]]
+    return [[label, `${figures.map((figure) => figureText(figure, hasWholeMs(plan))).join(', ')} ${place}`]]
   }
   const latencies = headline.filter(({ unit }) => unit === 'us')
   const atKnee = latencies.filter(({ phase }) => phase === KNEE)
@@ -54,7 +51,7 @@ export function headlineRows(result: BenchResult, style: Style): readonly Labell
       : `single run, no confidence interval${partial ? '' : '; use --repeat 5'}`
   const replay = replayText(result)
   return [
-    ...(rateSearch === null ? [] : [['Highest rate', foundText(rateSearch, style)] as const]),
+    ...(rateSearch === null ? [] : [['Highest rate', foundText(rateSearch)] as const]),
     ...rowOf(
       'Throughput',
       headline.filter(({ unit }) => unit === 'ops/s'),
@@ -62,11 +59,12 @@ export function headlineRows(result: BenchResult, style: Style): readonly Labell
     ...rowOf('Latency', atKnee),
     ...rowOf(atKnee.length === 0 ? 'Latency' : 'Under load', others),
     ...(replay === null ? [] : [['Replay', replay] as const]),
+    ...(scalability === null ? [] : [['Scaling', scalabilitySummary(scalability)] as const]),
     ['Precision', certainty],
   ]
 }
 
-function figureText({ metric, unit, value, low, high }: HeadlineFigure, isWhole: boolean, style: Style): string {
+function figureText({ metric, unit, value, low, high }: HeadlineFigure, isWhole: boolean): string {
   const name = metric.slice(metric.indexOf('.') + 1)
   const label = unit === 'ops/s' ? '' : `${name} `
   if (value === null) return `${label}unknown (too few samples)`
@@ -76,6 +74,5 @@ function figureText({ metric, unit, value, low, high }: HeadlineFigure, isWhole:
   const interval = low === null || high === null ? null : { low: low / scale, high: high / scale }
   const text = `${label}${withinReach(value / scale, interval)} ${word}`
   if (interval === null) return text
-  const dash = style.hasUnicode ? '–' : '-'
-  return `${text} (${withinReach(interval.low, interval)}${dash}${withinReach(interval.high, interval)})`
+  return `${text} (${withinReach(interval.low, interval)}–${withinReach(interval.high, interval)})`
 }

@@ -5,21 +5,29 @@ import type { BenchResult } from '../../harness/measure/bench-result.ts'
 import { benchCommand, connectFlags, namedBy, workloadFlags } from '../../config/profile/command-flags.ts'
 import type { Plan } from '../../config/profile/plan.ts'
 import { counted } from '../../base/text/numbers.ts'
-import { hanging } from '../../base/text/wrap.ts'
 import { headlineRows } from './bench-headline.ts'
 import { DURATION_DEFAULT_MS, failedCount, hasFaults, warningsOf } from './bench-warnings.ts'
-import { faultLines } from './faults-text.ts'
-import { loadBars } from './load-bars.ts'
-import { scalabilitySummary } from './search-text.ts'
+import { faultTable } from './faults-text.ts'
+import { loadChart } from './charts/latency-charts.ts'
+import { thresholdList } from './threshold-text.ts'
+import {
+  commandAfter,
+  facts,
+  group,
+  line,
+  paragraph,
+  warnings,
+  type Document,
+  type Fact,
+} from '../document/document.ts'
+import { capitalised, marked, strong } from '../document/text.ts'
+import { terminalText } from '../document/terminal.ts'
 import type { Style } from '../document/style.ts'
-import { strong, warned } from '../document/style.ts'
-import { thresholdLines } from './threshold-text.ts'
 
 const LINES_MAX = 24
 const COLUMNS_MAX = 80
 const LABEL_WIDTH = 14
-const WARNING_INDENT = 9
-const NO_RESULTS = 'No results: the run ended before anything was measured.'
+const NO_RESULTS = 'No results: the run ended before anything was measured'
 
 /**
  * Ends with a newline.
@@ -28,63 +36,66 @@ const NO_RESULTS = 'No results: the run ended before anything was measured.'
  * @param hasApache Apache ZooKeeper is installed on this machine
  */
 export function benchSummary(result: BenchResult, savedIn: string | null, style: Style, hasApache = false): string {
-  const head = summaryHead(result, style)
-  const faults = faultLines(result, false, style)
-  const thresholds = thresholdLines(result.thresholds, style)
-  const details = savedIn === null ? 'Details: add --verbose' : `Details: ${commandLine('zktune report', [savedIn])}`
-  const end = [
-    ...(faults.length === 0 ? [] : ['', ...faults]),
-    ...(thresholds.length === 0 ? [] : ['', ...thresholds]),
-    '',
-    details,
-    nextText(result, hasApache),
+  const { title, headline, causes, thresholds } = summaryParts(result)
+  const details =
+    savedIn === null
+      ? line('Details: add --verbose')
+      : commandAfter('Details:', commandLine('zktune report', [savedIn]))
+  const end = [faultTable(result, false), thresholds, group(details, nextStep(result, hasApache))]
+  const textWith = (bars: Document, count: number): string => {
+    const more =
+      count === causes.length
+        ? ''
+        : marked('alert', `${counted(causes.length - count, 'more warning')}: see the details`)
+    return terminalText(
+      [title, headline, bars, group(warnings(causes.slice(0, count)), line(more)), end],
+      style,
+      COLUMNS_MAX,
+    )
+  }
+  const fits = (text: string): boolean => text.trimEnd().split('\n').length <= LINES_MAX
+  // The bars go first when the lines run out, then the last warnings.
+  const load = loadChart(result)
+  const texts = [
+    textWith(load?.sketch === undefined ? null : load, causes.length),
+    ...causes.map((_, cut) => textWith(null, causes.length - cut)),
   ]
-  const warnings = warningLines(result, LINES_MAX - head.length - end.length - 1, style)
-  const bars = loadBars(result.phases, style)
-  const fits = head.length + bars.length + warnings.length + end.length <= LINES_MAX
-  return `${[...head, ...(fits ? bars : []), ...warnings, ...end].join('\n')}\n`
+  return texts.find(fits) ?? textWith(null, 0)
 }
 
 /** `--quiet`: results, warnings and thresholds only. Ends with a newline. */
 export function benchBrief(result: BenchResult, style: Style): string {
-  const lines = [
-    ...headlineLines(result, style),
-    ...warningLines(result, Infinity, style).slice(1),
-    ...thresholdLines(result.thresholds, style),
-  ]
-  return `${lines.join('\n')}\n`
+  const { headline, causes, thresholds } = summaryParts(result)
+  return terminalText(group(headline, warnings(causes), thresholds), style, COLUMNS_MAX)
 }
 
-/** The subject of the measurement, an empty line, and the results. */
-export function summaryHead(result: BenchResult, style: Style): readonly string[] {
-  return [strong(titleText(result, style), style), '', ...headlineLines(result, style)]
-}
-
-/** An empty line and one warning for each cause; nothing without warnings. */
-export function warningLines(result: BenchResult, linesMax: number, style: Style): readonly string[] {
-  const width = Math.min(style.columns, COLUMNS_MAX)
-  const warnings = warningsOf(result).map((text) => hanging('Warning:', text, WARNING_INDENT, width))
-  const lines: string[] = []
-  for (const [index, warning] of warnings.entries()) {
-    const isLast = index === warnings.length - 1
-    if (lines.length + warning.length + (isLast ? 0 : 1) > linesMax) {
-      lines.push(
-        `${warnings.length - index} more ${warnings.length - index === 1 ? 'warning' : 'warnings'}: see the details`,
-      )
-      break
-    }
-    lines.push(...warning)
+/** The first blocks of a run's document, from which the short forms select. */
+export function summaryParts(result: BenchResult): Readonly<Record<'title' | 'headline' | 'thresholds', Document>> & {
+  /** The warnings, one for each cause. */
+  readonly causes: readonly string[]
+} {
+  const rows = headlineRows(result)
+  const answer = capitalised(rows[0]?.[1] ?? NO_RESULTS)
+  const shown = rows.map(([label, text]): Fact => [label, label === 'Precision' ? text : strong(text)])
+  return {
+    title: { kind: 'title', subject: titleText(result), answer, version: result.environment.zktune },
+    headline: facts(shown, LABEL_WIDTH) ?? paragraph(`${NO_RESULTS}.`),
+    causes: warningsOf(result),
+    thresholds: thresholdList(result.thresholds),
   }
-  return lines.length === 0 ? [] : ['', ...lines.map((line) => warned(line, style))]
+}
+
+export function nextStep(result: BenchResult, hasApache = false): Document {
+  return commandAfter('Next:', nextCommand(result, hasApache))
 }
 
 /** A command that continues from this result; it never repeats what was just run. */
-export function nextText(result: BenchResult, hasApache = false): string {
+export function nextCommand(result: BenchResult, hasApache = false): string {
   const { plan, boots, phases, partial } = result
-  if (plan.remote !== null) return `Next: ${commandLine('zktune inspect', [], connectFlags(plan.remote))}`
+  if (plan.remote !== null) return commandLine('zktune inspect', [], connectFlags(plan.remote))
   // A shorter run could end before a fault.
   const next = (changes: Flags): string =>
-    `Next: ${benchCommand(plan, { ...(hasFaults(plan) ? {} : { '--duration': null }), ...changes })}`
+    benchCommand(plan, { ...(hasFaults(plan) ? {} : { '--duration': null }), ...changes })
   if (partial) return next({ '--seed': result.seed })
   if (failedCount(result) > 0 && !hasFaults(plan)) return next({ '--keep': true })
   const isTooShort = !hasFaults(plan) && phases.some(({ steady }) => !steady) && plan.durationMs < DURATION_DEFAULT_MS
@@ -93,10 +104,10 @@ export function nextText(result: BenchResult, hasApache = false): string {
   if (boots.length === 1) return next({ '--repeat': 5 })
   const { config, profiles } = namedBy(plan)
   if (config !== null) {
-    return `Next: ${commandLine('zktune recommend', [], { '--config': config, '--profile': profiles, ...workloadFlags(plan) })}`
+    return commandLine('zktune recommend', [], { '--config': config, '--profile': profiles, ...workloadFlags(plan) })
   }
   const cluster = plan.profileFiles?.find(({ name }) => name === plan.profiles.cluster)?.file ?? plan.profiles.cluster
-  return `Next: ${commandLine('zktune compare', [cluster, 'YOUR-zoo.cfg'], workloadFlags(plan))}`
+  return commandLine('zktune compare', [cluster, 'YOUR-zoo.cfg'], workloadFlags(plan))
 }
 
 /** Whether the built-in engine ran a file that is written for Apache ZooKeeper. */
@@ -105,22 +116,11 @@ export function isForApache(plan: Plan): boolean {
   return plan.engine === 'builtin' && namedBy(plan).config !== null && !isOwn
 }
 
-function headlineLines(result: BenchResult, style: Style): readonly string[] {
-  const width = Math.min(style.columns, COLUMNS_MAX)
-  const rows = [...headlineRows(result, style)]
-  const { scalability } = result
-  if (scalability !== null) rows.splice(-1, 0, ['Scaling', scalabilitySummary(scalability)])
-  if (rows.length === 0) return [NO_RESULTS]
-  return rows.flatMap(([label, text]) =>
-    hanging(label, text, LABEL_WIDTH, width).map((line) => (label === 'Precision' ? line : strong(line, style))),
-  )
-}
-
 /** `zoo.cfg: 3 servers, built-in engine, workload mixed` */
-export function titleText({ plan, boots }: BenchResult, style: Style): string {
+export function titleText({ plan, boots }: BenchResult): string {
   const { workload } = plan
   const size = counted(boots[0]?.servers.length ?? plan.voters + plan.observers, 'server')
-  return `${subjectText({ plan })}: ${[size, engineText(plan, boots), `workload ${workload.name}`].join(style.hasUnicode ? ' · ' : ', ')}`
+  return `${subjectText({ plan })}: ${[size, engineText(plan, boots), `workload ${workload.name}`].join(' · ')}`
 }
 
 /** The configuration file, the profile or the servers. */

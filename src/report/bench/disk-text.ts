@@ -1,9 +1,8 @@
 /** The cost of a sync on a disk, in words and as a table. */
 import type { DiskFigures, DiskResult, SyncFigures } from '../../harness/measure/disk-probe.ts'
 import { grouped, milliseconds, withinReach } from '../../base/text/numbers.ts'
-import type { Style } from '../document/style.ts'
-import { strong } from '../document/style.ts'
-import { plainTable } from '../document/terminal/table.ts'
+import { group, line, right, table, titled, warnings, type Document } from '../document/document.ts'
+import { strong } from '../document/text.ts'
 
 /** The result of `zktune disk`. */
 interface ProbedFolders {
@@ -19,11 +18,8 @@ export function diskText({ log, data, sameDevice }: DiskResult): string {
   return `log${data === null ? '' : apart}: ${syncText(log.alone)}; ${ceilingText(log)}${ofData}`
 }
 
-/** `zktune disk`. Ends with a newline. */
-export function disksText({ folders, sameDevice }: ProbedFolders, style: Style): string {
-  const columns = ['writes', 'bytes', 'syncs/s', 'p50', 'p99', 'max'].map(
-    (title) => ({ title, align: 'right' }) as const,
-  )
+/** `zktune disk`. */
+export function disksDocument({ folders, sameDevice }: ProbedFolders): Document {
   const row = (writes: number, { writeBytes, syncsPerSecond, syncUs }: SyncFigures): string[] => [
     grouped(writes),
     grouped(writeBytes),
@@ -32,16 +28,24 @@ export function disksText({ folders, sameDevice }: ProbedFolders, style: Style):
     milliseconds(syncUs.p99),
     milliseconds(syncUs.max),
   ]
-  const lines = folders.flatMap((disk) => [
-    strong(`${disk.folder} (${disk.fileSystem ?? 'unknown file system'})`, style),
-    plainTable(columns, [row(1, disk.alone), row(disk.grouped.writes, disk.grouped)], style),
-    ceilingText(disk),
-    ...(isMemory(disk) ? ['Warning: this file system is in memory; a power failure loses all data.'] : []),
-    '',
-  ])
-  if (sameDevice !== null) lines.push(sameDevice ? SAME_DEVICE : 'The folders are on different devices.', '')
-  lines.push('writes: writes per sync; p50, p99, max: write and sync in ms', 'Next: zktune bench --log-dir DIR')
-  return `${lines.join('\n')}\n`
+  return [
+    folders.map((disk) =>
+      titled(
+        strong(`${disk.folder} (${disk.fileSystem ?? 'unknown file system'})`),
+        table(right('writes', 'bytes', 'syncs/s', 'p50', 'p99', 'max'), [
+          row(1, disk.alone),
+          row(disk.grouped.writes, disk.grouped),
+        ]),
+        line(ceilingText(disk)),
+        warnings(isMemory(disk) ? ['this file system is in memory; a power failure loses all data.'] : []),
+      ),
+    ),
+    sameDevice === null ? null : line(sameDevice ? SAME_DEVICE : 'The folders are on different devices.'),
+    group(
+      line('writes: writes per sync; p50, p99, max: write and sync in ms'),
+      line('Next: zktune bench --log-dir DIR'),
+    ),
+  ]
 }
 
 const SAME_DEVICE = 'The folders are on the same device: snapshots in one slow down the syncs in the other.'

@@ -1,12 +1,9 @@
 /** The effects of the planned faults of a run, as a table. */
 import type { BenchResult, FaultResult } from '../../harness/measure/bench-result.ts'
-import { counted, grouped } from '../../base/text/numbers.ts'
-import { hanging } from '../../base/text/wrap.ts'
-import type { LabelledText } from './bench-headline.ts'
+import { grouped } from '../../base/text/numbers.ts'
 import { errorCount, errorsText } from './bench-warnings.ts'
-import type { Style } from '../document/style.ts'
-import { strong } from '../document/style.ts'
-import { narrowedTable } from '../document/terminal/table.ts'
+import { list, table, titled, type Document } from '../document/document.ts'
+import { strong } from '../document/text.ts'
 
 const COLUMNS = [
   { title: 'fault', align: 'left' },
@@ -20,10 +17,9 @@ const COLUMNS = [
 
 type NamedFault = FaultResult & { readonly name: string }
 
-/** One line for each fault of each run; empty without faults. @param hasErrors also list the errors by code */
-export function faultLines(result: Pick<BenchResult, 'boots'>, hasErrors: boolean, style: Style): readonly string[] {
+/** One row for each fault of each run. @param hasErrors also list the errors by code */
+export function faultTable(result: Pick<BenchResult, 'boots'>, hasErrors: boolean): Document {
   const faults = faultsOf(result)
-  if (faults.length === 0) return []
   const rows = faults.map((each) => [
     each.name,
     each.servers.join(', ') || 'none',
@@ -34,27 +30,14 @@ export function faultLines(result: Pick<BenchResult, 'boots'>, hasErrors: boolea
     grouped(each.sessionsLost),
   ])
   const errors = hasErrors ? faults.filter((each) => errorCount(each) > 0) : []
-  return [
-    strong('Faults', style),
-    narrowedTable(COLUMNS, rows, style),
-    ...errors.flatMap(({ name, errors: codes }) => hanging(`${name}: `, errorsText(codes), 2, style.columns)),
-  ]
-}
-
-/** The faults as sentences, for pages without a table. */
-export function faultFacts(result: Pick<BenchResult, 'boots'>): readonly LabelledText[] {
-  return faultsOf(result).map((each) => {
-    const codes = errorCount(each) === 0 ? 'no errors' : `errors: ${errorsText(each.errors)}`
-    const parts = [
-      each.servers.length === 1 ? `server ${each.servers.join()}` : `servers ${each.servers.join(', ') || 'none'}`,
-      `${grouped(each.withoutWritesMs)} ms without writes`,
-      `${grouped(each.withoutReadsMs)} ms without reads`,
-      `caught up: ${catchUpText(each)}`,
-      codes,
-      `${counted(each.sessionsLost, 'session')} expired`,
-    ]
-    return [each.name, parts.join('; ')]
-  })
+  return titled(
+    strong('Faults'),
+    table(COLUMNS, rows),
+    list(
+      errors.map((each) => `${each.name}: ${errorsText(each.errors)}`),
+      2,
+    ),
+  )
 }
 
 function faultsOf({ boots }: Pick<BenchResult, 'boots'>): readonly NamedFault[] {

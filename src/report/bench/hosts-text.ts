@@ -1,10 +1,10 @@
 /** The machines of a run with `--hosts`. */
 import type { BenchResult, HostResult } from '../../harness/measure/bench-result.ts'
 import { counted, milliseconds, percent, sizeText } from '../../base/text/numbers.ts'
-import type { LabelledText } from './bench-headline.ts'
+import type { Fact } from '../document/document.ts'
 
 /** One row for each host: what ran there, how busy the machine was, its disk, its network and its clock. */
-export function hostRows({ hosts = [], boots }: Pick<BenchResult, 'hosts' | 'boots'>): readonly LabelledText[] {
+export function hostRows({ hosts = [], boots }: Pick<BenchResult, 'hosts' | 'boots'>): readonly Fact[] {
   return hosts.map((host) => {
     const parts = [
       [host.name, workText(host)].filter((text) => text !== '').join(': '),

@@ -2,35 +2,26 @@
 import type { RateSearchResult, ScalabilityResult } from '../../harness/measure/bench-result.ts'
 import type { Estimate } from '../../base/stats/scalability-law.ts'
 import { grouped, milliseconds, percent, percentNumber, withinReach } from '../../base/text/numbers.ts'
-import { hanging, wrapped } from '../../base/text/wrap.ts'
-import type { Style } from '../document/style.ts'
-import { strong } from '../document/style.ts'
-import { plainTable } from '../document/terminal/table.ts'
+import { facts, paragraph, right, table, titled, type Document } from '../document/document.ts'
+import { strong } from '../document/text.ts'
 
 const LABEL_WIDTH = 13
 
 /** `4,200 ops/s with write.p99<20ms` */
-export function foundText({ objective, ratePerSecond, low, high, boots }: RateSearchResult, style: Style): string {
+export function foundText({ objective, ratePerSecond, low, high, boots }: RateSearchResult): string {
   if (ratePerSecond === null) {
     const isShort = boots.every(({ tries }) => tries.every(({ value }) => value === null))
     return `no rate met ${objective.text}${isShort ? ': too few samples; use a longer --duration' : ''}`
   }
-  const dash = style.hasUnicode ? '–' : '-'
   const interval = low === null || high === null ? null : { low, high }
   const range =
-    interval === null ? '' : ` (${withinReach(interval.low, interval)}${dash}${withinReach(interval.high, interval)})`
+    interval === null ? '' : ` (${withinReach(interval.low, interval)}–${withinReach(interval.high, interval)})`
   return `${grouped(ratePerSecond)} ops/s${range} with ${objective.text}`
 }
 
 /** A table with every rate that the search tried, in order. */
-export function triesLines({ objective, boots }: RateSearchResult, style: Style): readonly string[] {
-  const columns = [
-    ...['target/s', 'ops/s', objective.text.replace(/[<>=].*/, '')].map(
-      (title) => ({ title, align: 'right' }) as const,
-    ),
-    { title: 'result', align: 'left' } as const,
-    { title: 'step', align: 'left' } as const,
-  ]
+export function triesTable({ objective, boots }: RateSearchResult): Document {
+  const columns = [...right('target/s', 'ops/s', objective.text.replace(/[<>=].*/, '')), 'result', 'step']
   const rows = boots.flatMap(({ tries }) =>
     tries.map(({ ratePerSecond, opsPerSecond, value, isKept, purpose, clientLimited }) => [
       grouped(ratePerSecond),
@@ -40,8 +31,7 @@ export function triesLines({ objective, boots }: RateSearchResult, style: Style)
       purpose + (clientLimited === null ? '' : ', load generator overloaded'),
     ]),
   )
-  const title = `${strong('Rates tried', style)}${objective.unit === 'us' ? ' (latency in ms)' : ''}`
-  return [title, plainTable(columns, rows, style)]
+  return titled([strong('Rates tried'), objective.unit === 'us' ? ' (latency in ms)' : ''], table(columns, rows))
 }
 
 /** The peak of a sweep in a sentence. */
@@ -54,26 +44,20 @@ export function scalabilitySummary({ over, points, law, refused }: ScalabilityRe
 }
 
 /** The Universal Scalability Law with its intervals, or why it does not apply. */
-export function scalabilityLines({ over, points, law, refused }: ScalabilityResult, style: Style): readonly string[] {
-  if (law === null) return wrapped(`No scalability model: ${refused ?? ''}.`, style.columns)
+export function scalabilityFacts({ over, points, law, refused }: ScalabilityResult): Document {
+  if (law === null) return paragraph(`No scalability model: ${refused ?? ''}.`)
   const largest = largestOf(points)
-  const dash = style.hasUnicode ? '–' : '-'
   const share = ({ value, low, high }: Estimate): string =>
-    `${percent(value, 2)} (${percentNumber(low, 2)}${dash}${percentNumber(high, 2)})`
+    `${percent(value, 2)} (${percentNumber(low, 2)}–${percentNumber(high, 2)})`
   const peak =
     law.knee === null
       ? `none up to ${grouped(10 * largest)} ${unitOf(over)}`
       : `${withinReach(law.peakPerSecond ?? 0, null)} ops/s at ${grouped(law.knee.value)} ${unitOf(over)} ` +
-        `(${grouped(law.knee.low)}${dash}${grouped(law.knee.high)})` +
+        `(${grouped(law.knee.low)}–${grouped(law.knee.high)})` +
         (law.knee.value > largest ? `; extrapolated: the sweep ends at ${grouped(largest)}` : '')
   const fit = `explains ${percent(law.rSquared, 2)} of the variance; largest error ${percent(law.worstResidual, 2)}`
-  return [
-    `${strong('Universal Scalability Law', style)} (95 % confidence intervals)`,
-    `contention   ${share(law.contention)}`,
-    `coherency    ${share(law.coherency)}`,
-    ...hanging('peak', peak, LABEL_WIDTH, style.columns),
-    ...hanging('fit', fit, LABEL_WIDTH, style.columns),
-  ]
+  const rows = Object.entries({ contention: share(law.contention), coherency: share(law.coherency), peak, fit })
+  return titled([strong('Universal Scalability Law'), ' (95 % confidence intervals)'], facts(rows, LABEL_WIDTH))
 }
 
 function unitOf(over: ScalabilityResult['over']): string {

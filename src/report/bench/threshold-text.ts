@@ -1,12 +1,13 @@
 import type { Verdict } from '../../harness/measure/threshold.ts'
 import { grouped, milliseconds } from '../../base/text/numbers.ts'
-import type { Style } from '../document/style.ts'
-import { strong } from '../document/style.ts'
+import { facts, type Document } from '../document/document.ts'
+import { marked } from '../document/text.ts'
 
-/** One line for each threshold: PASS or FAIL, the measured value, and the phase. */
-export function thresholdLines(verdicts: readonly Verdict[], style: Style): string[] {
-  return verdicts.map((verdict) =>
-    verdict.isKept ? `PASS  ${sentenceOf(verdict)}` : strong(`FAIL  ${sentenceOf(verdict)}`, style),
+/** One row for each threshold: PASS or FAIL, the measured value, and the phase. */
+export function thresholdList(verdicts: readonly Verdict[]): Document {
+  return facts(
+    verdicts.map((each) => [each.isKept ? marked('pass', 'PASS') : marked('fail', 'FAIL'), sentenceOf(each)]),
+    6,
   )
 }
 

@@ -1,4 +1,4 @@
-/** Words and numbers that the terminal and the Markdown form of a comparison share. */
+/** The words and numbers of a comparison. */
 import type {
   ArmComparison,
   ArmVerdict,

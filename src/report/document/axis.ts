@@ -71,3 +71,8 @@ export function ratioAxis(ratios: readonly number[]): Axis {
 const RATIO_LOG_MAX = 6
 /** Distances of the labels as powers of two. */
 const RATIO_STEPS: readonly number[] = [0.05, 0.1, 0.25, 0.5, 1, 2]
+
+/** A label without trailing zeros: `0.5`, `20`, `1,000`. */
+export function tickText(value: number): string {
+  return value.toLocaleString('en-US', { maximumSignificantDigits: 3 })
+}

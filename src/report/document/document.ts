@@ -11,9 +11,13 @@ export type Block =
   | Chart
   | { readonly kind: 'paragraph'; readonly text: Text; readonly wraps: boolean }
   | { readonly kind: 'list'; readonly items: readonly Text[]; readonly hang: number }
-  | { readonly kind: 'warnings'; readonly items: readonly Text[] }
+  | { readonly kind: 'warnings'; readonly items: readonly Text[]; readonly label: string }
   | { readonly kind: 'facts'; readonly rows: readonly Fact[]; readonly labelWidth: number }
-  | { readonly kind: 'listing'; readonly text: string; readonly language: 'command' | 'properties' | 'diff' }
+  | {
+      readonly kind: 'listing'
+      readonly lines: readonly string[]
+      readonly language: 'command' | 'properties' | 'diff'
+    }
   | { readonly kind: 'section' | 'folded'; readonly title: string; readonly blocks: readonly Block[] }
   | { readonly kind: 'group'; readonly title: Text; readonly blocks: readonly Block[]; readonly indent: number }
   | { readonly kind: 'in-depth'; readonly blocks: readonly Block[] }
@@ -40,8 +44,11 @@ export interface Table {
   readonly kind: 'table'
   readonly columns: readonly Column[]
   readonly rows: readonly (readonly Text[])[]
-  /** A terminal shows no head, and moves the last cell below its row when it does not fit. */
-  readonly isBare?: boolean
+  /**
+   * In a terminal. `bare`: no head, and the last cell moves below its row when it does not fit. `records`: the first cell as a
+   * heading, the others below it after their titles, and the last one as a remark.
+   */
+  readonly layout: 'grid' | 'bare' | 'records'
 }
 
 export interface Chart {
@@ -81,8 +88,8 @@ export function list(items: readonly Text[], hang = 0): Block | null {
   return items.length === 0 ? null : { kind: 'list', items, hang }
 }
 
-export function warnings(items: readonly Text[]): Block | null {
-  return items.length === 0 ? null : { kind: 'warnings', items }
+export function warnings(items: readonly Text[], label: 'Warning' | 'Note' = 'Warning'): Block | null {
+  return items.length === 0 ? null : { kind: 'warnings', items, label: `${label}:` }
 }
 
 /** Labels with their texts, without those whose text is null. @param labelWidth in a terminal, at least */
@@ -92,9 +99,13 @@ export function facts(all: readonly (readonly [label: Text, text: Text | null])[
 }
 
 /** @param columns a title alone is aligned left */
-export function table(columns: readonly (string | Column)[], rows: Table['rows'], isBare = false): Table | null {
+export function table(
+  columns: readonly (string | Column)[],
+  rows: Table['rows'],
+  layout: Table['layout'] = 'grid',
+): Table | null {
   const all = columns.map((each): Column => (typeof each === 'string' ? { title: each, align: 'left' } : each))
-  return rows.length === 0 ? null : { kind: 'table', columns: all, rows, isBare }
+  return rows.length === 0 ? null : { kind: 'table', columns: all, rows, layout }
 }
 
 /** Columns with numbers. */
@@ -104,11 +115,11 @@ export function right(...titles: readonly string[]): readonly Column[] {
 
 /** Commands to paste, one a line. */
 export function commands(...lines: readonly string[]): Block | null {
-  return lines.length === 0 ? null : { kind: 'listing', text: lines.join('\n'), language: 'command' }
+  return lines.length === 0 ? null : { kind: 'listing', lines, language: 'command' }
 }
 
 export function listing(text: string, language: 'properties' | 'diff'): Block | null {
-  return text === '' ? null : { kind: 'listing', text: text.replaceAll('\r\n', '\n').replace(/\n$/, ''), language }
+  return text === '' ? null : { kind: 'listing', lines: text.replace(/\r?\n$/, '').split(/\r?\n/), language }
 }
 
 /** A chart of rows has their names and results as its numbers, unless it gets others. */

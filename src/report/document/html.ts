@@ -58,7 +58,7 @@ function blockMarkup(block: Block, answer: string): Markup {
     case 'list':
       return markup`<ul class="list">${block.items.map((item) => markup`<li>${inline(item)}</li>\n`)}</ul>`
     case 'warnings':
-      return markup`<ul class="warnings">${block.items.map((item) => markup`<li><strong>Warning:</strong> ${inline(item)}</li>\n`)}</ul>`
+      return markup`<ul class="warnings">${block.items.map((item) => markup`<li><strong>${block.label}</strong> ${inline(item)}</li>\n`)}</ul>`
     case 'facts': {
       const rows = block.rows.filter(([, text]) => answer === '' || capitalised(plainText(text)) !== answer)
       return markup`<dl class="facts">${rows.map(([label, text]) => markup`<div><dt>${inline(label)}</dt><dd>${inline(text)}</dd></div>\n`)}</dl>`
@@ -66,9 +66,9 @@ function blockMarkup(block: Block, answer: string): Markup {
     case 'table':
       return tableMarkup(block)
     case 'listing': {
-      if (block.language === 'command')
-        return markup`<pre class="command" tabindex="0"><code>${block.text}</code></pre>`
-      const parts = block.text
+      const text = block.lines.join('\n')
+      if (block.language === 'command') return markup`<pre class="command" tabindex="0"><code>${text}</code></pre>`
+      const parts = text
         .split(/^(#.*)/m)
         .map((part, at) => (at % 2 === 1 ? markup`<span class="comment">${part}</span>` : part))
       return markup`<pre class="file" tabindex="0"><samp>${parts}</samp></pre>`

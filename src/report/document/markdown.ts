@@ -22,18 +22,20 @@ function partsOf(blocks: readonly Block[], level: number, inner: number): readon
       case 'list':
         return [bullets(block.items)]
       case 'warnings':
-        return block.items.map((item) => `> ${sentence([strong('Warning:'), ' ', item])}`)
+        return block.items.map((item) => `> ${sentence([strong(block.label), ' ', item])}`)
       case 'facts':
         return [bullets(block.rows.map(([label, text]) => [label, ': ', text]))]
       case 'table':
         return [tableText(block)]
       case 'listing': {
-        const fence = fenceFor(block.text, 3)
-        return [`${fence}${block.language === 'command' ? 'sh' : block.language}\n${visible(block.text)}\n${fence}`]
+        const text = visible(block.lines.join('\n'))
+        const fence = fenceFor(text, 3)
+        return [`${fence}${block.language === 'command' ? 'sh' : block.language}\n${text}\n${fence}`]
       }
       case 'chart': {
-        const numbers = block.numbers === null ? [] : [tableText(block.numbers)]
-        const isLong = (block.numbers?.rows.length ?? 0) > OPEN_ROWS_MAX
+        if (block.numbers === null) return [sentence(strong(block.finding))]
+        const numbers = [tableText(block.numbers)]
+        const isLong = block.numbers.rows.length > OPEN_ROWS_MAX
         return [heading(inner, block.finding), ...(isLong ? details('Numbers', numbers) : numbers)]
       }
       case 'section':

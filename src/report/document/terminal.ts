@@ -22,7 +22,6 @@ const ASCII: Readonly<Record<string, string>> = {
   '◀': '<',
 }
 const NOT_ASCII = new RegExp(Object.keys(ASCII).join('|'), 'g')
-const WARNING = 'Warning: '
 /** In a bare table, a longer cell pushes the rest of its row to the right. */
 const CELL_MAX = 44
 
@@ -50,7 +49,7 @@ function linesOf(block: Block, layout: Layout): readonly string[] {
       return block.items.flatMap((item) => hanging('', item, block.hang, layout))
     case 'warnings':
       return block.items.flatMap((item) =>
-        hanging(marked('alert', WARNING), marked('alert', plainText(item)), WARNING.length, layout),
+        hanging(marked('alert', `${block.label} `), marked('alert', plainText(item)), block.label.length + 1, layout),
       )
     case 'facts': {
       const hang = Math.max(block.labelWidth, ...block.rows.map(([label]) => plainText(label).length + 1))
@@ -59,16 +58,17 @@ function linesOf(block: Block, layout: Layout): readonly string[] {
       )
     }
     case 'table': {
-      if (block.isBare === true) return bareLines(block, layout)
+      if (block.layout !== 'grid') return (block.layout === 'bare' ? bareLines : recordLines)(block, layout)
       const columns = block.columns.map((column) => ({ ...column, title: whole(column.title, layout) }))
       const rows = block.rows.map((row) => row.map((cell) => whole(cell, layout)))
       return tableLines(columns, rows, layout)
     }
     case 'listing':
-      return [visible(block.text)]
+      return block.lines.map(visible)
     case 'chart': {
       const { finding, numbers, sketch } = block
-      const shown = numbers === null || sketch?.kind === 'bars' ? [] : linesOf(numbers, layout)
+      const shown =
+        numbers === null || sketch?.kind === 'bars' ? [] : linesOf(numbers, { ...layout, columns: layout.width })
       if (sketch === undefined) return [...hanging('', strong(finding), 0, layout), ...shown]
       return apart([shown, sketchLines(sketch, layout, layout.width)])
     }
@@ -131,4 +131,14 @@ function bareLines({ columns, rows }: Table, layout: Layout): readonly string[] 
     if (first.length + last.length <= layout.columns) return [`${first}${last}`.trimEnd()]
     return [first.trimEnd(), ...hanging('    ', last, 4, { ...layout, width: layout.columns })]
   })
+}
+
+function recordLines({ columns, rows }: Table, layout: Layout): readonly string[] {
+  return rows.flatMap(([name = '', ...cells]) => [
+    whole(name, layout),
+    ...cells.flatMap((cell, at) => {
+      const title = at === cells.length - 1 ? '' : `${columns[at + 1]?.title ?? ''}: `
+      return cell === '' ? [] : hanging('  ', [title, cell], title === '' ? 2 : 4, layout)
+    }),
+  ])
 }

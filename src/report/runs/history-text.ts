@@ -2,8 +2,8 @@ import { commandLine } from '../../base/text/command-line.ts'
 import type { BenchResult } from '../../harness/measure/bench-result.ts'
 import type { CompareResult } from '../../tools/compare/compare-result.ts'
 import { grouped, milliseconds } from '../../base/text/numbers.ts'
-import type { Style } from '../document/style.ts'
-import { narrowedTable } from '../document/terminal/table.ts'
+import { line, table, type Document } from '../document/document.ts'
+import { marked } from '../document/text.ts'
 
 /** Fills a line of 80 columns together with the other columns. */
 const WHAT_WIDTH = 34
@@ -30,11 +30,11 @@ export function historyRecord({ folder, result, comparison }: ListedRun): readon
   return [folder, result.startedAt, engine, profiles.cluster, ...texts]
 }
 
-/** One line for each saved run. Ends with a newline. */
-export function historyText(parent: string, runs: readonly ListedRun[], style: Style): string {
-  if (runs.length === 0) return `No saved runs in ${parent}.\n`
+/** One line for each saved run. */
+export function historyTable(parent: string, runs: readonly ListedRun[]): Document {
+  if (runs.length === 0) return line(`No saved runs in ${parent}.`)
   const columns = [
-    { title: 'run', align: 'left' } as const,
+    'run',
     { title: 'configuration', align: 'left', keep: 4 } as const,
     { title: 'ops/s', align: 'right', keep: 3 } as const,
     { title: 'p50', align: 'right', keep: 1 } as const,
@@ -44,7 +44,7 @@ export function historyText(parent: string, runs: readonly ListedRun[], style: S
     const name = folder.slice(folder.lastIndexOf('/') + 1)
     if (comparison !== null) {
       const verdicts = comparison.comparisons.map(({ arm, verdict }) => `${arm} ${verdict.replace('-', ' ')}`)
-      return [name, shortened(`comparison of ${comparison.arms.length}: ${verdicts.join(', ')}`, style), '', '', '']
+      return [name, shortened(`comparison of ${comparison.arms.length}: ${verdicts.join(', ')}`), '', '', '']
     }
     if (result === null) return [name, 'no result', '', '', '']
     const rate = figureOf(result, 'ops/s', 'all.opsPerSecond')
@@ -53,13 +53,12 @@ export function historyText(parent: string, runs: readonly ListedRun[], style: S
     return [name, what, rate === null ? '-' : grouped(rate), ...latencies]
   })
   const last = runs.findLast(({ result, comparison }) => result !== null || comparison !== null)
-  const next = last === undefined ? '' : ` Next: ${commandLine('zktune report', [last.folder])}`
-  return `${parent}\n\n${narrowedTable(columns, rows, style)}\n\nLatency in ms.${next}\n`
+  const next = last === undefined ? '' : [' Next: ', marked('command', commandLine('zktune report', [last.folder]))]
+  return [line(parent), table(columns, rows), line('Latency in ms.', next)]
 }
 
-function shortened(text: string, { hasUnicode }: Style): string {
-  const dots = hasUnicode ? '…' : '...'
-  return text.length <= WHAT_WIDTH ? text : text.slice(0, WHAT_WIDTH - dots.length) + dots
+function shortened(text: string): string {
+  return text.length <= WHAT_WIDTH ? text : `${text.slice(0, WHAT_WIDTH - 3)}...`
 }
 
 function figureOf({ headline }: BenchResult, unit: string, metric: string): number | null {

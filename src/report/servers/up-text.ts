@@ -1,9 +1,20 @@
-import { shellWord } from '../../base/text/command-line.ts'
+import { commandLine, shellWord } from '../../base/text/command-line.ts'
 import { counted, grouped } from '../../base/text/numbers.ts'
-import { reasonLines } from '../config/plan-text.ts'
-import type { Style } from '../document/style.ts'
-import { strong, warned } from '../document/style.ts'
-import { plainTable } from '../document/terminal/table.ts'
+import { ignoredSettings } from '../config/plan-document.ts'
+import {
+  commandAfter,
+  commands,
+  facts,
+  group,
+  indented,
+  line,
+  right,
+  table,
+  titled,
+  warnings,
+  type Document,
+} from '../document/document.ts'
+import { marked, strong } from '../document/text.ts'
 
 /** A running server. */
 interface ShownServer {
@@ -43,77 +54,76 @@ export interface UpFacts {
   readonly notHonoured: readonly { readonly key: string; readonly reason: string }[]
 }
 
-/** `zktune up`, once all servers are ready. Ends with a newline. */
-export function upText(facts: UpFacts, style: Style): string {
-  const isOnHosts = facts.servers.some(({ machine }) => machine !== undefined)
-  const table = plainTable(
-    [
-      { title: 'server', align: 'right' },
-      ...(isOnHosts ? [{ title: 'host', align: 'left' } as const] : []),
-      { title: 'role', align: 'left' },
-      { title: 'pid', align: 'right' },
-      { title: 'client port', align: 'right' },
-    ],
-    facts.servers.map(({ id, machine, role, pid, clientPort }) => [
-      String(id),
-      ...(isOnHosts ? [machine ?? ''] : []),
-      role,
-      String(pid ?? ''),
-      String(clientPort),
-    ]),
-    style,
-  )
-  const first = facts.hosts.split(',')[0] ?? facts.hosts
-  const ignored = reasonLines(facts.notHonoured, style)
-  const lines = [
-    strong(facts.hosts, style),
-    `${counted(facts.servers.length, 'server')} ready, startup took ${grouped(facts.bootMs)} ms.`,
-    ...(facts.links === null ? [] : [`Simulated network between servers: ${facts.links}.`]),
-    '',
-    table,
-    '',
-    ...tlsLines(first, facts),
-    ...(facts.auth === 'digest' ? DIGEST_LINES : []),
-    ...saslLines(first, facts),
-    ...(facts.isUnsafe ? [warned('Warning: a power failure can lose acknowledged writes.', style)] : []),
-    facts.keptIn === null
-      ? `Data is deleted on exit${isOnHosts ? '' : '; --data DIR keeps it'}.`
-      : `Data: ${facts.keptIn}`,
-    ...(ignored.length === 0 ? [] : ['', ...ignored]),
-    '',
-    ...(facts.tls === null && facts.sasl === null
-      ? [`Stop with Ctrl-C. Connect from another terminal: zkCli.sh -server ${first}`]
-      : ['Stop with Ctrl-C. Connect from another terminal:', `${javaFlags(facts)} zkCli.sh -server ${first}`]),
+/** `zktune up`, once all servers are ready. */
+export function upDocument(up: UpFacts): Document {
+  const isOnHosts = up.servers.some(({ machine }) => machine !== undefined)
+  const first = up.hosts.split(',')[0] ?? up.hosts
+  const stop = 'Stop with Ctrl-C. Connect from another terminal:'
+  return [
+    group(
+      line(strong(up.hosts)),
+      line(`${counted(up.servers.length, 'server')} ready, startup took ${grouped(up.bootMs)} ms.`),
+      up.links === null ? null : line(`Simulated network between servers: ${up.links}.`),
+    ),
+    table(
+      [...right('server'), ...(isOnHosts ? ['host'] : []), 'role', ...right('pid', 'client port')],
+      up.servers.map(({ id, machine = '', role, pid, clientPort }) => [
+        String(id),
+        ...(isOnHosts ? [machine] : []),
+        role,
+        String(pid ?? ''),
+        String(clientPort),
+      ]),
+    ),
+    tlsFiles(first, up),
+    up.auth === 'digest' ? DIGEST : null,
+    saslFiles(first, up),
+    group(
+      warnings(up.isUnsafe ? ['a power failure can lose acknowledged writes.'] : []),
+      line(
+        up.keptIn === null
+          ? `Data is deleted on exit${isOnHosts ? '' : '; --data DIR keeps it'}.`
+          : `Data: ${up.keptIn}`,
+      ),
+    ),
+    ignoredSettings(up.notHonoured),
+    up.tls === null && up.sasl === null
+      ? commandAfter(stop, clientCommand(first, up))
+      : titled(stop, commands(clientCommand(first, up))),
   ]
-  return `${lines.join('\n')}\n`
+}
+
+/** @param server its address */
+export function clientCommand(server: string, access: Pick<UpFacts, 'tls' | 'sasl'>): string {
+  const command = commandLine('zkCli.sh', [], { '-server': server })
+  return access.tls === null && access.sasl === null ? command : `${javaFlags(access)} ${command}`
 }
 
 /** The servers do not require authentication: clients decide with ACLs who may use their znodes. */
-const DIGEST_LINES: readonly string[] = [
+const DIGEST = titled(
   'Digest authentication, and a znode that only its creator can use, in zkCli.sh:',
-  '  addauth digest USER:PASSWORD',
-  '  create /mine data auth::cdrwa',
-  '',
-]
+  indented(2, commands('addauth digest USER:PASSWORD', 'create /mine data auth::cdrwa')),
+)
 
-function tlsLines(first: string, { tls, sasl }: Pick<UpFacts, 'tls' | 'sasl'>): string[] {
-  if (tls === null) return []
+function tlsFiles(first: string, { tls, sasl }: Pick<UpFacts, 'tls' | 'sasl'>): Document {
+  if (tls === null) return null
   const { ca, cert, key } = tls
-  const own = cert === null ? [] : [`  certificate ${cert}`, `  key         ${key}`]
   const node = [`ca: '${ca}'`, ...(cert === null ? [] : [`cert: '${cert}', key: '${key}'`])]
-  return [
-    'TLS clients need these files, which are deleted on exit:',
-    `  CA          ${ca}`,
-    ...own,
+  return toCopy('TLS clients need these files, which are deleted on exit:', {
+    CA: ca,
+    certificate: cert,
+    key,
     // Clients that must also log in have their line below.
-    ...(sasl === null
-      ? [
-          `  kazoo       ${kazooText(first, tls)}`,
-          `  zktune      await connect('${first}', { tls: { ${node.join(', ')} } })`,
-        ]
-      : []),
-    '',
-  ]
+    kazoo: sasl === null ? kazooText(first, tls) : null,
+    zktune: sasl === null ? `await connect('${first}', { tls: { ${node.join(', ')} } })` : null,
+  })
+}
+
+function toCopy(title: string, texts: Readonly<Record<string, string | null>>): Document {
+  const rows = Object.entries(texts).map(
+    ([label, text]) => [label, text === null ? null : marked('command', text)] as const,
+  )
+  return titled(title, indented(2, facts(rows, 12)))
 }
 
 /** @param server its address */
@@ -127,16 +137,14 @@ function kazooTls({ ca, cert, key }: ClientFiles): string {
 }
 
 /** @param first the address of a server */
-function saslLines(first: string, { tls, sasl }: Pick<UpFacts, 'tls' | 'sasl'>): string[] {
-  if (sasl === null) return []
+function saslFiles(first: string, { tls, sasl }: Pick<UpFacts, 'tls' | 'sasl'>): Document {
+  if (sasl === null) return null
   const login = `dict(zip(('username', 'password'), open('${sasl.login}').read().strip().split(':')))`
-  return [
-    'Clients log in with SASL. These files contain the login and are deleted on exit:',
-    `  JAAS        ${sasl.jaas}`,
-    `  user:pass   ${sasl.login}`,
-    `  kazoo       KazooClient('${first}'${tls === null ? '' : kazooTls(tls)}, sasl_options={'mechanism': 'DIGEST-MD5', **${login}})`,
-    '',
-  ]
+  return toCopy('Clients log in with SASL. These files contain the login and are deleted on exit:', {
+    JAAS: sasl.jaas,
+    'user:pass': sasl.login,
+    kazoo: `KazooClient('${first}'${tls === null ? '' : kazooTls(tls)}, sasl_options={'mechanism': 'DIGEST-MD5', **${login}})`,
+  })
 }
 
 /** For the shell scripts of ZooKeeper. */

@@ -3,8 +3,9 @@ import type { BenchResult } from '../../../src/harness/measure/bench-result.ts'
 import { reproductionOf, reproducedFigures, surroundingsChanged } from '../../../src/harness/measure/reproduction.ts'
 import { parseThreshold } from '../../../src/harness/measure/threshold.ts'
 import { Prng } from '../../../src/base/kernel/prng.ts'
-import { rerunText } from '../../../src/report/bench/rerun-text.ts'
+import { rerunDocument } from '../../../src/report/bench/rerun-document.ts'
 import { bootOf, CAPACITY, OPEN, RESULT, resultWith } from '../../report/bench/bench-example.ts'
+import { terminalText } from '../../../src/report/document/terminal.ts'
 
 /** A run whose boots had these rates, and nothing else worth a headline. */
 function runOf(rates: readonly number[]): BenchResult {
@@ -113,7 +114,8 @@ test('the report has the verdict, the metrics, the noise and the rule', () => {
     figures,
     surroundings: [{ what: 'Node', earlier: 'v20', now: 'v22' }],
   }
-  expect(rerunText(shown, { hasColour: false, hasUnicode: true, columns: 80 })).toMatchInlineSnapshot(`
+  expect(terminalText(rerunDocument(shown), { hasColour: false, hasUnicode: true, columns: 80 }))
+    .toMatchInlineSnapshot(`
     "NOT REPRODUCED: the run of 2026-11-22T20:00:00.000Z
     earlier      /runs/a
     runs         3 earlier, 3 now

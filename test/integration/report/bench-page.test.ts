@@ -4,12 +4,13 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { pageAssets } from '../../../src/cli/shell/page-assets.ts'
 import type { BenchResult } from '../../../src/harness/measure/bench-result.ts'
-import { benchPage } from '../../../src/report/bench/bench-page.ts'
+import { benchDocument } from '../../../src/report/bench/bench-document.ts'
 import { grouped, milliseconds } from '../../../src/base/text/numbers.ts'
 import { Run } from '../command-line.ts'
 import { openBrowser, type Browser } from './browser.ts'
 import { drawnCharts, overflowOf, pointTexts, WIDTHS, withPage } from './opened-page.ts'
 import { has } from '../../support/machine.ts'
+import { htmlText } from '../../../src/report/document/html.ts'
 
 const CHARTS = ['load', 'percentiles', 'time', 'cpu', 'memory', 'syncs']
 
@@ -109,7 +110,7 @@ describe.runIf(has('chromium'))('the page of a benchmark in Chromium', () => {
         settings: [{ key: 'tickTime', value: hostile, origin: `${hostile}.cfg:3` }],
       },
     }
-    await withPage(browser, benchPage(named, pageAssets()), { width: 360 }, async (page) => {
+    await withPage(browser, htmlText(benchDocument(named), pageAssets()), { width: 360 }, async (page) => {
       expect(await page.evaluate(`document.querySelectorAll('img').length`)).toBe(0)
       expect(await page.evaluate(`document.querySelectorAll('script').length`)).toBe(2)
       expect(await page.evaluate(`document.body.textContent`)).toContain(hostile)

@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { pageAssets } from '../../../src/cli/shell/page-assets.ts'
 import type { BenchResult } from '../../../src/harness/measure/bench-result.ts'
-import { benchPage } from '../../../src/report/bench/bench-page.ts'
-import { comparePage } from '../../../src/report/compare/compare-page.ts'
-import { historyPage, runsPage } from '../../../src/report/runs/runs-page.ts'
+import { benchDocument } from '../../../src/report/bench/bench-document.ts'
+import { compareDocument } from '../../../src/report/compare/compare-document.ts'
+import { historyDocument, runsDocument } from '../../../src/report/runs/runs-document.ts'
 import { grouped } from '../../../src/base/text/numbers.ts'
 import { RESULT } from '../../report/bench/bench-example.ts'
 import { comparisonExample } from '../../report/compare/compare-example.ts'
@@ -85,8 +85,11 @@ const PAGES: readonly Page[] = [
   {
     name: 'comparison',
     html: () =>
-      comparePage(
-        { ...comparison, arms: comparison.arms.map((arm) => ({ ...arm, name: `${arm.name}${HOSTILE}` })) },
+      htmlText(
+        compareDocument({
+          ...comparison,
+          arms: comparison.arms.map((arm) => ({ ...arm, name: `${arm.name}${HOSTILE}` })),
+        }),
         pageAssets(),
       ),
     charts: ['ratios-B'],
@@ -104,8 +107,8 @@ const PAGES: readonly Page[] = [
   {
     name: 'sweep and rate search',
     html: () =>
-      benchPage(
-        { ...swept, plan: { ...swept.plan, profiles: { ...swept.plan.profiles, cluster: HOSTILE } } },
+      htmlText(
+        benchDocument({ ...swept, plan: { ...swept.plan, profiles: { ...swept.plan.profiles, cluster: HOSTILE } } }),
         pageAssets(),
       ),
     charts: ['rates', 'scaling'],
@@ -113,13 +116,13 @@ const PAGES: readonly Page[] = [
   },
   {
     name: 'several runs',
-    html: () => runsPage(runs, pageAssets()),
+    html: () => htmlText(runsDocument(runs), pageAssets()),
     charts: ['throughput', 'p99'],
     shows: ['throughput', `${grouped(RESULT.headline[0]?.value ?? 0)} ops/s`],
   },
   {
     name: 'history',
-    html: () => historyPage(HOSTILE, runs, pageAssets()),
+    html: () => htmlText(historyDocument(HOSTILE, runs), pageAssets()),
     charts: ['history-1-throughput', 'history-1-p99'],
     shows: ['history-1-throughput', `2026-11-23 20:00:00: ${grouped(RESULT.headline[0]?.value ?? 0)} ops/s`],
   },
@@ -152,7 +155,7 @@ describe.runIf(has('chromium'))('report pages in Chromium', () => {
   test('a page is printed on white when the screen is dark', async () => {
     await withPage(
       browser,
-      comparePage(comparison, pageAssets()),
+      htmlText(compareDocument(comparison), pageAssets()),
       { width: 1_024, colorScheme: 'dark' },
       async (page) => {
         const background = `getComputedStyle(document.body).backgroundColor`

@@ -1,8 +1,11 @@
 import { expect, test } from 'vitest'
-import { benchCsv, benchMarkdown, besideText } from '../../../src/report/bench/bench-export.ts'
-import { historyText } from '../../../src/report/runs/history-text.ts'
+import { benchCsv, besideDocument } from '../../../src/report/bench/bench-export.ts'
+import { historyTable } from '../../../src/report/runs/history-text.ts'
 import type { Style } from '../../../src/report/document/style.ts'
 import { CAPACITY, OPEN, RESULT, resultWith } from './bench-example.ts'
+import { terminalText } from '../../../src/report/document/terminal.ts'
+import { benchDocument } from '../../../src/report/bench/bench-document.ts'
+import { markdownText } from '../../../src/report/document/markdown.ts'
 
 const PLAIN: Style = { hasColour: false, hasUnicode: true, columns: 80 }
 
@@ -16,36 +19,43 @@ test('CSV has one line for each phase and operation, with as many cells as the h
 })
 
 test('Markdown marks phases with weak figures', () => {
-  const text = benchMarkdown(resultWith([{ ...CAPACITY, steady: false, clientLimited: 'busy' }, OPEN]))
-  expect(text).toContain('- Throughput: 120,000 ops/s at capacity\n')
-  expect(text).toContain(
-    '| capacity |  | all | 123,457 | 0 | 0.213 | 12.4 | 123 | 1,235 | not steady, load generator overloaded |\n',
+  const text = markdownText(
+    benchDocument(
+      resultWith([{ ...CAPACITY, steady: false, unsteadyBecause: 'it fell', clientLimited: 'busy' }, OPEN]),
+    ),
   )
-  expect(text).toContain('| 70 % of capacity | 86,400 | get |')
+  expect(text).toContain('- Throughput: **120,000 ops/s at capacity**\n')
+  expect(text).toContain('| capacity | - | 123,457 | 0 | 0.213 | 12.4 | 123 | 1,235 |')
+  expect(text).toContain('- capacity: not steady: it fell; load generator overloaded: busy\n')
+  expect(text.match(/^\| get \|/gm)).toHaveLength(2)
 })
 
 test('two runs next to each other have ratios for common phases, and a warning that they are not paired', () => {
   const faster = resultWith([{ ...CAPACITY, opsPerSecond: 246_913.4 }])
-  const text = besideText({ name: 'new', result: faster }, { name: 'old', result: RESULT }, PLAIN)
+  const text = terminalText(besideDocument({ name: 'new', result: faster }, { name: 'old', result: RESULT }), PLAIN)
   expect(text).toContain('Warning: the runs were measured at different times')
   expect(text).toMatch(/capacity +ops\/s +246,913 +123,457 +2\.0\n/)
   expect(text).not.toContain('70 %')
-  const nothing = besideText({ name: 'new', result: resultWith([]) }, { name: 'old', result: RESULT }, PLAIN)
+  const nothing = terminalText(
+    besideDocument({ name: 'new', result: resultWith([]) }, { name: 'old', result: RESULT }),
+    PLAIN,
+  )
   expect(nothing).toContain('The runs have no phase in common.')
 })
 
 test('the history lists every run, including failed ones', () => {
-  const text = historyText(
-    '/runs',
-    [
+  const text = terminalText(
+    historyTable('/runs', [
       { folder: '/runs/one', result: RESULT, comparison: null },
       { folder: '/runs/two', result: null, comparison: null },
-    ],
+    ]),
     PLAIN,
   )
   expect(text).toMatch(/\none +builtin, small-cluster +123,457 +0\.213 +12\.4\n/)
   expect(text).toMatch(/\ntwo +no result/)
   const runs = [{ folder: '/runs/one', result: RESULT, comparison: null }]
-  expect(historyText('/runs', runs, { ...PLAIN, columns: 40 })).toMatch(/\none +builtin, small-cluster +123,457\n/)
-  expect(historyText('/runs', [], PLAIN)).toBe('No saved runs in /runs.\n')
+  expect(terminalText(historyTable('/runs', runs), { ...PLAIN, columns: 40 })).toMatch(
+    /\none +builtin, small-cluster +123,457\n/,
+  )
+  expect(terminalText(historyTable('/runs', []), PLAIN)).toBe('No saved runs in /runs.\n')
 })

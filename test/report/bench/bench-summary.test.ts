@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { judge, parseThreshold } from '../../../src/harness/measure/threshold.ts'
 import type { BenchResult } from '../../../src/harness/measure/bench-result.ts'
-import { benchBrief, benchSummary, nextText } from '../../../src/report/bench/bench-summary.ts'
+import { benchBrief, benchSummary, nextCommand } from '../../../src/report/bench/bench-summary.ts'
 import type { Style } from '../../../src/report/document/style.ts'
 import { bootOf, CAPACITY, OPEN, RESULT, resultWith } from './bench-example.ts'
 
@@ -48,9 +48,9 @@ describe('the summary of a bench', () => {
   test('suggests Apache ZooKeeper for a file, where it is installed', () => {
     const { plan } = RESULT
     const ofFile = resultWith([CAPACITY], { plan: { ...plan, origins: { ...plan.origins, voters: 'conf/zoo.cfg' } } })
-    expect(nextText(ofFile, true)).toMatch(/^Next: zktune bench --engine apache --config \S+/)
-    expect(nextText(ofFile, false)).not.toContain('apache')
-    expect(nextText(resultWith([CAPACITY]), true)).not.toContain('apache')
+    expect(nextCommand(ofFile, true)).toMatch(/^zktune bench --engine apache --config \S+/)
+    expect(nextCommand(ofFile, false)).not.toContain('apache')
+    expect(nextCommand(resultWith([CAPACITY]), true)).not.toContain('apache')
   })
 
   test('shows confidence intervals with the digits that they support', () => {

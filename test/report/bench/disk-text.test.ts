@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest'
-import { disksText, diskText } from '../../../src/report/bench/disk-text.ts'
+import { disksDocument, diskText } from '../../../src/report/bench/disk-text.ts'
 import type { Style } from '../../../src/report/document/style.ts'
 import { DISK } from './bench-example.ts'
+import { terminalText } from '../../../src/report/document/terminal.ts'
 
 const PLAIN: Style = { hasColour: false, hasUnicode: true, columns: 80 }
 
@@ -16,8 +17,12 @@ test('shows the cost of a log sync, the writes per second that it allows, and th
 })
 
 test('shows a table for each folder, and warns about a file system in memory', () => {
-  expect(disksText({ folders: [DISK, { ...DISK, folder: '/dev/shm', fileSystem: 'tmpfs' }], sameDevice: false }, PLAIN))
-    .toMatchInlineSnapshot(`
+  expect(
+    terminalText(
+      disksDocument({ folders: [DISK, { ...DISK, folder: '/dev/shm', fileSystem: 'tmpfs' }], sameDevice: false }),
+      PLAIN,
+    ),
+  ).toMatchInlineSnapshot(`
       "/tmp (ext4)
       writes   bytes  syncs/s    p50    p99    max
       ────────────────────────────────────────────
@@ -39,6 +44,8 @@ test('shows a table for each folder, and warns about a file system in memory', (
       Next: zktune bench --log-dir DIR
       "
     `)
-  expect(disksText({ folders: [DISK], sameDevice: null }, PLAIN)).not.toMatch(/Warning|device/)
-  expect(disksText({ folders: [DISK, DISK], sameDevice: true }, PLAIN)).toContain('The folders are on the same device')
+  expect(terminalText(disksDocument({ folders: [DISK], sameDevice: null }), PLAIN)).not.toMatch(/Warning|device/)
+  expect(terminalText(disksDocument({ folders: [DISK, DISK], sameDevice: true }), PLAIN)).toContain(
+    'The folders are on the same device',
+  )
 })

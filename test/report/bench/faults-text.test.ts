@@ -1,11 +1,13 @@
 import { expect, test } from 'vitest'
 import { benchRecords } from '../../../src/cli/shell/plain-records.ts'
 import type { FaultResult } from '../../../src/harness/measure/bench-result.ts'
-import { benchMarkdown } from '../../../src/report/bench/bench-export.ts'
 import { benchSummary } from '../../../src/report/bench/bench-summary.ts'
-import { faultLines } from '../../../src/report/bench/faults-text.ts'
+import { faultTable } from '../../../src/report/bench/faults-text.ts'
 import { timeRuns } from '../../../src/report/bench/charts/time-chart.ts'
 import { bootOf, CAPACITY, RESULT, resultWith } from './bench-example.ts'
+import { benchDocument } from '../../../src/report/bench/bench-document.ts'
+import { markdownText } from '../../../src/report/document/markdown.ts'
+import { terminalText } from '../../../src/report/document/terminal.ts'
 
 const STYLE = { hasColour: false, hasUnicode: false, columns: 100 }
 const KILL: FaultResult = {
@@ -23,7 +25,7 @@ const KILL: FaultResult = {
 const boots = [{ ...bootOf([CAPACITY]), faults: [KILL] }]
 
 test('lists what each fault did', () => {
-  const lines = faultLines({ boots }, true, STYLE).join('\n').split('\n')
+  const lines = terminalText(faultTable({ boots }, true), STYLE).trimEnd().split('\n')
   expect(lines).toEqual([
     'Faults',
     'fault            server  no writes  no reads  caught up  errors  expired',
@@ -31,7 +33,7 @@ test('lists what each fault did', () => {
     'kill-leader@10s       2   1,240 ms     35 ms     850 ms   1,207        1',
     'kill-leader@10s: CONNECTIONLOSS 1,204, SESSIONEXPIRED 3',
   ])
-  expect(faultLines(RESULT, true, STYLE)).toEqual([])
+  expect(faultTable(RESULT, true)).toBeNull()
 })
 
 test('marks each fault in the chart over time', () => {
@@ -40,8 +42,9 @@ test('marks each fault in the chart over time', () => {
 
 test('exports the effect of each fault as Markdown and as plain lines', () => {
   const result = { ...RESULT, boots }
-  const text = '1,240 ms without writes; 35 ms without reads; caught up: 850 ms; errors: CONNECTIONLOSS 1,204'
-  expect(benchMarkdown(result)).toContain(`\`kill-leader@10s\`: server 2; ${text}`)
+  const text = markdownText(benchDocument(result))
+  expect(text).toContain('| kill-leader@10s | 2 | 1,240 ms | 35 ms | 850 ms | 1,207 | 1 |')
+  expect(text).toContain('- kill-leader@10s: CONNECTIONLOSS 1,204')
   expect(benchRecords(result)).toContainEqual(['fault.withoutWritesMs', '1240.2', 'ms', 'kill-leader@10s', null, null])
 })
 

@@ -3,8 +3,9 @@ import { fitScalabilityLaw } from '../../../src/base/stats/scalability-law.ts'
 import { Prng } from '../../../src/base/kernel/prng.ts'
 import type { RateSearchResult } from '../../../src/harness/measure/bench-result.ts'
 import { parseThreshold } from '../../../src/harness/measure/threshold.ts'
-import { foundText, scalabilityLines, triesLines } from '../../../src/report/bench/search-text.ts'
+import { foundText, scalabilityFacts, triesTable } from '../../../src/report/bench/search-text.ts'
 import type { Style } from '../../../src/report/document/style.ts'
+import { terminalText } from '../../../src/report/document/terminal.ts'
 
 const PLAIN: Style = { hasColour: false, hasUnicode: true, columns: 80 }
 const TRY = {
@@ -33,26 +34,33 @@ const FOUND: RateSearchResult = {
 }
 
 test('shows the found rate with its interval, and every try', () => {
-  expect(foundText(FOUND, PLAIN)).toBe('4,200 ops/s with write.p99<20ms')
-  expect(foundText({ ...FOUND, low: 4_000, high: 4_400 }, PLAIN)).toMatch(/^4,200 ops\/s \(4,000–4,400\) with/)
-  expect(triesLines(FOUND, PLAIN).join('\n').replaceAll(/ +/g, ' ')).toContain(
+  expect(foundText(FOUND)).toBe('4,200 ops/s with write.p99<20ms')
+  expect(foundText({ ...FOUND, low: 4_000, high: 4_400 })).toMatch(/^4,200 ops\/s \(4,000–4,400\) with/)
+  expect(terminalText(triesTable(FOUND), PLAIN).trimEnd().split('\n').join('\n').replaceAll(/ +/g, ' ')).toContain(
     '4,200 4,199 12.4 PASS bracket\n 6,300 4,199 too few FAIL narrow, load generator overloaded',
   )
 })
 
 test('says when no rate was found, and whether longer tries would help', () => {
   const none = { ...FOUND, ratePerSecond: null }
-  expect(foundText(none, PLAIN)).toBe('no rate met write.p99<20ms')
+  expect(foundText(none)).toBe('no rate met write.p99<20ms')
   const short = { ...none, boots: [{ ratePerSecond: null, tries: [{ ...TRY, ratePerSecond: 10, value: null }] }] }
-  expect(foundText(short, PLAIN)).toMatch(/too few samples; use a longer --duration/)
+  expect(foundText(short)).toMatch(/too few samples; use a longer --duration/)
 })
 
 test('shows the scalability model with intervals and fit, or the reason for its absence', () => {
   const points = [1, 2, 4, 8, 16, 32].map((n) => {
     return { concurrency: n, opsPerSecond: (1_000 * n) / (1 + 0.1 * (n - 1) + 0.002 * n * (n - 1)) }
   })
-  const told = scalabilityLines({ over: 'sessions', points, ...fitScalabilityLaw(points, new Prng(1)) }, PLAIN)
+  const told = terminalText(
+    scalabilityFacts({ over: 'sessions', points, ...fitScalabilityLaw(points, new Prng(1)) }),
+    PLAIN,
+  )
+    .trimEnd()
+    .split('\n')
   expect(told.join('\n')).toMatch(/contention {3}10 % .*\ncoherency {4}0\.2 % .*\npeak {9}[\d,]+ ops\/s at 21 sessions/)
   const silent = { over: 'inFlight', points, law: null, refused: 'it takes 6' } as const
-  expect(scalabilityLines(silent, PLAIN)).toEqual(['No scalability model: it takes 6.'])
+  expect(terminalText(scalabilityFacts(silent), PLAIN).trimEnd().split('\n')).toEqual([
+    'No scalability model: it takes 6.',
+  ])
 })

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import { compareMarkdown } from '../../../src/report/compare/compare-markdown.ts'
-import { compareText } from '../../../src/report/compare/compare-text.ts'
+import { compareDocument, compareText } from '../../../src/report/compare/compare-document.ts'
 import { IntervalChart } from '../../../src/report/document/terminal/interval-chart.ts'
 import { comparisonExample } from './compare-example.ts'
+import { markdownText } from '../../../src/report/document/markdown.ts'
 
 const STYLE = { hasColour: false, hasUnicode: true, columns: 80 }
 
@@ -33,7 +33,7 @@ describe('a comparison on a terminal', () => {
       figures: each.figures.map((figure) => ({ ...figure, ratio, low, high })),
     }))
     expect(compareText({ ...example, comparisons }, STYLE)).toMatch(expected)
-    expect(compareMarkdown({ ...example, comparisons })).toMatch(expected)
+    expect(markdownText(compareDocument({ ...example, comparisons }), 2)).toMatch(expected)
   })
 
   test('explains a ratio that differs from the medians beside it', () => {
@@ -45,7 +45,7 @@ describe('a comparison on a terminal', () => {
     const result = { ...example, comparisons: [{ ...comparison, figures: [apart] }] }
     const note = /all\.p99: the pairs vary much, so the ratio differs from that of the medians/
     expect(compareText(result, { ...STYLE, columns: 200 }).replaceAll('\n', ' ')).toMatch(note)
-    expect(compareMarkdown(result)).toMatch(note)
+    expect(markdownText(compareDocument(result), 2)).toMatch(note)
     expect(compareText(example, STYLE)).not.toContain('the pairs vary much')
   })
 
@@ -98,7 +98,7 @@ describe('a comparison on a terminal', () => {
 })
 
 test('a comparison in Markdown has a heading, tables and notes', () => {
-  expect(compareMarkdown(comparisonExample())).toMatchSnapshot()
+  expect(markdownText(compareDocument(comparisonExample()), 2)).toMatchSnapshot()
 })
 
 describe('the chart of intervals', () => {

@@ -6,8 +6,8 @@ test('shows each cost with its ratio to the baseline, and a dash for what was no
     { arm: 'A', opensPerSecond: 400, returnMs: 30, cpuUsPerOperation: 100 },
     { arm: 'B', opensPerSecond: 100, returnMs: null, cpuUsPerOperation: 150 },
   ]
-  expect(securityCostsTable({ securityCosts })).toEqual({
-    head: ['cost of security', 'A', 'B', 'B / A'],
+  expect(securityCostsTable({ securityCosts })).toMatchObject({
+    columns: ['cost of security', 'A', 'B', 'B / A'].map((title) => ({ title })),
     rows: [
       ['new sessions per second', '400', '100', '0.25'],
       ['25 sessions reconnect, ms', '30', '-', '-'],

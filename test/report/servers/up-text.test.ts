@@ -2,7 +2,8 @@ import { expect, test } from 'vitest'
 
 import type { Style } from '../../../src/report/document/style.ts'
 import type { UpFacts } from '../../../src/report/servers/up-text.ts'
-import { upText } from '../../../src/report/servers/up-text.ts'
+import { upDocument } from '../../../src/report/servers/up-text.ts'
+import { terminalText } from '../../../src/report/document/terminal.ts'
 
 const PLAIN: Style = { hasColour: false, hasUnicode: true, columns: 80 }
 
@@ -23,7 +24,7 @@ const FACTS: UpFacts = {
 }
 
 test('shows the connect string, the servers, and that data is deleted on exit', () => {
-  expect(upText(FACTS, PLAIN)).toMatchInlineSnapshot(`
+  expect(terminalText(upDocument(FACTS), PLAIN)).toMatchInlineSnapshot(`
     "127.0.0.1:2181,127.0.0.1:2182
     2 servers ready, startup took 312 ms.
 
@@ -40,13 +41,13 @@ test('shows the connect string, the servers, and that data is deleted on exit', 
 })
 
 test('shows missing durability, ignored settings and the data folder', () => {
-  const text = upText(
-    {
+  const text = terminalText(
+    upDocument({
       ...FACTS,
       isUnsafe: true,
       keptIn: '/srv/state',
       notHonoured: [{ key: 'secureClientPort', reason: 'no TLS yet' }],
-    },
+    }),
     PLAIN,
   )
   expect(text).toContain('Warning: a power failure')
@@ -56,7 +57,7 @@ test('shows missing durability, ignored settings and the data folder', () => {
 
 test('shows the files and the commands for SASL clients, but no password', () => {
   const sasl = { jaas: '/run/sasl/jaas.conf', login: '/run/sasl/login' }
-  const text = upText({ ...FACTS, hosts: '127.0.0.1:2181', auth: 'sasl', sasl }, PLAIN)
+  const text = terminalText(upDocument({ ...FACTS, hosts: '127.0.0.1:2181', auth: 'sasl', sasl }), PLAIN)
   expect(text).toContain("KazooClient('127.0.0.1:2181', sasl_options={'mechanism': 'DIGEST-MD5', **dict(zip(")
   expect(text).toContain(
     "CLIENT_JVMFLAGS='-Djava.security.auth.login.config=/run/sasl/jaas.conf -Dzookeeper.fips-mode=false' zkCli.sh -server 127.0.0.1:2181",
@@ -67,7 +68,10 @@ const TLS_FILES = { ca: '/run/tls/ca.pem', cert: null, key: null, keyStore: null
 
 test('shows the files and the commands for TLS clients', () => {
   const { servers } = FACTS
-  const text = upText({ ...FACTS, servers: servers.slice(0, 1), hosts: '127.0.0.1:2181', tls: TLS_FILES }, PLAIN)
+  const text = terminalText(
+    upDocument({ ...FACTS, servers: servers.slice(0, 1), hosts: '127.0.0.1:2181', tls: TLS_FILES }),
+    PLAIN,
+  )
   expect(text.slice(text.indexOf('TLS clients'))).toMatchInlineSnapshot(`
     "TLS clients need these files, which are deleted on exit:
       CA          /run/tls/ca.pem
@@ -84,19 +88,19 @@ test('shows the files and the commands for TLS clients', () => {
 
 test('includes the client certificate for mutual TLS', () => {
   const own = { cert: '/run/tls/client-cert.pem', key: '/run/tls/client-key.pem', keyStore: '/run/tls/client.pem' }
-  const text = upText({ ...FACTS, tls: { ...TLS_FILES, ...own } }, PLAIN)
+  const text = terminalText(upDocument({ ...FACTS, tls: { ...TLS_FILES, ...own } }), PLAIN)
   expect(text).toContain("certfile='/run/tls/client-cert.pem', keyfile='/run/tls/client-key.pem')")
   expect(text).toContain("cert: '/run/tls/client-cert.pem', key: '/run/tls/client-key.pem' } })")
   expect(text).toContain("-Dzookeeper.ssl.keyStore.location=/run/tls/client.pem' zkCli.sh")
 })
 
 test('shows how to use digest authentication', () => {
-  expect(upText({ ...FACTS, auth: 'digest' }, PLAIN)).toContain('addauth digest USER:PASSWORD')
+  expect(terminalText(upDocument({ ...FACTS, auth: 'digest' }), PLAIN)).toContain('addauth digest USER:PASSWORD')
 })
 
 test('shows one line for kazoo when clients need TLS and a login', () => {
   const sasl = { jaas: '/run/sasl/jaas.conf', login: '/run/sasl/login' }
-  const lines = upText({ ...FACTS, tls: TLS_FILES, sasl }, PLAIN).split('\n')
+  const lines = terminalText(upDocument({ ...FACTS, tls: TLS_FILES, sasl }), PLAIN).split('\n')
   const clients = lines.filter((line) => /^ {2}(?:kazoo|zktune) /.test(line))
   expect(clients).toEqual([expect.stringMatching(/use_ssl=True, ca='\/run\/tls\/ca.pem', sasl_options=\{/)])
 })

@@ -3,10 +3,9 @@ import type { BenchResult, LatencySummary, PhaseResult } from '../../../harness/
 import { grouped, milliseconds, withinReach } from '../../../base/text/numbers.ts'
 import { KNEE, placeOf } from '../bench-headline.ts'
 import { errorCount } from '../bench-warnings.ts'
-import { linearAxis, logAxis, stepAxis } from '../../document/axis.ts'
-import { figure, type PageTable } from '../../document/html/document.ts'
-import { markup, NOTHING, type Markup } from '../../document/html/markup.ts'
-import { legend, marker, plot, type PlotLine } from '../../document/html/plot.ts'
+import { linearAxis, logAxis, stepAxis, tickText } from '../../document/axis.ts'
+import type { Plot } from '../../document/chart.ts'
+import { chart, right, table, type Chart, type Table } from '../../document/document.ts'
 
 const PERCENTILES = [
   ['p50', 50],
@@ -22,17 +21,17 @@ const STEPS = 5
 const CHANGE_MIN = 1.2
 
 /** One line for each load step. */
-export function percentileChart(result: BenchResult): Markup {
+export function percentileChart(result: BenchResult): Chart | null {
   const phases = result.phases.filter(({ latencyUs }) => latencyUs.p50 !== null)
   const headline = phases.find(({ name }) => name === result.headline.find(({ unit }) => unit === 'us')?.phase)
-  if (headline === undefined) return NOTHING
+  if (headline === undefined) return null
   const values = phases.flatMap(({ latencyUs }) => PERCENTILES.flatMap(([name]) => latencyUs[name] ?? []))
   const x = stepAxis(
     PERCENTILES.map(([, percentile]) => percentile),
     (value) => `p${value}`,
   )
-  const y = logAxis(Math.max(1, Math.min(...values)), Math.max(...values), msText)
-  const lines = phases.map((phase, index): PlotLine => ({
+  const y = logAxis(Math.max(1, Math.min(...values)), Math.max(...values), (us) => tickText(us / 1_000))
+  const lines = phases.map((phase, index) => ({
     look: stepLook(index, phases.length),
     points: PERCENTILES.flatMap(([name, percentile]) => {
       const us = phase.latencyUs[name]
@@ -41,29 +40,38 @@ export function percentileChart(result: BenchResult): Markup {
   }))
   const { p50, p99 } = headline.latencyUs
   const tail = p99 === null ? '' : `, and 1 in 100 over ${shortMs(p99)} ms`
-  return figure(
-    `Half of the requests took up to ${shortMs(p50 ?? 0)} ms${tail} ${placeOf(headline.name)}`,
-    'Latency by percentile for each load step; logarithmic scale.',
-    markup`${legend(phases.map(({ name }, index) => ({ look: stepLook(index, phases.length), text: name })))}
-${plot({ name: 'percentiles', label: 'Latency by percentile', x, y, xTitle: 'Percentile of all requests', yTitle: 'Latency (ms)', lines })}`,
-    phaseTable(phases),
-  )
+  return chart({
+    finding: `Half of the requests took up to ${shortMs(p50 ?? 0)} ms${tail} ${placeOf(headline.name)}`,
+    how: 'Latency by percentile for each load step; logarithmic scale.',
+    drawing: {
+      kind: 'plot',
+      name: 'percentiles',
+      label: 'Latency by percentile',
+      x,
+      y,
+      xTitle: 'Percentile of all requests',
+      yTitle: 'Latency (ms)',
+      lines,
+      legend: phases.map(({ name }, index) => ({ look: stepLook(index, phases.length), text: name })),
+    },
+    numbers: phaseTable(phases),
+  })
 }
 
 /** p50 and p99 of each step against its throughput; nothing for a single step. */
-export function loadChart({ phases, headline }: BenchResult): Markup {
+export function loadChart({ phases, headline }: Pick<BenchResult, 'phases' | 'headline'>): Chart | null {
   const open = phases.filter(({ kind, latencyUs }) => kind === 'open' && latencyUs.p50 !== null)
   const steps = (open.length > 1 ? open : phases.filter(({ latencyUs }) => latencyUs.p50 !== null)).toSorted(
     (one, other) => one.opsPerSecond - other.opsPerSecond,
   )
   const [first, last] = [steps[0], steps.at(-1)]
-  if (first === undefined || last === undefined || steps.length < 2) return NOTHING
+  if (first === undefined || last === undefined || steps.length < 2) return null
   const capacity = open.length > 1 ? (headline.find(({ unit }) => unit === 'ops/s')?.value ?? null) : null
   const knee = steps.find(({ name }) => name === KNEE)
   const values = steps.flatMap(({ latencyUs: { p50, p99 } }) => [p50, p99].flatMap((value) => value ?? []))
   const x = linearAxis(Math.max(capacity ?? 0, last.opsPerSecond), grouped)
-  const y = logAxis(Math.max(1, Math.min(...values)), Math.max(...values), msText)
-  const lineOf = (look: string, figureName: 'p50' | 'p99'): PlotLine => ({
+  const y = logAxis(Math.max(1, Math.min(...values)), Math.max(...values), (us) => tickText(us / 1_000))
+  const lineOf = (look: string, figureName: 'p50' | 'p99'): Plot['lines'][number] => ({
     look,
     points: steps.flatMap(({ name, opsPerSecond, latencyUs }) => {
       const us = latencyUs[figureName]
@@ -71,28 +79,36 @@ export function loadChart({ phases, headline }: BenchResult): Markup {
       return us === null ? [] : [{ x: opsPerSecond, y: us, text }]
     }),
   })
-  return figure(
-    changeText(steps),
-    `Latency against throughput.${capacity === null ? '' : ' Capacity: the highest throughput that the servers reached.'}` +
+  const bars = steps.flatMap(({ kind, opsPerSecond, latencyUs: { p99 } }) => {
+    return kind === 'open' && p99 !== null
+      ? [{ name: `${grouped(opsPerSecond)} ops/s`, value: p99, result: `${milliseconds(p99)} ms` }]
+      : []
+  })
+  return chart({
+    finding: changeText(steps),
+    how:
+      `Latency against throughput.${capacity === null ? '' : ' Capacity: the highest throughput that the servers reached.'}` +
       (knee === undefined ? '' : ' Knee: the highest rate at which requests do not wait for a CPU core.'),
-    markup`${legend([
-      { look: 'series-1', text: 'p50' },
-      { look: 'series-2', text: 'p99' },
-    ])}
-${plot({
-  name: 'load',
-  label: 'Latency against load',
-  x,
-  y,
-  xTitle: 'Throughput (ops/s)',
-  yTitle: 'Latency (ms)',
-  below: [
-    ...(knee === undefined ? [] : [marker(`knee ${grouped(knee.opsPerSecond)}`, knee.opsPerSecond, x)]),
-    ...(capacity === null ? [] : [marker(`capacity ${grouped(capacity)}`, capacity, x)]),
-  ],
-  lines: [lineOf('series-1', 'p50'), lineOf('series-2', 'p99')],
-})}`,
-  )
+    drawing: {
+      kind: 'plot',
+      name: 'load',
+      label: 'Latency against load',
+      x,
+      y,
+      xTitle: 'Throughput (ops/s)',
+      yTitle: 'Latency (ms)',
+      lines: [lineOf('series-1', 'p50'), lineOf('series-2', 'p99')],
+      legend: [
+        { look: 'series-1', text: 'p50' },
+        { look: 'series-2', text: 'p99' },
+      ],
+      markers: [
+        ...(knee === undefined ? [] : [{ text: `knee ${grouped(knee.opsPerSecond)}`, at: knee.opsPerSecond }]),
+        ...(capacity === null ? [] : [{ text: `capacity ${grouped(capacity)}`, at: capacity }]),
+      ],
+    },
+    ...(bars.length < 2 ? {} : { sketch: { kind: 'bars', title: 'p99 latency by load', rows: bars } }),
+  })
 }
 
 /** @param steps by throughput; at least one */
@@ -110,18 +126,17 @@ function changeText(steps: readonly PhaseResult[]): string {
   return `${name} varies from ${shortMs(low)} to ${shortMs(high)} ms ${span}`
 }
 
-function phaseTable(phases: readonly PhaseResult[]): PageTable {
-  return {
-    head: ['phase', 'target/s', 'ops/s', 'errors', 'p50 ms', 'p90 ms', 'p95 ms', 'p99 ms', 'p99.9 ms', 'max ms'],
-    numeric: [1, 2, 3, 4, 5, 6, 7, 8, 9],
-    rows: phases.map((phase) => [
+function phaseTable(phases: readonly PhaseResult[]): Table | null {
+  return table(
+    ['phase', ...right('target/s', 'ops/s', 'errors', 'p50 ms', 'p90 ms', 'p95 ms', 'p99 ms', 'p99.9 ms', 'max ms')],
+    phases.map((phase) => [
       phase.name,
       phase.ratePerSecond === null ? '-' : grouped(phase.ratePerSecond),
       grouped(phase.opsPerSecond),
       grouped(errorCount(phase)),
       ...([...PERCENTILES.map(([name]) => name), 'max'] as const).map((name) => milliseconds(phase.latencyUs[name])),
     ]),
-  }
+  )
 }
 
 /** Light to dark, in the order of the phases. */
@@ -132,9 +147,4 @@ function stepLook(index: number, count: number): string {
 /** For titles: two digits, as in the headline of a single run. */
 function shortMs(us: number): string {
   return withinReach(us / 1_000, null)
-}
-
-/** A latency on an axis: `0.5`, `20`, `1,000`. */
-function msText(us: number): string {
-  return (us / 1_000).toLocaleString('en-US', { maximumSignificantDigits: 3 })
 }

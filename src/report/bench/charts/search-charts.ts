@@ -3,19 +3,16 @@ import type { BenchResult, RateTryResult } from '../../../harness/measure/bench-
 import type { ScalabilityLaw } from '../../../base/stats/scalability-law.ts'
 import { grouped, milliseconds } from '../../../base/text/numbers.ts'
 import { foundText, scalabilitySummary } from '../search-text.ts'
-import type { Style } from '../../document/style.ts'
 import { linearAxis, logAxis } from '../../document/axis.ts'
-import { figure } from '../../document/html/document.ts'
-import { markup, NOTHING, type Markup } from '../../document/html/markup.ts'
-import { curve, legend, marker, plot } from '../../document/html/plot.ts'
+import { chart, right, table, type Document } from '../../document/document.ts'
+import { capitalised } from '../../document/text.ts'
 
-const STYLE: Style = { hasColour: false, hasUnicode: true, columns: 1_000 }
 /** Parts of the drawn curve. */
 const CURVE_PARTS = 48
 
 /** Every tried rate with its value of the objective. */
-export function rateSearchChart({ rateSearch }: Pick<BenchResult, 'rateSearch'>): Markup {
-  if (rateSearch === null) return NOTHING
+export function rateSearchChart({ rateSearch }: Pick<BenchResult, 'rateSearch'>): Document {
+  if (rateSearch === null) return null
   const { objective, ratePerSecond } = rateSearch
   const tries = rateSearch.boots.flatMap((boot) => boot.tries)
   const isLatency = objective.unit === 'us'
@@ -24,7 +21,7 @@ export function rateSearchChart({ rateSearch }: Pick<BenchResult, 'rateSearch'>)
     return isLatency ? `${milliseconds(value)} ms` : grouped(value)
   }
   const shown = tries.filter((each): each is RateTryResult & { readonly value: number } => (each.value ?? 0) > 0)
-  if (shown.length === 0) return NOTHING
+  if (shown.length === 0) return null
   const values = [...shown.map(({ value }) => value), ...(objective.limit > 0 ? [objective.limit] : [])]
   const x = linearAxis(Math.max(...tries.map((each) => each.ratePerSecond)), grouped)
   const y = logAxis(Math.min(...values), Math.max(...values), (value) => grouped(isLatency ? value / 1_000 : value))
@@ -38,52 +35,33 @@ export function rateSearchChart({ rateSearch }: Pick<BenchResult, 'rateSearch'>)
     ...shown.filter(({ isKept }) => isKept).map((each) => ({ look: 'pass', points: [pointOf(each)] })),
     ...shown.filter(({ isKept }) => !isKept).map((each) => ({ look: 'fail', points: [pointOf(each)] })),
   ]
-  const limit = curve(
-    'limit',
-    [
-      { x: 0, y: objective.limit },
-      { x: Infinity, y: objective.limit },
-    ],
-    x,
-    y,
-  )
-  return figure(
-    `The highest rate is ${foundText(rateSearch, STYLE)}`.replace('The highest rate is no rate met', 'No rate met'),
-    `Each point is one tried rate; the dashed line is the limit ${objective.text}.`,
-    markup`${legend([
-      { look: 'pass', text: 'PASS' },
-      { look: 'fail', text: 'FAIL' },
-    ])}
-${plot({
-  name: 'rates',
-  label: `${name} at each tried rate`,
-  x,
-  y,
-  xTitle: 'Target rate (requests/s)',
-  yTitle: isLatency ? `${name} (ms)` : name,
-  below: [
-    ...(objective.limit > 0 ? [limit] : []),
-    ...(ratePerSecond === null ? [] : [marker(`${grouped(ratePerSecond)}/s`, ratePerSecond, x)]),
-  ],
-  lines,
-})}`,
-    {
-      head: ['target/s', 'ops/s', name, 'result', 'step'],
-      numeric: [0, 1, 2],
-      rows: tries.map((each) => [
-        grouped(each.ratePerSecond),
-        grouped(each.opsPerSecond),
-        valueText(each.value),
-        each.isKept ? 'PASS' : 'FAIL',
-        each.purpose,
-      ]),
+  const limit = { look: 'limit', points: [0, Infinity].map((at) => ({ x: at, y: objective.limit })) }
+  return chart({
+    finding:
+      ratePerSecond === null ? capitalised(foundText(rateSearch)) : `The highest rate is ${foundText(rateSearch)}`,
+    how: `Each point is one tried rate; the dashed line is the limit ${objective.text}.`,
+    drawing: {
+      kind: 'plot',
+      name: 'rates',
+      label: `${name} at each tried rate`,
+      x,
+      y,
+      xTitle: 'Target rate (requests/s)',
+      yTitle: isLatency ? `${name} (ms)` : name,
+      lines,
+      legend: [
+        { look: 'pass', text: 'PASS' },
+        { look: 'fail', text: 'FAIL' },
+      ],
+      curves: objective.limit > 0 ? [limit] : [],
+      markers: ratePerSecond === null ? [] : [{ text: `${grouped(ratePerSecond)}/s`, at: ratePerSecond }],
     },
-  )
+  })
 }
 
 /** The measured points, the fitted law and its peak. */
-export function scalingChart({ scalability, phases }: Pick<BenchResult, 'scalability' | 'phases'>): Markup {
-  if (scalability === null || scalability.points.length === 0) return NOTHING
+export function scalingChart({ scalability }: Pick<BenchResult, 'scalability'>): Document {
+  if (scalability === null || scalability.points.length === 0) return null
   const { points, law, over } = scalability
   const largest = Math.max(...points.map(({ concurrency }) => concurrency))
   const isNear = law?.knee !== null && law?.knee !== undefined && law.knee.value <= 2 * largest
@@ -95,35 +73,31 @@ export function scalingChart({ scalability, phases }: Pick<BenchResult, 'scalabi
   const y = linearAxis(most, grouped)
   const sorted = points.toSorted((one, other) => one.concurrency - other.concurrency)
   const fit = law === null ? '' : ' The line is the fitted Universal Scalability Law.'
-  return figure(
-    `Throughput against ${unit}: ${scalabilitySummary(scalability)}`,
-    `Each point is the throughput measured with this number of ${unit}.${fit}`,
-    plot({
+  return chart({
+    finding: `Throughput against ${unit}: ${scalabilitySummary(scalability)}`,
+    how: `Each point is the throughput measured with this number of ${unit}.${fit}`,
+    drawing: {
+      kind: 'plot',
       name: 'scaling',
       label: `Throughput against ${unit}`,
       x,
       y,
       xTitle: over === 'sessions' ? 'Sessions' : 'Requests in flight per session',
       yTitle: 'Throughput (ops/s)',
-      below: [
-        ...(law === null ? [] : [curve('fit', drawn, x, y)]),
-        ...(isNear && law.knee !== null ? [marker(`peak at ${grouped(law.knee.value)}`, law.knee.value, x)] : []),
-      ],
+      curves: law === null ? [] : [{ look: 'fit', points: drawn }],
+      markers: isNear && law.knee !== null ? [{ text: `peak at ${grouped(law.knee.value)}`, at: law.knee.value }] : [],
       lines: sorted.map(({ concurrency, opsPerSecond }) => ({
         look: 'series-1',
         points: [
           { x: concurrency, y: opsPerSecond, text: `${grouped(concurrency)} ${unit}: ${grouped(opsPerSecond)} ops/s` },
         ],
       })),
-    }),
-    phases.length === 0
-      ? null
-      : {
-          head: [unit, 'ops/s'],
-          numeric: [0, 1],
-          rows: sorted.map(({ concurrency, opsPerSecond }) => [grouped(concurrency), grouped(opsPerSecond)]),
-        },
-  )
+    },
+    numbers: table(
+      right(unit, 'ops/s'),
+      sorted.map(({ concurrency, opsPerSecond }) => [grouped(concurrency), grouped(opsPerSecond)]),
+    ),
+  })
 }
 
 /** X(N) = λN / (1 + α(N − 1) + βN(N − 1)), with the fitted parameters of the result. */

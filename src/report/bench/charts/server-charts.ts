@@ -1,11 +1,10 @@
 /** CPU, memory, syncs and written bytes of each server. */
 import type { BenchResult, ServerResult } from '../../../harness/measure/bench-result.ts'
 import { grouped, significant } from '../../../base/text/numbers.ts'
-import { costText } from '../bench-table.ts'
-import { linearAxis } from '../../document/axis.ts'
-import { figure } from '../../document/html/document.ts'
-import { NOTHING, type Markup } from '../../document/html/markup.ts'
-import { bar, rowChart } from '../../document/html/row-chart.ts'
+import { costText } from '../bench-facts.ts'
+import { linearAxis, tickText } from '../../document/axis.ts'
+import { chart, type Document } from '../../document/document.ts'
+import { capitalised } from '../../document/text.ts'
 
 interface Cost {
   /** For tests. */
@@ -42,7 +41,7 @@ const COSTS: readonly Cost[] = [
   },
 ]
 
-export function serverCharts({ boots }: Pick<BenchResult, 'boots'>): readonly Markup[] {
+export function serverCharts({ boots }: Pick<BenchResult, 'boots'>): Document {
   return COSTS.map((cost) => {
     const rows = boots.flatMap(({ servers }, index) =>
       servers.flatMap((server) => {
@@ -51,37 +50,30 @@ export function serverCharts({ boots }: Pick<BenchResult, 'boots'>): readonly Ma
         return value === null ? [] : [{ name: `${run}server ${server.id} (${server.role})`, value, role: server.role }]
       }),
     )
-    if (rows.length === 0) return NOTHING
+    if (rows.length === 0) return null
     const values = rows.map(({ value }) => value)
-    const axis = linearAxis(Math.max(...values), (value) => value.toLocaleString('en-US'))
-    const chart = rowChart({
-      name: cost.name,
-      axis,
-      axisTitle: cost.unit === '' ? cost.title : `${cost.title} (${cost.unit})`,
-      rows: rows.map(({ name, value, role }) => {
-        const result = `${cost.text(value)} ${cost.unit}`.trim()
-        return {
+    return chart({
+      finding: findingOf(cost, values, boots),
+      how: 'Each server during the measured phases; the leader is highlighted.',
+      drawing: {
+        kind: 'rows',
+        name: cost.name,
+        axis: linearAxis(Math.max(...values), tickText),
+        axisTitle: cost.unit === '' ? cost.title : `${cost.title} (${cost.unit})`,
+        rows: rows.map(({ name, value, role }) => ({
           name: capitalised(name),
-          result,
-          marks: [bar(role === 'leader' ? 'series-1' : 'quiet', axis, value, `${capitalised(name)}: ${result}`)],
-        }
-      }),
+          result: `${cost.text(value)} ${cost.unit}`.trim(),
+          look: role === 'leader' ? 'series-1' : 'quiet',
+          value,
+        })),
+      },
     })
-    return figure(
-      findingOf(cost, values, boots),
-      'Each server during the measured phases; the leader is highlighted.',
-      chart,
-    )
   })
 }
 
 function findingOf({ name, title, unit, text }: Cost, values: readonly number[], boots: BenchResult['boots']): string {
-  const byRole = name === 'cpu' ? costText(boots, { hasUnicode: true, hasColour: false, columns: 80 }) : null
+  const byRole = name === 'cpu' ? costText(boots) : null
   if (byRole !== null) return `CPU time: ${byRole}`
   const [low, high] = [text(Math.min(...values)), text(Math.max(...values))]
   return `${title}: ${low === high ? low : `${low} to ${high}`} ${unit}`.trim()
-}
-
-function capitalised(text: string): string {
-  return text.charAt(0).toUpperCase() + text.slice(1)
 }

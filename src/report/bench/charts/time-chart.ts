@@ -1,9 +1,8 @@
 /** Throughput and latency over time with the events of the servers. The page's script draws it with uPlot. */
 import type { BenchResult, BootResult } from '../../../harness/measure/bench-result.ts'
-import { EVENT_TEXT, eventsText } from '../bench-table.ts'
-import { figure, type PageTable } from '../../document/html/document.ts'
-import { markup, NOTHING, type Markup } from '../../document/html/markup.ts'
+import { EVENT_TEXT, eventsText } from '../bench-facts.ts'
 import type { TimeRun } from '../../document/html/time-run.ts'
+import { chart, table, type Document, type Table } from '../../document/document.ts'
 
 /** More events hide the lines below them; the JSON has all. */
 const EVENTS_MAX = 500
@@ -12,9 +11,9 @@ export function timeRuns({ boots }: Pick<BenchResult, 'boots'>): readonly TimeRu
   return boots.map((boot, index) => timeRun(boot, `Run ${index + 1}`))
 }
 
-export function timeChart(result: BenchResult): Markup {
+export function timeChart(result: BenchResult): Document {
   const { boots, phases, plan } = result
-  if (boots.every((boot) => boot.phases.every(({ series }) => series.points.length < 2))) return NOTHING
+  if (boots.every((boot) => boot.phases.every(({ series }) => series.points.length < 2))) return null
   const unsteady = phases.filter(({ steady }) => !steady).length
   const all = phases.length === 1 ? 'during the measurement' : `in all ${phases.length} phases`
   const steadiness =
@@ -23,19 +22,12 @@ export function timeChart(result: BenchResult): Markup {
       : `Throughput or latency was unstable ${unsteady === phases.length ? all : `in ${unsteady} of ${phases.length} phases`}`
   const events = boots.flatMap((boot) => boot.events)
   const finding = events.length === 0 || plan.remote !== null ? steadiness : `${steadiness}, with ${eventsText(boots)}`
-  const choice =
-    boots.length === 1
-      ? NOTHING
-      : markup`<p class="choice"><label>Run <select data-run>${boots.map((_, index) => markup`<option value="${index}">${index + 1} of ${boots.length}</option>`)}</select></label></p>`
-  const chart = markup`${choice}<div class="time" data-chart="time" tabindex="0" role="group" aria-label="Throughput and latency over time. Use the arrow keys to read the values.">
-<p class="readout" role="status"></p>
-<p class="axis-title">Throughput (ops/s)</p><div class="time-panel" data-panel="throughput"></div>
-<p class="axis-title">Latency (ms, logarithmic): <span class="key series-1">p50</span> <span class="key series-2">p99</span> <span class="key series-3">maximum</span></p><div class="time-panel" data-panel="latency"></div>
-<p class="axis-title below">Time since the load began (s)</p>
-<noscript><p>This chart needs JavaScript. The tables below have the results.</p></noscript>
-</div>
-`
-  return figure(finding, howText(boots), chart, eventTable(boots))
+  return chart({
+    finding,
+    how: howText(boots),
+    drawing: { kind: 'time', runs: timeRuns(result) },
+    numbers: eventTable(boots),
+  })
 }
 
 function howText(boots: readonly BootResult[]): string {
@@ -45,7 +37,7 @@ function howText(boots: readonly BootResult[]): string {
   return `${every}Shaded: cut as warm-up. Vertical lines: ${hasFaults ? 'faults and events' : 'events'} in the servers.`
 }
 
-function eventTable(boots: readonly BootResult[]): PageTable | null {
+function eventTable(boots: readonly BootResult[]): Table | null {
   const rows = boots.flatMap(({ events, faults = [] }, index) => {
     const row = (atMs: number, server: string, kind: string, durationMs: number | null, detail: string): string[] => [
       `${(atMs / 1_000).toFixed(2)} s`,
@@ -61,8 +53,7 @@ function eventTable(boots: readonly BootResult[]): PageTable | null {
       ),
     ]
   })
-  if (rows.length === 0) return null
-  return { head: ['time', 'server', 'event', 'duration', 'detail'], rows: rows.slice(0, EVENTS_MAX) }
+  return table(['time', 'server', 'event', 'duration', 'detail'], rows.slice(0, EVENTS_MAX))
 }
 
 function timeRun({ phases, events, faults = [] }: BootResult, name: string): TimeRun {

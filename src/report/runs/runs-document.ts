@@ -2,15 +2,10 @@
 import type { BenchResult, HeadlineFigure } from '../../harness/measure/bench-result.ts'
 import { counted, grouped, milliseconds, percent } from '../../base/text/numbers.ts'
 import { subjectText, titleText } from '../bench/bench-summary.ts'
-import { plannedLoadText } from '../config/plan-text.ts'
-import type { Style } from '../document/style.ts'
-import { linearAxis, type Axis } from '../document/axis.ts'
-import { documentText, figure, section, tableMarkup, type PageAssets } from '../document/html/document.ts'
-import { markup, NOTHING, type Markup } from '../document/html/markup.ts'
-import { plot } from '../document/html/plot.ts'
-import { interval, rowChart, bar } from '../document/html/row-chart.ts'
-
-const STYLE: Style = { hasColour: false, hasUnicode: true, columns: 1_000 }
+import { plannedLoadText } from '../config/plan-document.ts'
+import { linearAxis, tickText, type Axis } from '../document/axis.ts'
+import { UNPAIRED } from '../bench/bench-export.ts'
+import { chart, right, section, table, type Document } from '../document/document.ts'
 
 interface NamedRun {
   /** Folder or file. */
@@ -41,113 +36,98 @@ const MEASURES: readonly Measure[] = [
 ]
 
 /** Runs beside each other, in the given order. */
-export function runsPage(runs: readonly NamedRun[], assets: PageAssets): string {
+export function runsDocument(runs: readonly NamedRun[]): Document {
   const rates = runs.flatMap((run) => {
     const value = figureOf(run, MEASURES[0])?.value ?? null
     return value === null ? [] : [{ run, value }]
   })
   const best = rates.toSorted((one, other) => other.value - one.value)[0]
-  return documentText(
-    {
-      subject: `${counted(runs.length, 'run')} beside each other`,
-      title:
-        best === undefined
-          ? 'No run has a throughput'
-          : `Highest throughput: ${grouped(best.value)} ops/s with ${nameOf(best.run, runs)}`,
-      version: null,
-      data: null,
-      sections: [
-        markup`<p>The runs were measured at different times, so other changes on the machine can explain a difference. <code>zktune compare</code> measures in pairs.</p>`,
-        section(
-          'Evidence',
-          MEASURES.map((measure) => besideChart(measure, runs)),
-        ),
-        section('How they were measured', [runsTable(runs)]),
-      ],
-    },
-    assets,
-  )
+  const answer =
+    best === undefined
+      ? 'No run has a throughput'
+      : `Highest throughput: ${grouped(best.value)} ops/s with ${nameOf(best.run, runs)}`
+  return [
+    { kind: 'title', subject: `${counted(runs.length, 'run')} beside each other`, answer },
+    UNPAIRED,
+    section(
+      'Evidence',
+      MEASURES.map((measure) => besideChart(measure, runs)),
+    ),
+    section('How they were measured', runsTable(runs)),
+  ]
 }
 
 /** The runs of each workload and configuration over time, oldest first. */
-export function historyPage(parent: string, runs: readonly NamedRun[], assets: PageAssets): string {
+export function historyDocument(parent: string, runs: readonly NamedRun[]): Document {
   const titles = [...new Set(runs.map(groupOf))]
   const groups = titles
     .map((title) => [title, runs.filter((run) => groupOf(run) === title)] as const)
     .toSorted(([, one], [, other]) => other.length - one.length)
   const repeated = groups.filter(([, all]) => all.length > 1)
-  return documentText(
-    {
-      subject: parent,
-      title:
-        runs.length === 0
-          ? 'No saved runs'
-          : `${counted(runs.length, 'saved run')} of ${counted(groups.length, 'workload')}`,
-      version: null,
-      data: null,
-      sections: [
-        ...repeated.map(([title, all], index) =>
-          section(title, [
-            historyChart(MEASURES[0], all, `history-${index + 1}-throughput`),
-            historyChart(MEASURES[2], all, `history-${index + 1}-p99`),
-          ]),
-        ),
-        section('All runs', [runs.length === 0 ? NOTHING : runsTable(runs)]),
-      ],
-    },
-    assets,
-  )
+  const answer =
+    runs.length === 0
+      ? 'No saved runs'
+      : `${counted(runs.length, 'saved run')} of ${counted(groups.length, 'workload')}`
+  return [
+    { kind: 'title', subject: parent, answer },
+    repeated.map(([title, all], index) =>
+      section(
+        title,
+        historyChart(MEASURES[0], all, `history-${index + 1}-throughput`),
+        historyChart(MEASURES[2], all, `history-${index + 1}-p99`),
+      ),
+    ),
+    section('All runs', runsTable(runs)),
+  ]
 }
 
 /** Runs of one configuration with the same load. */
 function groupOf({ result }: NamedRun): string {
-  return `${titleText(result, STYLE)} · ${plannedLoadText(result.plan.load)}`
+  return `${titleText(result)} · ${plannedLoadText(result.plan.load)}`
 }
 
-function besideChart(measure: Measure, runs: readonly NamedRun[]): Markup {
+function besideChart(measure: Measure, runs: readonly NamedRun[]): Document {
   const known = runs.flatMap((run) => {
     const own = figureOf(run, measure)
     return own === null || own.value === null ? [] : [{ run, ...own, value: own.value }]
   })
-  if (known.length === 0) return NOTHING
+  if (known.length === 0) return null
   const axis = linearAxis(Math.max(...known.map(({ value, high }) => high ?? value)), axisText(measure))
   const values = known.map(({ value }) => value)
-  return figure(
-    `${measure.title}: ${measure.text(Math.min(...values))} to ${measure.text(Math.max(...values))} ${measure.shownUnit}`,
-    'Each run at the load in its headline; an interval where a run has several ensembles.',
-    rowChart({
+  return chart({
+    finding: `${measure.title}: ${measure.text(Math.min(...values))} to ${measure.text(Math.max(...values))} ${measure.shownUnit}`,
+    how: 'Each run at the load in its headline; an interval where a run has several ensembles.',
+    drawing: {
+      kind: 'rows',
       name: measure.name,
       axis,
       axisTitle: `${measure.title} (${measure.shownUnit})`,
       rows: known.map(({ run, value, low, high, phase }) => {
         const result = `${measure.text(value)} ${measure.shownUnit}`
         const name = nameOf(run, runs)
-        const text = `${name}: ${result}, ${phase}`
-        const mark =
-          low === null || high === null
-            ? bar('series-1', axis, value, text)
-            : interval('series-1', axis, { low, centre: value, high }, text)
-        return { name, result, marks: [mark] }
+        const drawn = low === null || high === null ? value : { low, centre: value, high }
+        return { name, result, look: 'series-1', value: drawn, text: `${name}: ${result}, ${phase}` }
       }),
-    }),
-  )
+    },
+  })
 }
 
-function historyChart(measure: Measure | undefined, runs: readonly NamedRun[], name: string): Markup {
+function historyChart(measure: Measure | undefined, runs: readonly NamedRun[], name: string): Document {
   const known = runs.flatMap((run) => {
     const value = figureOf(run, measure)?.value ?? null
     return value === null ? [] : [{ startedAt: run.result.startedAt, value }]
   })
   const [last, before] = [known.at(-1), known.at(-2)]
-  if (measure === undefined || last === undefined || before === undefined) return NOTHING
+  if (measure === undefined || last === undefined || before === undefined) return null
   const x = orderAxis(known.map(({ startedAt }) => dateText(startedAt)))
   const y = linearAxis(Math.max(...known.map(({ value }) => value)), axisText(measure))
   const change = last.value / before.value - 1
   const changed = `${change < 0 ? '−' : '+'}${percent(Math.abs(change), 2)}`
-  return figure(
-    `${measure.title} of the latest run: ${measure.text(last.value)} ${measure.shownUnit} (${changed} since the run before)`,
-    'One point for each run, oldest first.',
-    plot({
+  return chart({
+    finding: `${measure.title} of the latest run: ${measure.text(last.value)} ${measure.shownUnit} (${changed} since the run before)`,
+    how: 'One point for each run, oldest first.',
+    drawing: {
+      kind: 'plot',
       name,
       label: `${measure.title} over time`,
       x,
@@ -164,8 +144,8 @@ function historyChart(measure: Measure | undefined, runs: readonly NamedRun[], n
           })),
         },
       ],
-    }),
-  )
+    },
+  })
 }
 
 /** Runs at equal distances; only the first and the last have a label. */
@@ -177,18 +157,17 @@ function orderAxis(names: readonly string[]): Axis {
   }
 }
 
-function runsTable(runs: readonly NamedRun[]): Markup {
+function runsTable(runs: readonly NamedRun[]): Document {
   const rows = runs.map((run) => [
     dateText(run.result.startedAt),
-    titleText(run.result, STYLE),
+    titleText(run.result),
     ...MEASURES.map((measure) => {
       const value = figureOf(run, measure)?.value ?? null
       return value === null ? '-' : measure.text(value)
     }),
     run.path,
   ])
-  const head = ['start (UTC)', 'configuration', 'ops/s', 'p50 ms', 'p99 ms', 'saved in']
-  return tableMarkup({ head, rows, numeric: [2, 3, 4] })
+  return table(['start (UTC)', 'configuration', ...right('ops/s', 'p50 ms', 'p99 ms'), 'saved in'], rows)
 }
 
 /** The configuration, with the start time when several runs have the same. */
@@ -203,7 +182,7 @@ function figureOf({ result }: NamedRun, measure: Measure | undefined): HeadlineF
 }
 
 function axisText({ unit }: Measure): (value: number) => string {
-  return (value) => (unit === 'us' ? value / 1_000 : value).toLocaleString('en-US', { maximumSignificantDigits: 3 })
+  return (value) => tickText(unit === 'us' ? value / 1_000 : value)
 }
 
 /** `2026-12-18 04:37:12` */

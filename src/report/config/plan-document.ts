@@ -1,16 +1,15 @@
 import type { Plan, PlannedLoad, ValueSizes, Workload } from '../../config/profile/plan.ts'
-import { grouped, rounded, seconds, sizeText } from '../../base/text/numbers.ts'
+import { counted, grouped, rounded, seconds, sizeText } from '../../base/text/numbers.ts'
 import { linkRows } from './links-text.ts'
-import type { Style } from '../document/style.ts'
-import { wrapped } from '../../base/text/wrap.ts'
-import { plainTable } from '../document/terminal/table.ts'
+import { group, indented, line, list, paragraph, table, titled, warnings, type Document } from '../document/document.ts'
+import { code } from '../document/text.ts'
 
 /**
- * `--print-config`: every value of the plan and its source. Ends with a newline.
+ * `--print-config`: every value of the plan and its source.
  *
  * @param sourceOf where the value of a flag was set: the flag itself, or a file
  */
-export function planText(plan: Plan, style: Style, sourceOf: (flag: string) => string = (flag) => flag): string {
+export function planDocument(plan: Plan, sourceOf: (flag: string) => string = (flag) => flag): Document {
   const { origins, workload } = plan
   const mix = Object.entries(workload.mix).map(([kind, weight]) => `${kind} ${weight}`)
   const observers: [string, string, string] = ['observers', String(plan.observers), origins.observers]
@@ -41,21 +40,20 @@ export function planText(plan: Plan, style: Style, sourceOf: (flag: string) => s
     ['duration', `${seconds(plan.durationMs)} s`, origins.durationMs],
     ['seed', String(plan.seed), origins.seed],
   ]
-  const settings = plan.settings.map(({ key, value, origin }): [string, string, string] => [key, value, origin])
-  const lines = [
-    `${Object.values(plan.profiles).join(', ')}, ${workload.name} (${plan.engine})`,
-    ...(plan.isUnsafe ? ['Warning: a power failure can lose acknowledged writes.'] : []),
-    '',
-    originTable('run', values, style),
-    '',
-    originTable('zoo.cfg', settings, style),
-    ...[
-      reasonLines(plan.notHonoured, style),
-      titledReasons('Replaced for this run:', plan.replaced, style),
-      ...plan.remarks.map(({ where, what, mend }) => wrapped(`${where}: ${what}. ${mend}`, style.columns)),
-    ].flatMap((block) => (block.length === 0 ? [] : ['', ...block])),
+  return [
+    group(
+      line(`${Object.values(plan.profiles).join(', ')}, ${workload.name} (${plan.engine})`),
+      warnings(plan.isUnsafe ? ['a power failure can lose acknowledged writes.'] : []),
+    ),
+    table(['run', 'value', 'source'], values),
+    table(
+      ['zoo.cfg', 'value', 'source'],
+      plan.settings.map(({ key, value, origin }) => [key, value, origin]),
+    ),
+    ignoredSettings(plan.notHonoured),
+    reasons('Replaced for this run:', plan.replaced),
+    plan.remarks.map(({ where, what, mend }) => paragraph(`${where}: ${what}. ${mend}`)),
   ]
-  return `${lines.join('\n')}\n`
 }
 
 /** Empty for the built-in engine, which the title names. */
@@ -72,22 +70,22 @@ function engineRows({ apache, origins }: Plan, sourceOf: (flag: string) => strin
   ]
 }
 
-function originTable(title: string, rows: readonly (readonly string[])[], style: Style): string {
-  const columns = [title, 'value', 'source'].map((each) => ({ title: each, align: 'left' }) as const)
-  return plainTable(columns, rows, style)
+/** The settings that the engine ignores, each with its reason. */
+export function ignoredSettings(ignored: Plan['notHonoured']): Document {
+  return reasons('Settings that the engine ignores:', ignored)
 }
 
-/** The settings that the engine ignores, each with its reason; empty without any. */
-export function reasonLines(ignored: Plan['notHonoured'], style: Style): readonly string[] {
-  return titledReasons('Settings that the engine ignores:', ignored, style)
-}
-
-function titledReasons(title: string, reasons: Plan['notHonoured'], style: Style): readonly string[] {
-  if (reasons.length === 0) return []
-  const lines = reasons.flatMap(({ key, reason }) =>
-    wrapped(`${key}: ${reason}`, style.columns - 4).map((line, index) => `${index === 0 ? '  ' : '    '}${line}`),
+function reasons(title: string, all: Plan['notHonoured']): Document {
+  return titled(
+    title,
+    indented(
+      2,
+      list(
+        all.map(({ key, reason }) => [code(key), `: ${reason}`]),
+        2,
+      ),
+    ),
   )
-  return [title, ...lines]
 }
 
 /** `folders of 16, depth 1, uniform`, and the parameters of the operations that the mix has. */
@@ -106,9 +104,9 @@ function shapeText({ mix, shape }: Workload): string {
 }
 
 /** `8 sessions × 8 requests in flight, 1,024-byte values, 1,000 znodes` */
-export function loadText({ sessions, inFlight, shape, keyCount }: Workload, style: Style): string {
-  const load = `${sessions} ${sessions === 1 ? 'session' : 'sessions'} ${style.hasUnicode ? '×' : 'x'} ${inFlight} requests in flight`
-  if (shape.via !== 'sessions') return load.replace(/sessions?/, (word) => word.replace('session', 'connection'))
+export function loadText({ sessions, inFlight, shape, keyCount }: Workload): string {
+  const load = `${counted(sessions, shape.via === 'sessions' ? 'session' : 'connection')} × ${inFlight} requests in flight`
+  if (shape.via !== 'sessions') return load
   return `${load}, ${sizesText(shape.valueSizes)}-byte values, ${grouped(keyCount)} znodes`
 }
 

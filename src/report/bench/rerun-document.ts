@@ -1,9 +1,7 @@
 import type { ReproducedFigure, Reproduction, SurroundingsChange } from '../../harness/measure/reproduction.ts'
 import { grouped, milliseconds } from '../../base/text/numbers.ts'
-import type { Style } from '../document/style.ts'
-import { strong, warned } from '../document/style.ts'
-import { wrapped } from '../../base/text/wrap.ts'
-import { plainTable } from '../document/terminal/table.ts'
+import { facts, group, line, paragraph, right, table, type Document, type Fact } from '../document/document.ts'
+import { marked, strong } from '../document/text.ts'
 
 interface ShownRerun {
   readonly earlier: { readonly folder: string; readonly startedAt: string }
@@ -22,14 +20,8 @@ const WORDS: Readonly<Record<Reproduction, string>> = {
   inconclusive: 'INCONCLUSIVE',
 }
 
-/** Whether the earlier results were reproduced, metric by metric, and the rule for it. Ends with a newline. */
-export function rerunText({ earlier, verdict, rule, figures, surroundings }: ShownRerun, style: Style): string {
-  const columns = [
-    { title: 'metric', align: 'left' } as const,
-    ...['earlier', 'now', 'ratio', 'noise'].map((title) => ({ title, align: 'right' }) as const),
-    { title: 'verdict', align: 'left' } as const,
-  ]
-  const factor = style.hasUnicode ? '×÷' : 'x/'
+/** Whether the earlier results were reproduced, metric by metric, and the rule for it. */
+export function rerunDocument({ earlier, verdict, rule, figures, surroundings }: ShownRerun): Document {
   const rows = figures.map((figure) => {
     const { metric, unit, high, ratio } = figure
     const text = (value: number | null): string =>
@@ -40,22 +32,27 @@ export function rerunText({ earlier, verdict, rule, figures, surroundings }: Sho
       text(figure.earlier),
       text(figure.now),
       ratio === null ? '-' : ratio.toFixed(2),
-      half === null ? '-' : half > FACTOR_MAX ? `over ${factor}${FACTOR_MAX}` : `${factor}${half.toFixed(2)}`,
+      half === null ? '-' : half > FACTOR_MAX ? `over ×÷${FACTOR_MAX}` : `×÷${half.toFixed(2)}`,
       WORDS[figure.verdict].toLowerCase(),
     ]
   })
   const boots = figures[0]
-  const lines = [
-    strong(`${WORDS[verdict]}: the run of ${earlier.startedAt}`, style),
-    `earlier      ${earlier.folder}`,
-    `runs         ${boots?.earlierBoots ?? 0} earlier, ${boots?.boots ?? 0} now`,
-    ...surroundings.map(({ what, earlier: was, now }) =>
-      warned(`Warning:     ${what} changed from ${was} to ${now}`, style),
+  return [
+    group(
+      line(strong(`${WORDS[verdict]}: the run of ${earlier.startedAt}`)),
+      facts(
+        [
+          ['earlier', earlier.folder],
+          ['runs', `${boots?.earlierBoots ?? 0} earlier, ${boots?.boots ?? 0} now`],
+          ...surroundings.map(({ what, earlier: was, now }): Fact => [
+            marked('alert', 'Warning:'),
+            `${what} changed from ${was} to ${now}`,
+          ]),
+        ],
+        13,
+      ),
     ),
-    '',
-    plainTable(columns, rows, style),
-    '',
-    ...wrapped(`Rule: ${rule}.`, style.columns),
+    table(['metric', ...right('earlier', 'now', 'ratio', 'noise'), 'verdict'], rows),
+    paragraph(`Rule: ${rule}.`),
   ]
-  return `${lines.join('\n')}\n`
 }

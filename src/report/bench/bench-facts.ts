@@ -1,61 +1,20 @@
-/** The full report of a run: the summary, then the setup, costs, all phases and every operation. */
+/** How a run was measured, and what it cost the servers. */
 import type {
   BenchResult,
   BootResult,
   Durability,
-  OperationResult,
-  PhaseResult,
   ServerEvent,
   ServerResult,
 } from '../../harness/measure/bench-result.ts'
 import type { Plan } from '../../config/profile/plan.ts'
-import { counted, grouped, milliseconds, seconds, wholeMilliseconds } from '../../base/text/numbers.ts'
-import { hanging } from '../../base/text/wrap.ts'
-import { hasWholeMs, placeOf, type LabelledText } from './bench-headline.ts'
-import { nextText, summaryHead, warningLines } from './bench-summary.ts'
-import { errorCount, errorsText, phaseNotes } from './bench-warnings.ts'
+import { counted, grouped } from '../../base/text/numbers.ts'
+import { hasWholeMs } from './bench-headline.ts'
 import { diskText } from './disk-text.ts'
-import { faultLines } from './faults-text.ts'
 import { hostRows } from './hosts-text.ts'
 import { linksText } from '../config/links-text.ts'
-import { loadText, plannedLoadText, reasonLines } from '../config/plan-text.ts'
-import { scalabilityLines, triesLines } from './search-text.ts'
-import type { Style } from '../document/style.ts'
-import { strong } from '../document/style.ts'
-import { narrowedTable } from '../document/terminal/table.ts'
-import { thresholdLines } from './threshold-text.ts'
-
-interface Column<T> {
-  readonly title: string
-  readonly cell: (row: T) => string
-  /** See TableColumn. */
-  readonly keep?: number
-}
-
-/** @param ms formats a latency in microseconds */
-function operationColumns(ms: (us: number | null) => string): readonly Column<OperationResult>[] {
-  return [
-    { title: 'count', cell: (result) => grouped(result.operations), keep: 3 },
-    { title: 'ops/s', cell: (result) => grouped(result.opsPerSecond) },
-    { title: 'errors', cell: (result) => grouped(errorCount(result)), keep: 8 },
-    { title: 'p50', cell: (result) => ms(result.latencyUs.p50), keep: 7 },
-    { title: 'p90', cell: (result) => ms(result.latencyUs.p90), keep: 2 },
-    { title: 'p99', cell: (result) => ms(result.latencyUs.p99), keep: 6 },
-    { title: 'p99.9', cell: (result) => ms(result.latencyUs.p999), keep: 4 },
-    { title: 'max', cell: (result) => ms(result.latencyUs.max), keep: 5 },
-  ]
-}
-
-const COLUMNS = operationColumns(milliseconds)
-/** For latencies that autocannon measured over HTTP. */
-const WHOLE_COLUMNS = operationColumns(wholeMilliseconds)
-
-const PHASE_COLUMNS: readonly Column<PhaseResult>[] = [
-  { title: 'target/s', cell: ({ ratePerSecond }) => (ratePerSecond === null ? '-' : grouped(ratePerSecond)), keep: 3 },
-  ...COLUMNS.filter(({ title }) => ['ops/s', 'errors', 'p50', 'p99', 'p99.9', 'max'].includes(title)),
-  { title: 'svc p50', cell: ({ serviceUs }) => milliseconds(serviceUs?.p50 ?? null), keep: 1 },
-  { title: 'svc p99', cell: ({ serviceUs }) => milliseconds(serviceUs?.p99 ?? null), keep: 2 },
-]
+import { loadText, plannedLoadText } from '../config/plan-document.ts'
+import { facts, type Document } from '../document/document.ts'
+import type { Text } from '../document/text.ts'
 
 const LABEL_WIDTH = 14
 
@@ -68,66 +27,29 @@ export const EVENT_TEXT: Readonly<Record<ServerEvent['kind'], readonly [one: str
   'lost-host': ['lost host', 'lost hosts'],
 }
 
-/** Errors that the load generator counts itself. */
-const GENERATOR_ERRORS: readonly string[] = ['UNANSWERED', 'UNSENT']
-
 const DURABILITY_TEXT: Readonly<Record<Durability, string>> = {
   synced: 'acknowledged after fsync on a majority',
   unsynced: 'not synced: a power failure can lose acknowledged writes',
   unknown: 'unknown: fsync on this system may not reach the disk',
 }
 
-/** Ends with a newline. */
-export function benchText(result: BenchResult, style: Style): string {
-  const { phases, thresholds, rateSearch, scalability, notHonoured, plan } = result
-  const detailed = detailedPhase(result)
-  const blocks: (readonly string[])[] = [
-    [...summaryHead(result, style), ...warningLines(result, Infinity, style)],
-    thresholdLines(thresholds, style),
-    faultLines(result, true, style),
-    facts(result, style),
-    phases.length > 1 ? phasesTable(phases, style) : [],
-    notesOf(phases, style),
-    detailed === null ? [] : operationsTable(detailed, hasWholeMs(plan) ? WHOLE_COLUMNS : COLUMNS, style),
-    rateSearch === null ? [] : triesLines(rateSearch, style),
-    scalability === null ? [] : scalabilityLines(scalability, style),
-    reasonLines(notHonoured, style),
-    [nextText(result)],
-  ]
-  return `${blocks
-    .filter((lines) => lines.length > 0)
-    .map((lines) => lines.join('\n'))
-    .join('\n\n')}\n`
-}
-
-/** The phase with a table of operations: the one whose latency is in the headline. */
-function detailedPhase({ phases, headline }: BenchResult): PhaseResult | null {
-  const name = headline.find(({ unit }) => unit === 'us')?.phase
-  return phases.find((phase) => phase.name === name) ?? phases[0] ?? null
-}
-
-function facts(result: BenchResult, style: Style): readonly string[] {
-  return factRows(result, style).flatMap(([label, text]) => hanging(label, text, LABEL_WIDTH, style.columns))
-}
-
-/** How a run was measured, and what it cost the servers. */
-export function factRows(result: BenchResult, style: Style): readonly LabelledText[] {
+export function setupFacts(result: BenchResult): Document {
   const { boots, plan, disk, environment } = result
   const { cluster, storage, security } = plan.profiles
   const links = linksText(plan.links)
   const software = (boots[0]?.software ?? []).map(({ name, version }) => `${name} ${version}`)
-  const rows: (readonly [label: string, text: string | null])[] = [
+  const rows: (readonly [label: Text, text: Text | null])[] = [
     ['Profiles', plan.remote === null ? [cluster, storage, security].join(', ') : null],
     ['Servers', ensembleText(boots)],
     ['Network', links === null ? null : `simulated between servers: ${links}`],
     ['Software', software.length === 0 ? null : software.join(', ')],
     ['Writes', DURABILITY_TEXT[result.durability]],
-    ['Load', loadText(plan.workload, style)],
+    ['Load', loadText(plan.workload)],
     ['Phases', plannedLoadText(plan.load)],
     ['Clients', clientsText(result)],
     ['HTTP', httpText(plan)],
     ['Disk', disk === null ? null : diskText(disk)],
-    ['CPU time', costText(boots, style)],
+    ['CPU time', costText(boots)],
     ['Memory', heldText(boots)],
     ['Disk writes', writtenText(boots)],
     ['Server stats', plan.remote === null ? null : figuresText(boots)],
@@ -137,7 +59,7 @@ export function factRows(result: BenchResult, style: Style): readonly LabelledTe
     ['Machine', result.hosts === undefined ? `${counted(environment.cores, 'core')}, ${environment.cpu}` : null],
     ['Seed', String(result.seed)],
   ]
-  return rows.flatMap(([label, text]) => (text === null ? [] : [[label, text] as const]))
+  return facts(rows, LABEL_WIDTH)
 }
 
 function httpText(plan: Plan): string | null {
@@ -215,12 +137,12 @@ export function eventsText(boots: readonly BootResult[]): string {
 }
 
 /** CPU time per operation; null when unknown. */
-export function costText(boots: readonly BootResult[], style: Style): string | null {
+export function costText(boots: readonly BootResult[]): string | null {
   const texts = [
     ...byRole(boots, (server) => server.cpuUsPerOperation),
     ...[rangeText('load generator', boots.flatMap(generatorCost))].filter((text) => text !== null),
   ]
-  return texts.length === 0 ? null : `${texts.join(', ')} ${style.hasUnicode ? 'µs' : 'us'} per operation`
+  return texts.length === 0 ? null : `${texts.join(', ')} µs per operation`
 }
 
 /** Resident memory of the server processes; null when unknown. */
@@ -272,50 +194,4 @@ function generatorCost({ phases }: BootResult): number[] {
   const operations = sum(phases.flatMap(({ series }) => series.points.map((point) => point.operations)))
   const cpuSeconds = sum(phases.flatMap(({ generators }) => generators.map((each) => each.cpuSeconds)))
   return operations === 0 ? [] : [(cpuSeconds * 1e6) / operations]
-}
-
-function phasesTable(phases: readonly PhaseResult[], style: Style): readonly string[] {
-  const title = `${strong('All phases', style)} (latency in ms; svc: service time, measured from sending)`
-  const rows = phases.map((phase): [string, PhaseResult] => [phase.name, phase])
-  return [title, tableOf('phase', PHASE_COLUMNS, rows, style)]
-}
-
-/** The caveats of each phase. */
-function notesOf(phases: readonly PhaseResult[], style: Style): readonly string[] {
-  const lines = phases
-    .filter((phase) => phaseNotes(phase).length > 0)
-    .flatMap((phase) => hanging(`${phase.name}: `, phaseNotes(phase).join('; '), phase.name.length + 2, style.columns))
-  return lines.length === 0 ? [] : [strong('Notes on phases', style), ...lines]
-}
-
-function operationsTable(phase: PhaseResult, columns: typeof COLUMNS, style: Style): readonly string[] {
-  const rows: [string, OperationResult][] = Object.entries(phase.byOperation)
-  if (rows.length !== 1) rows.push(['all', phase])
-  return [
-    `${strong(`Operations ${placeOf(phase.name)}`, style)} (${seconds(phase.seconds * 1000)} s; latency in ms)`,
-    tableOf('operation', columns, rows, style),
-    ...errorLines(phase),
-  ]
-}
-
-function tableOf<T>(
-  first: string,
-  columns: readonly Column<T>[],
-  rows: readonly (readonly [string, T])[],
-  style: Style,
-): string {
-  const heads = columns.map(({ title, keep }) => ({ title, keep, align: 'right' }) as const)
-  const cells = rows.map(([name, row]) => [name, ...columns.map(({ cell }) => cell(row))])
-  return narrowedTable([{ title: first, align: 'left' }, ...heads], cells, style)
-}
-
-function errorLines(phase: PhaseResult): readonly string[] {
-  const kinds: [string, OperationResult][] = Object.entries(phase.byOperation)
-  const lost = Object.fromEntries(Object.entries(phase.errors).filter(([code]) => GENERATOR_ERRORS.includes(code)))
-  return [
-    ...kinds
-      .filter(([, result]) => errorCount(result) > 0)
-      .map(([kind, { errors }]) => `${kind} errors: ${errorsText(errors)}`),
-    ...(Object.keys(lost).length === 0 ? [] : [`errors without a reply: ${errorsText(lost)}`]),
-  ]
 }

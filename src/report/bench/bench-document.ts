@@ -1,0 +1,166 @@
+/** A benchmark run: the answer, the evidence, how it was measured, and the results of all phases and operations. */
+import { benchCommand } from '../../config/profile/command-flags.ts'
+import type { BenchResult, OperationResult, PhaseResult } from '../../harness/measure/bench-result.ts'
+import { grouped, milliseconds, seconds, wholeMilliseconds } from '../../base/text/numbers.ts'
+import { ignoredSettings } from '../config/plan-document.ts'
+import { setupFacts } from './bench-facts.ts'
+import { hasWholeMs, placeOf } from './bench-headline.ts'
+import { nextStep, summaryParts } from './bench-summary.ts'
+import { errorCount, errorsText, phaseNotes } from './bench-warnings.ts'
+import { loadChart, percentileChart } from './charts/latency-charts.ts'
+import { rateSearchChart, scalingChart } from './charts/search-charts.ts'
+import { serverCharts } from './charts/server-charts.ts'
+import { timeChart } from './charts/time-chart.ts'
+import { faultTable } from './faults-text.ts'
+import { scalabilityFacts, triesTable } from './search-text.ts'
+import {
+  commands,
+  folded,
+  inDepth,
+  list,
+  section,
+  table,
+  titled,
+  warnings,
+  type Document,
+} from '../document/document.ts'
+import { strong } from '../document/text.ts'
+import { terminalText } from '../document/terminal.ts'
+import type { Style } from '../document/style.ts'
+
+interface Figure<T> {
+  readonly title: string
+  readonly cell: (row: T) => string
+  /** See Column. */
+  readonly keep?: number
+}
+
+/** @param ms formats a latency in microseconds */
+function operationColumns(ms: (us: number | null) => string): readonly Figure<OperationResult>[] {
+  return [
+    { title: 'count', cell: (result) => grouped(result.operations), keep: 3 },
+    { title: 'ops/s', cell: (result) => grouped(result.opsPerSecond) },
+    { title: 'errors', cell: (result) => grouped(errorCount(result)), keep: 8 },
+    { title: 'p50', cell: (result) => ms(result.latencyUs.p50), keep: 7 },
+    { title: 'p90', cell: (result) => ms(result.latencyUs.p90), keep: 2 },
+    { title: 'p99', cell: (result) => ms(result.latencyUs.p99), keep: 6 },
+    { title: 'p99.9', cell: (result) => ms(result.latencyUs.p999), keep: 4 },
+    { title: 'max', cell: (result) => ms(result.latencyUs.max), keep: 5 },
+  ]
+}
+
+const COLUMNS = operationColumns(milliseconds)
+/** For latencies that autocannon measured over HTTP. */
+const WHOLE_COLUMNS = operationColumns(wholeMilliseconds)
+
+const PHASE_COLUMNS: readonly Figure<PhaseResult>[] = [
+  { title: 'target/s', cell: ({ ratePerSecond }) => (ratePerSecond === null ? '-' : grouped(ratePerSecond)), keep: 3 },
+  ...COLUMNS.filter(({ title }) => ['ops/s', 'errors', 'p50', 'p99', 'p99.9', 'max'].includes(title)),
+  { title: 'svc p50', cell: ({ serviceUs }) => milliseconds(serviceUs?.p50 ?? null), keep: 1 },
+  { title: 'svc p99', cell: ({ serviceUs }) => milliseconds(serviceUs?.p99 ?? null), keep: 2 },
+]
+
+/** Errors that the load generator counts itself. */
+const GENERATOR_ERRORS: readonly string[] = ['UNANSWERED', 'UNSENT']
+
+export function benchDocument(result: BenchResult): Document {
+  const { phases, rateSearch, scalability, plan } = result
+  const { title, headline, causes, thresholds } = summaryParts(result)
+  const detailed = detailedPhase(result)
+  const settings = plan.settings.map(({ key, value, origin }) => [key, value, origin])
+  const notes = phases.flatMap((phase) =>
+    phaseNotes(phase).length === 0 ? [] : [`${phase.name}: ${phaseNotes(phase).join('; ')}`],
+  )
+  return [
+    title,
+    headline,
+    warnings(causes),
+    thresholds,
+    faultTable(result, true),
+    inDepth(
+      section(
+        'Evidence',
+        rateSearchChart(result),
+        scalingChart(result),
+        loadChart(result),
+        percentileChart(result),
+        timeChart(result),
+        serverCharts(result),
+      ),
+    ),
+    section(
+      'How it was measured',
+      setupFacts(result),
+      inDepth(
+        folded('Settings of the servers', table(['setting', 'value', 'source'], settings)),
+        titled('Repeat this run', commands(benchCommand(plan, { '--seed': result.seed }))),
+      ),
+    ),
+    section(
+      'Results in detail',
+      phases.length > 1 ? phasesTable(phases) : null,
+      titled(strong('Notes on phases'), list(notes, 2)),
+      detailed === null ? null : operationsTable(detailed, plan),
+      inDepth(
+        folded(
+          'Operations in the other phases',
+          phases.map((phase) => (phase === detailed ? null : operationsTable(phase, plan))),
+        ),
+      ),
+      rateSearch === null ? null : triesTable(rateSearch),
+      scalability === null ? null : scalabilityFacts(scalability),
+      ignoredSettings(result.notHonoured),
+    ),
+  ]
+}
+
+/** `--verbose`, with the next command. */
+export function benchText(result: BenchResult, style: Style): string {
+  return terminalText([benchDocument(result), nextStep(result)], style)
+}
+
+/** The phase with a table of operations: the one whose latency is in the headline. */
+function detailedPhase({ phases, headline }: BenchResult): PhaseResult | null {
+  const name = headline.find(({ unit }) => unit === 'us')?.phase
+  return phases.find((phase) => phase.name === name) ?? phases[0] ?? null
+}
+
+function phasesTable(phases: readonly PhaseResult[]): Document {
+  return titled(
+    [strong('All phases'), ' (latency in ms; svc: service time, measured from sending)'],
+    tableOf(
+      'phase',
+      PHASE_COLUMNS,
+      phases.map((phase) => [phase.name, phase]),
+    ),
+  )
+}
+
+function operationsTable(phase: PhaseResult, plan: BenchResult['plan']): Document {
+  const rows: [string, OperationResult][] = Object.entries(phase.byOperation)
+  if (rows.length !== 1) rows.push(['all', phase])
+  return titled(
+    [strong(`Operations ${placeOf(phase.name)}`), ` (${seconds(phase.seconds * 1000)} s; latency in ms)`],
+    tableOf('operation', hasWholeMs(plan) ? WHOLE_COLUMNS : COLUMNS, rows),
+    list(errorLines(phase)),
+  )
+}
+
+function tableOf<T>(first: string, columns: readonly Figure<T>[], rows: readonly (readonly [string, T])[]): Document {
+  const heads = columns.map(({ title, keep }) => ({ title, keep, align: 'right' }) as const)
+  return table(
+    [first, ...heads],
+    rows.map(([name, row]) => [name, ...columns.map(({ cell }) => cell(row))]),
+  )
+}
+
+function errorLines(phase: PhaseResult): readonly string[] {
+  const kinds: [string, OperationResult][] = Object.entries(phase.byOperation)
+  const lost = Object.fromEntries(Object.entries(phase.errors).filter(([code]) => GENERATOR_ERRORS.includes(code)))
+  return [
+    ...kinds
+      .filter(([, result]) => errorCount(result) > 0)
+      .map(([kind, { errors }]) => `${kind} errors: ${errorsText(errors)}`),
+    ...(Object.keys(lost).length === 0 ? [] : [`errors without a reply: ${errorsText(lost)}`]),
+  ]
+}
