@@ -6,7 +6,7 @@ import { durationText } from '../../base/kernel/duration-text.ts'
 import { parseCount, parseDurationMs, percentOf } from '../../base/kernel/quantity.ts'
 import { MIN_EFFECT_DEFAULT } from '../../config/profile/comparison-defaults.ts'
 import { expectedWarmupMs } from '../../config/profile/steady-warmup.ts'
-import { planDifferencesText } from '../../report/compare/compare-text.ts'
+import { planDifferences } from '../../report/compare/compare-document.ts'
 import { armDifferences, ignoredSettings, type Arm } from '../../tools/compare/arm.ts'
 import { comparedMetric, FAILOVER, usualMetrics, type ComparedMetric } from '../../tools/compare/compared-metric.ts'
 import type { CompareResult, TrialRecord } from '../../tools/compare/compare-result.ts'
@@ -24,6 +24,7 @@ import { refuseTwoFormats } from '../shell/output-form.ts'
 import { openHosts } from '../plan/plan-hosts.ts'
 import { resultsParent } from '../shell/results-place.ts'
 import type { Shell } from '../shell/shell.ts'
+import { terminalText } from '../../report/document/terminal.ts'
 
 const PAIRS_DEFAULT = 10
 const PAIRS_MAX = 1_000
@@ -230,7 +231,7 @@ function printConfig(arms: readonly Arm[], { json }: CompareFlags, shell: Shell)
   shell.print(
     json === true
       ? `${JSON.stringify({ arms, differences }, null, 2)}\n`
-      : planDifferencesText(arms, differences, shell.terminal),
+      : terminalText(planDifferences(arms, differences), shell.terminal),
   )
 }
 

@@ -3,7 +3,7 @@ import { wrapped } from '../../base/text/wrap.ts'
 import type { Rehearsal, RehearsalStep } from '../../tools/verify/rehearsal/rehearsal.ts'
 import type { VerifyResult } from '../../tools/verify/verify-result.ts'
 import { strong, warned, type Style } from '../document/style.ts'
-import { plainTable } from '../document/table.ts'
+import { plainTable } from '../document/terminal/table.ts'
 
 const BUILT_IN =
   'This result holds only for the built-in engine. Only Apache ZooKeeper can rehearse for Apache ZooKeeper: use --engine apache.'

@@ -1,18 +1,18 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { pageAssets } from '../../../src/cli/shell/page-assets.ts'
 import type { BenchResult } from '../../../src/harness/measure/bench-result.ts'
-import { benchPage } from '../../../src/report/bench/bench-page.ts'
-import { comparePage } from '../../../src/report/compare/compare-page.ts'
-import { recommendPage } from '../../../src/report/recommend/recommend-page.ts'
-import { historyPage, runsPage } from '../../../src/report/runs/runs-page.ts'
+import { benchDocument } from '../../../src/report/bench/bench-document.ts'
+import { compareDocument } from '../../../src/report/compare/compare-document.ts'
+import { historyDocument, runsDocument } from '../../../src/report/runs/runs-document.ts'
 import { grouped } from '../../../src/base/text/numbers.ts'
-import { keptChanges } from '../../../src/tools/recommend/recommendation.ts'
 import { RESULT } from '../../report/bench/bench-example.ts'
 import { comparisonExample } from '../../report/compare/compare-example.ts'
 import { recommendationWith } from '../../report/recommend/recommendation-example.ts'
 import { openBrowser, type Browser } from './browser.ts'
 import { drawnCharts, overflowOf, pointTexts, WIDTHS, withPage } from './opened-page.ts'
 import { has } from '../../support/machine.ts'
+import { describedRecommendation } from '../../../src/report/recommend/recommendation-files.ts'
+import { htmlText } from '../../../src/report/document/html.ts'
 
 const HOSTILE = `<img src=x onerror=alert(1)>"'`
 
@@ -85,8 +85,11 @@ const PAGES: readonly Page[] = [
   {
     name: 'comparison',
     html: () =>
-      comparePage(
-        { ...comparison, arms: comparison.arms.map((arm) => ({ ...arm, name: `${arm.name}${HOSTILE}` })) },
+      htmlText(
+        compareDocument({
+          ...comparison,
+          arms: comparison.arms.map((arm) => ({ ...arm, name: `${arm.name}${HOSTILE}` })),
+        }),
         pageAssets(),
       ),
     charts: ['ratios-B'],
@@ -97,25 +100,15 @@ const PAGES: readonly Page[] = [
   },
   {
     name: 'recommendation',
-    html: () =>
-      recommendPage(
-        {
-          recommendation,
-          findings: '',
-          verdict: 'better',
-          kept: keptChanges(recommendation),
-          zooCfg: `# ${HOSTILE}\ntickTime=2000\n`,
-        },
-        pageAssets(),
-      ),
+    html: () => htmlText(describedRecommendation(recommendation, `# ${HOSTILE}\ntickTime=2000\n`), pageAssets()),
     charts: ['effects', 'importance', 'capacity'],
     shows: ['effects', 'maxBatchSize: 1.50 (1.25 to 1.80)'],
   },
   {
     name: 'sweep and rate search',
     html: () =>
-      benchPage(
-        { ...swept, plan: { ...swept.plan, profiles: { ...swept.plan.profiles, cluster: HOSTILE } } },
+      htmlText(
+        benchDocument({ ...swept, plan: { ...swept.plan, profiles: { ...swept.plan.profiles, cluster: HOSTILE } } }),
         pageAssets(),
       ),
     charts: ['rates', 'scaling'],
@@ -123,13 +116,13 @@ const PAGES: readonly Page[] = [
   },
   {
     name: 'several runs',
-    html: () => runsPage(runs, pageAssets()),
+    html: () => htmlText(runsDocument(runs), pageAssets()),
     charts: ['throughput', 'p99'],
     shows: ['throughput', `${grouped(RESULT.headline[0]?.value ?? 0)} ops/s`],
   },
   {
     name: 'history',
-    html: () => historyPage(HOSTILE, runs, pageAssets()),
+    html: () => htmlText(historyDocument(HOSTILE, runs), pageAssets()),
     charts: ['history-1-throughput', 'history-1-p99'],
     shows: ['history-1-throughput', `2026-11-23 20:00:00: ${grouped(RESULT.headline[0]?.value ?? 0)} ops/s`],
   },
@@ -162,7 +155,7 @@ describe.runIf(has('chromium'))('report pages in Chromium', () => {
   test('a page is printed on white when the screen is dark', async () => {
     await withPage(
       browser,
-      comparePage(comparison, pageAssets()),
+      htmlText(compareDocument(comparison), pageAssets()),
       { width: 1_024, colorScheme: 'dark' },
       async (page) => {
         const background = `getComputedStyle(document.body).backgroundColor`
@@ -175,8 +168,9 @@ describe.runIf(has('chromium'))('report pages in Chromium', () => {
 })
 
 test('the page of a recommendation shows no influence of settings without a confirmed gain', () => {
-  const told = { recommendation, findings: '', verdict: 'no change', zooCfg: null }
-  const page = (kept: ReturnType<typeof keptChanges>): string => recommendPage({ ...told, kept }, pageAssets())
-  expect(page(keptChanges(recommendation))).toContain('has the largest influence')
-  expect(page([])).not.toContain('has the largest influence')
+  const page = (shown: typeof recommendation): string => htmlText(describedRecommendation(shown, null), pageAssets())
+  expect(page(recommendation)).toContain('has the largest influence')
+  expect(page({ ...recommendation, tuning: { ...recommendation.tuning, changes: [] } })).not.toContain(
+    'has the largest influence',
+  )
 })
