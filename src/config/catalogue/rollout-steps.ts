@@ -1,0 +1,159 @@
+/** The procedures for changes that a plain rolling restart would break. */
+
+/** `rolling`: change the file and restart one server at a time. `steps`: that alone can lose data or lock clients out. */
+export type Rollout =
+  | { readonly kind: 'rolling' }
+  | {
+      readonly kind: 'steps'
+      /** The harm of the change without the steps, in full sentences. */
+      readonly why: string
+      /** In order, each in full sentences. */
+      readonly steps: readonly string[]
+    }
+
+export interface SettingChange {
+  readonly key: string
+  /** Null: not set. */
+  readonly from: string | null
+  readonly to: string | null
+  /** The values with the default filled in; empty without one. */
+  readonly before: string
+  readonly after: string
+  /** `Set key=value` or `Delete key`, without a secret. */
+  readonly edit: string
+  readonly other: (key: string) => string | null
+}
+
+export const ROLLING: Rollout = { kind: 'rolling' }
+export const NETTY_LINE = 'serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory'
+export const NEXT_SERVER = 'Wait until the server serves again. Repeat with the next server, the leader last.'
+const LAST_ZXID = 'serializeLastProcessedZxid.enabled'
+const NEW_SNAPSHOT =
+  'Wait until every server has a snapshot.* file that is newer than its restart. That takes up to snapCount writes.'
+
+export function inSteps(why: string, ...steps: readonly string[]): Rollout {
+  return { kind: 'steps', why, steps }
+}
+
+/** A step that is one rolling restart. */
+export function restart(edit: string): string {
+  return `${edit}. Restart the servers one at a time.`
+}
+
+/** @param first what must be true before the rolling restart */
+export function after(why: string, ...first: readonly string[]): (change: Pick<SettingChange, 'edit'>) => Rollout {
+  return ({ edit }) => inSteps(why, ...first, restart(edit))
+}
+
+/** @param prefix `ssl` for clients; `ssl.quorum` for servers and the AdminServer */
+export function storesStep(prefix: 'ssl' | 'ssl.quorum'): string {
+  return (
+    `Put a key store and a trust store on each server. Set ${prefix}.keyStore.location and ${prefix}.trustStore.location. ` +
+    `A store with a password also needs ${prefix}.keyStore.password or ${prefix}.trustStore.password.`
+  )
+}
+
+export function moveData({ from, to, edit, other }: Pick<SettingChange, 'from' | 'to' | 'edit' | 'other'>): Rollout {
+  const [source, target] = [from === null ? 'the old folder' : `"${from}"`, to === null ? 'the new folder' : `"${to}"`]
+  const logs = from !== null && other('dataLogDir') === from ? ' Change dataLogDir in the same way.' : ''
+  return inSteps(
+    'Apache does not move its files. With another dataDir, the server starts with an empty tree.',
+    'Stop one server.',
+    `Move version-2 and myid from ${source} to ${target}. Keep their owner.`,
+    `${edit}.${logs} Start the server.`,
+    NEXT_SERVER,
+  )
+}
+
+export function moveLogs({ from, to, edit, other }: Pick<SettingChange, 'from' | 'to' | 'edit' | 'other'>): Rollout {
+  const [source, target] = [from, to].map((path) => `"${path ?? other('dataDir') ?? '<dataDir>'}/version-2"`)
+  if (source === target) return ROLLING
+  return inSteps(
+    'Apache does not move its transaction logs. Without them, the server refuses to start or loses the newest writes.',
+    'Stop one server.',
+    `Move the log.* files from ${source} to ${target}. Keep their owner.`,
+    `${edit}. Start the server.`,
+    NEXT_SERVER,
+  )
+}
+
+/**
+ * From 3.9 on a snapshot ends with two optional parts, the digest and the last zxid, and nothing marks which it has
+ * (FileSnap.deserialize). A snapshot with neither part loads under all settings.
+ */
+export function switchDigest({ after: value, edit }: Pick<SettingChange, 'after' | 'edit'>): Rollout {
+  const why = 'Apache 3.9 and later cannot read snapshots that were written with the other value, and does not start.'
+  return value.toLowerCase() === 'true'
+    ? inSteps(why, restart(`Set ${LAST_ZXID}=false`), NEW_SNAPSHOT, restart(`${edit}. Delete ${LAST_ZXID}`))
+    : inSteps(why, restart(`${edit}. Set ${LAST_ZXID}=false`), NEW_SNAPSHOT, restart(`Delete ${LAST_ZXID}`))
+}
+
+export function purge({ edit, other }: Pick<SettingChange, 'edit' | 'other'>, count?: string): Rollout {
+  const kept = Math.max(3, Number(count ?? other('autopurge.snapRetainCount')) || 3)
+  return inSteps(
+    `At each start and interval, purging deletes all but the newest ${kept} snapshots, and the transaction logs before them.`,
+    'Copy the older snapshot.* and log.* files elsewhere if you need them as a backup.',
+    restart(edit),
+  )
+}
+
+export function changeMembers(edit: string): Rollout {
+  return inSteps(
+    'Servers with different server lists can elect two leaders, or none.',
+    'Change one voter per round. With reconfigEnabled=true, use the reconfig command instead of the next steps.',
+    `${edit}. Give all servers the same list.`,
+    'Start a new server first, with its myid and an empty data folder. Stop a removed server first.',
+    'Restart the other servers one at a time, the leader last. Wait until each one serves.',
+    'Update the connection strings of the clients.',
+  )
+}
+
+export function stopAll(why: string, edit: string): Rollout {
+  return inSteps(
+    why,
+    'Plan an outage. Check that all servers show the same Zxid in srvr, then stop all of them.',
+    `${edit}. Do this on all servers.`,
+    'Start all servers.',
+  )
+}
+
+export function quorumTlsOn(hasStores: boolean): Rollout {
+  return inSteps(
+    'A server with TLS cannot talk to a server without it, so a single rolling restart loses the quorum.',
+    ...(hasStores ? [] : [storesStep('ssl.quorum')]),
+    restart('Set portUnification=true and sslQuorum=false'),
+    restart('Set sslQuorum=true'),
+    restart('Delete portUnification'),
+  )
+}
+
+export const QUORUM_LOGINS =
+  'Add QuorumServer and QuorumLearner sections to the JAAS file of each server (-Djava.security.auth.login.config). ' +
+  'From Apache 3.9 on, logins with passwords also need fips-mode=false.'
+
+export const QUORUM_SASL_ON = inSteps(
+  'A server that requires SASL rejects the servers that do not use it yet, so a single rolling restart loses the quorum.',
+  QUORUM_LOGINS,
+  restart(
+    'Set quorum.auth.enableSasl=true, quorum.auth.learnerRequireSasl=false and quorum.auth.serverRequireSasl=false',
+  ),
+  restart('Set quorum.auth.learnerRequireSasl=true'),
+  restart('Set quorum.auth.serverRequireSasl=true'),
+)
+
+export const CLIENT_LOGINS =
+  'Add a Server section to the JAAS file of each server (-Djava.security.auth.login.config). ' +
+  'From Apache 3.9 on, logins with passwords also need fips-mode=false.'
+
+export const MOVE_MONITORING = 'Change the health checks and the monitoring that use it, so that they work afterwards.'
+
+export function adminHttps({ edit, other }: Pick<SettingChange, 'edit' | 'other'>): Rollout {
+  const hasStores = ['keyStore', 'trustStore'].every((store) => other(`ssl.quorum.${store}.location`) !== null)
+  return inSteps(
+    'Without a key store and a trust store, the AdminServer does not start. With them, health checks over HTTP fail.',
+    ...(hasStores ? [] : [storesStep('ssl.quorum')]),
+    restart('Set admin.portUnification=true and admin.forceHttps=false'),
+    'Change the health checks and the monitoring to HTTPS.',
+    restart(`${edit}. Delete admin.portUnification`),
+  )
+}
