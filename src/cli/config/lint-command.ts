@@ -4,26 +4,22 @@ import { writeDerivedFile } from '../../base/io/derived-file.ts'
 import { errorText, ZktuneError } from '../../base/kernel/errors.ts'
 import { lineDiff } from '../../report/document/line-diff.ts'
 import { githubAnnotations, lintJson, lintSarif } from '../../report/config/lint-exchange.ts'
-import { lintSummary, lintText } from '../../report/config/lint-text.ts'
+import { lintSummary, lintText, uncheckedNotes } from '../../report/config/lint-text.ts'
 import type { LintedFiles } from '../../report/config/lint-text.ts'
-import { ensemblesOf } from '../../config/lint/ensembles.ts'
 import { fixed } from '../../config/lint/fix.ts'
-import { lint } from '../../config/lint/lint.ts'
 import type { LintFinding } from '../../config/lint/lint-rule.ts'
 import type { Severity } from '../../config/deployment/site.ts'
 import { RULE_TEXTS } from '../../config/lint/rule-texts.ts'
 import { hideSecrets } from '../../config/zoocfg/secrets.ts'
 import { RISK_TEXTS } from '../../config/lint/security/risk-texts.ts'
-import { securityRisks, worstFirst } from '../../config/lint/security/security-risks.ts'
 import type { ExitCode } from '../shell/failure.ts'
 import { EXIT } from '../shell/failure.ts'
-import { LOCAL_FILES } from '../../config/files/local-files.ts'
 import type { LintFlags } from '../shell/options.ts'
 import { recordsText, refuseTwoFormats } from '../shell/output-form.ts'
 import { STDIN } from '../../config/files/profile-files.ts'
-import { releaseFor, releaseOf } from '../plan/release-flag.ts'
 import { configurationsAt, readDeployment } from '../../config/files/server-files.ts'
 import type { Shell } from '../shell/shell.ts'
+import { reportedFindings } from './lint-findings.ts'
 
 const FAIL_ON: Readonly<Record<string, readonly Severity[]>> = {
   error: ['error'],
@@ -40,14 +36,7 @@ export function lintFiles(paths: readonly string[], flags: LintFlags, shell: She
   const files = [...new Set(paths.flatMap(configurationsAt))].flatMap((path) => readDeployment(path).servers)
   const notes = files.flatMap(({ note, unread }) => [note ?? [], unread === undefined ? [] : errorText(unread)].flat())
   for (const note of new Set(notes)) shell.progress.note(note)
-  // Which servers belong together does not depend on the release.
-  const found = ensemblesOf(files, releaseOf(flags.zookeeperVersion)).flatMap((ensemble) => {
-    const released = ensemble.find((server) => server.release !== undefined) ?? ensemble[0]
-    if (released === undefined) return []
-    const release = releaseFor(flags.zookeeperVersion, released)
-    return flags.security === true ? securityRisks(ensemble, release, LOCAL_FILES) : lint(ensemble, release)
-  })
-  const findings = flags.security === true ? worstFirst(found) : found
+  const { findings, unchecked, ignoredCount } = reportedFindings(files, flags, shell)
   const corrected = new Map<string, string>()
   if (flags.fix === true) {
     for (const { file, text } of files.filter(({ made }) => made === undefined)) {
@@ -57,12 +46,19 @@ export function lintFiles(paths: readonly string[], flags: LintFlags, shell: She
     if (corrected.size === 0) shell.progress.note('--fix wrote nothing: no finding has an automatic fix.')
   }
   const fileCount = new Set(files.map(({ file }) => file)).size
-  shell.print(textOf(findings, { fileCount, corrected, joinsFiles: flags.security === true }, flags, shell))
+  const isSecurity = flags.security === true
+  const looked = { fileCount, corrected, unchecked, ignoredCount, isSecurity, isFull: flags.verbose === true }
+  shell.print(textOf(findings, looked, flags, shell))
   return findings.some(({ severity }) => failing.includes(severity)) ? EXIT.failed : EXIT.done
 }
 
 function textOf(findings: readonly LintFinding[], looked: LintedFiles, flags: LintFlags, shell: Shell): string {
-  if (flags.sarif === true) return lintSarif(findings, flags.security === true ? RISK_TEXTS : RULE_TEXTS, shell.version)
+  const isForPrograms = [flags.sarif, flags.json, flags.plain].includes(true)
+  if (isForPrograms || flags.quiet === true) for (const note of uncheckedNotes(looked)) shell.progress.note(note)
+  if (isForPrograms && (looked.ignoredCount ?? 0) > 0) shell.progress.note(lintSummary(findings, looked))
+  // The first text of an id is used.
+  const rules = flags.security === true ? [...RISK_TEXTS, ...RULE_TEXTS] : RULE_TEXTS
+  if (flags.sarif === true) return lintSarif(findings, rules, shell.version)
   if (flags.json === true) return lintJson(findings)
   if (flags.plain === true) return recordsText(findings.map(recordOf))
   const annotations = shell.environment['GITHUB_ACTIONS'] === 'true' ? githubAnnotations(findings) : ''

@@ -1,6 +1,6 @@
 import type { DiffFlags, ExplainFlags, LintFlags, ProfilesFlags } from '../shell/options.ts'
 import type { ProgramContext } from './program-context.ts'
-import { JSON_FLAG, releaseFlag } from './shared-flags.ts'
+import { JSON_FLAG, releaseFlag, repeatable } from './shared-flags.ts'
 
 /** Commands that read configuration files and start nothing. */
 export function addFileCommands({ program, shell, onDone }: ProgramContext): void {
@@ -11,6 +11,7 @@ export function addFileCommands({ program, shell, onDone }: ProgramContext): voi
   releaseFlag(lint, 'release that reads the files')
     .option('--security', 'list the open security risks instead, worst first')
     .option('--fail-on <severity>', 'lowest severity that gives exit code 1: error, warning (default), info or never')
+    .option('--ignore <rule>', 'do not report these rules, separated by commas; repeatable', repeatable)
     .option('--fix', 'write a corrected copy beside each file and show the changes')
     .option('--in-place', 'with --fix: change the file itself and keep a backup')
     .optionsGroup('Output:')
@@ -20,7 +21,7 @@ export function addFileCommands({ program, shell, onDone }: ProgramContext): voi
     .option('--quiet', 'print only the summary line')
     .action(async (paths: string[], flags: LintFlags) => {
       const command = await import('../config/lint-command.ts')
-      onDone(command.lintFiles(paths, flags, shell))
+      onDone(command.lintFiles(paths, { ...flags, verbose: program.opts()['verbose'] === true }, shell))
     })
 
   const explain = program

@@ -124,6 +124,8 @@ export interface LintFlags extends OutputForms {
   readonly fix?: boolean
   readonly inPlace?: boolean
   readonly failOn?: string
+  readonly ignore?: readonly string[]
+  readonly verbose?: boolean
   readonly zookeeperVersion?: string
 }
 

@@ -1,9 +1,10 @@
 import { basename, dirname, join, resolve } from 'node:path'
 
+import { ignoredPromises } from '../shell/ignore-flag.ts'
 import { durationArgument } from '../../base/kernel/quantity.ts'
 import { durationText } from '../../base/kernel/duration-text.ts'
 import { percent } from '../../base/text/numbers.ts'
-import { PROMISES, verdictOf, type AuditResult, type PromiseName } from '../../tools/verify/audit/audit-history.ts'
+import { verdictOf, type AuditResult, type PromiseName } from '../../tools/verify/audit/audit-history.ts'
 import { checkFaults, parseFault, type PlannedFault } from '../../harness/fault/fault-plan.ts'
 import { errorText, ZktuneError } from '../../base/kernel/errors.ts'
 import { gather, throwProblems, type Problem } from '../../base/kernel/problems.ts'
@@ -35,7 +36,7 @@ const VERDICTS = { passed: 'held', failed: 'violated', undecided: 'undecided' } 
 
 /** Runs a load with faults, or reads the history of an earlier run, and checks all answers. */
 export async function verify(flags: VerifyFlags, shell: Shell): Promise<ExitCode> {
-  const ignored = (flags.ignore ?? []).map(promiseNamed)
+  const ignored = ignoredPromises(flags.ignore, shell)
   if (flags.history !== undefined) {
     refuseRunFlags(flags, shell)
     return await judge(readHistory(flags.history), { saved: resolve(flags.history), flags, ignored }, shell)
@@ -65,18 +66,6 @@ export async function verify(flags: VerifyFlags, shell: Shell): Promise<ExitCode
     return EXIT.done
   }
   return await judge(await run(plan, schedule, flags, shell), { saved: null, flags, ignored }, shell)
-}
-
-/** Short names are enough: `synced-reads` for `synced-reads-linearizable`. */
-function promiseNamed(text: string): PromiseName {
-  const found = PROMISES.filter((name) => name === text || name.startsWith(`${text}-`))
-  const [name] = found
-  if (name !== undefined && found.length === 1) return name
-  throw new ZktuneError('UnknownName', {
-    where: '--ignore',
-    what: `there is no promise "${text}"`,
-    mend: `Use one of ${PROMISES.join(', ')}.`,
-  })
 }
 
 /** The flags for a run have no effect on a saved history. */

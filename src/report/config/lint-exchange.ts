@@ -15,7 +15,9 @@ export function lintJson(findings: readonly LintFinding[]): string {
 
 /** Source: SARIF 2.1.0 (OASIS), sections 3.13 (log), 3.19 (driver), 3.27 (result). */
 export function lintSarif(findings: readonly LintFinding[], rules: readonly RuleText[], version: string): string {
-  const used = rules.filter(({ id }) => findings.some(({ rule }) => rule === id))
+  const used = rules
+    .filter(({ id }) => findings.some(({ rule }) => rule === id))
+    .filter(({ id }, index, all) => all.findIndex((other) => other.id === id) === index)
   const log = {
     $schema: 'https://json.schemastore.org/sarif-2.1.0.json',
     version: '2.1.0',

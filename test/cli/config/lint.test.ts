@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { zktune } from '../zktune.ts'
+import { zktune, zktuneIn } from '../zktune.ts'
 
 let folder: string
 
@@ -97,7 +97,11 @@ test('shows a problem that all servers of a Compose file have once', async () =>
     '    image: zookeeper:3.8',
     `    environment: {ZOO_MY_ID: ${id}, ZOO_SERVERS: "server.1=zk1:2888:3888;2181 server.2=zk2:2888:3888;2181 server.3=zk3:2888:3888;2181"}`,
   ]
-  const { stdout } = await zktune('lint', put('compose.yml', ['services:', ...[1, 2, 3].flatMap(server)].join('\n')))
+  const { stdout } = await zktune(
+    'lint',
+    put('compose.yml', ['services:', ...[1, 2, 3].flatMap(server)].join('\n')),
+    '--verbose',
+  )
   expect(stdout.match(/\[autopurge-disabled\]/g)).toHaveLength(1)
   expect(stdout).toMatch(/ZOO_AUTOPURGE_PURGEINTERVAL\.\n {4}Also in line 5, line 8\./)
   expect(stdout).toMatch(/sets\s+admin\.forceHttps\s+from the variable/)
@@ -240,4 +244,81 @@ test('--security reports a risk of several files once, with all places', async (
   expect(stdout.match(/\[skip-acl\]/g)).toHaveLength(1)
   expect(stdout).toContain(`${first}:7:1 error`)
   expect(stdout).toContain(`Also in ${second}:7.`)
+})
+
+const DEFAULTS = 'dataDir=/zktune/data\nclientPort=2181\nautopurge.purgeInterval=1\n'
+
+test('prints the errors of all files first, equal findings once, and hardening advice in one line each', async () => {
+  const files = [
+    put('a.cfg', `${DEFAULTS}flushDelay=100\n`),
+    put('b.cfg', `${DEFAULTS}flushDelay=100\nforceSync=no\nsnapCount=x\n`),
+  ]
+  const { stdout, code } = await zktune('lint', ...files)
+  expect(code).toBe(1)
+  expect([...stdout.matchAll(/\[([\w-]+)\]/g)].map(([, rule]) => rule)).toEqual([
+    ...['passthrough-integer-malformed', 'force-sync-off', 'flush-delay-long'],
+    ...['log-dir-shared', 'admin-open-everywhere', 'admin-plain-http'],
+  ])
+  expect(stdout.slice(stdout.indexOf('Hardening advice'))).not.toContain('Fix:')
+  expect((await zktune('lint', ...files, '--verbose')).stdout.match(/Fix:/g)).toHaveLength(6)
+})
+
+test('--ignore drops findings, counts them, and suggests a rule for a misspelled one', async () => {
+  const file = put('zoo.cfg', DEFAULTS)
+  const ignored = ['--ignore', 'log-dir-shared,admin-plain-http', '--ignore', 'admin-open-everywhere']
+  expect(await zktune('lint', file, ...ignored)).toMatchObject({
+    code: 0,
+    stdout: 'No findings in 1 file. 3 findings ignored.\n',
+  })
+  const misspelled = await zktune('lint', file, '--ignore', 'log-dir-share')
+  expect(misspelled.code).toBe(2)
+  expect(misspelled.stderr).toContain('Did you mean "log-dir-shared"?')
+})
+
+test.each([
+  ['zoo.cfg', `# zktune: ignore flush-delay-long, digest-off because of slow disks\n${CLEAN}flushDelay=100\n`],
+  ['java.env', 'JVMFLAGS=-Dzookeeper.flushDelay=100 # zktune: ignore digest-off flush-delay-long\n'],
+  [
+    'compose.yml',
+    'services:\n  zk: # zktune: ignore flush-delay-long\n    image: zookeeper\n    environment: {ZOO_CFG_EXTRA: flushDelay=100}\n',
+  ],
+])('a comment in %s ignores a rule for its own server only', async (name, text) => {
+  const clean = put('zoo.cfg', CLEAN)
+  const file = put(name, text)
+  mkdirSync(join(folder, 'other'))
+  const other = put('other/zoo.cfg', `${CLEAN}flushDelay=100\n`)
+  const { stdout, stderr } = await zktune('lint', name === 'java.env' ? clean : file, other, '--plain')
+  expect(stdout.split('\n').filter((line) => line.includes('flush-delay-long'))).toEqual([
+    expect.stringContaining(other),
+  ])
+  expect(stderr).toContain('1 finding ignored.')
+})
+
+test('names the line of a comment with an unknown rule', async () => {
+  const { code, stderr } = await zktune('lint', put('zoo.cfg', `${CLEAN}# zktune: ignore two-voter\n`))
+  expect(code).toBe(2)
+  expect(stderr).toMatch(/zoo\.cfg:6.*"two-voters"/s)
+})
+
+test.each(['file', 'variable'])('lint and verify each take their own names from a common %s', async (source) => {
+  const names = 'synced-reads, flush-delay-long'
+  if (source === 'file') put('zktune.ini', `ignore = ${names}\n`)
+  const where = { folder, environment: source === 'file' ? {} : { ZKTUNE_IGNORE: names } }
+  expect((await zktuneIn(where, 'lint', put('zoo.cfg', `${CLEAN}flushDelay=100\n`))).code).toBe(0)
+  expect((await zktuneIn(where, 'verify', '--print-config')).code).toBe(0)
+  expect((await zktuneIn(where, 'verify', '--print-config', '--ignore', 'flush-delay-long')).code).toBe(2)
+})
+
+test('--security names the risks that it cannot check, and fails for an error that hides one', async () => {
+  const dynamic = put(
+    'dynamic.cfg',
+    'dataDir=/zktune/data\nadmin.enableServer=false\ndynamicConfigFile=/zktune/members\n',
+  )
+  const { stdout } = await zktune('lint', '--security', dynamic)
+  expect(stdout.replaceAll('\n', ' ')).toMatch(
+    /Not checked: the server list, because .*members.*clients-unauthenticated/,
+  )
+  const wrong = await zktune('lint', '--security', put('wrong.cfg', CLEAN.replace('2181', '2181x')))
+  expect(wrong.code).toBe(1)
+  expect(wrong.stdout).toContain('[integer-key-not-a-number]')
 })

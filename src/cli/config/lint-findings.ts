@@ -1,0 +1,58 @@
+/** The findings that `lint` reports: those of every ensemble, without the ignored ones. */
+import type { DeployedServer } from '../../config/deployment/deployment.ts'
+import { LOCAL_FILES } from '../../config/files/local-files.ts'
+import { stdinAsRead, STDIN } from '../../config/files/profile-files.ts'
+import type { Conclusions } from '../../config/lint/conclusions.ts'
+import { ensemblesOf } from '../../config/lint/ensembles.ts'
+import { filesOfServer, ignoreComments } from '../../config/lint/ignore-comments.ts'
+import { lintConclusions } from '../../config/lint/lint.ts'
+import { securityConclusions, worstFirst } from '../../config/lint/security/security-risks.ts'
+import { ignoredRules, knownRule } from '../shell/ignore-flag.ts'
+import { releaseFor, releaseOf } from '../plan/release-flag.ts'
+import type { LintFlags } from '../shell/options.ts'
+import type { Shell } from '../shell/shell.ts'
+
+interface Reported extends Conclusions {
+  readonly ignoredCount: number
+}
+
+export function reportedFindings(servers: readonly DeployedServer[], flags: LintFlags, shell: Shell): Reported {
+  const everywhere = ignoredRules(flags.ignore, shell)
+  const byFile = rulesInComments(servers)
+  const isKept = ({ rule, file }: { readonly rule: string; readonly file: string }): boolean =>
+    !everywhere.includes(rule) && byFile.get(file)?.has(rule) !== true
+  // Which servers belong together does not depend on the release.
+  const all = ensemblesOf(servers, releaseOf(flags.zookeeperVersion)).flatMap((ensemble) => {
+    const released = ensemble.find((server) => server.release !== undefined) ?? ensemble[0]
+    if (released === undefined) return []
+    const release = releaseFor(flags.zookeeperVersion, released)
+    return flags.security === true
+      ? securityConclusions(ensemble, release, LOCAL_FILES)
+      : lintConclusions(ensemble, release)
+  })
+  const unchecked = all.flatMap((each) => each.unchecked).filter(isKept)
+  const found = all.flatMap((each) => each.findings)
+  // An error that hides a risk must not look like safety.
+  const causes = unchecked.flatMap(({ cause }) => (typeof cause === 'string' ? [] : cause))
+  const ordered = flags.security === true ? worstFirst([...new Set(causes), ...found]) : found
+  const findings = ordered.filter(isKept)
+  return {
+    findings,
+    ignoredCount: ordered.length - findings.length,
+    // After the fix of a reported error, lint checks the rest.
+    unchecked: unchecked.filter(({ cause }) => typeof cause === 'string' || flags.security === true || !isKept(cause)),
+  }
+}
+
+/** @throws ZktuneError UnknownName for a comment with an unknown rule */
+function rulesInComments(servers: readonly DeployedServer[]): ReadonlyMap<string, ReadonlySet<string>> {
+  const byFile = new Map<string, ReadonlySet<string>>()
+  for (const files of servers.map(filesOfServer)) {
+    const rules = files.flatMap((file) => {
+      const text = (file === STDIN || file === 'stdin' ? stdinAsRead() : null) ?? LOCAL_FILES.textOf(file) ?? ''
+      return ignoreComments(text).map(({ rule, line }) => knownRule(rule, `${file}:${line}`))
+    })
+    for (const file of files) byFile.set(file, new Set([...(byFile.get(file) ?? []), ...rules]))
+  }
+  return byFile
+}
