@@ -1,4 +1,5 @@
 import { hiddenInMessage } from '../../base/kernel/secret.ts'
+import type { Rollout } from '../catalogue/rollout.ts'
 import { variableFor } from '../formats/container.ts'
 import { hbasePropertyFor } from '../formats/hbase-site.ts'
 import { asWritten } from '../zoocfg/as-written.ts'
@@ -27,6 +28,9 @@ const EFFECTS: Readonly<Record<Enforcement, string | null>> = {
  */
 export function findingOf(rule: RuleText, site: Site, view: ServerView, fixText = mendOf): LintFinding {
   const { made } = view.files
+  const rollout = shown(rule.rollout(site, (key) => view.detail(() => view.written(key)), view))
+  // The container image generates these lines at each start, so only the variables can be changed.
+  const fix = site.entry === null || made !== undefined ? null : (site.fix ?? null)
   return {
     rule: rule.id,
     severity: site.severity ?? rule.severity,
@@ -37,9 +41,15 @@ export function findingOf(rule: RuleText, site: Site, view: ServerView, fixText 
     message: asWritten(hiddenInMessage(site.what)),
     effect: asWritten(hiddenInMessage(site.effect ?? effectOf(rule, site))),
     mend: asWritten(hiddenInMessage(fixText(rule, site, view))),
-    // The container image generates these lines at each start, so only the variables can be changed.
-    fix: site.entry === null || made !== undefined ? null : (site.fix ?? null),
+    rollout,
+    ...(fix === null || rollout.kind === 'rolling' ? { fix } : { fix: null, withheldFix: fix }),
   }
+}
+
+function shown(rollout: Rollout): Rollout {
+  if (rollout.kind === 'rolling') return rollout
+  const text = (each: string): string => asWritten(hiddenInMessage(each))
+  return { kind: 'steps', why: text(rollout.why), steps: rollout.steps.map(text) }
 }
 
 function effectOf({ enforcement, message, why }: RuleText, { entry, key }: Site): string {

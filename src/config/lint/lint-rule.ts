@@ -1,4 +1,6 @@
+import type { Rollout } from '../catalogue/rollout.ts'
 import { type Fix, type Severity } from '../deployment/site.ts'
+import type { FixClass } from './fix-class.ts'
 
 /** Worst first. */
 export const SEVERITIES: readonly Severity[] = ['error', 'warning', 'info']
@@ -25,6 +27,8 @@ export interface RuleText {
   readonly why: string
   /** The fix, in full sentences. */
   readonly mend: string
+  /** Whether the fix is safe in a rolling restart of servers with data and clients, or which steps it needs. */
+  readonly rollout: FixClass
   /** The message that Apache prints; `<v>` stands for the value, `<key>` for the key. */
   readonly message?: string
   /** `<3.10` or `>=3.6`; absent: every release. */
@@ -51,4 +55,8 @@ export interface LintFinding {
   readonly mend: string
   /** For `lint --fix`; null if there is no safe automatic change. */
   readonly fix: Fix | null
+  /** Whether the fix is safe in a rolling restart, or which steps it needs. */
+  readonly rollout?: Rollout
+  /** The automatic change that `lint --fix` does not make, because it needs steps. */
+  readonly withheldFix?: Fix
 }

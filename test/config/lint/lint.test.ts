@@ -114,6 +114,7 @@ test('reports the place, the value, the effect and the fix of a finding', () => 
   const [finding] = lint([{ file: 'conf/zoo.cfg', text: [...CLEAN_STANDALONE, '  forceSync = false'].join('\n') }])
   expect(finding).toEqual({
     rule: 'yes-no-switch-wrong-word',
+    rollout: { kind: 'rolling' },
     severity: 'error',
     key: 'forceSync',
     file: 'conf/zoo.cfg',

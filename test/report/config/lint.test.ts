@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { lineDiff } from '../../../src/report/document/line-diff.ts'
 import { githubAnnotations, lintJson, lintSarif } from '../../../src/report/config/lint-exchange.ts'
 import { lintText } from '../../../src/report/config/lint-text.ts'
+import { ROLLING } from '../../../src/config/lint/fix-class.ts'
 import type { LintFinding } from '../../../src/config/lint/lint-rule.ts'
 
 const FINDING: LintFinding = {
@@ -52,6 +53,7 @@ test('SARIF results refer to their rules by index and id', () => {
     when: 'forceSync=no',
     why: 'Acknowledged writes can vanish.',
     mend: 'Remove.',
+    rollout: ROLLING,
     source: 'FileTxnLog',
   } as const
   const log: unknown = JSON.parse(lintSarif([FINDING], [{ ...rule, id: 'other' }, rule], '1.2.3'))

@@ -1,0 +1,204 @@
+/** The classes of fixes. Each says what following a fix does to an ensemble that has data and connected clients. */
+import { findKnob, keyOfHeading, suggestKey } from '../catalogue/catalogue.ts'
+import { KNOB_TEXTS } from '../catalogue/knob-texts.ts'
+import { rolloutOf } from '../catalogue/rollout.ts'
+import type { Rollout } from '../catalogue/rollout.ts'
+import * as plan from '../catalogue/rollout-steps.ts'
+import type { ServerView } from '../deployment/server-view.ts'
+import type { Site } from '../deployment/site.ts'
+
+/** @param valueOf the value of a setting; null if it is not set or not known */
+export type FixClass = (site: Site, valueOf: ValueOf, view: ServerView) => Rollout
+
+type ValueOf = (key: string) => string | null
+
+const APPLY = 'Apply the fix'
+
+/** Safe in a rolling restart. That includes most fixes of a file that Apache refuses: no server runs with it. */
+export const ROLLING: FixClass = () => plan.ROLLING
+
+/** Steps that must come before the fix and its rolling restart. */
+export function first(why: string, ...steps: readonly string[]): FixClass {
+  return () => plan.after(why, ...steps)({ edit: APPLY })
+}
+
+/** A complete procedure. */
+export function steps(why: string, ...all: readonly string[]): FixClass {
+  return () => plan.inSteps(why, ...all)
+}
+
+/**
+ * The class that the catalogue has for this change.
+ *
+ * @param to null: the line is deleted
+ * @param key default: the key of the finding
+ */
+export function setTo(to: string | null, key?: string): FixClass {
+  return (site, valueOf) => {
+    const changed = key ?? site.key ?? ''
+    return rolloutOf(changed, valueOf(changed), to, valueOf)
+  }
+}
+
+/** The fix writes another value. Without an automatic fix, the user chooses the value. */
+export const NEW_VALUE: FixClass = (site, valueOf, view) => {
+  const { key, fix } = site
+  if (key === null) return plan.ROLLING
+  const from = valueOf(key)
+  if (key === 'dataDir' || key === 'dataLogDir') return respelled(key, from, fix?.kind === 'set' ? fix.value : null)
+  if (fix?.kind !== 'set') return ROLLING(site, valueOf, view)
+  if (findKnob(key)?.isSecret === true)
+    return plan.after('The text after # can be part of the secret.', 'Check which text is the secret.')({ edit: APPLY })
+  return rolloutOf(key, from, fix.value, valueOf)
+}
+
+/** The line had no effect. After the fix, the setting goes from its present value to the value of the line. */
+export const TAKES_EFFECT: FixClass = ({ key, entry, fix }, valueOf, view) => {
+  const written = key ?? entry?.key.replace(/^\W+/, '').replace(/^\u00ef\u00bb\u00bf/, '') ?? ''
+  const successor = KNOB_TEXTS[written]?.deprecatedBy
+  const meant = successor ?? (findKnob(written) === null ? (keyOfHeading(written) ?? suggestKey(written)) : written)
+  if (meant === null) return plan.ROLLING
+  const option = [...(view.jvm?.properties ?? [])].find(([name]) => name.toLowerCase().endsWith(written.toLowerCase()))
+  const value = fix?.kind === 'set' ? fix.value : (entry?.value.trim() ?? option?.[1] ?? '')
+  // A line of the right key has a value that Apache ignores or refuses.
+  const isOwnLine = entry !== null && view.detail(() => view.line(meant))?.entry === entry
+  const rollout = rolloutOf(meant, isOwnLine ? null : valueOf(meant), value, valueOf)
+  if (rollout.kind === 'rolling') return rollout
+  const clear = entry === null ? 'Delete the option.' : 'Delete the line.'
+  const steps = findKnob(meant)?.inZooCfg === false ? rollout.steps.map(asOption(meant)) : rollout.steps
+  return plan.inSteps(`The fix puts ${meant} into effect. ${rollout.why}`, clear, ...steps)
+}
+
+function asOption(key: string): (step: string) => string {
+  return (step) => step.replace(`Set ${key}=`, `Start the JVM with -D${KNOB_TEXTS[key]?.property ?? key}=`)
+}
+
+/** The path in the file changes, so the server uses another folder. */
+function respelled(key: string, from: string | null, to: string | null): Rollout {
+  const [old, next] = [from === null ? 'the old path' : `"${from}"`, to === null ? 'the corrected path' : `"${to}"`]
+  return plan.inSteps(
+    `A server that ran with this line keeps its data in ${old}. With another path, it starts without that data.`,
+    'Stop one server.',
+    `If the folder ${old} exists, rename it to ${next}. If both exist, keep the one with the newest files in version-2.`,
+    `${to === null ? APPLY : `Set ${key}=${to}`}. Start the server.`,
+    plan.NEXT_SERVER,
+  )
+}
+
+/** The user chooses another folder for dataDir or dataLogDir. */
+export const NEW_FOLDER: FixClass = ({ key }, other) => {
+  const change = { from: other(key ?? ''), to: '<new folder>', edit: `Set ${key}=<new folder>`, other }
+  return key === 'dataLogDir' ? plan.moveLogs(change) : plan.moveData(change)
+}
+
+/** Only the last line counts, but zkServer.sh reads all dataDir lines. */
+export const DUPLICATE: FixClass = ({ key }) =>
+  key !== 'dataDir' && key !== 'dataLogDir'
+    ? plan.ROLLING
+    : plan.inSteps(
+        'The data is in the folder of the last line. zkServer.sh takes the place of its pid file from all dataDir lines.',
+        'Stop one server.',
+        `${APPLY}, and keep the last line. Start the server.`,
+        plan.NEXT_SERVER,
+      )
+
+/** The fix changes the voters or their addresses. */
+export const NEW_MEMBERS: FixClass = () => plan.changeMembers(APPLY)
+
+/** The fix changes how votes are counted. */
+export const NEW_QUORUM: FixClass = () =>
+  plan.stopAll('Servers that count votes differently can elect two leaders.', APPLY)
+
+/** The fix repairs the server list of a server that cannot work with it. Moving a comment leaves the list as it is. */
+export const SAME_MEMBERS: FixClass = ({ fix }) =>
+  fix !== undefined
+    ? plan.ROLLING
+    : plan.inSteps(
+        'A server whose list differs from that of the running servers cannot join, or elects a second leader.',
+        'If other servers run, read their list with the conf command.',
+        `${APPLY}, so that this file has the same list. Restart the server.`,
+        plan.NEXT_SERVER,
+      )
+
+export const OWN_ID = steps(
+  'Two servers with the same id keep each other out of the ensemble.',
+  'Find the server line with the address of this machine. Check that no other server has its number in myid.',
+  `${APPLY}. Start the server.`,
+)
+
+export const DATA_FILES = steps(
+  'The fix changes which data files the server reads. A mistake loses data.',
+  'Stop the server. Back up version-2 of dataDir and dataLogDir.',
+  `${APPLY}. Start the server.`,
+  'Compare the Zxid in srvr with that of the other servers.',
+)
+
+export const MONITORING = first('Health checks and monitoring on other machines lose access.', plan.MOVE_MONITORING)
+
+export const FOUR_LETTER_WORDS = first(
+  'Health checks, monitoring and clients such as Solr fail if they use a removed command.',
+  'Find out which commands they use, and keep these in the list.',
+)
+
+export const CLIENT_ADDRESS = first(
+  'Clients lose each server that restarts, if they use the old address.',
+  'Give every client a connection string that works before and after the change. It may list both addresses.',
+)
+
+export const CLIENT_LOGIN = first(
+  'The server closes the sessions of clients that have no valid login.',
+  'Give every client a login, and check that each one uses it.',
+)
+
+export const SHORTER_SESSIONS = first(
+  'Clients that ask for more get the shorter timeout, and lose their sessions in a longer pause.',
+  'Check the session timeouts of the clients with the cons command.',
+)
+
+export const QUORUM_SASL: FixClass = () => plan.QUORUM_SASL_ON
+
+export const QUORUM_TLS: FixClass = (_, valueOf) =>
+  plan.quorumTlsOn(['keyStore', 'trustStore'].every((store) => valueOf(`ssl.quorum.${store}.location`) !== null))
+
+/** The fix makes TLS stricter. */
+export const STRICTER_TLS = steps(
+  'TLS connections fail if a certificate, host name, protocol or cipher does not meet the stricter setting.',
+  'Check that the certificates name the right hosts, and that all servers and clients support TLS 1.2.',
+  `${APPLY} on one follower. Restart it, and check that it joins the ensemble and that clients connect to it.`,
+  'Change and restart the other servers one at a time.',
+)
+
+export const SUPERUSER = first(
+  'Tools that log in as superuser lose access, and znodes with a forgotten password become unreachable.',
+  'Give these tools another login, or ACL entries of their own.',
+)
+
+/** The port without TLS closes last. */
+export const CLIENTS_TO_TLS: FixClass = (site, valueOf, view) => {
+  if (site.key === 'sessionRequireClientSASLAuth') return CLIENT_LOGIN(site, valueOf, view)
+  if (site.key === 'ssl.clientAuth') {
+    const give = 'Give every client a certificate of a CA in the trust store (ssl.trustStore.location).'
+    return plan.after('The server rejects clients without a certificate.', give)({ edit: APPLY })
+  }
+  const open = [plan.storesStep('ssl'), plan.restart(`Set secureClientPort=2281 and ${plan.NETTY_LINE}`)]
+  return plan.after(
+    'Clients lose their connection if the plain port closes before they use TLS.',
+    ...(valueOf('secureClientPort') === null ? open : []),
+    'Move every client to the TLS port, with a certificate unless ssl.clientAuth=none. Check with the cons command that none is left on the plain port.',
+  )({ edit: APPLY })
+}
+
+/** TLS or SASL between servers, from the stage that the file has reached. */
+export const PEER_SECURITY: FixClass = (site, valueOf, view) => {
+  if (site.key === 'quorum.auth.serverRequireSasl')
+    return plan.inSteps(
+      'A server that requires SASL rejects the servers that do not use it yet.',
+      ...(valueOf('quorum.auth.learnerRequireSasl') === 'true'
+        ? []
+        : [plan.restart('Set quorum.auth.learnerRequireSasl=true')]),
+      plan.restart('Set quorum.auth.serverRequireSasl=true'),
+    )
+  if (valueOf('sslQuorum')?.toLowerCase() !== 'true') return QUORUM_TLS(site, valueOf, view)
+  const check = 'Check that all servers already run with sslQuorum=true and have a key store.'
+  return plan.after('A server without TLS or a certificate cannot join any more.', check)({ edit: APPLY })
+}
