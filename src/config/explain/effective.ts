@@ -4,6 +4,8 @@ import { durationText } from '../../base/kernel/duration-text.ts'
 import { allKnobs, findKnob } from '../catalogue/catalogue.ts'
 import { javaDecodedInt, javaInt, javaLong } from '../zoocfg/java-number.ts'
 import type { Knob } from '../catalogue/knob.ts'
+import { keyOfProperty, propertyOf } from '../catalogue/jvm-property.ts'
+import { isMemberKey } from '../zoocfg/members.ts'
 import { outstandingLimitPerServer } from '../zoocfg/settings/limit-settings.ts'
 import type { ServerView } from '../deployment/server-view.ts'
 
@@ -19,7 +21,17 @@ export type ValueOrigin =
     }
   /** A JVM property. */
   | { readonly kind: 'jvm'; readonly file: string; readonly line: number; readonly property: string }
+  /** Another option of the JVM, such as `-Xmx2g`, from a variable such as `ZK_SERVER_HEAP`. */
+  | {
+      readonly kind: 'option'
+      readonly option: string
+      readonly file: string
+      readonly line: number
+      readonly variable: string | null
+    }
   | { readonly kind: 'default' }
+  /** `why` is a clause. `isSet` false: no file names the setting, but something that zktune cannot read may set it. */
+  | { readonly kind: 'unknown'; readonly why: string; readonly isSet: boolean }
   /** Derived from other settings by `rule`, such as `2 ticks`. */
   | { readonly kind: 'derived'; readonly rule: string }
   /** Apache does not use the value in the file (`written`); `because` follows the word "but". */
@@ -34,7 +46,7 @@ export type ValueOrigin =
 export interface EffectiveValue {
   readonly key: string
   readonly knob: Knob
-  /** As in zoo.cfg, in the unit of the knob; null if there is none. */
+  /** As in zoo.cfg, in the unit of the knob; null if there is none, or if it is unknown. */
   readonly value: string | null
   readonly origin: ValueOrigin
 }
@@ -58,39 +70,34 @@ const NUMBERS: readonly Knob['type'][] = ['int', 'duration-ms', 'bytes']
 
 /** All server settings in the order of the catalogue, then numbered keys such as `server.1` in the order of the file. */
 export function effectiveValues(server: ServerView): readonly EffectiveValue[] {
-  const values: EffectiveValue[] = []
-  for (const knob of allKnobs()) {
-    const isOnlyJvmProperty = knob.inZooCfg === false && server.jvmSetting(knob.key) === null
-    if (isOnlyJvmProperty || knob.group === 'client-side' || isNumbered(knob.key)) continue
-    values.push(effectiveValue(knob, server))
-  }
-  const members = server.memberLines.filter(({ key }) => {
+  const options = [...(server.jvm?.sources.keys() ?? [])].flatMap((property) => keyOfProperty(property) ?? [])
+  const unknown = [...(server.files.unknown?.keys.keys() ?? [])]
+  const isListed = ({ key, inZooCfg, group }: Knob): boolean =>
+    group !== 'client-side' && !key.endsWith('.N') && (inZooCfg !== false || [...options, ...unknown].includes(key))
+  const lines = [...server.listLines, ...server.lines.filter(({ key }) => !isMemberKey(key))]
+  const numbered = [...new Set([...lines.map(({ key }) => key), ...options, ...unknown])].flatMap((key) => {
     const knob = findKnob(key)
-    return knob !== null && isNumbered(knob.key)
+    return knob === null || (knob.key === key && !key.endsWith('.N')) ? [] : [effectiveValue(key, knob, server)]
   })
-  const lastByKey = new Map(members.map((line) => [line.key, line]))
-  for (const [key, { value, entry, variable }] of lastByKey) {
-    const knob = findKnob(key)
-    const file = server.memberFile ?? server.files.file
-    const place = { file, line: entry.line, ...madeBy(server, variable) }
-    if (knob !== null) values.push({ key, knob, value, origin: { kind: 'file', ...place } })
-  }
-  return values
+  return [...allKnobs().flatMap((knob) => (isListed(knob) ? [effectiveValue(knob.key, knob, server)] : [])), ...numbered]
 }
 
-/** Session timeouts, failure detection and limits that follow from the effective values. */
+/** Session timeouts, failure detection and limits that follow from the effective values. Nothing follows from an unknown value. */
 export function consequencesOf(server: ServerView): readonly Consequence[] {
   const tick = server.tickTimeMs
   const consequences: Consequence[] = []
   const min = boundMs(server, 'minSessionTimeout', 2)
   const max = boundMs(server, 'maxSessionTimeout', 20)
-  consequences.push(
+  const add = (premises: readonly string[], consequence: Consequence): void => {
+    if (premises.every((key) => server.setting(key).kind !== 'unknown')) consequences.push(consequence)
+  }
+  add([...min.premises, ...max.premises],
     {
       name: 'session timeout',
       value: `${durationText(min.ms)} to ${durationText(max.ms)}`,
       from: `${min.from}, ${max.from}`,
-    },
-    {
+    })
+  add(['tickTime'], {
       name: 'delay of session expiry',
       value: `up to ${durationText(tick)}`,
       from: 'sessions expire at multiples of tickTime',
@@ -100,22 +107,23 @@ export function consequencesOf(server: ServerView): readonly Consequence[] {
   const sync = javaInt(server.written('syncLimit') ?? '')
   const init = javaInt(server.written('initLimit') ?? '')
   if (sync !== null) {
-    consequences.push({
+    add(['syncLimit', 'tickTime'], {
       name: 'detection of a failed leader',
       value: `after ${durationText(sync * tick)}`,
       from: `syncLimit ${sync} x tickTime ${durationText(tick)}`,
     })
   }
   if (init !== null) {
-    consequences.push({
+    add(['initLimit', 'tickTime'], {
       name: 'time to synchronize with a new leader',
       value: `up to ${durationText(init * tick)}`,
       from: `initLimit ${init} x tickTime ${durationText(tick)}`,
     })
   }
+  if (server.whyListUnknown !== null) return consequences
   const voters = server.voters.length
   const limit = Math.max(0, server.number('globalOutstandingLimit') ?? 0)
-  consequences.push({
+  add(['globalOutstandingLimit'], {
     name: 'requests in progress per voter',
     value: String(outstandingLimitPerServer(limit, voters, false)),
     from: voters > 2 ? `globalOutstandingLimit ${limit} / (${voters} voters - 1)` : `globalOutstandingLimit ${limit}`,
@@ -131,47 +139,48 @@ export function consequencesOf(server: ServerView): readonly Consequence[] {
   return consequences
 }
 
-function effectiveValue(knob: Knob, server: ServerView): EffectiveValue {
-  const { key } = knob
-  const line = server.line(key)
-  const given = server.jvmSetting(key)
-  if (given !== null) {
-    const { file, line: number, property, value } = given
-    return { key, knob, value, origin: { kind: 'jvm', file, line: number, property } }
+/** @param knob of the key, or of its family */
+export function effectiveValue(key: string, knob: Knob, server: ServerView): EffectiveValue {
+  const setting = server.setting(key)
+  const why = setting.kind === 'default' && isMemberKey(key) ? server.whyListUnknown : null
+  if (setting.kind === 'unknown' || why !== null) {
+    const isSet = server.files.unknown?.keys.has(key) === true || server.jvm?.sources.has(propertyOf(key) ?? '') === true
+    return { key, knob, value: null, origin: { kind: 'unknown', why: setting.kind === 'unknown' ? setting.why : (why ?? ''), isSet } }
   }
-  if (line === null) return { key, knob, ...unwritten(knob, server) }
-  const { variable } = line
-  const place = { file: server.files.file, line: line.entry.line, ...madeBy(server, variable) }
+  if (setting.kind === 'default') return { key, knob, ...unwritten(key, server) }
+  const { value: written, source } = setting
+  const { file, line } = source
+  const option = server.jvmSetting(key)
+  const origin: ValueOrigin =
+    option === null
+      ? { kind: 'file', file, line, ...madeBy(server, source.kind === 'dynamic file' ? undefined : server.line(key)?.variable) }
+      : { kind: 'jvm', file, line, property: option.property }
+  const used = (value: string): EffectiveValue => ({ key, knob, value, origin })
   const replaced = (value: string | null, because: string): EffectiveValue => {
-    return { key, knob, value, origin: { kind: 'replaced', ...place, written: shownValue(key, line.value), because } }
+    return { key, knob, value, origin: { ...origin, kind: 'replaced', written: shownValue(key, written), because } }
   }
+  if (knob.key !== key) return used(written)
   if (NUMBERS.includes(knob.type)) {
-    const number = javaDecodedInt(line.value) ?? javaLong(line.value)
+    const number = javaDecodedInt(written) ?? javaLong(written)
     if (number === null && knob.onInvalid === 'refuse') return replaced(null, 'Apache refuses to start with it')
-    if (number === null) return replaced(defaultText(knob, server), 'it is not a whole number')
+    if (number === null) return replaced(defaultText(key, server), 'it is not a whole number')
     const minimum = MINIMUMS.get(key)
     if (minimum !== undefined && number < minimum) return replaced(String(minimum), `the minimum is ${minimum}`)
-    if (number === -1 && /^m(in|ax)SessionTimeout$/.test(key)) return { key, knob, ...unwritten(knob, server) }
-    return { key, knob, value: String(number), origin: { kind: 'file', ...place } }
+    if (number === -1 && /^m(in|ax)SessionTimeout$/.test(key)) return { key, knob, ...unwritten(key, server) }
+    return used(String(number))
   }
+  const word = written.toLowerCase()
   if (knob.type === 'bool') {
-    const word = line.value.toLowerCase()
-    if (word !== 'true' && word !== 'false' && knob.onInvalid === 'refuse')
-      return replaced(null, 'Apache refuses to start with it')
-    return word === 'true' || word === 'false'
-      ? { key, knob, value: word, origin: { kind: 'file', ...place } }
+    if (word === 'true' || word === 'false') return used(word)
+    return knob.onInvalid === 'refuse' && option === null
+      ? replaced(null, 'Apache refuses to start with it')
       : replaced('false', 'every value except true means false')
   }
-  if (knob.type === 'enum' && knob.words !== undefined && !knob.words.includes(line.value)) {
-    const folded = line.value.toLowerCase()
-    if (knob.onInvalid === 'refuse' && knob.words.includes(folded))
-      return { key, knob, value: folded, origin: { kind: 'file', ...place } }
-    return replaced(
-      defaultText(knob, server),
-      `the valid values are ${knob.words.map((word) => `"${word}"`).join(', ')}`,
-    )
+  if (knob.type === 'enum' && knob.words !== undefined && !knob.words.includes(written)) {
+    if (knob.onInvalid === 'refuse' && knob.words.includes(word)) return used(word)
+    return replaced(defaultText(key, server), `the valid values are ${knob.words.map((each) => `"${each}"`).join(', ')}`)
   }
-  return { key, knob, value: line.value, origin: { kind: 'file', ...place } }
+  return used(written)
 }
 
 function madeBy(
@@ -183,39 +192,44 @@ function madeBy(
   return writer === null || writer === 'container image' ? { variable } : { variable, writer }
 }
 
-function unwritten(knob: Knob, server: ServerView): Pick<EffectiveValue, 'value' | 'origin'> {
-  const derived = derivedDefault(knob.key, server)
-  return derived === null
-    ? { value: defaultText(knob, server), origin: { kind: 'default' } }
-    : { value: derived.value, origin: { kind: 'derived', rule: derived.rule } }
+function unwritten(key: string, server: ServerView): Pick<EffectiveValue, 'value' | 'origin'> {
+  const derived = derivedDefault(key, server)
+  if (derived === null) return { value: defaultText(key, server), origin: { kind: 'default' } }
+  const { value, rule, premise } = derived
+  return server.setting(premise).kind === 'unknown'
+    ? { value: null, origin: { kind: 'unknown', why: `it follows from ${premise}`, isSet: false } }
+    : { value, origin: { kind: 'derived', rule } }
 }
 
-function derivedDefault(key: string, server: ServerView): { readonly value: string; readonly rule: string } | null {
+function derivedDefault(
+  key: string,
+  server: ServerView,
+): { readonly value: string; readonly rule: string; readonly premise: string } | null {
   switch (key) {
     case 'minSessionTimeout':
-      return { value: String(2 * server.tickTimeMs), rule: '2 ticks' }
+      return { value: String(2 * server.tickTimeMs), rule: '2 ticks', premise: 'tickTime' }
     case 'maxSessionTimeout':
-      return { value: String(20 * server.tickTimeMs), rule: '20 ticks' }
+      return { value: String(20 * server.tickTimeMs), rule: '20 ticks', premise: 'tickTime' }
     case 'dataLogDir':
-      return { value: server.written('dataDir') ?? '', rule: 'same as dataDir' }
+      return { value: server.written('dataDir') ?? '', rule: 'same as dataDir', premise: 'dataDir' }
     case 'maxWriteQueuePollTime':
-      return { value: String(Math.floor((server.number('flushDelay') ?? 0) / 3)), rule: 'flushDelay / 3' }
+      return { value: String(Math.floor((server.number('flushDelay') ?? 0) / 3)), rule: 'flushDelay / 3', premise: 'flushDelay' }
     default:
       return null
   }
 }
 
-function defaultText(knob: Knob, server: ServerView): string | null {
-  const fallback = server.defaultOf(knob.key)
+function defaultText(key: string, server: ServerView): string | null {
+  const fallback = findKnob(key)?.key === key ? server.defaultOf(key) : undefined
   return fallback === undefined ? null : String(fallback)
 }
 
-function boundMs(server: ServerView, key: string, ticks: number): { readonly ms: number; readonly from: string } {
+function boundMs(
+  server: ServerView,
+  key: string,
+  ticks: number,
+): { readonly ms: number; readonly from: string; readonly premises: readonly string[] } {
   const written = javaInt(server.written(key) ?? '')
-  if (written !== null && written !== -1) return { ms: written, from: `${key} ${durationText(written)}` }
-  return { ms: ticks * server.tickTimeMs, from: `${ticks} x tickTime` }
-}
-
-function isNumbered(key: string): boolean {
-  return key.endsWith('.N')
+  if (written !== null && written !== -1) return { ms: written, from: `${key} ${durationText(written)}`, premises: [key] }
+  return { ms: ticks * server.tickTimeMs, from: `${ticks} x tickTime`, premises: [key, 'tickTime'] }
 }

@@ -1,5 +1,7 @@
-import { consequencesOf, effectiveValues } from './effective.ts'
+import { consequencesOf, effectiveValue, effectiveValues } from './effective.ts'
 import type { EffectiveValue, ValueOrigin } from './effective.ts'
+import { effectiveJvm } from './effective-jvm.ts'
+import { explainJvmOption } from './explain-jvm.ts'
 import { KNOB_TEXTS } from '../catalogue/knob-texts.ts'
 import type { ServerView } from '../deployment/server-view.ts'
 import { shownValue } from '../zoocfg/secrets.ts'
@@ -20,18 +22,16 @@ export interface ValueDifference {
   readonly effect: string | null
 }
 
-/** Compares effective values, so formatting, order, comments and explicit defaults make no difference. Secrets are hidden. */
+type Pair = readonly [EffectiveValue, EffectiveValue]
+
+/**
+ * Compares effective values, so formatting, order, comments and explicit defaults make no difference. Secrets are hidden. An unknown
+ * value is no difference: see `unknownValues`.
+ */
 export function valueDifferences(one: ServerView, other: ServerView): readonly ValueDifference[] {
-  const differences: ValueDifference[] = []
-  const theirs = new Map(effectiveValues(other).map((value) => [value.key, value]))
-  const own = effectiveValues(one)
-  for (const value of own) {
-    const counterpart = theirs.get(value.key) ?? null
-    theirs.delete(value.key)
-    if ((counterpart?.value ?? null) !== value.value) differences.push(differenceOf(value, value, counterpart))
-  }
-  // Numbered keys that only the other configuration has
-  for (const value of theirs.values()) differences.push(differenceOf(value, null, value))
+  const differences = pairsOf(one, other)
+    .filter((pair) => !hasUnknown(pair) && pair[0].value !== pair[1].value)
+    .map(differenceOf)
   const consequences = new Map(consequencesOf(other).map((each) => [each.name, each]))
   for (const { name, value, from } of consequencesOf(one)) {
     const counterpart = consequences.get(name)
@@ -50,21 +50,38 @@ export function valueDifferences(one: ServerView, other: ServerView): readonly V
   return inGroups(differences)
 }
 
-function differenceOf(
-  { key, knob }: EffectiveValue,
-  one: EffectiveValue | null,
-  other: EffectiveValue | null,
-): ValueDifference {
-  const absent: DifferingValue = { value: null, origin: { kind: 'default' } }
+/** The settings that may differ or not, because at least one of the values is unknown. */
+export function unknownValues(one: ServerView, other: ServerView): readonly ValueDifference[] {
+  return inGroups(pairsOf(one, other).filter(hasUnknown).map(differenceOf))
+}
+
+function pairsOf(one: ServerView, other: ServerView): readonly Pair[] {
+  const valuesOf = (server: ServerView): ReadonlyMap<string, EffectiveValue> =>
+    new Map([...effectiveValues(server), ...effectiveJvm(server.files)].map((value) => [value.key, value]))
+  const [left, right] = [valuesOf(one), valuesOf(other)]
+  return [...new Map([...left, ...right])].map(([key, { knob }]) => [
+    left.get(key) ?? effectiveValue(key, knob, one),
+    right.get(key) ?? effectiveValue(key, knob, other),
+  ])
+}
+
+function hasUnknown(pair: Pair): boolean {
+  return pair.some(({ origin }) => origin.kind === 'unknown')
+}
+
+function differenceOf([one, other]: Pair): ValueDifference {
+  const { key, knob } = one
+  const shown = ({ value, origin }: EffectiveValue): DifferingValue => ({
+    value: value === null ? null : shownValue(key, value),
+    origin,
+  })
+  const text = KNOB_TEXTS[knob.key] ?? explainJvmOption(key)?.text
   return {
     key,
     group: knob.group,
-    unit: knob.unit ?? null,
-    values: [one ?? absent, other ?? absent].map(({ value, origin }) => ({
-      value: value === null ? null : shownValue(key, value),
-      origin,
-    })) as [DifferingValue, DifferingValue],
-    effect: KNOB_TEXTS[knob.key]?.trade ?? KNOB_TEXTS[knob.key]?.summary ?? null,
+    unit: knob.unit ?? other.knob.unit ?? null,
+    values: [shown(one), shown(other)],
+    effect: text?.trade ?? text?.summary ?? null,
   }
 }
 

@@ -4,7 +4,7 @@ import { bytesOf, sizeArgument } from '../../base/kernel/quantity.ts'
 import { optionName } from '../deployment/jvm-options.ts'
 import type { JvmOptions } from '../deployment/jvm-options.ts'
 import type { OptionSetting } from './deployed-settings.ts'
-import { COLLECTORS, jvmFlags, jvmOptionProblem, withJvmOption } from './jvm-options.ts'
+import { COLLECTORS, HEAP_DEFAULT_MIB, jvmFlags, jvmOptionProblem, withJvmOption } from './jvm-options.ts'
 import type { Plan } from './plan.ts'
 import type { JvmKey } from './planned-jvm.ts'
 
@@ -62,8 +62,15 @@ function nameOf(option: string): string {
   return /^-XX:\w+=[\d.]+[kmg]?$/i.test(option) ? option : option.replace(/=.*/s, '')
 }
 
-function valuesOf({ file, heapMaxBytes, refused, options }: JvmOptions): readonly (readonly [JvmKey, string])[] {
-  const words = options.map(({ text }) => text)
+/** Null if it is unknown, or the default of a run. An image can have another default. */
+function heapBytesOf({ heap, heapMaxBytes }: JvmOptions): number | null {
+  return heap.kind === 'known' && heap.bytes !== HEAP_DEFAULT_MIB * 2 ** 20 ? heap.bytes : heapMaxBytes
+}
+
+function valuesOf(jvm: JvmOptions): readonly (readonly [JvmKey, string])[] {
+  const { file, refused, options, collector } = jvm
+  const heapMaxBytes = heapBytesOf(jvm)
+  const words = [...options, ...(collector.kind === 'known' ? [collector.option] : [])].map(({ text }) => text)
   const collectors = COLLECTORS.filter(
     (name) => words.lastIndexOf(`-XX:+Use${name}GC`) > words.lastIndexOf(`-XX:-Use${name}GC`),
   )

@@ -93,6 +93,8 @@ function valueOf(key: string, { value, origin }: DifferingValue, plan: Plan): Ar
       return { value, from: origin.rule }
     case 'file':
     case 'jvm':
+    case 'option':
+    case 'unknown':
       return { value, from: setting?.origin ?? 'default' }
     case 'replaced':
       return { value, from: `${setting?.origin ?? ''} has "${origin.written}", but ${origin.because}` }
