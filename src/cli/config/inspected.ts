@@ -10,7 +10,9 @@ import type { RemoteAccess } from '../../config/profile/engine.ts'
 import type { InspectedServer, InspectedWorkload, Inspection } from '../../report/config/inspect-text.ts'
 import { parseRelease } from '../../config/catalogue/release.ts'
 import type { Release } from '../../config/catalogue/release.ts'
-import { lintRunning, runningSettings } from '../../config/explain/running-settings.ts'
+import type { Deployment } from '../../config/deployment/deployment.ts'
+import { lint } from '../../config/lint/lint.ts'
+import { runningDeployment, runningSettings } from '../../config/explain/running-settings.ts'
 import type { ReportedSettings } from '../../config/explain/running-settings.ts'
 import type { Shell } from '../shell/shell.ts'
 
@@ -20,8 +22,8 @@ const RATE_OVER_MS = 1_000
 
 export interface Inspected {
   readonly inspection: Inspection
-  /** Only of servers that report their settings. */
-  readonly reported: readonly ReportedSettings[]
+  /** The servers that report their settings; null: none does. */
+  readonly deployment: Deployment | null
   /** Null: no server reported its version. */
   readonly release: Release | null
   readonly readings: CounterReadings
@@ -87,18 +89,19 @@ function whyNot(reports: readonly ServerReport[]): string {
 
 function inspectedOf(connect: string, reports: readonly ServerReport[], readings: CounterReadings): Inspected {
   const reported = reports.flatMap((report): ReportedSettings[] => {
-    const { endpoint, settings, members, properties } = report
-    return settings === null ? [] : [{ name: endpoint, conf: settings, members, properties }]
+    const { endpoint, settings, members, properties, role } = report
+    return settings === null ? [] : [{ name: endpoint, conf: settings, members, properties, isStandalone: role === 'standalone' }]
   })
   const release = releaseOf(reports)
+  const deployment = reported.length === 0 ? null : runningDeployment(connect, reported)
   const inspection: Inspection = {
     connect,
     servers: reports.map(serverOf),
     settings: settingsOf(reported, release),
-    findings: release === null ? lintRunning(reported) : lintRunning(reported, release),
+    findings: lint(deployment?.servers ?? [], release ?? undefined),
     workload: workloadOf(readings),
   }
-  return { inspection, reported, release, readings }
+  return { inspection, deployment, release, readings }
 }
 
 function releaseOf(reports: readonly ServerReport[]): Release | null {

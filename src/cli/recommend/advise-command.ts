@@ -19,8 +19,8 @@ import { fixedStart } from '../../tools/recommend/fixed-start.ts'
 import type { FixedStart } from '../../tools/recommend/fixed-start.ts'
 import { releaseText } from '../../config/catalogue/release.ts'
 import type { Release } from '../../config/catalogue/release.ts'
-import { reportedText } from '../../config/explain/running-settings.ts'
-import type { ReportedSettings } from '../../config/explain/running-settings.ts'
+import type { DeployedServer } from '../../config/deployment/deployment.ts'
+import { ServerView } from '../../config/deployment/server-view.ts'
 import { hideSecrets } from '../../config/zoocfg/secrets.ts'
 import { readZooCfg } from '../../config/zoocfg/zoo-cfg.ts'
 import { runPlan } from '../plan/run-plan.ts'
@@ -93,8 +93,8 @@ export async function adviseRemote(flags: RecommendFlags, shell: Shell): Promise
   const startedAt = new Date().toISOString()
   const inspected = await askServers(flags.connect ?? '', access, shell)
   const release = given ?? inspected.release ?? releaseOf(undefined)
-  const reported = inspected.reported[0] ?? null
-  const start = reported === null ? null : fixedStart(reported.name, hideSecrets(reportedText(reported)), release)
+  const reported = inspected.deployment?.servers[0] ?? null
+  const start = reported === null ? null : fixedStart(reported.file, hideSecrets(reported.text), release)
   const measured = plan === null ? null : await measure(plan, shell)
   const advice = adviceOf(flags, { startedAt, inspected, release, reported, start, plan, measured })
   writeRecommendation(folder, remoteAdviceFiles(advice, start?.text ?? null))
@@ -146,7 +146,7 @@ interface Gathered {
   readonly startedAt: string
   readonly inspected: Inspected
   readonly release: Release
-  readonly reported: ReportedSettings | null
+  readonly reported: DeployedServer | null
   readonly start: FixedStart | null
   readonly plan: Plan | null
   readonly measured: RemoteMeasurement | null
@@ -156,6 +156,9 @@ function adviceOf(flags: RecommendFlags, gathered: Gathered): RemoteAdvice {
   const { startedAt, inspected, release, reported, start, plan, measured } = gathered
   const { inspection } = inspected
   const { workload } = inspection
+  const view = reported === null ? null : new ServerView(reported, release)
+  const derived = start === null ? [] : derivedOf(start.text, inspection, plan, averageWritesOf(flags))
+  const isUnreported = ({ key }: { readonly key: string }): boolean => view?.setting(key).kind === 'unknown'
   return {
     schemaVersion: 1,
     command: 'recommend',
@@ -168,10 +171,11 @@ function adviceOf(flags: RecommendFlags, gathered: Gathered): RemoteAdvice {
     settings: inspection.settings.filter(({ origin }) => origin === 'given' || origin === 'property'),
     findings: inspection.findings,
     mends: start?.fixes ?? [],
-    derived: start === null ? [] : derivedOf(start.text, inspection, plan, averageWritesOf(flags)),
+    derived: derived.filter((setting) => !isUnreported(setting)),
+    unreported: derived.filter(isUnreported).map(({ key, why }) => ({ key, why })),
     heap: heapOf(workload),
     measured,
-    configuredBy: reported?.name ?? null,
+    configuredBy: reported?.file ?? null,
   }
 }
 

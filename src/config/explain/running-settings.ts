@@ -1,12 +1,13 @@
 /** The settings of a running server, from the command `conf` and the JVM properties of its AdminServer. */
 import { findKnob } from '../catalogue/catalogue.ts'
+import { keyOfProperty } from '../catalogue/jvm-property.ts'
+import { isMemberKey } from '../zoocfg/members.ts'
 import { propertyLine } from '../zoocfg/properties.ts'
 import type { Release } from '../catalogue/release.ts'
 import { shownValue } from '../zoocfg/secrets.ts'
-import { lint, RELEASE_DEFAULT } from '../lint/lint.ts'
-import type { LintFinding } from '../lint/lint-rule.ts'
+import { RELEASE_DEFAULT } from '../lint/lint.ts'
 import { ServerView } from '../deployment/server-view.ts'
-import type { DeployedServer } from '../deployment/deployment.ts'
+import type { DeployedServer, Deployment } from '../deployment/deployment.ts'
 
 /** The answers of one server. */
 export interface ReportedSettings {
@@ -16,6 +17,7 @@ export interface ReportedSettings {
   readonly conf: ReadonlyMap<string, string>
   /** Server, group and weight lines. */
   readonly members: readonly string[]
+  readonly isStandalone: boolean
   /** JVM properties; null if unknown. */
   readonly properties: ReadonlyMap<string, string> | null
 }
@@ -32,6 +34,7 @@ export interface RunningSetting {
 /** Keys of `conf` that are not settings, or that repeat the server list. */
 const FIGURES = ['dataDirSize', 'dataLogSize', 'electionPort', 'quorumPort', 'serverId', 'membership']
 const PREFIX = 'zookeeper.'
+const UNREPORTED = 'the running server does not report it'
 /** Servers append this subfolder to the folders in zoo.cfg. */
 const DATA_FOLDER = /\/(?:version|zktune)-\d+$/
 
@@ -40,7 +43,7 @@ export function runningSettings(
   reported: ReportedSettings,
   release: Release = RELEASE_DEFAULT,
 ): readonly RunningSetting[] {
-  const view = new ServerView(filesOf(reported), release)
+  const view = new ServerView(runningServer(reported), release)
   const found = new Map<string, RunningSetting>()
   for (const [key, written] of reported.conf) {
     if (FIGURES.includes(key) || isUnset(key, written)) continue
@@ -51,53 +54,44 @@ export function runningSettings(
     const origin = isDerived(key, written, reported.conf) ? 'derived' : isDefault ? 'default' : 'given'
     found.set(key, { key, unit: knob?.unit ?? null, value: shownValue(key, value), origin })
   }
-  for (const [name, value] of reported.properties ?? []) {
-    const key = name.startsWith(PREFIX) ? name.slice(PREFIX.length) : name
-    const knob = findKnob(key)
-    if (knob === null || found.has(key)) continue
-    found.set(key, { key, unit: knob.unit ?? null, value: shownValue(key, value), origin: 'property' })
+  for (const [key, value] of propertySettings(reported)) {
+    found.set(key, { key, unit: findKnob(key)?.unit ?? null, value: shownValue(key, value), origin: 'property' })
   }
   return [...found.values()]
 }
 
-/** Lint findings about known settings. Settings that the server does not show are not reported as missing. */
-export function lintRunning(
-  servers: readonly ReportedSettings[],
-  release: Release = RELEASE_DEFAULT,
-): readonly LintFinding[] {
-  const reported = new Map(servers.map((server) => [server.name, keysOf(server)]))
-  return lint(servers.map(filesOf), release).filter(
-    ({ key, file }) => key === null || reported.get(file)?.has(key) === true,
-  )
+/** @param name the connect string */
+export function runningDeployment(name: string, servers: readonly ReportedSettings[]): Deployment {
+  return { name, servers: servers.map(runningServer) }
 }
 
-function keysOf({ conf, members, properties }: ReportedSettings): ReadonlySet<string> {
-  const names = [...(properties?.keys() ?? [])].map((name) => name.replace(/^zookeeper\./, ''))
-  return new Set([...conf.keys(), ...members.map((line) => line.slice(0, line.indexOf('='))), ...names])
-}
-
-/** A zoo.cfg with the known settings of the server. */
-export function reportedText(reported: ReportedSettings): string {
-  return filesOf(reported).text
-}
-
-/** The input for lint. */
-function filesOf({ name, conf, members, properties }: ReportedSettings): DeployedServer {
-  const lines: string[] = []
-  for (const [key, value] of conf) {
-    if (FIGURES.includes(key) || isUnset(key, value) || isDerived(key, value, conf)) continue
-    lines.push(propertyLine(key, asWritten(key, value)))
-  }
-  for (const [property, value] of properties ?? []) {
-    const key = property.startsWith(PREFIX) ? property.slice(PREFIX.length) : null
-    if (key !== null && findKnob(key) !== null && !conf.has(key)) lines.push(propertyLine(key, value))
-  }
+function runningServer(reported: ReportedSettings): DeployedServer {
+  const { name, conf, members, isStandalone } = reported
+  const own = [...conf].filter(([key, value]) => !FIGURES.includes(key) && !isUnset(key, value))
+  // As a line of zoo.cfg, a setting that Apache reads only as an option would have no effect.
+  const properties = propertySettings(reported).filter(([key]) => findKnob(key)?.inZooCfg !== false)
+  const lines = [...own, ...properties].map(([key, value]) => propertyLine(key, asWritten(key, value)))
+  const hasList = members.length > 0 || properties.some(([key]) => isMemberKey(key))
   const id = conf.get('serverId')
   return {
     file: name,
     text: [...lines, ...members, ''].join('\n'),
-    ...(members.length === 0 || id === undefined ? {} : { myid: { file: 'myid', text: `${id}\n` } }),
+    isRunning: true,
+    unknown: { keys: new Map(hasList || isStandalone ? [] : [['server.N', UNREPORTED]]), others: UNREPORTED },
+    ...(hasList && id !== undefined ? { myid: { file: 'myid', text: `${id}\n` } } : {}),
   }
+}
+
+/**
+ * The settings that only the properties tell. Apache makes a property of each line of zoo.cfg that it does not read at once, also of
+ * the server list at its start, and of lines without effect. The list of `conf` is the present one.
+ */
+function propertySettings({ conf, members, properties }: ReportedSettings): readonly (readonly [string, string])[] {
+  return [...(properties ?? [])].flatMap(([property, value]) => {
+    const line = property.slice(PREFIX.length)
+    const key = isMemberKey(line) && members.length === 0 ? line : keyOfProperty(property)
+    return key === null || conf.has(key) ? [] : [[key, value] as const]
+  })
 }
 
 function isUnset(key: string, value: string): boolean {

@@ -138,6 +138,10 @@ export function originText(origin: ValueOrigin): string {
         : `${origin.variable} in line ${origin.line}`
     case 'jvm':
       return `-D${origin.property} in ${origin.file}:${origin.line}`
+    case 'option':
+      return `${origin.option} from ${origin.variable === null ? '' : `${origin.variable} in `}${origin.file}:${origin.line}`
+    case 'unknown':
+      return origin.why
     case 'default':
       return 'default'
     case 'derived':

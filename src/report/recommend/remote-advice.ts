@@ -55,6 +55,8 @@ export interface RemoteAdvice {
   /** The findings that are fixed in the generated zoo.cfg. */
   readonly mends: readonly AppliedFix[]
   readonly derived: readonly DerivedSetting[]
+  /** Settings to check in the user's own files, because servers do not report them. */
+  readonly unreported: readonly { readonly key: string; readonly why: string }[]
   /** For Apache ZooKeeper, from the current data tree; null when its size is unknown. */
   readonly heap: HeapAdvice | null
   /** Null: not measured, because a measurement writes znodes. */

@@ -1,8 +1,13 @@
 import { expect, test } from 'vitest'
-import { lintRunning, runningSettings, type ReportedSettings } from '../../../src/config/explain/running-settings.ts'
+import { lint } from '../../../src/config/lint/lint.ts'
+import { runningDeployment, runningSettings, type ReportedSettings } from '../../../src/config/explain/running-settings.ts'
 
 function told(lines: Record<string, string>, more: Partial<ReportedSettings> = {}): ReportedSettings {
-  return { name: 'zk1:2181', conf: new Map(Object.entries(lines)), members: [], properties: null, ...more }
+  return { name: 'zk1:2181', conf: new Map(Object.entries(lines)), members: [], properties: null, isStandalone: true, ...more }
+}
+
+function lintRunning(servers: readonly ReportedSettings[]): ReturnType<typeof lint> {
+  return lint(runningDeployment('zk', servers).servers)
 }
 
 const CONF = {
@@ -43,6 +48,8 @@ test('JVM properties that are settings are shown, with hidden secrets', () => {
     ['zookeeper.DigestAuthenticationProvider.superDigest', 'super:abc'],
     ['jute.maxbuffer', '4194304'],
     ['zookeeper.something.unknown', '1'],
+    // From a line of zoo.cfg, without effect
+    ['zookeeper.jute.maxbuffer', '9'],
   ])
   const found = runningSettings(told({ tickTime: '2000' }, { properties })).filter(
     ({ origin }) => origin === 'property',
@@ -71,4 +78,26 @@ test('lint reports servers whose quorum settings differ', () => {
   )
   const finding = lintRunning(servers).find(({ rule }) => rule === 'quorum-settings-differ')
   expect(finding?.message).toMatch(/tickTime/)
+})
+
+test.each([
+  ['conf and the properties', true, true],
+  ['only conf', true, false],
+  ['only the properties', false, true],
+  ['neither', false, false],
+])('a correct ensemble has no error when %s list its members', (_, inConf, inProperties) => {
+  const ids = ['1', '2', '3']
+  const address = (id: string): string => `127.0.0.${id}:2888:3888`
+  const servers = ids.map((serverId) =>
+    told(
+      { ...CONF, serverId, dataDir: `/data/${serverId}`, dataLogDir: `/log/${serverId}` },
+      {
+        ...{ name: `127.0.0.${serverId}:2181`, isStandalone: false },
+        members: inConf ? ids.map((id) => `server.${id}=${address(id)}:participant`) : [],
+        properties: new Map(inProperties ? ids.map((id) => [`zookeeper.server.${id}`, address(id)]) : []),
+      },
+    ),
+  )
+  const findings = lintRunning(servers)
+  expect(findings.filter(({ severity, rule }) => severity === 'error' || rule.includes('standalone'))).toEqual([])
 })

@@ -32,6 +32,7 @@ function adviceWith(changes: Partial<RemoteAdvice> = {}): RemoteAdvice {
       },
     ],
     derived: [{ key: 'autopurge.purgeInterval', from: null, to: '24', why: 'the disk fills up', basis: 'computed' }],
+    unreported: [],
     heap: { heapMiB: 1_024, why: 'a small tree' },
     measured: null,
     configuredBy: file,

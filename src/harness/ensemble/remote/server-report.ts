@@ -75,9 +75,13 @@ export async function reportOf(endpoint: Endpoint, options: AskOptions): Promise
   const [conf, mntr] = isReachable ? await Promise.all([ask('conf'), ask('mntr')]) : ['', '']
   const adminOf = (command: string): Promise<AdminAnswer | null> =>
     adminPort === null ? Promise.resolve(null) : askAdmin(endpoint.host, adminPort, command, timeoutMs)
-  const [configuration, system] = await Promise.all([adminOf('configuration'), adminOf('system_properties')])
+  const answers = await Promise.all([adminOf('configuration'), adminOf('system_properties')])
 
   const reported = readConf(conf)
+  // Several servers on one host cannot all have the AdminServer at that port.
+  const [ownId, adminId] = [reported.settings, settingsOfAdmin(answers[0])].map((each) => each?.get('serverId'))
+  const isOfOther = ownId !== undefined && adminId !== undefined && ownId !== adminId
+  const [configuration, system] = isOfOther ? [null, null] : answers
   const settings = reported.settings.size > 0 ? reported.settings : settingsOfAdmin(configuration)
   if (isReachable && settings === null && adminPort !== null) {
     notes.push(`No AdminServer at ${endpoint.host}:${adminPort}. Use --admin-port for another port.`)
