@@ -1,6 +1,6 @@
 /**
- * Apache ZooKeeper's 278 server settings. Source: QuorumPeerConfig and the classes that read the `zookeeper.*` properties
- * (main branch, 3.10.0-SNAPSHOT, July 2026). knob.ts describes the fields.
+ * Apache ZooKeeper's 297 server settings. Source: QuorumPeerConfig and the classes that read the `zookeeper.*` properties
+ * (release 3.10.0). knob.ts describes the fields.
  */
 import type { Knob } from './knob.ts'
 
@@ -113,6 +113,8 @@ export const CATALOGUE_DATA: readonly Knob[] = [
   { key: 'throttled_op_wait_time', group: 'throttling', type: 'duration-ms', unit: 'ms', default: 0, min: 0, onInvalid: 'silent-default', alias: 'throttledOpWaitTime' },
   { key: 'largeRequestThreshold', group: 'throttling', type: 'bytes', unit: 'bytes', default: -1, min: -1, onInvalid: 'silent-default' },
   { key: 'largeRequestMaxBytes', group: 'throttling', type: 'bytes', unit: 'bytes', default: 104857600, min: 1, onInvalid: 'silent-default' },
+  { key: 'multiRead.maxOps', group: 'throttling', type: 'int', unit: 'operations', default: 1000, onInvalid: 'silent-default' },
+  { key: 'multiRead.maxResponseBytes', group: 'throttling', type: 'bytes', unit: 'bytes', default: 67108864, onInvalid: 'silent-default' },
   { key: 'connection_throttle_tokens', group: 'throttling', type: 'int', default: 0, min: 0, onInvalid: 'silent-default', alias: 'connectionMaxTokens' },
   { key: 'connection_throttle_fill_time', group: 'throttling', type: 'duration-ms', unit: 'ms', default: 1, min: 1, onInvalid: 'silent-default', alias: 'connectionTokenFillTime' },
   { key: 'connection_throttle_fill_count', group: 'throttling', type: 'int', default: 1, min: 1, onInvalid: 'silent-default', alias: 'connectionTokenFillCount' },
@@ -162,6 +164,7 @@ export const CATALOGUE_DATA: readonly Knob[] = [
   { key: 'authProvider.N', group: 'security', type: 'string', unit: 'java-class' },
   { key: 'kerberos.removeHostFromPrincipal', group: 'security', type: 'bool', default: false, onInvalid: 'silent-false' },
   { key: 'kerberos.removeRealmFromPrincipal', group: 'security', type: 'bool', default: false, onInvalid: 'silent-false' },
+  { key: 'kerberos.shutdownTimeoutMs', group: 'security', type: 'duration-ms', unit: 'ms', default: 5000, onInvalid: 'silent-default' },
   { key: 'security.auth_to_local', group: 'security', type: 'string', default: 'DEFAULT' },
   { key: 'requireKerberosConfig', group: 'security', type: 'bool', default: false, onInvalid: 'silent-false' },
   { key: 'kerberos.minReLoginTimeMs', group: 'security', type: 'duration-ms', unit: 'ms', default: 60000, min: 0, onInvalid: 'silent-default' },
@@ -194,6 +197,14 @@ export const CATALOGUE_DATA: readonly Knob[] = [
   { key: 'ssl.trustStore.password', group: 'security', type: 'string', isSecret: true },
   { key: 'ssl.trustStore.passwordPath', group: 'security', type: 'path' },
   { key: 'ssl.trustStore.type', group: 'security', type: 'enum', words: ['JKS', 'PEM', 'PKCS12', 'BCFKS'], onInvalid: 'refuse-on-use' },
+  { key: 'ssl.client.keyStore.location', group: 'security', type: 'path' },
+  { key: 'ssl.client.keyStore.password', group: 'security', type: 'string', isSecret: true },
+  { key: 'ssl.client.keyStore.passwordPath', group: 'security', type: 'path' },
+  { key: 'ssl.client.keyStore.type', group: 'security', type: 'enum', words: ['JKS', 'PEM', 'PKCS12', 'BCFKS'], onInvalid: 'refuse-on-use' },
+  { key: 'ssl.server.trustStore.location', group: 'security', type: 'path' },
+  { key: 'ssl.server.trustStore.password', group: 'security', type: 'string', isSecret: true },
+  { key: 'ssl.server.trustStore.passwordPath', group: 'security', type: 'path' },
+  { key: 'ssl.server.trustStore.type', group: 'security', type: 'enum', words: ['JKS', 'PEM', 'PKCS12', 'BCFKS'], onInvalid: 'refuse-on-use' },
   { key: 'ssl.context.supplier.class', group: 'security', type: 'string', unit: 'java-class' },
   { key: 'ssl.hostnameVerification', group: 'security', type: 'bool', default: true, onInvalid: 'silent-false' },
   { key: 'ssl.clientHostnameVerification', group: 'security', type: 'bool', default: false, onInvalid: 'silent-false' },
@@ -213,6 +224,14 @@ export const CATALOGUE_DATA: readonly Knob[] = [
   { key: 'ssl.quorum.trustStore.password', group: 'security', type: 'string', isSecret: true },
   { key: 'ssl.quorum.trustStore.passwordPath', group: 'security', type: 'path' },
   { key: 'ssl.quorum.trustStore.type', group: 'security', type: 'enum', words: ['JKS', 'PEM', 'PKCS12', 'BCFKS'], onInvalid: 'refuse-on-use' },
+  { key: 'ssl.quorum.client.keyStore.location', group: 'security', type: 'path' },
+  { key: 'ssl.quorum.client.keyStore.password', group: 'security', type: 'string', isSecret: true },
+  { key: 'ssl.quorum.client.keyStore.passwordPath', group: 'security', type: 'path' },
+  { key: 'ssl.quorum.client.keyStore.type', group: 'security', type: 'enum', words: ['JKS', 'PEM', 'PKCS12', 'BCFKS'], onInvalid: 'refuse-on-use' },
+  { key: 'ssl.quorum.server.trustStore.location', group: 'security', type: 'path' },
+  { key: 'ssl.quorum.server.trustStore.password', group: 'security', type: 'string', isSecret: true },
+  { key: 'ssl.quorum.server.trustStore.passwordPath', group: 'security', type: 'path' },
+  { key: 'ssl.quorum.server.trustStore.type', group: 'security', type: 'enum', words: ['JKS', 'PEM', 'PKCS12', 'BCFKS'], onInvalid: 'refuse-on-use' },
   { key: 'ssl.quorum.context.supplier.class', group: 'security', type: 'string', unit: 'java-class' },
   { key: 'ssl.quorum.hostnameVerification', group: 'security', type: 'bool', default: true, onInvalid: 'silent-false' },
   { key: 'ssl.quorum.clientHostnameVerification', group: 'security', type: 'bool', default: true, onInvalid: 'silent-false' },

@@ -20,6 +20,11 @@ const REASONS = new Map<string, string>([
       }),
     ),
   ),
+  ...['ssl', 'ssl.quorum'].flatMap((prefix) =>
+    ['client.keyStore', 'server.trustStore'].flatMap((store) =>
+      ['location', 'password', 'passwordPath', 'type'].map((part) => [`${prefix}.${store}.${part}`, CERTIFICATES] as const),
+    ),
+  ),
   ...['forceHttps', 'portUnification', 'needClientAuth'].map((part) => [`admin.${part}`, ADMINISTRATORS] as const),
   ...['httpsPort', 'ssl.need.client.auth', 'ssl.want.client.auth', 'ssl.enabledProtocols', 'ssl.ciphersuites'].map(
     (part) => [`metricsProvider.${part}`, ADMINISTRATORS] as const,

@@ -5,7 +5,7 @@ import { engineSupport } from '../../../src/config/catalogue/engine-support.ts'
 test('contains each key once', () => {
   const keys = allKnobs().map(({ key }) => key)
   expect(new Set(keys).size).toBe(keys.length)
-  expect(keys).toHaveLength(278)
+  expect(keys).toHaveLength(297)
 })
 
 test('settings of the built-in engine start with zktune.', () => {
