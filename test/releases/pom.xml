@@ -79,7 +79,7 @@
         <logback.version>1.3.15</logback.version>
       </properties>
     </profile>
-    <!-- Jetty 12 -->
+    <!-- Jetty 12, and Netty is optional in the release's own pom -->
     <profile>
       <id>since-3.10</id>
       <properties>
@@ -87,6 +87,24 @@
         <servlet.group>org.eclipse.jetty.ee10</servlet.group>
         <servlet.artifact>jetty-ee10-servlet</servlet.artifact>
       </properties>
+      <dependencies>
+        <dependency>
+          <groupId>io.netty</groupId>
+          <artifactId>netty-handler</artifactId>
+          <scope>runtime</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.netty</groupId>
+          <artifactId>netty-transport-native-epoll</artifactId>
+          <classifier>linux-x86_64</classifier>
+          <scope>runtime</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.netty</groupId>
+          <artifactId>netty-tcnative-boringssl-static</artifactId>
+          <scope>runtime</scope>
+        </dependency>
+      </dependencies>
     </profile>
   </profiles>
 </project>

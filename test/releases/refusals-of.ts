@@ -6,7 +6,7 @@ import { join } from 'node:path'
 
 import { readServerFiles } from '../../src/config/files/server-files.ts'
 import { lint } from '../../src/config/lint/lint.ts'
-import { isBefore } from '../../src/config/catalogue/release.ts'
+import { isBefore, isWithin } from '../../src/config/catalogue/release.ts'
 import type { Release } from '../../src/config/catalogue/release.ts'
 import { PORT_COUNT, portsOf, writeRefusal } from '../config/lint/refusals.ts'
 import type { Refusal } from '../config/lint/refusals.ts'
@@ -27,7 +27,8 @@ export async function disagreements(
   release: Release,
   refusals: readonly Refusal[],
 ): Promise<readonly string[]> {
-  return await inParallel(refusals, (refusal) => disagreement(apache, release, refusal))
+  const comparable = refusals.filter(({ releases }) => isWithin(release, releases))
+  return await inParallel(comparable, (refusal) => disagreement(apache, release, refusal))
 }
 
 async function disagreement(apache: LiveApache, release: Release, refusal: Refusal): Promise<readonly string[]> {

@@ -48,13 +48,17 @@ export const ENSEMBLE_CHECKS: Partial<Record<RuleId, EnsembleCheck>> = {
   'one-machine-clash': function* (servers) {
     if (!servers.every(isOnOneMachine)) return
     for (const key of ['clientPort', 'secureClientPort', 'dataDir', 'dataLogDir']) {
-      const taken = new Map<string, string>()
+      const taken: { readonly value: string; readonly address: string | null; readonly name: string }[] = []
       for (const server of servers) {
         const value = server.written(key)
         if (value === null) continue
-        const other = taken.get(value)
-        if (other === undefined) taken.set(value, server.name)
-        else yield differs(server, key, `${key} is ${value}, the same as in ${other}`)
+        const address = key.endsWith('Port') ? server.written(`${key}Address`) : null
+        const own = { value, address: isWildcard(address) ? null : address, name: server.name }
+        const other = taken.find(
+          (each) => each.value === value && (each.address === null || own.address === null || each.address === own.address),
+        )
+        if (other === undefined) taken.push(own)
+        else yield differs(server, key, `${key} is ${value}, the same as in ${other.name}`)
       }
     }
   },

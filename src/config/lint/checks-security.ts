@@ -1,4 +1,5 @@
 /** Rules about TLS, authentication and access control. */
+import { isWithin } from '../catalogue/release.ts'
 import { isSecret } from '../zoocfg/secrets.ts'
 import { onKey, onWord } from './check.ts'
 import type { Check, Checks } from './check.ts'
@@ -12,9 +13,14 @@ const SUPER_DIGEST = 'DigestAuthenticationProvider.superDigest'
 /** These schemes need no authProvider line. */
 const BUILT_IN_SCHEMES = ['ip', 'digest', 'world', 'auth', 'super']
 
+/** From 3.10, Netty is the default for the secure port (ServerCnxnFactory.createFactory). */
+function usesNettyForTls(server: ServerView): boolean {
+  return server.written('serverCnxnFactory')?.includes(NETTY) ?? isWithin(server.release, '>=3.10')
+}
+
 export const SECURITY_CHECKS: Checks = {
   'secure-port-needs-netty': onKey('secureClientPort', (server) =>
-    hasSecurePort(server) && !(server.written('serverCnxnFactory') ?? '').includes(NETTY)
+    hasSecurePort(server) && !usesNettyForTls(server)
       ? 'secureClientPort is set, but serverCnxnFactory is not the Netty factory'
       : null,
   ),

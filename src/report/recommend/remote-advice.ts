@@ -19,6 +19,9 @@ import { commands, inDepth, line, list, paragraph, section, table, type Document
 import { code, strong } from '../document/text.ts'
 import { markdownText } from '../document/markdown.ts'
 
+/** Not the zoo.cfg of the advice, which is incomplete. */
+const OWN_FILE = 'conf/zoo.cfg'
+
 interface AdvisedServer {
   readonly endpoint: string
   readonly role: string
@@ -75,7 +78,9 @@ export function remoteAdviceFiles(advice: RemoteAdvice, text: string | null): re
   ]
 }
 
-function advisedText({ derived, mends, findings, configuredBy, startedAt }: RemoteAdvice, text: string): string {
+/** Only the changes are in force, so that a server cannot start with this file and silently lose the unreported settings. */
+function advisedText(advice: RemoteAdvice, text: string): string {
+  const { derived, unreported, mends, findings, configuredBy, startedAt } = advice
   const made = mends.flatMap(({ key, from, to, why, rule }): readonly CommentedSetting[] => {
     return to === null ? [] : [{ key, value: to, comment: [`was "${from}"; lint rule ${rule}: ${why}`] }]
   })
@@ -85,14 +90,20 @@ function advisedText({ derived, mends, findings, configuredBy, startedAt }: Remo
   })
   const open = findings.filter(({ fix, file }) => fix === null && file === configuredBy)
   const head = [
-    `# Settings that ${configuredBy ?? ''} reported at ${startedAt}, with advice. Unreported settings are missing.`,
-    '# A comment above a line marks a change. No change was tested on the servers.',
+    '# This is not a complete zoo.cfg. Do not replace your file with it: servers do not report all settings.',
+    '# Copy only the lines without # into your own file. No change was tested on the servers.',
+    `# The settings behind # are those that ${configuredBy ?? ''} reported at ${startedAt}.`,
+    ...unreported.map(({ key, why }) => `# Check ${key} in your own file, because servers do not report it: ${why}.`),
     ...open.map(({ rule, message, mend }) =>
       `# Open finding, lint rule ${rule}: ${message}. Fix: ${mend}`.replaceAll(/\s+/g, ' '),
     ),
     '',
   ]
-  return `${head.join('\n')}\n${commentedText(text, [...made, ...ruled])}`
+  const changes = [...made, ...ruled]
+  const lines = commentedText(text, changes).replaceAll(/^([^#\n=]+)=.*$/gm, (setting, key: string) =>
+    changes.some((change) => change.key === key) ? setting : `# ${setting}`,
+  )
+  return `${head.join('\n')}\n${lines}`
 }
 
 export function adviceDocument(advice: RemoteAdvice): Document {
@@ -109,6 +120,7 @@ export function adviceDocument(advice: RemoteAdvice): Document {
       section('Servers', table(['server', 'role', 'version'], servers)),
       section('Lint findings', findingList(advice) ?? paragraph('None.')),
       section('Derived settings', derivedTable(advice)),
+      section('Check in your own files', unreportedList(advice)),
       section('Measurement', measurement(advice)),
       section('Non-default settings', table(['setting', 'value', 'reported by'], settings)),
       section('Not tested', untried(advice)),
@@ -120,7 +132,7 @@ export function afterAdvice({ configuredBy }: RemoteAdvice, folder: string): Doc
   const zooCfg =
     configuredBy === null
       ? 'There is no zoo.cfg, because no server reported its settings.'
-      : `The current settings with the advice applied are in ${folder}/zoo.cfg.`
+      : `${folder}/zoo.cfg has only the lines to change in your own file.`
   return line(`Next: read ${folder}/RECOMMENDATION.md. ${zooCfg}`)
 }
 
@@ -152,9 +164,15 @@ function findingList({ findings, mends }: RemoteAdvice): Document {
   return list(items)
 }
 
-function derivedTable({ derived, heap }: RemoteAdvice): Document {
-  const heapRow = heap === null ? [] : [['JVM heap', 'unknown', `${heap.heapMiB} MiB`, 'computed', heap.why]]
-  return table(['setting', 'current', 'recommended', 'basis', 'reason'], [...derived.map(derivedRow), ...heapRow])
+function derivedTable({ derived }: RemoteAdvice): Document {
+  return table(['setting', 'current', 'recommended', 'basis', 'reason'], derived.map(derivedRow))
+}
+
+function unreportedList({ unreported, heap }: RemoteAdvice): Document {
+  return list([
+    ...unreported.map(({ key, why }) => [code(key), ` is unknown, because servers do not report it. It matters: ${why}.`]),
+    ...(heap === null ? [] : [`The JVM heap is unknown. It should be at least ${heap.heapMiB} MiB: ${heap.why}.`]),
+  ])
 }
 
 function measurement({ measured }: RemoteAdvice): Document {
@@ -170,16 +188,16 @@ function measurement({ measured }: RemoteAdvice): Document {
   return [paragraph(lead), table(['metric', 'current configuration'], rows)]
 }
 
-function untried({ zookeeperVersion, configuredBy }: RemoteAdvice): Document {
+function untried({ zookeeperVersion }: RemoteAdvice): Document {
   const release = { '--zookeeper-version': zookeeperVersion }
   return [
     paragraph(
-      'A search restarts servers with other settings, so it does not run on these servers. Run it on a test machine:',
+      'A search restarts servers with other settings, so it does not run on these servers. Run it on a test machine, with the zoo.cfg of your servers:',
     ),
     commands(
-      ...(configuredBy === null ? [] : [commandLine('zktune lint', ['zoo.cfg'], release)]),
+      commandLine('zktune lint', [OWN_FILE], release),
       commandLine('zktune recommend', [], {
-        '--config': configuredBy === null ? null : 'zoo.cfg',
+        '--config': OWN_FILE,
         '--engine': 'apache',
         ...release,
       }),

@@ -19,6 +19,8 @@ export interface Refusal {
   /** A part of what Apache prints. */
   readonly message: string
   readonly exitCode: number
+  /** The releases that refuse it, such as `<3.10`; absent: those for which lint reports it. */
+  readonly releases?: string
   /** A port that is taken when the server starts. */
   readonly taken?: PortName
   /** The files do not show it, so lint cannot. */
@@ -147,7 +149,7 @@ export const REFUSALS: readonly Refusal[] = [
   },
   {
     rule: 'admin-port-in-use-standalone',
-    zooCfg: ['dataDir={data}', 'clientPort={port}', 'admin.serverPort={adminPort}'],
+    zooCfg: ['dataDir={data}', 'clientPort={port}', 'admin.enableServer=true', 'admin.serverPort={adminPort}'],
     message: 'AdminServerException',
     exitCode: 4,
     taken: 'adminPort',
@@ -205,6 +207,8 @@ export const REFUSALS: readonly Refusal[] = [
     files: MYID,
     message: 'does not have the form',
     exitCode: 2,
+    // 3.10 ignores all client parts after the first if there are more than two. The line is still wrong.
+    ...(value.endsWith(';2183') ? { releases: '<3.10' } : {}),
   })),
   {
     rule: 'server-line-port-not-a-number',
@@ -357,6 +361,12 @@ export const REFUSALS: readonly Refusal[] = [
   {
     rule: 'secure-port-needs-netty',
     zooCfg: [...ALONE, 'secureClientPort={securePort}'],
+    message: "SSL isn't supported in NIOServerCnxn",
+    exitCode: 1,
+  },
+  {
+    rule: 'secure-port-needs-netty',
+    zooCfg: [...ALONE, 'secureClientPort={securePort}', NETTY.replace('Netty', 'NIO')],
     message: "SSL isn't supported in NIOServerCnxn",
     exitCode: 1,
   },

@@ -44,12 +44,21 @@ function filesOf(advice: RemoteAdvice, text: string | null = TOLD): ReadonlyMap<
   return new Map(remoteAdviceFiles(advice, text).map((file) => [file.name, file.text]))
 }
 
-test('the zoo.cfg has the reported settings, commented changes, and open findings at the top', () => {
+test('only the changes are in force in the zoo.cfg, below the open findings', () => {
   const text = filesOf(adviceWith()).get('zoo.cfg') ?? ''
   expect(text).toContain('# was "1"; lint rule snap-retain-below-three: 3 counts\nautopurge.snapRetainCount=3\n')
   expect(text).toContain('# was not set; computed: the disk fills up\nautopurge.purgeInterval=24\n')
   expect(text).toMatch(/^# Open finding, lint rule log-dir-shared: /m)
-  expect(readZooCfg('zoo.cfg', text).settings.size).toBe(5)
+  const keys = [...readZooCfg('zoo.cfg', text).settings.keys()]
+  expect(keys).toEqual(['autopurge.snapRetainCount', 'autopurge.purgeInterval'])
+  expect(text).toMatch(/^# This is not a complete zoo\.cfg[^]*^# tickTime=/m)
+})
+
+test('a setting that servers do not report gets no value, and is not called "not set"', () => {
+  const unreported = [{ key: 'autopurge.purgeInterval', why: 'the disk fills up' }]
+  const files = filesOf(adviceWith({ derived: [], unreported }))
+  expect(files.get('RECOMMENDATION.md')).toContain('`autopurge.purgeInterval` is unknown')
+  for (const text of files.values()) expect(text).not.toMatch(/not set|purgeInterval=/)
 })
 
 test('the page separates rules from measurements and claims no gain', () => {

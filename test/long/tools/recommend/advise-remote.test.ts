@@ -23,7 +23,7 @@ test('recommend for a running ensemble gives advice, measures only with permissi
     expect(advice.findings.map(({ rule }) => rule)).toContain('log-dir-shared')
     expect(advice).toMatchObject({ derived: [], unreported: [{ key: 'autopurge.purgeInterval' }] })
     const text = readFileSync(join(folder, 'asked', 'zoo.cfg'), 'latin1')
-    expect(readZooCfg('zoo.cfg', text).settings.get('tickTime')?.value).toBe('2000')
+    expect([readZooCfg('zoo.cfg', text).settings.size, text]).toEqual([0, expect.stringContaining('# tickTime=2000')])
     expect(readFileSync(join(folder, 'asked', 'RECOMMENDATION.md'), 'utf8')).toContain('the gain is unknown')
 
     const load = ['--workload', 'write-heavy', '--duration', '600ms', '--warmup', '0', '--sessions', '4']
