@@ -90,7 +90,9 @@ function whyNot(reports: readonly ServerReport[]): string {
 function inspectedOf(connect: string, reports: readonly ServerReport[], readings: CounterReadings): Inspected {
   const reported = reports.flatMap((report): ReportedSettings[] => {
     const { endpoint, settings, members, properties, role } = report
-    return settings === null ? [] : [{ name: endpoint, conf: settings, members, properties, isStandalone: role === 'standalone' }]
+    return settings === null
+      ? []
+      : [{ name: endpoint, conf: settings, members, properties, isStandalone: role === 'standalone' }]
   })
   const release = releaseOf(reports)
   const deployment = reported.length === 0 ? null : runningDeployment(connect, reported)

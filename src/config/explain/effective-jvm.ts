@@ -40,7 +40,9 @@ function collectorOf({ collector, script }: JvmOptions): EffectiveValue {
   if (collector.kind === 'default')
     return { ...named, value: 'chosen by the JVM', origin: { kind: 'derived', rule: 'default of Java' } }
   const { name, option } = collector
-  const origin = option.isOfScript ? ({ kind: 'derived', rule: `default of ${script.name}` } as const) : originOf(option)
+  const origin = option.isOfScript
+    ? ({ kind: 'derived', rule: `default of ${script.name}` } as const)
+    : originOf(option)
   return { ...named, value: name, origin }
 }
 

@@ -79,7 +79,10 @@ export function effectiveValues(server: ServerView): readonly EffectiveValue[] {
     const knob = findKnob(key)
     return knob === null || (knob.key === key && !key.endsWith('.N')) ? [] : [effectiveValue(key, knob, server)]
   })
-  return [...allKnobs().flatMap((knob) => (isListed(knob) ? [effectiveValue(knob.key, knob, server)] : [])), ...numbered]
+  return [
+    ...allKnobs().flatMap((knob) => (isListed(knob) ? [effectiveValue(knob.key, knob, server)] : [])),
+    ...numbered,
+  ]
 }
 
 /** Session timeouts, failure detection and limits that follow from the effective values. Nothing follows from an unknown value. */
@@ -91,18 +94,16 @@ export function consequencesOf(server: ServerView): readonly Consequence[] {
   const add = (premises: readonly string[], consequence: Consequence): void => {
     if (premises.every((key) => server.setting(key).kind !== 'unknown')) consequences.push(consequence)
   }
-  add([...min.premises, ...max.premises],
-    {
-      name: 'session timeout',
-      value: `${durationText(min.ms)} to ${durationText(max.ms)}`,
-      from: `${min.from}, ${max.from}`,
-    })
+  add([...min.premises, ...max.premises], {
+    name: 'session timeout',
+    value: `${durationText(min.ms)} to ${durationText(max.ms)}`,
+    from: `${min.from}, ${max.from}`,
+  })
   add(['tickTime'], {
-      name: 'delay of session expiry',
-      value: `up to ${durationText(tick)}`,
-      from: 'sessions expire at multiples of tickTime',
-    },
-  )
+    name: 'delay of session expiry',
+    value: `up to ${durationText(tick)}`,
+    from: 'sessions expire at multiples of tickTime',
+  })
   if (!server.isDistributed) return consequences
   const sync = javaInt(server.written('syncLimit') ?? '')
   const init = javaInt(server.written('initLimit') ?? '')
@@ -144,8 +145,14 @@ export function effectiveValue(key: string, knob: Knob, server: ServerView): Eff
   const setting = server.setting(key)
   const why = setting.kind === 'default' && isMemberKey(key) ? server.whyListUnknown : null
   if (setting.kind === 'unknown' || why !== null) {
-    const isSet = server.files.unknown?.keys.has(key) === true || server.jvm?.sources.has(propertyOf(key) ?? '') === true
-    return { key, knob, value: null, origin: { kind: 'unknown', why: setting.kind === 'unknown' ? setting.why : (why ?? ''), isSet } }
+    const isSet =
+      server.files.unknown?.keys.has(key) === true || server.jvm?.sources.has(propertyOf(key) ?? '') === true
+    return {
+      key,
+      knob,
+      value: null,
+      origin: { kind: 'unknown', why: setting.kind === 'unknown' ? setting.why : (why ?? ''), isSet },
+    }
   }
   if (setting.kind === 'default') return { key, knob, ...unwritten(key, server) }
   const { value: written, source } = setting
@@ -153,7 +160,12 @@ export function effectiveValue(key: string, knob: Knob, server: ServerView): Eff
   const option = server.jvmSetting(key)
   const origin: ValueOrigin =
     option === null
-      ? { kind: 'file', file, line, ...madeBy(server, source.kind === 'dynamic file' ? undefined : server.line(key)?.variable) }
+      ? {
+          kind: 'file',
+          file,
+          line,
+          ...madeBy(server, source.kind === 'dynamic file' ? undefined : server.line(key)?.variable),
+        }
       : { kind: 'jvm', file, line, property: option.property }
   const used = (value: string): EffectiveValue => ({ key, knob, value, origin })
   const replaced = (value: string | null, because: string): EffectiveValue => {
@@ -178,7 +190,10 @@ export function effectiveValue(key: string, knob: Knob, server: ServerView): Eff
   }
   if (knob.type === 'enum' && knob.words !== undefined && !knob.words.includes(written)) {
     if (knob.onInvalid === 'refuse' && knob.words.includes(word)) return used(word)
-    return replaced(defaultText(key, server), `the valid values are ${knob.words.map((each) => `"${each}"`).join(', ')}`)
+    return replaced(
+      defaultText(key, server),
+      `the valid values are ${knob.words.map((each) => `"${each}"`).join(', ')}`,
+    )
   }
   return used(written)
 }
@@ -213,7 +228,11 @@ function derivedDefault(
     case 'dataLogDir':
       return { value: server.written('dataDir') ?? '', rule: 'same as dataDir', premise: 'dataDir' }
     case 'maxWriteQueuePollTime':
-      return { value: String(Math.floor((server.number('flushDelay') ?? 0) / 3)), rule: 'flushDelay / 3', premise: 'flushDelay' }
+      return {
+        value: String(Math.floor((server.number('flushDelay') ?? 0) / 3)),
+        rule: 'flushDelay / 3',
+        premise: 'flushDelay',
+      }
     default:
       return null
   }
@@ -230,6 +249,7 @@ function boundMs(
   ticks: number,
 ): { readonly ms: number; readonly from: string; readonly premises: readonly string[] } {
   const written = javaInt(server.written(key) ?? '')
-  if (written !== null && written !== -1) return { ms: written, from: `${key} ${durationText(written)}`, premises: [key] }
+  if (written !== null && written !== -1)
+    return { ms: written, from: `${key} ${durationText(written)}`, premises: [key] }
   return { ms: ticks * server.tickTimeMs, from: `${ticks} x tickTime`, premises: [key, 'tickTime'] }
 }

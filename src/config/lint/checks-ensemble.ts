@@ -55,7 +55,8 @@ export const ENSEMBLE_CHECKS: Partial<Record<RuleId, EnsembleCheck>> = {
         const address = key.endsWith('Port') ? server.written(`${key}Address`) : null
         const own = { value, address: isWildcard(address) ? null : address, name: server.name }
         const other = taken.find(
-          (each) => each.value === value && (each.address === null || own.address === null || each.address === own.address),
+          (each) =>
+            each.value === value && (each.address === null || own.address === null || each.address === own.address),
         )
         if (other === undefined) taken.push(own)
         else yield differs(server, key, `${key} is ${value}, the same as in ${other.name}`)

@@ -22,7 +22,9 @@ const REASONS = new Map<string, string>([
   ),
   ...['ssl', 'ssl.quorum'].flatMap((prefix) =>
     ['client.keyStore', 'server.trustStore'].flatMap((store) =>
-      ['location', 'password', 'passwordPath', 'type'].map((part) => [`${prefix}.${store}.${part}`, CERTIFICATES] as const),
+      ['location', 'password', 'passwordPath', 'type'].map(
+        (part) => [`${prefix}.${store}.${part}`, CERTIFICATES] as const,
+      ),
     ),
   ),
   ...['forceHttps', 'portUnification', 'needClientAuth'].map((part) => [`admin.${part}`, ADMINISTRATORS] as const),

@@ -58,8 +58,8 @@ export interface RemoteAdvice {
   /** The findings that are fixed in the generated zoo.cfg. */
   readonly mends: readonly AppliedFix[]
   readonly derived: readonly DerivedSetting[]
-  /** Settings to check in the user's own files, because servers do not report them. */
-  readonly unreported: readonly { readonly key: string; readonly why: string }[]
+  /** Settings to check in the user's own files, because servers do not report them. Absent in earlier releases. */
+  readonly unreported?: readonly { readonly key: string; readonly why: string }[]
   /** For Apache ZooKeeper, from the current data tree; null when its size is unknown. */
   readonly heap: HeapAdvice | null
   /** Null: not measured, because a measurement writes znodes. */
@@ -80,7 +80,7 @@ export function remoteAdviceFiles(advice: RemoteAdvice, text: string | null): re
 
 /** Only the changes are in force, so that a server cannot start with this file and silently lose the unreported settings. */
 function advisedText(advice: RemoteAdvice, text: string): string {
-  const { derived, unreported, mends, findings, configuredBy, startedAt } = advice
+  const { derived, unreported = [], mends, findings, configuredBy, startedAt } = advice
   const made = mends.flatMap(({ key, from, to, why, rule }): readonly CommentedSetting[] => {
     return to === null ? [] : [{ key, value: to, comment: [`was "${from}"; lint rule ${rule}: ${why}`] }]
   })
@@ -168,9 +168,12 @@ function derivedTable({ derived }: RemoteAdvice): Document {
   return table(['setting', 'current', 'recommended', 'basis', 'reason'], derived.map(derivedRow))
 }
 
-function unreportedList({ unreported, heap }: RemoteAdvice): Document {
+function unreportedList({ unreported = [], heap }: RemoteAdvice): Document {
   return list([
-    ...unreported.map(({ key, why }) => [code(key), ` is unknown, because servers do not report it. It matters: ${why}.`]),
+    ...unreported.map(({ key, why }) => [
+      code(key),
+      ` is unknown, because servers do not report it. It matters: ${why}.`,
+    ]),
     ...(heap === null ? [] : [`The JVM heap is unknown. It should be at least ${heap.heapMiB} MiB: ${heap.why}.`]),
   ])
 }

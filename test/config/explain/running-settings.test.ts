@@ -1,9 +1,20 @@
 import { expect, test } from 'vitest'
 import { lint } from '../../../src/config/lint/lint.ts'
-import { runningDeployment, runningSettings, type ReportedSettings } from '../../../src/config/explain/running-settings.ts'
+import {
+  runningDeployment,
+  runningSettings,
+  type ReportedSettings,
+} from '../../../src/config/explain/running-settings.ts'
 
 function told(lines: Record<string, string>, more: Partial<ReportedSettings> = {}): ReportedSettings {
-  return { name: 'zk1:2181', conf: new Map(Object.entries(lines)), members: [], properties: null, isStandalone: true, ...more }
+  return {
+    name: 'zk1:2181',
+    conf: new Map(Object.entries(lines)),
+    members: [],
+    properties: null,
+    isStandalone: true,
+    ...more,
+  }
 }
 
 function lintRunning(servers: readonly ReportedSettings[]): ReturnType<typeof lint> {

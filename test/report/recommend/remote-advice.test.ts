@@ -32,7 +32,6 @@ function adviceWith(changes: Partial<RemoteAdvice> = {}): RemoteAdvice {
       },
     ],
     derived: [{ key: 'autopurge.purgeInterval', from: null, to: '24', why: 'the disk fills up', basis: 'computed' }],
-    unreported: [],
     heap: { heapMiB: 1_024, why: 'a small tree' },
     measured: null,
     configuredBy: file,
@@ -56,7 +55,7 @@ test('only the changes are in force in the zoo.cfg, below the open findings', ()
 
 test('a setting that servers do not report gets no value, and is not called "not set"', () => {
   const unreported = [{ key: 'autopurge.purgeInterval', why: 'the disk fills up' }]
-  const files = filesOf(adviceWith({ derived: [], unreported }))
+  const files = filesOf(adviceWith({ derived: [], findings: [], unreported }))
   expect(files.get('RECOMMENDATION.md')).toContain('`autopurge.purgeInterval` is unknown')
   for (const text of files.values()) expect(text).not.toMatch(/not set|purgeInterval=/)
 })
