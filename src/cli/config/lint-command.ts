@@ -17,7 +17,7 @@ import { EXIT } from '../shell/failure.ts'
 import type { LintFlags } from '../shell/options.ts'
 import { recordsText, refuseTwoFormats } from '../shell/output-form.ts'
 import { STDIN } from '../../config/files/profile-files.ts'
-import { configurationsAt, readDeployment } from '../../config/files/server-files.ts'
+import { configurationsAt, readServers } from '../../config/files/server-files.ts'
 import type { Shell } from '../shell/shell.ts'
 import { reportedFindings } from './lint-findings.ts'
 
@@ -33,7 +33,7 @@ export function lintFiles(paths: readonly string[], flags: LintFlags, shell: She
   refuseTwoFormats(flags, 'zktune lint')
   refuseFixOf(paths, flags)
   const failing = failingOf(flags.failOn)
-  const files = [...new Set(paths.flatMap(configurationsAt))].flatMap((path) => readDeployment(path).servers)
+  const files = readServers([...new Set(paths.flatMap(configurationsAt))])
   const notes = files.flatMap(({ note, unread }) => [note ?? [], unread === undefined ? [] : errorText(unread)].flat())
   for (const note of new Set(notes)) shell.progress.note(note)
   const { findings, unchecked, ignoredCount } = reportedFindings(files, flags, shell)

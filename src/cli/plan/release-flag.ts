@@ -49,10 +49,12 @@ export function releaseFor(text: string | undefined, { file, release = null }: R
   if (text !== undefined || release === null) return releaseOf(text)
   if (KNOWN_RELEASES.includes(releaseText(release))) return release
   const [oldest = '', newest = ''] = [KNOWN_RELEASES[0], KNOWN_RELEASES.at(-1)]
+  // The reader has a note about a release that is older.
+  if (isBefore(release, { major: 3, minor: 5 })) return releaseOf(oldest)
   throw new ZktuneError('BadConfigValue', {
     where: file,
     what: `the container image runs ZooKeeper ${releaseText(release)}, and zktune knows the releases ${oldest} to ${newest}`,
-    mend: `Add --zookeeper-version ${isBefore(release, { major: 3, minor: 5 }) ? oldest : newest} to use the rules of the closest one.`,
+    mend: `Add --zookeeper-version ${newest} to use the rules of the closest one.`,
   })
 }
 

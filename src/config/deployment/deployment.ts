@@ -1,7 +1,9 @@
 /** The user's servers, as far as zktune can see them. Every reader produces this model, and every command reads only it. */
 import type { ErrorFacts } from '../../base/kernel/errors.ts'
 import type { Release } from '../catalogue/release.ts'
-import type { MadeLine, Place, Variable } from '../formats/container.ts'
+import type { Environment, MadeLine, Place, UnknownSettings } from '../formats/container.ts'
+import type { ContainerFacts } from '../formats/described-container.ts'
+import type { ImageTable } from '../formats/image-table.ts'
 import type { HostFacts } from './host-facts.ts'
 import type { JvmOptions } from './jvm-options.ts'
 
@@ -10,6 +12,8 @@ export interface Deployment {
   readonly name: string
   /** At least one. A zoo.cfg describes one server, which stands for all members of its list. */
   readonly servers: readonly DeployedServer[]
+  /** The bytes of all files that were read, as latin1, by absolute path. They can hold secrets. */
+  readonly texts?: ReadonlyMap<string, string>
 }
 
 /** One server. `ServerView` computes its effective settings for a release. */
@@ -28,7 +32,10 @@ export interface DeployedServer {
   readonly host?: HostFacts | null
   /** Set if another file describes the zoo.cfg: `file` and all positions then refer to that file. */
   readonly made?: MadeOf
-  readonly container?: ContainerFacts
+  /** `file` describes the container. */
+  readonly container?: ContainerFacts & { readonly file: string }
+  /** The variables of the container or the service, which stand in `file`. */
+  readonly environment?: Environment & { readonly file: string }
   /** Undefined: the text is complete, and all its values are known. */
   readonly unknown?: UnknownSettings
   /** True if the settings are the answers of a running server. */
@@ -48,49 +55,18 @@ export interface TextFile {
   readonly text: string
 }
 
-/** Each reason is a clause, such as `the template computes it`. */
-interface UnknownSettings {
-  /** The keys that are set to an unknown value, with the reason. */
-  readonly keys: ReadonlyMap<string, string>
-  /** The reason why keys without a line may still be set; null: they have their defaults. */
-  readonly others: string | null
-}
-
 /** The origin of a zoo.cfg that another program generates, or that stands inside of another file. */
 export interface MadeOf {
   /** The program that writes it; null: it stands in the other file as it is. */
-  readonly writer: 'container image' | 'HBase' | 'Solr' | null
+  readonly writer: 'container image' | 'HBase' | 'Solr' | 'Ambari' | null
   /** In the order of the lines of the text. */
   readonly lines: readonly MadeLine[]
-  /** Variables of the container. */
-  readonly variables: readonly Variable[]
+  /** Set if the writer is a container image. */
+  readonly image?: ImageTable
   /** Position of the container or text in its file. */
   readonly place: Place
   /** Name of the container, if any. */
   readonly name: string | null
-}
-
-interface ContainerFacts {
-  readonly platform: 'compose' | 'kubernetes'
-  /** The file that describes the container, and the position in it. */
-  readonly file: string
-  readonly place: Place
-  readonly name: string | null
-  /** Null: not set. */
-  readonly image: string | null
-  /** The mounts that the file declares. */
-  readonly volumes: readonly {
-    /** Absolute, in the container. */
-    readonly path: string
-    /** False for a volume that a new container does not get: anonymous, tmpfs or emptyDir. */
-    readonly isPersistent: boolean
-    readonly place: Place
-  }[]
-  /** The ports that Compose publishes, or that Kubernetes declares; null: unknown. */
-  readonly ports:
-    readonly { readonly containerPort: number; readonly hostPort: number | null; readonly place: Place }[] | null
-  /** True if the container uses the ports of its host. */
-  readonly hasHostNetwork: boolean
 }
 
 export type EffectiveSetting =

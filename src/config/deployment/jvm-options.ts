@@ -74,7 +74,7 @@ interface RefusedOption {
 const HEAP = '-Xmx'
 const HEAP_SHARE = '-XX:MaxRAMPercentage'
 const HEAP_SHARE_DEFAULT_PERCENT = 25
-const COLLECTOR = /^-XX:\+Use(G1|Serial|Parallel|ConcMarkSweep|Z|Shenandoah|Epsilon)GC$/
+export const COLLECTOR = /^-XX:\+Use(G1|Serial|Parallel|ConcMarkSweep|Z|Shenandoah|Epsilon)GC$/
 
 /** The options from one `java.env`, `zookeeper-env.sh` or Debian's `environment`. */
 export function readJvmOptions(file: string, text: string): JvmOptions {

@@ -36,6 +36,7 @@ export interface Line {
 }
 
 const MASTER: Release = { major: 3, minor: 10 }
+const FIRST_WITH_ADMIN_SERVER: Release = { major: 3, minor: 5 }
 
 /** Defaults of releases before `until`. */
 const EARLIER_DEFAULTS: ReadonlyMap<string, readonly [until: Release, value: boolean | number | string]> = new Map([
@@ -239,6 +240,8 @@ export class ServerView {
    */
   isTrue(key: string): boolean {
     const value = this.written(key)
+    const { release = this.release } = this.files
+    if (key === 'admin.enableServer' && isBefore(release, FIRST_WITH_ADMIN_SERVER)) return false
     // Before 3.10, only the exact text "false" turns the AdminServer off (AdminServerFactory).
     if (key === 'admin.enableServer' && isBefore(this.release, MASTER)) return value !== 'false'
     const word = value === null ? null : javaSwitch(value)

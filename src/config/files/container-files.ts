@@ -1,26 +1,35 @@
 /** The ZooKeeper servers in Compose files, Kubernetes manifests and files of variables. */
-import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
-import { basename, dirname, isAbsolute, join, resolve } from 'node:path'
+import { existsSync, readdirSync, statSync } from 'node:fs'
+import { basename, dirname, join, posix, resolve } from 'node:path'
 
-import { ZK_SERVER } from '../formats/start-script.ts'
+import { JVM_FILES } from '../formats/start-script.ts'
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import type { ErrorFacts } from '../../base/kernel/errors.ts'
 import { throwProblems } from '../../base/kernel/problems.ts'
 import type { Problem } from '../../base/kernel/problems.ts'
 import { composeContainers } from '../formats/compose.ts'
-import { decodedText } from '../formats/configuration-format.ts'
 import { serverOf } from '../formats/container-server.ts'
 import type { ContainerServer } from '../formats/container-server.ts'
-import { containerFiles, isOfAnotherImage, isSettingVariable } from '../formats/container.ts'
-import type { Variable } from '../formats/container.ts'
+import { isBefore, releaseText } from '../catalogue/release.ts'
+import type { Release } from '../catalogue/release.ts'
+import { shellWith } from '../deployment/container-jvm.ts'
+import { readBlueprint } from '../formats/ambari-blueprint.ts'
+import type { Blueprint } from '../formats/ambari-blueprint.ts'
+import { tableOfVariables } from '../formats/container-image.ts'
+import { lineAfter } from '../formats/container.ts'
+import type { Environment } from '../formats/container.ts'
+import { imageFiles, isSettingVariable } from '../formats/image-table.ts'
+import type { ImageTable } from '../formats/image-table.ts'
+import { isTemplate, TEMPLATE_ENDING } from '../formats/template.ts'
 import type { DescribedContainer, EmbeddedText, FilesBeside } from '../formats/described-container.ts'
 import { readEnvFile } from '../formats/env-file.ts'
 import { isManifest, Manifests } from '../formats/kubernetes.ts'
-import { jvmOptionsOf, shellFor } from '../deployment/jvm-options.ts'
-import type { DeployedServer } from '../deployment/deployment.ts'
+import { jvmOptionsOf } from '../deployment/jvm-options.ts'
+import type { DeployedServer, TextFile } from '../deployment/deployment.ts'
 import { findEntry, readProperties } from '../zoocfg/properties.ts'
 import { YamlNode } from '../formats/yaml-node.ts'
-import { STDIN } from './profile-files.ts'
+import { besidePath } from './user-files.ts'
+import type { UserFiles } from './user-files.ts'
 
 /** A server and its name for `FILE#NAME`; null: it has none. */
 export interface NamedServer {
@@ -33,25 +42,25 @@ const ZOO_CFG_NAME = /^zoo[\w.-]*\.cfg$|^zookeeper\.(properties|conf|cfg)$/i
 const CHANGES_ZOO_CFG = /(?:>>|\btee\s+-a|\bsed\s.*-i|\benvsubst\b).*zoo[\w.-]*\.cfg/
 const MERGE = 'Name the merged file: docker compose config > merged.yml.'
 const MANIFESTS_MAX = 200
-const MANIFEST_BYTES_MAX = 1024 * 1024
+const HELM_VALUES = ['replicaCount', 'image.repository', 'image.tag', 'fullnameOverride', 'persistence.enabled', 'persistence.size']
 const HELM = /\{\{-?\s*(?:\.Values|\.Release|\.Chart|include|template|if|range|with|define|toYaml|printf|default)\b/
 
-/** The server that the official image runs with the variables of a file. @throws ZktuneError BadConfigValue if there are none */
-export function variableServers(file: string, text: string): readonly NamedServer[] {
+/** The server that an image runs with the variables of a file. @throws ZktuneError BadConfigValue if there are none */
+export function variableServer(file: string, text: string): DeployedServer {
   const variables = readEnvFile(text)
-  const names = variables.map(({ name }) => name)
-  if (names.some(isSettingVariable) && !isOfAnotherImage(names)) {
-    const place = { line: 1, column: 1 }
-    return [{ name: null, files: madeFiles(file, { name: null, variables, place, memoryBytes: null }, true) }]
+  const table = tableOfVariables(variables.map(({ name }) => name))
+  if (table === null) {
+    throw new ZktuneError('BadConfigValue', {
+      where: file,
+      what: 'it has no variables of a ZooKeeper server in the official, the Bitnami or the Confluent image',
+      mend: 'Name the zoo.cfg that the server reads.',
+    })
   }
-  const isOther = isOfAnotherImage(names)
-  throw new ZktuneError('BadConfigValue', {
-    where: file,
-    what: isOther
-      ? 'its variables belong to another image than the official one of ZooKeeper'
-      : 'it has no ZOO_… variables of the official ZooKeeper image',
-    mend: 'Name the zoo.cfg that the server reads.',
-  })
+  const environment = { variables, missing: [], addition: { ...lineAfter(text, text.length), between: '=', after: '' } }
+  return {
+    ...madeFiles(file, table, environment, { name: null, place: { line: 1, column: 1 } }),
+    ...jvmIn(file, table, environment, false),
+  }
 }
 
 /**
@@ -65,10 +74,12 @@ export function yamlServers(
   file: string,
   text: string,
   only: string | null,
+  files: UserFiles,
   readFile: (path: string) => DeployedServer,
 ): readonly NamedServer[] {
   const documents = YamlNode.documents(text)
   if (HELM.test(text)) throw helmTemplate(file)
+  if (TEMPLATE_ENDING.test(file) || ('what' in documents && isTemplate(file, text))) throw otherTemplate(file)
   if ('what' in documents) {
     throw new ZktuneError('BadConfigValue', {
       where: `${file}:${documents.line}:${documents.column}`,
@@ -76,7 +87,9 @@ export function yamlServers(
       mend: 'Correct the syntax, or name a zoo.cfg.',
     })
   }
-  const beside = filesBeside(file)
+  const blueprint = documents.map(readBlueprint).find((each) => each !== null)
+  if (blueprint !== undefined) return [{ name: null, files: ambariServer(file, blueprint) }]
+  const beside = filesBeside(file, files)
   const manifests = new Manifests(documents.filter(isManifest), beside)
   const texts = manifests.texts(ZOO_CFG_NAME)
   const containers = [
@@ -104,7 +117,7 @@ export function yamlServers(
   return [
     ...chosen.map(({ container, server }) => ({
       name: container.name,
-      files: { ...filesOf(file, container, server, readFile), ...(unread === null ? {} : { unread }) },
+      files: { ...filesOf(file, container, server, files, readFile), ...(unread === null ? {} : { unread }) },
     })),
     ...(chosen.length > 0 ? [] : chosenTexts.map((each) => ({ name: each.name, files: embeddedFiles(file, each) }))),
   ]
@@ -181,57 +194,106 @@ function filesOf(
   file: string,
   container: DescribedContainer,
   server: ContainerServer,
+  files: UserFiles,
   readFile: (path: string) => DeployedServer,
 ): DeployedServer {
   if (server.kind === 'unreadable') throw new TypeError('unreadable servers are problems')
-  const release = server.release === null ? {} : { release: server.release }
-  const { memoryBytes, variables } = container
-  switch (server.kind) {
-    case 'variables':
-      return { ...madeFiles(file, container, server.isIdKnown), ...release }
-    case 'text':
-      return {
-        ...embeddedFiles(file, server.text),
-        ...{ host: hostOf(memoryBytes), jvm: jvmOf(file, variables) },
-        ...unusedNote(file, container),
-        ...release,
-      }
-    case 'file': {
-      const { file: name, text, dynamic } = readFile(besidePath(file, server.path))
-      return {
-        ...{ file: name, text, host: hostOf(memoryBytes), jvm: jvmOf(file, variables) },
-        ...(dynamic === undefined ? {} : { dynamic }),
-        ...unusedNote(file, container),
-        ...release,
-      }
-    }
+  const { table, environment, release } = server
+  const { platform, name, image, place, volumes, ports, hasHostNetwork, replicaCount } = container
+  const { memoryBytes, cores, openFiles } = container
+  const isMounted = server.kind !== 'variables'
+  const note = [isMounted ? unusedNote(file, name, table, environment) : '', releaseNote(file, release)].join(' ').trim()
+  const scripts = isMounted || table.id.variable === 'ZOO_MY_ID' ? mountedScripts(file, container, server.configuration, files) : []
+  const facts = {
+    ...jvmIn(file, table, environment, isMounted, scripts),
+    container: { file, platform, name, image, place, volumes, ports, hasHostNetwork, replicaCount },
+    host: { dataDir: null, dataLogDir: null, somaxconn: null, memoryBytes, cores, openFiles },
+    ...(release === null ? {} : { release }),
+    ...(note === '' ? {} : { note }),
   }
+  if (server.kind === 'variables') return { ...madeFiles(file, table, environment, container), ...facts }
+  if (server.kind === 'text') return { ...embeddedFiles(file, server.text), ...facts }
+  const { file: path, text, dynamic = null, made, unknown } = readFile(besidePath(file, server.path))
+  const ofTemplate = made === undefined || unknown === undefined ? {} : { made, unknown }
+  return { file: path, text, ...(dynamic === null ? {} : { dynamic }), ...ofTemplate, ...facts }
 }
 
 /** The start script does not change a zoo.cfg that is there. */
-function unusedNote(file: string, { name, variables }: DescribedContainer): Pick<DeployedServer, 'note'> {
-  const unused = variables.filter((each) => each.name !== 'ZOO_MY_ID' && isSettingVariable(each.name))
-  if (unused.length === 0) return {}
+function unusedNote(file: string, name: string | null, table: ImageTable, { variables }: Environment): string {
+  const unused = variables.filter((each) => isSettingVariable(table, each.name) || each.name === 'ZOO_HEAP_SIZE')
+  if (unused.length === 0) return ''
   const names = [...new Set(unused.map((each) => each.name))].join(', ')
   const verb = names.includes(',') ? 'have' : 'has'
-  return { note: `${file}: ${name ?? 'the container'} reads a mounted zoo.cfg, so ${names} ${verb} no effect.` }
+  return `${file}: ${name ?? 'the container'} reads a mounted zoo.cfg, so ${names} ${verb} no effect.`
+}
+
+function releaseNote(file: string, release: Release | null): string {
+  if (release === null || !isBefore(release, { major: 3, minor: 5 })) return ''
+  return `${file}: the image runs ZooKeeper ${releaseText(release)}, which is out of support. The closest release that zktune knows is 3.5.`
 }
 
 /** The files that the start script writes. */
 function madeFiles(
   file: string,
-  container: Pick<DescribedContainer, 'name' | 'variables' | 'place' | 'memoryBytes'>,
-  isIdKnown: boolean,
+  image: ImageTable,
+  environment: Environment,
+  { name, place }: Pick<DescribedContainer, 'name' | 'place'>,
 ): DeployedServer {
-  const { name, variables, place, memoryBytes } = container
-  const { lines, myid } = containerFiles(variables, place)
+  const { lines, myid, unknown } = imageFiles(image, environment, place)
   return {
     file,
     text: `${lines.map(({ text }) => text).join('\n')}\n`,
-    ...(isIdKnown ? { myid: { file, text: myid } } : {}),
-    jvm: jvmOf(file, variables),
-    host: hostOf(memoryBytes),
-    made: { writer: 'container image', lines, place, name, variables },
+    ...(myid === undefined ? {} : { myid: myid === null ? null : { file, text: myid } }),
+    ...(unknown.keys.size === 0 && unknown.others === null ? {} : { unknown }),
+    made: { writer: 'container image', image, lines, place, name },
+  }
+}
+
+/** The shell files that are mounted beside zoo.cfg, where zkEnv.sh finds them. */
+function mountedScripts(file: string, container: DescribedContainer, configuration: string, files: UserFiles): readonly TextFile[] {
+  return JVM_FILES.flatMap((name) => {
+    const mounted = container.mountedAt(posix.join(posix.dirname(configuration), name))
+    if (mounted?.kind === 'file') return files.decoded(besidePath(file, mounted.path)) ?? []
+    // The empty lines give each line its number in the manifest.
+    return mounted?.kind === 'text' ? [{ file, text: '\n'.repeat(mounted.text.placeOfLine(0).line - 1) + mounted.text.text }] : []
+  })
+}
+
+function jvmIn(
+  file: string,
+  table: ImageTable,
+  { variables, missing, addition }: Environment,
+  isMounted: boolean,
+  scripts: readonly TextFile[] = [],
+): Required<Pick<DeployedServer, 'jvm' | 'environment'>> {
+  const environment = { file, variables, missing, addition }
+  const valueOf = (name: string): string =>
+    variables.findLast((each) => each.name === name)?.value ?? missing.find((each) => each.name === name)?.written ?? ''
+  const script = table.script(valueOf, isMounted)
+  const shell = shellWith(file, script, environment)
+  for (const each of scripts) shell.read(each)
+  const jvm = jvmOptionsOf(file, script, shell)
+  return { environment, jvm: { ...jvm, heapMaxBytes: jvm.heap.kind === 'known' ? jvm.heap.bytes : null } }
+}
+
+/** @throws ZktuneError BadConfigValue if the blueprint has no settings of ZooKeeper */
+function ambariServer(file: string, { lines, heap }: Blueprint): DeployedServer {
+  const complete = '/etc/zookeeper/conf/zoo.cfg on a server'
+  if (lines.length === 0 && heap === null) {
+    const what = 'this Ambari blueprint changes no setting of ZooKeeper'
+    throw new ZktuneError('BadConfigValue', { where: file, what, mend: `Name the complete file: ${complete}.` })
+  }
+  const why = 'Ambari takes it from the defaults of its stack'
+  const place = lines[0]?.place ?? { line: 1, column: 1 }
+  const script = { name: 'Ambari', options: '${zk_server_heapsize:+-Xmx${zk_server_heapsize}m}', optionVariable: 'SERVER_JVMFLAGS' }
+  const environment = { variables: heap === null ? [] : [heap], missing: [{ name: null, why, place }], addition: null }
+  return {
+    file,
+    text: `${lines.map(({ text }) => text).join('\n')}\n`,
+    made: { writer: 'Ambari', lines, place, name: null },
+    unknown: { keys: new Map(), others: why },
+    jvm: jvmOptionsOf(file, script, shellWith(file, script, environment)),
+    note: `${file}: an Ambari blueprint has only overrides. The complete file is ${complete}.`,
   }
 }
 
@@ -244,8 +306,8 @@ function embeddedFiles(file: string, { name, text, placeOfLine, others }: Embedd
   return {
     file,
     text: bytes,
-    ...(dynamic === undefined ? {} : { dynamic: members === undefined ? null : { file, text: members } }),
-    made: { writer: null, lines, place: placeOfLine(0), name, variables: [] },
+    ...(members === undefined ? {} : { dynamic: { file, text: members } }),
+    made: { writer: null, lines, place: placeOfLine(0), name },
   }
 }
 
@@ -260,22 +322,9 @@ function checkIsComplete(file: string, { name, placeOfLine, others }: EmbeddedTe
   })
 }
 
-function hostOf(memoryBytes: number | null): NonNullable<DeployedServer['host']> {
-  return { dataDir: null, dataLogDir: null, cores: null, openFiles: null, somaxconn: null, memoryBytes }
-}
-
-function jvmOf(file: string, variables: readonly Variable[]): NonNullable<DeployedServer['jvm']> {
-  const shell = shellFor(ZK_SERVER)
-  for (const { name, value, place } of variables) {
-    const origin = { file, line: place.line, offset: null, quote: '', variable: name }
-    shell.values.set(name, [{ text: value, origin, doubt: null }])
-  }
-  const options = jvmOptionsOf(file, ZK_SERVER, shell)
-  return { ...options, heapMaxBytes: options.heap.kind === 'known' ? options.heap.bytes : null }
-}
-
-function filesBeside(file: string): FilesBeside {
-  const folder = file === STDIN ? '.' : dirname(file)
+function filesBeside(file: string, files: UserFiles): FilesBeside {
+  const folder = dirname(file)
+  const textAt = (path: string): string | null => files.decoded(path)?.text ?? null
   return {
     read: (path) => textAt(besidePath(file, path)),
     isFolder: (path) => statSync(besidePath(file, path), { throwIfNoEntry: false })?.isDirectory() === true,
@@ -287,25 +336,26 @@ function filesBeside(file: string): FilesBeside {
   }
 }
 
-function besidePath(file: string, path: string): string {
-  return isAbsolute(path) ? path : join(file === STDIN ? '.' : dirname(file), path)
-}
-
-function textAt(path: string): string | null {
-  try {
-    const facts = statSync(path)
-    return facts.isFile() && facts.size <= MANIFEST_BYTES_MAX ? decodedText(readFileSync(path, 'latin1')) : null
-  } catch {
-    return null
-  }
-}
-
 function helmTemplate(file: string): ZktuneError {
   return new ZktuneError('BadConfigValue', {
     where: file,
     what: 'this is a template of a Helm chart, not a manifest',
     mend: 'Render it, and name the result: helm template CHART > manifests.yaml.',
   })
+}
+
+function otherTemplate(file: string): ZktuneError {
+  return new ZktuneError('BadConfigValue', {
+    where: file,
+    what: 'this is a template, from which another program makes a YAML file',
+    mend: 'Name the file that it makes.',
+  })
+}
+
+function isHelmValues(file: string, documents: readonly YamlNode[]): boolean {
+  const charts = documents.flatMap((root) => [root, ...root.fields.filter(({ name }) => /zookeeper/i.test(name)).map(({ value }) => value)])
+  const hasValues = charts.some((chart) => HELM_VALUES.some((path) => !chart.at(...path.split('.')).isAbsent))
+  return documents.every((root) => root.at('services').isAbsent) && (hasValues || /values/i.test(basename(file)))
 }
 
 function noServer(
@@ -333,6 +383,13 @@ function noServer(
   if (unread !== null) {
     const what = `there is no ZooKeeper server in this file, and ${unread.what}`
     throw new ZktuneError('BadConfigValue', { ...unread, what })
+  }
+  if (kinds.includes('HelmRelease') || (kinds.length === 0 && isHelmValues(file, documents))) {
+    return new ZktuneError('BadConfigValue', {
+      where: file,
+      what: 'these look like values of a Helm chart, and only the chart knows which settings follow from them',
+      mend: `Render the chart, and name the result: helm template CHART -f ${kinds.length === 0 ? file : 'VALUES'} > manifests.yaml.`,
+    })
   }
   const images = [...new Set(containers.flatMap(({ image }) => image ?? []))]
   const content =

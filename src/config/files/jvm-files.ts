@@ -1,36 +1,45 @@
 /** The shell files beside a zoo.cfg, from which the start script takes the options of the JVM. */
-import { readFileSync } from 'node:fs'
-import { basename, dirname, join } from 'node:path'
+import { basename } from 'node:path'
 
 import type { TextFile } from '../deployment/deployment.ts'
 import { jvmOptionsOf, shellFor } from '../deployment/jvm-options.ts'
 import type { JvmOptions } from '../deployment/jvm-options.ts'
-import { decodedText } from '../formats/configuration-format.ts'
-import { DEBIAN, ZK_SERVER } from '../formats/start-script.ts'
+import { DEBIAN, JVM_FILES, ZK_SERVER } from '../formats/start-script.ts'
+import type { StartScript } from '../formats/start-script.ts'
+import { isTemplate, maskedScript, TEMPLATE_ENDING } from '../formats/template.ts'
+import { besidePath } from './user-files.ts'
+import type { UserFiles } from './user-files.ts'
 
-/** In the order in which zkEnv.sh reads them. */
-const JVM_FILES = ['zookeeper-env.sh', 'java.env']
-const DEBIAN_FILE = 'environment'
-
-/** @returns null if the folder of the zoo.cfg has no such file */
-export function jvmBeside(file: string): JvmOptions | null {
-  const beside = (name: string): TextFile | null => shellFile(join(dirname(file), basename(name)))
+/** The start script for the folder of a zoo.cfg, and the files that it reads, in its order. */
+export function scriptsBeside(file: string, files: UserFiles): { readonly script: StartScript; readonly read: readonly TextFile[] } {
+  const ending = TEMPLATE_ENDING.exec(file)?.[0] ?? ''
+  const beside = (name: string): TextFile | null => shellFile(file, name + ending, files) ?? shellFile(file, name, files)
   const upstream = JVM_FILES.flatMap((name) => beside(name) ?? [])
-  const debian = beside(DEBIAN_FILE)
+  const debian = beside('environment')
   // Only the package's own file names the main class, and its scripts read no other file.
   const isDebian = debian !== null && (upstream.length === 0 || /^ZOOMAIN=/m.test(debian.text))
-  const [script, files] = isDebian ? [DEBIAN, [debian]] : [ZK_SERVER, upstream]
-  const last = files.at(-1)
+  return isDebian ? { script: DEBIAN, read: [debian] } : { script: ZK_SERVER, read: upstream }
+}
+
+/**
+ * @param named a shell file that the user has named, wherever it is
+ * @returns null if there is no such file
+ */
+export function jvmBeside(file: string, files: UserFiles, named: string | null = null): JvmOptions | null {
+  const { script, read } = scriptsBeside(named ?? file, files)
+  const own = named === null || read.some((each) => basename(each.file) === basename(named)) ? null : shellFile(named, named, files)
+  const all = own === null ? read : [...read, own]
+  const last = all.at(-1)
   if (last === undefined) return null
-  const shell = shellFor(script, beside)
-  for (const each of files) shell.read(each)
+  const shell = shellFor(script, (path) => shellFile(last.file, path, files))
+  for (const each of all) shell.read(each)
   return jvmOptionsOf(last.file, script, shell)
 }
 
-function shellFile(file: string): TextFile | null {
-  try {
-    return { file, text: decodedText(readFileSync(file, 'latin1')) }
-  } catch {
-    return null
-  }
+/** The file in the folder of `file` that has the last name of `path`. */
+export function shellFile(file: string, path: string, files: UserFiles): TextFile | null {
+  const found = files.decoded(besidePath(file, basename(path)))
+  if (found === null) return null
+  const isMasked = isTemplate('', found.text) || TEMPLATE_ENDING.test(found.file) || found.text.includes('{{')
+  return isMasked ? { ...found, text: maskedScript(found.text) } : found
 }

@@ -16,16 +16,18 @@ import { deployedSettings } from '../profile/deployed-settings.ts'
 import type { StartingServer } from '../profile/deployed-settings.ts'
 import { isSolrFile, solrLines } from '../formats/solr-defaults.ts'
 import { readZooCfg } from '../zoocfg/zoo-cfg.ts'
-import { unknownName, variableServers, yamlServers } from './container-files.ts'
+import { unknownName, variableServer, yamlServers } from './container-files.ts'
 import type { NamedServer } from './container-files.ts'
+import { unitServer } from './unit-files.ts'
+import { besidePath, UserFiles } from './user-files.ts'
+import { otherContent } from '../formats/other-content.ts'
+import { isTemplate, maskedScript, TEMPLATE_ENDING, templateSettings } from '../formats/template.ts'
 import { hostFactsOf } from './host-facts.ts'
-import { checkedText, readGivenBytes, STDIN } from './profile-files.ts'
+import { checkedText, STDIN } from './profile-files.ts'
 
 const FOLDER_DEPTH_MAX = 4
 /** The last is Debian's. */
 const JVM_FILES = ['java.env', 'zookeeper-env.sh', 'environment']
-/** Statements of Jinja, Go templates, FreeMarker and ERB. A single placeholder may also be a mistake in a real zoo.cfg. */
-const TEMPLATE = /\{%-?\s*\w|\{\{-?\s*(?:range|if|with|end)\b|<#(?:list|if|assign|compress)\b|<%[-=]?\s/
 const CONFIGURATION_NAME = /\.cfg$|^zookeeper\.(properties|conf)$/i
 
 /** Whether an argument is the name of a configuration file, even if there is none. */
@@ -51,8 +53,30 @@ export function configurationsAt(path: string): readonly string[] {
 }
 
 /** The servers that a file describes. @param path of the file; `FILE#NAME` selects one of several */
-export function readDeployment(path: string): Deployment {
-  return { name: path, servers: distinctServers(path).map(({ files }) => files) }
+export function readDeployment(path: string, files = new UserFiles()): Deployment {
+  return { name: path, servers: distinctServers(path, files).map((server) => server.files), texts: files.texts }
+}
+
+/** Also the containers that mount the same zoo.cfg. */
+export function everyServer(path: string, files: UserFiles): readonly DeployedServer[] {
+  return namedServers(path, files, null).map((server) => server.files)
+}
+
+/** The servers of several files. A unit or a `java.env` and its zoo.cfg are one server. */
+export function readServers(paths: readonly string[]): readonly DeployedServer[] {
+  const files = new UserFiles()
+  const formats = paths.map((path) => (existsSync(path) ? formatOf(path, decodedText(files.given(path))) : null))
+  const [named = null, ...more] = paths.filter((_, index) => formats[index] === 'properties')
+  const isPair = more.length === 0 && formats.filter((format) => format === 'unit').length <= 1
+  const read = paths.map((path) => distinctServers(path, files, isPair ? named : null).map((server) => server.files))
+  const rankOf = (index: number): number => ['properties', 'shell', 'unit'].indexOf(formats[index] ?? '')
+  const best = new Map<string, number>()
+  for (const [index, servers] of read.entries()) {
+    for (const { file } of servers) best.set(resolve(file), Math.max(best.get(resolve(file)) ?? 0, rankOf(index)))
+  }
+  return read.flatMap((servers, index) =>
+    servers.filter(({ file }) => rankOf(index) < 0 || best.get(resolve(file)) === rankOf(index)),
+  )
 }
 
 /**
@@ -82,43 +106,86 @@ export function readStart(path: string): StartingServer {
 }
 
 /** The files of a server with a zoo.cfg, as far as they are on this machine. */
-export function readServerFiles(file: string): DeployedServer {
-  return serverFilesOf(file, checkedText(file, readGivenBytes(file), 'configuration'))
+export function readServerFiles(file: string, files = new UserFiles()): DeployedServer {
+  const bytes = checkedText(file, files.given(file), 'configuration')
+  return isTemplate(file, bytes) ? templateServer(file, bytes, files) : serverFilesOf(file, bytes, files)
 }
 
-/** Several containers can mount the same file: it counts once. */
-function distinctServers(path: string): readonly NamedServer[] {
-  const byFile = new Map<unknown, NamedServer>()
-  for (const server of namedServers(path)) {
-    const { files } = server
-    const identity = files.made === undefined ? files.file : files
-    if (!byFile.has(identity)) byFile.set(identity, server)
+/** Containers that mount the same file count once, unless they differ in their JVM, their memory or their volumes. */
+function distinctServers(path: string, files = new UserFiles(), named: string | null = null): readonly NamedServer[] {
+  const distinct = new Map<unknown, NamedServer>()
+  for (const server of namedServers(path, files, named)) {
+    const { file, made, jvm, host, container } = server.files
+    const facts = [file, jvm?.options.map(({ text }) => text), host?.memoryBytes, container?.volumes.map((each) => each.path)]
+    const identity = made === undefined ? JSON.stringify(facts) : server
+    if (!distinct.has(identity)) distinct.set(identity, server)
   }
-  return [...byFile.values()]
+  return [...distinct.values()]
 }
 
-function namedServers(path: string): readonly NamedServer[] {
+/** @param named the zoo.cfg for a unit or a shell file; null: the one that it names, or the one beside it */
+function namedServers(path: string, files: UserFiles, named: string | null): readonly NamedServer[] {
   const [, file = path, name = null] = existsSync(path) ? [] : (/^(.+)#([^#/\\]+)$/.exec(path) ?? [])
-  const bytes = readGivenBytes(file)
+  const bytes = files.given(file)
   const text = decodedText(bytes)
   const format = formatOf(file, text)
-  if (format !== 'yaml' && TEMPLATE.test(text)) throw template(file)
   // Programs that read the other formats accept UTF-16, but Apache and Compose read variables and zoo.cfg byte by byte.
   checkedText(file, format === 'properties' || format === 'variables' ? bytes : text, 'configuration')
-  if (format === 'yaml') return yamlServers(file, text, name, readServerFiles)
+  const readFile = (each: string): DeployedServer => readServerFiles(each, files)
+  if (format === 'yaml') return yamlServers(file, text, name, files, readFile)
   if (name !== null) throw unknownName(file, name, [])
-  switch (format) {
-    case 'variables':
-      return variableServers(file, text)
-    case 'xml':
-      return [{ name: null, files: hbaseServer(file, text) }]
-    case 'properties':
-      return [{ name: null, files: serverFilesOf(file, bytes) }]
+  const isMasked = isTemplate(file, text)
+  if (isMasked && (format === 'xml' || format === 'variables')) throw template(file)
+  const readers = {
+    variables: () => variableServer(file, text),
+    xml: () => hbaseServer(file, text),
+    unit: () => unitServer(file, isMasked || text.includes('{{') ? maskedScript(text) : text, files, named, readFile),
+    shell: () => serverOfScript(file, files, named),
+    properties: () => checkedServer(readFile(file), file),
+  }
+  return [{ name: null, files: readers[format]() }]
+}
+
+/** @throws ZktuneError BadConfigValue for a text that is not meant as a zoo.cfg */
+function checkedServer(server: DeployedServer, file: string): DeployedServer {
+  const content = otherContent(file, readProperties(server.text))
+  if (content === null) return server
+  throw new ZktuneError('BadConfigValue', {
+    where: server.file,
+    what: `this is not a zoo.cfg: ${content}`,
+    mend: 'Name the zoo.cfg that the server reads.',
+  })
+}
+
+/** @throws ZktuneError BadConfigValue if there is no zoo.cfg for it */
+function serverOfScript(file: string, files: UserFiles, named: string | null): DeployedServer {
+  const names = [`zoo.cfg${TEMPLATE_ENDING.exec(file)?.[0] ?? ''}`, 'zoo.cfg']
+  const configuration = named ?? names.map((name) => besidePath(file, name)).find((each) => files.bytes(each) !== null)
+  if (configuration === undefined) {
+    throw new ZktuneError('BadConfigValue', {
+      where: file,
+      what: 'this is a shell file with options of the JVM, and there is no zoo.cfg next to it',
+      mend: `Copy the zoo.cfg of the server next to ${file}.`,
+    })
+  }
+  return { ...readServerFiles(configuration, files), jvm: jvmBeside(configuration, files, file) }
+}
+
+/** @param text decoded as latin1 */
+function templateServer(path: string, text: string, files: UserFiles): DeployedServer {
+  const file = path === STDIN ? 'stdin' : path
+  const { lines, unknown } = templateSettings(text)
+  const made = lines.map((line, index) => ({ text: line, place: { line: index + 1, column: 1 } }))
+  return {
+    ...{ file, text: lines.join('\n'), unknown },
+    made: { writer: null, lines: made, place: { line: 1, column: 1 }, name: null },
+    jvm: path === STDIN ? null : jvmBeside(file, files),
+    note: `${file}: this is a template. Values from placeholders, loops and conditions are unknown.`,
   }
 }
 
 /** @param text decoded as latin1 */
-function serverFilesOf(file: string, text: string): DeployedServer {
+function serverFilesOf(file: string, text: string, files: UserFiles): DeployedServer {
   const properties = readProperties(text)
   const isStdin = file === STDIN
   const folders = isStdin ? [] : resolve(file).split(/[\\/]/).slice(-3)
@@ -139,7 +206,7 @@ function serverFilesOf(file: string, text: string): DeployedServer {
       ? { note: `${name}: no server line names this machine, so its folders, myid and limits are not checked.` }
       : {}),
     host,
-    jvm: isStdin ? null : jvmBeside(file),
+    jvm: isStdin ? null : jvmBeside(file, files),
     // Pulsar's start script changes to the folder of Pulsar.
     ...(/^zookeeper\.conf$/i.test(basename(file)) ? { hasFixedFolder: true } : {}),
     ...(dynamic === null ? {} : { dynamic: members }),
@@ -164,7 +231,7 @@ function solrServer(file: string, text: string): DeployedServer {
   return {
     file: file === STDIN ? 'stdin' : file,
     text: `${[...own, ...added].map((line) => line.text).join('\n')}\n`,
-    made: { writer: 'Solr', lines: [...own, ...added], place, name: null, variables: [] },
+    made: { writer: 'Solr', lines: [...own, ...added], place, name: null },
   }
 }
 
@@ -173,7 +240,7 @@ function hbaseServer(file: string, text: string): DeployedServer {
   const properties = readHadoopXml(text)
   if (hasServerSettings(properties)) {
     const lines = hbaseLines(properties)
-    const made = { writer: 'HBase', lines, place: { line: 1, column: 1 }, name: null, variables: [] } as const
+    const made = { writer: 'HBase', lines, place: { line: 1, column: 1 }, name: null } as const
     const note = `${file}: these are the settings of ZooKeeper servers that HBase starts (HBASE_MANAGES_ZK=true). For other servers, name their zoo.cfg.`
     return { file, text: `${lines.map((line) => line.text).join('\n')}\n`, made, note }
   }

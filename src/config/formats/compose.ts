@@ -2,13 +2,14 @@
 import { bytesOf } from '../../base/kernel/quantity.ts'
 import { interpolated } from './compose-variables.ts'
 import type { Interpolated } from './compose-variables.ts'
-import type { Place, Variable } from './container.ts'
+import type { MissingVariable, Place, ValueSlot, Variable, VariableSlot } from './container.ts'
 import { below } from './described-container.ts'
-import type { DescribedContainer, FilesBeside, MissingVariable, MountedFile } from './described-container.ts'
+import type { DescribedContainer, FilesBeside, MountedFile } from './described-container.ts'
 import { readEnvFile } from './env-file.ts'
 import { YamlNode } from './yaml-node.ts'
 
 const EXTENDS_MAX = 8
+const PORT_RANGE_MAX = 256
 
 export function composeContainers(root: YamlNode, files: FilesBeside): readonly DescribedContainer[] {
   return [...new ComposeReader(root, files).containersIn(root, null)]
@@ -77,6 +78,8 @@ class ComposeReader {
       layers.map((layer) => layer.at(name)).find((node) => !node.isAbsent)
     const missing: MissingVariable[] = []
     const variables = [...layers].reverse().flatMap((layer) => this.#variablesOf(layer, missing))
+    const limit = (...paths: readonly string[]): string | null => this.#textAt(layers, paths)
+    const replicas = limit('deploy.replicas', 'scale') ?? '1'
     const image = first('image')?.text ?? null
     return {
       platform: 'compose',
@@ -87,14 +90,26 @@ class ComposeReader {
       missing: missing.filter(({ name }) => name === null || !variables.some((variable) => variable.name === name)),
       entrypoint: programOf(first('entrypoint')),
       command: programOf(first('command')),
-      memoryBytes: this.#memoryOf(layers),
+      addition: additionOf(own),
+      memoryBytes: bytesOf(limit('mem_limit', 'deploy.resources.limits.memory', 'memory') ?? '', 'docker'),
+      cores: Number(limit('cpus', 'deploy.resources.limits.cpus')) || null,
+      openFiles: Number(limit('ulimits.nofile.soft', 'ulimits.nofile')) || null,
+      volumes: layers.flatMap((layer) => this.#volumesOf(layer)),
+      ports: this.#portsOf(layers),
+      hasHostNetwork: limit('network_mode') === 'host',
+      replicaCount: /^\d+$/.test(replicas) ? Number(replicas) : null,
       mountedAt: (path) => this.#mountedAt(path, layers),
     }
   }
 
   #variablesOf(layer: YamlNode, missing: MissingVariable[]): readonly Variable[] {
     const environment = layer.at('environment').isAbsent ? layer.at('env') : layer.at('environment')
-    return [...this.#fromFiles(layer.at('env_file'), missing), ...this.#fromEnvironment(environment, missing)]
+    const own = [...this.#fromEnvironment(environment, missing)]
+    const isHere = layer.isInFileOf(this.#root)
+    return [
+      ...this.#fromFiles(layer.at('env_file'), missing),
+      ...own.map(({ slot, ...variable }) => (isHere && slot !== undefined ? { ...variable, slot } : variable)),
+    ]
   }
 
   *#fromFiles(node: YamlNode, missing: MissingVariable[]): Iterable<Variable> {
@@ -104,7 +119,7 @@ class ComposeReader {
       const { place } = entry
       const path = this.#interpolated(written).text
       const text = this.#files.read(path)
-      if (text !== null) for (const { name, value } of readEnvFile(text)) yield { name, value, place }
+      if (text !== null) for (const variable of readEnvFile(text, path)) yield { ...variable, place }
       else if (entry.at('required').text !== 'false') missing.push({ name: null, why: `${path} is not here`, place })
     }
   }
@@ -112,35 +127,71 @@ class ComposeReader {
   /** From a map, a list of `NAME=value`, or a list of names and values. */
   *#fromEnvironment(node: YamlNode, missing: MissingVariable[]): Iterable<Variable> {
     for (const { name, key, value } of node.fields)
-      yield* this.#variable(name, value.isNull ? null : value.text, key.place, missing)
+      yield* this.#variable(name, value.isNull ? null : value.text, key.place, missing, value.slot())
     for (const item of node.items) {
       const [, name = item.text ?? '', value = null] = /^([^=]+)=([\s\S]*)$/.exec(item.text ?? '') ?? []
-      if (item.isMap) yield* this.#variable(item.at('name').text ?? '', item.at('value').text, item.place, missing)
-      else yield* this.#variable(name, value, item.place, missing)
+      const field = item.at('value')
+      if (item.isMap) yield* this.#variable(item.at('name').text ?? '', field.text, item.place, missing, field.slot())
+      else yield* this.#variable(name, value, item.place, missing, item.slot(`${name}=`))
     }
   }
 
   /** @param written null: Compose takes the value from `.env` or from the shell */
-  *#variable(name: string, written: string | null, place: Place, missing: MissingVariable[]): Iterable<Variable> {
+  *#variable(name: string, written: string | null, place: Place, missing: MissingVariable[], slot: ValueSlot | undefined): Iterable<Variable> {
     const { text, missing: names } = written === null ? this.#interpolated(`\${${name}}`) : this.#interpolated(written)
-    if (names.length === 0) yield { name, value: text, place }
+    if (names.length === 0) yield { name, value: text, place, ...(slot === undefined ? {} : { slot }) }
     else
       missing.push({
         name,
         why: `the value of ${[...new Set(names)].join(', ')} comes from the shell that starts Compose`,
         place,
+        ...(written === null ? {} : { written }),
       })
   }
 
-  /** `mem_limit`, `deploy.resources.limits.memory`. */
-  #memoryOf(layers: readonly YamlNode[]): number | null {
-    for (const layer of layers) {
-      for (const path of [['mem_limit'], ['deploy', 'resources', 'limits', 'memory']]) {
-        const { text } = layer.at(...path)
-        if (text !== null) return bytesOf(this.#interpolated(text).text, 'docker')
-      }
-    }
-    return null
+  /** The first scalar at one of the paths, such as `deploy.replicas`; empty if it has an unknown variable. */
+  #textAt(layers: readonly YamlNode[], paths: readonly string[]): string | null {
+    const texts = layers.flatMap((layer) => paths.flatMap((path) => layer.at(...path.split('.')).text ?? []))
+    return texts[0] === undefined ? null : (this.#known(texts[0]) ?? '')
+  }
+
+  #volumesOf(service: YamlNode): DescribedContainer['volumes'] {
+    const tmpfs = service.at('tmpfs')
+    const inMemory = (tmpfs.isList ? tmpfs.items : [tmpfs]).flatMap(({ text, place }) =>
+      text === null ? [] : [{ path: text.replace(/:.*/s, ''), isPersistent: false, place }],
+    )
+    const mounted = service.at('volumes').items.map((entry) => {
+      const { source, target } = this.#volume(entry)
+      return { path: target, isPersistent: source !== null, place: entry.place }
+    })
+    // The volumes of the other container can be anywhere.
+    const shared = service.at('volumes_from').items.map(({ place }) => ({ path: '/', isPersistent: true, place }))
+    return [...mounted, ...inMemory, ...shared]
+  }
+
+  /** `[ADDRESS:][HOST:]CONTAINER[/PROTOCOL]`, where a port may be a range, or a map. */
+  #portsOf(layers: readonly YamlNode[]): DescribedContainer['ports'] {
+    const ports = layers
+      .flatMap((layer) => layer.at('ports').items)
+      .map((entry) => {
+        const written = entry.text ?? `${entry.at('published').text ?? ''}:${entry.at('target').text ?? ''}`
+        const [inside = '', outside = ''] = (this.#known(written) ?? '').replace(/\/\w+$/, '').split(':').reverse()
+        const [first = 0, last = first] = inside.split('-').map(Number)
+        const host = Number.parseInt(outside, 10) || null
+        if (!(first > 0 && last >= first && last - first < PORT_RANGE_MAX)) return null
+        return Array.from({ length: last - first + 1 }, (_, index) => ({
+          containerPort: first + index,
+          hostPort: host === null ? null : host + index,
+          place: entry.place,
+        }))
+      })
+    return ports.includes(null) ? null : ports.flatMap((each) => each ?? [])
+  }
+
+  /** @returns null if the text has an unknown variable */
+  #known(written: string): string | null {
+    const { text, missing } = this.#interpolated(written)
+    return missing.length === 0 ? text : null
   }
 
   #mountedAt(path: string, layers: readonly YamlNode[]): MountedFile | null {
@@ -162,8 +213,10 @@ class ComposeReader {
 
   /** `SOURCE:TARGET:ro`, or a map. A source may be a Windows path such as `C:\zk`. */
   #volume(entry: YamlNode): { readonly source: string | null; readonly target: string } {
-    const short = this.#interpolated(entry.text ?? '').text
-    const [, source = null, target = ''] = /^((?:[A-Za-z]:)?[^:]+):([^:]+)(?::[\w,]+)?$/.exec(short) ?? []
+    const written = entry.text ?? ''
+    // A source from an unknown variable is still a source.
+    const short = this.#known(written) ?? written.replaceAll(/\$\{[^{}]*\}/g, (name) => `./${name.replaceAll(':', '')}`)
+    const [, source = null, target = short] = /^((?:[A-Za-z]:)?[^:]+):([^:]+)(?::[\w,]+)?$/.exec(short) ?? []
     if (entry.text !== null) return { source, target: target.replace(/\/$/, '') }
     return {
       source: entry.at('source').text === null ? null : this.#interpolated(entry.at('source').text ?? '').text,
@@ -203,6 +256,15 @@ class ComposeReader {
   #interpolated(text: string): Interpolated {
     return interpolated(text, this.#values)
   }
+}
+
+function additionOf(service: YamlNode): VariableSlot | null {
+  const environment = service.at(service.at('env').isAbsent ? 'environment' : 'env')
+  if (environment.isAbsent)
+    return service.addition(service.isFlow ? '"environment": {"NAME": "VALUE"}' : 'environment:\nNAME: "VALUE"')
+  if (environment.isMap) return environment.addition(environment.isFlow ? '"NAME": "VALUE"' : 'NAME: "VALUE"')
+  if (environment.items.some((item) => item.isMap)) return environment.addition('"name": "NAME"\n"value": "VALUE"')
+  return environment.addition(environment.isFlow ? '"NAME=VALUE"' : 'NAME=VALUE')
 }
 
 /** The words of a program; null if the node is absent or null, which means the image's own. */

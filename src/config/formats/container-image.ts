@@ -1,51 +1,69 @@
-/** Recognises container images of ZooKeeper by name, and the release that they run. */
-import { parseRelease } from '../catalogue/release.ts'
+/** Recognises container images of ZooKeeper by name or by their variables, and the release that they run. */
+import { isBefore, parseRelease } from '../catalogue/release.ts'
 import type { Release } from '../catalogue/release.ts'
+import { BITNAMI_IMAGE } from './bitnami-image.ts'
+import { CONFLUENT_IMAGE } from './confluent-image.ts'
+import { isSettingVariable } from './image-table.ts'
+import type { ImageTable } from './image-table.ts'
+import { OFFICIAL_IMAGE, OFFICIAL_IMAGE_3_4, withPortVariable } from './official-image.ts'
 
 export type ContainerImage =
-  /** `zookeeper` of Docker Hub, or a copy of it in another registry. Null: the tag names no release. */
-  | { readonly kind: 'official'; readonly release: Release | null }
-  /** An image with its own start script, which writes the file `configuration`, or keeps one that is mounted there. */
-  | {
-      readonly kind: 'other-zookeeper'
-      readonly name: string
-      readonly configuration: string | null
-      readonly keepsMounted: boolean
-    }
+  /** Also a copy in another registry. Null: the tag names no release. */
+  | { readonly kind: 'known'; readonly table: ImageTable; readonly release: Release | null }
+  /** An image with its own start script, which writes the file `configuration`; null: probably a copy of a known one. */
+  | { readonly kind: 'other-zookeeper'; readonly name: string; readonly configuration: string | null }
   | { readonly kind: 'unknown' }
+
+export const IMAGE_TABLES = [OFFICIAL_IMAGE, BITNAMI_IMAGE, CONFLUENT_IMAGE]
 
 /**
  * Images of ZooKeeper with start scripts of their own, and the file that the server reads.
  *
- * Sources: libzookeeper.sh of bitnami/containers, `configure` of confluentinc/kafka-images, zookeeper_run.sh of
- * strimzi/strimzi-kafka-operator, docker-entrypoint.sh of debezium/container-images, zookeeperStart.sh of
- * pravega/zookeeper-operator.
+ * Sources: zookeeper_run.sh of strimzi/strimzi-kafka-operator, docker-entrypoint.sh of debezium/container-images,
+ * zookeeperStart.sh of pravega/zookeeper-operator, Dockerfile of wurstmeister/zookeeper-docker.
  */
-const OTHERS: readonly (readonly [image: RegExp, configuration: string, keepsMounted?: boolean])[] = [
-  [/(^|\/)bitnami\w*\/zookeeper$/, '/opt/bitnami/zookeeper/conf/zoo.cfg', true],
-  [/(^|\/)cp-zookeeper$/, '/etc/kafka/zookeeper.properties'],
+const OTHERS: readonly (readonly [image: RegExp, configuration: string])[] = [
   [/(^|\/)strimzi\/(kafka|zookeeper)$/, '/tmp/zookeeper.properties'],
   [/(^|\/)debezium\/zookeeper$/, '/zookeeper/conf/zoo.cfg'],
   [/(^|\/)pravega\/zookeeper$/, '/data/conf/zoo.cfg'],
+  [/(^|\/)wurstmeister\/zookeeper$/, '/opt/zookeeper-3.4.13/conf/zoo.cfg'],
 ]
 /** A registry has a dot or a port, or is localhost. */
 const REGISTRY = /^(localhost|[^/]*[.:][^/]*)\//
+const OF_BITNAMI = /^(ALLOW_ANONYMOUS_LOGIN|ZOO_(PORT_NUMBER|SERVER_ID|ENABLE_AUTH|HEAP_SIZE|PRE_ALLOC_SIZE))$/
+/** Clients use ZOOKEEPER_SERVERS and ZOOKEEPER_CLIENT_PORT too. */
+const OF_CONFLUENT = /^ZOOKEEPER_(SERVER_ID|TICK_TIME|INIT_LIMIT|SYNC_LIMIT)$/
 
 /** @param image such as `docker.io/library/zookeeper:3.9.4-jre-17` */
 export function readImage(image: string): ContainerImage {
-  const [, name = '', tag = ''] = /^(.*?)(?::([^/:@]*))?(?:@.*)?$/.exec(image.trim()) ?? []
+  const [, name = '', tag = ''] = /^([^@]*?)(?::([^/:@]*))?(?:@.*)?$/s.exec(image.trim()) ?? []
   const path = name.replace(REGISTRY, '')
-  if (/^(?:docker\/)?(?:library\/)?zookeeper$/.test(path)) {
-    return { kind: 'official', release: parseRelease(/^\d+\.\d+/.exec(tag)?.[0] ?? '') }
+  const version = parseRelease(/^\d+\.\d+/.exec(tag)?.[0] ?? '')
+  if (/^(?:docker\/)?zookeeper$|(^|\/)(library|arm64v8|amd64)\/zookeeper$/.test(path)) {
+    const table = /^3\.[34](?!\d)/.test(tag) ? OFFICIAL_IMAGE_3_4 : OFFICIAL_IMAGE
+    const hasPort = /^3\.(3|4\.(\d|1[0-3])|5\.[0-4])(?!\d)/.test(tag)
+    return { kind: 'known', table: hasPort ? withPortVariable(table) : table, release: version }
   }
-  const other = OTHERS.find(([pattern]) => pattern.test(path))
-  if (other !== undefined) {
-    const [, configuration, keepsMounted = false] = other
-    return { kind: 'other-zookeeper', name: path, configuration, keepsMounted }
-  }
-  // Probably a copy of the official image.
-  if (/(^|[/-])zookeeper$/.test(path)) {
-    return { kind: 'other-zookeeper', name: path, configuration: null, keepsMounted: true }
-  }
-  return { kind: 'unknown' }
+  if (/(^|\/)bitnami\w*[/-]zookeeper$/.test(path)) return { kind: 'known', table: BITNAMI_IMAGE, release: version }
+  if (/(^|[/-])cp-zookeeper$/.test(path)) return { kind: 'known', table: CONFLUENT_IMAGE, release: inConfluent(version) }
+  const configuration = OTHERS.find(([pattern]) => pattern.test(path))?.[1] ?? null
+  const isOther = configuration !== null || /(^|[/-])zookeeper$/.test(path)
+  return isOther ? { kind: 'other-zookeeper', name: path, configuration } : { kind: 'unknown' }
+}
+
+/** The release in a version of Confluent Platform. From 6.1 to 7.5 it changes with the patch version. */
+function inConfluent(platform: Release | null): Release | null {
+  if (platform === null) return null
+  if (isBefore(platform, { major: 5, minor: 4 })) return { major: 3, minor: 4 }
+  if (isBefore(platform, { major: 6, minor: 1 })) return { major: 3, minor: 5 }
+  return isBefore(platform, { major: 7, minor: 6 }) ? null : { major: 3, minor: 8 }
+}
+
+/** The image for which variables are meant, if its name does not tell; null: none. */
+export function tableOfVariables(names: readonly string[]): ImageTable | null {
+  const isOfficial = (name: string): boolean => name === 'ZOO_MY_ID' || isSettingVariable(OFFICIAL_IMAGE, name)
+  if (names.some((name) => OF_BITNAMI.test(name)) && !names.includes('ZOO_MY_ID')) return BITNAMI_IMAGE
+  if (names.some(isOfficial)) return OFFICIAL_IMAGE
+  if (names.some((name) => OF_CONFLUENT.test(name))) return CONFLUENT_IMAGE
+  return names.some((name) => isSettingVariable(BITNAMI_IMAGE, name)) ? BITNAMI_IMAGE : null
 }

@@ -1,16 +1,15 @@
 /** Decides where the server in a container gets its zoo.cfg from. */
-import { readImage } from './container-image.ts'
-import type { ContainerImage } from './container-image.ts'
-import { isOfAnotherImage, isSettingVariable } from './container.ts'
-import type { Place } from './container.ts'
-import type { DescribedContainer, EmbeddedText } from './described-container.ts'
 import type { Release } from '../catalogue/release.ts'
+import { readImage, tableOfVariables } from './container-image.ts'
+import type { ContainerImage } from './container-image.ts'
+import type { Environment, MissingVariable, Place } from './container.ts'
+import type { DescribedContainer, EmbeddedText } from './described-container.ts'
+import { isSettingVariable, knownVariables } from './image-table.ts'
+import type { ImageTable } from './image-table.ts'
+import { OFFICIAL_IMAGE } from './official-image.ts'
 
 export type ContainerServer =
-  /** The start script of the official image writes the file from the variables. */
-  | { readonly kind: 'variables'; readonly release: Release | null; readonly isIdKnown: boolean }
-  | { readonly kind: 'file'; readonly release: Release | null; readonly path: string; readonly place: Place }
-  | { readonly kind: 'text'; readonly release: Release | null; readonly text: EmbeddedText }
+  | (ReadableServer & ServerSource)
   /** `what` is a clause, `copy` the path of the file in the container if it is known. */
   | {
       readonly kind: 'unreadable'
@@ -21,91 +20,129 @@ export type ContainerServer =
       readonly isDoubtful?: boolean
     }
 
+interface ReadableServer {
+  readonly table: ImageTable
+  readonly release: Release | null
+  /** The path of the zoo.cfg in the container. */
+  readonly configuration: string
+  /** Variables that the container's own command assigns are missing. */
+  readonly environment: Environment
+}
+
+type ServerSource =
+  /** The start script of the image writes the file from the variables. */
+  | { readonly kind: 'variables' }
+  | { readonly kind: 'file'; readonly path: string; readonly place: Place }
+  | { readonly kind: 'text'; readonly text: EmbeddedText }
+
 const STARTS_SERVER = /zkServer|QuorumPeerMain|ZooKeeperServerMain|zookeeper-server-start/
-const START_SCRIPT = /docker-entrypoint\.sh/
 const CLIENT =
-  /\b(zkCli|zkCleanup|zkTxnLogToolkit|zkSnapShotToolkit|zkSnapshotComparer|zkSnapshotRecursiveSummaryToolkit)\b/
-const WAITING = /^(sh |bash |\/bin\/(ba)?sh )?(-c )?\W*(sleep|tail|nc|echo|true|curl|wget|until|while)\b/
-const CONF_FOLDER = '/conf'
+  /\b(zkCli|zkCleanup|zkTxnLogToolkit|zkSnapShotToolkit|zkSnapshotComparer|zkSnapshotRecursiveSummaryToolkit|zookeeper-shell)\b/
+const WAITING = /^(sh |bash |\/bin\/(ba)?sh )?(-c )?\W*(sleep|tail|nc|echo|true|curl|wget|until|while|cub)\b/
+const CONFIGURATION_NAME = /zoo[\w.-]{0,40}\.cfg|zookeeper\.properties/
 
 /** @returns null if the container runs no ZooKeeper server */
 export function serverOf(container: DescribedContainer): ContainerServer | null {
-  const { image, variables, missing, entrypoint, command, place } = container
-  const read = image === null ? null : readImage(image)
-  const names = variables.map(({ name }) => name)
-  const program = [entrypoint, command].filter((part) => part !== null).join(' ')
-  const isStarting = STARTS_SERVER.test(program) || START_SCRIPT.test(program)
+  const read = container.image === null ? null : readImage(container.image)
+  const table = read?.kind === 'known' ? read.table : derivedTable(read, container)
+  const program = programOf(container)
+  const isStarting = STARTS_SERVER.test(program) || (table ?? OFFICIAL_IMAGE).command.test(program)
   if (!isStarting && (CLIENT.test(program) || WAITING.test(program))) return null
-  const isOther = read?.kind === 'other-zookeeper'
-  // An image of one's own, made from the official one, takes its variables.
-  const isDerived =
-    !isOfAnotherImage(names) && names.some(isSettingVariable) && !(isOther && read.configuration !== null)
-  if (isOther && !isDerived) return otherServer(read, container)
-  const isOfficial = read?.kind === 'official' || isDerived
-  if (!isOfficial) return null
-  const release = read?.kind === 'official' ? read.release : null
-  const unreadable = (what: string, at = place): ContainerServer => ({
-    kind: 'unreadable',
-    what,
-    copy: path,
-    place: at,
-  })
-
-  const [, folder = variables.findLast(({ name }) => name === 'ZOO_CONF_DIR')?.value ?? CONF_FOLDER] =
-    /--config\s+(\/\S+)/.exec(program) ?? []
-  const [, path = `${folder}/zoo.cfg`] = /start(?:-foreground)?\s+(\/[^\s;&"']+)/.exec(program) ?? []
-  const isScript = program.includes('\n') || /[;&|>]/.test(program)
-  if (isScript && /zoo[\w.-]*\.cfg/.test(program.replaceAll(`start-foreground ${path}`, ''))) {
-    return unreadable(`its ${programName(container)} writes zoo.cfg, instead of the start script of the image`)
+  if (table === null) return read?.kind === 'other-zookeeper' ? otherServer(read, container) : null
+  const { entrypoint, place } = container
+  const path = configurationOf(table, program, container)
+  const server = {
+    ...{ table, configuration: path, release: read?.kind === 'known' ? read.release : null },
+    environment: environmentOf(table, program, container),
   }
-  const runsScript = entrypoint === null || START_SCRIPT.test(entrypoint)
+  const unreadable = (what: string, at = place) => ({ kind: 'unreadable', what, copy: path, place: at }) as const
+  const its = `its ${programName(container)}`
+  if (/[\n;&|>]/.test(program) && CONFIGURATION_NAME.test(program.replaceAll(`start-foreground ${path}`, ''))) {
+    return unreadable(`${its} writes zoo.cfg, instead of the start script of the image`)
+  }
+  // Only the official image starts its script before every command.
+  const isWrapped = entrypoint === null && (table.id.variable === 'ZOO_MY_ID' || program === '')
+  const runsScript = isWrapped || table.command.test(program)
   if (program !== '' && !isStarting) {
-    const what = runsScript ? 'starts another program' : 'replaces the start script of the image'
-    return { kind: 'unreadable', what: `its ${programName(container)} ${what}`, copy: path, place, isDoubtful: true }
+    const what = entrypoint === null ? 'starts another program' : 'replaces the start script of the image'
+    return { ...unreadable(`${its} ${what}`), isDoubtful: true }
   }
-  const mounted = mountedServer(container, path, release)
+  const mounted = table.keepsMounted || !runsScript ? mountedServer(container, server) : null
   if (mounted !== null) return mounted
-  if (!runsScript) return unreadable(`its ${programName(container)} replaces the start script of the image`)
-  if (path !== `${folder}/zoo.cfg`) return unreadable(`it reads ${path}, which is in the image`)
-
-  const assigned = [...program.matchAll(/\b(ZOO_\w+)=/g)].map(([, name = '']) => name)
-  const computed = assigned.find((name) => name !== 'ZOO_MY_ID' && isSettingVariable(name))
-  if (computed !== undefined) return unreadable(`its ${programName(container)} sets ${computed}`)
-  const unknown = missing.find(({ name }) => name === null || (name !== 'ZOO_MY_ID' && isSettingVariable(name)))
-  if (unknown !== undefined) return unreadable(`some of its variables are not known: ${unknown.why}`, unknown.place)
-  const isIdKnown = !assigned.includes('ZOO_MY_ID') && !missing.some(({ name }) => name === 'ZOO_MY_ID')
-  return { kind: 'variables', release, isIdKnown }
+  if (!runsScript) return unreadable(`${its} replaces the start script of the image`)
+  if (path !== configurationOf(table, '', container) && !program.includes('--config'))
+    return unreadable(`it reads ${path}, which is in the image`)
+  const { variables, missing } = server.environment
+  const unread = missing.find(({ name }) => name === null)
+  if (unread !== undefined && !variables.some(({ name }) => isSettingVariable(table, name)))
+    return unreadable(`some of its variables are not known: ${unread.why}`, unread.place)
+  return { kind: 'variables', ...server }
 }
 
-/** Null if the server finds nothing at `path` but what the image has there. */
-function mountedServer(container: DescribedContainer, path: string, release: Release | null): ContainerServer | null {
-  const mounted = container.mountedAt(path)
-  switch (mounted?.kind) {
-    case undefined:
-      return null
-    case 'file':
-      return { kind: 'file', release, path: mounted.path, place: mounted.place }
-    case 'text':
-      return { kind: 'text', release, text: mounted.text }
-    case 'missing':
-      return {
-        kind: 'unreadable',
-        what: `it reads ${path}, which is mounted, and ${mounted.why}`,
-        copy: path,
-        place: mounted.place,
-      }
+/** An image of one's own, made from a known one, takes its variables. */
+function derivedTable(read: ContainerImage | null, { variables, missing }: DescribedContainer): ImageTable | null {
+  if (read?.kind === 'other-zookeeper' && read.configuration !== null) return null
+  const table = tableOfVariables([...variables, ...missing].flatMap(({ name }) => name ?? []))
+  return read?.kind === 'unknown' && table !== OFFICIAL_IMAGE ? null : table
+}
+
+/** The command, and the text of a mounted script that it starts. */
+function programOf({ entrypoint, command, mountedAt }: DescribedContainer): string {
+  const program = [entrypoint, command].filter((part) => part !== null).join(' ')
+  const [, script] = /^(?:(?:\/bin\/)?(?:ba)?sh (?:-\w+ )*)?(\/\S+)$/.exec(program.trim()) ?? []
+  const mounted = script === undefined ? null : mountedAt(script)
+  return mounted?.kind === 'text' ? mounted.text.text.replaceAll(/^[ \t]*#.*/gm, '') : program
+}
+
+function configurationOf(table: ImageTable, program: string, { variables }: DescribedContainer): string {
+  const own = table.others.includes('ZOO_CONF_DIR') ? variables.findLast(({ name }) => name === 'ZOO_CONF_DIR') : null
+  const [, folder = own?.value] = /--config\s+(\/\S+)/.exec(program) ?? []
+  const [, path] = /start(?:-foreground|\.sh)?\s+(\/[^\s;&"']+)/.exec(program) ?? []
+  return path ?? (folder === undefined ? table.configuration : `${folder}/zoo.cfg`)
+}
+
+function environmentOf(table: ImageTable, program: string, container: DescribedContainer): Environment {
+  const { variables, missing, addition, place } = container
+  const known = knownVariables(table)
+  const assigned = program.startsWith('/scripts/setup.sh')
+    ? [table.id.variable]
+    : [...program.matchAll(/\b(\w+)=/g)].map(([, name = '']) => name)
+  const computed = [...new Set(assigned)]
+    .filter((name) => known.includes(name))
+    .map((name): MissingVariable => ({ name, why: `the ${programName(container)} of the container sets ${name}`, place }))
+  const inFiles = variables.flatMap(({ name: written, place: at }): readonly MissingVariable[] => {
+    const name = written.replace(/_FILE$/, '')
+    const isInFile = table.extra?.kind === 'prefix' && !known.includes(written) && known.includes(name)
+    return isInFile ? [{ name, why: `${name} is in a file in the container`, place: at }] : []
+  })
+  const unknown = new Set([...computed, ...inFiles].map(({ name }) => name))
+  return {
+    variables: variables.filter(({ name }) => !unknown.has(name) && !unknown.has(name.replace(/_FILE$/, ''))),
+    missing: [...missing, ...computed, ...inFiles],
+    addition,
   }
+}
+
+/** Null if the server finds nothing at its path but what the image has there. */
+function mountedServer(container: DescribedContainer, server: ReadableServer): ContainerServer | null {
+  const path = server.configuration
+  const mounted = container.mountedAt(path)
+  if (mounted?.kind !== 'missing') return mounted === null ? null : { ...server, ...mounted }
+  const what = `it reads ${path}, which is mounted, and ${mounted.why}`
+  return { kind: 'unreadable', what, copy: path, place: mounted.place }
 }
 
 function otherServer(
-  { name, configuration: path, keepsMounted }: Extract<ContainerImage, { kind: 'other-zookeeper' }>,
+  { name, configuration: path }: Extract<ContainerImage, { kind: 'other-zookeeper' }>,
   container: DescribedContainer,
 ): ContainerServer {
   const { variables, place, entrypoint, command } = container
   // The image of the Kubernetes tutorial.
   const [, folder] = /--conf_dir=([^\s"']+)/.exec(`${entrypoint ?? ''} ${command ?? ''}`) ?? []
   const copy = path ?? (folder === undefined ? null : `${folder}/zoo.cfg`)
-  const mounted = keepsMounted ? mountedServer(container, path ?? `${CONF_FOLDER}/zoo.cfg`, null) : null
+  const { configuration } = OFFICIAL_IMAGE
+  const server = { table: OFFICIAL_IMAGE, release: null, configuration, environment: container }
+  const mounted = path === null ? mountedServer(container, server) : null
   if (mounted !== null) return mounted
   const has = variables.some((each) => each.name.startsWith('ZOO')) ? ', whose variables have other meanings' : ''
   const writes = path === null ? 'which makes its zoo.cfg in a way that zktune does not know' : `which writes ${path}`

@@ -1,9 +1,4 @@
-/**
- * The zoo.cfg that the official container image generates from `ZOO_*` variables, if there is no zoo.cfg yet.
- *
- * Source: docker-entrypoint.sh and Dockerfile of 31z4/zookeeper-docker, 3.8.6 and 3.9.4 (the same in both).
- */
-import { closestName } from '../../base/kernel/did-you-mean.ts'
+/** Variables, and the lines of a zoo.cfg that a program makes from them. */
 
 /** A position in a file, from 1. */
 export interface Place {
@@ -15,6 +10,46 @@ export interface Variable {
   readonly name: string
   readonly value: string
   readonly place: Place
+  /** Absent if zktune cannot change the value. */
+  readonly slot?: ValueSlot
+}
+
+/** Where the value of a variable is written, without the quotes around it. Offsets count in the decoded text. */
+export interface ValueSlot {
+  /** As the file that is read names it; null: that file itself. */
+  readonly file: string | null
+  readonly start: number
+  readonly end: number
+  /** True if a value other than a single word needs quotes that are not there yet. */
+  readonly needsQuotes: boolean
+}
+
+/** How a file gets a further variable: `before`, the name, `between`, the value and `after` are inserted at `offset`. */
+export interface VariableSlot {
+  readonly offset: number
+  readonly before: string
+  readonly between: string
+  readonly after: string
+}
+
+export interface MissingVariable {
+  /** Null: any variable may be affected. */
+  readonly name: string | null
+  /** A clause such as `the ConfigMap zk-env is not in this file`. */
+  readonly why: string
+  readonly place: Place
+  /** The value with its references, if the file has one. */
+  readonly written?: string
+}
+
+/** The variables of a container or a service. */
+export interface Environment {
+  /** The last of several with one name is effective. */
+  readonly variables: readonly Variable[]
+  /** Variables without a value in the available files. */
+  readonly missing: readonly MissingVariable[]
+  /** Null if zktune cannot add a variable. */
+  readonly addition: VariableSlot | null
 }
 
 /** A line of a zoo.cfg that is generated from another file, or that stands in it. */
@@ -25,90 +60,19 @@ export interface MadeLine {
   readonly variable?: string | null
 }
 
-interface ContainerFiles {
-  readonly lines: readonly MadeLine[]
-  /** The content of the myid file. */
-  readonly myid: string
+/** Each reason is a clause, such as `the template computes it`. */
+export interface UnknownSettings {
+  /** The keys that are set to an unknown value, with the reason. `server.N` stands for an unknown number of members. */
+  readonly keys: ReadonlyMap<string, string>
+  /** The reason why keys without a line may still be set; null: they have their defaults. */
+  readonly others: string | null
 }
 
-/** In the order of docker-entrypoint.sh. */
-const KEYS: readonly (readonly [key: string, variable: string, imageDefault: string])[] = [
-  ['dataDir', 'ZOO_DATA_DIR', '/data'],
-  ['dataLogDir', 'ZOO_DATA_LOG_DIR', '/datalog'],
-  ['tickTime', 'ZOO_TICK_TIME', '2000'],
-  ['initLimit', 'ZOO_INIT_LIMIT', '5'],
-  ['syncLimit', 'ZOO_SYNC_LIMIT', '2'],
-  ['autopurge.snapRetainCount', 'ZOO_AUTOPURGE_SNAPRETAINCOUNT', '3'],
-  ['autopurge.purgeInterval', 'ZOO_AUTOPURGE_PURGEINTERVAL', '0'],
-  ['maxClientCnxns', 'ZOO_MAX_CLIENT_CNXNS', '60'],
-  ['standaloneEnabled', 'ZOO_STANDALONE_ENABLED', 'true'],
-  ['admin.enableServer', 'ZOO_ADMINSERVER_ENABLED', 'true'],
-]
-const WHITELIST = '4lw.commands.whitelist'
-const SERVERS_DEFAULT = 'server.1=localhost:2888:3888;2181'
-const ID_DEFAULT = '1'
+export const ANY_MEMBER = 'server.N'
 
-/** Variables that the image or ZooKeeper's scripts read for other purposes. */
-const OTHERS: readonly string[] = [
-  ...['ZOO_MY_ID', 'ZOO_SERVERS', 'ZOO_4LW_COMMANDS_WHITELIST', 'ZOO_CFG_EXTRA', 'ZOO_CONF_DIR', 'ZOO_LOG_DIR'],
-  ...['ZOO_LOG4J_PROP', 'ZOO_LOG_FILE', 'ZOO_DATADIR_AUTOCREATE_DISABLE'],
-]
-/** Variables of other images, which generate zoo.cfg differently. */
-const OF_OTHER_IMAGES =
-  /^(ZOOKEEPER_|ALLOW_ANONYMOUS_LOGIN$|ZOO_(PORT_NUMBER|SERVER_ID|ENABLE_AUTH|HEAP_SIZE|PRE_ALLOC_SIZE)$)/
-
-/** @param origin the position for lines that come from defaults of the image */
-export function containerFiles(variables: readonly Variable[], origin: Place): ContainerFiles {
-  const byName = new Map(variables.map((variable) => [variable.name, variable]))
-  const lines: MadeLine[] = []
-  for (const [key, name, imageDefault] of KEYS) {
-    const given = byName.get(name)
-    lines.push(
-      given === undefined
-        ? { text: `${key}=${imageDefault}`, place: origin, variable: null }
-        : { text: `${key}=${given.value}`, place: given.place, variable: name },
-    )
-  }
-  // The shell splits the value at whitespace; an empty value means "not set".
-  const addWords = (name: string, otherwise: string | null): void => {
-    const given = byName.get(name)
-    const words = (given?.value ?? '').split(/\s+/).filter((word) => word !== '')
-    if (given !== undefined && words.length > 0) {
-      for (const word of words) lines.push({ text: word, place: given.place, variable: name })
-    } else if (otherwise !== null) {
-      lines.push({ text: otherwise, place: origin, variable: null })
-    }
-  }
-  addWords('ZOO_SERVERS', SERVERS_DEFAULT)
-  const whitelist = byName.get('ZOO_4LW_COMMANDS_WHITELIST')
-  if (whitelist !== undefined && whitelist.value !== '') {
-    lines.push({ text: `${WHITELIST}=${whitelist.value}`, place: whitelist.place, variable: whitelist.name })
-  }
-  addWords('ZOO_CFG_EXTRA', null)
-  return { lines, myid: `${byName.get('ZOO_MY_ID')?.value || ID_DEFAULT}\n` }
-}
-
-/** The variable that sets a key of zoo.cfg. */
-export function variableFor(key: string): string {
-  if (key === WHITELIST) return 'ZOO_4LW_COMMANDS_WHITELIST'
-  if (key.startsWith('server.')) return 'ZOO_SERVERS'
-  return KEYS.find(([each]) => each === key)?.[1] ?? 'ZOO_CFG_EXTRA'
-}
-
-/** Whether the image makes lines of zoo.cfg or the myid file from the variable. */
-export function isSettingVariable(name: string): boolean {
-  const others = ['ZOO_MY_ID', 'ZOO_SERVERS', 'ZOO_4LW_COMMANDS_WHITELIST', 'ZOO_CFG_EXTRA']
-  return others.includes(name) || KEYS.some(([, variable]) => variable === name)
-}
-
-/** Whether the variables belong to another image. */
-export function isOfAnotherImage(names: readonly string[]): boolean {
-  return names.some((name) => OF_OTHER_IMAGES.test(name))
-}
-
-/** @returns undefined unless it is a `ZOO_*` variable that the image does not read */
-export function unknownVariable(name: string): { readonly meant: string | null } | undefined {
-  const known = [...KEYS.map(([, variable]) => variable), ...OTHERS]
-  if (!name.startsWith('ZOO_') || known.includes(name)) return undefined
-  return { meant: closestName(name, known) }
+/** The place for a new line, after the last line with text before `offset`. */
+export function lineAfter(text: string, offset: number, indent = ''): Pick<VariableSlot, 'offset' | 'before'> {
+  const newline = /\r\n|\n|\r/.exec(text)?.[0] ?? '\n'
+  const last = text.slice(0, offset).trimEnd().length
+  return { offset: last + text.slice(last).search(/[\r\n]|$/), before: last === 0 ? indent : newline + indent }
 }

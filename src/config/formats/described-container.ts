@@ -1,7 +1,22 @@
 /** A container as a Compose file or a Kubernetes manifest describes it. */
-import type { Place, Variable } from './container.ts'
+import type { Environment, Place } from './container.ts'
 
-export interface DescribedContainer {
+export interface DescribedContainer extends ContainerFacts, Environment {
+  /** Replaces the image's start script; null: the script runs. */
+  readonly entrypoint: string | null
+  /** Arguments for the start script; null: those of the image. */
+  readonly command: string | null
+  /** Memory limit; null if there is none. */
+  readonly memoryBytes: number | null
+  /** CPU limit; null if there is none. */
+  readonly cores: number | null
+  /** Soft limit of open files; null if it is not set. */
+  readonly openFiles: number | null
+  /** Finds the file that is mounted at an absolute path; null: the file of the image. */
+  readonly mountedAt: (path: string) => MountedFile | null
+}
+
+export interface ContainerFacts {
   readonly platform: 'compose' | 'kubernetes'
   /** Name of the service or container, if any. */
   readonly name: string | null
@@ -9,26 +24,21 @@ export interface DescribedContainer {
   readonly image: string | null
   /** Position of the container in the file. */
   readonly place: Place
-  /** The last of several with one name is effective. */
-  readonly variables: readonly Variable[]
-  /** Variables without a value in the available files. */
-  readonly missing: readonly MissingVariable[]
-  /** Replaces the image's start script; null: the script runs. */
-  readonly entrypoint: string | null
-  /** Arguments for the start script; null: those of the image. */
-  readonly command: string | null
-  /** Memory limit; null if there is none. */
-  readonly memoryBytes: number | null
-  /** Finds the file that is mounted at an absolute path; null: the file of the image. */
-  readonly mountedAt: (path: string) => MountedFile | null
-}
-
-export interface MissingVariable {
-  /** Null: any variable may be affected. */
-  readonly name: string | null
-  /** A clause such as `the ConfigMap zk-env is not in this file`. */
-  readonly why: string
-  readonly place: Place
+  /** The mounts that the file declares. */
+  readonly volumes: readonly {
+    /** Absolute, in the container. */
+    readonly path: string
+    /** False for a volume that a new container does not get: anonymous, tmpfs or emptyDir. */
+    readonly isPersistent: boolean
+    readonly place: Place
+  }[]
+  /** The ports that Compose publishes, or that Kubernetes declares; null: unknown. */
+  readonly ports:
+    readonly { readonly containerPort: number; readonly hostPort: number | null; readonly place: Place }[] | null
+  /** True if the container uses the ports of its host. */
+  readonly hasHostNetwork: boolean
+  /** The number of containers that start from this description; null: unknown. */
+  readonly replicaCount: number | null
 }
 
 export type MountedFile =

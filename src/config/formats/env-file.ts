@@ -7,42 +7,42 @@
 import { interpolated } from './compose-variables.ts'
 import type { Variable } from './container.ts'
 
-const START = /^[ \t]*(?:export[ \t]+)?([A-Za-z_][\w.-]*)[ \t]*[=:][ \t]*/
+const START = /^[\ufeff \t]*(?:export[ \t]+)?([A-Za-z_][\w.-]*)[ \t]*[=:][ \t]*/
 const ESCAPES: ReadonlyMap<string, string> = new Map([
   ['n', '\n'],
   ['r', '\r'],
   ['t', '\t'],
 ])
 
-export function readEnvFile(text: string): readonly Variable[] {
-  const lines = text.replace(/^\ufeff/, '').split(/\r\n|\n|\r/)
+/** @param file the name for the slots of the values; null: it is the file that is read */
+export function readEnvFile(text: string, file: string | null = null): readonly Variable[] {
   const found: Variable[] = []
   const values = new Map<string, string>()
-  for (let index = 0; index < lines.length; index++) {
-    const line = lines[index] ?? ''
-    const [start, name] = START.exec(line) ?? []
-    if (start === undefined || name === undefined) continue
-    const place = { line: index + 1, column: line.indexOf(name) + 1 }
-    let rest = line.slice(start.length)
-    const quote = /^["']/.exec(rest)?.[0]
-    if (quote !== undefined) {
-      const remaining = [rest, ...lines.slice(index + 1)].join('\n')
-      const end = closingQuote(remaining, quote)
-      if (end > 0) {
-        rest = remaining.slice(0, end + 1)
-        index += rest.split('\n').length - 1
-      }
-    }
-    const value = valueOf(rest, values)
+  let next = 0
+  let line = 0
+  for (const { 0: whole, index } of text.matchAll(/[^\r\n]*(?:\r\n|\n|\r|$)/g)) {
+    line++
+    const [head, name] = index < next ? [] : (START.exec(whole) ?? [])
+    if (head === undefined || name === undefined) continue
+    const start = index + head.length
+    const closing = closingQuote(text, start)
+    const bare = whole.slice(head.length).replace(/(^|\s)#[^]*/, '').trimEnd()
+    const written = closing < 0 ? bare : text.slice(start, closing + 1).replaceAll(/\r\n?/g, '\n')
+    const slot = closing < 0 ? { start, end: start + bare.length } : { start: start + 1, end: closing }
+    const value = valueOf(written, values)
+    next = slot.end
     values.set(name, value)
-    found.push({ name, value, place })
+    // Docker's --env-file takes quotes as part of the value.
+    found.push({ name, value, place: { line, column: head.indexOf(name) + 1 }, slot: { ...slot, file, needsQuotes: false } })
   }
   return found
 }
 
-/** @returns -1 if there is none */
-function closingQuote(text: string, quote: string): number {
-  for (let at = 1; at < text.length; at++) {
+/** @returns -1 if no quote opens at `start`, or if it is not closed */
+function closingQuote(text: string, start: number): number {
+  const quote = text.charAt(start)
+  if (quote !== '"' && quote !== "'") return -1
+  for (let at = start + 1; at < text.length; at++) {
     if (text[at] === '\\' && quote === '"') at++
     else if (text[at] === quote) return at
   }
@@ -54,7 +54,7 @@ function valueOf(written: string, values: ReadonlyMap<string, string>): string {
   if (quote === "'") return content
   const text =
     quote === undefined
-      ? written.replace(/(^|\s)#.*$/, '').trim()
+      ? written
       : content.replaceAll(
           /\\(.)/g,
           (whole, letter: string) => ESCAPES.get(letter) ?? (letter === '$' ? whole : letter),

@@ -1,12 +1,11 @@
 /** Finds containers, ConfigMaps and Secrets in Kubernetes manifests. */
 import { bytesOf } from '../../base/kernel/quantity.ts'
-import type { Variable } from './container.ts'
+import type { MissingVariable, ValueSlot, Variable, VariableSlot } from './container.ts'
 import { below } from './described-container.ts'
 import type {
   DescribedContainer,
   EmbeddedText,
   FilesBeside,
-  MissingVariable,
   MountedFile,
 } from './described-container.ts'
 import { YamlNode } from './yaml-node.ts'
@@ -31,8 +30,8 @@ export class Manifests {
   containers(): readonly DescribedContainer[] {
     return this.#documents
       .filter((document) => !JOBS.includes(document.at('kind').text ?? ''))
-      .flatMap((document) => podsIn(document))
-      .flatMap((pod) => pod.at('containers').items.map((container) => this.#container(container, pod)))
+      .flatMap((owner) => podsIn(owner).map((pod) => ({ owner, pod })))
+      .flatMap(({ owner, pod }) => pod.at('containers').items.map((each) => this.#container(each, pod, owner)))
   }
 
   /** Texts in ConfigMaps and Secrets of this file whose names match. */
@@ -42,13 +41,15 @@ export class Manifests {
     })
   }
 
-  #container(container: YamlNode, pod: YamlNode): DescribedContainer {
+  #container(container: YamlNode, pod: YamlNode, owner: YamlNode): DescribedContainer {
     const missing: MissingVariable[] = []
     const variables = [
       ...this.#fromStores(container.at('envFrom'), missing),
       ...this.#variables(container.at('env'), missing),
     ]
     const memory = container.at('resources', 'limits', 'memory').text
+    const cpu = container.at('resources', 'limits', 'cpu').text ?? ''
+    const replicas = owner.at('spec', 'replicas').text ?? (owner.at('kind').text === 'DaemonSet' ? '' : '1')
     return {
       platform: 'kubernetes',
       name: container.at('name').text,
@@ -59,6 +60,17 @@ export class Manifests {
       entrypoint: wordsOf(container.at('command')),
       command: wordsOf(container.at('args')),
       memoryBytes: memory === null ? null : bytesOf(memory, 'kubernetes'),
+      cores: (cpu.endsWith('m') ? Number(cpu.slice(0, -1)) / 1_000 : Number(cpu)) || null,
+      openFiles: null,
+      addition: additionOf(container),
+      volumes: volumesOf(container, pod),
+      ports: container.at('ports').items.map((port) => ({
+        containerPort: Number(port.at('containerPort').text),
+        hostPort: Number(port.at('hostPort').text) || null,
+        place: port.place,
+      })),
+      hasHostNetwork: pod.at('hostNetwork').text === 'true',
+      replicaCount: /^\d+$/.test(replicas) ? Number(replicas) : null,
       mountedAt: (path) => this.#mountedAt(path, container, pod),
     }
   }
@@ -76,7 +88,7 @@ export class Manifests {
         if (store !== null) {
           for (const { name: key, text, placeOfLine } of textsOf(store)) {
             const place = this.#documents.includes(store) ? placeOfLine(-1) : source.place
-            yield { name: prefix + key, value: text, place }
+            yield { name: prefix + key, value: text, place, ...this.#slotIn(store, key) }
           }
         } else if (source.at(field, 'optional').text !== 'true') {
           missing.push({ name: null, why: `the ${kind} ${name} is not here`, place: source.place })
@@ -96,15 +108,23 @@ export class Manifests {
       const references = [...(given ?? '').matchAll(/(?<!\$)\$\(([\w.-]+)\)/g)].map(([, reference = '']) => reference)
       const isKnown = references.every((reference) => known.has(reference))
       if (given === null || !isKnown) {
-        missing.push({ name, why: missingText(name, item.at('valueFrom')), place })
+        missing.push({ name, why: missingText(name, item.at('valueFrom')), place, ...(given === null ? {} : { written: given }) })
         continue
       }
       const value = given
         .replaceAll(/(?<!\$)\$\(([\w.-]+)\)/g, (_, reference: string) => known.get(reference) ?? '')
         .replaceAll('$$(', '$(')
       known.set(name, value)
-      yield { name, value, place }
+      const from = item.at('valueFrom', 'configMapKeyRef')
+      const store = from.isAbsent ? null : this.#store('ConfigMap', from.at('name').text ?? '')
+      const slot = store === null ? slotOf(item.at('value')) : this.#slotIn(store, from.at('key').text ?? '')
+      yield { name, value, place, ...slot }
     }
+  }
+
+  #slotIn(store: YamlNode, key: string): { readonly slot?: ValueSlot } {
+    const isPlainHere = store.at('kind').text === 'ConfigMap' && this.#documents.includes(store)
+    return isPlainHere ? slotOf(store.at('data', key)) : {}
   }
 
   /** Null for fields of the pod and for what is not here. */
@@ -123,7 +143,8 @@ export class Manifests {
   }
 
   #mountedAt(path: string, container: YamlNode, pod: YamlNode): MountedFile | null {
-    for (const mount of container.at('volumeMounts').items) {
+    const depthOf = (mount: YamlNode): number => mount.at('mountPath').text?.length ?? 0
+    for (const mount of container.at('volumeMounts').items.toSorted((one, other) => depthOf(other) - depthOf(one))) {
       const target = (mount.at('mountPath').text ?? '').replace(/\/$/, '')
       const inside = target === path ? '' : below(target, path)
       if (inside === null) continue
@@ -169,7 +190,8 @@ export class Manifests {
     if (isStoreAlone) return null
     const isPrepared = pod
       .at('initContainers')
-      .items.some((each) => each.at('volumeMounts').items.some((other) => other.at('name').text === name))
+      .items.flatMap((each) => each.at('volumeMounts').items)
+      .some((other) => other.at('name').text === name && [null, mount.at('subPath').text].includes(other.at('subPath').text))
     // The start script writes the file into an empty folder.
     if (volume !== undefined && !volume.at('emptyDir').isAbsent && !isPrepared) return null
     return { kind: 'missing', why: `the volume ${name} holds it`, place }
@@ -187,6 +209,30 @@ export class Manifests {
     })
     return this.#beside.find(isIt) ?? null
   }
+}
+
+function slotOf(node: YamlNode): { readonly slot?: ValueSlot } {
+  const slot = node.slot()
+  return slot === undefined ? {} : { slot }
+}
+
+function additionOf(container: YamlNode): VariableSlot | null {
+  const list = container.at('env')
+  if (list.isList) return list.addition(list.isFlow ? '"name": "NAME"\n"value": "VALUE"' : 'name: NAME\nvalue: "VALUE"')
+  if (!list.isAbsent) return null
+  const inFlow = '"env": [{"name": "NAME", "value": "VALUE"}]'
+  return container.addition(container.isFlow ? inFlow : 'env:\n- name: NAME\n  value: "VALUE"')
+}
+
+/** A mount without a volume in the pod gets one from a claim template. */
+function volumesOf(container: YamlNode, pod: YamlNode): DescribedContainer['volumes'] {
+  const passing = pod.at('volumes').items.filter((volume) => ['emptyDir', 'ephemeral'].some((kind) => !volume.at(kind).isAbsent))
+  const names = new Set(passing.map((volume) => volume.at('name').text))
+  return container.at('volumeMounts').items.map((mount) => ({
+    path: (mount.at('mountPath').text ?? '').replace(/(?<=.)\/$/, ''),
+    isPersistent: !names.has(mount.at('name').text),
+    place: mount.place,
+  }))
 }
 
 /** Why a variable has no value, as a clause. */

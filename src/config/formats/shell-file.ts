@@ -1,5 +1,5 @@
 /** Reads the variables that a shell script assigns. The script is never run: the results of commands and conditions are unknown. */
-import { BLANK, plainText, whyUnknown } from './traced-text.ts'
+import { BLANK, plainText, tracedValue, whyUnknown } from './traced-text.ts'
 import type { Origin, TextPiece, TracedText } from './traced-text.ts'
 
 export interface ShellFile {
@@ -195,7 +195,7 @@ class ShellReader {
         quote = ''
         // Marks the place of a value that is empty.
         parts.push([{ text: '', origin, doubt: null }])
-      } else if (literal !== null || quote === "'") parts.push([{ text: next, origin, doubt: null }])
+      } else if (literal !== null || quote === "'") parts.push(tracedValue(next, origin))
       else if (quote === '' && (next === '"' || next === "'")) quote = next
       else if (next === '\\') parts.push(this.#escaped(quote))
       else if (next === '$' || next === '`') parts.push(this.#expansion(next, quote))

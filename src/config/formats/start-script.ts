@@ -7,16 +7,35 @@ export interface StartScript {
   readonly options: string
   /** The variable for a further option. */
   readonly optionVariable: string
+  /** The variable for the heap, if `optionVariable` is not the place for it. */
+  readonly heapVariable?: string
 }
 
+/** In the order in which zkEnv.sh reads them from the folder of zoo.cfg. */
+export const JVM_FILES = ['zookeeper-env.sh', 'java.env']
+
 const JMX = '-Dcom.sun.management.jmxremote'
-const ZK_JMX = `\${JMXPORT:+${JMX}.port=$JMXPORT ${JMX}.authenticate=\${JMXAUTH:-false}}`
+export const ZK_JMX = `\${JMXPORT:+${JMX}.port=$JMXPORT ${JMX}.authenticate=\${JMXAUTH:-false}}`
 
 /** Source: bin/zkEnv.sh and bin/zkServer.sh of Apache ZooKeeper 3.5 to 3.9. */
 export const ZK_SERVER: StartScript = {
   name: 'zkServer.sh',
   options: `-Xmx\${ZK_SERVER_HEAP:-1000}m $SERVER_JVMFLAGS $JVMFLAGS ${ZK_JMX}`,
   optionVariable: 'SERVER_JVMFLAGS',
+}
+
+export const ZK_SERVER_3_4: StartScript = { ...ZK_SERVER, options: `$SERVER_JVMFLAGS $JVMFLAGS ${ZK_JMX}` }
+
+/** Source: zookeeper-server-start.sh and kafka-run-class.sh of Apache Kafka 3. */
+export const KAFKA: StartScript = {
+  name: "Kafka's start script",
+  options: [
+    '${KAFKA_HEAP_OPTS:--Xmx512M -Xms512M} ${KAFKA_JVM_PERFORMANCE_OPTS:--XX:+UseG1GC} $KAFKA_GC_LOG_OPTS',
+    `\${KAFKA_JMX_OPTS:-\${JMX_PORT:+${JMX}.authenticate=false}} \${JMX_PORT:+${JMX}.port=$JMX_PORT}`,
+    '$KAFKA_LOG4J_OPTS $KAFKA_OPTS $EXTRA_ARGS',
+  ].join(' '),
+  optionVariable: 'KAFKA_OPTS',
+  heapVariable: 'KAFKA_HEAP_OPTS',
 }
 
 /** Debian replaces zkEnv.sh with `environment`, and sets no heap. Its service reads JAVA_OPTS, and its zkServer.sh the others. */

@@ -32,6 +32,17 @@ export type TracedText = readonly TextPiece[]
 
 export const BLANK: TextPiece = { text: ' ', origin: null, doubt: null }
 
+/** Stands for the result of an expression of a template. */
+export const PLACEHOLDER = '\ue010'
+export const BY_TEMPLATE = 'the template computes it'
+
+export function tracedValue(text: string, origin: Origin | null): TracedText {
+  if (!text.includes(PLACEHOLDER)) return [{ text, origin, doubt: null }]
+  const place = origin === null ? null : { ...origin, offset: null }
+  const unknown: TextPiece = { text: '{{…}}', origin: place, doubt: { about: 'text', why: BY_TEMPLATE } }
+  return text.split(PLACEHOLDER).flatMap((part) => [unknown, { text: part, origin: place, doubt: null }]).slice(1)
+}
+
 export function plainText(traced: TracedText): string {
   return traced.map(({ text }) => text).join('')
 }

@@ -1,8 +1,9 @@
 /** Reads YAML with positions; aliases and merge keys (`<<`) are resolved. */
-import { isAlias, isMap, isScalar, isSeq, LineCounter, parseAllDocuments } from 'yaml'
+import { isAlias, isCollection, isMap, isScalar, isSeq, LineCounter, parseAllDocuments } from 'yaml'
 import type { Document } from 'yaml'
 
-import type { Place } from './container.ts'
+import { lineAfter } from './container.ts'
+import type { Place, ValueSlot, VariableSlot } from './container.ts'
 
 interface YamlProblem extends Place {
   readonly what: string
@@ -119,6 +120,56 @@ export class YamlNode {
     const offset = this.#counter.lineStarts[line - 1] ?? 0
     const [indent = ''] = /^ */.exec(this.#source.slice(offset, offset + 200)) ?? []
     return { line, column: indent.length + 1 }
+  }
+
+  /** Where a scalar is written, after `prefix`; undefined for other nodes, and if it does not start with the prefix. */
+  slot(prefix = ''): ValueSlot | undefined {
+    const node = this.#resolved
+    if (!isScalar(node) || node.range === undefined || node.range === null) return undefined
+    const [from, to] = node.range
+    const written = this.#source.slice(from, to)
+    const isQuoted = node.type === 'QUOTE_DOUBLE' || node.type === 'QUOTE_SINGLE'
+    const head = isQuoted ? 1 : node.type === 'PLAIN' ? 0 : (/^[^\n]*\s*/.exec(written)?.[0].length ?? 0)
+    if (written === '' || !written.startsWith(prefix, head)) return undefined
+    const end = from + (isQuoted ? written.length - 1 : written.trimEnd().length)
+    return { file: null, start: from + head + prefix.length, end, needsQuotes: node.type === 'PLAIN' && prefix === '' }
+  }
+
+  /**
+   * How to add a variable to this map or list.
+   *
+   * @param shape of a new entry, with `NAME` and `VALUE`; a line break stands for a further field of the entry
+   */
+  addition(shape: string): VariableSlot | null {
+    const node = this.#resolved
+    if (!isCollection(node) || node.range === undefined || node.range === null) return null
+    const [from, to] = node.range
+    const last = this.isList ? this.items.at(-1) : this.fields.at(-1)?.value
+    const end = last === undefined ? from + 1 : Math.min(to, last.#end)
+    const indent = ' '.repeat(this.#placeAt(from).column - 1)
+    const line = lineAfter(this.#source, end, indent)
+    const inLine = shape.includes('\n') && this.isList ? `{${shape.replace('\n', ', ')}}` : shape
+    const inBlock = `${this.isList ? '- ' : ''}${shape.replaceAll('\n', `${line.before}  `)}`
+    const entry = node.flow === true ? `${last === undefined ? '' : ', '}${inLine}` : line.before + inBlock
+    const [before = '', between = '', after = ''] = entry.split(/NAME|VALUE/)
+    return { offset: node.flow === true ? end : line.offset, before, between, after }
+  }
+
+  isInFileOf(other: YamlNode): boolean {
+    return this.#counter === other.#counter
+  }
+
+  get isFlow(): boolean {
+    const node = this.#resolved
+    return isCollection(node) && node.flow === true
+  }
+
+  /** The offset after the last value in the node, before comments that follow it. */
+  get #end(): number {
+    const node = this.#node
+    const last = isCollection(node) && node.flow !== true ? (this.items.at(-1) ?? this.fields.at(-1)?.value) : undefined
+    if (last !== undefined) return last.#end
+    return isScalar(node) || isCollection(node) || isAlias(node) ? (node.range?.[1] ?? 0) : this.#source.length
   }
 
   get #resolved(): unknown {

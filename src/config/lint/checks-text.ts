@@ -1,6 +1,6 @@
 /** Rules about the file format: byte order marks, backslashes, comments, duplicates. */
+import { unusedVariables } from '../formats/unused-variables.ts'
 import { findKnob } from '../catalogue/catalogue.ts'
-import { unknownVariable } from '../formats/container.ts'
 import { shownValue } from '../zoocfg/secrets.ts'
 import type { Checks } from './check.ts'
 import type { Site } from '../deployment/site.ts'
@@ -44,15 +44,15 @@ export const TEXT_CHECKS: Checks = {
       yield { entry: line.entry, key: line.key, what, file }
     }
   },
-  'unknown-variable': function* ({ files }) {
-    for (const { name, place } of files.made?.variables ?? []) {
-      const unknown = unknownVariable(name)
-      if (unknown === undefined) continue
-      const mend =
-        unknown.meant === null
-          ? 'Delete the variable, or put the setting into ZOO_CFG_EXTRA.'
-          : `Did you mean ${unknown.meant}?`
-      yield { entry: null, key: null, at: place, what: `the container image has no variable ${name}`, mend }
+  'unknown-variable': function* ({ files: { made, environment } }) {
+    const image = made?.image
+    if (image === undefined) return
+    for (const { variable, meant } of unusedVariables(image, environment?.variables ?? [])) {
+      const what = `${image.name} has no variable ${variable.name}`
+      const site = { entry: null, key: null, at: variable.place, what }
+      if (meant.kind === 'unknown') yield site
+      else if (meant.kind === 'variable') yield { ...site, mend: `Did you mean ${meant.name}?` }
+      else yield { ...site, mend: `Delete the variable, and set ${meant.key}=${shownValue(meant.key, variable.value)}.` }
     }
   },
   'backslash-vanishes': function* (server) {

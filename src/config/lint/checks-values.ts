@@ -208,15 +208,15 @@ export const VALUE_CHECKS: Checks = {
       ? null
       : { what: `${line.key} is a heading in the administrator's guide, not a key`, mend: `Write ${key}.` }
   }),
-  'bare-property-in-zoocfg': eachKey((line, knob, { files }) => {
+  'bare-property-in-zoocfg': eachKey((line, knob, { files, jvm }) => {
     if (knob.inZooCfg !== false || knob.group === 'client-side') return null
     const option = `-D${KNOB_TEXTS[knob.key]?.property ?? knob.key}=${shownValue(line.key, line.value)}`
     return {
       what: `${line.key} has no effect in zoo.cfg`,
       mend:
-        files.made === undefined
+        files.environment === undefined || jvm === null
           ? `Delete the line and start the JVM with ${option}.`
-          : `Did you mean SERVER_JVMFLAGS="${option}"?`,
+          : `Delete ${line.variable === null || line.variable === undefined ? 'the line' : 'the setting'}, and add ${option} to ${jvm.script.optionVariable}.`,
     }
   }),
   'deprecated-key': eachKey((line, knob) => {

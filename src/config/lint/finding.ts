@@ -1,11 +1,10 @@
 import { hiddenInMessage } from '../../base/kernel/secret.ts'
 import type { Rollout } from '../catalogue/rollout.ts'
-import { variableFor } from '../formats/container.ts'
-import { hbasePropertyFor } from '../formats/hbase-site.ts'
 import { asWritten } from '../zoocfg/as-written.ts'
 import { javaTrim } from '../zoocfg/properties.ts'
 import { shownValue } from '../zoocfg/secrets.ts'
 import type { Enforcement, LintFinding, RuleText } from './lint-rule.ts'
+import { inUserFormat } from './user-format.ts'
 import type { Site } from '../deployment/site.ts'
 import type { ServerView } from '../deployment/server-view.ts'
 
@@ -21,12 +20,8 @@ const EFFECTS: Readonly<Record<Enforcement, string | null>> = {
   advice: null,
 }
 
-/**
- * Words a place where a rule applies for people.
- *
- * @param fixText adds to the fix where the program that writes the file takes the settings from
- */
-export function findingOf(rule: RuleText, site: Site, view: ServerView, fixText = mendOf): LintFinding {
+/** Words a place where a rule applies for people. */
+export function findingOf(rule: RuleText, site: Site, view: ServerView): LintFinding {
   const { made } = view.files
   const rollout = shown(rule.rollout(site, (key) => view.detail(() => view.written(key)), view))
   // The container image generates these lines at each start, so only the variables can be changed.
@@ -40,7 +35,7 @@ export function findingOf(rule: RuleText, site: Site, view: ServerView, fixText 
     column: site.entry?.column ?? site.at?.column ?? made?.place.column ?? 1,
     message: asWritten(hiddenInMessage(site.what)),
     effect: asWritten(hiddenInMessage(site.effect ?? effectOf(rule, site))),
-    mend: asWritten(hiddenInMessage(fixText(rule, site, view))),
+    mend: asWritten(hiddenInMessage(inUserFormat(site.mend ?? rule.mend, site.key, view))),
     rollout,
     ...(fix === null || rollout.kind === 'rolling' ? { fix } : { fix: null, withheldFix: fix }),
   }
@@ -58,15 +53,4 @@ function effectOf({ enforcement, message, why }: RuleText, { entry, key }: Site)
   if (message === undefined) return `${effect}. ${why}`
   const value = entry === null || key === null ? '<v>' : shownValue(key, javaTrim(entry.value))
   return `${effect}: "${message.replaceAll('<v>', () => value).replaceAll('<key>', () => key ?? '<key>')}". ${why}`
-}
-
-function mendOf(rule: RuleText, site: Site, { files }: ServerView): string {
-  const mend = site.mend ?? rule.mend
-  // The fix may be about another setting than the problem.
-  const key = /\b([a-z][\w.]*)=/i.exec(mend)?.[1] ?? site.key
-  if (site.key === null || key === null) return mend
-  if (files.made?.writer === 'container image')
-    return `${mend} The container image sets ${key} from the variable ${variableFor(key)}.`
-  if (files.made?.writer === 'HBase') return `${mend} HBase sets ${key} from the property ${hbasePropertyFor(key)}.`
-  return mend
 }

@@ -45,7 +45,8 @@ export function deployedSettings(start: StartingServer, earlier: EarlierReading 
   const { file, name = file, text, made, dynamic = null } = start
   const server = earlier === null ? start : { ...start, jvm: null }
   const view = new ServerView(server, RELEASE_DEFAULT)
-  const places = made?.lines.map(({ place }) => `${file}:${place.line}`)
+  const numbers = made?.lines.map(({ place }) => place.line) ?? text.split(/\r\n|\n|\r/).map((_, index) => index + 1)
+  const places = numbers.map((line) => `${file}:${line}`)
   const own = readZooCfg(name, text, places)
   const all = dynamic === null || earlier === '0.1.0' ? own : withMembers(own, readZooCfg(dynamic.file, dynamic.text))
   const unknownKeys = [...(server.unknown?.keys.keys() ?? [])]

@@ -17,13 +17,19 @@ test.each([
   ['public.ecr.aws/docker/library/zookeeper:3.8.4@sha256:0123', { major: 3, minor: 8 }],
   ['registry.example:5000/zookeeper:latest', null],
 ])('recognises %s as the official image', (image, release) => {
-  expect(readImage(image)).toEqual({ kind: 'official', release })
+  expect(readImage(image)).toMatchObject({ table: { name: 'the official image' }, release })
 })
 
 test.each([
-  ['bitnami/zookeeper:3.6', '/opt/bitnami/zookeeper/conf/zoo.cfg'],
-  ['docker.io/bitnamilegacy/zookeeper', '/opt/bitnami/zookeeper/conf/zoo.cfg'],
-  ['confluentinc/cp-zookeeper:7.5.0', '/etc/kafka/zookeeper.properties'],
+  ['bitnami/zookeeper:3.6.3-debian-10-r4', 'the Bitnami image', { major: 3, minor: 6 }],
+  ['docker.io/bitnamilegacy/zookeeper', 'the Bitnami image', null],
+  ['confluentinc/cp-zookeeper:7.5.0', 'the Confluent image', null],
+  ['confluentinc/cp-zookeeper:7.7.1', 'the Confluent image', { major: 3, minor: 8 }],
+])('recognises %s as %s', (image, name, release) => {
+  expect(readImage(image)).toMatchObject({ table: { name }, release })
+})
+
+test.each([
   ['quay.io/strimzi/kafka:0.38.0-kafka-3.6.0', '/tmp/zookeeper.properties'],
   ['example/my-zookeeper:1', null],
 ])('knows where %s writes its configuration', (image, configuration) => {
@@ -50,8 +56,8 @@ test('detects a command that writes zoo.cfg or sets its variables', () => {
   const script = (text: string): string =>
     `image: zookeeper, command: [sh, -c, "${text}; zkServer.sh start-foreground"]`
   expect(serverIn(script('cat /etc/x > /conf/zoo.cfg'))).toMatchObject({ kind: 'unreadable' })
-  expect(serverIn(script('export ZOO_TICK_TIME=5'))).toMatchObject({ kind: 'unreadable' })
-  expect(serverIn(script('export ZOO_MY_ID=5'))).toMatchObject({ kind: 'variables', isIdKnown: false })
+  expect(serverIn(script('export ZOO_TICK_TIME=5'))).toMatchObject({ environment: { missing: [{ name: 'ZOO_TICK_TIME' }] } })
+  expect(serverIn(script('export ZOO_MY_ID=5'))).toMatchObject({ environment: { missing: [{ name: 'ZOO_MY_ID' }] } })
 })
 
 test('uses the file that the command passes to the server', () => {
@@ -70,7 +76,7 @@ test("reads a mounted zoo.cfg of another image if the image's start script keeps
     serverIn(`image: ${image}, volumes: ["./zoo.cfg:${path}"]`, { 'zoo.cfg': '' })
   expect(mounted('bitnami/zookeeper', '/opt/bitnami/zookeeper/conf/zoo.cfg')).toMatchObject({ kind: 'file' })
   expect(mounted('registry.example/copies/zookeeper:3.9', '/conf/zoo.cfg')).toMatchObject({ kind: 'file' })
-  expect(mounted('confluentinc/cp-zookeeper', '/etc/kafka/zookeeper.properties')).toMatchObject({ kind: 'unreadable' })
+  expect(mounted('confluentinc/cp-zookeeper', '/etc/kafka/zookeeper.properties')).toMatchObject({ kind: 'variables' })
 })
 
 test('an image based on the official one uses the same variables', () => {

@@ -131,7 +131,7 @@ function closePlainText(server: ServerView, plain: ClientPort, isForLogin: boole
       ? `Set clientPortAddress=${LOOPBACK}, or delete clientPort.`
       : `Set clientPortAddress=${LOOPBACK}, ${tls}. ${CERTS_HINT}`
   const { made } = server.files
-  const place = made?.writer === 'container image' ? 'the variable ZOO_SERVERS' : 'the server lines'
+  const place = made?.image !== undefined ? `the variable ${made.image.lists[0]?.variable ?? ''}` : 'the server lines'
   // The image has a server line of its own.
   const isDefault = server.memberLines.some(({ key, variable }) => key.startsWith('server.') && variable === null)
   const close = isDefault

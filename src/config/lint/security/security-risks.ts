@@ -1,12 +1,9 @@
 /** Finds what a configuration leaves open to people who reach its ports or its machine. */
-import { findKnob } from '../../catalogue/catalogue.ts'
-import { variableFor } from '../../formats/container.ts'
 import { Examination } from '../conclusions.ts'
 import type { Conclusions, Found } from '../conclusions.ts'
 import { findingOf } from '../finding.ts'
 import { SEVERITIES } from '../lint-rule.ts'
-import type { LintFinding, RuleText } from '../lint-rule.ts'
-import type { Site } from '../../deployment/site.ts'
+import type { LintFinding } from '../lint-rule.ts'
 import { lintRuns, RELEASE_DEFAULT } from '../lint.ts'
 import type { ServerView } from '../../deployment/server-view.ts'
 import type { DeployedServer } from '../../deployment/deployment.ts'
@@ -14,7 +11,7 @@ import type { Release } from '../../catalogue/release.ts'
 import { CLIENT_RISKS } from './client-risks.ts'
 import { MACHINE_RISKS } from './machine-risks.ts'
 import { PEER_RISKS } from './peer-risks.ts'
-import { listed, NO_LOCAL_FILES } from './risk-check.ts'
+import { NO_LOCAL_FILES } from './risk-check.ts'
 import type { LocalFiles, RiskChecks } from './risk-check.ts'
 import { RISK_TEXTS } from './risk-texts.ts'
 
@@ -45,27 +42,10 @@ export function securityConclusions(
 }
 
 function* risksOf(risk: (typeof RISK_TEXTS)[number], view: ServerView, local: LocalFiles): Found {
-  for (const site of CHECKS[risk.id]?.(view, local) ?? []) yield [view, findingOf(risk, site, view, fixText)]
+  for (const site of CHECKS[risk.id]?.(view, local) ?? []) yield [view, findingOf(risk, site, view)]
 }
 
 /** Findings of one severity keep the order of `RISK_TEXTS`. */
 export function worstFirst(findings: readonly LintFinding[]): readonly LintFinding[] {
   return [...findings].sort((one, other) => SEVERITIES.indexOf(one.severity) - SEVERITIES.indexOf(other.severity))
-}
-
-/** Says where the program that writes the file takes the settings from. One fix can need several variables of a container. */
-function fixText(risk: RuleText, site: Site, view: ServerView): string {
-  const mend = site.mend ?? risk.mend
-  const writer = view.files.made?.writer ?? null
-  if (writer === 'HBase') return `${mend} In hbase-site.xml, each name begins with hbase.zookeeper.property.`
-  if (writer !== 'container image') return mend
-  const keys = (mend.match(/\w[-\w.]*\w/g) ?? []).filter(
-    (word) => findKnob(word) !== null && !word.startsWith('server.'),
-  )
-  const variables = [...new Set(keys.map(variableFor))]
-  if (variables.length === 0) return mend
-  const names = variables.map((name) =>
-    variables.length === 1 ? name : `${name} (${listed(keys.filter((key) => variableFor(key) === name))})`,
-  )
-  return `${mend} In the container, use the variable${variables.length === 1 ? '' : 's'} ${listed(names)}.`
 }

@@ -4,7 +4,8 @@ import { parseAllDocuments } from 'yaml'
 import type { Plan } from '../../../../src/config/profile/plan.ts'
 import type { ContainerInput } from '../../../../src/report/recommend/files/container-settings.ts'
 import { containerFiles } from '../../../../src/report/recommend/files/containers.ts'
-import { containerFiles as filesOfImage } from '../../../../src/config/formats/container.ts'
+import { imageFiles } from '../../../../src/config/formats/image-table.ts'
+import { OFFICIAL_IMAGE } from '../../../../src/config/formats/official-image.ts'
 import { readZooCfg } from '../../../../src/config/zoocfg/zoo-cfg.ts'
 import { containersIn } from '../../../config/formats/described.ts'
 import { planWith } from '../../../tools/recommend/synthetic.ts'
@@ -111,7 +112,7 @@ describe('docker/compose.yaml', () => {
   test('gives the official image the measured settings', () => {
     const containers = containersIn(textOf('docker/compose.yaml'))
     expect(containers.map(({ image }) => image)).toEqual(Array(3).fill('zookeeper:3.9.6'))
-    const { lines, myid } = filesOfImage(containers[2]?.variables ?? [], { line: 1, column: 1 })
+    const { lines, myid } = imageFiles(OFFICIAL_IMAGE, { variables: containers[2]?.variables ?? [], missing: [] }, { line: 1, column: 1 })
     const { settings } = readZooCfg('zoo.cfg', lines.map(({ text }) => `${text}\n`).join(''))
     expect(myid).toBe('3\n')
     for (const [key, value] of Object.entries(MEASURED)) expect(settings.get(key)?.value, key).toBe(value)

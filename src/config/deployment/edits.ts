@@ -1,0 +1,88 @@
+/** Writes a change into the user's files: where the old value stands, or else where the format takes a new one. */
+import { findKnob } from '../catalogue/catalogue.ts'
+import { propertyOf } from '../catalogue/jvm-property.ts'
+import { lineAfter } from '../formats/container.ts'
+import { hbasePropertyFor } from '../formats/hbase-site.ts'
+import { variableFor } from '../formats/image-table.ts'
+import { escapeValue, propertyLine, setProperty } from '../zoocfg/properties.ts'
+import type { DeployedServer } from './deployment.ts'
+import { nextOptionEdit } from './option-edits.ts'
+import type { ServerView } from './server-view.ts'
+import { impossible, variableEdit } from './variable-edits.ts'
+import type { Edit, EditedFiles } from './variable-edits.ts'
+
+export type Change =
+  /** A key of the catalogue, also one that is only a JVM property. */
+  | { readonly kind: 'setting'; readonly key: string; readonly value: string }
+  /** The maximum heap. An initial heap that was as large, or that would be larger, follows it. */
+  | { readonly kind: 'heap'; readonly mebibytes: number }
+  /** Such as `-XX:+UseG1GC`. It replaces an option of the same name, or another collector. */
+  | { readonly kind: 'option'; readonly text: string }
+
+/** @returns null if the server has the change already */
+export function nextEdit(view: ServerView, change: Change, files: EditedFiles): Edit | null {
+  if (change.kind !== 'setting') return nextOptionEdit(view.files, change, files)
+  const { key, value } = change
+  const { file, made, unknown } = view.files
+  const setting = view.setting(key)
+  if (setting.kind === 'known' && setting.value === value) return null
+  const why = unknown?.keys.get(key)
+  if (why !== undefined) return impossible(`its value is unknown, because ${why}`)
+  const source = setting.kind === 'known' ? setting.source : null
+  if (source?.kind === 'dynamic file') return impossible('it is in the dynamic file, which only `reconfig` may change')
+  const variable = made?.image === undefined ? undefined : variableFor(made.image, key)
+  if (source?.kind === '-D option' || findKnob(key)?.inZooCfg === false || variable === null) {
+    const property = propertyOf(key)
+    if (property === null) return impossible(`${made?.image?.name ?? 'the file'} has no variable for it`)
+    return nextOptionEdit(view.files, { kind: 'option', text: `-D${property}=${value}` }, files)
+  }
+  if (variable !== undefined) {
+    const { name, kind } = variable
+    if (kind === 'list') return impossible(`it is a part of the list in ${name}`)
+    const old = source?.name === made?.image?.extra?.name && setting.kind === 'known' ? setting.value : null
+    if (kind === 'value' && old === null) return variableEdit(view.files, name, { value }, files)
+    const word = { word: `${key}=${value}`, old: old === null ? null : `${key}=${old}` }
+    return variableEdit(view.files, source?.name ?? name, word, files)
+  }
+  if (made === undefined) return { kind: 'bytes', file, text: setProperty(view.properties, key, value) }
+  if (made.writer === 'Ambari') return impossible('Ambari keeps the settings of a running cluster, not the blueprint')
+  const text = files.textOf(file) ?? ''
+  const line = source === null || source.kind === 'start script' ? null : source.line
+  return made.writer === 'HBase' ? hbaseEdit(file, text, line, change) : lineEdit(view.files, text, line, change)
+}
+
+type SettingChange = Extract<Change, { kind: 'setting' }>
+
+/** In a zoo.cfg that stands line by line in another file, or in a template. @param line null: the key has none */
+function lineEdit({ file, made }: DeployedServer, text: string, line: number | null, { key, value }: SettingChange): Edit {
+  const own = made?.lines.findLast((each) => each.text.trim() !== '' && (line === null || each.place.line === line))
+  const start = offsetOf(text, own?.place.line ?? 1)
+  const [written = ''] = /^.*/.exec(text.slice(start)) ?? []
+  if (line === null && made?.name === null) {
+    const { offset, before } = lineAfter(text, text.length)
+    return { kind: 'text', file, start: offset, end: offset, text: before + propertyLine(key, value) }
+  }
+  if (own === undefined || written.trim() !== own.text.trim())
+    return impossible('the zoo.cfg is not a block of plain lines in this file')
+  const end = start + written.length
+  const [head = ''] = /^\s*[^=:\s]+\s*[=:]?\s*/.exec(written) ?? []
+  if (line !== null) return { kind: 'text', file, start: start + head.length, end, text: escapeValue(value) }
+  const { before } = lineAfter(text, end, ' '.repeat(written.search(/\S/)))
+  return { kind: 'text', file, start: end, end, text: before + propertyLine(key, value) }
+}
+
+function hbaseEdit(file: string, text: string, line: number | null, { key, value }: SettingChange): Edit {
+  const escaped = value.replaceAll('&', '&amp;').replaceAll('<', '&lt;')
+  if (line === null) {
+    const { offset, before } = lineAfter(text, text.lastIndexOf('</configuration'), '  ')
+    const property = `<property><name>${hbasePropertyFor(key)}</name><value>${escaped}</value></property>`
+    return { kind: 'text', file, start: offset, end: offset, text: before + property }
+  }
+  const start = text.indexOf('<value>', offsetOf(text, line)) + '<value>'.length
+  return { kind: 'text', file, start, end: text.indexOf('<', start), text: escaped }
+}
+
+/** @param line from 1 */
+function offsetOf(text: string, line: number): number {
+  return text.split(/(?<=\n|\r(?!\n))/, line - 1).join('').length
+}

@@ -1,0 +1,90 @@
+/** Changes an option of the JVM in the shell file, the unit or the variable that has it. */
+import { bytesOf } from '../../base/kernel/quantity.ts'
+import { lineAfter } from '../formats/container.ts'
+import { variablesOf, ZK_SERVER } from '../formats/start-script.ts'
+import { plainText } from '../formats/traced-text.ts'
+import type { DeployedServer } from './deployment.ts'
+import { COLLECTOR, optionName } from './jvm-options.ts'
+import type { JvmOption, JvmOptions } from './jvm-options.ts'
+import { impossible, PLAIN_TEXT, variableEdit } from './variable-edits.ts'
+import type { Edit, EditedFiles } from './variable-edits.ts'
+
+type OptionChange =
+  | { readonly kind: 'heap'; readonly mebibytes: number }
+  | { readonly kind: 'option'; readonly text: string }
+
+const MIB = 1024 ** 2
+
+/** @returns null if the server has the change already */
+export function nextOptionEdit(server: DeployedServer, change: OptionChange, files: EditedFiles): Edit | null {
+  const { jvm = null } = server
+  const text = change.kind === 'heap' ? `-Xmx${change.mebibytes}m` : change.text
+  if (!PLAIN_TEXT.test(text) || /[ *]/.test(text)) return impossible('the start script would split or expand the option')
+  if (jvm === null) return firstOption(server, text, files)
+  const doubtful = jvm.unknown.find((option) => optionName(option.text) === optionName(text))?.why ?? null
+  if (doubtful !== null) return impossible(`its value is unknown, because ${doubtful}`)
+  if (change.kind === 'heap') return heapEdit(server, jvm, change.mebibytes, files)
+  const collector = COLLECTOR.test(text) && jvm.collector.kind === 'known' ? jvm.collector.option : undefined
+  const old = collector ?? lastOption(jvm, optionName(text))
+  if (old?.text === text) return null
+  // Java refuses to start with two collectors.
+  if (collector?.isOfScript === true) return added(server, jvm, null, `${collector.text.replace('+', '-')} ${text}`, files)
+  return replaced(server, old, text, files) ?? added(server, jvm, old?.variable ?? null, text, files)
+}
+
+function lastOption({ options }: JvmOptions, name: string): JvmOption | undefined {
+  return options.findLast(({ text }) => optionName(text) === name)
+}
+
+/** The initial heap comes first, while the old maximum still tells whether the two were equal. */
+function heapEdit(server: DeployedServer, jvm: JvmOptions, mebibytes: number, files: EditedFiles): Edit | null {
+  const { heap, script } = jvm
+  if (heap.kind === 'known' && heap.bytes === mebibytes * MIB) return null
+  const initial = lastOption(jvm, '-Xms')
+  const initialBytes = bytesOf(initial?.text.slice('-Xms'.length) ?? '', 'java') ?? 0
+  const follows = initialBytes > mebibytes * MIB || (heap.kind === 'known' && initialBytes === heap.bytes)
+  const [old, text] = follows ? [initial, `-Xms${mebibytes}m`] : [heap.kind === 'known' ? heap.option : undefined, `-Xmx${mebibytes}m`]
+  const inPlace = replaced(server, old, text, files)
+  if (inPlace !== null) return inPlace
+  const { heapVariable = null } = script
+  if (heapVariable === 'ZOO_HEAP_SIZE') return variableEdit(server, heapVariable, { value: String(mebibytes) }, files)
+  return added(server, jvm, old?.variable ?? heapVariable, text, files)
+}
+
+/** @returns null unless the part that changes is written in one place */
+function replaced(server: DeployedServer, old: JvmOption | undefined, text: string, files: EditedFiles): Edit | null {
+  const pieces = old?.pieces.filter((each) => each.text !== '') ?? []
+  const index = pieces.findLastIndex(({ origin }) => origin !== null)
+  const { text: written = '', origin = null } = pieces[index] ?? {}
+  const [head, tail] = [plainText(pieces.slice(0, index)), plainText(pieces.slice(index + 1))]
+  if (origin === null || !text.startsWith(head) || !text.endsWith(tail)) return null
+  const part = text.slice(head.length, text.length - tail.length)
+  const { file, offset, variable } = origin
+  if (offset !== null && files.textOf(file)?.startsWith(written, offset) === true)
+    return { kind: 'text', file, start: offset, end: offset + written.length, text: part }
+  if (variable === null || server.environment?.variables.some(({ name }) => name === variable) !== true) return null
+  return variableEdit(server, variable, { word: part, old: written }, files)
+}
+
+/** @param preferred the variable for the option, if the start script passes it to Java as it is */
+function added(server: DeployedServer, jvm: JvmOptions, preferred: string | null, text: string, files: EditedFiles): Edit {
+  const { script, options } = jvm
+  const lists = variablesOf(script).filter((name) => /FLAGS$|_OPTS$/.test(name))
+  const usual = script.optionVariable === 'JAVA_OPTS' || script === ZK_SERVER ? options.at(-1)?.variable : null
+  const name = [preferred, usual].find((each) => lists.includes(each ?? '')) ?? script.optionVariable
+  const inScript = options.findLast(({ file, variable }) => variable === name && file !== server.environment?.file)
+  if (server.environment !== undefined && inScript === undefined)
+    return variableEdit(server, name, { word: text, old: null }, files)
+  return lineFor(inScript?.file ?? jvm.file, name, text, files)
+}
+
+function firstOption({ file, made }: DeployedServer, text: string, files: EditedFiles): Edit {
+  if (made !== undefined || !/\.cfg$/i.test(file)) return impossible('the file with the options of the JVM is not known')
+  return lineFor(files.beside(file, 'java.env'), ZK_SERVER.optionVariable, text, files)
+}
+
+function lineFor(file: string, name: string, option: string, files: EditedFiles): Edit {
+  const text = files.textOf(file) ?? ''
+  const { offset, before } = lineAfter(text, text.length)
+  return { kind: 'text', file, start: offset, end: offset, text: `${before}${name}="$${name} ${option}"${text === '' ? '\n' : ''}` }
+}

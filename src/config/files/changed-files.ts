@@ -1,0 +1,77 @@
+/** The user's own files with changed settings. Nothing is written to disk. */
+import { ZktuneError } from '../../base/kernel/errors.ts'
+import type { Deployment } from '../deployment/deployment.ts'
+import { nextEdit } from '../deployment/edits.ts'
+import type { Change } from '../deployment/edits.ts'
+import { ServerView } from '../deployment/server-view.ts'
+import type { Edit } from '../deployment/variable-edits.ts'
+import { decodedText, encodedLike } from '../formats/configuration-format.ts'
+import { RELEASE_DEFAULT } from '../lint/lint.ts'
+import { STDIN } from './profile-files.ts'
+import { everyServer, readDeployment } from './server-files.ts'
+import { besidePath, identityOf, UserFiles } from './user-files.ts'
+
+export interface ChangedDeployment {
+  /** The files that differ. Their texts are bytes, as latin1, and can hold secrets. `before` null: a new file. */
+  readonly files: readonly { readonly file: string; readonly before: string | null; readonly after: string }[]
+  /** Read back from the changed files. */
+  readonly deployment: Deployment
+  /** The changes that no file has got. `why` is a clause. */
+  readonly refused: readonly { readonly change: Change; readonly why: string }[]
+}
+
+/** The initial heap and the maximum heap take one edit each. */
+const EDITS_MAX = 3
+const NOT_EFFECTIVE = 'the changed file does not give the server this value'
+
+/** Applies each change to all servers, or to none. Every edit is read back, and counts only if the server gets the value. */
+export function withChanges(deployment: Deployment, changes: readonly Change[]): ChangedDeployment {
+  const { name, texts = [] } = deployment
+  const original = new UserFiles(texts)
+  const refused: ChangedDeployment['refused'][number][] = []
+  const edited = new Map<string, string>()
+  let current = new UserFiles(texts)
+  for (const change of changes) {
+    const trial = new UserFiles(current.texts)
+    const why = apply(name, change, trial, edited)
+    if (why === null) current = trial
+    else refused.push({ change, why })
+  }
+  const files = [...edited].flatMap(([identity, file]) => {
+    const [before, after] = [original.bytes(file)?.text ?? null, current.texts.get(identity)]
+    return after === undefined || after === before ? [] : [{ file, before, after }]
+  })
+  return { files, refused, deployment: readDeployment(name, current) }
+}
+
+/** @param edited gets the names of the files; @returns the reason if it cannot be done */
+function apply(path: string, change: Change, files: UserFiles, edited: Map<string, string>): string | null {
+  const own = (file: string): string => (file === 'stdin' && path === STDIN ? STDIN : file)
+  const access = { textOf: (file: string) => files.decoded(own(file))?.text ?? null, beside: besidePath }
+  try {
+    let servers = everyServer(path, files)
+    for (const index of servers.keys()) {
+      for (let count = 0; ; count++) {
+        const server = servers[index]
+        if (server === undefined || count === EDITS_MAX) return NOT_EFFECTIVE
+        const edit = nextEdit(new ServerView(server, server.release ?? RELEASE_DEFAULT), change, access)
+        if (edit === null) break
+        if (edit.kind === 'impossible') return edit.why
+        const file = own(edit.file)
+        files.texts.set(identityOf(file), bytesAfter(edit, files.bytes(file)?.text ?? ''))
+        edited.set(identityOf(file), file)
+        servers = everyServer(path, files)
+      }
+    }
+    return null
+  } catch (error) {
+    if (error instanceof ZktuneError) return NOT_EFFECTIVE
+    throw error
+  }
+}
+
+function bytesAfter(edit: Exclude<Edit, { kind: 'impossible' }>, bytes: string): string {
+  if (edit.kind === 'bytes') return edit.text
+  const text = decodedText(bytes)
+  return encodedLike(bytes, text.slice(0, edit.start) + edit.text + text.slice(edit.end))
+}

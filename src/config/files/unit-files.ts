@@ -1,0 +1,122 @@
+/** The server that a systemd unit starts. */
+import { existsSync, readdirSync, statSync } from 'node:fs'
+import { basename, isAbsolute, join } from 'node:path'
+
+import { ZktuneError } from '../../base/kernel/errors.ts'
+import { shellWith } from '../deployment/container-jvm.ts'
+import type { DeployedServer } from '../deployment/deployment.ts'
+import { jvmOptionsOf } from '../deployment/jvm-options.ts'
+import { KAFKA, ZK_SERVER } from '../formats/start-script.ts'
+import type { StartScript } from '../formats/start-script.ts'
+import { readUnit } from '../formats/systemd-unit.ts'
+import type { SystemdUnit, UnitPart } from '../formats/systemd-unit.ts'
+import { TEMPLATE_ENDING } from '../formats/template.ts'
+import { scriptsBeside, shellFile } from './jvm-files.ts'
+import { besidePath } from './user-files.ts'
+import type { UserFiles } from './user-files.ts'
+
+const JAVA: StartScript = { name: 'the command of the unit', options: '$ExecStart', optionVariable: 'ExecStart' }
+const CONFIGURATION = /\.(cfg|properties|conf)$/
+
+/**
+ * @param named the zoo.cfg that the user has named with the unit; null: none
+ * @throws ZktuneError BadConfigValue if the unit starts no ZooKeeper server, or if its zoo.cfg is not here
+ */
+export function unitServer(
+  file: string,
+  text: string,
+  files: UserFiles,
+  named: string | null,
+  readFile: (path: string) => DeployedServer,
+): DeployedServer {
+  const unit = readUnit(text, dropInsOf(file, files), (path) => {
+    const found = shellFile(file, path, files)
+    const part = found === null ? files.decoded(besidePath(file, path)) : found
+    return part === null ? null : { path: found === null ? path : basename(path), text: part.text }
+  })
+  const values = new Map(unit.variables.map(({ name, value }) => [name, value]))
+  const words = (unit.command?.value ?? '')
+    .replaceAll(/\$\{?(\w+)\}?/g, (whole, name: string) => values.get(name) ?? whole)
+    .split(/[\s;]+/)
+  const started = scriptOf(file, unit, words)
+  const path = configurationIn(words, values, started)
+  const configuration = named ?? foundConfiguration(file, path, unit, files)
+  const beside = started === ZK_SERVER ? scriptsBeside(configuration, files) : { script: started, read: [] }
+  const { command, missing, addition } = unit
+  const isJava = started === JAVA && command !== null
+  const environment = { file, missing, addition, variables: [...unit.variables, ...(isJava ? [command] : [])] }
+  const shell = shellWith(file, beside.script, environment, (included) => shellFile(configuration, included, files))
+  for (const each of beside.read) shell.read(each)
+  if (isJava) shell.read({ file, text: `${'\n'.repeat(command.place.line - 1)}ExecStart="${optionsIn(command.value)}"` })
+  const server = readFile(configuration)
+  const { openFiles, memoryBytes, cores } = unit
+  const host = server.host ?? { dataDir: null, dataLogDir: null, somaxconn: null, memoryBytes, cores }
+  return {
+    ...server,
+    environment,
+    jvm: jvmOptionsOf(file, beside.script, shell),
+    // The limit of this process says nothing about a service.
+    host: { ...host, openFiles, memoryBytes: memoryBytes ?? host.memoryBytes, cores: cores ?? host.cores },
+    ...(unit.workingFolder === null ? {} : { hasFixedFolder: true }),
+    ...(configuration === path || named !== null
+      ? {}
+      : { note: `${file}: the settings are read from ${configuration}. ${server.note ?? ''}`.trim() }),
+  }
+}
+
+function dropInsOf(file: string, files: UserFiles): readonly UnitPart[] {
+  const folder = `${file}.d`
+  const names = existsSync(folder) && statSync(folder).isDirectory() ? readdirSync(folder) : []
+  return names.sort().flatMap((name) => {
+    const found = name.endsWith('.conf') ? files.decoded(join(folder, name)) : null
+    return found === null ? [] : [{ path: join(basename(folder), name), text: found.text }]
+  })
+}
+
+function scriptOf(file: string, { command, variables }: SystemdUnit, words: readonly string[]): StartScript {
+  const has = (pattern: RegExp): boolean => words.some((word) => pattern.test(word))
+  if (has(/zookeeper-server-start(\.sh)?$/)) return KAFKA
+  if (has(/zkServer(\.sh)?$|zookeeper-server$/)) return ZK_SERVER
+  if (has(/(QuorumPeer|ZooKeeperServer)Main$|^\$\{?ZOOMAIN/)) return JAVA
+  // A drop-in has no command.
+  if (command === null) return variables.some(({ name }) => name.startsWith('KAFKA_')) ? KAFKA : ZK_SERVER
+  const program = basename(words[0] ?? '')
+  throw new ZktuneError('BadConfigValue', {
+    where: `${file}:${command.place.line}`,
+    what: `this systemd unit starts ${/^[\w.-]+$/.test(program) ? program : 'a program'}, and not zkServer.sh, zookeeper-server-start or the main class of ZooKeeper`,
+    mend: 'Name the zoo.cfg that the server reads.',
+  })
+}
+
+/** The path on the server, as far as the unit tells it. */
+function configurationIn(words: readonly string[], values: ReadonlyMap<string, string>, script: StartScript): string {
+  const name = words.findLast((word) => CONFIGURATION.test(word) && !word.startsWith('-')) ?? values.get('ZOOCFG')
+  if (script !== ZK_SERVER || name?.includes('/') === true) return name ?? (script === KAFKA ? 'zookeeper.properties' : 'zoo.cfg')
+  const home = words.find((word) => /^\/.*zkServer\.sh$/.test(word))
+  const given = words.includes('--config') ? words[words.indexOf('--config') + 1] : values.get('ZOOCFGDIR')
+  return join(given ?? (home === undefined ? '' : join(home, '../../conf')), name ?? 'zoo.cfg')
+}
+
+/** A copy beside the unit comes first: the path may belong to another server on this machine. */
+function foundConfiguration(file: string, path: string, unit: SystemdUnit, files: UserFiles): string {
+  const ending = TEMPLATE_ENDING.exec(file)?.[0] ?? ''
+  const beside = (name: string): readonly string[] => [name + ending, name].map((each) => besidePath(file, each))
+  const whole = isAbsolute(path) ? path : join(unit.workingFolder ?? '/', path)
+  const candidates = [...beside(basename(path)), whole, ...beside('zoo.cfg'), ...beside('zookeeper.properties')]
+  const found = candidates.find((each) => files.bytes(each) !== null)
+  if (found !== undefined) return found
+  throw new ZktuneError('BadConfigValue', {
+    where: file,
+    what: `this is a systemd unit, and the file with the settings of its server is not here: ${path.replaceAll(/[^ -~]/g, '…')}`,
+    mend: `Copy that file next to ${file}.`,
+  })
+}
+
+/** The words between `java` and the main class, without the class path. */
+function optionsIn(command: string): string {
+  const words = command.replaceAll(/["`\\]/g, '').split(' ')
+  const first = words.findIndex((word) => /java$|^\$\{?JAVA\}?$/.test(word)) + 1
+  const end = words.findIndex((word) => /Main$|^\$\{?ZOOMAIN/.test(word) && !word.startsWith('-'))
+  const isPath = (word = ''): boolean => /^(-cp|-classpath|--class-path)$/.test(word)
+  return words.slice(first, end < 0 ? undefined : end).filter((word, index, all) => !isPath(word) && !isPath(all[index - 1])).join(' ')
+}

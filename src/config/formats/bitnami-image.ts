@@ -1,0 +1,125 @@
+/** Source: libzookeeper.sh and zookeeper-env.sh of bitnami/containers, zookeeper 3.9. */
+import { isOn } from './image-table.ts'
+import type { ImageRow, ImageTable } from './image-table.ts'
+import { ZK_JMX, ZK_SERVER } from './start-script.ts'
+
+const CONF = '/opt/bitnami/zookeeper/conf'
+const SERVER = 'org.apache.zookeeper.server'
+const [AUTH, QUORUM_AUTH] = ['ZOO_ENABLE_AUTH', 'ZOO_ENABLE_QUORUM_AUTH']
+
+type Row = readonly [key: string, variable: string | null, otherwise: string | null]
+
+function rowsOf(rows: readonly Row[], more: Pick<ImageRow, 'when' | 'isSwitch'> = {}): readonly ImageRow[] {
+  return rows.map(([key, variable, otherwise]) => ({ key, variable, otherwise, ignoresEmpty: true, ...more }))
+}
+
+/** @param keys the start of the keys; @param variables the start of the variables */
+function tlsRows(keys: string, variables: string): readonly Row[] {
+  const stores = ['keyStore', 'trustStore'].flatMap((store): readonly Row[] => [
+    [`${keys}.${store}.location`, `${variables}_${store.toUpperCase()}_FILE`, null],
+    [`${keys}.${store}.password`, `${variables}_${store.toUpperCase()}_PASSWORD`, null],
+    [`${keys}.${store}.type`, `${variables}_${store.toUpperCase()}_TYPE`, null],
+  ])
+  return [['serverCnxnFactory', null, `${SERVER}.NettyServerCnxnFactory`], ...stores]
+}
+
+const ROWS: readonly ImageRow[] = [
+  ...rowsOf([
+    ['tickTime', 'ZOO_TICK_TIME', '2000'],
+    ['initLimit', 'ZOO_INIT_LIMIT', '10'],
+    ['syncLimit', 'ZOO_SYNC_LIMIT', '5'],
+    ['dataDir', null, '/bitnami/zookeeper/data'],
+    ['dataLogDir', 'ZOO_DATA_LOG_DIR', null],
+    ['clientPort', 'ZOO_PORT_NUMBER', '2181'],
+    ['preAllocSize', 'ZOO_PRE_ALLOC_SIZE', '65536'],
+    ['snapCount', 'ZOO_SNAPCOUNT', '100000'],
+    ['maxCnxns', 'ZOO_MAX_CNXNS', '0'],
+    ['maxClientCnxns', 'ZOO_MAX_CLIENT_CNXNS', '60'],
+    ['autopurge.purgeInterval', 'ZOO_AUTOPURGE_INTERVAL', '0'],
+    ['autopurge.snapRetainCount', 'ZOO_AUTOPURGE_RETAIN_COUNT', '3'],
+    ['4lw.commands.whitelist', 'ZOO_4LW_COMMANDS_WHITELIST', 'srvr, mntr'],
+    ['maxSessionTimeout', 'ZOO_MAX_SESSION_TIMEOUT', '40000'],
+    ['admin.serverPort', 'ZOO_ADMIN_SERVER_PORT_NUMBER', '8080'],
+    ['peerType', 'ZOO_PEER_TYPE', null],
+  ]),
+  ...rowsOf(
+    [
+      ['reconfigEnabled', 'ZOO_RECONFIG_ENABLED', 'false'],
+      ['quorumListenOnAllIPs', 'ZOO_LISTEN_ALLIPS_ENABLED', 'false'],
+      ['admin.enableServer', 'ZOO_ENABLE_ADMIN_SERVER', 'true'],
+      // The script passes it as a JVM property.
+      ['fips-mode', 'ZOO_FIPS_MODE', null],
+    ],
+    { isSwitch: true },
+  ),
+  ...rowsOf(
+    [
+      ['secureClientPort', 'ZOO_TLS_PORT_NUMBER', '3181'],
+      ['ssl.clientAuth', 'ZOO_TLS_CLIENT_AUTH', 'need'],
+      ...tlsRows('ssl', 'ZOO_TLS_CLIENT'),
+    ],
+    { when: 'ZOO_TLS_CLIENT_ENABLE' },
+  ),
+  ...rowsOf(
+    [
+      ['sslQuorum', null, 'true'],
+      ['ssl.quorum.clientAuth', 'ZOO_TLS_QUORUM_CLIENT_AUTH', 'need'],
+      ...tlsRows('ssl.quorum', 'ZOO_TLS_QUORUM'),
+    ],
+    { when: 'ZOO_TLS_QUORUM_ENABLE' },
+  ),
+  // The script also writes requireClientAuthScheme and client.secure, which no server reads.
+  ...rowsOf([['authProvider.1', null, `${SERVER}.auth.SASLAuthenticationProvider`]], { when: AUTH }),
+  ...rowsOf(
+    ['enableSasl', 'learnerRequireSasl', 'serverRequireSasl'].map((name) => [`quorum.auth.${name}`, null, 'true']),
+    { when: QUORUM_AUTH },
+  ),
+  ...rowsOf(
+    [
+      ['metricsProvider.className', null, 'org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider'],
+      ['metricsProvider.httpPort', 'ZOO_PROMETHEUS_METRICS_PORT_NUMBER', '7000'],
+    ],
+    { when: 'ZOO_ENABLE_PROMETHEUS_METRICS' },
+  ),
+]
+
+export const BITNAMI_IMAGE: ImageTable = {
+  name: 'the Bitnami image',
+  configuration: `${CONF}/zoo.cfg`,
+  keepsMounted: true,
+  // /scripts/setup.sh of the Bitnami chart computes the id, and then runs the script of the image.
+  command: /(?:^|[\s/])(?:entrypoint|run)\.sh|^\/scripts\/setup\.sh/,
+  rows: ROWS,
+  id: { variable: 'ZOO_SERVER_ID', otherwise: '1' },
+  lists: [{ family: 'server.', variable: 'ZOO_SERVERS', lines: (text, of) => members(text, of('ZOO_PORT_NUMBER')) }],
+  extra: { kind: 'prefix', name: 'ZOO_CFG_' },
+  prefix: 'ZOO_',
+  others: [
+    ...['ALLOW_ANONYMOUS_LOGIN', 'ZOO_LOG_LEVEL', 'ZOO_LOG4J_PROP', 'ZOO_HC_TIMEOUT', 'ZOO_CLIENT_USER'],
+    ...['ZOO_CLIENT_PASSWORD', 'ZOO_SERVER_USERS', 'ZOO_SERVER_PASSWORDS', 'ZOO_QUORUM_LEARNER_USER'],
+    ...['ZOO_QUORUM_LEARNER_PASSWORD', 'ZOO_QUORUM_SERVER_USERS', 'ZOO_QUORUM_SERVER_PASSWORDS'],
+  ],
+  script: (valueOf, isMounted) => {
+    if (isMounted) return { ...ZK_SERVER, optionVariable: 'JVMFLAGS' }
+    // The script adds its own heap after JVMFLAGS, unless JVMFLAGS has two of -Xmx and -Xms.
+    const isOwn = (valueOf('JVMFLAGS').match(/-Xm[xs]/g) ?? []).length >= 2
+    const heap = isOwn ? '' : '-Xmx${ZOO_HEAP_SIZE:-1024}m -Xms${ZOO_HEAP_SIZE:-1024}m'
+    const hasLogin = isOn(valueOf(AUTH)) || isOn(valueOf(QUORUM_AUTH))
+    const login = hasLogin ? `-Djava.security.auth.login.config=${CONF}/zoo_jaas.conf` : ''
+    return {
+      name: 'the Bitnami image',
+      options: `-Xmx\${ZK_SERVER_HEAP:-1000}m $SERVER_JVMFLAGS $JVMFLAGS ${heap} ${login} ${ZK_JMX}`,
+      optionVariable: 'JVMFLAGS',
+      ...(isOwn ? {} : { heapVariable: 'ZOO_HEAP_SIZE' }),
+    }
+  },
+}
+
+/** `host:2888:3888`, numbered from 1, or `host:2888:3888::id`. A single entry is ignored. */
+function members(text: string, clientPort: string): readonly string[] {
+  const entries = text.split(/[;,\s]+/).filter((entry) => entry !== '')
+  return (entries.length > 1 ? entries : []).map((entry, index) => {
+    const [address, id = index + 1] = entry.split('::')
+    return `server.${id}=${address};${clientPort || '2181'}`
+  })
+}

@@ -1,0 +1,58 @@
+/** Source: `configure`, `launch` and zookeeper.properties.template of confluentinc/kafka-images, cp-zookeeper 7.9. */
+import { wordsIn } from './image-table.ts'
+import type { ImageTable } from './image-table.ts'
+import { KAFKA } from './start-script.ts'
+
+const PREFIX = 'ZOOKEEPER_'
+
+/** The keys whose variable is the key in capital letters, with underscores between its words. */
+const REGULAR = wordsIn(`
+  X509AuthenticationProvider.superUser admin.commandURL admin.enableServer admin.idleTimeout admin.serverAddress
+  admin.serverPort authProvider.sasl authProvider.x509 autopurge.purgeInterval autopurge.snapRetainCount
+  client.portUnification clientCnxnSocket clientPort clientPortAddress cnxTimeout electionAlg forceSync
+  globalOutstandingLimit initLimit leaderServes maxClientCnxns maxSessionTimeout minSessionTimeout preAllocSize
+  quorumListenOnAllIPs secureClientPort serverCnxnFactory serverCnxnSocket skipACL snapCount snapshot.trust.empty
+  ssl.authProvider ssl.clientAuth ssl.context.supplier.class ssl.crl ssl.enabledProtocols
+  ssl.handshakeDetectionTimeoutMillis ssl.hostnameVerification ssl.keyStore.location ssl.keyStore.password
+  ssl.keyStore.type ssl.quorum.clientAuth ssl.quorum.context.supplier.class ssl.quorum.crl ssl.quorum.enabledProtocols
+  ssl.quorum.handshakeDetectionTimeoutMillis ssl.quorum.hostnameVerification ssl.quorum.keyStore.location
+  ssl.quorum.keyStore.password ssl.quorum.keyStore.type ssl.quorum.trustStore.location ssl.quorum.trustStore.password
+  ssl.quorum.trustStore.type ssl.trustStore.location ssl.trustStore.password ssl.trustStore.type sslQuorum syncEnabled
+  syncLimit tcpKeepAlive tickTime traceFile
+`)
+const IRREGULAR: Readonly<Record<string, string>> = {
+  'fsync.warningthresholdms': 'FSYNC_WARNING_THRESHOLDMS',
+  'jute.maxbuffer': 'JUTE_MAX_BUFFER',
+  'ssl.ciphersuites': 'SSL_CIPHER_SUITES',
+  'ssl.ocsp': 'SSL_OCPS',
+  'ssl.quorum.ciphersuites': 'SSL_QUORUM_CIPHER_SUITES',
+  'ssl.quorum.ocsp': 'SSL_QUORUM_OCPS',
+}
+
+export const CONFLUENT_IMAGE: ImageTable = {
+  name: 'the Confluent image',
+  configuration: '/etc/kafka/zookeeper.properties',
+  keepsMounted: false,
+  command: /\/etc\/confluent\/docker\/(?:run|configure)/,
+  rows: [
+    { key: 'dataDir', variable: null, otherwise: '/var/lib/zookeeper/data' },
+    { key: 'dataLogDir', variable: null, otherwise: '/var/lib/zookeeper/log' },
+    ...[...REGULAR, ...Object.keys(IRREGULAR)].map((key) => ({ key, variable: variableOf(key), otherwise: null })),
+  ],
+  id: { variable: `${PREFIX}SERVER_ID`, otherwise: null },
+  lists: ['server', 'group', 'weight'].map((family) => ({
+    family: `${family}.`,
+    variable: `${PREFIX}${family.toUpperCase()}S`,
+    lines: (text) => (text === '' ? [] : text.split(';')).map((entry, index) => `${family}.${index + 1}=${entry}`),
+    ...(family === 'server' ? { brings: { initLimit: '10', syncLimit: '5' } } : {}),
+  })),
+  extra: null,
+  prefix: PREFIX,
+  others: ['LOG4J_ROOT_LOGLEVEL', 'LOG4J_LOGGERS', 'TOOLS_LOG4J_LOGLEVEL'].map((name) => PREFIX + name),
+  script: () => ({ ...KAFKA, options: KAFKA.options.replaceAll('JMX_PORT', 'KAFKA_JMX_PORT') }),
+}
+
+function variableOf(key: string): string {
+  const words = key.replace('Store', 'store').replaceAll(/(?<=[a-z\d])(?=[A-Z])|\./g, '_')
+  return PREFIX + (IRREGULAR[key] ?? words.toUpperCase())
+}

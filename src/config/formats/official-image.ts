@@ -1,0 +1,56 @@
+/** Source: docker-entrypoint.sh and Dockerfile of 31z4/zookeeper-docker, 3.4.14, 3.8.6 and 3.9.4. */
+import { wordsIn } from './image-table.ts'
+import type { ImageRow, ImageTable } from './image-table.ts'
+import { ZK_SERVER, ZK_SERVER_3_4 } from './start-script.ts'
+
+const ROWS: readonly ImageRow[] = [
+  { key: 'dataDir', variable: 'ZOO_DATA_DIR', otherwise: '/data' },
+  { key: 'dataLogDir', variable: 'ZOO_DATA_LOG_DIR', otherwise: '/datalog' },
+  { key: 'tickTime', variable: 'ZOO_TICK_TIME', otherwise: '2000' },
+  { key: 'initLimit', variable: 'ZOO_INIT_LIMIT', otherwise: '5' },
+  { key: 'syncLimit', variable: 'ZOO_SYNC_LIMIT', otherwise: '2' },
+  { key: 'autopurge.snapRetainCount', variable: 'ZOO_AUTOPURGE_SNAPRETAINCOUNT', otherwise: '3' },
+  { key: 'autopurge.purgeInterval', variable: 'ZOO_AUTOPURGE_PURGEINTERVAL', otherwise: '0' },
+  { key: 'maxClientCnxns', variable: 'ZOO_MAX_CLIENT_CNXNS', otherwise: '60' },
+]
+
+export const OFFICIAL_IMAGE: ImageTable = {
+  name: 'the official image',
+  configuration: '/conf/zoo.cfg',
+  keepsMounted: true,
+  command: /docker-entrypoint\.sh/,
+  rows: [
+    ...ROWS,
+    { key: 'standaloneEnabled', variable: 'ZOO_STANDALONE_ENABLED', otherwise: 'true' },
+    { key: 'admin.enableServer', variable: 'ZOO_ADMINSERVER_ENABLED', otherwise: 'true' },
+    { key: '4lw.commands.whitelist', variable: 'ZOO_4LW_COMMANDS_WHITELIST', otherwise: null, ignoresEmpty: true },
+  ],
+  id: { variable: 'ZOO_MY_ID', otherwise: '1' },
+  lists: [
+    {
+      family: 'server.',
+      variable: 'ZOO_SERVERS',
+      lines: (text) => wordsIn(text.trim() || 'server.1=localhost:2888:3888;2181'),
+    },
+  ],
+  extra: { kind: 'words', name: 'ZOO_CFG_EXTRA' },
+  prefix: 'ZOO_',
+  others: ['ZOO_CONF_DIR', 'ZOO_LOG_DIR', 'ZOO_LOG4J_PROP', 'ZOO_LOG_FILE', 'ZOO_DATADIR_AUTOCREATE_DISABLE'],
+  script: () => ZK_SERVER,
+}
+
+/** Its last builds ignore ZOO_PORT, which many files set to the same 2181. */
+export const OFFICIAL_IMAGE_3_4: ImageTable = {
+  ...OFFICIAL_IMAGE,
+  name: 'the official image of 3.4',
+  rows: [{ key: 'clientPort', variable: null, otherwise: '2181' }, ...ROWS],
+  lists: [{ family: 'server.', variable: 'ZOO_SERVERS', lines: wordsIn }],
+  others: [...OFFICIAL_IMAGE.others, 'ZOO_PORT'],
+  script: () => ZK_SERVER_3_4,
+}
+
+/** The images from 3.4.0 to 3.4.13, and from 3.5.0 to 3.5.4. */
+export function withPortVariable(table: ImageTable): ImageTable {
+  const port = { key: 'clientPort', variable: 'ZOO_PORT', otherwise: '2181' }
+  return { ...table, rows: [port, ...table.rows.filter(({ key }) => key !== port.key)] }
+}

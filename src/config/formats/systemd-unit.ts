@@ -1,0 +1,112 @@
+/** The `[Service]` section of a systemd unit. Source: systemd.exec(5), systemd.service(5) and systemd.syntax(7). */
+import { bytesOf } from '../../base/kernel/quantity.ts'
+import { lineAfter } from './container.ts'
+import type { Environment, MissingVariable, Place, Variable } from './container.ts'
+import { readEnvFile } from './env-file.ts'
+import { PLACEHOLDER } from './traced-text.ts'
+
+export interface SystemdUnit extends Environment {
+  /** `ExecStart`, with its words and without their quotes; null: not set. */
+  readonly command: Variable | null
+  readonly openFiles: number | null
+  readonly memoryBytes: number | null
+  readonly cores: number | null
+  readonly workingFolder: string | null
+}
+
+/** A file as the unit names it, or relative to the unit. */
+export interface UnitPart {
+  readonly path: string
+  readonly text: string
+}
+
+interface Directive {
+  readonly name: string
+  readonly value: string
+  /** Null: the unit itself. */
+  readonly file: string | null
+  /** Of the value. */
+  readonly offset: number
+  readonly place: Place
+}
+
+const WORD = /(?:"(?:\\.|[^"\\])*"|'[^']*'|[^\s"'])+/g
+
+/** @param dropIns in the order of their names; @param read finds an `EnvironmentFile` */
+export function readUnit(text: string, dropIns: readonly UnitPart[], read: (path: string) => UnitPart | null): SystemdUnit {
+  const own = directivesIn(text, null)
+  const all = [...own, ...dropIns.flatMap((part) => directivesIn(part.text, part.path))]
+  // An empty value resets a list.
+  const listOf = (name: string): readonly Directive[] => {
+    const named = all.filter((each) => each.name === name)
+    return named.slice(named.findLastIndex(({ value }) => value === '') + 1)
+  }
+  const valueOf = (name: string): string => listOf(name).at(-1)?.value ?? ''
+  const missing: MissingVariable[] = []
+  const fromFiles = listOf('EnvironmentFile').flatMap(({ value, place }) => {
+    const path = value.replace(/^-/, '')
+    const part = read(path)
+    if (part === null) missing.push({ name: null, why: `${path.replaceAll(PLACEHOLDER, '…')} is not here`, place })
+    return part === null ? [] : readEnvFile(part.text, part.path).map((variable) => ({ ...variable, place }))
+  })
+  const start = listOf('ExecStart').at(-1)
+  const last = own.findLast(({ name }) => name === 'Environment') ?? own.at(-1)
+  const line = last === undefined ? null : lineAfter(text, last.offset + last.value.length)
+  return {
+    variables: [...listOf('Environment').flatMap(variablesIn), ...fromFiles],
+    missing,
+    addition: line === null ? null : { ...line, before: `${line.before}Environment="`, between: '=', after: '"' },
+    command: start === undefined ? null : commandIn(start),
+    openFiles: Number(valueOf('LimitNOFILE').split(':')[0]) || null,
+    memoryBytes: bytesOf(valueOf('MemoryMax') || valueOf('MemoryLimit'), 'java'),
+    cores: Number.parseFloat(valueOf('CPUQuota')) / 100 || null,
+    workingFolder: valueOf('WorkingDirectory').replace(/^-/, '') || null,
+  }
+}
+
+function directivesIn(text: string, file: string | null): readonly Directive[] {
+  const found: Directive[] = []
+  let section = ''
+  let line = 1
+  for (const { 0: whole, index } of text.matchAll(/(?:[^\r\n\\]|\\(?:\r?\n(?:[ \t]*[#;].*\r?\n)*)?)*(?:\r\n|\n|\r|$)/g)) {
+    // Blanks of the same length keep the offsets.
+    const flat = whole.replaceAll(/\\\r?\n(?:[ \t]*[#;].*\r?\n)*/g, (gap) => ' '.repeat(gap.length)).trimEnd()
+    const [head, name] = /^\s*(\w+)\s*=\s*/.exec(flat) ?? []
+    section = /^\s*\[(\w+)\]$/.exec(flat)?.[1] ?? section
+    if (section === 'Service' && head !== undefined && name !== undefined) {
+      const place = { line: file === null ? line : 1, column: 1 }
+      found.push({ name, value: flat.slice(head.length), file, offset: index + head.length, place })
+    }
+    line += whole.match(/\r\n|\n|\r/g)?.length ?? 0
+  }
+  return found
+}
+
+/** `"NAME=a b"`, `NAME="a b"` or `NAME=a`. systemd ignores other words. */
+function variablesIn({ value, file, offset, place }: Directive): readonly Variable[] {
+  return [...value.matchAll(WORD)].flatMap(({ 0: word, index }) => {
+    const [head, name] = /^["']?(\w+)=["']?/.exec(word) ?? []
+    if (head === undefined || name === undefined) return []
+    const needsQuotes = !/["']/.test(head)
+    const slot = { file, needsQuotes, start: offset + index + head.length, end: offset + index + word.length - (needsQuotes ? 0 : 1) }
+    return [{ name, value: unquoted(word).slice(name.length + 1), place, slot }]
+  })
+}
+
+/** The slot is the place of the options of `java`, before the main class. */
+function commandIn({ value, file, offset, place }: Directive): Variable {
+  const words = [...value.matchAll(WORD)]
+  const main = words.findIndex(([word]) => /org\.apache\.zookeeper\.server\.\S*Main\b|^\$\{?ZOOMAIN|^-jar$/.test(word) && !word.startsWith('-D'))
+  const last = words[main - 1]
+  const command = { name: 'ExecStart', value: words.map(([word]) => unquoted(word)).join(' '), place }
+  if (last === undefined) return command
+  return { ...command, slot: { file, start: offset, end: offset + last.index + last[0].length, needsQuotes: false } }
+}
+
+/** systemd replaces specifiers such as `%i`. */
+function unquoted(word: string): string {
+  return word
+    .replaceAll(/"((?:\\.|[^"\\])*)"|'([^']*)'/g, (_, double?: string, single?: string) => double ?? single ?? '')
+    .replaceAll(/\\(["'\\])/g, '$1')
+    .replaceAll(/%[%A-Za-z]/g, (specifier) => (specifier === '%%' ? '%' : PLACEHOLDER))
+}
