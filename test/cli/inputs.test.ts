@@ -189,7 +189,7 @@ test.each([
   ['deploy.yml', 'apiVersion: v1\nkind: Service\n', 'it describes Service'],
   ['chart.yaml', 'image: {{ .Values.image }}\n', 'Helm'],
   ['bad.yml', 'a: [1\nb: 2', 'bad.yml:2:'],
-  ['app.env', 'PORT=1', 'no ZOO_… variables'],
+  ['app.env', 'PORT=1', 'no variables of a ZooKeeper server'],
 ])('says what %s is instead of a ZooKeeper configuration', async (name, text, what) => {
   expect(await refusal(put(name, text))).toContain(what)
 })

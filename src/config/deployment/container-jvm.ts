@@ -17,7 +17,13 @@ export function shellWith(
   included?: (path: string) => ShellFile | null,
 ): ShellVariables {
   const shell = shellFor(script, included)
-  const originOf = (variable: string | null, line: number): Origin => ({ file, line, offset: null, quote: '', variable })
+  const originOf = (variable: string | null, line: number): Origin => ({
+    file,
+    line,
+    offset: null,
+    quote: '',
+    variable,
+  })
   for (const { name, value, place } of new Map(variables.map((each) => [each.name, each])).values()) {
     const traced = tracedValue(value, originOf(name, place.line))
     shell.values.set(name, traced)

@@ -54,7 +54,12 @@ export function nextEdit(view: ServerView, change: Change, files: EditedFiles): 
 type SettingChange = Extract<Change, { kind: 'setting' }>
 
 /** In a zoo.cfg that stands line by line in another file, or in a template. @param line null: the key has none */
-function lineEdit({ file, made }: DeployedServer, text: string, line: number | null, { key, value }: SettingChange): Edit {
+function lineEdit(
+  { file, made }: DeployedServer,
+  text: string,
+  line: number | null,
+  { key, value }: SettingChange,
+): Edit {
   const own = made?.lines.findLast((each) => each.text.trim() !== '' && (line === null || each.place.line === line))
   const start = offsetOf(text, own?.place.line ?? 1)
   const [written = ''] = /^.*/.exec(text.slice(start)) ?? []

@@ -10,8 +10,7 @@ import { impossible, PLAIN_TEXT, variableEdit } from './variable-edits.ts'
 import type { Edit, EditedFiles } from './variable-edits.ts'
 
 type OptionChange =
-  | { readonly kind: 'heap'; readonly mebibytes: number }
-  | { readonly kind: 'option'; readonly text: string }
+  { readonly kind: 'heap'; readonly mebibytes: number } | { readonly kind: 'option'; readonly text: string }
 
 const MIB = 1024 ** 2
 
@@ -19,7 +18,8 @@ const MIB = 1024 ** 2
 export function nextOptionEdit(server: DeployedServer, change: OptionChange, files: EditedFiles): Edit | null {
   const { jvm = null } = server
   const text = change.kind === 'heap' ? `-Xmx${change.mebibytes}m` : change.text
-  if (!PLAIN_TEXT.test(text) || /[ *]/.test(text)) return impossible('the start script would split or expand the option')
+  if (!PLAIN_TEXT.test(text) || /[ *]/.test(text))
+    return impossible('the start script would split or expand the option')
   if (jvm === null) return firstOption(server, text, files)
   const doubtful = jvm.unknown.find((option) => optionName(option.text) === optionName(text))?.why ?? null
   if (doubtful !== null) return impossible(`its value is unknown, because ${doubtful}`)
@@ -28,7 +28,8 @@ export function nextOptionEdit(server: DeployedServer, change: OptionChange, fil
   const old = collector ?? lastOption(jvm, optionName(text))
   if (old?.text === text) return null
   // Java refuses to start with two collectors.
-  if (collector?.isOfScript === true) return added(server, jvm, null, `${collector.text.replace('+', '-')} ${text}`, files)
+  if (collector?.isOfScript === true)
+    return added(server, jvm, null, `${collector.text.replace('+', '-')} ${text}`, files)
   return replaced(server, old, text, files) ?? added(server, jvm, old?.variable ?? null, text, files)
 }
 
@@ -43,7 +44,9 @@ function heapEdit(server: DeployedServer, jvm: JvmOptions, mebibytes: number, fi
   const initial = lastOption(jvm, '-Xms')
   const initialBytes = bytesOf(initial?.text.slice('-Xms'.length) ?? '', 'java') ?? 0
   const follows = initialBytes > mebibytes * MIB || (heap.kind === 'known' && initialBytes === heap.bytes)
-  const [old, text] = follows ? [initial, `-Xms${mebibytes}m`] : [heap.kind === 'known' ? heap.option : undefined, `-Xmx${mebibytes}m`]
+  const [old, text] = follows
+    ? [initial, `-Xms${mebibytes}m`]
+    : [heap.kind === 'known' ? heap.option : undefined, `-Xmx${mebibytes}m`]
   const inPlace = replaced(server, old, text, files)
   if (inPlace !== null) return inPlace
   const { heapVariable = null } = script
@@ -67,7 +70,13 @@ function replaced(server: DeployedServer, old: JvmOption | undefined, text: stri
 }
 
 /** @param preferred the variable for the option, if the start script passes it to Java as it is */
-function added(server: DeployedServer, jvm: JvmOptions, preferred: string | null, text: string, files: EditedFiles): Edit {
+function added(
+  server: DeployedServer,
+  jvm: JvmOptions,
+  preferred: string | null,
+  text: string,
+  files: EditedFiles,
+): Edit {
   const { script, options } = jvm
   const lists = variablesOf(script).filter((name) => /FLAGS$|_OPTS$/.test(name))
   const usual = script.optionVariable === 'JAVA_OPTS' || script === ZK_SERVER ? options.at(-1)?.variable : null
@@ -79,12 +88,19 @@ function added(server: DeployedServer, jvm: JvmOptions, preferred: string | null
 }
 
 function firstOption({ file, made }: DeployedServer, text: string, files: EditedFiles): Edit {
-  if (made !== undefined || !/\.cfg$/i.test(file)) return impossible('the file with the options of the JVM is not known')
+  if (made !== undefined || !/\.cfg$/i.test(file))
+    return impossible('the file with the options of the JVM is not known')
   return lineFor(files.beside(file, 'java.env'), ZK_SERVER.optionVariable, text, files)
 }
 
 function lineFor(file: string, name: string, option: string, files: EditedFiles): Edit {
   const text = files.textOf(file) ?? ''
   const { offset, before } = lineAfter(text, text.length)
-  return { kind: 'text', file, start: offset, end: offset, text: `${before}${name}="$${name} ${option}"${text === '' ? '\n' : ''}` }
+  return {
+    kind: 'text',
+    file,
+    start: offset,
+    end: offset,
+    text: `${before}${name}="$${name} ${option}"${text === '' ? '\n' : ''}`,
+  }
 }

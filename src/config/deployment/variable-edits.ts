@@ -3,7 +3,13 @@ import type { DeployedServer } from './deployment.ts'
 
 export type Edit =
   /** Offsets count in the decoded text. */
-  | { readonly kind: 'text'; readonly file: string; readonly start: number; readonly end: number; readonly text: string }
+  | {
+      readonly kind: 'text'
+      readonly file: string
+      readonly start: number
+      readonly end: number
+      readonly text: string
+    }
   /** The whole file, as latin1. */
   | { readonly kind: 'bytes'; readonly file: string; readonly text: string }
   /** `why` is a clause. */
@@ -37,7 +43,13 @@ export function variableEdit({ environment }: DeployedServer, name: string, chan
     if (unread !== undefined) return impossible(`${name} may be set already, and ${unread.why}`)
     if (environment.addition === null) return impossible(`zktune cannot add ${name} to this file`)
     const { offset, before, between, after } = environment.addition
-    return { kind: 'text', file: environment.file, start: offset, end: offset, text: before + name + between + text + after }
+    return {
+      kind: 'text',
+      file: environment.file,
+      start: offset,
+      end: offset,
+      text: before + name + between + text + after,
+    }
   }
   const { slot } = variable
   if (slot === undefined) return impossible(`the value of ${name} is not written in this file`)

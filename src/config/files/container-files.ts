@@ -42,7 +42,14 @@ const ZOO_CFG_NAME = /^zoo[\w.-]*\.cfg$|^zookeeper\.(properties|conf|cfg)$/i
 const CHANGES_ZOO_CFG = /(?:>>|\btee\s+-a|\bsed\s.*-i|\benvsubst\b).*zoo[\w.-]*\.cfg/
 const MERGE = 'Name the merged file: docker compose config > merged.yml.'
 const MANIFESTS_MAX = 200
-const HELM_VALUES = ['replicaCount', 'image.repository', 'image.tag', 'fullnameOverride', 'persistence.enabled', 'persistence.size']
+const HELM_VALUES = [
+  'replicaCount',
+  'image.repository',
+  'image.tag',
+  'fullnameOverride',
+  'persistence.enabled',
+  'persistence.size',
+]
 const HELM = /\{\{-?\s*(?:\.Values|\.Release|\.Chart|include|template|if|range|with|define|toYaml|printf|default)\b/
 
 /** The server that an image runs with the variables of a file. @throws ZktuneError BadConfigValue if there are none */
@@ -202,8 +209,11 @@ function filesOf(
   const { platform, name, image, place, volumes, ports, hasHostNetwork, replicaCount } = container
   const { memoryBytes, cores, openFiles } = container
   const isMounted = server.kind !== 'variables'
-  const note = [isMounted ? unusedNote(file, name, table, environment) : '', releaseNote(file, release)].join(' ').trim()
-  const scripts = isMounted || table.id.variable === 'ZOO_MY_ID' ? mountedScripts(file, container, server.configuration, files) : []
+  const note = [isMounted ? unusedNote(file, name, table, environment) : '', releaseNote(file, release)]
+    .join(' ')
+    .trim()
+  const scripts =
+    isMounted || table.id.variable === 'ZOO_MY_ID' ? mountedScripts(file, container, server.configuration, files) : []
   const facts = {
     ...jvmIn(file, table, environment, isMounted, scripts),
     container: { file, platform, name, image, place, volumes, ports, hasHostNetwork, replicaCount },
@@ -250,12 +260,19 @@ function madeFiles(
 }
 
 /** The shell files that are mounted beside zoo.cfg, where zkEnv.sh finds them. */
-function mountedScripts(file: string, container: DescribedContainer, configuration: string, files: UserFiles): readonly TextFile[] {
+function mountedScripts(
+  file: string,
+  container: DescribedContainer,
+  configuration: string,
+  files: UserFiles,
+): readonly TextFile[] {
   return JVM_FILES.flatMap((name) => {
     const mounted = container.mountedAt(posix.join(posix.dirname(configuration), name))
     if (mounted?.kind === 'file') return files.decoded(besidePath(file, mounted.path)) ?? []
     // The empty lines give each line its number in the manifest.
-    return mounted?.kind === 'text' ? [{ file, text: '\n'.repeat(mounted.text.placeOfLine(0).line - 1) + mounted.text.text }] : []
+    return mounted?.kind === 'text'
+      ? [{ file, text: '\n'.repeat(mounted.text.placeOfLine(0).line - 1) + mounted.text.text }]
+      : []
   })
 }
 
@@ -285,7 +302,11 @@ function ambariServer(file: string, { lines, heap }: Blueprint): DeployedServer 
   }
   const why = 'Ambari takes it from the defaults of its stack'
   const place = lines[0]?.place ?? { line: 1, column: 1 }
-  const script = { name: 'Ambari', options: '${zk_server_heapsize:+-Xmx${zk_server_heapsize}m}', optionVariable: 'SERVER_JVMFLAGS' }
+  const script = {
+    name: 'Ambari',
+    options: '${zk_server_heapsize:+-Xmx${zk_server_heapsize}m}',
+    optionVariable: 'SERVER_JVMFLAGS',
+  }
   const environment = { variables: heap === null ? [] : [heap], missing: [{ name: null, why, place }], addition: null }
   return {
     file,
@@ -353,7 +374,10 @@ function otherTemplate(file: string): ZktuneError {
 }
 
 function isHelmValues(file: string, documents: readonly YamlNode[]): boolean {
-  const charts = documents.flatMap((root) => [root, ...root.fields.filter(({ name }) => /zookeeper/i.test(name)).map(({ value }) => value)])
+  const charts = documents.flatMap((root) => [
+    root,
+    ...root.fields.filter(({ name }) => /zookeeper/i.test(name)).map(({ value }) => value),
+  ])
   const hasValues = charts.some((chart) => HELM_VALUES.some((path) => !chart.at(...path.split('.')).isAbsent))
   return documents.every((root) => root.at('services').isAbsent) && (hasValues || /values/i.test(basename(file)))
 }

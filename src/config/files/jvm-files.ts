@@ -11,9 +11,13 @@ import { besidePath } from './user-files.ts'
 import type { UserFiles } from './user-files.ts'
 
 /** The start script for the folder of a zoo.cfg, and the files that it reads, in its order. */
-export function scriptsBeside(file: string, files: UserFiles): { readonly script: StartScript; readonly read: readonly TextFile[] } {
+export function scriptsBeside(
+  file: string,
+  files: UserFiles,
+): { readonly script: StartScript; readonly read: readonly TextFile[] } {
   const ending = TEMPLATE_ENDING.exec(file)?.[0] ?? ''
-  const beside = (name: string): TextFile | null => shellFile(file, name + ending, files) ?? shellFile(file, name, files)
+  const beside = (name: string): TextFile | null =>
+    shellFile(file, name + ending, files) ?? shellFile(file, name, files)
   const upstream = JVM_FILES.flatMap((name) => beside(name) ?? [])
   const debian = beside('environment')
   // Only the package's own file names the main class, and its scripts read no other file.
@@ -27,7 +31,10 @@ export function scriptsBeside(file: string, files: UserFiles): { readonly script
  */
 export function jvmBeside(file: string, files: UserFiles, named: string | null = null): JvmOptions | null {
   const { script, read } = scriptsBeside(named ?? file, files)
-  const own = named === null || read.some((each) => basename(each.file) === basename(named)) ? null : shellFile(named, named, files)
+  const own =
+    named === null || read.some((each) => basename(each.file) === basename(named))
+      ? null
+      : shellFile(named, named, files)
   const all = own === null ? read : [...read, own]
   const last = all.at(-1)
   if (last === undefined) return null

@@ -116,7 +116,12 @@ function distinctServers(path: string, files = new UserFiles(), named: string | 
   const distinct = new Map<unknown, NamedServer>()
   for (const server of namedServers(path, files, named)) {
     const { file, made, jvm, host, container } = server.files
-    const facts = [file, jvm?.options.map(({ text }) => text), host?.memoryBytes, container?.volumes.map((each) => each.path)]
+    const facts = [
+      file,
+      jvm?.options.map(({ text }) => text),
+      host?.memoryBytes,
+      container?.volumes.map((each) => each.path),
+    ]
     const identity = made === undefined ? JSON.stringify(facts) : server
     if (!distinct.has(identity)) distinct.set(identity, server)
   }

@@ -47,7 +47,8 @@ export function unitServer(
   const environment = { file, missing, addition, variables: [...unit.variables, ...(isJava ? [command] : [])] }
   const shell = shellWith(file, beside.script, environment, (included) => shellFile(configuration, included, files))
   for (const each of beside.read) shell.read(each)
-  if (isJava) shell.read({ file, text: `${'\n'.repeat(command.place.line - 1)}ExecStart="${optionsIn(command.value)}"` })
+  if (isJava)
+    shell.read({ file, text: `${'\n'.repeat(command.place.line - 1)}ExecStart="${optionsIn(command.value)}"` })
   const server = readFile(configuration)
   const { openFiles, memoryBytes, cores } = unit
   const host = server.host ?? { dataDir: null, dataLogDir: null, somaxconn: null, memoryBytes, cores }
@@ -91,7 +92,8 @@ function scriptOf(file: string, { command, variables }: SystemdUnit, words: read
 /** The path on the server, as far as the unit tells it. */
 function configurationIn(words: readonly string[], values: ReadonlyMap<string, string>, script: StartScript): string {
   const name = words.findLast((word) => CONFIGURATION.test(word) && !word.startsWith('-')) ?? values.get('ZOOCFG')
-  if (script !== ZK_SERVER || name?.includes('/') === true) return name ?? (script === KAFKA ? 'zookeeper.properties' : 'zoo.cfg')
+  if (script !== ZK_SERVER || name?.includes('/') === true)
+    return name ?? (script === KAFKA ? 'zookeeper.properties' : 'zoo.cfg')
   const home = words.find((word) => /^\/.*zkServer\.sh$/.test(word))
   const given = words.includes('--config') ? words[words.indexOf('--config') + 1] : values.get('ZOOCFGDIR')
   return join(given ?? (home === undefined ? '' : join(home, '../../conf')), name ?? 'zoo.cfg')
@@ -118,5 +120,8 @@ function optionsIn(command: string): string {
   const first = words.findIndex((word) => /java$|^\$\{?JAVA\}?$/.test(word)) + 1
   const end = words.findIndex((word) => /Main$|^\$\{?ZOOMAIN/.test(word) && !word.startsWith('-'))
   const isPath = (word = ''): boolean => /^(-cp|-classpath|--class-path)$/.test(word)
-  return words.slice(first, end < 0 ? undefined : end).filter((word, index, all) => !isPath(word) && !isPath(all[index - 1])).join(' ')
+  return words
+    .slice(first, end < 0 ? undefined : end)
+    .filter((word, index, all) => !isPath(word) && !isPath(all[index - 1]))
+    .join(' ')
 }

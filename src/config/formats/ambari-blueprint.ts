@@ -14,12 +14,22 @@ export function readBlueprint(document: YamlNode): Blueprint | null {
   const groups = document.at('host_groups').items
   const configurations = [document, ...groups].flatMap((owner) => owner.at('configurations').items)
   const fieldsOf = (type: string): YamlNode['fields'] =>
-    configurations.flatMap((each) => (each.at(type, 'properties').isMap ? each.at(type, 'properties') : each.at(type)).fields)
-  const settings = new Map(fieldsOf('zoo.cfg').flatMap((field) => (field.value.text === null ? [] : [[field.name, field]])))
+    configurations.flatMap(
+      (each) => (each.at(type, 'properties').isMap ? each.at(type, 'properties') : each.at(type)).fields,
+    )
+  const settings = new Map(
+    fieldsOf('zoo.cfg').flatMap((field) => (field.value.text === null ? [] : [[field.name, field]])),
+  )
   if (document.at('Blueprints').isAbsent && groups.length === 0 && settings.size === 0) return null
   const heap = fieldsOf('zookeeper-env').findLast(({ name }) => name === 'zk_server_heapsize')
   return {
-    lines: [...settings.values()].map(({ name, key, value }) => ({ text: propertyLine(name, value.text ?? ''), place: key.place })),
-    heap: heap === undefined ? null : { name: heap.name, value: (heap.value.text ?? '').replace(/m$/i, ''), place: heap.key.place },
+    lines: [...settings.values()].map(({ name, key, value }) => ({
+      text: propertyLine(name, value.text ?? ''),
+      place: key.place,
+    })),
+    heap:
+      heap === undefined
+        ? null
+        : { name: heap.name, value: (heap.value.text ?? '').replace(/m$/i, ''), place: heap.key.place },
   }
 }

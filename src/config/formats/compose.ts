@@ -104,10 +104,11 @@ class ComposeReader {
 
   #variablesOf(layer: YamlNode, missing: MissingVariable[]): readonly Variable[] {
     const environment = layer.at('environment').isAbsent ? layer.at('env') : layer.at('environment')
+    const fromFiles = [...this.#fromFiles(layer.at('env_file'), missing)]
     const own = [...this.#fromEnvironment(environment, missing)]
     const isHere = layer.isInFileOf(this.#root)
     return [
-      ...this.#fromFiles(layer.at('env_file'), missing),
+      ...fromFiles,
       ...own.map(({ slot, ...variable }) => (isHere && slot !== undefined ? { ...variable, slot } : variable)),
     ]
   }
@@ -137,7 +138,13 @@ class ComposeReader {
   }
 
   /** @param written null: Compose takes the value from `.env` or from the shell */
-  *#variable(name: string, written: string | null, place: Place, missing: MissingVariable[], slot: ValueSlot | undefined): Iterable<Variable> {
+  *#variable(
+    name: string,
+    written: string | null,
+    place: Place,
+    missing: MissingVariable[],
+    slot: ValueSlot | undefined,
+  ): Iterable<Variable> {
     const { text, missing: names } = written === null ? this.#interpolated(`\${${name}}`) : this.#interpolated(written)
     if (names.length === 0) yield { name, value: text, place, ...(slot === undefined ? {} : { slot }) }
     else
@@ -175,7 +182,10 @@ class ComposeReader {
       .flatMap((layer) => layer.at('ports').items)
       .map((entry) => {
         const written = entry.text ?? `${entry.at('published').text ?? ''}:${entry.at('target').text ?? ''}`
-        const [inside = '', outside = ''] = (this.#known(written) ?? '').replace(/\/\w+$/, '').split(':').reverse()
+        const [inside = '', outside = ''] = (this.#known(written) ?? '')
+          .replace(/\/\w+$/, '')
+          .split(':')
+          .reverse()
         const [first = 0, last = first] = inside.split('-').map(Number)
         const host = Number.parseInt(outside, 10) || null
         if (!(first > 0 && last >= first && last - first < PORT_RANGE_MAX)) return null

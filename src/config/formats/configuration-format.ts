@@ -34,7 +34,9 @@ export function formatOf(path: string, text: string): ConfigurationFormat {
   if (UNIT_NAME.test(file) || (UNIT.test(content) && !SETTING.test(content))) return 'unit'
   if (SHELL_NAME.test(file) || (FLAGS.test(content) && /\.sh$/.test(file))) return 'shell'
   if (ENV_NAME.test(file) || (VARIABLE.test(content) && !DOCUMENT_NAME.test(file))) return 'variables'
-  return FLAGS.test(content) && !SETTING.test(content) && !/\.cfg$/.test(file) && !DOCUMENT_NAME.test(file) ? 'shell' : 'properties'
+  return FLAGS.test(content) && !SETTING.test(content) && !/\.cfg$/.test(file) && !DOCUMENT_NAME.test(file)
+    ? 'shell'
+    : 'properties'
 }
 
 /** Whether the name alone shows that a file describes containers or another program's configuration. */
@@ -58,10 +60,17 @@ export function encodedLike(bytes: string, text: string): string {
   if (encoding === 'utf-8') return mark + latin1Of(new TextEncoder().encode(text))
   const units = text.split('').map((unit) => unit.charCodeAt(0))
   if (encoding.startsWith('utf-16')) {
-    return mark + latin1Of(units.flatMap((unit) => (encoding === 'utf-16le' ? [unit & 0xff, unit >> 8] : [unit >> 8, unit & 0xff])))
+    return (
+      mark +
+      latin1Of(units.flatMap((unit) => (encoding === 'utf-16le' ? [unit & 0xff, unit >> 8] : [unit >> 8, unit & 0xff])))
+    )
   }
   // One byte for each character. The old text has every character that is not ASCII.
-  const codes = new Map(decodedText(bytes).split('').map((unit, index) => [unit.charCodeAt(0), bytes.charCodeAt(index)]))
+  const codes = new Map(
+    decodedText(bytes)
+      .split('')
+      .map((unit, index) => [unit.charCodeAt(0), bytes.charCodeAt(index)]),
+  )
   return latin1Of(units.map((unit) => (unit < 0x80 ? unit : (codes.get(unit) ?? unit))))
 }
 

@@ -45,7 +45,8 @@ export function readImage(image: string): ContainerImage {
     return { kind: 'known', table: hasPort ? withPortVariable(table) : table, release: version }
   }
   if (/(^|\/)bitnami\w*[/-]zookeeper$/.test(path)) return { kind: 'known', table: BITNAMI_IMAGE, release: version }
-  if (/(^|[/-])cp-zookeeper$/.test(path)) return { kind: 'known', table: CONFLUENT_IMAGE, release: inConfluent(version) }
+  if (/(^|[/-])cp-zookeeper$/.test(path))
+    return { kind: 'known', table: CONFLUENT_IMAGE, release: inConfluent(version) }
   const configuration = OTHERS.find(([pattern]) => pattern.test(path))?.[1] ?? null
   const isOther = configuration !== null || /(^|[/-])zookeeper$/.test(path)
   return isOther ? { kind: 'other-zookeeper', name: path, configuration } : { kind: 'unknown' }

@@ -109,7 +109,11 @@ function environmentOf(table: ImageTable, program: string, container: DescribedC
     : [...program.matchAll(/\b(\w+)=/g)].map(([, name = '']) => name)
   const computed = [...new Set(assigned)]
     .filter((name) => known.includes(name))
-    .map((name): MissingVariable => ({ name, why: `the ${programName(container)} of the container sets ${name}`, place }))
+    .map((name): MissingVariable => ({
+      name,
+      why: `the ${programName(container)} of the container sets ${name}`,
+      place,
+    }))
   const inFiles = variables.flatMap(({ name: written, place: at }): readonly MissingVariable[] => {
     const name = written.replace(/_FILE$/, '')
     const isInFile = table.extra?.kind === 'prefix' && !known.includes(written) && known.includes(name)

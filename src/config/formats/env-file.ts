@@ -26,14 +26,22 @@ export function readEnvFile(text: string, file: string | null = null): readonly 
     if (head === undefined || name === undefined) continue
     const start = index + head.length
     const closing = closingQuote(text, start)
-    const bare = whole.slice(head.length).replace(/(^|\s)#[^]*/, '').trimEnd()
+    const bare = whole
+      .slice(head.length)
+      .replace(/(^|\s)#[^]*/, '')
+      .trimEnd()
     const written = closing < 0 ? bare : text.slice(start, closing + 1).replaceAll(/\r\n?/g, '\n')
     const slot = closing < 0 ? { start, end: start + bare.length } : { start: start + 1, end: closing }
     const value = valueOf(written, values)
     next = slot.end
     values.set(name, value)
     // Docker's --env-file takes quotes as part of the value.
-    found.push({ name, value, place: { line, column: head.indexOf(name) + 1 }, slot: { ...slot, file, needsQuotes: false } })
+    found.push({
+      name,
+      value,
+      place: { line, column: head.indexOf(name) + 1 },
+      slot: { ...slot, file, needsQuotes: false },
+    })
   }
   return found
 }

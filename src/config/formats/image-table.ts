@@ -177,7 +177,10 @@ class ImageFile {
   #add(identity: unknown, text: string, variable: string | null): void {
     const place = variable === null ? null : (this.#given.get(variable) ?? this.#missing.get(variable))?.place
     // A line break in a value starts a further line of the file.
-    for (const [index, line] of text.trimEnd().split(/\r\n|\n|\r/).entries()) {
+    for (const [index, line] of text
+      .trimEnd()
+      .split(/\r\n|\n|\r/)
+      .entries()) {
       this.#lines.set(index === 0 ? identity : {}, { text: line, place: place ?? this.#origin, variable })
     }
   }

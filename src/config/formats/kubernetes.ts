@@ -2,12 +2,7 @@
 import { bytesOf } from '../../base/kernel/quantity.ts'
 import type { MissingVariable, ValueSlot, Variable, VariableSlot } from './container.ts'
 import { below } from './described-container.ts'
-import type {
-  DescribedContainer,
-  EmbeddedText,
-  FilesBeside,
-  MountedFile,
-} from './described-container.ts'
+import type { DescribedContainer, EmbeddedText, FilesBeside, MountedFile } from './described-container.ts'
 import { YamlNode } from './yaml-node.ts'
 
 /** Their containers run once and are no servers. */
@@ -108,7 +103,12 @@ export class Manifests {
       const references = [...(given ?? '').matchAll(/(?<!\$)\$\(([\w.-]+)\)/g)].map(([, reference = '']) => reference)
       const isKnown = references.every((reference) => known.has(reference))
       if (given === null || !isKnown) {
-        missing.push({ name, why: missingText(name, item.at('valueFrom')), place, ...(given === null ? {} : { written: given }) })
+        missing.push({
+          name,
+          why: missingText(name, item.at('valueFrom')),
+          place,
+          ...(given === null ? {} : { written: given }),
+        })
         continue
       }
       const value = given
@@ -191,7 +191,10 @@ export class Manifests {
     const isPrepared = pod
       .at('initContainers')
       .items.flatMap((each) => each.at('volumeMounts').items)
-      .some((other) => other.at('name').text === name && [null, mount.at('subPath').text].includes(other.at('subPath').text))
+      .some(
+        (other) =>
+          other.at('name').text === name && [null, mount.at('subPath').text].includes(other.at('subPath').text),
+      )
     // The start script writes the file into an empty folder.
     if (volume !== undefined && !volume.at('emptyDir').isAbsent && !isPrepared) return null
     return { kind: 'missing', why: `the volume ${name} holds it`, place }
@@ -226,7 +229,9 @@ function additionOf(container: YamlNode): VariableSlot | null {
 
 /** A mount without a volume in the pod gets one from a claim template. */
 function volumesOf(container: YamlNode, pod: YamlNode): DescribedContainer['volumes'] {
-  const passing = pod.at('volumes').items.filter((volume) => ['emptyDir', 'ephemeral'].some((kind) => !volume.at(kind).isAbsent))
+  const passing = pod
+    .at('volumes')
+    .items.filter((volume) => ['emptyDir', 'ephemeral'].some((kind) => !volume.at(kind).isAbsent))
   const names = new Set(passing.map((volume) => volume.at('name').text))
   return container.at('volumeMounts').items.map((mount) => ({
     path: (mount.at('mountPath').text ?? '').replace(/(?<=.)\/$/, ''),

@@ -7,7 +7,10 @@ const SAMPLE_COUNT = 200
 const SHARED = /^(zookeeper\.|ssl\.|sasl\.|jute\.|client\.|kerberos\.|server\.\D)/i
 const LOG = /^.{0,40}\d\d:\d\d:\d\d.{0,80}\b(?:TRACE|DEBUG|INFO|WARN|ERROR)\b/m
 const KINDS: readonly (readonly [RegExp, string])[] = [
-  [/^[ \t]*(?:broker\.id|log\.dirs|process\.roles)\s*=/m, 'it configures a Kafka broker, which is a client of ZooKeeper'],
+  [
+    /^[ \t]*(?:broker\.id|log\.dirs|process\.roles)\s*=/m,
+    'it configures a Kafka broker, which is a client of ZooKeeper',
+  ],
   [/^[ \t]*log4j2?\.\w/m, 'it configures logging'],
   [/LoginModule\s+required/, 'it is a JAAS login file'],
   [/^FROM \S/m, 'it is a Dockerfile'],

@@ -33,7 +33,11 @@ interface Directive {
 const WORD = /(?:"(?:\\.|[^"\\])*"|'[^']*'|[^\s"'])+/g
 
 /** @param dropIns in the order of their names; @param read finds an `EnvironmentFile` */
-export function readUnit(text: string, dropIns: readonly UnitPart[], read: (path: string) => UnitPart | null): SystemdUnit {
+export function readUnit(
+  text: string,
+  dropIns: readonly UnitPart[],
+  read: (path: string) => UnitPart | null,
+): SystemdUnit {
   const own = directivesIn(text, null)
   const all = [...own, ...dropIns.flatMap((part) => directivesIn(part.text, part.path))]
   // An empty value resets a list.
@@ -68,7 +72,9 @@ function directivesIn(text: string, file: string | null): readonly Directive[] {
   const found: Directive[] = []
   let section = ''
   let line = 1
-  for (const { 0: whole, index } of text.matchAll(/(?:[^\r\n\\]|\\(?:\r?\n(?:[ \t]*[#;].*\r?\n)*)?)*(?:\r\n|\n|\r|$)/g)) {
+  for (const { 0: whole, index } of text.matchAll(
+    /(?:[^\r\n\\]|\\(?:\r?\n(?:[ \t]*[#;].*\r?\n)*)?)*(?:\r\n|\n|\r|$)/g,
+  )) {
     // Blanks of the same length keep the offsets.
     const flat = whole.replaceAll(/\\\r?\n(?:[ \t]*[#;].*\r?\n)*/g, (gap) => ' '.repeat(gap.length)).trimEnd()
     const [head, name] = /^\s*(\w+)\s*=\s*/.exec(flat) ?? []
@@ -88,7 +94,12 @@ function variablesIn({ value, file, offset, place }: Directive): readonly Variab
     const [head, name] = /^["']?(\w+)=["']?/.exec(word) ?? []
     if (head === undefined || name === undefined) return []
     const needsQuotes = !/["']/.test(head)
-    const slot = { file, needsQuotes, start: offset + index + head.length, end: offset + index + word.length - (needsQuotes ? 0 : 1) }
+    const slot = {
+      file,
+      needsQuotes,
+      start: offset + index + head.length,
+      end: offset + index + word.length - (needsQuotes ? 0 : 1),
+    }
     return [{ name, value: unquoted(word).slice(name.length + 1), place, slot }]
   })
 }
@@ -96,7 +107,9 @@ function variablesIn({ value, file, offset, place }: Directive): readonly Variab
 /** The slot is the place of the options of `java`, before the main class. */
 function commandIn({ value, file, offset, place }: Directive): Variable {
   const words = [...value.matchAll(WORD)]
-  const main = words.findIndex(([word]) => /org\.apache\.zookeeper\.server\.\S*Main\b|^\$\{?ZOOMAIN|^-jar$/.test(word) && !word.startsWith('-D'))
+  const main = words.findIndex(
+    ([word]) => /org\.apache\.zookeeper\.server\.\S*Main\b|^\$\{?ZOOMAIN|^-jar$/.test(word) && !word.startsWith('-D'),
+  )
   const last = words[main - 1]
   const command = { name: 'ExecStart', value: words.map(([word]) => unquoted(word)).join(' '), place }
   if (last === undefined) return command

@@ -23,7 +23,10 @@ export function isTemplate(file: string, text: string): boolean {
 }
 
 /** The lines of the zoo.cfg that a template makes, each in its place. Lines with an unknown key are empty. */
-export function templateSettings(text: string): { readonly lines: readonly string[]; readonly unknown: UnknownSettings } {
+export function templateSettings(text: string): {
+  readonly lines: readonly string[]
+  readonly unknown: UnknownSettings
+} {
   const keys = new Map<string, string>()
   let others: string | null = null
   const lines = templateLines(text, true).map(({ text: line, isConditional }) => {
@@ -42,7 +45,9 @@ export function templateSettings(text: string): { readonly lines: readonly strin
     return ''
   })
   // A part of a list would look like a whole one.
-  const kept = keys.has(ANY_MEMBER) ? lines.map((line) => (/^\s*(server|group|weight)\./.test(line) ? '' : line)) : lines
+  const kept = keys.has(ANY_MEMBER)
+    ? lines.map((line) => (/^\s*(server|group|weight)\./.test(line) ? '' : line))
+    : lines
   return { lines: kept, unknown: { keys, others } }
 }
 
@@ -79,7 +84,14 @@ function templateLines(text: string, hasDollars: boolean): readonly TemplateLine
     const end = text.indexOf(closer, opener.lastIndex)
     if (end < 0) break
     const content = text.slice(opener.lastIndex, end)
-    const tag = tagOf(found[0], content.replace(/^[-+]?\s*/, '').trimEnd().replace(/[-+]$/, '').trimEnd())
+    const tag = tagOf(
+      found[0],
+      content
+        .replace(/^[-+]?\s*/, '')
+        .trimEnd()
+        .replace(/[-+]$/, '')
+        .trimEnd(),
+    )
     add(text.slice(at, found.index) + (tag === 'expression' ? PLACEHOLDER : ''))
     add(content.replaceAll(/[^\r\n]/g, ''))
     depth = Math.max(0, depth + (tag === 'open' ? 1 : tag === 'close' ? -1 : 0))
@@ -90,7 +102,8 @@ function templateLines(text: string, hasDollars: boolean): readonly TemplateLine
 }
 
 function tagOf(opener: string, content: string): 'expression' | 'open' | 'close' | 'silent' {
-  if (opener === '{#' || /^(#|\/\*|else\b|else?if\b|elsif\b|when\b|ansible_managed\b|\$\w+\s*:?=)/.test(content)) return 'silent'
+  if (opener === '{#' || /^(#|\/\*|else\b|else?if\b|elsif\b|when\b|ansible_managed\b|\$\w+\s*:?=)/.test(content))
+    return 'silent'
   if (opener === '${' || content.startsWith('=') || /^include\b/.test(content)) return 'expression'
   if (opener === '</#') return /^(if|list)\b/.test(content) ? 'close' : 'silent'
   if (/^(end(if|for|macro)?\b|\}$)/.test(content) && !/\bdo\b/.test(content)) return 'close'

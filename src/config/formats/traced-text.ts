@@ -40,7 +40,10 @@ export function tracedValue(text: string, origin: Origin | null): TracedText {
   if (!text.includes(PLACEHOLDER)) return [{ text, origin, doubt: null }]
   const place = origin === null ? null : { ...origin, offset: null }
   const unknown: TextPiece = { text: '{{…}}', origin: place, doubt: { about: 'text', why: BY_TEMPLATE } }
-  return text.split(PLACEHOLDER).flatMap((part) => [unknown, { text: part, origin: place, doubt: null }]).slice(1)
+  return text
+    .split(PLACEHOLDER)
+    .flatMap((part) => [unknown, { text: part, origin: place, doubt: null }])
+    .slice(1)
 }
 
 export function plainText(traced: TracedText): string {

@@ -52,7 +52,8 @@ export const TEXT_CHECKS: Checks = {
       const site = { entry: null, key: null, at: variable.place, what }
       if (meant.kind === 'unknown') yield site
       else if (meant.kind === 'variable') yield { ...site, mend: `Did you mean ${meant.name}?` }
-      else yield { ...site, mend: `Delete the variable, and set ${meant.key}=${shownValue(meant.key, variable.value)}.` }
+      else
+        yield { ...site, mend: `Delete the variable, and set ${meant.key}=${shownValue(meant.key, variable.value)}.` }
     }
   },
   'backslash-vanishes': function* (server) {

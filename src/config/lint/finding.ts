@@ -23,7 +23,10 @@ const EFFECTS: Readonly<Record<Enforcement, string | null>> = {
 /** Words a place where a rule applies for people. */
 export function findingOf(rule: RuleText, site: Site, view: ServerView): LintFinding {
   const { made } = view.files
-  const rollout = shown(rule.rollout(site, (key) => view.detail(() => view.written(key)), view))
+  const rollout = shown(
+    rule.rollout(site, (key) => view.detail(() => view.written(key)), view),
+    view,
+  )
   // The container image generates these lines at each start, so only the variables can be changed.
   const fix = site.entry === null || made !== undefined ? null : (site.fix ?? null)
   return {
@@ -41,10 +44,14 @@ export function findingOf(rule: RuleText, site: Site, view: ServerView): LintFin
   }
 }
 
-function shown(rollout: Rollout): Rollout {
+function shown(rollout: Rollout, view: ServerView): Rollout {
   if (rollout.kind === 'rolling') return rollout
   const text = (each: string): string => asWritten(hiddenInMessage(each))
-  return { kind: 'steps', why: text(rollout.why), steps: rollout.steps.map(text) }
+  return {
+    kind: 'steps',
+    why: text(rollout.why),
+    steps: rollout.steps.map((step) => text(inUserFormat(step, null, view))),
+  }
 }
 
 function effectOf({ enforcement, message, why }: RuleText, { entry, key }: Site): string {

@@ -63,7 +63,9 @@ export function lintConclusions(servers: readonly DeployedServer[], release: Rel
 
 /** The facts about a container come from its own description. */
 function isOnThisMachine({ host, made, environment }: DeployedServer): boolean {
-  return host !== undefined && host !== null && made === undefined && (environment === undefined || host.dataDir !== null)
+  return (
+    host !== undefined && host !== null && made === undefined && (environment === undefined || host.dataDir !== null)
+  )
 }
 
 function withoutMachine(files: DeployedServer): DeployedServer {

@@ -8,54 +8,68 @@ import type { ImageTable } from '../formats/image-table.ts'
 
 /** A key, and its value if it has one. Neither takes the punctuation after it. */
 const MENTION = /(?<![\w.=/-])(\w[\w.-]*\w)(=\S*[^\s,.;:)"])?/g
+/** Before a key that the reader is to change. Other keys without a value only explain. */
+const ACTION = /\b(?:[Ss]et|[Aa]dd|[Dd]elete|[Rr]aise|[Ll]ower|needs?|and)(?: both)? $/
 
-/** @param key the setting that the finding is about */
+/** Where the user's file has a setting. */
+type Spelling =
+  /** The name stands for the key. `note` is a sentence. */
+  | { readonly kind: 'name'; readonly name: string; readonly after?: string; readonly note?: string }
+  /** The key stays, as a part of the value of a variable. */
+  | { readonly kind: 'part'; readonly variable: string }
+  | { readonly kind: 'none'; readonly note: string }
+
+/** @param key the setting that the finding is about; null: none, or the text is only one step of a fix */
 export function inUserFormat(mend: string, key: string | null, view: ServerView): string {
   const notes = new Set<string>()
-  let mentionCount = 0
-  const text = mend.replaceAll(MENTION, (whole, name: string, value = '') => {
+  const parts = new Map<string, Set<string>>()
+  const spelled = (name: string, value: string): string => {
+    const spelling = spellingOf(name, view)
+    if (spelling?.kind === 'part')
+      parts.set(spelling.variable, new Set([...(parts.get(spelling.variable) ?? []), name]))
+    else if (spelling?.note !== undefined) notes.add(spelling.note)
+    return spelling?.kind === 'name' ? spelling.name + value + (spelling.after ?? '') : name + value
+  }
+  const text = mend.replaceAll(MENTION, (whole, name: string, value: string | undefined, at: number) => {
     // Keys such as `version` are ordinary words too.
-    if (findKnob(name) === null || (value === '' && !/[A-Z.]/.test(name))) return whole
-    mentionCount++
-    return spelled(name, String(value), view, notes) ?? whole
+    const isAction = value !== undefined || (/[A-Z.]/.test(name) && ACTION.test(mend.slice(Math.max(0, at - 12), at)))
+    return isAction && findKnob(name) !== null ? spelled(name, value ?? '') : whole
   })
-  const own = mentionCount === 0 && key !== null && findKnob(key) !== null ? spelled(key, '', view, notes) : null
-  if (own !== null) notes.add(`${key} comes from ${own}.`)
-  return [text, ...notes].join(' ')
+  const isUnchanged = text === mend && parts.size + notes.size === 0
+  const own = isUnchanged && key !== null && findKnob(key) !== null ? spelled(key, '') : key
+  const places = [...parts].map(([variable, keys]) => `The container takes ${[...keys].join(', ')} from ${variable}.`)
+  if (own === key || own === null) return [text, ...places, ...notes].join(' ')
+  const direct = text.replace(/\b([Dd]elete) the line\b/, (_, verb: string) => `${verb} ${own}`)
+  return [direct === text ? `${text} The value comes from ${own}.` : direct, ...notes].join(' ')
 }
 
-/**
- * @param value with its `=`; empty: the text names only the key
- * @param notes gets sentences for the end of the fix
- * @returns null if the key stays as it is
- */
-function spelled(key: string, value: string, view: ServerView, notes: Set<string>): string | null {
+/** @returns null for a line of a zoo.cfg */
+function spellingOf(key: string, view: ServerView): Spelling | null {
   const { made } = view.files
-  const option = view.jvmSetting(key)
-  if (option !== null) return asOption(option.property, value, view.jvm?.sources.get(option.property)?.variable ?? null)
-  if (made?.writer === 'HBase') return hbasePropertyFor(key) + (key.startsWith('server.') ? '' : value)
-  return made?.image === undefined ? null : inImage(made.image, key, value, view, notes)
+  // The wording is no premise of the finding.
+  const option = view.detail(() => view.jvmSetting(key))
+  if (option !== null) return asOption(option.property, view.jvm?.sources.get(option.property)?.variable ?? null)
+  if (made?.writer === 'HBase' && !key.startsWith('server.')) return { kind: 'name', name: hbasePropertyFor(key) }
+  if (made?.writer === 'HBase')
+    return { kind: 'none', note: `HBase makes the server list from ${hbasePropertyFor(key)}.` }
+  return made?.image === undefined ? null : inImage(made.image, key, view)
 }
 
-function inImage(image: ImageTable, key: string, value: string, view: ServerView, notes: Set<string>): string | null {
-  const extra = image.extra?.kind === 'words' && view.line(key)?.variable === image.extra.name ? image.extra.name : null
+function inImage(image: ImageTable, key: string, view: ServerView): Spelling {
+  const given = view.lines.findLast((line) => line.key === key)?.variable ?? null
+  if (image.extra?.kind === 'words' && given === image.extra.name) return { kind: 'part', variable: given }
   const variable = findKnob(key)?.inZooCfg === false ? null : variableFor(image, key)
   const property = propertyOf(key)
-  if (variable === null && property !== null) {
-    const own = view.line(key)?.variable ?? null
-    return value === '' && own !== null ? own : asOption(property, value, view.jvm?.script.optionVariable ?? null)
+  if (variable === null) {
+    const note = `T${image.name.slice(1)} has no variable for ${key}.`
+    return property === null ? { kind: 'none', note } : asOption(property, view.jvm?.script.optionVariable ?? null)
   }
-  if (variable === null) notes.add(`T${image.name.slice(1)} has no variable for ${key}.`)
-  else if (variable.kind === 'list') notes.add(`The list is in ${variable.name}.`)
-  else if (variable.kind === 'word' || extra !== null) return `${key}${value} in ${extra ?? variable.name}`
-  else {
-    const isOff = variable.when !== undefined && !view.lines.some((line) => line.variable === variable.when)
-    if (isOff && value !== '') notes.add(`The image also needs ${variable.when}=true.`)
-    return variable.name + value
-  }
-  return null
+  const { kind, name, when } = variable
+  if (kind !== 'value') return { kind: 'part', variable: name }
+  const isOff = when !== undefined && !view.lines.some((line) => line.variable === when)
+  return { kind: 'name', name, ...(isOff ? { note: `The image also needs ${when}=true.` } : {}) }
 }
 
-function asOption(property: string, value: string, variable: string | null): string {
-  return `-D${property}${value}${variable === null ? '' : ` in ${variable}`}`
+function asOption(property: string, variable: string | null): Spelling {
+  return { kind: 'name', name: `-D${property}`, after: variable === null ? '' : ` in ${variable}` }
 }

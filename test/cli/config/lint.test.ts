@@ -103,8 +103,8 @@ test('shows a problem that all servers of a Compose file have once', async () =>
     '--verbose',
   )
   expect(stdout.match(/\[autopurge-disabled\]/g)).toHaveLength(1)
-  expect(stdout).toMatch(/ZOO_AUTOPURGE_PURGEINTERVAL\.\n {4}Also in line 5, line 8\./)
-  expect(stdout).toMatch(/sets\s+admin\.forceHttps\s+from the variable/)
+  expect(stdout).toMatch(/Set ZOO_AUTOPURGE_PURGEINTERVAL=24[^[]*\n {4}Also in line 5, line 8\./)
+  expect(stdout).toMatch(/takes\s+admin\.forceHttps[^[]*from\s+ZOO_CFG_EXTRA/)
 })
 
 test('says that it does not read the other files of a Compose project', async () => {
@@ -231,8 +231,10 @@ test('--security names the variables of a container', async () => {
     findings: { mend: string }[]
   }
   expect(findings.map(({ mend }) => mend)).toEqual([
-    expect.stringMatching(/^Set the variable ZOO_SERVERS to .* In the container, use the variable ZOO_CFG_EXTRA\.$/),
-    'Set admin.serverAddress=127.0.0.1, or admin.enableServer=false. In the container, use the variables ZOO_CFG_EXTRA (admin.serverAddress) and ZOO_ADMINSERVER_ENABLED (admin.enableServer).',
+    expect.stringMatching(
+      /^Set the variable ZOO_SERVERS to .* The container takes secureClientPort, .* from ZOO_CFG_EXTRA\.$/,
+    ),
+    'Set admin.serverAddress=127.0.0.1, or ZOO_ADMINSERVER_ENABLED=false. The container takes admin.serverAddress from ZOO_CFG_EXTRA.',
   ])
 })
 

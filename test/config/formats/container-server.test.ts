@@ -56,7 +56,9 @@ test('detects a command that writes zoo.cfg or sets its variables', () => {
   const script = (text: string): string =>
     `image: zookeeper, command: [sh, -c, "${text}; zkServer.sh start-foreground"]`
   expect(serverIn(script('cat /etc/x > /conf/zoo.cfg'))).toMatchObject({ kind: 'unreadable' })
-  expect(serverIn(script('export ZOO_TICK_TIME=5'))).toMatchObject({ environment: { missing: [{ name: 'ZOO_TICK_TIME' }] } })
+  expect(serverIn(script('export ZOO_TICK_TIME=5'))).toMatchObject({
+    environment: { missing: [{ name: 'ZOO_TICK_TIME' }] },
+  })
   expect(serverIn(script('export ZOO_MY_ID=5'))).toMatchObject({ environment: { missing: [{ name: 'ZOO_MY_ID' }] } })
 })
 

@@ -50,9 +50,11 @@ describe('the official image', () => {
   })
 
   test('has a variable for each key, and suggests one for an unknown variable', () => {
-    expect(['tickTime', 'server.3', '4lw.commands.whitelist', 'snapCount'].map((key) => variableFor(OFFICIAL_IMAGE, key)?.name)).toEqual([
-      ...['ZOO_TICK_TIME', 'ZOO_SERVERS', 'ZOO_4LW_COMMANDS_WHITELIST', 'ZOO_CFG_EXTRA'],
-    ])
+    expect(
+      ['tickTime', 'server.3', '4lw.commands.whitelist', 'snapCount'].map(
+        (key) => variableFor(OFFICIAL_IMAGE, key)?.name,
+      ),
+    ).toEqual([...['ZOO_TICK_TIME', 'ZOO_SERVERS', 'ZOO_4LW_COMMANDS_WHITELIST', 'ZOO_CFG_EXTRA']])
     const unused = unusedVariables(OFFICIAL_IMAGE, readEnvFile('ZOO_TICKTIME=1\nZOO_MY_ID=1\nJVMFLAGS=\nPATH=/'))
     expect(unused).toMatchObject([{ meant: { name: 'ZOO_TICK_TIME' } }])
   })

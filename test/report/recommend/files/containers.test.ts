@@ -112,7 +112,11 @@ describe('docker/compose.yaml', () => {
   test('gives the official image the measured settings', () => {
     const containers = containersIn(textOf('docker/compose.yaml'))
     expect(containers.map(({ image }) => image)).toEqual(Array(3).fill('zookeeper:3.9.6'))
-    const { lines, myid } = imageFiles(OFFICIAL_IMAGE, { variables: containers[2]?.variables ?? [], missing: [] }, { line: 1, column: 1 })
+    const { lines, myid } = imageFiles(
+      OFFICIAL_IMAGE,
+      { variables: containers[2]?.variables ?? [], missing: [] },
+      { line: 1, column: 1 },
+    )
     const { settings } = readZooCfg('zoo.cfg', lines.map(({ text }) => `${text}\n`).join(''))
     expect(myid).toBe('3\n')
     for (const [key, value] of Object.entries(MEASURED)) expect(settings.get(key)?.value, key).toBe(value)
