@@ -15,13 +15,3 @@ export function wrapped(text: string, width: number): readonly string[] {
   }
   return [...lines, line]
 }
-
-/**
- * A label and its text, wrapped in a column to the right of the label.
- *
- * @param labelWidth where the text begins
- * @param width of the whole line
- */
-export function hanging(label: string, text: string, labelWidth: number, width: number): readonly string[] {
-  return wrapped(text, width - labelWidth).map((line, index) => (index === 0 ? label : '').padEnd(labelWidth) + line)
-}

@@ -4,12 +4,12 @@ import { ZktuneError } from '../../base/kernel/errors.ts'
 import { looksLikePath } from '../../config/profile/library.ts'
 import {
   differenceCountText,
-  effectiveText,
+  effectiveDocument,
   knobRecords,
-  knobText,
+  knobDocument,
   originText,
-  valueDiffText,
-} from '../../report/config/explain-text.ts'
+  diffDocument,
+} from '../../report/config/explain-document.ts'
 import { consequencesOf, effectiveValues } from '../../config/explain/effective.ts'
 import type { EffectiveValue } from '../../config/explain/effective.ts'
 import { suggestKey } from '../../config/catalogue/catalogue.ts'
@@ -26,6 +26,7 @@ import { STDIN } from '../../config/files/profile-files.ts'
 import { releaseFor } from '../plan/release-flag.ts'
 import { isConfigurationName, readOneServer } from '../../config/files/server-files.ts'
 import type { Shell } from '../shell/shell.ts'
+import { terminalText } from '../../report/document/terminal.ts'
 
 /** @param subject a key, or the path of a configuration file */
 export function explain(subject: string, flags: ExplainFlags, shell: Shell): ExitCode {
@@ -59,7 +60,7 @@ export function diff(paths: readonly [string, string], flags: DiffFlags, shell: 
   shell.print(
     flags.json === true
       ? documentOf('diff', { files: paths, differences })
-      : valueDiffText(paths, differences, shell.terminal),
+      : terminalText(diffDocument(paths, differences), shell.terminal),
   )
   return EXIT.done
 }
@@ -75,7 +76,12 @@ function explainKey(key: string, flags: ExplainFlags, shell: Shell): void {
     })
   }
   if (flags.plain === true) shell.print(recordsText(knobRecords(explanation)))
-  else shell.print(flags.json === true ? documentOf('explain', explanation) : knobText(explanation, shell.terminal))
+  else
+    shell.print(
+      flags.json === true
+        ? documentOf('explain', explanation)
+        : terminalText(knobDocument(explanation), shell.terminal),
+    )
 }
 
 function explainFile(file: string, flags: ExplainFlags, shell: Shell): void {
@@ -92,7 +98,7 @@ function explainFile(file: string, flags: ExplainFlags, shell: Shell): void {
     return
   }
   const shown = flags.all === true ? values.map(asShown) : values
-  shell.print(effectiveText(file, shown, consequences, shell.terminal))
+  shell.print(terminalText(effectiveDocument(file, shown, consequences), shell.terminal))
 }
 
 function viewOf(path: string, flags: Pick<ExplainFlags, 'zookeeperVersion'>, shell: Shell): ServerView {

@@ -3,7 +3,7 @@ import type { Problem } from '../../base/kernel/problems.ts'
 import { parseCount, parseDurationMs } from '../../base/kernel/quantity.ts'
 import { readAccessFlags } from '../../config/profile/remote-flags.ts'
 import { countedProfile, countedSummary } from '../../report/workload/counted-workload-text.ts'
-import { inspectText } from '../../report/config/inspect-text.ts'
+import { inspectDocument } from '../../report/config/inspect-document.ts'
 import { countedWorkload } from './counted-workload.ts'
 import type { ExitCode } from '../shell/failure.ts'
 import { EXIT } from '../shell/failure.ts'
@@ -11,6 +11,7 @@ import { askServers, type ReadingOptions } from './inspected.ts'
 import { profileNameFor, writeNewFile } from '../shell/new-profile.ts'
 import type { InspectFlags } from '../shell/options.ts'
 import type { Shell } from '../shell/shell.ts'
+import { terminalText } from '../../report/document/terminal.ts'
 
 /** Default of metricsProvider.httpPort. */
 const METRICS_PORT = 7_000
@@ -42,10 +43,10 @@ export async function inspect(flags: InspectFlags, shell: Shell): Promise<ExitCo
   shell.print(
     flags.json === true
       ? `${JSON.stringify({ schemaVersion: 1, command: 'inspect', ...inspection }, null, 2)}\n`
-      : inspectText(inspection, shell.terminal),
+      : terminalText(inspectDocument(inspection), shell.terminal),
   )
   if (workload !== null && saveWorkload !== undefined) {
-    const summary = countedSummary(workload, saveWorkload, shell.terminal.columns)
+    const summary = terminalText(countedSummary(workload, saveWorkload), shell.terminal)
     if (flags.json === true) shell.progress.note(summary.trimEnd())
     else shell.print(`\n${summary}`)
   }

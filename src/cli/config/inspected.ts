@@ -7,7 +7,7 @@ import type { AskOptions, ServerReport } from '../../harness/ensemble/remote/ser
 import { untilAborted } from '../../base/io/until-aborted.ts'
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import type { RemoteAccess } from '../../config/profile/engine.ts'
-import type { InspectedServer, InspectedWorkload, Inspection } from '../../report/config/inspect-text.ts'
+import type { InspectedServer, InspectedWorkload, Inspection } from '../../report/config/inspect-document.ts'
 import { parseRelease } from '../../config/catalogue/release.ts'
 import type { Release } from '../../config/catalogue/release.ts'
 import { lintRunning, runningSettings } from '../../config/explain/running-settings.ts'

@@ -3,8 +3,8 @@ import { existsSync, readFileSync, realpathSync, renameSync, rmSync, statSync, w
 import { errorText, ZktuneError } from '../../base/kernel/errors.ts'
 import { lineDiff } from '../../report/document/line-diff.ts'
 import { githubAnnotations, lintJson, lintSarif } from '../../report/config/lint-exchange.ts'
-import { lintSummary, lintText } from '../../report/config/lint-text.ts'
-import type { LintedFiles } from '../../report/config/lint-text.ts'
+import { lintSummary, lintDocument } from '../../report/config/lint-document.ts'
+import type { LintedFiles } from '../../report/config/lint-document.ts'
 import { ensemblesOf } from '../../config/lint/ensembles.ts'
 import { fixed } from '../../config/lint/fix.ts'
 import { lint } from '../../config/lint/lint.ts'
@@ -22,6 +22,7 @@ import { STDIN } from '../../config/files/profile-files.ts'
 import { releaseFor, releaseOf } from '../plan/release-flag.ts'
 import { configurationsAt, readServers } from '../../config/files/server-files.ts'
 import type { Shell } from '../shell/shell.ts'
+import { terminalText } from '../../report/document/terminal.ts'
 
 const FAIL_ON: Readonly<Record<string, readonly Severity[]>> = {
   error: ['error'],
@@ -65,7 +66,7 @@ function textOf(findings: readonly LintFinding[], looked: LintedFiles, flags: Li
   if (flags.plain === true) return recordsText(findings.map(recordOf))
   const annotations = shell.environment['GITHUB_ACTIONS'] === 'true' ? githubAnnotations(findings) : ''
   if (flags.quiet === true) return `${annotations}${lintSummary(findings, looked)}\n`
-  return annotations + lintText(findings, looked, shell.terminal)
+  return annotations + terminalText(lintDocument(findings, looked), shell.terminal)
 }
 
 function recordOf({ file, line, column, severity, rule, message }: LintFinding): readonly string[] {

@@ -2,7 +2,7 @@ import { looksLikePath, ProfileLibrary } from '../../config/profile/library.ts'
 import { DEFAULT_PROFILES } from '../../config/profile/plan-of.ts'
 import type { Profile } from '../../config/profile/profile.ts'
 import { readProfile } from '../../config/profile/profile-text.ts'
-import { profileListText } from '../../report/config/profile-list.ts'
+import { profileList } from '../../report/config/profile-list.ts'
 import { shownValue } from '../../config/zoocfg/secrets.ts'
 import type { ExitCode } from '../shell/failure.ts'
 import { EXIT } from '../shell/failure.ts'
@@ -10,6 +10,7 @@ import type { ProfilesFlags } from '../shell/options.ts'
 import { recordsText, refuseTwoFormats } from '../shell/output-form.ts'
 import { readGivenFile, readProfileFile, readShippedProfiles } from '../../config/files/profile-files.ts'
 import type { Shell } from '../shell/shell.ts'
+import { terminalText } from '../../report/document/terminal.ts'
 
 /**
  * Lists the built-in profiles, or prints the file of one, as a template for the user's own.
@@ -24,7 +25,7 @@ export function profiles(name: string | null, flags: ProfilesFlags, shell: Shell
     if (flags.plain === true) {
       shell.print(recordsText(library.all.map(({ name: each, concern, description }) => [each, concern, description])))
     } else if (flags.json === true) shell.print(documentOf({ profiles: library.all.map(shown) }))
-    else shell.print(profileListText(library.all, defaults, shell.terminal))
+    else shell.print(terminalText(profileList(library.all, defaults), shell.terminal))
     return EXIT.done
   }
   const profile = looksLikePath(name) ? readProfile(readProfileFile(name)) : library.get(name, 'zktune profiles')

@@ -9,7 +9,7 @@ import { RECORD_OVERHEAD_BYTES, writesOf } from '../../harness/measure/disk-prob
 import { readAccessFlags } from '../../config/profile/remote-flags.ts'
 import type { Plan } from '../../config/profile/plan.ts'
 import { shownPlan } from '../../config/profile/shown-plan.ts'
-import type { InspectedWorkload, Inspection } from '../../report/config/inspect-text.ts'
+import type { InspectedWorkload, Inspection } from '../../report/config/inspect-document.ts'
 import { planDocument } from '../../report/config/plan-document.ts'
 import { heapFor } from '../../report/recommend/files/java-env.ts'
 import { adviceDocument, afterAdvice, remoteAdviceFiles } from '../../report/recommend/remote-advice.ts'

@@ -2,7 +2,7 @@ import { throwProblems } from '../../base/kernel/problems.ts'
 import type { Problem } from '../../base/kernel/problems.ts'
 import { usableCores, usableMemoryBytes } from '../../base/io/machine-room.ts'
 import { refuseUnlessCan } from '../../config/profile/engine.ts'
-import { knobsText } from '../../report/recommend/knobs-text.ts'
+import { knobsDocument } from '../../report/recommend/knobs-document.ts'
 import { searchSpaceOf } from '../../tools/recommend/space/search-space.ts'
 import type { KnobsDocument } from '../shell/documents.ts'
 import type { ExitCode } from '../shell/failure.ts'
@@ -12,6 +12,7 @@ import { readPlan } from '../plan/plan-source.ts'
 import { targetRelease } from '../plan/release-flag.ts'
 import type { Shell } from '../shell/shell.ts'
 import { choicesOf, spaceOptionsOf } from './search-space-flags.ts'
+import { terminalText } from '../../report/document/terminal.ts'
 
 /** Lists what `recommend` would vary with the same flags. */
 export function knobs(flags: KnobsFlags, shell: Shell): ExitCode {
@@ -39,7 +40,7 @@ export function knobs(flags: KnobsFlags, shell: Shell): ExitCode {
     shell.print(`${JSON.stringify(document, null, 2)}\n`)
   } else {
     const subject = `engine ${plan.engine}, workload ${plan.workload.name}`
-    shell.print(knobsText(space, subject, shell.terminal))
+    shell.print(terminalText(knobsDocument(space, subject), shell.terminal))
   }
   return EXIT.done
 }

@@ -19,7 +19,7 @@ import { replayTrialMs } from '../../config/profile/recorded-load.ts'
 import { isArchive } from '../../config/profile/planned-hosts.ts'
 import { shownPlan } from '../../config/profile/shown-plan.ts'
 import { withSteadyWarmup } from '../../config/profile/steady-warmup.ts'
-import { knobsText } from '../../report/recommend/knobs-text.ts'
+import { knobsDocument } from '../../report/recommend/knobs-document.ts'
 import { planDocument } from '../../report/config/plan-document.ts'
 import { diskText } from '../../tools/recommend/disk-text.ts'
 import {
@@ -101,18 +101,11 @@ export async function recommend(given: RecommendFlags, shell: Shell): Promise<Ex
   if (flags.printConfig === true) {
     const settings = resumed === null ? shell.settings : []
     const shown = shownPlan(withSources(task.plan, settings))
-    const knobs = knobsText(
-      task.space,
-      `engine ${task.plan.engine}, workload ${task.plan.workload.name}`,
-      shell.terminal,
-    )
+    const knobs = knobsDocument(task.space, `engine ${task.plan.engine}, workload ${task.plan.workload.name}`)
     shell.print(
       flags.json === true
         ? `${JSON.stringify(shown, null, 2)}\n`
-        : `${terminalText(
-            planDocument(shown, (flag) => sourceOf(flag, settings)),
-            shell.terminal,
-          )}\n${knobs}`,
+        : terminalText([planDocument(shown, (flag) => sourceOf(flag, settings)), knobs], shell.terminal),
     )
     return EXIT.done
   }

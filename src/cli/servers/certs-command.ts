@@ -5,12 +5,13 @@ import { resolve } from 'node:path'
 import { makeDevelopmentCertificates } from '../../harness/ensemble/development-certificates.ts'
 import type { DevelopmentCertificates, ServerNames } from '../../harness/ensemble/development-certificates.ts'
 import { ZktuneError } from '../../base/kernel/errors.ts'
-import { certsText } from '../../report/servers/certs-text.ts'
+import { certsDocument } from '../../report/servers/certs-document.ts'
 import { canBeHost } from '../../config/zoocfg/host-name.ts'
 import type { ExitCode } from '../shell/failure.ts'
 import { EXIT } from '../shell/failure.ts'
 import type { CertsFlags } from '../shell/options.ts'
 import type { Shell } from '../shell/shell.ts'
+import { terminalText } from '../../report/document/terminal.ts'
 
 const PORT = '2281'
 
@@ -34,7 +35,7 @@ export async function certs(given: string, flags: CertsFlags, shell: Shell): Pro
   shell.print(
     flags.json === true
       ? `${JSON.stringify({ schemaVersion: 1, command: 'certs', ...shown }, null, 2)}\n`
-      : certsText({ ...shown, port: PORT }, shell.terminal),
+      : terminalText(certsDocument({ ...shown, port: PORT }), shell.terminal),
   )
   return EXIT.done
 }

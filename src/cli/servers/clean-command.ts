@@ -2,7 +2,7 @@ import { tmpdir } from 'node:os'
 
 import { findLeftovers, removeLeftover } from '../../harness/ensemble/leftovers.ts'
 import { gather, throwProblems, type Problem } from '../../base/kernel/problems.ts'
-import { cleanText } from '../../report/servers/clean-text.ts'
+import { cleanDocument } from '../../report/servers/clean-document.ts'
 import type { CleanDocument } from '../shell/documents.ts'
 import type { ExitCode } from '../shell/failure.ts'
 import { EXIT } from '../shell/failure.ts'
@@ -10,6 +10,7 @@ import type { CleanFlags } from '../shell/options.ts'
 import { cleanHosts } from './clean-hosts.ts'
 import { requireFolder } from '../../config/files/profile-files.ts'
 import type { Shell } from '../shell/shell.ts'
+import { terminalText } from '../../report/document/terminal.ts'
 
 /** Removes folders that zktune marked as its own, and stops the servers that still use them. */
 export async function clean(parents: readonly string[], flags: CleanFlags, shell: Shell): Promise<ExitCode> {
@@ -24,7 +25,11 @@ export async function clean(parents: readonly string[], flags: CleanFlags, shell
     ...{ schemaVersion: 1, command: 'clean', dryRun: isDryRun, leftovers, leftAlone },
     ...(hosts === null ? {} : { hosts: hosts.cleaned }),
   }
-  shell.print(flags.json === true ? `${JSON.stringify(document, null, 2)}\n` : cleanText(document))
+  shell.print(
+    flags.json === true
+      ? `${JSON.stringify(document, null, 2)}\n`
+      : terminalText(cleanDocument(document), shell.terminal),
+  )
   throwProblems(hosts?.problems ?? [])
   return EXIT.done
 }

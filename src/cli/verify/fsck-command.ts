@@ -1,11 +1,12 @@
 import { checkData } from '../../tools/fsck/fsck.ts'
-import { fsckText, fsckVerdicts } from '../../report/verify/fsck-text.ts'
+import { fsckDocument, fsckVerdicts } from '../../report/verify/fsck-document.ts'
 import type { FsckDocument } from '../shell/documents.ts'
 import type { ExitCode } from '../shell/failure.ts'
 import { EXIT } from '../shell/failure.ts'
 import type { FsckFlags } from '../shell/options.ts'
 import { refuseTwoFormats } from '../shell/output-form.ts'
 import type { Shell } from '../shell/shell.ts'
+import { terminalText } from '../../report/document/terminal.ts'
 
 /** Checks the data files of one or more servers, and changes nothing. */
 export async function fsck(path: string, flags: FsckFlags, shell: Shell): Promise<ExitCode> {
@@ -27,6 +28,11 @@ export async function fsck(path: string, flags: FsckFlags, shell: Shell): Promis
     servers,
   }
   if (flags.json === true) shell.print(`${JSON.stringify(document, null, 2)}\n`)
-  else shell.print(flags.quiet === true ? fsckVerdicts(servers, shell.terminal) : fsckText(servers, shell.terminal))
+  else
+    shell.print(
+      flags.quiet === true
+        ? terminalText(fsckVerdicts(servers), shell.terminal)
+        : terminalText(fsckDocument(servers), shell.terminal),
+    )
   return isDamaged ? EXIT.worse : EXIT.done
 }

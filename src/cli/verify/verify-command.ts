@@ -13,7 +13,7 @@ import { DEFAULT_PROFILES } from '../../config/profile/plan-of.ts'
 import type { Plan } from '../../config/profile/plan.ts'
 import { shownPlan } from '../../config/profile/shown-plan.ts'
 import { planDocument } from '../../report/config/plan-document.ts'
-import { verifyText } from '../../report/verify/verify-text.ts'
+import { verifyDocument } from '../../report/verify/verify-document.ts'
 import { auditRun, countsOf } from '../../tools/verify/audit-run.ts'
 import { defaultFaults } from '../../tools/verify/default-faults.ts'
 import { readHistory, writeHistory, type SavedHistory } from '../../tools/verify/history-file.ts'
@@ -190,7 +190,9 @@ async function judge(
     ignored,
     historyFile,
   }
-  shell.print(flags.json === true ? `${JSON.stringify(result, null, 2)}\n` : verifyText(result, shell.terminal))
+  shell.print(
+    flags.json === true ? `${JSON.stringify(result, null, 2)}\n` : terminalText(verifyDocument(result), shell.terminal),
+  )
   if (result.verdict === 'violated') return EXIT.violated
   if (saved.run.partial && file === null) return EXIT.interrupted
   return result.verdict === 'undecided' ? EXIT.undecided : EXIT.done

@@ -15,6 +15,7 @@ import { profileNameFor, writeNewFile } from '../shell/new-profile.ts'
 import type { RecordFlags } from '../shell/options.ts'
 import type { Shell } from '../shell/shell.ts'
 import { traceOptionsOf } from './trace-flags.ts'
+import { terminalText } from '../../report/document/terminal.ts'
 
 const LOOPBACK = '127.0.0.1'
 const PORT_MAX = 65_535
@@ -68,7 +69,11 @@ export async function record(flags: RecordFlags, shell: Shell): Promise<ExitCode
   const document: RecordDocument = { schemaVersion: 1, command: 'record', source, workload, trace, text }
   if (flags.json === true) shell.print(`${JSON.stringify(document, null, 2)}\n`)
   else
-    shell.print(flags.output === undefined ? text : workloadSummary({ source, workload }, flags.output, shell.terminal))
+    shell.print(
+      flags.output === undefined
+        ? text
+        : terminalText(workloadSummary({ source, workload }, flags.output), shell.terminal),
+    )
   return EXIT.done
 }
 

@@ -9,6 +9,7 @@ import { EXIT } from '../shell/failure.ts'
 import type { WorkloadFlags } from '../shell/options.ts'
 import type { Shell } from '../shell/shell.ts'
 import { traceOptionsOf } from './trace-flags.ts'
+import { terminalText } from '../../report/document/terminal.ts'
 
 /** Derives a workload profile from the data files of a server. */
 export async function workload(flags: WorkloadFlags, shell: Shell): Promise<ExitCode> {
@@ -30,7 +31,10 @@ export async function workload(flags: WorkloadFlags, shell: Shell): Promise<Exit
   if (flags.output !== undefined) writeNewFile(flags.output, text)
   const document: WorkloadDocument = { schemaVersion: 1, command: 'workload', ...learned, text }
   if (flags.json === true) shell.print(`${JSON.stringify(document, null, 2)}\n`)
-  else shell.print(flags.output === undefined ? text : workloadSummary(learned, flags.output, shell.terminal))
+  else
+    shell.print(
+      flags.output === undefined ? text : terminalText(workloadSummary(learned, flags.output), shell.terminal),
+    )
   return EXIT.done
 }
 

@@ -107,7 +107,7 @@ function tableMarkup({ columns, rows }: Table): Markup {
 
 function inline(text: Text): readonly Markup[] {
   return spansOf(text).map(({ look, text: words }) => {
-    if (look === 'plain') return markup`${words}`
+    if (look === 'plain' || look === 'unbroken') return markup`${words}`
     return look === 'code' || look === 'command'
       ? markup`<code>${words}</code>`
       : markup`<strong class="${look}">${words}</strong>`

@@ -93,7 +93,7 @@ function spanText({ look, text }: Span): string {
   const escaped = text
     .replaceAll(/[\\`*~$]|(?<![a-z\d])_|_(?![a-z\d])|\](?=[(:])|&(?=#?\w+;)/gi, '\\$&')
     .replaceAll('<', '&lt;')
-  return look === 'plain' ? escaped : escaped.replace(/\S(?:.*\S)?/s, '**$&**')
+  return look === 'plain' || look === 'unbroken' ? escaped : escaped.replace(/\S(?:.*\S)?/s, '**$&**')
 }
 
 /** More backticks than the text has in a row. */

@@ -90,7 +90,9 @@ function linesOf(block: Block, layout: Layout): readonly string[] {
 function hanging(label: Text, text: Text, hang: number, layout: Layout): readonly string[] {
   const spans = shownSpans(text, layout)
   const all = spans.map((span) => span.text).join('')
-  const lines = spans.some(({ look }) => look === 'command') ? [all] : wrapped(all, layout.width - hang)
+  const lines = spans.some(({ look }) => look === 'command' || look === 'unbroken')
+    ? [all]
+    : wrapped(all, layout.width - hang)
   let end = 0
   return lines.map((each, index) => {
     const start = all.indexOf(each, end)

@@ -1,8 +1,8 @@
 /** Sentences of a document. Every string is plain text: the renderers escape it. */
 
 export interface Span {
-  /** A sentence with a `command` is never wrapped. `alert`, `pass` and `fail` colour words that say the same. */
-  readonly look: 'plain' | 'code' | 'command' | 'strong' | 'alert' | 'pass' | 'fail'
+  /** A terminal does not wrap a sentence with a `command` or an `unbroken` part. `alert`, `pass` and `fail` colour words that say the same. */
+  readonly look: 'plain' | 'unbroken' | 'code' | 'command' | 'strong' | 'alert' | 'pass' | 'fail'
   readonly text: string
 }
 

@@ -1,6 +1,7 @@
 import { commandLine, pathArgument } from '../../base/text/command-line.ts'
 import { counted, percentNumber, significant } from '../../base/text/numbers.ts'
 import { wrapped } from '../../base/text/wrap.ts'
+import { commandAfter, group, list, type Document } from '../document/document.ts'
 
 /** The load of the clients between two moments, according to the counters of running servers. */
 export interface CountedWorkload {
@@ -61,12 +62,12 @@ function countedLimits({ silentServerCount }: CountedWorkload): readonly string[
 }
 
 /** After the inspection. */
-export function countedSummary(workload: CountedWorkload, file: string, columns: number): string {
+export function countedSummary(workload: CountedWorkload, file: string): Document {
   const { reads, writes, seconds } = workload
   const rates = `${significant(reads / seconds, 2)} reads and ${significant(writes / seconds, 2)} writes a second`
   const lines = [`${file}: a workload with ${rates}.`, ...countedLimits(workload)]
   const next = commandLine('zktune bench', [], { '--workload': pathArgument(file) })
-  return `${lines.flatMap((line) => wrapped(line, columns)).join('\n')}\nNext: ${next}\n`
+  return group(list(lines), commandAfter('Next:', next))
 }
 
 function within(value: number, max: number): number {

@@ -5,9 +5,8 @@ import type { RecordedFrom } from '../../tools/learn/record-traffic.ts'
 import type { RecordedTrace } from '../../tools/learn/trace-recorder.ts'
 import type { TransactionKind } from '../../tools/learn/transaction.ts'
 import { counted, grouped, percent, significant } from '../../base/text/numbers.ts'
-import { hanging, wrapped } from '../../base/text/wrap.ts'
-import type { Style } from '../document/style.ts'
-import { warned } from '../document/style.ts'
+import { wrapped } from '../../base/text/wrap.ts'
+import { commandAfter, facts, group, line, list, warnings, type Document, type Fact } from '../document/document.ts'
 
 interface Learned {
   readonly source: LearnedFrom | RecordedFrom
@@ -36,7 +35,6 @@ const KINDS: readonly (readonly [TransactionKind, string])[] = [
   ['other', 'other'],
 ]
 const LABEL_WIDTH = 11
-const COLUMNS_MAX = 100
 const COMMENT_COLUMNS = 100
 const NOTICED_SHARE = 0.01
 
@@ -62,32 +60,24 @@ export function workloadProfile({ source, workload }: Learned, name: string): st
 }
 
 /** A summary of the source, and the next command. */
-export function workloadSummary({ source, workload }: Learned, file: string, style: Style): string {
-  const width = Math.min(style.columns, COLUMNS_MAX)
+export function workloadSummary({ source, workload }: Learned, file: string): Document {
   const { counts, requestCount } = workload
   const kinds = KINDS.flatMap(([kind, text]) => {
     const count = counts[kind] ?? 0
     return count === 0 ? [] : [`${text} ${percent(count / requestCount, 2)}`]
   })
-  const facts: readonly (readonly [string, string])[] = [
+  const rows: readonly Fact[] = [
     ['Source', `${originText(source)}, ${workload.from} to ${workload.to}`],
     ['Rate', rateText(workload)],
     ['Requests', kinds.join(', ')],
     ...treeFacts(source, workload),
   ]
-  const notes = [
-    ...limitsOf(source, workload).flatMap((limit) => wrapped(limit, width)),
-    ...warningsOf(source).flatMap((warning) => wrapped(warned(`Warning: ${warning}`, style), width)),
+  return [
+    line(`${file}: a workload like ${counted(requestCount, isFiles(source) ? 'transaction' : 'request')}`),
+    facts(rows, LABEL_WIDTH),
+    group(list(limitsOf(source, workload)), warnings(warningsOf(source))),
+    commandAfter('Next:', commandLine('zktune bench', [], { '--workload': pathArgument(file) })),
   ]
-  const lines = [
-    `${file}: a workload like ${counted(requestCount, isFiles(source) ? 'transaction' : 'request')}`,
-    '',
-    ...facts.flatMap(([label, text]) => hanging(label, text, LABEL_WIDTH, width)),
-    ...(notes.length === 0 ? [] : ['', ...notes]),
-    '',
-    `Next: ${commandLine('zktune bench', [], { '--workload': pathArgument(file) })}`,
-  ]
-  return `${lines.join('\n')}\n`
 }
 
 /** `orders.trace.gz: 12,034 requests and 82 znodes. Replay them with zktune bench --replay orders.trace.gz` */
@@ -110,7 +100,7 @@ function originText(source: Learned['source']): string {
     : `Requests of ${counted(source.connectionCount, 'connection')}`
 }
 
-function treeFacts(source: Learned['source'], { znodeCount }: LearnedWorkload): readonly (readonly [string, string])[] {
+function treeFacts(source: Learned['source'], { znodeCount }: LearnedWorkload): readonly Fact[] {
   const unknown = isFiles(source) ? 'no snapshot has znodes yet' : 'the requests show no znodes'
   const seen = isFiles(source) ? '' : ' in the requests and answers'
   return [['Tree', znodeCount === null ? `unknown, because ${unknown}` : `${counted(znodeCount, 'znode')}${seen}`]]

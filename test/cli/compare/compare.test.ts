@@ -63,7 +63,7 @@ describe('a saved comparison', () => {
   test('is printed by report in all its formats', async () => {
     const path = save()
     expect((await zktune('report', path)).stdout).toMatch(/^B new\.cfg against A old\.cfg: /)
-    expect((await zktune('report', path, '--markdown')).stdout).toMatch(/^## zktune compare\n/)
+    expect((await zktune('report', path, '--markdown')).stdout).toMatch(/^## Comparison of A old\.cfg, B new\.cfg\n/)
     const { stdout } = await zktune('report', path, '--json')
     expect(faultsOf(JSON.parse(stdout), 'CompareResult')).toEqual([])
     expect(await zktune('report', path, '--csv')).toMatchObject({ code: 2, stdout: '' })

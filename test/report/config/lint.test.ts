@@ -1,8 +1,9 @@
 import { describe, expect, test } from 'vitest'
 import { lineDiff } from '../../../src/report/document/line-diff.ts'
 import { githubAnnotations, lintJson, lintSarif } from '../../../src/report/config/lint-exchange.ts'
-import { lintText } from '../../../src/report/config/lint-text.ts'
+import { lintDocument } from '../../../src/report/config/lint-document.ts'
 import type { LintFinding } from '../../../src/config/lint/lint-rule.ts'
+import { terminalText } from '../../../src/report/document/terminal.ts'
 
 const FINDING: LintFinding = {
   rule: 'force-sync-off',
@@ -20,7 +21,8 @@ const FIXABLE: LintFinding = { ...FINDING, rule: 'x', severity: 'info', fix: { k
 
 test('text has one block for each finding and a summary', () => {
   const style = { hasColour: false, hasUnicode: true, columns: 60 }
-  expect(lintText([FINDING, FIXABLE], { fileCount: 2, corrected: new Map() }, style)).toMatchInlineSnapshot(`
+  expect(terminalText(lintDocument([FINDING, FIXABLE], { fileCount: 2, corrected: new Map() }), style))
+    .toMatchInlineSnapshot(`
     "./conf/zoo.cfg:7:3 error: forceSync is no [force-sync-off]
         Apache uses the value. Acknowledged writes can vanish.
         Fix: Only for data that may be lost; 100% of it.
@@ -32,7 +34,7 @@ test('text has one block for each finding and a summary', () => {
     1 error, 0 warnings, 1 info in 2 files. 1 fixable with --fix.
     "
   `)
-  expect(lintText([], { fileCount: 1, corrected: new Map() }, style)).toBe('No findings in 1 file.\n')
+  expect(terminalText(lintDocument([], { fileCount: 1, corrected: new Map() }), style)).toBe('No findings in 1 file.\n')
 })
 
 test('JSON has the documented fields', () => {

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 
 import type { Style } from '../../../src/report/document/style.ts'
-import type { UpFacts } from '../../../src/report/servers/up-text.ts'
-import { upDocument } from '../../../src/report/servers/up-text.ts'
+import type { UpFacts } from '../../../src/report/servers/up-document.ts'
+import { upDocument } from '../../../src/report/servers/up-document.ts'
 import { terminalText } from '../../../src/report/document/terminal.ts'
 
 const PLAIN: Style = { hasColour: false, hasUnicode: true, columns: 80 }

@@ -6,7 +6,7 @@ import type { ZooKeeperClient } from '../../../../src/protocol/client/zookeeper-
 import type { LocalEnsemble } from '../../../../src/harness/ensemble/local-ensemble.ts'
 import { startEnsemble } from '../../../../src/harness/ensemble/start-ensemble.ts'
 import type { BenchResult } from '../../../../src/harness/measure/bench-result.ts'
-import type { Inspection } from '../../../../src/report/config/inspect-text.ts'
+import type { Inspection } from '../../../../src/report/config/inspect-document.ts'
 import { Run } from '../../command-line.ts'
 import { connectedClient } from '../../connected-client.ts'
 import { startServerByHand } from '../ensemble/server-by-hand.ts'

@@ -6,7 +6,7 @@ import type { LocalEnsemble } from '../../../../src/harness/ensemble/local-ensem
 import { startEnsemble } from '../../../../src/harness/ensemble/start-ensemble.ts'
 import { WireError } from '../../../../src/protocol/wire/wire-error.ts'
 import type { BenchResult } from '../../../../src/harness/measure/bench-result.ts'
-import type { Inspection } from '../../../../src/report/config/inspect-text.ts'
+import type { Inspection } from '../../../../src/report/config/inspect-document.ts'
 import { leftIn, processesIn, Run } from '../../../integration/command-line.ts'
 import { fastestWriteMs } from '../../../integration/harness/engines/fastest-write.ts'
 import { connectedClient } from '../../../integration/connected-client.ts'

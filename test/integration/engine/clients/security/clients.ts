@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { javaFlags } from '../../../../../src/report/servers/up-text.ts'
+import { javaFlags } from '../../../../../src/report/servers/up-document.ts'
 import { PYTHON } from '../../../servers-under-test.ts'
 import type { Credentials, Peers, SecuredServers } from './secured-servers.ts'
 

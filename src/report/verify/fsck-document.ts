@@ -1,8 +1,7 @@
 import type { DataReport, FsckFinding } from '../../tools/fsck/data-report.ts'
 import { counted, grouped } from '../../base/text/numbers.ts'
-import { hanging, wrapped } from '../../base/text/wrap.ts'
-import type { Style } from '../document/style.ts'
-import { strong, warned } from '../document/style.ts'
+import { facts, group, indented, line, list, paragraph, type Document, type Fact } from '../document/document.ts'
+import { marked } from '../document/text.ts'
 
 const FORMATS: Readonly<Record<DataReport['format'], string>> = {
   apache: 'Apache ZooKeeper',
@@ -14,37 +13,30 @@ const STARTS: Readonly<Record<DataReport['start'], string>> = {
   refused: ' The server does not start.',
 }
 const LABEL_WIDTH = 11
-const COLUMNS_MAX = 100
 const SEVERITIES: readonly FsckFinding['severity'][] = ['error', 'warning', 'info']
 
 /** The verdict first, then the content of the folder, then the findings with their fixes. */
-export function fsckText(servers: readonly DataReport[], style: Style): string {
-  return servers.map((server) => serverText(server, style)).join('\n')
+export function fsckDocument(servers: readonly DataReport[]): Document {
+  return servers.map((server) => [
+    verdictLine(server),
+    facts(contentOf(server), LABEL_WIDTH),
+    SEVERITIES.map((severity) => server.findings.filter((each) => each.severity === severity).map(findingWithFix)),
+  ])
 }
 
 /** One line for each server. */
-export function fsckVerdicts(servers: readonly DataReport[], style: Style): string {
-  return servers.map((server) => `${verdictLine(server, style)}\n`).join('')
+export function fsckVerdicts(servers: readonly DataReport[]): Document {
+  return group(servers.map(verdictLine))
 }
 
-function verdictLine({ verdict, folder, format, start }: DataReport, style: Style): string {
-  const word = verdict === 'healthy' ? strong(verdict, style) : warned(verdict, style)
-  return `${word}: ${folder} (${FORMATS[format]}).${STARTS[start]}`
+function verdictLine({ verdict, folder, format, start }: DataReport): Document {
+  return line(
+    marked(verdict === 'healthy' ? 'strong' : 'alert', verdict),
+    `: ${folder} (${FORMATS[format]}).${STARTS[start]}`,
+  )
 }
 
-function serverText(server: DataReport, style: Style): string {
-  const width = Math.min(style.columns, COLUMNS_MAX)
-  const findings = SEVERITIES.flatMap((severity) => server.findings.filter((finding) => finding.severity === severity))
-  const lines = [
-    verdictLine(server, style),
-    '',
-    ...facts(server).flatMap(([label, text]) => hanging(label, text, LABEL_WIDTH, width)),
-    ...findings.flatMap((finding) => ['', ...findingLines(finding, width, style)]),
-  ]
-  return `${lines.join('\n')}\n`
-}
-
-function facts(server: DataReport): readonly (readonly [string, string])[] {
+function contentOf(server: DataReport): readonly Fact[] {
   const { log, snapshots, load, pid, myid, acceptedEpoch, currentEpoch, folder, logFolder } = server
   const range = log.lastZxid === null ? '' : `, ${log.firstZxid ?? 'up'} to ${log.lastZxid},`
   const place = logFolder === folder ? '' : ` in ${logFolder}`
@@ -77,13 +69,9 @@ function startText({ load, start }: DataReport, loaded: DataReport['snapshots'][
   return start === 'refused' ? `refused; readable are ${text}` : text
 }
 
-function findingLines({ severity, where, what, rule, mend }: FsckFinding, width: number, style: Style): string[] {
-  const [title = '', ...rest] = wrapped(`${severity}: ${where}: ${what}. [${rule}]`, width - 4)
-  return [
-    severity === 'info' ? title : warned(title, style),
-    ...rest.map((line) => `    ${line}`),
-    ...wrapped(`Fix: ${mend}`, width - 4).map((line) => `    ${line}`),
-  ]
+function findingWithFix({ severity, where, what, rule, mend }: FsckFinding): Document {
+  const title = marked(severity === 'info' ? 'plain' : 'alert', `${severity}: ${where}: ${what}. [${rule}]`)
+  return group(list([title], 4), indented(4, paragraph(`Fix: ${mend}`)))
 }
 
 function nameOf(file: string): string {

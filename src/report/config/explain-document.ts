@@ -4,9 +4,21 @@ import { durationText } from '../../base/kernel/duration-text.ts'
 import type { Consequence, EffectiveValue, ValueOrigin } from '../../config/explain/effective.ts'
 import type { KnobExplanation } from '../../config/explain/explain.ts'
 import type { ValueDifference } from '../../config/explain/value-diff.ts'
-import type { Style } from '../document/style.ts'
-import { strong } from '../document/style.ts'
-import { wrapped } from '../../base/text/wrap.ts'
+import { counted } from '../../base/text/numbers.ts'
+import {
+  commandAfter,
+  facts,
+  group,
+  indented,
+  line,
+  paragraph,
+  table,
+  titled,
+  type Document,
+  type Fact,
+  type Table,
+} from '../document/document.ts'
+import { strong } from '../document/text.ts'
 
 const LABEL_WIDTH = 9
 /** Labels for people; those of `--plain` stay as they are, because programs read them. */
@@ -18,23 +30,17 @@ const SHOWN_LABELS: Readonly<Record<string, string>> = {
   'Bad text': 'Invalid',
   zktune: 'Engine',
 }
-/** Maximum width of a column; longer cells push the rest of the line to the right. */
-const WIDEST = 44
 
-export function knobText(explanation: KnobExplanation, style: Style): string {
+export function knobDocument(explanation: KnobExplanation): Document {
   const { key, knob, text } = explanation
-  const facts: string[] = [knob.group, knob.type]
-  if (knob.unit !== undefined) facts.push(`in ${knob.unit}`)
-  if (text !== null) facts.push(`since ${text.since}`)
-  const lines = [`${strong(key, style)}  (${facts.join(', ')})`]
-  for (const [label, content] of knobRecords(explanation)) {
-    const [first = '', ...rest] = wrapped(content, Math.min(style.columns, 100) - LABEL_WIDTH - 2)
-    lines.push(
-      `  ${(SHOWN_LABELS[label] ?? label).padEnd(LABEL_WIDTH)}${first}`,
-      ...rest.map((line) => ' '.repeat(LABEL_WIDTH + 2) + line),
-    )
-  }
-  return `${lines.join('\n')}\n`
+  const kinds = [
+    knob.group,
+    knob.type,
+    ...(knob.unit === undefined ? [] : [`in ${knob.unit}`]),
+    ...(text === null ? [] : [`since ${text.since}`]),
+  ]
+  const rows = knobRecords(explanation).map(([label, content]): Fact => [SHOWN_LABELS[label] ?? label, content])
+  return titled([strong(key), `  (${kinds.join(', ')})`], indented(2, facts(rows, LABEL_WIDTH)))
 }
 
 /** The facts about a setting with their labels, without unknown ones. */
@@ -66,67 +72,48 @@ export function knobRecords({
 }
 
 /** The settings of a file, derived settings, and their consequences. */
-export function effectiveText(
+export function effectiveDocument(
   file: string,
   values: readonly EffectiveValue[],
   consequences: readonly Consequence[],
-  style: Style,
-): string {
+): Document {
   const shown = values.filter(({ origin }) => origin.kind !== 'default')
-  const lines = [strong(file, style)]
-  lines.push(
-    ...columns(
+  const part = (title: string, rows: Table['rows']): Document =>
+    group(line(strong(title)), indented(2, table(['setting', 'value', 'source'], rows, 'bare')))
+  return [
+    part(
+      file,
       shown.map(({ key, value, knob, origin }) => [key, shownValue(value, knob.unit), originText(origin)]),
-      style,
     ),
-  )
-  lines.push('', strong('Consequences', style))
-  lines.push(
-    ...columns(
+    part(
+      'Consequences',
       consequences.map(({ name, value, from }) => [name, value, from]),
-      style,
     ),
-  )
-  const left = values.length - shown.length
-  const more = `${left} other settings have their defaults; --all shows them. zktune explain KEY describes a setting.`
-  lines.push('', ...wrapped(more, Math.min(style.columns, 100)))
-  return `${lines.join('\n')}\n`
+    paragraph(
+      `${values.length - shown.length} other settings have their defaults; --all shows them. zktune explain KEY describes a setting.`,
+    ),
+  ]
 }
 
-export function valueDiffText(
-  names: readonly [string, string],
-  differences: readonly ValueDifference[],
-  style: Style,
-): string {
-  if (differences.length === 0) return `${differenceCountText(0)}\n`
-  const lines: string[] = []
-  const columns = Math.min(style.columns, 100)
-  let group: string | null = null
-  for (const { key, group: own, unit, values, effect } of differences) {
-    if (own !== group) {
-      if (group !== null) lines.push('')
-      lines.push(strong(own, style))
-      group = own
-    }
-    lines.push(`  ${key}`)
-    values.forEach(({ value, origin }, index) => {
-      const line = `${names[index] ?? ''}: ${shownValue(value, unit)}  (${originText(origin)})`
-      lines.push(...wrapped(line, style.columns - 6).map((part, at) => `${at === 0 ? '    ' : '      '}${part.trim()}`))
-    })
-    if (effect !== null) lines.push(...wrapped(effect, columns - 4).map((line) => `    ${line}`))
-  }
-  lines.push('', differenceCountText(differences.length), ...nextLines(names))
-  return `${lines.join('\n')}\n`
-}
-
-/** compare needs two files: stdin has been read. */
-function nextLines(names: readonly [string, string]): string[] {
-  return names.includes('-') ? [] : [`Next: ${commandLine('zktune compare', names)}`]
+export function diffDocument(names: readonly [string, string], differences: readonly ValueDifference[]): Document {
+  const rowOf = ({ key, unit, values, effect }: ValueDifference): readonly string[] => [
+    key,
+    ...values.map(({ value, origin }) => `${shownValue(value, unit)}  (${originText(origin)})`),
+    effect ?? '',
+  ]
+  const parts = [...new Set(differences.map((each) => each.group))].map((name) => {
+    const rows = differences.filter((each) => each.group === name).map(rowOf)
+    return titled(strong(name), indented(2, table(['setting', ...names, 'meaning'], rows, 'records')))
+  })
+  // compare needs two files: stdin has been read.
+  const canCompare = differences.length > 0 && !names.includes('-')
+  const next = canCompare ? commandAfter('Next:', commandLine('zktune compare', names)) : null
+  return [parts, group(line(differenceCountText(differences.length)), next)]
 }
 
 export function differenceCountText(count: number): string {
   if (count === 0) return 'No effective setting differs.'
-  return `${count} ${count === 1 ? 'difference' : 'differences'}.`
+  return `${counted(count, 'difference')}.`
 }
 
 export function originText(origin: ValueOrigin): string {
@@ -165,15 +152,4 @@ function rangeText(min: number | undefined, max: number | undefined): string | n
   if (min === undefined && max === undefined) return null
   if (max === undefined) return `${min} or more`
   return min === undefined ? `up to ${max}` : `${min} to ${max}`
-}
-
-/** Three columns; the last one moves below the others when it does not fit. */
-function columns(rows: readonly (readonly [string, string, string])[], style: Style): readonly string[] {
-  const widths = [0, 1].map((column) => Math.max(0, ...rows.map((row) => Math.min(WIDEST, (row[column] ?? '').length))))
-  const [first = 0, second = 0] = widths
-  return rows.flatMap(([key, value, from]) => {
-    const line = `  ${key.padEnd(first)}  ${value.padEnd(second)}`
-    if (line.length + 2 + from.length <= style.columns) return [`${line}  ${from}`.trimEnd()]
-    return [line.trimEnd(), ...wrapped(from, style.columns - 6).map((more) => `      ${more}`)]
-  })
 }

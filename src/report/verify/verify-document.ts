@@ -5,10 +5,20 @@ import type { TreeDifference } from '../../tools/verify/audit/final-tree.ts'
 import type { RecordedOperation } from '../../tools/verify/audit/recorded-operation.ts'
 import type { VerifiedFault, VerifyResult } from '../../tools/verify/verify-result.ts'
 import { counted, grouped, seconds } from '../../base/text/numbers.ts'
-import { wrapped } from '../../base/text/wrap.ts'
-import type { Style } from '../document/style.ts'
-import { strong, warned } from '../document/style.ts'
-import { plainTable } from '../document/terminal/table.ts'
+import {
+  commandAfter,
+  group,
+  indented,
+  line,
+  list,
+  paragraph,
+  right,
+  table,
+  titled,
+  warnings,
+  type Document,
+} from '../document/document.ts'
+import { marked, strong } from '../document/text.ts'
 
 const PROMISES: Readonly<Record<PromiseName, string>> = {
   'writes-present': 'Acknowledged writes are present at the end',
@@ -39,33 +49,27 @@ const APACHE_SYNC =
 
 const DIFFERENCES_SHOWN = 3
 
-/** `zktune verify`. Ends with a newline. */
-export function verifyText(result: VerifyResult, style: Style): string {
+/** `zktune verify`. */
+export function verifyDocument(result: VerifyResult): Document {
   const { promises, faults, differences, historyFile, settings, partial } = result
   const smallest = smallestOf(promises)
   const reasons = [...new Set(promises.flatMap(({ reason }) => reason ?? []))]
   const isUnsafe = settings.some(({ key, value }) => key === 'forceSync' && value === 'no')
-  const blocks = [
-    [strong(headline(result), style), runLine(result)],
-    partial ? [warned('Interrupted: the result covers only the first part of the run.', style)] : [],
-    [promiseTable(result, style)],
-    reasons.flatMap((reason) => wrapped(`Undecided: ${reason}`, style.columns)),
-    smallest === null ? [] : counterexampleLines(smallest, faults, style),
-    hasKnownLimit(result) ? wrapped(APACHE_SYNC, style.columns) : [],
-    differences.length === 0 ? [] : differenceLines(differences),
-    faults.length === 0 ? [] : [faultTable(faults, style)],
-    faults.flatMap(({ problem }) => (problem === null ? [] : [warned(`Warning: ${problem}`, style)])),
-    isUnsafe
-      ? wrapped('forceSync=no: killed processes lose nothing, but a power failure can lose writes.', style.columns)
-      : [],
+  return [
+    group(line(strong(headline(result))), line(runLine(result))),
+    partial ? line(marked('alert', 'Interrupted: the result covers only the first part of the run.')) : null,
+    promiseTable(result),
+    list(reasons.map((reason) => `Undecided: ${reason}`)),
+    smallest === null ? null : counterexample(smallest, faults),
+    hasKnownLimit(result) ? paragraph(APACHE_SYNC) : null,
+    differenceList(differences),
+    faultTable(faults),
+    warnings(faults.flatMap(({ problem }) => problem ?? [])),
+    isUnsafe ? paragraph('forceSync=no: killed processes lose nothing, but a power failure can lose writes.') : null,
     historyFile === null
-      ? []
-      : [`Check the saved history again: ${commandLine('zktune verify', [], { '--history': historyFile })}`],
+      ? null
+      : commandAfter('Check the saved history again:', commandLine('zktune verify', [], { '--history': historyFile })),
   ]
-  return `${blocks
-    .filter((lines) => lines.length > 0)
-    .map((lines) => lines.join('\n'))
-    .join('\n\n')}\n`
 }
 
 function hasKnownLimit({ engine, promises, ignored }: VerifyResult): boolean {
@@ -98,29 +102,19 @@ function runLine({ engine, software, servers, operations, durationMs, seed }: Ve
   return parts.join(' · ')
 }
 
-function promiseTable({ promises, ignored }: VerifyResult, style: Style): string {
-  return plainTable(
-    [
-      { title: 'promise', align: 'left' },
-      { title: 'result', align: 'left' },
-    ],
+function promiseTable({ promises, ignored }: VerifyResult): Document {
+  return table(
+    ['promise', 'result'],
     promises.map(({ promise, verdict }) => [
       PROMISES[promise],
-      (verdict === 'violated' ? strong('VIOLATED', style) : verdict) + (ignored.includes(promise) ? ' (ignored)' : ''),
+      [verdict === 'violated' ? marked('fail', 'VIOLATED') : verdict, ignored.includes(promise) ? ' (ignored)' : ''],
     ]),
-    style,
   )
 }
 
-function faultTable(faults: readonly VerifiedFault[], style: Style): string {
-  return plainTable(
-    [
-      { title: 'fault', align: 'left' },
-      { title: 'servers', align: 'left' },
-      { title: 'from', align: 'right' },
-      { title: 'to', align: 'right' },
-      { title: 'caught up', align: 'right' },
-    ],
+function faultTable(faults: readonly VerifiedFault[]): Document {
+  return table(
+    ['fault', 'servers', ...right('from', 'to', 'caught up')],
     faults.map(({ fault, servers, startMs, endMs, caughtUpMs }) => [
       fault.replace(/[=@].*$/, ''),
       servers.join(', '),
@@ -128,7 +122,6 @@ function faultTable(faults: readonly VerifiedFault[], style: Style): string {
       `${seconds(endMs)} s`,
       caughtUpMs === null ? '-' : `${seconds(caughtUpMs)} s`,
     ]),
-    style,
   )
 }
 
@@ -139,42 +132,30 @@ function smallestOf(promises: readonly PromiseResult[]): Counterexample | null {
   }, null)
 }
 
-function counterexampleLines(
+function counterexample(
   { contradiction, operation, operations }: Counterexample,
   faults: readonly VerifiedFault[],
-  style: Style,
-): string[] {
+): Document {
   const paths = [...new Set(operations.map(({ path }) => path))]
-  const mark = style.hasUnicode ? ' ◀' : ' <'
   const rows = operations.map((each) => [
-    seconds3(each.startMs),
-    each.outcome.kind === 'unknown' ? '-' : seconds3(each.endMs),
+    preciseSeconds(each.startMs),
+    each.outcome.kind === 'unknown' ? '-' : preciseSeconds(each.endMs),
     each.session < 0 ? `server ${-each.session}` : `session ${each.session}`,
     `${requestText(each)}${paths.length > 1 ? ` ${each.path}` : ''}`,
-    `${answerText(each)}${each === operation ? mark : ''}`,
+    `${answerText(each)}${each === operation ? ' ◀' : ''}`,
   ])
   const [first, last] = [operations[0], operations.at(-1)]
   const during = faults.filter(({ startMs, caughtUpMs, endMs }) => {
     return startMs <= (last?.endMs ?? 0) && (caughtUpMs ?? endMs) >= (first?.startMs ?? 0)
   })
+  const isMissing = contradiction === 'older-than-acknowledged' && operation.session < 0
   return [
-    `Smallest counterexample${paths.length === 1 ? `, znode ${paths[0]}` : ''}`,
-    contradiction === 'older-than-acknowledged' && operation.session < 0
-      ? 'The latest acknowledged write is missing at the end.'
-      : CONTRADICTIONS[contradiction],
-    '',
-    plainTable(
-      [
-        { title: 'start, s', align: 'right' },
-        { title: 'end, s', align: 'right' },
-        { title: 'client', align: 'left' },
-        { title: 'request', align: 'left' },
-        { title: 'answer', align: 'left' },
-      ],
-      rows,
-      style,
+    titled(
+      `Smallest counterexample${paths.length === 1 ? `, znode ${paths[0]}` : ''}`,
+      line(isMissing ? 'The latest acknowledged write is missing at the end.' : CONTRADICTIONS[contradiction]),
     ),
-    ...(during.length === 0 ? [] : ['', `Faults at that time: ${during.map(({ fault }) => fault).join(', ')}`]),
+    table([...right('start, s', 'end, s'), 'client', 'request', 'answer'], rows),
+    during.length === 0 ? null : line(`Faults at that time: ${during.map(({ fault }) => fault).join(', ')}`),
   ]
 }
 
@@ -192,22 +173,29 @@ function answerText({ kind, outcome, value }: RecordedOperation): string {
   return `version ${outcome.version}${kind === 'read' ? `, "${value}"` : ''}`
 }
 
-function seconds3(ms: number): string {
+function preciseSeconds(ms: number): string {
   return (ms / 1_000).toFixed(4)
 }
 
-function differenceLines(differences: readonly TreeDifference[]): string[] {
-  const shown = differences.slice(0, DIFFERENCES_SHOWN).flatMap(({ path, versions, missingOn }) => [
-    `  ${path}`,
-    ...versions.map(({ servers, value, stat }) => {
-      const differing = Object.entries(stat).filter(([field, of]) =>
-        versions.some((other) => Object.entries(other.stat).some(([name, own]) => name === field && own !== of)),
-      )
-      const fields = differing.map(([field, of]) => `${field} ${of}`).join(', ')
-      return `    server ${servers.join(', ')}: "${(value ?? '').slice(0, 40)}"${fields === '' ? '' : `, ${fields}`}`
-    }),
-    ...(missingOn.length === 0 ? [] : [`    server ${missingOn.join(', ')}: no znode`]),
-  ])
+function differenceList(differences: readonly TreeDifference[]): Document {
+  const shown = differences.slice(0, DIFFERENCES_SHOWN).map(({ path, versions, missingOn }) =>
+    titled(
+      path,
+      indented(
+        2,
+        list([
+          ...versions.map(({ servers, value, stat }) => {
+            const differing = Object.entries(stat).filter(([field, of]) =>
+              versions.some((other) => Object.entries(other.stat).some(([name, own]) => name === field && own !== of)),
+            )
+            const fields = differing.map(([field, of]) => `${field} ${of}`).join(', ')
+            return `server ${servers.join(', ')}: "${(value ?? '').slice(0, 40)}"${fields === '' ? '' : `, ${fields}`}`
+          }),
+          ...(missingOn.length === 0 ? [] : [`server ${missingOn.join(', ')}: no znode`]),
+        ]),
+      ),
+    ),
+  )
   const more = differences.length - DIFFERENCES_SHOWN
-  return ['Znodes that differ between servers', ...shown, ...(more > 0 ? [`  and ${more} more`] : [])]
+  return titled('Znodes that differ between servers', indented(2, shown, more > 0 ? line(`and ${more} more`) : null))
 }

@@ -1,0 +1,51 @@
+import { counted, sizeText } from '../../base/text/numbers.ts'
+import { facts, group, line, type Document, type Fact } from '../document/document.ts'
+import { marked } from '../document/text.ts'
+
+interface ShownLeftovers {
+  readonly leftovers: readonly ShownLeftover[]
+  readonly leftAlone: readonly { readonly folder: string; readonly because: string }[]
+  /** True: nothing was removed. */
+  readonly dryRun: boolean
+  /** Other machines. */
+  readonly hosts?: readonly (Pick<ShownLeftovers, 'leftovers' | 'leftAlone'> & { readonly host: string })[]
+}
+
+interface ShownLeftover {
+  readonly folder: string
+  readonly startedAt: string
+  readonly pid: number
+  readonly folders: readonly string[]
+  readonly sizeBytes: number
+  readonly servers: readonly number[]
+  readonly isKept: boolean
+}
+
+const LABEL_WIDTH = 13
+
+/** `zktune clean`. */
+export function cleanDocument({ leftovers, leftAlone, dryRun, hosts = [] }: ShownLeftovers): Document {
+  const places = [{ host: null, leftovers, leftAlone }, ...hosts]
+  const rows = places.flatMap(({ host, ...found }) => {
+    const of = (label: string, text: string): Fact => [
+      label,
+      marked('unbroken', host === null ? text : `${text} on ${host}`),
+    ]
+    return [
+      ...found.leftovers.map((leftover) => of(dryRun ? 'would remove' : 'removed', leftoverText(leftover))),
+      ...found.leftAlone.map(({ folder, because }) => of('skipped', `${folder} ${because}`)),
+    ]
+  })
+  const isClean = places.every((place) => place.leftovers.length === 0)
+  return group(
+    facts(rows, LABEL_WIDTH),
+    line(isClean ? 'Nothing to clean up.' : dryRun ? 'Dry run: nothing was removed. Next: zktune clean' : ''),
+  )
+}
+
+function leftoverText({ folder, startedAt, pid, folders, sizeBytes, servers, isKept }: ShownLeftover): string {
+  const size = `${sizeText(sizeBytes)} in ${counted(folders.length, 'folder')}`
+  const running = servers.length === 0 ? '' : `, running servers: ${servers.join(', ')}`
+  const what = isKept ? 'folders kept' : size
+  return `${folder} (run of ${startedAt}, pid ${pid}: ${what}${running})`
+}
