@@ -1,0 +1,56 @@
+import { expect, test } from 'vitest'
+
+import { benchDocument } from '../../src/report/bench/bench-document.ts'
+import { compareDocument } from '../../src/report/compare/compare-document.ts'
+import { blocksOf, type Document } from '../../src/report/document/document.ts'
+import { htmlText } from '../../src/report/document/html.ts'
+import { markdownText } from '../../src/report/document/markdown.ts'
+import { terminalText } from '../../src/report/document/terminal.ts'
+import { plainText, type Text } from '../../src/report/document/text.ts'
+import { describedRecommendation } from '../../src/report/recommend/recommendation-files.ts'
+import { runsDocument } from '../../src/report/runs/runs-document.ts'
+import { CAPACITY, OPEN, RESULT, resultWith } from './bench/bench-example.ts'
+import { comparisonExample } from './compare/compare-example.ts'
+import { ASSETS, readHtml, readMarkdown, squeezed, STYLE } from './document/read-back.ts'
+import { recommendationWith, START } from './recommend/recommendation-example.ts'
+
+/** @param isDeep with the details that a terminal leaves out */
+function sentencesOf(document: Document, isDeep: boolean): readonly Text[] {
+  return blocksOf(document).flatMap((block): readonly Text[] => {
+    if (block.kind === 'in-depth' && !isDeep) return []
+    if ('blocks' in block) return [isDeep && 'title' in block ? block.title : '', ...sentencesOf(block.blocks, isDeep)]
+    if ('items' in block) return block.items
+    if (block.kind === 'chart') return isDeep ? [block.finding, ...sentencesOf(block.numbers, isDeep)] : []
+    if (block.kind === 'facts') return block.rows.map(([, text]) => text)
+    if (block.kind === 'table') return block.rows.flat()
+    if (block.kind === 'listing') return block.lines
+    return [block.kind === 'title' ? block.subject : block.text]
+  })
+}
+
+const RECOMMENDATION = describedRecommendation(recommendationWith(), `${START}ssl.keyStore.password=hunter2\n`)
+const UNSTEADY = resultWith([{ ...CAPACITY, steady: false, unsteadyBecause: 'it fell' }, OPEN])
+
+test.each([
+  ['a run', benchDocument(UNSTEADY), 'throughput or latency was unstable at capacity'],
+  ['a comparison', compareDocument(comparisonExample()), 'Snapshots were taken in 12 trials of B'],
+  ['a recommendation', RECOMMENDATION, 'Measured on the built-in engine, not on Apache ZooKeeper.'],
+  ['several runs', runsDocument([{ path: 'a|b', result: RESULT }]), 'the runs were measured at different times'],
+])('the forms of %s have the same sentences', (_, document, caveat) => {
+  const parts = markdownText(document).replaceAll(/<\/?(details|summary)>/g, '').split(/^```\w*$/m)
+  const markdown = squeezed(parts.map((part, at) => (at % 2 === 1 ? part : readMarkdown(part))).join(' '))
+  const html = squeezed(readHtml(htmlText(document, ASSETS)))
+  const terminal = squeezed(terminalText(document, { ...STYLE, columns: 200 }))
+  const missing = (text: string, sentences: readonly Text[]): readonly string[] =>
+    sentences.map((each) => squeezed(plainText(each))).filter((each) => !text.includes(each))
+  expect(missing(markdown, [caveat, ...sentencesOf(document, true)])).toEqual([])
+  expect(missing(html, [caveat, ...sentencesOf(document, true)])).toEqual([])
+  expect(missing(terminal, sentencesOf(document, false))).toEqual([])
+})
+
+test('the pages of a recommendation show its zoo.cfg without secrets', () => {
+  for (const text of [markdownText(RECOMMENDATION), htmlText(RECOMMENDATION, ASSETS)]) {
+    expect(text).toContain('ssl.keyStore.password=')
+    expect(text).not.toContain('hunter2')
+  }
+})
