@@ -20,7 +20,7 @@ function sentencesOf(document: Document, isDeep: boolean): readonly Text[] {
     if (block.kind === 'in-depth' && !isDeep) return []
     if ('blocks' in block) return [isDeep && 'title' in block ? block.title : '', ...sentencesOf(block.blocks, isDeep)]
     if ('items' in block) return block.items
-    if (block.kind === 'chart') return isDeep ? [block.finding, ...sentencesOf(block.numbers, isDeep)] : []
+    if (block.kind === 'chart') return isDeep ? [block.finding, block.note ?? '', ...sentencesOf(block.numbers, isDeep)] : []
     if (block.kind === 'facts') return block.rows.map(([, text]) => text)
     if (block.kind === 'table') return block.rows.flat()
     if (block.kind === 'listing') return block.lines

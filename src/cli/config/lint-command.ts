@@ -23,6 +23,7 @@ import { releaseFor, releaseOf } from '../plan/release-flag.ts'
 import { configurationsAt, readServers } from '../../config/files/server-files.ts'
 import type { Shell } from '../shell/shell.ts'
 import { terminalText } from '../../report/document/terminal.ts'
+import { listing } from '../../report/document/document.ts'
 
 const FAIL_ON: Readonly<Record<string, readonly Severity[]>> = {
   error: ['error'],
@@ -104,9 +105,8 @@ function fixFile(
     return earlier
   }
   const target = isInPlace ? file : freshName(`${file}.fixed`)
-  shell.progress.note(
-    lineDiff({ name: file, text: hideSecrets(text) }, { name: target, text: hideSecrets(fixedText) }).trimEnd(),
-  )
+  const diff = lineDiff({ name: file, text: hideSecrets(text) }, { name: target, text: hideSecrets(fixedText) })
+  shell.progress.note(terminalText(listing(diff, 'diff'), shell.terminal).trimEnd())
   if (isInPlace) {
     const backup = freshName(`${file}.bak`)
     write(backup, text)

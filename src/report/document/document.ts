@@ -56,6 +56,8 @@ export interface Chart {
   readonly finding: string
   /** How to read the drawing. */
   readonly how: string
+  /** The meaning or the limits of the numbers. */
+  readonly note?: string
   readonly drawing: Drawing
   readonly sketch?: Sketch
   /** Null: there are none, or another table of the document has them. */

@@ -75,7 +75,7 @@ function blockMarkup(block: Block, answer: string): Markup {
     }
     case 'chart':
       return markup`<figure>
-<figcaption><h3>${inline(block.finding)}</h3><p>${block.how}</p></figcaption>
+<figcaption><h3>${inline(block.finding)}</h3><p>${block.how} ${block.note ?? ''}</p></figcaption>
 ${drawingMarkup(block.drawing)}
 ${block.numbers === null ? '' : markup`<details><summary>Numbers</summary>${tableMarkup(block.numbers)}</details>`}
 </figure>`

@@ -33,10 +33,11 @@ function partsOf(blocks: readonly Block[], level: number, inner: number): readon
         return [`${fence}${block.language === 'command' ? 'sh' : block.language}\n${text}\n${fence}`]
       }
       case 'chart': {
-        if (block.numbers === null) return [sentence(strong(block.finding))]
+        const note = block.note === undefined ? [] : [sentence(block.note)]
+if (block.numbers === null) return [sentence(strong(block.finding)), ...note]
         const numbers = [tableText(block.numbers)]
         const isLong = block.numbers.rows.length > OPEN_ROWS_MAX
-        return [heading(inner, block.finding), ...(isLong ? details('Numbers', numbers) : numbers)]
+        return [heading(inner, block.finding), ...note, ...(isLong ? details('Numbers', numbers) : numbers)]
       }
       case 'section':
         return [heading(level + 1, block.title), ...partsOf(block.blocks, level, level + 2)]

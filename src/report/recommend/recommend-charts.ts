@@ -49,7 +49,8 @@ function effectChart({ tuning }: Recommendation, kept: readonly ChangeVerdict[])
     .toSorted((one, other) => other.effect.ratio - one.effect.ratio)
   return chart({
     finding: best === undefined ? 'No change had a confirmed gain' : `${best.key} brings the largest gain`,
-    how: 'Result with the change divided by the result without it, with the 95 % interval; above 1 is better.',
+    how: 'One row for each measured change.',
+note: 'Result with the change divided by the result without it, with the 95 % interval; above 1 is better.',
     drawing: { kind: 'rows', name: 'effects', axis, axisTitle: 'With / without the change', rows, reference: 1 },
   })
 }
@@ -72,7 +73,8 @@ function searchChart({ tuning, objective }: Recommendation): Document {
   const lookOf = ({ purpose }: LoggedTrial): string => PURPOSES.find(([each]) => each === purpose)?.[1] ?? 'quiet'
   return chart({
     finding: `The best of ${counted(tuning.records.length, 'trial')} reached ${text(best)}`,
-    how: 'One point for each measured trial, in order. A trial alone is noisy: only the confirmation trials decide.',
+    how: 'One point for each measured trial, in order.',
+note: 'A trial alone is noisy: only the confirmation trials decide.',
     numbers: table(
       [...right('trial'), 'purpose', ...right(name)],
       trials.map(({ record, value }) => [String(record.number), trialName(record), text(value)]),
@@ -112,7 +114,8 @@ function importanceChart({ tuning }: Recommendation, kept: readonly ChangeVerdic
   }))
   return chart({
     finding: `Of the changes, ${first.key} has the largest influence`,
-    how: 'Share of the variation between all trials that each change explains alone, as predicted by the model of the search.',
+    how: 'One bar for each change.',
+note: 'Share of the variation between all trials that each change explains alone, as predicted by the model of the search.',
     drawing: { kind: 'rows', name: 'importance', axis, axisTitle: 'Share of the variation', rows },
   })
 }
@@ -130,7 +133,8 @@ export function saturationChart({ points, knee: at }: KneeResult, isLocal: boole
   const p99Text = (ms: number | null): string => (ms === null ? '-' : `${significant(ms, 3)} ms`)
   return chart({
     finding: isNoisy ? NOISY : found,
-    how: `One short measurement each${isLocal ? ', with servers and clients on one machine' : ''}. Compare the points with each other.`,
+    how: 'Throughput against requests in flight.',
+note: `One short measurement each${isLocal ? ', with servers and clients on one machine' : ''}. Compare them only with each other.`,
     // Shares, because a single short measurement gives another absolute figure than the median of the trials.
     numbers: table(
       right('requests in flight', 'share of the highest throughput', 'p99'),
