@@ -20,7 +20,8 @@ function sentencesOf(document: Document, isDeep: boolean): readonly Text[] {
     if (block.kind === 'in-depth' && !isDeep) return []
     if ('blocks' in block) return [isDeep && 'title' in block ? block.title : '', ...sentencesOf(block.blocks, isDeep)]
     if ('items' in block) return block.items
-    if (block.kind === 'chart') return isDeep ? [block.finding, block.note ?? '', ...sentencesOf(block.numbers, isDeep)] : []
+    if (block.kind === 'chart')
+      return isDeep ? [block.finding, block.note ?? '', ...sentencesOf(block.numbers, isDeep)] : []
     if (block.kind === 'facts') return block.rows.map(([, text]) => text)
     if (block.kind === 'table') return block.rows.flat()
     if (block.kind === 'listing') return block.lines
@@ -37,7 +38,9 @@ test.each([
   ['a recommendation', RECOMMENDATION, 'Measured on the built-in engine, not on Apache ZooKeeper.'],
   ['several runs', runsDocument([{ path: 'a|b', result: RESULT }]), 'the runs were measured at different times'],
 ])('the forms of %s have the same sentences', (_, document, caveat) => {
-  const parts = markdownText(document).replaceAll(/<\/?(details|summary)>/g, '').split(/^```\w*$/m)
+  const parts = markdownText(document)
+    .replaceAll(/<\/?(details|summary)>/g, '')
+    .split(/^```\w*$/m)
   const markdown = squeezed(parts.map((part, at) => (at % 2 === 1 ? part : readMarkdown(part))).join(' '))
   const html = squeezed(readHtml(htmlText(document, ASSETS)))
   const terminal = squeezed(terminalText(document, { ...STYLE, columns: 200 }))

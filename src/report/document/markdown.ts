@@ -34,7 +34,7 @@ function partsOf(blocks: readonly Block[], level: number, inner: number): readon
       }
       case 'chart': {
         const note = block.note === undefined ? [] : [sentence(block.note)]
-if (block.numbers === null) return [sentence(strong(block.finding)), ...note]
+        if (block.numbers === null) return [sentence(strong(block.finding)), ...note]
         const numbers = [tableText(block.numbers)]
         const isLong = block.numbers.rows.length > OPEN_ROWS_MAX
         return [heading(inner, block.finding), ...note, ...(isLong ? details('Numbers', numbers) : numbers)]

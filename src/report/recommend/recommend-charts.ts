@@ -50,7 +50,7 @@ function effectChart({ tuning }: Recommendation, kept: readonly ChangeVerdict[])
   return chart({
     finding: best === undefined ? 'No change had a confirmed gain' : `${best.key} brings the largest gain`,
     how: 'One row for each measured change.',
-note: 'Result with the change divided by the result without it, with the 95 % interval; above 1 is better.',
+    note: 'Result with the change divided by the result without it, with the 95 % interval; above 1 is better.',
     drawing: { kind: 'rows', name: 'effects', axis, axisTitle: 'With / without the change', rows, reference: 1 },
   })
 }
@@ -74,7 +74,7 @@ function searchChart({ tuning, objective }: Recommendation): Document {
   return chart({
     finding: `The best of ${counted(tuning.records.length, 'trial')} reached ${text(best)}`,
     how: 'One point for each measured trial, in order.',
-note: 'A trial alone is noisy: only the confirmation trials decide.',
+    note: 'A trial alone is noisy: only the confirmation trials decide.',
     numbers: table(
       [...right('trial'), 'purpose', ...right(name)],
       trials.map(({ record, value }) => [String(record.number), trialName(record), text(value)]),
@@ -115,7 +115,7 @@ function importanceChart({ tuning }: Recommendation, kept: readonly ChangeVerdic
   return chart({
     finding: `Of the changes, ${first.key} has the largest influence`,
     how: 'One bar for each change.',
-note: 'Share of the variation between all trials that each change explains alone, as predicted by the model of the search.',
+    note: 'Share of the variation between all trials that each change explains alone, as predicted by the model of the search.',
     drawing: { kind: 'rows', name: 'importance', axis, axisTitle: 'Share of the variation', rows },
   })
 }
@@ -134,7 +134,7 @@ export function saturationChart({ points, knee: at }: KneeResult, isLocal: boole
   return chart({
     finding: isNoisy ? NOISY : found,
     how: 'Throughput against requests in flight.',
-note: `One short measurement each${isLocal ? ', with servers and clients on one machine' : ''}. Compare them only with each other.`,
+    note: `One short measurement each${isLocal ? ', with servers and clients on one machine' : ''}. Compare them only with each other.`,
     // Shares, because a single short measurement gives another absolute figure than the median of the trials.
     numbers: table(
       right('requests in flight', 'share of the highest throughput', 'p99'),

@@ -2,7 +2,8 @@
 
 /** Without the syntax that the renderer writes. Fails when the rest still has a meaning in Markdown. */
 export function readMarkdown(markdown: string): string {
-  const token = /\\([!-/:-@[-`{-~])|(?<!`)(`+)(?!`)(.*?[^`])\2(?!`)|(&lt;)|\*\*|[*`~<$]|\]\(|&#?\w+;|(?<![a-z\d])_|_(?![a-z\d])/gi
+  const token =
+    /\\([!-/:-@[-`{-~])|(?<!`)(`+)(?!`)(.*?[^`])\2(?!`)|(&lt;)|\*\*|[*`~<$]|\]\(|&#?\w+;|(?<![a-z\d])_|_(?![a-z\d])/gi
   return markdown.replaceAll(token, (all, escaped?: string, _?: string, code?: string, less?: string) => {
     if (code !== undefined) return code.trim() === '' ? code : code.replace(/^ (.*) $/, '$1')
     if (escaped !== undefined || less !== undefined || all === '**') return escaped ?? (all === '**' ? '' : '<')

@@ -2,16 +2,58 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 
 import { linearAxis } from '../../../src/report/document/axis.ts'
-import { chart, commandAfter, commands, facts, folded, inDepth, list, listing, paragraph, section, table, titled, warnings, type Document } from '../../../src/report/document/document.ts'
+import {
+  chart,
+  commandAfter,
+  commands,
+  facts,
+  folded,
+  inDepth,
+  list,
+  listing,
+  paragraph,
+  section,
+  table,
+  titled,
+  warnings,
+  type Document,
+} from '../../../src/report/document/document.ts'
 import { htmlText } from '../../../src/report/document/html.ts'
 import { markdownText } from '../../../src/report/document/markdown.ts'
 import { terminalText } from '../../../src/report/document/terminal.ts'
 import { code, strong } from '../../../src/report/document/text.ts'
 import { ASSETS, readHtml, readMarkdown, squeezed, STYLE } from './read-back.ts'
 
-const PIECES = ['|', '<script>', '</main>', '*', '**', '_', '`', '```', '](', '[', '\\', '&amp;', '"', "'", '~~', '$', '#', '- ', '1. ', '> ', ' ', 'a', 'é']
+const PIECES = [
+  '|',
+  '<script>',
+  '</main>',
+  '*',
+  '**',
+  '_',
+  '`',
+  '```',
+  '](',
+  '[',
+  '\\',
+  '&amp;',
+  '"',
+  "'",
+  '~~',
+  '$',
+  '#',
+  '- ',
+  '1. ',
+  '> ',
+  ' ',
+  'a',
+  'é',
+]
 const textOf = (pieces: readonly string[]): fc.Arbitrary<string> =>
-  fc.array(fc.constantFrom(...pieces), { minLength: 1 }).map((parts) => parts.join('')).filter((text) => text.trim() !== '')
+  fc
+    .array(fc.constantFrom(...pieces), { minLength: 1 })
+    .map((parts) => parts.join(''))
+    .filter((text) => text.trim() !== '')
 const TYPED = textOf([...PIECES, '\n', '\x1b[2J'])
 const shown = (text: string): string => squeezed(text.replaceAll('\x1b', '\\x1b'))
 
@@ -48,7 +90,11 @@ describe('text from users', () => {
     const page = (text: string): string => {
       const rows = [{ name: text, result: text, look: 'pass', value: 1 }]
       const drawing = { kind: 'rows', name: 'x', axis: linearAxis(1, String), axisTitle: text, rows } as const
-      const parts = [PLACES.map(([, place]) => place(text)), chart({ finding: text, how: text, drawing }), commands(text)]
+      const parts = [
+        PLACES.map(([, place]) => place(text)),
+        chart({ finding: text, how: text, drawing }),
+        commands(text),
+      ]
       return htmlText(section(text, folded(text, parts, listing(`x${text.replaceAll('#', '')}`, 'diff'))), ASSETS)
     }
     const skeleton = (html: string): string => html.replaceAll(/[^<>"]/g, '')
