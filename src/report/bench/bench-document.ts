@@ -55,7 +55,13 @@ const WHOLE_COLUMNS = operationColumns(wholeMilliseconds)
 
 const PHASE_COLUMNS: readonly Figure<PhaseResult>[] = [
   { title: 'target/s', cell: ({ ratePerSecond }) => (ratePerSecond === null ? '-' : grouped(ratePerSecond)), keep: 3 },
-  ...COLUMNS.filter(({ title }) => ['ops/s', 'errors', 'p50', 'p99', 'p99.9', 'max'].includes(title)),
+  ...COLUMNS.filter(({ title }) => ['ops/s', 'errors', 'p50'].includes(title)),
+  ...(['p90', 'p95'] as const).map((title) => ({
+    title,
+    cell: (row: PhaseResult) => milliseconds(row.latencyUs[title]),
+    keep: 0,
+  })),
+  ...COLUMNS.filter(({ title }) => ['p99', 'p99.9', 'max'].includes(title)),
   { title: 'svc p50', cell: ({ serviceUs }) => milliseconds(serviceUs?.p50 ?? null), keep: 1 },
   { title: 'svc p99', cell: ({ serviceUs }) => milliseconds(serviceUs?.p99 ?? null), keep: 2 },
 ]
@@ -98,7 +104,7 @@ export function benchDocument(result: BenchResult): Document {
     ),
     section(
       'Results in detail',
-      phases.length > 1 ? phasesTable(phases) : null,
+      phases.length > 1 ? phasesTable(phases) : inDepth(phasesTable(phases)),
       titled(strong('Notes on phases'), list(notes, 2)),
       detailed === null ? null : operationsTable(detailed, plan),
       inDepth(

@@ -10,18 +10,22 @@ export interface Point {
   readonly y: number
 }
 
+export interface PlotLine {
+  readonly look: string
+  /** For the legend. */
+  readonly name?: string
+  /** The text is shown on hover and with the arrow keys. */
+  readonly points: readonly (Point & { readonly text: string })[]
+}
+
+type TitledAxis = readonly [title: string, axis: Axis]
+
 export interface Plot {
   readonly kind: 'plot'
   readonly name: string
-  /** For screen readers. */
-  readonly label: string
-  readonly x: Axis
-  readonly y: Axis
-  readonly xTitle: string
-  readonly yTitle: string
-  /** The text of a point is shown on hover and with the arrow keys. */
-  readonly lines: readonly { readonly look: string; readonly points: readonly (Point & { readonly text: string })[] }[]
-  readonly legend?: readonly { readonly look: string; readonly text: string }[]
+  readonly x: TitledAxis
+  readonly y: TitledAxis
+  readonly lines: readonly PlotLine[]
   /** Lines without marks, behind the others. */
   readonly curves?: readonly { readonly look: string; readonly points: readonly Point[] }[]
   /** Vertical lines with their meaning. */
@@ -70,3 +74,12 @@ export type Sketch =
       readonly minEffect: number
       readonly rows: readonly { readonly name: string; readonly value: DrawnInterval | null; readonly result: string }[]
     }
+
+export function plot(
+  name: string,
+  parts: Pick<Plot, 'x' | 'y'>,
+  lines: Plot['lines'],
+  behind: Pick<Plot, 'curves' | 'markers'> = {},
+): Plot {
+  return { kind: 'plot', name, ...parts, lines, ...behind }
+}

@@ -85,8 +85,9 @@ export function commandAfter(lead: string, command: string): Block | null {
   return line(`${lead} `, marked('command', command))
 }
 
-/** @param hang indentation of the further lines of an item in a terminal */
-export function list(items: readonly Text[], hang = 0): Block | null {
+/** Without the items that are false. @param hang indentation of the further lines of an item in a terminal */
+export function list(all: readonly (Text | false)[], hang = 0): Block | null {
+  const items = all.filter((item) => item !== false)
   return items.length === 0 ? null : { kind: 'list', items, hang }
 }
 

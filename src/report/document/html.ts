@@ -106,10 +106,10 @@ function tableMarkup({ columns, rows }: Table): Markup {
 }
 
 function inline(text: Text): readonly Markup[] {
-  return spansOf(text).map(({ look, text: words }) => {
-    if (look === 'plain' || look === 'unbroken') return markup`${words}`
+  return spansOf(text).map(({ look, text: content }) => {
+    if (look === 'plain' || look === 'unbroken') return markup`${content}`
     return look === 'code' || look === 'command'
-      ? markup`<code>${words}</code>`
-      : markup`<strong class="${look}">${words}</strong>`
+      ? markup`<code>${content}</code>`
+      : markup`<strong class="${look}">${content}</strong>`
   })
 }

@@ -21,6 +21,11 @@ export function code(text: string): Text {
   return text === '' ? 'none' : marked('code', text)
 }
 
+/** Tag of a template whose parts may be marked. */
+export function words(texts: TemplateStringsArray, ...parts: readonly Text[]): Text {
+  return texts.map((text, index) => [text, parts[index] ?? ''])
+}
+
 export function joined(texts: readonly Text[], separator = ', '): Text {
   return texts.map((text, index) => (index === 0 ? text : [separator, text]))
 }

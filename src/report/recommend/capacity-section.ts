@@ -46,19 +46,15 @@ export function capacitySection(recommendation: Recommendation): Document {
       const us = figure(`all.${name}`)
       return us === null ? [] : [`${name}: ${durationText(us / 1000, 3)}${latencyLoadText(recommendedPlan)}`]
     }),
-    ...(failover === null ? [] : [`failover: no writes for ${Math.round(failover)} ms after the loss of the leader`]),
+    failover !== null && `failover: no writes for ${Math.round(failover)} ms after the loss of the leader`,
     daily === null
       ? 'log growth: not known; add --average-writes with the writes per second in production'
       : `log growth at ${rounded(daily)} writes per second: about ${sizeText(daily * write.bytes * DAY_S)} per day on each server`,
-    ...(disk === undefined
-      ? []
-      : [
-          `disk limit of ${disk.folder}: ${rounded(disk.writesPerSecondMax)} synced writes per second with ` +
-            `${disk.grouped.writes} writes per sync, for one server alone on the disk`,
-        ]),
-    ...(recommendedPlan.hosts === undefined
-      ? ['servers and clients shared one machine; on separate machines the results differ']
-      : []),
+    disk !== undefined &&
+      `disk limit of ${disk.folder}: ${rounded(disk.writesPerSecondMax)} synced writes per second with ` +
+        `${disk.grouped.writes} writes per sync, for one server alone on the disk`,
+    recommendedPlan.hosts === undefined &&
+      'servers and clients shared one machine; on separate machines the results differ',
   ]
   return [list(lines), more]
 }

@@ -1,13 +1,13 @@
 /** The evidence of a recommendation: the effect of each change, the search, and the saturation point. */
-import type { Metric } from '../../harness/measure/bench-result.ts'
-import type { Recommendation } from '../../tools/recommend/recommendation.ts'
+import { keptChanges, type Recommendation } from '../../tools/recommend/recommendation.ts'
 import type { ChangeVerdict } from '../../tools/recommend/tuning.ts'
-import type { LoggedTrial, TrialPurpose } from '../../tools/recommend/trial-log.ts'
+import type { TrialPurpose } from '../../tools/recommend/trial-log.ts'
 import { counted, grouped, milliseconds, percent, significant } from '../../base/text/numbers.ts'
 import { trialName } from './trial-name.ts'
 import { linearAxis, logAxis, ratioAxis } from '../document/axis.ts'
-import { keptChanges } from '../../tools/recommend/recommendation.ts'
 import type { KneeResult } from '../../tools/recommend/capacity.ts'
+import { metricName } from '../../harness/measure/metric.ts'
+import { plot } from '../document/chart.ts'
 import { chart, right, table, type Document } from '../document/document.ts'
 
 /** More requests in flight cost some throughput, but not as much as this. */
@@ -15,12 +15,12 @@ const NOISY_SHARE = 0.5
 const NOISY =
   'The measurements at different concurrencies vary too much to show where the throughput saturates. Measure on an idle machine.'
 
-const PURPOSES: readonly (readonly [TrialPurpose, look: string, text: string])[] = [
-  ['given', 'series-2', 'baseline and rule-based proposals'],
-  ['search', 'quiet', 'search'],
-  ['ablation', 'series-3', 'without one change'],
-  ['validation', 'series-1', 'confirmation'],
-]
+const PURPOSES: Readonly<Record<TrialPurpose, { readonly look: string; readonly name: string }>> = {
+  given: { look: 'series-2', name: 'baseline and rule-based proposals' },
+  search: { look: 'quiet', name: 'search' },
+  ablation: { look: 'series-3', name: 'without one change' },
+  validation: { look: 'series-1', name: 'confirmation' },
+}
 
 export function evidence(recommendation: Recommendation): Document {
   const kept = keptChanges(recommendation)
@@ -37,7 +37,7 @@ function effectChart({ tuning }: Recommendation, kept: readonly ChangeVerdict[])
   const rows = measured.map(({ key, from, to, together, effect: { ratio, low, high } }) => {
     const values = `${significant(ratio, 3)} (${significant(low, 3)} to ${significant(high, 3)})`
     return {
-      name: `${key}: ${shown(from)} → ${shown(to)}${together === undefined ? '' : ` (with ${together.join(', ')})`}`,
+      name: `${key}: ${from || 'none'} → ${to || 'none'}${together === undefined ? '' : ` (with ${together.join(', ')})`}`,
       result: `${values}, ${isKept(key) ? 'kept' : 'rejected'}`,
       look: isKept(key) ? 'pass' : 'quiet',
       value: { low, centre: ratio, high },
@@ -56,7 +56,7 @@ function effectChart({ tuning }: Recommendation, kept: readonly ChangeVerdict[])
 }
 
 function searchChart({ tuning, objective }: Recommendation): Document {
-  const name = `${objective.metric.subject}.${objective.metric.figure}`
+  const name = metricName(objective.metric)
   const isRate = objective.metric.figure === 'opsPerSecond'
   const trials = tuning.records.flatMap((record) => {
     const value = record.outcome.metrics?.[name]
@@ -68,9 +68,12 @@ function searchChart({ tuning, objective }: Recommendation): Document {
   const y = isRate
     ? linearAxis(Math.max(...values), grouped)
     : logAxis(Math.min(...values), Math.max(...values), (us) => String(us / 1_000))
-  const text = (value: number): string => valueText(objective.metric, value)
+  const text = (value: number): string => (isRate ? `${grouped(value)} ops/s` : `${milliseconds(value)} ms`)
   const best = isRate ? Math.max(...values) : Math.min(...values)
-  const lookOf = ({ purpose }: LoggedTrial): string => PURPOSES.find(([each]) => each === purpose)?.[1] ?? 'quiet'
+  const lines = trials.map(({ record, value }) => ({
+    ...PURPOSES[record.purpose],
+    points: [{ x: record.number, y: value, text: `Trial ${record.number} (${trialName(record)}): ${text(value)}` }],
+  }))
   return chart({
     finding: `The best of ${counted(tuning.records.length, 'trial')} reached ${text(best)}`,
     how: 'One point for each measured trial, in order.',
@@ -79,25 +82,8 @@ function searchChart({ tuning, objective }: Recommendation): Document {
       [...right('trial'), 'purpose', ...right(name)],
       trials.map(({ record, value }) => [String(record.number), trialName(record), text(value)]),
     ),
-    drawing: {
-      kind: 'plot',
-      legend: PURPOSES.map(([, look, label]) => ({ look, text: label })),
-      name: 'search',
-      label: 'Result of each trial',
-      x,
-      y,
-      xTitle: 'Trial',
-      yTitle: isRate ? 'Throughput (ops/s)' : `${name} (ms)`,
-      lines: trials.map(({ record, value }) => ({
-        look: lookOf(record),
-        points: [{ x: record.number, y: value, text: `Trial ${record.number} (${trialName(record)}): ${text(value)}` }],
-      })),
-    },
+    drawing: plot('search', { x: ['Trial', x], y: [isRate ? 'Throughput (ops/s)' : `${name} (ms)`, y] }, lines),
   })
-}
-
-function valueText({ figure: name }: Metric, value: number): string {
-  return name === 'opsPerSecond' ? `${grouped(value)} ops/s` : `${milliseconds(value)} ms`
 }
 
 /** Only for changes with a confirmed gain: the model can also see influence in settings whose measured effect is none. */
@@ -131,6 +117,15 @@ export function saturationChart({ points, knee: at }: KneeResult, isLocal: boole
       ? `The throughput does not saturate up to ${grouped(points.at(-1)?.concurrency ?? 0)} requests in flight; more may raise it further.`
       : `The throughput saturates at ${grouped(at.concurrency)} requests in flight. More requests in flight raise the latency, and the throughput by less than 5 %.`
   const p99Text = (ms: number | null): string => (ms === null ? '-' : `${significant(ms, 3)} ms`)
+  const drawn = points.map(({ concurrency: x, opsPerSecond: y, p99Ms }) => {
+    return { x, y, text: `${grouped(x)} in flight: ${grouped(y)} ops/s, p99 ${p99Text(p99Ms)}` }
+  })
+  const axes = {
+    x: ['Requests in flight', linearAxis(Math.max(...drawn.map(({ x }) => x)), grouped)],
+    y: ['Throughput (ops/s)', linearAxis(highest, grouped)],
+  } as const
+  const markers =
+    at === null || isNoisy ? [] : [{ text: `saturated at ${grouped(at.concurrency)}`, at: at.concurrency }]
   return chart({
     finding: isNoisy ? NOISY : found,
     how: 'Throughput against requests in flight.',
@@ -144,29 +139,6 @@ export function saturationChart({ points, knee: at }: KneeResult, isLocal: boole
         p99Text(p99Ms),
       ]),
     ),
-    drawing: {
-      kind: 'plot',
-      name: 'capacity',
-      label: 'Throughput against requests in flight',
-      x: linearAxis(Math.max(...points.map(({ concurrency }) => concurrency)), grouped),
-      y: linearAxis(highest, grouped),
-      xTitle: 'Requests in flight',
-      yTitle: 'Throughput (ops/s)',
-      markers: at === null || isNoisy ? [] : [{ text: `saturated at ${grouped(at.concurrency)}`, at: at.concurrency }],
-      lines: [
-        {
-          look: 'series-1',
-          points: points.map(({ concurrency, opsPerSecond, p99Ms }) => ({
-            x: concurrency,
-            y: opsPerSecond,
-            text: `${grouped(concurrency)} in flight: ${grouped(opsPerSecond)} ops/s, p99 ${p99Text(p99Ms)}`,
-          })),
-        },
-      ],
-    },
+    drawing: plot('capacity', axes, [{ look: 'series-1', points: drawn }], { markers }),
   })
-}
-
-function shown(value: string): string {
-  return value === '' ? 'none' : value
 }

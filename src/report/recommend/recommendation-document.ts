@@ -5,7 +5,6 @@ import type { Plan } from '../../config/profile/plan.ts'
 import { metricName } from '../../harness/measure/metric.ts'
 import { findKnob } from '../../config/catalogue/catalogue.ts'
 import { isJvmKey } from '../../config/profile/jvm-options.ts'
-import type { Objective } from '../../tools/recommend/objective.ts'
 import type { ChangeVerdict } from '../../tools/recommend/tuning.ts'
 import type { LoggedTrial } from '../../tools/recommend/trial-log.ts'
 import { changedKeys } from '../../tools/recommend/space/configuration-space.ts'
@@ -40,16 +39,11 @@ import {
   titled,
   type Document,
 } from '../document/document.ts'
-import { code, joined, strong, type Text } from '../document/text.ts'
+import { code, joined, strong, words, type Text } from '../document/text.ts'
 
 const DEPENDS_ON_CORES = /Threads$|^jvm\.collector$/
 /** Source: pkg/zk/generators.go of pravega/zookeeper-operator. */
-const PRAVEGA = [
-  'There is no file for the Pravega operator. It adds ',
-  code('skipACL=yes'),
-  ' and its own list of four-letter words, so its servers would differ ',
-  'from the measured ones. Use the StatefulSet or the Stackable operator.',
-]
+const PRAVEGA = words`There is no file for the Pravega operator. It adds ${code('skipACL=yes')} and its own list of four-letter words, so its servers would differ from the measured ones. Use the StatefulSet or the Stackable operator.`
 
 interface RecommendedFiles {
   /** The other files in its folder, each with its purpose. */
@@ -71,7 +65,7 @@ export function recommendationDocument(
     inDepth({ kind: 'title', subject, answer: answerText(recommendation) }),
     group(line(openFindingsText(findings)), line(verdictText(recommendation))),
     inDepth(
-      section('Lint findings', findingList(findings)),
+      section('Lint findings', list(findings.map(findingText))),
       section('Changes', changesTable(recommendation) ?? paragraph('No searched setting changes.')),
       section('Fixed before the search', fixesTable(recommendation)),
       section(
@@ -118,15 +112,8 @@ function ensembleText({ recommendedPlan: plan }: Recommendation): string {
   return plan.voters + plan.observers === 1 ? 'one server' : `${plan.voters} voters${observers}`
 }
 
-function findingList(findings: readonly LintFinding[]): Document {
-  return list(
-    findings.map(({ severity, line: at, message, mend, rule }) => [
-      strong(severity),
-      `, line ${at}: ${message} (`,
-      code(rule),
-      `). Fix: ${mend}`,
-    ]),
-  )
+function findingText({ severity, line: at, message, mend, rule }: LintFinding): Text {
+  return words`${strong(severity)}, line ${String(at)}: ${message} (${code(rule)}). Fix: ${mend}`
 }
 
 function changesTable(recommendation: Recommendation): Document {
@@ -159,100 +146,56 @@ function fixesTable({ mends }: Recommendation): Document {
 }
 
 function putBackTable({ tuning }: Recommendation): Document {
-  const back = tuning.changes.filter(({ kind }) => kind === 'put-back')
   const isConfirmed = tuning.verdict.kind !== 'already-fine'
-  const unconfirmed = isConfirmed ? [] : tuning.changes.filter(({ kind }) => kind === 'kept')
-  const rows = [
-    ...unconfirmed.map((change) => [
-      code(change.key),
-      code(change.to),
-      effectText(change),
-      `gain not confirmed on ${confirmingServers({ tuning })}`,
-    ]),
-    ...back.map((change) => [
-      code(change.key),
-      code(change.to),
-      change.effect === null ? '-' : effectText(change),
-      rejectionText(change),
-    ]),
-  ]
+  const kinds = isConfirmed ? ['put-back'] : ['kept', 'put-back']
+  const rows = kinds
+    .flatMap((kind) => tuning.changes.filter((change) => change.kind === kind))
+    .map((change) => {
+      const row = (effect: Text, reason: string): readonly Text[] => [code(change.key), code(change.to), effect, reason]
+      if (change.kind === 'kept')
+        return row(effectText(change), `gain not confirmed on ${confirmingServers({ tuning })}`)
+      if (change.effect !== null) return row(effectText(change), 'gain not confirmed')
+      return row(
+        '-',
+        isUntested(change) ? 'predicted benefit, but no trials were left to test it' : 'no predicted benefit',
+      )
+    })
   return table(['setting', 'tried', 'effect', 'reason'], rows)
 }
 
-function rejectionText(change: ChangeVerdict): string {
-  if (change.effect !== null) return 'gain not confirmed'
-  return isUntested(change) ? 'predicted benefit, but no trials were left to test it' : 'no predicted benefit'
-}
-
 function risks(recommendation: Recommendation): Document {
-  const { plan, recommendedPlan, tuning, objective } = recommendation
-  const lines = [
-    ...(plan.isUnsafe
-      ? [[strong('No durability'), ': a power failure can lose acknowledged writes (forceSync=no).']]
-      : []),
-    ...keptChanges(recommendation).flatMap(({ key }) => {
-      const knob = SEARCH_KNOBS.find((each) => each.key === key)
-      return knob?.tier === 'unsafe' ? [[strong(key), ` is unsafe (${knob.trades}). --allow-unsafe permitted it.`]] : []
-    }),
-    ...(keptChanges(recommendation).some(({ key }) => key === 'security')
-      ? [
-          [
-            strong('Different security'),
-            `: ${recommendedPlan.profiles.security} instead of ${plan.profiles.security}. The end of zoo.cfg lists the required settings.`,
-          ],
-        ]
-      : []),
-    ...sharedCoresRisk(recommendation),
-    ...(plan.engine === 'builtin' ? [transferRisk(objective)] : []),
-    ...(tuning.records.some(({ outcome }) => outcome.kind === 'measured' && !outcome.steady)
-      ? ['Some trials were not steady: throughput or latency drifted during the measurement.']
-      : []),
+  const { plan, recommendedPlan, tuning, objective, host } = recommendation
+  const keys = keptChanges(recommendation).map(({ key }) => key)
+  const unsafe = SEARCH_KNOBS.filter(({ key, tier }) => tier === 'unsafe' && keys.includes(key))
+  const onCores = plan.hosts === undefined ? keys.filter((key) => DEPENDS_ON_CORES.test(key)) : []
+  const figure = objective.direction === 'raise' ? 'write throughput' : 'the latency of writes'
+  return list([
+    plan.isUnsafe && words`${strong('No durability')}: a power failure can lose acknowledged writes (forceSync=no).`,
+    ...unsafe.map(({ key, trades }) => words`${strong(key)} is unsafe (${trades}). --allow-unsafe permitted it.`),
+    keys.includes('security') &&
+      words`${strong('Different security')}: ${recommendedPlan.profiles.security} instead of ${plan.profiles.security}. The end of zoo.cfg lists the required settings.`,
+    onCores.length > 0 && [
+      words`The effect of ${joined(onCores.map(code))} depends on the free CPU cores. Here servers and clients shared ${counted(host.cores, 'core')}. `,
+      words`Servers with more cores can gain less, or lose: check on yours with ${code('--hosts')}.`,
+    ],
+    // The figures behind this sentence are in docs/recommend/studies.md.
+    plan.engine === 'builtin' && [
+      `Measured on the built-in engine, not on Apache ZooKeeper. A large difference in ${figure} usually has the same direction there, `,
+      words`a small one or one in reads often does not: search with ${code('--engine apache')}, or check it as described below before production use.`,
+    ],
+    tuning.records.some(({ outcome }) => outcome.kind === 'measured' && !outcome.steady) &&
+      'Some trials were not steady: throughput or latency drifted during the measurement.',
     ...plan.notHonoured.map(({ key, reason }) => [
       code(key),
       ` was ignored in the trials and is unchanged: ${reason}.`,
     ]),
     'Another workload may need other settings.',
-  ]
-  return list(lines)
+  ])
 }
 
-function sharedCoresRisk(recommendation: Recommendation): readonly Text[] {
-  const keys = keptChanges(recommendation).flatMap(({ key }) => (DEPENDS_ON_CORES.test(key) ? [code(key)] : []))
-  if (keys.length === 0 || recommendation.plan.hosts !== undefined) return []
-  return [
-    [
-      'The effect of ',
-      joined(keys),
-      ` depends on the free CPU cores. Here servers and clients shared ${counted(recommendation.host.cores, 'core')}. `,
-      'Servers with more cores can gain less, or lose: check on yours with ',
-      code('--hosts'),
-      '.',
-    ],
-  ]
-}
-
-/** How well results of the built-in engine transfer to Apache ZooKeeper. The figures are in docs/recommend/studies.md. */
-function transferRisk({ direction }: Objective): Text {
-  const figure = direction === 'raise' ? 'write throughput' : 'the latency of writes'
-  return [
-    `Measured on the built-in engine, not on Apache ZooKeeper. A large difference in ${figure} usually has the same direction there, `,
-    'a small one or one in reads often does not: search with ',
-    code('--engine apache'),
-    ', or check it as described below before production use.',
-  ]
-}
-
-function provenance({
-  startedAt,
-  seed,
-  zookeeperVersion,
-  plan,
-  objective,
-  constraints,
-  budget,
-  tuning,
-  host,
-}: Recommendation): Document {
+function provenance(recommendation: Recommendation): Document {
+  const { startedAt, seed, zookeeperVersion, plan, objective, constraints, budget, tuning, host } = recommendation
+  const lost = [...new Set(tuning.records.flatMap(({ lostHosts }) => lostHosts ?? []))]
   const by = (purpose: LoggedTrial['purpose']): number =>
     tuning.records.filter((record) => record.purpose === purpose).length
   const failed = tuning.records.filter(({ outcome }) => outcome.kind === 'failed').length
@@ -267,15 +210,10 @@ function provenance({
     `${tuning.records.length} trials in ${counted(Math.round(minutes), 'minute')}: ${by('given')} for the baseline and known candidates, ${by('search')} search, ` +
       `${by('ablation')} for the effect of single changes, ${by('validation')} for confirmation; ` +
       `${failed} failed, ${stopped} stopped early`,
-    ...lostHostLines(tuning.records),
+    lost.length > 0 && `hosts that were lost during a trial, which was then repeated: ${lost.join('; ')}`,
     `budget: ${budget}`,
     `the gain comes only from the confirmation trials: ${confirmingServers({ tuning })}, alternating with the starting configuration`,
   ])
-}
-
-function lostHostLines(records: readonly LoggedTrial[]): readonly string[] {
-  const lost = [...new Set(records.flatMap(({ lostHosts }) => lostHosts ?? []))]
-  return lost.length === 0 ? [] : [`hosts that were lost during a trial, which was then repeated: ${lost.join('; ')}`]
 }
 
 function hostText({ names, cores, memoryBytes, cgroup }: Recommendation['host']): string {

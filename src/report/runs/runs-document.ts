@@ -5,6 +5,7 @@ import { subjectText, titleText } from '../bench/bench-summary.ts'
 import { plannedLoadText } from '../config/plan-document.ts'
 import { linearAxis, tickText, type Axis } from '../document/axis.ts'
 import { UNPAIRED } from '../bench/bench-export.ts'
+import { plot } from '../document/chart.ts'
 import { chart, right, section, table, type Document } from '../document/document.ts'
 
 interface NamedRun {
@@ -13,32 +14,17 @@ interface NamedRun {
   readonly result: BenchResult
 }
 
-interface Measure {
-  readonly name: string
-  readonly title: string
-  readonly unit: 'ops/s' | 'us'
-  readonly metric: string
-  readonly shownUnit: string
-  readonly text: (value: number) => string
-}
+const THROUGHPUT = { name: 'throughput', title: 'Throughput', metric: 'all.opsPerSecond', unit: 'ops/s', text: grouped }
+const P50 = { name: 'p50', title: 'Median latency', metric: 'all.p50', unit: 'ms', text: milliseconds }
+const P99 = { ...P50, name: 'p99', title: 'p99 latency', metric: 'all.p99' }
+const MEASURES: readonly Measure[] = [THROUGHPUT, P50, P99]
 
-const MEASURES: readonly Measure[] = [
-  {
-    name: 'throughput',
-    title: 'Throughput',
-    unit: 'ops/s',
-    metric: 'all.opsPerSecond',
-    shownUnit: 'ops/s',
-    text: grouped,
-  },
-  { name: 'p50', title: 'Median latency', unit: 'us', metric: 'all.p50', shownUnit: 'ms', text: milliseconds },
-  { name: 'p99', title: 'p99 latency', unit: 'us', metric: 'all.p99', shownUnit: 'ms', text: milliseconds },
-]
+type Measure = Readonly<typeof THROUGHPUT>
 
 /** Runs beside each other, in the given order. */
 export function runsDocument(runs: readonly NamedRun[]): Document {
   const rates = runs.flatMap((run) => {
-    const value = figureOf(run, MEASURES[0])?.value ?? null
+    const value = figureOf(run, THROUGHPUT)?.value ?? null
     return value === null ? [] : [{ run, value }]
   })
   const best = rates.toSorted((one, other) => other.value - one.value)[0]
@@ -73,8 +59,8 @@ export function historyDocument(parent: string, runs: readonly NamedRun[]): Docu
     repeated.map(([title, all], index) =>
       section(
         title,
-        historyChart(MEASURES[0], all, `history-${index + 1}-throughput`),
-        historyChart(MEASURES[2], all, `history-${index + 1}-p99`),
+        historyChart(THROUGHPUT, all, `history-${index + 1}-throughput`),
+        historyChart(P99, all, `history-${index + 1}-p99`),
       ),
     ),
     section('All runs', runsTable(runs)),
@@ -95,15 +81,15 @@ function besideChart(measure: Measure, runs: readonly NamedRun[]): Document {
   const axis = linearAxis(Math.max(...known.map(({ value, high }) => high ?? value)), axisText(measure))
   const values = known.map(({ value }) => value)
   return chart({
-    finding: `${measure.title}: ${measure.text(Math.min(...values))} to ${measure.text(Math.max(...values))} ${measure.shownUnit}`,
+    finding: `${measure.title}: ${measure.text(Math.min(...values))} to ${measure.text(Math.max(...values))} ${measure.unit}`,
     how: 'Each run at the load in its headline; an interval where a run has several ensembles.',
     drawing: {
       kind: 'rows',
       name: measure.name,
       axis,
-      axisTitle: `${measure.title} (${measure.shownUnit})`,
+      axisTitle: `${measure.title} (${measure.unit})`,
       rows: known.map(({ run, value, low, high, phase }) => {
-        const result = `${measure.text(value)} ${measure.shownUnit}`
+        const result = `${measure.text(value)} ${measure.unit}`
         const name = nameOf(run, runs)
         const drawn = low === null || high === null ? value : { low, centre: value, high }
         return { name, result, look: 'series-1', value: drawn, text: `${name}: ${result}, ${phase}` }
@@ -112,39 +98,25 @@ function besideChart(measure: Measure, runs: readonly NamedRun[]): Document {
   })
 }
 
-function historyChart(measure: Measure | undefined, runs: readonly NamedRun[], name: string): Document {
+function historyChart(measure: Measure, runs: readonly NamedRun[], name: string): Document {
   const known = runs.flatMap((run) => {
     const value = figureOf(run, measure)?.value ?? null
     return value === null ? [] : [{ startedAt: run.result.startedAt, value }]
   })
   const [last, before] = [known.at(-1), known.at(-2)]
-  if (measure === undefined || last === undefined || before === undefined) return null
+  if (last === undefined || before === undefined) return null
   const x = orderAxis(known.map(({ startedAt }) => dateText(startedAt)))
   const y = linearAxis(Math.max(...known.map(({ value }) => value)), axisText(measure))
+  const yTitle = `${measure.title} (${measure.unit})`
+  const points = known.map(({ startedAt, value }, index) => {
+    return { x: index, y: value, text: `${dateText(startedAt)}: ${measure.text(value)} ${measure.unit}` }
+  })
   const change = last.value / before.value - 1
   const changed = `${change < 0 ? '−' : '+'}${percent(Math.abs(change), 2)}`
   return chart({
-    finding: `${measure.title} of the latest run: ${measure.text(last.value)} ${measure.shownUnit} (${changed} since the run before)`,
+    finding: `${measure.title} of the latest run: ${measure.text(last.value)} ${measure.unit} (${changed} since the run before)`,
     how: 'One point for each run, oldest first.',
-    drawing: {
-      kind: 'plot',
-      name,
-      label: `${measure.title} over time`,
-      x,
-      y,
-      xTitle: 'Start of the run (UTC)',
-      yTitle: `${measure.title} (${measure.shownUnit})`,
-      lines: [
-        {
-          look: 'series-1',
-          points: known.map(({ startedAt, value }, index) => ({
-            x: index,
-            y: value,
-            text: `${dateText(startedAt)}: ${measure.text(value)} ${measure.shownUnit}`,
-          })),
-        },
-      ],
-    },
+    drawing: plot(name, { x: ['Start of the run (UTC)', x], y: [yTitle, y] }, [{ look: 'series-1', points }]),
   })
 }
 
@@ -177,12 +149,12 @@ function nameOf({ result }: NamedRun, runs: readonly NamedRun[]): string {
   return isAlone ? subject : `${subject}, ${dateText(result.startedAt)}`
 }
 
-function figureOf({ result }: NamedRun, measure: Measure | undefined): HeadlineFigure | null {
-  return result.headline.find(({ unit, metric }) => unit === measure?.unit && metric === measure.metric) ?? null
+function figureOf({ result }: NamedRun, measure: Measure): HeadlineFigure | null {
+  return result.headline.find(({ metric }) => metric === measure.metric) ?? null
 }
 
 function axisText({ unit }: Measure): (value: number) => string {
-  return (value) => tickText(unit === 'us' ? value / 1_000 : value)
+  return (value) => tickText(unit === 'ms' ? value / 1_000 : value)
 }
 
 /** `2026-12-18 04:37:12` */

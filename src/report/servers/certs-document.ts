@@ -1,5 +1,4 @@
-import type { ClientFiles } from './up-document.ts'
-import { clientCommand, kazooText } from './up-document.ts'
+import { clientCommand, kazooText, type ClientFiles } from './up-document.ts'
 import {
   commands,
   facts,

@@ -25,7 +25,7 @@ test('Markdown marks phases with weak figures', () => {
     ),
   )
   expect(text).toContain('- Throughput: **120,000 ops/s at capacity**\n')
-  expect(text).toContain('| capacity | - | 123,457 | 0 | 0.213 | 12.4 | 123 | 1,235 |')
+  expect(text).toContain('| capacity | - | 123,457 | 0 | 0.213 | 0.812 | 0.902 | 12.4 | 123 | 1,235 |')
   expect(text).toContain('- capacity: not steady: it fell; load generator overloaded: busy\n')
   expect(text.match(/^\| get \|/gm)).toHaveLength(2)
 })

@@ -2,10 +2,9 @@
 import type { BenchResult, LatencySummary, PhaseResult } from '../../../harness/measure/bench-result.ts'
 import { grouped, milliseconds, withinReach } from '../../../base/text/numbers.ts'
 import { KNEE, placeOf } from '../bench-headline.ts'
-import { errorCount } from '../bench-warnings.ts'
 import { linearAxis, logAxis, stepAxis, tickText } from '../../document/axis.ts'
-import type { Plot } from '../../document/chart.ts'
-import { chart, right, table, type Chart, type Table } from '../../document/document.ts'
+import { plot, type Plot, type PlotLine } from '../../document/chart.ts'
+import { chart, type Chart } from '../../document/document.ts'
 
 const PERCENTILES = [
   ['p50', 50],
@@ -30,9 +29,9 @@ export function percentileChart(result: BenchResult): Chart | null {
     PERCENTILES.map(([, percentile]) => percentile),
     (value) => `p${value}`,
   )
-  const y = logAxis(Math.max(1, Math.min(...values)), Math.max(...values), (us) => tickText(us / 1_000))
   const lines = phases.map((phase, index) => ({
     look: stepLook(index, phases.length),
+    name: phase.name,
     points: PERCENTILES.flatMap(([name, percentile]) => {
       const us = phase.latencyUs[name]
       return us === null ? [] : [{ x: percentile, y: us, text: `${phase.name}: p${percentile} ${milliseconds(us)} ms` }]
@@ -43,18 +42,7 @@ export function percentileChart(result: BenchResult): Chart | null {
   return chart({
     finding: `Half of the requests took up to ${shortMs(p50 ?? 0)} ms${tail} ${placeOf(headline.name)}`,
     how: 'Latency by percentile for each load step; logarithmic scale.',
-    drawing: {
-      kind: 'plot',
-      name: 'percentiles',
-      label: 'Latency by percentile',
-      x,
-      y,
-      xTitle: 'Percentile of all requests',
-      yTitle: 'Latency (ms)',
-      lines,
-      legend: phases.map(({ name }, index) => ({ look: stepLook(index, phases.length), text: name })),
-    },
-    numbers: phaseTable(phases),
+    drawing: plot('percentiles', { x: ['Percentile of all requests', x], y: latencyAxis(values) }, lines),
   })
 }
 
@@ -70,15 +58,20 @@ export function loadChart({ phases, headline }: Pick<BenchResult, 'phases' | 'he
   const knee = steps.find(({ name }) => name === KNEE)
   const values = steps.flatMap(({ latencyUs: { p50, p99 } }) => [p50, p99].flatMap((value) => value ?? []))
   const x = linearAxis(Math.max(capacity ?? 0, last.opsPerSecond), grouped)
-  const y = logAxis(Math.max(1, Math.min(...values)), Math.max(...values), (us) => tickText(us / 1_000))
-  const lineOf = (look: string, figureName: 'p50' | 'p99'): Plot['lines'][number] => ({
+  const lineOf = (look: string, figureName: 'p50' | 'p99'): PlotLine => ({
     look,
+    name: figureName,
     points: steps.flatMap(({ name, opsPerSecond, latencyUs }) => {
       const us = latencyUs[figureName]
       const text = `${name}: ${grouped(opsPerSecond)} ops/s, ${figureName} ${milliseconds(us)} ms`
       return us === null ? [] : [{ x: opsPerSecond, y: us, text }]
     }),
   })
+  const lines = [lineOf('series-1', 'p50'), lineOf('series-2', 'p99')]
+  const markers = [
+    ...(knee === undefined ? [] : [{ text: `knee ${grouped(knee.opsPerSecond)}`, at: knee.opsPerSecond }]),
+    ...(capacity === null ? [] : [{ text: `capacity ${grouped(capacity)}`, at: capacity }]),
+  ]
   const bars = steps.flatMap(({ kind, opsPerSecond, latencyUs: { p99 } }) => {
     return kind === 'open' && p99 !== null
       ? [{ name: `${grouped(opsPerSecond)} ops/s`, value: p99, result: `${milliseconds(p99)} ms` }]
@@ -89,24 +82,7 @@ export function loadChart({ phases, headline }: Pick<BenchResult, 'phases' | 'he
     how:
       `Latency against throughput.${capacity === null ? '' : ' Capacity: the highest throughput that the servers reached.'}` +
       (knee === undefined ? '' : ' Knee: the highest rate at which requests do not wait for a CPU core.'),
-    drawing: {
-      kind: 'plot',
-      name: 'load',
-      label: 'Latency against load',
-      x,
-      y,
-      xTitle: 'Throughput (ops/s)',
-      yTitle: 'Latency (ms)',
-      lines: [lineOf('series-1', 'p50'), lineOf('series-2', 'p99')],
-      legend: [
-        { look: 'series-1', text: 'p50' },
-        { look: 'series-2', text: 'p99' },
-      ],
-      markers: [
-        ...(knee === undefined ? [] : [{ text: `knee ${grouped(knee.opsPerSecond)}`, at: knee.opsPerSecond }]),
-        ...(capacity === null ? [] : [{ text: `capacity ${grouped(capacity)}`, at: capacity }]),
-      ],
-    },
+    drawing: plot('load', { x: ['Throughput (ops/s)', x], y: latencyAxis(values) }, lines, { markers }),
     ...(bars.length < 2 ? {} : { sketch: { kind: 'bars', title: 'p99 latency by load', rows: bars } }),
   })
 }
@@ -126,17 +102,8 @@ function changeText(steps: readonly PhaseResult[]): string {
   return `${name} varies from ${shortMs(low)} to ${shortMs(high)} ms ${span}`
 }
 
-function phaseTable(phases: readonly PhaseResult[]): Table | null {
-  return table(
-    ['phase', ...right('target/s', 'ops/s', 'errors', 'p50 ms', 'p90 ms', 'p95 ms', 'p99 ms', 'p99.9 ms', 'max ms')],
-    phases.map((phase) => [
-      phase.name,
-      phase.ratePerSecond === null ? '-' : grouped(phase.ratePerSecond),
-      grouped(phase.opsPerSecond),
-      grouped(errorCount(phase)),
-      ...([...PERCENTILES.map(([name]) => name), 'max'] as const).map((name) => milliseconds(phase.latencyUs[name])),
-    ]),
-  )
+function latencyAxis(values: readonly number[]): Plot['y'] {
+  return ['Latency (ms)', logAxis(Math.max(1, Math.min(...values)), Math.max(...values), (us) => tickText(us / 1_000))]
 }
 
 /** Light to dark, in the order of the phases. */

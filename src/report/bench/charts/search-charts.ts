@@ -4,6 +4,7 @@ import type { ScalabilityLaw } from '../../../base/stats/scalability-law.ts'
 import { grouped, milliseconds } from '../../../base/text/numbers.ts'
 import { foundText, scalabilitySummary } from '../search-text.ts'
 import { linearAxis, logAxis } from '../../document/axis.ts'
+import { plot } from '../../document/chart.ts'
 import { chart, right, table, type Document } from '../../document/document.ts'
 import { capitalised } from '../../document/text.ts'
 
@@ -31,31 +32,20 @@ export function rateSearchChart({ rateSearch }: Pick<BenchResult, 'rateSearch'>)
     y: each.value,
     text: `${grouped(each.ratePerSecond)}/s: ${name} ${valueText(each.value)}, ${each.isKept ? 'PASS' : 'FAIL'}`,
   })
-  const lines = [
-    ...shown.filter(({ isKept }) => isKept).map((each) => ({ look: 'pass', points: [pointOf(each)] })),
-    ...shown.filter(({ isKept }) => !isKept).map((each) => ({ look: 'fail', points: [pointOf(each)] })),
-  ]
+  const lines = shown.map((each) => ({
+    look: each.isKept ? 'pass' : 'fail',
+    name: each.isKept ? 'PASS' : 'FAIL',
+    points: [pointOf(each)],
+  }))
   const limit = { look: 'limit', points: [0, Infinity].map((at) => ({ x: at, y: objective.limit })) }
   return chart({
     finding:
       ratePerSecond === null ? capitalised(foundText(rateSearch)) : `The highest rate is ${foundText(rateSearch)}`,
     how: `Each point is one tried rate; the dashed line is the limit ${objective.text}.`,
-    drawing: {
-      kind: 'plot',
-      name: 'rates',
-      label: `${name} at each tried rate`,
-      x,
-      y,
-      xTitle: 'Target rate (requests/s)',
-      yTitle: isLatency ? `${name} (ms)` : name,
-      lines,
-      legend: [
-        { look: 'pass', text: 'PASS' },
-        { look: 'fail', text: 'FAIL' },
-      ],
+    drawing: plot('rates', { x: ['Target rate (requests/s)', x], y: [isLatency ? `${name} (ms)` : name, y] }, lines, {
       curves: objective.limit > 0 ? [limit] : [],
       markers: ratePerSecond === null ? [] : [{ text: `${grouped(ratePerSecond)}/s`, at: ratePerSecond }],
-    },
+    }),
   })
 }
 
@@ -72,27 +62,18 @@ export function scalingChart({ scalability }: Pick<BenchResult, 'scalability'>):
   const most = Math.max(...points.map(({ opsPerSecond }) => opsPerSecond), ...drawn.map(({ y }) => y))
   const y = linearAxis(most, grouped)
   const sorted = points.toSorted((one, other) => one.concurrency - other.concurrency)
+  const lines = sorted.map(({ concurrency: at, opsPerSecond: rate }) => ({
+    look: 'series-1',
+    points: [{ x: at, y: rate, text: `${grouped(at)} ${unit}: ${grouped(rate)} ops/s` }],
+  }))
   const fit = law === null ? '' : ' The line is the fitted Universal Scalability Law.'
   return chart({
     finding: `Throughput against ${unit}: ${scalabilitySummary(scalability)}`,
     how: `Each point is the throughput measured with this number of ${unit}.${fit}`,
-    drawing: {
-      kind: 'plot',
-      name: 'scaling',
-      label: `Throughput against ${unit}`,
-      x,
-      y,
-      xTitle: over === 'sessions' ? 'Sessions' : 'Requests in flight per session',
-      yTitle: 'Throughput (ops/s)',
-      curves: law === null ? [] : [{ look: 'fit', points: drawn }],
+    drawing: plot('scaling', { x: [capitalised(unit), x], y: ['Throughput (ops/s)', y] }, lines, {
+      curves: [{ look: 'fit', points: drawn }],
       markers: isNear && law.knee !== null ? [{ text: `peak at ${grouped(law.knee.value)}`, at: law.knee.value }] : [],
-      lines: sorted.map(({ concurrency, opsPerSecond }) => ({
-        look: 'series-1',
-        points: [
-          { x: concurrency, y: opsPerSecond, text: `${grouped(concurrency)} ${unit}: ${grouped(opsPerSecond)} ops/s` },
-        ],
-      })),
-    },
+    }),
     numbers: table(
       right(unit, 'ops/s'),
       sorted.map(({ concurrency, opsPerSecond }) => [grouped(concurrency), grouped(opsPerSecond)]),

@@ -72,7 +72,7 @@ function rowMarks(row: RowChart['rows'][number], axis: Axis): Markup {
   return markup`${dots}<line class="interval ${look}" x1="${across(axis, value.low)}" x2="${across(axis, value.high)}" y1="${MIDDLE}" y2="${MIDDLE}"/>${dot(look, across(axis, value.centre), MIDDLE, text)}`
 }
 
-function plot({ name, label, x, y, xTitle, yTitle, lines, legend = [], curves = [], markers = [] }: Plot): Markup {
+function plot({ name, x: [xTitle, x], y: [yTitle, y], lines, curves = [], markers = [] }: Plot): Markup {
   const grid = y.ticks.map(({ value, text }) => {
     const at = topOf(y, value)
     return markup`<line class="grid" x1="0" x2="100%" y1="${at}" y2="${at}"/><text class="tick" x="-8" y="${at}" dy="4" text-anchor="end">${text}</text>`
@@ -80,10 +80,11 @@ function plot({ name, label, x, y, xTitle, yTitle, lines, legend = [], curves = 
   const marks = x.ticks.map(({ value, text }) => {
     return markup`<text class="tick" x="${across(x, value)}" y="${HEIGHT + 18}" text-anchor="${anchorOf(text, x.place(value))}">${text}</text>`
   })
-  const keys = legend.map(({ look, text }) => markup`<li class="${look}">${text}</li>`)
+  const legend = new Map(lines.flatMap(({ name: text, look }) => (text === undefined ? [] : [[text, look] as const])))
+  const keys = [...legend].map(([text, look]) => markup`<li class="${look}">${text}</li>`)
   return markup`${keys.length === 0 ? '' : markup`<ul class="legend">${keys}</ul>`}<div class="plot" data-chart="${name}">
 <p class="axis-title">${yTitle}</p>
-<svg width="100%" height="${HEIGHT}" role="img" aria-label="${label}">
+<svg width="100%" height="${HEIGHT}" role="img" aria-label="${yTitle} against: ${xTitle}">
 ${grid}<line class="axis" x1="0" x2="100%" y1="${HEIGHT}" y2="${HEIGHT}"/>${marks}
 ${curves.map(({ look, points }) => curve(look, points, x, y))}${markers.map(({ text, at }) => marker(text, at, x))}
 ${lines.map(({ look, points }) => curve(look, points, x, y))}

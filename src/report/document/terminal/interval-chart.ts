@@ -1,37 +1,9 @@
 import type { DrawnInterval } from '../chart.ts'
 import type { Style } from '../style.ts'
 
-interface Glyphs {
-  readonly low: string
-  readonly bar: string
-  readonly centre: string
-  readonly high: string
-  readonly one: string
-  readonly edge: string
-  readonly beyondLow: string
-  readonly beyondHigh: string
-}
-
-const UNICODE: Glyphs = {
-  low: '├',
-  bar: '─',
-  centre: '●',
-  high: '┤',
-  one: '│',
-  edge: '┊',
-  beyondLow: '◄',
-  beyondHigh: '►',
-}
-const ASCII: Glyphs = {
-  low: '[',
-  bar: '-',
-  centre: 'o',
-  high: ']',
-  one: '|',
-  edge: ':',
-  beyondLow: '<',
-  beyondHigh: '>',
-}
+/** Low end, bar, estimate, high end, the ratio 1, edge of negligible differences, and ends beyond the axis. */
+const UNICODE = { low: '├', bar: '─', centre: '●', high: '┤', one: '│', edge: '┊', lower: '◄', higher: '►' }
+const ASCII = { low: '[', bar: '-', centre: 'o', high: ']', one: '|', edge: ':', lower: '<', higher: '>' }
 
 /** The axis ends here at the latest, in both directions. */
 const RATIO_MAX = 4
@@ -46,7 +18,7 @@ export class IntervalChart {
   readonly #half: number
   readonly #reach: number
   readonly #edge: number
-  readonly #glyphs: Glyphs
+  readonly #glyphs: typeof ASCII
 
   /**
    * @param intervals all intervals of the chart
@@ -73,7 +45,7 @@ export class IntervalChart {
 
   /** @param interval null: the empty axis */
   row(interval: DrawnInterval | null): string {
-    const { low, bar, centre, high, one, edge, beyondLow, beyondHigh } = this.#glyphs
+    const { low, bar, centre, high, one, edge, lower, higher } = this.#glyphs
     const cells = Array.from({ length: 2 * this.#half + 1 }, () => ' ')
     cells[this.#half] = one
     for (const side of [-1, 1]) cells[this.#at(side * this.#edge)] = edge
@@ -81,8 +53,8 @@ export class IntervalChart {
     const [from, middle, to] = [interval.low, interval.centre, interval.high].map((ratio) => this.#at(Math.log(ratio)))
     if (from === undefined || middle === undefined || to === undefined) return ''
     cells.fill(bar, from, to + 1)
-    cells[from] = Math.log(interval.low) < -this.#reach * 1.001 ? beyondLow : low
-    cells[to] = Math.log(interval.high) > this.#reach * 1.001 ? beyondHigh : high
+    cells[from] = Math.log(interval.low) < -this.#reach * 1.001 ? lower : low
+    cells[to] = Math.log(interval.high) > this.#reach * 1.001 ? higher : high
     cells[middle] = centre
     return cells.join('').trimEnd()
   }

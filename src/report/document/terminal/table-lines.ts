@@ -4,23 +4,9 @@ import type { Column } from '../document.ts'
 import type { Style } from '../style.ts'
 
 /** cli-table3 without borders, two spaces between columns: the output can be copied as text. */
-const NO_BOX = {
-  top: '',
-  'top-mid': '',
-  'top-left': '',
-  'top-right': '',
-  mid: '',
-  'mid-mid': '',
-  'left-mid': '',
-  'right-mid': '',
-  bottom: '',
-  'bottom-mid': '',
-  'bottom-left': '',
-  'bottom-right': '',
-  left: '',
-  right: '',
-  middle: '  ',
-} as const
+const BORDERS =
+  'top top-mid top-left top-right mid mid-mid left-mid right-mid bottom bottom-mid bottom-left bottom-right left right'
+const NO_BOX = { ...Object.fromEntries(BORDERS.split(' ').map((name) => [name, ''])), middle: '  ' }
 
 /** A head, a rule and the rows, without the columns that may go and do not fit: a table with wrapped lines is unreadable. */
 export function tableLines(
