@@ -12,8 +12,6 @@ export function markup(texts: TemplateStringsArray, ...parts: readonly Part[]): 
   return { markup: texts.map((text, index) => text + markupOf(parts[index] ?? '')).join('') }
 }
 
-export const NOTHING: Markup = { markup: '' }
-
 /** A value for a data block: `<` would end the block, or begin a comment. */
 export function dataBlock(id: string, value: unknown): Markup {
   const json = JSON.stringify(value).replaceAll('<', '\\u003c')
