@@ -4,8 +4,8 @@ import { writeDerivedFile } from '../../base/io/derived-file.ts'
 import { errorText, ZktuneError } from '../../base/kernel/errors.ts'
 import { lineDiff } from '../../report/document/line-diff.ts'
 import { githubAnnotations, lintJson, lintSarif } from '../../report/config/lint-exchange.ts'
-import { lintSummary, lintText, uncheckedNotes } from '../../report/config/lint-text.ts'
-import type { LintedFiles } from '../../report/config/lint-text.ts'
+import { lintDocument, lintSummary, uncheckedNotes } from '../../report/config/lint-document.ts'
+import type { LintedFiles } from '../../report/config/lint-document.ts'
 import { fixed } from '../../config/lint/fix.ts'
 import type { LintFinding } from '../../config/lint/lint-rule.ts'
 import type { Severity } from '../../config/deployment/site.ts'
@@ -20,6 +20,8 @@ import { STDIN } from '../../config/files/profile-files.ts'
 import { configurationsAt, readServers } from '../../config/files/server-files.ts'
 import type { Shell } from '../shell/shell.ts'
 import { reportedFindings } from './lint-findings.ts'
+import { terminalText } from '../../report/document/terminal.ts'
+import { listing } from '../../report/document/document.ts'
 
 const FAIL_ON: Readonly<Record<string, readonly Severity[]>> = {
   error: ['error'],
@@ -63,7 +65,7 @@ function textOf(findings: readonly LintFinding[], looked: LintedFiles, flags: Li
   if (flags.plain === true) return recordsText(findings.map(recordOf))
   const annotations = shell.environment['GITHUB_ACTIONS'] === 'true' ? githubAnnotations(findings) : ''
   if (flags.quiet === true) return `${annotations}${lintSummary(findings, looked)}\n`
-  return annotations + lintText(findings, looked, shell.terminal)
+  return annotations + terminalText(lintDocument(findings, looked), shell.terminal)
 }
 
 function recordOf({ file, line, column, severity, rule, message }: LintFinding): readonly string[] {
@@ -101,9 +103,8 @@ function fixFile(
     return earlier
   }
   const target = isInPlace ? file : freshName(`${file}.fixed`)
-  shell.progress.note(
-    lineDiff({ name: file, text: hideSecrets(text) }, { name: target, text: hideSecrets(fixedText) }).trimEnd(),
-  )
+  const diff = lineDiff({ name: file, text: hideSecrets(text) }, { name: target, text: hideSecrets(fixedText) })
+  shell.progress.note(terminalText(listing(diff, 'diff'), shell.terminal).trimEnd())
   if (isInPlace) {
     const backup = freshName(`${file}.bak`)
     write(backup, text, file)

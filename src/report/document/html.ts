@@ -75,7 +75,7 @@ function blockMarkup(block: Block, answer: string): Markup {
     }
     case 'chart':
       return markup`<figure>
-<figcaption><h3>${inline(block.finding)}</h3><p>${block.how}</p></figcaption>
+<figcaption><h3>${inline(block.finding)}</h3><p>${block.how} ${block.note ?? ''}</p></figcaption>
 ${drawingMarkup(block.drawing)}
 ${block.numbers === null ? '' : markup`<details><summary>Numbers</summary>${tableMarkup(block.numbers)}</details>`}
 </figure>`
@@ -106,10 +106,10 @@ function tableMarkup({ columns, rows }: Table): Markup {
 }
 
 function inline(text: Text): readonly Markup[] {
-  return spansOf(text).map(({ look, text: words }) => {
-    if (look === 'plain') return markup`${words}`
+  return spansOf(text).map(({ look, text: content }) => {
+    if (look === 'plain' || look === 'unbroken') return markup`${content}`
     return look === 'code' || look === 'command'
-      ? markup`<code>${words}</code>`
-      : markup`<strong class="${look}">${words}</strong>`
+      ? markup`<code>${content}</code>`
+      : markup`<strong class="${look}">${content}</strong>`
   })
 }

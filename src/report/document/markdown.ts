@@ -33,10 +33,11 @@ function partsOf(blocks: readonly Block[], level: number, inner: number): readon
         return [`${fence}${block.language === 'command' ? 'sh' : block.language}\n${text}\n${fence}`]
       }
       case 'chart': {
-        if (block.numbers === null) return [sentence(strong(block.finding))]
+        const note = block.note === undefined ? [] : [sentence(block.note)]
+        if (block.numbers === null) return [sentence(strong(block.finding)), ...note]
         const numbers = [tableText(block.numbers)]
         const isLong = block.numbers.rows.length > OPEN_ROWS_MAX
-        return [heading(inner, block.finding), ...(isLong ? details('Numbers', numbers) : numbers)]
+        return [heading(inner, block.finding), ...note, ...(isLong ? details('Numbers', numbers) : numbers)]
       }
       case 'section':
         return [heading(level + 1, block.title), ...partsOf(block.blocks, level, level + 2)]
@@ -93,7 +94,7 @@ function spanText({ look, text }: Span): string {
   const escaped = text
     .replaceAll(/[\\`*~$]|(?<![a-z\d])_|_(?![a-z\d])|\](?=[(:])|&(?=#?\w+;)/gi, '\\$&')
     .replaceAll('<', '&lt;')
-  return look === 'plain' ? escaped : escaped.replace(/\S(?:.*\S)?/s, '**$&**')
+  return look === 'plain' || look === 'unbroken' ? escaped : escaped.replace(/\S(?:.*\S)?/s, '**$&**')
 }
 
 /** More backticks than the text has in a row. */

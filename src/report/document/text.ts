@@ -1,8 +1,8 @@
 /** Sentences of a document. Every string is plain text: the renderers escape it. */
 
 export interface Span {
-  /** A sentence with a `command` is never wrapped. `alert`, `pass` and `fail` colour words that say the same. */
-  readonly look: 'plain' | 'code' | 'command' | 'strong' | 'alert' | 'pass' | 'fail'
+  /** A terminal does not wrap a sentence with a `command` or an `unbroken` part. `alert`, `pass` and `fail` colour words that say the same. */
+  readonly look: 'plain' | 'unbroken' | 'code' | 'command' | 'strong' | 'alert' | 'pass' | 'fail'
   readonly text: string
 }
 
@@ -19,6 +19,11 @@ export function strong(text: string): Span {
 /** A key or a value; `none` for ''. */
 export function code(text: string): Text {
   return text === '' ? 'none' : marked('code', text)
+}
+
+/** Tag of a template whose parts may be marked. */
+export function words(texts: TemplateStringsArray, ...parts: readonly Text[]): Text {
+  return texts.map((text, index) => [text, parts[index] ?? ''])
 }
 
 export function joined(texts: readonly Text[], separator = ', '): Text {

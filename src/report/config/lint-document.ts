@@ -5,9 +5,8 @@ import { SEVERITIES } from '../../config/lint/lint-rule.ts'
 import { RULE_TEXTS } from '../../config/lint/rule-texts.ts'
 import type { LintFinding } from '../../config/lint/lint-rule.ts'
 import type { Severity } from '../../config/deployment/site.ts'
-import type { Style } from '../document/style.ts'
-import { strong, warned } from '../document/style.ts'
-import { wrapped } from '../../base/text/wrap.ts'
+import { group, indented, line, paragraph, titled, type Document } from '../document/document.ts'
+import { marked, strong, type Text } from '../document/text.ts'
 
 export interface LintedFiles {
   readonly fileCount: number
@@ -23,27 +22,24 @@ export interface LintedFiles {
 
 type Group = readonly [LintFinding, ...LintFinding[]]
 
-const COLUMNS_MAX = 100
 const SUBJECTS_MAX = 4
 const ADVICE: ReadonlySet<string> = new Set(
   RULE_TEXTS.filter(({ enforcement }) => enforcement === 'advice').map(({ id }) => id),
 )
 
 /** One block for each finding, worst first; then one line for each hardening advice, the gaps, and a summary. */
-export function lintText(findings: readonly LintFinding[], looked: LintedFiles, style: Style): string {
-  const width = Math.min(style.columns, COLUMNS_MAX)
+export function lintDocument(findings: readonly LintFinding[], looked: LintedFiles): Document {
   const groups = grouped(looked.isSecurity === true ? findings : findings.toSorted(byUrgency), looked)
   const folded = looked.isFull === true ? [] : groups.filter(([first]) => isHardening(first))
-  const hardening = folded.map(([first, ...others]) => {
-    return `  ${headline(first, style)}${others.length === 0 ? '' : ` (${others.length + 1} times)`}`
-  })
-  const blocks = [
-    ...groups.slice(0, groups.length - folded.length).map((group) => blockOf(group, looked, style, width)),
-    ...(folded.length === 0 ? [] : [['Hardening advice (--verbose adds effects and fixes):', ...hardening]]),
-    ...uncheckedNotes(looked).map((note) => wrapped(note, width)),
-    [lintSummary(findings, looked)],
+  const hardening = folded.map(([first, ...others]) =>
+    line(headline(first), others.length === 0 ? '' : ` (${others.length + 1} times)`),
+  )
+  return [
+    groups.slice(0, groups.length - folded.length).map((each) => blockOf(each, looked)),
+    titled('Hardening advice (--verbose adds effects and fixes):', indented(2, hardening)),
+    uncheckedNotes(looked).map((note) => paragraph(note)),
+    line(lintSummary(findings, looked)),
   ]
-  return `${blocks.map((lines) => lines.join('\n')).join('\n\n')}\n`
 }
 
 /** Hardening advice is last. Within a severity, a server that does not work comes before a risky value. */
@@ -55,12 +51,16 @@ function byUrgency(one: LintFinding, other: LintFinding): number {
   )
 }
 
-function headline({ file, line, column, severity, message, rule }: LintFinding, style: Style): string {
-  const label = severity === 'info' ? severity : warned(severity, style)
-  return `${strong(`${file}:${line}:${column}`, style)} ${label}: ${message} [${rule}]`
+function headline(finding: LintFinding): Text {
+  const { file, column, severity, message, rule } = finding
+  return [strong(`${file}:${finding.line}:${column}`), ' ', severityText(severity), `: ${message} [${rule}]`]
 }
 
-function blockOf([finding, ...repeated]: Group, looked: LintedFiles, style: Style, width: number): readonly string[] {
+export function severityText(severity: Severity): Text {
+  return severity === 'info' ? severity : marked('alert', severity)
+}
+
+function blockOf([finding, ...repeated]: Group, looked: LintedFiles): Document {
   const placeOf = ({ file, line }: LintFinding): string => (file === finding.file ? `line ${line}` : `${file}:${line}`)
   const others = [...new Set(repeated.map(placeOf))].filter((place) => place !== placeOf(finding))
   const texts = [
@@ -68,7 +68,13 @@ function blockOf([finding, ...repeated]: Group, looked: LintedFiles, style: Styl
     fixText(finding, looked),
     ...(others.length === 0 ? [] : [`Also in ${others.join(', ')}.`]),
   ]
-  return [headline(finding, style), ...texts.flatMap((text) => wrapped(text, width - 4)).map((line) => `    ${line}`)]
+  return group(
+    line(headline(finding)),
+    indented(
+      4,
+      texts.map((text) => paragraph(text)),
+    ),
+  )
 }
 
 function fixText({ fix, file, mend }: LintFinding, { corrected }: LintedFiles): string {
@@ -111,15 +117,12 @@ export function uncheckedNotes({ unchecked = [], isSecurity, isFull, fileCount }
 export function lintSummary(findings: readonly LintFinding[], looked: LintedFiles): string {
   const { fileCount, corrected, ignoredCount = 0 } = looked
   const ignored = ignoredCount === 0 ? '' : ` ${counted(ignoredCount, 'finding')} ignored.`
-  const files = fileCount === 1 ? '1 file' : `${fileCount} files`
+  const files = counted(fileCount, 'file')
   if (findings.length === 0) return `No findings in ${files}.${ignored}`
-  const count = (severity: Severity, name: string): string => {
-    const number = findings.filter((finding) => finding.severity === severity).length
-    return `${number} ${name}${number === 1 || severity === 'info' ? '' : 's'}`
-  }
+  const count = (severity: Severity): number => findings.filter((finding) => finding.severity === severity).length
   const fixable = findings.filter(({ fix }) => fix !== null)
   const done = fixable.filter(({ file }) => corrected.has(file)).length
   const open = fixable.length - done
   const next = `${done === 0 ? '' : ` ${done} fixed.`}${open === 0 ? '' : ` ${open} fixable with --fix.`}`
-  return `${count('error', 'error')}, ${count('warning', 'warning')}, ${count('info', 'info')} in ${files}.${next}${ignored}`
+  return `${counted(count('error'), 'error')}, ${counted(count('warning'), 'warning')}, ${count('info')} info in ${files}.${next}${ignored}`
 }
