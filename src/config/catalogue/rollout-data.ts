@@ -40,7 +40,7 @@ export const ROLLING_KEYS: readonly RegExp[] = [
   /^(nio|netty)\.|^(intBufferStartingSizeBytes|maxResponseCacheSize|maxGetChildrenResponseCacheSize)$/,
   /^(znode\.container\.(checkIntervalMs|maxPerMinute)|readonlymode\.enabled|enableEagerACLCheck)$/,
   /^(sslQuorumReloadCertFiles|client\.certReload|ssl\.(quorum\.)?handshakeDetectionTimeoutMillis)$/,
-  /^(kerberos\.minReLoginTimeMs|kinit|jdk\.tls\.rejectClientInitiatedRenegotiation)$/,
+  /^(kerberos\.(minReLoginTimeMs|shutdownTimeoutMs)|kinit|jdk\.tls\.rejectClientInitiatedRenegotiation)$/,
   /^admin\.(idleTimeout|httpVersion|rateLimiterIntervalInMS|snapshot\.enabled|restore\.enabled)$/,
   /^(audit|jmx|jvm\.pause|pathStats|messageTracker)\.|^(httpVersion|controllerPort)$/,
   /^zktune\.(historyWindowMs|logSync|logWritesInFlight)$/,

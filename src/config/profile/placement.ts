@@ -36,7 +36,7 @@ const REASONS = new Map<string, string>([
   ['zktune.saslUsers', USERS],
   ['quorum.auth.learner.saslLoginContext', USERS],
   ['quorum.auth.server.saslLoginContext', USERS],
-  ['dynamicConfigFile', 'the run does not read other files, so the cluster profile sets the servers'],
+  ['dynamicConfigFile', ENSEMBLE],
   ['standaloneEnabled', ENSEMBLE],
   ['peerType', ENSEMBLE],
 ])
