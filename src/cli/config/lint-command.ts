@@ -10,6 +10,7 @@ import { fixed } from '../../config/lint/fix.ts'
 import type { LintFinding } from '../../config/lint/lint-rule.ts'
 import type { Severity } from '../../config/deployment/site.ts'
 import { RULE_TEXTS } from '../../config/lint/rule-texts.ts'
+import { asWritten } from '../../config/zoocfg/as-written.ts'
 import { hideSecrets } from '../../config/zoocfg/secrets.ts'
 import { RISK_TEXTS } from '../../config/lint/security/risk-texts.ts'
 import type { ExitCode } from '../shell/failure.ts'
@@ -45,7 +46,10 @@ export function lintFiles(paths: readonly string[], flags: LintFlags, shell: She
       const target = fixFile(file, text, findings, flags, shell)
       if (target !== null) corrected.set(file, target)
     }
-    if (corrected.size === 0) shell.progress.note('--fix wrote nothing: no finding has an automatic fix.')
+    const left = findings.flatMap(leftNote)
+    for (const note of new Set(left)) shell.progress.note(note)
+    if (corrected.size === 0)
+      shell.progress.note(`--fix wrote nothing: no finding has ${left.length === 0 ? 'an' : 'a safe'} automatic fix.`)
   }
   const fileCount = new Set(files.map(({ file }) => file)).size
   const isSecurity = flags.security === true
@@ -61,11 +65,16 @@ function textOf(findings: readonly LintFinding[], looked: LintedFiles, flags: Li
   // The first text of an id is used.
   const rules = flags.security === true ? [...RISK_TEXTS, ...RULE_TEXTS] : RULE_TEXTS
   if (flags.sarif === true) return lintSarif(findings, rules, shell.version)
-  if (flags.json === true) return lintJson(findings)
+  if (flags.json === true) return lintJson(findings, flags.security === true)
   if (flags.plain === true) return recordsText(findings.map(recordOf))
   const annotations = shell.environment['GITHUB_ACTIONS'] === 'true' ? githubAnnotations(findings) : ''
   if (flags.quiet === true) return `${annotations}${lintSummary(findings, looked)}\n`
   return annotations + terminalText(lintDocument(findings, looked), shell.terminal)
+}
+
+function leftNote({ file, line, rule, withheldFix, rollout }: LintFinding): readonly string[] {
+  if (withheldFix === undefined || rollout?.kind !== 'steps') return []
+  return [`Not fixed: ${file}:${line} [${rule}] needs steps; read them before you start the server. ${rollout.why}`]
 }
 
 function recordOf({ file, line, column, severity, rule, message }: LintFinding): readonly string[] {
@@ -103,7 +112,10 @@ function fixFile(
     return earlier
   }
   const target = isInPlace ? file : freshName(`${file}.fixed`)
-  const diff = lineDiff({ name: file, text: hideSecrets(text) }, { name: target, text: hideSecrets(fixedText) })
+  const diff = lineDiff(
+    { name: file, text: asWritten(hideSecrets(text)) },
+    { name: target, text: asWritten(hideSecrets(fixedText)) },
+  )
   shell.progress.note(terminalText(listing(diff, 'diff'), shell.terminal).trimEnd())
   if (isInPlace) {
     const backup = freshName(`${file}.bak`)

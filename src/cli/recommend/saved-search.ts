@@ -24,7 +24,7 @@ export interface SavedSearch extends Pick<Session, 'seed' | 'flags' | 'configHas
   /** Null: the starting file must be fixed again, with `fixedRules`. */
   readonly fixedStart: FixedStart | null
   /** Null: all rules. */
-  readonly fixedRules: ReadonlySet<string> | null
+  readonly fixedRules: ReadonlySet<string>
   /** See `PlanInputs`. */
   readonly readsAs: EarlierReading | null
   /** Null: no trial has fixed them yet. */
@@ -83,7 +83,7 @@ function migrated(session: StoredSession, entries: readonly unknown[]): SavedSea
     ...rest,
     traceHash,
     fixedStart: startText === null ? null : { text: startText, fixes },
-    fixedRules: schemaVersion === 1 ? FIXED_BY_0_1_0 : null,
+    fixedRules: FIXED_BY_0_1_0,
     readsAs: schemaVersion === 1 ? '0.1.0' : rest.optionsHash === undefined ? 'without-options' : null,
     searchedKeys: recorded.searchedKeys ?? (trial === undefined ? null : [...trial.configuration.keys()]),
     warmup: { warmupMs, ...(warmupLimitMs === undefined ? {} : { warmupLimitMs }) },

@@ -145,7 +145,8 @@ export const STEPS_BY_KEY: readonly (readonly [keys: RegExp, steps: Steps])[] = 
   [/^(server\.N|peerType)$/, members],
   [/^(group\.N|weight\.N|oraclePath|zktune\.quorum)$/, ({ edit }) => stopAll('Servers that count votes differently can elect two leaders.', edit)],
   [/^dynamicConfigFile$/, after('A server with another server list can form its own ensemble.', 'Put the current server lines into the new place, and only there. The conf command shows them.')],
-  [/^standaloneEnabled$/, after('With one server line, this setting decides between standalone mode and an ensemble.', 'Check that each server has myid, initLimit, syncLimit and its own server line.')],
+  [/^standaloneEnabled$/, (change) => change.other('server.1') !== null && change.other('server.2') !== null ? ROLLING
+    : after('With one server line, this setting decides between standalone mode and an ensemble.', 'Check that each server has myid, initLimit, syncLimit and its own server line.')(change)],
   [/^reconfigEnabled$/, ({ edit }) => inSteps('While the servers differ, the current leader decides whether reconfig works. With true, Apache rewrites zoo.cfg.', 'Check that the server may write to the folder of zoo.cfg, and that no tool overwrites the file.', restart(edit), 'Do not use reconfig until all servers have restarted.')],
   [/^multiAddress\.enabled$/, bySwitch(
     ({ edit }) => inSteps('Releases before 3.6 do not understand the election messages.', 'Upgrade all servers to 3.6 or later.', restart(`${edit}, as a JVM property`), 'Only then add addresses to the server lines.'),

@@ -145,7 +145,8 @@ export const CLIENT_LOGINS =
   'Add a Server section to the JAAS file of each server (-Djava.security.auth.login.config). ' +
   'From Apache 3.9 on, logins with passwords also need fips-mode=false.'
 
-export const MOVE_MONITORING = 'Change the health checks and the monitoring that use it, so that they work afterwards.'
+export const MOVE_MONITORING =
+  'Change the health checks and the monitoring that use this port, so that they work afterwards.'
 
 export function adminHttps({ edit, other }: Pick<SettingChange, 'edit' | 'other'>): Rollout {
   const hasStores = ['keyStore', 'trustStore'].every((store) => other(`ssl.quorum.${store}.location`) !== null)

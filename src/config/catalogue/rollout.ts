@@ -35,7 +35,7 @@ export function rolloutOf(
   const [before, after] = [from ?? fallback, to ?? fallback]
   // The default of the last two depends on the release.
   if (before === after && !['admin.enableServer', 'fips-mode'].includes(key)) return ROLLING
-  const line = knob?.isSecret === true ? `${key} to the new value` : `${key}=${to}`
+  const line = knob?.isSecret === true ? `${key} to the new value` : `${key}=${to?.replaceAll('\\', '\\\\')}`
   return steps({ key, from, to, before, after, edit: to === null ? `Delete ${key}` : `Set ${line}`, other })
 }
 

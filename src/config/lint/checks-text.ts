@@ -77,7 +77,7 @@ export const TEXT_CHECKS: Checks = {
   'comment-in-value': function* (server) {
     for (const { key, value, entry } of server.knownLines) {
       const type = findKnob(key)?.type
-      const [, before = ''] = /^(.*?)\s+#/.exec(value) ?? []
+      const [, before = ''] = /^(.*?)[ \t\f]+#/.exec(value) ?? []
       if ((type !== 'path' && type !== 'string') || before === '') continue
       yield {
         entry,

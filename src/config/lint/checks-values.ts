@@ -32,15 +32,10 @@ export const VALUE_CHECKS: Checks = {
   'integer-key-not-a-number': eachLine((line, knob) => {
     const isParsed = knob.onInvalid === 'refuse' && INTEGERS.includes(knob.type) && !isMemberKey(line.key)
     if (!isParsed || javaLong(line.value) !== null || hasOwnRule(line)) return null
-    const [, number] = /^([+-]?\d+)\s+#/.exec(line.value) ?? []
-    const fix =
-      number === undefined
-        ? mendOf(line, knob)
-        : {
-            mend: `Write ${line.key}=${number}, and put the comment on its own line.`,
-            fix: { kind: 'set', value: number } as const,
-          }
-    return { what: `${line.key} must be a whole number, got "${line.value}"${hintOf(line.value)}`, ...fix }
+    return {
+      what: `${line.key} must be a whole number, got "${line.value}"${hintOf(line.value)}`,
+      ...mendOf(line, knob),
+    }
   }),
   'cnx-timeout-malformed': eachLine((line) =>
     line.key === 'cnxTimeout' && javaLong(line.value) === null
@@ -84,7 +79,8 @@ export const VALUE_CHECKS: Checks = {
     const isPassed = knob.type === 'bool' && isFalseForOtherWords(knob, server)
     if (!isPassed || javaSwitch(line.value) !== null) return null
     const what = `${line.key} must be true or false, got "${line.value}"; Apache uses false`
-    return { what, fix: { kind: 'set', value: 'false' } }
+    const mend = `Write ${line.key}=false, which Apache uses. To turn it on, see zktune explain ${line.key}.`
+    return { what, mend, fix: { kind: 'set', value: 'false' } }
   }),
   'yes-no-switch-wrong-word': eachLine((line) => {
     if (!YES_NO.includes(line.key) || ['yes', 'no'].includes(line.value)) return null

@@ -6,13 +6,15 @@ import type { Rollout } from '../catalogue/rollout.ts'
 import * as plan from '../catalogue/rollout-steps.ts'
 import type { ServerView } from '../deployment/server-view.ts'
 import type { Site } from '../deployment/site.ts'
+import { numberMeant } from '../zoocfg/hint.ts'
 
 /** @param valueOf the value of a setting; null if it is not set or not known */
 export type FixClass = (site: Site, valueOf: ValueOf, view: ServerView) => Rollout
 
 type ValueOf = (key: string) => string | null
 
-const APPLY = 'Apply the fix'
+/** In a step: do what the fix text of the finding says. */
+export const APPLY = 'Apply the fix'
 
 /** Safe in a rolling restart. That includes most fixes of a file that Apache refuses: no server runs with it. */
 export const ROLLING: FixClass = () => plan.ROLLING
@@ -41,12 +43,12 @@ export function setTo(to: string | null, key?: string): FixClass {
 }
 
 /** The fix writes another value. Without an automatic fix, the user chooses the value. */
-export const NEW_VALUE: FixClass = (site, valueOf, view) => {
-  const { key, fix } = site
+export const NEW_VALUE: FixClass = ({ key, fix }, valueOf) => {
   if (key === null) return plan.ROLLING
   const from = valueOf(key)
-  if (key === 'dataDir' || key === 'dataLogDir') return respelled(key, from, fix?.kind === 'set' ? fix.value : null)
-  if (fix?.kind !== 'set') return ROLLING(site, valueOf, view)
+  if (key === 'dataDir' || key === 'dataLogDir')
+    return respelled(key, from ?? '', fix?.kind === 'set' ? fix.value : null, valueOf)
+  if (fix?.kind !== 'set') return plan.ROLLING
   if (findKnob(key)?.isSecret === true)
     return plan.after('The text after # can be part of the secret.', 'Check which text is the secret.')({ edit: APPLY })
   return rolloutOf(key, from, fix.value, valueOf)
@@ -54,16 +56,17 @@ export const NEW_VALUE: FixClass = (site, valueOf, view) => {
 
 /** The line had no effect. After the fix, the setting goes from its present value to the value of the line. */
 export const TAKES_EFFECT: FixClass = ({ key, entry, fix }, valueOf, view) => {
-  const written = key ?? entry?.key.replace(/^\W+/, '').replace(/^\u00ef\u00bb\u00bf/, '') ?? ''
+  const written = key ?? entry?.key.replace(/^\u00ef\u00bb\u00bf/, '') ?? ''
   const successor = KNOB_TEXTS[written]?.deprecatedBy
   const meant = successor ?? (findKnob(written) === null ? (keyOfHeading(written) ?? suggestKey(written)) : written)
   if (meant === null) return plan.ROLLING
   const option = [...(view.jvm?.properties ?? [])].find(([name]) => name.toLowerCase().endsWith(written.toLowerCase()))
-  const value = fix?.kind === 'set' ? fix.value : (entry?.value.trim() ?? option?.[1] ?? '')
+  const given = fix?.kind === 'set' ? fix.value : (entry?.value.trim() ?? option?.[1] ?? '')
+  const value = String(numberMeant(given, findKnob(meant)?.unit) ?? given)
   // A line of the right key has a value that Apache ignores or refuses.
   const isOwnLine = entry !== null && view.detail(() => view.line(meant))?.entry === entry
   const rollout = rolloutOf(meant, isOwnLine ? null : valueOf(meant), value, valueOf)
-  if (rollout.kind === 'rolling') return rollout
+  if (rollout.kind === 'rolling' || (isOwnLine && findKnob(meant)?.inZooCfg !== false)) return rollout
   const clear = entry === null ? 'Delete the option.' : 'Delete the line.'
   const steps = findKnob(meant)?.inZooCfg === false ? rollout.steps.map(asOption(meant)) : rollout.steps
   return plan.inSteps(`The fix puts ${meant} into effect. ${rollout.why}`, clear, ...steps)
@@ -74,13 +77,20 @@ function asOption(key: string): (step: string) => string {
 }
 
 /** The path in the file changes, so the server uses another folder. */
-function respelled(key: string, from: string | null, to: string | null): Rollout {
-  const [old, next] = [from === null ? 'the old path' : `"${from}"`, to === null ? 'the corrected path' : `"${to}"`]
+function respelled(key: string, from: string, to: string | null, valueOf: ValueOf): Rollout {
+  const twin = key === 'dataDir' ? 'dataLogDir' : 'dataDir'
+  const twinPath = valueOf(twin)
+  const next = to === null ? 'the corrected path' : `"${to}"`
+  const move =
+    twinPath !== from && twinPath?.replace(/[ \t\f]+#.*/, '') === to
+      ? `merge it into ${next}, which ${twin} also names`
+      : `rename it to ${next}. If both exist, first move away the one with the older files in version-2`
+  const edits = [key, ...(twinPath === from ? [twin] : [])].map((each) => `${each}=${to?.replaceAll('\\', '/')}`)
   return plan.inSteps(
-    `A server that ran with this line keeps its data in ${old}. With another path, it starts without that data.`,
+    `A server that ran with this line keeps its data in "${from}". With another path, it starts without that data.`,
     'Stop one server.',
-    `If the folder ${old} exists, rename it to ${next}. If both exist, keep the one with the newest files in version-2.`,
-    `${to === null ? APPLY : `Set ${key}=${to}`}. Start the server.`,
+    `If the folder "${from}" exists, ${move}.`,
+    `${to === null ? APPLY : `Set ${edits.join(' and ')}`}. Start the server.`,
     plan.NEXT_SERVER,
   )
 }
@@ -180,11 +190,12 @@ export const CLIENTS_TO_TLS: FixClass = (site, valueOf, view) => {
     const give = 'Give every client a certificate of a CA in the trust store (ssl.trustStore.location).'
     return plan.after('The server rejects clients without a certificate.', give)({ edit: APPLY })
   }
-  const open = [plan.storesStep('ssl'), plan.restart(`Set secureClientPort=2281 and ${plan.NETTY_LINE}`)]
+  const logins = site.mend?.includes('ssl.clientAuth=none') === true ? ', ssl.clientAuth=none' : ''
+  const open = [plan.storesStep('ssl'), plan.restart(`Set secureClientPort=2281${logins} and ${plan.NETTY_LINE}`)]
   return plan.after(
     'Clients lose their connection if the plain port closes before they use TLS.',
     ...(valueOf('secureClientPort') === null ? open : []),
-    'Move every client to the TLS port, with a certificate unless ssl.clientAuth=none. Check with the cons command that none is left on the plain port.',
+    'Move every client and the monitoring to the TLS port, with a certificate unless ssl.clientAuth=none. Check with the cons command that none is left on the plain port.',
   )({ edit: APPLY })
 }
 

@@ -17,6 +17,7 @@ import { TIME_CHECKS } from './checks-time.ts'
 import { VALUE_CHECKS } from './checks-values.ts'
 import { Examination } from './conclusions.ts'
 import type { Conclusions, Found, Run } from './conclusions.ts'
+import { withCommentFixes } from './comment-fix.ts'
 import { findingOf } from './finding.ts'
 import { SEVERITIES } from './lint-rule.ts'
 import type { LintFinding, RuleText } from './lint-rule.ts'
@@ -98,7 +99,10 @@ export function lintRuns(views: readonly ServerView[], release: Release): readon
 }
 
 function* ofServer(rule: Rule, view: ServerView): Found {
-  for (const site of CHECKS[rule.id]?.(view) ?? [])
+  const check = CHECKS[rule.id]
+  if (check === undefined) return
+  // An advice is about a value that Apache has understood.
+  for (const site of rule.enforcement === 'advice' ? check(view) : withCommentFixes(check, view))
     if (!isUnknownSetting(rule, site, view.release)) yield [view, findingOf(rule, site, view)]
 }
 

@@ -5,6 +5,8 @@ import { SEVERITIES } from '../../config/lint/lint-rule.ts'
 import { RULE_TEXTS } from '../../config/lint/rule-texts.ts'
 import type { LintFinding } from '../../config/lint/lint-rule.ts'
 import type { Severity } from '../../config/deployment/site.ts'
+import { securityPlan } from '../../config/lint/security/security-plan.ts'
+import { numbered, rolloutDocument } from './rollout-document.ts'
 import { group, indented, line, paragraph, titled, type Document } from '../document/document.ts'
 import { marked, strong, type Text } from '../document/text.ts'
 
@@ -37,6 +39,7 @@ export function lintDocument(findings: readonly LintFinding[], looked: LintedFil
   return [
     groups.slice(0, groups.length - folded.length).map((each) => blockOf(each, looked)),
     titled('Hardening advice (--verbose adds effects and fixes):', indented(2, hardening)),
+    looked.isSecurity === true ? planOf(findings) : null,
     uncheckedNotes(looked).map((note) => paragraph(note)),
     line(lintSummary(findings, looked)),
   ]
@@ -63,23 +66,27 @@ export function severityText(severity: Severity): Text {
 function blockOf([finding, ...repeated]: Group, looked: LintedFiles): Document {
   const placeOf = ({ file, line }: LintFinding): string => (file === finding.file ? `line ${line}` : `${file}:${line}`)
   const others = [...new Set(repeated.map(placeOf))].filter((place) => place !== placeOf(finding))
-  const texts = [
-    finding.effect,
-    fixText(finding, looked),
-    ...(others.length === 0 ? [] : [`Also in ${others.join(', ')}.`]),
-  ]
   return group(
     line(headline(finding)),
     indented(
       4,
-      texts.map((text) => paragraph(text)),
+      paragraph(finding.effect),
+      paragraph(fixText(finding, looked)),
+      looked.isSecurity === true ? null : rolloutDocument(finding.rollout),
+      others.length === 0 ? null : paragraph(`Also in ${others.join(', ')}.`),
     ),
   )
 }
 
-function fixText({ fix, file, mend }: LintFinding, { corrected }: LintedFiles): string {
+function planOf(findings: readonly LintFinding[]): Document {
+  const steps = securityPlan(findings).map(({ rule, step }) => `[${rule}] ${step}`)
+  return titled('On running servers, this order keeps clients connected:', numbered(steps))
+}
+
+function fixText({ fix, file, mend, rollout }: LintFinding, { corrected, isSecurity }: LintedFiles): string {
   const target = fix === null ? undefined : corrected.get(file)
-  return target === undefined ? `Fix: ${mend}` : `Fixed in ${target}.`
+  const order = isSecurity === true && rollout?.kind === 'steps' ? ` ${rollout.why} Follow the order below.` : ''
+  return target === undefined ? `Fix: ${mend}${order}` : `Fixed in ${target}.`
 }
 
 /** The servers of an ensemble often have the same problems: one group for each, in the order of the first findings. */
@@ -87,7 +94,8 @@ function grouped(findings: readonly LintFinding[], looked: LintedFiles): readonl
   const groups = new Map<string, [LintFinding, ...LintFinding[]]>()
   for (const finding of findings) {
     const { rule, severity, message, effect } = finding
-    const texts = isHardening(finding) && looked.isFull !== true ? [] : [effect, fixText(finding, looked)]
+    const texts =
+      isHardening(finding) && looked.isFull !== true ? [] : [effect, fixText(finding, looked), finding.rollout]
     const key = JSON.stringify([rule, severity, message, ...texts])
     const group = groups.get(key)
     if (group === undefined) groups.set(key, [finding])

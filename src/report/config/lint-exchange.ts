@@ -1,16 +1,20 @@
 /** Findings for programs: JSON, SARIF 2.1.0 and workflow commands of GitHub Actions. */
 import type { LintFinding, RuleText } from '../../config/lint/lint-rule.ts'
 import type { Severity } from '../../config/deployment/site.ts'
+import { securityPlan } from '../../config/lint/security/security-plan.ts'
+import { fixParagraph } from './rollout-document.ts'
 
 const SARIF_LEVELS: Readonly<Record<Severity, string>> = { error: 'error', warning: 'warning', info: 'note' }
 const GITHUB_LEVELS: Readonly<Record<Severity, string>> = { error: 'error', warning: 'warning', info: 'notice' }
 
-export function lintJson(findings: readonly LintFinding[]): string {
-  const shown = findings.map(({ rule, severity, key, file, line, column, message, effect, mend, fix }) => ({
+export function lintJson(findings: readonly LintFinding[], isSecurity = false): string {
+  const shown = findings.map(({ rule, severity, key, file, line, column, message, effect, mend, fix, rollout }) => ({
     ...{ rule, severity, key, file, line, column, message, effect, mend },
     fixable: fix !== null,
+    rollout,
   }))
-  return `${JSON.stringify({ schemaVersion: 1, command: 'lint', findings: shown }, null, 2)}\n`
+  const plan = isSecurity ? securityPlan(findings) : undefined
+  return `${JSON.stringify({ schemaVersion: 1, command: 'lint', findings: shown, plan }, null, 2)}\n`
 }
 
 /** Source: SARIF 2.1.0 (OASIS), sections 3.13 (log), 3.19 (driver), 3.27 (result). */
@@ -38,11 +42,11 @@ export function lintSarif(findings: readonly LintFinding[], rules: readonly Rule
         },
         // Files are decoded as latin1, so one character is one byte.
         columnKind: 'unicodeCodePoints',
-        results: findings.map(({ rule, severity, file, line, column, message, effect, mend }) => ({
+        results: findings.map(({ rule, severity, file, line, column, message, effect, mend, rollout }) => ({
           ruleId: rule,
           ruleIndex: used.findIndex(({ id }) => id === rule),
           level: SARIF_LEVELS[severity],
-          message: { text: `${message}. ${effect} ${mend}` },
+          message: { text: `${message}. ${effect} ${fixParagraph(mend, rollout)}` },
           locations: [
             {
               physicalLocation: {
@@ -61,9 +65,9 @@ export function lintSarif(findings: readonly LintFinding[], rules: readonly Rule
 /** Workflow commands that GitHub Actions shows next to the changed lines of a pull request. */
 export function githubAnnotations(findings: readonly LintFinding[]): string {
   return findings
-    .map(({ rule, severity, file, line, column, message, mend }) => {
+    .map(({ rule, severity, file, line, column, message, mend, rollout }) => {
       const place = `file=${propertyText(file)},line=${line},col=${column},title=${propertyText(rule)}`
-      return `::${GITHUB_LEVELS[severity]} ${place}::${commandText(`${message}. ${mend}`)}\n`
+      return `::${GITHUB_LEVELS[severity]} ${place}::${commandText(`${message}. ${fixParagraph(mend, rollout)}`)}\n`
     })
     .join('')
 }

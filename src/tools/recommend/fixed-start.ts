@@ -1,7 +1,8 @@
 /** Applies the safe fixes of lint to the starting file before the search, so that the trials do not measure simple mistakes. */
-import { fixed } from '../../config/lint/fix.ts'
+import type { Fix } from '../../config/deployment/site.ts'
+import type { LintFinding } from '../../config/lint/lint-rule.ts'
 import { lint } from '../../config/lint/lint.ts'
-import { readProperties } from '../../config/zoocfg/properties.ts'
+import { escapeValue, readProperties } from '../../config/zoocfg/properties.ts'
 import type { Release } from '../../config/catalogue/release.ts'
 import { shownValue } from '../../config/zoocfg/secrets.ts'
 
@@ -27,7 +28,8 @@ export interface FixedStart {
 
 /**
  * @param text decoded as latin1
- * @param rules the rules to fix; null: all that have an automatic fix
+ * @param rules the rules that an earlier search has fixed, whatever their class; null: all fixes that are safe in a
+ *   rolling restart
  */
 export function fixedStart(
   file: string,
@@ -35,33 +37,29 @@ export function fixedStart(
   release: Release,
   rules: ReadonlySet<string> | null = null,
 ): FixedStart {
+  const fixOf = ({ rule, fix, withheldFix }: LintFinding): Fix | null =>
+    rules === null ? fix : rules.has(rule) ? (fix ?? withheldFix ?? null) : null
   const fixes: AppliedFix[] = []
   let result = text
   // From the end, so that earlier positions stay valid.
-  for (const { line, column, key, value } of [...readProperties(text).entries].reverse()) {
+  for (const entry of readProperties(text).entries.toReversed()) {
+    const { line, column, key, value } = entry
     const here = lint([{ file, text: result }], release).filter(
-      ({ fix, rule, ...at }) =>
-        fix !== null && at.line === line && at.column === column && (rules === null || rules.has(rule)),
+      (each) => each.line === line && each.column === column && fixOf(each) !== null,
     )
-    const finding = here.find(({ fix }) => fix?.kind === 'delete') ?? here[0]
-    if (finding?.fix === undefined || finding.fix === null) continue
-    const { fix, rule, message: why } = finding
-    const applied = { rule, key, line, from: shownValue(key, value), why }
-    if (fix.kind === 'set') {
-      result = fixed(file, result, [finding])
-      fixes.push({ ...applied, to: shownValue(key, fix.value) })
-    } else {
-      result = commentedOut(result, line, column, `# ${key} removed by zktune recommend: ${why}`)
-      fixes.push({ ...applied, to: null })
-    }
+    const finding = here.find((each) => fixOf(each)?.kind === 'delete') ?? here[0]
+    const fix = finding === undefined ? null : fixOf(finding)
+    if (finding === undefined || fix === null) continue
+    const { rule, message: why } = finding
+    const [start, written] =
+      fix.kind === 'set'
+        ? [entry.valueStart, (entry.hasSeparator ? '' : '=') + escapeValue(fix.value)]
+        : [entry.start, `# ${key} removed by zktune recommend: ${why}`.replaceAll(/[\r\n]+/g, ' ')]
+    result = result.slice(0, start) + written + result.slice(entry.valueEnd)
+    const to = fix.kind === 'set' ? shownValue(key, fix.value) : null
+    fixes.push({ rule, key, line, from: shownValue(key, value), to, why })
   }
   return { text: result, fixes: fixes.reverse() }
-}
-
-function commentedOut(text: string, line: number, column: number, comment: string): string {
-  const entry = readProperties(text).entries.find((each) => each.line === line && each.column === column)
-  if (entry === undefined) return text
-  return text.slice(0, entry.start) + comment.replaceAll(/[\r\n]+/g, ' ') + text.slice(entry.valueEnd)
 }
 
 /** `zoo.cfg:3: maxBatchSize is 0x; changed to maxBatchSize=0` */

@@ -86,7 +86,7 @@ test('uses myid and folders of this machine only for files that name this machin
   const others = put('others.cfg', `${limits}server.1=zk1.invalid:2888:3888\nserver.2=zk2.invalid:2888:3888\n`)
   const own = put('own.cfg', `${limits}server.1=localhost:2888:3888\nserver.2=localhost:2889:3889\n`)
   const ofOthers = await zktune('lint', others)
-  expect(ofOthers.stdout).not.toMatch(/myid|on this machine/)
+  expect(ofOthers.stdout).not.toMatch(/\[myid-|on this machine/)
   expect(ofOthers.stderr).toContain('no server line names this machine')
   expect((await zktune('lint', own)).stdout).toContain('the file does not exist (on this machine) [myid-missing]')
 })
@@ -243,7 +243,7 @@ test('--security reports a risk of several files once, with all places', async (
     put(`${name}.cfg`, `${CLEAN}clientPortAddress=127.0.0.1\nskipACL=yes\n`),
   )
   const { stdout } = await zktune('lint', '--security', folder)
-  expect(stdout.match(/\[skip-acl\]/g)).toHaveLength(1)
+  expect(stdout.match(/\[skip-acl\]$/gm)).toHaveLength(1)
   expect(stdout).toContain(`${first}:7:1 error`)
   expect(stdout).toContain(`Also in ${second}:7.`)
 })

@@ -21,6 +21,47 @@ describe('changes only the line of the finding', () => {
   })
 })
 
+describe('moves a comment to its own line, byte for byte', () => {
+  const UTF8 = Buffer.from('# 端口 à voir').toString('latin1')
+  test.each([
+    ['  clientPort=2181 # plain\r\nx=1', '  # plain\r\n  clientPort=2181\r\nx=1'],
+    [`clientPort=2181\t${UTF8}`, `${UTF8}\nclientPort=2181`],
+    ['initLimit=10#ticks # of 2 s\n', '#ticks # of 2 s\ninitLimit=10\n'],
+    ['server.1=a:2888:3888;2181 # rack: 1; row | 2\n', '# rack: 1; row | 2\nserver.1=a:2888:3888;2181\n'],
+    ['syncEnabled=true # default\n', '# default\nsyncEnabled=true\n'],
+    ['snapCount=50000 # half\n', '# half\nsnapCount=50000\n'],
+    ['forceSync=no # fast\n', '# fast\nforceSync=yes\n'],
+    ['x=1 # old\nx=2\n', '# old\nx=2\n'],
+    ['initLimit=10 # a\\\n  b\n', '# a\\\n#  b\ninitLimit=10\n'],
+  ])('%j to %j', (before, after) => {
+    expect(fix(before)).toBe(after)
+  })
+})
+
+test.each([
+  'dataDir=/data # snapshots\n',
+  'dataLogDir=D:\\zk\\log\n',
+  'dataDir=/old\ndataDir=/new\n',
+  'ssl.keyStore.password=open #sesame\n',
+  'sslQuorum=yes\n',
+  'clientPortAddress=10.0.0.1 # internal\n',
+])('leaves a fix that needs steps: %j', (text) => {
+  expect(fix(text)).toBe(text)
+  expect(lint([{ file: 'zoo.cfg', text }]).filter(({ withheldFix }) => withheldFix !== undefined)).toHaveLength(1)
+})
+
+test.each([
+  ['digest.enabled=false', 'digest-off', 'steps'],
+  ['digest.enable=false', 'unknown-key', 'steps'],
+  ['snapcount=50000', 'unknown-key', 'rolling'],
+  ['zookeeper.skipACL=yes', 'key-with-zookeeper-prefix', 'steps'],
+  ['autopurge.interval=1', 'unknown-key', 'steps'],
+  ['jute.maxbuffer=100000', 'bare-property-in-zoocfg', 'steps'],
+  ['tickTime=2s', 'integer-key-not-a-number', 'rolling'],
+])('the fix of %j (%s) has the class %s', (text, rule, kind) => {
+  expect(lint([{ file: 'zoo.cfg', text }]).find((finding) => finding.rule === rule)?.rollout?.kind).toBe(kind)
+})
+
 test('a fixed file has nothing left to fix and no new errors', () => {
   const line = fc.constantFrom(
     ...['forceSync=false', 'forceSync = NO', 'skipACL=true', 'tickTime=2000', 'tickTime=2000\\', '# tickTime=1', ''],

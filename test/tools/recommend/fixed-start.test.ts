@@ -11,7 +11,7 @@ const MISTAKES = [
   'commitLogCount = 40',
   'forceSync=true',
   'snapCount=9000',
-  'dataDir=/data # the disk',
+  'maxClientCnxns=60 # for each host',
   '',
 ].join('\n')
 
@@ -21,11 +21,11 @@ test('fixedStart applies the safe fixes of lint and keeps the line numbers', () 
     [2, 'snapCount', null],
     [3, 'commitLogCount', '500'],
     [4, 'forceSync', 'yes'],
-    [6, 'dataDir', '/data'],
+    [6, 'maxClientCnxns', '60'],
   ])
   const [, second, ...rest] = text.split('\n')
   expect(second).toMatch(/^# snapCount removed by zktune recommend: /)
-  expect(rest).toEqual(['commitLogCount = 500', 'forceSync=yes', 'snapCount=9000', 'dataDir=/data', ''])
+  expect(rest).toEqual(['commitLogCount = 500', 'forceSync=yes', 'snapCount=9000', 'maxClientCnxns=60', ''])
   expect(readProperties(text).entries).toHaveLength(5)
   expect(lint([{ file: 'zoo.cfg', text }], RELEASE).filter(({ fix }) => fix !== null)).toEqual([])
 })
@@ -39,4 +39,12 @@ test('appliedFixText gives the position, the problem and the change', () => {
 test('fixedStart leaves harmful but valid values for the search', () => {
   const text = 'tickTime=2000\nmaxBatchSize=1\nsnapCount=20\n'
   expect(fixedStart('zoo.cfg', text, RELEASE)).toEqual({ text, fixes: [] })
+})
+
+test('fixedStart leaves a fix that needs steps, unless a resumed search began with it', () => {
+  const text = 'dataDir=/data # snapshots\nclientPort=2181\n'
+  expect(fixedStart('zoo.cfg', text, RELEASE)).toEqual({ text, fixes: [] })
+  expect(fixedStart('zoo.cfg', text, RELEASE, new Set(['comment-in-value'])).text).toBe(
+    'dataDir=/data\nclientPort=2181\n',
+  )
 })

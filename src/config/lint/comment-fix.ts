@@ -1,0 +1,39 @@
+/** Gives every finding that a comment after the value causes the same fix, whichever rule reports it. */
+import { ServerView } from '../deployment/server-view.ts'
+import type { Site } from '../deployment/site.ts'
+import { escapeValue } from '../zoocfg/properties.ts'
+import type { PropertyEntry } from '../zoocfg/properties.ts'
+import { isSecret } from '../zoocfg/secrets.ts'
+import type { Check } from './check.ts'
+
+export function* withCommentFixes(check: Check, view: ServerView): Iterable<Site> {
+  let remaining: ReadonlySet<string | null> | undefined
+  for (const site of check(view)) {
+    const { entry, key, fix, file } = site
+    const value = entry === null ? null : beforeComment(entry)
+    if (value === null || key === null || fix !== undefined || file !== undefined || isSecret(key)) {
+      yield site
+      continue
+    }
+    remaining ??= new Set([...check(withoutComments(view))].map((each) => each.key))
+    const mend = `Write ${key}=${value}, and put the comment on its own line.`
+    yield remaining.has(key) ? site : { ...site, mend, fix: { kind: 'set', value } }
+  }
+}
+
+function beforeComment({ value }: PropertyEntry): string | null {
+  const at = value.indexOf('#')
+  return at <= 0 ? null : value.slice(0, at).trimEnd()
+}
+
+function withoutComments({ files, properties: { text, entries }, release }: ServerView): ServerView {
+  let result = ''
+  let end = 0
+  for (const entry of entries) {
+    const value = beforeComment(entry)
+    if (value === null) continue
+    result += text.slice(end, entry.valueStart) + escapeValue(value)
+    end = entry.valueEnd
+  }
+  return new ServerView({ ...files, text: result + text.slice(end) }, release)
+}
