@@ -22,13 +22,13 @@ export function reportedFindings(servers: readonly DeployedServer[], flags: Lint
   const isKept = ({ rule, file }: { readonly rule: string; readonly file: string }): boolean =>
     !everywhere.includes(rule) && byFile.get(file)?.has(rule) !== true
   // Which servers belong together does not depend on the release.
-  const all = ensemblesOf(servers, releaseOf(flags.zookeeperVersion)).flatMap((ensemble) => {
+  const all = ensemblesOf(servers, releaseOf(flags.zookeeperVersion)).flatMap((ensemble, index, ensembles) => {
     const released = ensemble.find((server) => server.release !== undefined) ?? ensemble[0]
     if (released === undefined) return []
     const release = releaseFor(flags.zookeeperVersion, released)
     return flags.security === true
       ? securityConclusions(ensemble, release, LOCAL_FILES)
-      : lintConclusions(ensemble, release)
+      : lintConclusions(ensemble, release, containersIn(ensembles.slice(0, index).flat()))
   })
   const unchecked = all.flatMap((each) => each.unchecked).filter(isKept)
   const found = all.flatMap((each) => each.findings)
@@ -42,6 +42,10 @@ export function reportedFindings(servers: readonly DeployedServer[], flags: Lint
     // After the fix of a reported error, lint checks the rest.
     unchecked: unchecked.filter(({ cause }) => typeof cause === 'string' || flags.security === true || !isKept(cause)),
   }
+}
+
+function containersIn(servers: readonly DeployedServer[]): readonly DeployedServer[] {
+  return servers.filter(({ container }) => container !== undefined)
 }
 
 /** @throws ZktuneError UnknownName for a comment with an unknown rule */

@@ -2,6 +2,8 @@
 export interface Release {
   readonly major: number
   readonly minor: number
+  /** Undefined: any release of the line. */
+  readonly patch?: number
 }
 
 /** The release lines that lint supports. */
@@ -9,8 +11,9 @@ export const KNOWN_RELEASES: readonly string[] = ['3.5', '3.6', '3.7', '3.8', '3
 
 /** @param text `3.8` or `3.8.4`; @returns null for other texts */
 export function parseRelease(text: string): Release | null {
-  const [, major, minor] = /^(\d+)\.(\d+)(\.\d+)?$/.exec(text) ?? []
-  return major === undefined || minor === undefined ? null : { major: Number(major), minor: Number(minor) }
+  const [, major, minor, patch] = /^(\d+)\.(\d+)(?:\.(\d+))?$/.exec(text) ?? []
+  if (major === undefined || minor === undefined) return null
+  return { major: Number(major), minor: Number(minor), ...(patch !== undefined && { patch: Number(patch) }) }
 }
 
 /** @param version of a server, such as `3.8.0` or `3.10.0-SNAPSHOT`; @returns null for null and other texts */
@@ -20,6 +23,18 @@ export function releaseOfVersion(version: string | null): Release | null {
 
 export function isBefore(release: Release, other: Release): boolean {
   return release.major < other.major || (release.major === other.major && release.minor < other.minor)
+}
+
+/**
+ * Whether a release has a bug. Null: that depends on the patch number, which is unknown.
+ *
+ * @param fixes the first release with the fix in each line that got it, ascending
+ */
+export function lacksFix(release: Release, fixes: readonly string[]): boolean | null {
+  const fix = fixes.flatMap((text) => parseRelease(text) ?? []).find((each) => !isBefore(each, release))
+  if (fix === undefined) return false
+  if (isBefore(release, fix)) return true
+  return release.patch === undefined ? null : release.patch < (fix.patch ?? 0)
 }
 
 export function releaseText({ major, minor }: Release): string {

@@ -97,6 +97,7 @@ class ComposeReader {
       volumes: layers.flatMap((layer) => this.#volumesOf(layer)),
       ports: this.#portsOf(layers),
       hasHostNetwork: limit('network_mode') === 'host',
+      ...(first('profiles') !== undefined && { isOptional: true }),
       replicaCount: /^\d+$/.test(replicas) ? Number(replicas) : null,
       mountedAt: (path) => this.#mountedAt(path, layers),
     }
@@ -169,7 +170,13 @@ class ComposeReader {
     )
     const mounted = service.at('volumes').items.map((entry) => {
       const { source, target } = this.#volume(entry)
-      return { path: target, isPersistent: source !== null, place: entry.place }
+      const isKnown = this.#known(entry.text ?? entry.at('source').text ?? '') !== null && entry.at('volume').isAbsent
+      return {
+        path: target,
+        isPersistent: source !== null,
+        ...(source !== null && isKnown && { source }),
+        place: entry.place,
+      }
     })
     // The volumes of the other container can be anywhere.
     const shared = service.at('volumes_from').items.map(({ place }) => ({ path: '/', isPersistent: true, place }))
@@ -182,16 +189,18 @@ class ComposeReader {
       .flatMap((layer) => layer.at('ports').items)
       .map((entry) => {
         const written = entry.text ?? `${entry.at('published').text ?? ''}:${entry.at('target').text ?? ''}`
-        const [inside = '', outside = ''] = (this.#known(written) ?? '')
+        const [inside = '', outside = '', ...address] = (this.#known(written) ?? '')
           .replace(/\/\w+$/, '')
           .split(':')
           .reverse()
         const [first = 0, last = first] = inside.split('-').map(Number)
         const host = Number.parseInt(outside, 10) || null
+        const hostAddress = entry.at('host_ip').text ?? address.reverse().join(':')
         if (!(first > 0 && last >= first && last - first < PORT_RANGE_MAX)) return null
         return Array.from({ length: last - first + 1 }, (_, index) => ({
           containerPort: first + index,
           hostPort: host === null ? null : host + index,
+          ...(hostAddress !== '' && { hostAddress }),
           place: entry.place,
         }))
       })

@@ -38,7 +38,7 @@ const OF_CONFLUENT = /^ZOOKEEPER_(SERVER_ID|TICK_TIME|INIT_LIMIT|SYNC_LIMIT)$/
 export function readImage(image: string): ContainerImage {
   const [, name = '', tag = ''] = /^([^@]*?)(?::([^/:@]*))?(?:@.*)?$/s.exec(image.trim()) ?? []
   const path = name.replace(REGISTRY, '')
-  const version = parseRelease(/^\d+\.\d+/.exec(tag)?.[0] ?? '')
+  const version = parseRelease(/^\d+\.\d+(\.\d+)?/.exec(tag)?.[0] ?? '')
   if (/^(?:docker\/)?zookeeper$|(^|\/)(library|arm64v8|amd64)\/zookeeper$/.test(path)) {
     const table = /^3\.[34](?!\d)/.test(tag) ? OFFICIAL_IMAGE_3_4 : OFFICIAL_IMAGE
     const hasPort = /^3\.(3|4\.(\d|1[0-3])|5\.[0-4])(?!\d)/.test(tag)

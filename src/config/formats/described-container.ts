@@ -30,13 +30,23 @@ export interface ContainerFacts {
     readonly path: string
     /** False for a volume that a new container does not get: anonymous, tmpfs or emptyDir. */
     readonly isPersistent: boolean
+    /** The named volume or the folder of the host in a Compose file, if it is known. */
+    readonly source?: string
     readonly place: Place
   }[]
   /** The ports that Compose publishes, or that Kubernetes declares; null: unknown. */
   readonly ports:
-    readonly { readonly containerPort: number; readonly hostPort: number | null; readonly place: Place }[] | null
+    | readonly {
+        readonly containerPort: number
+        readonly hostPort: number | null
+        readonly hostAddress?: string
+        readonly place: Place
+      }[]
+    | null
   /** True if the container uses the ports of its host. */
   readonly hasHostNetwork: boolean
+  /** True if Compose starts it only with one of its `profiles`. */
+  readonly isOptional?: boolean
   /** The number of containers that start from this description; null: unknown. */
   readonly replicaCount: number | null
 }

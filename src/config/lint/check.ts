@@ -7,6 +7,17 @@ export type Check = (server: ServerView) => Iterable<Site>
 
 export type Checks = Partial<Record<RuleId, Check>>
 
+/** A site in the files of one of the servers. */
+export interface EnsembleSite {
+  readonly server: ServerView
+  readonly site: Site
+}
+
+/** Checks of all servers of an ensemble. `neighbours` are servers of other ensembles. */
+export type EnsembleChecks = Partial<
+  Record<RuleId, (servers: readonly ServerView[], neighbours: readonly ServerView[]) => Iterable<EnsembleSite>>
+>
+
 /** A message with a fix text that names the line to write. */
 type Advised = Required<Pick<Site, 'what' | 'mend'>>
 

@@ -1,18 +1,8 @@
 /** Rules that compare the files of several servers of one ensemble. */
-import type { RuleId } from './rule-texts.ts'
+import type { EnsembleChecks, EnsembleSite } from './check.ts'
 import type { ServerLine } from '../zoocfg/server-line.ts'
-import { isLoopback } from './checks-members.ts'
-import { isWildcard } from './checks-ports.ts'
-import type { Site } from '../deployment/site.ts'
+import { isWildcard } from './listeners.ts'
 import type { ServerView } from '../deployment/server-view.ts'
-
-/** A site in the files of one of the servers. */
-interface EnsembleSite {
-  readonly server: ServerView
-  readonly site: Site
-}
-
-type EnsembleCheck = (servers: readonly ServerView[]) => Iterable<EnsembleSite>
 
 const EQUAL_KEYS = [
   'tickTime',
@@ -24,7 +14,7 @@ const EQUAL_KEYS = [
   'fips-mode',
 ]
 
-export const ENSEMBLE_CHECKS: Partial<Record<RuleId, EnsembleCheck>> = {
+export const ENSEMBLE_CHECKS: EnsembleChecks = {
   'quorum-settings-differ': function* (servers) {
     const [first, ...others] = servers
     if (first === undefined) return
@@ -42,24 +32,6 @@ export const ENSEMBLE_CHECKS: Partial<Record<RuleId, EnsembleCheck>> = {
       const [own, theirs] = [effective(server, 'observerMasterPort'), first && effective(first, 'observerMasterPort')]
       if (own !== theirs) {
         yield differs(server, 'observerMasterPort', `observerMasterPort is ${own}, but ${theirs} in ${first?.name}`)
-      }
-    }
-  },
-  'one-machine-clash': function* (servers) {
-    if (!servers.every(isOnOneMachine)) return
-    for (const key of ['clientPort', 'secureClientPort', 'dataDir', 'dataLogDir']) {
-      const taken: { readonly value: string; readonly address: string | null; readonly name: string }[] = []
-      for (const server of servers) {
-        const value = server.written(key)
-        if (value === null) continue
-        const address = key.endsWith('Port') ? server.written(`${key}Address`) : null
-        const own = { value, address: isWildcard(address) ? null : address, name: server.name }
-        const other = taken.find(
-          (each) =>
-            each.value === value && (each.address === null || own.address === null || each.address === own.address),
-        )
-        if (other === undefined) taken.push(own)
-        else yield differs(server, key, `${key} is ${value}, the same as in ${other.name}`)
       }
     }
   },
@@ -111,10 +83,4 @@ function isSameServer(one: ServerLine, other: ServerLine): boolean {
   )
   const isHostSame = hosts[0] === hosts[1] || hosts.some((host) => isWildcard(host ?? null))
   return one.role === other.role && ports[0] === ports[1] && isHostSame
-}
-
-/** All servers run on one machine, as in a tutorial or a test. */
-function isOnOneMachine({ members }: ServerView): boolean {
-  const hosts = members.servers.flatMap(({ endpoints }) => endpoints.map(({ host }) => host))
-  return hosts.length > 0 && hosts.every(isLoopback)
 }

@@ -1,14 +1,10 @@
-/** Rules about limits, threads, memory and file descriptors. */
-import { sizeText } from '../../base/text/numbers.ts'
+/** Rules about limits, threads and file descriptors. */
 import { onKey, onNumber } from './check.ts'
 import type { Checks } from './check.ts'
 
 /** Files, jars and listeners of the server itself. */
 const DESCRIPTORS_OF_SERVER = 200
 const DESCRIPTORS_PER_PEER = 2
-const HEAP_SHARE_MAX = 0.75
-/** Estimated memory of the data tree, as a multiple of its snapshot on disk. */
-const HEAP_PER_SNAPSHOT = 3
 
 export const LOAD_CHECKS: Checks = {
   'outstanding-limit-extreme': onNumber('globalOutstandingLimit', (value) => value < 100 || value > 100_000),
@@ -59,22 +55,4 @@ export const LOAD_CHECKS: Checks = {
       ? 'clientTcpKeepAlive is true, but the server uses Netty'
       : null,
   ),
-  'whole-heap-vs-ram': function* (server) {
-    const heap = server.jvm?.heapMaxBytes ?? null
-    const memory = server.files.host?.memoryBytes ?? null
-    const snapshot = server.dataDir?.snapshotSizeBytes ?? null
-    const site = { entry: null, key: null, file: server.jvm?.file ?? server.files.file }
-    if (heap !== null && memory !== null && heap > HEAP_SHARE_MAX * memory) {
-      yield {
-        ...site,
-        what: `the heap (-Xmx) is ${sizeText(heap)}, more than 75 % of the memory (${sizeText(memory)})`,
-      }
-    }
-    if (heap !== null && snapshot !== null && heap < HEAP_PER_SNAPSHOT * snapshot) {
-      yield {
-        ...site,
-        what: `the heap (-Xmx) is ${sizeText(heap)}, less than 3 times the newest snapshot (${sizeText(snapshot)})`,
-      }
-    }
-  },
 }

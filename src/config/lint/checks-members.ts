@@ -1,8 +1,9 @@
 /** Rules about the server list: `server.N`, `group.N`, `weight.N`, the dynamic file and myid. */
+import { setsPort, isWildcard } from './listeners.ts'
 import { hintOf } from '../zoocfg/hint.ts'
 import { javaLong } from '../zoocfg/java-number.ts'
 import { isMemberKey, voterCount } from '../zoocfg/members.ts'
-import { isBefore } from '../catalogue/release.ts'
+import { isBefore, lacksFix } from '../catalogue/release.ts'
 import type { Release } from '../catalogue/release.ts'
 import { readServerLine } from '../zoocfg/server-line.ts'
 import type { LineProblem, ServerLine } from '../zoocfg/server-line.ts'
@@ -17,6 +18,8 @@ const OBSERVERS_MANY = 10
 const SERVER_ID_MAX_WITH_TYPES = 254
 /** The second client part is the TLS port. */
 const TWO_CLIENT_PARTS: Release = { major: 3, minor: 10 }
+/** ZOOKEEPER-2164. */
+const WILDCARD_FIXES = ['3.5.8', '3.6.1']
 const PROBLEM_RULES: Readonly<Record<LineProblem['problem'], RuleId>> = {
   format: 'server-line-format',
   port: 'server-line-port-not-a-number',
@@ -160,6 +163,26 @@ export const MEMBER_CHECKS: Checks = {
         )
     }
   },
+  'wildcard-server-address': function* (server) {
+    const { servers } = server.members
+    const isWild = ({ endpoints }: ServerLine): boolean => endpoints.some(({ host }) => isWildcard(host))
+    const isLocal = (line: ServerLine): boolean => isWild(line) || isLoopback(line.endpoints[0].host)
+    // Release 3.4 does not send the address.
+    if (servers.every(isLocal) || isBefore(server.files.release ?? server.release, { major: 3, minor: 5 })) return
+    for (const { id, endpoints } of servers.filter(isWild)) {
+      const what = `server ${id} has the address ${endpoints[0].host}`
+      if (server.ownLine === null || server.id === id) {
+        const isAffected = lacksFix(server.release, WILDCARD_FIXES) === true
+        yield server.atMember(`server.${id}`, what, isAffected ? { severity: 'warning' } : {})
+      } else {
+        yield server.atMember(`server.${id}`, `${what}, but this is server ${server.id}`, {
+          severity: 'warning',
+          effect: `This server connects to itself instead of server ${id}, so it cannot follow that server.`,
+          mend: `Write the host name of server ${id}.`,
+        })
+      }
+    }
+  },
   'dynamic-and-static-members': function* (server) {
     if (server.line('dynamicConfigFile') === null) return
     for (const { key, entry } of server.lines) {
@@ -192,7 +215,7 @@ export const MEMBER_CHECKS: Checks = {
     const lines = server.possibleLines
     const [port] = lines.map(({ client }) => client?.port)
     const isConflict = lines.every(({ client }) => client !== null && client.port !== written)
-    return written !== null && port !== undefined && isConflict
+    return written !== null && setsPort(server, 'clientPort') && port !== undefined && isConflict
       ? `clientPort is ${written}, but the client port is ${port} in ${nameOf(lines)}`
       : null
   }),
@@ -256,7 +279,7 @@ export const MEMBER_CHECKS: Checks = {
       : null,
   ),
   'reconfig-static-clientport': onKey('clientPort', (server) =>
-    server.isTrue('reconfigEnabled') && server.line('clientPort') !== null
+    server.isTrue('reconfigEnabled') && setsPort(server, 'clientPort')
       ? 'reconfigEnabled is true, but clientPort is in the static file'
       : null,
   ),

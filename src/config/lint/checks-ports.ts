@@ -1,13 +1,12 @@
 /** Rules about ports and addresses. */
-import { javaLong } from '../zoocfg/java-number.ts'
+import { isKnownTo } from '../catalogue/known-since.ts'
+import { isPrometheus, isWildcard, listenersOf, portOf, setsPort } from './listeners.ts'
 import { onKey } from './check.ts'
 import type { Checks } from './check.ts'
 import { isLoopback } from './checks-members.ts'
 import type { Site } from '../deployment/site.ts'
 import type { ServerLine } from '../zoocfg/server-line.ts'
 import type { ServerView } from '../deployment/server-view.ts'
-
-const PROMETHEUS = 'PrometheusMetricsProvider'
 
 export const PORT_CHECKS: Checks = {
   'client-address-without-port': onKey('clientPortAddress', (server) =>
@@ -31,7 +30,7 @@ export const PORT_CHECKS: Checks = {
       : null,
   ),
   'no-client-port-at-all': function* (server) {
-    const hasPort = ['clientPort', 'secureClientPort'].some((key) => server.line(key) !== null)
+    const hasPort = setsPort(server, 'clientPort') || setsPort(server, 'secureClientPort')
     if (hasPort || server.possibleLines.some(({ client, secureClient }) => client !== null || secureClient !== null))
       return
     yield server.at('clientPort', 'no client port is set')
@@ -73,6 +72,18 @@ export const PORT_CHECKS: Checks = {
     const isReachable = server.isTrue('admin.enableServer') && !isLoopback(address ?? '0.0.0.0')
     return isReachable && !server.isTrue('admin.forceHttps') ? 'the AdminServer uses HTTP without TLS' : null
   }),
+  'admin-https-without-keystore': function* (server) {
+    if (!server.isTrue('admin.enableServer')) return
+    const key = ['admin.forceHttps', 'admin.portUnification'].find(
+      (each) => isKnownTo(each, server.release) && server.isTrue(each),
+    )
+    if (key === undefined) return
+    const missing = ['ssl.quorum.keyStore.location', 'ssl.quorum.trustStore.location'].filter(
+      (store) => server.written(store) === null,
+    )
+    const what = `${key} is true, but the key store or trust store is not set: ${missing.join(', ')}`
+    if (missing.length > 0) yield server.at(key, what, { mend: `Set ${missing.join(' and ')}, or delete ${key}.` })
+  },
   'backlog-above-somaxconn': onKey('clientPortListenBacklog', (server) => {
     const backlog = server.number('clientPortListenBacklog')
     const somaxconn = server.files.host?.somaxconn ?? null
@@ -87,17 +98,10 @@ function isReadyForTls(server: ServerView): boolean {
   return hasNetty && server.written('ssl.keyStore.location') !== null
 }
 
-interface ListenerKey {
-  readonly key: string
-  readonly port: number
-  /** The key of the server line that sets the port; null if `key` is a setting of zoo.cfg. */
-  readonly memberOf: string | null
-}
-
 /** @param own the line of this server; null: unknown, or standalone */
 function* clashesOf(server: ServerView, own: ServerLine | null): Iterable<Site> {
   const taken = new Map<number, string>()
-  for (const { key, port, memberOf } of listeners(server, own)) {
+  for (const { key, port, memberOf } of listenersOf(server, own)) {
     const other = taken.get(port)
     // The rule clientport-equals-secureport reports these two.
     const isReported = key === 'secureClientPort' && other === 'clientPort'
@@ -107,39 +111,4 @@ function* clashesOf(server: ServerView, own: ServerLine | null): Iterable<Site> 
       yield memberOf === null ? server.at(key, what) : server.atMember(memberOf, what)
     }
   }
-}
-
-/** The ports that this server opens, according to its files. */
-function* listeners(server: ServerView, own: ServerLine | null): Iterable<ListenerKey> {
-  const keys = ['clientPort', 'secureClientPort']
-  if (server.isDistributed) keys.push('observerMasterPort')
-  if (server.isTrue('admin.enableServer')) keys.push('admin.serverPort')
-  if (isPrometheus(server)) keys.push('metricsProvider.httpPort')
-  for (const key of keys) {
-    const port = server.written(key) === null ? server.defaultOf(key) : portOf(server, key)
-    if (typeof port === 'number' && port > 0) yield { key, port, memberOf: null }
-  }
-  if (own === null || !server.isDistributed) return
-  const memberOf = `server.${own.id}`
-  const { client, secureClient } = own
-  if (client !== null && client.port > 0 && server.line('clientPort') === null)
-    yield { key: 'the client port', port: client.port, memberOf }
-  if (secureClient !== null && secureClient.port > 0 && server.line('secureClientPort') === null)
-    yield { key: 'the TLS client port', port: secureClient.port, memberOf }
-  for (const { quorumPort, electionPort } of own.endpoints) {
-    yield { key: 'the quorum port', port: quorumPort, memberOf }
-    yield { key: 'the election port', port: electionPort, memberOf }
-  }
-}
-
-export function isPrometheus(server: ServerView): boolean {
-  return (server.written('metricsProvider.className') ?? '').endsWith(PROMETHEUS)
-}
-
-export function isWildcard(address: string | null): boolean {
-  return address === null || ['', '0.0.0.0', '::', '[::]'].includes(address)
-}
-
-function portOf(server: ServerView, key: string): number | null {
-  return javaLong(server.written(key) ?? '')
 }

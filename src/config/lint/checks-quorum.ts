@@ -6,8 +6,8 @@ import type { Checks } from './check.ts'
 import { hintOf } from '../zoocfg/hint.ts'
 import type { ServerView } from '../deployment/server-view.ts'
 
-/** A server line inside a comment, with the text before it. */
-const IN_COMMENT = /^[ \t\f]*[#!]([^\r\n]*?)server\.(\d+)[ \t]*=[ \t]*([^\s,]+)/gm
+/** A server line inside a comment, with the indent of the comment and the text before the line. */
+const IN_COMMENT = /server\.(?<=^([ \t\f]*)[#!](.*)server\.)(\d+)[ \t]*=[ \t]*(?=([^\s,]+))/gm
 
 export const QUORUM_CHECKS: Checks = {
   'group-of-absent-server': function* (server) {
@@ -37,17 +37,19 @@ export const QUORUM_CHECKS: Checks = {
   'server-line-in-comment': function* (server) {
     const text = server.memberFile === null ? server.properties.text : (server.dynamic?.text ?? '')
     const ids = idsOf(server)
-    for (const { index, 0: comment, 1: before = '', 2: number = '', 3: value = '' } of text.matchAll(IN_COMMENT)) {
+    for (const { index, 1: indent = '', 2: before = '', 3: number = '', 4: value = '' } of text.matchAll(IN_COMMENT)) {
       const id = Number(number)
       // A line that is only commented out was probably removed on purpose. After the last id, it is probably an example.
-      const isLost = before.trim() !== '' && !hasLine(server, id) && ids.some((other) => other > id)
+      // Without a space before it, a program has joined two lines.
+      const isBetween = ids.some((other) => other > id || (other === id - 1 && /\w$/.test(before)))
+      const isLost = /[^\s#!]/.test(before) && !hasLine(server, id) && isBetween
       if (!isLost || 'what' in readServerLine(id, value)) continue
       yield {
         entry: null,
         key: `server.${id}`,
         at: {
           line: text.slice(0, index).split(/\r\n|\n|\r/).length,
-          column: comment.length - comment.trimStart().length + 1,
+          column: indent.length + 1,
         },
         what: `server.${id} is inside a comment`,
         ...(server.memberFile === null ? {} : { file: server.memberFile }),

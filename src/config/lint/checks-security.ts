@@ -1,5 +1,6 @@
 /** Rules about TLS, authentication and access control. */
 import { isWithin } from '../catalogue/release.ts'
+import { setsPort } from './listeners.ts'
 import { isSecret } from '../zoocfg/secrets.ts'
 import { onKey, onWord } from './check.ts'
 import type { Check, Checks } from './check.ts'
@@ -98,9 +99,7 @@ export const SECURITY_CHECKS: Checks = {
     return costly.length > 0 ? `4lw.commands.whitelist allows ${costly.join(', ')}` : null
   }),
   'plaintext-beside-secure': onKey('clientPort', (server) =>
-    hasSecurePort(server) &&
-    server.line('clientPort') !== null &&
-    !isLoopback(server.written('clientPortAddress') ?? '')
+    hasSecurePort(server) && setsPort(server, 'clientPort') && !isLoopback(server.written('clientPortAddress') ?? '')
       ? 'clientPort is set in addition to secureClientPort'
       : null,
   ),
@@ -174,7 +173,7 @@ function eachOf(
 }
 
 function hasSecurePort(server: ServerView): boolean {
-  if (server.line('secureClientPort') !== null) return true
+  if (setsPort(server, 'secureClientPort')) return true
   return hasTlsInServerLines(server) && server.possibleLines.some(({ secureClient }) => secureClient !== null)
 }
 

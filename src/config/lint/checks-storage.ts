@@ -1,4 +1,6 @@
 /** Rules about folders, the transaction log, snapshots and durability. */
+import { lacksFix } from '../catalogue/release.ts'
+import { isPersistent } from './checks-container.ts'
 import { sizeText } from '../../base/text/numbers.ts'
 import { javaLong } from '../zoocfg/java-number.ts'
 import { onKey, onNumber, onWord } from './check.ts'
@@ -15,7 +17,11 @@ const PREALLOC_LARGE_KIB = 1024 ** 2
 const PURGE_INTERVAL_MAX_HOURS = 31 * 24
 /** Even the requests of an ordinary client are larger than this now and then. */
 const JUTE_MAX_BUFFER_SMALL_BYTES = 8 * 1024
-const JUTE_MAX_BUFFER_LARGE_BYTES = 4 * 1024 * 1024
+/** The manuals of ClickHouse (8 MiB), Solr and Pulsar (10 MiB) ask for this much. */
+const JUTE_MAX_BUFFER_USUAL_BYTES = 10 * 1024 ** 2
+const JUTE_MAX_BUFFER_LARGE_BYTES = 64 * 1024 ** 2
+/** ZOOKEEPER-4843. */
+const OVERFLOW_FIXES = ['3.8.5', '3.9.3']
 
 export const STORAGE_CHECKS: Checks = {
   'datadir-unset': function* (server) {
@@ -53,7 +59,8 @@ export const STORAGE_CHECKS: Checks = {
     const isShared = dataDir !== null && dataLogDir !== null && dataDir.device === dataLogDir.device
     return isShared ? 'dataLogDir and dataDir are on the same device' : null
   }),
-  'data-dir-volatile': eachFolder((key, path, facts) => {
+  'data-dir-volatile': eachFolder((key, path, facts, server) => {
+    if (isPersistent(server, path) === true) return null
     if (VOLATILE_PATHS.test(path)) return `${key} is ${path}, a folder for temporary files`
     const fileSystem = facts?.fileSystem ?? ''
     return VOLATILE_FILE_SYSTEMS.includes(fileSystem)
@@ -112,7 +119,19 @@ export const STORAGE_CHECKS: Checks = {
     (bytes) => bytes > 0 && bytes < JUTE_MAX_BUFFER_SMALL_BYTES,
     'and the unit is bytes',
   ),
-  'maxbuffer-large': onNumber('jute.maxbuffer', (bytes) => bytes > JUTE_MAX_BUFFER_LARGE_BYTES),
+  'maxbuffer-large': function* (server) {
+    const bytes = server.number('jute.maxbuffer') ?? 0
+    if (bytes <= JUTE_MAX_BUFFER_USUAL_BYTES) return
+    const severity = bytes > JUTE_MAX_BUFFER_LARGE_BYTES ? 'warning' : 'info'
+    yield server.at('jute.maxbuffer', `jute.maxbuffer is ${bytes}`, { severity })
+  },
+  'maxbuffer-overflow': function* (server) {
+    const bytes = server.number('jute.maxbuffer') ?? 0
+    const isAffected = lacksFix(server.release, OVERFLOW_FIXES)
+    if (isAffected === false || bytes + (server.number('jute.maxbuffer.extrasize') ?? bytes) < 2 ** 31) return
+    const what = `jute.maxbuffer is ${bytes}, which overflows before releases ${OVERFLOW_FIXES.join(' and ')}`
+    yield server.at('jute.maxbuffer', what, isAffected === null ? { severity: 'warning' } : {})
+  },
 }
 
 function eachFolder(

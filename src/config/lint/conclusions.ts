@@ -48,13 +48,16 @@ interface Tried {
 /** The servers of one ensemble under examination. */
 export class Examination {
   readonly views: readonly ServerView[]
+  readonly neighbours: readonly ServerView[]
   readonly #evidence = new Evidence()
   /** For each view, the first error of each subject. */
   readonly #errors = new Map<object, Map<string, LintFinding>>()
   /** Errors that make a value wrong. They do not hide each other. */
   readonly #causes = new Set<LintFinding>()
 
-  constructor(servers: readonly DeployedServer[], release: Release) {
+  /** @param neighbours servers of other ensembles, which may share a machine with these */
+  constructor(servers: readonly DeployedServer[], release: Release, neighbours: readonly DeployedServer[] = []) {
+    this.neighbours = neighbours.map((files) => new ServerView(files, files.release ?? release, this.#evidence))
     this.views = servers.map((files) => new ServerView(files, release, this.#evidence))
     for (const view of this.views) this.#errors.set(view, new Map())
   }
@@ -73,7 +76,7 @@ export class Examination {
     )
     const unchecked = readings.flatMap(([rule, reading]): Unchecked[] => {
       const cause = this.#doubtOf(reading)
-      const file = this.views.find((view) => view === reading.server)?.files.file ?? ''
+      const file = [...this.views, ...this.neighbours].find((view) => view === reading.server)?.files.file ?? ''
       return cause === null ? [] : [{ rule: rule.id, file, subject: reading.subject, cause }]
     })
     return { findings: sound.map(({ finding }) => finding), unchecked }

@@ -1,8 +1,9 @@
+import { isWildcard } from './listeners.ts'
 import { ServerView } from '../deployment/server-view.ts'
 import type { DeployedServer } from '../deployment/deployment.ts'
 import type { Release } from '../catalogue/release.ts'
 
-/** Groups files by ensemble: server lists with a common address belong together. A file without a server list is alone. */
+/** Groups files by ensemble: server lists with a common address belong together. A standalone server is alone. */
 export function ensemblesOf(
   files: readonly DeployedServer[],
   release: Release,
@@ -30,7 +31,10 @@ export function ensemblesOf(
 
 function addressesIn(files: DeployedServer, release: Release): Set<string> {
   const { servers } = new ServerView(files, release).members
+  // The containers of the official image all have the same single line, and each server can call itself 0.0.0.0.
+  const endpoints = servers.length < 2 ? [] : servers.flatMap((line) => line.endpoints)
+  const named = endpoints.filter(({ host }) => !isWildcard(host))
   return new Set(
-    servers.flatMap(({ endpoints }) => endpoints.map(({ host, quorumPort }) => `${host.toLowerCase()}:${quorumPort}`)),
+    (named.length > 0 ? named : endpoints).map(({ host, quorumPort }) => `${host.toLowerCase()}:${quorumPort}`),
   )
 }

@@ -12,6 +12,7 @@ import type { ServerView } from '../deployment/server-view.ts'
 const EFFECTS: Readonly<Record<Enforcement, string | null>> = {
   'startup-refusal': 'Apache refuses to start',
   'jvm-refusal': 'Java refuses to start',
+  'docker-refusal': 'Docker refuses to start the container',
   'own-refusal': 'The built-in engine refuses to start. Apache ignores the line',
   'runtime-crash': 'Apache starts, then crashes',
   'runtime-failure': 'Apache starts, but does not work correctly',

@@ -143,6 +143,37 @@ export const DATA_FILES = steps(
   'Compare the Zxid in srvr with that of the other servers.',
 )
 
+/** The fix mounts a volume over a folder with data files. */
+export const NEW_VOLUME: FixClass = (_, __, view) =>
+  plan.inSteps(
+    'A new volume is empty, and the files of the old container are gone or hidden.',
+    ...(view.files.container?.platform === 'kubernetes'
+      ? [
+          'Stop all clients that write. Copy the folder out of the pod (kubectl cp), and into the new volume.',
+          `${APPLY} for this pod.`,
+        ]
+      : [
+          'Stop the container, but do not remove it (docker compose stop SERVICE).',
+          'Copy the content of the folder into the new volume, with its owner (docker compose cp --archive).',
+          `${APPLY}. Start the container (docker compose up -d SERVICE).`,
+        ]),
+    view.detail(() => view.isDistributed) === false ? 'Check that the znodes are there.' : plan.NEXT_SERVER,
+  )
+
+export const NEW_HEAP = first(
+  'A server whose data does not fit into the heap cannot start.',
+  'Check the heap in use after a full collection on the production servers.',
+)
+
+/** The option had no effect. After the fix, it has. */
+export const LOST_OPTION: FixClass = (site, valueOf, view) =>
+  site.mend === undefined
+    ? plan.after(
+        'The servers have run without the option so far.',
+        'Decide whether you want it. For a ZooKeeper setting, zktune explain KEY lists the risks. If not, delete it.',
+      )({ edit: APPLY })
+    : NEW_HEAP(site, valueOf, view)
+
 export const MONITORING = first('Health checks and monitoring on other machines lose access.', plan.MOVE_MONITORING)
 
 export const FOUR_LETTER_WORDS = first(

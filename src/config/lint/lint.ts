@@ -3,8 +3,11 @@ import { findKnob } from '../catalogue/catalogue.ts'
 import { KNOB_TEXTS } from '../catalogue/knob-texts.ts'
 import { isBefore, isWithin, parseRelease } from '../catalogue/release.ts'
 import type { Release } from '../catalogue/release.ts'
-import type { Checks } from './check.ts'
+import type { Checks, EnsembleChecks } from './check.ts'
 import { ENSEMBLE_CHECKS } from './checks-ensemble.ts'
+import { CONTAINER_CHECKS, CONTAINER_ENSEMBLE_CHECKS } from './checks-container.ts'
+import { HEAP_CHECKS } from './checks-heap.ts'
+import { MACHINE_CHECKS } from './checks-machine.ts'
 import { JVM_CHECKS } from './checks-jvm.ts'
 import { LOAD_CHECKS } from './checks-load.ts'
 import { MEMBER_CHECKS } from './checks-members.ts'
@@ -41,7 +44,11 @@ const CHECKS: Checks = {
   ...SECURITY_CHECKS,
   ...LOAD_CHECKS,
   ...JVM_CHECKS,
+  ...HEAP_CHECKS,
+  ...CONTAINER_CHECKS,
 }
+
+const JOINT_CHECKS: EnsembleChecks = { ...ENSEMBLE_CHECKS, ...MACHINE_CHECKS, ...CONTAINER_ENSEMBLE_CHECKS }
 
 /**
  * @param servers the files of one ensemble, or of one server of it
@@ -51,11 +58,19 @@ export function lint(servers: readonly DeployedServer[], release: Release = RELE
   return lintConclusions(servers, release).findings
 }
 
-/** The findings of `lint`, and the rules that it could not check. */
-export function lintConclusions(servers: readonly DeployedServer[], release: Release): Conclusions {
-  const { findings, unchecked } = conclusionsIn(servers, release)
+/**
+ * The findings of `lint`, and the rules that it could not check.
+ *
+ * @param neighbours servers of other ensembles; only their clashes with `servers` are reported
+ */
+export function lintConclusions(
+  servers: readonly DeployedServer[],
+  release: Release,
+  neighbours: readonly DeployedServer[] = [],
+): Conclusions {
+  const { findings, unchecked } = conclusionsIn(servers, release, neighbours)
   if (!servers.some(isOnThisMachine)) return { findings, unchecked }
-  const anywhere = new Set(conclusionsIn(servers.map(withoutMachine), release).findings.map(identityOf))
+  const anywhere = new Set(conclusionsIn(servers.map(withoutMachine), release, neighbours).findings.map(identityOf))
   const marked = findings.map((finding) =>
     anywhere.has(identityOf(finding)) ? finding : { ...finding, message: `${finding.message} (on this machine)` },
   )
@@ -80,21 +95,25 @@ function identityOf({ file, rule, message }: LintFinding): string {
   return `${file} ${rule} ${message}`
 }
 
-function conclusionsIn(servers: readonly DeployedServer[], release: Release): Conclusions {
-  const examination = new Examination(servers, release)
+function conclusionsIn(
+  servers: readonly DeployedServer[],
+  release: Release,
+  neighbours: readonly DeployedServer[],
+): Conclusions {
+  const examination = new Examination(servers, release, neighbours)
   // The error of an advice, such as skipACL=yes, is a valid value with consequences.
-  const runs = lintRuns(examination.views, release)
+  const runs = lintRuns(examination, release)
   const { findings, unchecked } = examination.conclude(runs, ({ enforcement }) => enforcement !== 'advice')
   return { findings: inOrder(findings, servers), unchecked }
 }
 
 /** Every rule of the release, for each server and for all together. */
-export function lintRuns(views: readonly ServerView[], release: Release): readonly Run[] {
+export function lintRuns(examination: Examination, release: Release): readonly Run[] {
   return (RULE_TEXTS as readonly Rule[])
     .filter((rule) => isWithin(release, rule.releases))
     .flatMap((rule) => [
-      ...views.map((view) => ({ rule, findings: () => ofServer(rule, view) })),
-      { rule, findings: () => ofEnsemble(rule, views) },
+      ...examination.views.map((view) => ({ rule, findings: () => ofServer(rule, view) })),
+      { rule, findings: () => ofEnsemble(rule, examination) },
     ])
 }
 
@@ -106,8 +125,9 @@ function* ofServer(rule: Rule, view: ServerView): Found {
     if (!isUnknownSetting(rule, site, view.release)) yield [view, findingOf(rule, site, view)]
 }
 
-function* ofEnsemble(rule: Rule, views: readonly ServerView[]): Found {
-  for (const { server, site } of ENSEMBLE_CHECKS[rule.id]?.(views) ?? []) yield [server, findingOf(rule, site, server)]
+function* ofEnsemble(rule: Rule, { views, neighbours }: Examination): Found {
+  for (const { server, site } of JOINT_CHECKS[rule.id]?.(views, neighbours) ?? [])
+    yield [server, findingOf(rule, site, server)]
 }
 
 /** A release ignores settings of later ones, so their values do no harm; `key-newer-than-release` reports them. */
@@ -119,7 +139,7 @@ function isUnknownSetting({ enforcement }: RuleText, { entry, key }: Site, relea
 
 /** The rules that have a check. */
 export function checkedRules(): ReadonlySet<string> {
-  return new Set([...Object.keys(CHECKS), ...Object.keys(ENSEMBLE_CHECKS)])
+  return new Set([...Object.keys(CHECKS), ...Object.keys(JOINT_CHECKS)])
 }
 
 function inOrder(findings: readonly LintFinding[], servers: readonly DeployedServer[]): readonly LintFinding[] {

@@ -162,6 +162,7 @@ test('checks container variables as the zoo.cfg that the official image makes of
   expect(findings.map(({ rule, line }) => `${rule}@${line}`)).toEqual([
     'boolean-key-invalid@6',
     'whole-heap-vs-ram@2',
+    'data-without-volume@2',
     'unknown-variable@7',
   ])
   expect(findings[0]?.mend).toContain('ZOO_STANDALONE_ENABLED')

@@ -12,16 +12,16 @@ function serverIn(fields: string, texts: Readonly<Record<string, string>> = {}):
 
 test.each([
   ['zookeeper', null],
-  ['zookeeper:3.9.4-jre-17', { major: 3, minor: 9 }],
+  ['zookeeper:3.9.4-jre-17', { major: 3, minor: 9, patch: 4 }],
   ['docker.io/library/zookeeper:3.5', { major: 3, minor: 5 }],
-  ['public.ecr.aws/docker/library/zookeeper:3.8.4@sha256:0123', { major: 3, minor: 8 }],
+  ['public.ecr.aws/docker/library/zookeeper:3.8.4@sha256:0123', { major: 3, minor: 8, patch: 4 }],
   ['registry.example:5000/zookeeper:latest', null],
 ])('recognises %s as the official image', (image, release) => {
   expect(readImage(image)).toMatchObject({ table: { name: 'the official image' }, release })
 })
 
 test.each([
-  ['bitnami/zookeeper:3.6.3-debian-10-r4', 'the Bitnami image', { major: 3, minor: 6 }],
+  ['bitnami/zookeeper:3.6.3-debian-10-r4', 'the Bitnami image', { major: 3, minor: 6, patch: 3 }],
   ['docker.io/bitnamilegacy/zookeeper', 'the Bitnami image', null],
   ['confluentinc/cp-zookeeper:7.5.0', 'the Confluent image', null],
   ['confluentinc/cp-zookeeper:7.7.1', 'the Confluent image', { major: 3, minor: 8 }],

@@ -335,7 +335,9 @@ describe('several servers', () => {
 
   test('accepts a wildcard as the address of the server itself', () => {
     const own = CLEAN_ENSEMBLE.map((line) => line.replace('server.2=zk2', 'server.2=0.0.0.0'))
-    expect(lint([server(1, CLEAN_ENSEMBLE), server(2, own)])).toEqual([])
+    expect(lint([server(1, CLEAN_ENSEMBLE), server(2, own)])).toMatchObject([
+      { rule: 'wildcard-server-address', severity: 'info' },
+    ])
   })
 
   test('reports a shared port or folder of servers on one machine', () => {

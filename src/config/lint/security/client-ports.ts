@@ -1,3 +1,4 @@
+import { setsPort } from '../listeners.ts'
 import { isKnownTo } from '../../catalogue/known-since.ts'
 import { hasTlsInServerLines, isLoopback } from '../checks-members.ts'
 import type { ServerView } from '../../deployment/server-view.ts'
@@ -32,7 +33,7 @@ function clientPort(
   part: 'client' | 'secureClient',
 ): ClientPort | null {
   const port = server.written(key)
-  if (port !== null && port !== '') {
+  if (port !== null && port !== '' && setsPort(server, key)) {
     const address = server.written(`${key}Address`) ?? ''
     return { port: /\d+/.exec(port)?.[0] ?? '2181', isReachable: !isLoopback(address), serverLinePart: null }
   }

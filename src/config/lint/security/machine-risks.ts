@@ -2,7 +2,7 @@
 import { commandLine } from '../../../base/text/command-line.ts'
 import { isKnownTo } from '../../catalogue/known-since.ts'
 import { isLoopback } from '../checks-members.ts'
-import { isPrometheus, isWildcard } from '../checks-ports.ts'
+import { isPrometheus, isWildcard } from '../listeners.ts'
 import type { ServerView } from '../../deployment/server-view.ts'
 import { isSecret } from '../../zoocfg/secrets.ts'
 import { tlsPort } from './client-ports.ts'

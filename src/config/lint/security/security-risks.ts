@@ -35,7 +35,7 @@ export function securityConclusions(
   const examination = new Examination(servers, release)
   const { views } = examination
   // With other errors Apache starts, and its risks are real.
-  examination.conclude(lintRuns(views, release), ({ enforcement }) => enforcement === 'startup-refusal')
+  examination.conclude(lintRuns(examination, release), ({ enforcement }) => enforcement === 'startup-refusal')
   const runs = RISK_TEXTS.flatMap((rule) => views.map((view) => ({ rule, findings: () => risksOf(rule, view, local) })))
   const { findings, unchecked } = examination.conclude(runs)
   return { findings: worstFirst(findings), unchecked }

@@ -1,0 +1,94 @@
+/** Rules about the heap, and about JVM options that lose against others. */
+import { bytesOf } from '../../base/kernel/quantity.ts'
+import { sizeText } from '../../base/text/numbers.ts'
+import { optionName } from '../deployment/jvm-options.ts'
+import type { JvmOption, JvmOptions } from '../deployment/jvm-options.ts'
+import type { ServerView } from '../deployment/server-view.ts'
+import type { Site } from '../deployment/site.ts'
+import type { Checks } from './check.ts'
+
+const MIB = 1024 ** 2
+const HEAP_SHARE_MAX = 0.75
+/** Estimated memory of the data tree, as a multiple of its snapshot on disk. */
+const HEAP_PER_SNAPSHOT = 3
+
+export const HEAP_CHECKS: Checks = {
+  'jvm-option-lost': function* (server) {
+    const { jvm } = server
+    for (const { option, why } of jvm?.ineffective ?? []) {
+      const { text } = option
+      if (jvm === null || (jvm.heap.kind === 'known' && sizeOf(text, '-Xmx') === jvm.heap.bytes)) continue
+      // The value of a property or an agent can be a secret.
+      const name = text.startsWith('-X') ? text : text.replace(/=.*/s, '')
+      const isHeap = ['-Xmx', '-XX:MaxRAMPercentage'].includes(optionName(text))
+      const heap = isHeap && jvm.heap.kind === 'known' ? `, so the heap is ${sizeText(jvm.heap.bytes)}` : ''
+      const site = at(server, option, `${name} has no effect: ${why}${heap}`)
+      yield isHeap ? { ...site, mend: heapFix(jvm, meantHeap(text, server)) } : site
+    }
+  },
+  'initial-heap-above-max': function* (server) {
+    const { jvm } = server
+    if (jvm?.heap.kind !== 'known' || jvm.others !== null) return
+    const initial = jvm.options.findLast(({ text }) => text.startsWith('-Xms'))
+    const bytes = sizeOf(initial?.text ?? '', '-Xms')
+    if (initial === undefined || bytes === null || bytes <= jvm.heap.bytes) return
+    if (jvm.unknown.some(({ text }) => text.startsWith('-Xms'))) return
+    const site = at(server, initial, `${initial.text} is larger than ${heapText(jvm, jvm.heap.option)}`)
+    yield { ...site, mend: `${heapFix(jvm, bytes)} Or lower -Xms.` }
+  },
+  'whole-heap-vs-ram': function* (server) {
+    const { jvm } = server
+    if (jvm?.heap.kind !== 'known') return
+    const { bytes, option } = jvm.heap
+    const memory = server.files.host?.memoryBytes ?? null
+    const snapshot = server.dataDir?.snapshotSizeBytes ?? null
+    const heap = `the heap (${heapText(jvm, option)}) is ${sizeText(bytes)}`
+    if (memory !== null && bytes > HEAP_SHARE_MAX * memory) {
+      const isLimit = server.files.container !== undefined
+      const share = bytes > memory ? '' : '75 % of '
+      const initial = jvm.options.some(({ text }) => text.startsWith('-Xms')) ? ' Keep -Xms at or below it.' : ''
+      yield {
+        ...at(server, option, `${heap}, more than ${share}the memory${isLimit ? ' limit' : ''} (${sizeText(memory)})`),
+        ...(isLimit && {
+          effect: 'The kernel kills the server when the heap and the other memory of Java reach the limit.',
+          mend: `Raise the limit to ${Math.ceil(bytes / HEAP_SHARE_MAX / MIB)} MiB, or use a smaller heap if the data fits. ${heapFix(jvm, HEAP_SHARE_MAX * memory)}${initial}`,
+        }),
+      }
+    }
+    if (snapshot !== null && bytes < HEAP_PER_SNAPSHOT * snapshot)
+      yield at(server, option, `${heap}, less than 3 times the newest snapshot (${sizeText(snapshot)})`)
+  },
+}
+
+function at({ files }: ServerView, { file, line, isOfScript }: JvmOption, what: string): Site {
+  const { container } = files
+  const place = isOfScript && container !== undefined ? { file: container.file, at: container.place } : null
+  return { entry: null, key: null, what, ...(place ?? { file, at: { line, column: 1 } }) }
+}
+
+function heapText({ script }: JvmOptions, { text, isOfScript }: JvmOption): string {
+  return isOfScript ? `${text} of ${script.name}` : text
+}
+
+function sizeOf(option: string, name: string): number | null {
+  const size = option.startsWith(name) ? option.slice(name.length) : ''
+  return /^\d+[kmgt]?$/i.test(size) ? bytesOf(size, 'java') : null
+}
+
+/** The size that an option for the heap asks for; null: unknown. */
+function meantHeap(option: string, { files }: ServerView): number | null {
+  const share = Number(/^-XX:MaxRAMPercentage=(.*)/.exec(option)?.[1]) / 100
+  const limit = files.container === undefined ? null : (files.host?.memoryBytes ?? null)
+  return sizeOf(option, '-Xmx') ?? (limit !== null && share > 0 ? Math.min(share, HEAP_SHARE_MAX) * limit : null)
+}
+
+/** Names the place whose value wins. @param bytes null: the user must choose */
+function heapFix({ heap, script }: JvmOptions, bytes: number | null): string {
+  const winner = heap.kind === 'known' && !heap.option.isOfScript ? heap.option : null
+  const size = bytes === null ? '<MiB>' : String(Math.floor(bytes / MIB))
+  const variable = winner?.variable ?? script.heapVariable ?? script.optionVariable
+  // Such a variable holds only the number.
+  return /_HEAP(_SIZE)?$/.test(variable)
+    ? `Set the heap only with ${variable}=${size}.`
+    : `Set the heap only with -Xmx${size}m in ${variable}.`
+}

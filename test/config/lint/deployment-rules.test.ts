@@ -1,0 +1,199 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+
+import { afterEach, beforeEach, describe, expect, test } from 'vitest'
+import type { LintFinding } from '../../../src/config/lint/lint-rule.ts'
+import { zktune } from '../../cli/zktune.ts'
+import { CLEAN_ENSEMBLE, CLEAN_STANDALONE, withLines } from './cases.ts'
+
+let folder: string
+
+beforeEach(() => {
+  folder = mkdtempSync(join(tmpdir(), 'zktune-rules-'))
+})
+
+afterEach(() => {
+  rmSync(folder, { recursive: true, force: true })
+})
+
+/** The findings of the rules that match, for all files but `java.env`. */
+async function found(
+  rules: RegExp,
+  files: Readonly<Record<string, string>>,
+  ...flags: string[]
+): Promise<LintFinding[]> {
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text)
+  const paths = Object.keys(files).flatMap((name) => (name === 'java.env' ? [] : join(folder, name)))
+  const { stdout, stderr, code } = await zktune('lint', ...paths, '--json', ...flags)
+  expect(code, stderr).toBeLessThan(2)
+  return (JSON.parse(stdout) as { findings: LintFinding[] }).findings.filter(({ rule }) => rules.test(rule))
+}
+
+async function rulesIn(...given: Parameters<typeof found>): Promise<readonly string[]> {
+  return (await found(...given)).map(({ severity, rule }) => `${severity} ${rule}`)
+}
+
+function cfg(base: readonly string[], lines: string): string {
+  return withLines(base, lines).join('\n')
+}
+
+/** @param services each as the inside of a YAML mapping in one line */
+function compose(...services: readonly string[]): Record<string, string> {
+  const image = (service: string): string => (service.includes('image:') ? '' : 'image: zookeeper, ')
+  return {
+    'compose.yml': `services:\n${services.map((each, at) => `  zk${at + 1}: {${image(each)}${each}}\n`).join('')}`,
+  }
+}
+
+describe('servers on one machine', () => {
+  const CLASHES = /clash|admin-port-shared|used-twice/
+  const pair = (hosts: readonly string[], first: string, second: string): Record<string, string> => {
+    const list = hosts.map((host, at) => `server.${at + 1}=${host}:288${at}:388${at}`).join('\n')
+    return {
+      'a.cfg': cfg(CLEAN_ENSEMBLE, `${list}\n${first}`),
+      'b.cfg': cfg(CLEAN_ENSEMBLE, `${list}\ndataDir=/b/data\ndataLogDir=/b/log\n${second}`),
+    }
+  }
+  const ONE = ['10.1.1.1', '10.1.1.1', '10.1.1.1']
+  const ADMIN = 'admin.enableServer=true'
+  const METRICS = 'metricsProvider.className=org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider'
+
+  test.each([
+    [ONE, ADMIN, `${ADMIN}\nclientPort=2182`, ['warning admin-port-shared']],
+    [ONE, ADMIN, `${ADMIN}\nclientPort=2182\nadmin.serverPort=8081`, []],
+    [ONE, METRICS, `${METRICS}\nclientPort=2182`, ['error one-machine-clash']],
+    [ONE, 'clientPort=2181', 'clientPort=2181', ['error one-machine-clash']],
+    [ONE, 'clientPortAddress=10.1.1.1', 'clientPortAddress=10.1.1.2', []],
+    [['10.1.1.1', '10.1.1.1', '10.1.1.2'], ADMIN, ADMIN, []],
+  ])('at %j with %j and %j: %j', async (hosts, first, second, rules) => {
+    expect(await rulesIn(CLASHES, pair(hosts, first, second))).toEqual(rules)
+  })
+
+  const member = (id: number, hosts: readonly string[], more: string): string =>
+    `environment: {ZOO_MY_ID: ${id}, ZOO_SERVERS: "${hosts.map((host, at) => `server.${at + 1}=${host}:288${at}:388${at};218${at}`).join(' ')}"}, ${more}`
+  const both = (hosts: readonly string[], more: string): Record<string, string> =>
+    compose(member(1, hosts, more), member(2, hosts, more))
+
+  test.each([
+    ['two standalone containers', compose('ports: ["2181:2181"]', 'ports: ["2182:2181"]'), []],
+    ['one host port', compose('ports: ["2181:2181"]', 'ports: ["2181:2181"]'), ['error host-port-used-twice']],
+    ['one port of two addresses', compose('ports: ["10.1.1.1:2181:2181"]', 'ports: ["10.1.1.2:2181:2181"]'), []],
+    ['alternative services', compose('ports: ["2181:2181"], profiles: [a]', 'ports: ["2181:2181"], profiles: [b]'), []],
+    ['one volume', both(['zk1', 'zk2'], 'volumes: ["./data:/data"]'), ['error one-machine-clash']],
+    ['one host port in an ensemble', both(['zk1', 'zk2'], 'ports: ["8080:8080"]'), ['error host-port-used-twice']],
+    ['one host port on two hosts', both(['10.1.1.1', '10.1.1.2'], 'ports: ["8080:8080"]'), []],
+    ['the host network', both(['localhost', 'localhost'], 'network_mode: host'), ['warning admin-port-shared']],
+    ['the networks of two hosts', both(['10.1.1.1', '10.1.1.2'], 'network_mode: host'), []],
+    ['own networks behind one address', both(['10.1.1.1', '10.1.1.1'], 'restart: always'), []],
+  ])('in a Compose file with %s', async (_, files, rules) => {
+    expect(await rulesIn(CLASHES, files)).toEqual(rules)
+  })
+})
+
+test.each([
+  ['volumes: ["a:/data", "./b:/datalog/"]', []],
+  ['volumes: ["a:/data"]', ['log-without-volume']],
+  ['volumes: ["a:/data", "/datalog"]', ['log-without-volume']],
+  ['volumes: ["a:/data"], environment: {ZOO_DATA_LOG_DIR: /data/log}', []],
+  ['volumes: ["${A}:/data", "${B}"]', []],
+  ['volumes: ["b:/datalog"]', ['data-without-volume']],
+  ['volumes: ["a:/var/lib/zookeeper"]', ['data-without-volume']],
+  ['volumes: ["a:/tmp"], environment: {ZOO_DATA_DIR: /tmp/a, ZOO_DATA_LOG_DIR: /tmp/b}', []],
+  [
+    'image: confluentinc/cp-zookeeper:7.6.0, environment: {ZOOKEEPER_CLIENT_PORT: 2181}, volumes: ["a:/var/lib/zookeeper"]',
+    ['data-without-volume'],
+  ],
+])('a container with %s has the volume findings %j', async (service, rules) => {
+  expect((await found(/volume|volatile/, compose(service))).map(({ rule }) => rule)).toEqual(rules)
+})
+
+test.each([
+  ['restart: always', []],
+  ['ports: ["12181:2181"]', []],
+  ['ports: ["8080:8080", "9999:9999"]', []],
+  ['ports: ["2182:2182"]', ['Publish "2182:2181" instead.']],
+  ['ports: ["2181:2181"], environment: {ZOO_SERVERS: "server.1=zk1:2888:3888;4000"}', ['Publish "2181:4000" instead.']],
+  ['ports: ["2182:2182"], network_mode: host', []],
+  [
+    'ports: ["2181:2181"], environment: {ZOO_SERVERS: "server.1=0.0.0.0:2888:3888;2181 server.2=10.1.1.2:2888:3888;2181"}',
+    ['Publish "2888:2888" and "3888:3888".'],
+  ],
+])('a container with %s has the port fixes %j', async (service, fixes) => {
+  expect((await found(/published/, compose(service))).map(({ mend }) => mend)).toEqual(fixes)
+})
+
+describe('the heap', () => {
+  const HEAP = /heap|option-lost/
+  const withOptions = (text: string): Record<string, string> => ({
+    'zoo.cfg': CLEAN_STANDALONE.join('\n'),
+    'java.env': text,
+  })
+
+  test.each([
+    ['SERVER_JVMFLAGS=-XX:MaxRAMPercentage=60', ['warning jvm-option-lost']],
+    ['SERVER_JVMFLAGS=-Xmx4g\nJVMFLAGS=-Xmx1g', ['warning jvm-option-lost']],
+    ['ZK_SERVER_HEAP=2048\nJVMFLAGS=-Xmx2g', []],
+    ['JVMFLAGS=-Xms2g', ['error initial-heap-above-max']],
+    ['JVMFLAGS="-Xms2g -Xmx2g"', []],
+    ['JVMFLAGS="-Xms2g $(cat more)"', []],
+  ])('with %j: %j', async (text, rules) => {
+    expect(await rulesIn(HEAP, withOptions(text))).toEqual(rules)
+  })
+
+  test("is compared with a container's limit, also if the start script sets it", async () => {
+    const [finding] = await found(HEAP, compose('mem_limit: 512m'))
+    expect(finding?.message).toMatch(/-Xmx1000m of zkServer\.sh.*more than the memory limit \(512 MiB\)$/)
+    expect(finding?.mend).toContain('-Xmx384m in SERVER_JVMFLAGS')
+    expect(await found(HEAP, compose('mem_limit: 512m, environment: {SERVER_JVMFLAGS: -Xmx384m}'))).toEqual([])
+  })
+})
+
+test.each([
+  [8 * 2 ** 20, '3.8', []],
+  [50 * 2 ** 20, '3.8', ['info maxbuffer-large']],
+  [2 ** 30 - 1, '3.7', ['warning maxbuffer-large']],
+  [2 ** 30, '3.7', ['error maxbuffer-overflow', 'warning maxbuffer-large']],
+  [2 ** 30, '3.9.2', ['error maxbuffer-overflow', 'warning maxbuffer-large']],
+  [2 ** 30, '3.9', ['warning maxbuffer-large', 'warning maxbuffer-overflow']],
+  [2 ** 30, '3.8.5', ['warning maxbuffer-large']],
+  [2 ** 30, '3.10', ['warning maxbuffer-large']],
+])('jute.maxbuffer=%i in release %s: %j', async (bytes, release, rules) => {
+  const files = { 'zoo.cfg': CLEAN_STANDALONE.join('\n'), 'java.env': `JVMFLAGS=-Djute.maxbuffer=${bytes}` }
+  expect(await rulesIn(/./, files, '--zookeeper-version', release)).toEqual(rules)
+})
+
+test.each([
+  ['3.5.7', 1, 'warning'],
+  ['3.5.8', 1, 'info'],
+  ['3.9', 1, 'info'],
+  ['3.9', 2, 'warning'],
+])('0.0.0.0 for server 1 in image %s of server %i is a finding of severity %s', async (tag, id, severity) => {
+  const servers = 'server.1=0.0.0.0:2888:3888;2181 server.2=b:2888:3888;2181'
+  const files = compose(`image: "zookeeper:${tag}", environment: {ZOO_MY_ID: ${id}, ZOO_SERVERS: "${servers}"}`)
+  expect(await rulesIn(/wildcard/, files)).toEqual([`${severity} wildcard-server-address`])
+})
+
+test('HTTPS for the AdminServer needs both stores', async () => {
+  const https = 'admin.enableServer=true\nadmin.forceHttps=true\nssl.quorum.keyStore.location=/a.jks'
+  const [finding] = await found(/https/, { 'zoo.cfg': cfg(CLEAN_STANDALONE, https) })
+  expect(finding?.mend).toBe('Set ssl.quorum.trustStore.location, or delete admin.forceHttps.')
+  const complete = cfg(CLEAN_STANDALONE, `${https}\nssl.quorum.trustStore.location=/b.jks`)
+  expect(await found(/https/, { 'zoo.cfg': complete })).toEqual([])
+})
+
+test('clientPort=0 opens a port only from release 3.9 on', async () => {
+  const files = { 'zoo.cfg': cfg(CLEAN_STANDALONE, 'clientPort=0\nsecureClientPort=2281') }
+  for (const flags of [[], ['--security']]) {
+    expect(await found(/plaintext|clients-una/, files, '--zookeeper-version', '3.8', ...flags)).toEqual([])
+    expect(await found(/plaintext|clients-una/, files, '--zookeeper-version', '3.9', ...flags)).toHaveLength(1)
+  }
+  expect(await rulesIn(/./, { 'zoo.cfg': cfg(CLEAN_STANDALONE, 'clientPort=0') })).toEqual([
+    'error no-client-port-at-all',
+  ])
+})
+
+test.each([1, 3])('finds server.%i at the end of a line that is commented out, and counts no voters', async (id) => {
+  const text = CLEAN_ENSEMBLE.map((line) => (line.startsWith(`server.${id}`) ? `#server.9=old:2888:3888${line}` : line))
+  expect(await rulesIn(/./, { 'zoo.cfg': text.join('\n') })).toEqual(['error server-line-in-comment'])
+})
