@@ -129,18 +129,20 @@ test('the resource of an operator is named as the source of the configuration', 
   expect(await refusal(put('cluster.yaml', lines))).toMatch(/an operator makes the configuration/)
 })
 
-test('a template is not taken for a zoo.cfg', async () => {
+test('a template is recognised by its statements', async () => {
   const texts = ['{% for host in hosts %}', '<#list 1..size as n>', '<% @hosts.each do |host| %>', '{{ range .Hosts }}']
   for (const text of texts)
-    expect(await refusal(put('zoo.cfg', ['clientPort=2181', text, 'dataDir=/data']))).toMatch(/this is a template/)
+    expect((await zktune('lint', put('zoo.cfg', ['clientPort=2181', text, 'dataDir=/data']))).stderr).toMatch(
+      /this is a template/,
+    )
 })
 
 test('the image of another vendor is named with the file that it writes', async () => {
   const file = put(
     'docker-compose.yml',
-    'services:\n  zk:\n    image: bitnami/zookeeper:3.6\n    environment: [ZOO_SERVER_ID=1]\n',
+    'services:\n  zk:\n    image: debezium/zookeeper:2.7\n    environment: [SERVER_ID=1]\n',
   )
-  expect(await refusal(file)).toContain('docker compose cp zk:/opt/bitnami/zookeeper/conf/zoo.cfg zoo.cfg')
+  expect(await refusal(file)).toContain('docker compose cp zk:/zookeeper/conf/zoo.cfg zoo.cfg')
   expect(await refusal(put('kafka.yml', 'services:\n  kafka:\n    image: apache/kafka\n'))).toContain(
     'no ZooKeeper server in this file: its containers run apache/kafka',
   )
@@ -154,7 +156,8 @@ test("the release comes from the image's tag, unless a flag gives it", async () 
     )
   expect((await zktune('lint', file('3.5.9'), '--plain')).stdout).toContain('key-newer-than-release')
   expect((await zktune('lint', file('3.9'), '--plain')).stdout).not.toContain('key-newer-than-release')
-  expect(await refusal(file('3.4.14'))).toContain('runs ZooKeeper 3.4, and zktune knows the releases 3.5 to 3.10')
+  expect((await zktune('lint', file('3.4.14'))).stderr).toContain('runs ZooKeeper 3.4, which is out of support')
+  expect(await refusal(file('4.0'))).toContain('runs ZooKeeper 4.0, and zktune knows the releases 3.5 to 3.10')
   expect((await zktune('lint', file('3.4.14'), '--zookeeper-version', '3.9')).code).toBe(1)
 })
 
