@@ -1,5 +1,5 @@
 import { randomInt } from 'node:crypto'
-import { mkdirSync, statSync } from 'node:fs'
+import { lstatSync, mkdirSync, readlinkSync, rmSync, symlinkSync } from 'node:fs'
 import { createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -8,15 +8,17 @@ import { join } from 'node:path'
 const LOWEST_PORT = 11_500
 const HIGHEST_PORT = 14_999
 /** Longer than any test. A port is then free for the next one. */
-const TAKEN_MS = 30 * 60_000
-/** A folder for each port that a test has taken, because test suites run side by side. */
-const TAKEN = join(tmpdir(), 'test-ports-of-zktune')
+const TAKEN_MS = 15 * 60_000
+const ATTEMPTS_MAX = 100_000
+/** A link from each port that a test has taken to the pid of that test, because test suites run side by side. */
+const TAKEN = join(tmpdir(), 'ports-of-zktune-tests')
 
 /** Returns different free ports of 127.0.0.1 that no other test gets. */
 export async function freePorts(count: number): Promise<readonly number[]> {
   mkdirSync(TAKEN, { recursive: true })
   const ports: number[] = []
-  while (ports.length < count) {
+  for (let attempt = 0; ports.length < count; attempt++) {
+    if (attempt === ATTEMPTS_MAX) throw new Error(`running tests have taken all ports, see ${TAKEN}`)
     const port = randomInt(LOWEST_PORT, HIGHEST_PORT + 1)
     if (take(port) && (await isFree(port))) ports.push(port)
   }
@@ -25,12 +27,20 @@ export async function freePorts(count: number): Promise<readonly number[]> {
 
 /** @returns false if another test has the port */
 function take(port: number): boolean {
-  const path = join(TAKEN, `${port}-${Math.floor(Date.now() / TAKEN_MS)}`)
-  const earlier = join(TAKEN, `${port}-${Math.floor(Date.now() / TAKEN_MS) - 1}`)
-  if (statSync(earlier, { throwIfNoEntry: false }) !== undefined) return false
+  const path = join(TAKEN, String(port))
   try {
-    mkdirSync(path)
+    const link = lstatSync(path, { throwIfNoEntry: false })
+    if (link !== undefined && (Date.now() - link.mtimeMs > TAKEN_MS || !isRunning(Number(readlinkSync(path))))) rmSync(path)
+    symlinkSync(String(process.pid), path)
     return true
+  } catch {
+    return false
+  }
+}
+
+function isRunning(pid: number): boolean {
+  try {
+    return process.kill(pid, 0)
   } catch {
     return false
   }

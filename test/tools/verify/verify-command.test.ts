@@ -124,7 +124,7 @@ describe('zktune verify refuses', () => {
     ['a running ensemble', ['--engine', 'remote'], /^--engine remote: .*already running/],
     ['a run that is too short for faults', ['--duration', '1s'], /Fix: Use at least 5s/],
     ['an unknown fault', ['--fault', 'kill-leeder@1s'], /there is no fault "kill-leeder"/],
-    ['a fault after the end', ['--fault', 'kill-leader@2m'], /starts after the end of the load \(60 s\)/],
+    ['a fault after the end', ['--fault', 'kill-leader@2m'], /starts after the end of the load \(1 min\)/],
     ['a workload profile', ['--profile', 'write-heavy'], /"write-heavy" is a workload profile/],
     ['more sessions than the servers accept', ['--sessions', '500'], /maxClientCnxns/],
   ])('%s', async (_, flags, message) => {
