@@ -30,7 +30,8 @@ function take(port: number): boolean {
   const path = join(TAKEN, String(port))
   try {
     const link = lstatSync(path, { throwIfNoEntry: false })
-    if (link !== undefined && (Date.now() - link.mtimeMs > TAKEN_MS || !isRunning(Number(readlinkSync(path))))) rmSync(path)
+    if (link !== undefined && (Date.now() - link.mtimeMs > TAKEN_MS || !isRunning(Number(readlinkSync(path)))))
+      rmSync(path)
     symlinkSync(String(process.pid), path)
     return true
   } catch {

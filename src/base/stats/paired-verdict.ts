@@ -23,6 +23,8 @@ export interface PairedRules {
   readonly alpha: number
   /** Probability that the displayed interval of one metric misses the true ratio. */
   readonly alphaShown: number
+  /** Simulations of many comparisons use fewer than the default. */
+  readonly resamples?: number
 }
 
 export interface PairedJudgement {
@@ -69,7 +71,7 @@ function judgeOne(
   }
   const most = Math.log(1 + minEffect)
   const centre = hodgesLehmann(logRatios)
-  const bootstrap = new CentreBootstrap(logRatios, prng)
+  const bootstrap = new CentreBootstrap(logRatios, prng, rules.resamples)
   const shown = bootstrap.interval(alphaShown)
   const judged = { pairs, ratio: Math.exp(centre), interval: expBoth(shown), p, adjustedP }
 
