@@ -58,7 +58,7 @@ export const javaClient =
   (classPath: string): Client =>
   ({ hosts }, path, credentials, patienceS) => {
     // The flags that `zktune up` prints for zkCli.sh.
-    const [, flags = ''] = /"(.*)"/.exec(javaFlags(credentials)) ?? []
+    const [, flags = ''] = /'(.*)'/.exec(javaFlags(credentials)) ?? []
     const words = [...flags.split(' ').filter((flag) => flag !== ''), '-Xmx128m', '-cp', classPath]
     const given = [hosts, path, String(isIdentified(credentials)), credentials.digest ?? '-', String(patienceS)]
     return outputOf('java', [...words, pathOf('SecureClient.java'), ...given])
