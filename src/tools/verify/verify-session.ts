@@ -89,7 +89,7 @@ export class VerifySession {
     const kind = this.#prng.pick(OPERATIONS)
     const client = this.#client
     if (kind === 'sequential-create') {
-      await this.#append()
+      await appendEntry(client, this.#options, { session: this.#session, ledger: this.#ledger, value: this.#nextValue() })
     } else if (kind === 'read' || kind === 'synced-read') {
       const isSynced = kind === 'synced-read'
       await this.#do({ path, kind: 'read', isSynced }, () => read(client, path, isSynced))
@@ -123,22 +123,25 @@ export class VerifySession {
     else if (outcome.kind === 'refused') this.#versions.set(path, outcome.why === 'no-node' ? null : 0)
   }
 
-  async #append(): Promise<void> {
-    const { recorder, access } = this.#options
-    const path = `${this.#ledger}/entry-`
-    const value = this.#nextValue()
-    const request = { session: this.#session, path, kind: 'create', value, ifVersion: null, isSynced: false } as const
-    const send = async (): Promise<Answer> => {
-      const created = await this.#client.create2(path, value, { mode: 'persistentSequential', acl: aclFor(access) })
-      return { version: 0, zxid: created.stat.czxid, czxid: created.stat.czxid, path: created.path }
-    }
-    await recorder.record(request, send, recorder.creates)
-  }
-
   /** Unique, so that a read tells which write it saw. */
   #nextValue(): string {
     return `${this.#session}.${++this.#written}`
   }
+}
+
+/** Creates and records a sequential znode, which the audit expects at the end. The value must be unique. */
+export async function appendEntry(
+  client: ZooKeeperClient,
+  { recorder, access }: Pick<SessionOptions, 'recorder' | 'access'>,
+  { session, ledger, value }: { readonly session: number; readonly ledger: string; readonly value: string },
+): Promise<void> {
+  const path = `${ledger}/entry-`
+  const request = { session, path, kind: 'create', value, ifVersion: null, isSynced: false } as const
+  const send = async (): Promise<Answer> => {
+    const created = await client.create2(path, value, { mode: 'persistentSequential', acl: aclFor(access) })
+    return { version: 0, zxid: created.stat.czxid, czxid: created.stat.czxid, path: created.path }
+  }
+  await recorder.record(request, send, recorder.creates)
 }
 
 async function read(client: ZooKeeperClient, path: string, isSynced: boolean): Promise<Answer> {

@@ -2,7 +2,7 @@ import { counterexampleOf, shownOperations, type Counterexample } from './counte
 import { finalReads, treeDifferences, type FinalTrees, type TreeDifference } from './final-tree.ts'
 import { checkLedger } from './ledger.ts'
 import { checkLinearizability } from './linearizability.ts'
-import { byPath, type RecordedOperation } from './recorded-operation.ts'
+import { byPath, isAcknowledgedWrite, type RecordedOperation } from './recorded-operation.ts'
 import { checkSessionOrder } from './session-order.ts'
 
 /**
@@ -97,7 +97,7 @@ export function* auditHistory(history: History): Generator<number, AuditResult> 
     note('writes-present', lost)
     note('writes-once', repeated)
   }
-  if (![...operations, ...creates].some(({ kind, outcome }) => kind !== 'read' && outcome.kind === 'done')) {
+  if (![...operations, ...creates].some(isAcknowledgedWrite)) {
     for (const promise of PROMISES) undecided.set(promise, 'no write was acknowledged')
   }
   const promises = PROMISES.map((promise): PromiseResult => {

@@ -21,3 +21,7 @@ export function byPath(operations: readonly RecordedOperation[]): ReadonlyMap<st
   }
   return paths
 }
+
+export function isAcknowledgedWrite({ kind, outcome }: RecordedOperation): boolean {
+  return kind !== 'read' && outcome.kind === 'done'
+}

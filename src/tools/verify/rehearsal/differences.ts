@@ -1,4 +1,6 @@
 /** Sorts the differences between two deployments into those that a rehearsal applies, and the others. */
+import { hiddenInMessage } from '../../../base/kernel/secret.ts'
+import { unworkable } from '../../../config/lint/unworkable.ts'
 import { revealedSettings } from '../../../config/profile/planned-setting.ts'
 import { propertyOf } from '../../../config/catalogue/jvm-property.ts'
 import { KNOB_TEXTS } from '../../../config/catalogue/knob-texts.ts'
@@ -17,12 +19,26 @@ type Differences = Pick<Rehearsal, 'changes' | 'notRehearsed'>
 const JUTE_MAX_BUFFER_DEFAULT = 0xfffff
 const OWN_ADDRESS = 'the run uses free ports of this machine'
 const OWN_LOGIN = 'the run logs in with its own user, DIGEST-MD5 and fips-mode=false'
-const OPTION = 'of the JVM options, a run applies only settings of ZooKeeper, the heap and the collector'
+const OPTION = 'a run does not apply this JVM option'
 
 export function differencesOf(servers: readonly ServerChange[]): Differences {
   const all = servers.map(differencesOfServer)
   const byName = new Map(all.flatMap(({ notRehearsed }) => notRehearsed).map((each) => [each.name, each]))
   return { changes: [...new Set(all.flatMap(({ changes }) => changes))], notRehearsed: [...byName.values()] }
+}
+
+/**
+ * The run has its own stores, users and ports, so its servers can work with a file that real servers do not work with.
+ *
+ * @returns a sentence about such an error that only the new deployment has; null: there is none
+ */
+export function newErrorOf(servers: readonly ServerChange[]): string | null {
+  const [error] = servers.flatMap(({ views }) => {
+    const [was = [], is = []] = (views ?? []).map(({ files }) => unworkable(files))
+    return is.filter(({ rule, key }) => !was.some((old) => old.rule === rule && old.key === key))
+  })
+  if (error === undefined) return null
+  return `The test servers worked, but real servers would not: ${hiddenInMessage(error.message)} (${error.file}).`
 }
 
 function differencesOfServer({ from, to, views }: ServerChange): Differences {
@@ -74,6 +90,7 @@ function hasLogin({ clients, settings }: Plan): boolean {
 /** @returns why the servers of a run do not get the value in the plan; null: they get it */
 function replacedBecause(key: string, plans: readonly Plan[]): string | null {
   if (key === 'admin.serverAddress' || key === 'admin.serverPort') return OWN_ADDRESS
+  if (key === 'leaderServes') return 'the rehearsal must connect to every server, also to the leader'
   if (key === 'fips-mode' && plans.some(hasLogin)) return OWN_LOGIN
   if (key === 'serverCnxnFactory' && plans.some(({ clients }) => clients.tls !== 'none'))
     return 'a run with TLS always uses Netty'

@@ -1,10 +1,9 @@
 import { ZktuneError } from '../../../base/kernel/errors.ts'
 import type { Plan } from '../../../config/profile/plan.ts'
 import type { Ensemble } from '../../../harness/ensemble/ensemble.ts'
-import type { Answer } from '../recorder.ts'
 import { pause, type Recording } from '../recording.ts'
-import { aclFor, openClient, PATIENT_TIMEOUT_MS } from '../session-client.ts'
-import { ledgerOf } from '../verify-session.ts'
+import { openClient, PATIENT_TIMEOUT_MS } from '../session-client.ts'
+import { appendEntry, ledgerOf } from '../verify-session.ts'
 
 const SNAP_COUNT = 200
 /** Fewer than half of `SNAP_COUNT`, so that the first snapshot of the fill has znodes. */
@@ -26,19 +25,11 @@ export function withEarlySnapshots(plan: Plan): Plan {
  *
  * @throws ZktuneError Timeout
  */
-export async function fill(ensemble: Ensemble, { recorder, access }: Recording, signal: AbortSignal): Promise<void> {
-  const client = openClient(ensemble.hosts, access, PATIENT_TIMEOUT_MS)
-  const path = `${ledgerOf(0)}/entry-`
+export async function fill(ensemble: Ensemble, recording: Recording, signal: AbortSignal): Promise<void> {
+  const client = openClient(ensemble.hosts, recording.access, PATIENT_TIMEOUT_MS)
   let count = 0
-  const create = async (): Promise<void> => {
-    const value = `${SESSION}.${++count}`
-    const send = async (): Promise<Answer> => {
-      const created = await client.create2(path, value, { mode: 'persistentSequential', acl: aclFor(access) })
-      return { version: 0, zxid: created.stat.czxid, czxid: created.stat.czxid, path: created.path }
-    }
-    const request = { session: SESSION, path, kind: 'create', value, ifVersion: null, isSynced: false } as const
-    await recorder.record(request, send, recorder.creates)
-  }
+  const create = (): Promise<void> =>
+    appendEntry(client, recording, { session: SESSION, ledger: ledgerOf(0), value: `${SESSION}.${++count}` })
   const deadlineMs = performance.now() + TIMEOUT_MS
   let waiting = (await ensemble.servers()).map(({ id }) => id)
   try {

@@ -37,8 +37,17 @@ export function plannedChange(before: ChangeSide, after: ChangeSide): readonly S
   return Array.from({ length: before.plan.voters + before.plan.observers }, (_, index) => {
     const [old, next] = [viewOf(before, index), viewOf(after, index)]
     if (old !== null && next !== null) refuseOtherMembers(old, next)
-    return serverChange(before.plan, after.plan, old ?? next, next ?? old, old !== null && next !== null)
+    const views = old === null || next === null ? null : ([old, next] as const)
+    return { ...setupsOf(before.plan, after.plan, old ?? next, next ?? old), views }
   })
+}
+
+/** A leader with `leaderServes=no` tells neither its role nor its tree. */
+export function withServingLeader({ from, to, views }: ServerChange): ServerChange {
+  const serving = ({ plan, ...setup }: ServerSetup): ServerSetup => {
+    return { ...setup, plan: { ...plan, settings: plan.settings.filter(({ key }) => key !== 'leaderServes') } }
+  }
+  return { from: serving(from), to: serving(to), views }
 }
 
 function viewOf({ plan, deployment }: ChangeSide, index: number): ServerView | null {
@@ -47,13 +56,12 @@ function viewOf({ plan, deployment }: ChangeSide, index: number): ServerView | n
   return new ServerView(server, releaseOfVersion(plan.apache?.version ?? null) ?? RELEASE_DEFAULT)
 }
 
-function serverChange(
+function setupsOf(
   before: Plan,
   after: Plan,
   old: ServerView | null,
   next: ServerView | null,
-  isCompared: boolean,
-): ServerChange {
+): Pick<ServerChange, 'from' | 'to'> {
   const [was, is] = [foldersOf(before, old), foldersOf(after, next)]
   // Equal paths get the same scratch folder. Earlier entries win.
   const names = [
@@ -72,7 +80,6 @@ function serverChange(
   return {
     from: setupOf(before, was, false),
     to: setupOf({ ...after, clients: { tls, auth } }, is, hasOtherClientPort),
-    views: isCompared && old !== null && next !== null ? [old, next] : null,
   }
 }
 

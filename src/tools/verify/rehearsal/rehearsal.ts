@@ -1,6 +1,6 @@
 /** The outcome of a rehearsal: a rolling restart into a new deployment, and back. */
 export interface Rehearsal {
-  /** `undecided`: the rehearsal ended early, could apply no difference, or its audit is undecided. */
+  /** `undecided`: the rehearsal ended early, could not apply the change, or its audit is undecided. */
   readonly verdict: 'passed' | 'failed' | 'undecided'
   /** One sentence. */
   readonly reason: string

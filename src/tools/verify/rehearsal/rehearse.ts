@@ -1,3 +1,4 @@
+import { isAcknowledgedWrite } from '../audit/recorded-operation.ts'
 import { durationText } from '../../../base/kernel/duration-text.ts'
 import { counted } from '../../../base/text/numbers.ts'
 import { ensembleSizeText } from '../../../config/profile/ensemble-size.ts'
@@ -8,9 +9,9 @@ import { auditRun } from '../audit-run.ts'
 import { verdictOf, type AuditResult, type PromiseName } from '../audit/audit-history.ts'
 import type { SavedHistory } from '../history-file.ts'
 import { Recording, type VerifyProgress } from '../recording.ts'
-import { differencesOf } from './differences.ts'
+import { differencesOf, newErrorOf } from './differences.ts'
 import { fill, withEarlySnapshots } from './fill.ts'
-import { plannedChange, type ChangeSide, type ServerChange } from './planned-change.ts'
+import { plannedChange, withServingLeader, type ChangeSide, type ServerChange } from './planned-change.ts'
 import type { Rehearsal, RehearsalStep } from './rehearsal.ts'
 import { RollingRestart, type Restart } from './rolling-restart.ts'
 
@@ -56,7 +57,7 @@ export async function rehearse(
     limit?.aborted === true
       ? `The rehearsal did not end within ${durationText(timeLimitMs ?? 0)}.`
       : 'The rehearsal was interrupted.'
-  const run = await record(servers, options, signal).catch((error: unknown) => {
+  const run = await record(servers.map(withServingLeader), options, signal).catch((error: unknown) => {
     if (options.signal?.aborted === true) throw interrupted()
     if (!signal.aborted) throw error
     return null
@@ -68,7 +69,7 @@ export async function rehearse(
   const audit = await auditRun(saved.history, () => undefined)
   const steps = withOutages(restarts, saved)
   return {
-    ...judged({ ...facts, steps }, audit, ignored, saved.run.partial ? early() : null),
+    ...judged({ ...facts, steps }, audit, ignored, saved.run.partial ? early() : newErrorOf(servers)),
     ...facts,
     steps,
     longestOutageMs: Math.max(0, ...steps.map(({ outageMs }) => outageMs)),
@@ -116,7 +117,7 @@ async function record(
 
 function withOutages(restarts: readonly Restart[], { history }: SavedHistory): readonly RehearsalStep[] {
   const writes = [...history.operations, ...history.creates]
-    .filter(({ kind, outcome }) => kind !== 'read' && outcome.kind === 'done')
+    .filter(isAcknowledgedWrite)
     .map(({ endMs }) => endMs)
     .sort((one, other) => one - other)
   const endMs = restarts.at(-1)?.endMs ?? 0
@@ -129,19 +130,19 @@ function withOutages(restarts: readonly Restart[], { history }: SavedHistory): r
   })
 }
 
-/** @param early why the rehearsal ended early; null: it is complete */
+/** @param doubt why the steps cannot show that the change is safe; null: they can */
 function judged(
   { steps, changes, notRehearsed }: Pick<Rehearsal, 'steps' | 'changes' | 'notRehearsed'>,
   { promises }: AuditResult,
   ignored: readonly PromiseName[],
-  early: string | null,
+  doubt: string | null,
 ): Pick<Rehearsal, 'verdict' | 'reason'> {
   for (const { direction, problem } of steps)
     if (problem !== null) return { verdict: 'failed', reason: `In the ${direction}, ${problem.what}.` }
   const audit = verdictOf(promises, ignored)
   const found = promises.find(({ promise, verdict }) => verdict === audit && !ignored.includes(promise))
   if (audit === 'violated') return { verdict: 'failed', reason: `The ensemble broke the promise ${found?.promise}.` }
-  if (early !== null) return { verdict: 'undecided', reason: early }
+  if (doubt !== null) return { verdict: 'undecided', reason: doubt }
   if (audit === 'undecided') return { verdict: 'undecided', reason: `The audit is undecided: ${found?.reason}.` }
   const names = notRehearsed.map(({ name }) => name).join(', ')
   if (changes.length === 0 && notRehearsed.length > 0)

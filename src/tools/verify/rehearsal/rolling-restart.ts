@@ -1,3 +1,4 @@
+import { isAcknowledgedWrite } from '../audit/recorded-operation.ts'
 import { durationText } from '../../../base/kernel/duration-text.ts'
 import { ZktuneError } from '../../../base/kernel/errors.ts'
 import { HIDDEN } from '../../../base/kernel/secret.ts'
@@ -18,6 +19,7 @@ const START_TIMEOUT_MIN_MS = 30_000
 const BOOT_TIMES = 4
 const CONNECT_TIMEOUT_MIN_MS = 5_000
 const RETRY_MS = 200
+const POLL_MS = 50
 /** The clients work this long before the first step and after each. */
 const SETTLE_MS = 500
 
@@ -65,7 +67,7 @@ export class RollingRestart {
     const patience = { timeoutMs: 2 * this.#timeoutMs, signal: this.#signal }
     const starts = await Promise.allSettled(ids.map((id) => control.start(id, patience)))
     for (const start of starts) if (start.status === 'rejected') throw start.reason
-    await this.#hasCaughtUp(ids)
+    await this.#hasCaughtUp()
   }
 
   /** @returns the steps that ended before the signal aborted */
@@ -93,6 +95,7 @@ export class RollingRestart {
       this.#onPhase(`${direction === 'change' ? 'changing' : 'rolling back'} server ${next.id}`)
       const startMs = recorder.nowMs()
       const outcome = await this.#restart(direction, next.id)
+      if (outcome.problem === null) await this.#untilClientsWrite()
       await pause(SETTLE_MS, this.#signal)
       const problem = outcome.problem ?? (await this.#endedServer())
       if (this.#signal.aborted) break
@@ -111,13 +114,15 @@ export class RollingRestart {
     const failure = await this.#start(id)
     const log = (await this.#logOf(id)).slice(earlier)
     if (failure !== null) {
-      const problem = { kind: 'did-not-serve', what: this.#withReason(`server ${id} ${failure}`, log) } as const
-      return { served: false, clientsConnected: null, problem, warning: null }
+      return notServed(this.#withReason(`server ${id} ${failure}`, log))
     }
+    if (!(await this.#hasCaughtUp()))
+      return notServed(`server ${id} started, but not all servers caught up within ${durationText(this.#timeoutMs)}`)
     const isAlone = this.#servers.length === 1
     const lost = direction === 'change' ? lostData(change, log) : null
     if (lost !== null) {
-      const effect = isAlone ? 'so the clients lost their data' : 'and recovered only by copying from the other servers'
+      const myid = change.to.dataDir === change.from.dataDir ? '' : ' (a new dataDir also needs the file myid)'
+      const effect = isAlone ? 'so the clients lost their data' : `and recovered only by copying from the other servers${myid}`
       const problem = { kind: 'lost-data', what: `server ${id} started ${lost}, ${effect}` } as const
       return { served: true, clientsConnected: isAlone ? null : await this.#acceptsClients(id), problem, warning: null }
     }
@@ -134,24 +139,33 @@ export class RollingRestart {
     }
   }
 
-  /** @returns what went wrong, to follow the name of the server; null when all servers serve and have caught up */
+  /** @returns what went wrong, to follow the name of the server; null when it serves */
   async #start(id: number): Promise<string | null> {
-    const limit = durationText(this.#timeoutMs)
     try {
       await this.#ensemble.control.start(id, { timeoutMs: this.#timeoutMs, signal: this.#signal })
     } catch (error) {
       if (!(error instanceof ZktuneError)) throw error
-      return error.code === 'Timeout' ? `did not serve within ${limit}` : 'did not start'
+      return error.code === 'Timeout' ? `did not serve within ${durationText(this.#timeoutMs)}` : 'did not start'
     }
-    const running = await Promise.all(this.#ids().map((each) => this.#ensemble.control.isRunning(each)))
-    const ids = this.#ids().filter((_, index) => running[index])
-    return (await this.#hasCaughtUp(ids)) ? null : `started, but not all servers caught up within ${limit}`
+    return null
   }
 
-  async #hasCaughtUp(ids: readonly number[]): Promise<boolean> {
+  /** Waits for all servers that run. */
+  async #hasCaughtUp(): Promise<boolean> {
+    const running = await Promise.all(this.#ids().map((id) => this.#ensemble.control.isRunning(id)))
+    const ids = this.#ids().filter((_, index) => running[index])
     const limit = AbortSignal.timeout(this.#timeoutMs)
     const atMs = await caughtUpMs(this.#ensemble.control, ids, AbortSignal.any([this.#signal, limit]))
     return atMs !== null && !limit.aborted
+  }
+
+  /** The clients pause between their attempts to connect. The outage ends with their next write. */
+  async #untilClientsWrite(): Promise<void> {
+    const { operations } = this.#recording.recorder
+    const earlier = operations.length
+    const deadlineMs = performance.now() + this.#timeoutMs
+    while (!operations.slice(earlier).some(isAcknowledgedWrite) && performance.now() < deadlineMs && !this.#signal.aborted)
+      await pause(POLL_MS, this.#signal)
   }
 
   async #endedServer(): Promise<StepProblem | null> {
@@ -195,10 +209,14 @@ export class RollingRestart {
   }
 }
 
+function notServed(what: string): Outcome {
+  return { served: false, clientsConnected: null, problem: { kind: 'did-not-serve', what }, warning: null }
+}
+
 /** @returns which of its data a server did not find in the new deployment; null: it found all */
 function lostData({ from, to }: ServerChange, log: string): string | null {
   const logOf = ({ dataDir, dataLogDir }: ServerSetup): string => dataLogDir ?? dataDir
-  if (to.dataDir !== from.dataDir) return 'with an empty dataDir (a real one also needs the file myid)'
+  if (to.dataDir !== from.dataDir) return 'with an empty dataDir'
   if (logOf(to) !== logOf(from)) return 'without its transaction log'
   if (hasLoadedNothing(log)) return 'with an empty tree'
   return hasSkippedSnapshot(log) ? 'without its newest snapshot, which it could not read' : null

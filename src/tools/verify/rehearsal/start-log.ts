@@ -1,7 +1,7 @@
 /** Reads the log that a server wrote during one start. */
 
 /** The first line of a Java stack trace, or of its cause. */
-const EXCEPTION = /^(?:Caused by: )?(?:[\w$]+\.)+(\w*(?:Exception|Error)(?:: .*)?)$/
+const EXCEPTION = /^(?:Caused by: )?(?:\w+\.)+(?:\w+\$)*(\w*(?:Exception|Error)(?:: .*)?)$/
 const ENTRY = /^\d{4}-\S+ (?:\[.*?\] )?(ERROR|WARN) +(?:\[.*?\] |\S+ - )(.*)$/
 const LENGTH_MAX = 300
 
