@@ -133,3 +133,17 @@ describe('zktune verify refuses', () => {
     expect({ code, stdout }).toEqual({ code: 2, stdout: '' })
   })
 })
+
+describe('zktune verify --change-to', () => {
+  test.each([
+    [['--fault', 'kill-leader@1s'], 'Remove --fault.'],
+    [['--duration', '1m'], 'Remove --duration.'],
+    [['--history', 'run.jsonl'], 'Remove --change-to or --history.'],
+    [['--hosts', 'hosts.ini'], '--hosts'],
+    [['--change-to-home', '/nowhere', '--engine', 'builtin'], '--change-to-home: /nowhere does not exist'],
+    [[], 'Add --config with the old file.'],
+  ])('refuses %j', async (words, message) => {
+    const { code, stderr } = await zktune('verify', '--change-to', 'new.cfg', ...words)
+    expect([code, stderr]).toEqual([2, expect.stringContaining(message)])
+  })
+})

@@ -1,0 +1,88 @@
+import { expect, test } from 'vitest'
+import type { Rehearsal } from '../../../../src/tools/verify/rehearsal/rehearsal.ts'
+import type { VerifyResult } from '../../../../src/tools/verify/verify-result.ts'
+import { leftIn, processesIn } from '../../../integration/command-line.ts'
+import { rehearseChange, type RehearsedChange } from '../../../integration/tools/verify/rehearsed-change.ts'
+import { homeOf, RELEASE_3_9 } from '../../../releases/releases.ts'
+
+const SINGLE = 'tickTime=2000\nclientPort=2181\ndataDir=FOLDER/data\n'
+const MEMBERS = [1, 2, 3].map((id) => `server.${id}=zk${id}.invalid:2888:3888\n`).join('')
+const THREE = `initLimit=10\nsyncLimit=5\n${MEMBERS}${SINGLE}`
+const NETTY = 'serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory\n'
+const STORES = 'ssl.keyStore.location=/etc/key.jks\nssl.trustStore.location=/etc/trust.jks\n'
+const TLS = `${SINGLE.replace('clientPort', 'secureClientPort')}${NETTY}${STORES}`
+
+/** Also checks that the audit held, and that the run left nothing and created none of the user's folders. */
+async function outcomeOf({ run, folder }: RehearsedChange, code: number): Promise<Rehearsal | undefined> {
+  expect(await run.ended, run.stderr + run.stdout).toBe(code)
+  const { rehearsal, promises } = JSON.parse(run.stdout) as VerifyResult
+  expect(promises.filter(({ verdict }) => verdict !== 'held')).toEqual([])
+  expect([processesIn(folder), leftIn(folder)]).toEqual([[], ['new', 'old']])
+  return rehearsal
+}
+
+function failedAndRolledBack(kind: string): object {
+  return { verdict: 'failed', steps: [{ problem: { kind } }, { direction: 'rollback', problem: null }] }
+}
+
+test('fails when digest.enabled=false is removed on 3.9', async () => {
+  const change = { before: `${THREE}digest.enabled=false\n`, after: THREE }
+  const rehearsal = await outcomeOf(rehearseChange(change, '--zookeeper-home', homeOf(RELEASE_3_9), '--json'), 3)
+  expect(rehearsal).toMatchObject(failedAndRolledBack('did-not-serve'))
+  expect(rehearsal?.reason).toContain('Not able to find valid snapshots')
+})
+
+test.each([
+  ['the comment after dataDir is removed', THREE.replace('/data', '/data # snapshots'), THREE],
+  ['dataLogDir is removed', `${THREE}dataLogDir=FOLDER/log\n`, THREE],
+])('fails when %s, although the server recovers', async (_, before, after) => {
+  const rehearsal = await outcomeOf(rehearseChange({ before, after }, '--json'), 3)
+  expect(rehearsal).toMatchObject(failedAndRolledBack('lost-data'))
+  expect(rehearsal?.reason).toContain('copying from the other servers')
+})
+
+test.each([
+  ['their port', SINGLE, SINGLE.replace('2181', '2182')],
+  ['requires TLS', SINGLE, TLS],
+  ['requires a client certificate', `${TLS}ssl.clientAuth=none\n`, TLS],
+  ['requires a login', SINGLE, `${SINGLE}enforce.auth.enabled=true\nenforce.auth.schemes=digest\n`],
+])('fails when the old clients are cut off: %s', async (why, before, after) => {
+  const rehearsal = await outcomeOf(rehearseChange({ before, after }, '--json'), 3)
+  expect(rehearsal).toMatchObject(failedAndRolledBack('clients-cut-off'))
+  expect(rehearsal?.reason).toContain(why)
+})
+
+test('passes for a harmless change, with the leader last, and runs no agent', async () => {
+  // Java does not start with an agent that is missing.
+  const javaEnv = 'SERVER_JVMFLAGS="-Xmx300m -XX:+UseSerialGC -javaagent:FOLDER/missing.jar"\n'
+  const change = { before: THREE, after: `${THREE.replace('/data', '/data/')}maxClientCnxns=200\n`, javaEnv }
+  const rehearsal = await outcomeOf(rehearseChange(change, '--json'), 0)
+  expect(rehearsal).toMatchObject({
+    verdict: 'passed',
+    changes: ['maxClientCnxns', 'jvm.collector', 'jvm.heapMiB'],
+    notRehearsed: [{ name: '-javaagent' }],
+  })
+  expect(rehearsal?.steps.map(({ direction, role }) => `${direction} ${role}`)).toEqual(
+    ['change', 'rollback'].flatMap((way) => [`${way} follower`, `${way} follower`, `${way} leader`]),
+  )
+})
+
+test('passes for the upgrade from 3.8 to 3.9, and 3.8 reads the snapshots of 3.9', async () => {
+  const words = ['--change-to-home', homeOf(RELEASE_3_9), '--json']
+  const rehearsal = await outcomeOf(rehearseChange({ before: THREE, after: THREE }, ...words), 0)
+  expect(rehearsal).toMatchObject({ verdict: 'passed', changes: ['release'], newVersion: RELEASE_3_9 })
+  expect(rehearsal?.steps.map(({ warning }) => warning)).toEqual(Array(6).fill(null))
+})
+
+test('is undecided when only the stores of the run make the new file work', async () => {
+  const rehearsal = await outcomeOf(rehearseChange({ before: TLS, after: TLS.replace(STORES, 'snapCount=9000\n') }, '--json'), 4)
+  expect(rehearsal?.reason).toContain('real servers would not')
+})
+
+test('Ctrl-C during a step ends all servers and removes their folders', async () => {
+  const { run, folder } = rehearseChange({ before: THREE, after: `${THREE}maxClientCnxns=200\n` })
+  await run.until('step', () => run.stderr.includes('changing server'))
+  run.child.kill('SIGINT')
+  expect([await run.ended, run.stdout]).toEqual([130, expect.stringContaining('UNDECIDED')])
+  expect([processesIn(folder), leftIn(folder)]).toEqual([[], ['new', 'old']])
+})

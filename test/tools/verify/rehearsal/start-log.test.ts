@@ -1,0 +1,28 @@
+import { expect, test } from 'vitest'
+import { reasonInLog } from '../../../../src/tools/verify/rehearsal/start-log.ts'
+
+const TIME = '2026-01-01T10:00:00.000+0000'
+
+test.each([
+  [
+    'the first error with its deepest cause',
+    [
+      `${TIME} WARN  [main:Config] harmless`,
+      `${TIME} ERROR [main:QuorumPeer] Unable to load`,
+      'java.lang.RuntimeException: outer',
+      '\tat org.example.Main.main(Main.java:1)',
+      'Caused by: org.example.Log$FolderException: wrong folder',
+      `${TIME} ERROR [main:ServiceUtils] Exiting JVM with code 1`,
+    ],
+    'Unable to load: FolderException: wrong folder',
+  ],
+  [
+    "the last warning, in the format of Debian's logger",
+    [`${TIME} [main] WARN Config - harmless`, `${TIME} [Peer[myid=1]] WARN Manager - No channel`, `${TIME} [main] INFO A - b`],
+    'No channel',
+  ],
+  ['the message of Java itself', ['Error occurred during initialization of VM', 'Too small maximum heap'], 'Error occurred during initialization of VM Too small maximum heap'],
+  ['nothing in an empty log', [''], null],
+])('finds %s', (_, lines, reason) => {
+  expect(reasonInLog(lines.join('\n'))).toBe(reason)
+})
