@@ -37,7 +37,7 @@ export async function runRehearsal(
   throwProblems([...new Map(problems.map((problem) => [errorText(problem), problem])).values()])
   if (before === null || after === null) throw new TypeError('there are no errors, so both plans exist')
   if (given.engine === undefined && isApache)
-    progress.note('Rehearsing with Apache ZooKeeper. For the built-in engine, add --engine builtin.')
+    progress.note('Rehearsing with Apache ZooKeeper. --zookeeper-home selects the release that your servers run.')
   for (const remark of new Set([before, after].flatMap(({ plan }) => plan.remarks.map(errorText))))
     progress.note(remark)
   const keep = flags.keep === true

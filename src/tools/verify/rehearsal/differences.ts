@@ -1,4 +1,5 @@
 /** Sorts the differences between two deployments into those that a rehearsal applies, and the others. */
+import { releaseText } from '../../../config/catalogue/release.ts'
 import { hiddenInMessage } from '../../../base/kernel/secret.ts'
 import { unworkable } from '../../../config/lint/unworkable.ts'
 import { revealedSettings } from '../../../config/profile/planned-setting.ts'
@@ -11,7 +12,7 @@ import { placementReason } from '../../../config/profile/placement.ts'
 import type { Plan } from '../../../config/profile/plan.ts'
 import { JVM_KEYS } from '../../../config/profile/planned-jvm.ts'
 import { hasQuorumSasl } from '../../../harness/ensemble/run-users.ts'
-import type { ServerChange } from './planned-change.ts'
+import { hasTooLargeHeap, type ServerChange } from './planned-change.ts'
 import type { NotRehearsed, Rehearsal } from './rehearsal.ts'
 
 type Differences = Pick<Rehearsal, 'changes' | 'notRehearsed'>
@@ -47,6 +48,7 @@ function differencesOfServer({ from, to, views }: ServerChange): Differences {
   const keys = plans.flatMap(({ settings }) => settings.map(({ key }) => key))
   const planned = [...new Set(keys)].filter((key) => differs((plan) => settingOf(plan, key)))
   const isUpgrade = differs(({ apache }) => apache?.zookeeperHome)
+  const jvm = JVM_KEYS.filter((key) => differs((plan) => jvmOptionOf(plan, key).value))
   const changes = [
     ...(isUpgrade ? ['release'] : []),
     ...(from.dataDir === to.dataDir ? [] : ['dataDir']),
@@ -54,7 +56,7 @@ function differencesOfServer({ from, to, views }: ServerChange): Differences {
     ...(to.hasOtherClientPort ? ['client port'] : []),
     ...(differs(({ clients }) => clients.tls === 'none') ? ['TLS for clients'] : []),
     ...planned.filter((key) => replacedBecause(key, plans) === null),
-    ...JVM_KEYS.filter((key) => differs((plan) => jvmOptionOf(plan, key).value)),
+    ...jvm.filter((key) => key !== 'jvm.heapMiB' || !plans.some(hasTooLargeHeap)),
   ]
   const isApplied = (key: string): boolean =>
     changes.includes(key) ||
@@ -70,7 +72,9 @@ function differencesOfServer({ from, to, views }: ServerChange): Differences {
     changes,
     notRehearsed: [
       ...settings,
-      ...(views === null ? [] : [...optionsLeft(views, plans, changes), ...containerChanges(...views, isUpgrade)]),
+      ...jvm.filter((key) => !changes.includes(key)).map((name) => ({ name, reason: 'this machine has too little memory' })),
+      ...(views === null ? [] : [otherRelease(views[0], from.plan, '--zookeeper-home'), otherRelease(views[1], to.plan, '--change-to-home')].flat().reverse()),
+      ...(views === null ? [] : [...optionsLeft(views, plans, [...changes, ...jvm]), ...containerChanges(...views)]),
       ...(isUpgrade && plans.some(hasLogin) ? [{ name: 'SASL logins in the new release', reason: OWN_LOGIN }] : []),
       ...(maxBuffer(to.plan) < maxBuffer(from.plan)
         ? [{ name: 'large znodes with the lower jute.maxbuffer', reason: 'the test data has only small znodes' }]
@@ -139,17 +143,22 @@ function optionsLeft(
   })
 }
 
-function containerChanges({ files: old }: ServerView, { files: next }: ServerView, isUpgrade: boolean): NotRehearsed[] {
-  const [was, is] = [old, next].map(({ container, release }) => ({
-    image: JSON.stringify([container?.image, release]),
-    volumes: JSON.stringify(container?.volumes.map(({ path, isPersistent }) => [path, isPersistent])),
-    'published ports': JSON.stringify(container?.ports?.map((each) => [each.containerPort, each.hostPort])),
+/** The tag of an image names the release that the user's servers run. */
+function otherRelease({ files: { release } }: ServerView, { apache }: Plan, flag: string): readonly NotRehearsed[] {
+  const version = apache?.version ?? null
+  if (release === undefined || version === null || version.startsWith(`${releaseText(release)}.`)) return []
+  const reason = `the image has this release, but the run uses ${version}; select it with ${flag}`
+  return [{ name: `release ${releaseText(release)}`, reason }]
+}
+
+function containerChanges({ files: old }: ServerView, { files: next }: ServerView): readonly NotRehearsed[] {
+  const [was, is] = [old, next].map(({ container, made, host }) => ({
+    image: container?.image,
+    volumes: container?.volumes.map(({ path, isPersistent, source }) => [path, isPersistent, source]),
+    'published ports': container?.ports?.map((each) => [each.containerPort, each.hostPort, each.hostAddress]),
+    'limits of the container': made && container && [host?.memoryBytes, host?.cores],
   }))
-  const reason = 'the run starts no containers'
-  return (['image', 'volumes', 'published ports'] as const)
-    .filter((name) => was?.[name] !== is?.[name])
-    .map((name) => ({
-      name,
-      reason: name === 'image' && !isUpgrade ? `${reason}; --change-to-home rehearses another release` : reason,
-    }))
+  return (['image', 'volumes', 'published ports', 'limits of the container'] as const)
+    .filter((name) => JSON.stringify(was?.[name]) !== JSON.stringify(is?.[name]))
+    .map((name) => ({ name, reason: 'the run starts no containers' }))
 }

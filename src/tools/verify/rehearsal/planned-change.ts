@@ -1,5 +1,7 @@
 /** Maps two deployments to the scratch servers of one ensemble. */
+import { totalmem } from 'node:os'
 import { posix } from 'node:path'
+import { outsideOf } from '../../../config/lint/checks-container.ts'
 import { ZktuneError } from '../../../base/kernel/errors.ts'
 import { releaseOfVersion } from '../../../config/catalogue/release.ts'
 import type { Deployment } from '../../../config/deployment/deployment.ts'
@@ -35,23 +37,33 @@ export interface ServerChange {
 export function plannedChange(before: ChangeSide, after: ChangeSide): readonly ServerChange[] {
   refuseOtherEnsemble(before.plan, after.plan)
   return Array.from({ length: before.plan.voters + before.plan.observers }, (_, index) => {
-    const [old, next] = [viewOf(before, index), viewOf(after, index)]
+    const old = viewOf(before, index)
+    const next = viewOf(after, index, old?.files.container?.name)
     if (old !== null && next !== null) refuseOtherMembers(old, next)
     const views = old === null || next === null ? null : ([old, next] as const)
     return { ...setupsOf(before.plan, after.plan, old ?? next, next ?? old), views }
   })
 }
 
-/** A leader with `leaderServes=no` tells neither its role nor its tree. */
-export function withServingLeader({ from, to, views }: ServerChange): ServerChange {
-  const serving = ({ plan, ...setup }: ServerSetup): ServerSetup => {
-    return { ...setup, plan: { ...plan, settings: plan.settings.filter(({ key }) => key !== 'leaderServes') } }
-  }
-  return { from: serving(from), to: serving(to), views }
+/** Java does not start with a heap that the machine cannot provide. */
+export function hasTooLargeHeap({ apache }: Plan): boolean {
+  return (apache?.heapBytes ?? 0) > totalmem() / 2
 }
 
-function viewOf({ plan, deployment }: ChangeSide, index: number): ServerView | null {
-  const server = deployment?.servers[index] ?? deployment?.servers[0]
+/** Without a heap that is too large, and without `leaderServes`: a leader that serves no clients tells neither its role nor its tree. */
+export function runnable({ from, to, views }: ServerChange): ServerChange {
+  const of = ({ plan, ...setup }: ServerSetup): ServerSetup => {
+    const settings = plan.settings.filter(({ key }) => key !== 'leaderServes')
+    const apache = plan.apache !== null && hasTooLargeHeap(plan) ? { ...plan.apache, heapBytes: null } : plan.apache
+    return { ...setup, plan: { ...plan, settings, apache } }
+  }
+  return { from: of(from), to: of(to), views }
+}
+
+/** @param name of the container, which may stand elsewhere in the new file */
+function viewOf({ plan, deployment }: ChangeSide, index: number, name: string | null = null): ServerView | null {
+  const servers = deployment?.servers ?? []
+  const server = servers.find(({ container }) => name !== null && container?.name === name) ?? servers[index] ?? servers[0]
   if (server === undefined) return null
   return new ServerView(server, releaseOfVersion(plan.apache?.version ?? null) ?? RELEASE_DEFAULT)
 }
@@ -62,7 +74,9 @@ function setupsOf(
   old: ServerView | null,
   next: ServerView | null,
 ): Pick<ServerChange, 'from' | 'to'> {
-  const [was, is] = [foldersOf(before, old), foldersOf(after, next)]
+  const written = [foldersOf(before, old), foldersOf(after, next)] as const
+  const [wasMounted, isMounted] = [mounted(written[0], old), mounted(written[1], next)]
+  const [was, is] = wasMounted === null || isMounted === null ? written : [wasMounted, isMounted]
   // Equal paths get the same scratch folder. Earlier entries win.
   const names = [
     [was.data, 'data'],
@@ -94,6 +108,12 @@ function foldersOf({ logParent, splitsLog }: Plan, view: ServerView | null): Fol
   const data = normal(view?.line('dataDir')?.value ?? '')
   const log = logParent ?? view?.line('dataLogDir')?.value ?? (splitsLog ? `${data}log` : data)
   return { data, log: normal(log) }
+}
+
+/** The places of the folders outside of a container, so that another volume is another folder; null: unknown. */
+function mounted(folders: Folders, view: ServerView | null): Folders | null {
+  const [data, log] = [folders.data, folders.log].map((path) => view && outsideOf(view, path))
+  return data && log ? { data: posix.normalize(data.path), log: posix.normalize(log.path) } : null
 }
 
 /**

@@ -1,6 +1,5 @@
 import { isAcknowledgedWrite } from '../audit/recorded-operation.ts'
 import { durationText } from '../../../base/kernel/duration-text.ts'
-import { counted } from '../../../base/text/numbers.ts'
 import { ensembleSizeText } from '../../../config/profile/ensemble-size.ts'
 import { interrupted } from '../../../harness/ensemble/all-serving.ts'
 import { requireEngine } from '../../../harness/ensemble/open-ensemble.ts'
@@ -11,7 +10,7 @@ import type { SavedHistory } from '../history-file.ts'
 import { Recording, type VerifyProgress } from '../recording.ts'
 import { differencesOf, newErrorOf } from './differences.ts'
 import { fill, withEarlySnapshots } from './fill.ts'
-import { plannedChange, withServingLeader, type ChangeSide, type ServerChange } from './planned-change.ts'
+import { plannedChange, runnable, type ChangeSide, type ServerChange } from './planned-change.ts'
 import type { Rehearsal, RehearsalStep } from './rehearsal.ts'
 import { RollingRestart, type Restart } from './rolling-restart.ts'
 
@@ -57,7 +56,7 @@ export async function rehearse(
     limit?.aborted === true
       ? `The rehearsal did not end within ${durationText(timeLimitMs ?? 0)}.`
       : 'The rehearsal was interrupted.'
-  const run = await record(servers.map(withServingLeader), options, signal).catch((error: unknown) => {
+  const run = await record(servers.map(runnable), options, signal).catch((error: unknown) => {
     if (options.signal?.aborted === true) throw interrupted()
     if (!signal.aborted) throw error
     return null
@@ -146,9 +145,9 @@ function judged(
   if (audit === 'undecided') return { verdict: 'undecided', reason: `The audit is undecided: ${found?.reason}.` }
   const names = notRehearsed.map(({ name }) => name).join(', ')
   if (changes.length === 0 && notRehearsed.length > 0)
-    return { verdict: 'undecided', reason: `The rehearsal cannot apply any of the differences: ${names}.` }
+    return { verdict: 'undecided', reason: `The rehearsal applied no difference, and did not cover ${names}.` }
   const subject = changes.length === 0 ? 'a rolling restart without any change' : 'the change and the rollback'
   const rest =
-    names === '' ? '' : `, but ${counted(notRehearsed.length, 'difference')} could not be rehearsed: ${names}`
+    names === '' ? '' : `, but the rehearsal did not cover ${names}`
   return { verdict: 'passed', reason: `The ensemble kept its data and its clients through ${subject}${rest}.` }
 }

@@ -1,4 +1,9 @@
-import { describe, expect, test } from 'vitest'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { describe, expect, onTestFinished, test } from 'vitest'
+import { readPlan } from '../../../../src/cli/plan/plan-source.ts'
+import { readDeployment } from '../../../../src/config/files/server-files.ts'
 import { readJvmOptions } from '../../../../src/config/deployment/jvm-options.ts'
 import { readShippedProfiles } from '../../../../src/config/files/profile-files.ts'
 import { ProfileLibrary } from '../../../../src/config/profile/library.ts'
@@ -71,6 +76,27 @@ describe('the differences', () => {
     const differences = differencesOf(plannedChange(side(THREE), side(THREE, options)))
     expect(differences.changes).toEqual(['forceSync', 'jvm.heapMiB'])
     expect(differences.notRehearsed.map(({ name }) => name)).toEqual(['-javaagent', '-XX:OnError'])
+  })
+
+  test('name a heap that this machine cannot provide', () => {
+    const differences = differencesOf(plannedChange(side(THREE), side(THREE, '-Xmx4000g')))
+    expect(differences).toMatchObject({ changes: [], notRehearsed: [{ name: 'jvm.heapMiB' }] })
+  })
+
+  test('include another volume as another folder, and name the release of the image', () => {
+    const folder = mkdtempSync(join(tmpdir(), 'rehearsal-'))
+    onTestFinished(() => rmSync(folder, { recursive: true }))
+    const compose = (volume: string): ChangeSide => {
+      const config = join(folder, `${volume}.yml`)
+      const volumes = `[${volume}:/data, log:/datalog]`
+      writeFileSync(config, `services:\n  zk:\n    image: zookeeper:3.9\n    volumes: ${volumes}\n`)
+      const apache = { zookeeperHome: null, heapBytes: null, version: '3.8.4' }
+      return { plan: { ...readPlan({ config }), apache }, deployment: readDeployment(config) }
+    }
+    expect(differencesOf(plannedChange(compose('one'), compose('other')))).toMatchObject({
+      changes: ['dataDir'],
+      notRehearsed: [{ name: 'release 3.9' }, { name: 'volumes' }],
+    })
   })
 
   test('include a changed secret', () => {
