@@ -25,7 +25,7 @@ export function addVerifyCommand({ program, shell, onDone }: ProgramContext): vo
     .option('--change-to-home <folder>', 'the same for an upgrade to this unpacked binary release')
     .optionsGroup('Load and faults:')
     .option('--duration <time>', 'duration of the load (default: 1m)')
-    .option('--sessions <count>', 'client sessions (default: 10; 5 in a rehearsal)')
+    .option('--sessions <count>', 'client sessions (default: 10); a rehearsal has 5')
     .option(
       '--fault <fault>',
       'such as kill-leader@10s or pause-leader=5s@10s; none for no faults; repeatable (default: a mix)',
