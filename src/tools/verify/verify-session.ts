@@ -89,7 +89,11 @@ export class VerifySession {
     const kind = this.#prng.pick(OPERATIONS)
     const client = this.#client
     if (kind === 'sequential-create') {
-      await appendEntry(client, this.#options, { session: this.#session, ledger: this.#ledger, value: this.#nextValue() })
+      await appendEntry(client, this.#options, {
+        session: this.#session,
+        ledger: this.#ledger,
+        value: this.#nextValue(),
+      })
     } else if (kind === 'read' || kind === 'synced-read') {
       const isSynced = kind === 'synced-read'
       await this.#do({ path, kind: 'read', isSynced }, () => read(client, path, isSynced))

@@ -72,8 +72,14 @@ function differencesOfServer({ from, to, views }: ServerChange): Differences {
     changes,
     notRehearsed: [
       ...settings,
-      ...jvm.filter((key) => !changes.includes(key)).map((name) => ({ name, reason: 'this machine has too little memory' })),
-      ...(views === null ? [] : [otherRelease(views[0], from.plan, '--zookeeper-home'), otherRelease(views[1], to.plan, '--change-to-home')].flat().reverse()),
+      ...jvm
+        .filter((key) => !changes.includes(key))
+        .map((name) => ({ name, reason: 'this machine has too little memory' })),
+      ...(views === null
+        ? []
+        : [otherRelease(views[0], from.plan, '--zookeeper-home'), otherRelease(views[1], to.plan, '--change-to-home')]
+            .flat()
+            .reverse()),
       ...(views === null ? [] : [...optionsLeft(views, plans, [...changes, ...jvm]), ...containerChanges(...views)]),
       ...(isUpgrade && plans.some(hasLogin) ? [{ name: 'SASL logins in the new release', reason: OWN_LOGIN }] : []),
       ...(maxBuffer(to.plan) < maxBuffer(from.plan)

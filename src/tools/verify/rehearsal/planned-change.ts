@@ -63,7 +63,8 @@ export function runnable({ from, to, views }: ServerChange): ServerChange {
 /** @param name of the container, which may stand elsewhere in the new file */
 function viewOf({ plan, deployment }: ChangeSide, index: number, name: string | null = null): ServerView | null {
   const servers = deployment?.servers ?? []
-  const server = servers.find(({ container }) => name !== null && container?.name === name) ?? servers[index] ?? servers[0]
+  const server =
+    servers.find(({ container }) => name !== null && container?.name === name) ?? servers[index] ?? servers[0]
   if (server === undefined) return null
   return new ServerView(server, releaseOfVersion(plan.apache?.version ?? null) ?? RELEASE_DEFAULT)
 }

@@ -147,7 +147,6 @@ function judged(
   if (changes.length === 0 && notRehearsed.length > 0)
     return { verdict: 'undecided', reason: `The rehearsal applied no difference, and did not cover ${names}.` }
   const subject = changes.length === 0 ? 'a rolling restart without any change' : 'the change and the rollback'
-  const rest =
-    names === '' ? '' : `, but the rehearsal did not cover ${names}`
+  const rest = names === '' ? '' : `, but the rehearsal did not cover ${names}`
   return { verdict: 'passed', reason: `The ensemble kept its data and its clients through ${subject}${rest}.` }
 }

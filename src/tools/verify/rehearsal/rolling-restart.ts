@@ -122,7 +122,9 @@ export class RollingRestart {
     const lost = direction === 'change' ? lostData(change, log) : null
     if (lost !== null) {
       const myid = change.to.dataDir === change.from.dataDir ? '' : ' (a new dataDir also needs the file myid)'
-      const effect = isAlone ? 'so the clients lost their data' : `and recovered only by copying from the other servers${myid}`
+      const effect = isAlone
+        ? 'so the clients lost their data'
+        : `and recovered only by copying from the other servers${myid}`
       const problem = { kind: 'lost-data', what: `server ${id} started ${lost}, ${effect}` } as const
       return { served: true, clientsConnected: isAlone ? null : await this.#acceptsClients(id), problem, warning: null }
     }
@@ -164,7 +166,11 @@ export class RollingRestart {
     const { operations } = this.#recording.recorder
     const earlier = operations.length
     const deadlineMs = performance.now() + this.#timeoutMs
-    while (!operations.slice(earlier).some(isAcknowledgedWrite) && performance.now() < deadlineMs && !this.#signal.aborted)
+    while (
+      !operations.slice(earlier).some(isAcknowledgedWrite) &&
+      performance.now() < deadlineMs &&
+      !this.#signal.aborted
+    )
       await pause(POLL_MS, this.#signal)
   }
 

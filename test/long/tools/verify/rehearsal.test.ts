@@ -75,7 +75,10 @@ test('passes for the upgrade from 3.8 to 3.9, and 3.8 reads the snapshots of 3.9
 })
 
 test('is undecided when only the stores of the run make the new file work', async () => {
-  const rehearsal = await outcomeOf(rehearseChange({ before: TLS, after: TLS.replace(STORES, 'snapCount=9000\n') }, '--json'), 4)
+  const rehearsal = await outcomeOf(
+    rehearseChange({ before: TLS, after: TLS.replace(STORES, 'snapCount=9000\n') }, '--json'),
+    4,
+  )
   expect(rehearsal?.reason).toContain('real servers would not')
 })
 

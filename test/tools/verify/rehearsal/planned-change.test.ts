@@ -14,12 +14,20 @@ import type { ChangeSide, ServerChange } from '../../../../src/tools/verify/rehe
 
 const library = ProfileLibrary.read(readShippedProfiles())
 const BASE = 'tickTime=2000\ninitLimit=10\nsyncLimit=5\n'
-const members = (...hosts: string[]): string => hosts.map((host) => `server.${host.slice(-1)}=${host}:2888:3888\n`).join('')
+const members = (...hosts: string[]): string =>
+  hosts.map((host) => `server.${host.slice(-1)}=${host}:2888:3888\n`).join('')
 const THREE = `dataDir=/d\nclientPort=2181\n${members('a1', 'a2', 'a3')}`
 
 function side(lines: string, options = ''): ChangeSide {
   const server = { file: 'zoo.cfg', text: BASE + lines, jvm: readJvmOptions('java.env', `JVMFLAGS="${options}"`) }
-  const plan = planOf({ library, profiles: [], config: server, flags: { engine: 'apache' }, freshSeed: 1, javaEnv: true })
+  const plan = planOf({
+    library,
+    profiles: [],
+    config: server,
+    flags: { engine: 'apache' },
+    freshSeed: 1,
+    javaEnv: true,
+  })
   return { plan, deployment: { name: 'zoo.cfg', servers: [server] } }
 }
 
@@ -100,7 +108,9 @@ describe('the differences', () => {
   })
 
   test('include a changed secret', () => {
-    const [before = '', after = ''] = ['a', 'b'].map((end) => `${THREE}DigestAuthenticationProvider.superDigest=super:${end}`)
+    const [before = '', after = ''] = ['a', 'b'].map(
+      (end) => `${THREE}DigestAuthenticationProvider.superDigest=super:${end}`,
+    )
     expect(differencesOf(change(before, after)).changes).toEqual(['DigestAuthenticationProvider.superDigest'])
   })
 

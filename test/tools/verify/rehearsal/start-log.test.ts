@@ -18,10 +18,18 @@ test.each([
   ],
   [
     "the last warning, in the format of Debian's logger",
-    [`${TIME} [main] WARN Config - harmless`, `${TIME} [Peer[myid=1]] WARN Manager - No channel`, `${TIME} [main] INFO A - b`],
+    [
+      `${TIME} [main] WARN Config - harmless`,
+      `${TIME} [Peer[myid=1]] WARN Manager - No channel`,
+      `${TIME} [main] INFO A - b`,
+    ],
     'No channel',
   ],
-  ['the message of Java itself', ['Error occurred during initialization of VM', 'Too small maximum heap'], 'Error occurred during initialization of VM Too small maximum heap'],
+  [
+    'the message of Java itself',
+    ['Error occurred during initialization of VM', 'Too small maximum heap'],
+    'Error occurred during initialization of VM Too small maximum heap',
+  ],
   ['nothing in an empty log', [''], null],
 ])('finds %s', (_, lines, reason) => {
   expect(reasonInLog(lines.join('\n'))).toBe(reason)
