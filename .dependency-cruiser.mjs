@@ -90,7 +90,7 @@ export const mayImport = {
     config: command(),
     bench: command(),
     compare: command('tools/compare'),
-    recommend: command('tools/recommend', 'cli/config'),
+    recommend: command('tools/recommend', 'tools/verify', 'cli/config'),
     runs: command('cli/compare'),
     servers: command('engine/process'),
     hosts: command(),

@@ -10,6 +10,7 @@ export interface PlantedResult {
   readonly verdict: { readonly kind: string; readonly gain?: { readonly ratio: number; readonly low: number } | null }
   readonly changes: readonly { readonly kind: string; readonly key: string }[]
   readonly derived: readonly { readonly key: string }[]
+  readonly withheld?: readonly { readonly key: string }[]
   readonly trials: number
 }
 
@@ -26,12 +27,13 @@ export function judged(
   readonly extra: readonly string[]
   readonly text: string
 } {
-  const { verdict, changes, derived, trials } = result
+  const { verdict, changes, derived, withheld = [], trials } = result
   const nameOf = (key: string): string => PAIRED_KNOBS[key] ?? key
   const isRecommended = verdict.kind === 'better' || verdict.kind === 'start-fails'
   const kept = isRecommended ? changes.filter(({ kind }) => kind === 'kept').map(({ key }) => key) : []
   // Only derived settings that were planted count; purging and similar settings are derived for every file.
-  const mended = derived.map(({ key }) => key).filter((key) => key in harmful)
+  // A withheld value counts too: the trials use it, and the recommendation names it.
+  const mended = [...derived, ...withheld].map(({ key }) => key).filter((key) => key in harmful)
   const changed = new Set([...kept, ...mended].map(nameOf))
   const planted = new Set(Object.keys(harmful).map(nameOf))
   const missed = [...planted].filter((key) => !changed.has(key))

@@ -1,3 +1,6 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
 import { expect, test } from 'vitest'
 
 import { benchDocument } from '../../src/report/bench/bench-document.ts'
@@ -12,6 +15,8 @@ import { runsDocument } from '../../src/report/runs/runs-document.ts'
 import { CAPACITY, OPEN, RESULT, resultWith } from './bench/bench-example.ts'
 import { comparisonExample } from './compare/compare-example.ts'
 import { ASSETS, readHtml, readMarkdown, squeezed, STYLE } from './document/read-back.ts'
+import { changedDeployment } from '../../src/cli/recommend/changed-deployment.ts'
+import { readDeployment } from '../../src/config/files/server-files.ts'
 import { recommendationWith, START } from './recommend/recommendation-example.ts'
 
 /** @param isDeep with the details that a terminal leaves out */
@@ -29,7 +34,18 @@ function sentencesOf(document: Document, isDeep: boolean): readonly Text[] {
   })
 }
 
-const RECOMMENDATION = describedRecommendation(recommendationWith(), `${START}ssl.keyStore.password=hunter2\n`)
+const TEXT = `${START}ssl.keyStore.password=hunter2\n`
+const FOLDER = mkdtempSync(join(tmpdir(), 'same-sentences-'))
+writeFileSync(join(FOLDER, 'zoo.cfg'), TEXT)
+const CHANGED = changedDeployment(recommendationWith(), {
+  deployment: readDeployment(join(FOLDER, 'zoo.cfg')),
+  fixedText: TEXT,
+})
+rmSync(FOLDER, { recursive: true })
+const RECOMMENDATION = describedRecommendation(recommendationWith(), CHANGED, {
+  folder: 'advice',
+  config: 'advice/zoo.cfg',
+})
 const UNSTEADY = resultWith([{ ...CAPACITY, steady: false, unsteadyBecause: 'it fell' }, OPEN])
 
 test.each([

@@ -19,6 +19,7 @@ const SOFTWARE = {
   chromium: () => isInstalled('chromium'),
   iproute2: () => isInstalled('ip'),
   OpenSSH: () => isInstalled('ssh') && isInstalled('/usr/sbin/sshd'),
+  patch: () => isInstalled('patch'),
   PyYAML: () => succeeds('/usr/bin/python3', '-c', 'import yaml'),
   strace: () => isInstalled('strace'),
 }

@@ -5,6 +5,7 @@ import { gather, throwProblems } from '../../base/kernel/problems.ts'
 import type { Problem } from '../../base/kernel/problems.ts'
 import { looksLikePath, ProfileLibrary } from '../../config/profile/library.ts'
 import type { EarlierReading } from '../../config/profile/deployed-settings.ts'
+import type { DeployedServer } from '../../config/deployment/deployment.ts'
 import { planOf } from '../../config/profile/plan-of.ts'
 import type { ProfileChoice } from '../../config/profile/plan-of.ts'
 import type { Plan } from '../../config/profile/plan.ts'
@@ -55,14 +56,14 @@ export function installedFor({
  * Reads the files that the flags name and makes the plan.
  *
  * @param problems errors found so far
- * @param fixedConfig text to use instead of the content of the zoo.cfg
+ * @param fixedConfig text to use instead of the content of the zoo.cfg, or a server to use instead of all its files
  * @param readsAs see `PlanInputs`
  * @throws InvalidInput with all errors, those in `problems` included
  */
 export function readPlan(
   flags: PlanSource,
   problems: Problem[] = [],
-  fixedConfig: string | null = null,
+  fixedConfig: string | DeployedServer | null = null,
   readsAs: EarlierReading | null = null,
 ): Plan {
   const library = ProfileLibrary.read(readShippedProfiles())
@@ -81,7 +82,7 @@ export function readPlan(
   const hosts = flags.hosts === undefined ? null : gather(problems, () => readHosts(flags.hosts ?? ''))
   const file = flags.config ?? null
   const start = file === null ? null : gather(problems, () => readStart(file))
-  const config = start === null || fixedConfig === null ? start : { ...start, text: fixedConfig }
+  const config = start && { ...start, ...(typeof fixedConfig === 'string' ? { text: fixedConfig } : fixedConfig) }
   const plan = gather(problems, () =>
     planOf({
       ...{ library, profiles: choices, config, flags, freshSeed: randomInt(FRESH_SEED_END) },

@@ -3,6 +3,9 @@ import type { Problem } from '../../base/kernel/problems.ts'
 import { usableCores, usableMemoryBytes } from '../../base/io/machine-room.ts'
 import { refuseUnlessCan } from '../../config/profile/engine.ts'
 import { knobsDocument } from '../../report/recommend/knobs-document.ts'
+import { readStart } from '../../config/files/server-files.ts'
+import { keptJvmOptions } from '../../tools/recommend/space/jvm-knobs.ts'
+import { withStartingJvm } from './starting-jvm.ts'
 import { searchSpaceOf } from '../../tools/recommend/space/search-space.ts'
 import type { KnobsDocument } from '../shell/documents.ts'
 import type { ExitCode } from '../shell/failure.ts'
@@ -19,12 +22,15 @@ export function knobs(flags: KnobsFlags, shell: Shell): ExitCode {
   const problems: Problem[] = []
   if (flags.engine === 'remote') refuseUnlessCan('remote', 'settings', '--engine remote', problems)
   throwProblems(problems)
-  const plan = readPlan(flags, problems)
+  const machine = { cores: usableCores(), memoryBytes: usableMemoryBytes() }
+  const plan = withStartingJvm(readPlan({ ...flags, javaEnv: true }, problems), machine, null)
   const choices = choicesOf(plan, flags, null, problems)
   throwProblems(problems)
   const { release } = targetRelease(flags.zookeeperVersion, plan.apache?.version ?? null)
   const spaceOptions = spaceOptionsOf(flags, release, choices)
-  const space = searchSpaceOf(plan, { ...spaceOptions, memoryBytes: usableMemoryBytes() }, usableCores())
+  const jvm = flags.config === undefined ? null : (readStart(flags.config).jvm ?? null)
+  const keptJvm = keptJvmOptions(plan, jvm, flags.knobs ?? [])
+  const space = searchSpaceOf(plan, { ...spaceOptions, memoryBytes: machine.memoryBytes, keptJvm }, machine.cores)
   if (flags.json === true) {
     const shown = space.dimensions.map(({ key, knob, range, start, fallback, because }) => {
       return { key, tier: knob.tier, range, start, default: fallback, trades: knob.trades, because }

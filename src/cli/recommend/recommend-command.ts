@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs'
 import { createHash } from 'node:crypto'
 import { resolve } from 'node:path'
 
+import { assert } from '../../base/kernel/assert.ts'
 import { requireEngine } from '../../harness/ensemble/open-ensemble.ts'
 import { RealDisk } from '../../base/io/real-disk.ts'
 import type { ConnectedHosts } from '../../harness/hosts/connected-hosts.ts'
@@ -11,8 +12,6 @@ import type { Problem } from '../../base/kernel/problems.ts'
 import { parseCount } from '../../base/kernel/quantity.ts'
 import { metricName } from '../../harness/measure/metric.ts'
 import { parseThreshold } from '../../harness/measure/threshold.ts'
-import type { Threshold } from '../../harness/measure/threshold.ts'
-import { isJvmKey, withJvmOption } from '../../config/profile/jvm-options.ts'
 import { looksLikePath } from '../../config/profile/library.ts'
 import type { Plan } from '../../config/profile/plan.ts'
 import { replayTrialMs } from '../../config/profile/recorded-load.ts'
@@ -21,26 +20,21 @@ import { withSteadyWarmup } from '../../config/profile/steady-warmup.ts'
 import { knobsDocument } from '../../report/recommend/knobs-document.ts'
 import { planDocument } from '../../report/config/plan-document.ts'
 import { diskText } from '../../tools/recommend/disk-text.ts'
-import {
-  describedRecommendation,
-  recommendationFiles,
-  recommendationJson,
-  REPORT_FILE,
-} from '../../report/recommend/recommendation-files.ts'
+import { recommendationJson } from '../../report/recommend/recommendation-files.ts'
 import type { Recommendation } from '../../tools/recommend/recommendation.ts'
 import { readTraceHeader } from '../../harness/load/trace/trace-reader.ts'
 import { parseBudget } from '../../tools/recommend/budget.ts'
 import { fixedStart, appliedFixText } from '../../tools/recommend/fixed-start.ts'
-import type { FixedStart } from '../../tools/recommend/fixed-start.ts'
+import type { AppliedFix, FixedStart } from '../../tools/recommend/fixed-start.ts'
 import type { Release } from '../../config/catalogue/release.ts'
 import { checkObjective, parseObjective, trialLoad } from '../../tools/recommend/objective.ts'
 import { runRecommendation } from '../../tools/recommend/run-recommendation.ts'
 import type { RecommendTask } from '../../tools/recommend/run-recommendation.ts'
-import { parseTree, treeOf } from '../../tools/recommend/tree-size.ts'
+import { parseTree } from '../../tools/recommend/tree-size.ts'
 import { checkTolerance } from '../../tools/recommend/tolerance.ts'
 import { isUnreachableHost } from '../../harness/trial/trial.ts'
 import { tolerableChoices } from '../../tools/recommend/space/plan-choice.ts'
-import { startingJvm } from '../../tools/recommend/space/jvm-knobs.ts'
+import { keptJvmOptions } from '../../tools/recommend/space/jvm-knobs.ts'
 import { boundedByDisk } from '../../tools/recommend/space/disk-bounds.ts'
 import { promisingChanges } from '../../tools/recommend/space/promising-changes.ts'
 import { searchSpaceOf } from '../../tools/recommend/space/search-space.ts'
@@ -53,25 +47,21 @@ import { installedFor, readPlan, sourceOf, withSources } from '../plan/plan-sour
 import { hostNow, hostOf, probeHostDisks, probeLogDisks } from './recommending-host.ts'
 import { hasApache } from '../plan/installed-apache.ts'
 import { pageAssets } from '../shell/page-assets.ts'
-import {
-  givenNames,
-  lineOf,
-  OUTPUT_DEFAULT,
-  refuseUsed,
-  resumeCommand,
-  writeRecommendation,
-} from './recommendation-folder.ts'
+import { givenNames, lineOf, OUTPUT_DEFAULT, refuseUsed, resumeCommand } from './recommendation-folder.ts'
+import { writeOutput } from './recommendation-output.ts'
+import { rehearseChanges } from './change-rehearsal.ts'
+import type { GivenFiles } from './changed-deployment.ts'
+import { withStartingJvm } from './starting-jvm.ts'
+import { pinnedChanges, pinnedPlan, usablePins, withoutSecrets } from './pinned-settings.ts'
 import type { SearchDecisions, Session } from './recommend-session.ts'
 import { readSavedSearch, type SavedSearch } from './saved-search.ts'
 import { targetRelease } from '../plan/release-flag.ts'
-import { readStart } from '../../config/files/server-files.ts'
+import { readDeployment, readStart } from '../../config/files/server-files.ts'
 import { deployedSettings } from '../../config/profile/deployed-settings.ts'
 import type { StartingServer } from '../../config/profile/deployed-settings.ts'
 import type { Shell } from '../shell/shell.ts'
 import { averageWritesOf, choicesOf, withFirstLogDir, spaceOptionsOf } from './search-space-flags.ts'
 import { TuningProgress } from './tuning-progress.ts'
-import { afterSearch } from '../../report/recommend/recommendation-document.ts'
-import { htmlText } from '../../report/document/html.ts'
 import { terminalText } from '../../report/document/terminal.ts'
 
 /** Written by zktune 0.1.0. */
@@ -87,6 +77,7 @@ export async function recommend(given: RecommendFlags, shell: Shell): Promise<Ex
   const resumed = given.resume === undefined ? null : readResumed(given, given.resume)
   const flags = resumed === null ? absolute(given) : { ...resumed.flags, ...printing(given) }
   const start = flags.config === undefined ? null : readStart(flags.config)
+  const deployment = flags.config === undefined ? null : readDeployment(flags.config)
   const fileText = start?.text ?? null
   // Finds usage errors before it connects to hosts, whose size the search space depends on.
   const checked = taskOf(flags, start, resumed)
@@ -127,7 +118,7 @@ export async function recommend(given: RecommendFlags, shell: Shell): Promise<Ex
     schemaVersion: 2,
     zktune: shell.version,
     seed: task.seed,
-    flags,
+    flags: withoutSecrets(flags),
     configHash,
     ...((resumed?.readsAs ?? null) === null ? { optionsHash } : {}),
     ...(traceHash === null ? {} : { traceHash }),
@@ -135,28 +126,30 @@ export async function recommend(given: RecommendFlags, shell: Shell): Promise<Ex
     began: decisionsOf(prepared),
   }
   const bounded = { ...task, host, space: boundedByDisk(task.space, host.disks) }
-  const recommendation = await search(bounded, { folder, session, hosts }, shell)
-  const document = describedRecommendation(recommendation, startText)
-  const page = { name: REPORT_FILE, text: htmlText(document, pageAssets()) }
-  writeRecommendation(folder, [...recommendationFiles(recommendation, startText), page])
+  const files = deployment === null || startText === null ? null : { deployment, fixedText: startText }
+  const recommendation = await search(bounded, { folder, session, hosts, files }, shell)
+  const summary = writeOutput(recommendation, files, { folder, assets: pageAssets(), hasApache: hasApache(shell) })
   if (existsSync(resolve(folder, PRAVEGA_FILE))) {
     shell.progress.note(`${PRAVEGA_FILE} is not part of this recommendation. RECOMMENDATION.md gives the reason.`)
   }
   shell.print(
     flags.json === true
       ? `${JSON.stringify({ folder, ...recommendationJson(recommendation) }, null, 2)}\n`
-      : terminalText([document, afterSearch(recommendation, folder, hasApache(shell))], shell.terminal),
+      : terminalText(summary, shell.terminal),
   )
   return recommendation.tuning.verdict.kind === 'nothing-works' ? EXIT.failed : EXIT.done
 }
 
+interface SearchContext {
+  readonly folder: string
+  readonly session: Session
+  readonly hosts: ConnectedHosts | null
+  readonly files: GivenFiles | null
+}
+
 async function search(
   task: RecommendTask,
-  {
-    folder,
-    session,
-    hosts,
-  }: { readonly folder: string; readonly session: Session; readonly hosts: ConnectedHosts | null },
+  { folder, session, hosts, files }: SearchContext,
   shell: Shell,
 ): Promise<Recommendation> {
   const { progress, signal } = shell
@@ -176,6 +169,10 @@ async function search(
       signal,
       keep: session.flags.keep === true,
       ...(hosts === null ? {} : { hosts }),
+      rehearse: (found, timeLimitMs) => {
+        assert(files !== null, 'only a change to files of the user is rehearsed')
+        return rehearseChanges(found, { given: files, flags: session.flags, timeLimitMs }, shell)
+      },
       onStage: (stage) => shown.onStage(stage),
       onRecord: (record, isReplayed) => shown.onRecord(record, isReplayed),
       onProgress: (request, step) => shown.onProgress(request, step),
@@ -208,7 +205,7 @@ interface PreparedSearch {
   readonly task: RecommendTask
   /** The starting file with the automatic fixes of lint; null without --config. */
   readonly startText: string | null
-  /** With line numbers of that text. */
+  /** The fixes of the trials, with line numbers of that text. */
   readonly startFixes: FixedStart['fixes']
   /** Requested choices that are not tried, each with its reason. */
   readonly dropped: readonly string[]
@@ -240,13 +237,18 @@ function taskOf(
   const averageWrites = gather(problems, () => averageWritesOf(flags))
   const tree = flags.tree === undefined ? null : gather(problems, () => parseTree(flags.tree ?? ''))
   const start = file === null || release === null ? null : startOf(flags.config ?? '', file.text, release, resumed)
+  const safe =
+    file === null || release === null || start === null
+      ? null
+      : safeStart(start, fixedStart(file.file, file.text, release))
   const seeded = seed === null ? flags : { ...flags, seed: String(seed) }
-  const read = readPlan(withFirstLogDir(seeded), problems, start?.text ?? null, resumed?.readsAs)
+  const javaEnv = file !== null && flags.engine === 'apache' && (resumed === null || resumed.heapBytes !== undefined)
+  const read = readPlan({ ...withFirstLogDir(seeded), javaEnv }, problems, start?.text ?? null, resumed?.readsAs)
   const host = resumed?.host ?? machine ?? hostNow(flags, start?.text ?? null)
   if (objective !== null) gather(problems, () => checkObjective(objective, read))
   const usualMs = read.load.kind === 'replay' ? replayTrialMs(read.load, read.durationMs) : DURATION_DEFAULT_MS
   const timed = { ...read, ...(flags.duration === undefined ? { durationMs: usualMs } : {}) }
-  const plan = withJvm(warmedUp(timed, flags, resumed), host, resumed)
+  const plan = withStartingJvm(warmedUp(timed, flags, resumed), host, resumed)
   const checkLosses = (other: Plan): void => checkTolerance(other, tolerate ?? 0)
   gather(problems, () => checkLosses(plan))
   const asked = choicesOf(plan, seeded, start?.text ?? null, problems, resumed?.readsAs)
@@ -256,15 +258,19 @@ function taskOf(
       ? null
       : gather(problems, () => {
           const searchedKeys = resumed?.searchedKeys ?? null
-          const options = { ...spaceOptionsOf(flags, release, choices), memoryBytes: host.memoryBytes }
+          const keptJvm = keptJvmOptions(plan, file?.jvm ?? null, flags.knobs ?? [])
+          const { memoryBytes } = host
+          const options = { ...spaceOptionsOf(flags, release, choices), pins: usablePins(flags), memoryBytes, keptJvm }
           return searchSpaceOf(plan, searchedKeys === null ? options : { ...options, searchedKeys }, host.cores)
         })
   throwProblems(problems)
   if (objective === null || budget === null || target === null || space === null) {
     throw new TypeError('there are no errors, so all parts of the task exist')
   }
+  const server = file === null || safe === null ? null : { ...file, text: safe.text }
+  const pinned = pinnedPlan(plan, space.pinned)
   const task: RecommendTask = {
-    plan: pinned(plan, space.pinned, objective, constraints),
+    plan: { ...pinned, load: trialLoad(plan, objective, constraints), repeats: 1 },
     space,
     objective,
     constraints,
@@ -273,22 +279,24 @@ function taskOf(
     keepsServers: plan.engine === 'apache' && (resumed?.keepsServers ?? true),
     promising: resumed?.promising ?? promisingChanges(plan),
     seed: plan.seed,
-    line: lineOf(flags, plan.seed),
+    line: lineOf(withoutSecrets(flags), plan.seed),
     zookeeperVersion: target.version,
-    mends: (start?.fixes ?? []).map((fix) => ({
+    mends: (safe?.fixes ?? []).map((fix) => ({
       ...fix,
       line: lineInFile(file, fix.line),
       why: fix.why.replace(/\bline (\d+)$/, (_, line: string) => `line ${lineInFile(file, Number(line))}`),
     })),
     startFile: flags.config ?? null,
-    tree: tree ?? treeOf(plan.workload),
+    server,
+    pinned: pinnedChanges(flags, plan, server),
+    statedTree: tree,
     host,
     tolerate: flags.tolerate === undefined ? null : tolerate,
     averageWrites,
   }
   return {
     task,
-    startText: start?.text ?? null,
+    startText: safe?.text ?? null,
     startFixes: start?.fixes ?? [],
     dropped: dropped.map(({ what }) => what),
   }
@@ -306,32 +314,37 @@ function optionsHashOf(start: StartingServer | null): string {
 
 /** The starting file with the automatic fixes; those of a resumed search are the ones that it began with. */
 function startOf(file: string, text: string, release: Release, resumed: SavedSearch | null): FixedStart {
-  return resumed?.fixedStart ?? fixedStart(file, text, release, resumed?.fixedRules)
+  const start = resumed?.fixedStart ?? fixedStart(file, text, release, resumed?.fixedRules)
+  if ((resumed?.fixes ?? start.fixes).map(outcomeOf).join() !== start.fixes.map(outcomeOf).join())
+    throw otherStart(file)
+  return start
+}
+
+/** The start for the recommended files. An earlier release also applied fixes that can lose data, such as another dataDir. */
+function safeStart(measured: FixedStart, present: FixedStart): FixedStart {
+  const safe = present.fixes.map(outcomeOf)
+  return measured.fixes.every((fix) => safe.includes(outcomeOf(fix))) ? measured : present
+}
+
+function outcomeOf({ key, line, to }: AppliedFix): string {
+  return JSON.stringify([key, line, to])
 }
 
 function decisionsOf({
   task: { space, plan, keepsServers, promising = [] },
-  startText,
   startFixes,
 }: PreparedSearch): SearchDecisions {
   return {
     keepsBudget: true,
     ...(keepsServers === true ? { keepsServers } : {}),
     ...(promising.length === 0 ? {} : { promising }),
-    startText,
     fixes: startFixes,
     searchedKeys: space.dimensions.map(({ key }) => key),
     warmupMs: plan.warmupMs,
     ...(plan.warmupLimitMs === undefined ? {} : { warmupLimitMs: plan.warmupLimitMs }),
     ...(plan.apache?.jvm === undefined ? {} : { jvm: plan.apache.jvm }),
+    ...(plan.apache?.javaEnv === undefined ? {} : { heapBytes: plan.apache.heapBytes }),
   }
-}
-
-/** A resumed search keeps the JVM options that it began with. */
-function withJvm(plan: Plan, host: RecommendTask['host'], resumed: SavedSearch | null): Plan {
-  if (plan.apache === null) return plan
-  const jvm = resumed === null ? startingJvm(plan, host) : resumed.jvm
-  return jvm === undefined ? plan : { ...plan, apache: { ...plan.apache, jvm } }
 }
 
 /** With Apache, the warm-up lasts until the servers are steady. A resumed search keeps the warm-up that it began with. */
@@ -339,21 +352,6 @@ function warmedUp(plan: Plan, { warmup }: RecommendFlags, resumed: SavedSearch |
   if (warmup !== undefined) return plan
   if (resumed === null) return plan.engine === 'apache' ? withSteadyWarmup(plan) : plan
   return { ...plan, ...resumed.warmup }
-}
-
-/** The plan that all trials start from. */
-function pinned(
-  plan: Plan,
-  pins: RecommendTask['space']['pinned'],
-  objective: RecommendTask['objective'],
-  constraints: readonly Threshold[],
-): Plan {
-  const others = plan.settings.filter(({ key }) => !pins.some((pin) => pin.key === key))
-  const ofJvm = pins.flatMap(({ key, value }) => (isJvmKey(key) ? [{ key, value }] : []))
-  const ofServer = pins.filter(({ key }) => !isJvmKey(key))
-  const settings = [...others, ...ofServer.map(({ key, value }) => ({ key, value, origin: '--pin' }))]
-  const started = ofJvm.reduce((changed, { key, value }) => withJvmOption(changed, key, value), plan)
-  return { ...started, settings, load: trialLoad(plan, objective, constraints), repeats: 1 }
 }
 
 function readResumed(given: RecommendFlags, folder: string): SavedSearch {

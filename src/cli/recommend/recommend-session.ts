@@ -9,7 +9,7 @@ export interface Session {
   readonly schemaVersion: 2
   readonly zktune: string
   readonly seed: number
-  /** With absolute paths. */
+  /** With absolute paths, and without secrets. */
   readonly flags: RecommendFlags
   /** SHA-256 of the starting file; null without --config. */
   readonly configHash: string | null
@@ -24,8 +24,7 @@ export interface Session {
 
 /** Decisions of the release that began the search. A later release could decide differently, and earlier trials would not fit. */
 export interface SearchDecisions {
-  /** The starting file with the automatic fixes, as latin1; null without --config. */
-  readonly startText: string | null
+  /** The automatic fixes of the starting file. The journal has no copy of that file, which can hold secrets. */
   readonly fixes: readonly AppliedFix[]
   readonly searchedKeys: readonly string[]
   readonly warmupMs: number
@@ -33,6 +32,8 @@ export interface SearchDecisions {
   readonly warmupLimitMs?: number
   /** JVM options of the starting configuration; absent: the JVM chose them. */
   readonly jvm?: PlannedJvm
+  /** Present if the trials start from the heap and the collector of the user's servers. Null: they have set no heap. */
+  readonly heapBytes?: number | null
   /** See `RecommendTask`. */
   readonly keepsServers?: true
   /** See `RecommendTask`. */

@@ -3,21 +3,22 @@ import { dirname, join } from 'node:path'
 
 import { commandLine, type Flags } from '../../base/text/command-line.ts'
 import { ZktuneError } from '../../base/kernel/errors.ts'
-import type { OutputFile } from '../../report/recommend/recommendation-files.ts'
+import { writeDerivedFile } from '../../base/io/derived-file.ts'
+import type { ConfigurationFile, OutputFile } from '../../report/recommend/recommendation-files.ts'
 import { JOURNAL_FILE } from '../../tools/recommend/journal.ts'
 import type { RecommendFlags } from '../shell/options.ts'
 
 export const OUTPUT_DEFAULT = 'zktune-recommendation'
 
 /** Writes each file atomically. @throws ZktuneError DiskFailed */
-export function writeRecommendation(folder: string, files: readonly OutputFile[]): void {
-  for (const { name, text } of files) {
-    const path = join(folder, name)
+export function writeRecommendation(folder: string, files: readonly (OutputFile | ConfigurationFile)[]): void {
+  for (const file of files) {
+    const path = join(folder, file.name)
     try {
       mkdirSync(dirname(path), { recursive: true })
-      // Latin-1 keeps the bytes of the user's zoo.cfg.
-      writeFileSync(`${path}.new`, text, name === 'zoo.cfg' ? 'latin1' : 'utf8')
-      renameSync(`${path}.new`, path)
+      if ('text' in file) writeOpenFile(path, Buffer.from(file.text, file.name === 'zoo.cfg' ? 'latin1' : 'utf8'))
+      else if (file.sources === null) writeOpenFile(path, Buffer.from(file.content.reveal(), 'latin1'))
+      else writeDerivedFile(path, Buffer.from(file.content.reveal(), 'latin1'), file.sources)
     } catch (error) {
       throw new ZktuneError('DiskFailed', {
         where: path,
@@ -27,6 +28,11 @@ export function writeRecommendation(folder: string, files: readonly OutputFile[]
       })
     }
   }
+}
+
+function writeOpenFile(path: string, content: Uint8Array): void {
+  writeFileSync(`${path}.new`, content)
+  renameSync(`${path}.new`, path)
 }
 
 /** Refuses a folder that is not empty, so that nothing is overwritten. */

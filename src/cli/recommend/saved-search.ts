@@ -16,14 +16,16 @@ import type { SearchDecisions, Session } from './recommend-session.ts'
 /** Version 1 has no `began`, and the first journals of version 2 have no `keepsBudget`. */
 interface StoredSession extends Omit<Session, 'schemaVersion' | 'began'> {
   readonly schemaVersion: 1 | 2
-  readonly began?: Partial<SearchDecisions>
+  /** `startText`: the starting file with the automatic fixes, in the first journals of version 2. */
+  readonly began?: Partial<SearchDecisions> & { readonly startText?: string | null }
 }
 
 export interface SavedSearch extends Pick<Session, 'seed' | 'flags' | 'configHash' | 'optionsHash' | 'host'> {
   readonly traceHash: string | null
   /** Null: the starting file must be fixed again, with `fixedRules`. */
   readonly fixedStart: FixedStart | null
-  /** Null: all rules. */
+  /** The fixes that this must give; null: unknown. */
+  readonly fixes: FixedStart['fixes'] | null
   readonly fixedRules: ReadonlySet<string>
   /** See `PlanInputs`. */
   readonly readsAs: EarlierReading | null
@@ -31,6 +33,7 @@ export interface SavedSearch extends Pick<Session, 'seed' | 'flags' | 'configHas
   readonly searchedKeys: readonly string[] | null
   readonly warmup: Pick<Plan, 'warmupMs' | 'warmupLimitMs'>
   readonly jvm: SearchDecisions['jvm']
+  readonly heapBytes: SearchDecisions['heapBytes']
   readonly keepsServers: boolean
   readonly promising: NonNullable<SearchDecisions['promising']>
   readonly mayExceedBudget: boolean
@@ -83,11 +86,13 @@ function migrated(session: StoredSession, entries: readonly unknown[]): SavedSea
     ...rest,
     traceHash,
     fixedStart: startText === null ? null : { text: startText, fixes },
-    fixedRules: FIXED_BY_0_1_0,
+    fixes: recorded.fixes ?? null,
+    fixedRules: schemaVersion === 1 ? FIXED_BY_0_1_0 : new Set(fixes.map(({ rule }) => rule)),
     readsAs: schemaVersion === 1 ? '0.1.0' : rest.optionsHash === undefined ? 'without-options' : null,
     searchedKeys: recorded.searchedKeys ?? (trial === undefined ? null : [...trial.configuration.keys()]),
     warmup: { warmupMs, ...(warmupLimitMs === undefined ? {} : { warmupLimitMs }) },
     jvm: recorded.jvm,
+    heapBytes: recorded.heapBytes,
     keepsServers: recorded.keepsServers ?? false,
     promising: recorded.promising ?? [],
     mayExceedBudget: !keepsBudget,

@@ -99,13 +99,18 @@ function lossesTable(losses: Measured<readonly CarriedLoad[]>): Document {
 
 function saturation(sweep: Measured<KneeResult>, { hosts }: Recommendation['recommendedPlan']): Document {
   if (sweep.kind === 'not-measured') return paragraph(`The saturation point was not measured: ${sweep.why}.`)
-  const { law } = sweep.value
+  return saturationChart(sweep.value, hosts === undefined)
+}
+
+export function scalabilityLaw({ afterwards }: Recommendation): Document {
+  if (afterwards?.knee.kind !== 'measured') return null
+  const { law } = afterwards.knee.value
   const lawText =
     law.law === null
       ? `No fit of the Universal Scalability Law: ${law.refused}.`
       : `Universal Scalability Law: ${percent(law.law.contention.value, 2)} of the work is serialized` +
         (law.law.knee === null ? '; no peak was found.' : '; beyond its peak, more load lowers the throughput.')
-  return [saturationChart(sweep.value, hosts === undefined), paragraph(lawText)]
+  return paragraph(lawText)
 }
 
 function metricOf({ outcome }: LoggedTrial, name: string): readonly number[] {

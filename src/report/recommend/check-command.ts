@@ -1,5 +1,5 @@
 import { commandLine } from '../../base/text/command-line.ts'
-import { ON_APACHE, planFlags } from '../../config/profile/command-flags.ts'
+import { namedBy, ON_APACHE, planFlags } from '../../config/profile/command-flags.ts'
 import type { Plan } from '../../config/profile/plan.ts'
 
 /** The comparison on Apache ZooKeeper that checks a recommendation, with the profiles and the load of its search. */
@@ -16,4 +16,19 @@ export function checkCommand(plan: Plan, startFile: string, recommendedFile: str
     // The trials of a search are shorter than those of a comparison.
     '--duration': null,
   })
+}
+
+/** The rehearsal on Apache ZooKeeper of a change between two configurations. */
+export function rehearsalCommand(plan: Plan, startFile: string, recommendedFile: string): string {
+  return commandLine('zktune verify', [], {
+    ...{ '--engine': 'apache', '--config': startFile, '--change-to': recommendedFile },
+    '--profile': rehearsalProfiles(plan),
+    '--zookeeper-home': plan.hosts === undefined ? plan.apache?.zookeeperHome : null,
+  })
+}
+
+/** The profiles of a search without that of its workload, because a rehearsal has its own load. */
+export function rehearsalProfiles(plan: Plan): readonly string[] {
+  const { name, file } = plan.workload
+  return namedBy(plan).profiles.filter((profile) => profile !== name && profile !== file)
 }

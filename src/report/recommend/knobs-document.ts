@@ -2,6 +2,7 @@ import { unreachable } from '../../base/kernel/assert.ts'
 import type { KnobRange } from '../../tools/recommend/space/knob-range.ts'
 import type { SearchDimension, SearchSpace } from '../../tools/recommend/space/search-space.ts'
 import { counted } from '../../base/text/numbers.ts'
+import { shownValue } from '../../config/zoocfg/secrets.ts'
 import { indented, line, paragraph, table, titled, type Document } from '../document/document.ts'
 import { strong } from '../document/text.ts'
 
@@ -14,7 +15,7 @@ export function knobsDocument({ dimensions, pinned, left }: SearchSpace, subject
   return [
     { kind: 'title', subject: `Searched: ${counted(dimensions.length, 'knob')} of ${subject}` },
     table(['knob', 'start', 'range or other values'], dimensions.map(rowOf)),
-    pinned.map(({ key, value }) => line(`Pinned: ${key}=${value}`)),
+    pinned.map(({ key, value }) => line(`Pinned: ${key}=${shownValue(key, value)}`)),
     titled(strong('Not searched'), reasons),
     line('Next: zktune explain KNOB'),
   ]

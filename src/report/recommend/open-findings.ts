@@ -1,3 +1,4 @@
+import type { Deployment } from '../../config/deployment/deployment.ts'
 import { lint, RELEASE_DEFAULT } from '../../config/lint/lint.ts'
 import type { LintFinding } from '../../config/lint/lint-rule.ts'
 import { releaseOfVersion } from '../../config/catalogue/release.ts'
@@ -6,16 +7,15 @@ import type { Recommendation } from '../../tools/recommend/recommendation.ts'
 
 /** Errors and warnings that remain in the recommended file. A search does not find them, because most do not change the speed. */
 export function openFindings(
-  { startFile, zookeeperVersion }: Pick<Recommendation, 'startFile' | 'zookeeperVersion'>,
-  zooCfg: string,
+  { zookeeperVersion }: Pick<Recommendation, 'zookeeperVersion'>,
+  { servers }: Deployment,
 ): readonly LintFinding[] {
-  // A new file has example hosts.
-  if (startFile === null) return []
-  const findings = lint([{ file: 'zoo.cfg', text: zooCfg }], releaseOfVersion(zookeeperVersion) ?? RELEASE_DEFAULT)
-  return findings.filter(({ severity }) => severity !== 'info')
+  return lint(servers, releaseOfVersion(zookeeperVersion) ?? RELEASE_DEFAULT).filter(
+    ({ severity }) => severity !== 'info',
+  )
 }
 
-/** `Lint reports 1 error and 2 warnings in the recommended zoo.cfg.`; empty without findings. */
+/** `Lint reports 1 error and 2 warnings in the recommended files.`; empty without findings. */
 export function openFindingsText(findings: readonly LintFinding[]): string {
   const parts = (['error', 'warning'] as const).flatMap((severity) => {
     const count = findings.filter((finding) => finding.severity === severity).length
@@ -23,5 +23,5 @@ export function openFindingsText(findings: readonly LintFinding[]): string {
   })
   return parts.length === 0
     ? ''
-    : `Lint reports ${parts.join(' and ')} in the recommended zoo.cfg, which the search does not fix.`
+    : `Lint reports ${parts.join(' and ')} in the recommended files, which the search does not fix.`
 }

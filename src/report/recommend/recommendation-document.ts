@@ -4,7 +4,7 @@ import { commandLine } from '../../base/text/command-line.ts'
 import type { Plan } from '../../config/profile/plan.ts'
 import { metricName } from '../../harness/measure/metric.ts'
 import { findKnob } from '../../config/catalogue/catalogue.ts'
-import { isJvmKey } from '../../config/profile/jvm-options.ts'
+import { isJvmKey, jvmOptionOf } from '../../config/profile/jvm-options.ts'
 import type { ChangeVerdict } from '../../tools/recommend/tuning.ts'
 import type { LoggedTrial } from '../../tools/recommend/trial-log.ts'
 import { changedKeys } from '../../tools/recommend/space/configuration-space.ts'
@@ -13,21 +13,37 @@ import { SEARCH_KNOBS } from '../../tools/recommend/space/search-knob-data.ts'
 import { apacheNote, tradesOf } from '../../tools/recommend/space/search-space.ts'
 import { counted, sizeText } from '../../base/text/numbers.ts'
 import { confirmingServers, gainText, isUntested, keptChanges } from '../../tools/recommend/recommendation.ts'
-import type { DerivedSetting, Recommendation } from '../../tools/recommend/recommendation.ts'
+import type { DerivedSetting, ListedChange, Recommendation } from '../../tools/recommend/recommendation.ts'
+import type { Deployment } from '../../config/deployment/deployment.ts'
+import { listedChanges } from '../../tools/recommend/listed-changes.ts'
+import { jvmValueOf } from '../../tools/recommend/read-back.ts'
+import { DIFF_FILE, shownDiff } from './files/changes-diff.ts'
+import type { RecommendedDeployment } from './files/recommended-deployment.ts'
+import { freshZooCfg } from './files/zoo-cfg-file.ts'
+import {
+  openRehearsal,
+  patchCommand,
+  rehearsalText,
+  rolloutRisks,
+  rolloutSection,
+  wayBackSection,
+  type Destination,
+} from './rollout-section.ts'
 import { diskText } from '../../tools/recommend/disk-text.ts'
-import { capacitySection } from './capacity-section.ts'
+import { capacitySection, scalabilityLaw } from './capacity-section.ts'
 import { recoverySection } from './recovery-section.ts'
 import { openFindings, openFindingsText } from './open-findings.ts'
 import { answerText, verdictText } from './verdict-text.ts'
 import type { LintFinding } from '../../config/lint/lint-rule.ts'
 import { evidence } from './recommend-charts.ts'
-import { securitySection } from './security-section.ts'
+import { securityPrices, securitySection } from './security-section.ts'
 import { hideSecrets } from '../../config/zoocfg/secrets.ts'
 import { namedBy, workloadFlags } from '../../config/profile/command-flags.ts'
 import { isForApache } from '../bench/bench-summary.ts'
 import {
   commandAfter,
   commands,
+  folded,
   group,
   inDepth,
   line,
@@ -46,54 +62,71 @@ const DEPENDS_ON_CORES = /Threads$|^jvm\.collector$/
 const PRAVEGA = words`There is no file for the Pravega operator. It adds ${code('skipACL=yes')} and its own list of four-letter words, so its servers would differ from the measured ones. Use the StatefulSet or the Stackable operator.`
 
 interface RecommendedFiles {
-  /** The other files in its folder, each with its purpose. */
+  /** The files in its folder, each with its purpose. */
   readonly files: readonly { readonly name: string; readonly about: string }[]
-  /** Null: no configuration works. */
-  readonly zooCfg: string | null
-  /** The user's file; null without one. */
-  readonly startText: string | null
+  /** Null without a file of the user, and when no configuration works. */
+  readonly changed: RecommendedDeployment | null
+  readonly destination: Destination
 }
 
+/** The answer comes first. No file with a secret is part of it. */
 export function recommendationDocument(
   recommendation: Recommendation,
-  { files, zooCfg, startText }: RecommendedFiles,
+  { files, changed, destination }: RecommendedFiles,
 ): Document {
-  const { plan, startFile } = recommendation
-  const findings = zooCfg === null ? [] : openFindings(recommendation, zooCfg)
+  const { plan, startFile, afterwards, tuning } = recommendation
+  const findings = changed === null ? [] : openFindings(recommendation, changed.after)
+  const isFresh = startFile === null && tuning.verdict.kind !== 'nothing-works'
   const subject = `Recommendation for ${plan.workload.name} on ${ensembleText(recommendation)}${startFile === null ? '' : `, from ${startFile}`}`
   return [
     inDepth({ kind: 'title', subject, answer: answerText(recommendation) }),
-    group(line(openFindingsText(findings)), line(verdictText(recommendation))),
+    group(line(verdictText(recommendation)), line(rehearsalText(recommendation)), line(openFindingsText(findings))),
     inDepth(
+      section('Changes', changesTable(listedChanges(recommendation)) ?? paragraph('Nothing changes.')),
+      section('Diff', changed === null ? null : diff(changed)),
+      section('The new zoo.cfg', isFresh ? listing(hideSecrets(freshZooCfg(recommendation)), 'properties') : null),
+      section('Risks', risks(recommendation, changed)),
+      section('Rollout', changed && rolloutSection(recommendation, changed, destination)),
+      section('The way back', changed && wayBackSection(recommendation, changed, destination)),
       section('Lint findings', list(findings.map(findingText))),
-      section('Changes', changesTable(recommendation) ?? paragraph('No searched setting changes.')),
-      section('Fixed before the search', fixesTable(recommendation)),
-      section(
-        'Derived settings',
-        table(['setting', 'before', 'after', 'basis', 'reason'], recommendation.derived.map(derivedRow)),
-      ),
-      section('Rejected changes', putBackTable(recommendation)),
+      section('Security', changed && securitySection(recommendation, changed.before)),
       section('Evidence', evidence(recommendation)),
+      section('Rejected changes', putBackTable(recommendation), withheldTable(recommendation)),
       section('Capacity', capacitySection(recommendation)),
       section('Recovery of servers', recoverySection(recommendation)),
-      section('Security', securitySection(recommendation, startText)),
-      section('Risks', risks(recommendation)),
-      section('The resulting zoo.cfg', listing(hideSecrets(zooCfg ?? ''), 'properties')),
-      section('Method', provenance(recommendation), titled('Repeat this search', commands(recommendation.line))),
-      section('Before production use', checks(recommendation)),
-      section('Files', list(files.map(({ name, about }) => [code(name), `: ${about}`])), paragraph(PRAVEGA)),
+      section(
+        'Method',
+        provenance(recommendation),
+        titled('Repeat this search', commands(recommendation.line)),
+        titled('Check the result', checks(recommendation, destination)),
+      ),
+      section('Files', list(files.map(({ name, about }) => [code(name), `: ${about}`]))),
+      folded(
+        'Side findings',
+        scalabilityLaw(recommendation),
+        securityPrices(afterwards?.security ?? null),
+        paragraph(PRAVEGA),
+      ),
     ),
   ]
 }
 
-/** The next steps after a search. @param hasApache Apache ZooKeeper is installed on this machine */
-export function afterSearch({ tuning, plan, startFile }: Recommendation, folder: string, hasApache: boolean): Document {
+/** The changes and the next steps, for the terminal. @param hasApache Apache ZooKeeper is installed on this machine */
+export function afterSearch(
+  recommendation: Recommendation,
+  changed: RecommendedDeployment | null,
+  destination: Destination,
+  hasApache: boolean,
+): Document {
+  const { tuning, plan, startFile } = recommendation
+  const { folder, config } = destination
   const rest =
     tuning.verdict.kind === 'nothing-works'
       ? ', and check the starting file with zktune lint'
-      : `. The configuration is ${folder}/zoo.cfg`
-  const next = line(`Next: read ${folder}/RECOMMENDATION.md${rest}.`)
-  if (!hasApache || !isForApache(plan) || startFile === null) return next
+      : `. The configuration is ${config ?? `${folder}/zoo.cfg`}`
+  const rows = listedChanges(recommendation).map((change) => {
+    return [...valuesRow(change), changed?.byHand.some(({ key }) => key === change.key) === true ? 'by hand' : 'yes']
+  })
   const flags = {
     '--config': startFile,
     '--profile': namedBy(plan).profiles,
@@ -101,10 +134,21 @@ export function afterSearch({ tuning, plan, startFile }: Recommendation, folder:
     ...workloadFlags(plan),
   }
   const then =
-    tuning.verdict.kind === 'better'
-      ? checkCommand(plan, startFile, `${folder}/zoo.cfg`)
-      : commandLine('zktune recommend', [], { ...flags, '--output': `${folder}-apache` })
-  return group(next, commandAfter('Then:', then))
+    !hasApache || !isForApache(plan) || startFile === null || config === null
+      ? null
+      : tuning.verdict.kind === 'better'
+        ? checkCommand(plan, startFile, config)
+        : commandLine('zktune recommend', [], { ...flags, '--output': `${folder}-apache` })
+  const rehearsal = openRehearsal(recommendation, destination)
+  return [
+    table(['setting', 'before', 'after', 'in the files'], rows),
+    group(
+      line(`Next: read ${folder}/RECOMMENDATION.md${rest}.`),
+      then === null ? null : commandAfter('Then:', then),
+      rehearsal === null ? null : commandAfter('Rehearse:', rehearsal),
+      changed === null || changed.patched.length === 0 ? null : commandAfter('Apply:', patchCommand(changed, folder)),
+    ),
+  ]
 }
 
 function ensembleText({ recommendedPlan: plan }: Recommendation): string {
@@ -112,19 +156,34 @@ function ensembleText({ recommendedPlan: plan }: Recommendation): string {
   return plan.voters + plan.observers === 1 ? 'one server' : `${plan.voters} voters${observers}`
 }
 
-function findingText({ severity, line: at, message, mend, rule }: LintFinding): Text {
-  return words`${strong(severity)}, line ${String(at)}: ${message} (${code(rule)}). Fix: ${mend}`
+function findingText({ severity, file, line: at, message, mend, rule }: LintFinding): Text {
+  return words`${strong(severity)}, ${file.replace(/^.*[\\/]/, '')}:${String(at)}: ${message} (${code(rule)}). Fix: ${mend}`
 }
 
-function changesTable(recommendation: Recommendation): Document {
-  const rows = keptChanges(recommendation).map((change) => [
-    code(change.key),
-    code(change.from),
-    code(change.to),
-    effectText(change),
-    tradesText(change.key, recommendation.plan),
-  ])
-  return table(['setting', 'before', 'after', 'effect (95 % interval)', 'trade-off'], rows)
+function valuesRow({ key, from, to }: Pick<ListedChange, 'key' | 'from' | 'to'>): readonly Text[] {
+  return [code(key), from === null ? 'not set' : code(from), to === null ? 'removed' : code(to)]
+}
+
+function changesTable(changes: readonly ListedChange[]): Document {
+  const rows = changes.map((change) => [...valuesRow(change), change.why])
+  return table(['setting', 'before', 'after', 'reason'], rows)
+}
+
+function diff({ patched, byHand }: RecommendedDeployment): Document {
+  const keys = joined(byHand.map(({ key }) => code(key)))
+  return [
+    listing(shownDiff(patched), 'diff'),
+    patched.length === 0 ? null : paragraph('Secrets are hidden here. For patch, use ', code(DIFF_FILE), '.'),
+    byHand.length === 0 ? null : paragraph('Not in the diff, and to be changed by hand: ', keys, '.'),
+  ]
+}
+
+function withheldTable({ withheld = [], withdrawn = [] }: Recommendation): Document {
+  const rows = [
+    ...withdrawn.map((change) => [...valuesRow(change), change.why, 'the rehearsal failed']),
+    ...withheld.map((setting) => [...valuesRow(setting), setting.why, setting.because]),
+  ]
+  return table(['setting', 'yours', 'suggested', 'reason', 'not recommended because'], rows)
 }
 
 function effectText({ effect, together }: ChangeVerdict): Text {
@@ -136,17 +195,8 @@ export function derivedRow({ key, from, to, why, basis }: DerivedSetting): reado
   return [code(key), from === null ? 'not set' : code(from), code(to), basis, why]
 }
 
-function fixesTable({ mends }: Recommendation): Document {
-  if (mends.length === 0) return null
-  const rows = mends.map(({ key, line: at, from, to, why, rule }) => {
-    return [code(key), String(at), code(from), to === null ? 'removed' : code(to), [`${why} (`, code(rule), ')']]
-  })
-  const head = ['setting', 'line', 'before', 'after', 'lint finding']
-  return [paragraph('The baseline is your file with these fixes:'), table(head, rows)]
-}
-
-function putBackTable({ tuning }: Recommendation): Document {
-  const isConfirmed = tuning.verdict.kind !== 'already-fine'
+function putBackTable({ tuning, withdrawn }: Recommendation): Document {
+  const isConfirmed = tuning.verdict.kind !== 'already-fine' || withdrawn !== undefined
   const kinds = isConfirmed ? ['put-back'] : ['kept', 'put-back']
   const rows = kinds
     .flatMap((kind) => tuning.changes.filter((change) => change.kind === kind))
@@ -163,7 +213,7 @@ function putBackTable({ tuning }: Recommendation): Document {
   return table(['setting', 'tried', 'effect', 'reason'], rows)
 }
 
-function risks(recommendation: Recommendation): Document {
+function risks(recommendation: Recommendation, changed: RecommendedDeployment | null): Document {
   const { plan, recommendedPlan, tuning, objective, host } = recommendation
   const keys = keptChanges(recommendation).map(({ key }) => key)
   const unsafe = SEARCH_KNOBS.filter(({ key, tier }) => tier === 'unsafe' && keys.includes(key))
@@ -174,6 +224,9 @@ function risks(recommendation: Recommendation): Document {
     ...unsafe.map(({ key, trades }) => words`${strong(key)} is unsafe (${trades}). --allow-unsafe permitted it.`),
     keys.includes('security') &&
       words`${strong('Different security')}: ${recommendedPlan.profiles.security} instead of ${plan.profiles.security}. The end of zoo.cfg lists the required settings.`,
+    ...rolloutRisks(recommendation, changed),
+    ...keys.map((key) => words`${code(key)}: ${tradesText(key, plan)}`),
+    changed !== null && otherServersRisk(recommendation, changed.before),
     onCores.length > 0 && [
       words`The effect of ${joined(onCores.map(code))} depends on the free CPU cores. Here servers and clients shared ${counted(host.cores, 'core')}. `,
       words`Servers with more cores can gain less, or lose: check on yours with ${code('--hosts')}.`,
@@ -181,16 +234,32 @@ function risks(recommendation: Recommendation): Document {
     // The figures behind this sentence are in docs/recommend/studies.md.
     plan.engine === 'builtin' && [
       `Measured on the built-in engine, not on Apache ZooKeeper. A large difference in ${figure} usually has the same direction there, `,
-      words`a small one or one in reads often does not: search with ${code('--engine apache')}, or check it as described below before production use.`,
+      words`a small one or one in reads often does not: search with ${code('--engine apache')}, or check it as described under Method before production use.`,
     ],
     tuning.records.some(({ outcome }) => outcome.kind === 'measured' && !outcome.steady) &&
       'Some trials were not steady: throughput or latency drifted during the measurement.',
-    ...plan.notHonoured.map(({ key, reason }) => [
-      code(key),
-      ` was ignored in the trials and is unchanged: ${reason}.`,
+    ...[...new Set(plan.notHonoured.map(({ reason }) => reason))].map((reason) => [
+      'Ignored in the trials, and unchanged: ',
+      joined(plan.notHonoured.flatMap((each) => (each.reason === reason ? [code(each.key)] : []))),
+      ` (${reason}).`,
     ]),
     'Another workload may need other settings.',
   ])
+}
+
+/** How the servers of the trials differed from the user's. */
+function otherServersRisk({ plan, withheld = [] }: Recommendation, { servers: [server] }: Deployment): string | false {
+  const ofJvm = (['jvm.heapMiB', 'jvm.collector'] as const).flatMap((key) => {
+    const [own, { value, from }] = [jvmValueOf(server?.jvm ?? null, key), jvmOptionOf(plan, key)]
+    return own === null || from === 'default' || own === value ? [] : [`${key}=${value} instead of ${own}`]
+  })
+  const ofProfiles = plan.settings.flatMap(({ key, value, origin }) => {
+    const isUsual = key === '4lw.commands.whitelist' || String(findKnob(key)?.default) === value
+    if (origin === 'recommend') return withheld.some((each) => each.key === key) ? [`${key}=${value}`] : []
+    return origin.startsWith('profile ') && !isUsual ? [`${key}=${value} (${origin})`] : []
+  })
+  const all = [...ofJvm, ...ofProfiles]
+  return all.length > 0 && `The trials started with values that your files do not have: ${all.join(', ')}.`
 }
 
 function provenance(recommendation: Recommendation): Document {
@@ -226,15 +295,18 @@ function hostText({ names, cores, memoryBytes, cgroup }: Recommendation['host'])
   return `${where}${cores} cores, ${sizeText(memoryBytes)} memory${limit}`
 }
 
-function checks({ plan, zookeeperVersion, tuning, startFile }: Recommendation): Document {
+function checks(
+  { plan, zookeeperVersion, tuning, startFile }: Recommendation,
+  { folder, config }: Destination,
+): Document {
+  if (tuning.verdict.kind === 'nothing-works') return null
   const changed = changedKeys(tuning.start, tuning.recommended)
   // Two files cannot show a different size, security or log folder.
   const isOtherEnsemble = changed.some((key) => key in CHOICE_TRADES && !isJvmKey(key))
+  const result = config ?? `${folder}/zoo.cfg`
   return commands(
-    commandLine('zktune lint', ['zoo.cfg'], { '--zookeeper-version': zookeeperVersion }),
-    ...(startFile === null || changed.length === 0 || isOtherEnsemble
-      ? []
-      : [checkCommand(plan, startFile, 'zoo.cfg')]),
+    commandLine('zktune lint', [result], { '--zookeeper-version': zookeeperVersion }),
+    ...(startFile === null || changed.length === 0 || isOtherEnsemble ? [] : [checkCommand(plan, startFile, result)]),
   )
 }
 

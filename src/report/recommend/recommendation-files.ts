@@ -1,73 +1,140 @@
 /** The files of a recommendation. */
-import { readZooCfg } from '../../config/zoocfg/zoo-cfg.ts'
-import { containerFiles } from './files/containers.ts'
-import { javaEnv, recommendedHeap } from './files/java-env.ts'
+import { Secret } from '../../base/kernel/secret.ts'
+import { findKnob } from '../../config/catalogue/catalogue.ts'
+import { hideSecrets } from '../../config/zoocfg/secrets.ts'
+import { JOURNAL_FILE } from '../../tools/recommend/journal.ts'
+import { listedChanges } from '../../tools/recommend/listed-changes.ts'
+import type { ListedChange, Recommendation } from '../../tools/recommend/recommendation.ts'
 import type { ChangeVerdict, TuningResult, TuningVerdict } from '../../tools/recommend/tuning.ts'
-import type { Recommendation } from '../../tools/recommend/recommendation.ts'
-import { recommendationDocument } from './recommendation-document.ts'
-import { inProduction, jvmEvidence, zooCfgFile } from './files/zoo-cfg-file.ts'
 import type { Document } from '../document/document.ts'
-import { markdownText } from '../document/markdown.ts'
+import { changesDiff, DIFF_FILE } from './files/changes-diff.ts'
+import { containerFiles, containerInput } from './files/containers.ts'
+import { addedJavaEnv, copiedJavaEnv, javaEnv } from './files/java-env.ts'
+import type { RecommendedDeployment } from './files/recommended-deployment.ts'
+import { changedZooCfg, freshZooCfg, jvmEvidence } from './files/zoo-cfg-file.ts'
+import { recommendationDocument } from './recommendation-document.ts'
+import type { Destination } from './rollout-section.ts'
 
-/** Written by the command line, which has the script of the page. */
 export const REPORT_FILE = 'report.html'
-const PAGE_FILE = 'RECOMMENDATION.md'
+export const PAGE_FILE = 'RECOMMENDATION.md'
+export const RESULT_FILE = 'result.json'
+/** The files that a start script reads instead of java.env, or in addition to it. */
+const OTHER_JVM_FILES = ['zookeeper-env.sh', 'environment']
 
 export interface OutputFile {
   readonly name: string
   readonly text: string
 }
 
-/** @param startText the user's zoo.cfg, decoded as latin1; null without one */
-export function recommendationFiles(recommendation: Recommendation, startText: string | null): readonly OutputFile[] {
-  const files = describedFiles(recommendation, startText).map(({ name, text }) => ({ name, text }))
-  return [...files, { name: PAGE_FILE, text: markdownText(describedRecommendation(recommendation, startText)) }]
+export interface ConfigurationFile {
+  readonly name: string
+  readonly about: string
+  /** Bytes, as latin1. */
+  readonly content: Secret
+  /** The file gets the permissions that these files have. Empty: it is private. Null: it has no secrets. */
+  readonly sources: readonly string[] | null
+}
+
+/** Whether a file of the user with this name would replace one that zktune generates. zoo.cfg and java.env are meant to. */
+export function isGeneratedName(name: string): boolean {
+  const isDocument = [REPORT_FILE, PAGE_FILE, RESULT_FILE, DIFF_FILE, JOURNAL_FILE].includes(name)
+  return isDocument || /^(docker|kubernetes|server-\d+)(\/|$)/.test(name)
+}
+
+/** @param changed null without a file of the user */
+export function configurationFiles(
+  recommendation: Recommendation,
+  changed: RecommendedDeployment | null,
+): readonly ConfigurationFile[] {
+  const { recommendedPlan: plan, tuning } = recommendation
+  // Without a working configuration there is nothing to deploy.
+  if (tuning.verdict.kind === 'nothing-works') return []
+  const sources = changed?.files.map(({ source }) => source) ?? null
+  return [
+    ...(changed === null ? freshFiles(recommendation) : ownFiles(recommendation, changed)),
+    ...myids(plan.voters + plan.observers),
+    ...containerFiles(containerInput(recommendation, changed)).map(({ name, about, text }) => {
+      return { name, about, content: utf8(text), sources }
+    }),
+  ]
 }
 
 /** The content of RECOMMENDATION.md, of report.html and of the summary in the terminal. */
-export function describedRecommendation(recommendation: Recommendation, startText: string | null): Document {
-  const files = describedFiles(recommendation, startText)
-  const others = [
+export function describedRecommendation(
+  recommendation: Recommendation,
+  changed: RecommendedDeployment | null,
+  destination: Destination,
+): Document {
+  const files = [
+    ...configurationFiles(recommendation, changed).map(({ name, about }) => ({ name, about })),
+    { name: RESULT_FILE, about: 'the recommendation as JSON, as printed by --json' },
     { name: PAGE_FILE, about: 'this text as Markdown' },
     { name: REPORT_FILE, about: 'this text with charts, for a browser' },
-    { name: 'journal.ndjson', about: 'all trials in order' },
+    { name: JOURNAL_FILE, about: 'all trials in order' },
   ]
-  const zooCfg = files.find(({ name }) => name === 'zoo.cfg')?.text ?? null
-  return recommendationDocument(recommendation, { files: [...files, ...others], zooCfg, startText })
+  return recommendationDocument(recommendation, { files, changed, destination })
 }
 
-function describedFiles(
-  recommendation: Recommendation,
-  startText: string | null,
-): readonly (OutputFile & { readonly about: string })[] {
-  const { recommendedPlan: plan, tuning, tree, host, zookeeperVersion } = recommendation
-  const zooCfg = zooCfgFile(recommendation, startText)
-  const described = [
-    { name: 'zoo.cfg', text: zooCfg, about: 'the recommended configuration, with a reason for each changed line' },
-    {
-      name: 'java.env',
-      text: javaEnv(plan, tree, host.memoryBytes, jvmEvidence(recommendation)),
-      about: 'heap size and other JVM options, for conf/ of Apache ZooKeeper',
-    },
-    ...myids(plan.voters + plan.observers),
-    ...containersOf(),
-    {
-      name: 'result.json',
-      text: `${JSON.stringify(recommendationJson(recommendation), null, 2)}\n`,
-      about: 'the recommendation as JSON, as printed by --json',
-    },
+function freshFiles(recommendation: Recommendation): readonly ConfigurationFile[] {
+  const { recommendedPlan, tree, host } = recommendation
+  const [zooCfg, options] = [
+    freshZooCfg(recommendation),
+    javaEnv(recommendedPlan, tree, host.memoryBytes, jvmEvidence(recommendation)),
   ]
-  // Without a working configuration there is nothing to deploy.
-  return described.filter(({ name }) => tuning.verdict.kind !== 'nothing-works' || name === 'result.json')
+  const sources = hideSecrets(zooCfg) === zooCfg ? null : []
+  return [
+    {
+      name: 'zoo.cfg',
+      about: 'a new configuration, with a reason for each changed line',
+      content: new Secret(zooCfg),
+      sources,
+    },
+    { name: 'java.env', about: 'heap size and other JVM options for new servers', content: utf8(options), sources },
+  ]
+}
 
-  function containersOf(): ReturnType<typeof containerFiles> {
-    const { settings } = readZooCfg('zoo.cfg', zooCfg)
-    // A file for one server lacks settings that the measured ensemble got from a profile.
-    const measured = plan.settings.map(({ key, value }) => [key, inProduction(key, value)] as const)
-    const values = new Map([...measured, ...[...settings].map(([key, { value }]) => [key, value] as const)])
-    const { heapMiB } = recommendedHeap(plan, tree, host.memoryBytes)
-    return containerFiles({ settings: values, plan, zookeeperVersion, heapMiB, cores: host.cores })
-  }
+/** The user's files and their diff. A zoo.cfg and a java.env stand for a deployment whose files have other names. */
+function ownFiles(recommendation: Recommendation, changed: RecommendedDeployment): readonly ConfigurationFile[] {
+  const { files, patched, after, addedOptions } = changed
+  const sources = files.map(({ source }) => source)
+  const lacks = (...names: readonly string[]): boolean => !files.some(({ name }) => names.includes(name))
+  const { text = '', made, jvm = null } = after.servers[0] ?? {}
+  const settings = listedChanges(recommendation).filter(({ key }) => findKnob(key)?.inZooCfg !== false)
+  const zooCfg = made === undefined ? text : changedZooCfg(recommendation, text, settings)
+  const isSeen = jvm !== null && addedOptions.reveal() === ''
+  const options = isSeen ? copiedJavaEnv(jvm) : addedJavaEnv(addedOptions.reveal(), jvmEvidence(recommendation))
+  const aboutOptions = isSeen
+    ? 'the JVM options in these files'
+    : 'only the JVM options to add; it does not replace your java.env'
+  return [
+    {
+      name: DIFF_FILE,
+      about: 'the changes to your files, for patch',
+      content: changesDiff(patched),
+      sources: patched.length === 0 ? null : patched.map(({ source }) => source),
+    },
+    ...files.map(({ source, name, content }) => {
+      const state = patched.some((each) => each.source === source) ? 'with the changes' : 'unchanged'
+      return { name, about: `your file ${source}, ${state}`, content, sources: [source] }
+    }),
+    ...(lacks('zoo.cfg')
+      ? [
+          {
+            name: 'zoo.cfg',
+            about: 'the zoo.cfg that a server reads with these files',
+            content: new Secret(zooCfg),
+            sources,
+          },
+        ]
+      : []),
+    ...(lacks('java.env', ...OTHER_JVM_FILES)
+      ? [{ name: 'java.env', about: aboutOptions, content: utf8(options), sources }]
+      : []),
+  ]
+}
+
+function utf8(text: string): Secret {
+  return new Secret(Buffer.from(text).toString('latin1'))
 }
 
 /** `zktune recommend --json` and result.json. The trials are in journal.ndjson. */
@@ -75,7 +142,10 @@ export interface RecommendDocument extends Omit<Recommendation, 'tuning'> {
   /** The folder of the files; absent in result.json. */
   readonly folder?: string
   readonly verdict: TuningVerdict
+  /** The changes that the search has tested. */
   readonly changes: readonly ChangeVerdict[]
+  /** Everything that differs between the starting configuration and the recommended one. */
+  readonly differences: readonly ListedChange[]
   readonly importance: TuningResult['importance']
   /** The value of every searched knob by key. */
   readonly start: Readonly<Record<string, string>>
@@ -86,12 +156,14 @@ export interface RecommendDocument extends Omit<Recommendation, 'tuning'> {
   readonly spentTrials: number
 }
 
-export function recommendationJson({ tuning, ...rest }: Recommendation): RecommendDocument {
+export function recommendationJson(recommendation: Recommendation): RecommendDocument {
+  const { tuning, ...rest } = recommendation
   const { verdict, changes, importance, start, recommended, records, spentTrials } = tuning
   return {
     ...rest,
     verdict,
     changes,
+    differences: listedChanges(recommendation),
     importance,
     start: Object.fromEntries(start),
     recommended: Object.fromEntries(recommended),
@@ -100,11 +172,12 @@ export function recommendationJson({ tuning, ...rest }: Recommendation): Recomme
   }
 }
 
-function myids(count: number): readonly (OutputFile & { readonly about: string })[] {
+function myids(count: number): readonly ConfigurationFile[] {
   if (count === 1) return []
   return Array.from({ length: count }, (_, index) => ({
     name: `server-${index + 1}/myid`,
-    text: `${index + 1}\n`,
-    about: `for the dataDir of server.${index + 1}`,
+    about: `for the dataDir of a new server.${index + 1}; existing servers keep their myid`,
+    content: new Secret(`${index + 1}\n`),
+    sources: null,
   }))
 }

@@ -41,7 +41,7 @@ function limitList({ plan, derived }: Recommendation, recovery: RecoveryResult):
       [
         code(`${key}=${ticks}`),
         ` allows ${durationText(limitMs, 3)}, ${significant(limitMs / ms, 2)} times the slowest sync ${what}. ` +
-          `The rule raises it to at least ${margin} times, as a margin for networks and busier machines, and never lowers it.`,
+          `With --tree, a rule raises it to at least ${margin} times, as a margin for networks and busier machines, and never lowers it.`,
       ],
     ]
   })

@@ -1,5 +1,6 @@
 import { commandLine } from '../../base/text/command-line.ts'
 import { ON_APACHE, workloadFlags } from '../../config/profile/command-flags.ts'
+import type { Deployment } from '../../config/deployment/deployment.ts'
 import type { Plan } from '../../config/profile/plan.ts'
 import { counted } from '../../base/text/numbers.ts'
 import { RELEASE_DEFAULT } from '../../config/lint/lint.ts'
@@ -22,23 +23,13 @@ const CLUSTERS: ReadonlyMap<number, string> = new Map([
 const OF_CLIENTS = ['clients-unauthenticated', 'clients-unencrypted']
 const OF_SERVERS = ['peers-unauthenticated', 'peers-unencrypted']
 
-/**
- * The worst open risks of the starting file, and the command that measures what TLS costs; empty without risks.
- *
- * @param startText null without a starting file
- */
+/** The worst open risks of the starting file, and the command that measures what TLS costs; empty without risks. */
 export function securitySection(
-  {
-    startFile,
-    zookeeperVersion,
-    plan,
-    afterwards,
-  }: Pick<Recommendation, 'startFile' | 'zookeeperVersion' | 'plan' | 'afterwards'>,
-  startText: string | null,
+  { zookeeperVersion, plan }: Pick<Recommendation, 'zookeeperVersion' | 'plan'>,
+  { name: startFile, servers }: Deployment,
 ): Document {
-  if (startFile === null || startText === null) return null
   const release = releaseOfVersion(zookeeperVersion) ?? RELEASE_DEFAULT
-  const risks = securityRisks([{ file: startFile, text: startText }], release)
+  const risks = securityRisks(servers, release)
   if (risks.length === 0) return null
   const shown = risks
     .slice(0, SHOWN_MAX)
@@ -53,7 +44,6 @@ export function securitySection(
     list(shown),
     paragraph('All risks and their fixes:'),
     commands(all),
-    prices(afterwards?.security ?? null),
     cost === null
       ? null
       : [paragraph('To measure the cost of TLS with intervals, with default settings:'), commands(cost)],
@@ -65,7 +55,7 @@ const PROTECTIONS: Readonly<Record<SecurityPrice['protection'], string>> = {
   servers: 'TLS between servers',
 }
 
-function prices(security: Measured<readonly SecurityPrice[]> | null): Document {
+export function securityPrices(security: Measured<readonly SecurityPrice[]> | null): Document {
   if (security === null) return null
   if (security.kind === 'not-measured') return paragraph(`The cost of TLS was not measured: ${security.why}.`)
   const change = (ratio: number | null): string => (ratio === null ? '-' : signedPercent(ratio))
@@ -76,7 +66,7 @@ function prices(security: Measured<readonly SecurityPrice[]> | null): Document {
   ])
   return [
     paragraph(
-      'Cost with the recommended settings on this machine, one measurement each, so small differences are noise:',
+      'Cost of TLS with the recommended settings on this machine, one measurement each, so small differences are noise:',
     ),
     table(['protection', ...right('throughput', 'server CPU per operation')], rows),
   ]

@@ -100,13 +100,14 @@ function autopurge(server: WrittenSettings, facts: DerivedFacts): readonly Deriv
     dailyBytes === null
       ? 'without a purge the disk eventually fills up'
       : `${rate} the log grows by ${sizeText(dailyBytes)} per day${ofRoom}, and without a purge the disk fills up`
+  const kept = Math.max(RETAINED_LEAST, Number(retained) || 0)
   const settings: DerivedSetting[] = []
-  if (from === null || Number(from) === 0 || Number(from) > hours) {
+  if (from === null || Number(from) <= 0 || Number(from) > hours) {
     settings.push({
       key: 'autopurge.purgeInterval',
       from,
       to: String(hours),
-      why: growth,
+      why: `${growth}; a purge deletes all but the newest ${kept} snapshots, and the transaction logs before them`,
       basis: 'computed',
     })
   }

@@ -4,7 +4,7 @@ import type { Plan } from '../../config/profile/plan.ts'
 import type { AppliedFix } from './fixed-start.ts'
 import type { RatioInterval } from './ablation.ts'
 import type { ChangeVerdict, TuningResult } from './tuning.ts'
-import type { FinalMeasurements } from './final-measurements.ts'
+import type { FinalMeasurements, Measured } from './final-measurements.ts'
 import type { Objective } from './objective.ts'
 import type { DiskFigures } from '../../harness/measure/disk-probe.ts'
 import type { TreeSize } from '../../harness/measure/recovery.ts'
@@ -19,6 +19,35 @@ export interface DerivedSetting {
   readonly why: string
   /** measured: from a trial of this tuning; computed: from the plan. */
   readonly basis: 'measured' | 'computed'
+}
+
+/** A value that a rule suggests, and that does not replace the user's. */
+export interface WithheldSetting extends DerivedSetting {
+  /** Why it is not recommended, as a clause. */
+  readonly because: string
+}
+
+/** One difference between the user's deployment and the recommended one. Secrets are hidden. */
+export interface ListedChange {
+  /** A setting, an option such as `jvm.heapMiB`, or `size`, `observers` or `security`. */
+  readonly key: string
+  /** Null: not set. */
+  readonly from: string | null
+  /** Null: the line is removed. */
+  readonly to: string | null
+  readonly source: 'search' | 'pin' | 'rule' | 'fix'
+  /** A clause. */
+  readonly why: string
+}
+
+/** The outcome of a rolling restart into the recommendation, and back. */
+export interface RehearsedChanges {
+  readonly verdict: 'passed' | 'failed' | 'undecided'
+  /** One sentence. */
+  readonly reason: string
+  /** The verdict says nothing about these changes. */
+  readonly notRehearsed: readonly string[]
+  readonly longestOutageMs: number
 }
 
 /** The machine of the measurement. */
@@ -55,6 +84,16 @@ export interface Recommendation {
   readonly budget: string
   readonly tuning: TuningResult
   readonly derived: readonly DerivedSetting[]
+  /** Values from rules that are not recommended. */
+  readonly withheld?: readonly WithheldSetting[]
+  /** The values of `--pin` that differ from the starting configuration. */
+  readonly pinned?: readonly Pick<ListedChange, 'key' | 'from' | 'to'>[]
+  /** The value in the user's files for each key that the search has changed; null: not set. Absent without a starting file. */
+  readonly written?: Readonly<Record<string, string | null>>
+  /** Absent without a starting file, and without changes. */
+  readonly rehearsal?: Measured<RehearsedChanges>
+  /** The changes that are not recommended, because their rehearsal has failed; absent: it has not. */
+  readonly withdrawn?: readonly ListedChange[]
   /** The expected data tree: `--tree`, or the znodes of the workload. */
   readonly tree: TreeSize
   /** `--average-writes`: writes per second in production; absent when it was not given. */

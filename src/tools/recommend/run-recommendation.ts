@@ -9,7 +9,14 @@ import type { Threshold } from '../../harness/measure/threshold.ts'
 import { isLive, WarmEnsemble } from '../../harness/trial/warm-ensemble.ts'
 import { overlaidPlan } from '../../config/profile/plan-overlay.ts'
 import type { Plan } from '../../config/profile/plan.ts'
-import type { Recommendation } from './recommendation.ts'
+import type { DeployedServer } from '../../config/deployment/deployment.ts'
+import { ServerView } from '../../config/deployment/server-view.ts'
+import { RELEASE_DEFAULT } from '../../config/lint/lint.ts'
+import { findKnob } from '../../config/catalogue/catalogue.ts'
+import { appliedRules } from './applied-rules.ts'
+import { listedChanges, withoutChanges } from './listed-changes.ts'
+import { keptChanges } from './recommendation.ts'
+import type { Recommendation, RehearsedChanges } from './recommendation.ts'
 import { ConfigurationSpace, changedKeys } from './space/configuration-space.ts'
 import type { Configuration } from './space/configuration-space.ts'
 import { fasterLog } from './space/disk-bounds.ts'
@@ -17,18 +24,19 @@ import type { PromisingChange } from './space/promising-changes.ts'
 import type { SearchSpace } from './space/search-space.ts'
 import { budgetText } from './budget.ts'
 import { SavedMeasurements, runFinalMeasurements, MEASUREMENTS } from './final-measurements.ts'
-import type { FinalMeasurements, FinalMeasurementsOptions, Measurements } from './final-measurements.ts'
+import type { FinalMeasurements, FinalMeasurementsOptions, Measured, Measurements } from './final-measurements.ts'
 import { configuredPlan } from './configured-plan.ts'
-import { connectionLimit, derivedSettings } from './derived-settings.ts'
+import { connectionLimit } from './derived-settings.ts'
 import type { DerivedFacts } from './derived-settings.ts'
 import { ensembleTrials } from './ensemble-trials.ts'
 import { Journal } from './journal.ts'
+import { treeOf } from './tree-size.ts'
 import { trialLoad } from './objective.ts'
 import type { Objective } from './objective.ts'
 import { TrialLog, readRecord, recordJson } from './trial-log.ts'
 import type { RunTrial, LoggedTrial, TrialRequest } from './trial-log.ts'
 import { runTuning } from './tuning.ts'
-import type { Budget, TuningResult, TuningStage } from './tuning.ts'
+import type { Budget, ChangeVerdict, TuningResult, TuningStage } from './tuning.ts'
 
 export interface RecommendTask {
   readonly plan: Plan
@@ -47,7 +55,11 @@ export interface RecommendTask {
   readonly mends: Recommendation['mends']
   readonly startFile: string | null
   readonly host: Recommendation['host']
-  readonly tree: TreeSize
+  /** The user's server with the automatic fixes; null without --config. */
+  readonly server: DeployedServer | null
+  readonly pinned: NonNullable<Recommendation['pinned']>
+  /** `--tree`; null when it was not given. */
+  readonly statedTree: TreeSize | null
   /** `--tolerate`; null when it was not given. */
   readonly tolerate: number | null
   /** `--average-writes`, per second; null when it was not given. */
@@ -71,6 +83,8 @@ interface RecommendOptions {
   readonly onLeftBehind?: (error: Error) => void
   /** The machines of a plan with hosts. */
   readonly hosts?: RunHosts
+  /** Rehearses the listed changes. The time limit is undefined for a budget of trials. */
+  readonly rehearse: (recommendation: Recommendation, timeLimitMs: number | undefined) => Promise<RehearsedChanges>
   /** Tests pass fakes. */
   readonly run?: RunTrial
   readonly measurements?: Measurements
@@ -80,6 +94,10 @@ interface RecommendOptions {
 const FIXED_COST = 0.3
 /** The same with Apache servers, which need a long warm-up. */
 const FIXED_COST_WARM = 0.85
+/** The other final measurements leave this much of a time budget to the rehearsal. */
+const REHEARSAL_MS = 90_000
+/** In less time, Apache ZooKeeper does not even start and fill its snapshots. */
+const REHEARSAL_LEAST_MS = 10_000
 
 /** @throws ZktuneError Interrupted; the trials in the journal are kept */
 export async function runRecommendation(task: RecommendTask, options: RecommendOptions): Promise<Recommendation> {
@@ -133,29 +151,36 @@ export async function runRecommendation(task: RecommendTask, options: RecommendO
     // The next measurements need the CPU cores.
     await servers?.[Symbol.asyncDispose]()
     const recommendedPlan = configuredPlan(starting, tuning.recommended, 'recommended')
+    const tree = task.statedTree ?? treeOf(task.plan.workload)
+    const saved = new SavedMeasurements(opened.journal, opened.entries)
+    const leftMs = timeLeft(budget, log, mayExceedBudget)
+    const reservedMs = task.server === null || whyNotRehearsed(plan) !== null ? 0 : REHEARSAL_MS
     const afterwards: FinalMeasurements | null =
       tuning.verdict.kind === 'nothing-works'
         ? null
         : await runFinalMeasurements(
             {
               plan: recommendedPlan,
-              tree: task.tree,
+              tree,
               tolerate: task.tolerate,
               constraints: task.constraints,
               cores: task.host.cores,
               pricesSecurity: task.startFile !== null,
             },
-            new SavedMeasurements(opened.journal, opened.entries),
+            saved,
             options.measurements ?? MEASUREMENTS,
             {
               signal,
-              ...timeKeeper(budget, log, mayExceedBudget),
+              ...timeKeeper(() => leftMs() - reservedMs, log),
               onProgress: (progress) => options.onFinalMeasurement?.(progress),
               onLeftBehind: (error) => onLeftBehind?.(error),
               ...(hosts === undefined ? {} : { hosts }),
             },
           )
-    return {
+    const { server, statedTree, pinned } = task
+    const decided = [...keptChanges({ tuning }), ...task.space.pinned].map(({ key }) => key)
+    const facts = factsOf(tuning, task, afterwards)
+    const found: Recommendation = {
       schemaVersion: 1,
       command: 'recommend',
       startedAt: tuning.records[0]?.startedAt ?? new Date().toISOString(),
@@ -167,8 +192,10 @@ export async function runRecommendation(task: RecommendTask, options: RecommendO
       constraints: task.constraints.map(({ text }) => text),
       budget: budgetText(budget),
       tuning,
-      derived: [...needed, ...derivedSettings(plan, factsOf(tuning, task, afterwards))],
-      tree: task.tree,
+      ...appliedRules({ plan: recommendedPlan, server, facts, statedTree, needed, decided }),
+      pinned,
+      ...(server === null ? {} : { written: writtenValues(server, keptChanges({ tuning })) }),
+      tree,
       ...(task.averageWrites === null ? {} : { averageWrites: task.averageWrites }),
       afterwards,
       mends: task.mends,
@@ -176,28 +203,64 @@ export async function runRecommendation(task: RecommendTask, options: RecommendO
       zookeeperVersion: task.zookeeperVersion,
       host: task.host,
     }
+    return server === null ? found : await rehearsed(found, saved, leftMs(), options)
   } finally {
     opened.journal.close()
   }
+}
+
+/** The trials can start from other values: of a profile, or from a folder of `--log-dir`. */
+function writtenValues(server: DeployedServer, changes: readonly ChangeVerdict[]): Record<string, string | null> {
+  const view = new ServerView(server, RELEASE_DEFAULT)
+  return Object.fromEntries(changes.flatMap(({ key }) => (findKnob(key) === null ? [] : [[key, view.written(key)]])))
+}
+
+/** The recommendation with its rehearsal, and without changes that fail in it. */
+async function rehearsed(
+  found: Recommendation,
+  saved: SavedMeasurements,
+  leftMs: number,
+  { rehearse, signal }: RecommendOptions,
+): Promise<Recommendation> {
+  const changes = listedChanges(found)
+  if (changes.length === 0) return found
+  // A resumed search can derive other values, from a measurement for which the time was missing.
+  const name = `rehearsal of ${changes.map(({ key, to }) => `${key}=${to}`).join(' ')}`
+  const why = whyNotRehearsed(found.plan) ?? (leftMs < REHEARSAL_LEAST_MS ? 'the time budget was used up' : null)
+  const rehearsal: Measured<RehearsedChanges> =
+    saved.find(name) ??
+    (why === null
+      ? await saved.once(name, signal, () => rehearse(found, leftMs === Infinity ? undefined : leftMs))
+      : { kind: 'not-measured', why })
+  const hasFailed = rehearsal.kind === 'measured' && rehearsal.value.verdict === 'failed'
+  return { ...(hasFailed ? withoutChanges(found) : found), rehearsal }
+}
+
+/** A clause; null if the result can be rehearsed. */
+function whyNotRehearsed({ engine, hosts }: Plan): string | null {
+  if (engine !== 'apache') return 'only Apache ZooKeeper can rehearse for Apache ZooKeeper'
+  return hosts === undefined ? null : 'a rehearsal runs on one machine, and the search ran on --hosts'
 }
 
 function canShareServers(one: Configuration, other: Configuration): boolean {
   return changedKeys(one, other).every(isLive)
 }
 
-/** The limits that a time budget sets for the final measurements. Each takes about as long as two trials. */
+/** @returns a function for the rest of a time budget after the search, in milliseconds; Infinity without a limit */
+function timeLeft(budget: Budget, { tookMs }: TrialLog, mayExceedBudget: boolean): () => number {
+  if (budget.kind === 'trials' || mayExceedBudget) return () => Infinity
+  const endMs = performance.now() + budget.ms - tookMs
+  return () => endMs - performance.now()
+}
+
+/** The limits for the final measurements. Each takes about as long as two trials. */
 function timeKeeper(
-  budget: Budget,
+  leftMs: () => number,
   { tookMs, records }: TrialLog,
-  mayExceedBudget: boolean,
 ): Pick<FinalMeasurementsOptions, 'hasTime' | 'deadline'> {
-  if (budget.kind === 'trials' || mayExceedBudget) return { hasTime: () => true }
-  const startedMs = performance.now()
+  if (leftMs() === Infinity) return { hasTime: () => true }
   const neededMs = (2 * tookMs) / Math.max(1, records.length)
-  return {
-    hasTime: () => tookMs + performance.now() - startedMs + neededMs <= budget.ms,
-    deadline: AbortSignal.timeout(Math.max(0, Math.floor(budget.ms - tookMs))),
-  }
+  return { hasTime: () => neededMs <= leftMs(), deadline: AbortSignal.timeout(Math.max(0, Math.floor(leftMs()))) }
 }
 
 /** Rule-based proposals: the log on the fastest disk, and all searched knobs at their defaults, which often repairs a bad file. */

@@ -102,3 +102,17 @@ test('a search that applied other -D options is not resumed', async () => {
   expect((await resumed(5_000_000)).stdout).toContain('"value": "5000000"')
   expect((await resumed(6_000_000)).stderr).toMatch(/java\.env:\s+the\s+file\s+has\s+changed/)
 })
+
+test('a resumed search does not recommend the fix of an earlier release that moves the data', async () => {
+  const text = readFileSync(START, 'latin1').replace('/var/lib/zookeeper', '/var/lib/zookeeper # snapshots')
+  const fixes = [{ rule: 'comment-in-value', key: 'dataDir', line: 4, from: '', to: '/var/lib/zookeeper', why: '' }]
+  const saved = readFileSync(new URL('journals/finished-v2.ndjson', import.meta.url), 'utf8')
+    .replaceAll('FOLDER', folder)
+    .replace(/(?<="configHash":")\w+/, createHash('sha256').update(text).digest('hex'))
+    .replace('"fixes":[]', `"fixes":${JSON.stringify(fixes)}`)
+  writeFileSync(join(folder, 'zoo.cfg'), text)
+  writeFileSync(join(folder, 'adv', 'journal.ndjson'), saved)
+  const { code, stderr } = await zktune('recommend', '--resume', join(folder, 'adv'))
+  expect(code, stderr).toBe(0)
+  expect(readFileSync(join(folder, 'adv', 'zoo.cfg'), 'latin1')).toContain('dataDir=/var/lib/zookeeper # snapshots\n')
+}, 60_000)

@@ -16,6 +16,8 @@ import { htmlText } from '../../../src/report/document/html.ts'
 
 const HOSTILE = `<img src=x onerror=alert(1)>"'`
 
+const HERE = { folder: HOSTILE, config: null }
+
 const comparison = comparisonExample()
 const recommendation = { ...recommendationWith(), startFile: `${HOSTILE}.cfg` }
 const estimate = (value: number) => ({ value, low: 0.9 * value, high: 1.1 * value })
@@ -100,7 +102,7 @@ const PAGES: readonly Page[] = [
   },
   {
     name: 'recommendation',
-    html: () => htmlText(describedRecommendation(recommendation, `# ${HOSTILE}\ntickTime=2000\n`), pageAssets()),
+    html: () => htmlText(describedRecommendation(recommendation, null, HERE), pageAssets()),
     charts: ['effects', 'importance', 'capacity'],
     shows: ['effects', 'maxBatchSize: 1.50 (1.25 to 1.80)'],
   },
@@ -168,7 +170,8 @@ describe.runIf(has('chromium'))('report pages in Chromium', () => {
 })
 
 test('the page of a recommendation shows no influence of settings without a confirmed gain', () => {
-  const page = (shown: typeof recommendation): string => htmlText(describedRecommendation(shown, null), pageAssets())
+  const page = (shown: typeof recommendation): string =>
+    htmlText(describedRecommendation(shown, null, HERE), pageAssets())
   expect(page(recommendation)).toContain('has the largest influence')
   expect(page({ ...recommendation, tuning: { ...recommendation.tuning, changes: [] } })).not.toContain(
     'has the largest influence',

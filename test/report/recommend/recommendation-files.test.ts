@@ -2,7 +2,6 @@ import { describe, expect, test } from 'vitest'
 import { parseAllDocuments } from 'yaml'
 
 import { changedKeys } from '../../../src/tools/recommend/space/configuration-space.ts'
-import { recommendationFiles } from '../../../src/report/recommend/recommendation-files.ts'
 import type { Recommendation } from '../../../src/tools/recommend/recommendation.ts'
 import { verdictText } from '../../../src/report/recommend/verdict-text.ts'
 import { commentedText } from '../../../src/report/recommend/files/zoo-cfg-text.ts'
@@ -10,9 +9,10 @@ import { parseObjective } from '../../../src/tools/recommend/objective.ts'
 import { lint } from '../../../src/config/lint/lint.ts'
 import { readZooCfg } from '../../../src/config/zoocfg/zoo-cfg.ts'
 import { AFTERWARDS, BETTER, recommendationWith, START } from './recommendation-example.ts'
+import { writtenFiles } from './written-files.ts'
 
 function filesOf(recommendation: Recommendation, startText: string | null = START): ReadonlyMap<string, string> {
-  return new Map(recommendationFiles(recommendation, startText).map(({ name, text }) => [name, text]))
+  return writtenFiles(recommendation, startText)
 }
 
 describe('the zoo.cfg', () => {
@@ -20,8 +20,8 @@ describe('the zoo.cfg', () => {
     expect(filesOf(recommendationWith()).get('zoo.cfg')).toBe(
       START.replace(
         'maxBatchSize = 20\n',
-        '# was 20; without this change: -33 % [-44 %, -20 %] (95 % interval); measured on 2026-11-22 with the built-in engine\n# On Apache ZooKeeper, small batches cost less throughput.\nmaxBatchSize=900\n',
-      ) + '\n# Added by zktune recommend\n# was not set; measured: the disk fills up\nautopurge.purgeInterval=1\n',
+        '# was 20; without this change: -33 % [-44 %, -20 %] (95 % interval); measured on 2026-11-22 with the built-in engine\n# On Apache ZooKeeper, small batches cost less throughput.\nmaxBatchSize = 900\n',
+      ) + '\n# Added by zktune recommend\n# was not set; the disk fills up\nautopurge.purgeInterval=1\n',
     )
   })
 
@@ -31,7 +31,7 @@ describe('the zoo.cfg', () => {
     expect(files.get('zoo.cfg')).toContain(
       '# mine\n# was "2s"; fixed before the search: tickTime is "2s" (snap-retain)\ntickTime=2000\n',
     )
-    expect(files.get('RECOMMENDATION.md')).toContain('| `tickTime` | 2 | `2s` | `2000` | tickTime is "2s"')
+    expect(files.get('RECOMMENDATION.md')).toContain('| `tickTime` | `2s` | `2000` | tickTime is "2s"')
   })
 
   test('has only derived settings when the start is already fine', () => {
@@ -60,7 +60,7 @@ describe('the zoo.cfg', () => {
   test('keeps continued lines, unusual separators and a missing last newline', () => {
     const text = 'a=1\\\n  2\nmaxBatchSize:20'
     const settings = [{ key: 'maxBatchSize', value: '5', comment: ['two\nlines'] }]
-    expect(commentedText(text, settings)).toBe('a=1\\\n  2\n# two lines\nmaxBatchSize=5')
+    expect(commentedText(text, settings)).toBe('a=1\\\n  2\n# two lines\nmaxBatchSize:5')
     const added = commentedText('a=1\\\n  2\nb', [{ key: 'c', value: '3', comment: [] }])
     expect(readZooCfg('x', added).settings.get('c')?.value).toBe('3')
     expect(readZooCfg('x', added).settings.get('b')?.value).toBe('')
@@ -78,12 +78,15 @@ test('java.env and the container files have the measured JVM options, with their
   const { plan, recommendedPlan, tuning, ...rest } = recommendationWith()
   const apache = { zookeeperHome: null, heapBytes: 2_000 * 2 ** 20, jvm: { 'jvm.collector': 'Serial' } } as const
   const change = { kind: 'kept', key: 'jvm.collector', from: 'G1', to: 'Serial' } as const
-  const files = filesOf({
-    ...rest,
-    plan: { ...plan, engine: 'apache' },
-    recommendedPlan: { ...recommendedPlan, engine: 'apache', apache },
-    tuning: { ...tuning, changes: [{ ...change, effect: { ratio: 1.25, low: 1.2, high: 1.333 } }] },
-  })
+  const files = filesOf(
+    {
+      ...rest,
+      plan: { ...plan, engine: 'apache' },
+      recommendedPlan: { ...recommendedPlan, engine: 'apache', apache },
+      tuning: { ...tuning, changes: [{ ...change, effect: { ratio: 1.25, low: 1.2, high: 1.333 } }] },
+    },
+    null,
+  )
   const env = files.get('java.env')
   expect(env).toContain(
     '# jvm.collector=Serial: was G1; without this change: -20 % [-25 %, -17 %] (95 % interval); measured on 2026-11-22 with Apache ZooKeeper\n',
@@ -104,7 +107,8 @@ test('files for containers contain the recommended settings and the measured lim
   expect(settings.get('maxBatchSize')?.value).toBe('900')
   // From the profile of the measured ensemble.
   expect(settings.get('initLimit')?.value).toBe('10')
-  expect(settings.get('4lw.commands.whitelist')?.value).toBe('srvr,ruok,mntr')
+  expect(settings.has('4lw.commands.whitelist')).toBe(false)
+  expect(filesOf(recommendationWith(), null).get('kubernetes/statefulset.yaml')).toContain('whitelist=srvr,ruok,mntr')
 })
 
 test('the page gives the reason for the missing file of the Pravega operator', () => {
@@ -123,9 +127,11 @@ test('the page begins with what lint reports in the recommended file, and lists 
   const fine = recommendationWith({ kind: 'already-fine', gain: null })
   const page = filesOf(fine, `${START}forceSync=no\n`).get('RECOMMENDATION.md') ?? ''
   expect(page).toMatch(
-    /^# .*\n\n\*\*The budget ended .*\*\*\n\nLint reports 1 error and \d warnings in the recommended zoo\.cfg/,
+    /^# .*\n\n\*\*The budget ended .*\*\*\n\n.*\n\nLint reports 1 error and \d warnings in the recommended files/,
   )
-  expect(page).toMatch(/## Lint findings\n\n- \*\*error\*\*, line 11: forceSync is no \(`force-sync-off`\)\. Fix: /)
+  expect(page).toMatch(
+    /## Lint findings\n\n- \*\*error\*\*, start\.cfg:11: forceSync is no \(`force-sync-off`\)\. Fix: /,
+  )
   expect(page).not.toMatch(/already fine|Influence of each setting/)
 })
 
@@ -157,11 +163,14 @@ test('a change measured on the built-in engine says how its effect differs on Ap
 
 test('the page has changes, rejected changes, capacity and risks', () => {
   const page = filesOf(recommendationWith()).get('RECOMMENDATION.md') ?? ''
-  expect(page).toContain('throughput: +50 % [+30 %, +70 %] with 1 change')
-  expect(page).toContain('| `maxBatchSize` | `20` | `900` | +50 % [+25 %, +80 %] |')
+  expect(page).toContain('throughput: +50 % [+30 %, +70 %] (95 % interval)')
+  expect(page).toContain('The recommendation has 2 changes: 1 from the search, 1 from rules.')
+  expect(page).toContain('| `maxBatchSize` | `20` | `900` | +50 % [+25 %, +80 %] (95 % interval) |')
   expect(page).toContain('| `snapCount` | `300000` | - | no predicted benefit |')
   expect(page).toContain('no writes for 812 ms after the loss of the leader')
-  expect(page).toMatch(/^zktune compare start\.cfg zoo\.cfg --engine apache --workload write-heavy .*--warmup steady$/m)
+  expect(page).toMatch(
+    /^zktune compare start\.cfg advice\/start\.cfg --engine apache --workload write-heavy .*--warmup steady$/m,
+  )
   expect(page).toContain('- budget: 60 trials')
 })
 
@@ -244,7 +253,7 @@ describe('an ensemble that is another', () => {
     expect(files.get('kubernetes/statefulset.yaml')).toContain('replicas: 5')
     const page = files.get('RECOMMENDATION.md')
     expect(page).toContain('# Recommendation for write-heavy on 5 voters, from start.cfg\n')
-    expect(page).toContain('| `size` | `3` | `5` | +40 % [+20 %, +60 %] |')
+    expect(page).toContain('| `size` | `3` | `5` | +40 % [+20 %, +60 %] (95 % interval) |')
     expect(page).not.toContain('zktune compare start.cfg')
   })
 
@@ -303,7 +312,7 @@ describe('the capacity card', () => {
     expect(text).toContain('no writes for 812 ms after the loss of the leader')
     expect(text).toContain('| 0 | 7,000 | 6,300 | 9.00 ms |\n| 1 | 6,000 | 5,400 | 12.0 ms |')
     expect(text).toContain('The throughput saturates at 32 requests in flight.')
-    expect(text).toContain('No fit of the Universal Scalability Law: it takes 6 concurrencies.')
+    expect(text).not.toContain('Scalability Law')
     expect(text).toContain('| 16 | 56 % | 5.00 ms |\n| 32 | 99 % | 6.00 ms |')
     expect(text).toMatch(/disk limit of .*: [\d,]+ synced writes per second/)
   })
@@ -372,12 +381,10 @@ test('a result from Apache ZooKeeper names joint effects, untested changes, the 
   const tuning = { ...usual.tuning, changes, start, recommended }
   const files = filesOf({ ...usual, plan: { ...usual.plan, engine: 'apache' }, tuning })
   const page = files.get('RECOMMENDATION.md')
-  expect(page).toContain(`+30 % [+20 %, +40 %], together with \`${other}\``)
-  expect(page).toContain(
-    'No trials were left to test snapCount; a search from the new file with --pin jvm.heapMiB=2000',
-  )
+  expect(page).toContain(`+30 % [+20 %, +40 %] (95 % interval), together with ${other}`)
+  expect(page).toContain('No trials were left to test snapCount; a search from the new files may gain more.')
   expect(page).not.toContain('no predicted benefit')
   expect(page).toContain(`The effect of \`${key}\` depends on the free CPU cores`)
-  expect(page).toMatch(/^zktune compare start\.cfg zoo\.cfg --engine apache .*--warmup steady --java-env$/m)
+  expect(page).toMatch(/^zktune compare start\.cfg advice\/start\.cfg --engine apache .*--warmup steady --java-env$/m)
   expect(files.get('zoo.cfg')).toContain(`without this change and that of ${other}`)
 })

@@ -3,7 +3,7 @@ import { Prng } from '../../../src/base/kernel/prng.ts'
 import { parseThreshold } from '../../../src/harness/measure/threshold.ts'
 import type { Recommendation } from '../../../src/tools/recommend/recommendation.ts'
 import { parseObjective } from '../../../src/tools/recommend/objective.ts'
-import { runRecommendation } from '../../../src/tools/recommend/run-recommendation.ts'
+import { runRecommendation, type RecommendTask } from '../../../src/tools/recommend/run-recommendation.ts'
 import { searchSpaceOf } from '../../../src/tools/recommend/space/search-space.ts'
 import { DISK } from '../../report/bench/bench-example.ts'
 import { outcomeOf, planWith } from './synthetic.ts'
@@ -20,6 +20,9 @@ export async function recommended(
   disk: Disk,
   folder: string,
   outcome: typeof outcomeOf = outcomeOf,
+  task: Partial<RecommendTask> = {},
+  rehearse: Parameters<typeof runRecommendation>[1]['rehearse'] = () =>
+    Promise.reject(new Error('no rehearsal is expected')),
 ): Promise<{
   readonly recommendation: Recommendation
   readonly ran: { readonly trials: number; readonly measurements: number }
@@ -51,9 +54,12 @@ export async function recommended(
         cgroup: { cores: null, memoryBytes: null },
         disks: [DISK],
       },
-      tree: TREE,
+      server: null,
+      pinned: [],
+      statedTree: TREE,
       tolerate: null,
       averageWrites: null,
+      ...task,
     },
     {
       disk,
@@ -61,6 +67,7 @@ export async function recommended(
       session: { schemaVersion: 1 },
       signal: new AbortController().signal,
       keep: false,
+      rehearse,
       run: ({ configuration, fraction, number }) => {
         ran.trials++
         const ended = outcome(configuration, new Prng(3).fork(`noise ${number}`), fraction)

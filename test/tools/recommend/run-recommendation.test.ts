@@ -2,13 +2,15 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 
-import { afterEach, beforeEach, expect, test } from 'vitest'
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 
 import { RealDisk } from '../../../src/base/io/real-disk.ts'
 import { recommendationJson } from '../../../src/report/recommend/recommendation-files.ts'
 import { JOURNAL_FILE } from '../../../src/tools/recommend/journal.ts'
 import { faultsOf } from '../../cli/schema/published-schema.ts'
+import { writtenFiles } from '../../report/recommend/written-files.ts'
 import { recommended } from './recommended.ts'
+import { outcomeOf, planWith } from './synthetic.ts'
 
 let folder = ''
 beforeEach(() => (folder = mkdtempSync(join(tmpdir(), 'zktune-recommended-'))))
@@ -37,4 +39,38 @@ test('when no configuration works, nothing more is measured, and the document ma
   expect(recommendation.afterwards).toBeNull()
   const document: unknown = JSON.parse(JSON.stringify(recommendationJson(recommendation)))
   expect(faultsOf(document, 'RecommendDocument')).toEqual([])
+})
+
+describe('the rehearsal', () => {
+  const text = 'tickTime=2000\nmaxBatchSize=20\n'
+  const server = { file: 'zoo.cfg', text }
+  const onApache = { server, plan: planWith(text, 'apache') }
+  const outcome = { reason: 'In the change, server 2 did not serve.', notRehearsed: [], longestOutageMs: 900 }
+
+  test('runs once on Apache ZooKeeper, also when the search is resumed', async () => {
+    const rehearse = vi.fn(() => Promise.resolve({ ...outcome, verdict: 'passed' } as const))
+    await recommended(new RealDisk(), folder, outcomeOf, onApache, rehearse)
+    const { recommendation } = await recommended(new RealDisk(), folder, outcomeOf, onApache, rehearse)
+    expect(rehearse).toHaveBeenCalledOnce()
+    const document: unknown = JSON.parse(JSON.stringify(recommendationJson(recommendation)))
+    expect(document).toMatchObject({ verdict: { kind: 'better' }, rehearsal: { value: { verdict: 'passed' } } })
+    expect(faultsOf(document, 'RecommendDocument')).toEqual([])
+  })
+
+  test('withdraws the changes when it fails', async () => {
+    const rehearse = () => Promise.resolve({ ...outcome, verdict: 'failed' } as const)
+    const { recommendation } = await recommended(new RealDisk(), folder, outcomeOf, onApache, rehearse)
+    const { differences, start, recommended: values } = recommendationJson(recommendation)
+    expect([differences, values]).toEqual([[], start])
+    const files = writtenFiles(recommendation, text)
+    expect([files.get('zoo.cfg'), files.get('changes.diff')]).toEqual([text, ''])
+    expect(files.get('RECOMMENDATION.md')).toMatch(/No change is recommended.* server 2 did not serve\..* maxBatchSize/)
+  })
+
+  test('is left to the user with the built-in engine', async () => {
+    const { recommendation } = await recommended(new RealDisk(), folder, outcomeOf, { server })
+    const page = writtenFiles(recommendation, text).get('RECOMMENDATION.md')
+    expect(page).toContain('The changes are not rehearsed: only Apache ZooKeeper')
+    expect(page).toContain('\nzktune verify --engine apache --config start.cfg --change-to advice/start.cfg')
+  })
 })

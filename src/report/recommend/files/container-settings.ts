@@ -6,16 +6,24 @@ import { releaseOfVersion } from '../../../config/catalogue/release.ts'
 import { kubernetesYaml } from '../../../base/text/kubernetes-yaml.ts'
 import { placementReason } from '../../../config/profile/placement.ts'
 import type { Plan } from '../../../config/profile/plan.ts'
-import { collectorOptions, jvmProperties } from './java-env.ts'
+import { HIDDEN, hiddenInMessage } from '../../../base/kernel/secret.ts'
+import { keyOfProperty, propertyOf } from '../../../config/catalogue/jvm-property.ts'
+import { hideSecrets, isSecret } from '../../../config/zoocfg/secrets.ts'
 
 export interface ContainerInput {
   /** The recommended zoo.cfg, and the measured settings that it does not contain. */
   readonly settings: ReadonlyMap<string, string>
   /** The plan of the recommended configuration. */
-  readonly plan: Pick<Plan, 'voters' | 'observers' | 'settings' | 'clients' | 'apache'>
+  readonly plan: Pick<Plan, 'voters' | 'observers' | 'clients' | 'apache'>
   /** The release that will run: `3.8` or `3.9.6`. */
   readonly zookeeperVersion: string
+  /** The keys whose value zktune does not know. */
+  readonly unknown: readonly string[]
   readonly heapMiB: number
+  /** Including the heap. They can hold secrets. */
+  readonly jvmOptions: readonly string[]
+  /** What the user must add to the options, in sentences. */
+  readonly jvmNotes: readonly string[]
   /** Cores that the measured servers could use. */
   readonly cores: number
 }
@@ -31,55 +39,139 @@ type Pair = readonly [key: string, value: string]
 interface HeldSettings {
   /** For zoo.cfg. */
   readonly settings: readonly Pair[]
-  /** Options for the JVM besides the heap: `-XX:+UseG1GC`, `-Djute.maxbuffer=4194304`. */
+  /** `-Xmx1024m`, `-XX:+UseG1GC`, `-Djute.maxbuffer=4194304`. */
   readonly jvmOptions: readonly string[]
-  /** The other settings, each with its reason. */
+  /** The other settings and options, each with its reason. */
   readonly leftOut: readonly string[]
+  /** What the user must do before the start, in sentences. */
+  readonly tasks: readonly string[]
+  readonly needsJaas: boolean
+}
+
+interface Platform {
+  /** Why it cannot hold a setting, as a clause; null if it can. */
+  readonly refusal: (key: string, value: string) => string | null
+  /** The path of the JAAS file in the container, and how it gets there; null: the platform cannot mount one. */
+  readonly jaas: { readonly path: string; readonly task: string } | null
 }
 
 export const [CLIENT_PORT, QUORUM_PORT, ELECTION_PORT] = [2181, 2888, 3888] as const
 const WHITELIST = '4lw.commands.whitelist'
 const TLS = /^ssl|secure|portUnification|forceHttps|httpsPort|needClientAuth/i
+const NEEDS_KEYS = 'it needs keys and certificates in the container'
+const SECRET = 'it is a secret'
+const NOT_THERE = 'the file is not in the container'
+const ADDRESSES = 'the platform defines addresses and ports'
+const JAAS = 'java.security.auth.login.config'
+const SASL = /sasl|^quorum\.auth\.|^enforce\.auth\./i
 /** Platforms provide these in their own way. */
-const PROVIDED = /^(?:server\.\d+|clientPort|dataDir|dataLogDir|dynamicConfigFile|standaloneEnabled|peerType)$/
+const PROVIDED = /^(?:server\.[\dN]+|clientPort|dataDir|dataLogDir|dynamicConfigFile|standaloneEnabled|peerType)$/
+/** Java 17, which the images have, does not start with these. */
+const REMOVED =
+  /^-XX:.*(CMS|ConcMarkSweep|ParNew|GCLogFile|PermSize|CGroupMemory|AggressiveOpts|Membar|Print(GC(?!$|Details)|Tenuring|HeapAtGC|Adaptive))/
 
-/** @param refusal why this platform cannot hold a setting, as a clause; null if it can */
-export function heldSettings(
-  { settings, plan, zookeeperVersion }: ContainerInput,
-  refusal: (key: string, value: string) => string | null,
-): HeldSettings {
+export function heldSettings(input: ContainerInput, { refusal, jaas }: Platform): HeldSettings {
+  const { settings, zookeeperVersion, unknown, jvmNotes } = input
   const release = releaseOfVersion(zookeeperVersion)
+  const ignored = (key: string): string | null => (release === null ? null : ignoredBy(key, release))
+  const logins = loginsOf(input)
+  const needsJaas = logins.length > 0 && jaas !== null
+  const withoutJaas = (key: string): string | null =>
+    jaas === null && SASL.test(key) ? 'it needs a JAAS file in the container' : null
   const held: Pair[] = []
-  const jvmOptions = [...collectorOptions(plan)]
-  const leftOut: string[] = []
-  const properties = jvmProperties(plan)
-  for (const { key, value } of properties) {
-    const reason = generalRefusal(key) ?? (/\s/.test(value) ? 'JVM options in variables cannot contain spaces' : null)
-    if (reason === null) jvmOptions.push(`-D${key}=${value}`)
-    else leftOut.push(`${key}: ${reason}`)
+  const jvmOptions: string[] = []
+  const leftOut = unknown.filter((key) => !PROVIDED.test(key)).map((key) => `${key}: zktune does not know its value`)
+  for (const option of input.jvmOptions) {
+    const name = option.replace(/=.*/s, '')
+    if (needsJaas && name === `-D${JAAS}`) continue
+    const reason = withoutJaas(name.replace(/^-D(zookeeper\.)?/, '')) ?? optionRefusal(option)
+    if (reason === null) jvmOptions.push(option)
+    else leftOut.push(`${name}: ${reason}`)
   }
   for (const [key, value] of settings) {
-    if (PROVIDED.test(key) || properties.some((property) => property.key === key)) continue
+    if (PROVIDED.test(key)) continue
     const reason =
       findKnob(key)?.inZooCfg === false
         ? 'it has no effect in zoo.cfg; Apache reads it only as a JVM property'
-        : (generalRefusal(key) ?? (release === null ? null : ignoredBy(key, release)) ?? refusal(key, value))
+        : (withoutJaas(key) ?? generalRefusal(key, value) ?? ignored(key) ?? refusal(key, value))
     if (reason === null) held.push([key, value])
-    else leftOut.push(`${key}: ${reason}`)
+    else leftOut.push(`${hiddenInMessage(key)}: ${reason}`)
   }
-  return { settings: held, jvmOptions, leftOut }
+  // The trials logged in with DIGEST-MD5, which Apache refuses in its FIPS mode.
+  const allowsDigest =
+    needsJaas && valueOf(input, 'fips-mode') === null && valueOf(input, JAAS) === null && ignored('fips-mode') === null
+  const has = (reason: string): boolean => leftOut.some((text) => text.endsWith(reason))
+  const tasks = [
+    ...(needsJaas ? [jaas.task, ...jaasLines(input, logins)] : []),
+    ...(allowsDigest ? ['fips-mode=false allows DIGEST-MD5. Remove it if you use Kerberos.'] : []),
+    ...(logins.length > 0 && jaas === null ? ['Add SASL: this file has no JAAS file, so nobody has to log in.'] : []),
+    ...(has(NEEDS_KEYS) || input.plan.clients.tls !== 'none'
+      ? ['Add key stores, trust stores and the TLS settings: this file has none of yours.']
+      : []),
+    ...(has(SECRET) ? ['Add the secrets that are left out.'] : []),
+    ...(has(NOT_THERE) ? ['Mount the files that are left out, and add their settings and options.'] : []),
+    ...jvmNotes,
+  ]
+  return {
+    settings: allowsDigest ? [...held, ['fips-mode', 'false']] : held,
+    jvmOptions: needsJaas ? [...jvmOptions, `-D${JAAS}=${jaas.path}`] : jvmOptions,
+    ...{ leftOut, tasks, needsJaas },
+  }
+}
+
+/** From zoo.cfg or from an option; null: not set. */
+function valueOf({ settings, jvmOptions }: ContainerInput, key: string): string | null {
+  const start = `-D${propertyOf(key) ?? key}=`
+  return settings.get(key) ?? jvmOptions.findLast((option) => option.startsWith(start))?.slice(start.length) ?? null
+}
+
+/** The sections that the JAAS file needs. */
+function loginsOf(input: ContainerInput): readonly string[] {
+  const isOn = (key: string): boolean => valueOf(input, key)?.toLowerCase() === 'true'
+  const ofServers = isOn('quorum.auth.enableSasl')
+  const ofClients =
+    input.plan.clients.auth === 'sasl' ||
+    isOn('sessionRequireClientSASLAuth') ||
+    (isOn('enforce.auth.enabled') && /sasl/.test(valueOf(input, 'enforce.auth.schemes') ?? '')) ||
+    valueOf(input, JAAS) !== null
+  return [...(ofClients ? ['Server'] : []), ...(ofServers ? ['QuorumServer', 'QuorumLearner'] : [])]
+}
+
+function jaasLines(input: ContainerInput, sections: readonly string[]): readonly string[] {
+  const own = valueOf(input, JAAS)
+  if (own !== null) return [`Your servers have it as ${own}. Also mount the keytabs that it names.`]
+  const login = (section: string): string =>
+    section === 'QuorumLearner' ? 'username="NAME" password="PASSWORD"' : 'user_NAME="PASSWORD"'
+  return [
+    'It needs this content, with your own names and passwords:',
+    ...sections.map(
+      (section) => `  ${section} { org.apache.zookeeper.server.auth.DigestLoginModule required ${login(section)}; };`,
+    ),
+  ]
+}
+
+function optionRefusal(option: string): string | null {
+  const [, property = '', value = ''] = /^-D([^=]*)=?(.*)$/s.exec(option) ?? []
+  if (hideSecrets(option) !== option || option.includes(HIDDEN)) return SECRET
+  if (/^-(javaagent|agentpath|agentlib|Xloggc)|^-XX:On|[=:]\.{0,2}\/|^-Dlog(4j|back)/.test(option)) return NOT_THERE
+  if (/^-D(com\.sun\.management|java\.rmi)\./.test(option)) return ADDRESSES
+  if (REMOVED.test(option)) return 'the Java of the image does not have it'
+  if (/\s/.test(option)) return 'JVM options in variables cannot contain spaces'
+  const key = keyOfProperty(property)
+  return key === null ? null : generalRefusal(key, value)
 }
 
 /** Why no platform can hold a setting; null if one can. */
-function generalRefusal(key: string): string | null {
+function generalRefusal(key: string, value: string): string | null {
   const knob = findKnob(key)
   if (/^(group|weight)\./.test(key)) return 'the platform generates the list of servers'
   if (knob?.group === 'zktune') return 'only the built-in engine has it'
-  if (TLS.test(key)) return 'it needs keys and certificates in the container'
-  if (knob?.isSecret === true) return 'it is a secret'
-  if (knob?.type === 'path') return 'the file is not in the container'
-  if (/^quorum\.auth\./.test(key)) return 'it needs a JAAS file in the container'
-  return placementReason(key) === null ? null : 'the platform defines addresses and ports'
+  if (TLS.test(key)) return NEEDS_KEYS
+  if (isSecret(key) || value.includes(HIDDEN)) return SECRET
+  if (knob?.type === 'path') return NOT_THERE
+  if (/^(admin\.serverAddress|metricsProvider\.httpHost)$/.test(key))
+    return /^(127\.0\.0\.1|localhost|0\.0\.0\.0)$/.test(value) ? null : ADDRESSES
+  return placementReason(key) === null || SASL.test(key) ? null : ADDRESSES
 }
 
 /** The measured value, or the default that the measured servers used; null without one. */
@@ -96,24 +188,22 @@ export function withStatusWord(settings: readonly Pair[]): readonly Pair[] {
   })
 }
 
-/** Options of the server's JVM. The shell of a container's `zkCli.sh` does not use them. */
-export function serverJvmFlags({ heapMiB }: ContainerInput, { jvmOptions }: HeldSettings): string {
-  return [`-Xms${heapMiB}m`, `-Xmx${heapMiB}m`, ...jvmOptions].join(' ')
-}
-
 export function yamlFile(
   input: ContainerInput,
   notes: readonly string[],
-  leftOut: readonly string[],
+  { tasks, leftOut }: HeldSettings,
   documents: readonly object[],
 ): string {
+  const part = (title: string, items: readonly string[]): readonly string[] =>
+    items.length === 0 ? [] : [title, ...items.map((text) => `  ${text}`)]
   const lines = [
-    'Generated by zktune recommend.',
+    'Generated by zktune recommend, for a new ensemble without data.',
+    ...part('Before you start it:', tasks),
     measuredText(input),
     ...notes,
-    ...(leftOut.length === 0 ? [] : ['Left out:', ...leftOut.map((text) => `  ${text}`)]),
+    ...part('Left out:', leftOut),
   ]
-  return lines.map((line) => `# ${line}\n`).join('') + kubernetesYaml(documents)
+  return lines.map((line) => `# ${line.replaceAll(/\p{Cc}/gu, ' ')}\n`).join('') + kubernetesYaml(documents)
 }
 
 function measuredText({ plan: { apache }, zookeeperVersion }: ContainerInput): string {

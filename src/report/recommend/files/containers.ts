@@ -2,6 +2,17 @@
  * The recommendation for container platforms. Each platform defines hosts, ports and folders itself. A comment at the top of each file
  * lists the settings that it does not contain.
  */
+import { findKnob } from '../../../config/catalogue/catalogue.ts'
+import { optionName, type JvmOptions } from '../../../config/deployment/jvm-options.ts'
+import { ServerView } from '../../../config/deployment/server-view.ts'
+import { RELEASE_DEFAULT } from '../../../config/lint/lint.ts'
+import { shownValue } from '../../../config/zoocfg/secrets.ts'
+import { listedChanges } from '../../../tools/recommend/listed-changes.ts'
+import type { Recommendation } from '../../../tools/recommend/recommendation.ts'
+import { treeText } from '../../../tools/recommend/tree-size.ts'
+import { collectorOptions, jvmProperties, recommendedHeap } from './java-env.ts'
+import type { RecommendedDeployment } from './recommended-deployment.ts'
+import { inProduction } from './zoo-cfg-file.ts'
 import { dockerCompose } from './docker-compose.ts'
 import type { ContainerFile, ContainerInput } from './container-settings.ts'
 import { stackable } from './stackable.ts'
@@ -9,4 +20,56 @@ import { statefulSet } from './stateful-set.ts'
 
 export function containerFiles(input: ContainerInput): readonly ContainerFile[] {
   return [dockerCompose(input), statefulSet(input), stackable(input)]
+}
+
+/** @param changed null without a file of the user */
+export function containerInput(recommendation: Recommendation, changed: RecommendedDeployment | null): ContainerInput {
+  const { recommendedPlan: plan, zookeeperVersion, host } = recommendation
+  const server = changed?.after.servers[0]
+  const view = server === undefined ? null : new ServerView(server, RELEASE_DEFAULT)
+  // The user's file can lack settings that the measured ensemble got from a profile.
+  const measured = plan.settings.filter(({ key, origin }) => {
+    return view === null || (origin.startsWith('profile ') && key !== '4lw.commands.whitelist')
+  })
+  const properties = jvmProperties({ settings: measured }).filter(({ key }) => (view?.jvmSetting(key) ?? null) === null)
+  const settings = new Map(measured.map(({ key, value }) => [key, inProduction(key, value)]))
+  for (const { key, value } of view?.knownLines ?? []) settings.set(key, shownValue(key, value))
+  for (const { key, to } of listedChanges(recommendation))
+    if (to !== null && findKnob(key) !== null) settings.set(key, to)
+  // These stay options of the JVM.
+  for (const key of settings.keys()) if ((view?.jvmSetting(key) ?? null) !== null) settings.delete(key)
+  for (const { key } of properties) settings.delete(key)
+  const { heapMiB, jvmOptions, jvmNotes } = jvmOf(recommendation, server?.jvm ?? null)
+  const isUnseen = changed !== null && (changed.before.servers[0]?.jvm ?? null) === null
+  return {
+    ...{ settings, plan, zookeeperVersion, heapMiB, cores: host.cores },
+    unknown: [...(server?.unknown?.keys.keys() ?? [])].filter((key) => !settings.has(key)),
+    jvmOptions: [...jvmOptions, ...properties.map(({ key, value }) => `-D${key}=${value}`)],
+    jvmNotes: [
+      ...(isUnseen ? ['Add your heap and your other JVM options: zktune has not seen them.'] : []),
+      ...jvmNotes,
+    ],
+  }
+}
+
+function jvmOf(
+  { recommendedPlan: plan, tree, host }: Recommendation,
+  jvm: JvmOptions | null,
+): Pick<ContainerInput, 'heapMiB' | 'jvmOptions' | 'jvmNotes'> {
+  const { heap, options = [], unknown = [], ineffective = [] } = jvm ?? {}
+  const own = options.filter((option) => !ineffective.some((each) => each.option === option)).map(({ text }) => text)
+  const isKnown = heap?.kind === 'known'
+  const heapMiB = isKnown ? Math.ceil(heap.bytes / 2 ** 20) : recommendedHeap(plan, tree, host.memoryBytes).heapMiB
+  const others = own.filter((text) => optionName(text) !== '-Xmx')
+  const jvmOptions =
+    heap === undefined
+      ? [`-Xms${heapMiB}m`, `-Xmx${heapMiB}m`, ...collectorOptions(plan)]
+      : isKnown
+        ? [heap.option.text, ...others]
+        : [`-Xmx${heapMiB}m`, ...others.filter((text) => !text.startsWith('-Xms'))]
+  const jvmNotes = [
+    ...(isKnown ? [] : [`Set the heap for your data: ${heapMiB} MiB is enough for ${treeText(tree)}.`]),
+    ...(unknown.length === 0 ? [] : ['Add the JVM options whose values zktune does not know.']),
+  ]
+  return { heapMiB, jvmOptions, jvmNotes }
 }

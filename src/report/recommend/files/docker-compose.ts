@@ -1,5 +1,5 @@
 import { propertyLine } from '../../../config/zoocfg/properties.ts'
-import { effectiveValue, heldSettings, serverIds, serverJvmFlags, serverLine, yamlFile } from './container-settings.ts'
+import { effectiveValue, heldSettings, serverIds, serverLine, yamlFile } from './container-settings.ts'
 import type { ContainerFile, ContainerInput } from './container-settings.ts'
 
 /** docker-entrypoint.sh of the official image writes zoo.cfg from these. */
@@ -18,9 +18,14 @@ export function dockerCompose(input: ContainerInput): ContainerFile {
   const { plan, zookeeperVersion } = input
   const ids = serverIds(plan)
   const servers = ids.map((id) => serverLine(id, `zookeeper-${id}`, plan)).join(' ')
-  const held = heldSettings(input, (key, value) =>
-    key in VARIABLES || !/\s/.test(value) ? null : 'its value contains spaces, which ZOO_CFG_EXTRA does not support',
-  )
+  const held = heldSettings(input, {
+    refusal: (key, value) =>
+      key in VARIABLES || !/\s/.test(value) ? null : 'its value contains spaces, which ZOO_CFG_EXTRA does not support',
+    jaas: {
+      path: '/run/secrets/jaas',
+      task: 'Put a JAAS file beside this file, as jaas.conf. The user 1000 must be able to read it.',
+    },
+  })
   const named = held.settings.flatMap(([key, value]) => (key in VARIABLES ? [[VARIABLES[key] ?? key, value]] : []))
   const extra = held.settings.filter(([key]) => !(key in VARIABLES)).map(([key, value]) => propertyLine(key, value))
   const variables = {
@@ -28,7 +33,7 @@ export function dockerCompose(input: ContainerInput): ContainerFile {
     ZOO_TICK_TIME: effectiveValue(input, 'tickTime') ?? '',
     ...(Object.fromEntries(named) as Record<string, string>),
     ...(extra.length === 0 ? {} : { ZOO_CFG_EXTRA: extra.join(' ') }),
-    SERVER_JVMFLAGS: serverJvmFlags(input, held),
+    SERVER_JVMFLAGS: held.jvmOptions.join(' '),
   }
   // Compose replaces $NAME; $$ is a dollar sign.
   const escaped = Object.entries(variables).map(([name, value]) => [name, value.replaceAll('$', '$$$$')])
@@ -46,14 +51,19 @@ export function dockerCompose(input: ContainerInput): ContainerFile {
         },
         // Two volumes, so that the log can have its own device.
         volumes: [`data-${id}:/data`, `datalog-${id}:/datalog`],
+        ...(held.needsJaas ? { secrets: ['jaas'] } : {}),
       },
     ]),
   )
   const volumes = Object.fromEntries(ids.flatMap((id) => [`data-${id}`, `datalog-${id}`].map((name) => [name, {}])))
-  const notes = ['The transaction log is in /datalog: put that volume on the fastest device.']
+  const secrets = held.needsJaas ? { secrets: { jaas: { file: './jaas.conf' } } } : {}
+  const notes = [
+    'The transaction log is in /datalog: put that volume on the fastest device.',
+    'Clients in the same network connect to zookeeper-N:2181. Add ports for clients outside of it.',
+  ]
   return {
     name: 'docker/compose.yaml',
     about: 'Docker Compose with the official image and its ZOO_* variables',
-    text: yamlFile(input, notes, held.leftOut, [{ services, volumes }]),
+    text: yamlFile(input, notes, held, [{ services, volumes, ...secrets }]),
   }
 }

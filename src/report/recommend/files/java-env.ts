@@ -1,36 +1,13 @@
-import { sizeText } from '../../../base/text/numbers.ts'
 import type { TreeSize } from '../../../harness/measure/recovery.ts'
 import { jvmFlags } from '../../../config/profile/jvm-options.ts'
 import type { Plan } from '../../../config/profile/plan.ts'
+import type { JvmOptions } from '../../../config/deployment/jvm-options.ts'
 import { findKnob } from '../../../config/catalogue/catalogue.ts'
-import { treeText } from '../../../tools/recommend/tree-size.ts'
+import { heapFor, type HeapAdvice } from '../../../tools/recommend/heap-size.ts'
 
 const MIB = 2 ** 20
-/** For an idle JVM and queued requests. */
-const BASE_BYTES = 512 * MIB
-/** Factor for objects, strings and maps around a value, and for the copies that a snapshot or a resync holds. */
-const HEAP_PER_VALUE = 4
-const OVERHEAD_PER_ZNODE_BYTES = 500
 /** Without them, a JVM with one core or little memory uses the serial collector, whose pauses are longer. */
 const GC_OPTIONS: readonly string[] = ['-XX:+UseG1GC', '-XX:MaxGCPauseMillis=100']
-/** The page cache for log and snapshots needs the rest. */
-const HEAP_SHARE_MAX = 0.5
-
-export interface HeapAdvice {
-  readonly heapMiB: number
-  readonly why: string
-}
-
-/** Heap size for Apache ZooKeeper, from the size of the data tree with a margin. */
-export function heapFor(size: TreeSize, memoryBytes: number): HeapAdvice {
-  const tree = size.znodes * (size.valueBytes + OVERHEAD_PER_ZNODE_BYTES)
-  const wanted = BASE_BYTES + HEAP_PER_VALUE * tree
-  const limit = HEAP_SHARE_MAX * memoryBytes
-  const heapMiB = Math.ceil(Math.min(Math.max(wanted, 1024 * MIB), limit) / (64 * MIB)) * 64
-  const takes = `a tree of ${treeText(size)} needs about ${sizeText(tree)}`
-  const why = `${takes}; the heap is ${HEAP_PER_VALUE} times that plus ${sizeText(BASE_BYTES)}, at least 1 GiB and at most half of the memory`
-  return { heapMiB, why }
-}
 
 /** The settings of a plan that Apache ZooKeeper reads only as JVM properties of the same name. */
 export function jvmProperties({ settings }: Pick<Plan, 'settings'>): Plan['settings'] {
@@ -51,7 +28,7 @@ export function collectorOptions({ apache }: Pick<Plan, 'apache'>): readonly str
 }
 
 /**
- * conf/java.env, which zkEnv.sh reads: options of the JVM, and settings that zoo.cfg does not support.
+ * A new conf/java.env, which zkEnv.sh reads: options of the JVM, and settings that zoo.cfg does not support.
  *
  * @param evidence lines about the changes of JVM options, with their measured effect
  */
@@ -61,16 +38,43 @@ export function javaEnv(plan: Plan, tree: TreeSize, memoryBytes: number, evidenc
     `-Xms${heapMiB}m`,
     `-Xmx${heapMiB}m`,
     ...collectorOptions(plan),
-    // The file is a shell script.
-    ...jvmProperties(plan).map(({ key, value }) => `-D${key}=${value}`.replaceAll(/["$`\\]/g, '\\$&')),
+    ...jvmProperties(plan).map(({ key, value }) => `-D${key}=${value}`),
   ]
   return [
+    '# For new servers. Do not replace a java.env that has options of your own.',
     `# Heap size: ${why}.`,
     ...evidence.map((line) => `# ${line}`),
     '# A GC pause longer than syncLimit * tickTime causes a failover.',
-    `SERVER_JVMFLAGS="${flags.join(' ')}"`,
+    flagsLine(flags),
     '# zkEnv.sh derives its own -Xmx from this value.',
     `ZK_SERVER_HEAP=${heapMiB}`,
     '',
   ].join('\n')
+}
+
+/** For a user whose options zktune has not seen. @param added lines that add options */
+export function addedJavaEnv(added: string, evidence: readonly string[]): string {
+  const lines = [
+    'Do not replace your java.env by this file: zktune has not seen the options of your JVM.',
+    added === ''
+      ? 'The recommendation changes none of them.'
+      : 'Add these lines to your own file, unless you have set the same options: Java does not start with two collectors.',
+    ...evidence,
+  ]
+  return `${lines.map((line) => `# ${line}\n`).join('')}${added}`
+}
+
+/** All options of a server that has them in another kind of file, such as a unit or a Compose file. */
+export function copiedJavaEnv({ options, unknown, heap }: JvmOptions): string {
+  const ofScript = heap.kind === 'known' && heap.option.isOfScript ? [heap.option] : []
+  return [
+    '# The JVM options of the recommended files, for zktune compare and zktune verify. Deploy changes.diff, not this file.',
+    ...(unknown.length === 0 ? [] : ['# Options whose value zktune does not know are missing here.']),
+    flagsLine([...ofScript, ...options].map(({ text }) => text)),
+    '',
+  ].join('\n')
+}
+
+function flagsLine(flags: readonly string[]): string {
+  return `SERVER_JVMFLAGS="${flags.join(' ').replaceAll(/["$`\\]/g, '\\$&')}"`
 }

@@ -12,12 +12,13 @@ const OWN_DEFAULTS = ['tickTime', 'snapCount', 'snapSizeLimitInKb', 'preAllocSiz
  */
 export function stackable(input: ContainerInput): ContainerFile {
   const { plan, zookeeperVersion, heapMiB, cores } = input
-  const held = heldSettings(input, (key) => {
+  const refusal = (key: string): string | null => {
     if (key === 'serverCnxnFactory') return 'the operator uses Netty, which TLS needs'
     if (key.startsWith('nio.')) return 'the operator uses Netty, which ignores it'
     if (key.startsWith('metricsProvider.') || key === 'authProvider.x509') return 'the operator sets it'
     return null
-  })
+  }
+  const held = heldSettings(input, { refusal, jaas: null })
   const defaults = OWN_DEFAULTS.map((key) => [key, effectiveValue(input, key) ?? ''] as const)
   const overrides = { ...Object.fromEntries(defaults), ...Object.fromEntries(withStatusWord(held.settings)) }
   const resources = {
@@ -34,7 +35,7 @@ export function stackable(input: ContainerInput): ContainerFile {
       servers: {
         config: { resources },
         configOverrides: { 'zoo.cfg': overrides },
-        jvmArgumentOverrides: { add: held.jvmOptions },
+        jvmArgumentOverrides: { add: held.jvmOptions.filter((option) => !/^-Xm[sx]|^-XX:MaxHeapSize/.test(option)) },
         roleGroups: { default: { replicas: plan.voters } },
       },
     },
@@ -51,6 +52,6 @@ export function stackable(input: ContainerInput): ContainerFile {
   return {
     name: 'kubernetes/stackable.yaml',
     about: 'a custom resource of the Stackable operator',
-    text: yamlFile(input, notes, held.leftOut, [document]),
+    text: yamlFile(input, notes, held, [document]),
   }
 }

@@ -5,7 +5,6 @@ import {
   heldSettings,
   QUORUM_PORT,
   serverIds,
-  serverJvmFlags,
   serverLine,
   withStatusWord,
   yamlFile,
@@ -14,6 +13,7 @@ import type { ContainerFile, ContainerInput } from './container-settings.ts'
 
 /** User and group `zookeeper` of the official image. */
 const IMAGE_USER = 1000
+const JAAS_SECRET = 'zookeeper-jaas'
 const PORTS = [
   { name: 'client', port: CLIENT_PORT },
   { name: 'quorum', port: QUORUM_PORT },
@@ -25,7 +25,16 @@ const SERVES = `exec 5<>/dev/tcp/127.0.0.1/${CLIENT_PORT} && echo srvr >&5 && gr
 
 export function statefulSet(input: ContainerInput): ContainerFile {
   const { plan, zookeeperVersion, heapMiB } = input
-  const held = heldSettings(input, () => null)
+  const held = heldSettings(input, {
+    refusal: (key, value) =>
+      key === 'reconfigEnabled' && value === 'true'
+        ? 'a server cannot write its list of servers into a ConfigMap'
+        : null,
+    jaas: {
+      path: '/jaas/jaas.conf',
+      task: `Create a Secret from a JAAS file: kubectl create secret generic ${JAAS_SECRET} --from-file=jaas.conf`,
+    },
+  })
   const ids = serverIds(plan)
   const members = ids.map((id) => serverLine(id, `zookeeper-${id - 1}.zookeeper-headless`, plan))
   const listensOnAll = ids.length === 1 || input.settings.has('quorumListenOnAllIPs')
@@ -46,7 +55,7 @@ export function statefulSet(input: ContainerInput): ContainerFile {
     name: 'zookeeper',
     image: `zookeeper:${zookeeperVersion}`,
     command: ['bash', '-c', START],
-    env: [{ name: 'SERVER_JVMFLAGS', value: serverJvmFlags(input, held) }],
+    env: [{ name: 'SERVER_JVMFLAGS', value: held.jvmOptions.join(' ') }],
     ports: PORTS.map(({ name, port }) => ({ name, containerPort: port })),
     // An update replaces the next pod only when the last one serves clients.
     readinessProbe: { exec: { command: ['bash', '-c', SERVES] }, periodSeconds: 5, timeoutSeconds: 5 },
@@ -55,12 +64,26 @@ export function statefulSet(input: ContainerInput): ContainerFile {
       { name: 'config', mountPath: '/conf/zoo.cfg', subPath: 'zoo.cfg' },
       { name: 'data', mountPath: '/data' },
       { name: 'datalog', mountPath: '/datalog' },
+      ...(held.needsJaas ? [{ name: 'jaas', mountPath: '/jaas', readOnly: true }] : []),
     ],
   }
+  const labelSelector = { matchLabels: labels }
   const pod = {
+    // Two servers on one node would fail together.
+    affinity: {
+      podAntiAffinity: {
+        requiredDuringSchedulingIgnoredDuringExecution: [{ labelSelector, topologyKey: 'kubernetes.io/hostname' }],
+      },
+    },
+    topologySpreadConstraints: [
+      { labelSelector, topologyKey: 'topology.kubernetes.io/zone', maxSkew: 1, whenUnsatisfiable: 'ScheduleAnyway' },
+    ],
     securityContext: { runAsUser: IMAGE_USER, runAsGroup: IMAGE_USER, fsGroup: IMAGE_USER, runAsNonRoot: true },
     containers: [container],
-    volumes: [{ name: 'config', configMap: { name: 'zookeeper' } }],
+    volumes: [
+      { name: 'config', configMap: { name: 'zookeeper' } },
+      ...(held.needsJaas ? [{ name: 'jaas', secret: { secretName: JAAS_SECRET } }] : []),
+    ],
   }
   const documents = [
     { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'zookeeper', labels }, data: { 'zoo.cfg': zooCfg } },
@@ -93,12 +116,17 @@ export function statefulSet(input: ContainerInput): ContainerFile {
     },
   ]
   const notes = [
+    ...(ids.length === 1
+      ? []
+      : [
+          `Each pod needs a node of its own, so the cluster needs ${ids.length}. For a test on fewer, remove the affinity.`,
+        ]),
     'Choose storage sizes and classes; use the fastest class for datalog.',
     ...(listensOnAll ? [] : ['quorumListenOnAllIPs: DNS may not know the name of a new pod when its server starts.']),
   ]
   return {
     name: 'kubernetes/statefulset.yaml',
     about: 'a plain StatefulSet with its ConfigMap and Service',
-    text: yamlFile(input, notes, held.leftOut, documents),
+    text: yamlFile(input, notes, held, documents),
   }
 }

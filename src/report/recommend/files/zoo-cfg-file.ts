@@ -11,32 +11,41 @@ import { SEARCHED_CHOICES } from '../../../tools/recommend/space/plan-choice.ts'
 import { apacheNote } from '../../../tools/recommend/space/search-space.ts'
 import { withMembers } from './member-lines.ts'
 import { gainText, keptChanges } from '../../../tools/recommend/recommendation.ts'
-import type { Recommendation } from '../../../tools/recommend/recommendation.ts'
-import { commentedText } from './zoo-cfg-text.ts'
+import { listedChanges } from '../../../tools/recommend/listed-changes.ts'
+import { HIDDEN } from '../../../base/kernel/secret.ts'
+import type { ListedChange, Recommendation } from '../../../tools/recommend/recommendation.ts'
+import { commentedText, withClosingComment } from './zoo-cfg-text.ts'
 import type { CommentedSetting } from './zoo-cfg-text.ts'
 
 const WORDS_KEY = '4lw.commands.whitelist'
 const WORDS = 'srvr,ruok,mntr'
 
-/** @param startText the user's file; null without one */
-export function zooCfgFile(recommendation: Recommendation, startText: string | null): string {
-  const settings = recommendedSettings(recommendation)
-  if (startText === null) return freshFile(recommendation, settings) + securityNote(recommendation, true)
-  const { plan, recommendedPlan } = recommendation
-  const isOtherSize = plan.voters !== recommendedPlan.voters || plan.observers !== recommendedPlan.observers
-  const text = isOtherSize ? withMembers(startText, recommendedPlan) : startText
-  return commentedText(text, settings) + securityNote(recommendation, false)
+/**
+ * @param text the user's file with the automatic fixes, as latin1
+ * @param changes those of the listed changes that belong into this file
+ */
+export function changedZooCfg(recommendation: Recommendation, text: string, changes: readonly ListedChange[]): string {
+  const isOtherSize = changes.some(({ key }) => key === 'size' || key === 'observers')
+  const sized = isOtherSize ? withMembers(text, recommendation.recommendedPlan) : text
+  const changed = commentedText(sized, commentedSettings(recommendation, changes))
+  return withClosingComment(changed, securityNote(recommendation, false))
+}
+
+/** For a search without a file of the user. */
+export function freshZooCfg(recommendation: Recommendation): string {
+  const text = freshFile(recommendation, commentedSettings(recommendation, listedChanges(recommendation)))
+  return withClosingComment(text, securityNote(recommendation, true))
 }
 
 /**
  * The security settings that need the user's own keys and certificates. Empty when the security is unchanged and the user's file has
  * them already.
  */
-function securityNote({ plan, recommendedPlan }: Recommendation, isFresh: boolean): string {
+function securityNote({ plan, recommendedPlan }: Recommendation, isFresh: boolean): readonly string[] {
   const { clients, profiles, settings } = recommendedPlan
   const hasPeerTls = settings.findLast(({ key }) => key === 'sslQuorum')?.value === 'true'
   const isChanged = plan.profiles.security !== profiles.security
-  if (!isChanged && !(isFresh && (clients.tls !== 'none' || hasPeerTls))) return ''
+  if (!isChanged && !(isFresh && (clients.tls !== 'none' || hasPeerTls || clients.auth === 'sasl'))) return []
   const forClients =
     clients.tls === 'none'
       ? isChanged
@@ -58,36 +67,34 @@ function securityNote({ plan, recommendedPlan }: Recommendation, isFresh: boolea
         'ssl.quorum.trustStore.location=/path/to/peer-truststore.p12',
       ]
     : []
+  const forLogins =
+    clients.auth === 'sasl'
+      ? [
+          'Clients log in with SASL. Give each server a JAAS file with its users: -Djava.security.auth.login.config=FILE.',
+          'For DIGEST-MD5 on Apache ZooKeeper 3.9 or later, add fips-mode=false.',
+        ]
+      : []
   const was = isChanged ? ` (was ${plan.profiles.security})` : ''
-  const lines = [`Measured with the security profile ${profiles.security}${was}.`, ...forClients, ...forServers]
-  return `\n${lines.map((line) => `# ${line}\n`).join('')}`
+  return [`Measured with the security profile ${profiles.security}${was}.`, ...forClients, ...forServers, ...forLogins]
 }
 
-/** Every setting that differs from the starting configuration, with its evidence as a comment. */
-function recommendedSettings(recommendation: Recommendation): readonly CommentedSetting[] {
-  const { plan, derived, tuning, mends, zookeeperVersion } = recommendation
-  const settings = keptChanges(recommendation).filter(
-    ({ key }) => !isJvmKey(key) && !SEARCHED_CHOICES.some((choice) => choice === key),
-  )
-  const searched = settings.map((change): CommentedSetting => {
-    const note = apacheNote(change.key, plan)
-    const comment = [evidenceText(change, recommendation), ...(note === null ? [] : [note])]
-    return { key: change.key, value: change.to, comment }
+/** The changes that are lines of zoo.cfg, each with its evidence as a comment. */
+function commentedSettings(
+  recommendation: Recommendation,
+  changes: readonly ListedChange[],
+): readonly CommentedSetting[] {
+  const { plan } = recommendation
+  return changes.flatMap(({ key, from, to, source, why }): readonly CommentedSetting[] => {
+    if (to === null || isJvmKey(key) || SEARCHED_CHOICES.some((choice) => choice === key)) return []
+    // The fix is in the text already, and its value can be a secret.
+    if (source === 'fix') return [{ key, value: null, comment: [`was "${from}"; fixed before the search: ${why}`] }]
+    if (to.includes(HIDDEN)) return []
+    const measured = source === 'search' ? keptChanges(recommendation).find((each) => each.key === key) : undefined
+    if (measured === undefined)
+      return [{ key, value: to, comment: [`${from === null ? 'was not set' : `was ${from}`}; ${why}`] }]
+    const note = apacheNote(key, plan)
+    return [{ key, value: to, comment: [evidenceText(measured, recommendation), ...(note === null ? [] : [note])] }]
   })
-  const ruled = derived.map(({ key, from, to, why, basis }): CommentedSetting => {
-    return { key, value: to, comment: [`${from === null ? 'was not set' : `was ${from}`}; ${basis}: ${why}`] }
-  })
-  const fixedSettings = mends.flatMap(({ key, from, to, why, rule }): readonly CommentedSetting[] => {
-    return to === null
-      ? []
-      : [{ key, value: to, comment: [`was "${from}"; fixed before the search: ${why} (${rule})`] }]
-  })
-  const pinned = tuning.verdict.kind === 'nothing-works' ? [] : searched
-  // Apache ZooKeeper does not know the keys of the built-in engine.
-  const changed = new Set([...pinned, ...ruled].map(({ key }) => key))
-  return [...fixedSettings.filter(({ key }) => !changed.has(key)), ...pinned, ...ruled].filter(
-    ({ key }) => !isIgnored(key, zookeeperVersion) && (plan.engine === 'builtin' || findKnob(key)?.group !== 'zktune'),
-  )
 }
 
 /** The kept changes of JVM options with their evidence, for java.env. */
@@ -134,7 +141,7 @@ function freshFile(recommendation: Recommendation, settings: readonly CommentedS
     lines.push(propertyLine(key, changed?.value ?? inProduction(key, value)))
   }
   for (const { key, value, comment } of byKey.values())
-    lines.push('', ...comment.map((line) => `# ${line}`), propertyLine(key, value))
+    lines.push('', ...comment.map((line) => `# ${line}`), propertyLine(key, value ?? ''))
   return `${lines.join('\n')}\n`
 }
 

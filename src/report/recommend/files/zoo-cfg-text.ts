@@ -1,10 +1,10 @@
-import { readProperties, propertyLine } from '../../../config/zoocfg/properties.ts'
-import type { Properties } from '../../../config/zoocfg/properties.ts'
+import { readProperties, setProperty } from '../../../config/zoocfg/properties.ts'
 
 /** A setting with the comment lines above it. */
 export interface CommentedSetting {
   readonly key: string
-  readonly value: string
+  /** Null: the line has its value already. */
+  readonly value: string | null
   /** Lines without `#`. */
   readonly comment: readonly string[]
 }
@@ -17,31 +17,37 @@ const ADDED = 'Added by zktune recommend'
  * duplicate keys, the last one changes, because ZooKeeper uses that one.
  */
 export function commentedText(text: string, settings: readonly CommentedSetting[]): string {
+  const newline = newlineOf(text)
   let result = text
-  const added: CommentedSetting[] = []
-  for (const setting of settings) {
-    const changed = changedInPlace(readProperties(result), setting)
-    if (changed === null) added.push(setting)
-    else result = changed
+  let hasAdded = false
+  for (const { key, value, comment } of settings) {
+    const before = readProperties(result)
+    if (value !== null) result = setProperty(before, key, value)
+    const { entries } = readProperties(result)
+    const entry = entries.findLast((each) => each.key === key)
+    if (entry === undefined) continue
+    const isNew = entries.length > before.entries.length
+    const lines = [...(isNew ? [''] : []), ...(isNew && !hasAdded ? [`# ${ADDED}`] : []), ...comment.map(commentLine)]
+    hasAdded ||= isNew
+    let start = entry.start
+    while (start > 0 && !'\r\n'.includes(result.charAt(start - 1))) start--
+    result = result.slice(0, start) + lines.map((line) => line + newline).join('') + result.slice(start)
   }
-  if (added.length === 0) return result
-  const lines = added.flatMap(({ key, value, comment }) => ['', ...comment.map(commentLine), propertyLine(key, value)])
-  const head = result === '' || /[\r\n]$/.test(result) ? result : `${result}\n`
-  return `${head}\n# ${ADDED}\n${lines.slice(1).join('\n')}\n`
+  return result
 }
 
-/** @returns null for a missing key */
-function changedInPlace({ text, entries }: Properties, { key, value, comment }: CommentedSetting): string | null {
-  const entry = entries.findLast((each) => each.key.trim() === key)
-  if (entry === undefined) return null
-  let lineStart = entry.start
-  while (lineStart > 0 && !'\r\n'.includes(text.charAt(lineStart - 1))) lineStart--
-  const before = text.slice(0, lineStart)
-  const comments = comment.map((line) => `${commentLine(line)}\n`).join('')
-  return `${before}${comments}${propertyLine(key, value)}${text.slice(entry.valueEnd)}`
+/** The text with a paragraph of comments at its end. */
+export function withClosingComment(text: string, lines: readonly string[]): string {
+  if (lines.length === 0) return text
+  const newline = newlineOf(text)
+  return [/[\r\n]$/.test(text) ? text : text + newline, ...lines.map(commentLine), ''].join(newline)
 }
 
-/** Line breaks are replaced; a backslash does not continue a comment. */
+function newlineOf(text: string): string {
+  return /\r\n|\n|\r/.exec(text)?.[0] ?? '\n'
+}
+
+/** The file has one byte for each character. A backslash does not continue a comment. */
 function commentLine(line: string): string {
-  return `# ${line.replaceAll(/[\r\n]+/g, ' ')}`
+  return `# ${line.replaceAll(/[\r\n]+/g, ' ').replaceAll(/[\u0100-\uffff]/g, '?')}`
 }

@@ -4,6 +4,7 @@ import type { Plan } from '../../../config/profile/plan.ts'
 import { serversPerMachine } from '../../../config/profile/planned-hosts.ts'
 import { JVM_KEYS } from '../../../config/profile/planned-jvm.ts'
 import type { JvmKey, PlannedJvm } from '../../../config/profile/planned-jvm.ts'
+import type { JvmOptions } from '../../../config/deployment/jvm-options.ts'
 import { CHOICE_TRADES } from './plan-choice.ts'
 import type { PlanChoice } from './plan-choice.ts'
 import type { SearchKnob } from './search-knob.ts'
@@ -58,6 +59,46 @@ export function startingJvm(plan: Plan, machine: JvmMachine): PlannedJvm {
   return { ...plan.apache?.jvm, 'jvm.collector': collector }
 }
 
+/** The largest heap of a server in a trial, in MiB. */
+export function largestHeapMiB(plan: Plan, { memoryBytes }: Pick<JvmMachine, 'memoryBytes'>): number {
+  return Math.floor((HEAPS_SHARE_MAX * memoryBytes) / 2 ** 20 / serversPerMachine(plan))
+}
+
+/**
+ * The options that a search must not vary, each with the reason. The user has chosen them for the data of production, which no trial has.
+ *
+ * @param jvm null: zktune has seen no options
+ * @param asked `--knobs`; it releases an option if the trials start from the user's value
+ */
+export function keptJvmOptions(
+  plan: Plan,
+  jvm: JvmOptions | null,
+  asked: readonly string[],
+): ReadonlyMap<JvmKey, string> {
+  const kept = new Map<JvmKey, string>()
+  if (jvm === null) return kept
+  const { heap, collector, options } = jvm
+  const keep = (key: JvmKey, option: { readonly file: string; readonly line: number } | undefined): void => {
+    if (option !== undefined && !asked.includes(key))
+      kept.set(key, `set in ${option.file}:${option.line}; add it with --knobs`)
+  }
+  if (heap.kind !== 'known' || Math.round(heap.bytes / 2 ** 20) !== heapMiBOf(plan))
+    kept.set('jvm.heapMiB', 'the trials do not start from the heap of your servers')
+  else if (!heap.option.isOfScript) keep('jvm.heapMiB', heap.option)
+  keep(
+    'jvm.gcThreads',
+    options.findLast(({ text }) => text.startsWith('-XX:ParallelGCThreads=')),
+  )
+  if (
+    collector.kind === 'unknown' ||
+    (collector.kind === 'known' && collector.name !== plan.apache?.jvm?.['jvm.collector'])
+  )
+    for (const key of ['jvm.collector', 'jvm.gcThreads'] as const)
+      kept.set(key, 'the trials do not start from the collector of your servers')
+  else if (collector.kind === 'known' && !collector.option.isOfScript) keep('jvm.collector', collector.option)
+  return kept
+}
+
 function wordsOf(key: JvmKey, plan: Plan, machine: JvmMachine): readonly string[] {
   const heapMiB = heapMiBOf(plan)
   const given = key === 'jvm.heapMiB' ? undefined : plan.apache?.jvm?.[key]
@@ -68,7 +109,7 @@ function wordsOf(key: JvmKey, plan: Plan, machine: JvmMachine): readonly string[
       return startingWith(given ?? (isServer ? 'G1' : 'Serial'), others)
     }
     case 'jvm.heapMiB': {
-      const most = (HEAPS_SHARE_MAX * machine.memoryBytes) / 2 ** 20 / serversPerMachine(plan)
+      const most = largestHeapMiB(plan, machine)
       const sizes = HEAP_FACTORS.map((factor) => Math.round(factor * heapMiB)).filter((size) => size <= most)
       return startingWith(String(heapMiB), sizes.map(String))
     }

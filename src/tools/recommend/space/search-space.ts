@@ -15,6 +15,7 @@ import { noFindings } from '../../../config/zoocfg/findings.ts'
 import { releaseOfVersion } from '../../../config/catalogue/release.ts'
 import type { Release } from '../../../config/catalogue/release.ts'
 import { checkSetting } from '../../../config/zoocfg/setting-check.ts'
+import { hideSecrets, shownValue } from '../../../config/zoocfg/secrets.ts'
 import { knobDefault } from './knob-default.ts'
 import { ignoredBy } from '../../../config/catalogue/known-since.ts'
 import { jvmChoice, jvmKnobs } from './jvm-knobs.ts'
@@ -69,6 +70,8 @@ export interface SpaceOptions {
   readonly release: Release
   /** The knobs that a resumed search began with; they replace the selection. */
   readonly searchedKeys?: readonly string[]
+  /** The JVM options that stay as the user has them, each with the reason. */
+  readonly keptJvm?: ReadonlyMap<string, string>
   /** The memory of this machine: it limits the heap of Apache servers. Default: unlimited. */
   readonly memoryBytes?: number
 }
@@ -101,7 +104,7 @@ export function searchSpaceOf(plan: Plan, options: SpaceOptions, cores: number):
     }
     const pin = pinned.find((each) => each.key === key)
     if (pin !== undefined) {
-      left.push({ key, tier, because: `pinned to ${pin.value}` })
+      left.push({ key, tier, because: `pinned to ${shownValue(key, pin.value)}` })
       continue
     }
     const fallback = knobDefault(key, cores, valueOf)
@@ -147,7 +150,7 @@ function choiceDimension({ key, words, because }: PlanChoice, own?: SearchKnob):
 function reasonForJvm(
   { knob: { key }, words }: JvmKnob,
   plan: Plan,
-  { knobs, searchedKeys }: SpaceOptions,
+  { knobs, searchedKeys, keptJvm }: SpaceOptions,
   pinned: readonly Setting[],
 ): { readonly isSearched: boolean; readonly because: string } {
   const no = (because: string): { readonly isSearched: false; readonly because: string } => ({
@@ -162,6 +165,8 @@ function reasonForJvm(
   }
   const isAsked = knobs?.includes(key) === true
   if (searchedKeys !== undefined && !searchedKeys.includes(key)) return no('not part of the search when it began')
+  const kept = searchedKeys === undefined ? keptJvm?.get(key) : undefined
+  if (kept !== undefined) return no(kept)
   if (knobs !== null && !isAsked) return no('not selected by --knobs')
   if (words.length < 2) return no('this machine allows only one value')
   return { isSearched: true, because: isAsked ? '--knobs' : 'searched by default' }
@@ -258,10 +263,17 @@ function notUnsafe(key: string): Problem {
   return { code: 'UsageConflict', where: `--allow-unsafe ${key}`, what, mend: `Use --knobs ${key}.` }
 }
 
+/** The value of `--pin` without a secret. */
+export function shownPin(text: string): string {
+  const at = text.indexOf('=')
+  const key = text.slice(0, at).trim()
+  return at < 1 ? hideSecrets(text) : text.slice(0, at + 1) + shownValue(key, text.slice(at + 1))
+}
+
 /** Any ZooKeeper setting can be pinned, also outside the search range. */
 function readPin(text: string, plan: Plan, options: SpaceOptions, problems: Problem[]): Setting | null {
   const at = text.indexOf('=')
-  const where = `--pin ${text}`
+  const where = `--pin ${shownPin(text)}`
   if (at < 1) {
     problems.push({ code: 'BadConfigValue', where, what: 'this is not a setting', mend: 'Use key=value.' })
     return null

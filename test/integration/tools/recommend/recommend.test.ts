@@ -41,11 +41,12 @@ async function ended(run: Run, count: number): Promise<void> {
 
 test('recommend continues with the interrupted trial after SIGKILL, and prints the resume command after Ctrl-C', async () => {
   const config = join(folder, 'start.cfg')
-  writeFileSync(config, 'tickTime=2000\nmaxBatchSize=200\n')
+  const text = 'tickTime=2000\nmaxBatchSize=200\nssl.keyStore.password=s3cr3t\n'
+  writeFileSync(config, text)
   const output = join(folder, 'state-of-test-advice')
   const flags = ['--profile', 'standalone', '--config', config, '--workload', 'write-heavy', '--seed', '5']
   const short = ['--duration', '300ms', '--warmup', '100ms', '--budget', '30 trials', '--output', output]
-  const first = recommend(...flags, ...short)
+  const first = recommend(...flags, ...short, '--pin', 'DigestAuthenticationProvider.superDigest=super:s3cr3t')
   await ended(first, 1)
   first.child.kill('SIGKILL')
   await first.ended
@@ -70,7 +71,8 @@ test('recommend continues with the interrupted trial after SIGKILL, and prints t
   }
   expect(next[0]).toEqual(next[1])
   expect(existsSync(join(output, 'zoo.cfg'))).toBe(false)
-  expect(readFileSync(config, 'utf8')).toBe('tickTime=2000\nmaxBatchSize=200\n')
+  expect(readFileSync(config, 'utf8')).toBe(text)
+  expect(readFileSync(journal, 'utf8')).not.toContain('s3cr3t')
   // The servers of the killed process exit by themselves. The other processes leave nothing behind.
   await expect.poll(() => processesIn(folder), { timeout: 20_000 }).toEqual([])
   expect(leftIn(folder).filter((name) => name.startsWith('zktune')).length).toBeLessThanOrEqual(1)

@@ -2,12 +2,12 @@ import { execFileSync, spawn, spawnSync } from 'node:child_process'
 import type { ChildProcess } from 'node:child_process'
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { dirname, join } from 'node:path'
+import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { parseAllDocuments } from 'yaml'
 import { askServer } from '../../../../src/harness/ensemble/four-letter-word.ts'
-import { recommendationFiles } from '../../../../src/report/recommend/recommendation-files.ts'
+import { writeFiles, writtenFiles } from '../../../report/recommend/written-files.ts'
 import { BETTER, recommendationWith } from '../../../report/recommend/recommendation-example.ts'
 import { freePorts } from '../../../releases/free-ports.ts'
 import { leaderPort, untilServing } from '../../servers-under-test.ts'
@@ -42,12 +42,8 @@ test('Apache ZooKeeper 3.9 starts with the recommended files, without changes', 
   // Each server has its own working directory.
   const start = `tickTime=2000\ninitLimit=10\nsyncLimit=5\ndataDir=data\nadmin.enableServer=false\n${lines.join('\n')}\n`
   const example = recommendationWith(BETTER, start)
-  const host = { ...example.host, memoryBytes: 256 * 2 ** 20 }
-  const files = recommendationFiles({ ...example, host, zookeeperVersion: VERSION }, start)
-  for (const { name, text } of files) {
-    mkdirSync(dirname(join(folder, name)), { recursive: true })
-    writeFileSync(join(folder, name), text)
-  }
+  const beside = { 'java.env': 'SERVER_JVMFLAGS=-Xmx128m\n' }
+  writeFiles(folder, Object.fromEntries(writtenFiles({ ...example, zookeeperVersion: VERSION }, start, beside)))
   for (const id of [1, 2, 3]) {
     const own = join(folder, `server-${id}`)
     mkdirSync(join(own, 'data'))
@@ -71,9 +67,9 @@ test('Apache ZooKeeper 3.9 starts with the recommended files, without changes', 
 })
 
 test.runIf(has('PyYAML'))('PyYAML, a YAML 1.1 parser, reads the same types from the files for containers', () => {
-  const texts = recommendationFiles(recommendationWith(), null).filter(({ name }) => name.endsWith('.yaml'))
+  const texts = [...writtenFiles(recommendationWith(), null)].filter(([name]) => name.endsWith('.yaml'))
   const script = 'import json, sys, yaml; print(json.dumps(list(yaml.safe_load_all(sys.stdin))))'
-  for (const { name, text } of texts) {
+  for (const [name, text] of texts) {
     const read = execFileSync('/usr/bin/python3', ['-c', script], { input: text, encoding: 'utf8' })
     expect(JSON.parse(read), name).toEqual(parseAllDocuments(text).map((document) => document.toJS() as unknown))
   }

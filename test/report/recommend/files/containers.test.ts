@@ -30,13 +30,20 @@ interface Changes {
   readonly settings?: Readonly<Record<string, string>>
   readonly plan?: Partial<Plan>
   readonly zookeeperVersion?: string
+  readonly options?: readonly string[]
 }
 
-function inputWith({ settings = {}, plan = {}, zookeeperVersion = '3.9.6' }: Changes = {}): ContainerInput {
+function inputWith({
+  settings = {},
+  plan = {},
+  zookeeperVersion = '3.9.6',
+  options = [],
+}: Changes = {}): ContainerInput {
   return {
     settings: new Map(Object.entries({ ...MEASURED, ...settings })),
     plan: { ...planWith('tickTime=2000\n'), voters: 3, ...plan },
-    ...{ zookeeperVersion, heapMiB: 1_024, cores: 4 },
+    ...{ zookeeperVersion, heapMiB: 1_024, cores: 4, unknown: [], jvmNotes: [] },
+    jvmOptions: ['-Xmx1024m', '-XX:+UseG1GC', ...options],
   }
 }
 
@@ -61,9 +68,7 @@ function leftOut(text: string): string {
   return /^# Left out:\n(?:#.*\n)*/m.exec(text)?.[0] ?? ''
 }
 
-const JUTE: Changes = {
-  plan: { settings: [{ key: 'jute.maxbuffer', value: '4194304', origin: 'zoo.cfg:1' }] },
-}
+const JUTE: Changes = { options: ['-Djute.maxbuffer=4194304'] }
 
 test.each(['docker/compose.yaml', 'kubernetes/statefulset.yaml', 'kubernetes/stackable.yaml'])(
   '%s contains no setting that a YAML 1.1 parser reads as another type',
@@ -209,5 +214,34 @@ describe('kubernetes/stackable.yaml', () => {
     expect(documentsOf('kubernetes/stackable.yaml', { settings })[0]).not.toHaveProperty('spec.clusterConfig')
     expect(leftOut(text)).toContain('serverCnxnFactory: the operator uses Netty')
     expect(leftOut(text)).toContain('sslQuorum: ')
+  })
+})
+
+test('the StatefulSet puts each pod on a node of its own', () => {
+  const required = [{ labelSelector: { matchLabels: { app: 'zookeeper' } }, topologyKey: 'kubernetes.io/hostname' }]
+  expect(documentsOf('kubernetes/statefulset.yaml')[3]).toHaveProperty(
+    'spec.template.spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution',
+    required,
+  )
+})
+
+describe('with SASL', () => {
+  const sasl = { settings: { sessionRequireClientSASLAuth: 'true' } }
+  const head = (name: string): string =>
+    /^.*\n# Before you start it:\n(?:# {3}.*\n)*/.exec(textOf(name, sasl))?.[0] ?? ''
+
+  test.each([
+    ['docker/compose.yaml', '/run/secrets/jaas', 'file: ./jaas.conf'],
+    ['kubernetes/statefulset.yaml', '/jaas/jaas.conf', 'secretName: zookeeper-jaas'],
+  ])('%s mounts a JAAS file, and says at its top how to make it', (name, path, source) => {
+    expect(head(name)).toMatch(/jaas\.conf[^]*Server \{ \S+DigestLoginModule required user_NAME/)
+    for (const part of [`-Djava.security.auth.login.config=${path}`, source, 'sessionRequireClientSASLAuth=true'])
+      expect(textOf(name, sasl)).toContain(part)
+    expect(textOf(name, sasl)).toMatch(/^[^#\n]*fips-mode=false/m)
+  })
+
+  test('the resource of the Stackable operator requires no login, and says so', () => {
+    expect(head('kubernetes/stackable.yaml')).toContain('Add SASL')
+    expect(JSON.stringify(documentsOf('kubernetes/stackable.yaml', sasl))).not.toContain('SASL')
   })
 })

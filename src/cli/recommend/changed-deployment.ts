@@ -1,0 +1,139 @@
+/** Makes the listed changes in the user's own files, in memory, and checks the result. */
+import { realpathSync } from 'node:fs'
+import { basename, dirname, join, relative, resolve, sep } from 'node:path'
+
+import { ZktuneError } from '../../base/kernel/errors.ts'
+import { HIDDEN, Secret } from '../../base/kernel/secret.ts'
+import { findKnob } from '../../config/catalogue/catalogue.ts'
+import type { DeployedServer, Deployment } from '../../config/deployment/deployment.ts'
+import type { Change } from '../../config/deployment/edits.ts'
+import { ServerView } from '../../config/deployment/server-view.ts'
+import { withChanges } from '../../config/files/changed-files.ts'
+import { everyServer } from '../../config/files/server-files.ts'
+import { UserFiles } from '../../config/files/user-files.ts'
+import { RELEASE_DEFAULT } from '../../config/lint/lint.ts'
+import { isJvmKey } from '../../config/profile/jvm-options.ts'
+import type { PatchedFile, RecommendedDeployment } from '../../report/recommend/files/recommended-deployment.ts'
+import { changedZooCfg } from '../../report/recommend/files/zoo-cfg-file.ts'
+import { isGeneratedName } from '../../report/recommend/recommendation-files.ts'
+import { listedChanges } from '../../tools/recommend/listed-changes.ts'
+import { unlistedDifferences } from '../../tools/recommend/read-back.ts'
+import type { ListedChange, Recommendation } from '../../tools/recommend/recommendation.ts'
+
+/** The user's files when the search began. */
+export interface GivenFiles {
+  readonly deployment: Deployment
+  /** The zoo.cfg of the first server with the automatic fixes. */
+  readonly fixedText: string
+}
+
+const UNSEEN =
+  'zktune has not seen the options of your JVM. If you have set this one yourself, keep your value. Otherwise add the line from java.env to your own file'
+
+/** @throws ZktuneError BadConfigValue unless the files differ from the user's in exactly the listed changes */
+export function changedDeployment(recommendation: Recommendation, given: GivenFiles): RecommendedDeployment {
+  const { deployment: before, fixedText } = given
+  const original = new Map(before.texts)
+  const listed = listedChanges(recommendation)
+  const [first] = before.servers
+  // Only a zoo.cfg that is a file of its own can take comments, and lose lines.
+  const isOwnFile = first !== undefined && first.made === undefined && original.get(resolve(first.file)) === first.text
+  const plain = isOwnFile && before.servers.length === 1 ? first : null
+  const byHand = new Map(listed.flatMap((change) => whyByHand(change, plain).map((why) => [change, why] as const)))
+  const texts = new Map(original)
+  if (plain !== null && listed.length > 0) {
+    const own = listed.filter((change) => !byHand.has(change) && isInZooCfg(change, plain))
+    texts.set(resolve(plain.file), changedZooCfg(recommendation, fixedText, own))
+  }
+  const edits = new Map(
+    listed.flatMap((change) => {
+      const isDone = plain !== null && isInZooCfg(change, plain)
+      return isDone || byHand.has(change) ? [] : [[editOf(change), change] as const]
+    }),
+  )
+  const { files, refused, deployment: after } = withChanges({ ...before, texts }, [...edits.keys()])
+  for (const [edit, change] of edits) for (const each of refused) if (each.change === edit) byHand.set(change, each.why)
+  for (const { file, after: text } of files) texts.set(resolve(file), text)
+  checkReadBack(
+    before,
+    texts,
+    listed.filter((change) => !byHand.has(change)),
+  )
+  const created = files.find((each) => each.before === null)
+  if (created !== undefined) for (const change of edits.values()) byHand.set(change, byHand.get(change) ?? UNSEEN)
+  return {
+    ...{ before, after, files: returnedFiles(before, texts), ...patchOf(original, texts) },
+    addedOptions: new Secret(created?.after ?? ''),
+    byHand: [...byHand].map(([{ key }, why]) => ({ key, why })),
+  }
+}
+
+function checkReadBack(before: Deployment, texts: ReadonlyMap<string, string>, changes: readonly ListedChange[]): void {
+  const read = (files: Deployment['texts']): readonly DeployedServer[] => everyServer(before.name, new UserFiles(files))
+  const differences = unlistedDifferences(read(before.texts), read(texts), changes)
+  if (differences.length === 0) return
+  throw new ZktuneError('BadConfigValue', {
+    where: before.name,
+    what: `the recommended files are not written, because they do not have exactly the listed changes: ${differences.join('; ')}`,
+    mend: 'This is a bug in zktune; please report it. The trials are saved, and your files are unchanged.',
+  })
+}
+
+/** @param plain null: the zoo.cfg is no single file of its own; @returns no reason, or one */
+function whyByHand({ key, to, source }: ListedChange, plain: DeployedServer | null): readonly string[] {
+  if (key === 'security') return ['it needs your own keys or users. The end of zoo.cfg lists the settings']
+  if (key === 'size' || key === 'observers') {
+    const view = plain === null ? null : new ServerView(plain, RELEASE_DEFAULT)
+    const hasList = view?.dynamic === null && view.listLines.length > 0
+    return hasList ? [] : ['the list of servers is not in a zoo.cfg of its own']
+  }
+  if (source === 'fix' && plain !== null) return []
+  if (to === null) return ['zktune does not remove lines from this kind of file']
+  return to.includes(HIDDEN) ? ['zktune does not keep secrets'] : []
+}
+
+/** False for an option of the JVM, and for a setting that the user has as one. */
+function isInZooCfg({ key, source }: ListedChange, server: DeployedServer): boolean {
+  const isOption = isJvmKey(key) || findKnob(key)?.inZooCfg === false
+  return source === 'fix' || (!isOption && new ServerView(server, RELEASE_DEFAULT).jvmSetting(key) === null)
+}
+
+function editOf({ key, to }: ListedChange): Change {
+  if (key === 'jvm.heapMiB') return { kind: 'heap', mebibytes: Number(to) }
+  if (key === 'jvm.collector') return { kind: 'option', text: `-XX:+Use${to}GC` }
+  if (key === 'jvm.gcThreads') return { kind: 'option', text: `-XX:ParallelGCThreads=${to}` }
+  return { kind: 'setting', key, value: to ?? '' }
+}
+
+/** The files keep their place beside the file of `--config`, so that they find each other. */
+function returnedFiles(before: Deployment, texts: ReadonlyMap<string, string>): RecommendedDeployment['files'] {
+  const original = new Map(before.texts)
+  const [main = '', ...others] = original.keys()
+  // A reader also looks into the manifests beside a file, which mostly describe other programs.
+  const isPart = (path: string): boolean =>
+    texts.get(path) !== original.get(path) || !(/\.ya?ml$/i.test(path) || basename(path) === 'myid')
+  const files = [main, ...others.filter(isPart)].map((source) => {
+    const beside = relative(dirname(main), source)
+    const name = beside.startsWith(`..${sep}`) ? join('elsewhere', source.replace(':', '')) : beside
+    return { source, name: name.replaceAll(sep, '/'), content: new Secret(texts.get(source) ?? '') }
+  })
+  return files.some(({ name }) => isGeneratedName(name))
+    ? files.map((file) => ({ ...file, name: `yours/${file.name}` }))
+    : files
+}
+
+/** `patch` does not follow symbolic links. */
+function patchOf(
+  original: ReadonlyMap<string, string>,
+  texts: ReadonlyMap<string, string>,
+): Pick<RecommendedDeployment, 'patchFolder' | 'patched'> {
+  const changed = [...original].filter(([source, text]) => texts.get(source) !== text)
+  const paths = changed.map(([source]) => realpathSync(source))
+  let folder = dirname(paths[0] ?? '.')
+  while (paths.some((path) => relative(folder, path).startsWith(`..${sep}`))) folder = dirname(folder)
+  const patched = changed.map(([source, text], index): PatchedFile => {
+    const path = relative(folder, paths[index] ?? '').replaceAll(sep, '/')
+    return { source, path, before: new Secret(text), after: new Secret(texts.get(source) ?? '') }
+  })
+  return { patchFolder: folder, patched }
+}

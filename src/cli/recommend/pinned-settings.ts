@@ -1,0 +1,48 @@
+/** `--pin`: a value for all trials, which the recommended files get too. */
+import { HIDDEN } from '../../base/kernel/secret.ts'
+import type { DeployedServer } from '../../config/deployment/deployment.ts'
+import { ServerView } from '../../config/deployment/server-view.ts'
+import { RELEASE_DEFAULT } from '../../config/lint/lint.ts'
+import { isJvmKey, withJvmOption } from '../../config/profile/jvm-options.ts'
+import type { Plan } from '../../config/profile/plan.ts'
+import { plannedSetting } from '../../config/profile/planned-setting.ts'
+import { shownValue } from '../../config/zoocfg/secrets.ts'
+import { jvmValueOf } from '../../tools/recommend/read-back.ts'
+import type { RecommendTask } from '../../tools/recommend/run-recommendation.ts'
+import { shownPin } from '../../tools/recommend/space/search-space.ts'
+import type { RecommendFlags } from '../shell/options.ts'
+
+/** For the journal, and for commands that are printed. */
+export function withoutSecrets(flags: RecommendFlags): RecommendFlags {
+  return flags.pin === undefined ? flags : { ...flags, pin: flags.pin.map(shownPin) }
+}
+
+/** A resumed search runs without the secrets of its pins. */
+export function usablePins({ pin = [] }: RecommendFlags): readonly string[] {
+  return pin.filter((text) => !text.includes(HIDDEN))
+}
+
+export function pinnedPlan(plan: Plan, pins: RecommendTask['space']['pinned']): Plan {
+  const others = plan.settings.filter(({ key }) => !pins.some((pin) => pin.key === key))
+  const own = pins.flatMap(({ key, value }) => (isJvmKey(key) ? [] : [plannedSetting(key, value, '--pin')]))
+  const started = pins.reduce((each, { key, value }) => (isJvmKey(key) ? withJvmOption(each, key, value) : each), plan)
+  return { ...started, settings: [...others, ...own] }
+}
+
+/** The pins that change the user's servers. @param plan without the pins */
+export function pinnedChanges(
+  { pin = [] }: RecommendFlags,
+  plan: Plan,
+  server: DeployedServer | null,
+): RecommendTask['pinned'] {
+  const view = server === null ? null : new ServerView(server, server.release ?? RELEASE_DEFAULT)
+  const values = new Map(
+    pin.map((text) => [text.slice(0, text.indexOf('=')).trim(), text.slice(text.indexOf('=') + 1).trim()]),
+  )
+  return [...values].flatMap(([key, value]) => {
+    const planned = plan.settings.findLast((setting) => setting.key === key)?.value ?? null
+    const from = isJvmKey(key) ? jvmValueOf(server?.jvm ?? null, key) : view === null ? planned : view.written(key)
+    const isDefault = from === null && view?.setting(key).kind === 'default' && String(view.defaultOf(key)) === value
+    return from === value || isDefault ? [] : [{ key, from: from && shownValue(key, from), to: shownValue(key, value) }]
+  })
+}

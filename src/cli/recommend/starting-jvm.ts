@@ -1,0 +1,36 @@
+/** The JVM of a search on Apache ZooKeeper starts from the heap and the collector of the user's servers. */
+import { sizeText } from '../../base/text/numbers.ts'
+import type { Plan } from '../../config/profile/plan.ts'
+import type { RecommendingHost } from '../../tools/recommend/recommendation.ts'
+import { largestHeapMiB, startingJvm } from '../../tools/recommend/space/jvm-knobs.ts'
+import type { SavedSearch } from './saved-search.ts'
+
+/**
+ * A resumed search keeps the options that it began with.
+ *
+ * @param plan read with `javaEnv`
+ */
+export function withStartingJvm(
+  plan: Plan,
+  host: Pick<RecommendingHost, 'cores' | 'memoryBytes'>,
+  resumed: SavedSearch | null,
+): Plan {
+  const { apache } = plan
+  if (apache === null) return plan
+  // The fallback is the value of --heap.
+  const flagBytes = apache.javaEnv === undefined ? apache.heapBytes : apache.javaEnv.fallbackHeapBytes
+  const largestBytes = largestHeapMiB(plan, host) * 2 ** 20
+  const heapBytes = flagBytes ?? resumed?.heapBytes ?? (apache.heapBytes && Math.min(apache.heapBytes, largestBytes))
+  const sized = { ...plan, apache: { ...apache, heapBytes } }
+  const jvm = resumed === null ? startingJvm(sized, host) : resumed.jvm
+  const remark = {
+    where: apache.javaEnv?.file ?? '',
+    what: `the trials have a heap of ${sizeText(heapBytes ?? 0)}, and your servers have ${sizeText(apache.heapBytes ?? 0)}`,
+    mend: flagBytes === null ? 'Search on machines with more memory, with --hosts.' : 'Remove --heap.',
+  }
+  return {
+    ...sized,
+    apache: { ...sized.apache, ...(jvm === undefined ? {} : { jvm }) },
+    remarks: [...plan.remarks, ...(heapBytes === apache.heapBytes ? [] : [remark])],
+  }
+}

@@ -1,0 +1,96 @@
+/** Compares the user's deployment with the one that was read back from the recommended files. */
+import { HIDDEN } from '../../base/kernel/secret.ts'
+import { keyOfProperty } from '../../config/catalogue/jvm-property.ts'
+import type { DeployedServer } from '../../config/deployment/deployment.ts'
+import { optionName, type JvmOptions } from '../../config/deployment/jvm-options.ts'
+import { ServerView } from '../../config/deployment/server-view.ts'
+import { RELEASE_DEFAULT } from '../../config/lint/lint.ts'
+import { isJvmKey } from '../../config/profile/jvm-options.ts'
+import type { JvmKey } from '../../config/profile/planned-jvm.ts'
+import { shownValue } from '../../config/zoocfg/secrets.ts'
+import type { ListedChange } from './recommendation.ts'
+
+const MEMBER_COUNTS = ['size', 'observers']
+const THREADS = '-XX:ParallelGCThreads'
+
+/**
+ * @param before all servers, in the order of `after`
+ * @returns a clause for each difference that is not listed, and for each listed change that is missing
+ */
+export function unlistedDifferences(
+  before: readonly DeployedServer[],
+  after: readonly DeployedServer[],
+  changes: readonly Pick<ListedChange, 'key' | 'to'>[],
+): readonly string[] {
+  const keys = changes.map(({ key }) => key.trim())
+  const isListed = (subject: string): boolean =>
+    keys.includes(subject) || (subject.startsWith('server.') && MEMBER_COUNTS.some((key) => keys.includes(key)))
+  const clauses = before.flatMap((server, index) => {
+    const changed = after[index]
+    if (changed === undefined || after.length !== before.length) return ['the number of servers differs']
+    const [old, next] = [viewOf(server), viewOf(changed)]
+    const [was, is] = [factsOf(old), factsOf(next)]
+    const differing = [...was.keys(), ...is.keys()].filter((subject) => was.get(subject) !== is.get(subject))
+    return [
+      ...differing.filter((subject) => !isListed(subject)).map((subject) => `${subject} differs, but is not listed`),
+      ...changes.flatMap(({ key, to }) => {
+        const isRight = to === null || (valueOf(next, key.trim()) ?? '') === to.trim()
+        return isRight ? [] : [`${key} does not have ${to.includes(HIDDEN) ? 'its new value' : `the value ${to}`}`]
+      }),
+    ]
+  })
+  return [...new Set(clauses)]
+}
+
+function viewOf(server: DeployedServer): ServerView {
+  return new ServerView(server, server.release ?? RELEASE_DEFAULT)
+}
+
+/** Everything that zktune knows about a server, by the key of the change that may alter it. */
+function factsOf(view: ServerView): ReadonlyMap<string, string> {
+  const { jvm, myid, files } = view
+  const { container, host, release } = files
+  const facts = new Map([...view.lines, ...view.dynamicLines].map(({ key, value }) => [key, value]))
+  for (const { text } of [...(jvm?.options ?? []), ...(jvm?.unknown ?? [])]) {
+    const subject = subjectOf(text)
+    facts.set(subject, `${facts.get(subject) ?? ''} ${text}`)
+  }
+  const volumes = container?.volumes.map(({ path, isPersistent }) => [path, isPersistent])
+  const ports = container?.ports?.map(({ containerPort, hostPort }) => [containerPort, hostPort])
+  const limit = container === undefined ? null : host?.memoryBytes
+  return facts
+    .set('the id of a server', myid?.text ?? '')
+    .set('the container', JSON.stringify([container?.image, release, volumes, ports, limit]))
+}
+
+/** Without the value, which can be a secret. */
+function subjectOf(option: string): string {
+  const name = optionName(option).replace(/=.*/s, '')
+  if (/^-Xm[sx]$/.test(name)) return 'jvm.heapMiB'
+  if (/^-XX:Use\w+GC$/.test(name)) return 'jvm.collector'
+  if (name === THREADS) return 'jvm.gcThreads'
+  return (name.startsWith('-D') ? keyOfProperty(name.slice(2)) : null) ?? name
+}
+
+/** As a listed change shows it; null: not set. */
+function valueOf(view: ServerView, key: string): string | null {
+  if (key === 'size') return String(view.voters.length)
+  if (key === 'observers') return String(view.observers.length)
+  if (isJvmKey(key)) return jvmValueOf(view.jvm, key)
+  // A fix can concern a line that has no effect.
+  const value = view.written(key) ?? view.line(key)?.value ?? null
+  return value === null ? null : shownValue(key, value)
+}
+
+/** @returns null if the option is not set, or unknown */
+export function jvmValueOf(jvm: JvmOptions | null, key: JvmKey): string | null {
+  const { heap, collector, options = [] } = jvm ?? {}
+  switch (key) {
+    case 'jvm.heapMiB':
+      return heap?.kind === 'known' ? String(heap.bytes / 2 ** 20) : null
+    case 'jvm.collector':
+      return collector?.kind === 'known' ? collector.name : null
+    case 'jvm.gcThreads':
+      return options.findLast(({ text }) => optionName(text) === THREADS)?.text.slice(THREADS.length + 1) ?? null
+  }
+}

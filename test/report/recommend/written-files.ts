@@ -1,0 +1,54 @@
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { dirname, join, relative } from 'node:path'
+
+import { writeOutput } from '../../../src/cli/recommend/recommendation-output.ts'
+import { readDeployment } from '../../../src/config/files/server-files.ts'
+import type { Document } from '../../../src/report/document/document.ts'
+import type { Recommendation } from '../../../src/tools/recommend/recommendation.ts'
+
+/** Contents as latin1, by relative path. */
+export type Files = Readonly<Record<string, string>>
+
+export function writeFiles(folder: string, files: Files): void {
+  for (const [name, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(folder, name)), { recursive: true })
+    writeFileSync(join(folder, name), text, 'latin1')
+  }
+}
+
+export function filesIn(folder: string): ReadonlyMap<string, string> {
+  const entries = readdirSync(folder, { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile())
+  const paths = entries.map(({ parentPath, name }) => join(parentPath, name))
+  return new Map(paths.map((path) => [relative(folder, path), readFileSync(path, 'latin1')]))
+}
+
+/** Writes a recommendation for the deployment at `config` into `folder`. @param fixedText default: the file as it is */
+export function writeFor(
+  recommendation: Recommendation,
+  config: string | null,
+  folder: string,
+  fixedText?: string,
+): Document {
+  const deployment = config === null ? null : readDeployment(config)
+  const given = deployment && { deployment, fixedText: fixedText ?? deployment.servers[0]?.text ?? '' }
+  const options = { folder, assets: { script: '', style: '', scriptHash: '', styleHash: '' }, hasApache: false }
+  return writeOutput({ ...recommendation, startFile: config }, given, options)
+}
+
+/** The files of a recommendation for a start.cfg, without the path of their temporary folder. @param start null: no file */
+export function writtenFiles(
+  recommendation: Recommendation,
+  start: string | null,
+  beside: Files = {},
+): ReadonlyMap<string, string> {
+  const folder = realpathSync(mkdtempSync(join(tmpdir(), 'written-files-')))
+  try {
+    if (start !== null) writeFiles(folder, { 'start.cfg': start, ...beside })
+    writeFor(recommendation, start === null ? null : join(folder, 'start.cfg'), join(folder, 'advice'))
+    const files = [...filesIn(join(folder, 'advice'))]
+    return new Map(files.map(([name, text]) => [name, text.replaceAll(`${folder}/`, '')]))
+  } finally {
+    rmSync(folder, { recursive: true })
+  }
+}
