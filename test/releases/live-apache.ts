@@ -1,7 +1,9 @@
 /** Starts one server of the installed Apache ZooKeeper at a time, and ends it by its pid. */
 import { spawn } from 'node:child_process'
+import type { ChildProcessByStdio } from 'node:child_process'
 import { writeFileSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
+import type { Readable } from 'node:stream'
 
 import { findJava } from '../../src/harness/ensemble/apache/find-java.ts'
 import type { Java } from '../../src/harness/ensemble/apache/find-java.ts'
@@ -55,19 +57,13 @@ export class LiveApache {
     return this.#java.path
   }
 
-  /**
-   * Starts a server and ends it in any case.
-   *
-   * @param classes additional folder for the class path; null for none
-   * @param expected a server that should refuse to start gets the full timeout; one that should start is ended soon after its start
-   */
-  start(
+  /** Starts a server that the caller must end. */
+  spawn(
     config: string,
     folder: string,
-    expected: 'refused' | 'started',
     properties: Readonly<Record<string, string>> = {},
     classes: string | null = null,
-  ): Promise<Start> {
+  ): ChildProcessByStdio<null, Readable, Readable> {
     const logConfig = join(folder, LOGBACK.file)
     writeFileSync(logConfig, LOGBACK.text)
     const words = [
@@ -84,8 +80,24 @@ export class LiveApache {
         config,
       ],
     ]
+    return spawn(this.#java.path, words, { cwd: folder, stdio: ['ignore', 'pipe', 'pipe'] })
+  }
+
+  /**
+   * Starts a server and ends it in any case.
+   *
+   * @param classes additional folder for the class path; null for none
+   * @param expected a server that should refuse to start gets the full timeout; one that should start is ended soon after its start
+   */
+  start(
+    config: string,
+    folder: string,
+    expected: 'refused' | 'started',
+    properties: Readonly<Record<string, string>> = {},
+    classes: string | null = null,
+  ): Promise<Start> {
     return new Promise((resolve, reject) => {
-      const server = spawn(this.#java.path, words, { cwd: folder, stdio: ['ignore', 'pipe', 'pipe'] })
+      const server = this.spawn(config, folder, properties, classes)
       let printed = ''
       let hasStarted = false
       const give = (): void => void server.kill('SIGKILL')

@@ -1,0 +1,78 @@
+/** Follows a fix or its steps literally, sentence by sentence. A sentence that says nothing known is an error. */
+import { existsSync, mkdirSync, readdirSync, renameSync, rmSync } from 'node:fs'
+import { join } from 'node:path'
+
+import { fixed } from '../../../../src/config/lint/fix.ts'
+import type { LintFinding } from '../../../../src/config/lint/lint-rule.ts'
+import { loginIn } from '../../../long/config/surroundings.ts'
+import { followed } from '../advice.ts'
+import type { Production } from './production.ts'
+
+/** The operator's own edit, where a fix leaves the choice open: "Use 3 voters." */
+export type Choice = (text: string) => string
+
+type Action = (production: Production, ...words: readonly string[]) => Promise<void> | void
+
+/** Checks and work outside the servers. They hold for these servers, which have no monitoring and no other client. */
+const REMARK =
+  /^(Check|Read|Find|Count|Choose|Compare|Copy|Give|Keep|Put a key store|Change the health|Change one voter|Update|If both exist|If you use TLS|A store with|A new CA|That takes|Only for a new|For snappy|For a test|With reconfig|Wait until (the|each)|Only then|If other servers run|Shrink|Lower the limit|Back up|Plan an outage|Do this on all)/
+
+/** The zoo.cfg after the fix itself. @throws when the fix names no change */
+export function edited(text: string, finding: LintFinding, choice?: Choice): string {
+  const result = choice?.(text) ?? (finding.fix === null ? followed(text, finding)[0] : fixed(finding.file, text, [finding]))
+  if (result === undefined || result === text) throw new Error(`cannot follow ${finding.rule}: ${finding.mend}`)
+  return result
+}
+
+export async function followSteps(production: Production, finding: LintFinding, steps: readonly string[], choice?: Choice): Promise<void> {
+  const text = steps.join(' ').replaceAll('<new folder>', '/mnt/new')
+  for (const sentence of text.split(/(?<=\.) (?=[A-Z])/)) {
+    const [pattern, action] = ACTIONS.find(([each]) => each.test(sentence)) ?? []
+    if (action !== undefined) await action(production, ...(pattern?.exec(sentence)?.slice(1) ?? []))
+    else if (sentence.startsWith('Apply the fix')) production.text = edited(production.text, finding, choice)
+    else if (/^(Set|Delete|Write) /.test(sentence))
+      production.text = followed(production.text, { ...finding, mend: sentence })[0] ?? unknown(sentence)
+    else if (!REMARK.test(sentence)) unknown(sentence)
+  }
+}
+
+function unknown(sentence: string): never {
+  throw new Error(`cannot follow the step: ${sentence}`)
+}
+
+/** "One server" is the first one; "the next server" stands for all others, which have the same file. */
+const ACTIONS: readonly (readonly [RegExp, Action])[] = [
+  [/^Restart the servers one at a time/, (production) => production.restartEach()],
+  [/^Restart (?:it|the server)\b/, (production) => production.restartEach([1])],
+  [/^(?:Change and restart the other servers|Repeat with the next server)/, (production) => production.restartEach(production.ids.slice(1))],
+  [/^Stop (?:one|the) server\./, (production) => production.stop(1)],
+  [/^Start the server\./, (production) => production.start(1)],
+  [/then stop all of them\.$/, async (production) => void (await Promise.all(production.ids.map((id) => production.stop(id))))],
+  [/^Start all servers\./, (production) => production.start(...production.ids)],
+  [/^Start a new server first/, (production) => {
+    for (const id of production.listedIds().filter((each) => !production.ids.includes(each))) production.install(id)
+  }],
+  [/^Stop a removed server first/, async (production) => {
+    for (const id of production.ids.filter((each) => !production.listedIds().includes(each))) await production.stop(id)
+    production.ids = production.listedIds()
+  }],
+  [/^Restart the other servers/, (production) => production.restartEach()],
+  [/^Wait until every server has (?:a|written)/, (production) => production.writeUntilNewSnapshots()],
+  [/^Move every client/, (production) => production.connect(true)],
+  [/^Add .* to the JAAS file/, (production) => void Object.assign(production.properties, loginIn(production.folder))],
+  [/logins with passwords also need (\S+=\w+)/, (production, line) => void (production.text += `\n${line}\n`)],
+  [/^Start the JVM with -D(\S+)=(\S+)\.$/, (production, name = '', value = '') => void (production.properties[name] = value)],
+  [/^Move version-2 and myid from "(.*)" to "(.*)"/, (production, from = '', to = '') => move(production, from, to, /^(version-2|myid)$/)],
+  [/^Move the log\.\* files from "(.*)" to "(.*)"/, (production, from = '', to = '') => move(production, from, to, /^log\./)],
+  [/^If the folder "(.*)" exists, (?:rename it to|merge it into) "(.*)"/, (production, from = '', to = '') => move(production, from, to, /./)],
+]
+
+function move(production: Production, from: string, to: string, names: RegExp): void {
+  const [source, target] = [production.path(1, from), production.path(1, to)]
+  mkdirSync(target, { recursive: true })
+  for (const name of readdirSync(source).filter((each) => names.test(each))) {
+    if (name === 'version-2' && existsSync(join(target, name))) move(production, join(from, name), join(to, name), /./)
+    else renameSync(join(source, name), join(target, name))
+  }
+  if (readdirSync(source).length === 0) rmSync(source, { recursive: true })
+}
