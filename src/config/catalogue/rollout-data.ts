@@ -31,7 +31,7 @@ const TICK_FACTOR_MAX = 3
 export const ROLLING_GROUPS: readonly KnobGroup[] = ['client-side', 'jvm', 'metrics', 'threads', 'throttling', 'watch']
 
 export const ROLLING_KEYS: readonly RegExp[] = [
-  /^(initLimit|syncLimit|connectToLearnerMasterLimit|cnxTimeout|quorumCnxnTimeoutMs|minSessionTimeout)$/,
+  /^(syncLimit|connectToLearnerMasterLimit|cnxTimeout|quorumCnxnTimeoutMs|minSessionTimeout)$/,
   /^(electionAlg|electionPortBindRetry|quorumListenOnAllIPs|quorum\.cnxn\.threads\.size|syncEnabled|version)$/,
   /^(leader|learner|follower|observer|observerMaster|fastleader)\.|^(leaderConnect|forward_learner_)/,
   /^(multiAddress\.reachability|forceSnapshotSync$|tcpKeepAlive$|clientTcpKeepAlive$|clientPortListenBacklog$)/,
@@ -101,6 +101,21 @@ function needsClientTls({ edit, other }: SettingChange): Rollout {
   return inSteps('TLS for clients works only with Netty and a key store.', ...missing, restart(edit))
 }
 
+function changeTick({ before, after: value, edit, other }: SettingChange): Rollout {
+  const [from, to] = [Number(before), Number(value)]
+  if (![from, to].every((tick) => Number.isSafeInteger(tick) && tick > 0)) return ROLLING
+  const between: string[] = []
+  for (let tick = from; Math.max(tick / to, to / tick) > TICK_FACTOR_MAX; between.push(restart(`Set tickTime=${tick}`)))
+    tick = to > from ? tick * TICK_FACTOR_MAX : Math.ceil(tick / TICK_FACTOR_MAX)
+  const isShorter = to < from && other('maxSessionTimeout') === null
+  const reasons = [
+    ...(between.length > 0 ? ['A follower with a much shorter tick than its leader times out between two pings.'] : []),
+    ...(isShorter ? ['The longest session timeout is 20 ticks, so clients can get a shorter one than before.'] : []),
+  ]
+  const check = isShorter ? ['Check the session timeouts of the clients with the cons command. To keep them, set maxSessionTimeout.'] : []
+  return reasons.length === 0 ? ROLLING : inSteps(reasons.join(' '), ...check, ...between, restart(edit))
+}
+
 function tlsPeers(who: 'server' | 'client'): Steps {
   return ({ edit }) =>
     inSteps(
@@ -152,8 +167,8 @@ export const STEPS_BY_KEY: readonly (readonly [keys: RegExp, steps: Steps])[] = 
     ({ edit }) => inSteps('Releases before 3.6 do not understand the election messages.', 'Upgrade all servers to 3.6 or later.', restart(`${edit}, as a JVM property`), 'Only then add addresses to the server lines.'),
     after('Apache refuses server lines with several addresses.', restart('Keep one address in each server line')))],
   [/^observerMasterPort$/, ({ edit }) => inSteps('An observer connects to this port on the followers, and cannot serve until they listen on it.', 'Open the port between the servers.', `${edit} on the voters. Restart them one at a time.`, 'Change and restart the observers.')],
-  [/^tickTime$/, ({ before, after: value, edit }) => Math.max(Number(before) / Number(value), Number(value) / Number(before)) > TICK_FACTOR_MAX
-    ? inSteps('A follower with a much shorter tick than its leader times out between two pings.', `Change tickTime by a factor of ${TICK_FACTOR_MAX} at most in each rolling restart, until it is near ${value}.`, restart(edit)) : ROLLING],
+  [/^tickTime$/, changeTick],
+  [/^initLimit$/, ifWasSet(ifLowered(after('A follower that needs longer to load a snapshot from the leader never joins.', 'Check in the server logs that a full synchronization takes less than initLimit x tickTime.')))],
   // Clients
   [/^(clientPort|clientPortAddress|secureClientPortAddress)$/, (change) => change.key === 'clientPort' && change.from === null ? ROLLING : clientAddress(change)],
   [/^secureClientPort$/, ifWasSet(clientAddress, needsClientTls)],

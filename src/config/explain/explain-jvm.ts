@@ -1,6 +1,7 @@
 /** Explanations of the JVM options that a search can vary. They are no settings of ZooKeeper, but `zktune explain` is asked for them. */
 import type { KnobExplanation } from './explain.ts'
 import type { Knob } from '../catalogue/knob.ts'
+import { typicalRollouts } from './typical-rollouts.ts'
 
 interface JvmOptionText {
   readonly knob: Omit<Knob, 'key' | 'group'>
@@ -52,6 +53,7 @@ export function explainJvmOption(key: string): KnobExplanation | null {
     },
     onInvalid: 'Java refuses to start',
     defaultValue,
+    rollouts: typicalRollouts({ ...knob, key, group: 'jvm' }),
     where: `java.env, as ${option}`,
     engine: 'Not supported: the built-in engine does not use Java.',
   }

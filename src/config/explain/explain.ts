@@ -3,6 +3,8 @@ import { engineSupport } from '../catalogue/engine-support.ts'
 import type { Knob, OnInvalid } from '../catalogue/knob.ts'
 import { KNOB_TEXTS } from '../catalogue/knob-texts.ts'
 import type { KnobText } from '../catalogue/knob-texts.ts'
+import { typicalRollouts } from './typical-rollouts.ts'
+import type { TypicalRollout } from './typical-rollouts.ts'
 
 /** Everything that `zktune explain KEY` shows about one setting. */
 export interface KnobExplanation {
@@ -18,6 +20,8 @@ export interface KnobExplanation {
   readonly where: string
   /** How the built-in engine treats it, in full sentences. */
   readonly engine: string
+  /** The changes that need steps on running servers; all others are safe in a rolling restart. */
+  readonly rollouts?: readonly TypicalRollout[]
 }
 
 const INVALID: Readonly<Record<OnInvalid, string>> = {
@@ -54,6 +58,7 @@ export function explainKnob(key: string): KnobExplanation | null {
           : INVALID[knob.onInvalid],
     defaultValue: defaultText(knob),
     where: whereText(knob, text),
+    rollouts: typicalRollouts(knob),
     engine: support.honoured
       ? `${support.how.charAt(0).toUpperCase()}${support.how.slice(1)}.`
       : `Not supported: ${support.reason}.`,

@@ -3,6 +3,8 @@ import type { EffectiveValue, ValueOrigin } from './effective.ts'
 import { effectiveJvm } from './effective-jvm.ts'
 import { explainJvmOption } from './explain-jvm.ts'
 import { KNOB_TEXTS } from '../catalogue/knob-texts.ts'
+import { rolloutOf } from '../catalogue/rollout.ts'
+import type { Rollout } from '../catalogue/rollout.ts'
 import type { ServerView } from '../deployment/server-view.ts'
 import { shownValue } from '../zoocfg/secrets.ts'
 
@@ -20,6 +22,8 @@ export interface ValueDifference {
   readonly values: readonly [DifferingValue, DifferingValue]
   /** The effect of the setting; null if there is no text. */
   readonly effect: string | null
+  /** How running servers get from the first value to the second; absent for a consequence or an unknown value. */
+  readonly rollout?: Rollout
 }
 
 type Pair = readonly [EffectiveValue, EffectiveValue]
@@ -31,7 +35,7 @@ type Pair = readonly [EffectiveValue, EffectiveValue]
 export function valueDifferences(one: ServerView, other: ServerView): readonly ValueDifference[] {
   const differences = pairsOf(one, other)
     .filter((pair) => !hasUnknown(pair) && pair[0].value !== pair[1].value)
-    .map(differenceOf)
+    .map((pair): ValueDifference => ({ ...differenceOf(pair), rollout: rolloutBetween(pair, one) }))
   const consequences = new Map(consequencesOf(other).map((each) => [each.name, each]))
   for (const { name, value, from } of consequencesOf(one)) {
     const counterpart = consequences.get(name)
@@ -63,6 +67,17 @@ function pairsOf(one: ServerView, other: ServerView): readonly Pair[] {
     left.get(key) ?? effectiveValue(key, knob, one),
     right.get(key) ?? effectiveValue(key, knob, other),
   ])
+}
+
+/** @param before the server with the first value */
+function rolloutBetween(pair: Pair, before: ServerView): Rollout {
+  const [{ key, knob }] = pair
+  const [from = null, to = null] = pair.map(({ value, origin }) => {
+    if (value === null || origin.kind === 'default' || origin.kind === 'derived') return null
+    // The steps never name the value of a secret setting.
+    return knob.isSecret === true ? value : shownValue(key, value)
+  })
+  return rolloutOf(key, from, to, (other) => before.written(other))
 }
 
 function hasUnknown(pair: Pair): boolean {

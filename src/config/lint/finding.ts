@@ -1,5 +1,6 @@
 import { hiddenInMessage } from '../../base/kernel/secret.ts'
 import type { Rollout } from '../catalogue/rollout.ts'
+import { NEXT_SERVER } from '../catalogue/rollout-steps.ts'
 import { asWritten } from '../zoocfg/as-written.ts'
 import { javaTrim } from '../zoocfg/properties.ts'
 import { shownValue } from '../zoocfg/secrets.ts'
@@ -47,11 +48,12 @@ export function findingOf(rule: RuleText, site: Site, view: ServerView): LintFin
 
 function shown(rollout: Rollout, view: ServerView): Rollout {
   if (rollout.kind === 'rolling') return rollout
+  const isAlone = view.detail(() => view.members.servers.length) === 0
   const text = (each: string): string => asWritten(hiddenInMessage(each))
   return {
     kind: 'steps',
     why: text(rollout.why),
-    steps: rollout.steps.map((step) => text(inUserFormat(step, null, view))),
+    steps: rollout.steps.filter((step) => step !== NEXT_SERVER || !isAlone).map((step) => text(inUserFormat(step, null, view))),
   }
 }
 

@@ -47,7 +47,7 @@ export const NEW_VALUE: FixClass = ({ key, fix }, valueOf) => {
   if (key === null) return plan.ROLLING
   const from = valueOf(key)
   if (key === 'dataDir' || key === 'dataLogDir')
-    return respelled(key, from ?? '', fix?.kind === 'set' ? fix.value : null, valueOf)
+    return respelled(key, from ?? '', fix?.kind === 'set' ? fix.value.replaceAll('\\', '/') : null, valueOf)
   if (fix?.kind !== 'set') return plan.ROLLING
   if (findKnob(key)?.isSecret === true)
     return plan.after('The text after # can be part of the secret.', 'Check which text is the secret.')({ edit: APPLY })
@@ -85,7 +85,7 @@ function respelled(key: string, from: string, to: string | null, valueOf: ValueO
     twinPath !== from && twinPath?.replace(/[ \t\f]+#.*/, '') === to
       ? `merge it into ${next}, which ${twin} also names`
       : `rename it to ${next}. If both exist, first move away the one with the older files in version-2`
-  const edits = [key, ...(twinPath === from ? [twin] : [])].map((each) => `${each}=${to?.replaceAll('\\', '/')}`)
+  const edits = [key, ...(twinPath === from ? [twin] : [])].map((each) => `${each}=${to}`)
   return plan.inSteps(
     `A server that ran with this line keeps its data in "${from}". With another path, it starts without that data.`,
     'Stop one server.',
@@ -195,6 +195,14 @@ export const SHORTER_SESSIONS = first(
   'Clients that ask for more get the shorter timeout, and lose their sessions in a longer pause.',
   'Check the session timeouts of the clients with the cons command.',
 )
+
+export const SHORTER_LIMIT: FixClass = (site, valueOf, view) =>
+  site.key !== 'initLimit'
+    ? plan.ROLLING
+    : first(
+        'A follower that needs longer to load a snapshot from the leader never joins.',
+        'Check in the server logs how long a full synchronization takes, and stay above that time.',
+      )(site, valueOf, view)
 
 export const QUORUM_SASL: FixClass = () => plan.QUORUM_SASL_ON
 

@@ -18,6 +18,7 @@ import {
   type Fact,
   type Table,
 } from '../document/document.ts'
+import { numbered, rolloutDocument } from './rollout-document.ts'
 import { strong } from '../document/text.ts'
 
 const LABEL_WIDTH = 9
@@ -40,7 +41,12 @@ export function knobDocument(explanation: KnobExplanation): Document {
     ...(text === null ? [] : [`since ${text.since}`]),
   ]
   const rows = knobRecords(explanation).map(([label, content]): Fact => [SHOWN_LABELS[label] ?? label, content])
-  return titled([strong(key), `  (${kinds.join(', ')})`], indented(2, facts(rows, LABEL_WIDTH)))
+  const { rollouts = [] } = explanation
+  const change: Fact = ['Change', rollouts.length === 0 ? 'Safe in a rolling restart.' : 'Can need steps, see below.']
+  return [
+    titled([strong(key), `  (${kinds.join(', ')})`], indented(2, facts([...rows, change], LABEL_WIDTH))),
+    rollouts.map(({ change: lead, why, steps }) => indented(2, paragraph(`${lead}: ${why}`), numbered(steps))),
+  ]
 }
 
 /** The facts about a setting with their labels, without unknown ones. */
@@ -108,7 +114,8 @@ export function diffDocument(names: readonly [string, string], differences: read
   // compare needs two files: stdin has been read.
   const canCompare = differences.length > 0 && !names.includes('-')
   const next = canCompare ? commandAfter('Next:', commandLine('zktune compare', names)) : null
-  return [parts, group(line(differenceCountText(differences.length)), next)]
+  const steps = differences.map(({ key, rollout }) => group(rolloutDocument(rollout, `${key} needs steps`)))
+  return [parts, steps, group(line(differenceCountText(differences.length)), next)]
 }
 
 export function differenceCountText(count: number): string {

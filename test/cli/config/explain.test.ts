@@ -91,3 +91,14 @@ test('tables fit the terminal', async () => {
   const { stdout } = await zktune('explain', join(folder, 'a.cfg'))
   expect(stdout.split('\n').filter((line) => line.length > 80 && !line.includes(folder))).toEqual([])
 })
+
+test('explain and diff show the steps of a change that a rolling restart would break', async () => {
+  expect((await zktune('explain', 'snapCount')).stdout).toContain('Safe in a rolling restart.')
+  expect((await zktune('explain', 'digest.enabled')).stdout).toMatch(/To true: [^]*1\. Set serializeLast[^]*To false: /)
+  const [before, after] = [join(folder, 'before.cfg'), join(folder, 'after.cfg')]
+  writeFileSync(before, 'dataDir=/data\n')
+  writeFileSync(after, 'dataDir=/data\ndataLogDir=/log\nsnapCount=5000\n')
+  const { stdout } = await zktune('diff', before, after)
+  expect(stdout.match(/\S+ needs steps/g)).toEqual(['dataLogDir needs steps'])
+  expect(stdout).toContain('Move the log.* files from "/data/version-2" to "/log/version-2".')
+})

@@ -325,3 +325,25 @@ test('--security names the risks that it cannot check, and fails for an error th
   expect(wrong.code).toBe(1)
   expect(wrong.stdout).toContain('[integer-key-not-a-number]')
 })
+
+test('--fix moves a comment as written, and says why it leaves the one after dataDir', async () => {
+  const comment = Buffer.from('# 端口').toString('latin1')
+  const text = CLEAN.replace('data\n', 'data # snapshots\n')
+  const file = put('zoo.cfg', text.replace('=2181', `=2181 ${comment}`))
+  const { stdout, stderr } = await zktune('lint', file, '--fix')
+  expect(readFileSync(`${file}.fixed`, 'latin1')).toBe(text.replace('clientPort', `${comment}\nclientPort`))
+  expect(stderr).toContain('+# 端口')
+  expect(stderr).toContain(`Not fixed: ${file}:1 [comment-in-value] needs steps`)
+  expect(stdout).toMatch(/1\. Stop one server\.\s+2\. If the folder "\/zktune\/data # snapshots" exists/)
+})
+
+test('--json has the steps of a fix, and with --security one order that opens TLS before it closes the plain port', async () => {
+  const file = put('zoo.cfg', `${CLEAN}digest.enabled=false\nskipACL=yes\n`)
+  const { findings } = JSON.parse((await zktune('lint', file, '--json')).stdout) as { findings: readonly object[] }
+  expect(findings).toMatchObject([{ rule: 'skip-acl' }, { rule: 'digest-off', rollout: { kind: 'steps' } }])
+  const { stdout } = await zktune('lint', file, '--json', '--security')
+  const { plan } = JSON.parse(stdout) as { plan: readonly { step: string }[] }
+  expect(plan.map(({ step }) => step).join('\n')).toMatch(
+    /Set secureClientPort=.*\nMove every client.*\nSet clientPortAddress=127.*\n.*getAcl.*\nDelete skipACL/,
+  )
+})

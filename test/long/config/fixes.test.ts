@@ -1,12 +1,14 @@
 import { beforeAll, describe, expect, test } from 'vitest'
+import type { LintFinding } from '../../../src/config/lint/lint-rule.ts'
 import { securityPlan } from '../../../src/config/lint/security/security-plan.ts'
 import { securityRisks } from '../../../src/config/lint/security/security-risks.ts'
 import { CLEAN_STANDALONE, withLines } from '../../config/lint/cases.ts'
-import { fixGroups, followFixes, openEnsemble } from '../../config/lint/following/fix-cases.ts'
+import { fixGroups, followFixes, RISK_CASES } from '../../config/lint/following/fix-cases.ts'
 import { followSteps } from '../../config/lint/following/operator.ts'
 import { Production } from '../../config/lint/following/production.ts'
 import { LiveApache } from '../../releases/live-apache.ts'
 import { homeOf, RELEASE_3_9 } from '../../releases/releases.ts'
+import { loginIn } from './surroundings.ts'
 
 let apache: LiveApache
 
@@ -28,17 +30,21 @@ test.each([
   await expect(production.restartEach().then(() => production.expectIntact())).rejects.toThrow(failure)
 })
 
-test('the plan of lint --security closes every risk of an open ensemble while its client works', async () => {
-  const risksOf = (text: string) => securityRisks([{ file: 'zoo.cfg', text }], { major: 3, minor: 9 })
-  await using production = await Production.open(apache, openEnsemble())
-  // TLS between the servers opens the next risk: host names are not checked.
+test.each(RISK_CASES)('the plan of lint --security closes every risk of %s while a client works', async (_, text, expected) => {
+  await using production = await Production.open(apache, text, (made) => {
+    if (text.includes('enableSasl')) Object.assign(made.properties, loginIn(made.folder))
+  })
+  const risksNow = (): readonly LintFinding[] => securityRisks([{ file: 'zoo.cfg', text: production.text }], { major: 3, minor: 9 })
+  const closed = new Set<string>()
   for (let round = 0; round < 2; round++) {
-    const risks = risksOf(production.text)
+    const risks = risksNow()
     for (const { rule, step } of securityPlan(risks)) {
       const risk = risks.find((each) => each.rule === rule)
       if (risk !== undefined) await followSteps(production, risk, [step.replace(/ Fix: .*/, '')])
+      closed.add(rule)
     }
-    await production.expectIntact()
   }
-  expect(risksOf(production.text)).toEqual([])
+  await production.expectIntact()
+  expect(risksNow()).toEqual([])
+  expect(closed).toEqual(new Set(expected))
 })

@@ -24,12 +24,13 @@ const STAGES: Readonly<Record<RiskId, number>> = {
   'peers-unauthenticated': 3,
   'peers-unencrypted': 4,
   'peer-names-unchecked': 5,
-  'clients-unencrypted': 6,
-  'clients-unauthenticated': 7,
-  'any-public-ca': 8,
-  'old-tls': 8,
-  'weak-ciphers': 8,
-  'client-names-unchecked': 8,
+  // The TLS port gets its final settings before clients move to it.
+  'any-public-ca': 6,
+  'old-tls': 6,
+  'weak-ciphers': 6,
+  'client-names-unchecked': 6,
+  'clients-unencrypted': 7,
+  'clients-unauthenticated': 8,
   // ACLs can match only when clients have their identities.
   'skip-acl': 9,
   // The earlier steps use the cons command.

@@ -3,6 +3,7 @@ import { lint } from '../../../../src/config/lint/lint.ts'
 import type { LintFinding } from '../../../../src/config/lint/lint-rule.ts'
 import { RULE_TEXTS } from '../../../../src/config/lint/rule-texts.ts'
 import type { RuleId } from '../../../../src/config/lint/rule-texts.ts'
+import type { RiskId } from '../../../../src/config/lint/security/risk-texts.ts'
 import type { LiveApache } from '../../../releases/live-apache.ts'
 import { followed } from '../advice.ts'
 import { CLEAN_ENSEMBLE, CLEAN_STANDALONE, ENSEMBLE_CASES, STANDALONE_CASES, withLines } from '../cases.ts'
@@ -50,6 +51,10 @@ const STANDALONE: readonly FixCase[] = [
   ['admin.enableServer=true', 'admin-plain-http'],
   ['admin.enableServer=true', 'admin-open-everywhere'],
   ['admin.enableServer=true\nadmin.serverPort=2181', 'port-clash-same-host', set('admin.serverPort=8081')],
+  ['admin.enableServer=true\nadmin.forceHttps=true', 'admin-https-without-keystore'],
+  ['\u00ef\u00bb\u00bfsnapCount=5000', 'byte-order-mark', remove(/^\u00ef\u00bb\u00bf/)],
+  ['ssl.trustStore.type=PEM\\\nsnapCount=5000', 'line-continued', remove(/\\$/m)],
+  ['ssl.client.keyStore.type=PEM', 'key-newer-than-release'],
   ['tickTime=-1', 'ticktime-negative'],
   ['-clientPort', 'no-client-port-at-all'],
   ['-clientPort\nclientPortAddress=10.0.0.1', 'client-address-without-port'],
@@ -73,7 +78,8 @@ const STANDALONE: readonly FixCase[] = [
   [`${SUPER}=super:x`, 'super-digest-present', remove(/^Digest.*superDigest.*/m)],
   ['4lw.commands.whitelist=ruok, cons', 'four-letter-expensive', set('4lw.commands.whitelist=ruok')],
   ['maxSessionTimeout=60000000', 'max-session-too-long'],
-  ['-dataDir\ndataDir=data', 'data-dir-relative', set('dataDir=/../data')],
+  // The servers start in the folder above their root.
+  ['dataDir=data', 'data-dir-relative', set('dataDir=/../data')],
 ]
 
 // prettier-ignore
@@ -91,6 +97,7 @@ const DISTRIBUTED: readonly FixCase[] = [
   ['-server.3', 'two-voters', set('server.3=zk3:2888:3888')],
   ['group.1=1:2\ngroup.2=3', 'two-groups-only', set('group.1=1\ngroup.2=2\ngroup.3=3')],
   ['tickTime=2000', 'quorum-unauthenticated'],
+  ['quorum.auth.learnerRequireSasl=true', 'quorum-sasl-learner-without-enable'],
   ['sslQuorum=true', 'sslquorum-without-keystore'],
   ['quorum.auth.serverRequireSasl=true', 'quorum-sasl-server-without-enable'],
   [`${QUORUM_TLS}\nssl.quorum.clientAuth=none`, 'tls-client-auth-off'],
@@ -98,10 +105,16 @@ const DISTRIBUTED: readonly FixCase[] = [
   [QUORUM_TLS, 'fips-disables-quorum-hostname-check'],
 ]
 
-export function openEnsemble(): string {
-  const open = ['skipACL=yes', '4lw.commands.whitelist=*', 'admin.enableServer=true', `${SUPER}=super:xQJmxLMiHGwaqBvst5y6rkB6HQs=`]
-  return textOf(ENSEMBLE, [[open.join('\n'), 'skip-acl']])
-}
+/** Files with the risks that the plan of lint --security must close. TLS between servers opens peer-names-unchecked. */
+// prettier-ignore
+export const RISK_CASES: readonly (readonly [name: string, text: string, risks: readonly RiskId[]])[] = [
+  ['an open ensemble', withLines(ENSEMBLE, `skipACL=yes\n4lw.commands.whitelist=*\nadmin.enableServer=true\n${SUPER}=super:xQJmxLMiHGwaqBvst5y6rkB6HQs=`).join('\n'),
+    ['published-super-password', 'admin-open', 'peers-unauthenticated', 'clients-unauthenticated', 'skip-acl', 'four-letter-words', 'peer-names-unchecked']],
+  ['optional SASL between servers', withLines(CLEAN_ENSEMBLE, 'clientPortAddress=127.0.0.1').join('\n'),
+    ['passwords-refused', 'peers-unauthenticated', 'peers-unencrypted']],
+  ['weak TLS', withLines(CLEAN_STANDALONE, `secureClientPort=2281\n${NETTY}\nssl.keyStore.location=/key.pem\nssl.protocol=TLSv1\nssl.ciphersuites=TLS_RSA_WITH_3DES_EDE_CBC_SHA\nssl.hostnameVerification=false`).join('\n'),
+    ['any-public-ca', 'old-tls', 'weak-ciphers', 'client-names-unchecked', 'clients-unauthenticated']],
+]
 
 function findingsIn(text: string): readonly LintFinding[] {
   return lint([{ file: 'zoo.cfg', text, myid: { file: 'myid', text: '1' } }], { major: 3, minor: 9 })
@@ -161,7 +174,7 @@ function grouped(kind: string, base: readonly string[], cases: readonly FixCase[
   return groups.map((group) => ({ name: `${kind}: ${group.map(([lines, rule]) => (group.length === 1 ? `${rule} for ${JSON.stringify(lines)}` : rule)).join(', ')}`, base, cases: group }))
 }
 
-export function fixCases(): readonly FixCase[][] {
+export function fixCases(): readonly (readonly FixCase[])[] {
   return [
     [...STANDALONE, ...followable(CLEAN_STANDALONE, STANDALONE_CASES, STANDALONE)],
     // The other cases name servers that do not exist.
