@@ -116,8 +116,12 @@ export const RISK_CASES: readonly (readonly [name: string, text: string, risks: 
     ['any-public-ca', 'old-tls', 'weak-ciphers', 'client-names-unchecked', 'clients-unauthenticated']],
 ]
 
+const linted = new Map<string, readonly LintFinding[]>()
+
 function findingsIn(text: string): readonly LintFinding[] {
-  return lint([{ file: 'zoo.cfg', text, myid: { file: 'myid', text: '1' } }], { major: 3, minor: 9 })
+  const findings = linted.get(text) ?? lint([{ file: 'zoo.cfg', text, myid: { file: 'myid', text: '1' } }], { major: 3, minor: 9 })
+  linted.set(text, findings)
+  return findings
 }
 
 function textOf(base: readonly string[], cases: readonly FixCase[]): string {
@@ -157,6 +161,7 @@ function grouped(kind: string, base: readonly string[], cases: readonly FixCase[
   const canShare = (all: readonly FixCase[]): boolean => {
     const keys = all.flatMap((each) => [...new Set(keysOf(each))])
     if (all.length > GROUP_SIZE_MAX || new Set(keys).size < keys.length) return false
+    if (all.some((each) => findingOf(textOf(base, [each]), each)?.rollout?.kind !== 'rolling')) return false
     let text = textOf(base, all)
     if (all.some((each) => isUnworkable(textOf(base, [each])) !== isUnworkable(text))) return false
     for (const each of all) {
