@@ -112,7 +112,9 @@ function changeTick({ before, after: value, edit, other }: SettingChange): Rollo
     ...(between.length > 0 ? ['A follower with a much shorter tick than its leader times out between two pings.'] : []),
     ...(isShorter ? ['The longest session timeout is 20 ticks, so clients can get a shorter one than before.'] : []),
   ]
-  const check = isShorter ? ['Check the session timeouts of the clients with the cons command. To keep them, set maxSessionTimeout.'] : []
+  const check = isShorter
+    ? ['Check the session timeouts of the clients with the cons command. To keep them, set maxSessionTimeout.']
+    : []
   return reasons.length === 0 ? ROLLING : inSteps(reasons.join(' '), ...check, ...between, restart(edit))
 }
 

@@ -21,11 +21,14 @@ export function typicalRollouts(knob: Knob): readonly TypicalRollout[] {
     const rollout = rolloutOf(knob.key, from, to)
     return rollout.kind === 'steps' ? [{ change, why: named(rollout.why), steps: rollout.steps.map(named) }] : []
   })
-  const procedureOf = ({ why, steps }: TypicalRollout): string =>
-    JSON.stringify([why, steps])
-  const distinct = found.filter((each, index) => found.findIndex((other) => procedureOf(other) === procedureOf(each)) === index)
+  const procedureOf = ({ why, steps }: TypicalRollout): string => JSON.stringify([why, steps])
+  const distinct = found.filter(
+    (each, index) => found.findIndex((other) => procedureOf(other) === procedureOf(each)) === index,
+  )
   const [only] = distinct
-  return only !== undefined && distinct.length === 1 && found.length > 1 ? [{ ...only, change: 'To another value' }] : distinct
+  return only !== undefined && distinct.length === 1 && found.length > 1
+    ? [{ ...only, change: 'To another value' }]
+    : distinct
 }
 
 function changesOf({ key, type, words, unit, default: fallback }: Knob): readonly Change[] {
@@ -33,7 +36,8 @@ function changesOf({ key, type, words, unit, default: fallback }: Knob): readonl
   if (values !== null)
     return values.map((to) => [`To ${to || '(empty)'}`, values.find((other) => other !== to) ?? null, to])
   if (['int', 'bytes', 'duration-ms'].includes(type) && unit !== 'port') {
-    const fromOff: readonly Change[] = typeof fallback === 'number' && fallback <= 0 ? [[`From ${fallback}`, null, HIGH]] : []
+    const fromOff: readonly Change[] =
+      typeof fallback === 'number' && fallback <= 0 ? [[`From ${fallback}`, null, HIGH]] : []
     return [['To a lower value', HIGH, LOW], ['To a higher value', LOW, HIGH], ...fromOff]
   }
   const change: Change = ['To another value', 'OLD', 'NEW']

@@ -53,7 +53,9 @@ function shown(rollout: Rollout, view: ServerView): Rollout {
   return {
     kind: 'steps',
     why: text(rollout.why),
-    steps: rollout.steps.filter((step) => step !== NEXT_SERVER || !isAlone).map((step) => text(inUserFormat(step, null, view))),
+    steps: rollout.steps
+      .filter((step) => step !== NEXT_SERVER || !isAlone)
+      .map((step) => text(inUserFormat(step, null, view))),
   }
 }
 

@@ -30,21 +30,25 @@ test.each([
   await expect(production.restartEach().then(() => production.expectIntact())).rejects.toThrow(failure)
 })
 
-test.each(RISK_CASES)('the plan of lint --security closes every risk of %s while a client works', async (_, text, expected) => {
-  await using production = await Production.open(apache, text, (made) => {
-    if (text.includes('enableSasl')) Object.assign(made.properties, loginIn(made.folder))
-  })
-  const risksNow = (): readonly LintFinding[] => securityRisks([{ file: 'zoo.cfg', text: production.text }], { major: 3, minor: 9 })
-  const closed = new Set<string>()
-  for (let round = 0; round < 2; round++) {
-    const risks = risksNow()
-    for (const { rule, step } of securityPlan(risks)) {
-      const risk = risks.find((each) => each.rule === rule)
-      if (risk !== undefined) await followSteps(production, risk, [step.replace(/ Fix: .*/, '')])
-      closed.add(rule)
+test.each(RISK_CASES)(
+  'the plan of lint --security closes every risk of %s while a client works',
+  async (_, text, expected) => {
+    await using production = await Production.open(apache, text, (made) => {
+      if (text.includes('enableSasl')) Object.assign(made.properties, loginIn(made.folder))
+    })
+    const risksNow = (): readonly LintFinding[] =>
+      securityRisks([{ file: 'zoo.cfg', text: production.text }], { major: 3, minor: 9 })
+    const closed = new Set<string>()
+    for (let round = 0; round < 2; round++) {
+      const risks = risksNow()
+      for (const { rule, step } of securityPlan(risks)) {
+        const risk = risks.find((each) => each.rule === rule)
+        if (risk !== undefined) await followSteps(production, risk, [step.replace(/ Fix: .*/, '')])
+        closed.add(rule)
+      }
     }
-  }
-  await production.expectIntact()
-  expect(risksNow()).toEqual([])
-  expect(closed).toEqual(new Set(expected))
-})
+    await production.expectIntact()
+    expect(risksNow()).toEqual([])
+    expect(closed).toEqual(new Set(expected))
+  },
+)

@@ -44,11 +44,16 @@ const NOT_FOLLOWED: Readonly<Record<string, readonly (RuleId | RiskId)[]>> = {
   'The steps are those of admin-open-everywhere, which has a case.': ['metrics-open-everywhere', 'metrics-open'],
   'The steps are those of clients-unauthenticated, which has a case.': ['clients-unencrypted'],
   'The test connects to every server, and this leader would refuse.': ['leader-serves-large-ensemble'],
+  'The client of the test has no SASL login.': ['enforce-auth-scheme-unavailable'],
+  'The key stores of the test have no password.': ['secret-in-config'],
   'The fix changes no file.': ['reconfig-with-groups'],
 }
 
 test('the fix of every rule is followed on Apache, or has a reason why not', () => {
-  const followed = new Set([...fixCases().flatMap((cases) => cases.map(([, rule]) => rule)), ...RISK_CASES.flatMap(([, , risks]) => risks)])
+  const followed = new Set([
+    ...fixCases().flatMap((cases) => cases.map(([, rule]) => rule)),
+    ...RISK_CASES.flatMap(([, , risks]) => risks),
+  ])
   const others = [...RULE_TEXTS, ...RISK_TEXTS].map(({ id }) => id).filter((id) => !followed.has(id))
   expect(Object.values(NOT_FOLLOWED).flat().sort()).toEqual(others.sort())
 })

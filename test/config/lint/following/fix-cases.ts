@@ -28,8 +28,14 @@ const QUORUM_TLS = `sslQuorum=true\n${stores('ssl.quorum')}`
 const SUPER = 'DigestAuthenticationProvider.superDigest'
 const ENSEMBLE = CLEAN_ENSEMBLE.filter((line) => !line.startsWith('quorum.auth.'))
 
-const set = (lines: string): Choice => (text) => withLines(text.split('\n'), lines).join('\n')
-const remove = (pattern: RegExp): Choice => (text) => text.replace(pattern, '')
+const set =
+  (lines: string): Choice =>
+  (text) =>
+    withLines(text.split('\n'), lines).join('\n')
+const remove =
+  (pattern: RegExp): Choice =>
+  (text) =>
+    text.replace(pattern, '')
 
 // prettier-ignore
 const STANDALONE: readonly FixCase[] = [
@@ -55,6 +61,11 @@ const STANDALONE: readonly FixCase[] = [
   ['\u00ef\u00bb\u00bfsnapCount=5000', 'byte-order-mark', remove(/^\u00ef\u00bb\u00bf/)],
   ['ssl.trustStore.type=PEM\\\nsnapCount=5000', 'line-continued', remove(/\\$/m)],
   ['ssl.client.keyStore.type=PEM', 'key-newer-than-release'],
+  ['jute.maxbuffer=4000000', 'bare-property-in-zoocfg'],
+  [`secureClientPort=2281\n${stores('ssl')}`, 'secure-port-needs-netty'],
+  ['connection_throttle_drop_increase=2%', 'float-property-malformed', set('connection_throttle_drop_increase=0.02')],
+  ['snapshotSizeFactor=2', 'snapshot-size-factor-above-one', set('snapshotSizeFactor=1')],
+  ['x=\\u12', 'malformed-escape', set('x=\\\\u12')],
   ['tickTime=-1', 'ticktime-negative'],
   ['-clientPort', 'no-client-port-at-all'],
   ['-clientPort\nclientPortAddress=10.0.0.1', 'client-address-without-port'],
@@ -98,6 +109,7 @@ const DISTRIBUTED: readonly FixCase[] = [
   ['group.1=1:2\ngroup.2=3', 'two-groups-only', set('group.1=1\ngroup.2=2\ngroup.3=3')],
   ['tickTime=2000', 'quorum-unauthenticated'],
   ['quorum.auth.learnerRequireSasl=true', 'quorum-sasl-learner-without-enable'],
+  ['quorum.auth.enableSasl=true\nquorum.auth.serverRequireSasl=true', 'quorum-sasl-server-without-learner'],
   ['sslQuorum=true', 'sslquorum-without-keystore'],
   ['quorum.auth.serverRequireSasl=true', 'quorum-sasl-server-without-enable'],
   [`${QUORUM_TLS}\nssl.quorum.clientAuth=none`, 'tls-client-auth-off'],
@@ -119,7 +131,8 @@ export const RISK_CASES: readonly (readonly [name: string, text: string, risks: 
 const linted = new Map<string, readonly LintFinding[]>()
 
 function findingsIn(text: string): readonly LintFinding[] {
-  const findings = linted.get(text) ?? lint([{ file: 'zoo.cfg', text, myid: { file: 'myid', text: '1' } }], { major: 3, minor: 9 })
+  const findings =
+    linted.get(text) ?? lint([{ file: 'zoo.cfg', text, myid: { file: 'myid', text: '1' } }], { major: 3, minor: 9 })
   linted.set(text, findings)
   return findings
 }
@@ -138,7 +151,8 @@ function findingOf(text: string, [lines, rule]: FixCase): LintFinding | undefine
 
 /** No server can work with the file, so the servers run with the last good one. */
 function isUnworkable(text: string): boolean {
-  const stops = ({ rule }: LintFinding): boolean => RULE_TEXTS.some(({ id, enforcement }) => id === rule && /^(startup|runtime)-/.test(enforcement))
+  const stops = ({ rule }: LintFinding): boolean =>
+    RULE_TEXTS.some(({ id, enforcement }) => id === rule && /^(startup|runtime)-/.test(enforcement))
   return findingsIn(text).some(stops)
 }
 
@@ -157,7 +171,8 @@ function followable(base: readonly string[], cases: readonly FixCase[], own: rea
 /** Fixes without steps share a file and a restart if their findings do not depend on each other. */
 function grouped(kind: string, base: readonly string[], cases: readonly FixCase[]): readonly FixGroup[] {
   const groups: FixCase[][] = []
-  const keysOf = ([lines]: FixCase): readonly string[] => lines.split('\n').map((line) => /[\w.]+/.exec(line)?.[0] ?? '')
+  const keysOf = ([lines]: FixCase): readonly string[] =>
+    lines.split('\n').map((line) => /[\w.]+/.exec(line)?.[0] ?? '')
   const canShare = (all: readonly FixCase[]): boolean => {
     const keys = all.flatMap((each) => [...new Set(keysOf(each))])
     if (all.length > GROUP_SIZE_MAX || new Set(keys).size < keys.length) return false
@@ -166,7 +181,8 @@ function grouped(kind: string, base: readonly string[], cases: readonly FixCase[
     if (all.some((each) => isUnworkable(textOf(base, [each])) !== isUnworkable(text))) return false
     for (const each of all) {
       const finding = findingOf(text, each)
-      if (finding?.rollout?.kind !== 'rolling' || finding.mend !== findingOf(textOf(base, [each]), each)?.mend) return false
+      if (finding?.rollout?.kind !== 'rolling' || finding.mend !== findingOf(textOf(base, [each]), each)?.mend)
+        return false
       text = edited(text, finding, each[2])
     }
     return !isUnworkable(text) && all.every((each) => findingOf(text, each) === undefined)
@@ -176,14 +192,25 @@ function grouped(kind: string, base: readonly string[], cases: readonly FixCase[
     if (group === undefined) groups.push([each])
     else group.push(each)
   }
-  return groups.map((group) => ({ name: `${kind}: ${group.map(([lines, rule]) => (group.length === 1 ? `${rule} for ${JSON.stringify(lines)}` : rule)).join(', ')}`, base, cases: group }))
+  return groups.map((group) => ({
+    name: `${kind}: ${group.map(([lines, rule]) => (group.length === 1 ? `${rule} for ${JSON.stringify(lines)}` : rule)).join(', ')}`,
+    base,
+    cases: group,
+  }))
 }
 
 export function fixCases(): readonly (readonly FixCase[])[] {
   return [
     [...STANDALONE, ...followable(CLEAN_STANDALONE, STANDALONE_CASES, STANDALONE)],
     // The other cases name servers that do not exist.
-    [...DISTRIBUTED, ...followable(ENSEMBLE, ENSEMBLE_CASES.filter(([lines]) => !/server\.|sslQuorum|dynamicConfig|quorum\.auth/.test(lines)), DISTRIBUTED)],
+    [
+      ...DISTRIBUTED,
+      ...followable(
+        ENSEMBLE,
+        ENSEMBLE_CASES.filter(([lines]) => !/server\.|sslQuorum|dynamicConfig|quorum\.auth/.test(lines)),
+        DISTRIBUTED,
+      ),
+    ],
   ]
 }
 
@@ -208,6 +235,8 @@ export async function followFixes(apache: LiveApache, { base, cases }: Omit<FixG
   }
   if (needsRestart) await production.restartEach()
   await production.expectIntact()
-  const left = findingsIn(production.text).filter(({ rule, key }) => followedFindings.some((each) => each.rule === rule && each.key === key))
+  const left = findingsIn(production.text).filter(({ rule, key }) =>
+    followedFindings.some((each) => each.rule === rule && each.key === key),
+  )
   if (left.length > 0) throw new Error(`still reported: ${left.map(({ rule }) => rule).join(', ')}\n${production.text}`)
 }

@@ -19,12 +19,18 @@ const REMARK =
 
 /** The zoo.cfg after the fix itself. @throws when the fix names no change */
 export function edited(text: string, finding: LintFinding, choice?: Choice): string {
-  const result = choice?.(text) ?? (finding.fix === null ? followed(text, finding)[0] : fixed(finding.file, text, [finding]))
+  const result =
+    choice?.(text) ?? (finding.fix === null ? followed(text, finding)[0] : fixed(finding.file, text, [finding]))
   if (result === undefined || result === text) throw new Error(`cannot follow ${finding.rule}: ${finding.mend}`)
   return result
 }
 
-export async function followSteps(production: Production, finding: LintFinding, steps: readonly string[], choice?: Choice): Promise<void> {
+export async function followSteps(
+  production: Production,
+  finding: LintFinding,
+  steps: readonly string[],
+  choice?: Choice,
+): Promise<void> {
   const text = steps.join(' ').replaceAll('<new folder>', '/mnt/new')
   for (const sentence of text.split(/(?<=\.) (?=[A-Z])/)) {
     const [pattern, action] = ACTIONS.find(([each]) => each.test(sentence)) ?? []
@@ -44,27 +50,52 @@ function unknown(sentence: string): never {
 const ACTIONS: readonly (readonly [RegExp, Action])[] = [
   [/^Restart the servers one at a time/, (production) => production.restartEach()],
   [/^Restart (?:it|the server)\b/, (production) => production.restartEach([1])],
-  [/^(?:Change and restart the other servers|Repeat with the next server)/, (production) => production.restartEach(production.ids.slice(1))],
+  [
+    /^(?:Change and restart the other servers|Repeat with the next server)/,
+    (production) => production.restartEach(production.ids.slice(1)),
+  ],
   [/^Stop (?:one|the) server\./, (production) => production.stop(1)],
   [/^Start the server\./, (production) => production.start(1)],
-  [/then stop all of them\.$/, async (production) => void (await Promise.all(production.ids.map((id) => production.stop(id))))],
+  [
+    /then stop all of them\.$/,
+    async (production) => void (await Promise.all(production.ids.map((id) => production.stop(id)))),
+  ],
   [/^Start all servers\./, (production) => production.start(...production.ids)],
-  [/^Start a new server first/, (production) => {
-    for (const id of production.listedIds().filter((each) => !production.ids.includes(each))) production.install(id)
-  }],
-  [/^Stop a removed server first/, async (production) => {
-    for (const id of production.ids.filter((each) => !production.listedIds().includes(each))) await production.stop(id)
-    production.ids = production.listedIds()
-  }],
+  [
+    /^Start a new server first/,
+    (production) => {
+      for (const id of production.listedIds().filter((each) => !production.ids.includes(each))) production.install(id)
+    },
+  ],
+  [
+    /^Stop a removed server first/,
+    async (production) => {
+      for (const id of production.ids.filter((each) => !production.listedIds().includes(each)))
+        await production.stop(id)
+      production.ids = production.listedIds()
+    },
+  ],
   [/^Restart the other servers/, (production) => production.restartEach()],
   [/^Wait until every server has (?:a|written)/, (production) => production.writeUntilNewSnapshots()],
   [/^Move every client/, (production) => production.connect(true)],
   [/^Add .* to the JAAS file/, (production) => void Object.assign(production.properties, loginIn(production.folder))],
   [/logins with passwords also need (\S+=\w+)/, (production, line) => void (production.text += `\n${line}\n`)],
-  [/^Start the JVM with -D(\S+)=(\S+)\.$/, (production, name = '', value = '') => void (production.properties[name] = value)],
-  [/^Move version-2 and myid from "(.*)" to "(.*)"/, (production, from = '', to = '') => move(production, from, to, /^(version-2|myid)$/)],
-  [/^Move the log\.\* files from "(.*)" to "(.*)"/, (production, from = '', to = '') => move(production, from, to, /^log\./)],
-  [/^If the folder "(.*)" exists, (?:rename it to|merge it into) "(.*)"/, (production, from = '', to = '') => move(production, from, to, /./)],
+  [
+    /^Start the JVM with -D(\S+)=(\S+)\.$/,
+    (production, name = '', value = '') => void (production.properties[name] = value),
+  ],
+  [
+    /^Move version-2 and myid from "(.*)" to "(.*)"/,
+    (production, from = '', to = '') => move(production, from, to, /^(version-2|myid)$/),
+  ],
+  [
+    /^Move the log\.\* files from "(.*)" to "(.*)"/,
+    (production, from = '', to = '') => move(production, from, to, /^log\./),
+  ],
+  [
+    /^If the folder "(.*)" exists, (?:rename it to|merge it into) "(.*)"/,
+    (production, from = '', to = '') => move(production, from, to, /./),
+  ],
 ]
 
 function move(production: Production, from: string, to: string, names: RegExp): void {

@@ -46,7 +46,13 @@ export class Production implements AsyncDisposable {
   #client: ZooKeeperClient | null = null
   #isTls = false
 
-  private constructor(apache: LiveApache, text: string, ports: readonly number[], certificates: RunCertificates, folder: string) {
+  private constructor(
+    apache: LiveApache,
+    text: string,
+    ports: readonly number[],
+    certificates: RunCertificates,
+    folder: string,
+  ) {
     this.#apache = apache
     this.text = text
     this.#ports = ports
@@ -56,7 +62,11 @@ export class Production implements AsyncDisposable {
   }
 
   /** Starts the servers, connects the client and writes the data. */
-  static async open(apache: LiveApache, text: string, prepare: (made: Production) => void = () => undefined): Promise<Production> {
+  static async open(
+    apache: LiveApache,
+    text: string,
+    prepare: (made: Production) => void = () => undefined,
+  ): Promise<Production> {
     const folder = mkdtempSync(join(tmpdir(), 'zktune-fixes-'))
     const ports = await freePorts(PORTS.length * (text.includes('server.2') ? HOSTS_MAX : 1))
     const made = new Production(apache, text, ports, await makeRunCertificates(folder, 'mutual', true), folder)
@@ -81,7 +91,11 @@ export class Production implements AsyncDisposable {
 
   /** The effective value in zoo.cfg. */
   value(key: string): string | null {
-    return readProperties(this.text).entries.findLast((entry) => entry.key === key)?.value.trim() ?? null
+    return (
+      readProperties(this.text)
+        .entries.findLast((entry) => entry.key === key)
+        ?.value.trim() ?? null
+    )
   }
 
   /** Where a path of the server is on this machine. */
@@ -103,16 +117,22 @@ export class Production implements AsyncDisposable {
     for (const id of ids) {
       const folder = join(this.folder, String(id))
       writeFileSync(join(folder, 'zoo.cfg'), this.#movedHere(id), 'latin1')
-      const admin = { 'zookeeper.admin.serverAddress': '127.0.0.1', 'zookeeper.admin.serverPort': this.#port(id, '8080') }
+      const admin = {
+        'zookeeper.admin.serverAddress': '127.0.0.1',
+        'zookeeper.admin.serverPort': this.#port(id, '8080'),
+      }
       const child = this.#apache.spawn(join(folder, 'zoo.cfg'), folder, { ...admin, ...this.properties })
-      for (const stream of [child.stdout, child.stderr]) stream.on('data', (chunk: Buffer) => (this.#printed += chunk.toString('latin1')))
+      for (const stream of [child.stdout, child.stderr])
+        stream.on('data', (chunk: Buffer) => (this.#printed += chunk.toString('latin1')))
       this.#running.set(id, { child, closed: once(child, 'close'), startedAtMs: Date.now() })
     }
     for (const id of ids) {
       await this.#until(`server ${id} serves`, async () => {
         const exitCode = this.#running.get(id)?.child.exitCode ?? null
         if (exitCode !== null) throw this.#failure(`server ${id} exited with code ${exitCode}`)
-        const probe = await connect(this.#address(id), { ...this.#options(), connectTimeoutMs: 1_000 }).catch(() => null)
+        const probe = await connect(this.#address(id), { ...this.#options(), connectTimeoutMs: 1_000 }).catch(
+          () => null,
+        )
         await probe?.close()
         return probe !== null
       })
@@ -189,7 +209,10 @@ export class Production implements AsyncDisposable {
       await client.connected({ timeoutMs: PATIENCE_MS / 3 }).catch((cause: unknown) => {
         throw this.#failure('the client has lost its session', cause)
       })
-      return client.setData('/session', 'alive').then(() => true, () => false)
+      return client.setData('/session', 'alive').then(
+        () => true,
+        () => false,
+      )
     })
   }
 
@@ -227,11 +250,18 @@ export class Production implements AsyncDisposable {
     return [this.text, ...addresses.map((key) => `${key}Address=127.0.0.1`)]
       .join('\n')
       .replaceAll(/^(data(?:Log)?Dir=)(?=\/)/gm, `$1${this.path(id, '/').replace(/\/$/, '')}`)
-      .replaceAll(/^((?:clientPort|secureClientPort|admin\.serverPort)=)(\d+)/gm, (_, key: string, port: string) => key + this.#port(id, port))
+      .replaceAll(
+        /^((?:clientPort|secureClientPort|admin\.serverPort)=)(\d+)/gm,
+        (_, key: string, port: string) => key + this.#port(id, port),
+      )
       .replaceAll(/^(admin\.serverAddress=).*/gm, '$1127.0.0.1')
       .replaceAll(/^(server\.\d+=)zk(\d):(\d+):(\d+)/gm, (_, key: string, host: string, ...ports: readonly string[]) =>
-        [`${key}127.0.0.1`, ...ports.slice(0, 2).map((port) => this.#port(Number(host), port))].join(':'))
-      .replaceAll(/^(ssl\.(quorum\.)?(keyStore|trustStore)\.location=).*/gm, (_, key: string, isPeer: string | undefined, store: 'keyStore' | 'trustStore') =>
-        key + ((isPeer === undefined ? clients?.server : peers)?.[store] ?? ''))
+        [`${key}127.0.0.1`, ...ports.slice(0, 2).map((port) => this.#port(Number(host), port))].join(':'),
+      )
+      .replaceAll(
+        /^(ssl\.(quorum\.)?(keyStore|trustStore)\.location=).*/gm,
+        (_, key: string, isPeer: string | undefined, store: 'keyStore' | 'trustStore') =>
+          key + ((isPeer === undefined ? clients?.server : peers)?.[store] ?? ''),
+      )
   }
 }
