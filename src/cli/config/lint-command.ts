@@ -19,6 +19,7 @@ import type { LintFlags } from '../shell/options.ts'
 import { recordsText, refuseTwoFormats } from '../shell/output-form.ts'
 import { STDIN } from '../../config/files/profile-files.ts'
 import { configurationsAt, readServers } from '../../config/files/server-files.ts'
+import { UserFiles } from '../../config/files/user-files.ts'
 import type { Shell } from '../shell/shell.ts'
 import { reportedFindings } from './lint-findings.ts'
 import { terminalText } from '../../report/document/terminal.ts'
@@ -36,10 +37,11 @@ export function lintFiles(paths: readonly string[], flags: LintFlags, shell: She
   refuseTwoFormats(flags, 'zktune lint')
   refuseFixOf(paths, flags)
   const failing = failingOf(flags.failOn)
-  const files = readServers([...new Set(paths.flatMap(configurationsAt))])
+  const texts = new UserFiles()
+  const files = readServers([...new Set(paths.flatMap(configurationsAt))], texts)
   const notes = files.flatMap(({ note, unread }) => [note ?? [], unread === undefined ? [] : errorText(unread)].flat())
   for (const note of new Set(notes)) shell.progress.note(note)
-  const { findings, unchecked, ignoredCount } = reportedFindings(files, flags, shell)
+  const { findings, unchecked, ignoredCount } = reportedFindings(files, texts, flags, shell)
   const corrected = new Map<string, string>()
   if (flags.fix === true) {
     for (const { file, text } of files.filter(({ made }) => made === undefined)) {

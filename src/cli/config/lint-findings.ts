@@ -1,7 +1,8 @@
 /** The findings that `lint` reports: those of every ensemble, without the ignored ones. */
 import type { DeployedServer } from '../../config/deployment/deployment.ts'
 import { LOCAL_FILES } from '../../config/files/local-files.ts'
-import { stdinAsRead, STDIN } from '../../config/files/profile-files.ts'
+import { STDIN } from '../../config/files/profile-files.ts'
+import type { UserFiles } from '../../config/files/user-files.ts'
 import type { Conclusions } from '../../config/lint/conclusions.ts'
 import { ensemblesOf } from '../../config/lint/ensembles.ts'
 import { filesOfServer, ignoreComments } from '../../config/lint/ignore-comments.ts'
@@ -16,11 +17,13 @@ interface Reported extends Conclusions {
   readonly ignoredCount: number
 }
 
-export function reportedFindings(servers: readonly DeployedServer[], flags: LintFlags, shell: Shell): Reported {
+export function reportedFindings(servers: readonly DeployedServer[], texts: UserFiles, flags: LintFlags, shell: Shell): Reported {
   const everywhere = ignoredRules(flags.ignore, shell)
-  const byFile = rulesInComments(servers)
+  const byFile = rulesInComments(servers, texts)
+  // For findings about a file that does not exist, such as myid.
+  const ofAnyFile = new Set([...byFile.values()].flatMap((rules) => [...rules]))
   const isKept = ({ rule, file }: { readonly rule: string; readonly file: string }): boolean =>
-    !everywhere.includes(rule) && byFile.get(file)?.has(rule) !== true
+    !everywhere.includes(rule) && !(byFile.get(file) ?? ofAnyFile).has(rule)
   // Which servers belong together does not depend on the release.
   const all = ensemblesOf(servers, releaseOf(flags.zookeeperVersion)).flatMap((ensemble, index, ensembles) => {
     const released = ensemble.find((server) => server.release !== undefined) ?? ensemble[0]
@@ -49,11 +52,11 @@ function containersIn(servers: readonly DeployedServer[]): readonly DeployedServ
 }
 
 /** @throws ZktuneError UnknownName for a comment with an unknown rule */
-function rulesInComments(servers: readonly DeployedServer[]): ReadonlyMap<string, ReadonlySet<string>> {
+function rulesInComments(servers: readonly DeployedServer[], texts: UserFiles): ReadonlyMap<string, ReadonlySet<string>> {
   const byFile = new Map<string, ReadonlySet<string>>()
   for (const files of servers.map(filesOfServer)) {
     const rules = files.flatMap((file) => {
-      const text = (file === STDIN || file === 'stdin' ? stdinAsRead() : null) ?? LOCAL_FILES.textOf(file) ?? ''
+      const text = texts.decoded(file === 'stdin' ? STDIN : file)?.text ?? ''
       return ignoreComments(text).map(({ rule, line }) => knownRule(rule, `${file}:${line}`))
     })
     for (const file of files) byFile.set(file, new Set([...(byFile.get(file) ?? []), ...rules]))

@@ -206,7 +206,7 @@ function filesOf(
 ): DeployedServer {
   if (server.kind === 'unreadable') throw new TypeError('unreadable servers are problems')
   const { table, environment, release } = server
-  const { platform, name, image, place, volumes, ports, hasHostNetwork, replicaCount } = container
+  const { platform, name, image, place, volumes, ports, hasHostNetwork, replicaCount, isOptional = false } = container
   const { memoryBytes, cores, openFiles } = container
   const isMounted = server.kind !== 'variables'
   const note = [isMounted ? unusedNote(file, name, table, environment) : '', releaseNote(file, release)]
@@ -216,7 +216,7 @@ function filesOf(
     isMounted || table.id.variable === 'ZOO_MY_ID' ? mountedScripts(file, container, server.configuration, files) : []
   const facts = {
     ...jvmIn(file, table, environment, isMounted, scripts),
-    container: { file, platform, name, image, place, volumes, ports, hasHostNetwork, replicaCount },
+    container: { file, platform, name, image, place, volumes, ports, hasHostNetwork, replicaCount, isOptional },
     host: { dataDir: null, dataLogDir: null, somaxconn: null, memoryBytes, cores, openFiles },
     ...(release === null ? {} : { release }),
     ...(note === '' ? {} : { note }),

@@ -50,13 +50,6 @@ export function whatIsAt(path: string): 'folder' | 'file' | 'nothing' {
 /** The file name that means stdin. */
 export const STDIN = '-'
 
-let stdinText: string | null = null
-
-/** Stdin can be read only once. Null: it has not been read. */
-export function stdinAsRead(): string | null {
-  return stdinText
-}
-
 /** Far above the size of any real configuration file. */
 const CHARACTERS_MAX = 1024 * 1024
 
@@ -95,9 +88,7 @@ export function checkedText(file: string, text: string, kind: 'profile' | 'confi
 
 function readText(file: string, kind: 'profile' | 'configuration'): string {
   try {
-    const text = readFileSync(file === STDIN ? process.stdin.fd : file, kind === 'profile' ? 'utf8' : 'latin1')
-    if (file === STDIN) stdinText = text
-    return text
+    return readFileSync(file === STDIN ? process.stdin.fd : file, kind === 'profile' ? 'utf8' : 'latin1')
   } catch (error) {
     const message = error instanceof Error ? error.message : String(error)
     if (error instanceof Error && 'code' in error && error.code === 'EISDIR') throw isFolder(file, kind)

@@ -63,8 +63,7 @@ export function everyServer(path: string, files: UserFiles): readonly DeployedSe
 }
 
 /** The servers of several files. A unit or a `java.env` and its zoo.cfg are one server. */
-export function readServers(paths: readonly string[]): readonly DeployedServer[] {
-  const files = new UserFiles()
+export function readServers(paths: readonly string[], files = new UserFiles()): readonly DeployedServer[] {
   const formats = paths.map((path) => (existsSync(path) ? formatOf(path, decodedText(files.given(path))) : null))
   const [named = null, ...more] = paths.filter((_, index) => formats[index] === 'properties')
   const isPair = more.length === 0 && formats.filter((format) => format === 'unit').length <= 1
