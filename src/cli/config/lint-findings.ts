@@ -17,7 +17,12 @@ interface Reported extends Conclusions {
   readonly ignoredCount: number
 }
 
-export function reportedFindings(servers: readonly DeployedServer[], texts: UserFiles, flags: LintFlags, shell: Shell): Reported {
+export function reportedFindings(
+  servers: readonly DeployedServer[],
+  texts: UserFiles,
+  flags: LintFlags,
+  shell: Shell,
+): Reported {
   const everywhere = ignoredRules(flags.ignore, shell)
   const byFile = rulesInComments(servers, texts)
   // For findings about a file that does not exist, such as myid.
@@ -52,7 +57,10 @@ function containersIn(servers: readonly DeployedServer[]): readonly DeployedServ
 }
 
 /** @throws ZktuneError UnknownName for a comment with an unknown rule */
-function rulesInComments(servers: readonly DeployedServer[], texts: UserFiles): ReadonlyMap<string, ReadonlySet<string>> {
+function rulesInComments(
+  servers: readonly DeployedServer[],
+  texts: UserFiles,
+): ReadonlyMap<string, ReadonlySet<string>> {
   const byFile = new Map<string, ReadonlySet<string>>()
   for (const files of servers.map(filesOfServer)) {
     const rules = files.flatMap((file) => {

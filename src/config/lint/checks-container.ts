@@ -23,7 +23,7 @@ export const CONTAINER_CHECKS: Checks = {
     const [data, log] = [server.written('dataDir'), server.written('dataLogDir')]
     if (isPersistent(server, data) !== true || log === null || isPersistent(server, log) !== false) return
     const what = `the transaction log (${log}) is not on a persistent volume, but the snapshots (${data}) are`
-    yield atFolder(container, log, 'dataLogDir', what, [log])
+    yield atFolder(container, log, what, [log])
   },
   'data-without-volume': function* (server) {
     const { container } = server.files
@@ -32,7 +32,7 @@ export const CONTAINER_CHECKS: Checks = {
     const log = server.detail(() => server.written('dataLogDir')) ?? data
     const folders = isPersistent(server, log) === false && !isWithin(data, log) ? [data, log] : [data]
     const what = `the data (${folders.join(', ')}) is not on a persistent volume`
-    const site = atFolder(container, data, 'dataDir', what, folders)
+    const site = atFolder(container, data, what, folders)
     const effect = `A new container has the transaction log, but no snapshot. Apache then refuses to start.`
     yield isPersistent(server, log) === true ? { ...site, effect } : site
   },
@@ -133,12 +133,12 @@ function partsOf(path: string): readonly string[] {
   return path.split('/').filter((part) => part !== '' && part !== '.')
 }
 
-function atFolder(container: Container, folder: string, key: string, what: string, folders: readonly string[]): Site {
+function atFolder(container: Container, folder: string, what: string, folders: readonly string[]): Site {
   const at = volumeOf(container, folder)?.place ?? container.place
   const volume = container.platform === 'compose' ? 'a named volume or a folder of the host' : 'a PersistentVolumeClaim'
   return {
     entry: null,
-    key,
+    key: null,
     file: container.file,
     at,
     what,

@@ -23,7 +23,7 @@ export const HEAP_CHECKS: Checks = {
       const isHeap = ['-Xmx', '-XX:MaxRAMPercentage'].includes(optionName(text))
       const heap = isHeap && jvm.heap.kind === 'known' ? `, so the heap is ${sizeText(jvm.heap.bytes)}` : ''
       const site = at(server, option, `${name} has no effect: ${why}${heap}`)
-      yield isHeap ? { ...site, mend: heapFix(jvm, meantHeap(text, server)) } : site
+      yield isHeap ? { ...site, mend: `Set the heap only with ${heapOption(jvm, meantHeap(text, server))}.` } : site
     }
   },
   'initial-heap-above-max': function* (server) {
@@ -34,7 +34,7 @@ export const HEAP_CHECKS: Checks = {
     if (initial === undefined || bytes === null || bytes <= jvm.heap.bytes) return
     if (jvm.unknown.some(({ text }) => text.startsWith('-Xms'))) return
     const site = at(server, initial, `${initial.text} is larger than ${heapText(jvm, jvm.heap.option)}`)
-    yield { ...site, mend: `${heapFix(jvm, bytes)} Or lower -Xms.` }
+    yield { ...site, mend: `Set ${heapOption(jvm, bytes)}, or lower -Xms.` }
   },
   'whole-heap-vs-ram': function* (server) {
     const { jvm } = server
@@ -51,7 +51,7 @@ export const HEAP_CHECKS: Checks = {
         ...at(server, option, `${heap}, more than ${share}the memory${isLimit ? ' limit' : ''} (${sizeText(memory)})`),
         ...(isLimit && {
           effect: 'The kernel kills the server when the heap and the other memory of Java reach the limit.',
-          mend: `Raise the limit to ${Math.ceil(bytes / HEAP_SHARE_MAX / MIB)} MiB, or use a smaller heap if the data fits. ${heapFix(jvm, HEAP_SHARE_MAX * memory)}${initial}`,
+          mend: `Raise the limit to ${Math.ceil(bytes / HEAP_SHARE_MAX / MIB)} MiB, or set ${heapOption(jvm, HEAP_SHARE_MAX * memory)} if the data fits.${initial}`,
         }),
       }
     }
@@ -82,13 +82,12 @@ function meantHeap(option: string, { files }: ServerView): number | null {
   return sizeOf(option, '-Xmx') ?? (limit !== null && share > 0 ? Math.min(share, HEAP_SHARE_MAX) * limit : null)
 }
 
-/** Names the place whose value wins. @param bytes null: the user must choose */
-function heapFix({ heap, script }: JvmOptions, bytes: number | null): string {
+/** The way to set the heap in the place whose value wins. @param bytes null: the user must choose */
+function heapOption({ heap, script }: JvmOptions, bytes: number | null): string {
   const winner = heap.kind === 'known' && !heap.option.isOfScript ? heap.option : null
-  const size = bytes === null ? '<MiB>' : String(Math.floor(bytes / MIB))
   const variable = winner?.variable ?? script.heapVariable ?? script.optionVariable
+  const sizeMib = bytes === null ? null : Math.floor(bytes / MIB)
   // Such a variable holds only the number.
-  return /_HEAP(_SIZE)?$/.test(variable)
-    ? `Set the heap only with ${variable}=${size}.`
-    : `Set the heap only with -Xmx${size}m in ${variable}.`
+  if (/_HEAP(_SIZE)?$/.test(variable)) return sizeMib === null ? `${variable} (MiB)` : `${variable}=${sizeMib}`
+  return sizeMib === null ? `-Xmx in ${variable}, such as -Xmx2g` : `-Xmx${sizeMib}m in ${variable}`
 }

@@ -104,7 +104,8 @@ function* sharedVolumes(server: ServerView, other: ServerView): Iterable<Site> {
     const [own = null, theirs] = [server, other].map((each) => outsideOf(each, each.written(key)))
     if (own === null || own.path !== theirs?.path) continue
     const what = `${key} is in ${own.source}, the same as in ${other.name}`
-    yield { entry: null, key, file: server.files.container?.file ?? server.files.file, at: own.place, what }
+    const file = server.files.container?.file ?? server.files.file
+    yield { entry: null, key: null, file, at: own.place, what, mend: 'Give each server its own volume.' }
   }
 }
 
@@ -126,5 +127,6 @@ function overlap(address: string | null, other: string | null): boolean {
 
 function clashSite(server: ServerView, own: Listener, other: ServerView, theirs: Listener): Site {
   const what = `${own.key} is ${own.port}, the same as ${own.key === theirs.key ? '' : `${theirs.key} `}in ${other.name}`
-  return own.memberOf === null ? server.at(own.key, what) : server.atMember(own.memberOf, what)
+  const texts = own.kind === 'admin' ? {} : { mend: 'Give each server its own port.' }
+  return own.memberOf === null ? server.at(own.key, what, texts) : server.atMember(own.memberOf, what, texts)
 }

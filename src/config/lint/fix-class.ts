@@ -143,6 +143,9 @@ export const DATA_FILES = steps(
   'Compare the Zxid in srvr with that of the other servers.',
 )
 
+export const OWN_PORT_OR_FOLDER: FixClass = (site, valueOf, view) =>
+  (site.key === null || site.key.endsWith('Dir') ? DATA_FILES : CLIENT_ADDRESS)(site, valueOf, view)
+
 /** The fix mounts a volume over a folder with data files. */
 export const NEW_VOLUME: FixClass = (_, __, view) =>
   plan.inSteps(

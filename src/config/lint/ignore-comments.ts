@@ -32,5 +32,7 @@ export function ignoreComments(text: string): readonly IgnoreComment[] {
 /** The files that describe a server. A comment in one of them applies to the findings in all of them. */
 export function filesOfServer({ file, container, environment, dynamic, myid, jvm }: DeployedServer): readonly string[] {
   const options = [...(jvm?.options ?? []), ...(jvm?.unknown ?? [])]
-  return [...new Set([file, ...[container, environment, dynamic, myid, jvm, ...options].flatMap((each) => each?.file ?? [])])]
+  return [
+    ...new Set([file, ...[container, environment, dynamic, myid, jvm, ...options].flatMap((each) => each?.file ?? [])]),
+  ]
 }

@@ -285,13 +285,16 @@ test.each([
     'compose.yml',
     'services:\n  zk: # zktune: ignore flush-delay-long\n    image: zookeeper\n    environment: {ZOO_CFG_EXTRA: flushDelay=100}\n',
   ],
-  ['zk.service', '# zktune: ignore flush-delay-long\n[Service]\nEnvironment=JVMFLAGS=-Dzookeeper.flushDelay=100\nExecStart=/opt/zookeeper/bin/zkServer.sh start-foreground FOLDER/zoo.cfg\n'],
+  [
+    'zk.service',
+    '# zktune: ignore flush-delay-long\n[Service]\nEnvironment=JVMFLAGS=-Dzookeeper.flushDelay=100\nExecStart=/opt/zookeeper/bin/zkServer.sh start-foreground FOLDER/zoo.cfg\n',
+  ],
 ])('a comment in %s ignores a rule for its own server only', async (name, text) => {
   const clean = put('zoo.cfg', CLEAN)
   const file = put(name, text.replace('FOLDER', folder))
   mkdirSync(join(folder, 'other'))
   const other = put('other/zoo.cfg', `${CLEAN}flushDelay=100\n`)
-  const { stdout, stderr } = await zktune('lint', name === 'java.env' ? clean : file, other, '--plain')
+  const { stdout, stderr } = await zktune('lint', ...(name === 'java.env' ? [] : [file]), clean, other, '--plain')
   expect(stdout.split('\n').filter((line) => line.includes('flush-delay-long'))).toEqual([
     expect.stringContaining(other),
   ])
