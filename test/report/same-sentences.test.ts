@@ -67,9 +67,9 @@ test.each([
   expect(missing(terminal, sentencesOf(document, false))).toEqual([])
 })
 
-test('the pages of a recommendation show its zoo.cfg without secrets', () => {
+test('the pages of a recommendation show its diff without secrets', () => {
   for (const text of [markdownText(RECOMMENDATION), htmlText(RECOMMENDATION, ASSETS)]) {
-    expect(text).toContain('ssl.keyStore.password=')
+    expect(text).toContain('maxBatchSize = 900')
     expect(text).not.toContain('hunter2')
   }
 })

@@ -85,7 +85,10 @@ export function rolloutSection(
         ],
     changed.patched.length === 0
       ? null
-      : ['Apply the diff, and give the changed files to every server:', commands(patchCommand(changed, to.folder))],
+      : [
+          'Apply the diff. If each server has its own copy of the files, change every copy:',
+          commands(patchCommand(changed, to.folder)),
+        ],
     byHand.length === 0 ? null : ['Make these changes by hand:', list(byHand)],
     [restartText(recommendation, changed), null],
   )
@@ -162,7 +165,7 @@ function restartText({ plan }: Recommendation, { before }: RecommendedDeployment
     platform === 'compose'
       ? ' A container gets new variables only with docker compose up -d --force-recreate SERVICE.'
       : platform === 'kubernetes'
-        ? ' A changed ConfigMap takes effect only when its pod restarts.'
+        ? ' kubectl apply restarts the pods of a changed StatefulSet in its own order, and none for a changed ConfigMap.'
         : ''
   if (plan.voters + plan.observers === 1) return `Restart the server. Clients cannot work until it serves again.${how}`
   const quorum = plan.voters < 3 ? ' With fewer than three voters, clients cannot work while one restarts.' : ''

@@ -22,7 +22,7 @@ export interface ContainerInput {
   readonly heapMiB: number
   /** Including the heap. They can hold secrets. */
   readonly jvmOptions: readonly string[]
-  /** What the user must add to the options, in sentences. */
+  /** Sentences about options that the user must add. */
   readonly jvmNotes: readonly string[]
   /** Cores that the measured servers could use. */
   readonly cores: number
@@ -43,7 +43,7 @@ interface HeldSettings {
   readonly jvmOptions: readonly string[]
   /** The other settings and options, each with its reason. */
   readonly leftOut: readonly string[]
-  /** What the user must do before the start, in sentences. */
+  /** The user's tasks before the start, in sentences. */
   readonly tasks: readonly string[]
   readonly needsJaas: boolean
 }
