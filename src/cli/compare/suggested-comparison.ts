@@ -1,10 +1,12 @@
 /** The comparison that `zktune diff` suggests. It is planned here as `compare` plans it, so the two commands cannot disagree. */
+import { assert } from '../../base/kernel/assert.ts'
 import { errorText } from '../../base/kernel/errors.ts'
 import type { Problem } from '../../base/kernel/problems.ts'
 import { commandLine } from '../../base/text/command-line.ts'
 import { engineSupport } from '../../config/catalogue/engine-support.ts'
 import type { ValueDifference } from '../../config/explain/value-diff.ts'
 import { isPlacement } from '../../config/profile/placement.ts'
+import type { SuggestedComparison } from '../../report/config/explain-document.ts'
 import { armDifferences } from '../../tools/compare/arm.ts'
 import type { CompareFlags } from '../shell/options.ts'
 import { readArms } from './arm-source.ts'
@@ -16,12 +18,12 @@ const MEASURED_AS: readonly (readonly [key: RegExp, parts: readonly string[]])[]
   [/^(secureC|c)lientPort$/, ['clients by TLS']],
 ]
 
-/** @returns lines for people: the differences that no comparison measures, and the command for the others */
+/** @param needsSize whether the number of servers is unknown */
 export function suggestedComparison(
   files: readonly [string, string],
   differences: readonly ValueDifference[],
   needsSize: boolean,
-): readonly string[] {
+): SuggestedComparison {
   const settings = differences.filter(({ group }) => group !== 'consequence')
   const javaEnv = settings.some(({ group }) => group === 'jvm')
   const needsApache = javaEnv || settings.some(({ key }) => !isPlacement(key) && !engineSupport(key).honoured)
@@ -32,8 +34,10 @@ export function suggestedComparison(
   }
   const problems: Problem[] = []
   const [one, other] = readArms(files, flags, problems)
-  if (one === undefined || other === undefined || problems.length > 0)
-    return problems.slice(0, 1).map((problem) => `zktune compare cannot run these files. ${errorText(problem)}`)
+  const [problem] = problems
+  if (problem !== undefined)
+    return { command: null, gap: `zktune compare cannot run these files: ${errorText(problem)}` }
+  assert(one !== undefined && other !== undefined, 'there are no errors, so both plans exist')
   const measured = new Set(armDifferences(one, other).map(({ key }) => key))
   const left = settings.flatMap(({ key }) => {
     const parts = MEASURED_AS.find(([pattern]) => pattern.test(key))?.[1] ?? [key]
@@ -45,8 +49,8 @@ export function suggestedComparison(
     '--profile': flags.profile,
     '--across-durability': measured.has('durability'),
   })
-  return [
-    ...(left.length === 0 ? [] : [`zktune compare does not measure ${left.join(', ')}.`]),
-    ...(left.length === settings.length ? [] : [`Next: ${command}`]),
-  ]
+  return {
+    command: left.length === settings.length ? null : command,
+    gap: left.length === 0 ? null : `zktune compare does not measure ${left.join(', ')}.`,
+  }
 }

@@ -7,6 +7,7 @@ import {
   effectiveDocument,
   knobRecords,
   knobDocument,
+  isNamed,
   originText,
   diffDocument,
 } from '../../report/config/explain-document.ts'
@@ -17,7 +18,9 @@ import { explainKnob } from '../../config/explain/explain.ts'
 import { explainJvmOption } from '../../config/explain/explain-jvm.ts'
 import { ServerView } from '../../config/deployment/server-view.ts'
 import { shownValue } from '../../config/zoocfg/secrets.ts'
-import { valueDifferences } from '../../config/explain/value-diff.ts'
+import { deployedSettings } from '../../config/profile/deployed-settings.ts'
+import { effectiveJvm } from '../../config/explain/effective-jvm.ts'
+import { unknownValues, valueDifferences } from '../../config/explain/value-diff.ts'
 import type { ExitCode } from '../shell/failure.ts'
 import { EXIT } from '../shell/failure.ts'
 import type { DiffFlags, ExplainFlags } from '../shell/options.ts'
@@ -37,7 +40,7 @@ export function explain(subject: string, flags: ExplainFlags, shell: Shell): Exi
   return EXIT.done
 }
 
-export function diff(paths: readonly [string, string], flags: DiffFlags, shell: Shell): ExitCode {
+export async function diff(paths: readonly [string, string], flags: DiffFlags, shell: Shell): Promise<ExitCode> {
   refuseTwoFormats(flags, 'zktune diff')
   if (paths.every((path) => path === STDIN)) {
     const mend = 'Name a file for one of the two.'
@@ -49,19 +52,21 @@ export function diff(paths: readonly [string, string], flags: DiffFlags, shell: 
   }
   const [one, other] = paths.map((path) => viewOf(path, flags, shell)) as [ServerView, ServerView]
   const differences = valueDifferences(one, other)
+  const unknown = unknownValues(one, other)
+  const count = differenceCountText(differences.length, unknown.length)
   if (flags.plain === true) {
+    if (unknown.length > 0) shell.progress.note(count)
     shell.print(recordsText(differences.map(({ key, values: [left, right] }) => [key, left.value, right.value])))
-    return EXIT.done
+  } else if (flags.quiet === true) shell.print(`${count}\n`)
+  else if (flags.json === true) shell.print(documentOf('diff', { files: paths, differences, unknown }))
+  else {
+    const { suggestedComparison } = await import('../compare/suggested-comparison.ts')
+    const needsSize = [one, other].some(({ files }) => deployedSettings(files).missingMembers !== null)
+    // compare needs two files: stdin has been read.
+    const canCompare = differences.length > 0 && !paths.includes(STDIN)
+    const next = canCompare ? suggestedComparison(paths, differences, needsSize) : { command: null, gap: null }
+    shell.print(terminalText(diffDocument(paths, differences, unknown, next), shell.terminal))
   }
-  if (flags.quiet === true) {
-    shell.print(`${differenceCountText(differences.length)}\n`)
-    return EXIT.done
-  }
-  shell.print(
-    flags.json === true
-      ? documentOf('diff', { files: paths, differences })
-      : terminalText(diffDocument(paths, differences), shell.terminal),
-  )
   return EXIT.done
 }
 
@@ -87,18 +92,29 @@ function explainKey(key: string, flags: ExplainFlags, shell: Shell): void {
 function explainFile(file: string, flags: ExplainFlags, shell: Shell): void {
   const view = viewOf(file, flags, shell)
   const values = effectiveValues(view).map(withoutSecret)
+  const jvm = effectiveJvm(view.files)
   const consequences = consequencesOf(view)
   if (flags.json === true) {
-    shell.print(documentOf('explain', { file, settings: values.map(asDocument), consequences }))
+    shell.print(
+      documentOf('explain', { file, settings: values.map(asDocument), jvm: jvm.map(asDocument), consequences }),
+    )
     return
   }
   if (flags.plain === true) {
-    const given = values.filter(({ origin }) => flags.all === true || origin.kind !== 'default')
-    shell.print(recordsText(given.map(({ key, value, origin }) => [key, value, originText(origin)])))
+    const given = [...values, ...jvm].filter(({ origin }) => flags.all === true || isNamed(origin))
+    shell.print(
+      recordsText(
+        given.map(({ key, value, origin }) => [
+          key,
+          origin.kind === 'unknown' ? 'unknown' : value,
+          originText(origin, file),
+        ]),
+      ),
+    )
     return
   }
   const shown = flags.all === true ? values.map(asShown) : values
-  shell.print(terminalText(effectiveDocument(file, shown, consequences), shell.terminal))
+  shell.print(terminalText(effectiveDocument(file, [...shown, ...jvm], consequences), shell.terminal))
 }
 
 function viewOf(path: string, flags: Pick<ExplainFlags, 'zookeeperVersion'>, shell: Shell): ServerView {
@@ -115,9 +131,11 @@ function asDocument({ key, knob, value, origin }: EffectiveValue): object {
   return { key, group: knob.group, unit: knob.unit ?? null, value, origin }
 }
 
-/** With --all, defaults are shown like configured values. */
+/** With --all, defaults and unknown values are shown like configured values. */
 function asShown(value: EffectiveValue): EffectiveValue {
-  return value.origin.kind === 'default' ? { ...value, origin: { kind: 'derived', rule: 'default' } } : value
+  const { origin } = value
+  if (origin.kind === 'unknown') return { ...value, origin: { ...origin, isSet: true } }
+  return origin.kind === 'default' ? { ...value, origin: { kind: 'derived', rule: 'default' } } : value
 }
 
 function documentOf(command: string, content: object): string {

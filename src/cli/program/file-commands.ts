@@ -50,7 +50,7 @@ export function addFileCommands({ program, shell, onDone }: ProgramContext): voi
     .option('--quiet', 'print only the number of differences')
     .action(async (one: string, other: string, flags: DiffFlags) => {
       const command = await import('../config/explain-command.ts')
-      onDone(command.diff([one, other], flags, shell))
+      onDone(await command.diff([one, other], flags, shell))
     })
 
   program

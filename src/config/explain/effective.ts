@@ -30,7 +30,7 @@ export type ValueOrigin =
       readonly variable: string | null
     }
   | { readonly kind: 'default' }
-  /** `why` is a clause. `isSet` false: no file names the setting, but something that zktune cannot read may set it. */
+  /** `why` is a clause. `isSet` false: no file names the setting or its premise, but something that zktune cannot read may set it. */
   | { readonly kind: 'unknown'; readonly why: string; readonly isSet: boolean }
   /** Derived from other settings by `rule`, such as `2 ticks`. */
   | { readonly kind: 'derived'; readonly rule: string }
@@ -212,7 +212,7 @@ function unwritten(key: string, server: ServerView): Pick<EffectiveValue, 'value
   if (derived === null) return { value: defaultText(key, server), origin: { kind: 'default' } }
   const { value, rule, premise } = derived
   return server.setting(premise).kind === 'unknown'
-    ? { value: null, origin: { kind: 'unknown', why: `it follows from ${premise}`, isSet: false } }
+    ? { value: null, origin: { kind: 'unknown', why: `it follows from ${premise}`, isSet: true } }
     : { value, origin: { kind: 'derived', rule } }
 }
 

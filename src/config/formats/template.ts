@@ -40,7 +40,7 @@ export function templateSettings(text: string): {
       return line
     } else if (!isConditional || !keys.has(key)) {
       keys.set(key, isConditional ? ONLY_IF : BY_TEMPLATE)
-      return `${key}={{...}}`
+      return `${key}={{...}}${isMember && /:observer\b/.test(value) ? ':observer' : ''}`
     }
     return ''
   })

@@ -55,6 +55,7 @@ export class RunFolders {
   readonly #roots: readonly string[]
   /** True when no server had used these folders before this run. */
   readonly #isFresh: boolean
+  readonly #isForApache: boolean
   /** True when the folders were created for this run. */
   readonly isTemporary: boolean
   /** Null for permanent folders. */
@@ -72,6 +73,7 @@ export class RunFolders {
     this.servers = servers
     this.#roots = roots
     this.#isFresh = !servers.some((paths) => existsSync(join(paths.dataDir, dataFolder)))
+    this.#isForApache = dataFolder === 'version-2'
     this.isTemporary = isTemporary
     this.#owner = isTemporary ? newOwner(roots, isKept) : null
     if (this.#owner !== null) writeOwner(this.#owner)
@@ -146,7 +148,9 @@ export class RunFolders {
   write(configText: (paths: ServerPaths) => string): void {
     for (const paths of this.servers) {
       writeServerFiles(paths, configText(paths))
-      if (this.#isFresh) writeFileSync(join(paths.dataDir, 'initialize'), '')
+      // Apache looks for the file in the folder of its transaction log (FileTxnSnapLog.restore).
+      const folder = (this.#isForApache ? paths.dataLogDir : null) ?? paths.dataDir
+      if (this.#isFresh) writeFileSync(join(folder, 'initialize'), '')
     }
   }
 

@@ -1,9 +1,8 @@
 /** Settings for people: one setting, a file, or the differences between two files. */
-import { commandLine } from '../../base/text/command-line.ts'
 import { durationText } from '../../base/kernel/duration-text.ts'
 import type { Consequence, EffectiveValue, ValueOrigin } from '../../config/explain/effective.ts'
 import type { KnobExplanation } from '../../config/explain/explain.ts'
-import type { ValueDifference } from '../../config/explain/value-diff.ts'
+import type { DifferingValue, ValueDifference } from '../../config/explain/value-diff.ts'
 import { counted } from '../../base/text/numbers.ts'
 import {
   commandAfter,
@@ -83,53 +82,107 @@ export function effectiveDocument(
   values: readonly EffectiveValue[],
   consequences: readonly Consequence[],
 ): Document {
-  const shown = values.filter(({ origin }) => origin.kind !== 'default')
+  const shown = values.filter(({ origin }) => isNamed(origin))
+  const defaults = values.filter(({ origin }) => origin.kind === 'default').length
   const part = (title: string, rows: Table['rows']): Document =>
-    group(line(strong(title)), indented(2, table(['setting', 'value', 'source'], rows, 'bare')))
+    rows.length === 0
+      ? null
+      : group(line(strong(title)), indented(2, table(['setting', 'value', 'source'], rows, 'bare')))
   return [
     part(
       file,
-      shown.map(({ key, value, knob, origin }) => [key, shownValue(value, knob.unit), originText(origin)]),
+      shown.map((each) => [each.key, valueText(each, each.knob.unit), originText(each.origin, file)]),
     ),
     part(
       'Consequences',
       consequences.map(({ name, value, from }) => [name, value, from]),
     ),
     paragraph(
-      `${values.length - shown.length} other settings have their defaults; --all shows them. zktune explain KEY describes a setting.`,
+      ...unknownSentences(values.flatMap(({ origin }) => (isNamed(origin) ? [] : [origin]))).map((each) => `${each} `),
+      `${defaults} other settings have their defaults; --all shows them. zktune explain KEY describes a setting.`,
     ),
   ]
 }
 
-export function diffDocument(names: readonly [string, string], differences: readonly ValueDifference[]): Document {
-  const rowOf = ({ key, unit, values, effect }: ValueDifference): readonly string[] => [
-    key,
-    ...values.map(({ value, origin }) => `${shownValue(value, unit)}  (${originText(origin)})`),
-    effect ?? '',
+/** The comparison that measures the differences. */
+export interface SuggestedComparison {
+  /** Null: none would measure a difference. */
+  readonly command: string | null
+  /** A sentence about the differences that it does not measure; null: it measures all. */
+  readonly gap: string | null
+}
+
+/** @param unknown the settings that cannot be compared */
+export function diffDocument(
+  names: readonly [string, string],
+  differences: readonly ValueDifference[],
+  unknown: readonly ValueDifference[],
+  { command, gap }: SuggestedComparison,
+): Document {
+  const part = (title: string, all: readonly ValueDifference[], hasEffect: boolean): Document => {
+    const rows = all.map(({ key, unit, values, effect }) => [
+      key,
+      ...values.map((each, index) => `${valueText(each, unit)}  (${originText(each.origin, names[index])})`),
+      hasEffect ? (effect ?? '') : '',
+    ])
+    return titled(strong(title), indented(2, table(['setting', ...names, 'meaning'], rows, 'records')))
+  }
+  const groups = [...new Set(differences.map((each) => each.group))]
+  const isSet = ({ values }: ValueDifference): boolean =>
+    values.some(({ origin }) => isNamed(origin) && origin.kind !== 'derived')
+  const others = unknown.flatMap((each) =>
+    isSet(each) ? [] : (each.values.find(({ origin }) => origin.kind === 'unknown')?.origin ?? []),
+  )
+  return [
+    groups.map((name) =>
+      part(
+        name,
+        differences.filter((each) => each.group === name),
+        true,
+      ),
+    ),
+    differences.map(({ key, rollout }) => group(rolloutDocument(rollout, `${key} needs steps`))),
+    part('not compared', unknown.filter(isSet), false),
+    group(
+      ...unknownSentences(others).map((sentence) => paragraph(sentence)),
+      line(differenceCountText(differences.length, unknown.length)),
+      gap === null ? null : paragraph(gap),
+      command === null ? null : commandAfter('Next:', command),
+    ),
   ]
-  const parts = [...new Set(differences.map((each) => each.group))].map((name) => {
-    const rows = differences.filter((each) => each.group === name).map(rowOf)
-    return titled(strong(name), indented(2, table(['setting', ...names, 'meaning'], rows, 'records')))
+}
+
+export function differenceCountText(count: number, unknown: number): string {
+  if (unknown > 0) return `${counted(count, 'known difference')}; ${counted(unknown, 'setting')} cannot be compared.`
+  return count === 0 ? 'No effective setting differs.' : `${counted(count, 'difference')}.`
+}
+
+/** Whether a file names the setting, or it follows from one that a file names. */
+export function isNamed(origin: ValueOrigin): boolean {
+  return origin.kind === 'unknown' ? origin.isSet : origin.kind !== 'default'
+}
+
+/** One sentence for each reason. */
+function unknownSentences(origins: readonly ValueOrigin[]): readonly string[] {
+  const reasons = origins.flatMap((origin) => (origin.kind === 'unknown' ? [origin.why] : []))
+  return [...new Set(reasons)].map((why) => {
+    const count = reasons.filter((each) => each === why).length
+    return `${counted(count, 'other setting')} ${count === 1 ? 'is' : 'are'} unknown: ${why}.`
   })
-  // compare needs two files: stdin has been read.
-  const canCompare = differences.length > 0 && !names.includes('-')
-  const next = canCompare ? commandAfter('Next:', commandLine('zktune compare', names)) : null
-  const steps = differences.map(({ key, rollout }) => group(rolloutDocument(rollout, `${key} needs steps`)))
-  return [parts, steps, group(line(differenceCountText(differences.length)), next)]
 }
 
-export function differenceCountText(count: number): string {
-  if (count === 0) return 'No effective setting differs.'
-  return `${counted(count, 'difference')}.`
+function valueText({ value, origin }: DifferingValue, unit: string | null | undefined): string {
+  return origin.kind === 'unknown' ? 'unknown' : shownValue(value, unit)
 }
 
-export function originText(origin: ValueOrigin): string {
+/** @param named the file that the user named; lines of other files get their name */
+export function originText(origin: ValueOrigin, named = ''): string {
+  const lineOf = ({ file, line }: { readonly file: string; readonly line: number }): string =>
+    file === named || named.startsWith(`${file}#`) || file === 'stdin' ? `line ${line}` : `${file}:${line}`
   switch (origin.kind) {
     case 'file':
-      if (origin.variable === undefined) return `line ${origin.line}`
-      return origin.variable === null
-        ? (origin.writer ?? 'container image')
-        : `${origin.variable} in line ${origin.line}`
+      if (origin.variable === undefined) return lineOf(origin)
+      return origin.variable === null ? (origin.writer ?? 'container image') : `${origin.variable} in ${lineOf(origin)}`
     case 'jvm':
       return `-D${origin.property} in ${origin.file}:${origin.line}`
     case 'option':
@@ -141,7 +194,7 @@ export function originText(origin: ValueOrigin): string {
     case 'derived':
       return origin.rule
     case 'replaced':
-      return `line ${origin.line} has "${origin.written}", but ${origin.because}`
+      return `${lineOf(origin)} has "${origin.written}", but ${origin.because}`
   }
 }
 

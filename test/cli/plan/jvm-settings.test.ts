@@ -80,3 +80,32 @@ test.each(['builtin', 'apache'])('names programs, files, heap and collector, and
 test('has no remark about a heap that --heap applies', async () => {
   expect((await planOf(serverWith('-Xms6g -Xmx6g'), '--engine', 'apache', '--heap', '6GiB')).remarks).toEqual([])
 })
+
+function template(...lines: string[]): string {
+  const file = join(mkdtempSync(join(root, 'case-')), 'zoo.cfg.j2')
+  writeFileSync(file, ['dataDir={{ data }}', 'clientPort={{ port }}', 'syncLimit=4', ...lines, ''].join('\n'))
+  return file
+}
+
+test('no unknown value reaches a server, and the plan says what it uses instead', async () => {
+  const members = ['1', '2', '3', '4'].map((id) => `server.${id}={{ host }}:2888:3888${id === '4' ? ':observer' : ''}`)
+  const plan = await planOf(template('initLimit={{ a }}', 'snapCount={{ b }}', 'flushDelay={{ c }}', ...members))
+  expect(plan).toMatchObject({ voters: 3, observers: 1 })
+  expect(JSON.stringify(plan.settings)).not.toContain('{{')
+  expect(plan.remarks.map(({ what }) => what)).toEqual([
+    'some values are unknown, so the run uses initLimit=10, snapCount=100000, the default of flushDelay',
+  ])
+})
+
+test('an option with an unknown value is named and not applied', async () => {
+  const plan = await planOf(serverWith('-Djute.maxbuffer=$(buffer-size)'))
+  expect(valuesOf(plan)).not.toHaveProperty(['jute.maxbuffer'])
+  expect(plan.remarks[0]?.what).toContain('the default of jute.maxbuffer')
+})
+
+test('an unknown number of servers must come from a profile', async () => {
+  const file = template('{% for host in hosts %}', 'server.{{ loop.index }}={{ host }}:2888:3888', '{% endfor %}')
+  const { code, stderr } = await zktune('bench', '--config', file, '--print-config')
+  expect([code, stderr]).toEqual([2, expect.stringContaining('small-cluster')])
+  expect((await planOf(file, '--profile', 'medium-cluster')).voters).toBe(5)
+})

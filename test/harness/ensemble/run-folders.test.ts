@@ -57,6 +57,13 @@ test('does not let a server vote without data when another server has data', asy
   expect(flags.map((flag) => existsSync(flag))).toEqual([false, false])
 })
 
+test('marks a new Apache ensemble in the folder of its transaction log', async () => {
+  const folders = await RunFolders.make({ ...nowhere, replicas: 1, splitsLog: true, dataFolder: 'version-2' })
+  folders.write(() => '')
+  expect(existsSync(join(folders.run, 'server-1', 'log', 'initialize'))).toBe(true)
+  folders.removeNow()
+})
+
 test('treats a repeated start of a new ensemble as new', async () => {
   const folders = await RunFolders.make({ ...nowhere, replicas: 1, dataParent: scratch })
   const dataDir = folders.servers[0]?.dataDir as string
