@@ -89,7 +89,7 @@ export const mayImport = {
     plan: ['base', 'config', 'harness', 'cli/shell'],
     config: command(),
     bench: command(),
-    compare: command('tools/compare'),
+    compare: command('tools/compare', 'cli/config'),
     recommend: command('tools/recommend', 'tools/verify', 'cli/config'),
     runs: command('cli/compare'),
     servers: command('engine/process'),

@@ -49,8 +49,8 @@ export function addFileCommands({ program, shell, onDone }: ProgramContext): voi
     .option('--plain', 'tab-separated lines: key, value in a, value in b')
     .option('--quiet', 'print only the number of differences')
     .action(async (one: string, other: string, flags: DiffFlags) => {
-      const command = await import('../config/explain-command.ts')
-      onDone(await command.diff([one, other], flags, shell))
+      const command = await import('../compare/diff-command.ts')
+      onDone(command.diff([one, other], flags, shell))
     })
 
   program

@@ -176,6 +176,8 @@ export function effectiveValue(key: string, knob: Knob, server: ServerView): Eff
     const number = javaDecodedInt(written) ?? javaLong(written)
     if (number === null && knob.onInvalid === 'refuse') return replaced(null, 'Apache refuses to start with it')
     if (number === null) return replaced(defaultText(key, server), 'it is not a whole number')
+    if (key.startsWith('jute.') && number > 2 ** 31 - 1)
+      return replaced(defaultText(key, server), 'it does not fit in 32 bits')
     const minimum = MINIMUMS.get(key)
     if (minimum !== undefined && number < minimum) return replaced(String(minimum), `the minimum is ${minimum}`)
     if (number === -1 && /^m(in|ax)SessionTimeout$/.test(key)) return { key, knob, ...unwritten(key, server) }

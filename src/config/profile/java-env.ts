@@ -27,9 +27,14 @@ export function withJavaEnv(plan: Plan, jvm: JvmOptions | null): Plan {
 /** Adds a remark that names each option that the plan does not apply. */
 export function withUnappliedOptions(plan: Plan, jvm: JvmOptions, settings: readonly OptionSetting[]): Plan {
   const applied = settings.filter(({ key }) => plan.settings.some((each) => each.key === key))
-  const { heap, heapMaxBytes, options, unknown, ineffective } = jvm
+  const { heap, collector, options, unknown, ineffective } = jvm
+  const heapMaxBytes = heapBytesOf(jvm)
+  const ofScript = [
+    ...(heap.kind === 'known' ? [heap.option] : []),
+    ...(collector.kind === 'known' ? [collector.option] : []),
+  ].filter(({ isOfScript }) => isOfScript)
   const hasOtherHeap = heapMaxBytes !== null && heapMaxBytes !== plan.apache?.heapBytes
-  const known = options.filter((option) => {
+  const known = [...ofScript, ...options].filter((option) => {
     const { text } = option
     if (ineffective.some((each) => each.option === option)) return false
     if (text.startsWith('-D')) return !applied.some(({ property }) => `-D${property}` === nameOf(text))

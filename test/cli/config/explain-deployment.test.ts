@@ -59,7 +59,9 @@ test('diff calls an unknown value neither different nor equal', async () => {
 })
 
 test('diff compares the effective value of an option', async () => {
-  const defaults = withOptions('-Djute.maxbuffer=0xfffff -Dzookeeper.forceSync=false -Xmx1000m')
+  const defaults = withOptions(
+    '-Djute.maxbuffer=8589934592 -Dzookeeper.snapCount=0x186a0 -Dzookeeper.forceSync=false -Xmx1000m',
+  )
   expect(await printed('diff', defaults, written({ 'zoo.cfg': ALONE }))).toBe('No effective setting differs.\n')
 })
 

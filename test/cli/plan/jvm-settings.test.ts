@@ -109,3 +109,12 @@ test('an unknown number of servers must come from a profile', async () => {
   expect([code, stderr]).toEqual([2, expect.stringContaining('small-cluster')])
   expect((await planOf(file, '--profile', 'medium-cluster')).voters).toBe(5)
 })
+
+test('applies the options of a container, and names the heap and the collector of its image', async () => {
+  const file = join(mkdtempSync(join(root, 'case-')), 'compose.yaml')
+  const variables = '{ZOOKEEPER_CLIENT_PORT: 2181, KAFKA_OPTS: -Dzookeeper.maxBatchSize=77}'
+  writeFileSync(file, `services:\n  zk:\n    image: confluentinc/cp-zookeeper:7.6.0\n    environment: ${variables}\n`)
+  const plan = await planOf(file)
+  expect(valuesOf(plan)).toMatchObject({ maxBatchSize: '77' })
+  expect(plan.remarks.at(-1)?.what).toMatch(/options: -Xmx512M -XX:\+UseG1GC$/)
+})

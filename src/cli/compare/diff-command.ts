@@ -1,0 +1,43 @@
+import { ZktuneError } from '../../base/kernel/errors.ts'
+import type { ServerView } from '../../config/deployment/server-view.ts'
+import { unknownValues, valueDifferences } from '../../config/explain/value-diff.ts'
+import { STDIN } from '../../config/files/profile-files.ts'
+import { deployedSettings } from '../../config/profile/deployed-settings.ts'
+import { diffDocument, differenceCountText } from '../../report/config/explain-document.ts'
+import { terminalText } from '../../report/document/terminal.ts'
+import { documentOf, viewOf } from '../config/explain-command.ts'
+import { EXIT } from '../shell/failure.ts'
+import type { ExitCode } from '../shell/failure.ts'
+import type { DiffFlags } from '../shell/options.ts'
+import { recordsText, refuseTwoFormats } from '../shell/output-form.ts'
+import type { Shell } from '../shell/shell.ts'
+import { suggestedComparison } from './suggested-comparison.ts'
+
+export function diff(paths: readonly [string, string], flags: DiffFlags, shell: Shell): ExitCode {
+  refuseTwoFormats(flags, 'zktune diff')
+  if (paths.every((path) => path === STDIN)) {
+    const mend = 'Name a file for one of the two.'
+    throw new ZktuneError('UsageConflict', {
+      where: 'zktune diff',
+      what: 'both configurations cannot come from stdin',
+      mend,
+    })
+  }
+  const [one, other] = paths.map((path) => viewOf(path, flags, shell)) as [ServerView, ServerView]
+  const differences = valueDifferences(one, other)
+  const unknown = unknownValues(one, other)
+  const count = differenceCountText(differences.length, unknown.length)
+  if (flags.plain === true) {
+    if (unknown.length > 0) shell.progress.note(count)
+    shell.print(recordsText(differences.map(({ key, values: [left, right] }) => [key, left.value, right.value])))
+  } else if (flags.quiet === true) shell.print(`${count}\n`)
+  else if (flags.json === true) shell.print(documentOf('diff', { files: paths, differences, unknown }))
+  else {
+    const needsSize = [one, other].some(({ files }) => deployedSettings(files).missingMembers !== null)
+    // compare needs two files: stdin has been read.
+    const canCompare = differences.length > 0 && !paths.includes(STDIN)
+    const next = canCompare ? suggestedComparison(paths, differences, needsSize) : { command: null, gap: null }
+    shell.print(terminalText(diffDocument(paths, differences, unknown, next), shell.terminal))
+  }
+  return EXIT.done
+}
