@@ -89,6 +89,23 @@ export function testRelease(version: string, extent: 'servers' | 'all'): void {
 
     if (extent === 'servers') return
 
+    test('forms an ensemble with the -D options of a java.env', async () => {
+      const own = mkdtempSync(join(folder, 'options-'))
+      const options = '-Dzookeeper.db.autocreate=false -Dzookeeper.4lw.commands.whitelist=ruok -Djute.maxbuffer=2000000'
+      writeFileSync(join(own, 'zoo.cfg'), 'dataDir=/data\ndataLogDir=/log\nclientPort=2181\n')
+      writeFileSync(join(own, 'java.env'), `JVMFLAGS="${options}"\n`)
+      writeFileSync(
+        join(own, 'large.ini'),
+        '[profile]\nconcern=workload\ndescription=Large\nextends=write-heavy\n[workload]\nkeys=4\n',
+      )
+      const words = ['bench', '--engine', 'apache', '--zookeeper-home', home, '--heap', '128MiB', '--json']
+      const load = ['--workload', './large.ini', '--size', '1500KiB', '--sessions', '1', '--in-flight', '1']
+      const timing = ['--closed', '--duration', '1s', '--warmup', '0']
+      const run = new Run([...words, '--config', 'zoo.cfg', '--profile', 'small-cluster', ...load, ...timing], own)
+      expect(await run.ended, run.stderr).toBe(0)
+      expect((JSON.parse(run.stdout) as BenchResult).phases[0]?.errors).toEqual({})
+    })
+
     test('refuses to start exactly where lint reports it for this release', async () => {
       expect(await disagreements(apache, releaseOf(version), REFUSALS)).toEqual([])
     })
