@@ -10,7 +10,7 @@ import { fixCases, RISK_CASES } from './fix-cases.ts'
 const NOT_FOLLOWED: Readonly<Record<string, readonly (RuleId | RiskId)[]>> = {
   'The user corrects a typing error in the server list or in myid. The fix names no value, and gives the last good file.': [
     'myid-missing', 'myid-not-a-number', 'myid-not-in-server-list', 'myid-used-twice', 'server-id-not-a-number', 'group-key-malformed',
-    'server-line-port-not-a-number', 'server-line-equal-ports', 'server-line-role-unknown', 'server-line-replaced', 'server-line-in-comment',
+    'server-line-equal-ports', 'server-line-role-unknown', 'server-line-replaced', 'server-line-in-comment',
     'duplicate-server-address', 'impossible-host-name', 'loopback-in-multi-host-ensemble', 'no-participants', 'group-missing-voter',
     'group-duplicate-server', 'all-weights-zero', 'group-of-absent-server', 'config-file-missing',
   ],

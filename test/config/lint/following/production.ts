@@ -22,6 +22,7 @@ const PORTS = ['2181', '2182', '2281', '2888', '3888', '8080', '8081']
 const HOSTS_MAX = 5
 const ZNODE_COUNT = 30
 const PATIENCE_MS = 90_000
+const DEAD_CONNECTION_MS = 4_000
 const SESSION_MS = 120_000
 
 interface Process {
@@ -205,6 +206,7 @@ export class Production implements AsyncDisposable {
 
   async #write(): Promise<void> {
     await this.#until('the client writes', async () => {
+      await this.#leaveDeadConnection()
       const client = this.#connected
       await client.connected({ timeoutMs: PATIENCE_MS / 3 }).catch((cause: unknown) => {
         throw this.#failure('the client has lost its session', cause)
@@ -214,6 +216,21 @@ export class Production implements AsyncDisposable {
         () => false,
       )
     })
+  }
+
+  /**
+   * A standalone server accepts connections before it has a database, then fails to close them (NullPointerException in
+   * removeCnxn). A client would wait there for its whole session timeout, so the same session gets a new connection.
+   */
+  async #leaveDeadConnection(): Promise<void> {
+    const client = this.#connected
+    if (this.ids.length > 1) return
+    await client.connected({ timeoutMs: DEAD_CONNECTION_MS }).catch(() => undefined)
+    if (client.state !== 'connecting') return
+    const session = { id: client.sessionId, password: client.sessionPassword }
+    await client.close({ deadlineMs: 0 })
+    this.#client = await connect(this.#address(1), { ...this.#options(), sessionTimeoutMs: SESSION_MS, session })
+    await this.#client.addAuth('digest', 'app:secret')
   }
 
   async #until(what: string, isDone: () => Promise<boolean>): Promise<void> {
