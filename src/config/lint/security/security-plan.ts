@@ -4,7 +4,7 @@ import { APPLY } from '../fix-class.ts'
 import type { LintFinding } from '../lint-rule.ts'
 import type { RiskId } from './risk-texts.ts'
 
-export interface PlanStep {
+interface PlanStep {
   readonly rule: string
   /** Full sentences. */
   readonly step: string

@@ -14,7 +14,7 @@ import { Production } from './production.ts'
 /** A line `-key` deletes the key. */
 export type FixCase = readonly [lines: string, rule: RuleId, choice?: Choice]
 
-export interface FixGroup {
+interface FixGroup {
   readonly name: string
   readonly base: readonly string[]
   readonly cases: readonly FixCase[]
