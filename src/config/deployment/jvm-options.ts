@@ -15,8 +15,6 @@ export interface JvmOptions {
   readonly properties: ReadonlyMap<string, string>
   /** The effective option for each property, also for one with an unknown value. */
   readonly sources: ReadonlyMap<string, JvmOption>
-  /** Line number of each property, from 1. */
-  readonly lines: ReadonlyMap<string, number>
   /** The known options that the user has set, in the order of the command line. */
   readonly options: readonly JvmOption[]
   /** The options that depend on a command, a condition or an unknown variable. */
@@ -106,7 +104,6 @@ export function jvmOptionsOf(file: string, script: StartScript, shell: ShellVari
   return {
     ...{ file, script, sources, options, others, heap },
     properties: new Map([...sources].flatMap(([name, { text, why }]) => (why === null ? [[name, valueOf(text)]] : []))),
-    lines: new Map([...sources].map(([name, { line }]) => [name, line])),
     unknown: all.filter(({ why }) => why !== null),
     ineffective: [...overridden(options, last, script), ...unused(shell, all, script, file)],
     heapMaxBytes: heap.kind === 'known' && !heap.option.isOfScript ? heap.bytes : null,

@@ -22,7 +22,7 @@ import { imageFiles, isSettingVariable } from '../formats/image-table.ts'
 import type { ImageTable } from '../formats/image-table.ts'
 import { isTemplate, TEMPLATE_ENDING } from '../formats/template.ts'
 import type { DescribedContainer, EmbeddedText, FilesBeside } from '../formats/described-container.ts'
-import { readEnvFile } from '../formats/env-file.ts'
+import { environmentIn } from '../formats/env-file.ts'
 import { isManifest, Manifests } from '../formats/kubernetes.ts'
 import { jvmOptionsOf } from '../deployment/jvm-options.ts'
 import type { DeployedServer, TextFile } from '../deployment/deployment.ts'
@@ -54,8 +54,8 @@ const HELM = /\{\{-?\s*(?:\.Values|\.Release|\.Chart|include|template|if|range|w
 
 /** The server that an image runs with the variables of a file. @throws ZktuneError BadConfigValue if there are none */
 export function variableServer(file: string, text: string): DeployedServer {
-  const variables = readEnvFile(text)
-  const table = tableOfVariables(variables.map(({ name }) => name))
+  const read = environmentIn(text, null)
+  const table = tableOfVariables([...read.variables, ...read.missing].flatMap(({ name }) => name ?? []))
   if (table === null) {
     throw new ZktuneError('BadConfigValue', {
       where: file,
@@ -63,7 +63,7 @@ export function variableServer(file: string, text: string): DeployedServer {
       mend: 'Name the zoo.cfg that the server reads.',
     })
   }
-  const environment = { variables, missing: [], addition: { ...lineAfter(text, text.length), between: '=', after: '' } }
+  const environment = { ...read, addition: { ...lineAfter(text, text.length), between: '=', after: '' } }
   return {
     ...madeFiles(file, table, environment, { name: null, place: { line: 1, column: 1 } }),
     ...jvmIn(file, table, environment, false),
@@ -221,7 +221,10 @@ function filesOf(
     ...(release === null ? {} : { release }),
     ...(note === '' ? {} : { note }),
   }
-  if (server.kind === 'variables') return { ...madeFiles(file, table, environment, container), ...facts }
+  if (server.kind === 'variables') {
+    const made = madeFiles(file, table, environment, container)
+    return { ...made, ...(table.keepsMounted ? mountedId(made, container, files) : {}), ...facts }
+  }
   if (server.kind === 'text') return { ...embeddedFiles(file, server.text), ...facts }
   const { file: path, text, dynamic = null, made, unknown } = readFile(besidePath(file, server.path))
   const ofTemplate = made === undefined || unknown === undefined ? {} : { made, unknown }
@@ -257,6 +260,14 @@ function madeFiles(
     ...(unknown.keys.size === 0 && unknown.others === null ? {} : { unknown }),
     made: { writer: 'container image', image, lines, place, name },
   }
+}
+
+/** The start script keeps a myid file that is there. */
+function mountedId({ file, text }: DeployedServer, container: DescribedContainer, files: UserFiles): Pick<DeployedServer, 'myid'> {
+  const mounted = container.mountedAt(`${findEntry(readProperties(text), 'dataDir')?.value ?? ''}/myid`)
+  if (mounted?.kind === 'text') return { myid: { file, text: mounted.text.text } }
+  const myid = mounted?.kind === 'file' ? files.bytes(besidePath(file, mounted.path)) : null
+  return myid === null ? {} : { myid }
 }
 
 /** The shell files that are mounted beside zoo.cfg, where zkEnv.sh finds them. */

@@ -2,7 +2,7 @@
 import { basename } from 'node:path'
 
 import type { TextFile } from '../deployment/deployment.ts'
-import { jvmOptionsOf, shellFor } from '../deployment/jvm-options.ts'
+import { jvmOptionsOf, readJvmOptions, shellFor } from '../deployment/jvm-options.ts'
 import type { JvmOptions } from '../deployment/jvm-options.ts'
 import { DEBIAN, JVM_FILES, ZK_SERVER } from '../formats/start-script.ts'
 import type { StartScript } from '../formats/start-script.ts'
@@ -40,7 +40,14 @@ export function jvmBeside(file: string, files: UserFiles, named: string | null =
   if (last === undefined) return null
   const shell = shellFor(script, (path) => shellFile(last.file, path, files))
   for (const each of all) shell.read(each)
-  return jvmOptionsOf(last.file, script, shell)
+  const jvm = jvmOptionsOf(last.file, script, shell)
+  const used = new Set(jvm.options.map((option) => option.file))
+  const ignored = (script === DEBIAN ? JVM_FILES : []).flatMap((name) => {
+    const found = shellFile(last.file, name, files)
+    const options = found === null || used.has(found.file) ? [] : readJvmOptions(found.file, found.text).options
+    return options.map((option) => ({ option, why: `${script.name} reads environment, and not ${name}` }))
+  })
+  return { ...jvm, ineffective: [...jvm.ineffective, ...ignored] }
 }
 
 /** The file in the folder of `file` that has the last name of `path`. */

@@ -29,9 +29,11 @@ export function unitServer(
   named: string | null,
   readFile: (path: string) => DeployedServer,
 ): DeployedServer {
+  let isMasked = text !== files.decoded(file)?.text
   const unit = readUnit(text, dropInsOf(file, files), (path) => {
     const found = shellFile(file, path, files)
     const part = found === null ? files.decoded(besidePath(file, path)) : found
+    isMasked ||= part !== null && part.text !== files.decoded(part.file)?.text
     return part === null ? null : { path: found === null ? path : basename(path), text: part.text }
   })
   const values = new Map(unit.variables.map(({ name, value }) => [name, value]))
@@ -44,7 +46,11 @@ export function unitServer(
   const beside = started === ZK_SERVER ? scriptsBeside(configuration, files) : { script: started, read: [] }
   const { command, missing, addition } = unit
   const isJava = started === JAVA && command !== null
-  const environment = { file, missing, addition, variables: [...unit.variables, ...(isJava ? [command] : [])] }
+  const variables = [...unit.variables, ...(isJava ? [command] : [])]
+  // The offsets in a masked template are not those of its file.
+  const environment = isMasked
+    ? { file, missing, addition: null, variables: variables.map(({ name, value, place }) => ({ name, value, place })) }
+    : { file, missing, addition, variables }
   const shell = shellWith(file, beside.script, environment, (included) => shellFile(configuration, included, files))
   for (const each of beside.read) shell.read(each)
   if (isJava)

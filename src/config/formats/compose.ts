@@ -3,9 +3,9 @@ import { bytesOf } from '../../base/kernel/quantity.ts'
 import { interpolated } from './compose-variables.ts'
 import type { Interpolated } from './compose-variables.ts'
 import type { MissingVariable, Place, ValueSlot, Variable, VariableSlot } from './container.ts'
-import { below } from './described-container.ts'
+import { below, stillMissing } from './described-container.ts'
 import type { DescribedContainer, FilesBeside, MountedFile } from './described-container.ts'
-import { readEnvFile } from './env-file.ts'
+import { environmentIn, readEnvFile } from './env-file.ts'
 import { YamlNode } from './yaml-node.ts'
 
 const EXTENDS_MAX = 8
@@ -87,7 +87,7 @@ class ComposeReader {
       image: image === null ? null : this.#interpolated(image).text,
       place: (field?.key ?? own).place,
       variables,
-      missing: missing.filter(({ name }) => name === null || !variables.some((variable) => variable.name === name)),
+      missing: stillMissing(missing, variables),
       entrypoint: programOf(first('entrypoint')),
       command: programOf(first('command')),
       addition: additionOf(own),
@@ -121,8 +121,13 @@ class ComposeReader {
       const { place } = entry
       const path = this.#interpolated(written).text
       const text = this.#files.read(path)
-      if (text !== null) for (const variable of readEnvFile(text, path)) yield { ...variable, place }
-      else if (entry.at('required').text !== 'false') missing.push({ name: null, why: `${path} is not here`, place })
+      if (text === null) {
+        if (entry.at('required').text !== 'false') missing.push({ name: null, why: `${path} is not here`, place })
+        continue
+      }
+      const read = environmentIn(text, path, this.#values)
+      for (const variable of read.variables) yield { ...variable, place }
+      for (const variable of read.missing) missing.push({ ...variable, place })
     }
   }
 

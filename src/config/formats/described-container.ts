@@ -1,5 +1,5 @@
 /** A container as a Compose file or a Kubernetes manifest describes it. */
-import type { Environment, Place } from './container.ts'
+import type { Environment, MissingVariable, Place, ValueSlot, Variable } from './container.ts'
 
 export interface DescribedContainer extends ContainerFacts, Environment {
   /** Replaces the image's start script; null: the script runs. */
@@ -65,6 +65,8 @@ export interface EmbeddedText {
   readonly text: string
   /** Position of each line in the file around it, from 0. */
   readonly placeOfLine: (index: number) => Place
+  /** Set for a plain value of a ConfigMap. */
+  readonly slot?: ValueSlot
   /** The other texts of the same ConfigMap or Secret, by name. */
   readonly others: ReadonlyMap<string, string>
 }
@@ -79,6 +81,12 @@ export interface FilesBeside {
 }
 
 export const NO_FILES: FilesBeside = { read: () => null, isFolder: () => false, manifests: () => [] }
+
+/** Without the variables that get a value from another place. */
+export function stillMissing(missing: readonly MissingVariable[], variables: readonly Variable[]): readonly MissingVariable[] {
+  const names = new Set(variables.map(({ name }) => name))
+  return missing.filter(({ name }) => name === null || !names.has(name))
+}
 
 /** The rest of `path` below `folder`; null if it is not in there. */
 export function below(folder: string, path: string): string | null {

@@ -5,7 +5,8 @@
  * escapes, and a quoted value can span lines.
  */
 import { interpolated } from './compose-variables.ts'
-import type { Variable } from './container.ts'
+import type { Interpolated } from './compose-variables.ts'
+import type { Environment, Variable } from './container.ts'
 
 const START = /^[\ufeff \t]*(?:export[ \t]+)?([A-Za-z_][\w.-]*)[ \t]*[=:][ \t]*/
 const ESCAPES: ReadonlyMap<string, string> = new Map([
@@ -14,10 +15,36 @@ const ESCAPES: ReadonlyMap<string, string> = new Map([
   ['t', '\t'],
 ])
 
-/** @param file the name for the slots of the values; null: it is the file that is read */
-export function readEnvFile(text: string, file: string | null = null): readonly Variable[] {
-  const found: Variable[] = []
-  const values = new Map<string, string>()
+/** All variables of a file. A reference to a variable from elsewhere stays as it is written. */
+export function readEnvFile(text: string): readonly Variable[] {
+  return variablesIn(text, null).map(({ variable }) => variable)
+}
+
+/**
+ * The variables of a file, apart from those that refer to an unknown one.
+ *
+ * @param file the name for the slots of the values; null: it is the file that is read
+ * @param known the variables from elsewhere
+ */
+export function environmentIn(text: string, file: string | null, known: ReadonlyMap<string, string> = new Map()): Omit<Environment, 'addition'> {
+  const all = variablesIn(text, file, known)
+  return {
+    variables: all.flatMap(({ variable, missing }) => (missing.length === 0 ? [variable] : [])),
+    missing: all.flatMap(({ variable: { name, value, place }, missing: [other] }) =>
+      other === undefined ? [] : [{ name, place, written: value, why: `${other} is not set in the files that zktune reads` }],
+    ),
+  }
+}
+
+interface ReadVariable {
+  readonly variable: Variable
+  /** The unknown variables that it refers to. */
+  readonly missing: readonly string[]
+}
+
+function variablesIn(text: string, file: string | null, known: ReadonlyMap<string, string> = new Map()): readonly ReadVariable[] {
+  const found: ReadVariable[] = []
+  const values = new Map(known)
   let next = 0
   let line = 0
   for (const { 0: whole, index } of text.matchAll(/[^\r\n]*(?:\r\n|\n|\r|$)/g)) {
@@ -32,16 +59,12 @@ export function readEnvFile(text: string, file: string | null = null): readonly 
       .trimEnd()
     const written = closing < 0 ? bare : text.slice(start, closing + 1).replaceAll(/\r\n?/g, '\n')
     const slot = closing < 0 ? { start, end: start + bare.length } : { start: start + 1, end: closing }
-    const value = valueOf(written, values)
+    const { text: value, missing } = valueOf(written, values)
     next = slot.end
-    values.set(name, value)
+    if (missing.length === 0) values.set(name, value)
     // Docker's --env-file takes quotes as part of the value.
-    found.push({
-      name,
-      value,
-      place: { line, column: head.indexOf(name) + 1 },
-      slot: { ...slot, file, needsQuotes: false },
-    })
+    const place = { line, column: head.indexOf(name) + 1 }
+    found.push({ variable: { name, value, place, slot: { ...slot, file, needsQuotes: false } }, missing })
   }
   return found
 }
@@ -57,9 +80,9 @@ function closingQuote(text: string, start: number): number {
   return -1
 }
 
-function valueOf(written: string, values: ReadonlyMap<string, string>): string {
+function valueOf(written: string, values: ReadonlyMap<string, string>): Interpolated {
   const [, quote, content = ''] = /^(["'])([\s\S]*)\1$/.exec(written.trimEnd()) ?? []
-  if (quote === "'") return content
+  if (quote === "'") return { text: content, missing: [] }
   const text =
     quote === undefined
       ? written
@@ -68,5 +91,5 @@ function valueOf(written: string, values: ReadonlyMap<string, string>): string {
           (whole, letter: string) => ESCAPES.get(letter) ?? (letter === '$' ? whole : letter),
         )
   const { text: replaced, missing } = interpolated(text.replaceAll('\\$', '$$$$'), values)
-  return missing.length === 0 ? replaced : text
+  return { text: missing.length === 0 ? replaced : text, missing }
 }

@@ -1,7 +1,7 @@
 /** Finds containers, ConfigMaps and Secrets in Kubernetes manifests. */
 import { bytesOf } from '../../base/kernel/quantity.ts'
 import type { MissingVariable, ValueSlot, Variable, VariableSlot } from './container.ts'
-import { below } from './described-container.ts'
+import { below, stillMissing } from './described-container.ts'
 import type { DescribedContainer, EmbeddedText, FilesBeside, MountedFile } from './described-container.ts'
 import { YamlNode } from './yaml-node.ts'
 
@@ -51,7 +51,7 @@ export class Manifests {
       image: container.at('image').text,
       place: container.place,
       variables,
-      missing: missing.filter(({ name }) => name === null || !variables.some((variable) => variable.name === name)),
+      missing: stillMissing(missing, variables),
       entrypoint: wordsOf(container.at('command')),
       command: wordsOf(container.at('args')),
       memoryBytes: memory === null ? null : bytesOf(memory, 'kubernetes'),
@@ -81,9 +81,10 @@ export class Manifests {
         if (name === null) continue
         const store = this.#store(kind, name)
         if (store !== null) {
-          for (const { name: key, text, placeOfLine } of textsOf(store)) {
+          for (const each of textsOf(store)) {
+            const { name: key, text, placeOfLine } = each
             const place = this.#documents.includes(store) ? placeOfLine(-1) : source.place
-            yield { name: prefix + key, value: text, place, ...this.#slotIn(store, key) }
+            yield { name: prefix + key, value: text, place, ...this.#slotIn(store, each) }
           }
         } else if (source.at(field, 'optional').text !== 'true') {
           missing.push({ name: null, why: `the ${kind} ${name} is not here`, place: source.place })
@@ -117,14 +118,15 @@ export class Manifests {
       known.set(name, value)
       const from = item.at('valueFrom', 'configMapKeyRef')
       const store = from.isAbsent ? null : this.#store('ConfigMap', from.at('name').text ?? '')
-      const slot = store === null ? slotOf(item.at('value')) : this.#slotIn(store, from.at('key').text ?? '')
+      const stored = store === null ? undefined : textsOf(store).find((each) => each.name === from.at('key').text)
+      const slot = store === null ? slotOf(item.at('value')) : this.#slotIn(store, stored)
       yield { name, value, place, ...slot }
     }
   }
 
-  #slotIn(store: YamlNode, key: string): { readonly slot?: ValueSlot } {
-    const isPlainHere = store.at('kind').text === 'ConfigMap' && this.#documents.includes(store)
-    return isPlainHere ? slotOf(store.at('data', key)) : {}
+  /** Only a value in the file that is read can be changed. */
+  #slotIn(store: YamlNode, text: EmbeddedText | undefined): { readonly slot?: ValueSlot } {
+    return text?.slot !== undefined && this.#documents.includes(store) ? { slot: text.slot } : {}
   }
 
   /** Null for fields of the pod and for what is not here. */
@@ -282,6 +284,7 @@ function textsOf(store: YamlNode): readonly EmbeddedText[] {
     placeOfLine: (index) =>
       index < 0 || encoded.some((each) => each.name === name) ? key.place : value.placeOfLine(index),
     others: texts,
+    ...(isSecret ? {} : slotOf(value)),
   }))
 }
 

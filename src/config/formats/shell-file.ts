@@ -8,7 +8,7 @@ export interface ShellFile {
   readonly text: string
 }
 
-export interface Assignment {
+interface Assignment {
   readonly name: string
   readonly value: TracedText
   /** True if it stands before a command, and so is valid only for that command. */

@@ -2,7 +2,7 @@
 import { bytesOf } from '../../base/kernel/quantity.ts'
 import { lineAfter } from './container.ts'
 import type { Environment, MissingVariable, Place, Variable } from './container.ts'
-import { readEnvFile } from './env-file.ts'
+import { environmentIn } from './env-file.ts'
 import { PLACEHOLDER } from './traced-text.ts'
 
 export interface SystemdUnit extends Environment {
@@ -25,7 +25,7 @@ interface Directive {
   readonly value: string
   /** Null: the unit itself. */
   readonly file: string | null
-  /** Of the value. */
+  /** The start of the value. */
   readonly offset: number
   readonly place: Place
 }
@@ -51,7 +51,9 @@ export function readUnit(
     const path = value.replace(/^-/, '')
     const part = read(path)
     if (part === null) missing.push({ name: null, why: `${path.replaceAll(PLACEHOLDER, '…')} is not here`, place })
-    return part === null ? [] : readEnvFile(part.text, part.path).map((variable) => ({ ...variable, place }))
+    const found = environmentIn(part?.text ?? '', part?.path ?? null)
+    for (const variable of found.missing) missing.push({ ...variable, place })
+    return found.variables.map((variable) => ({ ...variable, place }))
   })
   const start = listOf('ExecStart').at(-1)
   const last = own.findLast(({ name }) => name === 'Environment') ?? own.at(-1)
@@ -121,5 +123,5 @@ function unquoted(word: string): string {
   return word
     .replaceAll(/"((?:\\.|[^"\\])*)"|'([^']*)'/g, (_, double?: string, single?: string) => double ?? single ?? '')
     .replaceAll(/\\(["'\\])/g, '$1')
-    .replaceAll(/%[%A-Za-z]/g, (specifier) => (specifier === '%%' ? '%' : PLACEHOLDER))
+    .replaceAll(/%[%iIHhl]/g, (specifier) => (specifier === '%%' ? '%' : PLACEHOLDER))
 }

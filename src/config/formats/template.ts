@@ -55,16 +55,12 @@ export function templateSettings(text: string): {
 export function maskedScript(text: string): string {
   return templateLines(text, false)
     .map(({ text: line, isConditional }) =>
-      isConditional ? line.replaceAll(/(?:(?<![\w.])-[XDj]|=(?=[\d"']))[^\s"'\\]*/g, masked) : line,
+      isConditional ? line.replaceAll(/(?:(?<![\w.])-[XDj]|=["']?\d)[^\s"'\\]*/g, `$&${PLACEHOLDER}`) : line,
     )
     .join('\n')
 }
 
-function masked(word: string): string {
-  return word === '=' ? word : word + PLACEHOLDER
-}
-
-/** @param hasDollars true if `${NAME}` is an expression too */
+/** @param hasDollars true if `${NAME}` and `$NAME` are expressions too */
 function templateLines(text: string, hasDollars: boolean): readonly TemplateLine[] {
   const lines = [{ text: '', isConditional: false }]
   let depth = 0
@@ -77,10 +73,10 @@ function templateLines(text: string, hasDollars: boolean): readonly TemplateLine
       line.isConditional ||= depth > 0 && piece.trim() !== ''
     }
   }
-  const opener = hasDollars ? /\{[{%#]|<%|<\/?#|\$\{(?!\{)/g : /(?<!\$)\{[{%#]|<%/g
+  const opener = hasDollars ? /\{[{%#]|<%|<\/?#|\$\{(?!\{)|\$(?=[A-Z_]{2})\w+/g : /(?<!\$)\{[{%#]|<%/g
   let at = 0
   for (let found = opener.exec(text); found !== null; found = opener.exec(text)) {
-    const closer = CLOSERS[found[0]] ?? '>'
+    const closer = CLOSERS[found[0]] ?? (found[0].startsWith('$') ? '' : '>')
     const end = text.indexOf(closer, opener.lastIndex)
     if (end < 0) break
     const content = text.slice(opener.lastIndex, end)
@@ -104,7 +100,7 @@ function templateLines(text: string, hasDollars: boolean): readonly TemplateLine
 function tagOf(opener: string, content: string): 'expression' | 'open' | 'close' | 'silent' {
   if (opener === '{#' || /^(#|\/\*|else\b|else?if\b|elsif\b|when\b|ansible_managed\b|\$\w+\s*:?=)/.test(content))
     return 'silent'
-  if (opener === '${' || content.startsWith('=') || /^include\b/.test(content)) return 'expression'
+  if (opener.startsWith('$') || content.startsWith('=') || /^include\b/.test(content)) return 'expression'
   if (opener === '</#') return /^(if|list)\b/.test(content) ? 'close' : 'silent'
   if (/^(end(if|for|macro)?\b|\}$)/.test(content) && !/\bdo\b/.test(content)) return 'close'
   if (opener === '{{') return /^(if|range|with|define)\s/.test(content) ? 'open' : 'expression'

@@ -71,7 +71,7 @@ export function tracedWords(traced: TracedText): readonly TracedText[] {
   return words.filter((word) => word.length > 0)
 }
 
-export function partOf(piece: TextPiece, start: number, end = piece.text.length): TextPiece {
+function partOf(piece: TextPiece, start: number, end = piece.text.length): TextPiece {
   const { origin } = piece
   const moved = origin === null || origin.offset === null ? origin : { ...origin, offset: origin.offset + start }
   return { ...piece, text: piece.text.slice(start, end), origin: moved }

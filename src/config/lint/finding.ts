@@ -5,7 +5,7 @@ import { asWritten } from '../zoocfg/as-written.ts'
 import { javaTrim } from '../zoocfg/properties.ts'
 import { shownValue } from '../zoocfg/secrets.ts'
 import type { Enforcement, LintFinding, RuleText } from './lint-rule.ts'
-import { inUserFormat } from './user-format.ts'
+import { inUserFormat, ownFix } from './user-format.ts'
 import type { Site } from '../deployment/site.ts'
 import type { ServerView } from '../deployment/server-view.ts'
 
@@ -40,7 +40,7 @@ export function findingOf(rule: RuleText, site: Site, view: ServerView): LintFin
     column: site.entry?.column ?? site.at?.column ?? made?.place.column ?? 1,
     message: asWritten(hiddenInMessage(site.what)),
     effect: asWritten(hiddenInMessage(site.effect ?? effectOf(rule, site))),
-    mend: asWritten(hiddenInMessage(inUserFormat(site.mend ?? rule.mend, site.key, view))),
+    mend: asWritten(hiddenInMessage(ownFix(rule.id, view) ?? inUserFormat(site.mend ?? rule.mend, site.key, view))),
     rollout,
     ...(fix === null || rollout.kind === 'rolling' ? { fix } : { fix: null, withheldFix: fix }),
   }

@@ -19,6 +19,17 @@ type Spelling =
   | { readonly kind: 'part'; readonly variable: string }
   | { readonly kind: 'none'; readonly note: string }
 
+/** The fix for a rule about something that a container or a unit sets in its own way; null: the rule's own fix fits. */
+export function ownFix(rule: string, { files: { made, container, environment } }: ServerView): string | null {
+  const image = made?.image
+  if (rule.startsWith('myid-') && image !== undefined) {
+    const kept = image.keepsMounted ? ' The image keeps a myid file that its volume has already: correct that file too.' : ''
+    return `Set ${image.id.variable} to the number of this server in ${image.lists[0]?.variable ?? 'the list'}.${kept}`
+  }
+  if (rule !== 'descriptors-too-few' || environment === undefined) return null
+  return container === undefined ? 'Set LimitNOFILE=65536 or more in the unit.' : 'Set ulimits.nofile of the service to 65536 or more.'
+}
+
 /** @param key the setting that the finding is about; null: none, or the text is only one step of a fix */
 export function inUserFormat(mend: string, key: string | null, view: ServerView): string {
   const notes = new Set<string>()

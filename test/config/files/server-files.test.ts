@@ -46,6 +46,11 @@ describe('shell files', () => {
     expect(['', '. "$ZOOCFGDIR/java.env"'].map(heapWith)).toEqual(['share', 'known'])
   })
 
+  test("names the options of a java.env that Debian's scripts ignore", () => {
+    const { jvm } = viewOf({ 'zoo.cfg': ZOO_CFG, environment: 'ZOOMAIN=a.B', 'java.env': 'JVMFLAGS=-Xmx2g' })
+    expect(jvm?.ineffective).toMatchObject([{ option: { text: '-Xmx2g' } }])
+  })
+
   test('a shell file stands for the zoo.cfg beside it', () => {
     expect(
       valuesOf(
@@ -119,6 +124,17 @@ describe('containers', () => {
   test('a missing file of variables makes the defaults unknown', () => {
     const view = viewOf({ 'c.yml': compose('zookeeper', 'env_file: gone.env, environment: {ZOO_TICK_TIME: 900}') })
     expect(valuesOf(view, 'tickTime', 'initLimit', 'snapCount')).toEqual(['900', 'unknown', 'unknown'])
+  })
+
+  test('a file of variables takes references from .env, and others are unknown', () => {
+    const view = viewOf({ 'c.yml': compose('zookeeper', 'env_file: a.env'), '.env': 'T=900', 'a.env': ['ZOO_TICK_TIME=$T', 'ZOO_INIT_LIMIT=${I}'] })
+    expect([valuesOf(view, 'tickTime', 'initLimit'), errorsOf(view)]).toEqual([['900', 'unknown'], []])
+  })
+
+  test('the id comes from a mounted myid file, or from the variable that the fix names', () => {
+    const service = (volume: string): string => compose('zookeeper', `volumes: [${volume}], environment: {ZOO_SERVERS: "server.4=a:1:2;3 server.5=b:1:2;3"}`)
+    expect(viewOf({ 'c.yml': service('"./id:/data/myid"'), id: '5' }).id).toBe(5)
+    expect(fixesOf({ 'c.yml': service('') }, 'myid-not-in-server-list')[0]).toMatch(/^Set ZOO_MY_ID to /)
   })
 
   test('the members of a ConfigMap are unknown if its dynamic file is on a volume', () => {
@@ -367,6 +383,11 @@ describe('templates', () => {
     ])
     expect([view.whyListUnknown !== null, errorsOf(view)]).toEqual([true, ['integer-key-not-a-number']])
     expect(lint([view.files]).filter(({ message }) => message.includes('datadir'))).toMatchObject([{ line: 12 }])
+  })
+
+  test('a template for envsubst has unknown values', () => {
+    const view = viewOf({ 'zoo.cfg.template': ['tickTime=$TICK_MS', 'clientPort=${PORT:-1}', 'dataDir=/d'] })
+    expect([valuesOf(view, 'tickTime', 'clientPort', 'dataDir'), errorsOf(view)]).toEqual([['unknown', 'unknown', '/d'], []])
   })
 
   test('a line with an unknown key can set anything, and a template of java.env has unknown options', () => {

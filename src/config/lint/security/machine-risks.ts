@@ -22,11 +22,10 @@ export const MACHINE_RISKS: RiskChecks = {
     const port = properties?.get(`${JMX}.port`)
     const isLocal = isLoopback(properties?.get(`${JMX}.host`) ?? '')
     if (port === undefined || properties?.get(`${JMX}.authenticate`) !== 'false' || isLocal) return
+    const option = server.jvm?.sources.get(`${JMX}.port`)
     yield {
       ...{ entry: null, key: null, what: `JMX port ${port} needs no password` },
-      ...(server.jvm === null
-        ? {}
-        : { file: server.jvm.file, at: { line: server.jvm.lines.get(`${JMX}.port`) ?? 1, column: 1 } }),
+      ...(option === undefined ? {} : { file: option.file, at: { line: option.line, column: 1 } }),
     }
   },
   'admin-open': function* (server) {
