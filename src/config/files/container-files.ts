@@ -263,7 +263,11 @@ function madeFiles(
 }
 
 /** The start script keeps a myid file that is there. */
-function mountedId({ file, text }: DeployedServer, container: DescribedContainer, files: UserFiles): Pick<DeployedServer, 'myid'> {
+function mountedId(
+  { file, text }: DeployedServer,
+  container: DescribedContainer,
+  files: UserFiles,
+): Pick<DeployedServer, 'myid'> {
   const mounted = container.mountedAt(`${findEntry(readProperties(text), 'dataDir')?.value ?? ''}/myid`)
   if (mounted?.kind === 'text') return { myid: { file, text: mounted.text.text } }
   const myid = mounted?.kind === 'file' ? files.bytes(besidePath(file, mounted.path)) : null

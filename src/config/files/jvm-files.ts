@@ -51,9 +51,14 @@ export function jvmBeside(file: string, files: UserFiles, named: string | null =
 }
 
 /** The file in the folder of `file` that has the last name of `path`. */
-export function shellFile(file: string, path: string, files: UserFiles): TextFile | null {
+export function shellFile(
+  file: string,
+  path: string,
+  files: UserFiles,
+  syntax: 'shell' | 'variables' = 'shell',
+): TextFile | null {
   const found = files.decoded(besidePath(file, basename(path)))
   if (found === null) return null
   const isMasked = isTemplate('', found.text) || TEMPLATE_ENDING.test(found.file) || found.text.includes('{{')
-  return isMasked ? { ...found, text: maskedScript(found.text) } : found
+  return isMasked ? { ...found, text: maskedScript(found.text, syntax) } : found
 }

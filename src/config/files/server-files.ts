@@ -143,7 +143,14 @@ function namedServers(path: string, files: UserFiles, named: string | null): rea
   const readers = {
     variables: () => variableServer(file, text),
     xml: () => hbaseServer(file, text),
-    unit: () => unitServer(file, isMasked || text.includes('{{') ? maskedScript(text) : text, files, named, readFile),
+    unit: () =>
+      unitServer(
+        file,
+        isMasked || text.includes('{{') ? maskedScript(text, 'variables') : text,
+        files,
+        named,
+        readFile,
+      ),
     shell: () => serverOfScript(file, files, named),
     properties: () => checkedServer(readFile(file), file),
   }
@@ -152,7 +159,11 @@ function namedServers(path: string, files: UserFiles, named: string | null): rea
 
 /** @throws ZktuneError BadConfigValue for a text that is not meant as a zoo.cfg */
 function checkedServer(server: DeployedServer, file: string): DeployedServer {
-  const content = otherContent(file, readProperties(server.text))
+  const content = otherContent(
+    file.replace(TEMPLATE_ENDING, ''),
+    readProperties(server.text),
+    server.unknown !== undefined,
+  )
   if (content === null) return server
   throw new ZktuneError('BadConfigValue', {
     where: server.file,

@@ -31,7 +31,7 @@ export function unitServer(
 ): DeployedServer {
   let isMasked = text !== files.decoded(file)?.text
   const unit = readUnit(text, dropInsOf(file, files), (path) => {
-    const found = shellFile(file, path, files)
+    const found = shellFile(file, path, files, 'variables')
     const part = found === null ? files.decoded(besidePath(file, path)) : found
     isMasked ||= part !== null && part.text !== files.decoded(part.file)?.text
     return part === null ? null : { path: found === null ? path : basename(path), text: part.text }
@@ -39,7 +39,7 @@ export function unitServer(
   const values = new Map(unit.variables.map(({ name, value }) => [name, value]))
   const words = (unit.command?.value ?? '')
     .replaceAll(/\$\{?(\w+)\}?/g, (whole, name: string) => values.get(name) ?? whole)
-    .split(/[\s;]+/)
+    .split(/[\s;"']+/)
   const started = scriptOf(file, unit, words)
   const path = configurationIn(words, values, started)
   const configuration = named ?? foundConfiguration(file, path, unit, files)

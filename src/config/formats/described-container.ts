@@ -83,7 +83,10 @@ export interface FilesBeside {
 export const NO_FILES: FilesBeside = { read: () => null, isFolder: () => false, manifests: () => [] }
 
 /** Without the variables that get a value from another place. */
-export function stillMissing(missing: readonly MissingVariable[], variables: readonly Variable[]): readonly MissingVariable[] {
+export function stillMissing(
+  missing: readonly MissingVariable[],
+  variables: readonly Variable[],
+): readonly MissingVariable[] {
   const names = new Set(variables.map(({ name }) => name))
   return missing.filter(({ name }) => name === null || !names.has(name))
 }

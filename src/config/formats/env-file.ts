@@ -26,12 +26,18 @@ export function readEnvFile(text: string): readonly Variable[] {
  * @param file the name for the slots of the values; null: it is the file that is read
  * @param known the variables from elsewhere
  */
-export function environmentIn(text: string, file: string | null, known: ReadonlyMap<string, string> = new Map()): Omit<Environment, 'addition'> {
+export function environmentIn(
+  text: string,
+  file: string | null,
+  known: ReadonlyMap<string, string> = new Map(),
+): Omit<Environment, 'addition'> {
   const all = variablesIn(text, file, known)
   return {
     variables: all.flatMap(({ variable, missing }) => (missing.length === 0 ? [variable] : [])),
     missing: all.flatMap(({ variable: { name, value, place }, missing: [other] }) =>
-      other === undefined ? [] : [{ name, place, written: value, why: `${other} is not set in the files that zktune reads` }],
+      other === undefined
+        ? []
+        : [{ name, place, written: value, why: `${other} is not set in the files that zktune reads` }],
     ),
   }
 }
@@ -42,7 +48,11 @@ interface ReadVariable {
   readonly missing: readonly string[]
 }
 
-function variablesIn(text: string, file: string | null, known: ReadonlyMap<string, string> = new Map()): readonly ReadVariable[] {
+function variablesIn(
+  text: string,
+  file: string | null,
+  known: ReadonlyMap<string, string> = new Map(),
+): readonly ReadVariable[] {
   const found: ReadVariable[] = []
   const values = new Map(known)
   let next = 0

@@ -1,6 +1,6 @@
 /** Tells a zoo.cfg from other text. Java's parser for properties accepts every text. */
 import { findKnob, suggestKey } from '../catalogue/catalogue.ts'
-import type { Properties } from '../zoocfg/properties.ts'
+import type { Properties, PropertyEntry } from '../zoocfg/properties.ts'
 
 const SAMPLE_COUNT = 200
 /** Clients and brokers have these keys too. */
@@ -20,7 +20,7 @@ const KINDS: readonly (readonly [RegExp, string])[] = [
 ]
 
 /** @returns what the file is, as a clause; null if it is meant as a zoo.cfg, also an empty or a misspelled one */
-export function otherContent(file: string, { text, entries }: Properties): string | null {
+export function otherContent(file: string, { text, entries }: Properties, isTemplate: boolean): string | null {
   const sample = entries.slice(0, SAMPLE_COUNT)
   const isNamed = /(^|[\\/])zoo[^\\/]*\.cfg[^\\/]*$|(^|[\\/])zookeeper\.conf$/i.test(file)
   const isOfServer = (key: string): boolean => {
@@ -28,12 +28,20 @@ export function otherContent(file: string, { text, entries }: Properties): strin
     const isShared = SHARED.test(key) && (findKnob(key) === null || !/\.cfg$|^-$/.test(file))
     return knob !== null && knob.group !== 'client-side' && (isNamed || !isShared)
   }
-  const count = sample.filter(({ key }) => isOfServer(key)).length
+  const isLine = ({ start, valueStart }: PropertyEntry): boolean => /[=:]/.test(text.slice(start, valueStart))
+  const count = sample.filter(
+    (entry) => (isLine(entry) || findKnob(entry.key) !== null) && isOfServer(entry.key),
+  ).length
   const isProse = /\.(md|markdown|rst|adoc|log|out)$|readme[^\\/]*$/i.test(file) || LOG.test(text)
-  if (sample.length === 0 || (count > 0 && (!isProse || 2 * count > sample.length))) return null
+  const shareMin = isProse ? 0.5 : isNamed ? 0 : 0.2
+  if (
+    sample.length === 0
+      ? isNamed || !isTemplate || /zookeeper\.properties$/.test(file)
+      : count > shareMin * sample.length
+  )
+    return null
   if (entries.some(({ key }) => key === 'dataDir' || key === 'clientPort') && !isProse) return null
   if (LOG.test(text)) return 'it is a log'
   const kind = KINDS.find(([pattern]) => pattern.test(text))?.[1] ?? (isProse ? 'it is a document' : null)
-  const hasLines = sample.every(({ start, valueStart }) => /[=:]/.test(text.slice(start, valueStart)))
-  return kind ?? (isNamed && hasLines ? null : 'it has no setting of a ZooKeeper server')
+  return kind ?? (isNamed && sample.every(isLine) ? null : 'it has no setting of a ZooKeeper server')
 }

@@ -1,5 +1,5 @@
 /** Reads the variables that a shell script assigns. The script is never run: the results of commands and conditions are unknown. */
-import { BLANK, plainText, tracedValue, whyUnknown } from './traced-text.ts'
+import { BLANK, PLACEHOLDER_TEXT, plainText, tracedValue, whyUnknown } from './traced-text.ts'
 import type { Origin, TextPiece, TracedText } from './traced-text.ts'
 
 export interface ShellFile {
@@ -115,6 +115,11 @@ class ShellReader {
       if (old === undefined) this.#shell.values.delete(name)
       else this.#shell.values.set(name, old)
     }
+    const computed = (isTemporary ? [program] : rest).find(
+      (word) => word.startsWith(PLACEHOLDER_TEXT) && !word.includes('/'),
+    )
+    if (computed !== undefined)
+      this.#shell.unread = { text: computed, origin, doubt: { about: 'text', why: 'the template adds further lines' } }
     if (program === 'unset') for (const name of rest) this.#set(name, [])
     if (program === 'return' && !this.#blocks.includes('{')) this.#mayHaveEnded = true
     if (program === '.' || program === 'source' || program === 'eval') this.#include(program, rest[0] ?? '', origin)

@@ -51,12 +51,15 @@ export function templateSettings(text: string): {
   return { lines: kept, unknown: { keys, others } }
 }
 
-/** A shell script or a unit, with `PLACEHOLDER` in each value that the template decides. */
-export function maskedScript(text: string): string {
+/** A script, a unit or a file of variables, with `PLACEHOLDER` in each value that the template decides. */
+export function maskedScript(text: string, syntax: 'shell' | 'variables'): string {
+  const masked = (line: string): string => {
+    const values = line.replaceAll(/(?:(?<![\w.])-[XDj]|=["']?\d)[^\s"'\\]*/g, `$&${PLACEHOLDER}`)
+    // A condition of the shell stands for that of the template.
+    return syntax === 'shell' && /^\s*(?:export\s+)?\w+\+?=/.test(line) ? `: && ${values}` : values
+  }
   return templateLines(text, false)
-    .map(({ text: line, isConditional }) =>
-      isConditional ? line.replaceAll(/(?:(?<![\w.])-[XDj]|=["']?\d)[^\s"'\\]*/g, `$&${PLACEHOLDER}`) : line,
-    )
+    .map(({ text: line, isConditional }) => (isConditional ? masked(line) : line))
     .join('\n')
 }
 

@@ -34,12 +34,14 @@ export const BLANK: TextPiece = { text: ' ', origin: null, doubt: null }
 
 /** Stands for the result of an expression of a template. */
 export const PLACEHOLDER = '\ue010'
+/** The same for people. */
+export const PLACEHOLDER_TEXT = '{{…}}'
 export const BY_TEMPLATE = 'the template computes it'
 
 export function tracedValue(text: string, origin: Origin | null): TracedText {
   if (!text.includes(PLACEHOLDER)) return [{ text, origin, doubt: null }]
   const place = origin === null ? null : { ...origin, offset: null }
-  const unknown: TextPiece = { text: '{{…}}', origin: place, doubt: { about: 'text', why: BY_TEMPLATE } }
+  const unknown: TextPiece = { text: PLACEHOLDER_TEXT, origin: place, doubt: { about: 'text', why: BY_TEMPLATE } }
   return text
     .split(PLACEHOLDER)
     .flatMap((part) => [unknown, { text: part, origin: place, doubt: null }])

@@ -23,11 +23,15 @@ type Spelling =
 export function ownFix(rule: string, { files: { made, container, environment } }: ServerView): string | null {
   const image = made?.image
   if (rule.startsWith('myid-') && image !== undefined) {
-    const kept = image.keepsMounted ? ' The image keeps a myid file that its volume has already: correct that file too.' : ''
+    const kept = image.keepsMounted
+      ? ' The image keeps a myid file that its volume has already: correct that file too.'
+      : ''
     return `Set ${image.id.variable} to the number of this server in ${image.lists[0]?.variable ?? 'the list'}.${kept}`
   }
   if (rule !== 'descriptors-too-few' || environment === undefined) return null
-  return container === undefined ? 'Set LimitNOFILE=65536 or more in the unit.' : 'Set ulimits.nofile of the service to 65536 or more.'
+  return container === undefined
+    ? 'Set LimitNOFILE=65536 or more in the unit.'
+    : 'Set ulimits.nofile of the service to 65536 or more.'
 }
 
 /** @param key the setting that the finding is about; null: none, or the text is only one step of a fix */

@@ -127,12 +127,17 @@ describe('containers', () => {
   })
 
   test('a file of variables takes references from .env, and others are unknown', () => {
-    const view = viewOf({ 'c.yml': compose('zookeeper', 'env_file: a.env'), '.env': 'T=900', 'a.env': ['ZOO_TICK_TIME=$T', 'ZOO_INIT_LIMIT=${I}'] })
+    const view = viewOf({
+      'c.yml': compose('zookeeper', 'env_file: a.env'),
+      '.env': 'T=900',
+      'a.env': ['ZOO_TICK_TIME=$T', 'ZOO_INIT_LIMIT=${I}'],
+    })
     expect([valuesOf(view, 'tickTime', 'initLimit'), errorsOf(view)]).toEqual([['900', 'unknown'], []])
   })
 
   test('the id comes from a mounted myid file, or from the variable that the fix names', () => {
-    const service = (volume: string): string => compose('zookeeper', `volumes: [${volume}], environment: {ZOO_SERVERS: "server.4=a:1:2;3 server.5=b:1:2;3"}`)
+    const service = (volume: string): string =>
+      compose('zookeeper', `volumes: [${volume}], environment: {ZOO_SERVERS: "server.4=a:1:2;3 server.5=b:1:2;3"}`)
     expect(viewOf({ 'c.yml': service('"./id:/data/myid"'), id: '5' }).id).toBe(5)
     expect(fixesOf({ 'c.yml': service('') }, 'myid-not-in-server-list')[0]).toMatch(/^Set ZOO_MY_ID to /)
   })
@@ -385,9 +390,22 @@ describe('templates', () => {
     expect(lint([view.files]).filter(({ message }) => message.includes('datadir'))).toMatchObject([{ line: 12 }])
   })
 
+  test('no option is lost in the branches of a template', () => {
+    const script = ['JVMFLAGS=-Da=1', '<% if @x -%>', 'JVMFLAGS=-Db=1', '<% else -%>', 'JVMFLAGS=-Dc=1', '<% end -%>']
+    expect(viewOf({ 'zoo.cfg.erb': ZOO_CFG, 'java.env.erb': script }).jvm).toMatchObject({
+      ineffective: [],
+      options: [],
+      others: null,
+    })
+    expect(viewOf({ 'zoo.cfg.j2': ZOO_CFG, 'java.env.j2': 'export {{ k }}={{ v }}' }).jvm?.heap.kind).toBe('unknown')
+  })
+
   test('a template for envsubst has unknown values', () => {
     const view = viewOf({ 'zoo.cfg.template': ['tickTime=$TICK_MS', 'clientPort=${PORT:-1}', 'dataDir=/d'] })
-    expect([valuesOf(view, 'tickTime', 'clientPort', 'dataDir'), errorsOf(view)]).toEqual([['unknown', 'unknown', '/d'], []])
+    expect([valuesOf(view, 'tickTime', 'clientPort', 'dataDir'), errorsOf(view)]).toEqual([
+      ['unknown', 'unknown', '/d'],
+      [],
+    ])
   })
 
   test('a line with an unknown key can set anything, and a template of java.env has unknown options', () => {
@@ -418,6 +436,8 @@ test.each([
   ['README.md', '# Setup\nWrite this\ninto the file:\n```\ntickTime=2000\n```', 'it is a document'],
   ['app.properties', 'zookeeper.client.secure=true\nzookeeper.ssl.keyStore.location=/a', 'the settings of a client'],
   ['server.properties', 'broker.id=1\nzookeeper.connect=a:2181\nssl.keystore.location=/a', 'a Kafka broker'],
+  ['myid.j2', '{{ id }}', 'it has no setting'],
+  ['zookeeper.conf.j2', 'start on boot\nchdir {{ a }}\nexec java', 'it has no setting'],
   ['setup.cfg', 'name=demo', 'it has no setting of a ZooKeeper server'],
 ])('%s is not read as a zoo.cfg', (name, text, cause) => {
   expect(() => viewOf({ [name]: text })).toThrow(cause)

@@ -86,9 +86,9 @@ export const MACHINE_RISKS: RiskChecks = {
     })
     const [first] = keys
     if (first === undefined || server.jvm === null) return
-    const { file, lines } = server.jvm
+    const { file, line } = server.jvm.sources.get(PREFIX + first) ?? { file: server.jvm.file, line: 1 }
     yield {
-      ...{ entry: null, key: first, file, at: { line: lines.get(PREFIX + first) ?? 1, column: 1 } },
+      ...{ entry: null, key: first, file, at: { line, column: 1 } },
       what: `${listed(keys)} ${keys.length === 1 ? 'is a JVM option' : 'are JVM options'}`,
       mend: `Move ${listed(keys)} from the JVM options to zoo.cfg, and run: chmod o= zoo.cfg.`,
     }
