@@ -236,3 +236,24 @@ test('up keeps the default of the file for the allowed four-letter words', async
   expect(await configOf('--config', file, '--profile', 'open')).toContain('4lw.commands.whitelist')
   expect(await configOf()).toContain('4lw.commands.whitelist')
 })
+
+test('explain shows the first of several servers with the same settings, and says so', async () => {
+  const service = '{image: zookeeper, environment: {ZOO_TICK_TIME: 1000}}'
+  const file = put('equal.yml', `services:\n  a: ${service}\n  b: ${service}\n`)
+  const { stdout, stderr } = await zktune('explain', file, '--plain')
+  expect(stdout).toContain('tickTime\t1000')
+  expect(stderr).toContain(`this is the first of 2 servers. ${file}#b selects another one.`)
+})
+
+test('lint reports no line that an old image writes by itself, and no error for a property of log4j', async () => {
+  const image = put(
+    'old.yml',
+    'services:\n  zk: {image: "bitnami/zookeeper:3.5", environment: {ALLOW_ANONYMOUS_LOGIN: "yes"}}\n',
+  )
+  const { stdout } = await zktune('lint', image, '--plain')
+  expect(stdout).toContain('autopurge-disabled')
+  expect(stdout).not.toContain('key-newer-than-release')
+  const file = put('log4j.cfg', 'dataDir=/d\nclientPort=2181\nzookeeper.log.dir=/l\nzookeeper.snapCount=5000\n')
+  const severities = (await zktune('lint', file, '--plain')).stdout.match(/\w+(?=\tkey-with-zookeeper-prefix)/g)
+  expect(severities).toEqual(['error', 'warning'])
+})

@@ -79,15 +79,19 @@ export function readServers(paths: readonly string[], files = new UserFiles()): 
 }
 
 /**
- * The one server that a path describes.
+ * The one server that a path describes, or the first of several with the same settings.
  *
- * @throws ZktuneError BadConfigValue when there are several
+ * @throws ZktuneError BadConfigValue when the servers differ in their settings
  */
 export function readOneServer(path: string): DeployedServer {
   const servers = distinctServers(path)
   const [server, ...others] = servers
-  if (server !== undefined && others.length === 0) return server.files
-  throw severalServers(path, `the file describes ${servers.length} servers`, servers)
+  if (server === undefined || others.some(({ files }) => differentKey(server.files, files) !== null)) {
+    throw severalServers(path, `the file describes ${servers.length} servers`, servers)
+  }
+  if (others.length === 0) return server.files
+  const shown = `${path}: this is the first of ${servers.length} servers. ${path}#${others[0]?.name ?? 'NAME'} selects another one.`
+  return { ...server.files, note: [server.files.note ?? [], shown].flat().join('\n') }
 }
 
 /**

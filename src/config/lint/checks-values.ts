@@ -192,7 +192,15 @@ export const VALUE_CHECKS: Checks = {
   'key-with-zookeeper-prefix': eachUnknownLine((line) => {
     if (!line.key.startsWith('zookeeper.')) return null
     const bare = suggestKey(line.key)
-    if (bare === null || bare.startsWith('zookeeper.')) return { what: `${line.key} starts with "zookeeper."` }
+    if (bare === null || bare.startsWith('zookeeper.')) {
+      // Mostly a property of log4j, such as zookeeper.log.dir. No setting of the server is lost.
+      const what = `${line.key} starts with "zookeeper.", and names no setting`
+      return {
+        what,
+        severity: 'warning',
+        mend: `Delete the line. A property of the JVM belongs in java.env: -D${line.key}=….`,
+      }
+    }
     const knob = findKnob(bare)
     const mend = `Write ${bare}, without the prefix.`
     const what = `Apache reads ${line.key} as zookeeper.${line.key}, which is not a setting`
@@ -235,7 +243,9 @@ export const VALUE_CHECKS: Checks = {
       yield server.at(line.key, `${line.key} is ${here} here, but ${there} in the JVM property -D${property}`)
     }
   },
-  'key-newer-than-release': eachKey(({ key }, knob, { release }) => {
+  'key-newer-than-release': eachKey(({ key, variable }, knob, { release }) => {
+    // The user cannot change a line that the image writes by itself.
+    if (variable === null) return null
     const since = KNOB_TEXTS[knob.key]?.since ?? ''
     const first = parseRelease(since)
     if (first === null || !isBefore(release, first)) return null
