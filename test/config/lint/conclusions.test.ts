@@ -60,6 +60,8 @@ describe('for any configuration', () => {
     fc.assert(
       fc.property(lines, fc.nat(), release, (all, index, of) => {
         const key = keyOf(all[index % all.length] ?? '')
+        // The lines with this key name a file that is not here, so their server list is unknown from the start.
+        fc.pre(key !== 'dynamicConfigFile')
         const isHidden = (line: string): boolean =>
           [key, line].every((each) => /^(server\.|group|weight)/.test(each)) || keyOf(line) === key
         const rest = all.filter((line) => !isHidden(line))
