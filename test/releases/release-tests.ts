@@ -99,9 +99,12 @@ export function testRelease(version: string, extent: 'servers' | 'all'): void {
         '[profile]\nconcern=workload\ndescription=Large\nextends=write-heavy\n[workload]\nkeys=4\n',
       )
       const words = ['bench', '--engine', 'apache', '--zookeeper-home', home, '--heap', '128MiB', '--json']
-      const load = ['--workload', './large.ini', '--size', '1500KiB', '--sessions', '1', '--in-flight', '1']
+      const load = ['--workload', join(own, 'large.ini'), '--size', '1500KiB', '--sessions', '1', '--in-flight', '1']
       const timing = ['--closed', '--duration', '1s', '--warmup', '0']
-      const run = new Run([...words, '--config', 'zoo.cfg', '--profile', 'small-cluster', ...load, ...timing], own)
+      const run = new Run(
+        [...words, '--config', join(own, 'zoo.cfg'), '--profile', 'small-cluster', ...load, ...timing],
+        own,
+      )
       expect(await run.ended, run.stderr).toBe(0)
       expect((JSON.parse(run.stdout) as BenchResult).phases[0]?.errors).toEqual({})
     })

@@ -17,7 +17,7 @@ export interface StartingServer extends DeployedServer {
   readonly name?: string
 }
 
-/** What an earlier release of zktune read: a search that began with it is resumed in the same way. */
+/** The way in which an earlier release of zktune read a configuration. A search that began with it is resumed in the same way. */
 export type EarlierReading =
   /** As `without-options`. Without server lines, the cluster profile sets the servers, and dataLogDir has no effect. */
   | '0.1.0'
