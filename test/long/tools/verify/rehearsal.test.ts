@@ -1,4 +1,6 @@
 import { expect, test } from 'vitest'
+import { readPlan } from '../../../../src/cli/plan/plan-source.ts'
+import { rehearse } from '../../../../src/tools/verify/rehearsal/rehearse.ts'
 import type { Rehearsal } from '../../../../src/tools/verify/rehearsal/rehearsal.ts'
 import type { VerifyResult } from '../../../../src/tools/verify/verify-result.ts'
 import { leftIn, processesIn } from '../../../integration/command-line.ts'
@@ -9,6 +11,7 @@ const SINGLE = 'tickTime=2000\nclientPort=2181\ndataDir=FOLDER/data\n'
 const MEMBERS = [1, 2, 3].map((id) => `server.${id}=zk${id}.invalid:2888:3888\n`).join('')
 const THREE = `initLimit=10\nsyncLimit=5\n${MEMBERS}${SINGLE}`
 const NETTY = 'serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory\n'
+const SASL = 'authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider\n'
 const STORES = 'ssl.keyStore.location=/etc/key.jks\nssl.trustStore.location=/etc/trust.jks\n'
 const TLS = `${SINGLE.replace('clientPort', 'secureClientPort')}${NETTY}${STORES}`
 
@@ -32,13 +35,19 @@ test('fails when digest.enabled=false is removed on 3.9', async () => {
   expect(rehearsal?.reason).toContain('Not able to find valid snapshots')
 })
 
-test.each([
-  ['the comment after dataDir is removed', THREE.replace('/data', '/data # snapshots'), THREE],
-  ['dataLogDir is removed', `${THREE}dataLogDir=FOLDER/log\n`, THREE],
-])('fails when %s, although the server recovers', async (_, before, after) => {
-  const rehearsal = await outcomeOf(rehearseChange({ before, after }, '--json'), 3)
+test('fails when the comment after dataDir is removed, although the server recovers', async () => {
+  const change = { before: THREE.replace('/data', '/data # snapshots'), after: THREE }
+  const rehearsal = await outcomeOf(rehearseChange(change, '--json'), 3)
   expect(rehearsal).toMatchObject(failedAndRolledBack('lost-data'))
   expect(rehearsal?.reason).toContain('copying from the other servers')
+})
+
+test('fails when dataLogDir is removed, and reports that the rollback fails too', async () => {
+  const { run } = rehearseChange({ before: `${THREE}dataLogDir=FOLDER/log\n`, after: THREE })
+  expect(await run.ended).toBe(3)
+  const text = run.stdout.replaceAll(/\s+/g, ' ')
+  expect(text).toMatch(/^FAILED: In the change, server \d started without its transaction log/)
+  expect(text).toMatch(/In the rollback, server \d did not start.*Snapshot directory has log files/)
 })
 
 test.each([
@@ -46,6 +55,7 @@ test.each([
   ['requires TLS', SINGLE, TLS],
   ['requires a client certificate', `${TLS}ssl.clientAuth=none\n`, TLS],
   ['requires a login', SINGLE, `${SINGLE}enforce.auth.enabled=true\nenforce.auth.schemes=digest\n`],
+  ['a login', SINGLE, `${SINGLE}${SASL}sessionRequireClientSASLAuth=true\n`],
 ])('fails when the old clients are cut off: %s', async (why, before, after) => {
   const rehearsal = await outcomeOf(rehearseChange({ before, after }, '--json'), 3)
   expect(rehearsal).toMatchObject(failedAndRolledBack('clients-cut-off'))
@@ -80,6 +90,12 @@ test('is undecided when only the stores of the run make the new file work', asyn
     4,
   )
   expect(rehearsal?.reason).toContain('real servers would not')
+})
+
+test.each([100, 6_000])('is undecided after a time limit of %i ms', async (timeLimitMs) => {
+  const side = { plan: readPlan({ engine: 'apache', profile: ['small-cluster'] }) }
+  const { verdict, reason } = await rehearse(side, side, { timeLimitMs })
+  expect([verdict, reason]).toEqual(['undecided', expect.stringContaining('did not end within')])
 })
 
 test('Ctrl-C during a step ends all servers and removes their folders', async () => {
