@@ -28,7 +28,7 @@ export interface VerifyProgress {
   readonly opsPerSecond: number | null
 }
 
-export type FinalState = Pick<History, 'trees' | 'treesProblem'>
+type FinalState = Pick<History, 'trees' | 'treesProblem'>
 
 /** The clients of one run, and the record of their operations. */
 export class Recording {
