@@ -11,7 +11,7 @@ import { STDIN } from './profile-files.ts'
 import { everyServer, readDeployment } from './server-files.ts'
 import { besidePath, identityOf, UserFiles } from './user-files.ts'
 
-export interface ChangedDeployment {
+interface ChangedDeployment {
   /** The files that differ. Their texts are bytes, as latin1, and can hold secrets. `before` null: a new file. */
   readonly files: readonly { readonly file: string; readonly before: string | null; readonly after: string }[]
   /** Read back from the changed files. */
