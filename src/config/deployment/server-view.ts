@@ -123,12 +123,12 @@ export class ServerView {
 
   /** The effective lines of zoo.cfg whose value is known, for a conclusion from one line. */
   get knownLines(): readonly Line[] {
-    return this.lines.filter((line) => this.#byKey.get(line.key) === line && this.#whyUnknown(line.key) === null)
+    return this.lines.filter((line) => this.#byKey.get(line.key) === line && this.#hasKnownText(line.key))
   }
 
   /** The same for the server list. */
   get knownListLines(): readonly Line[] {
-    return this.#memberLines.filter(({ key }) => isMemberKey(key) && this.#whyUnknown(key) === null)
+    return this.#memberLines.filter(({ key }) => isMemberKey(key) && this.#hasKnownText(key))
   }
 
   /** The values of all settings whose key starts like this, such as `authProvider.`. */
@@ -155,6 +155,10 @@ export class ServerView {
   /** See `Evidence.detail`. */
   detail<Value>(read: () => Value): Value | null {
     return this.#evidence === null ? read() : this.#evidence.detail(read)
+  }
+
+  #hasKnownText(key: string): boolean {
+    return this.files.unknown?.keys.has(key) !== true
   }
 
   #read(key: string): void {
