@@ -66,6 +66,8 @@ const STANDALONE: readonly FixCase[] = [
   ['connection_throttle_drop_increase=2%', 'float-property-malformed', set('connection_throttle_drop_increase=0.02')],
   ['snapshotSizeFactor=2', 'snapshot-size-factor-above-one', set('snapshotSizeFactor=1')],
   ['x=\\u12', 'malformed-escape', set('x=\\\\u12')],
+  // A session of 20 such ticks would not outlast a restart.
+  ['tickTime=100\nmaxSessionTimeout=40000', 'ticktime-extreme'],
   ['tickTime=-1', 'ticktime-negative'],
   ['-clientPort', 'no-client-port-at-all'],
   ['-clientPort\nclientPortAddress=10.0.0.1', 'client-address-without-port'],
@@ -162,7 +164,7 @@ function followable(base: readonly string[], cases: readonly FixCase[], own: rea
   return cases.filter((each) => {
     const text = textOf(base, [each])
     const finding = findingOf(text, each)
-    if (finding === undefined || own.some(([lines]) => lines === each[0])) return false
+    if (finding === undefined || own.some(([lines]) => `${lines}\n`.startsWith(`${each[0]}\n`))) return false
     if (finding.rule === 'digest-off') return true
     const after = finding.fix === null ? followed(text, finding)[0] : edited(text, finding)
     return after !== undefined && !isUnworkable(after)
