@@ -257,3 +257,11 @@ test('lint reports no line that an old image writes by itself, and no error for 
   const severities = (await zktune('lint', file, '--plain')).stdout.match(/\w+(?=\tkey-with-zookeeper-prefix)/g)
   expect(severities).toEqual(['error', 'warning'])
 })
+
+test('an image from before ZOO_CFG_EXTRA does not read that variable', async () => {
+  const file = (tag: string): string =>
+    put(`${tag}.yml`, `services:\n  zk: {image: "zookeeper:${tag}", environment: {ZOO_CFG_EXTRA: snapCount=5000}}\n`)
+  expect(await explained(file('3.5.8'))).toMatchObject({ snapCount: '5000' })
+  expect(await explained(file('3.5.7'))).not.toMatchObject({ snapCount: '5000' })
+  expect((await zktune('lint', file('3.5.7'), '--plain')).stdout).toContain('unknown-variable')
+})

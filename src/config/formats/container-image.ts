@@ -40,7 +40,9 @@ export function readImage(image: string): ContainerImage {
   const path = name.replace(REGISTRY, '')
   const version = parseRelease(/^\d+\.\d+(\.\d+)?/.exec(tag)?.[0] ?? '')
   if (/^(?:docker\/)?zookeeper$|(^|\/)(library|arm64v8|amd64)\/zookeeper$/.test(path)) {
-    const table = /^3\.[34](?!\d)/.test(tag) ? OFFICIAL_IMAGE_3_4 : OFFICIAL_IMAGE
+    const latest = /^3\.[34](?!\d)/.test(tag) ? OFFICIAL_IMAGE_3_4 : OFFICIAL_IMAGE
+    // ZOO_CFG_EXTRA came with the builds of 3.4.14, 3.5.8 and 3.6.1.
+    const table = /^3\.(3|4\.(\d|1[0-3])|5\.[0-7]|6\.0)(?!\d)/.test(tag) ? { ...latest, extra: null } : latest
     const hasPort = /^3\.(3|4\.(\d|1[0-3])|5\.[0-4])(?!\d)/.test(tag)
     return { kind: 'known', table: hasPort ? withPortVariable(table) : table, release: version }
   }
