@@ -108,7 +108,7 @@ export function jvmOptionsOf(file: string, script: StartScript, shell: ShellVari
     ineffective: [...overridden(options, last, script), ...unused(shell, all, script, file)],
     heapMaxBytes: heap.kind === 'known' && !heap.option.isOfScript ? heap.bytes : null,
     collector: collectorOf(all, others),
-    refused: options.flatMap(refusalOf),
+    refused: options.flatMap((option) => [...refusalOf(option), ...quoted(option, script)]),
   }
 }
 
@@ -193,6 +193,14 @@ function unused(
       return [{ option, why: isTemporary ? `the value of ${name} has a blank and no quotes` : lost }]
     }),
   )
+}
+
+/** The script passes quotes in a value on to Java, which takes the word for its main class. Bitnami's script drops some. */
+function quoted({ text, file, line, variable }: JvmOption, script: StartScript): readonly RefusedOption[] {
+  const isPassedOn = variable?.startsWith('KAFKA_') === true || (script === ZK_SERVER && variable?.endsWith('JVMFLAGS') === true)
+  // The value of a property can be a secret.
+  const [option] = /^["']-[XD][^="']*/.exec(text) ?? []
+  return isPassedOn && option !== undefined ? [{ option, file, line, meant: `${variable} without quotes in its value` }] : []
 }
 
 /** Options for memory and `-XX:` in the wrong letter case, and sizes that Java cannot read. */

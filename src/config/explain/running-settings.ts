@@ -34,7 +34,7 @@ export interface RunningSetting {
 /** Keys of `conf` that are not settings, or that repeat the server list. */
 const FIGURES = ['dataDirSize', 'dataLogSize', 'electionPort', 'quorumPort', 'serverId', 'membership']
 const PREFIX = 'zookeeper.'
-const UNREPORTED = 'the running server does not report it'
+const UNREPORTED = 'the running server reports only some settings'
 /** Servers append this subfolder to the folders in zoo.cfg. */
 const DATA_FOLDER = /\/(?:version|zktune)-\d+$/
 

@@ -2,7 +2,7 @@
 import { existsSync, readdirSync, statSync } from 'node:fs'
 import { basename, dirname, join, posix, resolve } from 'node:path'
 
-import { JVM_FILES } from '../formats/start-script.ts'
+import { JVM_FILES, ZK_SERVER } from '../formats/start-script.ts'
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import type { ErrorFacts } from '../../base/kernel/errors.ts'
 import { throwProblems } from '../../base/kernel/problems.ts'
@@ -24,7 +24,7 @@ import { isTemplate, TEMPLATE_ENDING } from '../formats/template.ts'
 import type { DescribedContainer, EmbeddedText, FilesBeside } from '../formats/described-container.ts'
 import { environmentIn } from '../formats/env-file.ts'
 import { isManifest, Manifests } from '../formats/kubernetes.ts'
-import { jvmOptionsOf } from '../deployment/jvm-options.ts'
+import { jvmOptionsOf, shellFor } from '../deployment/jvm-options.ts'
 import type { DeployedServer, TextFile } from '../deployment/deployment.ts'
 import { findEntry, readProperties } from '../zoocfg/properties.ts'
 import { YamlNode } from '../formats/yaml-node.ts'
@@ -126,7 +126,7 @@ export function yamlServers(
       name: container.name,
       files: { ...filesOf(file, container, server, files, readFile), ...(unread === null ? {} : { unread }) },
     })),
-    ...(chosen.length > 0 ? [] : chosenTexts.map((each) => ({ name: each.name, files: embeddedFiles(file, each) }))),
+    ...(chosen.length > 0 ? [] : chosenTexts.map((each) => ({ name: each.name, files: { ...embeddedFiles(file, each), ...jvmInStore(file, each, manifests) } }))),
   ]
 }
 
@@ -284,11 +284,23 @@ function mountedScripts(
   return JVM_FILES.flatMap((name) => {
     const mounted = container.mountedAt(posix.join(posix.dirname(configuration), name))
     if (mounted?.kind === 'file') return files.decoded(besidePath(file, mounted.path)) ?? []
-    // The empty lines give each line its number in the manifest.
-    return mounted?.kind === 'text'
-      ? [{ file, text: '\n'.repeat(mounted.text.placeOfLine(0).line - 1) + mounted.text.text }]
-      : []
+    return mounted?.kind === 'text' ? [inManifest(file, mounted.text)] : []
   })
+}
+
+/** The empty lines give each line its number in the manifest. */
+function inManifest(file: string, { text, placeOfLine }: EmbeddedText): TextFile {
+  return { file, text: '\n'.repeat(placeOfLine(0).line - 1) + text }
+}
+
+/** The options in the shell files that a ConfigMap has beside its zoo.cfg. */
+function jvmInStore(file: string, { others }: EmbeddedText, manifests: Manifests): Pick<DeployedServer, 'jvm'> {
+  const all = manifests.texts(/env/)
+  const scripts = JVM_FILES.flatMap((name) => all.find((each) => each.name === name && each.text === others.get(name)) ?? [])
+  if (scripts.length === 0) return {}
+  const shell = shellFor(ZK_SERVER)
+  for (const each of scripts) shell.read(inManifest(file, each))
+  return { jvm: jvmOptionsOf(file, ZK_SERVER, shell) }
 }
 
 function jvmIn(

@@ -11,6 +11,7 @@ import type { StartScript } from '../formats/start-script.ts'
 import { readUnit } from '../formats/systemd-unit.ts'
 import type { SystemdUnit, UnitPart } from '../formats/systemd-unit.ts'
 import { TEMPLATE_ENDING } from '../formats/template.ts'
+import { KEPT_BLANK } from '../formats/traced-text.ts'
 import { scriptsBeside, shellFile } from './jvm-files.ts'
 import { besidePath } from './user-files.ts'
 import type { UserFiles } from './user-files.ts'
@@ -40,6 +41,7 @@ export function unitServer(
   const words = (unit.command?.value ?? '')
     .replaceAll(/\$\{?(\w+)\}?/g, (whole, name: string) => values.get(name) ?? whole)
     .split(/[\s;"']+/)
+    .map((word) => word.replaceAll(KEPT_BLANK, ' '))
   const started = scriptOf(file, unit, words)
   const path = configurationIn(words, values, started)
   const configuration = named ?? foundConfiguration(file, path, unit, files)

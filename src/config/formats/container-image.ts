@@ -10,8 +10,8 @@ import { OFFICIAL_IMAGE, OFFICIAL_IMAGE_3_4, withPortVariable } from './official
 export type ContainerImage =
   /** Also a copy in another registry. Null: the tag names no release. */
   | { readonly kind: 'known'; readonly table: ImageTable; readonly release: Release | null }
-  /** An image with its own start script, which writes the file `configuration`; null: probably a copy of a known one. */
-  | { readonly kind: 'other-zookeeper'; readonly name: string; readonly configuration: string | null }
+  /** An image with its own start script, which writes the file `configuration`; null: probably a copy of a known one, such as `official`. */
+  | { readonly kind: 'other-zookeeper'; readonly name: string; readonly configuration: string | null; readonly official: ImageTable }
   | { readonly kind: 'unknown' }
 
 export const IMAGE_TABLES = [OFFICIAL_IMAGE, BITNAMI_IMAGE, CONFLUENT_IMAGE]
@@ -39,19 +39,18 @@ export function readImage(image: string): ContainerImage {
   const [, name = '', tag = ''] = /^([^@]*?)(?::([^/:@]*))?(?:@.*)?$/s.exec(image.trim()) ?? []
   const path = name.replace(REGISTRY, '')
   const version = parseRelease(/^\d+\.\d+(\.\d+)?/.exec(tag)?.[0] ?? '')
-  if (/^(?:docker\/)?zookeeper$|(^|\/)(library|arm64v8|amd64)\/zookeeper$/.test(path)) {
-    const latest = /^3\.[34](?!\d)/.test(tag) ? OFFICIAL_IMAGE_3_4 : OFFICIAL_IMAGE
-    // ZOO_CFG_EXTRA came with the builds of 3.4.14, 3.5.8 and 3.6.1.
-    const table = /^3\.(3|4\.(\d|1[0-3])|5\.[0-7]|6\.0)(?!\d)/.test(tag) ? { ...latest, extra: null } : latest
-    const hasPort = /^3\.(3|4\.(\d|1[0-3])|5\.[0-4])(?!\d)/.test(tag)
-    return { kind: 'known', table: hasPort ? withPortVariable(table) : table, release: version }
-  }
+  const latest = /^3\.[34](?!\d)/.test(tag) ? OFFICIAL_IMAGE_3_4 : OFFICIAL_IMAGE
+  // ZOO_CFG_EXTRA came with the builds of 3.4.14, 3.5.8 and 3.6.1.
+  const table = /^3\.(3|4\.(\d|1[0-3])|5\.[0-7]|6\.0)(?!\d)/.test(tag) ? { ...latest, extra: null } : latest
+  const official = /^3\.(3|4\.(\d|1[0-3])|5\.[0-4])(?!\d)/.test(tag) ? withPortVariable(table) : table
+  if (/^(?:docker\/)?zookeeper$|(^|\/)(library|arm64v8|amd64)\/zookeeper$/.test(path))
+    return { kind: 'known', table: official, release: version }
   if (/(^|\/)bitnami\w*[/-]zookeeper$/.test(path)) return { kind: 'known', table: BITNAMI_IMAGE, release: version }
   if (/(^|[/-])cp-zookeeper$/.test(path))
     return { kind: 'known', table: CONFLUENT_IMAGE, release: inConfluent(version) }
   const configuration = OTHERS.find(([pattern]) => pattern.test(path))?.[1] ?? null
   const isOther = configuration !== null || /(^|[/-])zookeeper$/.test(path)
-  return isOther ? { kind: 'other-zookeeper', name: path, configuration } : { kind: 'unknown' }
+  return isOther ? { kind: 'other-zookeeper', name: path, configuration, official } : { kind: 'unknown' }
 }
 
 /** The release in a version of Confluent Platform. From 6.1 to 7.5 it changes with the patch version. */

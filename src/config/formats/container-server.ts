@@ -7,6 +7,7 @@ import type { DescribedContainer, EmbeddedText } from './described-container.ts'
 import { isSettingVariable, knownVariables } from './image-table.ts'
 import type { ImageTable } from './image-table.ts'
 import { OFFICIAL_IMAGE } from './official-image.ts'
+import { BY_TEMPLATE } from './traced-text.ts'
 
 export type ContainerServer =
   | (ReadableServer & ServerSource)
@@ -83,6 +84,7 @@ export function serverOf(container: DescribedContainer): ContainerServer | null 
 function derivedTable(read: ContainerImage | null, { variables, missing }: DescribedContainer): ImageTable | null {
   if (read?.kind === 'other-zookeeper' && read.configuration !== null) return null
   const table = tableOfVariables([...variables, ...missing].flatMap(({ name }) => name ?? []))
+  if (read?.kind === 'other-zookeeper' && table === OFFICIAL_IMAGE) return read.official
   return read?.kind === 'unknown' && table !== OFFICIAL_IMAGE ? null : table
 }
 
@@ -119,10 +121,19 @@ function environmentOf(table: ImageTable, program: string, container: DescribedC
     const isInFile = table.extra?.kind === 'prefix' && !known.includes(written) && known.includes(name)
     return isInFile ? [{ name, why: `${name} is in a file in the container`, place: at }] : []
   })
-  const unknown = new Set([...computed, ...inFiles].map(({ name }) => name))
+  // The script of the image keeps a myid file that is there.
+  const hasOwnId = table.keepsMounted && /\bmyid\b/.test(`${program} ${container.preparation ?? ''}`)
+  const ofCommand = hasOwnId ? [{ name: table.id.variable, why: 'a command writes the myid file', place }] : []
+  // Ansible and Docker Swarm replace these.
+  const templated = variables.flatMap(({ name, value, place: at }): readonly MissingVariable[] => {
+    const written = value.replaceAll(/\{\{[^{}]*\}\}/g, '$$…')
+    return written === value ? [] : [{ name, why: BY_TEMPLATE, place: at, written }]
+  })
+  const doubtful = [...ofCommand, ...computed, ...inFiles, ...templated]
+  const unknown = new Set(doubtful.map(({ name }) => name))
   return {
     variables: variables.filter(({ name }) => !unknown.has(name) && !unknown.has(name.replace(/_FILE$/, ''))),
-    missing: [...missing, ...computed, ...inFiles],
+    missing: [...missing, ...doubtful],
     addition,
   }
 }

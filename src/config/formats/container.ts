@@ -60,7 +60,7 @@ export interface MadeLine {
   readonly variable?: string | null
 }
 
-/** Each reason is a clause, such as `the template computes it`. */
+/** Each reason is a clause, such as `the template uses placeholders`. */
 export interface UnknownSettings {
   /** The keys that are set to an unknown value, with the reason. `server.N` stands for an unknown number of members. */
   readonly keys: ReadonlyMap<string, string>

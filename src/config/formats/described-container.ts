@@ -6,6 +6,8 @@ export interface DescribedContainer extends ContainerFacts, Environment {
   readonly entrypoint: string | null
   /** Arguments for the start script; null: those of the image. */
   readonly command: string | null
+  /** The commands of its init containers. */
+  readonly preparation?: string
   /** Memory limit; null if there is none. */
   readonly memoryBytes: number | null
   /** CPU limit; null if there is none. */

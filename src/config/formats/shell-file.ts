@@ -217,7 +217,7 @@ class ShellReader {
 
   #expansion(sign: string, quote: '' | '"'): TracedText {
     if (sign === '`' || this.#text.charAt(this.#at) === '(') {
-      const result = [this.#unknown('$(…)', 'a command computes it')]
+      const result = [this.#unknown('$(…)', 'the script uses the output of a command')]
       if (sign === '`') this.#take(/[^`]*`?/y)
       else this.#skipBrackets('(', ')', 0)
       return result
@@ -230,7 +230,7 @@ class ShellReader {
     if (this.#take(/\}/y) !== null) return this.#valueOf(name, `\${${name}}`)
     const operator = this.#nesting < NESTING_MAX ? this.#take(/:?[-=+?]/y) : null
     if (operator === null) {
-      const result = [this.#unknown(`\${${name}…}`, `the shell computes it from ${name || 'a variable'}`)]
+      const result = [this.#unknown(`\${${name}…}`, `the shell computes a value from ${name || 'a variable'}`)]
       this.#skipBrackets('{', '}', 1)
       return result
     }

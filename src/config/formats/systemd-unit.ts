@@ -3,10 +3,10 @@ import { bytesOf } from '../../base/kernel/quantity.ts'
 import { lineAfter } from './container.ts'
 import type { Environment, MissingVariable, Place, Variable } from './container.ts'
 import { environmentIn } from './env-file.ts'
-import { PLACEHOLDER } from './traced-text.ts'
+import { KEPT_BLANK, PLACEHOLDER } from './traced-text.ts'
 
 export interface SystemdUnit extends Environment {
-  /** `ExecStart`, with its words and without their quotes; null: not set. */
+  /** `ExecStart` without quotes, and with `KEPT_BLANK` for the blanks within a word; null: not set. */
   readonly command: Variable | null
   readonly openFiles: number | null
   readonly memoryBytes: number | null
@@ -56,13 +56,15 @@ export function readUnit(
     return found.variables.map((variable) => ({ ...variable, place }))
   })
   const start = listOf('ExecStart').at(-1)
+  const command = start === undefined ? null : commandIn(start)
+  const inCommand = command === null ? [] : setBy(command)
   const last = own.findLast(({ name }) => name === 'Environment') ?? own.at(-1)
   const line = last === undefined ? null : lineAfter(text, last.offset + last.value.length)
   return {
-    variables: [...listOf('Environment').flatMap(variablesIn), ...fromFiles],
-    missing,
+    variables: [...listOf('Environment').flatMap(variablesIn), ...fromFiles, ...inCommand.flatMap((each) => ('why' in each ? [] : [each]))],
+    missing: [...missing, ...inCommand.flatMap((each) => ('why' in each ? [each] : []))],
     addition: line === null ? null : { ...line, before: `${line.before}Environment="`, between: '=', after: '"' },
-    command: start === undefined ? null : commandIn(start),
+    command,
     openFiles: Number(valueOf('LimitNOFILE').split(':')[0]) || null,
     memoryBytes: bytesOf(valueOf('MemoryMax') || valueOf('MemoryLimit'), 'java'),
     cores: Number.parseFloat(valueOf('CPUQuota')) / 100 || null,
@@ -113,9 +115,31 @@ function commandIn({ value, file, offset, place }: Directive): Variable {
     ([word]) => /org\.apache\.zookeeper\.server\.\S*Main\b|^\$\{?ZOOMAIN|^-jar$/.test(word) && !word.startsWith('-D'),
   )
   const last = words[main - 1]
-  const command = { name: 'ExecStart', value: words.map(([word]) => unquoted(word)).join(' '), place }
+  const command = { name: 'ExecStart', value: wordsOf(value).join(' '), place }
   if (last === undefined) return command
   return { ...command, slot: { file, start: offset, end: offset + last.index + last[0].length, needsQuotes: false } }
+}
+
+/** The script of `sh -c` is split too. */
+function wordsOf(command: string): readonly string[] {
+  const split = (text: string): string[] => [...text.matchAll(WORD)].map(([word]) => word)
+  const words = split(command).map(unquoted)
+  return words
+    .flatMap((word, index) => (/^-[a-z]*c$/.test(words[index - 1] ?? '') ? split(word).map(unquoted) : word))
+    .map((word) => word.replaceAll(/\s/g, KEPT_BLANK))
+}
+
+/** What `env` or a shell assigns or includes before the server starts. */
+function setBy({ value: command, place }: Variable): readonly (Variable | MissingVariable)[] {
+  const words = command.split(' ').map((word) => word.replaceAll(KEPT_BLANK, ' ').replace(/;$/, ''))
+  return words.flatMap((word, index): readonly (Variable | MissingVariable)[] => {
+    if (index > 0 && /^(source|\.)$/.test(word) && !words[index - 1]?.match(/^(cd|-cp|-classpath)$/))
+      return [{ name: null, why: 'the command of the unit includes a script, which is not read', place }]
+    const [, name, value = ''] = /^(\w+)=(.*)$/s.exec(word) ?? []
+    if (name === undefined) return []
+    const why = `the command of the unit computes ${name}`
+    return [value.includes('$') ? { name, why, place, written: value } : { name, value, place }]
+  })
 }
 
 /** systemd replaces specifiers such as `%i`. */

@@ -7,7 +7,7 @@ import { BY_TEMPLATE, PLACEHOLDER } from './traced-text.ts'
 export const TEMPLATE_ENDING = /\.(j2|jinja2?|erb|epp|c?tmpl|gotmpl|tpl|template|ftl)$/i
 const STATEMENT = /\{%[-+]?\s*\w|\{\{-?\s*(?:range|if|with|end)\b|<#(?:list|if|assign|compress)\b|<%[-=#]?[\s@]/
 const CLOSERS: Readonly<Record<string, string>> = { '{{': '}}', '{%': '%}', '{#': '#}', '<%': '%>', '${': '}' }
-const ONLY_IF = 'the template writes it under a condition'
+const ONLY_IF = 'the template uses conditions'
 
 interface TemplateLine {
   /** Without statements and comments, and with `PLACEHOLDER` for each expression. */
@@ -33,7 +33,7 @@ export function templateSettings(text: string): {
     const [, key = '', value = ''] = /^\s*([^=:\s]*)\s*[=:]?\s*(.*)$/s.exec(line) ?? []
     if (/^(#|!|$)/.test(key)) return line.includes(PLACEHOLDER) ? '' : line
     const isMember = /^(server|group|weight)\./.test(key) || isMemberKey(key)
-    if (isMember && (isConditional || key.includes(PLACEHOLDER))) keys.set(ANY_MEMBER, 'the template computes them')
+    if (isMember && (isConditional || key.includes(PLACEHOLDER))) keys.set(ANY_MEMBER, 'the template computes the server lines')
     else if (key.includes(PLACEHOLDER)) others = 'the template adds further lines'
     else if (!isConditional && !value.includes(PLACEHOLDER)) {
       keys.delete(key)

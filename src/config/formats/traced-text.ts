@@ -36,7 +36,9 @@ export const BLANK: TextPiece = { text: ' ', origin: null, doubt: null }
 export const PLACEHOLDER = '\ue010'
 /** The same for people. */
 export const PLACEHOLDER_TEXT = '{{…}}'
-export const BY_TEMPLATE = 'the template computes it'
+export const BY_TEMPLATE = 'the template uses placeholders'
+/** Stands for a blank at which a value is not split. */
+export const KEPT_BLANK = '\ue011'
 
 export function tracedValue(text: string, origin: Origin | null): TracedText {
   if (!text.includes(PLACEHOLDER)) return [{ text, origin, doubt: null }]
@@ -49,7 +51,7 @@ export function tracedValue(text: string, origin: Origin | null): TracedText {
 }
 
 export function plainText(traced: TracedText): string {
-  return traced.map(({ text }) => text).join('')
+  return traced.map(({ text }) => text).join('').replaceAll(KEPT_BLANK, ' ')
 }
 
 /** The reason why the text is unknown; null if it is known. */

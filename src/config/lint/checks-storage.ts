@@ -140,7 +140,8 @@ function eachFolder(
   return function* (server) {
     for (const key of server.each(['dataDir', 'dataLogDir'] as const)) {
       const path = server.written(key)
-      const what = path === null ? null : look(key, path, server[key], server)
+      const isRepeated = key === 'dataLogDir' && path === server.detail(() => server.written('dataDir'))
+      const what = path === null || isRepeated ? null : look(key, path, server[key], server)
       if (what !== null) yield server.at(key, what)
     }
   }

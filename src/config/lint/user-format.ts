@@ -9,7 +9,7 @@ import type { ImageTable } from '../formats/image-table.ts'
 /** A key, and its value if it has one. Neither takes the punctuation after it. */
 const MENTION = /(?<![\w.=/-])(\w[\w.-]*\w)(=\S*[^\s,.;:)"])?/g
 /** Before a key that the reader is to change. Other keys without a value only explain. */
-const ACTION = /\b(?:[Ss]et|[Aa]dd|[Dd]elete|[Rr]aise|[Ll]ower|needs?|and)(?: both)? $/
+const ACTION = /\b(?:[Ss]et|[Aa]dd|[Dd]elete|[Rr]aise|[Ll]ower|needs?)(?: both| (?:(?![.;] ).)* and)? $/
 
 /** Where the user's file has a setting. */
 type Spelling =
@@ -47,7 +47,7 @@ export function inUserFormat(mend: string, key: string | null, view: ServerView)
   }
   const text = mend.replaceAll(MENTION, (whole, name: string, value: string | undefined, at: number) => {
     // Keys such as `version` are ordinary words too.
-    const isAction = value !== undefined || (/[A-Z.]/.test(name) && ACTION.test(mend.slice(Math.max(0, at - 12), at)))
+    const isAction = value !== undefined || (/[A-Z.]/.test(name) && ACTION.test(mend.slice(0, at)))
     return isAction && findKnob(name) !== null ? spelled(name, value ?? '') : whole
   })
   const isUnchanged = text === mend && parts.size + notes.size === 0

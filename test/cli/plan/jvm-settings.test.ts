@@ -103,6 +103,11 @@ test('an option with an unknown value is named and not applied', async () => {
   expect(plan.remarks[0]?.what).toContain('the default of jute.maxbuffer')
 })
 
+test('the rest of a password with a blank is not named as an option', async () => {
+  const plan = await planOf(serverWith("-Djavax.net.ssl.keyStorePassword='open sesame'"))
+  expect(plan.remarks.at(-1)?.what).toMatch(/options: -Djavax\.net\.ssl\.keyStorePassword$/)
+})
+
 test('an unknown number of servers must come from a profile', async () => {
   const file = template('{% for host in hosts %}', 'server.{{ loop.index }}={{ host }}:2888:3888', '{% endfor %}')
   const { code, stderr } = await zktune('bench', '--config', file, '--print-config')

@@ -46,8 +46,8 @@ test("Debian's scripts set no heap, and its service reads JAVA_OPTS", () => {
 
 test.each([
   ['JVMFLAGS="-Xmx$SIZE -Da=1"', 'SIZE is not set'],
-  ['JVMFLAGS="-Xmx$(expr "(" 1 + 2 ")")g -Da=1"', 'a command computes it'],
-  ['JVMFLAGS="-Da=1 `cat more`"', 'a command computes it'],
+  ['JVMFLAGS="-Xmx$(expr "(" 1 + 2 ")")g -Da=1"', 'the output of a command'],
+  ['JVMFLAGS="-Da=1 `cat more`"', 'the output of a command'],
   ['JVMFLAGS=-Da=1\nif [ -f x ]; then\n JVMFLAGS="$JVMFLAGS -Xmx2g"\nfi', 'under a condition'],
   ['JVMFLAGS=-Da=1\n[ -f x ] &&\n ZK_SERVER_HEAP=300', 'under a condition'],
   ['. /etc/default/zookeeper\nJVMFLAGS=-Da=1', 'includes /etc/default/zookeeper'],

@@ -187,7 +187,7 @@ test('changes the properties of HBase, and the literal lines of a template', () 
 })
 
 test.each<[Texts, Change, string]>([
-  [{ 'zoo.cfg.j2': 'tickTime={{ a }}' }, set('tickTime', '2'), 'the template computes it'],
+  [{ 'zoo.cfg.j2': 'tickTime={{ a }}' }, set('tickTime', '2'), 'the template uses placeholders'],
   [{ 'zoo.cfg': ZOO_CFG, 'java.env': 'JVMFLAGS=-Xmx$SIZE' }, HEAP, 'SIZE is not set'],
   [{ 'zk.env': 'ZOOKEEPER_TICK_TIME=1' }, set('localSessionsEnabled', 'true'), 'the Confluent image has no variable'],
   [{ 'zookeeper.properties': ZOO_CFG }, HEAP, 'the file with the options of the JVM is not known'],

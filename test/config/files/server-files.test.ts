@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { ServerView } from '../../../src/config/deployment/server-view.ts'
 import { readDeployment, readOneServer, readServers } from '../../../src/config/files/server-files.ts'
 import { lint, RELEASE_DEFAULT } from '../../../src/config/lint/lint.ts'
+import { inUserFormat } from '../../../src/config/lint/user-format.ts'
 import { compose, statefulSet, written, ZOO_CFG } from './folder.ts'
 import type { Texts } from './folder.ts'
 
@@ -140,6 +141,40 @@ describe('containers', () => {
       compose('zookeeper', `volumes: [${volume}], environment: {ZOO_SERVERS: "server.4=a:1:2;3 server.5=b:1:2;3"}`)
     expect(viewOf({ 'c.yml': service('"./id:/data/myid"'), id: '5' }).id).toBe(5)
     expect(fixesOf({ 'c.yml': service('') }, 'myid-not-in-server-list')[0]).toMatch(/^Set ZOO_MY_ID to /)
+  })
+
+  test('the id is unknown if an init container writes it', () => {
+    const servers = 'env: [{name: ZOO_SERVERS, value: "server.4=a:1:2;3 server.5=b:1:2;3 server.6=c:1:2;3"}]'
+    const view = viewOf({ 's.yml': statefulSet('zookeeper', [servers], ['initContainers: [{args: ["echo $N >/data/myid"]}]']) })
+    expect([view.id, errorsOf(view)]).toEqual([null, []])
+  })
+
+  test('a placeholder of Swarm or Ansible in a variable is an unknown value', () => {
+    const variables = 'ZOO_MY_ID: "{{.Task.Slot}}", ZOO_TICK_TIME: "{{ tick }}", JVMFLAGS: "-Xmx{{ heap }}"'
+    const view = viewOf({ 'c.yml': compose('zookeeper', `environment: {${variables}}`) })
+    expect([valuesOf(view, 'tickTime'), view.jvm?.heap.kind, errorsOf(view)]).toEqual([['unknown'], 'unknown', []])
+  })
+
+  test('a copy of the image of 3.4 in another registry writes the client port too', () => {
+    const view = viewOf({ 'c.yml': compose('a.example/mirror/zookeeper:3.4.14', 'environment: {ZOO_SERVERS: "server.1=a:1:2"}') })
+    expect(valuesOf(view, 'clientPort')).toEqual(['2181'])
+  })
+
+  test('a ConfigMap alone has the options of its java.env', () => {
+    const data = 'data: {zoo.cfg: "dataDir=/d", java.env: "JVMFLAGS=-Dzookeeper.forceSync=no"}'
+    expect(valuesOf(viewOf({ 'm.yml': ['apiVersion: v1', 'kind: ConfigMap', data] }), 'forceSync')).toEqual(['no'])
+  })
+
+  test('quotes that reach Java are refused', () => {
+    const view = viewOf({ 'c.yml': compose('zookeeper', 'environment: [JVMFLAGS="-Xmx2g -Xms2g"]') })
+    expect(view.jvm?.refused).toMatchObject([{ option: '"-Xmx2g' }])
+  })
+
+  test('a step names variables only for the settings to change', () => {
+    const view = viewOf({ 'c.yml': compose('zookeeper') })
+    expect(inUserFormat('Set tickTime and initLimit. Back up dataDir and dataLogDir.', null, view)).toBe(
+      'Set ZOO_TICK_TIME and ZOO_INIT_LIMIT. Back up dataDir and dataLogDir.',
+    )
   })
 
   test('the members of a ConfigMap are unknown if its dynamic file is on a volume', () => {
@@ -317,6 +352,20 @@ describe('systemd units', () => {
       heap: { bytes: 3_072 * MIB },
       others: null,
     })
+  })
+
+  test('keep the blanks in a quoted path and in a quoted option', () => {
+    const command = 'ExecStart="/my jre/java" -Da="b c" -cp "/my zk/*" org.apache.zookeeper.server.ZooKeeperServerMain "/my etc/a b.cfg"'
+    const view = viewOf({ 'zk.service': unit(command), 'a b.cfg': ZOO_CFG })
+    expect(view.jvm?.options.map(({ text }) => text)).toEqual(['-Da=b c'])
+  })
+
+  test.each([
+    ['/usr/bin/env "JVMFLAGS=-Da=1 -Xmx3g" /z/zkServer.sh start', { bytes: 3_072 * MIB }],
+    ['/bin/sh -c \'export JVMFLAGS="-Da=1 -Xmx3g"; /z/zkServer.sh start\'', { bytes: 3_072 * MIB }],
+    ["/bin/bash -lc 'source /etc/zk.sh && /z/zkServer.sh start'", { kind: 'unknown' }],
+  ])('take variables from the command %s', (command, heap) => {
+    expect(viewOf({ 'zk.service': unit(`ExecStart=${command}`), 'zoo.cfg': ZOO_CFG }).jvm?.heap).toMatchObject(heap)
   })
 
   test('are one server with a zoo.cfg that is named too', () => {

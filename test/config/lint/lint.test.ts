@@ -212,6 +212,11 @@ describe('releases', () => {
   })
 })
 
+test('reports a folder once if dataLogDir is dataDir', () => {
+  const findings = lint([{ file: 'zoo.cfg', text: 'dataDir=/tmp/a\ndataLogDir=/tmp/a\nclientPort=2181\n' }])
+  expect(findings.filter(({ rule }) => rule === 'data-dir-volatile')).toMatchObject([{ key: 'dataDir' }])
+})
+
 describe('on the machine of the server', () => {
   const on = (host: Partial<HostFacts>, more: Partial<DeployedServer> = {}): Looked => ({
     files: { host: { ...HOST, ...host }, ...more },
