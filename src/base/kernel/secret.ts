@@ -39,7 +39,7 @@ export function concealing(_key: string, value: unknown): unknown {
 }
 
 const SECRET_NAME =
-  /(passwords?|passwd|passphrase|pwd|secret|superdigest|token|(api|license|secret|access)[._-]?key|[._-]pass)$/i
+  /(passwords?|passwd|passphrase|pwd|secret|superdigest|token|(api|license|secret|access)[._-]?key|[._-]pass|(^|[._-])pw)$/i
 /** The user of a JAAS login section, whose value is the password. */
 const JAAS_USER = /^user_/
 const MISSPELLED = new NameIndex(['password', 'superDigest'])

@@ -1,5 +1,6 @@
 /** The command line of a server's JVM, as its start script makes it from the user's files and variables. */
 import { bytesOf } from '../../base/kernel/quantity.ts'
+import { secretIndex } from '../../base/kernel/secret.ts'
 import { ShellVariables } from '../formats/shell-file.ts'
 import type { ShellFile } from '../formats/shell-file.ts'
 import { commandLineOf, DEBIAN, variablesOf, ZK_SERVER } from '../formats/start-script.ts'
@@ -124,10 +125,14 @@ function valueOf(text: string): string {
 
 function optionOf(pieces: TracedText, file: string): JvmOption {
   const origin = pieces.find((piece) => piece.origin !== null)?.origin ?? null
+  const text = plainText(pieces)
+  const why = whyUnknown(pieces)
+  // The reason would name what follows a `$` in a password.
+  const isHidden = why !== null && text.includes('$') && secretIndex(text) !== null
   return {
-    text: plainText(pieces),
+    text,
     ...{ file: origin?.file ?? file, line: origin?.line ?? 1, variable: origin?.variable ?? null },
-    ...{ isOfScript: origin === null, why: whyUnknown(pieces), pieces },
+    ...{ isOfScript: origin === null, why: isHidden ? 'the shell computes a part of a secret' : why, pieces },
   }
 }
 

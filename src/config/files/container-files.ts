@@ -442,7 +442,7 @@ function noServer(
       mend: `Render the chart, and name the result: helm template CHART -f ${kinds.length === 0 ? file : 'VALUES'} > manifests.yaml.`,
     })
   }
-  const images = [...new Set(containers.flatMap(({ image }) => image ?? []))]
+  const images = [...new Set(containers.flatMap(({ image }) => (image === '' ? 'an image from a variable' : (image ?? []))))]
   const content =
     images.length > 0
       ? `its containers run ${images.slice(0, 5).join(', ')}`

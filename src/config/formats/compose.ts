@@ -1,5 +1,6 @@
 /** Finds containers in Compose files, and in other YAML that describes containers in the same way. */
 import { bytesOf } from '../../base/kernel/quantity.ts'
+import { secretIndex } from '../../base/kernel/secret.ts'
 import { interpolated } from './compose-variables.ts'
 import type { Interpolated } from './compose-variables.ts'
 import type { MissingVariable, Place, ValueSlot, Variable, VariableSlot } from './container.ts'
@@ -152,11 +153,13 @@ class ComposeReader {
     slot: ValueSlot | undefined,
   ): Iterable<Variable> {
     const { text, missing: names } = written === null ? this.#interpolated(`\${${name}}`) : this.#interpolated(written)
+    // The name after a `$` can be a part of a password.
+    const shown = secretIndex(`${name}=${written}`) === null ? names : [name]
     if (names.length === 0) yield { name, value: text, place, ...(slot === undefined ? {} : { slot }) }
     else
       missing.push({
         name,
-        why: `the value of ${[...new Set(names)].join(', ')} comes from the shell that starts Compose`,
+        why: `the value of ${[...new Set(shown)].join(', ')} comes from the shell that starts Compose`,
         place,
         ...(written === null ? {} : { written }),
       })

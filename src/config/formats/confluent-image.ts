@@ -48,7 +48,8 @@ export const CONFLUENT_IMAGE: ImageTable = {
   })),
   extra: null,
   prefix: PREFIX,
-  others: ['LOG4J_ROOT_LOGLEVEL', 'LOG4J_LOGGERS', 'TOOLS_LOG4J_LOGLEVEL'].map((name) => PREFIX + name),
+  // SASL_ENABLED is for the readiness check `cub`.
+  others: ['SASL_ENABLED', 'LOG4J_ROOT_LOGLEVEL', 'LOG4J_LOGGERS', 'TOOLS_LOG4J_LOGLEVEL'].map((name) => PREFIX + name),
   script: () => ({ ...KAFKA, options: KAFKA.options.replaceAll('JMX_PORT', 'KAFKA_JMX_PORT') }),
 }
 

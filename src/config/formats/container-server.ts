@@ -44,7 +44,7 @@ const CONFIGURATION_NAME = /zoo[\w.-]{0,40}\.cfg|zookeeper\.properties/
 
 /** @returns null if the container runs no ZooKeeper server */
 export function serverOf(container: DescribedContainer): ContainerServer | null {
-  const read = container.image === null ? null : readImage(container.image)
+  const read = container.image === null || container.image === '' ? null : readImage(container.image)
   const table = read?.kind === 'known' ? read.table : derivedTable(read, container)
   const program = programOf(container)
   const isStarting = STARTS_SERVER.test(program) || (table ?? OFFICIAL_IMAGE).command.test(program)

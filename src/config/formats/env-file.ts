@@ -4,6 +4,7 @@
  * Read as Compose does: a `#` after a blank starts a comment, single quotes keep a value as it is, double quotes have
  * escapes, and a quoted value can span lines.
  */
+import { secretIndex } from '../../base/kernel/secret.ts'
 import { interpolated } from './compose-variables.ts'
 import type { Interpolated } from './compose-variables.ts'
 import type { Environment, Variable } from './container.ts'
@@ -37,7 +38,7 @@ export function environmentIn(
     missing: all.flatMap(({ variable: { name, value, place }, missing: [other] }) =>
       other === undefined
         ? []
-        : [{ name, place, written: value, why: `${other} is not set in the files that zktune reads` }],
+        : [{ name, place, written: value, why: `${secretIndex(`${name}=${value}`) === null ? other : `a variable in ${name}`} is not set in the files that zktune reads` }],
     ),
   }
 }

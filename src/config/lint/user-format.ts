@@ -53,6 +53,10 @@ export function inUserFormat(mend: string, key: string | null, view: ServerView)
   const isUnchanged = text === mend && parts.size + notes.size === 0
   const own = isUnchanged && key !== null && findKnob(key) !== null ? spelled(key, '') : key
   const places = [...parts].map(([variable, keys]) => `The container takes ${[...keys].join(', ')} from ${variable}.`)
+  for (const row of view.files.made?.image?.rows ?? []) {
+    if (row.otherwise !== null && row.variable !== null && text.includes(`elete ${row.variable}`))
+      notes.add(`Without ${row.variable}, the image still writes ${row.key}=${row.otherwise}.`)
+  }
   if (own === key || own === null) return [text, ...places, ...notes].join(' ')
   const direct = text.replace(/\b([Dd]elete) the line\b/, (_, verb: string) => `${verb} ${own}`)
   return [direct === text ? `${text} The value comes from ${own}.` : direct, ...notes].join(' ')
@@ -73,6 +77,8 @@ function spellingOf(key: string, view: ServerView): Spelling | null {
 function inImage(image: ImageTable, key: string, view: ServerView): Spelling {
   const given = view.lines.findLast((line) => line.key === key)?.variable ?? null
   if (image.extra?.kind === 'words' && given === image.extra.name) return { kind: 'part', variable: given }
+  // Such a variable overrides the one that the image has for the key.
+  if (image.extra?.kind === 'prefix' && given?.startsWith(image.extra.name) === true) return { kind: 'name', name: given }
   const variable = findKnob(key)?.inZooCfg === false ? null : variableFor(image, key)
   const property = propertyOf(key)
   if (variable === null) {

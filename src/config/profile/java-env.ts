@@ -38,7 +38,7 @@ export function withUnappliedOptions(plan: Plan, jvm: JvmOptions, settings: read
     const { text } = option
     if (ineffective.some((each) => each.option === option)) return false
     // Any other word can be the rest of a password with a blank.
-    if (!/^[-@]/.test(text)) return false
+    if (!/^(-\D|@)/.test(text)) return false
     if (text.startsWith('-D')) return !applied.some(({ property }) => `-D${property}` === nameOf(text))
     return optionName(text) === '-Xmx' && heap.kind === 'known' ? hasOtherHeap : !isApplied(text, plan)
   })

@@ -177,6 +177,29 @@ describe('containers', () => {
     )
   })
 
+  test.each<Texts>([
+    { 'c.yml': compose(BITNAMI, 'environment: {ZOO_CFG_ssl_keyStore_password: open$sesame}') },
+    { 'zk.env': ['ZOO_MY_ID=1', 'ZOO_CFG_EXTRA=ssl.keyStore.password=open$sesame'] },
+    { 'zoo.cfg': ZOO_CFG, 'java.env': 'JVMFLAGS=-Dzookeeper.ssl.keyStore.password=open$sesame' },
+  ])('no reason names the part of a password after a dollar sign: %j', (texts) => {
+    expect(viewOf(texts).setting('ssl.keyStore.password')).toEqual({
+      kind: 'unknown',
+      why: expect.not.stringContaining('sesame') as string,
+    })
+  })
+
+  test('a fix names the variable that wins, and a default that stays', () => {
+    const view = viewOf({ 'c.yml': compose(BITNAMI, 'environment: {ZOO_CFG_snapCount: 5}') })
+    expect(inUserFormat('Set snapCount=9. Delete clientPort.', null, view)).toBe(
+      'Set ZOO_CFG_snapCount=9. Delete ZOO_PORT_NUMBER. Without ZOO_PORT_NUMBER, the image still writes clientPort=2181.',
+    )
+  })
+
+  test('the variables tell the image if its name comes from the shell', () => {
+    const texts = { 'c.yml': compose('${IMAGE}', 'environment: {ZOOKEEPER_TICK_TIME: 9, ZOOKEEPER_SASL_ENABLED: false}') }
+    expect([valuesOf(viewOf(texts), 'tickTime'), fixesOf(texts, 'unknown-variable')]).toEqual([['9'], []])
+  })
+
   test('the members of a ConfigMap are unknown if its dynamic file is on a volume', () => {
     const text = ['dataDir=/data', 'initLimit=5', 'syncLimit=2', 'dynamicConfigFile=/data/members'].join('\\n')
     const view = viewOf({ 'm.yml': ['apiVersion: v1', 'kind: ConfigMap', `data: {zoo.cfg: "${text}"}`] })
