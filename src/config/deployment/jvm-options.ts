@@ -202,10 +202,13 @@ function unused(
 
 /** The script passes quotes in a value on to Java, which takes the word for its main class. Bitnami's script drops some. */
 function quoted({ text, file, line, variable }: JvmOption, script: StartScript): readonly RefusedOption[] {
-  const isPassedOn = variable?.startsWith('KAFKA_') === true || (script === ZK_SERVER && variable?.endsWith('JVMFLAGS') === true)
+  const isPassedOn =
+    variable?.startsWith('KAFKA_') === true || (script === ZK_SERVER && variable?.endsWith('JVMFLAGS') === true)
   // The value of a property can be a secret.
   const [option] = /^["']-[XD][^="']*/.exec(text) ?? []
-  return isPassedOn && option !== undefined ? [{ option, file, line, meant: `${variable} without quotes in its value` }] : []
+  return isPassedOn && option !== undefined
+    ? [{ option, file, line, meant: `${variable} without quotes in its value` }]
+    : []
 }
 
 /** Options for memory and `-XX:` in the wrong letter case, and sizes that Java cannot read. */

@@ -126,7 +126,12 @@ export function yamlServers(
       name: container.name,
       files: { ...filesOf(file, container, server, files, readFile), ...(unread === null ? {} : { unread }) },
     })),
-    ...(chosen.length > 0 ? [] : chosenTexts.map((each) => ({ name: each.name, files: { ...embeddedFiles(file, each), ...jvmInStore(file, each, manifests) } }))),
+    ...(chosen.length > 0
+      ? []
+      : chosenTexts.map((each) => ({
+          name: each.name,
+          files: { ...embeddedFiles(file, each), ...jvmInStore(file, each, manifests) },
+        }))),
   ]
 }
 
@@ -296,7 +301,9 @@ function inManifest(file: string, { text, placeOfLine }: EmbeddedText): TextFile
 /** The options in the shell files that a ConfigMap has beside its zoo.cfg. */
 function jvmInStore(file: string, { others }: EmbeddedText, manifests: Manifests): Pick<DeployedServer, 'jvm'> {
   const all = manifests.texts(/env/)
-  const scripts = JVM_FILES.flatMap((name) => all.find((each) => each.name === name && each.text === others.get(name)) ?? [])
+  const scripts = JVM_FILES.flatMap(
+    (name) => all.find((each) => each.name === name && each.text === others.get(name)) ?? [],
+  )
   if (scripts.length === 0) return {}
   const shell = shellFor(ZK_SERVER)
   for (const each of scripts) shell.read(inManifest(file, each))
@@ -442,7 +449,9 @@ function noServer(
       mend: `Render the chart, and name the result: helm template CHART -f ${kinds.length === 0 ? file : 'VALUES'} > manifests.yaml.`,
     })
   }
-  const images = [...new Set(containers.flatMap(({ image }) => (image === '' ? 'an image from a variable' : (image ?? []))))]
+  const images = [
+    ...new Set(containers.flatMap(({ image }) => (image === '' ? 'an image from a variable' : (image ?? [])))),
+  ]
   const content =
     images.length > 0
       ? `its containers run ${images.slice(0, 5).join(', ')}`

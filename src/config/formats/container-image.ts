@@ -11,7 +11,12 @@ export type ContainerImage =
   /** Also a copy in another registry. Null: the tag names no release. */
   | { readonly kind: 'known'; readonly table: ImageTable; readonly release: Release | null }
   /** An image with its own start script, which writes the file `configuration`; null: probably a copy of a known one, such as `official`. */
-  | { readonly kind: 'other-zookeeper'; readonly name: string; readonly configuration: string | null; readonly official: ImageTable }
+  | {
+      readonly kind: 'other-zookeeper'
+      readonly name: string
+      readonly configuration: string | null
+      readonly official: ImageTable
+    }
   | { readonly kind: 'unknown' }
 
 export const IMAGE_TABLES = [OFFICIAL_IMAGE, BITNAMI_IMAGE, CONFLUENT_IMAGE]

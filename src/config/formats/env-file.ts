@@ -38,7 +38,14 @@ export function environmentIn(
     missing: all.flatMap(({ variable: { name, value, place }, missing: [other] }) =>
       other === undefined
         ? []
-        : [{ name, place, written: value, why: `${secretIndex(`${name}=${value}`) === null ? other : `a variable in ${name}`} is not set in the files that zktune reads` }],
+        : [
+            {
+              name,
+              place,
+              written: value,
+              why: `${secretIndex(`${name}=${value}`) === null ? other : `a variable in ${name}`} is not set in the files that zktune reads`,
+            },
+          ],
     ),
   }
 }

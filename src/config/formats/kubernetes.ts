@@ -54,7 +54,10 @@ export class Manifests {
       missing: stillMissing(missing, variables),
       entrypoint: wordsOf(container.at('command')),
       command: wordsOf(container.at('args')),
-      preparation: pod.at('initContainers').items.flatMap((each) => ['command', 'args'].map((field) => wordsOf(each.at(field)))).join(' '),
+      preparation: pod
+        .at('initContainers')
+        .items.flatMap((each) => ['command', 'args'].map((field) => wordsOf(each.at(field))))
+        .join(' '),
       memoryBytes: memory === null ? null : bytesOf(memory, 'kubernetes'),
       cores: (cpu.endsWith('m') ? Number(cpu.slice(0, -1)) / 1_000 : Number(cpu)) || null,
       openFiles: null,

@@ -61,7 +61,11 @@ export function readUnit(
   const last = own.findLast(({ name }) => name === 'Environment') ?? own.at(-1)
   const line = last === undefined ? null : lineAfter(text, last.offset + last.value.length)
   return {
-    variables: [...listOf('Environment').flatMap(variablesIn), ...fromFiles, ...inCommand.flatMap((each) => ('why' in each ? [] : [each]))],
+    variables: [
+      ...listOf('Environment').flatMap(variablesIn),
+      ...fromFiles,
+      ...inCommand.flatMap((each) => ('why' in each ? [] : [each])),
+    ],
     missing: [...missing, ...inCommand.flatMap((each) => ('why' in each ? [each] : []))],
     addition: line === null ? null : { ...line, before: `${line.before}Environment="`, between: '=', after: '"' },
     command,

@@ -33,7 +33,8 @@ export function templateSettings(text: string): {
     const [, key = '', value = ''] = /^\s*([^=:\s]*)\s*[=:]?\s*(.*)$/s.exec(line) ?? []
     if (/^(#|!|$)/.test(key)) return line.includes(PLACEHOLDER) ? '' : line
     const isMember = /^(server|group|weight)\./.test(key) || isMemberKey(key)
-    if (isMember && (isConditional || key.includes(PLACEHOLDER))) keys.set(ANY_MEMBER, 'the template computes the server lines')
+    if (isMember && (isConditional || key.includes(PLACEHOLDER)))
+      keys.set(ANY_MEMBER, 'the template computes the server lines')
     else if (key.includes(PLACEHOLDER)) others = 'the template adds further lines'
     else if (!isConditional && !value.includes(PLACEHOLDER)) {
       keys.delete(key)

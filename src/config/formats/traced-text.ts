@@ -51,7 +51,10 @@ export function tracedValue(text: string, origin: Origin | null): TracedText {
 }
 
 export function plainText(traced: TracedText): string {
-  return traced.map(({ text }) => text).join('').replaceAll(KEPT_BLANK, ' ')
+  return traced
+    .map(({ text }) => text)
+    .join('')
+    .replaceAll(KEPT_BLANK, ' ')
 }
 
 /** The reason why the text is unknown; null if it is known. */

@@ -1,4 +1,5 @@
 /** Rules about single lines: keys and values. */
+import { keyOfProperty } from '../catalogue/jvm-property.ts'
 import { findKnob, keyOfHeading, ownKnobs, suggestKey } from '../catalogue/catalogue.ts'
 import { noFindings } from '../zoocfg/findings.ts'
 import { javaDecodedInt, javaLong, javaSwitch } from '../zoocfg/java-number.ts'
@@ -57,7 +58,7 @@ export const VALUE_CHECKS: Checks = {
     if (knob.onInvalid !== 'refuse' || knob.type !== 'float' || isDecimal(line.value)) return null
     return { what: `${line.key} must be a decimal number, got "${line.value}"` }
   }),
-  'passthrough-integer-malformed': eachLine((line, knob) => {
+  'passthrough-integer-malformed': eachValue((line, knob) => {
     const isPassed = knob.onInvalid === 'silent-default' && INTEGERS.includes(knob.type)
     if (!isPassed || javaDecodedInt(line.value) !== null || javaLong(line.value) !== null) return null
     const what = `${line.key} must be a whole number, got "${line.value}"${hintOf(line.value)}`
@@ -75,14 +76,14 @@ export const VALUE_CHECKS: Checks = {
       ? null
       : `admin.enableServer is "${value}", so the AdminServer is on`
   }),
-  'passthrough-boolean-not-true': eachLine((line, knob, server) => {
+  'passthrough-boolean-not-true': eachValue((line, knob, server) => {
     const isPassed = knob.type === 'bool' && isFalseForOtherWords(knob, server)
     if (!isPassed || javaSwitch(line.value) !== null) return null
     const what = `${line.key} must be true or false, got "${line.value}"; Apache uses false`
     const mend = `Write ${line.key}=false, which Apache uses. To turn it on, see zktune explain ${line.key}.`
     return { what, mend, fix: { kind: 'set', value: 'false' } }
   }),
-  'yes-no-switch-wrong-word': eachLine((line) => {
+  'yes-no-switch-wrong-word': eachValue((line) => {
     if (!YES_NO.includes(line.key) || ['yes', 'no'].includes(line.value)) return null
     const used = line.key === 'skipACL' ? 'no' : 'yes'
     return {
@@ -342,7 +343,7 @@ function eachUnknownLine(look: (line: Line) => Found): Check {
 }
 
 /** The corrected line, if the value is a number with a unit. */
-function mendOf({ key, value }: Line, { unit }: Knob): Pick<Site, 'mend'> {
+function mendOf({ key, value }: Pick<Line, 'key' | 'value'>, { unit }: Knob): Pick<Site, 'mend'> {
   const number = numberMeant(value, unit)
   return number === null ? {} : { mend: `Write ${key}=${number}.` }
 }
@@ -374,4 +375,21 @@ function switchMeant(value: string): 'true' | 'false' | null {
   const word = value.toLowerCase()
   if (['yes', 'on', '1'].includes(word)) return 'true'
   return ['no', 'off', '0'].includes(word) ? 'false' : null
+}
+
+/** Each line, and each setting that comes from a `-D` option. */
+function eachValue(look: (given: Pick<Line, 'key' | 'value'>, knob: Knob, server: ServerView) => Found): Check {
+  return function* (server) {
+    yield* eachLine(look)(server)
+    for (const key of server.each(
+      [...(server.jvm?.properties.keys() ?? [])].flatMap((name) => keyOfProperty(name) ?? []),
+    )) {
+      const [knob, option] = [findKnob(key), server.jvmSetting(key)]
+      const found =
+        knob === null || option === null || OWN_KEYS.has(knob.key)
+          ? null
+          : look({ key, value: option.value }, knob, server)
+      if (found !== null) yield server.at(key, found.what, found.mend === undefined ? {} : { mend: found.mend })
+    }
+  }
 }

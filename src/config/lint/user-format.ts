@@ -78,7 +78,8 @@ function inImage(image: ImageTable, key: string, view: ServerView): Spelling {
   const given = view.lines.findLast((line) => line.key === key)?.variable ?? null
   if (image.extra?.kind === 'words' && given === image.extra.name) return { kind: 'part', variable: given }
   // Such a variable overrides the one that the image has for the key.
-  if (image.extra?.kind === 'prefix' && given?.startsWith(image.extra.name) === true) return { kind: 'name', name: given }
+  if (image.extra?.kind === 'prefix' && given?.startsWith(image.extra.name) === true)
+    return { kind: 'name', name: given }
   const variable = findKnob(key)?.inZooCfg === false ? null : variableFor(image, key)
   const property = propertyOf(key)
   if (variable === null) {

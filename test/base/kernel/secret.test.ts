@@ -20,6 +20,10 @@ test('a secret arrives as a secret in a message that reveals it', () => {
   expect(list[0]?.secret.reveal()).toBe('hunter')
 })
 
+test('a message hides a value named pw', () => {
+  expect(hiddenInMessage('got "60 # pw=hunter"')).toBe('got "60 # pw=(hidden)"')
+})
+
 test('an error hides a secret that it quotes', () => {
   const what = 'tickTime must be a number, got "2000 ssl.keyStore.password=two hunters"'
   const error = new ZktuneError('BadConfigValue', {

@@ -145,7 +145,9 @@ describe('containers', () => {
 
   test('the id is unknown if an init container writes it', () => {
     const servers = 'env: [{name: ZOO_SERVERS, value: "server.4=a:1:2;3 server.5=b:1:2;3 server.6=c:1:2;3"}]'
-    const view = viewOf({ 's.yml': statefulSet('zookeeper', [servers], ['initContainers: [{args: ["echo $N >/data/myid"]}]']) })
+    const view = viewOf({
+      's.yml': statefulSet('zookeeper', [servers], ['initContainers: [{args: ["echo $N >/data/myid"]}]']),
+    })
     expect([view.id, errorsOf(view)]).toEqual([null, []])
   })
 
@@ -156,7 +158,9 @@ describe('containers', () => {
   })
 
   test('a copy of the image of 3.4 in another registry writes the client port too', () => {
-    const view = viewOf({ 'c.yml': compose('a.example/mirror/zookeeper:3.4.14', 'environment: {ZOO_SERVERS: "server.1=a:1:2"}') })
+    const view = viewOf({
+      'c.yml': compose('a.example/mirror/zookeeper:3.4.14', 'environment: {ZOO_SERVERS: "server.1=a:1:2"}'),
+    })
     expect(valuesOf(view, 'clientPort')).toEqual(['2181'])
   })
 
@@ -166,7 +170,7 @@ describe('containers', () => {
   })
 
   test('quotes that reach Java are refused', () => {
-    const view = viewOf({ 'c.yml': compose('zookeeper', 'environment: [JVMFLAGS="-Xmx2g -Xms2g"]') })
+    const view = viewOf({ 'c.yml': compose('zookeeper', 'environment: [JVMFLAGS="-Xmx2g -Da"]') })
     expect(view.jvm?.refused).toMatchObject([{ option: '"-Xmx2g' }])
   })
 
@@ -196,7 +200,9 @@ describe('containers', () => {
   })
 
   test('the variables tell the image if its name comes from the shell', () => {
-    const texts = { 'c.yml': compose('${IMAGE}', 'environment: {ZOOKEEPER_TICK_TIME: 9, ZOOKEEPER_SASL_ENABLED: false}') }
+    const texts = {
+      'c.yml': compose('${IMAGE}', 'environment: {ZOOKEEPER_TICK_TIME: 9, ZOOKEEPER_SASL_ENABLED: false}'),
+    }
     expect([valuesOf(viewOf(texts), 'tickTime'), fixesOf(texts, 'unknown-variable')]).toEqual([['9'], []])
   })
 
@@ -378,7 +384,8 @@ describe('systemd units', () => {
   })
 
   test('keep the blanks in a quoted path and in a quoted option', () => {
-    const command = 'ExecStart="/my jre/java" -Da="b c" -cp "/my zk/*" org.apache.zookeeper.server.ZooKeeperServerMain "/my etc/a b.cfg"'
+    const command =
+      'ExecStart="/my jre/java" -Da="b c" -cp "/my zk/*" org.apache.zookeeper.server.ZooKeeperServerMain "/my etc/a b.cfg"'
     const view = viewOf({ 'zk.service': unit(command), 'a b.cfg': ZOO_CFG })
     expect(view.jvm?.options.map(({ text }) => text)).toEqual(['-Da=b c'])
   })

@@ -306,6 +306,16 @@ describe('JVM options', () => {
     expect(findings).toMatchObject([{ rule: 'jvm-option-refused', severity: 'error', file: 'java.env', line: 2, mend }])
   })
 
+  test.each([
+    ['-Djute.maxbuffer=8M', 'passthrough-integer-malformed'],
+    ['-Dzookeeper.forceSync=false', 'yes-no-switch-wrong-word'],
+    ['-Dzookeeper.extendedTypesEnabled=yes', 'passthrough-boolean-not-true'],
+  ])('are reported if Apache ignores their value: %s', (option, rule) => {
+    const jvm = readJvmOptions('java.env', `JVMFLAGS=${option}`)
+    const findings = lint([{ file: 'zoo.cfg', text: CLEAN_STANDALONE.join('\n'), jvm }])
+    expect(findings).toMatchObject([{ rule, file: 'java.env', fix: null }])
+  })
+
   test('does not report properties of Java, the start scripts and clients', () => {
     const options =
       '-Dfile.encoding=UTF-8 -Dzookeeper.log.dir=/x -Dzookeeper.root.logger=INFO -Dcom.sun.management.jmxremote -Dzookeeper.authProvider.sasl=a.B -Dzookeeper.sasl.client=false'
