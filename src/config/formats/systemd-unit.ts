@@ -133,7 +133,7 @@ function wordsOf(command: string): readonly string[] {
     .map((word) => word.replaceAll(/\s/g, KEPT_BLANK))
 }
 
-/** What `env` or a shell assigns or includes before the server starts. */
+/** The variables that `env` or a shell sets before the server starts. */
 function setBy({ value: command, place }: Variable): readonly (Variable | MissingVariable)[] {
   const words = command.split(' ').map((word) => word.replaceAll(KEPT_BLANK, ' ').replace(/;$/, ''))
   return words.flatMap((word, index): readonly (Variable | MissingVariable)[] => {
