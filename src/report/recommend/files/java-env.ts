@@ -67,10 +67,15 @@ export function addedJavaEnv(added: string, evidence: readonly string[]): string
 /** All options of a server that has them in another kind of file, such as a unit or a Compose file. */
 export function copiedJavaEnv({ options, unknown, heap }: JvmOptions): string {
   const ofScript = heap.kind === 'known' && heap.option.isOfScript ? [heap.option] : []
+  const words = [...ofScript, ...options].map(({ text }) => text)
+  const whole = words.filter((text) => !/\s/.test(text))
   return [
     '# The JVM options of the recommended files, for zktune compare and zktune verify. Deploy changes.diff, not this file.',
     ...(unknown.length === 0 ? [] : ['# Options whose value zktune does not know are missing here.']),
-    flagsLine([...ofScript, ...options].map(({ text }) => text)),
+    ...(whole.length === words.length
+      ? []
+      : ['# Options with a blank are missing here: zkServer.sh would split them.']),
+    flagsLine(whole),
     '',
   ].join('\n')
 }
