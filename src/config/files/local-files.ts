@@ -1,4 +1,4 @@
-import { readFileSync, statSync } from 'node:fs'
+import { existsSync, readFileSync, statSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
 
 import type { LocalFiles } from '../lint/security/risk-check.ts'
@@ -9,8 +9,9 @@ const OTHERS_ENTER = 0o1
 export const LOCAL_FILES: LocalFiles = {
   isReadableByAll(path) {
     const full = resolve(path)
-    const facts = statSync(full, { throwIfNoEntry: false })
-    if (facts === undefined) return false
+    // Also false below a file, or below a folder that this user cannot enter.
+    if (!existsSync(full)) return false
+    const facts = statSync(full)
     const needed = facts.isDirectory() ? OTHERS_READ | OTHERS_ENTER : OTHERS_READ
     if ((facts.mode & needed) !== needed) return false
     for (let folder = dirname(full); ; folder = dirname(folder)) {
