@@ -48,7 +48,7 @@ export const JVM_CHECKS: Checks = {
             : `ZooKeeper has no JVM property "${name}"`,
         mend:
           meant.property === null
-            ? `Write ${meant.key}=${shown} in zoo.cfg.`
+            ? `Delete the option, and write ${meant.key}=${shown} in zoo.cfg.`
             : `Did you mean -D${meant.property}=${shown}?`,
       }
     }

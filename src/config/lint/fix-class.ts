@@ -133,7 +133,16 @@ export const SAME_MEMBERS: FixClass = ({ fix }) =>
 export const OWN_ID = steps(
   'Two servers with the same id keep each other out of the ensemble.',
   'Find the server line with the address of this machine. Check that no other server has its number in myid.',
-  `${APPLY}. Start the server.`,
+  `${APPLY}. Restart the server.`,
+)
+
+/** The order that the catalogue has for multiAddress.enabled. */
+export const SEVERAL_ADDRESSES = steps(
+  'A server without the JVM property cannot read server lines with several addresses.',
+  'If other servers run with several addresses, only apply the fix and restart this server.',
+  'Otherwise keep only the address in use in each server line.',
+  plan.restart(APPLY),
+  plan.restart('If all servers have the JVM property, add the other addresses to the server lines'),
 )
 
 export const DATA_FILES = steps(
@@ -156,8 +165,9 @@ export const NEW_VOLUME: FixClass = (_, __, view) =>
           `${APPLY} for this pod.`,
         ]
       : [
+          'If a folder is on tmpfs, a stop deletes its files: stop all clients that write, and copy it first (docker compose exec -T SERVICE tar -cC FOLDER . > FILE).',
           'Stop the container, but do not remove it (docker compose stop SERVICE).',
-          'Copy the content of the folder into the new volume, with its owner (docker compose cp --archive).',
+          'Copy the content of each folder into its new volume, with its owner (docker compose cp --archive).',
           `${APPLY}. Start the container (docker compose up -d SERVICE).`,
         ]),
     view.detail(() => view.isDistributed) === false ? 'Check that the znodes are there.' : plan.NEXT_SERVER,

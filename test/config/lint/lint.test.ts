@@ -286,8 +286,8 @@ describe('JVM options', () => {
     ['-Dzookeeper.snapcount=5000', 'Did you mean -Dzookeeper.snapCount=5000?'],
     ['-DsnapCount=5000', 'Did you mean -Dzookeeper.snapCount=5000?'],
     ['-Dzookeeper.jute.maxbuffer=4000000', 'Did you mean -Djute.maxbuffer=4000000?'],
-    ['-Dzookeeper.purgeInterval=1', 'Write autopurge.purgeInterval=1 in zoo.cfg.'],
-    ['-Dzookeeper.maxClientCnxns=100', 'Write maxClientCnxns=100 in zoo.cfg.'],
+    ['-Dzookeeper.purgeInterval=1', 'Delete the option, and write autopurge.purgeInterval=1 in zoo.cfg.'],
+    ['-Dzookeeper.maxClientCnxns=100', 'Delete the option, and write maxClientCnxns=100 in zoo.cfg.'],
   ])('are reported if they have no effect: %s', (option, mend) => {
     const jvm = readJvmOptions('java.env', `SERVER_JVMFLAGS="${option}"`)
     const findings = lint([{ file: 'zoo.cfg', text: CLEAN_STANDALONE.join('\n'), jvm }])
