@@ -57,17 +57,18 @@ export class LiveApache {
     return this.#java.path
   }
 
-  /** Starts a server that the caller must end. */
+  /** Starts a server that the caller must end. @param options of the JVM; they win against its small heap */
   spawn(
     config: string,
     folder: string,
     properties: Readonly<Record<string, string>> = {},
     classes: string | null = null,
+    options: readonly string[] = [],
   ): ChildProcessByStdio<null, Readable, Readable> {
     const logConfig = join(folder, LOGBACK.file)
     writeFileSync(logConfig, LOGBACK.text)
     const words = [
-      ...['-Xmx64m', '-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC'],
+      ...['-Xmx64m', '-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC', ...options],
       ...Object.entries({
         'zookeeper.jmx.log4j.disable': 'true',
         'logback.configurationFile': logConfig,

@@ -4,6 +4,8 @@ import { securityPlan } from '../../../src/config/lint/security/security-plan.ts
 import { securityRisks } from '../../../src/config/lint/security/security-risks.ts'
 import { CLEAN_STANDALONE, withLines } from '../../config/lint/cases.ts'
 import { fixGroups, followFixes, RISK_CASES } from '../../config/lint/following/fix-cases.ts'
+import { followIncident } from '../../config/lint/following/incident.ts'
+import { INCIDENTS } from '../../config/lint/following/incident-cases.ts'
 import { followSteps } from '../../config/lint/following/operator.ts'
 import { Production } from '../../config/lint/following/production.ts'
 import { LiveApache } from '../../releases/live-apache.ts'
@@ -18,6 +20,11 @@ beforeAll(async () => {
 
 describe('the data and the session survive the fix of', () => {
   for (const group of fixGroups()) test(group.name, () => followFixes(apache, group))
+})
+
+describe('the data and the session survive the fault and the fix of', () => {
+  for (const incident of INCIDENTS)
+    test(incident.faults.map(([rule]) => rule).join(', '), () => followIncident(apache, incident))
 })
 
 test.each([

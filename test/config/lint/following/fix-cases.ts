@@ -23,9 +23,9 @@ interface FixGroup {
 const GROUP_SIZE_MAX = 8
 const NETTY = 'serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory'
 const stores = (prefix: string): string => `${prefix}.keyStore.location=/key.pem\n${prefix}.trustStore.location=/ca.pem`
-const TLS = `secureClientPort=2281\n${NETTY}\n${stores('ssl')}`
+export const TLS = `secureClientPort=2281\n${NETTY}\n${stores('ssl')}`
 const QUORUM_TLS = `sslQuorum=true\n${stores('ssl.quorum')}`
-const SUPER = 'DigestAuthenticationProvider.superDigest'
+export const SUPER = 'DigestAuthenticationProvider.superDigest'
 const ENSEMBLE = CLEAN_ENSEMBLE.filter((line) => !line.startsWith('quorum.auth.'))
 
 const set =
@@ -233,8 +233,12 @@ export async function followFixes(apache: LiveApache, { base, cases }: Omit<FixG
     const finding = findingOf(production.text, each)
     if (finding === undefined) throw new Error(`${each[1]} does not report:\n${production.text}`)
     followedFindings.push(finding)
-    if (finding.rollout?.kind === 'steps') await followSteps(production, finding, finding.rollout.steps, each[2])
-    else [production.text, needsRestart] = [edited(production.text, finding, each[2]), true]
+    const applyFix = (): void => void (production.text = edited(production.text, finding, each[2]))
+    if (finding.rollout?.kind === 'steps') await followSteps(production, finding, finding.rollout.steps, applyFix)
+    else {
+      applyFix()
+      needsRestart = true
+    }
   }
   if (needsRestart) await production.restartEach()
   await production.expectIntact()

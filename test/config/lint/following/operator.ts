@@ -1,5 +1,5 @@
 /** Follows a fix or its steps literally, sentence by sentence. A sentence that says nothing known is an error. */
-import { existsSync, mkdirSync, readdirSync, renameSync, rmSync } from 'node:fs'
+import { cpSync, existsSync, lstatSync, mkdirSync, readdirSync, renameSync, rmSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 
 import { fixed } from '../../../../src/config/lint/fix.ts'
@@ -11,11 +11,11 @@ import type { Production } from './production.ts'
 /** The operator's own edit, where a fix leaves the choice open: "Use 3 voters." */
 export type Choice = (text: string) => string
 
-type Action = (production: Production, ...words: readonly string[]) => Promise<void> | void
+export type Action = (production: Production, ...words: readonly string[]) => Promise<void> | void
 
 /** Checks and work outside the servers. They hold for these servers, which have no monitoring and no other client. */
 const REMARK =
-  /^(Check|Read|Find|Count|Choose|Compare|Copy|Give|Keep|Put a key store|Change the health|Change one voter|Update|If both exist|If you use TLS|A store with|A new CA|That takes|Only for a new|For snappy|For a test|With reconfig|Wait until (the|each)|Only then|If other servers run|If the server ran|If the path of|If the line names|Decide|Move the listener|Server lines must|Shrink|Lower the limit|Back up|Plan an outage|Do this on all|Do the same|Use a new password|To keep them)/
+  /^(Check|Read|Find|Count|Choose|Compare|Copy|Give|Keep|Put a key store|Change the health|Change one voter|Update|If both exist|If you use TLS|A store with|A new CA|That takes|Only for a new|For snappy|For a test|With reconfig|Wait until (the|each)|Only then|If other servers run|If the server ran|If the path of|If the line names|Decide|Move the listener|Server lines must|It may list|For jute|Raise it on|Open the port between|If a folder is on tmpfs|If the port or the name|Lower the limit|Back up|Plan an outage|Do this on all|Do the same|Use a new password|To keep them)/
 
 /** The zoo.cfg after the fix itself. @throws when the fix names no change */
 export function edited(text: string, finding: LintFinding, choice?: Choice): string {
@@ -25,17 +25,18 @@ export function edited(text: string, finding: LintFinding, choice?: Choice): str
   return result
 }
 
+/** @param applyFix the step "Apply the fix" */
 export async function followSteps(
   production: Production,
   finding: LintFinding,
   steps: readonly string[],
-  choice?: Choice,
+  applyFix: Action = () => void (production.text = edited(production.text, finding)),
 ): Promise<void> {
   const text = steps.join(' ').replaceAll('<new folder>', '/mnt/new')
   for (const sentence of text.split(/(?<=\.) (?=[A-Z])/)) {
     const [pattern, action] = ACTIONS.find(([each]) => each.test(sentence)) ?? []
     if (action !== undefined) await action(production, ...(pattern?.exec(sentence)?.slice(1) ?? []))
-    else if (sentence.startsWith('Apply the fix')) production.text = edited(production.text, finding, choice)
+    else if (sentence.startsWith('Apply the fix')) await applyFix(production)
     else if (/^(Set|Delete|Write) /.test(sentence))
       production.text = followed(production.text, { ...finding, mend: sentence })[0] ?? unknown(sentence)
     else if (!REMARK.test(sentence)) unknown(sentence)
@@ -64,7 +65,10 @@ const ACTIONS: readonly (readonly [RegExp, Action])[] = [
   [
     /^Start a new server first/,
     (production) => {
-      for (const id of production.listedIds().filter((each) => !production.ids.includes(each))) production.install(id)
+      for (const id of production.listedIds().filter((each) => !production.ids.includes(each))) {
+        production.install(id)
+        production.launch(id)
+      }
     },
   ],
   [
@@ -77,6 +81,36 @@ const ACTIONS: readonly (readonly [RegExp, Action])[] = [
   ],
   [/^Restart the other servers/, (production) => production.restartEach()],
   [/^Wait until every server has (?:a|written)/, (production) => production.writeUntilNewSnapshots()],
+  [/^Restart them one at a time/, (production) => production.restartEach(production.ids.filter((id) => !isObserver(production, id)))],
+  [/^Change and restart the observers/, (production) => production.restartEach(production.ids.filter((id) => isObserver(production, id)))],
+  [/^Otherwise keep only the address in use/, (production) => void (production.text = production.text.replaceAll(/\|alt.*/g, ''))],
+  [/, add the other addresses to the server lines/, (production) => void (production.text = withSecondAddresses(production.text))],
+  [/^Shrink or delete the large znodes/, (production) => production.client.delete('/large')],
+  [
+    /^Keep jute\.maxbuffer until every server has written two new snapshots/,
+    async (production) => {
+      for (let count = 0; count < 2; count++) await production.writeUntilNewSnapshots(Date.now())
+    },
+  ],
+  // A folder of the test stands in for each volume, and a link to it for the mount.
+  [/^Stop the container, but do not remove it/, (production) => production.stop(1)],
+  [
+    /^Copy the content of each folder into its new volume/,
+    (production) => {
+      for (const [folder, volume] of volumesOf(production)) cpSync(folder, volume, { recursive: true })
+    },
+  ],
+  [
+    /^Start the container/,
+    (production) => {
+      for (const [folder, volume] of volumesOf(production)) {
+        rmSync(folder, { recursive: true })
+        mkdirSync(volume, { recursive: true })
+        symlinkSync(volume, folder)
+      }
+      return production.start(1)
+    },
+  ],
   [/^Move every client/, (production) => production.connect(true)],
   [/^Add .* to the JAAS file/, (production) => void Object.assign(production.properties, loginIn(production.folder))],
   [/logins with passwords also need (\S+=\w+)/, (production, line) => void (production.text += `\n${line}\n`)],
@@ -98,7 +132,22 @@ const ACTIONS: readonly (readonly [RegExp, Action])[] = [
   ],
 ]
 
-function move(production: Production, from: string, to: string, names: RegExp): void {
+export function withSecondAddresses(text: string): string {
+  return text.replaceAll(/node(\d+:\d+:\d+)$/gm, 'node$1|alt$1')
+}
+
+function isObserver({ text }: Production, id: number): boolean {
+  return new RegExp(`^server\\.${id}=.*:observer`, 'm').test(text)
+}
+
+/** The data folders that are not on a volume yet, each with its volume. */
+function volumesOf(production: Production): readonly (readonly [folder: string, volume: string])[] {
+  return ['dataDir', 'dataLogDir']
+    .map((key) => [production.path(1, production.value(key) ?? ''), production.path(1, `/volumes/${key}`)] as const)
+    .filter(([folder]) => !lstatSync(folder).isSymbolicLink())
+}
+
+export function move(production: Production, from: string, to: string, names: RegExp): void {
   const [source, target] = [production.path(1, from), production.path(1, to)]
   mkdirSync(target, { recursive: true })
   for (const name of readdirSync(source).filter((each) => names.test(each))) {
