@@ -102,7 +102,7 @@ export function changeMembers(edit: string): Rollout {
     'Servers with different server lists can elect two leaders, or none.',
     'Change one voter per round. With reconfigEnabled=true, use the reconfig command instead of the next steps.',
     `${edit}. Give all servers the same list.`,
-    'Start a new server first, with its myid and an empty data folder. Stop a removed server first.',
+    'Start a new server first, with its myid and an empty data folder. Stop a removed server first. If a voter becomes an observer, stop it first and start it last.',
     'Restart the other servers one at a time, the leader last. Wait until each one serves.',
     'Update the connection strings of the clients.',
   )

@@ -22,35 +22,62 @@ const SASL = 'authProvider.1=org.apache.zookeeper.server.auth.SASLAuthentication
 const PASSWORD = 'of-the-store'
 const LIMITS = 'tickTime=2000\ninitLimit=10\nsyncLimit=5'
 
-const standalone = (...lines: readonly string[]): string => `${lines.reduce<readonly string[]>(withLines, CLEAN_STANDALONE).join('\n')}\n`
+const standalone = (...lines: readonly string[]): string =>
+  `${lines.reduce<readonly string[]>(withLines, CLEAN_STANDALONE).join('\n')}\n`
 const member = (id: number): string => `server.${id}=node${id}:2888:3888`
 const members = (...ids: readonly number[]): string => ids.map(member).join('\n')
-const observers = (count: number): string => Array.from({ length: count }, (_, index) => `${member(index + 4)}:observer`).join('\n')
+const observers = (count: number): string =>
+  Array.from({ length: count }, (_, index) => `${member(index + 4)}:observer`).join('\n')
 const ensemble = (...lines: readonly string[]): string => standalone(LIMITS, members(1, 2, 3), ...lines)
 
-const set = (lines: string): Action => (production) => void (production.text = `${withLines(production.text.trimEnd().split('\n'), lines).join('\n')}\n`)
-const replace = (from: string | RegExp, to: string): Action => (production) => void (production.text = production.text.replace(from, to))
-const javaEnv = (text: string) => (production: Production): void => void (production.javaEnv = `${text}\n`)
+const set =
+  (lines: string): Action =>
+  (production) =>
+    void (production.text = `${withLines(production.text.trimEnd().split('\n'), lines).join('\n')}\n`)
+const replace =
+  (from: string | RegExp, to: string): Action =>
+  (production) =>
+    void (production.text = production.text.replace(from, to))
+const javaEnv =
+  (text: string) =>
+  (production: Production): void =>
+    void (production.javaEnv = `${text}\n`)
 const flags = (options: string): ((production: Production) => void) => javaEnv(`SERVER_JVMFLAGS="${options}"`)
-const myid = (text: string): Action => (production) => writeFileSync(production.path(1, `${DATA}/myid`), text)
+const myid =
+  (text: string): Action =>
+  (production) =>
+    writeFileSync(production.path(1, `${DATA}/myid`), text)
 const stop: Action = (production) => production.stop(1)
 const restart: Action = (production) => production.restartEach([1])
-const moved = (from: string, to: string, names: RegExp): Action => (production) => move(production, `${from}/version-2`, `${to}/version-2`, names)
-const renamed = (from: string, to: string): Action => (production) => {
-  rmSync(production.path(1, to), { recursive: true, force: true })
-  renameSync(production.path(1, from), production.path(1, to))
-}
-const all = (...actions: readonly Action[]): Action => async (production, ...words) => {
-  for (const action of actions) await action(production, ...words)
-}
+const moved =
+  (from: string, to: string, names: RegExp): Action =>
+  (production) =>
+    move(production, `${from}/version-2`, `${to}/version-2`, names)
+const renamed =
+  (from: string, to: string): Action =>
+  (production) => {
+    rmSync(production.path(1, to), { recursive: true, force: true })
+    renameSync(production.path(1, from), production.path(1, to))
+  }
+const all =
+  (...actions: readonly Action[]): Action =>
+  async (production, ...words) => {
+    for (const action of actions) await action(production, ...words)
+  }
 
 /** A line is mistyped, and the operator corrects it. */
-const typo = (rule: Fault[0], right: string, wrong: string, says: RegExp): Fault => [rule, replace(right, wrong), says, replace(wrong, right)]
+const typo = (rule: Fault[0], right: string, wrong: string, says: RegExp): Fault => [
+  rule,
+  replace(right, wrong),
+  says,
+  replace(wrong, right),
+]
 
 /** Another listener has a port of server 1. @param action default: that listener stops */
 function taken(rule: Fault[0], port: string, says: RegExp, action?: Action): Fault {
   const other = createServer((socket) => socket.destroy()).unref()
-  const listen: Action = async (production) => void (await once(other.listen(Number(production.port(1, port)), '127.0.0.1'), 'listening'))
+  const listen: Action = async (production) =>
+    void (await once(other.listen(Number(production.port(1, port)), '127.0.0.1'), 'listening'))
   return [rule, all(stop, listen), says, action ?? (() => void other.close())]
 }
 
@@ -86,10 +113,18 @@ const DATA_FILES: readonly Incident[] = [
   ] },
 ]
 
-const compose = (...volumes: readonly string[]) => (production: Production): void =>
-  writeFileSync(join(production.folder, COMPOSE_FILE), `services:\n  zk:\n    image: zookeeper:3.9\n    volumes:\n${['./logs:/logs', ...volumes].map((each) => `      - ${each}\n`).join('')}`)
+const compose =
+  (...volumes: readonly string[]) =>
+  (production: Production): void =>
+    writeFileSync(
+      join(production.folder, COMPOSE_FILE),
+      `services:\n  zk:\n    image: zookeeper:3.9\n    volumes:\n${['./logs:/logs', ...volumes].map((each) => `      - ${each}\n`).join('')}`,
+    )
 const mount: Action = (production, ...folders) =>
-  appendFileSync(join(production.folder, COMPOSE_FILE), folders.map((folder) => `      - .${folder}:${folder}\n`).join(''))
+  appendFileSync(
+    join(production.folder, COMPOSE_FILE),
+    folders.map((folder) => `      - .${folder}:${folder}\n`).join(''),
+  )
 const IN_IMAGE = standalone('dataDir=/data\ndataLogDir=/datalog')
 
 function withDataVolume(production: Production): void {
@@ -99,7 +134,11 @@ function withDataVolume(production: Production): void {
 }
 
 const VOLUMES: readonly Incident[] = [
-  { text: IN_IMAGE, prepare: compose(), faults: [['data-without-volume', null, /^Mount .* at (\S+), and one at (\S+)\.$/, mount]] },
+  {
+    text: IN_IMAGE,
+    prepare: compose(),
+    faults: [['data-without-volume', null, /^Mount .* at (\S+), and one at (\S+)\.$/, mount]],
+  },
   { text: IN_IMAGE, prepare: withDataVolume, faults: [['log-without-volume', null, /^Mount .* at (\S+)\.$/, mount]] },
 ]
 
@@ -182,21 +221,28 @@ const SERVER_LIST: readonly Incident[] = [
   ] },
 ]
 
+const WITH_DYNAMIC = standalone(LIMITS, 'dynamicConfigFile=/conf/zoo.cfg.dynamic')
 const DYNAMIC = `${members(1, 2, 3).replaceAll('3888', '3888;2181')}\n`
-const dynamic = (text: string | null) => (production: Production): void => {
-  production.dynamic = text
-  production.ids = [1, 2, 3]
-}
+const dynamic =
+  (text: string | null) =>
+  (production: Production): void => {
+    production.dynamic = text
+    production.ids = [1, 2, 3]
+  }
 const SEVERAL: readonly [RegExp, Action] = [/[sS]tart every server with (-D\S+=true)/, asFlag]
 const secondAddresses: Action = (production) => void (production.text = withSecondAddresses(production.text))
 
 // prettier-ignore
 const TOPOLOGY: readonly Incident[] = [
-  { text: standalone(LIMITS, 'dynamicConfigFile=/conf/zoo.cfg.dynamic'), prepare: dynamic(DYNAMIC), faults: [
+  { text: WITH_DYNAMIC, prepare: dynamic(DYNAMIC), faults: [
     ['dynamic-file-missing', dynamic(null), /^Create the file/, dynamic(DYNAMIC)],
     ['dynamic-and-static-members', all(dynamic(DYNAMIC.replace(/^server\.3.*\n/m, '')), set(`${member(3)};2181`)), /^Move the line to the dynamic file/, all(dynamic(DYNAMIC), replace(/^server\.3.*\n/m, ''))],
+  ] },
+  { text: WITH_DYNAMIC, prepare: dynamic(DYNAMIC), faults: [
     ['dynamic-file-foreign-key', dynamic(`${DYNAMIC}commitLogCount=600\n`), /^Move the line to zoo\.cfg/, all(dynamic(DYNAMIC), set('commitLogCount=600'))],
     ['dynamic-file-version-inside', dynamic(`${DYNAMIC}version=100000000\n`), /^Delete the line/, dynamic(DYNAMIC)],
+  ] },
+  { text: WITH_DYNAMIC, prepare: dynamic(DYNAMIC), faults: [
     ['client-port-conflict-static-dynamic', set('clientPort=2182'), /^Delete clientPort and keep/, replace(/^clientPort=.*\n/m, '')],
   ] },
   { text: ensemble(), faults: [['multiaddress-disabled', secondAddresses, ...SEVERAL]] },
@@ -224,7 +270,9 @@ function withLogin(production: Production): void {
 const lockedTrustStore: Action = async (production) => {
   const store = join(production.folder, 'trust.p12')
   const ca = production.certificates.clients?.server.trustStore ?? ''
-  execFileSync('keytool', ['-importcert', '-noprompt', '-file', ca, '-keystore', store, '-storepass', PASSWORD], { stdio: 'pipe' })
+  execFileSync('keytool', ['-importcert', '-noprompt', '-file', ca, '-keystore', store, '-storepass', PASSWORD], {
+    stdio: 'pipe',
+  })
   await all(set(`ssl.trustStore.location=${store}\nssl.trustStore.password=${PASSWORD}`), restart)(production)
   await production.connect(true)
 }
@@ -256,4 +304,12 @@ const OTHERS: readonly Incident[] = [
   { text: standalone(), faults: [['quota-not-enforced', hardQuota]] },
 ]
 
-export const INCIDENTS: readonly Incident[] = [...DATA_FILES, ...VOLUMES, ...JVM, ...PORTS, ...SERVER_LIST, ...TOPOLOGY, ...OTHERS]
+export const INCIDENTS: readonly Incident[] = [
+  ...DATA_FILES,
+  ...VOLUMES,
+  ...JVM,
+  ...PORTS,
+  ...SERVER_LIST,
+  ...TOPOLOGY,
+  ...OTHERS,
+]

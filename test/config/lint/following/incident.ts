@@ -54,14 +54,16 @@ export async function followIncident(usual: LiveApache, incident: Incident): Pro
   await using production = await Production.open(apache, text, prepare)
   for (const [id, cause, says, action] of faults) {
     const rule = RULE_TEXTS.find((each) => each.id === id)
-    const reported = (): LintFinding | undefined => findingsIn(production, incident, release).find((each) => each.rule === id)
+    const reported = (): LintFinding | undefined =>
+      findingsIn(production, incident, release).find((each) => each.rule === id)
     await cause?.(production)
     // Lint cannot see the cause of some rules, and only has their texts.
     const finding =
       rule === undefined || checkedRules().has(id)
         ? (reported() ?? expect.unreachable(`${id} does not report:\n${production.text}`))
         : findingOf(rule, { entry: null, key: null, what: '' }, new ServerView({ file: 'zoo.cfg', text }, release))
-    if (rule?.enforcement === 'startup-refusal' || rule?.enforcement === 'jvm-refusal') await production.expectRefusal(1)
+    if (rule?.enforcement === 'startup-refusal' || rule?.enforcement === 'jvm-refusal')
+      await production.expectRefusal(1)
     const applyFix: Action = () => {
       if (says === undefined) return void (production.text = edited(production.text, finding))
       const match = says.exec(finding.mend) ?? expect.unreachable(`cannot follow ${id}: ${finding.mend}`)
@@ -81,7 +83,10 @@ function findingsIn(production: Production, { machine }: Incident, release: Rele
   const compose = join(production.folder, COMPOSE_FILE)
   if (existsSync(compose)) return lint(readDeployment(compose).servers, release)
   const servers = production.ids.map((id) => filesOf(production, id, machine))
-  const local = { ...LOCAL_FILES, isReadableByAll: (path: string) => LOCAL_FILES.isReadableByAll(production.path(1, path)) }
+  const local = {
+    ...LOCAL_FILES,
+    isReadableByAll: (path: string) => LOCAL_FILES.isReadableByAll(production.path(1, path)),
+  }
   return [...lint(servers, release), ...securityRisks(servers, release, local)]
 }
 

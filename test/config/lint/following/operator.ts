@@ -79,12 +79,30 @@ const ACTIONS: readonly (readonly [RegExp, Action])[] = [
       production.ids = production.listedIds()
     },
   ],
+  [
+    /^If a voter becomes an observer, stop it first/,
+    async (production) => {
+      for (const id of production.ids.filter((each) => isObserver(production, each))) await production.stop(id)
+    },
+  ],
   [/^Restart the other servers/, (production) => production.restartEach()],
   [/^Wait until every server has (?:a|written)/, (production) => production.writeUntilNewSnapshots()],
-  [/^Restart them one at a time/, (production) => production.restartEach(production.ids.filter((id) => !isObserver(production, id)))],
-  [/^Change and restart the observers/, (production) => production.restartEach(production.ids.filter((id) => isObserver(production, id)))],
-  [/^Otherwise keep only the address in use/, (production) => void (production.text = production.text.replaceAll(/\|alt.*/g, ''))],
-  [/, add the other addresses to the server lines/, (production) => void (production.text = withSecondAddresses(production.text))],
+  [
+    /^Restart them one at a time/,
+    (production) => production.restartEach(production.ids.filter((id) => !isObserver(production, id))),
+  ],
+  [
+    /^Change and restart the observers/,
+    (production) => production.restartEach(production.ids.filter((id) => isObserver(production, id))),
+  ],
+  [
+    /^Otherwise keep only the address in use/,
+    (production) => void (production.text = production.text.replaceAll(/\|alt.*/g, '')),
+  ],
+  [
+    /, add the other addresses to the server lines/,
+    (production) => void (production.text = withSecondAddresses(production.text)),
+  ],
   [/^Shrink or delete the large znodes/, (production) => production.client.delete('/large')],
   [
     /^Keep jute\.maxbuffer until every server has written two new snapshots/,

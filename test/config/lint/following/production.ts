@@ -26,7 +26,6 @@ const ZNODE_COUNT = 30
 const PATIENCE_MS = 90_000
 const DEAD_CONNECTION_MS = 4_000
 const SESSION_MS = 120_000
-const REFUSAL_MS = 30_000
 /** As zkEnv.sh and zkServer.sh make the options of the JVM. */
 const START_SCRIPT = 'eval "$1"; echo -Xmx${ZK_SERVER_HEAP:-1000}m $SERVER_JVMFLAGS $JVMFLAGS'
 
@@ -116,7 +115,9 @@ export class Production implements AsyncDisposable {
   }
 
   listedIds(): readonly number[] {
-    const ids = [...new Set([...`${this.text}\n${this.dynamic}`.matchAll(/^server\.(\d+)=/gm)].map(([, id]) => Number(id)))]
+    const ids = [
+      ...new Set([...`${this.text}\n${this.dynamic}`.matchAll(/^server\.(\d+)=/gm)].map(([, id]) => Number(id))),
+    ]
     return ids.length < 2 ? [1] : ids.sort()
   }
 
@@ -145,23 +146,23 @@ export class Production implements AsyncDisposable {
 
   /** Starts a server, and does not wait for it. */
   launch(id: number): void {
-      if (this.#running.has(id)) throw new Error(`server ${id} runs already`)
-      const folder = join(this.folder, String(id))
-      writeFileSync(join(folder, 'zoo.cfg'), this.#movedHere(id), 'latin1')
-      this.#writeDynamic(id)
-      const admin = {
-        'zookeeper.admin.serverAddress': '127.0.0.1',
-        'zookeeper.admin.serverPort': this.port(id, '8080'),
-      }
-      const properties = { ...admin, ...this.properties }
-      const child = this.#apache.spawn(join(folder, 'zoo.cfg'), folder, properties, null, this.#jvmOptions())
-      const running = { child, closed: once(child, 'close'), startedAtMs: Date.now(), text: this.text, printed: '' }
-      const hear = (chunk: Buffer): void => {
-        running.printed += chunk.toString('latin1')
-        this.#printed += chunk.toString('latin1')
-      }
-      for (const stream of [child.stdout, child.stderr]) stream.on('data', hear)
-      this.#running.set(id, running)
+    if (this.#running.has(id)) throw new Error(`server ${id} runs already`)
+    const folder = join(this.folder, String(id))
+    writeFileSync(join(folder, 'zoo.cfg'), this.#movedHere(id), 'latin1')
+    this.#writeDynamic(id)
+    const admin = {
+      'zookeeper.admin.serverAddress': '127.0.0.1',
+      'zookeeper.admin.serverPort': this.port(id, '8080'),
+    }
+    const properties = { ...admin, ...this.properties }
+    const child = this.#apache.spawn(join(folder, 'zoo.cfg'), folder, properties, null, this.#jvmOptions())
+    const running = { child, closed: once(child, 'close'), startedAtMs: Date.now(), text: this.text, printed: '' }
+    const hear = (chunk: Buffer): void => {
+      running.printed += chunk.toString('latin1')
+      this.#printed += chunk.toString('latin1')
+    }
+    for (const stream of [child.stdout, child.stderr]) stream.on('data', hear)
+    this.#running.set(id, running)
   }
 
   /** Restarts a server, which must exit with an error. */
@@ -169,7 +170,7 @@ export class Production implements AsyncDisposable {
     await this.stop(id)
     this.launch(id)
     const running = this.#running.get(id)
-    await Promise.race([running?.closed, delay(REFUSAL_MS, null, { ref: false })])
+    await Promise.race([running?.closed, delay(PATIENCE_MS, null, { ref: false })])
     if ((running?.child.exitCode ?? 0) === 0) throw this.#failure(`server ${id} does not refuse to start`)
     await this.stop(id)
   }
@@ -303,12 +304,16 @@ export class Production implements AsyncDisposable {
 
   #leadsWithoutClients(id: number): boolean {
     const { text = '', printed = '' } = this.#running.get(id) ?? {}
-    return /^leaderServes=no/m.test(text) && printed.match(/(?<=Peer state changed: ).*/g)?.at(-1) === 'leading - broadcast'
+    return (
+      /^leaderServes=no/m.test(text) && printed.match(/(?<=Peer state changed: ).*/g)?.at(-1) === 'leading - broadcast'
+    )
   }
 
   #jvmOptions(): readonly string[] {
     if (this.javaEnv === '') return []
-    const printed = execFileSync('env', ['-i', 'bash', '--norc', '-c', START_SCRIPT, '-', this.javaEnv], { encoding: 'utf8' })
+    const printed = execFileSync('env', ['-i', 'bash', '--norc', '-c', START_SCRIPT, '-', this.javaEnv], {
+      encoding: 'utf8',
+    })
     return printed.trim().split(' ')
   }
 
@@ -323,10 +328,13 @@ export class Production implements AsyncDisposable {
 
   #movedNodes(text: string): string {
     const address = /\b(node|alt)(\d+):(\d+):(\d+)(;2181)?/g
-    return text.replaceAll(address, (_, name: string, host: string, quorum: string, election: string, client?: string) => {
-      const port = (written: string): string => this.port(Number(host), written)
-      return `${name}${host}:${port(quorum)}:${port(election)}${client === undefined ? '' : `;127.0.0.1:${port('2181')}`}`
-    })
+    return text.replaceAll(
+      address,
+      (_, name: string, host: string, quorum: string, election: string, client?: string) => {
+        const port = (written: string): string => this.port(Number(host), written)
+        return `${name}${host}:${port(quorum)}:${port(election)}${client === undefined ? '' : `;127.0.0.1:${port('2181')}`}`
+      },
+    )
   }
 
   #address(id: number): string {
@@ -343,7 +351,9 @@ export class Production implements AsyncDisposable {
 
   #movedHere(id: number): string {
     const { clients, peers } = this.certificates
-    const addresses = ['clientPort', 'secureClientPort'].filter((key) => this.value(key) !== null && this.value(`${key}Address`) !== 'node1')
+    const addresses = ['clientPort', 'secureClientPort'].filter(
+      (key) => this.value(key) !== null && this.value(`${key}Address`) !== 'node1',
+    )
     return [this.#movedNodes(this.text), ...addresses.map((key) => `${key}Address=127.0.0.1`)]
       .join('\n')
       .replaceAll(/^((?:data(?:Log)?Dir|dynamicConfigFile)=)(?=\/)/gm, `$1${this.path(id, '/').replace(/\/$/, '')}`)
