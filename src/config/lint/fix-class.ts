@@ -162,7 +162,8 @@ export const NEW_VOLUME: FixClass = (_, __, view) =>
     ...(view.files.container?.platform === 'kubernetes'
       ? [
           'Stop all clients that write. Copy the folder out of the pod (kubectl cp), and into the new volume.',
-          `${APPLY} for this pod.`,
+          'Kubernetes refuses new volumeClaimTemplates in a StatefulSet: delete it first and keep its pods (kubectl delete statefulset NAME --cascade=orphan).',
+          `${APPLY}, with updateStrategy OnDelete so that the other pods keep running. Delete this pod.`,
         ]
       : [
           'If a folder is on tmpfs, a stop deletes its files: stop all clients that write, and copy it first (docker compose exec -T SERVICE tar -cC FOLDER . > FILE).',
