@@ -17,6 +17,17 @@ const DEFERRING_ATTEMPTS = 2
  */
 const DEFERRING_ATTEMPTS_WITHOUT_LOG = 10
 
+/** The time for one ballot, in retry intervals. */
+const BALLOT_RETRIES = 4
+/** After this many ballots without a leader, each further one gets twice the time of the last. */
+const QUICK_BALLOTS = 3
+
+interface ElectionTimes {
+  readonly retryTicks: number
+  /** The longest time for one ballot. */
+  readonly patienceTicks: number
+}
+
 interface LogPosition {
   readonly promised: Ballot
   readonly logBallot: Ballot
@@ -32,21 +43,38 @@ export class Election {
   readonly #quorum: QuorumSystem
   readonly #prng: Prng
   readonly #retryTicks: number
+  readonly #patienceTicks: number
   readonly #answers = new Map<ReplicaId, Answer>()
   #attempt = 0
   #failedAttempts = 0
+  /** The ballots that this replica has promised since it last had a leader. */
+  #ballotCount = 0
+  #lastBallot = NO_BALLOT
   /** Ticks until the next attempt; null when none is planned. */
   #ticksLeft: number | null = null
 
-  constructor(self: ReplicaId, quorum: QuorumSystem, prng: Prng, retryTicks: number) {
+  constructor(self: ReplicaId, quorum: QuorumSystem, prng: Prng, { retryTicks, patienceTicks }: ElectionTimes) {
     this.#self = self
     this.#quorum = quorum
     this.#prng = prng
     this.#retryTicks = retryTicks
+    this.#patienceTicks = patienceTicks
   }
 
   get attempt(): number {
     return this.#attempt
+  }
+
+  /** How long a ballot may make no progress. It needs several syncs in a row, so a fixed time would be too short for a slow disk. */
+  get ballotTicks(): number {
+    const ticks = BALLOT_RETRIES * this.#retryTicks
+    const doubled = ticks * 2 ** (this.#ballotCount - QUICK_BALLOTS)
+    return Math.max(ticks, Math.min(doubled, this.#patienceTicks))
+  }
+
+  countBallot(ballot: Ballot): void {
+    if (ballot !== this.#lastBallot) this.#ballotCount++
+    this.#lastBallot = ballot
   }
 
   /** No leader is known: plan an attempt soon. */
@@ -63,6 +91,7 @@ export class Election {
   stop(): void {
     this.#ticksLeft = null
     this.#failedAttempts = 0
+    this.#ballotCount = 0
     this.#answers.clear()
   }
 

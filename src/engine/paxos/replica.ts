@@ -101,7 +101,7 @@ export class Replica {
     this.#quorum = options.quorum
     this.#acceptor = options.acceptor
     this.#learner = options.learner
-    this.#election = new Election(options.self, options.quorum, options.prng, options.retryTicks)
+    this.#election = new Election(options.self, options.quorum, options.prng, options)
     this.#roundSeen = roundOf(options.acceptor.promised)
     this.#hintedSlot = options.learner.chosenIn(options.acceptor.log)
     this.#election.startSoon()
@@ -267,7 +267,7 @@ export class Replica {
     }
     if (role.state === 'preparing') {
       role.candidacy.tick()
-      if (role.candidacy.ticksIdle > this.#options.retryTicks * 4)
+      if (role.candidacy.ticksIdle > this.#election.ballotTicks)
         this.#startLooking('its attempt to become leader made no progress', out)
       return
     }
@@ -332,6 +332,7 @@ export class Replica {
       state: 'preparing',
       candidacy: new Candidacy(ballot, this.#self, this.#quorum, this.#acceptor),
     }
+    this.#election.countBallot(ballot)
     this.#acceptor.promise(ballot, out)
     for (const to of this.#options.members) {
       if (to !== this.#self) out.send.push({ to, message: { kind: 'prepare', ballot } })
@@ -377,7 +378,10 @@ export class Replica {
       (this.#role.state === 'following' ? this.#role.ballot < ballot : this.#ballotOfRole() < ballot)
     if (isOwnRoleOver && this.#role.state !== 'looking')
       this.#startLooking(`replica ${from} prepares ${ballotText(ballot)}`, out)
-    if (this.#role.state === 'looking') this.#election.waitFor(this.#options.retryTicks * 4)
+    if (this.#role.state === 'looking') {
+      this.#election.countBallot(ballot)
+      this.#election.waitFor(this.#election.ballotTicks)
+    }
     // A voter without its disk promises nothing. A prepare of an older leader may therefore arrive after that of a
     // newer one.
     if (this.#preparedBy === null || ballot >= this.#preparedBy.ballot) this.#preparedBy = { from, ballot }
@@ -527,7 +531,7 @@ export class Replica {
       this.#ticksSinceLeader = 0
     } else if (role.state === 'looking' && proposerOf(ballot) === from && ballot >= this.#acceptor.promised) {
       // A leader exists, but this replica does not have its log yet. The leader will send it.
-      this.#election.waitFor(this.#options.retryTicks * 4)
+      this.#election.waitFor(this.#election.ballotTicks)
       // A replica that was only paused for a while still has this leader's log. The leader does not send it again, so
       // the replica follows on its own.
       const joined = this.#joined

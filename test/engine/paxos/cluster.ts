@@ -22,6 +22,9 @@ export class Cluster {
   readonly #ids: readonly ReplicaId[]
   readonly #quorum: QuorumSystem
   readonly #cut = new Set<string>()
+  /** A message that waits for a sync leaves this much later. */
+  syncMs = 0
+  #syncing: (Envelope & { readonly from: ReplicaId; readonly dueMs: number })[] = []
   #nowMs = 0
   #queue: (Envelope & { readonly from: ReplicaId })[] = []
 
@@ -80,7 +83,12 @@ export class Cluster {
     replica.step(input, out)
     replica.endTurn(out)
     for (const event of out.events) this.events.push({ at: id, event })
-    for (const envelope of [...out.sendNow, ...out.send]) this.#queue.push({ from: id, ...envelope })
+    for (const envelope of out.sendNow) this.#queue.push({ from: id, ...envelope })
+    for (const envelope of out.send) {
+      const isAfterSync = this.syncMs > 0 && ['prepare', 'promise'].includes(envelope.message.kind)
+      if (isAfterSync) this.#syncing.push({ from: id, dueMs: this.#nowMs + this.syncMs, ...envelope })
+      else this.#queue.push({ from: id, ...envelope })
+    }
   }
 
   /** Delivers messages until none is left. */
@@ -96,6 +104,8 @@ export class Cluster {
   tick(count: number): void {
     for (let index = 0; index < count; index++) {
       this.#nowMs += 25
+      this.#queue.push(...this.#syncing.filter(({ dueMs }) => dueMs <= this.#nowMs))
+      this.#syncing = this.#syncing.filter(({ dueMs }) => dueMs > this.#nowMs)
       for (const id of [...this.replicas.keys()]) this.step(id, { kind: 'tick', nowMs: this.#nowMs })
       this.settle()
     }

@@ -94,3 +94,12 @@ test('sends another snapshot only after a peer exceeds the join limit', () => {
   cluster.tick(15)
   expect(sent()).toBe(2)
 })
+
+test('elects a leader when a sync takes longer than the first ballots may', () => {
+  const cluster = new Cluster([1, 2, 3])
+  cluster.syncMs = 400
+  cluster.tick(400)
+  cluster.propose('a')
+  cluster.tick(10)
+  expect(cluster.chosen(1)).toContain('a')
+})
