@@ -9,6 +9,8 @@ export type SignalId = keyof typeof TABLE
 
 export const SIGNALS: Readonly<Record<SignalId, Signal>> = TABLE
 
+export type Groups = Readonly<Record<string, string | undefined>>
+
 export interface KnownMessage extends Message {
   readonly id: SignalId
 }
@@ -17,3 +19,24 @@ export interface KnownMessage extends Message {
 export const MESSAGES: readonly KnownMessage[] = (Object.keys(SIGNALS) as SignalId[]).flatMap((id) =>
   SIGNALS[id].messages.map((message) => ({ ...message, id })),
 )
+
+/**
+ * Reads a line as one signal. Messages that need a stack trace do not match.
+ *
+ * @returns the groups of the first message that matches, with `amount` converted; null: the line does not show the signal
+ */
+export function signalIn(line: string, id: SignalId): { readonly amount: number; readonly groups: Groups } | null {
+  for (const message of SIGNALS[id].messages) {
+    if (message.stack !== undefined || !line.includes(message.text)) continue
+    const found = message.line?.exec(line)
+    if (found === null) continue
+    const groups = found?.groups ?? {}
+    return { amount: figureOf(message, groups['amount']), groups }
+  }
+  return null
+}
+
+/** @returns milliseconds or bytes; NaN without a text. Java writes a decimal comma in some locales. */
+export function figureOf({ factor = 1 }: Message, text: string | undefined): number {
+  return text === undefined ? NaN : Number(text.replace(',', '.')) * factor
+}

@@ -11,7 +11,8 @@ const MONITOR = {
   line: /Detected pause.*? (?<amount>\d+) ?ms/,
   releases: '3.5.10+, with jvm.pause.monitor=true',
 }
-const UNIFIED = /Pause [A-Z].* (?<amount>\d+[.,]\d+)ms/
+const UNIFIED = /(?<detail>Pause [A-Z].*) (?<amount>\d+[.,]\d+)ms/
+const JAVA_8_PAUSE = /\[(?<detail>(?:Full )?GC\b.*), (?<amount>\d+[.,]\d+) secs\](?: \[Times[^\]]*\])?\s*$/
 
 export const RESOURCE_SIGNALS = {
   'slow-sync': cause(
@@ -43,8 +44,14 @@ export const RESOURCE_SIGNALS = {
       'The garbage collector stopped all threads of the JVM.',
       // A short collection can fall into a long pause that has another cause.
       { ...MONITOR, stack: /had collection\(s\): count=\d+ time=(?:[5-9]\d\d|\d{4,})ms/ },
-      { text: ') Pause ', line: UNIFIED, releases: 'GC log of Java 9+' },
-      ...['[Full GC', '[GC pause', '[GC (Allocation', '[GC remark'].map((text) => ({ text, ...JAVA_8 })),
+      ...[') Pause ', ': Pause '].map((text) => ({ text, line: UNIFIED, releases: 'GC log of Java 9+' })),
+      ...[
+        '[Full GC',
+        '[GC pause',
+        '[GC remark',
+        '[GC cleanup',
+        ...['Alloc', 'Meta', 'System', 'GCLocker', 'CMS'].map((cause) => `[GC (${cause}`),
+      ].map((text) => ({ ...JAVA_8, text, line: JAVA_8_PAUSE })),
     ),
   ),
   'outside-pause': ifLong(

@@ -6,7 +6,7 @@ export interface Message {
   readonly text: string
   /**
    * Must match the line. The groups `amount` and `limit` are numbers, `subject` is an address, an id or a name, and `session` is
-   * a session id.
+   * a session id. `detail` describes an event in a benchmark.
    */
   readonly line?: RegExp
   /** Must match the line or the stack trace below it. It can have the same groups. */

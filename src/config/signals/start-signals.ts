@@ -36,8 +36,8 @@ export const START_SIGNALS = {
   'load-time': ifLong(
     state(
       'The time to load or write a snapshot, to compare with initLimit × tickTime and with start-up probes.',
-      { text: 'Snapshot loaded in', line: /Snapshot loaded in (?<amount>\d+) ms/, releases: '3.6+' },
-      { text: 'Snapshot taken in', line: /Snapshot taken in (?<amount>\d+) ms/, releases: '3.6+' },
+      { text: 'Snapshot loaded in', line: /Snapshot (?<detail>loaded) in (?<amount>\d+) ms/, releases: '3.6+' },
+      { text: 'Snapshot taken in', line: /Snapshot (?<detail>taken) in (?<amount>\d+) ms/, releases: '3.6+' },
       { text: 'wrote a snapshot of slot', line: /in (?<amount>\d+) ms/, releases: BUILTIN },
     ),
   ),
@@ -165,6 +165,15 @@ export const START_SIGNALS = {
     releases: '3.9.3+',
   }),
   monitoring: routine('Monitoring asks the server.', ' command from /'),
+  snapshotting: routine('A server starts to write a snapshot.', {
+    text: 'Snapshotting: ',
+    line: /Snapshotting: (?<detail>0x[0-9a-f]+) to /,
+  }),
+  'serving-ended': routine('A server stops serving clients.', {
+    text: 'Z not serving',
+    line: /Z not serving\s*$/,
+    releases: BUILTIN,
+  }),
   connection: routine(
     'A client connects or leaves.',
     'Accepted socket connection',

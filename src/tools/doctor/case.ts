@@ -1,4 +1,5 @@
 /** The observations of all inputs on one timeline. A rule takes the sightings that it explains, so that each counts once. */
+import type { Release } from '../../config/catalogue/release.ts'
 import { rolloutOf } from '../../config/catalogue/rollout.ts'
 import { SIGNALS, type SignalId } from '../../config/signals/log-signals.ts'
 import type { SettingChange } from './diagnosis.ts'
@@ -24,6 +25,8 @@ interface CaseParts {
   readonly sightings: readonly Sighting[]
   readonly settings: readonly ReportedSetting[]
   readonly logs: readonly LogObservations[]
+  /** Null: unknown. */
+  readonly release: Release | null
   /** The value in the user's files, or its default; null: unknown. */
   readonly configured: (key: string) => number | null
 }
@@ -45,6 +48,10 @@ export class Case {
     this.#names = namesOf([
       ...new Set([...parts.logs.flatMap(({ origins }) => origins), ...parts.sightings.map(({ origin }) => origin)]),
     ])
+  }
+
+  get release(): Release | null {
+    return this.#parts.release
   }
 
   /** In the order of time, explained or not. */

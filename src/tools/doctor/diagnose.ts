@@ -91,7 +91,8 @@ export function diagnose({ inputs, data, lint }: DiagnosisParts): Diagnosis {
     ...observed.flatMap((each) => each.sightings),
     ...(data?.sizes ?? []).flatMap((each) => dataSightings(each, bufferBytes, release)),
   ]
-  const found = new Case({ sightings, settings, logs, configured })
+  const ofFiles = inputs.deployments[0]?.servers[0]?.release ?? null
+  const found = new Case({ sightings, settings, logs, configured, release: release ?? ofFiles })
   const findings = [
     ...RESOURCE_RULES.flatMap((rule) => rule(found)),
     ...inputs.deployments.flatMap((each) => configuration(found, each.name, lint?.(each, release) ?? [])),

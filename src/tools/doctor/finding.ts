@@ -1,5 +1,6 @@
 /** The conclusion of one rule, and the incident that it becomes. */
 import { counted } from '../../base/text/numbers.ts'
+import { lacksFix } from '../../config/catalogue/release.ts'
 import type { SignalId } from '../../config/signals/log-signals.ts'
 import { PERIODS } from '../../config/signals/metric-signals.ts'
 import { countOf, inOrder, largest, startOf, type Case } from './case.ts'
@@ -7,14 +8,17 @@ import type { Evidence, Incident } from './diagnosis.ts'
 import { NO_TIME, type Sighting } from './observations.ts'
 import { timeText } from './time-text.ts'
 
+/** Advice for every release, or for the releases from `since` with a replacement for the older ones. */
+export type Step = string | { readonly since: string; readonly text: string; readonly before?: string }
+
 export interface Finding extends Pick<Incident, 'kind' | 'impact' | 'certainty' | 'title' | 'happened' | 'cause'> {
   readonly causes: readonly Sighting[]
   readonly effects?: readonly Sighting[]
   /** Without the steps that are false. */
-  readonly fix: readonly (string | false)[]
+  readonly fix: readonly (Step | false)[]
   readonly changes?: Incident['changes']
   readonly commands?: Incident['commands']
-  readonly collect?: Incident['collect']
+  readonly collect?: readonly Step[]
   /** For a finding without sightings. */
   readonly evidence?: readonly Evidence[]
 }
@@ -66,8 +70,18 @@ export function incidentOf(found: Case, finding: Finding): Incident {
       ...samplesOf(causes, (each) => `${each.signal} ${found.nameOf(each)}`).slice(0, CAUSE_LINES_MAX),
       ...samplesOf(effects.filter(isTelling), ({ signal }) => signal).slice(0, EFFECT_LINES_MAX),
     ],
-    ...{ fix: finding.fix.filter((step) => step !== false), commands: finding.commands ?? [], changes, collect },
+    fix: stepsFor(found, finding.fix),
+    ...{ commands: finding.commands ?? [], changes, collect: stepsFor(found, collect) },
   }
+}
+
+function stepsFor({ release }: Case, steps: readonly (Step | false)[]): readonly string[] {
+  return steps.flatMap((step) => {
+    if (typeof step !== 'object') return step || []
+    const isTooOld = release === null ? null : lacksFix(release, [step.since])
+    if (isTooOld === null) return step.text.replace(/\.?$/, (end) => ` (from ZooKeeper ${step.since})${end}`)
+    return isTooOld ? (step.before ?? []) : step.text
+  })
 }
 
 function isTelling({ signal, subject }: Sighting): boolean {
@@ -76,7 +90,7 @@ function isTelling({ signal, subject }: Sighting): boolean {
     : !['looking', 'follower-left', 'peer-left', 'not-serving'].includes(signal)
 }
 
-/** The largest of each group stands for the group. */
+/** One line for each group: the one with the largest amount. */
 function samplesOf(sightings: readonly Sighting[], keyOf: (each: Sighting) => string): readonly Evidence[] {
   const groups = new Map<string, Sighting[]>()
   const top = largest(sightings)

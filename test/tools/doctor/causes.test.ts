@@ -278,3 +278,47 @@ test('an anonymized diagnosis has no address, host or path, and one stand-in for
   expect(new Set(after?.match(/address\d+/g)).size).toBe(2)
   expect(after).toContain('jute.maxbuffer=4194304')
 })
+
+describe('a length that is the middle of a request', () => {
+  const closing = (length: number): string =>
+    line(10, 1, 'Closing connection to /10.4.0.9:4711', `java.io.IOException: Len error ${length}`)
+
+  test.each([
+    ['the start of a path', [closing(Buffer.from('/app').readInt32BE())]],
+    ['logged at an election', [closing(Buffer.from('ders').readInt32BE()), ...election(10.5, 1, 'FOLLOWING')]],
+  ])('gets a note if it is %s', async (_, lines) => {
+    const diagnosis = await pasted(lines)
+    expect(kinds(diagnosis)).not.toContain('foreign-protocol')
+    expect(diagnosis.notes.join()).toContain('a part of a request')
+  })
+
+  test.each([
+    ['HTTP at an election', [closing(Buffer.from('GET ').readInt32BE()), ...election(10.5, 1, 'FOLLOWING')]],
+    ['text long before an election', [closing(Buffer.from('ders').readInt32BE()), ...election(60, 1, 'FOLLOWING')]],
+  ])('is not assumed for %s', async (_, lines) => {
+    expect(kinds(await pasted(lines))).toContain('foreign-protocol')
+  })
+})
+
+test.each([
+  ['3.4.14', []],
+  ['3.5.9', ['Point HTTP checks to /commands/ruok of the AdminServer.']],
+  [
+    '3.9.3',
+    ['Point HTTP checks to /commands/ruok of the AdminServer.', 'Point Prometheus to metricsProvider.httpPort.'],
+  ],
+  [
+    null,
+    [
+      'Point HTTP checks to /commands/ruok of the AdminServer (from ZooKeeper 3.5).',
+      'Point Prometheus to metricsProvider.httpPort (from ZooKeeper 3.6).',
+    ],
+  ],
+])('advises only the features of the release %s', async (release, steps) => {
+  const start = release === null ? [] : [line(0, 1, `Server environment:zookeeper.version=${release}-1a2b, built on`)]
+  const { incidents } = await pasted([
+    ...start,
+    line(9, 1, 'Exception causing close of session 0x0: Len error 1195725856'),
+  ])
+  expect(incidents[0]?.fix.filter((step) => step.startsWith('Point'))).toEqual(steps)
+})

@@ -142,7 +142,11 @@ export function syncLimit(found: Case): readonly Finding[] {
       happened: `${limitMs === null ? 'No message arrived within syncLimit × tickTime' : `No message arrived within ${secondsText(limitMs)} (syncLimit × tickTime)`}.${silenceMs === null ? '' : ` The leader was silent for about ${secondsText(silenceMs)}.`}`,
       cause: `${isOfLeader ? 'The leader' : 'The follower'} was paused, its disk stalled, or the network between the servers failed. These inputs do not tell which.`,
       fix: [
-        'Find the cause first: set jvm.pause.monitor=true, so that the next pause is logged with its reason.',
+        {
+          since: '3.5.10',
+          text: 'Find the cause first: set jvm.pause.monitor=true, so that the next pause is logged with its reason.',
+          before: 'Find the cause first: turn on the GC log of the servers, which shows the next pause.',
+        },
         `If such stalls cannot be avoided, set ${text} on every server. A real crash is then noticed later.`,
       ],
       collect: [

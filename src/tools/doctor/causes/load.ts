@@ -106,7 +106,8 @@ export function watches(found: Case): readonly Finding[] {
       cause:
         'Many clients watch the same znodes, often through a cache of a whole subtree. Watches need heap, and after each election all clients set them again.',
       fix: [
-        'Change the application to watch fewer znodes. From 3.6, one recursive watch (addWatch) covers a subtree.',
+        'Change the application to watch fewer znodes.',
+        { since: '3.6', text: 'One recursive watch (addWatch) covers a whole subtree.' },
         'Do not run wchc or wchp on a busy server: with so many watches they can stop it.',
       ],
     },

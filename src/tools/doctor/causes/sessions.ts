@@ -118,7 +118,14 @@ export function sessionExpiry(found: Case): readonly Finding[] {
       changes: isCapped && hasExpired ? found.raise('maxSessionTimeout', wantedMs) : [],
       collect: isOfClient
         ? ['the GC log of the client']
-        : ['the GC log of the client', 'the logs of the servers, with jvm.pause.monitor=true'],
+        : [
+            'the GC log of the client',
+            {
+              since: '3.5.10',
+              text: 'the logs of the servers, with jvm.pause.monitor=true',
+              before: 'the logs and the GC logs of the servers',
+            },
+          ],
     },
   ]
 }

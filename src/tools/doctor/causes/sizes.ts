@@ -2,14 +2,16 @@
 import { grouped } from '../../../base/text/numbers.ts'
 import { MAX_BUFFER_BYTES } from '../../../config/signals/metric-signals.ts'
 import { largest, subjectsOf, type Case } from '../case.ts'
-import { EXIT_EFFECTS, listText, who, type Finding } from '../finding.ts'
-import type { Sighting } from '../observations.ts'
+import { EXIT_EFFECTS, listText, who, type Finding, type Step } from '../finding.ts'
+import { NO_TIME, type Sighting } from '../observations.ts'
 
 const MIB = 2 ** 20
 /** No application sends more in one request, and the text of other protocols gives larger numbers. */
 const LENGTH_MAX = 256 * MIB
 const TLS_HANDSHAKE = 0x1603
 const TLS_ALERT = 0x1503
+/** A server closes its connections within this time of the start of an election. */
+const CLOSING_MS = 3_000
 
 const bytesText = (bytes: number): string => `${grouped(bytes)} bytes`
 
@@ -32,7 +34,37 @@ function protocolOf(length: number): string | null {
   return /^[ -~\r\n]+$/.test(text) && length > LENGTH_MAX ? `text (${JSON.stringify(text)})` : null
 }
 
+const TLS_FIX: readonly Step[] = [
+  {
+    since: '3.5.5',
+    text: 'Point clients with TLS to secureClientPort, and all others to clientPort. Between servers, sslQuorum must be the same on all.',
+    before: 'This release has no TLS. Turn it off in the client, or upgrade the servers.',
+  },
+]
+const PROBE_FIX: readonly Step[] = [
+  'At the client port, let health checks send the four-letter word srvr.',
+  { since: '3.5', text: 'Point HTTP checks to /commands/ruok of the AdminServer.' },
+  { since: '3.6', text: 'Point Prometheus to metricsProvider.httpPort.' },
+]
+
+/** Netty reads on after the server has closed a connection, and takes the middle of a request for a length (ZOOKEEPER-4907). */
+function isRestOfRequest(found: Case, length: Sighting): boolean {
+  const protocol = protocolOf(length.amount) ?? ''
+  if (length.signal !== 'large-request' || !isForeign(length) || /^(TLS|HTTP)/.test(protocol)) return false
+  const isAtElection = (each: Sighting): boolean =>
+    length.atMs !== NO_TIME &&
+    found.nameOf(each) === found.nameOf(length) &&
+    Math.abs(each.atMs - length.firstMs) + length.lastMs - length.firstMs <= CLOSING_MS
+  return protocol.startsWith('text ("/') || found.all('looking').some(isAtElection)
+}
+
 export function foreignProtocol(found: Case): readonly Finding[] {
+  const [rest] = found.explain(found.open('large-request').filter((each) => isRestOfRequest(found, each)))
+  if (rest !== undefined) {
+    found.notes.push(
+      `"Len error ${rest.amount}" is probably no length, but a part of a request. With Netty, a server reads on after it has closed a connection, as it does for an election. Do not raise jute.maxbuffer.`,
+    )
+  }
   const lengths = found.explain(found.open('large-request', 'large-reply').filter(isForeign))
   const causes = [...lengths, ...found.take('foreign-peer', 'wrong-tls')]
   const [first] = causes
@@ -65,13 +97,9 @@ export function foreignProtocol(found: Case): readonly Finding[] {
         ? 'A port takes either TLS or plain connections, and the other side uses the wrong kind.'
         : isReply
           ? 'The connect string has the port of another program, such as the AdminServer.'
-          : 'A health check, a metrics scraper, a proxy or a port scanner uses a port of ZooKeeper. With Netty, a server that closes its connections for an election can also log such a length.',
+          : 'A health check, a metrics scraper, a proxy or a port scanner uses a port of ZooKeeper.',
       fix: [
-        isTls
-          ? 'Point clients with TLS to secureClientPort, and all others to clientPort. Between servers, sslQuorum must be the same on all.'
-          : isReply
-            ? 'Use the clientPort of the servers in the connect string.'
-            : 'Point HTTP checks to the AdminServer (/commands/ruok) and Prometheus to metricsProvider.httpPort. At the client port, use the four-letter word srvr.',
+        ...(isTls ? TLS_FIX : isReply ? ['Use the clientPort of the servers in the connect string.'] : PROBE_FIX),
         'Do not raise jute.maxbuffer: no message of this size exists.',
       ],
     },

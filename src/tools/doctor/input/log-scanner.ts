@@ -1,5 +1,12 @@
 /** Finds the signals in a log, piece by piece. A line is parsed only if it has the fixed text of a known message. */
-import { MESSAGES, SIGNALS, type KnownMessage, type SignalId } from '../../../config/signals/log-signals.ts'
+import {
+  figureOf,
+  MESSAGES,
+  SIGNALS,
+  type Groups,
+  type KnownMessage,
+  type SignalId,
+} from '../../../config/signals/log-signals.ts'
 import { NO_TIME, originOf, type LogObservations, type Origin, type ReportedSetting } from '../observations.ts'
 import { KeywordSearch } from './keyword-search.ts'
 import { LEVEL, NO_STAMP, prefixOf, serverIdOf, stampOf, type Stamp } from './line-head.ts'
@@ -120,8 +127,7 @@ export class LogScanner {
       const inStack = message.stack?.exec((stack ??= this.#stackFrom(position, line)))
       if (inStack === null) continue
       const groups = inLine?.groups ?? inStack?.groups ?? {}
-      const { factor = 1 } = message
-      const [amount, limit] = [numberOf(groups['amount']) * factor, numberOf(groups['limit']) * factor]
+      const [amount, limit] = [figureOf(message, groups['amount']), figureOf(message, groups['limit'])]
       if (isCounted || counts?.(amount, limit) === false) return this.#count(message.id)
       return this.#onMessage(message, { line, position, groups, amount, limit, start: inLine?.index })
     }
@@ -232,18 +238,13 @@ interface Match {
   readonly position: number
   /** The position of the pattern in the line. */
   readonly start: number | undefined
-  readonly groups: Readonly<Record<string, string | undefined>>
+  readonly groups: Groups
   readonly amount: number
   readonly limit: number
 }
 
 function plain(line: string): string {
   return line.includes('\x1b') ? line.replaceAll(COLOUR, '') : line
-}
-
-/** Java writes a decimal comma in some locales. */
-function numberOf(text: string | undefined): number {
-  return text === undefined ? NaN : Number(text.replace(',', '.'))
 }
 
 const WARNING = /\b(?:WARN|ERROR|FATAL)/g
