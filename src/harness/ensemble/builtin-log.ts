@@ -1,8 +1,9 @@
+import { signalIn } from '../../config/signals/log-signals.ts'
 import type { LoggedEvent } from './server-event.ts'
 
 const LINE = /^(\d{4}-\d\d-\d\dT[\d:.]+Z) (.*)$/
 
-/** Extracts events from the log of a built-in server. The patterns must match the lines that src/engine/server writes. */
+/** Extracts events from the log of a built-in server. */
 export function eventsInBuiltinLog(text: string): LoggedEvent[] {
   const events: LoggedEvent[] = []
   let lost: { readonly wallMs: number } | null = null
@@ -11,12 +12,12 @@ export function eventsInBuiltinLog(text: string): LoggedEvent[] {
     if (time === '') continue
     const wallMs = Date.parse(time)
     // The server logs these two events when they end.
-    const snapshotMs = /^wrote a snapshot of slot \d+ in (\d+) ms/.exec(note)?.[1]
-    if (snapshotMs !== undefined) events.push(ended('snapshot', wallMs, Number(snapshotMs), note))
-    const syncMs = /^a sync of the log in .* took (\d+) ms/.exec(note)?.[1]
-    if (syncMs !== undefined) events.push(ended('slow-sync', wallMs, Number(syncMs), `a sync took ${syncMs} ms`))
-    if (note === 'not serving') lost ??= { wallMs }
-    const role = /^serving as (\S+)/.exec(note)?.[1]
+    const snapshotMs = signalIn(line, 'load-time')?.amount
+    if (snapshotMs !== undefined) events.push(ended('snapshot', wallMs, snapshotMs, note))
+    const syncMs = signalIn(line, 'slow-sync')?.amount
+    if (syncMs !== undefined) events.push(ended('slow-sync', wallMs, syncMs, `a sync took ${syncMs} ms`))
+    if (signalIn(line, 'serving-ended') !== null) lost ??= { wallMs }
+    const role = signalIn(line, 'elected')?.groups['subject']
     if (role !== undefined && lost !== null) {
       const detail = `no leader, then serving as ${role}`
       events.push({ kind: 'election', wallMs: lost.wallMs, durationMs: wallMs - lost.wallMs, detail })

@@ -1,23 +1,13 @@
+import { signalIn } from '../../../config/signals/log-signals.ts'
 import type { LoggedEvent } from '../server-event.ts'
 
 const TIMED = /^(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3})([+-]\d\d)(\d\d) (.*)$/
-/**
- * Java 9 and later, with the time at which the pause ended: `[2026-11-22T10:00:00.123+0000] GC(3) Pause Young (Normal) (G1
- * Evacuation Pause) 24M->4M(256M) 3.456ms`. All JVMs write the decimal sign of their locale.
- */
-const UNIFIED_GC = /^\[([\d:.T-]+)([+-]\d\d):?(\d\d)\] GC\(\d+\) (?:[yYO]: )?(Pause .*) (\d+[.,]\d+)ms$/
-/**
- * Java 8, with the time at which the pause began: `2026-11-22T10:00:00.123+0000: 1.234: [GC (Allocation Failure)
- * 65536K->10720K(251392K), 0.0123456 secs]`. G1 writes `GC pause`, `GC remark` and `GC cleanup`.
- */
-const JAVA_8_GC = /^([\d:.T-]+)([+-]\d\d)(\d\d): [\d.,]+: \[((?:Full )?GC\b.*?), (\d+[.,]\d+) secs\]/
+/** Java 9 and later write the time in brackets, at the end of a pause. Java 8 writes it without, at the start. */
+const GC_TIME = /^(\[?)([\d:.T-]+)([+-]\d\d):?(\d\d)[\]:] /
 /** No pause. Another thread of G1 writes it, sometimes into the line of a pause. */
 const JAVA_8_CONCURRENT = /\d{4}-\d\d-\d\dT[\d:.]+[+-]\d{4}: [\d.,]+: \[GC concurrent-.*\r?\n?/g
 
-/**
- * Extracts events from the log of a ZooKeeper server, version 3.5 to 3.9. Source of the messages: FileTxnSnapLog,
- * ZooKeeperServer, FileTxnLog, QuorumPeer.
- */
+/** Extracts events from the log of a ZooKeeper server. */
 export function eventsInApacheLog(text: string): LoggedEvent[] {
   const events: LoggedEvent[] = []
   let snapshot: { readonly wallMs: number; readonly detail: string } | null = null
@@ -27,29 +17,33 @@ export function eventsInApacheLog(text: string): LoggedEvent[] {
     const [, time = '', hours = '', minutes = '', entry = ''] = TIMED.exec(line) ?? []
     if (time === '') continue
     const wallMs = Date.parse(`${time}${hours}:${minutes}`)
-    const startedZxid = /\bSnapshotting: (0x[0-9a-f]+) to /.exec(entry)?.[1]
+    const startedZxid = signalIn(entry, 'snapshotting')?.groups['detail']
     if (startedZxid !== undefined) {
       // Versions before 3.6 do not log the end of a snapshot.
       if (snapshot !== null) events.push({ kind: 'snapshot', durationMs: null, ...snapshot })
       snapshot = { wallMs, detail: `snapshot of zxid ${startedZxid}` }
     }
-    // While a server loads an empty data folder it writes a snapshot, before it has clients.
-    if (/\bSnapshot loaded in \d+ ms/.test(entry)) snapshot = null
-    const tookMs = /\bSnapshot taken in (\d+) ms/.exec(entry)?.[1]
-    if (tookMs !== undefined && snapshot !== null) {
-      events.push({ kind: 'snapshot', durationMs: Number(tookMs), ...snapshot })
+    const ended = signalIn(entry, 'load-time')
+    if (ended !== null) {
+      // While a server loads an empty data folder it writes a snapshot, before it has clients.
+      if (ended.groups['detail'] === 'taken' && snapshot !== null) {
+        events.push({ kind: 'snapshot', durationMs: ended.amount, ...snapshot })
+      }
       snapshot = null
     }
-    const syncMs = /\bfsync-ing the write ahead log in \S+ took (\d+)ms/.exec(entry)?.[1]
+    const syncMs = signalIn(entry, 'slow-sync')?.amount
     if (syncMs !== undefined) {
-      const detail = `a sync took ${syncMs} ms`
-      events.push({ kind: 'slow-sync', wallMs: wallMs - Number(syncMs), durationMs: Number(syncMs), detail })
+      events.push({
+        kind: 'slow-sync',
+        wallMs: wallMs - syncMs,
+        durationMs: syncMs,
+        detail: `a sync took ${syncMs} ms`,
+      })
     }
-    if (entry.endsWith(' LOOKING')) lookingMs ??= wallMs
-    // An observer takes no part in the election: it logs only its new state.
-    const role = /\b(LEADING|FOLLOWING) - LEADER ELECTION TOOK - \d+| (OBSERVING)$/.exec(entry)
-    if (role !== null && lookingMs !== null) {
-      const detail = `no leader, then ${(role[1] ?? role[2] ?? '').toLowerCase()}`
+    if (signalIn(entry, 'looking') !== null) lookingMs ??= wallMs
+    const elected = signalIn(entry, 'elected')
+    if (elected !== null && lookingMs !== null) {
+      const detail = `no leader, then ${elected.groups['subject']?.toLowerCase() ?? 'observing'}`
       // The first election of a process is part of its startup.
       if (!isFirstElection) events.push({ kind: 'election', wallMs: lookingMs, durationMs: wallMs - lookingMs, detail })
       isFirstElection = false
@@ -67,12 +61,12 @@ export function eventsInApacheLog(text: string): LoggedEvent[] {
 export function pausesInGcLog(text: string): LoggedEvent[] {
   const pauses: LoggedEvent[] = []
   for (const line of text.replace(JAVA_8_CONCURRENT, '').split(/\r?\n/)) {
-    const unified = UNIFIED_GC.exec(line)
-    const [, time, hours, minutes, what = '', length] = unified ?? JAVA_8_GC.exec(line) ?? []
-    if (time === undefined || length === undefined) continue
-    const durationMs = Number(length.replace(',', '.')) * (unified === null ? 1_000 : 1)
-    const wallMs = Date.parse(`${time}${hours}:${minutes}`) - (unified === null ? 0 : durationMs)
-    pauses.push({ kind: 'gc-pause', wallMs, durationMs, detail: what.replace(/ +/g, ' ').trim() })
+    const [, bracket, time, hours, minutes] = GC_TIME.exec(line) ?? []
+    const pause = signalIn(line, 'gc-pause')
+    if (time === undefined || pause === null) continue
+    const { amount: durationMs, groups } = pause
+    const wallMs = Date.parse(`${time}${hours}:${minutes}`) - (bracket === '' ? 0 : durationMs)
+    pauses.push({ kind: 'gc-pause', wallMs, durationMs, detail: (groups['detail'] ?? '').replace(/ +/g, ' ').trim() })
   }
   return pauses
 }

@@ -9,7 +9,7 @@ const at = (time: string): number => Date.parse(`2026-11-22T${time}Z`)
  */
 const LOG = `2026-11-22T10:00:00.009+0000 [main] INFO FileTxnSnapLog - Snapshotting: 0x0 to /d/version-2/snapshot.0
 2026-11-22T10:00:00.055+0000 [main] INFO ZKDatabase - Snapshot loaded in 108 ms, highest zxid is 0x0, digest is 1371985504
-2026-11-22T10:00:00.438+0000 [QuorumPeer[myid=3](plain=127.0.0.1:18770)(secure=disabled)] INFO QuorumPeer - LOOKING
+2026-11-22T10:00:00.438+0000 [QuorumPeer[myid=3](plain=127.0.0.1:18770)(secure=disabled)] INFO FastLeaderElection - New election. My id = 3, proposed zxid=0x0
 2026-11-22T10:00:00.494+0000 [WorkerReceiver[myid=3]] INFO FastLeaderElection - Notification: my state:LOOKING; n.sid:3, n.state:LOOKING
 2026-11-22T10:00:01.117+0000 [QuorumPeer[myid=3](plain=127.0.0.1:18770)(secure=disabled)] INFO Leader - LEADING - LEADER ELECTION TOOK - 679 MS
 2026-11-22T10:00:01.129+0000 [QuorumPeer[myid=3](plain=127.0.0.1:18770)(secure=disabled)] INFO FileTxnSnapLog - Snapshotting: 0x0 to /d/version-2/snapshot.0
@@ -17,7 +17,7 @@ const LOG = `2026-11-22T10:00:00.009+0000 [main] INFO FileTxnSnapLog - Snapshott
 java.lang.NoClassDefFoundError: javax/servlet/Servlet
 	at java.base/java.lang.Class.forName0(Native Method)
 2026-11-22T10:00:09.500+0000 [SyncThread:3] WARN FileTxnLog - fsync-ing the write ahead log in SyncThread:3 took 1500ms which will adversely effect operation latency.File size is 67108880 bytes. See the ZooKeeper troubleshooting guide
-2026-11-22T12:00:20.000+0200 [QuorumPeer[myid=3]] INFO QuorumPeer - LOOKING
+2026-11-22T12:00:20.000+0200 [QuorumPeer[myid=3]] INFO FastLeaderElection - New election. My id = 3, proposed zxid=0x10005
 2026-11-22T12:00:20.250+0200 [QuorumPeer[myid=3]] INFO Learner - FOLLOWING - LEADER ELECTION TOOK - 240 MS
 2026-11-22T10:00:30.000+0000 [Snapshot Thread] INFO FileTxnSnapLog - Snapshotting: 0x1000f to /d/version-2/snapshot.1000f
 `
