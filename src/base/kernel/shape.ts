@@ -57,6 +57,12 @@ export function listOf(item: Shape, lengthMax = Infinity): Shape {
   }
 }
 
+/** An object with any names, whose values all have this shape. */
+export function recordOf(item: Shape): Shape {
+  return (value) =>
+    isRecord(value) ? fields(Object.fromEntries(Object.keys(value).map((name) => [name, item])))(value) : ''
+}
+
 export function fields(shapes: Readonly<Record<string, Shape>>): Shape {
   const entries = Object.entries(shapes)
   return (value) => {

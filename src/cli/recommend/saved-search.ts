@@ -12,6 +12,7 @@ import type { FixedStart } from '../../tools/recommend/fixed-start.ts'
 import { Journal, JOURNAL_FILE } from '../../tools/recommend/journal.ts'
 import type { RecommendTask } from '../../tools/recommend/run-recommendation.ts'
 import { readRecord } from '../../tools/recommend/trial-log.ts'
+import { checkEntries } from './journal-shapes.ts'
 import type { SearchDecisions, Session } from './recommend-session.ts'
 
 /** Version 1 has no `began`, and the first journals of version 2 have no `keepsBudget`. */
@@ -74,7 +75,10 @@ export function readSavedSearch(folder: string): SavedSearch {
   const { journal, entries } = Journal.open(new RealDisk(), resolve(folder))
   journal.close()
   const first = entries[0] as (StoredSession & { readonly kind?: unknown }) | null | undefined
-  if (first?.kind === 'session') return migrated(first, entries)
+  if (first?.kind === 'session') {
+    checkEntries(entries, resolve(folder, JOURNAL_FILE))
+    return migrated(first, entries)
+  }
   return refuse(
     'this folder has no journal of a tuning',
     'Use the folder given to --output, or start again without --resume.',

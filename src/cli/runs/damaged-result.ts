@@ -51,13 +51,18 @@ export function damageAt(path: string): ZktuneError | null {
   if (result === null) return null
   const search = 'connect' in result ? 'RemoteAdvice' : 'RecommendDocument'
   const other = result['command'] === 'recommend' ? search : 'BenchResult'
-  return damageOf(path, result, shapeOf({ $ref: result['command'] === 'compare' ? 'CompareResult' : other }))
+  return damageOf(path, result, publishedShape(result['command'] === 'compare' ? 'CompareResult' : other))
 }
 
 /** A plan starts servers, so it is checked before its use. @throws ZktuneError BadConfigValue */
 export function checkPlanOf(path: string, result: object): void {
-  const damage = damageOf(path, result, fields({ plan: shapeOf({ $ref: 'Plan' }) }))
+  const damage = damageOf(path, result, fields({ plan: publishedShape('Plan') }))
   if (damage !== null) throw damage
+}
+
+/** @param name of a type in the published schema */
+export function publishedShape(name: string): Shape {
+  return (value) => shapeOf({ $ref: name })(value)
 }
 
 function damageOf(where: string, result: object, shape: Shape): ZktuneError | null {

@@ -117,3 +117,21 @@ test('a resumed search does not recommend the fix of an earlier release that mov
   expect(code, stderr).toBe(0)
   expect(readFileSync(join(folder, 'adv', 'zoo.cfg'), 'latin1')).toContain('dataDir=/var/lib/zookeeper # snapshots\n')
 }, 60_000)
+
+test.each([
+  [1, 'schemaVersion', { schemaVersion: 9 }],
+  [1, 'flags.budget', { flags: { budget: 20 } }],
+  [1, 'host.cores', { host: {} }],
+  [2, 'configuration', { configuration: null }],
+  [2, 'outcome.metrics', { outcome: { kind: 'measured' } }],
+  [2, 'outcome.value', { kind: 'measurement', name: 'knee', outcome: { kind: 'measured', value: 5 } }],
+])('names line %d of a journal and its damaged field %s', async (line, field, damage) => {
+  const journal = join(folder, 'adv', 'journal.ndjson')
+  const lines = readFileSync(journal, 'utf8').split('\n')
+  lines[line - 1] = JSON.stringify({ ...(JSON.parse(lines[line - 1] ?? '') as object), ...damage })
+  writeFileSync(journal, lines.join('\n'))
+  const { stderr } = await zktune('recommend', '--resume', join(folder, 'adv'))
+  expect(stderr.replaceAll(/\s+/g, ' ')).toMatch(
+    new RegExp(`journal.ndjson:${line}: .* the field "${field}" is missing`),
+  )
+})
