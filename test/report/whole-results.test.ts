@@ -11,6 +11,7 @@ import { historyDocument, runsDocument } from '../../src/report/runs/runs-docume
 import { terminalText } from '../../src/report/document/terminal.ts'
 import { armName } from '../../src/tools/compare/arm-name.ts'
 import type { CompareResult } from '../../src/tools/compare/compare-result.ts'
+import { headroomOf } from '../../src/tools/recommend/headroom.ts'
 import { parseObjective } from '../../src/tools/recommend/objective.ts'
 import type { Recommendation } from '../../src/tools/recommend/recommendation.ts'
 import { bootOf, CAPACITY, LATENCY, OPEN, RESULT, resultWith } from './bench/bench-example.ts'
@@ -201,6 +202,26 @@ describe('a recommendation', () => {
         expect([...faultsIn(document), ...faultsInOpening(document)]).toEqual([])
         expect(valuesIn(text, /: (\S+) instead of/, /Throughput (\S+) ops/, /Capacity (\S+) op/)).toHaveLength(1)
         expect(valuesIn(text, /Gain in speed (\S+)/, /The gain is (\S+)/)).toHaveLength(1)
+      }),
+      FEW,
+    )
+  })
+
+  test('has the same capacity in the sentences about the room and in its tiles', () => {
+    fc.assert(
+      fc.property(three(1_000, 3_000), three(3_100, 90_000), between(1, 200_000), (before, after, rate) => {
+        const found = confirmed(before, after, 'throughput')
+        const headroom = headroomOf(found, { ...found.objective, ratePerSecond: Math.round(rate) }, null)
+        const effect = { ratio: 2.1, low: 1.1, high: 4 }
+        const alternatives = [
+          { alternative: { kind: 'faster-disk' }, effect },
+          { alternative: { kind: 'shared-cores', settings: { 'nio.numWorkerThreads': '0' } }, effect },
+        ] as const
+        const document = documentOf({ ...found, ...(headroom && { headroom }), alternatives })
+        const text = pageText(document)
+        expect([...faultsIn(document), ...faultsInOpening(document)]).toEqual([])
+        expect(text).toMatch(rate > (headroom?.opsPerSecond ?? 0) + 1 ? 'there is no room' : '% of it')
+        expect(valuesIn(text, /The capacity is (\S+) ops/, /Throughput (\S+) ops/, /Capacity (\S+) op/)).toHaveLength(1)
       }),
       FEW,
     )

@@ -180,7 +180,11 @@ export async function runRecommendation(task: RecommendTask, options: RecommendO
     const tree = task.statedTree ?? treeOf(task.plan.workload)
     const saved = new SavedMeasurements(opened.journal, opened.entries)
     const leftMs = timeLeft(budget, log, mayExceedBudget)
-    const reservedMs = task.server === null || whyNotRehearsed(plan) !== null ? 0 : REHEARSAL_MS
+    const recommendationWith = (afterwards: FinalMeasurements | null): Recommendation =>
+      recommendationOf(task, { plan, recommendedPlan, tuning, tree, needed, afterwards, jvms })
+    const isRehearsed =
+      task.server !== null && whyNotRehearsed(plan) === null && listedChanges(recommendationWith(null)).length > 0
+    const reservedMs = isRehearsed ? REHEARSAL_MS : 0
     const afterwards: FinalMeasurements | null =
       tuning.verdict.kind === 'nothing-works'
         ? null
@@ -206,39 +210,50 @@ export async function runRecommendation(task: RecommendTask, options: RecommendO
           )
     // The rehearsal needs the memory.
     await jvms?.renew()
-    const headroom = transfer && headroomOf({ plan, tuning }, objective, task.averageWrites)
-    const { server, statedTree, pinned } = task
-    const decided = [...keptChanges({ tuning }), ...task.space.pinned].map(({ key }) => key)
-    const facts = factsOf(tuning, task, afterwards)
-    const found: Recommendation = {
-      schemaVersion: 1,
-      command: 'recommend',
-      startedAt: tuning.records[0]?.startedAt ?? new Date().toISOString(),
-      seed,
-      line: task.line,
-      plan,
-      recommendedPlan,
-      objective,
-      constraints: task.constraints.map(({ text }) => text),
-      budget: budgetText(budget),
-      tuning,
-      ...appliedRules({ plan: recommendedPlan, server, facts, statedTree, needed, decided }),
-      pinned,
-      ...(server === null ? {} : { written: writtenValues(server, keptChanges({ tuning })) }),
-      tree,
-      ...(task.averageWrites === null ? {} : { averageWrites: task.averageWrites }),
-      afterwards,
-      ...(headroom ? { headroom } : {}),
-      ...(tuning.alternatives === undefined ? {} : { alternatives: tuning.alternatives }),
-      ...(sharedJvms === 'all' ? { warmJvms: { problems: [...(jvms?.problems ?? [])] } } : {}),
-      mends: task.mends,
-      startFile: task.startFile,
-      zookeeperVersion: task.zookeeperVersion,
-      host: task.host,
-    }
-    return server === null ? found : await rehearsed(found, saved, leftMs(), options)
+    const found = recommendationWith(afterwards)
+    return task.server === null ? found : await rehearsed(found, saved, leftMs(), options)
   } finally {
     opened.journal.close()
+  }
+}
+
+interface Findings extends Pick<Recommendation, 'plan' | 'recommendedPlan' | 'tuning' | 'tree' | 'afterwards'> {
+  readonly needed: ReturnType<typeof connectionLimit>
+  readonly jvms: WarmJvms | null
+}
+
+function recommendationOf(task: RecommendTask, findings: Findings): Recommendation {
+  const { plan, recommendedPlan, tuning, tree, needed, afterwards, jvms } = findings
+  const { transfer, objective, seed, budget, sharedJvms } = task
+  const headroom = transfer && headroomOf({ plan, tuning }, objective, task.averageWrites)
+  const { server, statedTree, pinned } = task
+  const decided = [...keptChanges({ tuning }), ...task.space.pinned].map(({ key }) => key)
+  const facts = factsOf(tuning, task, afterwards)
+  return {
+    schemaVersion: 1,
+    command: 'recommend',
+    startedAt: tuning.records[0]?.startedAt ?? new Date().toISOString(),
+    seed,
+    line: task.line,
+    plan,
+    recommendedPlan,
+    objective,
+    constraints: task.constraints.map(({ text }) => text),
+    budget: budgetText(budget),
+    tuning,
+    ...appliedRules({ plan: recommendedPlan, server, facts, statedTree, needed, decided }),
+    pinned,
+    ...(server === null ? {} : { written: writtenValues(server, keptChanges({ tuning })) }),
+    tree,
+    ...(task.averageWrites === null ? {} : { averageWrites: task.averageWrites }),
+    afterwards,
+    ...(headroom ? { headroom } : {}),
+    ...(tuning.alternatives === undefined ? {} : { alternatives: tuning.alternatives }),
+    ...(sharedJvms === 'all' ? { warmJvms: { problems: [...(jvms?.problems ?? [])] } } : {}),
+    mends: task.mends,
+    startFile: task.startFile,
+    zookeeperVersion: task.zookeeperVersion,
+    host: task.host,
   }
 }
 

@@ -541,10 +541,11 @@ class Tuning {
     const { budget, log, laterTrialMs } = this.#task
     const spent = this.#spent
     if (budget.kind === 'trials') return budget.count - spent
+    // The second trial often finishes the warm-up of the first. The expected duration counts twice, so that it outweighs that one.
     const trialMs =
       laterTrialMs === undefined
         ? log.tookMs / Math.max(1, spent)
-        : median([laterTrialMs, ...log.all.slice(1).map(({ tookMs }) => tookMs)])
+        : median([laterTrialMs, laterTrialMs, ...log.all.slice(1).map(({ tookMs }) => tookMs)])
     return (this.#limitMs - log.tookMs) / trialMs
   }
 

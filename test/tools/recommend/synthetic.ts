@@ -62,6 +62,8 @@ interface SyntheticOptions {
   readonly triesDefaults?: boolean
   readonly fixedCost?: number
   readonly canShare?: CanShare
+  /** With warm JVMs: the durations of the first trials. The others take 10 s, as expected. */
+  readonly firstTrialsMs?: readonly number[]
   /** Default: the usual knobs of the built-in engine. */
   readonly space?: ConfigurationSpace
 }
@@ -86,7 +88,8 @@ export async function tuned(text: string, options: SyntheticOptions = {}): Promi
     run: ({ configuration, fraction, number }) => {
       if (number === dieIn) return Promise.reject(new Error('killed'))
       const ended = outcome(configuration, new Prng(seed).fork(`noise ${number}`), fraction)
-      return Promise.resolve({ outcome: ended, startedAt: '2026-11-22T00:00:00Z', tookMs: 10_000 })
+      const tookMs = options.firstTrialsMs?.[number - 1] ?? 10_000
+      return Promise.resolve({ outcome: ended, startedAt: '2026-11-22T00:00:00Z', tookMs })
     },
   })
   return await runTuning({
@@ -97,6 +100,7 @@ export async function tuned(text: string, options: SyntheticOptions = {}): Promi
     proposals: triesDefaults ? [space.fallbacks] : [],
     fixedCost,
     canShare,
+    laterTrialMs: options.firstTrialsMs && 10_000,
     log,
   })
 }

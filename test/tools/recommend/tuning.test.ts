@@ -48,6 +48,13 @@ describe('runTuning', () => {
     expect(kept.filter(({ fraction }) => fraction < 1)).toEqual([])
   })
 
+  test('goes on searching after a second trial that had a long warm-up', async () => {
+    const kept: LoggedTrial[] = []
+    const options = { budgetMs: 400_000, firstTrialsMs: [60_000, 45_000], fixedCost: 0.85, triesDefaults: true, kept }
+    await tuned(`maxBatchSize=20\n${HARMLESS}`, options)
+    expect(kept.filter(({ purpose }) => purpose === 'search').length).toBeGreaterThanOrEqual(5)
+  })
+
   test('compares live settings on the same servers, and others on new ones', async () => {
     const canShare = (one: Configuration, other: Configuration): boolean =>
       changedKeys(one, other).every((key) => key === 'maxBatchSize')
