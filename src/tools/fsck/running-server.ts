@@ -1,6 +1,7 @@
-import { existsSync, readdirSync, readFileSync, readlinkSync } from 'node:fs'
+import { existsSync, readdirSync, readlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import type { DataFolders } from './data-folders.ts'
+import { textIn } from './membership.ts'
 
 /** Written by zktune's servers and by Apache's zkServer.sh. */
 const PID_FILES = ['zktune.pid', 'zookeeper_server.pid']
@@ -50,7 +51,7 @@ function openFilesOf(pid: number): readonly string[] | null {
 
 function pidIn(file: string): number | null {
   try {
-    const pid = Number(readFileSync(file, 'latin1'))
+    const pid = Number(textIn(file))
     return Number.isSafeInteger(pid) && pid > 0 ? pid : null
   } catch {
     return null
