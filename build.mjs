@@ -3,18 +3,21 @@
  * runs it after `npm ci`, before `npm pack`, and when npx first uses this folder. It does nothing when no compiler is
  * installed. It skips the type check, which takes half of the time and changes no output.
  *
- * Each program that an ensemble or a load generator starts is bundled into one file. Without bundling, a server of
- * about 200 modules spends most of its start-up time on loading them (docs/contributing/decisions.md).
+ * The command line, the server and the load generator are bundled. Without bundling, a program of
+ * some 200 modules spends most of its start-up time on loading them (docs/contributing/decisions.md).
  *
  * The script and the styles of the report pages are bundled too, with uPlot inside: a page is one file that needs no server.
  */
 import { spawnSync } from 'node:child_process'
 import { existsSync, readFileSync, rmSync } from 'node:fs'
-import { dirname } from 'node:path'
+import { createRequire } from 'node:module'
+import { dirname, relative } from 'node:path'
 
 /** A relative path, so that a compiler in a parent folder is never used. */
 const COMPILER = 'node_modules/typescript/bin/tsc'
 const BUNDLED = ['engine/process/server-main', 'harness/load/generator-main']
+/** As deep in dist/ as the chunks, which `ownUrls` relies on. */
+const COMMAND_LINE = 'cli/main'
 const CHUNKS = 'chunks'
 const UPLOT = 'node_modules/uplot'
 /** Runs in a browser. `src/cli/shell/page-assets.ts` reads the result. */
@@ -40,19 +43,23 @@ async function build() {
 async function bundle() {
   const { build: esbuild } = await import('esbuild')
   rmSync(`dist/${CHUNKS}`, { recursive: true, force: true })
-  await esbuild({
-    entryPoints: Object.fromEntries(BUNDLED.map((name) => [name, `src/${name}.ts`])),
-    outdir: 'dist',
-    chunkNames: `${CHUNKS}/[name]-[hash]`,
-    bundle: true,
-    splitting: true,
-    format: 'esm',
-    platform: 'node',
-    target: 'node20',
-    packages: 'external',
-    minifyWhitespace: true,
-    logLevel: 'warning',
-  })
+  const programs = (names, plugins) =>
+    esbuild({
+      entryPoints: Object.fromEntries(names.map((name) => [name, `src/${name}.ts`])),
+      outdir: 'dist',
+      chunkNames: `${CHUNKS}/[name]-[hash]`,
+      bundle: true,
+      splitting: true,
+      format: 'esm',
+      platform: 'node',
+      target: 'node20',
+      packages: 'external',
+      minifyWhitespace: true,
+      logLevel: 'warning',
+      plugins,
+    })
+  await programs(BUNDLED, [])
+  await programs([COMMAND_LINE], [ownUrls(), lazyYaml()])
   if (isPreparing && !existsSync(UPLOT)) {
     process.stderr.write('Report pages are not built: uplot is not installed. Fix: npm ci\n')
     return
@@ -71,4 +78,34 @@ async function bundle() {
     banner: { js: licence },
     logLevel: 'warning',
   })
+}
+
+/** A bundled module keeps the URL of its compiled file, from which it finds profiles and other programs. */
+function ownUrls() {
+  const load = ({ path }) => {
+    const compiled = JSON.stringify(`../${relative('src', path).replace(/\.ts$/, '.js')}`)
+    const text = readFileSync(path, 'utf8')
+    return { loader: 'ts', contents: text.replaceAll('import.meta.url', `new URL(${compiled}, import.meta.url).href`) }
+  }
+  return { name: 'own-urls', setup: (build) => build.onLoad({ filter: /\.ts$/ }, load) }
+}
+
+/** The package has some 70 files, and most commands read no YAML. So the bundle loads it at the first call. */
+function lazyYaml() {
+  const functions = Object.keys(createRequire(import.meta.url)('yaml')).filter((name) =>
+    /^(is|parse|stringify)/.test(name),
+  )
+  const contents = `
+    import { createRequire } from 'node:module'
+    let loaded
+    const yaml = () => (loaded ??= createRequire(import.meta.url)('yaml'))
+    ${functions.map((name) => `export const ${name} = (...given) => yaml().${name}(...given)`).join('\n')}
+    export function LineCounter() { return new (yaml().LineCounter)() }`
+  return {
+    name: 'lazy-yaml',
+    setup(build) {
+      build.onResolve({ filter: /^yaml$/ }, ({ path }) => ({ path, namespace: 'lazy' }))
+      build.onLoad({ filter: /^yaml$/, namespace: 'lazy' }, () => ({ contents }))
+    },
+  }
 }

@@ -13,6 +13,10 @@ const BENCHES: Readonly<Record<string, { readonly about: string; readonly load: 
     about: 'the opening table of docs/performance.md, in one run',
     load: () => import('./versus-apache/overview.ts'),
   },
+  'versus-release': {
+    about: 'writes and start-up of the built-in engine, beside an earlier commit',
+    load: () => import('./versus-release.ts'),
+  },
   crowd: {
     about: '10,000 idle sessions and 1,000,000 znodes, compared with Apache ZooKeeper',
     load: () => import('./crowd/main.ts'),

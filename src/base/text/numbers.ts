@@ -64,7 +64,9 @@ export function dateText(iso: string): string {
 
 /** A whole number with separators: `46,012`. */
 export function grouped(value: number): string {
-  return Math.round(value).toLocaleString('en-US')
+  // Constants call this while modules load, and the first use of Intl takes 15 ms.
+  const whole = Math.round(value)
+  return Number.isSafeInteger(whole) ? String(whole).replace(/\B(?=(\d{3})+$)/g, ',') : whole.toLocaleString('en-US')
 }
 
 /** Milliseconds as seconds with one decimal: `1.3`. */
