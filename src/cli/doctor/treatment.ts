@@ -69,7 +69,7 @@ export function treatmentOf({ incidents }: Diagnosis, { deployments }: Inputs, {
     commands(patchCommand(changed, resolve(output))),
     step(
       3,
-      'Restart one server at a time, the leader last. Wait until each serves again: zktune inspect shows the roles. The way back is:',
+      'Restart one server at a time, the leader last. Wait until each serves again, which the command srvr shows. The way back is:',
     ),
     commands(patchCommand(changed, resolve(output), true)),
   ]

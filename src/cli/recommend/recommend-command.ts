@@ -271,7 +271,13 @@ function taskOf(
           const searchedKeys = resumed?.searchedKeys ?? null
           const keptJvm = keptJvmOptions(plan, file?.jvm ?? null, flags.knobs ?? [])
           const { memoryBytes } = host
-          const options = { ...spaceOptionsOf(flags, release, choices), pins: usablePins(flags), memoryBytes, keptJvm }
+          const own = {
+            pins: usablePins(flags),
+            memoryBytes,
+            keptJvm,
+            keepsMalformed: resumed?.keepsMalformed ?? false,
+          }
+          const options = { ...spaceOptionsOf(flags, release, choices), ...own }
           return searchSpaceOf(plan, searchedKeys === null ? options : { ...options, searchedKeys }, host.cores)
         })
   throwProblems(problems)

@@ -41,6 +41,8 @@ export interface SavedSearch extends Pick<Session, 'seed' | 'flags' | 'configHas
   readonly onSharedCores: SearchDecisions['onSharedCores'] | null
   readonly promising: NonNullable<SearchDecisions['promising']>
   readonly mayExceedBudget: boolean
+  /** See `SpaceOptions`. */
+  readonly keepsMalformed: boolean
   /** Null: the same as for a new search. */
   readonly defaultBudget: string | null
 }
@@ -104,6 +106,7 @@ function migrated(session: StoredSession, entries: readonly unknown[]): SavedSea
     onSharedCores: recorded.onSharedCores ?? null,
     promising: recorded.promising ?? [],
     mayExceedBudget: !keepsBudget,
+    keepsMalformed: schemaVersion < 3,
     defaultBudget: keepsBudget ? null : BUDGET_0_1_0,
   }
 }

@@ -6,7 +6,7 @@ interface SignalSource {
 }
 
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const
-const READING = ['diff', 'explain', 'fsck', 'history', 'hosts', 'lint', 'profiles', 'report', 'workload']
+const READING = ['diff', 'doctor', 'explain', 'fsck', 'history', 'hosts', 'lint', 'profiles', 'report', 'workload']
 
 /**
  * Whether the command only reads files. It then works without a pause, so Node could not run a signal handler in time.

@@ -168,7 +168,7 @@ function restartText({ plan }: Recommendation, { before }: RecommendedDeployment
         : ''
   if (plan.voters + plan.observers === 1) return `Restart the server. Clients cannot work until it serves again.${how}`
   const quorum = plan.voters < 3 ? ' With fewer than three voters, clients cannot work while one restarts.' : ''
-  return `Restart one server at a time, the leader last. Wait until each serves again: zktune inspect shows the roles.${quorum}${how}`
+  return `Restart one server at a time, the leader last. Wait until each serves again, which the command srvr shows.${quorum}${how}`
 }
 
 function numbered(...steps: readonly (readonly [action: string, details: Document] | null)[]): Document {

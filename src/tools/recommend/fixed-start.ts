@@ -2,7 +2,9 @@
 import type { Fix } from '../../config/deployment/site.ts'
 import type { LintFinding } from '../../config/lint/lint-rule.ts'
 import { lint } from '../../config/lint/lint.ts'
+import { RULE_TEXTS } from '../../config/lint/rule-texts.ts'
 import { escapeValue, readProperties } from '../../config/zoocfg/properties.ts'
+import { findKnob } from '../../config/catalogue/catalogue.ts'
 import type { Release } from '../../config/catalogue/release.ts'
 import { shownValue } from '../../config/zoocfg/secrets.ts'
 
@@ -37,8 +39,11 @@ export function fixedStart(
   release: Release,
   rules: ReadonlySet<string> | null = null,
 ): FixedStart {
-  const fixOf = ({ rule, fix, withheldFix }: LintFinding): Fix | null =>
-    rules === null ? fix : rules.has(rule) ? (fix ?? withheldFix ?? null) : null
+  const fixOf = (finding: LintFinding): Fix | null => {
+    const { rule, fix, withheldFix } = finding
+    if (rules === null) return activatesValue(finding) ? null : fix
+    return rules.has(rule) ? (fix ?? withheldFix ?? null) : null
+  }
   const fixes: AppliedFix[] = []
   let result = text
   let findings = lint([{ file, text }], release)
@@ -60,6 +65,13 @@ export function fixedStart(
     fixes.push({ rule, key, line, from: shownValue(key, value), to, why })
   }
   return { text: result, fixes: fixes.reverse() }
+}
+
+/** The servers ignore such a line and run with the default. With the fix, the baseline would not be what they run. */
+function activatesValue({ rule, key, fix }: LintFinding): boolean {
+  if (fix?.kind !== 'set' || key === null || RULE_TEXTS.find(({ id }) => id === rule)?.enforcement !== 'silent')
+    return false
+  return fix.value !== String(findKnob(key)?.default)
 }
 
 /** `zoo.cfg:3: maxBatchSize is 0x; changed to maxBatchSize=0` */

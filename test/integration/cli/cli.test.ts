@@ -225,10 +225,14 @@ describe('zktune server', () => {
   })
 })
 
-test.each(['SIGINT', 'SIGTERM'] as const)('zktune lint ends at once on %s, even while it works', async (signal) => {
+test.each([
+  ['lint', 'SIGINT'],
+  ['lint', 'SIGTERM'],
+  ['doctor', 'SIGINT'],
+] as const)('zktune %s ends at once on %s, even while it works', async (command, signal) => {
   const pipe = join(folder, 'zoo.cfg')
   spawnSync('mkfifo', [pipe])
-  const run = zktune(`lint ${pipe}`)
+  const run = zktune(`${command} ${pipe}`)
   // Opens when zktune opens the other end. It then waits for text that never comes.
   const writer = await open(pipe, 'w')
   run.child.kill(signal)

@@ -322,3 +322,26 @@ test.each([
   ])
   expect(incidents[0]?.fix.filter((step) => step.startsWith('Point'))).toEqual(steps)
 })
+
+test('lists an outage before errors, and keeps an earlier timeout apart from a later slow sync', async () => {
+  const { incidents } = await diagnosisOf({
+    log: [
+      ...started(0, 1, 'LEADING'),
+      line(100, 1, 'Quota exceeded: /app count=11 limit=10'),
+      line(200, 1, FOLLOWING, TIMED_OUT),
+      ...election(201, 1, 'FOLLOWING'),
+      line(900, 1, slowSync(1_500)),
+      line(20_000, 1, 'Severe unrecoverable error', 'java.io.IOException: Input/output error'),
+    ],
+  })
+  expect([incidents[0]?.impact, incidents.at(-1)?.impact]).toEqual(['outage', 'risk'])
+  expect(kinds({ incidents })).toContain('sync-limit')
+})
+
+test.each([
+  ['Server environment:os.memory.max=3072MB', 'java.lang.OutOfMemoryError: Java heap space', 'jvm.heapMiB', 6_144],
+  ['autopurge.purgeInterval set to 0', 'java.io.IOException: No space left on device', 'autopurge.purgeInterval', 1],
+])('takes the new value from the line "%s"', async (setting, error, key, to) => {
+  const { incidents } = await pasted([line(0, 1, setting), line(60, 1, 'Severe unrecoverable error', error)])
+  expect(incidents[0]?.changes).toMatchObject([{ key, to }])
+})

@@ -48,3 +48,12 @@ test('fixedStart leaves a fix that needs steps, unless a resumed search began wi
     'dataDir=/data\nclientPort=2181\n',
   )
 })
+
+test.each(['maxBatchSize=2 # for a test', 'nio.directBufferBytes=0 # off'])(
+  'fixedStart keeps the default that the servers use instead of %s',
+  (line) => {
+    const text = `tickTime=2000\n${line}\n`
+    expect(lint([{ file: 'zoo.cfg', text }], RELEASE).filter(({ fix }) => fix !== null)).toHaveLength(1)
+    expect(fixedStart('zoo.cfg', text, RELEASE)).toEqual({ text, fixes: [] })
+  },
+)

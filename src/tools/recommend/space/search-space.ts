@@ -14,6 +14,7 @@ import type { Setting } from '../../../config/zoocfg/findings.ts'
 import { noFindings } from '../../../config/zoocfg/findings.ts'
 import { releaseOfVersion } from '../../../config/catalogue/release.ts'
 import type { Release } from '../../../config/catalogue/release.ts'
+import { javaDecodedInt, javaLong } from '../../../config/zoocfg/java-number.ts'
 import { checkSetting } from '../../../config/zoocfg/setting-check.ts'
 import { hideSecrets, shownValue } from '../../../config/zoocfg/secrets.ts'
 import { knobDefault } from './knob-default.ts'
@@ -70,6 +71,8 @@ export interface SpaceOptions {
   readonly release: Release
   /** The knobs that a resumed search began with; they replace the selection. */
   readonly searchedKeys?: readonly string[]
+  /** The search of an earlier release took a malformed number as its starting value. */
+  readonly keepsMalformed?: boolean
   /** The JVM options that stay as the user has them, each with the reason. */
   readonly keptJvm?: ReadonlyMap<string, string>
   /** The memory of this machine: it limits the heap of Apache servers. Default: unlimited. */
@@ -86,7 +89,8 @@ export function searchSpaceOf(plan: Plan, options: SpaceOptions, cores: number):
   const pinned = options.pins.flatMap((text) => readPin(text, plan, options, problems) ?? [])
   throwProblems(problems)
 
-  const given = new Map(plan.settings.map((setting) => [setting.key, setting]))
+  const inForce = plan.settings.filter((setting) => options.keepsMalformed === true || !isMalformed(setting))
+  const given = new Map(inForce.map((setting) => [setting.key, setting]))
   const active = activitiesOf(plan.workload)
   const valueOf = (key: string): string | null => {
     const pin = pinned.find((each) => each.key === key)
@@ -137,6 +141,12 @@ export function searchSpaceOf(plan: Plan, options: SpaceOptions, cores: number):
     dimensions.push(choiceDimension(choice, jvm.knob))
   }
   return { dimensions, choices, pinned, left }
+}
+
+/** The servers use the default instead of such a number. */
+function isMalformed({ key, value }: Pick<Setting, 'key' | 'value'>): boolean {
+  const range = SEARCH_KNOBS.find((knob) => knob.key === key)?.range
+  return range !== undefined && range.kind !== 'words' && (javaLong(value) ?? javaDecodedInt(value)) === null
 }
 
 /** @param own the knob of the choice; absent: one that only this choice has */

@@ -156,3 +156,8 @@ describe('a search range', () => {
     expect([1, 8].map((cores) => rangeOf(bounds, cores, []))).toMatchObject([{ high: 4 }, { high: 24 }])
   })
 })
+
+test.each(['2 # for a test', 'many'])('starts from the default that the servers use instead of %s', (value) => {
+  const { dimensions } = spaceOf(planWith({}, `maxBatchSize=${value}\n`))
+  expect(dimensions.find(({ key }) => key === 'maxBatchSize')?.start).toBe('1000')
+})
