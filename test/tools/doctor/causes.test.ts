@@ -330,7 +330,7 @@ test('lists an outage before errors, and keeps an earlier timeout apart from a l
       line(100, 1, 'Quota exceeded: /app count=11 limit=10'),
       line(200, 1, FOLLOWING, TIMED_OUT),
       ...election(201, 1, 'FOLLOWING'),
-      line(900, 1, slowSync(1_500)),
+      line(900, 1, slowSync(12_400)),
       line(20_000, 1, 'Severe unrecoverable error', 'java.io.IOException: Input/output error'),
     ],
   })
