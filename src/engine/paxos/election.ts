@@ -21,6 +21,8 @@ const DEFERRING_ATTEMPTS_WITHOUT_LOG = 10
 const BALLOT_RETRIES = 4
 /** After this many ballots without a leader, each further one gets twice the time of the last. */
 const QUICK_BALLOTS = 3
+/** After this many attempts, each late answer doubles the time for the next ones. */
+const QUICK_ATTEMPTS = 4
 
 interface ElectionTimes {
   readonly retryTicks: number
@@ -50,6 +52,10 @@ export class Election {
   /** The ballots that this replica has promised since it last had a leader. */
   #ballotCount = 0
   #lastBallot = NO_BALLOT
+  /** The least time for the answers to one attempt. They wait for a sync, and for the network. */
+  #answerTicks: number
+  /** The first attempt with that time. */
+  #firstSlowAttempt = 0
   /** Ticks until the next attempt; null when none is planned. */
   #ticksLeft: number | null = null
 
@@ -59,6 +65,7 @@ export class Election {
     this.#prng = prng
     this.#retryTicks = retryTicks
     this.#patienceTicks = patienceTicks
+    this.#answerTicks = retryTicks
   }
 
   get attempt(): number {
@@ -92,6 +99,7 @@ export class Election {
     this.#ticksLeft = null
     this.#failedAttempts = 0
     this.#ballotCount = 0
+    this.#answerTicks = this.#retryTicks
     this.#answers.clear()
   }
 
@@ -103,15 +111,23 @@ export class Election {
     if (this.#attempt > 0) this.#failedAttempts++
     this.#attempt++
     this.#answers.clear()
-    this.#ticksLeft = this.#retryTicks + this.#prng.below(this.#retryTicks)
+    this.#ticksLeft = this.#answerTicks + this.#prng.below(this.#retryTicks)
     return true
   }
 
   /** @returns false when the answer belongs to an earlier attempt */
   onAnswer(from: ReplicaId, answer: Answer): boolean {
-    if (answer.attempt !== this.#attempt) return false
+    if (answer.attempt !== this.#attempt) {
+      if (this.#failedAttempts >= QUICK_ATTEMPTS && answer.attempt >= this.#firstSlowAttempt) this.#slowDown()
+      return false
+    }
     this.#answers.set(from, answer)
     return true
+  }
+
+  #slowDown(): void {
+    this.#answerTicks = Math.max(this.#retryTicks, Math.min(2 * this.#answerTicks, this.#patienceTicks))
+    this.#firstSlowAttempt = this.#attempt + 1
   }
 
   /** Whether every other voter has reported an empty state. */

@@ -85,7 +85,7 @@ export class Cluster {
     for (const event of out.events) this.events.push({ at: id, event })
     for (const envelope of out.sendNow) this.#queue.push({ from: id, ...envelope })
     for (const envelope of out.send) {
-      const isAfterSync = this.syncMs > 0 && ['prepare', 'promise'].includes(envelope.message.kind)
+      const isAfterSync = this.syncMs > 0 && ['answer', 'prepare', 'promise'].includes(envelope.message.kind)
       if (isAfterSync) this.#syncing.push({ from: id, dueMs: this.#nowMs + this.syncMs, ...envelope })
       else this.#queue.push({ from: id, ...envelope })
     }

@@ -95,7 +95,7 @@ test('sends another snapshot only after a peer exceeds the join limit', () => {
   expect(sent()).toBe(2)
 })
 
-test('elects a leader when a sync takes longer than the first ballots may', () => {
+test('elects a leader when a sync takes longer than the first attempts and ballots may', () => {
   const cluster = new Cluster([1, 2, 3])
   cluster.syncMs = 400
   cluster.tick(400)
