@@ -12,6 +12,7 @@ export type Block =
   | { readonly kind: 'tiles'; readonly tiles: readonly Tile[]; readonly blocks: readonly Block[] }
   | { readonly kind: 'paragraph'; readonly text: Text; readonly wraps: boolean }
   | { readonly kind: 'list'; readonly items: readonly Text[]; readonly hang: number }
+  | { readonly kind: 'steps'; readonly items: readonly Text[] }
   | { readonly kind: 'warnings'; readonly items: readonly Text[]; readonly label: string }
   | { readonly kind: 'facts'; readonly rows: readonly Fact[]; readonly labelWidth: number }
   | {
@@ -111,6 +112,11 @@ export function commandAfter(lead: string, command: string): Block | null {
 export function list(all: readonly (Text | false)[], hang = 0): Block | null {
   const items = all.filter((item) => item !== false)
   return items.length === 0 ? null : { kind: 'list', items, hang }
+}
+
+/** A numbered list. */
+export function steps(items: readonly Text[]): Block | null {
+  return items.length === 0 ? null : { kind: 'steps', items }
 }
 
 export function warnings(items: readonly Text[], label: 'Warning' | 'Note' = 'Warning'): Block | null {

@@ -63,6 +63,8 @@ function blockMarkup(block: Block): Markup {
       return markup`<p>${inline(block.text)}</p>`
     case 'list':
       return markup`<ul class="list">${block.items.map((item) => markup`<li>${inline(item)}</li>\n`)}</ul>`
+    case 'steps':
+      return markup`<ol class="list">${block.items.map((item) => markup`<li>${inline(item)}</li>\n`)}</ol>`
     case 'warnings':
       return markup`<ul class="warnings">${block.items.map((item) => markup`<li><strong>${block.label}</strong> ${inline(item)}</li>\n`)}</ul>`
     case 'facts':

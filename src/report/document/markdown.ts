@@ -25,6 +25,8 @@ function partsOf(blocks: readonly Block[], level: number, inner: number): readon
         return [sentence(block.text)]
       case 'list':
         return [bullets(block.items)]
+      case 'steps':
+        return [block.items.map((item, index) => `${index + 1}. ${sentence(item)}`).join('\n')]
       case 'warnings':
         return block.items.map((item) => `> ${sentence([strong(block.label), ' ', item])}`)
       case 'facts':

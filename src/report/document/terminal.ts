@@ -51,6 +51,8 @@ function linesOf(block: Block, layout: Layout): readonly string[] {
       return block.wraps ? hanging('', block.text, 0, layout) : [whole(block.text, layout)]
     case 'list':
       return block.items.flatMap((item) => hanging('', item, block.hang, layout))
+    case 'steps':
+      return block.items.flatMap((item, index) => hanging(`${index + 1}. `, item, 3, layout))
     case 'warnings':
       return block.items.flatMap((item) =>
         hanging(marked('alert', `${block.label} `), marked('alert', plainText(item)), block.label.length + 1, layout),

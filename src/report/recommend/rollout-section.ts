@@ -7,7 +7,7 @@ import { ServerView } from '../../config/deployment/server-view.ts'
 import { RELEASE_DEFAULT } from '../../config/lint/lint.ts'
 import { listedChanges } from '../../tools/recommend/listed-changes.ts'
 import type { ListedChange, Recommendation } from '../../tools/recommend/recommendation.ts'
-import { commands, list, paragraph, titled, type Document } from '../document/document.ts'
+import { commands, list, paragraph, steps, titled, type Document } from '../document/document.ts'
 import { code, strong, type Text } from '../document/text.ts'
 import { rehearsalCommand } from './check-command.ts'
 import { DIFF_FILE } from './files/changes-diff.ts'
@@ -128,7 +128,7 @@ export function rolloutRisks(recommendation: Recommendation, changed: Recommende
 function stepsOf(changes: readonly ListedChange[], changed: RecommendedDeployment): readonly Document[] {
   return changes.flatMap((change) => {
     const rollout = classOf(change, changed)
-    return rollout.kind === 'steps' ? [titled(`Steps for ${change.key}`, list(rollout.steps))] : []
+    return rollout.kind === 'steps' ? [titled(`Steps for ${change.key}`, steps(rollout.steps))] : []
   })
 }
 
