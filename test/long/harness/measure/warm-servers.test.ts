@@ -6,11 +6,11 @@ import { warningsOf } from '../../../../src/report/bench/bench-warnings.ts'
 import { withJvmOption } from '../../../../src/config/profile/jvm-options.ts'
 import type { Plan } from '../../../../src/config/profile/plan.ts'
 import { readPlan, type PlanSource } from '../../../../src/cli/plan/plan-source.ts'
-import { compilationMs } from '../../../../src/harness/ensemble/apache/jvm-counters.ts'
 import type { BootResult } from '../../../../src/harness/measure/bench-result.ts'
 import { runBench } from '../../../../src/harness/measure/run-bench.ts'
 import { WarmJvms } from '../../../../src/harness/trial/warm-jvms.ts'
 import { overlaidPlan } from '../../../../src/config/profile/plan-overlay.ts'
+import { isRunning } from '../../../integration/processes.ts'
 
 /** The Apache ZooKeeper of Debian. */
 const HOME = '/usr/share/zookeeper'
@@ -48,7 +48,7 @@ test('a run in a warm JVM has a shorter warm-up, and other JVM options get anoth
     expect(again?.warmup?.seconds).toBeLessThan(first?.warmup?.seconds ?? 0)
     expect(again?.znodes?.before).toBe(first?.znodes?.before)
   }
-  expect(pids.map(compilationMs)).toEqual([null, null, null])
+  expect(pids.filter(isRunning)).toEqual([])
   expect(readdirSync(folder)).toEqual([])
 })
 

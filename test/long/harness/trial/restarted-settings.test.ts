@@ -38,7 +38,7 @@ const EFFECTS: Readonly<Record<string, Effect>> = {
   flushDelay: { value: '900', isSeen: ({ writeMs }) => writeMs >= 300 },
   maxWriteQueuePollTime: { value: '400', beside: { flushDelay: '600' }, isSeen: ({ writeMs }) => writeMs >= 400 },
   maxBatchSize: lacks('1', /zk_max_sync_processor_batch_size\t([2-9]|\d\d)/),
-  'digest.enabled': lacks('false', /^[0-9a-f]+: -?\d+$/m),
+  'digest.enabled': lacks('false', /^[0-9a-f]+: -?[1-9]\d*$/m),
   preAllocSize: { value: '128', isSeen: ({ files }) => files.every(({ sizeBytes }) => sizeBytes < 2 ** 24) },
   txnLogSizeLimitInKb: { value: '16', beside: { maxBatchSize: '10' }, isSeen: (seen) => count(seen, 'log.') > 9 },
   snapCount: { value: '20', isSeen: (seen) => count(seen, 'snapshot.') > 6 },
