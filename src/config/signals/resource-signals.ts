@@ -13,6 +13,11 @@ const MONITOR = {
 }
 const UNIFIED = /(?<detail>Pause [A-Z].*) (?<amount>\d+[.,]\d+)ms/
 const JAVA_8_PAUSE = /\[(?<detail>(?:Full )?GC\b.*), (?<amount>\d+[.,]\d+) secs\](?: \[Times[^\]]*\])?\s*$/
+const JAVA_8_END = /, (?<amount>\d+[.,]\d+) secs\](?: \[Times| ?$)/m
+const JAVA_8_STARTS = [
+  ...['[Full GC', '[GC pause', '[GC remark', '[GC cleanup'],
+  ...['Alloc', 'Meta', 'System', 'GCLocker', 'CMS'].map((reason) => `[GC (${reason}`),
+]
 
 export const RESOURCE_SIGNALS = {
   'slow-sync': cause(
@@ -45,13 +50,9 @@ export const RESOURCE_SIGNALS = {
       // A short collection can fall into a long pause that has another cause.
       { ...MONITOR, stack: /had collection\(s\): count=\d+ time=(?:[5-9]\d\d|\d{4,})ms/ },
       ...[') Pause ', ': Pause '].map((text) => ({ text, line: UNIFIED, releases: 'GC log of Java 9+' })),
-      ...[
-        '[Full GC',
-        '[GC pause',
-        '[GC remark',
-        '[GC cleanup',
-        ...['Alloc', 'Meta', 'System', 'GCLocker', 'CMS'].map((cause) => `[GC (${cause}`),
-      ].map((text) => ({ ...JAVA_8, text, line: JAVA_8_PAUSE })),
+      ...JAVA_8_STARTS.map((text) => ({ ...JAVA_8, text, line: JAVA_8_PAUSE })),
+      // Options such as -XX:+PrintTenuringDistribution write their lines into the middle of a pause.
+      ...JAVA_8_STARTS.map((text) => ({ text, stack: JAVA_8_END, factor: JAVA_8.factor, releases: JAVA_8.releases })),
     ),
   ),
   'outside-pause': ifLong(

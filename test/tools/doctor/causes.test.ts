@@ -22,6 +22,14 @@ describe('a few pasted lines', () => {
     ['gc-pause', line(1, 1, PAUSE, "GC pool 'G1 Old Generation' had collection(s): count=1 time=13890ms")],
     ['gc-pause', '[2026-01-05T03:00:00.000+0100] GC(9) Pause Full (G1 Compaction Pause) 900M->300M(1000M) 4200,123ms'],
     ['gc-pause', '12.5: [Full GC (Ergonomics)  90000K->30000K(100000K), 3.2000000 secs]'],
+    [
+      'gc-pause',
+      '9.1: [GC pause (G1 Evacuation Pause) (young)\nDesired survivor size 1048576 bytes\n, 6.5000000 secs]\n',
+    ],
+    [
+      'gc-pause',
+      '9.1: [GC (Allocation Failure)\n- age 1: 8 bytes\n: 9K->2K(9K), 3.1 secs] 9K->3K(40K), 3.2 secs] [Times: real=3.2 secs]',
+    ],
     ['outside-pause', line(1, 1, PAUSE, "GC pool 'G1 Young Generation' had collection(s): count=1 time=12ms")],
     ['large-request', 'Exception causing close of session 0x1: Len error 1733124'],
     ['foreign-protocol', 'java.io.IOException: Len error 1347375956'],
