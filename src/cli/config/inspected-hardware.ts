@@ -153,10 +153,17 @@ function roundTripOf(servers: readonly CountedServer[]): HardwareValue {
   const follower =
     others[(others.length - 1) >> 1] ?? (mean === null || (count ?? 0) < SAMPLES_MIN ? undefined : { mean })
   if (follower === undefined) return missing(`the leader has timed too few acknowledgements of its followers. ${ping}`)
-  const value = follower.mean - (acks.find(({ isOwn }) => isOwn)?.mean ?? syncMeanMsOf(counters) ?? 0)
+  const ofMeans = follower.mean - (acks.find(({ isOwn }) => isOwn)?.mean ?? syncMeanMsOf(counters) ?? 0)
+  // A mean also has the time in queues, and the fastest write has none. The clock counts whole milliseconds.
+  const fastestMs = (count ?? 0) < SAMPLES_MIN ? null : numberOf(counters, 'min_quorum_ack_latency')
+  const value = Math.min(ofMeans, (fastestMs ?? Infinity) + 1 - (numberOf(counters, 'min_fsynctime') ?? 0))
   if (value < ROUND_TRIP_MIN_MS)
     return missing('followers acknowledge almost as fast as the leader syncs, so the loopback interface stands in.')
-  const how = `a follower acknowledges a write after ${follower.mean.toFixed(2)} ms, and the sync explains the rest. Busy servers make this too high; ping between two servers is more exact.`
+  const seen =
+    value < ofMeans
+      ? `the fastest write had its quorum after ${fastestMs} ms`
+      : `a follower acknowledges a write after ${follower.mean.toFixed(2)} ms`
+  const how = `${seen}, and the sync explains the rest. Busy servers make this too high; ping between two servers is more exact.`
   return { kind: 'estimated', value, how }
 }
 
