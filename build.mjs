@@ -43,9 +43,9 @@ async function build() {
 async function bundle() {
   const { build: esbuild } = await import('esbuild')
   rmSync(`dist/${CHUNKS}`, { recursive: true, force: true })
-  const programs = (names, plugins) =>
+  const program = (name, plugins) =>
     esbuild({
-      entryPoints: Object.fromEntries(names.map((name) => [name, `src/${name}.ts`])),
+      entryPoints: { [name]: `src/${name}.ts` },
       outdir: 'dist',
       chunkNames: `${CHUNKS}/[name]-[hash]`,
       bundle: true,
@@ -58,8 +58,9 @@ async function bundle() {
       logLevel: 'warning',
       plugins,
     })
-  await programs(BUNDLED, [])
-  await programs([COMMAND_LINE], [ownUrls(), lazyYaml()])
+  // Together, they would share many small chunks.
+  for (const name of BUNDLED) await program(name, [])
+  await program(COMMAND_LINE, [ownUrls(), lazyPackages()])
   if (isPreparing && !existsSync(UPLOT)) {
     process.stderr.write('Report pages are not built: uplot is not installed. Fix: npm ci\n')
     return
@@ -90,22 +91,27 @@ function ownUrls() {
   return { name: 'own-urls', setup: (build) => build.onLoad({ filter: /\.ts$/ }, load) }
 }
 
-/** The package has some 70 files, and most commands read no YAML. So the bundle loads it at the first call. */
-function lazyYaml() {
+/** These packages have some 90 files, and many commands need neither. So the bundle loads each at its first call. */
+function lazyPackages() {
   const functions = Object.keys(createRequire(import.meta.url)('yaml')).filter((name) =>
     /^(is|parse|stringify)/.test(name),
   )
-  const contents = `
+  const exported = {
+    yaml: `
+      ${functions.map((name) => `export const ${name} = (...given) => load().${name}(...given)`).join('\n')}
+      export function LineCounter() { return new (load().LineCounter)() }`,
+    'cli-table3': 'export default function Table(options) { return new (load())(options) }',
+  }
+  const contentsOf = (name) => `
     import { createRequire } from 'node:module'
     let loaded
-    const yaml = () => (loaded ??= createRequire(import.meta.url)('yaml'))
-    ${functions.map((name) => `export const ${name} = (...given) => yaml().${name}(...given)`).join('\n')}
-    export function LineCounter() { return new (yaml().LineCounter)() }`
+    const load = () => (loaded ??= createRequire(import.meta.url)('${name}'))
+    ${exported[name]}`
   return {
-    name: 'lazy-yaml',
+    name: 'lazy-packages',
     setup(build) {
-      build.onResolve({ filter: /^yaml$/ }, ({ path }) => ({ path, namespace: 'lazy' }))
-      build.onLoad({ filter: /^yaml$/, namespace: 'lazy' }, () => ({ contents }))
+      build.onResolve({ filter: /^(yaml|cli-table3)$/ }, ({ path }) => ({ path, namespace: 'lazy' }))
+      build.onLoad({ filter: /./, namespace: 'lazy' }, ({ path }) => ({ contents: contentsOf(path) }))
     },
   }
 }

@@ -2,7 +2,6 @@ import { diskArgument, type DiskModel } from '../../base/kernel/disk-model.ts'
 import { readFile } from 'node:fs/promises'
 import { commandLine } from '../../base/text/command-line.ts'
 import type { TlsClientOptions } from '../../base/kernel/ports.ts'
-import { eventsInBuiltinLog } from './builtin-log.ts'
 import { BuiltinProcess } from './builtin-process.ts'
 import type { KeptJvms, Software } from './ensemble.ts'
 import type { PeerPorts } from './link-relay.ts'
@@ -81,7 +80,10 @@ export function builtinEngine(entry: URL = SERVER_MAIN): LocalEngine {
       return commandLine('zktune server', [config], { '--reaches': relays, '--slow-disk': disk && diskArgument(disk) })
     },
     hasAdminServer: () => Promise.resolve(true),
-    eventsOf: async ({ output }) => eventsInBuiltinLog(await readFile(output, 'utf8')),
+    eventsOf: async ({ output }) => {
+      const { eventsInBuiltinLog } = await import('./builtin-log.ts')
+      return eventsInBuiltinLog(await readFile(output, 'utf8'))
+    },
     close: () => Promise.resolve(),
   }
 }

@@ -1,6 +1,5 @@
 import { revealedSettings } from '../../config/profile/planned-setting.ts'
 import { allServing, interrupted } from './all-serving.ts'
-import { apacheEngine } from './apache/apache-engine.ts'
 import type { JvmPool } from './apache/jvm-pool.ts'
 import { LocalEnsemble } from './local-ensemble.ts'
 import type { LocalServer } from './local-server.ts'
@@ -232,6 +231,7 @@ async function startWithEngine(
 async function engineFor(options: EnsembleOptions): Promise<LocalEngine> {
   const { engine = 'builtin', zookeeperHome = null, heapBytes = null, jvm, jvms } = options
   if (engine === 'builtin') return builtinEngine()
+  const { apacheEngine } = await import('./apache/apache-engine.ts')
   return await apacheEngine({ zookeeperHome, heapBytes, jvm, jvms, environment: process.env })
 }
 
