@@ -131,6 +131,7 @@ const TRIALS_AFTER_SEARCH = 28
 const SEARCH_SHARE_LEAST = 0.5
 /** With a higher fixed cost, short trials save little time. */
 const SHORT_TRIAL_COST_MAX = 0.6
+const RECENT_TRIALS = 7
 const ABLATED_MAX = 4
 /** Values at most this far apart count as equal; a share of the knob's range. */
 const NEAR_START = 0.1
@@ -155,6 +156,12 @@ export function timeBudgetMs(trials: number, trialMs: number): number {
 /** The part of the budget for the search, in full-length trials. */
 function searchBudget(trials: number): number {
   return Math.max(SEARCH_SHARE_LEAST * trials, Math.min(SEARCH_SHARE * trials, trials - TRIALS_AFTER_SEARCH))
+}
+
+/** The trials after the first often finish its warm-up. So the expected duration counts until most recent trials differ from it. */
+function usualTrialMs({ all }: TrialLog, expectedMs: number): number {
+  const expected = Array.from({ length: RECENT_TRIALS }, () => expectedMs)
+  return median([...expected, ...all.slice(1).map(({ tookMs }) => tookMs)].slice(-RECENT_TRIALS))
 }
 
 export async function runTuning(task: TuningTask): Promise<TuningResult> {
@@ -541,11 +548,7 @@ class Tuning {
     const { budget, log, laterTrialMs } = this.#task
     const spent = this.#spent
     if (budget.kind === 'trials') return budget.count - spent
-    // The second trial often finishes the warm-up of the first. The expected duration counts twice, so that it outweighs that one.
-    const trialMs =
-      laterTrialMs === undefined
-        ? log.tookMs / Math.max(1, spent)
-        : median([laterTrialMs, laterTrialMs, ...log.all.slice(1).map(({ tookMs }) => tookMs)])
+    const trialMs = laterTrialMs === undefined ? log.tookMs / Math.max(1, spent) : usualTrialMs(log, laterTrialMs)
     return (this.#limitMs - log.tookMs) / trialMs
   }
 

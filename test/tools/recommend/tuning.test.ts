@@ -48,9 +48,15 @@ describe('runTuning', () => {
     expect(kept.filter(({ fraction }) => fraction < 1)).toEqual([])
   })
 
-  test('goes on searching after a second trial that had a long warm-up', async () => {
+  test('goes on searching after further trials that had a long warm-up', async () => {
     const kept: LoggedTrial[] = []
-    const options = { budgetMs: 400_000, firstTrialsMs: [60_000, 45_000], fixedCost: 0.85, triesDefaults: true, kept }
+    const options = {
+      budgetMs: 450_000,
+      firstTrialsMs: [60_000, 35_000, 30_000],
+      fixedCost: 0.85,
+      triesDefaults: true,
+      kept,
+    }
     await tuned(`maxBatchSize=20\n${HARMLESS}`, options)
     expect(kept.filter(({ purpose }) => purpose === 'search').length).toBeGreaterThanOrEqual(5)
   })
