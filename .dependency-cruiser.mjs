@@ -34,7 +34,15 @@ export const mayImport = {
     process: ['base/io', 'protocol/sasl', 'config/catalogue', 'config/zoocfg', 'engine/server'],
   },
   harness: {
-    ensemble: ['base/io', 'protocol', 'config/catalogue', 'config/zoocfg', 'config/profile', 'engine/process'],
+    ensemble: [
+      'base/io',
+      'protocol',
+      'config/catalogue',
+      'config/signals',
+      'config/zoocfg',
+      'config/profile',
+      'engine/process',
+    ],
     fault: ['config/profile', 'harness/ensemble'],
     load: ['base', 'protocol', 'config/profile'],
     measure: [

@@ -17,7 +17,7 @@ import {
   wholeFrom,
   type Shape,
 } from '../../base/kernel/shape.ts'
-import { publishedShape } from '../runs/damaged-result.ts'
+import { publishedShape } from '../shell/published-shape.ts'
 
 const TIME_MS = numberFrom(0, Number.MAX_SAFE_INTEGER)
 const FLAG = satisfying((value) => [TEXT, BOOLEAN, listOf(TEXT)].some((shape) => shape(value) === null))
