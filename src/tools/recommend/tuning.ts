@@ -144,6 +144,8 @@ const PAIRS_FOR_PROMISING = 6
 const ABLATION_ROUNDS = 4
 /** Time for the measurements after the search, as a share of a time budget. */
 const FINAL_MEASUREMENTS_SHARE = 0.15
+/** The same in warm JVMs, where they need no long warm-up. A budget of ten minutes leaves the rehearsal nearly one. */
+const FINAL_MEASUREMENTS_SHARE_WARM = 0.09
 
 /** With fewer trials, there are at most two pairs to confirm the result: only a gain by a factor is confirmed. */
 export const USEFUL_TRIALS_MIN = 20
@@ -254,9 +256,10 @@ class Tuning {
 
   /** The time for trials; Infinity for a budget of trials. */
   get #limitMs(): number {
-    const { budget } = this.#task
+    const { budget, laterTrialMs } = this.#task
     if (budget.kind === 'trials') return Infinity
-    return this.#isStrict ? (1 - FINAL_MEASUREMENTS_SHARE) * budget.ms : budget.ms
+    const share = laterTrialMs === undefined ? FINAL_MEASUREMENTS_SHARE : FINAL_MEASUREMENTS_SHARE_WARM
+    return this.#isStrict ? (1 - share) * budget.ms : budget.ms
   }
 
   async #searchOn(first: LoggedTrial): Promise<void> {
