@@ -191,6 +191,11 @@ export function largest(sightings: readonly Sighting[]): Sighting | undefined {
   )
 }
 
+/** The sightings of these signals, in the order of the signals. */
+export function only(sightings: readonly Sighting[], ...signals: readonly SignalId[]): readonly Sighting[] {
+  return signals.flatMap((id) => sightings.filter(({ signal }) => signal === id))
+}
+
 export function countOf(sightings: readonly Sighting[]): number {
   return sightings.reduce((sum, { count }) => sum + count, 0)
 }

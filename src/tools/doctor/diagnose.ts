@@ -7,51 +7,16 @@ import type { LintFinding } from '../../config/lint/lint-rule.ts'
 import { RELEASE_DEFAULT } from '../../config/lint/lint.ts'
 import { SIGNALS, type SignalId } from '../../config/signals/log-signals.ts'
 import { alignedLogs } from './aligned-logs.ts'
+import { applyRule } from './apply-rule.ts'
 import { Case, countOf } from './case.ts'
-import { differentData, differentHistory, wipedData, zxidRollover } from './causes/data.ts'
-import { configuration, damagedFiles } from './causes/files.ts'
-import { initLimit, leaderChanges, quorumPort, syncLimit } from './causes/links.ts'
-import { connectionLimit, ephemerals, overload, watches } from './causes/load.ts'
-import { missingMember, noQuorum, serverList, unresolvedName } from './causes/members.ts'
-import { diskError, diskFull, fileLimit, heapFull, memoryLimit } from './causes/resources.ts'
-import { cappedTimeout, clientConnection, login, sessionExpiry } from './causes/sessions.ts'
-import { foreignProtocol, largeRecord, largeReply, largeRequest, quota } from './causes/sizes.ts'
-import { pauses, slowDisk } from './causes/stalls.ts'
-import { refusedStart, restartLoop, unexplainedExit } from './causes/start.ts'
 import type { DiagnosedInput, Diagnosis, Impact } from './diagnosis.ts'
-import { incidentOf, type Finding, type Rule } from './finding.ts'
+import { configuration, damagedFiles } from './file-findings.ts'
+import { incidentOf, type Finding } from './finding.ts'
 import { dataSightings, type DataFiles } from './input/data-files.ts'
 import type { Inputs } from './input/read-inputs.ts'
+import { FIRST_RULES, LATER_RULES } from './rules/rules.ts'
 import { timelineOf } from './timeline.ts'
 
-/** Causes come before their consequences, so that an election or an expiry is left only if nothing explains it. */
-const RESOURCE_RULES: readonly Rule[] = [diskFull, diskError, heapFull, memoryLimit, fileLimit, largeRecord]
-const OTHER_RULES: readonly Rule[] = [
-  ...[
-    refusedStart,
-    zxidRollover,
-    wipedData,
-    differentData,
-    differentHistory,
-    slowDisk,
-    pauses,
-    serverList,
-    unresolvedName,
-    unexplainedExit,
-  ],
-  ...[
-    initLimit,
-    quorumPort,
-    syncLimit,
-    noQuorum,
-    largeRequestOrProtocol,
-    largeReply,
-    connectionLimit,
-    login,
-    missingMember,
-  ],
-  ...[leaderChanges, cappedTimeout, sessionExpiry, overload, clientConnection, watches, ephemerals, quota],
-]
 const IMPACTS: readonly Impact[] = ['outage', 'errors', 'risk']
 
 const CHECKED: Readonly<Partial<Record<DiagnosedInput['kind'], readonly string[]>>> = {
@@ -67,10 +32,6 @@ interface DiagnosisParts {
   readonly data?: DataFiles
   /** The findings of lint for one of the deployments. */
   readonly lint?: (deployment: Deployment, release: Release | null) => readonly LintFinding[]
-}
-
-function largeRequestOrProtocol(found: Case): readonly Finding[] {
-  return [...foreignProtocol(found), ...largeRequest(found)]
 }
 
 /** The release that the servers have reported last; null: none has. */
@@ -93,19 +54,12 @@ export function diagnose({ inputs, data, lint }: DiagnosisParts): Diagnosis {
   ]
   const ofFiles = inputs.deployments[0]?.servers[0]?.release ?? null
   const found = new Case({ sightings, settings, logs, configured, release: release ?? ofFiles })
-  const findings = [
-    ...RESOURCE_RULES.flatMap((rule) => rule(found)),
-    ...inputs.deployments.flatMap((each) => configuration(found, each.name, lint?.(each, release) ?? [])),
-    ...(data?.reports ?? []).flatMap((report) => damagedFiles(found, report)),
-    ...OTHER_RULES.flatMap((rule) => rule(found)),
-  ]
-  const exited = findings
-    .filter(({ impact, kind }) => impact === 'outage' && kind !== 'no-quorum')
-    .flatMap(({ causes }) => found.namesOf(causes))
-  findings.unshift(
-    ...restartLoop(found, findings.some(({ kind }) => kind === 'memory-limit') ? found.namesOf(sightings) : exited),
-  )
-  findings.sort((one, other) => IMPACTS.indexOf(one.impact) - IMPACTS.indexOf(other.impact))
+  const findings: Finding[] = []
+  for (const rule of FIRST_RULES) findings.push(...applyRule(rule, found, findings))
+  for (const each of inputs.deployments) findings.push(...configuration(found, each.name, lint?.(each, release) ?? []))
+  for (const report of data?.reports ?? []) findings.push(...damagedFiles(found, report))
+  for (const rule of LATER_RULES) findings.push(...applyRule(rule, found, findings))
+  findings.sort((one, other) => rankOf(one) - rankOf(other))
   const dropped = logs.filter(({ droppedCount }) => droppedCount > 0)
   const all = [...inputs.inputs, ...(data?.inputs ?? [])]
   return {
@@ -129,6 +83,11 @@ export function diagnose({ inputs, data, lint }: DiagnosisParts): Diagnosis {
     ],
     inputs: all,
   }
+}
+
+/** A restart loop is judged last, and causes the other outages. */
+function rankOf({ kind, impact }: Finding): number {
+  return kind === 'restart-loop' ? -1 : IMPACTS.indexOf(impact)
 }
 
 /** Without a file with the options of the JVM, nothing is known about them. */

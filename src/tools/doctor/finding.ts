@@ -1,6 +1,5 @@
 /** The conclusion of one rule, and the incident that it becomes. */
 import { counted } from '../../base/text/numbers.ts'
-import { lacksFix } from '../../config/catalogue/release.ts'
 import type { SignalId } from '../../config/signals/log-signals.ts'
 import { PERIODS } from '../../config/signals/metric-signals.ts'
 import { countOf, inOrder, largest, startOf, type Case } from './case.ts'
@@ -8,49 +7,16 @@ import type { Evidence, Incident } from './diagnosis.ts'
 import { NO_TIME, type Sighting } from './observations.ts'
 import { timeText } from './time-text.ts'
 
-/** Advice for every release, or for the releases from `since` with a replacement for the older ones. */
-export type Step = string | { readonly since: string; readonly text: string; readonly before?: string }
-
 export interface Finding extends Pick<Incident, 'kind' | 'impact' | 'certainty' | 'title' | 'happened' | 'cause'> {
   readonly causes: readonly Sighting[]
   readonly effects?: readonly Sighting[]
-  /** Without the steps that are false. */
-  readonly fix: readonly (Step | false)[]
+  readonly fix: Incident['fix']
   readonly changes?: Incident['changes']
   readonly commands?: Incident['commands']
-  readonly collect?: readonly Step[]
+  readonly collect?: Incident['collect']
   /** For a finding without sightings. */
   readonly evidence?: readonly Evidence[]
 }
-
-/** Rules run in a fixed order, and each explains what the earlier ones have left. */
-export type Rule = (found: Case) => readonly Finding[]
-
-export const LINK_EFFECTS: readonly SignalId[] = [
-  ...(['leader-silent', 'leader-closed', 'follower-silent', 'follower-left', 'majority-lost', 'join-broken'] as const),
-  ...([
-    'epoch-timeout',
-    'leader-unreachable',
-    'looking',
-    'elected',
-    'full-copy',
-    'not-serving',
-    'many-elections',
-  ] as const),
-]
-export const SESSION_EFFECTS: readonly SignalId[] = [
-  'session-expired',
-  'late-client',
-  'client-expired',
-  'client-timeout',
-  'client-dropped',
-]
-export const ABSENCE_EFFECTS: readonly SignalId[] = [
-  ...(['peer-down', 'peer-blocked', 'peer-left', 'election-unanswered', 'no-leader', 'few-followers'] as const),
-  ...(['no-answer', 'client-unconnected'] as const),
-]
-/** Everything that follows when a server exits. */
-export const EXIT_EFFECTS: readonly SignalId[] = ['gave-up', ...LINK_EFFECTS, ...SESSION_EFFECTS, ...ABSENCE_EFFECTS]
 
 const CAUSE_LINES_MAX = 3
 const EFFECT_LINES_MAX = 4
@@ -70,18 +36,8 @@ export function incidentOf(found: Case, finding: Finding): Incident {
       ...samplesOf(causes, (each) => `${each.signal} ${found.nameOf(each)}`).slice(0, CAUSE_LINES_MAX),
       ...samplesOf(effects.filter(isTelling), ({ signal }) => signal).slice(0, EFFECT_LINES_MAX),
     ],
-    fix: stepsFor(found, finding.fix),
-    ...{ commands: finding.commands ?? [], changes, collect: stepsFor(found, collect) },
+    ...{ fix: finding.fix, commands: finding.commands ?? [], changes, collect },
   }
-}
-
-function stepsFor({ release }: Case, steps: readonly (Step | false)[]): readonly string[] {
-  return steps.flatMap((step) => {
-    if (typeof step !== 'object') return step || []
-    const isTooOld = release === null ? null : lacksFix(release, [step.since])
-    if (isTooOld === null) return step.text.replace(/\.?$/, (end) => ` (from ZooKeeper ${step.since})${end}`)
-    return isTooOld ? (step.before ?? []) : step.text
-  })
 }
 
 function isTelling({ signal, subject }: Sighting): boolean {

@@ -1,14 +1,17 @@
 /** The findings of lint and fsck that keep a server from working. */
-import { commandLine } from '../../../base/text/command-line.ts'
-import { counted } from '../../../base/text/numbers.ts'
-import { isHardening } from '../../../config/lint/hardening.ts'
-import type { LintFinding } from '../../../config/lint/lint-rule.ts'
-import { RULE_TEXTS } from '../../../config/lint/rule-texts.ts'
-import type { DataReport } from '../../fsck/data-report.ts'
-import type { Case } from '../case.ts'
-import { ABSENCE_EFFECTS, type Finding } from '../finding.ts'
+import { commandLine } from '../../base/text/command-line.ts'
+import { counted } from '../../base/text/numbers.ts'
+import { isHardening } from '../../config/lint/hardening.ts'
+import type { LintFinding } from '../../config/lint/lint-rule.ts'
+import { RULE_TEXTS } from '../../config/lint/rule-texts.ts'
+import type { DataReport } from '../fsck/data-report.ts'
+import type { Case } from './case.ts'
+import type { Finding } from './finding.ts'
+import { ABSENCE_EFFECTS } from './rule.ts'
 
 const ENFORCEMENTS = new Map(RULE_TEXTS.map(({ id, enforcement }) => [id as string, enforcement]))
+const MORE_IN_FSCK =
+  'zktune fsck has the other findings, and the repair for an ensemble in which no server has intact data.'
 const sentence = (clause: string): string =>
   `${clause.replace(/^[a-z]+ /, (word) => word.charAt(0).toUpperCase() + word.slice(1))}.`
 
@@ -66,11 +69,7 @@ export function damagedFiles(found: Case, { folder, start, findings }: DataRepor
         .slice(0, 3)
         .map(({ where, rule }) => ({ file: where, line: null, time: null, text: `fsck: ${rule}`, count: 1 })),
       commands: first.commands ?? [],
-      fix: [
-        first.mend,
-        (own.length > 1 || first.lastResort !== undefined) &&
-          'zktune fsck has the other findings, and the repair for an ensemble in which no server has intact data.',
-      ],
+      fix: [first.mend, ...(own.length > 1 || first.lastResort !== undefined ? [MORE_IN_FSCK] : [])],
     },
   ]
 }

@@ -1,0 +1,66 @@
+/** Reads zxids: a server that is behind its clients, and a counter that fills. */
+import { durationText } from '../../../base/kernel/duration-text.ts'
+import { zxidText } from '../../../base/kernel/zxid.ts'
+import { grouped, percent, rounded } from '../../../base/text/numbers.ts'
+import { who } from '../finding.ts'
+import { NO_TIME, type Sighting } from '../observations.ts'
+import type { Hearing, Judgement } from '../rule.ts'
+import { timeText } from '../time-text.ts'
+
+const EPOCH = 2 ** 32
+const DAY_MS = 86_400_000
+const epochOf = (zxid: number): number => Math.floor(zxid / EPOCH)
+
+export function wipedData({ found, open, note }: Hearing): Judgement<'isEmpty' | 'seen' | 'held'> | null {
+  // A follower lags for a moment, and never behind a leader change. A standalone server, with the epoch 0, never lags.
+  const causes = found
+    .explain(open)
+    .filter(
+      ({ amount, limit, firstMs, lastMs }) =>
+        epochOf(limit) === 0 || epochOf(limit) < epochOf(amount) || lastMs - firstMs > 10_000,
+    )
+  const last = causes.at(-1)
+  if (last !== undefined)
+    return { causes, facts: { isEmpty: last.limit === 0, seen: zxidText(last.amount), held: zxidText(last.limit) } }
+  note({ who: who(found, open) })
+  return null
+}
+
+export function rollover({ found, open }: Hearing): Judgement<never> {
+  // Apache ends the leader's role by the failure of a thread.
+  found.explain(found.around(open, ['gave-up'], 2_000))
+  return { causes: found.explain(open), facts: {} }
+}
+
+export function comingRollover({ found, open, note }: Hearing): Judgement<'used' | 'left' | 'rate' | 'when'> | null {
+  const all = open.toSorted((one, other) => one.amount - other.amount)
+  const last = all.at(-1)
+  // A standalone server counts on into the high bits. A later election has reset the counter.
+  if (last === undefined || epochOf(last.amount) === 0 || found.all('rollover').length > 0) return null
+  if (last.atMs !== NO_TIME && found.all('elected').some(({ atMs }) => atMs > last.atMs + 1_000)) return null
+  const used = last.amount % EPOCH
+  const perMs = rateOf(
+    all.filter(({ amount }) => epochOf(amount) === epochOf(last.amount)),
+    last,
+  )
+  const leftMs = perMs > 0 ? (EPOCH - used) / perMs : Infinity
+  const date = last.atMs === NO_TIME ? null : timeText(last.atMs + leftMs)
+  const facts = {
+    ...{ used: percent(Math.min(0.999, used / EPOCH)), left: grouped(EPOCH - 1 - used) },
+    rate: perMs > 0 && rounded(perMs * 1_000),
+    when: perMs > 0 && `${date === null ? '' : `about ${date}, `}${durationText(Math.max(1_000, leftMs), 2)}`,
+  }
+  if (used >= 0.9 * EPOCH || (used > 0.5 * EPOCH && leftMs < 7 * DAY_MS)) return { causes: [last], facts }
+  if (leftMs < 90 * DAY_MS && used > 0.01 * EPOCH) note(facts)
+  return null
+}
+
+/** Transactions per millisecond: between two moments, or else since the election; 0: unknown. */
+function rateOf(sameEpoch: readonly Sighting[], last: Sighting): number {
+  const first = sameEpoch.find(({ atMs, origin }) => atMs !== NO_TIME && atMs < last.atMs && origin === last.origin)
+  const between = first === undefined ? 0 : (last.amount - first.amount) / (last.atMs - first.atMs)
+  // The limit of a metric is the uptime. The longest one is closest to the age of the epoch.
+  const uptimeMs = Math.max(0, ...sameEpoch.map(({ limit }) => limit || 0))
+  const overall = uptimeMs > 3_600_000 ? (last.amount % EPOCH) / uptimeMs : 0
+  return overall > 0 ? overall : between
+}

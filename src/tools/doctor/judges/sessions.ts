@@ -1,0 +1,108 @@
+/** Compares the silences of clients with their timeouts, and tells a lasting loss of a connection from a short one. */
+import { durationText } from '../../../base/kernel/duration-text.ts'
+import { counted, grouped } from '../../../base/text/numbers.ts'
+import { countOf, isLater, largest, only, subjectsOf, type Case } from '../case.ts'
+import { listText, roundedUp } from '../finding.ts'
+import type { Sighting } from '../observations.ts'
+import type { Hearing, Judgement } from '../rule.ts'
+
+const secondsText = (ms: number): string => durationText(ms, 3)
+/** So many expiries within seconds are rarely as many dead clients. */
+const MASS_EXPIRY = 10
+const STALLS = ['gc-pause', 'outside-pause', 'pause', 'out-of-memory', 'heap-nearly-full'] as const
+
+type CapFact = 'hasHurt' | 'asked' | 'askedMs' | 'given' | 'silence'
+
+export function cappedTimeout({ found, rule, open }: Hearing): Judgement<CapFact> | null {
+  const asks = found.all('asked-timeout')
+  // A process can have several clients with different timeouts.
+  const pairs = open.flatMap((given) => {
+    const own = asks.filter((each) => each.origin === given.origin && isLater(given, each))
+    const asked = own.at(-1)
+    return asked === undefined || asked.amount <= given.amount || own.some(({ amount }) => amount === given.amount)
+      ? []
+      : [{ asked, given }]
+  })
+  const worst = pairs.sort((one, other) => other.asked.amount - one.asked.amount)[0]
+  if (worst === undefined) return null
+  const { asked, given } = worst
+  const lost = found
+    .open(...(rule.effects ?? []))
+    .filter(({ signal, amount }) => signal !== 'session-expired' || amount === given.amount)
+  const hasExpired = only(lost, 'client-expired', 'late-client', 'client-timeout').length > 0
+  const silenceMs = largest(only(lost, 'client-timeout'))?.amount ?? 0
+  // A longer silence would have ended the session anyway.
+  const hasHurt = hasExpired && !(silenceMs > asked.amount)
+  return {
+    ...{ causes: [asked, given], effects: found.explain(hasHurt ? lost : []), raiseTo: asked.amount },
+    facts: {
+      ...{ hasHurt, asked: secondsText(asked.amount), askedMs: asked.amount, given: secondsText(given.amount) },
+      silence: silenceMs > 0 && secondsText(silenceMs),
+    },
+  }
+}
+
+type ExpiryKind = 'hasExpired' | 'isOfClient' | 'isPausedToExpiry' | 'isMass' | 'isCapped'
+type ExpiryFigure = 'sessions' | 'timeout' | 'silence' | 'clients' | 'wanted'
+
+export function sessionExpiry({ found, open, follow, note }: Hearing): Judgement<ExpiryKind | ExpiryFigure> | null {
+  const all = found.explain(open)
+  const expiries = only(all, 'session-expired').filter(({ period }) => period === undefined)
+  const isMass = expiries.some(({ count, firstMs, lastMs }) => count >= MASS_EXPIRY && lastMs - firstMs <= 10_000)
+  const hasComeBack = all.some(({ signal }) => signal !== 'session-expired')
+  if (!hasComeBack && !isMass && !expiries.some((each) => found.isExcerpt(each))) {
+    const count = Math.max(countOf(expiries), ...all.map((each) => each.count))
+    note({ sessions: count > 0 && counted(count, 'session') })
+    return null
+  }
+  const stalls = found.explain(found.open(...STALLS).filter((each) => found.isOfClient(each)))
+  const stall = largest(stalls.filter(({ signal }) => signal.endsWith('pause')))
+  const timeoutMs = largest(expiries)?.amount ?? found.all('given-timeout').at(-1)?.amount
+  const silenceMs = Math.max(
+    largest(all.filter(({ signal }) => signal === 'client-timeout'))?.amount || 0,
+    stall?.amount ?? 0,
+  )
+  // A running client notices a silence after 2/3 of the timeout, and from 3.9.3 gives up after 4/3.
+  const isOverdue =
+    timeoutMs !== undefined && silenceMs > 0.8 * timeoutMs && Math.abs(silenceMs / timeoutMs - 4 / 3) > 0.1
+  const isOfClient = stalls.length > 0 || isOverdue
+  const isCapped = timeoutMs !== undefined && timeoutMs === found.setting('maxSessionTimeout')
+  const wantedMs = roundedUp(Math.max(1.5 * silenceMs, 2 * (timeoutMs ?? 0)))
+  const hasExpired = all.some(({ signal }) => signal !== 'client-timeout')
+  // A closed connection adds nothing to the evidence of an expiry.
+  follow(all)
+  return {
+    ...{ causes: [...stalls, ...all.filter(({ period }) => period === undefined)], effects: [] },
+    raiseTo: isCapped && hasExpired ? wantedMs : null,
+    facts: {
+      ...{ hasExpired, isOfClient, isPausedToExpiry: isOfClient && hasExpired, isMass, isCapped },
+      sessions: expiries.length > 0 && counted(countOf(expiries), 'session'),
+      timeout: timeoutMs !== undefined && secondsText(timeoutMs),
+      silence: silenceMs > 0 && secondsText(silenceMs),
+      ...{ clients: listText(subjectsOf(all)), wanted: wantedMs > 1 && grouped(wantedMs) },
+    },
+  }
+}
+
+export function login({ found, open }: Hearing): Judgement<'isTls'> {
+  return { causes: found.explain(open), facts: { isTls: open.every(({ quote }) => quote.includes('handshake')) } }
+}
+
+/** The sightings after which the client got no session. */
+function lasting(found: Case, sightings: readonly Sighting[]): readonly Sighting[] {
+  return found.explain(sightings).filter((each) => found.next(each, 'given-timeout') === undefined)
+}
+
+export function clientNames({ found, open }: Hearing): Judgement<'names'> | null {
+  const names = lasting(found, open)
+  if (names.length === 0) return null
+  const failures = lasting(found, found.open('client-unconnected', 'client-dropped'))
+  return { causes: [...names, ...failures], facts: { names: listText(subjectsOf(names)) } }
+}
+
+export function clientConnection({ found, open, note }: Hearing): Judgement<never> | null {
+  const causes = lasting(found, open)
+  if (causes.length > 0) return { causes, facts: {} }
+  note()
+  return null
+}

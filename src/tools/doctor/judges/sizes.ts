@@ -1,0 +1,136 @@
+/** Tells a real size from the first bytes of another protocol, and finds a limit that fits. */
+import { grouped } from '../../../base/text/numbers.ts'
+import { MAX_BUFFER_BYTES } from '../../../config/signals/metric-signals.ts'
+import { largest, only, subjectsOf, type Case } from '../case.ts'
+import { listText, who } from '../finding.ts'
+import { NO_TIME, type Sighting } from '../observations.ts'
+import type { Hearing, Judgement } from '../rule.ts'
+
+const MIB = 2 ** 20
+/** No application sends more in one request, and the text of other protocols gives larger numbers. */
+const LENGTH_MAX = 256 * MIB
+const TLS_HANDSHAKE = 0x1603
+const TLS_ALERT = 0x1503
+/** A server closes its connections within this time of the start of an election. */
+const CLOSING_MS = 3_000
+
+const bytesText = (bytes: number): string => `${grouped(bytes)} bytes`
+
+function isForeign({ amount }: Sighting): boolean {
+  return amount < 0 || amount > LENGTH_MAX
+}
+
+/** A power of two with some room above the size. */
+function limitFor(bytes: number): number {
+  return 2 ** Math.ceil(Math.log2(Math.max(1.25 * bytes, 2 * MIB)))
+}
+
+/** The protocol whose first bytes give this length; null: unknown. */
+function protocolOf(length: number): string | null {
+  // The election port reads eight bytes.
+  const first = Math.abs(length) > 2 ** 32 ? Math.floor(length / 2 ** 32) : length
+  if ([TLS_HANDSHAKE, TLS_ALERT].includes(first >>> 16)) return 'TLS'
+  const text = String.fromCharCode(...[24, 16, 8, 0].map((shift) => (first >>> shift) & 0xff))
+  if (/^(GET |POST|HEAD|PUT |OPTI|CONN|PRI |HTTP)/.test(text)) return `HTTP ("${text}")`
+  return /^[ -~\r\n]+$/.test(text) && length > LENGTH_MAX ? `text (${JSON.stringify(text)})` : null
+}
+
+/** Netty reads on after the server has closed a connection, and takes the middle of a request for a length (ZOOKEEPER-4907). */
+function isRestOfRequest(found: Case, length: Sighting): boolean {
+  const protocol = protocolOf(length.amount) ?? ''
+  if (length.signal !== 'large-request' || !isForeign(length) || /^(TLS|HTTP)/.test(protocol)) return false
+  const isAtElection = (each: Sighting): boolean =>
+    length.atMs !== NO_TIME &&
+    found.nameOf(each) === found.nameOf(length) &&
+    Math.abs(each.atMs - length.firstMs) + length.lastMs - length.firstMs <= CLOSING_MS
+  return protocol.startsWith('text ("/') || found.all('looking').some(isAtElection)
+}
+
+type ProtocolKind = 'isTls' | 'isOnlyTls' | 'isHttp' | 'isReply' | 'isWrongPort' | 'isProbe'
+
+export function foreignProtocol(hearing: Hearing): Judgement<ProtocolKind | 'port' | 'length' | 'protocols'> | null {
+  const { found, open, follow, note } = hearing
+  const rests = found.explain(open.filter((each) => isRestOfRequest(found, each)))
+  note({ length: rests[0]?.amount })
+  const lengths = found.open('large-request', 'large-reply').filter(isForeign)
+  const causes = found.explain([...lengths, ...open.filter(({ signal }) => !signal.startsWith('large-'))])
+  const [first] = causes
+  if (first === undefined) return null
+  const protocols = [
+    ...new Set(causes.flatMap(({ amount }) => (Number.isNaN(amount) ? [] : (protocolOf(amount) ?? [])))),
+  ]
+  const isTls = protocols.includes('TLS') || only(causes, 'wrong-tls').length > 0
+  const isReply = causes.every(({ signal }) => signal === 'large-reply')
+  return {
+    ...{ causes, effects: isTls || isReply ? follow(causes) : [] },
+    facts: {
+      ...{
+        isTls,
+        isOnlyTls: isTls && protocols.length <= 1,
+        isHttp: protocols.some((each) => each.startsWith('HTTP')),
+      },
+      ...{ isReply, isWrongPort: isReply && !isTls, isProbe: !isReply && !isTls, protocols: listText(protocols) },
+      port: causes.every(({ signal }) => signal === 'foreign-peer') ? 'election' : 'client',
+      length: !Number.isNaN(first.amount) && first.amount,
+    },
+  }
+}
+
+/** The others are predicted from a snapshot. */
+function loggedOf(records: readonly Sighting[]): readonly Sighting[] {
+  return records.filter(({ line }) => line > 0)
+}
+
+export function impossibleRecord({ found, open }: Hearing): Judgement<'size'> | null {
+  const record = largest(loggedOf(open))
+  if (record === undefined || !isForeign(record)) return null
+  return { causes: loggedOf(found.explain(open)), facts: { size: bytesText(record.amount) } }
+}
+
+type RecordFact = 'who' | 'isPredicted' | 'session' | 'size' | 'limit' | 'wanted'
+
+export function largeRecord({ found, open, follow }: Hearing): Judgement<RecordFact> | null {
+  const logged = loggedOf(open)
+  const record = largest(logged) ?? largest(open)
+  if (record === undefined) return null
+  const wanted = limitFor(record.amount)
+  return {
+    ...{ causes: found.explain(open), effects: follow(logged), raiseTo: wanted },
+    facts: {
+      ...{ who: who(found, logged), isPredicted: logged.length === 0, session: record.subject },
+      ...{ size: bytesText(record.amount), limit: bytesText(record.limit), wanted },
+    },
+  }
+}
+
+export function largeRequest(hearing: Hearing): Judgement<'size' | 'limit' | 'senders' | 'wanted'> | null {
+  const { found, open, follow } = hearing
+  const refused = only(found.explain(open), 'large-request')
+  const allowed = largest(refused)?.limit || found.setting('jute.maxbuffer')
+  // A write above the default shows that the limit is higher.
+  const close = only(open, 'large-proposal').filter(({ amount }) =>
+    allowed === null ? amount <= MAX_BUFFER_BYTES : amount >= 0.8 * allowed,
+  )
+  const request = largest(refused) ?? largest(close)
+  if (request === undefined) return null
+  const wanted = limitFor(request.amount)
+  return {
+    ...{ causes: [...refused, ...close], effects: follow(refused), raiseTo: wanted },
+    facts: {
+      ...{ size: bytesText(request.amount), limit: allowed !== null && bytesText(allowed) },
+      ...{ senders: listText(subjectsOf(refused)), wanted },
+    },
+  }
+}
+
+export function largeReply({ found, open, follow }: Hearing): Judgement<'hasFailed' | 'isAbove' | 'size' | 'wanted'> {
+  const failed = loggedOf(open).filter(({ period }) => period === undefined)
+  const bytes = (largest(failed) ?? largest(open))?.amount ?? 0
+  return {
+    ...{ causes: found.explain(open), effects: follow(failed) },
+    facts: {
+      ...{ hasFailed: failed.length > 0, isAbove: bytes > MAX_BUFFER_BYTES },
+      ...{ size: bytesText(bytes), wanted: limitFor(bytes) },
+    },
+  }
+}

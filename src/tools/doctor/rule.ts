@@ -1,0 +1,99 @@
+/** A rule is one row of data: the signals of a trouble, its consequences, and its texts with their releases. */
+import type { SignalId } from '../../config/signals/log-signals.ts'
+import type { Case } from './case.ts'
+import type { Certainty, Impact, Incident } from './diagnosis.ts'
+import type { Finding } from './finding.ts'
+import type { Sighting } from './observations.ts'
+
+/** Null, undefined, false and '' mean unknown or untrue. */
+export type Facts<Name extends string = string> = Readonly<Record<Name, string | number | boolean | null | undefined>>
+
+/**
+ * A value, or the first branch that holds. The key of a branch is a fact, a signal among the causes, a release such as `3.6+`,
+ * or `else`. Every rule has the facts `who`, `several` (more than one in `who`) and `subjects`.
+ */
+export type Choice<Value, Name extends string = string> =
+  | Value
+  | Readonly<Partial<Record<Name | SignalId | 'several' | 'subjects' | `${number}.${string}+` | 'else', Value | null>>>
+
+/**
+ * `{name}` stands for a fact, `{signal}` for the largest amount of a signal, and `{signal:time}` for that amount as a duration.
+ * A text with an unknown value is left out; if the value is in `[brackets]`, only that part is.
+ */
+export type Text<Name extends string = string> = Choice<string, Name>
+
+export interface Rule<Name extends string = string> {
+  readonly kind: Incident['kind']
+  /** The rule applies if earlier rules have left one of these unexplained. */
+  readonly signals: readonly SignalId[]
+  /** Ignores the logs of clients. */
+  readonly side?: 'server'
+  /** The consequences that the causes explain. */
+  readonly effects?: readonly SignalId[]
+  /** The time after a cause in which they do. Default: the longest usual session timeout. */
+  readonly withinMs?: number
+  /** Weighs times and figures. Without one, each sighting of the signals is a cause. */
+  readonly judge?: Judge<Name>
+  /** The setting that the fix raises. */
+  readonly raises?: string
+  readonly impact: Choice<Impact, NoInfer<Name>>
+  readonly certainty: Choice<Certainty, NoInfer<Name>>
+  readonly title: Text<NoInfer<Name>>
+  readonly happened: readonly Text<NoInfer<Name>>[]
+  readonly cause: Text<NoInfer<Name>>
+  readonly fix: readonly Text<NoInfer<Name>>[]
+  readonly collect?: readonly Text<NoInfer<Name>>[]
+  /** For sightings that the judge finds normal. */
+  readonly note?: string
+}
+
+export interface Hearing {
+  readonly found: Case
+  readonly rule: Pick<Rule, 'effects' | 'raises'>
+  /** The unexplained sightings of the rule's signals, in the order of time; at least one. */
+  readonly open: readonly Sighting[]
+  readonly earlier: readonly Finding[]
+  /** Takes the rule's effects that follow these sightings. */
+  readonly follow: (causes: readonly Sighting[], withinMs?: number) => readonly Sighting[]
+  /** Adds the rule's note to the diagnosis. */
+  readonly note: (facts?: Facts) => void
+}
+
+export interface Judgement<Name extends string = string> {
+  readonly causes: readonly Sighting[]
+  /** Default: the rule's effects that follow the causes. */
+  readonly effects?: readonly Sighting[]
+  readonly facts: Facts<Name>
+  /** The value for the setting in `raises`; null: no change. */
+  readonly raiseTo?: number | null
+}
+
+/** A judge explains the sightings that it has dealt with. Null: no incident. */
+export type Judge<Name extends string = string> = (hearing: Hearing) => Judgement<Name> | null
+
+/** Checks at compile time that each branch names a fact of the judge. */
+export function rule<Name extends string = never>(row: Rule<Name>): Rule {
+  return row
+}
+
+export const LINK_EFFECTS: readonly SignalId[] = [
+  ...(['leader-silent', 'leader-closed', 'follower-silent', 'follower-left', 'majority-lost', 'join-broken'] as const),
+  ...(['epoch-timeout', 'leader-unreachable', 'looking', 'elected', 'full-copy', 'not-serving'] as const),
+  'many-elections',
+]
+export const SESSION_EFFECTS: readonly SignalId[] = [
+  'session-expired',
+  'late-client',
+  'client-expired',
+  'client-timeout',
+  'client-dropped',
+]
+export const ABSENCE_EFFECTS: readonly SignalId[] = [
+  ...(['peer-down', 'peer-blocked', 'peer-left', 'election-unanswered', 'no-leader', 'few-followers'] as const),
+  ...(['no-answer', 'client-unconnected'] as const),
+]
+/** Everything that follows when a server exits. */
+export const EXIT_EFFECTS: readonly SignalId[] = ['gave-up', ...LINK_EFFECTS, ...SESSION_EFFECTS, ...ABSENCE_EFFECTS]
+
+/** A server that has lost a vital thread can run on for a while. */
+export const LASTING_MS = 600_000

@@ -1,0 +1,100 @@
+/** The links between the leader and its followers: initLimit, syncLimit, the quorum port, and changes of the leader. */
+import { initLimit, leaderChanges, quorumPort, syncLimit } from '../judges/links.ts'
+import { LINK_EFFECTS, rule, SESSION_EFFECTS, type Rule } from '../rule.ts'
+
+const withTick = (key: string): string => `${key}={ticks}, which is {wanted}, on every server.`
+const withoutTick = (key: string): string =>
+  `${key} so that ${key} × tickTime is at least {wanted} ({ticks} with tickTime={tickMs}) on every server.`
+const STALLED =
+  'was paused, its disk stalled, or the network between the servers failed. These inputs do not tell which.'
+
+export const LINK_RULES: readonly Rule[] = [
+  rule({
+    ...{ kind: 'init-limit', signals: ['join-timeout', 'join-broken', 'follower-silent', 'load-time', 'tree-size'] },
+    effects: [...LINK_EFFECTS, ...SESSION_EFFECTS, 'no-leader', 'few-followers', 'election-unanswered'],
+    ...{ judge: initLimit, raises: 'initLimit' },
+    impact: { hasFailed: 'outage', else: 'risk' },
+    certainty: { isDuringCopy: 'likely', else: 'possible' },
+    title: {
+      hasFailed: 'Followers do not get the data of the leader within initLimit',
+      else: 'Followers may not get the data of the leader within initLimit',
+    },
+    happened: [
+      {
+        hasFailed: 'The time to join the leader ran out, and the follower began again.',
+        else: 'A follower that needs a full copy may never finish it.',
+      },
+      'initLimit × tickTime is {limit}.',
+      { 'load-time': 'Loading or writing the data took {needed}.', 'tree-size': 'Copying {size} can take {needed}.' },
+    ],
+    cause:
+      'A joining follower must receive, load and write the data within initLimit × tickTime. The data is too large for this limit, or the leader, a disk or the network is too slow.',
+    fix: [
+      { isTickKnown: `Set ${withTick('initLimit')}`, else: `Set ${withoutTick('initLimit')}` },
+      'Delete the znodes that the application does not need: each election takes longer with more data.',
+    ],
+    collect: [{ size: null, else: 'a snapshot, from which zktune doctor shows where the data is' }],
+  }),
+  rule({
+    ...{ kind: 'no-quorum', signals: ['leader-unreachable', 'epoch-timeout'], judge: quorumPort, impact: 'outage' },
+    effects: [...LINK_EFFECTS, 'no-leader', 'election-unanswered'],
+    certainty: { 'leader-unreachable': 'likely', else: 'possible' },
+    title: 'Followers do not reach the quorum port of the leader',
+    happened: ['The election ends, but the followers do not connect to the new leader, and the next election begins.'],
+    cause:
+      'Elections use the second port of a server line, and followers the first one, often 2888. That port is blocked, or the leader listens on another address, or it is still loading its data.',
+    fix: [
+      'Open the quorum port between all servers, in the firewall and in the Service or the published ports.',
+      "If a server's own name resolves to loopback or to an outside address, correct that, or set quorumListenOnAllIPs=true.",
+      'If the leader needs long to load its snapshot, raise initLimit above that time.',
+    ],
+    collect: ['the logs of all servers for the same minute'],
+  }),
+  rule({
+    ...{ kind: 'sync-limit', signals: ['leader-silent', 'follower-silent', 'majority-lost'] },
+    ...{ effects: [...LINK_EFFECTS, ...SESSION_EFFECTS], judge: syncLimit, raises: 'syncLimit' },
+    ...{ impact: 'outage', certainty: 'possible' },
+    title: {
+      isOfLeader: 'The leader was silent for longer than syncLimit',
+      else: 'A follower was silent for longer than syncLimit',
+    },
+    happened: [
+      {
+        limit: 'No message arrived within {limit} (syncLimit × tickTime).',
+        else: 'No message arrived within syncLimit × tickTime.',
+      },
+      'The leader was silent for about {silence}.',
+    ],
+    cause: { isOfLeader: `The leader ${STALLED}`, else: `The follower ${STALLED}` },
+    fix: [
+      {
+        '3.5.10+':
+          'Find the cause first: set jvm.pause.monitor=true, so that the next pause is logged with its reason.',
+        else: 'Find the cause first: turn on the GC log of the servers, which shows the next pause.',
+      },
+      {
+        isTickKnown: `If such stalls cannot be avoided, set ${withTick('syncLimit')} A real crash is then noticed later.`,
+        else: `If such stalls cannot be avoided, set ${withoutTick('syncLimit')} A real crash is then noticed later.`,
+      },
+    ],
+    collect: [
+      {
+        isOfLeader: 'the log and the GC log of the leader for the same minute',
+        else: 'the log and the GC log of the follower for the same minute',
+      },
+      'packet loss between the servers',
+    ],
+  }),
+]
+
+export const LEADER_CHANGES = rule({
+  ...{ kind: 'leader-changes', signals: ['leader-closed', 'join-broken', 'many-elections'], judge: leaderChanges },
+  ...{ effects: [...LINK_EFFECTS, ...SESSION_EFFECTS], impact: 'errors', certainty: 'possible' },
+  title: { isRepeated: '{who} lost the leader again and again', else: 'The leader closed its link to {who}' },
+  happened: ['The server needed {elections}. Its clients lose their connection each time.'],
+  cause:
+    'The leader restarted or resigned, it dropped a slow follower, or a proxy closed the link. Only the log of the leader tells which.',
+  fix: ['Run zktune doctor with the logs of all servers.'],
+  collect: ['the log of the leader for the same minute'],
+  note: 'A leader closed its links[, last at {time}]. That is normal when it restarts.',
+})

@@ -1,0 +1,85 @@
+/** Clients ask for more than the servers allow or can do. */
+import { connectionLimit } from '../judges/load.ts'
+import { rule, type Rule } from '../rule.ts'
+
+const LIMITS = [
+  { key: 'maxCnxns', signals: ['total-limit'], scope: 'all clients together' },
+  { key: 'maxClientCnxns', signals: ['address-limit', 'refused-connections'], scope: 'one address' },
+] as const
+
+export const CONNECTION_RULES: readonly Rule[] = LIMITS.map(({ key, signals, scope }) =>
+  rule({
+    ...{ kind: 'connection-limit', signals, effects: ['client-dropped', 'client-unconnected'] },
+    ...{ judge: connectionLimit, raises: key, impact: 'errors' },
+    certainty: { isLogged: 'certain', else: 'likely' },
+    title: `{who} refused connections at ${key}`,
+    happened: [
+      {
+        isOne: '1 connection was refused.',
+        count: '{count} connections were refused.',
+        else: 'New connections were closed at once.',
+      },
+      { isLogged: null, count: null, else: 'A port that requires TLS does the same; use --tls-ca for it.' },
+      `The limit is {limit} for ${scope}.`,
+      'It was reached by {subjects}.',
+    ],
+    cause:
+      'An application opens connections and does not close them, or many clients share one address behind a proxy, a NAT or a service mesh.',
+    fix: [
+      'Count the connections of each address with the command cons, twice. If one count only grows, fix that application: it would fill any limit.',
+      { wanted: `Otherwise set ${key}={wanted} on every server.`, else: `Otherwise raise ${key} on every server.` },
+    ],
+    collect: [{ isLogged: null, else: 'the log of the server, which names the address' }],
+  }),
+)
+
+export const LOAD_RULES: readonly Rule[] = [
+  rule({
+    ...{ kind: 'overload', signals: ['request-queue', 'slow-requests', 'throttled'], impact: 'errors' },
+    certainty: { 'request-queue': 'likely', else: 'possible' },
+    title: '{who} cannot keep up with the requests',
+    happened: [
+      '{request-queue} requests are waiting.',
+      'A request takes {slow-requests:time} on average.',
+      { throttled: 'Requests or connections were refused at a limit on load.' },
+    ],
+    cause:
+      'Clients send more than the servers can process, or the servers lack CPU. No slow sync and no pause explains it.',
+    fix: [
+      'Find the busiest clients with the command cons (recved, queued), and make them send less. A larger globalOutstandingLimit only makes the queue longer.',
+      'For reads, add observers or cores. For writes, more servers do not help: zktune record and zktune recommend measure what does.',
+    ],
+    collect: ['the CPU use of the servers', 'two readings of mntr'],
+  }),
+  rule({
+    ...{ kind: 'watches', signals: ['many-watches', 'watch-burst'], impact: 'risk', certainty: 'likely' },
+    title: 'Clients set very many watches',
+    happened: ['One server holds {many-watches} watches.', 'One write fired {watch-burst} watches.'],
+    cause:
+      'Many clients watch the same znodes, often through a cache of a whole subtree. Watches need heap, and after each election all clients set them again.',
+    fix: [
+      'Change the application to watch fewer znodes.',
+      { '3.6+': 'One recursive watch (addWatch) covers a whole subtree.' },
+      'Do not run wchc or wchp on a busy server: with so many watches they can stop it.',
+    ],
+  }),
+  rule({
+    ...{ kind: 'ephemerals', signals: ['many-ephemerals'], impact: 'risk', certainty: 'possible' },
+    title: 'There are very many ephemeral znodes',
+    happened: ['The tree has {many-ephemerals} ephemeral znodes.'],
+    cause:
+      'An application may create them without deleting them. If one session holds tens of thousands, its end writes a record that the servers cannot read at their next start.',
+    fix: ['Make the application delete its ephemeral znodes when it is done with them.'],
+    collect: ['a snapshot, in which zktune doctor finds the sessions with the most ephemerals'],
+  }),
+  rule({
+    ...{ kind: 'quota', signals: ['quota-exceeded'], impact: 'risk', certainty: 'certain' },
+    title: 'A subtree is above its quota',
+    happened: [
+      { subjects: 'The quota of {subjects} is exceeded.', else: 'The quota of a subtree is exceeded.' },
+      'With a hard quota and enforceQuota=true, writes there fail.',
+    ],
+    cause: 'The application keeps more znodes or bytes than the quota allows.',
+    fix: ['Delete the znodes that are not needed, or raise the quota with setquota in zkCli.sh.'],
+  }),
+]

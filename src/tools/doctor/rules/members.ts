@@ -1,0 +1,126 @@
+/** Servers do not find each other: names, ports, the server list, and members that are down. */
+import { missingMember, noElectionPort, noQuorum, otherMembers, unresolvedName } from '../judges/members.ts'
+import { ABSENCE_EFFECTS, LASTING_MS, LINK_EFFECTS, rule, SESSION_EFFECTS, type Rule } from '../rule.ts'
+
+const EVERYTHING = [...ABSENCE_EFFECTS, ...LINK_EFFECTS, ...SESSION_EFFECTS]
+const MAJORITY = 'A majority of the servers is needed.'
+const SERVER_LIST = {
+  ...({
+    kind: 'server-list',
+    effects: EVERYTHING,
+    withinMs: LASTING_MS,
+    impact: 'outage',
+    certainty: 'likely',
+  } as const),
+  happened: ['A server cannot take part in elections as configured.'],
+}
+
+export const ADDRESS_RULES: readonly Rule[] = [
+  rule({
+    ...{ ...SERVER_LIST, signals: ['no-election-port'], judge: noElectionPort },
+    title: '{who} cannot open its port for the other servers',
+    cause:
+      'The own server line has an address that is not on this machine, such as a public or a Service address, or another program uses the port.',
+    fix: [
+      'For "Cannot assign requested address": use an address of this machine in its own server line, or set quorumListenOnAllIPs=true.',
+      'For "Address already in use": find the program with ss -ltnp. The three ports of a server must differ.',
+    ],
+  }),
+  rule({
+    ...{ ...SERVER_LIST, signals: ['same-id'] },
+    title: 'Two servers have the same id',
+    cause: 'Two files myid hold the same number, or two server lines lead to the same server.',
+    fix: ['Give each server the number of its own line in myid, and check that each name resolves to one server.'],
+  }),
+  rule({
+    ...{ ...SERVER_LIST, signals: ['other-members'], judge: otherMembers },
+    title: 'The servers have different server lists',
+    cause: 'A server that is not in the list of this server takes part in the election.',
+    fix: ['Give all servers the same server lines. zktune lint compares the files of several servers.'],
+  }),
+  rule({
+    ...{ kind: 'unresolved-name', signals: ['unknown-host'], effects: EVERYTHING, judge: unresolvedName },
+    ...{ impact: { isBlocking: 'outage', else: 'errors' }, certainty: 'certain' },
+    title: { hasSeveralNames: 'The names of servers do not resolve', else: 'The name of a server does not resolve' },
+    happened: [
+      {
+        subjects: 'There was no address for {subjects}, as logged by {who}.',
+        else: 'There was no address for a name in the server list, as logged by {who}.',
+      },
+    ],
+    cause:
+      'The name is misspelled or not in DNS. The name of a container or a pod exists only while it runs, and in Kubernetes by default only while it is ready.',
+    fix: [
+      'Check that the server with this name runs, and try the name on the machine that complains: getent hosts NAME.',
+      'In Kubernetes, set publishNotReadyAddresses: true in the headless Service, and check its name, the namespace and the cluster domain. Use podManagementPolicy: Parallel if readiness needs a quorum.',
+      'Restart a server that could not open its own port once its name resolves.',
+    ],
+    note: '{names} did not resolve for a while. That is normal while containers start.',
+  }),
+]
+
+export const NO_QUORUM = rule({
+  kind: 'no-quorum',
+  signals: ['looking', 'election-unanswered', 'peer-down', 'peer-blocked', 'no-leader', 'not-serving'],
+  ...{ effects: EVERYTHING, judge: noQuorum, impact: 'outage' },
+  certainty: { peers: 'likely', else: 'possible' },
+  title: { isOver: '{who} had no quorum', several: '{who} have no quorum', else: '{who} has no quorum' },
+  happened: [
+    {
+      isWaitOver: 'No leader was found for {wait}, and no client was served.',
+      wait: 'No leader was found for at least {wait}, and no client was served.',
+      else: 'The server has no leader and serves no client.',
+    },
+    'There was no connection to {peers}.',
+  ],
+  cause: {
+    loopback: 'The own name of {loopback} resolves to loopback, so other machines cannot reach its election port.',
+    'peer-blocked': `${MAJORITY} The others do not answer at all: their machines are down, or a firewall drops the packets.`,
+    isUnreached: `${MAJORITY} The others do not run, or they listen on another address.`,
+    isOneWay: `${MAJORITY} The others accept its connections and do not call back: they cannot reach its election port, or a proxy is in between.`,
+    else: `${MAJORITY} Too few answer: they are down, cut off, or have another server list.`,
+  },
+  fix: [
+    { loopback: 'Remove the line with that name and 127.x from /etc/hosts, or set quorumListenOnAllIPs=true.' },
+    {
+      namesReason:
+        'Read the last line "still not serving" in the log. It says what the server waits for, and ends with the fix.',
+    },
+    'Start the other servers. If one exits, its own log has the reason.',
+    'If they run, open both ports of the server lines between all machines, and compare the lists with zktune lint. Do not delete data, and do not shorten the list.',
+  ],
+  collect: ['the logs of the other servers'],
+})
+
+export const MISSING_MEMBER = rule({
+  kind: 'missing-member',
+  signals: ['peer-down', 'peer-blocked', 'peer-left', 'few-followers', 'no-answer', 'follower-left'],
+  ...{ effects: ['follower-left', 'leader-closed', 'follower-silent', 'looking', 'elected'], withinMs: 10_000 },
+  ...{ judge: missingMember, impact: 'errors' },
+  certainty: { 'few-followers': 'certain', else: 'likely' },
+  title: {
+    isAllSilent: 'No server answers',
+    hasSeveralNames: '{names} are missing from the ensemble',
+    names: '{names} is missing from the ensemble',
+    else: 'A follower is missing from the ensemble',
+  },
+  happened: [
+    {
+      followers: 'The leader has {followers} in sync, of {expected}.',
+      since: 'There is no sign of it since {since}.',
+      isLogged: 'There is no sign of it after these lines.',
+      else: 'The client port does not answer.',
+    },
+    { isNoneServing: null, else: 'Each missing server brings the ensemble closer to the loss of its quorum.' },
+  ],
+  cause: {
+    'peer-blocked': 'Its machine is down, or a firewall drops the packets.',
+    else: 'Its process does not run, or it cannot be reached at this address.',
+  },
+  fix: [
+    'Start that server. If it exits or does not join, run zktune doctor with its log.',
+    'Restart no other server until it is back.',
+  ],
+  collect: ['the log of the missing server'],
+  note: 'The logs end while the servers stop one after the other.',
+})

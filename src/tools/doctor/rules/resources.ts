@@ -1,0 +1,123 @@
+/** A disk, the heap, the memory or the open files have run out. */
+import { diskFull, fileLimit, heapFull, memoryLimit } from '../judges/resources.ts'
+import { EXIT_EFFECTS, LASTING_MS, rule, SESSION_EFFECTS, type Rule } from '../rule.ts'
+
+const PURGING =
+  'autopurge.purgeInterval=1. It deletes old snapshots and logs every hour, so copy those that you need as a backup.'
+const MACHINE_MEMORY = 'on every server. The machine or container needs about twice that much memory.'
+
+export const RESOURCE_RULES: readonly Rule[] = [
+  rule({
+    ...{ kind: 'disk-full', signals: ['no-space'], side: 'server', judge: diskFull, raises: 'autopurge.purgeInterval' },
+    ...{ effects: EXIT_EFFECTS, withinMs: LASTING_MS, impact: 'outage', certainty: 'certain' },
+    title: 'The disk of {who} is full',
+    happened: ['A write to the disk failed for lack of space.'],
+    cause: {
+      neverPurges: 'Old snapshots and transaction logs are never deleted: autopurge.purgeInterval is 0.',
+      else: 'The disk is too small for the snapshots and logs that are kept, or other files fill it.',
+    },
+    fix: [
+      'Enlarge the volume, or free space. zkCleanup.sh -n 3 deletes all but the newest three snapshots and their logs. Do not delete files in version-2 by hand.',
+      {
+        isTorn:
+          'The full disk has left a log file without content. zktune fsck DATADIR names it and says how to go on.',
+      },
+      { neverPurges: `Set ${PURGING}`, isPurgeUnknown: `If purging is off, set ${PURGING}` },
+      'Start the server again.',
+    ],
+    collect: [{ neverPurges: null, else: 'df -h and du -sh for dataDir, dataLogDir and the folder of the text logs' }],
+  }),
+  rule({
+    ...{ kind: 'disk-error', signals: ['disk-error'], side: 'server', impact: 'outage', certainty: 'certain' },
+    ...{ effects: [...EXIT_EFFECTS, 'no-access'], withinMs: LASTING_MS },
+    title: 'A disk of {who} cannot be written or read',
+    happened: ['The operating system refused an access to a file.'],
+    cause: 'The disk fails, or its file system is mounted read-only. No setting of ZooKeeper cures this.',
+    fix: [
+      'Repair or replace the volume, or mount it writable.',
+      'Check the data with zktune fsck DATADIR before you start the server.',
+    ],
+    collect: ['dmesg of that machine'],
+  }),
+  rule({
+    ...{ kind: 'heap-full', signals: ['out-of-memory', 'heap-nearly-full', 'tree-size'], side: 'server' },
+    ...{ effects: [...EXIT_EFFECTS, 'gc-pause', 'pause', 'join-timeout'], withinMs: LASTING_MS },
+    ...{ judge: heapFull, raises: 'jvm.heapMiB' },
+    impact: { 'out-of-memory': 'outage', 'heap-nearly-full': 'errors', else: 'risk' },
+    certainty: { 'out-of-memory': 'certain', else: 'likely' },
+    title: {
+      isOffHeap: 'The memory outside the heap of {who} is exhausted',
+      'out-of-memory': 'The heap of {who} is exhausted',
+      else: 'The heap of {who} is nearly full',
+    },
+    happened: [
+      {
+        'out-of-memory': 'The JVM threw OutOfMemoryError.',
+        'heap-nearly-full': 'Full collections free almost nothing.',
+        else: 'The data needs more than half of the heap.',
+      },
+      'The heap limit is {heap}.',
+      'The tree has {znodes} znodes and needs about {treeSize}.',
+    ],
+    cause: {
+      isOffHeap:
+        'Network buffers or classes have reached their limit. Without -XX:MaxDirectMemorySize, buffers may use as much as the heap.',
+      else: 'ZooKeeper keeps all znodes, watches and queued requests in the heap, and they do not fit.',
+    },
+    fix: [
+      {
+        wantedMiB: `Raise the heap to -Xmx{wantedMiB}m ${MACHINE_MEMORY}`,
+        else: `Double the heap (-Xmx) ${MACHINE_MEMORY}`,
+      },
+      'If the data keeps growing, a larger heap only delays the failure: delete the znodes that the application does not need.',
+      { 'out-of-memory': 'Restart the server. It can run on without a vital thread.' },
+    ],
+    collect: [
+      { znodes: null, else: 'a snapshot, from which zktune doctor shows where the data is' },
+      { znodes: null, else: 'mntr, for the number of watches' },
+    ],
+  }),
+  rule({
+    ...{ kind: 'memory-limit', signals: ['memory-kill', 'no-threads'], effects: EXIT_EFFECTS },
+    ...{ judge: memoryLimit, impact: 'outage' },
+    certainty: { 'memory-kill': 'certain', else: 'likely' },
+    title: { 'memory-kill': 'The kernel killed a server at its memory limit', else: '{who} cannot start more threads' },
+    happened: [
+      {
+        'memory-kill': 'The process was killed, and could log nothing about it.',
+        else: 'The JVM could not start a thread.',
+      },
+    ],
+    cause:
+      'The JVM needs memory beyond its heap for threads, classes and buffers, and the limit of the container or machine leaves too little.',
+    fix: [
+      {
+        heap: 'Raise the memory limit to at least {wanted}, for the heap of {heap}. Or lower -Xmx if the data is small.',
+        else: 'Raise the memory limit to at least 1.5 times the heap plus 256 MiB. Or lower -Xmx if the data is small.',
+      },
+      { 'no-threads': 'Also check the limit of processes: ulimit -u, or TasksMax of the systemd unit.' },
+    ],
+    collect: ['the Compose or Kubernetes file, in which zktune doctor compares the heap with the limit'],
+  }),
+  rule({
+    ...{ kind: 'file-limit', signals: ['open-files', 'few-files'], side: 'server', judge: fileLimit },
+    ...{ effects: ['gave-up', ...SESSION_EFFECTS, 'client-unconnected'], certainty: 'certain' },
+    impact: { 'open-files': 'outage', else: 'risk' },
+    title: {
+      'open-files': '{who} reached the limit of open files',
+      else: '{who} will soon reach the limit of open files',
+    },
+    happened: [
+      {
+        limit: '{few-files} of {limit} files are open.',
+        else: 'The server could not accept a connection or open a file.',
+      },
+    ],
+    cause:
+      'Each connection needs one open file. The limit is too low, or a client opens connections and never closes them.',
+    fix: [
+      'Count the connections of each address with the command cons. If one has hundreds, fix that application.',
+      'Otherwise raise the limit and restart the server: LimitNOFILE={wanted} in a systemd unit, or ulimit -n {wanted} before the start.',
+    ],
+  }),
+]

@@ -1,0 +1,20 @@
+/** All rules in their order. Causes come before consequences, so that an election or an expiry is left only if nothing explains it. */
+import type { Rule } from '../rule.ts'
+import { DATA_RULES } from './data.ts'
+import { LEADER_CHANGES, LINK_RULES } from './links.ts'
+import { CONNECTION_RULES, LOAD_RULES } from './load.ts'
+import { ADDRESS_RULES, MISSING_MEMBER, NO_QUORUM } from './members.ts'
+import { RESOURCE_RULES } from './resources.ts'
+import { CLIENT_RULES, LOGIN, SESSION_RULES } from './sessions.ts'
+import { RECORD_RULES, SIZE_RULES } from './sizes.ts'
+import { STALL_RULES } from './stalls.ts'
+import { REFUSAL_RULES, RESTART_LOOP, UNEXPLAINED_EXIT } from './start.ts'
+
+/** These come before the findings of lint and fsck, because a full disk also damages files. */
+export const FIRST_RULES: readonly Rule[] = [...RESOURCE_RULES, ...RECORD_RULES]
+
+export const LATER_RULES: readonly Rule[] = [
+  ...[...REFUSAL_RULES, ...DATA_RULES, ...STALL_RULES, ...ADDRESS_RULES, UNEXPLAINED_EXIT],
+  ...[...LINK_RULES, NO_QUORUM, ...SIZE_RULES, ...CONNECTION_RULES, LOGIN, MISSING_MEMBER, LEADER_CHANGES],
+  ...[...SESSION_RULES, ...LOAD_RULES, ...CLIENT_RULES, RESTART_LOOP],
+]

@@ -1,0 +1,131 @@
+/** Requests, replies and records above jute.maxbuffer, and other protocols that look like them. */
+import { grouped } from '../../../base/text/numbers.ts'
+import { MAX_BUFFER_BYTES } from '../../../config/signals/metric-signals.ts'
+import { foreignProtocol, impossibleRecord, largeRecord, largeReply, largeRequest } from '../judges/sizes.ts'
+import { EXIT_EFFECTS, LASTING_MS, rule, type Rule } from '../rule.ts'
+
+const DEFAULT_LIMIT = `${grouped(MAX_BUFFER_BYTES)} bytes`
+const RECORD = { signals: ['large-record'], effects: [...EXIT_EFFECTS, 'join-timeout'], withinMs: LASTING_MS } as const
+
+export const RECORD_RULES: readonly Rule[] = [
+  rule({
+    ...{ ...RECORD, kind: 'damaged-data', judge: impossibleRecord, impact: 'outage', certainty: 'likely' },
+    title: '{who} read an impossible length',
+    happened: ['A record claims to have {size}.'],
+    cause: 'A data file is damaged, or another protocol arrived at the quorum port.',
+    fix: ['Check the data with zktune fsck DATADIR, and follow its fix. Do not raise jute.maxbuffer to this length.'],
+  }),
+  rule({
+    ...{ ...RECORD, kind: 'large-record', judge: largeRecord, raises: 'jute.maxbuffer' },
+    ...{ impact: { isPredicted: 'risk', else: 'outage' }, certainty: 'certain' },
+    title: {
+      isPredicted: 'Closing one session can keep the servers from starting',
+      else: '{who} cannot read a record above jute.maxbuffer',
+    },
+    happened: [
+      {
+        isPredicted:
+          'The session {session} has so many ephemeral znodes that its end writes a record of {size}. A server reads up to {limit}.',
+        else: 'A record in the data or from another server has {size}, more than this server accepts.',
+      },
+    ],
+    cause: {
+      isPredicted:
+        'From 3.6, the record that closes a session lists all its ephemeral znodes. A server writes it without a check, and refuses it at the next start.',
+      else: 'A session with very many ephemeral znodes was closed, or a server with a larger jute.maxbuffer wrote the record. The data is probably intact.',
+    },
+    fix: [
+      {
+        isPredicted: 'Start every server with -Djute.maxbuffer={wanted}.',
+        else: 'Start every server with -Djute.maxbuffer={wanted}. Do not delete the data: the record is valid.',
+      },
+      'Change the application so that one session holds fewer ephemeral znodes, or shorter paths.',
+    ],
+  }),
+]
+
+export const SIZE_RULES: readonly Rule[] = [
+  rule({
+    ...{ kind: 'foreign-protocol', signals: ['large-request', 'large-reply', 'foreign-peer', 'wrong-tls'] },
+    ...{ effects: ['login-failed', 'client-dropped', 'client-unconnected'], judge: foreignProtocol, impact: 'errors' },
+    certainty: { isTls: 'certain', isHttp: 'certain', else: 'possible' },
+    title: {
+      isReply: 'The client talks to a port that is no ZooKeeper port of its kind',
+      isOnlyTls: 'Only one side uses TLS at the {port} port',
+      else: 'Another protocol arrives at the {port} port',
+    },
+    happened: [
+      {
+        length:
+          'The first bytes of a connection were read as the length {length}[; they are the start of {protocols}].',
+        else: 'The handshake failed.',
+      },
+      'The sender is {subjects}.',
+      'Other connections are not affected.',
+    ],
+    cause: {
+      isTls: 'A port takes either TLS or plain connections, and the other side uses the wrong kind.',
+      isReply: 'The connect string has the port of another program, such as the AdminServer.',
+      else: 'A health check, a metrics scraper, a proxy or a port scanner uses a port of ZooKeeper.',
+    },
+    fix: [
+      {
+        isProbe: 'At the client port, let health checks send the four-letter word srvr.',
+        isWrongPort: 'Use the clientPort of the servers in the connect string.',
+        '3.5.5+':
+          'Point clients with TLS to secureClientPort, and all others to clientPort. Between servers, sslQuorum must be the same on all.',
+        else: 'This release has no TLS. Turn it off in the client, or upgrade the servers.',
+      },
+      { isTls: null, isReply: null, '3.5+': 'Point HTTP checks to /commands/ruok of the AdminServer.' },
+      { isTls: null, isReply: null, '3.6+': 'Point Prometheus to metricsProvider.httpPort.' },
+      'Do not raise jute.maxbuffer: no message of this size exists.',
+    ],
+    note: '"Len error {length}" is probably no length, but a part of a request. With Netty, a server reads on after it has closed a connection, as it does for an election. Do not raise jute.maxbuffer.',
+  }),
+  rule({
+    ...{ kind: 'large-request', signals: ['large-request', 'large-proposal'] },
+    ...{ effects: ['client-dropped', 'client-expired'], judge: largeRequest, raises: 'jute.maxbuffer' },
+    impact: { 'large-request': 'errors', else: 'risk' },
+    certainty: { 'large-request': 'certain', else: 'likely' },
+    title: {
+      'large-request': 'A client sends requests above jute.maxbuffer',
+      else: 'Writes are close to jute.maxbuffer',
+    },
+    happened: [
+      {
+        limit: 'The largest request had {size}; the limit is {limit}.',
+        else: `The largest request had {size}; the default limit is ${DEFAULT_LIMIT}.`,
+      },
+      'The sender is {senders}.',
+      'Above the limit the server closes the connection, and the client sees only a connection loss.',
+    ],
+    cause:
+      'The application writes a large value or a large multi, or it sets very many watches again after a reconnect.',
+    fix: [
+      'If you can, make the application write less in one request. Large writes delay all other clients.',
+      'Otherwise start every server with -Djute.maxbuffer={wanted}, and after them every Java client. Never lower it again: the data then has such records.',
+    ],
+  }),
+  rule({
+    ...{ kind: 'large-reply', signals: ['large-reply'], effects: ['client-dropped', 'client-expired'] },
+    judge: largeReply,
+    impact: { hasFailed: 'errors', else: 'risk' },
+    certainty: { hasFailed: 'certain', else: 'likely' },
+    title: {
+      hasFailed: "A reply is above the client's jute.maxbuffer",
+      isAbove: 'A reply is too large for Java clients with default settings',
+      else: 'A reply is almost too large for Java clients with default settings',
+    },
+    happened: [
+      'The reply has {size}[, at or below {subjects}].',
+      `From 3.6, a Java client accepts ${DEFAULT_LIMIT} by default, and closes its connection above that.`,
+    ],
+    cause:
+      'A znode has too many children, or a very large value. The limit is that of the client; the server logs nothing.',
+    fix: [
+      'Start the JVM of the client with -Djute.maxbuffer={wanted}. zkCli.sh takes it from CLIENT_JVMFLAGS. The servers need no change.',
+      'Then delete the children that are not needed, or spread them over several parents. Otherwise the list outgrows each limit.',
+    ],
+    collect: [{ subjects: null, else: 'a snapshot from dataDir/version-2, in which zktune doctor finds the znode' }],
+  }),
+]

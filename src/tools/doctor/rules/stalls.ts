@@ -1,0 +1,70 @@
+/** A server stood still: in a sync, in a garbage collection, or stopped from outside. */
+import { pause, slowDisk } from '../judges/stalls.ts'
+import { rule, type Rule } from '../rule.ts'
+
+const COMPARISON = 'Servers give each other up after {limit} (syncLimit × tickTime).'
+const STOPGAP =
+  'Until then, syncLimit={ticks} keeps the leader through a stall of {longest}. Clients still wait, and a real crash is noticed later.'
+const PAUSE = {
+  ...({ side: 'server', judge: pause, raises: 'syncLimit', impact: { hasHurt: 'outage', else: 'errors' } } as const),
+  happened: ['The longest pause took {longest}.', COMPARISON],
+}
+
+export const STALL_RULES: readonly Rule[] = [
+  rule({
+    ...{ kind: 'slow-disk', signals: ['slow-sync', 'slow-syncs', 'snapshot-skipped'] },
+    ...{ judge: slowDisk, raises: 'syncLimit' },
+    impact: { hasHurt: 'outage', else: 'errors' },
+    certainty: { isLogged: 'certain', else: 'likely' },
+    title: 'The disk of {who} is too slow',
+    happened: [
+      {
+        longest: 'The longest sync took {longest}[; {syncs} were logged as slow].',
+        mean: 'A sync takes {mean} on average. A local SSD needs about 1 ms.',
+        else: 'Syncs or snapshots took too long.',
+      },
+      { longest: COMPARISON },
+    ],
+    cause:
+      'Every write waits until the transaction log is on disk. The disk is slow, throttled, or busy with other programs or with snapshots.',
+    fix: [
+      'Put the transaction log (dataLogDir) on a faster disk that nothing else uses. On a cloud volume, raise its IOPS and check its burst credits. No timeout cures a slow disk.',
+      'Before the move, measure the new disk with "zktune disk FOLDER", and read the steps in "zktune explain dataLogDir".',
+      STOPGAP,
+    ],
+    collect: ['iostat -x 1 during the next stall, to see which program uses the disk'],
+  }),
+  rule({
+    ...{ ...PAUSE, kind: 'gc-pause', signals: ['gc-pause'], certainty: 'certain' },
+    title: 'Garbage collection stops {who}',
+    cause:
+      'The collector stops all threads. Long collections come from a heap that is too full, from too little CPU, or from a heap in swap.',
+    fix: [
+      'If the heap is more than half full after a collection, raise -Xmx. Otherwise use a collector with short pauses: -XX:+UseG1GC, or -XX:+UseZGC from Java 17.',
+      'Give the server at least two cores, and keep its heap out of swap.',
+      STOPGAP,
+    ],
+    collect: ['the GC log (-Xlog:gc:file=gc.log:time), which shows how full the heap is'],
+  }),
+  rule({
+    ...{ ...PAUSE, kind: 'outside-pause', signals: ['outside-pause'], certainty: 'certain' },
+    title: 'Something outside the JVM stops {who}',
+    cause:
+      'The process did not run, and garbage collection does not explain it: swap, a CPU limit, an overloaded host, or a frozen virtual machine.',
+    fix: [
+      'Turn swap off, remove the CPU limit of the container, and exclude the machine from live migration and frozen backups. No setting of ZooKeeper or of the JVM cures this.',
+      STOPGAP,
+    ],
+    collect: ['vmstat 1 (columns si, so and st), and nr_throttled in cpu.stat of the container'],
+  }),
+  rule({
+    ...{ ...PAUSE, kind: 'pause', signals: ['pause'], certainty: 'possible' },
+    title: 'A pause stops {who}',
+    cause: 'The whole process stood still. The cause is garbage collection, swap, a CPU limit or a frozen machine.',
+    fix: [
+      'Find the cause in the log of that server: below "Detected pause", it names the collections or says that there were none.',
+      STOPGAP,
+    ],
+    collect: ['the log and the GC log of that server'],
+  }),
+]

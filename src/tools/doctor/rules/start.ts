@@ -1,0 +1,122 @@
+/** A server does not start, or starts again and again. */
+import { SIGNALS, type SignalId } from '../../../config/signals/log-signals.ts'
+import { refusedStart, restartLoop, unexplainedExit } from '../judges/start.ts'
+import { ABSENCE_EFFECTS, LINK_EFFECTS, rule, type Rule } from '../rule.ts'
+
+const EFFECTS = [...ABSENCE_EFFECTS, ...LINK_EFFECTS]
+const REJOIN =
+  'If the other servers have a quorum: stop this one, move version-2 out of dataDir and dataLogDir, keep myid, and start it. It copies the data from the leader. Do this on one server at a time.'
+const FSCK = 'Check the data with zktune fsck DATADIR. It names the file, and a repair that loses the least.'
+
+const REFUSALS: readonly (readonly [SignalId, why: string, ...fix: string[]])[] = [
+  [
+    'threads-denied',
+    'its JVM may not start threads',
+    'Upgrade Docker to 20.10.10 or later, or the runtime and libseccomp of the node. More memory does not help.',
+  ],
+  [
+    'huge-file-limit',
+    'the limit of open files is too high for its JVM',
+    'Set the limit of the container to 65536: --ulimit nofile=65536, or ulimits.nofile in Compose. More memory does not help.',
+  ],
+  [
+    'jvm-refused',
+    'its JVM exits at once',
+    'For an option or the heap, run zktune lint on the zoo.cfg beside your java.env.',
+    'For a class: install the archive with -bin in its name, and a Java that the release supports.',
+  ],
+  [
+    'no-myid',
+    'myid is missing',
+    'Write the number of this server into the file myid in dataDir: 1 for server.1. If the file was there before, check first that the volume with the data is mounted.',
+  ],
+  [
+    'wrong-myid',
+    'myid does not match the server list',
+    'Make myid hold only the number N of the line server.N with the address of this machine. All servers need the same lines.',
+  ],
+  [
+    'no-config',
+    'its configuration file is missing',
+    'Check the path in the start command. A new installation has only zoo_sample.cfg; copy it to zoo.cfg.',
+  ],
+  ['bad-config', 'it refuses its configuration', 'Run zktune lint on the file. It names the line and the fix.'],
+  [
+    'admin-port',
+    'the port of the AdminServer is in use',
+    'Set admin.serverPort to a free port, or admin.enableServer=false.',
+  ],
+  [
+    'port-in-use',
+    'it cannot open its client port',
+    'Find the program on that port with ss -ltnp; it is often another ZooKeeper. Stop it, or change clientPort.',
+    'If the error is "Cannot assign requested address", set clientPortAddress to an address of this machine.',
+  ],
+  [
+    'no-access',
+    'it cannot write to its data folder',
+    'Give the user of the server the folder in the message, with all files in it (chown -R). In Kubernetes, set fsGroup in the securityContext.',
+  ],
+  [
+    'mixed-folders',
+    'snapshots and logs are in the wrong folders',
+    'Stop the server. Move log.* to dataLogDir/version-2, and snapshot.* with the epoch files to dataDir/version-2. Delete nothing.',
+  ],
+  [
+    'no-snapshot',
+    'it has logs and no snapshot',
+    'After an upgrade from 3.4: start once with -Dzookeeper.snapshot.trust.empty=true, and remove the option when a snapshot exists. Do not use it in other cases: the server would start with a part of the data.',
+    'Otherwise check that dataDir is the right folder and that its volume is mounted.',
+    REJOIN,
+  ],
+  [
+    'empty-log',
+    'a transaction log has no header',
+    'Check the free space of the disk.',
+    'Move the newest log.* out of version-2 if its size is 0; it holds no transaction. If it is larger, run zktune fsck DATADIR.',
+  ],
+  ['wrong-epoch', 'its epoch files do not match its data', REJOIN, FSCK],
+  ['damaged-file', 'a data file is damaged', FSCK, REJOIN],
+]
+
+export const REFUSAL_RULES: readonly Rule[] = REFUSALS.map(([signal, why, ...fix]) =>
+  rule({
+    ...{ kind: 'does-not-start', signals: [signal], side: 'server', effects: EFFECTS, judge: refusedStart },
+    ...{ impact: { isPast: 'errors', else: 'outage' }, certainty: 'certain' },
+    title: { isPast: `{who} did not start: ${why}`, else: `{who} does not start: ${why}` },
+    happened: [
+      'The server exited during its start.',
+      { isPast: 'A later start[, at {again},] does not have this error.' },
+    ],
+    ...{ cause: SIGNALS[signal].meaning, fix },
+  }),
+)
+
+export const UNEXPLAINED_EXIT = rule({
+  ...{ kind: 'does-not-start', signals: ['gave-up'], effects: EFFECTS, judge: unexplainedExit },
+  ...{ impact: 'outage', certainty: 'possible' },
+  title: { isOfData: '{who} does not start: it cannot load its data', else: '{who} ended with an error' },
+  happened: ['The server gave up.'],
+  cause: {
+    isOfData: 'A snapshot or a transaction log is damaged or missing.',
+    else: 'zktune does not know this error. The last "Caused by" below the line names it.',
+  },
+  fix: [
+    { isOfData: FSCK, else: 'Read the exception below the line, and check the configuration with zktune lint.' },
+    { isOfData: REJOIN },
+  ],
+  collect: ['the whole stack trace, the zoo.cfg and the data folder of that server'],
+})
+
+export const RESTART_LOOP = rule({
+  ...{ kind: 'restart-loop', signals: ['started'], effects: EFFECTS, judge: restartLoop },
+  ...{ impact: 'outage', certainty: 'possible' },
+  title: '{who} starts again and again',
+  happened: ['The server started {starts} times within {period}, and logged no error before it ended.'],
+  cause: 'Unless you restarted it, something outside ends the process: a memory limit, or a liveness probe that fails.',
+  fix: [
+    'Read the reason in kubectl describe pod, docker inspect or journalctl -k. OOMKilled means that the memory limit is too low for the heap.',
+    'For a failing probe: allow its command in 4lw.commands.whitelist, and give the start enough time[; loading the data took {load}].',
+  ],
+  collect: ['the output of kubectl describe pod, which zktune doctor also reads'],
+})

@@ -1,0 +1,68 @@
+import { describe, expect, it } from 'vitest'
+import { applyRule } from '../../../src/tools/doctor/apply-rule.ts'
+import { Case } from '../../../src/tools/doctor/case.ts'
+import { originOf, timeless } from '../../../src/tools/doctor/observations.ts'
+import { rule, type Rule } from '../../../src/tools/doctor/rule.ts'
+import { FIRST_RULES, LATER_RULES } from '../../../src/tools/doctor/rules/rules.ts'
+import { SIGNALS, type SignalId } from '../../../src/config/signals/log-signals.ts'
+import { parseRelease } from '../../../src/config/catalogue/release.ts'
+import { randomCase } from './random-case.ts'
+
+const RULES = [...FIRST_RULES, ...LATER_RULES]
+
+function applied(parts: Partial<Rule>, { release = '', subject = '' } = {}) {
+  const row = rule({ ...RULES[1]!, signals: ['many-watches'], ...parts })
+  const sightings = [timeless('many-watches', originOf('zk.log'), '', { amount: 12_000, subject })]
+  const known = { settings: [], logs: [], configured: () => null, release: parseRelease(release) }
+  return applyRule(row, new Case({ ...known, sightings }), [])[0]
+}
+
+describe('the texts of a rule', () => {
+  it('take the first branch that holds', () => {
+    const fix = [{ several: 'a', 'many-watches': 'b', else: 'c' }, { several: 'd' }, { who: null, else: 'e' }]
+    expect(applied({ fix })?.fix).toEqual(['b'])
+  })
+
+  it('leave out a sentence or a part in brackets that has an unknown value', () => {
+    const happened = ['{many-watches} watches[ of {subjects}][ on {who}].', 'It took {slow-requests:time}.']
+    expect(applied({ happened })?.happened).toBe('12,000 watches on the server.')
+  })
+
+  it.each([
+    ['3.5.9', 'Old.'],
+    ['3.5.10', 'New.'],
+    ['3.5', 'New (from ZooKeeper 3.5.10).'],
+    ['', 'New (from ZooKeeper 3.5.10).'],
+  ])('fit the release "%s"', (release, step) => {
+    expect(applied({ fix: [{ '3.5.10+': 'New.', else: 'Old.' }] }, { release })?.fix).toEqual([step])
+  })
+
+  it('keep braces and brackets from a log', () => {
+    expect(applied({ title: 'At {subjects}[ too]' }, { subject: '[::1]/{who}$&' })?.title).toBe('At [::1]/{who}$& too')
+  })
+})
+
+describe('the table of rules', () => {
+  it('has a rule for each signal that is a cause', () => {
+    const used = new Set(RULES.flatMap(({ signals }) => signals))
+    const causes = (Object.keys(SIGNALS) as SignalId[]).filter((id) => SIGNALS[id].role === 'cause')
+    expect(causes.filter((id) => !used.has(id))).toEqual([])
+  })
+
+  it('gives whole sentences for random sightings, and each rule applies to some', () => {
+    const unused = new Set(RULES)
+    for (let seed = 0; seed < 1_500; seed++) {
+      const found = new Case(randomCase(seed, RULES))
+      for (const row of RULES) {
+        for (const { title, happened, cause, fix, collect = [] } of applyRule(row, found, [])) {
+          unused.delete(row)
+          const wrong = [title, happened, cause, fix.join(' '), ...collect].filter(
+            (text) => text === '' || /[{}[\]]|undefined|null|NaN| {2}/.test(text),
+          )
+          if (wrong.length > 0) expect.fail(`seed ${seed}, ${row.kind}: ${JSON.stringify(wrong)}`)
+        }
+      }
+    }
+    expect([...unused].map(({ title }) => title)).toEqual([])
+  })
+})
