@@ -67,6 +67,13 @@ function isPropertyName(node: ts.Identifier): boolean {
   return isMember && parent.name === node
 }
 
+test('only the writers of configuration files reveal a secret in a report', () => {
+  const revealing = filesUnder(join(ROOT, 'src/report'), ['files']).filter((file) =>
+    /\breveal/.test(readFileSync(file, 'utf8')),
+  )
+  expect(revealing.map((file) => relative(ROOT, file))).toEqual(['src/report/recommend/recommendation-files.ts'])
+})
+
 describe('pure folders', () => {
   for (const folder of PURE_FOLDERS) {
     test(`${folder} uses no clock, randomness, timer, promise or process`, () => {

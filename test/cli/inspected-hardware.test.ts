@@ -71,5 +71,5 @@ test('does not take the queues of busy servers for a round trip', () => {
   const busy = { ...summary('quorum_ack_latency', 108), min_quorum_ack_latency: 3, min_fsynctime: 2 }
   const { text, values } = profileOf([server(1, 'leader', { ...syncs(3), ...busy })])
   expect(values).toMatchObject({ roundTrip: 2 })
-  expect(text).toContain('the fastest write had its quorum after 3 ms')
+  expect(text).toContain('the fastest write had its quorum within 4 ms')
 })

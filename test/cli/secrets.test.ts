@@ -1,11 +1,13 @@
 import { chmodSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { inspect } from 'node:util'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { ZktuneError } from '../../src/base/kernel/errors.ts'
 import { failuresOf } from '../../src/cli/shell/failure.ts'
 import { Secret } from '../../src/base/kernel/secret.ts'
 import { allKnobs } from '../../src/config/catalogue/catalogue.ts'
+import { readDeployment } from '../../src/config/files/server-files.ts'
 import { isSecret } from '../../src/config/zoocfg/secrets.ts'
 import { shownDiff } from '../../src/report/recommend/files/changes-diff.ts'
 import { zktune } from './zktune.ts'
@@ -158,6 +160,13 @@ test.each<Record<string, string>>([
       `ZOO_CFG_EXTRA: ssl.keyStore.password=${SECRET} a=b\n      ZOO_PASSWORD: ${SECRET}`,
     ),
   },
+  { 'zoo.cfg': BASE, 'java.env': `JVMFLAGS="-Dzookeeper.ssl.keyStore.password=my ${SECRET} -Dx=$(cat ${SECRET})"\n` },
+  { 'zoo.cfg.j2': `${BASE}snapCount={{ count }}\nssl.keyStore.password=${SECRET}\n` },
+  { 'zoo.cfg': `${BASE}dynamicConfigFile=zoo.cfg.dynamic\n`, 'zoo.cfg.dynamic': `# ${SECRET}\nserver.1=a:1:2;3\n` },
+  {
+    'zk.service': `[Service]\nEnvironment=PASS=${SECRET}\nExecStart=/opt/zk/bin/zkServer.sh start-foreground zoo.cfg\n`,
+    'zoo.cfg': BASE,
+  },
   { 'compose.yml': compose('zookeeper:3.9', `JVMFLAGS: -Dzookeeper.ssl.keyStore.password=${SECRET}`) },
   {
     'compose.yml': compose(
@@ -177,6 +186,11 @@ test.each<Record<string, string>>([
   const path = join(own, Object.keys(files)[0] ?? '')
   const plain = join(mkdtempSync(join(folder, 'plain-')), 'zoo.cfg')
   writeFileSync(plain, BASE)
+  // A renderer can print the whole model, unless the reader refuses the file.
+  const model = await Promise.resolve(path)
+    .then((file) => readDeployment(file))
+    .catch((error: unknown) => error)
+  expect(inspect(model, { depth: null, maxArrayLength: null, maxStringLength: null })).not.toContain(SECRET)
   const commands = [
     ...[[], ['--security'], ['--fix']].map((flags) => ['lint', path, ...flags]),
     ['explain', path, '--all'],

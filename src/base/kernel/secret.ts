@@ -4,17 +4,17 @@ import { NameIndex } from './did-you-mean.ts'
 /** Replaces the value of a secret. */
 export const HIDDEN = '(hidden)'
 
-/** A text that only `reveal` returns. Templates show `HIDDEN`, JSON omits the field, and Node's inspection shows nothing. */
-export class Secret {
-  readonly #text: string
+/** A text, or a value with texts, that only `reveal` returns. Templates show `HIDDEN`, JSON omits the field, and Node's inspection shows nothing. */
+export class Secret<Value = string> {
+  readonly #value: Value
 
-  constructor(text: string) {
-    this.#text = text
+  constructor(value: Value) {
+    this.#value = value
   }
 
   /** Only for configuration files, for the servers of a run, and for comparisons. */
-  reveal(): string {
-    return this.#text
+  reveal(): Value {
+    return this.#value
   }
 
   toString(): string {

@@ -161,7 +161,7 @@ function roundTripOf(servers: readonly CountedServer[]): HardwareValue {
     return missing('followers acknowledge almost as fast as the leader syncs, so the loopback interface stands in.')
   const seen =
     value < ofMeans
-      ? `the fastest write had its quorum after ${fastestMs} ms`
+      ? `the fastest write had its quorum within ${(fastestMs ?? 0) + 1} ms`
       : `a follower acknowledges a write after ${follower.mean.toFixed(2)} ms`
   const how = `${seen}, and the sync explains the rest. Busy servers make this too high; ping between two servers is more exact.`
   return { kind: 'estimated', value, how }

@@ -44,7 +44,7 @@ export function lintFiles(paths: readonly string[], flags: LintFlags, shell: She
   const corrected = new Map<string, string>()
   if (flags.fix === true) {
     for (const { file, text } of files.filter(({ made }) => made === undefined)) {
-      const target = fixFile(file, text, findings, flags, shell)
+      const target = fixFile(file, text.reveal(), findings, flags, shell)
       if (target !== null) corrected.set(file, target)
     }
     const left = findings.flatMap(leftNote)

@@ -55,7 +55,8 @@ export async function doctor(given: readonly string[], flags: DoctorFlags, shell
   const found = diagnose({
     ...{ inputs, data },
     lint: ({ servers, texts }) =>
-      reportedFindings(servers, new UserFiles(texts), isKnown(release) ? zookeeperVersion : {}, shell).findings,
+      reportedFindings(servers, new UserFiles(texts?.reveal()), isKnown(release) ? zookeeperVersion : {}, shell)
+        .findings,
   })
   refuseUnread(found, isPiped)
   const diagnosis = flags.anonymize === true ? anonymized(found, namesIn(inputs)) : found

@@ -1,5 +1,6 @@
 import { randomInt } from 'node:crypto'
 
+import { Secret } from '../../base/kernel/secret.ts'
 import { installedVersion } from '../../harness/ensemble/apache/find-zookeeper.ts'
 import { gather, throwProblems } from '../../base/kernel/problems.ts'
 import type { Problem } from '../../base/kernel/problems.ts'
@@ -82,7 +83,10 @@ export function readPlan(
   const hosts = flags.hosts === undefined ? null : gather(problems, () => readHosts(flags.hosts ?? ''))
   const file = flags.config ?? null
   const start = file === null ? null : gather(problems, () => readStart(file))
-  const config = start && { ...start, ...(typeof fixedConfig === 'string' ? { text: fixedConfig } : fixedConfig) }
+  const config = start && {
+    ...start,
+    ...(typeof fixedConfig === 'string' ? { text: new Secret(fixedConfig) } : fixedConfig),
+  }
   const plan = gather(problems, () =>
     planOf({
       ...{ library, profiles: choices, config, flags, freshSeed: randomInt(FRESH_SEED_END) },

@@ -97,7 +97,7 @@ export async function adviseRemote(flags: RecommendFlags, shell: Shell): Promise
   const inspected = await askServers(flags.connect ?? '', access, shell)
   const release = given ?? inspected.release ?? releaseOf(undefined)
   const reported = inspected.deployment?.servers[0] ?? null
-  const start = reported === null ? null : fixedStart(reported.file, hideSecrets(reported.text), release)
+  const start = reported === null ? null : fixedStart(reported.file, hideSecrets(reported.text.reveal()), release)
   const measured = plan === null ? null : await measure(plan, shell)
   const advice = adviceOf(flags, { startedAt, inspected, release, reported, start, plan, measured })
   writeRecommendation(folder, remoteAdviceFiles(advice, start?.text ?? null))

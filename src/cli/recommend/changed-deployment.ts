@@ -33,11 +33,12 @@ const UNSEEN =
 /** @throws ZktuneError BadConfigValue unless the files differ from the user's in exactly the listed changes */
 export function changedDeployment(recommendation: Recommendation, given: GivenFiles): RecommendedDeployment {
   const { deployment: before, fixedText } = given
-  const original = new Map(before.texts)
+  const original = new Map(before.texts?.reveal())
   const listed = listedChanges(recommendation)
   const [first] = before.servers
   // Only a zoo.cfg that is a file of its own can take comments, and lose lines.
-  const isOwnFile = first !== undefined && first.made === undefined && original.get(resolve(first.file)) === first.text
+  const isOwnFile =
+    first !== undefined && first.made === undefined && original.get(resolve(first.file)) === first.text.reveal()
   const plain = isOwnFile && before.servers.length === 1 ? first : null
   const byHand = new Map(listed.flatMap((change) => whyByHand(change, plain).map((why) => [change, why] as const)))
   const texts = new Map(original)
@@ -60,12 +61,12 @@ interface Prepared {
 export function deploymentWith(
   before: Deployment,
   listed: readonly ListedChange[],
-  { texts, made, byHand }: Prepared = { texts: new Map(before.texts), made: [], byHand: new Map() },
+  { texts, made, byHand }: Prepared = { texts: new Map(before.texts?.reveal()), made: [], byHand: new Map() },
 ): RecommendedDeployment {
-  const original = new Map(before.texts)
+  const original = new Map(before.texts?.reveal())
   const open = listed.filter((change) => !made.includes(change) && !byHand.has(change))
   const edits = new Map(open.map((change) => [editOf(change), change] as const))
-  const { files, refused, deployment: after } = withChanges({ ...before, texts }, [...edits.keys()])
+  const { files, refused, deployment: after } = withChanges({ ...before, texts: new Secret(texts) }, [...edits.keys()])
   for (const [edit, change] of edits) for (const each of refused) if (each.change === edit) byHand.set(change, each.why)
   for (const { file, after: text } of files) texts.set(resolve(file), text)
   checkReadBack(
@@ -83,8 +84,9 @@ export function deploymentWith(
 }
 
 function checkReadBack(before: Deployment, texts: ReadonlyMap<string, string>, changes: readonly ListedChange[]): void {
-  const read = (files: Deployment['texts']): readonly DeployedServer[] => everyServer(before.name, new UserFiles(files))
-  const differences = unlistedDifferences(read(before.texts), read(texts), changes)
+  const read = (files?: ReadonlyMap<string, string>): readonly DeployedServer[] =>
+    everyServer(before.name, new UserFiles(files))
+  const differences = unlistedDifferences(read(before.texts?.reveal()), read(texts), changes)
   if (differences.length === 0) return
   throw new ZktuneError('BadConfigValue', {
     where: before.name,
@@ -121,7 +123,7 @@ function editOf({ key, to }: ListedChange): Change {
 
 /** The files keep their place beside the file of `--config`, so that they find each other. */
 function returnedFiles(before: Deployment, texts: ReadonlyMap<string, string>): RecommendedDeployment['files'] {
-  const original = new Map(before.texts)
+  const original = new Map(before.texts?.reveal())
   const [main = '', ...others] = original.keys()
   // A reader also looks into the manifests beside a file, which mostly describe other programs.
   const isPart = (path: string): boolean =>

@@ -1,4 +1,5 @@
-/** Reads a generated Compose file or StatefulSet as its image would, and compares its servers with the recommended ones. */
+/** Reads a generated file for containers as its image or operator would, and compares its servers with the recommended ones. */
+import { Secret } from '../../base/kernel/secret.ts'
 import { releaseOfVersion } from '../../config/catalogue/release.ts'
 import type { DeployedServer } from '../../config/deployment/deployment.ts'
 import { readJvmOptions } from '../../config/deployment/jvm-options.ts'
@@ -7,19 +8,24 @@ import { valueDifferences } from '../../config/explain/value-diff.ts'
 import { yamlServers } from '../../config/files/container-files.ts'
 import { readServerFiles } from '../../config/files/server-files.ts'
 import { UserFiles } from '../../config/files/user-files.ts'
+import { YamlNode } from '../../config/formats/yaml-node.ts'
 import { RELEASE_DEFAULT } from '../../config/lint/lint.ts'
 import { isPlacement } from '../../config/profile/placement.ts'
 import { propertyLine } from '../../config/zoocfg/properties.ts'
 import type { ContainerFile, ContainerInput } from '../../report/recommend/files/container-settings.ts'
+import { HEAP_SHARE } from '../../report/recommend/files/stackable.ts'
 
 /** @returns the text of the file, and at its top each difference that its comments do not name yet */
 export function withReadBack({ name, text, isForOperator = false }: ContainerFile, input: ContainerInput): string {
-  if (isForOperator) return text
   const named = new Set(
     text.match(/^#.*/gm)?.flatMap((line) => line.match(/(?<=\s|-D|-Dzookeeper\.)\w[\w.-]*\w/g) ?? []),
   )
-  const servers = yamlServers(name, text, null, new UserFiles(), readServerFiles)
-  const differences = new Set(servers.flatMap(({ files }) => differencesOf(files, input, named)))
+  const servers = isForOperator
+    ? [operatedServer(text)]
+    : yamlServers(name, text, null, new UserFiles(), readServerFiles).map(({ files }) => files)
+  // The resource says that its operator has no observers.
+  const wanted = isForOperator ? { ...input, plan: { ...input.plan, observers: 0 } } : input
+  const differences = new Set(servers.flatMap((server) => differencesOf(server, wanted, named)))
   if (differences.size === 0) return text
   const lines = [
     'The servers of this file differ from the recommendation:',
@@ -30,7 +36,7 @@ export function withReadBack({ name, text, isForOperator = false }: ContainerFil
 
 function differencesOf(server: DeployedServer, input: ContainerInput, named: ReadonlySet<string>): readonly string[] {
   const release = releaseOfVersion(input.zookeeperVersion) ?? RELEASE_DEFAULT
-  const [wanted, read] = [new ServerView(wantedServer(input), release), new ServerView(server, release)]
+  const [wanted, read] = [new ServerView(serverWith(input), release), new ServerView(server, release)]
   const isNamed = (key: string): boolean => [key, `zookeeper.${key}`].some((each) => named.has(each))
   const settings = valueDifferences(wanted, read).flatMap(({ key, group, values: [was, is] }) => {
     // Apache always answers srvr.
@@ -47,8 +53,26 @@ function differencesOf(server: DeployedServer, input: ContainerInput, named: Rea
   return [...settings, ...counts.flatMap(([name, is, was]) => (is === was ? [] : `It has ${is} ${name}, not ${was}.`))]
 }
 
-function wantedServer({ settings, jvmOptions }: ContainerInput): DeployedServer {
+/** The part of a server that the resource decides. The operator adds addresses, folders, TLS and metrics. */
+function operatedServer(text: string): DeployedServer {
+  const documents = YamlNode.documents(text)
+  const [document] = 'length' in documents ? documents : []
+  const at = (...path: readonly string[]): YamlNode | undefined => document?.at('spec', 'servers', ...path)
+  const overrides = at('configOverrides', 'zoo.cfg')?.fields.map(({ name, value }) => [name, value.text ?? ''] as const)
+  const members = Array.from(
+    { length: Number(at('roleGroups', 'default', 'replicas')?.text) },
+    (_, index) => [`server.${index + 1}`, `pod-${index}:2888:3888`] as const,
+  )
+  const limitMiB = Number(at('config', 'resources', 'memory', 'limit')?.text?.replace(/Mi$/, ''))
+  const added = at('jvmArgumentOverrides', 'add')?.items.flatMap((item) => item.text ?? []) ?? []
+  return serverWith({
+    settings: new Map<string, string>([...(overrides ?? []), ...members]),
+    jvmOptions: [`-Xmx${Math.floor(limitMiB * HEAP_SHARE)}m`, ...added],
+  })
+}
+
+function serverWith({ settings, jvmOptions }: Pick<ContainerInput, 'settings' | 'jvmOptions'>): DeployedServer {
   const flags = `SERVER_JVMFLAGS='${jvmOptions.join(' ').replaceAll("'", String.raw`'\''`)}'`
   const lines = [...settings].map(([key, value]) => propertyLine(key, value))
-  return { file: 'zoo.cfg', text: lines.join('\n'), jvm: readJvmOptions('java.env', flags) }
+  return { file: 'zoo.cfg', text: new Secret(lines.join('\n')), jvm: readJvmOptions('java.env', flags) }
 }

@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs'
 import { createHash } from 'node:crypto'
 import { resolve } from 'node:path'
 
+import { Secret } from '../../base/kernel/secret.ts'
 import { conditionsOf } from './search-conditions.ts'
 import { refuseFlags } from '../../config/profile/engine-flags.ts'
 import { assert } from '../../base/kernel/assert.ts'
@@ -87,7 +88,7 @@ export async function recommend(given: RecommendFlags, shell: Shell): Promise<Ex
   const flags = resumed === null ? absolute(given) : { ...resumed.flags, ...printing(given) }
   const start = flags.config === undefined ? null : readStart(flags.config)
   const deployment = flags.config === undefined ? null : readDeployment(flags.config)
-  const fileText = start?.text ?? null
+  const fileText = start?.text.reveal() ?? null
   // Finds usage errors before it connects to hosts, whose size the search space depends on.
   const checked = taskOf(flags, start, resumed)
   await using hosts = await openHosts(checked.task.plan, shell)
@@ -245,11 +246,12 @@ function taskOf(
   const tolerate = gather(problems, () => parseCount(flags.tolerate ?? '0', { where: '--tolerate', min: 0, max: 127 }))
   const averageWrites = gather(problems, () => averageWritesOf(flags))
   const tree = flags.tree === undefined ? null : gather(problems, () => parseTree(flags.tree ?? ''))
-  const start = file === null || release === null ? null : startOf(flags.config ?? '', file.text, release, resumed)
+  const start =
+    file === null || release === null ? null : startOf(flags.config ?? '', file.text.reveal(), release, resumed)
   const safe =
     file === null || release === null || start === null
       ? null
-      : safeStart(start, fixedStart(file.file, file.text, release))
+      : safeStart(start, fixedStart(file.file, file.text.reveal(), release))
   const seeded = seed === null ? flags : { ...flags, seed: String(seed) }
   const javaEnv = file !== null && flags.engine === 'apache' && (resumed === null || resumed.heapBytes !== undefined)
   const read = readPlan({ ...withFirstLogDir(seeded), javaEnv }, problems, start?.text ?? null, resumed?.readsAs)
@@ -286,7 +288,7 @@ function taskOf(
   }
   const promising = resumed?.promising ?? promisingChanges(plan)
   const { space, ...conditions } = conditionsOf(whole, plan, { flags, resumed, cores: host.cores, promising })
-  const server = file === null || safe === null ? null : { ...file, text: safe.text }
+  const server = file === null || safe === null ? null : { ...file, text: new Secret(safe.text) }
   const pinned = pinnedPlan(plan, space.pinned)
   const task: RecommendTask = {
     plan: { ...pinned, load: trialLoad(plan, objective, constraints), repeats: 1 },
@@ -323,7 +325,7 @@ function taskOf(
 
 /** The line in the user's file, for a zoo.cfg that is made of another file. */
 function lineInFile(file: StartingServer | null, line: number): number {
-  return file?.made?.lines[line - 1]?.place.line ?? line
+  return file?.made?.lines.reveal()[line - 1]?.place.line ?? line
 }
 
 function optionsHashOf(start: StartingServer | null): string {
@@ -412,7 +414,7 @@ function absolute(flags: RecommendFlags): RecommendFlags {
 
 /** As the journal of a search has it. */
 export function hashOfStart(config: string): string {
-  return hashOf(readStart(config).text)
+  return hashOf(readStart(config).text.reveal())
 }
 
 function hashOf(text: string): string {

@@ -1,5 +1,9 @@
-/** The user's servers, as far as zktune can see them. Every reader produces this model, and every command reads only it. */
+/**
+ * The user's servers, as far as zktune can see them. Every reader produces this model, and every command reads only it.
+ * All that comes unchanged from the user's files is a `Secret`, so the model can be printed whole.
+ */
 import type { ErrorFacts } from '../../base/kernel/errors.ts'
+import { Secret } from '../../base/kernel/secret.ts'
 import type { Release } from '../catalogue/release.ts'
 import type { Environment, MadeLine, Place, UnknownSettings } from '../formats/container.ts'
 import type { ContainerFacts } from '../formats/described-container.ts'
@@ -12,8 +16,8 @@ export interface Deployment {
   readonly name: string
   /** At least one. A zoo.cfg describes one server, which stands for all members of its list. */
   readonly servers: readonly DeployedServer[]
-  /** The bytes of all files that were read, as latin1, by absolute path. They can hold secrets. */
-  readonly texts?: ReadonlyMap<string, string>
+  /** The bytes of all files that were read, as latin1, by absolute path. */
+  readonly texts?: Secret<ReadonlyMap<string, string>>
 }
 
 /** One server. `ServerView` computes its effective settings for a release. */
@@ -21,11 +25,11 @@ export interface DeployedServer {
   /** The name for findings. */
   readonly file: string
   /** The zoo.cfg that the server reads, decoded as latin1. */
-  readonly text: string
+  readonly text: Secret
   /** Undefined: unknown; null: the file does not exist. */
-  readonly myid?: TextFile | null
+  readonly myid?: SecretFile | null
   /** Undefined: unknown; null: the file does not exist. */
-  readonly dynamic?: TextFile | null
+  readonly dynamic?: SecretFile | null
   /** Null or undefined: zktune has seen no options. */
   readonly jvm?: JvmOptions | null
   /** For a container: its limits. */
@@ -35,7 +39,7 @@ export interface DeployedServer {
   /** `file` describes the container. */
   readonly container?: ContainerFacts & { readonly file: string }
   /** The variables of the container or the service, which stand in `file`. */
-  readonly environment?: Environment & { readonly file: string }
+  readonly environment?: Secret<Environment & { readonly file: string }>
   /** Undefined: the text is complete, and all its values are known. */
   readonly unknown?: UnknownSettings
   /** True if the settings are the answers of a running server. */
@@ -55,12 +59,21 @@ export interface TextFile {
   readonly text: string
 }
 
+export interface SecretFile {
+  readonly file: string
+  readonly text: Secret
+}
+
+export function secretFile(read: TextFile | null): SecretFile | null {
+  return read && { file: read.file, text: new Secret(read.text) }
+}
+
 /** The origin of a zoo.cfg that another program generates, or that stands inside of another file. */
 export interface MadeOf {
   /** The program that writes it; null: it stands in the other file as it is. */
   readonly writer: 'container image' | 'HBase' | 'Solr' | 'Ambari' | null
   /** In the order of the lines of the text. */
-  readonly lines: readonly MadeLine[]
+  readonly lines: Secret<readonly MadeLine[]>
   /** Set if the writer is a container image. */
   readonly image?: ImageTable
   /** Position of the container or text in its file. */

@@ -44,7 +44,7 @@ export function nextEdit(view: ServerView, change: Change, files: EditedFiles): 
     const word = { word: `${key}=${value}`, old: old === null ? null : `${key}=${old}` }
     return variableEdit(view.files, source?.name ?? name, word, files)
   }
-  if (made === undefined) return { kind: 'bytes', file, text: setProperty(view.properties, key, value) }
+  if (made === undefined) return { kind: 'bytes', file, text: setProperty(view.properties.reveal(), key, value) }
   if (made.writer === 'Ambari') return impossible('Ambari keeps the settings of a running cluster, not the blueprint')
   const text = files.textOf(file) ?? ''
   const line = source === null || source.kind === 'start script' ? null : source.line
@@ -60,7 +60,9 @@ function lineEdit(
   line: number | null,
   { key, value }: SettingChange,
 ): Edit {
-  const own = made?.lines.findLast((each) => each.text.trim() !== '' && (line === null || each.place.line === line))
+  const own = made?.lines
+    .reveal()
+    .findLast((each) => each.text.trim() !== '' && (line === null || each.place.line === line))
   const start = offsetOf(text, own?.place.line ?? 1)
   const [written = ''] = /^.*/.exec(text.slice(start)) ?? []
   if (line === null && made?.name === null) {

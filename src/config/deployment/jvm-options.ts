@@ -1,20 +1,20 @@
 /** The command line of a server's JVM, as its start script makes it from the user's files and variables. */
 import { bytesOf } from '../../base/kernel/quantity.ts'
-import { secretIndex } from '../../base/kernel/secret.ts'
+import { HIDDEN, Secret, secretIndex } from '../../base/kernel/secret.ts'
 import { ShellVariables } from '../formats/shell-file.ts'
 import type { ShellFile } from '../formats/shell-file.ts'
 import { commandLineOf, DEBIAN, variablesOf, ZK_SERVER } from '../formats/start-script.ts'
 import type { StartScript } from '../formats/start-script.ts'
 import { plainText, tracedWords, whyUnknown } from '../formats/traced-text.ts'
 import type { TextPiece, TracedText } from '../formats/traced-text.ts'
-import { shownOption } from '../zoocfg/secrets.ts'
+import { CUT, shownOption } from '../zoocfg/secrets.ts'
 
 export interface JvmOptions {
   /** For findings that concern no single option. */
   readonly file: string
   readonly script: StartScript
   /** The known `-D` options by name, with the prefix `zookeeper.`. */
-  readonly properties: ReadonlyMap<string, string>
+  readonly properties: ReadonlyMap<string, Secret>
   /** The effective option for each property, also for one with an unknown value. */
   readonly sources: ReadonlyMap<string, JvmOption>
   /** The known options that the user has set, in the order of the command line. */
@@ -25,8 +25,8 @@ export interface JvmOptions {
   readonly ofClient: readonly JvmOption[]
   /** The reason why the JVM may have any further option; null: the lists are complete. */
   readonly others: string | null
-  /** The user's options that do not reach the JVM, or that lose against another one. `why` is a clause. */
-  readonly ineffective: readonly { readonly option: JvmOption; readonly why: string }[]
+  /** The user's options that do not reach the JVM, or that lose against another one. */
+  readonly ineffective: readonly Loss<JvmOption>[]
   readonly heap: Heap
   /** The heap if the user has set it; null: not set, or unknown. */
   readonly heapMaxBytes: number | null
@@ -38,8 +38,9 @@ export interface JvmOptions {
 }
 
 export interface JvmOption {
-  /** Can hold a secret. */
-  readonly text: string
+  readonly text: Secret
+  /** Without its value, unless that is a size, a number or a switch of the JVM itself. `HIDDEN`: the word is no option. */
+  readonly shown: string
   readonly file: string
   /** From 1. */
   readonly line: number
@@ -50,21 +51,30 @@ export interface JvmOption {
   /** The reason why it is unknown, as a clause; null: it is known. */
   readonly why: string | null
   /** Where its parts stand. */
-  readonly pieces: TracedText
+  readonly pieces: Secret<TracedText>
 }
 
+/** An option before it leaves this file. */
+type Word = Omit<JvmOption, 'text' | 'shown' | 'pieces'> & { readonly text: string; readonly pieces: TracedText }
+
 /** The maximum heap. */
-type Heap =
-  | { readonly kind: 'known'; readonly bytes: number; readonly option: JvmOption }
+type Heap<Option = JvmOption> =
+  | { readonly kind: 'known'; readonly bytes: number; readonly option: Option }
   /** No `-Xmx`: Java takes a share of the memory. `option` null: Java's default of 25 %. */
-  | { readonly kind: 'share'; readonly percent: number; readonly option: JvmOption | null }
+  | { readonly kind: 'share'; readonly percent: number; readonly option: Option | null }
   | { readonly kind: 'unknown'; readonly why: string }
 
-type Collector =
+type Collector<Option = JvmOption> =
   /** `name` as in `-XX:+Use…GC`, such as `G1` or `Z`. */
-  | { readonly kind: 'known'; readonly name: string; readonly option: JvmOption }
+  | { readonly kind: 'known'; readonly name: string; readonly option: Option }
   | { readonly kind: 'default' }
   | { readonly kind: 'unknown'; readonly why: string }
+
+interface Loss<Option> {
+  readonly option: Option
+  /** A clause. */
+  readonly why: string
+}
 
 interface RefusedOption {
   readonly option: string
@@ -103,23 +113,44 @@ export function jvmOptionsOf(file: string, script: StartScript, shell: ShellVari
   ]
   const all = words.map((word) => optionOf(word, file)).filter(({ text }) => text !== '')
   const last = new Map(all.map((option) => [optionName(option.text), option]))
-  const sources = new Map([...last].flatMap(([name, each]) => (name.startsWith('-D') ? [[name.slice(2), each]] : [])))
-  const options = all.filter(({ why, isOfScript }) => why === null && !isOfScript)
+  // People write a colon for the equals sign, and Java then takes the value for a part of the name.
+  const sources = [...last].flatMap(([name, word]) =>
+    name.startsWith('-D') ? [[name.slice(2).replace(/:.*/s, `:${CUT}`), word] as const] : [],
+  )
+  const own = all.filter(({ why, isOfScript }) => why === null && !isOfScript)
   const others = all.find(isOpen)?.why ?? null
-  const heap = heapOf(last, others)
+  const [heap, collector] = [heapOf(last, others), collectorOf(all, others)]
+  // Callers compare options by their identity.
+  const options = new Map(all.map((word) => [word, concealed(word)]))
+  const optionFor = (word: Word): JvmOption => options.get(word) ?? concealed(word)
+  const ofClient = tracedWords(shell.expanded('$CLIENT_JVMFLAGS')).map((word) => optionOf(word, file))
+  const losses = [...overridden(own, last, script), ...unused(shell, all, script, file)]
   return {
-    ...{ file, script, sources, options, others, heap },
-    properties: new Map([...sources].flatMap(([name, { text, why }]) => (why === null ? [[name, valueOf(text)]] : []))),
-    unknown: all.filter(({ why }) => why !== null),
-    ofClient: tracedWords(shell.expanded('$CLIENT_JVMFLAGS'))
-      .map((word) => optionOf(word, file))
-      .filter(({ why }) => why === null),
-    ineffective: [...overridden(options, last, script), ...unused(shell, all, script, file)],
+    ...{ file, script, others, options: own.map(optionFor) },
+    sources: new Map(sources.map(([name, word]) => [name, optionFor(word)])),
+    properties: new Map(
+      sources.flatMap(([name, { text, why }]) => (why === null ? [[name, new Secret(valueOf(text))]] : [])),
+    ),
+    unknown: all.filter(({ why }) => why !== null).map(optionFor),
+    ofClient: ofClient.filter(({ why }) => why === null).map(concealed),
+    ineffective: losses.map(({ option, why }) => ({ option: optionFor(option), why })),
+    heap:
+      heap.kind === 'unknown'
+        ? heap
+        : heap.kind === 'known'
+          ? { ...heap, option: optionFor(heap.option) }
+          : { ...heap, option: heap.option && optionFor(heap.option) },
     heapMaxBytes: heap.kind === 'known' && !heap.option.isOfScript ? heap.bytes : null,
-    collector: collectorOf(all, others),
-    collectors: [...last.values()].filter(({ text, why }) => COLLECTOR.test(text) && why === null),
-    refused: options.flatMap((option) => [...refusalOf(option), ...quoted(option, script)]),
+    collector: collector.kind === 'known' ? { ...collector, option: optionFor(collector.option) } : collector,
+    collectors: [...last.values()].filter(({ text, why }) => COLLECTOR.test(text) && why === null).map(optionFor),
+    refused: own.flatMap((word) => [...refusalOf(word), ...quoted(word, script)]),
   }
+}
+
+function concealed({ text, pieces, ...rest }: Word): JvmOption {
+  // Any other word can be the rest of a password with a blank.
+  const shown = /^(-\D|@)/.test(text) || rest.why !== null ? shownOption(text) : HIDDEN
+  return { ...rest, shown, text: new Secret(text), pieces: new Secret(pieces) }
 }
 
 /** The part that options share if the later one replaces the earlier one, such as `-Xmx` or `-Djute.maxbuffer`. */
@@ -132,7 +163,7 @@ function valueOf(text: string): string {
   return text.startsWith(HEAP) ? text.slice(HEAP.length) : text.replace(/^[^=]*=?/, '')
 }
 
-function optionOf(pieces: TracedText, file: string): JvmOption {
+function optionOf(pieces: TracedText, file: string): Word {
   const origin = pieces.find((piece) => piece.origin !== null)?.origin ?? null
   const text = plainText(pieces)
   const why = whyUnknown(pieces)
@@ -146,12 +177,12 @@ function optionOf(pieces: TracedText, file: string): JvmOption {
 }
 
 /** Whether not even the name of the option is known. */
-function isOpen({ pieces }: JvmOption): boolean {
+function isOpen({ pieces }: Word): boolean {
   const index = pieces.findIndex(({ doubt }) => doubt?.about === 'text')
   return index >= 0 && /^(-|-X|-XX:[^=]*|-D[^=]*)?$/.test(plainText(pieces.slice(0, index)))
 }
 
-function heapOf(last: ReadonlyMap<string, JvmOption>, others: string | null): Heap {
+function heapOf(last: ReadonlyMap<string, Word>, others: string | null): Heap<Word> {
   const option = last.get(HEAP) ?? last.get(HEAP_SHARE) ?? null
   const why = option?.why ?? (option === null || option.isOfScript ? others : null)
   if (why !== null) return { kind: 'unknown', why }
@@ -163,7 +194,7 @@ function heapOf(last: ReadonlyMap<string, JvmOption>, others: string | null): He
   return { kind: 'unknown', why: `Java does not accept ${option.text}` }
 }
 
-function collectorOf(all: readonly JvmOption[], others: string | null): Collector {
+function collectorOf(all: readonly Word[], others: string | null): Collector<Word> {
   const off = new Map(all.map(({ text }, index) => [text.replace('-XX:-', '-XX:+'), { text, index }]))
   const option = all.findLast(({ text }) => COLLECTOR.test(text) && off.get(text)?.text === text)
   const why = option?.why ?? (option === undefined || option.isOfScript ? others : null)
@@ -172,10 +203,10 @@ function collectorOf(all: readonly JvmOption[], others: string | null): Collecto
 }
 
 function overridden(
-  options: readonly JvmOption[],
-  last: ReadonlyMap<string, JvmOption>,
+  options: readonly Word[],
+  last: ReadonlyMap<string, Word>,
   script: StartScript,
-): JvmOptions['ineffective'] {
+): readonly Loss<Word>[] {
   return options.flatMap((option) => {
     const name = optionName(option.text)
     const winner = (name === HEAP_SHARE ? last.get(HEAP) : undefined) ?? last.get(name)
@@ -186,12 +217,7 @@ function overridden(
 }
 
 /** The options in assignments that reach neither the server nor the client. */
-function unused(
-  shell: ShellVariables,
-  all: readonly JvmOption[],
-  script: StartScript,
-  file: string,
-): JvmOptions['ineffective'] {
+function unused(shell: ShellVariables, all: readonly Word[], script: StartScript, file: string): readonly Loss<Word>[] {
   const identity = ({ origin, text }: TextPiece): string => `${origin?.file}:${origin?.line}:${text}`
   const ofClient = tracedWords(shell.expanded('$CLIENT_JVMFLAGS'))
   const seen = new Set([...all.map(({ pieces }) => pieces), ...ofClient].flat().map(identity))
@@ -208,7 +234,7 @@ function unused(
 }
 
 /** The script passes quotes in a value on to Java, which takes the word for its main class. Bitnami's script drops some. */
-function quoted({ text, file, line, variable }: JvmOption, script: StartScript): readonly RefusedOption[] {
+function quoted({ text, file, line, variable }: Word, script: StartScript): readonly RefusedOption[] {
   const isPassedOn =
     variable?.startsWith('KAFKA_') === true || (script === ZK_SERVER && variable?.endsWith('JVMFLAGS') === true)
   // The value of a property can be a secret.
@@ -219,7 +245,7 @@ function quoted({ text, file, line, variable }: JvmOption, script: StartScript):
 }
 
 /** Options for memory and `-XX:` in the wrong letter case, and sizes that Java cannot read. */
-function refusalOf({ text: option, file, line }: JvmOption): readonly RefusedOption[] {
+function refusalOf({ text: option, file, line }: Word): readonly RefusedOption[] {
   const shown = shownOption(option)
   if (/^-xx:/i.test(option)) {
     const meant = `-XX:${shown.slice(4)}${shown === option ? '' : '=…'}`

@@ -21,20 +21,20 @@ export function nextOptionEdit(server: DeployedServer, change: OptionChange, fil
   if (!PLAIN_TEXT.test(text) || /[ *]/.test(text))
     return impossible('the start script would split or expand the option')
   if (jvm === null) return firstOption(server, text, files)
-  const doubtful = jvm.unknown.find((option) => optionName(option.text) === optionName(text))?.why ?? null
+  const doubtful = jvm.unknown.find((option) => optionName(option.shown) === optionName(text))?.why ?? null
   if (doubtful !== null) return impossible(`its value is unknown, because ${doubtful}`)
   if (change.kind === 'heap') return heapEdit(server, jvm, change.mebibytes, files)
   const collector = COLLECTOR.test(text) && jvm.collector.kind === 'known' ? jvm.collector.option : undefined
   const old = collector ?? lastOption(jvm, optionName(text))
-  if (old?.text === text) return null
+  if (old?.text.reveal() === text) return null
   // Java refuses to start with two collectors.
   if (collector?.isOfScript === true)
-    return added(server, jvm, null, `${collector.text.replace('+', '-')} ${text}`, files)
+    return added(server, jvm, null, `${collector.shown.replace('+', '-')} ${text}`, files)
   return replaced(server, old, text, files) ?? added(server, jvm, old?.variable ?? null, text, files)
 }
 
 function lastOption({ options }: JvmOptions, name: string): JvmOption | undefined {
-  return options.findLast(({ text }) => optionName(text) === name)
+  return options.findLast(({ shown }) => optionName(shown) === name)
 }
 
 /** The initial heap comes first, while the old maximum still tells whether the two were equal. */
@@ -42,7 +42,7 @@ function heapEdit(server: DeployedServer, jvm: JvmOptions, mebibytes: number, fi
   const { heap, script } = jvm
   if (heap.kind === 'known' && heap.bytes === mebibytes * MIB) return null
   const initial = lastOption(jvm, '-Xms')
-  const initialBytes = bytesOf(initial?.text.slice('-Xms'.length) ?? '', 'java') ?? 0
+  const initialBytes = bytesOf(initial?.shown.slice('-Xms'.length) ?? '', 'java') ?? 0
   const follows = initialBytes > mebibytes * MIB || (heap.kind === 'known' && initialBytes === heap.bytes)
   const [old, text] = follows
     ? [initial, `-Xms${mebibytes}m`]
@@ -56,7 +56,7 @@ function heapEdit(server: DeployedServer, jvm: JvmOptions, mebibytes: number, fi
 
 /** @returns null unless the part that changes is written in one place */
 function replaced(server: DeployedServer, old: JvmOption | undefined, text: string, files: EditedFiles): Edit | null {
-  const pieces = old?.pieces.filter((each) => each.text !== '') ?? []
+  const pieces = old?.pieces.reveal().filter((each) => each.text !== '') ?? []
   const index = pieces.findLastIndex(({ origin }) => origin !== null)
   const { text: written = '', origin = null } = pieces[index] ?? {}
   const [head, tail] = [plainText(pieces.slice(0, index)), plainText(pieces.slice(index + 1))]
@@ -65,7 +65,8 @@ function replaced(server: DeployedServer, old: JvmOption | undefined, text: stri
   const { file, offset, variable } = origin
   if (offset !== null && files.textOf(file)?.startsWith(written, offset) === true)
     return { kind: 'text', file, start: offset, end: offset + written.length, text: part }
-  if (variable === null || server.environment?.variables.some(({ name }) => name === variable) !== true) return null
+  if (variable === null || server.environment?.reveal().variables.some(({ name }) => name === variable) !== true)
+    return null
   return variableEdit(server, variable, { word: part, old: written }, files)
 }
 
@@ -81,7 +82,9 @@ function added(
   const lists = variablesOf(script).filter((name) => /FLAGS$|_OPTS$/.test(name))
   const usual = script.optionVariable === 'JAVA_OPTS' || script === ZK_SERVER ? options.at(-1)?.variable : null
   const name = [preferred, usual].find((each) => lists.includes(each ?? '')) ?? script.optionVariable
-  const inScript = options.findLast(({ file, variable }) => variable === name && file !== server.environment?.file)
+  const inScript = options.findLast(
+    ({ file, variable }) => variable === name && file !== server.environment?.reveal().file,
+  )
   if (server.environment !== undefined && inScript === undefined)
     return variableEdit(server, name, { word: text, old: null }, files)
   return lineFor(inScript?.file ?? jvm.file, name, text, files)

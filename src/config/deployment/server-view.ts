@@ -11,9 +11,9 @@ import { javaTrim, readProperties } from '../zoocfg/properties.ts'
 import type { Properties, PropertyEntry } from '../zoocfg/properties.ts'
 import { isBefore } from '../catalogue/release.ts'
 import type { Release } from '../catalogue/release.ts'
-import { shownKey, shownValue } from '../zoocfg/secrets.ts'
+import { shownKey, shownProperty, shownValue } from '../zoocfg/secrets.ts'
 import type { ServerLine } from '../zoocfg/server-line.ts'
-import type { EffectiveSetting, MadeOf, DeployedServer, TextFile } from './deployment.ts'
+import type { EffectiveSetting, MadeOf, DeployedServer, SecretFile } from './deployment.ts'
 import { MEMBER_LIST } from './evidence.ts'
 import type { Evidence } from './evidence.ts'
 import type { FolderFacts } from './host-facts.ts'
@@ -58,7 +58,7 @@ type SiteTexts = Pick<Site, 'mend' | 'fix' | 'effect' | 'severity'>
 export class ServerView {
   readonly files: DeployedServer
   readonly release: Release
-  readonly properties: Properties
+  readonly properties: Secret<Properties>
   /** All lines, including duplicates, in the order of the file. For their values, see `knownLines`. */
   readonly lines: readonly Line[]
   /** Lines of the dynamic file, if any. */
@@ -72,9 +72,9 @@ export class ServerView {
     this.#evidence = evidence
     this.files = files
     this.release = release
-    this.properties = readProperties(files.text)
-    this.lines = linesOf(this.properties).map((line) => inItsPlace(line, files.made))
-    this.dynamicLines = this.dynamic === null ? [] : linesOf(readProperties(this.dynamic.text))
+    this.properties = new Secret(readProperties(files.text.reveal()))
+    this.lines = linesOf(this.properties.reveal()).map((line) => inItsPlace(line, files.made))
+    this.dynamicLines = this.dynamic === null ? [] : linesOf(readProperties(this.dynamic.text.reveal()))
     this.#byKey = new Map(this.lines.map((line) => [line.key, line]))
     this.#members = readMembers(settingsOf(this.#memberLines, release), noFindings())
   }
@@ -84,11 +84,11 @@ export class ServerView {
     return this.#members
   }
 
-  get dynamic(): TextFile | null {
+  get dynamic(): SecretFile | null {
     return this.files.dynamic ?? null
   }
 
-  get myid(): TextFile | null {
+  get myid(): SecretFile | null {
     return this.files.myid ?? null
   }
 
@@ -144,9 +144,10 @@ export class ServerView {
     return [...values, ...options.flatMap((name) => this.property(name) ?? [])]
   }
 
-  /** A JVM property by its full name; null if it is not set. */
+  /** A JVM property by its full name, without secrets; null if it is not set. */
   property(name: string): string | null {
-    const value = this.jvm?.properties.get(name) ?? null
+    const whole = this.jvm?.properties.get(name)?.reveal()
+    const value = whole === undefined ? null : shownProperty(name, whole)
     this.#evidence?.add({ server: this, subject: `-D${name}`, why: this.#whyPropertyUnknown(name, this.jvm?.others) })
     return value
   }
@@ -230,14 +231,14 @@ export class ServerView {
     const value = property === undefined ? undefined : this.jvm?.properties.get(property)
     const option = property === undefined ? undefined : this.jvm?.sources.get(property)
     if (property === undefined || value === undefined || option === undefined) return null
-    return { property, value: shownValue(key, value), file: option.file, line: option.line }
+    return { property, value: shownValue(key, value.reveal()), file: option.file, line: option.line }
   }
 
   /** The effective text of a setting with its secrets and comments; null: not set. */
   whole(key: string): Secret | null {
     const option = this.jvm?.properties.get(this.jvmSetting(key)?.property ?? '')
     const member = isMemberKey(key) ? this.dynamicLines.findLast((line) => line.key === key) : undefined
-    return option === undefined ? ((member ?? this.line(key))?.whole ?? null) : new Secret(option)
+    return option ?? (member ?? this.line(key))?.whole ?? null
   }
 
   /** The effective number: the value if it is valid, otherwise the default; null if there is no default. */
@@ -309,7 +310,7 @@ export class ServerView {
 
   /** The number in myid; null when it is not known. */
   get id(): number | null {
-    const [first = ''] = this.myid?.text.split(/\r\n|\n|\r/) ?? []
+    const [first = ''] = this.myid?.text.reveal().split(/\r\n|\n|\r/) ?? []
     return /^[+-]?\d+$/.test(first) ? Number(first) : null
   }
 
@@ -368,7 +369,7 @@ function isOfJvmAlone(key: string): boolean {
 }
 
 function inItsPlace(line: Line, made: MadeOf | undefined): Line {
-  const source = made?.lines[line.entry.line - 1]
+  const source = made?.lines.reveal()[line.entry.line - 1]
   if (source === undefined) return line
   const { place, variable } = source
   return { ...line, entry: { ...line.entry, ...place }, ...(variable === undefined ? {} : { variable }) }

@@ -31,7 +31,8 @@ export function impossible(why: string): Edit {
   return { kind: 'impossible', why }
 }
 
-export function variableEdit({ environment }: DeployedServer, name: string, change: NewText, files: EditedFiles): Edit {
+export function variableEdit(server: DeployedServer, name: string, change: NewText, files: EditedFiles): Edit {
+  const environment = server.environment?.reveal()
   const text = 'value' in change ? change.value : change.word
   if (environment === undefined) return impossible(`the file that sets ${name} is not known`)
   if (!PLAIN_TEXT.test(text)) return impossible(`the value would need escapes in ${name}`)

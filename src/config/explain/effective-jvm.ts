@@ -25,10 +25,10 @@ function heapOf({ heap, script, ineffective }: JvmOptions, isAssumed: boolean): 
       : [HEAP_SHARE, `${heap.percent} % of the memory`]
   const valued = (origin: ValueOrigin): EffectiveValue => ({ key: knob.key, knob, value, origin })
   if (heap.option?.isOfScript === false) return valued(originOf(heap.option))
-  const lost = ineffective.findLast(({ option }) => /^-(Xmx|XX:Max(HeapSize|RAMPercentage)=)/.test(option.text))
+  const lost = ineffective.findLast(({ option }) => /^-(Xmx|XX:Max(HeapSize|RAMPercentage)=)/.test(option.shown))
   if (lost !== undefined) {
-    const { file, line, text } = lost.option
-    return valued({ kind: 'replaced', file, line, written: text, because: lost.why })
+    const { file, line, shown } = lost.option
+    return valued({ kind: 'replaced', file, line, written: shown, because: lost.why })
   }
   const rule = `default of ${heap.option === null ? 'Java' : script.name}${isAssumed ? '; no java.env found' : ''}`
   return valued({ kind: 'derived', rule })
@@ -46,8 +46,8 @@ function collectorOf({ collector, script }: JvmOptions): EffectiveValue {
   return { ...named, value: name, origin }
 }
 
-function originOf({ text, file, line, variable }: JvmOption): ValueOrigin {
-  return { kind: 'option', option: text, file, line, variable }
+function originOf({ shown, file, line, variable }: JvmOption): ValueOrigin {
+  return { kind: 'option', option: shown, file, line, variable }
 }
 
 function unknown(knob: Knob, why: string): EffectiveValue {

@@ -1,4 +1,5 @@
 /** The settings of a running server, from the command `conf` and the JVM properties of its AdminServer. */
+import { Secret } from '../../base/kernel/secret.ts'
 import { findKnob } from '../catalogue/catalogue.ts'
 import { keyOfProperty } from '../catalogue/jvm-property.ts'
 import { isMemberKey } from '../zoocfg/members.ts'
@@ -75,10 +76,10 @@ function runningServer(reported: ReportedSettings): DeployedServer {
   const id = conf.get('serverId')
   return {
     file: name,
-    text: [...lines, ...members, ''].join('\n'),
+    text: new Secret([...lines, ...members, ''].join('\n')),
     isRunning: true,
     unknown: { keys: new Map(hasList || isStandalone ? [] : [['server.N', UNREPORTED]]), others: UNREPORTED },
-    ...(hasList && id !== undefined ? { myid: { file: 'myid', text: `${id}\n` } } : {}),
+    ...(hasList && id !== undefined ? { myid: { file: 'myid', text: new Secret(`${id}\n`) } } : {}),
   }
 }
 

@@ -26,7 +26,7 @@ const NOT_EFFECTIVE = 'the changed file does not give the server this value'
 
 /** Applies each change to all servers, or to none. Every edit is read back, and counts only if the server gets the value. */
 export function withChanges(deployment: Deployment, changes: readonly Change[]): ChangedDeployment {
-  const { name, texts = [] } = deployment
+  const [name, texts] = [deployment.name, deployment.texts?.reveal()]
   const original = new UserFiles(texts)
   const refused: ChangedDeployment['refused'][number][] = []
   const edited = new Map<string, string>()

@@ -2,6 +2,7 @@
 import { existsSync, readdirSync, statSync } from 'node:fs'
 import { basename, dirname, join, posix, resolve } from 'node:path'
 
+import { Secret } from '../../base/kernel/secret.ts'
 import { JVM_FILES, ZK_SERVER } from '../formats/start-script.ts'
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import type { ErrorFacts } from '../../base/kernel/errors.ts'
@@ -25,7 +26,7 @@ import type { DescribedContainer, EmbeddedText, FilesBeside } from '../formats/d
 import { environmentIn } from '../formats/env-file.ts'
 import { isManifest, Manifests } from '../formats/kubernetes.ts'
 import { jvmOptionsOf, shellFor } from '../deployment/jvm-options.ts'
-import type { DeployedServer, TextFile } from '../deployment/deployment.ts'
+import { secretFile, type DeployedServer, type TextFile } from '../deployment/deployment.ts'
 import { findEntry, readProperties } from '../zoocfg/properties.ts'
 import { YamlNode } from '../formats/yaml-node.ts'
 import { besidePath } from './user-files.ts'
@@ -272,10 +273,10 @@ function madeFiles(
   const { lines, myid, unknown } = imageFiles(image, environment, place)
   return {
     file,
-    text: `${lines.map(({ text }) => text).join('\n')}\n`,
-    ...(myid === undefined ? {} : { myid: myid === null ? null : { file, text: myid } }),
+    text: new Secret(`${lines.map(({ text }) => text).join('\n')}\n`),
+    ...(myid === undefined ? {} : { myid: myid === null ? null : { file, text: new Secret(myid) } }),
     ...(unknown.keys.size === 0 && unknown.others === null ? {} : { unknown }),
-    made: { writer: 'container image', image, lines, place, name },
+    made: { writer: 'container image', image, lines: new Secret(lines), place, name },
   }
 }
 
@@ -285,9 +286,9 @@ function mountedId(
   container: DescribedContainer,
   files: UserFiles,
 ): Pick<DeployedServer, 'myid'> {
-  const mounted = container.mountedAt(`${findEntry(readProperties(text), 'dataDir')?.value ?? ''}/myid`)
-  if (mounted?.kind === 'text') return { myid: { file, text: mounted.text.text } }
-  const myid = mounted?.kind === 'file' ? files.bytes(besidePath(file, mounted.path)) : null
+  const mounted = container.mountedAt(`${findEntry(readProperties(text.reveal()), 'dataDir')?.value ?? ''}/myid`)
+  if (mounted?.kind === 'text') return { myid: { file, text: new Secret(mounted.text.text) } }
+  const myid = mounted?.kind === 'file' ? secretFile(files.bytes(besidePath(file, mounted.path))) : null
   return myid === null ? {} : { myid }
 }
 
@@ -336,7 +337,10 @@ function jvmIn(
   const shell = shellWith(file, script, environment)
   for (const each of scripts) shell.read(each)
   const jvm = jvmOptionsOf(file, script, shell)
-  return { environment, jvm: { ...jvm, heapMaxBytes: jvm.heap.kind === 'known' ? jvm.heap.bytes : null } }
+  return {
+    environment: new Secret(environment),
+    jvm: { ...jvm, heapMaxBytes: jvm.heap.kind === 'known' ? jvm.heap.bytes : null },
+  }
 }
 
 /** @throws ZktuneError BadConfigValue if the blueprint has no settings of ZooKeeper */
@@ -356,8 +360,8 @@ function ambariServer(file: string, { lines, heap }: Blueprint): DeployedServer 
   const environment = { variables: heap === null ? [] : [heap], missing: [{ name: null, why, place }], addition: null }
   return {
     file,
-    text: `${lines.map(({ text }) => text).join('\n')}\n`,
-    made: { writer: 'Ambari', lines, place, name: null },
+    text: new Secret(`${lines.map(({ text }) => text).join('\n')}\n`),
+    made: { writer: 'Ambari', lines: new Secret(lines), place, name: null },
     unknown: { keys: new Map(), others: why },
     jvm: jvmOptionsOf(file, script, shellWith(file, script, environment)),
     note: `${file}: an Ambari blueprint has only overrides. The complete file is ${complete}.`,
@@ -374,10 +378,10 @@ function embeddedFiles(file: string, { name, text, placeOfLine, others }: Embedd
   const members = dynamic === undefined ? undefined : others.get(basename(dynamic))
   return {
     file,
-    text: bytes,
-    ...(members === undefined ? {} : { dynamic: { file, text: members } }),
+    text: new Secret(bytes),
+    ...(members === undefined ? {} : { dynamic: { file, text: new Secret(members) } }),
     ...(unknown === undefined ? {} : { unknown }),
-    made: { writer: null, lines, place: placeOfLine(0), name },
+    made: { writer: null, lines: new Secret(lines), place: placeOfLine(0), name },
   }
 }
 

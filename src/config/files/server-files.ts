@@ -3,13 +3,14 @@ import { existsSync, readdirSync, statSync } from 'node:fs'
 import { basename, dirname, isAbsolute, join, resolve } from 'node:path'
 
 import { CONFIGURATION_BYTES_MAX, readInputFile } from '../../base/io/input-file.ts'
+import { Secret } from '../../base/kernel/secret.ts'
 import { jvmBeside } from './jvm-files.ts'
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import { whyElsewhere } from './own-server.ts'
 import { decodedText, formatOf, isOtherFormat } from '../formats/configuration-format.ts'
 import { readHadoopXml, rootElement } from '../formats/hadoop-xml.ts'
 import { hasServerSettings, hbaseLines } from '../formats/hbase-site.ts'
-import type { DeployedServer, Deployment, TextFile } from '../deployment/deployment.ts'
+import { secretFile, type DeployedServer, type Deployment, type TextFile } from '../deployment/deployment.ts'
 import { findEntry, javaTrim, readProperties } from '../zoocfg/properties.ts'
 import { deployedSettings } from '../profile/deployed-settings.ts'
 import type { StartingServer } from '../profile/deployed-settings.ts'
@@ -52,7 +53,11 @@ export function configurationsAt(path: string): readonly string[] {
 
 /** The servers that a file describes. @param path of the file; `FILE#NAME` selects one of several */
 export function readDeployment(path: string, files = new UserFiles()): Deployment {
-  return { name: path, servers: distinctServers(path, files).map((server) => server.files), texts: files.texts }
+  return {
+    name: path,
+    servers: distinctServers(path, files).map((server) => server.files),
+    texts: new Secret(files.texts),
+  }
 }
 
 /** Also the containers that mount the same zoo.cfg. */
@@ -119,7 +124,7 @@ function distinctServers(path: string, files = new UserFiles(), named: string | 
     const { file, made, jvm, host, container } = server.files
     const facts = [
       file,
-      jvm?.options.map(({ text }) => text),
+      jvm?.options.map(({ text }) => text.reveal()),
       host?.memoryBytes,
       container?.volumes.map((each) => each.path),
     ]
@@ -163,7 +168,7 @@ function namedServers(path: string, files: UserFiles, named: string | null): rea
 function checkedServer(server: DeployedServer, file: string): DeployedServer {
   const content = otherContent(
     file.replace(TEMPLATE_ENDING, ''),
-    readProperties(server.text),
+    readProperties(server.text.reveal()),
     server.unknown !== undefined,
   )
   if (content === null) return server
@@ -194,8 +199,8 @@ function templateServer(path: string, text: string, files: UserFiles): DeployedS
   const { lines, unknown } = templateSettings(text)
   const made = lines.map((line, index) => ({ text: line, place: { line: index + 1, column: 1 } }))
   return {
-    ...{ file, text: lines.join('\n'), unknown },
-    made: { writer: null, lines: made, place: { line: 1, column: 1 }, name: null },
+    ...{ file, text: new Secret(lines.join('\n')), unknown },
+    made: { writer: null, lines: new Secret(made), place: { line: 1, column: 1 }, name: null },
     jvm: path === STDIN ? null : jvmBeside(file, files),
     note: `${file}: this is a template. Values from placeholders, loops and conditions are unknown.`,
   }
@@ -214,17 +219,17 @@ function serverFilesOf(file: string, text: string, files: UserFiles): DeployedSe
   const isHere = dataDir !== null && existsSync(dataDir)
   const why = isHere ? whyElsewhere(file, members?.text ?? text, dataDir, valueOf('clientPortAddress')) : null
   const host = isHere && why === null ? hostFactsOf(dataDir, valueOf('dataLogDir')) : null
-  const myid = host === null || dataDir === null ? undefined : textFile(join(dataDir, 'myid'))
+  const myid = host === null || dataDir === null ? undefined : secretFile(textFile(join(dataDir, 'myid')))
   const name = isStdin ? 'stdin' : file
   return {
     file: name,
-    text,
+    text: new Secret(text),
     ...(why === null ? {} : { note: `${name}: ${why}, so its folders, myid and limits are not checked.` }),
     host,
     jvm: isStdin ? null : jvmBeside(file, files),
     // Pulsar's start script changes to the folder of Pulsar.
     ...(/^zookeeper\.conf$/i.test(basename(file)) ? { hasFixedFolder: true } : {}),
-    ...(dynamic === null ? {} : { dynamic: members }),
+    ...(dynamic === null ? {} : { dynamic: secretFile(members) }),
     ...(myid === undefined ? {} : { myid }),
   }
 }
@@ -237,8 +242,8 @@ function solrServer(file: string, text: string): DeployedServer {
   const added = solrLines(readProperties(text)).map((line) => ({ text: line, place, variable: null }))
   return {
     file: file === STDIN ? 'stdin' : file,
-    text: `${[...own, ...added].map((line) => line.text).join('\n')}\n`,
-    made: { writer: 'Solr', lines: [...own, ...added], place, name: null },
+    text: new Secret(`${[...own, ...added].map((line) => line.text).join('\n')}\n`),
+    made: { writer: 'Solr', lines: new Secret([...own, ...added]), place, name: null },
   }
 }
 
@@ -247,9 +252,9 @@ function hbaseServer(file: string, text: string): DeployedServer {
   const properties = readHadoopXml(text)
   if (hasServerSettings(properties)) {
     const lines = hbaseLines(properties)
-    const made = { writer: 'HBase', lines, place: { line: 1, column: 1 }, name: null } as const
+    const made = { writer: 'HBase', lines: new Secret(lines), place: { line: 1, column: 1 }, name: null } as const
     const note = `${file}: these are the settings of ZooKeeper servers that HBase starts (HBASE_MANAGES_ZK=true). For other servers, name their zoo.cfg.`
-    return { file, text: `${lines.map((line) => line.text).join('\n')}\n`, made, note }
+    return { file, text: new Secret(`${lines.map((line) => line.text).join('\n')}\n`), made, note }
   }
   throw new ZktuneError('BadConfigValue', {
     where: file,

@@ -3,6 +3,7 @@ import { existsSync, readdirSync, statSync } from 'node:fs'
 import { basename, isAbsolute, join } from 'node:path'
 
 import { ZktuneError } from '../../base/kernel/errors.ts'
+import { Secret } from '../../base/kernel/secret.ts'
 import { shellWith } from '../deployment/container-jvm.ts'
 import type { DeployedServer } from '../deployment/deployment.ts'
 import { jvmOptionsOf } from '../deployment/jvm-options.ts'
@@ -62,7 +63,7 @@ export function unitServer(
   const host = server.host ?? { dataDir: null, dataLogDir: null, somaxconn: null, memoryBytes, cores }
   return {
     ...server,
-    environment,
+    environment: new Secret(environment),
     jvm: jvmOptionsOf(file, beside.script, shell),
     // The limit of this process says nothing about a service.
     host: { ...host, openFiles, memoryBytes: memoryBytes ?? host.memoryBytes, cores: cores ?? host.cores },

@@ -65,7 +65,8 @@ export const CONTAINER_CHECKS: Checks = {
     const listeners = lines.flatMap((own) => listenersOf(server, own))
     const [client] = listeners.filter(({ kind }) => kind === 'client')
     const isUsed = (port: number): boolean =>
-      listeners.some((each) => each.port === port) || (jvm?.options ?? []).some(({ text }) => text.includes(`${port}`))
+      listeners.some((each) => each.port === port) ||
+      (jvm?.options ?? []).some(({ text }) => text.reveal().includes(`${port}`))
     const isServed = (container.ports ?? []).some(({ containerPort }) =>
       listeners.some(({ kind, port }) => kind === 'client' && port === containerPort),
     )

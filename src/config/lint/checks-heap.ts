@@ -5,7 +5,6 @@ import { optionName } from '../deployment/jvm-options.ts'
 import type { JvmOption, JvmOptions } from '../deployment/jvm-options.ts'
 import type { ServerView } from '../deployment/server-view.ts'
 import type { Site } from '../deployment/site.ts'
-import { shownOption } from '../zoocfg/secrets.ts'
 import type { Checks } from './check.ts'
 
 const MIB = 1024 ** 2
@@ -17,22 +16,22 @@ export const HEAP_CHECKS: Checks = {
   'jvm-option-lost': function* (server) {
     const { jvm } = server
     for (const { option, why } of jvm?.ineffective ?? []) {
-      const { text } = option
+      const { shown: text } = option
       if (jvm === null || (jvm.heap.kind === 'known' && sizeOf(text, '-Xmx') === jvm.heap.bytes)) continue
       const isHeap = ['-Xmx', '-XX:MaxRAMPercentage'].includes(optionName(text))
       const heap = isHeap && jvm.heap.kind === 'known' ? `, so the heap is ${sizeText(jvm.heap.bytes)}` : ''
-      const site = at(server, option, `${shownOption(text)} has no effect: ${why}${heap}`)
+      const site = at(server, option, `${text} has no effect: ${why}${heap}`)
       yield isHeap ? { ...site, mend: `Set the heap only with ${heapOption(jvm, meantHeap(text, server))}.` } : site
     }
   },
   'initial-heap-above-max': function* (server) {
     const { jvm } = server
     if (jvm?.heap.kind !== 'known' || jvm.others !== null) return
-    const initial = jvm.options.findLast(({ text }) => text.startsWith('-Xms'))
-    const bytes = sizeOf(initial?.text ?? '', '-Xms')
+    const initial = jvm.options.findLast(({ shown }) => shown.startsWith('-Xms'))
+    const bytes = sizeOf(initial?.shown ?? '', '-Xms')
     if (initial === undefined || bytes === null || bytes <= jvm.heap.bytes) return
-    if (jvm.unknown.some(({ text }) => text.startsWith('-Xms'))) return
-    const site = at(server, initial, `${initial.text} is larger than ${heapText(jvm, jvm.heap.option)}`)
+    if (jvm.unknown.some(({ shown }) => shown.startsWith('-Xms'))) return
+    const site = at(server, initial, `${initial.shown} is larger than ${heapText(jvm, jvm.heap.option)}`)
     yield { ...site, mend: `Set ${heapOption(jvm, bytes)}, or lower -Xms.` }
   },
   'whole-heap-vs-ram': function* (server) {
@@ -45,7 +44,7 @@ export const HEAP_CHECKS: Checks = {
     if (memory !== null && bytes > HEAP_SHARE_MAX * memory) {
       const isLimit = server.files.container !== undefined
       const share = bytes > memory ? '' : '75 % of '
-      const initial = jvm.options.some(({ text }) => text.startsWith('-Xms')) ? ' Keep -Xms at or below it.' : ''
+      const initial = jvm.options.some(({ shown }) => shown.startsWith('-Xms')) ? ' Keep -Xms at or below it.' : ''
       yield {
         ...at(server, option, `${heap}, more than ${share}the memory${isLimit ? ' limit' : ''} (${sizeText(memory)})`),
         ...(isLimit && {
@@ -65,8 +64,8 @@ function at({ files }: ServerView, { file, line, isOfScript }: JvmOption, what: 
   return { entry: null, key: null, what, ...(place ?? { file, at: { line, column: 1 } }) }
 }
 
-function heapText({ script }: JvmOptions, { text, isOfScript }: JvmOption): string {
-  return isOfScript ? `${text} of ${script.name}` : text
+function heapText({ script }: JvmOptions, { shown, isOfScript }: JvmOption): string {
+  return isOfScript ? `${shown} of ${script.name}` : shown
 }
 
 function sizeOf(option: string, name: string): number | null {

@@ -32,8 +32,8 @@ export const JVM_CHECKS: Checks = {
     const [one, other] = server.jvm?.others === null ? server.jvm.collectors : []
     if (one === undefined || other === undefined) return
     const [first, own] = other.isOfScript ? [other, one] : [one, other]
-    const off = first.text.replace('+', '-')
-    const what = `${own.text} selects a second garbage collector, beside ${first.text}`
+    const off = first.shown.replace('+', '-')
+    const what = `${own.shown} selects a second garbage collector, beside ${first.shown}`
     yield {
       ...{ entry: null, key: null, file: own.file, at: { line: own.line, column: 1 } },
       what: first.isOfScript ? `${what} of ${server.jvm?.script.name}` : what,
@@ -46,7 +46,7 @@ export const JVM_CHECKS: Checks = {
     for (const [name, value] of properties) {
       const meant = meantBy(name)
       if (meant === null) continue
-      const shown = shownValue(isSecret(name) ? name : meant.key, value)
+      const shown = shownValue(isSecret(name) ? name : meant.key, value.reveal())
       yield {
         entry: null,
         key: meant.key,

@@ -252,7 +252,7 @@ export const MEMBER_CHECKS: Checks = {
   'myid-not-a-number': function* (server) {
     const { myid } = server
     if (myid === null || server.id !== null) return
-    const [first = ''] = myid.text.split(/\r\n|\n|\r/)
+    const [first = ''] = myid.text.reveal().split(/\r\n|\n|\r/)
     yield {
       entry: null,
       key: null,

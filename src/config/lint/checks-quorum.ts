@@ -35,7 +35,7 @@ export const QUORUM_CHECKS: Checks = {
     }
   },
   'server-line-in-comment': function* (server) {
-    const text = server.memberFile === null ? server.properties.text : (server.dynamic?.text ?? '')
+    const text = server.memberFile === null ? server.files.text.reveal() : (server.dynamic?.text.reveal() ?? '')
     const ids = idsOf(server)
     for (const { index, 1: indent = '', 2: before = '', 3: number = '', 4: value = '' } of text.matchAll(IN_COMMENT)) {
       const id = Number(number)

@@ -88,7 +88,7 @@ export const SECURITY_CHECKS: Checks = {
     for (const [property, value] of server.each(server.jvm?.properties ?? [])) {
       const key = property.replace(/^zookeeper\./, '')
       const given = server.jvmSetting(key)
-      if (given !== null && key !== SUPER_DIGEST && isSecret(key) && value !== '')
+      if (given !== null && key !== SUPER_DIGEST && isSecret(key) && value.reveal() !== '')
         yield server.at(key, `${key} is in clear text`)
     }
   },

@@ -19,7 +19,7 @@ const CONTROLS: ReadonlyMap<string, string> = new Map([
 
 export const TEXT_CHECKS: Checks = {
   'malformed-escape': function* (server) {
-    for (const { line, column } of server.properties.malformed) {
+    for (const { line, column } of server.properties.reveal().malformed) {
       yield { entry: null, key: null, what: '\\u is not followed by four hexadecimal digits', at: { line, column } }
     }
   },
@@ -48,7 +48,7 @@ export const TEXT_CHECKS: Checks = {
   'unknown-variable': function* ({ files: { made, environment } }) {
     const image = made?.image
     if (image === undefined) return
-    for (const { variable, meant } of unusedVariables(image, environment?.variables ?? [])) {
+    for (const { variable, meant } of unusedVariables(image, environment?.reveal().variables ?? [])) {
       const what = `${image.name} has no variable ${variable.name}`
       const site = { entry: null, key: null, at: variable.place, what }
       if (meant.kind === 'unknown') yield site
@@ -119,8 +119,8 @@ function isOtherServer(line: Line, last: Line): boolean {
   return line.key.startsWith('server.') && line.value !== last.value
 }
 
-function rawValue({ properties }: ServerView, { entry }: Line): string {
-  return properties.text.slice(entry.valueStart, entry.valueEnd)
+function rawValue({ files }: ServerView, { entry }: Line): string {
+  return files.text.reveal().slice(entry.valueStart, entry.valueEnd)
 }
 
 /** True for a backslash that is probably a mistake, as in `\z` and `\t`; false for `\\`, `\:` and `\u0041`. */

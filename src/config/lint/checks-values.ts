@@ -243,7 +243,7 @@ export const VALUE_CHECKS: Checks = {
   'zoocfg-overrides-jvm-flag': function* (server) {
     for (const line of server.each(server.knownLines)) {
       const property = findKnob(line.key) === null ? undefined : KNOB_TEXTS[line.key]?.property
-      const given = property === undefined ? undefined : server.jvm?.properties.get(property)
+      const given = property === undefined ? undefined : server.jvm?.properties.get(property)?.reveal()
       if (given === undefined || given === line.whole.reveal()) continue
       const [here, there] = [line.value, shownValue(line.key, given)]
       yield server.at(line.key, `${line.key} is ${here} here, but ${there} in the JVM property -D${property}`)

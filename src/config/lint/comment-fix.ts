@@ -1,4 +1,5 @@
 /** Gives every finding that a comment after the value causes the same fix, whichever rule reports it. */
+import { Secret } from '../../base/kernel/secret.ts'
 import { ServerView } from '../deployment/server-view.ts'
 import type { Site } from '../deployment/site.ts'
 import { escapeValue } from '../zoocfg/properties.ts'
@@ -26,7 +27,8 @@ function beforeComment({ value }: PropertyEntry): string | null {
   return at <= 0 ? null : value.slice(0, at).trimEnd()
 }
 
-function withoutComments({ files, properties: { text, entries }, release }: ServerView): ServerView {
+function withoutComments({ files, properties, release }: ServerView): ServerView {
+  const { text, entries } = properties.reveal()
   let result = ''
   let end = 0
   for (const entry of entries) {
@@ -35,5 +37,5 @@ function withoutComments({ files, properties: { text, entries }, release }: Serv
     result += text.slice(end, entry.valueStart) + escapeValue(value)
     end = entry.valueEnd
   }
-  return new ServerView({ ...files, text: result + text.slice(end) }, release)
+  return new ServerView({ ...files, text: new Secret(result + text.slice(end)) }, release)
 }

@@ -7,6 +7,7 @@ import * as plan from '../catalogue/rollout-steps.ts'
 import type { ServerView } from '../deployment/server-view.ts'
 import type { Site } from '../deployment/site.ts'
 import { numberMeant } from '../zoocfg/hint.ts'
+import { shownValue } from '../zoocfg/secrets.ts'
 
 /** @param valueOf the value of a setting; null if it is not set or not known */
 export type FixClass = (site: Site, valueOf: ValueOf, view: ServerView) => Rollout
@@ -60,7 +61,8 @@ export const TAKES_EFFECT: FixClass = ({ key, entry, fix }, valueOf, view) => {
   const meant = successor ?? (findKnob(written) === null ? (keyOfHeading(written) ?? suggestKey(written)) : written)
   if (meant === null) return plan.ROLLING
   const option = [...(view.jvm?.properties ?? [])].find(([name]) => name.toLowerCase().endsWith(written.toLowerCase()))
-  const given = fix?.kind === 'set' ? fix.value : (entry?.value.trim() ?? option?.[1] ?? '')
+  const given =
+    fix?.kind === 'set' ? fix.value : (entry?.value.trim() ?? (option && shownValue(meant, option[1].reveal())) ?? '')
   const value = String(numberMeant(given, findKnob(meant)?.unit) ?? given)
   // A line of the right key has a value that Apache ignores or refuses.
   const isOwnLine = entry !== null && view.detail(() => view.line(meant))?.entry === entry

@@ -33,6 +33,9 @@ export function ignoreComments(text: string): readonly IgnoreComment[] {
 export function filesOfServer({ file, container, environment, dynamic, myid, jvm }: DeployedServer): readonly string[] {
   const options = [...(jvm?.options ?? []), ...(jvm?.unknown ?? [])]
   return [
-    ...new Set([file, ...[container, environment, dynamic, myid, jvm, ...options].flatMap((each) => each?.file ?? [])]),
+    ...new Set([
+      file,
+      ...[container, environment?.reveal(), dynamic, myid, jvm, ...options].flatMap((each) => each?.file ?? []),
+    ]),
   ]
 }

@@ -42,13 +42,16 @@ export interface DeployedSettings {
 }
 
 export function deployedSettings(start: StartingServer, earlier: EarlierReading | null = null): DeployedSettings {
-  const { file, name = file, text, made, dynamic = null } = start
+  const { file, name = file, made, dynamic = null } = start
+  const text = start.text.reveal()
   const server = earlier === null ? start : { ...start, jvm: null }
   const view = new ServerView(server, RELEASE_DEFAULT)
-  const numbers = made?.lines.map(({ place }) => place.line) ?? text.split(/\r\n|\n|\r/).map((_, index) => index + 1)
+  const numbers =
+    made?.lines.reveal().map(({ place }) => place.line) ?? text.split(/\r\n|\n|\r/).map((_, index) => index + 1)
   const places = numbers.map((line) => `${file}:${line}`)
   const own = readZooCfg(name, text, places)
-  const all = dynamic === null || earlier === '0.1.0' ? own : withMembers(own, readZooCfg(dynamic.file, dynamic.text))
+  const all =
+    dynamic === null || earlier === '0.1.0' ? own : withMembers(own, readZooCfg(dynamic.file, dynamic.text.reveal()))
   const unknownKeys = [...(server.unknown?.keys.keys() ?? [])]
   const unknownOptions = [...(server.jvm?.sources ?? [])].flatMap(([property, { why }]) => {
     const key = keyOfProperty(property)

@@ -1,9 +1,9 @@
 /** The JVM options of a deployment that are no settings of ZooKeeper: a run applies the heap and the collector on request, and names the others. */
+import { HIDDEN } from '../../base/kernel/secret.ts'
 import { throwProblems, type Problem } from '../../base/kernel/problems.ts'
 import { bytesOf, sizeArgument } from '../../base/kernel/quantity.ts'
 import { optionName } from '../deployment/jvm-options.ts'
 import type { JvmOptions } from '../deployment/jvm-options.ts'
-import { shownOption } from '../zoocfg/secrets.ts'
 import type { OptionSetting } from './deployed-settings.ts'
 import { COLLECTORS, HEAP_DEFAULT_MIB, jvmFlags, jvmOptionProblem, withJvmOption } from './jvm-options.ts'
 import type { Plan } from './plan.ts'
@@ -36,22 +36,20 @@ export function withUnappliedOptions(plan: Plan, jvm: JvmOptions, settings: read
   ].filter(({ isOfScript }) => isOfScript)
   const hasOtherHeap = heapMaxBytes !== null && heapMaxBytes !== plan.apache?.heapBytes
   const known = [...ofScript, ...options].filter((option) => {
-    const { text } = option
-    if (ineffective.some((each) => each.option === option)) return false
-    // Any other word can be the rest of a password with a blank.
-    if (!/^(-\D|@)/.test(text)) return false
-    if (text.startsWith('-D')) return !applied.some(({ property }) => `-D${property}` === shownOption(text))
-    return optionName(text) === '-Xmx' && heap.kind === 'known' ? hasOtherHeap : !isApplied(text, plan)
+    const { shown, text } = option
+    if (shown === HIDDEN || ineffective.some((each) => each.option === option)) return false
+    if (shown.startsWith('-D')) return !applied.some(({ property }) => `-D${property}` === shown)
+    return optionName(shown) === '-Xmx' && heap.kind === 'known' ? hasOtherHeap : !isApplied(text.reveal(), plan)
   })
   const unapplied = [...known, ...unknown]
-  const names = [...new Set(unapplied.map(({ text }) => shownOption(text)))]
+  const names = [...new Set(unapplied.map(({ shown }) => shown))]
   if (names.length === 0) return plan
   const isRequested = plan.apache?.javaEnv !== undefined
   const remark = {
     where: [...new Set(unapplied.map(({ file }) => file))].join(', '),
     what: `the run does not apply these JVM options: ${names.join(' ')}`,
     mend:
-      isRequested || !known.some(({ text }) => ON_REQUEST.test(text))
+      isRequested || !known.some(({ text }) => ON_REQUEST.test(text.reveal()))
         ? 'Check that the result does not depend on them.'
         : heapFix(plan, hasOtherHeap ? heapMaxBytes : null),
   }
@@ -73,7 +71,7 @@ function heapBytesOf({ heap, heapMaxBytes }: JvmOptions): number | null {
 function valuesOf(jvm: JvmOptions): readonly (readonly [JvmKey, string])[] {
   const { file, refused, options, collector } = jvm
   const heapMaxBytes = heapBytesOf(jvm)
-  const words = [...options, ...(collector.kind === 'known' ? [collector.option] : [])].map(({ text }) => text)
+  const words = [...options, ...(collector.kind === 'known' ? [collector.option] : [])].map(({ text }) => text.reveal())
   const collectors = COLLECTORS.filter(
     (name) => words.lastIndexOf(`-XX:+Use${name}GC`) > words.lastIndexOf(`-XX:-Use${name}GC`),
   )

@@ -47,6 +47,11 @@ export function shownValue(key: string, value: string): string {
   return value !== '' && isSecret(key) ? HIDDEN : hiddenToEnd(withoutComment(key, value))
 }
 
+/** The value of a JVM property, in which no sign starts a comment. */
+export function shownProperty(name: string, value: string): string {
+  return value !== '' && isSecret(name.replace(/^zookeeper\./, '')) ? HIDDEN : hiddenToEnd(value)
+}
+
 /** The key of a line. A single word can be a password that has slipped into its own line, or that lacks its `=`. */
 export function shownKey({ key: written, value, hasSeparator }: PropertyEntry): string {
   const key = javaTrim(written)

@@ -104,7 +104,8 @@ function ownFiles(recommendation: Recommendation, changed: RecommendedDeployment
   const { files, patched, after, addedOptions } = changed
   const sources = files.map(({ source }) => source)
   const lacks = (...names: readonly string[]): boolean => !files.some(({ name }) => names.includes(name))
-  const { text = '', made, jvm = null } = after.servers[0] ?? {}
+  const { made, jvm = null } = after.servers[0] ?? {}
+  const text = after.servers[0]?.text.reveal() ?? ''
   const settings = listedChanges(recommendation).filter(({ key }) => findKnob(key)?.inZooCfg !== false)
   const zooCfg = made === undefined ? text : changedZooCfg(recommendation, text, settings)
   const isSeen = jvm !== null && addedOptions.reveal() === ''

@@ -10,7 +10,7 @@ import type { ListedChange, Recommendation } from '../../tools/recommend/recomme
 import { commands, list, paragraph, steps, titled, type Document } from '../document/document.ts'
 import { code, strong, type Text } from '../document/text.ts'
 import { rehearsalCommand } from './check-command.ts'
-import { DIFF_FILE } from './files/changes-diff.ts'
+import { DIFF_FILE, hasCarriageReturns } from './files/changes-diff.ts'
 import type { RecommendedDeployment } from './files/recommended-deployment.ts'
 
 /** Where the recommendation is. */
@@ -53,7 +53,7 @@ export function patchCommand(
   isReverse = false,
 ): string {
   // Without --binary, GNU patch removes the carriage returns from the diff.
-  const isBinary = patched.some(({ before }) => before.reveal().includes('\r'))
+  const isBinary = hasCarriageReturns(patched)
   const flags = { '-R': isReverse, '--binary': isBinary, '-p1': true, '-d': patchFolder }
   return `${commandLine('patch', [], flags)} < ${shellWord(`${folder}/${DIFF_FILE}`)}`
 }

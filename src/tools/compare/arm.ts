@@ -1,4 +1,5 @@
 /** The compared configurations, and how they differ before anything is measured. */
+import { Secret } from '../../base/kernel/secret.ts'
 import { diskValues } from '../../config/profile/hardware-text.ts'
 import { revealedSettings } from '../../config/profile/planned-setting.ts'
 import { plannedDurability } from '../../harness/measure/environment.ts'
@@ -78,7 +79,7 @@ function viewOf({ settings, voters, observers, apache }: Plan): ServerView {
   )
   const lines = [...revealedSettings(settings).map(({ key, value }) => propertyLine(key, value)), ...members]
   const release = releaseOfVersion(apache?.version ?? null) ?? RELEASE_DEFAULT
-  return new ServerView({ file: 'plan', text: `${lines.join('\n')}\n` }, release)
+  return new ServerView({ file: 'plan', text: new Secret(`${lines.join('\n')}\n`) }, release)
 }
 
 function isMember(key: string): boolean {

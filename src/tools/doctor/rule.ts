@@ -69,7 +69,7 @@ export interface Judgement<Name extends string = string> {
 }
 
 /** A judge explains the sightings that it has dealt with. Null: no incident. */
-export type Judge<Name extends string = string> = (hearing: Hearing) => Judgement<Name> | null
+type Judge<Name extends string = string> = (hearing: Hearing) => Judgement<Name> | null
 
 /** Checks at compile time that each branch names a fact of the judge. */
 export function rule<Name extends string = never>(row: Rule<Name>): Rule {

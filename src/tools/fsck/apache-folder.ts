@@ -1,5 +1,6 @@
 import { existsSync, lstatSync, statSync } from 'node:fs'
 import { join } from 'node:path'
+import { Secret } from '../../base/kernel/secret.ts'
 import { zxidText } from '../../base/kernel/zxid.ts'
 import { grouped } from '../../base/text/numbers.ts'
 import { KNOWN_RELEASES, releaseText, type Release } from '../../config/catalogue/release.ts'
@@ -37,7 +38,7 @@ export async function checkApache(
   const tagged = server?.release !== undefined && KNOWN_RELEASES.includes(releaseText(server.release))
   const known = given ?? (tagged ? (server.release ?? null) : null)
   const release = known ?? writerOf(layout, files.snapshots)
-  const view = new ServerView(server ?? { file: 'zoo.cfg', text: '' }, release)
+  const view = new ServerView(server ?? { file: 'zoo.cfg', text: new Secret('') }, release)
   const { settings, assumed } = settingsFor(view, server !== null, layout, files)
   const isMember = folders.isMember ?? ['acceptedEpoch', 'currentEpoch'].some((name) => existsSync(join(folder, name)))
   const situation = { folders, release, settings, view, isMember, ...files }

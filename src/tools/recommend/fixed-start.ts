@@ -1,4 +1,5 @@
 /** Applies the safe fixes of lint to the starting file before the search, so that the trials do not measure simple mistakes. */
+import { Secret } from '../../base/kernel/secret.ts'
 import type { Fix } from '../../config/deployment/site.ts'
 import type { LintFinding } from '../../config/lint/lint-rule.ts'
 import { lint } from '../../config/lint/lint.ts'
@@ -46,7 +47,7 @@ export function fixedStart(
   }
   const fixes: AppliedFix[] = []
   let result = text
-  let findings = lint([{ file, text }], release)
+  let findings = lint([{ file, text: new Secret(text) }], release)
   // From the end, so that earlier positions stay valid.
   for (const entry of readProperties(text).entries.toReversed()) {
     const { line, column, key, value } = entry
@@ -60,7 +61,7 @@ export function fixedStart(
         ? [entry.valueStart, (entry.hasSeparator ? '' : '=') + escapeValue(fix.value)]
         : [entry.start, `# ${key} removed by zktune recommend: ${why}`.replaceAll(/[\r\n]+/g, ' ')]
     result = result.slice(0, start) + written + result.slice(entry.valueEnd)
-    findings = lint([{ file, text: result }], release)
+    findings = lint([{ file, text: new Secret(result) }], release)
     const to = fix.kind === 'set' ? shownValue(key, fix.value) : null
     fixes.push({ rule, key, line, from: shownValue(key, value), to, why })
   }

@@ -51,14 +51,14 @@ function factsOf(view: ServerView): ReadonlyMap<string, string> {
   const { container, host, release } = files
   const facts = new Map([...view.lines, ...view.dynamicLines].map(({ key, whole }) => [key, whole.reveal()]))
   for (const { text } of [...(jvm?.options ?? []), ...(jvm?.unknown ?? [])]) {
-    const subject = subjectOf(text)
-    facts.set(subject, `${facts.get(subject) ?? ''} ${text}`)
+    const subject = subjectOf(text.reveal())
+    facts.set(subject, `${facts.get(subject) ?? ''} ${text.reveal()}`)
   }
   const volumes = container?.volumes.map(({ path, isPersistent }) => [path, isPersistent])
   const ports = container?.ports?.map(({ containerPort, hostPort }) => [containerPort, hostPort])
   const limit = container === undefined ? null : host?.memoryBytes
   return facts
-    .set('the id of a server', myid?.text ?? '')
+    .set('the id of a server', myid?.text.reveal() ?? '')
     .set('the container', JSON.stringify([container?.image, release, volumes, ports, limit]))
 }
 
@@ -89,6 +89,6 @@ export function jvmValueOf(jvm: JvmOptions | null, key: JvmKey): string | null {
     case 'jvm.collector':
       return collector?.kind === 'known' ? collector.name : null
     case 'jvm.gcThreads':
-      return options.findLast(({ text }) => optionName(text) === THREADS)?.text.slice(THREADS.length + 1) ?? null
+      return options.findLast(({ shown }) => optionName(shown) === THREADS)?.shown.slice(THREADS.length + 1) ?? null
   }
 }

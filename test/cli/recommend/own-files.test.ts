@@ -45,7 +45,7 @@ function withSearched(key: string, from: string, to: string): Recommendation {
 }
 
 function settingAt(config: string, key: string): string | undefined {
-  const text = readDeployment(config).servers[0]?.text ?? ''
+  const text = readDeployment(config).servers[0]?.text.reveal() ?? ''
   return [...text.matchAll(new RegExp(`^${key} ?= ?(\\w+)`, 'gm'))].at(-1)?.[1]
 }
 

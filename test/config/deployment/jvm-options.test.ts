@@ -13,7 +13,7 @@ test.each(SCRIPTS)('reads %s', (_, text, options) => {
   for (const saved of [text, `\ufeff${text.replaceAll('\n', '\r\n')}\r\n`]) {
     expect(
       read(saved)
-        .options.map((option) => option.text)
+        .options.map((option) => option.text.reveal())
         .join(' '),
     ).toBe(options)
     expect(read(saved).unknown).toEqual([])
@@ -22,7 +22,11 @@ test.each(SCRIPTS)('reads %s', (_, text, options) => {
 
 test('keeps the line and the offset of each option', () => {
   const text = '# heap\nJVMFLAGS="-Xms1g \\\n  -Xmx2g"'
-  expect(read(text).options[1]).toMatchObject({ line: 3, pieces: [{ origin: { offset: text.indexOf('-Xmx') } }] })
+  const option = read(text).options[1]
+  expect({ ...option, pieces: option?.pieces.reveal() }).toMatchObject({
+    line: 3,
+    pieces: [{ origin: { offset: text.indexOf('-Xmx') } }],
+  })
 })
 
 test.each([
@@ -53,7 +57,7 @@ test.each([
   ['. /etc/default/zookeeper\nJVMFLAGS=-Da=1', 'includes /etc/default/zookeeper'],
 ])('does not guess the heap of %j, and keeps the other options', (text, why) => {
   expect(read(text).heap).toEqual({ kind: 'unknown', why: expect.stringContaining(why) as string })
-  expect([...read(text).properties]).toEqual([['a', '1']])
+  expect([...read(text).properties].map(([name, value]) => [name, value.reveal()])).toEqual([['a', '1']])
 })
 
 test('an unknown value leaves other properties known, and an unknown word does not', () => {

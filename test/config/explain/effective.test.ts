@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { Secret } from '../../../src/base/kernel/secret.ts'
 import { consequencesOf, effectiveValues } from '../../../src/config/explain/effective.ts'
 import type { ValueOrigin } from '../../../src/config/explain/effective.ts'
 import { ServerView } from '../../../src/config/deployment/server-view.ts'
@@ -8,7 +9,7 @@ import { valueDifferences } from '../../../src/config/explain/value-diff.ts'
 const ENSEMBLE = 'server.1=a:2888:3888\nserver.2=b:2888:3888\nserver.3=c:2888:3888\n'
 
 function view(text: string, release = '3.8'): ServerView {
-  return new ServerView({ file: 'zoo.cfg', text }, parseRelease(release) ?? { major: 3, minor: 8 })
+  return new ServerView({ file: 'zoo.cfg', text: new Secret(text) }, parseRelease(release) ?? { major: 3, minor: 8 })
 }
 
 function effective(text: string, key: string, release?: string): readonly [string | null, ValueOrigin['kind']] {

@@ -49,7 +49,7 @@ describe('shell files', () => {
 
   test("names the options of a java.env that Debian's scripts ignore", () => {
     const { jvm } = viewOf({ 'zoo.cfg': ZOO_CFG, environment: 'ZOOMAIN=a.B', 'java.env': 'JVMFLAGS=-Xmx2g' })
-    expect(jvm?.ineffective).toMatchObject([{ option: { text: '-Xmx2g' } }])
+    expect(jvm?.ineffective).toMatchObject([{ option: { shown: '-Xmx2g' } }])
   })
 
   test('a shell file stands for the zoo.cfg beside it', () => {
@@ -387,7 +387,7 @@ describe('systemd units', () => {
     const command =
       'ExecStart="/my jre/java" -Da="b c" -cp "/my zk/*" org.apache.zookeeper.server.ZooKeeperServerMain "/my etc/a b.cfg"'
     const view = viewOf({ 'zk.service': unit(command), 'a b.cfg': ZOO_CFG })
-    expect(view.jvm?.options.map(({ text }) => text)).toEqual(['-Da=b c'])
+    expect(view.jvm?.options.map(({ text }) => text.reveal())).toEqual(['-Da=b c'])
   })
 
   test.each([
@@ -401,7 +401,7 @@ describe('systemd units', () => {
   test('are one server with a zoo.cfg that is named too', () => {
     const file = written({ 'zk.service': unit('Environment=JVMFLAGS=-Da=1', SCRIPT), 'etc/other.cfg': ZOO_CFG })
     const servers = readServers([join(dirname(file), 'etc/other.cfg'), file])
-    expect(servers.map(({ jvm }) => jvm?.properties.get('a'))).toEqual(['1'])
+    expect(servers.map(({ jvm }) => jvm?.properties.get('a')?.reveal())).toEqual(['1'])
   })
 
   test('are refused without a server or its file', () => {
@@ -492,7 +492,7 @@ describe('templates', () => {
       'zoo.cfg.j2': ['dataDir=/d', '{{ key }}={{ value }}'],
       'java.env.j2': 'JVMFLAGS="-Xmx{{ heap }} -Da=1"',
     })
-    expect([valuesOf(view, 'clientPort'), view.jvm?.heap.kind, view.jvm?.properties.get('a')]).toEqual([
+    expect([valuesOf(view, 'clientPort'), view.jvm?.heap.kind, view.jvm?.properties.get('a')?.reveal()]).toEqual([
       ['unknown'],
       'unknown',
       '1',

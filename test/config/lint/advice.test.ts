@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 
 import { expect, test } from 'vitest'
+import { Secret } from '../../../src/base/kernel/secret.ts'
 import { readServerFiles } from '../../../src/engine/process/server-files.ts'
 import { startServer } from '../../../src/engine/process/start-server.ts'
 import { lint } from '../../../src/config/lint/lint.ts'
@@ -27,7 +28,7 @@ const WRONG = [
       ? []
       : [zooCfg.join('\n').replaceAll(/\{(\w+)\}/g, (_, name: string) => PLACES[name] ?? name)],
   ),
-  ...readCorpus().flatMap(({ servers }) => (servers.length === 1 ? servers.map(({ text }) => text) : [])),
+  ...readCorpus().flatMap(({ servers }) => (servers.length === 1 ? servers.map(({ text }) => text.reveal()) : [])),
 ]
 
 interface Problem extends Advised {
@@ -37,7 +38,7 @@ interface Problem extends Advised {
 
 /** The problems that lint and the built-in engine find in a file. */
 function problemsIn(text: string): readonly Problem[] {
-  const findings = lint([{ file: 'zoo.cfg', text, myid: { file: 'myid', text: '1' } }])
+  const findings = lint([{ file: 'zoo.cfg', text: new Secret(text), myid: { file: 'myid', text: new Secret('1') } }])
   const { problems } = readServerConfig({ file: 'zoo.cfg', text, myid: '1', dynamic: null })
   return [
     ...findings.map((finding) => ({ ...finding, name: finding.rule, isError: finding.severity === 'error' })),

@@ -1,5 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
+import { Secret } from '../../../src/base/kernel/secret.ts'
 import type { Release } from '../../../src/config/catalogue/release.ts'
 import type { DeployedServer } from '../../../src/config/deployment/deployment.ts'
 import { readJvmOptions } from '../../../src/config/deployment/jvm-options.ts'
@@ -12,7 +13,7 @@ const RELEASE: Release = { major: 3, minor: 8 }
 const WHY = 'the template computes it'
 
 function serverOf(lines: readonly string[], more: Partial<DeployedServer> = {}): DeployedServer {
-  return { file: 'zoo.cfg', text: lines.join('\n'), ...more }
+  return { file: 'zoo.cfg', text: new Secret(lines.join('\n')), ...more }
 }
 
 function keyOf(line: string): string {
@@ -73,7 +74,9 @@ describe('for any configuration', () => {
   test('making myid unknown adds no finding', () => {
     fc.assert(
       fc.property(lines, release, (all, of) => {
-        expect(added(serverOf(all, { myid: { file: 'myid', text: '2' } }), serverOf(all), of, [lint])).toEqual([])
+        expect(
+          added(serverOf(all, { myid: { file: 'myid', text: new Secret('2') } }), serverOf(all), of, [lint]),
+        ).toEqual([])
       }),
     )
   })
@@ -129,7 +132,9 @@ describe('a value with an error', () => {
     ['server.1=zk1:2888\nserver.2=zk2:2888:x', ['server-line-format', 'server-line-port-not-a-number']],
     ['quorum.auth.enableSasl=yes', ['boolean-key-invalid']],
   ])('has no further findings: %j', (lines, rules) => {
-    expect(rulesOf(serverOf(withLines(CLEAN_ENSEMBLE, lines), { myid: { file: 'myid', text: '1' } }))).toEqual(rules)
+    expect(
+      rulesOf(serverOf(withLines(CLEAN_ENSEMBLE, lines), { myid: { file: 'myid', text: new Secret('1') } })),
+    ).toEqual(rules)
   })
 
   test('is shown as the user wrote it in UTF-8', () => {

@@ -3,6 +3,7 @@ import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
+import { Secret } from '../../../src/base/kernel/secret.ts'
 import { ensemblesOf } from '../../../src/config/lint/ensembles.ts'
 import { readJvmOptions } from '../../../src/config/deployment/jvm-options.ts'
 import { lint } from '../../../src/config/lint/lint.ts'
@@ -99,11 +100,11 @@ function readServer(folder: string, file: string, isFolder: boolean): DeployedSe
   const myid = beside('myid')
   return {
     file,
-    text,
+    text: new Secret(text),
     ...(dynamic === undefined || dynamicText === null
       ? {}
-      : { dynamic: { file: basename(dynamic), text: dynamicText } }),
+      : { dynamic: { file: basename(dynamic), text: new Secret(dynamicText) } }),
     ...(jvm === null ? {} : { jvm: readJvmOptions('java.env', jvm) }),
-    ...(myid === null ? {} : { myid: { file: 'myid', text: myid } }),
+    ...(myid === null ? {} : { myid: { file: 'myid', text: new Secret(myid) } }),
   }
 }

@@ -1,10 +1,11 @@
 import { expect, test } from 'vitest'
+import { Secret } from '../../../src/base/kernel/secret.ts'
 import { ensemblesOf } from '../../../src/config/lint/ensembles.ts'
 
 test('files whose server lists have an address in common are one ensemble', () => {
-  const file = (name: string, ...hosts: string[]): { readonly file: string; readonly text: string } => ({
+  const file = (name: string, ...hosts: string[]) => ({
     file: name,
-    text: hosts.map((host, index) => `server.${index + 1}=${host}:2888:3888`).join('\n'),
+    text: new Secret(hosts.map((host, index) => `server.${index + 1}=${host}:2888:3888`).join('\n')),
   })
   const files = [
     file('a', 'zk1', 'zk2'),

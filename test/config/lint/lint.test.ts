@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { Secret } from '../../../src/base/kernel/secret.ts'
 import type { FolderFacts, HostFacts } from '../../../src/config/deployment/host-facts.ts'
 import { readJvmOptions } from '../../../src/config/deployment/jvm-options.ts'
 import { checkedRules, lint } from '../../../src/config/lint/lint.ts'
@@ -33,7 +34,7 @@ interface Looked {
 function found(lines: readonly string[], { release = '3.8', files = {} }: Looked = {}): readonly string[] {
   const parsed = parseRelease(release)
   if (parsed === null) throw new Error(`${release} is no release`)
-  const subject = { file: 'zoo.cfg', text: lines.join('\n'), ...files }
+  const subject = { file: 'zoo.cfg', text: new Secret(lines.join('\n')), ...files }
   return lint([subject], parsed).map(({ rule, line }) => `${rule}@${line}`)
 }
 
@@ -44,7 +45,7 @@ function added(base: readonly string[], lines: string, looked?: Looked): readonl
 
 test('reports nothing for a good configuration, standalone or in an ensemble', () => {
   expect(found(CLEAN_STANDALONE, { files: { host: HOST } })).toEqual([])
-  expect(found(CLEAN_ENSEMBLE, { files: { myid: { file: 'myid', text: '2\n' } } })).toEqual([])
+  expect(found(CLEAN_ENSEMBLE, { files: { myid: { file: 'myid', text: new Secret('2\n') } } })).toEqual([])
 })
 
 test('every rule has a check, except the one for a missing file, which every command refuses', () => {
@@ -71,7 +72,7 @@ test.each(['zktune.logSync=never', 'zktune.logWritesInFlight=two', 'zktune.logWr
 
 describe('in the configuration of an ensemble', () => {
   test.each(ENSEMBLE_CASES)('%j is reported by %s', (line, rule) => {
-    const rules = found(withLines(CLEAN_ENSEMBLE, line), { files: { myid: { file: 'myid', text: '2' } } })
+    const rules = found(withLines(CLEAN_ENSEMBLE, line), { files: { myid: { file: 'myid', text: new Secret('2') } } })
     expect(rules.map((each) => each.replace(/@.*/, ''))).toContain(rule)
   })
 })
@@ -103,7 +104,9 @@ describe('an ensemble without a possible quorum', () => {
 })
 
 test('reports the place, the value, the effect and the fix of a finding', () => {
-  const [finding] = lint([{ file: 'conf/zoo.cfg', text: [...CLEAN_STANDALONE, '  forceSync = false'].join('\n') }])
+  const [finding] = lint([
+    { file: 'conf/zoo.cfg', text: new Secret([...CLEAN_STANDALONE, '  forceSync = false'].join('\n')) },
+  ])
   expect(finding).toEqual({
     rule: 'yes-no-switch-wrong-word',
     rollout: { kind: 'rolling' },
@@ -126,12 +129,12 @@ test.each([
   ['largeRequestMaxBytes=64MB', 'largeRequestMaxBytes=67108864'],
   ['maxClientCnxns=60 # sixty', 'maxClientCnxns=60'],
 ])('suggests for %j the line %j', (line, corrected) => {
-  const [finding] = lint([{ file: 'zoo.cfg', text: [...CLEAN_STANDALONE, line].join('\n') }])
+  const [finding] = lint([{ file: 'zoo.cfg', text: new Secret([...CLEAN_STANDALONE, line].join('\n')) }])
   expect(finding?.mend).toMatch(new RegExp(`^Write ${corrected}\\b`))
 })
 
 test('shows the message of Apache with the value in the file', () => {
-  const [finding] = lint([{ file: 'zoo.cfg', text: [...CLEAN_STANDALONE, 'tickTime=2s'].join('\n') }])
+  const [finding] = lint([{ file: 'zoo.cfg', text: new Secret([...CLEAN_STANDALONE, 'tickTime=2s'].join('\n')) }])
   expect(finding?.effect).toContain('For input string: "2s"')
 })
 
@@ -141,7 +144,7 @@ test('reports the first line of a duplicate key, which has no effect', () => {
 
 test('reports a server line with the number of another one as an error, and a repeated line as a warning', () => {
   const severities = (line: string): readonly string[] =>
-    lint([{ file: 'zoo.cfg', text: [...CLEAN_ENSEMBLE, line].join('\n') }]).map(
+    lint([{ file: 'zoo.cfg', text: new Secret([...CLEAN_ENSEMBLE, line].join('\n')) }]).map(
       ({ severity, rule }) => `${severity} ${rule}`,
     )
   expect(severities('server.3=zk4:2888:3888')).toEqual(['error server-line-replaced'])
@@ -205,7 +208,7 @@ describe('releases', () => {
 })
 
 test('reports a folder once if dataLogDir is dataDir', () => {
-  const findings = lint([{ file: 'zoo.cfg', text: 'dataDir=/tmp/a\ndataLogDir=/tmp/a\nclientPort=2181\n' }])
+  const findings = lint([{ file: 'zoo.cfg', text: new Secret('dataDir=/tmp/a\ndataLogDir=/tmp/a\nclientPort=2181\n') }])
   expect(findings.filter(({ rule }) => rule === 'data-dir-volatile')).toMatchObject([{ key: 'dataDir' }])
 })
 
@@ -257,7 +260,11 @@ describe('JVM options', () => {
       '# -Xmx1g\nexport SERVER_JVMFLAGS="-Xmx512m -Djute.maxbuffer=100 -Da.b=x -Dzookeeper.c -Dd=$E"\n',
     )
     expect(heapMaxBytes).toBe(512 * 1024 ** 2)
-    expect(Object.fromEntries(properties)).toEqual({ 'jute.maxbuffer': '100', 'a.b': 'x', 'zookeeper.c': '' })
+    expect(Object.fromEntries([...properties].map(([name, value]) => [name, value.reveal()]))).toEqual({
+      'jute.maxbuffer': '100',
+      'a.b': 'x',
+      'zookeeper.c': '',
+    })
     expect(readJvmOptions('zookeeper-env.sh', 'ZK_SERVER_HEAP="2000"').heapMaxBytes).toBe(2_000 * 1024 ** 2)
   })
 
@@ -266,7 +273,7 @@ describe('JVM options', () => {
       'java.env',
       '# own\nJVMFLAGS="-Dzookeeper.4lw.commands.whitelist=* -Dzookeeper.ssl.keyStore.password=x"',
     )
-    expect(lint([{ file: 'zoo.cfg', text: CLEAN_STANDALONE.join('\n'), jvm }])).toMatchObject([
+    expect(lint([{ file: 'zoo.cfg', text: new Secret(CLEAN_STANDALONE.join('\n')), jvm }])).toMatchObject([
       { rule: 'secret-in-config', file: 'java.env', line: 2 },
       { rule: 'four-letter-wildcard', file: 'java.env', line: 2 },
     ])
@@ -282,7 +289,7 @@ describe('JVM options', () => {
     ['-Dzookeeper.maxClientCnxns=100', 'Delete the option, and write maxClientCnxns=100 in zoo.cfg.'],
   ])('are reported if they have no effect: %s', (option, mend) => {
     const jvm = readJvmOptions('java.env', `SERVER_JVMFLAGS="${option}"`)
-    const findings = lint([{ file: 'zoo.cfg', text: CLEAN_STANDALONE.join('\n'), jvm }])
+    const findings = lint([{ file: 'zoo.cfg', text: new Secret(CLEAN_STANDALONE.join('\n')), jvm }])
     expect(findings).toMatchObject([{ rule: 'jvm-option-without-effect', file: 'java.env', line: 1, mend }])
   })
 
@@ -294,7 +301,7 @@ describe('JVM options', () => {
     ['-xx:+UseG1GC', 'Write -XX:+UseG1GC.'],
   ])('are reported if Java rejects them: %s', (option, mend) => {
     const jvm = readJvmOptions('java.env', `# memory\nexport SERVER_JVMFLAGS="-Xss256k ${option} -XX:+AlwaysPreTouch"`)
-    const findings = lint([{ file: 'zoo.cfg', text: CLEAN_STANDALONE.join('\n'), jvm }])
+    const findings = lint([{ file: 'zoo.cfg', text: new Secret(CLEAN_STANDALONE.join('\n')), jvm }])
     expect(findings).toMatchObject([{ rule: 'jvm-option-refused', severity: 'error', file: 'java.env', line: 2, mend }])
   })
 
@@ -304,7 +311,7 @@ describe('JVM options', () => {
     ['-Dzookeeper.extendedTypesEnabled=yes', 'passthrough-boolean-not-true'],
   ])('are reported if Apache ignores their value: %s', (option, rule) => {
     const jvm = readJvmOptions('java.env', `JVMFLAGS=${option}`)
-    const findings = lint([{ file: 'zoo.cfg', text: CLEAN_STANDALONE.join('\n'), jvm }])
+    const findings = lint([{ file: 'zoo.cfg', text: new Secret(CLEAN_STANDALONE.join('\n')), jvm }])
     expect(findings).toMatchObject([{ rule, file: 'java.env', fix: null }])
   })
 
@@ -324,8 +331,8 @@ describe('JVM options', () => {
 describe('several servers', () => {
   const server = (number: number, lines: readonly string[], id = number): DeployedServer => ({
     file: `${number}/zoo.cfg`,
-    text: lines.join('\n'),
-    myid: { file: `${number}/myid`, text: `${id}\n` },
+    text: new Secret(lines.join('\n')),
+    myid: { file: `${number}/myid`, text: new Secret(`${id}\n`) },
   })
 
   test('reports nothing if the files agree', () => {

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { Secret } from '../../../src/base/kernel/secret.ts'
 import { hardwareText, slowerDiskText } from '../../../src/config/profile/hardware-text.ts'
 import { ProfileLibrary } from '../../../src/config/profile/library.ts'
 import { withHardwareLinks } from '../../../src/config/profile/plan-hardware.ts'
@@ -70,7 +71,7 @@ test('the round trip becomes links for any number of servers, unless other links
 test('says that Apache servers with reconfigEnabled get no round trip', () => {
   const text = 'tickTime=2000\ninitLimit=10\nsyncLimit=5\nreconfigEnabled=true\n'
   const { links, remarks } = plan(['small-cluster', 'cloud-ssd-three-zones'], {
-    config: { file: 'zoo.cfg', text },
+    config: { file: 'zoo.cfg', text: new Secret(text) },
     flags: { engine: 'apache' },
   })
   expect(links).toEqual([])

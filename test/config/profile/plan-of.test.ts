@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { Secret } from '../../../src/base/kernel/secret.ts'
 import { shippedProfiles } from './shipped-profiles.ts'
 import { ProfileLibrary, looksLikePath } from '../../../src/config/profile/library.ts'
 import { planOf } from '../../../src/config/profile/plan-of.ts'
@@ -24,7 +25,7 @@ function own(text: string, name = 'own'): Profile {
 }
 
 function cfg(text: string): Pick<PlanInputs, 'config'> {
-  return { config: { file: 'prod.cfg', text } }
+  return { config: { file: 'prod.cfg', text: new Secret(text) } }
 }
 
 function settingsOf({ settings }: Plan): Record<string, string> {
@@ -177,9 +178,15 @@ describe('a later layer overrides earlier ones', () => {
 
   test('the server list of a dynamic file counts as that of its zoo.cfg', () => {
     const text = 'tickTime=2000\ninitLimit=10\nsyncLimit=5\ndynamicConfigFile=/srv/zoo.cfg.dynamic\n'
-    const members = { file: 'zoo.cfg.dynamic', text: 'server.1=a:1:2;3\nserver.2=b:1:2;3\nserver.3=c:1:2:observer;3\n' }
-    expect(plan({ config: { file: 'zoo.cfg', text, dynamic: members } })).toMatchObject({ voters: 2, observers: 1 })
-    const config = { file: 'zoo.cfg', text }
+    const members = {
+      file: 'zoo.cfg.dynamic',
+      text: new Secret('server.1=a:1:2;3\nserver.2=b:1:2;3\nserver.3=c:1:2:observer;3\n'),
+    }
+    expect(plan({ config: { file: 'zoo.cfg', text: new Secret(text), dynamic: members } })).toMatchObject({
+      voters: 2,
+      observers: 1,
+    })
+    const config = { file: 'zoo.cfg', text: new Secret(text) }
     expect(() => plan({ config })).toThrow(/^zoo.cfg:4: .* which is not here/)
     expect(plan({ config, ...named('small-cluster') }).voters).toBe(3)
   })

@@ -182,7 +182,8 @@ test('entries and the text between them make up the whole file', () => {
 
 test('setProperty keeps all other bytes in every file of the corpus', () => {
   for (const { servers } of readCorpus()) {
-    for (const { file, text } of servers) {
+    for (const { file, text: whole } of servers) {
+      const text = whole.reveal()
       expect(rendered(text), file).toBe(text)
       const properties = readProperties(text)
       const counting = properties.entries.filter((entry) => findEntry(properties, entry.key) === entry)

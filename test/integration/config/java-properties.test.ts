@@ -5,7 +5,7 @@ import type { Values } from '../../config/zoocfg/java/java-properties.ts'
 import { generatedTexts, readByJava, readByUs } from '../../config/zoocfg/java/java-properties.ts'
 
 const PLANTED = ['a=1\na=2\nb=\\u0041', 'a=\\u00']
-const MET = readCorpus().flatMap(({ servers }) => servers.map(({ text }) => text))
+const MET = readCorpus().flatMap(({ servers }) => servers.map(({ text }) => text.reveal()))
 const GENERATED = fc.sample(generatedTexts, 2_000)
 const TEXTS = [...PLANTED, ...MET, ...GENERATED]
 

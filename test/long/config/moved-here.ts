@@ -31,7 +31,7 @@ export async function movedHere(server: DeployedServer, into: string): Promise<M
   const view = new ServerView(server, { major: 3, minor: 8 })
   const own = view.members.servers[0]
   const dynamicFile = join(into, 'conf', 'zoo.cfg.dynamic')
-  let text = server.text
+  let text = server.text.reveal()
   const change = (key: string, by: (value: string) => string): void => {
     text = changed(text, key, by)
   }
@@ -43,7 +43,7 @@ export async function movedHere(server: DeployedServer, into: string): Promise<M
     change(key, (value) => movedMember(value, portFor, hostFor))
   }
   change('dynamicConfigFile', () => dynamicFile)
-  const dataDir = join(into, findEntry(readProperties(server.text), 'dataDir')?.value.trim() ?? '')
+  const dataDir = join(into, findEntry(readProperties(server.text.reveal()), 'dataDir')?.value.trim() ?? '')
   mkdirSync(dataDir, { recursive: true })
   if (own !== undefined) writeFileSync(join(dataDir, 'myid'), `${own.id}\n`)
   const config = join(into, 'conf', 'zoo.cfg')
@@ -51,10 +51,10 @@ export async function movedHere(server: DeployedServer, into: string): Promise<M
   writeFileSync(config, text, 'latin1')
   const dynamic = server.dynamic ?? null
   if (dynamic !== null) {
-    const keys = readProperties(dynamic.text).entries.map(({ key }) => key)
+    const keys = readProperties(dynamic.text.reveal()).entries.map(({ key }) => key)
     const moved = keys.reduce(
       (all, key) => changed(all, key, (value) => movedMember(value, portFor, hostFor)),
-      dynamic.text,
+      dynamic.text.reveal(),
     )
     writeFileSync(dynamicFile, moved, 'latin1')
   }

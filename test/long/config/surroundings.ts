@@ -4,6 +4,7 @@ import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
+import type { Secret } from '../../../src/base/kernel/secret.ts'
 import type { LiveApache } from '../../releases/live-apache.ts'
 
 /** Digest logins for servers and clients, because there is no KDC and a configuration does not name the login method. */
@@ -33,6 +34,10 @@ export function metricsProviderIn(folder: string, apache: LiveApache): string {
 }
 
 /** The JVM properties of a server without those of Java's remote management, which needs a port and a password file of its own. */
-export function jvmPropertiesOf(properties: ReadonlyMap<string, string> | undefined): Record<string, string> {
-  return Object.fromEntries([...(properties ?? [])].filter(([name]) => !name.startsWith('com.sun.management.')))
+export function jvmPropertiesOf(properties: ReadonlyMap<string, Secret> | undefined): Record<string, string> {
+  return Object.fromEntries(
+    [...(properties ?? [])]
+      .filter(([name]) => !name.startsWith('com.sun.management.'))
+      .map(([name, value]) => [name, value.reveal()]),
+  )
 }

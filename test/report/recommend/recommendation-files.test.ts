@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { parseAllDocuments } from 'yaml'
 
+import { Secret } from '../../../src/base/kernel/secret.ts'
 import { changedKeys } from '../../../src/tools/recommend/space/configuration-space.ts'
 import type { Recommendation } from '../../../src/tools/recommend/recommendation.ts'
 import { answerText, verdictText } from '../../../src/report/recommend/verdict-text.ts'
@@ -42,7 +43,9 @@ describe('the zoo.cfg', () => {
 
   test('has no new lint findings', () => {
     const found = (text: string): readonly string[] =>
-      lint([{ file: 'zoo.cfg', text }]).flatMap(({ severity, rule }) => (severity === 'info' ? [] : [rule]))
+      lint([{ file: 'zoo.cfg', text: new Secret(text) }]).flatMap(({ severity, rule }) =>
+        severity === 'info' ? [] : [rule],
+      )
     const own = filesOf(recommendationWith()).get('zoo.cfg') ?? ''
     expect(found(START)).toEqual(expect.arrayContaining([...found(own)]))
     const fresh = filesOf(recommendationWith(), null).get('zoo.cfg') ?? ''

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 
+import { Secret } from '../../../src/base/kernel/secret.ts'
 import { remoteAdviceFiles } from '../../../src/report/recommend/remote-advice.ts'
 import type { RemoteAdvice } from '../../../src/report/recommend/remote-advice.ts'
 import { faultsOf } from '../../cli/schema/published-schema.ts'
@@ -20,7 +21,7 @@ function adviceWith(changes: Partial<RemoteAdvice> = {}): RemoteAdvice {
     zookeeperVersion: '3.8',
     servers: [{ endpoint: file, role: 'standalone', version: '3.8.0' }],
     settings: [{ key: 'tickTime', value: '2000', unit: 'ms', origin: 'given', servers: [file] }],
-    findings: lint([{ file, text: TOLD.replace('Count=3', 'Count=1') }]),
+    findings: lint([{ file, text: new Secret(TOLD.replace('Count=3', 'Count=1')) }]),
     mends: [
       {
         rule: 'snap-retain-below-three',

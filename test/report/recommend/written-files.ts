@@ -31,7 +31,7 @@ export function writeFor(
   fixedText?: string,
 ): Document {
   const deployment = config === null ? null : readDeployment(config)
-  const given = deployment && { deployment, fixedText: fixedText ?? deployment.servers[0]?.text ?? '' }
+  const given = deployment && { deployment, fixedText: fixedText ?? deployment.servers[0]?.text.reveal() ?? '' }
   const options = { folder, assets: { script: '', style: '', scriptHash: '', styleHash: '' }, hasApache: false }
   return writeOutput({ ...recommendation, startFile: config }, given, options)
 }

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 
+import { Secret } from '../../../src/base/kernel/secret.ts'
 import type { DeployedServer } from '../../../src/config/deployment/deployment.ts'
 import { readJvmOptions } from '../../../src/config/deployment/jvm-options.ts'
 import { appliedRules } from '../../../src/tools/recommend/applied-rules.ts'
@@ -23,9 +24,15 @@ function applied(
   server: Partial<DeployedServer>,
   changes: Partial<Parameters<typeof appliedRules>[0]> = {},
 ): { readonly derived: Record<string, string>; readonly withheld: readonly string[] } {
-  const plan = planWith(server.text ?? TEXT)
+  const plan = planWith(server.text?.reveal() ?? TEXT)
   const { derived, withheld } = appliedRules({
-    ...{ plan, server: { file: 'zoo.cfg', text: TEXT, ...server }, facts: FACTS, statedTree: null, decided: [] },
+    ...{
+      plan,
+      server: { file: 'zoo.cfg', text: new Secret(TEXT), ...server },
+      facts: FACTS,
+      statedTree: null,
+      decided: [],
+    },
     needed: connectionLimit(plan, 100),
     ...changes,
   })
@@ -40,14 +47,14 @@ test('figures of the benchmark replace no value of the user', () => {
 })
 
 test('they set the keys that the user has not set, unless the search has', () => {
-  const { derived } = applied({ text: 'tickTime=2000\n' }, { decided: ['snapCount'] })
+  const { derived } = applied({ text: new Secret('tickTime=2000\n') }, { decided: ['snapCount'] })
   expect(derived).toMatchObject({ maxClientCnxns: '200', 'autopurge.purgeInterval': '24', minSessionTimeout: '10000' })
   expect(derived).not.toHaveProperty('snapCount')
 })
 
 test('an unknown value stays', () => {
   const unknown = { keys: new Map(), others: 'a template includes another file' }
-  expect(applied({ text: 'tickTime=2000\n', unknown }).derived).toEqual({})
+  expect(applied({ text: new Secret('tickTime=2000\n'), unknown }).derived).toEqual({})
 })
 
 test('--tree and --average-writes are facts about production', () => {

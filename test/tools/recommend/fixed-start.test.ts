@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 
+import { Secret } from '../../../src/base/kernel/secret.ts'
 import { fixedStart, appliedFixText } from '../../../src/tools/recommend/fixed-start.ts'
 import { lint } from '../../../src/config/lint/lint.ts'
 import { readProperties } from '../../../src/config/zoocfg/properties.ts'
@@ -27,7 +28,7 @@ test('fixedStart applies the safe fixes of lint and keeps the line numbers', () 
   expect(second).toMatch(/^# snapCount removed by zktune recommend: /)
   expect(rest).toEqual(['commitLogCount = 500', 'forceSync=yes', 'snapCount=9000', 'maxClientCnxns=60', ''])
   expect(readProperties(text).entries).toHaveLength(5)
-  expect(lint([{ file: 'zoo.cfg', text }], RELEASE).filter(({ fix }) => fix !== null)).toEqual([])
+  expect(lint([{ file: 'zoo.cfg', text: new Secret(text) }], RELEASE).filter(({ fix }) => fix !== null)).toEqual([])
 })
 
 test('appliedFixText gives the position, the problem and the change', () => {
@@ -53,7 +54,9 @@ test.each(['maxBatchSize=2 # for a test', 'nio.directBufferBytes=0 # off'])(
   'fixedStart keeps the default that the servers use instead of %s',
   (line) => {
     const text = `tickTime=2000\n${line}\n`
-    expect(lint([{ file: 'zoo.cfg', text }], RELEASE).filter(({ fix }) => fix !== null)).toHaveLength(1)
+    expect(lint([{ file: 'zoo.cfg', text: new Secret(text) }], RELEASE).filter(({ fix }) => fix !== null)).toHaveLength(
+      1,
+    )
     expect(fixedStart('zoo.cfg', text, RELEASE)).toEqual({ text, fixes: [] })
   },
 )

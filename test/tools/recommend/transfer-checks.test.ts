@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { RealDisk } from '../../../src/base/io/real-disk.ts'
+import { Secret } from '../../../src/base/kernel/secret.ts'
 import type { Plan } from '../../../src/config/profile/plan.ts'
 import { recommendationJson } from '../../../src/report/recommend/recommendation-files.ts'
 import { planAtLoad } from '../../../src/tools/recommend/checked-load.ts'
@@ -44,7 +45,7 @@ async function searched(knobs: readonly string[], plan: Plan, task: Partial<Reco
     plan,
     space: searchSpaceOf(plan, { ...DEFAULT_SPACE_OPTIONS, knobs }, 2),
     budget: { kind: 'trials', count: 50 },
-    server: { file: 'zoo.cfg', text: TEXT },
+    server: { file: 'zoo.cfg', text: new Secret(TEXT) },
     transfer: { onSharedCores: [NO_WORKERS], fasterDisk: DISK },
     ...task,
   })

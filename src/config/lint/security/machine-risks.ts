@@ -19,9 +19,9 @@ const PROMETHEUS_PORT = '7000'
 export const MACHINE_RISKS: RiskChecks = {
   'jmx-open': function* (server) {
     const properties = server.jvm?.properties
-    const port = properties?.get(`${JMX}.port`)
-    const isLocal = isLoopback(properties?.get(`${JMX}.host`) ?? '')
-    if (port === undefined || properties?.get(`${JMX}.authenticate`) !== 'false' || isLocal) return
+    const port = properties?.get(`${JMX}.port`)?.reveal()
+    const isLocal = isLoopback(properties?.get(`${JMX}.host`)?.reveal() ?? '')
+    if (port === undefined || properties?.get(`${JMX}.authenticate`)?.reveal() !== 'false' || isLocal) return
     const option = server.jvm?.sources.get(`${JMX}.port`)
     yield {
       ...{ entry: null, key: null, what: `JMX port ${port} needs no password` },
@@ -82,7 +82,7 @@ export const MACHINE_RISKS: RiskChecks = {
   'secrets-in-process-list': function* (server) {
     const keys = [...(server.jvm?.properties ?? [])].flatMap(([name, value]) => {
       const key = name.startsWith(PREFIX) ? name.slice(PREFIX.length) : null
-      return key !== null && value !== '' && isSecret(key) ? [key] : []
+      return key !== null && value.reveal() !== '' && isSecret(key) ? [key] : []
     })
     const [first] = keys
     if (first === undefined || server.jvm === null) return
@@ -150,7 +150,7 @@ function* secretFiles(server: ServerView): Iterable<readonly [key: string, path:
   )
   const seen = new Set<string>()
   for (const key of [...keys, 'java.security.auth.login.config', 'zktune.saslUsers']) {
-    const path = server.written(key) ?? server.jvm?.properties.get(key) ?? null
+    const path = server.written(key) ?? server.jvm?.properties.get(key)?.reveal() ?? null
     if (path === null || path === '' || seen.has(path)) continue
     seen.add(path)
     yield [key, path]

@@ -65,3 +65,8 @@ function shownLines(own: string, other: string, old: string): string {
   })
   return hideSecrets(lines.join('\n'))
 }
+
+/** `patch` needs `--binary` for such files. */
+export function hasCarriageReturns(patched: readonly PatchedFile[]): boolean {
+  return patched.some(({ before }) => before.reveal().includes('\r'))
+}

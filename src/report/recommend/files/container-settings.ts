@@ -32,7 +32,7 @@ export interface ContainerFile {
   readonly name: string
   readonly about: string
   readonly text: string
-  /** True if an operator makes the configuration from it, so that zktune cannot read it back. */
+  /** True if the Stackable operator makes the configuration from it. */
   readonly isForOperator?: boolean
 }
 
@@ -179,9 +179,9 @@ function generalRefusal(key: string, value: string): string | null {
 }
 
 /** The measured value, or the default that the measured servers used; null without one. */
-export function effectiveValue({ settings }: ContainerInput, key: string): string | null {
+export function effectiveValue(input: ContainerInput, key: string): string | null {
   const fallback = findKnob(key)?.default
-  return settings.get(key) ?? (fallback === undefined ? null : String(fallback))
+  return valueOf(input, key) ?? (fallback === undefined ? null : String(fallback))
 }
 
 /** The settings, with the four-letter word `srvr` allowed, which readiness probes need. */

@@ -56,7 +56,9 @@ function jvmOf(
   jvm: JvmOptions | null,
 ): Pick<ContainerInput, 'heapMiB' | 'jvmOptions' | 'jvmNotes'> {
   const { heap, options = [], unknown = [], ineffective = [] } = jvm ?? {}
-  const own = options.filter((option) => !ineffective.some((each) => each.option === option)).map(({ text }) => text)
+  const own = options
+    .filter((option) => !ineffective.some((each) => each.option === option))
+    .map(({ text }) => text.reveal())
   const isKnown = heap?.kind === 'known'
   const heapMiB = isKnown ? Math.ceil(heap.bytes / 2 ** 20) : recommendedHeap(plan, tree, host.memoryBytes).heapMiB
   const others = own.filter((text) => optionName(text) !== '-Xmx')
@@ -64,7 +66,7 @@ function jvmOf(
     heap === undefined
       ? [`-Xms${heapMiB}m`, `-Xmx${heapMiB}m`, ...collectorOptions(plan)]
       : isKnown
-        ? [heap.option.text, ...others]
+        ? [heap.option.shown, ...others]
         : [`-Xmx${heapMiB}m`, ...others.filter((text) => !text.startsWith('-Xms'))]
   const jvmNotes = [
     ...(isKnown ? [] : [`Set the heap for your data: ${heapMiB} MiB is enough for ${treeText(tree)}.`]),

@@ -67,7 +67,7 @@ export function addedJavaEnv(added: string, evidence: readonly string[]): string
 /** All options of a server that has them in another kind of file, such as a unit or a Compose file. */
 export function copiedJavaEnv({ options, unknown, heap }: JvmOptions): string {
   const ofScript = heap.kind === 'known' && heap.option.isOfScript ? [heap.option] : []
-  const words = [...ofScript, ...options].map(({ text }) => text)
+  const words = [...ofScript, ...options].map(({ text }) => text.reveal())
   const whole = words.filter((text) => !/\s/.test(text))
   return [
     '# The JVM options of the recommended files, for zktune compare and zktune verify. Deploy changes.diff, not this file.',

@@ -2,7 +2,7 @@ import { effectiveValue, heldSettings, withStatusWord, yamlFile } from './contai
 import type { ContainerFile, ContainerInput } from './container-settings.ts'
 
 /** The operator gives the JVM this share of the memory limit. */
-const HEAP_SHARE = 0.8
+export const HEAP_SHARE = 0.8
 /** The operator has its own defaults for these. */
 const OWN_DEFAULTS = ['tickTime', 'snapCount', 'snapSizeLimitInKb', 'preAllocSize']
 

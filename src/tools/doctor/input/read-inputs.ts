@@ -62,7 +62,7 @@ export async function readInputs(paths: readonly string[], options: ReadOptions)
     }
   }
   // A java.env or a dynamic file was read with its zoo.cfg.
-  const parts = new Set(all.deployments.flatMap(({ texts }) => [...(texts?.keys() ?? [])]))
+  const parts = new Set(all.deployments.flatMap(({ texts }) => [...(texts?.reveal().keys() ?? [])]))
   const inputs = all.inputs.map((each): DiagnosedInput =>
     each.kind === 'unknown' && parts.has(resolve(each.file)) ? { ...each, kind: 'configuration', problem: null } : each,
   )

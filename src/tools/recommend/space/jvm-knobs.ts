@@ -87,7 +87,7 @@ export function keptJvmOptions(
   else if (!heap.option.isOfScript) keep('jvm.heapMiB', heap.option)
   keep(
     'jvm.gcThreads',
-    options.findLast(({ text }) => text.startsWith('-XX:ParallelGCThreads=')),
+    options.findLast(({ shown }) => shown.startsWith('-XX:ParallelGCThreads')),
   )
   if (
     collector.kind === 'unknown' ||

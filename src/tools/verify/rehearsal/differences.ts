@@ -134,10 +134,11 @@ function optionsLeft(
 ): readonly NotRehearsed[] {
   const [was = [], is = []] = views.map(({ jvm }) => [...(jvm?.options ?? []), ...(jvm?.unknown ?? [])])
   const onlyIn = (own: readonly JvmOption[], others: readonly JvmOption[]): readonly JvmOption[] =>
-    own.filter(({ text }) => !others.some((other) => other.text === text))
+    own.filter(({ text }) => !others.some((other) => other.text.reveal() === text.reveal()))
   const properties = new Set(Object.keys(KNOB_TEXTS).map((key) => `-D${propertyOf(key)}`))
   const applied = plans.flatMap(({ apache }) => jvmFlags(apache?.jvm))
-  return [...onlyIn(was, is), ...onlyIn(is, was)].flatMap(({ text, why }) => {
+  return [...onlyIn(was, is), ...onlyIn(is, was)].flatMap(({ text: whole, why }) => {
+    const text = whole.reveal()
     const name = /^(-Xm[sxn]|-XX:[^=]*|-D[^=]*|[^=:]*)/.exec(text)?.[1] ?? ''
     if (why !== null) return [{ name, reason: why }]
     const isSetting = properties.has(name) || changes.includes(name.replace(/^-D(zookeeper\.)?/, ''))

@@ -1,4 +1,5 @@
 /** The findings whose fixes are followed on Apache, in groups that share their servers. */
+import { Secret } from '../../../../src/base/kernel/secret.ts'
 import { lint } from '../../../../src/config/lint/lint.ts'
 import type { LintFinding } from '../../../../src/config/lint/lint-rule.ts'
 import { RULE_TEXTS } from '../../../../src/config/lint/rule-texts.ts'
@@ -135,7 +136,11 @@ const linted = new Map<string, readonly LintFinding[]>()
 
 function findingsIn(text: string): readonly LintFinding[] {
   const findings =
-    linted.get(text) ?? lint([{ file: 'zoo.cfg', text, myid: { file: 'myid', text: '1' } }], { major: 3, minor: 9 })
+    linted.get(text) ??
+    lint([{ file: 'zoo.cfg', text: new Secret(text), myid: { file: 'myid', text: new Secret('1') } }], {
+      major: 3,
+      minor: 9,
+    })
   linted.set(text, findings)
   return findings
 }

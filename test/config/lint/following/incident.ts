@@ -3,6 +3,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 
 import { expect } from 'vitest'
+import { Secret } from '../../../../src/base/kernel/secret.ts'
 import { parseRelease } from '../../../../src/config/catalogue/release.ts'
 import type { Release } from '../../../../src/config/catalogue/release.ts'
 import type { DeployedServer } from '../../../../src/config/deployment/deployment.ts'
@@ -66,7 +67,11 @@ export async function followIncident(usual: LiveApache, incident: Incident): Pro
     const finding =
       reported() ??
       (rule !== undefined && UNSEEN.includes(id)
-        ? findingOf(rule, { entry: null, key: null, what: '' }, new ServerView({ file: 'zoo.cfg', text }, release))
+        ? findingOf(
+            rule,
+            { entry: null, key: null, what: '' },
+            new ServerView({ file: 'zoo.cfg', text: new Secret(text) }, release),
+          )
         : expect.unreachable(`${id} does not report:\n${production.text}`))
     if (rule?.enforcement === 'startup-refusal' || rule?.enforcement === 'jvm-refusal')
       await production.expectRefusal(1)
@@ -109,12 +114,12 @@ function filesOf(production: Production, id: number, machine: Incident['machine'
   const { javaEnv, dynamic } = production
   return {
     file: id === 1 ? 'zoo.cfg' : `${id}/zoo.cfg`,
-    text: id === 1 ? production.text : production.textOf(id),
-    myid: existsSync(myid) ? { file: `${id}/myid`, text: readFileSync(myid, 'latin1') } : null,
+    text: new Secret(id === 1 ? production.text : production.textOf(id)),
+    myid: existsSync(myid) ? { file: `${id}/myid`, text: new Secret(readFileSync(myid, 'latin1')) } : null,
     host: real === null ? null : (machine?.(real) ?? real),
     jvm: javaEnv === '' ? null : readJvmOptions('java.env', javaEnv),
     ...(production.value('dynamicConfigFile') === null
       ? {}
-      : { dynamic: dynamic === null ? null : { file: 'zoo.cfg.dynamic', text: dynamic } }),
+      : { dynamic: dynamic === null ? null : { file: 'zoo.cfg.dynamic', text: new Secret(dynamic) } }),
   }
 }

@@ -204,7 +204,7 @@ function inCompose(
       const { servers } = readDeployment(file)
       machine.write(
         1,
-        (servers[0]?.text ?? '').split('\n').filter((line) => /^(?!server\.|data|admin\.)./.test(line)),
+        (servers[0]?.text.reveal() ?? '').split('\n').filter((line) => /^(?!server\.|data|admin\.)./.test(line)),
       )
       await machine.start(1)
       return lint(servers, { major: 3, minor: 9 }).find((each) => each.rule === rule)?.mend

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { Secret } from '../../../../src/base/kernel/secret.ts'
 import { readJvmOptions } from '../../../../src/config/deployment/jvm-options.ts'
 import type { DeployedServer } from '../../../../src/config/deployment/deployment.ts'
 import { parseRelease } from '../../../../src/config/catalogue/release.ts'
@@ -45,7 +46,7 @@ function risksIn(
   { release = '3.8', files = {}, local = {} }: Looked = {},
 ): ReturnType<typeof securityRisks> {
   const all = { isReadableByAll: () => false, textOf: () => null, ...local }
-  return securityRisks([{ file: 'zoo.cfg', text, ...files }], parseRelease(release) ?? undefined, all)
+  return securityRisks([{ file: 'zoo.cfg', text: new Secret(text), ...files }], parseRelease(release) ?? undefined, all)
 }
 
 /** Lines replace earlier ones; `-key` removes one. */
@@ -151,7 +152,7 @@ test('each fix closes its risk and opens no other', () => {
     ...CASES,
     ...readCorpus().flatMap((entry) =>
       entry.servers.length === 1
-        ? entry.servers.map(({ text }) => ({ text, release: readExpected(entry).release }))
+        ? entry.servers.map(({ text }) => ({ text: text.reveal(), release: readExpected(entry).release }))
         : [],
     ),
   ]

@@ -266,6 +266,15 @@ describe('read back,', () => {
     expect(added(changes)).toEqual(['', '', ''])
   })
 
+  test('the resource of the operator says at its top where it differs', () => {
+    const edit = (text: string): string =>
+      text
+        .replace('1280Mi', '640Mi')
+        .replace('replicas: 3', 'replicas: 5')
+        .replace(/(maxBatchSize: .)900/, '$1800')
+    expect(added({}, edit)[2]).toMatch(/maxBatchSize is 800, not 900\..*heapMiB is 512, not 1024\..*5 voters, not 3/s)
+  })
+
   test('a file says at its top what its image does not take', () => {
     expect(added({ zookeeperVersion: '3.6.0' })[0]).toContain('#   maxBatchSize is 1000, not 900.')
     const [compose, statefulSet] = added({}, (text) =>

@@ -2,6 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 
 import type { InvalidInput } from '../../../../src/base/kernel/problems.ts'
+import { Secret } from '../../../../src/base/kernel/secret.ts'
 import { ProfileLibrary } from '../../../../src/config/profile/library.ts'
 import { planOf } from '../../../../src/config/profile/plan-of.ts'
 import type { PlanFlags } from '../../../../src/config/profile/plan-flags.ts'
@@ -18,7 +19,7 @@ import { DEFAULT_SPACE_OPTIONS } from './default-options.ts'
 const library = ProfileLibrary.read(shippedProfiles())
 
 function planWith(flags: PlanFlags = {}, text: string | null = null, workload = 'mixed'): Plan {
-  const config = text === null ? null : { file: 'zoo.cfg', text }
+  const config = text === null ? null : { file: 'zoo.cfg', text: new Secret(text) }
   return planOf({ library, profiles: [{ flag: '--workload', profile: workload }], config, flags, freshSeed: 1 })
 }
 

@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, onTestFinished, test } from 'vitest'
+import { Secret } from '../../../../src/base/kernel/secret.ts'
 import { readPlan } from '../../../../src/cli/plan/plan-source.ts'
 import { readDeployment } from '../../../../src/config/files/server-files.ts'
 import { readJvmOptions } from '../../../../src/config/deployment/jvm-options.ts'
@@ -19,7 +20,11 @@ const members = (...hosts: string[]): string =>
 const THREE = `dataDir=/d\nclientPort=2181\n${members('a1', 'a2', 'a3')}`
 
 function side(lines: string, options = ''): ChangeSide {
-  const server = { file: 'zoo.cfg', text: BASE + lines, jvm: readJvmOptions('java.env', `JVMFLAGS="${options}"`) }
+  const server = {
+    file: 'zoo.cfg',
+    text: new Secret(BASE + lines),
+    jvm: readJvmOptions('java.env', `JVMFLAGS="${options}"`),
+  }
   const plan = planOf({
     library,
     profiles: [],
