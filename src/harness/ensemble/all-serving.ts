@@ -1,6 +1,7 @@
 /** Waits until started servers serve clients. */
 import { setTimeout as delay } from 'node:timers/promises'
 import { ZktuneError } from '../../base/kernel/errors.ts'
+import { isSilentLeader } from './apache/silent-leader.ts'
 import { askServer, parseRole, isNotServing, LOCAL_ASK_TIMEOUT_MS } from './four-letter-word.ts'
 import type { LocalServer } from './local-server.ts'
 import { tailOf } from './local-process.ts'
@@ -53,11 +54,13 @@ export async function allServing(servers: readonly LocalServer[], { timeoutMs, s
 async function unsettled(servers: readonly LocalServer[]): Promise<readonly LocalServer[]> {
   const requests = servers.map(async (server) => {
     const address = { host: server.host, port: server.clientPort }
-    return { server, answer: await askServer(address, 'srvr', LOCAL_ASK_TIMEOUT_MS, server.tls).catch(() => '') }
+    const answer = await askServer(address, 'srvr', LOCAL_ASK_TIMEOUT_MS, server.tls).catch(() => '')
+    const isLeader = isNotServing(answer) ? await isSilentLeader(server.paths) : parseRole(answer) === 'leader'
+    return { server, isLeader, isDown: isNotServing(answer) && !isLeader }
   })
   const answers = await Promise.all(requests)
-  const down = answers.filter(({ answer }) => isNotServing(answer))
-  const leaders = answers.filter(({ answer }) => parseRole(answer) === 'leader')
+  const down = answers.filter(({ isDown }) => isDown)
+  const leaders = answers.filter(({ isLeader }) => isLeader)
   return [...down, ...(leaders.length > 1 ? leaders : [])].map(({ server }) => server)
 }
 

@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises'
 import { memoryBytesOf, processTotals, threadTimes } from '../../base/io/process-totals.ts'
 import { compilationMs } from './apache/jvm-counters.ts'
+import { isSilentLeader } from './apache/silent-leader.ts'
 import { sortedByTime, serverEvents, type ServerEvent } from './server-event.ts'
 import type { EnsembleTls } from './run-certificates.ts'
 import type { EnsembleSasl } from './run-users.ts'
@@ -146,10 +147,11 @@ export class LocalEnsemble implements Ensemble {
   async #describe(server: LocalServer): Promise<LocalRunningServer> {
     const { paths, host, clientPort, adminPort, gatewayPort } = server
     const address = { host, port: clientPort }
+    const role = await askRole(address, LOCAL_ASK_TIMEOUT_MS, server.tls)
     return {
       id: paths.id,
       pid: pidOf(server),
-      role: await askRole(address, LOCAL_ASK_TIMEOUT_MS, server.tls),
+      role: role === 'down' && server.process.isAlive && (await isSilentLeader(paths)) ? 'leader' : role,
       host,
       clientPort,
       adminPort,

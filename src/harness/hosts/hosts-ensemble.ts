@@ -2,7 +2,7 @@ import { isIP } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { durationText } from '../../base/kernel/duration-text.ts'
 import type { Ensemble, RunningServer, ServerCounters, ServerUse, Software } from '../ensemble/ensemble.ts'
-import { isNotServing, LOCAL_ASK_TIMEOUT_MS, parseRole } from '../ensemble/four-letter-word.ts'
+import { LOCAL_ASK_TIMEOUT_MS } from '../ensemble/four-letter-word.ts'
 import { issueRunCertificates, writeRunCertificates, type IssuedCertificates } from '../ensemble/run-certificates.ts'
 import { RunFolders } from '../ensemble/run-folders.ts'
 import { makeRunUsers, newRunPassword, type EnsembleSasl } from '../ensemble/run-users.ts'
@@ -192,10 +192,8 @@ export class HostsEnsemble implements Ensemble {
   async #untilSettled(signal: AbortSignal | undefined): Promise<void> {
     const deadlineMs = performance.now() + SETTLED_TIMEOUT_MS
     for (;;) {
-      const answers = [...(await this.control.ask('srvr', LOCAL_ASK_TIMEOUT_MS))]
-      const down = answers.filter(([, answer]) => answer === '' || isNotServing(answer))
-      const leaders = answers.filter(([, answer]) => parseRole(answer) === 'leader')
-      if (down.length === 0 && leaders.length <= 1) return
+      const roles = (await this.servers()).map(({ role }) => role)
+      if (!roles.includes('down') && roles.filter((role) => role === 'leader').length <= 1) return
       signal?.throwIfAborted()
       if (performance.now() > deadlineMs) {
         throw new ZktuneError('Timeout', {

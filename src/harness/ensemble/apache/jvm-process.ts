@@ -3,11 +3,12 @@ import { accessSync, closeSync, constants, openSync } from 'node:fs'
 import { delimiter, dirname, join } from 'node:path'
 import { ZktuneError } from '../../../base/kernel/errors.ts'
 import type { ServerRole } from '../../../engine/process/server-message.ts'
-import { askServer, parseRole, LOCAL_ASK_TIMEOUT_MS } from '../four-letter-word.ts'
+import { askServer, isNotServing, parseRole, LOCAL_ASK_TIMEOUT_MS } from '../four-letter-word.ts'
 import type { ServerPaths } from '../run-folders.ts'
 import type { ServerToStart } from '../local-engine.ts'
 import { ServerChild } from '../server-child.ts'
 import { endedEarly, exitText, notStarted, tailOf, type Exit, type ServerProcess } from '../local-process.ts'
+import { isSilentLeader } from './silent-leader.ts'
 
 const POLL_MS = 25
 
@@ -77,7 +78,7 @@ export async function untilServing(
   for (;;) {
     if (server.exit !== null) throw whyEnded(paths, server.exit)
     const answer = await askServer(address, 'srvr', LOCAL_ASK_TIMEOUT_MS, tls).catch(() => '')
-    const role = parseRole(answer)
+    const role = isNotServing(answer) && (await isSilentLeader(paths)) ? 'leader' : parseRole(answer)
     // If this server failed to get the port, the answer may come from another program.
     if (role !== 'down' && server.isAlive) {
       onAnswer(answer)

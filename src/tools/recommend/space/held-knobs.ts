@@ -11,7 +11,8 @@ export const DEPENDS_ON_CORES = /Threads$|^jvm\.collector$/
 
 const ON_SHARED_CORES = 'its effect depends on the cores, which the servers share here; add it with --knobs'
 const OTHER_JVMS = 'each value needs other JVMs and their warm-up; add it with --knobs'
-const SILENT_LEADER = 'with no, the leader of Apache ZooKeeper does not report that it is ready, so no trial can start'
+const SILENT_LEADER =
+  'with no, the leader of Apache ZooKeeper tells neither its counters nor its tree, so no rehearsal can check it'
 /** Their effect in a trial is too small for that price. */
 const NEEDS_OTHER_JVMS: readonly string[] = ['jvm.heapMiB', 'jvm.gcThreads']
 

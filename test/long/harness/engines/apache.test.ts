@@ -137,3 +137,19 @@ describe("Debian's Apache ZooKeeper as the engine", { timeout: 120_000 }, () => 
     await client.close()
   })
 })
+
+test('finds a leader that serves no clients, also after an election', { timeout: 120_000 }, async () => {
+  const settings = { leaderServes: 'no', tickTime: '500' }
+  await using silent = await startEnsemble({ engine: 'apache', heapBytes: 128 * 2 ** 20, settings })
+  const roles = async (): Promise<string> =>
+    (await silent.servers())
+      .map(({ role }) => role)
+      .sort()
+      .join()
+  expect(await roles()).toBe('follower,follower,leader')
+  const client = await connectedClient(silent.hosts)
+  await client.create('/written', '')
+  await client.close()
+  process.kill((await silent.servers()).find(({ role }) => role === 'leader')!.pid, 'SIGKILL')
+  await until(async () => (await roles()) === 'down,follower,leader')
+})
