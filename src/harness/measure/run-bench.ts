@@ -8,6 +8,7 @@ import type { Plan } from '../../config/profile/plan.ts'
 import type { BenchResult, BootResult, RateSearchResult, ScalabilityResult, Threshold } from './bench-result.ts'
 import { bottleneckOf } from './bottleneck/bottleneck.ts'
 import { withCounters } from './bottleneck/with-counters.ts'
+import { EarlyGenerators } from './early-generators.ts'
 import { latencyMarks } from './latency-marks.ts'
 import { probeDisks, writesOf, type DiskResult } from './disk-probe.ts'
 import { durabilityOf, environmentOf, foldersOf } from './environment.ts'
@@ -108,6 +109,10 @@ export async function runBench(plan: Plan, options: BenchOptions = {}): Promise<
         if (lost.addHost(host)) options.onHostLost?.(host)
       }
       const signal = options.signal === undefined ? lost.signal : AbortSignal.any([options.signal, lost.signal])
+      // Beside servers that start in a fraction of a second, they would distort the time of the start.
+      const earlyCount = plan.apache === null || options.hosts !== undefined ? 0 : plan.generators
+      await using early = new EarlyGenerators(Math.min(earlyCount, plan.workload.sessions))
+      const places = options.hosts ?? early
       await using ensemble = await boot(plan, repeat, {
         ...options,
         ...startOptionsFor(faults),
@@ -119,7 +124,7 @@ export async function runBench(plan: Plan, options: BenchOptions = {}): Promise<
       await using faultRun = await FaultRun.open(ensemble, faults, { ...options, signal })
       const task = await taskOf(plan, ensemble)
       const measured = await measureEnd(
-        await measure(plan, task, ensemble, { repeat, capacity, knee, faultRun }, { ...options, signal }).catch(
+        await measure(plan, task, ensemble, { repeat, capacity, knee, faultRun, places }, { ...options, signal }).catch(
           async (error: unknown) => {
             throw (await lost.error(ensemble)) ?? error
           },
@@ -268,7 +273,11 @@ async function measure(
     capacity,
     knee,
     faultRun,
-  }: Pick<BootOptions, 'capacity' | 'knee'> & { readonly repeat: number; readonly faultRun: FaultRun | null },
+    places = null,
+  }: Pick<BootOptions, 'capacity' | 'knee' | 'places'> & {
+    readonly repeat: number
+    readonly faultRun: FaultRun | null
+  },
   options: BenchOptions,
 ): Promise<MeasuredBoot> {
   const nth = nthText(plan, repeat)
@@ -276,7 +285,7 @@ async function measure(
   const measured = await measureBoot(plan, task, ensemble, {
     capacity,
     knee,
-    places: options.hosts ?? null,
+    places,
     hostUse: options.hosts?.watchUse() ?? null,
     signal: options.signal ?? null,
     onMeasuring: () => faultRun?.begin(),

@@ -146,6 +146,8 @@ const ABLATION_ROUNDS = 4
 const FINAL_MEASUREMENTS_SHARE = 0.15
 /** The same in warm JVMs, where they need no long warm-up. A budget of ten minutes leaves the rehearsal nearly one. */
 const FINAL_MEASUREMENTS_SHARE_WARM = 0.09
+/** The same without a change, which needs no rehearsal. */
+const FINAL_MEASUREMENTS_SHARE_UNCHANGED = 0.07
 
 /** With fewer trials, there are at most two pairs to confirm the result: only a gain by a factor is confirmed. */
 export const USEFUL_TRIALS_MIN = 20
@@ -175,6 +177,7 @@ class Tuning {
   readonly #history: Observation[] = []
   #search: BayesianSearch
   #checks: TransferChecks | null = null
+  #finalShareWarm = FINAL_MEASUREMENTS_SHARE_WARM
 
   constructor(task: TuningTask) {
     this.#task = task
@@ -186,10 +189,10 @@ class Tuning {
     const result = await this.#tune()
     if (this.#checks === null || result.verdict.kind === 'nothing-works') return result
     onStage?.({ kind: 'alternatives' })
-    const alternatives = await this.#checks.alternativesTo(result.recommended, () => this.#leftInBudget, {
-      isChanged: changedKeys(space.start, result.recommended).length > 0,
-      isTimed: budget.kind === 'time',
-    })
+    const isChanged = changedKeys(space.start, result.recommended).length > 0
+    if (!isChanged) this.#finalShareWarm = FINAL_MEASUREMENTS_SHARE_UNCHANGED
+    const options = { isChanged, isTimed: budget.kind === 'time' }
+    const alternatives = await this.#checks.alternativesTo(result.recommended, () => this.#leftInBudget, options)
     const checks = log.all.filter(({ check }) => check !== undefined)
     return { ...result, checks, alternatives, spentTrials: this.#spent }
   }
@@ -258,23 +261,26 @@ class Tuning {
   get #limitMs(): number {
     const { budget, laterTrialMs } = this.#task
     if (budget.kind === 'trials') return Infinity
-    const share = laterTrialMs === undefined ? FINAL_MEASUREMENTS_SHARE : FINAL_MEASUREMENTS_SHARE_WARM
+    const share = laterTrialMs === undefined ? FINAL_MEASUREMENTS_SHARE : this.#finalShareWarm
     return this.#isStrict ? (1 - share) * budget.ms : budget.ms
   }
 
   async #searchOn(first: LoggedTrial): Promise<void> {
     const { budget, proposals, space, log, laterTrialMs, onStage } = this.#task
     const units = this.#unitsAfter(first)
-    const forSearch = this.#searchUnits(units - this.#beginChecks(units))
+    const forChecks = this.#beginChecks(units)
+    const searchPartOf = (all: number): number => this.#searchUnits(all - forChecks)
+    const forSearch = searchPartOf(units)
     onStage?.({ kind: 'search', trials: Math.floor(units), reserved: Math.floor(units - forSearch), laterTrialMs })
-    const isWithin = (trials: number): boolean =>
+    // Time that long warm-ups take is lost for all steps, not for the search alone.
+    const isWithin = (partOf: (all: number) => number): boolean =>
       laterTrialMs === undefined || budget.kind === 'trials'
-        ? log.tookMs < this.#limitMs * (trials / units)
-        : units - this.#leftInBudget < trials
+        ? log.tookMs < this.#limitMs * (partOf(units) / units)
+        : this.#spent < partOf(this.#spent + this.#leftInBudget)
     const tryEach = async (changes: readonly PromisingChange[]): Promise<void> => {
       for (const change of changes) {
         const changed = space.withChange(this.#bestSoFar(), change)
-        if (changed !== null && isWithin(searchBudget(units))) await this.#observe('given', changed, 1)
+        if (changed !== null && isWithin(searchBudget)) await this.#observe('given', changed, 1)
       }
     }
     const forCause = changesFor(first.outcome.kind === 'measured' ? first.outcome.bottleneck : undefined, space)
@@ -282,9 +288,9 @@ class Tuning {
     for (const proposal of proposals) await this.#observe('given', proposal, 1)
     await tryEach(space.promising.filter((change) => !forCause.includes(change)))
     // The JVMs have become faster since the first trial, and the model must not take that for an effect of the settings.
-    if (laterTrialMs !== undefined && isWithin(forSearch)) await this.#observe('given', space.start, 1)
+    if (laterTrialMs !== undefined && isWithin(searchPartOf)) await this.#observe('given', space.start, 1)
     this.#search = this.#searchOf(forSearch)
-    while (isWithin(forSearch)) {
+    while (isWithin(searchPartOf)) {
       const proposal = this.#search.propose(this.#history)
       if (proposal === null) return
       await this.#observe('search', space.configurationOf(proposal.point), proposal.fraction)
