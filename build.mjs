@@ -11,13 +11,14 @@
 import { spawnSync } from 'node:child_process'
 import { existsSync, readFileSync, rmSync } from 'node:fs'
 import { createRequire } from 'node:module'
-import { dirname, relative } from 'node:path'
+import { dirname, join, relative } from 'node:path'
 
 /** A relative path, so that a compiler in a parent folder is never used. */
 const COMPILER = 'node_modules/typescript/bin/tsc'
 const BUNDLED = ['engine/process/server-main', 'harness/load/generator-main']
 /** As deep in dist/ as the chunks, which `ownUrls` relies on. */
 const COMMAND_LINE = 'cli/main'
+const UP = 'cli/run-up'
 const CHUNKS = 'chunks'
 const UPLOT = 'node_modules/uplot'
 /** Runs in a browser. `src/cli/shell/page-assets.ts` reads the result. */
@@ -60,7 +61,8 @@ async function bundle() {
     })
   // Together, they would share many small chunks.
   for (const name of BUNDLED) await program(name, [])
-  await program(COMMAND_LINE, [ownUrls(), lazyPackages()])
+  await program(COMMAND_LINE, [ownUrls(), lazyPackages(), leftOut(/\/run-up\.ts$/)])
+  await program(UP, [ownUrls(), lazyPackages(), leftOut(/^(\.\.\/\w+\/(?!up-)|\.\/)\w+-(command|run)\.ts$/)])
   if (isPreparing && !existsSync(UPLOT)) {
     process.stderr.write('Report pages are not built: uplot is not installed. Fix: npm ci\n')
     return
@@ -89,6 +91,18 @@ function ownUrls() {
     return { loader: 'ts', contents: text.replaceAll('import.meta.url', `new URL(${compiled}, import.meta.url).href`) }
   }
   return { name: 'own-urls', setup: (build) => build.onLoad({ filter: /\.ts$/ }, load) }
+}
+
+/** Keeps these dynamic imports out of a bundle. They load the file in dist/ instead. */
+function leftOut(filter) {
+  const resolve = ({ kind, path, resolveDir }) => {
+    const compiled = `../${relative('src', join(resolveDir, path)).replace(/\.ts$/, '.js')}`
+    return kind === 'dynamic-import' ? { path: compiled, external: true } : null
+  }
+  // The filter of esbuild has no look-ahead.
+  const setup = (build) =>
+    build.onResolve({ filter: /\.ts$/ }, (given) => (filter.test(given.path) ? resolve(given) : null))
+  return { name: 'left-out', setup }
 }
 
 /** These packages have some 90 files, and many commands need neither. So the bundle loads each at its first call. */

@@ -33,7 +33,7 @@ const WARMUPS = { builtin: ['2s', '2s'], apache: ['steady', '8s'] } as const
 export async function measureRound({ engine, configurations, workloads, flags, prng }: RoundTask): Promise<Sample[]> {
   const { runTrial } = (await built('harness/trial/trial')) as typeof Trials
   const { WarmJvms } = (await built('harness/trial/warm-jvms')) as typeof Warm
-  const library = ProfileLibrary.read(readShippedProfiles())
+  const library = new ProfileLibrary(readShippedProfiles())
   const { duration, profile, heap } = flags
   const own = engine === 'apache' ? { heap } : {}
   const samples: Sample[] = []

@@ -20,5 +20,5 @@ const progress = new Progress({
 if (progress.isInteractive && startsEnsemble(words))
   progress.show({ phase: 'reading the configuration', totalMs: null, opsPerSecond: null })
 
-const { runProcess } = await import('./run-process.ts')
+const { runProcess } = words[0] === 'up' ? await import('./run-up.ts') : await import('./run-process.ts')
 await runProcess({ words, environment, progress })

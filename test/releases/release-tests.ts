@@ -128,7 +128,7 @@ function releaseOf(version: string): Release {
   return release
 }
 
-const LIBRARY = ProfileLibrary.read(shippedProfiles())
+const LIBRARY = new ProfileLibrary(shippedProfiles())
 
 /** Profiles that set servers, without those that only the built-in engine supports. */
 function generatedProfiles(): readonly string[] {

@@ -1,6 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { arch, homedir, hostname, release, tmpdir, type, userInfo } from 'node:os'
-import { memoryUsage } from 'node:process'
 import { getHeapStatistics } from 'node:v8'
 import type { Host } from '../kernel/ports.ts'
 
@@ -20,7 +19,7 @@ export class RealHost implements Host {
   }
 
   memory(): { readonly freeBytes: number; readonly totalBytes: number; readonly maxBytes: number } {
-    const { heapTotal, heapUsed } = memoryUsage()
+    const { heapTotal, heapUsed } = process.memoryUsage()
     return {
       freeBytes: heapTotal - heapUsed,
       totalBytes: heapTotal,

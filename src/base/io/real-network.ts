@@ -1,8 +1,8 @@
 import net from 'node:net'
-import tls from 'node:tls'
 import { assert, AssertionFailure } from '../kernel/assert.ts'
 import { TlsFailure, ZktuneError } from '../kernel/errors.ts'
 import type { Connection, ConnectTo, Listener, ListenOptions, Network, TlsServerOptions } from '../kernel/ports.ts'
+import { nodeTls } from './node-tls.ts'
 import { endpoint, RealConnection } from './real-connection.ts'
 import { errnoOf, explainSystemError } from './system-error.ts'
 import { tlsConnectOptions, tlsSessionOf } from './tls-context.ts'
@@ -94,7 +94,7 @@ class ConnectAttempt {
       socket.once('connect', () => this.#succeed(new RealConnection(socket, null)))
       return socket
     }
-    const socket = tls.connect({ host, port, ...tlsConnectOptions(to.tls, host) })
+    const socket = nodeTls().connect({ host, port, ...tlsConnectOptions(to.tls, host) })
     socket.setNoDelay(true)
     socket.setKeepAlive(keepAlive)
     socket.once('secureConnect', () => this.#succeed(new RealConnection(socket, tlsSessionOf(socket))))

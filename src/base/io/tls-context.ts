@@ -1,16 +1,17 @@
 import { isIP } from 'node:net'
-import tls, { type ConnectionOptions, type SecureContextOptions, type TLSSocket } from 'node:tls'
+import type { ConnectionOptions, SecureContext, SecureContextOptions, TLSSocket } from 'node:tls'
 import type { TlsClientOptions, TlsIdentity, TlsParameters, TlsServerOptions, TlsSession } from '../kernel/ports.ts'
+import { nodeTls } from './node-tls.ts'
 
 /**
  * Contexts by their options. Creating one parses keys and certificates, so connections with the same options share it.
  */
-const clientContexts = new WeakMap<TlsClientOptions, tls.SecureContext>()
+const clientContexts = new WeakMap<TlsClientOptions, SecureContext>()
 
 export function tlsConnectOptions(options: TlsClientOptions, host: string): ConnectionOptions {
   let secureContext = clientContexts.get(options)
   if (secureContext === undefined) {
-    secureContext = tls.createSecureContext(contextOptions(options, options.identity))
+    secureContext = nodeTls().createSecureContext(contextOptions(options, options.identity))
     clientContexts.set(options, secureContext)
   }
   return {

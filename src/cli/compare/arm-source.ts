@@ -92,7 +92,7 @@ function asArgument(name: string, kind: 'profile-file' | 'profile'): string {
 
 function profileOf(name: string, kind: 'profile-file' | 'profile'): Profile {
   if (kind === 'profile-file') return readProfile(readProfileFile(name))
-  return ProfileLibrary.read(readShippedProfiles()).get(name, `zktune compare ${name}`)
+  return new ProfileLibrary(readShippedProfiles()).get(name, `zktune compare ${name}`)
 }
 
 function refuseRemote({ engine }: CompareFlags, problems: Problem[]): void {

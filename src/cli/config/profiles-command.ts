@@ -18,7 +18,7 @@ import { terminalText } from '../../report/document/terminal.ts'
  * @param name a built-in name or a path; null: all
  */
 export function profiles(name: string | null, flags: ProfilesFlags, shell: Shell): ExitCode {
-  const library = ProfileLibrary.read(readShippedProfiles())
+  const library = new ProfileLibrary(readShippedProfiles())
   const defaults = Object.values(DEFAULT_PROFILES)
   if (name === null) {
     if (flags.plain === true) {

@@ -67,7 +67,7 @@ export function readPlan(
   fixedConfig: string | DeployedServer | null = null,
   readsAs: EarlierReading | null = null,
 ): Plan {
-  const library = ProfileLibrary.read(readShippedProfiles())
+  const library = new ProfileLibrary(readShippedProfiles())
   const choices: ProfileChoice[] = []
   const choose = (flag: ProfileChoice['flag'], profile: string): void => {
     if (!looksLikePath(profile)) choices.push({ flag, profile })

@@ -20,7 +20,7 @@ export function completion(name: string, program: Command, shell: Shell): ExitCo
       mend: `Use one of ${SHELLS.join(', ')}.${didYouMean(name, SHELLS)}`,
     })
   }
-  const profiles = ProfileLibrary.read(readShippedProfiles()).all
+  const profiles = new ProfileLibrary(readShippedProfiles()).all
   const words = {
     '--engine': ENGINES,
     '--arrivals': ARRIVALS,

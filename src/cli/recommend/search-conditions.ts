@@ -48,7 +48,7 @@ function fasterDiskThan({ hardware, workload }: Plan): DiskModel | null {
   const own = hardware?.disk ?? null
   if (own === null || !activitiesOf(workload).has('writes')) return null
   const { disk } = plannedHardware(FAST_PROFILE, [
-    ProfileLibrary.read(readShippedProfiles()).get(FAST_PROFILE, 'recommend').hardware,
+    new ProfileLibrary(readShippedProfiles()).get(FAST_PROFILE, 'recommend').hardware,
   ])
   const isSlower = disk !== null && (own.syncMs > disk.syncMs || (own.syncsPerSecond ?? own.bytesPerSecond) !== null)
   return isSlower

@@ -1,20 +1,20 @@
 import { didYouMean } from '../../base/kernel/did-you-mean.ts'
 import { ZktuneError } from '../../base/kernel/errors.ts'
-import { gather, throwProblems } from '../../base/kernel/problems.ts'
+import { throwProblems } from '../../base/kernel/problems.ts'
 import type { Problem } from '../../base/kernel/problems.ts'
 import { readProfile } from './profile-text.ts'
 import type { ProfileText } from './profile-text.ts'
 import { CONCERNS } from './profile.ts'
 import type { Concern, Profile } from './profile.ts'
 
-/** The shipped profiles, by name. */
+/** The shipped profiles, by name. A command needs few of them, so each is read at its first use. */
 export class ProfileLibrary {
-  readonly #byName: ReadonlyMap<string, Profile>
+  readonly #byName: Map<string, Profile | ProfileText>
 
   /** @throws InvalidInput for two profiles of one name */
-  constructor(profiles: readonly Profile[]) {
+  constructor(profiles: readonly (Profile | ProfileText)[]) {
     const problems: Problem[] = []
-    const byName = new Map<string, Profile>()
+    const byName = new Map<string, Profile | ProfileText>()
     for (const profile of profiles) {
       const other = byName.get(profile.name)
       if (other !== undefined) {
@@ -27,20 +27,12 @@ export class ProfileLibrary {
     this.#byName = byName
   }
 
-  /** @throws InvalidInput with all errors in all texts */
-  static read(texts: readonly ProfileText[]): ProfileLibrary {
-    const problems: Problem[] = []
-    const profiles = texts.map((text) => gather(problems, () => readProfile(text)))
-    throwProblems(problems)
-    return new ProfileLibrary(profiles.filter((profile) => profile !== null))
-  }
-
   /** Sorted by concern, then by name. */
   get all(): readonly Profile[] {
     const order = ({ concern }: Profile): number => CONCERNS.indexOf(concern)
-    return [...this.#byName.values()].sort(
-      (one, other) => order(one) - order(other) || (one.name < other.name ? -1 : 1),
-    )
+    return [...this.#byName.values()]
+      .map((each) => this.#read(each))
+      .sort((one, other) => order(one) - order(other) || (one.name < other.name ? -1 : 1))
   }
 
   /**
@@ -49,7 +41,7 @@ export class ProfileLibrary {
    */
   get(name: string, where: string, concern: Concern | null = null): Profile {
     const profile = this.#byName.get(name)
-    if (profile !== undefined) return profile
+    if (profile !== undefined) return this.#read(profile)
     const names = this.all.filter((other) => concern === null || other.concern === concern).map((other) => other.name)
     throw new ZktuneError('UnknownName', {
       where,
@@ -67,6 +59,12 @@ export class ProfileLibrary {
     const done: Profile[] = []
     this.#addLineage(profile, [], done)
     return done
+  }
+
+  #read(entry: Profile | ProfileText): Profile {
+    const profile = 'text' in entry ? readProfile(entry) : entry
+    this.#byName.set(entry.name, profile)
+    return profile
   }
 
   #addLineage(profile: Profile, heirs: readonly Profile[], done: Profile[]): void {

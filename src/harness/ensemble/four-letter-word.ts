@@ -1,5 +1,5 @@
 import { connect, type Socket } from 'node:net'
-import { connect as connectTls } from 'node:tls'
+import { nodeTls } from '../../base/io/node-tls.ts'
 import { tlsConnectOptions } from '../../base/io/tls-context.ts'
 import type { TlsClientOptions } from '../../base/kernel/ports.ts'
 import type { ServerRole } from '../../engine/process/server-message.ts'
@@ -24,7 +24,7 @@ export function askServer(
   const where = `${server.host}:${server.port}`
   return new Promise((resolve, reject) => {
     const socket: Socket =
-      tls === null ? connect(server) : connectTls({ ...server, ...tlsConnectOptions(tls, server.host) })
+      tls === null ? connect(server) : nodeTls().connect({ ...server, ...tlsConnectOptions(tls, server.host) })
     const chunks: Buffer[] = []
     let size = 0
     socket.setTimeout(timeoutMs, () => {

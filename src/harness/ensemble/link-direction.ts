@@ -1,5 +1,4 @@
 import type { Socket } from 'node:net'
-import { TLSSocket } from 'node:tls'
 import type { ElectionGreeting } from './apache/election-greeting.ts'
 import type { PreciseTimers } from '../../base/io/precise-timers.ts'
 import type { Timer } from '../../base/kernel/ports.ts'
@@ -120,7 +119,7 @@ export class LinkDirection {
 
   #reset(): void {
     // Node cannot reset a connection with TLS.
-    if (this.#to instanceof TLSSocket) this.#to.destroy()
+    if ('encrypted' in this.#to) this.#to.destroy()
     else this.#to.resetAndDestroy()
   }
 

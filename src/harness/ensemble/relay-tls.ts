@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs'
 import type { Socket } from 'node:net'
-import tls, { type TLSSocket } from 'node:tls'
+import type { TLSSocket } from 'node:tls'
+import { nodeTls } from '../../base/io/node-tls.ts'
 import type { PeerStores } from './run-certificates.ts'
 
 /** The two sides of a relayed connection after their TLS handshakes. */
@@ -26,8 +27,8 @@ export class RelayTls {
       far.destroy()
     }
     near.once('close', close)
-    const secureFar = tls.connect({ ...this.#options, socket: far }, () => {
-      const server = tls.createServer(
+    const secureFar = nodeTls().connect({ ...this.#options, socket: far }, () => {
+      const server = nodeTls().createServer(
         { ...this.#options, requestCert: true, rejectUnauthorized: true },
         (secureNear) => {
           near.off('close', close) // data may still be on its way

@@ -5,7 +5,7 @@ import { planOf, type PlanInputs } from '../../../src/config/profile/plan-of.ts'
 import { readProfile } from '../../../src/config/profile/profile-text.ts'
 import { shippedProfiles } from './shipped-profiles.ts'
 
-const library = ProfileLibrary.read(shippedProfiles())
+const library = new ProfileLibrary(shippedProfiles())
 
 function flagsOf(flags: PlanInputs['flags']): string {
   const plan = planOf({ library, profiles: [], config: null, flags, freshSeed: 1 })

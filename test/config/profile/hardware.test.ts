@@ -9,7 +9,7 @@ import { readProfile } from '../../../src/config/profile/profile-text.ts'
 import type { Profile } from '../../../src/config/profile/profile.ts'
 import { shippedProfiles } from './shipped-profiles.ts'
 
-const library = ProfileLibrary.read(shippedProfiles())
+const library = new ProfileLibrary(shippedProfiles())
 
 function plan(names: readonly (string | Profile)[], inputs: Partial<PlanInputs> = {}): Plan {
   const profiles = names.map((profile) => ({ flag: '--profile' as const, profile }))

@@ -10,7 +10,7 @@ import type { Profile } from '../../../src/config/profile/profile.ts'
 import { propertyLine } from '../../../src/config/zoocfg/properties.ts'
 import { checkedConfig, readServerConfig } from '../../../src/config/zoocfg/server-config.ts'
 
-const library = ProfileLibrary.read(shippedProfiles())
+const library = new ProfileLibrary(shippedProfiles())
 
 function plan(inputs: Partial<PlanInputs> = {}): Plan {
   return planOf({ library, profiles: [], config: null, flags: {}, freshSeed: 77, ...inputs })

@@ -7,7 +7,7 @@ import { planOf } from '../../../src/config/profile/plan-of.ts'
 import type { Plan } from '../../../src/config/profile/plan.ts'
 
 function plan(flags: Parameters<typeof planOf>[0]['flags'] = {}): Plan {
-  const library = ProfileLibrary.read(readShippedProfiles())
+  const library = new ProfileLibrary(readShippedProfiles())
   return planOf({ library, profiles: [], config: null, flags, freshSeed: 1 })
 }
 

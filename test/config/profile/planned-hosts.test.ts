@@ -9,7 +9,7 @@ const FILE: HostsFile = { file: 'hosts.ini', hosts: [], servers: ['a', 'b', 'c',
 
 function planned(flags: PlanInputs['flags'], profile?: string, hosts = FILE): Plan {
   const profiles = profile === undefined ? [] : [{ flag: '--profile', profile } as const]
-  return planOf({ library: ProfileLibrary.read(shippedProfiles()), profiles, config: null, flags, freshSeed: 1, hosts })
+  return planOf({ library: new ProfileLibrary(shippedProfiles()), profiles, config: null, flags, freshSeed: 1, hosts })
 }
 
 function problemOf(flags: PlanInputs['flags'], profile?: string, hosts?: HostsFile): string {

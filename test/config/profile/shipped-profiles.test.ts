@@ -6,7 +6,7 @@ import { readProfile } from '../../../src/config/profile/profile-text.ts'
 import { engineSupport } from '../../../src/config/catalogue/engine-support.ts'
 
 const shipped = shippedProfiles()
-const library = ProfileLibrary.read(shipped)
+const library = new ProfileLibrary(shipped)
 
 test('the shipped profiles have unique names', () => {
   expect(library.all.map(({ concern, name }) => `${concern} ${name}`)).toEqual([

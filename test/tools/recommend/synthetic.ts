@@ -16,7 +16,7 @@ import { searchSpaceOf } from '../../../src/tools/recommend/space/search-space.t
 import { shippedProfiles } from '../../config/profile/shipped-profiles.ts'
 import { DEFAULT_SPACE_OPTIONS } from './space/default-options.ts'
 
-const library = ProfileLibrary.read(shippedProfiles())
+const library = new ProfileLibrary(shippedProfiles())
 
 /** @param text of a zoo.cfg; without server lines, it has three servers */
 export function planWith(text: string, engine = 'builtin'): Plan {

@@ -4,7 +4,7 @@ import { planOf } from '../../../../src/config/profile/plan-of.ts'
 import type { OperationKind, Plan, Workload } from '../../../../src/config/profile/plan.ts'
 import { shippedProfiles } from '../../../config/profile/shipped-profiles.ts'
 
-const library = ProfileLibrary.read(shippedProfiles())
+const library = new ProfileLibrary(shippedProfiles())
 
 /** Low limits, so that leftover znodes are noticed soon. */
 const SESSIONS_MAX = 4

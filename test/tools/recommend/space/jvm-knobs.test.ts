@@ -14,7 +14,7 @@ import type { SearchSpace, SpaceOptions } from '../../../../src/tools/recommend/
 import { shippedProfiles } from '../../../config/profile/shipped-profiles.ts'
 import { DEFAULT_SPACE_OPTIONS } from './default-options.ts'
 
-const library = ProfileLibrary.read(shippedProfiles())
+const library = new ProfileLibrary(shippedProfiles())
 const GIB = 2 ** 30
 
 function planWith(flags: PlanFlags = { engine: 'apache' }): Plan {

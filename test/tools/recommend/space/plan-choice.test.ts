@@ -13,7 +13,7 @@ import { searchSpaceOf } from '../../../../src/tools/recommend/space/search-spac
 import { shippedProfiles } from '../../../config/profile/shipped-profiles.ts'
 import { DEFAULT_SPACE_OPTIONS } from './default-options.ts'
 
-const library = ProfileLibrary.read(shippedProfiles())
+const library = new ProfileLibrary(shippedProfiles())
 
 function planWith(...names: string[]): Plan {
   const profiles = names.map((profile) => ({ flag: '--profile', profile }) as const)

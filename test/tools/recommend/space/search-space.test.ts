@@ -16,7 +16,7 @@ import { findKnob } from '../../../../src/config/catalogue/catalogue.ts'
 import { shippedProfiles } from '../../../config/profile/shipped-profiles.ts'
 import { DEFAULT_SPACE_OPTIONS } from './default-options.ts'
 
-const library = ProfileLibrary.read(shippedProfiles())
+const library = new ProfileLibrary(shippedProfiles())
 
 function planWith(flags: PlanFlags = {}, text: string | null = null, workload = 'mixed'): Plan {
   const config = text === null ? null : { file: 'zoo.cfg', text: new Secret(text) }

@@ -13,7 +13,7 @@ import { differencesOf, newErrorOf } from '../../../../src/tools/verify/rehearsa
 import { plannedChange } from '../../../../src/tools/verify/rehearsal/planned-change.ts'
 import type { ChangeSide, ServerChange } from '../../../../src/tools/verify/rehearsal/planned-change.ts'
 
-const library = ProfileLibrary.read(readShippedProfiles())
+const library = new ProfileLibrary(readShippedProfiles())
 const BASE = 'tickTime=2000\ninitLimit=10\nsyncLimit=5\n'
 const members = (...hosts: string[]): string =>
   hosts.map((host) => `server.${host.slice(-1)}=${host}:2888:3888\n`).join('')
