@@ -58,7 +58,7 @@ export async function verify(flags: VerifyFlags, shell: Shell): Promise<ExitCode
     const { runRehearsal } = await import('./rehearsal-run.ts')
     const { record, ...rehearsal } = await runRehearsal(flags, ignored, (own) => planned(own, shell, []), shell)
     if (record === null) throw new TypeError('a rehearsal without a time limit has a record')
-    return finish(record.saved, record.audit, { saved: null, flags, ignored, rehearsal }, shell)
+    return finish(record.saved, record.audit, { saved: null, flags, ignored: record.ignored, rehearsal }, shell)
   }
   const plan = planned(flags, shell, problems)
   const schedule = scheduled(plan, flags)

@@ -47,7 +47,7 @@ const CONTRADICTIONS: Readonly<Record<Contradiction, string>> = {
 
 const APACHE_SYNC =
   'This is a known limit of Apache ZooKeeper: its leader answers sync without asking the other servers, so a leader that ' +
-  'was paused or cut off can return old data. To accept this: --ignore synced-reads.'
+  'was paused or cut off can return old data.'
 
 const DIFFERENCES_SHOWN = 3
 
@@ -71,7 +71,7 @@ export function verifyDocument(result: VerifyResult): Document {
     promiseTable(result),
     list(reasons.map((reason) => `Undecided: ${reason}`)),
     smallest === null ? null : counterexample(smallest, faults),
-    hasKnownLimit(result) ? paragraph(APACHE_SYNC) : null,
+    knownLimit(result),
     differenceList(differences),
     faultTable(faults),
     warnings(faults.flatMap(({ problem }) => problem ?? [])),
@@ -82,10 +82,12 @@ export function verifyDocument(result: VerifyResult): Document {
   ]
 }
 
-function hasKnownLimit({ engine, promises, ignored }: VerifyResult): boolean {
+function knownLimit({ engine, promises, ignored, rehearsal }: VerifyResult): Document {
   const name = 'synced-reads-linearizable'
   const isBroken = promises.some(({ promise, verdict }) => promise === name && verdict === 'violated')
-  return engine === 'apache' && isBroken && !ignored.includes(name)
+  if (engine !== 'apache' || !isBroken) return null
+  if (rehearsal !== undefined) return paragraph(`${APACHE_SYNC} It does not count against the change.`)
+  return ignored.includes(name) ? null : paragraph(`${APACHE_SYNC} To accept this: --ignore synced-reads.`)
 }
 
 function headline({ verdict, promises, ignored, operations, faults }: VerifyResult): string {

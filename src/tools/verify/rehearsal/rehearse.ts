@@ -1,6 +1,7 @@
 import { isAcknowledgedWrite } from '../audit/recorded-operation.ts'
 import { durationText } from '../../../base/kernel/duration-text.ts'
 import { ensembleSizeText } from '../../../config/profile/ensemble-size.ts'
+import type { Plan } from '../../../config/profile/plan.ts'
 import { interrupted } from '../../../harness/ensemble/all-serving.ts'
 import { requireEngine } from '../../../harness/ensemble/open-ensemble.ts'
 import { startPlannedEnsemble } from '../../../harness/ensemble/start-ensemble.ts'
@@ -33,7 +34,11 @@ interface RehearsalOptions {
 
 interface Rehearsed extends Rehearsal {
   /** Null: the time was over before the first step. */
-  readonly record: { readonly saved: SavedHistory; readonly audit: AuditResult } | null
+  readonly record: {
+    readonly saved: SavedHistory
+    readonly audit: AuditResult
+    readonly ignored: readonly PromiseName[]
+  } | null
 }
 
 /**
@@ -49,7 +54,7 @@ export async function rehearse(
 ): Promise<Rehearsed> {
   const servers = plannedChange(before, after)
   const facts = { ...differencesOf(servers), newVersion: after.plan.apache?.version ?? null }
-  const { timeLimitMs, ignored = [] } = options
+  const { timeLimitMs } = options
   const limit = timeLimitMs === undefined ? null : AbortSignal.timeout(Math.max(0, Math.round(timeLimitMs)))
   const signal = AbortSignal.any([options.signal ?? [], limit ?? []].flat())
   const early = (): string =>
@@ -67,13 +72,25 @@ export async function rehearse(
   options.onProgress?.({ phase: 'checking all answers', totalMs: null, opsPerSecond: null })
   const audit = await auditRun(saved, () => undefined, options.signal)
   const steps = withOutages(restarts, saved)
+  const ignored = ignoredIn(audit, before.plan, options.ignored ?? [])
   return {
     ...judged({ ...facts, steps }, audit, ignored, saved.run.partial ? early() : newErrorOf(servers)),
     ...facts,
     steps,
     longestOutageMs: Math.max(0, ...steps.map(({ outageMs }) => outageMs)),
-    record: { saved, audit },
+    record: { saved, audit, ignored },
   }
+}
+
+/** The leader of Apache ZooKeeper answers `sync` on its own. It can do that with any settings, so it is no fault of the change. */
+export function ignoredIn(
+  { promises }: Pick<AuditResult, 'promises'>,
+  { apache }: Pick<Plan, 'apache'>,
+  given: readonly PromiseName[],
+): readonly PromiseName[] {
+  const name = 'synced-reads-linearizable'
+  const isBroken = promises.some(({ promise, verdict }) => promise === name && verdict === 'violated')
+  return apache !== null && isBroken ? [...new Set([...given, name] as const)] : given
 }
 
 async function record(
