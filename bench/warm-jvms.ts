@@ -2,7 +2,7 @@
  * Apache ZooKeeper, restarted inside warm JVMs. Flags after `--` go to zktune, such as `--zookeeper-home` or `--profile`.
  *
  * - `trials`: counts the trials of a search of ten minutes from `gains/zoo.cfg`. The target is 50.
- * - `agreement`: compares that file with itself and with three known differences, in warm JVMs and in new ones.
+ * - `agreement`: compares that file with itself and with three known differences, in warm JVMs and in new ones. `--only` selects among them.
  * - `compare -- A B`: one comparison in new JVMs, for use under `slow-disk`.
  */
 import { spawnSync } from 'node:child_process'
@@ -30,7 +30,11 @@ const DIFFERENCES: Readonly<Record<string, string>> = {
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
-  options: { output: { type: 'string' }, jvms: { type: 'string', default: 'warm,new' } },
+  options: {
+    output: { type: 'string' },
+    jvms: { type: 'string', default: 'warm,new' },
+    only: { type: 'string', default: '' },
+  },
 })
 const [part, ...flags] = positionals
 const folder = mkdtempSync(join(tmpdir(), 'warm-jvms-'))
@@ -59,7 +63,8 @@ function countTrials(): void {
 }
 
 function compareKnown(jvms: string): void {
-  const files = Object.values(DIFFERENCES).map((line, index) => {
+  const chosen = Object.entries(DIFFERENCES).filter(([name]) => name.includes(values.only))
+  const files = chosen.map(([, line], index) => {
     const file = join(folder, `${index}.cfg`)
     writeFileSync(file, `${readFileSync(START, 'utf8')}${line}\n`)
     return file
@@ -67,7 +72,7 @@ function compareKnown(jvms: string): void {
   const own = ['--closed', '--json', '--no-results', ...(jvms === 'new' ? ['--fresh-jvm'] : [])]
   const { comparisons, tookMs } = JSON.parse(zktune(['compare', START, ...files, ...own], 'pipe')) as CompareResult
   console.log(`${jvms} JVMs, ${seconds(tookMs)} s`)
-  for (const [index, name] of Object.keys(DIFFERENCES).entries()) {
+  for (const [index, [name]] of chosen.entries()) {
     const { ratio = null, low = null, high = null, verdict = 'failed' } = comparisons[index]?.figures[0] ?? {}
     const range = low === null || high === null ? '' : ` (${changeRange({ low, high })})`
     console.log(`  ${name.padEnd(26)}${verdict.padEnd(14)}${ratio === null ? '' : changeText(ratio)}${range}`)

@@ -1,7 +1,7 @@
 /**
  * Checks the disk of a hardware profile against an independent emulation, the preloaded library beside this file.
  *
- *   npm run bench -- emulation [--engine apache] [--sync 4ms] [--rounds 3] [--in-flight 1,16] [--duration 3s] [--warmup 5s]
+ *   npm run bench -- emulation [--engine apache] [--sync 4ms] [--rounds 3] [--in-flight 1,16] [--duration 3s] [--warmup 25s]
  *
  * The library adds its delay to each real sync, and a profile sets the whole time. So the logs are in memory, where a real sync
  * takes no time. PASS when the median ratios of throughput and of the p50 of writes are within 15 %.
@@ -19,7 +19,7 @@ import { ENGINES, prepareEngines } from '../engines.ts'
 import { slowDiskEnvironment } from './library.ts'
 
 const DIFFERENCE_MAX = 0.15
-const WARMUP = { builtin: '1s', apache: '5s' } as const
+const WARMUP = { builtin: '1s', apache: '25s' } as const
 const FIGURES: Readonly<Record<string, (phase: PhaseResult) => number>> = {
   'ops/s': ({ opsPerSecond }) => opsPerSecond,
   'p50 of writes, µs': ({ write }) => write?.latencyUs.p50 ?? Number.NaN,

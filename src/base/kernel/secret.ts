@@ -4,7 +4,10 @@ import { NameIndex } from './did-you-mean.ts'
 /** Replaces the value of a secret. */
 export const HIDDEN = '(hidden)'
 
-/** A text, or a value with texts, that only `reveal` returns. Templates show `HIDDEN`, JSON omits the field, and Node's inspection shows nothing. */
+/**
+ * A text, or a value with texts, that only `reveal` returns. Templates show `HIDDEN`, JSON omits the field, and Node's inspection
+ * shows nothing. To compare two, reveal them.
+ */
 export class Secret<Value = string> {
   readonly #value: Value
 

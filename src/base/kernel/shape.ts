@@ -57,7 +57,7 @@ export function listOf(item: Shape, lengthMax = Infinity): Shape {
   }
 }
 
-/** An object with any names, whose values all have this shape. */
+/** An object with any names. Each value has this shape. */
 export function recordOf(item: Shape): Shape {
   return (value) =>
     isRecord(value) ? fields(Object.fromEntries(Object.keys(value).map((name) => [name, item])))(value) : ''

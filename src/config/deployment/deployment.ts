@@ -1,6 +1,6 @@
 /**
  * The user's servers, as far as zktune can see them. Every reader produces this model, and every command reads only it.
- * All that comes unchanged from the user's files is a `Secret`, so the model can be printed whole.
+ * Texts of files, variables and JVM options are `Secret`s, so the model can be printed whole.
  */
 import type { ErrorFacts } from '../../base/kernel/errors.ts'
 import { Secret } from '../../base/kernel/secret.ts'

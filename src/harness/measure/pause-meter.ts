@@ -9,8 +9,9 @@ export interface MachinePauses {
   readonly longestMs: number
 }
 
-/** Each wake-up takes a core from the servers for some microseconds. */
-const SLEEP_MS = 2
+/** Wake-ups every 2 ms cost the servers about 5 % on a virtual machine. So the thread sleeps that short only after a pause. */
+const SLEEP_MS = { short: 2, long: 15 } as const
+const ALERT_MS = 500
 /** An idle machine wakes a thread up to 1 ms late. */
 const PAUSE_MIN_MS = 3
 
@@ -32,12 +33,15 @@ parentPort.on('message', () => {
   const waitedMs = () => fd === null ? 0 : bytes.toString('latin1', 0, readSync(fd, bytes, 0, 80, 0)).split(' ')[1] / 1e6
   const pauses = { count: 0, totalMs: 0, longestMs: 0 }
   let before = performance.now() - waitedMs()
+  let alertUntil = 0
   while (Atomics.load(isOn, 0) === 1) {
-    Atomics.wait(isOn, 0, 1, ${SLEEP_MS})
+    const sleepMs = before < alertUntil ? ${SLEEP_MS.short} : ${SLEEP_MS.long}
+    Atomics.wait(isOn, 0, 1, sleepMs)
     const now = performance.now() - waitedMs()
-    const lateMs = now - before - ${SLEEP_MS}
+    const lateMs = now - before - sleepMs
     before = now
     if (lateMs < ${PAUSE_MIN_MS}) continue
+    alertUntil = now + ${ALERT_MS}
     pauses.count++
     pauses.totalMs += lateMs
     pauses.longestMs = Math.max(pauses.longestMs, lateMs)

@@ -48,17 +48,18 @@ describe('runTuning', () => {
     expect(kept.filter(({ fraction }) => fraction < 1)).toEqual([])
   })
 
-  test('goes on searching after further trials that had a long warm-up', async () => {
+  test('gives the search half of the trials, also after further long warm-ups', async () => {
     const kept: LoggedTrial[] = []
     const options = {
-      budgetMs: 450_000,
-      firstTrialsMs: [60_000, 35_000, 30_000],
+      budgetMs: 600_000,
+      firstTrialsMs: [60_000, 60_000, 55_000, 45_000],
       fixedCost: 0.85,
       triesDefaults: true,
       kept,
     }
     await tuned(`maxBatchSize=20\n${HARMLESS}`, options)
-    expect(kept.filter(({ purpose }) => purpose === 'search').length).toBeGreaterThanOrEqual(5)
+    // 546 s are for trials, and 180 s of them go into warm-ups: 36 trials fit.
+    expect(kept.filter(({ purpose }) => purpose === 'search' || purpose === 'given').length).toBeGreaterThanOrEqual(18)
   })
 
   test('compares live settings on the same servers, and others on new ones', async () => {

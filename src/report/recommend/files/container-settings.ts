@@ -181,7 +181,8 @@ function generalRefusal(key: string, value: string): string | null {
 /** The measured value, or the default that the measured servers used; null without one. */
 export function effectiveValue(input: ContainerInput, key: string): string | null {
   const fallback = findKnob(key)?.default
-  return valueOf(input, key) ?? (fallback === undefined ? null : String(fallback))
+  const own = propertyOf(key) === null ? input.settings.get(key) : valueOf(input, key)
+  return own ?? (fallback === undefined ? null : String(fallback))
 }
 
 /** The settings, with the four-letter word `srvr` allowed, which readiness probes need. */
