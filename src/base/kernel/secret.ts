@@ -32,7 +32,7 @@ export class Secret<Value = string> {
 /** A replacer of `JSON.stringify`, for a message to a process that starts servers. */
 export function revealing(this: unknown, key: string, value: unknown): unknown {
   const original = (this as Readonly<Record<string, unknown>>)[key]
-  return original instanceof Secret ? { revealedSecret: original.reveal() } : value
+  return original instanceof Secret ? { revealedSecret: (original as Secret).reveal() } : value
 }
 
 /** The reviver of `JSON.parse` that belongs to `revealing`. */

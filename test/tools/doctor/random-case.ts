@@ -11,12 +11,12 @@ const VALUES = { tickTime: 2_000, syncLimit: 5, initLimit: 10, 'jvm.heapMiB': 51
 /** A few sightings around two of the rules, in the logs of two servers and a client. */
 export function randomCase(seed: number, rules: readonly Rule[]) {
   const numbers = fc.sample(fc.noBias(fc.nat()), { seed, numRuns: 141 })
-  const pick = <Item>(items: readonly Item[]): Item => items[numbers.pop()! % items.length]!
+  const pick = <Item>(items: readonly Item[]): Item => items[(numbers.pop() ?? 0) % items.length] as Item
   const origins = [1, 2].map((id) => originOf(`${id}.log`, { id, isServer: true }))
   origins.push(originOf('app.log', { isClient: true }))
-  const logging = pick([origins, [origins[0]!], [origins[2]!]])
-  const own = [pick(rules), pick(rules)]
-  const signals = [own[0]!.signals, own[0]!.signals, own[1]!.signals, own[0]!.effects ?? CONTEXT, CONTEXT]
+  const logging = pick([origins, origins.slice(0, 1), origins.slice(2)])
+  const [one, other] = [pick(rules), pick(rules)]
+  const signals = [one.signals, one.signals, other.signals, one.effects ?? CONTEXT, CONTEXT]
   const sightings = Array.from({ length: pick([1, 2, 4, 8, 12]) }, (_, index): Sighting => {
     const atMs = 1e12 + pick([0, 500, 4_000, 30_000, 400_000])
     return {

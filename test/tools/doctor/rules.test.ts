@@ -11,7 +11,7 @@ import { randomCase } from './random-case.ts'
 const RULES = [...FIRST_RULES, ...LATER_RULES]
 
 function applied(parts: Partial<Rule>, { release = '', subject = '' } = {}) {
-  const row = rule({ ...RULES[1]!, signals: ['many-watches'], ...parts })
+  const row = rule({ ...(RULES.find(({ kind }) => kind === 'watches') as Rule), ...parts })
   const sightings = [timeless('many-watches', originOf('zk.log'), '', { amount: 12_000, subject })]
   const known = { settings: [], logs: [], configured: () => null, release: parseRelease(release) }
   return applyRule(row, new Case({ ...known, sightings }), [])[0]

@@ -150,6 +150,6 @@ test('finds a leader that serves no clients, also after an election', { timeout:
   const client = await connectedClient(silent.hosts)
   await client.create('/written', '')
   await client.close()
-  process.kill((await silent.servers()).find(({ role }) => role === 'leader')!.pid, 'SIGKILL')
+  for (const { role, pid } of await silent.servers()) if (role === 'leader') process.kill(pid, 'SIGKILL')
   await until(async () => (await roles()) === 'down,follower,leader')
 })
