@@ -170,7 +170,9 @@ function roundTripOf(servers: readonly CountedServer[]): HardwareValue {
 function heapOf(servers: readonly CountedServer[]): HardwareValue {
   const heapsMiB = servers.flatMap(({ environment }) => {
     const digits = /^(\d+)MB$/.exec(environment.get('os.memory.max') ?? '')?.[1]
-    return digits === undefined || !environment.has('java.version') ? [] : [Number(digits)]
+    // The built-in engine reports the version "none".
+    const isJvm = /^\d/.test(environment.get('java.version') ?? '')
+    return digits === undefined || !isJvm ? [] : [Number(digits)]
   })
   if (heapsMiB.length === 0) return missing('no JVM answered envi or the AdminServer. Take it from -Xmx.')
   return {
