@@ -47,9 +47,12 @@ export function atHost(host: string, inside?: string): Pick<ErrorFacts, 'where' 
   return { host, where: inside === undefined ? `host ${host}` : `host ${host}, ${inside}` }
 }
 
+/** In the log of the built-in engine, it also marks a line as a warning. */
+export const FIX_LABEL = 'Fix:'
+
 /** `zoo.cfg:3: tickTime must be a positive number, got "2s". Fix: Write tickTime=2000.` */
 export function errorText({ where, what, mend, isHint }: ErrorFacts): string {
-  const label = isHint === true ? '' : 'Fix: '
+  const label = isHint === true ? '' : `${FIX_LABEL} `
   // The problem may end with further lines, such as the end of a server's output.
   return `${where}: ${hiddenInMessage(what)}${what.endsWith('\n') ? '' : '. '}${label}${hiddenInMessage(mend)}`
 }

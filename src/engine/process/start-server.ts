@@ -11,6 +11,7 @@ import type { ServerSettings } from '../server/settings.ts'
 import { ZooServer } from '../server/zoo-server.ts'
 import type { TlsSettings } from '../../config/zoocfg/settings/tls-settings.ts'
 import { tlsOptionsOf } from './client-tls.ts'
+import { withoutLeftoverFlag } from './leftover-flag.ts'
 import { peerTlsOf } from './peer-tls.ts'
 import { removePidFile, writePidFile } from './pid-file.ts'
 import { StoreWatch } from './store-watch.ts'
@@ -40,7 +41,7 @@ export function startServer(
     entropy: new RealEntropy(),
     host: new RealHost(),
   }
-  const server = new ZooServer(settings, world, {
+  const server = new ZooServer(withoutLeftoverFlag(settings, hooks.onNote), world, {
     onListening: ({ plain, secure }) => {
       if (plain !== null) hooks.onNote(`listening for clients on ${settings.clientHost}:${plain}`)
       if (secure !== null) hooks.onNote(`listening for clients with TLS on ${settings.secureClient?.host}:${secure}`)

@@ -1,5 +1,5 @@
 /** Opens the files of a server at its start and restores its state from them. */
-import { ZktuneError } from '../../base/kernel/errors.ts'
+import { FIX_LABEL, ZktuneError } from '../../base/kernel/errors.ts'
 import type { Clock, Disk } from '../../base/kernel/ports.ts'
 import { NO_SLOT, slotOf } from '../paxos/entry.ts'
 import { SnapshotStore } from '../storage/snapshot-store.ts'
@@ -61,7 +61,7 @@ function recoverState(options: StateOptions, flag: InitializeFlag) {
   if (decision.kind === 'refuse') throw lostData(logFolder, decision.missing, watermark.path)
   if (decision.missing !== null) {
     const vote = isObserver ? '' : ' This server does not vote until it has copied the log from a leader.'
-    onNote(`${logFolder}: ${decision.missing}.${vote} Fix: start the other servers`)
+    onNote(`${logFolder}: ${decision.missing}.${vote} ${FIX_LABEL} start the other servers`)
   }
   if (decision.watermark === 'accept') watermark.accept(end)
   if (decision.watermark === 'begin-recovery') watermark.beginRecovery(end)

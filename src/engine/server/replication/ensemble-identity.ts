@@ -1,4 +1,4 @@
-import { ZktuneError } from '../../../base/kernel/errors.ts'
+import { FIX_LABEL, ZktuneError } from '../../../base/kernel/errors.ts'
 import type { Clock, Entropy } from '../../../base/kernel/ports.ts'
 import type { Slot } from '../../paxos/entry.ts'
 import type { DataTree } from '../../tree/data-tree.ts'
@@ -145,7 +145,7 @@ export class EnsembleIdentity {
     this.#reported.set(other.id, { atMs: clock.nowMs(), hadLeader: own.isLeading })
     const { what, mend } = conflictFacts(conflict, own, other)
     const problem = conflict.kind === 'foreign' ? 'the data of another ensemble' : 'another history of committed writes'
-    onNote(`refused server ${other.id}, which has ${problem}: ${what}. Fix: ${mend}`)
+    onNote(`refused server ${other.id}, which has ${problem}: ${what}. ${FIX_LABEL} ${mend}`)
   }
 
   #error(conflict: HistoryConflict, own: ServerHistory, other: ServerHistory): Error {

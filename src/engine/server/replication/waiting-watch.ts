@@ -1,4 +1,5 @@
 import { durationText } from '../../../base/kernel/duration-text.ts'
+import { FIX_LABEL } from '../../../base/kernel/errors.ts'
 import type { Clock, Timer } from '../../../base/kernel/ports.ts'
 import type { Answer } from '../../paxos/message.ts'
 import type { QuorumSystem } from '../../paxos/quorum.ts'
@@ -96,7 +97,7 @@ export class WaitingWatch {
     if (isSame && nowMs < last.atMs + last.pauseMs) return
     this.#last = { what, atMs: nowMs, pauseMs: isSame ? Math.min(2 * last.pauseMs, PAUSE_MAX_MS) : PAUSE_MIN_MS }
     const waitedMs = Math.round((nowMs - this.#sinceMs) / 1_000) * 1_000
-    onWaiting(`still not serving after ${durationText(waitedMs)}: ${what}. Fix: ${mend}`)
+    onWaiting(`still not serving after ${durationText(waitedMs)}: ${what}. ${FIX_LABEL} ${mend}`)
   }
 
   /** @param answeredSinceMs an earlier answer does not count; null: a link is enough */

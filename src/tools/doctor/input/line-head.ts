@@ -1,4 +1,5 @@
 /** The parts of a log line around its message: the prefix of a collector, the time stamp, and the id of the server. */
+import { FIX_LABEL } from '../../../base/kernel/errors.ts'
 import { NO_TIME } from '../observations.ts'
 
 export const STACK_FRAME = /^\s*at [\w.$/@<> -]+\(/
@@ -22,7 +23,7 @@ export function levelOf(line: string): Level | null {
 /** The built-in engine writes no level, only its time and a clause. A warning ends with a fix. @returns null for another layout */
 export function builtinLevelOf(line: string): Level | null {
   if (!/^\d{4}-\d\d-\d\dT[\d:]{8}\.\d{3}Z [a-z/]/.test(line)) return null
-  return line.includes(' Fix: ') ? 'warning' : 'info'
+  return line.includes(` ${FIX_LABEL} `) ? 'warning' : 'info'
 }
 
 /** A time near the start of the line, or the uptime in a GC log. */

@@ -150,6 +150,22 @@ test('the file initialize on two wiped servers keeps the data of the third', asy
   expect(await three.count('kept')).toBe(5)
 })
 
+test('a file initialize that a killed server left does not give it a vote after the repair', async () => {
+  await using servers = await makeServers()
+  const { one, voters } = servers
+  await start(...voters)
+  await one.write('kept', 5)
+  one.signal('SIGSTOP')
+  writeFileSync(join(one.dataDir, 'initialize'), '')
+  one.signal('SIGKILL')
+  await stop(...voters)
+  await delay(50)
+  one.replaceState(null)
+  one.start()
+  await one.logged(/older than the loss of the data[^]*still not serving/)
+  expect(existsSync(join(one.dataDir, 'initialize'))).toBe(false)
+})
+
 test('zktune up says why its servers wait', async () => {
   await using servers = await makeServers()
   const parent = dirname(servers.one.dataDir)
