@@ -52,12 +52,39 @@ describe('a missing line proves nothing', () => {
 
   test('a lost quorum is only possible without the lines of its election', async () => {
     const failures = [refused(0, 1, 2), refused(0, 1, 3)]
-    expect((await pasted([looking(0), ...failures])).incidents).toMatchObject([
+    expect((await pasted([looking(0), ...failures, unanswered(60)])).incidents).toMatchObject([
       { kind: 'no-quorum', certainty: 'likely' },
     ])
     const { incidents } = await pasted([probe(0), ...failures])
     expect(incidents).toMatchObject([{ kind: 'no-quorum', certainty: 'possible' }])
     expect(incidents[0]?.happened).toContain('do not show whether that has lasted')
+  })
+
+  test('a log that ends in the first second of an election shows no outage for sure', async () => {
+    const first = info(0.4, 1, 'Notification time out: 400')
+    const { incidents } = await pasted([looking(0), refused(0, 1, 2), refused(0, 1, 3), first, probe(9)])
+    expect(incidents).toMatchObject([{ title: 'Server 1 may have no quorum', certainty: 'possible' }])
+    expect(incidents[0]?.happened).not.toContain('at least')
+  })
+
+  test('two short elections are no long one', async () => {
+    const round = (second: number): string => info(second, 1, 'Notification time out: 400')
+    const elected = (second: number): string => info(second, 1, 'LEADING - LEADER ELECTION TOOK - 900 MS')
+    const lines = [round(0), round(10), elected(11), round(20), round(21), elected(22)]
+    expect((await pasted(lines)).incidents.map(({ kind }) => kind)).not.toContain('no-quorum')
+  })
+
+  test.each([
+    ['may be missing', 'possible', [20]],
+    ['is missing', 'likely', [20, 50, 80]],
+  ])('a server %s (%s) after failed connections at %j s', async (words, certainty, seconds) => {
+    const heard = info(1, 1, 'Notification: my state:LOOKING; n.sid:2')
+    const { incidents } = await pasted([
+      ...started(0, 1, 'LEADING'),
+      heard,
+      ...seconds.map((each) => refused(each, 1, 3)),
+    ])
+    expect(incidents).toMatchObject([{ title: `Server 3 ${words} from the ensemble`, certainty }])
   })
 
   test('a server is not missing if its log without INFO lines goes on', async () => {

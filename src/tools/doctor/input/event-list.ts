@@ -17,6 +17,8 @@ type Seen = Pick<
 export class EventList {
   droppedCount = 0
   readonly #lists = new Map<SourceProcess, Map<SignalId, Map<string, SignalEvent[]>>>()
+  /** The time of the last election that has ended. */
+  readonly #electedMs = new Map<SourceProcess, number>()
   #listCount = 0
 
   /** @param quote called only for a line that is kept */
@@ -26,7 +28,10 @@ export class EventList {
     const last = list.at(-1)
     // The order of the steps in the life of a server matters, so they are never merged.
     const isAlike = last?.isBetweenServers === (seen.isBetweenServers === true) && SIGNALS[signal].role !== 'state'
-    if (last !== undefined && isAlike && Math.abs(atMs - last.lastMs) <= BURST_GAP_MS) {
+    if (signal === 'elected') this.#electedMs.set(seen.source, atMs)
+    const isOtherElection =
+      signal === 'election-unanswered' && (this.#electedMs.get(seen.source) ?? -Infinity) > (last?.lastMs ?? Infinity)
+    if (last !== undefined && isAlike && !isOtherElection && Math.abs(atMs - last.lastMs) <= BURST_GAP_MS) {
       last.count++
       last.firstMs = Math.min(last.firstMs, atMs)
       last.lastMs = Math.max(last.lastMs, atMs)

@@ -94,7 +94,9 @@ export function noQuorum({ evidence, rule, open }: RuleInput): RuleMatch<WaitFac
   const refusals = only(open, 'not-serving').filter((each) => evidence.isExcerpt(each) && !isOfElection(evidence, each))
   if (waits.length + live.length + refusals.length === 0) return null
   const unreached = [
-    ...duringWaits(evidence, waits, ['peer-down', 'peer-blocked']),
+    ...duringWaits(evidence, waits, ['peer-down', 'peer-blocked']).filter((each) =>
+      waits.some(({ since }) => evidence.nameOf(since) === evidence.nameOf(each)),
+    ),
     ...(live.length > 0 ? evidence.open('no-answer') : []),
   ]
   const waiting = [...waits.map(({ since }) => since), ...live, ...refusals]
@@ -105,7 +107,7 @@ export function noQuorum({ evidence, rule, open }: RuleInput): RuleMatch<WaitFac
     ...duringWaits(evidence, waits, ['election-unanswered']),
   ])
   const longest = waits.reduce<Wait | undefined>(
-    (best, each) => (each.durationMs > (best?.durationMs ?? -1) ? each : best),
+    (best, each) => (each.shownMs > (best?.shownMs ?? -1) ? each : best),
     undefined,
   )
   const hasEnded =
@@ -117,7 +119,7 @@ export function noQuorum({ evidence, rule, open }: RuleInput): RuleMatch<WaitFac
   const loopback = evidence
     .all('loopback-peer')
     .filter(() => unreached.some(({ quote }) => !/\/127\.|localhost/.test(quote)))
-  const wait = longest !== undefined && longest.durationMs >= 1_000 && durationText(longest.durationMs, 2)
+  const wait = longest !== undefined && longest.shownMs >= 1_000 && durationText(longest.shownMs, 2)
   return {
     causes: [...(causes.length > 0 ? causes : waiting), ...loopback.slice(0, 1)],
     effects: evidence
@@ -129,7 +131,7 @@ export function noQuorum({ evidence, rule, open }: RuleInput): RuleMatch<WaitFac
       several: evidence.namesOf(waiting).length > 1,
       isOver,
       wait,
-      isGlimpse: !isOver && live.length === 0 && !waits.some(showsElection),
+      isGlimpse: !isOver && live.length === 0 && !waits.some(showsLongElection),
       isWaitOver: wait !== false && longest?.isOver,
       peers: listText(peers),
       loopback: who(evidence, loopback),
@@ -143,9 +145,12 @@ export function noQuorum({ evidence, rule, open }: RuleInput): RuleMatch<WaitFac
   }
 }
 
-/** The log has the election itself, and not only what fails during one. */
-function showsElection({ steps }: Wait): boolean {
-  return only(steps, 'looking', 'election-unanswered').length > 0
+/** The log has the election itself, and lines that show that it takes longer than a usual one. */
+function showsLongElection({ steps, shownMs }: Wait): boolean {
+  const rounds = only(steps, 'election-unanswered')
+  // The announced pause doubles with each round, so it tells the age of the election.
+  const ageMs = Math.max(shownMs, ...rounds.map(({ amount }) => amount || Infinity))
+  return only(steps, 'looking').length + rounds.length > 0 && ageMs >= LAST_WAIT_MS
 }
 
 /** The refusal belongs to an election that has ended, as this log or that of another server shows. */
@@ -174,8 +179,8 @@ function isBack(evidence: EvidenceSet, id: string, missed: SignalEvent): boolean
   return isReplaced || [...heard, ...own].some((each) => isLater(each, missed))
 }
 
-type NameFact = 'names' | 'hasSeveralNames' | 'isAllSilent' | 'isNoneServing'
-type AbsenceFact = 'followers' | 'expected' | 'since' | 'isLogged' | 'hasOwnLog' | 'isFiltered'
+type NameFact = 'names' | 'missing' | 'hasSeveralNames' | 'isAllSilent' | 'isNoneServing'
+type AbsenceFact = 'followers' | 'expected' | 'since' | 'isLogged' | 'hasOwnLog' | 'isFiltered' | 'isGlimpse'
 
 export function missingMember({ evidence, open, follow, note }: RuleInput): RuleMatch<NameFact | AbsenceFact> | null {
   const misses = open.filter(({ signal }) => signal.startsWith('peer-'))
@@ -209,21 +214,31 @@ export function missingMember({ evidence, open, follow, note }: RuleInput): Rule
   const ids = subjectsOf(gone).toSorted()
   const names = [...ids.map(serverName), ...subjectsOf(silent)]
   const isNoneServing = silent.some(({ amount }) => amount === 0)
+  const hasOwnLog = ids.length > 0 && ids.every((id) => evidence.hasLogOf(id))
+  const hasStopped = hasOwnLog && gone.every(({ subject, lastMs }) => !evidence.runsAt(subject, lastMs + LAST_WAIT_MS))
+  const isLasting = (id: string): boolean => {
+    const own = gone.filter(({ subject }) => subject === id)
+    return Math.max(...own.map(({ lastMs }) => lastMs)) - Math.min(...own.map(({ firstMs }) => firstMs)) >= TOGETHER_MS
+  }
+  const isFiltered =
+    gone.length + unnamed.length > 0 &&
+    silent.length === 0 &&
+    [...gone, ...unnamed].every(
+      (each) => evidence.lacksInfo(each) || (servedLater.includes(each) && evidence.all('peer-heard').length === 0),
+    )
   return {
     causes,
     effects: follow(gone),
     facts: {
       names: listText(names),
+      missing: listText(names) || 'A follower',
       hasSeveralNames: names.length > 1,
       isNoneServing,
       isAllSilent: isNoneServing && gone.length === 0,
-      hasOwnLog: ids.length > 0 && ids.every((id) => evidence.hasLogOf(id)),
-      isFiltered:
-        gone.length + unnamed.length > 0 &&
-        silent.length === 0 &&
-        [...gone, ...unnamed].every(
-          (each) => evidence.lacksInfo(each) || (servedLater.includes(each) && evidence.all('peer-heard').length === 0),
-        ),
+      hasOwnLog,
+      isFiltered,
+      // Only a missing line says that the server is still away.
+      isGlimpse: short.length + silent.length === 0 && (isFiltered || !(hasStopped || ids.some(isLasting))),
       isLogged: gone.length + unnamed.length > 0,
       followers: counts && counted(counts.amount, 'follower'),
       expected: counts && counts.limit - 1,

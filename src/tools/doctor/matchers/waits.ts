@@ -24,6 +24,8 @@ const DURING: readonly SignalId[] = ['looking', 'voting', 'election-unanswered',
 export interface Wait {
   readonly since: SignalEvent
   readonly durationMs: number
+  /** The part of `durationMs` that lines prove. The rest lasts to the end of the log. */
+  readonly shownMs: number
   readonly isOver: boolean
   /** The lines of this server that show it. */
   readonly steps: readonly SignalEvent[]
@@ -102,7 +104,7 @@ function endedWait(open: OpenWait, nextMs: number): readonly Wait[] {
   const durationMs = (isShown ? nextMs : lastMs) - since.firstMs
   const usualMs = past === 'served' && subjectsOf(steps).length >= 2 ? MINORITY_WAIT_MS : WAIT_MS
   return durationMs >= (past === 'started' ? FIRST_WAIT_MS : usualMs)
-    ? [{ since, durationMs, isOver: true, steps }]
+    ? [{ since, durationMs, shownMs: durationMs, isOver: true, steps }]
     : []
 }
 
@@ -118,7 +120,7 @@ function lastWait(evidence: EvidenceSet, open: OpenWait, hasServed: boolean): re
   if (hasLaterLeader && shownMs < WAIT_MS && open.pauseMs < WAIT_MS) return []
   const durationMs = isFailing ? endMs - since.firstMs : shownMs
   const isLong = (isFailing && !hasServed) || durationMs >= LAST_WAIT_MS
-  return isLong ? [{ since, durationMs, isOver: false, steps }] : []
+  return isLong ? [{ since, durationMs, shownMs, isOver: false, steps }] : []
 }
 
 /** A server with a leader also logs failed connections, but not to two servers in one round, as long as they restart in turn. */

@@ -100,12 +100,18 @@ export const NO_QUORUM = rule({
   match: noQuorum,
   impact: 'outage',
   certainty: { isFiltered: 'possible', isGlimpse: 'possible', peers: 'likely', else: 'possible' },
-  title: { isOver: '{who} had no quorum', several: '{who} have no quorum', else: '{who} has no quorum' },
+  title: {
+    isOver: '{who} had no quorum',
+    isGlimpse: '{who} may have no quorum',
+    several: '{who} have no quorum',
+    else: '{who} has no quorum',
+  },
   happened: [
     {
       isWaitOver: 'No leader was found for {wait}. A server without one serves no client.',
       wait: 'No leader was found for at least {wait}. A server without one serves no client.',
       isOver: 'The server refused clients until it had a leader. After a restart that is normal for some seconds.',
+      isGlimpse: 'The server had no leader at that moment, and served no client.',
       else: 'The server has no leader and serves no client.',
     },
     'There was no connection to {peers}.',
@@ -141,9 +147,10 @@ export const MISSING_MEMBER = rule({
   withinMs: 10_000,
   match: missingMember,
   impact: 'errors',
-  certainty: { 'few-followers': 'certain', isFiltered: 'possible', else: 'likely' },
+  certainty: { 'few-followers': 'certain', isGlimpse: 'possible', else: 'likely' },
   title: {
     isAllSilent: 'No server answers',
+    isGlimpse: '{missing} may be missing from the ensemble',
     hasSeveralNames: '{names} are missing from the ensemble',
     names: '{names} is missing from the ensemble',
     else: 'A follower is missing from the ensemble',
@@ -151,10 +158,11 @@ export const MISSING_MEMBER = rule({
   happened: [
     {
       followers: 'The leader has {followers} in sync, of {expected}.',
-      since: 'There is no sign of it since {since}.',
-      isLogged: 'There is no sign of it after these lines.',
+      since: 'The logs show no return after {since}.',
+      isLogged: 'The logs show no return after these lines.',
       else: 'The client port does not answer.',
     },
+    { isGlimpse: 'A restart leaves the same lines in a log that is cut or filtered.' },
     { isNoneServing: null, else: 'Each missing server brings the ensemble closer to the loss of its quorum.' },
   ],
   cause: {
@@ -163,6 +171,8 @@ export const MISSING_MEMBER = rule({
   },
   fix: [
     {
+      isGlimpse:
+        'Check whether that server runs and serves. If it does not, start it, and run zktune doctor with its log.',
       hasOwnLog: 'Start that server. Its log ends without an error, so something outside stopped it.',
       else: 'Start that server. If it exits or does not join, run zktune doctor with its log.',
     },
