@@ -55,7 +55,7 @@ for (const name of values.surfaces.split(',')) {
   const count = (kind: string): number => chosen.filter((each) => each === kind).length
   console.log(
     `${name.padEnd(12)} clearly worse ${worse} of ${results.length}, worst ${Math.min(...shares).toFixed(2)} of the best measured; ` +
-      `values: ${count('default')} defaults, ${count('round')} round, ${count('other')} others`,
+      `values: ${count('default')} defaults, ${count('round')} round, ${count('two digits')} with two digits, ${count('other')} others`,
   )
 }
 
@@ -98,7 +98,8 @@ async function tunedOn(surface: Surface, seed: number, prng: Prng): Promise<{ sh
   const chosen = changedKeys(space.start, recommended).map((key) => {
     const text = recommended.get(key) ?? ''
     if (text === space.fallbacks.get(key)) return 'default'
-    return /^[1-9]0*$|^[a-z]$/.test(text) ? 'round' : 'other'
+    if (/^[1-9]0*$|^[a-z]$/.test(text)) return 'round'
+    return /^[1-9]{2}0*$/.test(text) ? 'two digits' : 'other'
   })
   return { share: truth(space.pointOf(recommended)) / best, chosen }
 }

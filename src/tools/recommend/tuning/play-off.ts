@@ -7,7 +7,7 @@ import { objectiveValue } from '../objective.ts'
 import { changedKeys } from '../space/configuration-space.ts'
 import type { Configuration } from '../space/configuration-space.ts'
 import { measuredPairs, measuredValue } from './paired-trials.ts'
-import { withRoundValues } from './reduction.ts'
+import { withNearValues, withRoundValues } from './reduction.ts'
 import { changeVerdicts } from './tuning-result.ts'
 import type { Candidate, Tuning } from './tuning-task.ts'
 
@@ -17,10 +17,12 @@ interface Rival {
   readonly value: number
 }
 
-/** A rival needs this lead in the trials so far, and half of it in every new pair. */
+/** A rival needs this lead in the trials so far, and half of it in the new pairs. */
 const LEAD_LOG = Math.log(1.1)
 /** With this lead it needs no new pairs. */
 const CLEAR_LEAD_LOG = Math.log(1.4)
+/** Round values may lose this much. */
+const AS_GOOD_LOG = Math.log(1.05)
 const PLAY_OFF_PAIRS = { min: 0, max: 2 } as const
 /** Three pairs confirm the winner of the play-off against the start. */
 const VALIDATION_TRIALS = 6
@@ -35,7 +37,7 @@ export async function playOff(tuning: Tuning, candidate: Candidate): Promise<Can
   const own = meanOf(trialValues(tuning, configuration)) ?? tuning.model.mean(configuration)
   const rival = bestRival(tuning, own + LEAD_LOG)
   if (rival === null) return candidate
-  const plain = withRoundValues(tuning, rival.configuration)
+  const plain = await roundedIfAsGood(tuning, rival)
   // Against the start, the validation is the play-off.
   if (candidate.groups.length > 0 && rival.value - own < CLEAR_LEAD_LOG) {
     const pairs = await measuredPairs(tuning, {
@@ -44,7 +46,7 @@ export async function playOff(tuning: Tuning, candidate: Candidate): Promise<Can
       count: budget.rounds(2, VALIDATION_TRIALS, PLAY_OFF_PAIRS),
       prng: new Prng(seed).fork('play-off'),
     })
-    if (pairs.some(([one, other]) => other - one < LEAD_LOG / 2)) return candidate
+    if ((meanOf(pairs.map(([one, other]) => other - one)) ?? Infinity) < LEAD_LOG / 2) return candidate
   }
   const keys = changedKeys(space.start, plain)
   const changes = [
@@ -56,6 +58,16 @@ export async function playOff(tuning: Tuning, candidate: Candidate): Promise<Can
   return { configuration: plain, groups: [keys], changes, isSingle: true }
 }
 
+/** The model knows little around a rival, and the losses of several rounded values add up. So a trial decides. */
+async function roundedIfAsGood(tuning: Tuning, rival: Rival): Promise<Configuration> {
+  const configuration = withRoundValues(tuning, rival.configuration)
+  if (changedKeys(rival.configuration, configuration).length === 0) return configuration
+  const isAffordable = tuning.budget.leftForTests > VALIDATION_TRIALS
+  const value = isAffordable ? await measuredValue(tuning, 'ablation', { configuration }) : null
+  const isAsGood = value !== null && value >= rival.value - AS_GOOD_LOG
+  return isAsGood ? configuration : withNearValues(tuning, rival.configuration)
+}
+
 /** Among the best configurations above `least`, the one with the fewest changes. */
 function bestRival(tuning: Tuning, least: number): Rival | null {
   const { log, space, model } = tuning
@@ -65,8 +77,8 @@ function bestRival(tuning: Tuning, least: number): Rival | null {
     const values = trialValues(tuning, configuration)
     const mean = meanOf(values)
     if (mean === null || mean < least || changeCount({ configuration }) === 0) return []
-    // The best of many single trials is partly luck, which the model discounts.
-    const value = values.length > 1 ? mean : Math.min(mean, model.mean(configuration))
+    // The best of many single trials is partly luck. The model discounts that, but it also flattens real peaks.
+    const value = values.length > 1 ? mean : (mean + Math.min(mean, model.mean(configuration))) / 2
     return value < least ? [] : [{ configuration, value }]
   })
   const best = Math.max(...rivals.map(({ value }) => value))

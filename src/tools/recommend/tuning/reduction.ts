@@ -26,6 +26,7 @@ interface RevertLimits {
 const PLAIN_TOLERANCE_LOG = 0.05
 /** Changes that are worth more than this are tested together with others, when the budget cannot test each one. */
 const UNTESTED_LOSS_MAX_LOG = 0.07
+const NEAR_SHARE = 0.05
 const ROUND_DIGITS: readonly number[] = [1, 2, 5, 10]
 
 /** The best change stays also without a predicted benefit, because its validation shows how small a gain is excluded. */
@@ -101,6 +102,19 @@ export function withRoundValues(tuning: Tuning, configuration: Configuration): C
       .filter((value) => space.allows(key, String(value)) && String(value) !== space.start.get(key))
       .map((value): Configuration => new Map([...plainer, [key, String(value)]]))
     return others.find((other) => isAsGood(tuning, other, whole)) ?? plainer
+  }, configuration)
+}
+
+/** 80,000 instead of 79,500, and 14,000 instead of 13,700. No value moves by more than 5 %, so this needs no trial. */
+export function withNearValues({ space }: Tuning, configuration: Configuration): Configuration {
+  return changedKeys(space.start, configuration).reduce((plainer, key) => {
+    const text = plainer.get(key) ?? ''
+    if (text === space.fallbacks.get(key) || !space.isNumber(key) || Number(text) <= 10) return plainer
+    const near = roundValues(Number(text)).find(
+      (value) => Math.abs(value / Number(text) - 1) <= NEAR_SHARE && space.allows(key, String(value)),
+    )
+    const other = near === undefined ? plainer : new Map([...plainer, [key, String(near)]])
+    return space.isFeasible(space.pointOf(other)) ? other : plainer
   }, configuration)
 }
 

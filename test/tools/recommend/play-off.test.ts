@@ -1,0 +1,55 @@
+import { expect, test } from 'vitest'
+import { parseObjective } from '../../../src/tools/recommend/objective.ts'
+import { ConfigurationSpace, type Configuration } from '../../../src/tools/recommend/space/configuration-space.ts'
+import { searchSpaceOf } from '../../../src/tools/recommend/space/search-space.ts'
+import { TrialLog } from '../../../src/tools/recommend/trial-log.ts'
+import { playOff } from '../../../src/tools/recommend/tuning/play-off.ts'
+import { CURRENT_METHOD } from '../../../src/tools/recommend/tuning/tuning.ts'
+import type { Tuning } from '../../../src/tools/recommend/tuning/tuning-task.ts'
+import { DEFAULT_SPACE_OPTIONS } from './space/default-options.ts'
+import { planWith } from './synthetic.ts'
+
+const space = new ConfigurationSpace(searchSpaceOf(planWith('snapCount=500\n'), DEFAULT_SPACE_OPTIONS, 2))
+const withCount = (count: number): Configuration => new Map([...space.start, ['snapCount', String(count)]])
+
+/** The candidate has 2,000, and an earlier trial 33,700. The model sees no difference between any two values. */
+async function winner(rates: Record<string, number>, trialsLeft = 20): Promise<string | undefined> {
+  const log = new TrialLog({
+    known: [],
+    keep: () => undefined,
+    run: ({ configuration }) => {
+      const metrics = { 'all.opsPerSecond': rates[configuration.get('snapCount') ?? ''] ?? 1 }
+      return Promise.resolve({ outcome: { kind: 'measured', metrics, steady: true }, startedAt: '', tookMs: 1 })
+    },
+  })
+  for (const count of [2_000, 33_700])
+    await log.trial({ purpose: 'search', fraction: 1, configuration: withCount(count) })
+  const mean = Math.log(1_000)
+  const tuning = {
+    space,
+    log,
+    seed: 1,
+    objective: parseObjective('throughput'),
+    method: CURRENT_METHOD,
+    budget: { leftForTests: trialsLeft, hasPair: true, rounds: () => (trialsLeft > 10 ? 2 : 0) },
+    model: { mean: () => mean, predict: () => ({ mean, deviation: 0 }) },
+  } as unknown as Tuning
+  const candidate = { configuration: withCount(2_000), groups: [['snapCount']], changes: [], isSingle: true }
+  return (await playOff(tuning, candidate)).configuration.get('snapCount')
+}
+
+test('a better rival gets a round value that measures as well', async () => {
+  expect(await winner({ 2000: 800, 33700: 1_000, 50000: 990 })).toBe('50000')
+})
+
+test('a better rival keeps a near value if the round one measures worse', async () => {
+  expect(await winner({ 2000: 800, 33700: 1_000, 34000: 1_000, 50000: 700 })).toBe('34000')
+})
+
+test('a better rival keeps a near value if no trial is left for the round one', async () => {
+  expect(await winner({ 2000: 800, 33700: 1_000, 50000: 1_000 }, 6)).toBe('34000')
+})
+
+test('the candidate stays if new pairs do not show the lead of the rival', async () => {
+  expect(await winner({ 2000: 800, 33700: 1_000, 34000: 810, 50000: 700 })).toBe('2000')
+})
