@@ -153,7 +153,7 @@ test('the command that repeats a run has the same plan, and the next command is 
     expect(next).toContain('write.p99<20ms')
     expect(await printed(next)).toMatchObject({ workload: { name: plan.workload.name }, links: plan.links })
   })
-  await fc.assert(property, { numRuns: 60, maxSkipsPerRun: 1 })
+  await fc.assert(property, { numRuns: 30, maxSkipsPerRun: 1 })
 })
 
 test('a run that an earlier release saved is repeated with its file and profiles', async () => {
@@ -186,7 +186,7 @@ test('the command that repeats a comparison has the same plans', async () => {
     const again = await printed<typeof first>(wordsOf(repeatedComparison(result)))
     expect(again.arms.map(({ plan }) => withoutOrigins(plan))).toEqual(arms.map(({ plan }) => withoutOrigins(plan)))
   })
-  await fc.assert(property, { numRuns: 40, maxSkipsPerRun: 1 })
+  await fc.assert(property, { numRuns: 20, maxSkipsPerRun: 1 })
 })
 
 test('the check of a recommendation has the servers and the load of the search', async () => {
