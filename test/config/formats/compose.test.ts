@@ -2,6 +2,8 @@ import { expect, test } from 'vitest'
 import { interpolated } from '../../../src/config/formats/compose-variables.ts'
 import { environmentIn } from '../../../src/config/formats/env-file.ts'
 import { YamlNode } from '../../../src/config/formats/yaml-node.ts'
+import { UNKNOWN } from '../readers/agreement.ts'
+import { COMPOSE_PROJECTS } from '../readers/compose.ts'
 import { containersIn, valuesOf } from './described.ts'
 
 const readEnvFile = (text: string) => environmentIn(text, null).variables
@@ -145,4 +147,15 @@ test('reads YAML with any line ends', () => {
 
 test('reports the position of invalid YAML', () => {
   expect(YamlNode.documents('a: [1\nb: 2')).toMatchObject({ line: 2 })
+})
+
+test.each([
+  ['removes a variable', '    environment: [ZOO_TICK_TIME=1000]', undefined],
+  ['leaves a variable unknown that extends has merged', '    extends: base\n    environment: [ZOO_MY_ID=1]', UNKNOWN],
+])('!reset in a later file %s', (_, lines, expected) => {
+  const files = {
+    'compose.yaml': `services:\n  base:\n    environment: [ZOO_TICK_TIME=1000]\n  zk:\n    image: zookeeper:3.9\n${lines}\n`,
+    'compose.override.yaml': 'services:\n  zk:\n    environment:\n      ZOO_TICK_TIME: !reset null\n',
+  }
+  expect(COMPOSE_PROJECTS.own('', files)).toMatchObject({ ZOO_TICK_TIME: expected })
 })
