@@ -42,7 +42,7 @@ export function driftFindings({ answers, deployments }: Inputs, notes: string[])
     }),
     ...findingOf(ofServers, 'The running servers differ from each other', {
       cause:
-        'A rollout has not reached all servers, or they have different files. The ensemble then behaves differently with each leader.',
+        'A rollout has not reached all servers, or they have different files. The behaviour then depends on the server of a client, or on the leader.',
       steps: [
         'Unless the difference is intended, complete the rollout. zktune explain SETTING has the steps for a setting.',
       ],
