@@ -1,0 +1,25 @@
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, test } from 'vitest'
+import type { BenchResult } from '../../../../src/harness/measure/bench-result.ts'
+import { COSTS } from '../../../../src/harness/measure/costs/cost-metrics.ts'
+import { benchOnHosts, expectNothingLeft } from '../../../integration/harness/hosts/bench-on-hosts.ts'
+import { TestNetwork } from '../../../integration/harness/hosts/test-network.ts'
+import { has } from '../../../support/machine.ts'
+
+const LOAD = ['--rate', '100', '--duration', '1s', '--warmup', '0', '--servers', '3']
+
+test.runIf(has('iproute2', 'network namespaces')).each(['builtin', 'apache'])(
+  '%s: measures every cost on other hosts',
+  async (engine) => {
+    await using network = new TestNetwork(['zk1', 'zk2', 'zk3', 'load1'])
+    const config = join(network.folder, 'zoo.cfg')
+    writeFileSync(config, 'tickTime=1000\ninitLimit=20\nsyncLimit=3\nautopurge.purgeInterval=1\n')
+    const run = benchOnHosts(network, 'load1', [config, '--engine', engine, ...LOAD, '--costs'])
+    expect([await run.ended, run.stderr]).toEqual([0, expect.any(String)])
+    const costs = (JSON.parse(run.stdout) as BenchResult).boots[0]?.costs ?? []
+    expect(costs).toHaveLength(COSTS.length)
+    for (const { metric, value, problem } of costs) expect(value, `${metric}: ${problem}`).toBeGreaterThan(0)
+    await expectNothingLeft(network)
+  },
+)
