@@ -106,8 +106,8 @@ test.each(ENGINES)(
   '%s: a server without data returns no faster than the emulated disk stores the tree',
   async (engine) => {
     const disk = { syncMs: 0, syncP99Ms: 0, syncsPerSecond: null, bytesPerSecond: 250_000 }
-    // Apache ZooKeeper would send the transactions instead of a snapshot. Without forceSync, the log is not slowed.
-    const settings = engine === 'apache' ? { forceSnapshotSync: 'true', forceSync: 'no' } : {}
+    // The leader would send the transactions instead of a snapshot. Without forceSync, the log is not slowed.
+    const settings = { forceSnapshotSync: 'true', forceSync: 'no' }
     await using ensemble = await startEnsemble({ engine, disk, settings, heapBytes: 2 ** 27 })
     await using client = await connect(ensemble.hosts)
     for (let count = 0; count < 4; count++) await client.create(`/${count}`, Buffer.alloc(500_000, 'x'))

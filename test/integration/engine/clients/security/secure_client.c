@@ -17,7 +17,9 @@ static volatile int vouched;
 static void check(const char *what, int code) {
     if (code == ZOK) return;
     printf("failed %s: %s\n", what, zerror(code));
-    exit(1);
+    /* exit() would free OpenSSL while the thread of the client is in a handshake. */
+    fflush(stdout);
+    _exit(1);
 }
 
 static int is_given(const char *word) { return strcmp(word, "-") != 0; }
