@@ -9,9 +9,13 @@ const LOWEST_PORT = 11_500
 const HIGHEST_PORT = 14_999
 /** Longer than any test. A port is then free for the next one. */
 const TAKEN_MS = 15 * 60_000
+/** A file with many starts would use up the range, so a process gives back its oldest ports beyond this number. */
+const HELD_MAX = 800
 const ATTEMPTS_MAX = 100_000
 /** A link from each port that a test has taken to the pid of that test, because test suites run side by side. */
 const TAKEN = join(tmpdir(), 'ports-of-zktune-tests')
+
+const held: number[] = []
 
 /** Returns different free ports of 127.0.0.1 that no other test gets. */
 export async function freePorts(count: number): Promise<readonly number[]> {
@@ -22,6 +26,9 @@ export async function freePorts(count: number): Promise<readonly number[]> {
     const port = randomInt(LOWEST_PORT, HIGHEST_PORT + 1)
     if (take(port) && (await isFree(port))) ports.push(port)
   }
+  held.push(...ports)
+  for (const port of held.splice(0, Math.max(0, held.length - HELD_MAX)))
+    rmSync(join(TAKEN, String(port)), { force: true })
   return ports
 }
 
