@@ -24,7 +24,7 @@ export const QUORUM_SIGNALS = {
   elected: state(
     'The election has ended. The time does not include the synchronization with the leader.',
     { text: 'LEADER ELECTION TOOK', line: /(?<subject>LEADING|FOLLOWING) - LEADER ELECTION TOOK/ },
-    { text: 'Observing ', line: /Observer.*Observing |Observing .*Observer/ },
+    { text: 'Observing ', line: /(?:Observer|Learner).*Observing |Observing .*Observer/ },
     { text: 'serving as ', line: /serving as (?<subject>leader|follower|observer|standalone)/, releases: BUILTIN },
   ),
   serving: state(

@@ -14,7 +14,7 @@ const OWN_NETWORK = 'ZKTUNE_TEST_OWN_NETWORK'
 
 /** Runs one test of this file again, with its servers and its client in a new network namespace. */
 async function inOwnNetwork(name: string): Promise<void> {
-  const script = `ip link set lo up && ${OWN_NETWORK}=1 exec npx vitest run --config vitest.long.ts --reporter=dot "$0" -t "$1"`
+  const script = `ip link set lo up && unset ZKTUNE_TEST_TALLY && ${OWN_NETWORK}=1 exec npx vitest run --config vitest.long.ts --reporter=dot "$0" -t "$1"`
   const { stdout } = await promisify(execFile)('unshare', [
     '--net',
     'sh',

@@ -92,3 +92,11 @@ test('reads the pauses of G1 on Java 8, and those with a decimal comma', () => {
     ['Pause Final Mark (unload classes)', '0.1'],
   ])
 })
+
+test('finds the election of an observer in a log of 3.5', () => {
+  const lines = [0, 5].flatMap((second) => [
+    `2026-01-05T03:00:0${second}.000+0000 INFO  [QuorumPeer[myid=4]:FastLeaderElection] New election. My id =  4`,
+    `2026-01-05T03:00:0${second}.300+0000 INFO  [QuorumPeer[myid=4]:Learner] Observing /127.0.0.1:2888`,
+  ])
+  expect(eventsInApacheLog(lines.join('\n'))).toMatchObject([{ durationMs: 300, detail: 'no leader, then observing' }])
+})
