@@ -64,7 +64,11 @@ async function recommended(context: StageContext): Promise<Recommendation> {
   // The rehearsal needs the memory.
   await jvms?.renew()
   const whole = recommendationWith(afterwards)
-  return task.server === null ? whole : await rehearsed(whole, saved, isTooShort(task.budget) ? 0 : leftMs(), options)
+  if (task.server === null) return whole
+  // The trials have used the budget when the user comes back to accept an offer.
+  const isAcceptedLater = entries.length > 0 && whole.offers?.some(({ isAccepted }) => isAccepted) === true
+  const limitMs = isAcceptedLater ? Infinity : leftMs()
+  return await rehearsed(whole, saved, isTooShort(task.budget) ? 0 : limitMs, options)
 }
 
 /** Null without a search that has found a working configuration. */
@@ -180,7 +184,9 @@ async function rehearsed(
   const changes = listedChanges(found)
   if (changes.length === 0) return found
   // A resumed search can derive other values, from a measurement for which the time was missing.
-  const name = `rehearsal of ${changes.map(({ key, to }) => `${key}=${to}`).join(' ')}`
+  const subject = `rehearsal of ${changes.map(({ key, to }) => `${key}=${to}`).join(' ')}`
+  // A larger budget repeats the rehearsal, because the smaller one may have cut it short.
+  const name = found.nextBudget === undefined ? subject : `${subject} within ${found.budget}`
   const why = whyNotRehearsed(found.plan) ?? (leftMs < REHEARSAL_LEAST_MS ? 'the time budget was used up' : null)
   const rehearsal: Measured<RehearsedChanges> =
     saved.find(name) ??

@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { afterAll, describe, expect, test } from 'vitest'
 
 import { RealDisk } from '../../../src/base/io/real-disk.ts'
+import { Secret } from '../../../src/base/kernel/secret.ts'
 import { extendBudget } from '../../../src/cli/recommend/saved-search.ts'
 import { markdownText } from '../../../src/report/document/markdown.ts'
 import { continueCommand } from '../../../src/report/recommend/check-command.ts'
@@ -65,6 +66,50 @@ test('an offer reaches the files only when it is accepted, which needs no new tr
   expect(markdownText(openingTable(accepted.recommendation))).toMatch(
     /after a hang \| 12\S* s \| 6\S* s \| writes wait/,
   )
+})
+
+describe('the rehearsal of a resumed search', () => {
+  const text = 'tickTime=2000\n'
+  const onApache = {
+    plan: planWith(text, 'apache'),
+    server: { file: 'zoo.cfg', text: new Secret(text) },
+    space,
+    known: [FAILOVER],
+    isForProduction: true,
+    statedTree: null,
+  }
+  const cutShort = { verdict: 'undecided', reason: '', notRehearsed: [], longestOutageMs: 0 } as const
+
+  /** @returns the time limit of each rehearsal */
+  async function limitsOf(folder: string, runs: readonly (readonly [minutes: number, accepted: string[]])[]) {
+    const limits: (number | undefined)[] = []
+    for (const [minutes, accepted] of runs) {
+      const task = { ...onApache, accepted, budget: { kind: 'time', ms: minutes * 60_000 } } as const
+      await recommended(new RealDisk(), join(parent, folder), outcome, task, (_, limitMs) => {
+        limits.push(limitMs)
+        return Promise.resolve(cutShort)
+      })
+    }
+    return limits
+  }
+
+  test('has no time limit for an offer that is accepted later', async () => {
+    const limits = await limitsOf('later', [
+      [10, []],
+      [10, ['faster-failover']],
+    ])
+    expect(limits.slice(-1)).toEqual([undefined])
+  })
+
+  test('runs again with a larger budget, but not with the same one', async () => {
+    const accepted = ['faster-failover']
+    const limits = await limitsOf('larger', [
+      [10, accepted],
+      [10, accepted],
+      [20, accepted],
+    ])
+    expect(limits).toEqual([expect.any(Number), undefined])
+  })
 })
 
 test('the search starts from a known change that is made, and leaves its settings alone', async () => {
