@@ -95,9 +95,8 @@ export function withDefaults(tuning: Tuning, configuration: Configuration, whole
 export function withRoundValues(tuning: Tuning, configuration: Configuration): Configuration {
   const { space, model } = tuning
   const whole = model.mean(configuration)
-  return changedKeys(space.start, configuration).reduce((plainer, key) => {
+  return roundableKeys(space, configuration).reduce((plainer, key) => {
     const text = plainer.get(key) ?? ''
-    if (text === space.fallbacks.get(key) || !space.isNumber(key) || Number(text) <= 10) return plainer
     const others = roundValues(Number(text))
       .filter((value) => space.allows(key, String(value)) && String(value) !== space.start.get(key))
       .map((value): Configuration => new Map([...plainer, [key, String(value)]]))
@@ -107,15 +106,22 @@ export function withRoundValues(tuning: Tuning, configuration: Configuration): C
 
 /** 80,000 instead of 79,500, and 14,000 instead of 13,700. No value moves by more than 5 %, so this needs no trial. */
 export function withNearValues({ space }: Tuning, configuration: Configuration): Configuration {
-  return changedKeys(space.start, configuration).reduce((plainer, key) => {
+  return roundableKeys(space, configuration).reduce((plainer, key) => {
     const text = plainer.get(key) ?? ''
-    if (text === space.fallbacks.get(key) || !space.isNumber(key) || Number(text) <= 10) return plainer
     const near = roundValues(Number(text)).find(
       (value) => Math.abs(value / Number(text) - 1) <= NEAR_SHARE && space.allows(key, String(value)),
     )
     const other = near === undefined ? plainer : new Map([...plainer, [key, String(near)]])
     return space.isFeasible(space.pointOf(other)) ? other : plainer
   }, configuration)
+}
+
+/** The changed numbers above 10 that are no default. */
+function roundableKeys(space: Tuning['space'], configuration: Configuration): readonly string[] {
+  return changedKeys(space.start, configuration).filter((key) => {
+    const text = configuration.get(key)
+    return text !== space.fallbacks.get(key) && space.isNumber(key) && Number(text) > 10
+  })
 }
 
 /** The roundest first. */
