@@ -87,6 +87,23 @@ describe('a missing line proves nothing', () => {
     expect(incidents).toMatchObject([{ title: `Server 3 ${words} from the ensemble`, certainty }])
   })
 
+  test.each([
+    ['ends before', 10, 'likely'],
+    ['goes on after', 40, 'possible'],
+  ])('a server whose own log %s the failed connection (at %d s) is missing: %s', async (_, second, certainty) => {
+    const heard = info(1, 1, 'Notification: my state:LOOKING; n.sid:2')
+    const first = [...started(0, 1, 'LEADING'), heard, refused(20, 1, 3)]
+    const third = [...started(0, 3, 'FOLLOWING'), info(second, 3, 'Purge task started.')]
+    expect((await diagnosisOf({ first, third })).incidents).toMatchObject([{ kind: 'missing-member', certainty }])
+  })
+
+  test('a server without a quorum is not named as its own unreached peer', async () => {
+    const first = [...started(0, 1, 'LEADING'), refused(30, 1, 3)]
+    const third = [looking(10, 3), unanswered(70, 3)]
+    const { incidents } = await diagnosisOf({ first, third })
+    expect(incidents.find(({ kind }) => kind === 'no-quorum')?.happened).toMatch(/^(?!.*no connection to)No leader/)
+  })
+
   test('a server is not missing if its log without INFO lines goes on', async () => {
     const first = [unsetLimit(1, 1), refused(2, 1, 2), refused(2, 1, 3)]
     expect(await diagnosisOf({ first, second: unsetLimit(5, 2), third: unsetLimit(7, 3) })).toMatchObject({
