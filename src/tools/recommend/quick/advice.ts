@@ -81,5 +81,6 @@ export function periodsOf(production: Production, names: readonly FigureName[]):
 function periodText({ period }: Fact): string {
   if (period === null) return 'stated values'
   if (period.kind === 'moment') return 'one reading'
-  return period.seconds === null ? 'the time since the start' : durationText(1_000 * period.seconds, 2)
+  if (period.seconds === null) return 'the time since the start'
+  return `${period.kind === 'uptime' ? 'an uptime' : 'a period'} of ${durationText(1_000 * period.seconds, 2)}`
 }

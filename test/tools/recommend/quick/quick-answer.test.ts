@@ -4,6 +4,7 @@ import { mustBeOffer } from '../../../../src/config/deployment/offer.ts'
 import { stated, UNKNOWN_PRODUCTION, type Production } from '../../../../src/config/production/production.ts'
 import { transactionBytesIn } from '../../../../src/config/sizing/demand.ts'
 import { withValues, type Provision } from '../../../../src/config/sizing/provision.ts'
+import { periodsOf } from '../../../../src/tools/recommend/quick/advice.ts'
 import { provisionOf } from '../../../../src/tools/recommend/quick/provision-of.ts'
 import { quickAnswer, type QuickAnswer } from '../../../../src/tools/recommend/quick/quick-answer.ts'
 import { testSeed } from '../../../support/test-seed.ts'
@@ -84,4 +85,22 @@ test('counts no data for the writes that open and close sessions', () => {
   const tree = { znodes: stated(1_000, ''), dataBytes: stated(1_000_000, ''), writesPerSecond: stated(100, '') }
   const withSessions = { ...tree, newSessionsPerSecond: stated(45, '') }
   expect(transactionBytesIn(tree) - transactionBytesIn(withSessions)).toBe(900)
+})
+
+test('names each period on which a size rests', () => {
+  const during = (kind: 'moment' | 'interval' | 'uptime', seconds: number | null, value: number) => ({
+    ...stated(value, ''),
+    period: { kind, seconds, end: null },
+  })
+  const production = {
+    ...UNKNOWN_PRODUCTION,
+    znodes: during('moment', null, 1e5),
+    writesPerSecond: during('interval', 2.6, 100),
+    transactionBytes: during('uptime', 5_940, 200),
+  }
+  expect(periodsOf(production, ['znodes', 'writesPerSecond', 'transactionBytes'])).toEqual([
+    'one reading',
+    'a period of 2.6 s',
+    'an uptime of 1 h 39 min',
+  ])
 })
