@@ -9,9 +9,9 @@
  * The script and the styles of the report pages are bundled too, with uPlot inside: a page is one file that needs no server.
  */
 import { spawnSync } from 'node:child_process'
-import { existsSync, readFileSync, rmSync } from 'node:fs'
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
-import { dirname, join, relative } from 'node:path'
+import { dirname, join, relative, resolve as absolute } from 'node:path'
 
 /** A relative path, so that a compiler in a parent folder is never used. */
 const COMPILER = 'node_modules/typescript-native/bin/tsc'
@@ -43,9 +43,14 @@ async function build() {
  */
 async function bundle() {
   const { build: esbuild } = await import('esbuild')
-  rmSync(`dist/${CHUNKS}`, { recursive: true, force: true })
+  const current = new Set()
+  const emit = async (options) => {
+    const { outputFiles } = await esbuild({ ...options, write: false })
+    outputFiles.forEach(writeIfChanged)
+    for (const { path } of outputFiles) current.add(path)
+  }
   const program = (name, plugins) =>
-    esbuild({
+    emit({
       entryPoints: { [name]: `src/${name}.ts` },
       outdir: 'dist',
       chunkNames: `${CHUNKS}/[name]-[hash]`,
@@ -63,13 +68,15 @@ async function bundle() {
   for (const name of BUNDLED) await program(name, [])
   await program(COMMAND_LINE, [ownUrls(), lazyPackages(), leftOut(/\/run-up\.ts$/)])
   await program(UP, [ownUrls(), lazyPackages(), leftOut(/^(\.\.\/\w+\/(?!up-)|\.\/)\w+-(command|run)\.ts$/)])
+  const chunks = readdirSync(`dist/${CHUNKS}`).map((name) => absolute('dist', CHUNKS, name))
+  for (const path of chunks.filter((each) => !current.has(each))) rmSync(path, { force: true })
   if (isPreparing && !existsSync(UPLOT)) {
     process.stderr.write('Report pages are not built: uplot is not installed. Fix: npm ci\n')
     return
   }
   // The licence has to be in every copy of uPlot, so in every page.
   const licence = `/*!\nuPlot ${readFileSync(`${UPLOT}/LICENSE`, 'utf8')}\n*/`
-  await esbuild({
+  await emit({
     entryPoints: [`src/${PAGE}.ts`, `src/${PAGE}.css`],
     outdir: `dist/${dirname(PAGE)}`,
     bundle: true,
@@ -81,6 +88,13 @@ async function bundle() {
     banner: { js: licence },
     logLevel: 'warning',
   })
+}
+
+/** A zktune that is running loads its chunks later, so a build without changes must not touch them. */
+function writeIfChanged({ path, contents }) {
+  if (existsSync(path) && readFileSync(path).equals(contents)) return
+  mkdirSync(dirname(path), { recursive: true })
+  writeFileSync(path, contents)
 }
 
 /** A bundled module keeps the URL of its compiled file, from which it finds profiles and other programs. */
