@@ -11,6 +11,7 @@ import { earlierMethod } from '../../src/tools/recommend/earlier-methods.ts'
 import { parseObjective } from '../../src/tools/recommend/objective.ts'
 import type { Point } from '../../src/tools/recommend/search/coded-space.ts'
 import { changedKeys, ConfigurationSpace } from '../../src/tools/recommend/space/configuration-space.ts'
+import type { Configuration } from '../../src/tools/recommend/space/configuration-space.ts'
 import { decodeText, rangeOf } from '../../src/tools/recommend/space/knob-range.ts'
 import type { SearchDimension } from '../../src/tools/recommend/space/search-space.ts'
 import { TrialLog } from '../../src/tools/recommend/trial-log.ts'
@@ -26,6 +27,15 @@ const PLANTED = 4
 const LOSS_LOG = { least: Math.log(1.3), most: Math.log(3) } as const
 /** The loss ends at this coordinate. The defaults of the surfaces are above it. */
 const HARMLESS_FROM = 0.3
+
+interface Tuned {
+  readonly seed: number
+  /** The result as a share of the best measured configuration, both without noise. */
+  readonly share: number
+  /** The same share in the noisy trials, which is all that the search knows. NaN if the result had no trial. */
+  readonly seenShare: number
+  readonly chosen: readonly string[]
+}
 
 const { values } = parseArgs({
   args: process.argv.slice(2),
@@ -43,23 +53,25 @@ console.log(`${values.seeds} seeds, budget of ${values.budget} trials`)
 for (const name of values.surfaces.split(',')) {
   const family = SURFACES[name]?.family
   if (family === undefined) throw new Error(`unknown surface "${name}"`)
-  const results = []
+  const results: Tuned[] = []
   for (let index = 0; index < Number(values.seeds); index++) {
     const seed = Number(values['first-seed']) + index
     const prng = new Prng(seed).fork(name)
     results.push(await tunedOn(family(prng.fork('surface')), seed, prng))
   }
   const shares = results.map(({ share }) => share)
-  const worse = shares.filter((share) => share < CLEARLY_WORSE).length
+  const worse = results.filter(({ share }) => share < CLEARLY_WORSE)
   const chosen = results.flatMap((result) => result.chosen)
   const count = (kind: string): number => chosen.filter((each) => each === kind).length
   console.log(
-    `${name.padEnd(12)} clearly worse ${worse} of ${results.length}, worst ${Math.min(...shares).toFixed(2)} of the best measured; ` +
+    `${name.padEnd(12)} clearly worse ${worse.length} of ${results.length}, worst ${Math.min(...shares).toFixed(2)} of the best measured; ` +
       `values: ${count('default')} defaults, ${count('round')} round, ${count('two digits')} with two digits, ${count('other')} others`,
   )
+  for (const { seed, share, seenShare } of worse)
+    console.log(`  seed ${seed}: ${share.toFixed(2)} without noise, ${seenShare.toFixed(2)} in the trials`)
 }
 
-async function tunedOn(surface: Surface, seed: number, prng: Prng): Promise<{ share: number; chosen: string[] }> {
+async function tunedOn(surface: Surface, seed: number, prng: Prng): Promise<Tuned> {
   const numbers = surface.dimensions.flatMap(({ kind }, at) => (kind === 'number' ? [at] : []))
   const planted = new Map(
     prng
@@ -94,14 +106,27 @@ async function tunedOn(surface: Surface, seed: number, prng: Prng): Promise<{ sh
     method,
   )
   const truth = (point: Point): number => surface.value(point) * Math.exp(-lossAt(point))
-  const best = Math.max(...log.records.map(({ configuration }) => truth(space.pointOf(configuration))))
+  const best = log.records
+    .map(({ configuration }) => configuration)
+    .reduce((one, other) => (truth(space.pointOf(other)) > truth(space.pointOf(one)) ? other : one))
   const chosen = changedKeys(space.start, recommended).map((key) => {
     const text = recommended.get(key) ?? ''
     if (text === space.fallbacks.get(key)) return 'default'
     if (/^[1-9]0*$|^[a-z]$/.test(text)) return 'round'
     return /^[1-9]{2}0*$/.test(text) ? 'two digits' : 'other'
   })
-  return { share: truth(space.pointOf(recommended)) / best, chosen }
+  const share = truth(space.pointOf(recommended)) / truth(space.pointOf(best))
+  return { seed, share, seenShare: seenValue(log, recommended) / seenValue(log, best), chosen }
+}
+
+/** The geometric mean of its trials. */
+function seenValue({ records }: TrialLog, configuration: Configuration): number {
+  const logs = records.flatMap(({ configuration: tried, outcome }) =>
+    outcome.kind === 'measured' && changedKeys(tried, configuration).length === 0
+      ? [Math.log(outcome.metrics['all.opsPerSecond'] ?? NaN)]
+      : [],
+  )
+  return Math.exp(logs.reduce((sum, value) => sum + value, 0) / logs.length)
 }
 
 /** The start of the surface is the default. */
