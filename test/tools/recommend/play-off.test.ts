@@ -12,8 +12,12 @@ import { planWith } from './synthetic.ts'
 const space = new ConfigurationSpace(searchSpaceOf(planWith('snapCount=500\n'), DEFAULT_SPACE_OPTIONS, 2))
 const withCount = (count: number): Configuration => new Map([...space.start, ['snapCount', String(count)]])
 
-/** The candidate has 2,000, and an earlier trial 33,700. The model sees no difference between any two values. */
-async function winner(rates: Record<string, number>, trialsLeft = 20): Promise<string | undefined> {
+/** The candidate has 2,000, and the rivals come from earlier trials. The model sees no difference between any two values. */
+async function winner(
+  rates: Record<string, number>,
+  trialsLeft = 20,
+  rivals = [withCount(33_700)],
+): Promise<string | undefined> {
   const log = new TrialLog({
     known: [],
     keep: () => undefined,
@@ -22,8 +26,8 @@ async function winner(rates: Record<string, number>, trialsLeft = 20): Promise<s
       return Promise.resolve({ outcome: { kind: 'measured', metrics, steady: true }, startedAt: '', tookMs: 1 })
     },
   })
-  for (const count of [2_000, 33_700])
-    await log.trial({ purpose: 'search', fraction: 1, configuration: withCount(count) })
+  for (const configuration of [withCount(2_000), ...rivals])
+    await log.trial({ purpose: 'search', fraction: 1, configuration })
   const mean = Math.log(1_000)
   const tuning = {
     space,
@@ -52,4 +56,12 @@ test('a better rival keeps a near value if no trial is left for the round one', 
 
 test('the candidate stays if new pairs do not show the lead of the rival', async () => {
   expect(await winner({ 2000: 800, 33700: 1_000, 34000: 810, 50000: 700 })).toBe('2000')
+})
+
+test.each([
+  { rate: 930, expected: '50000' },
+  { rate: 990, expected: '20000' },
+])('a rival with one change less wins only within the minimum gain: $rate ops/s', async ({ rate, expected }) => {
+  const rivals = [withCount(20_000), new Map([...withCount(50_000), ['maxBatchSize', '2000']])]
+  expect(await winner({ 2000: 500, 20000: rate, 50000: 1_000 }, 20, rivals)).toBe(expected)
 })

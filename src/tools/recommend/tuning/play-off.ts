@@ -6,6 +6,7 @@ import { Prng } from '../../../base/kernel/prng.ts'
 import { objectiveValue } from '../objective.ts'
 import { changedKeys } from '../space/configuration-space.ts'
 import type { Configuration } from '../space/configuration-space.ts'
+import { GAIN_MIN_LOG } from './ablation.ts'
 import { measuredPairs, measuredValue } from './paired-trials.ts'
 import { withNearValues, withRoundValues } from './reduction.ts'
 import { changeVerdicts } from './tuning-result.ts'
@@ -68,7 +69,7 @@ async function roundedIfAsGood(tuning: Tuning, rival: Rival): Promise<Configurat
   return isAsGood ? configuration : withNearValues(tuning, rival.configuration)
 }
 
-/** Among the best configurations above `least`, the one with the fewest changes. */
+/** The best configuration above `least`. As in the ablation, each further change must bring the minimum gain. */
 function bestRival(tuning: Tuning, least: number): Rival | null {
   const { log, space, model } = tuning
   const changeCount = ({ configuration }: Pick<Rival, 'configuration'>): number =>
@@ -81,11 +82,8 @@ function bestRival(tuning: Tuning, least: number): Rival | null {
     const value = values.length > 1 ? mean : (mean + Math.min(mean, model.mean(configuration))) / 2
     return value < least ? [] : [{ configuration, value }]
   })
-  const best = Math.max(...rivals.map(({ value }) => value))
-  const [plainest] = rivals
-    .filter(({ value }) => value >= best - LEAD_LOG)
-    .sort((one, other) => changeCount(one) - changeCount(other))
-  return plainest ?? null
+  const worth = (rival: Rival): number => rival.value - GAIN_MIN_LOG * changeCount(rival)
+  return rivals.sort((one, other) => worth(other) - worth(one))[0] ?? null
 }
 
 /** Empty if one of its trials has failed. */
