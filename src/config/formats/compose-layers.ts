@@ -56,22 +56,20 @@ export class ComposeLayers {
     return found
   }
 
-  /** Whether a tag in a stronger layer removes this layer's entry of a map or list, such as one variable. */
-  isHidden({ service }: ComposeLayer, field: string, name: string): boolean {
-    for (const chain of this.#chains) {
-      const own = chain.findIndex((layer) => layer.service === service)
-      const stronger = own < 0 ? chain.slice(0, 1) : chain.slice(0, own)
-      if (stronger.some((layer) => layer.service.at(field, name).tag === '!reset')) return true
-      if (own >= 0) break
-    }
-    return false
-  }
-
-  /** Whether `extends` has merged this layer's field with another. A `!reset` of a later file can then miss an entry. */
-  isMerged({ service }: ComposeLayer, field: string, name: string): boolean {
-    const chain = this.#chains.find((each) => each.some((layer) => layer.service === service)) ?? []
-    const own = chain.map((layer) => layer.service.at(field)).filter((node) => !node.isAbsent)
-    return own.length > 1 && own.every((node) => node.at(name).tag !== '!reset')
+  /**
+   * What a `!reset` in a stronger layer does to this layer's entry, such as one variable. Compose removes entries only from a
+   * map, and it merges two maps of variables into a list.
+   */
+  resetOf({ service }: ComposeLayer, field: string, name: string): 'none' | 'removed' | 'unknown' {
+    const at = this.#chains.findIndex((chain) => chain.some((layer) => layer.service === service))
+    const chain = this.#chains[at] ?? []
+    const own = chain.findIndex((layer) => layer.service === service)
+    const stronger = [...this.#chains.slice(0, at).flatMap((each) => each.slice(0, 1)), ...chain.slice(0, own)]
+    const tagged = stronger.findLast((layer) => layer.service.at(field, name).tag === '!reset')
+    if (tagged === undefined) return 'none'
+    const weaker = this.all.slice(this.all.indexOf(tagged) + 1).map((layer) => layer.service.at(field))
+    const [only, ...others] = weaker.filter((node) => !node.isAbsent)
+    return only?.isMap === true && others.length === 0 ? 'removed' : 'unknown'
   }
 
   #chainOf(top: ComposeLayer, topRoot: YamlNode, { read, known }: Sources): readonly ComposeLayer[] {

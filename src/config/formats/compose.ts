@@ -13,7 +13,7 @@ import { composeHealthCheck, type HealthCheck } from './health-check.ts'
 import { writtenLimits } from './yaml-limits.ts'
 import type { YamlNode } from './yaml-node.ts'
 
-const RESET_AFTER_EXTENDS = 'Compose can ignore !reset for a variable of a service with extends'
+const IGNORED_RESET = 'Compose can ignore !reset for a variable in a list, or in variables that it has merged'
 const PORT_RANGE_MAX = 256
 const MEMORY_ROLES = {
   mem_limit: 'limit',
@@ -141,8 +141,9 @@ class ComposeReader {
           // Below `!override`, Compose takes tags for ordinary values.
           .filter(({ name }) => layer.node.tag === '!override' || layer.node.at(name ?? '').tag !== '!reset')
           .flatMap((entry) => {
-            if (!layers.isHidden(layer, field, entry.name ?? '')) return entry
-            return layers.isMerged(layer, field, entry.name ?? '') ? doubted(entry, RESET_AFTER_EXTENDS) : []
+            const reset = layers.resetOf(layer, field, entry.name ?? '')
+            if (reset === 'removed') return []
+            return reset === 'unknown' ? doubted(entry, IGNORED_RESET) : entry
           })
           .map((entry) => inFileOf(layer, entry, place)),
       )

@@ -150,11 +150,13 @@ test('reports the position of invalid YAML', () => {
 })
 
 test.each([
-  ['removes a variable', '    environment: [ZOO_TICK_TIME=1000]', undefined],
+  ['removes a variable from a map', '    environment: { ZOO_TICK_TIME: 1000 }', undefined],
+  ['leaves a variable of a list unknown', '    environment: [ZOO_TICK_TIME=1000]', UNKNOWN],
+  ['leaves a variable unknown in two merged maps', '    extends: map\n    environment: { ZOO_MY_ID: 1 }', UNKNOWN],
   ['leaves a variable unknown that extends has merged', '    extends: base\n    environment: [ZOO_MY_ID=1]', UNKNOWN],
 ])('!reset in a later file %s', (_, lines, expected) => {
   const files = {
-    'compose.yaml': `services:\n  base:\n    environment: [ZOO_TICK_TIME=1000]\n  zk:\n    image: zookeeper:3.9\n${lines}\n`,
+    'compose.yaml': `services:\n  base:\n    environment: [ZOO_TICK_TIME=1000]\n  map:\n    environment: { ZOO_TICK_TIME: 1000 }\n  zk:\n    image: zookeeper:3.9\n${lines}\n`,
     'compose.override.yaml': 'services:\n  zk:\n    environment:\n      ZOO_TICK_TIME: !reset null\n',
   }
   expect(COMPOSE_PROJECTS.own('', files)).toMatchObject({ ZOO_TICK_TIME: expected })
