@@ -1,5 +1,5 @@
 /** Reads the variables that a shell script assigns. The script is never run: the results of commands and conditions are unknown. */
-import { BLANK, PLACEHOLDER_TEXT, plainText, tracedValue, whyUnknown } from './traced-text.ts'
+import { BLANK, mayBeEmpty, perhaps, PLACEHOLDER_TEXT, plainText, tracedValue, whyUnknown } from './traced-text.ts'
 import type { Origin, TextPiece, TracedText } from './traced-text.ts'
 
 export interface ShellFile {
@@ -246,12 +246,14 @@ class ShellReader {
       return
     }
     const old = this.#valueOf(name, `$${name}`, true)
-    const doubt = { about: 'presence', why: `${name} is set under a condition` } as const
-    const doubted = (piece: TextPiece): TextPiece => ({ ...piece, doubt: piece.doubt ?? doubt })
+    const why = `${name} is set under a condition`
     const before = new Set(old)
     const after = new Set(value)
-    const dropped = old.filter((piece) => !after.has(piece)).map(doubted)
-    const added = value.map((piece) => (before.has(piece) ? piece : doubted(piece)))
+    const dropped = perhaps(
+      old.filter((piece) => !after.has(piece)),
+      why,
+    )
+    const added = value.flatMap((piece) => (before.has(piece) ? piece : perhaps([piece], why)))
     this.#shell.values.set(name, dropped.length === 0 ? added : [...dropped, BLANK, ...added])
   }
 
@@ -321,12 +323,13 @@ class ShellReader {
     const why = whyUnknown(value)
     const isSet = operator.startsWith(':') ? plainText(value) !== '' : this.#shell.values.has(name) || why !== null
     if (operator.endsWith('+')) {
-      const doubt = why === null ? null : ({ about: 'presence', why } as const)
-      return isSet ? other.map((piece) => ({ ...piece, doubt: piece.doubt ?? doubt })) : []
+      if (!isSet) return []
+      return why === null ? other : perhaps(other, why)
     }
-    if (isSet || operator.endsWith('?')) return value
-    if (operator.endsWith('=')) this.#set(name, other)
-    return other
+    if (operator.endsWith('?') || (isSet && (why === null || !mayBeEmpty(value)))) return value
+    const chosen = isSet && why !== null ? [...value, BLANK, ...perhaps(other, why)] : other
+    if (operator.endsWith('=')) this.#set(name, chosen)
+    return chosen
   }
 
   /** @param mayBeUnset true if the script provides for a variable that is not set */

@@ -62,6 +62,16 @@ export function whyUnknown(traced: TracedText): string | null {
   return traced.find(({ doubt }) => doubt !== null)?.doubt?.why ?? null
 }
 
+/** The same text for a value that has it only under a condition. */
+export function perhaps(traced: TracedText, why: string): TracedText {
+  return traced.map((piece) => ({ ...piece, doubt: piece.doubt ?? { about: 'presence', why } }))
+}
+
+/** True if all of the text, except for blanks, is there only under a condition. */
+export function mayBeEmpty(traced: TracedText): boolean {
+  return traced.every(({ text, doubt }) => (doubt === null ? text.trim() === '' : doubt.about === 'presence'))
+}
+
 /** Splits at blanks, tabs and line feeds, as the shell splits a variable without quotes. Quotes in the value are ordinary characters. */
 export function tracedWords(traced: TracedText): readonly TracedText[] {
   const words: TextPiece[][] = [[]]
