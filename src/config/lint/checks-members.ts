@@ -1,5 +1,5 @@
 /** Rules about the server list: `server.N`, `group.N`, `weight.N`, the dynamic file and myid. */
-import { areOtherAddresses, isWildcard } from '../zoocfg/host-name.ts'
+import { areOtherAddresses, boundAddress, isWildcard } from '../zoocfg/host-name.ts'
 import { deleted, say, setting } from '../catalogue/instruction.ts'
 import { javaTrim } from '../zoocfg/properties.ts'
 import { setsPort } from './listeners.ts'
@@ -245,13 +245,15 @@ export const MEMBER_CHECKS: Checks = {
     if (written === null || !setsPort(server, 'clientPort') || port === undefined) return null
     if (lines.every(({ client }) => client !== null && client.port !== written))
       return `clientPort is ${written}, but the client port is ${port} in ${nameOf(lines)}`
-    const address = server.written('clientPortAddress')
+    const given = server.written('clientPortAddress')
+    const address = boundAddress(given)
+    const shown = given === '' ? `empty, which means ${address}` : address
     if (lines.every(({ client }) => client !== null && areOtherAddresses(address, client.host)))
-      return `clientPortAddress is ${address}, but the client port is on ${lines[0]?.client?.host} in ${nameOf(lines)}`
+      return `clientPortAddress is ${shown}, but the client port is on ${lines[0]?.client?.host} in ${nameOf(lines)}`
     // Two names can have one address, but none of them is the wildcard.
     if (isWildcard(address) || !lines.every(({ client }) => client !== null && isWildcard(client.host))) return null
     return {
-      what: `clientPortAddress is ${address}, but the client port is on every address in ${nameOf(lines)}`,
+      what: `clientPortAddress is ${shown}, but the client port is on every address in ${nameOf(lines)}`,
       mend: say`Delete ${deleted('clientPortAddress')}. To bind the port, write the address in the server line: ;ADDRESS:PORT.`,
     }
   }),

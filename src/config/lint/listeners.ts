@@ -3,6 +3,7 @@ import { isKnownTo } from '../catalogue/known-since.ts'
 import { isBefore } from '../catalogue/release.ts'
 import type { Release } from '../catalogue/release.ts'
 import type { ServerView } from '../deployment/server-view.ts'
+import { boundAddress } from '../zoocfg/host-name.ts'
 import { javaLong } from '../zoocfg/java-number.ts'
 import type { ServerLine } from '../zoocfg/server-line.ts'
 
@@ -35,7 +36,8 @@ export function listenersOf(server: ServerView, own: ServerLine | null): readonl
       return isOn() ? port : null
     }
     const [port, address] = server.detail(() => [read(), addressKey && server.written(addressKey)] as const) ?? [null]
-    return port === null || port <= 0 ? [] : [{ kind, key, port, address: address ?? null, memberOf: null }]
+    const bound = kind === 'client' ? boundAddress(address ?? null) : (address ?? null)
+    return port === null || port <= 0 ? [] : [{ kind, key, port, address: bound, memberOf: null }]
   }
   return [
     ...setting('client', 'clientPort', 'clientPortAddress'),

@@ -177,7 +177,7 @@ function readAddress(line: Line | undefined, problems: Problem[]): string | null
   const address = /^\[(.*)\]$/.exec(value)?.[1] ?? value
   const isWildcard = WILDCARDS.includes(address)
   const hasPort = /^[^:]+:\d+$/.test(address)
-  if (address !== '' && !isWildcard && !hasPort && canBeHost(address)) return address
+  if (address !== '' && !isWildcard && canBeHost(address)) return address
   let what = `"${value}" is not an address`
   if (isWildcard) what = `${value} stands for all addresses, and servers listen on a single one`
   else if (hasPort) what = `"${value}" has a port, and the run chooses the ports`

@@ -6,14 +6,26 @@ const NAME_LENGTH_MAX = 253
  * and Java accept them.
  */
 export function canBeHost(text: string): boolean {
-  if (text === '' || text.includes(':')) return true // a wildcard, or an IPv6 address without its brackets
+  if (text === '') return true
+  if (text.includes(':')) return isIpv6(text)
   const labels = text.replace(/\.$/, '').split('.')
   if (labels.every((label) => /^\d+$/.test(label))) return labels.length <= 4 && labels.every(isByte)
   return text.length <= NAME_LENGTH_MAX && labels.every((label) => LABEL.test(label))
 }
 
+/** With or without brackets, and with or without a zone such as `%eth0`. */
+function isIpv6(text: string): boolean {
+  const address = text.replace(/^\[(.*)\]$/, '$1').replace(/%[\w.-]+$/, '')
+  return /^[\da-f:.]+$/i.test(address) && URL.canParse(`http://[${address}]`)
+}
+
 function isByte(text: string): boolean {
   return Number(text) <= 255
+}
+
+/** The address that Java binds for a setting: an empty one is loopback, not the wildcard. Null: none is given. */
+export function boundAddress(written: string | null): string | null {
+  return written === '' ? '127.0.0.1' : written
 }
 
 /** The address stands for all interfaces. Null: none is given. */

@@ -170,4 +170,20 @@ describe('the server list', () => {
     expect(errorsWith('clientPortAddress=10.0.0.1', ...list(';10.0.0.2:2181'))).toContain(CONFLICT)
     expect(errorsWith('clientPortAddress=10.0.0.1', ...list(';clients.test:2181'))).not.toContain(CONFLICT)
   })
+
+  test('conflicts with an empty clientPortAddress, which is loopback, unless it names loopback too', () => {
+    expect(errorsWith('clientPortAddress=', ...list(';2181'))).toContain(CONFLICT)
+    expect(errorsWith('clientPortAddress=', ...list(';127.0.0.1:2181'))).not.toContain(CONFLICT)
+  })
+
+  test.each(['::;', ':', '[::1]:2181', 'fe80::1::2'])('is refused with the client address %s', (address) => {
+    expect(errorsWith(`clientPortAddress=${address}`, ...list())).toContain('client-address-unresolvable')
+  })
+
+  test.each(['::', '::1', '[::1]', 'fe80::1%eth0', '::ffff:10.0.0.1'])(
+    'is accepted with the client address %s',
+    (address) => {
+      expect(errorsWith(`clientPortAddress=${address}`, ...list())).not.toContain('client-address-unresolvable')
+    },
+  )
 })

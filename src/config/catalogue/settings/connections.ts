@@ -45,7 +45,7 @@ export const CONNECTIONS_SETTINGS: readonly KnobRecord[] = [
       since: '3.3.0',
       summary: 'The address on which the client port listens.',
       risk: 'The default is all network interfaces.',
-      note: 'Apache refuses to start if clientPort is not set or the name cannot be resolved.',
+      note: 'Apache refuses to start if clientPort is not set or the name cannot be resolved. An empty value means loopback.',
       source: 'server/quorum/QuorumPeerConfig.java#parseProperties',
     },
     builtin: honoured('sets the address of the client port'),

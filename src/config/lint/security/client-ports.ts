@@ -3,6 +3,7 @@ import { setsPort } from '../listeners.ts'
 import { isKnownTo } from '../../catalogue/known-since.ts'
 import { hasTlsInServerLines, isLoopback } from '../checks-members.ts'
 import type { ServerView } from '../../deployment/server-view.ts'
+import { boundAddress } from '../../zoocfg/host-name.ts'
 import { hostPortText } from '../../zoocfg/server-line.ts'
 import { isOn, wordOf } from './risk-check.ts'
 
@@ -36,7 +37,7 @@ function clientPort(
 ): ClientPort | null {
   const port = server.written(key)
   if (port !== null && port !== '' && setsPort(server, key)) {
-    const address = server.written(`${key}Address`) ?? ''
+    const address = boundAddress(server.written(`${key}Address`)) ?? ''
     // Without an address, Apache takes the one in the server line.
     const inLines = address === '' ? (server.detail(() => server.possibleLines.map((line) => line[part])) ?? []) : []
     const isBound = inLines.length > 0 && inLines.every((each) => isLoopback(each?.host ?? ''))
