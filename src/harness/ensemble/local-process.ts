@@ -39,18 +39,18 @@ export function nodeArguments(entry: URL): string[] {
 }
 
 /** @returns the last lines of a server's output for error messages; empty when there is none */
-export function tailOf(path: string): string {
+export function tailOf(path: string, count = TAIL_LINES): string {
   let text: string
   try {
     text = readFileSync(path, 'utf8')
   } catch {
     return ''
   }
-  return lastLines(text)
+  return lastLines(text, count)
 }
 
-export function lastLines(text: string): string {
-  return text.trimEnd().split('\n').slice(-TAIL_LINES).join('\n')
+export function lastLines(text: string, count = TAIL_LINES): string {
+  return text.trimEnd().split('\n').slice(-count).join('\n')
 }
 
 export function exitText({ code, signal }: Exit): string {

@@ -12,6 +12,8 @@ import { endedEarly, exitText, notStarted, tailOf, type Exit, type ServerProcess
 import { probeJvm } from './jvm-probe.ts'
 import { isSilentLeader } from './silent-leader.ts'
 
+/** The cause of an exit stands above its stack trace, and a few log lines follow that. */
+const FAILURE_LINES = 80
 const POLL_MS = 25
 
 type ServerAddress = Pick<ServerToStart, 'paths' | 'host' | 'clientPort' | 'tls'>
@@ -99,9 +101,10 @@ export async function untilServing(
 /** A port conflict gets its own error code, so that the caller retries with other ports. */
 function whyEnded(paths: ServerPaths, exit: Exit): ZktuneError {
   const error = endedEarly(paths, exitText(exit))
-  if (!/BindException|Address already in use/.test(tailOf(paths.output))) return error
-  const { where, what, mend } = error
-  return new ZktuneError('PortInUse', { where, what, mend })
+  const [cause] = /BindException.*|Address already in use/.exec(tailOf(paths.output, FAILURE_LINES)) ?? []
+  if (cause === undefined) return error
+  const { where, mend } = error
+  return new ZktuneError('PortInUse', { where, what: `the server could not open a port: ${cause}`, mend })
 }
 
 function programInPath(name: string): string | null {

@@ -21,6 +21,7 @@ const lost = join(dirname(dirname(config)), 'port-was-lost')
 if (behaviour === 'loses-port' && id === 2 && !existsSync(lost)) {
   writeFileSync(lost, '')
   console.log('java.net.BindException: Address already in use')
+  console.log('\tat java.base/sun.nio.ch.Net.bind(Net.java:567)\n'.repeat(20))
   process.exit(1)
 }
 if (behaviour === 'ends' && id === 2) {
