@@ -71,19 +71,24 @@ async function roundedIfAsGood(tuning: Tuning, rival: Rival): Promise<Configurat
 
 /** The best configuration above `least`. As in the ablation, each further change must bring the minimum gain. */
 function bestRival(tuning: Tuning, least: number): Rival | null {
-  const { log, space, model } = tuning
-  const changeCount = ({ configuration }: Pick<Rival, 'configuration'>): number =>
-    changedKeys(space.start, configuration).length
+  const { log, model } = tuning
   const rivals = log.records.flatMap(({ configuration }): readonly Rival[] => {
     const values = trialValues(tuning, configuration)
     const mean = meanOf(values)
-    if (mean === null || mean < least || changeCount({ configuration }) === 0) return []
+    if (mean === null || mean < least || changeCount(tuning, configuration) === 0) return []
     // The best of many single trials is partly luck. The model discounts that, but it also flattens real peaks.
     const value = values.length > 1 ? mean : (mean + Math.min(mean, model.mean(configuration))) / 2
     return value < least ? [] : [{ configuration, value }]
   })
-  const worth = (rival: Rival): number => rival.value - GAIN_MIN_LOG * changeCount(rival)
+  const worth = (rival: Rival): number => rival.value - GAIN_MIN_LOG * changeCount(tuning, rival.configuration)
   return rivals.sort((one, other) => worth(other) - worth(one))[0] ?? null
+}
+
+/** All returns to a default are one change. */
+function changeCount({ space }: Tuning, configuration: Configuration): number {
+  const keys = changedKeys(space.start, configuration)
+  const others = keys.filter((key) => configuration.get(key) !== space.fallbacks.get(key))
+  return others.length + (others.length < keys.length ? 1 : 0)
 }
 
 /** Empty if one of its trials has failed. */
