@@ -57,7 +57,7 @@ export class ComposeLayers {
   }
 
   /**
-   * What a `!reset` in a stronger layer does to this layer's entry, such as one variable. Compose removes entries only from a
+   * The effect of a `!reset` in a stronger layer on this layer's entry, such as one variable. Compose removes entries only from a
    * map, and it merges two maps of variables into a list.
    */
   resetOf({ service }: ComposeLayer, field: string, name: string): 'none' | 'removed' | 'unknown' {

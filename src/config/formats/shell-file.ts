@@ -253,7 +253,8 @@ class ShellReader {
       old.filter((piece) => !after.has(piece)),
       why,
     )
-    const added = value.flatMap((piece) => (before.has(piece) ? piece : perhaps([piece], why)))
+    const doubted = perhaps(value, why)
+    const added = value.map((piece, at) => (before.has(piece) ? piece : (doubted[at] ?? piece)))
     this.#shell.values.set(name, dropped.length === 0 ? added : [...dropped, BLANK, ...added])
   }
 

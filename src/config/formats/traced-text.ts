@@ -64,7 +64,8 @@ export function whyUnknown(traced: TracedText): string | null {
 
 /** The same text for a value that has it only under a condition. */
 export function perhaps(traced: TracedText, why: string): TracedText {
-  return traced.map((piece) => ({ ...piece, doubt: piece.doubt ?? { about: 'presence', why } }))
+  const doubt = { about: 'presence', why } as const
+  return traced.map((piece) => ({ ...piece, doubt: piece.doubt ?? doubt }))
 }
 
 /** True if all of the text, except for blanks, is there only under a condition. */
@@ -75,14 +76,30 @@ export function mayBeEmpty(traced: TracedText): boolean {
 /** Splits at blanks, tabs and line feeds, as the shell splits a variable without quotes. Quotes in the value are ordinary characters. */
 export function tracedWords(traced: TracedText): readonly TracedText[] {
   const words: TextPiece[][] = [[]]
+  /** The last word with certain text that no certain blank has ended, and the doubt about the blank after it. */
+  let open: { readonly word: TextPiece[]; blank: Doubt | null } | null = null
   for (const piece of traced) {
     if (piece.doubt?.about === 'text') {
       words.at(-1)?.push(piece)
       continue
     }
     for (const { 0: text, index } of piece.text.matchAll(/[ \t\n]+|[^ \t\n]+/g)) {
-      if (/^[ \t\n]/.test(text)) words.push([])
-      else words.at(-1)?.push(partOf(piece, index, index + text.length))
+      const word = words.at(-1) ?? []
+      if (/^[ \t\n]/.test(text)) {
+        words.push([])
+        if (piece.doubt === null) open = null
+        else if (open !== null) open.blank = piece.doubt
+        continue
+      }
+      word.push(partOf(piece, index, index + text.length))
+      // Without the blanks between them, this text continues the open word.
+      if (open !== null && open.blank !== null && open.blank !== piece.doubt) {
+        const mark = { text: '', origin: null, doubt: open.blank }
+        open.word.push(mark)
+        word.push(mark)
+        open = null
+      }
+      if (piece.doubt === null) open = { word, blank: null }
     }
   }
   return words.filter((word) => word.length > 0)

@@ -53,6 +53,7 @@ test.each([
   ['JVMFLAGS=-Da=1\nif [ -f x ]; then\n JVMFLAGS="$JVMFLAGS -Xmx2g"\nfi', 'under a condition'],
   ['JVMFLAGS=-Da=1\n[ -f x ] &&\n ZK_SERVER_HEAP=300', 'under a condition'],
   ['[ -f x ] && MORE=-Xms1g\nJVMFLAGS="${MORE:--Xmx3g} -Da=1"', 'under a condition'],
+  ['JVMFLAGS="-Da=1 -Xmx100"\n[ -f x ] && JVMFLAGS+=" -Db="\nJVMFLAGS+=m', 'under a condition'],
   ['. /etc/default/zookeeper\nJVMFLAGS=-Da=1', 'includes /etc/default/zookeeper'],
 ])('does not guess the heap of %j, and keeps the other options', (text, why) => {
   expect(read(text).heap).toEqual({ kind: 'unknown', why: expect.stringContaining(why) as string })
