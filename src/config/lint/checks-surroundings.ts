@@ -42,8 +42,7 @@ export const SURROUNDING_CHECKS: Checks = {
     for (const key of server.each(['clientPortAddress', 'secureClientPortAddress'])) {
       const address = server.written(key) ?? ''
       const hasPort = /^[^:]+:\d+$/.test(address)
-      // The rule comment-in-value reports a comment.
-      if (canBeHost(address) || address.includes(' #')) continue
+      if (canBeHost(address)) continue
       yield server.at(key, `${key} is "${address}", which cannot be a host name${hintOf(address)}`, {
         mend: `Write only an address or a host name${hasPort ? ', without the port' : ''}.`,
       })

@@ -116,6 +116,8 @@ export const TEXT_CHECKS: Checks = {
         entry,
         key,
         what: `${key} is "${value}", including the comment`,
+        // Not "Apache reports no error": it refuses some of these values, which other rules report.
+        effect: 'A comment must start at the beginning of a line, so Apache uses the text after # too.',
         ...(value.startsWith(before) && { fix: { kind: 'set', value: before } }),
       }
     }

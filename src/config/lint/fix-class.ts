@@ -6,6 +6,7 @@ import * as plan from '../catalogue/rollout-steps.ts'
 import type { ServerView } from '../deployment/server-view.ts'
 import type { Site } from '../deployment/site.ts'
 import { numberMeant } from '../zoocfg/hint.ts'
+import { canBeHost } from '../zoocfg/host-name.ts'
 import { shownValue } from '../zoocfg/secrets.ts'
 
 /** @param valueOf the value of a setting; null if it is not set or not known */
@@ -43,6 +44,8 @@ export function setTo(to: string | null, key?: string): FixClass {
 export const NEW_VALUE: FixClass = ({ key, fix }, valueOf) => {
   if (key === null) return plan.ROLLING
   const from = valueOf(key)
+  // No server runs with an address that cannot be resolved.
+  if (/^(secureC|c)lientPortAddress$/.test(key) && !canBeHost(from ?? '')) return plan.ROLLING
   if (key === 'dataDir' || key === 'dataLogDir')
     return respelled(key, from ?? '', fix?.kind === 'set' ? fix.value.replaceAll('\\', '/') : null, valueOf)
   if (findKnob(key)?.isSecret === true)

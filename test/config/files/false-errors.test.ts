@@ -176,9 +176,12 @@ describe('the server list', () => {
     expect(errorsWith('clientPortAddress=', ...list(';127.0.0.1:2181'))).not.toContain(CONFLICT)
   })
 
-  test.each(['::;', ':', '[::1]:2181', 'fe80::1::2'])('is refused with the client address %s', (address) => {
-    expect(errorsWith(`clientPortAddress=${address}`, ...list())).toContain('client-address-unresolvable')
-  })
+  test.each(['::;', ':', '[::1]:2181', 'fe80::1::2', '10.0.0.1 # note'])(
+    'is refused with the client address %s',
+    (address) => {
+      expect(errorsWith(`clientPortAddress=${address}`, ...list())).toContain('client-address-unresolvable')
+    },
+  )
 
   test.each(['::', '::1', '[::1]', 'fe80::1%eth0', '::ffff:10.0.0.1'])(
     'is accepted with the client address %s',

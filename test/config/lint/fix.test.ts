@@ -44,12 +44,17 @@ test.each([
   'dataLogDir=D:\\zk\\log\n',
   'dataDir=/old\ndataDir=/new\n',
   'sslQuorum=yes\n',
-  'clientPortAddress=10.0.0.1 # internal\n',
 ])('leaves a fix that needs steps: %j', (text) => {
   expect(fix(text)).toBe(text)
   expect(
     lint([{ file: 'zoo.cfg', text: new Secret(text) }]).filter(({ withheldFix }) => withheldFix !== undefined),
   ).toHaveLength(1)
+})
+
+test('moves a comment out of a client address, because no server runs with it', () => {
+  const text = 'clientPortAddress=10.0.0.1 # internal\n'
+  expect(fix(text)).toBe('# internal\nclientPortAddress=10.0.0.1\n')
+  expect(lint([{ file: 'zoo.cfg', text: new Secret(text) }]).filter(({ withheldFix }) => withheldFix)).toEqual([])
 })
 
 test.each([
