@@ -91,6 +91,16 @@ export const MEMBER_CHECKS: Checks = {
       }
     }
   },
+  'observer-in-group': function* (server) {
+    const { groups, weights, servers } = server.members
+    const unweighted = new Set(
+      servers.filter(({ id, role }) => role === 'observer' && !weights.has(id)).map(({ id }) => id),
+    )
+    for (const [group, ids] of groups) {
+      for (const id of ids.filter((each) => unweighted.has(each)))
+        yield server.atMember(`group.${group}`, `group.${group} contains server ${id}, which is an observer`)
+    }
+  },
   'all-weights-zero': function* (server) {
     const { groups, weights } = server.members
     const ids = [...groups.values()].flat()

@@ -121,6 +121,7 @@ export const ENSEMBLE_CASES: readonly Case[] = [
   ['server.4=zk4:2888:3888|zk4b:2888:3888', 'multiaddress-disabled'],
   ['weight.1=3', 'weight-without-group'],
   ['group.1=1:2', 'group-missing-voter'],
+  ['server.4=zk4:2888:3888:observer\ngroup.1=1:2:3:4', 'observer-in-group'],
   ['group.1=1:2\ngroup.2=2:3', 'group-duplicate-server'],
   ['group.1=1:2:3\nweight.1=0\nweight.2=0\nweight.3=0', 'all-weights-zero'],
   ['group.1=1:2\ngroup.2=3', 'two-groups-only'],

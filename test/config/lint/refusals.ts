@@ -251,6 +251,13 @@ export const REFUSALS: readonly Refusal[] = [
     exitCode: 2,
   },
   {
+    rule: 'observer-in-group',
+    zooCfg: [...THREE, 'server.4=127.0.0.1:2891:3891:observer', 'group.1=1:2:3:4'],
+    files: MYID,
+    message: 'NullPointerException',
+    exitCode: 1,
+  },
+  {
     rule: 'group-duplicate-server',
     zooCfg: [...THREE, 'group.1=1:2', 'group.2=2:3'],
     files: MYID,

@@ -148,6 +148,18 @@ export const MEMBER_RULES = [
     tried: '3.8.0',
   },
   {
+    id: 'observer-in-group',
+    severity: 'error',
+    enforcement: 'startup-refusal',
+    when: 'a group.N line contains the id of an observer that has no weight.N line',
+    why: 'Apache gives only voters a default weight, so it cannot add up the weight of the group.',
+    mend: 'Remove the id of the observer from the group.',
+    message: 'NullPointerException',
+    rollout: fix.SAME_MEMBERS,
+    source: 'QuorumHierarchical.computeGroupWeight',
+    tried: '3.8.0',
+  },
+  {
     id: 'weight-without-group',
     severity: 'error',
     enforcement: 'startup-refusal',

@@ -349,6 +349,10 @@ const SERVER_LIST: readonly Incident[] = [
       ['oracle-with-groups', set('oraclePath=/oracle'), /^Delete oraclePath/, replace(/^oraclePath.*\n/m, '')],
     ],
   },
+  {
+    text: ensemble(GROUPS, observers(1)),
+    faults: [typo('observer-in-group', 'group.3=3', 'group.3=3:4', /^Remove the id of the observer/)],
+  },
   // The servers run without the lost member.
   {
     text: standalone(LIMITS, members(1, 3)),
