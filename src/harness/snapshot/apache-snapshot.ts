@@ -282,7 +282,7 @@ class SnapshotParser {
     this.newestZxid = Math.max(this.newestZxid, czxid, mzxid, pzxid)
     if (path > 4 && !isOutside)
       this.#onZnode?.(this.#bytes, this.#at + 4, this.#at + path, data - path - 4, czxid, stat + OWNER_IN_STAT)
-    if (path > 4 && !isOutside && this.orphan === null && this.#isOrphan(stat + OWNER_IN_STAT, czxid))
+    if (path > 4 && !isOutside && this.orphan === null && this.#isOrphan(stat + OWNER_IN_STAT, czxid, pzxid))
       this.orphan = this.#bytes.toString('utf8', this.#at + 4, this.#at + path)
     this.#records?.znode(this.#bytes.subarray(this.#at, stat + STAT_SIZE))
     this.#at += data + 8 + STAT_SIZE
@@ -290,10 +290,10 @@ class SnapshotParser {
     return true
   }
 
-  #isOrphan(ownerAt: number, createdBy: number): boolean {
+  #isOrphan(ownerAt: number, czxid: number, pzxid: number): boolean {
     if (!isSessionAt(this.#bytes, ownerAt) || this.#sessions.size === SESSIONS_MAX) return false
-    // A session that began during the snapshot is not in its list.
-    const isLater = createdBy > this.#zxid && createdBy < this.#zxid + TWO_32
+    // A session that began during the snapshot is not in its list. An intact ephemeral znode has pzxid equal to czxid.
+    const isLater = czxid === pzxid && czxid > this.#zxid && czxid < this.#zxid + TWO_32
     return !isLater && !this.#sessions.has(this.#bytes.readBigUInt64BE(ownerAt))
   }
 

@@ -196,6 +196,18 @@ export const DAMAGES: readonly Damage[] = [
       edit(join(folder, 'snapshot.58'), (bytes) => flip(bytes, bytes.indexOf('/run-0/n-39') + 11 + 12 + 8 + 44 + 5)),
   },
   {
+    name: 'a znode of the newest snapshot has a wrong owner and a later zxid',
+    start: 'partial',
+    lastZxid: '0x84',
+    rule: 'damaged-snapshot',
+    // From the lower half of czxid to the end of the owner.
+    apply: (folder) =>
+      edit(join(folder, 'snapshot.58'), (bytes) => {
+        const stat = bytes.indexOf('/run-0/n-39') + 11 + 12 + 8
+        bytes.fill(0x29, stat + 4, stat + 52)
+      }),
+  },
+  {
     name: 'all snapshots are half written',
     start: 'refused',
     lastZxid: null,
