@@ -139,7 +139,11 @@ export class SimServer implements Machine {
   format(): void {
     const { dataDir } = this.#options.settings
     this.disk.makeFolder(dataDir)
+    // The operator's step succeeds also on a disk that is full for the server.
+    const { conditions } = this.disk
+    this.disk.conditions = { ...conditions, isFull: false }
     this.disk.open(`${dataDir}/${INITIALIZE_FLAG}`).closeNow()
+    this.disk.conditions = conditions
     this.disk.syncFolder(dataDir)
   }
 
