@@ -26,6 +26,20 @@ export const QUORUM_CHECKS: Checks = {
     const weight = server.memberLines.find(({ key }) => key.startsWith('weight'))?.key ?? `server.${alone.id}`
     yield server.atMember(weight, `server ${alone.id} alone is a quorum`)
   },
+  'voters-are-no-quorum': function* (server) {
+    const { groups, weights, servers } = server.members
+    const voters = server.voters.map(({ id }) => id)
+    if (!hasQuorum(server, idsOf(server)) || hasQuorum(server, voters)) return
+    const grouped = new Set([...groups.values()].flat())
+    const weighted = servers.find(
+      ({ id, role }) => role === 'observer' && grouped.has(id) && (weights.get(id) ?? 0) > 0,
+    )
+    if (weighted === undefined) return
+    yield server.atMember(
+      `weight.${weighted.id}`,
+      'observers have so much weight that all voters together are no quorum',
+    )
+  },
   'impossible-host-name': function* (server) {
     for (const { id, endpoints, client, secureClient } of server.members.servers) {
       const hosts = [...endpoints.map(({ host }) => host), client?.host ?? '', secureClient?.host ?? '']

@@ -137,6 +137,7 @@ export const ENSEMBLE_CASES: readonly Case[] = [
   ['maxSessionTimeout=10000', 'max-session-below-failover-time'],
   ['dynamicConfigFile=/x', 'dynamic-and-static-members'],
   ['group.1=1:2:3\ngroup.2=4:5', 'group-of-absent-server'],
+  ['server.4=zk4:2888:3888:observer\ngroup.1=1:2:3:4\nweight.4=3', 'voters-are-no-quorum'],
   ['group.1=1:2:3\nweight.2=5', 'one-server-is-quorum'],
   ['server.2=zk 2:2888:3888', 'impossible-host-name'],
   ['server.2=10.0.0.300:2888:3888', 'impossible-host-name'],

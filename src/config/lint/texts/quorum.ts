@@ -15,6 +15,17 @@ export const QUORUM_RULES = [
     tried: '3.8.6',
   },
   {
+    id: 'voters-are-no-quorum',
+    severity: 'error',
+    enforcement: 'runtime-failure',
+    when: 'observers have half of the weight in at least half of the groups',
+    why: 'The weight of an observer counts in the total of its group, but an observer never votes. No leader can be elected.',
+    mend: 'Set the weight of each observer to 0.',
+    rollout: fix.NEW_QUORUM,
+    source: 'QuorumHierarchical.containsQuorum',
+    tried: '3.8.0',
+  },
+  {
     id: 'one-server-is-quorum',
     severity: 'error',
     enforcement: 'runtime-failure',

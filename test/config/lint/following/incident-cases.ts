@@ -353,6 +353,10 @@ const SERVER_LIST: readonly Incident[] = [
     text: ensemble(GROUPS, observers(1)),
     faults: [typo('observer-in-group', 'group.3=3', 'group.3=3:4', /^Remove the id of the observer/)],
   },
+  {
+    text: ensemble('group.1=1:2:3:4', 'weight.4=0', observers(1)),
+    faults: [typo('voters-are-no-quorum', 'weight.4=0', 'weight.4=3', /weight of each observer to 0/)],
+  },
   // The servers run without the lost member.
   {
     text: standalone(LIMITS, members(1, 3)),
