@@ -35,6 +35,7 @@ export function earlierMethod({ keepsBudget, keepsServers }: EarlierJournal): Tu
       const candidate = reducedToTestable(tuning, winner, doesStartFail)
       return { ...candidate, isSingle: keepsBudget && candidate.groups.length === 1 }
     },
+    preferDefaults: (_, candidate) => Promise.resolve(candidate),
     playOff: (_, candidate) => Promise.resolve(candidate),
   }
 }

@@ -107,7 +107,8 @@ describe('runTuning', () => {
       triesDefaults: true,
     })
     expect(records.length).toBeLessThanOrEqual(trials)
-    expect(records.filter(({ purpose }) => purpose === 'validation').length).toBeGreaterThanOrEqual(8)
+    // A gain by a factor needs three pairs.
+    expect(records.filter(({ purpose }) => purpose === 'validation').length).toBeGreaterThanOrEqual(6)
     expect(verdict.kind).toBe('better')
   })
 
@@ -122,25 +123,29 @@ describe('runTuning', () => {
     }
   })
 
-  test('returns four harmful settings to their defaults, also when it cannot test each one alone', async () => {
-    const outcome: typeof outcomeOf = (configuration, prng, fraction) => {
-      const { metrics } = outcomeOf(configuration, prng, fraction)
-      const factor = Math.min(1, Number(configuration.get('globalOutstandingLimit')) / 200) ** 0.4
-      return {
-        kind: 'measured',
-        metrics: { 'all.opsPerSecond': factor * (metrics?.['all.opsPerSecond'] ?? 0) },
-        steady: true,
+  // With seed 1, the defaults replace a result that lacks one of them. With the others, they replace values that are only as good.
+  test.each([1, 4, 7])(
+    'returns four harmful settings to their defaults without a test of each: seed %i',
+    async (seed) => {
+      const outcome: typeof outcomeOf = (configuration, prng, fraction) => {
+        const { metrics } = outcomeOf(configuration, prng, fraction)
+        const factor = Math.min(1, Number(configuration.get('globalOutstandingLimit')) / 200) ** 0.4
+        return {
+          kind: 'measured',
+          metrics: { 'all.opsPerSecond': factor * (metrics?.['all.opsPerSecond'] ?? 0) },
+          steady: true,
+        }
       }
-    }
-    const text = 'flushDelay=100\nglobalOutstandingLimit=10\nmaxBatchSize=1\nsnapCount=200\n'
-    const { recommended } = await tuned(text, { trials: 24, outcome, triesDefaults: true })
-    expect(Object.fromEntries(recommended)).toMatchObject({
-      flushDelay: '0',
-      globalOutstandingLimit: '1000',
-      maxBatchSize: '1000',
-      snapCount: '100000',
-    })
-  })
+      const text = 'flushDelay=100\nglobalOutstandingLimit=10\nmaxBatchSize=1\nsnapCount=200\n'
+      const { recommended } = await tuned(text, { seed, trials: 24, outcome, triesDefaults: true })
+      expect(Object.fromEntries(recommended)).toMatchObject({
+        flushDelay: '0',
+        globalOutstandingLimit: '1000',
+        maxBatchSize: '1000',
+        snapCount: '100000',
+      })
+    },
+  )
 
   test('keeps a working start when the budget ends after its trial', async () => {
     const { verdict, records } = await tuned(HARMLESS, { budgetMs: 90_000, firstTrialsMs: [85_000] })

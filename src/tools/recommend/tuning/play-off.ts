@@ -3,12 +3,22 @@
  * ablation can fail to confirm a real gain.
  */
 import { Prng } from '../../../base/kernel/prng.ts'
-import { objectiveValue } from '../objective.ts'
 import { changedKeys } from '../space/configuration-space.ts'
 import type { Configuration } from '../space/configuration-space.ts'
 import { GAIN_MIN_LOG } from './ablation.ts'
-import { measuredPairs, measuredValue } from './paired-trials.ts'
+import { withMeasuredDefaults } from './measured-defaults.ts'
+import {
+  AS_GOOD_LOG,
+  CLEAR_LEAD_LOG,
+  LEAD_LOG,
+  meanOf,
+  meanValue,
+  measuredPairs,
+  measuredValue,
+  trialValues,
+} from './paired-trials.ts'
 import { withNearValues, withRoundValues } from './reduction.ts'
+import { PAIRS_FOR_CLEAR_GAIN } from './trial-budget.ts'
 import { changeVerdicts } from './tuning-result.ts'
 import type { Candidate, Tuning } from './tuning-task.ts'
 
@@ -18,15 +28,8 @@ interface Rival {
   readonly value: number
 }
 
-/** A rival needs this lead in the trials so far, and half of it in the new pairs. */
-const LEAD_LOG = Math.log(1.1)
-/** With this lead it needs no new pairs. */
-const CLEAR_LEAD_LOG = Math.log(1.4)
-/** Round values may lose this much. */
-const AS_GOOD_LOG = Math.log(1.05)
 const PLAY_OFF_PAIRS = { min: 0, max: 2 } as const
-/** Three pairs confirm the winner of the play-off against the start. */
-const VALIDATION_TRIALS = 6
+const VALIDATION_TRIALS = 2 * PAIRS_FOR_CLEAR_GAIN
 
 export async function playOff(tuning: Tuning, candidate: Candidate): Promise<Candidate> {
   const { space, budget, seed } = tuning
@@ -35,7 +38,7 @@ export async function playOff(tuning: Tuning, candidate: Candidate): Promise<Can
   if (trialValues(tuning, configuration).length === 0 && isAffordable) {
     await measuredValue(tuning, 'ablation', { configuration })
   }
-  const own = meanOf(trialValues(tuning, configuration)) ?? tuning.model.mean(configuration)
+  const own = meanValue(tuning, configuration) ?? tuning.model.mean(configuration)
   const rival = bestRival(tuning, own + LEAD_LOG)
   if (rival === null) return candidate
   const plain = await roundedIfAsGood(tuning, rival)
@@ -49,14 +52,16 @@ export async function playOff(tuning: Tuning, candidate: Candidate): Promise<Can
     })
     if ((meanOf(pairs.map(([one, other]) => other - one)) ?? Infinity) < LEAD_LOG / 2) return candidate
   }
-  const keys = changedKeys(space.start, plain)
+  const whole = { configuration: plain, groups: [changedKeys(space.start, plain)], changes: [], isSingle: true }
+  const { configuration: winner } = await withMeasuredDefaults(tuning, whole, rival.value)
+  const keys = changedKeys(space.start, winner)
   const changes = [
-    ...changeVerdicts('kept', keys, { start: space.start, changed: plain }),
+    ...changeVerdicts('kept', keys, { start: space.start, changed: winner }),
     ...candidate.changes
       .filter(({ key }) => !keys.includes(key))
       .map((each) => ({ ...each, kind: 'put-back' as const })),
   ]
-  return { configuration: plain, groups: [keys], changes, isSingle: true }
+  return { configuration: winner, groups: [keys], changes, isSingle: true }
 }
 
 /** The model knows little around a rival, and the losses of several rounded values add up. So a trial decides. */
@@ -89,17 +94,4 @@ function changeCount({ space }: Tuning, configuration: Configuration): number {
   const keys = changedKeys(space.start, configuration)
   const others = keys.filter((key) => configuration.get(key) !== space.fallbacks.get(key))
   return others.length + (others.length < keys.length ? 1 : 0)
-}
-
-/** Empty if one of its trials has failed. */
-function trialValues({ log, objective }: Tuning, configuration: Configuration): readonly number[] {
-  const outcomes = log.records
-    .filter((record) => changedKeys(record.configuration, configuration).length === 0)
-    .map(({ outcome }) => outcome)
-  if (outcomes.some(({ kind }) => kind === 'failed')) return []
-  return outcomes.flatMap((each) => (each.kind === 'measured' ? (objectiveValue(objective, each.metrics) ?? []) : []))
-}
-
-function meanOf(values: readonly number[]): number | null {
-  return values.length === 0 ? null : values.reduce((sum, value) => sum + value, 0) / values.length
 }

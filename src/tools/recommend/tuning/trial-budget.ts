@@ -21,6 +21,8 @@ export interface RoundLimits {
 export const PAIRS = { min: 4, max: 10 } as const
 /** Enough to confirm a gain of about 20 % when trials vary by 10 %. */
 export const PAIRS_FOR_PROMISING = 6
+/** Enough to confirm a gain by a factor. */
+export const PAIRS_FOR_CLEAR_GAIN = 3
 export const ABLATED_MAX = 4
 const RECENT_TRIALS = 7
 /** The ablation needs up to this many trials for each change, and for the winner itself. */

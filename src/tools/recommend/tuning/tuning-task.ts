@@ -35,6 +35,8 @@ export interface TuningMethod {
   /** The configuration that the steps after the search start from; null when none has worked. */
   readonly winnerOf: (model: SearchModel) => Configuration | null
   readonly reduce: (tuning: Tuning, winner: Configuration, doesStartFail: boolean) => Candidate
+  /** May replace values of the candidate with defaults that measure as well. */
+  readonly preferDefaults: (tuning: Tuning, candidate: Candidate) => Promise<Candidate>
   /** May replace the candidate with a configuration that has measured better. */
   readonly playOff: (tuning: Tuning, candidate: Candidate) => Promise<Candidate>
 }

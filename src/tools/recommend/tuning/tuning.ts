@@ -2,7 +2,8 @@
  * A complete tuning, from the starting configuration to a validated recommendation:
  *
  * 1. Exploration: trials of the start, of rule-based proposals and of promising changes, then the search.
- * 2. Reduction: changes without a predicted benefit are reverted, and values become defaults or round.
+ * 2. Reduction: changes without a predicted benefit are reverted, and values become defaults or round. Trials decide on the
+ *    defaults that the model cannot judge.
  * 3. Ablation: the candidate is compared with itself without each change, in blocks.
  * 4. Play-off: a configuration that has measured clearly better replaces it.
  * 5. Other loads: the ablation at ordinary load and at full load. A change that harms ordinary load is reverted.
@@ -18,6 +19,7 @@ import { isHarm, TransferChecks } from '../transfer-checks.ts'
 import type { LoggedTrial } from '../trial-log.ts'
 import { ablated, checkedAtOtherLoads } from './change-tests.ts'
 import { explore } from './exploration.ts'
+import { withMeasuredDefaults } from './measured-defaults.ts'
 import { gainOf, measuredPairs } from './paired-trials.ts'
 import { playOff } from './play-off.ts'
 import { reduce } from './reduction.ts'
@@ -35,6 +37,7 @@ export const CURRENT_METHOD: TuningMethod = {
   // Also if the start looks best: the validation then shows how small a gain is excluded.
   winnerOf: (model) => model.bestChanged ?? model.winner,
   reduce,
+  preferDefaults: withMeasuredDefaults,
   playOff,
 }
 
@@ -98,7 +101,7 @@ async function tested(
   isRepeated = false,
 ): Promise<Candidate> {
   const { space, method, budget, checks } = tuning
-  const reduced = method.reduce(tuning, winner, doesStartFail)
+  const reduced = await method.preferDefaults(tuning, method.reduce(tuning, winner, doesStartFail))
   const confirmed = await ablated(tuning, reduced)
   const best = doesStartFail || isRepeated ? confirmed : await method.playOff(tuning, confirmed)
   const checked = await checkedAtOtherLoads(tuning, best)

@@ -1,0 +1,87 @@
+/**
+ * Replaces chosen values with their defaults when trials show that the defaults are as good. The model alone often cannot tell, and the
+ * ablation compares a value only with that of the start.
+ */
+import { Prng } from '../../../base/kernel/prng.ts'
+import { changedKeys, withKeysOf } from '../space/configuration-space.ts'
+import type { Configuration } from '../space/configuration-space.ts'
+import { AS_GOOD_LOG, CLEAR_LEAD_LOG, LEAD_LOG, meanValue, measuredPairs, measuredValue } from './paired-trials.ts'
+import { PAIRS, PAIRS_FOR_CLEAR_GAIN } from './trial-budget.ts'
+import { changeVerdicts } from './tuning-result.ts'
+import type { Candidate, Tuning } from './tuning-task.ts'
+
+/** Defaults that are this far behind get no further trials. */
+const HOPELESS_LOG = Math.log(1.2)
+const DECIDING_PAIRS = { min: 0, max: 2 } as const
+/** The trials that the ablation keeps for each change, and for the candidate itself. */
+const ABLATION_TRIALS_EACH = 3
+
+/** @param estimate the value of the candidate as long as it has no trial of its own; absent: a trial measures it */
+export async function withMeasuredDefaults(
+  tuning: Tuning,
+  candidate: Candidate,
+  estimate?: number,
+): Promise<Candidate> {
+  const { space } = tuning
+  for (const configuration of plainerOptions(tuning, candidate)) {
+    if (!(await isAsGood(tuning, candidate, configuration, estimate))) continue
+    const keys = changedKeys(space.start, configuration)
+    const groups = candidate.groups
+      .map((group) => group.filter((key) => keys.includes(key)))
+      .filter((group) => group.length > 0)
+    const dropped = candidate.groups.flat().filter((key) => !keys.includes(key))
+    const putBack = changeVerdicts('put-back', dropped, { start: space.start, changed: candidate.configuration })
+    return { configuration, groups, changes: [...candidate.changes, ...putBack], isSingle: groups.length === 1 }
+  }
+  return candidate
+}
+
+/** The candidate with all values at their defaults, then with all but the most valuable change. */
+function plainerOptions({ space, model }: Tuning, { configuration, groups, isSingle }: Candidate): Configuration[] {
+  const { start, fallbacks } = space
+  const withDefaults = (keys: readonly string[]): Configuration => withKeysOf(configuration, fallbacks, keys)
+  // If the start has the defaults of a whole group, the ablation makes this comparison, with more trials.
+  const open = groups.filter((keys) => isSingle || keys.some((key) => start.get(key) !== fallbacks.get(key)))
+  const chosen = space
+    .dependentGroups(open.flat().filter((key) => configuration.get(key) !== fallbacks.get(key)))
+    .toSorted((one, other) => model.mean(withDefaults(one)) - model.mean(withDefaults(other)))
+  const options = [chosen.flat(), chosen.slice(1).flat()].filter((keys) => keys.length > 0).map(withDefaults)
+  const returnsToDefault = (option: Configuration): boolean =>
+    changedKeys(start, option).some((key) => option.get(key) === fallbacks.get(key))
+  return options.filter((option) => returnsToDefault(option) && space.isFeasible(space.pointOf(option)))
+}
+
+async function isAsGood(
+  tuning: Tuning,
+  candidate: Candidate,
+  plain: Configuration,
+  estimate: number | undefined,
+): Promise<boolean> {
+  const { configuration } = candidate
+  const reserved = reservedTrials(tuning, candidate, estimate)
+  const unmeasured = (estimate === undefined ? [configuration, plain] : [plain]).filter(
+    (each) => meanValue(tuning, each) === null,
+  )
+  if (unmeasured.length > 0 && tuning.budget.leftForTests < reserved + unmeasured.length) return false
+  for (const each of unmeasured) await measuredValue(tuning, 'ablation', { configuration: each })
+  const loss = (): number =>
+    (meanValue(tuning, configuration) ?? estimate ?? Infinity) - (meanValue(tuning, plain) ?? -Infinity)
+  if (loss() <= 0 || loss() >= HOPELESS_LOG) return loss() <= 0
+  const pairs = await measuredPairs(tuning, {
+    purpose: 'ablation',
+    sides: [configuration, plain],
+    count: tuning.budget.rounds(2, reserved, DECIDING_PAIRS),
+    prng: new Prng(tuning.seed).fork('defaults'),
+  })
+  // The candidate is the best of many trials, so without new pairs a small lead is probably luck.
+  return loss() <= (pairs.length === 0 ? LEAD_LOG : AS_GOOD_LOG)
+}
+
+/** The later steps come first: a small gain needs all pairs of the validation. */
+function reservedTrials(tuning: Tuning, candidate: Candidate, estimate: number | undefined): number {
+  const { space, model, checks } = tuning
+  const { configuration, groups, isSingle } = candidate
+  const gain = (estimate ?? model.mean(configuration)) - model.mean(space.start)
+  const ablation = isSingle ? 0 : ABLATION_TRIALS_EACH + (checks?.trialsPerChange ?? 0)
+  return 2 * (gain > CLEAR_LEAD_LOG ? PAIRS_FOR_CLEAR_GAIN : PAIRS.min) + ablation * (groups.length + 1)
+}
