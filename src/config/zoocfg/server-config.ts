@@ -250,8 +250,13 @@ function readClientAddress(
     const mend = 'Delete clientPort.'
     from.problem(written, `clientPort is ${port}, but server.${id} has the client port ${own.port}`, mend)
   }
-  const host = own === null ? (address?.value ?? null) : own.host
+  const host = own === null ? hostOf(address?.value) : own.host
   return { host: host === null || isWildcard(host) ? null : host, port: own?.port ?? port }
+}
+
+/** Java resolves an empty name to the loopback address. */
+function hostOf(address: string | undefined): string | null {
+  return address === '' ? '127.0.0.1' : (address ?? null)
 }
 
 /** The same for secureClientPort and the part after the second semicolon. */
@@ -272,7 +277,7 @@ function readSecureClientAddress(
     const mend = 'Delete secureClientPort.'
     from.problem(written, `secureClientPort is ${port}, but server.${id} has the TLS client port ${own.port}`, mend)
   }
-  const host = own === null ? (address?.value ?? null) : own.host
+  const host = own === null ? hostOf(address?.value) : own.host
   return { host: host === null || isWildcard(host) ? null : host, port: own?.port ?? port }
 }
 

@@ -332,3 +332,7 @@ test('starts with a blank after a server line, as earlier releases do, and warns
   expect(config?.members.servers).toHaveLength(3)
   expect(remarks).toContainEqual(expect.objectContaining({ kind: 'differs-from-apache', key: 'server.2' }))
 })
+
+test('an empty clientPortAddress is the loopback address, as in Apache', () => {
+  expect(config('dataDir=/d\nclientPort=2181\nclientPortAddress=\n').clientHost).toBe('127.0.0.1')
+})
