@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import type { BenchResult } from '../../../../src/harness/measure/bench-result.ts'
 import { has } from '../../../support/machine.ts'
-import { benchOnHosts, expectNothingLeft, SHORT } from './bench-on-hosts.ts'
-import { TestNetwork } from './test-network.ts'
+import { benchOnHosts, expectNothingLeft, SHORT } from '../../../integration/harness/hosts/bench-on-hosts.ts'
+import { TestNetwork } from '../../../integration/harness/hosts/test-network.ts'
 
 // test/long/harness/hosts has SSH and the failures of hosts.
 describe.runIf(has('iproute2', 'network namespaces'))('zktune bench on several machines', () => {
