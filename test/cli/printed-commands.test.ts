@@ -156,6 +156,13 @@ test('the command that repeats a run has the same plan, and the next command is 
   await fc.assert(property, { numRuns: 30, maxSkipsPerRun: 1 })
 })
 
+test.each(['1', '5'])('the command that repeats a thorough run on Apache keeps its warm-up: %s runs', async (runs) => {
+  const home = join(ROOT, 'plain')
+  const plan = await printed(['bench', '--engine', 'apache', '--zookeeper-home', home, '--thorough', '--repeat', runs])
+  const again = await printed(wordsOf(benchCommand(plan, { '--seed': plan.seed })))
+  expect(withoutOrigins(again)).toEqual(withoutOrigins(plan))
+})
+
 test('a run that an earlier release saved is repeated with its file and profiles', async () => {
   const file = join(ROOT, 'two words/b.cfg')
   const own = join(ROOT, 'two words/own.ini')

@@ -14,12 +14,15 @@ export const ON_APACHE: Flags = { '--engine': 'apache', '--warmup': STEADY }
 
 /** @param changes flags to add, replace or remove */
 export function benchCommand(plan: Plan, changes: Flags = {}): string {
-  const { faults, repeats, remote } = plan
+  const { faults, repeats, remote, warmupLimitMs } = plan
+  const isThoroughlySteady = warmupLimitMs !== undefined && isByFlag(originOf(plan, 'warmupMs'), '--thorough')
   return commandLine('zktune bench', [], {
     ...planFlags(plan),
     ...(remote === null ? {} : { ...connectFlags(remote), '--chroot': remote.chroot, '--allow-remote-writes': true }),
     '--fault': faults,
     '--repeat': repeats === 1 ? null : repeats,
+    // No other flag gives a steady warm-up of at least this length.
+    ...(isThoroughlySteady && { '--warmup': null, '--thorough': true, '--repeat': repeats }),
     ...changes,
   })
 }
