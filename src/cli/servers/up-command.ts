@@ -135,13 +135,11 @@ function refuseWorkload(plan: Plan): void {
 /** @param port null: the default ports of ZooKeeper if they are free, otherwise any free ports */
 async function start(plan: Plan, port: number | null, shell: Shell, options: RunOptions): Promise<LocalEnsemble> {
   if (port !== null) return await startPlannedEnsemble(plan, { ...options, firstClientPort: port })
-  try {
-    return await startPlannedEnsemble(plan, { ...options, firstClientPort: ZOOKEEPER_PORT })
-  } catch (error) {
-    if (!(error instanceof ZktuneError) || error.code !== 'PortInUse') throw error
-    shell.progress.note(`${error.where} is in use. Using free ports instead.`)
-    return await startPlannedEnsemble(plan, options)
-  }
+  return await startPlannedEnsemble(plan, {
+    ...options,
+    firstClientPort: ZOOKEEPER_PORT,
+    onOtherPorts: (taken) => shell.progress.note(`${taken} is in use. Using free ports instead.`),
+  })
 }
 
 function readyLine(ensemble: LocalEnsemble, servers: readonly LocalRunningServer[]): string {

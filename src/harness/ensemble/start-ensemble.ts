@@ -97,6 +97,8 @@ interface InternalOptions {
   readonly orphanRemoves?: readonly string[]
   /** Called at intervals while a built-in server does not serve, with the reason and the fix. */
   readonly onServerWaiting?: (id: number, text: string) => void
+  /** If given, `firstClientPort` is only preferred: this is called with an address that is in use, and free ports are used. */
+  readonly onOtherPorts?: (taken: string) => void
 }
 
 export interface EnsembleOptions extends InternalOptions {
@@ -169,6 +171,7 @@ export type RunOptions = Pick<
   | 'readyTimeoutMs'
   | 'onServerExit'
   | 'onServerWaiting'
+  | 'onOtherPorts'
   | 'laterPlans'
 > & {
   /**
@@ -314,13 +317,18 @@ export async function startLocalEnsemble(
   const removeFolders = (): void => {
     if (!isKept) folders.removeNow()
   }
+  let firstClientPort = options.firstClientPort ?? null
   for (let attempt = 1; ; attempt++) {
     try {
       if (attempt === 1) await giveTree(folders, options.tree ?? null, engine)
-      return await startOnPorts(folders, voters, settings, options, engine, { isKept, part })
+      return await startOnPorts(folders, voters, settings, { ...options, firstClientPort }, engine, { isKept, part })
     } catch (error) {
       const isPortTaken = error instanceof ZktuneError && error.code === 'PortInUse'
-      const canUseOtherPorts = (options.firstClientPort ?? null) === null && part === null
+      if (isPortTaken && firstClientPort !== null && options.onOtherPorts !== undefined) {
+        options.onOtherPorts(error.where)
+        firstClientPort = null
+      }
+      const canUseOtherPorts = firstClientPort === null && part === null
       if (isPortTaken && canUseOtherPorts && attempt < PORT_ATTEMPTS) continue
       await engine.close()
       removeFolders()

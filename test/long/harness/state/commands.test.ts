@@ -1,8 +1,9 @@
 import { copyFileSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import { createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { gunzipSync } from 'node:zlib'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import { startEnsemble } from '../../../../src/harness/ensemble/start-ensemble.ts'
 import type { BenchResult } from '../../../../src/harness/measure/bench-result.ts'
 import type { CompareResult } from '../../../../src/tools/compare/compare-result.ts'
@@ -86,6 +87,10 @@ describe.each(ENGINES)('with a snapshot on the engine %s', (engine) => {
   })
 
   test('up --data keeps the tree for the user alone, and takes no second one', async () => {
+    // The move to free ports must not count as a second start. If another program has the port, the effect is the same.
+    const occupier = createServer().on('error', () => undefined)
+    onTestFinished(() => void occupier.close())
+    occupier.listen(2181, '127.0.0.1')
     const folder = newFolder()
     const words = ['up', '--servers', '1', '--engine', engine, '--data', join(folder, 'data'), '--json']
     const run = new Run([...words, '--from', snapshot], folder)
@@ -97,6 +102,7 @@ describe.each(ENGINES)('with a snapshot on the engine %s', (engine) => {
       await run.ended
     }
     expect(run.stderr).toContain('copy of your data')
+    expect(run.stderr).toContain('Using free ports')
     expect(statSync(join(folder, 'data', 'server-1')).mode & 0o777).toBe(0o700)
     expect(leftIn(folder)).toEqual(['data'])
     const again = new Run([...words, '--from', snapshot], folder)
