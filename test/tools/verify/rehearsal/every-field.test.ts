@@ -106,6 +106,10 @@ test('every changed field of a deployment is tested or listed as not tested', ()
     number: fc.integer({ min: 100, max: 999 }),
     isReversed: fc.boolean(),
   })
+  // Some fields exist on one side only, and random inputs can miss them.
+  const examples = SIDES.flatMap((_, side) =>
+    EDITS.map((edit) => [{ side, index: 0, edits: [edit], number: 100, isReversed: false }]),
+  )
   fc.assert(
     fc.property(inputs, ({ side, index, edits, number, isReversed }) => {
       const given = SIDES[side]
@@ -137,7 +141,7 @@ test('every changed field of a deployment is tested or listed as not tested', ()
         applied.filter((each) => !/^(data(Log)?Dir|(secureC|c)lientPort)$/.test(each.name) && each.after !== null),
       ).toEqual([])
     }),
-    { numRuns: 150 },
+    { numRuns: examples.length + 150, examples },
   )
   expect([...seen].toSorted()).toEqual(EDITS.map(({ field }) => field).toSorted())
 })
