@@ -196,7 +196,8 @@ describe('started by npm', () => {
     'zktune up stops cleanly when npm gets %s and does not forward it',
     async (name) => {
       const npm = spawn('npm', ['exec', '--call', `${process.execPath} ${MAIN} up --json`], {
-        env: { ...process.env, TMPDIR: folder },
+        // From Node 22 on, npm leaves its compile cache in TMPDIR.
+        env: { ...process.env, TMPDIR: folder, NODE_DISABLE_COMPILE_CACHE: '1' },
         stdio: ['ignore', 'pipe', 'ignore'],
       })
       const [line] = (await once(npm.stdout, 'data')) as [Buffer]
