@@ -2,13 +2,12 @@ import { expect, test } from 'vitest'
 import { parseObjective } from '../../../src/tools/recommend/objective.ts'
 import { ConfigurationSpace, type Configuration } from '../../../src/tools/recommend/space/configuration-space.ts'
 import { searchSpaceOf } from '../../../src/tools/recommend/space/search-space.ts'
-import { TrialLog } from '../../../src/tools/recommend/trial-log.ts'
 import { withMeasuredDefaults } from '../../../src/tools/recommend/tuning/measured-defaults.ts'
 import { TrialBudget } from '../../../src/tools/recommend/tuning/trial-budget.ts'
 import { CURRENT_METHOD } from '../../../src/tools/recommend/tuning/tuning.ts'
 import type { Tuning } from '../../../src/tools/recommend/tuning/tuning-task.ts'
 import { DEFAULT_SPACE_OPTIONS } from './space/default-options.ts'
-import { planWith } from './synthetic.ts'
+import { exactLog, planWith } from './synthetic.ts'
 
 const plan = planWith('snapCount=500\nglobalOutstandingLimit=10\n')
 const space = new ConfigurationSpace(searchSpaceOf(plan, DEFAULT_SPACE_OPTIONS, 2))
@@ -21,14 +20,7 @@ async function outcomeWith(gains: Record<string, number>, trials = 20) {
       if (configuration.get(key) === space.start.get(key)) return rate / 2
       return configuration.get(key) === value ? rate * (gains[key] ?? 1) : rate
     }, 1_000)
-  const log = new TrialLog({
-    known: [],
-    keep: () => undefined,
-    run: ({ configuration }) => {
-      const metrics = { 'all.opsPerSecond': rateOf(configuration) }
-      return Promise.resolve({ outcome: { kind: 'measured', metrics, steady: true }, startedAt: '', tookMs: 1 })
-    },
-  })
+  const log = exactLog(rateOf)
   const tuning = {
     space,
     log,

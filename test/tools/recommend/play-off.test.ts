@@ -2,12 +2,11 @@ import { expect, test } from 'vitest'
 import { parseObjective } from '../../../src/tools/recommend/objective.ts'
 import { ConfigurationSpace, type Configuration } from '../../../src/tools/recommend/space/configuration-space.ts'
 import { searchSpaceOf } from '../../../src/tools/recommend/space/search-space.ts'
-import { TrialLog } from '../../../src/tools/recommend/trial-log.ts'
 import { playOff } from '../../../src/tools/recommend/tuning/play-off.ts'
 import { CURRENT_METHOD } from '../../../src/tools/recommend/tuning/tuning.ts'
 import type { Tuning } from '../../../src/tools/recommend/tuning/tuning-task.ts'
 import { DEFAULT_SPACE_OPTIONS } from './space/default-options.ts'
-import { planWith } from './synthetic.ts'
+import { exactLog, planWith } from './synthetic.ts'
 
 const space = new ConfigurationSpace(searchSpaceOf(planWith('snapCount=500\n'), DEFAULT_SPACE_OPTIONS, 2))
 const withCount = (count: number): Configuration => new Map([...space.start, ['snapCount', String(count)]])
@@ -18,14 +17,7 @@ async function winner(
   trialsLeft = 20,
   rivals = [withCount(33_700)],
 ): Promise<string | undefined> {
-  const log = new TrialLog({
-    known: [],
-    keep: () => undefined,
-    run: ({ configuration }) => {
-      const metrics = { 'all.opsPerSecond': rates[configuration.get('snapCount') ?? ''] ?? 1 }
-      return Promise.resolve({ outcome: { kind: 'measured', metrics, steady: true }, startedAt: '', tookMs: 1 })
-    },
-  })
+  const log = exactLog((configuration) => rates[configuration.get('snapCount') ?? ''] ?? 1)
   for (const configuration of [withCount(2_000), ...rivals])
     await log.trial({ purpose: 'search', fraction: 1, configuration })
   const mean = Math.log(1_000)

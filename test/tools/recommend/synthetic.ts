@@ -48,6 +48,18 @@ export function outcomeOf(configuration: Configuration, prng: Prng, fraction: nu
   return { kind: 'measured', metrics: { 'all.opsPerSecond': seen }, steady: true }
 }
 
+/** Each trial measures the rate of its configuration, without noise. */
+export function exactLog(rateOf: (configuration: Configuration) => number): TrialLog {
+  return new TrialLog({
+    known: [],
+    keep: () => undefined,
+    run: ({ configuration }) => {
+      const metrics = { 'all.opsPerSecond': rateOf(configuration) }
+      return Promise.resolve({ outcome: { kind: 'measured', metrics, steady: true }, startedAt: '', tookMs: 1 })
+    },
+  })
+}
+
 interface SyntheticOptions {
   readonly seed?: number
   readonly trials?: number
