@@ -16,7 +16,7 @@ const DECIDING_PAIRS = { min: 0, max: 2 } as const
 /** The trials that the ablation keeps for each change, and for the candidate itself. */
 const ABLATION_TRIALS_EACH = 3
 
-/** @param estimate the value of the candidate as long as it has no trial of its own; absent: a trial measures it */
+/** @param estimate used if the candidate has no trial. Without an estimate, a new trial measures the candidate. */
 export async function withMeasuredDefaults(
   tuning: Tuning,
   candidate: Candidate,
