@@ -207,8 +207,12 @@ function optionOf(pieces: TracedText, file: string): Word {
 
 /** Whether not even the name of the option is known. */
 function isOpen({ pieces }: Word): boolean {
-  const index = pieces.findIndex(({ doubt }) => doubt?.about === 'text')
-  return index >= 0 && /^(-|-X|-XX:[^=]*|-D[^=]*)?$/.test(plainText(pieces.slice(0, index)))
+  const parts = pieces.filter(({ text, doubt }) => text !== '' || doubt?.about === 'text')
+  const index = parts.findIndex(({ doubt }) => doubt?.about === 'text' || doubt !== parts[0]?.doubt)
+  if (index < 0) return false
+  // Two options without a blank between them: a condition decides whether one of them stands alone.
+  const isJoined = parts.some(({ text, doubt }, at) => at > 0 && /^-[XD]/.test(text) && doubt !== parts[at - 1]?.doubt)
+  return isJoined || /^(-|-X|-XX:[^=]*|-D[^=]*)?$/.test(plainText(parts.slice(0, index)))
 }
 
 function heapOf(last: ReadonlyMap<string, Word>, others: string | null): Heap<Word> {

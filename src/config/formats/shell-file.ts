@@ -133,6 +133,7 @@ class ShellReader {
     const assigned: Replacement[] = []
     const words: string[] = []
     let origin: Origin | null = null
+    let mayHaveProgram = false
     while (this.#hasWord()) {
       const [program] = words
       const target = program === undefined || DECLARING.includes(program) ? this.#take(/[A-Za-z_]\w*\+?=/y) : null
@@ -145,7 +146,8 @@ class ShellReader {
       }
       origin ??= this.#origin('', null)
       const start = this.#at
-      const word = plainText(this.#wordBefore(assigned))
+      const traced = this.#wordBefore(assigned)
+      const word = plainText(traced)
       // An empty line is a program that is not found, which does no harm.
       if (word.includes('\r') && (word !== '\r' || program !== undefined || assigned.length > 0))
         this.#fault('line-ends', origin)
@@ -155,8 +157,14 @@ class ShellReader {
       if (word === '' && !/["']/.test(this.#text.slice(start, this.#at))) continue
       // After an assignment, a variable that no file sets is empty too. Otherwise the shell would run it.
       const [, variable] = /^\$\{?(\w+)\}?$/.exec(this.#text.slice(start, this.#at)) ?? []
-      const isUnset = variable !== undefined && !this.#shell.values.has(variable)
-      if (isUnset && program === undefined && assigned.length > 0) continue
+      const replaced = assigned.slice(-ASSIGNMENTS_MAX).find(({ name }) => name === variable)
+      const isUnset =
+        variable !== undefined && (replaced ? replaced.old : this.#shell.values.get(variable)) === undefined
+      const isUncertain = variable !== undefined && whyUnknown(traced) !== null
+      if ((isUnset || isUncertain) && program === undefined && assigned.length > 0) {
+        mayHaveProgram ||= !isUnset
+        continue
+      }
       if (program === undefined && OPENING.includes(word)) this.#blocks.push(word)
       else if (program === undefined && CLOSING.includes(word)) this.#blocks.pop()
       else if (program === 'function' && word === '{') this.#blocks.push(words.splice(0).join(' '))
@@ -166,6 +174,7 @@ class ShellReader {
     const isTemporary = program !== undefined && !DECLARING.includes(program)
     for (const { name, value } of assigned) this.#shell.assignments.push({ name, value, isTemporary })
     if (isTemporary) this.#undo(assigned)
+    else if (mayHaveProgram) this.#doubt(assigned)
     const computed = (isTemporary ? [program] : rest).find(
       (word) => word.startsWith(PLACEHOLDER_TEXT) && !word.includes('/'),
     )
@@ -192,6 +201,14 @@ class ShellReader {
       if (old === undefined) this.#shell.values.delete(name)
       else this.#shell.values.set(name, old)
     }
+  }
+
+  /** Repeats the assignments as if a condition stood before them. */
+  #doubt(assigned: readonly Replacement[]): void {
+    const current = new Map(assigned.map(({ name }) => [name, this.#shell.values.get(name) ?? []]))
+    this.#undo(assigned)
+    this.#isChained = true
+    for (const [name, value] of current) this.#set(name, value)
   }
 
   /** Skips blanks, comments and redirections. */
@@ -254,7 +271,8 @@ class ShellReader {
       why,
     )
     const doubted = perhaps(value, why)
-    const added = value.map((piece, at) => (before.has(piece) ? piece : (doubted[at] ?? piece)))
+    // A second copy of an old piece is new.
+    const added = value.map((piece, at) => (before.delete(piece) ? piece : (doubted[at] ?? piece)))
     this.#shell.values.set(name, dropped.length === 0 ? added : [...dropped, BLANK, ...added])
   }
 

@@ -35,6 +35,7 @@ test.each([
   ['JVMFLAGS=-XX:MaxRAMPercentage=50', { bytes: 1_000 * MIB }, ['-Xmx1000m of zkServer.sh overrides it']],
   ['JAVA_OPTS=-Xmx2g CLIENT_JVMFLAGS=-Xmx3g', { bytes: 1_000 * MIB }, ['zkServer.sh does not read JAVA_OPTS']],
   ['JVMFLAGS=-Xmx2g\nJVMFLAGS=-Da', { bytes: 1_000 * MIB }, ['a later line replaces JVMFLAGS']],
+  ['HEAP=-Xmx2g $HEAP\nJVMFLAGS=$HEAP', { bytes: 2_048 * MIB }, []],
   ['JVMFLAGS=-Xmx2g -Xms2g', { bytes: 1_000 * MIB }, ['the value of JVMFLAGS has a blank and no quotes']],
 ])('finds the heap and the options that lose in "%s"', (text, heap, reasons) => {
   expect(read(text).heap).toMatchObject(heap)
@@ -54,6 +55,10 @@ test.each([
   ['JVMFLAGS=-Da=1\n[ -f x ] &&\n ZK_SERVER_HEAP=300', 'under a condition'],
   ['[ -f x ] && MORE=-Xms1g\nJVMFLAGS="${MORE:--Xmx3g} -Da=1"', 'under a condition'],
   ['JVMFLAGS="-Da=1 -Xmx100"\n[ -f x ] && JVMFLAGS+=" -Db="\nJVMFLAGS+=m', 'under a condition'],
+  ['JVMFLAGS=-Da=1\n[ -f x ] && SERVER_JVMFLAGS=-server\nSERVER_JVMFLAGS+=-Xmx2g', 'under a condition'],
+  ['JVMFLAGS=-Da=1\nSERVER_JVMFLAGS=-Xms1g\n[ -f x ] || SERVER_JVMFLAGS+=-Xmx2g', 'under a condition'],
+  ['JVMFLAGS=-Da=1\n[ -f x ] && MORE=-Xms1g\nSERVER_JVMFLAGS=-Xmx2g $MORE', 'under a condition'],
+  ['JVMFLAGS=-Da=1\nZK_SERVER_HEAP=30\n[ -f x ] && ZK_SERVER_HEAP+=$ZK_SERVER_HEAP', 'under a condition'],
   ['. /etc/default/zookeeper\nJVMFLAGS=-Da=1', 'includes /etc/default/zookeeper'],
 ])('does not guess the heap of %j, and keeps the other options', (text, why) => {
   expect(read(text).heap).toEqual({ kind: 'unknown', why: expect.stringContaining(why) as string })
