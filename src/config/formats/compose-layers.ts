@@ -72,6 +72,20 @@ export class ComposeLayers {
     return only?.isMap === true && others.length === 0 ? 'removed' : 'unknown'
   }
 
+  /**
+   * True if this layer returns to a value that a service between them has replaced. Compose can take such an entry for a
+   * duplicate, and keep the replacement.
+   *
+   * @param valueIn the value of the entry in a service; undefined: it has none
+   */
+  restores({ service }: ComposeLayer, valueIn: (service: YamlNode) => string | undefined): boolean {
+    const chain = this.#chains.find((each) => each.some((layer) => layer.service === service)) ?? []
+    const own = chain.findIndex((layer) => layer.service === service)
+    const [value, ...weaker] = chain.slice(own).flatMap((layer) => valueIn(layer.service) ?? [])
+    const replaced = weaker.findIndex((other) => other !== value)
+    return value !== undefined && replaced >= 0 && weaker.includes(value, replaced)
+  }
+
   #chainOf(top: ComposeLayer, topRoot: YamlNode, { read, known }: Sources): readonly ComposeLayer[] {
     const chain = [top]
     let root = topRoot

@@ -14,6 +14,7 @@ import { writtenLimits } from './yaml-limits.ts'
 import type { YamlNode } from './yaml-node.ts'
 
 const IGNORED_RESET = 'Compose can ignore !reset for a variable in a list, or in variables that it has merged'
+const IGNORED_RETURN = 'Compose can ignore a value that returns to that of an earlier service in a chain of extends'
 const PORT_RANGE_MAX = 256
 const MEMORY_ROLES = {
   mem_limit: 'limit',
@@ -133,6 +134,13 @@ class ComposeReader {
   /** Compose merges the layers first. So a line of `environment` in any layer overrides every `env_file`. */
   #entriesOf(layers: ComposeLayers, place: Place): readonly Entry[] {
     const field = layers.having('environment').length > 0 ? 'environment' : 'env'
+    const values = new Map(
+      layers.having(field).map(({ service, node }) => {
+        const entries = [...this.#fromEnvironment(node)]
+        // Compose takes a variable that the shell does not set for empty.
+        return [service, new Map(entries.map((entry) => [entry.name, 'value' in entry ? entry.value : '']))]
+      }),
+    )
     const written = layers
       .having(field)
       .toReversed()
@@ -143,7 +151,9 @@ class ComposeReader {
           .flatMap((entry) => {
             const reset = layers.resetOf(layer, field, entry.name ?? '')
             if (reset === 'removed') return []
-            return reset === 'unknown' ? doubted(entry, IGNORED_RESET) : entry
+            if (reset === 'unknown') return doubted(entry, IGNORED_RESET)
+            const isRestored = layers.restores(layer, (service) => values.get(service)?.get(entry.name))
+            return isRestored ? doubted(entry, IGNORED_RETURN) : entry
           })
           .map((entry) => inFileOf(layer, entry, place)),
       )
@@ -250,7 +260,8 @@ class ComposeReader {
     const inMemory = itemsOf(layers, 'tmpfs', servicePlace).flatMap(({ entry: { text }, place }) =>
       text === null ? [] : [{ path: text.replace(/:.*/s, ''), isPersistent: false, place }],
     )
-    const mounted = this.#mountsOf(layers, servicePlace).map(({ entry, source, target, place }) => {
+    const mounted = this.#mountsOf(layers, servicePlace).map(({ entry, source, target, isRestored, place }) => {
+      if (isRestored) return { path: target, isPersistent: true, place }
       const isKnown = this.#known(entry.text ?? entry.at('source').text ?? '') !== null && entry.at('volume').isAbsent
       return { path: target, isPersistent: source !== null, ...(source !== null && isKnown && { source }), place }
     })
@@ -272,9 +283,12 @@ class ComposeReader {
         source: source?.startsWith('.') === true ? pathIn(layer.folder, source) : source,
       }
     })
-    return all.filter(
-      (mount) => all.find(({ target }) => target === mount.target)?.layer.service === mount.layer.service,
-    )
+    return all.flatMap((mount) => {
+      const rivals = all.filter(({ target }) => target === mount.target)
+      if (rivals[0]?.layer.service !== mount.layer.service) return []
+      const sources = new Map(rivals.map(({ layer, source }) => [layer.service, source ?? '']))
+      return { ...mount, isRestored: layers.restores(mount.layer, (service) => sources.get(service)) }
+    })
   }
 
   /** `[ADDRESS:][HOST:]CONTAINER[/PROTOCOL]`, where a port may be a range, or a map. */
@@ -318,8 +332,9 @@ class ComposeReader {
     const mounts = this.#mountsOf(layers, servicePlace).toSorted(
       (one, other) => other.target.length - one.target.length,
     )
-    for (const { source, target, place } of mounts) {
+    for (const { source, target, isRestored, place } of mounts) {
       const inside = target === path ? '' : below(target, path)
+      if (isRestored && inside !== null) return { kind: 'missing', why: IGNORED_RETURN, place }
       const found = source === null || inside === null ? null : this.#sourceOf(source, inside, place)
       if (found !== null) return found
     }
@@ -383,6 +398,8 @@ interface Item {
 interface Mount extends Item {
   readonly source: string | null
   readonly target: string
+  /** True if Compose may use the mount of a weaker layer instead. */
+  readonly isRestored: boolean
 }
 
 /** The entries of a list in all layers, the strongest layer first. A single value counts as a list. */

@@ -161,3 +161,20 @@ test.each([
   }
   expect(COMPOSE_PROJECTS.own('', files)).toMatchObject({ ZOO_TICK_TIME: expected })
 })
+
+test.each([
+  [['a', 'b', 'a'], UNKNOWN, UNKNOWN],
+  [['a', 'b', 'a', 'a'], UNKNOWN, UNKNOWN],
+  [['b', 'a', 'a'], 'a', ['a:/data']],
+  [['a', 'b', 'c'], 'c', ['c:/data']],
+])('a chain of extends with the values %j', (values, HEAP, volumes) => {
+  const services = values.map((value, at) => {
+    const start = at === 0 ? 'image: zookeeper:3.9' : `extends: s${at - 1}`
+    const name = at === values.length - 1 ? 'zk' : `s${at}`
+    return `  ${name}:\n    ${start}\n    environment: { HEAP: ${value} }\n    volumes: ["${value}:/data"]\n`
+  })
+  expect(COMPOSE_PROJECTS.own('', { 'compose.yaml': `services:\n${services.join('')}` })).toMatchObject({
+    HEAP,
+    volumes,
+  })
+})
