@@ -94,3 +94,25 @@ test('a search at a fixed rate measures its change at full load and at ordinary 
   expect(page).toMatch(/in p99 at 1000\/s; .* at full load; .* at ordinary load/)
   expect(page).toContain('The rate of the objective, 1,000 ops/s, uses 10 % of it.')
 })
+
+test.each([2, 3, 5, 7])(
+  '20 noisy trials check ordinary load and still confirm an eightfold gain, with the seed %i',
+  async (seed) => {
+    const text = 'maxBatchSize=1\nsnapCount=500000\n'
+    const plan = planWith(text)
+    const noisy: typeof outcome = (configuration, prng, _, check) => {
+      const gain = Math.min(8, Number(configuration.get('maxBatchSize')) || 8)
+      const rate = 1_500 * (check?.load === 'ordinary' ? 1 : gain * Math.exp(0.2 * normal(prng)))
+      return { kind: 'measured', steady: true, metrics: { 'all.opsPerSecond': rate, 'write.p50': 1e7 / rate } }
+    }
+    const { recommendation } = await recommended(new RealDisk(), folder, noisy, {
+      plan,
+      seed,
+      space: searchSpaceOf(plan, DEFAULT_SPACE_OPTIONS, 2),
+      budget: { kind: 'trials', count: 20 },
+      server: { file: 'zoo.cfg', text: new Secret(text) },
+      transfer: { onSharedCores: [], fasterDisk: DISK },
+    })
+    expect(recommendationJson(recommendation).verdict.kind).toBe('better')
+  },
+)

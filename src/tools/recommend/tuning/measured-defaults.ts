@@ -82,6 +82,6 @@ function reservedTrials(tuning: Tuning, candidate: Candidate, estimate: number |
   const { space, model, checks } = tuning
   const { configuration, groups, isSingle } = candidate
   const gain = (estimate ?? model.mean(configuration)) - model.mean(space.start)
-  const ablation = isSingle ? 0 : ABLATION_TRIALS_EACH + (checks?.trialsPerChange ?? 0)
-  return 2 * (gain > CLEAR_LEAD_LOG ? PAIRS_FOR_CLEAR_GAIN : PAIRS.min) + ablation * (groups.length + 1)
+  const trialsEach = (isSingle ? 0 : ABLATION_TRIALS_EACH) + (checks?.trialsPerChange ?? 0)
+  return 2 * (gain > CLEAR_LEAD_LOG ? PAIRS_FOR_CLEAR_GAIN : PAIRS.min) + trialsEach * (groups.length + 1)
 }

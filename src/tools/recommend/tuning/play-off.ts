@@ -29,25 +29,25 @@ interface Rival {
 }
 
 const PLAY_OFF_PAIRS = { min: 0, max: 2 } as const
-const VALIDATION_TRIALS = 2 * PAIRS_FOR_CLEAR_GAIN
 
 export async function playOff(tuning: Tuning, candidate: Candidate): Promise<Candidate> {
   const { space, budget, seed } = tuning
   const { configuration } = candidate
-  const isAffordable = budget.leftForTests > VALIDATION_TRIALS
+  const reserved = reservedTrials(tuning, candidate)
+  const isAffordable = budget.leftForTests > reserved
   if (trialValues(tuning, configuration).length === 0 && isAffordable) {
     await measuredValue(tuning, 'ablation', { configuration })
   }
   const own = meanValue(tuning, configuration) ?? tuning.model.mean(configuration)
   const rival = bestRival(tuning, own + LEAD_LOG)
   if (rival === null) return candidate
-  const plain = await roundedIfAsGood(tuning, rival)
+  const plain = await roundedIfAsGood(tuning, rival, reserved)
   // Against the start, the validation is the play-off.
   if (candidate.groups.length > 0 && rival.value - own < CLEAR_LEAD_LOG) {
     const pairs = await measuredPairs(tuning, {
       purpose: 'ablation',
       sides: [configuration, plain],
-      count: budget.rounds(2, VALIDATION_TRIALS, PLAY_OFF_PAIRS),
+      count: budget.rounds(2, reserved, PLAY_OFF_PAIRS),
       prng: new Prng(seed).fork('play-off'),
     })
     if ((meanOf(pairs.map(([one, other]) => other - one)) ?? Infinity) < LEAD_LOG / 2) return candidate
@@ -64,11 +64,16 @@ export async function playOff(tuning: Tuning, candidate: Candidate): Promise<Can
   return { configuration: winner, groups: [keys], changes, isSingle: true }
 }
 
+/** For the later steps: the checks at other loads, and the validation. */
+function reservedTrials({ checks }: Tuning, { groups }: Candidate): number {
+  return (checks?.trialsPerChange ?? 0) * (Math.max(1, groups.length) + 1) + 2 * PAIRS_FOR_CLEAR_GAIN
+}
+
 /** The model knows little around a rival, and the losses of several rounded values add up. So a trial decides. */
-async function roundedIfAsGood(tuning: Tuning, rival: Rival): Promise<Configuration> {
+async function roundedIfAsGood(tuning: Tuning, rival: Rival, reserved: number): Promise<Configuration> {
   const configuration = withRoundValues(tuning, rival.configuration)
   if (changedKeys(rival.configuration, configuration).length === 0) return configuration
-  const isAffordable = tuning.budget.leftForTests > VALIDATION_TRIALS
+  const isAffordable = tuning.budget.leftForTests > reserved
   const value = isAffordable ? await measuredValue(tuning, 'ablation', { configuration }) : null
   const isAsGood = value !== null && value >= rival.value - AS_GOOD_LOG
   return isAsGood ? configuration : withNearValues(tuning, rival.configuration)
