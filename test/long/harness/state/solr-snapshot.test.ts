@@ -19,11 +19,15 @@ afterAll(() => rmSync(folder, { recursive: true }))
 
 beforeAll(async () => {
   await using source = await startEnsemble({ engine: 'apache', replicas: 1, heapBytes: 256 * 2 ** 20 })
-  await using client = await connectedClient(source.hosts)
-  await client.create('/solr', '')
+  // The first start of Solr downloads its jars. That blocks this process, and a session would expire.
+  {
+    await using client = await connectedClient(source.hosts)
+    await client.create('/solr', '')
+  }
   await using cluster = await SolrCluster.start(source.hosts)
   await cluster.worker.do('create orders- 2 2')
   snapshot = await snapshotOf(source, folder)
+  await using client = await connectedClient(source.hosts)
   znodes = await client.getAllChildrenNumber('/solr')
 }, 600_000)
 
