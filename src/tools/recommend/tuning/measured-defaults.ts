@@ -6,7 +6,7 @@ import { Prng } from '../../../base/kernel/prng.ts'
 import { changedKeys, withKeysOf } from '../space/configuration-space.ts'
 import type { Configuration } from '../space/configuration-space.ts'
 import { AS_GOOD_LOG, CLEAR_LEAD_LOG, LEAD_LOG, meanValue, measuredPairs, measuredValue } from './paired-trials.ts'
-import { PAIRS, PAIRS_FOR_CLEAR_GAIN } from './trial-budget.ts'
+import { PAIRS, PAIRS_FOR_CLEAR_GAIN, trialsToConfirm } from './trial-budget.ts'
 import { changeVerdicts } from './tuning-result.ts'
 import type { Candidate, Tuning } from './tuning-task.ts'
 
@@ -83,5 +83,5 @@ function reservedTrials(tuning: Tuning, candidate: Candidate, estimate: number |
   const { configuration, groups, isSingle } = candidate
   const gain = (estimate ?? model.mean(configuration)) - model.mean(space.start)
   const trialsEach = (isSingle ? 0 : ABLATION_TRIALS_EACH) + (checks?.trialsPerChange ?? 0)
-  return 2 * (gain > CLEAR_LEAD_LOG ? PAIRS_FOR_CLEAR_GAIN : PAIRS.min) + trialsEach * (groups.length + 1)
+  return trialsToConfirm(groups.length, trialsEach, gain > CLEAR_LEAD_LOG ? PAIRS_FOR_CLEAR_GAIN : PAIRS.min)
 }

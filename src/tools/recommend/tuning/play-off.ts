@@ -18,7 +18,7 @@ import {
   trialValues,
 } from './paired-trials.ts'
 import { withNearValues, withRoundValues } from './reduction.ts'
-import { PAIRS_FOR_CLEAR_GAIN } from './trial-budget.ts'
+import { PAIRS_FOR_CLEAR_GAIN, trialsToConfirm } from './trial-budget.ts'
 import { changeVerdicts } from './tuning-result.ts'
 import type { Candidate, Tuning } from './tuning-task.ts'
 
@@ -31,9 +31,9 @@ interface Rival {
 const PLAY_OFF_PAIRS = { min: 0, max: 2 } as const
 
 export async function playOff(tuning: Tuning, candidate: Candidate): Promise<Candidate> {
-  const { space, budget, seed } = tuning
-  const { configuration } = candidate
-  const reserved = reservedTrials(tuning, candidate)
+  const { space, budget, seed, checks } = tuning
+  const { configuration, groups } = candidate
+  const reserved = trialsToConfirm(Math.max(1, groups.length), checks?.trialsPerChange ?? 0, PAIRS_FOR_CLEAR_GAIN)
   const isAffordable = budget.leftForTests > reserved
   if (trialValues(tuning, configuration).length === 0 && isAffordable) {
     await measuredValue(tuning, 'ablation', { configuration })
@@ -62,11 +62,6 @@ export async function playOff(tuning: Tuning, candidate: Candidate): Promise<Can
       .map((each) => ({ ...each, kind: 'put-back' as const })),
   ]
   return { configuration: winner, groups: [keys], changes, isSingle: true }
-}
-
-/** For the later steps: the checks at other loads, and the validation. */
-function reservedTrials({ checks }: Tuning, { groups }: Candidate): number {
-  return (checks?.trialsPerChange ?? 0) * (Math.max(1, groups.length) + 1) + 2 * PAIRS_FOR_CLEAR_GAIN
 }
 
 /** The model knows little around a rival, and the losses of several rounded values add up. So a trial decides. */

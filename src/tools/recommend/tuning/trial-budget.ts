@@ -37,6 +37,11 @@ const FINAL_MEASUREMENTS_SHARE_UNCHANGED = 0.07
 /** With fewer trials, there are at most two pairs to confirm the result: only a gain by a factor is confirmed. */
 export const USEFUL_TRIALS_MIN = 20
 
+/** The trials to keep for the later steps: `trialsEach` for each change and for the candidate itself, and the pairs of the validation. */
+export function trialsToConfirm(changes: number, trialsEach: number, pairs: number): number {
+  return trialsEach * (changes + 1) + 2 * pairs
+}
+
 /** @returns the budget of time for so many trials, in milliseconds */
 export function timeBudgetMs(trials: number, trialMs: number): number {
   return (trials * trialMs) / (1 - FINAL_MEASUREMENTS_SHARE)
