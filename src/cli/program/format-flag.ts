@@ -3,13 +3,14 @@ import { Option, type Command } from 'commander'
 
 import { didYouMean } from '../../base/kernel/did-you-mean.ts'
 import { ZktuneError } from '../../base/kernel/errors.ts'
+import { listed } from '../../base/kernel/list-text.ts'
 import { formatNamed, FORMATS } from '../shell/output-form.ts'
 
 export function addFormatFlag(command: Command): void {
   const [, ...others] = formatsOf(command)
   if (others.length === 0) return
   const heading = command.options.find(({ long }) => long === `--${others[0]}`)?.helpGroupHeading ?? 'Options:'
-  command.addOption(new Option('--format <name>', listText(['text (default)', ...others])).helpGroup(heading))
+  command.addOption(new Option('--format <name>', listed(['text (default)', ...others], 'or')).helpGroup(heading))
 }
 
 /** `text` first. */
@@ -47,10 +48,6 @@ function knownFormat(typed: string, command: Command): string {
   throw new ZktuneError('UnknownName', {
     where: '--format',
     what: `zktune ${command.name()} has no format "${typed}"`,
-    mend: `Use ${listText(formats)}.${didYouMean(format, formats)}`,
+    mend: `Use ${listed(formats, 'or')}.${didYouMean(format, formats)}`,
   })
-}
-
-function listText(names: readonly string[]): string {
-  return `${names.slice(0, -1).join(', ')} or ${names.at(-1)}`
 }

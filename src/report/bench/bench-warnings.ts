@@ -1,4 +1,5 @@
 /** The warnings of a run: one for each cause, with its fix. */
+import { listed } from '../../base/kernel/list-text.ts'
 import { CAPACITY, KNEE, phaseNamed } from '../../config/profile/phase-name.ts'
 import { needsApache } from '../../config/catalogue/apache-support.ts'
 import { findKnob, suggestKey } from '../../config/catalogue/catalogue.ts'
@@ -150,17 +151,13 @@ export function placesText(some: readonly PhaseResult[], all: readonly PhaseResu
   if (some.length === all.length && all.length > 1) return `in all ${all.length} phases`
   const shares = some.flatMap(({ name }) => capacityPercentOf(name)?.toString() ?? [])
   const others = some.map(({ name }) => name).filter((name) => capacityPercentOf(name) === null)
-  return listText([...others.map(placeOf), ...(shares.length === 0 ? [] : [`at ${listText(shares)} % of capacity`])])
+  return listed([...others.map(placeOf), ...(shares.length === 0 ? [] : [`at ${listed(shares)} % of capacity`])])
 }
 
 /** @returns null unless the phase runs at a part of the capacity */
 export function capacityPercentOf(name: string): number | null {
   const phase = phaseNamed(name)
   return phase.kind === 'share' && phase.of === CAPACITY && phase.percent < 100 ? phase.percent : null
-}
-
-function listText(items: readonly string[]): string {
-  return items.length < 2 ? items.join('') : `${items.slice(0, -1).join(', ')} and ${items.at(-1) ?? ''}`
 }
 
 /** The advice depends on the machine and on what the user has set already. */

@@ -1,4 +1,5 @@
 /** The conclusion of one rule, and the incident that it becomes. */
+import { listed } from '../../base/kernel/list-text.ts'
 import { counted } from '../../base/text/numbers.ts'
 import { settingFix, type Fix } from '../../config/deployment/fix.ts'
 import type { ServerView } from '../../config/deployment/server-view.ts'
@@ -129,7 +130,7 @@ function consequencesOf(evidence: EvidenceSet, effects: readonly SignalEvent[]):
 export function listText(items: readonly string[], countMax = NAMES_MAX): string {
   const shown =
     items.length > countMax ? [...items.slice(0, countMax - 1), `${items.length - countMax + 1} more`] : items
-  return shown.length < 2 ? shown.join('') : `${shown.slice(0, -1).join(', ')} and ${shown.at(-1)}`
+  return listed(shown)
 }
 
 /** The servers or clients of these events, for a sentence. */

@@ -1,4 +1,5 @@
 /** Administration ports, TLS parameters, and files with secrets. */
+import { listed } from '../../../base/kernel/list-text.ts'
 import { isWildcard } from '../../zoocfg/host-name.ts'
 import { defaultNumber } from '../../catalogue/catalogue.ts'
 import { commandLine } from '../../../base/text/command-line.ts'
@@ -9,7 +10,7 @@ import { isPrometheus } from '../listeners.ts'
 import type { ServerView } from '../../deployment/server-view.ts'
 import { isSecret } from '../../zoocfg/secrets.ts'
 import { tlsPort } from './client-ports.ts'
-import { isOn, listed } from './risk-check.ts'
+import { isOn } from './risk-check.ts'
 import type { RiskChecks } from './risk-check.ts'
 
 const OLD_PROTOCOL = /^(SSL|SSLv2|SSLv2Hello|SSLv3|TLSv1|TLSv1\.1)$/i

@@ -30,9 +30,3 @@ export function isOn(server: ServerView, key: string): boolean {
 export function wordOf(server: ServerView, key: string): string {
   return (server.written(key) ?? String(server.defaultOf(key) ?? '')).toLowerCase()
 }
-
-/** `a`, `a and b`, or `a, b and c`. */
-export function listed(names: readonly string[]): string {
-  const last = names.at(-1) ?? ''
-  return names.length < 2 ? last : `${names.slice(0, -1).join(', ')} and ${last}`
-}

@@ -1,5 +1,6 @@
 /** Says why a member of an ensemble does not serve, and what an operator can do. */
 import type { ErrorFacts } from '../../../base/kernel/errors.ts'
+import { listed } from '../../../base/kernel/list-text.ts'
 import { bitOf, type QuorumSystem } from '../../paxos/quorum.ts'
 import type { LinkFailure } from '../peers/link-failures.ts'
 
@@ -131,5 +132,5 @@ function canElect({ quorum, voters }: WaitingFacts, electing: readonly SeenVoter
 /** `server 1`, `servers 1, 2 and 3` */
 function named(voters: readonly SeenVoter[], nameOf = ({ id }: SeenVoter): string => String(id)): string {
   const names = voters.map(nameOf)
-  return names.length === 1 ? `server ${names[0]}` : `servers ${names.slice(0, -1).join(', ')} and ${names.at(-1)}`
+  return `${names.length === 1 ? 'server' : 'servers'} ${listed(names)}`
 }
