@@ -125,15 +125,17 @@ export function jvmOptionsOf(file: string, script: StartScript, shell: ShellVari
     ...(shell.unread === null ? [] : [[shell.unread]]),
   ]
   const all = words.map((word) => optionOf(word, file)).filter(({ text }) => text !== '')
-  const last = new Map(all.map((option) => [optionName(option.text), option]))
+  const last = new Map(all.flatMap((option) => namesOf(option).map((name) => [name, option] as const)))
   // People write a colon for the equals sign, and Java then takes the value for a part of the name.
   const sources = [...last].flatMap(([name, word]) =>
     name.startsWith('-D') ? [[name.slice(2).replace(/:.*/s, `:${CUT}`), word] as const] : [],
   )
   const own = all.filter(({ why, isOfScript }) => why === null && !isOfScript)
   const others = all.find(isOpen)?.why ?? null
-  const heap = heapOf(last, others)
-  const collector = collectorOf(all, others)
+  const doubtOf = (option: Word | undefined): string | null =>
+    option === undefined ? others : (option.why ?? (option.isOfScript ? others : openAfter(option, all, shell)))
+  const heap = heapOf(last, doubtOf)
+  const collector = collectorOf(all, doubtOf)
   // Callers compare options by their identity.
   const options = new Map(all.map((word) => [word, concealed(word)]))
   const optionFor = (word: Word): JvmOption => options.get(word) ?? concealed(word)
@@ -184,6 +186,12 @@ export function optionName(text: string): string {
   return name === '-XX:MaxHeapSize' ? HEAP : name
 }
 
+/** If a condition decides about a part of a word, the option after that part can stand alone. */
+function namesOf(word: Word): readonly string[] {
+  const starts = isOpen(word) ? word.pieces.flatMap(({ text }) => (/^-[XD]/.test(text) ? text : [])) : []
+  return [word.text, ...starts].map(optionName)
+}
+
 function valueOf(text: string): string {
   return text.startsWith(HEAP) ? text.slice(HEAP.length) : text.replace(/^[^=]*=?/, '')
 }
@@ -215,10 +223,22 @@ function isOpen({ pieces }: Word): boolean {
   return isJoined || /^(-|-X|-XX:[^=]*|-D[^=]*)?$/.test(plainText(parts.slice(0, index)))
 }
 
-function heapOf(last: ReadonlyMap<string, Word>, others: string | null): Heap<Word> {
-  const option = last.get(HEAP) ?? last.get(HEAP_SHARE) ?? null
-  const why = option?.why ?? (option === null || option.isOfScript ? others : null)
+/** The reason why a later word may override an option; null: none can. */
+function openAfter(option: Word, all: readonly Word[], { unread, unreadCommand }: ShellVariables): string | null {
+  const isKept = unreadCommand === null || (unreadCommand.file === option.file && unreadCommand.line < option.line)
+  // The last word stands for what is unread.
+  const later = all.slice(all.indexOf(option) + 1, unread !== null && isKept ? -1 : undefined)
+  return later.find(isOpen)?.why ?? null
+}
+
+/** The reason why an option, or its absence, may not hold in the end; null: it is certain. */
+type DoubtOf = (option: Word | undefined) => string | null
+
+function heapOf(last: ReadonlyMap<string, Word>, doubtOf: DoubtOf): Heap<Word> {
+  // An -Xmx at any place overrides a share.
+  const why = doubtOf(last.get(HEAP)) ?? (last.has(HEAP) ? null : doubtOf(last.get(HEAP_SHARE)))
   if (why !== null) return { kind: 'unknown', why }
+  const option = last.get(HEAP) ?? last.get(HEAP_SHARE) ?? null
   if (option === null) return { kind: 'share', percent: HEAP_SHARE_DEFAULT_PERCENT, option }
   const value = valueOf(option.text)
   const bytes = /^\d+[kmgt]?$/i.test(value) ? bytesOf(value, 'java') : null
@@ -227,10 +247,10 @@ function heapOf(last: ReadonlyMap<string, Word>, others: string | null): Heap<Wo
   return { kind: 'unknown', why: `Java does not accept ${option.text.replaceAll('\r', '<return>')}` }
 }
 
-function collectorOf(all: readonly Word[], others: string | null): Collector<Word> {
+function collectorOf(all: readonly Word[], doubtOf: DoubtOf): Collector<Word> {
   const off = new Map(all.map(({ text }, index) => [text.replace('-XX:-', '-XX:+'), { text, index }]))
   const option = all.findLast(({ text }) => COLLECTOR.test(text) && off.get(text)?.text === text)
-  const why = option?.why ?? (option === undefined || option.isOfScript ? others : null)
+  const why = doubtOf(option)
   if (why !== null) return { kind: 'unknown', why }
   return option === undefined ? { kind: 'default' } : { kind: 'known', name: option.text.slice(8, -2), option }
 }

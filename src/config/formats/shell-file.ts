@@ -52,6 +52,8 @@ export class ShellVariables {
   readonly values = new Map<string, TracedText>()
   /** Stands for all that an unread file or `eval` has assigned; null: there is none. */
   unread: TextPiece | null = null
+  /** The last command of a script that may have replaced any variable; null: there is none. */
+  unreadCommand: Origin | null = null
   expandedCharacters = 0
   readonly ownNames: ReadonlySet<string>
   readonly included: (path: string) => ShellFile | null
@@ -178,8 +180,7 @@ class ShellReader {
     const computed = (isTemporary ? [program] : rest).find(
       (word) => word.startsWith(PLACEHOLDER_TEXT) && !word.includes('/'),
     )
-    if (computed !== undefined)
-      this.#shell.unread = { text: computed, origin, doubt: { about: 'text', why: 'the template adds further lines' } }
+    if (computed !== undefined) this.#markUnread(computed, origin, 'the template adds further lines')
     if (program === 'unset') for (const name of rest) this.#set(name, [])
     if (program === 'return' && !this.#blocks.includes('{')) this.#mayHaveEnded = true
     if (program === '.' || program === 'source' || program === 'eval') this.#include(program, rest[0] ?? '', origin)
@@ -234,7 +235,12 @@ class ShellReader {
       return
     }
     const why = program === 'eval' ? 'the script runs eval' : `the script includes ${path}, which is not read`
-    this.#shell.unread = { text: program === 'eval' ? program : `. ${path}`, origin, doubt: { about: 'text', why } }
+    this.#markUnread(program === 'eval' ? program : `. ${path}`, origin, why)
+  }
+
+  #markUnread(text: string, origin: Origin | null, why: string): void {
+    this.#shell.unread = { text, origin, doubt: { about: 'text', why } }
+    this.#shell.unreadCommand = origin
   }
 
   /** @param pending the assignments that the value does not see */

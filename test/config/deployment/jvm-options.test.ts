@@ -60,6 +60,9 @@ test.each([
   ['JVMFLAGS=-Da=1\n[ -f x ] && MORE=-Xms1g\nSERVER_JVMFLAGS=-Xmx2g $MORE', 'under a condition'],
   ['JVMFLAGS=-Da=1\nZK_SERVER_HEAP=30\n[ -f x ] && ZK_SERVER_HEAP+=$ZK_SERVER_HEAP', 'under a condition'],
   ['. /etc/default/zookeeper\nJVMFLAGS=-Da=1', 'includes /etc/default/zookeeper'],
+  ['JVMFLAGS="-Da=1 -Xmx1g "\n[ -f x ] && JVMFLAGS+=-server\nJVMFLAGS+=-Xmx2g', 'under a condition'],
+  ['JVMFLAGS="-Da=1 -Xmx1g $(cat more)"', 'the output of a command'],
+  ['JVMFLAGS="-Da=1 -Xmx1g"\n. /etc/default/zookeeper', 'includes /etc/default/zookeeper'],
 ])('does not guess the heap of %j, and keeps the other options', (text, why) => {
   expect(read(text).heap).toEqual({ kind: 'unknown', why: expect.stringContaining(why) as string })
   expect([...read(text).properties].map(([name, value]) => [name, value.reveal()])).toEqual([['a', '1']])
@@ -69,6 +72,20 @@ test('an unknown value leaves other properties known, and an unknown word does n
   const { others, sources, properties } = read('JVMFLAGS=-Dzookeeper.snapCount=$COUNT')
   expect([others, properties.size, sources.get('zookeeper.snapCount')?.why]).toEqual([null, 0, expect.any(String)])
   expect(read('JVMFLAGS="$MORE"').others).toContain('MORE')
+})
+
+test.each(['JVMFLAGS="$(cat more) -Xmx1g -XX:+UseG1GC"', '. /etc/default/zookeeper\nJVMFLAGS="-Xmx1g -XX:+UseG1GC"'])(
+  'knows the heap and the collector that follow the unknown part of %j',
+  (text) => {
+    expect(read(text)).toMatchObject({ heap: { bytes: 1_024 * MIB }, collector: { name: 'G1' } })
+  },
+)
+
+test('does not know a property or a collector that a joined option may override', () => {
+  const { properties, collector } = read(
+    'JVMFLAGS="-Da=1 -XX:+UseG1GC "\n[ -f x ] && JVMFLAGS+=-server\nJVMFLAGS+=-Da=2',
+  )
+  expect([properties.size, collector.kind]).toEqual([0, 'unknown'])
 })
 
 test('finds the collector', () => {

@@ -3,6 +3,7 @@ import { execFileSync } from 'node:child_process'
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import type { Prng } from '../../../src/base/kernel/prng.ts'
+import { bytesOf } from '../../../src/base/kernel/quantity.ts'
 import { Secret } from '../../../src/base/kernel/secret.ts'
 import { javasAccepting } from '../../../src/config/catalogue/java-options.ts'
 import { optionName, readJvmOptions } from '../../../src/config/deployment/jvm-options.ts'
@@ -64,7 +65,9 @@ export const JAVA_ENV_FILES: Format = {
     return outputsIn(folders, command, { PATH: process.env['PATH'], JAVA_HOME: home }).map((output) => {
       const words = output?.split('\n') ?? []
       if (!words.some((word) => word.endsWith('QuorumPeerMain'))) return null
-      return Object.fromEntries(NAMES.map((name) => [name, words.findLast((word) => optionName(word) === name)]))
+      const last = (name: string): string | undefined => words.findLast((word) => optionName(word) === name)
+      const heapBytes = bytesOf(last('-Xmx')?.slice('-Xmx'.length) ?? '', 'java')
+      return { ...Object.fromEntries(NAMES.map((name) => [name, last(name)])), heapBytes }
     })
   },
   own(folder) {
@@ -72,10 +75,13 @@ export const JAVA_ENV_FILES: Format = {
     const factOf = (name: string): unknown => {
       const isOf = ({ text }: { text: { reveal(): string } }): boolean => optionName(text.reveal()) === name
       const known = jvm?.effective.find(isOf)
+      // As lint does, it takes a property for certain although other options are unknown.
+      if (known !== undefined && name.startsWith('-D')) return known.text.reveal()
       if (jvm?.others !== null || (known === undefined && jvm.unknown.some(isOf))) return UNKNOWN
       return known?.text.reveal()
     }
-    return Object.fromEntries(NAMES.map((name) => [name, factOf(name)]))
+    const heapBytes = jvm?.heap.kind === 'known' ? jvm.heap.bytes : UNKNOWN
+    return { ...Object.fromEntries(NAMES.map((name) => [name, factOf(name)])), heapBytes }
   },
 }
 
