@@ -4,7 +4,7 @@ export const MEMBER_LIST = 'the server list'
 export interface SettingRead {
   /** The view that has read it. */
   readonly server: object
-  /** The key of a setting, `-D` and the name of another JVM property, or `MEMBER_LIST`. */
+  /** The key of a setting, `-D` and the name of another JVM property, `MEMBER_LIST`, or the name of another fact. */
   readonly subject: string
   /** The reason why the value is unknown, as a clause; null: it is known. */
   readonly why: string | null

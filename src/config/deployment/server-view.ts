@@ -150,6 +150,11 @@ export class ServerView {
     return value
   }
 
+  /** Records that a conclusion needs an unknown fact that is no setting. @param why a clause */
+  readUnknown(subject: string, why: string): void {
+    this.#evidence?.add({ server: this, subject, why })
+  }
+
   /** See `Evidence.each`. */
   each<Item>(items: Iterable<Item>): Iterable<Item> {
     return this.#evidence?.each(items) ?? items

@@ -260,11 +260,14 @@ class ComposeReader {
     const inMemory = itemsOf(layers, 'tmpfs', servicePlace).flatMap(({ entry: { text }, place }) =>
       text === null ? [] : [{ path: text.replace(/:.*/s, ''), isPersistent: false, place }],
     )
-    const mounted = this.#mountsOf(layers, servicePlace).map(({ entry, source, target, isRestored, place }) => {
-      if (isRestored) return { path: target, isPersistent: true, place }
-      const isKnown = this.#known(entry.text ?? entry.at('source').text ?? '') !== null && entry.at('volume').isAbsent
-      return { path: target, isPersistent: source !== null, ...(source !== null && isKnown && { source }), place }
-    })
+    const mounted = this.#mountsOf(layers, servicePlace).map(
+      ({ entry, source, target, isRestored, isMixed, place }) => {
+        if (isRestored)
+          return { path: target, isPersistent: source !== null, ...(isMixed && { doubt: IGNORED_RETURN }), place }
+        const isKnown = this.#known(entry.text ?? entry.at('source').text ?? '') !== null && entry.at('volume').isAbsent
+        return { path: target, isPersistent: source !== null, ...(source !== null && isKnown && { source }), place }
+      },
+    )
     // The volumes of another container, or of a missing layer, can be anywhere.
     const shared = itemsOf(layers, 'volumes_from', servicePlace).map(({ place }) => place)
     const anywhere = layers.gap === null ? shared : [...shared, servicePlace]
@@ -287,7 +290,8 @@ class ComposeReader {
       const rivals = all.filter(({ target }) => target === mount.target)
       if (rivals[0]?.layer.service !== mount.layer.service) return []
       const sources = new Map(rivals.map(({ layer, source }) => [layer.service, source ?? '']))
-      return { ...mount, isRestored: layers.restores(mount.layer, (service) => sources.get(service)) }
+      const isRestored = layers.restores(mount.layer, (service) => sources.get(service))
+      return { ...mount, isRestored, isMixed: new Set(rivals.map(({ source }) => source === null)).size > 1 }
     })
   }
 
@@ -400,6 +404,8 @@ interface Mount extends Item {
   readonly target: string
   /** True if Compose may use the mount of a weaker layer instead. */
   readonly isRestored: boolean
+  /** True if the layers have both anonymous and other volumes at the target. */
+  readonly isMixed: boolean
 }
 
 /** The entries of a list in all layers, the strongest layer first. A single value counts as a list. */

@@ -34,6 +34,8 @@ export interface ContainerFacts {
     readonly path: string
     /** False for a volume that a new container does not get: anonymous, tmpfs or emptyDir. */
     readonly isPersistent: boolean
+    /** Set if `isPersistent` may be wrong: the reason, as a clause. */
+    readonly doubt?: string
     /** The named volume or the folder of the host in a Compose file, if it is known. */
     readonly source?: string
     /** In Kubernetes, a name for the mounted folder: mounts with the same name have the same files. */

@@ -173,10 +173,14 @@ export const CONTAINER_ENSEMBLE_CHECKS: EnsembleChecks = {
 }
 
 /** Whether a new container gets the files that the server writes to a folder; null: no container, or unknown. */
-export function isPersistent({ files: { container } }: ServerView, folder: string | null): boolean | null {
+export function isPersistent(server: ServerView, folder: string | null): boolean | null {
+  const { container } = server.files
   if (container === undefined || folder?.startsWith('/') !== true) return null
   if (container.volumes.some(({ path }) => !path.startsWith('/') || path.includes('$'))) return null
-  return volumeOf(container, folder)?.isPersistent ?? false
+  const volume = volumeOf(container, folder)
+  if (volume?.doubt === undefined) return volume?.isPersistent ?? false
+  server.readUnknown(`the volume at ${volume.path}`, volume.doubt)
+  return null
 }
 
 /** Whether a folder would be in a part of the image that belongs to root. */

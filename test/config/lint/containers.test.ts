@@ -6,7 +6,7 @@ import type { DeployedServer } from '../../../src/config/deployment/deployment.t
 import { ServerView } from '../../../src/config/deployment/server-view.ts'
 import { effectiveJvm } from '../../../src/config/explain/effective-jvm.ts'
 import { readDeployment, readOneServer } from '../../../src/config/files/server-files.ts'
-import { lint, RELEASE_DEFAULT } from '../../../src/config/lint/lint.ts'
+import { lint, lintConclusions, RELEASE_DEFAULT } from '../../../src/config/lint/lint.ts'
 import type { LintFinding } from '../../../src/config/lint/lint-rule.ts'
 import { securityRisks } from '../../../src/config/lint/security/security-risks.ts'
 import { compose, statefulSet, written, ZOO_CFG } from '../files/folder.ts'
@@ -275,4 +275,20 @@ describe('a rendered chart of several MiB', () => {
   test('is refused for its size if the servers need too much of it', () => {
     expect(() => readDeployment(written({ 'c.yml': [dashboard('one'), ...pod('one')] }))).toThrow('the limit is 1 MiB')
   })
+})
+
+test.each([
+  [['./a:/data', '/data', './a:/data'], true],
+  [['/data', './a:/data', '/data'], true],
+  [['./a:/data', './b:/data', './a:/data'], false],
+])('a chain of extends with the volumes %j leaves the volume unchecked: %s', ([first, second, third], isUnchecked) => {
+  const base = `services:
+  first: {image: "${OFFICIAL}", volumes: ["${first}"]}
+  second: {extends: first, volumes: ["${second}"]}`
+  const text = `services:\n  zk: {extends: {file: base.yml, service: second}, volumes: ["${third}"]}`
+  const { servers } = readDeployment(written({ 'c.yml': text, 'base.yml': base }))
+  const { findings, unchecked } = lintConclusions(servers, RELEASE_DEFAULT)
+  const rule = 'data-without-volume'
+  expect(findings.filter((finding) => finding.rule === rule)).toEqual([])
+  expect(unchecked.some((each) => each.rule === rule && each.subject === 'the volume at /data')).toBe(isUnchecked)
 })

@@ -146,7 +146,9 @@ export const COMPOSE_PROJECTS: Format = {
       ...variableFacts(zk, NAMES),
       memoryBytes: zk.memoryBytes ?? undefined,
       openFiles: zk.openFiles ?? undefined,
-      volumes: zk.volumes.some(({ source, isPersistent }) => isPersistent && source === undefined)
+      volumes: zk.volumes.some(
+        ({ source, isPersistent, doubt }) => doubt !== undefined || (isPersistent && source === undefined),
+      )
         ? UNKNOWN
         : zk.volumes.map(({ source, path }) => `${source === undefined ? '' : join(source)}:${path}`).sort(),
       ports: zk.ports?.map(({ hostPort, containerPort }) => `${hostPort ?? ''}:${containerPort}`).sort() ?? UNKNOWN,

@@ -66,7 +66,8 @@ const CONTAINER: Readers<NonNullable<DeployedServer['container']>> = {
   volumes: untestable('volumes', NO_CONTAINERS, (volumes) =>
     listText(
       volumes.map(
-        ({ source, path, isPersistent }) => `${source ?? 'volume'}:${path}${isPersistent ? '' : ' (temporary)'}`,
+        ({ source, path, isPersistent, doubt }) =>
+          `${source ?? 'volume'}:${path}${isPersistent || doubt !== undefined ? '' : ' (temporary)'}`,
       ),
     ),
   ),
