@@ -8,7 +8,7 @@ import { TestNetwork } from '../../../integration/harness/hosts/test-network.ts'
 import { homeOf, NEWEST_RELEASE } from '../../../releases/releases.ts'
 import { has } from '../../../support/machine.ts'
 
-const SHORT = ['--closed', '--duration', '1s', '--warmup', '0', '--no-results', '--json']
+const SHORT = ['--duration', '1s', '--warmup', '0', '--no-results', '--json']
 const FAR_MS = 5
 const RELEASE = NEWEST_RELEASE
 
@@ -48,7 +48,7 @@ describe.runIf(has('iproute2', 'OpenSSH', 'network namespaces'))('zktune bench o
     ['Apache servers from an archive', ['--engine', 'apache', '--zookeeper-home'], [RELEASE]],
   ])('measures three %s with load from two hosts', async (_, engine, versions) => {
     const flags = [...engine, ...(versions.length === 0 ? [] : [archive()]), '--profile', 'mtls-everything']
-    const result = await bench('zk1, zk2, far', 'load1, load2', ...flags)
+    const result = await bench('zk1, zk2, far', 'load1, load2', '--closed', ...flags)
     const [boot] = result.boots
     expect(boot?.software.slice(0, 1).map(({ version }) => version)).toEqual(versions)
     expect(boot?.servers.map(({ host }) => host)).toEqual(['zk1', 'zk2', 'far'])
@@ -58,7 +58,8 @@ describe.runIf(has('iproute2', 'OpenSSH', 'network namespaces'))('zktune bench o
   })
 
   test('shows the delay of a link in the round trips and in the latency of writes', async () => {
-    const one = ['--profile', 'standalone', '--workload', 'write-heavy', '--sessions', '1', '--in-flight', '1']
+    // In a closed loop the near server would get many more requests, and a busy server answers faster than an idle one.
+    const one = ['--profile', 'standalone', '--workload', 'write-heavy', '--sessions', '1', '--rate', '70']
     const tripMs = (result: BenchResult, server: string): number => result.hosts?.[1]?.roundTripsMs[server] ?? 0
     const writeMs = ({ phases }: BenchResult): number => (phases[0]?.byOperation.set?.latencyUs.min ?? 0) / 1_000
     const shortest = { zk1: { trip: Infinity, write: Infinity }, far: { trip: Infinity, write: Infinity } }
