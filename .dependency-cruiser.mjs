@@ -152,9 +152,14 @@ export const mayImport = {
     verify: ['config', 'tools/verify', 'tools/fsck', 'report/document'],
     workload: ['tools/learn', 'report/document'],
   },
+  library: {
+    call: ['base', 'config', 'harness', 'tools', 'report'],
+    plan: ['base', 'config', 'harness', 'tools/doctor', 'tools/production', 'library/call'],
+    config: question('tools/doctor', 'tools/production'),
+    recommend: question('tools/recommend', 'tools/verify', 'tools/doctor', 'tools/production', 'library/config'),
+  },
   cli: {
-    shell: ['base', 'config', 'harness', 'tools', 'report'],
-    plan: ['base', 'config', 'harness', 'tools/doctor', 'tools/production', 'cli/shell'],
+    shell: ['base', 'config', 'harness', 'tools', 'report', 'library/call'],
     config: command('tools/doctor', 'tools/production'),
     bench: command(),
     compare: command('tools/compare', 'tools/doctor', 'cli/config'),
@@ -174,7 +179,11 @@ export const mayImport = {
 }
 
 function command(...more) {
-  return ['base', 'config', 'harness', 'report', 'cli/shell', 'cli/plan', ...more]
+  return ['base', 'config', 'harness', 'report', 'library', 'cli/shell', ...more]
+}
+
+function question(...more) {
+  return ['base', 'config', 'harness', 'report', 'library/call', 'library/plan', ...more]
 }
 
 const within = (paths) => `^src/(${paths.join('|')})/`
@@ -190,6 +199,7 @@ const mayUseNode = [
   'engine/process',
   'harness',
   'tools/(verify|fsck|learn|doctor|production)',
+  'library',
   'cli',
 ]
 const mayUsePureNode = ['protocol/sasl', 'engine/(storage|tree|server)']

@@ -21,7 +21,7 @@ const COMMAND_LINE = 'cli/main'
 const UP = 'cli/run-up'
 const CHUNKS = 'chunks'
 const UPLOT = 'node_modules/uplot'
-/** Runs in a browser. `src/cli/shell/page-assets.ts` reads the result. */
+/** Runs in a browser. `src/library/call/page-assets.ts` reads the result. */
 const PAGE = 'report/document/html/browser/page'
 
 const isPreparing = process.argv.includes('--prepare')

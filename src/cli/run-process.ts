@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs'
 
 import { ZktuneError } from '../base/kernel/errors.ts'
+import type { Environment } from '../library/call/caller.ts'
 import { EXIT } from './shell/failure.ts'
 import { Interrupt, onlyReads } from './shell/interrupt.ts'
 import { watchNpmParent } from './shell/npm-parent.ts'
@@ -8,7 +9,6 @@ import type { Progress } from './shell/progress.ts'
 import { reportFailure, runCli } from './run.ts'
 import type { Shell } from './shell/shell.ts'
 import { terminalOf } from './shell/terminal.ts'
-import type { Environment } from './shell/terminal.ts'
 
 interface ProcessContext {
   /** The words after `zktune`. */

@@ -1,6 +1,7 @@
 import { CommanderError } from 'commander'
 
 import { hint, ZktuneError } from '../base/kernel/errors.ts'
+import type { AppliedSetting } from '../library/call/caller.ts'
 import { annotation, isOnGitHub } from './shell/github.ts'
 import { COMMANDS } from './shell/examples.ts'
 import type { ExitCode } from './shell/failure.ts'
@@ -10,7 +11,6 @@ import { buildProgram } from './program/program.ts'
 import { expandHome, withUsualOperands, withUsualQuestions } from './program/typed-words.ts'
 import { asksForJson } from './shell/output-form.ts'
 import { meantCommand } from './shell/meant-names.ts'
-import type { AppliedSetting } from './shell/settings.ts'
 import type { Shell } from './shell/shell.ts'
 
 /** Codes that commander throws after it has printed help or the version. */

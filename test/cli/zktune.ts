@@ -9,7 +9,8 @@ import { buildProgram } from '../../src/cli/program/program.ts'
 import { Progress } from '../../src/cli/shell/progress.ts'
 import { runCli } from '../../src/cli/run.ts'
 import type { Shell } from '../../src/cli/shell/shell.ts'
-import type { Environment, Terminal } from '../../src/cli/shell/terminal.ts'
+import type { Terminal } from '../../src/cli/shell/terminal.ts'
+import type { Environment } from '../../src/library/call/caller.ts'
 
 const TERMINAL: Terminal = { isInteractive: false, hasColour: false, hasUnicode: true, columns: 80 }
 

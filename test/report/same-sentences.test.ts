@@ -15,7 +15,7 @@ import { runsDocument } from '../../src/report/runs/runs-document.ts'
 import { CAPACITY, OPEN, RESULT, resultWith } from './bench/bench-example.ts'
 import { comparisonExample } from './compare/compare-example.ts'
 import { ASSETS, readHtml, readMarkdown, squeezed, STYLE } from './document/read-back.ts'
-import { changedDeployment } from '../../src/cli/recommend/changed-deployment.ts'
+import { changedDeployment } from '../../src/library/recommend/changed-deployment.ts'
 import { readDeployment } from '../../src/config/files/server-files.ts'
 import { recommendationWith, START } from './recommend/recommendation-example.ts'
 

@@ -8,7 +8,7 @@ import { factChanges } from '../../config/production/record-diff.ts'
 import { isRecordText, readRecord } from '../../config/production/record-file.ts'
 import { recordDiffDocument, recordDiffText } from '../../report/config/production-document.ts'
 import { terminalText } from '../../report/document/terminal.ts'
-import type { DiffFlags } from '../shell/options.ts'
+import type { DiffFlags } from '../../library/call/options.ts'
 import { documentOf, recordsText } from '../shell/output-form.ts'
 import type { Shell } from '../shell/shell.ts'
 

@@ -8,7 +8,7 @@ import { TABLE_DATE } from '../../config/releases/release-lines.ts'
 import { releaseNotice } from '../../config/releases/release-notice.ts'
 import { bugDocument, bugRecords, releaseDocument } from '../../report/config/release-document.ts'
 import { terminalText } from '../../report/document/terminal.ts'
-import type { ExplainFlags } from '../shell/options.ts'
+import type { ExplainFlags } from '../../library/call/options.ts'
 import { documentOf, recordsText } from '../shell/output-form.ts'
 import type { Shell } from '../shell/shell.ts'
 

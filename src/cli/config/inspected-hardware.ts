@@ -19,7 +19,7 @@ import {
 } from '../../tools/production/machine-figures.ts'
 import { profileNameFor, saveProfile } from '../shell/new-profile.ts'
 import type { Shell } from '../shell/shell.ts'
-import type { Inspected } from './inspected.ts'
+import type { Inspected } from '../../library/config/inspected.ts'
 
 export interface CountedServer extends TimedServer {
   /** The answer to `envi`; empty without one. */

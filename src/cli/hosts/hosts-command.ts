@@ -11,7 +11,7 @@ import { remotePackage, type PackageSource } from '../../harness/hosts/kubernete
 import { planPods, type PodPlan } from '../../harness/hosts/kubernetes/pod-plan.ts'
 import type { ExitCode } from '../shell/failure.ts'
 import { EXIT } from '../shell/failure.ts'
-import type { HostsFlags } from '../shell/options.ts'
+import type { HostsFlags } from '../../library/call/options.ts'
 import { ownPackage, readPackage } from './own-package.ts'
 import type { Shell } from '../shell/shell.ts'
 

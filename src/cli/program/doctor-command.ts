@@ -1,6 +1,6 @@
 import { withFlags } from '../shell/declared-option.ts'
-import { DOCTOR_FLAGS } from '../shell/flags/doctor-flags.ts'
-import type { DoctorFlags } from '../shell/options.ts'
+import { DOCTOR_FLAGS } from '../../library/call/flags/doctor-flags.ts'
+import type { DoctorFlags } from '../../library/call/options.ts'
 import type { ProgramContext } from './program-context.ts'
 
 export function addDoctorCommand({ program, shell, onDone }: ProgramContext): void {

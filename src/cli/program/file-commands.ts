@@ -1,6 +1,6 @@
 import { withFlags } from '../shell/declared-option.ts'
-import { DIFF_FLAGS, EXPLAIN_FLAGS, LINT_FLAGS, PROFILES_FLAGS } from '../shell/flags/file-flags.ts'
-import type { DiffFlags, ExplainFlags, LintFlags, ProfilesFlags } from '../shell/options.ts'
+import { DIFF_FLAGS, EXPLAIN_FLAGS, LINT_FLAGS, PROFILES_FLAGS } from '../../library/call/flags/file-flags.ts'
+import type { DiffFlags, ExplainFlags, LintFlags, ProfilesFlags } from '../../library/call/options.ts'
 import type { ProgramContext } from './program-context.ts'
 
 /** Commands that read configuration files and start nothing. */

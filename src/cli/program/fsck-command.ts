@@ -1,6 +1,6 @@
 import { withFlags } from '../shell/declared-option.ts'
-import { FSCK_FLAGS } from '../shell/flags/verify-flags.ts'
-import type { FsckFlags } from '../shell/options.ts'
+import { FSCK_FLAGS } from '../../library/call/flags/verify-flags.ts'
+import type { FsckFlags } from '../../library/call/options.ts'
 import type { ProgramContext } from './program-context.ts'
 
 export function addFsckCommand({ program, shell, onDone }: ProgramContext): void {

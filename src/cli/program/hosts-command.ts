@@ -1,6 +1,6 @@
 import { withFlags } from '../shell/declared-option.ts'
-import { KUBERNETES_FLAGS } from '../shell/flags/server-flags.ts'
-import type { HostsFlags } from '../shell/options.ts'
+import { KUBERNETES_FLAGS } from '../../library/call/flags/server-flags.ts'
+import type { HostsFlags } from '../../library/call/options.ts'
 import type { ProgramContext } from './program-context.ts'
 
 export function addHostsCommand({ program, shell, onDone }: ProgramContext): void {

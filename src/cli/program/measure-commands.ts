@@ -1,6 +1,6 @@
 import { withFlags } from '../shell/declared-option.ts'
-import { BENCH_FLAGS, COMPARE_FLAGS, DISK_FLAGS } from '../shell/flags/measure-flags.ts'
-import type { BenchFlags, CompareFlags, DiskFlags } from '../shell/options.ts'
+import { BENCH_FLAGS, COMPARE_FLAGS, DISK_FLAGS } from '../../library/call/flags/measure-flags.ts'
+import type { BenchFlags, CompareFlags, DiskFlags } from '../../library/call/options.ts'
 import type { ProgramContext } from './program-context.ts'
 
 export function addMeasureCommands({ program, shell, onDone }: ProgramContext): void {

@@ -1,6 +1,6 @@
 import { withFlags } from '../shell/declared-option.ts'
-import { CLEAN_FLAGS, HISTORY_FLAGS, REPORT_FLAGS, RERUN_FLAGS } from '../shell/flags/saved-run-flags.ts'
-import type { CleanFlags, HistoryFlags, ReportFlags, RerunFlags } from '../shell/options.ts'
+import { CLEAN_FLAGS, HISTORY_FLAGS, REPORT_FLAGS, RERUN_FLAGS } from '../../library/call/flags/saved-run-flags.ts'
+import type { CleanFlags, HistoryFlags, ReportFlags, RerunFlags } from '../../library/call/options.ts'
 import type { ProgramContext } from './program-context.ts'
 
 const RUN = 'latest (default), previous, a name from zktune history or a part of it, a folder, or a file from --json'

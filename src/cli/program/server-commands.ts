@@ -1,6 +1,12 @@
 import { withFlags } from '../shell/declared-option.ts'
-import { CERTS_FLAGS, INSPECT_FLAGS, INSTALL_FLAGS, SERVER_FLAGS, UP_FLAGS } from '../shell/flags/server-flags.ts'
-import type { CertsFlags, InspectFlags, InstallFlags, ServerFlags, UpFlags } from '../shell/options.ts'
+import {
+  CERTS_FLAGS,
+  INSPECT_FLAGS,
+  INSTALL_FLAGS,
+  SERVER_FLAGS,
+  UP_FLAGS,
+} from '../../library/call/flags/server-flags.ts'
+import type { CertsFlags, InspectFlags, InstallFlags, ServerFlags, UpFlags } from '../../library/call/options.ts'
 import type { ProgramContext } from './program-context.ts'
 
 export function addServerCommands({ program, shell, onDone }: ProgramContext): void {

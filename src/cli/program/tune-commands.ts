@@ -1,6 +1,6 @@
 import { withFlags } from '../shell/declared-option.ts'
-import { KNOBS_FLAGS, RECOMMEND_FLAGS } from '../shell/flags/tune-flags.ts'
-import type { KnobsFlags, RecommendRunFlags } from '../shell/options.ts'
+import { KNOBS_FLAGS, RECOMMEND_FLAGS } from '../../library/call/flags/tune-flags.ts'
+import type { KnobsFlags, RecommendRunFlags } from '../../library/call/options.ts'
 import type { ProgramContext } from './program-context.ts'
 
 export function addTuneCommands({ program, shell, onDone }: ProgramContext): void {

@@ -1,6 +1,6 @@
 import { withFlags } from '../shell/declared-option.ts'
-import { VERIFY_FLAGS } from '../shell/flags/verify-flags.ts'
-import type { VerifyFlags } from '../shell/options.ts'
+import { VERIFY_FLAGS } from '../../library/call/flags/verify-flags.ts'
+import type { VerifyFlags } from '../../library/call/options.ts'
 import type { ProgramContext } from './program-context.ts'
 
 export function addVerifyCommand({ program, shell, onDone }: ProgramContext): void {

@@ -1,6 +1,6 @@
 import { withFlags } from '../shell/declared-option.ts'
-import { DERIVE_FLAGS, RECORD_FLAGS } from '../shell/flags/workload-flags.ts'
-import type { RecordFlags, WorkloadFlags } from '../shell/options.ts'
+import { DERIVE_FLAGS, RECORD_FLAGS } from '../../library/call/flags/workload-flags.ts'
+import type { RecordFlags, WorkloadFlags } from '../../library/call/options.ts'
 import type { ProgramContext } from './program-context.ts'
 
 export function addWorkloadCommand({ program, shell, onDone }: ProgramContext): void {

@@ -25,17 +25,22 @@ import type { DeployedServer } from '../../config/deployment/deployment.ts'
 import { ServerView } from '../../config/deployment/server-view.ts'
 import { hideSecrets } from '../../config/zoocfg/secrets.ts'
 import { readZooCfg } from '../../config/zoocfg/zoo-cfg.ts'
-import { runPlan } from '../plan/run-plan.ts'
+import { runPlan } from '../../library/plan/run-plan.ts'
 import type { ExitCode } from '../shell/failure.ts'
 import { EXIT } from '../shell/failure.ts'
-import { askServers } from '../config/inspected.ts'
-import type { Inspected } from '../config/inspected.ts'
-import type { RecommendFlags } from '../shell/options.ts'
-import { readPlan } from '../plan/plan-source.ts'
-import { lineOf, OUTPUT_DEFAULT, refuseUsed, writeRecommendation } from './recommendation-folder.ts'
-import { releaseOf } from '../plan/release-flag.ts'
+import { askServers } from '../../library/config/inspected.ts'
+import type { Inspected } from '../../library/config/inspected.ts'
+import type { RecommendFlags } from '../../library/call/options.ts'
+import { readPlan } from '../../library/plan/plan-source.ts'
+import {
+  lineOf,
+  OUTPUT_DEFAULT,
+  refuseUsed,
+  writeRecommendation,
+} from '../../library/recommend/recommendation-folder.ts'
+import { releaseOf } from '../../library/plan/release-flag.ts'
 import type { Shell } from '../shell/shell.ts'
-import { averageWritesOf, withFirstLogDir } from './search-space-flags.ts'
+import { averageWritesOf, withFirstLogDir } from '../../library/recommend/search-space-flags.ts'
 import { terminalText } from '../../report/document/terminal.ts'
 
 /** Flags that only a search uses. */

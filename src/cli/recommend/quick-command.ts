@@ -21,16 +21,22 @@ import { changedFiles, newFiles } from '../../report/recommend/quick/quick-files
 import { PAGE_FILE, REPORT_FILE, RESULT_FILE } from '../../report/recommend/recommendation-files.ts'
 import { provisionOf, serverCountIn } from '../../tools/recommend/quick/provision-of.ts'
 import { quickAnswer, type QuickAnswer } from '../../tools/recommend/quick/quick-answer.ts'
-import { releaseNotices } from '../config/release-notices.ts'
-import { readProduction } from '../plan/production-source.ts'
-import { releaseOf, targetRelease } from '../plan/release-flag.ts'
-import type { RecommendFlags } from '../shell/options.ts'
-import { pageAssets } from '../shell/page-assets.ts'
+import { releaseNotices } from '../../library/config/release-notices.ts'
+import { readProduction } from '../../library/plan/production-source.ts'
+import { releaseOf, targetRelease } from '../../library/plan/release-flag.ts'
+import type { RecommendFlags } from '../../library/call/options.ts'
+import { pageAssets } from '../../library/call/page-assets.ts'
 import type { Shell } from '../shell/shell.ts'
-import { deploymentWith } from './changed-deployment.ts'
-import { statedSizes } from './quick-flags.ts'
-import { lineOf, OUTPUT_DEFAULT, refuseUsed, unusedName, writeRecommendation } from './recommendation-folder.ts'
-import { configIn } from './recommendation-output.ts'
+import { deploymentWith } from '../../library/recommend/changed-deployment.ts'
+import { statedSizes } from '../../library/recommend/quick-flags.ts'
+import {
+  lineOf,
+  OUTPUT_DEFAULT,
+  refuseUsed,
+  unusedName,
+  writeRecommendation,
+} from '../../library/recommend/recommendation-folder.ts'
+import { configIn } from '../../library/recommend/recommendation-output.ts'
 import { listedSizeChanges } from '../../tools/recommend/recommendation.ts'
 
 const FACT_FLAGS = [

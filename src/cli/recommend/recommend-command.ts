@@ -30,28 +30,41 @@ import type { RecommendTask } from '../../tools/recommend/recommend-task.ts'
 import type { Recommendation } from '../../tools/recommend/recommendation.ts'
 import { runRecommendation } from '../../tools/recommend/run-recommendation.ts'
 import { boundedByDisk } from '../../tools/recommend/space/disk-bounds.ts'
-import { hasApache } from '../plan/installed-apache.ts'
-import { openHosts } from '../plan/plan-hosts.ts'
-import { sourceOf, withSources } from '../plan/plan-source.ts'
-import { noteState } from '../plan/plan-state.ts'
-import { readAgain } from '../plan/production-again.ts'
-import { absoluteInputs, readProduction, type ProductionFlags } from '../plan/production-source.ts'
+import { hasApache } from '../../library/plan/installed-apache.ts'
+import { openHosts } from '../../library/plan/plan-hosts.ts'
+import { sourceOf, withSources } from '../../library/plan/plan-source.ts'
+import { noteState } from '../../library/plan/plan-state.ts'
+import { readAgain } from '../../library/plan/production-again.ts'
+import { absoluteInputs, readProduction, type ProductionFlags } from '../../library/plan/production-source.ts'
 import { EXIT, type ExitCode } from '../shell/failure.ts'
-import type { RecommendFlags } from '../shell/options.ts'
-import { pageAssets } from '../shell/page-assets.ts'
+import type { RecommendFlags } from '../../library/call/options.ts'
+import { pageAssets } from '../../library/call/page-assets.ts'
 import type { Shell } from '../shell/shell.ts'
 import { adviseRemote } from './advise-command.ts'
-import { rehearseChanges } from './change-rehearsal.ts'
-import type { GivenFiles } from './changed-deployment.ts'
+import { rehearseChanges } from '../../library/recommend/change-rehearsal.ts'
+import type { GivenFiles } from '../../library/recommend/changed-deployment.ts'
 import { knownBugs } from './quick-command.ts'
-import { withoutSecrets } from './pinned-settings.ts'
-import type { Session } from './recommend-session.ts'
-import { givenNames, lineOf, OUTPUT_DEFAULT, refuseUsed, resumeCommand, unusedName } from './recommendation-folder.ts'
-import { writeOutput } from './recommendation-output.ts'
-import { hostOf, probeHostDisks, probeLogDisks } from './recommending-host.ts'
-import { extendBudget, readSavedSearch, type SavedSearch } from './saved-search.ts'
-import { decisionsOf, otherStart, taskOf, withKnownChanges, type PreparedSearch } from './search-task.ts'
-import { TuningProgress } from './tuning-progress.ts'
+import { withoutSecrets } from '../../library/recommend/pinned-settings.ts'
+import type { Session } from '../../library/recommend/recommend-session.ts'
+import {
+  givenNames,
+  lineOf,
+  OUTPUT_DEFAULT,
+  refuseUsed,
+  resumeCommand,
+  unusedName,
+} from '../../library/recommend/recommendation-folder.ts'
+import { writeOutput } from '../../library/recommend/recommendation-output.ts'
+import { hostOf, probeHostDisks, probeLogDisks } from '../../library/recommend/recommending-host.ts'
+import { extendBudget, readSavedSearch, type SavedSearch } from '../../library/recommend/saved-search.ts'
+import {
+  decisionsOf,
+  otherStart,
+  taskOf,
+  withKnownChanges,
+  type PreparedSearch,
+} from '../../library/recommend/search-task.ts'
+import { TuningProgress } from '../../library/recommend/tuning-progress.ts'
 
 /** Written by zktune 0.1.0. */
 const PRAVEGA_FILE = 'kubernetes/pravega.yaml'

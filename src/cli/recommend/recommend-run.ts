@@ -4,24 +4,24 @@ import { resolve } from 'node:path'
 import { errorText } from '../../base/kernel/errors.ts'
 import { gather, throwProblems, type Problem } from '../../base/kernel/problems.ts'
 import { commandLine } from '../../base/text/command-line.ts'
+import { withoutDefaults } from '../../library/call/caller.ts'
 import { checkExports, writeExports } from '../shell/export-files.ts'
 import { EXIT, type ExitCode } from '../shell/failure.ts'
-import type { RecommendFlags, RecommendRunFlags } from '../shell/options.ts'
+import type { RecommendFlags, RecommendRunFlags } from '../../library/call/options.ts'
 import { extensionOf } from '../shell/output-form.ts'
-import { resultsParent } from '../shell/results-place.ts'
-import { withoutDefaults } from '../shell/settings.ts'
+import { resultsParent } from '../../library/call/results-place.ts'
 import type { Shell } from '../shell/shell.ts'
 import { recommendQuickly } from './quick-command.ts'
-import { calculationFlags } from './quick-flags.ts'
+import { calculationFlags } from '../../library/recommend/quick-flags.ts'
 import { recommend } from './recommend-command.ts'
-import { OUTPUT_DEFAULT } from './recommendation-folder.ts'
+import { OUTPUT_DEFAULT } from '../../library/recommend/recommendation-folder.ts'
 import {
   readRecommendation,
   RECOMMENDATION_ENDINGS,
   recommendationForms,
   saveRecommendation,
   type SavedRecommendation,
-} from './saved-recommendation.ts'
+} from '../../library/recommend/saved-recommendation.ts'
 
 interface RecommendRun {
   readonly code: ExitCode

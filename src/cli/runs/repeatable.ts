@@ -1,7 +1,7 @@
 import { throwProblems, type Problem } from '../../base/kernel/problems.ts'
 import { HIDDEN } from '../../base/kernel/secret.ts'
 import type { Plan } from '../../config/profile/plan.ts'
-import { readPlan } from '../plan/plan-source.ts'
+import { readPlan } from '../../library/plan/plan-source.ts'
 import type { Shell } from '../shell/shell.ts'
 
 /**

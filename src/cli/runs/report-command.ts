@@ -15,11 +15,11 @@ import type { HistoryDocument } from '../shell/documents.ts'
 import { checkExports, writeExports } from '../shell/export-files.ts'
 import type { ExitCode } from '../shell/failure.ts'
 import { EXIT } from '../shell/failure.ts'
-import type { HistoryFlags, ReportFlags } from '../shell/options.ts'
+import type { HistoryFlags, ReportFlags } from '../../library/call/options.ts'
 import { extensionOf, recordsText } from '../shell/output-form.ts'
-import { pageAssets } from '../shell/page-assets.ts'
+import { pageAssets } from '../../library/call/page-assets.ts'
 import { benchRecords } from '../shell/plain-records.ts'
-import { resultsParent } from '../shell/results-place.ts'
+import { resultsParent } from '../../library/call/results-place.ts'
 import type { Shell } from '../shell/shell.ts'
 import { compareDocument } from '../../report/compare/compare-document.ts'
 import { blocksOf, type Document } from '../../report/document/document.ts'
@@ -30,7 +30,7 @@ import {
   RECOMMENDATION_ENDINGS,
   recommendationForms,
   savedDocument,
-} from '../recommend/saved-recommendation.ts'
+} from '../../library/recommend/saved-recommendation.ts'
 import { findRun } from './saved-runs.ts'
 import { damageAt, explained } from './damaged-result.ts'
 

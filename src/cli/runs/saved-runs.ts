@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import { commandLine } from '../../base/text/command-line.ts'
 import { RESULT_FILE } from '../../harness/measure/run-record.ts'
-import { resultsParent } from '../shell/results-place.ts'
+import { resultsParent } from '../../library/call/results-place.ts'
 import type { Shell } from '../shell/shell.ts'
 
 /** Places from the end, among the runs with a result. */

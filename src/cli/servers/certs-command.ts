@@ -9,7 +9,7 @@ import { certsDocument } from '../../report/servers/certs-document.ts'
 import { canBeHost } from '../../config/zoocfg/host-name.ts'
 import type { ExitCode } from '../shell/failure.ts'
 import { EXIT } from '../shell/failure.ts'
-import type { CertsFlags } from '../shell/options.ts'
+import type { CertsFlags } from '../../library/call/options.ts'
 import type { Shell } from '../shell/shell.ts'
 import { terminalText } from '../../report/document/terminal.ts'
 

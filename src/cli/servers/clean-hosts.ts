@@ -1,7 +1,7 @@
 import { AgentConnection } from '../../harness/hosts/agent-connection.ts'
 import { gather, type Problem } from '../../base/kernel/problems.ts'
 import type { CleanedHost } from '../shell/documents.ts'
-import { readHosts } from '../plan/plan-hosts.ts'
+import { readHosts } from '../../library/plan/plan-hosts.ts'
 import type { Shell } from '../shell/shell.ts'
 
 /**

@@ -4,9 +4,9 @@ import { cachedReleases } from '../../harness/ensemble/apache/find-zookeeper.ts'
 import { APACHE_ARCHIVE, checksumIn, fromArchive } from '../../harness/ensemble/apache/install/from-archive.ts'
 import { fromMaven } from '../../harness/ensemble/apache/install/from-maven.ts'
 import { installRelease, type ReleaseSource } from '../../harness/ensemble/apache/install/install-release.ts'
-import { versionToInstall } from '../plan/chosen-release.ts'
+import { versionToInstall } from '../../library/plan/chosen-release.ts'
 import { EXIT, type ExitCode } from '../shell/failure.ts'
-import type { InstallFlags } from '../shell/options.ts'
+import type { InstallFlags } from '../../library/call/options.ts'
 import type { Shell } from '../shell/shell.ts'
 
 /** Prints only the folder on stdout, so that a script can use it. Without a release, it lists the installed ones. */

@@ -6,7 +6,7 @@ import { readDiskArgument } from '../../base/kernel/disk-model.ts'
 import { errorText } from '../../base/kernel/errors.ts'
 import type { ExitCode } from '../shell/failure.ts'
 import { EXIT } from '../shell/failure.ts'
-import type { ServerFlags } from '../shell/options.ts'
+import type { ServerFlags } from '../../library/call/options.ts'
 import { readGivenFile } from '../../config/files/profile-files.ts'
 import type { Shell } from '../shell/shell.ts'
 

@@ -1,4 +1,4 @@
-import type { Environment } from './terminal.ts'
+import type { Environment } from '../../library/call/caller.ts'
 
 /** Whether this is a GitHub Actions job, which shows annotations beside the tested change. */
 export function isOnGitHub(environment: Environment): boolean {

@@ -1,6 +1,5 @@
 import { readFileSync } from 'node:fs'
-
-import type { Environment } from './terminal.ts'
+import type { Environment } from '../../library/call/caller.ts'
 
 const POLL_MS = 500
 const ANCESTORS_MAX = 6

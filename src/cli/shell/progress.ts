@@ -1,19 +1,8 @@
 import { seconds } from '../../base/text/numbers.ts'
 import { durationText } from '../../base/kernel/duration-text.ts'
+import type { ProgressListener, Step } from '../../library/call/caller.ts'
 import { sparkline } from '../../report/document/sparkline.ts'
 import { wrappedMessage, type Terminal } from './terminal.ts'
-
-/** The current state, as the progress line shows it. */
-interface Step {
-  /** For people: `starting 3 servers`, `measuring`. */
-  readonly phase: string
-  /** Planned length of the phase in milliseconds; null: unknown. */
-  readonly totalMs: number | null
-  /** Current throughput; null while there is no load. */
-  readonly opsPerSecond: number | null
-  /** Current 99th percentile of latency in microseconds; null or absent: unknown. */
-  readonly p99Us?: number | null
-}
 
 /** At most 5 Hz: avoids flicker and keeps the CPU free for the measurement. */
 const REDRAW_MS = 200
@@ -33,7 +22,7 @@ interface ProgressOptions {
 }
 
 /** A terminal gets one line that is redrawn; a file or pipe gets one plain line per phase. */
-export class Progress {
+export class Progress implements ProgressListener {
   readonly #terminal: Terminal
   readonly #write: (text: string) => void
   readonly #nowMs: () => number

@@ -15,18 +15,9 @@ import { truthOf } from '../../base/kernel/quantity.ts'
 import { isFlagFor } from '../../config/profile/engine-flags.ts'
 import { ENGINES } from '../../config/profile/engine.ts'
 import type { EngineKind } from '../../config/profile/engine.ts'
+import type { AppliedSetting, Environment } from '../../library/call/caller.ts'
 import { hasSetting } from './declared-option.ts'
 import { FORMATS } from './output-form.ts'
-import type { Environment } from './terminal.ts'
-
-/** A value that was set outside the command line. */
-export interface AppliedSetting {
-  /** `--engine` */
-  readonly flag: string
-  readonly value: string
-  /** `ZKTUNE_ENGINE`, `zktune.ini:3` */
-  readonly origin: string
-}
 
 /** A value in one file or variable. */
 interface Given {
@@ -88,14 +79,6 @@ export function applySettings(
   }
   throwProblems(problems)
   return applied
-}
-
-/** Only the flags of the command line. */
-export function withoutDefaults<T extends object>(flags: T, settings: readonly AppliedSetting[]): Partial<T> {
-  const names = settings.map(({ flag }) =>
-    flag.slice(2).replaceAll(/-([a-z])/g, (_, letter: string) => letter.toUpperCase()),
-  )
-  return Object.fromEntries(Object.entries(flags).filter(([name]) => !names.includes(name))) as Partial<T>
 }
 
 /** The engine of the run; null: the command has no --engine, or the name is unknown. */

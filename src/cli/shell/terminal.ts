@@ -1,4 +1,5 @@
 import { wrapped } from '../../base/text/wrap.ts'
+import type { Environment } from '../../library/call/caller.ts'
 
 /** The capabilities of stdout or stderr. */
 export interface Terminal {
@@ -12,8 +13,6 @@ export interface Terminal {
   /** False: `columns` is only the default. */
   readonly hasWidth?: boolean
 }
-
-export type Environment = Readonly<Record<string, string | undefined>>
 
 const COLUMNS_DEFAULT = 80
 

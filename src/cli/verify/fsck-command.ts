@@ -1,11 +1,11 @@
 import { readOneServer } from '../../config/files/server-files.ts'
-import { releaseOf } from '../plan/release-flag.ts'
+import { releaseOf } from '../../library/plan/release-flag.ts'
 import { checkData } from '../../tools/fsck/fsck.ts'
 import { fsckDocument, fsckVerdicts } from '../../report/verify/fsck-document.ts'
 import type { FsckDocument } from '../shell/documents.ts'
 import type { ExitCode } from '../shell/failure.ts'
 import { EXIT } from '../shell/failure.ts'
-import type { FsckFlags } from '../shell/options.ts'
+import type { FsckFlags } from '../../library/call/options.ts'
 import type { Shell } from '../shell/shell.ts'
 import { terminalText } from '../../report/document/terminal.ts'
 

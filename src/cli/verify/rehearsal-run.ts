@@ -1,5 +1,5 @@
 /** `zktune verify --change-to`, `--change-to-home` and `--change-to-version`. */
-import { noteSlowerMachine } from '../plan/slower-machine.ts'
+import { noteSlowerMachine } from '../../library/plan/slower-machine.ts'
 import { errorText, ZktuneError } from '../../base/kernel/errors.ts'
 import { gather, throwProblems, type Problem } from '../../base/kernel/problems.ts'
 import { refuseUnlessCan } from '../../config/profile/engine.ts'
@@ -7,12 +7,12 @@ import type { Plan, WantedRelease } from '../../config/profile/plan.ts'
 import { findZooKeeper } from '../../harness/ensemble/apache/find-zookeeper.ts'
 import { plannedChange, wholeDeployment, type ChangeSide } from '../../tools/verify/rehearsal/planned-change.ts'
 import { accountOf, rehearse, REHEARSAL_SESSIONS } from '../../tools/verify/rehearsal/rehearse.ts'
-import { versionToInstall } from '../plan/chosen-release.ts'
-import { hasApache } from '../plan/installed-apache.ts'
-import { noteState } from '../plan/plan-state.ts'
-import { ignoredInRehearsal } from '../shell/ignore-flag.ts'
+import { versionToInstall } from '../../library/plan/chosen-release.ts'
+import { hasApache } from '../../library/plan/installed-apache.ts'
+import { noteState } from '../../library/plan/plan-state.ts'
+import { ignoredInRehearsal } from '../../library/call/ignore-flag.ts'
 import type { Shell } from '../shell/shell.ts'
-import type { VerifyFlags } from '../shell/options.ts'
+import type { VerifyFlags } from '../../library/call/options.ts'
 
 const WITHOUT_APACHE = {
   name: 'Apache ZooKeeper',

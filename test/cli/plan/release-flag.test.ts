@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { targetRelease } from '../../../src/cli/plan/release-flag.ts'
+import { targetRelease } from '../../../src/library/plan/release-flag.ts'
 
 test('the files of a search are for --zookeeper-version, then for the installed release, then for 3.8', () => {
   expect(targetRelease('3.10', '3.9.6')).toEqual({ release: { major: 3, minor: 10 }, version: '3.10' })

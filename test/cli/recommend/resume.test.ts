@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import * as assets from '../../../src/cli/shell/page-assets.ts'
+import * as assets from '../../../src/library/call/page-assets.ts'
 import { zktune } from '../zktune.ts'
 
 /** A search that zktune 0.1.0 began, with its starting file; FOLDER stands for the working directory. */

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { Progress } from '../../../src/cli/shell/progress.ts'
-import { TuningProgress } from '../../../src/cli/recommend/tuning-progress.ts'
+import { TuningProgress } from '../../../src/library/recommend/tuning-progress.ts'
 import type { Budget } from '../../../src/tools/recommend/budget.ts'
 
 /** The lines of a search with 13 trials. */

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
-import type { Environment } from '../../../src/cli/shell/terminal.ts'
+import type { Environment } from '../../../src/library/call/caller.ts'
 import { zktune, zktuneIn, type Ran } from '../zktune.ts'
 
 let folder: string

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { pageAssets } from '../../../src/cli/shell/page-assets.ts'
+import { pageAssets } from '../../../src/library/call/page-assets.ts'
 import type { BenchResult } from '../../../src/harness/measure/bench-result.ts'
 import { benchDocument } from '../../../src/report/bench/bench-document.ts'
 import { compareDocument } from '../../../src/report/compare/compare-document.ts'

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, realpathSync, rmSync
 import { tmpdir } from 'node:os'
 import { dirname, join, relative } from 'node:path'
 
-import { writeOutput } from '../../../src/cli/recommend/recommendation-output.ts'
+import { writeOutput } from '../../../src/library/recommend/recommendation-output.ts'
 import { readDeployment } from '../../../src/config/files/server-files.ts'
 import type { Document } from '../../../src/report/document/document.ts'
 import type { Recommendation } from '../../../src/tools/recommend/recommendation.ts'

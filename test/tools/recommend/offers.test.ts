@@ -5,7 +5,7 @@ import { afterAll, describe, expect, test } from 'vitest'
 
 import { RealDisk } from '../../../src/base/io/real-disk.ts'
 import { Secret } from '../../../src/base/kernel/secret.ts'
-import { extendBudget } from '../../../src/cli/recommend/saved-search.ts'
+import { extendBudget } from '../../../src/library/recommend/saved-search.ts'
 import { markdownText } from '../../../src/report/document/markdown.ts'
 import { continueCommand } from '../../../src/report/recommend/check-command.ts'
 import { freshZooCfg } from '../../../src/report/recommend/files/zoo-cfg-file.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { readPlan } from '../../../../src/cli/plan/plan-source.ts'
+import { readPlan } from '../../../../src/library/plan/plan-source.ts'
 import { runTrial } from '../../../../src/harness/trial/trial.ts'
 
 // The load has 1,000 znodes of 8 KiB.

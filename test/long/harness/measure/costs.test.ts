@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { readPlan, type PlanSource } from '../../../../src/cli/plan/plan-source.ts'
+import { readPlan, type PlanSource } from '../../../../src/library/plan/plan-source.ts'
 import { withJvmOption } from '../../../../src/config/profile/jvm-options.ts'
 import { overlaidPlan } from '../../../../src/config/profile/plan-overlay.ts'
 import type { Plan } from '../../../../src/config/profile/plan.ts'

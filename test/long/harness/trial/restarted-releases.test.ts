@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync, readlinkSync } from 'node:fs'
 import { afterEach, expect, test, vi } from 'vitest'
-import { readPlan } from '../../../../src/cli/plan/plan-source.ts'
+import { readPlan } from '../../../../src/library/plan/plan-source.ts'
 import { isKnownTo } from '../../../../src/config/catalogue/known-since.ts'
 import { releaseOfVersion } from '../../../../src/config/catalogue/release.ts'
 import { overlaidPlan } from '../../../../src/config/profile/plan-overlay.ts'

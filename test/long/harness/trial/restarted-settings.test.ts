@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { readPlan } from '../../../../src/cli/plan/plan-source.ts'
+import { readPlan } from '../../../../src/library/plan/plan-source.ts'
 import { overlaidPlan } from '../../../../src/config/profile/plan-overlay.ts'
 import { RESTART_SETTINGS } from '../../../../src/harness/ensemble/apache/restart-settings.ts'
 import type { Ensemble } from '../../../../src/harness/ensemble/ensemble.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { readPlan } from '../../../../src/cli/plan/plan-source.ts'
+import { readPlan } from '../../../../src/library/plan/plan-source.ts'
 import { rehearse } from '../../../../src/tools/verify/rehearsal/rehearse.ts'
 import { leftIn, processesIn } from '../../../integration/command-line.ts'
 import { rehearseChange } from '../../../integration/tools/verify/rehearsed-change.ts'

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { parseAllDocuments } from 'yaml'
 
-import { withReadBack } from '../../../../src/cli/recommend/container-read-back.ts'
+import { withReadBack } from '../../../../src/library/recommend/container-read-back.ts'
 import type { Plan } from '../../../../src/config/profile/plan.ts'
 import type { ContainerInput } from '../../../../src/report/recommend/files/container-settings.ts'
 import { containerFiles } from '../../../../src/report/recommend/files/containers.ts'

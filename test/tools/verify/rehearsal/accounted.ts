@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { readPlan } from '../../../../src/cli/plan/plan-source.ts'
+import { readPlan } from '../../../../src/library/plan/plan-source.ts'
 import { plannedChange, wholeDeployment } from '../../../../src/tools/verify/rehearsal/planned-change.ts'
 import type { DeployedSide } from '../../../../src/tools/verify/rehearsal/planned-change.ts'
 import { accountOf } from '../../../../src/tools/verify/rehearsal/rehearse.ts'

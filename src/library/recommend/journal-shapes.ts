@@ -19,7 +19,7 @@ import {
   wholeFrom,
   type Shape,
 } from '../../base/kernel/shape.ts'
-import { publishedMisfitIn, publishedShape } from '../shell/published-shape.ts'
+import { publishedMisfitIn, publishedShape } from '../call/published-shape.ts'
 
 const TIME_MS = numberFrom(0, Number.MAX_SAFE_INTEGER)
 const FLAG = anyOf(TEXT, BOOLEAN, listOf(TEXT))

@@ -4,7 +4,7 @@ import type { AppliedFix } from '../../tools/recommend/fixed-start.ts'
 import type { RecommendTask } from '../../tools/recommend/recommend-task.ts'
 import type { PlannedChange } from '../../tools/recommend/known/known-change.ts'
 import type { PromisingChange } from '../../tools/recommend/space/promising-changes.ts'
-import type { RecommendFlags } from '../shell/options.ts'
+import type { RecommendFlags } from '../call/options.ts'
 
 /** The first record of the journal: everything that is needed to resume the search. */
 export interface Session {

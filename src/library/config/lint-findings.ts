@@ -9,10 +9,10 @@ import { ALL_HARDENING, isHardening } from '../../config/lint/hardening.ts'
 import { filesOfServer, ignoreComments } from '../../config/lint/ignore-comments.ts'
 import { lintConclusions } from '../../config/lint/lint.ts'
 import { securityConclusions, worstFirst } from '../../config/lint/security/security-risks.ts'
-import { ignoredRules, knownRule } from '../shell/ignore-flag.ts'
+import type { Caller } from '../call/caller.ts'
+import { ignoredRules, knownRule } from '../call/ignore-flag.ts'
 import { releaseFor, releaseOf } from '../plan/release-flag.ts'
-import type { LintFlags } from '../shell/options.ts'
-import type { Shell } from '../shell/shell.ts'
+import type { LintFlags } from '../call/options.ts'
 
 interface Reported extends Conclusions {
   readonly ignoredCount: number
@@ -23,9 +23,9 @@ export function reportedFindings(
   servers: readonly DeployedServer[],
   texts: UserFiles,
   flags: LintFlags,
-  shell: Shell,
+  caller: Caller,
 ): Reported {
-  const everywhere = ignoredRules(flags.ignore, shell)
+  const everywhere = ignoredRules(flags.ignore, caller)
   const byFile = rulesInComments(servers, texts)
   // For findings about a file that does not exist, such as myid.
   const ofAnyFile = new Set([...byFile.values()].flatMap((rules) => [...rules]))

@@ -8,11 +8,11 @@ import type { Problem } from '../../base/kernel/problems.ts'
 import { costsMs } from '../../harness/measure/costs/planned-costs.ts'
 import { costsAmong } from '../../harness/measure/metric.ts'
 import { errorText } from '../../base/kernel/errors.ts'
+import type { Caller } from '../call/caller.ts'
 import { noteState } from './plan-state.ts'
 import { openHosts } from './plan-hosts.ts'
-import { resultsParent } from '../shell/results-place.ts'
-import type { BenchFlags } from '../shell/options.ts'
-import type { Shell } from '../shell/shell.ts'
+import { resultsParent } from '../call/results-place.ts'
+import type { BenchFlags } from '../call/options.ts'
 
 /** Usual time to measure the disk, start an ensemble and create the znodes. */
 const STARTUP_MS = 3_000
@@ -36,10 +36,10 @@ export async function runPlan(
   plan: Plan,
   flags: PlanRunFlags,
   options: PlanRunOptions,
-  shell: Shell,
+  caller: Caller,
 ): Promise<PlanRun> {
-  await using hosts = await openHosts(plan, shell)
-  return await runOn(hosts, hosts?.planned(plan) ?? plan, flags, options, shell)
+  await using hosts = await openHosts(plan, caller)
+  return await runOn(hosts, hosts?.planned(plan) ?? plan, flags, options, caller)
 }
 
 function expectedMs(plan: Plan, { costs = [], thresholds = [] }: PlanRunOptions): number {
@@ -53,7 +53,7 @@ async function runOn(
   plan: Plan,
   flags: PlanRunFlags,
   options: PlanRunOptions,
-  { progress, signal, environment }: Shell,
+  { progress, signal, environment }: Caller,
 ): Promise<PlanRun> {
   let hasLeftSomething = false
   let kept: string | null = null

@@ -8,9 +8,9 @@ import { listedChanges } from '../../tools/recommend/listed-changes.ts'
 import type { Recommendation, RehearsedChanges } from '../../tools/recommend/recommendation.ts'
 import type { ChangeSide } from '../../tools/verify/rehearsal/planned-change.ts'
 import { rehearse, REHEARSAL_SESSIONS } from '../../tools/verify/rehearsal/rehearse.ts'
+import type { Caller } from '../call/caller.ts'
 import { readPlan } from '../plan/plan-source.ts'
-import type { RecommendFlags } from '../shell/options.ts'
-import type { Shell } from '../shell/shell.ts'
+import type { RecommendFlags } from '../call/options.ts'
 import { changedDeployment, type GivenFiles } from './changed-deployment.ts'
 import { withStartingJvm } from './starting-jvm.ts'
 
@@ -25,7 +25,7 @@ export async function rehearseChanges(
     flags,
     timeLimitMs,
   }: { readonly given: GivenFiles; readonly flags: RecommendFlags; readonly timeLimitMs?: number | undefined },
-  { progress, signal }: Shell,
+  { progress, signal }: Caller,
 ): Promise<RehearsedChanges> {
   const { plan, tuning, host, seed, quick, offers = [] } = recommendation
   const isByRestart = ({ key }: { readonly key: string }): boolean => !NOT_BY_RESTART.includes(key)

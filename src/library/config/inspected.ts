@@ -14,8 +14,8 @@ import { diagnose } from '../../tools/doctor/diagnose.ts'
 import type { Incident } from '../../tools/doctor/diagnosis.ts'
 import { noInputs, type Inputs } from '../../tools/doctor/input/read-inputs.ts'
 import { addRunningServers } from '../../tools/doctor/input/running-servers.ts'
+import type { Caller } from '../call/caller.ts'
 import { readServers, refuseSilence, type CounterReadings, type ReadingOptions } from '../plan/read-servers.ts'
-import type { Shell } from '../shell/shell.ts'
 import { releaseNotices } from './release-notices.ts'
 
 export interface Inspected {
@@ -37,10 +37,10 @@ export interface Inspected {
 export async function askServers(
   connect: string,
   access: RemoteAccess,
-  shell: Shell,
+  caller: Caller,
   options: ReadingOptions = {},
 ): Promise<Inspected> {
-  const { running, readings } = await readServers(connect, access, shell, options)
+  const { running, readings } = await readServers(connect, access, caller, options)
   refuseSilence(running.reports, connect)
   const inputs = noInputs()
   addRunningServers(inputs, running)

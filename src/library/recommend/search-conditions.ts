@@ -10,7 +10,7 @@ import { withoutHeldKnobs } from '../../tools/recommend/space/held-knobs.ts'
 import type { PromisingChange } from '../../tools/recommend/space/promising-changes.ts'
 import type { SearchSpace } from '../../tools/recommend/space/search-space.ts'
 import { activitiesOf } from '../../tools/recommend/space/workload-activities.ts'
-import type { RecommendFlags } from '../shell/options.ts'
+import type { RecommendFlags } from '../call/options.ts'
 import type { SavedSearch } from './saved-search.ts'
 
 const FAST_PROFILE = 'local-nvme'

@@ -4,7 +4,7 @@ import { join, resolve } from 'node:path'
 import { commandLine } from '../../base/text/command-line.ts'
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import { whatIsAt } from '../../config/files/profile-files.ts'
-import type { Environment } from './terminal.ts'
+import type { Environment } from './caller.ts'
 
 /**
  * The folder of saved runs. The default follows the XDG base directory specification.

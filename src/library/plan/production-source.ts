@@ -12,7 +12,7 @@ import { readStatedFlags, withStatedValues } from '../../config/production/state
 import { accessFlagsOf, readAccessFlags } from '../../config/profile/remote-flags.ts'
 import type { FROM_ACCESS_FLAGS, PRODUCTION_FLAGS } from '../../config/profile/run-flags.ts'
 import type { InputAnswer } from '../../tools/doctor/input/read-inputs.ts'
-import type { Shell } from '../shell/shell.ts'
+import type { Caller } from '../call/caller.ts'
 
 export type ProductionFlags = FlagValues<typeof PRODUCTION_FLAGS> &
   FlagValues<typeof FROM_ACCESS_FLAGS> & { readonly config?: string; readonly engine?: string }
@@ -54,10 +54,10 @@ export function absoluteInputs(inputs: readonly string[]): readonly string[] {
 /** Reads the record, for `readPlan`. */
 export async function withProduction<Flags extends ProductionFlags>(
   flags: Flags,
-  shell: Shell,
+  caller: Caller,
   options: ProductionOptions,
 ): Promise<Flags & { readonly production?: Production }> {
-  const production = await readProduction(flags, shell, options)
+  const production = await readProduction(flags, caller, options)
   return production === null ? flags : { ...flags, production }
 }
 
@@ -69,18 +69,18 @@ export async function withProduction<Flags extends ProductionFlags>(
  */
 export async function readProduction(
   flags: ProductionFlags,
-  shell: Shell,
+  caller: Caller,
   options: ProductionOptions,
 ): Promise<Production | null> {
   const problems: Problem[] = []
   const values = readStatedFlags(flags, problems)
   const inputs = flags.from ?? []
   const hasAddresses = inputs.some(isAddress)
-  checkFlags(flags, hasAddresses || options.live !== undefined, shell, problems)
+  checkFlags(flags, hasAddresses || options.live !== undefined, caller, problems)
   throwProblems(problems)
   const hasInputs = inputs.length > 0 || options.live !== undefined
   if (!hasInputs && Object.values(values).every((value) => value === null)) return null
-  const recorded = hasInputs ? await readInputs(flags, shell, options) : UNKNOWN_PRODUCTION
+  const recorded = hasInputs ? await readInputs(flags, caller, options) : UNKNOWN_PRODUCTION
   const given: Readonly<Record<string, string | boolean | undefined>> = {
     '--tree': flags.tree,
     '--watches': flags.watches,
@@ -100,7 +100,7 @@ export function metricsPortOf({ metricsPort }: Pick<ProductionFlags, 'metricsPor
   return (metricsPort === undefined ? null : gather(problems, () => parseCount(metricsPort, limits))) ?? METRICS_PORT
 }
 
-function checkFlags(flags: ProductionFlags, hasServers: boolean, { settings }: Shell, problems: Problem[]): void {
+function checkFlags(flags: ProductionFlags, hasServers: boolean, { settings }: Caller, problems: Problem[]): void {
   const refuse = (where: string, what: string, mend: string): void =>
     void problems.push({ code: 'UsageConflict', where, what, mend })
   const isTyped = (flag: string): boolean => !settings.some((setting) => setting.flag === flag)
@@ -137,12 +137,12 @@ function checkFlags(flags: ProductionFlags, hasServers: boolean, { settings }: S
   }
 }
 
-async function readInputs(flags: ProductionFlags, shell: Shell, options: ProductionOptions): Promise<Production> {
-  const { progress, signal } = shell
+async function readInputs(flags: ProductionFlags, caller: Caller, options: ProductionOptions): Promise<Production> {
+  const { progress, signal } = caller
   const inputs = flags.from ?? []
   const { readProductionFiles } = await import('../../tools/production/read-production.ts')
   const connect = connectStringOf(inputs)
-  const live = connect === '' ? [] : await liveAnswers(connect, flags, shell)
+  const live = connect === '' ? [] : await liveAnswers(connect, flags, caller)
   const { facts, snapshot, notes } = await readProductionFiles(
     [...new Set(inputs.filter((input) => !isAddress(input)))],
     {
@@ -150,7 +150,7 @@ async function readInputs(flags: ProductionFlags, shell: Shell, options: Product
       mayBeEmpty: inputs.length === 0,
       serverCount: options.serverCount ?? serverCountOf(flags.config),
       configurationFix: (file) => configurationFix(options.command, file),
-      stdin: () => shell.streams().input,
+      stdin: () => caller.streams().input,
       signal,
       onFile: (file) => {
         if (progress.isInteractive) progress.show({ phase: `reading ${file}`, totalMs: null, opsPerSecond: null })
@@ -162,23 +162,23 @@ async function readInputs(flags: ProductionFlags, shell: Shell, options: Product
   return { inputs, growth: 1, ...facts, ...(snapshot === null ? {} : { snapshot }) }
 }
 
-async function liveAnswers(connect: string, flags: ProductionFlags, shell: Shell): Promise<readonly InputAnswer[]> {
+async function liveAnswers(connect: string, flags: ProductionFlags, caller: Caller): Promise<readonly InputAnswer[]> {
   const problems: Problem[] = []
   const access = readAccessFlags(flags, problems)
   const metricsPort = metricsPortOf(flags, problems)
   throwProblems(problems)
   const { readServers, refuseSilence } = await import('./read-servers.ts')
   const { liveAnswersOf } = await import('../../tools/doctor/input/running-servers.ts')
-  const { running } = await readServers(connect, access, shell, {
+  const { running } = await readServers(connect, access, caller, {
     overMs: READING_MS,
     metricsPort,
   })
   refuseSilence(running.reports, connect)
   for (const { endpoint, silence, counters, notes } of running.reports) {
-    if (silence !== null) shell.progress.note(`Warning: ${endpoint} is not in the record. ${notes[0] ?? ''}`)
+    if (silence !== null) caller.progress.note(`Warning: ${endpoint} is not in the record. ${notes[0] ?? ''}`)
     else if (counters === null) {
       const fix = 'Add mntr to 4lw.commands.whitelist, or name --admin-port or --metrics-port.'
-      shell.progress.note(
+      caller.progress.note(
         `Warning: ${endpoint} allows only srvr, so its data size and watches are unknown. Fix: ${fix}`,
       )
     }

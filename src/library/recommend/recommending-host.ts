@@ -10,7 +10,7 @@ import type { RecommendingHost } from '../../tools/recommend/recommendation.ts'
 import { readZooCfg } from '../../config/zoocfg/zoo-cfg.ts'
 import { cgroupCores, cgroupMemoryBytes } from '../../base/io/cgroup.ts'
 import { freeBytesAt, usableCores, usableMemoryBytes } from '../../base/io/machine-room.ts'
-import type { RecommendFlags } from '../shell/options.ts'
+import type { RecommendFlags } from '../call/options.ts'
 
 /** Per folder. */
 const PROBE_MS = 400

@@ -7,7 +7,7 @@ import { readAccess } from '../../harness/ensemble/remote/remote-access.ts'
 import { basicCountersAt, countersAt, environmentsAt, reportsOf } from '../../harness/ensemble/remote/server-report.ts'
 import type { AskOptions, ServerReport } from '../../harness/ensemble/remote/server-report.ts'
 import type { RunningServers } from '../../tools/doctor/input/running-servers.ts'
-import type { Shell } from '../shell/shell.ts'
+import type { Caller } from '../call/caller.ts'
 
 const ASK_TIMEOUT_MS = 3_000
 /** Time between two readings of the counters, for the current request rate. */
@@ -31,7 +31,7 @@ export interface ReadingOptions {
 export async function readServers(
   connect: string,
   access: RemoteAccess,
-  { progress, signal }: Shell,
+  { progress, signal }: Caller,
   { overMs = RATE_OVER_MS, metricsPort = null }: ReadingOptions,
 ): Promise<{ readonly running: RunningServers; readonly readings: CounterReadings }> {
   const { adminPort } = access

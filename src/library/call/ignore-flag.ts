@@ -8,11 +8,11 @@ import { findKnob } from '../../config/catalogue/catalogue.ts'
 import { RULE_IDS } from '../../config/lint/ignore-comments.ts'
 import { PROMISES, type PromiseName } from '../../tools/verify/audit/audit-history.ts'
 import { ignoreName, REHEARSAL_PARTS } from '../../tools/verify/rehearsal/request-names.ts'
-import type { Shell } from './shell.ts'
+import type { Caller } from './caller.ts'
 
 /** @throws ZktuneError UnknownName */
-export function ignoredPromises(names: readonly string[] | undefined, shell: Shell): readonly PromiseName[] {
-  return ownNames(names, shell, isOfAnyRehearsal).map((name) => {
+export function ignoredPromises(names: readonly string[] | undefined, caller: Caller): readonly PromiseName[] {
+  return ownNames(names, caller, isOfAnyRehearsal).map((name) => {
     const promise = promiseNamed(name)
     if (promise !== null) return promise
     throw new ZktuneError('UnknownName', {
@@ -30,9 +30,9 @@ export function ignoredPromises(names: readonly string[] | undefined, shell: She
 export function ignoredInRehearsal(
   names: readonly string[] | undefined,
   untested: readonly string[],
-  shell: Shell,
+  caller: Caller,
 ): { readonly ignored: readonly PromiseName[]; readonly accepted: readonly string[] } {
-  const all = ownNames(names, shell, () => false)
+  const all = ownNames(names, caller, () => false)
   const accepted = all.filter((name) => promiseNamed(name) === null).map(ignoreName)
   const own = untested.map(ignoreName)
   const unknown = accepted.find((name) => !isOfAnyRehearsal(name) && !own.includes(name))
@@ -45,10 +45,10 @@ export function ignoredInRehearsal(
 }
 
 /** @throws ZktuneError UnknownName */
-export function ignoredRules(names: readonly string[] | undefined, shell: Shell): readonly string[] {
+export function ignoredRules(names: readonly string[] | undefined, caller: Caller): readonly string[] {
   const isOfVerify = (name: string): boolean =>
     promiseNamed(name) !== null || (isOfAnyRehearsal(name) && !RULE_IDS.includes(name))
-  return ownNames(names, shell, isOfVerify).map((name) => knownRule(name, '--ignore'))
+  return ownNames(names, caller, isOfVerify).map((name) => knownRule(name, '--ignore'))
 }
 
 /** @throws ZktuneError UnknownName */
@@ -63,7 +63,7 @@ export function knownRule(name: string, where: string): string {
 
 function ownNames(
   names: readonly string[] | undefined,
-  { settings }: Shell,
+  { settings }: Caller,
   isOfOtherCommand: (name: string) => boolean,
 ): readonly string[] {
   const isShared = settings.some(({ flag }) => flag === '--ignore')

@@ -6,7 +6,7 @@ import { STDIN } from '../../config/files/profile-files.ts'
 import { FACT_KINDS } from '../../config/production/fact-kinds.ts'
 import type { Facts, Production, SourceSnapshot } from '../../config/production/production.ts'
 import type { Plan } from '../../config/profile/plan.ts'
-import type { Shell } from '../shell/shell.ts'
+import type { Caller } from '../call/caller.ts'
 import { isAddress, readProduction } from './production-source.ts'
 
 const COMPARED = ['znodes', 'dataBytes', 'watches', 'connections', 'readsPerSecond', 'writesPerSecond'] as const
@@ -17,21 +17,21 @@ const CHANGE_SHARE_MIN = 0.1
  *
  * @throws ZktuneError or InvalidInput if the run needs a snapshot, and none can be read
  */
-export async function readAgain(earlier: Production, shell: Shell): Promise<Production> {
+export async function readAgain(earlier: Production, caller: Caller): Promise<Production> {
   const { inputs, workingFolder = '', snapshot } = earlier
   const files = inputs
     .filter((input) => input !== STDIN && !isAddress(input))
     .map((file) => resolve(workingFolder, file))
   const read = (from: readonly string[]): Promise<Production | null> =>
-    readProduction({ from }, shell, { command: 'rerun' })
+    readProduction({ from }, caller, { command: 'rerun' })
   const now = await read(files).catch((error: unknown) => {
     if (!(error instanceof ZktuneError) || error.code === 'Interrupted') throw error
     const what = `${error.what}. The earlier run took ${snapshot === undefined ? 'its figures' : 'its data'} from there`
     if (snapshot !== undefined) throw new ZktuneError(error.code, { where: error.where, what, mend: NEW_RUN })
-    shell.progress.note(`Warning: ${error.where}: ${what}, and this run uses the saved ones.`)
+    caller.progress.note(`Warning: ${error.where}: ${what}, and this run uses the saved ones.`)
     return null
   })
-  if (now !== null && files.length === inputs.length) noteChanges(earlier, now, shell)
+  if (now !== null && files.length === inputs.length) noteChanges(earlier, now, caller)
   if (snapshot === undefined) return earlier
   const hasNewer = now?.snapshot?.file !== snapshot.file && existsSync(snapshot.file)
   const found = (hasNewer ? await read([snapshot.file]) : now)?.snapshot
@@ -42,16 +42,16 @@ export async function readAgain(earlier: Production, shell: Shell): Promise<Prod
       mend: NEW_RUN,
     })
   if (found.file !== snapshot.file)
-    shell.progress.note(`${snapshot.file} is gone, so the data comes from ${found.file}.`)
+    caller.progress.note(`${snapshot.file} is gone, so the data comes from ${found.file}.`)
   return { ...earlier, snapshot: found }
 }
 
 const NEW_RUN = 'Restore it, or start a new run with --from.'
 
 /** For saved plans, which all have the same record. */
-export async function withSourceAgain(plans: readonly Plan[], shell: Shell): Promise<readonly Plan[]> {
+export async function withSourceAgain(plans: readonly Plan[], caller: Caller): Promise<readonly Plan[]> {
   const earlier = plans[0]?.production
-  const snapshot = earlier && (await readAgain(earlier, shell)).snapshot
+  const snapshot = earlier && (await readAgain(earlier, caller)).snapshot
   return snapshot === undefined ? plans : plans.map((plan) => withSnapshot(plan, snapshot))
 }
 
@@ -61,7 +61,7 @@ function withSnapshot(plan: Plan, snapshot: SourceSnapshot): Plan {
   return { ...plan, production: { ...production, snapshot }, state: { ...state, tree: { ...state.tree, snapshot } } }
 }
 
-function noteChanges(earlier: Production, now: Facts, { progress }: Shell): void {
+function noteChanges(earlier: Production, now: Facts, { progress }: Caller): void {
   const changed = COMPARED.filter((name) => {
     const before = earlier[name]
     const after = now[name]

@@ -5,9 +5,8 @@ import { sizeText } from '../../base/text/numbers.ts'
 import type { Deployment } from '../../config/deployment/deployment.ts'
 import { MIB } from '../../config/sizing/memory.ts'
 import { membersOf, viewOf, type StatedSizes } from '../../tools/recommend/quick/provision-of.ts'
-import type { RecommendFlags, RecommendRunFlags } from '../shell/options.ts'
-import { withoutDefaults } from '../shell/settings.ts'
-import type { Shell } from '../shell/shell.ts'
+import { withoutDefaults, type Caller } from '../call/caller.ts'
+import type { RecommendFlags, RecommendRunFlags } from '../call/options.ts'
 import { dashed, givenNames } from './recommendation-folder.ts'
 
 /** In a settings file or a variable, these describe test servers and not production. */
@@ -29,8 +28,8 @@ const OF_A_CALCULATION = [...ONLY_TYPED, ...OF_PRODUCTION, ...OF_SIZING, ...OF_A
 const SIZE_LIMITS = { min: 16 * MIB, max: 2 ** 50 }
 
 /** Without the settings of a search from files and variables. Such a flag on the command line is a problem. */
-export function calculationFlags(given: RecommendRunFlags, shell: Shell, problems: Problem[]): RecommendRunFlags {
-  const typed = givenNames(withoutDefaults(given, shell.settings))
+export function calculationFlags(given: RecommendRunFlags, caller: Caller, problems: Problem[]): RecommendRunFlags {
+  const typed = givenNames(withoutDefaults(given, caller.settings))
   const refuse = (where: string, what: string, mend: string): void =>
     void problems.push({ code: 'UsageConflict', where, what, mend })
   for (const name of typed.filter((each) => !OF_A_CALCULATION.includes(each))) {

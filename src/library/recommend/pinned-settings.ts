@@ -11,7 +11,7 @@ import { shownValue } from '../../config/zoocfg/secrets.ts'
 import { jvmValueOf } from '../../tools/recommend/read-back.ts'
 import type { RecommendTask } from '../../tools/recommend/recommend-task.ts'
 import { shownPin } from '../../tools/recommend/space/search-space.ts'
-import type { RecommendFlags } from '../shell/options.ts'
+import type { RecommendFlags } from '../call/options.ts'
 
 /** For the journal, and for commands that are printed. */
 export function withoutSecrets(flags: RecommendFlags): RecommendFlags {

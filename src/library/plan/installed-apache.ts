@@ -1,7 +1,7 @@
 import { installedVersion } from '../../harness/ensemble/apache/find-zookeeper.ts'
-import type { Shell } from '../shell/shell.ts'
+import type { Caller } from '../call/caller.ts'
 
 /** Whether `--engine apache` works without more flags. */
-export function hasApache({ environment }: Pick<Shell, 'environment'>): boolean {
+export function hasApache({ environment }: Pick<Caller, 'environment'>): boolean {
   return installedVersion({ home: null, environment }) !== null
 }

@@ -24,7 +24,7 @@ import { savedRecommendationDocument } from '../../report/recommend/saved-docume
 import { JOURNAL_FILE } from '../../tools/recommend/journal.ts'
 import type { Recommendation } from '../../tools/recommend/recommendation.ts'
 import { readRecord } from '../../tools/recommend/trial-log.ts'
-import { pageAssets } from '../shell/page-assets.ts'
+import { pageAssets } from '../call/page-assets.ts'
 
 export const RECOMMENDATION_ENDINGS = ['.json', '.md', '.html'] as const
 

@@ -8,14 +8,14 @@ import type { Budget } from '../../tools/recommend/budget.ts'
 import type { TuningStage } from '../../tools/recommend/tuning/tuning-task.ts'
 import { METRICS_OF } from '../../tools/recommend/known/known-result.ts'
 import { valueText } from '../../tools/recommend/known/metric-effect.ts'
-import type { Progress } from '../shell/progress.ts'
 import type { BenchProgress } from '../../harness/measure/bench-progress.ts'
+import type { ProgressListener } from '../call/caller.ts'
 
 const SHOWN_FOR = { ...METRICS_OF, ordinary: ['all.p99', 'heap.live', 'snapshot.size', 'disk.writtenPerDay'] }
 
 /** Prints a line per completed trial and, on a terminal, a progress line. */
 export class TuningProgress {
-  readonly #progress: Progress
+  readonly #progress: ProgressListener
   #metric: string
   #stage = 'baseline'
   #expected: number | null = null
@@ -32,7 +32,7 @@ export class TuningProgress {
   #isOver = false
 
   /** @param metric the metric of the objective */
-  constructor(progress: Progress, metric: string, budget: Budget) {
+  constructor(progress: ProgressListener, metric: string, budget: Budget) {
     this.#progress = progress
     this.#limit = budget.kind === 'trials' ? budget.count : null
     this.#metric = metric

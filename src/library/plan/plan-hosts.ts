@@ -6,7 +6,7 @@ import { hasUserData } from '../../config/profile/plan-traits.ts'
 import type { Plan } from '../../config/profile/plan.ts'
 import { counted } from '../../base/text/numbers.ts'
 import { readGivenFile } from '../../config/files/profile-files.ts'
-import type { Shell } from '../shell/shell.ts'
+import type { Caller } from '../call/caller.ts'
 
 /** @throws InvalidInput; ZktuneError BadConfigValue when the file cannot be read */
 export function readHosts(file: string): HostsFile {
@@ -19,21 +19,21 @@ export function readHosts(file: string): HostsFile {
  * @returns null for a plan without hosts
  * @throws InvalidInput with the problems of all hosts
  */
-export async function openHosts(plan: Plan, shell: Shell): Promise<ConnectedHosts | null> {
+export async function openHosts(plan: Plan, caller: Caller): Promise<ConnectedHosts | null> {
   const { hosts } = plan
   if (hosts === undefined) return null
   const file = readHosts(hosts.file)
   const names = [...new Set([...file.servers, ...file.load])]
   const count = names.length
   if (hasUserData(plan)) {
-    shell.progress.note(`Your data goes to these machines: ${names.join(', ')}. Only your user can read it there.`)
+    caller.progress.note(`Your data goes to these machines: ${names.join(', ')}. Only your user can read it there.`)
   }
-  shell.progress.show({ phase: `connecting to ${counted(count, 'host')}`, totalMs: null, opsPerSecond: null })
+  caller.progress.show({ phase: `connecting to ${counted(count, 'host')}`, totalMs: null, opsPerSecond: null })
   const { ConnectedHosts: Hosts } = await import('../../harness/hosts/connected-hosts.ts')
-  return await Hosts.open(file, agentOptions(shell))
+  return await Hosts.open(file, agentOptions(caller))
 }
 
-function agentOptions({ version, signal }: Pick<Shell, 'version' | 'signal'>): HostsOptions {
-  const main = new URL(import.meta.url.endsWith('.ts') ? '../main.ts' : '../main.js', import.meta.url)
+function agentOptions({ version, signal }: Pick<Caller, 'version' | 'signal'>): HostsOptions {
+  const main = new URL(import.meta.url.endsWith('.ts') ? '../../cli/main.ts' : '../../cli/main.js', import.meta.url)
   return { version, signal, localAgent: [process.execPath, ...nodeArguments(main), 'agent'] }
 }

@@ -1,11 +1,11 @@
 import type { Plan } from '../../config/profile/plan.ts'
 import { slowerMachineWarning } from '../../harness/measure/slower-machine.ts'
-import type { Shell } from '../shell/shell.ts'
+import type { Caller } from '../call/caller.ts'
 
 /** For commands that do not measure the disk anyway. */
 export async function noteSlowerMachine(
   plan: Plan,
-  { progress, signal }: Pick<Shell, 'progress' | 'signal'>,
+  { progress, signal }: Pick<Caller, 'progress' | 'signal'>,
 ): Promise<void> {
   const warning = await slowerMachineWarning(plan, signal)
   if (warning !== null) progress.note(`Warning: ${warning}`)

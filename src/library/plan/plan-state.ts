@@ -4,7 +4,7 @@ import type { Plan } from '../../config/profile/plan.ts'
 import { hasUserData } from '../../config/profile/plan-traits.ts'
 import { fittedState, roomOfOne } from '../../config/profile/state-fit.ts'
 import { scaleText } from '../../config/profile/state-text.ts'
-import type { Shell } from '../shell/shell.ts'
+import type { Caller } from '../call/caller.ts'
 
 /**
  * Scales the state down to what this machine can hold. Hosts do that when they are connected.
@@ -22,7 +22,7 @@ export function fittedHere(plan: Plan, servers = plan.voters + plan.observers): 
 }
 
 /** Says, before any server starts, how much of the state the servers get and where copies of the user's data stay. */
-export function noteState(plan: Plan, isKept: boolean, { progress }: Pick<Shell, 'progress'>): void {
+export function noteState(plan: Plan, isKept: boolean, { progress }: Pick<Caller, 'progress'>): void {
   const scale = scaleText(plan)
   if (scale !== null) progress.note(`Warning: ${scale}`)
   if (isKept && hasUserData(plan)) {

@@ -8,7 +8,7 @@ import { refuseUnlessCan, type EngineKind } from '../../config/profile/engine.ts
 import type { WantedRelease } from '../../config/profile/plan.ts'
 import { cachedReleases, installedRelease } from '../../harness/ensemble/apache/find-zookeeper.ts'
 import type { Environment } from '../../harness/ensemble/apache/release-cache.ts'
-import type { AppliedSetting } from '../shell/settings.ts'
+import type { AppliedSetting } from '../call/caller.ts'
 
 interface ReleaseRequest {
   /** Null: nothing names the release of the user's servers. */
