@@ -2,12 +2,11 @@
  * Checks the result of whole tunings on the synthetic surfaces: `npm run bench -- whole-tuning --seeds 20 --budget 48`.
  *
  * Four knobs of the start are far from their defaults. Without noise, the result must not be clearly worse than a configuration that a trial
- * has measured, and its values must be defaults or round. `--earlier` uses the method of journals of version 3.
+ * has measured, and its values must be defaults or round.
  */
 import { parseArgs } from 'node:util'
 
 import { Prng } from '../../src/base/kernel/prng.ts'
-import { earlierMethod } from '../../src/tools/recommend/earlier-methods.ts'
 import { parseObjective } from '../../src/tools/recommend/objective.ts'
 import type { Point } from '../../src/tools/recommend/search/coded-space.ts'
 import { changedKeys, ConfigurationSpace } from '../../src/tools/recommend/space/configuration-space.ts'
@@ -15,7 +14,7 @@ import type { Configuration } from '../../src/tools/recommend/space/configuratio
 import { decodeText, rangeOf } from '../../src/tools/recommend/space/knob-range.ts'
 import type { SearchDimension } from '../../src/tools/recommend/space/search-space.ts'
 import { TrialLog } from '../../src/tools/recommend/trial-log.ts'
-import { CURRENT_METHOD, runTuning } from '../../src/tools/recommend/tuning/tuning.ts'
+import { runTuning } from '../../src/tools/recommend/tuning/tuning.ts'
 import { SURFACES } from './surfaces/families.ts'
 import { measured } from './surfaces/surface.ts'
 import type { Surface } from './surfaces/surface.ts'
@@ -44,10 +43,8 @@ const { values } = parseArgs({
     'first-seed': { type: 'string', default: '1' },
     budget: { type: 'string', default: '48' },
     surfaces: { type: 'string', default: Object.keys(SURFACES).join(',') },
-    earlier: { type: 'boolean', default: false },
   },
 })
-const method = values.earlier ? earlierMethod({ keepsBudget: true, keepsServers: false }) : CURRENT_METHOD
 
 console.log(`${values.seeds} seeds, budget of ${values.budget} trials`)
 for (const name of values.surfaces.split(',')) {
@@ -93,18 +90,15 @@ async function tunedOn(surface: Surface, seed: number, prng: Prng): Promise<Tune
       return Promise.resolve({ outcome: { kind: 'measured', metrics, steady: true }, startedAt: '', tookMs: 1 })
     },
   })
-  const { recommended } = await runTuning(
-    {
-      space,
-      objective: parseObjective('throughput'),
-      budget: { kind: 'trials', count: Number(values.budget) },
-      seed,
-      proposals: [space.fallbacks],
-      fixedCost: 0.3,
-      log,
-    },
-    method,
-  )
+  const { recommended } = await runTuning({
+    space,
+    objective: parseObjective('throughput'),
+    budget: { kind: 'trials', count: Number(values.budget) },
+    seed,
+    proposals: [space.fallbacks],
+    fixedCost: 0.3,
+    log,
+  })
   const truth = (point: Point): number => surface.value(point) * Math.exp(-lossAt(point))
   const best = log.records
     .map(({ configuration }) => configuration)

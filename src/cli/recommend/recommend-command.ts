@@ -45,7 +45,7 @@ import { rehearseChanges } from '../../library/recommend/change-rehearsal.ts'
 import type { GivenFiles } from '../../library/recommend/changed-deployment.ts'
 import { knownBugs } from './quick-command.ts'
 import { withoutSecrets } from '../../library/recommend/pinned-settings.ts'
-import type { Session } from '../../library/recommend/recommend-session.ts'
+import { JOURNAL_VERSION, type Session } from '../../library/recommend/recommend-session.ts'
 import {
   givenNames,
   lineOf,
@@ -56,7 +56,7 @@ import {
 } from '../../library/recommend/recommendation-folder.ts'
 import { writeOutput } from '../../library/recommend/recommendation-output.ts'
 import { hostOf, probeHostDisks, probeLogDisks } from '../../library/recommend/recommending-host.ts'
-import { extendBudget, readSavedSearch, type SavedSearch } from '../../library/recommend/saved-search.ts'
+import { readSavedSearch, renewJournal, type SavedSearch } from '../../library/recommend/saved-search.ts'
 import {
   decisionsOf,
   otherStart,
@@ -118,9 +118,9 @@ export async function recommend(given: RecommendFlags, shell: Shell): Promise<Ex
   for (const disk of host.disks) shell.progress.note(`Log device: ${diskText(disk)}.`)
   const space = boundedByDisk(task.space, host.disks, task.plan.hardware?.disk?.syncMs)
   const whole = withKnownChanges({ ...task, host, space }, sources)
-  if (given.resume !== undefined && given.budget !== undefined) extendBudget(folder, given.budget)
+  if (resumed?.finished === null) renewJournal(folder, flags.budget)
   const session: Session = {
-    schemaVersion: 4,
+    schemaVersion: JOURNAL_VERSION,
     zktune: shell.version,
     seed: task.seed,
     flags: withoutSecrets(flags),
@@ -178,8 +178,7 @@ async function search(
   noteState(task.plan, session.flags.keep === true, shell)
   for (const remark of task.plan.remarks) progress.note(errorText(remark))
   if (task.plan.warmupLimitMs !== undefined) {
-    const who =
-      task.sharedJvms?.hasOneWarmup === true ? 'The first trial warms up the JVMs' : 'Each trial warms up the servers'
+    const who = task.keepsJvms === true ? 'The first trial warms up the JVMs' : 'Each trial warms up the servers'
     progress.note(`${who} until they are steady, usually for 30 to 60 s. The budget includes this time.`)
   }
   const shown = new TuningProgress(progress, metricName(task.objective.metric), task.budget)
@@ -251,14 +250,7 @@ function readResumed(given: RecommendFlags, folder: string): SavedSearch {
       'Use --resume alone, or start a new search with another --output folder.',
     )
   }
-  const saved = readSavedSearch(folder)
-  if (names.length > 0 && !saved.makesOffers) {
-    refuse(
-      `an earlier release began the search in ${folder}, which keeps its budget and has no offers`,
-      'Use --resume alone, or start a new search with another --output folder.',
-    )
-  }
-  return saved
+  return readSavedSearch(folder, given.budget)
 }
 
 function addedOnResume({ json, printConfig, accept, budget }: RecommendFlags, saved: SavedSearch): RecommendFlags {

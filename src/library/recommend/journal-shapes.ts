@@ -20,15 +20,18 @@ import {
   type Shape,
 } from '../../base/kernel/shape.ts'
 import { publishedMisfitIn, publishedShape } from '../call/published-shape.ts'
+import { JOURNAL_VERSION } from './recommend-session.ts'
 
 const TIME_MS = numberFrom(0, Number.MAX_SAFE_INTEGER)
 const FLAG = anyOf(TEXT, BOOLEAN, listOf(TEXT))
 const ISO_TIME = textMatching(/^\d{4}-(0[1-9]|1[0-2])-(0[1-9]|[12]\d|3[01])T([01]\d|2[0-3]):[0-5]\d:[0-5]\d(\.\d+)?Z$/)
 const CHANGES = optional(listOf(recordOf(TEXT)))
+const VERSION = oneOf(Array.from({ length: JOURNAL_VERSION }, (_, index) => index + 1))
 const METRICS = recordOf(orNull(NUMBER))
 
 const SESSION = fields({
-  schemaVersion: oneOf([1, 2, 3, 4]),
+  schemaVersion: VERSION,
+  firstVersion: optional(VERSION),
   seed: wholeFrom(0),
   flags: recordOf(FLAG),
   configHash: orNull(TEXT),

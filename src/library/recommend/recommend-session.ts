@@ -6,9 +6,12 @@ import type { PlannedChange } from '../../tools/recommend/known/known-change.ts'
 import type { PromisingChange } from '../../tools/recommend/space/promising-changes.ts'
 import type { RecommendFlags } from '../call/options.ts'
 
+/** Raise it when a search asks for other trials than before. */
+export const JOURNAL_VERSION = 5
+
 /** The first record of the journal: everything that is needed to resume the search. */
 export interface Session {
-  readonly schemaVersion: 4
+  readonly schemaVersion: typeof JOURNAL_VERSION
   readonly zktune: string
   readonly seed: number
   /** With absolute paths, and without secrets. */

@@ -23,7 +23,7 @@ import { adviceDocument, type RemoteAdvice } from '../../report/recommend/remote
 import { savedRecommendationDocument } from '../../report/recommend/saved-document.ts'
 import { JOURNAL_FILE } from '../../tools/recommend/journal.ts'
 import type { Recommendation } from '../../tools/recommend/recommendation.ts'
-import { readRecord } from '../../tools/recommend/trial-log.ts'
+import { readRecord, type LoggedTrial } from '../../tools/recommend/trial-log.ts'
 import { pageAssets } from '../call/page-assets.ts'
 
 export const RECOMMENDATION_ENDINGS = ['.json', '.md', '.html'] as const
@@ -82,20 +82,22 @@ export function savedDocument(saved: SavedRecommendation): Document {
   if ('basis' in result) return savedQuickDocument(result)
   const files = result.folder !== undefined && existsSync(result.folder) ? result.folder : null
   const details = commandLine('zktune report', [saved.folder], { '--format': 'markdown' })
-  return savedRecommendationDocument(recommendationOf(result, textIn(saved, JOURNAL_FILE) ?? ''), files, details)
+  return savedRecommendationDocument(recommendationOf(result, trialsIn(saved)), files, details)
 }
 
 /** The inverse of `recommendationJson`. */
-function recommendationOf(result: RecommendDocument, journal: string): Recommendation {
+export function recommendationOf(result: RecommendDocument, records: readonly LoggedTrial[]): Recommendation {
   const start = new Map(Object.entries(result.start))
   const recommended = new Map(Object.entries(result.recommended))
-  const records = journal
-    .split('\n')
-    .flatMap((line) => (line.endsWith('}') ? (readRecord(JSON.parse(line)) ?? []) : []))
   const checks = records.filter(({ check }) => check !== undefined && check.known === undefined)
   const searched = records.filter(({ check }) => check === undefined)
   const checked = checks.length === 0 ? {} : { checks }
   return { ...result, tuning: { ...result, start, recommended, records: searched, ...checked } }
+}
+
+function trialsIn(saved: SavedRecommendation): readonly LoggedTrial[] {
+  const lines = textIn(saved, JOURNAL_FILE)?.split('\n') ?? []
+  return lines.flatMap((line) => (line.endsWith('}') ? (readRecord(JSON.parse(line)) ?? []) : []))
 }
 
 function textIn({ folder }: SavedRecommendation, name: string): string | null {

@@ -9,20 +9,21 @@ import { RealDisk } from '../../base/io/real-disk.ts'
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import { deployedSettings, type DeployedSettings, type StartingServer } from '../../config/profile/deployed-settings.ts'
 import type { Plan } from '../../config/profile/plan.ts'
+import { budgetText, parseBudget } from '../../tools/recommend/budget.ts'
 import type { FixedStart } from '../../tools/recommend/fixed-start.ts'
 import { Journal, JOURNAL_FILE } from '../../tools/recommend/journal.ts'
-import type { RecommendTask } from '../../tools/recommend/recommend-task.ts'
+import type { Recommendation } from '../../tools/recommend/recommendation.ts'
 import { readRecord, recordJson } from '../../tools/recommend/trial-log.ts'
-import { earlierMethod, JVMS_OF_VERSION_2 } from '../../tools/recommend/earlier-methods.ts'
-import { ALL_TRIALS_SHARE } from '../../tools/recommend/jvm-sharing.ts'
 import type { SpaceOptions } from '../../tools/recommend/space/search-space.ts'
-import { CURRENT_METHOD } from '../../tools/recommend/tuning/tuning.ts'
 import { checkEntries } from './journal-shapes.ts'
-import type { SearchDecisions, Session } from './recommend-session.ts'
+import { JOURNAL_VERSION, type SearchDecisions, type Session } from './recommend-session.ts'
+import { readRecommendation, recommendationOf } from './saved-recommendation.ts'
 
 /** Version 1 has no `began`, and the first journals of version 2 have no `keepsBudget`. */
 interface StoredSession extends Omit<Session, 'schemaVersion' | 'began'> {
-  readonly schemaVersion: 1 | 2 | 3 | 4
+  readonly schemaVersion: number
+  /** The version with which the search began, if that was an earlier one. */
+  readonly firstVersion?: number
   /** `startText`: the starting file with the automatic fixes, in the first journals of version 2. `keepsServers`: only in version 2. */
   readonly began?: Partial<SearchDecisions> & { readonly startText?: string | null; readonly keepsServers?: true }
 }
@@ -45,14 +46,12 @@ export interface SavedSearch extends Pick<
   readonly cachedRelease: SearchDecisions['cachedRelease']
   readonly jvm: SearchDecisions['jvm']
   readonly heapBytes: SearchDecisions['heapBytes']
-  readonly sharedJvms: RecommendTask['sharedJvms']
-  /** Null before version 3, which began to check a result under other conditions. */
-  readonly onSharedCores: SearchDecisions['onSharedCores'] | null
+  readonly keepsJvms: boolean
+  readonly onSharedCores: SearchDecisions['onSharedCores']
   readonly promising: NonNullable<SearchDecisions['promising']>
-  /** False before version 4: no known changes, no offers, and no other budget. */
-  readonly makesOffers: boolean
   readonly known: NonNullable<SearchDecisions['known']>
-  readonly method: RecommendTask['method']
+  /** The result of a search that an earlier release has finished; null: today's method decides. */
+  readonly finished: Recommendation | null
   /** Null: the same as for a new search. */
   readonly defaultBudget: string | null
 }
@@ -76,8 +75,11 @@ const WARMUP_0_1_0_MS = 2_000
 /** The default of zktune 0.1.0, which counted short trials in part. */
 const BUDGET_0_1_0 = '60 trials'
 
-/** @throws ZktuneError BadConfigValue when the folder has no journal to resume */
-export function readSavedSearch(folder: string): SavedSearch {
+/**
+ * @param budget replaces that of the search
+ * @throws ZktuneError BadConfigValue when the folder has no journal to resume
+ */
+export function readSavedSearch(folder: string, budget?: string): SavedSearch {
   const refuse = (what: string, mend: string): never => {
     throw new ZktuneError('BadConfigValue', { where: `--resume ${folder}`, what, mend })
   }
@@ -89,7 +91,7 @@ export function readSavedSearch(folder: string): SavedSearch {
   const first = entries[0] as (StoredSession & { readonly kind?: unknown }) | null | undefined
   if (first?.kind === 'session') {
     checkEntries(entries, resolve(folder, JOURNAL_FILE))
-    return migrated(first, entries)
+    return { ...migrated(first, entries), finished: finishedIn(folder, first, entries, budget) }
   }
   return refuse(
     'this folder has no journal of a tuning',
@@ -97,60 +99,77 @@ export function readSavedSearch(folder: string): SavedSearch {
   )
 }
 
+/** The folder can also have the result of a smaller budget, while the search with a larger one was interrupted. */
+function finishedIn(
+  folder: string,
+  { schemaVersion, flags }: StoredSession,
+  entries: readonly unknown[],
+  budget = flags.budget,
+): Recommendation | null {
+  if (schemaVersion === JOURNAL_VERSION || budget !== flags.budget) return null
+  const saved = readRecommendation(folder)
+  if (saved === null || !('verdict' in saved.result)) return null
+  const { result } = saved
+  const trials = entries.flatMap((entry) => readRecord(entry) ?? [])
+  const isCurrent =
+    result.trials === trials.length && (budget === undefined || result.budget === budgetText(parseBudget(budget, true)))
+  return isCurrent ? recommendationOf(result, trials) : null
+}
+
 /**
- * Gives a search another budget. Its decisions depend on the budget, so it begins again, and its trials answer the requests that come
- * again. @throws ZktuneError DiskFailed
+ * Prepares a journal for another budget, or for today's method. The requests for trials depend on both, so the search begins again, and
+ * its trials become spare ones. @throws ZktuneError DiskFailed
  */
-export function extendBudget(folder: string, budget: string): void {
+export function renewJournal(folder: string, budget: string | undefined): void {
   const { journal, entries } = Journal.open(new RealDisk(), folder)
   journal.close()
   const [session, ...later] = entries as readonly [StoredSession, ...{ readonly kind: string }[]]
-  if (session.flags.budget === budget) return
+  const { schemaVersion, firstVersion = schemaVersion, flags } = session
+  if (flags.budget === budget && schemaVersion === JOURNAL_VERSION) return
   const used = later.flatMap((entry) => readRecord(entry) ?? [])
   const unused = later
     .flatMap((entry) => readRecord(entry, 'spare-trial') ?? [])
     .filter(({ startedAt }) => !used.some((trial) => trial.startedAt === startedAt))
   const spare = [...used, ...unused].map((trial) => ({ ...recordJson(trial), kind: 'spare-trial' }))
-  const lines = [{ ...session, flags: { ...session.flags, budget } }, ...spare].map((entry) => JSON.stringify(entry))
+  const first = { ...session, schemaVersion: JOURNAL_VERSION, firstVersion, flags: { ...flags, budget } }
+  const lines = [first, ...spare].map((entry) => JSON.stringify(entry))
   writeOutputFile(resolve(folder, JOURNAL_FILE), `${lines.join('\n')}\n`)
 }
 
-function migrated(session: StoredSession, entries: readonly unknown[]): SavedSearch {
-  const { schemaVersion, began: recorded = {}, traceHash = null, ...rest } = session
+function migrated(session: StoredSession, entries: readonly unknown[]): Omit<SavedSearch, 'finished'> {
+  const { schemaVersion, firstVersion = schemaVersion, began: recorded = {}, traceHash = null, ...rest } = session
   const { startText = null, fixes = [], warmupMs = WARMUP_0_1_0_MS, warmupLimitMs, keepsBudget = false } = recorded
-  const [trial] = entries.flatMap((entry) => readRecord(entry) ?? [])
+  const [trial] = entries.flatMap((entry) => readRecord(entry) ?? readRecord(entry, 'spare-trial') ?? [])
   const searchedKeys = recorded.searchedKeys ?? (trial === undefined ? null : [...trial.configuration.keys()])
   return {
     ...rest,
     traceHash,
     fixedStart: startText === null ? null : { text: startText, fixes },
     fixes: recorded.fixes ?? null,
-    fixedRules: schemaVersion === 1 ? FIXED_BY_0_1_0 : new Set(fixes.map(({ rule }) => rule)),
+    fixedRules: firstVersion === 1 ? FIXED_BY_0_1_0 : new Set(fixes.map(({ rule }) => rule)),
     settingsOf: (server) => settingsAsBegun(session, server),
     spaceOptions: ({ settings }) => ({
       ...(searchedKeys === null ? {} : { searchedKeys }),
       // Before version 3, a malformed number was a starting value.
-      ...(schemaVersion < 3 ? { startSettings: settings } : {}),
+      ...(firstVersion < 3 ? { startSettings: settings } : {}),
     }),
     warmup: { warmupMs, ...(warmupLimitMs === undefined ? {} : { warmupLimitMs }) },
     cachedRelease: recorded.cachedRelease,
     jvm: recorded.jvm,
     heapBytes: recorded.heapBytes,
-    sharedJvms: recorded.keepsJvms === true ? ALL_TRIALS_SHARE : recorded.keepsServers && JVMS_OF_VERSION_2,
-    onSharedCores: recorded.onSharedCores ?? null,
+    keepsJvms: (recorded.keepsJvms ?? recorded.keepsServers) === true,
+    onSharedCores: recorded.onSharedCores ?? [],
     promising: recorded.promising ?? [],
-    method:
-      schemaVersion === 4
-        ? CURRENT_METHOD
-        : earlierMethod({ keepsBudget, keepsServers: recorded.keepsServers === true }),
-    makesOffers: schemaVersion >= 4,
     known: recorded.known ?? [],
     defaultBudget: keepsBudget ? null : BUDGET_0_1_0,
   }
 }
 
-function settingsAsBegun({ schemaVersion, optionsHash }: StoredSession, server: StartingServer): DeployedSettings {
-  if (schemaVersion === 1) {
+function settingsAsBegun(
+  { schemaVersion, firstVersion = schemaVersion, optionsHash }: StoredSession,
+  server: StartingServer,
+): DeployedSettings {
+  if (firstVersion === 1) {
     // That release read only the lines of the zoo.cfg, and drew no conclusions from them.
     return {
       ...deployedSettings({ ...server, jvm: null, dynamic: null }),

@@ -4,7 +4,6 @@ import { readShippedProfiles } from '../../config/files/profile-files.ts'
 import { plannedHardware } from '../../config/profile/hardware.ts'
 import { ProfileLibrary } from '../../config/profile/library.ts'
 import type { Plan } from '../../config/profile/plan.ts'
-import { ALL_TRIALS_SHARE } from '../../tools/recommend/jvm-sharing.ts'
 import type { RecommendTask } from '../../tools/recommend/recommend-task.ts'
 import { withoutHeldKnobs } from '../../tools/recommend/space/held-knobs.ts'
 import type { PromisingChange } from '../../tools/recommend/space/promising-changes.ts'
@@ -28,11 +27,11 @@ export function conditionsOf(
   whole: SearchSpace,
   plan: Plan,
   { flags, resumed, cores, promising }: ConditionInputs,
-): Pick<RecommendTask, 'space' | 'sharedJvms' | 'transfer'> {
+): Pick<RecommendTask, 'space' | 'keepsJvms' | 'transfer'> {
   const fasterDisk = fasterDiskThan(plan)
   if (resumed !== null) {
-    const { sharedJvms, onSharedCores } = resumed
-    return { space: whole, sharedJvms, transfer: onSharedCores === null ? undefined : { onSharedCores, fasterDisk } }
+    const { keepsJvms, onSharedCores } = resumed
+    return { space: whole, keepsJvms, transfer: { onSharedCores, fasterDisk } }
   }
   const keepsJvms = plan.engine === 'apache' && flags.freshJvm !== true
   const { space, onSharedCores } = withoutHeldKnobs(whole, plan, {
@@ -41,7 +40,7 @@ export function conditionsOf(
     keepsJvms,
     promising,
   })
-  return { space, sharedJvms: keepsJvms ? ALL_TRIALS_SHARE : undefined, transfer: { onSharedCores, fasterDisk } }
+  return { space, keepsJvms, transfer: { onSharedCores, fasterDisk } }
 }
 
 /** Null unless the plan emulates a slower disk, and writes to it. */

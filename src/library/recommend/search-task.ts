@@ -33,7 +33,6 @@ import { tolerableChoices, type PlanChoice } from '../../tools/recommend/space/p
 import { promisingChanges, type PromisingChange } from '../../tools/recommend/space/promising-changes.ts'
 import { searchSpaceOf } from '../../tools/recommend/space/search-space.ts'
 import { checkTolerance } from '../../tools/recommend/tolerance.ts'
-import { CURRENT_METHOD } from '../../tools/recommend/tuning/tuning.ts'
 import { type PlanSource, installedFor, readPlan } from '../plan/plan-source.ts'
 import { fittedHere } from '../plan/plan-state.ts'
 import { targetRelease } from '../plan/release-flag.ts'
@@ -89,7 +88,6 @@ export function taskOf(sources: SearchSources, machine: RecommendTask['host'] | 
   const seed = resumed?.seed ?? null
   const problems: Problem[] = []
   const isRecorded = flags.replay !== undefined || flags.speed !== undefined
-  const makesOffers = resumed?.makesOffers ?? true
   const isForProduction = flags.objective === undefined && (production?.inputs.length ?? 0) > 0
   const stated = gather(problems, () => parseObjective(flags.objective ?? (isRecorded ? 'p99' : 'throughput')))
   const constraints = [NO_ERRORS, ...(flags.slo ?? [])].flatMap(
@@ -118,7 +116,7 @@ export function taskOf(sources: SearchSources, machine: RecommendTask['host'] | 
   if (flags.servers !== undefined && hasServerLines(read)) problems.push(SERVERS_IN_FILE)
   const host = resumed?.host ?? machine ?? hostNow(flags, start?.text ?? null)
   if (stated !== null) gather(problems, () => checkObjective(stated, read))
-  const quick = makesOffers ? calculated(sources, read, problems) : null
+  const quick = calculated(sources, read, problems)
   const usualMs = read.load.kind === 'replay' ? replayTrialMs(read.load, read.durationMs) : DURATION_DEFAULT_MS
   const timed = { ...read, ...(flags.duration === undefined ? { durationMs: usualMs } : {}) }
   const plan = withStartingJvm(warmedUp(withCalculatedHeap(timed, quick, flags), flags, resumed), host, resumed)
@@ -156,14 +154,14 @@ export function taskOf(sources: SearchSources, machine: RecommendTask['host'] | 
     objective,
     constraints,
     budget,
-    method: resumed?.method ?? CURRENT_METHOD,
+    ...(resumed?.finished ? { finished: resumed.finished } : {}),
     ...conditions,
     promising,
     isForProduction,
     hasAskedKnobs:
       [flags.knobs, flags.search, flags.allowUnsafe].some((flag) => flag !== undefined) || choices.length > 0,
     ...(quick === null ? {} : { quick }),
-    ...(makesOffers ? { accepted: acceptedNames(flags.accept) } : {}),
+    accepted: acceptedNames(flags.accept),
     seed: plan.seed,
     line: lineOf(withoutSecrets(flags), plan.seed),
     zookeeperVersion: target.version,
@@ -287,12 +285,12 @@ function outcomeOf({ key, line, to }: AppliedFix): string {
 }
 
 export function decisionsOf({
-  task: { space, plan, sharedJvms, transfer, promising = [], known = [] },
+  task: { space, plan, keepsJvms, transfer, promising = [], known = [] },
   startFixes,
 }: PreparedSearch): SearchDecisions {
   return {
     keepsBudget: true,
-    ...(sharedJvms?.hasOneWarmup === true ? { keepsJvms: true } : {}),
+    ...(keepsJvms === true ? { keepsJvms: true } : {}),
     onSharedCores: transfer?.onSharedCores ?? [],
     ...(promising.length === 0 ? {} : { promising }),
     known,

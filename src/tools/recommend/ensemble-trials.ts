@@ -29,8 +29,6 @@ interface EnsembleTrialOptions extends StartingPlan {
   readonly best: () => number | null
   /** Null: every trial has new processes. */
   readonly jvms: WarmJvms | null
-  /** See `JvmSharing`. */
-  readonly failoversMax: number
   /** The disk of the alternative `faster-disk`. */
   readonly fasterDisk: DiskModel | null
   /** The machines of a plan with hosts; null: this one. */
@@ -47,7 +45,6 @@ export const FAILOVER_VOTERS_MIN = 3
 
 export function ensembleTrials(options: EnsembleTrialOptions): RunTrial {
   const { start, objective, constraints, signal, keep, onProgress, onLeftBehind, best, jvms, hosts } = options
-  let failovers = 0
   return async (request) => {
     const { configuration, fraction, number, purpose, check } = request
     const startedAt = new Date().toISOString()
@@ -57,9 +54,8 @@ export function ensembleTrials(options: EnsembleTrialOptions): RunTrial {
       // Trials for comparisons, and the given configurations, always run to the end.
       return purpose === 'search' ? hopeless(objective, soFar, share, best()) : null
     }
-    // The validation trials also measure the failover of the recommended configuration. That costs a warm JVM.
+    // The validation trials also measure the failover of the recommended configuration, unless that costs a warm JVM.
     const isRecommended = purpose === 'validation' && changedKeys(start, configuration).length > 0
-    const isAffordable = failovers < options.failoversMax
     try {
       const configured = configuredPlan(options, configuration, `trial ${number}`)
       const own = check === undefined ? configured : checkedPlan(configured, check, options.fasterDisk)
@@ -75,11 +71,10 @@ export function ensembleTrials(options: EnsembleTrialOptions): RunTrial {
         probesDisks: false,
         ...(hosts === null ? {} : { hosts }),
         ...(jvms === null ? {} : { opens: jvms.open }),
-        failover: (check?.hasFailover ?? (isRecommended && isAffordable)) && own.voters >= FAILOVER_VOTERS_MIN,
+        failover: (check?.hasFailover ?? (isRecommended && jvms === null)) && own.voters >= FAILOVER_VOTERS_MIN,
         onProgress: (progress) => onProgress(request, progress),
         onLeftBehind,
       })
-      if (isRecommended) failovers++
       const { startedAt: trialStartedAt, tookMs, lostHosts } = trial
       const lost = lostHosts === undefined ? {} : { lostHosts }
       return { outcome: outcomeOf(trial, share), startedAt: trialStartedAt, tookMs, ...lost }

@@ -8,7 +8,6 @@ import type { RunHosts } from '../../harness/measure/run-hosts.ts'
 import type { Threshold } from '../../harness/measure/threshold.ts'
 import type { Budget } from './budget.ts'
 import type { Measurements } from './final-measurements.ts'
-import type { JvmSharing } from './jvm-sharing.ts'
 import type { PlannedChange } from './known/known-change.ts'
 import type { Objective } from './objective.ts'
 import type { QuickAnswer } from './quick/quick-answer.ts'
@@ -16,7 +15,7 @@ import type { Recommendation, RehearsedChanges } from './recommendation.ts'
 import type { PromisingChange } from './space/promising-changes.ts'
 import type { SearchSpace } from './space/search-space.ts'
 import type { LoggedTrial, RunTrial, TrialRequest } from './trial-log.ts'
-import type { TuningMethod, TuningStage } from './tuning/tuning-task.ts'
+import type { TuningStage } from './tuning/tuning-task.ts'
 import type { BenchProgress } from '../../harness/measure/bench-progress.ts'
 
 export interface RecommendTask {
@@ -25,9 +24,10 @@ export interface RecommendTask {
   readonly objective: Objective
   readonly constraints: readonly Threshold[]
   readonly budget: Budget
-  readonly method: TuningMethod
-  /** Absent: every trial has new processes. */
-  readonly sharedJvms?: JvmSharing | undefined
+  /** The trials restart Apache ZooKeeper in the same JVMs, so only the first has a long warm-up. */
+  readonly keepsJvms?: boolean
+  /** The verdicts of an earlier release on all its trials. They stand, and no trial runs. */
+  readonly finished?: Pick<Recommendation, 'known' | 'tuning' | 'afterwards' | 'warmJvms'>
   /** Absent: the result is not checked under other conditions. */
   readonly transfer?: TransferOptions | undefined
   /** Tried before the search, each on top of the best configuration so far. Absent: none. */

@@ -35,7 +35,7 @@ import type { ChangeVerdict, TuningResult } from './tuning/tuning-result.ts'
 export async function runRecommendation(task: RecommendTask, options: RecommendOptions): Promise<Recommendation> {
   const { disk, folder, session, hosts, onUnsaved } = options
   const { journal, entries } = Journal.open(disk, folder)
-  await using jvms = task.sharedJvms === undefined ? null : new WarmJvms(hosts, options.onNewJvms)
+  await using jvms = task.keepsJvms !== true ? null : new WarmJvms(hosts, options.onNewJvms)
   try {
     if (entries.length === 0) journal.append({ kind: 'session', ...session })
     if (onUnsaved !== undefined) journal.onFailure(onUnsaved)
@@ -78,10 +78,9 @@ async function finalMeasurements(
   leftMs: () => number,
   { task, options, jvms }: StageContext,
 ): Promise<FinalMeasurements | null> {
+  if (task.finished !== undefined) return task.finished.afterwards
   if (!isSearched || tuning.verdict.kind === 'nothing-works') return null
   const { signal, hosts } = options
-  const isWarm = task.sharedJvms?.hasOneWarmup === true
-  if (!isWarm) await jvms?.renew()
   return await runFinalMeasurements(
     {
       plan: recommendedPlan,
@@ -99,7 +98,7 @@ async function finalMeasurements(
       onProgress: (progress) => options.onFinalMeasurement?.(progress),
       onLeftBehind: (error) => options.onLeftBehind?.(error),
       ...(hosts === undefined ? {} : { hosts }),
-      ...(jvms === null || !isWarm ? {} : { opens: jvms.open }),
+      ...(jvms === null ? {} : { opens: jvms.open }),
     },
   )
 }
@@ -111,7 +110,7 @@ interface Findings extends TrialFindings, Pick<Recommendation, 'afterwards'> {
 
 function recommendationOf(task: RecommendTask, findings: Findings): Recommendation {
   const { plan, recommendedPlan, objective, known, tuning, trials, needed, afterwards, jvms } = findings
-  const { transfer, seed, budget, sharedJvms, server, statedTree, pinned, quick } = task
+  const { transfer, seed, budget, server, statedTree, pinned, quick } = task
   const beforeSearch = trials.filter(({ check }) => check?.known?.name === null && check.load === 'full')
   // The first trial warms up the JVMs.
   const warm = beforeSearch.length > 1 ? beforeSearch.slice(1) : beforeSearch
@@ -147,7 +146,7 @@ function recommendationOf(task: RecommendTask, findings: Findings): Recommendati
     afterwards,
     ...(headroom ? { headroom } : {}),
     ...(tuning.alternatives === undefined ? {} : { alternatives: tuning.alternatives }),
-    ...(sharedJvms?.hasOneWarmup === true ? { warmJvms: { problems: [...(jvms?.problems ?? [])] } } : {}),
+    ...(task.keepsJvms === true ? { warmJvms: { problems: [...(jvms?.problems ?? [])] } } : {}),
     mends: task.mends,
     startFile: task.startFile,
     zookeeperVersion: task.zookeeperVersion,

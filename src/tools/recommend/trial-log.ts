@@ -82,7 +82,7 @@ export type RunTrial = (
 interface TrialLogOptions {
   /** Trials from the journal. */
   readonly known: readonly LoggedTrial[]
-  /** Trials of the same search with a smaller budget. Each answers one equal request. */
+  /** Trials of the same search with another budget, or from an earlier release. Each answers one equal request. */
   readonly spare?: readonly LoggedTrial[]
   readonly run: RunTrial
   /** Saves the record durably before the next trial starts. */
@@ -119,6 +119,13 @@ export class TrialLog {
     return this.#records
   }
 
+  /** The unused spare trials that explored the same knobs. They cost no time, so the search takes them all. */
+  spareOfSearch(start: Configuration): readonly LoggedTrial[] {
+    const hasSameKeys = ({ configuration }: LoggedTrial): boolean =>
+      configuration.size === start.size && [...start.keys()].every((key) => configuration.has(key))
+    return this.#spare.filter((each) => (each.purpose === 'given' || each.purpose === 'search') && hasSameKeys(each))
+  }
+
   /** Total duration of all trials so far. */
   get tookMs(): number {
     return this.#records.reduce((sum, { tookMs }) => sum + tookMs, 0)
@@ -127,6 +134,9 @@ export class TrialLog {
   /** @throws ZktuneError UsageConflict when the journal has a different trial at this position, because it belongs to another tuning */
   async trial(request: TrialRequest): Promise<LoggedTrial> {
     const number = this.#before + this.#records.length + 1
+    // A trial of the journal uses up its spare one too, so that no trial counts twice.
+    const at = this.#spare.findIndex((each) => isSameRequest(each, request))
+    const [spare] = at === -1 ? [] : this.#spare.splice(at, 1)
     const known = this.#options.known[number - 1]
     if (known !== undefined) {
       if (!isSameRequest(known, request)) throw differs(number)
@@ -134,8 +144,6 @@ export class TrialLog {
       this.#options.onRecord?.(known, true)
       return known
     }
-    const at = this.#spare.findIndex((each) => isSameRequest(each, request))
-    const [spare] = at === -1 ? [] : this.#spare.splice(at, 1)
     const ended = spare ?? (await this.#options.run({ ...request, number }))
     const record = { ...request, ...ended, number }
     this.#options.keep(record)

@@ -61,15 +61,16 @@ const SEARCH_TRIALS_LEAST = 3
 /** @param start the plan of the starting configuration */
 export async function runTrialStages(start: Plan, context: StageContext): Promise<TrialFindings> {
   const { task, options, journal, entries } = context
-  const { constraints, method } = task
+  const { constraints, finished } = task
+  const saved = entries.flatMap((entry) => readRecord(entry) ?? [])
   const knownLog = new TrialLog({
-    known: entries.flatMap((entry) => readRecord(entry) ?? []),
+    known: saved,
     spare: entries.flatMap((entry) => readRecord(entry, 'spare-trial') ?? []),
     keep: (record) => journal.append(recordJson(record)),
     ...(options.onRecord === undefined ? {} : { onRecord: options.onRecord }),
     run: trialsOf({ plan: start, start: new Map(), choices: [] }, task.objective, () => null, context),
   })
-  const known = await knownStageOf(start, knownLog, context)
+  const known = finished === undefined ? await knownStageOf(start, knownLog, context) : (finished.known ?? null)
   const made = known?.results.flatMap(({ outcome, change }) => (outcome === 'made' ? change.changes : [])) ?? []
   const objective = known?.search === 'throughput' ? parseObjective('throughput') : task.objective
   const plan = objective === task.objective ? start : { ...start, load: trialLoad(start, objective, constraints) }
@@ -80,11 +81,15 @@ export async function runTrialStages(start: Plan, context: StageContext): Promis
   const log: TrialLog = knownLog.continued(
     trialsOf(starting, objective, () => bestFigure(log.records, objective), context),
   )
-  const budget = restOf(task.budget, knownLog)
+  const budget = restOf(task.budget, knownLog.all)
   const neededMs = SEARCH_TRIALS_LEAST * expectedTrialMs(plan, task) + rehearsalMsOf(task)
   const hasTime = budget.kind === 'trials' || budget.ms >= neededMs
   const isSearched = known?.search !== 'none' && !isTooShort(task.budget) && (knownLog.all.length === 0 || hasTime)
-  const tuning = isSearched ? await search({ space, objective, budget, log }, basePlan, context) : unchanged(space)
+  const tuning =
+    finished?.tuning ??
+    (isSearched ? await search({ space, objective, budget, log }, basePlan, context) : unchanged(space))
+  const trials = finished === undefined ? [...knownLog.all, ...log.all] : saved
+  const rest = restOf(task.budget, trials)
   return {
     plan,
     basePlan,
@@ -92,9 +97,9 @@ export async function runTrialStages(start: Plan, context: StageContext): Promis
     objective,
     known,
     tuning,
-    isSearched,
-    trials: [...knownLog.all, ...log.all],
-    leftMs: method.budgetOf({ budget, log, fixedCost: 1 }).afterTrialsMs,
+    isSearched: tuning.records.length > 0,
+    trials,
+    leftMs: rest.kind === 'trials' ? Infinity : rest.ms,
   }
 }
 
@@ -126,23 +131,18 @@ interface SearchInput {
 }
 
 function search(input: SearchInput, plan: Plan, { task, options }: StageContext): Promise<TuningResult> {
-  const { seed, method, sharedJvms, transfer, host } = task
-  const isWarm = sharedJvms?.hasOneWarmup === true
-  const isOnApache = sharedJvms !== undefined || (transfer !== undefined && plan.engine === 'apache')
+  const { seed, keepsJvms = false, transfer, host } = task
   options.onStage?.({ kind: 'objective', metric: metricName(input.objective.metric) })
-  return runTuning(
-    {
-      ...input,
-      seed,
-      proposals: proposalsOf(input.space, host),
-      fixedCost: isOnApache ? FIXED_COST_APACHE : FIXED_COST,
-      transfer: transfer && transferTask(plan, transfer, isWarm),
-      laterTrialMs: isWarm ? expectedTrialMs(plan, task) : undefined,
-      rehearsalMs: rehearsalMsOf(task),
-      onStage: options.onStage,
-    },
-    method,
-  )
+  return runTuning({
+    ...input,
+    seed,
+    proposals: proposalsOf(input.space, host),
+    fixedCost: plan.engine === 'apache' ? FIXED_COST_APACHE : FIXED_COST,
+    transfer: transfer && transferTask(plan, transfer, keepsJvms),
+    laterTrialMs: keepsJvms ? expectedTrialMs(plan, task) : undefined,
+    rehearsalMs: rehearsalMsOf(task),
+    onStage: options.onStage,
+  })
 }
 
 function unchanged({ start }: ConfigurationSpace): TuningResult {
@@ -156,9 +156,9 @@ function trialsOf(
   best: () => number | null,
   { task, options, jvms }: StageContext,
 ): RunTrial {
-  const { constraints, sharedJvms, transfer } = task
+  const { constraints, transfer } = task
   if (options.run !== undefined) return options.run
-  const run = ensembleTrials({
+  return ensembleTrials({
     ...starting,
     objective,
     constraints,
@@ -168,11 +168,9 @@ function trialsOf(
     onLeftBehind: (error) => options.onLeftBehind?.(error),
     best,
     jvms,
-    failoversMax: sharedJvms?.failoversMax ?? Infinity,
     fasterDisk: transfer?.fasterDisk ?? null,
     hosts: options.hosts ?? null,
   })
-  return jvms === null || sharedJvms === undefined ? run : sharedJvms.around(run, jvms, starting.start)
 }
 
 /** The price of a known change is measured for its values, so the search leaves them alone. */
@@ -181,15 +179,15 @@ function withoutKeys(space: SearchSpace, made: readonly { readonly key: string }
   return { ...space, dimensions: space.dimensions.filter(isFree), choices: space.choices.filter(isFree) }
 }
 
-function restOf(budget: Budget, { all, tookMs }: TrialLog): Budget {
+function restOf(budget: Budget, trials: readonly LoggedTrial[]): Budget {
   return budget.kind === 'trials'
-    ? { kind: 'trials', count: budget.count - all.length }
-    : { kind: 'time', ms: budget.ms - tookMs }
+    ? { kind: 'trials', count: budget.count - trials.length }
+    : { kind: 'time', ms: trials.reduce((leftMs, { tookMs }) => leftMs - tookMs, budget.ms) }
 }
 
 /** The duration of a trial after the first one. */
-function expectedTrialMs(plan: Plan, { sharedJvms }: RecommendTask): number {
-  if (sharedJvms?.hasOneWarmup !== true) return newServersTrialMs(plan)
+function expectedTrialMs(plan: Plan, { keepsJvms }: RecommendTask): number {
+  if (keepsJvms !== true) return newServersTrialMs(plan)
   const { durationMs, warmupMs, warmupLimitMs } = plan
   return RESTART_MS + stateStartMs(plan) + (warmupLimitMs === undefined ? warmupMs : WARMUP_AGAIN_MS) + durationMs
 }

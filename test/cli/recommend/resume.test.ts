@@ -5,6 +5,10 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import * as assets from '../../../src/library/call/page-assets.ts'
+import * as realTrials from '../../../src/tools/recommend/ensemble-trials.ts'
+import * as measurements from '../../../src/tools/recommend/final-measurements.ts'
+import type { RecommendDocument } from '../../../src/report/recommend/recommendation-files.ts'
+import { readRecord } from '../../../src/tools/recommend/trial-log.ts'
 import { zktune } from '../zktune.ts'
 
 /** A search that zktune 0.1.0 began, with its starting file; FOLDER stands for the working directory. */
@@ -55,32 +59,70 @@ test('a search on Apache ZooKeeper is resumed without the JVM options and the lo
   expect(asked.stdout.split('\nNot searched')[0]).toMatch(/\njvm\.collector +\w+ +\w+, Parallel\n/)
 })
 
-// The expected figures are those that the release printed when it wrote the journal. Version 1 exceeded its budget of 20 trials.
-test.each([
-  [1, { trials: 22, spentTrials: expect.closeTo(17.8) as unknown, verdict: { kind: 'already-fine' } }],
-  [2, { trials: 29, spentTrials: expect.closeTo(29) as unknown, verdict: { kind: 'already-fine' } }],
-  [3, { trials: 29, verdict: { kind: 'better' }, recommended: { maxBatchSize: '2990', snapCount: '300' } }],
-])(
-  'a finished search with a journal of version %d repeats the same trials without a new one',
-  async (version, result) => {
-    const saved = readFileSync(new URL(`journals/finished-v${version}.ndjson`, import.meta.url), 'utf8').replaceAll(
+/** Puts the files of a search into the folder, as the release with this version of the journal has written them. */
+function finishedSearch(version: number) {
+  const [journal = '', result = ''] = ['ndjson', 'json'].map((ending) =>
+    readFileSync(new URL(`journals/finished-v${version}.${ending}`, import.meta.url), 'utf8').replaceAll(
       'FOLDER',
       folder,
+    ),
+  )
+  if (version >= 3) cpSync(new URL(`journals/v${version}.cfg`, import.meta.url), join(folder, 'zoo.cfg'))
+  writeFileSync(join(folder, 'adv', 'journal.ndjson'), journal)
+  writeFileSync(join(folder, 'adv', 'result.json'), result)
+  // The script of the report page exists only after a build.
+  vi.spyOn(assets, 'pageAssets').mockReturnValue({ script: '', style: '', scriptHash: '', styleHash: '' })
+  return { journal, result: JSON.parse(result) as RecommendDocument }
+}
+
+test.each([1, 2, 3, 4])(
+  'a finished search with a journal of version %d keeps its result without a trial',
+  async (version) => {
+    const { journal, result } = finishedSearch(version)
+    const { verdict, changes, recommended, trials, spentTrials } = result
+    const shown = await zktune('report', join(folder, 'adv'))
+    expect(shown.stdout, shown.stderr).toMatch(
+      version < 3 ? /autopurge.purgeInterval/ : /^Improved: with [^]*maxBatchSize/,
     )
-    const journal = join(folder, 'adv', 'journal.ndjson')
-    if (version === 3) cpSync(new URL('journals/v3.cfg', import.meta.url), join(folder, 'zoo.cfg'))
-    // Version 1 has no measurement of encryption, and a new one would start servers.
-    const security = { kind: 'measurement', name: 'security', outcome: { kind: 'not-measured', why: 'it is a test' } }
-    const text = version === 1 ? `${saved}${JSON.stringify(security)}\n` : saved
-    writeFileSync(journal, text)
-    // The script of the report page exists only after a build.
-    vi.spyOn(assets, 'pageAssets').mockReturnValue({ script: '', style: '', scriptHash: '', styleHash: '' })
-    const { code, stdout, stderr } = await zktune('recommend', '--resume', join(folder, 'adv'), '--json')
-    expect(code, stderr).toBe(0)
-    expect(JSON.parse(stdout)).toMatchObject(result)
-    expect(readFileSync(journal, 'utf8')).toBe(text)
+    for (const round of ['first', 'second']) {
+      const { code, stdout, stderr } = await zktune('recommend', '--resume', join(folder, 'adv'), '--json')
+      expect(code, stderr).toBe(0)
+      expect(JSON.parse(stdout), round).toMatchObject({ verdict, changes, recommended, trials, spentTrials })
+    }
+    expect(readFileSync(join(folder, 'adv', 'journal.ndjson'), 'utf8')).toBe(journal)
   },
-  60_000,
+)
+
+test('an offer of zktune 0.2.0 is accepted without a trial', async () => {
+  const { journal } = finishedSearch(4)
+  const { code, stderr } = await zktune('recommend', '--resume', join(folder, 'adv'), '--accept', 'purge')
+  expect(code, stderr).toBe(0)
+  expect(readFileSync(join(folder, 'adv', 'zoo.cfg'), 'latin1')).toMatch(
+    /^maxBatchSize=0$[^]*^autopurge.purgeInterval=24$/m,
+  )
+  expect(readFileSync(join(folder, 'adv', 'journal.ndjson'), 'utf8')).toBe(journal)
+})
+
+test.each([1, 2, 3, 4])(
+  'an interrupted search with a journal of version %d goes on with all its trials',
+  async (version) => {
+    const lines = finishedSearch(version).journal.split('\n').slice(0, 8)
+    const file = join(folder, 'adv', 'journal.ndjson')
+    // The result stays, as it does when a search with a larger budget is interrupted.
+    writeFileSync(file, `${lines.join('\n')}\n`)
+    const outcome = { kind: 'measured', metrics: { 'all.opsPerSecond': 1_000 }, steady: true } as const
+    const run = vi.fn(() => Promise.resolve({ outcome, startedAt: new Date().toISOString(), tookMs: 1_000 }))
+    vi.spyOn(realTrials, 'ensembleTrials').mockReturnValue(run)
+    const none = { kind: 'not-measured', why: 'it is a test' } as const
+    vi.spyOn(measurements, 'runFinalMeasurements').mockResolvedValue({ recovery: none, losses: none, knee: none })
+    const first = await zktune('recommend', '--resume', join(folder, 'adv'), '--json')
+    expect(first.code, first.stderr).toBe(0)
+    const startsIn = (all: string[]) => all.flatMap((line) => readRecord(JSON.parse(line))?.startedAt ?? [])
+    expect(startsIn(readFileSync(file, 'utf8').trim().split('\n'))).toEqual(expect.arrayContaining(startsIn(lines)))
+    const again = await zktune('recommend', '--resume', join(folder, 'adv'), '--json')
+    expect(again.stdout).toBe(first.stdout)
+    expect(run).toHaveBeenCalledTimes((JSON.parse(first.stdout) as RecommendDocument).trials - 7)
+  },
 )
 
 test.each(['0.1.0', 'finished-v2'])('the search %s did not apply -D options, and is resumed without', async (name) => {
@@ -109,9 +151,8 @@ test('a search that applied other -D options is not resumed', async () => {
 test('a resumed search does not recommend the fix of an earlier release that moves the data', async () => {
   const text = readFileSync(START, 'latin1').replace('/var/lib/zookeeper', '/var/lib/zookeeper # snapshots')
   const fixes = [{ rule: 'comment-in-value', key: 'dataDir', line: 4, from: '', to: '/var/lib/zookeeper', why: '' }]
-  const saved = readFileSync(new URL('journals/finished-v2.ndjson', import.meta.url), 'utf8')
-    .replaceAll('FOLDER', folder)
-    .replace(/(?<="configHash":")\w+/, createHash('sha256').update(text).digest('hex'))
+  const saved = finishedSearch(2)
+    .journal.replace(/(?<="configHash":")\w+/, createHash('sha256').update(text).digest('hex'))
     .replace('"fixes":[]', `"fixes":${JSON.stringify(fixes)}`)
   writeFileSync(join(folder, 'zoo.cfg'), text)
   writeFileSync(join(folder, 'adv', 'journal.ndjson'), saved)

@@ -3,7 +3,6 @@ import { describe, expect, test } from 'vitest'
 import { Prng } from '../../../src/base/kernel/prng.ts'
 import { ablate } from '../../../src/tools/recommend/tuning/ablation.ts'
 import type { UnitVerdict } from '../../../src/tools/recommend/tuning/ablation.ts'
-import { inGivenOrder } from '../../../src/tools/recommend/tuning/trial-block.ts'
 
 describe('ablate', () => {
   test('confirms changes after two blocks when both show a similar, large loss without them', async () => {
@@ -47,8 +46,7 @@ async function ablated(
     units: keys.map((key) => [key]),
     without: (left) => new Map([...winner].map(([key, value]) => [key, left.includes(key) ? 'bad' : value])),
     prng: new Prng(1),
-    orderBlock: inGivenOrder,
-    measure: ({ configuration }) => {
+    measure: (configuration) => {
       trials++
       const key = keys.find((each) => configuration.get(each) === 'bad')
       if (key === undefined) return Promise.resolve(0)

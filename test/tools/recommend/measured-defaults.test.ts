@@ -4,7 +4,6 @@ import { ConfigurationSpace, type Configuration } from '../../../src/tools/recom
 import { searchSpaceOf } from '../../../src/tools/recommend/space/search-space.ts'
 import { withMeasuredDefaults } from '../../../src/tools/recommend/tuning/measured-defaults.ts'
 import { TrialBudget } from '../../../src/tools/recommend/tuning/trial-budget.ts'
-import { CURRENT_METHOD } from '../../../src/tools/recommend/tuning/tuning.ts'
 import type { Tuning } from '../../../src/tools/recommend/tuning/tuning-task.ts'
 import { DEFAULT_SPACE_OPTIONS } from './space/default-options.ts'
 import { exactLog, planWith } from './synthetic.ts'
@@ -26,7 +25,6 @@ async function outcomeWith(gains: Record<string, number>, trials = 20) {
     log,
     seed: 1,
     objective: parseObjective('throughput'),
-    method: CURRENT_METHOD,
     budget: new TrialBudget({ budget: { kind: 'trials', count: trials }, log, fixedCost: 1 }),
     model: { mean: (configuration: Configuration) => Math.log(rateOf(configuration)) },
   } as unknown as Tuning

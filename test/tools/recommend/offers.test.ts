@@ -5,7 +5,7 @@ import { afterAll, describe, expect, test } from 'vitest'
 
 import { RealDisk } from '../../../src/base/io/real-disk.ts'
 import { Secret } from '../../../src/base/kernel/secret.ts'
-import { extendBudget } from '../../../src/library/recommend/saved-search.ts'
+import { renewJournal } from '../../../src/library/recommend/saved-search.ts'
 import { markdownText } from '../../../src/report/document/markdown.ts'
 import { continueCommand } from '../../../src/report/recommend/check-command.ts'
 import { freshZooCfg } from '../../../src/report/recommend/files/zoo-cfg-file.ts'
@@ -146,7 +146,7 @@ describe('a search without a gain', () => {
     const { recommendation, ran } = await run('short', { budget: { kind: 'time', ms: 60_000 } })
     expect(endingOf(recommendation).kind).toBe('not-enough-time')
     expect(continueCommand(recommendation, 'advice')).toBe('zktune recommend --resume advice --budget 10m')
-    extendBudget(join(parent, 'short'), '4m')
+    renewJournal(join(parent, 'short'), '4m')
     const longer = await run('short', { budget: { kind: 'time', ms: 240_000 } })
     expect(endingOf(longer.recommendation).kind).toBe('fine')
     expect(longer.recommendation.tuning.records.length - longer.ran.trials).toBeGreaterThan(0)

@@ -3,7 +3,6 @@ import { parseObjective } from '../../../src/tools/recommend/objective.ts'
 import { ConfigurationSpace, type Configuration } from '../../../src/tools/recommend/space/configuration-space.ts'
 import { searchSpaceOf } from '../../../src/tools/recommend/space/search-space.ts'
 import { playOff } from '../../../src/tools/recommend/tuning/play-off.ts'
-import { CURRENT_METHOD } from '../../../src/tools/recommend/tuning/tuning.ts'
 import type { Tuning } from '../../../src/tools/recommend/tuning/tuning-task.ts'
 import { DEFAULT_SPACE_OPTIONS } from './space/default-options.ts'
 import { exactLog, planWith } from './synthetic.ts'
@@ -26,7 +25,6 @@ async function winner(
     log,
     seed: 1,
     objective: parseObjective('throughput'),
-    method: CURRENT_METHOD,
     budget: { leftForTests: trialsLeft, hasPair: true, rounds: () => (trialsLeft > 10 ? 2 : 0) },
     model: { mean: () => mean, predict: () => ({ mean, deviation: 0 }) },
   } as unknown as Tuning

@@ -7,7 +7,6 @@ import type { RecommendTask } from '../../../src/tools/recommend/recommend-task.
 import { runRecommendation } from '../../../src/tools/recommend/run-recommendation.ts'
 import { searchSpaceOf } from '../../../src/tools/recommend/space/search-space.ts'
 import type { TrialCheck, TrialOutcome } from '../../../src/tools/recommend/trial-log.ts'
-import { CURRENT_METHOD } from '../../../src/tools/recommend/tuning/tuning.ts'
 import { DISK } from '../../report/bench/bench-example.ts'
 import { outcomeOf, planWith } from './synthetic.ts'
 import { DEFAULT_SPACE_OPTIONS } from './space/default-options.ts'
@@ -44,7 +43,6 @@ export async function recommended(
       objective: parseObjective('throughput'),
       constraints: [parseThreshold('errors==0')],
       budget: { kind: 'trials', count: 20 },
-      method: CURRENT_METHOD,
       seed: 3,
       line: 'zktune recommend --seed 3',
       zookeeperVersion: '3.8',

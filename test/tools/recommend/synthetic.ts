@@ -8,7 +8,6 @@ import { TrialLog } from '../../../src/tools/recommend/trial-log.ts'
 import type { TrialOutcome, LoggedTrial } from '../../../src/tools/recommend/trial-log.ts'
 import { runTuning } from '../../../src/tools/recommend/tuning/tuning.ts'
 import type { TuningResult } from '../../../src/tools/recommend/tuning/tuning-result.ts'
-import type { TuningMethod } from '../../../src/tools/recommend/tuning/tuning-task.ts'
 import { normal } from '../../../src/tools/recommend/search/coded-space.ts'
 import { ConfigurationSpace } from '../../../src/tools/recommend/space/configuration-space.ts'
 import type { Configuration } from '../../../src/tools/recommend/space/configuration-space.ts'
@@ -74,7 +73,6 @@ interface SyntheticOptions {
   /** Tries all searched settings at their defaults, as the command does. */
   readonly triesDefaults?: boolean
   readonly fixedCost?: number
-  readonly method?: TuningMethod
   /** With warm JVMs: the durations of the first trials. The others take 10 s, as expected. */
   readonly firstTrialsMs?: readonly number[]
   /** Default: the usual knobs of the built-in engine. */
@@ -104,17 +102,14 @@ export async function tuned(text: string, options: SyntheticOptions = {}): Promi
       return Promise.resolve({ outcome: ended, startedAt: '2026-11-22T00:00:00Z', tookMs })
     },
   })
-  return await runTuning(
-    {
-      space,
-      objective: parseObjective('throughput'),
-      budget: budgetMs === undefined ? { kind: 'trials', count: trials } : { kind: 'time', ms: budgetMs },
-      seed,
-      proposals: triesDefaults ? [space.fallbacks] : [],
-      fixedCost,
-      laterTrialMs: options.firstTrialsMs && 10_000,
-      log,
-    },
-    options.method,
-  )
+  return await runTuning({
+    space,
+    objective: parseObjective('throughput'),
+    budget: budgetMs === undefined ? { kind: 'trials', count: trials } : { kind: 'time', ms: budgetMs },
+    seed,
+    proposals: triesDefaults ? [space.fallbacks] : [],
+    fixedCost,
+    laterTrialMs: options.firstTrialsMs && 10_000,
+    log,
+  })
 }

@@ -3,7 +3,6 @@ import { describe, expect, test } from 'vitest'
 import { readRecord, recordJson } from '../../../src/tools/recommend/trial-log.ts'
 import type { LoggedTrial } from '../../../src/tools/recommend/trial-log.ts'
 import { changedKeys } from '../../../src/tools/recommend/space/configuration-space.ts'
-import { earlierMethod } from '../../../src/tools/recommend/earlier-methods.ts'
 import { normal } from '../../../src/tools/recommend/search/coded-space.ts'
 import { outcomeOf, tuned } from './synthetic.ts'
 
@@ -60,19 +59,6 @@ describe('runTuning', () => {
     await tuned(`maxBatchSize=20\n${HARMLESS}`, options)
     // 546 s are for trials, and 180 s of them go into warm-ups: 36 trials fit.
     expect(kept.filter(({ purpose }) => purpose === 'search' || purpose === 'given').length).toBeGreaterThanOrEqual(18)
-  })
-
-  test('compares live settings on the same servers and others on new ones, for a journal of version 2', async () => {
-    const method = earlierMethod({ keepsBudget: true, keepsServers: true })
-    const confirming = async (text: string): Promise<readonly (boolean | undefined)[]> => {
-      const kept: LoggedTrial[] = []
-      await tuned(text, { trials: 50, method, kept })
-      return kept.filter(({ purpose }) => purpose === 'validation').map(({ isFresh }) => isFresh)
-    }
-    expect(new Set(await confirming(`maxBatchSize=20\n${HARMLESS}`))).toEqual(new Set([false]))
-    // The first trial of each pair.
-    const ofBoth = await confirming(`maxBatchSize=20\nsnapCount=500\n${HARMLESS}`)
-    expect(ofBoth.filter((isFresh) => isFresh === true)).toHaveLength(ofBoth.length / 2)
   })
 
   test('removes a delay that is caused by two settings together', async () => {

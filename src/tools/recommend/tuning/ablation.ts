@@ -6,7 +6,6 @@ import type { Prng } from '../../../base/kernel/prng.ts'
 import { blockEffects } from '../../../base/stats/block-design.ts'
 import { studentBelow } from '../../../base/stats/student.ts'
 import type { Configuration } from '../space/configuration-space.ts'
-import type { BlockOrder, BlockStep } from './trial-block.ts'
 
 /** A ratio, above 1 for better, with its 95 % interval. */
 export interface RatioInterval {
@@ -23,8 +22,7 @@ interface AblationTask {
   /** Draws the order within each block. */
   readonly prng: Prng
   /** The logarithm of the objective, higher is better; null when the trial failed. */
-  readonly measure: (step: BlockStep) => Promise<number | null>
-  readonly orderBlock: BlockOrder
+  readonly measure: (configuration: Configuration) => Promise<number | null>
   /** How many rounds of `trialsEach` trials the budget allows, within limits. */
   readonly affordable: (trialsEach: number, limits: { readonly min: number; readonly max: number }) => number
   /** Called before each round with the keys to measure and the number of trials. */
@@ -76,7 +74,7 @@ export async function ablate(task: AblationTask): Promise<readonly UnitVerdict[]
 
 /** @param columns the units to leave out in turn, from 1 */
 async function measuredBlocks(task: AblationTask, columns: readonly number[], count: number): Promise<Block[]> {
-  const { winner, units, without, prng, measure, orderBlock, onRound } = task
+  const { winner, units, without, prng, measure, onRound } = task
   if (count === 0) return []
   const keysOf = (column: number): readonly string[] => units[column - 1] ?? []
   onRound(columns.flatMap(keysOf), count * (columns.length + 1))
@@ -84,8 +82,8 @@ async function measuredBlocks(task: AblationTask, columns: readonly number[], co
   for (let block = 0; block < count; block++) {
     const values: (number | null)[] = [null, ...units.map(() => null)]
     const columnOf = new Map([[winner, 0], ...columns.map((column) => [without(keysOf(column)), column] as const)])
-    for (const step of orderBlock(prng.shuffle([...columnOf.keys()]))) {
-      values[columnOf.get(step.configuration) ?? 0] = await measure(step)
+    for (const configuration of prng.shuffle([...columnOf.keys()])) {
+      values[columnOf.get(configuration) ?? 0] = await measure(configuration)
     }
     blocks.push(values)
   }

@@ -11,7 +11,7 @@ import type { Candidate, Tuning } from './tuning-task.ts'
 
 /** @returns the candidate with a verdict on each change, and without the changes that showed no gain */
 export async function ablated(tuning: Tuning, candidate: Candidate): Promise<Candidate> {
-  const { space, seed, onStage, budget, checks, method } = tuning
+  const { space, seed, onStage, budget, checks } = tuning
   const { configuration, groups } = candidate
   const sides = { start: space.start, changed: configuration }
   if (candidate.isSingle) {
@@ -24,8 +24,7 @@ export async function ablated(tuning: Tuning, candidate: Candidate): Promise<Can
     units: groups,
     without: (keys) => withKeysOf(configuration, space.start, keys),
     prng: new Prng(seed).fork('ablation'),
-    orderBlock: method.orderBlock,
-    measure: (step) => measuredValue(tuning, 'ablation', step),
+    measure: (each) => measuredValue(tuning, 'ablation', each),
     affordable: (trialsEach, limits) => budget.rounds(trialsEach, reserved, limits),
     onRound: (keys, trials) => onStage?.({ kind: 'ablation', keys, trials }),
   })

@@ -37,6 +37,8 @@ export async function explore(tuning: Tuning, first: LoggedTrial): Promise<void>
   await tryEach(space.promising.filter((change) => !forCause.includes(change)))
   // The JVMs have become faster since the first trial, and the model must not take that for an effect of the settings.
   if (laterTrialMs !== undefined && isWithin(searchPartOf)) await model.observe('given', space.start)
+  for (const { purpose, configuration, fraction } of log.spareOfSearch(space.start))
+    await model.observe(purpose, configuration, fraction)
   await model.search(forSearch, () => isWithin(searchPartOf))
 }
 

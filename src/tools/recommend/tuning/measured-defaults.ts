@@ -63,7 +63,7 @@ async function isAsGood(
     (each) => meanValue(tuning, each) === null,
   )
   if (unmeasured.length > 0 && tuning.budget.leftForTests < reserved + unmeasured.length) return false
-  for (const each of unmeasured) await measuredValue(tuning, 'ablation', { configuration: each })
+  for (const each of unmeasured) await measuredValue(tuning, 'ablation', each)
   const loss = (): number =>
     (meanValue(tuning, configuration) ?? estimate ?? Infinity) - (meanValue(tuning, plain) ?? -Infinity)
   if (loss() <= 0 || loss() >= HOPELESS_LOG) return loss() <= 0

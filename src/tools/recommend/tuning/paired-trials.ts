@@ -6,7 +6,6 @@ import { changedKeys } from '../space/configuration-space.ts'
 import type { Configuration } from '../space/configuration-space.ts'
 import type { TrialPurpose } from '../trial-log.ts'
 import type { RatioInterval } from './ablation.ts'
-import type { BlockStep } from './trial-block.ts'
 import type { Tuning } from './tuning-task.ts'
 
 interface PairsTask {
@@ -30,9 +29,9 @@ export const AS_GOOD_LOG = Math.log(1.05)
 export async function measuredValue(
   { log, objective }: Tuning,
   purpose: TrialPurpose,
-  step: BlockStep,
+  configuration: Configuration,
 ): Promise<number | null> {
-  const { outcome } = await log.trial({ purpose, fraction: 1, ...step })
+  const { outcome } = await log.trial({ purpose, fraction: 1, configuration })
   return outcome.kind === 'measured' ? objectiveValue(objective, outcome.metrics) : null
 }
 
@@ -41,8 +40,8 @@ export async function measuredPairs(tuning: Tuning, { purpose, sides, count, prn
   const pairs: Pair[] = []
   for (let pair = 0; pair < count && tuning.budget.hasPair; pair++) {
     const values = new Map<Configuration, number | null>()
-    for (const step of tuning.method.orderBlock(prng.shuffle([...sides]))) {
-      values.set(step.configuration, await measuredValue(tuning, purpose, step))
+    for (const side of prng.shuffle([...sides])) {
+      values.set(side, await measuredValue(tuning, purpose, side))
     }
     const [reference, other] = sides.map((side) => values.get(side))
     if (typeof reference === 'number' && typeof other === 'number') pairs.push([reference, other])

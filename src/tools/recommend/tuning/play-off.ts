@@ -36,7 +36,7 @@ export async function playOff(tuning: Tuning, candidate: Candidate): Promise<Can
   const reserved = trialsToConfirm(Math.max(1, groups.length), checks?.trialsPerChange ?? 0, PAIRS_FOR_CLEAR_GAIN)
   const isAffordable = budget.leftForTests > reserved
   if (trialValues(tuning, configuration).length === 0 && isAffordable) {
-    await measuredValue(tuning, 'ablation', { configuration })
+    await measuredValue(tuning, 'ablation', configuration)
   }
   const own = meanValue(tuning, configuration) ?? tuning.model.mean(configuration)
   const rival = bestRival(tuning, own + LEAD_LOG)
@@ -69,7 +69,7 @@ async function roundedIfAsGood(tuning: Tuning, rival: Rival, reserved: number): 
   const configuration = withRoundValues(tuning, rival.configuration)
   if (changedKeys(rival.configuration, configuration).length === 0) return configuration
   const isAffordable = tuning.budget.leftForTests > reserved
-  const value = isAffordable ? await measuredValue(tuning, 'ablation', { configuration }) : null
+  const value = isAffordable ? await measuredValue(tuning, 'ablation', configuration) : null
   const isAsGood = value !== null && value >= rival.value - AS_GOOD_LOG
   return isAsGood ? configuration : withNearValues(tuning, rival.configuration)
 }

@@ -39,12 +39,12 @@ export function reduce(tuning: Tuning, winner: Configuration, doesStartFail: boo
   return { configuration: plain, groups, changes: putBack, isSingle: groups.length === 1 }
 }
 
-export function testableChanges({ budget, checks }: Tuning, doesStartFail: boolean): number {
+function testableChanges({ budget, checks }: Tuning, doesStartFail: boolean): number {
   return budget.testableChanges(checks?.trialsPerChange ?? 0, !doesStartFail)
 }
 
 /** Reverts the changes with the smallest predicted benefit, as long as the total predicted loss stays below the minimum gain. */
-export function withFewerChanges(
+function withFewerChanges(
   { space, model }: Tuning,
   winner: Configuration,
   doesStartFail: boolean,
@@ -82,7 +82,7 @@ export function withFewerChanges(
  *
  * @param whole the prediction to keep
  */
-export function withDefaults(tuning: Tuning, configuration: Configuration, whole: number): Configuration {
+function withDefaults(tuning: Tuning, configuration: Configuration, whole: number): Configuration {
   const { start, fallbacks } = tuning.space
   return changedKeys(start, configuration).reduce((plainer, key) => {
     const other = withKeysOf(plainer, fallbacks, [key])

@@ -12,7 +12,7 @@ export interface BudgetInput {
   readonly rehearsalMs?: number | undefined
 }
 
-export interface RoundLimits {
+interface RoundLimits {
   readonly min: number
   readonly max: number
 }
@@ -23,7 +23,7 @@ export const PAIRS = { min: 4, max: 10 } as const
 export const PAIRS_FOR_PROMISING = 6
 /** Enough to confirm a gain by a factor. */
 export const PAIRS_FOR_CLEAR_GAIN = 3
-export const ABLATED_MAX = 4
+const ABLATED_MAX = 4
 const RECENT_TRIALS = 7
 /** The ablation needs up to this many trials for each change, and for the winner itself. */
 const ABLATION_ROUNDS = 4
@@ -48,45 +48,39 @@ export function timeBudgetMs(trials: number, trialMs: number): number {
 }
 
 export class TrialBudget {
-  protected readonly input: BudgetInput
+  readonly #input: BudgetInput
   /** The trials that are kept for the alternatives, the last step. */
   reservedForEnd = 0
   #finalShareWarm = FINAL_MEASUREMENTS_SHARE_WARM
 
   constructor(input: BudgetInput) {
-    this.input = input
+    this.#input = input
   }
 
   get isTimed(): boolean {
-    return this.input.budget.kind === 'time'
+    return this.#input.budget.kind === 'time'
   }
 
   /** In a budget of trials, a short trial counts like a long one. */
   get fixedCost(): number {
-    return this.isTimed ? this.input.fixedCost : 1
+    return this.isTimed ? this.#input.fixedCost : 1
   }
 
   /** The time for trials; Infinity for a budget of trials. */
   get limitMs(): number {
-    const { budget, laterTrialMs, rehearsalMs = 0 } = this.input
+    const { budget, laterTrialMs, rehearsalMs = 0 } = this.#input
     if (budget.kind === 'trials') return Infinity
     const finalShare = laterTrialMs === undefined ? FINAL_MEASUREMENTS_SHARE : this.#finalShareWarm
     return Math.min((1 - finalShare) * budget.ms, budget.ms - rehearsalMs)
   }
 
-  /** The time that remains for the measurements after the trials, in milliseconds; Infinity without a limit. */
-  get afterTrialsMs(): number {
-    const { budget, log } = this.input
-    return budget.kind === 'trials' ? Infinity : budget.ms - log.tookMs
-  }
-
   get spent(): number {
     const { fixedCost } = this
-    return this.input.log.all.reduce((sum, { fraction }) => sum + (fixedCost + (1 - fixedCost) * fraction), 0)
+    return this.#input.log.all.reduce((sum, { fraction }) => sum + (fixedCost + (1 - fixedCost) * fraction), 0)
   }
 
   get left(): number {
-    const { budget, log, laterTrialMs } = this.input
+    const { budget, log, laterTrialMs } = this.#input
     if (budget.kind === 'trials') return budget.count - this.spent
     const trialMs = laterTrialMs === undefined ? log.tookMs / Math.max(1, this.spent) : usualTrialMs(log, laterTrialMs)
     return (this.limitMs - log.tookMs) / trialMs
@@ -103,7 +97,7 @@ export class TrialBudget {
 
   /** The whole budget, as it looks after the first trial. */
   get whole(): number {
-    const { budget, log, laterTrialMs } = this.input
+    const { budget, log, laterTrialMs } = this.#input
     if (budget.kind === 'trials') return budget.count
     return laterTrialMs === undefined ? this.limitMs / Math.max(1, log.tookMs) : 1 + Math.max(0, this.left)
   }

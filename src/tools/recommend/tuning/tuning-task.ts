@@ -5,8 +5,7 @@ import type { Configuration, ConfigurationSpace } from '../space/configuration-s
 import type { TransferChecks, TransferTask } from '../transfer-checks.ts'
 import type { TrialLog } from '../trial-log.ts'
 import type { SearchModel } from './search-model.ts'
-import type { BlockOrder } from './trial-block.ts'
-import type { BudgetInput, TrialBudget } from './trial-budget.ts'
+import type { TrialBudget } from './trial-budget.ts'
 import type { ChangeVerdict } from './tuning-result.ts'
 
 export interface TuningTask {
@@ -28,21 +27,7 @@ export interface TuningTask {
   readonly onStage?: ((stage: TuningStage) => void) | undefined
 }
 
-/** The steps that differ between releases. A resumed search must ask for the same trials as the release that began it. */
-export interface TuningMethod {
-  readonly budgetOf: (input: BudgetInput) => TrialBudget
-  readonly orderBlock: BlockOrder
-  /** The configuration that the steps after the search start from; null when none has worked. */
-  readonly winnerOf: (model: SearchModel) => Configuration | null
-  readonly reduce: (tuning: Tuning, winner: Configuration, doesStartFail: boolean) => Candidate
-  /** May replace values of the candidate with defaults that measure as well. */
-  readonly preferDefaults: (tuning: Tuning, candidate: Candidate) => Promise<Candidate>
-  /** May replace the candidate with a configuration that has measured better. */
-  readonly playOff: (tuning: Tuning, candidate: Candidate) => Promise<Candidate>
-}
-
 export interface Tuning extends Omit<TuningTask, 'budget'> {
-  readonly method: TuningMethod
   readonly budget: TrialBudget
   readonly model: SearchModel
   readonly checks: TransferChecks | null

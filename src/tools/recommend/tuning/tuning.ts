@@ -24,32 +24,21 @@ import { gainOf, measuredPairs } from './paired-trials.ts'
 import { playOff } from './play-off.ts'
 import { reduce } from './reduction.ts'
 import { SearchModel } from './search-model.ts'
-import { inGivenOrder } from './trial-block.ts'
 import { PAIRS, TrialBudget } from './trial-budget.ts'
 import type { ChangeVerdict, TuningResult } from './tuning-result.ts'
-import type { Candidate, Tuning, TuningMethod, TuningTask } from './tuning-task.ts'
+import type { Candidate, Tuning, TuningTask } from './tuning-task.ts'
 
 type Decision = Pick<TuningResult, 'verdict' | 'recommended' | 'changes'>
 
-export const CURRENT_METHOD: TuningMethod = {
-  budgetOf: (input) => new TrialBudget(input),
-  orderBlock: inGivenOrder,
-  // Also if the start looks best: the validation then shows how small a gain is excluded.
-  winnerOf: (model) => model.bestChanged ?? model.winner,
-  reduce,
-  preferDefaults: withMeasuredDefaults,
-  playOff,
-}
-
-export async function runTuning(task: TuningTask, method = CURRENT_METHOD): Promise<TuningResult> {
+export async function runTuning(task: TuningTask): Promise<TuningResult> {
   const { space, log, transfer, seed, onStage } = task
-  const budget = method.budgetOf(task)
+  const budget = new TrialBudget(task)
   const model = new SearchModel({ ...task, countedFixedCost: budget.fixedCost })
   const first = await model.observe('given', space.start)
   const checks =
     transfer === undefined ? null : new TransferChecks(transfer, log, new Prng(seed).fork('checks'), budget.whole)
   budget.reservedForEnd = checks?.reservedForEnd ?? 0
-  const tuning = { ...task, method, budget, model, checks }
+  const tuning = { ...task, budget, model, checks }
   await explore(tuning, first)
   const decision = await decide(tuning, first)
   const result = { ...decision, start: space.start, importance: model.importance, records: log.records }
@@ -67,7 +56,8 @@ export async function runTuning(task: TuningTask, method = CURRENT_METHOD): Prom
 async function decide(tuning: Tuning, first: LoggedTrial): Promise<Decision> {
   const { space, log, model, budget, seed, onStage } = tuning
   const { start } = space
-  const winner = tuning.method.winnerOf(model)
+  // Also if the start looks best: the validation then shows how small a gain is excluded.
+  const winner = model.bestChanged ?? model.winner
   if (winner === null) {
     const failed = log.records.find(({ outcome }) => outcome.kind === 'failed')?.outcome
     const what = failed?.kind === 'failed' ? failed.what : 'no trial had enough samples for the objective'
@@ -100,10 +90,10 @@ async function tested(
   doesStartFail: boolean,
   isRepeated = false,
 ): Promise<Candidate> {
-  const { space, method, budget, checks } = tuning
-  const reduced = await method.preferDefaults(tuning, method.reduce(tuning, winner, doesStartFail))
+  const { space, budget, checks } = tuning
+  const reduced = await withMeasuredDefaults(tuning, reduce(tuning, winner, doesStartFail))
   const confirmed = await ablated(tuning, reduced)
-  const best = doesStartFail || isRepeated ? confirmed : await method.playOff(tuning, confirmed)
+  const best = doesStartFail || isRepeated ? confirmed : await playOff(tuning, confirmed)
   const checked = await checkedAtOtherLoads(tuning, best)
   const tried = checked.changes.filter((change) => !reduced.changes.includes(change))
   const isHarmOnly = tried.length > 0 && tried.every(({ atLoads }) => isHarm(atLoads?.ordinary))
