@@ -105,7 +105,7 @@ export const mayImport = {
   },
   tools: {
     compare: ['base/stats', 'config', 'harness/measure', 'harness/trial'],
-    recommend: ['base/stats', 'config', 'harness/measure', 'harness/trial'],
+    sizing: ['config'],
     verify: ['base', 'protocol', 'config', 'harness/state', 'harness/ensemble', 'harness/fault', 'harness/measure'],
     fsck: ['base', 'protocol/wire', 'config', 'engine', 'harness/snapshot'],
     learn: [
@@ -118,8 +118,9 @@ export const mayImport = {
       'tools/fsck',
       'config/production',
     ],
-    doctor: ['base', 'config', 'harness/snapshot', 'harness/ensemble', 'tools/recommend', 'tools/fsck'],
+    doctor: ['base', 'config', 'harness/snapshot', 'harness/ensemble', 'tools/sizing', 'tools/fsck'],
     production: ['base', 'config', 'harness/ensemble', 'tools/fsck', 'tools/learn', 'tools/doctor'],
+    recommend: ['base/stats', 'config', 'harness/measure', 'harness/trial', 'tools/sizing', 'tools/doctor'],
   },
   report: {
     document: [],
@@ -132,6 +133,7 @@ export const mayImport = {
       'config',
       'harness/measure',
       'harness/trial',
+      'tools/sizing',
       'tools/recommend',
       'tools/doctor',
       'report/doctor',
@@ -179,11 +181,11 @@ export const mayImport = {
 }
 
 function command(...more) {
-  return ['base', 'config', 'harness', 'report', 'library', 'cli/shell', ...more]
+  return ['base', 'config', 'harness', 'tools/sizing', 'report', 'library', 'cli/shell', ...more]
 }
 
 function question(...more) {
-  return ['base', 'config', 'harness', 'report', 'library/call', 'library/plan', ...more]
+  return ['base', 'config', 'harness', 'tools/sizing', 'report', 'library/call', 'library/plan', ...more]
 }
 
 const within = (paths) => `^src/(${paths.join('|')})/`

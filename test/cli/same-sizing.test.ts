@@ -1,7 +1,7 @@
 /** lint, doctor and recommend give the same advice for the same facts. */
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import type { QuickRecommendation } from '../../src/report/recommend/quick/quick-document.ts'
+import type { QuickRecommendation } from '../../src/report/recommend/sizing/quick-document.ts'
 import { folderWith, line } from '../tools/doctor/diagnosis-of.ts'
 import { zktune } from './zktune.ts'
 

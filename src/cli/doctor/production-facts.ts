@@ -6,7 +6,7 @@ import type { DataFiles } from '../../tools/doctor/input/data-files.ts'
 import type { Inputs } from '../../tools/doctor/input/read-inputs.ts'
 import { answerFacts } from '../../tools/production/answer-facts.ts'
 import { dataFacts } from '../../tools/production/data-facts.ts'
-import { serverCountIn } from '../../tools/recommend/quick/provision-of.ts'
+import { serverCountIn } from '../../tools/sizing/provision-of.ts'
 
 export function productionFacts({ answers, dataFolders, deployments }: Inputs, data: DataFiles): Facts {
   // The diagnosis itself reports damaged files.

@@ -14,13 +14,13 @@ import { htmlText } from '../../report/document/html.ts'
 import { markdownText } from '../../report/document/markdown.ts'
 import { terminalText } from '../../report/document/terminal.ts'
 import type { RecommendedDeployment } from '../../report/recommend/files/recommended-deployment.ts'
-import { afterQuick, quickDocument } from '../../report/recommend/quick/quick-document.ts'
-import type { QuickOutput, QuickRecommendation } from '../../report/recommend/quick/quick-document.ts'
-import { alertsOutput } from '../../report/recommend/quick/alerts-file.ts'
-import { changedFiles, newFiles } from '../../report/recommend/quick/quick-files.ts'
+import { afterQuick, quickDocument } from '../../report/recommend/sizing/quick-document.ts'
+import type { QuickOutput, QuickRecommendation } from '../../report/recommend/sizing/quick-document.ts'
+import { alertsOutput } from '../../report/recommend/sizing/alerts-file.ts'
+import { changedFiles, newFiles } from '../../report/recommend/sizing/quick-files.ts'
 import { PAGE_FILE, REPORT_FILE, RESULT_FILE } from '../../report/recommend/recommendation-files.ts'
-import { provisionOf, serverCountIn } from '../../tools/recommend/quick/provision-of.ts'
-import { quickAnswer, type QuickAnswer } from '../../tools/recommend/quick/quick-answer.ts'
+import { provisionOf, serverCountIn } from '../../tools/sizing/provision-of.ts'
+import { sizingOf, type Sizing } from '../../tools/sizing/sizing.ts'
 import { releaseNotices } from '../../library/config/release-notices.ts'
 import { readProduction } from '../../library/plan/production-source.ts'
 import { releaseOf, targetRelease } from '../../library/plan/release-flag.ts'
@@ -78,7 +78,7 @@ export async function recommendQuickly(flags: RecommendFlags, shell: Shell): Pro
   const options = { command: 'recommend', ...(serverCount === null ? {} : { serverCount }) } as const
   const production = (await readProduction(flags, shell, options)) ?? UNKNOWN_PRODUCTION
   const accepted = acceptedNames(flags.accept)
-  const answer = quickAnswer(production, provisionOf(deployment, production, stated), accepted)
+  const answer = sizingOf(production, provisionOf(deployment, production, stated), accepted)
   checkAccepted(answer.offers, accepted)
   writeQuickAnswer(answer, { flags, deployment, output }, shell)
   return resolve(output)
@@ -93,7 +93,7 @@ interface QuickRequest {
 }
 
 /** Writes the files of an answer, and prints it. */
-function writeQuickAnswer(answer: QuickAnswer, { flags, deployment, output }: QuickRequest, shell: Shell): void {
+function writeQuickAnswer(answer: Sizing, { flags, deployment, output }: QuickRequest, shell: Shell): void {
   const folder = resolve(output)
   const changed = deployment === null ? null : changedBy(answer, deployment)
   const own = changed === null ? newFiles(answer, versionOf(flags, answer)) : changedFiles(changed)
@@ -139,7 +139,7 @@ function writeQuickAnswer(answer: QuickAnswer, { flags, deployment, output }: Qu
   )
 }
 
-function changedBy(answer: QuickAnswer, deployment: Deployment): RecommendedDeployment {
+function changedBy(answer: Sizing, deployment: Deployment): RecommendedDeployment {
   const listed = listedSizeChanges(answer)
   const byHand = new Map(listed.flatMap((change) => whyNotInFiles(change.key).map((why) => [change, why] as const)))
   const changed = deploymentWith(deployment, listed, { texts: new Map(deployment.texts?.reveal()), made: [], byHand })
@@ -164,12 +164,12 @@ export function knownBugs(version: string | undefined, deployment: Deployment | 
   return release === null ? [] : [releaseNotice(release, { servers: [] })].filter(isWorthTelling)
 }
 
-function versionOf({ zookeeperVersion }: RecommendFlags, { production }: QuickAnswer): string {
+function versionOf({ zookeeperVersion }: RecommendFlags, { production }: Sizing): string {
   return targetRelease(zookeeperVersion, production.release?.value ?? null).version
 }
 
 function rehearsalOf(
-  answer: QuickAnswer,
+  answer: Sizing,
   changed: RecommendedDeployment,
   flags: RecommendFlags,
   folder: string,

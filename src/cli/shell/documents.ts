@@ -14,7 +14,7 @@ import type { BenchResult, HeadlineFigure } from '../../harness/measure/bench-re
 import type { CompareResult } from '../../tools/compare/compare-result.ts'
 import type { DiskFigures } from '../../harness/measure/disk-probe.ts'
 import type { ReproducedFigure, Reproduction, SurroundingsChange } from '../../harness/measure/reproduction.ts'
-import type { QuickRecommendation } from '../../report/recommend/quick/quick-document.ts'
+import type { QuickRecommendation } from '../../report/recommend/sizing/quick-document.ts'
 import type { RecommendDocument } from '../../report/recommend/recommendation-files.ts'
 import type { RemoteAdvice } from '../../report/recommend/remote-advice.ts'
 import type { KnobRange } from '../../tools/recommend/space/knob-range.ts'

@@ -18,7 +18,7 @@ import {
   RESULT_FILE,
   type RecommendDocument,
 } from '../../report/recommend/recommendation-files.ts'
-import { savedQuickDocument, type QuickRecommendation } from '../../report/recommend/quick/quick-document.ts'
+import { savedQuickDocument, type QuickRecommendation } from '../../report/recommend/sizing/quick-document.ts'
 import { adviceDocument, type RemoteAdvice } from '../../report/recommend/remote-advice.ts'
 import { savedRecommendationDocument } from '../../report/recommend/saved-document.ts'
 import { JOURNAL_FILE } from '../../tools/recommend/journal.ts'

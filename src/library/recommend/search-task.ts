@@ -24,8 +24,8 @@ import { fixedStart, type AppliedFix, type FixedStart } from '../../tools/recomm
 import { fittingChanges } from '../../tools/recommend/known/fitting-changes.ts'
 import { checkObjective, parseObjective, productionObjective, trialLoad } from '../../tools/recommend/objective.ts'
 import { SEARCH_OFFER } from '../../tools/recommend/offers.ts'
-import { provisionOf } from '../../tools/recommend/quick/provision-of.ts'
-import { quickAnswer, type QuickAnswer } from '../../tools/recommend/quick/quick-answer.ts'
+import { provisionOf } from '../../tools/sizing/provision-of.ts'
+import { sizingOf, type Sizing } from '../../tools/sizing/sizing.ts'
 import type { RecommendTask } from '../../tools/recommend/recommend-task.ts'
 import { syncMsOf } from '../../tools/recommend/space/disk-bounds.ts'
 import { keptJvmOptions } from '../../tools/recommend/space/jvm-knobs.ts'
@@ -187,11 +187,7 @@ export function taskOf(sources: SearchSources, machine: RecommendTask['host'] | 
 }
 
 /** Null without facts of production. `--heap` is the heap of the test servers here. */
-function calculated(
-  { flags, production, deployment }: SearchSources,
-  plan: Plan,
-  problems: Problem[],
-): QuickAnswer | null {
+function calculated({ flags, production, deployment }: SearchSources, plan: Plan, problems: Problem[]): Sizing | null {
   const { memory, volume, tolerate } = flags
   if (production === null && (memory ?? volume) === undefined) return null
   const facts = production ?? UNKNOWN_PRODUCTION
@@ -203,11 +199,11 @@ function calculated(
     ),
     ...(deployment === null ? { voters: plan.voters } : {}),
   }
-  return quickAnswer(facts, provisionOf(deployment, facts, stated), acceptedNames(flags.accept))
+  return sizingOf(facts, provisionOf(deployment, facts, stated), acceptedNames(flags.accept))
 }
 
 /** With a heap that is too small for the data, no trial would show anything else. */
-function withCalculatedHeap(plan: Plan, quick: QuickAnswer | null, flags: RecommendFlags): Plan {
+function withCalculatedHeap(plan: Plan, quick: Sizing | null, flags: RecommendFlags): Plan {
   const heap = quick?.sizes.find(({ key }) => key === 'jvm.heapMiB')
   const isRaised = heap?.verdict === 'too-small' && heap.calculated !== null && flags.heap === undefined
   return isRaised && plan.apache?.javaEnv !== undefined

@@ -58,7 +58,7 @@ import { knownTable } from './known-section.ts'
 import { offersSection } from './offers-section.ts'
 import { openFindings, openFindingsText } from './open-findings.ts'
 import { openingTable } from './opening-table.ts'
-import { sizingSection } from './quick/sizing-section.ts'
+import { sizingSection } from './sizing/sizing-section.ts'
 import { evidence } from './recommend-charts.ts'
 import { recoverySection } from './recovery-section.ts'
 import {

@@ -15,7 +15,7 @@ import { containerFiles, containerInput } from './files/containers.ts'
 import { addedJavaEnv, copiedJavaEnv, javaEnv } from './files/java-env.ts'
 import type { RecommendedDeployment } from './files/recommended-deployment.ts'
 import { changedZooCfg, freshZooCfg, jvmEvidence } from './files/zoo-cfg-file.ts'
-import { ALERTS_FILE, alertsOutput } from './quick/alerts-file.ts'
+import { ALERTS_FILE, alertsOutput } from './sizing/alerts-file.ts'
 import { recommendationDocument } from './recommendation-document.ts'
 import type { Destination } from './rollout-section.ts'
 

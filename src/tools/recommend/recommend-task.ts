@@ -10,7 +10,7 @@ import type { Budget } from './budget.ts'
 import type { Measurements } from './final-measurements.ts'
 import type { PlannedChange } from './known/known-change.ts'
 import type { Objective } from './objective.ts'
-import type { QuickAnswer } from './quick/quick-answer.ts'
+import type { Sizing } from '../sizing/sizing.ts'
 import type { Recommendation, RehearsedChanges } from './recommendation.ts'
 import type { PromisingChange } from './space/promising-changes.ts'
 import type { SearchSpace } from './space/search-space.ts'
@@ -39,7 +39,7 @@ export interface RecommendTask {
   /** The user has named knobs or choices to search. */
   readonly hasAskedKnobs?: boolean
   /** The calculated sizes; absent without facts of production. */
-  readonly quick?: QuickAnswer
+  readonly quick?: Sizing
   /** `--accept`; absent in a search of an earlier release, which makes no offers. */
   readonly accepted?: readonly string[]
   readonly seed: number

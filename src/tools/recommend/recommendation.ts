@@ -10,7 +10,7 @@ import type { AppliedFix } from './fixed-start.ts'
 import type { Headroom } from './headroom.ts'
 import type { KnownStage } from './known/known-stage.ts'
 import type { Objective } from './objective.ts'
-import type { QuickAnswer } from './quick/quick-answer.ts'
+import type { Sizing } from '../sizing/sizing.ts'
 import type { MeasuredAlternative } from './transfer-checks.ts'
 import type { RatioInterval } from './tuning/ablation.ts'
 import type { ChangeVerdict, TuningResult } from './tuning/tuning-result.ts'
@@ -91,7 +91,7 @@ export interface Recommendation {
   /** A value of `--budget` with which an unfinished search can go on; absent for that of an earlier release. */
   readonly nextBudget?: string
   /** The sizes that follow from the facts of production; absent without such facts. */
-  readonly quick?: QuickAnswer
+  readonly quick?: Sizing
   /** The known changes that fit, and today's figures. The search starts from the changes that are made. */
   readonly known?: KnownStage
   /** Changes whose price the user must judge, the accepted ones included. Absent in a search of an earlier release. */
@@ -160,6 +160,6 @@ export function gainText(gain: RatioInterval): string {
   return `${changeText(gain.ratio)} (${changeRange(gain)})`
 }
 
-export function listedSizeChanges({ changes }: Pick<QuickAnswer, 'changes'>): readonly ListedChange[] {
+export function listedSizeChanges({ changes }: Pick<Sizing, 'changes'>): readonly ListedChange[] {
   return changes.map((change) => ({ ...change, source: 'rule', why: 'calculated' }))
 }

@@ -1,11 +1,11 @@
 /** The sizes of an ensemble by calculation alone. */
-import { sizeText } from '../../../base/text/numbers.ts'
-import { mustBeOffer } from '../../../config/deployment/offer.ts'
-import { clientCount } from '../../../config/production/derived-figures.ts'
-import type { Production } from '../../../config/production/production.ts'
-import { ASSUMED_ZNODE_DATA_BYTES, liveHeapPerServer, treeIn } from '../../../config/sizing/demand.ts'
-import { downCount, serverCount, VOLUME_KEY, withValues, type Provision } from '../../../config/sizing/provision.ts'
-import { roomOf, type Room } from '../../../config/sizing/room.ts'
+import { sizeText } from '../../base/text/numbers.ts'
+import { mustBeOffer } from '../../config/deployment/offer.ts'
+import { clientCount } from '../../config/production/derived-figures.ts'
+import type { Production } from '../../config/production/production.ts'
+import { ASSUMED_ZNODE_DATA_BYTES, liveHeapPerServer, treeIn } from '../../config/sizing/demand.ts'
+import { downCount, serverCount, VOLUME_KEY, withValues, type Provision } from '../../config/sizing/provision.ts'
+import { roomOf, type Room } from '../../config/sizing/room.ts'
 import { offerOf, todayOf } from './advice.ts'
 import type { Advice, Adviser, CalculatedSize, SizeChange, SizeOffer } from './advice.ts'
 import { logVolumeAdvice, purgeAdvice, volumeAdvice } from './disk-advice.ts'
@@ -13,7 +13,7 @@ import { addressLimitAdvice, connectionLimitAdvice, initLimitAdvice, openFilesAd
 import { heapAdvice, memoryAdvice } from './memory-advice.ts'
 import { serverCountAdvice } from './server-count-advice.ts'
 
-export interface QuickAnswer {
+export interface Sizing {
   readonly production: Production
   /** The sizes are for the moment when `down` of these servers are down. */
   readonly servers: { readonly count: number; readonly down: number }
@@ -35,7 +35,7 @@ const MANY_WATCHES = 1_000_000
 const MANY_SESSIONS = 10_000
 
 /** Each adviser sees the changes of those before it: fewer servers need more heap, and more heap needs more memory. */
-export function quickAnswer(production: Production, today: Provision, accepted: readonly string[] = []): QuickAnswer {
+export function sizingOf(production: Production, today: Provision, accepted: readonly string[] = []): Sizing {
   const sizes: CalculatedSize[] = []
   const changes: SizeChange[] = []
   const offers: SizeOffer[] = []

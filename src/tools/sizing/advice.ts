@@ -1,9 +1,9 @@
 /** The common form of the advice on one size. */
-import { durationText } from '../../../base/kernel/duration-text.ts'
-import type { ValueChange } from '../../../config/deployment/fix.ts'
-import type { Offer } from '../../../config/deployment/offer.ts'
-import type { Fact, FigureName, Production } from '../../../config/production/production.ts'
-import type { Provision, SizedKey } from '../../../config/sizing/provision.ts'
+import { durationText } from '../../base/kernel/duration-text.ts'
+import type { ValueChange } from '../../config/deployment/fix.ts'
+import type { Offer } from '../../config/deployment/offer.ts'
+import type { Fact, FigureName, Production } from '../../config/production/production.ts'
+import type { Provision, SizedKey } from '../../config/sizing/provision.ts'
 
 export interface CalculatedSize {
   readonly key: SizedKey

@@ -1,13 +1,13 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { mustBeOffer } from '../../../../src/config/deployment/offer.ts'
-import { stated, UNKNOWN_PRODUCTION, type Production } from '../../../../src/config/production/production.ts'
-import { transactionBytesIn } from '../../../../src/config/sizing/demand.ts'
-import { withValues, type Provision } from '../../../../src/config/sizing/provision.ts'
-import { periodsOf } from '../../../../src/tools/recommend/quick/advice.ts'
-import { provisionOf } from '../../../../src/tools/recommend/quick/provision-of.ts'
-import { quickAnswer, type QuickAnswer } from '../../../../src/tools/recommend/quick/quick-answer.ts'
-import { testSeed } from '../../../support/test-seed.ts'
+import { mustBeOffer } from '../../../src/config/deployment/offer.ts'
+import { stated, UNKNOWN_PRODUCTION, type Production } from '../../../src/config/production/production.ts'
+import { transactionBytesIn } from '../../../src/config/sizing/demand.ts'
+import { withValues, type Provision } from '../../../src/config/sizing/provision.ts'
+import { periodsOf } from '../../../src/tools/sizing/advice.ts'
+import { provisionOf } from '../../../src/tools/sizing/provision-of.ts'
+import { sizingOf, type Sizing } from '../../../src/tools/sizing/sizing.ts'
+import { testSeed } from '../../support/test-seed.ts'
 
 const OPTIONS = { seed: testSeed(), numRuns: 60 }
 
@@ -49,10 +49,10 @@ const provisions = fc
   }))
 
 /** An accepted offer can bring up another one. */
-function withAllOffers(production: Production, provision: Provision): QuickAnswer {
+function withAllOffers(production: Production, provision: Provision): Sizing {
   const names: string[] = []
   for (;;) {
-    const answer = quickAnswer(production, provision, names)
+    const answer = sizingOf(production, provision, names)
     const open = answer.offers.find(({ isAccepted }) => !isAccepted)
     if (open === undefined) return answer
     names.push(open.name)
@@ -62,7 +62,7 @@ function withAllOffers(production: Production, provision: Provision): QuickAnswe
 test('lowers no heap, limit, volume, timeout or number of servers without an accepted offer', () => {
   fc.assert(
     fc.property(productions, provisions, (production, provision) => {
-      const { changes } = quickAnswer(production, provision)
+      const { changes } = sizingOf(production, provision)
       expect(changes.filter(({ key, from, to }) => mustBeOffer(key, Number(from), Number(to)))).toEqual([])
     }),
     OPTIONS,
@@ -75,7 +75,7 @@ test('with all changes and offers, each size changes once, nothing is too small,
       const { changes, recommended, room } = withAllOffers(production, provision)
       expect(new Set(changes.map(({ key }) => key)).size).toBe(changes.length)
       expect(room.recommended.filter((each) => each.kind === 'time' || each.factor < 1)).toEqual([])
-      expect(quickAnswer(production, recommended).changes).toEqual([])
+      expect(sizingOf(production, recommended).changes).toEqual([])
     }),
     OPTIONS,
   )

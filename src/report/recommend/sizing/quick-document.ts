@@ -1,7 +1,7 @@
 /** The result of `zktune recommend --quick`. */
 import { dateText } from '../../../base/text/numbers.ts'
 import type { ReleaseNotice } from '../../../config/releases/release-notice.ts'
-import type { QuickAnswer } from '../../../tools/recommend/quick/quick-answer.ts'
+import type { Sizing } from '../../../tools/sizing/sizing.ts'
 import {
   commandAfter,
   commands,
@@ -26,7 +26,7 @@ import { sizingHeadline, sizingSection } from './sizing-section.ts'
 import { listedSizeChanges } from '../../../tools/recommend/recommendation.ts'
 
 /** `zktune recommend --quick --json` and its result.json. Every figure is calculated. */
-export interface QuickRecommendation extends QuickAnswer {
+export interface QuickRecommendation extends Sizing {
   readonly schemaVersion: 1
   readonly command: 'recommend'
   readonly basis: 'calculated'

@@ -1,7 +1,7 @@
 /** The heap, and the memory of the container or machine. */
-import { counted, grouped, sizeText } from '../../../base/text/numbers.ts'
-import type { Facts } from '../../../config/production/production.ts'
-import { HEAP_DEFAULT_MIB } from '../../../config/profile/jvm-options.ts'
+import { counted, grouped, sizeText } from '../../base/text/numbers.ts'
+import type { Facts } from '../../config/production/production.ts'
+import { HEAP_DEFAULT_MIB } from '../../config/profile/jvm-options.ts'
 import {
   ASSUMED_ZNODE_DATA_BYTES,
   clientsPerServer,
@@ -9,7 +9,7 @@ import {
   treeIn,
   watchesPerServer,
   znodesWithin,
-} from '../../../config/sizing/demand.ts'
+} from '../../config/sizing/demand.ts'
 import {
   fitsMemory,
   HEAP_PER_LIVE,
@@ -21,8 +21,8 @@ import {
   memoryFor,
   MIB,
   WORKING_BYTES,
-} from '../../../config/sizing/memory.ts'
-import { withValues } from '../../../config/sizing/provision.ts'
+} from '../../config/sizing/memory.ts'
+import { withValues } from '../../config/sizing/provision.ts'
 import { changeTo, CLIENT_FACTS, offerOf, periodsOf, TREE_FACTS } from './advice.ts'
 import type { Advice, AdviceInput, CalculatedSize, SizeChange } from './advice.ts'
 

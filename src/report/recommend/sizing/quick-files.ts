@@ -3,8 +3,8 @@ import { Secret } from '../../../base/kernel/secret.ts'
 import { findKnob } from '../../../config/catalogue/catalogue.ts'
 import { HEAP_DEFAULT_MIB } from '../../../config/profile/jvm-options.ts'
 import { VOLUME_KEY, voterCount, type SizedKey } from '../../../config/sizing/provision.ts'
-import { NEW_SETTINGS } from '../../../tools/recommend/quick/provision-of.ts'
-import type { QuickAnswer } from '../../../tools/recommend/quick/quick-answer.ts'
+import { NEW_SETTINGS } from '../../../tools/sizing/provision-of.ts'
+import type { Sizing } from '../../../tools/sizing/sizing.ts'
 import { changesDiff, DIFF_FILE } from '../files/changes-diff.ts'
 import type { ContainerInput } from '../files/container-settings.ts'
 import { dockerCompose } from '../files/docker-compose.ts'
@@ -36,7 +36,7 @@ export function changedFiles(changed: RecommendedDeployment): readonly Configura
 }
 
 /** For a user without files. */
-export function newFiles(answer: QuickAnswer, zookeeperVersion: string): readonly ConfigurationFile[] {
+export function newFiles(answer: Sizing, zookeeperVersion: string): readonly ConfigurationFile[] {
   const { recommended, changes, sizes } = answer
   const sizeOf = (key: SizedKey): number | null =>
     recommended.values[key] ?? sizes.find((size) => size.key === key)?.calculated ?? null

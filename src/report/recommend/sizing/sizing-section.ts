@@ -1,8 +1,8 @@
 /** The calculated sizes and the room for growth. A search prints this part before its first trial. */
 import { counted, rounded, significant } from '../../../base/text/numbers.ts'
 import { GROWTH_MAX, type Room } from '../../../config/sizing/room.ts'
-import type { CalculatedSize } from '../../../tools/recommend/quick/advice.ts'
-import type { QuickAnswer } from '../../../tools/recommend/quick/quick-answer.ts'
+import type { CalculatedSize } from '../../../tools/sizing/advice.ts'
+import type { Sizing } from '../../../tools/sizing/sizing.ts'
 import { facts, group, inDepth, paragraph, section, table, warnings, type Document } from '../../document/document.ts'
 import { capitalised, marked, type Text } from '../../document/text.ts'
 import { sizeName, sizeValue } from './size-text.ts'
@@ -16,7 +16,7 @@ const VERDICTS = {
   unknown: '',
 } as const
 
-export function sizingSection(answer: QuickAnswer): Document {
+export function sizingSection(answer: Sizing): Document {
   const { sizes, notes } = answer
   const rows = sizes.map((size) => [
     sizeName(size.key),
@@ -39,7 +39,7 @@ export function sizingSection(answer: QuickAnswer): Document {
 }
 
 /** One clause without a full stop. */
-export function sizingHeadline({ sizes }: QuickAnswer): string {
+export function sizingHeadline({ sizes }: Sizing): string {
   const withVerdict = (verdict: CalculatedSize['verdict']): readonly string[] =>
     sizes.filter((size) => size.verdict === verdict && size.key !== PURGE).map(({ key }) => sizeName(key))
   const groups = [
@@ -62,7 +62,7 @@ export function sizingHeadline({ sizes }: QuickAnswer): string {
     : `Each server needs ${isLowerBound ? 'at least ' : ''}a heap of ${heap} and ${memory} of memory`
 }
 
-function momentText({ production, servers: { count, down } }: QuickAnswer): string {
+function momentText({ production, servers: { count, down } }: Sizing): string {
   const growth =
     production.growth === 1 ? '' : ` They are for ${rounded(production.growth)} times today's data, clients and writes.`
   const moment =
@@ -105,7 +105,7 @@ function reasons(sizes: readonly CalculatedSize[]): Document {
   return facts(sizes.map(({ key, why }) => [key === PURGE ? 'purge' : sizeName(key), why]))
 }
 
-function roomBlocks({ room: { today, recommended }, changes }: QuickAnswer): Document {
+function roomBlocks({ room: { today, recommended }, changes }: Sizing): Document {
   const keys = [...new Set([...today, ...recommended].map(({ key }) => key))]
   const cell = (rooms: readonly Room[], key: string): string => {
     const room = rooms.find((each) => each.key === key)

@@ -1,5 +1,5 @@
 /** The number of voters. Each change is an offer: more servers need machines, and fewer can survive fewer failures. */
-import { counted } from '../../../base/text/numbers.ts'
+import { counted } from '../../base/text/numbers.ts'
 import { changeTo, offerOf, type Advice, type AdviceInput } from './advice.ts'
 
 export function serverCountAdvice(input: AdviceInput): Advice {

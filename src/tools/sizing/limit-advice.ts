@@ -1,13 +1,13 @@
 /** The limits of open files, of connections, and of the time to join. */
-import { durationText } from '../../../base/kernel/duration-text.ts'
-import { counted, grouped } from '../../../base/text/numbers.ts'
-import { clientCount } from '../../../config/production/derived-figures.ts'
-import { connectionLimitFor } from '../../../config/sizing/connections.ts'
-import { clientsPerServer, fullSyncMsIn, openFilesPerServer } from '../../../config/sizing/demand.ts'
-import { INIT_MARGIN, initLimitMsFor } from '../../../config/sizing/full-sync.ts'
-import { fileLimitFor } from '../../../config/sizing/open-files.ts'
-import { serverCount } from '../../../config/sizing/provision.ts'
-import { isExceeded } from '../../../config/sizing/room.ts'
+import { durationText } from '../../base/kernel/duration-text.ts'
+import { counted, grouped } from '../../base/text/numbers.ts'
+import { clientCount } from '../../config/production/derived-figures.ts'
+import { connectionLimitFor } from '../../config/sizing/connections.ts'
+import { clientsPerServer, fullSyncMsIn, openFilesPerServer } from '../../config/sizing/demand.ts'
+import { INIT_MARGIN, initLimitMsFor } from '../../config/sizing/full-sync.ts'
+import { fileLimitFor } from '../../config/sizing/open-files.ts'
+import { serverCount } from '../../config/sizing/provision.ts'
+import { isExceeded } from '../../config/sizing/room.ts'
 import {
   changeTo,
   CLIENT_FACTS,

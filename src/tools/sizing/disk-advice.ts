@@ -1,11 +1,11 @@
 /** The purge of old files, and the volumes. */
-import { counted, rounded, sizeText } from '../../../base/text/numbers.ts'
-import { stated } from '../../../config/production/production.ts'
-import { diskDemand, transactionBytesIn, treeIn } from '../../../config/sizing/demand.ts'
-import { DISK_SHARE_FULL, GIB, purgeHoursFor, volumeFor } from '../../../config/sizing/disk.ts'
-import { isFarTooLarge } from '../../../config/sizing/memory.ts'
-import { LOG_VOLUME_KEY, VOLUME_KEY, withValues, type SizedKey } from '../../../config/sizing/provision.ts'
-import { keptBytesOn } from '../../../config/sizing/room.ts'
+import { counted, rounded, sizeText } from '../../base/text/numbers.ts'
+import { stated } from '../../config/production/production.ts'
+import { diskDemand, transactionBytesIn, treeIn } from '../../config/sizing/demand.ts'
+import { DISK_SHARE_FULL, GIB, purgeHoursFor, volumeFor } from '../../config/sizing/disk.ts'
+import { isFarTooLarge } from '../../config/sizing/memory.ts'
+import { LOG_VOLUME_KEY, VOLUME_KEY, withValues, type SizedKey } from '../../config/sizing/provision.ts'
+import { keptBytesOn } from '../../config/sizing/room.ts'
 import {
   changeTo,
   offerOf,

@@ -10,7 +10,7 @@ import { LIVE_SHARE_MAX, MIB } from '../../../config/sizing/memory.ts'
 import { FILE_SHARE_MAX } from '../../../config/sizing/open-files.ts'
 import { serverCount, servingCount, VOLUME_KEY } from '../../../config/sizing/provision.ts'
 import { keptBytesOn } from '../../../config/sizing/room.ts'
-import type { QuickAnswer } from '../../../tools/recommend/quick/quick-answer.ts'
+import type { Sizing } from '../../../tools/sizing/sizing.ts'
 
 export const ALERTS_FILE = 'alerts.yaml'
 
@@ -28,7 +28,7 @@ const SNAPSHOT = `max(approximate_data_size${JOB} + ${SNAPSHOT_ZNODE_BYTES} * zn
 const SIZE_AGAIN = 'Delete znodes that are not needed, or size the servers again with zktune recommend --quick.'
 
 /** A rule is left out if its limit is unknown. */
-function alertsFile(answer: QuickAnswer): string {
+function alertsFile(answer: Sizing): string {
   const alerts = [
     ...quorumAlerts(answer),
     heapAlert(answer),
@@ -56,7 +56,7 @@ function alertsFile(answer: QuickAnswer): string {
   return head.map((line) => `# ${line}\n`).join('') + kubernetesYaml([{ groups: [{ name: 'zookeeper', rules }] }])
 }
 
-function quorumAlerts({ recommended }: QuickAnswer): readonly Alert[] {
+function quorumAlerts({ recommended }: Sizing): readonly Alert[] {
   const voters = recommended.values.size
   const count = voters === null ? null : serverCount(recommended)
   const down: Alert = {
@@ -87,7 +87,7 @@ function quorumAlerts({ recommended }: QuickAnswer): readonly Alert[] {
   ]
 }
 
-function heapAlert({ production, recommended, sizes }: QuickAnswer): Alert | null {
+function heapAlert({ production, recommended, sizes }: Sizing): Alert | null {
   const heapMiB =
     recommended.values['jvm.heapMiB'] ?? sizes.find(({ key }) => key === 'jvm.heapMiB')?.calculated ?? null
   if (heapMiB === null) return null
@@ -104,7 +104,7 @@ function heapAlert({ production, recommended, sizes }: QuickAnswer): Alert | nul
 }
 
 /** The write rate is that of the record; only the tree is watched. */
-function volumeAlert({ production, recommended }: QuickAnswer): Alert | null {
+function volumeAlert({ production, recommended }: Sizing): Alert | null {
   const gibibytes = recommended.values[VOLUME_KEY]
   const { kept, snapshotBytes } = diskDemand(production, recommended)
   const keptBytes = keptBytesOn(VOLUME_KEY, production, recommended)
@@ -121,7 +121,7 @@ function volumeAlert({ production, recommended }: QuickAnswer): Alert | null {
   }
 }
 
-function initLimitAlert({ recommended }: QuickAnswer): Alert | null {
+function initLimitAlert({ recommended }: Sizing): Alert | null {
   const { initLimit, tickTime } = recommended.values
   if (initLimit === null || tickTime === null || serverCount(recommended) === 1) return null
   return {
@@ -133,7 +133,7 @@ function initLimitAlert({ recommended }: QuickAnswer): Alert | null {
   }
 }
 
-function connectionAlerts({ recommended }: QuickAnswer): readonly Alert[] {
+function connectionAlerts({ recommended }: Sizing): readonly Alert[] {
   const connections = `sum(num_alive_connections${JOB}) / ${servingCount(recommended)}`
   const others = `max(open_file_descriptor_count${JOB} - num_alive_connections${JOB})`
   const files: Alert = {
@@ -150,7 +150,7 @@ function connectionAlerts({ recommended }: QuickAnswer): readonly Alert[] {
   return [files, { name: 'ConnectionsLow', condition, duration: '5m', severity: 'warning', summary }]
 }
 
-export function alertsOutput(answer: QuickAnswer): ConfigurationFile {
+export function alertsOutput(answer: Sizing): ConfigurationFile {
   const content = new Secret(Buffer.from(alertsFile(answer)).toString('latin1'))
   return { name: ALERTS_FILE, about: 'rules for Prometheus with the limits of this ensemble', content, sources: null }
 }
