@@ -158,7 +158,12 @@ export const mayImport = {
     call: ['base', 'config', 'harness', 'tools', 'report'],
     plan: ['base', 'config', 'harness', 'tools/doctor', 'tools/production', 'library/call'],
     config: question('tools/doctor', 'tools/production'),
+    lint: question('library/config'),
+    inspect: question('tools/production', 'library/config'),
+    bench: question(),
+    compare: question('tools/compare'),
     recommend: question('tools/recommend', 'tools/verify', 'tools/doctor', 'tools/production', 'library/config'),
+    doctor: question('tools', 'library/config', 'library/recommend'),
   },
   cli: {
     shell: ['base', 'config', 'harness', 'tools', 'report', 'library/call'],

@@ -16,7 +16,7 @@
 import { writeFileSync } from 'node:fs'
 import { loadavg, tmpdir } from 'node:os'
 import { parseArgs } from 'node:util'
-import { readArms } from '../src/cli/compare/arm-source.ts'
+import { readArms } from '../src/library/compare/arm-source.ts'
 import type { CompareFlags } from '../src/library/call/options.ts'
 import { throwProblems, type Problem } from '../src/base/kernel/problems.ts'
 import { probeFolder } from '../src/harness/measure/disk-probe.ts'

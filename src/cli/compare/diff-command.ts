@@ -15,7 +15,7 @@ import { documentOf, recordsText } from '../shell/output-form.ts'
 import type { Shell } from '../shell/shell.ts'
 import { diffRecords, recordAt } from './diff-records.ts'
 import { diffReleases, namesRelease } from './diff-releases.ts'
-import { suggestedComparison } from './suggested-comparison.ts'
+import { suggestedComparison } from '../../library/compare/suggested-comparison.ts'
 
 /** @param third only with releases */
 export async function diff(

@@ -18,12 +18,12 @@ import { countedProfile, countedSummary } from '../../report/workload/counted-wo
 import { metricsPortOf, readProduction } from '../../library/plan/production-source.ts'
 import type { ReadingOptions } from '../../library/plan/read-servers.ts'
 import { EXIT, type ExitCode } from '../shell/failure.ts'
-import { profileNameFor, saveProfile } from '../shell/new-profile.ts'
+import { profileNameFor, saveProfile } from '../../library/call/new-profile.ts'
 import type { InspectFlags } from '../../library/call/options.ts'
 import { documentOf } from '../shell/output-form.ts'
 import type { Shell } from '../shell/shell.ts'
-import { countedWorkload } from './counted-workload.ts'
-import { saveHardware } from './inspected-hardware.ts'
+import { countedWorkload } from '../../library/inspect/counted-workload.ts'
+import { saveHardware } from '../../library/inspect/inspected-hardware.ts'
 import { askServers, type Inspected } from '../../library/config/inspected.ts'
 
 const DURATION_DEFAULT_MS = 10_000

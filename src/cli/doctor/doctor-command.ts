@@ -29,8 +29,8 @@ import type { DoctorFlags } from '../../library/call/options.ts'
 import { extensionOf } from '../shell/output-form.ts'
 import { pageAssets } from '../../library/call/page-assets.ts'
 import type { Shell } from '../shell/shell.ts'
-import { fixStepsOf } from './fix-steps.ts'
-import { productionFacts } from './production-facts.ts'
+import { fixStepsOf } from '../../library/doctor/fix-steps.ts'
+import { productionFacts } from '../../library/doctor/production-facts.ts'
 
 const EXIT_CODES = { healthy: EXIT.done, trouble: EXIT.failed, undecided: EXIT.undecided } as const
 

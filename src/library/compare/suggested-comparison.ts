@@ -8,7 +8,7 @@ import type { ValueDifference } from '../../config/explain/value-diff.ts'
 import { isPlacement } from '../../config/profile/placement.ts'
 import type { SuggestedComparison } from '../../report/config/explain-document.ts'
 import { armDifferences } from '../../tools/compare/arm.ts'
-import type { CompareFlags } from '../../library/call/options.ts'
+import type { CompareFlags } from '../call/options.ts'
 import { readArms } from './arm-source.ts'
 
 /** The parts of a plan that measure a setting which the run replaces. */

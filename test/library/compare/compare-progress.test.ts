@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 
-import { CompareProgress } from '../../../src/cli/compare/compare-progress.ts'
+import { CompareProgress } from '../../../src/library/compare/compare-progress.ts'
 import { Progress } from '../../../src/cli/shell/progress.ts'
 import { usualMetrics } from '../../../src/tools/compare/compared-metric.ts'
 import { RESULT } from '../../report/bench/bench-example.ts'

@@ -9,8 +9,8 @@ import type { ConfigurationFile } from '../../report/recommend/files/configurati
 import { hasPlainWayBack, patchCommand, wayBackSteps } from '../../report/recommend/rollout-section.ts'
 import type { Diagnosis, SettingChange } from '../../tools/doctor/diagnosis.ts'
 import type { Inputs } from '../../tools/doctor/input/read-inputs.ts'
-import { deploymentWith } from '../../library/recommend/changed-deployment.ts'
-import type { DoctorFlags } from '../../library/call/options.ts'
+import { deploymentWith } from '../recommend/changed-deployment.ts'
+import type { DoctorFlags } from '../call/options.ts'
 
 const OUTPUT_DEFAULT = 'zktune-fix'
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { hardwareOf, type CountedServer } from '../../src/cli/config/inspected-hardware.ts'
-import { readProfile } from '../../src/config/profile/profile-text.ts'
-import { hardwareProfile } from '../../src/report/config/hardware-profile.ts'
+import { hardwareOf, type CountedServer } from '../../../src/library/inspect/inspected-hardware.ts'
+import { readProfile } from '../../../src/config/profile/profile-text.ts'
+import { hardwareProfile } from '../../../src/report/config/hardware-profile.ts'
 
 const JVM = new Map(
   Object.entries({ 'host.name': 'zk-0.prod.invalid', 'java.version': '17', 'os.memory.max': '3072MB' }),

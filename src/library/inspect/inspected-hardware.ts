@@ -17,9 +17,9 @@ import {
   syncTimesOf,
   type CountedServer as TimedServer,
 } from '../../tools/production/machine-figures.ts'
-import { profileNameFor, saveProfile } from '../shell/new-profile.ts'
-import type { Shell } from '../shell/shell.ts'
-import type { Inspected } from '../../library/config/inspected.ts'
+import { profileNameFor, saveProfile } from '../call/new-profile.ts'
+import type { Caller } from '../call/caller.ts'
+import type { Inspected } from '../config/inspected.ts'
 
 export interface CountedServer extends TimedServer {
   /** The answer to `envi`; empty without one. */
@@ -29,7 +29,7 @@ export interface CountedServer extends TimedServer {
 const FLAG = '--save-hardware'
 
 /** Writes the profile. @returns its summary @throws ZktuneError as `hardwareOf`; DiskFailed */
-export function saveHardware(file: string, { inspection, readings, inputs }: Inspected, shell: Shell): Document {
+export function saveHardware(file: string, { inspection, readings, inputs }: Inspected, caller: Caller): Document {
   const { connect, servers } = inspection
   const hardware = hardwareOf(
     connect,
@@ -40,7 +40,7 @@ export function saveHardware(file: string, { inspection, readings, inputs }: Ins
       environment: inputs.answers.find(({ file }) => file === endpoint)?.answer.environment ?? new Map(),
     })),
   )
-  saveProfile(file, hardwareProfile(hardware, profileNameFor(file, FLAG)), shell, FLAG)
+  saveProfile(file, hardwareProfile(hardware, profileNameFor(file, FLAG)), caller, FLAG)
   return hardwareSummary(hardware, file, null)
 }
 

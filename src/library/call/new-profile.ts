@@ -1,7 +1,7 @@
 import { basename, extname } from 'node:path'
 import { checkOutputFile, writeOutputFile } from '../../base/io/output-file.ts'
 import { ZktuneError } from '../../base/kernel/errors.ts'
-import type { Shell } from './shell.ts'
+import type { Caller } from './caller.ts'
 
 const PROFILE_NAME = /^[a-z0-9][\w.-]*$/i
 const DEFAULT_NAME = 'recorded'
@@ -32,7 +32,7 @@ export function profileNameFor(file: string | undefined, flag = '--output'): str
  *
  * @throws ZktuneError DiskFailed, also for an existing file
  */
-export function saveProfile(file: string, text: string, { progress }: Shell, flag = '--output'): void {
+export function saveProfile(file: string, text: string, { progress }: Caller, flag = '--output'): void {
   try {
     writeOutputFile(file, text, { where: `${flag} ${file}`, isNew: true })
   } catch (error) {

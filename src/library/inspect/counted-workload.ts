@@ -2,7 +2,7 @@ import { numberOf, type Counters } from '../../harness/ensemble/server-figures.t
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import { STATE_LIMITS } from '../../config/profile/server-state.ts'
 import type { CountedWorkload } from '../../report/workload/counted-workload-text.ts'
-import type { CounterReadings } from '../../library/plan/read-servers.ts'
+import type { CounterReadings } from '../plan/read-servers.ts'
 
 /**
  * The requests between two readings of the counters.

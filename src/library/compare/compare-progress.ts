@@ -10,7 +10,7 @@ import { isSize } from '../../tools/compare/compared-metric.ts'
 import { armName } from '../../tools/compare/arm-name.ts'
 import type { TrialRecord } from '../../tools/compare/compare-result.ts'
 import type { CompareRequest } from '../../tools/compare/run-compare.ts'
-import type { Progress } from '../shell/progress.ts'
+import type { ProgressListener } from '../call/caller.ts'
 
 /** Time of a trial besides its load: starting and ending an ensemble, and creating the znodes. */
 const TRIAL_OVERHEAD_MS = 3_000
@@ -33,14 +33,14 @@ export function plannedMs(request: CompareRequest, blocks: number): number {
   return onceMs + treeMs + blocks * arms.reduce((sum, { plan }) => sum + trialMs(plan), 0)
 }
 
-/** Prints a line for each pair, and keeps the time left up to date. */
+/** Notes a line for each pair, and keeps the time left up to date. */
 export class CompareProgress {
-  readonly #progress: Progress
+  readonly #progress: ProgressListener
   readonly #request: CompareRequest
   readonly #pairsMax: number | null
 
   /** @param pairsMax null: a time limits the comparison */
-  constructor(progress: Progress, request: CompareRequest, pairsMax: number | null) {
+  constructor(progress: ProgressListener, request: CompareRequest, pairsMax: number | null) {
     this.#progress = progress
     this.#request = request
     this.#pairsMax = pairsMax
