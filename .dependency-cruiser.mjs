@@ -167,11 +167,11 @@ export const mayImport = {
   },
   cli: {
     shell: ['base', 'config', 'harness', 'tools', 'report', 'library/call'],
-    config: command('tools/doctor', 'tools/production'),
+    config: command(),
     bench: command(),
     compare: command('tools/compare', 'tools/doctor', 'cli/config'),
     recommend: command('tools/recommend', 'tools/verify', 'cli/config'),
-    doctor: command('tools/doctor', 'tools/fsck', 'tools/production', 'tools/recommend', 'cli/config', 'cli/recommend'),
+    doctor: command(),
     runs: command('tools/compare', 'tools/recommend', 'cli/compare', 'cli/recommend'),
     servers: command('engine/process'),
     hosts: command(),

@@ -11,7 +11,7 @@ export function addFileCommands({ program, shell, onDone }: ProgramContext): voi
     .argument('<file...>', 'zoo.cfg, folder with *.cfg files, .env, Compose or Kubernetes file; - reads stdin')
   withFlags(lint, LINT_FLAGS).action(async (paths: string[], flags: LintFlags) => {
     const command = await import('../config/lint-command.ts')
-    onDone(command.lintFiles(paths, { ...flags, verbose: program.opts()['verbose'] === true }, shell))
+    onDone(command.lintCommand(paths, { ...flags, verbose: program.opts()['verbose'] === true }, shell))
   })
 
   const explain = program

@@ -13,7 +13,7 @@ export function addMeasureCommands({ program, shell, onDone }: ProgramContext): 
     )
   withFlags(bench, BENCH_FLAGS).action(async (flags: BenchFlags) => {
     const command = await import('../bench/bench-command.ts')
-    onDone(await command.bench({ ...flags, verbose: program.opts()['verbose'] === true }, shell))
+    onDone(await command.benchCommand({ ...flags, verbose: program.opts()['verbose'] === true }, shell))
   })
 
   const compare = program
@@ -27,7 +27,7 @@ export function addMeasureCommands({ program, shell, onDone }: ProgramContext): 
     .argument('<other...>', 'one or more configurations to compare with the baseline')
   withFlags(compare, COMPARE_FLAGS).action(async (first: string, others: string[], flags: CompareFlags) => {
     const command = await import('../compare/compare-command.ts')
-    onDone(await command.compare([first, ...others], flags, shell))
+    onDone(await command.compareCommand([first, ...others], flags, shell))
   })
 
   const disk = program

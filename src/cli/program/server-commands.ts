@@ -47,6 +47,6 @@ export function addServerCommands({ program, shell, onDone }: ProgramContext): v
   const inspect = program.command('inspect').description('Show roles, settings and load of a running ensemble.')
   withFlags(inspect, INSPECT_FLAGS).action(async (flags: InspectFlags) => {
     const command = await import('../config/inspect-command.ts')
-    onDone(await command.inspect(flags, shell))
+    onDone(await command.inspectCommand(flags, shell))
   })
 }

@@ -65,7 +65,7 @@ async function repeat(path: string, flags: RerunFlags, shell: Shell): Promise<Ex
     capacity: capacityOf(earlier),
     knee: earlier.phases.find(({ name }) => name === KNEE)?.ratePerSecond ?? null,
   }
-  const { result, folder, hasLeftSomething, unsaved } = await runPlan(plan, flags, options, shell)
+  const { result, folder, leftBehind, unsaved } = await runPlan(plan, flags, options, shell)
   if (folder !== null) shell.progress.note(`Saved run: ${commandLine('zktune report', [folder])}`)
   const figures = reproducedFigures(earlier, result)
   const document: RerunDocument = {
@@ -86,7 +86,7 @@ async function repeat(path: string, flags: RerunFlags, shell: Shell): Promise<Ex
   )
   throwProblems(unsaved)
   if (result.partial) return EXIT.interrupted
-  return hasLeftSomething || document.verdict === 'not-reproduced' ? EXIT.failed : EXIT.done
+  return leftBehind.length > 0 || document.verdict === 'not-reproduced' ? EXIT.failed : EXIT.done
 }
 
 function capacityOf({ boots }: BenchResult): number | null {

@@ -7,6 +7,7 @@ import { parseCount } from '../../base/kernel/quantity.ts'
 import { HIDDEN } from '../../base/kernel/secret.ts'
 import { commandLine } from '../../base/text/command-line.ts'
 import { dateText } from '../../base/text/numbers.ts'
+import { runComparison } from '../../library/compare/compare.ts'
 import { repeatedComparison } from '../../report/compare/compare-command.ts'
 import { paragraph } from '../../report/document/document.ts'
 import { terminalText } from '../../report/document/terminal.ts'
@@ -16,7 +17,7 @@ import type { CompareResult } from '../../tools/compare/compare-result.ts'
 import type { CompareLength } from '../../tools/compare/run-compare.ts'
 import { JOURNAL_FILE } from '../../tools/recommend/journal.ts'
 import { FAILOVER_METRIC } from '../../harness/measure/metric.ts'
-import { runRequest } from '../compare/compare-command.ts'
+import { printCompared } from '../compare/compare-command.ts'
 import { withSourceAgain } from '../../library/plan/production-again.ts'
 import { hashOfStart } from '../recommend/recommend-command.ts'
 import { recommendRun } from '../recommend/recommend-run.ts'
@@ -64,7 +65,9 @@ export async function rerunComparison(
     hasCostTrials: earlier.costs !== undefined,
     acrossDurability: true,
   }
-  const { code, result } = await runRequest(request, resultsOf(flags), [], silentFor(flags, shell))
+  const compared = await runComparison({ request, failOn: [] }, resultsOf(flags), shell)
+  const { result } = compared
+  const code = printCompared(compared, {}, silentFor(flags, shell))
   return conclude({ path, earlier, result, code }, repeatedComparisonVerdict(earlier, result), flags, shell)
 }
 

@@ -4,7 +4,7 @@
  * comments.
  */
 import type { LeftAlone, Leftover } from '../../harness/ensemble/leftovers.ts'
-import type { Diagnosis } from '../../tools/doctor/diagnosis.ts'
+import type { DoctorDocument } from '../../tools/doctor/diagnosis.ts'
 import type { DataReport } from '../../tools/fsck/data-report.ts'
 import type { LearnedFrom } from '../../tools/learn/learn-workload.ts'
 import type { LearnedWorkload } from '../../tools/learn/learned-workload.ts'
@@ -30,12 +30,6 @@ export interface DiskDocument {
   readonly folders: readonly DiskFigures[]
   /** Null for a single folder. */
   readonly sameDevice: boolean | null
-}
-
-/** `zktune doctor --json`. */
-export interface DoctorDocument extends Diagnosis {
-  readonly schemaVersion: 1
-  readonly command: 'doctor'
 }
 
 /** `zktune fsck --json`. */

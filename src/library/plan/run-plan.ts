@@ -17,27 +17,27 @@ import type { BenchFlags } from '../call/options.ts'
 /** Usual time to measure the disk, start an ensemble and create the znodes. */
 const STARTUP_MS = 3_000
 
-interface PlanRun {
-  readonly result: BenchResult
+export interface FinishedRun<Result> {
+  readonly result: Result
   /** Where the run is saved; null: with --no-results, or after a failure. */
   readonly folder: string | null
-  /** Test data could not be removed; a note named it. */
-  readonly hasLeftSomething: boolean
+  /** Why test data could not be removed. A note has named each. */
+  readonly leftBehind: readonly Problem[]
   /** Why the run is not saved completely. Throw it after the result is printed. */
   readonly unsaved: readonly Problem[]
 }
 
 type PlanRunFlags = Pick<BenchFlags, 'keep' | 'results'>
 
-type PlanRunOptions = Pick<BenchOptions, 'thresholds' | 'costs' | 'capacity' | 'knee'>
+export type PlanRunOptions = Pick<BenchOptions, 'thresholds' | 'costs' | 'capacity' | 'knee'>
 
-/** Runs a plan and prints its progress and events on stderr. */
+/** Runs a plan and reports its progress and events. */
 export async function runPlan(
   plan: Plan,
   flags: PlanRunFlags,
   options: PlanRunOptions,
   caller: Caller,
-): Promise<PlanRun> {
+): Promise<FinishedRun<BenchResult>> {
   await using hosts = await openHosts(plan, caller)
   return await runOn(hosts, hosts?.planned(plan) ?? plan, flags, options, caller)
 }
@@ -54,8 +54,8 @@ async function runOn(
   flags: PlanRunFlags,
   options: PlanRunOptions,
   { progress, signal, environment }: Caller,
-): Promise<PlanRun> {
-  let hasLeftSomething = false
+): Promise<FinishedRun<BenchResult>> {
+  const leftBehind: Problem[] = []
   let kept: string | null = null
   const unsaved: Problem[] = []
   const { runBench } = await import('../../harness/measure/run-bench.ts')
@@ -88,7 +88,7 @@ async function runOn(
         progress.note(`Fault ${fault.text}: ${servers.length === 1 ? 'server' : 'servers'} ${servers.join(', ')}`)
     },
     onLeftBehind: (error) => {
-      hasLeftSomething = true
+      leftBehind.push(error)
       progress.note(errorText(error))
     },
     onHostLost: ({ host, servers, what }) => {
@@ -100,5 +100,5 @@ async function runOn(
     },
   })
   progress.end()
-  return { result, folder: unsaved.length === 0 ? kept : null, hasLeftSomething, unsaved }
+  return { result, folder: unsaved.length === 0 ? kept : null, leftBehind, unsaved }
 }

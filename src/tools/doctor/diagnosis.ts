@@ -177,3 +177,9 @@ export interface Diagnosis {
   readonly unchecked: readonly { readonly trouble: string; readonly needs: string }[]
   readonly inputs: readonly DiagnosedInput[]
 }
+
+/** `zktune doctor --json`. */
+export interface DoctorDocument extends Diagnosis {
+  readonly schemaVersion: 1
+  readonly command: 'doctor'
+}

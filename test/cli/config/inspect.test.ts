@@ -4,7 +4,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { inspect } from '../../../src/cli/config/inspect-command.ts'
+import { inspectCommand } from '../../../src/cli/config/inspect-command.ts'
 import { Progress } from '../../../src/cli/shell/progress.ts'
 import { readProfile } from '../../../src/config/profile/profile-text.ts'
 import { zktune } from '../zktune.ts'
@@ -140,7 +140,7 @@ test('inspect stops at Ctrl-C while a server does not answer', async () => {
     const controller = new AbortController()
     const terminal = { isInteractive: false, hasColour: false, hasUnicode: true, columns: 80 }
     const port = String((silent.address() as AddressInfo).port)
-    const asked = inspect(
+    const asked = inspectCommand(
       { connect: `127.0.0.1:${port}`, adminPort: port, metricsPort: port },
       {
         terminal,

@@ -1,0 +1,53 @@
+import { withUsualWarmup } from '../../config/profile/steady-warmup.ts'
+import { parseFault, plannedFaults } from '../../harness/fault/fault-plan.ts'
+import { gather } from '../../base/kernel/problems.ts'
+import type { Problem } from '../../base/kernel/problems.ts'
+import type { BenchResult } from '../../harness/measure/bench-result.ts'
+import { checkCosts, costsForFlag } from '../../harness/measure/costs/planned-costs.ts'
+import { costsAmong } from '../../harness/measure/metric.ts'
+import { parseRateObjective, parseThreshold } from '../../harness/measure/threshold.ts'
+import type { Plan } from '../../config/profile/plan.ts'
+import { withProduction } from '../plan/production-source.ts'
+import { runPlan, type FinishedRun, type PlanRunOptions } from '../plan/run-plan.ts'
+import { errorText } from '../../base/kernel/errors.ts'
+import type { BenchFlags } from '../call/options.ts'
+import { checkReleaseFlag } from '../plan/chosen-release.ts'
+import { readPlan, withSources } from '../plan/plan-source.ts'
+import type { Caller } from '../call/caller.ts'
+
+interface PlannedBench {
+  readonly plan: Plan
+  readonly options: PlanRunOptions
+}
+
+/** @param problems errors that the caller has found; they are thrown together with those of the flags */
+export async function bench(
+  flags: BenchFlags,
+  caller: Caller,
+  problems: Problem[] = [],
+): Promise<FinishedRun<BenchResult>> {
+  const { plan, options } = await planBench(flags, caller, problems)
+  for (const remark of plan.remarks) caller.progress.note(errorText(remark))
+  return await runPlan(plan, flags, options, caller)
+}
+
+/** Starts no server. @throws InvalidInput with all errors, those in `problems` included */
+export async function planBench(flags: BenchFlags, caller: Caller, problems: Problem[]): Promise<PlannedBench> {
+  const thresholds = (flags.threshold ?? []).flatMap((text) => gather(problems, () => parseThreshold(text)) ?? [])
+  if (flags.findRate !== undefined) gather(problems, () => parseRateObjective(flags.findRate ?? ''))
+  for (const text of flags.fault ?? []) gather(problems, () => parseFault(text))
+  const source = await withProduction(flags, caller, { command: 'bench' })
+  const read = withSources(withUsualWarmup(readPlan(source, problems)), caller.settings)
+  const plan = flags.fault === undefined ? withKnee(read) : { ...read, faults: flags.fault }
+  plannedFaults(plan)
+  checkReleaseFlag(flags.zookeeperVersion, plan.engine, caller.settings)
+  const costs = costsForFlag(flags.costs, plan)
+  checkCosts(costsAmong(thresholds), plan)
+  return { plan, options: { thresholds, costs } }
+}
+
+/** The cores of this machine say nothing about servers elsewhere, and faults would distort the search. */
+function withKnee(plan: Plan): Plan {
+  if (plan.load.kind !== 'capacity' || plan.remote !== null || plan.hosts !== undefined) return plan
+  return { ...plan, load: { ...plan.load, findsKnee: true } }
+}

@@ -1,0 +1,148 @@
+/** The arguments and flags of `compare` as a checked request. */
+import { SIZE_PAIRS } from '../../tools/compare/size-verdict.ts'
+import { costsForFlag } from '../../harness/measure/costs/planned-costs.ts'
+import { checkReleaseFlag } from '../plan/chosen-release.ts'
+import { gather, throwProblems } from '../../base/kernel/problems.ts'
+import type { Problem } from '../../base/kernel/problems.ts'
+import { parseCount, parseDurationMs, parsePercent } from '../../base/kernel/quantity.ts'
+import { MAX_TIME_DEFAULT_MS, MIN_EFFECT_DEFAULT } from '../../config/profile/comparison-defaults.ts'
+import type { Arm } from '../../tools/compare/arm.ts'
+import {
+  comparedMetric,
+  FAILOVER,
+  isSize,
+  usualMetrics,
+  type ComparedMetric,
+} from '../../tools/compare/compared-metric.ts'
+import type { CompareLength, CompareRequest } from '../../tools/compare/run-compare.ts'
+import { readArms } from './arm-source.ts'
+import { errorText } from '../../base/kernel/errors.ts'
+import type { CompareFlags } from '../call/options.ts'
+import { withProduction } from '../plan/production-source.ts'
+import type { Caller } from '../call/caller.ts'
+
+const PAIRS_DEFAULT = 10
+const PAIRS_MAX = 1_000
+const DAY_MS = 86_400_000
+
+export type FailOn = 'worse' | 'inconclusive'
+
+const FAIL_ON: readonly FailOn[] = ['worse', 'inconclusive']
+
+export interface PlannedComparison {
+  readonly request: CompareRequest
+  readonly failOn: readonly FailOn[]
+}
+
+/** Starts no server. @throws InvalidInput with all errors, those in `problems` included */
+export async function planComparison(
+  names: readonly string[],
+  flags: CompareFlags,
+  caller: Caller,
+  problems: Problem[],
+): Promise<PlannedComparison> {
+  const failOn = readFailOn(flags.failOn, problems)
+  const arms = readArms(names, await withProduction(flags, caller, { command: 'compare' }), problems)
+  const request = readRequest(arms, flags, problems)
+  throwProblems(problems)
+  for (const { plan } of arms) checkReleaseFlag(flags.zookeeperVersion, plan.engine, caller.settings)
+  const { checkRequest } = await import('../../tools/compare/run-compare.ts')
+  checkRequest(request)
+  return { request, failOn }
+}
+
+/** Each remark once. */
+export function remarksOf(arms: readonly Arm[]): readonly string[] {
+  const texts = arms.flatMap(({ plan }) => plan.remarks.map(errorText))
+  return [...new Set(texts)]
+}
+
+function readRequest(arms: readonly Arm[], flags: CompareFlags, problems: Problem[]): CompareRequest {
+  const metrics = readMetrics(arms, flags, problems)
+  return {
+    arms,
+    metrics,
+    length: readLength(flags, metrics.length > 0 && metrics.every(isSize) ? SIZE_PAIRS : PAIRS_DEFAULT, problems),
+    minEffect: readShare(flags.minEffect, problems),
+    failover: flags.failover === true,
+    hasCostTrials:
+      arms[0] !== undefined &&
+      costsForFlag(flags.metric === undefined ? flags.costs : flags.costs === true, arms[0].plan).length > 0,
+    acrossDurability: flags.acrossDurability === true,
+    keepsJvms: arms[0]?.plan.engine === 'apache' && flags.freshJvm !== true,
+  }
+}
+
+function readMetrics(
+  [first]: readonly Arm[],
+  { metric, failover }: CompareFlags,
+  problems: Problem[],
+): readonly ComparedMetric[] {
+  const asked = (metric ?? []).flatMap((name) => gather(problems, () => comparedMetric(name, '--metric')) ?? [])
+  const load = first?.plan.load
+  const usual = load === undefined ? [] : usualMetrics(load)
+  const ofLoad = metric === undefined ? usual : asked
+  for (const { name, unit } of asked) {
+    if (unit !== 'us' || load?.kind !== 'closed') continue
+    const what = `${name} cannot be compared with --closed: a closed loop at full load measures the queue that it creates`
+    problems.push({
+      code: 'UsageConflict',
+      where: '--metric',
+      what,
+      mend: 'Remove --closed, to measure latency at a fixed rate.',
+    })
+  }
+  return failover === true ? [...ofLoad, FAILOVER] : ofLoad
+}
+
+function readLength(
+  { pairs, untilConclusive, maxTime, failOn }: CompareFlags,
+  usualPairs: number,
+  problems: Problem[],
+): CompareLength {
+  if (untilConclusive !== true) {
+    if (maxTime !== undefined) {
+      const what = 'this flag has an effect only with --until-conclusive'
+      problems.push({
+        code: 'UsageConflict',
+        where: '--max-time',
+        what,
+        mend: 'Add --until-conclusive, or remove --max-time.',
+      })
+    }
+    const limits = { where: '--pairs', min: 1, max: PAIRS_MAX }
+    return {
+      kind: failOn === undefined ? 'pairs' : 'gate',
+      pairs: (pairs === undefined ? null : gather(problems, () => parseCount(pairs, limits))) ?? usualPairs,
+    }
+  }
+  if (pairs !== undefined) {
+    const what = 'this flag cannot be combined with --until-conclusive, which determines the number of pairs'
+    problems.push({ code: 'UsageConflict', where: '--pairs', what, mend: 'Remove one of them.' })
+  }
+  const limits = { where: '--max-time', min: 1_000, max: DAY_MS }
+  const maxTimeMs = maxTime === undefined ? null : gather(problems, () => parseDurationMs(maxTime, limits))
+  return { kind: 'conclusive', maxTimeMs: maxTimeMs ?? MAX_TIME_DEFAULT_MS }
+}
+
+function readShare(text: string | undefined, problems: Problem[]): number {
+  if (text === undefined) return MIN_EFFECT_DEFAULT
+  const percent = gather(problems, () => parsePercent(text, { where: '--min-effect', min: 0.1, max: 100 }))
+  return percent === null ? MIN_EFFECT_DEFAULT : percent / 100
+}
+
+function readFailOn(text: string | undefined, problems: Problem[]): readonly FailOn[] {
+  const words = (text ?? '').split(',').filter((word) => word !== '')
+  return words.flatMap((word) => {
+    const known = FAIL_ON.find((each) => each === word.trim())
+    if (known !== undefined) return [known]
+    const what = `unknown verdict "${word}"`
+    problems.push({
+      code: 'BadConfigValue',
+      where: '--fail-on',
+      what,
+      mend: 'Use worse, inconclusive or worse,inconclusive.',
+    })
+    return []
+  })
+}

@@ -1,0 +1,132 @@
+import { preparedTree } from '../../harness/ensemble/prepared-tree.ts'
+import { requireEngine } from '../../harness/ensemble/open-ensemble.ts'
+import { gather } from '../../base/kernel/problems.ts'
+import type { Problem } from '../../base/kernel/problems.ts'
+import { durationText } from '../../base/kernel/duration-text.ts'
+import type { Arm } from '../../tools/compare/arm.ts'
+import type { CompareResult } from '../../tools/compare/compare-result.ts'
+import type { CompareRequest } from '../../tools/compare/run-compare.ts'
+import type { FinishedRun } from '../plan/run-plan.ts'
+import { withEqualState } from './arm-source.ts'
+import { armName } from '../../tools/compare/arm-name.ts'
+import { CompareProgress, plannedMs } from './compare-progress.ts'
+import { CompareRecord } from './compare-record.ts'
+import type { ConnectedHosts } from '../../harness/hosts/connected-hosts.ts'
+import { errorText } from '../../base/kernel/errors.ts'
+import type { CompareFlags } from '../call/options.ts'
+import { noteState } from '../plan/plan-state.ts'
+import { openHosts } from '../plan/plan-hosts.ts'
+import { resultsParent } from '../call/results-place.ts'
+import type { Caller } from '../call/caller.ts'
+import { planComparison, remarksOf, type PlannedComparison } from './compare-request.ts'
+
+export type Compared = FinishedRun<CompareResult>
+
+/**
+ * After an abort, the result covers the completed pairs.
+ *
+ * @param problems errors that the caller has found; they are thrown together with those of the flags
+ */
+export async function compare(
+  names: readonly string[],
+  flags: CompareFlags,
+  caller: Caller,
+  problems: Problem[] = [],
+): Promise<Compared> {
+  const { progress } = caller
+  const planned = await planComparison(names, flags, caller, problems)
+  const { request } = planned
+  const { gateAnalyses, tooFewPairs } = await import('../../tools/compare/run-compare.ts')
+  for (const text of remarksOf(request.arms)) progress.note(text)
+  if (request.length.kind === 'pairs') {
+    for (const text of tooFewPairs(request, request.length.pairs)) progress.note(text)
+  }
+  if (request.length.kind === 'gate') progress.note(gateText(request, gateAnalyses(request, request.length.pairs).at))
+  return await runComparison(planned, flags, caller)
+}
+
+/** Measures and saves a comparison. */
+export async function runComparison(
+  { request, failOn }: PlannedComparison,
+  flags: Pick<CompareFlags, 'results'>,
+  caller: Caller,
+): Promise<Compared> {
+  const { arms } = request
+  // All configurations share one --engine.
+  const [first] = arms
+  // All configurations run on the same machines, which stay connected between the trials.
+  const hosts = first === undefined ? null : await openHosts(first.plan, caller)
+  try {
+    if (first !== undefined && hosts === null) await requireEngine(first.plan)
+    const placed =
+      hosts === null
+        ? request
+        : { ...request, arms: withEqualState(arms.map((arm) => ({ ...arm, plan: hosts.planned(arm.plan) }))) }
+    return await measure({ request: placed, failOn }, hosts, flags, caller)
+  } finally {
+    await hosts?.[Symbol.asyncDispose]()
+  }
+}
+
+async function measure(
+  { request, failOn }: PlannedComparison,
+  hosts: ConnectedHosts | null,
+  flags: Pick<CompareFlags, 'results'>,
+  caller: Caller,
+): Promise<Compared> {
+  const { progress, signal } = caller
+  const { arms } = request
+  const { gateAnalyses, runCompare } = await import('../../tools/compare/run-compare.ts')
+  if (arms[0] !== undefined) noteState(arms[0].plan, false, caller)
+  // A damaged snapshot is no fault of a configuration.
+  for (const { plan } of arms) await preparedTree(plan, signal)
+  const record =
+    flags.results === false ? null : CompareRecord.begin(resultsParent(flags.results, caller.environment), seedOf(arms))
+  const { length } = request
+  const fixedPairs = length.kind === 'pairs' ? length.pairs : null
+  const pairsMax = length.kind === 'gate' ? (gateAnalyses(request, length.pairs).at.at(-1) ?? null) : fixedPairs
+  const pairs = new CompareProgress(progress, request, pairsMax)
+  const leftBehind: Problem[] = []
+  const unsaved: Problem[] = []
+  const save = (work: () => void): void => {
+    if (unsaved.length === 0) gather(unsaved, work)
+  }
+  const measured = await runCompare(request, {
+    signal,
+    ...(hosts === null ? {} : { hosts }),
+    ...(record === null ? {} : { results: record.trials }),
+    onProgress: (step) => {
+      if (progress.isInteractive) progress.show(step)
+    },
+    onTrial: (trial) => {
+      save(() => record?.addTrial(trial))
+      if (trial.kind === 'failed')
+        progress.note(`${armName(arms, trial.arm)} failed (${trial.why ?? ''}): ${trial.what ?? ''}`)
+    },
+    onUnsaved: (error) => {
+      if (unsaved.length === 0) unsaved.push(error)
+    },
+    onNewJvms: (text) => progress.note(text),
+    onBlock: (block, trials) => pairs.onBlock(block, trials),
+    onLeftBehind: (error) => {
+      leftBehind.push(error)
+      progress.note(errorText(error))
+    },
+  })
+  const result = failOn.length === 0 ? measured : { ...measured, design: { ...measured.design, failOn } }
+  save(() => record?.end(result))
+  progress.end()
+  return { result, folder: unsaved.length === 0 ? (record?.folder ?? null) : null, leftBehind, unsaved }
+}
+
+/** `--fail-on: 9 to 14 pairs, about 2 min to 4 min. …` */
+function gateText(request: CompareRequest, analyses: readonly number[]): string {
+  const least = analyses[0] ?? 0
+  const most = analyses.at(-1) ?? 0
+  const timeOf = (pairs: number): string => durationText(Math.ceil(plannedMs(request, pairs) / 60_000) * 60_000)
+  return `--fail-on: ${least} to ${most} pairs, about ${timeOf(least)} to ${timeOf(most)}. The comparison ends as soon as the verdict is certain.`
+}
+
+function seedOf([first]: readonly Arm[]): number {
+  return first?.plan.seed ?? 0
+}

@@ -1,0 +1,151 @@
+import { resolve } from 'node:path'
+import { ZktuneError } from '../../base/kernel/errors.ts'
+import { gather, throwProblems, type Problem } from '../../base/kernel/problems.ts'
+import { KNOWN_RELEASES, releaseText } from '../../config/catalogue/release.ts'
+import { STDIN } from '../../config/files/profile-files.ts'
+import { UserFiles } from '../../config/files/user-files.ts'
+import { readAccessFlags } from '../../config/profile/remote-flags.ts'
+import { doctorDocument } from '../../report/doctor/doctor-document.ts'
+import type { Document } from '../../report/document/document.ts'
+import { htmlText } from '../../report/document/html.ts'
+import { markdownText } from '../../report/document/markdown.ts'
+import { anonymized } from '../../tools/doctor/anonymize/anonymized.ts'
+import { userNames } from '../../tools/doctor/anonymize/user-names.ts'
+import { diagnose, reportedRelease } from '../../tools/doctor/diagnose.ts'
+import type { Diagnosis, DoctorDocument } from '../../tools/doctor/diagnosis.ts'
+import { readDataFiles } from '../../tools/doctor/input/data-files.ts'
+import { IS_EMPTY, readInputs } from '../../tools/doctor/input/read-inputs.ts'
+import { addRunningServers } from '../../tools/doctor/input/running-servers.ts'
+import { checkData } from '../../tools/fsck/fsck.ts'
+import { metricsPortOf } from '../plan/production-source.ts'
+import { readServers } from '../plan/read-servers.ts'
+import { reportedFindings } from '../config/lint-findings.ts'
+import { refuseUsed, writeRecommendation } from '../recommend/recommendation-folder.ts'
+import type { DoctorFlags } from '../call/options.ts'
+import { pageAssets } from '../call/page-assets.ts'
+import { fixStepsOf } from './fix-steps.ts'
+import { productionFacts } from './production-facts.ts'
+import type { Caller } from '../call/caller.ts'
+
+interface Diagnosed {
+  readonly result: DoctorDocument
+  /** The short report, for a terminal. */
+  readonly summary: Document
+  /** The full report by file extension. */
+  readonly forms: Readonly<Record<'.json' | '.md' | '.html', () => string>>
+  /** Why the files of `--output` are not written. Throw it after the result is printed. */
+  readonly unsaved: readonly Problem[]
+}
+
+/**
+ * Names the causes of trouble in logs, metrics, configurations, data and running servers. It changes none of them.
+ *
+ * @param given `pipe`: the user has named no input, so it is stdin
+ * @param problems errors that the caller has found; they are thrown together with those of the flags
+ */
+export async function doctor(
+  given: readonly string[] | 'pipe',
+  flags: DoctorFlags,
+  caller: Caller,
+  problems: Problem[] = [],
+): Promise<Diagnosed> {
+  const { progress, signal } = caller
+  const isPiped = given === 'pipe'
+  const paths = isPiped ? [STDIN] : given
+  problems.push(...usageProblems(paths, flags))
+  const access = readAccessFlags(flags, problems)
+  const reading = { metricsPort: metricsPortOf(flags, problems) }
+  throwProblems(problems)
+  if (flags.output !== undefined) refuseUsed(resolve(flags.output), flags.output)
+  const onFile = (file: string): void => {
+    if (progress.isInteractive) progress.show({ phase: `reading ${file}`, totalMs: null, opsPerSecond: null })
+  }
+  const inputs = await readInputs(paths, { stdin: () => caller.streams().input, signal, onFile })
+  if (flags.connect !== undefined)
+    addRunningServers(inputs, (await readServers(flags.connect, access, caller, reading)).running)
+  const release = reportedRelease(inputs)
+  const zookeeperVersion = release === null ? {} : { zookeeperVersion: releaseText(release) }
+  const server = inputs.deployments[0]?.servers[0] ?? null
+  const checkOptions = { onFile, server, release: isKnown(release) ? release : null }
+  const data = await readDataFiles(
+    inputs,
+    (path, dataLogDir) => checkData({ path, dataLogDir, ...checkOptions }),
+    onFile,
+  )
+  progress.end()
+  const found = diagnose({
+    inputs,
+    data,
+    production: productionFacts(inputs, data),
+    lint: ({ servers, texts }) =>
+      reportedFindings(servers, new UserFiles(texts?.reveal()), isKnown(release) ? zookeeperVersion : {}, caller)
+        .findings,
+  })
+  refuseUnread(found, isPiped)
+  const diagnosis = flags.anonymize === true ? anonymized(found, userNames(inputs)) : found
+  const fixSteps = fixStepsOf(diagnosis, inputs, { paths, flags })
+  const unsaved: Problem[] = []
+  // The steps refer to the files of --output.
+  const documentOf = (isShort: boolean): Document =>
+    doctorDocument(diagnosis, { isShort, next: unsaved.length === 0 ? fixSteps.next : null, version: caller.version })
+  const json: DoctorDocument = { schemaVersion: 1, command: 'doctor', ...diagnosis }
+  const forms = {
+    '.json': () => `${JSON.stringify(json, null, 2)}\n`,
+    '.md': () => markdownText(documentOf(false)),
+    '.html': () => htmlText(documentOf(false), pageAssets()),
+  }
+  if (flags.output !== undefined) {
+    const reports = [
+      ['DIAGNOSIS.md', '.md'],
+      ['report.html', '.html'],
+      ['result.json', '.json'],
+    ] as const
+    const { output } = flags
+    const files = [...fixSteps.files, ...reports.map(([name, form]) => ({ name, text: forms[form]() }))]
+    gather(unsaved, () => writeRecommendation(output, files, 'Free space, or name another folder.'))
+  }
+  return { result: json, summary: documentOf(true), forms, unsaved }
+}
+
+function isKnown(release: ReturnType<typeof reportedRelease>): boolean {
+  return release !== null && KNOWN_RELEASES.includes(releaseText(release))
+}
+
+function usageProblems(paths: readonly string[], flags: DoctorFlags): Problem[] {
+  const problems: Problem[] = []
+  const problem = (where: string, what: string, mend: string): number =>
+    problems.push({ code: 'UsageConflict', where, what, mend })
+  if (paths.length === 0 && flags.connect === undefined) problem('zktune doctor', 'there is nothing to read', USAGE)
+  if (flags.output !== undefined && flags.anonymize === true)
+    problem(
+      '--anonymize',
+      'the files of --output have your real names',
+      'Run the command twice, with one of the two flags each.',
+    )
+  const { tls, tlsCa, tlsCert, tlsKey, tlsPassphraseFile, adminPort, metricsPort, tlsVerifyHost } = flags
+  const isOfServers =
+    tlsVerifyHost === false ||
+    [tls, tlsCa, tlsCert, tlsKey, tlsPassphraseFile, adminPort, metricsPort].some((flag) => flag !== undefined)
+  if (isOfServers && flags.connect === undefined)
+    problem(
+      'zktune doctor',
+      'the flags for TLS and ports have an effect only with --connect',
+      'Add --connect host:port,host:port.',
+    )
+  return problems
+}
+
+const USAGE = 'Name logs, saved metrics, a zoo.cfg or a data folder, or add --connect host:port.'
+
+/** "No problem found" must not stand for "nothing was read". */
+function refuseUnread({ inputs }: Diagnosis, isPiped: boolean): void {
+  if (inputs.some(({ kind }) => kind !== 'unknown')) return
+  const [first] = inputs
+  const others = inputs.length > 1 ? `; none of the ${inputs.length} inputs can be used` : ''
+  const where = isPiped || first === undefined ? 'zktune doctor' : first.file
+  const what =
+    first === undefined || (isPiped && first.problem === IS_EMPTY)
+      ? 'there is nothing to read'
+      : `${first.problem}${others}`
+  throw new ZktuneError('BadConfigValue', { where, what, mend: USAGE })
+}
