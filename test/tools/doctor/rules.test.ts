@@ -51,6 +51,22 @@ describe('the table of rules', () => {
     expect(causes.filter((id) => !used.has(id))).toEqual([])
   })
 
+  it('has a check before each step that can lose data, and names the copy and the loss', () => {
+    const risky =
+      /move version-2|with (?:the old data|that folder)|trust\.empty|zkCleanup|replace the volume|put the transaction log|delete (?:the|those) (?:znodes|children)/i
+    const steps = RULES.flatMap(({ fix }) => {
+      const texts = fix.map((step) => (typeof step === 'string' ? step : Object.values(step).join(' ')))
+      return texts.map((text, index) => ({ text, before: texts.slice(0, index).join(' ') }))
+    }).filter(({ text }) => risky.test(text))
+    expect(steps.length).toBeGreaterThan(15)
+    for (const { text, before } of steps) {
+      expect(before, text).not.toBe('')
+      expect(before + text.slice(0, text.search(risky)), text).toMatch(/check|compare/i)
+      expect(before + text).toMatch(/copy|to a backup/i)
+      expect(text).toMatch(/(?:is|are) lost/)
+    }
+  })
+
   it('gives whole sentences for random events, and each rule applies to some', () => {
     const unused = RULES.filter((row) => {
       // A rule with a matcher of its own has more branches, and applies to few events.

@@ -2,6 +2,7 @@
 import { SIGNALS } from '../../../config/signals/log-signals.ts'
 import { comingRollover, rollover, wipedData } from '../matchers/data.ts'
 import { ABSENCE_EFFECTS, LINK_EFFECTS, rule, SESSION_EFFECTS, type Rule } from '../rule.ts'
+import { COMPARE_COPIES, REPLACE_DATA } from './data-steps.ts'
 
 const ROLLOVER_FIX = [
   'Restart the leader at a quiet time before the counter is full. Each election sets it to 0.',
@@ -9,10 +10,6 @@ const ROLLOVER_FIX = [
 ]
 const COUNTER =
   'The leader has used {used} of its zxid counter; {left} transactions are left.[ At {rate} writes per second, it is full {when} after this reading.]'
-export const COMPARE_COPIES =
-  'Copy dataDir and dataLogDir of every server, and compare their last transactions with zktune fsck FOLDER.'
-export const REPLACE_DATA =
-  "If the leader's data is right, stop this server, move version-2 out of dataDir and dataLogDir, keep myid, and start it."
 
 export const DATA_RULES: readonly Rule[] = [
   rule({
@@ -56,11 +53,13 @@ export const DATA_RULES: readonly Rule[] = [
       'The server refuses that client each time.',
     ],
     cause:
-      'The server started with an empty or older dataDir while clients ran on: a container without a volume, a folder in /tmp, a changed dataDir, or a restored backup.',
+      'The server started with an empty or older dataDir while clients ran on: a container without a volume, a folder in /tmp, a changed dataDir, a restored backup, or a new ensemble at the old address.',
     fix: [
-      'Look for the old data first. If it exists, stop the servers and start them with that folder. zktune fsck FOLDER shows its last transaction.',
-      'If it is lost, restart the clients: they do not give up their old session. The applications must create their znodes again.',
-      'Put dataDir and dataLogDir on a volume that survives a restart. zktune lint checks that in a Compose or Kubernetes file.',
+      'Check whether the change was intended: a move to a new ensemble, or a restored backup. Compare Zxid in srvr on all servers: if the others have reached {seen}, only this server is behind or belongs to another ensemble.',
+      'If it was intended, or the old data is gone, restart the refused clients: they do not give up their old session. The applications must create missing znodes again.',
+      'Otherwise stop the clients and the servers, and copy the present dataDir and dataLogDir. Compare them with the old folders: zktune fsck FOLDER shows the last transaction.',
+      'If you start the servers with the old data, all newer writes are lost: the two histories cannot be merged. Do that only if the old data matters more, and on all servers together.',
+      'Check with zktune lint that your Compose or Kubernetes file keeps dataDir and dataLogDir on a volume. A new volume starts empty, so copy the data into it.',
     ],
     note: '{who} lagged for a moment and sent a client to another server. That is normal.',
   }),
@@ -75,8 +74,8 @@ export const DATA_RULES: readonly Rule[] = [
     cause: 'The other servers lost their data and began again, or this server has the folder of another ensemble.',
     fix: [
       COMPARE_COPIES,
-      'If this server has the real data, stop all servers, move version-2 away on the others, and start this one first.',
-      REPLACE_DATA,
+      'If this server has the real data, stop all servers, and move version-2 to a backup on the others. All writes since they began again are lost. Start this server and just enough others for a majority, and the rest when those serve. Skip the other steps.',
+      ...REPLACE_DATA,
     ],
   }),
   rule({
@@ -90,7 +89,7 @@ export const DATA_RULES: readonly Rule[] = [
       'The checksum of the tree did not match after a transaction. Clients of this server can read wrong data.',
     ],
     cause: 'A damaged file or a bug has changed the tree of one server.',
-    fix: [COMPARE_COPIES, REPLACE_DATA],
+    fix: [COMPARE_COPIES, ...REPLACE_DATA],
   }),
   // The built-in engine knows which writes each side has, and logs the fix.
   rule({

@@ -1,7 +1,7 @@
 /** A part of a running server fails, and the server says so. */
 import { SIGNALS, type SignalId } from '../../../config/signals/log-signals.ts'
 import { EXIT_EFFECTS, rule, type Rule, type Text } from '../rule.ts'
-import { COMPARE_COPIES, REPLACE_DATA } from './data.ts'
+import { COMPARE_COPIES, REPLACE_DATA } from './data-steps.ts'
 
 interface Fault extends Pick<Rule, 'kind' | 'impact' | 'certainty' | 'effects'> {
   readonly signal: SignalId
@@ -41,7 +41,7 @@ const FAULTS: readonly Fault[] = [
     impact: 'outage',
     certainty: 'certain',
     title: '{one} cannot shorten its log to join the leader',
-    fix: ['Check that dataLogDir is the folder with the logs of this server.', REPLACE_DATA],
+    fix: ['Check that dataLogDir is the folder with the logs of this server.', ...REPLACE_DATA],
   },
   {
     kind: 'damaged-data',
@@ -53,7 +53,7 @@ const FAULTS: readonly Fault[] = [
     fix: [
       'Compare Node count and Zxid in srvr on all servers at a quiet time. If they are the same, nothing may be lost.',
       COMPARE_COPIES,
-      REPLACE_DATA,
+      ...REPLACE_DATA,
     ],
   },
   {
@@ -62,7 +62,7 @@ const FAULTS: readonly Fault[] = [
     impact: 'risk',
     certainty: 'likely',
     title: 'The log of {who} has transactions twice or out of order',
-    fix: [FSCK, REPLACE_DATA],
+    fix: [FSCK, ...REPLACE_DATA],
   },
   {
     kind: 'damaged-data',
@@ -71,7 +71,7 @@ const FAULTS: readonly Fault[] = [
     impact: 'errors',
     certainty: 'likely',
     title: 'The tree of {who} is inconsistent',
-    fix: [FSCK, REPLACE_DATA],
+    fix: [FSCK, ...REPLACE_DATA],
   },
   {
     kind: 'damaged-data',

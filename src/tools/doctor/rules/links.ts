@@ -1,6 +1,7 @@
 /** The links between the leader and its followers: initLimit, syncLimit, the quorum port, and changes of the leader. */
 import { initLimit, leaderChanges, quorumPort, syncLimit } from '../matchers/links.ts'
 import { LINK_EFFECTS, rule, SESSION_EFFECTS, type Rule } from '../rule.ts'
+import { DELETE_ZNODES } from './data-steps.ts'
 
 const withTick = (key: string): string => `{${key}=ticks}, which is {wanted}, on every server.`
 const withoutTick = (key: string): string =>
@@ -33,7 +34,7 @@ export const LINK_RULES: readonly Rule[] = [
       'A joining follower must receive, load and write the data within initLimit × tickTime. The data is too large for this limit, or the leader, a disk or the network is too slow.',
     fix: [
       { isTickKnown: `Set ${withTick('initLimit')}`, else: `Set ${withoutTick('initLimit')}` },
-      'Delete the znodes that the application does not need: each election takes longer with more data.',
+      `Each election takes longer with more data. ${DELETE_ZNODES}`,
     ],
     collect: [{ hasSnapshot: null, else: 'a snapshot, from which zktune doctor shows where the data is' }],
   }),

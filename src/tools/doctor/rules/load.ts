@@ -1,6 +1,7 @@
 /** Clients ask for more than the servers allow or can do. */
 import { connectionLimit } from '../matchers/load.ts'
 import { rule, type Rule } from '../rule.ts'
+import { DELETE_ZNODES } from './data-steps.ts'
 
 const LIMITS = [
   { key: 'maxCnxns', signals: ['total-limit'], scope: 'all clients together' },
@@ -97,6 +98,9 @@ export const LOAD_RULES: readonly Rule[] = [
       'With a hard quota and enforceQuota=true, writes there fail.',
     ],
     cause: 'The application keeps more znodes or bytes than the quota allows.',
-    fix: ['Delete the znodes that are not needed, or raise the quota with setquota in zkCli.sh.'],
+    fix: [
+      'Compare the quota with its use: listquota PATH in zkCli.sh. If the use is right, raise the quota with setquota.',
+      `Otherwise make the subtree smaller. ${DELETE_ZNODES}`,
+    ],
   }),
 ]

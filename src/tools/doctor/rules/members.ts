@@ -88,8 +88,9 @@ export const STANDALONE_SERVERS = rule({
   cause: 'The configuration that the server has read has no server lines, or only one.',
   fix: [
     'If these servers are meant to be separate, run zktune doctor for each one alone.',
-    'Otherwise stop the clients and the servers, and copy every dataDir. The data of the servers cannot be merged: choose the one to keep, and move version-2 away on the others.',
-    'Give every server the same server lines and its own myid. Start the server with the data and one more, and the others when those two serve.',
+    'Otherwise stop the clients and the servers, copy every dataDir and dataLogDir, and compare them with zktune fsck FOLDER.',
+    'The data of the servers cannot be merged. Choose the one to keep, and move version-2 to a backup on the others: their writes are lost.',
+    'Give every server the same server lines and its own myid. Start the server with the data and just enough others for a majority, and the rest when those serve.',
   ],
 })
 

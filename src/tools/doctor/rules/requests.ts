@@ -1,6 +1,7 @@
 /** The server answers a request with an error. */
 import { SIGNALS, type SignalId } from '../../../config/signals/log-signals.ts'
 import { rule, type Rule, type Text } from '../rule.ts'
+import { DELETE_ZNODES } from './data-steps.ts'
 
 interface RequestError {
   readonly kind: Rule['kind']
@@ -74,7 +75,10 @@ const ERRORS: readonly RequestError[] = [
     kind: 'quota',
     signals: ['request-over-quota'],
     title: 'A write is above a hard quota',
-    fix: ['Delete the znodes that are not needed, or raise the quota with setquota in zkCli.sh.'],
+    fix: [
+      'Compare the quota with its use: listquota PATH in zkCli.sh. If the use is right, raise the quota with setquota.',
+      `Otherwise make the subtree smaller. ${DELETE_ZNODES}`,
+    ],
   },
   {
     kind: 'configuration',

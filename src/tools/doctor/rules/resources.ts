@@ -2,6 +2,7 @@
 import { PURGE_HOURS } from '../../../config/sizing/disk.ts'
 import { diskFull, fileLimit, heapFull, memoryLimit } from '../matchers/resources.ts'
 import { EXIT_EFFECTS, LASTING_MS, rule, SESSION_EFFECTS, type Rule } from '../rule.ts'
+import { DELETE_ZNODES } from './data-steps.ts'
 
 const PURGING = `autopurge.purgeInterval=${PURGE_HOURS.usual}, or ${PURGE_HOURS.busy} if the disk can fill within two days. The purge deletes old snapshots and logs, so copy those that you need as a backup.`
 
@@ -23,7 +24,8 @@ export const RESOURCE_RULES: readonly Rule[] = [
       else: 'The disk is too small for the snapshots and logs that are kept, or other files fill it.',
     },
     fix: [
-      'Enlarge the volume, or free space. zkCleanup.sh -n 3 deletes all but the newest three snapshots and their logs. Do not delete files in version-2 by hand.',
+      'Enlarge the volume, or move other files away, such as text logs. Do not delete files in version-2 by hand.',
+      'If that is not enough, check with zktune fsck DATADIR that one of the newest three snapshots is intact: a full disk cuts them short. Then copy the older files that you need, and run zkCleanup.sh -n 3. All older snapshots and their logs are lost.',
       {
         isTorn:
           'The full disk has left a log file without content. zktune fsck DATADIR names it and says how to go on.',
@@ -45,7 +47,8 @@ export const RESOURCE_RULES: readonly Rule[] = [
     happened: ['The operating system refused an access to a file.'],
     cause: 'The disk fails, or its file system is mounted read-only. No setting of ZooKeeper cures this.',
     fix: [
-      'Repair or replace the volume, or mount it writable.',
+      'Check in dmesg whether the disk fails. If it is only mounted read-only, mount it writable.',
+      'Otherwise copy dataDir and dataLogDir, and repair or replace the volume. On an empty volume, writes that only this server has are lost.',
       'Check the data with zktune fsck DATADIR before you start the server.',
     ],
     collect: ['dmesg of that machine'],
@@ -84,7 +87,7 @@ export const RESOURCE_RULES: readonly Rule[] = [
         wantedMiB: 'Raise the heap to -Xmx{wantedMiB}m on every server. Each then needs {memoryMiB} MiB of memory.',
         else: 'Double the heap (-Xmx) on every server, and the memory with it.',
       },
-      'If the data keeps growing, a larger heap only delays the failure: delete the znodes that the application does not need.',
+      `If the data keeps growing, a larger heap only delays the failure. ${DELETE_ZNODES}`,
       { 'out-of-memory': 'Restart the server. It can run on without a vital thread.' },
     ],
     collect: [

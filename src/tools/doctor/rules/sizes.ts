@@ -3,6 +3,7 @@ import { grouped } from '../../../base/text/numbers.ts'
 import { MAX_BUFFER_BYTES } from '../../../config/signals/metric-signals.ts'
 import { foreignProtocol, impossibleRecord, largeRecord, largeReply, largeRequest } from '../matchers/sizes.ts'
 import { EXIT_EFFECTS, LASTING_MS, rule, type Rule } from '../rule.ts'
+import { DELETE_ZNODES } from './data-steps.ts'
 
 const DEFAULT_LIMIT = `${grouped(MAX_BUFFER_BYTES)} bytes`
 const RECORD = { signals: ['large-record'], effects: [...EXIT_EFFECTS, 'join-timeout'], withinMs: LASTING_MS } as const
@@ -143,7 +144,7 @@ export const SIZE_RULES: readonly Rule[] = [
       'A znode has too many children, or a very large value. The limit is that of the client; the server logs nothing.',
     fix: [
       'Start the JVM of the client with -Djute.maxbuffer={wanted}. zkCli.sh takes it from CLIENT_JVMFLAGS. The servers need no change.',
-      'Then delete the children that are not needed, or spread them over several parents. Otherwise the list outgrows each limit.',
+      `A growing list outgrows each limit, so spread the children over several parents, or keep fewer. ${DELETE_ZNODES}`,
     ],
     collect: [
       {

@@ -30,8 +30,8 @@ export const STALL_RULES: readonly Rule[] = [
     cause:
       'Every write waits until the transaction log is on disk. The disk is slow, throttled, or busy with other programs or with snapshots.',
     fix: [
-      'Put the transaction log (dataLogDir) on a faster disk that nothing else uses. On a cloud volume, raise its IOPS and check its burst credits. No timeout cures a slow disk.',
-      'Before the move, measure the new disk with "zktune disk FOLDER", and read the steps in "zktune explain dataLogDir".',
+      'Check which other programs use the disk, and move them away. On a cloud volume, raise its IOPS and check its burst credits. No timeout cures a slow disk.',
+      'Or put the transaction log (dataLogDir) on a faster disk; "zktune disk FOLDER" measures one. Copy the logs as "zktune explain dataLogDir" says: without them, the writes since the last snapshot are lost.',
       STOPGAP,
     ],
     collect: ['iostat -x 1 during the next stall, to see which program uses the disk'],

@@ -2,10 +2,9 @@
 import { SIGNALS, type SignalId } from '../../../config/signals/log-signals.ts'
 import { refusedStart, restartLoop, silentExit, unexplainedExit } from '../matchers/start.ts'
 import { ABSENCE_EFFECTS, LINK_EFFECTS, rule, type Rule } from '../rule.ts'
+import { REPLACE_DATA } from './data-steps.ts'
 
 const EFFECTS = [...ABSENCE_EFFECTS, ...LINK_EFFECTS]
-const REJOIN =
-  'If the other servers have a quorum: stop this one, move version-2 out of dataDir and dataLogDir, keep myid, and start it. It copies the data from the leader. Do this on one server at a time.'
 const FSCK = 'Check the data with zktune fsck DATADIR. It names the file, and a repair that loses the least.'
 
 const REFUSALS: readonly (readonly [SignalId, why: string, ...fix: string[]])[] = [
@@ -74,7 +73,8 @@ const REFUSALS: readonly (readonly [SignalId, why: string, ...fix: string[]])[] 
   [
     'no-myid',
     'myid is missing',
-    'Write the number of this server into the file myid in dataDir: 1 for server.1. If the file was there before, check first that the volume with the data is mounted.',
+    'If the file was there before, check that the volume with the data is mounted. Without it, the server would start empty.',
+    'Write the number of this server into the file myid in dataDir: 1 for server.1.',
   ],
   [
     'wrong-myid',
@@ -127,9 +127,9 @@ const REFUSALS: readonly (readonly [SignalId, why: string, ...fix: string[]])[] 
   [
     'no-snapshot',
     'it has logs and no snapshot',
-    'After an upgrade from 3.4: start once with -Dzookeeper.snapshot.trust.empty=true, and remove the option when a snapshot exists. Do not use it in other cases: the server would start with a part of the data.',
-    'Otherwise check that dataDir is the right folder and that its volume is mounted.',
-    REJOIN,
+    'Check that dataDir is the right folder and that its volume is mounted. zktune fsck DATADIR shows whether the logs are complete.',
+    'After an upgrade from 3.4: copy dataDir and dataLogDir, start once with -Dzookeeper.snapshot.trust.empty=true, and remove the option when a snapshot exists. That is the whole fix. Do not use it in other cases: all writes before the oldest log are lost.',
+    ...REPLACE_DATA,
   ],
   [
     'empty-log',
@@ -137,8 +137,8 @@ const REFUSALS: readonly (readonly [SignalId, why: string, ...fix: string[]])[] 
     'Check the free space of the disk.',
     'Move the newest log.* out of version-2 if its size is 0; it holds no transaction. If it is larger, run zktune fsck DATADIR.',
   ],
-  ['wrong-epoch', 'its epoch files do not match its data', REJOIN, FSCK],
-  ['damaged-file', 'a data file is damaged', FSCK, REJOIN],
+  ['wrong-epoch', 'its epoch files do not match its data', FSCK, ...REPLACE_DATA],
+  ['damaged-file', 'a data file is damaged', FSCK, ...REPLACE_DATA],
   [
     'jvm-failed',
     'its JVM exits at once',
@@ -189,7 +189,7 @@ export const UNEXPLAINED_EXIT = rule({
       isOfData: FSCK,
       else: 'Read the exception below the line, and check the configuration with zktune lint.',
     },
-    { isOfData: REJOIN },
+    ...REPLACE_DATA.map((step) => ({ isOfData: step })),
   ],
   collect: [
     { hasConfiguration: null, else: 'the zoo.cfg of that server' },

@@ -1,0 +1,13 @@
+/** Steps that can lose data. Each comes after its check, keeps a copy, and says what is lost. */
+
+export const COMPARE_COPIES =
+  'Copy dataDir and dataLogDir of every server, and compare their last transactions with zktune fsck FOLDER.'
+
+/** An empty server votes for any leader, so the others must have elected one without it. */
+export const REPLACE_DATA = [
+  'Check with srvr that the other servers are a majority, and that one of them is the leader. Check that their data is right. Otherwise skip the next step.',
+  'Stop this server, move version-2 out of dataDir and dataLogDir to a backup, keep myid, and start it. It copies the data of the leader, and writes that only this server has are lost. Do this on one server at a time.',
+] as const
+
+export const DELETE_ZNODES =
+  'Check with the owners of the application which znodes it does not need, and copy dataDir and dataLogDir. Then delete those znodes; their data is lost.'
