@@ -46,8 +46,12 @@ export async function zktuneIn(
 
 /** All commands and flags, to look at; nothing is run. */
 export function programForTest(): Command {
-  const shell = shellFor({ environment: {} }, { stdout: '', stderr: '' })
+  const shell = silentShell()
   return buildProgram({ shell, version: shell.version, onDone: () => undefined })
+}
+
+export function silentShell(): Shell {
+  return shellFor({ environment: {} }, { stdout: '', stderr: '' })
 }
 
 function shellFor(

@@ -34,6 +34,17 @@ export function commandLineOnly<Declared extends Flag>(declared: Declared): Decl
   return { ...declared, hasSetting: false }
 }
 
+/** Shared flags with the help for one command, in which they have another default or meaning. */
+export function reworded<Entry extends Flag | Heading>(
+  list: readonly Entry[],
+  texts: { readonly [Syntax in Extract<Entry, Flag>['syntax']]?: string },
+): Entry[] {
+  const bySyntax: Readonly<Record<string, string | undefined>> = texts
+  return list.map((entry) =>
+    entry.kind === 'flag' ? { ...entry, about: bySyntax[entry.syntax] ?? entry.about } : entry,
+  )
+}
+
 export function heading(text: string): Heading {
   return { kind: 'heading', text }
 }

@@ -7,7 +7,7 @@ import { accessFlagsOf } from '../../config/profile/remote-flags.ts'
 import { diffDocument, differenceCountText } from '../../report/config/explain-document.ts'
 import { terminalText } from '../../report/document/terminal.ts'
 import { viewOf } from '../config/explain-command.ts'
-import { isAddress } from '../../library/plan/production-source.ts'
+import { connectStringOf, isAddress } from '../../library/plan/production-source.ts'
 import { EXIT } from '../shell/failure.ts'
 import type { ExitCode } from '../shell/failure.ts'
 import type { DiffFlags } from '../../library/call/options.ts'
@@ -67,6 +67,24 @@ export async function diff(
   return EXIT.done
 }
 
+/** Compares the servers of `--from` with a file, or only with each other. */
+export async function diffFrom(operands: readonly string[], flags: DiffFlags, shell: Shell): Promise<ExitCode> {
+  const { from = [] } = flags
+  const refuse = (what: string): never => {
+    const mend = 'Write for example: zktune diff zoo.cfg --from zk1:2181,zk2:2181'
+    throw new ZktuneError('UsageConflict', { where: '--from', what, mend })
+  }
+  for (const input of from) if (!isAddress(input)) refuse(`"${input}" is no host:port`)
+  const all = [...operands, ...from]
+  const files = operands.filter((operand) => !isAddress(operand))
+  if (files.length > 1 || namesRelease(files))
+    refuse('running servers can be compared with only one file, and with no release')
+  if (files.length === 0 && !connectStringOf(all).includes(',')) refuse('one server needs a file to compare it with')
+  const { diffRunning } = await import('./diff-running.ts')
+  await diffRunning(all, flags, shell)
+  return EXIT.done
+}
+
 function refuseAccessFlags(flags: DiffFlags): void {
   const [where] = Object.entries(accessFlagsOf(flags)).find(([, value]) => value !== undefined) ?? []
   if (where === undefined) return
@@ -74,6 +92,6 @@ function refuseAccessFlags(flags: DiffFlags): void {
   throw new ZktuneError('UsageConflict', {
     where,
     what,
-    mend: 'Name host:port in place of a file, or remove the flag.',
+    mend: 'Use --from host:port in place of a file, or remove the flag.',
   })
 }

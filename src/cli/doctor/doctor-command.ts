@@ -12,7 +12,8 @@ const EXIT_CODES = { healthy: EXIT.done, trouble: EXIT.failed, undecided: EXIT.u
 export async function doctorCommand(given: readonly string[], flags: DoctorFlags, shell: Shell): Promise<ExitCode> {
   const problems: Problem[] = []
   checkExports(flags.export ?? [], ['.json', '.md', '.html'], problems)
-  const isPiped = given.length === 0 && flags.connect === undefined && !('isTTY' in shell.streams().input)
+  const isPiped =
+    given.length === 0 && (flags.from ?? flags.connect) === undefined && !('isTTY' in shell.streams().input)
   const { result, summary, forms, unsaved } = await doctor(isPiped ? 'pipe' : given, flags, shell, problems)
   const form = extensionOf(flags)
   shell.print(form === null || form === '.csv' ? terminalText(summary, shell.terminal) : forms[form]())

@@ -27,13 +27,22 @@ export function addFileCommands({ program, shell, onDone }: ProgramContext): voi
     .command('diff')
     .summary('Compare files, running servers, records or releases.')
     .description('Compare two files, a file with running servers, two records of production, or two releases.')
-    .argument('<a>', 'zoo.cfg, or a record of zktune inspect; - reads stdin')
-    .argument('<b>', 'a file of the same kind, host:port,host:port, or a release such as 3.8.0')
+    .argument('[a]', 'zoo.cfg, or a record of zktune inspect; - reads stdin')
+    .argument(
+      '[b]',
+      'a file of the same kind, host:port,host:port, or a release such as 3.8.0; required without --from',
+    )
     .argument('[release]', 'release to compare with the first release')
   withFlags(diff, DIFF_FLAGS).action(
-    async (one: string, other: string, third: string | undefined, flags: DiffFlags) => {
+    async (one: string | undefined, other: string | undefined, third: string | undefined, flags: DiffFlags) => {
       const command = await import('../compare/diff-command.ts')
-      onDone(await command.diff([one, other], third ?? null, flags, shell))
+      if (flags.from !== undefined) onDone(await command.diffFrom(diff.args, flags, shell))
+      else if (one !== undefined && other !== undefined)
+        onDone(await command.diff([one, other], third ?? null, flags, shell))
+      else
+        diff.error(`missing required argument '${one === undefined ? 'a' : 'b'}'`, {
+          code: 'commander.missingArgument',
+        })
     },
   )
 

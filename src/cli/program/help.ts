@@ -17,7 +17,7 @@ const COMMON_FLAGS: Readonly<Record<string, string>> = {
   recommend: 'quick from engine servers workload objective slo tolerate budget output resume format',
   verify: 'profile servers engine change-to duration fault zookeeper-home format',
   up: 'profile servers engine port data format',
-  inspect: 'connect tls tls-ca auth-file sasl-file save-workload duration format',
+  inspect: 'from tls tls-ca save save-hardware save-workload duration format',
   record: 'connect listen duration output trace format',
   hosts: 'kubernetes hosts-file servers load namespace cpu memory storage storage-class apache-image',
 }

@@ -79,7 +79,7 @@ export const EXAMPLES = {
   diff: [
     { line: 'zktune diff a.cfg b.cfg', does: 'settings that differ, and the consequences' },
     { line: 'zktune diff zoo.cfg 3.8.4 3.9.4', does: 'changed defaults and fixed bugs of an upgrade' },
-    { line: 'zktune diff zoo.cfg zk1:2181,zk2:2181', does: 'where running servers differ from the file' },
+    { line: 'zktune diff zoo.cfg --from zk1:2181,zk2:2181', does: 'where running servers differ from the file' },
     { line: 'zktune diff before.json after.json', does: 'two records of zktune inspect --save' },
   ],
   profiles: [
@@ -104,14 +104,14 @@ export const EXAMPLES = {
     { line: 'zktune certs ./certs --host zk1 zk2 zk3', does: 'one key store for each of three servers' },
   ],
   inspect: [
-    { line: 'zktune inspect --connect zk1:2181,zk2:2181,zk3:2181', does: 'roles, settings, lint findings and load' },
+    { line: 'zktune inspect --from zk1:2181,zk2:2181,zk3:2181', does: 'roles, settings, lint findings and load' },
     {
-      line: 'zktune inspect --connect zk1:2181,zk2:2181 --save production.json',
+      line: 'zktune inspect --from zk1:2181,zk2:2181 --save production.json',
       does: 'also save the record, for --from',
     },
-    { line: 'zktune inspect --connect zk1:2281 --tls-ca ca.pem --json', does: 'over TLS, as JSON' },
+    { line: 'zktune inspect --from zk1:2281 --tls-ca ca.pem --json', does: 'over TLS, as JSON' },
     {
-      line: 'zktune inspect --connect zk1:2181,zk2:2181 --save-workload orders.ini --duration 5m',
+      line: 'zktune inspect --from zk1:2181,zk2:2181 --save-workload orders.ini --duration 5m',
       does: 'also save its reads and writes as a workload',
     },
   ],
@@ -131,7 +131,7 @@ export const EXAMPLES = {
   ],
   doctor: [
     { line: 'zktune doctor logs/ zoo.cfg', does: 'the logs of all servers, with their configuration' },
-    { line: 'zktune doctor --connect zk1:2181,zk2:2181,zk3:2181', does: 'running servers' },
+    { line: 'zktune doctor --from zk1:2181,zk2:2181,zk3:2181', does: 'running servers' },
     { line: 'zktune doctor logs/ zoo.cfg --output zktune-fix', does: 'also write the changed settings as a diff' },
     { line: 'zktune doctor logs/ --anonymize --format markdown', does: 'a report for a public issue' },
   ],

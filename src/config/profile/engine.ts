@@ -74,7 +74,7 @@ const CAPABILITIES: Readonly<Record<Capability, CapabilityRow>> = {
   boot: {
     problem: 'cannot be started, because it is already running',
     engines: ['builtin', 'apache'],
-    mend: 'Use zktune bench to measure it, or zktune inspect --connect to inspect it.',
+    mend: 'Use zktune bench to measure it, or zktune inspect --from to inspect it.',
   },
   settings: {
     problem: 'is already running, so its size and settings cannot be changed',

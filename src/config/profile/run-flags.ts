@@ -4,7 +4,7 @@ import { STATED_FLAGS } from '../production/stated-facts.ts'
 
 export const SERVERS_FLAG = flag(
   '--servers <count>',
-  'number of voting servers (default: as in zoo.cfg or the profile, else 3)',
+  'number of voting servers (default: as in zoo.cfg, the profile, a hosts file or --from, else 3)',
 )
 
 export const ENGINE_FLAG = flag(
@@ -16,9 +16,12 @@ export const LOCAL_ENGINE_FLAG = flag('--engine <name>', 'builtin (default) or a
 
 export const WORKLOAD_FLAGS = [
   heading('Load:'),
-  flag('--workload <name>', 'workload profile, name or path (default: mixed)'),
+  flag(
+    '--workload <name>',
+    'profile or path (default: mixed, with the value size of --tree; or the load of --from or --replay)',
+  ),
   flag('--sessions <count>', 'client sessions (default: from the workload)'),
-  flag('--in-flight <count>', 'concurrent requests per session (default: from the workload)'),
+  flag('--in-flight <count>', 'concurrent requests per session at maximum throughput (default: from the workload)'),
   flag('--size <size>', 'value size: 1KiB, 100B..4KiB (range) or 90:100B,10:64KiB (weighted)'),
 ]
 
@@ -29,14 +32,26 @@ export const RATE_FLAGS = [
 ]
 
 export const REPLAY_FLAGS = [
-  flag('--replay <trace>', 'repeat the requests of a trace from zktune record or zktune workload'),
-  flag('--speed <factor>', 'speed of --replay, or of the rate of a recorded --workload (default: 1)'),
+  flag(
+    '--replay <trace>',
+    'repeat a trace from zktune record or zktune workload; the default --duration depends on it',
+  ),
+  flag(
+    '--speed <factor>',
+    'speed of --replay (default: 1); without it, a fixed rate: this multiple of the recorded rate',
+  ),
 ]
 
 /** A series of measurements at different loads. */
 export const SERIES_FLAGS = [
-  flag('--find-rate <condition>', "find the highest rate that meets a condition, such as 'write.p99<20ms'"),
-  flag('--sweep <values>', 'measure throughput at each value, such as sessions=1,2,4,8 or in-flight=1,4,16'),
+  flag(
+    '--find-rate <condition>',
+    "find the highest rate that meets a condition, such as 'write.p99<20ms', in 40s or --duration",
+  ),
+  flag(
+    '--sweep <values>',
+    'measure throughput at sessions=1,2,4,8 or in-flight=1,4,16; each gets 3s or a part of --duration',
+  ),
 ]
 
 /** The default run of `bench`, with startup and warm-up, takes less than 30 s. */
@@ -45,7 +60,7 @@ export const DURATION_DEFAULT_MS = 20_000
 /** The default is that of `bench`. Other commands declare their own. */
 export const DURATION_FLAG = flag(
   '--duration <time>',
-  'measurement time per run (default: 20s, or 10s with --rate or --closed)',
+  'measurement time per run (default: 20s, or 10s with --rate, --closed, --speed or a rate of --from)',
 )
 
 export const GENERATOR_FLAGS = [
@@ -53,13 +68,13 @@ export const GENERATOR_FLAGS = [
     '--warmup <time>',
     'warm-up time, not measured, or steady: until the servers are warm (default: 2s; steady with Apache)',
   ),
-  flag('--generators <count>', 'load generator processes (default: 1)'),
+  flag('--generators <count>', 'load generator processes (default: one for each load host of --hosts, else 1)'),
   flag('--seed <number>', 'random seed, to repeat the same load'),
 ]
 
 export const REPEAT_FLAGS = [
   flag('--repeat <count>', 'runs, each on a fresh ensemble; 2 or more give confidence intervals (default: 1)'),
-  flag('--thorough', 'same as --repeat 5 --duration 60s, with at least 5 s of warm-up'),
+  flag('--thorough', 'same as --repeat 5 --duration 60s, with a --warmup of at least 5s'),
 ]
 
 /** They apply to all links and override the profile. */
@@ -78,15 +93,21 @@ export const DATA_DIR_FLAG = flag(
 export const FOLDER_FLAGS = [
   heading('Data folders:'),
   DATA_DIR_FLAG,
-  flag('--log-dir <folder>', 'parent folder for the transaction log (default: with the snapshots)'),
+  flag('--log-dir <folder>', 'parent folder for the transaction log (default: that of the snapshots)'),
 ]
 
 export const KEEP_FLAG = flag('--keep', 'keep the data folders and print their path')
 
 export const APACHE_FLAGS = [
   heading('With --engine apache:'),
-  flag('--zookeeper-home <folder>', 'unpacked binary release (default: $ZOOKEEPER_HOME, or detected)'),
-  flag('--heap <size>', 'JVM heap per server, such as 1GiB (default: up to 1000MiB)'),
+  flag(
+    '--zookeeper-home <folder>',
+    'unpacked binary release (default: $ZOOKEEPER_HOME, one from zktune install, or detected)',
+  ),
+  flag(
+    '--heap <size>',
+    'fixed JVM heap per server (default: as the profile, --from or --tree need; or it grows to 1000MiB)',
+  ),
 ]
 
 /** For commands that have no other use for a release. It follows `APACHE_FLAGS`. */
@@ -124,6 +145,13 @@ export const PRODUCTION_FLAGS = [heading('State and load of production:'), FROM_
 
 export const DIFF_ACCESS_FLAGS = [
   heading('For running servers:'),
+  commandLineOnly(
+    flag(
+      '--from <hosts>',
+      'compare these servers with the file and each other: host:port,host:port; repeatable',
+      'repeatable',
+    ),
+  ),
   ...[...TLS_FLAGS, ADMIN_PORT_FLAG].map(commandLineOnly),
 ]
 

@@ -17,6 +17,7 @@ import { readDataFiles } from '../../tools/doctor/input/data-files.ts'
 import { IS_EMPTY, readInputs } from '../../tools/doctor/input/read-inputs.ts'
 import { addRunningServers } from '../../tools/doctor/input/running-servers.ts'
 import { checkData } from '../../tools/fsck/fsck.ts'
+import { withNamedServers } from '../plan/named-servers.ts'
 import { metricsPortOf } from '../plan/production-source.ts'
 import { readServers } from '../plan/read-servers.ts'
 import { reportedFindings } from '../config/lint-findings.ts'
@@ -45,13 +46,14 @@ interface Diagnosed {
  */
 export async function doctor(
   given: readonly string[] | 'pipe',
-  flags: DoctorFlags,
+  typed: DoctorFlags,
   caller: Caller,
   problems: Problem[] = [],
 ): Promise<Diagnosed> {
   const { progress, signal } = caller
   const isPiped = given === 'pipe'
-  const paths = isPiped ? [STDIN] : given
+  const flags = withNamedServers(typed, caller)
+  const paths = isPiped ? [STDIN] : [...given, ...(flags.from ?? [])]
   problems.push(...usageProblems(paths, flags))
   const access = readAccessFlags(flags, problems)
   const reading = { metricsPort: metricsPortOf(flags, problems) }
@@ -129,13 +131,13 @@ function usageProblems(paths: readonly string[], flags: DoctorFlags): Problem[] 
   if (isOfServers && flags.connect === undefined)
     problem(
       'zktune doctor',
-      'the flags for TLS and ports have an effect only with --connect',
-      'Add --connect host:port,host:port.',
+      'the flags for TLS and ports have an effect only with running servers',
+      'Add --from host:port,host:port.',
     )
   return problems
 }
 
-const USAGE = 'Name logs, saved metrics, a zoo.cfg or a data folder, or add --connect host:port.'
+const USAGE = 'Name logs, saved metrics, a zoo.cfg or a data folder, or add --from host:port.'
 
 /** "No problem found" must not stand for "nothing was read". */
 function refuseUnread({ inputs }: Diagnosis, isPiped: boolean): void {

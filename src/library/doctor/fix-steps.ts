@@ -9,6 +9,7 @@ import type { ConfigurationFile } from '../../report/recommend/files/configurati
 import { hasPlainWayBack, patchCommand, wayBackSteps } from '../../report/recommend/rollout-section.ts'
 import type { Diagnosis, SettingChange } from '../../tools/doctor/diagnosis.ts'
 import type { Inputs } from '../../tools/doctor/input/read-inputs.ts'
+import { asAddresses } from '../plan/named-servers.ts'
 import { deploymentWith } from '../recommend/changed-deployment.ts'
 import type { DoctorFlags } from '../call/options.ts'
 
@@ -98,7 +99,7 @@ export function fixStepsOf({ incidents }: Diagnosis, { deployments }: Inputs, { 
 
 function again(paths: readonly string[], flags: DoctorFlags): string {
   return commandLine('zktune doctor', paths, {
-    '--connect': flags.connect,
+    '--from': flags.connect && asAddresses(flags.connect),
     '--admin-port': flags.adminPort,
     '--metrics-port': flags.metricsPort,
     '--tls': flags.tls,

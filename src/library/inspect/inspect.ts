@@ -9,6 +9,7 @@ import { recordText } from '../../config/production/record-file.ts'
 import { accessFlagsOf, readAccessFlags } from '../../config/profile/remote-flags.ts'
 import { paragraph, type Document } from '../../report/document/document.ts'
 import { countedProfile, countedSummary } from '../../report/workload/counted-workload-text.ts'
+import { asAddresses, withNamedServers } from '../plan/named-servers.ts'
 import { metricsPortOf, readProduction } from '../plan/production-source.ts'
 import type { ReadingOptions } from '../plan/read-servers.ts'
 import { profileNameFor, saveProfile } from '../call/new-profile.ts'
@@ -33,7 +34,8 @@ interface InspectedProduction {
 }
 
 /** Queries running servers, without a session and without writes, and makes the record of production. */
-export async function inspect(flags: InspectFlags, caller: Caller): Promise<InspectedProduction> {
+export async function inspect(typed: InspectFlags, caller: Caller): Promise<InspectedProduction> {
+  const flags = withNamedServers(typed, caller)
   const problems = usageProblems(flags)
   const access = readAccessFlags(flags, problems)
   const reading = readingOf(flags, problems)
@@ -68,12 +70,12 @@ function usageProblems(flags: InspectFlags): Problem[] {
   const refuse = (where: string, what: string, mend: string): void =>
     void problems.push({ code: 'UsageConflict', where, what, mend })
   const { connect = '', from, save: file, saveWorkload, saveHardware: hardware, duration } = flags
-  const addConnect = 'Add --connect host:port,host:port.'
-  if (connect === '' && from === undefined) refuse('zktune inspect', '--connect is required', addConnect)
+  const addServers = 'Add --from host:port,host:port.'
+  if (connect === '' && from === undefined) refuse('zktune inspect', '--from is required', addServers)
   if (connect === '' && from !== undefined) {
     const ofServers = { '--save-workload': saveWorkload, '--save-hardware': hardware, '--duration': duration }
     for (const [flag, value] of Object.entries(ofServers))
-      if (value !== undefined) refuse(flag, 'this flag needs running servers in --connect', addConnect)
+      if (value !== undefined) refuse(flag, 'this flag needs running servers in --from', addServers)
   } else if ((file ?? saveWorkload) === undefined && duration !== undefined) {
     refuse(
       '--duration',
@@ -113,7 +115,7 @@ function nextCommand(flags: InspectFlags, production: Production, inspected: Ins
   const versions = inspected?.inspection.servers.map(({ version }) => version ?? '') ?? []
   const isBuiltin = production.snapshot?.format === 'builtin' || versions.some((version) => version.includes('-zktune'))
   const access: Flags = file === undefined ? { ...accessFlagsOf(flags), '--metrics-port': metricsPort } : {}
-  const inputs = file === undefined ? [connect, ...from] : [file, production.snapshot?.file ?? '']
+  const inputs = file === undefined ? [asAddresses(connect), ...from] : [file, production.snapshot?.file ?? '']
   return commandLine('zktune bench', [], {
     '--engine': isBuiltin ? null : 'apache',
     '--from': inputs.filter((input) => input !== ''),

@@ -4,7 +4,7 @@ import { strong } from '../document/text.ts'
 
 export function signalDocument(explanations: readonly SignalExplanation[]): Document {
   const next = explanations.some(({ kind }) => kind === 'metric')
-    ? 'zktune doctor --connect HOST:PORT'
+    ? 'zktune doctor --from HOST:PORT'
     : 'zktune doctor LOGFILE'
   return [
     explanations.map(({ kind, name, meanings, releases, period, isHarmless }) =>

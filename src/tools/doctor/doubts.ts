@@ -80,7 +80,7 @@ export function uncheckedOf(evidence: EvidenceSet, hasData: boolean): Diagnosis[
     [servers.length === 0 || isStandalone || given.hasAllLogs, 'the other servers', 'their logs'],
     [servers.every(({ hasInfo }) => hasInfo), 'elections and expired sessions', 'logs with INFO lines'],
     [given.hasGcLog, 'pauses', 'a GC log, unless jvm.pause.monitor is on'],
-    [given.hasMetrics, 'overload and the present state', '--connect'],
+    [given.hasMetrics, 'overload and the present state', '--from host:port'],
     [hasClientLog, 'errors of clients', 'their logs'],
     [given.hasConfiguration, 'errors in the configuration', 'zoo.cfg'],
     [hasData, 'damaged data', 'dataDir'],

@@ -49,7 +49,7 @@ export async function readProductionFiles(
     logs.onPiece(file, piece)
     defects.onPiece(file, piece)
   }
-  const inputs = await readInputs(paths, { ...options, onPiece, serverFlag: '--from host:port' })
+  const inputs = await readInputs(paths, { ...options, onPiece })
   const recorded = inputs.records.map(({ file, text }) => readRecord(file, text))
   const data = await readDataFiles(inputs, () => Promise.resolve([]), options.onFile)
   const texts = inputs.inputs.filter(({ file }) => !inputs.records.some((record) => record.file === file))

@@ -23,6 +23,19 @@ function at(port: number): string[] {
   return ['--connect', `127.0.0.1:${port}`, '--admin-port', String(port), '--metrics-port', String(port)]
 }
 
+test('--from names the servers as --connect does, and also prints the record', async () => {
+  await using server = countingServer(() => ({ znode_count: 80 }))
+  await once(server, 'listening')
+  const words = at((server.address() as AddressInfo).port)
+  const [connect, from] = await Promise.all([
+    zktune('inspect', ...words),
+    zktune('inspect', ...words.with(0, '--from')),
+  ])
+  expect(connect.stdout).toContain('standalone')
+  expect(from.stdout.split('\n')).toEqual(expect.arrayContaining(connect.stdout.split('\n')))
+  expect(from.stdout.length).toBeGreaterThan(connect.stdout.length)
+})
+
 test('the error names servers that do not answer, with the reason of the first', async () => {
   const one = await closedPort()
   const other = await closedPort()
@@ -99,7 +112,7 @@ test('saves the counted reads and writes as a workload', async () => {
   }))
   await once(server, 'listening')
   try {
-    const connect = at((server.address() as AddressInfo).port)
+    const connect = at((server.address() as AddressInfo).port).with(0, '--from')
     const file = join(folder, 'orders.ini')
     const { code, stdout, stderr } = await zktune('inspect', ...connect, '--save-workload', file, '--duration', '1s')
     expect([code, stderr]).toEqual([0, expect.not.stringContaining('Fix')])

@@ -113,7 +113,7 @@ function commandText(name: string, help: string): string {
 function sectionsOf(help: string): readonly Section[] {
   const sections: Section[] = []
   for (const line of help.split('\n')) {
-    const title = /^([A-Z][\w -]*):$/.exec(line)?.[1]
+    const title = /^([A-Z][\w ()-]*):$/.exec(line)?.[1]
     const [, left, right] = /^ {2}(\S.*?)(?: {2,}(\S.*))?$/.exec(line) ?? []
     const rows = sections.at(-1)?.rows
     const last = rows?.at(-1)

@@ -86,7 +86,7 @@ const CASES: readonly (readonly [line: string, ...errors: ExpectedError[]])[] = 
   ['up --profile read-heavy', ['--profile', '"read-heavy"', 'workload', 'zktune bench --workload read-heavy']],
   ['profiles durabel', ['zktune profiles', '"durabel"', '"durable"']],
   ['server', ['zktune server', "'zoo.cfg'", 'zktune server conf/zoo.cfg', 'zktune server --help']],
-  ['inspect', ['zktune inspect', '--connect host:port,host:port']],
+  ['inspect', ['zktune inspect', '--from host:port,host:port']],
   ['explain', ['zktune explain', "'key|file'", 'zktune explain snapCount']],
   ['report ./no-such-run', ['./no-such-run', 'zktune history']],
   ['report package.json', ['package.json', 'zktune bench', '--json']],

@@ -213,7 +213,7 @@ describe('the verdict', () => {
   test('says what the inputs cannot show', async () => {
     const needsOf = async (files: Record<string, string | string[]>): Promise<string[]> =>
       (await diagnosisOf(files)).unchecked.map(({ needs }) => needs)
-    expect(await needsOf({ a: healthy })).toEqual(expect.arrayContaining(['zoo.cfg', '--connect']))
+    expect(await needsOf({ a: healthy })).toEqual(expect.arrayContaining(['zoo.cfg', '--from host:port']))
     expect(await needsOf({ a: healthy, 'zoo.cfg': 'tickTime=2000\ndataDir=/d\nclientPort=2181\n' })).not.toContain(
       'zoo.cfg',
     )

@@ -222,7 +222,7 @@ async function connected(client: ZooKeeperClient, target: ConnectString, signal?
     throw new ZktuneError('CannotConnect', {
       where: hostsText(target),
       what: `no session within ${durationText(CONNECT_TIMEOUT_MS)}: ${error.what}`,
-      mend: 'Check the servers with zktune inspect --connect …, and whether they require --tls-ca, --auth-file or --sasl-file.',
+      mend: 'Check the servers with zktune inspect --from …, and whether they require --tls-ca, --auth-file or --sasl-file.',
       cause: error,
     })
   }
@@ -286,7 +286,7 @@ function rootCreationError(chroot: string, cause: ZooKeeperError): ZktuneError {
       return new ZktuneError('ServerFailed', {
         ...facts,
         what: `cannot create the root znode of the run: ${cause.codeName}`,
-        mend: 'Check that the ensemble has a quorum: zktune inspect --connect …',
+        mend: 'Check that the ensemble has a quorum: zktune inspect --from …',
       })
   }
 }

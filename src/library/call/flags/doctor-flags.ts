@@ -1,10 +1,13 @@
-import { flag, heading } from '../../../base/text/flag.ts'
+import { commandLineOnly, flag, heading } from '../../../base/text/flag.ts'
 import { ADMIN_PORT_FLAG, TLS_FLAGS, METRICS_PORT_FLAG } from '../../../config/profile/run-flags.ts'
 import { exportFlag, HTML_FLAG, JSON_FLAG, MARKDOWN_FLAG } from './shared-flags.ts'
 
 export const DOCTOR_FLAGS = [
   heading('Running servers:'),
-  flag('--connect <hosts>', 'also read these servers: host:port,host:port'),
+  commandLineOnly(
+    flag('--from <input>', 'also read these servers, host:port,host:port, or another input; repeatable', 'repeatable'),
+  ),
+  flag('--connect <hosts>', 'same as --from host:port; zktune.ini can set it'),
   ...TLS_FLAGS,
   ADMIN_PORT_FLAG,
   METRICS_PORT_FLAG,

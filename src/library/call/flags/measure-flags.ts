@@ -1,4 +1,4 @@
-import { commandLineOnly, flag, heading } from '../../../base/text/flag.ts'
+import { commandLineOnly, flag, heading, reworded } from '../../../base/text/flag.ts'
 import {
   APACHE_FLAGS,
   DURATION_FLAG,
@@ -7,7 +7,6 @@ import {
   GENERATOR_FLAGS,
   KEEP_FLAG,
   LINK_FLAGS,
-  LOCAL_ENGINE_FLAG,
   PRODUCTION_FLAGS,
   RATE_FLAGS,
   REMOTE_FLAGS,
@@ -58,7 +57,9 @@ export const BENCH_FLAGS = [
   KEEP_FLAG,
   ...APACHE_FLAGS,
   RUN_RELEASE_FLAG,
-  ...REMOTE_FLAGS,
+  ...reworded(REMOTE_FLAGS, {
+    '--metrics-port <number>': 'only for --from: port of Prometheus metrics, if mntr is not allowed (default: 7000)',
+  }),
   heading('Output:'),
   flag(
     '--threshold <condition>',
@@ -83,20 +84,25 @@ export const COMPARE_FLAGS = [
   flag('--min-effect <percent>', 'smallest difference that matters (default: 5%)'),
   flag('--metric <name>', 'metric to compare, such as set.p99 or heap.live; repeatable', 'repeatable'),
   flag('--failover', 'also kill each leader and compare the time without writes'),
-  ...COST_FLAGS,
+  ...reworded(COST_FLAGS, {
+    '--costs': 'also measure memory, disk, snapshots and outages (default with --from, unless --metric is given)',
+  }),
   flag('--across-durability', 'allow comparing synced with unsynced writes'),
   flag('--fail-on <verdicts>', 'exit with 3 on worse, 4 on inconclusive; comma-separated'),
   heading('Configuration of both sides:'),
   PROFILE_FLAG,
   SERVERS_FLAG,
-  LOCAL_ENGINE_FLAG,
+  flag('--engine <name>', 'builtin (default) or apache (installed locally); an argument with a release selects apache'),
   commandLineOnly(flag('--print-config', 'print the differences, then exit')),
   ...PRODUCTION_FLAGS,
   ...FROM_ACCESS_FLAGS,
   ...WORKLOAD_FLAGS,
   ...RATE_FLAGS,
   ...REPLAY_FLAGS,
-  flag('--duration <time>', 'measurement time per trial (default: 6s, or 3s with --rate or --closed)'),
+  flag(
+    '--duration <time>',
+    'measurement time per trial (default: 6s, or 3s with --rate, --closed, --speed or a rate of --from)',
+  ),
   ...GENERATOR_FLAGS,
   ...LINK_FLAGS,
   ...HOSTS_FLAGS,
@@ -104,7 +110,7 @@ export const COMPARE_FLAGS = [
   ...APACHE_FLAGS,
   RUN_RELEASE_FLAG,
   FRESH_JVM_FLAG,
-  flag('--java-env', 'take the heap from the java.env beside each file'),
+  flag('--java-env', 'take the heap from the java.env beside each file; --heap applies only where it sets none'),
   heading('Output:'),
   JSON_FLAG,
   MARKDOWN_FLAG,
@@ -115,7 +121,9 @@ export const COMPARE_FLAGS = [
 ]
 
 export const DISK_FLAGS = [
-  ...WORKLOAD_FLAGS,
+  ...reworded(WORKLOAD_FLAGS, {
+    '--workload <name>': 'workload profile whose writes are tested, name or path (default: mixed)',
+  }),
   flag('--duration <time>', 'measurement time per folder (default: 2s)'),
   heading('Output:'),
   flag('--save-hardware <file>', 'write this machine and the first folder to this .ini file, as a profile'),

@@ -21,7 +21,7 @@ export const REPORT_FLAGS = [
 ]
 
 export const RERUN_FLAGS = [
-  flag('--repeat <count>', 'runs (at least 3 by default), or pairs of a comparison (default: as in the saved run)'),
+  flag('--repeat <count>', 'runs, or pairs of a comparison (default: as in the saved run, but at least 3 runs)'),
   flag('--output <folder>', 'new folder for a recommendation (default: zktune-recommendation, with a number)'),
   KEEP_FLAG,
   heading('Output:'),

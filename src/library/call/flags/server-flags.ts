@@ -1,4 +1,4 @@
-import { commandLineOnly, flag, heading } from '../../../base/text/flag.ts'
+import { commandLineOnly, flag, heading, reworded } from '../../../base/text/flag.ts'
 import {
   APACHE_FLAGS,
   CONNECTION_FLAGS,
@@ -16,7 +16,10 @@ import { HOSTS_FLAGS, JSON_FLAG, LOCAL_CONFIGURATION_FLAGS } from './shared-flag
 
 export const UP_FLAGS = [
   ...LOCAL_CONFIGURATION_FLAGS,
-  flag('--port <number>', 'first client port (default: 2181, or free ports if it is in use)'),
+  flag(
+    '--port <number>',
+    'first client port, which must be free; without it, 2181 if that is free, else any free ports',
+  ),
   ...PRODUCTION_FLAGS,
   ...FROM_ACCESS_FLAGS,
   ...LINK_FLAGS,
@@ -51,13 +54,16 @@ export const CERTS_FLAGS = [
 ]
 
 export const INSPECT_FLAGS = [
-  heading('Connection:'),
-  ...CONNECTION_FLAGS,
-  METRICS_PORT_FLAG,
-  heading('Record of production:'),
+  heading('Servers and other inputs:'),
   FROM_FLAG,
-  commandLineOnly(flag('--save <file>', 'write the record to this new file, for --from and zktune diff')),
+  ...reworded(CONNECTION_FLAGS, {
+    '--connect <hosts>': 'as --from host:port, but prints no record of production; zktune.ini can set it',
+    '--auth-file <file>': 'not needed, because inspect opens no session; the file is only checked',
+    '--sasl-file <file>': 'not needed, because inspect opens no session; the file is only checked',
+  }),
+  METRICS_PORT_FLAG,
   heading('Output:'),
+  commandLineOnly(flag('--save <file>', 'write the record of production to this new file, for --from and zktune diff')),
   flag('--save-hardware <file>', 'write sync times, round trip and heap to this .ini file, as a profile'),
   flag('--save-workload <file>', 'write the rates of reads and writes to this .ini file, as a workload'),
   flag('--duration <time>', 'time over which --save and --save-workload count requests (default: 10s)'),

@@ -55,6 +55,9 @@ export function exportFlag(extensions: string): Flag<'--export <file>', 'repeata
 }
 
 /** @param purpose why the command needs the release */
-export function releaseFlag(purpose: string, fallback = '3.8'): Flag<'--zookeeper-version <release>', 'optional'> {
+export function releaseFlag(
+  purpose: string,
+  fallback = 'as in the image, else 3.8',
+): Flag<'--zookeeper-version <release>', 'optional'> {
   return flag('--zookeeper-version <release>', `${purpose}, 3.5 to 3.10 (default: ${fallback})`)
 }

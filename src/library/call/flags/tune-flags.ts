@@ -82,7 +82,7 @@ export const KNOBS_FLAGS = [
   LOCAL_ENGINE_FLAG,
   flag('--config <file>', 'zoo.cfg from which the search would start'),
   flag('--workload <name>', 'workload profile; settings that do not affect it are left out'),
-  releaseFlag('release that will use the result', 'installed release, otherwise 3.8'),
+  releaseFlag('release that will use the result', 'that of --engine apache, else 3.8'),
   ...SPACE_FLAGS,
   heading('Output:'),
   JSON_FLAG,

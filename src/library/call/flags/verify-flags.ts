@@ -1,4 +1,4 @@
-import { commandLineOnly, flag, heading } from '../../../base/text/flag.ts'
+import { commandLineOnly, flag, heading, reworded } from '../../../base/text/flag.ts'
 import {
   APACHE_FLAGS,
   FOLDER_FLAGS,
@@ -11,13 +11,15 @@ import {
 import { exportFlag, JSON_FLAG, LOCAL_CONFIGURATION_FLAGS, releaseFlag } from './shared-flags.ts'
 
 export const VERIFY_FLAGS = [
-  ...LOCAL_CONFIGURATION_FLAGS,
+  ...reworded(LOCAL_CONFIGURATION_FLAGS, {
+    '--engine <name>': 'builtin (default) or apache (installed locally); a rehearsal takes apache if it is installed',
+  }),
   heading('Rehearsal (uses Apache ZooKeeper if it is installed):'),
   commandLineOnly(flag('--change-to <file>', 'restart the servers one by one into this configuration, then roll back')),
   commandLineOnly(flag('--change-to-home <folder>', 'the same for an upgrade to this unpacked binary release')),
   commandLineOnly(flag('--change-to-version <release>', 'the same for a release from zktune install')),
   heading('Load and faults:'),
-  flag('--duration <time>', 'duration of the load (default: 1m)'),
+  flag('--duration <time>', 'duration of the load (default: 1m); not for a rehearsal'),
   flag('--sessions <count>', 'client sessions (default: 10); a rehearsal has 5'),
   flag(
     '--fault <fault>',
@@ -30,7 +32,9 @@ export const VERIFY_FLAGS = [
   ...LINK_FLAGS,
   ...FOLDER_FLAGS,
   KEEP_FLAG,
-  ...APACHE_FLAGS,
+  ...reworded(APACHE_FLAGS, {
+    '--heap <size>': 'fixed JVM heap per server (default: as for bench); in a rehearsal, the heap of your files wins',
+  }),
   RUN_RELEASE_FLAG,
   heading('History:'),
   flag('--save-history <file>', 'save all operations in this file (default: only if not all promises held)'),

@@ -63,8 +63,6 @@ export interface ReadOptions {
   readonly stdin: () => AsyncIterable<Buffer>
   readonly signal: AbortSignal
   readonly onFile: (file: string) => void
-  /** How the command takes a running server, for errors. Default: `--connect`. */
-  readonly serverFlag?: string
   /** Called with all text of each file, in whole lines. */
   readonly onPiece?: (file: string, piece: Buffer) => void
 }
@@ -85,7 +83,7 @@ export function noInputs(): Inputs {
 /** @throws ZktuneError BadConfigValue for a path that does not exist, and for too many files; the reason of the signal */
 export async function readInputs(paths: readonly string[], options: ReadOptions): Promise<Inputs> {
   const all = noInputs()
-  for (const [path, isNamed] of filesAt(paths, all, options.serverFlag ?? '--connect')) {
+  for (const [path, isNamed] of filesAt(paths, all)) {
     const file = path === STDIN ? 'stdin' : path
     options.onFile(file)
     try {
@@ -107,7 +105,7 @@ export async function readInputs(paths: readonly string[], options: ReadOptions)
 }
 
 /** @returns each file once, with true if the user has named it */
-function filesAt(paths: readonly string[], all: Inputs, serverFlag: string): ReadonlyMap<string, boolean> {
+function filesAt(paths: readonly string[], all: Inputs): ReadonlyMap<string, boolean> {
   const files = new Map<string, boolean>()
   const seen = new Set<string>()
   const visit = (path: string, isNamed: boolean): void => {
@@ -132,7 +130,7 @@ function filesAt(paths: readonly string[], all: Inputs, serverFlag: string): Rea
         throw new ZktuneError('BadConfigValue', {
           where: path,
           what,
-          mend: `Check the path. For a running server, use ${serverFlag}.`,
+          mend: 'Check the path. For a running server, use --from host:port.',
         })
       all.inputs.push({ file: path, kind: 'unknown', problem: `it cannot be read: ${what}` })
     }

@@ -119,7 +119,7 @@ export const CLIENT_RULES: readonly Rule[] = [
       else: 'No server runs at this address, or it restarted, has no quorum or closed the connection. Earlier lines of the client tell which.',
     },
     fix: [
-      'On the machine of the client, run zktune doctor --connect with its connect string.',
+      'On the machine of the client, run zktune doctor --from with the host:port list of its connect string.',
       { hasServerLog: null, else: 'Run zktune doctor with the logs of the servers.' },
     ],
     collect: [{ hasServerLog: null, else: 'the logs of the servers for the same minute' }],
