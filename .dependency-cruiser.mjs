@@ -164,6 +164,7 @@ export const mayImport = {
     compare: question('tools/compare'),
     recommend: question('tools/recommend', 'tools/verify', 'tools/doctor', 'tools/production', 'library/config'),
     doctor: question('tools', 'library/config', 'library/recommend'),
+    package: question('tools', 'library'),
   },
   cli: {
     shell: ['base', 'config', 'harness', 'tools', 'report', 'library/call'],
@@ -274,6 +275,11 @@ export default {
       name: 'server-takes-only-the-shape-of-settings',
       from: { path: within(['engine/server']) },
       to: { path: within(['config']), dependencyTypesNot: ['type-only'] },
+    },
+    {
+      name: 'connect-does-not-wait-for-the-other-functions',
+      from: { path: '^src/index\\.ts$' },
+      to: { path: within(['tools', 'report', 'library']), dependencyTypesNot: ['type-only', 'dynamic-import'] },
     },
     {
       name: 'the-library-does-not-import-the-command-line',

@@ -4,6 +4,11 @@ import { readClientTls, type ClientTlsOptions } from './base/io/client-tls.ts'
 import { RealClock } from './base/io/real-clock.ts'
 import { RealEntropy } from './base/io/real-entropy.ts'
 import { RealNetwork } from './base/io/real-network.ts'
+import type { BenchResult } from './harness/measure/bench-result.ts'
+import type { BenchOptions, CompareOptions, DoctorOptions, LintOptions } from './library/package/options.ts'
+import type { LintResult } from './report/config/lint-exchange.ts'
+import type { CompareResult } from './tools/compare/compare-result.ts'
+import type { DoctorDocument as DoctorResult } from './tools/doctor/diagnosis.ts'
 
 export type { CreateOptions, Data, WatchOptions } from './protocol/client/client-options.ts'
 export type { ClientRequest } from './protocol/client/client-request.ts'
@@ -26,6 +31,9 @@ export { OpCode } from './protocol/wire/op-code.ts'
 export type { ClientInfo } from './protocol/wire/who-am-i.ts'
 export { WireError } from './protocol/wire/wire-error.ts'
 export type { SaslLogin } from './protocol/sasl/digest-client.ts'
+export type { Progress } from './library/package/options.ts'
+export type { BenchOptions, CompareOptions, DoctorOptions, LintOptions }
+export type { BenchResult, CompareResult, DoctorResult, LintResult }
 
 export interface ConnectOptions extends Omit<ClientSettings, 'tls'> {
   /** Connect with TLS. `true` uses Node's default CA certificates. Default: no TLS. */
@@ -64,4 +72,46 @@ export async function connect(connectString: string, options: ConnectOptions = {
     await client.close()
     throw error
   }
+}
+
+/** Loaded at the first call, so that a program that only connects does not wait for them. */
+const functions = () => import('./library/package/functions.ts')
+
+/**
+ * Measures throughput and latency of a configuration, as `zktune bench --json`.
+ *
+ * @throws ZktuneError for a wrong option or file, and when the servers fail
+ */
+export async function bench(options: BenchOptions = {}): Promise<BenchResult> {
+  return await (await functions()).callBench(options)
+}
+
+/**
+ * Measures which configuration is better, as `zktune compare --json`.
+ *
+ * @param configurations files, profiles or releases; the first is the baseline
+ * @throws ZktuneError for a wrong option or file
+ */
+export async function compare(configurations: readonly string[], options: CompareOptions = {}): Promise<CompareResult> {
+  return await (await functions()).callCompare(configurations, options)
+}
+
+/**
+ * Finds errors and risky settings, as `zktune lint --json`.
+ *
+ * @param paths zoo.cfg, .env, Compose or Kubernetes files, or folders with *.cfg files
+ * @throws ZktuneError for a wrong option, and for a file that cannot be read
+ */
+export async function lint(paths: string | readonly string[], options: LintOptions = {}): Promise<LintResult> {
+  return await (await functions()).callLint(paths, options)
+}
+
+/**
+ * Finds the cause of trouble and its fix, as `zktune doctor --json`. It changes no input.
+ *
+ * @param inputs logs, saved metrics, configurations, data folders, or `host:port` of running servers
+ * @throws ZktuneError for a wrong option, and when no input can be used
+ */
+export async function doctor(inputs: string | readonly string[], options: DoctorOptions = {}): Promise<DoctorResult> {
+  return await (await functions()).callDoctor(inputs, options)
 }

@@ -1,5 +1,4 @@
-import { readFileSync } from 'node:fs'
-
+import { ownVersion } from '../base/io/own-version.ts'
 import { ZktuneError } from '../base/kernel/errors.ts'
 import type { Environment } from '../library/call/caller.ts'
 import { EXIT } from './shell/failure.ts'
@@ -39,7 +38,7 @@ export async function runProcess({ words, environment, progress }: ProcessContex
     },
     streams: () => ({ input: process.stdin, output: process.stdout }),
     environment,
-    version: readVersion(),
+    version: ownVersion(),
     progress,
     signal: interrupt.signal,
   }
@@ -71,10 +70,4 @@ function onPipeError(error: NodeJS.ErrnoException, onClosed: () => void): void {
     mend: 'Check the free space of the target device.',
     cause: error,
   })
-}
-
-function readVersion(): string {
-  const manifest: unknown = JSON.parse(readFileSync(new URL('../../package.json', import.meta.url), 'utf8'))
-  const isManifest = typeof manifest === 'object' && manifest !== null && 'version' in manifest
-  return isManifest && typeof manifest.version === 'string' ? manifest.version : 'unknown'
 }

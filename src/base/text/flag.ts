@@ -49,6 +49,11 @@ export function heading(text: string): Heading {
   return { kind: 'heading', text }
 }
 
+/** `--in-flight` gives `inFlight`. */
+export function valueNameOf(long: string): string {
+  return long.slice(2).replaceAll(/-([a-z])/g, (_, letter: string) => letter.toUpperCase())
+}
+
 /** The values of these flags as typed: `--in-flight <count>` gives `inFlight?: string`. */
 export type FlagValues<List extends FlagList> = {
   readonly [Each in Extract<List[number], Flag<string, 'required'>> as NameOf<Each['syntax']>]: ValueOf<Each, List>

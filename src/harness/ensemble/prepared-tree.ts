@@ -1,4 +1,4 @@
-/** The files of the tree with which servers start. Each tree is written once, and removed when this process ends. */
+/** The files of the tree with which servers start. Each tree is written once, and removed at the latest when this process ends. */
 import { chmodSync, constants, mkdirSync } from 'node:fs'
 import { copyFile, open } from 'node:fs/promises'
 import { basename, join } from 'node:path'
@@ -61,7 +61,7 @@ async function prepare(recipe: TreeRecipe, parent: string | null, signal?: Abort
     splitsLog: false,
     folder: null,
   })
-  if (removedAtExit.push(made) === 1) process.on('exit', removeAll)
+  if (removedAtExit.push(made) === 1) process.on('exit', removePreparedTrees)
   const folders = made.roots.map((root) => join(root, 'tree'))
   const folder = folders.at(-1) ?? made.run
   try {
@@ -75,8 +75,11 @@ async function prepare(recipe: TreeRecipe, parent: string | null, signal?: Abort
   }
 }
 
-function removeAll(): void {
-  for (const folders of removedAtExit) folders.removeNow()
+/** For a process that lives on after its runs. No run may be active. */
+export function removePreparedTrees(): void {
+  process.off('exit', removePreparedTrees)
+  prepared.clear()
+  for (const folders of removedAtExit.splice(0)) folders.removeNow()
 }
 
 /**

@@ -1,7 +1,8 @@
-import { readFileSync, statSync } from 'node:fs'
+import { statSync } from 'node:fs'
 import os from 'node:os'
 import { fileSystemType } from '../../base/io/file-system-type.ts'
 import { usableCores, usableMemoryBytes } from '../../base/io/machine-room.ts'
+import { ownVersion } from '../../base/io/own-version.ts'
 import type { Plan } from '../../config/profile/plan.ts'
 import type { Durability, Environment } from './bench-result.ts'
 
@@ -69,12 +70,6 @@ export function plannedDurability(plan: Plan): Durability {
   if (plan.remote !== null) return 'unknown'
   if (plan.hosts !== undefined) return durabilityOf(plan, plan.hosts.logFileSystem ?? null, process.platform)
   return durabilityOf(plan, fileSystemType(plan.logParent ?? plan.dataParent ?? os.tmpdir()), process.platform)
-}
-
-function ownVersion(): string {
-  const text = readFileSync(new URL('../../../package.json', import.meta.url), 'utf8')
-  const { version } = JSON.parse(text) as { readonly version: string }
-  return version
 }
 
 const CLOCK_STEPS = 1_000

@@ -1,4 +1,5 @@
 import type { Readable } from 'node:stream'
+import { valueNameOf } from '../../base/text/flag.ts'
 
 /** The command line, or a program that uses the package. A function of the library reaches the outside only through it. */
 export interface Caller {
@@ -53,8 +54,6 @@ export interface AppliedSetting {
 
 /** Only the flags of the command line. */
 export function withoutDefaults<T extends object>(flags: T, settings: readonly AppliedSetting[]): Partial<T> {
-  const names = settings.map(({ flag }) =>
-    flag.slice(2).replaceAll(/-([a-z])/g, (_, letter: string) => letter.toUpperCase()),
-  )
+  const names = settings.map(({ flag }) => valueNameOf(flag))
   return Object.fromEntries(Object.entries(flags).filter(([name]) => !names.includes(name))) as Partial<T>
 }

@@ -8,10 +8,28 @@ import { fixParagraph } from './rollout-document.ts'
 const SARIF_LEVELS: Readonly<Record<Severity, string>> = { error: 'error', warning: 'warning', info: 'note' }
 const GITHUB_LEVELS: Readonly<Record<Severity, string>> = { error: 'error', warning: 'warning', info: 'notice' }
 
-export function lintJson(
-  findings: readonly LintFinding[],
-  { plan, releases }: Pick<LintedFiles, 'plan' | 'releases'> = {},
-): string {
+type PublishedField = 'rule' | 'severity' | 'key' | 'file' | 'line' | 'column' | 'message' | 'effect' | 'mend'
+
+interface PublishedFinding extends Pick<LintFinding, PublishedField> {
+  /** `zktune lint --fix` can correct it. */
+  readonly fixable: boolean
+  readonly rollout?: LintFinding['rollout']
+}
+
+type Additions = Pick<LintedFiles, 'plan' | 'releases'>
+
+/** `zktune lint --json`. */
+export interface LintResult extends Additions {
+  readonly schemaVersion: 1
+  readonly command: 'lint'
+  readonly findings: readonly PublishedFinding[]
+}
+
+export function lintJson(findings: readonly LintFinding[], additions: Additions = {}): string {
+  return `${JSON.stringify(lintResult(findings, additions), null, 2)}\n`
+}
+
+export function lintResult(findings: readonly LintFinding[], { plan, releases = [] }: Additions): LintResult {
   const shown = findings.map(({ rule, severity, key, file, line, column, message, effect, mend, fix, rollout }) => ({
     rule,
     severity,
@@ -25,7 +43,7 @@ export function lintJson(
     fixable: fix !== null,
     rollout,
   }))
-  return `${JSON.stringify({ schemaVersion: 1, command: 'lint', findings: shown, plan, releases: releases?.length === 0 ? undefined : releases }, null, 2)}\n`
+  return { schemaVersion: 1, command: 'lint', findings: shown, plan, ...(releases.length > 0 && { releases }) }
 }
 
 /** Source: SARIF 2.1.0 (OASIS), sections 3.13 (log), 3.19 (driver), 3.27 (result). */

@@ -1,0 +1,134 @@
+/**
+ * The options of the functions that the package exports. Each has the name of its flag, with the unit of a number at the
+ * end, and the same default. An option stays once it is released.
+ */
+
+type OneOrMore = string | readonly string[]
+
+export type Progress =
+  | {
+      readonly kind: 'step'
+      /** For people: `starting 3 servers`. The words can change between versions. */
+      readonly text: string
+      /** Null while there is no load. */
+      readonly opsPerSecond: number | null
+      /** An estimate or an upper limit for the rest of the call; null: unknown. */
+      readonly leftMs: number | null
+    }
+  | {
+      /** A warning or an interim result, which the command prints on stderr. */
+      readonly kind: 'note'
+      readonly text: string
+    }
+
+export interface CallOptions {
+  /** Stops the work. The function returns a result with `partial: true` if it has one, and otherwise throws the reason. */
+  readonly signal?: AbortSignal
+  /** If the callback throws, the function cleans up and throws that error. */
+  readonly onProgress?: (progress: Progress) => void
+}
+
+/** How to reach running servers. */
+interface AccessOptions {
+  /** Port of the AdminServer. */
+  readonly adminPort?: number
+  /** Port of Prometheus metrics, for servers that do not allow `mntr`. */
+  readonly metricsPort?: number
+  /** Use TLS with Node's default CA certificates. */
+  readonly tls?: boolean
+  /** Use TLS with the CA certificates in this PEM file. */
+  readonly tlsCa?: string
+  /** PEM file with the client certificate. */
+  readonly tlsCert?: string
+  /** PEM file with its private key. */
+  readonly tlsKey?: string
+}
+
+interface RunOptions extends CallOptions, AccessOptions {
+  /** Profiles, by name or path. */
+  readonly profile?: OneOrMore
+  /** Number of voting servers. */
+  readonly servers?: number
+  /** Release of Apache ZooKeeper, such as `3.9.7`. */
+  readonly zookeeperVersion?: string
+  /** Folder of an unpacked binary release. */
+  readonly zookeeperHome?: string
+  /** JVM heap of each server. */
+  readonly heapBytes?: number
+  /** State and load of production: `host:port`, data folder, snapshot, saved metrics, log, or record of `zktune inspect`. */
+  readonly from?: OneOrMore
+  /** Znodes in production, and the mean size of their values. */
+  readonly tree?: { readonly znodes: number; readonly valueBytes: number }
+  /** Standing watches on all servers together. */
+  readonly watches?: number
+  /** Connected clients beside those of the load. */
+  readonly idleSessions?: number
+  /** Writes per second in production, averaged over a day. */
+  readonly averageWrites?: number
+  /** Workload profile, by name or path. */
+  readonly workload?: string
+  /** Client sessions of the load. */
+  readonly sessions?: number
+  /** Measurement time of each run or trial. */
+  readonly durationMs?: number
+  /** Load before each measurement. */
+  readonly warmupMs?: number
+  /** Random seed, to repeat the same load. */
+  readonly seed?: number
+  /** Parent folder for the data of the test servers. */
+  readonly dataDir?: string
+}
+
+interface MeasureOptions extends RunOptions {
+  readonly engine?: 'builtin' | 'apache'
+  /** Fixed request rate per second (open loop). */
+  readonly rate?: number
+  /** Measure only maximum throughput (closed loop). */
+  readonly closed?: boolean
+  /** Also measure memory, disk, snapshots and outages. */
+  readonly costs?: boolean
+  /** Save the run in this folder, for `zktune report`. Default: the run is not saved. */
+  readonly results?: string
+}
+
+export interface BenchOptions extends MeasureOptions {
+  /** Path of a zoo.cfg, Compose or Kubernetes file. */
+  readonly config?: string
+  /** Runs, each on a fresh ensemble. Two or more give confidence intervals. */
+  readonly repeat?: number
+  /** Conditions such as `set.p99<20ms`. The result has their verdicts in `thresholds`. */
+  readonly threshold?: OneOrMore
+}
+
+export interface CompareOptions extends MeasureOptions {
+  /** Measure exactly so many pairs. */
+  readonly pairs?: number
+  /** Measure until every metric has a verdict. */
+  readonly untilConclusive?: boolean
+  /** Time limit for `untilConclusive`. */
+  readonly maxTimeMs?: number
+  /** Smallest difference that matters: 5 is 5 %. */
+  readonly minEffectPercent?: number
+  /** Metrics to compare, such as `set.p99` or `heap.live`. */
+  readonly metric?: OneOrMore
+  /** Allow comparing synced with unsynced writes. */
+  readonly acrossDurability?: boolean
+  /** Take the heap from the java.env beside each file. */
+  readonly javaEnv?: boolean
+}
+
+export interface LintOptions extends CallOptions {
+  /** Release that reads the files, such as `3.9`. */
+  readonly zookeeperVersion?: string
+  /** List the open security risks instead. */
+  readonly security?: boolean
+  /** Ids of rules that are not reported. */
+  readonly ignore?: OneOrMore
+}
+
+export interface DoctorOptions extends CallOptions, AccessOptions {
+  /** New folder for your files with the changed settings, a diff and the report. */
+  readonly output?: string
+  /** Replace addresses, host names and paths. */
+  readonly anonymize?: boolean
+}
