@@ -222,7 +222,7 @@ function serverFilesOf(file: string, text: string, files: UserFiles): DeployedSe
   const properties = readProperties(text)
   const isStdin = file === STDIN
   const folders = isStdin ? [] : resolve(file).split(/[\\/]/).slice(-3)
-  if (isSolrFile(properties, folders)) return solrServer(file, text)
+  if (isSolrFile(properties, folders) && otherContent(file, properties, false) === null) return solrServer(file, text)
   const valueOf = (key: string): string | null => javaTrim(findEntry(properties, key)?.value ?? '') || null
   const dataDir = valueOf('dataDir')
   const dynamic = valueOf('dynamicConfigFile')

@@ -1,3 +1,4 @@
+import { CLIENT_SIGNALS } from './client-signals.ts'
 import { HARMLESS_SIGNALS } from './harmless-signals.ts'
 import { LAUNCH_SIGNALS } from './launch-signals.ts'
 import { LOGIN_SIGNALS } from './login-signals.ts'
@@ -11,6 +12,7 @@ import { TLS_SIGNALS } from './tls-signals.ts'
 const TABLE = {
   ...RESOURCE_SIGNALS,
   ...QUORUM_SIGNALS,
+  ...CLIENT_SIGNALS,
   ...LAUNCH_SIGNALS,
   ...START_SIGNALS,
   ...TLS_SIGNALS,
@@ -32,18 +34,20 @@ export interface KnownMessage {
   readonly text: string
   readonly line: RegExp | undefined
   readonly stack: RegExp | undefined
+  readonly entry: RegExp | undefined
   readonly factor: number
   readonly releases: string | undefined
 }
 
 /** In the order in which messages with the same text are tried. */
 export const MESSAGES: readonly KnownMessage[] = (Object.keys(SIGNALS) as SignalId[]).flatMap((id) =>
-  SIGNALS[id].messages.map(({ text, line, stack, factor = 1, releases }) => ({
+  SIGNALS[id].messages.map(({ text, line, stack, entry, factor = 1, releases }) => ({
     id,
     signal: SIGNALS[id],
     text,
     line,
     stack,
+    entry,
     factor,
     releases,
   })),

@@ -1,5 +1,14 @@
 /** Failures of SASL, JAAS and Kerberos. Source: Krb5LoginModule, Krb5 and DigestMD5Server of the JDK, and Apache ZooKeeper. */
-import { BUILTIN, cause, clientCause, sharedCause, vague, withAnyException, clientHarmless } from './signal.ts'
+import {
+  BUILTIN,
+  cause,
+  clientCause,
+  ofLibrary,
+  sharedCause,
+  vague,
+  withAnyException,
+  clientHarmless,
+} from './signal.ts'
 
 export const LOGIN_SIGNALS = {
   'jaas-file': sharedCause(
@@ -162,7 +171,17 @@ export const LOGIN_SIGNALS = {
       'SASL authentication failed using login context',
       'KeeperErrorCode = AuthFailed',
       'state:AuthFailed',
-      { text: 'kazoo.exceptions.AuthFailedError', releases: 'kazoo' },
+      ...ofLibrary('kazoo', 'kazoo.exceptions.AuthFailedError', 'AUTH_FAILED closing', 'Missing SASL support'),
+      ...ofLibrary('ZkClient', 'ZkAuthFailedException'),
+      ...ofLibrary('C', { text: ' failed. Connection closed', line: /Authentication scheme/ }),
+      ...ofLibrary('Go', 'zk: client authentication failed'),
+      ...ofLibrary('ClickHouse', 'Error received in reply to auth request'),
+    ),
+  ),
+  'curator-login': vague(
+    clientCause(
+      'The login of the client failed, or its JAAS file has no section Client.',
+      ...ofLibrary('Curator', { text: 'Authentication failed', line: /ConnectionState\b/ }),
     ),
   ),
 } as const

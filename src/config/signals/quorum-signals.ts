@@ -1,12 +1,9 @@
 /** Elections, links between servers, and sessions. */
-import { BUILTIN, cause, clientCause, clientEffect, clientState, effect, state } from './signal.ts'
+import { BUILTIN, cause, effect, state } from './signal.ts'
 
 const FOLLOWING = ['Exception when following the leader', 'Exception when observing the leader']
 const HANDLER = ['Unexpected exception causing shutdown while sock', 'Unexpected exception in LearnerHandler']
 const CHANNEL = /channel to (?<subject>\d+) at election address/
-/** The text of an exception is in the language of the system. */
-const UNCONNECTED = /ConnectException|NoRouteToHost|Connection refused|Network is unreachable/
-const SILENCE = /have not heard from server in (?<amount>\d+) ?ms(?: for session ?id 0x(?<session>[0-9a-f]+))?/
 
 export const QUORUM_SIGNALS = {
   looking: state(
@@ -272,82 +269,6 @@ export const QUORUM_SIGNALS = {
     text: 'probably expired',
     line: /Invalid session 0x(?<session>[0-9a-f]+) for client \S*?\/(?<subject>\S+):\d+/,
   }),
-  'client-expired': clientEffect(
-    'The session has expired: its ephemeral znodes, locks and watches are gone.',
-    { text: ' has expired', line: /session(?:Id=| )0x(?<session>[0-9a-f]+) has expired/ },
-    'KeeperErrorCode = Session expired',
-    { text: 'Session has expired', releases: 'kazoo' },
-    { text: 'session has been expired by the server', releases: 'Go' },
-    { text: 'Exception: Session expired', releases: 'ClickHouse' },
-    { text: 'ZooKeeper session has ', line: /session has (?:been )?expired/, releases: 'ClickHouse' },
-    { text: 'Session expired event received', releases: 'Curator' },
-    { text: 'zookeeper state changed (Expired)', releases: 'ZkClient' },
-  ),
-  'client-unconnected': clientEffect(
-    'The client cannot connect to a server.',
-    { text: 'have not heard from server', line: /have not heard from server in \d+ ?ms for session ?id 0x0\b/ },
-    { text: 'Socket error occurred', line: /Socket error occurred: .*(?:refused|No route)/, releases: '3.4, 3.5' },
-    {
-      text: ' for serve',
-      line: /Session 0x[0-9a-f]+ for server/,
-      stack: UNCONNECTED,
-    },
-    {
-      text: ' for sever',
-      line: /Session 0x[0-9a-f]+ for sever/,
-      stack: UNCONNECTED,
-      releases: '3.6, 3.7',
-    },
-    { text: 'socket connection error: Connection refused', releases: 'kazoo' },
-    { text: 'server refused to accept the client', releases: 'C' },
-    { text: 'Timed out waiting for connection while in state', releases: 'Kafka' },
-    { text: 'Unable to connect to zookeeper server', releases: 'ZkClient' },
-    'Unable to open socket to',
-    { text: 'Connection timed out for connection string', releases: 'Curator' },
-    { text: 'Could not connect to ZooKeeper', releases: 'Solr' },
-    { text: 'zk: could not connect to a server', releases: 'Go' },
-    { text: 'All connection tries failed while connecting to ZooKeeper', releases: 'ClickHouse' },
-  ),
-  'client-timeout': clientEffect(
-    'The client heard nothing from its server for 2/3 of the session timeout; from 3.9.3, "session timed out" means 4/3. A much larger number suggests that the client itself was paused.',
-    { text: 'have not heard from server', line: SILENCE },
-    { text: 'outstanding heartbeat ping not received', releases: 'kazoo' },
-    { text: 'exceeded timeout by', line: /timed out \(exceeded timeout by/, releases: 'C' },
-    { text: 'Operation timeout (no response)', releases: 'ClickHouse' },
-  ),
-  'client-dropped': clientEffect(
-    'The server closed the connection of the client. The reason is in the log of the server.',
-    'Unable to read additional data from server',
-    'KeeperErrorCode = ConnectionLoss',
-    ...[' for serve', ' for sever'].map((text) => ({
-      text,
-      line: /Session 0x[0-9a-f]+ for se/,
-      stack: /reset|Broken pipe|closed|is lost/,
-    })),
-    { text: 'kazoo.exceptions.ConnectionLoss', releases: 'kazoo' },
-    { text: 'Connection dropped: socket connection broken', releases: 'kazoo' },
-    { text: 'Exception: Connection loss', releases: 'ClickHouse' },
-  ),
-  'client-unknown-host': clientCause(
-    'A name in the connect string of the client does not resolve.',
-    { text: 'Unable to resolve address', line: /Unable to resolve address: (?<subject>[^\s/:]+)/ },
-    {
-      text: 'DNS SRV lookup',
-      line: /DNS SRV lookup (?:failed|returned no records) for (?<subject>[^\s,]+)/,
-      releases: '3.10+',
-    },
-    { text: 'No SRV records found', line: /DNS name: (?<subject>\S+)/, releases: '3.10+' },
-    { text: 'Unable to canonicalize address', line: /canonicalize address (?<subject>[^\s/:]+)/, releases: '3.5+' },
-    { text: 'UnknownHostException', line: /UnknownHostException: (?<subject>[^\s/:]+)/, stack: /StaticHostProvider/ },
-  ),
-  'asked-timeout': clientState('The session timeout that the client asks for.', {
-    text: 'Initiating client connection',
-    line: /sessionTimeout=(?<amount>\d+)/,
-  }),
-  'given-timeout': clientState(
-    'The session timeout in force. The server keeps it between minSessionTimeout and maxSessionTimeout.',
-    { text: 'ession establishment complete', line: /negotiated timeout ?= ?(?<amount>\d+)/ },
-  ),
   'wrong-session-password': cause(
     'A client asked for an existing session with a wrong password, and was told that the session has expired.',
     'Incorrect password from',

@@ -2,7 +2,7 @@
  * The errors with which a request ends. Source: the codes of KeeperException. ConnectionLoss and Session expired are with the sessions,
  * and the codes of a failed login with the logins.
  */
-import { cause, clientCause, vague, withAnyException, type Message, type Signal } from './signal.ts'
+import { cause, clientCause, ofLibrary, vague, withAnyException, type Message, type Signal } from './signal.ts'
 
 /** @param text as the Java client words the code */
 function code(text: string): Message {
@@ -11,6 +11,11 @@ function code(text: string): Message {
 
 const kazoo = (name: string): Message => ({ text: `kazoo.exceptions.${name}Error`, releases: 'kazoo' })
 const go = (text: string): Message => ({ text: `zk: ${text}`, releases: 'Go' })
+const clickHouse = (text: string): Message => ({
+  text,
+  line: /Coordination(?:::Exception| error)|zkutil::/,
+  releases: 'ClickHouse',
+})
 /** zkCli.sh has its own words. */
 const shell = (text: string): Message => ({
   text,
@@ -31,6 +36,7 @@ export const REQUEST_SIGNALS = {
     'The ACL of the znode does not allow this request to the client. To create or delete a znode, the ACL of its parent counts.',
     code('NoAuth'),
     kazoo('NoAuth'),
+    clickHouse('Not authenticated'),
     go('not authenticated'),
     ...['Insufficient permission', 'Authentication is not valid'].map(shell),
   ),
@@ -38,6 +44,7 @@ export const REQUEST_SIGNALS = {
     'The server refused the ACL in a request: it is empty or malformed, has an unknown scheme, or names the creator although the client has not logged in.',
     code('InvalidACL'),
     kazoo('InvalidACL'),
+    clickHouse('Invalid ACL'),
     go('invalid ACL specified'),
     shell('Acl is not valid'),
   ),
@@ -45,6 +52,7 @@ export const REQUEST_SIGNALS = {
     'The server does not have this request. Its release is older than the client library expects, or TTL znodes are not enabled.',
     code('Unimplemented'),
     kazoo('Unimplemented'),
+    clickHouse('Unimplemented'),
   ),
   'unknown-request': cause(
     'A client sent a request that this release does not have, and lost its connection. The client library is newer than the server.',
@@ -55,6 +63,7 @@ export const REQUEST_SIGNALS = {
     'The znode or its parent does not exist.',
     code('NoNode'),
     kazoo('NoNode'),
+    clickHouse('No node'),
     go('node does not exist'),
     shell('Node does not exist'),
   ),
@@ -62,6 +71,7 @@ export const REQUEST_SIGNALS = {
     'The znode exists already. An ephemeral znode stays until the session of its owner has expired.',
     code('NodeExists'),
     kazoo('NodeExists'),
+    clickHouse('Node exists'),
     go('node already exists'),
   ),
   'changed-meanwhile': usualError(
@@ -70,6 +80,8 @@ export const REQUEST_SIGNALS = {
     code('Directory not empty'),
     kazoo('BadVersion'),
     kazoo('NotEmpty'),
+    clickHouse('Bad version'),
+    clickHouse('Not empty'),
     go('version conflict'),
     go('node has children'),
   ),
@@ -78,6 +90,8 @@ export const REQUEST_SIGNALS = {
     ...['BadArguments', 'NoChildrenForEphemerals', 'Invalid callback', 'APIError'].map(code),
     kazoo('BadArguments'),
     kazoo('NoChildrenForEphemerals'),
+    go('invalid path'),
+    go('ephemeral nodes may not have children'),
   ),
   'no-watcher': usualError('The client removed a watch that had fired or was never set.', code('No such watcher')),
   'local-session': requestError(
@@ -88,6 +102,8 @@ export const REQUEST_SIGNALS = {
     'A request arrived on an old connection after its session had moved to another server.',
     code('Session moved'),
     kazoo('SessionMoved'),
+    go('session moved'),
+    clickHouse('Session moved'),
   ),
   'read-only': requestError(
     'The server has no quorum and runs in read-only mode, so it refuses writes.',
@@ -135,12 +151,45 @@ export const REQUEST_SIGNALS = {
     ...['SystemError', 'RuntimeInconsistency', 'DataInconsistency', 'MarshallingError'].map(code),
     { text: 'KeeperErrorCode = Unknown error', line: /Unknown error (?!-122)/ },
     'Xid out of order',
+    ...ofLibrary('kazoo', 'xids do not match'),
+    ...ofLibrary('C', 'unexpected server response: expected'),
+    ...ofLibrary('Go', 'Response for unknown request with xid'),
+    ...ofLibrary('ClickHouse', 'Received response for unknown xid'),
+    kazoo('Marshalling'),
     'Nothing in the queue, but got',
   ),
+  'library-write-limit': clientCause(
+    'The value of a znode is larger than the client library allows, about 1 MB by default. The library does not send it.',
+    ...ofLibrary(
+      'Helix',
+      'Data size larger than 1M',
+      'Data will not be written to Zookeeper',
+      'is greater than write size limit',
+      { text: 'is greater than ', line: /Data size: \d+ is greater/ },
+    ),
+  ),
+  'library-read-limit': clientCause(
+    'A reply is larger than the client library allows, mostly a list of children.',
+    ...ofLibrary('Helix', { text: 'Number of children ', line: /exceeds limit/ }),
+    ...ofLibrary('Go', { text: 'which exceeds max buffer size', line: /received packet from server/ }),
+  ),
+  'closed-client': requestError(
+    'The application uses a client that it has closed, or has not started.',
+    ...ofLibrary('Curator', 'instance must be started before calling this method', 'Expected state [STARTED] was'),
+    ...ofLibrary('ZkClient, Helix', 'ZkClient already closed'),
+    kazoo('ConnectionClosed'),
+    go('zookeeper is closing'),
+  ),
+  'refused-command': clientCause('A server did not answer a four-letter word of this program.', {
+    text: '4lw.commands.whitelist',
+    line: /^[^#]*(?:Could not execute|rejected|refused|not allowed|[Ff]ailed).*4lw/,
+    releases: 'Solr and others',
+  }),
   'watcher-failed': withAnyException(
     requestError(
       'The code of the application threw an exception while it handled a watch event.',
       'Error while calling watcher',
+      ...ofLibrary('kazoo', 'Error in connection state listener'),
     ),
   ),
   'blocked-command': cause('The four-letter word is not in 4lw.commands.whitelist, which has only srvr by default.', {

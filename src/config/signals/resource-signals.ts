@@ -71,6 +71,8 @@ export const RESOURCE_SIGNALS = {
       MONITOR,
       { ...JAVA_8, text: 'application threads were stopped', line: /were stopped: (?<amount>\d+[.,]\d+) seconds/ },
       { text: 'We slept ', line: /We slept (?<amount>\d+)ms instead of/, releases: 'HBase' },
+      { text: 'Exceeded deadline by', line: /deadline by (?<amount>\d+)ms/, releases: 'C' },
+      { text: 'sitting in the client socket', line: /at least (?<amount>\d+)ms/, releases: 'C' },
     ),
   ),
   'heap-nearly-full': {
@@ -125,6 +127,7 @@ export const RESOURCE_SIGNALS = {
     "A reply was longer than the client's own jute.maxbuffer, mostly a list of children. The server logs no error.",
     { text: 'Packet len', line: /Packet len ?(?<amount>-?\d+) is out of range/ },
     { text: 'Unreasonable length', line: /length = (?<amount>-?\d+)/, stack: /\bClientCnxn/ },
+    { text: 'Unexpected handshake length', line: /received: (?<amount>-?\d{9,})/, releases: 'ClickHouse' },
   ),
   'foreign-peer': cause(
     'A program that is no ZooKeeper server, or a server with other TLS settings, connected to the election port.',

@@ -11,6 +11,8 @@ export interface Message {
   readonly line?: RegExp
   /** Must match the line or the stack trace below it. It can have the same groups. */
   readonly stack?: RegExp
+  /** Must match the entry, also above the line. */
+  readonly entry?: RegExp
   /** Converts `amount` and `limit` to milliseconds or bytes. */
   readonly factor?: number
   /** For people: `3.6+`, `up to 3.5`, `built-in engine`, `kazoo`. Absent: Apache ZooKeeper 3.4 to 3.10. */
@@ -60,6 +62,10 @@ function signal(role: Signal['role'], side: Signal['side']): (meaning: string, .
     meaning,
     messages: messages.map((each) => (typeof each === 'string' ? { text: each } : each)),
   })
+}
+
+export function ofLibrary(releases: string, ...messages: Messages): readonly Message[] {
+  return messages.map((each) => ({ ...(typeof each === 'string' ? { text: each } : each), releases }))
 }
 
 /** The same limit as Apache's own warning about slow syncs. */

@@ -6,18 +6,19 @@ import { ServerView } from '../../config/deployment/server-view.ts'
 import type { LintFinding } from '../../config/lint/lint-rule.ts'
 import { RELEASE_DEFAULT } from '../../config/lint/lint.ts'
 import type { Facts } from '../../config/production/production.ts'
-import { SIGNALS, type SignalId } from '../../config/signals/log-signals.ts'
+import { SIGNALS } from '../../config/signals/log-signals.ts'
 import { provisionOf } from '../sizing/provision-of.ts'
 import { alignedLogs } from './aligned-logs.ts'
 import { applyRule } from './apply-rule.ts'
 import { withKnownBugs } from './bug-findings.ts'
 import { courseOf } from './course.ts'
-import { EvidenceSet, countOf } from './evidence-set.ts'
+import { EvidenceSet } from './evidence-set.ts'
 import type { DiagnosedInput, Diagnosis } from './diagnosis.ts'
 import { doubtsOf, uncheckedOf, unknownMessages } from './doubts.ts'
 import { driftFindings } from './drift-findings.ts'
 import { configurationErrors, damagedFiles } from './file-findings.ts'
 import { incidentOf, type Finding } from './finding.ts'
+import { harmlessIn } from './harmless.ts'
 import { dataEvents, type DataFiles } from './input/data-files.ts'
 import type { Inputs } from './input/read-inputs.ts'
 import type { LogObservations, SignalEvent } from './observations.ts'
@@ -154,23 +155,3 @@ function configuredValues(view: ServerView | null): (key: string) => number | nu
   }
   return valueOf
 }
-
-/** Also the effects that no rule has taken: the rules take them for normal. */
-function harmlessIn(evidence: EvidenceSet): Diagnosis['harmless'] {
-  return (Object.keys(SIGNALS) as SignalId[]).flatMap((id) => {
-    const { role, meaning, messages } = SIGNALS[id]
-    const left = NORMAL_EFFECTS.includes(id) ? countOf(evidence.open(id)) : 0
-    const count = role === 'harmless' ? evidence.lineCount(id) : left
-    return count === 0 ? [] : [{ text: SHOWN[id] ?? messages[0]?.text ?? id, meaning, count }]
-  })
-}
-
-const NORMAL_EFFECTS: readonly SignalId[] = [
-  'peer-down',
-  'peer-left',
-  'follower-left',
-  'leader-closed',
-  'not-serving',
-  'election-unanswered',
-]
-const SHOWN: Partial<Record<SignalId, string>> = { 'peer-down': 'Cannot open channel', 'follower-left': 'GOODBYE' }

@@ -53,7 +53,7 @@ export function doubtsOf({ logs }: EvidenceSet, inputs: readonly DiagnosedInput[
   const isAllNew = unknownCount === 0 && !hasOtherInput && !logs.some(hasKnownMessage)
   return [
     unknownCount > 0 &&
-      `ZooKeeper logged ${unknownCount === 1 ? 'a warning or an error' : `${grouped(unknownCount)} warnings or errors`} that zktune does not know.`,
+      `The logs have ${unknownCount === 1 ? 'a warning or an error' : `${grouped(unknownCount)} warnings or errors`} about ZooKeeper that zktune does not know.`,
     ...logs.map(
       ({ file, unreadShare }) =>
         unreadShare > UNREAD_SHARE_MAX &&

@@ -16,10 +16,20 @@ import { sourceNames } from './source-names.ts'
 const EXCERPT_LINES_MAX = 300
 /** Warnings of a start, which a log without INFO lines has too. */
 const OF_START: readonly SignalId[] = ['unset-limit', 'relative-path', 'server-count']
-/** Clocks of servers differ, and a timeout can end just before its cause is logged. */
-const BEFORE_MS = 3_000
-/** The longest usual session timeout, after which the last consequences of a stall appear. */
-const AFTER_MS = 45_000
+/** The clocks of machines differ. */
+const SKEW_MS = 3_000
+/** Some ensembles have limits of hours, which would join all events of a day. */
+const AFTERMATH_MAX_MS = 600_000
+/** As in zoo_sample.cfg, for an ensemble whose inputs do not have them. */
+const USUAL = { tickMs: 2_000, syncLimit: 5, initLimit: 10, sessionTicks: 20 }
+/** These signals are logged when a limit has run out, so the trouble began that much earlier. */
+const LIMITS: Readonly<Partial<Record<SignalId, 'initLimit' | 'syncLimit'>>> = {
+  'leader-silent': 'syncLimit',
+  'follower-silent': 'syncLimit',
+  'majority-lost': 'syncLimit',
+  'join-timeout': 'initLimit',
+  'epoch-timeout': 'initLimit',
+}
 /** The amount of these signals is a time that ends with their line. */
 const STALLS: readonly SignalId[] = ['slow-sync', 'gc-pause', 'outside-pause', 'pause']
 
@@ -116,7 +126,7 @@ export class EvidenceSet {
 
   /** In the order of time, explained or not. */
   all(...signals: readonly SignalId[]): readonly SignalEvent[] {
-    return inOrder(signals.flatMap((signal) => this.#bySignal.get(signal) ?? []))
+    return inOrder([...new Set(signals)].flatMap((signal) => this.#bySignal.get(signal) ?? []))
   }
 
   open(...signals: readonly SignalId[]): readonly SignalEvent[] {
@@ -133,10 +143,14 @@ export class EvidenceSet {
   }
 
   /** The open events of these signals during one of the causes, or soon after it. */
-  around(causes: readonly SignalEvent[], signals: readonly SignalId[], afterMs = AFTER_MS): readonly SignalEvent[] {
+  around(
+    causes: readonly SignalEvent[],
+    signals: readonly SignalId[],
+    afterMs = this.#aftermathMs(),
+  ): readonly SignalEvent[] {
     const timed = causes.filter(({ atMs }) => atMs !== NO_TIME)
     const windows = timed
-      .map((each) => [startOf(each) - BEFORE_MS, each.lastMs + afterMs] as const)
+      .map((each) => [startOf(each) - this.#silenceBefore(each) - SKEW_MS, each.lastMs + afterMs] as const)
       .sort((one, other) => one[0] - other[0])
     let next = 0
     let endMs = -Infinity
@@ -246,6 +260,27 @@ export class EvidenceSet {
       return []
     }
     return [{ key, from: configured ?? this.setting(key), to }]
+  }
+
+  /** The time that a timeout has waited before its line. */
+  #silenceBefore({ signal, amount }: SignalEvent): number {
+    const key = LIMITS[signal]
+    if (key !== undefined) return this.#limitOrUsualMs(key)
+    return signal === 'session-expired' || signal === 'client-timeout' ? amount || 0 : 0
+  }
+
+  /** The last consequence of a trouble appears when the longest timeout has run out, at the next tick. */
+  #aftermathMs(): number {
+    const tickMs = this.setting('tickTime') ?? USUAL.tickMs
+    const allowedMs = this.setting('maxSessionTimeout') ?? -1
+    const seenMs = largest(this.all('given-timeout', 'session-expired'))?.amount || 0
+    const sessionMs = Math.max(seenMs, allowedMs > 0 ? allowedMs : USUAL.sessionTicks * tickMs)
+    const linkMs = Math.max(this.#limitOrUsualMs('initLimit'), this.#limitOrUsualMs('syncLimit'))
+    return Math.min(AFTERMATH_MAX_MS, Math.max(sessionMs, linkMs)) + tickMs + SKEW_MS
+  }
+
+  #limitOrUsualMs(key: 'initLimit' | 'syncLimit'): number {
+    return Math.min(AFTERMATH_MAX_MS, (this.setting(key) || USUAL[key]) * (this.setting('tickTime') ?? USUAL.tickMs))
   }
 
   /** Only files of this server alone, because the times of a file do not tell who wrote its lines. */

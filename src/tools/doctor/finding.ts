@@ -11,6 +11,7 @@ import { countOf, inOrder, largest, startOf, type EvidenceSet, type RaisedValue 
 import { courseOf, type Signs } from './course.ts'
 import type { Evidence, Incident, SettingChange } from './diagnosis.ts'
 import { NO_TIME, type SignalEvent } from './observations.ts'
+import { CONNECTION_EFFECTS } from './client-effects.ts'
 import { startsWithOwnName } from './source-names.ts'
 import { timeText } from './time-text.ts'
 
@@ -120,8 +121,7 @@ function consequencesOf(evidence: EvidenceSet, effects: readonly SignalEvent[]):
     expired > 0
       ? `${counted(expired, 'session')} expired`
       : of('client-expired', 'late-client').length > 0 && 'a session expired',
-    of('client-timeout', 'client-dropped', 'client-unconnected', 'not-serving').length > 0 &&
-      'clients lost their connection',
+    of('client-timeout', ...CONNECTION_EFFECTS, 'not-serving').length > 0 && 'clients lost their connection',
   ].filter((part) => part !== false)
   return parts.length === 0 ? [] : [`Then ${listText(parts, Infinity)}.`]
 }

@@ -1,5 +1,5 @@
 /** Everything that the inputs show, before any rule is applied. */
-import type { SignalId } from '../../config/signals/log-signals.ts'
+import type { KnownMessage, SignalId } from '../../config/signals/log-signals.ts'
 import type { Period } from '../../config/signals/metric-signals.ts'
 
 /** The time of a line without one, and of a metric. */
@@ -38,6 +38,9 @@ export interface SignalEvent {
   quote: string
   /** Set for a signal that servers and clients share: the entry is about a link between two servers. */
   readonly isBetweenServers?: boolean
+  /** Set for a line: the fixed text by which the first one was found, and its session id if it has one. */
+  readonly wording?: string | undefined
+  readonly session?: string | undefined
   /** Set for a metric. */
   readonly period?: Period
 }
@@ -79,7 +82,7 @@ export interface LogObservations {
   /** The unknown lines with the level WARN or ERROR, and the number of the first one. */
   readonly unknownWarningCount: number
   readonly firstUnknownWarning: number | null
-  /** Only those of ZooKeeper. */
+  /** Only those of ZooKeeper and its client libraries, and those that name it. */
   readonly unknown: readonly UnknownEntry[]
   /** The share of the entries of servers that have neither a level nor a known text. */
   readonly unreadShare: number
@@ -94,6 +97,8 @@ export interface LogObservations {
   readonly settings: readonly ReportedSetting[]
   /** Lines of the signals that are only counted. */
   readonly counts: ReadonlyMap<SignalId, number>
+  /** The same lines by their wording. */
+  readonly wordings: ReadonlyMap<KnownMessage, number>
   /** The time at which a session timed out or expired, by its id, for the first sessions. */
   readonly sessions: ReadonlyMap<string, number>
   /** Events that were dropped to keep the memory flat. */

@@ -1,5 +1,6 @@
 /** A rule is one row of data: the signals of a trouble, its consequences, and its texts with their releases. */
 import type { SignalId } from '../../config/signals/log-signals.ts'
+import { ATTEMPT_EFFECTS, DROP_EFFECTS } from './client-effects.ts'
 import type { EvidenceSet } from './evidence-set.ts'
 import type { Certainty, Impact, Incident } from './diagnosis.ts'
 import type { Finding } from './finding.ts'
@@ -47,7 +48,7 @@ export interface Rule<Name extends string = string> {
   readonly side?: 'server'
   /** The consequences that the causes explain. */
   readonly effects?: readonly SignalId[]
-  /** The time after a cause in which they do. Default: the longest usual session timeout. */
+  /** The time after a cause in which they do. Default: the longest timeout of the ensemble. */
   readonly withinMs?: number
   /** Weighs times and figures. Without one, each event of the signals is a cause. */
   readonly match?: Matcher<Name>
@@ -105,11 +106,14 @@ export const SESSION_EFFECTS: readonly SignalId[] = [
   'late-client',
   'client-expired',
   'client-timeout',
-  'client-dropped',
+  'client-unanswered',
+  'client-unconnected',
+  ...DROP_EFFECTS,
 ]
 export const ABSENCE_EFFECTS: readonly SignalId[] = [
   ...(['peer-down', 'peer-blocked', 'peer-left', 'election-unanswered', 'no-leader', 'few-followers'] as const),
-  ...(['no-answer', 'client-unconnected'] as const),
+  'no-answer',
+  ...ATTEMPT_EFFECTS,
 ]
 /** Everything that follows when a server exits. */
 export const EXIT_EFFECTS: readonly SignalId[] = ['gave-up', ...LINK_EFFECTS, ...SESSION_EFFECTS, ...ABSENCE_EFFECTS]

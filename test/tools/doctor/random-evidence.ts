@@ -6,6 +6,7 @@ import type { Rule } from '../../../src/tools/doctor/rule.ts'
 
 const AMOUNTS = [0, 3, 2_500, 12_000, 40_000, 900_000, 5e6, 3e8, 0x16030100, 0x47455420, 0x1f0000000]
 const CONTEXT: SignalId[] = ['started', 'elected', 'looking', 'asked-timeout', 'full-copy', 'peer-heard', 'empty-log']
+const RECONNECT: SignalId[] = ['client-attempt', 'given-timeout', 'client-disconnected']
 const VALUES = { tickTime: 2_000, syncLimit: 5, initLimit: 10, 'jvm.heapMiB': 512, 'autopurge.purgeInterval': 0 }
 
 /** A few events around this rule and another one, in the logs of two servers and a client. */
@@ -24,7 +25,7 @@ export function randomEvidence(seed: number, one: Rule, rules: readonly Rule[]) 
       source: pick(logging),
       count: pick([1, 1, 12]),
       line: pick([0, index + 1, 99]),
-      subject: pick(['1', '2', 'LEADING', 'Metaspace']),
+      subject: pick(['1', '2', 'LEADING', 'Metaspace', 'localhost']),
       quote: pick(['handshake', 'load database', 'other']),
       amount: pick(AMOUNTS),
       limit: pick(AMOUNTS),
@@ -33,6 +34,14 @@ export function randomEvidence(seed: number, one: Rule, rules: readonly Rule[]) 
       lastMs: atMs,
     }
   })
+  // A client that connects again and again, too regularly to come up by chance.
+  const [first] = events
+  if (first !== undefined && one.kind === 'client-connection' && seed % 4 === 0) {
+    for (const [index, signal] of [...RECONNECT, ...RECONNECT, ...RECONNECT].entries()) {
+      const atMs = first.atMs + 5_000 + 100 * index
+      events.push({ ...first, signal, atMs, firstMs: atMs, lastMs: atMs })
+    }
+  }
   const lineCount = pick([20, 5_000])
   const logs = sources.map((source): LogObservations => ({
     file: source.file,
@@ -51,6 +60,7 @@ export function randomEvidence(seed: number, one: Rule, rules: readonly Rule[]) 
     zoneMs: null,
     settings: [],
     counts: new Map(),
+    wordings: new Map(),
     sessions: new Map(),
   }))
   const values: Record<string, number> = pick([{}, VALUES, { ...VALUES, maxSessionTimeout: 40_000 }])

@@ -1,4 +1,5 @@
 /** Tells the entries of ZooKeeper from those of other programs in the same log. */
+import type { Level } from './line-head.ts'
 
 /** Layouts such as `%C{1}` leave the package out. */
 const SERVER_CLASSES = [
@@ -9,12 +10,17 @@ const SERVER_CLASSES = [
   'JettyAdminServer|AdminServerFactory|UnifiedServerSocket|SaslQuorum\\w+|SaslServerCallbackHandler|X509AuthenticationProvider',
 ].join('|')
 const CLIENT_CLASSES = 'ClientCnxn\\w*|ZooKeeperSaslClient|StaticHostProvider|SaslClientCallbackHandler'
+/** Curator, also shaded or abbreviated, ZkClient, Helix, kazoo and the C client. */
+const LIBRARIES = String.raw`\bcurator\.|\bo\.a\.c\.(?:f(?:ramework)?\.|Connection)|\bzkclient\.|\bhelix\.(?:zookeeper|manager\.zk)\.|\bkazoo\.|ZOO_[A-Z]+@`
+const LIBRARY_CLASSES = 'Curator\\w+|ConnectionState(?:Manager)?|EnsembleTracker|Zk(?:Client|Connection|EventThread)'
 const PACKAGE = String.raw`(?:org\.apache\.zookeeper|o\.a\.z(?:ookeeper)?)\.`
 const shortName = (classes: string): string =>
   String.raw`(?:^|[\s:[(|]|\b(?:zookeeper|server|quorum|persistence|client|auth)\.)(?:${classes})(?:\$[\w$]+)?(?:@\d|:\d| *[\]):|]| +- )`
 
 const SERVER = new RegExp(`${PACKAGE}(?:server|s)\\.(?:[a-z]\\w*\\.|${SERVER_CLASSES})|${shortName(SERVER_CLASSES)}`)
-const CLIENT = new RegExp(`${PACKAGE}(?:${CLIENT_CLASSES})|${shortName(CLIENT_CLASSES)}|ZOO_[A-Z]+@|kazoo\\.`)
+const CLIENT = new RegExp(
+  `${PACKAGE}(?:${CLIENT_CLASSES})|${shortName(CLIENT_CLASSES)}|${LIBRARIES}|${shortName(LIBRARY_CLASSES)}`,
+)
 const SHARED = new RegExp(`${PACKAGE}(?!KeeperException)|${shortName('ZKTrustManager|X509Util')}`)
 /** The start scripts of images, the JVM, the logging libraries, Jetty and Netty write into the log of a server too. */
 const HOSTED =
@@ -22,6 +28,12 @@ const HOSTED =
 const QUALIFIED = /(?<![\w./-])(?:[a-z]\w*\.)+[A-Z][\w$]*(?=@\d|:\d| *[\]):|]| +- )/
 const EXCEPTION = /(?:[a-z]\w*\.)+[A-Z][\w$]*(?:Exception|Error)\b|\bat [\w.$/]+\([^)]*\)/g
 const TOP_FRAME = /\bat (?:[\w.@/-]*\/)?(?!java\.|javax\.|sun\.|jdk\.|com\.sun\.|io\.netty\.)(\w[\w.$]+)\.[\w$<>]+\(/
+/** Not as a part of a path, a host or a key. */
+const NAME =
+  /(?<![\w/.-])(?:zookeepers?|zk|znodes?|kazoo)(?![\w/-]|\.\w)|\.(?:zookeeper|curator|zkclient)\.|\/kazoo\/|Coordination::|KEEPER_EXCEPTION|:2181\b/i
+const NAME_IN_CLASS = /(?:Zoo[Kk]eeper|Z[Kk]|Keeper)[A-Z][a-z]|[a-z]Zoo[Kk]eeper/
+const FAILURE =
+  /\b(?:fail(?:s|ed|ure)?|error|fatal|panic|unable|cannot|can't|could ?n[o']t|timed out|lost|loss|expired|refused|rejected|denied|unavailable|unreachable|not (?:connected|available|reachable))\b|exception\b/i
 
 /** `shared`: a class of ZooKeeper that servers and clients use. `unknown`: the layout names no logger. */
 export type Logger = 'server' | 'client' | 'shared' | 'other program' | 'unknown'
@@ -43,4 +55,10 @@ function loggerIn(line: string): Logger {
   if (CLIENT.test(line)) return 'client'
   if (SHARED.test(line)) return 'shared'
   return QUALIFIED.test(line) || HOSTED.test(line) ? 'other program' : 'unknown'
+}
+
+/** Whether another program reports a failure and names ZooKeeper. Below an error, the words must show the failure. */
+export function isAboutZooKeeper(text: string, level: Level | null): boolean {
+  if (!(NAME.test(text) || NAME_IN_CLASS.test(text)) || HOSTED.test(text) || /^\s*#/.test(text)) return false
+  return level === 'error' || FAILURE.test(text)
 }

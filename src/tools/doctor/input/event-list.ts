@@ -1,4 +1,5 @@
 import { SIGNALS, type SignalId } from '../../../config/signals/log-signals.ts'
+import { CONNECTED, CONNECTION_EFFECTS } from '../client-effects.ts'
 import type { SourceProcess, SignalEvent } from '../observations.ts'
 
 /** Lines with a shorter distance are one event. */
@@ -10,7 +11,7 @@ const LISTS_MAX = 300
 
 type Seen = Pick<
   SignalEvent,
-  'signal' | 'source' | 'subject' | 'amount' | 'limit' | 'atMs' | 'line' | 'isBetweenServers'
+  'signal' | 'source' | 'subject' | 'amount' | 'limit' | 'atMs' | 'line' | 'isBetweenServers' | 'wording' | 'session'
 >
 
 /** The events of one log, in memory that does not grow with its length. */
@@ -19,6 +20,8 @@ export class EventList {
   readonly #lists = new Map<SourceProcess, Map<SignalId, Map<string, SignalEvent[]>>>()
   /** The time of the last election that has ended. */
   readonly #electedMs = new Map<SourceProcess, number>()
+  /** The line at which a client last got a session. */
+  readonly #connectedLine = new Map<SourceProcess, number>()
   #listCount = 0
 
   /** @param quote called only for a line that is kept */
@@ -31,7 +34,16 @@ export class EventList {
     if (signal === 'elected') this.#electedMs.set(seen.source, atMs)
     const isOtherElection =
       signal === 'election-unanswered' && (this.#electedMs.get(seen.source) ?? -Infinity) > (last?.lastMs ?? Infinity)
-    if (last !== undefined && isAlike && !isOtherElection && Math.abs(atMs - last.lastMs) <= BURST_GAP_MS) {
+    if (CONNECTED.includes(signal)) this.#connectedLine.set(seen.source, line)
+    const isOtherLoss =
+      CONNECTION_EFFECTS.includes(signal) && (this.#connectedLine.get(seen.source) ?? 0) > (last?.line ?? Infinity)
+    if (
+      last !== undefined &&
+      isAlike &&
+      !isOtherElection &&
+      !isOtherLoss &&
+      Math.abs(atMs - last.lastMs) <= BURST_GAP_MS
+    ) {
       last.count++
       last.firstMs = Math.min(last.firstMs, atMs)
       last.lastMs = Math.max(last.lastMs, atMs)
@@ -47,6 +59,8 @@ export class EventList {
       limit,
       atMs,
       line,
+      wording: seen.wording,
+      session: seen.session && detached(seen.session),
       count: 1,
       isBetweenServers: seen.isBetweenServers === true,
       firstMs: atMs,

@@ -1,7 +1,7 @@
 /** The fixed texts for which a log is searched, each with the messages and the traces of bugs that have it. */
 import { KNOWN_BUGS } from '../../../config/releases/known-bugs.ts'
 import type { EntryTrace } from '../../../config/signals/log-entry.ts'
-import { MESSAGES, type KnownMessage, type SignalId } from '../../../config/signals/log-signals.ts'
+import { MESSAGES, type KnownMessage } from '../../../config/signals/log-signals.ts'
 import { KeywordSearch } from './keyword-search.ts'
 
 interface BugTrace {
@@ -13,7 +13,7 @@ interface Keyword {
   readonly messages: readonly KnownMessage[]
   readonly traces: readonly BugTrace[]
   /** Set if the text alone decides, and its lines are only counted. */
-  readonly counted: SignalId | undefined
+  readonly counted: KnownMessage | undefined
 }
 
 const TRACES: readonly BugTrace[] = KNOWN_BUGS.flatMap(({ id, traces }) => traces.map((trace) => ({ id, trace })))
@@ -36,7 +36,7 @@ export const KEYWORDS: readonly Keyword[] = TEXTS.map((text) => {
   return {
     messages,
     traces,
-    counted: first !== undefined && traces.length === 0 && isCounted(first) ? first.id : undefined,
+    counted: first !== undefined && traces.length === 0 && isCounted(first) ? first : undefined,
   }
 })
 

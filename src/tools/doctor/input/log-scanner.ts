@@ -1,8 +1,8 @@
 /** Finds the signals in a log, piece by piece. An entry is parsed only if it has a known text, or is a warning. */
 import { fitsTrace, logEntry, type LogEntry } from '../../../config/signals/log-entry.ts'
-import type { SignalId } from '../../../config/signals/log-signals.ts'
+import type { KnownMessage, SignalId } from '../../../config/signals/log-signals.ts'
 import { sourceProcess, type LogObservations, type ReportedSetting, type SourceProcess } from '../observations.ts'
-import { loggerOf, type Logger } from './entry-logger.ts'
+import { isAboutZooKeeper, loggerOf, type Logger } from './entry-logger.ts'
 import { signalsOf, type EntryContext, type SignalMatch } from './entry-signals.ts'
 import { EntrySplitter, type EntryLines } from './entry-splitter.ts'
 import { detached, EventList } from './event-list.ts'
@@ -18,6 +18,8 @@ const SETTINGS_MAX = 1_000
 const SESSIONS_MAX = 1_000
 /** They are frequent, and only tell the state of a server. No report shows them. */
 const UNQUOTED: readonly SignalId[] = ['serving', 'voting', 'in-role']
+/** A server and a client log these at about the same time. */
+const SESSION_ENDS: readonly SignalId[] = ['session-expired', 'late-client', 'client-expired', 'client-timeout']
 const BETWEEN_SERVERS = /[Qq]uorum(?:Cnx|Peer|Auth|Server|Connection)|Learner|UnifiedServerSocket|ListenerHandler/
 /** Logback adds the jar to each stack frame. */
 const JAR = /[[-]zookeeper-(\d+\.\d+\.\d+)[\w.-]*\.jar/
@@ -52,12 +54,15 @@ export class LogScanner {
   readonly #clock = new LogClock()
   readonly #events = new EventList()
   readonly #unknown = new UnknownEntries()
+  /** Lines without a level that name ZooKeeper and a failure. */
+  readonly #plainErrors = new UnknownEntries()
   readonly #sources: SourceProcess[] = []
   /** The process that wrote the last line with this prefix. */
   readonly #current = new Map<string | null, SourceProcess>()
   readonly #tallies = new Map<string | null, Tally>()
   readonly #settings = new Map<string, ReportedSetting>()
   readonly #counts = new Map<SignalId, number>()
+  readonly #wordings = new Map<KnownMessage, number>()
   /** The entries that were counted without being parsed, by their keyword. */
   readonly #keywordCounts = new Float64Array(KEYWORDS.length)
   #lastTally: Tally | undefined
@@ -82,25 +87,28 @@ export class LogScanner {
     this.#splitter.read(text === given ? bytes : Buffer.alloc(text.length, text, 'latin1'), text)
   }
 
-  /** Ends the reading. */
-  observations(): LogObservations {
+  /** Ends the reading. @param isOutput the text is the output of a program, so that an error needs no level */
+  observations(isOutput = false): LogObservations {
     this.#splitter.end()
     this.#clock.timeOf(this.#splitter.timeLine)
     for (const [keyword, count] of this.#keywordCounts.entries()) {
-      const id = KEYWORDS[keyword]?.counted
-      if (id !== undefined && count > 0) this.#count(id, count)
+      const message = KEYWORDS[keyword]?.counted
+      if (message !== undefined && count > 0) this.#count(message, count)
     }
     const ofServers = [...this.#tallies]
       .filter(([prefix]) => this.#sources.some((each) => each.prefix === prefix && each.isServer))
       .map(([, tally]) => tally)
     const sumOf = (field: 'entryCount' | 'unreadCount'): number => ofServers.reduce((sum, each) => sum + each[field], 0)
+    const plain = this.#plainErrors.all().filter(({ source }) => isOutput && !source.isServer)
     return {
       file: this.#file,
       lineCount: this.lineCount,
       unknownCount: this.#unknownCount,
-      unknownWarningCount: this.#unknownWarningCount,
-      firstUnknownWarning: this.#firstUnknownWarning,
-      unknown: this.#unknown.all().filter(({ isOfZooKeeper, source }) => isOfZooKeeper || source.isServer),
+      unknownWarningCount: plain.reduce((sum, { count }) => sum + count, this.#unknownWarningCount),
+      firstUnknownWarning: this.#firstUnknownWarning ?? plain[0]?.line ?? null,
+      unknown: [...this.#unknown.all(), ...plain].filter(
+        ({ isOfZooKeeper, source }) => isOfZooKeeper || source.isServer,
+      ),
       unreadShare: sumOf('unreadCount') / Math.max(1, sumOf('entryCount')),
       hasInfo: [...this.#tallies.values()].some(({ hasInfo }) => hasInfo),
       firstMs: this.#clock.first.ms,
@@ -111,6 +119,7 @@ export class LogScanner {
       droppedCount: this.#events.droppedCount,
       settings: [...this.#settings.values()],
       counts: this.#counts,
+      wordings: this.#wordings,
       sessions: this.#sessions,
     }
   }
@@ -135,7 +144,7 @@ export class LogScanner {
 
   /** Counts an entry without parsing it, if its only keyword decides and it can tell nothing new about its process. */
   #isCounted(keyword: number, tally: Tally): boolean {
-    const id = KEYWORDS[keyword]?.counted
+    const id = KEYWORDS[keyword]?.counted?.id
     if (id === undefined || !tally.hasSource || !tally.hasInfo || (id === 'serving' && !tally.isServing)) return false
     tally.entryCount++
     this.#keywordCounts[keyword] = (this.#keywordCounts[keyword] ?? 0) + 1
@@ -163,7 +172,7 @@ export class LogScanner {
     const { role, side } = message.signal
     source.isServer ||= side === 'server'
     source.isClient ||= side === 'client'
-    if (match.isNormal || role === 'harmless' || role === 'routine') return this.#count(message.id)
+    if (match.isNormal || role === 'harmless' || role === 'routine') return this.#count(message)
     if (role === 'setting') {
       for (const [name, value = ''] of Object.entries(groups))
         this.#report(name.replace('_', '.'), value, source, lines)
@@ -173,10 +182,22 @@ export class LogScanner {
     tally.isServing = message.id === 'serving'
     const atMs = this.#clock.timeOf(lines.timeLine)
     const { subject = '', session } = groups
-    if (session !== undefined && this.#sessions.size < SESSIONS_MAX) this.#sessions.set(detached(session), atMs)
+    if (session !== undefined && SESSION_ENDS.includes(message.id) && this.#sessions.size < SESSIONS_MAX)
+      this.#sessions.set(detached(session), atMs)
     const isBetweenServers =
       side === 'both' && BETWEEN_SERVERS.test(entry.text.replace(/Quorum member|QuorumPeerMain/gi, ''))
-    const seen = { signal: message.id, source, subject, amount, limit, atMs, line, isBetweenServers }
+    const seen = {
+      signal: message.id,
+      source,
+      subject,
+      amount,
+      limit,
+      atMs,
+      line,
+      isBetweenServers,
+      session,
+      wording: message.text,
+    }
     this.#events.add(seen, () => {
       if (UNQUOTED.includes(message.id)) return ''
       return quoteOf(role === 'state' ? { ...entry, exceptions: [] } : entry, position)
@@ -204,16 +225,29 @@ export class LogScanner {
     const level: Level | null = current.level() ?? (hasException ? 'error' : builtinLevelOf(lines.text))
     this.#unknownCount++
     if (level === null && !GC_LINE.test(lines.text)) tally.unreadCount++
-    if (level === null || level === 'info') return
+    if (level === null) return this.#onPlain(lines, source)
+    if (level === 'info') return
     this.#unknownWarningCount++
     this.#firstUnknownWarning ??= lines.line
     const logger = current.logger()
-    if (logger === 'other program') return
+    const isOfZooKeeper = !['other program', 'unknown'].includes(logger) || isAboutZooKeeper(lines.text, level)
+    if (logger === 'other program' && !isOfZooKeeper) return
     const atMs = this.#clock.timeOf(lines.timeLine)
-    this.#unknown.add(entry, { source, level, isOfZooKeeper: logger !== 'unknown', line: lines.line, atMs, traces })
+    this.#unknown.add(entry, { source, level, isOfZooKeeper, line: lines.line, atMs, traces })
   }
 
-  #count(id: SignalId, count = 1): void {
+  #onPlain({ text, line, timeLine }: EntryLines, source: SourceProcess): void {
+    if (source.isServer) return
+    for (const [index, each] of text.split('\n').entries()) {
+      if (!isAboutZooKeeper(each, null)) continue
+      const place = { source, line: line + index, atMs: this.#clock.timeOf(timeLine) }
+      this.#plainErrors.add(logEntry(each), { ...place, level: 'error', isOfZooKeeper: true, traces: [] })
+    }
+  }
+
+  #count(message: KnownMessage, count = 1): void {
+    const { id } = message
+    this.#wordings.set(message, (this.#wordings.get(message) ?? 0) + count)
     this.#counts.set(id, (this.#counts.get(id) ?? 0) + count)
   }
 

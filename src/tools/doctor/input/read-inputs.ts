@@ -188,19 +188,21 @@ async function readText(input: TextInput, { stdin, signal, onPiece }: ReadOption
     all.records.push({ file, text: Buffer.from(start, 'latin1').toString() })
     return void all.inputs.push({ file, kind: 'unknown', problem: 'it is a record of production, for --from and diff' })
   }
-  const scanned = scanner.observations()
+  const answers = readings.filter(isAnswer)
+  const hasSettings = CONFIGURATION_LINE.test(start)
+  const scanned = scanner.observations((isNamed || LOG_NAME.test(file)) && !hasSettings && answers.length === 0)
   const log = {
     ...scanned,
     events: scanned.events.map((each) => ({ ...each, line: lineOf?.(each.line) ?? each.line })),
     unknown: scanned.unknown.map((each) => ({ ...each, line: lineOf?.(each.line) ?? each.line })),
   }
-  const answers = readings.filter(isAnswer)
-  const isOfZooKeeper = MENTION.test(start) || log.sources.some(({ isServer, isClient }) => isServer || isClient)
+  const isOfZooKeeper =
+    log.unknown.length > 0 || MENTION.test(start) || log.sources.some(({ isServer, isClient }) => isServer || isClient)
   const isGcLog = log.counts.has('gc-pause') || log.events.some(({ signal: id }) => id === 'gc-pause')
   const hasSignals = log.events.length + log.settings.length + log.counts.size + log.unknown.length > 0
   const hasEntries = log.firstMs !== NO_TIME && LOG_LEVEL.test(start)
   // Almost any line is valid in a properties file.
-  const isOutput = log.events.length + log.unknownWarningCount > 0 && !CONFIGURATION_LINE.test(start)
+  const isOutput = log.events.length + log.unknownWarningCount > 0 && !hasSettings
   // A rendered chart can have many pieces, and quote log levels and times.
   const isManifest = input.isFile && /^apiVersion:/m.test(start) && /\.ya?ml$/i.test(path)
   const isOtherText = answers.length > 0 || hasEntries || isOutput || pieceCount !== 1

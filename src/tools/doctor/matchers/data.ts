@@ -11,7 +11,7 @@ const EPOCH = 2 ** 32
 const DAY_MS = 86_400_000
 const epochOf = (zxid: number): number => Math.floor(zxid / EPOCH)
 
-export function wipedData({ evidence, open, note }: RuleInput): RuleMatch<'isEmpty' | 'seen' | 'held'> | null {
+export function wipedData({ evidence, open, note }: RuleInput): RuleMatch<'seen' | 'held'> | null {
   // A follower lags for a moment, and never behind a leader change. A standalone server, with the epoch 0, never lags.
   const causes = evidence
     .explain(open)
@@ -20,8 +20,7 @@ export function wipedData({ evidence, open, note }: RuleInput): RuleMatch<'isEmp
         epochOf(limit) === 0 || epochOf(limit) < epochOf(amount) || lastMs - firstMs > 10_000,
     )
   const last = causes.at(-1)
-  if (last !== undefined)
-    return { causes, facts: { isEmpty: last.limit === 0, seen: zxidText(last.amount), held: zxidText(last.limit) } }
+  if (last !== undefined) return { causes, facts: { seen: zxidText(last.amount), held: zxidText(last.limit) } }
   note({ who: who(evidence, open) })
   return null
 }

@@ -1,10 +1,12 @@
-/** Compares the silences of clients with their timeouts, and tells a lasting loss of a connection from a short one. */
+/** Compares the silences of clients with their timeouts. */
 import { durationText } from '../../../base/kernel/duration-text.ts'
 import { counted, grouped } from '../../../base/text/numbers.ts'
+import { ATTEMPT_EFFECTS, DROP_EFFECTS } from '../client-effects.ts'
 import { countOf, isLater, largest, only, subjectsOf, type EvidenceSet } from '../evidence-set.ts'
 import { listText, roundedUp } from '../finding.ts'
 import type { SignalEvent } from '../observations.ts'
 import type { RuleInput, RuleMatch } from '../rule.ts'
+import { troubledClients } from './client-gaps.ts'
 
 const secondsText = (ms: number): string => durationText(ms, 3)
 /** So many expiries within seconds are rarely as many dead clients. */
@@ -57,7 +59,7 @@ export function sessionExpiry({
   follow,
   note,
 }: RuleInput): RuleMatch<ExpiryKind | ExpiryFigure> | null {
-  if (isCutOff(evidence, open)) return null
+  if (cutOff(evidence, open).length === open.length) return null
   const all = evidence.explain(open)
   const expiries = only(all, 'session-expired').filter(({ period }) => period === undefined)
   const isMass = expiries.some(({ count, firstMs, lastMs }) => count >= MASS_EXPIRY && lastMs - firstMs <= 10_000)
@@ -102,48 +104,21 @@ export function sessionExpiry({
   }
 }
 
-/** A client that has not paused lost its session, and reaches no server at that time. Its connection is then the incident. */
-function isCutOff(evidence: EvidenceSet, losses: readonly SignalEvent[]): boolean {
-  const failures = evidence.open('client-unconnected').filter((each) => isLasting(evidence, each))
-  const hasFailure = (loss: SignalEvent): boolean =>
-    failures.some(
+/** The losses of clients that had not paused, and could reach no server at that time. Their connection is then the incident. */
+function cutOff(evidence: EvidenceSet, losses: readonly SignalEvent[]): readonly SignalEvent[] {
+  if (evidence.open(...STALLS).some((each) => evidence.isOfClient(each))) return []
+  const failures = troubledClients(evidence).flatMap((client) => {
+    // A server also closes the connection of a session that has expired.
+    const isClosed = countOf(only(client.failures, 'client-dropped')) > 2 * countOf(losses)
+    return only(client.failures, ...ATTEMPT_EFFECTS, ...(isClosed ? DROP_EFFECTS : []))
+  })
+  const hasFailure = (loss: SignalEvent): boolean => {
+    // A silence before the first failure is the earlier symptom.
+    const untilMs = loss.signal === 'client-expired' ? loss.lastMs + CUT_OFF_MS : loss.firstMs - 1
+    return failures.some(
       ({ source, firstMs, lastMs }) =>
-        source === loss.source && firstMs <= loss.lastMs + CUT_OFF_MS && lastMs >= loss.firstMs - CUT_OFF_MS,
+        source === loss.source && firstMs <= untilMs && lastMs >= loss.firstMs - CUT_OFF_MS,
     )
-  return (
-    !evidence.open(...STALLS).some((each) => evidence.isOfClient(each)) &&
-    losses.every((each) => each.signal === 'client-expired' && hasFailure(each))
-  )
-}
-
-/** The client got no session after the event. */
-function isLasting(evidence: EvidenceSet, event: SignalEvent): boolean {
-  return evidence.next(event, 'given-timeout') === undefined
-}
-
-function lasting(evidence: EvidenceSet, events: readonly SignalEvent[]): readonly SignalEvent[] {
-  return evidence.explain(events).filter((each) => isLasting(evidence, each))
-}
-
-export function clientNames({ evidence, open }: RuleInput): RuleMatch<'names'> | null {
-  const names = lasting(evidence, open)
-  if (names.length === 0) return null
-  const failures = lasting(evidence, evidence.open('client-unconnected', 'client-dropped'))
-  return {
-    causes: [...names, ...failures],
-    effects: evidence.take('client-expired'),
-    facts: { names: listText(subjectsOf(names)) },
   }
-}
-
-export function clientConnection({ evidence, open, note }: RuleInput): RuleMatch<'isClosed' | 'hasExpired'> | null {
-  const causes = lasting(evidence, open)
-  // A request also ends with this code if the client never had a connection.
-  const isClosed = causes.some(({ quote }) => !/Connection ?[Ll]oss/.test(quote))
-  if (causes.length === 0) {
-    note()
-    return null
-  }
-  const effects = evidence.take('client-expired')
-  return { causes, effects, facts: { isClosed, hasExpired: effects.length > 0 } }
+  return losses.filter((each) => evidence.isOfClient(each) && hasFailure(each))
 }

@@ -1,6 +1,7 @@
 /** The data of servers is lost or differs, or the zxid overflows. */
 import { SIGNALS } from '../../../config/signals/log-signals.ts'
 import { comingRollover, rollover, wipedData } from '../matchers/data.ts'
+import { CONNECTION_EFFECTS } from '../client-effects.ts'
 import { ABSENCE_EFFECTS, LINK_EFFECTS, rule, SESSION_EFFECTS, type Rule } from '../rule.ts'
 import { COMPARE_COPIES, REPLACE_DATA } from './data-steps.ts'
 
@@ -42,8 +43,8 @@ export const DATA_RULES: readonly Rule[] = [
     signals: ['client-ahead'],
     match: wipedData,
     impact: 'outage',
-    effects: ['client-dropped', 'client-timeout', 'client-unconnected'],
-    certainty: { isEmpty: 'certain', else: 'likely' },
+    effects: [...CONNECTION_EFFECTS, 'client-timeout'],
+    certainty: 'likely',
     title: {
       several: '{who} have lost data that clients have seen',
       else: '{one} has lost data that clients have seen',

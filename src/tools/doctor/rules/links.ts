@@ -34,6 +34,7 @@ export const LINK_RULES: readonly Rule[] = [
       'A joining follower must receive, load and write the data within initLimit × tickTime. The data is too large for this limit, or the leader, a disk or the network is too slow.',
     fix: [
       { isTickKnown: `Set ${withTick('initLimit')}`, else: `Set ${withoutTick('initLimit')}` },
+      'If the data is small, measure the disks with zktune disk FOLDER, and look for pauses of the leader and for packet loss between the servers.',
       `Each election takes longer with more data. ${DELETE_ZNODES}`,
     ],
     collect: [{ hasSnapshot: null, else: 'a snapshot, from which zktune doctor shows where the data is' }],
@@ -82,6 +83,7 @@ export const LINK_RULES: readonly Rule[] = [
           'Find the cause first: set jvm.pause.monitor=true, so that the next pause is logged with its reason.',
         else: 'Find the cause first: turn on the GC log of the servers, which shows the next pause.',
       },
+      'Look for a slow sync in the log of the silent server, and for packet loss between the servers.',
       {
         isTickKnown: `If such stalls cannot be avoided, set ${withTick('syncLimit')} A real crash is then noticed later.`,
         else: `If such stalls cannot be avoided, set ${withoutTick('syncLimit')} A real crash is then noticed later.`,
@@ -115,7 +117,7 @@ export const LEADER_CHANGES = rule({
   fix: [
     {
       hasAllLogs: 'Find out what restarts the leader, and check the idle timeout of each proxy between the servers.',
-      else: 'Run zktune doctor with the logs of all servers.',
+      else: 'Run zktune doctor with the logs of all servers. If they show no restart and no stall, check the idle timeout of each proxy between the servers.',
     },
   ],
   collect: [{ hasAllLogs: null, else: 'the log of the leader for the same minute' }],

@@ -1,5 +1,6 @@
 /** Clients ask for more than the servers allow or can do. */
 import { connectionLimit } from '../matchers/load.ts'
+import { CONNECTION_EFFECTS } from '../client-effects.ts'
 import { rule, type Rule } from '../rule.ts'
 import { DELETE_ZNODES } from './data-steps.ts'
 
@@ -12,7 +13,7 @@ export const CONNECTION_RULES: readonly Rule[] = LIMITS.map(({ key, signals, sco
   rule({
     kind: 'connection-limit',
     signals,
-    effects: ['client-dropped', 'client-unconnected'],
+    effects: CONNECTION_EFFECTS,
     match: connectionLimit,
     raises: key,
     impact: 'errors',
@@ -54,6 +55,7 @@ export const LOAD_RULES: readonly Rule[] = [
       'Clients send more than the servers can process, or the servers lack CPU. No slow sync and no pause explains it.',
     fix: [
       'Find the busiest clients with the command cons (recved, queued), and make them send less. A larger globalOutstandingLimit only makes the queue longer.',
+      'If the servers use all their cores or are throttled, raise their CPU limit.',
       'For reads, add observers or cores. For writes, more servers do not help: zktune record and zktune recommend measure what does.',
     ],
     collect: ['the CPU use of the servers', { hasMetrics: null, else: 'two readings of mntr' }],

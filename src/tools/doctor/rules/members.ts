@@ -134,6 +134,10 @@ export const NO_QUORUM = rule({
     },
     { areRunning: null, else: 'Start the other servers. If one exits, its own log has the reason.' },
     'If they run, open both ports of the server lines between all machines, and compare the lists with zktune lint. Do not delete data, and do not shorten the list.',
+    {
+      loopback: null,
+      else: 'Check with ss -ltn on which address each election port listens. If the others cannot reach it, or a proxy such as a service mesh is in between, set quorumListenOnAllIPs=true, or exclude both ports from the proxy.',
+    },
   ],
   collect: [
     { hasAllLogs: null, else: 'the logs of the other servers' },
@@ -176,6 +180,10 @@ export const MISSING_MEMBER = rule({
         'Check whether that server runs and serves. If it does not, start it, and run zktune doctor with its log.',
       hasOwnLog: 'Start that server. Its log ends without an error, so something outside stopped it.',
       else: 'Start that server. If it exits or does not join, run zktune doctor with its log.',
+    },
+    {
+      hasOwnLog: null,
+      else: 'If it runs, compare its address with its server line, and open its ports in the firewall.',
     },
     'Restart no other server until it is back.',
   ],

@@ -1,5 +1,6 @@
 /** The server answers a request with an error. */
 import { SIGNALS, type SignalId } from '../../../config/signals/log-signals.ts'
+import { DROP_EFFECTS } from '../client-effects.ts'
 import { rule, type Rule, type Text } from '../rule.ts'
 import { DELETE_ZNODES } from './data-steps.ts'
 
@@ -10,7 +11,7 @@ interface RequestError {
   readonly title: string
   readonly fix: readonly Text[]
   /** Default: the code states the cause. */
-  readonly certainty?: 'likely' | 'possible'
+  readonly certainty?: Rule<never>['certainty']
 }
 
 const ASK_SERVERS: Text = { hasServerLog: null, else: 'Run zktune doctor with the logs of the servers.' }
@@ -41,6 +42,32 @@ const ERRORS: readonly RequestError[] = [
     fix: [
       'Compare the release of the server, which srvr shows, with the client library. Containers need 3.5, and addWatch needs 3.6. Curator 5 does not work with 3.4.',
       'Upgrade the servers, or use a library for their release. For TTL znodes, start every server with -Dzookeeper.extendedTypesEnabled=true.',
+    ],
+  },
+  {
+    kind: 'large-request',
+    signals: ['library-write-limit'],
+    title: 'A value is too large for the client library',
+    fix: [
+      'Make the value smaller: keep fewer entries in it, or turn on the compression of the library.',
+      'Otherwise raise jute.maxbuffer on every server, then in every client, and last the limit of the library.',
+    ],
+  },
+  {
+    kind: 'large-reply',
+    signals: ['library-read-limit'],
+    title: 'A reply is too large for the client library',
+    fix: [
+      'Find the znode: zktune doctor shows the longest lists of children in a snapshot. Raise the limit of the client, or spread the children over several parents.',
+    ],
+  },
+  {
+    kind: 'request-error',
+    signals: ['closed-client'],
+    title: 'The application uses a closed client',
+    certainty: 'likely',
+    fix: [
+      'Look for an earlier error that made the application stop. Otherwise start the client before its first use, and close it after its last.',
     ],
   },
   {
@@ -82,8 +109,9 @@ const ERRORS: readonly RequestError[] = [
   },
   {
     kind: 'configuration',
-    signals: ['blocked-command'],
+    signals: ['blocked-command', 'refused-command'],
     title: 'A four-letter word is not allowed',
+    certainty: { 'blocked-command': 'certain', else: 'likely' },
     fix: ['Add the word to 4lw.commands.whitelist and restart the server, or let the check use srvr.'],
   },
   {
@@ -181,7 +209,8 @@ export const REQUEST_RULES: readonly Rule[] = ERRORS.map(({ kind, signals, title
   rule({
     kind,
     signals,
-    effects: kind === 'unsupported-request' ? ['client-dropped', 'error-exit'] : ['error-exit'],
+    effects:
+      kind === 'unsupported-request' || kind === 'large-reply' ? [...DROP_EFFECTS, 'error-exit'] : ['error-exit'],
     impact: 'errors',
     certainty: certainty ?? 'certain',
     title,

@@ -1,6 +1,7 @@
 /** A disk, the heap, the memory or the open files have run out. */
 import { PURGE_HOURS } from '../../../config/sizing/disk.ts'
 import { diskFull, fileLimit, heapFull, memoryLimit } from '../matchers/resources.ts'
+import { ATTEMPT_EFFECTS } from '../client-effects.ts'
 import { EXIT_EFFECTS, LASTING_MS, rule, SESSION_EFFECTS, type Rule } from '../rule.ts'
 import { DELETE_ZNODES } from './data-steps.ts'
 
@@ -84,6 +85,10 @@ export const RESOURCE_RULES: readonly Rule[] = [
     },
     fix: [
       {
+        isOffHeap:
+          'If -XX:MaxDirectMemorySize or -XX:MaxMetaspaceSize is set, raise the one that the error names. A larger heap helps only without them.',
+      },
+      {
         wantedMiB: 'Raise the heap to -Xmx{wantedMiB}m on every server. Each then needs {memoryMiB} MiB of memory.',
         else: 'Double the heap (-Xmx) on every server, and the memory with it.',
       },
@@ -132,7 +137,7 @@ export const RESOURCE_RULES: readonly Rule[] = [
     signals: ['open-files', 'few-files'],
     side: 'server',
     match: fileLimit,
-    effects: ['gave-up', ...SESSION_EFFECTS, 'client-unconnected'],
+    effects: ['gave-up', ...SESSION_EFFECTS, ...ATTEMPT_EFFECTS],
     certainty: 'certain',
     impact: { 'open-files': 'outage', else: 'risk' },
     title: {

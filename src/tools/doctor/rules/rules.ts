@@ -1,5 +1,6 @@
 /** All rules in their order. Causes come before consequences, so that an election or an expiry is left only if nothing explains it. */
 import type { Rule } from '../rule.ts'
+import { CLIENT_CAUSE_RULES, CLIENT_RULES } from './clients.ts'
 import { DATA_RULES } from './data.ts'
 import { FAULT_RULES } from './faults.ts'
 import { LEADER_CHANGES, LINK_RULES } from './links.ts'
@@ -8,7 +9,7 @@ import { ADDRESS_RULES, MISSING_MEMBER, NO_QUORUM, STANDALONE_SERVERS } from './
 import { REQUEST_RULES } from './requests.ts'
 import { RESOURCE_RULES } from './resources.ts'
 import { ABORTED_HANDSHAKE, LOGIN_RULES, TLS_RULES } from './security.ts'
-import { CLIENT_RULES, SESSION_RULES } from './sessions.ts'
+import { SESSION_RULES } from './sessions.ts'
 import { RECORD_RULES, SIZE_RULES } from './sizes.ts'
 import { STALL_RULES } from './stalls.ts'
 import { REFUSAL_RULES, RESTART_LOOP, SILENT_EXIT, UNEXPLAINED_EXIT } from './start.ts'
@@ -33,6 +34,7 @@ export const LATER_RULES: readonly Rule[] = [
   ABORTED_HANDSHAKE,
   MISSING_MEMBER,
   LEADER_CHANGES,
+  ...CLIENT_CAUSE_RULES,
   ...SESSION_RULES,
   ...LOAD_RULES,
   ...REQUEST_RULES,

@@ -1,11 +1,12 @@
 /** TLS and logins fail. The rule with the most exact reason takes the vaguer entries of the other side. */
 import { SIGNALS, type SignalId } from '../../../config/signals/log-signals.ts'
 import { failedConnection, ifPasted, type ReachFact } from '../matchers/stated.ts'
+import { CONNECTION_EFFECTS } from '../client-effects.ts'
 import { rule, type Rule, type Text } from '../rule.ts'
 
 type Reason = readonly [SignalId, title: string, ...fix: Text<ReachFact>[]]
 
-const CLIENT_EFFECTS = ['client-dropped', 'client-unconnected', 'client-timeout', 'error-exit'] as const
+const CLIENT_EFFECTS = [...CONNECTION_EFFECTS, 'client-timeout', 'error-exit'] as const
 const VAGUE_TLS = ['tls-rejected', 'tls-failed', 'tls-aborted'] as const
 const VAGUE_LOGINS = ['login-failed', 'sasl-failed', 'client-login-failed'] as const
 const RELOAD = 'Restart each process whose store you changed. Restart servers one at a time.'
@@ -223,13 +224,13 @@ export const ABORTED_HANDSHAKE = rule({
 
 export const LOGIN_RULES: readonly Rule[] = [
   ...LOGIN_REASONS.map((reason) =>
-    stated('login', [...VAGUE_LOGINS, 'login-required', 'no-auth', 'invalid-acl'], reason),
+    stated('login', [...VAGUE_LOGINS, 'curator-login', 'login-required', 'no-auth', 'invalid-acl'], reason),
   ),
   rule({
     ...FAILURE,
     kind: 'login',
     signals: VAGUE_LOGINS,
-    effects: [...CLIENT_EFFECTS, 'no-auth', 'invalid-acl'],
+    effects: [...CLIENT_EFFECTS, 'curator-login', 'no-auth', 'invalid-acl'],
     certainty: 'likely',
     title: 'Logins fail',
     cause: 'A password, a keytab or a principal is wrong, or one side does not have SASL.',

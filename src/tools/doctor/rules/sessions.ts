@@ -1,5 +1,5 @@
-/** Sessions expire or get a shorter timeout, and clients cannot connect or log in. */
-import { cappedTimeout, clientConnection, clientNames, sessionExpiry } from '../matchers/sessions.ts'
+/** Sessions expire or get a shorter timeout. */
+import { cappedTimeout, sessionExpiry } from '../matchers/sessions.ts'
 import { rule, SESSION_EFFECTS, type Rule } from '../rule.ts'
 
 export const SESSION_RULES: readonly Rule[] = [
@@ -22,7 +22,7 @@ export const SESSION_RULES: readonly Rule[] = [
   rule({
     kind: 'session-expiry',
     signals: ['session-expired', 'late-client', 'client-expired', 'client-timeout'],
-    effects: ['client-dropped'],
+    effects: SESSION_EFFECTS,
     match: sessionExpiry,
     raises: 'maxSessionTimeout',
     impact: { hasExpired: 'outage', else: 'errors' },
@@ -56,15 +56,20 @@ export const SESSION_RULES: readonly Rule[] = [
     },
     fix: [
       {
-        isOfClient: 'Remove the pauses of the client: check its GC log, its heap and its CPU limit.',
+        isOfClient:
+          'Remove the pauses of the client: check its CPU limit, swap on its machine, and for Java its GC log and its heap.',
         hasClientAndServer:
-          'Find out which side stood still: the logs show no pause, so turn on the GC log of the client and check the network.',
+          'Find out which side stood still: the logs show no pause, so watch the CPU use and the pauses of the client.',
         else: 'Find out which side stood still: run zktune doctor with the logs of the servers and of the client together.',
+      },
+      {
+        isOfClient: null,
+        else: 'If only one client is hit, check whether it restarted, was blocked or lacked CPU. If all clients of a server are hit, check its disk and its pauses. If neither stood still, look for packet loss between them.',
       },
       'If the pauses cannot be avoided, raise the session timeout in the client[ to {wanted} ms]. maxSessionTimeout of the servers must allow it.',
     ],
     collect: [
-      { hasGcLog: null, else: 'the GC log of the client' },
+      { hasGcLog: null, else: 'the pauses of the client, for Java from its GC log' },
       {
         isOfClient: null,
         hasServerLog: null,
@@ -73,56 +78,5 @@ export const SESSION_RULES: readonly Rule[] = [
       },
     ],
     note: '{sessions} expired, and no client came back for one. That is normal when clients end without closing their session.',
-  }),
-]
-
-/** For a client that lost its server, and no other rule knows why. */
-export const CLIENT_RULES: readonly Rule[] = [
-  rule({
-    kind: 'unresolved-name',
-    signals: ['client-unknown-host'],
-    match: clientNames,
-    impact: 'errors',
-    certainty: 'certain',
-    title: 'A name in the connect string of the client does not resolve',
-    happened: [
-      { names: 'The client found no address for {names}.', else: 'The client found no address for a server.' },
-    ],
-    cause: 'The name is misspelled, its container does not run, or the client is in another network or namespace.',
-    fix: [
-      'Try the name on the machine of the client: getent hosts NAME. Correct the connect string, or start that server.',
-    ],
-  }),
-  rule({
-    kind: 'client-connection',
-    signals: ['client-unconnected', 'client-dropped'],
-    match: clientConnection,
-    impact: { hasExpired: 'outage', else: 'errors' },
-    certainty: 'possible',
-    title: {
-      'client-unconnected': 'The client cannot connect to a server',
-      isClosed: 'The server closes the connection of the client',
-      else: 'The client has lost its connection, or gets none',
-    },
-    happened: [
-      {
-        'client-unconnected': 'The connection was refused or got no answer.',
-        isClosed: 'The connection ended, and the client was not told why.',
-        else: 'A request failed because there was no connection.',
-      },
-    ],
-    cause: {
-      'client-unconnected':
-        'No server runs at this address and port, or a firewall is in between. In a container, localhost is the container itself.',
-      isClosed:
-        'The server has no quorum, the address of the client is at maxClientCnxns, a request is above jute.maxbuffer, or the server has lost its data. Only its log tells which.',
-      else: 'No server runs at this address, or it restarted, has no quorum or closed the connection. Earlier lines of the client tell which.',
-    },
-    fix: [
-      'On the machine of the client, run zktune doctor --from with the host:port list of its connect string.',
-      { hasServerLog: null, else: 'Run zktune doctor with the logs of the servers.' },
-    ],
-    collect: [{ hasServerLog: null, else: 'the logs of the servers for the same minute' }],
-    note: 'A client lost its connection and got it back. That is normal when its server restarts.',
   }),
 ]

@@ -2,6 +2,7 @@
 import { grouped } from '../../../base/text/numbers.ts'
 import { MAX_BUFFER_BYTES } from '../../../config/signals/metric-signals.ts'
 import { foreignProtocol, impossibleRecord, largeRecord, largeReply, largeRequest } from '../matchers/sizes.ts'
+import { CONNECTION_EFFECTS, DROP_EFFECTS } from '../client-effects.ts'
 import { EXIT_EFFECTS, LASTING_MS, rule, type Rule } from '../rule.ts'
 import { DELETE_ZNODES } from './data-steps.ts'
 
@@ -57,7 +58,7 @@ export const SIZE_RULES: readonly Rule[] = [
   rule({
     kind: 'foreign-protocol',
     signals: ['large-request', 'large-reply', 'foreign-peer', 'wrong-tls'],
-    effects: ['tls-aborted', 'tls-failed', 'tls-rejected', 'client-dropped', 'client-unconnected'],
+    effects: ['tls-aborted', 'tls-failed', 'tls-rejected', ...CONNECTION_EFFECTS],
     match: foreignProtocol,
     impact: 'errors',
     certainty: { isTls: 'certain', isHttp: 'certain', isClient: 'likely', else: 'possible' },
@@ -95,12 +96,12 @@ export const SIZE_RULES: readonly Rule[] = [
       { isTls: null, isClient: null, isReply: null, '3.6+': 'Point Prometheus to metricsProvider.httpPort.' },
       'Do not raise jute.maxbuffer: no message of this size exists.',
     ],
-    note: '"Len error {length}" is probably no length, but a part of a request. With Netty, a server reads on after it has closed a connection, as it does for an election. Do not raise jute.maxbuffer.',
+    note: 'The number {length} in "Len error" is probably no length, but a part of a request. With Netty, a server reads on after it has closed a connection, as it does for an election. Do not raise jute.maxbuffer.',
   }),
   rule({
     kind: 'large-request',
     signals: ['large-request', 'large-proposal'],
-    effects: ['client-dropped', 'client-expired'],
+    effects: [...DROP_EFFECTS, 'client-expired'],
     match: largeRequest,
     raises: 'jute.maxbuffer',
     impact: { 'large-request': 'errors', else: 'risk' },
@@ -120,14 +121,14 @@ export const SIZE_RULES: readonly Rule[] = [
     cause:
       'The application writes a large value or a large multi, or it sets very many watches again after a reconnect.',
     fix: [
-      'If you can, make the application write less in one request. Large writes delay all other clients.',
+      'If you can, make the application write less in one request: split a multi, or shrink the value. If the error follows each reconnect, set fewer watches in one session, or upgrade the client library. Large writes delay all other clients.',
       'Otherwise start every server with {-Djute.maxbuffer=wanted}, and after them every Java client.',
     ],
   }),
   rule({
     kind: 'large-reply',
     signals: ['large-reply'],
-    effects: ['client-dropped', 'client-expired'],
+    effects: [...DROP_EFFECTS, 'client-expired'],
     match: largeReply,
     impact: { hasFailed: 'errors', else: 'risk' },
     certainty: { hasFailed: 'certain', else: 'likely' },

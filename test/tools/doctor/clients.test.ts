@@ -1,0 +1,138 @@
+import { describe, expect, test } from 'vitest'
+import { diagnosisOf, info, line, pasted } from './diagnosis-of.ts'
+
+const logged =
+  (level: string, logger: string) =>
+  (second: number, message: string, ...stack: string[]) =>
+    line(second, '', message, ...stack).replace('WARN  [main:o.a.z.s.Some@1]', `${level} ${logger}`)
+const java = logged('INFO', 'org.apache.zookeeper.ClientCnxn')
+const curator = logged('WARN', 'org.apache.curator.ConnectionState')
+const kazoo = logged('WARNING', 'kazoo.client')
+const app = logged('ERROR', 'com.example.Orders')
+const asks = (second: number, ms = 30_000) =>
+  java(second, `Initiating client connection, connectString=zk1:2181 sessionTimeout=${ms}`)
+const opens = (second: number) => java(second, 'Opening socket connection to server zk1/10.4.0.1:2181.')
+const session = (second: number, id = 1, ms = 30_000) =>
+  java(second, `Session establishment complete on server zk1, session id = 0x${id}, negotiated timeout = ${ms}`)
+const dropped = (second: number, id = 1) =>
+  java(second, `Unable to read additional data from server sessionid 0x${id}, likely server has closed socket`)
+const refused = (second: number) => java(second, 'Socket error occurred: zk1/10.4.0.1:2181: Connection refused')
+const times = (count: number, lines: (index: number) => string[]) =>
+  Array.from({ length: count }, (_, index) => lines(index)).flat()
+const C = '2026-01-05 03:00:01,000:7(0x7f):ZOO_ERROR@check_events@1: Socket 10.4.0.1:2181 zk retcode=-4,'
+const GO = '2026/01/05 03:00:01'
+const CLICKHOUSE = '2026.01.05 03:00:01.000001 [ 7 ] {} <Error> DDLWorker: Code: 999. Coordination::Exception:'
+const ALL_TRIES = `${CLICKHOUSE} All connection tries failed while connecting to ZooKeeper. nodes: 10.4.0.1:2181\n`
+
+/** The titles of all incidents, or else the verdict. */
+async function answerTo(text: string | readonly string[]): Promise<string> {
+  const { verdict, incidents } = await pasted(text)
+  return incidents.map(({ title }) => title).join('; ') || verdict
+}
+
+test.each([
+  [curator(1, 'Connection attempt unsuccessful after 700 (greater than max timeout of 300).'), /too short$/],
+  [
+    curator(1, 'Connection attempt unsuccessful after 61000 (greater than max timeout of 60000).'),
+    /no session in time$/,
+  ],
+  [curator(1, 'Session timeout has elapsed while SUSPENDED. Injecting a session expiration.'), /expire$/],
+  [curator(1, 'session timeout [9000] is less than connection timeout [15000]'), /^healthy$/],
+  [curator(1, 'Something new'), /^undecided$/],
+  [app(1, 'zkclient 3, zookeeper state changed ( Expired )'), /expire$/],
+  [app(1, 'Data size: 2000000 is greater than 1024000 bytes, is compressed: false'), /value is too large/],
+  [kazoo(1, 'Cannot resolve zk1: [Errno -2] Name or service not known'), /does not resolve$/],
+  [kazoo(1, 'Connection time-out: socket time-out during read'), /no answer/],
+  [`${C} errno=111(Connection refused): server refused to accept the client`, /are refused$/],
+  [`${C} errno=113(No route to host): server refused to accept the client`, /no answer/],
+  [`${C} errno=112(Host is down): failed while receiving a server response`, /server closes/],
+  [`${GO} failed to connect to 10.4.0.1:2181: dial tcp 10.4.0.1:2181: i/o timeout`, /no answer/],
+  [`${GO} authentication failed: EOF`, /server closes/],
+  [`${GO} authenticated: id=7, timeout=9000\n${GO} recv loop terminated: EOF`, /^healthy$/],
+  [`${ALL_TRIES}Poco::Exception. Code: 1000, e.code() = 111, Connection refused`, /are refused$/],
+  [`${ALL_TRIES}Code: 999. Unexpected handshake length received: 37`, /^[^;]*handshake of the server$/],
+  [`${CLICKHOUSE} Coordination error: Not authenticated, path /a`, /ACL/],
+  [app(1, 'The ZooKeeper registry is in a bad way'), /^undecided$/],
+  ['orders: could not register in zookeeper', /^undecided$/],
+])('reads the message of a client: %s', async (text, answer) => {
+  expect(await answerTo(text)).toMatch(answer)
+})
+
+test('an error of the application counts only if it names ZooKeeper', async () => {
+  expect(await answerTo([session(0), app(1, 'Cannot read /opt/zookeeper/notes')])).toBe('healthy')
+  expect(await answerTo([session(0), app(1, 'Cannot read from ZK')])).toBe('undecided')
+})
+
+test.each(['solr.log', 'solr/notes.txt'])('error text in %s is no configuration', async (name) => {
+  const { inputs } = await diagnosisOf({ [name]: ['The status of ZooKeeper is unavailable.'] })
+  expect(inputs[0]?.kind).not.toBe('configuration')
+})
+
+describe('lost connections', () => {
+  const losses = (count: number, seconds: number) => [
+    session(0),
+    ...times(count, (index) => [dropped((index + 1) * seconds), session((index + 1) * seconds + 1)]),
+  ]
+
+  test.each([
+    [4, 1.1, /again and again/],
+    [8, 60, /again and again/],
+    [5, 20, /^healthy$/],
+    [30, 3_600, /^healthy$/],
+  ])('count by their rate: %d, one in %d s', async (count, seconds, answer) => {
+    expect(await answerTo(losses(count, seconds))).toMatch(answer)
+  })
+
+  test('of many sessions in one restart are normal', async () => {
+    const restart = times(12, (index) => [dropped(60 + index / 10, index + 1), session(60.05 + index / 10, index + 1)])
+    expect(await answerTo([session(0), ...restart])).toBe('healthy')
+  })
+
+  test.each([
+    [10_000, /are refused$/],
+    [30_000, /^healthy$/],
+  ])('of 20 s count by the session timeout of %d ms', async (ms, answer) => {
+    const gap = [dropped(60), ...times(19, (index) => [refused(61 + index)])]
+    expect(await answerTo([session(0, 1, ms), ...gap, session(80, 1, ms)])).toMatch(answer)
+  })
+
+  test('without a reason name no single cause', async () => {
+    const [incident] = (await pasted(app(1, 'KeeperErrorCode = ConnectionLoss'))).incidents
+    expect(incident?.cause).toMatch(/^These lines do not tell why.*quorum.*jute\.maxbuffer/)
+  })
+
+  test.each([
+    [2, 2],
+    [20, 1],
+  ])('30 s before a timeout of the leader with syncLimit=%d make %d incidents', async (ticks, count) => {
+    const { incidents } = await diagnosisOf({
+      'app.log': [kazoo(70, 'Connection dropped: outstanding heartbeat ping not received')],
+      'zk.log': [
+        info(0, 1, 'tickTime set to 2000'),
+        info(0, 1, `syncLimit set to ${ticks}`),
+        line(100, 1, 'Closing connection to peer due to transaction timeout.'),
+      ],
+    })
+    expect(incidents).toHaveLength(count)
+  })
+})
+
+test('a wait before the first attempt is a slow name lookup, and an incident if the client gives up', async () => {
+  expect(await answerTo([asks(0), app(5, 'zookeeper not connected'), opens(20)])).toMatch(/^A slow name lookup[^;]*$/)
+  expect(await answerTo([asks(0), opens(0.1), app(5, 'zookeeper not connected')])).toMatch(/no session in time$/)
+  expect(await answerTo([asks(0), opens(5), session(5.1)])).toBe('healthy')
+})
+
+test.each([
+  ['10.4.0.1', '3.4.14', 'class-path', 'certain'],
+  ['localhost', '', 'class-path', 'likely'],
+  ['zk1', '3.4.14', 'class-path', 'likely'],
+  ['zk1', '', 'unresolved-name', 'possible'],
+  ['zk1', '3.8.4', 'unresolved-name', 'certain'],
+])('an unresolved %s with the client "%s" is %s, %s', async (host, release, kind, certainty) => {
+  const { incidents } = await pasted([
+    `java.lang.IllegalArgumentException: Unable to canonicalize address ${host}/<unresolved>:2181 because it's not resolvable`,
+    `\tat org.apache.zookeeper.SaslServerPrincipal.getServerPrincipal(S.java:1) ~[zookeeper-${release}.jar]`,
+  ])
+  expect(incidents).toMatchObject([{ kind, certainty }])
+})
