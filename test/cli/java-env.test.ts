@@ -6,6 +6,7 @@ import { planFlags } from '../../src/config/profile/command-flags.ts'
 import { withJvmOption } from '../../src/config/profile/jvm-options.ts'
 import type { Plan } from '../../src/config/profile/plan.ts'
 import { javaEnv } from '../../src/report/recommend/files/java-env.ts'
+import { recommendationWith } from '../report/recommend/recommendation-example.ts'
 import { planWith } from '../tools/recommend/synthetic.ts'
 import { zktune } from './zktune.ts'
 
@@ -32,7 +33,10 @@ async function plansWith(text: string, flags = APACHE): Promise<[Plan, Plan]> {
 
 test.each(['G1', 'Serial', 'Parallel'])('applies all options that recommend writes for %s', async (collector) => {
   const threads = withJvmOption(planWith('', 'apache'), 'jvm.gcThreads', '1')
-  const text = javaEnv(withJvmOption(threads, 'jvm.collector', collector), { znodes: 1, valueBytes: 1 }, 2 ** 34)
+  const text = javaEnv(
+    { ...recommendationWith(), recommendedPlan: withJvmOption(threads, 'jvm.collector', collector) },
+    [],
+  )
   const [baseline, { apache, notHonoured }] = await plansWith(text)
   expect(apache).toMatchObject({ heapBytes: 1_000 * MIB, jvm: { 'jvm.collector': collector, 'jvm.gcThreads': '1' } })
   expect([baseline.apache?.jvm, notHonoured]).toEqual([undefined, []])

@@ -298,6 +298,9 @@ describe('in the folder of the user', () => {
     const refused = await zktune('recommend', 'zoo.cfg', '--output', 'advice')
     expect(refused.stderr).toContain('Use --output advice-2, or continue it with: ')
     const [resume = ''] = commandsIn(refused.stderr)
+    // With its result, the search needs no trial.
+    const result = readFileSync(new URL('finished-v2.json', journals), 'utf8').replaceAll('FOLDER', folder)
+    writeFileSync('advice/result.json', result)
     const resumed = await zktuneIn({ folder, environment: { ZKTUNE_SESSIONS: '4' } }, ...wordsOf(resume))
     expect(resumed.code, resumed.stderr).toBe(0)
     const texts = [resumed.stdout, readFileSync('advice/RECOMMENDATION.md', 'utf8')]

@@ -1,7 +1,7 @@
 /** lint, doctor and recommend give the same advice for the same facts. */
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import type { QuickRecommendation } from '../../src/report/recommend/sizing/quick-document.ts'
+import type { QuickRecommendation } from '../../src/report/recommend/published/published-result.ts'
 import { folderWith, line } from '../tools/doctor/diagnosis-of.ts'
 import { zktune } from './zktune.ts'
 
@@ -23,7 +23,7 @@ async function said(pattern: RegExp, ...words: string[]): Promise<string | undef
 }
 
 /** The changes and the offers for compose.yaml in the folder. */
-async function recommended(folder: string, ...words: string[]): Promise<Record<string, string>> {
+async function recommended(folder: string, ...words: string[]): Promise<Record<string, string | null>> {
   const output = join(folderWith({}), 'out')
   const { stdout } = await zktune(
     'recommend',

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 
+import { Secret } from '../../src/base/kernel/secret.ts'
 import { benchDocument } from '../../src/report/bench/bench-document.ts'
 import { compareDocument } from '../../src/report/compare/compare-document.ts'
 import { blocksOf, type Document } from '../../src/report/document/document.ts'
@@ -10,14 +11,13 @@ import { htmlText } from '../../src/report/document/html.ts'
 import { markdownText } from '../../src/report/document/markdown.ts'
 import { terminalText } from '../../src/report/document/terminal.ts'
 import { plainText, type Text } from '../../src/report/document/text.ts'
-import { describedRecommendation } from '../../src/report/recommend/recommendation-files.ts'
 import { runsDocument } from '../../src/report/runs/runs-document.ts'
 import { CAPACITY, OPEN, RESULT, resultWith } from './bench/bench-example.ts'
 import { comparisonExample } from './compare/compare-example.ts'
 import { ASSETS, readHtml, readMarkdown, squeezed, STYLE } from './document/read-back.ts'
 import { changedDeployment } from '../../src/library/recommend/changed-deployment.ts'
 import { readDeployment } from '../../src/config/files/server-files.ts'
-import { recommendationWith, START } from './recommend/recommendation-example.ts'
+import { describedRecommendation, recommendationWith, START } from './recommend/recommendation-example.ts'
 
 /** @param isDeep with the details that a terminal leaves out */
 function sentencesOf(document: Document, isDeep: boolean): readonly Text[] {
@@ -40,7 +40,7 @@ const FOLDER = mkdtempSync(join(tmpdir(), 'same-sentences-'))
 writeFileSync(join(FOLDER, 'zoo.cfg'), TEXT)
 const CHANGED = changedDeployment(recommendationWith(), {
   deployment: readDeployment(join(FOLDER, 'zoo.cfg')),
-  fixedText: TEXT,
+  server: { file: 'zoo.cfg', text: new Secret(TEXT) },
 })
 rmSync(FOLDER, { recursive: true })
 const RECOMMENDATION = describedRecommendation(recommendationWith(), CHANGED, {

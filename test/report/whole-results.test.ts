@@ -5,7 +5,6 @@ import type { BenchResult, PhaseResult } from '../../src/harness/measure/bench-r
 import { judge, parseThreshold } from '../../src/harness/measure/threshold.ts'
 import { benchDocument } from '../../src/report/bench/bench-document.ts'
 import { compareDocument } from '../../src/report/compare/compare-document.ts'
-import { describedRecommendation } from '../../src/report/recommend/recommendation-files.ts'
 import { historyTable } from '../../src/report/runs/history-text.ts'
 import { historyDocument, runsDocument } from '../../src/report/runs/runs-document.ts'
 import { terminalText } from '../../src/report/document/terminal.ts'
@@ -13,12 +12,12 @@ import { armName } from '../../src/tools/compare/arm-name.ts'
 import type { CompareResult } from '../../src/tools/compare/compare-result.ts'
 import { headroomOf } from '../../src/tools/recommend/headroom.ts'
 import { parseObjective } from '../../src/tools/recommend/objective.ts'
-import type { Recommendation } from '../../src/tools/recommend/recommendation.ts'
+import type { MeasuredRecommendation } from '../../src/tools/recommend/recommendation.ts'
 import { bootOf, CAPACITY, LATENCY, OPEN, RESULT, resultWith } from './bench/bench-example.ts'
 import { comparisonExample } from './compare/compare-example.ts'
 import { faultsIn, faultsInOpening, faultsInText, pageText, valuesIn } from './contradictions.ts'
 import { squeezed, STYLE } from './document/read-back.ts'
-import { recommendationWith } from './recommend/recommendation-example.ts'
+import { describedRecommendation, recommendationWith } from './recommend/recommendation-example.ts'
 
 const FEW = { numRuns: 8 }
 const between = (min: number, max: number): fc.Arbitrary<number> =>
@@ -169,7 +168,11 @@ describe('a comparison', () => {
 })
 
 describe('a recommendation', () => {
-  const confirmed = (before: readonly number[], after: readonly number[], objective: string): Recommendation => {
+  const confirmed = (
+    before: readonly number[],
+    after: readonly number[],
+    objective: string,
+  ): MeasuredRecommendation => {
     const { tuning, ...rest } = recommendationWith()
     const sumOfLogs = (values: readonly number[]): number => values.reduce((sum, value) => sum + Math.log(value), 0)
     const ratio = Math.exp((sumOfLogs(after) - sumOfLogs(before)) / after.length)
@@ -190,7 +193,7 @@ describe('a recommendation', () => {
     const verdict = { kind: 'better', gain: { ratio, low: 0.33, high: 6.5 * ratio } } as const
     return { ...rest, objective: parseObjective(objective), tuning: { ...tuning, verdict, records } }
   }
-  const documentOf = (recommendation: Recommendation) =>
+  const documentOf = (recommendation: MeasuredRecommendation) =>
     describedRecommendation(recommendation, null, { folder: 'advice', config: null })
   const three = (min: number, max: number) => fc.array(between(min, max), { minLength: 3, maxLength: 3 })
 

@@ -11,8 +11,8 @@ export function addTuneCommands({ program, shell, onDone }: ProgramContext): voi
       'Search for a better configuration by measuring, and write a zoo.cfg with the evidence for each change.',
     )
   withFlags(recommend, RECOMMEND_FLAGS).action(async (flags: RecommendRunFlags) => {
-    const command = await import('../recommend/recommend-run.ts')
-    onDone((await command.recommendRun(flags, shell)).code)
+    const command = await import('../recommend/recommend-command.ts')
+    onDone((await command.recommendCommand(flags, shell)).code)
   })
 
   const knobs = program.command('knobs').description('List the settings that recommend varies, with ranges.')

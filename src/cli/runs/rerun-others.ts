@@ -8,6 +8,7 @@ import { HIDDEN } from '../../base/kernel/secret.ts'
 import { commandLine } from '../../base/text/command-line.ts'
 import { dateText } from '../../base/text/numbers.ts'
 import { runComparison } from '../../library/compare/compare.ts'
+import { hashOfStart } from '../../library/recommend/input-hashes.ts'
 import { repeatedComparison } from '../../report/compare/compare-command.ts'
 import { paragraph } from '../../report/document/document.ts'
 import { terminalText } from '../../report/document/terminal.ts'
@@ -19,8 +20,7 @@ import { JOURNAL_FILE } from '../../tools/recommend/journal.ts'
 import { FAILOVER_METRIC } from '../../harness/measure/metric.ts'
 import { printCompared } from '../compare/compare-command.ts'
 import { withSourceAgain } from '../../library/plan/production-again.ts'
-import { hashOfStart } from '../recommend/recommend-command.ts'
-import { recommendRun } from '../recommend/recommend-run.ts'
+import { recommendCommand } from '../recommend/recommend-command.ts'
 import { OUTPUT_DEFAULT, unusedName } from '../../library/recommend/recommendation-folder.ts'
 import type { SavedRecommendation } from '../../library/recommend/saved-recommendation.ts'
 import { readSavedSearch } from '../../library/recommend/saved-search.ts'
@@ -101,7 +101,7 @@ export async function rerunRecommendation(
     ...resultsOf(flags),
     ...(flags.keep === true ? { keep: true } : {}),
   }
-  const { code, saved: now } = await recommendRun(again, silentFor(flags, shell))
+  const { code, saved: now } = await recommendCommand(again, silentFor(flags, shell))
   if (now === null || !('verdict' in now.result)) return code
   return conclude({ path, earlier, result: now.result, code }, repeatedSearchVerdict(earlier, now.result), flags, shell)
 }

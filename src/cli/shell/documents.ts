@@ -4,6 +4,11 @@
  * comments.
  */
 import type { LeftAlone, Leftover } from '../../harness/ensemble/leftovers.ts'
+import type {
+  QuickRecommendation,
+  RecommendDocument,
+  RemoteAdvice,
+} from '../../report/recommend/published/published-result.ts'
 import type { DoctorDocument } from '../../tools/doctor/diagnosis.ts'
 import type { DataReport } from '../../tools/fsck/data-report.ts'
 import type { LearnedFrom } from '../../tools/learn/learn-workload.ts'
@@ -14,9 +19,6 @@ import type { BenchResult, HeadlineFigure } from '../../harness/measure/bench-re
 import type { CompareResult } from '../../tools/compare/compare-result.ts'
 import type { DiskFigures } from '../../harness/measure/disk-probe.ts'
 import type { ReproducedFigure, Reproduction, SurroundingsChange } from '../../harness/measure/reproduction.ts'
-import type { QuickRecommendation } from '../../report/recommend/sizing/quick-document.ts'
-import type { RecommendDocument } from '../../report/recommend/recommendation-files.ts'
-import type { RemoteAdvice } from '../../report/recommend/remote-advice.ts'
 import type { KnobRange } from '../../tools/recommend/space/knob-range.ts'
 import type { Tier } from '../../config/catalogue/search-knob.ts'
 import type { ExcludedKnob } from '../../tools/recommend/space/search-space.ts'

@@ -4,7 +4,7 @@ export const PURGE_HOURS = { usual: 24, busy: 1 } as const
 /** Growth per day above which a daily purge leaves too much. */
 const DAILY_BYTES_LARGE = 10 * 2 ** 30
 /** Share of the disk space that the files may fill; the rest is for other data and a late purge. */
-export const DISK_SHARE_MAX = 0.5
+const DISK_SHARE_MAX = 0.5
 
 /** The value for autopurge.purgeInterval. Null means unknown. */
 export function purgeHoursFor(dailyBytes: number | null, spaceBytes: number | null): number {

@@ -52,7 +52,7 @@ export interface ProbedWrites {
 }
 
 /** Added to the size of the value: record header, request header and path. */
-export const RECORD_OVERHEAD_BYTES = 128
+const RECORD_OVERHEAD_BYTES = 128
 const GROUP_BYTES_MAX = 4 * 2 ** 20
 /** Preallocated size, as a server's preAllocSize. */
 const GROWN_BYTES = 64 * 2 ** 20

@@ -15,7 +15,13 @@ import type { Incident } from '../../tools/doctor/diagnosis.ts'
 import { noInputs, type Inputs } from '../../tools/doctor/input/read-inputs.ts'
 import { addRunningServers } from '../../tools/doctor/input/running-servers.ts'
 import type { Caller } from '../call/caller.ts'
-import { readServers, refuseSilence, type CounterReadings, type ReadingOptions } from '../plan/read-servers.ts'
+import {
+  readServers,
+  refuseSilence,
+  type AskedServers,
+  type CounterReadings,
+  type ReadingOptions,
+} from '../plan/read-servers.ts'
 import { releaseNotices } from './release-notices.ts'
 
 export interface Inspected {
@@ -44,14 +50,14 @@ export async function askServers(
   refuseSilence(running.reports, connect)
   const inputs = noInputs()
   addRunningServers(inputs, running)
-  return { ...inspectedOf(connect, running.reports, readings), inputs, incidents: diagnose({ inputs }).incidents }
+  return { ...inspectedOf({ connect, running, readings }), inputs, incidents: diagnose({ inputs }).incidents }
 }
 
-function inspectedOf(
-  connect: string,
-  reports: readonly ServerReport[],
-  readings: CounterReadings,
-): Omit<Inspected, 'incidents' | 'inputs'> {
+export function inspectedOf({
+  connect,
+  running: { reports },
+  readings,
+}: AskedServers): Omit<Inspected, 'incidents' | 'inputs'> {
   const reported = reports.flatMap((report): ReportedSettings[] => {
     const { endpoint, settings, members, properties, role } = report
     return settings === null

@@ -9,6 +9,7 @@ import type { ConfigurationFile } from '../../report/recommend/files/configurati
 import { hasPlainWayBack, patchCommand, wayBackSteps } from '../../report/recommend/rollout-section.ts'
 import type { Diagnosis, SettingChange } from '../../tools/doctor/diagnosis.ts'
 import type { Inputs } from '../../tools/doctor/input/read-inputs.ts'
+import { proposedFix } from '../../tools/recommend/proposed-fix.ts'
 import { asAddresses } from '../plan/named-servers.ts'
 import { deploymentWith } from '../recommend/changed-deployment.ts'
 import type { DoctorFlags } from '../call/options.ts'
@@ -50,9 +51,11 @@ export function fixStepsOf({ incidents }: Diagnosis, { deployments }: Inputs, { 
       ),
       commands(again(paths, flags)),
     ])
-  const listed = [...byKey.values()].map(
-    ({ key, from, to }) =>
-      ({ key, from: from === null ? null : String(from), to: String(to), source: 'rule', why: '' }) as const,
+  const listed = [...byKey.values()].map(({ key, from, to }) =>
+    proposedFix(
+      { key, from: from?.toString() ?? null, to: String(to), source: 'doctor', why: '' },
+      before.servers[0] ?? null,
+    ),
   )
   const changed = deploymentWith(before, listed)
   const { files, patched, byHand } = changed

@@ -11,8 +11,10 @@ import { UNKNOWN_PRODUCTION, type Production } from '../../config/production/pro
 import { readStatedFlags, withStatedValues } from '../../config/production/stated-facts.ts'
 import { accessFlagsOf, readAccessFlags } from '../../config/profile/remote-flags.ts'
 import type { FROM_ACCESS_FLAGS, PRODUCTION_FLAGS } from '../../config/profile/run-flags.ts'
-import type { InputAnswer } from '../../tools/doctor/input/read-inputs.ts'
+import type { DataFiles } from '../../tools/doctor/input/data-files.ts'
+import type { InputAnswer, Inputs } from '../../tools/doctor/input/read-inputs.ts'
 import type { Caller } from '../call/caller.ts'
+import type { AskedServers } from './read-servers.ts'
 
 export type ProductionFlags = FlagValues<typeof PRODUCTION_FLAGS> &
   FlagValues<typeof FROM_ACCESS_FLAGS> & { readonly config?: string; readonly engine?: string }
@@ -24,6 +26,24 @@ interface ProductionOptions {
   readonly serverCount?: number
   /** Answers of servers that the command has read itself. */
   readonly live?: readonly InputAnswer[]
+  /** Present if running servers are the subject of the command. It replaces the addresses of `--from`, unless it is empty. */
+  readonly connect?: string
+}
+
+export interface ObservedProduction {
+  /** Null without `--from` and without stated values. */
+  readonly production: Production | null
+  /** The same inputs for a diagnosis; null without any. */
+  readonly read: ReadInputs | null
+}
+
+interface ReadInputs {
+  readonly inputs: Inputs
+  readonly data: DataFiles
+  /** Without stated values and growth. */
+  readonly production: Production
+  /** Null without an address. */
+  readonly servers: AskedServers | null
 }
 
 /** Default of metricsProvider.httpPort. */
@@ -72,15 +92,25 @@ export async function readProduction(
   caller: Caller,
   options: ProductionOptions,
 ): Promise<Production | null> {
+  return (await observeProduction(flags, caller, options)).production
+}
+
+/** `readProduction`, with the inputs that it has read. */
+export async function observeProduction(
+  flags: ProductionFlags,
+  caller: Caller,
+  options: ProductionOptions,
+): Promise<ObservedProduction> {
   const problems: Problem[] = []
   const values = readStatedFlags(flags, problems)
   const inputs = flags.from ?? []
-  const hasAddresses = inputs.some(isAddress)
+  const hasAddresses = inputs.some(isAddress) || options.connect !== undefined
   checkFlags(flags, hasAddresses || options.live !== undefined, caller, problems)
+  if (flags.engine === 'remote' && options.connect === undefined) refuseWithRemote(flags, caller, problems)
   throwProblems(problems)
-  const hasInputs = inputs.length > 0 || options.live !== undefined
-  if (!hasInputs && Object.values(values).every((value) => value === null)) return null
-  const recorded = hasInputs ? await readInputs(flags, caller, options) : UNKNOWN_PRODUCTION
+  const hasInputs = inputs.length > 0 || hasAddresses || options.live !== undefined
+  if (!hasInputs && Object.values(values).every((value) => value === null)) return { production: null, read: null }
+  const read = hasInputs ? await readInputs(flags, caller, options) : null
   const given: Readonly<Record<string, string | boolean | undefined>> = {
     '--tree': flags.tree,
     '--watches': flags.watches,
@@ -92,7 +122,8 @@ export async function readProduction(
   const entries = Object.entries(given).flatMap(([flag, value]) =>
     value === undefined || value === false ? [] : [[flag, value] as const],
   )
-  return { ...withStatedValues(recorded, values), workingFolder: resolve(), flags: Object.fromEntries(entries) }
+  const production = withStatedValues(read?.production ?? UNKNOWN_PRODUCTION, values)
+  return { production: { ...production, workingFolder: resolve(), flags: Object.fromEntries(entries) }, read }
 }
 
 export function metricsPortOf({ metricsPort }: Pick<ProductionFlags, 'metricsPort'>, problems: Problem[]): number {
@@ -117,7 +148,9 @@ function checkFlags(flags: ProductionFlags, hasServers: boolean, { settings }: C
       refuse(`--from ${input}`, 'zktune does not read a URL', mend)
     }
   }
-  if (flags.engine !== 'remote') return
+}
+
+function refuseWithRemote(flags: ProductionFlags, { settings }: Caller, problems: Problem[]): void {
   const { from, tree, watches, idleSessions, averageWrites, grow } = flags
   const all = {
     '--from': from,
@@ -128,22 +161,21 @@ function checkFlags(flags: ProductionFlags, hasServers: boolean, { settings }: C
     '--grow': grow,
   }
   for (const [flag, value] of Object.entries(all)) {
-    if (value !== undefined && isTyped(flag))
-      refuse(
-        flag,
-        'this flag describes production for test servers, and --engine remote starts none',
-        `Remove ${flag} or --engine remote.`,
-      )
+    if (value === undefined || settings.some((setting) => setting.flag === flag)) continue
+    const what = 'this flag describes production for test servers, and --engine remote starts none'
+    problems.push({ code: 'UsageConflict', where: flag, what, mend: `Remove ${flag} or --engine remote.` })
   }
 }
 
-async function readInputs(flags: ProductionFlags, caller: Caller, options: ProductionOptions): Promise<Production> {
+async function readInputs(flags: ProductionFlags, caller: Caller, options: ProductionOptions): Promise<ReadInputs> {
   const { progress, signal } = caller
   const inputs = flags.from ?? []
   const { readProductionFiles } = await import('../../tools/production/read-production.ts')
-  const connect = connectStringOf(inputs)
-  const live = connect === '' ? [] : await liveAnswers(connect, flags, caller)
-  const { facts, snapshot, notes } = await readProductionFiles(
+  const { addRunningServers, liveAnswersOf } = await import('../../tools/doctor/input/running-servers.ts')
+  const connect = options.connect || connectStringOf(inputs)
+  const servers = connect === '' ? null : await askedServers(connect, flags, caller)
+  const live = servers === null ? [] : liveAnswersOf(servers.running)
+  const { facts, snapshot, notes, ...read } = await readProductionFiles(
     [...new Set(inputs.filter((input) => !isAddress(input)))],
     {
       live: [...(options.live ?? []), ...live],
@@ -159,17 +191,17 @@ async function readInputs(flags: ProductionFlags, caller: Caller, options: Produ
   )
   progress.end()
   for (const note of notes) progress.note(note)
-  return { inputs, growth: 1, ...facts, ...(snapshot === null ? {} : { snapshot }) }
+  if (servers !== null) addRunningServers(read.inputs, servers.running)
+  return { ...read, servers, production: { inputs, growth: 1, ...facts, ...(snapshot === null ? {} : { snapshot }) } }
 }
 
-async function liveAnswers(connect: string, flags: ProductionFlags, caller: Caller): Promise<readonly InputAnswer[]> {
+async function askedServers(connect: string, flags: ProductionFlags, caller: Caller): Promise<AskedServers> {
   const problems: Problem[] = []
   const access = readAccessFlags(flags, problems)
   const metricsPort = metricsPortOf(flags, problems)
   throwProblems(problems)
   const { readServers, refuseSilence } = await import('./read-servers.ts')
-  const { liveAnswersOf } = await import('../../tools/doctor/input/running-servers.ts')
-  const { running } = await readServers(connect, access, caller, {
+  const { running, readings } = await readServers(connect, access, caller, {
     overMs: READING_MS,
     metricsPort,
   })
@@ -183,7 +215,7 @@ async function liveAnswers(connect: string, flags: ProductionFlags, caller: Call
       )
     }
   }
-  return liveAnswersOf(running)
+  return { connect, running, readings }
 }
 
 /** Errors in the file are reported with the plan. */

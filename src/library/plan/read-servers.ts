@@ -20,6 +20,12 @@ export interface CounterReadings {
   readonly later: readonly (Counters | null)[]
 }
 
+export interface AskedServers {
+  readonly connect: string
+  readonly running: RunningServers
+  readonly readings: CounterReadings
+}
+
 export interface ReadingOptions {
   /** Time between the readings. Default: one second. */
   readonly overMs?: number

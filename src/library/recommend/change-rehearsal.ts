@@ -1,43 +1,93 @@
 /** Rehearses a recommendation as `zktune verify --change-to` would. */
-import { ZktuneError } from '../../base/kernel/errors.ts'
+import { RealDisk } from '../../base/io/real-disk.ts'
+import { assert } from '../../base/kernel/assert.ts'
+import { errorText, ZktuneError } from '../../base/kernel/errors.ts'
 import type { Deployment } from '../../config/deployment/deployment.ts'
 import { acceptedLosses } from '../../config/deployment/offer.ts'
 import type { Plan } from '../../config/profile/plan.ts'
 import { rehearsalProfiles } from '../../report/recommend/check-command.ts'
-import { listedChanges } from '../../tools/recommend/listed-changes.ts'
-import type { Recommendation, RehearsedChanges } from '../../tools/recommend/recommendation.ts'
+import type { Evidence } from '../../tools/recommend/evidence.ts'
+import { listedChanges, offersIn } from '../../tools/recommend/proposal.ts'
+import type { RecommendFacts } from '../../tools/recommend/recommend-facts.ts'
+import {
+  isMeasured,
+  keptChanges,
+  type MeasuredRecommendation,
+  type Recommendation,
+  type RehearsedChanges,
+} from '../../tools/recommend/recommendation.ts'
+import { withRehearsal } from '../../tools/recommend/rehearsed.ts'
 import type { ChangeSide } from '../../tools/verify/rehearsal/planned-change.ts'
 import { rehearse, REHEARSAL_SESSIONS } from '../../tools/verify/rehearsal/rehearse.ts'
 import type { Caller } from '../call/caller.ts'
 import { readPlan } from '../plan/plan-source.ts'
-import type { RecommendFlags } from '../call/options.ts'
-import { changedDeployment, type GivenFiles } from './changed-deployment.ts'
+import { changedDeployment } from './changed-deployment.ts'
+import type { RecommendRequest } from './recommend-request.ts'
+import { resumeCommand } from './recommendation-folder.ts'
 import { withStartingJvm } from './starting-jvm.ts'
 
 /** No rolling restart makes these changes. Their steps are in the recommendation. */
 const NOT_BY_RESTART = ['size', 'observers', 'security', 'dataLogDir']
 
-/** @throws ZktuneError when there is nothing to rehearse, or the user's deployment does not run */
-export async function rehearseChanges(
+interface RehearsalInputs {
+  readonly request: RecommendRequest
+  readonly facts: RecommendFacts
+  readonly evidence: Evidence
+}
+
+/** Only a change to files of the user is rehearsed, and only after trials. */
+export async function rehearsed(
   recommendation: Recommendation,
-  {
-    given,
-    flags,
-    timeLimitMs,
-  }: { readonly given: GivenFiles; readonly flags: RecommendFlags; readonly timeLimitMs?: number | undefined },
+  inputs: RehearsalInputs,
+  caller: Caller,
+): Promise<Recommendation> {
+  const {
+    request: { folder, resumed },
+    facts,
+    evidence,
+  } = inputs
+  if (!isMeasured(recommendation) || evidence.kind !== 'trials' || facts.deployment === null) return recommendation
+  const { progress, signal } = caller
+  try {
+    return await withRehearsal(recommendation, {
+      disk: new RealDisk(),
+      folder,
+      signal,
+      leftMs: evidence.leftMs,
+      isResumed: resumed !== null,
+      rehearse: (timeLimitMs) => rehearseChanges(recommendation, inputs, timeLimitMs, caller),
+      onUnsaved: (error) => progress.note(`Warning: the rehearsal is not saved. ${errorText(error)}`),
+    })
+  } catch (cause) {
+    if (!signal.aborted) throw cause
+    const what = 'interrupted during the rehearsal; the trials are saved'
+    throw new ZktuneError('Interrupted', {
+      where: 'zktune recommend',
+      what,
+      mend: `Continue with: ${resumeCommand(folder)}`,
+      cause,
+    })
+  } finally {
+    progress.end()
+  }
+}
+
+/** @throws ZktuneError when there is nothing to rehearse, or the user's deployment does not run */
+async function rehearseChanges(
+  recommendation: MeasuredRecommendation,
+  { request: { flags }, facts }: RehearsalInputs,
+  timeLimitMs: number | undefined,
   { progress, signal }: Caller,
 ): Promise<RehearsedChanges> {
-  const { plan, tuning, host, seed, quick, offers = [] } = recommendation
-  const isByRestart = ({ key }: { readonly key: string }): boolean => !NOT_BY_RESTART.includes(key)
-  const changes = tuning.changes.filter(isByRestart)
-  const restarted = {
-    ...recommendation,
-    recommendedPlan: plan,
-    tuning: { ...tuning, changes },
-    offers: offers.map((offer) => ({ ...offer, changes: offer.changes.filter(isByRestart) })),
-    ...(quick === undefined ? {} : { quick: { ...quick, changes: quick.changes.filter(isByRestart) } }),
-  }
-  const { before, after } = changedDeployment(restarted, given)
+  const { plan, host, seed } = recommendation
+  const proposals = recommendation.proposals.map((each) => ({
+    ...each,
+    fixes: each.fixes.filter(({ key }) => !NOT_BY_RESTART.includes(key)),
+  }))
+  const restarted = { ...recommendation, recommendedPlan: plan, proposals }
+  const changed = changedDeployment(restarted, facts)
+  assert(changed !== null, 'only a change to files of the user is rehearsed')
+  const { before, after } = changed
   // The rehearsal runs on the release of the trials.
   const zookeeperHome = plan.apache?.wanted?.hasChosenHome === true ? plan.apache.zookeeperHome : flags.zookeeperHome
   const { heap, dataDir, servers, keep = false } = flags
@@ -45,6 +95,8 @@ export async function rehearseChanges(
     const source = {
       engine: 'apache',
       javaEnv: true,
+      production: facts.production,
+      hasOwnLoad: true,
       profile: rehearsalProfiles(plan),
       config: name,
       seed: String(seed),
@@ -57,7 +109,9 @@ export async function rehearseChanges(
     const read = readPlan(source, [], server ?? null)
     // The heap must fit this machine, as in the trials.
     const heapBytes = withStartingJvm(read, host, null).apache?.heapBytes ?? null
-    return { ...read, apache: read.apache && { ...read.apache, heapBytes } }
+    // The state of the trials can also come from their workload, or be scaled down for this machine.
+    const state = plan.state === undefined ? {} : { state: plan.state }
+    return { ...read, ...state, apache: read.apache && { ...read.apache, heapBytes } }
   }
   const sideOf = (deployment: Deployment): ChangeSide => ({ plan: planOf(deployment), deployment })
   if (listedChanges(restarted).length === 0) {
@@ -65,13 +119,13 @@ export async function rehearseChanges(
     throw new ZktuneError('NotSupported', { where: 'rehearsal', what, mend: 'Follow their steps.' })
   }
   progress.note('Rehearsing the changes: a rolling restart with data and clients, and the way back.')
-  const rehearsed = await rehearse(sideOf(before), sideOf(after), {
+  const outcome = await rehearse(sideOf(before), sideOf(after), {
     signal,
     keep,
     // A search turns the syncs off only at the user's request.
     accepted: [
-      ...(changes.some(({ key }) => key === 'forceSync') ? ['force-sync-off'] : []),
-      ...acceptedLosses(offers),
+      ...(keptChanges(recommendation).some(({ key }) => key === 'forceSync') ? ['force-sync-off'] : []),
+      ...acceptedLosses(offersIn(recommendation)),
     ],
     ...(timeLimitMs === undefined ? {} : { timeLimitMs }),
     onProgress: (step) => {
@@ -79,8 +133,8 @@ export async function rehearseChanges(
     },
   })
   signal.throwIfAborted()
-  const { verdict, reason, longestOutageMs } = rehearsed
-  const tested = rehearsed.differences.filter(({ untested }) => untested === null).map(({ name }) => name)
+  const { verdict, reason, longestOutageMs } = outcome
+  const tested = outcome.differences.filter(({ untested }) => untested === null).map(({ name }) => name)
   const notRehearsed = listedChanges(recommendation).flatMap(({ key }) => (tested.includes(key) ? [] : [key]))
   return { verdict, reason, notRehearsed, longestOutageMs }
 }

@@ -21,25 +21,27 @@ import type {
 } from '../../report/recommend/files/recommended-deployment.ts'
 import { changedZooCfg } from '../../report/recommend/files/zoo-cfg-file.ts'
 import { isGeneratedName } from '../../report/recommend/recommendation-files.ts'
-import { listedChanges } from '../../tools/recommend/listed-changes.ts'
+import { listedChanges } from '../../tools/recommend/proposal.ts'
+import type { ListedChange } from '../../tools/recommend/proposed-fix.ts'
 import { unlistedDifferences } from '../../tools/recommend/read-back.ts'
-import type { ListedChange, Recommendation } from '../../tools/recommend/recommendation.ts'
-
-/** The user's files when the search began. */
-export interface GivenFiles {
-  readonly deployment: Deployment
-  /** The zoo.cfg of the first server with the automatic fixes. */
-  readonly fixedText: string
-}
+import type { RecommendFacts } from '../../tools/recommend/recommend-facts.ts'
+import { hasConfiguration, isMeasured, type Recommendation } from '../../tools/recommend/recommendation.ts'
 
 const UNSEEN: Omit<ManualChange, 'key'> = {
   why: 'zktune has not seen the options of your JVM',
   advice: 'If you have set this one yourself, keep your value. Otherwise add the line from java.env to your own file.',
 }
 
-/** @throws ZktuneError BadConfigValue unless the files differ from the user's in exactly the listed changes */
-export function changedDeployment(recommendation: Recommendation, given: GivenFiles): RecommendedDeployment {
-  const { deployment: before, fixedText } = given
+/**
+ * @returns null without files of the user, and when no configuration works
+ * @throws ZktuneError BadConfigValue unless the files differ from the user's in exactly the listed changes
+ */
+export function changedDeployment(
+  recommendation: Recommendation,
+  { deployment: before, server }: Pick<RecommendFacts, 'deployment' | 'server'>,
+): RecommendedDeployment | null {
+  if (before === null || server === null || recommendation.running !== null || !hasConfiguration(recommendation))
+    return null
   const original = new Map(before.texts?.reveal())
   const listed = listedChanges(recommendation)
   const [first] = before.servers
@@ -47,14 +49,30 @@ export function changedDeployment(recommendation: Recommendation, given: GivenFi
   const isOwnFile =
     first !== undefined && first.made === undefined && original.get(resolve(first.file)) === first.text.reveal()
   const plain = isOwnFile && before.servers.length === 1 ? first : null
-  const byHand = new Map(listed.flatMap((change) => whyByHand(change, plain).map((why) => [change, why] as const)))
+  const measured = isMeasured(recommendation) ? recommendation : null
+  const byHand = new Map<ListedChange, string>(
+    listed.flatMap((change) => whyByHand(change, plain, measured !== null).map((why) => [change, why] as const)),
+  )
+  // The fixes of lint are in the text of the server already. After trials, each other line gets its evidence as a comment.
+  const made = listed.filter(
+    (change) =>
+      plain !== null &&
+      !byHand.has(change) &&
+      (measured === null ? change.source === 'fix' : isInZooCfg(change, plain)),
+  )
   const texts = new Map(original)
   if (plain !== null && listed.length > 0) {
-    const own = listed.filter((change) => !byHand.has(change) && isInZooCfg(change, plain))
-    texts.set(resolve(plain.file), changedZooCfg(recommendation, fixedText, own))
+    const fixedText = server.text.reveal()
+    texts.set(resolve(plain.file), measured === null ? fixedText : changedZooCfg(measured, fixedText, made))
   }
-  const made = listed.filter((change) => plain !== null && isInZooCfg(change, plain))
   return deploymentWith(before, listed, { texts, made, byHand })
+}
+
+/** An option that the user may have set stays, but a heap that is too small must not. */
+function unseenOption({ key, from, to, source }: ListedChange): ManualChange {
+  if (key !== 'jvm.heapMiB' || (source !== 'calculation' && source !== 'offer')) return { key, ...UNSEEN }
+  const keep = Number(to) < Number(from) ? '' : 'Keep your heap if it is larger. '
+  return { key, ...UNSEEN, advice: `${keep}The line for your own file is in java.env.` }
 }
 
 /** The work that is done already. */
@@ -91,7 +109,7 @@ export function deploymentWith(
     addedOptions: new Secret(created?.after ?? ''),
     byHand: [
       ...[...byHand].map(([{ key }, why]) => ({ key, why })),
-      ...inNewFile.map(([, { key }]) => ({ key, ...UNSEEN })),
+      ...inNewFile.map(([, change]) => unseenOption(change)),
     ],
   }
 }
@@ -104,14 +122,19 @@ function checkReadBack(before: Deployment, texts: ReadonlyMap<string, string>, c
   throw new ZktuneError('BadConfigValue', {
     where: before.name,
     what: `the recommended files are not written, because they do not have exactly the listed changes: ${differences.join('; ')}`,
-    mend: 'This is a bug in zktune; please report it. The trials are saved, and your files are unchanged.',
+    mend: 'This is a bug in zktune; please report it. Your files are unchanged.',
   })
 }
 
 /** @param plain null: the zoo.cfg is no single file of its own; @returns no reason, or one */
-function whyByHand({ key, to, source }: ListedChange, plain: DeployedServer | null): readonly string[] {
+function whyByHand(
+  { key, to, source }: ListedChange,
+  plain: DeployedServer | null,
+  hasPlan: boolean,
+): readonly string[] {
   if (key === 'security') return ['it needs your own keys or users. The end of zoo.cfg lists the settings']
   if (key === 'size' || key === 'observers') {
+    if (!hasPlan) return ['servers are added and removed one at a time']
     const view = plain === null ? null : new ServerView(plain, RELEASE_DEFAULT)
     const hasList = view?.dynamic === null && view.listLines.length > 0
     return hasList ? [] : ['the list of servers is not in a zoo.cfg of its own']

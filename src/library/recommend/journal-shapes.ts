@@ -38,6 +38,7 @@ const SESSION = fields({
   optionsHash: optional(TEXT),
   traceHash: optional(TEXT),
   production: optional(publishedShape('Production')),
+  trouble: optional(listOf(publishedShape('Trouble'))),
   host: publishedShape('RecommendingHost'),
   began: optional(
     fields({

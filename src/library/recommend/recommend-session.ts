@@ -1,6 +1,7 @@
 import type { Production } from '../../config/production/production.ts'
 import type { PlannedJvm } from '../../config/profile/planned-jvm.ts'
 import type { AppliedFix } from '../../tools/recommend/fixed-start.ts'
+import type { Trouble } from '../../tools/recommend/recommend-facts.ts'
 import type { RecommendTask } from '../../tools/recommend/recommend-task.ts'
 import type { PlannedChange } from '../../tools/recommend/known/known-change.ts'
 import type { PromisingChange } from '../../tools/recommend/space/promising-changes.ts'
@@ -24,6 +25,8 @@ export interface Session {
   readonly traceHash?: string
   /** The figures of `--from` and of the flags that state values; absent without them. */
   readonly production?: Production
+  /** From the same inputs; absent before version 5. */
+  readonly trouble?: readonly Trouble[]
   /** The machine when the search began: the search space depends on it. */
   readonly host: RecommendTask['host']
   readonly began: SearchDecisions

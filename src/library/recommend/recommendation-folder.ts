@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs'
-import { join } from 'node:path'
+import { join, resolve } from 'node:path'
 
 import { checkOutputFolder, writeOutputFile } from '../../base/io/output-file.ts'
 import { commandLine, shellWord, type Flags } from '../../base/text/command-line.ts'
@@ -43,11 +43,11 @@ export function refuseUsed(folder: string, asGiven: string): void {
   })
 }
 
-/** The name itself, or `advice-2`, `advice-3` and so on. */
-export function unusedName(folder: string): string {
+/** The name itself, or `advice-2`, `advice-3` and so on. @param taken an absolute folder that will exist too */
+export function unusedName(folder: string, taken?: string): string {
   const stem = /^\.*\/*$/.test(folder) ? join(folder, OUTPUT_DEFAULT) : folder.replace(/\/+$/, '')
   let name = stem
-  for (let copy = 2; existsSync(name); copy++) name = `${stem}-${copy}`
+  for (let copy = 2; existsSync(name) || resolve(name) === taken; copy++) name = `${stem}-${copy}`
   return name
 }
 

@@ -8,58 +8,70 @@ import type { Document } from '../../report/document/document.ts'
 import { htmlText } from '../../report/document/html.ts'
 import { markdownText } from '../../report/document/markdown.ts'
 import type { RecommendedDeployment } from '../../report/recommend/files/recommended-deployment.ts'
-import { afterSearch } from '../../report/recommend/recommendation-document.ts'
+import { publishedRecommendation } from '../../report/recommend/published/publish.ts'
+import type { PublishedRecommendation } from '../../report/recommend/published/published-result.ts'
+import { nextSteps, recommendationDocument, type NextCommands } from '../../report/recommend/recommendation-document.ts'
 import {
   configurationFiles,
-  describedRecommendation,
   PAGE_FILE,
-  recommendationJson,
   REPORT_FILE,
   RESULT_FILE,
+  resultFiles,
 } from '../../report/recommend/recommendation-files.ts'
 import { unlistedDifferences } from '../../tools/recommend/read-back.ts'
-import type { Recommendation } from '../../tools/recommend/recommendation.ts'
-import { changedDeployment, type GivenFiles } from './changed-deployment.ts'
+import type { RecommendFacts } from '../../tools/recommend/recommend-facts.ts'
+import { hasConfiguration, isMeasured, type Recommendation } from '../../tools/recommend/recommendation.ts'
+import { pageAssets } from '../call/page-assets.ts'
+import { changedDeployment } from './changed-deployment.ts'
 import { withReadBack } from './container-read-back.ts'
 import { writeRecommendation } from './recommendation-folder.ts'
 
-interface OutputOptions {
-  readonly folder: string
-  readonly assets: Parameters<typeof htmlText>[1]
-  /** The same search on Apache ZooKeeper; null if it cannot run here. */
-  readonly onApache: string | null
-  /** Receives the files that could not be written, so that the result is still printed. */
-  readonly unsaved: Problem[]
+export interface Recommended {
+  /** The result of `--json`. */
+  readonly json: PublishedRecommendation & { readonly folder: string }
+  readonly document: Document
+  /** The last lines in a terminal. */
+  readonly nextSteps: Document
+  /** False if no configuration has met the constraints. */
+  readonly hasConfiguration: boolean
+  /** The files that could not be written. The result can still be shown. */
+  readonly unsaved: readonly Problem[]
 }
 
-/**
- * @param given null without --config
- * @returns the summary for the terminal
- */
-export function writeOutput(
+export function writeResult(
   recommendation: Recommendation,
-  given: GivenFiles | null,
-  { folder, assets, onApache, unsaved }: OutputOptions,
-): Document {
-  const works = recommendation.tuning.verdict.kind !== 'nothing-works'
-  const changed = given === null || !works ? null : changedDeployment(recommendation, given)
+  facts: Pick<RecommendFacts, 'deployment' | 'server'>,
+  folder: string,
+  next: NextCommands,
+): Recommended {
+  const unsaved: Problem[] = []
+  const mend = isMeasured(recommendation) ? undefined : 'Use --output for a folder that you can write to.'
+  const changed = changedDeployment(recommendation, facts)
   // An earlier release may have written one without the user's options.
   rmSync(join(folder, 'java.env'), { force: true })
-  const files = configurationFiles(recommendation, changed, withReadBack)
-  gather(unsaved, () => writeRecommendation(folder, files))
+  const files = configurationFiles(recommendation, { changed, server: facts.server }, withReadBack)
+  gather(unsaved, () => writeRecommendation(folder, files, mend))
   const destination = { folder, config: changed === null ? null : configIn(folder, changed) }
-  const document = describedRecommendation(recommendation, changed, destination)
+  const output = { files: [...files, ...resultFiles(recommendation)], changed, destination, next }
+  const document = recommendationDocument(recommendation, output)
+  const json = publishedRecommendation(recommendation)
   const pages = [
-    { name: RESULT_FILE, text: `${JSON.stringify(recommendationJson(recommendation), null, 2)}\n` },
+    { name: RESULT_FILE, text: `${JSON.stringify(json, null, 2)}\n` },
     { name: PAGE_FILE, text: markdownText(document) },
-    { name: REPORT_FILE, text: htmlText(document, assets) },
+    { name: REPORT_FILE, text: htmlText(document, pageAssets()) },
   ]
-  if (unsaved.length === 0) gather(unsaved, () => writeRecommendation(folder, pages))
-  return [document, afterSearch(recommendation, changed, destination, onApache)]
+  if (unsaved.length === 0) gather(unsaved, () => writeRecommendation(folder, pages, mend))
+  return {
+    json: { folder, ...json },
+    document,
+    nextSteps: nextSteps(recommendation, output),
+    hasConfiguration: hasConfiguration(recommendation),
+    unsaved,
+  }
 }
 
 /** The copy of the file of `--config`. If it refers to files outside the folder, which are unchanged, zoo.cfg stands for it. */
-export function configIn(folder: string, { before, after, files: [main] }: RecommendedDeployment): string {
+function configIn(folder: string, { before, after, files: [main] }: RecommendedDeployment): string {
   const selection = before.name.startsWith(`${main?.source}#`) ? before.name.slice(main?.source.length) : ''
   const copy = join(folder, main?.name ?? '') + selection
   const read = gather([], () => readDeployment(copy))

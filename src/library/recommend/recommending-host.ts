@@ -6,10 +6,10 @@ import type { ConnectedHosts } from '../../harness/hosts/connected-hosts.ts'
 import { probeFolder, writesOf } from '../../harness/measure/disk-probe.ts'
 import type { DiskFigures } from '../../harness/measure/disk-probe.ts'
 import type { Plan } from '../../config/profile/plan.ts'
-import type { RecommendingHost } from '../../tools/recommend/recommendation.ts'
 import { readZooCfg } from '../../config/zoocfg/zoo-cfg.ts'
 import { cgroupCores, cgroupMemoryBytes } from '../../base/io/cgroup.ts'
 import { freeBytesAt, usableCores, usableMemoryBytes } from '../../base/io/machine-room.ts'
+import type { RecommendingHost } from '../../tools/recommend/evidence.ts'
 import type { RecommendFlags } from '../call/options.ts'
 
 /** Per folder. */

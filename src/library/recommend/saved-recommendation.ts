@@ -12,17 +12,11 @@ import { onDisk } from '../../harness/measure/run-record.ts'
 import type { Document } from '../../report/document/document.ts'
 import { htmlText } from '../../report/document/html.ts'
 import { markdownText } from '../../report/document/markdown.ts'
-import {
-  PAGE_FILE,
-  REPORT_FILE,
-  RESULT_FILE,
-  type RecommendDocument,
-} from '../../report/recommend/recommendation-files.ts'
-import { savedQuickDocument, type QuickRecommendation } from '../../report/recommend/sizing/quick-document.ts'
-import { adviceDocument, type RemoteAdvice } from '../../report/recommend/remote-advice.ts'
-import { savedRecommendationDocument } from '../../report/recommend/saved-document.ts'
+import type { PublishedRecommendation } from '../../report/recommend/published/published-result.ts'
+import { restoredRecommendation } from '../../report/recommend/published/restore.ts'
+import { savedRecommendationDocument } from '../../report/recommend/recommendation-document.ts'
+import { PAGE_FILE, REPORT_FILE, RESULT_FILE } from '../../report/recommend/recommendation-files.ts'
 import { JOURNAL_FILE } from '../../tools/recommend/journal.ts'
-import type { Recommendation } from '../../tools/recommend/recommendation.ts'
 import { readRecord, type LoggedTrial } from '../../tools/recommend/trial-log.ts'
 import { pageAssets } from '../call/page-assets.ts'
 
@@ -31,7 +25,7 @@ export const RECOMMENDATION_ENDINGS = ['.json', '.md', '.html'] as const
 export interface SavedRecommendation {
   /** Has the pages and the journal, if they still exist. */
   readonly folder: string
-  readonly result: RecommendDocument | QuickRecommendation | RemoteAdvice
+  readonly result: PublishedRecommendation
 }
 
 /**
@@ -78,21 +72,9 @@ export function recommendationForms(
 
 export function savedDocument(saved: SavedRecommendation): Document {
   const { result } = saved
-  if ('connect' in result) return adviceDocument(result)
-  if ('basis' in result) return savedQuickDocument(result)
   const files = result.folder !== undefined && existsSync(result.folder) ? result.folder : null
   const details = commandLine('zktune report', [saved.folder], { '--format': 'markdown' })
-  return savedRecommendationDocument(recommendationOf(result, trialsIn(saved)), files, details)
-}
-
-/** The inverse of `recommendationJson`. */
-export function recommendationOf(result: RecommendDocument, records: readonly LoggedTrial[]): Recommendation {
-  const start = new Map(Object.entries(result.start))
-  const recommended = new Map(Object.entries(result.recommended))
-  const checks = records.filter(({ check }) => check !== undefined && check.known === undefined)
-  const searched = records.filter(({ check }) => check === undefined)
-  const checked = checks.length === 0 ? {} : { checks }
-  return { ...result, tuning: { ...result, start, recommended, records: searched, ...checked } }
+  return savedRecommendationDocument(restoredRecommendation(result, trialsIn(saved)), files, details)
 }
 
 function trialsIn(saved: SavedRecommendation): readonly LoggedTrial[] {

@@ -9,15 +9,16 @@ import { RealDisk } from '../../base/io/real-disk.ts'
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import { deployedSettings, type DeployedSettings, type StartingServer } from '../../config/profile/deployed-settings.ts'
 import type { Plan } from '../../config/profile/plan.ts'
+import { restoredTrials } from '../../report/recommend/published/restore.ts'
 import { budgetText, parseBudget } from '../../tools/recommend/budget.ts'
 import type { FixedStart } from '../../tools/recommend/fixed-start.ts'
 import { Journal, JOURNAL_FILE } from '../../tools/recommend/journal.ts'
-import type { Recommendation } from '../../tools/recommend/recommendation.ts'
+import type { MeasuredRecommendation } from '../../tools/recommend/recommendation.ts'
 import { readRecord, recordJson } from '../../tools/recommend/trial-log.ts'
 import type { SpaceOptions } from '../../tools/recommend/space/search-space.ts'
 import { checkEntries } from './journal-shapes.ts'
 import { JOURNAL_VERSION, type SearchDecisions, type Session } from './recommend-session.ts'
-import { readRecommendation, recommendationOf } from './saved-recommendation.ts'
+import { readRecommendation } from './saved-recommendation.ts'
 
 /** Version 1 has no `began`, and the first journals of version 2 have no `keepsBudget`. */
 interface StoredSession extends Omit<Session, 'schemaVersion' | 'began'> {
@@ -30,7 +31,7 @@ interface StoredSession extends Omit<Session, 'schemaVersion' | 'began'> {
 
 export interface SavedSearch extends Pick<
   Session,
-  'seed' | 'flags' | 'configHash' | 'optionsHash' | 'production' | 'host'
+  'seed' | 'flags' | 'configHash' | 'optionsHash' | 'production' | 'trouble' | 'host'
 > {
   readonly traceHash: string | null
   /** Null: the starting file must be fixed again, with `fixedRules`. */
@@ -51,7 +52,7 @@ export interface SavedSearch extends Pick<
   readonly promising: NonNullable<SearchDecisions['promising']>
   readonly known: NonNullable<SearchDecisions['known']>
   /** The result of a search that an earlier release has finished; null: today's method decides. */
-  readonly finished: Recommendation | null
+  readonly finished: MeasuredRecommendation | null
   /** Null: the same as for a new search. */
   readonly defaultBudget: string | null
 }
@@ -105,7 +106,7 @@ function finishedIn(
   { schemaVersion, flags }: StoredSession,
   entries: readonly unknown[],
   budget = flags.budget,
-): Recommendation | null {
+): MeasuredRecommendation | null {
   if (schemaVersion === JOURNAL_VERSION || budget !== flags.budget) return null
   const saved = readRecommendation(folder)
   if (saved === null || !('verdict' in saved.result)) return null
@@ -113,7 +114,7 @@ function finishedIn(
   const trials = entries.flatMap((entry) => readRecord(entry) ?? [])
   const isCurrent =
     result.trials === trials.length && (budget === undefined || result.budget === budgetText(parseBudget(budget, true)))
-  return isCurrent ? recommendationOf(result, trials) : null
+  return isCurrent ? restoredTrials(result, trials) : null
 }
 
 /**

@@ -2,7 +2,6 @@
 import { assert } from '../../base/kernel/assert.ts'
 import { gather, throwProblems } from '../../base/kernel/problems.ts'
 import type { Problem } from '../../base/kernel/problems.ts'
-import { parseRate } from '../../base/kernel/quantity.ts'
 import type { StartingServer } from '../../config/profile/deployed-settings.ts'
 import type { Plan } from '../../config/profile/plan.ts'
 import { planChoices } from '../../tools/recommend/space/plan-choice.ts'
@@ -20,12 +19,6 @@ export function spaceOptionsOf(
   choices: readonly PlanChoice[],
 ): SpaceOptions {
   return { knobs: keys ?? null, pins: pin ?? [], allowUnsafe: allowUnsafe ?? [], choices, release }
-}
-
-/** @returns null without --average-writes; @throws ZktuneError BadConfigValue */
-export function averageWritesOf({ averageWrites }: Pick<RecommendFlags, 'averageWrites'>): number | null {
-  const limits = { where: '--average-writes', min: 0, max: 10_000_000 }
-  return averageWrites === undefined ? null : parseRate(averageWrites, limits)
 }
 
 /** The flags of one plan, with the first of several --log-dir folders. */

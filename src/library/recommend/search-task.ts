@@ -1,16 +1,14 @@
 /** The task of a search, from its flags and files. A resumed search keeps the decisions that it began with. */
+import { assert } from '../../base/kernel/assert.ts'
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import { gather, throwProblems, type Problem } from '../../base/kernel/problems.ts'
-import { parseCount } from '../../base/kernel/quantity.ts'
 import { Secret } from '../../base/kernel/secret.ts'
 import { releaseOfVersion, type Release } from '../../config/catalogue/release.ts'
-import type { Deployment } from '../../config/deployment/deployment.ts'
-import { ACCEPT_FLAG, acceptedNames } from '../../config/deployment/offer.ts'
-import type { LintFinding } from '../../config/lint/lint-rule.ts'
-import { lint, RELEASE_DEFAULT } from '../../config/lint/lint.ts'
+import { ACCEPT_FLAG } from '../../config/deployment/offer.ts'
+import { readStart } from '../../config/files/server-files.ts'
+import { RELEASE_DEFAULT } from '../../config/lint/lint.ts'
 import { meanValueBytes } from '../../config/production/derived-figures.ts'
-import { UNKNOWN_PRODUCTION, type Production } from '../../config/production/production.ts'
-import { parseTree } from '../../config/production/stated-facts.ts'
+import type { Production } from '../../config/production/production.ts'
 import type { StartingServer } from '../../config/profile/deployed-settings.ts'
 import { refuseFlags } from '../../config/profile/engine-flags.ts'
 import { withJvmOption } from '../../config/profile/jvm-options.ts'
@@ -18,33 +16,40 @@ import { hasServerLines } from '../../config/profile/plan-traits.ts'
 import type { Plan } from '../../config/profile/plan.ts'
 import { replayTrialMs } from '../../config/profile/recorded-load.ts'
 import { withUsualWarmup } from '../../config/profile/steady-warmup.ts'
+import { ConnectedHosts } from '../../harness/hosts/connected-hosts.ts'
 import { parseThreshold } from '../../harness/measure/threshold.ts'
-import { parseBudget } from '../../tools/recommend/budget.ts'
-import { fixedStart, type AppliedFix, type FixedStart } from '../../tools/recommend/fixed-start.ts'
+import { parseBudget, type Budget } from '../../tools/recommend/budget.ts'
+import type { RecommendingHost } from '../../tools/recommend/evidence.ts'
+import type { FixedStart } from '../../tools/recommend/fixed-start.ts'
 import { fittingChanges } from '../../tools/recommend/known/fitting-changes.ts'
-import { checkObjective, parseObjective, productionObjective, trialLoad } from '../../tools/recommend/objective.ts'
-import { SEARCH_OFFER } from '../../tools/recommend/offers.ts'
-import { provisionOf } from '../../tools/sizing/provision-of.ts'
-import { sizingOf, type Sizing } from '../../tools/sizing/sizing.ts'
+import {
+  checkObjective,
+  parseObjective,
+  productionObjective,
+  trialLoad,
+  type Objective,
+} from '../../tools/recommend/objective.ts'
+import type { RecommendFacts } from '../../tools/recommend/recommend-facts.ts'
 import type { RecommendTask } from '../../tools/recommend/recommend-task.ts'
+import { SEARCH_OFFER } from '../../tools/recommend/search-proposal.ts'
 import { syncMsOf } from '../../tools/recommend/space/disk-bounds.ts'
 import { keptJvmOptions } from '../../tools/recommend/space/jvm-knobs.ts'
 import { tolerableChoices, type PlanChoice } from '../../tools/recommend/space/plan-choice.ts'
 import { promisingChanges, type PromisingChange } from '../../tools/recommend/space/promising-changes.ts'
-import { searchSpaceOf } from '../../tools/recommend/space/search-space.ts'
+import { searchSpaceOf, type SearchSpace } from '../../tools/recommend/space/search-space.ts'
 import { checkTolerance } from '../../tools/recommend/tolerance.ts'
-import { type PlanSource, installedFor, readPlan } from '../plan/plan-source.ts'
+import { type PlanSource, readPlan } from '../plan/plan-source.ts'
 import { fittedHere } from '../plan/plan-state.ts'
-import { targetRelease } from '../plan/release-flag.ts'
 import type { RecommendFlags } from '../call/options.ts'
-import { pinnedChanges, pinnedPlan, usablePins, withoutSecrets } from './pinned-settings.ts'
-import { statedSizes } from './quick-flags.ts'
+import { startOf } from './fixed-server.ts'
+import { checkedHashes } from './input-hashes.ts'
+import { pinnedChanges, pinnedPlan, usablePins } from './pinned-settings.ts'
+import type { RecommendRequest } from './recommend-request.ts'
 import type { SearchDecisions } from './recommend-session.ts'
-import { lineOf } from './recommendation-folder.ts'
-import { hostNow } from './recommending-host.ts'
+import { hostNow, hostOf } from './recommending-host.ts'
 import type { SavedSearch } from './saved-search.ts'
 import { conditionsOf } from './search-conditions.ts'
-import { averageWritesOf, choicesOf, spaceOptionsOf, withFirstLogDir } from './search-space-flags.ts'
+import { choicesOf, spaceOptionsOf, withFirstLogDir } from './search-space-flags.ts'
 import { withStartingJvm } from './starting-jvm.ts'
 
 const BUDGET_DEFAULT = '80 trials'
@@ -59,96 +64,63 @@ const SERVERS_IN_FILE: Problem = {
   mend: 'Remove it. To try other sizes, add --search size=3,5.',
 }
 
-export interface PreparedSearch {
+interface PreparedSearch {
   readonly task: RecommendTask
-  /** The starting file with the automatic fixes of lint; null without --config. */
-  readonly startText: string | null
-  /** The fixes of the trials, with line numbers of that text. */
+  readonly hashes: ReturnType<typeof checkedHashes>
+  /** The automatic fixes of lint with which the trials run. */
   readonly startFixes: FixedStart['fixes']
   /** Requested choices that are not tried, each with its reason. */
   readonly dropped: readonly string[]
 }
 
-interface SearchSources {
-  readonly flags: RecommendFlags
-  readonly production: Production | null
-  /** The user's files, and the first server in them; null without --config. */
-  readonly deployment: Deployment | null
-  readonly file: StartingServer | null
-  /** Null: a new search. */
-  readonly resumed: SavedSearch | null
+export interface SearchSources extends Pick<RecommendTask, 'facts' | 'proposals'> {
+  readonly request: RecommendRequest
 }
 
 /**
  * @param machine of the servers; null: this one
  * @throws InvalidInput with all errors
  */
-export function taskOf(sources: SearchSources, machine: RecommendTask['host'] | null = null): PreparedSearch {
-  const { flags, production, file, resumed } = sources
-  const seed = resumed?.seed ?? null
+export function taskOf(sources: SearchSources, machine: RecommendingHost | null = null): PreparedSearch {
+  const {
+    request: { flags, resumed },
+    facts,
+    proposals,
+  } = sources
+  const { production } = facts
   const problems: Problem[] = []
-  const isRecorded = flags.replay !== undefined || flags.speed !== undefined
-  const isForProduction = flags.objective === undefined && (production?.inputs.length ?? 0) > 0
-  const stated = gather(problems, () => parseObjective(flags.objective ?? (isRecorded ? 'p99' : 'throughput')))
-  const constraints = [NO_ERRORS, ...(flags.slo ?? [])].flatMap(
-    (text) => gather(problems, () => parseThreshold(text, '--slo')) ?? [],
-  )
-  const budget = gather(problems, () =>
-    parseBudget(flags.budget ?? resumed?.defaultBudget ?? BUDGET_DEFAULT, production !== null),
-  )
-  const ofRelease = { ...flags, production, ...keptRelease(resumed) }
-  const target = gather(problems, () => targetRelease(flags.zookeeperVersion, installedFor(ofRelease, file), file))
-  const release = target?.release ?? null
-  const tolerate = gather(problems, () => parseCount(flags.tolerate ?? '0', { where: '--tolerate', min: 0, max: 127 }))
-  const averageWrites = production?.writesPerSecond?.value ?? gather(problems, () => averageWritesOf(flags))
-  const tree =
-    treeIn(production) ?? (flags.tree === undefined ? null : gather(problems, () => parseTree(flags.tree ?? '')))
-  const start =
-    file === null || release === null ? null : startOf(flags.config ?? '', file.text.reveal(), release, resumed)
-  const safe =
-    file === null || release === null || start === null
-      ? null
-      : safeStart(start, fixedStart(file.file, file.text.reveal(), release))
-  const seeded = { ...ofRelease, ...(seed === null ? {} : { seed: String(seed) }) }
+  const { stated, constraints, budget, tolerate } = goalsOf(sources, problems)
+  const file = flags.config === undefined ? null : readStart(flags.config)
+  const start = file && startOf(file, releaseIn(facts), resumed)
+  const measured = file && start && measuredServer(file, start, resumed)
+  const seeded = {
+    ...flags,
+    production,
+    ...keptRelease(resumed),
+    ...(resumed === null ? {} : { seed: String(resumed.seed) }),
+  }
   const javaEnv = file !== null && flags.engine === 'apache' && (resumed === null || resumed.heapBytes !== undefined)
-  const measured = file === null || start === null ? null : measuredServer(file, start, resumed)
   const read = readPlan({ ...withFirstLogDir(seeded), javaEnv }, problems, measured)
   if (flags.servers !== undefined && hasServerLines(read)) problems.push(SERVERS_IN_FILE)
-  const host = resumed?.host ?? machine ?? hostNow(flags, start?.text ?? null)
   if (stated !== null) gather(problems, () => checkObjective(stated, read))
-  const quick = calculated(sources, read, problems)
-  const usualMs = read.load.kind === 'replay' ? replayTrialMs(read.load, read.durationMs) : DURATION_DEFAULT_MS
-  const timed = { ...read, ...(flags.duration === undefined ? { durationMs: usualMs } : {}) }
-  const plan = withStartingJvm(warmedUp(withCalculatedHeap(timed, quick, flags), flags, resumed), host, resumed)
-  const objective = isForProduction && !isRecorded ? productionObjective(plan) : stated
+  const host = resumed?.host ?? machine ?? hostNow(flags, start?.text ?? null)
+  const plan = trialPlan(read, host, sources)
   const checkLosses = (other: Plan): void => checkTolerance(other, tolerate ?? 0)
   gather(problems, () => checkLosses(plan))
   const asked = choicesOf(plan, seeded, measured, problems)
   const { choices, dropped } = gather(problems, () => tolerableChoices(plan, asked, checkLosses)) ?? NO_CHOICES
   refuseFlags(plan.engine, { '--fresh-jvm': flags.freshJvm }, problems)
-  const whole =
-    release === null
-      ? null
-      : gather(problems, () => {
-          const keptJvm = keptJvmOptions(plan, file?.jvm ?? null, flags.knobs ?? [])
-          const options = {
-            ...spaceOptionsOf(flags, release, choices),
-            pins: usablePins(flags),
-            memoryBytes: host.memoryBytes,
-            keptJvm,
-            ...resumed?.spaceOptions(plan),
-          }
-          return searchSpaceOf(plan, options, host.cores)
-        })
+  const whole = gather(problems, () => wholeSpace(plan, choices, host, sources))
   throwProblems(problems)
-  if (objective === null || budget === null || target === null || whole === null) {
-    throw new TypeError('there are no errors, so all parts of the task exist')
-  }
+  assert(stated !== null && budget !== null && whole !== null, 'there are no errors, so all parts of the task exist')
+  const isForProduction = flags.objective === undefined && (production?.inputs.length ?? 0) > 0
+  const objective = isForProduction && !isRecorded(flags) ? productionObjective(plan) : stated
   const promising = resumed?.promising ?? [...otherSizes(choices), ...promisingChanges(plan)]
   const { space, ...conditions } = conditionsOf(whole, plan, { flags, resumed, cores: host.cores, promising })
-  const server = file === null || safe === null ? null : { ...file, text: new Secret(safe.text) }
   const pinned = fittedHere(pinnedPlan(plan, space.pinned), mostServers(plan, choices))
   const task: RecommendTask = {
+    facts,
+    proposals,
     plan: { ...pinned, load: trialLoad(plan, objective, constraints), repeats: 1 },
     space,
     objective,
@@ -160,51 +132,82 @@ export function taskOf(sources: SearchSources, machine: RecommendTask['host'] | 
     isForProduction,
     hasAskedKnobs:
       [flags.knobs, flags.search, flags.allowUnsafe].some((flag) => flag !== undefined) || choices.length > 0,
-    ...(quick === null ? {} : { quick }),
-    accepted: acceptedNames(flags.accept),
     seed: plan.seed,
-    line: lineOf(withoutSecrets(flags), plan.seed),
-    zookeeperVersion: target.version,
-    mends: (safe?.fixes ?? []).map((fix) => ({
-      ...fix,
-      line: lineInFile(file, fix.line),
-      why: whyInFile(file, fix, release),
-    })),
-    startFile: flags.config ?? null,
-    server,
-    pinned: pinnedChanges(flags, plan, server),
-    statedTree: tree,
+    pinned: pinnedChanges(flags, plan, facts.server),
+    statedTree: treeIn(facts.sizing.production),
     host,
-    tolerate: flags.tolerate === undefined ? null : tolerate,
-    averageWrites,
+    tolerate,
+    averageWrites: facts.sizing.production.writesPerSecond?.value ?? null,
   }
+  const hashes = checkedHashes(sources.request)
+  return { task, hashes, startFixes: start?.fixes ?? [], dropped: dropped.map(({ what }) => what) }
+}
+
+/** The search space depends on the size of the hosts. @param checked the task for this machine, which shows usage errors first */
+export function onHosts(hosts: ConnectedHosts | null, checked: PreparedSearch, sources: SearchSources): PreparedSearch {
+  if (hosts === null) return checked
+  const prepared = taskOf(sources, hostOf(hosts, checked.task.plan))
+  return { ...prepared, task: { ...prepared.task, plan: hosts.planned(prepared.task.plan) } }
+}
+
+/** Null stands for a wrong value. */
+interface Goals extends Pick<RecommendTask, 'constraints' | 'tolerate'> {
+  readonly stated: Objective | null
+  readonly budget: Budget | null
+}
+
+function goalsOf({ request: { flags, resumed }, facts }: SearchSources, problems: Problem[]): Goals {
+  const budget = flags.budget ?? resumed?.defaultBudget ?? BUDGET_DEFAULT
   return {
-    task,
-    startText: safe?.text ?? null,
-    startFixes: start?.fixes ?? [],
-    dropped: dropped.map(({ what }) => what),
+    stated: gather(problems, () => parseObjective(flags.objective ?? (isRecorded(flags) ? 'p99' : 'throughput'))),
+    constraints: [NO_ERRORS, ...(flags.slo ?? [])].flatMap(
+      (text) => gather(problems, () => parseThreshold(text, '--slo')) ?? [],
+    ),
+    budget: gather(problems, () => parseBudget(budget, facts.production !== null)),
+    tolerate: facts.sizing.recommended.tolerate,
   }
 }
 
-/** Null without facts of production. `--heap` is the heap of the test servers here. */
-function calculated({ flags, production, deployment }: SearchSources, plan: Plan, problems: Problem[]): Sizing | null {
-  const { memory, volume, tolerate } = flags
-  if (production === null && (memory ?? volume) === undefined) return null
-  const facts = production ?? UNKNOWN_PRODUCTION
-  const stated = {
-    ...statedSizes(
-      { ...(memory && { memory }), ...(volume && { volume }), ...(tolerate && { tolerate }) },
-      deployment,
-      problems,
-    ),
-    ...(deployment === null ? { voters: plan.voters } : {}),
+function isRecorded({ replay, speed }: RecommendFlags): boolean {
+  return replay !== undefined || speed !== undefined
+}
+
+function releaseIn({ zookeeperVersion }: RecommendFacts): Release {
+  return releaseOfVersion(zookeeperVersion) ?? RELEASE_DEFAULT
+}
+
+/** With the duration, the warm-up and the JVM of a trial. */
+function trialPlan(read: Plan, host: RecommendingHost, { request: { flags, resumed }, facts }: SearchSources): Plan {
+  const usualMs = read.load.kind === 'replay' ? replayTrialMs(read.load, read.durationMs) : DURATION_DEFAULT_MS
+  const timed = { ...read, ...(flags.duration === undefined ? { durationMs: usualMs } : {}) }
+  return withStartingJvm(warmedUp(withCalculatedHeap(timed, facts, flags), flags, resumed), host, resumed)
+}
+
+function wholeSpace(
+  plan: Plan,
+  choices: readonly PlanChoice[],
+  host: RecommendingHost,
+  { request: { flags, resumed }, facts }: SearchSources,
+): SearchSpace {
+  const options = {
+    ...spaceOptionsOf(flags, releaseIn(facts), choices),
+    pins: usablePins(flags),
+    memoryBytes: host.memoryBytes,
+    keptJvm: keptJvmOptions(plan, facts.server?.jvm ?? null, flags.knobs ?? []),
+    ...resumed?.spaceOptions(plan),
   }
-  return sizingOf(facts, provisionOf(deployment, facts, stated), acceptedNames(flags.accept))
+  return searchSpaceOf(plan, options, host.cores)
+}
+
+/** The user's server with the automatic fixes, as the trials run it. */
+function measuredServer(file: StartingServer, { text }: FixedStart, resumed: SavedSearch | null): StartingServer {
+  const server = { ...file, text: new Secret(text) }
+  return resumed === null ? server : { ...server, forRun: resumed.settingsOf(server) }
 }
 
 /** With a heap that is too small for the data, no trial would show anything else. */
-function withCalculatedHeap(plan: Plan, quick: Sizing | null, flags: RecommendFlags): Plan {
-  const heap = quick?.sizes.find(({ key }) => key === 'jvm.heapMiB')
+function withCalculatedHeap(plan: Plan, { sizing, production }: RecommendFacts, flags: RecommendFlags): Plan {
+  const heap = production && sizing.sizes.find(({ key }) => key === 'jvm.heapMiB')
   const isRaised = heap?.verdict === 'too-small' && heap.calculated !== null && flags.heap === undefined
   return isRaised && plan.apache?.javaEnv !== undefined
     ? withJvmOption(plan, 'jvm.heapMiB', String(heap.calculated))
@@ -227,13 +230,14 @@ function mostServers({ voters, observers }: Plan, choices: readonly PlanChoice[]
  *
  * @throws ZktuneError UsageConflict if `--accept` names something that cannot become an offer
  */
-export function withKnownChanges(task: RecommendTask, { flags, resumed }: SearchSources): RecommendTask {
-  const { plan, host, space, server, quick, accepted = [] } = task
-  const release = releaseOfVersion(task.zookeeperVersion) ?? RELEASE_DEFAULT
+export function withKnownChanges(task: RecommendTask, { flags, resumed }: RecommendRequest): RecommendTask {
+  const { plan, host, space, facts, proposals } = task
+  const { server, accepted } = facts
+  const release = releaseIn(facts)
   const syncMs = Math.max(plan.hardware?.disk?.syncMs ?? 0, ...host.disks.slice(0, 1).map(syncMsOf))
   const pinned = space.pinned.map(({ key }) => key)
   const known = resumed?.known ?? fittingChanges(plan, { release, server, knobs: flags.knobs ?? null, pinned, syncMs })
-  const names = [...known, ...(quick?.offers ?? [])].map(({ name }) => name)
+  const names = [...known, ...proposals.filter(({ price }) => price !== null)].map(({ name }) => name)
   const unknown = accepted.find((name) => name !== SEARCH_OFFER && !names.includes(name))
   if (unknown === undefined) return { ...task, known }
   throw new ZktuneError('UsageConflict', {
@@ -241,43 +245,6 @@ export function withKnownChanges(task: RecommendTask, { flags, resumed }: Search
     what: `"${unknown}" is no offer for these servers`,
     mend: names.length === 0 ? 'Remove the flag.' : `Use one of: ${names.join(', ')}.`,
   })
-}
-
-/** A message can name a second line, which has another number in the user's file. */
-function whyInFile(file: StartingServer | null, { rule, key, line, why }: AppliedFix, release: Release | null): string {
-  const findings = file?.made === undefined ? [] : lint([file], release ?? undefined)
-  const isSame = (each: LintFinding): boolean =>
-    each.rule === rule && each.key === key && each.line === lineInFile(file, line)
-  return findings.find(isSame)?.message ?? why
-}
-
-/** The line in the user's file, for a zoo.cfg that is made of another file. */
-function lineInFile(file: StartingServer | null, line: number): number {
-  return file?.made?.lines.reveal()[line - 1]?.place.line ?? line
-}
-
-/** The starting file with the automatic fixes; those of a resumed search are the ones that it began with. */
-function startOf(file: string, text: string, release: Release, resumed: SavedSearch | null): FixedStart {
-  const start = resumed?.fixedStart ?? fixedStart(file, text, release, resumed?.fixedRules)
-  if ((resumed?.fixes ?? start.fixes).map(outcomeOf).join() !== start.fixes.map(outcomeOf).join())
-    throw otherStart(file)
-  return start
-}
-
-/** The user's server with the automatic fixes, as the trials run it. */
-function measuredServer(file: StartingServer, { text }: FixedStart, resumed: SavedSearch | null): StartingServer {
-  const server = { ...file, text: new Secret(text) }
-  return resumed === null ? server : { ...server, forRun: resumed.settingsOf(server) }
-}
-
-/** The start for the recommended files. An earlier release also applied fixes that can lose data, such as another dataDir. */
-function safeStart(measured: FixedStart, present: FixedStart): FixedStart {
-  const safe = present.fixes.map(outcomeOf)
-  return measured.fixes.every((fix) => safe.includes(outcomeOf(fix))) ? measured : present
-}
-
-function outcomeOf({ key, line, to }: AppliedFix): string {
-  return JSON.stringify([key, line, to])
 }
 
 export function decisionsOf({
@@ -309,23 +276,13 @@ function warmedUp(plan: Plan, { warmup }: RecommendFlags, resumed: SavedSearch |
   return { ...plan, ...resumed.warmup }
 }
 
-function treeIn(production: Production | null): RecommendTask['statedTree'] {
-  const valueBytes = production && meanValueBytes(production)
-  return production?.znodes === undefined || valueBytes === null
-    ? null
-    : { znodes: production.znodes.value, valueBytes }
-}
-
-export function otherStart(file: string): ZktuneError {
-  return new ZktuneError('UsageConflict', {
-    where: file,
-    what: 'the file has changed since the search began',
-    mend: 'Restore the file, or start a new search with another --output folder.',
-  })
+function treeIn(production: Production): RecommendTask['statedTree'] {
+  const valueBytes = meanValueBytes(production)
+  return production.znodes === undefined || valueBytes === null ? null : { znodes: production.znodes.value, valueBytes }
 }
 
 /** A resumed search stays on its release, also when the user has installed another one since. */
-function keptRelease(resumed: SavedSearch | null): Pick<PlanSource, 'wantedRelease'> {
+export function keptRelease(resumed: SavedSearch | null): Pick<PlanSource, 'wantedRelease'> {
   if (resumed === null) return {}
   const version = resumed.cachedRelease
   return { wantedRelease: version === undefined ? null : { version, by: 'argument', where: '--resume' } }

@@ -1,7 +1,7 @@
 /** The JVM of a search on Apache ZooKeeper starts from the heap and the collector of the user's servers. */
 import { sizeText } from '../../base/text/numbers.ts'
 import type { Plan } from '../../config/profile/plan.ts'
-import type { RecommendingHost } from '../../tools/recommend/recommendation.ts'
+import type { RecommendingHost } from '../../tools/recommend/evidence.ts'
 import { largestHeapMiB, startingJvm } from '../../tools/recommend/space/jvm-knobs.ts'
 import type { SavedSearch } from './saved-search.ts'
 

@@ -5,7 +5,7 @@ import { FAILOVER_METRIC } from '../../harness/measure/metric.ts'
 import type { Measured } from '../../tools/recommend/final-measurements.ts'
 import type { CarriedLoad, SaturationSweep } from '../../tools/recommend/capacity.ts'
 import { latencyText, percent, rounded, sizeText } from '../../base/text/numbers.ts'
-import type { Recommendation } from '../../tools/recommend/recommendation.ts'
+import type { MeasuredRecommendation } from '../../tools/recommend/recommendation.ts'
 import { saturationChart } from './recommend-charts.ts'
 import { list, paragraph, right, table, type Document } from '../document/document.ts'
 import { code, joined } from '../document/text.ts'
@@ -15,7 +15,7 @@ const NO_LOSSES =
   'The capacity after the loss of servers is left out: with fewer servers on one small machine, each gets more CPU time.'
 
 /** Uses the trials of the recommended configuration and the measurements after the search. */
-export function capacitySection(recommendation: Recommendation): Document {
+export function capacitySection(recommendation: MeasuredRecommendation): Document {
   const { recommendedPlan, tuning, constraints, afterwards, host, averageWrites } = recommendation
   const own = recommendedTrials(recommendation)
   const figure = (name: string): number | null => meanOf(own, name)
@@ -55,13 +55,13 @@ export function capacitySection(recommendation: Recommendation): Document {
 }
 
 /** The load of the trials: without it, the figure says nothing. */
-function loadText({ load, workload: { sessions, inFlight } }: Recommendation['recommendedPlan']): string {
+function loadText({ load, workload: { sessions, inFlight } }: MeasuredRecommendation['recommendedPlan']): string {
   if (load.kind === 'replay') return 'as in the recording'
   if (load.kind === 'open') return `at the requested rate of ${rounded(load.ratePerSecond)}/s`
   return `with ${sessions * inFlight} requests in flight`
 }
 
-function latencyLoadText({ load }: Recommendation['recommendedPlan']): string {
+function latencyLoadText({ load }: MeasuredRecommendation['recommendedPlan']): string {
   if (load.kind === 'capacity') return ` at ${load.percents[0] ?? 0} % of this rate`
   return load.kind === 'closed' ? ' at full load' : ''
 }
@@ -92,12 +92,12 @@ function lossesTable(losses: Measured<readonly CarriedLoad[]>): Document {
   ]
 }
 
-function saturation(sweep: Measured<SaturationSweep>, { hosts }: Recommendation['recommendedPlan']): Document {
+function saturation(sweep: Measured<SaturationSweep>, { hosts }: MeasuredRecommendation['recommendedPlan']): Document {
   if (sweep.kind === 'not-measured') return paragraph(`The saturation point was not measured: ${sweep.why}.`)
   return saturationChart(sweep.value, hosts === undefined)
 }
 
-export function scalabilityLaw({ afterwards }: Recommendation): Document {
+export function scalabilityLaw({ afterwards }: MeasuredRecommendation): Document {
   if (afterwards?.knee.kind !== 'measured') return null
   const { law } = afterwards.knee.value
   const lawText =

@@ -6,7 +6,8 @@ import type { Plan } from '../../config/profile/plan.ts'
 import { metricName } from '../../harness/measure/metric.ts'
 import { ACCEPT_FLAG } from '../../config/deployment/offer.ts'
 import { endingOf } from '../../tools/recommend/ending.ts'
-import type { Recommendation } from '../../tools/recommend/recommendation.ts'
+import { offersIn } from '../../tools/recommend/proposal.ts'
+import type { MeasuredRecommendation } from '../../tools/recommend/recommendation.ts'
 import type { Objective } from '../../tools/recommend/objective.ts'
 
 /** The comparison on Apache ZooKeeper that checks a recommendation, with the profiles and the load of its search. */
@@ -30,13 +31,13 @@ export function checkCommand(plan: Plan, startFile: string, recommendedFile: str
 }
 
 /** Writes the files with one more offer. It runs no trial. */
-export function acceptCommand(recommendation: Recommendation, folder: string, name: string): string {
+export function acceptCommand(recommendation: MeasuredRecommendation, folder: string, name: string): string {
   const names = [...acceptedOffers(recommendation), name]
   return commandLine('zktune recommend', [], { '--resume': folder, [ACCEPT_FLAG]: names })
 }
 
 /** Null if nothing is left to do. */
-export function continueCommand(recommendation: Recommendation, folder: string): string | null {
+export function continueCommand(recommendation: MeasuredRecommendation, folder: string): string | null {
   const { kind, unfinished } = endingOf(recommendation)
   if (kind === 'failed' || unfinished.length === 0 || recommendation.nextBudget === undefined) return null
   return commandLine('zktune recommend', [], {
@@ -46,8 +47,8 @@ export function continueCommand(recommendation: Recommendation, folder: string):
   })
 }
 
-function acceptedOffers({ offers = [] }: Recommendation): readonly string[] {
-  return offers.flatMap(({ name, isAccepted }) => (isAccepted ? [name] : []))
+function acceptedOffers(recommendation: MeasuredRecommendation): readonly string[] {
+  return offersIn(recommendation).flatMap(({ name, isAccepted }) => (isAccepted ? [name] : []))
 }
 
 /** The rehearsal on Apache ZooKeeper of a change between two configurations. */

@@ -2,7 +2,7 @@
 import { counted } from '../../base/text/numbers.ts'
 import { priceText, type KnownResult } from '../../tools/recommend/known/known-result.ts'
 import { effectText } from '../../tools/recommend/known/metric-effect.ts'
-import type { Recommendation } from '../../tools/recommend/recommendation.ts'
+import type { MeasuredRecommendation } from '../../tools/recommend/recommendation.ts'
 import { table, type Document } from '../document/document.ts'
 import { code, joined } from '../document/text.ts'
 
@@ -14,15 +14,17 @@ const OUTCOMES: Readonly<Record<KnownResult['outcome'], string>> = {
   'not-measured': 'not measured',
 }
 
-export function knownTable({ known }: Recommendation): Document {
+export function knownTable({ known, proposals }: MeasuredRecommendation): Document {
   const rows = (known?.results ?? []).map((result) => {
     const { change, outcome, benefit, effects, why } = result
     const gains = effects.filter(({ verdict }) => verdict === 'better').map(effectText)
+    const objection = proposals.find(({ name }) => name === change.name)?.objection ?? null
+    const verdict = objection === null ? OUTCOMES[outcome] : `confirmed, but ${objection}`
     return [
       [change.name, ': ', joined(change.changes.map(({ key, to }) => code(`${key}=${to}`)))],
       benefit === null ? '-' : [`${effectText(benefit)} in ${counted(benefit.pairs, 'pair')}`, ...gains].join('; '),
       priceText(result),
-      why === undefined ? OUTCOMES[outcome] : `${OUTCOMES[outcome]}: ${why}`,
+      why === undefined ? verdict : `${verdict}: ${why}`,
     ]
   })
   return table(['change', 'effect', 'price', 'result'], rows)

@@ -4,6 +4,7 @@ import type { LintFinding } from '../../config/lint/lint-rule.ts'
 import { releaseOfVersion } from '../../config/catalogue/release.ts'
 import { counted } from '../../base/text/numbers.ts'
 import type { Recommendation } from '../../tools/recommend/recommendation.ts'
+import { code, strong, words, type Text } from '../document/text.ts'
 
 /** Errors and warnings that remain in the recommended file. A search does not find them, because most do not change the speed. */
 export function openFindings(
@@ -23,5 +24,9 @@ export function openFindingsText(findings: readonly LintFinding[]): string {
   })
   return parts.length === 0
     ? ''
-    : `Lint reports ${parts.join(' and ')} in the recommended files, which the search does not fix.`
+    : `Lint reports ${parts.join(' and ')} in the recommended files, which zktune does not fix by itself.`
+}
+
+export function findingText({ severity, file, line: at, message, mend, rule }: LintFinding): Text {
+  return words`${strong(severity)}, ${file.replace(/^.*[\\/]/, '')}:${String(at)}: ${message} (${code(rule)}). Fix: ${mend}`
 }

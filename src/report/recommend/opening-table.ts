@@ -8,8 +8,8 @@ import { hasLoad } from '../../tools/recommend/checked-load.ts'
 import { meanOf, recommendedTrials } from '../../tools/recommend/headroom.ts'
 import { priceText, type KnownResult } from '../../tools/recommend/known/known-result.ts'
 import { valueText, type MetricEffect } from '../../tools/recommend/known/metric-effect.ts'
-import { listedChanges } from '../../tools/recommend/listed-changes.ts'
-import { keptChanges, type Recommendation } from '../../tools/recommend/recommendation.ts'
+import { listedChanges, offersIn } from '../../tools/recommend/proposal.ts'
+import { keptChanges, type MeasuredRecommendation } from '../../tools/recommend/recommendation.ts'
 import { tradesOf } from '../../tools/recommend/space/search-space.ts'
 import { group, paragraph, table, type Document } from '../document/document.ts'
 import { confirmedFigures } from './confirmed-figures.ts'
@@ -19,7 +19,7 @@ type Row = readonly [what: string, today: string, recommended: string, price: st
 const NOT_MEASURED = 'not measured'
 const SAME = 'same'
 
-export function openingTable(recommendation: Recommendation): Document {
+export function openingTable(recommendation: MeasuredRecommendation): Document {
   const { tuning, plan } = recommendation
   if (tuning.verdict.kind === 'nothing-works') return null
   const rows = (topic: string, metrics: readonly string[], calculated: readonly Row[] = []): readonly Row[] => {
@@ -49,8 +49,9 @@ export function openingTable(recommendation: Recommendation): Document {
 }
 
 /** The metric, and one more row for each open offer that improves it. */
-function measuredRows(metric: string, recommendation: Recommendation): readonly Row[] {
-  const { known, offers = [] } = recommendation
+function measuredRows(metric: string, recommendation: MeasuredRecommendation): readonly Row[] {
+  const { known } = recommendation
+  const offers = offersIn(recommendation)
   const today = known?.today[metric] ?? searchedFigures(metric, recommendation)?.today
   const listed = listedChanges(recommendation)
   const affected = (known?.results ?? []).flatMap((result) => {
@@ -89,7 +90,7 @@ function effectOn(metric: string, { benefit, effects }: KnownResult): MetricEffe
 
 function searchedFigures(
   metric: string,
-  recommendation: Recommendation,
+  recommendation: MeasuredRecommendation,
 ): { readonly today: number | null; readonly recommended: number | null } | null {
   const { plan, headroom } = recommendation
   if (metric === 'all.opsPerSecond' && !hasLoad(plan, 'full')) {
@@ -101,11 +102,11 @@ function searchedFigures(
   return { today: start, recommended: candidate ?? meanOf(recommendedTrials(recommendation), name) }
 }
 
-function isObjective(metric: string, { objective }: Recommendation): boolean {
+function isObjective(metric: string, { objective }: MeasuredRecommendation): boolean {
   return metric === metricName(objective.metric)
 }
 
-function loadOf(metric: string, recommendation: Recommendation): string {
+function loadOf(metric: string, recommendation: MeasuredRecommendation): string {
   const { known, plan } = recommendation
   if (!/\.(p\d+|mean|max)$/.test(metric)) return ''
   const isOfSearch = known?.today[metric] === undefined || keptChanges(recommendation).length > 0
@@ -114,13 +115,13 @@ function loadOf(metric: string, recommendation: Recommendation): string {
   return hasLoad(plan, 'full') ? ' at full load' : ' at the given rate'
 }
 
-function heapRows({ quick, withdrawn }: Recommendation): readonly Row[] {
+function heapRows(recommendation: MeasuredRecommendation): readonly Row[] {
   const key = 'jvm.heapMiB'
-  const today = quick?.sizes.find((size) => size.key === key)?.today ?? null
-  const textOf = (mebibytes: number | string): string => sizeText(Number(mebibytes) * MIB)
-  const change = withdrawn === undefined ? quick?.changes.find((each) => each.key === key) : undefined
-  if (quick === undefined || (today === null && change === undefined)) return []
-  const offered = quick.offers.flatMap(({ name, isAccepted, changes }): readonly Row[] => {
+  const { today = null, calculated = null } = recommendation.sizing?.sizes.find((size) => size.key === key) ?? {}
+  const textOf = (mebibytes: number | string | null): string => sizeText(Number(mebibytes) * MIB)
+  const change = listedChanges(recommendation).find((each) => each.key === key)
+  if (calculated === null || (today === null && change === undefined)) return []
+  const offered = offersIn(recommendation).flatMap(({ name, isAccepted, changes }): readonly Row[] => {
     const to = changes.find((each) => each.key === key)?.to
     return isAccepted || to === undefined ? [] : [[`${ACCEPT_FLAG} ${name}`, '', textOf(to), 'less room for growth']]
   })
@@ -130,7 +131,7 @@ function heapRows({ quick, withdrawn }: Recommendation): readonly Row[] {
   return [['heap, calculated', today === null ? 'unknown' : textOf(today), ...cells], ...offered]
 }
 
-function conditionsText({ plan, known, tuning }: Recommendation): string {
+function conditionsText({ plan, known, tuning }: MeasuredRecommendation): string {
   if ((known?.trials ?? 0) + tuning.records.length === 0) return ''
   const engine =
     plan.engine === 'apache'

@@ -1,5 +1,5 @@
 /** The evidence of a recommendation: the effect of each change, the search, and the saturation point. */
-import { gainText, keptChanges, type Recommendation } from '../../tools/recommend/recommendation.ts'
+import { gainText, keptChanges, type MeasuredRecommendation } from '../../tools/recommend/recommendation.ts'
 import type { ChangeVerdict } from '../../tools/recommend/tuning/tuning-result.ts'
 import { changedKeys } from '../../tools/recommend/space/configuration-space.ts'
 import { objectiveText } from './confirmed-figures.ts'
@@ -23,12 +23,12 @@ const SIDES = {
   other: { look: 'series-2', name: 'other candidates' },
 } as const
 
-export function evidence(recommendation: Recommendation): Document {
+export function evidence(recommendation: MeasuredRecommendation): Document {
   const kept = keptChanges(recommendation)
   return [effectChart(recommendation, kept), searchChart(recommendation), importanceChart(recommendation, kept)]
 }
 
-function effectChart({ tuning }: Recommendation, kept: readonly ChangeVerdict[]): Document {
+function effectChart({ tuning }: MeasuredRecommendation, kept: readonly ChangeVerdict[]): Document {
   const measured = tuning.changes.flatMap((change) =>
     change.effect === null ? [] : [{ ...change, effect: change.effect }],
   )
@@ -64,7 +64,7 @@ const AXIS_UNITS: Record<MetricUnit, { readonly label: string; readonly divisor:
   'ops/s': { label: ' (ops/s)', divisor: 1 },
 }
 
-function searchChart({ tuning, objective }: Recommendation): Document {
+function searchChart({ tuning, objective }: MeasuredRecommendation): Document {
   const name = metricName(objective.metric)
   const isRate = objective.metric.figure === 'opsPerSecond'
   const trials = tuning.records.flatMap((record) => {
@@ -105,7 +105,7 @@ function searchChart({ tuning, objective }: Recommendation): Document {
 }
 
 /** Only for changes with a confirmed gain: the model can also see influence in settings whose measured effect is none. */
-function importanceChart({ tuning }: Recommendation, kept: readonly ChangeVerdict[]): Document {
+function importanceChart({ tuning }: MeasuredRecommendation, kept: readonly ChangeVerdict[]): Document {
   const shares = tuning.importance.filter(({ key }) => kept.some((change) => change.key === key))
   const [first] = shares
   if (first === undefined) return null

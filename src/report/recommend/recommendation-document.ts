@@ -1,381 +1,159 @@
-/** A recommendation: the changes, their measured effects, risks and open questions. */
-import { durationText } from '../../base/kernel/duration-text.ts'
-import { commandLine } from '../../base/text/command-line.ts'
-import { counted, dateText, rateText, sizeText } from '../../base/text/numbers.ts'
-import { findKnob, SEARCH_KNOBS } from '../../config/catalogue/catalogue.ts'
-import type { Deployment } from '../../config/deployment/deployment.ts'
-import type { LintFinding } from '../../config/lint/lint-rule.ts'
-import { hasJvmOption, isJvmKey, jvmOptionOf } from '../../config/profile/jvm-options.ts'
-import { settingOrigin } from '../../config/profile/origin.ts'
-import type { Plan } from '../../config/profile/plan.ts'
-import { hideSecrets } from '../../config/zoocfg/secrets.ts'
-import { metricName, metricWords } from '../../harness/measure/metric.ts'
-import { diskText } from '../../tools/recommend/disk-text.ts'
-import { effectsAtLoads, listedChanges } from '../../tools/recommend/listed-changes.ts'
-import { jvmValueOf } from '../../tools/recommend/read-back.ts'
-import {
-  confirmingServers,
-  gainText,
-  isUntested,
-  keptChanges,
-  type DerivedSetting,
-  type ListedChange,
-  type Recommendation,
-} from '../../tools/recommend/recommendation.ts'
-import { changedKeys } from '../../tools/recommend/space/configuration-space.ts'
-import { dependsOnCores, sharesCores } from '../../tools/recommend/space/held-knobs.ts'
-import { CHOICE_TRADES } from '../../tools/recommend/space/plan-choice.ts'
-import { apacheNote, tradesOf } from '../../tools/recommend/space/search-space.ts'
-import { isHarm } from '../../tools/recommend/transfer-checks.ts'
-import type { LoggedTrial } from '../../tools/recommend/trial-log.ts'
-import type { ChangeVerdict } from '../../tools/recommend/tuning/tuning-result.ts'
-import { ranApacheFileOnBuiltin } from '../bench/next-command.ts'
-import { hardwareNote } from '../config/hardware-profile.ts'
+/** The one document of a recommendation. The answer comes first, and no file with a secret is part of it. */
+import { dateText } from '../../base/text/numbers.ts'
+import { endingOf } from '../../tools/recommend/ending.ts'
+import { offersIn } from '../../tools/recommend/proposal.ts'
+import { isMeasured, type Recommendation } from '../../tools/recommend/recommendation.ts'
 import { releaseNoticeDocument } from '../config/release-document.ts'
 import {
   commandAfter,
   commands,
-  folded,
   group,
   inDepth,
-  line,
   list,
-  listing,
   paragraph,
   section,
-  table,
-  tiles,
-  titled,
   type Document,
 } from '../document/document.ts'
-import { code, joined, strong, words, type Text } from '../document/text.ts'
-import { capacitySection, scalabilityLaw } from './capacity-section.ts'
-import { acceptCommand, checkCommand, continueCommand } from './check-command.ts'
-import { DIFF_FILE, shownDiff } from './files/changes-diff.ts'
+import { code } from '../document/text.ts'
+import { changesSection, diffBlocks, rejectedTable } from './change-tables.ts'
+import { acceptCommand } from './check-command.ts'
 import type { RecommendedDeployment } from './files/recommended-deployment.ts'
-import { freshZooCfg } from './files/zoo-cfg-file.ts'
-import { knownTable } from './known-section.ts'
 import { offersSection } from './offers-section.ts'
-import { openFindings, openFindingsText } from './open-findings.ts'
-import { openingTable } from './opening-table.ts'
-import { sizingSection } from './sizing/sizing-section.ts'
-import { evidence } from './recommend-charts.ts'
-import { recoverySection } from './recovery-section.ts'
+import { findingText, openFindings, openFindingsText } from './open-findings.ts'
+import { changeSetOf, rolloutSteps, wayBackSteps, type Destination } from './rollout-section.ts'
+import { afterRunning, runningSections, runningSummary } from './running-section.ts'
+import { sizingHeadline, sizingSection } from './sizing/sizing-section.ts'
 import {
-  openRehearsal,
-  patchCommand,
-  rehearsalText,
-  rolloutRisks,
-  rolloutSection,
-  wayBackSection,
-  type Destination,
-} from './rollout-section.ts'
-import { securityPrices, securitySection } from './security-section.ts'
-import { sizeChoiceText } from './size-text.ts'
-import { sharedCoresRows, transferParagraphs } from './transfer-text.ts'
-import { answerText, endingText, recommendationTiles, verdictText } from './verdict-text.ts'
+  afterSearch,
+  putBackTable,
+  sideFindings,
+  trialConditions,
+  trialEvidence,
+  trialMethod,
+  trialRisks,
+  trialSubject,
+  trialSummary,
+} from './trial-sections.ts'
+import { beforeRestart, troubleHeadline, troubleSection } from './trouble-section.ts'
+import { answerText } from './verdict-text.ts'
 
-/** Source: pkg/zk/generators.go of pravega/zookeeper-operator. */
-const PRAVEGA = words`There is no file for the Pravega operator. It adds ${code('skipACL=yes')} and its own list of four-letter words, so its servers would differ from the measured ones. Use the StatefulSet or the Stackable operator.`
-
-interface RecommendedFiles {
+interface RecommendationOutput {
   /** The files in its folder, each with its purpose. */
   readonly files: readonly { readonly name: string; readonly about: string }[]
   /** Null without a file of the user, and when no configuration works. */
   readonly changed: RecommendedDeployment | null
   readonly destination: Destination
+  readonly next: NextCommands
 }
 
-/** The answer comes first. No file with a secret is part of it. */
+export interface NextCommands {
+  /** Writes the files with one more offer. */
+  readonly accept: (name: string) => string
+  /** Reads the same inputs. */
+  readonly doctor: string
+  /** The same question with trials on Apache ZooKeeper; null if they cannot run here. */
+  readonly onApache: string | null
+}
+
+/** The content of RECOMMENDATION.md, of report.html and of the terminal. */
 export function recommendationDocument(
   recommendation: Recommendation,
-  { files, changed, destination }: RecommendedFiles,
+  { files, changed, destination, next }: RecommendationOutput,
 ): Document {
-  const { plan, startFile, afterwards, tuning, quick } = recommendation
+  const { running, releases } = recommendation
+  const measured = isMeasured(recommendation) ? recommendation : null
   const findings = changed === null ? [] : openFindings(recommendation, changed.after)
-  const further = continueCommand(recommendation, destination.folder)
-  const isFresh = startFile === null && tuning.verdict.kind !== 'nothing-works'
-  return [
-    recommendationTitle(recommendation),
-    openingTable(recommendation),
-    inDepth(tiles(recommendationTiles(recommendation), null)),
-    group(
-      [
-        verdictText(recommendation),
-        sizeChoiceText(recommendation),
-        endingText(recommendation),
-        rehearsalText(recommendation),
-        openFindingsText(findings),
-      ].map((text) => paragraph(text)),
-    ),
-    transferParagraphs(recommendation),
-    further === null ? null : inDepth(titled('Continue with a larger budget', commands(further))),
-    hardwareNote(plan, recommendation.host.disks),
-    offersSection(recommendation.offers ?? [], (name) => acceptCommand(recommendation, destination.folder, name)),
-    section('Known bugs', (recommendation.releases ?? []).map(releaseNoticeDocument)),
-    inDepth(
-      section('Changes', changesTable(listedChanges(recommendation)) ?? paragraph('Nothing changes.')),
-      section('Diff', changed === null ? null : diff(changed)),
-      section('The new zoo.cfg', isFresh ? listing(hideSecrets(freshZooCfg(recommendation)), 'properties') : null),
-      section('Risks', risks(recommendation, changed)),
-      section('Rollout', changed && rolloutSection(recommendation, changed, destination)),
-      section('The way back', changed && wayBackSection(recommendation, changed, destination)),
-      section('Lint findings', list(findings.map(findingText))),
-      section('Security', changed && securitySection(recommendation, changed.before)),
-      quick === undefined ? null : sizingSection(quick),
-      section('Known changes', knownTable(recommendation)),
-      section('Evidence', evidence(recommendation)),
-      section('Rejected changes', putBackTable(recommendation), withheldTable(recommendation)),
-      section('Capacity', capacitySection(recommendation)),
-      section('Recovery of servers', recoverySection(recommendation)),
-      section(
-        'Method',
-        provenance(recommendation),
-        titled(
-          'Repeat this search',
-          commands(commandLine(recommendation.line, [], { '--output': `${destination.folder}-again` })),
-        ),
-        titled('Check the result', checks(recommendation, destination)),
-      ),
-      section('Files', list(files.map(({ name, about }) => [code(name), `: ${about}`]))),
-      folded(
-        'Side findings',
-        scalabilityLaw(recommendation),
-        securityPrices(afterwards?.security ?? null),
-        paragraph(PRAVEGA),
-      ),
-    ),
-  ]
-}
-
-/**
- * The changes and the next steps, for the terminal.
- *
- * @param searchOnApache the same search with `--engine apache`; null if that cannot run here
- */
-export function afterSearch(
-  recommendation: Recommendation,
-  changed: RecommendedDeployment | null,
-  destination: Destination,
-  searchOnApache: string | null,
-): Document {
-  const { tuning, plan, startFile } = recommendation
-  const { folder, config } = destination
-  const rest =
-    tuning.verdict.kind === 'nothing-works'
-      ? ', and check the starting file with zktune lint'
-      : `. The configuration is ${config ?? `${folder}/zoo.cfg`}`
-  const rows = listedChanges(recommendation).map((change) => {
-    return [...valuesRow(change), changed?.byHand.some(({ key }) => key === change.key) === true ? 'by hand' : 'yes']
-  })
-  const nextCommand = (): string | null => {
-    if (searchOnApache === null || !ranApacheFileOnBuiltin(plan) || startFile === null || config === null) return null
-    return tuning.verdict.kind === 'better'
-      ? checkCommand(plan, startFile, config, recommendation.objective)
-      : searchOnApache
+  const rollout = {
+    ...changeSetOf(recommendation, changed, destination),
+    firstStep: beforeRestart(recommendation, findings),
   }
-  const then = nextCommand()
-  const further = continueCommand(recommendation, folder)
-  const rehearsal = openRehearsal(recommendation, destination)
+  const changes = [
+    changesSection(recommendation),
+    section('Diff', changed && diffBlocks(changed)),
+    measured && trialRisks(measured, changed),
+    section('Rollout', changed && rolloutSteps(rollout, changed)),
+  ]
   return [
-    table(['setting', 'before', 'after', 'in the files'], rows),
-    group(
-      line(`Next: read ${folder}/RECOMMENDATION.md${rest}.`),
-      further === null ? null : commandAfter('Continue:', further),
-      then === null ? null : commandAfter('Then:', then),
-      rehearsal === null ? null : commandAfter('Rehearse:', rehearsal),
-      changed === null || changed.patched.length === 0 ? null : commandAfter('Apply:', patchCommand(changed, folder)),
+    summaryOf(recommendation, next.doctor),
+    paragraph(openFindingsText(findings)),
+    measured && trialConditions(measured, destination.folder),
+    offersSection(offersIn(recommendation), next.accept),
+    section('Known bugs', releases.map(releaseNoticeDocument)),
+    // After trials, the terminal has the short form of `nextSteps`.
+    measured === null ? changes : inDepth(changes),
+    inDepth(
+      section('The way back', changed && wayBackSteps(rollout, changed)),
+      section('Lint findings', list(findings.map(findingText))),
+      running && runningSections(recommendation, running),
+      measured && trialEvidence(measured, changed),
+      section('Rejected changes', measured && putBackTable(measured), rejectedTable(recommendation)),
+      measured === null ? section('Command', commands(recommendation.line)) : trialMethod(measured, destination),
+      section('Files', list(files.map(({ name, about }) => [code(name), `: ${about}`]))),
+      measured && sideFindings(measured),
     ),
   ]
 }
 
-export function recommendationTitle(recommendation: Recommendation): Document {
-  const { plan, startFile, startedAt } = recommendation
-  const engine = plan.engine === 'builtin' ? 'built-in engine' : 'Apache ZooKeeper'
-  const subject = `Recommendation for ${plan.workload.name} on ${ensembleText(recommendation)}${startFile === null ? '' : `, from ${startFile}`}`
-  return { kind: 'title', subject, answer: answerText(recommendation), about: [engine, dateText(startedAt)] }
-}
-
-function ensembleText({ recommendedPlan: plan }: Recommendation): string {
-  const observers = plan.observers === 0 ? '' : ` and ${counted(plan.observers, 'observer')}`
-  return plan.voters + plan.observers === 1 ? 'one server' : `${counted(plan.voters, 'voter')}${observers}`
-}
-
-function findingText({ severity, file, line: at, message, mend, rule }: LintFinding): Text {
-  return words`${strong(severity)}, ${file.replace(/^.*[\\/]/, '')}:${String(at)}: ${message} (${code(rule)}). Fix: ${mend}`
-}
-
-function valuesRow({ key, from, to }: Pick<ListedChange, 'key' | 'from' | 'to'>): readonly Text[] {
-  return [code(key), from === null ? 'not set' : code(from), to === null ? 'removed' : code(to)]
-}
-
-export function changesTable(changes: readonly ListedChange[]): Document {
-  const rows = changes.map((change) => [...valuesRow(change), change.why])
-  return table(['setting', 'before', 'after', 'gain (95 % interval) or reason'], rows)
-}
-
-function diff({ patched, byHand }: RecommendedDeployment): Document {
-  const keys = joined(byHand.map(({ key }) => code(key)))
-  return [
-    listing(shownDiff(patched), 'diff'),
-    patched.length === 0 ? null : paragraph('Secrets are hidden here. For patch, use ', code(DIFF_FILE), '.'),
-    byHand.length === 0 ? null : paragraph('Not in the diff, and to be changed by hand: ', keys, '.'),
-  ]
-}
-
-function withheldTable({ withheld = [], withdrawn = [] }: Recommendation): Document {
-  const rows = [
-    ...withdrawn.map((change) => [...valuesRow(change), change.why, 'the rehearsal failed']),
-    ...withheld.map((setting) => [...valuesRow(setting), setting.why, setting.because]),
-  ]
-  return table(['setting', 'yours', 'suggested', 'reason', 'not recommended because'], rows)
-}
-
-function effectText({ effect, together }: ChangeVerdict): Text {
-  const others = together === undefined ? '' : [', together with ', joined(together.map(code))]
-  return [effect === null ? 'trials fail without it' : gainText(effect), others]
-}
-
-export function derivedRow({ key, from, to, why, basis }: DerivedSetting): readonly Text[] {
-  return [code(key), from === null ? 'not set' : code(from), code(to), basis, why]
-}
-
-function putBackTable(recommendation: Recommendation): Document {
-  const { tuning, withdrawn } = recommendation
-  const isConfirmed = tuning.verdict.kind !== 'already-fine' || withdrawn !== undefined
-  const kinds = isConfirmed ? ['put-back'] : ['kept', 'put-back']
-  const rows = kinds
-    .flatMap((kind) => tuning.changes.filter((change) => change.kind === kind))
-    .map((change) => {
-      const row = (effect: Text, reason: string): readonly Text[] => [code(change.key), code(change.to), effect, reason]
-      if (isHarm(change.atLoads?.ordinary))
-        return row(effectsAtLoads(change, recommendation).join('; '), 'it harms ordinary load')
-      if (change.kind === 'kept')
-        return row(effectText(change), `gain not confirmed on ${confirmingServers(recommendation)}`)
-      if (change.effect !== null) return row(effectText(change), 'gain not confirmed')
-      return row(
-        '-',
-        isUntested(change) ? 'predicted benefit, but no trials were left to test it' : 'no predicted benefit',
-      )
-    })
-  return table(['setting', 'tried', 'effect', 'reason'], [...rows, ...sharedCoresRows(recommendation)])
-}
-
-function risks(recommendation: Recommendation, changed: RecommendedDeployment | null): Document {
-  const { plan, recommendedPlan, tuning, objective, host } = recommendation
-  const keys = keptChanges(recommendation).map(({ key }) => key)
-  const unsafe = SEARCH_KNOBS.filter(({ key, tier }) => tier === 'unsafe' && keys.includes(key))
-  const onCores = sharesCores(plan, host.cores) ? keys.filter((key) => dependsOnCores(key)) : []
-  const figure = objective.direction === 'raise' ? 'write throughput' : 'the latency of writes'
-  return list([
-    plan.isUnsafe && words`${strong('No durability')}: a power failure can lose acknowledged writes (forceSync=no).`,
-    ...unsafe.map(({ key, trades }) => words`${strong(key)} is unsafe (${trades}). --allow-unsafe permitted it.`),
-    keys.includes('security') &&
-      words`${strong('Different security')}: ${recommendedPlan.profiles.security} instead of ${plan.profiles.security}. The end of zoo.cfg lists the required settings.`,
-    ...rolloutRisks(recommendation, changed),
-    ...keys.map((key) => words`${code(key)}: ${tradesText(key, plan)}`),
-    changed !== null && otherServersRisk(recommendation, changed.before),
-    onCores.length > 0 && [
-      words`The effect of ${joined(onCores.map(code))} depends on the free CPU cores. Here servers and clients shared ${counted(host.cores, 'core')}. `,
-      words`Servers with more cores can gain less, or lose: check on yours with ${code('--hosts')}.`,
-    ],
-    // The figures behind this sentence are in docs/recommend/studies.md.
-    plan.engine === 'builtin' && [
-      `Measured on the built-in engine, not on Apache ZooKeeper. A large difference in ${figure} usually has the same direction there, `,
-      words`a small one or one in reads often does not: search with ${code('--engine apache')}, or check it as described under Method before production use.`,
-    ],
-    tuning.records.some(({ outcome }) => outcome.kind === 'measured' && !outcome.steady) &&
-      'Some trials were not steady: throughput or latency drifted during the measurement.',
-    ...[...new Set(plan.notHonoured.map(({ reason }) => reason))].map((reason) => [
-      'Ignored in the trials, and unchanged: ',
-      joined(plan.notHonoured.flatMap((each) => (each.reason === reason ? [code(each.key)] : []))),
-      ` (${reason}).`,
-    ]),
-    'Another workload may need other settings.',
-  ])
-}
-
-/** How the servers of the trials differed from the user's. */
-function otherServersRisk({ plan, withheld = [] }: Recommendation, { servers: [server] }: Deployment): string | false {
-  const ofJvm = (['jvm.heapMiB', 'jvm.collector'] as const).flatMap((key) => {
-    const own = jvmValueOf(server?.jvm ?? null, key)
-    const { value } = jvmOptionOf(plan, key)
-    return own === null || !hasJvmOption(plan, key) || own === value ? [] : [`${key}=${value} instead of ${own}`]
-  })
-  const ofProfiles = plan.settings.flatMap((setting) => {
-    const { key, value } = setting
-    const origin = settingOrigin(setting)
-    const isUsual = key === '4lw.commands.whitelist' || String(findKnob(key)?.default) === value
-    if (origin.kind === 'step' && origin.name === 'recommend')
-      return withheld.some((each) => each.key === key) ? [`${key}=${value}`] : []
-    return origin.kind === 'profile' && !isUsual ? [`${key}=${value} (${setting.origin})`] : []
-  })
-  const all = [...ofJvm, ...ofProfiles]
-  return all.length > 0 && `The trials started with values that your files do not have: ${all.join(', ')}.`
-}
-
-function provenance(recommendation: Recommendation): Document {
-  const { startedAt, seed, zookeeperVersion, plan, objective, constraints, budget, tuning, host } = recommendation
-  const lost = [...new Set(tuning.records.flatMap(({ lostHosts }) => lostHosts ?? []))]
-  const by = (purpose: LoggedTrial['purpose']): number =>
-    tuning.records.filter((record) => record.purpose === purpose).length
-  const failed = tuning.records.filter(({ outcome }) => outcome.kind === 'failed').length
-  const stopped = tuning.records.filter(({ outcome }) => outcome.kind === 'stopped').length
-  const tookS = Math.round(tuning.records.reduce((sum, { tookMs }) => sum + tookMs, 0) / 1_000)
-  return list([
-    `seed ${seed}, started ${dateText(startedAt)}`,
-    `settings for ZooKeeper ${zookeeperVersion}`,
-    `engine ${plan.engine}, ${hostText(host)}`,
-    ...host.disks.map(diskText),
-    `objective: ${objectiveWords(objective)}; constraints: ${constraints.join(', ')}`,
-    recommendation.known !== undefined &&
-      `${counted(recommendation.known.trials, 'trial')} for today's figures and the known changes, before the search`,
-    `${counted(tuning.records.length, 'trial')} in ${durationText(1_000 * tookS)}: ${by('given')} for the baseline and first candidates, ${by('search')} search, ` +
-      `${by('ablation')} for the effect of single changes, ${by('validation')} for confirmation; ` +
-      `${failed} failed, ${stopped} stopped early`,
-    lost.length > 0 && `hosts that were lost during a trial, which was then repeated: ${lost.join('; ')}`,
-    tuning.checks !== undefined &&
-      `${counted(tuning.checks.length, 'more trial')} at other loads, on a faster disk or with other threads`,
-    ...(recommendation.warmJvms?.problems ?? []),
-    `budget: ${budget}`,
-    `the gain comes only from the confirmation trials: ${confirmingServers(recommendation)}, alternating with the starting configuration`,
-  ])
-}
-
-function objectiveWords({ metric, ratePerSecond }: Recommendation['objective']): string {
-  return `${metricWords(metricName(metric))}${ratePerSecond === null ? '' : ` at ${rateText(ratePerSecond)}`}`
-}
-
-function hostText({ names, cores, memoryBytes, cgroup }: Recommendation['host']): string {
-  const allowed = [
-    ...(cgroup.cores === null ? [] : [`${cgroup.cores} ${cgroup.cores === 1 ? 'core' : 'cores'}`]),
-    ...(cgroup.memoryBytes === null || cgroup.memoryBytes > memoryBytes ? [] : ['this memory size']),
-  ]
-  const limit = allowed.length === 0 ? '' : ` (cgroup limit: ${allowed.join(' and ')})`
-  const where = names === undefined ? '' : `servers on ${names.join(', ')}, each with at least `
-  return `${where}${counted(cores, 'core')}, ${sizeText(memoryBytes)} memory${limit}`
-}
-
-function checks(
-  { plan, zookeeperVersion, tuning, startFile, objective }: Recommendation,
-  { folder, config }: Destination,
+/** The last lines in a terminal. */
+export function nextSteps(
+  recommendation: Recommendation,
+  { changed, destination, next }: RecommendationOutput,
 ): Document {
-  if (tuning.verdict.kind === 'nothing-works') return null
-  const changed = changedKeys(tuning.start, tuning.recommended)
-  // Two files cannot show a different size, security or log folder.
-  const isOtherEnsemble = changed.some((key) => key in CHOICE_TRADES && !isJvmKey(key))
-  const result = config ?? `${folder}/zoo.cfg`
-  return commands(
-    commandLine('zktune lint', [result], { '--zookeeper-version': zookeeperVersion }),
-    ...(startFile === null || changed.length === 0 || isOtherEnsemble
-      ? []
-      : [checkCommand(plan, startFile, result, objective)]),
+  if (isMeasured(recommendation)) return afterSearch(recommendation, changed, destination, next.onApache)
+  if (recommendation.running !== null) return afterRunning(recommendation.running, destination.folder)
+  return group(
+    commandAfter('Files:', destination.folder),
+    next.onApache === null ? null : commandAfter('Measure:', next.onApache),
   )
 }
 
-function tradesText(key: string, plan: Plan): string {
-  const unit = findKnob(key)?.unit
-  const trades = `${tradesOf(key)}${unit === undefined ? '' : ` (${unit})`}`
-  const note = apacheNote(key, plan)
-  return note === null ? trades : `${trades}. ${note}`
+/**
+ * A saved recommendation. It needs none of the user's files, which may have changed since.
+ *
+ * @param folder with the recommended files; null: it is gone
+ * @param command prints the whole recommendation
+ */
+export function savedRecommendationDocument(
+  recommendation: Recommendation,
+  folder: string | null,
+  command: string,
+): Document {
+  const { running, releases } = recommendation
+  const canAccept = folder !== null && isMeasured(recommendation)
+  return [
+    summaryOf(recommendation, null),
+    canAccept ? offersSection(offersIn(recommendation), (name) => acceptCommand(recommendation, folder, name)) : null,
+    section('Known bugs', releases.map(releaseNoticeDocument)),
+    changesSection(recommendation),
+    inDepth(running && runningSections(recommendation, running)),
+    group(folder === null ? null : commandAfter('Files:', folder), commandAfter('Details:', command)),
+  ]
+}
+
+/** The title, the trouble and the figures. A search prints this before its first trial. */
+export function summaryOf(recommendation: Recommendation, doctorCommand: string | null): Document {
+  const { sizing, running } = recommendation
+  return [
+    titleOf(recommendation),
+    troubleSection(recommendation, doctorCommand),
+    running && runningSummary(recommendation, running),
+    isMeasured(recommendation) ? trialSummary(recommendation) : sizing && sizingSection(sizing),
+  ]
+}
+
+function titleOf(recommendation: Recommendation): Document {
+  const { startedAt, startFile, running, sizing } = recommendation
+  const trouble = troubleHeadline(recommendation)
+  if (isMeasured(recommendation)) {
+    const engine = recommendation.plan.engine === 'builtin' ? 'built-in engine' : 'Apache ZooKeeper'
+    // An ensemble in trouble is not fine.
+    const ofTrials =
+      trouble !== '' && endingOf(recommendation).kind === 'fine' ? 'No tested change helps' : answerText(recommendation)
+    const answer = trouble === '' ? ofTrials : `${trouble}. ${ofTrials}`
+    return { kind: 'title', subject: trialSubject(recommendation), answer, about: [engine, dateText(startedAt)] }
+  }
+  const ofFile = `Calculated sizes${startFile === null ? '' : ` for ${startFile}`}`
+  const answer = trouble || (sizing && sizingHeadline(sizing))
+  const subject = running === null ? ofFile : `Advice for ${running.connect}`
+  return { kind: 'title', subject, ...(answer === null ? {} : { answer }), about: [dateText(startedAt)] }
 }

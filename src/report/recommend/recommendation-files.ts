@@ -1,29 +1,33 @@
 /** The files of a recommendation. */
 import { Secret } from '../../base/kernel/secret.ts'
 import { findKnob } from '../../config/catalogue/catalogue.ts'
+import type { DeployedServer } from '../../config/deployment/deployment.ts'
 import { hideSecrets } from '../../config/zoocfg/secrets.ts'
-import { endingOf, type Ending } from '../../tools/recommend/ending.ts'
 import { JOURNAL_FILE } from '../../tools/recommend/journal.ts'
-import { listedChanges } from '../../tools/recommend/listed-changes.ts'
-import type { ListedChange, Recommendation } from '../../tools/recommend/recommendation.ts'
-import type { ChangeVerdict, TuningResult, TuningVerdict } from '../../tools/recommend/tuning/tuning-result.ts'
-import type { Document } from '../document/document.ts'
+import { listedChanges } from '../../tools/recommend/proposal.ts'
+import {
+  hasConfiguration,
+  isMeasured,
+  type MeasuredRecommendation,
+  type Recommendation,
+} from '../../tools/recommend/recommendation.ts'
 import { changesDiff, DIFF_FILE } from './files/changes-diff.ts'
-import type { ConfigurationFile } from './files/configuration-file.ts'
+import { myids, openFile, type ConfigurationFile } from './files/configuration-file.ts'
 import type { ContainerFile, ContainerInput } from './files/container-settings.ts'
 import { containerFiles, containerInput } from './files/containers.ts'
-import { addedJavaEnv, copiedJavaEnv, javaEnv } from './files/java-env.ts'
+import { addedJavaEnv, copiedJavaEnv, javaEnv, optionsToAdd } from './files/java-env.ts'
 import type { RecommendedDeployment } from './files/recommended-deployment.ts'
+import { reportedZooCfg } from './files/reported-zoo-cfg.ts'
 import { changedZooCfg, freshZooCfg, jvmEvidence } from './files/zoo-cfg-file.ts'
 import { ALERTS_FILE, alertsOutput } from './sizing/alerts-file.ts'
-import { recommendationDocument } from './recommendation-document.ts'
-import type { Destination } from './rollout-section.ts'
+import { sizedFiles } from './sizing/sized-files.ts'
 
 export const REPORT_FILE = 'report.html'
 export const PAGE_FILE = 'RECOMMENDATION.md'
 export const RESULT_FILE = 'result.json'
 /** The files that a start script reads instead of java.env, or in addition to it. */
 const OTHER_JVM_FILES = ['zookeeper-env.sh', 'environment']
+const ONLY_TO_ADD = 'only the JVM options to add; it does not replace your java.env'
 
 export interface OutputFile {
   readonly name: string
@@ -36,50 +40,60 @@ export function isGeneratedName(name: string): boolean {
   return isDocument || /^(docker|kubernetes|server-\d+)(\/|$)/.test(name)
 }
 
-/**
- * @param changed null without a file of the user
- * @param readBack returns the text of a file for containers, with what it has found in it
- */
+interface GivenServers {
+  /** Null without a file of the user. */
+  readonly changed: RecommendedDeployment | null
+  /** The user's first server, with the fixes of lint. */
+  readonly server: DeployedServer | null
+}
+
+/** @param readBack returns the text of a file for containers, with what it has found in it */
 export function configurationFiles(
   recommendation: Recommendation,
-  changed: RecommendedDeployment | null,
-  readBack: (file: ContainerFile, input: ContainerInput) => string = ({ text }) => text,
+  given: GivenServers,
+  readBack: (file: ContainerFile, input: ContainerInput) => string,
 ): readonly ConfigurationFile[] {
-  const { recommendedPlan: plan, tuning } = recommendation
-  // Without a working configuration there is nothing to deploy.
-  if (tuning.verdict.kind === 'nothing-works') return []
-  const sources = changed?.files.map(({ source }) => source) ?? null
-  const input = containerInput(recommendation, changed)
+  if (!hasConfiguration(recommendation)) return []
+  const { sizing } = recommendation
+  const files = [...serverFiles(recommendation, given), ...(sizing === null ? [] : [alertsOutput(sizing)])]
+  if (!isMeasured(recommendation)) return files
+  const { voters, observers } = recommendation.recommendedPlan
+  const sources = given.changed?.files.map(({ source }) => source) ?? null
+  const input = containerInput(recommendation, given.changed)
   return [
-    ...(changed === null ? freshFiles(recommendation) : ownFiles(recommendation, changed)),
-    ...(recommendation.quick === undefined ? [] : [alertsOutput(recommendation.quick)]),
-    ...myids(plan.voters + plan.observers),
+    ...files,
+    ...myids(voters + observers),
     ...containerFiles(input).map((file) => {
       return { name: file.name, about: file.about, content: utf8(readBack(file, input)), sources }
     }),
   ]
 }
 
-/** The content of RECOMMENDATION.md, of report.html and of the summary in the terminal. */
-export function describedRecommendation(
-  recommendation: Recommendation,
-  changed: RecommendedDeployment | null,
-  destination: Destination,
-): Document {
-  const files = [
-    ...configurationFiles(recommendation, changed).map(({ name, about }) => ({ name, about })),
+/** The files that describe a recommendation. */
+export function resultFiles(recommendation: Recommendation): readonly Pick<ConfigurationFile, 'name' | 'about'>[] {
+  return [
     { name: RESULT_FILE, about: 'the recommendation as JSON, as printed by --json' },
     { name: PAGE_FILE, about: 'this text as Markdown' },
-    { name: REPORT_FILE, about: 'this text with charts, for a browser' },
-    { name: JOURNAL_FILE, about: 'all trials in order' },
+    { name: REPORT_FILE, about: 'this text for a browser' },
+    ...(isMeasured(recommendation) ? [{ name: JOURNAL_FILE, about: 'all trials in order' }] : []),
   ]
-  return recommendationDocument(recommendation, { files, changed, destination })
 }
 
-function freshFiles(recommendation: Recommendation): readonly ConfigurationFile[] {
-  const { recommendedPlan, tree, host } = recommendation
+function serverFiles(recommendation: Recommendation, { changed, server }: GivenServers): readonly ConfigurationFile[] {
+  const { running, sizing, zookeeperVersion } = recommendation
+  if (running !== null) return server === null ? [] : [reportedZooCfg(recommendation, running, server)]
+  if (isMeasured(recommendation))
+    return changed === null
+      ? freshFiles(recommendation)
+      : [...ownFiles(changed), ...usualFiles(recommendation, changed)]
+  if (changed === null) return sizing === null ? [] : sizedFiles(sizing, zookeeperVersion)
+  const options = optionsToAdd(changed)
+  return [...ownFiles(changed), ...(options === null ? [] : [openFile('java.env', ONLY_TO_ADD, options)])]
+}
+
+function freshFiles(recommendation: MeasuredRecommendation): readonly ConfigurationFile[] {
   const zooCfg = freshZooCfg(recommendation)
-  const options = javaEnv(recommendedPlan, tree, host.memoryBytes, jvmEvidence(recommendation))
+  const options = javaEnv(recommendation, jvmEvidence(recommendation))
   const sources = hideSecrets(zooCfg) === zooCfg ? null : []
   return [
     {
@@ -92,20 +106,8 @@ function freshFiles(recommendation: Recommendation): readonly ConfigurationFile[
   ]
 }
 
-/** The user's files and their diff. A zoo.cfg and a java.env stand for a deployment whose files have other names. */
-function ownFiles(recommendation: Recommendation, changed: RecommendedDeployment): readonly ConfigurationFile[] {
-  const { files, patched, after, addedOptions } = changed
-  const sources = files.map(({ source }) => source)
-  const lacks = (...names: readonly string[]): boolean => !files.some(({ name }) => names.includes(name))
-  const { made, jvm = null } = after.servers[0] ?? {}
-  const text = after.servers[0]?.text.reveal() ?? ''
-  const settings = listedChanges(recommendation).filter(({ key }) => findKnob(key)?.inZooCfg !== false)
-  const zooCfg = made === undefined ? text : changedZooCfg(recommendation, text, settings)
-  const isSeen = jvm !== null && addedOptions.reveal() === ''
-  const options = isSeen ? copiedJavaEnv(jvm) : addedJavaEnv(addedOptions.reveal(), jvmEvidence(recommendation))
-  const aboutOptions = isSeen
-    ? 'the JVM options in these files'
-    : 'only the JVM options to add; it does not replace your java.env'
+/** The user's files and their diff. */
+function ownFiles({ files, patched }: RecommendedDeployment): readonly ConfigurationFile[] {
   return [
     {
       name: DIFF_FILE,
@@ -117,6 +119,25 @@ function ownFiles(recommendation: Recommendation, changed: RecommendedDeployment
       const state = patched.some((each) => each.source === source) ? 'with the changes' : 'unchanged'
       return { name, about: `your file ${source}, ${state}`, content, sources: [source] }
     }),
+  ]
+}
+
+/** A zoo.cfg and a java.env stand for a deployment whose files have other names. */
+function usualFiles(
+  recommendation: MeasuredRecommendation,
+  changed: RecommendedDeployment,
+): readonly ConfigurationFile[] {
+  const { files, after, addedOptions } = changed
+  const sources = files.map(({ source }) => source)
+  const lacks = (...names: readonly string[]): boolean => !files.some(({ name }) => names.includes(name))
+  const { made, jvm = null } = after.servers[0] ?? {}
+  const text = after.servers[0]?.text.reveal() ?? ''
+  const settings = listedChanges(recommendation).filter(({ key }) => findKnob(key)?.inZooCfg !== false)
+  const zooCfg = made === undefined ? text : changedZooCfg(recommendation, text, settings)
+  const isSeen = jvm !== null && addedOptions.reveal() === ''
+  const options = isSeen ? copiedJavaEnv(jvm) : addedJavaEnv(addedOptions.reveal(), jvmEvidence(recommendation))
+  const aboutOptions = isSeen ? 'the JVM options in these files' : ONLY_TO_ADD
+  return [
     ...(lacks('zoo.cfg')
       ? [
           {
@@ -135,54 +156,4 @@ function ownFiles(recommendation: Recommendation, changed: RecommendedDeployment
 
 function utf8(text: string): Secret {
   return new Secret(Buffer.from(text).toString('latin1'))
-}
-
-/** `zktune recommend --json` and result.json. The trials are in journal.ndjson. */
-export interface RecommendDocument extends Omit<Recommendation, 'tuning'> {
-  /** The folder of the files; absent in result.json. */
-  readonly folder?: string
-  /** The ending of the whole recommendation; absent in the results of earlier releases. */
-  readonly ending?: Ending
-  /** The verdict on the search alone. */
-  readonly verdict: TuningVerdict
-  /** The changes that the search has tested. */
-  readonly changes: readonly ChangeVerdict[]
-  /** Everything that differs between the starting configuration and the recommended one. */
-  readonly differences: readonly ListedChange[]
-  readonly importance: TuningResult['importance']
-  /** The value of every searched knob by key. */
-  readonly start: Readonly<Record<string, string>>
-  readonly recommended: Readonly<Record<string, string>>
-  /** Number of trials, including short and failed ones. */
-  readonly trials: number
-  /** The same in trials of full length, as the budget counts them. */
-  readonly spentTrials: number
-}
-
-export function recommendationJson(recommendation: Recommendation): RecommendDocument {
-  const { tuning, ...rest } = recommendation
-  const { verdict, changes, importance, start, recommended, records, spentTrials } = tuning
-  const knownTrials = rest.known?.trials ?? 0
-  return {
-    ...rest,
-    ending: endingOf(recommendation),
-    verdict,
-    changes,
-    differences: listedChanges(recommendation),
-    importance,
-    start: Object.fromEntries(start),
-    recommended: Object.fromEntries(recommended),
-    trials: records.length + (tuning.checks?.length ?? 0) + knownTrials,
-    spentTrials: spentTrials + knownTrials,
-  }
-}
-
-export function myids(count: number): readonly ConfigurationFile[] {
-  if (count === 1) return []
-  return Array.from({ length: count }, (_, index) => ({
-    name: `server-${index + 1}/myid`,
-    about: `for the dataDir of a new server.${index + 1}; existing servers keep their myid`,
-    content: new Secret(`${index + 1}\n`),
-    sources: null,
-  }))
 }

@@ -2,14 +2,15 @@
 import { durationText } from '../../base/kernel/duration-text.ts'
 import type { RecoveryResult } from '../../harness/measure/recovery.ts'
 import { INIT_MARGIN } from '../../config/sizing/full-sync.ts'
-import { slowestSyncMs, SYNC_MARGIN, tickOf, written } from '../../tools/recommend/derived-settings.ts'
+import { slowestSyncMs, SYNC_MARGIN, tickOf, written } from '../../tools/recommend/measured-limits.ts'
+import { listedChanges } from '../../tools/recommend/proposal.ts'
 import { treeText } from '../../tools/recommend/tree-size.ts'
 import { rounded, significant } from '../../base/text/numbers.ts'
-import type { Recommendation } from '../../tools/recommend/recommendation.ts'
+import type { MeasuredRecommendation } from '../../tools/recommend/recommendation.ts'
 import { list, paragraph, table, type Document } from '../document/document.ts'
 import { code } from '../document/text.ts'
 
-export function recoverySection(recommendation: Recommendation): Document {
+export function recoverySection(recommendation: MeasuredRecommendation): Document {
   const { afterwards } = recommendation
   if (afterwards === null) return null
   const { recovery } = afterwards
@@ -30,19 +31,20 @@ export function recoverySection(recommendation: Recommendation): Document {
   ]
 }
 
-function limitList({ plan, derived }: Recommendation, recovery: RecoveryResult): Document {
+function limitList(recommendation: MeasuredRecommendation, recovery: RecoveryResult): Document {
+  const { plan } = recommendation
   const lines = [
     { key: 'initLimit', ms: slowestSyncMs(recovery, 'data'), margin: INIT_MARGIN, what: 'without data' },
     { key: 'syncLimit', ms: slowestSyncMs(recovery, 'nothing'), margin: SYNC_MARGIN, what: 'with its data' },
   ].flatMap(({ key, ms, margin, what }) => {
-    const ticks = Number(derived.find((each) => each.key === key)?.to ?? written(plan, key))
+    const ticks = Number(listedChanges(recommendation).find((each) => each.key === key)?.to ?? written(plan, key))
     if (ms === null || !(ticks > 0)) return []
     const limitMs = ticks * tickOf(plan)
     return [
       [
         code(`${key}=${ticks}`),
         ` allows ${durationText(limitMs, 3)}, ${significant(limitMs / ms, 2)} times the slowest sync ${what}. ` +
-          `With --tree, a rule raises it to at least ${margin} times, as a margin for networks and busier machines, and never lowers it.`,
+          `It should allow at least ${margin} times, as a margin for networks and busier machines.`,
       ],
     ]
   })

@@ -2,17 +2,17 @@
 import { commandLine, shellWord } from '../../base/text/command-line.ts'
 import { seconds } from '../../base/text/numbers.ts'
 import type { Rollout } from '../../config/catalogue/rollout.ts'
-import { changeMembers, inSteps, ROLLING, type RolloutPlan } from '../../config/catalogue/rollout-steps.ts'
 import { RESOURCES } from '../../config/catalogue/resource-procedures.ts'
 import { undoText } from '../../config/catalogue/undo.ts'
-import { settingFix, type Fix } from '../../config/deployment/fix.ts'
 import { acceptedLosses } from '../../config/deployment/offer.ts'
 import { ServerView } from '../../config/deployment/server-view.ts'
 import { inUserFormat } from '../../config/deployment/user-format.ts'
 import { wordedFix, type WordedFix } from '../../config/deployment/worded-fix.ts'
 import { RELEASE_DEFAULT } from '../../config/lint/lint.ts'
-import { listedChanges } from '../../tools/recommend/listed-changes.ts'
-import type { ListedChange, Recommendation } from '../../tools/recommend/recommendation.ts'
+import { productionFlags } from '../../config/profile/command-flags.ts'
+import { isWithdrawn, listedChanges, offersIn } from '../../tools/recommend/proposal.ts'
+import { isOfMembers, type ProposedFix } from '../../tools/recommend/proposed-fix.ts'
+import { isMeasured, type MeasuredRecommendation, type Recommendation } from '../../tools/recommend/recommendation.ts'
 import { commands, list, paragraph, steps, titled, type Document } from '../document/document.ts'
 import { code, strong, type Text } from '../document/text.ts'
 import { rehearsalCommand } from './check-command.ts'
@@ -28,22 +28,19 @@ export interface Destination {
 }
 
 /** Changes for the user's files, from a search, from rules or from a diagnosis. */
-export interface ChangeSet {
-  readonly changes: readonly ListedChange[]
+interface ChangeSet {
+  readonly changes: readonly ProposedFix[]
   /** Null: unknown. */
   readonly servers: { readonly voters: number; readonly observers: number } | null
   /** The command that rehearses them; null: none is open. */
   readonly rehearsal: string | null
+  /** Sentences about a danger of the restart. */
+  readonly firstStep?: string | null
   /** The folder of the diff. */
   readonly folder: string
 }
 
 type KeyedFix = WordedFix & { readonly key: string }
-
-const SECURITY = inSteps(
-  'Clients that connect in the old way are locked out.',
-  'Follow the order that zktune lint --security gives for your file.',
-)
 
 const RESTART_HINTS = {
   compose: ' A container gets new variables only with docker compose up -d --force-recreate SERVICE.',
@@ -52,8 +49,9 @@ const RESTART_HINTS = {
 } as const
 
 /** One or two sentences; empty if there is nothing to rehearse. */
-export function rehearsalText({ rehearsal, withdrawn }: Recommendation): string {
-  if (rehearsal === undefined || withdrawn !== undefined) return ''
+export function rehearsalText(recommendation: MeasuredRecommendation): string {
+  const { rehearsal } = recommendation
+  if (rehearsal === undefined || isWithdrawn(recommendation)) return ''
   if (rehearsal.kind === 'not-measured') return `The changes are not rehearsed: ${rehearsal.why}.`
   const { verdict, reason, notRehearsed, longestOutageMs } = rehearsal.value
   if (verdict !== 'passed') return `The changes are not rehearsed to the end. ${reason}`
@@ -64,12 +62,17 @@ export function rehearsalText({ rehearsal, withdrawn }: Recommendation): string 
 
 /** Null if the rehearsal has passed, or if `verify` would refuse it. */
 export function openRehearsal(recommendation: Recommendation, { config }: Destination): string | null {
-  const { rehearsal, startFile, plan } = recommendation
+  const { startFile, sizing } = recommendation
   const changes = listedChanges(recommendation)
+  if (startFile === null || config === null || changes.length === 0) return null
+  const losses = acceptedLosses(offersIn(recommendation))
+  if (!isMeasured(recommendation)) {
+    const files = { '--config': startFile, '--change-to': config }
+    return commandLine('zktune verify', [], { '--engine': 'apache', ...files, ...productionFlags(sizing?.production) })
+  }
+  const { rehearsal, plan } = recommendation
   const hasPassed = rehearsal?.kind === 'measured' && rehearsal.value.verdict === 'passed'
-  if (startFile === null || config === null || hasPassed || changes.length === 0 || changes.some(isOfMembers))
-    return null
-  return rehearsalCommand(plan, startFile, config, acceptedLosses(recommendation.offers ?? []))
+  return hasPassed || changes.some(isOfMembers) ? null : rehearsalCommand(plan, startFile, config, losses)
 }
 
 export function patchCommand(
@@ -83,29 +86,23 @@ export function patchCommand(
   return `${commandLine('patch', [], flags)} < ${shellWord(`${folder}/${DIFF_FILE}`)}`
 }
 
-function changeSetOf(recommendation: Recommendation, to: Destination): ChangeSet {
-  const changes = listedChanges(recommendation)
-  return { changes, servers: recommendation.plan, rehearsal: openRehearsal(recommendation, to), folder: to.folder }
-}
-
-export function rolloutSection(
+export function changeSetOf(
   recommendation: Recommendation,
-  changed: RecommendedDeployment,
+  changed: RecommendedDeployment | null,
   to: Destination,
-): Document {
-  return rolloutSteps(changeSetOf(recommendation, to), changed)
-}
-
-export function wayBackSection(
-  recommendation: Recommendation,
-  changed: RecommendedDeployment,
-  to: Destination,
-): Document {
-  return wayBackSteps(changeSetOf(recommendation, to), changed)
+): ChangeSet {
+  const { size: voters = null, observers = null } = recommendation.sizing?.recommended.values ?? {}
+  const sized = voters === null ? null : { voters, observers: observers ?? 0 }
+  return {
+    changes: listedChanges(recommendation),
+    servers: isMeasured(recommendation) ? recommendation.plan : sized,
+    rehearsal: isMeasured(recommendation) || changed?.patched.length !== 0 ? openRehearsal(recommendation, to) : null,
+    folder: to.folder,
+  }
 }
 
 export function rolloutSteps(
-  { changes, servers, rehearsal, folder }: ChangeSet,
+  { changes, servers, rehearsal, folder, firstStep = null }: ChangeSet,
   changed: RecommendedDeployment,
 ): Document {
   if (changes.length === 0) return null
@@ -117,6 +114,7 @@ export function rolloutSteps(
   })
   return numbered(
     'Step',
+    firstStep === null ? null : [firstStep, null],
     rehearsal === null ? null : ['Rehearse the changes on this machine:', commands(rehearsal)],
     changes.some(isOfMembers)
       ? ['Try the changes on a test ensemble: zktune cannot rehearse another list of servers.', null]
@@ -170,14 +168,17 @@ export function wayBackSteps(
 }
 
 /** Whether the reverse patch and a rolling restart undo the changes at any time. */
-export function hasPlainWayBack(changes: readonly ListedChange[], changed: RecommendedDeployment): boolean {
+export function hasPlainWayBack(changes: readonly ProposedFix[], changed: RecommendedDeployment): boolean {
   return fixesOf(changes, changed).every(
     ({ rollout, wayBack }) => rollout.undo === undefined && wayBack?.kind !== 'steps',
   )
 }
 
 /** The harm of each change without its steps, and the limits of its way back. */
-export function rolloutRisks(recommendation: Recommendation, changed: RecommendedDeployment | null): readonly Text[] {
+export function rolloutRisks(
+  recommendation: MeasuredRecommendation,
+  changed: RecommendedDeployment | null,
+): readonly Text[] {
   if (changed === null) return []
   return fixesOf(listedChanges(recommendation), changed).flatMap(({ key, rollout }) => {
     const risks = [
@@ -197,27 +198,11 @@ function stepsOf(key: string, rollout: Rollout | null): readonly Document[] {
   return rollout?.kind === 'steps' ? [titled(`Steps for ${sizeName(key)}`, steps(rollout.steps))] : []
 }
 
-function fixesOf(changes: readonly ListedChange[], { before }: RecommendedDeployment): readonly KeyedFix[] {
+function fixesOf(changes: readonly ProposedFix[], { before }: RecommendedDeployment): readonly KeyedFix[] {
   const [server] = before.servers
   if (server === undefined) return []
   const view = new ServerView(server, RELEASE_DEFAULT)
-  return changes.map((change) => ({ key: change.key, ...wordedFix(inUserFormat(fixFor(change, view), view)) }))
-}
-
-function fixFor(change: ListedChange, view: ServerView): Fix {
-  const { key, from, to, source } = change
-  const fix = settingFix(change, view)
-  // zktune applies only the fixes of lint that are safe in a rolling restart.
-  if (source === 'fix') return { ...fix, rollout: ROLLING, wayBack: ROLLING }
-  if (key === 'security') return { ...fix, rollout: SECURITY, wayBack: SECURITY }
-  if (!isOfMembers(change)) return fix
-  const resize = (old: string | null, next: string | null): RolloutPlan =>
-    changeMembers(`Change the number of ${key === 'size' ? 'voters' : key} from ${old} to ${next}`)
-  return { ...fix, rollout: resize(from, to), wayBack: resize(to, from) }
-}
-
-function isOfMembers({ key }: ListedChange): boolean {
-  return key === 'size' || key === 'observers'
+  return changes.map((change) => ({ key: change.key, ...wordedFix(inUserFormat(change, view)) }))
 }
 
 function restartText(servers: ChangeSet['servers'], { before }: RecommendedDeployment): string {

@@ -8,7 +8,7 @@ import { releaseOfVersion } from '../../config/catalogue/release.ts'
 import { securityRisks } from '../../config/lint/security/security-risks.ts'
 import type { Measured } from '../../tools/recommend/final-measurements.ts'
 import type { SecurityPrice } from '../../tools/recommend/security-price.ts'
-import type { Recommendation } from '../../tools/recommend/recommendation.ts'
+import type { MeasuredRecommendation } from '../../tools/recommend/recommendation.ts'
 import { commands, list, paragraph, right, table, type Document } from '../document/document.ts'
 import { code, strong } from '../document/text.ts'
 
@@ -25,7 +25,7 @@ const OF_SERVERS = ['peers-unauthenticated', 'peers-unencrypted']
 
 /** The worst open risks of the starting file, and the command that measures what TLS costs; empty without risks. */
 export function securitySection(
-  { zookeeperVersion, plan }: Pick<Recommendation, 'zookeeperVersion' | 'plan'>,
+  { zookeeperVersion, plan }: Pick<MeasuredRecommendation, 'zookeeperVersion' | 'plan'>,
   { name: startFile, servers }: Deployment,
 ): Document {
   const release = releaseOfVersion(zookeeperVersion) ?? RELEASE_DEFAULT

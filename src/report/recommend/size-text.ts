@@ -2,14 +2,15 @@
 import { counted } from '../../base/text/numbers.ts'
 import { metricName } from '../../harness/measure/metric.ts'
 import { valuesOf } from '../../tools/recommend/headroom.ts'
-import { SEARCH_OFFER } from '../../tools/recommend/offers.ts'
-import { gainText, keptChanges, type Recommendation } from '../../tools/recommend/recommendation.ts'
+import { offersIn } from '../../tools/recommend/proposal.ts'
+import { gainText, keptChanges, type MeasuredRecommendation } from '../../tools/recommend/recommendation.ts'
+import { SEARCH_OFFER } from '../../tools/recommend/search-proposal.ts'
 import { objectiveText } from './confirmed-figures.ts'
 
 const SIZE = 'size'
 
 /** Empty without `--search size`. */
-export function sizeChoiceText(recommendation: Recommendation): string {
+export function sizeChoiceText(recommendation: MeasuredRecommendation): string {
   const { tuning, objective, tolerate } = recommendation
   const start = tuning.start.get(SIZE)
   if (start === undefined || tuning.records.length === 0 || tuning.verdict.kind === 'nothing-works') return ''
@@ -33,8 +34,8 @@ export function sizeChoiceText(recommendation: Recommendation): string {
   return [choiceText(recommendation, start, sizes.length), ...figures, limit].join(' ')
 }
 
-function choiceText(recommendation: Recommendation, start: string, triedCount: number): string {
-  const { tuning, offers = [] } = recommendation
+function choiceText(recommendation: MeasuredRecommendation, start: string, triedCount: number): string {
+  const { tuning } = recommendation
   const kept = keptChanges(recommendation).find(({ key }) => key === SIZE)
   if (kept !== undefined) {
     const together = kept.together === undefined ? '' : `, together with ${kept.together.join(', ')}`
@@ -42,7 +43,9 @@ function choiceText(recommendation: Recommendation, start: string, triedCount: n
     return `The ensemble gets ${kept.to} voters instead of ${start}, because ${why}.`
   }
   const stays = `The ensemble keeps its ${counted(Number(start), 'voter')}`
-  const offered = offers.find(({ name }) => name === SEARCH_OFFER)?.changes.find(({ key }) => key === SIZE)
+  const offered = offersIn(recommendation)
+    .find(({ name }) => name === SEARCH_OFFER)
+    ?.changes.find(({ key }) => key === SIZE)
   if (offered !== undefined) return `${stays}: ${offered.to} measured better, and are in the offer ${SEARCH_OFFER}.`
   if (triedCount === 1) return `${stays}, because no trial was left for another size.`
   const { to, effect = null } = tuning.changes.find(({ key }) => key === SIZE) ?? {}

@@ -2,12 +2,12 @@
 import { counted, percent, rateText, rounded } from '../../base/text/numbers.ts'
 import type { RatioInterval } from '../../tools/recommend/tuning/ablation.ts'
 import type { Headroom, ProductionRate } from '../../tools/recommend/headroom.ts'
-import { gainText, type Recommendation } from '../../tools/recommend/recommendation.ts'
+import { gainText, type MeasuredRecommendation } from '../../tools/recommend/recommendation.ts'
 import type { PromisingChange } from '../../tools/recommend/space/promising-changes.ts'
 import { paragraph, type Document } from '../document/document.ts'
 import { code, joined, words, type Text } from '../document/text.ts'
 
-export function transferParagraphs(recommendation: Recommendation): Document {
+export function transferParagraphs(recommendation: MeasuredRecommendation): Document {
   const { headroom, alternatives = [] } = recommendation
   return [
     headroom === undefined ? null : paragraph(headroomText(headroom, recommendation)),
@@ -19,7 +19,7 @@ export function transferParagraphs(recommendation: Recommendation): Document {
 }
 
 /** Rows for the table of rejected changes: setting, value, effect and reason. */
-export function sharedCoresRows({ alternatives = [] }: Recommendation): readonly (readonly Text[])[] {
+export function sharedCoresRows({ alternatives = [] }: MeasuredRecommendation): readonly (readonly Text[])[] {
   return alternatives.flatMap(({ alternative, effect }) => {
     if (alternative.kind !== 'shared-cores') return []
     const { settings } = alternative
@@ -30,7 +30,10 @@ export function sharedCoresRows({ alternatives = [] }: Recommendation): readonly
   })
 }
 
-function headroomText({ opsPerSecond, writesPerSecond, rates }: Headroom, { plan, host }: Recommendation): Text {
+function headroomText(
+  { opsPerSecond, writesPerSecond, rates }: Headroom,
+  { plan, host }: MeasuredRecommendation,
+): Text {
   const hardware = plan.hardware === undefined ? '' : ` with the profile ${plan.hardware.name}`
   const where = plan.hosts === undefined ? `on the ${counted(host.cores, 'core')} of this machine` : 'on the hosts'
   const writes = writesPerSecond === null ? '' : `, including ${rounded(writesPerSecond)} writes`
@@ -52,13 +55,13 @@ function rateSentence({ source, perSecond, share }: ProductionRate): string {
     : `${subject} uses ${percent(share, 2)} of it.`
 }
 
-function diskText(effect: RatioInterval, { plan }: Recommendation): string {
+function diskText(effect: RatioInterval, { plan }: MeasuredRecommendation): string {
   const disk = `A faster disk (local-nvme instead of the disk of ${plan.hardware?.name ?? 'the profile'})`
   if (effect.low > 1) return `${disk} would give more writes: ${gainText(effect)}.`
   return `${disk} brought no confirmed gain here: ${gainText(effect)}.`
 }
 
-function sharedCoresText(settings: PromisingChange, effect: RatioInterval, { plan }: Recommendation): Text {
+function sharedCoresText(settings: PromisingChange, effect: RatioInterval, { plan }: MeasuredRecommendation): Text {
   const lines = joined(Object.entries(settings).map(([key, value]) => code(`${key}=${value}`)))
   const remedy =
     plan.hosts === undefined

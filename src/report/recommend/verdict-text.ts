@@ -1,14 +1,13 @@
 import { changeRange, changeText, counted, grouped, insteadOf, percent, rateText } from '../../base/text/numbers.ts'
 import { findCost, metricName, metricWords } from '../../harness/measure/metric.ts'
 import { endingOf, UNFINISHED_SEARCH } from '../../tools/recommend/ending.ts'
-import { listedChanges } from '../../tools/recommend/listed-changes.ts'
-import { isSearchHeldBack } from '../../tools/recommend/offers.ts'
+import { isSearchHeldBack, isWithdrawn, listedChanges, offersIn } from '../../tools/recommend/proposal.ts'
+import type { ListedChange } from '../../tools/recommend/proposed-fix.ts'
 import {
   confirmingServers,
   gainText,
   isUntested,
-  type ListedChange,
-  type Recommendation,
+  type MeasuredRecommendation,
 } from '../../tools/recommend/recommendation.ts'
 import type { ChangeVerdict } from '../../tools/recommend/tuning/tuning-result.ts'
 import { speedWords } from '../bench/speed-words.ts'
@@ -23,15 +22,18 @@ const SOURCES: Readonly<Record<ListedChange['source'], string>> = {
   calculation: 'calculated',
   pin: 'from --pin',
   rule: 'from rules',
+  doctor: 'from doctor',
   fix: 'from lint',
 }
 
 /** The sentences after `answerText`. */
-export function verdictText(recommendation: Recommendation): string {
-  const { tuning, plan, rehearsal, withdrawn } = recommendation
+export function verdictText(recommendation: MeasuredRecommendation): string {
+  const { tuning, plan, rehearsal } = recommendation
   const { verdict } = tuning
-  if (withdrawn !== undefined && rehearsal?.kind === 'measured') {
-    const keys = withdrawn.map(({ key }) => key).join(', ')
+  if (isWithdrawn(recommendation) && rehearsal?.kind === 'measured') {
+    const keys = listedChanges(recommendation, 'withdrawn')
+      .map(({ key }) => key)
+      .join(', ')
     return `${rehearsal.value.reason} It tried these together: ${keys}.`
   }
   const engine = plan.engine === 'builtin' ? 'the built-in engine' : 'Apache ZooKeeper'
@@ -65,7 +67,7 @@ function untestedText(changes: readonly ChangeVerdict[]): string {
 }
 
 /** The work of a search that has changed nothing. */
-function unchangedText(recommendation: Recommendation, on: string): string {
+function unchangedText(recommendation: MeasuredRecommendation, on: string): string {
   const { tuning, known } = recommendation
   const { verdict, records, start, changes } = tuning
   if (isSearchHeldBack(recommendation)) return 'The result of the search is an offer.'
@@ -84,7 +86,7 @@ function unchangedText(recommendation: Recommendation, on: string): string {
 }
 
 /** The known changes without a gain, the gain that is excluded, and what is left to do. */
-export function endingText(recommendation: Recommendation): string {
+export function endingText(recommendation: MeasuredRecommendation): string {
   const { kind, excludedGain, unfinished } = endingOf(recommendation)
   if (kind === 'failed') return ''
   const results = recommendation.known?.results ?? []
@@ -107,8 +109,8 @@ export function endingText(recommendation: Recommendation): string {
 }
 
 /** The first sentence: `Improved: with 2 changes, zoo.cfg is 46 % faster: 4,090 instead of 2,800 ops/s` */
-export function answerText(recommendation: Recommendation): string {
-  const { tuning, objective, startFile, withdrawn, plan } = recommendation
+export function answerText(recommendation: MeasuredRecommendation): string {
+  const { tuning, objective, startFile, plan } = recommendation
   const { verdict } = tuning
   const { start, candidate } = confirmedFigures(recommendation)
   const name = startFile?.replace(/^.*[\\/]/, '') ?? plan.profiles.cluster
@@ -116,7 +118,7 @@ export function answerText(recommendation: Recommendation): string {
   const metric = metricWords(metricName(objective.metric))
   const of = metric === 'throughput' ? '' : `a ${metric} of `
   const stays = start === null ? '' : `: ${name} stays at ${of}${text(start)}`
-  if (withdrawn !== undefined) return `No change is recommended, because the rehearsal failed${stays}`
+  if (isWithdrawn(recommendation)) return `No change is recommended, because the rehearsal failed${stays}`
   switch (verdict.kind) {
     case 'better': {
       const both = start === null || candidate === null ? '' : `: ${of}${insteadOf(text(candidate), text(start))}`
@@ -140,13 +142,14 @@ export function answerText(recommendation: Recommendation): string {
   }
 }
 
-function isCost({ objective }: Recommendation): boolean {
+function isCost({ objective }: MeasuredRecommendation): boolean {
   return findCost(metricName(objective.metric)) !== null
 }
 
 /** `Improved: 1 change and 2 offers for zoo.cfg; snapshot size -67 %` */
-function improvedText(recommendation: Recommendation, name: string): string {
-  const { offers = [], known } = recommendation
+function improvedText(recommendation: MeasuredRecommendation, name: string): string {
+  const { known } = recommendation
+  const offers = offersIn(recommendation)
   const changes = listedChanges(recommendation).length
   const open = offers.filter(({ isAccepted }) => !isAccepted).length
   const counts = [
@@ -164,7 +167,7 @@ function improvedText(recommendation: Recommendation, name: string): string {
 }
 
 /** The objective before and after, the gain, the changes and the failed trials. */
-export function recommendationTiles(recommendation: Recommendation): readonly (Tile | null)[] {
+export function recommendationTiles(recommendation: MeasuredRecommendation): readonly (Tile | null)[] {
   const { tuning, objective } = recommendation
   const { verdict, records } = tuning
   if (records.length === 0) return []

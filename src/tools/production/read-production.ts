@@ -10,8 +10,8 @@ import { mergedFacts } from '../../config/production/merge.ts'
 import type { Facts, SourceSnapshot } from '../../config/production/production.ts'
 import { readRecord } from '../../config/production/record-file.ts'
 import type { DiagnosedInput } from '../doctor/diagnosis.ts'
-import { readDataFiles } from '../doctor/input/data-files.ts'
-import { readInputs, type InputAnswer, type ReadOptions } from '../doctor/input/read-inputs.ts'
+import { readDataFiles, type DataFiles } from '../doctor/input/data-files.ts'
+import { readInputs, type InputAnswer, type Inputs, type ReadOptions } from '../doctor/input/read-inputs.ts'
 import { AnswerDefects } from './answer-defects.ts'
 import { answerFacts } from './answer-facts.ts'
 import { dataFacts } from './data-facts.ts'
@@ -33,6 +33,9 @@ interface ReadProduction {
   readonly snapshot: SourceSnapshot | null
   /** Sentences about inputs that were used only in part. */
   readonly notes: readonly string[]
+  /** The files, as `doctor` reads them. */
+  readonly inputs: Inputs
+  readonly data: DataFiles
 }
 
 const FROM_FIX =
@@ -71,6 +74,8 @@ export async function readProductionFiles(
   return {
     facts: withPathsOf(ofData.facts, facts),
     snapshot: ofData.snapshot,
+    inputs,
+    data,
     notes: [
       ...ofData.notes,
       ...answers.flatMap((file) => defects.noteOf(file) ?? []),

@@ -8,7 +8,7 @@ import { ServerView } from '../../config/deployment/server-view.ts'
 import { RELEASE_DEFAULT } from '../../config/lint/lint.ts'
 import { isJvmKey } from '../../config/profile/jvm-options.ts'
 import type { JvmKey } from '../../config/profile/planned-jvm.ts'
-import type { ListedChange } from './recommendation.ts'
+import type { ListedChange } from './proposed-fix.ts'
 
 const MEMBER_COUNTS = ['size', 'observers']
 const THREADS = '-XX:ParallelGCThreads'

@@ -1,17 +1,19 @@
 import type { DiskModel } from '../../base/kernel/disk-model.ts'
 import type { ZktuneError } from '../../base/kernel/errors.ts'
 import type { Disk } from '../../base/kernel/ports.ts'
-import type { DeployedServer } from '../../config/deployment/deployment.ts'
+import type { ValueChange } from '../../config/deployment/fix.ts'
 import type { Plan } from '../../config/profile/plan.ts'
 import type { TreeSize } from '../../harness/measure/recovery.ts'
 import type { RunHosts } from '../../harness/measure/run-hosts.ts'
 import type { Threshold } from '../../harness/measure/threshold.ts'
 import type { Budget } from './budget.ts'
+import type { RecommendingHost } from './evidence.ts'
 import type { Measurements } from './final-measurements.ts'
 import type { PlannedChange } from './known/known-change.ts'
 import type { Objective } from './objective.ts'
-import type { Sizing } from '../sizing/sizing.ts'
-import type { Recommendation, RehearsedChanges } from './recommendation.ts'
+import type { Proposal } from './proposal.ts'
+import type { RecommendFacts } from './recommend-facts.ts'
+import type { MeasuredRecommendation } from './recommendation.ts'
 import type { PromisingChange } from './space/promising-changes.ts'
 import type { SearchSpace } from './space/search-space.ts'
 import type { LoggedTrial, RunTrial, TrialRequest } from './trial-log.ts'
@@ -19,6 +21,9 @@ import type { TuningStage } from './tuning/tuning-task.ts'
 import type { BenchProgress } from '../../harness/measure/bench-progress.ts'
 
 export interface RecommendTask {
+  readonly facts: RecommendFacts
+  /** Those of the facts. The trials leave time to rehearse them. */
+  readonly proposals: readonly Proposal[]
   readonly plan: Plan
   readonly space: SearchSpace
   readonly objective: Objective
@@ -27,7 +32,7 @@ export interface RecommendTask {
   /** The trials restart Apache ZooKeeper in the same JVMs, so only the first has a long warm-up. */
   readonly keepsJvms?: boolean
   /** The verdicts of an earlier release on all its trials. They stand, and no trial runs. */
-  readonly finished?: Pick<Recommendation, 'known' | 'tuning' | 'afterwards' | 'warmJvms'>
+  readonly finished?: MeasuredRecommendation
   /** Absent: the result is not checked under other conditions. */
   readonly transfer?: TransferOptions | undefined
   /** Tried before the search, each on top of the best configuration so far. Absent: none. */
@@ -38,19 +43,10 @@ export interface RecommendTask {
   readonly isForProduction?: boolean
   /** The user has named knobs or choices to search. */
   readonly hasAskedKnobs?: boolean
-  /** The calculated sizes; absent without facts of production. */
-  readonly quick?: Sizing
-  /** `--accept`; absent in a search of an earlier release, which makes no offers. */
-  readonly accepted?: readonly string[]
   readonly seed: number
-  readonly line: string
-  readonly zookeeperVersion: string
-  readonly mends: Recommendation['mends']
-  readonly startFile: string | null
-  readonly host: Recommendation['host']
-  /** The user's server with the automatic fixes; null without --config. */
-  readonly server: DeployedServer | null
-  readonly pinned: NonNullable<Recommendation['pinned']>
+  readonly host: RecommendingHost
+  /** The values of `--pin` that differ from the starting configuration. */
+  readonly pinned: readonly ValueChange[]
   /** `--tree`; null when it was not given. */
   readonly statedTree: TreeSize | null
   /** `--tolerate`; null when it was not given. */
@@ -87,8 +83,6 @@ export interface RecommendOptions {
   readonly onNewJvms?: (text: string) => void
   /** The machines of a plan with hosts. */
   readonly hosts?: RunHosts
-  /** Rehearses the listed changes. The time limit is undefined for a budget of trials. */
-  readonly rehearse: (recommendation: Recommendation, timeLimitMs: number | undefined) => Promise<RehearsedChanges>
   /** Tests pass fakes. */
   readonly run?: RunTrial
   readonly measurements?: Measurements

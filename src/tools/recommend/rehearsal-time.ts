@@ -1,5 +1,6 @@
 /** Whether a recommendation is rehearsed, and the time that it keeps for that. */
 import type { Plan } from '../../config/profile/plan.ts'
+import type { RecommendFacts } from './recommend-facts.ts'
 import type { RecommendTask } from './recommend-task.ts'
 
 /** A rolling restart of three servers and its rollback. */
@@ -16,7 +17,11 @@ export function whyNotRehearsed({ engine, hosts }: Plan): string | null {
 }
 
 /** The part of a time budget that the search leaves to the rehearsal. */
-export function rehearsalMsOf({ budget, server, plan }: Pick<RecommendTask, 'budget' | 'server' | 'plan'>): number {
-  if (budget.kind === 'trials' || server === null || whyNotRehearsed(plan) !== null) return 0
+export function rehearsalMsOf({
+  budget,
+  facts,
+  plan,
+}: Pick<RecommendTask, 'budget' | 'plan'> & { readonly facts: Pick<RecommendFacts, 'server'> }): number {
+  if (budget.kind === 'trials' || facts.server === null || whyNotRehearsed(plan) !== null) return 0
   return Math.min(REHEARSAL_MS, REHEARSAL_SHARE_MAX * budget.ms)
 }

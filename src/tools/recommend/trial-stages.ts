@@ -8,11 +8,11 @@ import { isTooShort, type Budget } from './budget.ts'
 import { planAtLoad, productionRate } from './checked-load.ts'
 import { configuredPlan, withSettings, type StartingPlan } from './configured-plan.ts'
 import { ensembleTrials, FAILOVER_VOTERS_MIN } from './ensemble-trials.ts'
+import type { RecommendingHost } from './evidence.ts'
 import type { Journal } from './journal.ts'
 import { runKnownStage, type KnownStage } from './known/known-stage.ts'
 import { parseObjective, trialLoad, type Objective } from './objective.ts'
 import type { RecommendOptions, RecommendTask, TransferOptions } from './recommend-task.ts'
-import type { Recommendation } from './recommendation.ts'
 import { rehearsalMsOf } from './rehearsal-time.ts'
 import { changedKeys, ConfigurationSpace, type Configuration } from './space/configuration-space.ts'
 import { fasterLog } from './space/disk-bounds.ts'
@@ -208,10 +208,7 @@ function transferTask(plan: Plan, { onSharedCores, fasterDisk }: TransferOptions
 }
 
 /** Rule-based proposals: the log on the fastest disk, and all searched knobs at their defaults, which often repairs a bad file. */
-function proposalsOf(
-  { fallbacks, start }: ConfigurationSpace,
-  { disks }: Recommendation['host'],
-): readonly Configuration[] {
+function proposalsOf({ fallbacks, start }: ConfigurationSpace, { disks }: RecommendingHost): readonly Configuration[] {
   const faster = fasterLog(start, disks)
   return [...(faster === null ? [] : [faster]), ...(changedKeys(start, fallbacks).length === 0 ? [] : [fallbacks])]
 }

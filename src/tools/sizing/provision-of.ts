@@ -125,7 +125,9 @@ function settingOf(view: ServerView, key: SizedSetting): number | null {
 
 function isOwn(view: ServerView, key: SizedSetting): boolean {
   const setting = view.setting(key)
-  return setting.kind === 'known' && setting.source.kind !== 'start script'
+  if (setting.kind !== 'known' || setting.source.kind === 'start script') return false
+  // A running server reports its defaults too.
+  return view.files.isRunning !== true || setting.value !== String(view.defaultOf(key))
 }
 
 type Volume = NonNullable<DeployedServer['container']>['volumes'][number]

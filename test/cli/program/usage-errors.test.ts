@@ -106,7 +106,7 @@ const CASES: readonly (readonly [line: string, ...errors: ExpectedError[]])[] = 
     ['--budget', '"16"', 'at least 20'],
   ],
   ['recommend --objective errors --budget 3,trials', ["--objective 'errors'", "--slo 'errors==0'"], ['--budget', '3']],
-  ['recommend --engine remote', ['--engine remote', '--connect host:port,host:port']],
+  ['recommend --engine remote', ['--engine remote', '--from host:port,host:port']],
   [
     'recommend --engine remote --connect x:1 --budget 20m --workload mixed',
     ['--budget', 'search', '--engine apache or builtin'],

@@ -4,10 +4,10 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 
-import { knownBugs } from '../../../src/cli/recommend/quick-command.ts'
 import { readDeployment } from '../../../src/config/files/server-files.ts'
+import { knownBugs } from '../../../src/library/recommend/read-facts.ts'
 import { markdownText } from '../../../src/report/document/markdown.ts'
-import type { Recommendation } from '../../../src/tools/recommend/recommendation.ts'
+import type { MeasuredRecommendation } from '../../../src/tools/recommend/recommendation.ts'
 import { recommendationWith, START } from '../../report/recommend/recommendation-example.ts'
 import { filesIn, writeFiles, writeFor, type Files } from '../../report/recommend/written-files.ts'
 import { has } from '../../support/machine.ts'
@@ -39,7 +39,7 @@ function recommendFor(files: Files, recommendation = recommendationWith()): Read
   return filesIn(advice)
 }
 
-function withSearched(key: string, from: string, to: string): Recommendation {
+function withSearched(key: string, from: string, to: string): MeasuredRecommendation {
   const { tuning, ...rest } = recommendationWith()
   const change = { kind: 'kept', key, from, to, effect: { ratio: 1.3, low: 1.2, high: 1.4 } } as const
   return { ...rest, tuning: { ...tuning, changes: [...tuning.changes, change] } }
@@ -57,7 +57,7 @@ function commandIn(files: ReadonlyMap<string, string>, start: string): string {
 
 test('the page names the known bugs of the release in production, and none without a release', () => {
   const releases = knownBugs('3.8.0', null)
-  const pageOf = (recommendation: Recommendation): string | undefined =>
+  const pageOf = (recommendation: MeasuredRecommendation): string | undefined =>
     recommendFor({ 'zoo.cfg': START }, recommendation).get('RECOMMENDATION.md')
   expect(pageOf(recommendationWith())).not.toContain('Known bugs')
   expect(pageOf({ ...recommendationWith(), releases })).toContain('ZOOKEEPER-4785')

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import type { QuickRecommendation } from '../../../src/report/recommend/sizing/quick-document.ts'
+import type { QuickRecommendation } from '../../../src/report/recommend/published/published-result.ts'
 import { folderWith } from '../../tools/doctor/diagnosis-of.ts'
 import { faultsOf } from '../schema/published-schema.ts'
 import { zktune, zktuneIn } from '../zktune.ts'

@@ -7,7 +7,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import * as assets from '../../../src/library/call/page-assets.ts'
 import * as realTrials from '../../../src/tools/recommend/ensemble-trials.ts'
 import * as measurements from '../../../src/tools/recommend/final-measurements.ts'
-import type { RecommendDocument } from '../../../src/report/recommend/recommendation-files.ts'
+import type { RecommendDocument } from '../../../src/report/recommend/published/published-result.ts'
 import { readRecord } from '../../../src/tools/recommend/trial-log.ts'
 import { zktune } from '../zktune.ts'
 

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, test, vi } from 'vitest'
 import * as assets from '../../../src/library/call/page-assets.ts'
-import { recommendationJson } from '../../../src/report/recommend/recommendation-files.ts'
+import { publishedTrials } from '../../../src/report/recommend/published/publish.ts'
 import { recommendationWith } from '../../report/recommend/recommendation-example.ts'
 import { RESULT } from '../../report/bench/bench-example.ts'
 import { comparisonExample } from '../../report/compare/compare-example.ts'
@@ -12,7 +12,7 @@ import { zktuneIn, type Ran } from '../zktune.ts'
 const STATE = mkdtempSync(join(tmpdir(), 'saved-runs-'))
 afterAll(() => rmSync(STATE, { recursive: true }))
 for (const [name, result] of Object.entries({
-  '2026-11-20T09-00-00-recommend-7': recommendationJson(recommendationWith()),
+  '2026-11-20T09-00-00-recommend-7': publishedTrials(recommendationWith()),
   '2026-11-21T09-00-00-mixed-111': { ...RESULT, seed: 111 },
   '2026-11-22T20-45-12-mixed-222': { ...RESULT, seed: 222 },
   '2026-11-22T21-00-00-compare-333': { ...comparisonExample(), seed: 333, partial: true },

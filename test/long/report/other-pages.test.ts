@@ -7,11 +7,10 @@ import { historyDocument, runsDocument } from '../../../src/report/runs/runs-doc
 import { changeText } from '../../../src/base/text/numbers.ts'
 import { RESULT } from '../../report/bench/bench-example.ts'
 import { comparisonExample } from '../../report/compare/compare-example.ts'
-import { recommendationWith } from '../../report/recommend/recommendation-example.ts'
+import { describedRecommendation, recommendationWith } from '../../report/recommend/recommendation-example.ts'
 import { openBrowser, type Browser } from '../../integration/report/browser.ts'
 import { drawnCharts, overflowOf, pointTexts, WIDTHS, withPage } from '../../integration/report/opened-page.ts'
 import { has } from '../../support/machine.ts'
-import { describedRecommendation } from '../../../src/report/recommend/recommendation-files.ts'
 import { htmlText } from '../../../src/report/document/html.ts'
 
 const HOSTILE = `<img src=x onerror=alert(1)>"'`

@@ -1,9 +1,20 @@
+import type { DeployedServer } from '../../../src/config/deployment/deployment.ts'
 import type { RecoveryResult } from '../../../src/harness/measure/recovery.ts'
-import type { Recommendation } from '../../../src/tools/recommend/recommendation.ts'
+import type { Document } from '../../../src/report/document/document.ts'
+import type { RecommendedDeployment } from '../../../src/report/recommend/files/recommended-deployment.ts'
+import { recommendationDocument, type NextCommands } from '../../../src/report/recommend/recommendation-document.ts'
+import { resultFiles } from '../../../src/report/recommend/recommendation-files.ts'
+import type { Destination } from '../../../src/report/recommend/rollout-section.ts'
+import { decide } from '../../../src/tools/recommend/decision.ts'
+import { lintParts } from '../../../src/tools/recommend/fact-proposals.ts'
+import { proposalOf, type DecidedProposal } from '../../../src/tools/recommend/proposal.ts'
+import type { MeasuredRecommendation } from '../../../src/tools/recommend/recommendation.ts'
 import type { FinalMeasurements } from '../../../src/tools/recommend/final-measurements.ts'
 import { parseObjective } from '../../../src/tools/recommend/objective.ts'
+import { SEARCH_OFFER, searchParts } from '../../../src/tools/recommend/search-proposal.ts'
 import type { TuningVerdict } from '../../../src/tools/recommend/tuning/tuning-result.ts'
 import { DISK } from '../bench/bench-example.ts'
+import { factsWith } from '../../tools/recommend/facts-with.ts'
 import { planWith } from '../../tools/recommend/synthetic.ts'
 
 const SERVERS = [1, 2, 3].map((id) => `server.${id}=zk${id}:2888:3888\n`).join('')
@@ -35,7 +46,7 @@ export const AFTERWARDS: FinalMeasurements = {
     value: { points: POINTS, knee: POINTS[1] ?? null, law: { law: null, refused: 'it takes 6 concurrencies' } },
   },
 }
-const HOST: Recommendation['host'] = {
+const HOST: MeasuredRecommendation['host'] = {
   cores: 2,
   memoryBytes: 8 * 2 ** 30,
   roomBytes: null,
@@ -45,16 +56,14 @@ const HOST: Recommendation['host'] = {
 export const BETTER: TuningVerdict = { kind: 'better', gain: { ratio: 1.5, low: 1.3, high: 1.7 } }
 
 /** A recommendation that raises maxBatchSize from 20 to 900. */
-export function recommendationWith(verdict: TuningVerdict = BETTER, text = START): Recommendation {
+export function recommendationWith(verdict: TuningVerdict = BETTER, text = START): MeasuredRecommendation {
   const start = new Map([
     ['maxBatchSize', '20'],
     ['snapCount', '100000'],
   ])
   const recommended = verdict.kind === 'better' ? new Map([...start, ['maxBatchSize', '900']]) : start
   const metrics = { 'all.opsPerSecond': 9_000, 'write.opsPerSecond': 8_000, 'failover.withoutWritesMs': 812 }
-  return {
-    schemaVersion: 1,
-    command: 'recommend',
+  return decidedAgain({
     startedAt: '2026-11-22T20:00:00.000Z',
     seed: 7,
     line: 'zktune recommend --config zoo.cfg --seed 7',
@@ -88,9 +97,58 @@ export function recommendationWith(verdict: TuningVerdict = BETTER, text = START
     mends: [],
     tree: { znodes: 1_000, valueBytes: 100 },
     afterwards: AFTERWARDS,
-    derived: [{ key: 'autopurge.purgeInterval', from: null, to: '1', why: 'the disk fills up', basis: 'measured' }],
+    proposals: [ruled('autopurge.purgeInterval', '1', 'the disk fills up')],
+    sizing: null,
+    trouble: [],
+    releases: [],
+    running: null,
     zookeeperVersion: '3.8',
     startFile: 'start.cfg',
     host: HOST,
-  }
+  })
+}
+
+export function ruled(key: string, to: string, gain: string): DecidedProposal {
+  const parts = { source: 'rule', changes: [{ key, from: null, to }], gain, basis: 'measured' } as const
+  return { ...proposalOf(parts, null), decision: 'applied' }
+}
+
+/** For an example whose trials or fixes a test has changed. The result of its search counts as accepted. */
+export function decidedAgain(
+  example: MeasuredRecommendation,
+  server: DeployedServer | null = null,
+): MeasuredRecommendation {
+  const { proposals, sizing, ...results } = example
+  if (sizing !== null) return example
+  const parts = [...searchParts(results), ...example.mends.map(lintParts)]
+  const all = [...parts.map((each) => proposalOf(each, server)), ...proposals.filter(({ source }) => source === 'rule')]
+  const evidence = {
+    kind: 'trials',
+    results,
+    proposals: [],
+    basePlan: example.plan,
+    pinnedKeys: [],
+    leftMs: 0,
+  } as const
+  const facts = factsWith({ zookeeperVersion: example.zookeeperVersion, accepted: [SEARCH_OFFER] })
+  return { ...example, proposals: decide(facts, all, evidence).proposals }
+}
+
+export const NEXT: NextCommands = {
+  accept: (name) => `zktune recommend --accept ${name}`,
+  doctor: 'zktune doctor',
+  onApache: null,
+}
+
+export function describedRecommendation(
+  example: MeasuredRecommendation,
+  changed: RecommendedDeployment | null,
+  destination: Destination,
+): Document {
+  return recommendationDocument(decidedAgain(example), {
+    files: resultFiles(example),
+    changed,
+    destination,
+    next: NEXT,
+  })
 }

@@ -4,16 +4,19 @@ import { parseAllDocuments } from 'yaml'
 import { Secret } from '../../../src/base/kernel/secret.ts'
 import { byFlag, withOrigins } from '../../../src/config/profile/origin.ts'
 import { changedKeys } from '../../../src/tools/recommend/space/configuration-space.ts'
-import type { Recommendation } from '../../../src/tools/recommend/recommendation.ts'
+import type { MeasuredRecommendation } from '../../../src/tools/recommend/recommendation.ts'
 import { answerText, verdictText } from '../../../src/report/recommend/verdict-text.ts'
 import { commentedText } from '../../../src/report/recommend/files/zoo-cfg-text.ts'
 import { parseObjective } from '../../../src/tools/recommend/objective.ts'
 import { lint } from '../../../src/config/lint/lint.ts'
 import { readZooCfg } from '../../../src/config/zoocfg/zoo-cfg.ts'
-import { AFTERWARDS, BETTER, recommendationWith, START } from './recommendation-example.ts'
+import { AFTERWARDS, BETTER, recommendationWith, ruled, START } from './recommendation-example.ts'
 import { writtenFiles } from './written-files.ts'
 
-function filesOf(recommendation: Recommendation, startText: string | null = START): ReadonlyMap<string, string> {
+function filesOf(
+  recommendation: MeasuredRecommendation,
+  startText: string | null = START,
+): ReadonlyMap<string, string> {
   return writtenFiles(recommendation, startText)
 }
 
@@ -56,8 +59,8 @@ describe('the zoo.cfg', () => {
 
   test('has no settings of the built-in engine after a search on Apache ZooKeeper', () => {
     const { plan, ...rest } = recommendationWith()
-    const derived = [{ key: 'zktune.logSync', from: null, to: 'inline', why: 'x', basis: 'measured' as const }]
-    const text = filesOf({ ...rest, plan: { ...plan, engine: 'apache' }, derived }).get('zoo.cfg')
+    const proposals = [ruled('zktune.logSync', 'inline', 'x')]
+    const text = filesOf({ ...rest, plan: { ...plan, engine: 'apache' }, proposals }).get('zoo.cfg')
     expect(text).not.toContain('zktune.')
   })
 
@@ -179,7 +182,7 @@ test('the page has changes, rejected changes, capacity and risks', () => {
 })
 
 test('the page says how well results transfer from the built-in engine to Apache ZooKeeper', () => {
-  const risksOf = (objective: string, plan: Partial<Recommendation['plan']> = {}): string => {
+  const risksOf = (objective: string, plan: Partial<MeasuredRecommendation['plan']> = {}): string => {
     const made = recommendationWith()
     const page = filesOf({ ...made, objective: parseObjective(objective), plan: { ...made.plan, ...plan } })
     return (
@@ -239,7 +242,12 @@ describe('how servers come back', () => {
 })
 
 describe('an ensemble that is another', () => {
-  const changed = (key: string, from: string, to: string, plan: Partial<Recommendation['plan']>): Recommendation => {
+  const changed = (
+    key: string,
+    from: string,
+    to: string,
+    plan: Partial<MeasuredRecommendation['plan']>,
+  ): MeasuredRecommendation => {
     const recommendation = recommendationWith()
     const { tuning } = recommendation
     const change = { kind: 'kept', key, from, to, effect: { ratio: 1.4, low: 1.2, high: 1.6 } } as const
@@ -308,7 +316,7 @@ test('a new zoo.cfg lists the settings for its security', () => {
 })
 
 describe('the capacity card', () => {
-  const card = (recommendation: Recommendation): string => {
+  const card = (recommendation: MeasuredRecommendation): string => {
     const page = filesOf(recommendation).get('RECOMMENDATION.md') ?? ''
     return /## Capacity\n([^]*?)\n## /.exec(page)?.[1] ?? ''
   }

@@ -1,11 +1,17 @@
+import { join } from 'node:path'
 import { expect, test } from 'vitest'
 
 import { Secret } from '../../../src/base/kernel/secret.ts'
-import { remoteAdviceFiles } from '../../../src/report/recommend/remote-advice.ts'
-import type { RemoteAdvice } from '../../../src/report/recommend/remote-advice.ts'
+import { writeResult } from '../../../src/library/recommend/recommendation-output.ts'
+import type { RemoteAdvice } from '../../../src/report/recommend/published/published-result.ts'
+import { restoredRecommendation } from '../../../src/report/recommend/published/restore.ts'
 import { faultsOf } from '../../cli/schema/published-schema.ts'
 import { lint } from '../../../src/config/lint/lint.ts'
 import { readZooCfg } from '../../../src/config/zoocfg/zoo-cfg.ts'
+import { folderWith } from '../../tools/doctor/diagnosis-of.ts'
+import { factsWith } from '../../tools/recommend/facts-with.ts'
+import { NEXT } from './recommendation-example.ts'
+import { filesIn } from './written-files.ts'
 
 const TOLD = 'tickTime=2000\ndataDir=/data\nclientPort=2181\nautopurge.snapRetainCount=3\n'
 
@@ -41,13 +47,21 @@ function adviceWith(changes: Partial<RemoteAdvice> = {}): RemoteAdvice {
 }
 
 function filesOf(advice: RemoteAdvice, text: string | null = TOLD): ReadonlyMap<string, string> {
-  return new Map(remoteAdviceFiles(advice, text).map((file) => [file.name, file.text]))
+  const server = text === null ? null : { file: 'zk1:2181', text: new Secret(text) }
+  const folder = join(folderWith({}), 'advice')
+  writeResult(
+    { ...restoredRecommendation(advice, []), sizing: factsWith().sizing },
+    { deployment: null, server },
+    folder,
+    NEXT,
+  )
+  return filesIn(folder)
 }
 
 test('only the changes are in force in the zoo.cfg, below the open findings', () => {
   const text = filesOf(adviceWith()).get('zoo.cfg') ?? ''
-  expect(text).toContain('# was "1"; lint rule snap-retain-below-three: 3 counts\nautopurge.snapRetainCount=3\n')
-  expect(text).toContain('# was not set; computed: the disk fills up\nautopurge.purgeInterval=24\n')
+  expect(text).toContain('# was 1; 3 counts (snap-retain-below-three)\nautopurge.snapRetainCount=3\n')
+  expect(text).toContain('# was not set; the disk fills up\nautopurge.purgeInterval=24\n')
   expect(text).toMatch(/^# Open finding, lint rule log-dir-shared: /m)
   const keys = [...readZooCfg('zoo.cfg', text).settings.keys()]
   expect(keys).toEqual(['autopurge.snapRetainCount', 'autopurge.purgeInterval'])
@@ -64,7 +78,7 @@ test('a setting that servers do not report gets no value, and is not called "not
 test('the page separates rules from measurements and claims no gain', () => {
   const without = filesOf(adviceWith()).get('RECOMMENDATION.md') ?? ''
   expect(without).toContain('Nothing was measured; --allow-remote-writes permits a measurement.')
-  expect(without).toContain('| `autopurge.purgeInterval` | not set | `24` | computed | the disk fills up |')
+  expect(without).toMatch(/`autopurge.purgeInterval` \| not set \| `24` \|[^]*: the disk fills up/)
   expect(without).toContain('`snap-retain-below-three`')
   const metrics = { 'all.opsPerSecond': 5_210, 'all.p99': 12_300, 'set.p50': 1 }
   const measured = { workload: 'mixed', durationMs: 10_000, metrics }
@@ -76,7 +90,7 @@ test('the page separates rules from measurements and claims no gain', () => {
 
 test('has no zoo.cfg when no server reports its settings', () => {
   const files = filesOf(adviceWith({ configuredBy: null, mends: [], derived: [] }), null)
-  expect([...files.keys()]).toEqual(['result.json', 'RECOMMENDATION.md'])
+  expect([...files.keys()].sort()).toEqual(['RECOMMENDATION.md', 'alerts.yaml', 'report.html', 'result.json'])
 })
 
 test('the JSON document matches the published schema', () => {
@@ -84,7 +98,7 @@ test('the JSON document matches the published schema', () => {
   const measured = { workload: 'mixed', durationMs: 10_000, metrics }
   const nothing = { configuredBy: null, heap: null, mends: [], derived: [], settings: [], findings: [] }
   for (const changes of [{}, { measured }, nothing]) {
-    const document: unknown = JSON.parse(JSON.stringify({ folder: '/advice', ...adviceWith(changes) }))
+    const document: unknown = JSON.parse(filesOf(adviceWith(changes)).get('result.json') ?? '')
     expect(faultsOf(document, 'RemoteAdvice')).toEqual([])
   }
 })

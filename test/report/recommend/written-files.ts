@@ -2,10 +2,12 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, realpathSync, rmSync
 import { tmpdir } from 'node:os'
 import { dirname, join, relative } from 'node:path'
 
-import { writeOutput } from '../../../src/library/recommend/recommendation-output.ts'
+import { Secret } from '../../../src/base/kernel/secret.ts'
 import { readDeployment } from '../../../src/config/files/server-files.ts'
+import { writeResult } from '../../../src/library/recommend/recommendation-output.ts'
 import type { Document } from '../../../src/report/document/document.ts'
-import type { Recommendation } from '../../../src/tools/recommend/recommendation.ts'
+import type { MeasuredRecommendation } from '../../../src/tools/recommend/recommendation.ts'
+import { decidedAgain, NEXT } from './recommendation-example.ts'
 
 /** Contents as latin1, by relative path. */
 export type Files = Readonly<Record<string, string>>
@@ -25,25 +27,22 @@ export function filesIn(folder: string): ReadonlyMap<string, string> {
 
 /** Writes a recommendation for the deployment at `config` into `folder`. @param fixedText default: the file as it is */
 export function writeFor(
-  recommendation: Recommendation,
+  recommendation: MeasuredRecommendation,
   config: string | null,
   folder: string,
   fixedText?: string,
 ): Document {
   const deployment = config === null ? null : readDeployment(config)
-  const given = deployment && { deployment, fixedText: fixedText ?? deployment.servers[0]?.text.reveal() ?? '' }
-  const options = {
-    folder,
-    assets: { script: '', style: '', scriptHash: '', styleHash: '' },
-    onApache: null,
-    unsaved: [],
-  }
-  return writeOutput({ ...recommendation, startFile: config }, given, options)
+  const [first = null] = deployment?.servers ?? []
+  const server = first && { ...first, text: new Secret(fixedText ?? first.text.reveal()) }
+  const decided = decidedAgain({ ...recommendation, startFile: config }, server)
+  const { document, nextSteps } = writeResult(decided, { deployment, server }, folder, NEXT)
+  return [document, nextSteps]
 }
 
 /** The files of a recommendation for a start.cfg, without the path of their temporary folder. @param start null: no file */
 export function writtenFiles(
-  recommendation: Recommendation,
+  recommendation: MeasuredRecommendation,
   start: string | null,
   beside: Files = {},
 ): ReadonlyMap<string, string> {

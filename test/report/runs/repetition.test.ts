@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { RecommendDocument } from '../../../src/report/recommend/recommendation-files.ts'
+import type { RecommendDocument } from '../../../src/report/recommend/published/published-result.ts'
 import { repeatedComparisonVerdict, repeatedSearchVerdict } from '../../../src/report/runs/repetition.ts'
 import { comparisonExample } from '../compare/compare-example.ts'
 

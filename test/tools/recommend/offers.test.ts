@@ -13,6 +13,7 @@ import { openingTable } from '../../../src/report/recommend/opening-table.ts'
 import { sizeChoiceText } from '../../../src/report/recommend/size-text.ts'
 import { answerText, endingText } from '../../../src/report/recommend/verdict-text.ts'
 import { endingOf } from '../../../src/tools/recommend/ending.ts'
+import type { RecommendFacts } from '../../../src/tools/recommend/recommend-facts.ts'
 import type { RecommendTask } from '../../../src/tools/recommend/recommend-task.ts'
 import { normal } from '../../../src/tools/recommend/search/coded-space.ts'
 import { planChoices } from '../../../src/tools/recommend/space/plan-choice.ts'
@@ -47,7 +48,7 @@ const outcome: Outcome = (configuration, prng, _, check) => {
   return { kind: 'measured', metrics, steady: true }
 }
 
-function run(folder: string, task: Partial<RecommendTask>): ReturnType<typeof recommended> {
+function run(folder: string, task: Partial<RecommendTask & RecommendFacts>): ReturnType<typeof recommended> {
   const own = { plan, space, accepted: [], startFile: null, statedTree: null, ...task }
   return recommended(new RealDisk(), join(parent, folder), outcome, own)
 }
@@ -85,7 +86,7 @@ describe('the rehearsal of a resumed search', () => {
     const limits: (number | undefined)[] = []
     for (const [minutes, accepted] of runs) {
       const task = { ...onApache, accepted, budget: { kind: 'time', ms: minutes * 60_000 } } as const
-      await recommended(new RealDisk(), join(parent, folder), outcome, task, (_, limitMs) => {
+      await recommended(new RealDisk(), join(parent, folder), outcome, task, (limitMs) => {
         limits.push(limitMs)
         return Promise.resolve(cutShort)
       })

@@ -1,13 +1,19 @@
 import type { Disk } from '../../../src/base/kernel/ports.ts'
 import { Prng } from '../../../src/base/kernel/prng.ts'
 import { parseThreshold } from '../../../src/harness/measure/threshold.ts'
-import type { Recommendation } from '../../../src/tools/recommend/recommendation.ts'
+import { decide } from '../../../src/tools/recommend/decision.ts'
+import { propose } from '../../../src/tools/recommend/fact-proposals.ts'
+import { JOURNAL_FILE } from '../../../src/tools/recommend/journal.ts'
+import type { RecommendFacts } from '../../../src/tools/recommend/recommend-facts.ts'
+import type { MeasuredRecommendation } from '../../../src/tools/recommend/recommendation.ts'
 import { parseObjective } from '../../../src/tools/recommend/objective.ts'
 import type { RecommendTask } from '../../../src/tools/recommend/recommend-task.ts'
-import { runRecommendation } from '../../../src/tools/recommend/run-recommendation.ts'
+import { withRehearsal, type RehearsalOptions } from '../../../src/tools/recommend/rehearsed.ts'
+import { runTrials } from '../../../src/tools/recommend/run-trials.ts'
 import { searchSpaceOf } from '../../../src/tools/recommend/space/search-space.ts'
 import type { TrialCheck, TrialOutcome } from '../../../src/tools/recommend/trial-log.ts'
 import { DISK } from '../../report/bench/bench-example.ts'
+import { factsWith } from './facts-with.ts'
 import { outcomeOf, planWith } from './synthetic.ts'
 import { DEFAULT_SPACE_OPTIONS } from './space/default-options.ts'
 
@@ -22,11 +28,10 @@ export async function recommended(
   disk: Disk,
   folder: string,
   outcome: (...given: [...Parameters<typeof outcomeOf>, TrialCheck?]) => TrialOutcome = outcomeOf,
-  task: Partial<RecommendTask> = {},
-  rehearse: Parameters<typeof runRecommendation>[1]['rehearse'] = () =>
-    Promise.reject(new Error('no rehearsal is expected')),
+  task: Partial<RecommendTask & RecommendFacts> = {},
+  rehearse: RehearsalOptions['rehearse'] = () => Promise.reject(new Error('no rehearsal is expected')),
 ): Promise<{
-  readonly recommendation: Recommendation
+  readonly recommendation: MeasuredRecommendation
   readonly ran: { readonly trials: number; readonly measurements: number }
 }> {
   const plan = planWith('tickTime=2000\nmaxBatchSize=20\n')
@@ -36,7 +41,11 @@ export async function recommended(
     return Promise.resolve(value)
   }
   const point = { concurrency: 16, opsPerSecond: 4_000, p99Ms: null }
-  const recommendation = await runRecommendation(
+  const facts = factsWith(task)
+  const proposals = propose(facts)
+  const { signal } = new AbortController()
+  const isResumed = disk.exists(`${folder}/${JOURNAL_FILE}`)
+  const evidence = await runTrials(
     {
       plan,
       space: searchSpaceOf(plan, DEFAULT_SPACE_OPTIONS, 2),
@@ -44,10 +53,8 @@ export async function recommended(
       constraints: [parseThreshold('errors==0')],
       budget: { kind: 'trials', count: 20 },
       seed: 3,
-      line: 'zktune recommend --seed 3',
-      zookeeperVersion: '3.8',
-      mends: [],
-      startFile: 'zoo.cfg',
+      facts,
+      proposals,
       host: {
         cores: 2,
         memoryBytes: 2 ** 33,
@@ -55,7 +62,6 @@ export async function recommended(
         cgroup: { cores: null, memoryBytes: null },
         disks: [DISK],
       },
-      server: null,
       pinned: [],
       statedTree: TREE,
       tolerate: null,
@@ -65,10 +71,9 @@ export async function recommended(
     {
       disk,
       folder,
-      session: { schemaVersion: 4, flags: {} },
-      signal: new AbortController().signal,
+      session: { schemaVersion: 5, flags: {} },
+      signal,
       keep: false,
-      rehearse,
       run: ({ configuration, fraction, number, check }) => {
         ran.trials++
         const ended = outcome(configuration, new Prng(3).fork(`noise ${number}`), fraction, check)
@@ -83,5 +88,7 @@ export async function recommended(
       },
     },
   )
-  return { recommendation, ran }
+  const decided = decide(facts, proposals, evidence) as MeasuredRecommendation
+  const options = { disk, folder, signal, isResumed, rehearse, leftMs: evidence.leftMs }
+  return { recommendation: facts.server === null ? decided : await withRehearsal(decided, options), ran }
 }

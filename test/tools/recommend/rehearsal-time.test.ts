@@ -13,7 +13,7 @@ test.each<[string, Budget, number]>([
   ['apache', { kind: 'trials', count: 80 }, 0],
   ['builtin', minutes(30), 0],
 ])('a search on %s with the budget %j leaves %d ms to the rehearsal', (engine, budget, ms) => {
-  expect(rehearsalMsOf({ budget, server: {}, plan: { engine } } as RecommendTask)).toBe(ms)
+  expect(rehearsalMsOf({ budget, facts: { server: {} }, plan: { engine } } as RecommendTask)).toBe(ms)
 })
 
 test('the time of the rehearsal stays also when the search itself changes nothing', () => {

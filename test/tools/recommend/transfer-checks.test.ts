@@ -5,7 +5,7 @@ import { afterEach, beforeEach, expect, test } from 'vitest'
 import { RealDisk } from '../../../src/base/io/real-disk.ts'
 import { Secret } from '../../../src/base/kernel/secret.ts'
 import type { Plan } from '../../../src/config/profile/plan.ts'
-import { recommendationJson } from '../../../src/report/recommend/recommendation-files.ts'
+import { publishedTrials } from '../../../src/report/recommend/published/publish.ts'
 import { planAtLoad } from '../../../src/tools/recommend/checked-load.ts'
 import { parseObjective } from '../../../src/tools/recommend/objective.ts'
 import type { RecommendTask } from '../../../src/tools/recommend/recommend-task.ts'
@@ -50,7 +50,7 @@ async function searched(knobs: readonly string[], plan: Plan, task: Partial<Reco
     ...task,
   })
   const files = writtenFiles(recommendation, TEXT)
-  const json = recommendationJson(recommendation)
+  const json = publishedTrials(recommendation)
   return {
     json,
     ran,
@@ -113,6 +113,6 @@ test.each([2, 3, 5, 7])(
       server: { file: 'zoo.cfg', text: new Secret(text) },
       transfer: { onSharedCores: [], fasterDisk: DISK },
     })
-    expect(recommendationJson(recommendation).verdict.kind).toBe('better')
+    expect(publishedTrials(recommendation).verdict.kind).toBe('better')
   },
 )

@@ -104,3 +104,26 @@ test('names each period on which a size rests', () => {
     'an uptime of 1 h 39 min',
   ])
 })
+
+function sizesAt(writesPerSecond: number, own: Partial<Provision['values']>): Sizing {
+  const tree = { znodes: stated(1_000, ''), dataBytes: stated(1e6, ''), transactionBytes: stated(1_152, '') }
+  const production = { ...UNKNOWN_PRODUCTION, ...tree, writesPerSecond: stated(writesPerSecond, '') }
+  return sizingOf(production, { ...withValues(provisionOf(null, production), own), hasFiles: true })
+}
+
+test('runs a purge daily, or hourly when the logs grow quickly or the disk is small', () => {
+  const purge = (...given: Parameters<typeof sizesAt>) =>
+    sizesAt(...given).changes.find(({ key }) => key === 'autopurge.purgeInterval')?.to
+  // 100 writes of 1,152 bytes per second add up to 9.3 GiB per day.
+  expect([purge(100, {}), purge(200, {}), purge(100, { 'container.volumeGiB': 16 })]).toEqual(['24', '1', '1'])
+  expect(purge(200, { 'autopurge.purgeInterval': 1 })).toBeUndefined()
+})
+
+test('asks for a larger volume if the retained logs do not fit', () => {
+  // Three logs with 750,000 writes of 1,152 bytes need 2.4 GiB.
+  const keys = (gibibytes: number) =>
+    sizesAt(1, { snapCount: 1e6, 'autopurge.purgeInterval': 1, 'container.volumeGiB': gibibytes }).changes.map(
+      ({ key }) => key,
+    )
+  expect([keys(2), keys(8)]).toEqual([['container.volumeGiB'], []])
+})

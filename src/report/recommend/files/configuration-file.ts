@@ -1,4 +1,4 @@
-import type { Secret } from '../../../base/kernel/secret.ts'
+import { Secret } from '../../../base/kernel/secret.ts'
 
 export interface ConfigurationFile {
   readonly name: string
@@ -7,4 +7,19 @@ export interface ConfigurationFile {
   readonly content: Secret
   /** The file gets the permissions that these files have. Empty: it is private. Null: it has no secrets. */
   readonly sources: readonly string[] | null
+}
+
+/** A file without secrets. */
+export function openFile(name: string, about: string, text: string): ConfigurationFile {
+  return { name, about, content: new Secret(Buffer.from(text).toString('latin1')), sources: null }
+}
+
+export function myids(count: number): readonly ConfigurationFile[] {
+  if (count === 1) return []
+  return Array.from({ length: count }, (_, index) => ({
+    name: `server-${index + 1}/myid`,
+    about: `for the dataDir of a new server.${index + 1}; existing servers keep their myid`,
+    content: new Secret(`${index + 1}\n`),
+    sources: null,
+  }))
 }

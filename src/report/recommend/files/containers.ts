@@ -7,9 +7,8 @@ import { optionName, type JvmOptions } from '../../../config/deployment/jvm-opti
 import { ServerView } from '../../../config/deployment/server-view.ts'
 import { RELEASE_DEFAULT } from '../../../config/lint/lint.ts'
 import { settingOrigin } from '../../../config/profile/origin.ts'
-import { listedChanges } from '../../../tools/recommend/listed-changes.ts'
-import type { Recommendation } from '../../../tools/recommend/recommendation.ts'
-import { treeText } from '../../../tools/recommend/tree-size.ts'
+import { listedChanges } from '../../../tools/recommend/proposal.ts'
+import type { MeasuredRecommendation } from '../../../tools/recommend/recommendation.ts'
 import { collectorOptions, jvmProperties, recommendedHeap } from './java-env.ts'
 import type { RecommendedDeployment } from './recommended-deployment.ts'
 import { inProduction } from './zoo-cfg-file.ts'
@@ -23,7 +22,10 @@ export function containerFiles(input: ContainerInput): readonly ContainerFile[] 
 }
 
 /** @param changed null without a file of the user */
-export function containerInput(recommendation: Recommendation, changed: RecommendedDeployment | null): ContainerInput {
+export function containerInput(
+  recommendation: MeasuredRecommendation,
+  changed: RecommendedDeployment | null,
+): ContainerInput {
   const { recommendedPlan: plan, zookeeperVersion, host } = recommendation
   const server = changed?.after.servers[0]
   const view = server === undefined ? null : new ServerView(server, RELEASE_DEFAULT)
@@ -57,7 +59,7 @@ export function containerInput(recommendation: Recommendation, changed: Recommen
 }
 
 function jvmOf(
-  { recommendedPlan: plan, tree, host }: Recommendation,
+  recommendation: MeasuredRecommendation,
   jvm: JvmOptions | null,
 ): Pick<ContainerInput, 'heapMiB' | 'jvmOptions' | 'jvmNotes'> {
   const { heap, options = [], unknown = [], ineffective = [] } = jvm ?? {}
@@ -65,14 +67,19 @@ function jvmOf(
     .filter((option) => !ineffective.some((each) => each.option === option))
     .map(({ text }) => text.reveal())
   const isKnown = heap?.kind === 'known'
-  const heapMiB = isKnown ? Math.ceil(heap.bytes / 2 ** 20) : recommendedHeap(plan, tree, host.memoryBytes).heapMiB
+  const heapMiB = isKnown ? Math.ceil(heap.bytes / 2 ** 20) : recommendedHeap(recommendation).heapMiB
   const others = own.filter((text) => optionName(text) !== '-Xmx')
   const withOwn = isKnown
     ? [heap.option.shown, ...others]
     : [`-Xmx${heapMiB}m`, ...others.filter((text) => !text.startsWith('-Xms'))]
-  const jvmOptions = heap === undefined ? [`-Xms${heapMiB}m`, `-Xmx${heapMiB}m`, ...collectorOptions(plan)] : withOwn
+  const jvmOptions =
+    heap === undefined
+      ? [`-Xms${heapMiB}m`, `-Xmx${heapMiB}m`, ...collectorOptions(recommendation.recommendedPlan)]
+      : withOwn
   const jvmNotes = [
-    ...(isKnown ? [] : [`Set the heap for your data: ${heapMiB} MiB is enough for ${treeText(tree)}.`]),
+    ...(isKnown
+      ? []
+      : [`Set the heap for your data. It is ${heapMiB} MiB here: ${recommendedHeap(recommendation).why}.`]),
     ...(unknown.length === 0 ? [] : ['Add the JVM options whose values zktune does not know.']),
   ]
   return { heapMiB, jvmOptions, jvmNotes }

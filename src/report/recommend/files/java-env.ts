@@ -1,11 +1,10 @@
-import type { TreeSize } from '../../../harness/measure/recovery.ts'
 import { HEAP_DEFAULT_MIB, jvmFlags } from '../../../config/profile/jvm-options.ts'
 import type { Plan } from '../../../config/profile/plan.ts'
 import type { JvmOptions } from '../../../config/deployment/jvm-options.ts'
 import { findKnob } from '../../../config/catalogue/catalogue.ts'
-import { heapWithin, MIB } from '../../../config/sizing/memory.ts'
-import { heapAdvice, type HeapAdvice } from '../../../tools/recommend/heap-size.ts'
-import { treeText } from '../../../tools/recommend/tree-size.ts'
+import { MIB } from '../../../config/sizing/memory.ts'
+import type { MeasuredRecommendation } from '../../../tools/recommend/recommendation.ts'
+import type { Sizing } from '../../../tools/sizing/sizing.ts'
 import type { RecommendedDeployment } from './recommended-deployment.ts'
 
 /** Without them, a JVM with one core or little memory uses the serial collector, whose pauses are longer. */
@@ -16,16 +15,26 @@ export function jvmProperties({ settings }: Pick<Plan, 'settings'>): Plan['setti
   return settings.filter(({ key }) => findKnob(key)?.inZooCfg === false)
 }
 
-/** The heap of the recommended servers: the measured size, or more if the tree needs it. */
-export function recommendedHeap({ apache }: Pick<Plan, 'apache'>, tree: TreeSize, memoryBytes: number): HeapAdvice {
-  const advice = heapAdvice(tree)
+export interface HeapAdvice {
+  readonly heapMiB: number
+  /** Without a full stop. */
+  readonly why: string
+}
+
+/** Null without facts about the data or the clients. */
+export function calculatedHeap(sizing: Sizing | null): HeapAdvice | null {
+  const { calculated = null, why = '' } = sizing?.sizes.find(({ key }) => key === 'jvm.heapMiB') ?? {}
+  return calculated === null ? null : { heapMiB: calculated, why: why.replace(/\.$/, '') }
+}
+
+/** The heap for new servers: the calculated one, unless the trials had more. */
+export function recommendedHeap({ recommendedPlan: { apache }, sizing }: MeasuredRecommendation): HeapAdvice {
+  const advice = calculatedHeap(sizing) ?? {
+    heapMiB: HEAP_DEFAULT_MIB,
+    why: 'the default of zkServer.sh; --from or --tree gives the size for your data',
+  }
   const measuredMiB = Math.round((apache?.heapBytes ?? 0) / MIB)
-  const mostMiB = Math.floor(heapWithin(memoryBytes) / MIB)
-  const wantedMiB = Math.max(advice.heapMiB, HEAP_DEFAULT_MIB)
-  if (measuredMiB > Math.min(wantedMiB, mostMiB)) return { heapMiB: measuredMiB, why: 'as measured' }
-  if (wantedMiB > mostMiB) return { heapMiB: mostMiB, why: `the most that fits into the memory; ${advice.why}` }
-  if (wantedMiB === advice.heapMiB) return advice
-  return { heapMiB: wantedMiB, why: `the default of zkServer.sh, which is enough for ${treeText(tree)}` }
+  return measuredMiB > advice.heapMiB ? { heapMiB: measuredMiB, why: 'as measured' } : advice
 }
 
 /** The garbage collector and its threads, as measured. */
@@ -39,8 +48,9 @@ export function collectorOptions({ apache }: Pick<Plan, 'apache'>): readonly str
  *
  * @param evidence lines about the changes of JVM options, with their measured effect
  */
-export function javaEnv(plan: Plan, tree: TreeSize, memoryBytes: number, evidence: readonly string[] = []): string {
-  const { heapMiB, why } = recommendedHeap(plan, tree, memoryBytes)
+export function javaEnv(recommendation: MeasuredRecommendation, evidence: readonly string[]): string {
+  const { heapMiB, why } = recommendedHeap(recommendation)
+  const plan = recommendation.recommendedPlan
   const options = [...collectorOptions(plan), ...jvmProperties(plan).map(({ key, value }) => `-D${key}=${value}`)]
   return newJavaEnv(heapMiB, options, [`Heap size: ${why}.`, ...evidence])
 }

@@ -6,14 +6,15 @@ import { findKnob } from '../../../config/catalogue/catalogue.ts'
 import { ignoredBy } from '../../../config/catalogue/known-since.ts'
 import { propertyLine } from '../../../config/zoocfg/properties.ts'
 import { releaseOfVersion } from '../../../config/catalogue/release.ts'
+import { listedChanges } from '../../../tools/recommend/proposal.ts'
+import type { ListedChange } from '../../../tools/recommend/proposed-fix.ts'
 import type { ChangeVerdict } from '../../../tools/recommend/tuning/tuning-result.ts'
 import { SEARCHED_CHOICES } from '../../../tools/recommend/space/plan-choice.ts'
 import { apacheNote } from '../../../tools/recommend/space/search-space.ts'
 import { withMembers } from './member-lines.ts'
 import { gainText, keptChanges } from '../../../tools/recommend/recommendation.ts'
-import { listedChanges } from '../../../tools/recommend/listed-changes.ts'
 import { HIDDEN } from '../../../base/kernel/secret.ts'
-import type { ListedChange, Recommendation } from '../../../tools/recommend/recommendation.ts'
+import type { MeasuredRecommendation } from '../../../tools/recommend/recommendation.ts'
 import { commentedText, withClosingComment } from './zoo-cfg-text.ts'
 import type { CommentedSetting } from './zoo-cfg-text.ts'
 
@@ -24,7 +25,11 @@ const WORDS = 'srvr,ruok,mntr'
  * @param text the user's file with the automatic fixes, as latin1
  * @param changes those of the listed changes that belong into this file
  */
-export function changedZooCfg(recommendation: Recommendation, text: string, changes: readonly ListedChange[]): string {
+export function changedZooCfg(
+  recommendation: MeasuredRecommendation,
+  text: string,
+  changes: readonly ListedChange[],
+): string {
   const isOtherSize = changes.some(({ key }) => key === 'size' || key === 'observers')
   const sized = isOtherSize ? withMembers(text, recommendation.recommendedPlan) : text
   const changed = commentedText(sized, commentedSettings(recommendation, changes))
@@ -32,7 +37,7 @@ export function changedZooCfg(recommendation: Recommendation, text: string, chan
 }
 
 /** For a search without a file of the user. */
-export function freshZooCfg(recommendation: Recommendation): string {
+export function freshZooCfg(recommendation: MeasuredRecommendation): string {
   const text = freshFile(recommendation, commentedSettings(recommendation, listedChanges(recommendation)))
   return withClosingComment(text, securityNote(recommendation, true))
 }
@@ -41,7 +46,7 @@ export function freshZooCfg(recommendation: Recommendation): string {
  * The security settings that need the user's own keys and certificates. Empty when the security is unchanged and the user's file has
  * them already.
  */
-function securityNote({ plan, recommendedPlan }: Recommendation, isFresh: boolean): readonly string[] {
+function securityNote({ plan, recommendedPlan }: MeasuredRecommendation, isFresh: boolean): readonly string[] {
   const { clients, profiles, settings } = recommendedPlan
   const hasPeerTls = settings.findLast(({ key }) => key === 'sslQuorum')?.value === 'true'
   const isChanged = plan.profiles.security !== profiles.security
@@ -79,7 +84,7 @@ function securityNote({ plan, recommendedPlan }: Recommendation, isFresh: boolea
 
 /** The changes that are lines of zoo.cfg, each with its evidence as a comment. */
 function commentedSettings(
-  recommendation: Recommendation,
+  recommendation: MeasuredRecommendation,
   changes: readonly ListedChange[],
 ): readonly CommentedSetting[] {
   const { plan } = recommendation
@@ -103,14 +108,14 @@ function commentedSettings(
 }
 
 /** The kept changes of JVM options with their evidence, for java.env. */
-export function jvmEvidence(recommendation: Recommendation): readonly string[] {
+export function jvmEvidence(recommendation: MeasuredRecommendation): readonly string[] {
   return keptChanges(recommendation)
     .filter(({ key }) => isJvmKey(key))
     .map((change) => `${change.key}=${change.to}: ${evidenceText(change, recommendation)}`)
 }
 
 /** `was 1000; without this change: -12 % (-15 % to -9.1 %), 95 % interval; measured on 2026-11-22 with Apache ZooKeeper` */
-function evidenceText({ from, effect, together }: ChangeVerdict, { startedAt, plan }: Recommendation): string {
+function evidenceText({ from, effect, together }: ChangeVerdict, { startedAt, plan }: MeasuredRecommendation): string {
   const engine = plan.engine === 'builtin' ? 'the built-in engine' : 'Apache ZooKeeper'
   const change = together === undefined ? 'this change' : `this change and that of ${together.join(', ')}`
   const gain =
@@ -121,7 +126,7 @@ function evidenceText({ from, effect, together }: ChangeVerdict, { startedAt, pl
 }
 
 /** A new file with example hosts and folders. */
-function freshFile(recommendation: Recommendation, settings: readonly CommentedSetting[]): string {
+function freshFile(recommendation: MeasuredRecommendation, settings: readonly CommentedSetting[]): string {
   const { recommendedPlan: plan, tuning, zookeeperVersion } = recommendation
   const byKey = new Map(settings.map((setting) => [setting.key, setting]))
   const log = { folder: tuning.recommended.get('dataLogDir'), comment: byKey.get('dataLogDir')?.comment }

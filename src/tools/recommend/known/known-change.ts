@@ -39,6 +39,8 @@ export interface KnownChange
     Partial<Pick<PlannedChange, 'isPriceMeasurable' | 'losses' | 'isOnlyForCapacity'>> {
   /** The new values; null if the change does not fit. The catalogue has the releases that know the keys. */
   readonly valuesFor: (facts: EnsembleFacts) => Readonly<Record<string, string>> | null
+  /** The user must accept its price also when the search finds one of these lines of zoo.cfg. */
+  readonly pricedLines?: readonly string[]
   /** It also replaces a value that is not the default. */
   readonly replacesOwnValue?: true
   /** The built-in engine shows the same effect as Apache ZooKeeper. */

@@ -3,6 +3,7 @@ import { MIB } from '../../../config/sizing/memory.ts'
 import type { EnsembleFacts, KnownChange } from './known-change.ts'
 
 const THROUGHPUT = { metric: 'all.opsPerSecond', test: 'full' } as const
+const COMPACT_WATCHES = 'org.apache.zookeeper.server.watch.WatchManagerOptimized'
 const SHORT_SESSIONS_SHARE = 0.05
 const LARGE_SNAPSHOT_BYTES = 16 * MIB
 /** A follower waits at least this long, and three times the longest known pause or sync. */
@@ -16,6 +17,7 @@ const JAVA_WITH_ZGC = 15
 export const KNOWN_CHANGES: readonly KnownChange[] = [
   {
     name: 'local-sessions',
+    pricedLines: ['localSessionsEnabled=true'],
     valuesFor: ({ voters, shares }) =>
       voters > 1 && shares.newSessions >= SHORT_SESSIONS_SHARE
         ? { localSessionsEnabled: 'true', localSessionsUpgradingEnabled: 'true' }
@@ -58,10 +60,9 @@ export const KNOWN_CHANGES: readonly KnownChange[] = [
   {
     // Source: ZOOKEEPER-1177.
     name: 'compact-watches',
+    pricedLines: [`watchManagerName=${COMPACT_WATCHES}`],
     valuesFor: ({ watches, watchesPerPath, usesAddWatch }) =>
-      watches >= 100_000 && watchesPerPath >= 4 && !usesAddWatch
-        ? { watchManagerName: 'org.apache.zookeeper.server.watch.WatchManagerOptimized' }
-        : null,
+      watches >= 100_000 && watchesPerPath >= 4 && !usesAddWatch ? { watchManagerName: COMPACT_WATCHES } : null,
     benefit: { metric: 'heap.live', test: 'ordinary' },
     priceTests: ['full'],
     price: 'addWatch fails with error -5',
@@ -71,6 +72,7 @@ export const KNOWN_CHANGES: readonly KnownChange[] = [
   {
     // Source: ZOOKEEPER-3179.
     name: 'compressed-snapshots',
+    pricedLines: ['snapshot.compression.method=snappy', 'snapshot.compression.method=gz'],
     valuesFor: ({ snapshotBytes }) =>
       snapshotBytes >= LARGE_SNAPSHOT_BYTES ? { 'snapshot.compression.method': 'snappy' } : null,
     benefit: { metric: 'snapshot.size', test: 'ordinary' },

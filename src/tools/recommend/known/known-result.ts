@@ -1,6 +1,4 @@
 /** The verdict on a known change, from its pairs of trials. */
-import type { Offer } from '../../../config/deployment/offer.ts'
-import type { Plan } from '../../../config/profile/plan.ts'
 import type { Metrics } from '../../../harness/trial/trial.ts'
 import type { PlannedChange, TestName } from './known-change.ts'
 import { effectOn, effectText, gainRange, isSteady, NOISY_PAIRS } from './metric-effect.ts'
@@ -109,21 +107,4 @@ function measuredPrices({ effects }: KnownResult): readonly string[] {
 /** The price in words, then as measured. */
 export function priceText(result: KnownResult): string {
   return [result.change.price, ...measuredPrices(result)].join('; ')
-}
-
-export function offersOf(results: readonly KnownResult[], { engine }: Pick<Plan, 'engine'>): readonly Offer[] {
-  return results.flatMap((result) => {
-    const { change, outcome, benefit } = result
-    if (outcome !== 'offered' || benefit === null) return []
-    const where = engine === 'builtin' ? ', on the built-in engine' : ''
-    return {
-      name: change.name,
-      changes: change.changes,
-      gain: `In ${benefit.pairs} pairs${where}: ${effectText(benefit)}. The price: ${priceText(result)}.`,
-      basis: 'measured',
-      question: change.question,
-      losses: change.losses,
-      isAccepted: false,
-    }
-  })
 }

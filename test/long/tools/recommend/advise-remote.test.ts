@@ -5,8 +5,8 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 
 import { startEnsemble } from '../../../../src/harness/ensemble/start-ensemble.ts'
-import type { RemoteAdvice } from '../../../../src/report/recommend/remote-advice.ts'
 import { readZooCfg } from '../../../../src/config/zoocfg/zoo-cfg.ts'
+import type { RemoteAdvice } from '../../../../src/report/recommend/published/published-result.ts'
 import { Run } from '../../../integration/command-line.ts'
 import { connectedClient } from '../../../integration/connected-client.ts'
 

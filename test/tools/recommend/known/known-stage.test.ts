@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { Prng } from '../../../../src/base/kernel/prng.ts'
 import { COSTS } from '../../../../src/harness/measure/costs/cost-metrics.ts'
 import type { PlannedChange } from '../../../../src/tools/recommend/known/known-change.ts'
-import { offersOf } from '../../../../src/tools/recommend/known/known-result.ts'
+import { knownParts } from '../../../../src/tools/recommend/known/known-proposals.ts'
 import { runKnownStage } from '../../../../src/tools/recommend/known/known-stage.ts'
 import type { KnownStage, KnownStageTask } from '../../../../src/tools/recommend/known/known-stage.ts'
 import { parseObjective } from '../../../../src/tools/recommend/objective.ts'
@@ -64,8 +64,12 @@ describe('a known change', () => {
 
   test('is an offer that names the loss if it harms another metric', async () => {
     const { results } = await staged([BATCHES], { batches: { 'all.opsPerSecond': 1.2, 'write.p50': 2 } })
-    expect(offersOf(results, { engine: 'apache' })).toMatchObject([
-      { name: 'batches', isAccepted: false, gain: expect.stringMatching(/price: .*write p50 .*\+\d+ %/) as unknown },
+    expect(knownParts(results, { engine: 'apache' })).toMatchObject([
+      {
+        name: 'batches',
+        price: { losses: [] },
+        gain: expect.stringMatching(/price: .*write p50 .*\+\d+ %/) as unknown,
+      },
     ])
   })
 
@@ -83,7 +87,7 @@ describe('a known change', () => {
 
   test('names no possible loss of latency after only two pairs', async () => {
     const { results } = await staged([SMALLER], { smaller: { 'snapshot.size': 0.3, 'write.p50': 1.5 } })
-    expect(offersOf(results, { engine: 'apache' })[0]?.gain).toMatch(/^In 2 pairs: (?!.*write p50)/)
+    expect(knownParts(results, { engine: 'apache' })[0]?.gain).toMatch(/^In 2 pairs: (?!.*write p50)/)
   })
 
   test('is not measured again after a failed trial', async () => {

@@ -1,24 +1,21 @@
-/** Settings that are derived instead of searched: limits that do not affect a trial until they are exceeded. */
+/** Limits and timeouts that the trials have shown to be too low. `tools/sizing` has those that follow from production. */
 import { defaultNumber } from '../../config/catalogue/catalogue.ts'
+import type { ValueChange } from '../../config/deployment/fix.ts'
 import type { RecoveryResult } from '../../harness/measure/recovery.ts'
-import type { DerivedSetting } from './recommendation.ts'
-import { rounded, sizeText } from '../../base/text/numbers.ts'
 import { connectionLimitFor } from '../../config/sizing/connections.ts'
-import { DISK_SHARE_MAX, purgeHoursFor } from '../../config/sizing/disk.ts'
-import { INIT_MARGIN } from '../../config/sizing/full-sync.ts'
+import { INIT_MARGIN, initLimitMsFor } from '../../config/sizing/full-sync.ts'
+import { viewOf } from '../sizing/provision-of.ts'
+import type { Proposal, ProposalParts } from './proposal.ts'
+import type { RecommendFacts } from './recommend-facts.ts'
 import { treeText } from './tree-size.ts'
 
 const CONNECTIONS_DEFAULT = defaultNumber('maxClientCnxns')
-/** The minimum that Apache accepts for autopurge.snapRetainCount. */
-const RETAINED_LEAST = 3
-const DAY_S = 86_400
 const TICK_DEFAULT_MS = defaultNumber('tickTime')
 /**
  * Multiples of the failover time: the shortest session must survive one failover, and a client may request a session that survives several.
  */
 const MIN_SESSION_MARGIN = 2
 const MAX_SESSION_MARGIN = 10
-const SNAP_COUNT_DEFAULT = defaultNumber('snapCount')
 /** Margin for GC pauses and slow disks that did not occur during the measurement. */
 const STALL_MARGIN = 4
 /** A smaller value does not tolerate a single late heartbeat. */
@@ -32,38 +29,47 @@ interface WrittenSettings {
   readonly settings: readonly { readonly key: string; readonly value: string }[]
 }
 
+export type RaisedLimit = ValueChange & Pick<Proposal, 'basis'> & { readonly to: string; readonly why: string }
+
 /** Null means unknown; no setting is derived from it. */
-export interface DerivedFacts {
-  /** On average in production: as the user stated, or as running servers reported. A load test does not tell it. */
-  readonly writesPerSecond: number | null
-  readonly writesFrom: 'stated' | 'reported'
-  /** Bytes per write in the transaction log. */
-  readonly bytesPerWrite: number
+export interface MeasuredTimes {
   /** The longest time without writes after the loss of a leader, in milliseconds. */
   readonly failoverMs: number | null
-  /** Free space on the disk with log and snapshots. */
-  readonly roomBytes?: number | null
   /** The longest write under load, in milliseconds. */
   readonly stallMs?: number | null
   /** How long servers took to rejoin. */
   readonly recovery?: RecoveryResult | null
 }
 
+/** A benchmark is not production, so its figures replace neither a value of the user nor a calculated size. */
+export function limitParts(
+  limit: RaisedLimit,
+  { server, sizing }: Pick<RecommendFacts, 'server' | 'sizing'>,
+): ProposalParts {
+  const own = server === null ? null : viewOf(server).setting(limit.key)
+  const objections = [
+    own?.kind === 'unknown' && `your value is unknown, because ${own.why}`,
+    sizing.sizes.some(({ key }) => key === limit.key) &&
+      'the calculated size comes from production, and this figure from the benchmark',
+    own?.kind === 'known' &&
+      own.source.kind !== 'start script' &&
+      'you have set it, and the figure comes from the benchmark, not from production',
+  ]
+  const objection = objections.find((each) => each !== false) ?? null
+  return { source: 'rule', changes: [limit], gain: limit.why, basis: limit.basis, objection }
+}
+
 /** @returns only settings that differ from the starting configuration */
-export function derivedSettings(server: WrittenSettings, facts: DerivedFacts): readonly DerivedSetting[] {
-  return [
-    ...autopurge(server, facts),
-    ...snapshotCount(server, facts),
-    ...sessionBounds(server, facts),
-    ...initLimit(server, facts),
-    ...syncLimit(server, facts),
-  ].filter(({ from, to }) => from !== to)
+export function measuredTimeouts(server: WrittenSettings, facts: MeasuredTimes): readonly RaisedLimit[] {
+  return [...sessionBounds(server, facts), ...initLimit(server, facts), ...syncLimit(server, facts)].filter(
+    ({ from, to }) => from !== to,
+  )
 }
 
 /**
  * The connection limit is applied before the first trial, because a server that rejects the load generator's clients cannot be measured.
  */
-export function connectionLimit(server: WrittenSettings, sessions: number): readonly DerivedSetting[] {
+export function connectionLimit(server: WrittenSettings, sessions: number): readonly RaisedLimit[] {
   const from = written(server, 'maxClientCnxns')
   const allowed = Number(from ?? CONNECTIONS_DEFAULT)
   // Worst case: all clients share one address (NAT, a Kubernetes node) and connect to the only server left.
@@ -75,72 +81,16 @@ export function connectionLimit(server: WrittenSettings, sessions: number): read
       from,
       to: String(needed),
       why: `up to ${sessions} clients may connect from one address to one server, and twice as many while they reconnect`,
-      basis: 'computed',
+      basis: 'calculated',
     },
   ]
 }
 
-function autopurge(server: WrittenSettings, facts: DerivedFacts): readonly DerivedSetting[] {
-  const from = written(server, 'autopurge.purgeInterval')
-  const retained = written(server, 'autopurge.snapRetainCount')
-  const dailyBytes = dailyBytesOf(facts)
-  const room = facts.roomBytes ?? null
-  const hours = purgeHoursFor(dailyBytes, room)
-  const rate =
-    facts.writesFrom === 'stated'
-      ? `at ${rounded(facts.writesPerSecond ?? 0)} writes per second (--average-writes)`
-      : 'at the write rate that the servers report'
-  const ofRoom = room === null ? '' : ` (free space: ${sizeText(room)})`
-  const growth =
-    dailyBytes === null
-      ? 'without a purge the disk eventually fills up'
-      : `${rate} the log grows by ${sizeText(dailyBytes)} per day${ofRoom}, and without a purge the disk fills up`
-  const kept = Math.max(RETAINED_LEAST, Number(retained) || 0)
-  const settings: DerivedSetting[] = []
-  if (from === null || Number(from) <= 0 || Number(from) > hours) {
-    settings.push({
-      key: 'autopurge.purgeInterval',
-      from,
-      to: String(hours),
-      why: `${growth}; a purge deletes all but the newest ${kept} snapshots, and the transaction logs before them`,
-      basis: 'computed',
-    })
-  }
-  if (retained !== null && Number(retained) < RETAINED_LEAST) {
-    const why = 'ZooKeeper uses at least this value and logs a warning'
-    settings.push({
-      key: 'autopurge.snapRetainCount',
-      from: retained,
-      to: String(RETAINED_LEAST),
-      why,
-      basis: 'computed',
-    })
-  }
-  return settings
-}
-
-/** A purge keeps all logs back to the oldest retained snapshot. They must fit on the disk together with the next log. */
-function snapshotCount(
-  server: WrittenSettings,
-  { bytesPerWrite, roomBytes = null }: DerivedFacts,
-): readonly DerivedSetting[] {
-  if (roomBytes === null) return []
-  const from = written(server, 'snapCount')
-  const count = Number(from ?? SNAP_COUNT_DEFAULT)
-  const kept = Math.max(RETAINED_LEAST, Number(written(server, 'autopurge.snapRetainCount') ?? RETAINED_LEAST)) + 1
-  const fits = Math.floor((roomBytes * DISK_SHARE_MAX) / kept / bytesPerWrite)
-  if (count <= fits || fits < 2) return []
-  const why =
-    `${kept} logs with ${count} writes of ${bytesPerWrite} bytes need ${sizeText(kept * count * bytesPerWrite)}, ` +
-    `but should use at most half of the free ${sizeText(roomBytes)}`
-  return [{ key: 'snapCount', from, to: String(Number(fits.toPrecision(2))), why, basis: 'computed' }]
-}
-
 /** A session shorter than a failover expires during it and loses its locks. */
-function sessionBounds(server: WrittenSettings, { failoverMs }: DerivedFacts): readonly DerivedSetting[] {
+function sessionBounds(server: WrittenSettings, { failoverMs }: MeasuredTimes): readonly RaisedLimit[] {
   if (failoverMs === null) return []
   const tickMs = tickOf(server)
-  const settings: DerivedSetting[] = []
+  const settings: RaisedLimit[] = []
   const bound = (key: string, ticks: number, margin: number): void => {
     const from = written(server, key)
     const current = from === null || Number(from) < 0 ? ticks * tickMs : Number(from)
@@ -161,25 +111,25 @@ export function slowestSyncMs(recovery: RecoveryResult | null, lost: 'nothing' |
 }
 
 /** A learner that does not sync within initLimit is dropped and starts again, so with a small value it never joins. */
-function initLimit(server: WrittenSettings, { recovery = null }: DerivedFacts): readonly DerivedSetting[] {
+function initLimit(server: WrittenSettings, { recovery = null }: MeasuredTimes): readonly RaisedLimit[] {
   const from = written(server, 'initLimit')
   const syncMs = slowestSyncMs(recovery, 'data')
   // A single server does not need the setting.
   if (from === null || recovery === null || syncMs === null) return []
   const tickMs = tickOf(server)
-  const ticks = Math.ceil((syncMs * INIT_MARGIN) / tickMs)
-  if (Number(from) >= ticks) return []
+  if (Number(from) * tickMs >= syncMs * INIT_MARGIN) return []
+  const ticks = Math.ceil(initLimitMsFor(syncMs) / tickMs)
   const why =
     `a server without data needed ${Math.round(syncMs)} ms to copy ${treeText(recovery.tree)} from the others; ` +
-    `this is ${INIT_MARGIN} times that, in ticks of ${tickMs} ms`
+    `this is at least ${INIT_MARGIN} times that, in ticks of ${tickMs} ms`
   return [{ key: 'initLimit', from, to: String(ticks), why, basis: 'measured' }]
 }
 
 /** The leader drops a follower that is silent for syncLimit, or that needs longer to catch up. It then has to join again. */
 function syncLimit(
   server: WrittenSettings,
-  { stallMs = null, recovery = null }: DerivedFacts,
-): readonly DerivedSetting[] {
+  { stallMs = null, recovery = null }: MeasuredTimes,
+): readonly RaisedLimit[] {
   const from = written(server, 'syncLimit')
   if (from === null) return []
   const tickMs = tickOf(server)
@@ -202,10 +152,6 @@ function syncLimit(
   if (Number(from) >= ticks) return []
   const why = `${most.what} ${Math.round(most.ms)} ms; this is ${most.margin} times that, in ticks of ${tickMs} ms`
   return [{ key: 'syncLimit', from, to: String(ticks), why, basis: 'measured' }]
-}
-
-function dailyBytesOf({ writesPerSecond, bytesPerWrite }: DerivedFacts): number | null {
-  return writesPerSecond === null ? null : writesPerSecond * bytesPerWrite * DAY_S
 }
 
 export function tickOf(server: WrittenSettings): number {

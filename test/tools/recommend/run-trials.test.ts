@@ -6,7 +6,7 @@ import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 
 import { RealDisk } from '../../../src/base/io/real-disk.ts'
 import { Secret } from '../../../src/base/kernel/secret.ts'
-import { recommendationJson } from '../../../src/report/recommend/recommendation-files.ts'
+import { publishedTrials } from '../../../src/report/recommend/published/publish.ts'
 import { JOURNAL_FILE } from '../../../src/tools/recommend/journal.ts'
 import { faultsOf } from '../../cli/schema/published-schema.ts'
 import { writtenFiles } from '../../report/recommend/written-files.ts'
@@ -27,8 +27,8 @@ test('a finished tuning is resumed without new trials, and its document matches 
 
   const again = await recommended(new RealDisk(), folder)
   expect(again.ran).toEqual({ trials: 0, measurements: 0 })
-  const document: unknown = JSON.parse(JSON.stringify(recommendationJson(again.recommendation)))
-  expect(document).toEqual(JSON.parse(JSON.stringify(recommendationJson(first.recommendation))))
+  const document: unknown = JSON.parse(JSON.stringify(publishedTrials(again.recommendation)))
+  expect(document).toEqual(JSON.parse(JSON.stringify(publishedTrials(first.recommendation))))
   expect(faultsOf(document, 'RecommendDocument')).toEqual([])
   expect(document).toMatchObject({ verdict: { kind: 'better' }, recommendedPlan: { voters: 3 } })
 })
@@ -38,7 +38,7 @@ test('when no configuration works, nothing more is measured, and the document ma
   const { recommendation, ran } = await recommended(new RealDisk(), folder, () => failed)
   expect(ran.measurements).toBe(0)
   expect(recommendation.afterwards).toBeNull()
-  const document: unknown = JSON.parse(JSON.stringify(recommendationJson(recommendation)))
+  const document: unknown = JSON.parse(JSON.stringify(publishedTrials(recommendation)))
   expect(faultsOf(document, 'RecommendDocument')).toEqual([])
 })
 
@@ -53,7 +53,7 @@ describe('the rehearsal', () => {
     await recommended(new RealDisk(), folder, outcomeOf, onApache, rehearse)
     const { recommendation } = await recommended(new RealDisk(), folder, outcomeOf, onApache, rehearse)
     expect(rehearse).toHaveBeenCalledOnce()
-    const document: unknown = JSON.parse(JSON.stringify(recommendationJson(recommendation)))
+    const document: unknown = JSON.parse(JSON.stringify(publishedTrials(recommendation)))
     expect(document).toMatchObject({ verdict: { kind: 'better' }, rehearsal: { value: { verdict: 'passed' } } })
     expect(faultsOf(document, 'RecommendDocument')).toEqual([])
   })
@@ -61,7 +61,7 @@ describe('the rehearsal', () => {
   test('withdraws the changes when it fails', async () => {
     const rehearse = () => Promise.resolve({ ...outcome, verdict: 'failed' } as const)
     const { recommendation } = await recommended(new RealDisk(), folder, outcomeOf, onApache, rehearse)
-    const { differences, start, recommended: values } = recommendationJson(recommendation)
+    const { differences, start, recommended: values } = publishedTrials(recommendation)
     expect([differences, values]).toEqual([[], start])
     const files = writtenFiles(recommendation, text)
     expect([files.get('zoo.cfg'), files.get('changes.diff')]).toEqual([text, ''])

@@ -1,42 +1,17 @@
-/** The files of a quick answer. */
-import { Secret } from '../../../base/kernel/secret.ts'
+/** The files for new servers, from the calculated sizes alone. */
 import { findKnob } from '../../../config/catalogue/catalogue.ts'
 import { HEAP_DEFAULT_MIB } from '../../../config/profile/jvm-options.ts'
 import { VOLUME_KEY, voterCount, type SizedKey } from '../../../config/sizing/provision.ts'
 import { NEW_SETTINGS } from '../../../tools/sizing/provision-of.ts'
 import type { Sizing } from '../../../tools/sizing/sizing.ts'
-import { changesDiff, DIFF_FILE } from '../files/changes-diff.ts'
 import type { ContainerInput } from '../files/container-settings.ts'
 import { dockerCompose } from '../files/docker-compose.ts'
-import { GC_OPTIONS, newJavaEnv, optionsToAdd } from '../files/java-env.ts'
-import type { RecommendedDeployment } from '../files/recommended-deployment.ts'
+import { GC_OPTIONS, newJavaEnv } from '../files/java-env.ts'
 import { statefulSet } from '../files/stateful-set.ts'
 import { newServerLines } from '../files/zoo-cfg-file.ts'
-import type { ConfigurationFile } from '../files/configuration-file.ts'
-import { myids } from '../recommendation-files.ts'
+import { myids, openFile, type ConfigurationFile } from '../files/configuration-file.ts'
 
-/** The user's files with the changes, and their diff. */
-export function changedFiles(changed: RecommendedDeployment): readonly ConfigurationFile[] {
-  const { files, patched } = changed
-  const patchedSources = patched.map(({ source }) => source)
-  const own = files.map(({ source, name, content }) => {
-    const state = patchedSources.includes(source) ? 'with the changes' : 'unchanged'
-    return { name, about: `your file ${source}, ${state}`, content, sources: [source] }
-  })
-  const diff = {
-    name: DIFF_FILE,
-    about: 'the changes to your files, for patch',
-    content: changesDiff(patched),
-    sources: patched.length === 0 ? null : patchedSources,
-  }
-  const options = optionsToAdd(changed)
-  if (options === null) return [diff, ...own]
-  const about = 'only the JVM options to add; it does not replace your java.env'
-  return [diff, ...own, openFile('java.env', about, options)]
-}
-
-/** For a user without files. */
-export function newFiles(answer: Sizing, zookeeperVersion: string): readonly ConfigurationFile[] {
+export function sizedFiles(answer: Sizing, zookeeperVersion: string): readonly ConfigurationFile[] {
   const { recommended, changes, sizes } = answer
   const sizeOf = (key: SizedKey): number | null =>
     recommended.values[key] ?? sizes.find((size) => size.key === key)?.calculated ?? null
@@ -72,8 +47,4 @@ export function newFiles(answer: Sizing, zookeeperVersion: string): readonly Con
     ...myids(members.voters + members.observers),
     ...[dockerCompose(input), statefulSet(input)].map(({ name, about, text }) => openFile(name, about, text)),
   ]
-}
-
-function openFile(name: string, about: string, text: string): ConfigurationFile {
-  return { name, about, content: new Secret(Buffer.from(text).toString('latin1')), sources: null }
 }

@@ -1,0 +1,52 @@
+/** The commands that a recommendation suggests, with the user's flags. */
+import { commandLine } from '../../base/text/command-line.ts'
+import { ACCEPT_FLAG } from '../../config/deployment/offer.ts'
+import { accessFlagsOf } from '../../config/profile/remote-flags.ts'
+import { acceptCommand } from '../../report/recommend/check-command.ts'
+import type { NextCommands } from '../../report/recommend/recommendation-document.ts'
+import { isMeasured, type Recommendation } from '../../tools/recommend/recommendation.ts'
+import type { Caller } from '../call/caller.ts'
+import type { RecommendFlags } from '../call/options.ts'
+import { hasApache } from '../plan/installed-apache.ts'
+import { connectStringOf, isAddress } from '../plan/production-source.ts'
+import { withoutSecrets } from './pinned-settings.ts'
+import type { RecommendRequest } from './recommend-request.ts'
+import { lineOf, unusedName } from './recommendation-folder.ts'
+
+export function nextCommands(
+  recommendation: Recommendation,
+  { flags, folder, output }: RecommendRequest,
+  caller: Caller,
+): NextCommands {
+  const doctor = doctorCommand(flags)
+  if (isMeasured(recommendation)) {
+    const onApache = hasApache(caller) ? searchOnApache(flags, recommendation.seed, folder) : null
+    return { doctor, onApache, accept: (name) => acceptCommand(recommendation, folder, name) }
+  }
+  const nextOutput = { '--output': unusedName(output.replace(/-\d+$/, ''), folder) }
+  // In a search, --heap is the heap of the test servers.
+  const search = Object.fromEntries(
+    Object.entries(flags).filter(([name]) => !['quick', 'accept', 'heap'].includes(name)),
+  )
+  return {
+    doctor,
+    onApache: commandLine(lineOf({ ...search, engine: 'apache' }, null), [], nextOutput),
+    accept: (name) => commandLine(recommendation.line, [], { [ACCEPT_FLAG]: name, ...nextOutput }),
+  }
+}
+
+export function doctorCommand(flags: RecommendFlags): string {
+  const { from = [], config } = flags
+  const connect = connectStringOf(from)
+  const files = [...from.filter((input) => !isAddress(input)), ...(config === undefined ? [] : [config])]
+  const servers = { '--from': connect, ...accessFlagsOf(flags), '--metrics-port': flags.metricsPort }
+  return commandLine('zktune doctor', files, connect === '' ? {} : servers)
+}
+
+/** The same search, with its goal and limits. Null if it varies or pins a setting that only the built-in engine has. */
+function searchOnApache(flags: RecommendFlags, seed: number, folder: string): string | null {
+  const keys = [flags.knobs, flags.pin, flags.allowUnsafe].flatMap((values) => values ?? [])
+  if (keys.some((key) => key.startsWith('zktune.'))) return null
+  const line = lineOf({ ...withoutSecrets(flags), engine: 'apache' }, seed)
+  return commandLine(line, [], { '--output': unusedName(`${folder}-apache`) })
+}

@@ -1,0 +1,142 @@
+/** Reads the user's files and the inputs of `--from`, and asks `lint`, `doctor` and the rules of sizing about them. */
+import { gather, throwProblems, type Problem } from '../../base/kernel/problems.ts'
+import { parseRelease, releaseText } from '../../config/catalogue/release.ts'
+import type { DeployedServer, Deployment } from '../../config/deployment/deployment.ts'
+import { acceptedNames } from '../../config/deployment/offer.ts'
+import { readDeployment } from '../../config/files/server-files.ts'
+import { UNKNOWN_PRODUCTION, type Production } from '../../config/production/production.ts'
+import { readStatedFlags, withStatedValues } from '../../config/production/stated-facts.ts'
+import { isWorthTelling, releaseNotice, type ReleaseNotice } from '../../config/releases/release-notice.ts'
+import type { Inspection } from '../../report/config/inspect-document.ts'
+import { diagnose } from '../../tools/doctor/diagnose.ts'
+import { isLineOfZooCfg } from '../../tools/recommend/proposed-fix.ts'
+import { troubleIn, type RecommendFacts, type RunningEnsemble } from '../../tools/recommend/recommend-facts.ts'
+import { provisionOf, serverCountIn, type StatedSizes } from '../../tools/sizing/provision-of.ts'
+import { sizingOf, type Sizing } from '../../tools/sizing/sizing.ts'
+import type { Caller } from '../call/caller.ts'
+import type { RecommendFlags } from '../call/options.ts'
+import { inspectedOf } from '../config/inspected.ts'
+import { releaseNotices } from '../config/release-notices.ts'
+import { installedFor, readPlan } from '../plan/plan-source.ts'
+import { readAgain } from '../plan/production-again.ts'
+import { observeProduction, type ObservedProduction } from '../plan/production-source.ts'
+import { releaseOf, targetRelease } from '../plan/release-flag.ts'
+import { fixedServer } from './fixed-server.ts'
+import { withoutSecrets } from './pinned-settings.ts'
+import type { RecommendRequest } from './recommend-request.ts'
+import { lineOf } from './recommendation-folder.ts'
+import { withFirstLogDir } from './search-space-flags.ts'
+import { keptRelease } from './search-task.ts'
+import { statedSizes } from './stated-sizes.ts'
+
+/** It changes no file and no server. @throws ZktuneError or InvalidInput */
+export async function readFacts(request: RecommendRequest, caller: Caller): Promise<RecommendFacts> {
+  const { method, flags, resumed } = request
+  const files = flags.config === undefined ? null : readDeployment(flags.config)
+  const stated = statedIn(request, files)
+  const observed = await observe(request, stated.voters ?? serverCountIn(files), caller)
+  const { production, read } = observed
+  const inspected = method === 'remote' && read?.servers ? inspectedOf(read.servers) : null
+  const deployment = files ?? inspected?.deployment ?? null
+  const [first = null] = deployment?.servers ?? []
+  const { release, version } = releaseOfFiles(request, production, first)
+  const incidents =
+    read === null
+      ? []
+      : diagnose({
+          ...read,
+          inputs: { ...read.inputs, deployments: files === null ? read.inputs.deployments : [files] },
+        }).incidents
+  const accepted = acceptedNames(flags.accept)
+  // A search of release 0.1.0 has stated values, but no record.
+  const sized = production ?? withStatedValues(UNKNOWN_PRODUCTION, readStatedFlags(flags, []))
+  const voters = method === 'trials' && files === null ? plannedVoters(flags, production) : stated.voters
+  const sizing = sizingOf(sized, provisionOf(deployment, sized, { ...stated, voters }), accepted)
+  return {
+    line: lineOf(withoutSecrets(flags), null),
+    startFile: flags.config ?? null,
+    deployment,
+    production,
+    ...(first === null ? { server: null, mends: [] } : fixedServer(first, release, resumed)),
+    zookeeperVersion: version,
+    trouble: resumed?.trouble ?? troubleIn(incidents),
+    releases: inspected?.releases ?? knownBugs(flags.zookeeperVersion ?? production?.release?.value, files),
+    accepted,
+    sizing,
+    running: inspected && runningOf(inspected.inspection, { incidents, sizing, configuredBy: first?.file ?? null }),
+  }
+}
+
+function statedIn({ method, flags }: RecommendRequest, files: Deployment | null): StatedSizes {
+  const problems: Problem[] = []
+  // With trials, these two flags describe the test servers.
+  const own = method === 'trials' ? { ...flags, heap: undefined, servers: undefined } : flags
+  const stated = statedSizes(own, files, problems)
+  gather(problems, () => releaseOf(flags.zookeeperVersion))
+  throwProblems(problems)
+  return stated
+}
+
+/** A resumed search keeps its figures. */
+async function observe(
+  { method, flags, resumed }: RecommendRequest,
+  serverCount: number | null,
+  caller: Caller,
+): Promise<ObservedProduction> {
+  if (resumed !== null) {
+    return {
+      production: resumed.production === undefined ? null : await readAgain(resumed.production, caller),
+      read: null,
+    }
+  }
+  return await observeProduction(flags, caller, {
+    command: 'recommend',
+    ...(serverCount === null ? {} : { serverCount }),
+    ...(method === 'remote' ? { connect: flags.connect ?? '' } : {}),
+  })
+}
+
+/** New servers get the size of the test ensemble. `taskOf` reports the errors of the plan. */
+function plannedVoters(flags: RecommendFlags, production: Production | null): number | null {
+  return gather([], () => readPlan(withFirstLogDir({ ...flags, production })).voters)
+}
+
+function releaseOfFiles(
+  { method, flags, resumed }: RecommendRequest,
+  production: Production | null,
+  server: DeployedServer | null,
+): ReturnType<typeof targetRelease> {
+  const told = flags.zookeeperVersion
+  if (method === 'trials')
+    return targetRelease(told, installedFor({ ...flags, production, ...keptRelease(resumed) }, server), server)
+  // The sizes hold also for an image that is newer than zktune.
+  const target =
+    gather([], () => targetRelease(told, production?.release?.value ?? null, server)) ?? targetRelease(told, null)
+  return method === 'remote' ? { ...target, version: releaseText(target.release) } : target
+}
+
+/** @param version as the user or the servers have told it */
+export function knownBugs(version: string | undefined, deployment: Deployment | null): readonly ReleaseNotice[] {
+  if (deployment !== null) return releaseNotices(deployment.servers, version)
+  const release = parseRelease(version ?? '')
+  return release === null ? [] : [releaseNotice(release, { servers: [] })].filter(isWorthTelling)
+}
+
+function runningOf(
+  { connect, servers, settings, findings }: Inspection,
+  { sizing, ...found }: Pick<RunningEnsemble, 'incidents' | 'configuredBy'> & { readonly sizing: Sizing },
+): RunningEnsemble {
+  return {
+    connect,
+    servers: servers.map(({ endpoint, role, version }) => ({ endpoint, role, version })),
+    settings: settings.filter(({ origin }) => origin === 'given' || origin === 'property'),
+    findings,
+    unreported: sizing.sizes
+      .filter((size) => size.today === null && isLineOfZooCfg(size))
+      .map(({ key, calculated, why }) => ({
+        key,
+        why: `the calculated value is ${calculated}. ${why.replace(/\.$/, '')}`,
+      })),
+    ...found,
+  }
+}

@@ -1,0 +1,119 @@
+/** The question that the flags of `recommend` ask. */
+import { resolve } from 'node:path'
+import { ZktuneError } from '../../base/kernel/errors.ts'
+import { throwProblems } from '../../base/kernel/problems.ts'
+import { acceptedNames } from '../../config/deployment/offer.ts'
+import { looksLikePath } from '../../config/profile/library.ts'
+import type { Plan } from '../../config/profile/plan.ts'
+import { isArchive } from '../../config/profile/planned-hosts.ts'
+import { readAccessFlags } from '../../config/profile/remote-flags.ts'
+import { withoutDefaults, type Caller } from '../call/caller.ts'
+import type { RecommendFlags } from '../call/options.ts'
+import { readPlan } from '../plan/plan-source.ts'
+import { absoluteInputs, connectStringOf, type ProductionFlags } from '../plan/production-source.ts'
+import { calculationFlags } from './quick-flags.ts'
+import { givenNames, OUTPUT_DEFAULT, refuseUsed, unusedName } from './recommendation-folder.ts'
+import { remoteProblems } from './remote-flags.ts'
+import { readSavedSearch, type SavedSearch } from './saved-search.ts'
+import { withFirstLogDir } from './search-space-flags.ts'
+
+export interface RecommendRequest {
+  readonly method: 'quick' | 'remote' | 'trials'
+  /** For a resumed search, its own flags. */
+  readonly flags: RecommendFlags
+  /** The folder of the result, as the user would name it, and absolute. */
+  readonly output: string
+  readonly folder: string
+  /** Null: a new recommendation. */
+  readonly resumed: SavedSearch | null
+  /** The load for running servers; null without `--allow-remote-writes`. */
+  readonly loadPlan: Plan | null
+}
+
+/** @throws ZktuneError or InvalidInput for flags that do not fit each other, and for a folder that is in use */
+export function readRequest(given: RecommendFlags, caller: Caller): RecommendRequest {
+  const { resumed = null, loadPlan = null, ...request } = partsOf(given, caller)
+  const folder = resolve(request.output)
+  if (resumed === null && given.printConfig !== true) refuseUsed(folder, request.output)
+  return { ...request, folder, resumed, loadPlan }
+}
+
+type RequestParts = Pick<RecommendRequest, 'method' | 'flags' | 'output'> & Partial<RecommendRequest>
+
+function partsOf(given: RecommendFlags, caller: Caller): RequestParts {
+  if (given.quick === true) {
+    // People repeat this command with other numbers, and the diff of an earlier answer may be their way back.
+    return {
+      method: 'quick',
+      flags: calculationFlags(given, caller),
+      output: given.output ?? unusedName(OUTPUT_DEFAULT),
+    }
+  }
+  const output = given.output ?? OUTPUT_DEFAULT
+  if (given.resume !== undefined) {
+    const typed = withoutDefaults(given, caller.settings)
+    const resumed = readResumed(typed, given.resume)
+    return {
+      method: 'trials',
+      flags: { ...resumed.flags, ...addedOnResume(typed, resumed) },
+      output: given.resume,
+      resumed,
+    }
+  }
+  if (given.engine !== 'remote') return { method: 'trials', flags: absolute(given), output }
+  // A setting for one of the two flags may name other servers than the one that is typed.
+  const named = caller.settings.filter(({ flag }) => flag === '--from' || flag === '--connect')
+  const { from = [], connect } = withoutDefaults(given, named)
+  const flags = connect === undefined && connectStringOf(from) === '' ? given : withoutDefaults(given, named)
+  const problems = remoteProblems(flags)
+  readAccessFlags(flags, problems)
+  const loadPlan =
+    flags.allowRemoteWrites === true && flags.connect !== undefined ? readPlan(withFirstLogDir(flags), problems) : null
+  throwProblems(problems)
+  return { method: 'remote', flags, output, loadPlan }
+}
+
+function readResumed(given: RecommendFlags, folder: string): SavedSearch {
+  const refuse = (what: string, mend: string): never => {
+    throw new ZktuneError('UsageConflict', { where: '--resume', what, mend })
+  }
+  const names = givenNames(given).filter((name) => !['resume', 'json', 'printConfig'].includes(name))
+  if (names.some((name) => name !== 'accept' && name !== 'budget')) {
+    refuse(
+      `the search in ${folder} continues with its own flags, and only --accept and --budget can be added`,
+      'Use --resume alone, or start a new search with another --output folder.',
+    )
+  }
+  return readSavedSearch(folder, given.budget)
+}
+
+function addedOnResume({ json, printConfig, accept, budget }: RecommendFlags, saved: SavedSearch): RecommendFlags {
+  return {
+    ...(json === undefined ? {} : { json }),
+    ...(printConfig === undefined ? {} : { printConfig }),
+    ...(budget === undefined ? {} : { budget }),
+    ...(accept === undefined ? {} : { accept: acceptedNames([...(saved.flags.accept ?? []), ...accept]) }),
+  }
+}
+
+/** The search may be resumed from another working directory. */
+function absolute(flags: RecommendFlags): RecommendFlags {
+  const path = (name: string): string => (looksLikePath(name) ? resolve(name) : name)
+  const { profile, workload, replay, config, dataDir, logDir, zookeeperHome, hosts } = flags
+  const { from }: ProductionFlags = flags
+  return {
+    ...flags,
+    ...(from === undefined ? {} : { from: absoluteInputs(from) }),
+    ...(profile === undefined ? {} : { profile: profile.map(path) }),
+    ...(workload === undefined ? {} : { workload: path(workload) }),
+    ...(replay === undefined ? {} : { replay: resolve(replay) }),
+    ...(config === undefined ? {} : { config: resolve(config) }),
+    ...(dataDir === undefined ? {} : { dataDir: resolve(dataDir) }),
+    ...(logDir === undefined ? {} : { logDir: logDir.map((folder) => resolve(folder)) }),
+    // With hosts, a folder is one of theirs.
+    ...(zookeeperHome === undefined || (hosts !== undefined && !isArchive(zookeeperHome))
+      ? {}
+      : { zookeeperHome: resolve(zookeeperHome) }),
+    ...(hosts === undefined ? {} : { hosts: resolve(hosts) }),
+  }
+}

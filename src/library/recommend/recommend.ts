@@ -1,0 +1,73 @@
+/** facts -> proposals -> evidence -> decision -> files and one document */
+import { ACCEPT_FLAG, checkAccepted } from '../../config/deployment/offer.ts'
+import type { Plan } from '../../config/profile/plan.ts'
+import type { Document } from '../../report/document/document.ts'
+import { decide } from '../../tools/recommend/decision.ts'
+import type { Evidence } from '../../tools/recommend/evidence.ts'
+import { propose } from '../../tools/recommend/fact-proposals.ts'
+import { isWithdrawn, offersIn } from '../../tools/recommend/proposal.ts'
+import { isMeasured, type Recommendation } from '../../tools/recommend/recommendation.ts'
+import type { SearchSpace } from '../../tools/recommend/space/search-space.ts'
+import type { Caller } from '../call/caller.ts'
+import type { RecommendFlags } from '../call/options.ts'
+import { openHosts } from '../plan/plan-hosts.ts'
+import { rehearsed } from './change-rehearsal.ts'
+import { measureLoad } from './load-evidence.ts'
+import { nextCommands } from './next-commands.ts'
+import { readFacts } from './read-facts.ts'
+import { readRequest, type RecommendRequest } from './recommend-request.ts'
+import { writeResult, type Recommended } from './recommendation-output.ts'
+import { onHosts, taskOf } from './search-task.ts'
+import { measureInTrials, type TrialInputs } from './trial-evidence.ts'
+
+/**
+ * `--quick` and `--engine remote` take the same way, without trials.
+ *
+ * @param onCalculated gets the answer from the facts of production, before the first trial
+ * @throws ZktuneError or InvalidInput
+ */
+export async function recommend(
+  flags: RecommendFlags,
+  caller: Caller,
+  onCalculated?: (summary: Document) => void,
+): Promise<Recommended & { readonly request: RecommendRequest }> {
+  const request = readRequest(flags, caller)
+  const facts = await readFacts(request, caller)
+  const proposals = propose(facts)
+  const evidence = await gatherEvidence({ request, facts, proposals, onCalculated }, caller)
+  const decision = decide(facts, proposals, evidence)
+  const recommendation = await rehearsed(decision, { request, facts, evidence }, caller)
+  checkConsent(recommendation, facts.accepted, caller)
+  const next = nextCommands(recommendation, request, caller)
+  return { ...writeResult(recommendation, facts, request.folder, next), request }
+}
+
+async function gatherEvidence(inputs: TrialInputs, caller: Caller): Promise<Evidence> {
+  const { method, loadPlan } = inputs.request
+  if (method === 'trials') return await measureInTrials(inputs, caller)
+  return loadPlan === null ? { kind: 'none' } : await measureLoad(loadPlan, caller)
+}
+
+/** A measurement must not be lost because an accepted change turned out to be no offer. */
+function checkConsent(recommendation: Recommendation, accepted: readonly string[], { progress }: Caller): void {
+  const offers = offersIn(recommendation)
+  if (!isMeasured(recommendation) && recommendation.load === undefined) checkAccepted(offers, accepted)
+  if (isWithdrawn(recommendation)) return
+  for (const name of accepted.filter((each) => !offers.some((offer) => offer.name === each)))
+    progress.note(`Warning: ${ACCEPT_FLAG} ${name} has no effect, because the result has no such offer.`)
+}
+
+/** `--print-config`: the plan of the measurement, and the knobs of a search. It starts no server. */
+export async function plannedMeasurement(
+  flags: RecommendFlags,
+  caller: Caller,
+): Promise<{ readonly plan: Plan; readonly space: SearchSpace | null; readonly request: RecommendRequest }> {
+  const request = readRequest(flags, caller)
+  if (request.loadPlan !== null) return { plan: request.loadPlan, space: null, request }
+  const facts = await readFacts(request, caller)
+  const inputs = { request, facts, proposals: propose(facts) }
+  const checked = taskOf(inputs)
+  await using hosts = await openHosts(checked.task.plan, caller)
+  const { plan, space } = onHosts(hosts, checked, inputs).task
+  return { plan, space, request }
+}

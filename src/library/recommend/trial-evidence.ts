@@ -1,0 +1,129 @@
+/** Prepares the machines, and runs the trials of a recommendation on them. */
+import { existsSync } from 'node:fs'
+import { resolve } from 'node:path'
+import { RealDisk } from '../../base/io/real-disk.ts'
+import { errorText, ZktuneError } from '../../base/kernel/errors.ts'
+import { requireEngine } from '../../harness/ensemble/open-ensemble.ts'
+import type { ConnectedHosts } from '../../harness/hosts/connected-hosts.ts'
+import { metricName } from '../../harness/measure/metric.ts'
+import { isUnreachableHost } from '../../harness/trial/trial.ts'
+import type { Document } from '../../report/document/document.ts'
+import { summaryOf } from '../../report/recommend/recommendation-document.ts'
+import { decide } from '../../tools/recommend/decision.ts'
+import { diskText } from '../../tools/recommend/disk-text.ts'
+import type { TrialEvidence } from '../../tools/recommend/evidence.ts'
+import { appliedFixText } from '../../tools/recommend/fixed-start.ts'
+import type { RecommendTask } from '../../tools/recommend/recommend-task.ts'
+import { runTrials } from '../../tools/recommend/run-trials.ts'
+import { boundedByDisk } from '../../tools/recommend/space/disk-bounds.ts'
+import type { Caller } from '../call/caller.ts'
+import { openHosts } from '../plan/plan-hosts.ts'
+import { noteState } from '../plan/plan-state.ts'
+import { doctorCommand } from './next-commands.ts'
+import { withoutSecrets } from './pinned-settings.ts'
+import { JOURNAL_VERSION, type Session } from './recommend-session.ts'
+import { resumeCommand } from './recommendation-folder.ts'
+import { probeHostDisks, probeLogDisks } from './recommending-host.ts'
+import { renewJournal } from './saved-search.ts'
+import { decisionsOf, onHosts, taskOf, withKnownChanges, type SearchSources } from './search-task.ts'
+import { TuningProgress } from './tuning-progress.ts'
+
+/** Written by zktune 0.1.0. */
+const PRAVEGA_FILE = 'kubernetes/pravega.yaml'
+
+export interface TrialInputs extends SearchSources {
+  readonly onCalculated?: ((summary: Document) => void) | undefined
+}
+
+/** @throws ZktuneError Interrupted, with the command that resumes; InvalidInput before the first trial */
+export async function measureInTrials(inputs: TrialInputs, caller: Caller): Promise<TrialEvidence> {
+  const { request, facts, proposals, onCalculated } = inputs
+  const { flags, folder, resumed } = request
+  const { production, trouble } = facts
+  const checked = taskOf(inputs)
+  await using hosts = await openHosts(checked.task.plan, caller)
+  const prepared = onHosts(hosts, checked, inputs)
+  const { task, hashes, dropped } = prepared
+  if (resumed === null && (production ?? flags.memory ?? flags.volume) !== undefined)
+    onCalculated?.(summaryOf(decide(facts, proposals, { kind: 'none' }), doctorCommand(flags)))
+  if (hosts === null) await requireEngine(task.plan)
+  for (const what of dropped) caller.progress.note(`Skipped: ${what}.`)
+  const host = resumed?.host ?? {
+    ...task.host,
+    disks:
+      hosts === null
+        ? await probeLogDisks(task.plan, flags.logDir ?? [], caller.signal)
+        : await probeHostDisks(hosts, task.plan),
+  }
+  for (const disk of host.disks) caller.progress.note(`Log device: ${diskText(disk)}.`)
+  const space = boundedByDisk(task.space, host.disks, task.plan.hardware?.disk?.syncMs)
+  const whole = withKnownChanges({ ...task, host, space }, request)
+  if (resumed?.finished === null) renewJournal(folder, flags.budget)
+  if (existsSync(resolve(folder, PRAVEGA_FILE)))
+    caller.progress.note(`${PRAVEGA_FILE} is not part of this recommendation. RECOMMENDATION.md gives the reason.`)
+  const session: Session = {
+    schemaVersion: JOURNAL_VERSION,
+    zktune: caller.version,
+    seed: task.seed,
+    flags: withoutSecrets(flags),
+    ...hashes,
+    ...(production === null ? {} : { production, trouble }),
+    host,
+    began: decisionsOf({ ...prepared, task: whole }),
+  }
+  return await search(whole, { folder, session, hosts }, caller)
+}
+
+interface SearchContext {
+  readonly folder: string
+  readonly session: Session
+  readonly hosts: ConnectedHosts | null
+}
+
+async function search(
+  task: RecommendTask,
+  { folder, session, hosts }: SearchContext,
+  caller: Caller,
+): Promise<TrialEvidence> {
+  const { progress, signal } = caller
+  for (const mend of task.facts.mends) progress.note(appliedFixText(session.flags.config ?? '', mend))
+  noteState(task.plan, session.flags.keep === true, caller)
+  for (const remark of task.plan.remarks) progress.note(errorText(remark))
+  if (task.plan.warmupLimitMs !== undefined) {
+    const who = task.keepsJvms === true ? 'The first trial warms up the JVMs' : 'Each trial warms up the servers'
+    progress.note(`${who} until they are steady, usually for 30 to 60 s. The budget includes this time.`)
+  }
+  const shown = new TuningProgress(progress, metricName(task.objective.metric), task.budget)
+  try {
+    return await runTrials(task, {
+      disk: new RealDisk(),
+      folder,
+      session,
+      signal,
+      keep: session.flags.keep === true,
+      ...(hosts === null ? {} : { hosts }),
+      onStage: (stage) => shown.onStage(stage),
+      onRecord: (record, isReplayed) => shown.onRecord(record, isReplayed),
+      onProgress: (request, step) => shown.onProgress(request, step),
+      onFinalMeasurement: (step) => shown.onFinalMeasurement(step),
+      onLeftBehind: (error) => progress.note(error.message),
+      onUnsaved: (error) => progress.note(`Warning: further trials are not saved. ${errorText(error)}`),
+      onNewJvms: (text) => progress.note(text),
+    })
+  } catch (error) {
+    if (error instanceof ZktuneError && isUnreachableHost(error)) {
+      const { code, where, what } = error
+      const mend = `Repair the host. Then continue with: ${resumeCommand(folder)}`
+      throw new ZktuneError(code, { where, what, mend, cause: error })
+    }
+    if (!signal.aborted) throw error
+    throw new ZktuneError('Interrupted', {
+      where: 'zktune recommend',
+      what: `interrupted after ${shown.trials} trials, which are saved`,
+      mend: `Continue with: ${resumeCommand(folder)}`,
+      cause: error,
+    })
+  } finally {
+    progress.end()
+  }
+}

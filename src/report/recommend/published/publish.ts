@@ -1,0 +1,98 @@
+/** A recommendation in its published form. */
+import { assert } from '../../../base/kernel/assert.ts'
+import { endingOf } from '../../../tools/recommend/ending.ts'
+import {
+  isWithdrawn,
+  listedChanges,
+  offersIn,
+  type DecidedProposal,
+  type Proposal,
+} from '../../../tools/recommend/proposal.ts'
+import { isLineOfZooCfg, plainChange } from '../../../tools/recommend/proposed-fix.ts'
+import {
+  isMeasured,
+  type MeasuredRecommendation,
+  type Recommendation,
+} from '../../../tools/recommend/recommendation.ts'
+import { calculatedHeap } from '../files/java-env.ts'
+import type { DerivedSetting, PublishedHead, PublishedRecommendation, RecommendDocument } from './published-result.ts'
+
+export function publishedRecommendation(recommendation: Recommendation): PublishedRecommendation {
+  if (isMeasured(recommendation)) return publishedTrials(recommendation)
+  const { sizing, running, startFile, zookeeperVersion, mends, load = null, proposals } = recommendation
+  assert(sizing !== null, 'a new recommendation has its sizes')
+  const head = headOf(recommendation)
+  if (running === null) return { ...head, basis: 'calculated', startFile, ...sizing, offers: head.offers }
+  const isRuled = ({ source, decision }: DecidedProposal): boolean => decision === 'applied' && source !== 'fix'
+  const derived =
+    running.configuredBy === null ? [] : proposals.filter(isRuled).flatMap(settingsOf).filter(isLineOfZooCfg)
+  return {
+    ...head,
+    engine: 'remote',
+    ...running,
+    zookeeperVersion,
+    mends,
+    derived,
+    heap: calculatedHeap(sizing),
+    measured: load,
+    quick: sizing,
+  }
+}
+
+function headOf(recommendation: Recommendation): Required<Omit<PublishedHead, 'folder'>> {
+  const { startedAt, line, releases, trouble, proposals } = recommendation
+  return {
+    schemaVersion: 1,
+    command: 'recommend',
+    startedAt,
+    line,
+    releases,
+    trouble,
+    differences: listedChanges(recommendation).map(plainChange),
+    offers: offersIn(recommendation),
+    withheld: proposals.flatMap((proposal) => {
+      const because = proposal.objection
+      return because === null ? [] : settingsOf(proposal).map((setting) => ({ ...setting, because }))
+    }),
+  }
+}
+
+export function publishedTrials(recommendation: MeasuredRecommendation): RecommendDocument {
+  const { tuning, sizing, proposals, running, savedEnding, ...results } = recommendation
+  assert(running === null, 'trials run on test servers')
+  const { verdict, changes, importance, start, recommended, records, spentTrials } = tuning
+  const knownTrials = results.known?.trials ?? 0
+  // Without facts of production, readers of earlier releases find the purge among the derived settings.
+  const isDerived = ({ source, decision, price }: DecidedProposal): boolean =>
+    decision === 'applied' &&
+    price === null &&
+    (source === 'rule' || (source === 'calculation' && results.plan.production === undefined))
+  return {
+    ...headOf(recommendation),
+    ...results,
+    ...(sizing === null ? {} : { quick: sizing }),
+    derived: proposals.filter(isDerived).flatMap(settingsOf),
+    pinned: proposals.flatMap(({ source, fixes }) =>
+      source === 'pin' ? fixes.map(({ key, from, to }) => ({ key, from, to })) : [],
+    ),
+    ...(isWithdrawn(recommendation) ? { withdrawn: listedChanges(recommendation, 'withdrawn').map(plainChange) } : {}),
+    ending: savedEnding ?? endingOf(recommendation),
+    verdict,
+    changes,
+    importance,
+    start: Object.fromEntries(start),
+    recommended: Object.fromEntries(recommended),
+    trials: records.length + (tuning.checks?.length ?? 0) + knownTrials,
+    spentTrials: spentTrials + knownTrials,
+  }
+}
+
+function settingsOf({ fixes, gain, basis }: Proposal): readonly DerivedSetting[] {
+  return fixes.map(({ key, from, to }) => ({
+    key,
+    from,
+    to: to ?? '',
+    why: gain,
+    basis: basis === 'measured' ? basis : 'computed',
+  }))
+}

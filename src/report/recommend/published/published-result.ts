@@ -1,0 +1,114 @@
+/** The three published forms of a recommendation. Only this folder knows them. */
+import type { ValueChange } from '../../../config/deployment/fix.ts'
+import type { Offer } from '../../../config/deployment/offer.ts'
+import type { ReleaseNotice } from '../../../config/releases/release-notice.ts'
+import type { RemoteMeasurement, TrialResults } from '../../../tools/recommend/evidence.ts'
+import type { Measured } from '../../../tools/recommend/final-measurements.ts'
+import type { AppliedFix } from '../../../tools/recommend/fixed-start.ts'
+import type { ListedChange } from '../../../tools/recommend/proposed-fix.ts'
+import type { RunningEnsemble, Trouble } from '../../../tools/recommend/recommend-facts.ts'
+import type { Ending, RehearsedChanges } from '../../../tools/recommend/recommendation.ts'
+import type { ChangeVerdict, TuningResult, TuningVerdict } from '../../../tools/recommend/tuning/tuning-result.ts'
+import type { Sizing } from '../../../tools/sizing/sizing.ts'
+import type { HeapAdvice } from '../files/java-env.ts'
+
+/** `zktune recommend --json` and result.json. */
+export type PublishedRecommendation = RecommendDocument | QuickRecommendation | RemoteAdvice
+
+export interface PublishedHead {
+  readonly schemaVersion: 1
+  readonly command: 'recommend'
+  /** The folder of the files; absent in result.json. */
+  readonly folder?: string
+  /** ISO 8601, UTC. */
+  readonly startedAt: string
+  /** The command as typed, without --output and --resume. */
+  readonly line: string
+  /** The known bugs of the release in production; empty if that is unknown. Absent in earlier releases. */
+  readonly releases?: readonly ReleaseNotice[]
+  /** The trouble that `doctor` finds in the same inputs. Absent in earlier releases. */
+  readonly trouble?: readonly Trouble[]
+  /** Everything that differs between the starting configuration and the recommended one. Absent in earlier releases. */
+  readonly differences?: readonly ListedChange[]
+  /** Changes whose price the user must judge, the accepted ones included. Absent in earlier releases. */
+  readonly offers?: readonly Offer[]
+  /** Proposed values that are not recommended. */
+  readonly withheld?: readonly WithheldSetting[]
+}
+
+/** A setting that follows from a rule instead of the search: from the machine, the load and the ensemble. */
+export interface DerivedSetting {
+  readonly key: string
+  /** Null: not set in the starting configuration. */
+  readonly from: string | null
+  readonly to: string
+  /** The values behind the rule and the margin, as a clause. */
+  readonly why: string
+  /** measured: from a trial of this tuning; computed: from the plan. */
+  readonly basis: 'measured' | 'computed'
+}
+
+/** A value that a rule suggests, and that does not replace the user's. */
+interface WithheldSetting extends DerivedSetting {
+  /** Why it is not recommended, as a clause. */
+  readonly because: string
+}
+
+/** With `--quick`. Every figure is calculated. */
+export interface QuickRecommendation extends PublishedHead, Omit<Sizing, 'offers'> {
+  readonly basis: 'calculated'
+  /** The user's file; null without one. */
+  readonly startFile: string | null
+  /** The known bugs of the user's release; empty if that is unknown. */
+  readonly releases: readonly ReleaseNotice[]
+  /** Changes whose price the user must judge, the accepted ones included. */
+  readonly offers: readonly Offer[]
+}
+
+/** The fields that the two other forms share. */
+interface WithRules extends PublishedHead {
+  /** The release that the files are for, as precise as it is known: `3.8` or `3.9.6`. */
+  readonly zookeeperVersion: string
+  /** The calculated sizes. Earlier releases have them only in a search with facts of production. */
+  readonly quick?: Sizing
+  readonly derived: readonly DerivedSetting[]
+  /** The automatic fixes of lint. */
+  readonly mends: readonly AppliedFix[]
+}
+
+/** With `--engine remote`. */
+export interface RemoteAdvice extends WithRules, RunningEnsemble {
+  readonly engine: 'remote'
+  /** For Apache ZooKeeper, from the data, the watches and the clients; null when they are unknown. */
+  readonly heap: HeapAdvice | null
+  /** Null: not measured, because a measurement writes znodes. */
+  readonly measured: RemoteMeasurement | null
+}
+
+/** After trials, which are in journal.ndjson. */
+export interface RecommendDocument extends WithRules, Omit<TrialResults, 'tuning'> {
+  /** The starting file; null without one. */
+  readonly startFile: string | null
+  /** The ending of the whole recommendation; absent in the results of earlier releases. */
+  readonly ending?: Ending
+  /** The verdict on the search alone. */
+  readonly verdict: TuningVerdict
+  /** The changes that the search has tested. */
+  readonly changes: readonly ChangeVerdict[]
+  /** Everything that differs between the starting configuration and the recommended one. */
+  readonly differences: readonly ListedChange[]
+  /** The values of `--pin` that differ from the starting configuration. */
+  readonly pinned?: readonly ValueChange[]
+  /** Absent without a starting file, and without changes. */
+  readonly rehearsal?: Measured<RehearsedChanges>
+  /** The changes that are not recommended, because their rehearsal has failed; absent: it has not. */
+  readonly withdrawn?: readonly ListedChange[]
+  readonly importance: TuningResult['importance']
+  /** The value of every searched knob by key. */
+  readonly start: Readonly<Record<string, string>>
+  readonly recommended: Readonly<Record<string, string>>
+  /** Number of trials, including short and failed ones. */
+  readonly trials: number
+  /** The same in trials of full length, as the budget counts them. */
+  readonly spentTrials: number
+}

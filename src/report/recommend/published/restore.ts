@@ -1,0 +1,129 @@
+/** The inverse of `publishedRecommendation`, for the results of all releases. It decides nothing again. */
+import { acceptedChanges } from '../../../config/deployment/offer.ts'
+import { lintParts } from '../../../tools/recommend/fact-proposals.ts'
+import { offerParts, PROPOSAL_SOURCES, proposalOf, type DecidedProposal } from '../../../tools/recommend/proposal.ts'
+import type { ListedChange } from '../../../tools/recommend/proposed-fix.ts'
+import type { MeasuredRecommendation, Recommendation } from '../../../tools/recommend/recommendation.ts'
+import { SEARCH_OFFER, searchParts } from '../../../tools/recommend/search-proposal.ts'
+import type { LoggedTrial } from '../../../tools/recommend/trial-log.ts'
+import type { PublishedHead, PublishedRecommendation, RecommendDocument, RemoteAdvice } from './published-result.ts'
+
+/** @param records the trials of its journal; empty if that is gone */
+export function restoredRecommendation(
+  result: PublishedRecommendation,
+  records: readonly LoggedTrial[],
+): Recommendation {
+  if ('verdict' in result) return restoredTrials(result, records)
+  if ('connect' in result) return restoredAdvice(result)
+  const { startFile, production, changes } = result
+  const differences =
+    result.differences ?? changes.map((change) => ({ ...change, source: 'calculation' as const, why: 'calculated' }))
+  return {
+    ...factsOf(result),
+    startFile,
+    zookeeperVersion: production.release?.value ?? '',
+    mends: [],
+    sizing: { ...result, offers: [] },
+    proposals: proposalsOf(result, differences),
+  }
+}
+
+function restoredAdvice(result: RemoteAdvice): Recommendation {
+  const { zookeeperVersion, mends, quick = null, measured, heap, unreported = [] } = result
+  const ofHeap =
+    quick !== null || heap === null
+      ? []
+      : [{ key: 'jvm.heapMiB', why: `it needs at least ${heap.heapMiB} MiB; ${heap.why}` }]
+  return {
+    ...factsOf(result),
+    startFile: null,
+    zookeeperVersion,
+    mends,
+    sizing: quick,
+    running: { ...result, unreported: [...unreported, ...ofHeap] },
+    proposals: proposalsOf(result, result.differences ?? ruledChanges(result)),
+    ...(measured === null ? {} : { load: measured }),
+  }
+}
+
+export function restoredTrials(result: RecommendDocument, records: readonly LoggedTrial[]): MeasuredRecommendation {
+  const checks = records.filter(({ check }) => check !== undefined && check.known === undefined)
+  const tuning = {
+    ...result,
+    start: new Map(Object.entries(result.start)),
+    recommended: new Map(Object.entries(result.recommended)),
+    records: records.filter(({ check }) => check === undefined),
+    spentTrials: result.spentTrials - (result.known?.trials ?? 0),
+    ...(checks.length === 0 ? {} : { checks }),
+  }
+  const searched = searchParts({ ...result, tuning }).flatMap((parts) => proposalOf(parts, null).fixes)
+  // The first releases did not list the differences.
+  const { differences = [...searched, ...ruledChanges(result)] }: PublishedHead = result
+  const { ending, quick = null, withdrawn = [] } = result
+  return {
+    ...result,
+    ...factsOf(result),
+    tuning,
+    sizing: quick,
+    proposals: [...proposalsOf(result, differences), ...unpriced(withdrawn, 'withdrawn')],
+    ...(ending === undefined ? {} : { savedEnding: ending }),
+  }
+}
+
+function factsOf({
+  startedAt,
+  line,
+  releases = [],
+  trouble = [],
+}: PublishedHead): Pick<Recommendation, 'startedAt' | 'line' | 'releases' | 'trouble' | 'running'> {
+  return { startedAt, line, releases, trouble, running: null }
+}
+
+function ruledChanges({ derived, mends }: RemoteAdvice | RecommendDocument): readonly ListedChange[] {
+  return [
+    ...derived.map((setting) => ({ ...setting, source: 'rule' as const })),
+    ...mends.flatMap((fix) => proposalOf(lintParts(fix), null).fixes),
+  ]
+}
+
+function proposalsOf(
+  { offers = [], withheld = [] }: PublishedHead,
+  differences: readonly ListedChange[],
+): readonly DecidedProposal[] {
+  const accepted = acceptedChanges(offers)
+  return [
+    ...unpriced(
+      differences.filter(({ key, to }) => !accepted.some((each) => each.key === key && each.to === to)),
+      'applied',
+    ),
+    ...offers.map((offer): DecidedProposal => {
+      const ofBasis = offer.basis === 'measured' ? 'known' : 'calculation'
+      const proposal = proposalOf(offerParts(offer, offer.name === SEARCH_OFFER ? 'search' : ofBasis), null)
+      if (!offer.isAccepted) return { ...proposal, decision: 'offered' }
+      const fixes = proposal.fixes.map((fix) => ({ ...fix, ...differences.find(({ key }) => key === fix.key) }))
+      return { ...proposal, fixes, decision: 'applied' }
+    }),
+    ...withheld.map((setting): DecidedProposal => {
+      const basis = setting.basis === 'measured' ? 'measured' : 'calculated'
+      const parts = {
+        source: 'rule',
+        changes: [setting],
+        gain: setting.why,
+        basis,
+        objection: setting.because,
+      } as const
+      return { ...proposalOf(parts, null), decision: 'rejected' }
+    }),
+  ]
+}
+
+/** One proposal for each source. */
+function unpriced(all: readonly ListedChange[], decision: DecidedProposal['decision']): readonly DecidedProposal[] {
+  return PROPOSAL_SOURCES.flatMap((source) => {
+    const changes = all.filter((change) => (change.source === 'offer' ? 'known' : change.source) === source)
+    const name = source === 'search' ? SEARCH_OFFER : source
+    const basis = source === 'search' || source === 'known' ? 'measured' : 'calculated'
+    const gain = changes.map(({ why }) => why).join('; ')
+    return changes.length === 0 ? [] : { ...proposalOf({ name, source, changes, gain, basis }, null), decision }
+  })
+}

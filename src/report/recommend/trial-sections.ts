@@ -1,0 +1,322 @@
+/** The parts of a recommendation that only trials give: effects, risks, capacity and method. */
+import { durationText } from '../../base/kernel/duration-text.ts'
+import { commandLine } from '../../base/text/command-line.ts'
+import { counted, dateText, rateText, sizeText } from '../../base/text/numbers.ts'
+import { findKnob, SEARCH_KNOBS } from '../../config/catalogue/catalogue.ts'
+import type { Deployment } from '../../config/deployment/deployment.ts'
+import { hasJvmOption, isJvmKey, jvmOptionOf } from '../../config/profile/jvm-options.ts'
+import { settingOrigin } from '../../config/profile/origin.ts'
+import type { Plan } from '../../config/profile/plan.ts'
+import { hideSecrets } from '../../config/zoocfg/secrets.ts'
+import { metricName, metricWords } from '../../harness/measure/metric.ts'
+import { diskText } from '../../tools/recommend/disk-text.ts'
+import { isWithdrawn, listedChanges } from '../../tools/recommend/proposal.ts'
+import { jvmValueOf } from '../../tools/recommend/read-back.ts'
+import {
+  confirmingServers,
+  gainText,
+  hasConfiguration,
+  isUntested,
+  keptChanges,
+  type MeasuredRecommendation,
+} from '../../tools/recommend/recommendation.ts'
+import { effectsAtLoads } from '../../tools/recommend/search-proposal.ts'
+import { changedKeys } from '../../tools/recommend/space/configuration-space.ts'
+import { dependsOnCores, sharesCores } from '../../tools/recommend/space/held-knobs.ts'
+import { CHOICE_TRADES } from '../../tools/recommend/space/plan-choice.ts'
+import { apacheNote, tradesOf } from '../../tools/recommend/space/search-space.ts'
+import { isHarm } from '../../tools/recommend/transfer-checks.ts'
+import type { LoggedTrial } from '../../tools/recommend/trial-log.ts'
+import type { ChangeVerdict } from '../../tools/recommend/tuning/tuning-result.ts'
+import { ranApacheFileOnBuiltin } from '../bench/next-command.ts'
+import { hardwareNote } from '../config/hardware-profile.ts'
+import {
+  commandAfter,
+  commands,
+  folded,
+  group,
+  inDepth,
+  line,
+  list,
+  listing,
+  paragraph,
+  section,
+  table,
+  tiles,
+  titled,
+  type Document,
+} from '../document/document.ts'
+import { code, joined, strong, words, type Text } from '../document/text.ts'
+import { capacitySection, scalabilityLaw } from './capacity-section.ts'
+import { valuesRow } from './change-tables.ts'
+import { checkCommand, continueCommand } from './check-command.ts'
+import type { RecommendedDeployment } from './files/recommended-deployment.ts'
+import { freshZooCfg } from './files/zoo-cfg-file.ts'
+import { knownTable } from './known-section.ts'
+import { openingTable } from './opening-table.ts'
+import { sizingSection } from './sizing/sizing-section.ts'
+import { evidence } from './recommend-charts.ts'
+import { recoverySection } from './recovery-section.ts'
+import { openRehearsal, patchCommand, rehearsalText, rolloutRisks, type Destination } from './rollout-section.ts'
+import { securityPrices, securitySection } from './security-section.ts'
+import { sizeChoiceText } from './size-text.ts'
+import { sharedCoresRows, transferParagraphs } from './transfer-text.ts'
+import { endingText, recommendationTiles, verdictText } from './verdict-text.ts'
+
+/** Source: pkg/zk/generators.go of pravega/zookeeper-operator. */
+const PRAVEGA = words`There is no file for the Pravega operator. It adds ${code('skipACL=yes')} and its own list of four-letter words, so its servers would differ from the measured ones. Use the StatefulSet or the Stackable operator.`
+
+export function trialSummary(recommendation: MeasuredRecommendation): Document {
+  return [
+    openingTable(recommendation),
+    inDepth(tiles(recommendationTiles(recommendation), null)),
+    group([verdictText, sizeChoiceText, endingText, rehearsalText].map((text) => paragraph(text(recommendation)))),
+  ]
+}
+
+/** The conditions under which the figures hold. */
+export function trialConditions(recommendation: MeasuredRecommendation, folder: string): Document {
+  const further = continueCommand(recommendation, folder)
+  return [
+    transferParagraphs(recommendation),
+    further === null ? null : inDepth(titled('Continue with a larger budget', commands(further))),
+    hardwareNote(recommendation.plan, recommendation.host.disks),
+  ]
+}
+
+export function trialRisks(recommendation: MeasuredRecommendation, changed: RecommendedDeployment | null): Document {
+  const isFresh = recommendation.startFile === null && hasConfiguration(recommendation)
+  return [
+    section('The new zoo.cfg', isFresh ? listing(hideSecrets(freshZooCfg(recommendation)), 'properties') : null),
+    section('Risks', risks(recommendation, changed)),
+  ]
+}
+
+export function trialEvidence(recommendation: MeasuredRecommendation, changed: RecommendedDeployment | null): Document {
+  const { sizing } = recommendation
+  return [
+    section('Security', changed && securitySection(recommendation, changed.before)),
+    sizing && sizingSection(sizing),
+    section('Known changes', knownTable(recommendation)),
+    section('Evidence', evidence(recommendation)),
+  ]
+}
+
+export function trialMethod(recommendation: MeasuredRecommendation, destination: Destination): Document {
+  const again = commandLine(recommendation.line, [], { '--output': `${destination.folder}-again` })
+  return [
+    section('Capacity', capacitySection(recommendation)),
+    section('Recovery of servers', recoverySection(recommendation)),
+    section(
+      'Method',
+      provenance(recommendation),
+      titled('Repeat this search', commands(again)),
+      titled('Check the result', checks(recommendation, destination)),
+    ),
+  ]
+}
+
+export function sideFindings(recommendation: MeasuredRecommendation): Document {
+  const security = securityPrices(recommendation.afterwards?.security ?? null)
+  return folded('Side findings', scalabilityLaw(recommendation), security, paragraph(PRAVEGA))
+}
+
+/**
+ * The changes and the next steps, for the terminal.
+ *
+ * @param searchOnApache the same search with `--engine apache`; null if that cannot run here
+ */
+export function afterSearch(
+  recommendation: MeasuredRecommendation,
+  changed: RecommendedDeployment | null,
+  destination: Destination,
+  searchOnApache: string | null,
+): Document {
+  const { tuning, plan, startFile } = recommendation
+  const { folder, config } = destination
+  const rest =
+    tuning.verdict.kind === 'nothing-works'
+      ? ', and check the starting file with zktune lint'
+      : `. The configuration is ${config ?? `${folder}/zoo.cfg`}`
+  const rows = listedChanges(recommendation).map((change) => {
+    return [...valuesRow(change), changed?.byHand.some(({ key }) => key === change.key) === true ? 'by hand' : 'yes']
+  })
+  const nextCommand = (): string | null => {
+    if (searchOnApache === null || !ranApacheFileOnBuiltin(plan) || startFile === null || config === null) return null
+    return tuning.verdict.kind === 'better'
+      ? checkCommand(plan, startFile, config, recommendation.objective)
+      : searchOnApache
+  }
+  const then = nextCommand()
+  const further = continueCommand(recommendation, folder)
+  const rehearsal = openRehearsal(recommendation, destination)
+  return [
+    table(['setting', 'before', 'after', 'in the files'], rows),
+    group(
+      line(`Next: read ${folder}/RECOMMENDATION.md${rest}.`),
+      further === null ? null : commandAfter('Continue:', further),
+      then === null ? null : commandAfter('Then:', then),
+      rehearsal === null ? null : commandAfter('Rehearse:', rehearsal),
+      changed === null || changed.patched.length === 0 ? null : commandAfter('Apply:', patchCommand(changed, folder)),
+    ),
+  ]
+}
+
+export function trialSubject(recommendation: MeasuredRecommendation): string {
+  const { plan, startFile } = recommendation
+  return `Recommendation for ${plan.workload.name} on ${ensembleText(recommendation)}${startFile === null ? '' : `, from ${startFile}`}`
+}
+
+function ensembleText({ recommendedPlan: plan }: MeasuredRecommendation): string {
+  const observers = plan.observers === 0 ? '' : ` and ${counted(plan.observers, 'observer')}`
+  return plan.voters + plan.observers === 1 ? 'one server' : `${counted(plan.voters, 'voter')}${observers}`
+}
+
+function effectText({ effect, together }: ChangeVerdict): Text {
+  const others = together === undefined ? '' : [', together with ', joined(together.map(code))]
+  return [effect === null ? 'trials fail without it' : gainText(effect), others]
+}
+
+export function putBackTable(recommendation: MeasuredRecommendation): Document {
+  const { tuning } = recommendation
+  const isConfirmed = tuning.verdict.kind !== 'already-fine' || isWithdrawn(recommendation)
+  const kinds = isConfirmed ? ['put-back'] : ['kept', 'put-back']
+  const rows = kinds
+    .flatMap((kind) => tuning.changes.filter((change) => change.kind === kind))
+    .map((change) => {
+      const row = (effect: Text, reason: string): readonly Text[] => [code(change.key), code(change.to), effect, reason]
+      if (isHarm(change.atLoads?.ordinary))
+        return row(effectsAtLoads(change, recommendation).join('; '), 'it harms ordinary load')
+      if (change.kind === 'kept')
+        return row(effectText(change), `gain not confirmed on ${confirmingServers(recommendation)}`)
+      if (change.effect !== null) return row(effectText(change), 'gain not confirmed')
+      return row(
+        '-',
+        isUntested(change) ? 'predicted benefit, but no trials were left to test it' : 'no predicted benefit',
+      )
+    })
+  return table(['setting', 'tried', 'effect', 'reason'], [...rows, ...sharedCoresRows(recommendation)])
+}
+
+function risks(recommendation: MeasuredRecommendation, changed: RecommendedDeployment | null): Document {
+  const { plan, recommendedPlan, tuning, objective, host } = recommendation
+  const keys = keptChanges(recommendation).map(({ key }) => key)
+  const unsafe = SEARCH_KNOBS.filter(({ key, tier }) => tier === 'unsafe' && keys.includes(key))
+  const onCores = sharesCores(plan, host.cores) ? keys.filter((key) => dependsOnCores(key)) : []
+  const figure = objective.direction === 'raise' ? 'write throughput' : 'the latency of writes'
+  return list([
+    plan.isUnsafe && words`${strong('No durability')}: a power failure can lose acknowledged writes (forceSync=no).`,
+    ...unsafe.map(({ key, trades }) => words`${strong(key)} is unsafe (${trades}). --allow-unsafe permitted it.`),
+    keys.includes('security') &&
+      words`${strong('Different security')}: ${recommendedPlan.profiles.security} instead of ${plan.profiles.security}. The end of zoo.cfg lists the required settings.`,
+    ...rolloutRisks(recommendation, changed),
+    ...keys.map((key) => words`${code(key)}: ${tradesText(key, plan)}`),
+    changed !== null && otherServersRisk(recommendation, changed.before),
+    onCores.length > 0 && [
+      words`The effect of ${joined(onCores.map(code))} depends on the free CPU cores. Here servers and clients shared ${counted(host.cores, 'core')}. `,
+      words`Servers with more cores can gain less, or lose: check on yours with ${code('--hosts')}.`,
+    ],
+    // The figures behind this sentence are in docs/recommend/studies.md.
+    plan.engine === 'builtin' && [
+      `Measured on the built-in engine, not on Apache ZooKeeper. A large difference in ${figure} usually has the same direction there, `,
+      words`a small one or one in reads often does not: search with ${code('--engine apache')}, or check it as described under Method before production use.`,
+    ],
+    tuning.records.some(({ outcome }) => outcome.kind === 'measured' && !outcome.steady) &&
+      'Some trials were not steady: throughput or latency drifted during the measurement.',
+    ...[...new Set(plan.notHonoured.map(({ reason }) => reason))].map((reason) => [
+      'Ignored in the trials, and unchanged: ',
+      joined(plan.notHonoured.flatMap((each) => (each.reason === reason ? [code(each.key)] : []))),
+      ` (${reason}).`,
+    ]),
+    'Another workload may need other settings.',
+  ])
+}
+
+/** How the servers of the trials differed from the user's. */
+function otherServersRisk(
+  { plan, proposals }: MeasuredRecommendation,
+  { servers: [server] }: Deployment,
+): string | false {
+  const ofJvm = (['jvm.heapMiB', 'jvm.collector'] as const).flatMap((key) => {
+    const own = jvmValueOf(server?.jvm ?? null, key)
+    const { value } = jvmOptionOf(plan, key)
+    return own === null || !hasJvmOption(plan, key) || own === value ? [] : [`${key}=${value} instead of ${own}`]
+  })
+  const withheld = proposals.flatMap(({ decision, fixes }) => (decision === 'rejected' ? fixes : []))
+  const ofProfiles = plan.settings.flatMap((setting) => {
+    const { key, value } = setting
+    const origin = settingOrigin(setting)
+    const isUsual = key === '4lw.commands.whitelist' || String(findKnob(key)?.default) === value
+    if (origin.kind === 'step' && origin.name === 'recommend')
+      return withheld.some((each) => each.key === key) ? [`${key}=${value}`] : []
+    return origin.kind === 'profile' && !isUsual ? [`${key}=${value} (${setting.origin})`] : []
+  })
+  const all = [...ofJvm, ...ofProfiles]
+  return all.length > 0 && `The trials started with values that your files do not have: ${all.join(', ')}.`
+}
+
+function provenance(recommendation: MeasuredRecommendation): Document {
+  const { startedAt, seed, zookeeperVersion, plan, objective, constraints, budget, tuning, host } = recommendation
+  const lost = [...new Set(tuning.records.flatMap(({ lostHosts }) => lostHosts ?? []))]
+  const by = (purpose: LoggedTrial['purpose']): number =>
+    tuning.records.filter((record) => record.purpose === purpose).length
+  const failed = tuning.records.filter(({ outcome }) => outcome.kind === 'failed').length
+  const stopped = tuning.records.filter(({ outcome }) => outcome.kind === 'stopped').length
+  const tookS = Math.round(tuning.records.reduce((sum, { tookMs }) => sum + tookMs, 0) / 1_000)
+  return list([
+    `seed ${seed}, started ${dateText(startedAt)}`,
+    `settings for ZooKeeper ${zookeeperVersion}`,
+    `engine ${plan.engine}, ${hostText(host)}`,
+    ...host.disks.map(diskText),
+    `objective: ${objectiveWords(objective)}; constraints: ${constraints.join(', ')}`,
+    recommendation.known !== undefined &&
+      `${counted(recommendation.known.trials, 'trial')} for today's figures and the known changes, before the search`,
+    `${counted(tuning.records.length, 'trial')} in ${durationText(1_000 * tookS)}: ${by('given')} for the baseline and first candidates, ${by('search')} search, ` +
+      `${by('ablation')} for the effect of single changes, ${by('validation')} for confirmation; ` +
+      `${failed} failed, ${stopped} stopped early`,
+    lost.length > 0 && `hosts that were lost during a trial, which was then repeated: ${lost.join('; ')}`,
+    tuning.checks !== undefined &&
+      `${counted(tuning.checks.length, 'more trial')} at other loads, on a faster disk or with other threads`,
+    ...(recommendation.warmJvms?.problems ?? []),
+    `budget: ${budget}`,
+    `the gain comes only from the confirmation trials: ${confirmingServers(recommendation)}, alternating with the starting configuration`,
+  ])
+}
+
+function objectiveWords({ metric, ratePerSecond }: MeasuredRecommendation['objective']): string {
+  return `${metricWords(metricName(metric))}${ratePerSecond === null ? '' : ` at ${rateText(ratePerSecond)}`}`
+}
+
+function hostText({ names, cores, memoryBytes, cgroup }: MeasuredRecommendation['host']): string {
+  const allowed = [
+    ...(cgroup.cores === null ? [] : [`${cgroup.cores} ${cgroup.cores === 1 ? 'core' : 'cores'}`]),
+    ...(cgroup.memoryBytes === null || cgroup.memoryBytes > memoryBytes ? [] : ['this memory size']),
+  ]
+  const limit = allowed.length === 0 ? '' : ` (cgroup limit: ${allowed.join(' and ')})`
+  const where = names === undefined ? '' : `servers on ${names.join(', ')}, each with at least `
+  return `${where}${counted(cores, 'core')}, ${sizeText(memoryBytes)} memory${limit}`
+}
+
+function checks(
+  { plan, zookeeperVersion, tuning, startFile, objective }: MeasuredRecommendation,
+  { folder, config }: Destination,
+): Document {
+  if (tuning.verdict.kind === 'nothing-works') return null
+  const changed = changedKeys(tuning.start, tuning.recommended)
+  // Two files cannot show a different size, security or log folder.
+  const isOtherEnsemble = changed.some((key) => key in CHOICE_TRADES && !isJvmKey(key))
+  const result = config ?? `${folder}/zoo.cfg`
+  return commands(
+    commandLine('zktune lint', [result], { '--zookeeper-version': zookeeperVersion }),
+    ...(startFile === null || changed.length === 0 || isOtherEnsemble
+      ? []
+      : [checkCommand(plan, startFile, result, objective)]),
+  )
+}
+
+function tradesText(key: string, plan: Plan): string {
+  const unit = findKnob(key)?.unit
+  const trades = `${tradesOf(key)}${unit === undefined ? '' : ` (${unit})`}`
+  const note = apacheNote(key, plan)
+  return note === null ? trades : `${trades}. ${note}`
+}

@@ -1,0 +1,37 @@
+/** The trouble that `doctor` finds in the inputs of a recommendation. */
+import { counted } from '../../base/text/numbers.ts'
+import type { LintFinding } from '../../config/lint/lint-rule.ts'
+import { isAcute } from '../../tools/recommend/recommend-facts.ts'
+import type { Recommendation } from '../../tools/recommend/recommendation.ts'
+import { incidentBlocks } from '../doctor/incident-blocks.ts'
+import { commandAfter, section, warnings, type Document } from '../document/document.ts'
+
+/** Stands before the answer; empty without acute trouble. */
+export function troubleHeadline({ trouble }: Recommendation): string {
+  const count = trouble.filter(isAcute).length
+  return count === 0 ? '' : `Fix ${counted(count, 'problem')} of your ensemble first`
+}
+
+/** @param doctorCommand shows the causes and the fixes; null: the inputs may be gone */
+export function troubleSection({ trouble, running }: Recommendation, doctorCommand: string | null): Document {
+  const title = 'Trouble to fix first'
+  if (running !== null) return section(title, incidentBlocks(running.incidents ?? []))
+  if (trouble.length === 0) return null
+  return section(
+    title,
+    warnings(trouble.map((each) => `${each.title}${each.isOver ? ' (over)' : ''}.`)),
+    doctorCommand === null ? null : commandAfter('Causes and fixes:', doctorCommand),
+  )
+}
+
+/** The first step of a rollout; null: nothing known makes a restart dangerous. */
+export function beforeRestart({ trouble }: Recommendation, findings: readonly LintFinding[]): string | null {
+  const reasons = [
+    ...trouble.filter(isAcute).map(({ title }) => `${title}.`),
+    ...findings
+      .filter(({ severity }) => severity === 'error')
+      .map(({ message }) => `zktune lint reports an error: ${message}.`),
+  ]
+  if (reasons.length === 0) return null
+  return `Solve this before you restart a server for the changes below, or the restart can cause an outage. ${[...new Set(reasons)].join(' ')}`
+}

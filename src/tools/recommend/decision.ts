@@ -1,0 +1,127 @@
+/** Decides on each proposal: it goes into the files, waits for the user's consent, or is rejected. */
+import { commandLine } from '../../base/text/command-line.ts'
+import { findKnob } from '../../config/catalogue/catalogue.ts'
+import { ignoredBy } from '../../config/catalogue/known-since.ts'
+import { releaseOfVersion } from '../../config/catalogue/release.ts'
+import { isJvmKey } from '../../config/profile/jvm-options.ts'
+import type { Plan } from '../../config/profile/plan.ts'
+import { withSettings } from './configured-plan.ts'
+import type { Evidence, TrialEvidence } from './evidence.ts'
+import { listedChanges, PROPOSAL_SOURCES, type DecidedProposal, type Proposal } from './proposal.ts'
+import type { ProposedFix } from './proposed-fix.ts'
+import type { RecommendFacts } from './recommend-facts.ts'
+import { keptChanges, type MeasuredRecommendation, type Recommendation } from './recommendation.ts'
+
+export function decide(facts: RecommendFacts, proposals: readonly Proposal[], evidence: Evidence): Recommendation {
+  const { line, startFile, zookeeperVersion, mends, trouble, releases, running, sizing } = facts
+  const all = evidence.kind === 'trials' ? [...evidence.proposals, ...proposals] : proposals
+  const recommendation: Recommendation = {
+    startedAt: new Date().toISOString(),
+    line: commandLine(line, [], { '--seed': seedOf(evidence) }),
+    startFile,
+    zookeeperVersion,
+    mends,
+    trouble,
+    releases,
+    running,
+    sizing,
+    proposals: decided(all, facts, evidence.kind === 'trials' ? evidence : null),
+  }
+  switch (evidence.kind) {
+    case 'none':
+      return recommendation
+    case 'load':
+      return { ...recommendation, load: evidence.load }
+    case 'trials':
+      return withDecidedPlan({ ...recommendation, ...evidence.results }, evidence.basePlan)
+  }
+}
+
+function seedOf(evidence: Evidence): number | null {
+  if (evidence.kind === 'none') return null
+  return evidence.kind === 'load' ? evidence.seed : evidence.results.seed
+}
+
+function decided(
+  all: readonly Proposal[],
+  facts: RecommendFacts,
+  trials: TrialEvidence | null,
+): readonly DecidedProposal[] {
+  if (trials?.results.tuning.verdict.kind === 'nothing-works') return []
+  const release = releaseOfVersion(facts.zookeeperVersion)
+  // Apache ZooKeeper does not know the keys of the built-in engine.
+  const isRead = ({ key, source }: ProposedFix): boolean =>
+    source === 'fix' ||
+    ((release === null || ignoredBy(key, release) === null) &&
+      (trials?.results.plan.engine === 'builtin' || findKnob(key)?.group !== 'zktune'))
+  const ordered = PROPOSAL_SOURCES.flatMap((source) => all.filter((each) => each.source === source))
+    .map((proposal) => ({ ...proposal, fixes: proposal.fixes.filter(isRead) }))
+    .filter(({ fixes }) => fixes.length > 0)
+  const results: DecidedProposal[] = []
+  for (const proposal of ordered) {
+    const objection =
+      conflictOf(proposal, results, trials?.pinnedKeys ?? []) ?? proposal.objection ?? whyNotLower(proposal, all)
+    const hasConsent = proposal.price === null || facts.accepted.includes(proposal.name)
+    const unlessRejected = hasConsent ? 'applied' : 'offered'
+    results.push({ ...proposal, objection, decision: objection === null ? unlessRejected : 'rejected' })
+  }
+  return results
+}
+
+/** A fix of lint is in the file before any other change. The calculated sizes agree among themselves. */
+function conflictOf(
+  { source, fixes }: Proposal,
+  earlier: readonly DecidedProposal[],
+  pinnedKeys: readonly string[],
+): string | null {
+  if (source === 'fix' || source === 'pin') return null
+  if (fixes.some(({ key }) => pinnedKeys.includes(key))) return '--pin has set it'
+  const other = earlier
+    .flatMap((each) => (each.decision === 'applied' && each.source !== source ? each.fixes : []))
+    .find((made) => fixes.some(({ key, to }) => key === made.key && to !== made.to))
+  return other === undefined ? null : `the recommendation has ${other.key}=${other.to}`
+}
+
+/** Trials or an incident have shown that today's limit is too low already. */
+function whyNotLower({ fixes, price }: Proposal, all: readonly Proposal[]): string | null {
+  if (price === null) return null
+  const raised = all
+    .flatMap((each) => (each.source === 'rule' || each.source === 'doctor' ? each.fixes : []))
+    .find((need) => fixes.some(({ key, to }) => key === need.key && Number(to) < Number(need.to)))
+  return raised === undefined ? null : `${raised.key} needs at least ${raised.to}: ${raised.why}`
+}
+
+/** The files take the list of servers from the plan, and those for new servers also the JVM options. */
+function withDecidedPlan(found: MeasuredRecommendation, basePlan: Plan): MeasuredRecommendation {
+  const isSetAside = found.proposals.some(({ source, decision }) => source === 'search' && decision !== 'applied')
+  const result = isSetAside ? withoutSearchResult(found, basePlan) : found
+  const changes = listedChanges(result)
+  const voters = Number(changes.find(({ key }) => key === 'size')?.to ?? result.recommendedPlan.voters)
+  const options = Object.fromEntries(changes.filter(({ key }) => isJvmKey(key)).map(({ key, to }) => [key, to ?? '']))
+  return { ...result, recommendedPlan: withSettings({ ...result.recommendedPlan, voters }, options) }
+}
+
+/** The starting configuration as the result, because the changes have failed in their rehearsal. */
+export function withoutChanges(recommendation: MeasuredRecommendation): MeasuredRecommendation {
+  const { tuning, plan, proposals } = recommendation
+  const start = withoutSearchResult(recommendation, plan)
+  return {
+    ...start,
+    tuning: { ...start.tuning, changes: tuning.changes },
+    proposals: proposals.map((each) => (each.decision === 'applied' ? { ...each, decision: 'withdrawn' } : each)),
+  }
+}
+
+/** @param plan the recommended one without the changes of the search */
+function withoutSearchResult(recommendation: MeasuredRecommendation, plan: Plan): MeasuredRecommendation {
+  const { tuning } = recommendation
+  const { headroom, alternatives, ...rest } = recommendation
+  const changes = tuning.changes.filter(({ kind }) => kind !== 'kept')
+  return {
+    // Both belong to the configuration that was measured.
+    ...(keptChanges(recommendation).length === 0 || (headroom ?? alternatives) === undefined ? recommendation : rest),
+    recommendedPlan: plan,
+    tuning: { ...tuning, verdict: { kind: 'already-fine', gain: null }, recommended: tuning.start, changes },
+    afterwards: null,
+  }
+}

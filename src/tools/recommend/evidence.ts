@@ -1,0 +1,91 @@
+/** The measurements behind a recommendation. */
+import type { Plan } from '../../config/profile/plan.ts'
+import type { DiskFigures } from '../../harness/measure/disk-probe.ts'
+import type { TreeSize } from '../../harness/measure/recovery.ts'
+import type { Metrics } from '../../harness/trial/trial.ts'
+import type { FinalMeasurements } from './final-measurements.ts'
+import type { Headroom } from './headroom.ts'
+import type { KnownStage } from './known/known-stage.ts'
+import type { Objective } from './objective.ts'
+import type { Proposal } from './proposal.ts'
+import type { MeasuredAlternative } from './transfer-checks.ts'
+import type { TuningResult } from './tuning/tuning-result.ts'
+
+export type Evidence =
+  | { readonly kind: 'none' }
+  | { readonly kind: 'load'; readonly load: RemoteMeasurement; readonly seed: number }
+  | TrialEvidence
+
+/** A measurement of the current configuration. */
+export interface RemoteMeasurement {
+  readonly workload: string
+  /** Length of the measured load. */
+  readonly durationMs: number
+  /** Operations per second, microseconds or counts, by metric name. */
+  readonly metrics: Metrics
+}
+
+export interface TrialEvidence {
+  readonly kind: 'trials'
+  readonly results: TrialResults
+  /** The proposals that only trials give: known changes, the result of the search, pins and measured limits. */
+  readonly proposals: readonly Proposal[]
+  /** The recommended plan without the result of the search. */
+  readonly basePlan: Plan
+  /** The keys of `--pin`, which no other proposal may change. */
+  readonly pinnedKeys: readonly string[]
+  /** The rest of a time budget; Infinity without a limit. */
+  readonly leftMs: number
+}
+
+export interface TrialResults {
+  /** Start of the first trial: ISO 8601, UTC. */
+  readonly startedAt: string
+  readonly seed: number
+  /** The plan of the starting configuration. */
+  readonly plan: Plan
+  /** The plan of the recommended configuration, without derived settings. */
+  readonly recommendedPlan: Plan
+  readonly objective: Objective
+  readonly constraints: readonly string[]
+  /** `60 trials`, `20m`. */
+  readonly budget: string
+  /** A value of `--budget` with which an unfinished search can go on; absent for that of an earlier release. */
+  readonly nextBudget?: string
+  /** The known changes that fit, and today's figures. The search starts from the changes that are made. */
+  readonly known?: KnownStage
+  readonly tuning: TuningResult
+  /** The value in the user's files for each key that the search has changed; null: not set. Absent without a starting file. */
+  readonly written?: Readonly<Record<string, string | null>>
+  /** The expected data tree: `--tree`, or the znodes of the workload. */
+  readonly tree: TreeSize
+  /** `--average-writes`: writes per second in production; absent when it was not given. */
+  readonly averageWrites?: number
+  /** `--tolerate`; absent when it was not given. */
+  readonly tolerate?: number
+  /** Measurements of the recommended configuration after the search; null without a search or a working configuration. */
+  readonly afterwards: FinalMeasurements | null
+  /** The capacity beside the load of production; absent when no trial has measured it. */
+  readonly headroom?: Headroom
+  /** Measured beside the recommended configuration, and not in the files. */
+  readonly alternatives?: readonly MeasuredAlternative[]
+  /** Present if the trials restart Apache ZooKeeper inside warm JVMs. `problems`: why some of them had new JVMs. */
+  readonly warmJvms?: { readonly problems: readonly string[] }
+  readonly host: RecommendingHost
+}
+
+/** The machine of the measurement. */
+export interface RecommendingHost {
+  /** The hosts of the servers with `--hosts`; the other values are those of the smallest one. Absent: this machine. */
+  readonly names?: readonly string[]
+  /** Usable cores: of the machine, or the CPU limit of the cgroup, rounded up. */
+  readonly cores: number
+  /** Usable memory: the smaller value of machine and cgroup. */
+  readonly memoryBytes: number
+  /** Free space in the dataDir of the starting file, or in the folder of the flags; null when the folder does not exist here. */
+  readonly roomBytes: number | null
+  /** Limits of the cgroup; null: no limit. */
+  readonly cgroup: { readonly cores: number | null; readonly memoryBytes: number | null }
+  /** The possible folders for the transaction log, measured before the first trial; empty when nothing was measured. */
+  readonly disks: readonly DiskFigures[]
+}

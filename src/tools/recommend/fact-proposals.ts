@@ -1,0 +1,69 @@
+/** The proposals that follow from the facts alone. */
+import type { DeployedServer, Deployment } from '../../config/deployment/deployment.ts'
+import type { ValueChange } from '../../config/deployment/fix.ts'
+import { acceptedChanges, mustBeOffer } from '../../config/deployment/offer.ts'
+import { ServerView } from '../../config/deployment/server-view.ts'
+import { viewOf } from '../sizing/provision-of.ts'
+import type { Sizing } from '../sizing/sizing.ts'
+import type { AppliedFix } from './fixed-start.ts'
+import { offerParts, proposalOf, type Proposal, type ProposalParts } from './proposal.ts'
+import { isLineOfZooCfg } from './proposed-fix.ts'
+import type { RecommendFacts, Trouble } from './recommend-facts.ts'
+
+export function propose({ trouble, sizing, mends, server, deployment }: RecommendFacts): readonly Proposal[] {
+  const sizes = sizeParts(sizing)
+  const cures = trouble.flatMap((each) => cureParts(each, sizes, server))
+  const fixes = mends.map((fix) => ({ ...lintParts(fix), objection: whyNotForAll(fix, deployment) }))
+  return [...cures, ...sizes, ...fixes].map((parts) => proposalOf(parts, server))
+}
+
+export function lintParts({ rule, key, from, to, why }: AppliedFix): ProposalParts {
+  return { name: rule, source: 'fix', changes: [{ key, from, to }], gain: `${why} (${rule})`, basis: 'calculated' }
+}
+
+/** A change reaches all servers, and the fix is made for the first one. */
+function whyNotForAll({ key }: AppliedFix, deployment: Deployment | null): string | null {
+  const values = new Set(deployment?.servers.map((server) => viewOf(server).line(key)?.value))
+  return values.size > 1 ? 'your servers have different values; zktune lint has the fix for each' : null
+}
+
+function sizeParts({ sizes, changes, offers }: Sizing): readonly ProposalParts[] {
+  const accepted = acceptedChanges(offers)
+  const needed = changes.filter(({ key, to }) => !accepted.some((each) => each.key === key && each.to === to))
+  return [
+    ...offers.map((offer) => offerParts(offer, 'calculation')),
+    ...needed.map((change): ProposalParts => {
+      const why = sizes.find(({ key }) => key === change.key)?.why.replace(/\.$/, '')
+      const gain = why === undefined ? 'calculated' : `calculated. ${why}`
+      return { source: 'calculation', changes: [change], gain, basis: 'calculated' }
+    }),
+  ]
+}
+
+/** Only lines of zoo.cfg: a heap needs memory too, and `jute.maxbuffer` the same value in all clients. `doctor` has those steps. */
+function cureParts(
+  trouble: Trouble,
+  sizes: readonly ProposalParts[],
+  server: DeployedServer | null,
+): readonly ProposalParts[] {
+  const { kind, title, certainty, isOver } = trouble
+  const sized = sizes.flatMap(({ changes }) => changes)
+  // A cure raises a limit, or turns the purge on.
+  const isSized = ({ key, to }: ValueChange): boolean =>
+    sized.some((each) => each.key === key && (key === 'autopurge.purgeInterval' || Number(each.to) >= Number(to)))
+  const changes = trouble.changes.filter((change) => isLineOfZooCfg(change) && !isSized(change))
+  if (server === null || changes.length === 0 || isOver || certainty === 'possible') return []
+  const objection = changes.flatMap((change) => whyNotRaised(change, viewOf(server)) ?? [])[0] ?? null
+  const parts = { name: `cure-${kind}`, source: 'doctor', changes, basis: 'calculated', objection } as const
+  if (certainty === 'certain') return [{ ...parts, gain: `for the incident "${title}"` }]
+  const question = 'Does the evidence that zktune doctor shows for this incident fit your servers?'
+  return [{ ...parts, gain: `It probably ends the incident "${title}".`, price: { question, losses: [] } }]
+}
+
+/** The files can be newer than the log of the incident. */
+function whyNotRaised({ key, to }: ValueChange, view: ServerView): string | null {
+  const own = view.setting(key)
+  if (own.kind === 'unknown') return `your value is unknown, because ${own.why}`
+  const value = view.number(key) ?? 0
+  return value >= Number(to) || mustBeOffer(key, value, Number(to)) ? 'your value is high enough already' : null
+}

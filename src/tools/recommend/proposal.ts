@@ -1,0 +1,92 @@
+/** The one type for everything that `recommend` could change. */
+import type { DeployedServer } from '../../config/deployment/deployment.ts'
+import type { ValueChange } from '../../config/deployment/fix.ts'
+import type { Offer } from '../../config/deployment/offer.ts'
+import { proposedFix, type ProposedFix } from './proposed-fix.ts'
+
+/** By precedence: if two proposals give a setting different values, the earlier source wins. `fix` is a fix of lint. */
+export const PROPOSAL_SOURCES = ['search', 'pin', 'known', 'doctor', 'calculation', 'rule', 'fix'] as const
+
+export interface Proposal {
+  /** With a price, the value of `--accept`. */
+  readonly name: string
+  readonly source: (typeof PROPOSAL_SOURCES)[number]
+  /** One for each setting. They are made together, or not at all. */
+  readonly fixes: readonly ProposedFix[]
+  /** The gain or the reason. With a price it has full sentences, and else it is a clause. */
+  readonly gain: string
+  readonly basis: Offer['basis']
+  /** Null: it needs no consent. */
+  readonly price: Pick<Offer, 'question' | 'losses'> | null
+  /** Why it must not be made, as a clause; null: no such reason is known. */
+  readonly objection: string | null
+}
+
+export interface DecidedProposal extends Proposal {
+  /** `offered`: it waits for `--accept`. `rejected`: see `objection`. `withdrawn`: it failed in the rehearsal. */
+  readonly decision: 'applied' | 'offered' | 'rejected' | 'withdrawn'
+}
+
+export interface ProposalParts
+  extends Pick<Proposal, 'source' | 'gain' | 'basis'>, Partial<Pick<Proposal, 'name' | 'price' | 'objection'>> {
+  /** Without `why`, the gain is the reason. */
+  readonly changes: readonly (ValueChange & { readonly why?: string })[]
+}
+
+type Decided = { readonly proposals: readonly DecidedProposal[] }
+
+/** @param server before the change; null: unknown */
+export function proposalOf(parts: ProposalParts, server: DeployedServer | null): Proposal {
+  const { changes, source, gain, basis, name = changes[0]?.key ?? source, price = null, objection = null } = parts
+  const reason =
+    price === null
+      ? { source, why: gain }
+      : { source: 'offer' as const, why: `accepted offer ${name}. ${gain.replace(/\.$/, '')}` }
+  const fixes = changes.map(({ why, ...change }) =>
+    proposedFix({ ...change, ...(why === undefined ? reason : { source, why }) }, server),
+  )
+  return { name, source, fixes, gain, basis, price, objection }
+}
+
+export function offerParts(
+  { name, changes, gain, basis, question, losses }: Offer,
+  source: Proposal['source'],
+): ProposalParts {
+  return { name, source, changes, gain, basis, price: { question, losses } }
+}
+
+/** The proposals with a price, the accepted ones included. */
+export function offersIn({ proposals }: Decided): readonly Offer[] {
+  return proposals.flatMap(({ name, fixes, gain, basis, price, decision }) => {
+    if (price === null || (decision !== 'applied' && decision !== 'offered')) return []
+    const changes = fixes.map(({ key, from, to }) => ({ key, from, to }))
+    return { name, changes, gain, basis, ...price, isAccepted: decision === 'applied' }
+  })
+}
+
+/** Everything that differs between the user's deployment and the recommended one. A key with a fix of lint and a new value is listed once. */
+export function listedChanges(
+  { proposals }: Decided,
+  decision: 'applied' | 'withdrawn' = 'applied',
+): readonly ProposedFix[] {
+  const all = proposals.flatMap((each) => (each.decision === decision ? each.fixes : []))
+  const ofLint = all.filter(({ source }) => source === 'fix')
+  const values = all.filter((fix) => fix === all.find(({ key, source }) => key === fix.key && source !== 'fix'))
+  const isReplaced = ({ key, to }: ProposedFix): boolean => to !== null && values.some((each) => each.key === key)
+  return [
+    ...values.map((change) => {
+      const fix = ofLint.findLast((each) => each.key === change.key && isReplaced(each))
+      return fix === undefined ? change : { ...change, from: fix.from, why: `${change.why}; also, ${fix.why}` }
+    }),
+    ...ofLint.filter((fix) => !isReplaced(fix)),
+  ]
+}
+
+export function isWithdrawn({ proposals }: Decided): boolean {
+  return proposals.some(({ decision }) => decision === 'withdrawn')
+}
+
+/** Whether the result of the search waits for the user's answer. */
+export function isSearchHeldBack({ proposals }: Decided): boolean {
+  return proposals.some(({ source, decision }) => source === 'search' && decision === 'offered')
+}

@@ -1,0 +1,84 @@
+/** Everything that is known about the user's servers before a measurement. */
+import type { DeployedServer, Deployment } from '../../config/deployment/deployment.ts'
+import type { ValueChange } from '../../config/deployment/fix.ts'
+import type { RunningSetting } from '../../config/explain/running-settings.ts'
+import type { LintFinding } from '../../config/lint/lint-rule.ts'
+import type { Production } from '../../config/production/production.ts'
+import type { ReleaseNotice } from '../../config/releases/release-notice.ts'
+import type { Incident } from '../doctor/diagnosis.ts'
+import type { Sizing } from '../sizing/sizing.ts'
+import type { AppliedFix } from './fixed-start.ts'
+
+export interface RecommendFacts {
+  /** The command as typed, without --output and --resume. */
+  readonly line: string
+  /** The user's file; null without one. */
+  readonly startFile: string | null
+  /** From the user's files, or as running servers report it; null: neither. */
+  readonly deployment: Deployment | null
+  /** Its first server, with `mends`. */
+  readonly server: DeployedServer | null
+  /** Null without `--from` and without stated values. */
+  readonly production: Production | null
+  /** The release that the files are for, as precise as it is known: `3.8` or `3.9.6`. */
+  readonly zookeeperVersion: string
+  /** The fixes of lint that are safe in a rolling restart. */
+  readonly mends: readonly AppliedFix[]
+  readonly trouble: readonly Trouble[]
+  /** The known bugs of the release in production; empty unless that release is known and has some. */
+  readonly releases: readonly ReleaseNotice[]
+  /** The names of `--accept`. */
+  readonly accepted: readonly string[]
+  /** With the accepted offers, because one size follows from another. */
+  readonly sizing: Sizing
+  /** Only with `--engine remote`. */
+  readonly running: RunningEnsemble | null
+}
+
+/** An incident that `doctor` finds in the same inputs. It has no quotation of them, so results and journals may keep it. */
+export interface Trouble extends Pick<Incident, 'kind' | 'impact' | 'certainty' | 'isOver' | 'title'> {
+  readonly changes: readonly ValueChange[]
+}
+
+interface AdvisedServer {
+  readonly endpoint: string
+  readonly role: string
+  /** Null when unknown. */
+  readonly version: string | null
+}
+
+export interface RunningEnsemble {
+  readonly connect: string
+  readonly servers: readonly AdvisedServer[]
+  /** Settings that differ from the defaults of the release, as reported by the servers; secrets are hidden. */
+  readonly settings: readonly (RunningSetting & { readonly servers: readonly string[] })[]
+  /** The trouble that the counters of the servers show. Absent in earlier releases. */
+  readonly incidents?: readonly Incident[]
+  /** Lint findings. */
+  readonly findings: readonly LintFinding[]
+  /** Settings to check in the user's own files, because servers do not report them. Absent in earlier releases. */
+  readonly unreported?: readonly { readonly key: string; readonly why: string }[]
+  /** The server whose settings the zoo.cfg contains; null: no server reported settings, so there is no zoo.cfg. */
+  readonly configuredBy: string | null
+}
+
+/** Until these have hurt, the calculated sizes say the same. */
+const SIZED_KINDS: readonly Incident['kind'][] = ['heap-full', 'init-limit', 'file-limit']
+
+export function troubleIn(incidents: readonly Incident[]): readonly Trouble[] {
+  return incidents
+    .filter(({ kind, impact }) => impact !== 'risk' || !SIZED_KINDS.includes(kind))
+    .map(({ kind, impact, certainty, isOver, title, changes }) => ({
+      kind,
+      impact,
+      certainty,
+      isOver,
+      title,
+      changes: changes.map(({ key, from, to }) => ({ key, from: from?.toString() ?? null, to: String(to) })),
+    }))
+}
+
+/** It hurts, and the inputs do not show its end. A restart can then make it worse. */
+export function isAcute({ impact, isOver }: Trouble): boolean {
+  return impact !== 'risk' && !isOver
+}

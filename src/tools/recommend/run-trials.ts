@@ -1,0 +1,196 @@
+/** Runs the trials of a recommendation, or takes them from its journal. */
+import { findKnob } from '../../config/catalogue/catalogue.ts'
+import type { DeployedServer } from '../../config/deployment/deployment.ts'
+import { ServerView } from '../../config/deployment/server-view.ts'
+import { RELEASE_DEFAULT } from '../../config/lint/lint.ts'
+import { overlaidPlan } from '../../config/profile/plan-overlay.ts'
+import { FAILOVER_METRIC } from '../../harness/measure/metric.ts'
+import { sessionsFromOneAddress } from '../../harness/measure/session-room.ts'
+import { WarmJvms } from '../../harness/trial/warm-jvms.ts'
+import { budgetText, isTooShort, largerBudget } from './budget.ts'
+import { decide } from './decision.ts'
+import type { TrialEvidence, TrialResults } from './evidence.ts'
+import { knownParts } from './known/known-proposals.ts'
+import {
+  connectionLimit,
+  limitParts,
+  measuredTimeouts,
+  type MeasuredTimes,
+  type RaisedLimit,
+} from './measured-limits.ts'
+import { MEASUREMENTS, runFinalMeasurements, SavedMeasurements } from './final-measurements.ts'
+import type { FinalMeasurements, FinalMeasurementsOptions } from './final-measurements.ts'
+import { headroomOf, valuesOf } from './headroom.ts'
+import { Journal } from './journal.ts'
+import { trialLoad } from './objective.ts'
+import { listedChanges, proposalOf, type Proposal } from './proposal.ts'
+import type { RecommendOptions, RecommendTask } from './recommend-task.ts'
+import { keptChanges } from './recommendation.ts'
+import { REHEARSAL_MS, whyNotRehearsed } from './rehearsal-time.ts'
+import { savedSearchParts, searchParts } from './search-proposal.ts'
+import { changedKeys } from './space/configuration-space.ts'
+import { treeOf } from './tree-size.ts'
+import type { LoggedTrial } from './trial-log.ts'
+import { runTrialStages, type StageContext, type TrialFindings } from './trial-stages.ts'
+import type { ChangeVerdict } from './tuning/tuning-result.ts'
+
+/** @throws ZktuneError Interrupted; the trials in the journal are kept */
+export async function runTrials(task: RecommendTask, options: RecommendOptions): Promise<TrialEvidence> {
+  const { disk, folder, session, hosts, onUnsaved } = options
+  const { journal, entries } = Journal.open(disk, folder)
+  await using jvms = task.keepsJvms !== true ? null : new WarmJvms(hosts, options.onNewJvms)
+  try {
+    if (entries.length === 0) journal.append({ kind: 'session', ...session })
+    if (onUnsaved !== undefined) journal.onFailure(onUnsaved)
+    return await evidenceOf({ task, options, journal, entries, jvms })
+  } finally {
+    journal.close()
+  }
+}
+
+async function evidenceOf(context: StageContext): Promise<TrialEvidence> {
+  const { task, journal, entries, jvms } = context
+  const perServer = Math.ceil(sessionsFromOneAddress(task.plan) / (task.plan.voters + task.plan.observers))
+  const needed = connectionLimit(task.plan, Math.max(task.plan.workload.sessions, perServer))
+  const overlay = Object.fromEntries(needed.map(({ key, to }) => [key, to]))
+  const load = trialLoad(task.plan, task.objective, task.constraints)
+  const found = await runTrialStages({ ...overlaidPlan(task.plan, overlay, 'recommend'), load, repeats: 1 }, context)
+  const endMs = performance.now() + found.leftMs
+  const leftMs = (): number => endMs - performance.now()
+  const saved = new SavedMeasurements(journal, entries)
+  const evidenceWith = (afterwards: FinalMeasurements | null): TrialEvidence => {
+    const results = resultsOf(task, { ...found, afterwards, jvms })
+    return {
+      kind: 'trials',
+      results,
+      proposals: measuredProposals(task, results, needed),
+      basePlan: found.basePlan,
+      pinnedKeys: task.space.pinned.map(({ key }) => key),
+      leftMs: isTooShort(task.budget) ? 0 : leftMs(),
+    }
+  }
+  const hasChanges = listedChanges(decide(task.facts, task.proposals, evidenceWith(null))).length > 0
+  const isRehearsed = task.facts.server !== null && whyNotRehearsed(found.plan) === null && hasChanges
+  const reservedMs = isRehearsed ? REHEARSAL_MS : 0
+  return evidenceWith(await finalMeasurements(found, saved, () => leftMs() - reservedMs, context))
+}
+
+/** @param needed the limits that the trials needed for their own clients */
+function measuredProposals(
+  { facts, pinned, finished }: RecommendTask,
+  results: TrialResults,
+  needed: readonly RaisedLimit[],
+): readonly Proposal[] {
+  const limits = [...needed, ...measuredTimeouts(results.recommendedPlan, timesOf(results))]
+  const pins = {
+    source: 'pin',
+    changes: pinned,
+    gain: 'all trials ran with this value (--pin)',
+    basis: 'measured',
+  } as const
+  return [
+    ...(finished === undefined ? searchParts(results) : savedSearchParts(finished)),
+    pins,
+    ...knownParts(results.known?.results ?? [], results.plan),
+    ...limits.map((limit) => limitParts(limit, facts)),
+  ].map((parts) => proposalOf(parts, facts.server))
+}
+
+/** Null without a search that has found a working configuration. */
+async function finalMeasurements(
+  { tuning, isSearched, recommendedPlan, trials }: TrialFindings,
+  saved: SavedMeasurements,
+  leftMs: () => number,
+  { task, options, jvms }: StageContext,
+): Promise<FinalMeasurements | null> {
+  if (task.finished !== undefined) return task.finished.afterwards
+  if (!isSearched || tuning.verdict.kind === 'nothing-works') return null
+  const { signal, hosts } = options
+  return await runFinalMeasurements(
+    {
+      plan: recommendedPlan,
+      tree: task.statedTree ?? treeOf(task.plan.workload),
+      tolerate: task.tolerate,
+      constraints: task.constraints,
+      cores: task.host.cores,
+      pricesSecurity: task.facts.startFile !== null,
+    },
+    saved,
+    options.measurements ?? MEASUREMENTS,
+    {
+      signal,
+      ...timeKeeper(leftMs, trials),
+      onProgress: (progress) => options.onFinalMeasurement?.(progress),
+      onLeftBehind: (error) => options.onLeftBehind?.(error),
+      ...(hosts === undefined ? {} : { hosts }),
+      ...(jvms === null ? {} : { opens: jvms.open }),
+    },
+  )
+}
+
+interface Findings extends TrialFindings, Pick<TrialResults, 'afterwards'> {
+  readonly jvms: WarmJvms | null
+}
+
+function resultsOf(task: RecommendTask, findings: Findings): TrialResults {
+  const { plan, recommendedPlan, objective, known, tuning, trials, afterwards, jvms } = findings
+  const { transfer, seed, budget, statedTree, finished } = task
+  const { server } = task.facts
+  const beforeSearch = trials.filter(({ check }) => check?.known?.name === null && check.load === 'full')
+  // The first trial warms up the JVMs.
+  const warm = beforeSearch.length > 1 ? beforeSearch.slice(1) : beforeSearch
+  const headroom = transfer && headroomOf({ plan, tuning }, objective, task.averageWrites, warm)
+  const warmJvms = finished === undefined ? jvms && { problems: [...jvms.problems] } : finished.warmJvms
+  return {
+    startedAt: trials[0]?.startedAt ?? new Date().toISOString(),
+    seed,
+    plan,
+    recommendedPlan,
+    objective,
+    constraints: task.constraints.map(({ text }) => text),
+    budget: budgetText(budget),
+    nextBudget: largerBudget(budget),
+    ...(known === null ? {} : { known }),
+    tuning,
+    ...(server === null ? {} : { written: writtenValues(server, keptChanges({ tuning })) }),
+    tree: statedTree ?? treeOf(task.plan.workload),
+    ...(task.averageWrites === null ? {} : { averageWrites: task.averageWrites }),
+    ...(task.tolerate === null ? {} : { tolerate: task.tolerate }),
+    afterwards,
+    ...(headroom ? { headroom } : {}),
+    ...(tuning.alternatives === undefined ? {} : { alternatives: tuning.alternatives }),
+    ...(warmJvms ? { warmJvms } : {}),
+    host: task.host,
+  }
+}
+
+/** The trials can start from other values: of a profile, or from a folder of `--log-dir`. */
+function writtenValues(server: DeployedServer, changes: readonly ChangeVerdict[]): Record<string, string | null> {
+  const view = new ServerView(server, RELEASE_DEFAULT)
+  return Object.fromEntries(changes.flatMap(({ key }) => (findKnob(key) === null ? [] : [[key, view.written(key)]])))
+}
+
+/** The limits for the final measurements. Each takes about as long as two trials. */
+function timeKeeper(
+  leftMs: () => number,
+  trials: readonly LoggedTrial[],
+): Pick<FinalMeasurementsOptions, 'hasTime' | 'deadline'> {
+  if (leftMs() === Infinity) return { hasTime: () => true }
+  const neededMs = (2 * trials.reduce((sum, { tookMs }) => sum + tookMs, 0)) / Math.max(1, trials.length)
+  return { hasTime: () => neededMs <= leftMs(), deadline: AbortSignal.timeout(Math.max(0, Math.floor(leftMs()))) }
+}
+
+/** From the trials of the recommended configuration. */
+function timesOf({ tuning, afterwards }: TrialResults): MeasuredTimes {
+  const { records, checks = [], recommended } = tuning
+  const own = records.flatMap(({ outcome, configuration }) => {
+    return outcome.kind === 'measured' && changedKeys(configuration, recommended).length === 0 ? [outcome.metrics] : []
+  })
+  const stalls = own.flatMap((metrics) => metrics['write.max'] ?? [])
+  const gaps = [...own.flatMap((metrics) => metrics[FAILOVER_METRIC] ?? []), ...valuesOf(checks, FAILOVER_METRIC)]
+  return {
+    stallMs: stalls.length === 0 ? null : Math.max(...stalls) / 1_000,
+    recovery: afterwards?.recovery.kind === 'measured' ? afterwards.recovery.value : null,
+    failoverMs: gaps.length === 0 ? null : Math.max(...gaps),
+  }
+}

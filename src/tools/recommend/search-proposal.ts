@@ -1,0 +1,97 @@
+/** The result of the search is one proposal, because its changes were measured only together. */
+import { rateText } from '../../base/text/numbers.ts'
+import { mustBeOffer } from '../../config/deployment/offer.ts'
+import { hasLoad, recordedRate } from './checked-load.ts'
+import type { TrialResults } from './evidence.ts'
+import { KNOWN_CHANGES } from './known/known-changes.ts'
+import type { Proposal, ProposalParts } from './proposal.ts'
+import { gainText, keptChanges, type MeasuredRecommendation } from './recommendation.ts'
+import type { ChangeVerdict } from './tuning/tuning-result.ts'
+
+export const SEARCH_OFFER = 'search-result'
+
+/** @returns none without a confirmed change */
+export function searchParts(results: TrialResults): readonly ProposalParts[] {
+  const {
+    tuning: { verdict },
+    written,
+    objective,
+  } = results
+  const kept = keptChanges(results)
+  if (kept.length === 0) return []
+  const changes = kept.map((change) => {
+    const { key, from, to } = change
+    return { key, from: written?.[key] === undefined ? from : written[key], to, why: effectText(change, results) }
+  })
+  const gain =
+    verdict.kind === 'better'
+      ? `The gain in ${objective.text} is ${gainText(verdict.gain)}.`
+      : 'Trials fail without it.'
+  return [{ name: SEARCH_OFFER, source: 'search', changes, gain, basis: 'measured', price: priceOfAll(kept) }]
+}
+
+/** The same as an earlier release has decided it. A withdrawn result has lost its price in the saved file. */
+export function savedSearchParts({ proposals, tuning }: MeasuredRecommendation): readonly ProposalParts[] {
+  return proposals
+    .filter(({ source }) => source === 'search')
+    .map(({ fixes, decision, price, ...parts }) => ({
+      ...parts,
+      changes: fixes,
+      price: decision === 'withdrawn' ? priceOfAll(tuning.changes.filter(({ kind }) => kind === 'kept')) : price,
+    }))
+}
+
+function priceOfAll(changes: readonly ChangeVerdict[]): Proposal['price'] {
+  const prices = changes.flatMap((change) => priceOf(change) ?? [])
+  if (prices.length === 0) return null
+  return { question: prices.map(({ question }) => question).join(' '), losses: prices.flatMap(({ losses }) => losses) }
+}
+
+function priceOf({ key, from, to }: ChangeVerdict): Proposal['price'] {
+  const known = KNOWN_CHANGES.find(({ pricedLines }) => pricedLines?.includes(`${key}=${to}`))
+  if (known !== undefined)
+    return { question: `The price of ${key}=${to}: ${known.price}. ${known.question}`, losses: known.losses ?? [] }
+  if (!mustBeOffer(key, Number(from), Number(to))) return null
+  const question =
+    key === 'size'
+      ? `Are ${to} voters instead of ${from} enough, also for a failure during maintenance?`
+      : `Is ${key}=${to} instead of ${from} enough for production?`
+  return { question, losses: [] }
+}
+
+function effectText(change: ChangeVerdict, results: TrialResults): string {
+  const { effect, together } = change
+  const others = together === undefined ? '' : `, together with ${together.join(', ')}`
+  if (effect === null) return `trials fail without it${others}`
+  if (results.tuning.checks === undefined) return `${gainText(effect)}${others}`
+  return `${effectsAtLoads(change, results).join('; ')}${others}`
+}
+
+/** The effect of a change at the load of the search, and at the others: `+8 % (…) at full load`. A gain in latency is a gain in speed. */
+export function effectsAtLoads(
+  { effect, atLoads = {} }: ChangeVerdict,
+  { plan, objective }: TrialResults,
+): readonly string[] {
+  const rate = recordedRate(plan)
+  const names = {
+    full: 'full load',
+    ordinary: `ordinary load (${rate === null ? 'one request per session' : `the recorded ${rateText(rate)}`})`,
+  }
+  const loads = ['full', 'ordinary'] as const
+  const own = loads.filter((load) => hasLoad(plan, load)).map((load) => names[load])
+  const searched = [
+    ...(objective.direction === 'lower' || own.length === 0 ? [`in ${objective.text}`] : []),
+    ...(own.length === 0
+      ? []
+      : [
+          `${plan.load.kind === 'capacity' && objective.direction === 'lower' ? 'near' : 'at'} ${own.join(', which is also ')}`,
+        ]),
+  ]
+  return [
+    ...(effect === null ? [] : [`${gainText(effect)} ${searched.join(' ')}`]),
+    ...loads.flatMap((load) => {
+      const other = atLoads[load]
+      return other === undefined ? [] : [`${other === null ? 'not measured' : gainText(other)} at ${names[load]}`]
+    }),
+  ]
+}

@@ -1,0 +1,148 @@
+import { describe, expect, test } from 'vitest'
+
+import { Secret } from '../../../src/base/kernel/secret.ts'
+import type { DeployedServer } from '../../../src/config/deployment/deployment.ts'
+import { readJvmOptions } from '../../../src/config/deployment/jvm-options.ts'
+import { stated, UNKNOWN_PRODUCTION, type Production } from '../../../src/config/production/production.ts'
+import { decide } from '../../../src/tools/recommend/decision.ts'
+import { propose } from '../../../src/tools/recommend/fact-proposals.ts'
+import { connectionLimit, limitParts, measuredTimeouts } from '../../../src/tools/recommend/measured-limits.ts'
+import { listedChanges, proposalOf, type ProposalParts } from '../../../src/tools/recommend/proposal.ts'
+import type { RecommendFacts, Trouble } from '../../../src/tools/recommend/recommend-facts.ts'
+import { searchParts } from '../../../src/tools/recommend/search-proposal.ts'
+import { recommendationWith } from '../../report/recommend/recommendation-example.ts'
+import { factsWith } from './facts-with.ts'
+import { planWith } from './synthetic.ts'
+
+const RETURN = { server: 2, awayMs: 2_000, missedWrites: 9, startMs: 500, lost: 'data', syncMs: 9_000 } as const
+/** Every rule has a reason to change its setting. */
+const TIMES = {
+  failoverMs: 5_000,
+  stallMs: 3_000,
+  recovery: { tree: { znodes: 1e6, valueBytes: 1_000 }, returns: [RETURN] },
+}
+const OWN = { maxClientCnxns: 10, minSessionTimeout: 4_000, maxSessionTimeout: 40_000, initLimit: 2, syncLimit: 2 }
+const PLAIN = `tickTime=2000\ninitLimit=2\nsyncLimit=2\n${[1, 2, 3].map((id) => `server.${id}=zk${id}:2888:3888\n`).join('')}`
+const TEXT = Object.entries({ ...OWN, 'autopurge.purgeInterval': 0 }).reduce(
+  (text, [key, value]) => `${text}${key}=${value}\n`,
+  PLAIN,
+)
+const LARGE = { ...UNKNOWN_PRODUCTION, znodes: stated(1e6, ''), dataBytes: stated(1e9, '') }
+
+interface Given extends Partial<RecommendFacts> {
+  readonly pinnedKeys?: string[]
+  readonly measured?: readonly ProposalParts[]
+}
+
+function decided(own: Partial<DeployedServer>, { pinnedKeys = [], measured, ...given }: Given = {}) {
+  const server = { file: 'zoo.cfg', text: new Secret(TEXT), ...own }
+  const facts = factsWith({ server, ...given })
+  const plan = planWith(server.text.reveal())
+  const limits = [...connectionLimit(plan, 100), ...measuredTimeouts(plan, TIMES)].map((each) =>
+    limitParts(each, facts),
+  )
+  const proposals = (measured ?? limits).map((parts) => proposalOf(parts, server))
+  const { proposals: ofExample, ...results } = recommendationWith()
+  void ofExample
+  const result = decide(facts, propose(facts), {
+    kind: 'trials',
+    results,
+    proposals,
+    basePlan: plan,
+    pinnedKeys,
+    leftMs: 0,
+  })
+  const names = (wanted: string) =>
+    result.proposals.flatMap(({ name, decision }) => (decision === wanted ? [name] : []))
+  return {
+    applied: Object.fromEntries(listedChanges(result).map(({ key, to }) => [key, to])),
+    offered: names('offered'),
+    rejected: names('rejected'),
+  }
+}
+
+test('figures of the benchmark replace no value of the user', () => {
+  expect(decided({})).toEqual({ applied: {}, offered: ['purge'], rejected: Object.keys(OWN) })
+})
+
+test('they set the keys that the user has not set, unless a pin or the search has', () => {
+  const { applied } = decided({ text: new Secret(PLAIN) }, { pinnedKeys: ['maxSessionTimeout'] })
+  expect(applied).toMatchObject({ maxClientCnxns: '200', 'autopurge.purgeInterval': '24', minSessionTimeout: '10000' })
+  expect(applied).not.toHaveProperty('maxSessionTimeout')
+  const measured = (['rule', 'search'] as const).map((source, index) => ({
+    source,
+    name: source,
+    gain: '',
+    basis: 'measured' as const,
+    changes: [{ key: 'maxCnxns', from: null, to: `${index + 1}00` }],
+  }))
+  expect(decided({}, { measured })).toMatchObject({ applied: { maxCnxns: '200' }, rejected: ['rule'] })
+})
+
+test('an unknown value stays', () => {
+  const unknown = { keys: new Map(), others: 'a template includes another file' }
+  expect(decided({ text: new Secret(PLAIN), unknown }).applied).toEqual({})
+})
+
+test('facts of production replace a value of the user', () => {
+  const { applied } = decided({}, { production: { ...LARGE, writesPerSecond: stated(500, '') }, accepted: ['purge'] })
+  expect(applied).toMatchObject({ 'autopurge.purgeInterval': '1' })
+  // The copy of 1 GB takes 50 s.
+  expect(Number(applied['initLimit'])).toBeGreaterThanOrEqual(75)
+})
+
+test('only facts of production raise a heap, within the memory, and nothing lowers it', () => {
+  const heapWith = (option: string, production: Production | null, memoryBytes = 2 ** 35) =>
+    decided(
+      { jvm: readJvmOptions('java.env', `JVMFLAGS=${option}\n`) },
+      { production: production && { ...production, memoryBytes: stated(memoryBytes, '') } },
+    ).applied['jvm.heapMiB']
+  // 3 times 1.3 GB plus 256 MiB, in steps of 256 MiB.
+  expect([heapWith('-Xmx2g', LARGE), heapWith('-Xmx2g', LARGE, 2 ** 32)]).toEqual(['4096', '3072'])
+  expect([heapWith('-Xmx2g', null), heapWith('-Xmx8g', LARGE)]).toEqual([undefined, undefined])
+})
+
+test.each(['snappy', 'gz'])('the search needs consent for snapshots with %s, as the known change does', (to) => {
+  const example = recommendationWith()
+  const changes = [{ kind: 'kept', key: 'snapshot.compression.method', from: '', to, effect: null }] as const
+  const measured = searchParts({ ...example, tuning: { ...example.tuning, changes } })
+  expect(decided({}, { measured })).toEqual({ applied: {}, offered: ['search-result', 'purge'], rejected: [] })
+})
+
+describe('the cure for an incident', () => {
+  const cured = (parts: Partial<Trouble>, to = '8', measured: ProposalParts[] = []) => {
+    const incident = {
+      kind: 'sync-limit',
+      impact: 'outage',
+      certainty: 'certain',
+      isOver: false,
+      title: 'A follower left',
+    } as const
+    return decided(
+      {},
+      { measured, trouble: [{ ...incident, changes: [{ key: 'syncLimit', from: '2', to }], ...parts }] },
+    )
+  }
+
+  test('is made if the cause is certain, and offered if it is likely', () => {
+    expect(cured({}).applied).toEqual({ syncLimit: '8' })
+    expect(cured({ certainty: 'likely' })).toEqual({ applied: {}, offered: ['cure-sync-limit', 'purge'], rejected: [] })
+  })
+
+  test('is left out if the cause is only possible, the incident is over, or the files have more', () => {
+    for (const result of [cured({ certainty: 'possible' }), cured({ isOver: true }), cured({}, '1')])
+      expect([result.applied, result.offered]).toEqual([{}, ['purge']])
+  })
+
+  test('rules out the offer of a shorter timeout', () => {
+    const offer = {
+      name: 'faster-failover',
+      source: 'known',
+      gain: '',
+      basis: 'measured',
+      price: { question: '', losses: [] },
+    } as const
+    const measured = [{ ...offer, changes: [{ key: 'syncLimit', from: '2', to: '1' }] }]
+    expect(cured({ certainty: 'likely' }, '8', measured).rejected).toEqual(['faster-failover'])
+  })
+})

@@ -1,0 +1,26 @@
+import { UNKNOWN_PRODUCTION } from '../../../src/config/production/production.ts'
+import type { RecommendFacts } from '../../../src/tools/recommend/recommend-facts.ts'
+import { provisionOf } from '../../../src/tools/sizing/provision-of.ts'
+import { sizingOf } from '../../../src/tools/sizing/sizing.ts'
+
+/** The facts for a server, with the sizes that follow from them. */
+export function factsWith(given: Partial<RecommendFacts> = {}): RecommendFacts {
+  const { server = null, production = null, accepted = [] } = given
+  const deployment = server && { name: server.file, servers: [server] }
+  const sized = production ?? UNKNOWN_PRODUCTION
+  return {
+    line: 'zktune recommend',
+    startFile: 'zoo.cfg',
+    zookeeperVersion: '3.8',
+    mends: [],
+    trouble: [],
+    releases: [],
+    running: null,
+    deployment,
+    server,
+    production,
+    accepted,
+    sizing: sizingOf(sized, provisionOf(deployment, sized), accepted),
+    ...given,
+  }
+}
