@@ -5,7 +5,7 @@ import type { CompareResult } from '../../tools/compare/compare-result.ts'
 import type { DoctorDocument } from '../../tools/doctor/diagnosis.ts'
 import type { BenchFlags, CompareFlags, DoctorFlags, LintFlags } from '../call/options.ts'
 import { operandsOf, type OptionTable } from './option-flags.ts'
-import { BOOLEAN, MS, NUMBER, oneOf, PERCENT, SWITCH, TEXT, TEXTS, TREE } from './option-kinds.ts'
+import { BOOLEAN, BYTES, MS, NUMBER, oneOf, PERCENT, SWITCH, TEXT, TEXTS, TREE } from './option-kinds.ts'
 import type { BenchOptions, CompareOptions, DoctorOptions, LintOptions } from './options.ts'
 import { call } from './program-call.ts'
 
@@ -17,7 +17,7 @@ const RUN = {
   servers: NUMBER,
   zookeeperVersion: TEXT,
   zookeeperHome: TEXT,
-  heapBytes: NUMBER,
+  heapBytes: BYTES,
   from: TEXTS,
   tree: TREE,
   watches: NUMBER,

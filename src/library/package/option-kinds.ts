@@ -1,5 +1,6 @@
 /** The types that an option can have. Only the type is checked here; the parser of the flag checks the range. */
 import { listed } from '../../base/kernel/list-text.ts'
+import { sizeArgument } from '../../base/kernel/quantity.ts'
 
 export interface OptionKind {
   /** For errors: `a number`. */
@@ -11,6 +12,8 @@ export interface OptionKind {
 export const NUMBER = numberIn('')
 export const MS = numberIn('ms')
 export const PERCENT = numberIn('%')
+/** The result repeats some sizes in commands for people. */
+export const BYTES: OptionKind = { ...NUMBER, toFlag: (value) => (isAmount(value) ? sizeArgument(value) : null) }
 
 export const TEXT: OptionKind = { expected: 'a string', toFlag: (value) => (isText(value) ? value : null) }
 

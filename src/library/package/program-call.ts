@@ -54,7 +54,7 @@ export async function call<Result>(
 /** A full disk must not cost the measurement, so the error has the result. */
 function resultOf<Result>({ result, unsaved = [], leftBehind = [] }: Outcome<Result>): Result {
   const plain = JSON.parse(JSON.stringify(result)) as Result
-  const [first, ...others] = [...leftBehind, ...unsaved]
+  const [first, ...others] = leftBehind.concat(unsaved)
   if (first !== undefined) throw Object.assign(new InvalidInput([first, ...others]), { result: plain })
   return plain
 }
