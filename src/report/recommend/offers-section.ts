@@ -2,7 +2,7 @@
 import { ACCEPT_FLAG, type Offer } from '../../config/deployment/offer.ts'
 import { commands, facts, paragraph, section, titled, type Document } from '../document/document.ts'
 import { code, strong } from '../document/text.ts'
-import { changeText } from './sizing/size-text.ts'
+import { changeText } from '../../tools/sizing/size-text.ts'
 
 /** @param acceptCommand the command that writes the files with one more offer, without a new search */
 export function offersSection(offers: readonly Offer[], acceptCommand: (name: string) => string): Document {

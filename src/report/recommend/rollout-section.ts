@@ -18,7 +18,7 @@ import { code, strong, type Text } from '../document/text.ts'
 import { rehearsalCommand } from './check-command.ts'
 import { DIFF_FILE, hasCarriageReturns } from './files/changes-diff.ts'
 import type { RecommendedDeployment } from './files/recommended-deployment.ts'
-import { sizeName } from './sizing/size-text.ts'
+import { sizeName } from '../../tools/sizing/size-text.ts'
 
 /** Where the recommendation is. */
 export interface Destination {

@@ -5,9 +5,11 @@ import type { Deployment } from '../../config/deployment/deployment.ts'
 import { ServerView } from '../../config/deployment/server-view.ts'
 import type { LintFinding } from '../../config/lint/lint-rule.ts'
 import { RELEASE_DEFAULT } from '../../config/lint/lint.ts'
-import type { Facts } from '../../config/production/production.ts'
+import { UNKNOWN_PRODUCTION, type Facts } from '../../config/production/production.ts'
 import { SIGNALS } from '../../config/signals/log-signals.ts'
+import type { Provision } from '../../config/sizing/provision.ts'
 import { provisionOf } from '../sizing/provision-of.ts'
+import { sizingOf } from '../sizing/sizing.ts'
 import { alignedLogs } from './aligned-logs.ts'
 import { applyRule } from './apply-rule.ts'
 import { withKnownBugs } from './bug-findings.ts'
@@ -82,13 +84,14 @@ export function diagnose({ inputs, data, production = {}, lint }: DiagnosisParts
     hasConfiguration: view !== null,
     memberCount: view?.lines.filter(({ key }) => key.startsWith('server.')).length ?? 0,
   }
+  const provision = provisionOf(inputs.deployments[0] ?? null, production)
   const evidence = new EvidenceSet({
     events,
     settings,
     logs,
     configured,
     given,
-    sizing: { production, provision: provisionOf(inputs.deployments[0] ?? null, production) },
+    sizing: { production, provision },
     release: release ?? server?.release ?? null,
   })
   const findings: Finding[] = []
@@ -119,6 +122,7 @@ export function diagnose({ inputs, data, production = {}, lint }: DiagnosisParts
     harmless: harmlessIn(evidence),
     timeline: timelineOf(evidence, ranked),
     data: data?.sizes ?? [],
+    ...sizesOf(production, provision),
     releases: releaseNotices(evidence, inputs.deployments),
     checked: [
       ...new Set([
@@ -135,6 +139,12 @@ export function diagnose({ inputs, data, production = {}, lint }: DiagnosisParts
 function isOfOtherProgram({ signal, source }: SignalEvent, { sources }: LogObservations): boolean {
   const isUnrelated = !source.isServer && !source.isClient && source.prefix !== null && !/zk|zoo/i.test(source.prefix)
   return SIGNALS[signal].side === 'any' && isUnrelated && sources.some(({ isServer }) => isServer)
+}
+
+function sizesOf(production: Facts, provision: Provision): Pick<Diagnosis, 'sizes'> {
+  if (Object.keys(production).length === 0) return {}
+  const { sizes } = sizingOf({ ...UNKNOWN_PRODUCTION, ...production }, provision)
+  return { sizes: sizes.map(({ key, today, calculated, verdict }) => ({ key, today, calculated, verdict })) }
 }
 
 function verdictOf(findings: readonly Finding[], doubts: readonly string[]): Diagnosis['verdict'] {

@@ -2,6 +2,7 @@
 import type { Rollout } from '../../config/catalogue/rollout.ts'
 import type { ReleaseNotice } from '../../config/releases/release-notice.ts'
 import type { DataSizes } from '../fsck/data-sizes.ts'
+import type { CalculatedSize } from '../sizing/advice.ts'
 
 type IncidentKind =
   | 'disk-full'
@@ -169,6 +170,8 @@ export interface Diagnosis {
   readonly harmless: readonly { readonly text: string; readonly meaning: string; readonly count: number }[]
   readonly timeline: readonly TimelineEntry[]
   readonly data: readonly DataSizes[]
+  /** The sizes that `recommend` calculates from the same inputs; absent without figures of production. */
+  readonly sizes?: readonly Pick<CalculatedSize, 'key' | 'today' | 'calculated' | 'verdict'>[]
   /** The serious bugs of each release that the inputs name, if it has any. They do not change the verdict. */
   readonly releases: readonly ReleaseNotice[]
   /** The kinds of trouble that these inputs would show. */

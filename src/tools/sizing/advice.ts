@@ -11,6 +11,11 @@ export interface CalculatedSize {
   readonly today: number | null
   /** With a margin for growth. Null: the facts for it are missing. */
   readonly calculated: number | null
+  /**
+   * Present if this size follows from another one, which stays as it is today. `calculated` and `verdict` are for today's value of
+   * `key`, and `value` is the size for its calculated one.
+   */
+  readonly withCalculated?: { readonly key: SizedKey; readonly value: number }
   /** True if a missing fact can only make the calculated size larger. */
   readonly isLowerBound?: boolean
   /** `enough` needs all facts that the calculation uses. */

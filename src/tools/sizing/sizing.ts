@@ -4,14 +4,25 @@ import { mustBeOffer } from '../../config/deployment/offer.ts'
 import { clientCount } from '../../config/production/derived-figures.ts'
 import type { Production } from '../../config/production/production.ts'
 import { ASSUMED_ZNODE_DATA_BYTES, liveHeapPerServer, treeIn } from '../../config/sizing/demand.ts'
-import { downCount, serverCount, VOLUME_KEY, withValues, type Provision } from '../../config/sizing/provision.ts'
-import { roomOf, type Room } from '../../config/sizing/room.ts'
+import { GIB, volumeFor } from '../../config/sizing/disk.ts'
+import { memoryFor, MIB } from '../../config/sizing/memory.ts'
+import {
+  downCount,
+  LOG_VOLUME_KEY,
+  serverCount,
+  VOLUME_KEY,
+  withValues,
+  type Provision,
+  type SizedKey,
+} from '../../config/sizing/provision.ts'
+import { keptBytesOn, roomOf, type Room } from '../../config/sizing/room.ts'
 import { offerOf, todayOf } from './advice.ts'
 import type { Advice, Adviser, CalculatedSize, SizeChange, SizeOffer } from './advice.ts'
 import { logVolumeAdvice, purgeAdvice, volumeAdvice } from './disk-advice.ts'
 import { addressLimitAdvice, connectionLimitAdvice, initLimitAdvice, openFilesAdvice } from './limit-advice.ts'
 import { heapAdvice, memoryAdvice } from './memory-advice.ts'
 import { serverCountAdvice } from './server-count-advice.ts'
+import { sizeName, sizeValue } from './size-text.ts'
 
 export interface Sizing {
   readonly production: Production
@@ -31,11 +42,39 @@ export interface Sizing {
   readonly notes: readonly string[]
 }
 
+interface Dependence {
+  readonly key: SizedKey
+  readonly sizeFor: (production: Production, provision: Provision) => number
+}
+
+const onPurge = (volume: SizedKey): Dependence => ({
+  key: 'autopurge.purgeInterval',
+  sizeFor: (production, provision) => volumeFor(keptBytesOn(volume, production, provision) ?? 0) / GIB,
+})
+
+/** The sizes that follow from another one. */
+const FOLLOWS: Partial<Record<SizedKey, Dependence>> = {
+  'container.memoryMiB': {
+    key: 'jvm.heapMiB',
+    sizeFor: (_, { values }) => memoryFor((values['jvm.heapMiB'] ?? 0) * MIB) / MIB,
+  },
+  [VOLUME_KEY]: onPurge(VOLUME_KEY),
+  [LOG_VOLUME_KEY]: onPurge(LOG_VOLUME_KEY),
+}
+
 const MANY_WATCHES = 1_000_000
 const MANY_SESSIONS = 10_000
 
-/** Each adviser sees the changes of those before it: fewer servers need more heap, and more heap needs more memory. */
 export function sizingOf(production: Production, today: Provision, accepted: readonly string[] = []): Sizing {
+  const sizing = advised(production, today, accepted)
+  const offers = sizing.offers.map((offer) =>
+    withConsequences(offer, sizing, advised(production, today, [...accepted, offer.name])),
+  )
+  return { ...sizing, sizes: inOnePlan(sizing), offers }
+}
+
+/** Each adviser sees the changes of those before it: fewer servers need more heap, and more heap needs more memory. */
+function advised(production: Production, today: Provision, accepted: readonly string[]): Sizing {
   const sizes: CalculatedSize[] = []
   const changes: SizeChange[] = []
   const offers: SizeOffer[] = []
@@ -76,6 +115,32 @@ export function sizingOf(production: Production, today: Provision, accepted: rea
     recommended: provision,
     notes: notesOn(production, today),
   }
+}
+
+/** The memory for the calculated heap, and the volumes for the calculated purge. */
+function inOnePlan({ production, sizes, recommended }: Sizing): readonly CalculatedSize[] {
+  return sizes.map((size) => {
+    const { key, sizeFor } = FOLLOWS[size.key] ?? {}
+    const leading = sizes.find((each) => each.key === key)?.calculated ?? null
+    if (key === undefined || leading === null || size.calculated === null) return size
+    const value = sizeFor?.(production, withValues(recommended, { [key]: leading })) ?? size.calculated
+    return value === size.calculated ? size : { ...size, withCalculated: { key, value } }
+  })
+}
+
+/** Names the other resources that an offer changes. @param accepted the sizes with this offer */
+function withConsequences(offer: SizeOffer, open: Sizing, accepted: Sizing): SizeOffer {
+  const isOwn = (key: SizedKey): boolean => offer.changes.some((change) => change.key === key)
+  const clauses = open.sizes.flatMap(({ key, calculated }) => {
+    const next = accepted.sizes.find((size) => size.key === key)?.calculated ?? null
+    // An offer for the heap names its memory itself.
+    const isNamed = isOwn(key) || (key === 'container.memoryMiB' && isOwn('jvm.heapMiB'))
+    if (isNamed || calculated === null || next === null || next === calculated) return []
+    return `${sizeName(key)} ${sizeValue(key, next)} instead of ${sizeValue(key, calculated)}`
+  })
+  return clauses.length === 0
+    ? offer
+    : { ...offer, gain: `${offer.gain} Each server then needs: ${clauses.join('; ')}.` }
 }
 
 /** A change reaches all servers, so it would lower the value of one that has more than the others. */

@@ -127,3 +127,18 @@ test('asks for a larger volume if the retained logs do not fit', () => {
     )
   expect([keys(2), keys(8)]).toEqual([['container.volumeGiB'], []])
 })
+
+test('the calculated memory and volume fit the calculated heap and purge', () => {
+  fc.assert(
+    fc.property(productions, provisions, (production, provision) => {
+      const shown = sizingOf(production, provision).sizes.map(
+        (size) => [size.key, size.withCalculated?.value ?? size.calculated] as const,
+      )
+      const column = Object.fromEntries(shown.filter(([key]) => /MiB$|GiB$|purge/.test(key)))
+      const { sizes } = sizingOf(production, { ...withValues(provision, column), ownKeys: ['autopurge.purgeInterval'] })
+      for (const key of ['container.memoryMiB', 'container.volumeGiB'].filter((each) => column[each] !== null))
+        expect(sizes.find((size) => size.key === key)?.calculated, key).toBe(column[key])
+    }),
+    OPTIONS,
+  )
+})

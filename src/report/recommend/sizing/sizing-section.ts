@@ -5,7 +5,7 @@ import type { CalculatedSize } from '../../../tools/sizing/advice.ts'
 import type { Sizing } from '../../../tools/sizing/sizing.ts'
 import { facts, group, inDepth, paragraph, section, table, warnings, type Document } from '../../document/document.ts'
 import { capitalised, marked, type Text } from '../../document/text.ts'
-import { sizeName, sizeValue } from './size-text.ts'
+import { sizeName, sizeValue } from '../../../tools/sizing/size-text.ts'
 
 const PURGE = 'autopurge.purgeInterval'
 const MARGIN = 'A calculated size has a margin for growth, so a smaller one can be enough. '
@@ -30,6 +30,7 @@ export function sizingSection(answer: Sizing): Document {
       paragraph(momentText(answer)),
       table(['', { title: 'today', align: 'right' }, { title: 'calculated', align: 'right' }, ''], rows),
       paragraph(sizes.some(isWithinMargin) ? MARGIN : '', periodText(sizes)),
+      paragraph(keptText(answer)),
       reasons(sizes.filter(isTelling)),
       inDepth(reasons(sizes.filter((size) => !isTelling(size)))),
     ),
@@ -53,8 +54,8 @@ export function sizingHeadline({ sizes }: Sizing): string {
   if (sizes.some(({ key, verdict }) => key === 'jvm.heapMiB' && verdict === 'enough'))
     return `Enough: ${withVerdict('enough').join(', ')}`
   const [heap, memory] = (['jvm.heapMiB', 'container.memoryMiB'] as const).map((key) => {
-    const calculated = sizes.find((size) => size.key === key)?.calculated ?? null
-    return calculated === null ? null : sizeValue(key, calculated)
+    const { calculated = null, withCalculated } = sizes.find((size) => size.key === key) ?? {}
+    return calculated === null ? null : sizeValue(key, withCalculated?.value ?? calculated)
   })
   const isLowerBound = sizes.some((size) => size.key === 'jvm.heapMiB' && size.isLowerBound === true)
   return heap === null
@@ -78,9 +79,22 @@ function verdictText({ key, verdict, today }: CalculatedSize): Text {
   return marked('alert', key === 'size' ? 'too few' : VERDICTS[verdict])
 }
 
-function calculatedText({ key, calculated, isLowerBound }: CalculatedSize): string {
+function calculatedText({ key, calculated, withCalculated, isLowerBound }: CalculatedSize): string {
   if (calculated === null) return ''
-  return `${isLowerBound === true ? 'at least ' : ''}${sizeValue(key, calculated)}`
+  return `${isLowerBound === true ? 'at least ' : ''}${sizeValue(key, withCalculated?.value ?? calculated)}`
+}
+
+/** The column is one plan. The files, the verdicts and the reasons are for the values that stay. */
+function keptText({ sizes, recommended: { values } }: Sizing): string {
+  const sentences = sizes.flatMap(({ key, calculated, withCalculated }) => {
+    if (key === 'size' && calculated !== null && values.size !== null && values.size !== calculated)
+      return `The other sizes are for your ${counted(values.size, 'voter')}.`
+    if (withCalculated === undefined) return []
+    const other = withCalculated.key === PURGE ? 'purge interval' : sizeName(withCalculated.key)
+    const kept = sizeValue(withCalculated.key, values[withCalculated.key])
+    return `The ${sizeName(key)} above fits the calculated ${other}. With your ${other} of ${kept} it is ${sizeValue(key, calculated)}, and the rest of this answer uses that.`
+  })
+  return sentences.join(' ')
 }
 
 /** Sizes with the same periods share a sentence. */

@@ -1,18 +1,18 @@
 /** The figures for a disk, a heap, a memory limit or a limit of open files that has run out. */
 import { grouped, sizeText } from '../../../base/text/numbers.ts'
-import { stated } from '../../../config/production/production.ts'
+import { stated, UNKNOWN_PRODUCTION } from '../../../config/production/production.ts'
 import { liveHeapPerServer } from '../../../config/sizing/demand.ts'
 import { PURGE_HOURS } from '../../../config/sizing/disk.ts'
-import { liveHeapBytes } from '../../../config/sizing/live-heap.ts'
 import {
   heapAfterExhaustion,
-  heapFor,
   isHeapFarTooLarge,
   isHeapTooSmall,
   memoryFor,
   MIB,
 } from '../../../config/sizing/memory.ts'
 import { fileLimitFor } from '../../../config/sizing/open-files.ts'
+import { heapAdvice } from '../../sizing/memory-advice.ts'
+import { provisionOf } from '../../sizing/provision-of.ts'
 import { countOf, largest, only, type EvidenceSet } from '../evidence-set.ts'
 import type { RuleInput, RuleMatch } from '../rule.ts'
 
@@ -42,14 +42,14 @@ export function heapFull({ evidence, open, follow }: RuleInput): RuleMatch<HeapF
   const tree = largest(only(open, 'tree-size'))
   const heapMiB = evidence.setting('jvm.heapMiB') ?? (Math.round((largest(crowded)?.limit ?? 0) / MIB) || null)
   const znodes = tree?.limit || 1
-  const liveBytes = tree === undefined ? null : liveHeapOf(evidence, znodes, tree.amount)
+  const { liveBytes = null, neededBytes = 0 } = tree === undefined ? {} : heapOf(evidence, znodes, tree.amount)
   const isTight = liveBytes !== null && heapMiB !== null && isHeapTooSmall(heapMiB * MIB, liveBytes)
   const harms = [...errors, ...crowded]
   if (harms.length === 0 && !isTight) {
-    if (liveBytes !== null && heapMiB !== null) noteLargeHeap(evidence, heapMiB * MIB, liveBytes)
+    if (liveBytes !== null && heapMiB !== null) noteLargeHeap(evidence, heapMiB * MIB, liveBytes, neededBytes)
     return null
   }
-  const wantedBytes = isTight ? heapFor(liveBytes) : heapAfterExhaustion((heapMiB ?? 0) * MIB, liveBytes)
+  const wantedBytes = isTight ? neededBytes : heapAfterExhaustion((heapMiB ?? 0) * MIB, liveBytes)
   const wantedMiB = heapMiB === null && tree === undefined ? null : wantedBytes / MIB
   return {
     causes: [...harms, ...(isTight && tree !== undefined ? [tree] : [])],
@@ -66,17 +66,23 @@ export function heapFull({ evidence, open, follow }: RuleInput): RuleMatch<HeapF
   }
 }
 
-/** With the watches and clients that a server has while another one is down. */
-function liveHeapOf({ sizing }: EvidenceSet, znodes: number, dataBytes: number): number | null {
-  if (sizing === undefined) return liveHeapBytes({ znodes, dataBytes })
+/** As `recommend` calculates it, with the watches and clients that a server has while another one is down. */
+function heapOf(
+  { sizing }: EvidenceSet,
+  znodes: number,
+  dataBytes: number,
+): { readonly liveBytes: number; readonly neededBytes: number } {
   const tree = { znodes: stated(znodes, 'doctor'), dataBytes: stated(dataBytes, 'doctor') }
-  return liveHeapPerServer({ ...tree, ...sizing.production }, sizing.provision)
+  const production = { ...UNKNOWN_PRODUCTION, ...tree, ...sizing?.production }
+  const provision = sizing?.provision ?? provisionOf(null, production)
+  const { calculated } = heapAdvice({ production, today: provision, provision }).size
+  return { liveBytes: liveHeapPerServer(production, provision) ?? 0, neededBytes: (calculated ?? 0) * MIB }
 }
 
-function noteLargeHeap({ notes }: EvidenceSet, heapBytes: number, liveBytes: number): void {
-  if (!isHeapFarTooLarge(heapBytes, heapFor(liveBytes))) return
+function noteLargeHeap({ notes }: EvidenceSet, heapBytes: number, liveBytes: number, neededBytes: number): void {
+  if (!isHeapFarTooLarge(heapBytes, neededBytes)) return
   notes.push(
-    `The heap of ${sizeText(heapBytes)} is far larger than the data in these inputs needs. By calculation, the live heap is ${sizeText(liveBytes)}, and a heap of ${heapFor(liveBytes) / MIB} MiB is enough. One reading shows no peak; zktune recommend --quick offers the change.`,
+    `The heap of ${sizeText(heapBytes)} is far larger than the data in these inputs needs. By calculation, the live heap is ${sizeText(liveBytes)}, and a heap of ${neededBytes / MIB} MiB is enough. One reading shows no peak; zktune recommend --quick offers the change.`,
   )
 }
 
