@@ -77,7 +77,9 @@ function conflictOf(
   if (source === 'fix' || source === 'pin') return null
   if (fixes.some(({ key }) => pinnedKeys.includes(key))) return '--pin has set it'
   const other = earlier
-    .flatMap((each) => (each.decision === 'applied' && each.source !== source ? each.fixes : []))
+    .flatMap((each) =>
+      each.decision === 'applied' && (source !== 'calculation' || each.source !== source) ? each.fixes : [],
+    )
     .find((made) => fixes.some(({ key, to }) => key === made.key && to !== made.to))
   return other === undefined ? null : `the recommendation has ${other.key}=${other.to}`
 }

@@ -1,4 +1,5 @@
 /** The proposals that follow from the facts alone. */
+import { findKnob } from '../../config/catalogue/catalogue.ts'
 import type { DeployedServer, Deployment } from '../../config/deployment/deployment.ts'
 import type { ValueChange } from '../../config/deployment/fix.ts'
 import { acceptedChanges, mustBeOffer } from '../../config/deployment/offer.ts'
@@ -10,9 +11,13 @@ import { offerParts, proposalOf, type Proposal, type ProposalParts } from './pro
 import { isLineOfZooCfg } from './proposed-fix.ts'
 import type { RecommendFacts, Trouble } from './recommend-facts.ts'
 
+const PURGE = 'autopurge.purgeInterval'
+
 export function propose({ trouble, sizing, mends, server, deployment }: RecommendFacts): readonly Proposal[] {
   const sizes = sizeParts(sizing)
-  const cures = trouble.flatMap((each) => cureParts(each, sizes, server))
+  const cures = trouble
+    .flatMap((each) => cureParts(each, sizes, server))
+    .filter((cure, _, all) => cure === all.find(({ name }) => name === cure.name))
   const fixes = mends.map((fix) => ({ ...lintParts(fix), objection: whyNotForAll(fix, deployment) }))
   return [...cures, ...sizes, ...fixes].map((parts) => proposalOf(parts, server))
 }
@@ -50,14 +55,30 @@ function cureParts(
   const sized = sizes.flatMap(({ changes }) => changes)
   // A cure raises a limit, or turns the purge on.
   const isSized = ({ key, to }: ValueChange): boolean =>
-    sized.some((each) => each.key === key && (key === 'autopurge.purgeInterval' || Number(each.to) >= Number(to)))
+    sized.some((each) => each.key === key && (key === PURGE || Number(each.to) >= Number(to)))
   const changes = trouble.changes.filter((change) => isLineOfZooCfg(change) && !isSized(change))
   if (server === null || changes.length === 0 || isOver || certainty === 'possible') return []
   const objection = changes.flatMap((change) => whyNotRaised(change, viewOf(server)) ?? [])[0] ?? null
-  const parts = { name: `cure-${kind}`, source: 'doctor', changes, basis: 'calculated', objection } as const
-  if (certainty === 'certain') return [{ ...parts, gain: `for the incident "${title}"` }]
-  const question = 'Does the evidence that zktune doctor shows for this incident fit your servers?'
-  return [{ ...parts, gain: `It probably ends the incident "${title}".`, price: { question, losses: [] } }]
+  const gain = `zktune doctor names this change among its steps for "${title}". It may leave the cause in place.`
+  const question = `Are the other steps of zktune doctor not enough? ${[...new Set(changes.map(priceOfCure))].join(' ')}`
+  return [
+    {
+      name: `ease-${kind}`,
+      source: 'doctor',
+      changes,
+      gain,
+      basis: 'calculated',
+      price: { question, losses: [] },
+      objection,
+    },
+  ]
+}
+
+function priceOfCure({ key }: ValueChange): string {
+  if (key === PURGE) return 'A purge deletes older snapshots and logs.'
+  return ['ms', 'ticks'].includes(findKnob(key)?.unit ?? '')
+    ? 'With a longer timeout, clients wait longer after a real failure.'
+    : 'With a higher limit, a faulty client can do more harm.'
 }
 
 /** The files can be newer than the log of the incident. */

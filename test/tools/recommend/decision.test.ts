@@ -124,9 +124,8 @@ describe('the cure for an incident', () => {
     )
   }
 
-  test('is made if the cause is certain, and offered if it is likely', () => {
-    expect(cured({}).applied).toEqual({ syncLimit: '8' })
-    expect(cured({ certainty: 'likely' })).toEqual({ applied: {}, offered: ['cure-sync-limit', 'purge'], rejected: [] })
+  test('is an offer, because a longer timeout has a price', () => {
+    expect(cured({})).toEqual({ applied: {}, offered: ['ease-sync-limit', 'purge'], rejected: [] })
   })
 
   test('is left out if the cause is only possible, the incident is over, or the files have more', () => {

@@ -1,4 +1,4 @@
-import { commandLineOnly, flag, heading } from '../../../base/text/flag.ts'
+import { commandLineOnly, flag, heading, reworded } from '../../../base/text/flag.ts'
 import {
   APACHE_FLAGS,
   DATA_DIR_FLAG,
@@ -37,18 +37,32 @@ export const SPACE_FLAGS = [
 
 export const RECOMMEND_FLAGS = [
   heading('Goal:'),
-  commandLineOnly(flag('--quick', 'only calculate heap, memory, disk and limits; needs no server and no Java')),
+  commandLineOnly(
+    flag('--quick', 'only calculate heap, memory, disk and limits for Apache; needs no --engine and no Java'),
+  ),
   commandLineOnly(flag('--accept <offer>', 'put an offered change into the files; repeatable', 'repeatable')),
-  flag('--objective <goal>', "throughput, write.p99 or 'p99 at 5000/s' (default: throughput; with --from, all costs)"),
+  flag(
+    '--objective <goal>',
+    "such as 'p99 at 5000/s' (default: throughput; all costs with --from; p99 with --replay or --speed)",
+  ),
   flag('--slo <condition>', "limit that must hold, such as 'set.p99<20ms'; repeatable", 'repeatable'),
-  flag('--tolerate <count>', 'server failures that the ensemble must survive (default: 0)'),
+  flag(
+    '--tolerate <count>',
+    'failures to survive; without it, sizes are for 1 (2 above 5 voters), and trials have any size',
+  ),
   flag('--budget <budget>', 'upper limit: at least 20 trials, or a time such as 20m (default: 80 trials)'),
   ...SPACE_FLAGS,
-  ...CONFIGURATION_FLAGS,
-  releaseFlag('release that will use the result', 'installed release, otherwise 3.8'),
-  ...WORKLOAD_FLAGS,
+  ...reworded(CONFIGURATION_FLAGS, {
+    '--servers <count>':
+      'voters of the trials; with --quick, of production (default: as in your files or --from, else 3)',
+  }),
+  releaseFlag('target', 'as in Apache trials, --from without trials, the image, or 3.8'),
+  ...reworded(WORKLOAD_FLAGS, {
+    '--sessions <count>':
+      'sessions of the load (default: from the workload); with --quick, the same as --idle-sessions',
+  }),
   ...REPLAY_FLAGS,
-  flag('--duration <time>', 'measurement time per trial (default: 6s)'),
+  flag('--duration <time>', 'measurement time per trial (default: 6s); with --engine remote, of one run as in bench'),
   ...GENERATOR_FLAGS,
   ...PRODUCTION_FLAGS,
   commandLineOnly(flag('--memory <size>', 'memory of one server in production, unless your files set a limit')),
@@ -63,11 +77,16 @@ export const RECOMMEND_FLAGS = [
     'repeatable',
   ),
   KEEP_FLAG,
-  ...APACHE_FLAGS,
+  ...reworded(APACHE_FLAGS, {
+    '--heap <size>': 'heap of a test server (default: yours, or as the data needs); with --quick, that of production',
+  }),
   FRESH_JVM_FLAG,
   ...REMOTE_FLAGS,
   heading('Output:'),
-  flag('--output <folder>', 'new folder for the result (default: zktune-recommendation)'),
+  flag(
+    '--output <folder>',
+    'new folder for the result (default: zktune-recommendation; --quick adds a number if that exists)',
+  ),
   flag('--resume <folder>', 'continue the search in this folder, with its flags; --accept and --budget can be added'),
   JSON_FLAG,
   MARKDOWN_FLAG,

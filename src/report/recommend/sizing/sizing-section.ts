@@ -22,7 +22,7 @@ export function sizingSection(answer: Sizing): Document {
     sizeName(size.key),
     sizeValue(size.key, size.today),
     calculatedText(size),
-    verdictText(size),
+    [verdictText(size), conditionText(size)],
   ])
   return [
     section(
@@ -77,6 +77,11 @@ function verdictText({ key, verdict, today }: CalculatedSize): Text {
   if (verdict !== 'too-small') return VERDICTS[verdict]
   if (key === PURGE) return marked('alert', (today ?? 0) > 0 ? 'too long' : 'fills the disk')
   return marked('alert', key === 'size' ? 'too few' : VERDICTS[verdict])
+}
+
+function conditionText({ verdict, withCalculated }: CalculatedSize): string {
+  if (withCalculated === undefined || verdict === 'unknown') return ''
+  return ` for your ${withCalculated.key === PURGE ? 'purge' : sizeName(withCalculated.key)}`
 }
 
 function calculatedText({ key, calculated, withCalculated, isLowerBound }: CalculatedSize): string {
