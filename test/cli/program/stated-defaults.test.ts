@@ -9,6 +9,7 @@ import { readAccessFlags } from '../../../src/config/profile/remote-flags.ts'
 import { TraceWriter } from '../../../src/harness/load/trace/trace-writer.ts'
 import { planComparison } from '../../../src/library/compare/compare-request.ts'
 import { metricsPortOf } from '../../../src/library/plan/production-source.ts'
+import type { Sizing } from '../../../src/tools/sizing/sizing.ts'
 import { mntr } from '../../tools/production/mntr.ts'
 import { programForTest, silentShell, zktune } from '../zktune.ts'
 
@@ -78,6 +79,7 @@ const COMMAND_LINES: Readonly<Record<string, readonly [words: readonly string[],
     ['durable', 'batched-sync', ...PLAN, '--seed', '1'],
     { ...OF_LOAD, conclusively: ['--until-conclusive'], sizes: ['--metric', 'heap.live'] },
   ],
+  recommend: [[...PLAN, '--seed', '1'], { ...OF_SERVERS, files: [CONFIG], '--replay': ['--replay', TRACE] }],
   verify: [[...PLAN, '--seed', '1'], OF_SERVERS],
   up: [PLAN, OF_SERVERS],
   knobs: [[], { '': [] }],
@@ -149,6 +151,27 @@ describe('typing a default of the help changes nothing, unless the help names th
     expect([...confirmed].sort()).toEqual(defaults.map(({ flag }) => flag).sort())
   })
 
+  test('recommend --quick', async () => {
+    const answerWith = async (...more: string[]) => {
+      const output = ['--output', mkdtempSync(join(folder, 'advice-'))]
+      const answer = await outcomeOf('recommend', [
+        CONFIG,
+        '--quick',
+        '--tree',
+        '1000x1KiB',
+        '--json',
+        ...more,
+        ...output,
+      ])
+      return (answer as Sizing | null)?.sizes.map(({ calculated }) => calculated) ?? null
+    }
+    const usual = (await answerWith()) ?? expect.fail()
+    // The flags of a measurement are refused.
+    for (const { flag, value } of defaultsOf(commands.find((each) => each.name() === 'recommend') ?? expect.fail()))
+      expect([usual, null], flag).toContainEqual(await answerWith(flag, value))
+    expect(await answerWith('--tolerate', '1')).toEqual(usual)
+  })
+
   test('ports and the format', async () => {
     const all = commands.flatMap(defaultsOf)
     const stated = (name: string) => [...new Set(all.flatMap(({ flag, value }) => (flag === name ? [value] : [])))]
@@ -158,7 +181,7 @@ describe('typing a default of the help changes nothing, unless the help names th
   })
 
   test('no other command has a default that is not tried', () => {
-    const others = commands.filter((each) => !(each.name() in COMMAND_LINES) && each.name() !== 'recommend')
+    const others = commands.filter((each) => !(each.name() in COMMAND_LINES))
     const names = others.flatMap((each) =>
       defaultsOf(each).flatMap(({ flag }) => (COMMON.includes(flag) ? [] : `${each.name()} ${flag}`)),
     )

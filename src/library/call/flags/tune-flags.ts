@@ -54,7 +54,7 @@ export const RECOMMEND_FLAGS = [
   ...SPACE_FLAGS,
   ...reworded(CONFIGURATION_FLAGS, {
     '--servers <count>':
-      'voters of the trials; with --quick, of production (default: as in your files or --from, else 3)',
+      'voters in trials; with --quick, in production (default: as in files, profile or --from, else 3)',
   }),
   releaseFlag('target', 'as in Apache trials, --from without trials, the image, or 3.8'),
   ...reworded(WORKLOAD_FLAGS, {
