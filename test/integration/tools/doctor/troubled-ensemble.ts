@@ -111,7 +111,7 @@ export class TroubledEnsemble implements AsyncDisposable {
 
   /** @param before a program that runs the JVM, such as prlimit */
   launch(id: number, before: readonly string[] = []): void {
-    const rest = `${this.#common().join(' ')} org.apache.zookeeper.server.quorum.QuorumPeerMain conf/zoo.cfg`
+    const rest = `${this.javaOptions().join(' ')} org.apache.zookeeper.server.quorum.QuorumPeerMain conf/zoo.cfg`
     this.#spawn(id, `zk${id}.log`, ['sh', '-c', START, 'sh', ...before], this.path(id), { REST: rest })
   }
 
@@ -124,7 +124,17 @@ export class TroubledEnsemble implements AsyncDisposable {
   /** Apache's own command-line client. It logs to `logs/app.log` and ends with its input. */
   javaClient(words: readonly string[], options: readonly string[] = []): ChildProcess {
     const main = ['org.apache.zookeeper.ZooKeeperMain', '-server', this.connect, ...words]
-    return this.#spawn('client', 'app.log', ['java', '-Xmx128m', ...options, ...this.#common(), ...main], this.folder)
+    return this.#spawn(
+      'client',
+      'app.log',
+      ['java', '-Xmx128m', ...options, ...this.javaOptions(), ...main],
+      this.folder,
+    )
+  }
+
+  /** Runs another program, which logs to `logs/NAME.log`. */
+  run(name: string, words: string[]): void {
+    this.#spawn(name, `${name}.log`, words, this.folder)
   }
 
   client(id = 1, sessionTimeoutMs = 20_000) {
@@ -154,7 +164,7 @@ export class TroubledEnsemble implements AsyncDisposable {
     await this.until('serves or exits', async () => !this.isRunning(id) || (await this.role(id)) !== 'down')
   }
 
-  pid(id: number | 'client'): number {
+  pid(id: number | string): number {
     const pid = this.#running.get(id)?.pid
     if (pid === undefined) throw new Error(`${id} does not run`)
     return pid
@@ -164,7 +174,7 @@ export class TroubledEnsemble implements AsyncDisposable {
     return this.#running.has(id)
   }
 
-  async pause(id: number | 'client', ms: number): Promise<void> {
+  async pause(id: number | string, ms: number): Promise<void> {
     process.kill(this.pid(id), 'SIGSTOP')
     await sleep(ms)
     process.kill(this.pid(id), 'SIGCONT')
@@ -181,7 +191,7 @@ export class TroubledEnsemble implements AsyncDisposable {
     await Promise.all([...this.#running.keys()].map((id) => this.stop(id, 'SIGKILL')))
   }
 
-  #common(): string[] {
+  javaOptions(...classPath: string[]): string[] {
     const files = [
       `-Dlogback.configurationFile=${this.folder}/logback.xml`,
       `-Dlog4j.configuration=file:${this.folder}/log4j.properties`,
@@ -192,7 +202,7 @@ export class TroubledEnsemble implements AsyncDisposable {
       '-XX:+UseSerialGC',
       ...files,
       '-cp',
-      `${this.home}/lib/*:/usr/share/java/commons-cli.jar`,
+      [`${this.home}/lib/*`, '/usr/share/java/commons-cli.jar', ...classPath].join(':'),
     ]
   }
 
