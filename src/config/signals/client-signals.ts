@@ -31,7 +31,7 @@ function closedSocket(stack: RegExp): readonly Message[] {
 /** Older releases of the Go client begin with a capital letter. */
 const dial = (reason: string): Message => ({
   text: 'ailed to connect to ',
-  line: new RegExp(String.raw`connect to [^\s/]+:\d+: dial tcp.*(?:${reason})`),
+  line: new RegExp(String.raw`connect to (?:[\d.]+:\d+|\S*(?:zk|zoo|:2181)\S*): dial tcp.*(?:${reason})`),
   releases: 'Go',
 })
 const socketOfC = (reason: string): Message => ({ text: 'zk retcode=', line: new RegExp(reason), releases: 'C' })
@@ -158,7 +158,8 @@ export const CLIENT_SIGNALS = {
     ...ofLibrary('Go', 'zk: connection closed'),
     ofClickHouse('Connection loss'),
     ...ofLibrary('ClickHouse', 'Exception: Connection loss'),
-    ...ofLibrary('Hadoop', 'code:CONNECTIONLOSS'),
+    'CONNECTIONLOSS',
+    ...ofLibrary('C', { text: 'connection loss', line: /(?:zookeeper|\bzk).*(?:-4|:) connection loss/i }),
   ),
   'client-unknown-host': clientCause(
     'A name in the connect string of the client does not resolve.',

@@ -129,6 +129,8 @@ export const QUORUM_SIGNALS = {
   'leader-unreachable': effect(
     'The election worked, but the follower could not connect to the quorum port of the leader.',
     { text: 'retries exceeded. tries', releases: '3.5+' },
+    // A leader that does not listen yet refuses the connection at once.
+    { text: 'Unexpected exception, tries=', stack: /[Tt]imed out|NoRouteToHost|unreachable|UnknownHost/ },
     { text: 'connectToLeader exceeded', releases: '3.5+' },
     { text: 'Failed connect to ', releases: '3.6+' },
     ...FOLLOWING.map((text) => ({ text, stack: /connectToLeader/ })),

@@ -26,7 +26,8 @@ const ALL_TRIES = `${CLICKHOUSE} All connection tries failed while connecting to
 
 /** The titles of all incidents, or else the verdict. */
 async function answerTo(text: string | readonly string[]): Promise<string> {
-  const { verdict, incidents } = await pasted(text)
+  const { verdict, incidents, inputs } = await pasted(text)
+  expect(inputs[0]?.kind).toMatch(/log$/)
   return incidents.map(({ title }) => title).join('; ') || verdict
 }
 
@@ -53,6 +54,11 @@ test.each([
   [`${ALL_TRIES}Code: 999. Unexpected handshake length received: 37`, /^[^;]*handshake of the server$/],
   [`${CLICKHOUSE} Coordination error: Not authenticated, path /a`, /ACL/],
   [app(1, 'The ZooKeeper registry is in a bad way'), /^undecided$/],
+  ['Connection dropped: socket connection error: a new reason', /^undecided$/],
+  ['ZOO_ERROR@poll@1: zookeeper_process: connection loss', /lost its connection/],
+  ['ZOO_WARN@zookeeper_interest@1: Exceeded deadline by 4000ms', /was paused$/],
+  [`${session(0)}\npanic: no leader in ZK`, /^undecided$/],
+  [app(1, 'Unexpected exception from ZooKeeper', 'java.io.EOFException'), /^undecided$/],
   ['orders: could not register in zookeeper', /^undecided$/],
 ])('reads the message of a client: %s', async (text, answer) => {
   expect(await answerTo(text)).toMatch(answer)
@@ -81,6 +87,12 @@ describe('lost connections', () => {
     [30, 3_600, /^healthy$/],
   ])('count by their rate: %d, one in %d s', async (count, seconds, answer) => {
     expect(await answerTo(losses(count, seconds))).toMatch(answer)
+  })
+
+  test('count if the program opens a new session each time', async () => {
+    expect(await answerTo(times(5, (id) => [dropped(id, id + 1), session(id + 0.9, id + 2)]))).toMatch(
+      /again and again/,
+    )
   })
 
   test('of many sessions in one restart are normal', async () => {

@@ -203,3 +203,21 @@ test.each([
 ])('shows %s: %s', async (kind, text) => {
   expect((await onlyIncident(text))?.kind).toBe(kind)
 })
+
+test.each([
+  ['refused', 'healthy'],
+  ['timed out', 'trouble'],
+])('a first connection to the leader that is %s means: %s', async (reason, verdict) => {
+  const entry = line(
+    1,
+    1,
+    'Unexpected exception, tries=0, connecting to zk2',
+    `java.net.ConnectException: Connection ${reason}`,
+  )
+  expect((await pasted(entry)).verdict).toBe(verdict)
+})
+
+test('an expiry after a closed connection may be a client that has ended', async () => {
+  const lines = ['Unable to read additional data from client', 'Expiring session 0x1, timeout of 9000ms exceeded']
+  expect((await onlyIncident(lines.map((text) => line(1, 1, text)).join('\n')))?.cause).toContain('without closing')
+})

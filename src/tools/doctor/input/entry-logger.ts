@@ -28,9 +28,9 @@ const HOSTED =
 const QUALIFIED = /(?<![\w./-])(?:[a-z]\w*\.)+[A-Z][\w$]*(?=@\d|:\d| *[\]):|]| +- )/
 const EXCEPTION = /(?:[a-z]\w*\.)+[A-Z][\w$]*(?:Exception|Error)\b|\bat [\w.$/]+\([^)]*\)/g
 const TOP_FRAME = /\bat (?:[\w.@/-]*\/)?(?!java\.|javax\.|sun\.|jdk\.|com\.sun\.|io\.netty\.)(\w[\w.$]+)\.[\w$<>]+\(/
-/** Not as a part of a path, a host or a key. */
+/** Not as a part of a path, a host or a key. kazoo writes its warnings without its name, unless the program sets up logging. */
 const NAME =
-  /(?<![\w/.-])(?:zookeepers?|zk|znodes?|kazoo)(?![\w/-]|\.\w)|\.(?:zookeeper|curator|zkclient)\.|\/kazoo\/|Coordination::|KEEPER_EXCEPTION|:2181\b/i
+  /(?<![\w/.-])(?:zookeepers?|zk|znodes?|kazoo)(?![\w/-]|\.\w)|\.(?:zookeeper|curator|zkclient)\.|\/kazoo\/|Coordination::|Connection dropped: socket|KEEPER_EXCEPTION|:2181\b/i
 const NAME_IN_CLASS = /(?:Zoo[Kk]eeper|Z[Kk]|Keeper)[A-Z][a-z]|[a-z]Zoo[Kk]eeper/
 const FAILURE =
   /\b(?:fail(?:s|ed|ure)?|error|fatal|panic|unable|cannot|can't|could ?n[o']t|timed out|lost|loss|expired|refused|rejected|denied|unavailable|unreachable|not (?:connected|available|reachable))\b|exception\b/i

@@ -127,9 +127,16 @@ function firstMatch({ text }: LogEntry, hit: Hit, context: EntryContext): Signal
   return null
 }
 
-function fitsEntry({ signal, entry }: KnownMessage, text: string, line: string, { logger }: EntryContext): boolean {
+function fitsEntry(
+  { signal, entry }: KnownMessage,
+  text: string,
+  line: string,
+  { logger, level }: EntryContext,
+): boolean {
   const { role, side } = signal
   if (entry?.test(text) === false) return false
+  // Other programs use the same words for real failures.
+  if (role === 'routine' && logger() === 'other program' && level() === 'error') return false
   if (role === 'routine' || role === 'harmless') return !STACK_FRAME.test(line)
   // A server has its own reasons for the exceptions that it shares with clients.
   if (side === 'client') return role === 'state' || logger() !== 'server'

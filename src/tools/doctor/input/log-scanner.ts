@@ -132,6 +132,7 @@ export class LogScanner {
     tally.unreadCount += otherLineCount
     this.#unknownCount += otherLineCount
     tally.hasInfo ||= (levelOf(text) ?? builtinLevelOf(text)) === 'info'
+    if (otherLineCount > 0 && (levelOf(text) ?? 'info') === 'info') this.#onPlain(lines, 1)
     const [hit] = hits
     if (hit !== undefined && hits.length === 1 && part === 'message' && this.#isCounted(hit.keyword, tally)) return
     tally.entryCount++
@@ -225,7 +226,7 @@ export class LogScanner {
     const level: Level | null = current.level() ?? (hasException ? 'error' : builtinLevelOf(lines.text))
     this.#unknownCount++
     if (level === null && !GC_LINE.test(lines.text)) tally.unreadCount++
-    if (level === null) return this.#onPlain(lines, source)
+    if (level === null) return this.#onPlain(lines, 0, 1)
     if (level === 'info') return
     this.#unknownWarningCount++
     this.#firstUnknownWarning ??= lines.line
@@ -236,10 +237,13 @@ export class LogScanner {
     this.#unknown.add(entry, { source, level, isOfZooKeeper, line: lines.line, atMs, traces })
   }
 
-  #onPlain({ text, line, timeLine }: EntryLines, source: SourceProcess): void {
+  /** Looks for errors in the lines of an entry from `start` to before `end`. */
+  #onPlain(lines: EntryLines, start: number, end?: number): void {
+    const { text, line, timeLine } = lines
+    const source = this.#sourceOf(lines)
     if (source.isServer) return
-    for (const [index, each] of text.split('\n').entries()) {
-      if (!isAboutZooKeeper(each, null)) continue
+    for (const [index, each] of text.split('\n', end).entries()) {
+      if (index < start || !isAboutZooKeeper(each, null)) continue
       const place = { source, line: line + index, atMs: this.#clock.timeOf(timeLine) }
       this.#plainErrors.add(logEntry(each), { ...place, level: 'error', isOfZooKeeper: true, traces: [] })
     }

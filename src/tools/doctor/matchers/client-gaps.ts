@@ -65,7 +65,8 @@ function gapsIn(steps: readonly SignalEvent[]): readonly Gap[] {
     const [first, ...later] = failures
     if (first !== undefined)
       gaps.push({ failures: [first, ...later], before, after: step, durationMs: shownMs([...failures, step ?? first]) })
-    before = step
+    // A library repeats the line of its client, without the session id.
+    if (first !== undefined || before === undefined || step?.session !== undefined) before = step
     failures = []
   }
   return gaps
@@ -98,14 +99,20 @@ function isLong({ failures, before, after, durationMs }: Gap, timeouts: readonly
 function repeatedIn(gaps: readonly Gap[]): readonly Gap[] {
   const losses = gaps.filter(({ failures }) => failures.some(({ signal }) => signal !== 'client-refused'))
   const sessionOf = ({ before, after }: Gap): string | undefined => (after ?? before)?.session
-  return [...new Set(losses.map(sessionOf))].flatMap((session) => {
-    const own = losses.filter((gap) => sessionOf(gap) === session)
-    const runs = [
+  const bySession = [...new Set(losses.map(sessionOf))].map((session) =>
+    losses.filter((gap) => sessionOf(gap) === session),
+  )
+  // Some programs open a new session after each loss.
+  const ofNewest = losses.filter(
+    ({ before, failures: [{ session }] }) => session !== undefined && session === before?.session,
+  )
+  const repeated = new Set(
+    [...bySession, ofNewest].flatMap((own) => [
       ...RATES.flatMap(({ count, withinMs }) => runsOf(own, count, withinMs)),
       ...runsOf(own.filter(isAtOnce), AT_ONCE_LEAST, SILENCE_MS),
-    ]
-    return [...new Set(runs)]
-  })
+    ]),
+  )
+  return losses.filter((gap) => repeated.has(gap))
 }
 
 function runsOf(gaps: readonly Gap[], count: number, withinMs: number): readonly Gap[] {

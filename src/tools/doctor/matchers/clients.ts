@@ -48,7 +48,7 @@ export function withSymptom(symptom: Symptom): (input: RuleInput) => RuleMatch<C
     const effects = takeOfSame(evidence, failures, evidence.open('client-expired', 'client-timeout'))
     const times = first.repeated.map((gap) => gap.failures[0].firstMs)
     const periodMs = Math.max(...times) - Math.min(...times)
-    const longestMs = Math.max(...gaps.map(({ durationMs }) => durationMs))
+    const longestMs = gaps.reduce((ms, { durationMs }) => Math.max(ms, durationMs), 0)
     const hasRecovered = symptom !== 'repeated' && gaps.every(({ after }) => after !== undefined)
     return {
       causes: only(

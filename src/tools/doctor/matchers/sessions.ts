@@ -50,7 +50,7 @@ export function cappedTimeout({ evidence, rule, open }: RuleInput): RuleMatch<Ca
   }
 }
 
-type ExpiryKind = 'hasExpired' | 'isOfClient' | 'isPausedToExpiry' | 'isMass' | 'isCapped'
+type ExpiryKind = 'hasExpired' | 'isOfClient' | 'isPausedToExpiry' | 'isMass' | 'isCapped' | 'hasLeft'
 type ExpiryFigure = 'sessions' | 'timeout' | 'silence' | 'clients' | 'wanted'
 
 export function sessionExpiry({
@@ -94,6 +94,7 @@ export function sessionExpiry({
       isOfClient,
       isPausedToExpiry: isOfClient && hasExpired,
       isMass,
+      hasLeft: !hasComeBack && !isMass && evidence.lineCount('closed-by-client') > 0,
       isCapped,
       sessions: expiries.length > 0 && counted(countOf(expiries), 'session'),
       timeout: timeoutMs !== undefined && secondsText(timeoutMs),
@@ -121,4 +122,15 @@ function cutOff(evidence: EvidenceSet, losses: readonly SignalEvent[]): readonly
     )
   }
   return losses.filter((each) => evidence.isOfClient(each) && hasFailure(each))
+}
+
+/** A pause that has ended no session counts only in a paste. */
+export function clientPause({ evidence, open, note }: RuleInput): RuleMatch<'longest'> | null {
+  const causes = evidence.explain(open.filter((each) => evidence.isOfClient(each)))
+  const longest = largest(causes)
+  if (longest === undefined) return null
+  const facts = { longest: secondsText(longest.amount) }
+  if (evidence.isExcerpt(longest)) return { causes, facts }
+  note(facts)
+  return null
 }

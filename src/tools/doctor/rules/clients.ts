@@ -132,7 +132,7 @@ export const CLIENT_RULES: readonly Rule[] = [
       { isAddress: CONNECT_STRING },
       'Try the name on the machine of the client: getent hosts NAME. Correct the connect string, or start that server.',
       'From another namespace, use the full name; in Docker, put both containers into one network. If no name resolves there, repair DNS.',
-      { mayBeOld: `If the name resolves, the library is the cause. ${NEWER_LIBRARY}` },
+      { mayBeOld: `If the name resolves, check the release of the library. ${NEWER_LIBRARY}` },
     ],
   }),
   rule({
@@ -221,7 +221,7 @@ export const CLIENT_RULES: readonly Rule[] = [
       else: 'These lines do not tell why. The candidates: the client does not reach a server; the servers have no quorum or stood still; a request or a reply is too large for jute.maxbuffer.',
     },
     fix: [
-      `${ASK} If no server answers, check the address, the firewall, and that the servers run.`,
+      `${ASK} If no server answers, check the address and the port, the firewall, and that the servers run.`,
       QUORUM,
       {
         'client-unconnected':

@@ -49,9 +49,9 @@ export const LINK_RULES: readonly Rule[] = [
     title: 'Followers do not reach the quorum port of the leader',
     happened: ['The election ends, but the followers do not connect to the new leader, and the next election begins.'],
     cause:
-      'Elections use the second port of a server line, and followers the first one, often 2888. That port is blocked, or the leader listens on another address, or it is still loading its data.',
+      'Elections use the second port of a server line, and followers the first one, often 2888. That port is blocked, the network fails, or the leader listens on another address, or it is still loading its data.',
     fix: [
-      'Open the quorum port between all servers, in the firewall and in the Service or the published ports.',
+      'Check that the followers reach the machine of the leader. Open the quorum port between all servers, in the firewall and in the Service or the published ports.',
       "If a server's own name resolves to loopback or to an outside address, correct that, or set quorumListenOnAllIPs=true.",
       'If the leader needs long to load its snapshot, raise initLimit above that time.',
     ],

@@ -1,6 +1,11 @@
 /** Sessions expire or get a shorter timeout. */
-import { cappedTimeout, sessionExpiry } from '../matchers/sessions.ts'
+import { cappedTimeout, clientPause, sessionExpiry } from '../matchers/sessions.ts'
 import { rule, SESSION_EFFECTS, type Rule } from '../rule.ts'
+
+const PAUSED =
+  'The process of the client stood still, mostly in a garbage collection, in swap or at a CPU limit, and sent no pings.'
+const REMOVE_PAUSES =
+  'Remove the pauses of the client: check its CPU limit, swap on its machine, and for Java its GC log and its heap.'
 
 export const SESSION_RULES: readonly Rule[] = [
   rule({
@@ -48,16 +53,20 @@ export const SESSION_RULES: readonly Rule[] = [
       'The client at {clients} came back too late.',
     ],
     cause: {
-      isOfClient:
-        'The process of the client stood still, mostly in a garbage collection, in swap or at a CPU limit, and sent no pings.',
+      isOfClient: PAUSED,
       isMass:
         'So many clients rarely stop together. A server stood still, the network failed, or the machine of these clients stopped.',
+      hasLeft:
+        'A client closed its connection and did not come back, so it may have ended without closing its session. Otherwise it was paused, its server stood still, or the network failed.',
       else: 'The client was paused or died, its server stood still, or the network between them failed.',
     },
     fix: [
       {
-        isOfClient:
-          'Remove the pauses of the client: check its CPU limit, swap on its machine, and for Java its GC log and its heap.',
+        hasLeft:
+          'Check whether a short-lived program, such as a monitor, ends at these times. Then let it close its session; nothing else is needed.',
+      },
+      {
+        isOfClient: REMOVE_PAUSES,
         hasClientAndServer:
           'Find out which side stood still: the logs show no pause, so watch the CPU use and the pauses of the client.',
         else: 'Find out which side stood still: run zktune doctor with the logs of the servers and of the client together.',
@@ -78,5 +87,17 @@ export const SESSION_RULES: readonly Rule[] = [
       },
     ],
     note: '{sessions} expired, and no client came back for one. That is normal when clients end without closing their session.',
+  }),
+  rule({
+    kind: 'pause',
+    signals: ['pause', 'gc-pause', 'outside-pause'],
+    match: clientPause,
+    impact: 'risk',
+    certainty: 'likely',
+    title: 'The client was paused',
+    happened: ['The longest pause took {longest}. A pause as long as the session timeout ends the session.'],
+    cause: PAUSED,
+    fix: [REMOVE_PAUSES],
+    note: 'A client was paused for up to {longest}.',
   }),
 ]

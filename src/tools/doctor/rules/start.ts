@@ -180,16 +180,17 @@ export const UNEXPLAINED_EXIT = rule({
   happened: [{ isCounted: 'The process runs on.', else: 'The server gave up.' }],
   cause: {
     isCounted: 'Only its log has the error, below "Severe unrecoverable error".',
-    isOfData: 'A snapshot or a transaction log is damaged or missing.',
+    isOfData: 'A snapshot or a transaction log is damaged or missing, or the server may not read or write its files.',
     else: 'zktune does not know this error. The evidence ends with its root cause, if the log has one.',
   },
   fix: [
     {
       isCounted: 'Find that entry in the log of the server.',
-      isOfData: FSCK,
+      isOfData:
+        'Check that the disk has room, and that the user of the server owns all files in version-2. A start as root leaves files of root.',
       else: 'Read the exception below the line, and check the configuration with zktune lint.',
     },
-    ...REPLACE_DATA.map((step) => ({ isOfData: step })),
+    ...[FSCK, ...REPLACE_DATA].map((step) => ({ isOfData: step })),
   ],
   collect: [
     { hasConfiguration: null, else: 'the zoo.cfg of that server' },
