@@ -34,6 +34,7 @@ export type Procedure = (change: SettingChange) => RolloutPlan
 export const ROLLING: RolloutPlan = { kind: 'rolling' }
 export const NETTY_LINE = setting('serverCnxnFactory', 'org.apache.zookeeper.server.NettyServerCnxnFactory')
 export const NEXT_SERVER = 'Wait until the server serves again. Repeat with the next server, the leader last.'
+export const STOP_ALL = 'Check that all servers show the same Zxid in srvr, then stop all of them.'
 const NO_FIPS = say`From Apache 3.9 on, logins with passwords also need ${setting('fips-mode', false)}.`
 const LAST_ZXID = 'serializeLastProcessedZxid.enabled'
 const NEW_SNAPSHOT =
@@ -127,24 +128,55 @@ export function purge({ edit, other }: Pick<SettingChange, 'edit' | 'other'>, co
   )
 }
 
+export const MEMBERS_HARM =
+  'New servers without data can outvote the old ones, and all znodes are then lost. Servers with different lists can elect two leaders, or none.'
+export const BACK_UP = 'Back up version-2 of dataDir and dataLogDir.'
+export const WITH_RECONFIG = say`With ${setting('reconfigEnabled', true)}, keep this order, but use the reconfig command instead of the edits and restarts.`
+
+/** For a change whose two lists are not known. */
 export function changeMembers(edit: Instruction): RolloutPlan {
   return inSteps(
-    'Servers with different server lists can elect two leaders, or none.',
-    say`Change one voter per round. With ${setting('reconfigEnabled', true)}, use the reconfig command instead of the next steps.`,
-    say`${edit}. Give all servers the same list.`,
-    'Start a new server first, with its myid and an empty data folder. Stop a removed server first. If a voter becomes an observer, stop it first and start it last.',
-    'Restart the other servers one at a time, the leader last. Wait until each one serves.',
+    MEMBERS_HARM,
+    `${BACK_UP} For a change from or to a single server, follow the steps of zktune diff OLD NEW instead.`,
+    say`Change one voter per round, and add all new servers before you remove one. ${WITH_RECONFIG}`,
+    say`${edit}. Give all servers the same list. Keep the data of every existing server, also if it moves.`,
+    'Start a new server first, with its myid and an empty data folder. Wait until the server follows.',
     'Update the connection strings of the clients.',
+    'If the leader loses its vote, stop it until another server leads, and start it with its old list.',
+    'Restart the followers one at a time, but leave a server that loses its vote running. Wait until each one serves.',
+    'Stop a server that loses its vote. Restart the leader. If the stopped server becomes an observer, start it.',
   )
 }
 
-export function stopAll(why: string, edit: Instruction): RolloutPlan {
+/** The first quorum must need the vote of the server with the data, which then wins the election. */
+export function growFromOne(edit: Instruction, voters: number): RolloutPlan {
   return inSteps(
-    why,
-    'Plan an outage. Check that all servers show the same Zxid in srvr, then stop all of them.',
-    say`${edit}. Do this on all servers.`,
-    'Start all servers.',
+    'New servers without data can elect a leader among themselves. The existing server then takes their empty tree.',
+    `Plan an outage. Stop the existing server, and keep its data folders. ${BACK_UP}`,
+    say`${edit}. Give all servers this list, ${setting('initLimit')}, ${setting('syncLimit')} and their myid.`,
+    'If the existing server is not a voter in the list, copy its version-2 folders to a voter, which takes its place.',
+    say`Start the server with the data, and only ${Math.floor(voters / 2)} of the empty voters. With ${setting('db.autocreate', false)}, such a voter needs a file named initialize beside the version-2 of its logs.`,
+    'Wait until each started server shows your znodes in the Node count of srvr.',
+    'Start the remaining servers. Update the connection strings of the clients.',
   )
+}
+
+export function shrinkToOne(edit: Instruction): RolloutPlan {
+  return inSteps(
+    'A single server accepts writes on its own, so it must have all data and must not run beside the others.',
+    `Plan an outage, and stop the clients that write. ${STOP_ALL} ${BACK_UP}`,
+    say`${edit}. Keep the data folders of the remaining server, or copy them if it is a new machine.`,
+    'Start only the remaining server. Update the connection strings of the clients.',
+  )
+}
+
+export function changeVoterCount(edit: Instruction, from: number, to: number): RolloutPlan {
+  if (from === 1) return growFromOne(edit, to)
+  return to === 1 ? shrinkToOne(edit) : changeMembers(edit)
+}
+
+export function stopAll(why: string, edit: Instruction): RolloutPlan {
+  return inSteps(why, `Plan an outage. ${STOP_ALL}`, say`${edit}. Do this on all servers.`, 'Start all servers.')
 }
 
 export function quorumTlsOn(hasStores: boolean): RolloutPlan {

@@ -61,7 +61,10 @@ export function rolloutOf(
   to: string | null,
   other?: SettingChange['other'],
 ): Rollout {
-  const plan = rolloutPlanOf(key, from, to, other)
+  return wordedRollout(rolloutPlanOf(key, from, to, other))
+}
+
+export function wordedRollout(plan: RolloutPlan): Rollout {
   return plan.kind === 'rolling' ? plan : { ...plan, steps: plan.steps.map(instructionText) }
 }
 

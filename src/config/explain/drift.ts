@@ -1,7 +1,7 @@
 /** Where running servers differ from the user's files, and from each other. */
 import { findKnob } from '../catalogue/catalogue.ts'
 import { keyOfProperty, propertyOf } from '../catalogue/jvm-property.ts'
-import { rolloutOf, type Rollout } from '../catalogue/rollout.ts'
+import { rolloutOf, type Rollout, wordedRollout } from '../catalogue/rollout.ts'
 import type { ServerView } from '../deployment/server-view.ts'
 import { isMemberKey } from '../zoocfg/members.ts'
 import { shownValue } from '../zoocfg/secrets.ts'
@@ -9,6 +9,7 @@ import { readServerLine, type ServerLine } from '../zoocfg/server-line.ts'
 import { effectiveJvm } from './effective-jvm.ts'
 import { effectiveValue, effectiveValues, type EffectiveValue, type ValueOrigin } from './effective.ts'
 import { confSettings, isDerived, type ReportedSettings } from './running-settings.ts'
+import { hasWholeList, memberSteps } from './member-steps.ts'
 
 export interface RunningServer extends ReportedSettings {
   /** Such as `3.9.3`; null: not reported. */
@@ -104,15 +105,33 @@ function fileDrift(key: string, pairs: readonly Pair[]): Drift | null {
   // Without an id, the file can be that of the server which agrees.
   if (first === undefined || (OWN_KEYS.includes(key) && first.view.id === null && differing.length < pairs.length))
     return null
-  const { view, stated, value } = first
-  const to = isWritten(stated.origin) ? stated.value : null
+  const { view, stated } = first
   return {
     key,
     unit: unitOf(key),
     file: { name: view.files.file, value: stated.value, origin: stated.origin },
     running: byValue(key, differing),
-    ...(key === RELEASE ? {} : { rollout: rolloutOf(key, value, to, (other) => view.written(other)) }),
+    ...(key === RELEASE ? {} : { rollout: rolloutToFile(key, first) }),
   }
+}
+
+function rolloutToFile(key: string, { server, value, view, stated }: Pair): Rollout {
+  if (!key.startsWith('server.') || !hasWholeList(view))
+    return rolloutOf(key, value, isWritten(stated.origin) ? stated.value : null, (other) => view.written(other))
+  // A server spells an unchanged line in its own way.
+  const servers = reportedLines(server).map(
+    (line) =>
+      view.members.servers.find((own) => own.id === line.id && isSame(key, memberText(own), memberText(line))) ?? line,
+  )
+  return wordedRollout(memberSteps({ ...view.members, servers }, view.members))
+}
+
+function reportedLines({ members }: RunningServer): readonly ServerLine[] {
+  return members.flatMap((line) => {
+    const [, id, value = ''] = /^server\.(\d+)=(.*)$/.exec(line) ?? []
+    const read = id === undefined ? null : readServerLine(Number(id), value)
+    return read === null || 'what' in read ? [] : [read]
+  })
 }
 
 function serverDrift(key: string, known: readonly RunningValue[]): Drift | null {
@@ -134,7 +153,7 @@ function byValue(key: string, all: readonly RunningValue[]): Drift['running'] {
 
 /** Secrets are left out, because some releases hide them in their answers. */
 function reportedValues(server: RunningServer): ReadonlyMap<string, string | null> {
-  const { members, properties, release, heapBytes } = server
+  const { properties, release, heapBytes } = server
   const values = new Map<string, string | null>()
   for (const [property, value] of properties ?? []) {
     const key = keyOfProperty(property)
@@ -142,11 +161,7 @@ function reportedValues(server: RunningServer): ReadonlyMap<string, string | nul
   }
   for (const [key, value] of confSettings(server))
     if (findKnob(key) !== null && key !== 'peerType') values.set(key, value)
-  for (const line of members) {
-    const [, id, value = ''] = /^server\.(\d+)=(.*)$/.exec(line) ?? []
-    const read = id === undefined ? null : readServerLine(Number(id), value)
-    if (read !== null && !('what' in read)) values.set(`server.${id}`, memberText(read))
-  }
+  for (const line of reportedLines(server)) values.set(`server.${line.id}`, memberText(line))
   if (release !== null) values.set(RELEASE, release)
   if (heapBytes !== null) values.set(HEAP, String(Math.round(heapBytes / 2 ** 20)))
   return values

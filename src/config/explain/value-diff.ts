@@ -3,9 +3,10 @@ import { consequencesOf, effectiveValue, effectiveValues } from './effective.ts'
 import type { EffectiveValue, ValueOrigin } from './effective.ts'
 import { effectiveJvm } from './effective-jvm.ts'
 import { explainJvmOption } from './explain-jvm.ts'
-import { rolloutOf } from '../catalogue/rollout.ts'
+import { rolloutOf, wordedRollout } from '../catalogue/rollout.ts'
 import type { Rollout } from '../catalogue/rollout.ts'
 import type { ServerView } from '../deployment/server-view.ts'
+import { memberSteps, hasWholeList } from './member-steps.ts'
 
 export interface DifferingValue {
   readonly value: string | null
@@ -78,6 +79,8 @@ function differsUnseen({ key, knob, value }: EffectiveValue, one: ServerView, ot
 
 function rolloutBetween(pair: Pair, before: ServerView, after: ServerView): Rollout {
   const [{ key, knob }] = pair
+  if (knob.type === 'server-line' && hasWholeList(before) && hasWholeList(after))
+    return wordedRollout(memberSteps(before.members, after.members))
   const [from = null, to = null] = pair.map(({ value, origin }, index) => {
     if (value === null || origin.kind === 'default' || origin.kind === 'derived') return null
     // The steps never name the value of a secret setting.

@@ -3,7 +3,7 @@ import { counted } from '../../base/text/numbers.ts'
 import { driftValueText } from '../../config/explain/drift-text.ts'
 import type { Drift, DriftReport } from '../../config/explain/drift.ts'
 import { group, paragraph, table, type Document } from '../document/document.ts'
-import { rolloutDocument } from './rollout-document.ts'
+import { rolloutsDocument } from './rollout-document.ts'
 
 /** @param file null: only servers are compared @param hasProperties whether an AdminServer has answered */
 export function driftDocument(report: DriftReport, file: string | null, hasProperties: boolean): Document {
@@ -19,7 +19,7 @@ export function driftDocument(report: DriftReport, file: string | null, hasPrope
   const more = hasProperties ? '' : ' The AdminServer reports more; --admin-port names its port.'
   return [
     rows.length === 0 ? null : table(['setting', ...(file === null ? [] : [file]), 'running', 'servers'], rows),
-    drifts.map(({ key, rollout }) => group(rolloutDocument(rollout, `${key} needs steps`))),
+    rolloutsDocument(drifts),
     group(
       paragraph(driftCountText(report)),
       drifts.some((drift) => drift.file !== null)

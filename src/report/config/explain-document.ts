@@ -17,7 +17,7 @@ import {
   type Fact,
   type Table,
 } from '../document/document.ts'
-import { rolloutDocument } from './rollout-document.ts'
+import { rolloutDocument, rolloutsDocument } from './rollout-document.ts'
 import { strong } from '../document/text.ts'
 
 const LABEL_WIDTH = 9
@@ -147,7 +147,7 @@ export function diffDocument(
         true,
       ),
     ),
-    differences.map(({ key, rollout }) => group(rolloutDocument(rollout, `${key} needs steps`))),
+    rolloutsDocument(differences),
     part('not compared', unknown.filter(isSet), false),
     group(
       ...unknownSentences(others).map((sentence) => paragraph(sentence)),

@@ -1,6 +1,6 @@
 import type { Rollout } from '../../config/catalogue/rollout.ts'
 import { undoText } from '../../config/catalogue/undo.ts'
-import { indented, paragraph, steps, type Document } from '../document/document.ts'
+import { group, indented, paragraph, steps, type Document } from '../document/document.ts'
 import type { UndoLimit } from '../../config/catalogue/rollout-steps.ts'
 
 /**
@@ -14,6 +14,16 @@ export function rolloutDocument(rollout: Rollout | undefined, lead = 'Needs step
     rollout.kind === 'steps' ? [paragraph(`${lead}: ${rollout.why}`), numbered(rollout.steps)] : null,
     rollout.undo === undefined ? null : paragraph(wayBackText(rollout.undo)),
   ]
+}
+
+/** Settings with the same steps, such as the lines of a server list, get them once. */
+export function rolloutsDocument(changes: readonly { readonly key: string; readonly rollout?: Rollout }[]): Document {
+  const texts = changes.map(({ rollout }) => JSON.stringify(rollout ?? null))
+  return changes.map(({ rollout }, index) => {
+    if (texts.indexOf(texts[index] ?? '') < index) return null
+    const keys = changes.filter((_, other) => texts[other] === texts[index]).map(({ key }) => key)
+    return group(rolloutDocument(rollout, `${keys.join(', ')} ${keys.length === 1 ? 'needs' : 'need'} steps`))
+  })
 }
 
 function wayBackText(undo: UndoLimit): string {

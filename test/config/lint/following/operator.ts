@@ -15,7 +15,7 @@ export type Action = (production: Production, ...words: readonly string[]) => Pr
 
 /** Checks and work outside the servers. They hold for these servers, which have no monitoring and no other client. */
 const REMARK =
-  /^(Check|Read|Find|Count|Choose|Compare|Copy|Give|Keep|Put a key store|Change the health|Change one voter|Update|If both exist|If you use TLS|A store with|A new CA|That takes|Only for a new|For snappy|For a test|With reconfig|Wait until (the|each)|Only then|If other servers run|If the server ran|If the path of|If the line names|Decide|Move the listener|Server lines must|It may list|For jute|Raise it on|Open the port between|If a folder is on tmpfs|If the port or the name|Lower the limit|Back up|Plan an outage|Do this on all|Do the same|Use a new password|To keep them|Releases before)/
+  /^(Check|Read|Find|Count|Choose|Compare|Copy|Give|Keep|Put a key store|Change the health|Change one voter|Update|If both exist|If you use TLS|A store with|A new CA|That takes|Only for a new|For snappy|For a change from or to a single|For a test|With reconfig|Wait until (the|each)|Only then|If other servers run|If the server ran|If the path of|If the line names|Decide|Move the listener|Server lines must|It may list|For jute|Raise it on|Open the port between|If a folder is on tmpfs|If the port or the name|Lower the limit|Back up|Plan an outage|Do this on all|Do the same|Use a new password|To keep them|Releases before)/
 
 /** The zoo.cfg after the fix itself. @throws when the fix names no change */
 export function edited(text: string, finding: LintFinding, choice?: Choice): string {
@@ -67,27 +67,35 @@ const ACTIONS: readonly (readonly [RegExp, Action])[] = [
   [/^Start all servers\./, (production) => production.start(...production.ids)],
   [
     /^Start a new server first/,
-    (production) => {
+    async (production) => {
       for (const id of production.listedIds().filter((each) => !production.ids.includes(each))) {
         production.install(id)
-        production.launch(id)
+        await production.start(id)
       }
     },
   ],
   [
-    /^Stop a removed server first/,
+    /^If the leader loses its vote/,
     async (production) => {
-      for (const id of production.ids.filter((each) => !production.listedIds().includes(each)))
-        await production.stop(id)
-      production.ids = production.listedIds()
+      for (const id of withoutVote(production)) await production.handOver(id)
     },
   ],
   [
-    /^If a voter becomes an observer, stop it first/,
+    /^Restart the followers one at a time/,
     async (production) => {
-      for (const id of production.ids.filter((each) => isObserver(production, each))) await production.stop(id)
+      const left = [await production.leader(), ...withoutVote(production)]
+      await production.restartEach(production.ids.filter((id) => !left.includes(id)))
     },
   ],
+  [
+    /^Stop a server that loses its vote/,
+    async (production) => {
+      for (const id of withoutVote(production)) await production.stop(id)
+      production.ids = production.listedIds()
+    },
+  ],
+  [/^Restart the leader/, async (production) => production.restartEach([await production.leader()])],
+  [/^If the stopped server becomes an observer/, (production) => production.start(...withoutVote(production))],
   [/^Restart the other servers/, (production) => production.restartEach()],
   [/^Wait until every server has (?:a|written)/, (production) => production.writeUntilNewSnapshots()],
   [
@@ -155,6 +163,10 @@ const ACTIONS: readonly (readonly [RegExp, Action])[] = [
 
 export function withSecondAddresses(text: string): string {
   return text.replaceAll(/node(\d+:\d+:\d+)$/gm, 'node$1|alt$1')
+}
+
+function withoutVote(production: Production): readonly number[] {
+  return production.ids.filter((id) => !production.listedIds().includes(id) || isObserver(production, id))
 }
 
 function isObserver({ text }: Production, id: number): boolean {

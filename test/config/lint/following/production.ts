@@ -19,9 +19,10 @@ import { connect } from '../../../../src/index.ts'
 import type { ConnectOptions, ZooKeeperClient } from '../../../../src/index.ts'
 import { freePorts } from '../../../releases/free-ports.ts'
 import type { LiveApache } from '../../../releases/live-apache.ts'
+import { askServer } from '../../../../src/harness/ensemble/four-letter-word.ts'
 
 const PORTS = ['2181', '2182', '2281', '2888', '3888', '8080', '8081']
-const HOSTS_MAX = 5
+const HOSTS_MAX = 6
 const ZNODE_COUNT = 30
 const PATIENCE_MS = 90_000
 const DEAD_CONNECTION_MS = 4_000
@@ -205,6 +206,30 @@ export class Production implements AsyncDisposable {
       await this.start(id)
       await this.#write()
     }
+  }
+
+  /** Waits for a server that leads. */
+  async leader(): Promise<number> {
+    let found: number | undefined
+    await this.#until('a server leads', async () => {
+      for (const id of this.#running.keys()) {
+        const answer = await askServer({ host: '127.0.0.1', port: Number(this.port(id, '2181')) }, 'srvr', 5_000, null)
+        if (answer.includes('Mode: leader')) found = id
+      }
+      return found !== undefined
+    })
+    return found ?? 0
+  }
+
+  /** Lets another server lead, if this one does. It keeps its zoo.cfg. */
+  async handOver(id: number): Promise<void> {
+    if ((await this.leader()) !== id) return
+    const next = this.text
+    this.text = this.textOf(id)
+    await this.stop(id)
+    await this.leader()
+    await this.start(id)
+    this.text = next
   }
 
   /** Replaces the client by a new one. */
