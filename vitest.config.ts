@@ -6,6 +6,7 @@ export default defineConfig({
   test: {
     include: ['test/**/*.test.ts'],
     exclude: ['test/integration/**', 'test/long/**', 'node_modules/**'],
+    globalSetup: 'test/support/own-home.ts',
     setupFiles: 'test/support/property-seed.ts',
     // In CI, the tests share two cores with other checks.
     testTimeout: 90_000,

@@ -7,7 +7,7 @@ export default defineConfig({
   plugins: [whatIsBuilt(), tally()],
   test: {
     include: ['test/integration/**/*.test.ts'],
-    globalSetup: 'test/support/build.ts',
+    globalSetup: ['test/support/own-home.ts', 'test/support/build.ts'],
     setupFiles: 'test/support/property-seed.ts',
     testTimeout: 180_000,
     hookTimeout: 120_000,

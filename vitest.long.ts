@@ -7,7 +7,7 @@ export default defineConfig({
   plugins: [whatIsBuilt(), tally()],
   test: {
     include: ['test/long/**/*.test.ts'],
-    globalSetup: 'test/support/build.ts',
+    globalSetup: ['test/support/own-home.ts', 'test/support/build.ts'],
     setupFiles: 'test/support/property-seed.ts',
     testTimeout: 600_000,
     hookTimeout: 120_000,

@@ -1,6 +1,5 @@
 /** Apache ZooKeeper releases that tests run, made from their published jars: the last patch of each release line, oldest first. */
 import { execFileSync } from 'node:child_process'
-import { homedir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { TESTED_RELEASES } from '../../src/config/catalogue/tested-releases.ts'
@@ -12,12 +11,16 @@ export const NEWEST_RELEASE = RELEASES.at(-1) ?? ''
 export const RELEASE_3_9 = RELEASES.find((version) => version.startsWith('3.9.')) ?? ''
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url))
-/** Apart from the developer's own releases, which other tests would then select. `.ci/software` uses it too. */
-const CACHE = join(process.env['XDG_CACHE_HOME'] ?? join(homedir(), '.cache'), 'zktune-ci')
 
 /** @returns the home folder of a release, for `--zookeeper-home`. The first call downloads its jars. */
 export function homeOf(version: string): string {
-  const env = { ...process.env, XDG_CACHE_HOME: CACHE }
+  const cache = outputOf('test/releases/cache', [])
+  // Java does not take its home from HOME.
+  const env = {
+    ...process.env,
+    XDG_CACHE_HOME: cache,
+    MAVEN_OPTS: `${process.env['MAVEN_OPTS'] ?? ''} -Duser.home=${cache}`,
+  }
   const words = [join(ROOT, 'zktune.mjs'), 'install', version, '--maven']
   return execFileSync(process.execPath, words, { env, encoding: 'utf8', stdio: 'pipe' }).trim()
 }

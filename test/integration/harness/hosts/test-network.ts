@@ -107,13 +107,15 @@ export class TestNetwork implements AsyncDisposable {
       'PidFile none',
       'StrictModes no',
       'UsePAM no',
+      'PermitUserRC no',
+      `SetEnv HOME=${keys}`,
     ]
     writeFileSync(config, `${lines.join('\n')}\n`)
     mkdirSync('/run/sshd', { recursive: true })
     this.#start('ip', ['netns', 'exec', host.namespace, SSHD, '-D', '-e', '-f', config])
     const dial = ['netns', 'exec', this.#bridge, 'bash', '-c', `exec 3<>/dev/tcp/${host.address}/22`]
     await until(() => spawnSync('ip', dial).status === 0)
-    const options = `-i ${client} -o UserKnownHostsFile=${keys}/known -o BatchMode=yes`
+    const options = `-F none -i ${client} -o UserKnownHostsFile=${keys}/known -o BatchMode=yes`
     return `ip netns exec ${this.#bridge} ssh ${options} root@${host.address} ${agentCommand(host.folder)}`
   }
 
@@ -144,7 +146,7 @@ export class TestNetwork implements AsyncDisposable {
 
   #delay(delayMs: number): void {
     // Without real-time priority, frames would also wait for a CPU core.
-    const python = ['chrt', '--fifo', '10', 'python3', DELAY, String(delayMs)]
+    const python = ['chrt', '--fifo', '10', '/usr/bin/python3', DELAY, String(delayMs)]
     const relay = this.#start('ip', ['netns', 'exec', this.#bridge, ...python])
     relay.unref()
     const isUp = (): boolean => spawnSync('ip', ['-n', this.#bridge, 'link', 'show', 'tap-near']).status === 0

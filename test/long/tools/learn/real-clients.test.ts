@@ -19,7 +19,7 @@ const folder = mkdtempSync(join(tmpdir(), 'record-clients-'))
 beforeAll(async () => {
   requirePackages()
   await run('gcc', ['-DTHREADED', '-o', join(folder, 'c'), source('work.c'), '-lzookeeper_mt'])
-  await run('go', ['build', '-buildvcs=false', '-o', join(folder, 'go')], { cwd: source('go') })
+  await run('go', ['build', '-buildvcs=false', '-modcacherw', '-o', join(folder, 'go')], { cwd: source('go') })
 })
 afterAll(() => rmSync(folder, { recursive: true }))
 

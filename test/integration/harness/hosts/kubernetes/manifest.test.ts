@@ -57,7 +57,10 @@ describe('the schemas of the Kubernetes API', () => {
     writeFileSync(file, text.replaceAll(/(?<=: )[\w+/=]{1000,}$/gm, 'QQ=='))
     const schemas = execFileSync(INSTALL_SCHEMAS, { encoding: 'utf8' }).trim()
     const words = ['-m', 'kubernetes_validate', '--strict', '-k', release, file]
-    return spawnSync('/usr/bin/python3', words, { env: { PYTHONPATH: schemas }, encoding: 'utf8' })
+    return spawnSync('/usr/bin/python3', words, {
+      env: { PYTHONPATH: schemas, PYTHONNOUSERSITE: '1' },
+      encoding: 'utf8',
+    })
   }
 
   test.each(['1.25', '1.37'])('of release %s accept the manifest', (release) => {
