@@ -18,13 +18,13 @@ import { hintOf, numberMeant } from '../zoocfg/hint.ts'
 import type { Check, Checks } from './check.ts'
 import type { Site } from '../deployment/site.ts'
 import type { Line, ServerView } from '../deployment/server-view.ts'
+import { findDigestAlgorithm } from '../catalogue/digest-algorithms.ts'
 
 const INTEGERS: readonly Knob['type'][] = ['int', 'duration-ms', 'bytes']
 const YES_NO = ['forceSync', 'skipACL', 'leaderServes']
 /** From this release on, the AdminServer is off unless admin.enableServer is true. */
 const ADMIN_SERVER_OFF: Release = { major: 3, minor: 10 }
 const CODECS = ['', 'gz', 'snappy']
-const DIGESTS = /^(MD5|SHA-?1|SHA-?224|SHA-?256|SHA-?384|SHA-?512(\/(224|256))?|SHA3-(224|256|384|512))$/i
 /** Before 3.10 Apache refuses a unit here. */
 const PURGE_SUFFIX = /^\d+\s*(ms|s|m|h|d)$/
 
@@ -116,7 +116,7 @@ export const VALUE_CHECKS: Checks = {
   }),
   'digest-algorithm-unknown': onKey('DigestAuthenticationProvider.digestAlg', (server) => {
     const value = server.written('DigestAuthenticationProvider.digestAlg')
-    return value === null || DIGESTS.test(value)
+    return value === null || findDigestAlgorithm(value) !== null
       ? null
       : `DigestAuthenticationProvider.digestAlg is "${value}", an unknown algorithm`
   }),

@@ -1,6 +1,7 @@
 import type { Setting } from '../findings.ts'
 import type { SettingReader } from '../setting-reader.ts'
 import { readSaslSettings, SASL_PROVIDER, type SaslSettings } from './sasl-settings.ts'
+import { DIGEST_ALGORITHMS, findDigestAlgorithm } from '../../catalogue/digest-algorithms.ts'
 
 /** Authentication and access control of clients. */
 export interface SecuritySettings {
@@ -22,24 +23,6 @@ export interface DigestSettings {
   readonly superDigest: string | null
 }
 
-/** Names in Java's MessageDigest (upper case) and in node:crypto. Java's MD2 is not available. */
-const ALGORITHMS: ReadonlyMap<string, string> = new Map([
-  ['MD5', 'md5'],
-  ['SHA', 'sha1'],
-  ['SHA1', 'sha1'],
-  ['SHA-1', 'sha1'],
-  ['SHA-224', 'sha224'],
-  ['SHA-256', 'sha256'],
-  ['SHA-384', 'sha384'],
-  ['SHA-512', 'sha512'],
-  ['SHA-512/224', 'sha512-224'],
-  ['SHA-512/256', 'sha512-256'],
-  ['SHA3-224', 'sha3-224'],
-  ['SHA3-256', 'sha3-256'],
-  ['SHA3-384', 'sha3-384'],
-  ['SHA3-512', 'sha3-512'],
-])
-
 const PREFIX = 'DigestAuthenticationProvider'
 
 export function readSecuritySettings(from: SettingReader): SecuritySettings {
@@ -58,12 +41,12 @@ export function readSecuritySettings(from: SettingReader): SecuritySettings {
 function readDigest(from: SettingReader): DigestSettings | null {
   if (!from.lenientSwitch(`${PREFIX}.enabled`)) return null
   const named = from.get(`${PREFIX}.digestAlg`)
-  const algorithm = named === null ? 'sha1' : ALGORITHMS.get(named.value.toUpperCase())
-  if (named !== null && algorithm === undefined) {
+  const algorithm = named === null ? 'sha1' : findDigestAlgorithm(named.value)?.inNode
+  if (named !== null && typeof algorithm !== 'string') {
     from.problem(
       named,
-      `${PREFIX}.digestAlg is "${named.value}", an unknown algorithm`,
-      `Write one of ${[...ALGORITHMS.keys()].join(', ')}, the same on every server.`,
+      `${PREFIX}.digestAlg is "${named.value}", ${algorithm === null ? 'which only Apache has' : 'an unknown algorithm'}`,
+      `Write one of ${DIGEST_ALGORITHMS.flatMap(({ name, inNode }) => (inNode === null ? [] : name)).join(', ')}, the same on every server.`,
     )
   }
   return { algorithm: algorithm ?? 'sha1', superDigest: from.get(`${PREFIX}.superDigest`)?.value ?? null }
