@@ -74,6 +74,7 @@ export async function up(flags: UpFlags, shell: Shell): Promise<ExitCode> {
   const watch = new ServerWatch((text) => progress.note(text))
   const ensemble = await start(plan, port, shell, {
     signal,
+    isOpen: true,
     keep: flags.keep === true,
     folder: flags.data === undefined ? null : resolve(flags.data),
     onServerExit: (id, code, killedBy) => watch.onExit(id, killedBy ?? `exit code ${code}`),

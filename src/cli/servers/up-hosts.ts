@@ -31,6 +31,7 @@ export async function upOnHosts(given: Plan, flags: UpFlags, shell: Shell): Prom
   for (const remark of plan.remarks) progress.note(errorText(remark))
   progress.show({ phase: `starting ${ensembleSizeText(plan)}`, totalMs: null, opsPerSecond: null })
   await using ensemble = await hosts.open(plan, {
+    isOpen: true,
     signal,
     keep: flags.keep === true,
     onServerExit: (id, code, killedBy) =>

@@ -9,7 +9,7 @@ import { plannedChange, wholeDeployment, type ChangeSide } from '../../tools/ver
 import { accountOf, rehearse, REHEARSAL_SESSIONS } from '../../tools/verify/rehearsal/rehearse.ts'
 import { versionToInstall } from '../../library/plan/chosen-release.ts'
 import { hasApache } from '../../library/plan/installed-apache.ts'
-import { noteState } from '../../library/plan/plan-state.ts'
+import { noteState, noteOpenCopy } from '../../library/plan/plan-state.ts'
 import { ignoredInRehearsal } from '../../library/call/ignore-flag.ts'
 import type { Shell } from '../shell/shell.ts'
 import type { VerifyFlags } from '../../library/call/options.ts'
@@ -57,6 +57,7 @@ export async function runRehearsal(
   await noteSlowerMachine(before.plan, { progress, signal })
   const keep = flags.keep === true
   noteState(before.plan, keep, shell)
+  noteOpenCopy(after.plan, shell)
   return await rehearse(before, after, {
     signal,
     ignored,

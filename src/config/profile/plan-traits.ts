@@ -15,3 +15,8 @@ export function hasServerLines({ replaced }: Plan): boolean {
 export function hasUserData({ state }: Pick<Plan, 'state'>): boolean {
   return state?.tree?.from === 'snapshot'
 }
+
+/** Whether the user's znodes admit only a login of the run. The REST gateway cannot log in. */
+export function hasClosedCopy(plan: Plan): boolean {
+  return hasUserData(plan) && plan.workload.shape.via !== 'gateway'
+}

@@ -31,7 +31,7 @@ export interface LocalRunningServer extends RunningServer {
 /** An ensemble on this machine, with one child process per server. */
 export class LocalEnsemble implements Ensemble {
   readonly chroot = ''
-  readonly digest = null
+  readonly digest: string | null
   readonly sasl: SaslLogin | null
   /** Files with the SASL login of the run, for other clients; null without SASL. */
   readonly saslFiles: EnsembleSasl['files'] | null
@@ -57,6 +57,7 @@ export class LocalEnsemble implements Ensemble {
       /** The logs and events then have no paths. */
       readonly hasUserData: boolean
       readonly tls: EnsembleTls | null
+      readonly digest: string | null
       readonly sasl: EnsembleSasl | null
       readonly control: LocalServerControl
       /** Each is called once: before the first server is stopped, and after the last one has stopped. */
@@ -70,6 +71,7 @@ export class LocalEnsemble implements Ensemble {
     this.bootMs = run.bootMs
     this.folder = run.folder
     this.tls = run.tls
+    this.digest = run.digest
     this.sasl = run.sasl?.login ?? null
     this.saslFiles = run.sasl?.files ?? null
     this.control = run.control

@@ -9,6 +9,8 @@ import type { TreeFiles } from '../state/tree-output.ts'
 import type { TreeRecipe } from '../state/write-tree.ts'
 import { interrupted } from './all-serving.ts'
 import { RunFolders, type ServerPaths } from './run-folders.ts'
+import { hasClosedCopy } from '../../config/profile/plan-traits.ts'
+import { newCopyLogin } from './closed-copy.ts'
 
 /** The snapshot that each server of an ensemble gets a copy of. */
 export interface StartingTree {
@@ -18,6 +20,8 @@ export interface StartingTree {
   readonly name: string
   /** The longest path or value. */
   readonly largestFieldBytes: number
+  /** `user:password` of the only digest login that its znodes admit; null: they admit everyone. Secret. */
+  readonly login: string | null
 }
 
 interface PreparedTree extends StartingTree, Pick<TreeFiles, 'list'> {
@@ -32,17 +36,20 @@ const prepared = new Map<string, Promise<PreparedTree>>()
 const removedAtExit: RunFolders[] = []
 
 /**
+ * @param isOpen the user's znodes admit everyone
  * @returns null for a plan without a tree
  * @throws ZktuneError DamagedFile, DiskFailed, Interrupted
  */
-export async function preparedTree(plan: Plan, signal?: AbortSignal): Promise<PreparedTree | null> {
+export async function preparedTree(plan: Plan, signal?: AbortSignal, isOpen = false): Promise<PreparedTree | null> {
   const tree = plan.state?.tree ?? null
   if (tree === null) return null
   const { recipeOf } = await import('../state/write-tree.ts')
   const recipe = recipeOf(plan, tree)
-  const key = JSON.stringify(recipe)
+  const isClosed = !isOpen && hasClosedCopy(plan)
+  const key = JSON.stringify([recipe, isClosed])
   // With hosts, the folder of the plan is one of theirs.
-  const files = prepared.get(key) ?? prepare(recipe, plan.hosts === undefined ? plan.dataParent : null, signal)
+  const files =
+    prepared.get(key) ?? prepare(recipe, isClosed, plan.hosts === undefined ? plan.dataParent : null, signal)
   prepared.set(key, files)
   try {
     return await files
@@ -52,7 +59,12 @@ export async function preparedTree(plan: Plan, signal?: AbortSignal): Promise<Pr
   }
 }
 
-async function prepare(recipe: TreeRecipe, parent: string | null, signal?: AbortSignal): Promise<PreparedTree> {
+async function prepare(
+  recipe: TreeRecipe,
+  isClosed: boolean,
+  parent: string | null,
+  signal?: AbortSignal,
+): Promise<PreparedTree> {
   const { writeTree } = await import('../state/write-tree.ts')
   const made = await RunFolders.make({
     replicas: 0,
@@ -66,9 +78,10 @@ async function prepare(recipe: TreeRecipe, parent: string | null, signal?: Abort
   const folder = folders.at(-1) ?? made.run
   try {
     mkdirSync(folder)
-    const { snapshot, list, largestFieldBytes } = await writeTree(recipe, folder, signal)
+    const { login = null, acl } = isClosed ? newCopyLogin() : {}
+    const { snapshot, list, largestFieldBytes } = await writeTree({ ...recipe, acl }, folder, signal)
     await syncFile(snapshot)
-    return { file: snapshot, name: basename(snapshot), list, largestFieldBytes, folders }
+    return { file: snapshot, name: basename(snapshot), list, largestFieldBytes, login, folders }
   } catch (error) {
     made.removeNow()
     throw cannotWrite(folder, error)

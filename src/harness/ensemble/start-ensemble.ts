@@ -37,6 +37,7 @@ import { stateStartMs } from '../../config/profile/state-time.ts'
 import { withoutPaths } from '../state/hidden-paths.ts'
 import { copyTree, preparedTree, type StartingTree } from './prepared-tree.ts'
 import { LinkRelays } from './link-relay.ts'
+import { closedSettings } from './closed-copy.ts'
 
 const READY_TIMEOUT_MS = 30_000
 /**
@@ -174,6 +175,8 @@ export type RunOptions = Pick<
   | 'onOtherPorts'
   | 'laterPlans'
 > & {
+  /** The user's znodes admit every client. Default: only `digest` of the ensemble. */
+  readonly isOpen?: boolean
   /**
    * Called when the run could not remove its data from a remote ensemble. The results are still valid. Without this
    * callback the error is thrown.
@@ -216,15 +219,22 @@ export async function startPlannedEnsemble(
 ): Promise<LocalEnsemble> {
   const own = { readyTimeoutMs: readyTimeoutOf(plan), ...options, ...optionsOf(plan) }
   const engine = await engineFor(own)
-  const prepared = part === null ? await preparedTree(plan, options.signal) : null
+  const prepared = part === null ? await preparedTree(plan, options.signal, options.isOpen) : null
   const tree = part?.tree ?? prepared
   const withTree = { ...own, tree, hasUserData: hasUserData(plan), orphanRemoves: prepared?.folders ?? [] }
   try {
-    return await startLocalEnsemble(plan.voters, revealedSettings(plan.settings), withTree, engine, part)
+    return await startLocalEnsemble(plan.voters, settingsOf(plan, withTree), withTree, engine, part)
   } catch (error) {
     if (!(error instanceof ZktuneError) || tree === null) throw error
     throw withTreeCause(error, plan, tree)
   }
+}
+
+function settingsOf(plan: Plan, { tree, laterPlans = [] }: EnsembleOptions): readonly ConfigLine[] {
+  const settings = revealedSettings(plan.settings)
+  if ((tree?.login ?? null) === null) return settings
+  // A rehearsal checks that the AdminServer still answers.
+  return closedSettings(settings, plan.workload.shape.via === 'admin' || laterPlans.length > 0)
 }
 
 function readyTimeoutOf(plan: Plan): number {
@@ -485,7 +495,7 @@ async function startServers(
     const later = laterEngines.get(name) ?? (await engineFor(own))
     laterEngines.set(name, later)
     await later.prepare()
-    const program = programOf(later, revealedSettings(setup.plan.settings), own, network)
+    const program = programOf(later, settingsOf(setup.plan, options), own, network)
     programs.set(server.paths.id, program)
     server.paths = withFolders(server.paths, setup.dataDir, setup.dataLogDir)
     server.clientPort = setup.hasOtherClientPort ? await freePort() : portsOf(ports, server.paths).client
@@ -557,6 +567,7 @@ async function startServers(
     folder: folders.run,
     hasUserData: options.hasUserData ?? false,
     tls,
+    digest: options.tree?.login ?? null,
     sasl: options.sasl === true ? sasl : null,
     onStopping: () => {
       isStopping = true

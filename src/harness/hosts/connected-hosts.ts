@@ -126,7 +126,7 @@ export class ConnectedHosts implements RunHosts, AsyncDisposable {
     const [first] = this.#load
     if (first === undefined) throw new RangeError('a run needs a host for its load')
     const hosts = new Map<Host, ServerHost>()
-    const trees = await this.#sentTrees(plan, options.signal)
+    const trees = await this.#sentTrees(plan, options)
     for (const host of this.#serversOf(plan)) {
       const { agent, address, entry } = host
       const { dataDir = null, logDir = null, ports = null } = entry ?? {}
@@ -299,12 +299,12 @@ export class ConnectedHosts implements RunHosts, AsyncDisposable {
   }
 
   /** Sends the snapshot of the plan's tree to each host with servers, unless it has the file already. */
-  async #sentTrees(plan: Plan, signal: AbortSignal | undefined): Promise<ReadonlyMap<Host, StartingTree>> {
-    const tree = await preparedTree(plan, signal)
+  async #sentTrees(plan: Plan, { signal, isOpen }: RunOptions): Promise<ReadonlyMap<Host, StartingTree>> {
+    const tree = await preparedTree(plan, signal, isOpen)
     if (tree === null) return new Map()
-    const { name, largestFieldBytes } = tree
+    const { name, largestFieldBytes, login } = tree
     const sent = [...new Set(this.#serversOf(plan))].map(async (host) => {
-      return [host, { file: await host.files.copyOf(tree.file), name, largestFieldBytes }] as const
+      return [host, { file: await host.files.copyOf(tree.file), name, largestFieldBytes, login }] as const
     })
     return new Map(await Promise.all(sent))
   }

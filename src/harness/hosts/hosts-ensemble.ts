@@ -68,7 +68,7 @@ let nextPart = 1
 export class HostsEnsemble implements Ensemble {
   readonly kind: 'builtin' | 'apache'
   readonly chroot = ''
-  readonly digest = null
+  readonly digest: string | null
   readonly hosts: string
   readonly folder: string
   readonly bootMs: number
@@ -97,6 +97,7 @@ export class HostsEnsemble implements Ensemble {
       problem: results.flatMap(({ jvms }) => jvms?.problem ?? [])[0] ?? null,
     }
     this.tls = access.tls
+    this.digest = parts[0]?.tree?.login ?? null
     this.sasl = access.sasl?.login ?? null
     this.saslFiles = access.sasl?.files ?? null
     this.#access = access

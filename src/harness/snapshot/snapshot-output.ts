@@ -27,6 +27,8 @@ export interface SnapshotHead {
   /** No znode has a later one. */
   readonly lastZxid: number
   readonly mayHaveEphemerals: boolean
+  /** For the znodes that are not open. Absent: one that admits everyone. */
+  readonly acl?: readonly Acl[] | undefined
 }
 
 /** The records of one format. */
@@ -92,14 +94,14 @@ class ApacheEncoding implements Encoding {
     this.fileName = `snapshot.${lastZxid.toString(16)}`
   }
 
-  begin(out: ByteWriter, { mayHaveEphemerals }: SnapshotHead): void {
+  begin(out: ByteWriter, { mayHaveEphemerals, acl = CHECKED_ACL }: SnapshotHead): void {
     out.uint32(APACHE_MAGIC).int32(ApacheEncoding.#VERSION).safeLong(ApacheEncoding.#NO_DATABASE_ID)
     out.int32(mayHaveEphemerals ? 1 : 0)
     if (mayHaveEphemerals) out.int32(OWNER.high).int32(OWNER.low).int32(OWNER.timeoutMs)
     const { open, checked } = ApacheEncoding.#ACL_NUMBERS
     out.int32(2)
     writeAclVector(out.safeLong(open), OPEN_ACL)
-    writeAclVector(out.safeLong(checked), CHECKED_ACL)
+    writeAclVector(out.safeLong(checked), acl)
   }
 
   znode(out: ByteWriter, { path, value, isOpen, isEphemeral, stat }: StoredZnode): void {
@@ -138,7 +140,7 @@ class BuiltinEncoding implements Encoding {
   #sessionCount = 0
   #znodeCount = 0
 
-  begin(out: ByteWriter, { lastZxid, mayHaveEphemerals }: SnapshotHead): void {
+  begin(out: ByteWriter, { lastZxid, mayHaveEphemerals, acl = CHECKED_ACL }: SnapshotHead): void {
     const header = beginRecord(out, SnapshotTag.header)
     out.uint32(SNAPSHOT_MAGIC).int32(SNAPSHOT_VERSION).safeLong(lastZxid).uint32(BuiltinEncoding.#FIRST_DIGEST)
     endRecord(out, header)
@@ -149,9 +151,9 @@ class BuiltinEncoding implements Encoding {
       endRecord(out, session)
       this.#sessionCount++
     }
-    const acl = beginRecord(out, SnapshotTag.acl)
-    writeAclVector(out, CHECKED_ACL)
-    endRecord(out, acl)
+    const record = beginRecord(out, SnapshotTag.acl)
+    writeAclVector(out, acl)
+    endRecord(out, record)
   }
 
   znode(out: ByteWriter, { path, value, isOpen, isEphemeral, stat }: StoredZnode): void {

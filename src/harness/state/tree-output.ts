@@ -33,6 +33,7 @@ export class TreeOutput implements Disposable {
   znodeCount = 0
   readonly #snapshot: SnapshotOutput
   readonly #signal: AbortSignal | undefined
+  readonly #isClosed: boolean
   #largestFieldBytes = 0
 
   /** @param signal makes `add` throw its reason */
@@ -41,6 +42,7 @@ export class TreeOutput implements Disposable {
     this.list = new ZnodeListOutput(join(folder, 'znodes'))
     this.lastZxid = head.lastZxid
     this.#signal = signal
+    this.#isClosed = head.acl !== undefined
   }
 
   /** Call it first. */
@@ -52,7 +54,9 @@ export class TreeOutput implements Disposable {
 
   add(znode: StoredZnode): void {
     this.#signal?.throwIfAborted()
-    this.#snapshot.add(znode)
+    // The root too: its ACL decides who can download a snapshot from the AdminServer.
+    const isClosed = this.#isClosed && !SYSTEM_PATHS.includes(znode.path)
+    this.#snapshot.add(isClosed ? { ...znode, isOpen: false } : znode)
     this.znodeCount++
     this.#largestFieldBytes = Math.max(this.#largestFieldBytes, znode.path.length, znode.value?.length ?? 0)
   }

@@ -1,6 +1,7 @@
 import { basename } from 'node:path'
 import type { Plan } from '../../config/profile/plan.ts'
 import { GENERATED_ROOT, type PlannedTree } from '../../config/profile/server-state.ts'
+import type { Acl } from '../../protocol/wire/acl.ts'
 import type { SnapshotFormat } from '../snapshot/stored-znode.ts'
 import { addGenerated, type GeneratedShape } from './generated-znodes.ts'
 import { TreeOutput, type TreeFiles } from './tree-output.ts'
@@ -12,6 +13,8 @@ export interface TreeRecipe {
   readonly snapshot: PlannedTree['snapshot'] | null
   /** For the whole tree. With a snapshot, only the znodes beyond its own are generated. */
   readonly shape: Omit<GeneratedShape, 'root'>
+  /** The ACL of every znode. Absent: they admit everyone. */
+  readonly acl?: readonly Acl[] | undefined
 }
 
 const EPOCH_SIZE = 2 ** 32
@@ -47,6 +50,7 @@ export async function writeTree(recipe: TreeRecipe, folder: string, signal?: Abo
   const head = {
     lastZxid: (snapshot === null ? 1 : epochAfter(snapshot)) * EPOCH_SIZE + Math.max(0, added),
     mayHaveEphemerals: snapshot !== null || shape.ephemerals > 0,
+    acl: recipe.acl,
   }
   using output = new TreeOutput(folder, format, head, signal)
   let root = GENERATED_ROOT

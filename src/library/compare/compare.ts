@@ -14,7 +14,7 @@ import { CompareRecord } from './compare-record.ts'
 import type { ConnectedHosts } from '../../harness/hosts/connected-hosts.ts'
 import { errorText } from '../../base/kernel/errors.ts'
 import type { CompareFlags } from '../call/options.ts'
-import { noteState } from '../plan/plan-state.ts'
+import { noteState, noteOpenCopy } from '../plan/plan-state.ts'
 import { openHosts } from '../plan/plan-hosts.ts'
 import { resultsParent } from '../call/results-place.ts'
 import type { Caller } from '../call/caller.ts'
@@ -78,6 +78,7 @@ async function measure(
   const { arms } = request
   const { gateAnalyses, runCompare } = await import('../../tools/compare/run-compare.ts')
   if (arms[0] !== undefined) noteState(arms[0].plan, false, caller)
+  for (const { plan } of arms.slice(1)) noteOpenCopy(plan, caller)
   // A damaged snapshot is no fault of a configuration.
   for (const { plan } of arms) await preparedTree(plan, signal)
   const record =

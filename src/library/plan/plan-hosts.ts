@@ -26,7 +26,9 @@ export async function openHosts(plan: Plan, caller: Caller): Promise<ConnectedHo
   const names = [...new Set([...file.servers, ...file.load])]
   const count = names.length
   if (hasUserData(plan)) {
-    caller.progress.note(`Your data goes to these machines: ${names.join(', ')}. Only your user can read it there.`)
+    caller.progress.note(
+      `Your data goes to these machines: ${names.join(', ')}. Only your user can read its files there.`,
+    )
   }
   caller.progress.show({ phase: `connecting to ${counted(count, 'host')}`, totalMs: null, opsPerSecond: null })
   const { ConnectedHosts: Hosts } = await import('../../harness/hosts/connected-hosts.ts')

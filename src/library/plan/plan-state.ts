@@ -1,7 +1,7 @@
 import { tmpdir } from 'node:os'
 import { freeBytesAt, openFilesLimit, usableMemoryBytes } from '../../base/io/machine-room.ts'
 import type { Plan } from '../../config/profile/plan.ts'
-import { hasUserData } from '../../config/profile/plan-traits.ts'
+import { hasUserData, hasClosedCopy } from '../../config/profile/plan-traits.ts'
 import { fittedState, roomOfOne } from '../../config/profile/state-fit.ts'
 import { scaleText } from '../../config/profile/state-text.ts'
 import type { Caller } from '../call/caller.ts'
@@ -25,9 +25,18 @@ export function fittedHere(plan: Plan, servers = plan.voters + plan.observers): 
 export function noteState(plan: Plan, isKept: boolean, { progress }: Pick<Caller, 'progress'>): void {
   const scale = scaleText(plan)
   if (scale !== null) progress.note(`Warning: ${scale}`)
+  noteOpenCopy(plan, { progress })
   if (isKept && hasUserData(plan)) {
     progress.note(
       'The kept folders contain a copy of your data. Only you can read them; delete them when you are done.',
     )
   }
+}
+
+/** Warns if the login of the run cannot protect the user's znodes. */
+export function noteOpenCopy(plan: Plan, { progress }: Pick<Caller, 'progress'>): void {
+  const skipsAcl = plan.settings.findLast(({ key }) => key === 'skipACL')?.value === 'yes'
+  if (!hasUserData(plan) || (hasClosedCopy(plan) && !skipsAcl)) return
+  const cause = skipsAcl ? 'skipACL=yes' : 'a workload for the REST gateway'
+  progress.note(`Warning: with ${cause}, every client that reaches the test servers can read your znodes.`)
 }

@@ -76,7 +76,7 @@ export class Recording {
     const isAnonymous = tls !== null && plan.clients.tls === 'server'
     const access: ClientAccess = {
       tls: isAnonymous ? { ...tls, client: { ...tls.client, identity: null } } : tls,
-      digest: plan.clients.auth === 'digest' ? `zktune:${randomBytes(16).toString('hex')}` : null,
+      digest: ensemble.digest ?? (plan.clients.auth === 'digest' ? `zktune:${randomBytes(16).toString('hex')}` : null),
       sasl,
     }
     const client = openClient(ensemble.hosts, access)

@@ -8,7 +8,8 @@ import { openStandingSessions } from '../../../../src/harness/measure/standing-s
 import { productionIn, productionOf, productionPlan } from '../../../harness/state/state-plans.ts'
 import { connectedClient } from '../../connected-client.ts'
 import { childrenRunning, until } from '../../processes.ts'
-import { countOn, expectUserData, snapshotOf, writeUserData } from './user-data.ts'
+import { countOn, expectClosed, expectUserData, snapshotOf, writeUserData } from './user-data.ts'
+import { plannedSetting } from '../../../../src/config/profile/planned-setting.ts'
 
 // test/long/harness/state has every release of Apache, the commands, and other hosts.
 const folder = mkdtempSync(join(tmpdir(), 'zktune-test-'))
@@ -28,6 +29,7 @@ test('Apache starts with a clean copy of the tree, more sessions than maxClientC
   const plan = productionPlan(production, { engine: 'apache', servers: '1', heap: '128MiB' })
   await using ensemble = await startPlannedEnsemble(plan)
   await using _standing = await openStandingSessions(plan, ensemble)
+  await expectClosed(ensemble)
   await expectUserData(ensemble)
   expect(await countOn(ensemble, 'watch_count')).toBe(5_000)
   expect(await countOn(ensemble, 'num_alive_connections')).toBeGreaterThanOrEqual(200)
@@ -38,11 +40,31 @@ test('the built-in engine starts with it too, and the watches survive the loss o
   const plan = productionPlan(production)
   await using ensemble = await startPlannedEnsemble(plan)
   await using _standing = await openStandingSessions(plan, ensemble)
+  await expectClosed(ensemble)
   await expectUserData(ensemble)
   expect(await countOn(ensemble, 'watch_count')).toBe(5_000)
   const follower = (await ensemble.servers()).find(({ role }) => role === 'follower')?.id ?? 0
   await ensemble.control.kill(follower)
   await until(async () => (await countOn(ensemble, 'watch_count')) === 5_000)
+})
+
+test.each(['builtin', 'apache'])(
+  'the login works on %s whatever the digest settings are, and no AdminServer runs',
+  async (engine) => {
+    const plan = productionPlan(production, { engine, servers: '1' })
+    const added = Object.entries({ enabled: 'false', digestAlg: 'SHA256' }).map(([name, value]) =>
+      plannedSetting(`DigestAuthenticationProvider.${name}`, value, { kind: 'step', name: 'the run' }),
+    )
+    await using ensemble = await startPlannedEnsemble({ ...plan, settings: [...plan.settings, ...added] })
+    await expectClosed(ensemble)
+    await expectUserData(ensemble)
+    expect(await ensemble.servers()).toMatchObject([{ adminPort: null }])
+  },
+)
+
+test('an open copy needs no login', async () => {
+  await using ensemble = await startPlannedEnsemble(productionPlan(production, { servers: '1' }), { isOpen: true })
+  await expectUserData({ hosts: ensemble.hosts })
 })
 
 test('a run fails when the process of its idle sessions has ended', async () => {

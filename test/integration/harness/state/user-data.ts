@@ -41,8 +41,15 @@ export async function snapshotOf(ensemble: LocalEnsemble, folder: string): Promi
   return copy
 }
 
-export async function expectUserData({ hosts }: Pick<Ensemble, 'hosts'>): Promise<void> {
+export async function expectUserData({
+  hosts,
+  digest = null,
+}: {
+  hosts: string
+  digest?: string | null
+}): Promise<void> {
   await using client = await connectedClient(hosts)
+  if (digest !== null) await client.addAuth('digest', digest)
   expect(await client.getChildren(TOP)).toHaveLength(53)
   expect(String((await client.getData(`${TOP}/closed`)).data)).toBe(`${SECRET} password`)
   await client.setData(`${TOP}/closed`, 'changed')
@@ -50,6 +57,17 @@ export async function expectUserData({ hosts }: Pick<Ensemble, 'hosts'>): Promis
   expect((await client.getData(`${TOP}/null`)).data).toBeNull()
   expect(await client.getChildren('/zookeeper/quota')).toEqual([])
   expect(await client.create(`${TOP}/é-`, '', { mode: 'persistentSequential' })).toBe(`${TOP}/é-0000000053`)
+}
+
+/** A client with another password gets no value and no path. */
+export async function expectClosed({ hosts, control }: Pick<Ensemble, 'hosts' | 'control'>): Promise<void> {
+  await using client = await connectedClient(hosts)
+  await client.addAuth('digest', 'zktune:other')
+  for (const path of ['/', TOP, `${TOP}/closed`]) {
+    await expect(client.getData(path)).rejects.toMatchObject({ codeName: 'NOAUTH' })
+    await expect(client.getChildren(path)).rejects.toMatchObject({ codeName: 'NOAUTH' })
+  }
+  expect((await control?.ask('dump', 5_000))?.get(1)).toContain('not in the whitelist')
 }
 
 /** The sum of a counter of `mntr` over all servers. */
