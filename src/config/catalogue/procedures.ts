@@ -122,6 +122,33 @@ export const changeHeap: Procedure = (change) =>
 export const changeVotes: Procedure = ({ edit }) =>
   stopAll('Servers that count votes differently can elect two leaders.', edit)
 
+/** A leader without the setting answers the writes of local sessions with SessionExpired (LeaderSessionTracker.checkSession). */
+export const useLocalSessions: Procedure = ({ edit, other }) =>
+  stopAll(
+    'In a rolling restart, new clients of a changed server cannot write until a changed server leads. With the setting, each election expires all clients without an ephemeral znode, and they lose their watches.',
+    isTrue(other('localSessionsUpgradingEnabled') ?? '')
+      ? edit
+      : say`${edit}. Set ${setting('localSessionsUpgradingEnabled', true)}`,
+    'Check that every client opens a new session, and sets its watches again, after its session has expired.',
+  )
+
+export const COMPRESSION_HARM =
+  'A purge takes a cut-off compressed snapshot for intact, so after a full disk it can delete the last intact one. The AdminServer cannot restore its own backup until you decompress the file.'
+
+export const changeCompression: Procedure = (change) => {
+  const isSnappy = change.after === 'snappy'
+  if (!isSnappy && change.after !== 'gz') return ROLLING
+  return after(
+    `${COMPRESSION_HARM}${isSnappy ? ' Without a working snappy library, the server cannot write or read its snapshots.' : ''}`,
+    ...(isSnappy
+      ? ['Check that snappy-java is on the class path, and that the temporary folder of Java is not mounted noexec.']
+      : []),
+    `Check that your backup accepts snapshot.*.${change.after} files. Releases before 3.6 cannot read them.`,
+    'Check that your restore decompresses a backup before it sends the file to the AdminServer.',
+    'Check that an alert fires before the disk is full. Copy version-2 elsewhere after a full disk, before a start or a purge.',
+  )(change)
+}
+
 export const changeQuorumLogin: Procedure = after(
   'A server without a working login cannot join the ensemble.',
   'Give all servers JAAS sections and principals for both the old and the new value.',

@@ -10,6 +10,8 @@ export type RolloutPlan =
       readonly why: string
       /** In order, each in full sentences. */
       readonly steps: readonly Instruction[]
+      /** Set if the steps stop all servers, in place of a rolling restart. */
+      readonly stopsAll?: true
       readonly undo?: UndoLimit
     }
 
@@ -42,6 +44,10 @@ const NEW_SNAPSHOT =
 
 export function inSteps(why: string, ...steps: readonly Instruction[]): RolloutPlan {
   return { kind: 'steps', why, steps }
+}
+
+export function withOutage(why: string, ...steps: readonly Instruction[]): RolloutPlan {
+  return { kind: 'steps', why, steps, stopsAll: true }
 }
 
 /** A step that is one rolling restart. */
@@ -150,7 +156,7 @@ export function changeMembers(edit: Instruction): RolloutPlan {
 
 /** The first quorum must need the vote of the server with the data, which then wins the election. */
 export function growFromOne(edit: Instruction, voters: number): RolloutPlan {
-  return inSteps(
+  return withOutage(
     'New servers without data can elect a leader among themselves. The existing server then takes their empty tree.',
     `Plan an outage. Stop the existing server, and keep its data folders. ${BACK_UP}`,
     say`${edit}. Give all servers this list, ${setting('initLimit')}, ${setting('syncLimit')} and their myid.`,
@@ -162,7 +168,7 @@ export function growFromOne(edit: Instruction, voters: number): RolloutPlan {
 }
 
 export function shrinkToOne(edit: Instruction): RolloutPlan {
-  return inSteps(
+  return withOutage(
     'A single server accepts writes on its own, so it must have all data and must not run beside the others.',
     `Plan an outage, and stop the clients that write. ${STOP_ALL} ${BACK_UP}`,
     say`${edit}. Keep the data folders of the remaining server, or copy them if it is a new machine.`,
@@ -175,8 +181,15 @@ export function changeVoterCount(edit: Instruction, from: number, to: number): R
   return to === 1 ? shrinkToOne(edit) : changeMembers(edit)
 }
 
-export function stopAll(why: string, edit: Instruction): RolloutPlan {
-  return inSteps(why, `Plan an outage. ${STOP_ALL}`, say`${edit}. Do this on all servers.`, 'Start all servers.')
+/** @param first what must be true before the outage */
+export function stopAll(why: string, edit: Instruction, ...first: readonly Instruction[]): RolloutPlan {
+  return withOutage(
+    why,
+    ...first,
+    `Plan an outage. ${STOP_ALL}`,
+    say`${edit}. Do this on all servers.`,
+    'Start all servers.',
+  )
 }
 
 export function quorumTlsOn(hasStores: boolean): RolloutPlan {

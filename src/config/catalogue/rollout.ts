@@ -19,6 +19,8 @@ export type Rollout =
       readonly why: string
       /** In order, each in full sentences. */
       readonly steps: readonly string[]
+      /** Set if the steps stop all servers, in place of a rolling restart. */
+      readonly stopsAll?: true
       /** Absent: no limit of the way back is known. */
       readonly undo?: UndoLimit
     }

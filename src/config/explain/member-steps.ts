@@ -10,6 +10,7 @@ import {
   STOP_ALL,
   WITH_RECONFIG,
   type RolloutPlan,
+  withOutage,
 } from '../catalogue/rollout-steps.ts'
 import type { ServerView } from '../deployment/server-view.ts'
 import { isWildcard } from '../zoocfg/host-name.ts'
@@ -73,7 +74,7 @@ function leaveStep(id: number, edit: Instruction): Instruction {
 }
 
 function allAtOnce(edit: Instruction): RolloutPlan {
-  return inSteps(
+  return withOutage(
     `${MEMBERS_HARM} With groups, or with another id for the same address, the list changes on all servers together.`,
     `Plan an outage, and stop the clients that write. ${STOP_ALL} ${BACK_UP}`,
     'Copy the version-2 folders of the last leader to each new machine. Keep those of the other machines.',

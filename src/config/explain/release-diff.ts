@@ -5,10 +5,10 @@ import { isBefore, lacksFix, parseRelease, type Release } from '../catalogue/rel
 import type { DeployedServer } from '../deployment/deployment.ts'
 import { ServerView } from '../deployment/server-view.ts'
 import { openConditions, type Setup } from '../releases/exposure.ts'
-import { affects } from '../releases/known-bug.ts'
+import type { KnownBug } from '../releases/known-bug.ts'
 import { RELEASE_CHANGES } from '../releases/release-changes.ts'
 import { isOlder, releasesIn, versionText } from '../releases/release-lines.ts'
-import { exposedBugs, releaseNotice, type ListedBug, type ReleaseNotice } from '../releases/release-notice.ts'
+import { exposedBugs, releaseNotice, type ListedBug, type ReleaseNotice, hasBug } from '../releases/release-notice.ts'
 
 interface ChangedDefault {
   readonly key: string
@@ -47,9 +47,10 @@ export function releaseDifferences(
   const isSet = (key: string): boolean => setup.servers.some((view) => view.setting(key).kind === 'known')
   const readOnlyBy = (release: Release, other: Release): readonly string[] =>
     allKnobs().flatMap((knob) => (isReadBy(knob, release) && !isReadBy(knob, other) ? knob.key : []))
+  const isIn = (bug: KnownBug, release: Release): boolean | null => hasBug(bug, release, { servers: viewIn(release) })
   const bugsOnlyIn = (release: Release, other: Release): readonly ListedBug[] =>
     exposedBugs({ servers: viewIn(release) }).flatMap(({ bug, listed }) =>
-      bug.side === 'server' && affects(bug, release) === true && affects(bug, other) === false ? listed : [],
+      bug.side === 'server' && isIn(bug, release) === true && isIn(bug, other) === false ? listed : [],
     )
   const changes = RELEASE_CHANGES.filter(
     (change) =>

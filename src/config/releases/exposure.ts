@@ -48,6 +48,11 @@ const CONDITIONS: Readonly<Record<Condition, ConditionTest>> = {
     needs: ['autopurge.purgeInterval'],
     holds: (server) => (server.number('autopurge.purgeInterval') ?? 0) > 0,
   },
+  compression: {
+    text: 'compressed snapshots',
+    needs: ['snapshot.compression.method'],
+    holds: (server) => ['gz', 'snappy'].includes(server.written('snapshot.compression.method') ?? ''),
+  },
   'host-names': {
     text: 'host names in the server lines',
     needs: ['servers', 'quorumListenOnAllIPs'],
@@ -77,6 +82,11 @@ export interface Setup {
 export function openConditions({ exposedBy }: Pick<KnownBug, 'exposedBy'>, setup: Setup): readonly Condition[] | null {
   const answers = exposedBy.map((condition) => holds(condition, setup))
   return answers.includes(false) ? null : exposedBy.filter((_, index) => answers[index] === null)
+}
+
+/** Whether the setup is known to keep the bug in a release with its fix. */
+export function outlastsFix({ remains }: KnownBug, setup: Setup): boolean {
+  return remains !== undefined && holds(remains.with, setup) === true
 }
 
 /** `several servers and TLS`; null for no conditions. */

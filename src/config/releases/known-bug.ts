@@ -17,6 +17,7 @@ export type Condition =
   | 'admin-server'
   | 'local-sessions'
   | 'purging'
+  | 'compression'
   | 'host-names'
   | 'wildcard-address'
   | 'trusts-empty'
@@ -55,6 +56,8 @@ export interface KnownBug {
   readonly fixed: readonly string[]
   /** All must hold. */
   readonly exposedBy: readonly Condition[]
+  /** The fixed releases still have the bug under this further condition. `text` is a sentence with the way out. */
+  readonly remains?: { readonly with: Condition; readonly text: string }
   /** A circumstance that no configuration shows, and that most ensembles never meet. Short lists put such bugs last. */
   readonly onlyWhen?: string
   readonly traces: readonly BugTrace[]

@@ -36,7 +36,7 @@ export const RELEASE_CHANGES: readonly ReleaseChange[] = [
   },
   {
     since: ['3.7.0'],
-    text: 'A read-only server accepts new sessions only with localSessionsEnabled=true.',
+    text: 'A read-only server accepts new sessions only with localSessionsEnabled=true. Such sessions expire at each election.',
     exposedBy: [],
     key: 'readonlymode.enabled',
   },

@@ -1,6 +1,6 @@
 /** The known bugs of one release with one configuration. */
 import type { Release } from '../catalogue/release.ts'
-import { conditionsText, openConditions, type Setup } from './exposure.ts'
+import { conditionsText, openConditions, type Setup, outlastsFix } from './exposure.ts'
 import { affects, type Harm, type KnownBug } from './known-bug.ts'
 import { KNOWN_BUGS } from './known-bugs.ts'
 import { ALL_RELEASES, coverageOf, isOlder, lineOf, releasesIn, TABLE_DATE, versionText } from './release-lines.ts'
@@ -11,7 +11,7 @@ export interface ListedBug {
   readonly side: KnownBug['side']
   readonly harm: Harm
   readonly title: string
-  /** A bug of the server that does more than leak, and needs no rare circumstance. */
+  /** A bug of the server that does more than leak, and needs no rare circumstance or outlasts its fix. */
   readonly isSerious: boolean
   /** The settings that expose it, if it is unknown whether the servers have them; null: it is exposed. */
   readonly onlyWith: string | null
@@ -47,13 +47,18 @@ export function releaseNotice(release: Release, setup: Setup): ReleaseNotice {
   const nearest = isClean(release) ? undefined : ALL_RELEASES.find((each) => isOlder(oldest, each) && isClean(each))
   return {
     version: versionText(release),
-    bugs: exposed.filter(({ bug }) => affects(bug, release) === true).map(({ listed }) => listed),
-    dependingOnPatch: serious.filter(({ bug }) => affects(bug, release) === null).length,
+    bugs: exposed.filter(({ bug }) => hasBug(bug, release, setup) === true).map(({ listed }) => listed),
+    dependingOnPatch: serious.filter(({ bug }) => hasBug(bug, release, setup) === null).length,
     nearestFix: nearest === undefined ? null : versionText(nearest),
     endOfLife: lineOf(release)?.endOfLife ?? null,
     coverage: coverageOf(release),
     tableDate: TABLE_DATE,
   }
+}
+
+/** Like `affects`, but a fix counts only if it covers this setup. */
+export function hasBug(bug: KnownBug, release: Release, setup: Setup): boolean | null {
+  return affects(outlastsFix(bug, setup) ? { ...bug, fixed: [] } : bug, release)
 }
 
 export function isWorthTelling({ bugs, dependingOnPatch, endOfLife }: ReleaseNotice): boolean {
@@ -65,8 +70,11 @@ export function exposedBugs(setup: Setup): readonly { readonly bug: KnownBug; re
   const all = KNOWN_BUGS.flatMap((bug) => {
     const open = openConditions(bug, setup)
     if (open === null) return []
-    const { id, side, harm, title, fixed, onlyWhen = null } = bug
-    const isSerious = side === 'server' && harm !== 'leaks' && onlyWhen === null
+    const { id, side, harm, onlyWhen = null } = bug
+    const isKept = outlastsFix(bug, setup)
+    const fixed = isKept ? [] : bug.fixed
+    const title = isKept ? `${bug.title} ${bug.remains?.text}` : bug.title
+    const isSerious = side === 'server' && harm !== 'leaks' && (onlyWhen === null || isKept)
     // The titles of those bugs speak of followers and leaders.
     const unknown = open.filter((condition) => condition !== 'ensemble')
     const isUnsure = unknown.length > 0

@@ -129,6 +129,7 @@ export const SERVER_BUGS: readonly KnownBug[] = [
     isFirstKnown: false,
     fixed: ['3.6.0'],
     exposedBy: ['purging'],
+    remains: { with: 'compression', text: 'The fix covers only snapshots without compression.' },
     onlyWhen: 'several snapshots in a row are incomplete',
     traces: [],
     workaround: 'Keep free space on the disk, and a higher autopurge.snapRetainCount.',

@@ -88,6 +88,7 @@ export function bugRecords(bug: KnownBug): readonly (readonly [label: string, te
     ['Effect', about],
     ['Since', `${since.join(' and ')}${isFirstKnown ? '' : ', or earlier'}`],
     ['Fixed in', fixed.length === 0 ? 'no release' : `${fixed.join(', ')} and later lines`],
+    ['Not fixed', bug.remains?.text ?? ''],
     ['Happens', exposure.length === 0 ? 'with any configuration' : exposure.join(', ')],
     ['In logs', traces.length === 0 ? 'no trace of its own' : [...new Set(traceTexts)].join('; ')],
     ['Workaround', workaround ?? 'none is known'],
@@ -158,17 +159,20 @@ function bugLine({ id, title, onlyWith, onlyWhen }: ListedBug): string {
 
 function adviceSentences({
   version,
+  bugs,
   dependingOnPatch,
   nearestFix,
   endOfLife,
   coverage,
 }: ReleaseNotice): readonly string[] {
   const line = version.split('.').slice(0, 2).join('.')
+  const isAnyKept = bugs.some(({ isSerious, fixed }) => isSerious && fixed.length === 0)
   return [
     dependingOnPatch > 0 &&
       `Only some releases of ${line} have ${counted(dependingOnPatch, 'further serious bug')}; the full version number decides.`,
     endOfLife !== null && `ZooKeeper ${line} reached its end of life on ${endOfLife}, and gets no fixes.`,
-    nearestFix !== null && `The nearest release without a serious known bug is ${nearestFix}.`,
+    nearestFix !== null &&
+      `The nearest release ${isAnyKept ? 'with all available fixes of serious bugs' : 'without a serious known bug'} is ${nearestFix}.`,
     coverage === 'newer' &&
       `${version} is newer than zktune's table of bugs, so it may have other bugs and more fixes.`,
     coverage === 'older' && `${version} is older than the releases in zktune's table of bugs, so it has more.`,

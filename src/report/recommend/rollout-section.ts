@@ -132,7 +132,14 @@ export function rolloutSteps(
           commands(patchCommand(changed, folder)),
         ],
     byHand.length === 0 ? null : ['Make these changes by hand:', list(byHand)],
-    [restartText(servers, changed), null],
+    [
+      restartText(
+        servers,
+        changed,
+        fixesOf(changes, changed).map(({ rollout }) => rollout),
+      ),
+      null,
+    ],
   )
 }
 
@@ -161,7 +168,14 @@ export function wayBackSteps(
       procedures.length === 0 ? null : ['These changes need steps of their own on the way back:', procedures],
       changed.patched.length === 0 ? null : [restore, commands(patchCommand(changed, folder, true))],
       changed.byHand.length === 0 ? null : ['Undo the changes that you made by hand.', null],
-      [restartText(servers, changed), null],
+      [
+        restartText(
+          servers,
+          changed,
+          fixes.map(({ wayBack }) => wayBack),
+        ),
+        null,
+      ],
     ),
     [...new Set(lasting)].map((sentences) => paragraph(sentences)),
   ]
@@ -205,9 +219,15 @@ function fixesOf(changes: readonly ProposedFix[], { before }: RecommendedDeploym
   return changes.map((change) => ({ key: change.key, ...wordedFix(inUserFormat(change, view)) }))
 }
 
-function restartText(servers: ChangeSet['servers'], { before }: RecommendedDeployment): string {
+function restartText(
+  servers: ChangeSet['servers'],
+  { before }: RecommendedDeployment,
+  rollouts: readonly (Rollout | null)[],
+): string {
   const platform = before.servers[0]?.container?.platform
   const how = platform === undefined ? '' : RESTART_HINTS[platform]
+  if (rollouts.some((rollout) => rollout?.kind === 'steps' && rollout.stopsAll === true))
+    return `Stop all servers, and start them as the steps above say. Do not use a rolling restart.${how}`
   if (servers !== null && servers.voters + servers.observers === 1)
     return `Restart the server. Clients cannot work until it serves again.${how}`
   const quorum =

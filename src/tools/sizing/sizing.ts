@@ -183,7 +183,7 @@ function notesOn(production: Production, { values, hasFiles, hasWatchBitmaps }: 
       !hasWatchBitmaps &&
       'Clients set all their watches again after each lost connection. If many watch the same paths, WatchManagerOptimized saves most of their heap, but it breaks addWatch. Without --quick, zktune measures it.',
     (production.sessions?.value ?? 0) >= MANY_SESSIONS &&
-      'Opening or closing a session is a write on all servers, so clients that connect together can overload the leader. Local sessions avoid that write. Without --quick, zktune measures them.',
+      'Opening or closing a session is a write on all servers, so clients that connect together can overload the leader. Local sessions avoid that write, but expire at each election. Without --quick, zktune measures them.',
     values.size === null && 'The number of servers is unknown, so zktune assumes 3. State it with --servers.',
     !hasFiles && 'zktune has not seen your settings. Name your zoo.cfg, Compose or Kubernetes file to get a diff.',
   ].filter((note) => note !== false)

@@ -39,3 +39,13 @@ test('steps never show a password', () => {
   expect(steps).toContain('ssl.keyStore.password')
   expect(steps).not.toContain('-secret')
 })
+
+test('local sessions start on all servers together, and end in a rolling restart', () => {
+  expect(rolloutOf('localSessionsEnabled', null, 'true')).toMatchObject({ stopsAll: true })
+  expect(rolloutOf('localSessionsEnabled', 'true', null).kind).toBe('rolling')
+})
+
+test.each(['gz', 'snappy'])('the steps for %s name the restore and the purge', (method) => {
+  const rollout = rolloutOf('snapshot.compression.method', null, method)
+  expect(rollout.kind === 'steps' && rollout.steps.join(' ')).toMatch(/restore.*purge/)
+})

@@ -20,6 +20,7 @@ test.each([
     'autopurge.snapRetainCount=9',
   ],
   ['tickTime=9000 maxClientCnxns=20 maxCnxns=50 enforceQuota=true forceSync=no', 'tickTime=2000'],
+  ['localSessionsEnabled=true', THREE],
   ['sslQuorum=false', `${THREE}\n${TLS}`],
   ['quorum.auth.enableSasl=false', `${THREE}\n${SASL}\nfips-mode=false`],
 ])('the data and the session survive the steps to %s', async (changes, lines) => {

@@ -1,5 +1,5 @@
 /** Members, time limits and roles of an ensemble. */
-import { say, setting } from '../instruction.ts'
+import { say } from '../instruction.ts'
 import type { KnobRecord } from '../knob-record.ts'
 import {
   bySwitch,
@@ -8,8 +8,8 @@ import {
   changeVotes,
   ifLowered,
   ifWasSet,
-  isTrue,
   rolling,
+  useLocalSessions,
 } from '../procedures.ts'
 import { after, inSteps, restart, ROLLING } from '../rollout-steps.ts'
 import { honoured, notApplicable } from '../setting-support.ts'
@@ -304,21 +304,13 @@ export const ENSEMBLE_SETTINGS: readonly KnobRecord[] = [
       summary: 'New sessions exist only on the server that accepted them. They are not replicated.',
       trade:
         'Opening and closing a session needs no write on the ensemble. This helps with many short, read-only sessions.',
-      risk: 'A local session cannot create ephemeral znodes and is lost if the client moves to another server.',
+      risk: 'At each election, all clients without an ephemeral znode expire together and lose their watches. A local session also ends if its client moves to another server, and it cannot create ephemeral znodes unless it is upgraded.',
       source: 'server/quorum/QuorumPeerConfig.java#parseProperties',
     },
     builtin: honoured(
       'in an ensemble, new sessions exist only on the server that accepted them. They end when that server stops',
     ),
-    rollout: bySwitch((change) =>
-      after(
-        'A local session ends when its client moves to another server. It cannot create ephemeral znodes unless it is upgraded.',
-        'Check that the clients can handle an expired session.',
-        ...(isTrue(change.other('localSessionsUpgradingEnabled') ?? '')
-          ? []
-          : [say`Set ${setting('localSessionsUpgradingEnabled', true)}.`]),
-      )(change),
-    ),
+    rollout: bySwitch(useLocalSessions),
     warmJvm: readAtStart('peer/localSessionsEnabled', trueOrFalse),
     search: {
       position: 190,
@@ -326,7 +318,7 @@ export const ENSEMBLE_SETTINGS: readonly KnobRecord[] = [
       affects: ['connections'],
       votersMin: 2,
       range: { kind: 'words', words: ['false', 'true'] },
-      trades: 'sessions without a write to the log; they cannot create ephemeral znodes',
+      trades: 'sessions without a write to the log; they expire at each election, and cannot create ephemeral znodes',
       relieves: ['round-trips'],
     },
   },

@@ -1,7 +1,6 @@
 /** Snapshots, and the transactions that a server keeps for others. */
 import type { KnobRecord } from '../knob-record.ts'
-import { rolling } from '../procedures.ts'
-import { after, ROLLING } from '../rollout-steps.ts'
+import { rolling, changeCompression, COMPRESSION_HARM } from '../procedures.ts'
 import { honoured } from '../setting-support.ts'
 import { undoCompression } from '../undo.ts'
 import { DATABASE, inStaticField, readAtStart, translated, wholeFrom } from '../warm-jvm.ts'
@@ -145,26 +144,14 @@ export const SNAPSHOT_SETTINGS: readonly KnobRecord[] = [
       property: 'zookeeper.snapshot.compression.method',
       trade:
         'gz gives the smallest files, but needs CPU time for each snapshot and each start. snappy is faster and gives larger files.',
+      risk: COMPRESSION_HARM,
       note: 'With an unknown name, Apache writes uncompressed snapshots and logs no warning.',
       source: 'server/persistence/SnapStream.java#StreamMode',
     },
     builtin: honoured(
       'with gz, snapshots are compressed with gzip. With snappy, the server also uses gzip and logs a warning',
     ),
-    rollout: (change) => {
-      if (change.after === 'snappy')
-        return after(
-          'Without a working snappy library, the server cannot write or read its snapshots.',
-          'Check that snappy-java is on the class path, and that the temporary folder of Java is not mounted noexec.',
-          'Check that your backup accepts snapshot.*.snappy files. Releases before 3.6 cannot read them.',
-        )(change)
-      return change.after === 'gz'
-        ? after(
-            'New snapshots get another file name and format.',
-            'Check that your backup accepts snapshot.*.gz files. Releases before 3.6 cannot read them.',
-          )(change)
-        : ROLLING
-    },
+    rollout: changeCompression,
     undo: undoCompression,
     warmJvm: inStaticField(
       'persistence.SnapStream/streamMode',
@@ -175,7 +162,8 @@ export const SNAPSHOT_SETTINGS: readonly KnobRecord[] = [
       tier: 'usual',
       affects: ['writes'],
       range: { kind: 'words', words: ['', 'gz', 'snappy'] },
-      trades: 'less data written to disk; more CPU time',
+      trades:
+        'less data written to disk; more CPU time, a purge can delete the last intact snapshot, and a restore needs a decompressed backup',
       relieves: ['snapshots'],
     },
   },

@@ -2,6 +2,7 @@
 import { say, setting, THE_LINE } from '../../catalogue/instruction.ts'
 import * as fix from '../fix-class.ts'
 import type { RuleText } from '../lint-rule.ts'
+import { COMPRESSION_HARM } from '../../catalogue/procedures.ts'
 
 export const VALUE_RULES = [
   {
@@ -345,7 +346,7 @@ export const VALUE_RULES = [
     why: 'Snapshots are not compressed.',
     mend: say`Write gz or snappy, or delete ${THE_LINE}.`,
     rollout: fix.first(
-      'New snapshots get another file name and format, which releases before 3.6 cannot read.',
+      `Releases before 3.6 cannot read compressed snapshots. ${COMPRESSION_HARM}`,
       'Check that your backup accepts snapshot.*.gz or snapshot.*.snappy files. For snappy, check that snappy-java is on the class path.',
     ),
     source: 'SnapStream.StreamMode.fromString',

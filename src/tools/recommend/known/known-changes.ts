@@ -24,8 +24,10 @@ export const KNOWN_CHANGES: readonly KnownChange[] = [
         : null,
     benefit: THROUGHPUT,
     priceTests: ['ordinary'],
-    price: 'a session without ephemeral znodes ends when its server stops',
-    question: 'Does every client open a new session, and set its watches again, after its session has expired?',
+    price:
+      'at each election, all clients without an ephemeral znode expire together and lose their watches; the rollout stops all servers',
+    question:
+      'Does every client open a new session, and set its watches again, after its session has expired, and can you plan an outage?',
     losses: ['session-moves'],
     holdsOnBuiltin: true,
   },
@@ -77,9 +79,10 @@ export const KNOWN_CHANGES: readonly KnownChange[] = [
       snapshotBytes >= LARGE_SNAPSHOT_BYTES ? { 'snapshot.compression.method': 'snappy' } : null,
     benefit: { metric: 'snapshot.size', test: 'ordinary' },
     priceTests: [],
-    price: 'snapshots need the native library of snappy-java, and releases before 3.6 cannot read them',
+    price:
+      'after a full disk, a purge can delete the last intact snapshot; the AdminServer cannot restore a compressed backup; snapshots need snappy-java and release 3.6',
     question:
-      'Do your servers have snappy-java in lib/ and a temporary folder that is not mounted noexec, and does your backup take snapshot.*.snappy files?',
+      'Do your servers have snappy-java in lib/ and a temporary folder that is not mounted noexec? Do you get an alert before the disk is full? Does your backup take snapshot.*.snappy files, and decompress them for a restore?',
   },
   {
     name: 'fewer-snapshots',
