@@ -1,3 +1,4 @@
+import type { Recommended } from './library/recommend/recommendation-output.ts'
 import type { ClientSettings } from './protocol/client/client-options.ts'
 import { ZooKeeperClient } from './protocol/client/zookeeper-client.ts'
 import { readClientTls, type ClientTlsOptions } from './base/io/client-tls.ts'
@@ -5,7 +6,13 @@ import { RealClock } from './base/io/real-clock.ts'
 import { RealEntropy } from './base/io/real-entropy.ts'
 import { RealNetwork } from './base/io/real-network.ts'
 import type { BenchResult } from './harness/measure/bench-result.ts'
-import type { BenchOptions, CompareOptions, DoctorOptions, LintOptions } from './library/package/options.ts'
+import type {
+  BenchOptions,
+  CompareOptions,
+  DoctorOptions,
+  LintOptions,
+  RecommendOptions,
+} from './library/package/options.ts'
 import type { LintResult } from './report/config/lint-exchange.ts'
 import type { CompareResult } from './tools/compare/compare-result.ts'
 import type { DoctorDocument as DoctorResult } from './tools/doctor/diagnosis.ts'
@@ -32,8 +39,11 @@ export type { ClientInfo } from './protocol/wire/who-am-i.ts'
 export { WireError } from './protocol/wire/wire-error.ts'
 export type { SaslLogin } from './protocol/sasl/digest-client.ts'
 export type { Progress } from './library/package/options.ts'
-export type { BenchOptions, CompareOptions, DoctorOptions, LintOptions }
+export type { BenchOptions, CompareOptions, DoctorOptions, LintOptions, RecommendOptions }
 export type { BenchResult, CompareResult, DoctorResult, LintResult }
+
+/** A search has the field `verdict`, a calculation `basis`, and advice for running servers `connect`. */
+export type RecommendResult = Recommended['json']
 
 export interface ConnectOptions extends Omit<ClientSettings, 'tls'> {
   /** Connect with TLS. `true` uses Node's default CA certificates. Default: no TLS. */
@@ -94,6 +104,15 @@ export async function bench(options: BenchOptions = {}): Promise<BenchResult> {
  */
 export async function compare(configurations: readonly string[], options: CompareOptions = {}): Promise<CompareResult> {
   return await (await functions()).callCompare(configurations, options)
+}
+
+/**
+ * Finds better settings and writes them into a new folder, as `zktune recommend --json`.
+ *
+ * @throws ZktuneError for a wrong option or file; after an abort, the reason of the signal, and `resume` continues the search
+ */
+export async function recommend(options: RecommendOptions = {}): Promise<RecommendResult> {
+  return await (await functions()).callRecommend(options)
 }
 
 /**

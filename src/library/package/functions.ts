@@ -3,10 +3,11 @@ import type { BenchResult } from '../../harness/measure/bench-result.ts'
 import type { LintResult } from '../../report/config/lint-exchange.ts'
 import type { CompareResult } from '../../tools/compare/compare-result.ts'
 import type { DoctorDocument } from '../../tools/doctor/diagnosis.ts'
-import type { BenchFlags, CompareFlags, DoctorFlags, LintFlags } from '../call/options.ts'
+import type { BenchFlags, CompareFlags, DoctorFlags, LintFlags, RecommendFlags } from '../call/options.ts'
+import type { Recommended } from '../recommend/recommendation-output.ts'
 import { operandsOf, type OptionTable } from './option-flags.ts'
 import { BOOLEAN, BYTES, MS, NUMBER, oneOf, PERCENT, SWITCH, TEXT, TEXTS, TREE } from './option-kinds.ts'
-import type { BenchOptions, CompareOptions, DoctorOptions, LintOptions } from './options.ts'
+import type { BenchOptions, CompareOptions, DoctorOptions, LintOptions, RecommendOptions } from './options.ts'
 import { call } from './program-call.ts'
 
 const ACCESS = { adminPort: NUMBER, metricsPort: NUMBER, tls: SWITCH, tlsCa: TEXT, tlsCert: TEXT, tlsKey: TEXT }
@@ -53,6 +54,23 @@ const COMPARE: OptionTable<CompareOptions, CompareFlags> = {
   javaEnv: SWITCH,
 }
 
+const RECOMMEND: OptionTable<RecommendOptions, RecommendFlags> = {
+  ...RUN,
+  config: TEXT,
+  engine: oneOf('builtin', 'apache', 'remote'),
+  quick: SWITCH,
+  objective: TEXT,
+  slo: TEXTS,
+  tolerate: NUMBER,
+  budgetMs: MS,
+  budgetTrials: NUMBER,
+  memoryBytes: BYTES,
+  volumeBytes: BYTES,
+  accept: TEXTS,
+  output: TEXT,
+  resume: TEXT,
+}
+
 const LINT: OptionTable<LintOptions, LintFlags> = { zookeeperVersion: TEXT, security: SWITCH, ignore: TEXTS }
 
 const DOCTOR: OptionTable<DoctorOptions, DoctorFlags> = { ...ACCESS, output: TEXT, anonymize: SWITCH }
@@ -69,6 +87,14 @@ export function callCompare(configurations: unknown, options: CompareOptions): P
   return call(options, COMPARE, async (flags, caller) => {
     const { compare } = await import('../compare/compare.ts')
     return await compare(names, { results: false, ...flags }, caller)
+  })
+}
+
+export function callRecommend(options: RecommendOptions): Promise<Recommended['json']> {
+  return call(options, RECOMMEND, async (flags, caller) => {
+    const { recommend } = await import('../recommend/recommend.ts')
+    const { json, unsaved } = await recommend(flags, caller)
+    return { result: json, unsaved }
   })
 }
 

@@ -117,6 +117,35 @@ export interface CompareOptions extends MeasureOptions {
   readonly javaEnv?: boolean
 }
 
+export interface RecommendOptions extends RunOptions {
+  /** Path of a zoo.cfg, Compose or Kubernetes file. */
+  readonly config?: string
+  /** `remote`: advice for the running servers in `from`, without load. */
+  readonly engine?: 'builtin' | 'apache' | 'remote'
+  /** Only calculate heap, memory, disk and limits. `heapBytes`, `servers` and `sessions` then describe production. */
+  readonly quick?: boolean
+  /** `throughput`, `write.p99` or `p99 at 5000/s`. */
+  readonly objective?: string
+  /** Limits that must hold, such as `set.p99<20ms`. */
+  readonly slo?: OneOrMore
+  /** Server failures that the ensemble must survive. */
+  readonly tolerate?: number
+  /** Upper limit on the time of a search. */
+  readonly budgetMs?: number
+  /** Upper limit on the trials of a search, instead of `budgetMs`. */
+  readonly budgetTrials?: number
+  /** Memory of one server in production. */
+  readonly memoryBytes?: number
+  /** Disk space of one server in production. */
+  readonly volumeBytes?: number
+  /** Names of offered changes to put into the files. */
+  readonly accept?: OneOrMore
+  /** New folder for the files. */
+  readonly output?: string
+  /** Continue the search in this folder, with its options. */
+  readonly resume?: string
+}
+
 export interface LintOptions extends CallOptions {
   /** Release that reads the files, such as `3.9`. */
   readonly zookeeperVersion?: string

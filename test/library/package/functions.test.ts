@@ -1,8 +1,8 @@
-import { readFileSync, writeFileSync } from 'node:fs'
+import { readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
 
-import { bench, compare, doctor, lint, ZktuneError, type Progress } from '../../../src/index.ts'
+import { bench, compare, doctor, lint, recommend, ZktuneError, type Progress } from '../../../src/index.ts'
 import { zktune } from '../../cli/zktune.ts'
 import { folderWith, line, started } from '../../tools/doctor/diagnosis-of.ts'
 
@@ -25,6 +25,20 @@ describe('the result is that of --json', () => {
     expect(await lint(file, { ignore: rule, zookeeperVersion: '3.8.0' })).toStrictEqual(
       await printed('lint', file, '--ignore', rule, '--zookeeper-version', '3.8.0'),
     )
+  })
+
+  test('recommend', async () => {
+    const folder = inputs()
+    const config = join(folder, 'zoo.cfg')
+    const output = join(folder, 'advice')
+    const tree = { znodes: 1_000_000, valueBytes: 1_024 }
+    const result = await recommend({ config, output, quick: true, tree, heapBytes: 2 ** 30 })
+    rmSync(output, { recursive: true })
+    const flags = ['--quick', '--tree', '1000000x1024B', '--heap', '1GiB', '--output', output]
+    expect(await printed('recommend', config, ...flags)).toStrictEqual({
+      ...result,
+      startedAt: expect.any(String) as string,
+    })
   })
 
   test('doctor', async () => {
@@ -55,6 +69,8 @@ test.each<[string, () => Promise<unknown>]>([
   ['durationMs: "5ms" is out of range', () => bench({ durationMs: 5 })],
   ['pairs: "1.5" is not a whole number', () => compare(['durable', 'durable'], { pairs: 1.5 })],
   ['heapBytes: ', () => bench({ heapBytes: 2 ** 30 })],
+  ['budgetTrials: another option', () => recommend({ budgetMs: 600_000, budgetTrials: 20 })],
+  ['budgetTrials: "2" is out of range', () => recommend({ budgetTrials: 2, output: join(inputs(), 'advice') })],
   ['needs 2 to 8 configurations', () => compare(['durable'])],
   ['paths: a function of the library does not read stdin', () => lint('-')],
   ['inputs: a function of the library does not read stdin', () => doctor(['-'])],

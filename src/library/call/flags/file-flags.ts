@@ -3,7 +3,7 @@ import { DIFF_ACCESS_FLAGS } from '../../../config/profile/run-flags.ts'
 import { JSON_FLAG, releaseFlag } from './shared-flags.ts'
 
 export const LINT_FLAGS = [
-  releaseFlag('release whose rules and known bugs apply'),
+  releaseFlag('release for rules and known bugs', 'as in the image, or only the rules of 3.8'),
   flag('--security', 'list the open security risks instead, worst first'),
   flag('--fail-on <severity>', 'lowest severity that gives exit code 1: error, warning (default), info or never'),
   flag(

@@ -104,6 +104,14 @@ test('an error of the callback stops the run and is thrown', async () => {
   expect(thrown).toBe('broken display')
 })
 
+test('recommend throws the reason of an abort, and resumes its search', async () => {
+  const start = "config: 'old.cfg', durationMs: 1000, warmupMs: 0, budgetTrials: 20, output: 'advice'"
+  for (const options of [start, "resume: 'advice'"]) {
+    const { thrown } = await outcomeOf(`recommend({ ${options}, ...abortAt(({ opsPerSecond }) => opsPerSecond > 0) })`)
+    expect(thrown).toBe('enough')
+  }
+})
+
 test.each(['lint', 'doctor'])('%s is silent', async (command) => {
   expect(await outcomeOf(`${command}('old.cfg')`)).toMatchObject({ result: { command } })
 })
