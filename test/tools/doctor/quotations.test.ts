@@ -41,3 +41,11 @@ test('each quotation is text of the input', async () => {
   await fc.assert(property, { numRuns: 300 })
   expect(Math.min(...Object.values(seen))).toBeGreaterThan(20)
 })
+
+test.each([
+  [' WARNING kazoo.client: ', 'Connection dropped: socket connection broken'],
+  [':7(0x7f):ZOO_ERROR@getaddrs@1: ', 'getaddrinfo: Invalid argument'],
+])('a quotation leaves out the layout "%s"', async (layout, text) => {
+  const { incidents } = await pasted(`2026-01-05 03:00:01,000${layout}${text}`)
+  expect(incidents[0]?.evidence).toMatchObject([{ text }])
+})

@@ -136,7 +136,7 @@ function fitsEntry(
   const { role, side } = signal
   if (entry?.test(text) === false) return false
   // Other programs use the same words for real failures.
-  if (role === 'routine' && logger() === 'other program' && level() === 'error') return false
+  if (role === 'routine' && level() === 'error' && logger() === 'other program') return false
   if (role === 'routine' || role === 'harmless') return !STACK_FRAME.test(line)
   // A server has its own reasons for the exceptions that it shares with clients.
   if (side === 'client') return role === 'state' || logger() !== 'server'

@@ -6,7 +6,7 @@ import { detached } from './event-list.ts'
 const LENGTH_MAX = 220
 /** The end of the layout before a known message: `] - `, a level, a field of JSON, or the brackets of a GC log. */
 const LAYOUT_END =
-  /^.*(?:\] - | - (?!max is|LEADER|\d)|\b(?:INFO|WARN|ERROR|DEBUG)\b[\]:| ]*|\| |":"|\dZ |\]: |\] [\w.$]+ *: |\] (?=GC\())/
+  /^.*(?:\] - | - (?!max is|LEADER|\d)|\b(?:INFO|WARN|ERROR|DEBUG)\b[\]:| ]*|\bWARNING\b[\]:| ]*(?:kazoo[\w.]*:? ?)?|ZOO_[A-Z]+@\w+@\d+: |<(?:Error|Warning)> |\| |":"|\dZ |\]: |\] [\w.$]+ *: |\] (?=GC\())/
 /** The layout before any message: all up to the level, then the thread and the logger. */
 const LAYOUT =
   /^.{0,160}?\b(?:INFO|WARN(?:ING)?|ERROR|FATAL|SEVERE|DEBUG)\b[\]:| ]*(?:\[.{0,200}?\] - |(?:\[.{0,120}?\] +)?(?:[\w.$]* +[-:]|[\w$]+\.[\w.$]+:) |[^|]{0,120} \| )?/

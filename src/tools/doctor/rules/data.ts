@@ -56,7 +56,7 @@ export const DATA_RULES: readonly Rule[] = [
     cause:
       'The server started with an empty or older dataDir while clients ran on: a container without a volume, a folder in /tmp, a changed dataDir, a restored backup, or a new ensemble at the old address.',
     fix: [
-      'Check whether the change was intended: a move to a new ensemble, or a restored backup. Compare Zxid in srvr on all servers: if the others have reached {seen}, only this server is behind or belongs to another ensemble.',
+      'Check whether the change was intended: a move to a new ensemble, or a restored backup. Compare Zxid in srvr on all servers. If the others have reached {seen}, they still have the data: correct the server lines of this one or the connect string, and skip the other steps.',
       'If it was intended, or the old data is gone, restart the refused clients: they do not give up their old session. The applications must create missing znodes again.',
       'Otherwise stop the clients and the servers, and copy the present dataDir and dataLogDir. Compare them with the old folders: zktune fsck FOLDER shows the last transaction.',
       'If you start the servers with the old data, all newer writes are lost: the two histories cannot be merged. Do that only if the old data matters more, and on all servers together.',
