@@ -27,7 +27,7 @@ import { unlistedDifferences } from '../../tools/recommend/read-back.ts'
 import type { RecommendFacts } from '../../tools/recommend/recommend-facts.ts'
 import { hasConfiguration, isMeasured, type Recommendation } from '../../tools/recommend/recommendation.ts'
 
-const UNSEEN: Omit<ManualChange, 'key'> = {
+const UNSEEN: Omit<ManualChange, 'key' | 'to'> = {
   why: 'zktune has not seen the options of your JVM',
   advice: 'If you have set this one yourself, keep your value. Otherwise add the line from java.env to your own file.',
 }
@@ -70,9 +70,9 @@ export function changedDeployment(
 
 /** An option that the user may have set stays, but a heap that is too small must not. */
 function unseenOption({ key, from, to, source }: ListedChange): ManualChange {
-  if (key !== 'jvm.heapMiB' || (source !== 'calculation' && source !== 'offer')) return { key, ...UNSEEN }
+  if (key !== 'jvm.heapMiB' || (source !== 'calculation' && source !== 'offer')) return { key, to, ...UNSEEN }
   const keep = Number(to) < Number(from) ? '' : 'Keep your heap if it is larger. '
-  return { key, ...UNSEEN, advice: `${keep}The line for your own file is in java.env.` }
+  return { key, to, ...UNSEEN, advice: `${keep}The line for your own file is in java.env.` }
 }
 
 /** The work that is done already. */
@@ -108,7 +108,7 @@ export function deploymentWith(
     ...patchOf(original, texts),
     addedOptions: new Secret(created?.after ?? ''),
     byHand: [
-      ...[...byHand].map(([{ key }, why]) => ({ key, why })),
+      ...[...byHand].map(([{ key, to }, why]) => ({ key, to, why })),
       ...inNewFile.map(([, change]) => unseenOption(change)),
     ],
   }
@@ -128,7 +128,7 @@ function checkReadBack(before: Deployment, texts: ReadonlyMap<string, string>, c
 
 /** @param plain null: the zoo.cfg is no single file of its own; @returns no reason, or one */
 function whyByHand(
-  { key, to, source }: ListedChange,
+  { key, to, source, why }: ListedChange,
   plain: DeployedServer | null,
   hasPlan: boolean,
 ): readonly string[] {
@@ -141,7 +141,7 @@ function whyByHand(
   }
   if (key.endsWith('olumeGiB')) return ['a changed file does not resize a volume']
   if (source === 'fix' && plain !== null) return []
-  if (to === null) return ['zktune does not remove lines from this kind of file']
+  if (to === null) return [`${why}, and zktune does not remove lines from this kind of file`]
   return to.includes(HIDDEN) ? ['zktune does not keep secrets'] : []
 }
 

@@ -9,6 +9,7 @@ import { readStatedFlags, withStatedValues } from '../../config/production/state
 import { isWorthTelling, releaseNotice, type ReleaseNotice } from '../../config/releases/release-notice.ts'
 import type { Inspection } from '../../report/config/inspect-document.ts'
 import { diagnose } from '../../tools/doctor/diagnose.ts'
+import type { Incident } from '../../tools/doctor/diagnosis.ts'
 import { isLineOfZooCfg } from '../../tools/recommend/proposed-fix.ts'
 import { troubleIn, type RecommendFacts, type RunningEnsemble } from '../../tools/recommend/recommend-facts.ts'
 import { provisionOf, serverCountIn, type StatedSizes } from '../../tools/sizing/provision-of.ts'
@@ -34,30 +35,26 @@ export async function readFacts(request: RecommendRequest, caller: Caller): Prom
   const { method, flags, resumed } = request
   const files = flags.config === undefined ? null : readDeployment(flags.config)
   const stated = statedIn(request, files)
-  const observed = await observe(request, stated.voters ?? serverCountIn(files), caller)
-  const { production, read } = observed
+  const { production, read } = await observe(request, stated.voters ?? serverCountIn(files), caller)
   const inspected = method === 'remote' && read?.servers ? inspectedOf(read.servers) : null
   const deployment = files ?? inspected?.deployment ?? null
   const [first = null] = deployment?.servers ?? []
   const { release, version } = releaseOfFiles(request, production, first)
-  const incidents =
-    read === null
-      ? []
-      : diagnose({
-          ...read,
-          inputs: { ...read.inputs, deployments: files === null ? read.inputs.deployments : [files] },
-        }).incidents
+  const { server, mends } = first === null ? { server: null, mends: [] } : fixedServer(first, release, resumed)
+  const fixed = server !== null && deployment?.servers.length === 1 ? { ...deployment, servers: [server] } : deployment
+  const incidents = incidentsIn(read, files)
   const accepted = acceptedNames(flags.accept)
   // A search of release 0.1.0 has stated values, but no record.
   const sized = production ?? withStatedValues(UNKNOWN_PRODUCTION, readStatedFlags(flags, []))
   const voters = method === 'trials' && files === null ? plannedVoters(flags, production) : stated.voters
-  const sizing = sizingOf(sized, provisionOf(deployment, sized, { ...stated, voters }), accepted)
+  const sizing = sizingOf(sized, provisionOf(fixed, sized, { ...stated, voters }), accepted)
   return {
     line: lineOf(withoutSecrets(flags), null),
     startFile: flags.config ?? null,
     deployment,
     production,
-    ...(first === null ? { server: null, mends: [] } : fixedServer(first, release, resumed)),
+    server,
+    mends,
     zookeeperVersion: version,
     trouble: resumed?.trouble ?? troubleIn(incidents),
     releases: inspected?.releases ?? knownBugs(flags.zookeeperVersion ?? production?.release?.value, files),
@@ -94,6 +91,12 @@ async function observe(
     ...(serverCount === null ? {} : { serverCount }),
     ...(method === 'remote' ? { connect: flags.connect ?? '' } : {}),
   })
+}
+
+function incidentsIn(read: ObservedProduction['read'], files: Deployment | null): readonly Incident[] {
+  if (read === null) return []
+  const deployments = files === null ? read.inputs.deployments : [files]
+  return diagnose({ ...read, inputs: { ...read.inputs, deployments } }).incidents
 }
 
 /** New servers get the size of the test ensemble. `taskOf` reports the errors of the plan. */

@@ -153,7 +153,9 @@ function titleOf(recommendation: Recommendation): Document {
     return { kind: 'title', subject: trialSubject(recommendation), answer, about: [engine, dateText(startedAt)] }
   }
   const ofFile = `Calculated sizes${startFile === null ? '' : ` for ${startFile}`}`
-  const answer = trouble || (sizing && sizingHeadline(sizing))
+  const isShort = sizing?.sizes.some(({ verdict }) => verdict === 'too-small') === true
+  const ofSizes = sizing !== null && (trouble === '' || isShort) ? sizingHeadline(sizing) : ''
+  const answer = [trouble, ofSizes].filter((sentence) => sentence !== '').join('. ')
   const subject = running === null ? ofFile : `Advice for ${running.connect}`
-  return { kind: 'title', subject, ...(answer === null ? {} : { answer }), about: [dateText(startedAt)] }
+  return { kind: 'title', subject, ...(answer === '' ? {} : { answer }), about: [dateText(startedAt)] }
 }

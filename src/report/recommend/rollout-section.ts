@@ -107,9 +107,8 @@ export function rolloutSteps(
 ): Document {
   if (changes.length === 0) return null
   const procedures = fixesOf(changes, changed).flatMap(({ key, rollout }) => stepsOf(key, rollout))
-  const byHand = changed.byHand.map(({ key, why, advice }): Text => {
-    const { to: value = null } = changes.find((change) => change.key === key) ?? {}
-    const action = value === null ? ['Remove ', code(key)] : setText(key, value)
+  const byHand = changed.byHand.map(({ key, to, why, advice }): Text => {
+    const action = to === null ? ['Remove a line with ', code(key)] : setText(key, to)
     return [action, `: ${why}.`, advice === undefined ? '' : ` ${advice}`]
   })
   return numbered(

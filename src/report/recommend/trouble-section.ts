@@ -26,12 +26,12 @@ export function troubleSection({ trouble, running }: Recommendation, doctorComma
 
 /** The first step of a rollout; null: nothing known makes a restart dangerous. */
 export function beforeRestart({ trouble }: Recommendation, findings: readonly LintFinding[]): string | null {
-  const reasons = [
-    ...trouble.filter(isAcute).map(({ title }) => `${title}.`),
-    ...findings
-      .filter(({ severity }) => severity === 'error')
-      .map(({ message }) => `zktune lint reports an error: ${message}.`),
+  const titles = trouble.filter(isAcute).map(({ title }) => `${title}.`)
+  const errors = [...new Set(findings.filter(({ severity }) => severity === 'error').map(({ message }) => message))]
+  const sentences = [
+    ...(titles.length === 0 ? [] : ['Solve this before you restart a server, or the restart can cause an outage.']),
+    ...titles,
+    ...(errors.length === 0 ? [] : [`Before a restart, read what zktune lint says about: ${errors.join('; ')}.`]),
   ]
-  if (reasons.length === 0) return null
-  return `Solve this before you restart a server for the changes below, or the restart can cause an outage. ${[...new Set(reasons)].join(' ')}`
+  return sentences.length === 0 ? null : sentences.join(' ')
 }

@@ -8,7 +8,7 @@ import { RELEASE_DEFAULT } from '../../config/lint/lint.ts'
 import { UNKNOWN_PRODUCTION, type Facts } from '../../config/production/production.ts'
 import { SIGNALS } from '../../config/signals/log-signals.ts'
 import type { Provision } from '../../config/sizing/provision.ts'
-import { provisionOf } from '../sizing/provision-of.ts'
+import { membersOf, provisionOf } from '../sizing/provision-of.ts'
 import { sizingOf } from '../sizing/sizing.ts'
 import { alignedLogs } from './aligned-logs.ts'
 import { applyRule } from './apply-rule.ts'
@@ -23,6 +23,7 @@ import { incidentOf, type Finding } from './finding.ts'
 import { harmlessIn } from './harmless.ts'
 import { dataEvents, type DataFiles } from './input/data-files.ts'
 import type { Inputs } from './input/read-inputs.ts'
+import { missingFollowers } from './missing-followers.ts'
 import type { LogObservations, SignalEvent } from './observations.ts'
 import { releaseNotices } from './release-notices.ts'
 import { FIRST_RULES, LATER_RULES } from './rules/rules.ts'
@@ -75,6 +76,7 @@ export function diagnose({ inputs, data, production = {}, lint }: DiagnosisParts
   const events = [
     ...logs.flatMap((log) => log.events.filter((each) => !isOfOtherProgram(each, log))),
     ...inputs.metrics.flatMap((each) => each.events),
+    ...missingFollowers(inputs.answers, (view && membersOf(view))?.voters ?? null),
     ...(data?.sizes ?? []).flatMap((each) => dataEvents(each, bufferBytes, release)),
   ]
   const given = {

@@ -79,6 +79,6 @@ export function troubleIn(incidents: readonly Incident[]): readonly Trouble[] {
 }
 
 /** It hurts, and the inputs do not show its end. A restart can then make it worse. */
-export function isAcute({ impact, isOver }: Trouble): boolean {
-  return impact !== 'risk' && !isOver
+export function isAcute({ impact, certainty, isOver }: Trouble): boolean {
+  return !isOver && (impact === 'outage' || (impact === 'errors' && certainty !== 'possible'))
 }

@@ -184,3 +184,18 @@ test('both sides of the rehearsal have the state of the trials', async () => {
   const [before, after] = rehearse.mock.calls[0] ?? []
   expect([before?.plan.state, after?.plan.state]).toEqual([plan.state, plan.state])
 })
+
+test.each([
+  [1, ['missing-member']],
+  [2, []],
+])('the files tell how many voters an old leader with %d followers needs', async (followers, kinds) => {
+  using server = await serverWith({})
+  const text = `zk_version\t3.5.9\nzk_server_state\tleader\nzk_znode_count\t70\nzk_synced_followers\t${followers}\n`
+  const { trouble } = await recommended<QuickRecommendation>(
+    server.config,
+    '--quick',
+    '--from',
+    join(folderWith({ 'mntr.txt': text }), 'mntr.txt'),
+  )
+  expect(trouble?.map(({ kind }) => kind)).toEqual(kinds)
+})

@@ -78,7 +78,7 @@ export const RECOMMEND_FLAGS = [
   ),
   KEEP_FLAG,
   ...reworded(APACHE_FLAGS, {
-    '--heap <size>': 'heap of a test server (default: yours, or as the data needs); with --quick, that of production',
+    '--heap <size>': 'heap of a test server (default: yours or as the data needs); with --quick, that of production',
   }),
   FRESH_JVM_FLAG,
   ...REMOTE_FLAGS,

@@ -19,6 +19,8 @@ export interface RecommendedDeployment {
 
 export interface ManualChange {
   readonly key: string
+  /** Null: a line is removed. */
+  readonly to: string | null
   /** A clause. */
   readonly why: string
   /** Sentences for a folder that has the java.env with the added options. */
