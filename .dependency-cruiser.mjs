@@ -127,7 +127,15 @@ export const mayImport = {
     config: ['config', 'report/document'],
     doctor: ['config', 'tools/fsck', 'tools/doctor', 'report/document', 'report/config'],
     bench: ['base/stats', 'config', 'harness/measure', 'report/document', 'report/config'],
-    compare: ['config', 'harness/measure', 'tools/compare', 'report/document', 'report/config', 'report/bench'],
+    compare: [
+      'base/stats',
+      'config',
+      'harness/measure',
+      'tools/compare',
+      'report/document',
+      'report/config',
+      'report/bench',
+    ],
     recommend: [
       'base/stats',
       'config',

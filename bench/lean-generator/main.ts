@@ -16,7 +16,7 @@ import { PhaseFigures } from '../../src/harness/measure/phase-figures.ts'
 import type { Workload } from '../../src/config/profile/plan.ts'
 import { plainShape } from '../../src/config/profile/workload-shape.ts'
 import { median } from '../../src/base/stats/quantile.ts'
-import { hodgesLehmann, signedRankInterval } from '../../src/base/stats/signed-rank.ts'
+import { hodgesLehmann, signedRankInterval } from '../signed-rank.ts'
 import { built, ENGINES, prepareEngines, startEngine, type ComparedEnsemble, type Engine } from '../engines.ts'
 import { buildLean, runLean, type LeanLoad } from './lean.ts'
 

@@ -188,7 +188,7 @@ test('the command that repeats a comparison has the same plans', async () => {
       arms,
       seed: arms[0]?.plan.seed ?? 0,
       comparisons: example.comparisons.map((each) => ({ ...each, figures: each.figures.slice(0, isClosed ? 1 : 3) })),
-      notes: compareNotes(arms, [], [], { alpha: 0.05, pairs: 10 }),
+      notes: compareNotes(arms, [], [], 10),
     }
     const again = await printed<typeof first>(wordsOf(repeatedComparison(result)))
     expect(again.arms.map(({ plan }) => withoutOrigins(plan))).toEqual(arms.map(({ plan }) => withoutOrigins(plan)))

@@ -1,45 +1,33 @@
 /**
  * Randomised complete block design: every configuration is measured once in each block. Differences between blocks (drift of the machine)
- * are removed, and the remaining noise is pooled over all configurations, so a few blocks are enough. Source: Box, Hunter and Hunter
- * (2005), chapter 4.
+ * are removed, and the remaining noise is pooled over all configurations. Source: Box, Hunter and Hunter (2005), chapter 4.
  */
-import { studentPoint } from './student.ts'
+import { mean } from 'simple-statistics'
 
-interface Effect {
-  /** Difference of the logarithms: configuration minus reference. */
+export interface BlockEffect {
+  /** The mean of the second configuration minus that of the first. */
   readonly difference: number
-  /** 95 % interval of the difference; infinite when there are too few blocks. */
-  readonly low: number
-  readonly high: number
-  /** Standard error of the difference, with its degrees of freedom. */
-  readonly standardError: number
-  readonly freedom: number
+  /** The standard deviation of that difference in one block; Infinity for a single block. */
+  readonly deviation: number
+  readonly blocks: number
+  readonly configurations: number
 }
 
-/**
- * @param blocks each with the logarithm of every configuration, the reference first
- * @returns one effect for each configuration except the reference
- */
-export function blockEffects(blocks: readonly (readonly number[])[]): readonly Effect[] {
-  const count = blocks[0]?.length ?? 0
-  const blockMeans = blocks.map(mean)
-  const grand = mean(blockMeans)
-  const means = Array.from({ length: count }, (_, at) => mean(blocks.map((block) => block[at] as number)))
+/** @param blocks at least one, each with a value of every configuration */
+export function blockEffect(blocks: readonly (readonly number[])[]): BlockEffect {
+  const centred = blocks.map((block) => {
+    const level = mean([...block])
+    return block.map((value) => value - level)
+  })
+  const means = (blocks[0] ?? []).map((_, at) => mean(centred.map((block) => block[at] ?? 0)))
   let squares = 0
-  blocks.forEach((block, row) => {
-    block.forEach((value, at) => {
-      squares += (value - (means[at] as number) - (blockMeans[row] as number) + grand) ** 2
-    })
-  })
-  const freedom = (blocks.length - 1) * (count - 1)
-  const standardError = freedom > 0 ? Math.sqrt((2 * squares) / freedom / blocks.length) : Infinity
-  const half = freedom > 0 ? studentPoint(0.025, freedom) * standardError : Infinity
-  return means.slice(1).map((value) => {
-    const difference = value - (means[0] as number)
-    return { difference, low: difference - half, high: difference + half, standardError, freedom }
-  })
+  for (const block of centred) block.forEach((value, at) => (squares += (value - (means[at] ?? 0)) ** 2))
+  const size = { blocks: blocks.length, configurations: means.length }
+  const deviation = blocks.length < 2 ? Infinity : Math.sqrt((2 * squares) / freedomOf(size))
+  return { difference: (means[1] ?? 0) - (means[0] ?? 0), deviation, ...size }
 }
 
-function mean(values: readonly number[]): number {
-  return values.reduce((sum, value) => sum + value, 0) / values.length
+/** The degrees of freedom of the deviation. */
+export function freedomOf({ blocks, configurations }: Pick<BlockEffect, 'blocks' | 'configurations'>): number {
+  return (blocks - 1) * (configurations - 1)
 }

@@ -1,7 +1,12 @@
-/** Judges paired measurements: which of two configurations is better, by how much, and with which confidence. */
-import type { Prng } from '../kernel/prng.ts'
-import { CentreBootstrap } from './bootstrap.ts'
-import { hodgesLehmann, minP, signedRankInterval, signedRankP, type Interval } from './signed-rank.ts'
+/**
+ * The judge: from pairs of trials to an effect, its interval and a verdict.
+ *
+ * The test is Student's, on the logarithms. A caller may look after every pair, if it ends the trials before their limit only for a
+ * verdict that is settled (the boundary of Haybittle and Peto).
+ */
+import { blockEffect, freedomOf, type BlockEffect } from './block-design.ts'
+import { normalBelow, studentBelow, studentPoint } from './student.ts'
+import { THRESHOLDS, type MetricKind } from './thresholds.ts'
 
 /**
  * - `better`, `worse`: the difference is significant, and its estimate is at least the minimum effect
@@ -10,138 +15,166 @@ import { hodgesLehmann, minP, signedRankInterval, signedRankP, type Interval } f
  */
 export type PairedVerdict = 'better' | 'worse' | 'no-difference' | 'inconclusive'
 
-export interface PairedFigure {
-  /** The logarithm of B / A for each pair. */
-  readonly logRatios: readonly number[]
-  readonly isHigherBetter: boolean
-}
+/** The logarithms of one metric in one block. Further configurations only improve the estimate of the noise. */
+export type LogPair = readonly [baseline: number, other: number, ...further: number[]]
 
-export interface PairedRules {
-  /** Minimum relevant difference as a share, for example 0.05. Ratios of 1.05 and 1 / 1.05 are equally far from 1. */
-  readonly minEffect: number
-  /** Probability of at least one wrong verdict in the whole family of metrics. */
-  readonly alpha: number
-  /** Probability that the displayed interval of one metric misses the true ratio. */
-  readonly alphaShown: number
-  /** Simulations of many comparisons use fewer than the default. */
-  readonly resamples?: number
+export interface PairedFigure {
+  readonly pairs: readonly LogPair[]
+  readonly kind: MetricKind
+  readonly isHigherBetter: boolean
 }
 
 export interface PairedJudgement {
   readonly pairs: number
-  /** B / A: the Hodges-Lehmann estimate over the pairs; null without pairs. */
+  /** The geometric mean of other / baseline; null without pairs. */
   readonly ratio: number | null
-  /** Bootstrap interval for this metric alone at `1 - alphaShown`; null when there are too few pairs. */
-  readonly interval: Interval | null
-  /** p-value of the signed-rank test for this metric alone, and corrected for all metrics of the family (Holm). */
+  /** Student's interval for this metric alone; null with fewer than two pairs. */
+  readonly interval: { readonly low: number; readonly high: number } | null
+  /** The p-value for this metric alone, and corrected for all that are judged together. */
   readonly p: number
   readonly adjustedP: number
+  /** The verdict if the trials end here. */
   readonly verdict: PairedVerdict
+  /** The verdict is so clear that the trials may end before their limit. */
+  readonly isSettled: boolean
+  /** The verdict if the estimate were exact. It can choose the next candidate, but it is no evidence. */
+  readonly leaning: PairedVerdict
   /** Estimated number of additional pairs for a verdict; null when there is a verdict or no estimate. */
   readonly morePairs: number | null
 }
 
+interface Test {
+  readonly figure: PairedFigure
+  readonly effect: BlockEffect
+  readonly p: number
+}
+
+const WITHOUT_PAIRS: PairedJudgement = {
+  pairs: 0,
+  ratio: null,
+  interval: null,
+  p: 1,
+  adjustedP: 1,
+  verdict: 'inconclusive',
+  isSettled: false,
+  leaning: 'inconclusive',
+  morePairs: null,
+}
+/** Keeps equal values from a division by zero. */
+const DEVIATION_LEAST = 1e-9
+/** With more degrees of freedom, Student's distribution hardly changes. */
+const FREEDOM_MAX = 200
+const PAIRS_ESTIMATE_MAX = 1_000_000
+/** By degrees of freedom. Each takes a bisection. */
+const intervalPoints: number[] = []
+
 /**
- * Judges several metrics of the same pairs together, because with more metrics it is more likely that one differs by chance.
+ * Judges several metrics or configurations together, because among more of them it is more likely that one differs by chance.
  *
- * `better` and `worse` need both the signed-rank test, corrected by Holm (1979), and the bootstrap interval at the corrected level to
- * exclude 1. `no-difference` needs both that interval and the interval of the test to lie within the minimum effect (two one-sided tests,
- * Schuirmann 1987, corrected by Bonferroni).
+ * @param minEffect a share. Ratios of 1.05 and 1 / 1.05 are equally far from 1
  */
 export function judgePairs(
   figures: readonly PairedFigure[],
-  rules: PairedRules,
-  prng: Prng,
+  minEffect: number = THRESHOLDS.minEffect,
 ): readonly PairedJudgement[] {
-  const steps = holmSteps(figures.map(({ logRatios }) => signedRankP(logRatios)))
-  return figures.map((figure, index) =>
-    judgeOne(figure, { ...rules, ...steps[index], figures: figures.length }, prng.fork(`figure ${index}`)),
-  )
-}
-
-function judgeOne(
-  { logRatios, isHigherBetter }: PairedFigure,
-  rules: PairedRules & Partial<HolmStep> & { readonly figures: number },
-  prng: Prng,
-): PairedJudgement {
-  const { minEffect, alpha, alphaShown, figures, p = 1, adjustedP = 1, divisor = figures } = rules
-  const pairs = logRatios.length
-  if (pairs === 0) {
-    return { pairs, ratio: null, interval: null, p, adjustedP, verdict: 'inconclusive', morePairs: null }
-  }
-  const most = Math.log(1 + minEffect)
-  const centre = hodgesLehmann(logRatios)
-  const bootstrap = new CentreBootstrap(logRatios, prng, rules.resamples)
-  const shown = bootstrap.interval(alphaShown)
-  const judged = { pairs, ratio: Math.exp(centre), interval: expBoth(shown), p, adjustedP }
-
-  const strict = bootstrap.interval(alpha / divisor)
-  const isThere = adjustedP <= alpha && strict !== null && (strict.low > 0 || strict.high < 0)
-  if (isThere && Math.abs(centre) >= most) {
-    return { ...judged, verdict: centre > 0 === isHigherBetter ? 'better' : 'worse', morePairs: null }
-  }
-  const level = Math.min(alpha, (2 * alpha) / figures)
-  const close = bootstrap.interval(level)
-  const isWithin = (interval: Interval | null): boolean =>
-    interval !== null && interval.low > -most && interval.high < most
-  if (isWithin(close) && isWithin(signedRankInterval(logRatios, level))) {
-    return { ...judged, verdict: 'no-difference', morePairs: null }
-  }
-  if (strict === null || close === null) return { ...judged, verdict: 'inconclusive', morePairs: null }
-  const half = Math.max(strict.high - strict.low, close.high - close.low) / 2
-  const needed = Math.max(
-    pairsForHalfWidth(pairs, half, targetOf(Math.abs(centre), most)),
-    minPairs(alpha / figures),
-    pairs + 1,
-  )
-  return { ...judged, verdict: 'inconclusive', morePairs: needed - pairs }
-}
-
-/**
- * Lower limit for the half-width that further pairs aim at, as a share of the minimum effect. A narrower interval would need far too many
- * pairs.
- */
-const TARGET_LEAST = 0.5
-
-/** The half-width that the interval needs for a verdict if the estimate does not move. */
-function targetOf(distance: number, most: number): number {
-  return distance >= most ? distance : Math.max(most - distance, TARGET_LEAST * most)
-}
-
-function pairsForHalfWidth(pairs: number, half: number, target: number): number {
-  return Math.ceil(pairs * (half / target) ** 2)
-}
-
-/** The fewest pairs whose signed-rank test can reach the significance level `alpha`. */
-export function minPairs(alpha: number): number {
-  let pairs = 1
-  while (minP(pairs) > alpha) pairs++
-  return pairs
-}
-
-interface HolmStep {
-  readonly p: number
-  readonly adjustedP: number
-  /** Number of metrics that the p-value is corrected for. */
-  readonly divisor: number
-}
-
-/**
- * S. Holm, "A simple sequentially rejective multiple test procedure" (1979): the smallest p-value is corrected for all metrics, the next
- * for the remaining ones, and so on.
- */
-function holmSteps(ps: readonly number[]): readonly HolmStep[] {
-  const order = ps.map((p, index) => ({ p, index })).sort((one, other) => one.p - other.p)
-  const steps: HolmStep[] = ps.map((p) => ({ p, adjustedP: 1, divisor: ps.length }))
-  let adjustedP = 0
-  order.forEach(({ p, index }, place) => {
-    const divisor = ps.length - place
-    adjustedP = Math.max(adjustedP, Math.min(1, divisor * p))
-    steps[index] = { p, adjustedP, divisor }
+  const tests = figures.map((figure): Test | null => {
+    if (figure.pairs.length === 0) return null
+    const effect = blockEffect(figure.pairs)
+    return { figure, effect, p: differenceP(effect, figure.kind) }
   })
-  return steps
+  const family = tests.flatMap((test) => test?.p ?? []).sort((one, other) => one - other)
+  return tests.map((test) => (test === null ? WITHOUT_PAIRS : judged(test, family, Math.log1p(minEffect))))
 }
 
-function expBoth(logs: Interval | null): Interval | null {
-  return logs === null ? null : { low: Math.exp(logs.low), high: Math.exp(logs.high) }
+export function judgeAlone(figure: PairedFigure): PairedJudgement {
+  return judgePairs([figure])[0] ?? WITHOUT_PAIRS
+}
+
+/** @param family the p-values of all tests, ascending */
+function judged({ figure, effect, p }: Test, family: readonly number[], minLog: number): PairedJudgement {
+  const { alpha, pairs } = THRESHOLDS
+  const { difference, blocks } = effect
+  const isSmall = Math.abs(difference) < minLog
+  const direction = difference > 0 === figure.isHigherBetter ? 'better' : 'worse'
+  const leaning = isSmall ? 'no-difference' : direction
+  const adjustedP = holmP(p, family)
+  const doubt = isSmall ? family.length * equivalenceP(effect, minLog) : adjustedP
+  const hasVerdict = doubt <= alpha.verdict
+  const interval = intervalOf(effect)
+  // An estimate just below the minimum effect would need endless pairs, but it will not stay there.
+  const aim = isSmall ? { ...effect, difference: Math.min(Math.abs(difference), minLog / 2) } : effect
+  const isEnough = (count: number): boolean => {
+    const later = { ...aim, blocks: count }
+    return family.length * (isSmall ? equivalenceP(later, minLog) : differenceP(later, figure.kind)) <= alpha.verdict
+  }
+  return {
+    pairs: blocks,
+    ratio: Math.exp(difference),
+    interval,
+    p,
+    adjustedP,
+    verdict: hasVerdict ? leaning : 'inconclusive',
+    isSettled: doubt <= alpha.look * Math.min(1, pairs.usual / blocks),
+    leaning,
+    morePairs: hasVerdict || interval === null ? null : pairsUntil(isEnough, blocks + 1) - blocks,
+  }
+}
+
+/**
+ * Two-sided. With few pairs, Student's test must allow for noise of any size, and doubts even a factor of ten. So a difference whose
+ * interval excludes 1 is also tested against a fixed noise: its own, plus the worst that is known for its kind of metric.
+ */
+function differenceP(effect: BlockEffect, kind: MetricKind): number {
+  const { pairs, confidence, worstNoise } = THRESHOLDS
+  if (effect.blocks < pairs.interval) return 1
+  const distance = Math.abs(effect.difference)
+  const byOwnNoise = 2 * tailBeyond(distance, effect)
+  if (byOwnNoise > 1 - confidence) return byOwnNoise
+  const deviation = Math.hypot(effect.deviation, worstNoise[kind])
+  const byWorstNoise = 2 * normalBelow((-distance * Math.sqrt(effect.blocks)) / deviation)
+  return showsNoise(effect) ? Math.min(byOwnNoise, byWorstNoise) : byWorstNoise
+}
+
+/** Two one-sided tests (Schuirmann, 1987). */
+function equivalenceP(effect: BlockEffect, minLog: number): number {
+  return showsNoise(effect) ? tailBeyond(minLog - Math.abs(effect.difference), effect) : 1
+}
+
+/** Two pairs alone can agree by chance. */
+function showsNoise(effect: BlockEffect): boolean {
+  return freedomOf(effect) >= THRESHOLDS.pairs.verdict - 1
+}
+
+/** Holm (1979): the smallest p-value is corrected for all tests, the next for the remaining ones, and so on. */
+function holmP(p: number, family: readonly number[]): number {
+  const steps = family.filter((each) => each <= p).map((each, place) => (family.length - place) * each)
+  return Math.min(1, Math.max(...steps))
+}
+
+function intervalOf(effect: BlockEffect): PairedJudgement['interval'] {
+  if (effect.blocks < THRESHOLDS.pairs.interval) return null
+  const freedom = freedomOf(effect)
+  const point = (intervalPoints[freedom] ??= studentPoint((1 - THRESHOLDS.confidence) / 2, freedom))
+  const half = point * standardError(effect)
+  return { low: Math.exp(effect.difference - half), high: Math.exp(effect.difference + half) }
+}
+
+function tailBeyond(distance: number, effect: BlockEffect): number {
+  return Math.max(0, studentBelow(-distance / standardError(effect), Math.min(FREEDOM_MAX, freedomOf(effect))))
+}
+
+function standardError({ deviation, blocks }: BlockEffect): number {
+  return Math.max(DEVIATION_LEAST, deviation) / Math.sqrt(blocks)
+}
+
+function pairsUntil(isEnough: (pairs: number) => boolean, least: number): number {
+  let low = least
+  let high = least
+  while (high < PAIRS_ESTIMATE_MAX && !isEnough(high)) [low, high] = [high + 1, 2 * high]
+  while (low < high) {
+    const middle = Math.floor((low + high) / 2)
+    if (isEnough(middle)) high = middle
+    else low = middle + 1
+  }
+  return high
 }

@@ -1,4 +1,5 @@
 /** `zktune rerun` for comparisons and recommendations. */
+import type { CompareLength } from '../../tools/compare/compare-length.ts'
 import { existsSync } from 'node:fs'
 import { join, relative, resolve } from 'node:path'
 
@@ -15,7 +16,6 @@ import { terminalText } from '../../report/document/terminal.ts'
 import { strong } from '../../report/document/text.ts'
 import { repeatedComparisonVerdict, repeatedSearchVerdict, type Repetition } from '../../report/runs/repetition.ts'
 import type { CompareResult } from '../../tools/compare/compare-result.ts'
-import type { CompareLength } from '../../tools/compare/run-compare.ts'
 import { JOURNAL_FILE } from '../../tools/recommend/journal.ts'
 import { FAILOVER_METRIC } from '../../harness/measure/metric.ts'
 import { printCompared } from '../compare/compare-command.ts'
@@ -110,6 +110,7 @@ function lengthOf({ design, arms }: CompareResult, { repeat }: RerunFlags): Comp
   if (repeat !== undefined)
     return { kind: 'pairs', pairs: parseCount(repeat, { where: '--repeat', min: 1, max: 1_000 }) }
   if (design.untilConclusive && design.maxTimeMs !== null) return { kind: 'conclusive', maxTimeMs: design.maxTimeMs }
+  if (design.untilDecided === true && design.pairs !== null) return { kind: 'decided', pairs: design.pairs }
   // With --fail-on, a comparison can end before its last pair.
   return { kind: 'pairs', pairs: arms[0]?.measured || (design.pairs ?? 1) }
 }

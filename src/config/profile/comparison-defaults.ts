@@ -1,8 +1,5 @@
 import type { PlannedLoad } from './plan.ts'
 
-/** Smallest difference that matters in a comparison, as a share. */
-export const MIN_EFFECT_DEFAULT = 0.05
-
 /** The default metrics of a comparison with this load. */
 export function usualMetricNames({ kind }: PlannedLoad): readonly string[] {
   const names = ['all.opsPerSecond', 'all.p50', 'all.p99']

@@ -1,4 +1,5 @@
 /** Metric names: `<operation | read | write | all>.<p50 … p999 | mean | max | opsPerSecond | errors>`, and those of the costs. */
+import type { MetricKind } from '../../base/stats/thresholds.ts'
 import { didYouMean } from '../../base/kernel/did-you-mean.ts'
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import { median } from '../../base/stats/quantile.ts'
@@ -129,6 +130,13 @@ export function metricUnit(metric: Metric): MetricUnit {
   if (cost !== null) return cost.unit
   if (metric.figure === 'errors') return 'count'
   return isLatency(metric) ? 'us' : 'ops/s'
+}
+
+/** Metrics of one kind have similar noise. @param name as in `allMetrics` */
+export function metricKind(name: string): MetricKind {
+  if (findCost(name)?.isSize === true) return 'size'
+  if (name === 'outage.hang') return 'timeout'
+  return name.endsWith('.opsPerSecond') ? 'throughput' : 'time'
 }
 
 export function isHigherBetter({ figure }: Metric): boolean {

@@ -1,3 +1,4 @@
+import { pairsLimit } from '../../tools/compare/compare-length.ts'
 import type { Plan } from '../../config/profile/plan.ts'
 import { durationText } from '../../base/kernel/duration-text.ts'
 import { expectedWarmupMs, withoutSteadyWarmup } from '../../config/profile/steady-warmup.ts'
@@ -37,19 +38,16 @@ export function plannedMs(request: CompareRequest, blocks: number): number {
 export class CompareProgress {
   readonly #progress: ProgressListener
   readonly #request: CompareRequest
-  readonly #pairsMax: number | null
 
-  /** @param pairsMax null: a time limits the comparison */
-  constructor(progress: ProgressListener, request: CompareRequest, pairsMax: number | null) {
+  constructor(progress: ProgressListener, request: CompareRequest) {
     this.#progress = progress
     this.#request = request
-    this.#pairsMax = pairsMax
     const { arms, length } = request
     // A trial has seven phases. In a log file one line per pair is enough.
     if (!progress.isInteractive) progress.note(`Measuring ${arms.map(({ label }) => armName(arms, label)).join(', ')}.`)
     const calibrations = arms[0]?.plan.load.kind === 'capacity' ? 1 : 0
     if (length.kind === 'conclusive') progress.revise(length.maxTimeMs, true)
-    else progress.revise(plannedMs(request, (pairsMax ?? 0) + calibrations), length.kind === 'gate')
+    else progress.revise(plannedMs(request, pairsLimit(length) + calibrations), length.kind !== 'pairs')
   }
 
   /** `Pair 3 of 10, throughput: old.cfg 1,230 ops/s, new.cfg 1,300 ops/s; about 2 min left` */
@@ -65,7 +63,7 @@ export class CompareProgress {
     const leftMs =
       length.kind === 'conclusive'
         ? length.maxTimeMs - tookMs(trials)
-        : (((this.#pairsMax ?? 0) - block) * tookMs(trials.filter((trial) => trial.block > 0))) / block
+        : ((pairsLimit(length) - block) * tookMs(trials.filter((trial) => trial.block > 0))) / block
     const isLimit = length.kind !== 'pairs'
     this.#progress.revise(leftMs, isLimit)
     const stepMs = leftMs < 90_000 ? 5_000 : 60_000

@@ -1,27 +1,21 @@
 /** The arguments and flags of `compare` as a checked request. */
-import { SIZE_PAIRS } from '../../tools/compare/size-verdict.ts'
+import { THRESHOLDS } from '../../base/stats/thresholds.ts'
+import type { CompareLength } from '../../tools/compare/compare-length.ts'
 import { costsForFlag } from '../../harness/measure/costs/planned-costs.ts'
 import { checkReleaseFlag } from '../plan/chosen-release.ts'
 import { gather, throwProblems } from '../../base/kernel/problems.ts'
 import type { Problem } from '../../base/kernel/problems.ts'
 import { parseCount, parseDurationMs, parsePercent } from '../../base/kernel/quantity.ts'
-import { MAX_TIME_DEFAULT_MS, MIN_EFFECT_DEFAULT } from '../../config/profile/comparison-defaults.ts'
+import { MAX_TIME_DEFAULT_MS } from '../../config/profile/comparison-defaults.ts'
 import type { Arm } from '../../tools/compare/arm.ts'
-import {
-  comparedMetric,
-  FAILOVER,
-  isSize,
-  usualMetrics,
-  type ComparedMetric,
-} from '../../tools/compare/compared-metric.ts'
-import type { CompareLength, CompareRequest } from '../../tools/compare/run-compare.ts'
+import { comparedMetric, FAILOVER, usualMetrics, type ComparedMetric } from '../../tools/compare/compared-metric.ts'
+import type { CompareRequest } from '../../tools/compare/run-compare.ts'
 import { readArms } from './arm-source.ts'
 import { errorText } from '../../base/kernel/errors.ts'
 import type { CompareFlags } from '../call/options.ts'
 import { withProduction } from '../plan/production-source.ts'
 import type { Caller } from '../call/caller.ts'
 
-const PAIRS_DEFAULT = 10
 const PAIRS_MAX = 1_000
 const DAY_MS = 86_400_000
 
@@ -62,7 +56,7 @@ function readRequest(arms: readonly Arm[], flags: CompareFlags, problems: Proble
   return {
     arms,
     metrics,
-    length: readLength(flags, metrics.length > 0 && metrics.every(isSize) ? SIZE_PAIRS : PAIRS_DEFAULT, problems),
+    length: readLength(flags, problems),
     minEffect: readShare(flags.minEffect, problems),
     failover: flags.failover === true,
     hasCostTrials:
@@ -95,11 +89,7 @@ function readMetrics(
   return failover === true ? [...ofLoad, FAILOVER] : ofLoad
 }
 
-function readLength(
-  { pairs, untilConclusive, maxTime, failOn }: CompareFlags,
-  usualPairs: number,
-  problems: Problem[],
-): CompareLength {
+function readLength({ pairs, untilConclusive, maxTime, failOn }: CompareFlags, problems: Problem[]): CompareLength {
   if (untilConclusive !== true) {
     if (maxTime !== undefined) {
       const what = 'this flag has an effect only with --until-conclusive'
@@ -111,9 +101,10 @@ function readLength(
       })
     }
     const limits = { where: '--pairs', min: 1, max: PAIRS_MAX }
+    const withoutGate = pairs === undefined ? 'decided' : 'pairs'
     return {
-      kind: failOn === undefined ? 'pairs' : 'gate',
-      pairs: (pairs === undefined ? null : gather(problems, () => parseCount(pairs, limits))) ?? usualPairs,
+      kind: failOn === undefined ? withoutGate : 'gate',
+      pairs: (pairs === undefined ? null : gather(problems, () => parseCount(pairs, limits))) ?? THRESHOLDS.pairs.usual,
     }
   }
   if (pairs !== undefined) {
@@ -126,9 +117,9 @@ function readLength(
 }
 
 function readShare(text: string | undefined, problems: Problem[]): number {
-  if (text === undefined) return MIN_EFFECT_DEFAULT
+  if (text === undefined) return THRESHOLDS.minEffect
   const percent = gather(problems, () => parsePercent(text, { where: '--min-effect', min: 0.1, max: 100 }))
-  return percent === null ? MIN_EFFECT_DEFAULT : percent / 100
+  return percent === null ? THRESHOLDS.minEffect : percent / 100
 }
 
 function readFailOn(text: string | undefined, problems: Problem[]): readonly FailOn[] {

@@ -1,3 +1,6 @@
+import { THRESHOLDS } from '../../base/stats/thresholds.ts'
+import { pairsLimit } from '../../tools/compare/compare-length.ts'
+import { pairsNotes } from '../../tools/compare/compare-notes.ts'
 import { preparedTree } from '../../harness/ensemble/prepared-tree.ts'
 import { requireEngine } from '../../harness/ensemble/open-ensemble.ts'
 import { gather } from '../../base/kernel/problems.ts'
@@ -36,12 +39,11 @@ export async function compare(
   const { progress } = caller
   const planned = await planComparison(names, flags, caller, problems)
   const { request } = planned
-  const { gateAnalyses, tooFewPairs } = await import('../../tools/compare/run-compare.ts')
   for (const text of remarksOf(request.arms)) progress.note(text)
   if (request.length.kind === 'pairs') {
-    for (const text of tooFewPairs(request, request.length.pairs)) progress.note(text)
+    for (const { text } of pairsNotes(request.length.pairs)) progress.note(text)
   }
-  if (request.length.kind === 'gate') progress.note(gateText(request, gateAnalyses(request, request.length.pairs).at))
+  if (request.length.kind === 'gate') progress.note(gateText(request))
   return await runComparison(planned, flags, caller)
 }
 
@@ -76,17 +78,14 @@ async function measure(
 ): Promise<Compared> {
   const { progress, signal } = caller
   const { arms } = request
-  const { gateAnalyses, runCompare } = await import('../../tools/compare/run-compare.ts')
+  const { runCompare } = await import('../../tools/compare/run-compare.ts')
   if (arms[0] !== undefined) noteState(arms[0].plan, false, caller)
   for (const { plan } of arms.slice(1)) noteOpenCopy(plan, caller)
   // A damaged snapshot is no fault of a configuration.
   for (const { plan } of arms) await preparedTree(plan, signal)
   const record =
     flags.results === false ? null : CompareRecord.begin(resultsParent(flags.results, caller.environment), seedOf(arms))
-  const { length } = request
-  const fixedPairs = length.kind === 'pairs' ? length.pairs : null
-  const pairsMax = length.kind === 'gate' ? (gateAnalyses(request, length.pairs).at.at(-1) ?? null) : fixedPairs
-  const pairs = new CompareProgress(progress, request, pairsMax)
+  const pairs = new CompareProgress(progress, request)
   const leftBehind: Problem[] = []
   const unsaved: Problem[] = []
   const save = (work: () => void): void => {
@@ -120,10 +119,10 @@ async function measure(
   return { result, folder: unsaved.length === 0 ? (record?.folder ?? null) : null, leftBehind, unsaved }
 }
 
-/** `--fail-on: 9 to 14 pairs, about 2 min to 4 min. …` */
-function gateText(request: CompareRequest, analyses: readonly number[]): string {
-  const least = analyses[0] ?? 0
-  const most = analyses.at(-1) ?? 0
+/** `--fail-on: 3 to 16 pairs, about 1 min to 4 min. …` */
+function gateText(request: CompareRequest): string {
+  const least = THRESHOLDS.pairs.verdict
+  const most = pairsLimit(request.length)
   const timeOf = (pairs: number): string => durationText(Math.ceil(plannedMs(request, pairs) / 60_000) * 60_000)
   return `--fail-on: ${least} to ${most} pairs, about ${timeOf(least)} to ${timeOf(most)}. The comparison ends as soon as the verdict is certain.`
 }

@@ -1,18 +1,19 @@
+import { THRESHOLDS } from '../../base/stats/thresholds.ts'
 import { durationArgument } from '../../base/kernel/quantity.ts'
 import { commandLine, type Flags } from '../../base/text/command-line.ts'
 import { percentNumber } from '../../base/text/numbers.ts'
 import { namedBy, planFlags, releaseFlags } from '../../config/profile/command-flags.ts'
-import { MIN_EFFECT_DEFAULT, usualMetricNames } from '../../config/profile/comparison-defaults.ts'
+import { usualMetricNames } from '../../config/profile/comparison-defaults.ts'
 import { FAILOVER_METRIC } from '../../harness/measure/metric.ts'
 import type { CompareResult } from '../../tools/compare/compare-result.ts'
 
 /** The command that repeats a comparison, with its length and seed. */
 export function repeatedComparison(result: CompareResult): string {
-  const { untilConclusive, maxTimeMs, pairs } = result.design
+  const { untilConclusive, untilDecided = false, maxTimeMs, pairs } = result.design
   return compareCommand(result, {
     '--until-conclusive': untilConclusive,
     '--max-time': untilConclusive && maxTimeMs !== null ? durationArgument(maxTimeMs) : null,
-    '--pairs': untilConclusive ? null : pairs,
+    '--pairs': untilConclusive || untilDecided ? null : pairs,
     '--seed': result.seed,
   })
 }
@@ -38,7 +39,7 @@ export function compareCommand({ arms, comparisons, design, notes }: CompareResu
       '--profile': profiles.filter((name) => others.every((each) => each.includes(name))),
       '--metric': plan !== undefined && usualMetricNames(plan.load).join() === metrics.join() ? null : metrics,
       '--failover': metrics.length < figures.length,
-      '--min-effect': design.minEffect === MIN_EFFECT_DEFAULT ? null : `${percentNumber(design.minEffect, 9)}%`,
+      '--min-effect': design.minEffect === THRESHOLDS.minEffect ? null : `${percentNumber(design.minEffect, 9)}%`,
       '--across-durability': notes.some(({ kind }) => kind === 'durability'),
       '--fail-on': design.failOn?.join(','),
       ...changes,

@@ -183,16 +183,20 @@ function outcome(result: CompareResult, comparison: ArmComparison): Document {
   ]
 }
 
-function testsTable({ arms, comparisons }: CompareResult): Document {
+function testsTable({ arms, comparisons, design }: CompareResult): Document {
+  const isRanked = design.test === undefined
   const rows = comparisons.flatMap(({ arm, figures }) =>
     figures
-      .filter(({ metric }) => !isSize({ name: metric }))
+      .filter(({ metric }) => !isRanked || !isSize({ name: metric }))
       .map(({ metric, pairs, p, adjustedP }) => {
         return [`${armName(arms, arm)}: ${metricWords(metric)}`, grouped(pairs), pText(p), pText(adjustedP)]
       }),
   )
   if (rows.length === 0) return null
-  return table(['signed-rank test', ...right('pairs', 'p alone', 'p for all metrics (Holm)')], rows)
+  return table(
+    [isRanked ? 'signed-rank test' : 'paired test', ...right('pairs', 'p alone', 'p for all metrics (Holm)')],
+    rows,
+  )
 }
 
 function ratioChart(result: CompareResult, comparison: ArmComparison): Document {

@@ -10,7 +10,7 @@ import type { ComparedFigure, CompareResult } from '../../tools/compare/compare-
 import { commandAfter, group, type Document } from '../document/document.ts'
 import { compareCommand, repeatedComparison } from './compare-command.ts'
 
-/** Interim analyses are stricter than a single one, and the number of pairs is an estimate. */
+/** An early end needs stronger evidence than a verdict at the limit, and the number of pairs is an estimate. */
 const PAIRS_MARGIN = 2
 /** For trials that are too noisy for any number of pairs. */
 const LONGER = 4

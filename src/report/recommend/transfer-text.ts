@@ -1,6 +1,6 @@
 /** The meaning of a result for the user's servers: their room, a faster disk, and gains that may not transfer. */
+import { verdictOf, type RatioInterval } from '../../tools/recommend/judged-sides.ts'
 import { counted, percent, rateText, rounded } from '../../base/text/numbers.ts'
-import type { RatioInterval } from '../../tools/recommend/tuning/ablation.ts'
 import type { Headroom, ProductionRate } from '../../tools/recommend/headroom.ts'
 import { gainText, type MeasuredRecommendation } from '../../tools/recommend/recommendation.ts'
 import type { PromisingChange } from '../../tools/recommend/space/promising-changes.ts'
@@ -13,7 +13,9 @@ export function transferParagraphs(recommendation: MeasuredRecommendation): Docu
     headroom === undefined ? null : paragraph(headroomText(headroom, recommendation)),
     ...alternatives.map(({ alternative, effect }) => {
       if (alternative.kind === 'faster-disk') return paragraph(diskText(effect, recommendation))
-      return effect.low > 1 ? paragraph(sharedCoresText(alternative.settings, effect, recommendation)) : null
+      return verdictOf(effect) === 'better'
+        ? paragraph(sharedCoresText(alternative.settings, effect, recommendation))
+        : null
     }),
   ]
 }
@@ -23,7 +25,7 @@ export function sharedCoresRows({ alternatives = [] }: MeasuredRecommendation): 
   return alternatives.flatMap(({ alternative, effect }) => {
     if (alternative.kind !== 'shared-cores') return []
     const { settings } = alternative
-    const reason = effect.low > 1 ? 'only measured on shared cores' : 'gain not confirmed'
+    const reason = verdictOf(effect) === 'better' ? 'only measured on shared cores' : 'gain not confirmed'
     return [
       [joined(Object.keys(settings).map(code)), joined(Object.values(settings).map(code)), gainText(effect), reason],
     ]
@@ -57,7 +59,7 @@ function rateSentence({ source, perSecond, share }: ProductionRate): string {
 
 function diskText(effect: RatioInterval, { plan }: MeasuredRecommendation): string {
   const disk = `A faster disk (local-nvme instead of the disk of ${plan.hardware?.name ?? 'the profile'})`
-  if (effect.low > 1) return `${disk} would give more writes: ${gainText(effect)}.`
+  if (verdictOf(effect) === 'better') return `${disk} would give more writes: ${gainText(effect)}.`
   return `${disk} brought no confirmed gain here: ${gainText(effect)}.`
 }
 

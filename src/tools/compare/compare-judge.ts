@@ -1,58 +1,56 @@
 /** Judges each configuration against the baseline from the recorded trials. */
-import type { Prng } from '../../base/kernel/prng.ts'
-import { judgePairs, type PairedJudgement, type PairedRules } from '../../base/stats/paired-verdict.ts'
+import { assert } from '../../base/kernel/assert.ts'
+import { metricKind } from '../../harness/measure/metric.ts'
+import { judgePairs, type PairedJudgement } from '../../base/stats/paired-verdict.ts'
 import { median } from '../../base/stats/quantile.ts'
 import { armDifferences, ignoredSettings, type Arm } from './arm.ts'
-import { isSize, type ComparedMetric } from './compared-metric.ts'
+import type { ComparedMetric } from './compared-metric.ts'
 import type { ArmComparison, ArmVerdict, ComparedFigure, TrialRecord } from './compare-result.ts'
-import { judgeSize } from './size-verdict.ts'
 
-/**
- * Judges every configuration against the first one. All metrics of all configurations form one family, apart from the sizes.
- *
- * @param prng draws the resamples
- */
-export function judgeArms(
-  arms: readonly Arm[],
-  metrics: readonly ComparedMetric[],
-  trials: readonly TrialRecord[],
-  rules: PairedRules,
-  prng: Prng,
-): readonly ArmComparison[] {
-  const [first, ...others] = arms
-  if (first === undefined) throw new RangeError('a comparison needs at least one configuration')
-  const cells = others.flatMap((arm) =>
-    metrics.map((metric) => ({ arm, metric, pairs: pairsOf(trials, first, arm, metric) })),
-  )
-  const ranked = cells.filter(({ metric }) => !isSize(metric))
-  const judged = judgePairs(
-    ranked.map(({ metric, pairs }) => ({
-      logRatios: pairs.map(([left, right]) => Math.log(right / left)),
-      isHigherBetter: metric.isHigherBetter,
-    })),
-    rules,
-    prng,
-  )
-  const figures = cells.map((cell) => {
-    const { metric, pairs } = cell
-    const ratios = pairs.map(([left, right]) => right / left)
-    return figureOf(metric, pairs, judged[ranked.indexOf(cell)] ?? judgeSize(ratios, rules.minEffect))
-  })
-  return others.map((arm, index) => {
-    const own = figures.slice(index * metrics.length, (index + 1) * metrics.length)
-    return {
-      arm: arm.label,
-      ...verdictOf(own, first, arm, trials),
-      differences: armDifferences(first, arm),
-      unheeded: ignoredSettings(first, arm),
-      figures: own,
-    }
-  })
+interface Compared {
+  /** The baseline first. */
+  readonly arms: readonly Arm[]
+  readonly metrics: readonly ComparedMetric[]
+  readonly minEffect: number
 }
 
-/** Number of metrics that are judged together. */
-export function familySize(arms: readonly Arm[], metrics: readonly ComparedMetric[]): number {
-  return (arms.length - 1) * metrics.filter((metric) => !isSize(metric)).length
+type JudgedFigure = ComparedMetric & PairedJudgement & { readonly values: readonly Pair[] }
+
+/** The metrics of each configuration besides the baseline. All of them are judged together. */
+export function judgeMetrics(
+  { arms: [first, ...others], metrics, minEffect }: Compared,
+  trials: readonly TrialRecord[],
+): readonly (readonly JudgedFigure[])[] {
+  assert(first !== undefined, 'a comparison has a baseline')
+  const cells = others.flatMap((arm) =>
+    metrics.map((metric) => ({ ...metric, values: pairsOf(trials, first, arm, metric) })),
+  )
+  const judged = judgePairs(
+    cells.map(({ name, values, isHigherBetter }) => ({
+      pairs: values.map(([left, right]) => [Math.log(left), Math.log(right)]),
+      kind: metricKind(name),
+      isHigherBetter,
+    })),
+    minEffect,
+  )
+  const figures = cells.map((cell, at) => ({ ...cell, ...(judged[at] as PairedJudgement) }))
+  return others.map((_, index) => figures.slice(index * metrics.length, (index + 1) * metrics.length))
+}
+
+export function judgeArms(compared: Compared, trials: readonly TrialRecord[]): readonly ArmComparison[] {
+  const [first, ...others] = compared.arms
+  assert(first !== undefined, 'a comparison has a baseline')
+  const judged = judgeMetrics(compared, trials)
+  return others.map((arm, index) => {
+    const figures = (judged[index] ?? []).map(figureOf)
+    return {
+      arm: arm.label,
+      ...verdictOf(figures, first, arm, trials),
+      differences: armDifferences(first, arm),
+      unheeded: ignoredSettings(first, arm),
+      figures,
+    }
+  })
 }
 
 type Pair = readonly [baseline: number, arm: number]
@@ -69,12 +67,13 @@ function pairsOf(trials: readonly TrialRecord[], first: Arm, arm: Arm, { name }:
     .filter(([left, right]) => left > 0 && right > 0)
 }
 
-function figureOf(metric: ComparedMetric, pairs: readonly Pair[], judged: PairedJudgement): ComparedFigure {
-  const middle = (side: 0 | 1): number | null => (pairs.length === 0 ? null : median(pairs.map((pair) => pair[side])))
+function figureOf(judged: JudgedFigure): ComparedFigure {
+  const middle = (side: 0 | 1): number | null =>
+    judged.pairs === 0 ? null : median(judged.values.map((pair) => pair[side]))
   return {
-    metric: metric.name,
-    unit: metric.unit,
-    isHigherBetter: metric.isHigherBetter,
+    metric: judged.name,
+    unit: judged.unit,
+    isHigherBetter: judged.isHigherBetter,
     baseline: middle(0),
     value: middle(1),
     ratio: judged.ratio,

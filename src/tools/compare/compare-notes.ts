@@ -1,17 +1,16 @@
 /** Notes that a reader needs to interpret the results of a comparison. */
+import { THRESHOLDS } from '../../base/stats/thresholds.ts'
 import { linearRegression } from 'simple-statistics'
 import { counted, percent } from '../../base/text/numbers.ts'
-import { minPairs } from '../../base/stats/paired-verdict.ts'
 import { scaleText, stateText } from '../../config/profile/state-text.ts'
 import { hardwareText } from '../../config/profile/hardware-text.ts'
 import { slowerMachineWarning } from '../../harness/measure/slower-machine.ts'
 import { armDifferences, type Arm } from './arm.ts'
 import { armName } from './arm-name.ts'
 import { metricWords } from '../../harness/measure/metric.ts'
-import { errorsOf, familySize } from './compare-judge.ts'
+import { errorsOf } from './compare-judge.ts'
 import { isSize, type ComparedMetric } from './compared-metric.ts'
 import type { CompareNote, TrialRecord } from './compare-result.ts'
-import { SIZE_PAIRS } from './size-verdict.ts'
 import { GC_PAUSES_MIN } from '../../harness/measure/gc-pauses.ts'
 import { jvmFlags } from '../../config/profile/jvm-options.ts'
 import { plannedDurability } from '../../harness/measure/environment.ts'
@@ -27,14 +26,14 @@ export function compareNotes(
   arms: readonly Arm[],
   metrics: readonly ComparedMetric[],
   trials: readonly TrialRecord[],
-  { alpha, pairs }: { readonly alpha: number; readonly pairs: number },
+  pairs: number,
 ): readonly CompareNote[] {
   const paired = trials.filter(({ block }) => block > 0)
   return [
     ...sameNotes(arms),
     ...stateNotes(arms),
     ...durabilityNotes(arms),
-    ...pairsNotes(familySize(arms, metrics), alpha, pairs),
+    ...pairsNotes(pairs),
     ...failureNotes(arms, trials),
     ...costNotes(arms, paired),
     ...gcNotes(arms, metrics, paired),
@@ -94,12 +93,11 @@ function durabilityNotes(arms: readonly Arm[]): readonly CompareNote[] {
   return [{ kind: 'durability', text }]
 }
 
-/** Warns when there are too few pairs for a significant result. @param figures see `familySize` */
-export function pairsNotes(figures: number, alpha: number, pairs: number): readonly CompareNote[] {
-  const least = figures === 0 ? SIZE_PAIRS : minPairs(alpha / figures)
-  if (pairs >= least) return []
-  const of = ['sizes', 'one metric'][figures] ?? `${figures} metrics`
-  const text = `${pairs} ${pairs === 1 ? 'pair is' : 'pairs are'} too few for a verdict on ${of}. Use at least ${least}.`
+export function pairsNotes(pairs: number): readonly CompareNote[] {
+  const { interval, verdict } = THRESHOLDS.pairs
+  if (pairs >= verdict) return []
+  const unless = pairs < interval ? '' : ', unless the difference is very large'
+  const text = `${pairs} ${pairs === 1 ? 'pair is' : 'pairs are'} too few for a verdict${unless}. Use at least ${verdict}.`
   return [{ kind: 'too-few-pairs', text }]
 }
 

@@ -41,9 +41,13 @@ export interface ArmCosts {
 }
 
 interface CompareDesign {
-  /** Planned number of pairs. With `untilConclusive`, the number that the time allows, or null before it is known. */
+  /** Number of pairs, or their limit if the comparison can end sooner. With `untilConclusive`, the number that the time allows, or null before it is known. */
   readonly pairs: number | null
   readonly untilConclusive: boolean
+  /** Present if it had no fixed length, and could end as soon as its metrics were decided. */
+  readonly untilDecided?: true
+  /** Absent in the results of earlier releases: a signed-rank test, with a bootstrap interval. */
+  readonly test?: 'student'
   /** The verdicts of `--fail-on`; absent without it. */
   readonly failOn?: readonly ('worse' | 'inconclusive')[]
   /** Null without a time limit. */
@@ -52,9 +56,9 @@ interface CompareDesign {
   readonly minEffect: number
   /** Probability of a wrong verdict in the whole comparison. */
   readonly alpha: number
-  /** Confidence level of each displayed interval; higher with several interim analyses. */
+  /** Confidence level of each displayed interval. */
   readonly confidence: number
-  /** Numbers of pairs after which the results are judged; only the last one unless `untilConclusive`. */
+  /** Numbers of pairs after which the results were judged. */
   readonly looks: readonly number[]
   /** Request rate for the latency measurement, the same for all configurations, per second; null without one. */
   readonly ratePerSecond: number | null
@@ -103,12 +107,12 @@ export interface ComparedFigure {
   /** Medians over the pairs; null without pairs. */
   readonly baseline: number | null
   readonly value: number | null
-  /** Configuration / baseline: the Hodges-Lehmann estimate over the pairs; for a size, their geometric mean. */
+  /** Configuration / baseline: the geometric mean over the pairs. */
   readonly ratio: number | null
-  /** Bootstrap interval at `design.confidence`, or for a size Student's at 95 %; null with fewer than two pairs. */
+  /** The interval at `design.confidence`; null with fewer than two pairs. */
   readonly low: number | null
   readonly high: number | null
-  /** p-value of the exact signed-rank test for this metric alone, and corrected for the other metrics. */
+  /** p-value of `design.test` for this metric alone, and corrected for the other metrics. */
   readonly p: number
   readonly adjustedP: number
   readonly pairs: number

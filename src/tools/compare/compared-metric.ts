@@ -34,7 +34,6 @@ export function comparedMetric(name: string, where: string): ComparedMetric {
   return { name: metricName(metric), unit: metricUnit(metric), isHigherBetter: isHigherBetter(metric) }
 }
 
-/** A size needs few pairs, and is no part of the family of the rank tests. */
 export function isSize({ name }: Pick<ComparedMetric, 'name'>): boolean {
   return findCost(name)?.isSize === true
 }

@@ -9,6 +9,9 @@
  * block n   B A  ─┘
  * ```
  */
+import { THRESHOLDS } from '../../base/stats/thresholds.ts'
+import { runBlocks } from '../../harness/trial/blocks.ts'
+import { endsEarly, isOpen, pairsLimit, type CompareLength } from './compare-length.ts'
 import { JvmUse } from './jvm-use.ts'
 import { WarmJvms } from '../../harness/trial/warm-jvms.ts'
 import { ZktuneError } from '../../base/kernel/errors.ts'
@@ -18,29 +21,16 @@ import { checkCosts, possibleCosts } from '../../harness/measure/costs/planned-c
 import { costsOf, findCost, type CostName } from '../../harness/measure/metric.ts'
 import { checkCanFailOver } from '../../harness/measure/failover.ts'
 import type { RunHosts } from '../../harness/measure/run-hosts.ts'
-import { CONCLUSIVE_PAIRS_MAX } from '../../config/profile/comparison-defaults.ts'
 import type { Plan } from '../../config/profile/plan.ts'
 import { withoutSteadyWarmup } from '../../config/profile/steady-warmup.ts'
-import { planInterimAnalyses, type InterimAnalyses } from '../../base/stats/interim-analyses.ts'
-import { minPairs } from '../../base/stats/paired-verdict.ts'
 import type { Arm } from './arm.ts'
 import { armName } from './arm-name.ts'
-import { familySize, judgeArms } from './compare-judge.ts'
-import { compareNotes, hardwareNotes, pairsNotes } from './compare-notes.ts'
-import type { ArmComparison, ArmCosts, ComparedFigure, CompareResult, TrialRecord } from './compare-result.ts'
+import { judgeArms, judgeMetrics } from './compare-judge.ts'
+import { compareNotes, hardwareNotes } from './compare-notes.ts'
+import type { ArmCosts, CompareResult, TrialRecord } from './compare-result.ts'
 import { isSize, type ComparedMetric } from './compared-metric.ts'
-import { SIZE_PAIRS } from './size-verdict.ts'
 import { differInSecurity, SecurityCostSamples } from './security-costs.ts'
 import { isUnreachableHost, runTrial, type Trial, type TrialOptions } from '../../harness/trial/trial.ts'
-
-/**
- * - `pairs`: a fixed number of pairs
- * - `gate`: at least `pairs`; more while a configuration looks worse without a verdict
- * - `conclusive`: until every metric has a verdict or the time is over
- */
-export type CompareLength =
-  | { readonly kind: 'pairs' | 'gate'; readonly pairs: number }
-  | { readonly kind: 'conclusive'; readonly maxTimeMs: number }
 
 export interface CompareRequest {
   /** At least two, with plans that have the same seed and load. */
@@ -86,10 +76,8 @@ interface CompareOptions {
 /** The part of `runTrial` that a comparison needs; tests pass a fake. */
 export type TrialRunner = (plan: Plan, options: TrialOptions) => Promise<Trial>
 
-/** Probability of a wrong verdict in a comparison. Strict, so that it stays well below 5 % for any kind of noise. */
-const ALPHA = 0.02
-/** Complement of the confidence level of the displayed intervals. */
-const ALPHA_SHOWN = 0.05
+type OwnOptions = Pick<TrialOptions, 'lengthShare' | 'costs'>
+
 /** Request rate as a percentage of the slowest configuration's capacity: a busy server that is not overloaded. */
 const RATE_PERCENT = 70
 /** Length of the calibration trials, as a share of a full trial; the rate need not be precise. */
@@ -140,44 +128,18 @@ function atRate(plan: Plan, ratePerSecond: number): Plan {
   return { ...plan, load: { kind: 'capacity-and-rate', ratePerSecond, arrivals: plan.load.arrivals } }
 }
 
-/** Warnings about too few pairs, for display before the measurement. */
-export function tooFewPairs({ arms, metrics }: CompareRequest, pairs: number): readonly string[] {
-  return pairsNotes(familySize(arms, metrics), ALPHA, pairs).map(({ text }) => text)
-}
-
-/**
- * The interim analyses of a gate. The first one waits for enough pairs to detect a large difference. The last one has twice the pairs that
- * a single analysis needs, so that a smaller difference can still get a verdict.
- */
-export function gateAnalyses(
-  { arms, metrics }: Pick<CompareRequest, 'arms' | 'metrics'>,
-  pairs: number,
-): InterimAnalyses {
-  const figures = familySize(arms, metrics)
-  if (figures === 0) return sizeAnalyses(Math.max(pairs, 2 * SIZE_PAIRS))
-  const most = 2 * minPairs(ALPHA / figures)
-  return pairs < most ? planInterimAnalyses(most, ALPHA, figures, pairs) : planInterimAnalyses(pairs, ALPHA, figures)
-}
-
-/** A comparison of sizes alone is judged after every pair. */
-function sizeAnalyses(most: number): InterimAnalyses {
-  const first = Math.min(SIZE_PAIRS, most)
-  return { at: Array.from({ length: most - first + 1 }, (_, index) => first + index), alphaEach: ALPHA }
-}
-
 class Comparison {
   readonly #request: CompareRequest
   readonly #options: CompareOptions
   readonly #tryOnce: TrialRunner
   readonly #jvms: WarmJvms | null
   readonly #jvmUse = new JvmUse()
-  readonly #prng: Prng
   readonly #order: Prng
   readonly #startedAt = new Date().toISOString()
   readonly #startMs = performance.now()
   readonly #trials: TrialRecord[] = []
-  #analyses: InterimAnalyses
-  #analysesDone = 0
+  /** Null until the first block shows how many pairs the time allows. */
+  #pairsMax: number | null
   #rate: { readonly perSecond: number; readonly from: string } | null = null
   #environment: CompareResult['environment'] = null
   readonly #costs = new SecurityCostSamples()
@@ -194,26 +156,31 @@ class Comparison {
     this.#options = options
     this.#tryOnce = tryOnce
     this.#jvms = jvms
-    this.#prng = new Prng(first.plan.seed)
-    this.#order = this.#prng.fork('order')
-    const { length } = request
-    // Without a fixed number of pairs, the first block shows how many the time allows.
-    this.#analyses =
-      length.kind === 'gate'
-        ? gateAnalyses(request, length.pairs)
-        : { at: length.kind === 'pairs' ? [length.pairs] : [], alphaEach: ALPHA }
+    this.#order = new Prng(first.plan.seed).fork('order')
+    this.#pairsMax = request.length.kind === 'conclusive' ? null : pairsLimit(request.length)
   }
 
   async run(): Promise<CompareResult> {
     await this.#pilot()
-    for (let block = 1; !this.#isOver(block - 1); block++) {
-      const startMs = performance.now()
-      await this.#block(block, (plan) => plan)
-      if (block === 1 && !this.#isAborted) this.#planAnalyses(performance.now() - startMs)
-      if (!this.#isAborted) this.#options.onBlock?.(block, this.#trials)
-    }
+    await this.#measurePairs()
     const costs = this.#request.hasCostTrials === true && !this.#hasGivenUp() ? await this.#measureCosts() : []
     return { ...this.#result(), ...(costs.length === 0 ? {} : { costs }) }
+  }
+
+  async #measurePairs(): Promise<void> {
+    const startMs = performance.now()
+    let costs = costsIn(this.#request.metrics)
+    await runBlocks<Arm, void>({
+      order: this.#order,
+      nextSides: ({ length }) => (this.#isOver(length) ? [] : this.#request.arms),
+      measure: (arm, block) => this.#measure(block, arm, this.#loaded(arm.plan), { lengthShare: 1, costs }),
+      onBlock: (_, block) => {
+        if (this.#isAborted) return
+        this.#pairsMax ??= this.#pairsInTime(performance.now() - startMs)
+        costs = this.#costsAfter(block)
+        this.#options.onBlock?.(block, this.#trials)
+      },
+    })
   }
 
   /** @returns empty when interrupted */
@@ -247,8 +214,12 @@ class Comparison {
       this.#rate = { perSecond: load.ratePerSecond, from: first?.plan.origins.load ?? '' }
     }
     if (load?.kind !== 'capacity') return
-    const closed = (plan: Plan): Plan => ({ ...plan, load: { kind: 'closed' } })
-    await this.#block(0, closed, PILOT_SHARE)
+    await runBlocks<Arm, void>({
+      order: this.#order,
+      nextSides: ({ length }) => (length === 0 ? this.#request.arms : []),
+      measure: (arm) =>
+        this.#measure(0, arm, { ...arm.plan, load: { kind: 'closed' } }, { lengthShare: PILOT_SHARE, costs: [] }),
+    })
     const capacities = this.#trials.flatMap(({ arm, metrics }) => {
       const capacity = metrics['all.opsPerSecond']
       return capacity === undefined ? [] : [{ arm, capacity }]
@@ -263,43 +234,39 @@ class Comparison {
     }
   }
 
-  /** Measures every configuration once, in random order. When interrupted, it ends without the current trial. */
-  async #block(block: number, change: (plan: Plan) => Plan, lengthShare = 1): Promise<void> {
-    const costs = this.#costsOfBlock(block)
-    for (const arm of this.#order.shuffle([...this.#request.arms])) {
-      if (this.#isAborted) return
-      try {
-        const trial = await this.#try(block, arm, change(this.#loaded(arm.plan)), { lengthShare, costs })
-        const record = recordOf(block, arm, trial)
-        if (trial.kind === 'measured') {
-          this.#environment ??= trial.result.environment
-          this.#software.set(arm.label, trial.result.boots[0]?.software ?? [])
-          this.#jvmUse.add(arm.label, trial.result)
-          if (block > 0) this.#costs.add(arm.label, trial.result)
-        }
-        this.#trials.push(record)
-        this.#options.onTrial?.(record)
-      } catch (error) {
-        if (error instanceof ZktuneError && isUnreachableHost(error)) this.#lostHost = error.message
-        // After an interruption, the result uses the pairs that are complete.
-        if (!this.#isAborted || !this.#trials.some((each) => each.block > 0)) throw error
+  /** Records one trial, unless the comparison is interrupted. */
+  async #measure(block: number, arm: Arm, plan: Plan, own: OwnOptions): Promise<void> {
+    if (this.#isAborted) return
+    try {
+      const trial = await this.#try(block, arm, plan, own)
+      const record = recordOf(block, arm, trial)
+      if (trial.kind === 'measured') {
+        this.#environment ??= trial.result.environment
+        this.#software.set(arm.label, trial.result.boots[0]?.software ?? [])
+        this.#jvmUse.add(arm.label, trial.result)
+        if (block > 0) this.#costs.add(arm.label, trial.result)
       }
+      this.#trials.push(record)
+      this.#options.onTrial?.(record)
+    } catch (error) {
+      if (error instanceof ZktuneError && isUnreachableHost(error)) this.#lostHost = error.message
+      // After an interruption, the result uses the pairs that are complete.
+      if (!this.#isAborted || !this.#trials.some((each) => each.block > 0)) throw error
     }
   }
 
-  /** A size that has its verdict is not measured again, unless nothing else is compared. */
-  #costsOfBlock(block: number): readonly CostName[] {
+  /** A settled size is not measured again, unless nothing else is compared. */
+  #costsAfter(blocks: number): readonly CostName[] {
     const { metrics } = this.#request
-    if (block === 0) return []
-    if (block <= SIZE_PAIRS || metrics.every(isSize) || !metrics.some(isSize)) return costsIn(metrics)
-    const sizes = this.#judge(metrics.filter(isSize)).flatMap(({ figures }) => figures)
-    const isOpen = ({ name }: ComparedMetric): boolean =>
-      sizes.some(({ metric, verdict, pairs }) => metric === name && verdict === 'inconclusive' && pairs > 0)
-    return costsIn(metrics.filter((metric) => !isSize(metric) || isOpen(metric)))
+    if (blocks < THRESHOLDS.pairs.verdict || metrics.every(isSize) || !metrics.some(isSize)) return costsIn(metrics)
+    const open = judgeMetrics(this.#request, this.#trials)
+      .flat()
+      .filter((metric) => isOpen(metric, blocks))
+    return costsIn(metrics.filter((metric) => !isSize(metric) || open.some(({ name }) => name === metric.name)))
   }
 
-  #try(block: number, arm: Arm, plan: Plan, own: Pick<TrialOptions, 'lengthShare' | 'costs'>): Promise<Trial> {
-    const of = this.#analyses.at.length === 0 ? '' : ` of ${this.#analyses.at.at(-1) ?? 0}`
+  #try(block: number, arm: Arm, plan: Plan, own: OwnOptions): Promise<Trial> {
+    const of = this.#request.length.kind === 'pairs' ? ` of ${this.#request.length.pairs}` : ''
     // Sizes do not depend on compiled code.
     return this.#tryOnce(this.#request.metrics.every(isSize) ? withoutSteadyWarmup(plan) : plan, {
       ...this.#trialOptions(block === 0 ? 'rate calibration' : `pair ${block}${of}`, arm),
@@ -329,31 +296,22 @@ class Comparison {
     return this.#rate === null ? plan : atRate(plan, this.#rate.perSecond)
   }
 
-  /** @param blockMs duration of a block */
-  #planAnalyses(blockMs: number): void {
-    const { length, arms, metrics } = this.#request
-    if (length.kind !== 'conclusive') return
-    const leftMs = length.maxTimeMs - (performance.now() - this.#startMs)
-    const most = Math.min(CONCLUSIVE_PAIRS_MAX, 1 + Math.max(0, Math.floor(leftMs / blockMs)))
-    const figures = familySize(arms, metrics)
-    this.#analyses = figures === 0 ? sizeAnalyses(most) : planInterimAnalyses(most, ALPHA, figures)
+  get #leftMs(): number {
+    const { length } = this.#request
+    return length.kind === 'conclusive' ? length.maxTimeMs - (performance.now() - this.#startMs) : Infinity
+  }
+
+  /** @param blockMs duration of the first block */
+  #pairsInTime(blockMs: number): number {
+    return Math.min(pairsLimit(this.#request.length), 1 + Math.max(0, Math.floor(this.#leftMs / blockMs)))
   }
 
   /** @param blocks number of measured blocks */
   #isOver(blocks: number): boolean {
     if (this.#isAborted || this.#hasGivenUp()) return true
-    const { length } = this.#request
-    if (length.kind === 'pairs') return blocks >= length.pairs
-    const last = this.#analyses.at.at(-1)
-    if (blocks === 0 || last === undefined) return false
-    if (blocks >= last) return true
-    if (length.kind === 'conclusive' && performance.now() - this.#startMs >= length.maxTimeMs) return true
-    if (this.#analyses.at[this.#analysesDone] !== blocks) return false
-    this.#analysesDone++
-    const figures = this.#judge().flatMap((comparison) => comparison.figures)
-    if (figures.every(({ verdict }) => verdict !== 'inconclusive')) return true
-    if (length.kind !== 'gate') return false
-    return figures.some(({ verdict }) => verdict === 'worse') || (blocks >= length.pairs && !figures.some(looksWorse))
+    if (this.#pairsMax === null) return false
+    if (blocks >= this.#pairsMax || this.#leftMs <= 0) return true
+    return endsEarly(this.#request.length, blocks, judgeMetrics(this.#request, this.#trials))
   }
 
   /** True when a configuration failed in the calibration or several times in a row. */
@@ -367,20 +325,11 @@ class Comparison {
     })
   }
 
-  #judge(metrics = this.#request.metrics): readonly ArmComparison[] {
-    const { arms, minEffect } = this.#request
-    const { alphaEach } = this.#analyses
-    // The interim analyses split the probability of a wrong verdict; the displayed intervals are widened in the same proportion.
-    const alphaShown = ALPHA_SHOWN * (alphaEach / ALPHA)
-    const rules = { minEffect, alpha: alphaEach, alphaShown }
-    return judgeArms(arms, metrics, this.#trials, rules, this.#prng.fork('bootstrap'))
-  }
-
   #result(): CompareResult {
     const { arms, metrics, length, minEffect } = this.#request
-    const comparisons = this.#judge()
+    const comparisons = judgeArms(this.#request, this.#trials)
     const pairs = Math.max(0, ...this.#trials.map(({ block }) => block))
-    const { alphaEach, at } = this.#analyses
+    const firstLook = length.kind === 'pairs' ? pairs : Math.min(pairs, THRESHOLDS.pairs.verdict)
     return {
       schemaVersion: 1,
       command: 'compare',
@@ -389,13 +338,15 @@ class Comparison {
       seed: arms[0]?.plan.seed ?? 0,
       environment: this.#environment,
       design: {
-        pairs: at.at(-1) ?? null,
+        pairs: this.#pairsMax,
         untilConclusive: length.kind === 'conclusive',
+        ...(length.kind === 'decided' ? { untilDecided: true } : {}),
+        test: 'student',
         maxTimeMs: length.kind === 'conclusive' ? length.maxTimeMs : null,
         minEffect,
-        alpha: ALPHA,
-        confidence: 1 - ALPHA_SHOWN * (alphaEach / ALPHA),
-        looks: at,
+        alpha: THRESHOLDS.alpha.whole,
+        confidence: THRESHOLDS.confidence,
+        looks: Array.from({ length: pairs - firstLook + 1 }, (_, index) => firstLook + index),
         ratePerSecond: this.#rate?.perSecond ?? null,
         rateFrom: this.#rate?.from ?? null,
         ...(arms[0]?.plan.engine === 'apache' ? { jvms: this.#jvmUse.areReused ? 'warm' : 'new' } : {}),
@@ -418,18 +369,13 @@ class Comparison {
         ...(this.#lostHost === null
           ? []
           : [{ kind: 'lost-host', text: `The comparison ended early. ${this.#lostHost}` } as const]),
-        ...compareNotes(arms, metrics, this.#trials, { alpha: alphaEach, pairs }),
+        ...compareNotes(arms, metrics, this.#trials, pairs),
         ...this.#jvmUse.notes(this.#jvms?.problems ?? []),
       ],
       trials: this.#trials,
       partial: this.#isAborted,
     }
   }
-}
-
-/** True for an estimate on the worse side of the baseline without a verdict. */
-function looksWorse({ verdict, ratio, isHigherBetter }: ComparedFigure): boolean {
-  return verdict === 'inconclusive' && ratio !== null && (isHigherBetter ? ratio < 1 : ratio > 1)
 }
 
 function recordOf(block: number, arm: Arm, trial: Trial): TrialRecord {

@@ -1,4 +1,5 @@
 /** The loads at which a result is checked, besides the load of the search. */
+import type { MetricKind } from '../../base/stats/thresholds.ts'
 import { requestsPerSecond } from '../../config/production/derived-figures.ts'
 import type { Plan } from '../../config/profile/plan.ts'
 import type { Metrics } from '../../harness/trial/trial.ts'
@@ -46,9 +47,13 @@ export function planAtLoad(plan: Plan, load: CheckedLoad): Plan {
  * @returns a logarithm, higher is better; null when it was not measured
  */
 export function valueAtLoad(plan: LoadedPlan, load: CheckedLoad, metrics: Metrics): number | null {
-  const isLatency = load === 'ordinary' && recordedRate(plan) !== null
+  const isLatency = kindAtLoad(plan, load) === 'time'
   const values = (isLatency ? ['read.p50', 'write.p50'] : ['all.opsPerSecond']).flatMap((name) => metrics[name] ?? [])
   if (values.length === 0 || values.some((value) => value <= 0)) return null
   const mean = values.reduce((sum, value) => sum + Math.log(value), 0) / values.length
   return isLatency ? -mean : mean
+}
+
+export function kindAtLoad(plan: LoadedPlan, load: CheckedLoad): MetricKind {
+  return load === 'ordinary' && recordedRate(plan) !== null ? 'time' : 'throughput'
 }

@@ -1,14 +1,11 @@
 /** How a recommendation ends. It is "fine" only if trials have excluded a gain. */
+import { THRESHOLDS } from '../../base/stats/thresholds.ts'
 import { gainRange } from './known/metric-effect.ts'
 import { isSearchHeldBack, isWithdrawn, offersIn } from './proposal.ts'
 import { isUntested, type Ending, type MeasuredRecommendation } from './recommendation.ts'
 import { isHarm } from './transfer-checks.ts'
 
 export const UNFINISHED_SEARCH = 'search'
-/** A search has not shown that the start is fine, while its intervals include a larger gain than this, */
-const HIDDEN_GAIN = 1.25
-/** or with fewer trials. */
-const TRIALS_LEAST = 10
 
 export function endingOf(recommendation: MeasuredRecommendation): Ending {
   const { tuning, known, plan, proposals, savedEnding } = recommendation
@@ -43,9 +40,11 @@ function isSearchFinished(recommendation: MeasuredRecommendation): boolean {
   const { verdict, changes, records } = tuning
   if (known?.search === 'none' || isWithdrawn(recommendation) || isSearchHeldBack(recommendation)) return true
   if (verdict.kind !== 'already-fine') return true
-  const isUnconfirmed = verdict.gain === null && changes.some(({ kind }) => kind === 'kept')
-  if (records.length < TRIALS_LEAST || isUnconfirmed || changes.some(isUntested)) return false
-  return searchBounds(recommendation).every((bound) => bound <= HIDDEN_GAIN)
+  const { gain } = verdict
+  const isUnconfirmed =
+    gain === null ? changes.some(({ kind }) => kind === 'kept') : gain.verdict === 'inconclusive' && gain.low > 1
+  if (records.length < THRESHOLDS.trialsForFine || isUnconfirmed || changes.some(isUntested)) return false
+  return searchBounds(recommendation).every((bound) => bound <= THRESHOLDS.factors.hiddenGain)
 }
 
 /** The upper ends of the intervals of the rejected candidates. A gain that harms ordinary load is none. */

@@ -1,11 +1,11 @@
 /** The one result of `recommend`: the facts, and a decision on each proposal. */
+import type { RatioInterval } from './judged-sides.ts'
 import { changeRange, changeText } from '../../base/text/numbers.ts'
 import type { RemoteMeasurement, TrialResults } from './evidence.ts'
 import type { Measured } from './final-measurements.ts'
 import type { Sizing } from '../sizing/sizing.ts'
 import type { DecidedProposal } from './proposal.ts'
 import type { RecommendFacts } from './recommend-facts.ts'
-import type { RatioInterval } from './tuning/ablation.ts'
 import type { ChangeVerdict } from './tuning/tuning-result.ts'
 
 /** The outcome of a rolling restart into the recommendation, and back. */

@@ -2,12 +2,13 @@
  * Trials that show whether a result holds outside the conditions of the search: each change at the other loads, and the result on a faster
  * disk and with other threads. They count against the budget, but the model of the search does not see them.
  */
+import { THRESHOLDS } from '../../base/stats/thresholds.ts'
+import { runBlocks, type Block } from '../../harness/trial/blocks.ts'
+import { effectOf, judgeSides, verdictOf, type RatioInterval } from './judged-sides.ts'
 import type { Prng } from '../../base/kernel/prng.ts'
-import { blockEffects } from '../../base/stats/block-design.ts'
 import { isJvmKey } from '../../config/profile/jvm-options.ts'
 import type { Plan } from '../../config/profile/plan.ts'
-import { GAIN_MIN_LOG, type RatioInterval } from './tuning/ablation.ts'
-import { hasLoad, valueAtLoad, type CheckedLoad } from './checked-load.ts'
+import { hasLoad, kindAtLoad, valueAtLoad, type CheckedLoad } from './checked-load.ts'
 import type { Configuration } from './space/configuration-space.ts'
 import type { Alternative, TrialCheck, TrialLog } from './trial-log.ts'
 
@@ -32,10 +33,9 @@ interface Variant {
   readonly check: TrialCheck
 }
 
-/** Two blocks are the least that give an interval. */
-const BLOCKS = { min: 2, usual: 3, max: 5 } as const
-/** A change harms if it loses this much, also when the noise leaves a doubt. */
-const HARM_RATIO = 0.9
+type Blocks = readonly Block<Variant, number>[]
+
+const BLOCKS = { min: THRESHOLDS.pairs.interval, usual: THRESHOLDS.pairs.verdict, max: 5 } as const
 /** With smaller budgets, alternatives get only the trials that are left. */
 const TRIALS_FOR_ALTERNATIVES = 40
 /** The same for alternatives that need other JVMs, which are left out. */
@@ -45,7 +45,7 @@ const SPARE_TRIALS_MAX = 36
 
 export function isHarm(effect: RatioInterval | null | undefined): boolean {
   if (effect === null || effect === undefined) return false
-  return effect.ratio < HARM_RATIO || (effect.high < 1 && effect.ratio < Math.exp(-GAIN_MIN_LOG))
+  return effect.ratio < THRESHOLDS.factors.harm || verdictOf(effect) === 'worse'
 }
 
 export class TransferChecks {
@@ -67,7 +67,9 @@ export class TransferChecks {
       (each) =>
         trials >= TRIALS_FOR_OTHER_JVMS || each.kind !== 'shared-cores' || !Object.keys(each.settings).some(isJvmKey),
     )
-    const forAlternatives = trials < TRIALS_FOR_ALTERNATIVES ? 0 : BLOCKS.min * this.#trialsOfBlock
+    // Several alternatives show the noise in fewer blocks than a single one.
+    const blocks = this.#alternatives.length === 1 ? BLOCKS.usual : BLOCKS.min
+    const forAlternatives = trials < TRIALS_FOR_ALTERNATIVES ? 0 : blocks * this.#trialsOfBlock
     this.reservedForEnd = forAlternatives + (task.endsWithFailover ? 1 : 0)
   }
 
@@ -94,14 +96,16 @@ export class TransferChecks {
   ): Promise<readonly LoadEffects[]> {
     let effects: readonly LoadEffects[] = withouts.map(() => ({}))
     for (const [index, load] of this.#loads.entries()) {
-      const variants = [winner, ...withouts].map((configuration) => ({ configuration, check: { load } }))
+      const whole = { configuration: winner, check: { load } }
+      const others = withouts.map((configuration) => ({ configuration, check: { load } }))
+      const variants = [whole, ...others]
       const kept = wanted + (this.#loads.length - index - 1) * BLOCKS.min * variants.length
-      const gains = (blocks: readonly Block[]): readonly (RatioInterval | null)[] =>
-        effectsOf(blocks, withouts.length).map((effect) => effect && inverse(effect))
+      const gains = (blocks: Blocks): readonly (RatioInterval | null)[] =>
+        others.map((without) => effectOf(judgeSides(blocks, [without, whole], kindAtLoad(this.#task.plan, load))))
       const blocks = await this.#blocks(variants, load, (done) => {
         if (done.length < BLOCKS.min) return left() >= (BLOCKS.min - done.length) * variants.length
         const mayHarm =
-          load === 'ordinary' && gains(done).some((gain) => gain !== null && gain.ratio < 1 && gain.high > 1)
+          load === 'ordinary' && gains(done).some((gain) => gain?.verdict === 'inconclusive' && gain.ratio < 1)
         return done.length < (mayHarm ? BLOCKS.max : BLOCKS.usual) && left() - kept >= variants.length
       })
       effects = gains(blocks).map((gain, at) => ({ ...effects[at], [load]: gain }))
@@ -118,60 +122,31 @@ export class TransferChecks {
     const size = this.#trialsOfBlock
     const forFailover = this.#task.endsWithFailover && isChanged ? 1 : 0
     const load = 'full'
-    const checks: readonly TrialCheck[] = [
-      { load },
-      ...this.#alternatives.map((alternative) => ({ load, alternative }) as const),
-    ]
+    const result: Variant = { configuration, check: { load } }
+    const others = this.#alternatives.map((alternative) => ({ configuration, check: { load, alternative } }) as const)
     const most = isTimed && size > 1 ? SPARE_TRIALS_MAX / size : BLOCKS.usual
     const blocks = await this.#blocks(
-      checks.map((check) => ({ configuration, check })),
+      [result, ...others],
       load,
       ({ length }) => size > 0 && length < most && left() - forFailover >= Math.max(1, BLOCKS.min - length) * size,
     )
     if (forFailover === 1 && left() >= 1) {
       await this.#log.trial({ purpose: 'check', configuration, fraction: 1, check: { load, hasFailover: true } })
     }
-    const effects = effectsOf(blocks, this.#alternatives.length)
-    return this.#alternatives.flatMap((alternative, at) => {
-      const effect = effects[at] ?? null
-      return effect === null ? [] : [{ alternative, effect }]
+    return others.flatMap((other) => {
+      const effect = effectOf(judgeSides(blocks, [result, other], 'throughput'))
+      return effect === null ? [] : [{ alternative: other.check.alternative, effect }]
     })
   }
 
-  /** Measures all variants in random order, again and again. */
-  async #blocks(
-    variants: readonly Variant[],
-    load: CheckedLoad,
-    wantsMore: (blocks: readonly Block[]) => boolean,
-  ): Promise<readonly Block[]> {
-    const blocks: Block[] = []
-    while (wantsMore(blocks)) {
-      const values: (number | null)[] = variants.map(() => null)
-      for (const [at, variant] of this.#prng.shuffle([...variants.entries()])) {
+  #blocks(variants: readonly Variant[], load: CheckedLoad, wantsMore: (blocks: Blocks) => boolean): Promise<Blocks> {
+    return runBlocks<Variant, number>({
+      order: this.#prng,
+      nextSides: (blocks) => (wantsMore(blocks) ? variants : []),
+      measure: async (variant) => {
         const { outcome } = await this.#log.trial({ purpose: 'check', fraction: 1, ...variant })
-        values[at] = outcome.kind === 'measured' ? valueAtLoad(this.#task.plan, load, outcome.metrics) : null
-      }
-      blocks.push(values)
-    }
-    return blocks
+        return outcome.kind === 'measured' ? valueAtLoad(this.#task.plan, load, outcome.metrics) : null
+      },
+    })
   }
-}
-
-/** The values of the reference, then of each other variant; null for a trial that has failed. */
-type Block = readonly (number | null)[]
-
-/** Each variant divided by the reference. The variants that have never failed contribute to the estimate of the noise. */
-function effectsOf(blocks: readonly Block[], count: number): readonly (RatioInterval | null)[] {
-  const columns = Array.from({ length: count }, (_, index) => index + 1)
-  return columns.map((column) => {
-    const own = blocks.filter((block) => block[0] !== null && block[column] !== null)
-    const others = columns.filter((at) => at !== column && own.every((block) => block[at] !== null))
-    const [effect] = blockEffects(own.map((block) => [0, column, ...others].map((at) => block[at] ?? 0)))
-    if (effect === undefined || effect.freedom === 0) return null
-    return { ratio: Math.exp(effect.difference), low: Math.exp(effect.low), high: Math.exp(effect.high) }
-  })
-}
-
-function inverse({ ratio, low, high }: RatioInterval): RatioInterval {
-  return { ratio: 1 / ratio, low: 1 / high, high: 1 / low }
 }

@@ -1,9 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { Prng } from '../../../src/base/kernel/prng.ts'
-import { CentreBootstrap } from '../../../src/base/stats/bootstrap.ts'
-import { hodgesLehmann, signedRankInterval, signedRankP } from '../../../src/base/stats/signed-rank.ts'
-import { normal } from './simulated-boots.ts'
+import { hodgesLehmann, signedRankInterval, signedRankP } from '../../../bench/signed-rank.ts'
 
 /** Computes the p-value by enumerating all signs. */
 function slowP(differences: readonly number[]): number {
@@ -67,21 +64,4 @@ test('signedRankInterval contains exactly the centres that the test does not rej
 test('hodgesLehmann hardly changes with one outlier', () => {
   expect(hodgesLehmann([1, 2, 3, 4, 5])).toBe(3)
   expect(hodgesLehmann([1, 2, 3, 4, 5_000])).toBeLessThanOrEqual(4)
-})
-
-test('the bootstrap interval of eight samples contains the true centre in at least 93 % of the cases', () => {
-  let held = 0
-  for (let seed = 1; seed <= 300; seed++) {
-    const prng = new Prng(seed)
-    const samples = Array.from({ length: 8 }, () => normal(prng))
-    const interval = new CentreBootstrap(samples, prng.fork('bootstrap'), 400).interval(0.05)
-    if (interval !== null && interval.low <= 0 && interval.high >= 0) held++
-  }
-  expect(held).toBeGreaterThanOrEqual(279) // 93 %: the nominal level is 95 %
-})
-
-test('the bootstrap interval depends only on the seed, and is null for a single sample', () => {
-  const draw = (): unknown => new CentreBootstrap([1, 2, 4, 8], new Prng(7), 200).interval(0.05)
-  expect(draw()).toEqual(draw())
-  expect(new CentreBootstrap([1], new Prng(7)).interval(0.05)).toBeNull()
 })

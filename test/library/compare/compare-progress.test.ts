@@ -15,7 +15,7 @@ function afterTwoPairs(isInteractive: boolean, columns = 80): string {
   const metrics = usualMetrics(RESULT.plan.load)
   const length = { kind: 'pairs', pairs: 12 } as const
   const request = { arms, metrics, length, minEffect: 0.05, failover: false, acrossDurability: false }
-  new CompareProgress(progress, request, 12).onBlock(2, trials.slice(0, 4))
+  new CompareProgress(progress, request).onBlock(2, trials.slice(0, 4))
   progress.show({ phase: 'starting', totalMs: null, opsPerSecond: null })
   progress.end()
   return written.join('')

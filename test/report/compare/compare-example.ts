@@ -50,7 +50,6 @@ export function comparisonExample({ factor = 0.8, noise = 0.03 } = {}): CompareR
     }),
   )
   const metrics = usualMetrics(RESULT.plan.load)
-  const rules = { minEffect: 0.05, alpha: 0.02, alphaShown: 0.05, resamples: 500 }
   return {
     schemaVersion: 1,
     command: 'compare',
@@ -61,6 +60,7 @@ export function comparisonExample({ factor = 0.8, noise = 0.03 } = {}): CompareR
     design: {
       pairs: PAIRS,
       untilConclusive: false,
+      test: 'student',
       maxTimeMs: null,
       minEffect: 0.05,
       alpha: 0.02,
@@ -72,8 +72,8 @@ export function comparisonExample({ factor = 0.8, noise = 0.03 } = {}): CompareR
     arms: arms.map(({ label, name, plan }) => {
       return { label, name, plan, durability: 'synced', software: [], measured: PAIRS, failed: 0 }
     }),
-    comparisons: judgeArms(arms, metrics, trials, rules, prng),
-    notes: compareNotes(arms, metrics, trials, { alpha: 0.02, pairs: PAIRS }),
+    comparisons: judgeArms({ arms, metrics, minEffect: 0.05 }, trials),
+    notes: compareNotes(arms, metrics, trials, PAIRS),
     trials,
     partial: false,
   }

@@ -1,9 +1,9 @@
+import { judgeAlone } from '../../../src/base/stats/paired-verdict.ts'
 import { expect, test } from 'vitest'
 import { measuredCost, missingCost } from '../../../src/harness/measure/costs/cost-metrics.ts'
 import { compareText } from '../../../src/report/compare/compare-document.ts'
 import { comparedMetric } from '../../../src/tools/compare/compared-metric.ts'
 import { runCompare, type TrialRunner } from '../../../src/tools/compare/run-compare.ts'
-import { judgeSize } from '../../../src/tools/compare/size-verdict.ts'
 import { arm, measured, request, storage, THROUGHPUT } from '../../harness/trial/simulated-trial.ts'
 import { RESULT } from '../../report/bench/bench-example.ts'
 
@@ -33,15 +33,18 @@ test.each([
   [[0.33, 0.34, 0.33], 'better'],
   [[1.1, 1.11, 1.09], 'worse'],
   [[1.001, 0.999, 1], 'no-difference'],
-  [[0.33, 0.33], 'inconclusive'],
+  [[0.33, 0.33], 'better'],
+  [[0.9, 0.9], 'inconclusive'],
   [[0.7, 1.05, 0.8], 'inconclusive'],
   [[], 'inconclusive'],
 ])('the ratios %j of a size are %s', (ratios, verdict) => {
-  expect(judgeSize(ratios, 0.05).verdict).toBe(verdict)
+  const pairs = ratios.map((ratio) => [0, Math.log(ratio)] as const)
+  expect(judgeAlone({ pairs, kind: 'size', isHigherBetter: false }).verdict).toBe(verdict)
 })
 
 test.each([
   { kind: 'pairs', pairs: 3 },
+  { kind: 'decided', pairs: 10 },
   { kind: 'gate', pairs: 3 },
   { kind: 'conclusive', maxTimeMs: 60_000 },
 ] as const)('a comparison of sizes has its verdict after three pairs ($kind)', async (length) => {

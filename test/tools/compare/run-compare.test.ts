@@ -1,7 +1,9 @@
+import { pairsNotes } from '../../../src/tools/compare/compare-notes.ts'
+import { repeatedComparison } from '../../../src/report/compare/compare-command.ts'
 import { describe, expect, test } from 'vitest'
 import { ZktuneError } from '../../../src/base/kernel/errors.ts'
 import { comparedMetric, FAILOVER } from '../../../src/tools/compare/compared-metric.ts'
-import { runCompare, tooFewPairs, type TrialRunner } from '../../../src/tools/compare/run-compare.ts'
+import { runCompare, type TrialRunner } from '../../../src/tools/compare/run-compare.ts'
 import { RESULT } from '../../report/bench/bench-example.ts'
 import { arm, failed, measured, request, servers, storage, THROUGHPUT } from '../../harness/trial/simulated-trial.ts'
 
@@ -93,12 +95,8 @@ describe('configurations that cannot be compared', () => {
   })
 
   test('warns before the start when there are too few pairs for a verdict', () => {
-    const three = request([A, B], {
-      metrics: ['throughput', 'all.p50', 'all.p99'].map((name) => comparedMetric(name, '')),
-    })
-    expect(tooFewPairs(three, 7)).toEqual([expect.stringContaining('Use at least 9')])
-    expect(tooFewPairs(three, 9)).toEqual([])
-    expect(tooFewPairs(request([A, B]), 7)).toEqual([])
+    expect(pairsNotes(2)[0]?.text).toContain('Use at least 3')
+    expect(pairsNotes(3)).toEqual([])
   })
 
   test('rejects --failover with two servers', async () => {
@@ -149,16 +147,37 @@ describe('a configuration that fails', () => {
   })
 })
 
+describe('a comparison without a number of pairs', () => {
+  const length = { kind: 'decided', pairs: 10 } as const
+  // The simulated trials have no p99.
+  const metrics = ['throughput', 'p50', 'p99'].map((name) => comparedMetric(name, 'test'))
+
+  test('ends after three pairs for a large difference, although a metric has no samples', async () => {
+    const result = await runCompare(request([A, B], { length, metrics }), {}, servers({ b: 0.1 }, 0.1).tryOnce)
+    expect(result.comparisons[0]?.figures).toMatchObject([
+      { verdict: 'worse', pairs: 3 },
+      { verdict: 'worse' },
+      { pairs: 0 },
+    ])
+    expect(repeatedComparison(result)).not.toContain('--pairs')
+  })
+
+  test('goes on to its limit while another configuration is open', async () => {
+    const { arms } = await runCompare(request([A, B, C], { length }), {}, servers({ b: 0.1 }, 0.1).tryOnce)
+    expect(arms.map((each) => each.measured)).toEqual([10, 10, 10])
+  })
+})
+
 describe('a comparison until it is conclusive', () => {
   const conclusive = { kind: 'conclusive', maxTimeMs: 60_000 } as const
 
-  test('judges the results only at the planned interim analyses and ends at the first conclusive one', async () => {
+  test('looks after every pair from the third, and ends at the first settled verdict', async () => {
     const { tryOnce } = servers({ b: 2 })
     const { design, comparisons } = await runCompare(request([A, B], { length: conclusive }), {}, tryOnce)
     expect(comparisons[0]?.verdict).toBe('better')
-    expect(comparisons[0]?.figures[0]?.pairs).toBe(design.looks[0])
-    expect(design.looks.length).toBeGreaterThan(1)
-    expect(design.confidence).toBeCloseTo(1 - 0.05 / design.looks.length, 10)
+    expect(comparisons[0]?.figures[0]?.pairs).toBe(design.looks.at(-1))
+    expect(design.looks[0]).toBe(3)
+    expect(design.looks.length).toBeLessThan(3)
   })
 
   test('ends when the time is over, with the pairs measured until then', async () => {
@@ -194,10 +213,10 @@ describe('an interrupted comparison', () => {
   }
 
   test('returns a partial result from the complete pairs', async () => {
-    const { tryOnce, signal } = interruptedAt(10)
+    const { tryOnce, signal } = interruptedAt(7)
     const result = await runCompare(request([A, B]), { signal }, tryOnce)
     expect(result).toMatchObject({ partial: true })
-    expect(result.comparisons[0]?.figures[0]?.pairs).toBe(3)
+    expect(result.comparisons[0]?.figures[0]?.pairs).toBe(2)
     expect(result.notes.map(({ kind }) => kind)).toContain('too-few-pairs')
   })
 
@@ -238,9 +257,9 @@ describe('a gate', () => {
 
   test('gets a verdict on a large regression although too few pairs were requested', async () => {
     const { tryOnce } = servers({ b: 0.3 }, 0.2)
-    const { comparisons, design } = await runCompare(request([A, B], gate(6)), {}, tryOnce)
+    const { comparisons, design } = await runCompare(request([A, B], gate(1)), {}, tryOnce)
     expect(comparisons[0]?.verdict).toBe('worse')
-    expect(comparisons[0]?.figures[0]?.pairs).toBe(design.looks[0])
+    expect(comparisons[0]?.figures[0]?.pairs).toBe(design.looks.at(-1))
   })
 
   test('ends before the requested number of pairs when a large regression is certain', async () => {
@@ -250,7 +269,7 @@ describe('a gate', () => {
   })
 
   test('adds pairs only while a configuration looks worse', async () => {
-    const better = await runCompare(request([A, B], gate(10)), {}, servers({ b: 1.05 }, 0.05).tryOnce)
+    const better = await runCompare(request([A, B], gate(10)), {}, servers({ b: 1.05 }, 0.05, 12).tryOnce)
     expect(better.comparisons[0]?.figures[0]?.pairs).toBe(10)
     // With this noise, B looks slower after 10 pairs.
     const worse = await runCompare(request([A, B], gate(10)), {}, servers({ b: 1.1 }, 0.2).tryOnce)

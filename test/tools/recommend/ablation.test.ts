@@ -25,7 +25,7 @@ describe('ablate', () => {
   })
 
   test('reverts a change when the interval of its effect includes 1', async () => {
-    // The one-sided p-value is 3.8 %, which is below the limit for a single change, but the two-sided interval includes 1.
+    // The one-sided p-value is 3.8 %, but the two-sided interval includes 1.
     const { verdicts } = await ablated({ batch: [0.35, -0.07, 0.3, 0.01, 0.25, -0.02, 0.3, -0.05] })
     expect(verdicts[0]?.effect?.ratio).toBeGreaterThan(1.1)
     expect(verdicts[0]?.effect?.low).toBeLessThan(1)
@@ -42,10 +42,10 @@ async function ablated(
   const asked = new Map<string, number>()
   let trials = 0
   const verdicts = await ablate({
-    winner,
+    kind: 'throughput',
     units: keys.map((key) => [key]),
     without: (left) => new Map([...winner].map(([key, value]) => [key, left.includes(key) ? 'bad' : value])),
-    prng: new Prng(1),
+    order: new Prng(1),
     measure: (configuration) => {
       trials++
       const key = keys.find((each) => configuration.get(each) === 'bad')
@@ -54,8 +54,7 @@ async function ablated(
       asked.set(key, block + 1)
       return Promise.resolve(-(losses[key]?.[block] ?? 0))
     },
-    affordable: (_, { max }) => max,
-    onRound: () => {},
+    affordable: (_, most) => most,
   })
   return { verdicts, trials }
 }

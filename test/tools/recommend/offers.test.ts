@@ -143,6 +143,13 @@ describe('a search without a gain', () => {
     expect(continueCommand(recommendation, 'advice')).toBeNull()
   })
 
+  test('had not enough time if the interval of the validation shows a gain without a verdict', async () => {
+    const { recommendation } = await run('open', {})
+    const gain = { ratio: 1.12, low: 1.03, high: 1.22, verdict: 'inconclusive' } as const
+    const tuning = { ...recommendation.tuning, verdict: { kind: 'already-fine', gain } } as const
+    expect(endingOf({ ...recommendation, tuning }).kind).toBe('not-enough-time')
+  })
+
   test('had not enough time after a few trials, and a larger budget uses them again', async () => {
     const { recommendation, ran } = await run('short', { budget: { kind: 'time', ms: 60_000 } })
     expect(endingOf(recommendation).kind).toBe('not-enough-time')

@@ -32,7 +32,7 @@ test('a small budget confirms the promising changes together, because it cannot 
     { kind: 'kept', key: COMMIT, to: '0', together: [NIO, 'jvm.collector'] },
     { kind: 'kept', key: 'jvm.collector', to: 'Serial', together: [NIO, COMMIT] },
   ])
-  expect(records.filter(({ purpose }) => purpose === 'validation')).toHaveLength(10)
+  expect(records.filter(({ purpose }) => purpose === 'validation')).toHaveLength(8)
   expect(records.length).toBeLessThanOrEqual(15)
 })
 

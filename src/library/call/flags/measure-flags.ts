@@ -78,7 +78,7 @@ export const BENCH_FLAGS = [
 
 export const COMPARE_FLAGS = [
   heading('Comparison:'),
-  flag('--pairs <count>', 'number of pairs to measure (default: 10); sizes alone get 3'),
+  flag('--pairs <count>', 'number of pairs (default: until decided, at most 10)'),
   flag('--until-conclusive', 'measure until every metric has a verdict'),
   flag('--max-time <time>', 'time limit for --until-conclusive (default: 20m)'),
   flag('--min-effect <percent>', 'smallest difference that matters (default: 5%)'),

@@ -1,7 +1,8 @@
 /** The verdict on a known change, from its pairs of trials. */
+import { THRESHOLDS } from '../../../base/stats/thresholds.ts'
 import type { Metrics } from '../../../harness/trial/trial.ts'
 import type { PlannedChange, TestName } from './known-change.ts'
-import { effectOn, effectText, gainRange, isSteady, NOISY_PAIRS } from './metric-effect.ts'
+import { effectOn, effectText, gainRange, judgeMetric } from './metric-effect.ts'
 import type { MetricEffect, MetricPair } from './metric-effect.ts'
 
 /**
@@ -57,8 +58,7 @@ export const METRICS_OF: Readonly<Record<TestName, readonly string[]>> = {
 
 /** A change is made only if a loss is excluded for these. The tails vary too much for that, so only a confirmed loss counts there. */
 const GUARDED: readonly string[] = ['all.opsPerSecond', 'read.p50', 'write.p50']
-/** The largest loss that needs no question, and the smallest gain that is worth more pairs. */
-const SMALL_FACTOR = 1.1
+const { pairs: PAIRS, factors } = THRESHOLDS
 
 export function resultOf({ change, pairs, problem }: ChangeTrials): KnownResult {
   const all = [...pairs].flatMap(([test, own]) => METRICS_OF[test].flatMap((metric) => effectOn(metric, own) ?? []))
@@ -67,22 +67,31 @@ export function resultOf({ change, pairs, problem }: ChangeTrials): KnownResult 
   const result = { change, benefit, effects }
   const count = pairs.get(change.benefit.test)?.length ?? 0
   if (problem !== null) return { ...result, outcome: 'not-measured', why: problem }
-  if (benefit === null && count >= NOISY_PAIRS.min) {
+  if (benefit === null && count >= PAIRS.verdict) {
     return { ...result, outcome: 'not-measured', why: 'its trials had too few requests for the metric' }
   }
   if (benefit === null) return { ...result, outcome: 'unfinished' }
   if (benefit.verdict === 'better') {
     return { ...result, outcome: change.isPriceMeasurable && isPriceSmall(change, pairs, effects) ? 'made' : 'offered' }
   }
-  const isExcluded = count >= NOISY_PAIRS.min && gainRange(benefit).most < SMALL_FACTOR
-  const most = isSteady(benefit.metric) ? NOISY_PAIRS.min : NOISY_PAIRS.max
-  return { ...result, outcome: benefit.verdict !== 'open' || isExcluded || count >= most ? 'no-gain' : 'unfinished' }
+  const isExcluded = count >= PAIRS.verdict && gainRange(benefit).most < factors.small
+  const isOver = benefit.verdict !== 'open' || isExcluded || count >= PAIRS.usual
+  return { ...result, outcome: isOver ? 'no-gain' : 'unfinished' }
+}
+
+/** Whether the benefit needs another pair. A gain ends the pairs early only if it is settled. */
+export function isBenefitOpen(trials: ChangeTrials): boolean {
+  const { outcome } = resultOf(trials)
+  if (outcome !== 'made' && outcome !== 'offered') return outcome === 'unfinished'
+  const { metric, test } = trials.change.benefit
+  const pairs = trials.pairs.get(test) ?? []
+  return pairs.length < PAIRS.usual && !judgeMetric(metric, pairs).isSettled
 }
 
 function isPriceSmall(change: PlannedChange, pairs: ChangeTrials['pairs'], effects: readonly MetricEffect[]): boolean {
-  const isMeasured = change.priceTests.every((test) => (pairs.get(test)?.length ?? 0) >= NOISY_PAIRS.min)
+  const isMeasured = change.priceTests.every((test) => (pairs.get(test)?.length ?? 0) >= PAIRS.verdict)
   const guarded = effects.filter(({ metric }) => GUARDED.includes(metric))
-  const isLossExcluded = guarded.length > 0 && guarded.every((effect) => gainRange(effect).least > 1 / SMALL_FACTOR)
+  const isLossExcluded = guarded.length > 0 && guarded.every((effect) => gainRange(effect).least > 1 / factors.small)
   return isMeasured && isLossExcluded && lossesOf({ effects }).length === 0
 }
 
@@ -95,8 +104,8 @@ function measuredPrices({ effects }: KnownResult): readonly string[] {
   const mayBeWorse = (effect: MetricEffect): boolean => {
     const { least, most } = gainRange(effect)
     // The interval of two pairs spans orders of magnitude.
-    const isOpen = effect.verdict === 'open' && effect.pairs >= NOISY_PAIRS.min
-    return isOpen && GUARDED.includes(effect.metric) && least * most < 1 / SMALL_FACTOR ** 2
+    const isOpen = effect.verdict === 'open' && effect.pairs >= PAIRS.verdict
+    return isOpen && GUARDED.includes(effect.metric) && least * most < 1 / factors.small ** 2
   }
   return [
     ...lossesOf({ effects }).map(effectText),

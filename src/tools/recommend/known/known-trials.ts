@@ -1,4 +1,6 @@
 /** Measures known changes in blocks: the start and each open change once, in random order. The result depends only on the trials. */
+import { THRESHOLDS } from '../../../base/stats/thresholds.ts'
+import { runBlocks } from '../../../harness/trial/blocks.ts'
 import { Prng } from '../../../base/kernel/prng.ts'
 import { median } from '../../../base/stats/quantile.ts'
 import { findKnob } from '../../../config/catalogue/catalogue.ts'
@@ -7,9 +9,9 @@ import type { Metrics } from '../../../harness/trial/trial.ts'
 import type { Budget } from '../budget.ts'
 import type { LoggedTrial, TrialCheck, TrialLog } from '../trial-log.ts'
 import type { PlannedChange, TestName } from './known-change.ts'
-import { lossesOf, METRICS_OF, resultOf } from './known-result.ts'
+import { isBenefitOpen, lossesOf, METRICS_OF, resultOf } from './known-result.ts'
 import type { KnownFindings } from './known-result.ts'
-import { isSteady, NOISY_PAIRS, STEADY_PAIRS } from './metric-effect.ts'
+import { isSteady, judgeMetric } from './metric-effect.ts'
 import type { MetricPair } from './metric-effect.ts'
 
 export interface KnownTask {
@@ -75,14 +77,13 @@ export class KnownTrials {
     for (const open of this.#changes) if (isLeftOut(open.change)) open.problem ??= why
   }
 
-  /** Measures until each selected change has a verdict on its benefit. The metrics that need only two pairs come first. */
+  /** Measures until each selected change has a verdict on its benefit. The metrics that need few pairs come first. */
   async measureBenefits(isSelected: (change: PlannedChange) => boolean, budget: Budget): Promise<void> {
     const selected = this.#changes.filter(({ change }) => isSelected(change))
     for (const isQuick of [true, false]) {
       const own = selected.filter(({ change }) => isSteady(change.benefit.metric) === isQuick)
       for (const test of new Set(own.map(({ change }) => change.benefit.test))) {
-        const isOpen = (open: OpenChange): boolean =>
-          open.change.benefit.test === test && resultOf(open).outcome === 'unfinished'
+        const isOpen = (open: OpenChange): boolean => open.change.benefit.test === test && isBenefitOpen(open)
         await this.#blocks(test, () => own.filter(isOpen), budget)
       }
     }
@@ -94,31 +95,34 @@ export class KnownTrials {
       const isOpen = (open: OpenChange): boolean => {
         const result = resultOf(open)
         if (result.outcome !== 'offered' || !open.change.priceTests.includes(test)) return false
-        const count = open.pairs.get(test)?.length ?? 0
-        if (open.change.isPriceMeasurable && lossesOf(result).length === 0) return count < NOISY_PAIRS.max
-        return count < (METRICS_OF[test].every(isSteady) ? STEADY_PAIRS : NOISY_PAIRS.min)
+        const pairs = open.pairs.get(test) ?? []
+        if (open.change.isPriceMeasurable && lossesOf(result).length === 0) return pairs.length < THRESHOLDS.pairs.usual
+        const isSettled = METRICS_OF[test].every((metric) => judgeMetric(metric, pairs).isSettled)
+        return pairs.length < THRESHOLDS.pairs.verdict && !isSettled
       }
       await this.#blocks(test, () => this.#changes.filter(isOpen), budget)
     }
   }
 
   async #blocks(test: TestName, openOf: () => readonly OpenChange[], budget: Budget): Promise<void> {
-    for (let open = openOf(); open.length > 0; open = openOf()) {
-      if (this.#failures.length >= FAILURES_MAX) {
-        const why = `the trials of your configuration failed (${this.#failures[0]})`
-        for (const each of open) each.problem = why
-        return
-      }
-      if (!this.#fits([null, ...open], test, budget)) return
-      const measured = new Map<OpenChange | null, Metrics | null>()
-      for (const side of this.#prng.shuffle([null, ...open])) measured.set(side, await this.#run(test, side))
-      const without = measured.get(null) ?? null
-      for (const each of open) {
-        const withChange = measured.get(each) ?? null
-        if (without === null || withChange === null) continue
-        each.pairs.set(test, [...(each.pairs.get(test) ?? []), [without, withChange]])
-      }
-    }
+    await runBlocks<OpenChange | null, Metrics>({
+      order: this.#prng,
+      nextSides: () => {
+        const open = openOf()
+        const sides = [null, ...open]
+        if (this.#failures.length < FAILURES_MAX) return open.length > 0 && this.#fits(sides, test, budget) ? sides : []
+        for (const each of open) each.problem = `the trials of your configuration failed (${this.#failures[0]})`
+        return []
+      },
+      measure: (side) => this.#run(test, side),
+      onBlock: (values) => {
+        const without = values.get(null) ?? null
+        for (const [side, withChange] of values) {
+          if (side === null || without === null || withChange === null) continue
+          side.pairs.set(test, [...(side.pairs.get(test) ?? []), [without, withChange]])
+        }
+      },
+    })
   }
 
   /** @param side null: the start; @returns null for a failed trial */

@@ -1,8 +1,9 @@
 /** The trials that decide which changes of a candidate stay. */
+import { metricKind, metricName } from '../../../harness/measure/metric.ts'
 import { Prng } from '../../../base/kernel/prng.ts'
 import { withKeysOf } from '../space/configuration-space.ts'
 import { isHarm } from '../transfer-checks.ts'
-import { ablate } from './ablation.ts'
+import { ablate, ABLATION_BLOCKS } from './ablation.ts'
 import { measuredValue } from './paired-trials.ts'
 import { PAIRS, PAIRS_FOR_PROMISING } from './trial-budget.ts'
 import { changeVerdicts } from './tuning-result.ts'
@@ -19,14 +20,16 @@ export async function ablated(tuning: Tuning, candidate: Candidate): Promise<Can
     return { ...candidate, changes: [...changeVerdicts('kept', keys, sides), ...candidate.changes] }
   }
   const reserved = 2 * PAIRS.min + (checks?.trialsPerChange ?? 0) * (groups.length + 1)
+  const size = groups.length + 1
+  const trials = Math.max(ABLATION_BLOCKS.min * size, budget.rounds(1, reserved, ABLATION_BLOCKS.max * size))
+  if (groups.length > 0) onStage?.({ kind: 'ablation', keys: groups.flat(), trials })
   const verdicts = await ablate({
-    winner: configuration,
     units: groups,
     without: (keys) => withKeysOf(configuration, space.start, keys),
-    prng: new Prng(seed).fork('ablation'),
+    kind: metricKind(metricName(tuning.objective.metric)),
+    order: new Prng(seed).fork('ablation'),
     measure: (each) => measuredValue(tuning, 'ablation', each),
-    affordable: (trialsEach, limits) => budget.rounds(trialsEach, reserved, limits),
-    onRound: (keys, trials) => onStage?.({ kind: 'ablation', keys, trials }),
+    affordable: (trialsEach, most) => budget.rounds(trialsEach, reserved, most),
   })
   const changes = verdicts.flatMap(({ keys, isConfirmed, effect }) =>
     changeVerdicts(isConfirmed ? 'kept' : 'put-back', keys, sides, effect),

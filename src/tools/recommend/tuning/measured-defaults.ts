@@ -2,17 +2,16 @@
  * Replaces chosen values with their defaults when trials show that the defaults are as good. The model alone often cannot tell, and the
  * ablation compares a value only with that of the start.
  */
+import { THRESHOLDS } from '../../../base/stats/thresholds.ts'
 import { Prng } from '../../../base/kernel/prng.ts'
 import { changedKeys, withKeysOf } from '../space/configuration-space.ts'
 import type { Configuration } from '../space/configuration-space.ts'
-import { AS_GOOD_LOG, CLEAR_LEAD_LOG, LEAD_LOG, meanValue, measuredPairs, measuredValue } from './paired-trials.ts'
-import { PAIRS, PAIRS_FOR_CLEAR_GAIN, trialsToConfirm } from './trial-budget.ts'
+import { judgedInPairs, meanValue, measuredValue } from './paired-trials.ts'
+import { PAIRS, PAIRS_FOR_CHOICE, PAIRS_FOR_CLEAR_GAIN, trialsToConfirm } from './trial-budget.ts'
 import { changeVerdicts } from './tuning-result.ts'
 import type { Candidate, Tuning } from './tuning-task.ts'
 
-/** Defaults that are this far behind get no further trials. */
-const HOPELESS_LOG = Math.log(1.2)
-const DECIDING_PAIRS = { min: 0, max: 2 } as const
+const { factors } = THRESHOLDS
 /** The trials that the ablation keeps for each change, and for the candidate itself. */
 const ABLATION_TRIALS_EACH = 3
 
@@ -64,17 +63,18 @@ async function isAsGood(
   )
   if (unmeasured.length > 0 && tuning.budget.leftForTests < reserved + unmeasured.length) return false
   for (const each of unmeasured) await measuredValue(tuning, 'ablation', each)
-  const loss = (): number =>
-    (meanValue(tuning, configuration) ?? estimate ?? Infinity) - (meanValue(tuning, plain) ?? -Infinity)
-  if (loss() <= 0 || loss() >= HOPELESS_LOG) return loss() <= 0
-  const pairs = await measuredPairs(tuning, {
+  const loss = (meanValue(tuning, configuration) ?? estimate ?? Infinity) - (meanValue(tuning, plain) ?? -Infinity)
+  if (loss <= 0 || loss >= Math.log(factors.hopeless)) return loss <= 0
+  const { pairs, leaning } = await judgedInPairs(tuning, {
     purpose: 'ablation',
     sides: [configuration, plain],
-    count: tuning.budget.rounds(2, reserved, DECIDING_PAIRS),
-    prng: new Prng(tuning.seed).fork('defaults'),
+    pairs: { min: 0, max: tuning.budget.rounds(2, reserved, PAIRS_FOR_CHOICE) },
+    order: new Prng(tuning.seed).fork('defaults'),
   })
+  const hasFailed = meanValue(tuning, plain) === null
+  if (hasFailed) return false
   // The candidate is the best of many trials, so without new pairs a small lead is probably luck.
-  return loss() <= (pairs.length === 0 ? LEAD_LOG : AS_GOOD_LOG)
+  return pairs === 0 ? loss <= Math.log(factors.lead) : leaning !== 'worse'
 }
 
 /** The later steps come first: a small gain needs all pairs of the validation. */
@@ -83,5 +83,9 @@ function reservedTrials(tuning: Tuning, candidate: Candidate, estimate: number |
   const { configuration, groups, isSingle } = candidate
   const gain = (estimate ?? model.mean(configuration)) - model.mean(space.start)
   const trialsEach = (isSingle ? 0 : ABLATION_TRIALS_EACH) + (checks?.trialsPerChange ?? 0)
-  return trialsToConfirm(groups.length, trialsEach, gain > CLEAR_LEAD_LOG ? PAIRS_FOR_CLEAR_GAIN : PAIRS.min)
+  return trialsToConfirm(
+    groups.length,
+    trialsEach,
+    gain > Math.log(factors.clearLead) ? PAIRS_FOR_CLEAR_GAIN : PAIRS.min,
+  )
 }

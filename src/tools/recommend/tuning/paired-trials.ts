@@ -1,29 +1,21 @@
 /** Compares two configurations: in pairs of random order, or by the trials that they have had. */
+import type { PairedJudgement } from '../../../base/stats/paired-verdict.ts'
+import { metricKind, metricName } from '../../../harness/measure/metric.ts'
+import { runBlocks } from '../../../harness/trial/blocks.ts'
+import { judgeSides } from '../judged-sides.ts'
 import type { Prng } from '../../../base/kernel/prng.ts'
-import { blockEffects } from '../../../base/stats/block-design.ts'
 import { objectiveValue } from '../objective.ts'
 import { changedKeys } from '../space/configuration-space.ts'
 import type { Configuration } from '../space/configuration-space.ts'
 import type { TrialPurpose } from '../trial-log.ts'
-import type { RatioInterval } from './ablation.ts'
 import type { Tuning } from './tuning-task.ts'
 
 interface PairsTask {
   readonly purpose: TrialPurpose
   readonly sides: readonly [reference: Configuration, other: Configuration]
-  readonly count: number
-  readonly prng: Prng
+  readonly pairs: { readonly min: number; readonly max: number }
+  readonly order: Prng
 }
-
-/** The logarithms of the objective for both sides. */
-type Pair = readonly [reference: number, other: number]
-
-/** A configuration needs this lead in the trials so far to count as better, and half of it in new pairs. */
-export const LEAD_LOG = Math.log(1.1)
-/** A lead of this size needs no new pairs. */
-export const CLEAR_LEAD_LOG = Math.log(1.4)
-/** Defaults and round values may lose this much. */
-export const AS_GOOD_LOG = Math.log(1.05)
 
 /** Runs one trial. @returns the logarithm of the objective; null when the trial failed */
 export async function measuredValue(
@@ -35,25 +27,21 @@ export async function measuredValue(
   return outcome.kind === 'measured' ? objectiveValue(objective, outcome.metrics) : null
 }
 
-/** @returns the pairs in which both trials succeeded */
-export async function measuredPairs(tuning: Tuning, { purpose, sides, count, prng }: PairsTask): Promise<Pair[]> {
-  const pairs: Pair[] = []
-  for (let pair = 0; pair < count && tuning.budget.hasPair; pair++) {
-    const values = new Map<Configuration, number | null>()
-    for (const side of prng.shuffle([...sides])) {
-      values.set(side, await measuredValue(tuning, purpose, side))
-    }
-    const [reference, other] = sides.map((side) => values.get(side))
-    if (typeof reference === 'number' && typeof other === 'number') pairs.push([reference, other])
-  }
-  return pairs
-}
-
-/** The other side divided by the reference; null with fewer than two pairs. */
-export function gainOf(pairs: readonly Pair[]): RatioInterval | null {
-  const [effect] = blockEffects(pairs)
-  if (effect === undefined || effect.freedom === 0) return null
-  return { ratio: Math.exp(effect.difference), low: Math.exp(effect.low), high: Math.exp(effect.high) }
+/** Measures pairs until the verdict is settled, within their limits and the budget. */
+export async function judgedInPairs(
+  tuning: Tuning,
+  { purpose, sides, pairs, order }: PairsTask,
+): Promise<PairedJudgement> {
+  const kind = metricKind(metricName(tuning.objective.metric))
+  const blocks = await runBlocks<Configuration, number>({
+    order,
+    nextSides: (done) => {
+      const isOpen = done.length < pairs.min || !judgeSides(done, sides, kind).isSettled
+      return isOpen && done.length < pairs.max && tuning.budget.hasPair ? sides : []
+    },
+    measure: (side) => measuredValue(tuning, purpose, side),
+  })
+  return judgeSides(blocks, sides, kind)
 }
 
 /** The mean logarithm of the objective in the trials so far; null without a trial, or if one has failed. */

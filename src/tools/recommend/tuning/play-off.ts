@@ -2,23 +2,14 @@
  * Keeps a result from being clearly worse than a configuration that the search has measured. The model can misjudge a change, and a short
  * ablation can fail to confirm a real gain.
  */
+import { THRESHOLDS } from '../../../base/stats/thresholds.ts'
 import { Prng } from '../../../base/kernel/prng.ts'
 import { changedKeys } from '../space/configuration-space.ts'
 import type { Configuration } from '../space/configuration-space.ts'
-import { GAIN_MIN_LOG } from './ablation.ts'
 import { withMeasuredDefaults } from './measured-defaults.ts'
-import {
-  AS_GOOD_LOG,
-  CLEAR_LEAD_LOG,
-  LEAD_LOG,
-  meanOf,
-  meanValue,
-  measuredPairs,
-  measuredValue,
-  trialValues,
-} from './paired-trials.ts'
+import { judgedInPairs, meanOf, meanValue, measuredValue, trialValues } from './paired-trials.ts'
 import { withNearValues, withRoundValues } from './reduction.ts'
-import { PAIRS_FOR_CLEAR_GAIN, trialsToConfirm } from './trial-budget.ts'
+import { PAIRS_FOR_CHOICE, PAIRS_FOR_CLEAR_GAIN, trialsToConfirm } from './trial-budget.ts'
 import { changeVerdicts } from './tuning-result.ts'
 import type { Candidate, Tuning } from './tuning-task.ts'
 
@@ -28,7 +19,7 @@ interface Rival {
   readonly value: number
 }
 
-const PLAY_OFF_PAIRS = { min: 0, max: 2 } as const
+const { factors, minEffect } = THRESHOLDS
 
 export async function playOff(tuning: Tuning, candidate: Candidate): Promise<Candidate> {
   const { space, budget, seed, checks } = tuning
@@ -39,18 +30,18 @@ export async function playOff(tuning: Tuning, candidate: Candidate): Promise<Can
     await measuredValue(tuning, 'ablation', configuration)
   }
   const own = meanValue(tuning, configuration) ?? tuning.model.mean(configuration)
-  const rival = bestRival(tuning, own + LEAD_LOG)
+  const rival = bestRival(tuning, own + Math.log(factors.lead))
   if (rival === null) return candidate
   const plain = await roundedIfAsGood(tuning, rival, reserved)
   // Against the start, the validation is the play-off.
-  if (candidate.groups.length > 0 && rival.value - own < CLEAR_LEAD_LOG) {
-    const pairs = await measuredPairs(tuning, {
+  if (candidate.groups.length > 0 && rival.value - own < Math.log(factors.clearLead)) {
+    const { pairs, leaning } = await judgedInPairs(tuning, {
       purpose: 'ablation',
       sides: [configuration, plain],
-      count: budget.rounds(2, reserved, PLAY_OFF_PAIRS),
-      prng: new Prng(seed).fork('play-off'),
+      pairs: { min: 0, max: budget.rounds(2, reserved, PAIRS_FOR_CHOICE) },
+      order: new Prng(seed).fork('play-off'),
     })
-    if ((meanOf(pairs.map(([one, other]) => other - one)) ?? Infinity) < LEAD_LOG / 2) return candidate
+    if (pairs > 0 && leaning !== 'better') return candidate
   }
   const whole = { configuration: plain, groups: [changedKeys(space.start, plain)], changes: [], isSingle: true }
   const { configuration: winner } = await withMeasuredDefaults(tuning, whole, rival.value)
@@ -70,11 +61,11 @@ async function roundedIfAsGood(tuning: Tuning, rival: Rival, reserved: number): 
   if (changedKeys(rival.configuration, configuration).length === 0) return configuration
   const isAffordable = tuning.budget.leftForTests > reserved
   const value = isAffordable ? await measuredValue(tuning, 'ablation', configuration) : null
-  const isAsGood = value !== null && value >= rival.value - AS_GOOD_LOG
+  const isAsGood = value !== null && value >= rival.value - Math.log1p(minEffect)
   return isAsGood ? configuration : withNearValues(tuning, rival.configuration)
 }
 
-/** The best configuration above `least`. As in the ablation, each further change must bring the minimum gain. */
+/** The best configuration above `least`. As in the reduction, each further change must bring the minimum gain. */
 function bestRival(tuning: Tuning, least: number): Rival | null {
   const { log, model } = tuning
   const rivals = log.records.flatMap(({ configuration }): readonly Rival[] => {
@@ -85,7 +76,8 @@ function bestRival(tuning: Tuning, least: number): Rival | null {
     const value = values.length > 1 ? mean : (mean + Math.min(mean, model.mean(configuration))) / 2
     return value < least ? [] : [{ configuration, value }]
   })
-  const worth = (rival: Rival): number => rival.value - GAIN_MIN_LOG * changeCount(tuning, rival.configuration)
+  const worth = (rival: Rival): number =>
+    rival.value - Math.log(factors.predictedGain) * changeCount(tuning, rival.configuration)
   return rivals.sort((one, other) => worth(other) - worth(one))[0] ?? null
 }
 

@@ -1,7 +1,7 @@
 /** Makes the winner of the search plain, with the model alone: fewer changes, defaults and round values. Runs no trial. */
+import { THRESHOLDS } from '../../../base/stats/thresholds.ts'
 import { changedKeys, withKeysOf } from '../space/configuration-space.ts'
 import type { Configuration } from '../space/configuration-space.ts'
-import { GAIN_MIN_LOG } from './ablation.ts'
 import { changeVerdicts } from './tuning-result.ts'
 import type { ChangeVerdict } from './tuning-result.ts'
 import type { Candidate, Tuning } from './tuning-task.ts'
@@ -22,6 +22,7 @@ interface RevertLimits {
   readonly lossMaxLog: number
 }
 
+const GAIN_MIN_LOG = Math.log(THRESHOLDS.factors.predictedGain)
 /** How much worse than the chosen value a plainer one may be, as a logarithm, when the model cannot distinguish them. */
 const PLAIN_TOLERANCE_LOG = 0.05
 /** Changes that are worth more than this are tested together with others, when the budget cannot test each one. */

@@ -1,4 +1,5 @@
 /** How many trials the steps of a tuning can still afford. All counts are in full-length trials. */
+import { THRESHOLDS } from '../../../base/stats/thresholds.ts'
 import { median } from '../../../base/stats/quantile.ts'
 import type { Budget } from '../budget.ts'
 import type { TrialLog } from '../trial-log.ts'
@@ -12,17 +13,14 @@ export interface BudgetInput {
   readonly rehearsalMs?: number | undefined
 }
 
-interface RoundLimits {
-  readonly min: number
-  readonly max: number
-}
-
 /** The pairs of the validation. */
-export const PAIRS = { min: 4, max: 10 } as const
-/** Enough to confirm a gain of about 20 % when trials vary by 10 %. */
+export const PAIRS = { min: 4, max: THRESHOLDS.pairs.usual } as const
+/** Enough to confirm a gain of about 30 % when trials vary by 10 %. */
 export const PAIRS_FOR_PROMISING = 6
 /** Enough to confirm a gain by a factor. */
 export const PAIRS_FOR_CLEAR_GAIN = 3
+/** The pairs that choose between two candidates. The validation then judges the chosen one. */
+export const PAIRS_FOR_CHOICE = 2
 const ABLATED_MAX = 4
 const RECENT_TRIALS = 7
 /** The ablation needs up to this many trials for each change, and for the winner itself. */
@@ -103,7 +101,7 @@ export class TrialBudget {
   }
 
   /** @param reserved trials kept for a later step */
-  rounds(trialsEach: number, reserved: number, { max }: RoundLimits): number {
+  rounds(trialsEach: number, reserved: number, max: number): number {
     return Math.min(max, Math.max(0, Math.floor((this.leftForTests - reserved) / trialsEach)))
   }
 

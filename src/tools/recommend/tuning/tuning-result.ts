@@ -1,7 +1,7 @@
+import type { RatioInterval } from '../judged-sides.ts'
 import type { Configuration } from '../space/configuration-space.ts'
 import type { LoadEffects, MeasuredAlternative } from '../transfer-checks.ts'
 import type { LoggedTrial } from '../trial-log.ts'
-import type { RatioInterval } from './ablation.ts'
 
 /** The result for one change of the search's winner. */
 export type ChangeVerdict =
@@ -32,7 +32,7 @@ export type ChangeVerdict =
 
 export type TuningVerdict =
   | { readonly kind: 'better'; readonly gain: RatioInterval }
-  /** The search found nothing better, or the interval includes 1. */
+  /** The search found nothing better, or the validation did not confirm the gain. */
   | { readonly kind: 'already-fine'; readonly gain: RatioInterval | null }
   /** The starting configuration fails, so there is no baseline for a gain. */
   | { readonly kind: 'start-fails'; readonly what: string }

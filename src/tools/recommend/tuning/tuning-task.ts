@@ -55,6 +55,7 @@ export type TuningStage =
       readonly reserved: number
       readonly laterTrialMs?: number | undefined
     }
+  /** `trials` and `pairs` are upper limits. */
   | { readonly kind: 'ablation'; readonly keys: readonly string[]; readonly trials: number }
   | { readonly kind: 'validation'; readonly pairs: number }
   | { readonly kind: 'other-loads' | 'alternatives' }

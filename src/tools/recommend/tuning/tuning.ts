@@ -12,6 +12,7 @@
  *
  * The result depends only on the trials: see TrialLog.
  */
+import { effectOf } from '../judged-sides.ts'
 import { Prng } from '../../../base/kernel/prng.ts'
 import { changedKeys, withKeysOf } from '../space/configuration-space.ts'
 import type { Configuration } from '../space/configuration-space.ts'
@@ -20,7 +21,7 @@ import type { LoggedTrial } from '../trial-log.ts'
 import { ablated, checkedAtOtherLoads } from './change-tests.ts'
 import { explore } from './exploration.ts'
 import { withMeasuredDefaults } from './measured-defaults.ts'
-import { gainOf, measuredPairs } from './paired-trials.ts'
+import { judgedInPairs } from './paired-trials.ts'
 import { playOff } from './play-off.ts'
 import { reduce } from './reduction.ts'
 import { SearchModel } from './search-model.ts'
@@ -69,11 +70,14 @@ async function decide(tuning: Tuning, first: LoggedTrial): Promise<Decision> {
     return { verdict: { kind: 'already-fine', gain: null }, recommended: start, changes }
   }
   if (startFailure !== null) return { verdict: { kind: 'start-fails', what: startFailure }, recommended, changes }
-  const count = budget.rounds(2, 0, PAIRS)
-  onStage?.({ kind: 'validation', pairs: count })
-  const prng = new Prng(seed).fork('validation')
-  const gain = gainOf(await measuredPairs(tuning, { purpose: 'validation', sides: [start, recommended], count, prng }))
-  const isBetter = gain !== null && gain.low > 1
+  // A verdict can be settled sooner, but the reported gain needs a useful interval.
+  const pairs = { min: PAIRS.min, max: budget.rounds(2, 0, PAIRS.max) }
+  onStage?.({ kind: 'validation', pairs: pairs.max })
+  const order = new Prng(seed).fork('validation')
+  const gain = effectOf(
+    await judgedInPairs(tuning, { purpose: 'validation', sides: [start, recommended], pairs, order }),
+  )
+  const isBetter = gain?.verdict === 'better'
   const shown = changes.map((change): ChangeVerdict => {
     if (!isSingle || change.kind !== 'kept' || gain === null) return change
     return { ...change, effect: gain, kind: isBetter ? 'kept' : 'put-back' }

@@ -1,8 +1,8 @@
 /** The exact signed-rank test of Wilcoxon (1945), with the estimate and interval of Hodges and Lehmann (1963). */
 
-import { median } from './quantile.ts'
+import { median } from '../src/base/stats/quantile.ts'
 
-export interface Interval {
+interface Interval {
   readonly low: number
   readonly high: number
 }
@@ -21,11 +21,6 @@ export function signedRankP(differences: readonly number[]): number {
   const positive = ranks.reduce((sum, rank, index) => sum + ((given[index] ?? 0) > 0 ? rank : 0), 0)
   const least = Math.min(positive, total - positive)
   return Math.min(1, 2 * shareUpTo(least, ranks, total))
-}
-
-/** The smallest p-value that `signedRankP` can return for this number of differences. */
-export function minP(count: number): number {
-  return 2 ** (1 - count)
 }
 
 /**

@@ -1,0 +1,45 @@
+/** The judgement of two sides in the blocks of a search. Their values are logarithms, and higher is better. */
+import { judgeAlone, type LogPair, type PairedJudgement, type PairedVerdict } from '../../base/stats/paired-verdict.ts'
+import type { MetricKind } from '../../base/stats/thresholds.ts'
+import type { Block } from '../../harness/trial/blocks.ts'
+
+/** A ratio, above 1 for better, with its 95 % interval. */
+export interface RatioInterval {
+  readonly ratio: number
+  readonly low: number
+  readonly high: number
+  /** Absent in the results of earlier releases. */
+  readonly verdict?: PairedVerdict
+}
+
+/** The sides of a search differ in few settings, so all that have a value in each of these blocks show the same noise. */
+export function judgeSides<Side>(
+  blocks: readonly Block<Side, number>[],
+  [baseline, other]: readonly [baseline: Side, other: Side],
+  kind: MetricKind,
+): PairedJudgement {
+  const has = (block: Block<Side, number>, side: Side): boolean => typeof block.get(side) === 'number'
+  const own = blocks.filter((block) => has(block, baseline) && has(block, other))
+  const further = [...(own[0]?.keys() ?? [])].filter(
+    (side) => side !== baseline && side !== other && own.every((block) => has(block, side)),
+  )
+  const pairs = own.map((block): LogPair => {
+    const valueOf = (side: Side): number => block.get(side) ?? 0
+    return [valueOf(baseline), valueOf(other), ...further.map(valueOf)]
+  })
+  return judgeAlone({ pairs, kind, isHigherBetter: true })
+}
+
+/** Null with fewer than two pairs. */
+export function effectOf({ ratio, interval, verdict }: PairedJudgement): RatioInterval | null {
+  return ratio === null || interval === null ? null : { ratio, ...interval, verdict }
+}
+
+/** Earlier releases decided by the interval, and their results print as they were decided. */
+export function verdictOf({ verdict, ratio, low, high }: RatioInterval): PairedVerdict {
+  if (verdict !== undefined) return verdict
+  if (low > 1) return 'better'
+  return high < 1 && Math.log(ratio) < -EARLIER_LOSS_LOG ? 'worse' : 'inconclusive'
+}
+
+const EARLIER_LOSS_LOG = 0.02

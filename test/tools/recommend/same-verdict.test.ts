@@ -1,0 +1,53 @@
+import fc from 'fast-check'
+import { expect, test } from 'vitest'
+import { metricKind } from '../../../src/harness/measure/metric.ts'
+import { comparedMetric } from '../../../src/tools/compare/compared-metric.ts'
+import { runCompare, type TrialRunner } from '../../../src/tools/compare/run-compare.ts'
+import { judgeSides, verdictOf } from '../../../src/tools/recommend/judged-sides.ts'
+import { effectOn } from '../../../src/tools/recommend/known/metric-effect.ts'
+import { arm, measured, request, storage } from '../../harness/trial/simulated-trial.ts'
+
+const load = { kind: 'open', ratePerSecond: 500, arrivals: 'constant' } as const
+const ARMS = [arm('A', 'a', { ...storage('a'), load }), arm('B', 'b', { ...storage('b'), load })]
+const WORDS = { better: 'better', worse: 'worse', same: 'no-difference', open: 'inconclusive' }
+
+/** The verdicts of compare, of a known change and of the search. */
+async function verdicts(name: string, ratios: readonly number[]): Promise<readonly unknown[]> {
+  const metric = comparedMetric(name, 'test')
+  const left = [...ratios]
+  const tryOnce: TrialRunner = ({ profiles }) =>
+    Promise.resolve(measured({ [name]: profiles.storage === 'a' ? 1 : (left.shift() ?? 0) }))
+  const length = { kind: 'pairs', pairs: ratios.length } as const
+  const { comparisons } = await runCompare(request(ARMS, { metrics: [metric], length }), {}, tryOnce)
+  const known = effectOn(
+    name,
+    ratios.map((ratio) => [{ [name]: 1 }, { [name]: ratio }]),
+  )
+  const blocks = ratios.map((ratio) => new Map([0, Math.log(metric.isHigherBetter ? ratio : 1 / ratio)].entries()))
+  return [comparisons[0]?.verdict, known && WORDS[known.verdict], judgeSides(blocks, [0, 1], metricKind(name)).verdict]
+}
+
+test.each([
+  ['snapshot.size', [0.85, 0.851, 0.849], 'better'],
+  ['all.opsPerSecond', [1.03, 1.02, 1.04, 1.03, 1.03, 1.02, 1.04, 1.03], 'no-difference'],
+  ['all.opsPerSecond', [1.2, 1.18, 1.23, 1.19], 'better'],
+])('%s with the ratios %j is %s everywhere', async (name, ratios, verdict) => {
+  expect(await verdicts(name, ratios)).toEqual([verdict, verdict, verdict])
+})
+
+test('any pairs get one verdict', async () => {
+  const names = fc.constantFrom('all.opsPerSecond', 'all.p99', 'snapshot.size', 'outage.hang')
+  const noise = fc.array(fc.integer({ min: -6, max: 6 }), { minLength: 2, maxLength: 10 })
+  await fc.assert(
+    fc.asyncProperty(names, fc.integer({ min: -30, max: 30 }), noise, async (name, effect, percents) => {
+      const ratios = percents.map((each) => Math.exp((effect + each) / 100))
+      expect(new Set(await verdicts(name, ratios)).size).toBe(1)
+    }),
+  )
+})
+
+test('an effect of an earlier release keeps the verdict of its interval', () => {
+  const effect = { ratio: 1.03, low: 1.02, high: 1.04 }
+  expect([verdictOf(effect), verdictOf({ ...effect, verdict: 'no-difference' })]).toEqual(['better', 'no-difference'])
+  expect(verdictOf({ ratio: 0.97, low: 0.96, high: 0.98 })).toBe('worse')
+})
