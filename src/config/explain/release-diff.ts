@@ -48,9 +48,12 @@ export function releaseDifferences(
   const readOnlyBy = (release: Release, other: Release): readonly string[] =>
     allKnobs().flatMap((knob) => (isReadBy(knob, release) && !isReadBy(knob, other) ? knob.key : []))
   const isIn = (bug: KnownBug, release: Release): boolean | null => hasBug(bug, release, { servers: viewIn(release) })
+  // A release before an uncertain first one may have the bug too.
+  const isFreeOf = (bug: KnownBug, release: Release): boolean =>
+    isIn(bug.isFirstKnown ? bug : { ...bug, since: ['3.0.0'] }, release) === false
   const bugsOnlyIn = (release: Release, other: Release): readonly ListedBug[] =>
     exposedBugs({ servers: viewIn(release) }).flatMap(({ bug, listed }) =>
-      bug.side === 'server' && isIn(bug, release) === true && isIn(bug, other) === false ? listed : [],
+      bug.side === 'server' && isIn(bug, release) === true && isFreeOf(bug, other) ? listed : [],
     )
   const changes = RELEASE_CHANGES.filter(
     (change) =>

@@ -39,6 +39,18 @@ const CONDITIONS: Readonly<Record<Condition, ConditionTest>> = {
       server.written('secureClientPort') !== null,
   },
   'quorum-sasl': bySwitch('quorum.auth.enableSasl'),
+  'client-sasl': {
+    text: 'SASL for clients',
+    needs: ['authProvider.N', 'java.security.auth.login.config'],
+    holds: (server) =>
+      server.family('authProvider.').some((name) => name.endsWith('SASLAuthenticationProvider')) ||
+      server.written('java.security.auth.login.config') !== null,
+  },
+  'reverse-lookup': {
+    text: 'reverse lookups in TLS between servers',
+    needs: ['sslQuorum', 'fips-mode', 'ssl.quorum.allowReverseDnsLookup'],
+    holds: trustsReverseDns,
+  },
   'admin-server': bySwitch('admin.enableServer', 'the AdminServer'),
   'local-sessions': bySwitch('localSessionsUpgradingEnabled'),
   'trusts-empty': bySwitch('snapshot.trust.empty'),
@@ -51,7 +63,7 @@ const CONDITIONS: Readonly<Record<Condition, ConditionTest>> = {
   compression: {
     text: 'compressed snapshots',
     needs: ['snapshot.compression.method'],
-    holds: (server) => ['gz', 'snappy'].includes(server.written('snapshot.compression.method') ?? ''),
+    holds: (server) => ['gz', 'snappy'].includes(server.written('snapshot.compression.method')?.toLowerCase() ?? ''),
   },
   'host-names': {
     text: 'host names in the server lines',
@@ -68,6 +80,11 @@ const CONDITIONS: Readonly<Record<Condition, ConditionTest>> = {
     needs: ['jute.maxbuffer'],
     holds: (server) => (server.number('jute.maxbuffer') ?? 0) >= HUGE_BUFFER_BYTES,
   },
+}
+
+/** With fips-mode, Apache does not use its own check of host names. */
+function trustsReverseDns(server: ServerView): boolean {
+  return server.isTrue('sslQuorum') && !server.isTrue('fips-mode') && server.isTrue('ssl.quorum.allowReverseDnsLookup')
 }
 
 /** The known facts about an ensemble. */

@@ -14,6 +14,8 @@ export type Condition =
   | 'netty'
   | 'tls'
   | 'quorum-sasl'
+  | 'client-sasl'
+  | 'reverse-lookup'
   | 'admin-server'
   | 'local-sessions'
   | 'purging'

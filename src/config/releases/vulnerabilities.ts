@@ -69,10 +69,14 @@ export const VULNERABILITIES: readonly KnownBug[] = [
     title: 'The check of a host name believes reverse DNS.',
     about:
       'The holder of any trusted certificate can pose as a server or client if it also controls reverse DNS. The fix adds settings that turn this lookup off.',
-    since: ['3.8.0'],
-    isFirstKnown: false,
+    since: ['3.5.5'],
+    isFirstKnown: true,
     fixed: ['3.8.6', '3.9.5'],
     exposedBy: ['tls'],
+    remains: {
+      with: 'reverse-lookup',
+      text: 'Between servers, the fix in 3.8.6 and 3.9.5 also needs ssl.quorum.allowReverseDnsLookup=false, and certificates that list IP addresses.',
+    },
     traces: [],
     workaround: 'Trust only a certificate authority that signs for this ensemble alone.',
   },

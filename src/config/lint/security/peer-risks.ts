@@ -7,8 +7,12 @@ import type { ServerLine } from '../../zoocfg/server-line.ts'
 import { hasSasl } from './client-ports.ts'
 import { CERTS_HINT, isOn, wordOf } from './risk-check.ts'
 import type { LocalFiles, RiskChecks } from './risk-check.ts'
+import { lacksFix } from '../../catalogue/release.ts'
+import { fixedReleasesOf } from '../../releases/known-bugs.ts'
 
 const KERBEROS_KEYS = ['quorum.auth.kerberos.servicePrincipal', 'kerberos.removeHostFromPrincipal']
+
+const LOOKUP = 'ssl.quorum.allowReverseDnsLookup'
 
 export const PEER_RISKS: RiskChecks = {
   'peers-unauthenticated': function* (server) {
@@ -63,13 +67,20 @@ export const PEER_RISKS: RiskChecks = {
     )
     const isFips = isOn(server, 'fips-mode')
     const [first = 'fips-mode'] = off
-    if (off.length === 0 && !isFips) return
+    const hasLookup = lacksFix(server.release, fixedReleasesOf('CVE-2026-24281')) === false && server.isTrue(LOOKUP)
+    if (off.length === 0 && !isFips) {
+      const what = 'servers believe reverse DNS when they check the host name in a certificate (CVE-2026-24281)'
+      const effect =
+        'Any certificate of the same CA is enough to join as a server, for someone who controls reverse DNS.'
+      if (hasLookup) yield server.at(LOOKUP, what, { effect, mend: checkNames([], false, true) })
+      return
+    }
     const causes = [...off.map((key) => `${key}=${server.written(key)}`), ...(isFips ? ['fips-mode=true'] : [])]
     const isDefault = isFips && server.written('fips-mode') === null
     yield server.at(
       first,
       `servers do not check the host name in each other's certificates (${causes.join(', ')}${isDefault ? ' by default' : ''})`,
-      { mend: checkNames(off, isFips) },
+      { mend: checkNames(off, isFips, hasLookup) },
     )
   },
   'passwords-refused': function* (server, local) {
@@ -120,8 +131,10 @@ function turnTlsOn(isMixed: boolean): Instruction {
 }
 
 /** @param off the settings that turn the check of host names off */
-function checkNames(off: readonly string[], isFips: boolean): Instruction {
-  const noFips = setting('fips-mode', false)
-  if (off.length === 0) return say`Set ${noFips}.`
-  return say`Delete ${allOf(off.map((key) => deleted(key)))}${isFips ? say` and set ${noFips}` : ''}.`
+function checkNames(off: readonly string[], isFips: boolean, hasLookup: boolean): Instruction {
+  const set = [...(isFips ? [setting('fips-mode', false)] : []), ...(hasLookup ? [setting(LOOKUP, false)] : [])]
+  // Without the lookup, a server knows only the address of a server that connects to it.
+  const need = hasLookup ? ' Each certificate must first list the IP address of its server.' : ''
+  if (off.length === 0) return say`Set ${allOf(set)}.${need}`
+  return say`Delete ${allOf(off.map((key) => deleted(key)))}${set.length > 0 ? say` and set ${allOf(set)}` : ''}.${need}`
 }
