@@ -140,3 +140,8 @@ function* bareNames(keys: Iterable<string>): Iterable<readonly [bare: string, ke
     if (shortest !== undefined && owners.length <= BARE_SHARED_MAX) yield [bare, shortest]
   }
 }
+
+/** The value for a key of `suggestKey`: requireClientAuthScheme names a scheme, but its replacement is a switch. */
+export function valueMeant(key: string, written: string): string {
+  return key === 'sessionRequireClientSASLAuth' && written.toLowerCase() === 'sasl' ? 'true' : written
+}

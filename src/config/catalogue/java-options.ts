@@ -23,3 +23,9 @@ const ACCEPTED_BY: readonly (readonly [option: RegExp, javas: readonly number[]]
 export function javasAccepting(option: string): readonly number[] | null {
   return ACCEPTED_BY.find(([pattern]) => pattern.test(option))?.[1] ?? null
 }
+
+/** @param name a tag such as `3.9-jre-17`, or a path such as `/usr/lib/jvm/java-1.8.0` @returns one of `TESTED_JAVAS`, or null */
+export function javaNamedIn(name: string): number | null {
+  const [, major] = /(?:jre|jdk|java|temurin|corretto|zulu)[-_]?(?:1\.)?(\d+)/i.exec(name) ?? []
+  return TESTED_JAVAS.find((each) => each === Number(major)) ?? null
+}

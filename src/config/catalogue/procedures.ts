@@ -136,14 +136,15 @@ export const COMPRESSION_HARM =
   'A purge takes a cut-off compressed snapshot for intact, so after a full disk it can delete the last intact one. The AdminServer cannot restore its own backup until you decompress the file.'
 
 export const changeCompression: Procedure = (change) => {
-  const isSnappy = change.after === 'snappy'
-  if (!isSnappy && change.after !== 'gz') return ROLLING
+  const method = change.after.toLowerCase()
+  const isSnappy = method === 'snappy'
+  if (!isSnappy && method !== 'gz') return ROLLING
   return after(
     `${COMPRESSION_HARM}${isSnappy ? ' Without a working snappy library, the server cannot write or read its snapshots.' : ''}`,
     ...(isSnappy
       ? ['Check that snappy-java is on the class path, and that the temporary folder of Java is not mounted noexec.']
       : []),
-    `Check that your backup accepts snapshot.*.${change.after} files. Releases before 3.6 cannot read them.`,
+    `Check that your backup accepts snapshot.*.${method} files. Releases before 3.6 cannot read them.`,
     'Check that your restore decompresses a backup before it sends the file to the AdminServer.',
     'Check that an alert fires before the disk is full. Copy version-2 elsewhere after a full disk, before a start or a purge.',
   )(change)

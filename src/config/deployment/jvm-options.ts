@@ -8,11 +8,14 @@ import type { StartScript } from '../formats/start-script.ts'
 import { plainText, tracedWords, whyUnknown } from '../formats/traced-text.ts'
 import type { TextPiece, TracedText } from '../formats/traced-text.ts'
 import { CUT, shownOption } from '../zoocfg/secrets.ts'
+import { javaNamedIn } from '../catalogue/java-options.ts'
 
 export interface JvmOptions {
   /** For findings that concern no single option. */
   readonly file: string
   readonly script: StartScript
+  /** The major version in the path of Java; null: unknown. */
+  readonly java: number | null
   /** The known `-D` options by name, with the prefix `zookeeper.`. */
   readonly properties: ReadonlyMap<string, Secret>
   /** The effective option for each property, also for one with an unknown value. */
@@ -140,10 +143,12 @@ export function jvmOptionsOf(file: string, script: StartScript, shell: ShellVari
   const options = new Map(all.map((word) => [word, concealed(word)]))
   const optionFor = (word: Word): JvmOption => options.get(word) ?? concealed(word)
   const ofClient = tracedWords(shell.expanded('$CLIENT_JVMFLAGS')).map((word) => optionOf(word, file))
+  const javaHome = shell.values.get('JAVA_HOME') ?? []
   const losses = [...overridden(own, last, script), ...unused(shell, all, script, file)]
   return {
     file,
     script,
+    java: whyUnknown(javaHome) === null ? javaNamedIn(plainText(javaHome)) : null,
     others,
     options: own.map(optionFor),
     effective: [...last.values()].filter(({ why }) => why === null).map(optionFor),

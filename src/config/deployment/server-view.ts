@@ -4,7 +4,7 @@ import { noFindings } from '../zoocfg/findings.ts'
 import type { Setting } from '../zoocfg/findings.ts'
 import { javaDecodedInt, javaSwitch, strictNumber } from '../zoocfg/java-number.ts'
 import type { Knob } from '../catalogue/knob.ts'
-import { propertyOf } from '../catalogue/jvm-property.ts'
+import { keyOfProperty, propertyOf } from '../catalogue/jvm-property.ts'
 import { isMemberKey, readMembers, valueAsRead, voterCount } from '../zoocfg/members.ts'
 import type { Members } from '../zoocfg/members.ts'
 import { readProperties } from '../zoocfg/properties.ts'
@@ -140,6 +140,11 @@ export class ServerView {
     const keys = [...this.#byKey.keys(), ...(this.files.unknown?.keys.keys() ?? [])]
     const values = keys.filter((key) => key.startsWith(prefix)).flatMap((key) => this.line(key)?.value ?? [])
     return [...values, ...options.flatMap((name) => this.property(name) ?? [])]
+  }
+
+  /** The settings that `-D` options name, also those that zoo.cfg overrides. */
+  get optionKeys(): readonly string[] {
+    return [...(this.jvm?.properties.keys() ?? [])].flatMap((name) => keyOfProperty(name) ?? [])
   }
 
   /** A JVM property by its full name, without secrets; null if it is not set. */

@@ -18,7 +18,7 @@ import type { Release } from '../catalogue/release.ts'
 import { shellWith } from '../deployment/container-jvm.ts'
 import { readBlueprint } from '../formats/ambari-blueprint.ts'
 import type { Blueprint } from '../formats/ambari-blueprint.ts'
-import { readImage, tableOfVariables } from '../formats/container-image.ts'
+import { readImage, tableOfVariables, tagOf } from '../formats/container-image.ts'
 import { lineAfter } from '../formats/container.ts'
 import type { Environment, WrittenLimits } from '../formats/container.ts'
 import { imageFiles, isSettingVariable } from '../formats/image-table.ts'
@@ -257,7 +257,10 @@ function filesOf(
   const writable = program === '' && readImage(image ?? '').kind === 'known' ? table.writable : undefined
   const writtenId = writtenIdOf(table, environment, container)
   const isMounted = server.kind !== 'variables'
-  const note = [isMounted ? unusedNote(file, name, table, environment) : '', releaseNote(file, release, table)]
+  const note = [
+    isMounted ? unusedNote(file, name, table, environment) : '',
+    releaseNote(file, image ?? '', release, table),
+  ]
     .join(' ')
     .trim()
   const scripts =
@@ -317,7 +320,9 @@ function writtenIdOf(
   return { variable: id.variable, folder: id.folder(valueOf) }
 }
 
-function releaseNote(file: string, release: Release | null, { name, newest }: ImageTable): string {
+function releaseNote(file: string, image: string, release: Release | null, { name, newest }: ImageTable): string {
+  if (release === null && /\d\.\d/.test(tagOf(image)))
+    return `${file}: zktune takes no release of ZooKeeper from the tag of ${image}. --zookeeper-version selects one.`
   if (release !== null && newest !== undefined && isNewer(release, newest))
     return `${file}: zktune knows the start script of ${name} up to ${versionText(newest)}. That of ${versionText(release)} may have other variables and defaults.`
   if (release === null || !isBefore(release, { major: 3, minor: 5 })) return ''
@@ -535,10 +540,13 @@ function noServer(
   const images = [
     ...new Set(containers.flatMap(({ image }) => (image === '' ? 'an image from a variable' : (image ?? [])))),
   ]
-  const described =
-    kinds.length > 0
-      ? `it describes ${kinds.slice(0, 5).join(', ')}`
-      : 'it is neither a Compose file nor a Kubernetes manifest with containers'
+  const isBuilt = documents.some((document) =>
+    document.at('services').fields.some(({ value }) => !value.at('build').isNull),
+  )
+  const other = isBuilt
+    ? 'its services build their own images, and zktune reads no Dockerfile'
+    : 'it is neither a Compose file nor a Kubernetes manifest with containers'
+  const described = kinds.length > 0 ? `it describes ${kinds.slice(0, 5).join(', ')}` : other
   const content = images.length > 0 ? `its containers run ${images.slice(0, 5).join(', ')}` : described
   return new ZktuneError('BadConfigValue', {
     where: file,

@@ -1,6 +1,6 @@
 /** The server that a systemd unit starts. */
 import { existsSync, readdirSync, statSync } from 'node:fs'
-import { basename, isAbsolute, join } from 'node:path'
+import { basename, dirname, isAbsolute, join } from 'node:path'
 
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import { Secret } from '../../base/kernel/secret.ts'
@@ -16,6 +16,7 @@ import { KEPT_BLANK } from '../formats/traced-text.ts'
 import { scriptsBeside, shellFile } from './jvm-files.ts'
 import { besidePath } from './user-files.ts'
 import type { UserFiles } from './user-files.ts'
+import { javaNamedIn } from '../catalogue/java-options.ts'
 
 const JAVA: StartScript = {
   name: 'the command of the unit',
@@ -77,18 +78,27 @@ export function unitServer(
   const host = server.host ?? { dataDir: null, dataLogDir: null, somaxconn: null, memoryBytes, cores }
   const mode = runMode(command?.value ?? '')
   const isWrongMode = command !== null && mode !== null && unit.expects !== null && mode !== unit.expects
+  const [, version] = /zookeeper-(3\.(?:[5-9]|10)\.\d+)/.exec(words.join(' ')) ?? []
+  const note = [
+    configuration === path || named !== null ? [] : `${file}: the settings are read from ${configuration}.`,
+    version === undefined
+      ? []
+      : `${file}: zktune takes no release from a path. --zookeeper-version ${version} selects it.`,
+    server.note ?? [],
+  ].flat()
   return {
     ...server,
     ...(isWrongMode && { wrongMode: { file, place: command.place, mode } }),
     environment: new Secret(environment),
-    jvm: jvmOptionsOf(file, beside.script, shell),
+    jvm: {
+      ...jvmOptionsOf(file, beside.script, shell),
+      ...(isJava && { java: javaNamedIn(words.find((word) => word.endsWith('/java')) ?? '') }),
+    },
     // The limit of this process says nothing about a service.
     host: { ...host, openFiles, memoryBytes: memoryBytes ?? host.memoryBytes, cores: cores ?? host.cores },
     ...(isMasked ? {} : { limits: { ...unit.limits, file } }),
     ...(unit.workingFolder === null ? {} : { hasFixedFolder: true }),
-    ...(configuration === path || named !== null
-      ? {}
-      : { note: `${file}: the settings are read from ${configuration}. ${server.note ?? ''}`.trim() }),
+    ...(note.length > 0 && { note: note.join(' ') }),
   }
 }
 
@@ -134,7 +144,13 @@ function foundConfiguration(file: string, path: string, unit: SystemdUnit, files
   const ending = TEMPLATE_ENDING.exec(file)?.[0] ?? ''
   const beside = (name: string): readonly string[] => [name + ending, name].map((each) => besidePath(file, each))
   const whole = isAbsolute(path) ? path : join(unit.workingFolder ?? '/', path)
-  const candidates = [...beside(basename(path)), whole, ...beside('zoo.cfg'), ...beside('zookeeper.properties')]
+  const candidates = [
+    ...beside(basename(path)),
+    whole,
+    ...beside('zoo.cfg'),
+    ...beside('zookeeper.properties'),
+    ...beside(join(basename(dirname(path)), basename(path))),
+  ]
   const found = candidates.find((each) => files.bytes(each) !== null)
   if (found !== undefined) return found
   throw new ZktuneError('BadConfigValue', {

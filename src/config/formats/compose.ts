@@ -458,5 +458,16 @@ function additionOf(service: YamlNode): VariableSlot | null {
 /** The words of a program; null if the node is absent or null, which means the image's own. */
 function programOf(node: YamlNode | undefined): string | null {
   if (node === undefined || node.isNull) return null
-  return node.text ?? node.items.map((item) => item.text ?? '').join(' ')
+  return (node.text === null ? node.items.map((item) => item.text ?? '') : wordsIn(node.text)).join(' ')
+}
+
+/** Compose splits a command that is one string at blanks, and removes one level of quotes and backslashes. */
+function wordsIn(command: string): readonly string[] {
+  const words = command.replaceAll('\\\n', '').match(/(?:'[^']*'|"(?:\\.|[^"\\])*"|\\.|\S)+/gs) ?? []
+  return words.map((word) =>
+    word.replaceAll(/'[^']*'|"(?:\\.|[^"\\])*"|\\./gs, (part) => {
+      if (part.startsWith('\\')) return part.slice(1)
+      return part.startsWith("'") ? part.slice(1, -1) : part.slice(1, -1).replaceAll(/\\(.)/gs, '$1')
+    }),
+  )
 }

@@ -1,5 +1,5 @@
 /** Recognises container images of ZooKeeper by name or by their variables, and the release that they run. */
-import { parseRelease } from '../catalogue/release.ts'
+import { KNOWN_RELEASES, parseRelease, releaseText } from '../catalogue/release.ts'
 import type { Release } from '../catalogue/release.ts'
 import { BITNAMI_IMAGE, bitnamiImage } from './bitnami-image.ts'
 import { CONFLUENT_IMAGE, confluentImage, releaseInConfluent } from './confluent-image.ts'
@@ -16,6 +16,8 @@ export type ContainerImage =
       readonly name: string
       readonly configuration: string | null
       readonly official: ImageTable
+      /** Null: the tag is no release of ZooKeeper, or the image has its own numbers. */
+      readonly release: Release | null
     }
   | { readonly kind: 'unknown' }
 
@@ -33,6 +35,7 @@ const OTHERS: readonly (readonly [image: RegExp, configuration: string])[] = [
   [/(^|\/)pravega\/zookeeper$/, '/data/conf/zoo.cfg'],
   [/(^|\/)wurstmeister\/zookeeper$/, '/opt/zookeeper-3.4.13/conf/zoo.cfg'],
 ]
+const NAME_AND_TAG = /^([^@]*?)(?::([^/:@]*))?(?:@.*)?$/s
 /** A registry has a dot or a port, or is localhost. */
 const REGISTRY = /^(localhost|[^/]*[.:][^/]*)\//
 const OF_BITNAMI = /^(ALLOW_ANONYMOUS_LOGIN|ZOO_(PORT_NUMBER|SERVER_ID|ENABLE_AUTH|HEAP_SIZE|PRE_ALLOC_SIZE))$/
@@ -41,9 +44,9 @@ const OF_CONFLUENT = /^ZOOKEEPER_(SERVER_ID|TICK_TIME|INIT_LIMIT|SYNC_LIMIT)$/
 
 /** @param image such as `docker.io/library/zookeeper:3.9.4-jre-17` */
 export function readImage(image: string): ContainerImage {
-  const [, name = '', tag = ''] = /^([^@]*?)(?::([^/:@]*))?(?:@.*)?$/s.exec(image.trim()) ?? []
+  const [, name = '', tag = ''] = NAME_AND_TAG.exec(image.trim()) ?? []
   const path = name.replace(REGISTRY, '')
-  const version = parseRelease(/^\d+\.\d+(\.\d+)?/.exec(tag)?.[0] ?? '')
+  const version = parseRelease(/^v?(\d+\.\d+(\.\d+)?)/.exec(tag)?.[1] ?? '')
   const isLatest = /^latest\b/.test(tag) || image.trim() === name
   if (/^(?:docker\/)?zookeeper$|(^|\/)(library|arm64v8|amd64)\/zookeeper$/.test(path))
     return { kind: 'known', table: isLatest ? OFFICIAL_IMAGE : officialImage(tag), release: ofZooKeeper(version) }
@@ -53,7 +56,20 @@ export function readImage(image: string): ContainerImage {
     return { kind: 'known', table: confluentImage(version), release: version && releaseInConfluent(version) }
   const configuration = OTHERS.find(([pattern]) => pattern.test(path))?.[1] ?? null
   if (configuration === null && !/(^|[/-])zookeeper$/.test(path)) return { kind: 'unknown' }
-  return { kind: 'other-zookeeper', name: path, configuration, official: officialImage(tag) }
+  const isRelease =
+    configuration === null && version !== null && ['3.4', ...KNOWN_RELEASES].includes(releaseText(version))
+  return {
+    kind: 'other-zookeeper',
+    name: path,
+    configuration,
+    official: officialImage(tag),
+    release: isRelease ? version : null,
+  }
+}
+
+/** Empty without a tag. */
+export function tagOf(image: string): string {
+  return NAME_AND_TAG.exec(image.trim())?.[2] ?? ''
 }
 
 /** A private registry can have its own numbers. */

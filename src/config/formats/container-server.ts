@@ -1,7 +1,7 @@
 /** Decides where the server in a container gets its zoo.cfg from. */
 import type { Release } from '../catalogue/release.ts'
 import { exactRelease } from '../catalogue/release.ts'
-import { readImage, tableOfVariables } from './container-image.ts'
+import { readImage, tableOfVariables, tagOf } from './container-image.ts'
 import type { ContainerImage } from './container-image.ts'
 import type { Environment, MissingVariable, Place } from './container.ts'
 import type { DescribedContainer, EmbeddedText } from './described-container.ts'
@@ -17,6 +17,8 @@ import {
 } from './pulsar-image.ts'
 import { KAFKA, ZK_SERVER, type StartScript } from './start-script.ts'
 import { BY_TEMPLATE } from './traced-text.ts'
+import { BITNAMI_IMAGE, bitnamiImage } from './bitnami-image.ts'
+import { CONFLUENT_IMAGE } from './confluent-image.ts'
 
 export type ContainerServer =
   | (ReadableServer & ServerSource)
@@ -73,7 +75,7 @@ export function serverOf(container: DescribedContainer): ContainerServer | null 
   const server = {
     table,
     configuration: path,
-    release: read?.kind === 'known' ? read.release : null,
+    release: releaseOf(read, table),
     environment: environmentOf(table, program, container),
   }
   const unreadable = (what: string, at = place) => ({ kind: 'unreadable', what, copy: path, place: at }) as const
@@ -104,6 +106,12 @@ export function serverOf(container: DescribedContainer): ContainerServer | null 
   return { kind: 'variables', ...server }
 }
 
+/** A copy of Confluent's image has the numbers of that platform. */
+function releaseOf(read: ContainerImage | null, table: ImageTable): Release | null {
+  if (read === null || read.kind === 'unknown') return null
+  return read.kind === 'other-zookeeper' && table === CONFLUENT_IMAGE ? null : read.release
+}
+
 function pulsarServer(container: DescribedContainer, program: string): ContainerServer {
   const { image, place, variables, missing, addition } = container
   const unread = missing.find(({ name }) => name === null)
@@ -122,7 +130,7 @@ function pulsarServer(container: DescribedContainer, program: string): Container
     missing,
     addition,
   }
-  const table = pulsarImage(exactRelease(/:([^/:]*)$/.exec(image ?? '')?.[1] ?? null))
+  const table = pulsarImage(exactRelease(tagOf(image ?? '')))
   return { kind: 'variables', table, release: null, configuration: PULSAR_CONFIGURATION, environment }
 }
 
@@ -163,6 +171,7 @@ function derivedTable(read: ContainerImage | null, { variables, missing }: Descr
   if (read?.kind === 'other-zookeeper' && read.configuration !== null) return null
   const table = tableOfVariables([...variables, ...missing].flatMap(({ name }) => name ?? []))
   if (read?.kind === 'other-zookeeper' && table === OFFICIAL_IMAGE_OF_ANY_AGE) return read.official
+  if (read?.kind === 'other-zookeeper' && table === BITNAMI_IMAGE) return bitnamiImage(read.release)
   return read?.kind === 'unknown' && table !== OFFICIAL_IMAGE_OF_ANY_AGE ? null : table
 }
 
@@ -237,7 +246,7 @@ function mountedServer(container: DescribedContainer, server: ReadableServer): C
 }
 
 function otherServer(
-  { name, configuration: path }: Extract<ContainerImage, { kind: 'other-zookeeper' }>,
+  { name, configuration: path, release }: Extract<ContainerImage, { kind: 'other-zookeeper' }>,
   container: DescribedContainer,
 ): ContainerServer {
   const { variables, place, entrypoint, command } = container
@@ -245,7 +254,7 @@ function otherServer(
   const [, folder] = /--conf_dir=([^\s"']+)/.exec(`${entrypoint ?? ''} ${command ?? ''}`) ?? []
   const copy = path ?? (folder === undefined ? null : `${folder}/zoo.cfg`)
   const { configuration } = OFFICIAL_IMAGE
-  const server = { table: OFFICIAL_IMAGE, release: null, configuration, environment: container }
+  const server = { table: OFFICIAL_IMAGE, release, configuration, environment: container }
   const mounted = path === null ? mountedServer(container, server) : null
   if (mounted !== null) return mounted
   const has = variables.some((each) => each.name.startsWith('ZOO')) ? ', whose variables have other meanings' : ''

@@ -7,6 +7,8 @@ const PREFIX = 'PULSAR_PREFIX_'
 export const PULSAR_CONFIGURATION = '/pulsar/conf/zookeeper.conf'
 export const STARTS_PULSAR_SERVER = /\bbin\/pulsar\s+zookeeper(?![\w-])/
 const SCRIPTS = ['apply-config-from-env.py', 'generate-zookeeper-config.sh']
+/** Steps that leave zookeeper.conf alone. pulsar_env.sh takes the variables of the container with or without its step. */
+const WITHOUT_EFFECT = /^(?:|#.*|set -\w+(?: pipefail)?|bin\/apply-config-from-env\.py conf\/pulsar_env\.sh)$/
 const FIRST_WITH_ZGC: Release = { major: 2, minor: 11 }
 
 /** The lines of the file in the image; null: a line in a comment, or one that differs between releases. */
@@ -72,8 +74,18 @@ export function pulsarImage(pulsar: Release | null): ImageTable {
 
 /** Whether the command does what Pulsar's chart does without TLS: it runs the two scripts on the file, and then the server. */
 export function isUsualPulsarCommand(program: string): boolean {
-  const steps = program.replace(/^\S*sh -\w*c /, '').split(/&&|[;\n]/)
-  const others = steps.map((step) => step.trim()).filter((step) => step !== '' && !STARTS_PULSAR_SERVER.test(step))
+  const steps = program
+    .replace(/^\S*sh (?:-\w+ )+/, '')
+    .replaceAll('\\\n', '')
+    .split(/&&|[;\n]/)
+  const others = steps
+    .map((step) =>
+      step
+        .trim()
+        .replaceAll(/\s+/g, ' ')
+        .replaceAll(/(?<=^| )(?:\.|\/pulsar)\//g, ''),
+    )
+    .filter((step) => !WITHOUT_EFFECT.test(step) && !STARTS_PULSAR_SERVER.test(step))
   const usual = SCRIPTS.map((script) => `bin/${script} conf/zookeeper.conf`)
   return others.length === usual.length && usual.every((step) => others.includes(step))
 }

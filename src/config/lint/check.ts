@@ -1,4 +1,3 @@
-import { say, setting } from '../catalogue/instruction.ts'
 import type { RuleId } from './rule-texts.ts'
 import type { ServerView } from '../deployment/server-view.ts'
 import type { Site } from '../deployment/site.ts'
@@ -35,19 +34,12 @@ export function onKey(key: string, look: (server: ServerView) => string | Advise
  * Checks the effective number of a key that is set.
  *
  * @param than appended to the message
- * @param least the lowest value without a finding; undefined: the rule has a general fix text
  */
-export function onNumber(
-  key: string,
-  isBad: (value: number, server: ServerView) => boolean,
-  than = '',
-  least?: (server: ServerView) => number,
-): Check {
+export function onNumber(key: string, isBad: (value: number, server: ServerView) => boolean, than = ''): Check {
   return onKey(key, (server) => {
     const value = server.written(key) === null ? null : server.number(key)
     if (value === null || !isBad(value, server)) return null
-    const what = `${key} is ${value}${than === '' ? '' : `, ${than}`}`
-    return least === undefined ? what : { what, mend: say`Set ${setting(key)} to ${least(server)} or more.` }
+    return `${key} is ${value}${than === '' ? '' : `, ${than}`}`
   })
 }
 

@@ -120,7 +120,7 @@ export const CONTAINER_CHECKS: Checks = {
     const [client] = listeners.filter(({ kind }) => kind === 'client')
     const isUsed = (port: number): boolean =>
       listeners.some((each) => each.port === port) ||
-      (jvm?.options ?? []).some(({ text }) => text.reveal().includes(`${port}`))
+      (jvm?.effective ?? []).some(({ text }) => text.reveal().includes(`${port}`))
     const isServed = (container.ports ?? []).some(({ containerPort }) =>
       listeners.some(({ kind, port }) => kind === 'client' && port === containerPort),
     )

@@ -24,12 +24,23 @@ export const HEAP_CHECKS: Checks = {
   'initial-heap-above-max': function* (server) {
     const { jvm } = server
     if (jvm?.heap.kind !== 'known' || jvm.others !== null) return
-    const initial = jvm.options.findLast(({ shown }) => shown.startsWith('-Xms'))
+    const initial = jvm.effective.findLast(({ shown }) => shown.startsWith('-Xms'))
     const bytes = sizeOf(initial?.shown ?? '', '-Xms')
     if (initial === undefined || bytes === null || bytes <= jvm.heap.bytes) return
     if (jvm.unknown.some(({ shown }) => shown.startsWith('-Xms'))) return
-    const site = at(server, initial, `${initial.shown} is larger than ${heapText(jvm, jvm.heap.option)}`)
-    yield { ...site, mend: `Set ${heapOption(jvm, bytes)}, or lower -Xms.` }
+    const site = at(
+      server,
+      initial.isOfScript ? jvm.heap.option : initial,
+      `${heapText(jvm, initial)} is larger than ${heapText(jvm, jvm.heap.option)}`,
+    )
+    const lower = initial.isOfScript ? `add -Xms${Math.floor(jvm.heap.bytes / MIB)}m beside -Xmx` : 'lower -Xms'
+    const fits = fitsMemory(bytes, server.files.host?.memoryBytes ?? Infinity)
+    yield {
+      ...site,
+      mend: fits
+        ? `Set ${heapOption(jvm, bytes)}, or ${lower}.`
+        : `The memory has no room for such a heap, so ${lower}.`,
+    }
   },
   'whole-heap-vs-ram': function* (server) {
     const { jvm } = server
@@ -41,7 +52,7 @@ export const HEAP_CHECKS: Checks = {
     if (memory !== null && !fitsMemory(bytes, memory)) {
       const isLimit = server.files.container !== undefined
       const share = bytes > memory ? '' : '75 % of '
-      const initial = jvm.options.some(({ shown }) => shown.startsWith('-Xms')) ? ' Keep -Xms at or below it.' : ''
+      const initial = jvm.effective.some(({ shown }) => shown.startsWith('-Xms')) ? ' Keep -Xms at or below it.' : ''
       yield {
         ...at(server, option, `${heap}, more than ${share}the memory${isLimit ? ' limit' : ''} (${sizeText(memory)})`),
         ...(isLimit && {

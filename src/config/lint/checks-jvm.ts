@@ -1,8 +1,11 @@
 /** Rules about JVM options that Java refuses, or that ZooKeeper does not read. */
 import { HIDDEN } from '../../base/kernel/secret.ts'
-import { allKnobs, findKnob, suggestKey } from '../catalogue/catalogue.ts'
+import { allKnobs, findKnob, suggestKey, keyOfHeading, valueMeant } from '../catalogue/catalogue.ts'
 import { say, setting } from '../catalogue/instruction.ts'
-import { javasAccepting, TESTED_JAVAS } from '../catalogue/java-options.ts'
+import { javasAccepting, TESTED_JAVAS, javaNamedIn } from '../catalogue/java-options.ts'
+import type { ServerView } from '../deployment/server-view.ts'
+import type { Site } from '../deployment/site.ts'
+import { tagOf } from '../formats/container-image.ts'
 import type { FormatFault } from '../formats/shell-file.ts'
 import { isSecret, shownValue } from '../zoocfg/secrets.ts'
 import type { Checks } from './check.ts'
@@ -12,6 +15,9 @@ const PREFIX = 'zookeeper.'
 const OF_SCRIPTS = /^zookeeper\.(?:log\.|root\.logger$|console\.|tracelog\.|auditlog\.|audit\.|jmx)/
 /** Apache reads every property that starts like this. */
 const FAMILIES = /^zookeeper\.(?:authProvider|superUser)\./
+
+/** Without the prefix, other unknown names can be meant for Java or a library. */
+const OF_ZOOKEEPER = /^(?:(?:quorum|autopurge|4lw|ssl\.quorum)\.|maxClient|requireClientAuthScheme$|jaasLoginRenew$)/
 
 /** Property names by their lower case. */
 const PROPERTIES: ReadonlyMap<string, string> = new Map(
@@ -46,6 +52,7 @@ export const JVM_CHECKS: Checks = {
     }
   },
   'jvm-option-refused': function* (server) {
+    yield* refusedByOwnJava(server)
     for (const { option, file, line, meant, strayIn } of server.jvm?.refused ?? []) {
       const place = { entry: null, key: null, file, at: { line, column: 1 } }
       if (strayIn === undefined) {
@@ -77,12 +84,15 @@ export const JVM_CHECKS: Checks = {
     }
   },
   'jvm-option-needs-other-java': function* (server) {
-    for (const { shown, file, line } of server.jvm?.options ?? []) {
-      const javas = javasAccepting(shown)
-      if (javas === null) continue
-      const refusing = TESTED_JAVAS.filter((java) => !javas.includes(java))
-      const what = `Java ${refusing.join(', ')} ${refusing.length === 1 ? 'does' : 'do'} not start with ${shown}`
-      yield { entry: null, key: null, file, at: { line, column: 1 }, what }
+    const java = javaOf(server)
+    for (const { shown, place, javas } of optionsOfSomeJavas(server)) {
+      if (java !== null && !javas.includes(java.major)) continue
+      const refusing = TESTED_JAVAS.filter((each) => !javas.includes(each) && each > (java?.major ?? 0))
+      if (refusing.length === 0) continue
+      const last =
+        javas.at(-1) === TESTED_JAVAS.at(-1) ? '' : `; Java ${javas.at(-1)} is the last long-term release that does`
+      const what = `Java ${refusing.join(', ')} ${refusing.length === 1 ? 'does' : 'do'} not start with ${shown}${last}`
+      yield { ...place, what, ...(java && { effect: `Java ${java.major} of ${java.source} accepts it.` }) }
     }
   },
   'jvm-option-without-effect': function* (server) {
@@ -90,13 +100,17 @@ export const JVM_CHECKS: Checks = {
     const { properties, sources } = server.jvm
     for (const [name, value] of properties) {
       const meant = meantBy(name)
-      if (meant === null) continue
-      const shown = shownValue(isSecret(name) ? name : meant.key, value.reveal())
+      const source = sources.get(name)
+      const place = { entry: null, file: source?.file ?? server.jvm.file, at: { line: source?.line ?? 1, column: 1 } }
+      if (meant === null || source?.isOfScript === true) continue
+      if (meant === 'nothing') {
+        yield { ...place, key: null, what: `ZooKeeper has no JVM property "${name}"` }
+        continue
+      }
+      const shown = valueMeant(meant.key, shownValue(isSecret(name) ? name : meant.key, value.reveal()))
       yield {
-        entry: null,
+        ...place,
         key: meant.key,
-        file: sources.get(name)?.file ?? server.jvm.file,
-        at: { line: sources.get(name)?.line ?? 1, column: 1 },
         what:
           meant.property === null
             ? `-D${name} has no effect: Apache reads ${meant.key} only from zoo.cfg`
@@ -108,6 +122,30 @@ export const JVM_CHECKS: Checks = {
       }
     }
   },
+}
+
+function javaOf({ jvm, files }: ServerView): { readonly major: number; readonly source: string } | null {
+  const ofPath = jvm?.java ?? null
+  if (ofPath !== null) return { major: ofPath, source: 'the start command' }
+  const ofImage = javaNamedIn(tagOf(files.container?.image ?? ''))
+  return ofImage === null ? null : { major: ofImage, source: 'the image' }
+}
+
+function optionsOfSomeJavas({ jvm }: ServerView) {
+  if (jvm === null || jvm.effective.some(({ shown }) => shown === '-XX:+IgnoreUnrecognizedVMOptions')) return []
+  return jvm.options.flatMap(({ shown, file, line }) => {
+    const javas = javasAccepting(shown)
+    return javas === null ? [] : [{ shown, javas, place: { entry: null, key: null, file, at: { line, column: 1 } } }]
+  })
+}
+
+function* refusedByOwnJava(server: ServerView): Iterable<Site> {
+  const java = javaOf(server)
+  for (const { shown, place, javas } of optionsOfSomeJavas(server)) {
+    if (java === null || javas.includes(java.major)) continue
+    const what = `Java ${java.major} of ${java.source} does not start with ${shown}`
+    yield { ...place, what, mend: `Delete the option. It works with Java ${javas.join(', ')}.` }
+  }
 }
 
 /** Java accepts a carriage return in a text, such as a path or a property, and ignores some options of earlier releases. */
@@ -123,16 +161,17 @@ interface Meant {
 }
 
 /** @returns null for an option that works, or that has nothing to do with ZooKeeper */
-function meantBy(name: string): Meant | null {
+function meantBy(name: string): Meant | 'nothing' | null {
   const known = PROPERTIES.get(name.toLowerCase())
   if (known === name || OF_SCRIPTS.test(name) || FAMILIES.test(name)) return null
   if (known !== undefined) return { key: keyOf(known), property: known }
   const bare = name.startsWith(PREFIX) ? name.slice(PREFIX.length) : name
-  // Without the prefix, only an exact key is certainly meant for ZooKeeper.
-  if (findKnob(bare) === null && name === bare) return null
+  if (findKnob(bare) === null && name === bare && !OF_ZOOKEEPER.test(name) && keyOfHeading(name) === undefined)
+    return null
   const key = findKnob(bare) === null ? suggestKey(bare) : bare
   const knob = key === null ? null : findKnob(key)
-  if (key === null || knob === null || knob.group === 'client-side' || knob.group === 'zktune') return null
+  if (key === null || knob === null) return 'nothing'
+  if (knob.group === 'client-side' || knob.group === 'zktune') return null
   const property = knob.apache?.property ?? null
   return property === null && knob.inZooCfg === false ? null : { key, property }
 }

@@ -45,16 +45,16 @@ export const LOAD_CHECKS: Checks = {
   },
   'read-batch-large': onNumber('commitProcessor.maxReadBatchSize', (value) => value > 1_000),
   'large-request-limit-without-threshold': onKey('largeRequestMaxBytes', (server) =>
-    server.line('largeRequestMaxBytes') !== null && server.number('largeRequestThreshold') === -1
+    server.written('largeRequestMaxBytes') !== null && server.number('largeRequestThreshold') === -1
       ? 'largeRequestMaxBytes is set, but largeRequestThreshold is not'
       : null,
   ),
   'connection-throttle-weights-without-tokens': function* (server) {
     if ((server.number('connection_throttle_tokens') ?? 0) !== 0) return
-    const line = server.lines.find(
-      ({ key }) => key.startsWith('connection_throttle_') && key !== 'connection_throttle_tokens',
+    const set = [...server.lines.map(({ key }) => key), ...server.optionKeys].find(
+      (key) => key.startsWith('connection_throttle_') && key !== 'connection_throttle_tokens',
     )
-    if (line !== undefined) yield server.at(line.key, `${line.key} is set, but connection_throttle_tokens is not`)
+    if (set !== undefined) yield server.at(set, `${set} is set, but connection_throttle_tokens is not`)
   },
   'tcp-keepalive-with-netty': onKey('clientTcpKeepAlive', (server) =>
     server.isTrue('clientTcpKeepAlive') && (server.written('serverCnxnFactory') ?? '').includes('Netty')

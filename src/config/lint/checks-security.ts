@@ -35,7 +35,7 @@ export const SECURITY_CHECKS: Checks = {
   'ssl-auth-provider-unregistered': onKey('ssl.authProvider', (server) => {
     const scheme = server.written('ssl.authProvider')
     const isBuiltIn = scheme === null || scheme === 'x509'
-    return hasSecurePort(server) && !isBuiltIn && server.line(`authProvider.${scheme}`) === null
+    return hasSecurePort(server) && !isBuiltIn && server.written(`authProvider.${scheme}`) === null
       ? `ssl.authProvider is ${scheme}, but authProvider.${scheme} is not set`
       : null
   }),

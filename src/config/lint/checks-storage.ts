@@ -1,6 +1,6 @@
 /** Rules about folders, the transaction log, snapshots and durability. */
 import { defaultNumber } from '../catalogue/catalogue.ts'
-import { say, setting } from '../catalogue/instruction.ts'
+import { say, setting, allOf, type Instruction } from '../catalogue/instruction.ts'
 import { lacksFix } from '../catalogue/release.ts'
 import { fixedReleasesOf } from '../releases/known-bugs.ts'
 import { isClosedToServer, isPersistent } from './checks-container.ts'
@@ -103,19 +103,21 @@ export const STORAGE_CHECKS: Checks = {
   'snapshot-at-many-writes': logSizeNear(0.5, 1),
   'prealloc-large': onKey('preAllocSize', (server) => {
     const sizeKib = longOf(server, 'preAllocSize', PREALLOC_DEFAULT_KIB)
-    return sizeKib >= PREALLOC_LARGE_KIB ? `preAllocSize is ${sizeText(1024 * sizeKib)}, because the unit is KiB` : null
+    return sizeKib >= PREALLOC_LARGE_KIB
+      ? { what: `preAllocSize is ${sizeText(1024 * sizeKib)}, because the unit is KiB`, mend: soundSizes(server) }
+      : null
   }),
   'snapcount-extreme': onNumber('snapCount', (value) => value >= 2 && (value < 1_000 || value > 10_000_000)),
-  'log-size-limit-near-prealloc': onNumber(
-    'txnLogSizeLimitInKb',
-    (value, server) => value > 0 && value < 2 * (server.number('preAllocSize') ?? PREALLOC_DEFAULT_KIB),
-    'less than twice preAllocSize',
-    (server) => 2 * (server.number('preAllocSize') ?? PREALLOC_DEFAULT_KIB),
-  ),
+  'log-size-limit-near-prealloc': onKey('txnLogSizeLimitInKb', (server) => {
+    const limitKib = longOf(server, 'txnLogSizeLimitInKb', 0)
+    return limitKib > 0 && limitKib < 2 * longOf(server, 'preAllocSize', PREALLOC_DEFAULT_KIB)
+      ? { what: `txnLogSizeLimitInKb is ${limitKib}, less than twice preAllocSize`, mend: soundSizes(server) }
+      : null
+  }),
   'force-sync-off': onWord('forceSync', ['no']),
   'flush-delay-long': onNumber('flushDelay', (value) => value > 50),
   'write-queue-poll-without-flush-delay': onKey('maxWriteQueuePollTime', (server) =>
-    server.line('maxWriteQueuePollTime') !== null && (server.number('flushDelay') ?? 0) === 0
+    server.written('maxWriteQueuePollTime') !== null && (server.number('flushDelay') ?? 0) === 0
       ? 'maxWriteQueuePollTime is set, but flushDelay is 0'
       : null,
   ),
@@ -180,18 +182,28 @@ function logSizeNear(from: number, below: number): Check {
     const limitKib = longOf(server, 'snapSizeLimitInKb', SNAP_SIZE_DEFAULT_KIB)
     if (sizeKib <= 0 || limitKib <= 0 || sizeKib < from * limitKib || sizeKib >= below * limitKib) return
     const isLogLarge = server.written('preAllocSize') !== null && sizeKib > PREALLOC_DEFAULT_KIB
-    const inBytes = sizeKib >= PREALLOC_LARGE_KIB && sizeKib % 1024 === 0 ? sizeKib / 1024 : null
-    const inKib = isLogLarge
-      ? say`Lower ${setting('preAllocSize')} (KiB) to ${Math.floor(limitKib / 4)} or less.`
-      : say`Set ${setting('snapSizeLimitInKb')} to at least ${4 * sizeKib}, or lower ${setting('preAllocSize')} to ${Math.floor(limitKib / 4)}.`
-    const mend =
-      inBytes !== null && inBytes < limitKib / 2
-        ? say`The unit is KiB: write ${setting('preAllocSize', inBytes)} for ${sizeKib} bytes.`
-        : inKib
     const often = from < 1 ? 'at many writes' : 'at nearly every write'
     const what = `Apache takes a snapshot ${often}: preAllocSize is ${sizeText(1024 * sizeKib)}, and snapSizeLimitInKb is ${sizeText(1024 * limitKib)}`
-    yield server.at(isLogLarge ? 'preAllocSize' : 'snapSizeLimitInKb', what, { mend })
+    yield server.at(isLogLarge ? 'preAllocSize' : 'snapSizeLimitInKb', what, { mend: soundSizes(server) })
   }
+}
+
+/** Both limits depend on preAllocSize, so a fix corrects that first, and names each limit that is still too low. */
+function soundSizes(server: ServerView): Instruction {
+  const known = (key: string, fallback: number): number => server.detail(() => longOf(server, key, fallback)) ?? 0
+  const writtenKib = longOf(server, 'preAllocSize', PREALLOC_DEFAULT_KIB)
+  const snapKib = known('snapSizeLimitInKb', SNAP_SIZE_DEFAULT_KIB)
+  const logKib = known('txnLogSizeLimitInKb', 0)
+  const isNear = (kib: number): boolean => snapKib > 0 && snapKib <= 2 * kib
+  const meantKib = writtenKib >= SNAP_SIZE_DEFAULT_KIB && writtenKib % 1024 === 0 ? writtenKib / 1024 : writtenKib
+  const sizeKib =
+    meantKib >= PREALLOC_LARGE_KIB || isNear(meantKib) ? Math.min(meantKib, PREALLOC_DEFAULT_KIB) : meantKib
+  const changes = [
+    sizeKib === writtenKib ? [] : setting('preAllocSize', sizeKib),
+    isNear(sizeKib) ? setting('snapSizeLimitInKb', 4 * sizeKib) : [],
+    logKib > 0 && logKib < 2 * sizeKib ? setting('txnLogSizeLimitInKb', 2 * sizeKib) : [],
+  ]
+  return say`Set ${allOf(changes.flat())} (KiB).`
 }
 
 function longOf(server: ServerView, key: string, fallback: number): number {

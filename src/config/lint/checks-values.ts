@@ -1,11 +1,10 @@
 /** Rules about single lines: keys and values. */
 import { HIDDEN } from '../../base/kernel/secret.ts'
 import { say, setting, THE_LINE } from '../catalogue/instruction.ts'
-import { keyOfProperty } from '../catalogue/jvm-property.ts'
-import { findKnob, keyOfHeading, ownKnobs, suggestKey } from '../catalogue/catalogue.ts'
+import { findKnob, keyOfHeading, ownKnobs, suggestKey, valueMeant } from '../catalogue/catalogue.ts'
 import { noFindings } from '../zoocfg/findings.ts'
 import { refusesOtherWords } from '../catalogue/strict-switches.ts'
-import { javaDecodedInt, javaLong, javaSwitch, strictNumber } from '../zoocfg/java-number.ts'
+import { javaDecodedInt, javaLong, javaSwitch, strictNumber, javaDouble } from '../zoocfg/java-number.ts'
 import type { Knob } from '../catalogue/knob.ts'
 import { isMemberKey } from '../zoocfg/members.ts'
 import { isBefore, parseRelease, releaseText } from '../catalogue/release.ts'
@@ -29,7 +28,7 @@ const CODECS = ['', 'gz', 'snappy']
 const PURGE_SUFFIX = /^\d+\s*(ms|s|m|h|d)$/
 
 export const VALUE_CHECKS: Checks = {
-  'integer-key-not-a-number': eachLine((line, knob) => {
+  'integer-key-not-a-number': eachValue((line, knob) => {
     const isNumber = INTEGERS.includes(knob.type) || knob.key === 'electionAlg'
     const isParsed = knob.onInvalid === 'refuse' && isNumber && !isMemberKey(line.key)
     if (!isParsed || strictNumber(line.key, line.value) !== null || hasOwnRule(line)) return null
@@ -40,7 +39,7 @@ export const VALUE_CHECKS: Checks = {
       ...mendOf(line, knob),
     }
   }),
-  'cnx-timeout-malformed': eachLine((line) =>
+  'cnx-timeout-malformed': eachValue((line) =>
     line.key === 'cnxTimeout' && strictNumber(line.key, line.value) === null
       ? { what: `cnxTimeout must be a whole number, got "${line.value}"${hintOf(line.value)}` }
       : null,
@@ -49,8 +48,9 @@ export const VALUE_CHECKS: Checks = {
     const value = server.written('autopurge.purgeInterval') ?? ''
     return PURGE_SUFFIX.test(value) ? `autopurge.purgeInterval must be a whole number of hours, got "${value}"` : null
   }),
-  'boolean-key-invalid': eachLine((line, knob, server) => {
-    if (!refusesOtherWords(knob, server.release) || javaSwitch(line.value) !== null) return null
+  'boolean-key-invalid': eachValue((line, knob, server) => {
+    if (isLenientOption(line) || !refusesOtherWords(knob, server.release) || javaSwitch(line.value) !== null)
+      return null
     const meant = switchMeant(line.value)
     const fix =
       meant === null
@@ -58,8 +58,8 @@ export const VALUE_CHECKS: Checks = {
         : { mend: say`Write ${setting(line.key, meant)}.`, fix: { kind: 'set', value: meant } as const }
     return { what: `${line.key} must be true or false, got "${line.value}"${hintOf(line.value)}`, ...fix }
   }),
-  'float-property-malformed': eachLine((line, knob) => {
-    if (knob.onInvalid !== 'refuse' || knob.type !== 'float' || isDecimal(line.value)) return null
+  'float-property-malformed': eachValue((line, knob) => {
+    if (knob.onInvalid !== 'refuse' || knob.type !== 'float' || javaDouble(line.value) !== null) return null
     return { what: `${line.key} must be a decimal number, got "${line.value}"` }
   }),
   'passthrough-integer-malformed': eachValue((line, knob) => {
@@ -81,7 +81,7 @@ export const VALUE_CHECKS: Checks = {
       : `admin.enableServer is "${value}", so the AdminServer is on`
   }),
   'passthrough-boolean-not-true': eachValue((line, knob, server) => {
-    const isPassed = knob.type === 'bool' && isFalseForOtherWords(knob, server)
+    const isPassed = knob.type === 'bool' && (isLenientOption(line) || isFalseForOtherWords(knob, server))
     if (!isPassed || javaSwitch(line.value) !== null) return null
     const what = `${line.key} must be true or false, got "${line.value}"; Apache uses false`
     const mend = say`Write ${setting(line.key, false)}, which Apache uses. To turn it on, see zktune explain ${line.key}.`
@@ -98,7 +98,7 @@ export const VALUE_CHECKS: Checks = {
   }),
   'snapshot-codec-unknown': onKey('snapshot.compression.method', (server) => {
     const value = server.written('snapshot.compression.method')
-    return value === null || CODECS.includes(value)
+    return value === null || CODECS.includes(value.toLowerCase())
       ? null
       : `snapshot.compression.method must be gz or snappy, got "${value}"`
   }),
@@ -123,7 +123,7 @@ export const VALUE_CHECKS: Checks = {
   'cnxn-factory-class-missing': onClass('serverCnxnFactory'),
   'watch-manager-class-missing': onClass('watchManagerName'),
   'metrics-provider-class-missing': onClass('metricsProvider.className'),
-  'auth-provider-class-missing': eachLine((line) =>
+  'auth-provider-class-missing': eachValue((line) =>
     line.key.startsWith('authProvider.') && !isClassName(line.value)
       ? { what: `${line.key} must be a full class name, got "${line.value}"` }
       : null,
@@ -164,7 +164,7 @@ export const VALUE_CHECKS: Checks = {
       })
   },
   'snapshot-size-factor-above-one': onKey('snapshotSizeFactor', (server) => {
-    const value = Number(server.written('snapshotSizeFactor') ?? '0')
+    const value = javaDouble(server.written('snapshotSizeFactor') ?? '') ?? 0
     return value > 1 ? `snapshotSizeFactor is ${value}, above the maximum of 1` : null
   }),
   'cnxn-threads-below-default': onNumber(
@@ -172,7 +172,7 @@ export const VALUE_CHECKS: Checks = {
     (value) => value <= 20,
     'not above the minimum of 20',
   ),
-  'port-out-of-range': eachLine((line, knob) => {
+  'port-out-of-range': eachValue((line, knob) => {
     const port = knob.unit === 'port' ? javaLong(line.value) : null
     const isUnset = port !== null && port < 0 && UNSET_BY_NEGATIVE.includes(line.key)
     if (port === null || isUnset || (port >= 0 && port <= 65_535)) return null
@@ -193,6 +193,12 @@ export const VALUE_CHECKS: Checks = {
         mend: say`Replace the line with one line for each ${family}, such as ${setting(`${family}.1`, value)}.`,
       }
     }
+    const value = valueMeant(meant ?? '', line.value)
+    if (meant !== null && value !== line.value)
+      return {
+        what: `ZooKeeper has no setting "${line.key}"`,
+        mend: say`Replace the line with ${setting(meant, value)}.`,
+      }
     return {
       what: `ZooKeeper has no setting "${line.key}"`,
       mend: meant === null ? say`Delete ${THE_LINE}, or correct the key.` : `Did you mean "${meant}"?`,
@@ -222,7 +228,7 @@ export const VALUE_CHECKS: Checks = {
       : { what: `${line.key} is a heading in the administrator's guide, not a key`, mend: `Write ${key}.` }
   }),
   'bare-property-in-zoocfg': eachKey((line, knob, { files, jvm }) => {
-    if (knob.inZooCfg !== false || knob.group === 'client-side') return null
+    if (line.isOption === true || knob.inZooCfg !== false || knob.group === 'client-side') return null
     const option = `-D${findKnob(knob.key)?.apache?.property ?? knob.key}=${line.value}`
     return {
       what: `${line.key} has no effect in zoo.cfg`,
@@ -264,10 +270,10 @@ export const VALUE_CHECKS: Checks = {
     if (files.container === undefined) return { what }
     return { what, mend: say`Use an image with ZooKeeper ${since} or later, or delete ${THE_LINE}.` }
   }),
-  'value-out-of-documented-range': eachLine((line, knob) => {
+  'value-out-of-documented-range': eachValue((line, knob) => {
     const isNumber = [...INTEGERS, 'float'].includes(knob.type) && knob.unit !== 'port'
-    if (!isNumber || OWN_RANGE_RULES.has(knob.key) || !isDecimal(line.value)) return null
-    const value = Number(line.value)
+    const value = knob.type === 'float' ? javaDouble(line.value) : (javaLong(line.value) ?? javaDecodedInt(line.value))
+    if (!isNumber || OWN_RANGE_RULES.has(knob.key) || value === null) return null
     const low = knob.min ?? -Infinity
     const high = knob.max ?? Infinity
     if (value >= low && value <= high) return null
@@ -315,6 +321,8 @@ const OWN_RANGE_RULES: ReadonlySet<string> = new Set([
   'electionAlg',
 ])
 
+type Given = Pick<Line, 'key' | 'value' | 'variable'> & { readonly isOption?: true }
+type Look = (given: Given, knob: Knob, server: ServerView) => Found
 type Found = Pick<Site, 'what' | 'mend' | 'fix'> | null
 
 function isFalseForOtherWords(knob: Knob, server: ServerView): boolean {
@@ -324,22 +332,31 @@ function isFalseForOtherWords(knob: Knob, server: ServerView): boolean {
 }
 
 /** For rules about the key, which hold for every value. */
-function eachKey(look: (line: Line, knob: Knob, server: ServerView) => Found): Check {
-  return eachLine(look, 'lines')
+function eachKey(look: Look): Check {
+  return eachValue(look, 'lines')
 }
 
-/** Looks at the lines whose setting Apache knows. */
-function eachLine(
-  look: (line: Line, knob: Knob, server: ServerView) => Found,
-  lines: 'lines' | 'knownLines' = 'knownLines',
-): Check {
+/** Looks at the lines and the `-D` options whose setting Apache knows. */
+function eachValue(look: Look, lines: 'lines' | 'knownLines' = 'knownLines'): Check {
   return function* (server) {
     for (const line of server[lines]) {
       const knob = findKnob(line.key)
       const found = knob === null || OWN_KEYS.has(knob.key) ? null : look(line, knob, server)
       if (found !== null) yield { entry: line.entry, key: line.key, ...found }
     }
+    for (const key of server.each(server.optionKeys)) {
+      // A finding about the key does not rest on its value.
+      const site = lines === 'lines' ? server.detail(() => ofOption(key, look, server)) : ofOption(key, look, server)
+      if (site !== null) yield site
+    }
   }
+}
+
+function ofOption(key: string, look: Look, server: ServerView): Site | null {
+  const knob = findKnob(key)
+  const option = server.isSetByScript(key) ? null : server.jvmSetting(key)
+  const found = knob && option && look({ key, value: option.value, isOption: true }, knob, server)
+  return found && server.at(key, found.what, found.mend === undefined ? {} : { mend: found.mend })
 }
 
 function eachUnknownLine(look: (line: Line) => Found): Check {
@@ -358,7 +375,7 @@ function mendOf({ key, value }: Pick<Line, 'key' | 'value'>, { unit }: Knob): Pi
   return number === null ? {} : { mend: say`Write ${setting(key, number)}.` }
 }
 
-function hasOwnRule({ key, value }: Line): boolean {
+function hasOwnRule({ key, value }: Given): boolean {
   return key === 'cnxTimeout' || (key === 'autopurge.purgeInterval' && PURGE_SUFFIX.test(value))
 }
 
@@ -373,8 +390,9 @@ function isClassName(value: string): boolean {
   return /^([A-Za-z_$][\w$]*\.)+[A-Za-z_$][\w$]*$/.test(value)
 }
 
-function isDecimal(value: string): boolean {
-  return value !== '' && Number.isFinite(Number(value))
+/** QuorumPeer reads this option with Boolean.getBoolean, unlike the line. */
+function isLenientOption({ key, isOption }: Given): boolean {
+  return isOption === true && key === 'syncEnabled'
 }
 
 function defaultText({ default: fallback }: Knob): string {
@@ -385,22 +403,4 @@ function switchMeant(value: string): 'true' | 'false' | null {
   const word = value.toLowerCase()
   if (['yes', 'on', '1'].includes(word)) return 'true'
   return ['no', 'off', '0'].includes(word) ? 'false' : null
-}
-
-/** Each line, and each setting that comes from a `-D` option. */
-function eachValue(look: (given: Pick<Line, 'key' | 'value'>, knob: Knob, server: ServerView) => Found): Check {
-  return function* (server) {
-    yield* eachLine(look)(server)
-    for (const key of server.each(
-      [...(server.jvm?.properties.keys() ?? [])].flatMap((name) => keyOfProperty(name) ?? []),
-    )) {
-      const knob = findKnob(key)
-      const option = server.jvmSetting(key)
-      const found =
-        knob === null || option === null || OWN_KEYS.has(knob.key)
-          ? null
-          : look({ key, value: option.value }, knob, server)
-      if (found !== null) yield server.at(key, found.what, found.mend === undefined ? {} : { mend: found.mend })
-    }
-  }
 }

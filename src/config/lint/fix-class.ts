@@ -1,5 +1,5 @@
 /** The classes of fixes. Each says what following a fix does to an ensemble that has data and connected clients. */
-import { findKnob, keyOfHeading, suggestKey } from '../catalogue/catalogue.ts'
+import { findKnob, keyOfHeading, suggestKey, valueMeant } from '../catalogue/catalogue.ts'
 import { allOf, APPLY, changesIn, say, setting, type Instruction } from '../catalogue/instruction.ts'
 import { rolloutPlanOf } from '../catalogue/rollout.ts'
 import * as plan from '../catalogue/rollout-steps.ts'
@@ -58,11 +58,13 @@ export const TAKES_EFFECT: FixClass = ({ key, entry, fix }, valueOf, view) => {
   const written = key ?? entry?.key.replace(/^\u00ef\u00bb\u00bf/, '') ?? ''
   const successor = findKnob(written)?.apache?.deprecatedBy
   const meant = successor ?? (findKnob(written) === null ? (keyOfHeading(written) ?? suggestKey(written)) : written)
-  if (meant === null) return plan.ROLLING
-  const option = [...(view.jvm?.properties ?? [])].find(([name]) => name.toLowerCase().endsWith(written.toLowerCase()))
+  if (meant === null || written === '') return plan.ROLLING
+  const option = [...(view.jvm?.properties ?? [])].find(
+    ([name]) => name.toLowerCase().endsWith(written.toLowerCase()) || suggestKey(name) === meant,
+  )
   const given =
     fix?.kind === 'set' ? fix.value : (entry?.value.trim() ?? (option && shownValue(meant, option[1].reveal())) ?? '')
-  const value = String(numberMeant(given, findKnob(meant)?.unit) ?? given)
+  const value = String(numberMeant(given, findKnob(meant)?.unit) ?? valueMeant(meant, given))
   // A line of the right key has a value that Apache ignores or refuses.
   const isOwnLine = entry !== null && view.detail(() => view.line(meant))?.entry === entry
   const knob = findKnob(meant)
@@ -221,6 +223,29 @@ export const SHORTER_LIMIT: FixClass = (site, valueOf, view) =>
         'A follower that needs longer to load a snapshot from the leader never joins.',
         'Check in the server logs how long a full synchronization takes, and stay above that time.',
       )(site, valueOf, view)
+
+/** For a fix that can change several of tickTime, the limits and the session timeouts. @param general for a fix without values */
+export function newTimes(general: FixClass = ROLLING): FixClass {
+  return (site, valueOf, view) => {
+    if (site.mend === undefined) return general(site, valueOf, view)
+    const changes = changesIn(site.mend)
+    const lowered = changes.filter(({ key, value }) => Number(value) < Number(valueOf(key))).map(({ key }) => key)
+    const tick = changes.find(({ key }) => key === 'tickTime')
+    const plans = [
+      lowered.includes('initLimit') ? SHORTER_LIMIT({ ...site, key: 'initLimit' }, valueOf, view) : plan.ROLLING,
+      lowered.some((key) => key.endsWith('SessionTimeout')) ? SHORTER_SESSIONS(site, valueOf, view) : plan.ROLLING,
+      tick === undefined ? plan.ROLLING : rolloutPlanOf(tick.key, valueOf(tick.key), tick.value, valueOf),
+    ].filter((each) => each.kind === 'steps')
+    if (plans.length === 0) return plan.ROLLING
+    // The ticks on the way must fit these limits too.
+    const raised = changes.filter(({ key }) => ![...lowered, 'tickTime', 'minSessionTimeout'].includes(key))
+    return plan.after(
+      plans.map(({ why }) => why).join(' '),
+      ...(tick === undefined || raised.length === 0 ? [] : [say`Set ${allOf(raised)}.`]),
+      ...plans.flatMap((each) => each.steps.slice(0, -1)),
+    )({ edit: say`Set ${allOf(changes)}` })
+  }
+}
 
 export const QUORUM_SASL: FixClass = () => plan.QUORUM_SASL_ON
 

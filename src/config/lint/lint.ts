@@ -143,7 +143,7 @@ function* ofServer(rule: Rule, view: ServerView): Found {
   if (check === undefined) return
   // An advice is about a value that Apache has understood.
   for (const site of rule.enforcement === 'advice' ? check(view) : withCommentFixes(check, view))
-    if (!isUnknownSetting(rule, site, view.release)) yield [view, findingOf(rule, site, view)]
+    if (!isUnknownSetting(rule, site, view)) yield [view, findingOf(rule, site, view)]
 }
 
 function* ofEnsemble(rule: Rule, { views, neighbours }: Examination): Found {
@@ -152,8 +152,12 @@ function* ofEnsemble(rule: Rule, { views, neighbours }: Examination): Found {
 }
 
 /** A release ignores settings of later ones, so their values do no harm; `key-newer-than-release` reports them. */
-function isUnknownSetting({ enforcement }: RuleText, { entry, key }: Site, release: Release): boolean {
-  if (enforcement !== 'startup-refusal' || entry === null || key === null) return false
+function isUnknownSetting(
+  { enforcement }: RuleText,
+  { entry, key }: Site,
+  { release, optionKeys }: ServerView,
+): boolean {
+  if (enforcement !== 'startup-refusal' || key === null || (entry === null && !optionKeys.includes(key))) return false
   const since = parseRelease(findKnob(key)?.apache?.since ?? '')
   return since !== null && isBefore(release, since)
 }

@@ -18,6 +18,11 @@ export function javaLong(text: string): number | null {
   return Number.isSafeInteger(value) ? value : null
 }
 
+/** `Double.parseDouble` for decimal numbers, which may end in f or d. */
+export function javaDouble(text: string): number | null {
+  return /^[+-]?(\d+(\.\d*)?|\.\d+)(e[+-]?\d+)?[fd]?$/i.test(text) ? Number.parseFloat(text) : null
+}
+
 /** `Integer.decode`, which `Integer.getInteger` uses: also 0x1f, #1f and the octal 037. */
 export function javaDecodedInt(text: string): number | null {
   const match = /^([+-]?)(?:(?:0[xX]|#)([0-9a-fA-F]+)|0([0-7]+)|(0|[1-9][0-9]*))$/.exec(text)

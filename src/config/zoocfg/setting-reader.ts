@@ -1,7 +1,7 @@
 import { unreachable } from '../../base/kernel/assert.ts'
 import { defaultNumber, defaultSwitch, findKnob } from '../catalogue/catalogue.ts'
 import type { Findings, Setting } from './findings.ts'
-import { javaInt, javaLong, javaSwitch } from './java-number.ts'
+import { javaInt, javaLong, javaSwitch, javaDouble } from './java-number.ts'
 import type { Knob } from '../catalogue/knob.ts'
 import { hintOf, numberMeant } from './hint.ts'
 
@@ -88,7 +88,7 @@ export class SettingReader {
     const fallback = rule.fallback ?? engineDefault(key)
     const setting = this.get(key)
     if (setting === null) return fallback
-    const value = setting.value === '' ? Number.NaN : Number(setting.value)
+    const value = javaDouble(setting.value) ?? Number.NaN
     if (value >= (rule.min ?? value) && value <= (rule.max ?? value)) return value
     this.#refuse(setting, `must be a decimal number ${rangeText(rule)}`, { fallback })
     return fallback

@@ -1,6 +1,6 @@
 /** Keeps other users of the machine away from the copy of the user's znodes. docs/workloads.md lists what stays open. */
 import { createHash } from 'node:crypto'
-import { DIGEST_ALGORITHMS, findDigestAlgorithm } from '../../config/catalogue/digest-algorithms.ts'
+import { DIGEST_ALGORITHMS } from '../../config/catalogue/digest-algorithms.ts'
 import { Permission, type Acl } from '../../protocol/wire/acl.ts'
 import { newRunPassword } from './run-users.ts'
 import type { ConfigLine } from './server-config.ts'
@@ -24,14 +24,9 @@ export function newCopyLogin(): { readonly login: string; readonly acl: readonly
 /** @param needsAdminServer otherwise it is off, because it lists paths without a login */
 export function closedSettings(settings: readonly ConfigLine[], needsAdminServer: boolean): readonly ConfigLine[] {
   const kept = settings
-    .filter((line) => !preventsLogin(line))
+    .filter(({ key }) => key !== 'DigestAuthenticationProvider.enabled')
     .map((line) => (line.key === WORDS_KEY ? { key: WORDS_KEY, value: wordsWithoutPaths(line.value) } : line))
   return needsAdminServer ? kept : [...kept.filter(({ key }) => key !== ADMIN_KEY), { key: ADMIN_KEY, value: 'false' }]
-}
-
-function preventsLogin({ key, value }: ConfigLine): boolean {
-  if (key === 'DigestAuthenticationProvider.digestAlg') return findDigestAlgorithm(value)?.inNode === null
-  return key === 'DigestAuthenticationProvider.enabled'
 }
 
 function wordsWithoutPaths(list: string): string {

@@ -285,3 +285,73 @@ test('names each assignment that systemd ignores, in its own file', async () => 
     `${folder}/zk.service:2`,
   ])
 })
+
+describe('facts in a tag or a start script', () => {
+  const service = (fields: object) => ({ 'compose.yaml': `services:\n  zk: ${JSON.stringify(fields)}\n` })
+  const printed = async (command: string, fields: object): Promise<string> => {
+    writeFileSync(join(folder, 'compose.yaml'), service(fields)['compose.yaml'])
+    const { stdout, stderr } = await zktune(command, join(folder, 'compose.yaml'))
+    return stdout + stderr
+  }
+
+  test.each([
+    ['3.8-jre-17', '-d64', ['error jvm-option-refused']],
+    ['3.8-jre-17', '-XX:+UseBiasedLocking', ['info jvm-option-needs-other-java']],
+    ['3.8-jre-17', '-Xlog:gc', []],
+    ['3.8-jre-17', '-XX:+IgnoreUnrecognizedVMOptions -XX:MaxPermSize=64m', []],
+    ['3.8', '-d64', ['info jvm-option-needs-other-java']],
+  ])('the tag %s with %s gives %j', async (tag, JVMFLAGS, rules) => {
+    expect(await rulesIn(/^jvm-/, service({ image: `zookeeper:${tag}`, environment: { JVMFLAGS } }))).toEqual(rules)
+  })
+
+  test('a unit names its Java, and finds conf/zoo.cfg beside it', async () => {
+    mkdirSync(join(folder, 'conf'))
+    writeFileSync(join(folder, 'conf', 'zoo.cfg'), CLEAN_STANDALONE.join('\n'))
+    const start = '/opt/jdk-21/bin/java -d64 org.apache.zookeeper.server.quorum.QuorumPeerMain /srv/zk/conf/zoo.cfg'
+    expect(await rulesIn(/^jvm-/, { 'zk.service': `[Service]\nExecStart=${start}\n` })).toEqual([
+      'error jvm-option-refused',
+    ])
+  })
+
+  test('a Compose file that only builds images is called so', async () => {
+    expect(await printed('lint', { build: 'zk/' })).toContain('build their own images')
+  })
+
+  test('JAVA_HOME names the Java', async () => {
+    const files = {
+      'zoo.cfg': CLEAN_STANDALONE.join('\n'),
+      'java.env': 'JAVA_HOME=/opt/jdk1.8.0_392\nJVMFLAGS=-Xlog:gc',
+    }
+    expect(await rulesIn(/^jvm-/, files)).toEqual(['error jvm-option-refused'])
+  })
+
+  test('the -Xms of the script counts, until the user overrides it', async () => {
+    const kafka = (KAFKA_OPTS: string) =>
+      service({ image: 'confluentinc/cp-zookeeper:7.6.0', environment: { ZOOKEEPER_CLIENT_PORT: 2181, KAFKA_OPTS } })
+    expect((await found(/^initial-heap/, kafka('-Xmx300m')))[0]?.mend).toContain('add -Xms300m')
+    expect(await found(/^initial-heap|^jvm-/, kafka('-Xmx300m -Xms300m'))).toEqual([])
+  })
+
+  test.each([
+    ['example/zookeeper:3.6.3', 'Known bugs of ZooKeeper 3.6.3'],
+    ['example/zookeeper:1.2.0', '--zookeeper-version'],
+    ['example/coordinator:3.6.3', '--zookeeper-version'],
+  ])('the tag of %s is used or named', async (image, text) => {
+    const environment = { ZOO_MY_ID: 1, ZOO_SERVERS: 'server.1=zk:2888:3888;2181 server.2=b:2888:3888;2181' }
+    expect(await printed('lint', { image, environment })).toContain(text)
+  })
+
+  test('a command reads the same as a string and as a list', async () => {
+    const script = [
+      'bin/apply-config-from-env.py conf/zookeeper.conf',
+      'bin/apply-config-from-env.py conf/pulsar_env.sh',
+      'bin/generate-zookeeper-config.sh conf/zookeeper.conf',
+      'OPTS="-Dzookeeper.snapCount=777" exec bin/pulsar zookeeper',
+    ].join(' && \\\n  ')
+    const explained = (command: unknown) => printed('explain', { image: 'apachepulsar/pulsar:3.3.1', command })
+    const asList = await explained(['sh', '-c', script])
+    expect(asList).toMatch(/snapCount +777/)
+    expect(await explained(`sh -c '${script}'`)).toBe(asList)
+    expect(await explained(`sh  -c "${script.replaceAll('"', '\\"')}"`)).toBe(asList)
+  })
+})

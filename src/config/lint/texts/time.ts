@@ -115,7 +115,7 @@ export const TIME_RULES = [
     when: 'syncLimit x tickTime is shorter than 2 s',
     why: 'A GC pause or a slow disk can disconnect a healthy follower and start an election.',
     mend: say`Raise ${setting('syncLimit')}.`,
-    rollout: fix.ROLLING,
+    rollout: fix.newTimes(),
     source: 'LearnerHandler.SyncLimitCheck',
   },
   {
@@ -125,7 +125,7 @@ export const TIME_RULES = [
     when: 'syncLimit*tickTime > 30 s',
     why: 'Writes stop for up to this time when the leader fails.',
     mend: say`Lower ${setting('syncLimit')}, so that syncLimit x tickTime is 10 to 20 s or less.`,
-    rollout: fix.ROLLING,
+    rollout: fix.newTimes(),
     source: 'advice',
   },
   {
@@ -135,7 +135,7 @@ export const TIME_RULES = [
     when: 'initLimit, syncLimit or connectToLearnerMasterLimit, multiplied by tickTime, is longer than 30 minutes',
     why: 'The limit is in ticks, not in milliseconds. Without a useful limit, a server that is stuck does not try again.',
     mend: 'Use 10 to 60 ticks for initLimit, and 5 to 10 for the others.',
-    rollout: fix.SHORTER_LIMIT,
+    rollout: fix.newTimes(fix.SHORTER_LIMIT),
     source: 'Learner.connectToLeader, LearnerHandler.run',
   },
   {
@@ -145,7 +145,7 @@ export const TIME_RULES = [
     when: 'initLimit < syncLimit',
     why: 'The first synchronization transfers more data than later ones, so it needs more time.',
     mend: say`Set ${setting('initLimit')} to at least twice syncLimit.`,
-    rollout: fix.ROLLING,
+    rollout: fix.newTimes(),
     source: 'advice',
   },
   {
@@ -155,7 +155,7 @@ export const TIME_RULES = [
     when: 'tickTime < 200 or > 10000',
     why: 'With a low value, short pauses cause elections. With a high value, failures are detected late and sessions expire late.',
     mend: 'Use 1000 to 3000 (milliseconds).',
-    rollout: fix.setTo('2000'),
+    rollout: fix.newTimes(fix.setTo('2000')),
     source: 'advice',
   },
   {
@@ -165,7 +165,7 @@ export const TIME_RULES = [
     when: 'minSessionTimeout < 2*tickTime',
     why: 'The server checks for expired sessions once per tick, and followers report their sessions every half tick. Shorter timeouts are therefore not reliable.',
     mend: say`Set ${setting('minSessionTimeout')} to at least two ticks.`,
-    rollout: fix.ROLLING,
+    rollout: fix.newTimes(),
     source: 'advice',
   },
   {
@@ -175,7 +175,7 @@ export const TIME_RULES = [
     when: 'maxSessionTimeout is shorter than initLimit x tickTime',
     why: 'An election can take up to initLimit x tickTime. Clients with a shorter session timeout give up before it ends.',
     mend: say`Raise ${setting('maxSessionTimeout')}, or lower ${setting('initLimit')}.`,
-    rollout: fix.ROLLING,
+    rollout: fix.newTimes(),
     source: 'advice',
   },
   {
@@ -185,7 +185,7 @@ export const TIME_RULES = [
     when: 'minSessionTimeout is longer than 10 minutes',
     why: 'The sessions, locks and ephemeral znodes of every crashed client stay at least this long.',
     mend: say`Write milliseconds: ${setting('minSessionTimeout', 4000)} is 4 seconds.`,
-    rollout: fix.SHORTER_SESSIONS,
+    rollout: fix.newTimes(fix.SHORTER_SESSIONS),
     source: 'ZooKeeperServer.setSessionTimeout',
   },
   {
@@ -195,7 +195,7 @@ export const TIME_RULES = [
     when: 'maxSessionTimeout is longer than 1 hour',
     why: 'A client that asks for so long a timeout keeps its locks and ephemeral znodes for this time after a crash.',
     mend: say`Write milliseconds: ${setting('maxSessionTimeout', 40000)} is 40 seconds.`,
-    rollout: fix.SHORTER_SESSIONS,
+    rollout: fix.newTimes(fix.SHORTER_SESSIONS),
     source: 'ZooKeeperServer.setSessionTimeout',
   },
 ] as const satisfies readonly RuleText[]

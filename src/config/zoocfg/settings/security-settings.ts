@@ -45,7 +45,7 @@ function readDigest(from: SettingReader): DigestSettings | null {
   if (named !== null && typeof algorithm !== 'string') {
     from.problem(
       named,
-      `${PREFIX}.digestAlg is "${named.value}", ${algorithm === null ? 'which only Apache has' : 'an unknown algorithm'}`,
+      `${PREFIX}.digestAlg is "${named.value}", ${algorithm === null ? 'which zktune cannot compute' : 'an unknown algorithm'}`,
       `Write one of ${DIGEST_ALGORITHMS.flatMap(({ name, inNode }) => (inNode === null ? [] : name)).join(', ')}, the same on every server.`,
     )
   }

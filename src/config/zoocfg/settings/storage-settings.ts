@@ -81,7 +81,7 @@ function limitBytes(from: SettingReader, key: string): number | null {
 function readCompression(from: SettingReader): SnapshotCompression {
   const setting = from.get('snapshot.compression.method')
   if (setting === null) return 'none'
-  switch (setting.value) {
+  switch (setting.value.toLowerCase()) {
     case '':
       return 'none'
     case 'gz':

@@ -106,6 +106,10 @@ const JVM: Readers<JvmOptions> = {
   collectors: DERIVED,
   refused: DERIVED,
   faults: DERIVED,
+  java: (major) =>
+    major === null
+      ? []
+      : [fact('Java', String(major), { kind: 'untestable', why: 'the test servers use the Java of this machine' })],
   script: ({ name }) => {
     const why = 'the test servers start without a script'
     return name === ZK_SERVER.name ? [] : [fact('start script', name, { kind: 'untestable', why })]
