@@ -31,6 +31,7 @@ test.each(RELEASES)('a snapshot of %s starts that release and the built-in engin
     await using ensemble = await startPlannedEnsemble(productionPlan(production, { ...flags, servers: '1' }))
     await expectUserData(ensemble)
     await using client = await connectedClient(ensemble.hosts)
+    await client.addAuth('digest', ensemble.digest ?? '')
     for (const path of ['/container', '/ttl']) expect((await client.getData(path)).stat.ephemeralOwner).toBe(0n)
     expect([...(await ensemble.logs()).values()].join()).not.toMatch(/digests are not matching|digest mismatch/i)
   }
