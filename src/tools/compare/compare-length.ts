@@ -6,7 +6,7 @@ import { CONCLUSIVE_PAIRS_MAX } from '../../config/profile/comparison-defaults.t
 /**
  * - `pairs`: a fixed number of pairs
  * - `decided`: until the metrics are decided, at most `pairs`
- * - `gate`: the same, but it ends at the first settled regression, and adds pairs while a configuration looks worse
+ * - `gate`: until a regression or every metric is settled; more than `pairs` only while a configuration looks worse
  * - `conclusive`: until every metric is settled or the time is over
  */
 export type CompareLength =
@@ -34,21 +34,31 @@ export function endsEarly(length: CompareLength, blocks: number, arms: readonly 
   const metrics = arms.flat()
   const open = metrics.filter((metric) => isOpen(metric, blocks))
   if (open.length === 0 || length.kind !== 'gate') return open.length === 0
-  if (metrics.some(({ isSettled, verdict }) => isSettled && verdict === 'worse')) return true
+  if (hasSettled(metrics, 'worse')) return true
   return blocks >= length.pairs && !open.some(looksWorse)
 }
 
-/** After one settled difference, a configuration is known to differ. Other metrics then need only the same verdict. */
+/**
+ * After one settled difference, a configuration is known to differ. Beside a gain, the other metrics then need only the same verdict.
+ * Beside a loss, only a metric whose interval shows a gain is worth more pairs.
+ */
 function isDecided(metrics: readonly JudgedMetric[], blocks: number): boolean {
-  const settled = metrics.flatMap(({ isSettled, verdict }) =>
-    isSettled && verdict !== 'no-difference' ? [verdict] : [],
-  )
-  return metrics.every((metric) => !isOpen(metric, blocks) || settled.some((verdict) => verdict === metric.verdict))
+  const open = metrics.filter((metric) => isOpen(metric, blocks))
+  if (hasSettled(metrics, 'better')) return open.every(({ verdict }) => verdict === 'better')
+  return hasSettled(metrics, 'worse') ? !open.some(showsGain) : open.length === 0
+}
+
+function hasSettled(metrics: readonly JudgedMetric[], wanted: 'better' | 'worse'): boolean {
+  return metrics.some(({ isSettled, verdict }) => isSettled && verdict === wanted)
 }
 
 /** More pairs do not help a metric that most trials have too few samples for. */
 export function isOpen({ isSettled, pairs }: PairedJudgement, blocks: number): boolean {
   return !isSettled && 2 * pairs >= blocks
+}
+
+function showsGain({ interval, isHigherBetter }: JudgedMetric): boolean {
+  return interval !== null && (isHigherBetter ? interval.low > 1 : interval.high < 1)
 }
 
 function looksWorse({ verdict, ratio, isHigherBetter }: JudgedMetric): boolean {

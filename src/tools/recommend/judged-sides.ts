@@ -12,6 +12,9 @@ export interface RatioInterval {
   readonly verdict?: PairedVerdict
 }
 
+/** The smallest loss that earlier releases counted. */
+const EARLIER_LOSS_LOG = 0.02
+
 /** The sides of a search differ in few settings, so all that have a value in each of these blocks show the same noise. */
 export function judgeSides<Side>(
   blocks: readonly Block<Side, number>[],
@@ -41,5 +44,3 @@ export function verdictOf({ verdict, ratio, low, high }: RatioInterval): PairedV
   if (low > 1) return 'better'
   return high < 1 && Math.log(ratio) < -EARLIER_LOSS_LOG ? 'worse' : 'inconclusive'
 }
-
-const EARLIER_LOSS_LOG = 0.02
