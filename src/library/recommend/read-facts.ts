@@ -7,6 +7,7 @@ import { readDeployment } from '../../config/files/server-files.ts'
 import { UNKNOWN_PRODUCTION, type Production } from '../../config/production/production.ts'
 import { readStatedFlags, withStatedValues } from '../../config/production/stated-facts.ts'
 import { isWorthTelling, releaseNotice, type ReleaseNotice } from '../../config/releases/release-notice.ts'
+import { SIZED_SETTINGS, withValues, type Provision } from '../../config/sizing/provision.ts'
 import type { Inspection } from '../../report/config/inspect-document.ts'
 import { diagnose } from '../../tools/doctor/diagnose.ts'
 import type { Incident } from '../../tools/doctor/diagnosis.ts'
@@ -46,8 +47,8 @@ export async function readFacts(request: RecommendRequest, caller: Caller): Prom
   const accepted = acceptedNames(flags.accept)
   // A search of release 0.1.0 has stated values, but no record.
   const sized = production ?? withStatedValues(UNKNOWN_PRODUCTION, readStatedFlags(flags, []))
-  const voters = method === 'trials' && files === null ? plannedVoters(flags, production) : stated.voters
-  const sizing = sizingOf(sized, provisionOf(fixed, sized, { ...stated, voters }), accepted)
+  const planned = method === 'trials' && files === null ? plannedValues(flags, production) : {}
+  const sizing = sizingOf(sized, withValues(provisionOf(fixed, sized, stated), planned), accepted)
   return {
     line: lineOf(withoutSecrets(flags), null),
     startFile: flags.config ?? null,
@@ -99,9 +100,14 @@ function incidentsIn(read: ObservedProduction['read'], files: Deployment | null)
   return diagnose({ ...read, inputs: { ...read.inputs, deployments } }).incidents
 }
 
-/** New servers get the size of the test ensemble. `taskOf` reports the errors of the plan. */
-function plannedVoters(flags: RecommendFlags, production: Production | null): number | null {
-  return gather([], () => readPlan(withFirstLogDir({ ...flags, production })).voters)
+/** New servers get the size and the settings of the test ensemble. `taskOf` reports the errors of the plan. */
+function plannedValues(flags: RecommendFlags, production: Production | null): Partial<Provision['values']> {
+  const plan = gather([], () => readPlan(withFirstLogDir({ ...flags, production })))
+  if (plan === null) return {}
+  const sized = plan.settings.filter(
+    ({ key, value }) => SIZED_SETTINGS.some((each) => each === key) && /^\d+$/.test(value),
+  )
+  return { ...Object.fromEntries(sized.map(({ key, value }) => [key, Number(value)])), size: plan.voters }
 }
 
 function releaseOfFiles(

@@ -9,7 +9,7 @@ import {
 } from '../../config/catalogue/rollout-steps.ts'
 import type { DeployedServer } from '../../config/deployment/deployment.ts'
 import { settingFix, type Fix } from '../../config/deployment/fix.ts'
-import { ServerView } from '../../config/deployment/server-view.ts'
+import type { ServerView } from '../../config/deployment/server-view.ts'
 import { viewOf } from '../sizing/provision-of.ts'
 
 /** One difference between the user's deployment and the recommended one. Secrets are hidden. */

@@ -36,10 +36,11 @@ export function purgeAdvice(input: AdviceInput): Advice {
   const size = { key: PURGE, today, calculated, why, restsOn: periodsOf(production, ['writesPerSecond']) } as const
   if (hours === null) return { size: { ...size, verdict: 'unknown' } }
   const change = changeTo(input, PURGE, calculated)
-  if (!provision.hasFiles) return { size: { ...size, verdict: 'unknown' }, change }
+  const isOftenEnough = hours > 0 && hours <= calculated
+  if (!provision.hasFiles) return { size: { ...size, verdict: 'unknown' }, ...(isOftenEnough ? {} : { change }) }
   if (hours > 0 && rate === null)
     return { size: { ...size, calculated: null, verdict: 'unknown', why: 'The write rate is unknown.' } }
-  if (hours > 0 && hours <= calculated) return { size: { ...size, verdict: 'enough' } }
+  if (isOftenEnough) return { size: { ...size, verdict: 'enough' } }
   const tooSmall = { ...size, verdict: 'too-small' } as const
   if (!provision.ownKeys.includes(PURGE)) return { size: tooSmall, change }
   const gain = `Old files are deleted every ${calculated === 1 ? 'hour' : counted(calculated, 'hour')}. ${growth}`

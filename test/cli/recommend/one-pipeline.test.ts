@@ -199,3 +199,12 @@ test.each([
   )
   expect(trouble?.map(({ kind }) => kind)).toEqual(kinds)
 })
+
+test('the files for new servers keep the purge of a profile, and have the heap for the watches', async () => {
+  const text = '[profile]\nconcern = storage\ndescription = purges every hour\n[settings]\nautopurge.purgeInterval=1\n'
+  const profile = join(folderWith({ 'hourly.ini': text }), 'hourly.ini')
+  const facts = ['--tree', '100000x200B', '--watches', '9M', '--idle-sessions', '1700']
+  const { folder } = await recommended('--profile', profile, '--budget', '1s', ...facts)
+  expect(readFileSync(join(folder, 'zoo.cfg'), 'utf8')).toContain('\nautopurge.purgeInterval=1\n')
+  expect(readFileSync(join(folder, 'java.env'), 'utf8')).toContain('-Xmx2816m')
+})

@@ -80,6 +80,7 @@ test.each([1, 2, 3, 4])(
   async (version) => {
     const { journal, result } = finishedSearch(version)
     const { verdict, changes, recommended, trials, spentTrials } = result
+    const derived = result.derived.map(({ key, from }) => ({ key, from }))
     const shown = await zktune('report', join(folder, 'adv'))
     expect(shown.stdout, shown.stderr).toMatch(
       version < 3 ? /autopurge.purgeInterval/ : /^Improved: with [^]*maxBatchSize/,
@@ -87,7 +88,7 @@ test.each([1, 2, 3, 4])(
     for (const round of ['first', 'second']) {
       const { code, stdout, stderr } = await zktune('recommend', '--resume', join(folder, 'adv'), '--json')
       expect(code, stderr).toBe(0)
-      expect(JSON.parse(stdout), round).toMatchObject({ verdict, changes, recommended, trials, spentTrials })
+      expect(JSON.parse(stdout), round).toMatchObject({ verdict, changes, recommended, trials, spentTrials, derived })
     }
     expect(readFileSync(join(folder, 'adv', 'journal.ndjson'), 'utf8')).toBe(journal)
   },

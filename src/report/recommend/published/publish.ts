@@ -14,6 +14,7 @@ import {
   type MeasuredRecommendation,
   type Recommendation,
 } from '../../../tools/recommend/recommendation.ts'
+import type { Sizing } from '../../../tools/sizing/sizing.ts'
 import { calculatedHeap } from '../files/java-env.ts'
 import type { DerivedSetting, PublishedHead, PublishedRecommendation, RecommendDocument } from './published-result.ts'
 
@@ -71,7 +72,10 @@ export function publishedTrials(recommendation: MeasuredRecommendation): Recomme
     ...headOf(recommendation),
     ...results,
     ...(sizing === null ? {} : { quick: sizing }),
-    derived: proposals.filter(isDerived).flatMap(settingsOf),
+    derived: proposals
+      .filter(isDerived)
+      .flatMap(settingsOf)
+      .map((setting) => asWritten(setting, sizing)),
     pinned: proposals.flatMap(({ source, fixes }) =>
       source === 'pin' ? fixes.map(({ key, from, to }) => ({ key, from, to })) : [],
     ),
@@ -85,6 +89,14 @@ export function publishedTrials(recommendation: MeasuredRecommendation): Recomme
     trials: records.length + (tuning.checks?.length ?? 0) + knownTrials,
     spentTrials: spentTrials + knownTrials,
   }
+}
+
+/** A calculated size starts from the effective value, and a derived setting from the written one. */
+function asWritten(setting: DerivedSetting, sizing: Sizing | null): DerivedSetting {
+  const size = sizing?.changes.find(({ key }) => key === setting.key)
+  const isDefault =
+    size !== undefined && isLineOfZooCfg(size) && sizing?.recommended.ownKeys.includes(size.key) === false
+  return isDefault ? { ...setting, from: null } : setting
 }
 
 function settingsOf({ fixes, gain, basis }: Proposal): readonly DerivedSetting[] {
