@@ -3,7 +3,7 @@ import { rateText } from '../../base/text/numbers.ts'
 import { mustBeOffer } from '../../config/deployment/offer.ts'
 import { hasLoad, recordedRate } from './checked-load.ts'
 import type { TrialResults } from './evidence.ts'
-import { KNOWN_CHANGES } from './known/known-changes.ts'
+import { changeWithPriceOf } from './known/known-changes.ts'
 import type { Proposal, ProposalParts } from './proposal.ts'
 import { gainText, keptChanges, type MeasuredRecommendation } from './recommendation.ts'
 import type { ChangeVerdict } from './tuning/tuning-result.ts'
@@ -48,7 +48,7 @@ function priceOfAll(changes: readonly ChangeVerdict[]): Proposal['price'] {
 }
 
 function priceOf({ key, from, to }: ChangeVerdict): Proposal['price'] {
-  const known = KNOWN_CHANGES.find(({ pricedLines }) => pricedLines?.includes(`${key}=${to}`))
+  const known = changeWithPriceOf(key, to)
   if (known !== undefined)
     return { question: `The price of ${key}=${to}: ${known.price}. ${known.question}`, losses: known.losses ?? [] }
   if (!mustBeOffer(key, Number(from), Number(to))) return null

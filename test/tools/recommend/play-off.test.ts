@@ -15,6 +15,7 @@ async function winner(
   rates: Record<string, number>,
   trialsLeft = 20,
   rivals = [withCount(33_700)],
+  key = 'snapCount',
 ): Promise<string | undefined> {
   const log = exactLog((configuration) => rates[configuration.get('snapCount') ?? ''] ?? 1)
   for (const configuration of [withCount(2_000), ...rivals])
@@ -29,7 +30,7 @@ async function winner(
     model: { mean: () => mean, predict: () => ({ mean, deviation: 0 }) },
   } as unknown as Tuning
   const candidate = { configuration: withCount(2_000), groups: [['snapCount']], changes: [], isSingle: true }
-  return (await playOff(tuning, candidate)).configuration.get('snapCount')
+  return (await playOff(tuning, candidate)).configuration.get(key)
 }
 
 test('a better rival gets a round value that measures as well', async () => {
@@ -54,4 +55,11 @@ test.each([
 ])('a rival with one change less wins only within the minimum gain: $rate ops/s', async ({ rate, expected }) => {
   const rivals = [withCount(20_000), new Map([...withCount(50_000), ['maxBatchSize', '2000']])]
   expect(await winner({ 2000: 500, 20000: rate, 50000: 1_000 }, 20, rivals)).toBe(expected)
+})
+
+test('a rival wins without its compression, whose price would need consent', async () => {
+  const key = 'snapshot.compression.method'
+  const rivals = [new Map([...withCount(50_000), [key, 'snappy']])]
+  const rates = { 2000: 500, 50000: 1_000 }
+  expect([await winner(rates, 6, rivals), await winner(rates, 6, rivals, key)]).toEqual(['50000', ''])
 })

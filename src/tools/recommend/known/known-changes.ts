@@ -148,6 +148,11 @@ export const KNOWN_CHANGES: readonly KnownChange[] = [
   },
 ]
 
+/** The known change whose price a value of the search has too. */
+export function changeWithPriceOf(key: string, value: string | undefined): KnownChange | undefined {
+  return KNOWN_CHANGES.find(({ pricedLines }) => pricedLines?.includes(`${key}=${value}`))
+}
+
 function shorterSyncLimit({ voters, valueOf, longestStallMs }: EnsembleFacts): Record<string, string> | null {
   const leastMs = Math.max(SYNC_LEAST_MS, STALL_MARGIN * longestStallMs)
   const ticks = Math.max(SYNC_LEAST_TICKS, Math.ceil(leastMs / Number(valueOf('tickTime'))))

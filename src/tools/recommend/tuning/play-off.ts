@@ -4,7 +4,8 @@
  */
 import { THRESHOLDS } from '../../../base/stats/thresholds.ts'
 import { Prng } from '../../../base/kernel/prng.ts'
-import { changedKeys } from '../space/configuration-space.ts'
+import { changeWithPriceOf } from '../known/known-changes.ts'
+import { changedKeys, withKeysOf } from '../space/configuration-space.ts'
 import type { Configuration } from '../space/configuration-space.ts'
 import { withMeasuredDefaults } from './measured-defaults.ts'
 import { judgedInPairs, meanOf, meanValue, measuredValue, trialValues } from './paired-trials.ts'
@@ -32,9 +33,15 @@ export async function playOff(tuning: Tuning, candidate: Candidate): Promise<Can
   const own = meanValue(tuning, configuration) ?? tuning.model.mean(configuration)
   const rival = bestRival(tuning, own + Math.log(factors.lead))
   if (rival === null) return candidate
-  const plain = await roundedIfAsGood(tuning, rival, reserved)
+  const rounded = await roundedIfAsGood(tuning, rival, reserved)
+  // No trial has shown the gain of a rival's single change, and one with a price would make the whole result an offer.
+  const priced = changedKeys(configuration, rounded).filter(
+    (key) => changeWithPriceOf(key, rounded.get(key)) !== undefined,
+  )
+  const plain = withKeysOf(rounded, configuration, priced)
+  if (priced.length > 0 && changedKeys(configuration, plain).length === 0) return candidate
   // Against the start, the validation is the play-off.
-  if (candidate.groups.length > 0 && rival.value - own < Math.log(factors.clearLead)) {
+  if (candidate.groups.length > 0 && (priced.length > 0 || rival.value - own < Math.log(factors.clearLead))) {
     const { pairs, leaning } = await judgedInPairs(tuning, {
       purpose: 'ablation',
       sides: [configuration, plain],
