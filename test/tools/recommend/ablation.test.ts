@@ -58,3 +58,8 @@ async function ablated(
   })
   return { verdicts, trials }
 }
+
+test('stops measuring a change whose first blocks show no gain', async () => {
+  const { verdicts, trials } = await ablated({ useless: [0.1, -0.1, -0.05, 0.1, -0.1, 0.1, -0.1, 0.1] })
+  expect([verdicts[0]?.isConfirmed, trials]).toEqual([false, 6])
+})

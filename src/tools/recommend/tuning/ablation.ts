@@ -3,6 +3,7 @@
  * settled verdict is not measured further.
  */
 import type { Prng } from '../../../base/kernel/prng.ts'
+import type { PairedJudgement } from '../../../base/stats/paired-verdict.ts'
 import { THRESHOLDS, type MetricKind } from '../../../base/stats/thresholds.ts'
 import { runBlocks, type Block } from '../../../harness/trial/blocks.ts'
 import { effectOf, judgeSides, type RatioInterval } from '../judged-sides.ts'
@@ -39,7 +40,9 @@ const WINNER: Unit = []
 export async function ablate(task: AblationTask): Promise<readonly UnitVerdict[]> {
   const { units, without, kind, order, measure, affordable } = task
   const nextSides = (done: Blocks): readonly Unit[] => {
-    const open = units.filter((unit) => !failsWithout(unit, done) && !judgeSides(done, [unit, WINNER], kind).isSettled)
+    const open = units.filter(
+      (unit) => !failsWithout(unit, done) && isWorthMore(judgeSides(done, [unit, WINNER], kind)),
+    )
     const fits = done.length < ABLATION_BLOCKS.min || affordable(open.length + 1, ABLATION_BLOCKS.max - done.length) > 0
     return open.length > 0 && fits ? [WINNER, ...open] : []
   }
@@ -49,6 +52,11 @@ export async function ablate(task: AblationTask): Promise<readonly UnitVerdict[]
     const judged = judgeSides(blocks, [keys, WINNER], kind)
     return { keys, isConfirmed: judged.verdict === 'better', effect: effectOf(judged) }
   })
+}
+
+/** Only a gain keeps a change. To prove that there is none would take the trials of the validation. */
+function isWorthMore({ isSettled, pairs, leaning }: PairedJudgement): boolean {
+  return !isSettled && (pairs < THRESHOLDS.pairs.verdict || leaning === 'better')
 }
 
 function failsWithout(unit: Unit, blocks: Blocks): boolean {
