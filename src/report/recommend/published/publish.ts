@@ -40,7 +40,7 @@ export function publishedRecommendation(recommendation: Recommendation): Publish
   }
 }
 
-function headOf(recommendation: Recommendation): Required<Omit<PublishedHead, 'folder'>> {
+function headOf(recommendation: Recommendation): Required<Omit<PublishedHead, 'folder' | 'predictions'>> {
   const { startedAt, line, releases, trouble, proposals } = recommendation
   return {
     schemaVersion: 1,

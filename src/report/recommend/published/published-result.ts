@@ -1,4 +1,5 @@
 /** The three published forms of a recommendation. Only this folder knows them. */
+import type { Prediction } from '../../../tools/recommend/prediction.ts'
 import type { ValueChange } from '../../../config/deployment/fix.ts'
 import type { Offer } from '../../../config/deployment/offer.ts'
 import type { ReleaseNotice } from '../../../config/releases/release-notice.ts'
@@ -32,6 +33,8 @@ export interface PublishedHead {
   readonly differences?: readonly ListedChange[]
   /** Changes whose price the user must judge, the accepted ones included. Absent in earlier releases. */
   readonly offers?: readonly Offer[]
+  /** The figures that the written files promise. Absent in earlier releases. */
+  readonly predictions?: readonly Prediction[]
   /** Proposed values that are not recommended. */
   readonly withheld?: readonly WithheldSetting[]
 }
