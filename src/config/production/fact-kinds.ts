@@ -4,7 +4,7 @@ export interface FactKind {
   /** For people. */
   readonly label: string
   readonly topic: 'ensemble' | 'data' | 'clients' | 'load' | 'storage' | 'machine'
-  readonly unit: 'count' | 'bytes' | 'ms' | 'per second' | 'per hour' | 'text'
+  readonly unit: 'count' | 'bytes' | 'ms' | 'per second' | 'bytes per second' | 'per hour' | 'text'
   /** Which of two equally good values counts: the one that is harder for the servers, or for a name the later one. */
   readonly keeps: 'larger' | 'smaller' | 'later'
   /** Whether `--grow` multiplies it. */
@@ -47,11 +47,17 @@ export const FACT_KINDS: Readonly<Record<FactName, FactKind>> = {
   sessions: kind('clients', 'sessions', 'count', GROWS),
   localSessions: kind('clients', 'local sessions', 'count', GROWS),
   connections: kind('clients', 'connections', 'count', GROWS),
+  sessionTimeoutMs: kind('clients', 'median session timeout', 'ms'),
+  shortestSessionTimeoutMs: kind('clients', 'shortest session timeout', 'ms', LIMIT),
+  longestSessionTimeoutMs: kind('clients', 'longest session timeout', 'ms'),
   watches: kind('clients', 'watches', 'count', GROWS),
   watchedPaths: kind('clients', 'watched paths', 'count', GROWS),
   readsPerSecond: kind('load', 'reads', 'per second', GROWS),
   writesPerSecond: kind('load', 'writes', 'per second', GROWS),
+  meanWritesPerSecond: kind('load', 'long-term writes', 'per second', GROWS),
   newSessionsPerSecond: kind('load', 'new sessions', 'per second', GROWS),
+  notificationsPerSecond: kind('load', 'notifications', 'per second', GROWS),
+  sentBytesPerSecond: kind('load', 'sent to clients', 'bytes per second', GROWS),
   transactionBytes: kind('load', 'mean transaction', 'bytes'),
   readLatencyMs: kind('load', 'mean read latency', 'ms', COST),
   writeLatencyMs: kind('load', 'mean write latency', 'ms', COST),
@@ -71,6 +77,7 @@ export const FACT_KINDS: Readonly<Record<FactName, FactKind>> = {
   openFilesLimit: kind('machine', 'limit of open files', 'count', LIMIT),
   java: kind('machine', 'Java', 'text'),
   collector: kind('machine', 'collector', 'text'),
+  libraries: kind('machine', 'libraries', 'text'),
 }
 
 export const FACT_NAMES = Object.keys(FACT_KINDS) as readonly FactName[]

@@ -47,6 +47,10 @@ export interface Figures {
   /** Sessions that only their own server knows, in addition to `sessions`. */
   readonly localSessions: number
   readonly connections: number
+  /** The median of the timeouts that the servers have granted. */
+  readonly sessionTimeoutMs: number
+  readonly shortestSessionTimeoutMs: number
+  readonly longestSessionTimeoutMs: number
   /** Each server holds only the watches of its own clients; this is the sum. */
   readonly watches: number
   /** Different paths with a watch, on one server. */
@@ -55,7 +59,13 @@ export interface Figures {
   readonly readsPerSecond: number
   /** Transactions, with those that open and close sessions. */
   readonly writesPerSecond: number
+  /** The mean of a long period, which fills the disk. `writesPerSecond` is the rate of the busiest one. */
+  readonly meanWritesPerSecond: number
   readonly newSessionsPerSecond: number
+  /** One for each watcher of a change. */
+  readonly notificationsPerSecond: number
+  /** Replies and notifications, to all clients. */
+  readonly sentBytesPerSecond: number
   /** Mean size of a transaction in the log. */
   readonly transactionBytes: number
   /** Mean times within the servers, without the network to the clients. */
@@ -93,6 +103,8 @@ interface Names {
   readonly java: string
   /** `G1`, `Parallel`, `Serial`, `CMS`, `ZGC` or `Shenandoah`. */
   readonly collector: string
+  /** The optional libraries on the class path, such as `snappy+netty`, or `none`. Read it with `hasLibrary`. */
+  readonly libraries: string
 }
 
 export type FigureName = keyof Figures

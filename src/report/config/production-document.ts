@@ -70,6 +70,7 @@ function factText(name: FactName, { value }: Fact<number | string>): string {
     bytes: sizeText(value),
     ms: `${figure} ms`,
     'per second': `${figure}/s`,
+    'bytes per second': `${sizeText(Math.round(value))}/s`,
     'per hour': `${figure}/h`,
   }
   return texts[FACT_KINDS[name].unit]
