@@ -24,7 +24,9 @@ export const mayImport = {
     deployment: ['config/catalogue', 'config/zoocfg', 'config/formats'],
     sizing: ['config/catalogue', 'config/production'],
     releases: ['config/catalogue', 'config/zoocfg', 'config/deployment'],
+    rollout: ['config/catalogue', 'config/zoocfg', 'config/formats', 'config/deployment', 'config/releases'],
     lint: [
+      'config/rollout',
       'config/releases',
       'config/catalogue',
       'config/zoocfg',
@@ -34,6 +36,7 @@ export const mayImport = {
       'config/production',
     ],
     explain: [
+      'config/rollout',
       'config/releases',
       'config/catalogue',
       'config/signals',
