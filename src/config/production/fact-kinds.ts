@@ -3,8 +3,8 @@ import type { FactName, FigureName } from './production.ts'
 export interface FactKind {
   /** For people. */
   readonly label: string
-  readonly topic: 'ensemble' | 'data' | 'clients' | 'load' | 'storage' | 'machine'
-  readonly unit: 'count' | 'bytes' | 'ms' | 'per second' | 'bytes per second' | 'per hour' | 'text'
+  readonly topic: 'ensemble' | 'data' | 'clients' | 'load' | 'requests' | 'storage' | 'machine'
+  readonly unit: 'count' | 'share' | 'bytes' | 'ms' | 'per second' | 'bytes per second' | 'per hour' | 'text'
   /** Which of two equally good values counts: the one that is harder for the servers, or for a name the later one. */
   readonly keeps: 'larger' | 'smaller' | 'later'
   /** Whether `--grow` multiplies it. */
@@ -61,6 +61,23 @@ export const FACT_KINDS: Readonly<Record<FactName, FactKind>> = {
   transactionBytes: kind('load', 'mean transaction', 'bytes'),
   readLatencyMs: kind('load', 'mean read latency', 'ms', COST),
   writeLatencyMs: kind('load', 'mean write latency', 'ms', COST),
+  getShare: kind('requests', 'reads of values', 'share'),
+  listShare: kind('requests', 'reads of children', 'share'),
+  cachedReadShare: kind('requests', 'cached reads', 'share'),
+  readBytes: kind('requests', 'mean read', 'bytes'),
+  largestReplyBytes: kind('requests', 'largest reply', 'bytes'),
+  listLength: kind('requests', 'children in a read', 'count'),
+  listBytes: kind('requests', 'mean list of children', 'bytes'),
+  changesPerWrite: kind('requests', 'changes in a write', 'count'),
+  changeBytes: kind('requests', 'mean change', 'bytes'),
+  multiShare: kind('requests', 'multis', 'share'),
+  createShare: kind('requests', 'creates and deletes', 'share'),
+  ephemeralShare: kind('requests', 'ephemeral creates', 'share'),
+  writtenZnodes: kind('requests', 'updated znodes', 'count'),
+  childNotificationShare: kind('requests', 'notifications of children', 'share'),
+  deleteNotificationShare: kind('requests', 'notifications of existence', 'share'),
+  watchersPerChange: kind('requests', 'watchers of a change', 'count'),
+  watchersPerList: kind('requests', 'watchers of a list', 'count'),
   snapshotBytes: kind('storage', 'snapshot size', 'bytes', GROWING_COST),
   snapshotsPerHour: kind('storage', 'snapshots', 'per hour', GROWING_COST),
   longestSnapshotMs: kind('storage', 'longest snapshot', 'ms', LONGEST),

@@ -24,8 +24,48 @@ export interface Period {
   readonly end: string | null
 }
 
+/**
+ * The kinds and sizes of requests. All are means or shares from 0 to 1, so they hold at any rate. A change is the creation,
+ * update or deletion of one znode.
+ */
+export interface RequestShape {
+  /** The reads that return a value. */
+  readonly getShare: number
+  /** The reads that list children. Counters see only the lists with a stat (getChildren2). */
+  readonly listShare: number
+  /** The values and lists that a server has sent before, and takes from its response cache. */
+  readonly cachedReadShare: number
+  /** The path of a read, and the value or the names that it returns. */
+  readonly readBytes: number
+  readonly largestReplyBytes: number
+  /** The children in a list that a client reads, and all their names together. */
+  readonly listLength: number
+  readonly listBytes: number
+
+  /** Above 1 with multis. Sessions and failed writes are transactions without a change. */
+  readonly changesPerWrite: number
+  /** The path and the value of a change. */
+  readonly changeBytes: number
+  /** The transactions that are multis. */
+  readonly multiShare: number
+  /** The changes that create or delete a znode. */
+  readonly createShare: number
+  /** The new znodes that are ephemeral. */
+  readonly ephemeralShare: number
+  /** Different znodes whose values are updated. */
+  readonly writtenZnodes: number
+
+  /** The notifications about a list of children. */
+  readonly childNotificationShare: number
+  /** The notifications about a znode that was created or deleted. */
+  readonly deleteNotificationShare: number
+  /** Notified clients for each change of a watched znode, and of a watched list. */
+  readonly watchersPerChange: number
+  readonly watchersPerList: number
+}
+
 /** Counts and rates are those of the whole ensemble, unless their comment says otherwise. */
-export interface Figures {
+export interface Figures extends RequestShape {
   readonly voters: number
   readonly observers: number
 

@@ -13,7 +13,7 @@ export function productionDocument(facts: Facts): Document {
       ? []
       : [[FACT_KINDS[name].label, factText(name, fact), fact.basis, periodText(fact.period)]]
   })
-  const unknown = FACT_NAMES.filter((name) => facts[name] === undefined)
+  const unknown = FACT_NAMES.filter((name) => facts[name] === undefined && FACT_KINDS[name].topic !== 'requests')
   return group(
     table(['production', ...right('value'), 'basis', 'period'], rows),
     unknown.length === 0 ? null : paragraph(`Unknown: ${labelsOf(unknown)}.`),
@@ -66,6 +66,7 @@ function factText(name: FactName, { value }: Fact<number | string>): string {
   const figure = value >= 100 || Number.isInteger(value) ? grouped(value) : significant(value, 2)
   const texts = {
     count: figure,
+    share: percent(value, 2),
     text: figure,
     bytes: sizeText(value),
     ms: `${figure} ms`,
