@@ -1,0 +1,205 @@
+/** Runs single phases on one ensemble, and keeps their figures. */
+import type { Ensemble, ServerCounters } from '../ensemble/ensemble.ts'
+import type { BootPhase, RateTryResult, Threshold } from './bench-result.ts'
+import type { CostName, CostResult } from './costs/cost-metrics.ts'
+import type { LoadedCosts } from './costs/loaded-costs.ts'
+import { CORE_TRIES, CoreSearch, CoreUse } from './core-search.ts'
+import type { GeneratorPool, PoolHooks, PoolPhase, OpenPoolLoad } from './generator-pool.ts'
+import { headlineOf } from './headline.ts'
+import { PhaseFigures } from './phase-figures.ts'
+import type { UseWatch } from './phase-use.ts'
+import type { HostUseWatch } from './run-hosts.ts'
+import type { KeptPhase } from './run-record.ts'
+import type { ServerCosts } from './server-costs.ts'
+import { judge } from './threshold.ts'
+import { warmUntilSteady, watchCompilers, withCounterQueries, type WarmupResult } from './warm-up.ts'
+
+/** Minimum throughput of a successful try, as a share of its rate. */
+const ANSWERED_MIN = 0.95
+
+export interface BootOptions extends PoolHooks {
+  /** Called before each phase. */
+  readonly onPhase: (phase: { readonly name: string; readonly durationMs: number | null }) => void
+  /** Operations per second of an earlier run, so that all runs use the same rates; null: use the capacity of this run. */
+  readonly capacity: number | null
+  /** The knee of an earlier run, for the same reason; null: find it. */
+  readonly knee: number | null
+  /** Those that need the load are measured after its phases. */
+  readonly costs?: readonly CostName[]
+  /** Called before each measured phase. */
+  readonly onMeasuring?: () => void
+  /** Awaited after the load, before the final state of the servers is read. */
+  readonly untilSettled?: () => Promise<void>
+  /** Null or absent without `--hosts`. */
+  readonly hostUse?: HostUseWatch | null
+  /** When aborted, the result covers the part that was measured. */
+  readonly signal: AbortSignal | null
+}
+
+export class BootRun {
+  readonly figures: PhaseFigures[] = []
+  readonly phases: BootPhase[] = []
+  readonly kept: KeptPhase[] = []
+  readonly tries: RateTryResult[] = []
+  /** The load generators for the next phase. */
+  pool: GeneratorPool | null = null
+  /** See `MeasuredBoot`. */
+  knee: number | null = null
+  /** Null: a warm-up of fixed duration that was long enough. */
+  warmup: WarmupResult | null = null
+  /** Completed operations of all measured phases. */
+  operations = 0
+  readonly #costs: ServerCosts
+  readonly #use: UseWatch
+  readonly #ensemble: Ensemble
+  readonly #options: BootOptions
+  #countersBefore: ServerCounters | null = null
+  #fixedWarmupMs = 0
+
+  constructor(
+    { costs, use }: { readonly costs: ServerCosts; readonly use: UseWatch },
+    ensemble: Ensemble,
+    options: BootOptions,
+  ) {
+    this.#costs = costs
+    this.#use = use
+    this.#ensemble = ensemble
+    this.#options = options
+  }
+
+  /** The counters of the servers before the first measured phase; null: no phase has begun. */
+  get countersBefore(): ServerCounters | null {
+    return this.#countersBefore
+  }
+
+  /** @param limitMs the warm-up continues until the servers are steady, or until this limit; absent: it has a fixed duration */
+  async warmUp(phase: PoolPhase, limitMs?: number): Promise<void> {
+    await withCounterQueries(this.#ensemble, () => this.#loadUntilWarm(phase, limitMs))
+  }
+
+  async #loadUntilWarm(phase: PoolPhase, limitMs: number | undefined): Promise<void> {
+    if (limitMs === undefined) {
+      this.#fixedWarmupMs = phase.durationMs
+      if (phase.durationMs <= 0) return
+      this.#options.onPhase(phase)
+      await this.pool?.run(phase)
+      return
+    }
+    this.#options.onPhase({ name: phase.name, durationMs: limitMs })
+    const limits = { leastMs: phase.durationMs, mostMs: limitMs, isAgain: this.#ensemble.jvms?.areWarm === true }
+    this.warmup = await warmUntilSteady(this.#ensemble, phase.load, limits, async (step) => {
+      const recorded = (await this.pool?.run(step)) ?? []
+      if (recorded.length === 0) return null
+      const { boot } = PhaseFigures.ofBoot(recorded)
+      return operationsWith(boot) / (boot.seconds + boot.cutSeconds)
+    })
+  }
+
+  /** @returns the highest rate at which requests do not wait for a CPU core; null: none, or interrupted */
+  async findKnee(capacity: number, durationMs: number): Promise<number | null> {
+    const search = new CoreSearch(capacity)
+    const name = 'finding the knee'
+    this.#options.onPhase({ name, durationMs })
+    for (let next = search.next; next !== null; next = search.next) {
+      if (this.#options.signal?.aborted === true) return null
+      const use = new CoreUse()
+      const load = { kind: 'open', ratePerSecond: next, arrivals: 'constant' } as const
+      await this.pool?.run({ name, load, durationMs: durationMs / CORE_TRIES })
+      search.report(use.read())
+    }
+    return search.found
+  }
+
+  /** @returns null when the run was interrupted before the phase */
+  async measure(phase: PoolPhase): Promise<BootPhase | null> {
+    const isUnchecked = this.#ensemble.kind === 'apache' && this.warmup === null && this.phases.length === 0
+    const wasCold = isUnchecked ? await watchCompilers(this.#ensemble) : null
+    const measured = await this.#run(phase)
+    if (measured === null) return null
+    if ((await wasCold?.()) === true) this.warmup = { seconds: this.#fixedWarmupMs / 1_000, isSteady: false }
+    this.figures.push(measured.figures)
+    this.phases.push(measured.boot)
+    return measured.boot
+  }
+
+  /** Tries are not phases of the result, because each run tries other rates. @returns null as `measure` */
+  async tryRate(
+    phase: PoolPhase & { readonly load: OpenPoolLoad },
+    objective: Threshold,
+    purpose: RateTryResult['purpose'],
+  ): Promise<RateTryResult | null> {
+    const measured = await this.#run(phase)
+    if (measured === null) return null
+    const { name, seconds, opsPerSecond, sending, clientLimited } = measured.boot
+    const figure = { phase: name, metric: '', value: null, low: null, high: null, boots: 1 }
+    const headline = [{ ...figure, unit: 'us' } as const, { ...figure, unit: 'ops/s' } as const]
+    const [verdict] = judge([objective], { phases: [measured.boot], headline })
+    const { ratePerSecond } = phase.load
+    const isAnswered = opsPerSecond >= ANSWERED_MIN * ratePerSecond && sending?.unsent === 0
+    const tried: RateTryResult = {
+      ratePerSecond,
+      purpose,
+      seconds,
+      value: verdict?.value ?? null,
+      opsPerSecond,
+      isKept: verdict?.isKept === true && isAnswered,
+      clientLimited,
+    }
+    this.tries.push(tried)
+    return tried
+  }
+
+  /** The snapshot is written under the load of the headline latency. @returns empty when the run was interrupted */
+  async measureCosts(loaded: LoadedCosts): Promise<readonly CostResult[]> {
+    const { pool, phases } = this
+    const { onPhase, signal } = this.#options
+    const latency = headlineOf({ phases, boots: [] }).find(({ unit }) => unit === 'us')
+    const phase = phases.find(({ name }) => name === latency?.phase)
+    if (pool === null || phase === undefined) return []
+    const { ratePerSecond, arrivals } = phase
+    const load: PoolPhase['load'] =
+      ratePerSecond === null
+        ? { kind: 'closed' }
+        : { kind: 'open', ratePerSecond, arrivals: arrivals === 'constant' ? arrivals : 'poisson' }
+    try {
+      signal?.throwIfAborted()
+      return await loaded.measure({
+        pool,
+        load,
+        onPhase: (name) => onPhase({ name, durationMs: null }),
+        signal: signal ?? new AbortController().signal,
+      })
+    } catch (error) {
+      if (signal?.aborted === true) return []
+      throw error
+    }
+  }
+
+  async #run(phase: PoolPhase): Promise<{ readonly figures: PhaseFigures; readonly boot: BootPhase } | null> {
+    if (this.#options.signal?.aborted === true) return null
+    // Only these phases can give the throughput of the run, and with it the bottleneck.
+    const counters =
+      this.#countersBefore === null || phase.load.kind === 'closed' ? await this.#ensemble.counters() : null
+    this.#countersBefore ??= counters
+    this.#options.onPhase(phase)
+    this.#options.onMeasuring?.()
+    await Promise.all([this.#costs.begin(), this.#options.hostUse?.begin()])
+    const endUse = await this.#use.begin(counters)
+    const recorded = (await this.pool?.run(phase)) ?? []
+    const [use] = await Promise.all([
+      endUse(recorded.reduce((sum, { costs }) => sum + costs.cpuSeconds, 0)),
+      this.#costs.end(),
+      this.#options.hostUse?.end(),
+    ])
+    if (recorded.length === 0) return null
+    const { figures, boot } = PhaseFigures.ofBoot(recorded)
+    this.operations += operationsWith(boot)
+    this.kept.push({ phase: boot, recorded })
+    return { figures, boot: { ...boot, use } }
+  }
+}
+
+/** Includes the warm-up that was cut, because CPU time includes it too. */
+function operationsWith({ series }: BootPhase): number {
+  return series.points.reduce((sum, { operations }) => sum + operations, 0)
+}
