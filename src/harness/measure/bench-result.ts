@@ -210,7 +210,7 @@ export interface Metric {
   readonly figure: MetricFigure | CostFigure
 }
 
-export type MetricUnit = 'us' | 'ms' | 'ops/s' | 'count' | 'bytes'
+export type MetricUnit = 'us' | 'ms' | 'ops/s' | 'count' | 'bytes' | 'percent'
 
 /** A condition for the results: `set.p99<20ms`. */
 export interface Threshold extends Metric {

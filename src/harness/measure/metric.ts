@@ -135,7 +135,7 @@ export function metricUnit(metric: Metric): MetricUnit {
 /** Metrics of one kind have similar noise. @param name as in `allMetrics` */
 export function metricKind(name: string): MetricKind {
   if (findCost(name)?.isSize === true) return 'size'
-  if (name === 'outage.hang') return 'timeout'
+  if (['outage.hang', 'wait.hang', 'meanWait.hang'].includes(name)) return 'timeout'
   return name.endsWith('.opsPerSecond') ? 'throughput' : 'time'
 }
 
@@ -154,6 +154,8 @@ export function metricText(value: number, unit: MetricUnit): string {
       return value < 1_000 ? latencyText(1_000 * value) : `${rounded(value / 1_000)} s`
     case 'bytes':
       return sizeText(value)
+    case 'percent':
+      return `${value > 0 && value < 1 ? rounded(value) : Math.round(value)} %`
     case 'count':
       return Number.isInteger(value) ? grouped(value) : rounded(value)
   }

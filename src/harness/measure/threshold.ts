@@ -1,5 +1,5 @@
 /** Conditions for results: `set.p99<20ms`, `errors==0`, `throughput>5000`, `heap.live<1GiB`. */
-import { bytesOf, microsecondsOf, numberOf, perSecondOf } from '../../base/kernel/quantity.ts'
+import { bytesOf, microsecondsOf, numberOf, percentOf, perSecondOf } from '../../base/kernel/quantity.ts'
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import type { Threshold, Verdict } from './bench-result.ts'
 import { shellWord } from '../../base/text/command-line.ts'
@@ -20,6 +20,7 @@ const LIMITS: Record<MetricUnit, { readonly read: (text: string) => number; read
   // Nobody means bytes with `heap.live<512`.
   bytes: { read: (text) => (/\d\s*$/.test(text) ? NaN : (bytesOf(text, 'zktune') ?? NaN)), offers: ['MiB', 'GiB'] },
   count: { read: numberOf, offers: [''] },
+  percent: { read: (text) => (numberOf(text) === 0 ? 0 : percentOf(text)), offers: ['%'] },
   'ops/s': { read: perSecondOf, offers: [''] },
 }
 

@@ -57,6 +57,7 @@ function effectChart({ tuning }: MeasuredRecommendation, kept: readonly ChangeVe
 }
 
 const AXIS_UNITS: Record<MetricUnit, { readonly label: string; readonly divisor: number }> = {
+  percent: { label: '%', divisor: 1 },
   us: { label: ' (ms)', divisor: 1_000 },
   ms: { label: ' (ms)', divisor: 1 },
   bytes: { label: ' (MiB)', divisor: 2 ** 20 },

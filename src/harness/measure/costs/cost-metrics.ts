@@ -9,12 +9,19 @@ export type CostName =
   | 'snapshot.duration'
   | 'snapshot.latency'
   | 'snapshot.perDay'
+  | 'wait.crash'
+  | 'wait.hang'
+  | 'meanWait.crash'
+  | 'meanWait.hang'
+  | 'expired.crash'
+  | 'expired.hang'
   | 'outage.crash'
   | 'outage.hang'
   | 'restart.withData'
   | 'restart.withoutData'
 
-export type CostSubject = 'heap' | 'memory' | 'disk' | 'snapshot' | 'outage' | 'restart'
+export type CostSubject =
+  'heap' | 'memory' | 'disk' | 'snapshot' | 'wait' | 'meanWait' | 'expired' | 'outage' | 'restart'
 
 export type CostFigure =
   | 'live'
@@ -30,7 +37,7 @@ export type CostFigure =
   | 'withData'
   | 'withoutData'
 
-type CostUnit = 'bytes' | 'ms' | 'us' | 'count'
+type CostUnit = 'bytes' | 'ms' | 'us' | 'count' | 'percent'
 
 export interface Cost {
   readonly name: CostName
@@ -79,6 +86,24 @@ export const COSTS: readonly Cost[] = [
     isSize: true,
     needsRate: true,
   },
+  { name: 'wait.crash', unit: 'ms', words: 'longest client wait in a crash', otherNames: [], needsThreeVoters: true },
+  { name: 'wait.hang', unit: 'ms', words: 'longest client wait in a hang', otherNames: [], needsThreeVoters: true },
+  { name: 'meanWait.crash', unit: 'ms', words: 'mean client wait in a crash', otherNames: [], needsThreeVoters: true },
+  { name: 'meanWait.hang', unit: 'ms', words: 'mean client wait in a hang', otherNames: [], needsThreeVoters: true },
+  {
+    name: 'expired.crash',
+    unit: 'percent',
+    words: 'expired sessions in a crash',
+    otherNames: [],
+    needsThreeVoters: true,
+  },
+  {
+    name: 'expired.hang',
+    unit: 'percent',
+    words: 'expired sessions in a hang',
+    otherNames: [],
+    needsThreeVoters: true,
+  },
   {
     name: 'outage.crash',
     unit: 'ms',
@@ -98,6 +123,38 @@ export const COSTS: readonly Cost[] = [
   },
 ]
 
+/** The clients whose waits and sessions were measured. */
+export interface MeasuredClients {
+  readonly sessions: number
+  readonly sessionsWithEphemerals: number
+  /** The median, as the servers granted it. */
+  readonly sessionTimeoutMs: number
+  readonly shortestSessionTimeoutMs: number
+  readonly longestSessionTimeoutMs: number
+  /** No input has the timeouts of production. */
+  readonly isTimeoutAssumed: boolean
+}
+
+/** Further clients in the same fault. They count in no metric. */
+export interface ShorterTimeout {
+  readonly sessionTimeoutMs: number
+  readonly waitMs: number
+  readonly meanWaitMs: number
+  readonly expiredPercent: number
+}
+
+/** A time that grows with the log since the last snapshot: `withoutLogMs + transactions * msPerTransaction`. */
+export interface LogParts {
+  readonly withoutLogMs: number
+  readonly msPerTransaction: number
+  /** The mean length of the log under `snapCount` and `snapSizeLimitInKb`. */
+  readonly transactions: number
+  /** The length of the log in the trial. */
+  readonly measuredTransactions: number
+  /** Mean size in the log. */
+  readonly transactionBytes: number
+}
+
 /** One cost of one run. */
 export interface CostResult {
   readonly metric: CostName
@@ -110,6 +167,12 @@ export interface CostResult {
   readonly problem: string | null
   /** Present if the servers held only a part of the state. `lower-bound`: as measured with that part. */
   readonly scaled?: 'extrapolated' | 'lower-bound'
+  /** For `wait`, `meanWait` and `expired`. */
+  readonly clients?: MeasuredClients
+  /** For `wait.hang`, if the servers grant a shorter timeout than the clients have. */
+  readonly shorterTimeout?: ShorterTimeout
+  /** For `restart.withData`, if the workload writes. */
+  readonly log?: LogParts
 }
 
 export function findCost(name: string): Cost | null {
