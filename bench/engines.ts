@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url'
 import { apacheEngine } from '../src/harness/ensemble/apache/apache-engine.ts'
 import { findZooKeeper } from '../src/harness/ensemble/apache/find-zookeeper.ts'
 import { builtinEngine, type LocalEngine } from '../src/harness/ensemble/local-engine.ts'
-import { startLocalEnsemble } from '../src/harness/ensemble/start-ensemble.ts'
+import { startLocalEnsemble } from '../src/harness/ensemble/start-local-ensemble.ts'
 import type { ServerEvent } from '../src/harness/ensemble/server-event.ts'
 import { parseSizeBytes } from '../src/base/kernel/quantity.ts'
 

@@ -2,7 +2,8 @@ import type { Plan } from '../../config/profile/plan.ts'
 import { apacheEngine } from './apache/apache-engine.ts'
 import type { Ensemble } from './ensemble.ts'
 import { RemoteEnsemble } from './remote/remote-ensemble.ts'
-import { startPlannedEnsemble, type RunOptions } from './start-ensemble.ts'
+import { startPlannedEnsemble } from './start-ensemble.ts'
+import type { RunOptions } from './ensemble-options.ts'
 
 /**
  * Checks that the software for the plan's engine is installed and runs. Useful before other work that precedes the

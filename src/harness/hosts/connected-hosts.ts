@@ -1,7 +1,7 @@
 import { atHost } from '../../base/kernel/errors.ts'
 import type { HostFacts, Reached } from './agent/agent-message.ts'
 import { FREE_PORTS } from '../ensemble/ports.ts'
-import type { LostHost, RunOptions } from '../ensemble/start-ensemble.ts'
+import type { LostHost, RunOptions } from '../ensemble/ensemble-options.ts'
 import { gather, throwProblems, type Problem } from '../../base/kernel/problems.ts'
 import { machineMs } from '../load/machine-clock.ts'
 import type { Environment, HostResult } from '../measure/bench-result.ts'

@@ -1,6 +1,6 @@
 import type { Ensemble } from '../ensemble/ensemble.ts'
 import { lastLines } from '../ensemble/local-process.ts'
-import type { LostHost } from '../ensemble/start-ensemble.ts'
+import type { LostHost } from '../ensemble/ensemble-options.ts'
 import { atHost, ZktuneError } from '../../base/kernel/errors.ts'
 import type { Plan } from '../../config/profile/plan.ts'
 

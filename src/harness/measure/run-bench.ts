@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto'
 import type { Ensemble, RunningServer } from '../ensemble/ensemble.ts'
 import { openEnsemble, requireEngine } from '../ensemble/open-ensemble.ts'
-import type { RunOptions } from '../ensemble/start-ensemble.ts'
+import type { RunOptions } from '../ensemble/ensemble-options.ts'
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import { ensembleSizeText } from '../../config/profile/ensemble-size.ts'
 import type { Plan } from '../../config/profile/plan.ts'

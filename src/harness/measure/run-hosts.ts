@@ -1,6 +1,6 @@
 /** The machines of a run with `--hosts`, as a measurement uses them. */
 import type { Ensemble } from '../ensemble/ensemble.ts'
-import type { LostHost, RunOptions } from '../ensemble/start-ensemble.ts'
+import type { LostHost, RunOptions } from '../ensemble/ensemble-options.ts'
 import type { Plan } from '../../config/profile/plan.ts'
 import type { Environment, HostResult, HostUse } from './bench-result.ts'
 import type { ProbedWrites } from './disk-probe.ts'

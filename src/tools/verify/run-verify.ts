@@ -1,6 +1,7 @@
 import type { Ensemble } from '../../harness/ensemble/ensemble.ts'
 import { requireEngine } from '../../harness/ensemble/open-ensemble.ts'
-import { startPlannedEnsemble, type RunOptions } from '../../harness/ensemble/start-ensemble.ts'
+import { startPlannedEnsemble } from '../../harness/ensemble/start-ensemble.ts'
+import type { RunOptions } from '../../harness/ensemble/ensemble-options.ts'
 import { checkMachineFor } from '../../harness/fault/check-machine.ts'
 import { startOptionsFor, type PlannedFault } from '../../harness/fault/fault-plan.ts'
 import { injectFaults, type FaultProgress, type InjectedFault } from '../../harness/fault/inject-faults.ts'

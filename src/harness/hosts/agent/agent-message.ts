@@ -16,7 +16,7 @@ import type {
 import type { Found } from '../../ensemble/leftovers.ts'
 import type { ServerPorts } from '../../ensemble/server-config.ts'
 import type { ServerEvent } from '../../ensemble/server-event.ts'
-import type { EnsemblePart } from '../../ensemble/start-ensemble.ts'
+import type { EnsemblePart } from '../../ensemble/ensemble-options.ts'
 import type { ErrorCode, ErrorFacts } from '../../../base/kernel/errors.ts'
 import type { ConnectTo, TlsSession } from '../../../base/kernel/ports.ts'
 import type { FromGenerator, ToGenerator } from '../../load/generator-message.ts'

@@ -5,7 +5,7 @@ import { findLeftovers, removeLeftover, type Found } from '../../ensemble/leftov
 import type { ProbeKind, RunningServer, ServerFootprint, ServerReturn, ServerUse } from '../../ensemble/ensemble.ts'
 import type { ServerPorts } from '../../ensemble/server-config.ts'
 import type { ServerEvent } from '../../ensemble/server-event.ts'
-import type { EnsemblePart } from '../../ensemble/start-ensemble.ts'
+import type { EnsemblePart } from '../../ensemble/ensemble-options.ts'
 import { checkMachineFor } from '../../fault/check-machine.ts'
 import { parseFault } from '../../fault/fault-plan.ts'
 import {

@@ -1,6 +1,6 @@
 /** Starts an ensemble of fake servers, prints its location, and runs until it is killed. */
 import { builtinEngine } from '../../../../src/harness/ensemble/local-engine.ts'
-import { startLocalEnsemble } from '../../../../src/harness/ensemble/start-ensemble.ts'
+import { startLocalEnsemble } from '../../../../src/harness/ensemble/start-local-ensemble.ts'
 
 const [behaviour = 'good', ending = 'stays'] = process.argv.slice(2)
 const settings = [{ key: 'zktune.fake', value: behaviour }]

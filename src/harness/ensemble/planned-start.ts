@@ -1,0 +1,72 @@
+/** The options, the engine and the time limit for the servers of a plan. */
+import { ZktuneError } from '../../base/kernel/errors.ts'
+import { defaultNumber } from '../../config/catalogue/catalogue.ts'
+import { hasUserData } from '../../config/profile/plan-traits.ts'
+import type { Plan } from '../../config/profile/plan.ts'
+import { revealedSettings } from '../../config/profile/planned-setting.ts'
+import { stateHeapBytes } from '../../config/profile/state-fit.ts'
+import { stateStartMs } from '../../config/profile/state-time.ts'
+import { withoutPaths } from '../state/hidden-paths.ts'
+import { closedSettings } from './closed-copy.ts'
+import { READY_TIMEOUT_MS, APACHE_READY_TIMEOUT_MS, type EnsembleOptions } from './ensemble-options.ts'
+import { builtinEngine, type LocalEngine } from './local-engine.ts'
+import type { StartingTree } from './prepared-tree.ts'
+import type { ConfigLine } from './server-config.ts'
+
+/** A slow or busy machine needs several times the usual time to load a state. */
+const STATE_TIME_MARGIN = 10
+
+export function settingsOf(plan: Plan, { tree, laterPlans = [] }: EnsembleOptions): readonly ConfigLine[] {
+  const settings = revealedSettings(plan.settings)
+  if ((tree?.login ?? null) === null) return settings
+  // A rehearsal checks that the AdminServer still answers.
+  return closedSettings(settings, plan.workload.shape.via === 'admin' || laterPlans.length > 0)
+}
+
+export function readyTimeoutOf(plan: Plan): number {
+  const usualMs = plan.apache === null ? READY_TIMEOUT_MS : APACHE_READY_TIMEOUT_MS
+  return Math.round(usualMs + STATE_TIME_MARGIN * stateStartMs(plan))
+}
+
+/** Says why servers could not load their tree, without the paths of the user's znodes. */
+export function withTreeCause(error: ZktuneError, plan: Plan, { largestFieldBytes }: StartingTree): ZktuneError {
+  const { code, where } = error
+  if (code !== 'ServerFailed' && code !== 'Timeout') return error
+  const what = hasUserData(plan) ? withoutPaths(error.what) : error.what
+  const setting = plan.settings.findLast(({ key }) => key === 'jute.maxbuffer')
+  const limitBytes = setting === undefined ? defaultNumber('jute.maxbuffer') : Number(setting.value)
+  if (plan.apache !== null && largestFieldBytes > limitBytes) {
+    const mend = `The tree has a znode of ${largestFieldBytes} bytes. Set jute.maxbuffer above this size, as on the servers that wrote it.`
+    return new ZktuneError(code, { where, what, mend })
+  }
+  const isOutOfHeap = error.what.includes('OutOfMemoryError')
+  const mend = isOutOfHeap ? 'The state of the servers needs a larger heap: --heap, or -Xmx in your files.' : error.mend
+  return new ZktuneError(code, { where, what, mend })
+}
+
+export function optionsOf(plan: Plan): EnsembleOptions {
+  const { observers, links, seed, dataParent, logParent, splitsLog, clients } = plan
+  return {
+    links,
+    disk: plan.hardware?.disk ?? null,
+    seed,
+    engine: plan.apache === null ? 'builtin' : 'apache',
+    zookeeperHome: plan.apache?.zookeeperHome ?? null,
+    heapBytes: plan.apache?.heapBytes ?? stateHeapBytes(plan),
+    jvm: plan.apache?.jvm,
+    observers,
+    tls: clients.tls,
+    sasl: clients.auth === 'sasl',
+    hasGateway: plan.workload.shape.via === 'gateway',
+    dataParent,
+    logParent,
+    splitsLog,
+  }
+}
+
+export async function engineFor(options: EnsembleOptions): Promise<LocalEngine> {
+  const { engine = 'builtin', zookeeperHome = null, heapBytes = null, jvm, jvms } = options
+  if (engine === 'builtin') return builtinEngine(undefined, heapBytes)
+  const { apacheEngine } = await import('./apache/apache-engine.ts')
+  return await apacheEngine({ zookeeperHome, heapBytes, jvm, jvms, environment: process.env })
+}
