@@ -90,6 +90,7 @@ export const FACT_KINDS: Readonly<Record<FactName, FactKind>> = {
   memoryBytes: kind('machine', 'memory', 'bytes', LIMIT),
   heapBytes: kind('machine', 'maximum heap', 'bytes', LIMIT),
   liveHeapBytes: kind('machine', 'live heap', 'bytes', GROWING_COST),
+  cacheBytes: kind('machine', 'response cache', 'bytes'),
   openFiles: kind('machine', 'open files', 'count', GROWS),
   openFilesLimit: kind('machine', 'limit of open files', 'count', LIMIT),
   java: kind('machine', 'Java', 'text'),

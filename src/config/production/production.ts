@@ -18,8 +18,10 @@ export interface Fact<Value = number> {
 export interface Period {
   /** `moment`: one reading, which shows no peak; `interval`: between two readings or lines; `uptime`: since the start. */
   readonly kind: 'moment' | 'interval' | 'uptime'
-  /** Null for a moment, and for an unknown uptime. */
+  /** Null for a moment, and for an unknown length. */
   readonly seconds: number | null
+  /** For an unknown length: a time that the period certainly covers, such as that since the last election. */
+  readonly leastSeconds?: number
   /** The end in ISO 8601; null: unknown. */
   readonly end: string | null
 }
@@ -132,12 +134,14 @@ export interface Figures extends RequestShape {
   readonly heapBytes: number
   /** The heap in use after a collection. */
   readonly liveHeapBytes: number
+  /** The replies that a server keeps for further reads of the same znodes. */
+  readonly cacheBytes: number
   readonly openFiles: number
   readonly openFilesLimit: number
 }
 
 interface Names {
-  /** Such as `3.9.3`. */
+  /** Such as `3.9.3`, or `ClickHouse-Keeper`. */
   readonly release: string
   /** Such as `17.0.9`. */
   readonly java: string
@@ -173,6 +177,9 @@ export interface Production extends Facts {
   /** The other flags that have made the record, as given. */
   readonly flags?: Readonly<Record<string, string | true>>
 }
+
+/** A session id has one byte for its server. */
+export const SERVERS_MAX = 255
 
 export const UNKNOWN_PRODUCTION: Production = { inputs: [], growth: 1 }
 

@@ -62,7 +62,7 @@ function verdictOf(name: FactName, one: Fact<number | string>, other: Fact<numbe
 
 /** A lower maximum says something only if it was watched for about as long. */
 function coversOther(lower: Fact<number | string>, higher: Fact<number | string>): boolean {
-  const own = lower.period?.seconds ?? null
+  const own = lower.period?.seconds ?? lower.period?.leastSeconds ?? null
   const others = higher.period?.seconds ?? null
   return own !== null && others !== null && own * PERIOD_FACTOR_MAX >= others
 }

@@ -3,7 +3,7 @@ import { didYouMean } from '../../base/kernel/did-you-mean.ts'
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import { isRecord, jsonRecordIn } from '../../base/kernel/shape.ts'
 import { FACT_KINDS, FACT_NAMES } from './fact-kinds.ts'
-import { stated, type Fact, type FactName, type Facts, type Period } from './production.ts'
+import { SERVERS_MAX, stated, type Fact, type FactName, type Facts, type Period } from './production.ts'
 
 const MARK = 'zktuneProduction'
 const FORMAT = 1
@@ -11,6 +11,7 @@ const UNKNOWN = 'unknown'
 const BASES: readonly unknown[] = ['measured', 'estimated', 'stated']
 const PERIODS: readonly unknown[] = ['moment', 'interval', 'uptime']
 const VALUE_MAX = 2 ** 64
+const DEMAND_MAX = 1e15
 const HEAD_LENGTH = 4_096
 
 export function recordText(facts: Facts): string {
@@ -47,6 +48,14 @@ export function readRecord(file: string, text: string): Facts {
       return damaged(
         `"${name}" must be ${FACT_KINDS[name].unit === 'text' ? 'a short text' : 'a number from 0 on, without a unit'}, or "${UNKNOWN}"`,
       )
+    const range = rangeOf(name)
+    if (
+      typeof value === 'number' &&
+      (value < range.min || value > range.max || (range.isWhole && !Number.isInteger(value)))
+    )
+      return damaged(
+        `"${name}" must be a ${range.isWhole ? 'whole ' : ''}number from ${range.min} to ${range.max}, got ${value}`,
+      )
     if (!BASES.includes(basis) || typeof source !== 'string' || !(period === null || isPeriod(period)))
       return damaged(`"${name}" has no valid basis, source or period`)
     read[name] = { value, basis: basis as Fact['basis'], source, period }
@@ -59,11 +68,23 @@ function fits(name: FactName, value: unknown): value is number | string {
   return typeof value === 'number' && value >= 0 && value <= VALUE_MAX
 }
 
+function rangeOf(name: FactName): { readonly min: number; readonly max: number; readonly isWhole?: boolean } {
+  if (name === 'voters' || name === 'observers')
+    return { min: name === 'voters' ? 1 : 0, max: SERVERS_MAX, isWhole: true }
+  if (/sessionTimeoutMs$/i.test(name)) return { min: 1, max: 2 ** 31 - 1 }
+  if (name === 'heapBytes' || name === 'memoryBytes') return { min: 2 ** 20, max: VALUE_MAX }
+  if (name === 'cores') return { min: 0.01, max: 100_000 }
+  const { unit, grows } = FACT_KINDS[name]
+  if (unit === 'share') return { min: 0, max: 1 }
+  return { min: 0, max: grows ? DEMAND_MAX : VALUE_MAX }
+}
+
 const ISO_TIME = /^\d{4}-(0[1-9]|1[0-2])-(0[1-9]|[12]\d|3[01])[T ]([01]\d|2[0-3]):[0-5]\d/
 
 function isPeriod(period: unknown): period is Period {
   if (!isRecord(period)) return false
-  const { kind, seconds, end } = period
+  const { kind, seconds, leastSeconds = 0, end } = period
+  if (typeof leastSeconds !== 'number' || leastSeconds < 0) return false
   const isTime = end === null || (typeof end === 'string' && ISO_TIME.test(end))
   return PERIODS.includes(kind) && (seconds === null || (typeof seconds === 'number' && seconds >= 0)) && isTime
 }

@@ -63,6 +63,7 @@ export function withStatedValues(recorded: Production, values: StatedValues): Pr
       sessions: clients,
       localSessions: clients && recorded.localSessions && { ...clients, value: 0 },
       writesPerSecond: fact(writesPerSecond, '--average-writes'),
+      meanWritesPerSecond: recorded.meanWritesPerSecond && fact(writesPerSecond, '--average-writes'),
     }),
   }
   if (growth === null) return today
@@ -86,6 +87,7 @@ function withTree(recorded: Production, tree: NonNullable<StatedValues['tree']>)
     'mostChildren',
     'longestChildListBytes',
     'liveHeapBytes',
+    'cacheBytes',
   ]
   const kept = Object.entries(recorded).filter(([name]) => !ofTree.includes(name))
   const pathBytes = znodes * ((recorded.pathBytes && meanPathBytes(recorded)) ?? ASSUMED_PATH_BYTES)

@@ -1,5 +1,6 @@
 /** The needs of one server while others are down and it has its share of their clients. Null: the record lacks the facts. */
 import { defaultNumber } from '../catalogue/catalogue.ts'
+import { parseRelease } from '../catalogue/release.ts'
 import { clientCount, meanPathBytes } from '../production/derived-figures.ts'
 import type { Facts } from '../production/production.ts'
 import { diskUse } from './disk-use.ts'
@@ -15,6 +16,10 @@ const TRANSACTION_HEAD_BYTES = 90
 /** Jars, logs, listening ports and the links between servers. */
 const OWN_FILES = 150
 const HOUR_MS = 3_600_000
+const DAY_MS = 24 * HOUR_MS
+const MULTI_CHANGES_MIN = 1.5
+/** A transaction shares its value with the znode until the next write. Counters do not tell how many still do. */
+const CURRENT_VALUE_SHARE = 0.5
 
 type Tree = Pick<ServerState, 'znodes' | 'dataBytes'>
 
@@ -74,10 +79,25 @@ function stateOf(facts: Facts, provision: Provision, servers: number): Required<
     watches,
     watchedPaths: Math.min(watches, facts.watchedPaths?.value ?? tree?.znodes ?? Infinity),
     connections: (clientCount(facts) ?? 0) / servers,
-    recentWriteBytes: settingIn(provision, 'commitLogCount') * transactionBytesIn(facts),
+    recentWriteBytes: recentWriteBytes(facts, settingIn(provision, 'commitLogCount')),
+    cacheBytes: facts.cacheBytes?.value ?? 0,
     hasLargePointers: provision.usesZgc || (provision.values['jvm.heapMiB'] ?? 0) * MIB >= LARGE_POINTERS_FROM_BYTES,
     hasWatchBitmaps: provision.hasWatchBitmaps,
   }
+}
+
+/**
+ * The leader keeps each recent write as the client's request and as a transaction. A third copy is the packet for the followers
+ * before 3.9.2 (ZOOKEEPER-4794), and the parsed operations of a multi from then on. Source: ZKDatabase.addCommittedProposal.
+ */
+function recentWriteBytes(facts: Facts, count: number): number {
+  const { minor = 0, patch = 0 } = parseRelease(facts.release?.value ?? '') ?? {}
+  const keepsPacket = minor < 9 || (minor === 9 && patch < 2)
+  const copies = keepsPacket || (facts.changesPerWrite?.value ?? 1) >= MULTI_CHANGES_MIN ? 3 : 2
+  const writeBytes = transactionBytesIn(facts)
+  const { znodes = 0, dataBytes = 0 } = treeIn(facts) ?? {}
+  const inTreeBytes = Math.min(count, znodes) * Math.min(writeBytes, dataBytes / Math.max(1, znodes))
+  return Math.round(copies * count * writeBytes - CURRENT_VALUE_SHARE * inTreeBytes)
 }
 
 /** The live heap as a sum over the counters that a server exports. Each byte of paths and values adds one more. */
@@ -124,6 +144,16 @@ export function fullSyncMsIn(facts: Facts): number | null {
   return tree === null ? null : fullSyncMs(snapshotBytesOf(tree))
 }
 
+/** The fact that tells the writes of a day. */
+export function dailyRateName({ meanWritesPerSecond }: Facts): 'writesPerSecond' | 'meanWritesPerSecond' {
+  return meanWritesPerSecond === undefined ? 'writesPerSecond' : 'meanWritesPerSecond'
+}
+
+/** Per second. */
+export function dailyWriteRate(facts: Facts): number | null {
+  return facts[dailyRateName(facts)]?.value ?? null
+}
+
 interface DiskDemand {
   /** One snapshot. */
   readonly snapshotBytes: number
@@ -139,7 +169,7 @@ export function diskDemand(facts: Facts, provision: Provision): DiskDemand {
   const snapshotBytes = facts.snapshotBytes?.value ?? (tree === null ? 0 : snapshotBytesOf(tree))
   const sizeLimitKib = settingIn(provision, 'snapSizeLimitInKb')
   const written = {
-    transactionsPerSecond: facts.writesPerSecond?.value ?? 0,
+    transactionsPerSecond: dailyWriteRate(facts) ?? 0,
     transactionBytes: transactionBytesIn(facts),
   }
   const settings = {
@@ -151,10 +181,14 @@ export function diskDemand(facts: Facts, provision: Provision): DiskDemand {
     ),
     purgeIntervalMs: Math.max(0, settingIn(provision, 'autopurge.purgeInterval')) * HOUR_MS,
   }
-  const all = diskUse({ ...written, snapshotBytes }, settings)
-  const logsBytes = diskUse({ ...written, snapshotBytes: 0 }, settings).spaceBytes ?? 0
+  // The hours between two purges can be the busiest ones, but they have at most the writes of a day.
+  const mean = written.transactionsPerSecond
+  const most = Math.min(facts.writesPerSecond?.value ?? 0, (mean * DAY_MS) / (settings.purgeIntervalMs || DAY_MS))
+  const busiest = { ...written, transactionsPerSecond: Math.max(mean, most) }
+  const all = diskUse({ ...busiest, snapshotBytes }, settings)
+  const logsBytes = diskUse({ ...busiest, snapshotBytes: 0 }, settings).spaceBytes ?? 0
   const kept = all.spaceBytes === null ? null : { snapshotsBytes: all.spaceBytes - logsBytes, logsBytes }
-  return { snapshotBytes, dailyBytes: all.writtenBytesPerDay, kept }
+  return { snapshotBytes, dailyBytes: diskUse({ ...written, snapshotBytes }, settings).writtenBytesPerDay, kept }
 }
 
 /** An unknown setting counts with its default. */

@@ -18,6 +18,8 @@ export interface ServerState {
   readonly connections?: number
   /** The newest transactions, which a server keeps for followers that catch up. Missing: `commitLogCount` average znodes. */
   readonly recentWriteBytes?: number
+  /** The replies in the response caches. */
+  readonly cacheBytes?: number
   /** With ZGC, and with a heap from 32 GiB on. */
   readonly hasLargePointers?: boolean
   /** With WatchManagerOptimized. */
@@ -45,11 +47,16 @@ export const LARGE_POINTERS_FROM_BYTES = 32 * 2 ** 30
 const HEAP_PER_SNAPSHOT_BYTE = 1.5
 
 export function liveHeapBytes(state: ServerState): number {
-  const { znodes, dataBytes, ephemerals = 0, connections = 0 } = state
+  const { znodes, dataBytes, ephemerals = 0, connections = 0, cacheBytes = 0 } = state
   const { recentWriteBytes = (defaultNumber('commitLogCount') * dataBytes) / Math.max(1, znodes) } = state
   const treeBytes = znodes * (ZNODE_BYTES + longPathBytes(state)) + ephemerals * EPHEMERAL_BYTES
   const objectBytes = IDLE_BYTES + treeBytes + watchBytes(state) + connections * CONNECTION_BYTES
-  return objectBytes * (state.hasLargePointers === true ? LARGE_POINTER_FACTOR : 1) + dataBytes + recentWriteBytes
+  return (
+    objectBytes * (state.hasLargePointers === true ? LARGE_POINTER_FACTOR : 1) +
+    dataBytes +
+    recentWriteBytes +
+    cacheBytes
+  )
 }
 
 function watchBytes(state: ServerState): number {

@@ -80,6 +80,7 @@ function factText(name: FactName, { value }: Fact<number | string>): string {
 function periodText(period: Period | null): string {
   if (period === null) return ''
   if (period.kind === 'moment') return 'one reading'
+  if (period.leastSeconds !== undefined) return `at least ${durationText(Math.floor(period.leastSeconds) * 1_000, 2)}`
   const length = period.seconds === null ? null : durationText(Math.max(1, Math.round(period.seconds)) * 1_000, 2)
   if (period.kind === 'interval') return length ?? 'unknown'
   return length === null ? 'since the start' : `${length} since the start`

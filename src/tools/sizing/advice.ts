@@ -4,6 +4,7 @@ import type { ValueChange } from '../../config/deployment/fix.ts'
 import type { Offer } from '../../config/deployment/offer.ts'
 import type { Fact, FigureName, Production } from '../../config/production/production.ts'
 import type { Provision, SizedKey } from '../../config/sizing/provision.ts'
+import type { SizeEvidence } from './size-evidence.ts'
 
 export interface CalculatedSize {
   readonly key: SizedKey
@@ -24,6 +25,7 @@ export interface CalculatedSize {
   readonly why: string
   /** The periods of its facts, such as `one reading`. */
   readonly restsOn: readonly string[]
+  readonly evidence: SizeEvidence
 }
 
 export interface SizeChange extends ValueChange {
@@ -33,13 +35,14 @@ export interface SizeChange extends ValueChange {
 
 export interface SizeOffer extends Offer {
   readonly changes: readonly SizeChange[]
+  readonly evidence: SizeEvidence
 }
 
 export interface Advice {
-  readonly size: CalculatedSize
+  readonly size: Omit<CalculatedSize, 'evidence'>
   /** For the files. */
   readonly change?: SizeChange
-  readonly offer?: SizeOffer
+  readonly offer?: Omit<SizeOffer, 'evidence'>
 }
 
 export interface AdviceInput {
@@ -64,7 +67,12 @@ export function todayOf({ values, hasFiles }: Provision, key: SizedKey): number 
 }
 
 /** Only production can show that a lower value is enough, so each key is a loss that the user accepts. */
-export function offerOf(name: string, changes: readonly SizeChange[], gain: string, question: string): SizeOffer {
+export function offerOf(
+  name: string,
+  changes: readonly SizeChange[],
+  gain: string,
+  question: string,
+): Omit<SizeOffer, 'evidence'> {
   return {
     name,
     changes,
@@ -86,6 +94,6 @@ export function periodsOf(production: Production, names: readonly FigureName[]):
 function periodText({ period }: Fact): string {
   if (period === null) return 'stated values'
   if (period.kind === 'moment') return 'one reading'
-  if (period.seconds === null) return 'the time since the start'
+  if (period.seconds === null) return period.kind === 'uptime' ? 'the time since the start' : 'an unknown period'
   return `${period.kind === 'uptime' ? 'an uptime' : 'a period'} of ${durationText(1_000 * period.seconds, 2)}`
 }

@@ -1,7 +1,7 @@
 /** The purge of old files, and the volumes. */
 import { counted, rounded, sizeText } from '../../base/text/numbers.ts'
 import { stated } from '../../config/production/production.ts'
-import { diskDemand, transactionBytesIn, treeIn } from '../../config/sizing/demand.ts'
+import { dailyRateName, dailyWriteRate, diskDemand, transactionBytesIn, treeIn } from '../../config/sizing/demand.ts'
 import { DISK_SHARE_FULL, GIB, purgeHoursFor, volumeFor } from '../../config/sizing/disk.ts'
 import { isFarTooLarge } from '../../config/sizing/memory.ts'
 import { LOG_VOLUME_KEY, VOLUME_KEY, withValues, type SizedKey } from '../../config/sizing/provision.ts'
@@ -24,7 +24,7 @@ const OFFERED_LEAST_GIB = 5
 export function purgeAdvice(input: AdviceInput): Advice {
   const { production, provision } = input
   const hours = provision.values[PURGE]
-  const rate = production.writesPerSecond?.value ?? null
+  const rate = dailyWriteRate(production)
   const { dailyBytes } = diskDemand(production, provision)
   const calculated = calculatedPurgeHours(input)
   const growth =
@@ -33,7 +33,13 @@ export function purgeAdvice(input: AdviceInput): Advice {
       : `At ${rounded(rate)} writes per second, snapshots and logs grow by ${sizeText(dailyBytes)} a day.`
   const why = `${growth} A purge deletes all but the newest snapshots and their logs.`
   const today = todayOf(input.today, PURGE)
-  const size = { key: PURGE, today, calculated, why, restsOn: periodsOf(production, ['writesPerSecond']) } as const
+  const size = {
+    key: PURGE,
+    today,
+    calculated,
+    why,
+    restsOn: periodsOf(production, [dailyRateName(production)]),
+  } as const
   if (hours === null) return { size: { ...size, verdict: 'unknown' } }
   const change = changeTo(input, PURGE, calculated)
   const isOftenEnough = hours > 0 && hours <= calculated
@@ -74,7 +80,7 @@ function adviceOn(key: typeof VOLUME_KEY | typeof LOG_VOLUME_KEY, name: string, 
     ...(hasTree ? [] : [unknownTreeText(key, today, { ...input, provision })]),
     ...(isPurged ? [] : [`This needs ${PURGE}=${provision.values[PURGE]}.`]),
   ].join(' ')
-  const restsOn = periodsOf(production, [...TREE_FACTS, 'writesPerSecond', 'transactionBytes'])
+  const restsOn = periodsOf(production, [...TREE_FACTS, dailyRateName(production), 'transactionBytes'])
   const size = { key, today, calculated, isLowerBound: !isComplete, why, restsOn }
   if (today === null) return { size: { ...size, verdict: 'unknown' } }
   const change = changeTo(input, key, calculated)
@@ -84,7 +90,7 @@ function adviceOn(key: typeof VOLUME_KEY | typeof LOG_VOLUME_KEY, name: string, 
   const offered = Math.max(calculated, OFFERED_LEAST_GIB)
   if (!isFarTooLarge(today, offered)) return { size: { ...size, verdict: 'enough' } }
   const gain = `Each server needs ${sizeText((today - offered) * GIB)} less storage.`
-  const question = `Is ${rounded(production.writesPerSecond.value)} writes per second the average of your busiest day, and is a smaller volume of your storage class as fast?`
+  const question = `Is ${rounded(dailyWriteRate(production) ?? 0)} writes per second the average of your busiest day, and is a smaller volume of your storage class as fast?`
   const offer = offerOf(`smaller-${name}`, [changeTo(input, key, offered)], gain, question)
   return { size: { ...size, verdict: 'larger-than-needed' }, offer }
 }

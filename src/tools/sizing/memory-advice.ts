@@ -24,7 +24,7 @@ import {
 } from '../../config/sizing/memory.ts'
 import { withValues } from '../../config/sizing/provision.ts'
 import { changeTo, CLIENT_FACTS, offerOf, periodsOf, TREE_FACTS } from './advice.ts'
-import type { Advice, AdviceInput, CalculatedSize, SizeChange } from './advice.ts'
+import type { Advice, AdviceInput, SizeChange } from './advice.ts'
 
 const HEAP = 'jvm.heapMiB'
 const MEMORY = 'container.memoryMiB'
@@ -83,7 +83,7 @@ function roughly(count: number): string {
   return `about ${grouped(Number(count.toPrecision(2)))}`
 }
 
-function largerHeap(input: AdviceInput, size: CalculatedSize & { readonly calculated: number }, live: number): Advice {
+function largerHeap(input: AdviceInput, size: Advice['size'] & { readonly calculated: number }, live: number): Advice {
   const { values, isMemoryLimit } = input.provision
   const machineMiB = isMemoryLimit ? null : values[MEMORY]
   if (machineMiB === null || fitsMemory(size.calculated, machineMiB)) {

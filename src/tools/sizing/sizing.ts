@@ -2,9 +2,10 @@
 import { sizeText } from '../../base/text/numbers.ts'
 import { mustBeOffer } from '../../config/deployment/offer.ts'
 import { clientCount } from '../../config/production/derived-figures.ts'
+import { FACT_KINDS } from '../../config/production/fact-kinds.ts'
 import type { Production } from '../../config/production/production.ts'
 import { ASSUMED_ZNODE_DATA_BYTES, liveHeapPerServer, treeIn } from '../../config/sizing/demand.ts'
-import { GIB, volumeFor } from '../../config/sizing/disk.ts'
+import { GIB, PURGE_HOURS, volumeFor } from '../../config/sizing/disk.ts'
 import { memoryFor, MIB } from '../../config/sizing/memory.ts'
 import {
   downCount,
@@ -22,6 +23,7 @@ import { logVolumeAdvice, purgeAdvice, volumeAdvice } from './disk-advice.ts'
 import { addressLimitAdvice, connectionLimitAdvice, initLimitAdvice, openFilesAdvice } from './limit-advice.ts'
 import { heapAdvice, memoryAdvice } from './memory-advice.ts'
 import { serverCountAdvice } from './server-count-advice.ts'
+import { evidenceOf, type SizeEvidence } from './size-evidence.ts'
 import { sizeName, sizeValue } from './size-text.ts'
 
 export interface Sizing {
@@ -82,15 +84,17 @@ function advised(production: Production, today: Provision, accepted: readonly st
   const ask = <Answer extends Advice | null>(adviser: (...input: Parameters<Adviser>) => Answer): Answer => {
     const advice = adviser({ production, today, provision })
     if (advice === null) return advice
-    const { size, change, offer } = withoutLowering(advice, today)
+    const evidence = evidenceFor(advice, production, provision)
+    const supported = withoutGuess(advice, evidence, production)
+    const { size, change, offer } = withoutLowering(supported, today)
     const isAccepted = offer !== undefined && accepted.includes(offer.name)
-    sizes.push(size)
-    if (offer !== undefined) offers.push({ ...offer, isAccepted })
+    sizes.push({ ...size, evidence })
+    if (offer !== undefined) offers.push({ ...offer, isAccepted, evidence })
     for (const each of [...(change === undefined ? [] : [change]), ...(isAccepted ? offer.changes : [])]) {
       changes.push(each)
       provision = withChange(provision, each)
     }
-    return advice
+    return supported as Answer
   }
   ask(serverCountAdvice)
   const heap = ask(heapAdvice)
@@ -115,6 +119,29 @@ function advised(production: Production, today: Provision, accepted: readonly st
     recommended: provision,
     notes: notesOn(production, today),
   }
+}
+
+/** The verdicts on the memory for a known heap, and on an hourly purge or none, do not depend on production. */
+function evidenceFor(
+  { size: { key, today, verdict } }: Advice,
+  production: Production,
+  { values }: Provision,
+): SizeEvidence {
+  const isCertain =
+    (key === 'container.memoryMiB' &&
+      values['jvm.heapMiB'] !== null &&
+      values[key] === today &&
+      verdict !== 'larger-than-needed') ||
+    (key === 'autopurge.purgeInterval' && today !== null && today <= PURGE_HOURS.busy)
+  return isCertain ? { kind: 'facts', lacks: [], helps: null } : evidenceOf(key, production)
+}
+
+/** A user who states a tree asks for the sizes of that tree, and keeps the offer with its question. */
+function withoutGuess(advice: Advice, { kind, lacks, helps }: SizeEvidence, { dataBytes }: Production): Advice {
+  const { size } = advice
+  if (kind !== 'guess' || (size.verdict !== 'enough' && size.verdict !== 'larger-than-needed')) return advice
+  const why = `${size.why} Unknown: ${lacks.map((name) => FACT_KINDS[name].label).join(', ')}. ${helps ?? ''}`.trim()
+  return { ...(dataBytes?.basis === 'stated' ? advice : {}), size: { ...size, verdict: 'unknown', why } }
 }
 
 /** The memory for the calculated heap, and the volumes for the calculated purge. */

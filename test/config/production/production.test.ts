@@ -10,11 +10,11 @@ function fact(value: number, basis: Fact['basis'] = 'measured'): Fact {
 
 test('a stated value wins over a measured one, and that over an estimated one, in any order', () => {
   const parts = [
-    { znodes: stated(5, '--tree'), watches: fact(900, 'estimated') },
-    { znodes: fact(70), watches: fact(30) },
+    { znodes: stated(5, '--tree'), liveHeapBytes: fact(900, 'estimated') },
+    { znodes: fact(70), liveHeapBytes: fact(30) },
   ]
   for (const order of [parts, parts.toReversed()]) {
-    expect(mergedFacts(order)).toEqual({ znodes: stated(5, '--tree'), watches: fact(30) })
+    expect(mergedFacts(order)).toEqual({ znodes: stated(5, '--tree'), liveHeapBytes: fact(30) })
   }
 })
 

@@ -1,8 +1,8 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { mustBeOffer } from '../../../src/config/deployment/offer.ts'
-import { stated, UNKNOWN_PRODUCTION, type Production } from '../../../src/config/production/production.ts'
-import { transactionBytesIn } from '../../../src/config/sizing/demand.ts'
+import { stated, UNKNOWN_PRODUCTION, type Facts, type Production } from '../../../src/config/production/production.ts'
+import { diskDemand, liveHeapPerServer, transactionBytesIn } from '../../../src/config/sizing/demand.ts'
 import { withValues, type Provision } from '../../../src/config/sizing/provision.ts'
 import { periodsOf } from '../../../src/tools/sizing/advice.ts'
 import { provisionOf } from '../../../src/tools/sizing/provision-of.ts'
@@ -141,4 +141,57 @@ test('the calculated memory and volume fit the calculated heap and purge', () =>
     }),
     OPTIONS,
   )
+})
+
+const seen = (value: number, seconds = 86_400) =>
+  ({ value, basis: 'measured', source: '', period: { kind: 'interval', seconds, end: null } }) as const
+const COMPLETE = {
+  znodes: seen(60_000),
+  dataBytes: seen(2e7),
+  watches: seen(100),
+  writesPerSecond: seen(10),
+  transactionBytes: seen(300),
+}
+
+function generous(facts: Facts): Sizing {
+  const own = { 'jvm.heapMiB': 8_192, 'container.volumeGiB': 500, 'autopurge.purgeInterval': 24, initLimit: 3_000 }
+  return sizingOf({ ...UNKNOWN_PRODUCTION, ...facts }, { ...withValues(provisionOf(null, facts), own), hasFiles: true })
+}
+
+test.each([
+  ['dataBytes', 'jvm.heapMiB', 'smaller-heap', '--tree'],
+  ['watches', 'jvm.heapMiB', 'smaller-heap', '--watches'],
+  ['transactionBytes', 'jvm.heapMiB', 'smaller-heap', 'data folder'],
+  ['dataBytes', 'container.volumeGiB', 'smaller-volume', '--tree'],
+  ['transactionBytes', 'container.volumeGiB', 'smaller-volume', 'data folder'],
+  ['dataBytes', 'initLimit', 'shorter-init-limit', '--tree'],
+])('without %s, %s gets no verdict and no lower value', (missing, key, offer, input) => {
+  expect(generous(COMPLETE).offers.find(({ name }) => name === offer)?.evidence.kind).toBe('facts')
+  const { sizes, offers } = generous(Object.fromEntries(Object.entries(COMPLETE).filter(([name]) => name !== missing)))
+  const size = sizes.find((each) => each.key === key)
+  expect(size).toMatchObject({ verdict: 'unknown', evidence: { kind: 'guess', lacks: [missing] } })
+  expect(size?.why).toContain(input)
+  expect(offers.map(({ name }) => name)).not.toContain(offer)
+})
+
+test('marks an offer that rests on a short reading', () => {
+  const { offers } = generous({ ...COMPLETE, writesPerSecond: seen(10, 2) })
+  expect(offers.find(({ name }) => name === 'smaller-volume')?.evidence.kind).toBe('one-reading')
+})
+
+// The leaders of real ensembles had these sizes after 510 writes of 100 kB to one znode.
+test.each([
+  ['3.8.4', 153],
+  ['3.9.7', 104],
+])('counts each copy of the recent writes of %s', (release, realMiB) => {
+  const facts = { release: stated(release, ''), znodes: seen(6), dataBytes: seen(1e5), transactionBytes: seen(1e5) }
+  expect((liveHeapPerServer(facts, provisionOf(null, facts)) ?? 0) / 2 ** 20 / realMiB).toBeCloseTo(1, 1)
+})
+
+test('fills the disk at the daily mean, and at the peak between two hourly purges', () => {
+  const hourly = withValues(provisionOf(null, {}), { 'autopurge.purgeInterval': 1 })
+  const steady = diskDemand({ ...COMPLETE, writesPerSecond: seen(1_000) }, hourly)
+  const peaked = diskDemand({ ...COMPLETE, writesPerSecond: seen(1_000), meanWritesPerSecond: seen(100) }, hourly)
+  expect(peaked.dailyBytes / steady.dailyBytes).toBeCloseTo(0.1)
+  expect(peaked.kept).toEqual(steady.kept)
 })
