@@ -99,7 +99,7 @@ export interface ServerControl {
   /** As `stop`, but with SIGKILL: the server gets no chance to close its files. */
   kill(id: number): Promise<void>
   isRunning(id: number): Promise<boolean>
-  /** Makes a server that serves clients collect its garbage or write a snapshot. @throws ZktuneError ServerFailed */
+  /** Measures inside a server that serves clients. @throws ZktuneError ServerFailed */
   probe(id: number, kind: ProbeKind): Promise<number>
   footprint(id: number): Promise<ServerFootprint>
   /**

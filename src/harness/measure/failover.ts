@@ -40,21 +40,27 @@ export async function measureFailover(
   })
 }
 
-/**
- * As `measureFailover`, but the leader is frozen with SIGSTOP, so its connections stay open. When writes succeed again, it continues
- * and joins the others.
- */
-export async function measureHang(
-  ensemble: Ensemble,
-  patienceMs: number,
-  signal: AbortSignal,
-): Promise<FailoverResult> {
+interface HangOptions {
+  readonly patienceMs: number
+  readonly signal: AbortSignal
+  /** Called at the end of the outage. Afterwards the old leader continues, and joins the others. */
+  readonly whileFrozen: (outage: FailoverResult) => Promise<void>
+}
+
+/** As `measureFailover`, but the leader is frozen with SIGSTOP, so its connections stay open. */
+export async function measureHang(ensemble: Ensemble, options: HangOptions): Promise<FailoverResult> {
   let resume = (): Promise<void> => Promise.resolve()
-  const outage = await outageAfter(ensemble, { signal, patienceMs }, (control, leader) => {
-    resume = () => control.resume(leader)
-    return control.pause(leader)
-  }).finally(() => resume())
-  await settledServers(ensemble, signal)
+  let outage: FailoverResult
+  try {
+    outage = await outageAfter(ensemble, options, (control, leader) => {
+      resume = () => control.resume(leader)
+      return control.pause(leader)
+    })
+    await options.whileFrozen(outage)
+  } finally {
+    await resume()
+  }
+  await settledServers(ensemble, options.signal)
   return outage
 }
 

@@ -5,6 +5,7 @@ import type { Ensemble } from '../ensemble/ensemble.ts'
 import type { Plan, PlannedLoad } from '../../config/profile/plan.ts'
 import type { BootResult, RateTryResult } from './bench-result.ts'
 import { LoadedCosts } from './costs/loaded-costs.ts'
+import type { LogGrowth } from './costs/log-growth.ts'
 import { GeneratorPool, type PoolTask } from './generator-pool.ts'
 import type { AgreedTls } from '../load/generator-message.ts'
 import { gcPausesOf } from './gc-pauses.ts'
@@ -33,6 +34,8 @@ export interface MeasuredBoot {
   /** The rate that the search found; null: none, or no search. */
   readonly foundRate: number | null
   readonly tls: AgreedTls | null
+  /** Null: no cost depends on it, or it could not be measured. */
+  readonly logGrowth: LogGrowth | null
   /** Start of the load by `performance.now()`, the zero of all times in the result. */
   readonly startMs: number
 }
@@ -81,6 +84,7 @@ export async function measureBoot(
     tries: run.tries,
     foundRate,
     tls,
+    logGrowth: loaded?.logGrowth ?? null,
     startMs,
   }
 }

@@ -14,7 +14,14 @@ import type {
   OperationResult,
   PhaseResult,
 } from './bench-result.ts'
-import { COSTS, findCost, type Cost, type CostName, type CostResult } from './costs/cost-metrics.ts'
+import {
+  COSTS,
+  findCost,
+  type Cost,
+  type CostName,
+  type CostResult,
+  type MeasuredClients,
+} from './costs/cost-metrics.ts'
 
 export { findCost }
 export type { CostName, CostResult, Metric, MetricUnit }
@@ -186,20 +193,30 @@ export function costsOf({ boots = [] }: Pick<MeasuredPhases, 'boots'>): readonly
   const all = boots.flatMap(({ costs }) => costs ?? [])
   return COSTS.flatMap(({ name }) => {
     const own = all.filter(({ metric }) => metric === name)
-    const [first] = own
-    if (first === undefined) return []
+    // The details, such as the parts of a restart, are those of the middle run.
+    const middle = own.toSorted((one, other) => (one.value ?? 0) - (other.value ?? 0))[Math.floor(own.length / 2)]
+    if (middle === undefined) return []
     const failed = own.find(({ value }) => value === null)
-    return [failed ?? { ...first, value: median(own.flatMap(({ value }) => value ?? [])) }]
+    return [failed ?? { ...middle, value: median(own.flatMap(({ value }) => value ?? [])) }]
   })
 }
 
 function costValue(name: string, result: MeasuredPhases): MetricValue {
   const cost = costsOf(result).find(({ metric }) => metric === name)
   if (cost === undefined) return { value: null, phase: 'nothing' }
-  const { value, ratePerSecond, problem, scaled } = cost
-  const load = ratePerSecond === null ? 'after the load' : `at ${rateText(ratePerSecond)}`
+  const { value, ratePerSecond, problem, scaled, clients } = cost
+  const after = clients === undefined ? 'after the load' : sessionTimeoutText(clients)
+  const load = ratePerSecond === null ? after : `at ${rateText(ratePerSecond)}`
   const phase = scaled === undefined ? load : `${load}, ${SCALED_WORDS[scaled]}`
   return problem === null ? { value, phase } : { value, phase, problem }
+}
+
+/** `assumed session timeout of 30 s`, `session timeouts of 6 s to 40 s` */
+export function sessionTimeoutText(clients: MeasuredClients): string {
+  const shortest = metricText(clients.shortestSessionTimeoutMs, 'ms')
+  const longest = metricText(clients.longestSessionTimeoutMs, 'ms')
+  const timeouts = shortest === longest ? `timeout of ${longest}` : `timeouts of ${shortest} to ${longest}`
+  return `${clients.isTimeoutAssumed ? 'assumed ' : ''}session ${timeouts}`
 }
 
 /** Milliseconds without an acknowledged write after the leader was killed; the mean over the runs. */

@@ -9,7 +9,7 @@ import type { BenchResult, BootResult, RateSearchResult, ScalabilityResult, Thre
 import { bottleneckOf } from './bottleneck/bottleneck.ts'
 import { withCounters } from './bottleneck/with-counters.ts'
 import { costNamed, type CostName } from './costs/cost-metrics.ts'
-import { measureOutages, outageCost } from './costs/outage-costs.ts'
+import { OutageCosts } from './costs/outage-costs.ts'
 import { checkCosts } from './costs/planned-costs.ts'
 import { forFullState } from './costs/scaled-costs.ts'
 import { EarlyGenerators } from './early-generators.ts'
@@ -18,7 +18,6 @@ import { probeDisks, writesOf, type DiskResult } from './disk-probe.ts'
 import { durabilityOf, environmentOf, foldersOf } from './environment.ts'
 import type { PoolTask } from './generator-pool.ts'
 import { measureConnections } from './connections.ts'
-import { FAILOVER_PATIENCE_MS, measureFailover } from './failover.ts'
 import { checkMachineFor } from '../fault/check-machine.ts'
 import { plannedFaults, startOptionsFor, type PlannedFault } from '../fault/fault-plan.ts'
 import type { FaultProgress } from '../fault/inject-faults.ts'
@@ -273,9 +272,16 @@ async function measureEnd(
   options: BenchOptions & { readonly signal: AbortSignal },
   onKill: (id: number) => void,
 ): Promise<MeasuredBoot> {
-  const { signal, costs: names = [] } = options
+  const { signal, costs: names = [], failover = false } = options
   const onPhase = (phase: string): void => report(options, { phase, totalMs: null })
-  const costs = [...(measured.boot.costs ?? [])]
+  const outages = new OutageCosts(plan, ensemble, {
+    names,
+    failover,
+    logGrowth: measured.logGrowth,
+    onPhase,
+    onKill,
+    signal,
+  })
   let { boot } = measured
   try {
     signal.throwIfAborted()
@@ -283,18 +289,13 @@ async function measureEnd(
       onPhase('connecting clients')
       boot = { ...boot, connections: await measureConnections(task, signal, options.hosts) }
     }
-    costs.push(...(await measureOutages(plan, ensemble, names, { onPhase, signal })))
-    if (options.failover === true || names.includes('outage.crash')) {
-      signal.throwIfAborted()
-      onPhase('killing the leader')
-      const failover = await measureFailover(ensemble, { signal, onKill })
-      boot = { ...boot, failover }
-      if (names.includes('outage.crash')) costs.push(outageCost('outage.crash', failover, FAILOVER_PATIENCE_MS))
-    }
+    await outages.measure()
   } catch (error) {
     // An interruption keeps the results so far.
     if (!signal.aborted) throw error
   }
+  boot = { ...boot, failover: outages.failover }
+  const costs = [...(boot.costs ?? []), ...outages.costs]
   return { ...measured, boot: names.length === 0 ? boot : { ...boot, costs: forFullState(plan, costs) } }
 }
 

@@ -1,5 +1,6 @@
 /** A light load from several sessions, during which servers are stopped or killed. */
 import { setTimeout as sleep } from 'node:timers/promises'
+import type { ClientOptions } from '../../protocol/client/client-options.ts'
 import { ZooKeeperClient } from '../../protocol/client/zookeeper-client.ts'
 import type { Ensemble } from '../ensemble/ensemble.ts'
 import { RealClock } from '../../base/io/real-clock.ts'
@@ -7,13 +8,17 @@ import { RealEntropy } from '../../base/io/real-entropy.ts'
 import { RealNetwork } from '../../base/io/real-network.ts'
 
 /** Enough for connections to each server, and few enough for a negligible load. */
-const CLIENTS = 6
+export const STEADY_CLIENTS = 6
 const SESSION_TIMEOUT_MS = 10_000
 const CONNECT_TIMEOUT_MS = 30_000
 const RETRY_MS = 5
 
 /** A client with the same TLS and authentication as the other clients of the run. */
-export function clientOf(ensemble: Ensemble, hosts = ensemble.hosts): ZooKeeperClient {
+export function clientOf(
+  ensemble: Ensemble,
+  hosts = ensemble.hosts,
+  own: Partial<ClientOptions> = {},
+): ZooKeeperClient {
   const { chroot, tls, digest, sasl, network = new RealNetwork() } = ensemble
   const client = new ZooKeeperClient({
     network,
@@ -23,6 +28,7 @@ export function clientOf(ensemble: Ensemble, hosts = ensemble.hosts): ZooKeeperC
     sessionTimeoutMs: SESSION_TIMEOUT_MS,
     ...(tls === null ? {} : { tls: tls.client }),
     sasl,
+    ...own,
   })
   if (digest !== null) client.addAuth('digest', digest).catch(() => undefined)
   return client
@@ -84,7 +90,7 @@ export class SteadyClients implements AsyncDisposable {
     signal: AbortSignal | null,
     options: SteadyOptions = {},
   ): Promise<SteadyClients> {
-    const clients = Array.from({ length: CLIENTS }, () => clientOf(ensemble, options.hosts))
+    const clients = Array.from({ length: STEADY_CLIENTS }, () => clientOf(ensemble, options.hosts))
     try {
       await Promise.all(
         clients.map((each) => each.connected({ signal: signal ?? undefined, timeoutMs: CONNECT_TIMEOUT_MS })),

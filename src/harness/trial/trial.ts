@@ -15,6 +15,7 @@
 import { ZktuneError, type ErrorCode } from '../../base/kernel/errors.ts'
 import type { BenchResult, Durability, PhaseResult, ServerEvent } from '../measure/bench-result.ts'
 import { plannedDurability } from '../measure/environment.ts'
+import { faultCostsOf } from '../measure/costs/cost-metrics.ts'
 import { checkCosts } from '../measure/costs/planned-costs.ts'
 import { allMetrics, costsAmong, costsOf, type CostName } from '../measure/metric.ts'
 import { runBench, type BenchOptions } from '../measure/run-bench.ts'
@@ -133,7 +134,12 @@ const LOSSES_MAX = 2
 const PHASE_MIN_MS = 200
 
 /** A configuration that has no value for one of these did not recover. */
-const RECOVERIES: readonly CostName[] = ['outage.hang', 'restart.withData', 'restart.withoutData']
+const RECOVERIES: readonly CostName[] = [
+  'restart.withData',
+  'restart.withoutData',
+  ...faultCostsOf('hang'),
+  ...faultCostsOf('crash'),
+]
 
 const REFUSALS: readonly ErrorCode[] = ['BadConfigValue', 'UnknownName', 'UsageConflict', 'NotSupported']
 /** Failures of the servers, or of clients that lost them. Other errors are problems of this machine, not results. */

@@ -54,6 +54,8 @@ export interface ClientSettings {
 export interface ClientOptions extends ClientPorts, ClientSettings {
   /** Comma-separated `host:port` list with an optional root znode: `host1:2181,host2:2181/app`. See ConnectString. */
   readonly connectString: string
+  /** Pauses between connections as long as Apache's Java client does. Default false: reconnects at once. */
+  readonly pausesAsJava?: boolean
 }
 
 export interface CreateOptions {

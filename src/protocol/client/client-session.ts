@@ -50,6 +50,7 @@ interface SessionOptions {
   readonly sasl: SaslLogin | null
   readonly hosts: readonly Endpoint[]
   readonly hostOrder: HostOrder
+  readonly pausesAsJava: boolean
   /** Requested session timeout; the server decides the effective one. */
   readonly timeoutMs: number
   readonly readOnly: boolean
@@ -236,6 +237,7 @@ export class ClientSession implements LinkOwner {
       password: Uint8Array.from(response.password ?? NO_SESSION.password),
     }
     this.#establishedAtMs = this.#clock.nowMs()
+    this.#hosts.onConnected()
     link.onSessionTimeout(response.timeoutMs)
     const { sasl: login, entropy } = this.#options
     if (login === null) {
@@ -298,7 +300,7 @@ export class ClientSession implements LinkOwner {
     // The state changes first, so that a request submitted from a callback waits for the next connection.
     link.failInFlight(WireError.connectionLoss)
     if (this.#state !== 'connecting') return
-    if (wasConnected && nowMs - this.#establishedAtMs >= GOOD_CONNECTION_MS) {
+    if (wasConnected && !this.#options.pausesAsJava && nowMs - this.#establishedAtMs >= GOOD_CONNECTION_MS) {
       this.#hosts.onSuccess()
       this.#tryNextHost()
     } else this.#tryLater()
@@ -349,7 +351,7 @@ export class ClientSession implements LinkOwner {
   }
 
   #tryLater(): void {
-    const pauseMs = this.#hosts.onFailure()
+    const pauseMs = this.#options.pausesAsJava ? this.#hosts.onFailureAsJava() : this.#hosts.onFailure()
     // Requests wait for a connection at most about as long as the session timeout.
     if (this.#hosts.isRoundOver && this.#clock.nowMs() - this.#lostAtMs >= this.#timeoutMs) {
       this.#failWaiting(WireError.connectionLoss)

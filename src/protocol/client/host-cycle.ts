@@ -7,6 +7,9 @@ import type { Endpoint } from './connect-string.ts'
 const PAUSE_MS_MIN = 50
 const PAUSE_MS_MAX = 1_000
 
+/** Sources: ClientCnxnSocketNIO.cleanup, ClientCnxn.SendThread.startConnect, StaticHostProvider.next. */
+const JAVA_PAUSE_MS = { afterClose: 100, randomMax: 1_000, afterRound: 1_000 }
+
 /** `random` spreads many clients over the servers. `given` keeps the order of the connect string. */
 export type HostOrder = 'random' | 'given'
 
@@ -18,6 +21,7 @@ export class HostCycle {
   readonly #hosts: Endpoint[]
   readonly #prng: Prng
   #index = -1
+  #connectedIndex = 0
   #failures = 0
 
   constructor(hosts: readonly Endpoint[], order: HostOrder, prng: Prng) {
@@ -37,6 +41,18 @@ export class HostCycle {
   next(): Endpoint {
     this.#index = (this.#index + 1) % this.#hosts.length
     return this.#hosts[this.#index] as Endpoint
+  }
+
+  onConnected(): void {
+    this.#connectedIndex = this.#index
+  }
+
+  /** As `onFailure`, with the pause of Apache's Java client. That client pauses before every attempt. */
+  onFailureAsJava(): number {
+    this.#failures++
+    const { afterClose, randomMax, afterRound } = JAVA_PAUSE_MS
+    const isBack = (this.#index + 1) % this.#hosts.length === this.#connectedIndex
+    return afterClose + randomMax * this.#prng.float() + (isBack ? afterRound : 0)
   }
 
   onSuccess(): void {

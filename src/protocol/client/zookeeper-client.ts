@@ -72,6 +72,7 @@ export class ZooKeeperClient implements AsyncDisposable {
       sasl: options.sasl ?? null,
       hosts,
       hostOrder: options.hostOrder ?? 'random',
+      pausesAsJava: options.pausesAsJava ?? false,
       timeoutMs: options.sessionTimeoutMs ?? SESSION_TIMEOUT_MS_DEFAULT,
       readOnly: options.readOnly ?? false,
       identity: identity === undefined ? null : { ...halvesOf(identity.id), password: identity.password },

@@ -1,11 +1,13 @@
 /** Memory, disk, snapshots and outages of a run, in a few lines. */
-import { counted, rateText, seconds } from '../../base/text/numbers.ts'
+import { counted, grouped, rateText, seconds } from '../../base/text/numbers.ts'
 import type { BenchResult } from '../../harness/measure/bench-result.ts'
+import type { LeaderFault } from '../../harness/measure/costs/cost-metrics.ts'
 import {
   costsOf,
   metricName,
   metricText,
   metricWords,
+  sessionTimeoutText,
   type CostName,
   type CostResult,
 } from '../../harness/measure/metric.ts'
@@ -13,8 +15,10 @@ import { facts, type Document, type Fact } from '../document/document.ts'
 
 const LABEL_WIDTH = 14
 
-/** For each row, the words around the value of each cost. */
-const ROWS: readonly (readonly [label: string, parts: Partial<Record<CostName, (value: string) => string>>])[] = [
+/** The words around the value of each cost. */
+type Parts = Partial<Record<CostName, (value: string) => string>>
+
+const ROWS: readonly (readonly [label: string, parts: Parts])[] = [
   ['Memory', { 'heap.live': (size) => `live heap ${size}`, 'memory.peak': (size) => `process ${size}` }],
   [
     'Disk',
@@ -29,18 +33,22 @@ const ROWS: readonly (readonly [label: string, parts: Partial<Record<CostName, (
       'snapshot.perDay': (count) => `${count} a day`,
     },
   ],
-  [
-    'Outage',
-    {
-      'outage.crash': (time) => `${time} when the leader crashes`,
-      'outage.hang': (time) => `${time} when it hangs`,
-    },
-  ],
+  ['Leader crash', faultParts('crash')],
+  ['Leader hang', faultParts('hang')],
   [
     'Restart',
     { 'restart.withData': (time) => `${time} with data`, 'restart.withoutData': (time) => `${time} without data` },
   ],
 ]
+
+function faultParts(fault: LeaderFault): Parts {
+  return {
+    [`wait.${fault}`]: (time: string) => `clients wait up to ${time}`,
+    [`meanWait.${fault}`]: (time: string) => `mean wait ${time}`,
+    [`expired.${fault}`]: (share: string) => `${share} of the sessions expire`,
+    [`outage.${fault}`]: (time: string) => `no writes for ${time}`,
+  }
+}
 
 /** Null when the run has no costs, or only those that its thresholds show. */
 export function costFacts(result: BenchResult): Document {
@@ -52,7 +60,9 @@ export function costFacts(result: BenchResult): Document {
     const texts = costs.flatMap((cost) => {
       const words = parts[cost.metric]
       if (words === undefined) return []
-      return cost.value === null ? `${metricWords(cost.metric)}: ${cost.problem ?? ''}` : words(costText(cost))
+      return cost.value === null
+        ? `${metricWords(cost.metric)}: ${cost.problem ?? ''}`
+        : words(costText(cost)) + logText(cost)
     })
     const isDisk = 'disk.writtenPerDay' in parts
     const at = isDisk && rate !== null ? `at ${rateText(rate)}: ` : ''
@@ -60,6 +70,11 @@ export function costFacts(result: BenchResult): Document {
   })
   const notes = costNotes(costs, result.plan.engine === 'builtin').map((text): Fact => ['', text])
   return facts([...rows, ['GC', gcText(result)], ...notes], LABEL_WIDTH)
+}
+
+function logText({ metric, log }: CostResult): string {
+  if (metric !== 'restart.withData' || log === undefined) return ''
+  return ` (${metricText(log.transactions * log.msPerTransaction, 'ms')} for a mean log of ${grouped(log.transactions)} writes)`
 }
 
 /** `522 MiB`; `~1.3 GiB` when extrapolated, and `>4.2 s` for a lower bound. */
@@ -71,7 +86,12 @@ export function costText({ value, unit, scaled }: CostResult): string {
 
 /** The limits of these figures, as clauses. */
 export function costNotes(costs: readonly CostResult[], isBuiltin: boolean): readonly string[] {
+  const clients = costs.flatMap((cost) => cost.clients ?? [])
   return [
+    ...new Set(clients.map((each) => `waits of Java clients, ${sessionTimeoutText(each)}`)),
+    ...(clients.some(({ isTimeoutAssumed }) => isTimeoutAssumed)
+      ? ['--from reads your timeouts from cons or the AdminServer']
+      : []),
     ...(costs.some(({ scaled }) => scaled !== undefined)
       ? ['~ extrapolated to the full state; > measured with a part of it']
       : []),

@@ -20,7 +20,7 @@ export interface ComparedMetric {
 
 /**
  * @param name as in thresholds
- * @throws ZktuneError UnknownName; UsageConflict for errors, which are often 0 and have no ratio
+ * @throws ZktuneError UnknownName; UsageConflict for errors and expired sessions, which are often 0 and have no ratio
  */
 export function comparedMetric(name: string, where: string): ComparedMetric {
   const metric = parseMetric(name, where)
@@ -29,6 +29,13 @@ export function comparedMetric(name: string, where: string): ComparedMetric {
       where,
       what: 'errors cannot be compared as a ratio',
       mend: 'Remove it. Failed requests are always reported.',
+    })
+  }
+  if (metric.subject === 'expired') {
+    throw new ZktuneError('UsageConflict', {
+      where,
+      what: `${metricName(metric)} is often 0, so it cannot be compared as a ratio`,
+      mend: 'Use --costs, which shows the expired sessions of each configuration.',
     })
   }
   return { name: metricName(metric), unit: metricUnit(metric), isHigherBetter: isHigherBetter(metric) }

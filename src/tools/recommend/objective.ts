@@ -35,6 +35,10 @@ export function parseObjective(text: string): Objective {
     const mend = "Use errors as a constraint: --slo 'errors==0', which is always active."
     throw new ZktuneError('BadConfigValue', { where, what: 'errors cannot be an objective', mend })
   }
+  if (metric.subject === 'expired') {
+    const mend = `Use them as a constraint: --slo 'expired.${metric.figure}==0'.`
+    throw new ZktuneError('BadConfigValue', { where, what: 'expired sessions cannot be an objective', mend })
+  }
   const ratePerSecond = rate === undefined ? null : parseRate(rate, { where, min: 1, max: RATE_MAX })
   if (isHigherBetter(metric) && ratePerSecond !== null) {
     const mend = 'Remove the rate.'

@@ -8,6 +8,14 @@ import { terminalText } from '../../../src/report/document/terminal.ts'
 import { RESULT } from './bench-example.ts'
 
 const MIB = 2 ** 20
+const CLIENTS = {
+  sessions: 60,
+  sessionsWithEphemerals: 30,
+  sessionTimeoutMs: 30_000,
+  shortestSessionTimeoutMs: 30_000,
+  longestSessionTimeoutMs: 30_000,
+  isTimeoutAssumed: true,
+}
 const STYLE = { hasColour: false, hasUnicode: true, columns: 80 }
 
 function resultWith(more: Partial<BenchResult['boots'][number]>): BenchResult {
@@ -27,6 +35,9 @@ test('shows the costs in a short block of the summary', () => {
       measuredCost('snapshot.duration', 2_140),
       measuredCost('snapshot.latency', 188_000, 200),
       measuredCost('snapshot.perDay', 115.2, 200),
+      { ...measuredCost('wait.hang', 22_400), clients: CLIENTS },
+      measuredCost('meanWait.hang', 19_100),
+      measuredCost('expired.hang', 50),
       measuredCost('outage.crash', 400),
       measuredCost('outage.hang', 11_720),
       measuredCost('restart.withData', 4_000),
@@ -39,10 +50,14 @@ test('shows the costs in a short block of the summary', () => {
     Disk          at 200 ops/s: 9.2 GiB written a day; disk space: it grows without
                   limit
     Snapshot      288 MiB, written in 2.14 s, p99 meanwhile 188 ms, 115 a day
-    Outage        400 ms when the leader crashes, 11.7 s when it hangs
+    Leader crash  no writes for 400 ms
+    Leader hang   clients wait up to 22.4 s, mean wait 19.1 s, 50 % of the sessions
+                  expire, no writes for 11.7 s
     Restart       4 s with data, 5.1 s without data
     GC            3 pauses of up to 41.0 ms in 20.0 s: too short to judge GC; use a
                   longer --duration
+                  waits of Java clients, assumed session timeout of 30 s
+                  --from reads your timeouts from cons or the AdminServer
                   ~ extrapolated to the full state; > measured with a part of it
     "
   `)

@@ -1,18 +1,18 @@
 import { readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { ProbeKind } from '../../../engine/process/server-probe.ts'
-import { FORCED_SNAPSHOT_JAR } from './forced-snapshot-jar.ts'
+import { SERVER_PROBE_JAR } from './server-probe-jar.ts'
 import { askJvm, jvmFailed, type AttachedJvm } from './jvm-attach.ts'
 
-const JAR = 'forced-snapshot.jar'
-const ANSWER = 'forced-snapshot.txt'
+const JAR = 'server-probe.jar'
+const ANSWER = 'server-probe.txt'
 
 /**
  * See `ServerProcess.probe`.
  * @param folder the working directory of the JVM
  */
 export function probeJvm(jvm: AttachedJvm, folder: string, kind: ProbeKind): Promise<number> {
-  return kind === 'live-heap' ? liveHeapBytes(jvm) : snapshotMs(jvm, folder)
+  return kind === 'live-heap' ? liveHeapBytes(jvm) : timeByAgent(jvm, folder, kind)
 }
 
 /** The sum of all reachable objects. Unlike the heap in use, it does not depend on how far a collector compacts. */
@@ -22,14 +22,15 @@ async function liveHeapBytes(jvm: AttachedJvm): Promise<number> {
   return Number(total)
 }
 
-async function snapshotMs(jvm: AttachedJvm, folder: string): Promise<number> {
-  writeFileSync(join(folder, JAR), Buffer.from(FORCED_SNAPSHOT_JAR, 'base64'))
+async function timeByAgent(jvm: AttachedJvm, folder: string, kind: ProbeKind): Promise<number> {
+  writeFileSync(join(folder, JAR), Buffer.from(SERVER_PROBE_JAR, 'base64'))
   const answer = join(folder, ANSWER)
   writeFileSync(answer, '')
   // The paths are relative, because one with `=` would break the argument.
-  await askJvm(jvm, 'load', 'instrument', 'false', `${JAR}=${ANSWER}`)
+  await askJvm(jvm, 'load', 'instrument', 'false', `${JAR}=${kind},${ANSWER}`)
   const durationMs = Number.parseFloat(readFileSync(answer, 'utf8'))
   rmSync(answer)
-  if (Number.isNaN(durationMs)) throw jvmFailed(jvm, 'it did not write a snapshot')
+  if (Number.isNaN(durationMs))
+    throw jvmFailed(jvm, kind === 'snapshot' ? 'it did not write a snapshot' : 'it did not read its log')
   return durationMs
 }

@@ -136,7 +136,7 @@ export interface MeasuredClients {
 }
 
 /** Further clients in the same fault. They count in no metric. */
-export interface ShorterTimeout {
+interface ShorterTimeout {
   readonly sessionTimeoutMs: number
   readonly waitMs: number
   readonly meanWaitMs: number
@@ -171,8 +171,20 @@ export interface CostResult {
   readonly clients?: MeasuredClients
   /** For `wait.hang`, if the servers grant a shorter timeout than the clients have. */
   readonly shorterTimeout?: ShorterTimeout
-  /** For `restart.withData`, if the workload writes. */
+  /** For `restart.withData`, and on Apache for the waits in a crash. Absent: the value holds for the log of the trial. */
   readonly log?: LogParts
+}
+
+export type LeaderFault = 'crash' | 'hang'
+
+/** The costs of a fault that clients on all servers measure. */
+export function clientCostsOf(fault: LeaderFault): readonly CostName[] {
+  return [`wait.${fault}`, `meanWait.${fault}`, `expired.${fault}`]
+}
+
+/** One fault gives all of these. */
+export function faultCostsOf(fault: LeaderFault): readonly CostName[] {
+  return [...clientCostsOf(fault), `outage.${fault}`]
 }
 
 export function findCost(name: string): Cost | null {

@@ -1,10 +1,7 @@
 /** The costs that are measured while the sessions of the load are open: memory, snapshot and disk. */
 import { untilAborted } from '../../../base/io/until-aborted.ts'
 import type { Plan } from '../../../config/profile/plan.ts'
-import { revealedSettings } from '../../../config/profile/planned-setting.ts'
 import { diskUse } from '../../../config/sizing/disk-use.ts'
-import { SettingReader } from '../../../config/zoocfg/setting-reader.ts'
-import { readStorageSettings } from '../../../config/zoocfg/settings/storage-settings.ts'
 import type { Ensemble, ServerControl } from '../../ensemble/ensemble.ts'
 import type { GeneratorPool, PoolPhase } from '../generator-pool.ts'
 import { settledServers } from '../recovery.ts'
@@ -12,7 +9,8 @@ import { measuredCost, missingCost, type CostName, type CostResult } from './cos
 import { FootprintWatch } from './footprint-watch.ts'
 import { forceSnapshot, type ForcedSnapshot } from './forced-snapshot.ts'
 import { measureLogGrowth, type LogGrowth } from './log-growth.ts'
-import { dailyRate } from './planned-costs.ts'
+import { dailyRate, dependsOnLog } from './planned-costs.ts'
+import { plannedStorage } from './planned-storage.ts'
 import { snapshotFactor } from './scaled-costs.ts'
 
 interface CostLoad {
@@ -26,9 +24,13 @@ interface CostLoad {
 const MEMORY_WATCH_MS = 1_000
 const OF_SNAPSHOT: readonly CostName[] = ['snapshot.size', 'snapshot.duration', 'snapshot.latency']
 const OF_DISK: readonly CostName[] = ['disk.writtenPerDay', 'disk.space', 'snapshot.perDay']
+/** A snapshot is part of the peak of the memory. */
+const WITH_SNAPSHOT: readonly CostName[] = ['memory.peak', ...OF_SNAPSHOT, ...OF_DISK]
 const NO_SNAPSHOT = 'the server wrote no snapshot file'
 
 export class LoadedCosts implements AsyncDisposable {
+  /** Set by `measure`, if a cost depends on it. */
+  logGrowth: LogGrowth | null = null
   readonly #plan: Plan
   readonly #ensemble: Ensemble
   readonly #control: ServerControl
@@ -46,7 +48,7 @@ export class LoadedCosts implements AsyncDisposable {
 
   /** Call it before the load. @returns null when none of the costs needs the load */
   static begin(plan: Plan, ensemble: Ensemble, names: readonly CostName[]): LoadedCosts | null {
-    const own = names.filter((name) => ['heap.live', 'memory.peak', ...OF_SNAPSHOT, ...OF_DISK].includes(name))
+    const own = names.filter((name) => name === 'heap.live' || WITH_SNAPSHOT.includes(name) || dependsOnLog(name, plan))
     if (own.length === 0 || ensemble.control === null) return null
     return new LoadedCosts(plan, ensemble, ensemble.control, own)
   }
@@ -56,8 +58,7 @@ export class LoadedCosts implements AsyncDisposable {
     const costs: CostResult[] = []
     const { leader } = await settledServers(this.#ensemble, signal)
     let snapshot: ForcedSnapshot | null = null
-    // A snapshot is part of the peak of the memory.
-    if (this.#names.some((name) => name !== 'heap.live')) {
+    if (this.#names.some((name) => WITH_SNAPSHOT.includes(name))) {
       const name = 'writing a snapshot'
       onPhase(name)
       snapshot = await forceSnapshot(this.#control, leader, { pool, phase: { name, load } }, signal)
@@ -68,13 +69,14 @@ export class LoadedCosts implements AsyncDisposable {
       onPhase('measuring the live heap')
       costs.push(await this.#liveHeap(signal))
     }
-    if (this.#names.some((name) => OF_DISK.includes(name))) {
+    const hasDisk = this.#names.some((name) => OF_DISK.includes(name))
+    if (hasDisk || this.#names.some((name) => dependsOnLog(name, this.#plan))) {
       const name = 'measuring the log'
       onPhase(name)
       const settled = await settledServers(this.#ensemble, signal)
-      const growth = await measureLogGrowth(this.#control, settled.leader, { pool, name })
-      costs.push(...diskCosts(this.#plan, growth, snapshot?.sizeBytes ?? null))
+      this.logGrowth = await measureLogGrowth(this.#control, settled.leader, { pool, name })
     }
+    if (hasDisk) costs.push(...diskCosts(this.#plan, this.logGrowth, snapshot?.sizeBytes ?? null, snapshot?.durationMs))
     return costs.filter(({ metric }) => this.#names.includes(metric))
   }
 
@@ -116,30 +118,31 @@ function snapshotCosts(
   ]
 }
 
-export function diskCosts(plan: Plan, growth: LogGrowth | null, snapshotBytes: number | null): readonly CostResult[] {
+export function diskCosts(
+  plan: Plan,
+  growth: LogGrowth | null,
+  snapshotBytes: number | null,
+  snapshotMs = 0,
+): readonly CostResult[] {
   const daily = dailyRate(plan)
   if (daily === null) throw new RangeError('the use of the disk needs a request rate')
   if (snapshotBytes === null) return OF_DISK.map((name) => missingCost(name, NO_SNAPSHOT))
   if (growth === null) {
     return OF_DISK.map((name) => missingCost(name, 'the ensemble did not keep its leader under full load'))
   }
-  const settings = revealedSettings(plan.settings).map(({ key, value, origin }) => ({ key, value, where: origin }))
-  const reader = new SettingReader(new Map(settings.map((each) => [each.key, each])), { problems: [], remarks: [] })
-  const storage = readStorageSettings(reader)
-  // Without the setting, the built-in engine purges after each snapshot, and Apache never.
-  const purgeIntervalMs = storage.purgeIntervalMs ?? (plan.engine === 'apache' ? 0 : null)
   const { transactionsPerOperation, transactionBytes } = growth
   if (daily.of === 'writes' && transactionsPerOperation === 0) {
     return OF_DISK.map((name) => missingCost(name, 'the workload has no writes, so their size is unknown'))
   }
-  const rate = daily.of === 'requests' ? daily.perSecond : daily.perSecond / transactionsPerOperation
+  const rate = daily.of === 'requests' ? daily.perSecond : daily.perSecond / (daily.share ?? transactionsPerOperation)
   const { snapshotsPerDay, writtenBytesPerDay, spaceBytes } = diskUse(
     {
-      transactionsPerSecond: rate * transactionsPerOperation,
+      transactionsPerSecond: daily.of === 'writes' ? daily.perSecond : rate * transactionsPerOperation,
       transactionBytes,
       snapshotBytes: snapshotBytes * snapshotFactor(plan),
+      snapshotMs: snapshotMs * snapshotFactor(plan),
     },
-    { ...storage, purgeIntervalMs },
+    plannedStorage(plan),
   )
   return [
     measuredCost('disk.writtenPerDay', writtenBytesPerDay, rate),

@@ -16,6 +16,8 @@ export interface LogGrowth {
 const STEP_MS = 400
 /** With so many, the share of the writes is exact to 1 %. An ordinary rate would need minutes for them. */
 const TRANSACTIONS_MIN = 10_000
+/** Large transactions would fill the disk before that. */
+const BYTES_MAX = 256 * 2 ** 20
 const STEPS_MAX = 15
 const WATCH_MS = 100
 const EPOCH_SHIFT = 32n
@@ -39,6 +41,7 @@ export async function measureLogGrowth(
     if (first >> EPOCH_SHIFT !== last >> EPOCH_SHIFT) return null
     operations += PhaseFigures.operationsIn(recorded)
     transactions = Number(last - first)
+    if (watch.logBytes - bytesBefore > BYTES_MAX) break
   }
   await watch.read()
   if (operations === 0) return null

@@ -1,81 +1,110 @@
-/** The costs that are measured by stopping servers, under light writes. */
+/** The costs that are measured by stopping servers: restarts, then a hang of the leader, then its crash. */
 import { durationText } from '../../../base/kernel/duration-text.ts'
-import { ZktuneError } from '../../../base/kernel/errors.ts'
 import type { Plan } from '../../../config/profile/plan.ts'
 import type { Ensemble } from '../../ensemble/ensemble.ts'
-import { hangPatienceMs, measureHang } from '../failover.ts'
-import { comeBack, settledServers } from '../recovery.ts'
-import { SteadyClients } from '../steady-clients.ts'
-import { measuredCost, missingCost, type CostName, type CostResult } from './cost-metrics.ts'
 import type { FailoverResult } from '../bench-result.ts'
+import { FAILOVER_PATIENCE_MS, hangPatienceMs, measureFailover, measureHang } from '../failover.ts'
+import { settledServers } from '../recovery.ts'
+import { hasOwnAddresses } from '../standing-sessions.ts'
+import { clientCosts } from './client-costs.ts'
+import { clientMix, longestTimeoutMs } from './client-mix.ts'
+import { clientCostsOf, faultCostsOf, measuredCost, missingCost } from './cost-metrics.ts'
+import type { CostName, CostResult, LeaderFault } from './cost-metrics.ts'
+import type { LogGrowth } from './log-growth.ts'
+import { dependsOnLog } from './planned-costs.ts'
+import { ProductionLog } from './production-log.ts'
+import { measureRestarts } from './restart-costs.ts'
+import { WaitingClients } from './waiting-clients.ts'
 
 interface OutageOptions {
+  readonly names: readonly CostName[]
+  /** Kills the leader even if no cost needs that. */
+  readonly failover: boolean
+  readonly logGrowth: LogGrowth | null
   readonly onPhase: (name: string) => void
+  readonly onKill: (server: number) => void
   readonly signal: AbortSignal
 }
 
-const RESTARTS = [
-  { name: 'restart.withData', lost: 'nothing', phase: 'restarting a server' },
-  { name: 'restart.withoutData', lost: 'data', phase: 'restarting a server without its data' },
-] as const
-/** A server gets this long to come back, and ten times the start of the ensemble. */
-const RETURN_PATIENCE_MS = 60_000
-/** The writers must not make the way back longer than an ordinary load does. */
-const WRITE_PAUSE_MS = 20
+/** Its fields keep the results so far when the measurement is interrupted. */
+export class OutageCosts {
+  readonly costs: CostResult[] = []
+  /** Null: the leader was not killed. */
+  failover: FailoverResult | null = null
+  readonly #plan: Plan
+  readonly #ensemble: Ensemble
+  readonly #options: OutageOptions
 
-/**
- * Restarts a follower, then freezes the leader. The ensemble is complete afterwards, unless a cost has no value.
- * @throws ZktuneError Interrupted; Timeout when the ensemble does not settle
- */
-export async function measureOutages(
-  plan: Plan,
-  ensemble: Ensemble,
-  names: readonly CostName[],
-  options: OutageOptions,
-): Promise<readonly CostResult[]> {
-  const { onPhase, signal } = options
-  const restarts = await measureRestarts(ensemble, names, options)
-  if (!names.includes('outage.hang')) return restarts
-  if (restarts.some(({ value }) => value === null)) {
-    return [...restarts, missingCost('outage.hang', 'a restarted server did not come back')]
+  constructor(plan: Plan, ensemble: Ensemble, options: OutageOptions) {
+    this.#plan = plan
+    this.#ensemble = ensemble
+    this.#options = options
   }
-  onPhase('freezing the leader')
-  const patienceMs = hangPatienceMs(plan)
-  const hang = await measureHang(ensemble, patienceMs, signal)
-  return [...restarts, outageCost('outage.hang', hang, patienceMs)]
-}
 
-export function outageCost(name: CostName, { withoutWritesMs }: FailoverResult, patienceMs: number): CostResult {
-  if (withoutWritesMs !== null) return measuredCost(name, withoutWritesMs)
-  return missingCost(name, `no write was acknowledged within ${durationText(patienceMs)}`)
-}
-
-async function measureRestarts(
-  ensemble: Ensemble,
-  names: readonly CostName[],
-  { onPhase, signal }: OutageOptions,
-): Promise<readonly CostResult[]> {
-  const wanted = RESTARTS.filter(({ name }) => names.includes(name))
-  const { control } = ensemble
-  if (wanted.length === 0 || control === null) return []
-  const { leader, followers } = await settledServers(ensemble, signal)
-  const [server = leader] = followers
-  const timeoutMs = RETURN_PATIENCE_MS + 10 * ensemble.bootMs
-  await using writers = await SteadyClients.open(ensemble, signal, { pauseMs: WRITE_PAUSE_MS })
-  const costs: CostResult[] = []
-  for (const { name, lost, phase } of wanted) {
-    onPhase(phase)
-    try {
-      const { startMs, syncMs } = await comeBack({ control, writers, signal, timeoutMs }, server, lost)
-      costs.push(measuredCost(name, startMs + syncMs))
-    } catch (error) {
-      if (!(error instanceof ZktuneError) || (error.code !== 'Timeout' && error.code !== 'ServerFailed')) throw error
-      const problem =
-        error.code === 'Timeout'
-          ? `server ${server} did not serve again within ${durationText(Math.round(timeoutMs / 1_000) * 1_000)}`
-          : `server ${server} ended during its start`
-      return [...costs, ...wanted.slice(costs.length).map((each) => missingCost(each.name, problem))]
+  /** @throws ZktuneError Interrupted; Timeout when the ensemble does not settle */
+  async measure(): Promise<void> {
+    const { names, failover, onPhase, signal } = this.#options
+    const log = await this.#productionLog()
+    const writesPerSecond = this.#plan.production?.writesPerSecond?.value ?? null
+    this.#add(await measureRestarts(this.#ensemble, names, { log, writesPerSecond, onPhase, signal }))
+    if (this.costs.some(({ value }) => value === null)) {
+      const faults = [...faultCostsOf('hang'), ...faultCostsOf('crash')]
+      return this.#add(faults.map((name) => missingCost(name, 'a restarted server did not come back')))
     }
+    if (this.#wants(faultCostsOf('hang'))) await this.#measureFault('hang', log)
+    if (failover || this.#wants(faultCostsOf('crash'))) this.failover = await this.#measureFault('crash', log)
   }
-  return costs
+
+  /** @returns null when no cost depends on it, or the workload has no writes */
+  async #productionLog(): Promise<ProductionLog | null> {
+    const { names, logGrowth, onPhase, signal } = this.#options
+    const { kind, control } = this.#ensemble
+    const transactionBytes = logGrowth?.transactionBytes ?? 0
+    if (control === null || transactionBytes <= 0 || !names.some((name) => dependsOnLog(name, this.#plan))) return null
+    onPhase('reading the log')
+    const { leader, followers } = await settledServers(this.#ensemble, signal)
+    const log = new ProductionLog(
+      this.#plan,
+      { kind, control, counters: () => this.#ensemble.counters() },
+      transactionBytes,
+    )
+    await log.measureScan(followers[0] ?? leader)
+    return log
+  }
+
+  async #measureFault(fault: LeaderFault, productionLog: ProductionLog | null): Promise<FailoverResult> {
+    const { onPhase, onKill, signal } = this.#options
+    const plan = this.#plan
+    const ensemble = this.#ensemble
+    signal.throwIfAborted()
+    onPhase(fault === 'hang' ? 'freezing the leader' : 'killing the leader')
+    const log = (await productionLog?.beforeElection((await settledServers(ensemble, signal)).followers)) ?? null
+    const mix = this.#wants(clientCostsOf(fault)) ? clientMix(plan, fault === 'hang') : []
+    await using clients = new WaitingClients(ensemble, mix, hasOwnAddresses(plan))
+    await clients.begin(signal)
+    const patienceMs = fault === 'hang' ? hangPatienceMs(plan) : FAILOVER_PATIENCE_MS
+    const addCosts = async ({ withoutWritesMs }: FailoverResult): Promise<void> => {
+      if (withoutWritesMs === null) {
+        const problem = `no write was acknowledged within ${durationText(patienceMs)}`
+        return this.#add(faultCostsOf(fault).map((name) => missingCost(name, problem)))
+      }
+      this.#add([measuredCost(`outage.${fault}`, withoutWritesMs)])
+      if (mix.length === 0) return
+      const waits = await clients.waits(FAILOVER_PATIENCE_MS + longestTimeoutMs(plan), signal)
+      const isTimeoutAssumed = plan.production?.sessionTimeoutMs === undefined
+      this.#add(clientCosts(waits, { fault, withoutWritesMs, isTimeoutAssumed, log }))
+    }
+    if (fault === 'hang') return await measureHang(ensemble, { patienceMs, signal, whileFrozen: addCosts })
+    const outage = await measureFailover(ensemble, { signal, onKill })
+    await addCosts(outage)
+    return outage
+  }
+
+  #wants(costs: readonly CostName[]): boolean {
+    return costs.some((name) => this.#options.names.includes(name))
+  }
+
+  #add(costs: readonly CostResult[]): void {
+    this.costs.push(...costs.filter(({ metric }) => this.#wants([metric])))
+  }
 }

@@ -1,25 +1,52 @@
 /** The costs that a plan allows to measure. */
 import { ZktuneError } from '../../../base/kernel/errors.ts'
 import type { Plan } from '../../../config/profile/plan.ts'
+import { originOf } from '../../../config/profile/origin.ts'
 import { stateStartMs } from '../../../config/profile/state-time.ts'
 import { RECOVERY_VOTERS_MIN, tickTimeMs, ticksOf } from '../recovery.ts'
-import { costNamed, COSTS, type Cost, type CostName } from './cost-metrics.ts'
+import { longestTimeoutMs } from './client-mix.ts'
+import { clientCostsOf, costNamed, COSTS, faultCostsOf, type Cost, type CostName } from './cost-metrics.ts'
 
 const LOADED_MS = 700
 const OUTAGE_MS = 2_000
 const RESTART_MS = 3_000
+const RECONNECT_MS = 3_000
+const LOG_MS = 5_000
+/** Rates that differ by less are the same, apart from rounding. */
+const SAME_RATE = 0.02
+const WAITS: readonly CostName[] = ['wait.crash', 'wait.hang', 'meanWait.crash', 'meanWait.hang']
 
 interface DailyRate {
   readonly of: 'requests' | 'writes'
   readonly perSecond: number
+  /** The share of the writes in the requests, if production tells it. */
+  readonly share?: number
 }
 
 /** The load of an ordinary day; null: the plan has only loads that follow from the capacity. */
-export function dailyRate({ load, workload, production }: Plan): DailyRate | null {
+export function dailyRate(plan: Plan): DailyRate | null {
+  const { load, workload, production } = plan
+  const writes = (production?.meanWritesPerSecond ?? production?.writesPerSecond)?.value
+  const share = recordedWriteShare(plan)
+  if (writes !== undefined && share !== null) return { of: 'writes', perSecond: writes, share }
   if (load.kind === 'open' || load.kind === 'replay') return { of: 'requests', perSecond: load.ratePerSecond }
-  if (production?.writesPerSecond !== undefined) return { of: 'writes', perSecond: production.writesPerSecond.value }
+  if (writes !== undefined) return { of: 'writes', perSecond: writes }
   if (workload.ratePerSecond !== undefined) return { of: 'requests', perSecond: workload.ratePerSecond }
   return load.kind === 'capacity-and-rate' ? { of: 'requests', perSecond: load.ratePerSecond } : null
+}
+
+/** @returns null unless the run repeats the recorded load, which is that of the busiest period and not of a whole day */
+function recordedWriteShare(plan: Plan): number | null {
+  const { load, production } = plan
+  const writes = production?.writesPerSecond?.value ?? 0
+  const requests = writes + (production?.readsPerSecond?.value ?? 0)
+  if (load.kind !== 'open' || writes === 0 || originOf(plan, 'workload.mix').kind === 'flag') return null
+  return Math.abs(load.ratePerSecond - requests) <= Math.max(1, SAME_RATE * requests) ? writes / requests : null
+}
+
+/** Whether a time grows with the transaction log. The built-in engine reads no log in an election. */
+export function dependsOnLog(name: CostName, { engine }: Pick<Plan, 'engine'>): boolean {
+  return name === 'restart.withData' || (engine === 'apache' && WAITS.includes(name))
 }
 
 export function possibleCosts(plan: Plan): readonly CostName[] {
@@ -40,13 +67,22 @@ export function costsForFlag(flag: boolean | undefined, plan: Plan): readonly Co
 /** About how long their measurement takes. */
 export function costsMs(names: readonly CostName[], plan: Plan): number {
   const restartMs = RESTART_MS + stateStartMs(plan) / 2
-  const timesMs: Partial<Record<CostName, number>> = {
-    'outage.crash': OUTAGE_MS,
-    'outage.hang': OUTAGE_MS + tickTimeMs(plan) * ticksOf(plan, 'syncLimit'),
-    'restart.withData': restartMs,
-    'restart.withoutData': restartMs,
-  }
-  return [...new Set(names)].reduce((sum, name) => sum + (timesMs[name] ?? LOADED_MS), 0)
+  const silenceMs = tickTimeMs(plan) * ticksOf(plan, 'syncLimit')
+  const timeoutMs = longestTimeoutMs(plan)
+  // A client waits for the frozen leader in its old connection, or in a new one after the election.
+  const lateMs = Math.max((2 * timeoutMs) / 3 - silenceMs, timeoutMs / (plan.voters + plan.observers))
+  const steps: readonly (readonly [readonly CostName[], number])[] = [
+    [faultCostsOf('crash'), OUTAGE_MS],
+    [clientCostsOf('crash'), RECONNECT_MS],
+    [faultCostsOf('hang'), OUTAGE_MS + silenceMs],
+    [clientCostsOf('hang'), RECONNECT_MS + lateMs],
+    [['restart.withData'], restartMs],
+    [['restart.withoutData'], restartMs],
+    [names.filter((name) => dependsOnLog(name, plan)), LOG_MS],
+  ]
+  const taken = steps.filter(([costs]) => costs.some((name) => names.includes(name)))
+  const others = new Set(names.filter((name) => !taken.some(([costs]) => costs.includes(name))))
+  return taken.reduce((sum, [, ms]) => sum + ms, others.size * LOADED_MS)
 }
 
 /** @throws ZktuneError UsageConflict for a cost that the plan cannot measure */

@@ -29,6 +29,9 @@ describe('names and thresholds', () => {
     ['outage.hang<8s', 8_000],
     ['snapshot.latency<8ms', 8_000],
     ['snapshot.perDay<24', 24],
+    ['meanWait.hang<15s', 15_000],
+    ['expired.crash<5%', 5],
+    ['expired.hang==0', 0],
   ])('%s has the limit %d', (text, limit) => {
     expect(parseThreshold(text).limit).toBe(limit)
   })
@@ -37,6 +40,7 @@ describe('names and thresholds', () => {
     ['heap.live<512', 'heap.live<512MiB'],
     ['heap.live<5s', 'invalid unit'],
     ['outage.crash<5', 'outage.crash<5s'],
+    ['expired.crash<5', 'expired.crash<5%'],
     ['heap.life<1g', 'Did you mean "heap.live"'],
   ])('refuses %s', (text, hint) => {
     expect(() => parseThreshold(text)).toThrow(hint)
@@ -93,7 +97,29 @@ describe('the use of the disk', () => {
   })
 
   test('has no space without a purge, and counts snapshots by the size of the log', () => {
-    expect(valuesOf(AT_RATE, { snapSizeLimitInKb: '10000' })).toEqual([expect.any(Number), null, 1_125])
+    expect(valuesOf(AT_RATE, { snapSizeLimitInKb: '10000', preAllocSize: '0' })).toEqual([
+      expect.any(Number),
+      null,
+      expect.closeTo(1_125),
+    ])
+  })
+
+  // The limit is 128 to 256 MiB. A file grows beyond it when its data reaches 128 or 192 MiB.
+  test('counts preallocated space against snapSizeLimitInKb', () => {
+    const [, , snapshots] = valuesOf(AT_RATE, { snapSizeLimitInKb: '262144', snapCount: '1000000' })
+    expect(snapshots).toBeCloseTo(8.64e9 / (160 * MIB))
+  })
+
+  test('takes the mean of a long period when the run repeats the busiest one', () => {
+    const rate = (value: number) => stated(value, 'test')
+    const production = {
+      ...UNKNOWN_PRODUCTION,
+      readsPerSecond: rate(150),
+      writesPerSecond: rate(50),
+      meanWritesPerSecond: rate(10),
+    }
+    expect(valuesOf({ ...AT_RATE, production }, {})[2]).toBeCloseTo(11.52)
+    expect(valuesOf({ ...AT_RATE, production: { ...production, readsPerSecond: rate(50) } }, {})[2]).toBeCloseTo(115.2)
   })
 
   test('takes the recorded writes when the load is not the recorded one', () => {

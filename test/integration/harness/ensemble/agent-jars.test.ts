@@ -9,7 +9,7 @@ const FOLDER = fileURLToPath(new URL('../../../../src/harness/ensemble/apache', 
 
 test.each([
   { name: 'SlowDisk', entry: 'Premain-Class', file: 'slow-disk-jar.ts', constant: 'SLOW_DISK_JAR' },
-  { name: 'ForcedSnapshot', entry: 'Agent-Class', file: 'forced-snapshot-jar.ts', constant: 'FORCED_SNAPSHOT_JAR' },
+  { name: 'ServerProbe', entry: 'Agent-Class', file: 'server-probe-jar.ts', constant: 'SERVER_PROBE_JAR' },
 ])('the Java agent $name is compiled from its source; `-u` compiles it again', async (agent) => {
   const { name, entry, file, constant } = agent
   const cwd = mkdtempSync(join(tmpdir(), 'java-agent-'))

@@ -19,7 +19,8 @@ test.runIf(has('iproute2', 'network namespaces')).each(['builtin', 'apache'])(
     expect([await run.ended, run.stderr]).toEqual([0, expect.any(String)])
     const costs = (JSON.parse(run.stdout) as BenchResult).boots[0]?.costs ?? []
     expect(costs).toHaveLength(COSTS.length)
-    for (const { metric, value, problem } of costs) expect(value, `${metric}: ${problem}`).toBeGreaterThan(0)
+    expect(costs.filter(({ value, unit }) => value === null || (value === 0 && unit !== 'percent'))).toEqual([])
+    expect(costs.find(({ metric }) => metric === 'restart.withData')).toHaveProperty('log')
     await expectNothingLeft(network)
   },
 )

@@ -3,10 +3,12 @@ import { readPlan, type PlanSource } from '../../../../src/library/plan/plan-sou
 import { withJvmOption } from '../../../../src/config/profile/jvm-options.ts'
 import { overlaidPlan } from '../../../../src/config/profile/plan-overlay.ts'
 import type { Plan } from '../../../../src/config/profile/plan.ts'
+import { openEnsemble } from '../../../../src/harness/ensemble/open-ensemble.ts'
+import { clientOf } from '../../../../src/harness/measure/steady-clients.ts'
 import { COSTS } from '../../../../src/harness/measure/costs/cost-metrics.ts'
 import { runTrial, type MeasuredTrial, type TrialOptions } from '../../../../src/harness/trial/trial.ts'
 import { WarmJvms } from '../../../../src/harness/trial/warm-jvms.ts'
-import { homeOf, RELEASES } from '../../../releases/releases.ts'
+import { homeOf, NEWEST_RELEASE, OLDEST_RELEASE, RELEASES } from '../../../releases/releases.ts'
 
 const MIB = 2 ** 20
 const LOAD = { size: '2KiB', rate: '100', duration: '500ms', warmup: '0s' }
@@ -24,8 +26,15 @@ test.each(['builtin', 'apache'])('%s: measures every cost', async (engine) => {
   const settings = { tickTime: '1000', syncLimit: '3', 'autopurge.purgeInterval': '1' }
   const plan = overlaidPlan(readPlan({ ...LOAD, engine }), settings, 'test')
   const names = COSTS.map(({ name }) => name)
-  const { metrics } = await measure(plan, { costs: names })
-  for (const name of names) expect(metrics[name], name).toBeGreaterThan(0)
+  const { metrics, result } = await measure(plan, { costs: names })
+  for (const { name, unit } of COSTS) if (unit !== 'percent') expect(metrics[name], name).toBeGreaterThan(0)
+  expect(metrics['expired.crash']).toBe(0)
+  // The servers grant 20 ticks, and a client leaves a silent server after two thirds of that.
+  expect(metrics['wait.hang']).toBeGreaterThan(13_000)
+  expect(metrics['wait.hang']).toBeLessThan(20_000)
+  const costOf = (name: string) => result.boots[0]?.costs?.find(({ metric }) => metric === name)
+  expect(costOf('wait.hang')?.shorterTimeout?.waitMs).toBeLessThan(metrics['wait.hang'] ?? 0)
+  expect(costOf('restart.withData')?.log?.msPerTransaction).toBeGreaterThan(0)
   // 50 writes a second, each with a header of less than 200 bytes.
   const valueBytes = 50 * 86_400 * 2_048
   expect(metrics['disk.writtenPerDay']).toBeGreaterThan(0.97 * valueBytes)
@@ -33,6 +42,25 @@ test.each(['builtin', 'apache'])('%s: measures every cost', async (engine) => {
   // The last heartbeat can be half a tick old.
   expect(metrics['outage.hang']).toBeGreaterThan(2_400)
   expect(metrics['memory.peak']).toBeGreaterThan(metrics['heap.live'] ?? Infinity)
+})
+
+test('a crash expires the local sessions, and keeps those with an ephemeral znode', async () => {
+  const settings = { localSessionsEnabled: 'true', localSessionsUpgradingEnabled: 'true' }
+  const plan = overlaidPlan(apachePlan({ servers: '3' }), settings, 'test')
+  const { metrics } = await measure(plan, { costs: ['expired.crash'] })
+  expect(metrics['expired.crash']).toBe(50)
+})
+
+test.each([OLDEST_RELEASE, NEWEST_RELEASE])('Apache ZooKeeper %s tells the speed of its log', async (version) => {
+  await using ensemble = await openEnsemble(apachePlan({ zookeeperHome: homeOf(version) }), {})
+  await using client = clientOf(ensemble)
+  await client.create('/a')
+  await Promise.all(Array.from({ length: 2_000 }, () => client.setData('/a', 'x'.repeat(1_000))))
+  for (const kind of ['log-scan', 'log-replay'] as const) {
+    const transactionMs = await ensemble.control?.probe(1, kind)
+    expect(transactionMs).toBeGreaterThan(0.000_1)
+    expect(transactionMs).toBeLessThan(0.2)
+  }
 })
 
 test.each(RELEASES)('Apache ZooKeeper %s writes a snapshot on request, also in a warm JVM', async (version) => {

@@ -1,0 +1,116 @@
+import { describe, expect, test } from 'vitest'
+import { Prng } from '../../../../src/base/kernel/prng.ts'
+import { stated, UNKNOWN_PRODUCTION } from '../../../../src/config/production/production.ts'
+import type { Plan } from '../../../../src/config/profile/plan.ts'
+import { clientCosts } from '../../../../src/harness/measure/costs/client-costs.ts'
+import { clientMix } from '../../../../src/harness/measure/costs/client-mix.ts'
+import { ProductionLog } from '../../../../src/harness/measure/costs/production-log.ts'
+import { HostCycle } from '../../../../src/protocol/client/host-cycle.ts'
+import { RESULT } from '../../../report/bench/bench-example.ts'
+
+function planWith(facts: Record<string, number>, settings: Record<string, string> = {}): Plan {
+  const known = Object.fromEntries(Object.entries(facts).map(([name, value]) => [name, stated(value, 'test')]))
+  return {
+    ...RESULT.plan,
+    engine: 'apache',
+    production: { ...UNKNOWN_PRODUCTION, ...known },
+    settings: Object.entries(settings).map(([key, value]) => ({ key, value, origin: 'test' })),
+  }
+}
+
+function tally(values: readonly (string | number)[]): Record<string, number> {
+  return Object.fromEntries(values.map((value) => [value, values.filter((each) => each === value).length]))
+}
+
+describe('the clients of a fault', () => {
+  test('try the servers in every order equally often', () => {
+    const orders = tally(clientMix(planWith({}), false).map(({ order }) => order.join('')))
+    expect(orders).toEqual({ '012': 10, '021': 10, '102': 10, '120': 10, '201': 10, '210': 10 })
+  })
+
+  test('have the timeouts of production, and a shorter one only where it is shorter', () => {
+    const plan = planWith({
+      sessionTimeoutMs: 18_000,
+      shortestSessionTimeoutMs: 6_000,
+      longestSessionTimeoutMs: 40_000,
+    })
+    const timeouts = tally(clientMix(plan, true).map(({ sessionTimeoutMs }) => sessionTimeoutMs))
+    expect(timeouts).toEqual({ 6_000: 6, 18_000: 48, 40_000: 6, 10_000: 12 })
+    expect(clientMix(planWith({ sessionTimeoutMs: 10_000 }), true)).toHaveLength(60)
+  })
+
+  test.each([
+    [{ sessions: 100, ephemerals: 0 }, 0],
+    [{ sessions: 100, ephemerals: 10 }, 6],
+    [{ sessions: 100, ephemerals: 5_000 }, 30],
+    [{ sessions: 100, ephemerals: 5_000, localSessions: 10 }, 54],
+  ])('for %o, %d own an ephemeral znode', (facts, owners) => {
+    expect(clientMix(planWith(facts), false).filter(({ hasEphemeral }) => hasEphemeral)).toHaveLength(owners)
+  })
+
+  test('fit the connection limit of the two remaining servers', () => {
+    expect(clientMix(planWith({}, { maxCnxns: '20' }), true).length).toBeLessThan(34)
+  })
+
+  test('pause up to a second before each server, and one more before the lost one', () => {
+    const hosts = [1, 2, 3].map((port) => ({ host: 'zk', port }))
+    const cycle = new HostCycle(hosts, 'given', new Prng(1))
+    cycle.next()
+    cycle.next()
+    cycle.onConnected()
+    const tries = Array.from(
+      { length: 30 },
+      () => `${Math.floor((cycle.onFailureAsJava() - 100) / 1_000)} s, ${cycle.next().port}`,
+    )
+    expect(tally(tries)).toEqual({ '0 s, 3': 10, '0 s, 1': 10, '1 s, 2': 10 })
+  })
+})
+
+describe('the costs of a fault', () => {
+  const client = { sessionTimeoutMs: 30_000, hasEphemeral: false, isCounted: true, hasExpired: false }
+  const waits = [
+    { ...client, waitMs: 11_000 },
+    { ...client, waitMs: 21_000, hasExpired: true },
+  ]
+  const hang = { fault: 'hang', withoutWritesMs: 10_500, isTimeoutAssumed: false, log: null } as const
+
+  test('leave out the clients with the shorter timeout', () => {
+    const shorter = { ...client, sessionTimeoutMs: 10_000, isCounted: false, waitMs: 14_000 }
+    expect(clientCosts([...waits, shorter], hang)).toMatchObject([
+      { metric: 'wait.hang', value: 21_000, shorterTimeout: { sessionTimeoutMs: 10_000, waitMs: 14_000 } },
+      { metric: 'meanWait.hang', value: 16_000 },
+      { metric: 'expired.hang', value: 50 },
+    ])
+    const [raised] = clientCosts([...waits, { ...shorter, sessionTimeoutMs: 30_000 }], hang)
+    expect(raised).not.toHaveProperty('shorterTimeout')
+  })
+
+  test('have no value while a client still waits', () => {
+    expect(clientCosts([...waits, { ...client, waitMs: null }], hang).map(({ value }) => value)).toEqual([
+      null,
+      null,
+      null,
+    ])
+  })
+
+  test('include the log of production, except for clients that wait for the frozen server', () => {
+    const log = { msPerTransaction: 0.01, transactions: 210_000, measuredTransactions: 10_000, transactionBytes: 100 }
+    expect(clientCosts(waits, { ...hang, log }).map(({ value }) => value)).toEqual([21_000, 17_000, 50])
+    const [longest] = clientCosts(waits, { ...hang, fault: 'crash', log })
+    expect(longest).toMatchObject({ value: 23_000, log: { withoutLogMs: 20_900 } })
+  })
+})
+
+test('a restart reads one full log and replays the mean one, in place of those of the trial', async () => {
+  const logBytes = { 'a/log.f': 2e6, 'a/log.100': 1e6, 'a/log.1': 9e6 }
+  const control = {
+    probe: (_: number, kind: string) => Promise.resolve(kind === 'log-scan' ? 0.002 : 0.01),
+    footprint: () => Promise.resolve({ memoryBytes: null, snapshotBytes: [], logBytes }),
+  }
+  const servers = { kind: 'apache', control, counters: () => Promise.resolve(new Map()) } as const
+  const log = new ProductionLog(planWith({}, { snapCount: '900000' }), servers, 100)
+  await log.measureScan(1)
+  const parts = await (await log.beforeRestart(1))(3_000)
+  expect(parts).toMatchObject({ withoutLogMs: 3_000 - 100 - 40, transactions: 350_000, measuredTransactions: 10_000 })
+  expect(350_000 * (parts?.msPerTransaction ?? 0)).toBeCloseTo(3_500 + 675_000 * 0.002)
+})
