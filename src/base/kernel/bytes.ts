@@ -45,6 +45,11 @@ export class ByteReader {
     return this
   }
 
+  /** A second reader for the remaining bytes. */
+  fork(): ByteReader {
+    return new ByteReader(this.#bytes, this.#position, this.#end)
+  }
+
   get remaining(): number {
     return this.#end - this.#position
   }

@@ -1,6 +1,6 @@
 import { compareDocument, compareText } from '../../report/compare/compare-document.ts'
 import type { CompareResult } from '../../tools/compare/compare-result.ts'
-import type { ReportFlags } from '../../library/call/options.ts'
+import type { CompareFlags } from '../../library/call/options.ts'
 import { recordsText } from '../shell/output-form.ts'
 import { hasApache } from '../../library/plan/installed-apache.ts'
 import { pageAssets } from '../../library/call/page-assets.ts'
@@ -25,12 +25,12 @@ export function comparisonForms(
 /** In the format that the flags of `compare` or `report` select. */
 export function comparisonText(
   result: CompareResult,
-  { json, markdown, html, plain }: Pick<ReportFlags, 'json' | 'markdown' | 'html' | 'plain'>,
+  { json, markdown, html, plain, verbose }: Pick<CompareFlags, 'json' | 'markdown' | 'html' | 'plain' | 'verbose'>,
   shell: Shell,
 ): string {
   const forms = comparisonForms(result)
   if (json === true) return forms['.json']()
   if (html === true) return forms['.html']()
   if (plain === true) return recordsText(comparisonRecords(result))
-  return markdown === true ? forms['.md']() : compareText(result, shell.terminal, hasApache(shell))
+  return markdown === true ? forms['.md']() : compareText(result, shell.terminal, hasApache(shell), verbose)
 }

@@ -19,13 +19,6 @@ export function meanValueBytes(facts: Facts): number | null {
   return Math.max(0, Math.round(dataBytes.value / znodes.value) - pathBytes)
 }
 
-/** The value of a mean write. */
-export function meanWrittenBytes(facts: Facts): number | null {
-  if (facts.transactionBytes === undefined) return null
-  const pathBytes = meanPathBytes(facts) ?? ASSUMED_PATH_BYTES
-  return Math.max(0, Math.round(facts.transactionBytes.value - TRANSACTION_FRAME_BYTES - pathBytes))
-}
-
 /** Global and local sessions. Every connection has a session, so there are at least as many. */
 export function clientCount({ sessions, localSessions, connections }: Facts): number | null {
   if (sessions === undefined && localSessions === undefined && connections === undefined) return null

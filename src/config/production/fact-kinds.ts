@@ -66,8 +66,6 @@ export const FACT_KINDS: Readonly<Record<FactName, FactKind>> = {
   cachedReadShare: kind('requests', 'cached reads', 'share'),
   readBytes: kind('requests', 'mean read', 'bytes'),
   largestReplyBytes: kind('requests', 'largest reply', 'bytes'),
-  listLength: kind('requests', 'children in a read', 'count'),
-  listBytes: kind('requests', 'mean list of children', 'bytes'),
   changesPerWrite: kind('requests', 'changes in a write', 'count'),
   changeBytes: kind('requests', 'mean change', 'bytes'),
   multiShare: kind('requests', 'multis', 'share'),

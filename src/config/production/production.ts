@@ -40,9 +40,6 @@ export interface RequestShape {
   /** The path of a read, and the value or the names that it returns. */
   readonly readBytes: number
   readonly largestReplyBytes: number
-  /** The children in a list that a client reads, and all their names together. */
-  readonly listLength: number
-  readonly listBytes: number
 
   /** Above 1 with multis. Sessions and failed writes are transactions without a change. */
   readonly changesPerWrite: number

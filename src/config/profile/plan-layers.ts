@@ -4,9 +4,10 @@ import { assert } from '../../base/kernel/assert.ts'
 import type { Problem } from '../../base/kernel/problems.ts'
 import { refuseUnlessCan } from './engine.ts'
 import type { EngineKind } from './engine.ts'
+import { detailBelow } from './load/workload-detail.ts'
 import { placementReason } from './placement.ts'
 import type { Sourced } from './plan-flags.ts'
-import type { ClientAuthentication, PlannedSetting, Workload, Origin } from './plan.ts'
+import type { ClientAuthentication, PlannedSetting, Workload, WorkloadDetail, Origin } from './plan.ts'
 import { VOTERS_MAX } from './profile.ts'
 import { plannedHardware, type HardwarePart, type PlannedHardware } from './hardware.ts'
 import type { LinksPart } from './links.ts'
@@ -45,6 +46,7 @@ export class PlanLayers {
   readonly names: Record<Concern, string> = { cluster: '', storage: '', security: '', workload: '', hardware: '' }
   /** The keys for idle sessions and watches that any layer sets. */
   standing: Partial<StandingClients> = {}
+  detail: WorkloadDetail = {}
   readonly #unsafe: Partial<Record<Concern, boolean>> = {}
   readonly #hardware: HardwarePart[] = []
   readonly #settings = new Map<string, LayeredSetting>()
@@ -174,6 +176,9 @@ export class PlanLayers {
     const shape = { keyOrder, folderSize, depth, multiSize, watchers, parties, stormSize, stormSpreadMs, via }
     const set = Object.entries(shape).filter(([, of]) => of !== null)
     if (set.length > 0) this.#shape = { value: { ...this.#shape.value, ...Object.fromEntries(set) }, origin }
+    const higher = { hasSize: workload.valueSizes !== null, hasMix: workload.mix !== null }
+    this.detail = { ...detailBelow(this.detail, higher), ...workload.detail }
+    if (Object.keys(workload.detail).length > 0) this.#shape = { ...this.#shape, origin }
     this.#keyCount = layer(workload.keyCount, this.#keyCount)
     this.standing = { ...this.standing, ...workload.standing }
     this.#hardware.push(profile.hardware)

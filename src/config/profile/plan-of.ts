@@ -7,6 +7,8 @@ import type { Production } from '../production/production.ts'
 import type { HostsFile } from './hosts-file.ts'
 import type { ProfileLibrary } from './library.ts'
 import { plannedLinks } from './links.ts'
+import { checkDetail } from './load/check-detail.ts'
+import { detailBelow } from './load/workload-detail.ts'
 import { checkLocalMembers } from './local-members.ts'
 import { BY_DEFAULT, byAll, byFlag, originText, plannedOrigins } from './origin.ts'
 import { readFlags, usualDurationMsOf } from './plan-flags.ts'
@@ -138,6 +140,7 @@ export function planOf(inputs: PlanInputs): Plan {
   })
   checkValueSize(plan, settings, problems)
   checkHttp(plan, problems)
+  checkDetail(plan, problems)
   throwProblems(problems)
   const profileFiles = chosen
     .filter(({ isOwn, profile }) => isOwn && profile.concern !== 'workload')
@@ -262,11 +265,12 @@ function checkTogether(layers: PlanLayers, ensembleFile: string | null, problems
 }
 
 function checkValueSize(plan: Plan, { limits: { juteMaxBufferBytes } }: EngineSettings, problems: Problem[]): void {
-  const { valueSizeBytes } = plan.workload
+  const { writeSize = [], readSize = [], watchedSize = [] } = plan.workload.shape.detail ?? {}
+  const valueSizeBytes = Math.max(plan.workload.valueSizeBytes, largestBytes([...writeSize, ...readSize, ...watchedSize]))
   if (valueSizeBytes + REQUEST_OVERHEAD_BYTES <= juteMaxBufferBytes) return
   problems.push({
     code: 'BadConfigValue',
-    where: plan.origins['workload.valueSizeBytes'],
+    where: plan.origins[valueSizeBytes > plan.workload.valueSizeBytes ? 'workload.shape' : 'workload.valueSizeBytes'],
     what: `values of ${valueSizeBytes} bytes are too large for requests of at most ${juteMaxBufferBytes} bytes`,
     mend: 'Use smaller values, or raise jute.maxbuffer.',
   })
@@ -298,6 +302,7 @@ function assemble(
   const sessions = swept('sessions') ?? flags.sessions ?? layers.sessions
   const inFlight = swept('inFlight') ?? flags.inFlight ?? layers.inFlight
   const valueSizes = flags.valueSizes ?? layers.valueSizes
+  const detail = detailBelow(layers.detail, { hasSize: flags.valueSizes !== null, hasMix: false })
   const seed = flags.seed ?? { value: inputs.freshSeed, origin: BY_DEFAULT }
   const { generators, repeats, durationMs, warmupMs, dataParent, logParent, remote } = flags
   const recorded = layers.ratePerSecond === null ? {} : { ratePerSecond: layers.ratePerSecond }
@@ -334,7 +339,7 @@ function assemble(
       inFlight: inFlight.value,
       valueSizeBytes: largestBytes(valueSizes.value),
       keyCount: layers.keyCount.value,
-      shape: { ...layers.shape.value, valueSizes: valueSizes.value },
+      shape: { ...layers.shape.value, valueSizes: valueSizes.value, ...(Object.keys(detail).length === 0 ? {} : { detail }) },
       ...recorded,
     },
     load: load.value,

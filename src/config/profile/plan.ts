@@ -82,6 +82,37 @@ export interface ValueSizes {
   readonly maxBytes: number
 }
 
+/** The parts of a load that do not follow from its tree. The names are keys of a profile, and weights have the unit of the mix. */
+export interface WorkloadDetail {
+  /** `even`: each kind has its share in every short period. */
+  readonly mixOrder?: 'even' | 'random'
+  /** In milliseconds: that of the clients that measure a crash or a hang, unless the record of production has one. */
+  readonly sessionTimeout?: number
+  /** With either of these two, `set` and `multi` change znodes of their own. */
+  readonly writeSize?: readonly ValueSizes[]
+  readonly writtenKeys?: number
+  /** The same for `get`. */
+  readonly readSize?: readonly ValueSizes[]
+  readonly readKeys?: number
+  /** The weight of the `exists` that find no znode. */
+  readonly missingReads?: number
+  /** Znodes that a multi creates and deletes. Each takes two of its operations. */
+  readonly multiCreates?: number
+  /** The znodes that `children` lists, the children of each, and the bytes of a name. */
+  readonly lists?: number
+  readonly listLength?: number
+  readonly nameSize?: number
+  readonly listRequest?: 'getChildren' | 'getChildren2'
+  /** The weight of the `children` that follow a notification, and the sessions that one write notifies. */
+  readonly listNotifications?: number
+  readonly listWatchers?: number
+  /** The same for `get` and `exists`. */
+  readonly valueNotifications?: number
+  readonly valueWatchers?: number
+  readonly watchedSize?: readonly ValueSizes[]
+  readonly watchedKeys?: number
+}
+
 /** Layout of the znodes and parameters of the operations with several requests. */
 export interface WorkloadShape {
   readonly keyOrder: KeyOrder
@@ -103,6 +134,7 @@ export interface WorkloadShape {
   readonly stormSpreadMs: number
   /** With HTTP, `sessions` is the number of connections. */
   readonly via: Via
+  readonly detail?: WorkloadDetail
 }
 
 export interface Workload {

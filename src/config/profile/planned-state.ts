@@ -1,6 +1,7 @@
 /** Derives the state of the test servers from the record of production and the workload. */
 import { clientCount, meanPathBytes, meanValueBytes } from '../production/derived-figures.ts'
 import type { Fact, Production } from '../production/production.ts'
+import { ownState } from './load/own-znodes.ts'
 import type { Plan, Workload } from './plan.ts'
 import { watchesPerSession, type PlannedState, type PlannedTree, type StandingClients } from './server-state.ts'
 import { meanBytes } from './value-sizes.ts'
@@ -86,7 +87,10 @@ function standingOf(plan: Plan, { standing: own, hasOwnLoad }: StateInputs, znod
   // Running servers have the clients of production already.
   const production = plan.remote === null ? plan.production : undefined
   const servers = plan.voters + plan.observers
-  const watches = chosen(production?.watches, own.watches) ?? 0
+  const counted = production?.watches
+  // Counters include the watches that the load sets. --watches does not.
+  const ofLoad = counted?.basis === 'stated' || hasOwnLoad === true ? 0 : ownState(workload.shape).watches
+  const watches = chosen(counted && { ...counted, value: Math.max(0, counted.value - ofLoad) }, own.watches) ?? 0
   const persistentWatches = own.persistentWatches ?? 0
   const perServer = Math.ceil((watches + persistentWatches) / servers)
   const wantedPaths = Math.max(1, chosen(production?.watchedPaths, own.watchedPaths) ?? znodes)

@@ -1,7 +1,10 @@
 /** The record of production as profiles, which lie below everything that the user chooses. */
-import { percentNumber, significant } from '../../base/text/numbers.ts'
-import { clientCount, meanValueBytes, meanWrittenBytes, requestsPerSecond } from '../production/derived-figures.ts'
+import { significant } from '../../base/text/numbers.ts'
+import { requestsPerSecond } from '../production/derived-figures.ts'
 import type { Fact, Production } from '../production/production.ts'
+import { estimatedLoad, SENDING_SESSIONS, sendingSessions } from './load/estimated-load.ts'
+import { modelEntries, within } from './load/load-model.ts'
+import { weightIn } from './load/split-mix.ts'
 import { readProfile } from './profile-text.ts'
 import { VOTERS_MAX, type Concern, type Profile } from './profile.ts'
 import type { Plan } from './plan.ts'
@@ -10,8 +13,8 @@ export const PRODUCTION_PROFILE = 'production'
 
 /** A run of 10 s then has 200 requests. */
 const RATE = { min: 20, max: 10_000_000 }
-/** The other clients of production are idle sessions. */
-const SENDING_SESSIONS_MAX = 16
+/** At full speed, as in the default workload. */
+const REQUESTS_IN_FLIGHT = 256
 const MIB = 2 ** 20
 const TIME_MAX_MS = 10_000
 
@@ -80,33 +83,14 @@ function hardwareOf({ syncMs, syncP99Ms, roundTripMs, cores, memoryBytes, heapBy
 }
 
 function workloadOf(production: Production): Entries {
-  const { readsPerSecond, writesPerSecond, newSessionsPerSecond, localSessions } = production
-  const rate = requestsPerSecond(production)
-  if (rate === null) return {}
-  const writes = writesPerSecond?.value ?? 0
-  const changes = 2 * (newSessionsPerSecond?.value ?? 0)
-  // A global session opens and closes with a write, and a local one without.
-  const areLocal = (localSessions?.value ?? 0) > 0
-  const connect = areLocal ? changes : Math.min(changes, writes)
-  const rates = { get: readsPerSecond?.value ?? 0, set: areLocal ? writes : writes - connect, connect }
-  const total = rates.get + rates.set + rates.connect
-  const mix = Object.entries(total === 0 ? { get: 1, set: 1 } : rates).flatMap(([kind, each]) => {
-    const percent = percentNumber(each / (total || 2))
-    return percent < 0.05 ? [] : [[`mix.${kind}`, percent] as const]
-  })
+  if (requestsPerSecond(production) === null) return {}
+  const model = estimatedLoad(production)
+  if (model === null) return { 'mix.get': 50, 'mix.set': 50, rate: RATE.min, sessions: sendingSessions(production) }
+  const entries = modelEntries(model)
+  const sessions = Number(entries['sessions'])
   return {
-    ...Object.fromEntries(mix),
-    rate: Math.min(RATE.max, Math.max(RATE.min, Math.round(total))),
-    sessions: Math.min(SENDING_SESSIONS_MAX, Math.round(clientCount(production) ?? 0) || SENDING_SESSIONS_MAX),
-    valueSize: valueSizeOf(production),
+    ...entries,
+    rate: within(Math.round(weightIn(model.rates)), RATE.min, RATE.max),
+    inFlight: sessions > SENDING_SESSIONS ? Math.ceil(REQUESTS_IN_FLIGHT / sessions) : undefined,
   }
-}
-
-/** Without a size, each write keeps that of its znode, which is right for a snapshot and for writes of the usual size. */
-function valueSizeOf(production: Production): string | undefined {
-  const written = meanWrittenBytes(production)
-  const stored = meanValueBytes(production)
-  if (written === null || production.snapshot !== undefined) return undefined
-  const isUsual = stored !== null && Math.abs(written - stored) <= Math.max(64, 0.25 * stored)
-  return isUsual ? undefined : `${Math.min(written, MIB / 2)}B`
 }

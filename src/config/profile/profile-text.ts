@@ -10,6 +10,7 @@ import { KEY_ORDERS, OPERATION_KINDS, VIAS } from './plan.ts'
 import type { OperationKind } from './plan.ts'
 import { HARDWARE_KEYS, readHardwareSection } from './hardware.ts'
 import { readLinksSection } from './links.ts'
+import { DETAIL_KEYS, readDetail } from './load/workload-detail.ts'
 import { isPlacement } from './placement.ts'
 import { CONCERNS, OBSERVERS_MAX, VOTERS_MAX, WORKLOAD_LIMITS } from './profile.ts'
 import type { Concern, Profile, SecurityPart, WorkloadPart } from './profile.ts'
@@ -49,7 +50,7 @@ const SHAPE_KEYS = [
   'via',
 ]
 const STANDING_KEYS = ['idleSessions', 'watches', 'persistentWatches', 'treeWatchers', 'watchedPaths'] as const
-const WORKLOAD_KEYS = [...OPERATION_KINDS.map((kind) => `mix.${kind}`), ...SHAPE_KEYS, ...STANDING_KEYS]
+const WORKLOAD_KEYS = [...OPERATION_KINDS.map((kind) => `mix.${kind}`), ...SHAPE_KEYS, ...DETAIL_KEYS, ...STANDING_KEYS]
 
 /** @throws InvalidInput with every problem of the text: UnknownName, BadConfigValue */
 export function readProfile(source: ProfileText): Profile {
@@ -296,6 +297,7 @@ function readWorkload(section: Section, problems: Problem[]): WorkloadPart {
     stormSize: number('stormSize', WORKLOAD_LIMITS.stormSize, parseCount),
     stormSpreadMs: number('stormSpread', WORKLOAD_LIMITS.stormSpreadMs, parseDurationMs),
     via: readWord(section, 'via', VIAS, problems),
+    detail: readDetail(section, problems),
     standing: Object.fromEntries(
       STANDING_KEYS.flatMap((key) => {
         const count = number(key, WORKLOAD_LIMITS[key], parseCount)

@@ -1,6 +1,6 @@
 import type { HardwarePart } from './hardware.ts'
 import type { LinksPart } from './links.ts'
-import type { ClientAuthentication, KeyOrder, OperationKind, ValueSizes, Via } from './plan.ts'
+import type { ClientAuthentication, KeyOrder, OperationKind, ValueSizes, Via, WorkloadDetail } from './plan.ts'
 import { STATE_LIMITS, type StandingClients } from './server-state.ts'
 import type { Setting } from '../zoocfg/findings.ts'
 
@@ -30,6 +30,7 @@ export interface WorkloadPart {
   readonly via: Via | null
   /** Only the keys that the profile sets. */
   readonly standing: Partial<StandingClients>
+  readonly detail: WorkloadDetail
 }
 
 /** The values of a security profile; null if a lower layer sets the value. */

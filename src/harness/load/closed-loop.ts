@@ -24,6 +24,8 @@ interface ClosedLoopOptions {
   readonly nowMs: () => number
   /** Runs a callback after a delay. It prevents a busy loop when a session fails immediately. */
   readonly later: (delayMs: number, callback: () => void) => void
+  /** No request starts while this is false, so that writes do not outrun their watchers. Absent: always true. */
+  readonly hasRoom?: () => boolean
 }
 
 /** Delay in milliseconds before a request is repeated that was refused without reaching the ensemble. */
@@ -38,6 +40,8 @@ export class ClosedLoop implements LoadLoop, RequestOwner {
   #busyCount = 0
   /** Number of busy requests that wait after a refusal. */
   #pausedCount = 0
+  /** Busy requests that wait for room. */
+  readonly #held: SentRequest[] = []
   #isStopping = false
   #isAbandoned = false
   #onIdle: (() => void) | null = null
@@ -47,14 +51,14 @@ export class ClosedLoop implements LoadLoop, RequestOwner {
   }
 
   get unansweredCount(): number {
-    return this.#busyCount - this.#pausedCount
+    return this.#busyCount - this.#pausedCount - this.#held.length
   }
 
   start(nowMs: number): void {
-    for (const pool of this.#options.pools) {
-      for (let count = 0; count < this.#options.inFlight; count++) {
+    for (let count = 0; count < this.#options.inFlight; count++) {
+      for (const pool of this.#options.pools) {
         this.#busyCount++
-        pool.take().send(this, nowMs, nowMs)
+        this.#send(pool.take(), nowMs)
       }
     }
   }
@@ -62,6 +66,8 @@ export class ClosedLoop implements LoadLoop, RequestOwner {
   stop(_nowMs: number, onIdle: () => void): void {
     this.#isStopping = true
     this.#onIdle = onIdle
+    this.#busyCount -= this.#held.length
+    for (const request of this.#held.splice(0)) request.pool.release(request)
     if (this.#busyCount === 0) this.#reportIdle()
   }
 
@@ -92,12 +98,21 @@ export class ClosedLoop implements LoadLoop, RequestOwner {
 
   #next(request: SentRequest, nowMs: number): void {
     if (!this.#isStopping) {
-      request.send(this, nowMs, nowMs)
+      this.#send(request, nowMs)
       return
     }
     request.pool.release(request)
     this.#busyCount--
     if (this.#busyCount === 0) this.#reportIdle()
+  }
+
+  #send(request: SentRequest, nowMs: number): void {
+    const { hasRoom } = this.#options
+    if (hasRoom === undefined) return request.send(this, nowMs, nowMs)
+    const held = this.#held
+    held.push(request)
+    // Only a reply continues the loop, so one request is always in flight.
+    while (held.length > 0 && (hasRoom() || held.length === this.#busyCount)) held.shift()?.send(this, nowMs, nowMs)
   }
 
   #reportIdle(): void {

@@ -4,6 +4,8 @@ import { Prng } from '../../base/kernel/prng.ts'
 import { OPEN_ACL } from '../../protocol/wire/acl.ts'
 import { scheduleOf } from './arrivals.ts'
 import { ClosedLoop, type LoadLoop } from './closed-loop.ts'
+import { DetailedLoad } from './detail/detailed-load.ts'
+import { DetailedRequests } from './detail/detailed-requests.ts'
 import type { GeneratorTask, PhaseTask, RecordedPhase } from './generator-message.ts'
 import { reportProgress, type GeneratorWorld, type LoadSession } from './generator-world.ts'
 import { KeySet, OWN_ACL } from './key-set.ts'
@@ -69,8 +71,13 @@ export class LoadGenerator implements Generator {
       setTimer,
     }
     this.#recipes = new RecipeBook(String(firstSession), recipeWorld, workload.shape)
+    const { shape } = workload
+    const own = { name: String(firstSession), share: sessionCount / workload.sessions, prng: prng.fork('detail') }
+    const requests = shape.detail && new DetailedRequests({ ...own, root: task.root, shape, keys, acl })
+    const detail = requests && new DetailedLoad(workload, { requests, sessionCount, prng: own.prng, nowMs, setTimer })
     const source: LoadSource = {
-      mix: new OperationMix(workload.mix),
+      ...(detail && { detail }),
+      mix: new OperationMix(detail?.split.plain ?? workload.mix, detail?.split.notifying, shape.detail?.mixOrder === 'even'),
       keys,
       prng: this.#prng.fork(`load from session ${firstSession}`),
       nowMs,
@@ -90,6 +97,11 @@ export class LoadGenerator implements Generator {
     reportProgress(this.#world, 'connecting')
     await untilAborted(Promise.all(this.#sessions.map((each) => each.connected(CONNECT_TIMEOUT_MS, signal))), signal)
     if (this.#task.makesZnodes && !signal.aborted) await prepareAll(first, this.#source.keys, this.#world, signal)
+    const { detail } = this.#source
+    if (detail !== undefined && !signal.aborted) {
+      await prepareAll(first, detail.requests, this.#world, signal)
+      await untilAborted(detail.watch(this.#pools), signal)
+    }
     this.#world.report({ kind: 'ready', tls: first.tls })
   }
 
@@ -107,17 +119,20 @@ export class LoadGenerator implements Generator {
   #loopOf({ load }: PhaseTask, { recorder, startMs, endMs }: LoopTimes): LoadLoop {
     const { clock } = this.#world
     const pools = this.#pools
+    const { detail } = this.#source
     if (load.kind === 'closed') {
       const { inFlight } = this.#task.workload
       return new ClosedLoop({
         pools,
         inFlight,
+        ...(detail !== undefined && detail.split.notifying.length > 0 ? { hasRoom: () => detail.hasRoom } : {}),
         recorder,
         nowMs: this.#source.nowMs,
         later: (delayMs, callback) => clock.setTimer(delayMs, callback),
       })
     }
-    const { arrivals, ratePerSecond, offset } = load
+    const { arrivals, offset } = load
+    const ratePerSecond = load.ratePerSecond * (detail?.scheduledShare ?? 1)
     const prng = this.#prng.fork(`arrivals of phase ${this.#phaseCount++}, session ${this.#task.firstSession}`)
     const schedule = scheduleOf({ arrivals, ratePerSecond, startMs, offset, prng })
     return new OpenLoop({ pools, schedule, endMs, recorder, clock, unansweredMax: UNANSWERED_MAX })

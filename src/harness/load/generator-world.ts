@@ -1,9 +1,10 @@
 import type { Timer } from '../../base/kernel/ports.ts'
 import type { AgreedTls, FromGenerator, RecordedCosts } from './generator-message.ts'
-import type { LoadClient, TemporarySession } from './load-source.ts'
+import type { TemporarySession } from './load-source.ts'
 import type { SendClock } from './open-loop.ts'
 import type { PhaseRecorder } from './phase-recorder.ts'
 import type { RecipeSession } from './recipes/recipe.ts'
+import type { LoadClient } from './watching-session.ts'
 
 export interface LoadSession extends LoadClient, TemporarySession, RecipeSession {
   /** TLS parameters of the latest connection; null without TLS. */

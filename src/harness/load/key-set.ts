@@ -25,7 +25,7 @@ const VALUE_COUNT = 4_096
 const PATH_LENGTH_BYTES = 4
 const NO_VALUE_BYTES = 4
 /** Version argument of `setData` and `delete` that matches every version. */
-const ANY_VERSION = -1
+export const ANY_VERSION = -1
 
 /** Grants all permissions to the authenticated creator, and none to others. */
 export const OWN_ACL: readonly Acl[] = [{ perms: Permission.all, scheme: 'auth', id: '' }]
@@ -122,13 +122,13 @@ export class KeySet {
   /** Yields all znodes that exist before the load starts, parents first. */
   *prepared(): Generator<PreparedZnode, void> {
     const acl = this.#acl
-    yield znode(this.#root, null, acl)
-    yield znode(this.ownRoot, null, acl)
+    yield preparedZnode(this.#root, null, acl)
+    yield preparedZnode(this.ownRoot, null, acl)
     if (this.#loadedFolders !== null) return
     for (let depth = 1; depth <= this.#shape.depth; depth++) {
-      for (let folder = 0; folder < this.folderCount; folder++) yield znode(this.#folderPath(folder, depth), null, acl)
+      for (let folder = 0; folder < this.folderCount; folder++) yield preparedZnode(this.#folderPath(folder, depth), null, acl)
     }
-    for (let key = 0; key < this.keyCount; key++) yield znode(this.#keyPath(key), this.#valueOf(key), acl)
+    for (let key = 0; key < this.keyCount; key++) yield preparedZnode(this.#keyPath(key), this.#valueOf(key), acl)
   }
 
   /** @returns a number for the methods that write a value, so that all requests together use the values in turn */
@@ -166,7 +166,7 @@ export class KeySet {
   /** Prepares the znode of one request. @param name unique within the run */
   ownZnode(name: string, flags: number): OwnZnode {
     const path = `${this.ownRoot}/${name}`
-    const { createRecord } = znode(path, null, this.#acl, flags)
+    const { createRecord } = preparedZnode(path, null, this.#acl, flags)
     const valueAt = PATH_LENGTH_BYTES + Buffer.byteLength(path)
     return {
       path,
@@ -236,7 +236,7 @@ export class KeySet {
   }
 }
 
-function znode(
+export function preparedZnode(
   path: string,
   data: Buffer | null,
   acl: readonly Acl[],
@@ -248,7 +248,7 @@ function znode(
 }
 
 /** Values with the sizes of the distribution, in random order. */
-function valuesOf(sizes: readonly ValueSizes[], text: ValueText, prng: Prng): readonly Buffer[] {
+export function valuesOf(sizes: readonly ValueSizes[], text: ValueText, prng: Prng): readonly Buffer[] {
   const drawn = Array.from({ length: VALUE_COUNT }, (_, index) => sizeAt(sizes, (index + prng.float()) / VALUE_COUNT))
   return prng.shuffle(drawn).map((size) => text.value(size, prng))
 }

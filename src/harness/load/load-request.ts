@@ -6,12 +6,16 @@ import { readMultiHeader } from '../../protocol/wire/multi.ts'
 import { OpCode } from '../../protocol/wire/op-code.ts'
 import { writeSyncRequest } from '../../protocol/wire/sync.ts'
 import { WireError } from '../../protocol/wire/wire-error.ts'
+import type { NotifyingWrite } from '../../config/profile/load/split-mix.ts'
+import type { DetailedLoad } from './detail/detailed-load.ts'
+import type { FollowedZnode, Round } from './detail/round.ts'
 import type { OwnZnode } from './key-set.ts'
-import type { LoadClient, LoadSource, WatchingSession } from './load-source.ts'
+import type { LoadSource } from './load-source.ts'
 import type { Action } from './operation-mix.ts'
 import type { RecipeKind } from './recipes/recipe-book.ts'
 import type { RecipePlayer } from './recipes/recipe-player.ts'
 import { WatchedZnode } from './watched-znode.ts'
+import type { LoadClient, WatchingSession } from './watching-session.ts'
 
 /** A reusable request. */
 export interface SentRequest {
@@ -107,6 +111,12 @@ class LoadRequest implements ClientRequest, SentRequest {
   /** Znode of the current operation, if it creates or deletes one. */
   #own: Own | null = null
   readonly #owns: Own[] = []
+  /** Path of the current read; null: that of `#key`. */
+  #path: string | null = null
+  /** Null unless watchers read after the current write. */
+  #round: Round | null = null
+  /** The watched znode that the current write changes. */
+  #followed: FollowedZnode | null = null
   #watched: WatchedZnode | null = null
   readonly #players: Partial<Record<RecipeKind, RecipePlayer>> = {}
 
@@ -122,14 +132,17 @@ class LoadRequest implements ClientRequest, SentRequest {
     this.dueMs = dueMs
     this.sentMs = nowMs
     const move = this.#source.mix.draw(this.#source.prng)
-    if (move === 'visit') this.#sendVisit()
+    this.#round = this.#followed = this.#path = null
+    if (typeof move === 'object') this.#sendNotifying(move, owner)
+    else if (move === 'visit') this.#sendVisit()
     else if (move === 'watch') this.#sendWatch(owner)
     else if (isRecipe(move)) this.#sendRecipe(move, owner)
     else this.#sendOne(move)
   }
 
   writeTo(out: ByteWriter): void {
-    const { keys } = this.#source
+    const { keys, detail } = this.#source
+    if (detail !== undefined && this.#writeDetailed(out, detail)) return
     switch (this.kind) {
       case 'get':
       case 'sync':
@@ -172,8 +185,16 @@ class LoadRequest implements ClientRequest, SentRequest {
   onReply(error: number, _zxid: number, from: ByteReader): void {
     const nowMs = this.#source.nowMs()
     if (this.#own !== null) this.#noteOwn(this.#own, error, from)
+    if (this.#own !== null && this.#followed !== null) this.#followed.madePath = this.#own.madePath
+    const isMissing = error === WireError.noNode && this.#path === this.#source.detail?.requests.missingPath
     const isMulti = this.kind === 'multi' && error === WireError.ok
-    this.#owner?.onAnswered(this, isMulti ? multiError(from) : error, nowMs)
+    const outcome = isMulti ? multiError(from) : error
+    if (this.#round === null) {
+      this.#owner?.onAnswered(this, isMissing ? WireError.ok : outcome, nowMs)
+      return
+    }
+    this.#owner?.onPart(this.kind, outcome, nowMs, this.dueMs, this.sentMs)
+    this.#round.onWritten(outcome)
   }
 
   /** Closes the sessions of this request. */
@@ -181,19 +202,45 @@ class LoadRequest implements ClientRequest, SentRequest {
     await Promise.all(Object.values(this.#players).map((player) => player.close()))
   }
 
+  /** @returns false if the request is the same as without a detail */
+  #writeDetailed(out: ByteWriter, { requests }: DetailedLoad): boolean {
+    const own = this.#own
+    if (this.#path !== null) requests.writeRead(out, this.#path, false)
+    else if (this.kind === 'set') requests.writeSet(out, this.#followed?.path ?? null)
+    else if (this.kind === 'multi') requests.writeMulti(out, this.#followed)
+    else if (own !== null && this.kind !== 'delete') requests.writeCreate(out, own.path, OWN_FLAGS[own.kind])
+    else return false
+    return true
+  }
+
+  #sendNotifying({ kind, on }: NotifyingWrite, owner: RequestOwner): void {
+    const { detail, nowMs } = this.#source
+    if (detail === undefined) throw new TypeError('only a workload with a detail has notifying writes')
+    const { round, znode } = detail.begin(on, {
+      onPart: (part, error, atMs, sinceMs) => owner.onPart(part, error, atMs, sinceMs, sinceMs),
+      onOver: (error) => owner.onOver(this, error, nowMs()),
+    })
+    this.#round = round
+    this.#followed = znode
+    this.#sendOne(kind === 'create' ? 'churn' : kind)
+  }
+
   #sendOne(move: Exclude<Action, 'visit' | 'watch' | RecipeKind>): void {
-    const { keys, prng } = this.#source
+    const { keys, prng, detail } = this.#source
     if (move === 'churn' || move === 'ephemeral' || move === 'sequential') {
-      const own = this.#ownOf(move === 'churn' ? 'create' : move)
+      const usual = this.#ownOf(move === 'churn' ? 'create' : move)
+      const list = this.#followed
+      const own = list === null ? usual : { ...usual, path: `${list.path}/C`, madePath: list.madePath }
       this.#own = own
       this.kind = own.madePath === null ? own.kind : 'delete'
     } else {
       this.#own = null
       this.kind = move
       this.#key = move === 'children' ? keys.pickFolder(prng) : keys.pickKey(prng)
+      this.#path = detail?.pathToRead(move) ?? null
     }
     this.#value = keys.nextValue()
-    this.type = OP_CODES[this.kind]
+    this.type = move === 'children' && detail !== undefined ? detail.requests.listType : OP_CODES[this.kind]
     // A server answers the requests of a session in order, so the reply to the get also confirms the sync.
     if (move === 'sync') this.pool.client.submit(this.pool.sync)
     this.pool.client.submit(this)

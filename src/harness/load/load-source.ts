@@ -1,15 +1,10 @@
-import type { ClientRequest } from '../../protocol/client/client-request.ts'
 import type { Timer } from '../../base/kernel/ports.ts'
 import type { Prng } from '../../base/kernel/prng.ts'
 import type { KeySet } from './key-set.ts'
 import type { OperationMix } from './operation-mix.ts'
 import type { RecipeBook } from './recipes/recipe-book.ts'
-
-/** Callback interface of a client session. */
-export interface LoadClient {
-  /** Calls `onReply` exactly once, and never before `submit` returns. */
-  submit(request: ClientRequest): void
-}
+import type { DetailedLoad } from './detail/detailed-load.ts'
+import type { WatchingSession } from './watching-session.ts'
 
 /** A session that is opened and closed as part of the load. */
 export interface TemporarySession {
@@ -39,14 +34,7 @@ export interface LoadSource {
   /** All sessions of the generator. They watch znodes for each other. */
   readonly pools: readonly WatchingSession[]
   readonly recipes: RecipeBook
+  /** Absent: the workload has no detail. */
+  readonly detail?: DetailedLoad
 }
 
-/** A session through which other requests can watch znodes. */
-export interface WatchingSession {
-  readonly client: LoadClient
-  /** The reply is ignored. */
-  readonly sync: ClientRequest
-  /** Waits for the next watch event on the path; one at a time. */
-  watch(path: string, onNotified: (nowMs: number) => void): void
-  unwatch(path: string): void
-}

@@ -1,4 +1,5 @@
 import { OPERATION_KINDS, type OperationKind } from '../../config/profile/plan.ts'
+import type { NotifyingWrite } from '../../config/profile/load/split-mix.ts'
 import type { Prng } from '../../base/kernel/prng.ts'
 
 /**
@@ -16,15 +17,29 @@ const ACTIONS: Readonly<Partial<Record<OperationKind, Action>>> = {
   reconnect: 'storm',
 }
 
-/** Selects actions at random, according to the weights of a workload. */
+const GOLDEN_RATIO = (Math.sqrt(5) - 1) / 2
+
+/** Numbers from 0 up to 1 without a period. Even a few of them give each range its share. */
+export class EvenPoints {
+  #point = 0
+
+  float(): number {
+    return (this.#point = (this.#point + GOLDEN_RATIO) % 1)
+  }
+}
+
+/** Selects actions according to the weights of a workload. */
 export class OperationMix {
-  readonly #actions: readonly Action[]
+  readonly #actions: readonly (Action | NotifyingWrite)[]
+  /** Null: at random. */
+  readonly #points: EvenPoints | null
   /** Cumulative shares in ascending order; the last one is 1. */
   readonly #upTo: readonly number[]
 
   /** @throws RangeError when no weight is above 0 */
-  constructor(weights: Readonly<Partial<Record<OperationKind, number>>>) {
-    const byAction = new Map<Action, number>()
+  constructor(weights: Readonly<Partial<Record<OperationKind, number>>>, notifying: readonly NotifyingWrite[] = [], isEven = false) {
+    this.#points = isEven ? new EvenPoints() : null
+    const byAction = new Map<Action | NotifyingWrite, number>(notifying.map((write) => [write, write.weight]))
     for (const kind of OPERATION_KINDS) {
       const weight = weights[kind] ?? 0
       if (!(weight > 0)) continue
@@ -38,15 +53,15 @@ export class OperationMix {
     this.#upTo = [...byAction.values()].map((weight) => (sum += weight) / total)
   }
 
-  draw(prng: Prng): Action {
+  draw(prng: Prng): Action | NotifyingWrite {
     const actions = this.#actions
     const last = actions.length - 1
     if (last > 0) {
-      const point = prng.float()
+      const point = (this.#points ?? prng).float()
       for (let index = 0; index < last; index++) {
-        if (point < (this.#upTo[index] as number)) return actions[index] as Action
+        if (point < (this.#upTo[index] as number)) return actions[index] as Action | NotifyingWrite
       }
     }
-    return actions[last] as Action
+    return actions[last] as Action | NotifyingWrite
   }
 }

@@ -6,10 +6,10 @@ import { OpCode } from '../../protocol/wire/op-code.ts'
 import { WireError, wireErrorName } from '../../protocol/wire/wire-error.ts'
 import { untilAborted } from '../../base/io/until-aborted.ts'
 import { reportProgress, type GeneratorWorld } from './generator-world.ts'
-import type { LoadClient } from './load-source.ts'
 import type { PreparedZnode } from './key-set.ts'
 import { RateMeter } from './phase-time.ts'
 import { PROGRESS_MS } from './run-phase.ts'
+import type { LoadClient } from './watching-session.ts'
 
 /** The znodes that exist before the load starts. */
 export interface PreparedTree {

@@ -6,7 +6,8 @@ import { writeGetDataRequest } from '../../protocol/wire/get-data.ts'
 import { OpCode } from '../../protocol/wire/op-code.ts'
 import { WireError } from '../../protocol/wire/wire-error.ts'
 import type { OwnZnode } from './key-set.ts'
-import type { LoadSource, WatchingSession } from './load-source.ts'
+import type { LoadSource } from './load-source.ts'
+import type { WatchingSession } from './watching-session.ts'
 
 /**
  * Time limit for a notification after the write was acknowledged. A later one is lost, usually together with its

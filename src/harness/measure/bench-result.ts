@@ -1,3 +1,4 @@
+import type { CopyCheck } from '../../config/profile/load/copy-check.ts'
 import type { Software } from '../ensemble/ensemble.ts'
 import type { ServerRole } from '../../engine/process/server-message.ts'
 import type { EngineKind } from '../../config/profile/engine.ts'
@@ -154,6 +155,8 @@ export interface BenchResult {
   readonly headline: readonly HeadlineFigure[]
   /** Absent in results of earlier releases. */
   readonly bottleneck?: Bottleneck
+  /** Whether the test servers were like production. Only with `--from`. */
+  readonly copy?: CopyCheck
   /** All runs together: percentiles of the merged histograms. */
   readonly phases: readonly PhaseResult[]
   readonly boots: readonly BootResult[]

@@ -1,4 +1,5 @@
 /** Runs single phases on one ensemble, and keeps their figures. */
+import type { CopyWatch } from './copy-watch.ts'
 import type { Ensemble, ServerCounters } from '../ensemble/ensemble.ts'
 import type { BootPhase, RateTryResult, Threshold } from './bench-result.ts'
 import type { CostName, CostResult } from './costs/cost-metrics.ts'
@@ -30,6 +31,8 @@ export interface BootOptions extends PoolHooks {
   readonly onMeasuring?: () => void
   /** Awaited after the load, before the final state of the servers is read. */
   readonly untilSettled?: () => Promise<void>
+  /** Checks the copy of production in the first measured phase. */
+  readonly copy?: CopyWatch | undefined
   /** Null or absent without `--hosts`. */
   readonly hostUse?: HostUseWatch | null
   /** When aborted, the result covers the part that was measured. */
@@ -181,6 +184,7 @@ export class BootRun {
     const counters =
       this.#countersBefore === null || phase.load.kind === 'closed' ? await this.#ensemble.counters() : null
     this.#countersBefore ??= counters
+    const endCopy = counters && (await this.#options.copy?.begin(counters))
     this.#options.onPhase(phase)
     this.#options.onMeasuring?.()
     await Promise.all([this.#costs.begin(), this.#options.hostUse?.begin()])
@@ -191,6 +195,7 @@ export class BootRun {
       this.#costs.end(),
       this.#options.hostUse?.end(),
     ])
+    await endCopy?.(recorded)
     if (recorded.length === 0) return null
     const { figures, boot } = PhaseFigures.ofBoot(recorded)
     this.operations += operationsWith(boot)

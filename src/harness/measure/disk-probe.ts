@@ -6,6 +6,8 @@ import { fileSystemType } from '../../base/io/file-system-type.ts'
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import type { Workload } from '../../config/profile/plan.ts'
 import { LatencyHistogram, type LatencySummary } from '../../base/stats/latency-histogram.ts'
+import { writtenSizes } from '../../config/profile/load/workload-detail.ts'
+import { meanBytes } from '../../config/profile/value-sizes.ts'
 import { isWrite } from './read-or-write.ts'
 
 /** Results for writes of one size, each followed by a sync. */
@@ -63,10 +65,7 @@ const SYNCS_MIN = 3
 
 /** Mean size of a workload's writes in the log, and the number of writes in flight. */
 export function writesOf({ mix, sessions, inFlight, shape }: Workload): ProbedWrites {
-  const weights = shape.valueSizes.reduce((sum, { weight }) => sum + weight, 0)
-  const valueBytes = shape.valueSizes.reduce((sum, { weight, minBytes, maxBytes }) => {
-    return sum + ((weight / weights) * (minBytes + maxBytes)) / 2
-  }, 0)
+  const valueBytes = meanBytes(writtenSizes(shape))
   const kinds = Object.entries(mix) as [keyof typeof mix, number][]
   const all = kinds.reduce((sum, [, weight]) => sum + weight, 0)
   const writing = kinds.reduce((sum, [kind, weight]) => sum + (isWrite(kind) ? weight : 0), 0)

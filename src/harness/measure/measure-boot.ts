@@ -1,4 +1,5 @@
 /** Measures one fresh ensemble: the phases of the planned load, one after the other. */
+import type { CopyCheck } from '../../config/profile/load/copy-check.ts'
 import { REPLAY, sweptName } from '../../config/profile/phase-name.ts'
 import { untilAborted } from '../../base/io/until-aborted.ts'
 import type { Ensemble } from '../ensemble/ensemble.ts'
@@ -36,6 +37,7 @@ export interface MeasuredBoot {
   readonly tls: AgreedTls | null
   /** Null: no cost depends on it, or it could not be measured. */
   readonly logGrowth: LogGrowth | null
+  readonly copy: CopyCheck | undefined
   /** Start of the load by `performance.now()`, the zero of all times in the result. */
   readonly startMs: number
 }
@@ -85,6 +87,7 @@ export async function measureBoot(
     foundRate,
     tls,
     logGrowth: loaded?.logGrowth ?? null,
+    copy: options.copy?.check,
     startMs,
   }
 }

@@ -99,9 +99,9 @@ export class PhaseFigures {
   }
 
   /** All successful requests, also those of the warm-up and those after the end. */
-  static operationsIn(recorded: readonly RecordedPhase[]): number {
+  static operationsIn(recorded: readonly RecordedPhase[], isCounted = isRequest): number {
     const all = recorded.flatMap(({ intervals }) => intervals).flatMap(({ operations }) => operations)
-    return sum(all, ({ kind, response }) => (isRequest(kind) ? countOf(response.pairs) : 0))
+    return sum(all, ({ kind, response }) => (isCounted(kind) ? countOf(response.pairs) : 0))
   }
 
   /** @param boots the same phase of each run; at least one */

@@ -12,6 +12,8 @@ import { costNamed, type CostName } from './costs/cost-metrics.ts'
 import { OutageCosts } from './costs/outage-costs.ts'
 import { checkCosts } from './costs/planned-costs.ts'
 import { forFullState } from './costs/scaled-costs.ts'
+import { leadingCopy } from '../../config/profile/load/copy-check.ts'
+import { CopyWatch, type ReadFacts } from './copy-watch.ts'
 import { EarlyGenerators } from './early-generators.ts'
 import { latencyMarks } from './latency-marks.ts'
 import { probeDisks, writesOf, type DiskResult } from './disk-probe.ts'
@@ -61,6 +63,8 @@ export interface BenchOptions extends Pick<RunOptions, 'keep' | 'onServerExit' |
   readonly knee?: number | null
   /** Whether to measure the disks before the first run. Default true. */
   readonly probesDisks?: boolean
+  /** With it, the result of a plan with `--from` has the check of the copy. */
+  readonly readFacts?: ReadFacts | undefined
   /** Opens the ensemble of the plan. Default: a fresh one. */
   readonly opens?: (plan: Plan, options: OpenOptions) => Promise<Ensemble>
   /** Number of followers to stop before the load begins. Default 0. */
@@ -337,7 +341,9 @@ async function measure(
 ): Promise<MeasuredBoot> {
   const nth = nthText(plan, repeat)
   let current: { readonly name: string; readonly totalMs: number | null } | null = null
+  const copy = options.readFacts && new CopyWatch(plan, ensemble, options.readFacts)
   const measured = await measureBoot(plan, task, ensemble, {
+    copy,
     capacity,
     knee,
     places,
@@ -386,6 +392,7 @@ function resultOf(
     latencyMarks: latencyMarks(boots.flatMap((each) => each.phases.filter((phase) => phase.name === name))),
   }))
   const headline = headlineOf({ phases, boots })
+  const copy = leadingCopy(run.boots.map((each) => each.copy))
   const machines = { disk: run.disk, ...(run.hosts === null ? {} : { hosts: run.hosts.results(plan) }) }
   return {
     schemaVersion: 1,
@@ -397,6 +404,7 @@ function resultOf(
     durability: durabilityOf(plan, environment.logFileSystem, process.platform),
     ...machines,
     headline,
+    ...(copy && { copy }),
     bottleneck: bottleneckOf({ plan, ...machines, headline, boots }),
     phases,
     boots,

@@ -1,6 +1,7 @@
 import { defaultNumber } from '../../config/catalogue/catalogue.ts'
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import type { OperationKind, Plan } from '../../config/profile/plan.ts'
+import { hasNotifications } from '../../config/profile/load/workload-detail.ts'
 import { hasOwnAddresses } from './standing-sessions.ts'
 
 /** ZooKeeper's default. Source: QuorumPeerConfig, ServerCnxnFactory. */
@@ -41,8 +42,8 @@ export function isLoadSpread(plan: Pick<Plan, 'remote' | 'hosts' | 'production'>
 
 /** The most that the load has open at the same time. */
 export function sessionsFromOneAddress(plan: Parameters<typeof checkSessionRoom>[0]): number {
-  // The sessions of `verify` always share an address.
-  if (isLoadSpread(plan)) return plan.workload.sessions
+  // The sessions of `verify` always share an address. Only a load has watchers.
+  if (isLoadSpread(plan)) return hasNotifications(plan.workload.shape) ? 1 : plan.workload.sessions
   const { inFlight, mix } = plan.workload
   const { parties, stormSize } = plan.workload.shape
   const has = (...kinds: readonly OperationKind[]): boolean => kinds.some((kind) => (mix[kind] ?? 0) > 0)

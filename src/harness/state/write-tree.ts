@@ -1,4 +1,5 @@
 import { basename } from 'node:path'
+import { ownState, usesTreeValues } from '../../config/profile/load/own-znodes.ts'
 import type { Plan } from '../../config/profile/plan.ts'
 import { GENERATED_ROOT, type PlannedTree } from '../../config/profile/server-state.ts'
 import type { Acl } from '../../protocol/wire/acl.ts'
@@ -17,6 +18,8 @@ export interface TreeRecipe {
   readonly acl?: readonly Acl[] | undefined
 }
 
+/** A folder with keys remains for the load. */
+const ZNODES_MIN = 18
 const EPOCH_SIZE = 2 ** 32
 /** For a file whose name does not tell its zxid. It is later than the epochs of real ensembles. */
 const LATE_EPOCH = 0xffff
@@ -24,7 +27,7 @@ const LATE_EPOCH = 0xffff
 const EPOCH_MAX = 2 ** 20
 
 export function recipeOf({ apache, workload, clients }: Plan, tree: PlannedTree): TreeRecipe {
-  const { znodes, ephemerals, pathBytes, valueBytes } = tree
+  const { znodes, ephemerals, pathBytes, valueBytes } = tree.from === 'counters' ? besideLoad(tree, workload) : tree
   const isOfWorkload = tree.from === 'workload'
   const { folderSize, depth, valueSizes } = workload.shape
   return {
@@ -41,6 +44,17 @@ export function recipeOf({ apache, workload, clients }: Plan, tree: PlannedTree)
       isOpen: clients.auth === 'none',
     },
   }
+}
+
+/** Leaves room for the znodes that the load creates, so that both together have the size of production. */
+function besideLoad(tree: PlannedTree, workload: Plan['workload']): PlannedTree {
+  const own = ownState(workload.shape)
+  if (own.znodes === 0) return tree
+  const znodes = Math.max(Math.min(tree.znodes, ZNODES_MIN), tree.znodes - own.znodes)
+  const dataBytes = tree.znodes * (tree.pathBytes + tree.valueBytes) - own.dataBytes
+  // Requests for znodes of the tree rely on the size of their values.
+  const valueBytes = usesTreeValues(workload) ? tree.valueBytes : Math.max(0, Math.round(dataBytes / znodes) - tree.pathBytes)
+  return { ...tree, znodes, valueBytes, ephemerals: Math.min(znodes, tree.ephemerals) }
 }
 
 /** @param folder an empty one @throws ZktuneError DamagedFile, DiskFailed for the user's snapshot; errors of the system for the folder */

@@ -104,7 +104,7 @@ export interface TrialProgress {
 
 export interface TrialOptions extends Pick<
   BenchOptions,
-  'keep' | 'results' | 'onUnsaved' | 'onProgress' | 'onLeftBehind' | 'probesDisks' | 'opens' | 'hosts'
+  'keep' | 'results' | 'onUnsaved' | 'onProgress' | 'onLeftBehind' | 'probesDisks' | 'opens' | 'hosts' | 'readFacts'
 > {
   /** When aborted, the trial ends, cleans up, and rejects as Interrupted. */
   readonly signal?: AbortSignal
@@ -245,6 +245,7 @@ class TrialWatch {
       ...(opens === undefined ? {} : { opens }),
       ...(hosts === undefined ? {} : { hosts }),
       costs: askedCosts(options),
+      readFacts: options.readFacts,
       signal: this.#controller.signal,
       onRecord: (folder) => (this.folder = folder),
       onBooted: () => (this.isBooted = true),

@@ -22,7 +22,7 @@ interface Verbose {
 }
 
 export type BenchFlags = FlagValues<typeof BENCH_FLAGS> & Verbose
-export type CompareFlags = FlagValues<typeof COMPARE_FLAGS>
+export type CompareFlags = FlagValues<typeof COMPARE_FLAGS> & Verbose
 export type DiskFlags = FlagValues<typeof DISK_FLAGS>
 
 export type VerifyFlags = FlagValues<typeof VERIFY_FLAGS>

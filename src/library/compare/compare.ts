@@ -79,6 +79,7 @@ async function measure(
   const { progress, signal } = caller
   const { arms } = request
   const { runCompare } = await import('../../tools/compare/run-compare.ts')
+  const { copyFacts } = await import('../../tools/production/copy-facts.ts')
   if (arms[0] !== undefined) noteState(arms[0].plan, false, caller)
   for (const { plan } of arms.slice(1)) noteOpenCopy(plan, caller)
   // A damaged snapshot is no fault of a configuration.
@@ -92,6 +93,7 @@ async function measure(
     if (unsaved.length === 0) gather(unsaved, work)
   }
   const measured = await runCompare(request, {
+    readFacts: copyFacts,
     signal,
     ...(hosts === null ? {} : { hosts }),
     ...(record === null ? {} : { results: record.trials }),

@@ -99,7 +99,7 @@ function save(flags: InspectFlags, production: Production, inspected: Inspected 
     )
   }
   if (inspected !== null && saveWorkload !== undefined) {
-    const workload = countedWorkload(inspected.inspection.connect, inspected.readings)
+    const workload = countedWorkload(inspected.inspection.connect, production, inspected.readings)
     const name = profileNameFor(saveWorkload, '--save-workload')
     saveProfile(saveWorkload, countedProfile(workload, name), caller, '--save-workload')
     summaries.push(countedSummary(workload, saveWorkload))

@@ -59,12 +59,14 @@ async function runOn(
   let kept: string | null = null
   const unsaved: Problem[] = []
   const { runBench } = await import('../../harness/measure/run-bench.ts')
+  const { copyFacts } = await import('../../tools/production/copy-facts.ts')
   noteState(plan, flags.keep === true, { progress })
   let isAnnounced = false
   const result = await runBench(plan, {
     ...options,
     ...(hosts === null ? {} : { hosts }),
     signal,
+    readFacts: copyFacts,
     keep: flags.keep === true,
     ...(flags.results === false ? {} : { results: resultsParent(flags.results, environment) }),
     onRecord: (folder) => (kept = folder),

@@ -66,7 +66,7 @@ const TRIAL = fields({
   tookMs: TIME_MS,
   lostHosts: optional(listOf(TEXT)),
   outcome: variants('kind', {
-    measured: fields({ metrics: METRICS, steady: BOOLEAN }),
+    measured: fields({ metrics: METRICS, steady: BOOLEAN, copy: optional(publishedShape('CopyCheck')) }),
     failed: fields({ why: TEXT, what: TEXT, metrics: orNull(METRICS) }),
     stopped: fields({ what: TEXT, metrics: METRICS, share: NUMBER }),
   }),

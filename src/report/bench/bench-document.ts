@@ -12,6 +12,7 @@ import { rateSearchChart, scalingChart } from './charts/search-charts.ts'
 import { serverCharts } from './charts/server-charts.ts'
 import { timeChart } from './charts/time-chart.ts'
 import { withMeansOfRuns } from './shown-phases.ts'
+import { copyTable } from './copy-text.ts'
 import { faultTable } from './faults-text.ts'
 import { scalabilityFacts, triesTable } from './search-text.ts'
 import {
@@ -101,6 +102,7 @@ export function benchDocument(measured: BenchResult): Document {
     section(
       'How it was measured',
       setupFacts(result),
+      result.copy ? copyTable(result.copy) : null,
       inDepth(
         folded('Settings of the servers', table(['setting', 'value', 'source'], settings)),
         titled('Repeat this run', commands(runCommand(result, { '--seed': result.seed }))),

@@ -1,8 +1,9 @@
+import { copyCaveat, copyLine } from './copy-text.ts'
 import { KNEE, phaseNamed } from '../../config/profile/phase-name.ts'
 import type { Plan } from '../../config/profile/plan.ts'
 import type { BenchResult, HeadlineFigure } from '../../harness/measure/bench-result.ts'
 import { counted, milliseconds, rateText, rounded, wholeMilliseconds } from '../../base/text/numbers.ts'
-import { metricWords } from '../../harness/measure/metric.ts'
+import { costsOf, metricWords } from '../../harness/measure/metric.ts'
 import { stateText } from '../../config/profile/state-text.ts'
 import { hardwareText } from '../../config/profile/hardware-text.ts'
 import { bottleneckText, markOf, marksText } from './bottleneck-text.ts'
@@ -73,6 +74,17 @@ export function headlineRows(result: BenchResult): readonly HeadlineRow[] {
     { rank: 'note', label: '', text: marks === '' ? null : `* measures ${marks}, not the configuration` },
     { rank: 'result', label: 'Bottleneck', text: bottleneck === undefined ? null : bottleneckText(bottleneck) },
     { rank: 'result', label: 'State', text: stateText(plan) },
+    { rank: 'result', label: 'Copy', text: result.copy ? copyLine(result.copy) : null },
+    {
+      rank: 'note',
+      label: '',
+      text: result.copy
+        ? copyCaveat(
+            result.copy,
+            [...headline, ...costsOf(result)].map(({ metric }) => metric),
+          )
+        : null,
+    },
     { rank: 'note', label: 'Hardware', text: hardwareText(plan) },
     { rank: 'result', label: 'Replay', text: replayText(result) },
     scaling,

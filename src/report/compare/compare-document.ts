@@ -37,6 +37,7 @@ import {
 import { costsTable } from './costs-table.ts'
 import { securityCostsTable } from './security-costs-table.ts'
 import { ratioAxis } from '../document/axis.ts'
+import { copyCaveat, copyLine, copyTable } from '../bench/copy-text.ts'
 import { engineText } from '../bench/bench-summary.ts'
 import type { DrawnInterval } from '../document/chart.ts'
 import {
@@ -57,7 +58,7 @@ import {
   warnings,
   type Document,
 } from '../document/document.ts'
-import { strong } from '../document/text.ts'
+import { capitalised, strong } from '../document/text.ts'
 import { terminalText } from '../document/terminal.ts'
 import type { Style } from '../document/style.ts'
 
@@ -66,7 +67,7 @@ const COLUMNS_MAX = 80
 type Named = Pick<ComparedArm, 'label' | 'name'>
 type DifferingArm = Pick<ArmComparison, 'arm' | 'differences' | 'unheeded'>
 
-export function compareDocument(result: CompareResult): Document {
+export function compareDocument(result: CompareResult, isVerbose = false): Document {
   const { arms, comparisons, notes, environment, partial } = result
   const leading = leadingComparison(result)
   const settling = settlingCommand(result)
@@ -91,6 +92,7 @@ export function compareDocument(result: CompareResult): Document {
             ),
       ),
     costsTable(result),
+    copyPart(result, isVerbose),
     inDepth(settling === null ? null : titled('For a verdict', commands(settling))),
     section(
       'Evidence',
@@ -123,8 +125,8 @@ export function compareDocument(result: CompareResult): Document {
 }
 
 /** For a terminal, with the next step. @param hasApache Apache ZooKeeper is installed on this machine */
-export function compareText(result: CompareResult, style: Style, hasApache = false): string {
-  return terminalText([compareDocument(result), nextComparison(result, hasApache)], style, COLUMNS_MAX)
+export function compareText(result: CompareResult, style: Style, hasApache = false, isVerbose = false): string {
+  return terminalText([compareDocument(result, isVerbose), nextComparison(result, hasApache)], style, COLUMNS_MAX)
 }
 
 /** The differences between configurations that have not been measured. */
@@ -143,6 +145,19 @@ function subjectOf(result: CompareResult): string {
       ? []
       : [engineText(first.plan, isOneRelease ? arms : []), `workload ${first.plan.workload.name}`]
   return [`Comparison of ${baselineName(result)} ${others.length > 1 ? 'with' : 'and'} ${names}`, ...how].join(' · ')
+}
+
+function copyPart({ copy, comparisons, costs = [] }: CompareResult, isVerbose: boolean): Document {
+  if (copy === undefined) return null
+  const shown = [...comparisons.flatMap(({ figures }) => figures), ...costs.flatMap((each) => each.costs)]
+  const caveat = copyCaveat(
+    copy,
+    shown.map(({ metric }) => metric),
+  )
+  return [
+    paragraph(`The copy ${copyLine(copy)}.${caveat === null ? '' : ` ${capitalised(caveat)}.`}`),
+    isVerbose ? copyTable(copy) : inDepth(copyTable(copy)),
+  ]
 }
 
 function trialsText({ name, measured, failed, durability }: ComparedArm): string {

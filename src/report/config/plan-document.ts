@@ -1,3 +1,4 @@
+import { detailEntries, writtenSizes } from '../../config/profile/load/workload-detail.ts'
 import { jvmFlags } from '../../config/profile/jvm-options.ts'
 import type { Plan, PlannedLoad, ValueSizes, Workload } from '../../config/profile/plan.ts'
 import { hardwareText } from '../../config/profile/hardware-text.ts'
@@ -39,6 +40,11 @@ export function planDocument(plan: Plan, sourceOf: (flag: string) => string = (f
     ...keyRows(plan),
     ...[stateText(plan) ?? []].flat().map((text): [string, string, string] => ['state', text, stateSource(plan)]),
     ['layout', shapeText(workload), origins['workload.shape']],
+    ...Object.entries(detailEntries(workload.shape.detail ?? {})).map(([key, value]): [string, string, string] => [
+      key,
+      String(value),
+      origins['workload.shape'],
+    ]),
     ['load', plannedLoadText(plan.load), origins.load],
     ['load generators', grouped(plan.generators), origins.generators],
     ['runs', grouped(plan.repeats), origins.repeats],
@@ -136,7 +142,7 @@ function stateSource({ production, workload }: Plan): string {
 export function loadText({ sessions, inFlight, shape, keyCount }: Workload): string {
   const load = `${counted(sessions, shape.via === 'sessions' ? 'session' : 'connection')} × ${inFlight} requests in flight`
   if (shape.via !== 'sessions') return load
-  return `${load}, ${sizesText(shape.valueSizes)}-byte values, ${grouped(keyCount)} znodes`
+  return `${load}, ${sizesText(writtenSizes(shape))}-byte values, ${grouped(keyCount)} znodes`
 }
 
 /** `capacity, then 50, 70, 90 % (constant)` */

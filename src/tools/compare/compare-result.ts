@@ -1,4 +1,5 @@
 /** The document that `compare --json` prints. */
+import type { CopyCheck } from '../../config/profile/load/copy-check.ts'
 import type { BootResult, Durability, Environment, MetricUnit } from '../../harness/measure/bench-result.ts'
 import type { CostResult } from '../../harness/measure/metric.ts'
 import type { Plan } from '../../config/profile/plan.ts'
@@ -25,6 +26,8 @@ export interface CompareResult {
   readonly securityCosts?: readonly SecurityCosts[]
   /** With `--costs` or `--from`: one further trial of each configuration, which has no part in the verdict. */
   readonly costs?: readonly ArmCosts[]
+  /** Whether the test servers of the baseline were like production. Only with `--from`. */
+  readonly copy?: CopyCheck
   /** Limitations of the results. */
   readonly notes: readonly CompareNote[]
   /** In the order in which they ran. */

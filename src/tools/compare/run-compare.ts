@@ -9,6 +9,7 @@
  * block n   B A  ─┘
  * ```
  */
+import { leadingCopy, type CopyCheck } from '../../config/profile/load/copy-check.ts'
 import { THRESHOLDS } from '../../base/stats/thresholds.ts'
 import { runBlocks } from '../../harness/trial/blocks.ts'
 import { endsEarly, isOpen, pairsLimit, type CompareLength } from './compare-length.ts'
@@ -55,6 +56,7 @@ interface CompareProgress {
 }
 
 interface CompareOptions {
+  readonly readFacts?: TrialOptions['readFacts']
   /** When aborted, the current trial ends, and the result is based on the pairs measured until then. */
   readonly signal?: AbortSignal
   readonly onProgress?: (progress: CompareProgress) => void
@@ -143,6 +145,7 @@ class Comparison {
   #rate: { readonly perSecond: number; readonly from: string } | null = null
   #environment: CompareResult['environment'] = null
   readonly #costs = new SecurityCostSamples()
+  readonly #copies: (CopyCheck | undefined)[] = []
   readonly #differInSecurity: boolean
   /** Why the comparison ended early. */
   #lostHost: string | null = null
@@ -243,6 +246,7 @@ class Comparison {
       if (trial.kind === 'measured') {
         this.#environment ??= trial.result.environment
         this.#software.set(arm.label, trial.result.boots[0]?.software ?? [])
+        if (arm.label === this.#request.arms[0]?.label) this.#copies.push(trial.result.copy)
         this.#jvmUse.add(arm.label, trial.result)
         if (block > 0) this.#costs.add(arm.label, trial.result)
       }
@@ -281,6 +285,7 @@ class Comparison {
     const { results, signal, onLeftBehind, onUnsaved, onProgress, hosts } = this.#options
     const where = `${step}, ${armName(this.#request.arms, arm.label)}`
     return {
+      readFacts: this.#options.readFacts,
       ...(this.#jvms === null ? {} : { opens: this.#jvms.open }),
       ...(results === undefined ? {} : { results }),
       ...(onUnsaved === undefined ? {} : { onUnsaved }),
@@ -329,6 +334,7 @@ class Comparison {
     const { arms, metrics, length, minEffect } = this.#request
     const comparisons = judgeArms(this.#request, this.#trials)
     const pairs = Math.max(0, ...this.#trials.map(({ block }) => block))
+    const copy = leadingCopy(this.#copies)
     const firstLook = length.kind === 'pairs' ? pairs : Math.min(pairs, THRESHOLDS.pairs.verdict)
     return {
       schemaVersion: 1,
@@ -364,6 +370,7 @@ class Comparison {
         }
       }),
       comparisons,
+      ...(copy && { copy }),
       ...(this.#differInSecurity ? { securityCosts: arms.map(({ label }) => this.#costs.costsOf(label)) } : {}),
       notes: [
         ...(this.#lostHost === null

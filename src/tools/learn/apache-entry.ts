@@ -33,6 +33,9 @@ function readSingle(type: number, body: Body, into: Transaction): void {
   const event = eventOf(type)
   if (event !== null) into.kind = event
   switch (type) {
+    case OpCode.createSession:
+      into.timeoutMs = body.int32()
+      return
     case OpCode.create:
     case OpCode.create2:
     case OpCode.createContainer:
@@ -76,7 +79,6 @@ function readMulti(body: Body, into: Transaction): void {
     readSingle(type, part, inner)
     into.takePart(inner)
   }
-  into.operations = count
 }
 
 /**

@@ -26,6 +26,9 @@ export function readRequest(type: number, from: ByteReader, into: Transaction): 
   const event = eventOf(type)
   if (event !== null) into.kind = event
   switch (type) {
+    case OpCode.createSession:
+      into.timeoutMs = from.int32('timeout')
+      return
     case OpCode.create:
     case OpCode.create2:
     case OpCode.createContainer:
@@ -81,9 +84,9 @@ function readMulti(from: ByteReader, into: Transaction): void {
   into.kind = 'multi'
   for (let operation = readMultiOperation(from); operation !== null; operation = readMultiOperation(from)) {
     const { kind, request } = operation
-    into.operations++
     const inner = (into.keepsPaths ? partReader.withPaths : partReader.plain).reset(0, 0)
-    if (into.keepsPaths) inner.path = request.path
+    const path = Buffer.from(request.path)
+    inner.takePath(path, 0, path.length)
     if ('data' in request) inner.valueBytes = request.data?.length ?? 0
     if ('flags' in request) takeFlags(request.flags, inner)
     else if (kind !== 'check') inner.kind = kind === 'delete' ? 'delete' : 'set'

@@ -1,3 +1,5 @@
+import { ChangeCounts } from './change-counts.ts'
+import { ReadCounts } from './read-counts.ts'
 import { SampledCounts } from './sampled-counts.ts'
 import { SizeCounts } from './size-counts.ts'
 import type { Transaction, TransactionKind } from './transaction.ts'
@@ -14,29 +16,40 @@ const ON_EXISTING: readonly TransactionKind[] = ['set', 'get', 'exists', 'childr
 export class RequestStatistics {
   readonly counts: Partial<Record<TransactionKind, number>> = {}
   readonly sizes = new SizeCounts()
+  readonly changes = new ChangeCounts()
+  readonly reads = new ReadCounts()
   readonly #used = new SampledCounts()
   readonly #sessions = new Set<number>()
   #sessionsMax = 0
-  #multiOperations = 0
+  /** By open session. */
+  readonly #timeouts = new Map<number, number>()
+  /** That of the session that was closed last; 0: none. */
+  #lastTimeoutMs = 0
   #firstMs = Infinity
   #lastMs = -Infinity
   #second = 0
   #inSecond = 0
   #busiestSecond = 0
 
-  add({ kind, timeMs, session, pathHash, valueBytes, values, operations }: Transaction): void {
+  add(transaction: Transaction): void {
+    const { kind, timeMs, session, pathHash, valueBytes, changes, timeoutMs } = transaction
+    if (timeoutMs > 0) this.addTimeout(session, timeoutMs)
     this.counts[kind] = (this.counts[kind] ?? 0) + 1
     this.#addTime(timeMs)
     if (kind === 'open-session' || kind === 'failed') return
-    if (kind === 'close-session') return this.leave(session)
+    if (kind === 'close-session') return this.#close(session)
     this.#sessions.add(session)
     this.#sessionsMax = Math.max(this.#sessionsMax, this.#sessions.size)
     if (valueBytes >= 0) this.sizes.add(valueBytes)
-    for (const size of values) this.sizes.add(size)
+    for (const change of changes) if (change.valueBytes >= 0) this.sizes.add(change.valueBytes)
     if (ON_EXISTING.includes(kind)) this.#used.add(pathHash)
     // Recipes such as locks create a znode for each turn, and delete it.
     else if (kind === 'delete') this.#used.delete(pathHash)
-    this.#multiOperations += operations
+    this.changes.add(transaction)
+  }
+
+  addTimeout(session: number, timeoutMs: number): void {
+    this.#timeouts.set(session, timeoutMs)
   }
 
   /** The session has ended, or its connection. */
@@ -62,9 +75,14 @@ export class RequestStatistics {
     return this.#sessionsMax
   }
 
-  /** Operations of an average multi. */
-  get multiSize(): number {
-    return Math.max(1, Math.round(this.#multiOperations / (this.counts.multi ?? 1)))
+  /** Ascending. Only open sessions count, because short ones, such as those of scripts, would outnumber them. */
+  get sessionTimeouts(): readonly number[] {
+    return [...this.#timeouts.values()].sort((one, other) => one - other)
+  }
+
+  /** Their median; null: unknown. */
+  get sessionTimeoutMs(): number | null {
+    return this.sessionTimeouts[Math.floor(this.#timeouts.size / 2)] ?? (this.#lastTimeoutMs || null)
   }
 
   /** Number of znodes that were written or read. */
@@ -79,6 +97,12 @@ export class RequestStatistics {
     if (total < REQUESTS_PER_ZNODE_MIN * counts.length) return false
     const popular = counts.slice(0, Math.ceil(counts.length / 10)).reduce((sum, count) => sum + count, 0)
     return counts.length >= 10 && popular >= POPULAR_SHARE * total
+  }
+
+  #close(session: number): void {
+    this.#lastTimeoutMs = this.#timeouts.get(session) ?? this.#lastTimeoutMs
+    this.#timeouts.delete(session)
+    this.leave(session)
   }
 
   #addTime(timeMs: number): void {

@@ -2,7 +2,7 @@ import { ByteReader, DecodeError } from '../../base/kernel/bytes.ts'
 import { readConnectRequest, readConnectResponse } from '../../protocol/wire/connect.ts'
 import { FrameReader } from '../../protocol/wire/frame-reader.ts'
 import { OpCode } from '../../protocol/wire/op-code.ts'
-import { readWatchEvent } from '../../protocol/wire/watch-event.ts'
+import { readWatchEvent, WatchEventType, type WatchEvent } from '../../protocol/wire/watch-event.ts'
 import { WireError } from '../../protocol/wire/wire-error.ts'
 import { learnAnswer, type Asked } from './answer.ts'
 import { readRequest } from './builtin-command.ts'
@@ -22,6 +22,7 @@ const isLetter = (code: number): boolean => code >= 0x61 && code <= 0x7a
 
 /** Further requests of a connection are counted, but their answers are not read. */
 const PENDING_MAX = 100_000
+const NOTIFIED_MAX = 1_000
 
 /**
  * Reads the requests of one client and the replies to it, as far as a workload needs them. Values are not kept, nor logins.
@@ -36,6 +37,8 @@ export class TrafficReader {
   readonly #from = new ByteReader(Buffer.alloc(0))
   /** Requests without a reply, by xid. Replies to logins overtake others, so their order does not identify them. */
   readonly #pending = new Map<number, Asked>()
+  /** Paths that the client has not read since their notification. */
+  readonly #notified = new Set<string>()
   /** Null until the server has accepted the client, and after the client has closed its session. */
   #session: { readonly number: number; readonly timeoutMs: number } | null = null
   /** When the client asked for a new session; null: it has one. */
@@ -151,14 +154,29 @@ export class TrafficReader {
     from.skip(ZXID_BYTES, 'zxid')
     const error = from.int32('error')
     if (asked === undefined) {
-      if (xid === NOTIFICATION_XID) this.#traffic.watches.add(this, readWatchEvent(from), this.#nowMs())
+      if (xid === NOTIFICATION_XID) this.#onNotification(readWatchEvent(from))
       return
     }
     if (error === WireError.noAuth) this.#traffic.deniedCount++
     const { requests, tree, trace } = this.#traffic
+    const { kind, type, path } = asked
+    const { reads } = requests
+    if (error === WireError.noNode && (kind === 'get' || kind === 'exists' || kind === 'children'))
+      reads.missing[kind]++
+    if (error === WireError.ok && kind === 'children') reads.addList(type, from.fork())
     const valueBytes = learnAnswer(asked, error, from, tree)
-    if (asked.kind === 'get' && valueBytes >= 0) requests.sizes.add(valueBytes)
+    if (kind === 'get' && valueBytes >= 0) {
+      const sizes = this.#notified.delete(path) ? reads.notifiedSizes : reads.otherSizes
+      sizes.add(valueBytes)
+      requests.sizes.add(valueBytes)
+    }
     trace?.flush()
+  }
+
+  #onNotification(event: WatchEvent): void {
+    this.#traffic.watches.add(this, event, this.#nowMs())
+    if (this.#notified.size >= NOTIFIED_MAX) this.#notified.clear()
+    if (event.type !== WatchEventType.nodeChildrenChanged) this.#notified.add(event.path)
   }
 
   /** A timeout of 0 refuses the session. */
@@ -177,6 +195,7 @@ export class TrafficReader {
     trace?.flush()
     this.#session = { number, timeoutMs }
     this.#traffic.connected(number)
+    this.#traffic.requests.addTimeout(number, timeoutMs)
     if (this.#openingMs !== null) this.#traffic.opened(number, this.#openingMs)
     else trace?.knowSession(number)
   }

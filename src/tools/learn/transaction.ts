@@ -37,12 +37,13 @@ export class Transaction {
   session = 0
   /** Hash of the path; 0 for a multi and for sessions. */
   pathHash = 0
+  pathBytes = 0
   /** Size of the written value; -1 when there is none. */
   valueBytes = -1
   /** Operations of a multi. */
-  operations = 0
-  /** Sizes of the values that a multi writes. */
-  readonly values: number[] = []
+  readonly changes: Pick<Transaction, 'kind' | 'valueBytes' | 'pathHash' | 'pathBytes' | 'isEphemeral'>[] = []
+  /** The timeout of a new session; 0: unknown. */
+  timeoutMs = 0
   /** A creation: the znode is ephemeral. It may be sequential, too. */
   isEphemeral = false
   /** A read that also sets a watch. */
@@ -63,9 +64,10 @@ export class Transaction {
     this.timeMs = timeMs
     this.session = session
     this.pathHash = 0
+    this.pathBytes = 0
     this.valueBytes = -1
-    this.operations = 0
-    this.values.length = 0
+    this.changes.length = 0
+    this.timeoutMs = 0
     this.isEphemeral = false
     this.setsWatch = false
     this.path = ''
@@ -75,12 +77,13 @@ export class Transaction {
 
   takePath(bytes: Buffer, start: number, end: number): void {
     this.pathHash = hashOf(bytes, start, end)
+    this.pathBytes = end - start
     if (this.keepsPaths) this.path = bytes.toString('utf8', start, end)
   }
 
   /** Adds an operation of a multi. */
-  takePart({ kind, path, valueBytes, isEphemeral }: Transaction): void {
-    if (valueBytes >= 0) this.values.push(valueBytes)
+  takePart({ kind, path, pathHash, pathBytes, valueBytes, isEphemeral }: Transaction): void {
+    this.changes.push({ kind, valueBytes, pathHash, pathBytes, isEphemeral })
     if (!this.keepsPaths) return
     const bytes = valueBytes < 0 ? {} : { bytes: valueBytes }
     const ephemeral = kind === 'sequential' && isEphemeral ? { ephemeral: true as const } : {}

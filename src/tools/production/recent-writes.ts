@@ -1,12 +1,13 @@
 /** The newest transaction logs of a server: the rate of writes, and what they added to the tree of its snapshot. */
 import { basename, resolve } from 'node:path'
 import { ZktuneError } from '../../base/kernel/errors.ts'
-import type { Fact, Facts, SourceSnapshot } from '../../config/production/production.ts'
+import { factsFrom, type Fact, type Facts, type SourceSnapshot } from '../../config/production/production.ts'
 import { logsIn, snapshotsIn } from '../fsck/apache-files.ts'
 import { RECORD_HEADER_SIZE, scanLog } from '../fsck/apache-log.ts'
 import { builtinSnapshotsIn, readBuiltinLog } from '../fsck/builtin-commands.ts'
 import { readApacheEntry } from '../learn/apache-entry.ts'
 import { readBuiltinCommand } from '../learn/builtin-command.ts'
+import { RequestStatistics } from '../learn/request-statistics.ts'
 import { Transaction } from '../learn/transaction.ts'
 import { TreeChange, type AddedTree } from './tree-change.ts'
 
@@ -37,8 +38,10 @@ export function recentWrites(folders: readonly string[], saved: Saved | null): R
   if (folder === undefined) return null
   const transaction = new Transaction(true)
   const change = new TreeChange()
+  const requests = new RequestStatistics()
   const totals = { writes: 0, sessions: 0, bytes: 0, firstMs: Infinity, lastMs: 0 }
   const onWrite: OnWrite = (sizeBytes, isNew) => {
+    requests.add(transaction)
     totals.writes++
     totals.bytes += sizeBytes
     if (transaction.kind === 'open-session') totals.sessions++
@@ -63,11 +66,30 @@ export function recentWrites(folders: readonly string[], saved: Saved | null): R
   }
   return {
     facts: {
+      ...shapeFacts(requests, fact),
       transactionBytes: fact(Math.round(totals.bytes / totals.writes)),
       ...(seconds < SECONDS_MIN ? {} : rates),
     },
     change: saved === null ? null : { ...change.added(), source: folder, end },
   }
+}
+
+function shapeFacts(requests: RequestStatistics, fact: (value: number) => Fact): Facts {
+  const { changes, counts, requestCount, sessionTimeouts } = requests
+  const ratio = (part: number, all: number): Fact | undefined => (all === 0 ? undefined : fact(part / all))
+  // The log lacks the sessions that are older than it.
+  const timeout = (ms: number | undefined): Fact | undefined =>
+    ms === undefined ? ms : { ...fact(ms), basis: 'estimated' }
+  return factsFrom({
+    changesPerWrite: ratio(changes.count, requestCount),
+    multiShare: ratio(counts.multi ?? 0, requestCount),
+    createShare: ratio(changes.created + changes.deleted, changes.count),
+    ephemeralShare: ratio(changes.ephemeral, changes.created),
+    writtenZnodes: changes.updatedZnodes === null ? undefined : fact(changes.updatedZnodes),
+    sessionTimeoutMs: timeout(sessionTimeouts[Math.floor(sessionTimeouts.length / 2)]),
+    shortestSessionTimeoutMs: timeout(sessionTimeouts[0]),
+    longestSessionTimeoutMs: timeout(sessionTimeouts.at(-1)),
+  })
 }
 
 /** All servers of an ensemble log the same writes, so one folder is enough. */

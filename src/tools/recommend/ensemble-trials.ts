@@ -1,4 +1,5 @@
 /** Runs the trials of a tuning on real ensembles. */
+import { copyFacts } from '../production/copy-facts.ts'
 import { InvalidInput } from '../../base/kernel/problems.ts'
 import { allMetrics, costsAmong, metricName } from '../../harness/measure/metric.ts'
 import type { RunHosts } from '../../harness/measure/run-hosts.ts'
@@ -66,6 +67,7 @@ export function ensembleTrials(options: EnsembleTrialOptions): RunTrial {
         constraints: check === undefined ? constraints : constraints.filter(({ figure }) => figure === 'errors'),
         costs: check === undefined ? costsAmong([objective.metric]) : (check.known?.costs ?? []),
         giveUp,
+        readFacts: copyFacts,
         lengthShare: fraction,
         // The disks are measured once, before the first trial.
         probesDisks: false,
@@ -106,7 +108,13 @@ function outcomeOf(trial: Trial, share: number): TrialOutcome {
   switch (trial.kind) {
     case 'measured': {
       const { cause = 'unclear', setting = null } = trial.result.bottleneck ?? {}
-      return { kind: 'measured', metrics: trial.metrics, steady: trial.health.steady, bottleneck: { cause, setting } }
+      return {
+        kind: 'measured',
+        metrics: trial.metrics,
+        steady: trial.health.steady,
+        bottleneck: { cause, setting },
+        ...(trial.result.copy && { copy: trial.result.copy }),
+      }
     }
     case 'stopped':
       return { kind: 'stopped', what: trial.what, metrics: trial.metrics, share: Math.min(1, share) }

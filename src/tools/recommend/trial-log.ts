@@ -2,6 +2,7 @@
  * Runs each trial of a tuning only once: trials in the journal are not run again. Each request depends only on the previous trials, so a
  * resumed tuning repeats the same requests and gets the saved results.
  */
+import type { CopyCheck } from '../../config/profile/load/copy-check.ts'
 import type { PromisingChange } from './space/promising-changes.ts'
 import type { CostName } from '../../harness/measure/metric.ts'
 import type { TestName } from './known/known-change.ts'
@@ -53,7 +54,13 @@ export interface TrialRequest {
 }
 
 export type TrialOutcome =
-  | { readonly kind: 'measured'; readonly metrics: Metrics; readonly steady: boolean; readonly bottleneck?: Cause }
+  | {
+      readonly kind: 'measured'
+      readonly metrics: Metrics
+      readonly steady: boolean
+      readonly bottleneck?: Cause
+      readonly copy?: CopyCheck
+    }
   /** The trial crashed or did not meet a constraint. It never counts as a slow one. */
   | {
       readonly kind: 'failed'

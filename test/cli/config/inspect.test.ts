@@ -123,7 +123,8 @@ test('saves the counted reads and writes as a workload', async () => {
     const { workload } = readProfile({ file, name: 'orders', text: readFileSync(file, 'utf8') })
     expect(workload).toMatchObject({ mix: { get: 60, set: 32, connect: 8 }, sessions: 7, keyCount: 80 })
     expect(readFileSync(file, 'utf8')).toContain('\nwatches=3000\n')
-    expect(workload.valueSizes).toEqual([{ weight: 1, minBytes: 100, maxBytes: 100 }])
+    // A usual path takes 40 of the 100 bytes.
+    expect(workload.valueSizes).toEqual([{ weight: 1, minBytes: 60, maxBytes: 60 }])
     expect(Math.abs((workload.ratePerSecond ?? 0) / 1_000 - 1)).toBeLessThan(0.2)
     expect((await zktune('inspect', ...connect, '--save-workload', file)).stderr).toContain('the file exists')
     expect((await zktune('inspect', ...connect, '--duration', '5s')).stderr).toContain('only with --save')

@@ -80,6 +80,7 @@ idleSessions = 0
       keyOrder: 'zipf',
       folderSize: null,
       depth: 3,
+      detail: {},
       multiSize: null,
       watchers: 20,
       parties: 3,

@@ -7,7 +7,7 @@ test('selects actions according to their weights; create and delete are combined
   const prng = new Prng(7)
   const counts = new Map<string, number>()
   for (let count = 0; count < 20_000; count++) {
-    const move = mix.draw(prng)
+    const move = mix.draw(prng) as string
     counts.set(move, (counts.get(move) ?? 0) + 1)
   }
   expect([...counts.keys()].sort()).toEqual(['churn', 'get'])

@@ -149,7 +149,7 @@ test('a trace has requests, answers and earlier znodes, in the order of the requ
 test('a trace has no names, values or logins, and the same znode has the same name', async () => {
   const lines = await traced(false, lockAndRead)
   const file = join(folder, 'trace-false')
-  expect(readFileSync(file, 'latin1')).not.toMatch(/secret|lock|hunter|digest|prices|missing|root/)
+  expect(readFileSync(file, 'latin1')).not.toMatch(/secret|lock|hunter|digest|prices|missing(?!Reads)|root/)
   const paths = lines.flatMap((line) => ('path' in line ? [line.path ?? ''] : []))
   expect(paths[0]).toBe(paths[1])
   expect(paths[0]).toMatch(/^\/[\w-]{8}\/[\w-]{15}$/)
@@ -209,7 +209,7 @@ test('a session without a connection ends after its timeout, unless the client r
   expect(traffic.requests.counts).toEqual({ 'open-session': 2, 'close-session': 1 })
 })
 
-test('a write that notifies clients counts once, and becomes the operation watch', () => {
+test('a write that notifies clients counts once, and the reads that follow stay in the mix', () => {
   const traffic = new Traffic(null)
   const clients = [new Talk(traffic, 7), new Talk(traffic, 8)]
   const set = (out: ByteWriter): void =>
@@ -224,11 +224,16 @@ test('a write that notifies clients counts once, and becomes the operation watch
     }
   }
   const { requests, watches } = traffic
-  expect(watches).toMatchObject({ writes: 4, notifications: 8 })
+  expect(watches.ofValues).toMatchObject({ writes: 4, notifications: 8 })
   const workload = learnedWorkload({ requests, tree: null, readShare: 0, inFlight: 1, watches })
-  // Besides 4 writes with 2 readers each, there are 6 writes and 2 new sessions.
-  expect(workload?.profile).toMatchObject({ 'mix.watch': 33.3, 'mix.set': 50, 'mix.connect': 16.7, watchers: 2 })
-  expect(workload?.profile).not.toHaveProperty('mix.get')
+  // There are 10 writes, 8 reads of a missing znode and 2 new sessions.
+  expect(workload?.profile).toMatchObject({
+    'mix.exists': 40,
+    'mix.set': 50,
+    'mix.connect': 10,
+    valueNotifications: 40,
+    valueWatchers: 2,
+  })
 })
 
 test('answers find their requests when logins and restored watches have ordinary xids, and overtake others', async () => {

@@ -62,9 +62,11 @@ export function longestTimeoutMs(plan: Plan): number {
   return Math.min(askedMs, mostMs > 0 ? mostMs : TIMEOUT_TICKS_MAX * tickTimeMs(plan))
 }
 
-function timeoutsOf({ production }: Plan): Record<'shortestMs' | 'medianMs' | 'longestMs', number> {
+function timeoutsOf({ production, workload }: Plan): Record<'shortestMs' | 'medianMs' | 'longestMs', number> {
   const limited = (ms: number): number => Math.min(TIMEOUT_MS_MAX, Math.round(ms))
-  const medianMs = limited(production?.sessionTimeoutMs?.value ?? ASSUMED_TIMEOUT_MS)
+  const medianMs = limited(
+    production?.sessionTimeoutMs?.value ?? workload.shape.detail?.sessionTimeout ?? ASSUMED_TIMEOUT_MS,
+  )
   return {
     shortestMs: limited(production?.shortestSessionTimeoutMs?.value ?? medianMs),
     medianMs,

@@ -11,6 +11,7 @@ import { forceSnapshot, type ForcedSnapshot } from './forced-snapshot.ts'
 import { measureLogGrowth, type LogGrowth } from './log-growth.ts'
 import { dailyRate, dependsOnLog } from './planned-costs.ts'
 import { plannedStorage } from './planned-storage.ts'
+import { fillRecentTransactions } from './recent-transactions.ts'
 import { snapshotFactor } from './scaled-costs.ts'
 
 interface CostLoad {
@@ -66,7 +67,9 @@ export class LoadedCosts implements AsyncDisposable {
     }
     if (this.#memory !== null) costs.push(await peakMemory(this.#memory))
     if (this.#names.includes('heap.live')) {
-      onPhase('measuring the live heap')
+      const name = 'measuring the live heap'
+      onPhase(name)
+      await fillRecentTransactions(this.#plan, pool, name)
       costs.push(await this.#liveHeap(signal))
     }
     const hasDisk = this.#names.some((name) => OF_DISK.includes(name))

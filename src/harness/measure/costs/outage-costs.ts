@@ -91,7 +91,8 @@ export class OutageCosts {
       this.#add([measuredCost(`outage.${fault}`, withoutWritesMs)])
       if (mix.length === 0) return
       const waits = await clients.waits(FAILOVER_PATIENCE_MS + longestTimeoutMs(plan), signal)
-      const isTimeoutAssumed = plan.production?.sessionTimeoutMs === undefined
+      const isTimeoutAssumed =
+        (plan.production?.sessionTimeoutMs ?? plan.workload.shape.detail?.sessionTimeout) === undefined
       this.#add(clientCosts(waits, { fault, withoutWritesMs, isTimeoutAssumed, log }))
     }
     if (fault === 'hang') return await measureHang(ensemble, { patienceMs, signal, whileFrozen: addCosts })

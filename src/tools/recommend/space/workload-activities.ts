@@ -1,4 +1,5 @@
 import type { OperationKind, Workload } from '../../../config/profile/plan.ts'
+import { hasNotifications } from '../../../config/profile/load/workload-detail.ts'
 import type { WorkloadActivity } from '../../../config/catalogue/search-knob.ts'
 
 /** The activities of each operation kind. Unlisted kinds count as all activities. */
@@ -22,8 +23,8 @@ const ACTIVITIES: Readonly<Partial<Record<OperationKind, readonly WorkloadActivi
 const EVERYTHING: readonly WorkloadActivity[] = ['writes', 'reads', 'connections', 'watches']
 
 /** The activities of a server under a workload. */
-export function activitiesOf({ mix }: Workload): ReadonlySet<WorkloadActivity> {
-  const activities = new Set<WorkloadActivity>()
+export function activitiesOf({ mix, shape }: Workload): ReadonlySet<WorkloadActivity> {
+  const activities = new Set<WorkloadActivity>(hasNotifications(shape) ? ['watches'] : [])
   for (const [kind, weight] of Object.entries(mix)) {
     if (weight <= 0) continue
     for (const activity of ACTIVITIES[kind as OperationKind] ?? EVERYTHING) activities.add(activity)
@@ -32,8 +33,9 @@ export function activitiesOf({ mix }: Workload): ReadonlySet<WorkloadActivity> {
 }
 
 /** The share of the requests that cause an activity, from 0 to 1. Recipes and other compound operations count as reads and writes. */
-export function shareOf({ mix }: Workload, activity: WorkloadActivity): number {
-  let own = 0
+export function shareOf({ mix, shape }: Workload, activity: WorkloadActivity): number {
+  const { listNotifications = 0, valueNotifications = 0 } = shape.detail ?? {}
+  let own = activity === 'watches' ? listNotifications + valueNotifications : 0
   let all = 0
   for (const [kind, weight] of Object.entries(mix)) {
     all += weight

@@ -1,0 +1,25 @@
+import type { Problem } from '../../../base/kernel/problems.ts'
+import type { OperationKind, Plan } from '../plan.ts'
+import { CREATIONS, weightIn } from './split-mix.ts'
+
+const NEEDS: readonly (readonly ['listNotifications' | 'valueNotifications' | 'missingReads', readonly OperationKind[]])[] = [
+  ['listNotifications', ['children']],
+  ['listNotifications', [...CREATIONS, 'multi']],
+  ['valueNotifications', ['get', 'exists']],
+  ['valueNotifications', ['set', 'multi']],
+  ['missingReads', ['exists']],
+]
+
+/** Refuses a detail that the load would ignore. */
+export function checkDetail({ workload: { mix, shape }, origins }: Plan, problems: Problem[]): void {
+  const { detail, via } = shape
+  if (detail === undefined) return
+  const refuse = (what: string, mend: string): void =>
+    void problems.push({ code: 'BadConfigValue', where: origins['workload.shape'], what, mend })
+  if (via !== 'sessions')
+    return refuse(`via=${via} does not support ${Object.keys(detail).join(', ')}`, 'Delete these keys, or via.')
+  for (const [key, kinds] of NEEDS) {
+    if ((detail[key] ?? 0) === 0 || weightIn(mix, kinds) > 0) continue
+    refuse(`${key} needs ${kinds.map((kind) => `mix.${kind}`).join(' or ')}`, `Add such a weight, or delete ${key}.`)
+  }
+}

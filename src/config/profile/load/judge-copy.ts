@@ -1,0 +1,142 @@
+/** Compares the facts of the test servers with the record of production. */
+import { requestsPerSecond } from '../../production/derived-figures.ts'
+import type { Facts, Production } from '../../production/production.ts'
+import type { Plan } from '../plan.ts'
+import { PRODUCTION_PROFILE } from '../production-profiles.ts'
+import { isByFlag, originOf } from '../origin.ts'
+import {
+  COPY_LOAD,
+  COPY_PARTS,
+  COPY_RATES,
+  COPY_TOLERANCE,
+  type CopyCheck,
+  type CopyFigure,
+  type CopyPart,
+} from './copy-check.ts'
+import { pingBytesPerSecond } from './estimated-load.ts'
+
+/** One phase on the test servers. */
+export interface MeasuredCopy {
+  /** From their counters before and after the phase. */
+  readonly facts: Facts
+  /** Between the two readings, and the part of it that had load. */
+  readonly seconds: number
+  readonly loadSeconds: number
+  /** As the load generators have counted them. */
+  readonly requests: number
+  /** The sum of all servers; null: unknown. */
+  readonly cpuSeconds: number | null
+}
+
+/** Smaller differences change no result. The load needs some znodes, watches and sessions of its own. */
+const NEGLIGIBLE = { znodes: 500, dataBytes: 256 * 1024, watches: 1_200, connections: 50, shareOfRequests: 0.002 }
+/** A phase can have so many requests of a kind more or fewer than their share. */
+const ROUNDING = 2
+const RECORDING = 'a workload from zktune record'
+const DATA_FOLDER = '--from with a data folder'
+const ADDRESSES = '--from with the addresses of all servers'
+
+export function judgeCopy(plan: Plan, production: Production, measured: MeasuredCopy): CopyCheck {
+  const { facts, requests, loadSeconds, cpuSeconds } = measured
+  const rate = requestsPerSecond(production) ?? 0
+  const speed = rate === 0 || requests === 0 ? null : requests / loadSeconds / rate
+  const judged = (part: CopyPart): CopyFigure => {
+    const isRate = COPY_RATES.includes(part)
+    const wanted = valueOf(production, part)
+    const counted = valueOf(facts, part)
+    const copy = counted !== null && isRate ? (counted * measured.seconds) / loadSeconds : counted
+    const values = { production: wanted, copy }
+    if (wanted === null) return { ...values, verdict: 'unknown', helps: missingInput(production, part) }
+    if (copy === null) return { ...values, verdict: 'unchecked', helps: missingCounter(plan, facts) }
+    const expected = isRate ? wanted * (speed ?? 1) : wanted
+    const excess = Math.abs(copy - expected) - COPY_TOLERANCE * expected
+    if (excess <= 0 || Math.abs(copy - expected) <= negligible(part, measured))
+      return { ...values, verdict: 'matches', helps: null }
+    if (excess <= (ROUNDING * sizeOfOne(production, part)) / loadSeconds)
+      return { ...values, verdict: 'unchecked', helps: 'a longer --duration' }
+    if (part === 'sentBytesPerSecond' && excess <= pingBytesPerSecond(production) * (speed ?? 1))
+      return { ...values, verdict: 'unchecked', helps: 'a reading at a busier time' }
+    return { ...values, verdict: 'differs', helps: remedy(plan, part, rate) }
+  }
+  const time = (own: number | undefined, copy: number | undefined): CopyFigure => {
+    return { production: own ?? null, copy: copy ?? null, verdict: null, helps: null }
+  }
+  const parts = Object.fromEntries(COPY_PARTS.map((part) => [part, judged(part)])) as Record<CopyPart, CopyFigure>
+  return {
+    verdict: verdictOf(Object.values(parts)),
+    speed,
+    figures: {
+      ...parts,
+      readLatencyMs: time(production.readLatencyMs?.value, facts.readLatencyMs?.value),
+      writeLatencyMs: time(production.writeLatencyMs?.value, facts.writeLatencyMs?.value),
+      cpuUsPerRequest: time(
+        undefined,
+        cpuSeconds === null || requests === 0 ? undefined : (1e6 * cpuSeconds) / requests,
+      ),
+    },
+  }
+}
+
+function verdictOf(figures: readonly CopyFigure[]): CopyCheck['verdict'] {
+  if (figures.every(({ verdict }) => verdict === 'matches')) return 'matches'
+  return figures.some(({ verdict }) => verdict === 'differs') ? 'differs' : 'incomplete'
+}
+
+function valueOf(facts: Facts, part: CopyPart): number | null {
+  const { writesPerSecond, transactionBytes, changesPerWrite } = facts
+  const hasNoWrites = writesPerSecond?.value === 0
+  if (part === 'changesPerWrite') {
+    // The load has no failed writes, so only multis count.
+    return hasNoWrites || changesPerWrite ? Math.max(1, changesPerWrite?.value ?? 1) : null
+  }
+  if (part !== 'logBytesPerSecond') return facts[part]?.value ?? null
+  if (hasNoWrites) return 0
+  return writesPerSecond && transactionBytes ? writesPerSecond.value * transactionBytes.value : null
+}
+
+function negligible(part: CopyPart, { requests, loadSeconds }: MeasuredCopy): number {
+  switch (part) {
+    case 'znodes':
+    case 'dataBytes':
+    case 'watches':
+    case 'connections':
+      return NEGLIGIBLE[part]
+    case 'readsPerSecond':
+    case 'notificationsPerSecond':
+      return (NEGLIGIBLE.shareOfRequests * requests) / loadSeconds
+    default:
+      return 0
+  }
+}
+
+/** The amount that one write or read adds to a rate. */
+function sizeOfOne({ transactionBytes, watchersPerChange, watchersPerList }: Facts, part: CopyPart): number {
+  if (part === 'logBytesPerSecond') return transactionBytes?.value ?? 0
+  if (part === 'notificationsPerSecond') return Math.max(1, watchersPerChange?.value ?? 1, watchersPerList?.value ?? 1)
+  return part === 'readsPerSecond' || part === 'writesPerSecond' ? 1 : 0
+}
+
+function missingInput({ readsPerSecond }: Production, part: CopyPart): string {
+  if (readsPerSecond === undefined || !COPY_LOAD.includes(part)) return ADDRESSES
+  // The servers have told their rates, but their release or their exporter lacks the counter.
+  return part === 'sentBytesPerSecond' || part === 'notificationsPerSecond' ? RECORDING : DATA_FOLDER
+}
+
+function missingCounter({ engine, faults = [] }: Plan, facts: Facts): string {
+  if (faults.length > 0) return 'a run without --fault'
+  if (facts.writesPerSecond === undefined) return 'a longer --duration'
+  return engine === 'apache' ? 'test servers of release 3.7 or later' : '--engine apache'
+}
+
+function remedy(plan: Plan, part: CopyPart, productionRate: number): string {
+  const isLoad = COPY_LOAD.includes(part)
+  if (!isLoad && plan.state?.scale !== undefined) return 'a larger machine or --hosts'
+  if (plan.load.kind === 'replay') return 'a run without --replay'
+  if (plan.workload.name !== PRODUCTION_PROFILE && plan.production?.writesPerSecond !== undefined)
+    return 'a run without --workload'
+  if (isByFlag(originOf(plan, 'workload.valueSizeBytes'), '--size')) return 'a run without --size'
+  if (isByFlag(originOf(plan, 'workload.sessions'), '--sessions')) return 'a run without --sessions'
+  if (isLoad && productionRate === 0) return 'a reading at a busier time'
+  const isStored = ['logBytesPerSecond', 'changesPerWrite', 'znodes', 'dataBytes'].includes(part)
+  return isStored && plan.production?.multiShare === undefined ? DATA_FOLDER : RECORDING
+}

@@ -1,0 +1,57 @@
+/** Reads the counters of the test servers around one phase, for the check of the copy. */
+import type { Facts } from '../../config/production/production.ts'
+import type { CopyCheck } from '../../config/profile/load/copy-check.ts'
+import { judgeCopy } from '../../config/profile/load/judge-copy.ts'
+import type { Plan } from '../../config/profile/plan.ts'
+import type { Ensemble, ServerCounters } from '../ensemble/ensemble.ts'
+import type { RecordedPhase } from '../load/generator-message.ts'
+import { PhaseFigures } from './phase-figures.ts'
+
+/** The reader of production's counters. It is in a higher folder, so callers pass it. */
+export type ReadFacts = (before: ServerCounters, after: ServerCounters, seconds: number) => Facts
+
+type EndWatch = (recorded: readonly RecordedPhase[]) => Promise<void>
+
+export class CopyWatch {
+  /** Absent until a phase has ended. */
+  check: CopyCheck | undefined
+  readonly #plan: Plan
+  readonly #ensemble: Ensemble
+  readonly #readFacts: ReadFacts
+
+  constructor(plan: Plan, ensemble: Ensemble, readFacts: ReadFacts) {
+    this.#plan = plan
+    this.#ensemble = ensemble
+    this.#readFacts = readFacts
+  }
+
+  /** @param before counters that were just read @returns null after the first phase, and for servers that copy nothing */
+  async begin(before: ServerCounters): Promise<EndWatch | null> {
+    const { production, remote, faults = [] } = this.#plan
+    if (this.check !== undefined || production === undefined || production.inputs.length === 0 || remote !== null)
+      return null
+    const startMs = performance.now()
+    const cpuBefore = await this.#cpuSeconds()
+    return async (recorded) => {
+      const loadSeconds = recorded[0]?.seconds ?? 0
+      if (loadSeconds === 0) return
+      const cpuSeconds = (await this.#cpuSeconds()) - cpuBefore
+      // A server that starts again also counts from 0 again.
+      const after = faults.length === 0 ? await this.#ensemble.counters() : null
+      const seconds = (performance.now() - startMs) / 1_000
+      this.check = judgeCopy(this.#plan, production, {
+        facts: this.#readFacts(before, after ?? before, after === null ? 0 : seconds),
+        seconds,
+        loadSeconds,
+        requests: PhaseFigures.operationsIn(recorded),
+        cpuSeconds: after !== null && cpuSeconds > 0 ? cpuSeconds : null,
+      })
+    }
+  }
+
+  /** NaN if that of a server is unknown. */
+  async #cpuSeconds(): Promise<number> {
+    const servers = [...(await this.#ensemble.usage()).values()]
+    return servers.reduce((sum, { cpuSeconds }) => sum + (cpuSeconds ?? Number.NaN), 0)
+  }
+}

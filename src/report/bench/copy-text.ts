@@ -1,0 +1,134 @@
+/** The check of the copy: one line, a table, and the doubt about a metric. */
+import { listed } from '../../base/kernel/list-text.ts'
+import { changeText, grouped, percent, significant, sizeText } from '../../base/text/numbers.ts'
+import {
+  COPY_PARTS,
+  COPY_RATES,
+  COPY_TOLERANCE,
+  doubtsOf,
+  type CopyCheck,
+  type CopyPart,
+  type CopyTime,
+} from '../../config/profile/load/copy-check.ts'
+import { list, right, table, titled, type Document } from '../document/document.ts'
+import { strong } from '../document/text.ts'
+
+const number = (value: number): string => (value >= 100 ? grouped(value) : significant(value, 3))
+const rate = (value: number): string => `${number(value)}/s`
+const byteRate = (value: number): string => `${sizeText(value)}/s`
+const time = (value: number): string => `${significant(value, 2)} ms`
+
+const ROWS: Readonly<Record<CopyPart | CopyTime, readonly [label: string, text: (value: number) => string]>> = {
+  readsPerSecond: ['reads', rate],
+  writesPerSecond: ['writes', rate],
+  changesPerWrite: ['changes per write', number],
+  logBytesPerSecond: ['log bytes', byteRate],
+  sentBytesPerSecond: ['sent bytes', byteRate],
+  notificationsPerSecond: ['notifications', rate],
+  znodes: ['znodes', grouped],
+  dataBytes: ['stored bytes', sizeText],
+  watches: ['watches', grouped],
+  connections: ['connections', grouped],
+  readLatencyMs: ['mean read latency', time],
+  writeLatencyMs: ['mean write latency', time],
+  cpuUsPerRequest: ['CPU time per request', (value) => `${number(value)} µs`],
+}
+const NAMED_MAX = 2
+/** The most important first. */
+const DOUBTS = [
+  ['differs', 'differs from production in'],
+  ['unknown', 'has no figure of production for'],
+  ['unchecked', 'is not checked for'],
+] as const
+
+/** Follows the words "The copy": `matches production within 20 %`. */
+export function copyLine(check: CopyCheck): string {
+  const at = isAtOwnRate(check) ? '' : `, at ${significant(check.speed ?? 1, 2)} times its rate`
+  return leadingDoubt(check, COPY_PARTS)?.what ?? `matches production within ${percent(COPY_TOLERANCE, 'whole')}${at}`
+}
+
+/** `the copy differs from production in log bytes (-80 %); try --from with a data folder`. Null: the metric has no doubt. */
+export function copyDoubt(check: CopyCheck, metric: string): string | null {
+  const doubt = leadingDoubt(check, doubtsOf(check, metric))
+  return doubt && `the copy ${doubt.what}; try ${doubt.helps}`
+}
+
+/**
+ * `speed and disk may differ in production; try --from with a data folder`, for below the line.
+ *
+ * @param metrics those that the result shows
+ */
+export function copyCaveat(check: CopyCheck, metrics: readonly string[]): string | null {
+  const doubtful = metrics.filter((metric) => doubtsOf(check, metric).length > 0)
+  if (doubtful.length === 0) return null
+  const parts = doubtful.flatMap((metric) => doubtsOf(check, metric))
+  const topics = [...new Set(doubtful.map(topicOf))]
+  return `${listed(topics)} may differ in production; try ${helpsOf(check, parts)}`
+}
+
+export function copyTable(check: CopyCheck): Document {
+  const rows = (Object.keys(ROWS) as (keyof typeof ROWS)[]).map((name) => {
+    const [label, text] = ROWS[name]
+    const { production, copy, verdict } = check.figures[name]
+    const values = [production, copy].map((value) => (value === null ? '-' : text(value)))
+    return [label, ...values, verdict === null ? '' : (changeOf(check, name) ?? ''), verdict ?? '']
+  })
+  const helps = [...new Set(COPY_PARTS.flatMap((part) => check.figures[part].helps ?? []))].map((input) => {
+    const parts = COPY_PARTS.filter((part) => check.figures[part].helps === input)
+    return `For ${listed(parts.map((part) => ROWS[part][0]))}, try ${input}.`
+  })
+  return titled(
+    strong('Production and its copy'),
+    table(['figure', ...right('production', 'test servers', 'difference'), 'verdict'], rows),
+    list([
+      check.speed !== null &&
+        `Differences allow for the rate of the run, ${significant(check.speed, 3)} times that of production.`,
+      'Times depend on the hardware, so they have no verdict.',
+      ...helps,
+    ]),
+  )
+}
+
+function leadingDoubt(check: CopyCheck, parts: readonly CopyPart[]): { what: string; helps: string } | null {
+  for (const [verdict, words] of DOUBTS) {
+    const own = parts.filter((part) => check.figures[part].verdict === verdict)
+    const [first] = own
+    if (first === undefined) continue
+    const labels = own.map((part) => ROWS[part][0])
+    const named = labels.length > NAMED_MAX ? [ROWS[first][0], `${labels.length - 1} more figures`] : labels
+    const change = verdict === 'differs' && own.length === 1 ? changeOf(check, first) : null
+    return { what: `${words} ${listed(named)}${change === null ? '' : ` (${change})`}`, helps: helpsOf(check, parts) }
+  }
+  return null
+}
+
+function helpsOf({ figures }: CopyCheck, parts: readonly CopyPart[]): string {
+  return [...new Set(parts.flatMap((part) => figures[part].helps ?? []))].join(', and ')
+}
+
+function changeOf({ figures, speed }: CopyCheck, name: CopyPart | CopyTime): string | null {
+  const { production, copy } = figures[name]
+  if (production === null || copy === null || production === 0) return null
+  return changeText(copy / production / (COPY_RATES.some((part) => part === name) ? (speed ?? 1) : 1))
+}
+
+function isAtOwnRate({ speed }: CopyCheck): boolean {
+  return speed === null || Math.abs(speed - 1) <= COPY_TOLERANCE
+}
+
+const TOPICS: Readonly<Record<string, string>> = {
+  heap: 'memory',
+  memory: 'memory',
+  disk: 'disk use',
+  snapshot: 'snapshots',
+  restart: 'restarts',
+  outage: 'outages',
+  failover: 'outages',
+  wait: 'outages',
+  meanWait: 'outages',
+  expired: 'outages',
+}
+
+function topicOf(metric: string): string {
+  return TOPICS[metric.split('.')[0] ?? ''] ?? 'speed'
+}
