@@ -1,4 +1,5 @@
 import { FACT_KINDS, FACT_NAMES } from './fact-kinds.ts'
+import { hasLibrary, LIBRARIES, librariesText } from './libraries.ts'
 import type { Fact, FactName, Facts } from './production.ts'
 
 const TRUST = { estimated: 0, measured: 1, stated: 2 } as const
@@ -17,7 +18,15 @@ export function mergedFacts(parts: readonly Facts[]): Facts {
       if (next !== undefined && (kept === undefined || replaces(next, kept, name))) merged[name] = next
     }
   }
-  return merged as Facts
+  return withCommonLibraries(merged as Facts, parts)
+}
+
+/** A setting can use only a library that all servers have. */
+function withCommonLibraries(merged: Facts, parts: readonly Facts[]): Facts {
+  const { libraries } = merged
+  if (libraries === undefined || libraries.basis === 'stated') return merged
+  const common = LIBRARIES.filter((library) => parts.every((part) => hasLibrary(part, library) !== false))
+  return { ...merged, libraries: { ...libraries, value: librariesText(common) } }
 }
 
 function replaces(next: Fact<number | string>, kept: Fact<number | string>, name: FactName): boolean {

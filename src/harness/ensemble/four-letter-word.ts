@@ -5,7 +5,8 @@ import type { TlsClientOptions } from '../../base/kernel/ports.ts'
 import type { ServerRole } from '../../engine/process/server-message.ts'
 import { ZktuneError } from '../../base/kernel/errors.ts'
 
-const ANSWER_SIZE_MAX = 1024 * 1024
+/** `cons` has 200 bytes for each connection, and `mntr` 500 for each top-level znode. */
+const ANSWER_SIZE_MAX = 32 * 2 ** 20
 /** Time limit for a server on this machine. A slower server counts as not responding. */
 export const LOCAL_ASK_TIMEOUT_MS = 1_000
 

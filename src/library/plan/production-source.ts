@@ -7,6 +7,7 @@ import { commandLine } from '../../base/text/command-line.ts'
 import type { FlagValues } from '../../base/text/flag.ts'
 import { STDIN } from '../../config/files/profile-files.ts'
 import { readStart } from '../../config/files/server-files.ts'
+import { refuseKeeper } from '../../config/production/keeper.ts'
 import { UNKNOWN_PRODUCTION, type Production } from '../../config/production/production.ts'
 import { readStatedFlags, withStatedValues } from '../../config/production/stated-facts.ts'
 import { accessFlagsOf, readAccessFlags } from '../../config/profile/remote-flags.ts'
@@ -111,6 +112,7 @@ export async function observeProduction(
   const hasInputs = inputs.length > 0 || hasAddresses || options.live !== undefined
   if (!hasInputs && Object.values(values).every((value) => value === null)) return { production: null, read: null }
   const read = hasInputs ? await readInputs(flags, caller, options) : null
+  if (read !== null && options.command === 'recommend') refuseKeeper(read.production)
   const given: Readonly<Record<string, string | boolean | undefined>> = {
     '--tree': flags.tree,
     '--watches': flags.watches,

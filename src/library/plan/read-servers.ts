@@ -4,7 +4,13 @@ import { ZktuneError } from '../../base/kernel/errors.ts'
 import type { RemoteAccess } from '../../config/profile/engine.ts'
 import type { Counters } from '../../harness/ensemble/answers/server-answer.ts'
 import { readAccess } from '../../harness/ensemble/remote/remote-access.ts'
-import { basicCountersAt, countersAt, environmentsAt, reportsOf } from '../../harness/ensemble/remote/server-report.ts'
+import {
+  basicCountersAt,
+  countersAt,
+  environmentsAt,
+  reportsOf,
+  sessionTimeoutsOf,
+} from '../../harness/ensemble/remote/server-report.ts'
 import type { AskOptions, ServerReport } from '../../harness/ensemble/remote/server-report.ts'
 import type { RunningServers } from '../../tools/doctor/input/running-servers.ts'
 import type { Caller } from '../call/caller.ts'
@@ -54,6 +60,7 @@ export async function readServers(
   const later = isSilent ? [] : await unlessAborted(countersAt(connect, ask), signal)
   const basic = isSilent ? [] : await unlessAborted(basicCountersAt(connect, ask), signal)
   const environments = isSilent ? [] : await unlessAborted(environmentsAt(connect, ask), signal)
+  const timeouts = await unlessAborted(Promise.all(reports.map((report) => sessionTimeoutsOf(report, ask))), signal)
   progress.end()
   const betweenMs = uptimeBetween(reports, later) ?? waitedMs
   return {
@@ -63,7 +70,9 @@ export async function readServers(
       betweenMs,
       endMs,
       environments,
-      later: basic.map((counters, index) => new Map([...counters, ...(later[index] ?? [])])),
+      later: basic.map(
+        (counters, index) => new Map([...counters, ...(later[index] ?? []), ...(timeouts[index] ?? [])]),
+      ),
     },
   }
 }

@@ -13,6 +13,7 @@ import { sizingOf } from '../sizing/sizing.ts'
 import { alignedLogs } from './aligned-logs.ts'
 import { applyRule } from './apply-rule.ts'
 import { withKnownBugs } from './bug-findings.ts'
+import { checkedAnswers } from './checked-answers.ts'
 import { courseOf } from './course.ts'
 import { EvidenceSet } from './evidence-set.ts'
 import type { DiagnosedInput, Diagnosis } from './diagnosis.ts'
@@ -63,7 +64,8 @@ export function reportedRelease({ logs, metrics }: Inputs): Release | null {
   return parseRelease(all.sort((one, other) => one.atMs - other.atMs).at(-1)?.value ?? '')
 }
 
-export function diagnose({ inputs, data, production = {}, lint }: DiagnosisParts): Diagnosis {
+export function diagnose({ inputs: read, data, production = {}, lint }: DiagnosisParts): Diagnosis {
+  const { inputs, notes: answerNotes } = checkedAnswers(read)
   const { logs, notes } = alignedLogs(inputs.logs)
   const release = reportedRelease(inputs)
   const [server] = inputs.deployments[0]?.servers ?? []
@@ -115,7 +117,7 @@ export function diagnose({ inputs, data, production = {}, lint }: DiagnosisParts
     incidents: ranked.map((finding) => incidentOf(evidence, finding, view)),
     unknown: unknownMessages(evidence, ranked),
     notes: [
-      ...new Set([...evidence.notes, ...notes]),
+      ...new Set([...evidence.notes, ...notes, ...answerNotes]),
       ...dropped.map(
         ({ file, droppedCount }) =>
           `${file} has so many events that ${grouped(droppedCount)} older ones are not counted.`,

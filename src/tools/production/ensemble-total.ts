@@ -1,63 +1,104 @@
-/** From the values of single servers to those of the ensemble. */
-import type { Fact, Facts, Period } from '../../config/production/production.ts'
-import { numberOf } from '../../harness/ensemble/server-figures.ts'
-import { momentOf, type ReportingServer } from './reporting-servers.ts'
+/** From the values of single servers to the peak of the ensemble. */
+import type { Fact } from '../../config/production/production.ts'
+import { countIn, type Reading } from './reading.ts'
+import type { ReportingServer } from './reporting-servers.ts'
 
-/** The smallest ensemble that has followers and survives a failure. */
-const USUAL_SERVERS = 3
-
-/** @param configured the number of servers in the user's files; null: unknown */
-export function servingCount(servers: readonly ReportingServer[], configured: number | null): number {
-  if (servers.some(({ role }) => role === 'standalone')) return 1
-  const leader = servers.find(({ role }) => role === 'leader')?.counters
-  const learners = leader && (numberOf(leader, 'learners') ?? numberOf(leader, 'followers'))
-  if (learners !== undefined && learners !== null) return learners + 1
-  const { voters, observers } = memberFacts(servers)
-  if (voters !== undefined) return voters.value + (observers?.value ?? 0)
-  if (configured !== null) return configured
-  const named = servers.filter(({ answers }) => answers[0]?.instance !== '').length
-  return Math.max(USUAL_SERVERS, leader === undefined ? named : servers.length)
-}
-
-export function memberFacts(servers: readonly ReportingServer[]): Pick<Facts, 'voters' | 'observers'> {
-  const server = servers.find(({ role }) => role === 'leader') ?? servers[0]
-  if (server === undefined) return {}
-  const { role, counters, answers, source } = server
-  const fact = (value: number, basis: Fact['basis'] = 'measured'): Fact => ({
-    value,
-    basis,
-    source,
-    period: momentOf(server),
-  })
-  if (role === 'standalone') return { voters: fact(1), observers: fact(0) }
-  const lines = (answers.at(-1)?.members ?? []).filter((line) => line.startsWith('server.'))
-  const observing = lines.filter((line) => /:observer\b/i.test(line)).length
-  if (lines.length > 0) return { voters: fact(lines.length - observing), observers: fact(observing) }
-  const voters = numberOf(counters, 'quorum_size')
-  const observers = numberOf(counters, 'synced_observers')
-  if (voters !== null) return { voters: fact(voters), ...(observers === null ? {} : { observers: fact(observers) }) }
-  // Before 3.6, a follower that is down is not counted.
-  const followers = numberOf(counters, 'synced_followers')
-  return followers === null ? {} : { voters: fact(followers + 1, 'estimated') }
+export interface ReportingEnsemble {
+  readonly servers: readonly ReportingServer[]
+  /** The servers that share the clients, with those that have not reported. */
+  readonly serverCount: number
 }
 
 export interface ServerValue {
   readonly value: number
-  readonly basis: Fact['basis']
-  readonly source: string
-  readonly period: Period
+  readonly now: Reading
+  readonly isEstimated?: boolean
 }
 
-/** The sum over all servers. Those without a value count as the mean of the others. */
-export function ensembleTotal(values: readonly ServerValue[], serverCount: number): Fact | undefined {
-  const [first] = values
+export interface Total<Part> extends Omit<Fact, 'period'> {
+  /** One for each server that has counted. */
+  readonly parts: readonly [Part, ...Part[]]
+}
+
+const SAME_TIME_MS = 60_000
+const SOURCES_MAX = 20
+
+export function highest<Item>(items: readonly Item[], valueOf: (item: Item) => number): Item | undefined {
+  let best: Item | undefined
+  for (const item of items) if (best === undefined || valueOf(item) > valueOf(best)) best = item
+  return best
+}
+
+/**
+ * Whether the reporting servers are different ones. `mntr` has no name of its server, and two readings of one server must not
+ * be averaged. `assumed`: they have just the roles of a whole ensemble.
+ */
+export function distinctness({ servers, serverCount }: ReportingEnsemble): 'known' | 'assumed' | 'unknown' {
+  if (servers.length === 1 || servers.every(({ isNamed }) => isNamed)) return 'known'
+  if (servers.length > serverCount) return 'unknown'
+  const uptimesMs = servers.map(({ newest }) => countIn(newest, 'uptime') ?? NaN)
+  const isWhole = servers.length === serverCount && servers.some(({ newest }) => newest.role === 'leader')
+  if (!isWhole) return 'unknown'
+  // All servers begin to serve at the same election, so a similar uptime means the same time.
+  return Math.max(...uptimesMs) - Math.min(...uptimesMs) < SAME_TIME_MS ? 'known' : 'assumed'
+}
+
+/** The highest sum over all servers. A server without a value counts like the busiest one. */
+export function peakTotal<Part extends ServerValue>(
+  ensemble: ReportingEnsemble,
+  valuesOf: (server: ReportingServer) => readonly Part[],
+): Total<Part> | undefined {
+  const { servers, serverCount } = ensemble
+  const series = servers.map(valuesOf).filter((values) => values.length > 0)
+  const isTimed = series.every((values) => values.every(({ now }) => now.timeMs !== null))
+  const peaks = series.flatMap((values) => highest(values, ({ value }) => value) ?? [])
+  const rounds = isTimed ? roundsOf(series, serverCount) : [countedPeaks(ensemble, peaks)]
+  const [first, ...others] = highest(rounds, sumOf) ?? []
   if (first === undefined) return undefined
-  const sum = values.reduce((total, { value }) => total + value, 0)
-  const isMeasured = values.length === serverCount && values.every(({ basis }) => basis === 'measured')
+  const parts = [first, ...others] as const
+  // A server that is absent only from this round was down, and the others had its clients.
+  const missing = serverCount - (highest(rounds, ({ length }) => length)?.length ?? 0)
+  // Servers without clients tell nothing about the clients of the others.
+  if (missing > 0 && sumOf(parts) <= 0 && parts.every(({ now }) => now.connections === 0)) return undefined
   return {
-    value: (sum * serverCount) / values.length,
-    basis: isMeasured ? 'measured' : 'estimated',
-    source: [...new Set(values.map(({ source }) => source))].join(','),
-    period: first.period,
+    value: Math.max(0, sumOf(parts) + missing * Math.max(...parts.map(({ value }) => value))),
+    basis: missing > 0 || parts.some(({ isEstimated }) => isEstimated === true) ? 'estimated' : 'measured',
+    source: sourcesOf(parts),
+    parts,
   }
+}
+
+export function sourcesOf(parts: readonly { readonly now: Reading }[]): string {
+  return [...new Set(parts.map(({ now }) => now.source))].slice(0, SOURCES_MAX).join(',')
+}
+
+/** Without times, the peaks of different servers count as simultaneous. */
+function countedPeaks<Part extends ServerValue>(ensemble: ReportingEnsemble, peaks: readonly Part[]): readonly Part[] {
+  return peaks
+    .toSorted((one, other) => other.value - one.value)
+    .slice(0, distinctness(ensemble) === 'unknown' ? 1 : ensemble.serverCount)
+}
+
+/** Values of about the same time, so that clients who move to another server count once. */
+function roundsOf<Part extends ServerValue>(
+  series: readonly (readonly Part[])[],
+  serverCount: number,
+): readonly (readonly Part[])[] {
+  const all = series.flatMap((values, server) => values.map((part) => ({ server, part, ms: part.now.timeMs ?? 0 })))
+  const rounds: Map<number, Part>[] = []
+  let startMs = 0
+  for (const { server, part, ms } of all.sort((one, other) => one.ms - other.ms)) {
+    const open = rounds.at(-1)
+    if (open !== undefined && !open.has(server) && open.size < serverCount && ms - startMs < SAME_TIME_MS)
+      open.set(server, part)
+    else {
+      rounds.push(new Map([[server, part]]))
+      startMs = ms
+    }
+  }
+  return rounds.map((round) => [...round.values()])
+}
+
+function sumOf(parts: readonly ServerValue[]): number {
+  return parts.reduce((sum, { value }) => sum + value, 0)
 }

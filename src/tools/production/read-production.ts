@@ -4,6 +4,7 @@ import { resolve, sep } from 'node:path'
 import { errnoOf } from '../../base/io/system-error.ts'
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import { throwProblems, type Problem } from '../../base/kernel/problems.ts'
+import { counted } from '../../base/text/numbers.ts'
 import { STDIN } from '../../config/files/profile-files.ts'
 import { meanPathBytes } from '../../config/production/derived-figures.ts'
 import { mergedFacts } from '../../config/production/merge.ts'
@@ -13,7 +14,7 @@ import type { DiagnosedInput } from '../doctor/diagnosis.ts'
 import { readDataFiles, type DataFiles } from '../doctor/input/data-files.ts'
 import { readInputs, type InputAnswer, type Inputs, type ReadOptions } from '../doctor/input/read-inputs.ts'
 import { AnswerDefects } from './answer-defects.ts'
-import { answerFacts } from './answer-facts.ts'
+import { readAnswers } from './answer-facts.ts'
 import { dataFacts } from './data-facts.ts'
 import { LogFacts } from './log-facts.ts'
 
@@ -62,8 +63,8 @@ export async function readProductionFiles(
   throwProblems(paths.flatMap((path) => problemOf(path, texts, data.inputs, options) ?? []))
   const ofData = dataFacts(data.sizes, inputs.dataFolders)
   const ofLogs = inputs.logs.map((log) => ({ file: log.file, facts: logs.factsOf(log) }))
-  const ofAnswers = answerFacts([...inputs.answers, ...options.live], options.serverCount)
-  const facts = mergedFacts([...recorded, ofData.facts, ...ofLogs.map((each) => each.facts), ofAnswers])
+  const ofAnswers = readAnswers([...inputs.answers, ...options.live], options.serverCount)
+  const facts = mergedFacts([...recorded, ofData.facts, ...ofLogs.map((each) => each.facts), ofAnswers.facts])
   if (isEmpty(facts) && options.mayBeEmpty !== true) {
     const what = 'there is no figure about the data, the clients or the load of a server in it'
     throw new ZktuneError('BadConfigValue', { where: paths.map(nameOf).join(', ') || '--from', what, mend: FROM_FIX })
@@ -78,10 +79,20 @@ export async function readProductionFiles(
     data,
     notes: [
       ...ofData.notes,
+      ...ofAnswers.notes,
       ...answers.flatMap((file) => defects.noteOf(file) ?? []),
+      ...skippedNote(texts),
       ...silent.map(({ file }) => `${file} has no figure about a server.`),
     ],
   }
+}
+
+function skippedNote(texts: readonly DiagnosedInput[]): readonly string[] {
+  const [first, ...others] = texts.filter(({ kind }) => kind === 'unknown')
+  if (first === undefined) return []
+  return [
+    `Skipped ${first.file}: ${first.problem ?? ''}.${others.length === 0 ? '' : ` Also skipped: ${counted(others.length, 'other file')}.`}`,
+  ]
 }
 
 /** A folder can have files of other programs. Those of ZooKeeper must be complete. */

@@ -1,89 +1,102 @@
 /** Sorts answers by server. A file can have several servers, or one server at several times. */
-import type { Period } from '../../config/production/production.ts'
-import type { Counters, ServerAnswer } from '../../harness/ensemble/answers/server-answer.ts'
+import { dirname } from 'node:path'
+import type { Counters } from '../../harness/ensemble/answers/server-answer.ts'
 import { numberOf } from '../../harness/ensemble/server-figures.ts'
 import type { InputAnswer } from '../doctor/input/read-inputs.ts'
+import { readingOf, type Reading } from './reading.ts'
+import { intervalsOf, RUN_MARKS, type Span } from './span.ts'
 
 export interface ReportingServer {
-  readonly source: string
-  /** `leader`, `follower`, `observer` or `standalone`; null: unknown. */
-  readonly role: string | null
-  /** At least one, the oldest first. */
-  readonly answers: readonly ServerAnswer[]
-  /** The counters of the newest answer. */
-  readonly counters: Counters
-  /** The counters of `seconds` before; null: there is only one reading. */
-  readonly earlier: { readonly counters: Counters; readonly seconds: number } | null
-  /** The time of the newest answer, in ISO 8601; null for a saved answer. */
-  readonly time: string | null
+  /** False: its readings can be those of another server at another time. */
+  readonly isNamed: boolean
+  readonly id: number | null
+  /** The oldest first. */
+  readonly readings: readonly Reading[]
+  readonly newest: Reading
+  /** Between its readings, unless a restart, an election or a reset lies between them. */
+  readonly intervals: readonly Span[]
 }
 
-/** These times stay the same until the next election, and differ between servers. */
-const MARKS = [
-  'process_start_time_seconds',
-  'sum_dbinittime',
-  'sum_startup_snap_load_time',
-  'sum_election_time',
-  'sum_follower_sync_time',
-]
-
-export function reportingServers(all: readonly InputAnswer[]): readonly ReportingServer[] {
-  // srvr has a part of what mntr has, and nothing tells whether both are of one server.
-  const detailed = all.filter(({ answer, live }) => live !== null || answer.counters.has('watch_count'))
-  const counted = detailed.length > 0 ? detailed : all.filter(({ answer }) => answer.counters.size > 0)
-  const groups = new Map<string, InputAnswer[]>()
+/** @param counted the answers with counters @param all also those with settings, which can name their server */
+export function reportingServers(
+  counted: readonly InputAnswer[],
+  all: readonly InputAnswer[],
+): readonly ReportingServer[] {
+  const folderIds = idsByFolder(all)
+  const runIds = idsByRun(counted)
+  const groups = new Map<string, { isNamed: boolean; id: number | null; readings: Reading[] }>()
   for (const [index, each] of counted.entries()) {
-    const key = identityOf(each.answer) ?? String(index)
-    groups.set(key, [...(groups.get(key) ?? []), each])
+    const reading = readingOf(each)
+    const { instance, settings } = each.answer
+    const id = settings.get('serverId') ?? folderIds.get(dirname(each.file)) ?? runIds.get(runOf(reading))
+    const name = instance || id
+    const key = name === undefined ? (identityOf(reading) ?? String(index)) : `at ${name}`
+    const group = groups.get(key) ?? {
+      isNamed: name !== undefined,
+      id: id === undefined ? null : Number(id),
+      readings: [],
+    }
+    group.readings.push(reading)
+    groups.set(key, group)
   }
-  return [...groups.values()].flatMap(serverOf)
+  return [...groups.values()].flatMap((group) => {
+    const readings = inOrder(group.readings)
+    const newest = readings.at(-1)
+    return newest === undefined ? [] : [{ ...group, readings, newest, intervals: intervalsOf(readings) }]
+  })
 }
 
-export function momentOf({ time }: ReportingServer): Period {
-  return { kind: 'moment', seconds: null, end: time }
+/** One answer to `conf` names also the other readings of that server, until its next election. */
+function idsByRun(answers: readonly InputAnswer[]): ReadonlyMap<string | null, string | undefined> {
+  const ids = new Map<string, string | undefined>()
+  for (const each of answers) {
+    const id = each.answer.settings.get('serverId')
+    const run = id === undefined ? null : runOf(readingOf(each))
+    if (run !== null) ids.set(run, ids.has(run) && ids.get(run) !== id ? undefined : id)
+  }
+  return ids
+}
+
+function runOf(reading: Reading): string | null {
+  const identity = identityOf(reading)
+  return identity === 'leader' ? `leader ${marksOf(reading.counters)}` : identity
+}
+
+/** With a folder for each server, its answer to `conf` names the other answers there. */
+function idsByFolder(answers: readonly InputAnswer[]): ReadonlyMap<string, string> {
+  const ids = new Map<string, string>()
+  for (const { file, answer } of answers) {
+    const id = answer.settings.get('serverId')
+    if (id === undefined) continue
+    if ((ids.get(dirname(file)) ?? id) !== id) return new Map()
+    ids.set(dirname(file), id)
+  }
+  return new Set(ids.values()).size > 1 ? ids : new Map()
 }
 
 /** Null: nothing tells this server from another. */
-function identityOf({ instance, counters }: ServerAnswer): string | null {
-  const role = roleOf(counters)
-  if (instance !== '') return `at ${instance}`
+function identityOf({ role, counters }: Reading): string | null {
   if (role === 'leader' || role === 'standalone') return role
-  const marks = MARKS.map((name) => numberOf(counters, name) ?? 0)
-  return marks.some((mark) => mark > 0) ? marks.join() : null
+  return RUN_MARKS.some((name) => (numberOf(counters, name) ?? 0) > 0) ? marksOf(counters) : null
 }
 
-function serverOf(group: readonly InputAnswer[]): readonly ReportingServer[] {
-  const uptimeOf = (counters: Counters): number => numberOf(counters, 'uptime') ?? 0
-  const sorted = group.toSorted((one, other) => uptimeOf(one.answer.counters) - uptimeOf(other.answer.counters))
-  const [first] = sorted
-  const last = sorted.at(-1)
-  if (first === undefined || last === undefined) return []
-  const { file, answer, live } = last
-  const { counters } = answer
-  const before = live?.earlier ?? first.answer.counters
-  const packetsOf = (each: Counters): number => numberOf(each, 'packets_received') ?? 0
-  const isSameRun =
-    MARKS.every((name) => numberOf(before, name) === numberOf(counters, name)) &&
-    packetsOf(before) <= packetsOf(counters)
-  const seconds = counters.has('uptime') ? (uptimeOf(counters) - uptimeOf(before)) / 1_000 : (live?.seconds ?? 0)
-  return [
-    {
-      source: file,
-      role: roleOf(counters),
-      answers: sorted.map((each) => each.answer),
-      counters,
-      earlier: isSameRun && seconds >= 0.9 ? { counters: before, seconds } : null,
-      time: live === null ? null : new Date(live.endMs).toISOString(),
-    },
-  ]
+function marksOf(counters: Counters): string {
+  return RUN_MARKS.map((name) => numberOf(counters, name) ?? 0).join()
 }
 
-/** Prometheus has no role, but only a leader counts followers, and only members of an ensemble hold elections. */
-function roleOf(counters: Counters): string | null {
-  const stated = counters.get('server_state')
-  if (stated !== undefined && /^[a-z]/.test(stated)) return stated
-  if (counters.has('synced_followers')) return 'leader'
-  const elections = numberOf(counters, 'looking_count')
-  if (elections === null) return null
-  return elections === 0 ? 'standalone' : 'follower'
+/** A file keeps its order, because the uptime starts again at each restart and election. */
+function inOrder(readings: readonly Reading[]): readonly Reading[] {
+  if (readings.every(({ timeMs }) => timeMs !== null))
+    return readings.toSorted((one, other) => (one.timeMs ?? 0) - (other.timeMs ?? 0))
+  const runs = new Map<string, number>()
+  const starts = new Map<string, number>()
+  const placed = readings.map((reading) => {
+    const marks = marksOf(reading.counters)
+    const run = runs.get(marks) ?? runs.size
+    const startMs = starts.get(`${run} ${reading.source}`) ?? numberOf(reading.counters, 'uptime') ?? 0
+    runs.set(marks, run)
+    starts.set(`${run} ${reading.source}`, startMs)
+    return { reading, run, startMs }
+  })
+  return placed.sort((one, other) => one.run - other.run || one.startMs - other.startMs).map(({ reading }) => reading)
 }

@@ -1,132 +1,143 @@
-/** Request rates from counters: between two readings, or since the start of a server. */
-import { TRANSACTION_FRAME_BYTES } from '../../config/production/derived-figures.ts'
-import { mergedFacts } from '../../config/production/merge.ts'
-import { factsFrom, type Fact, type Facts, type Period } from '../../config/production/production.ts'
-import type { Counters } from '../../harness/ensemble/answers/server-answer.ts'
-import { increaseOf, numberOf } from '../../harness/ensemble/server-figures.ts'
-import { ensembleTotal, type ServerValue } from './ensemble-total.ts'
+/** The load from counters: its rates in the busiest period, and the kinds and sizes of its requests. */
+import { factsFrom, type Fact, type Facts } from '../../config/production/production.ts'
+import { highest, peakTotal, type ReportingEnsemble, type ServerValue, type Total } from './ensemble-total.ts'
+import { countIn, periodUntil } from './reading.ts'
 import type { ReportingServer } from './reporting-servers.ts'
+import { latencies, notificationShape, readShape, writeShape } from './request-shape.ts'
+import { newSessions, notifications, ownWrites, reads, sentBytes, transactions, type Count } from './span-counts.ts'
+import { EPOCH, increase, periodOf, secondsOf, sinceStart, totalIncrease, type Span } from './span.ts'
 
-/** The counts of one server in a period. */
-interface Span {
-  readonly server: ReportingServer
-  /** Empty for the time since the start. */
-  readonly before: Counters
-  readonly seconds: number
-  readonly basis: Fact['basis']
-  readonly period: Period
-}
+type Rate = Span & ServerValue
 
-/** An idle client sends a ping after a third of its session timeout, which is usually 30 s and rarely below 6 s. */
-const PING_SECONDS = { usual: 10, least: 2 }
 /** The mean over a shorter uptime mostly shows the start, when clients load their data. */
 const SETTLED_SECONDS = 3_600
-const LOW_BITS = 2 ** 32
+const DAY_SECONDS = 86_400
+/** Fewer requests tell their mean size less well than a long uptime does. */
+const TELLING_COUNT = 1_000
 
-export function rateFacts(servers: readonly ReportingServer[], serverCount: number): Facts {
-  const between = servers.flatMap(intervalOf)
-  const sinceStart = servers.flatMap(uptimeOf)
-  const spans = between.length === 0 ? sinceStart : sinceStart.filter(({ seconds }) => seconds >= SETTLED_SECONDS)
+export function loadFacts(ensemble: ReportingEnsemble): Facts {
+  const { servers, serverCount } = ensemble
+  const hasIntervals = servers.some(({ intervals }) => intervals.length > 0)
   // Two readings can fall into a quiet moment.
-  return mergedFacts([ratesIn(between, serverCount), ratesIn(spans, serverCount), ...sinceStart.map(storageFacts)])
-}
-
-/** The period of the counters that are not reset at an election; its length is null if that is unknown. */
-export function processPeriod(server: ReportingServer): Period {
-  return uptimeOf(server)[0]?.period ?? { kind: 'uptime', seconds: null, end: server.time }
-}
-
-function intervalOf(server: ReportingServer): readonly Span[] {
-  if (server.earlier === null) return []
-  const { counters: before, seconds } = server.earlier
-  return [{ server, before, seconds, basis: 'measured', period: { kind: 'interval', seconds, end: server.time } }]
-}
-
-/** `uptime` and `packets_received` start again at each election, and the other counters do not. */
-function uptimeOf(server: ReportingServer): readonly Span[] {
-  const { counters, time } = server
-  const of = (name: string): number => numberOf(counters, name) ?? 0
-  if (of('uptime') < 1_000) return []
-  const hadElection = of('looking_count') > 1
-  const requests = of('cnt_readlatency') + of('cnt_updatelatency')
-  if (hadElection && of('packets_received') === 0) return []
-  const seconds = (of('uptime') / 1_000) * (hadElection ? Math.max(1, requests / of('packets_received')) : 1)
-  const period = { kind: 'uptime', seconds, end: time } as const
-  return [{ server, before: new Map(), seconds, basis: hadElection ? 'estimated' : 'measured', period }]
-}
-
-function ratesIn(spans: readonly Span[], serverCount: number): Facts {
-  const total = (rateOf: (span: Span) => ServerValue | null): Fact | undefined =>
-    ensembleTotal(
-      spans.flatMap((span) => rateOf(span) ?? []),
-      serverCount,
+  const isLongEnough = ({ seconds }: Span): boolean => !hasIntervals || (seconds ?? 0) >= SETTLED_SECONDS
+  const uptimesOf = (server: ReportingServer): readonly Span[] =>
+    isHistory(server) ? [] : server.readings.map(sinceStart).filter(isLongEnough)
+  const peak = (countOf: (span: Span, serverCount: number) => Count | null): Total<Rate> | undefined => {
+    const totals = [({ intervals }: ReportingServer) => intervals, uptimesOf].flatMap(
+      (spansOf) =>
+        peakTotal(ensemble, (server) => spansOf(server).flatMap((span) => rateOf(span, countOf(span, serverCount)))) ??
+        [],
     )
-  // Every server logs all writes.
-  const logged = mergedFacts(spans.map((span) => factsFrom({ writesPerSecond: loggedWrites(span) ?? undefined })))
-  const writesPerSecond = logged.writesPerSecond ?? total((span) => rate(span, increase(span, 'cnt_updatelatency')))
-  return factsFrom({
-    writesPerSecond,
-    readsPerSecond: total((span) => reads(span, (writesPerSecond?.value ?? 0) / serverCount)),
-    newSessionsPerSecond: total(newSessions),
-  })
+    return highest(totals, ({ value }) => value)
+  }
+  const logged = servers.flatMap((server) => [
+    ...[...server.intervals, ...uptimesOf(server)].flatMap(loggedRate),
+    ...writesSinceElection(server).filter(isLongEnough),
+  ])
+  const busiest = highest(logged, ({ value }) => value)
+  const read = peak(reads)
+  const notified = peak(notifications)
+  const wholes = servers.map(({ newest }) => sinceStart(newest))
+  const spansAt = (total: Total<Rate> | undefined): readonly Span[] =>
+    total !== undefined && total.value > 0 ? total.parts : wholes
+  return {
+    ...factsFrom({
+      writesPerSecond: busiest === undefined ? factOf(peak(ownWrites)) : rateFact(busiest),
+      meanWritesPerSecond: highest(
+        servers.flatMap(busiestDay),
+        ({ value, period }) => value * Math.min(DAY_SECONDS, period?.seconds ?? 0),
+      ),
+      readsPerSecond: factOf(read),
+      newSessionsPerSecond: factOf(peak(newSessions)),
+      notificationsPerSecond: factOf(notified),
+      sentBytesPerSecond: factOf(peak(sentBytes)),
+      snapshotsPerHour: highest(servers.flatMap(snapshotRate), ({ value }) => value),
+    }),
+    ...readShape(spansAt(read), serverCount),
+    ...notificationShape(spansAt(notified), serverCount),
+    ...writeShape(
+      tellingSpans(servers, (span) => transactions(span) ?? 0),
+      serverCount,
+    ),
+    ...latencies(tellingSpans(servers, (span) => totalIncrease([span], 'cnt_readlatency', 'cnt_updatelatency') ?? 0)),
+  }
 }
 
-function loggedWrites(span: Span): ServerValue | null {
-  const { server, before } = span
-  const proposals = server.role === 'leader' ? increase(span, 'proposal_count') : null
-  const queued = increase(span, 'sync_processor_request_queued') ?? proposals
-  if (queued !== null && server.role !== 'observer') return rate(span, queued)
-  const now = numberOf(server.counters, 'zxid')
-  if (now === null) return null
-  const earlier = numberOf(before, 'zxid')
-  // The low bits count the writes since the election.
-  if (earlier === null) return server.role === 'leader' && span.basis === 'measured' ? rate(span, now % LOW_BITS) : null
-  return now >= earlier && now - earlier < LOW_BITS / 2 ? rate(span, now - earlier) : null
+/** A history is asked for one period, and the time before it does not count. */
+function isHistory({ newest, intervals }: ReportingServer): boolean {
+  return newest.timeMs !== null && newest.earlier === null && intervals.length > 0
 }
 
-/** Servers count pings as reads. The counters by namespace have no pings, but also no reads of missing znodes. */
-function reads(span: Span, ownWritesPerSecond: number): ServerValue | null {
-  const { server, seconds } = span
-  const connections = Math.max(0, (numberOf(server.counters, 'num_alive_connections') ?? 0) - 1)
-  const pings = (everySeconds: number): number => (connections * seconds) / everySeconds
-  const withPings = increase(span, 'cnt_readlatency')
-  const ofZnodes = namespaceTotal(span, /^cnt_.+_read_per_namespace$/)
-  if (withPings !== null && ofZnodes !== null)
-    return rate(span, Math.max(ofZnodes, withPings - pings(PING_SECONDS.least)))
-  const packets = increase(span, 'packets_received')
-  const counted = withPings ?? (packets === null ? null : packets - ownWritesPerSecond * seconds)
-  const estimated = counted === null ? null : rate(span, Math.max(0, counted - pings(PING_SECONDS.usual)))
-  return estimated && { ...estimated, basis: 'estimated' }
+/** The spans of each server from which a mean is best taken. */
+function tellingSpans(
+  servers: readonly ReportingServer[],
+  countOf: (span: Span) => number,
+): readonly (readonly Span[])[] {
+  const isSettled = servers.some(({ newest }) => (countIn(newest, 'uptime') ?? 0) >= 1_000 * SETTLED_SECONDS)
+  const isTelling = servers.some(
+    ({ intervals }) => intervals.reduce((sum, span) => sum + countOf(span), 0) >= (isSettled ? TELLING_COUNT : 1),
+  )
+  return servers.map(({ intervals, newest }) => (isTelling ? intervals : [sinceStart(newest)]))
 }
 
-/** A client that returns to its session also asks for a connection. */
-function newSessions(span: Span): ServerValue | null {
-  const asked = increase(span, 'connection_request_count')
-  return asked === null ? null : rate(span, Math.max(0, asked - (increase(span, 'connection_revalidate_count') ?? 0)))
+/** Exact also after `srst`. A follower can have joined later than its leader. */
+function writesSinceElection({ newest: now }: ReportingServer): readonly Rate[] {
+  const zxid = countIn(now, 'zxid')
+  const seconds = (countIn(now, 'uptime') ?? 0) / 1_000
+  if (now.role !== 'leader' || zxid === null || seconds < 1) return []
+  return [{ now, before: null, seconds, value: (zxid % EPOCH) / seconds }]
 }
 
-function storageFacts(span: Span): Facts {
-  const { server, seconds, period } = span
-  const estimate = (value: number): Fact => ({ value, basis: 'estimated', source: server.source, period })
-  // A server writes its own znodes below /zookeeper, and one snapshot at its start.
-  const writes = namespaceTotal(span, /^cnt_(?!zookeeper_).+_write_per_namespace$/) ?? 0
-  const bytes = namespaceTotal(span, /^sum_(?!zookeeper_).+_write_per_namespace$/) ?? 0
-  const snapshots = (increase(span, 'cnt_snapshottime') ?? 0) - 1
-  return factsFrom({
-    transactionBytes: writes > 0 ? estimate(Math.round(bytes / writes) + TRANSACTION_FRAME_BYTES) : undefined,
-    snapshotsPerHour: snapshots >= 2 ? estimate((3_600 * snapshots) / seconds) : undefined,
-  })
+/** The mean of the 24 hours with the most writes, or of a shorter series. */
+function busiestDay({ intervals, newest }: ReportingServer): readonly Fact[] {
+  const rates = intervals.flatMap(loggedRate)
+  const windowSeconds = Math.min(DAY_SECONDS, secondsOf(rates))
+  if (windowSeconds < SETTLED_SECONDS) return []
+  const windows: Rate[] = []
+  const open = { from: 0, seconds: 0, writes: 0 }
+  const add = (rate: Rate | undefined, sign: number): void => {
+    open.seconds += sign * (rate?.seconds ?? 0)
+    open.writes += sign * (rate?.seconds ?? 0) * (rate?.value ?? 0)
+  }
+  for (const rate of rates) {
+    add(rate, 1)
+    while (open.seconds - (rates[open.from]?.seconds ?? Infinity) >= windowSeconds) add(rates[open.from++], -1)
+    if (open.seconds >= windowSeconds)
+      windows.push({ ...rate, seconds: open.seconds, value: Math.max(0, open.writes) / open.seconds })
+  }
+  // A few hours can be those of the night.
+  if (windowSeconds < DAY_SECONDS)
+    windows.push(...loggedRate(sinceStart(newest)).filter(({ seconds }) => (seconds ?? 0) >= DAY_SECONDS))
+  const most = highest(windows, ({ value }) => value)
+  return most === undefined ? [] : [rateFact(most)]
 }
 
-function namespaceTotal(span: Span, pattern: RegExp): number | null {
-  const names = [...span.server.counters.keys()].filter((name) => pattern.test(name))
-  return names.length === 0 ? null : names.reduce((sum, name) => sum + (increase(span, name) ?? 0), 0)
+/** A server writes one snapshot at its start. */
+function snapshotRate({ intervals, newest }: ReportingServer): readonly Fact[] {
+  const whole = sinceStart(newest)
+  const isWhole = (whole.seconds ?? 0) > secondsOf(intervals)
+  const count = isWhole
+    ? (increase(whole, 'cnt_snapshottime') ?? 0) - 1
+    : (totalIncrease(intervals, 'cnt_snapshottime') ?? 0)
+  const seconds = secondsOf(isWhole ? [whole] : intervals)
+  const period = periodUntil(newest, isWhole ? 'uptime' : 'interval', seconds)
+  return count < 2 ? [] : [{ value: (3_600 * count) / seconds, basis: 'estimated', source: newest.source, period }]
 }
 
-function increase({ server, before }: Span, name: string): number | null {
-  return increaseOf(server.counters, name, before)
+function loggedRate(span: Span): readonly Rate[] {
+  const count = transactions(span)
+  return count === null ? [] : rateOf(span, { count, isEstimated: false })
 }
 
-function rate({ server, seconds, basis, period }: Span, count: number | null): ServerValue | null {
-  return count === null ? null : { value: count / seconds, basis, source: server.source, period }
+function rateOf({ now, before, seconds }: Span, counted: Count | null): readonly Rate[] {
+  if (counted === null || seconds === null) return []
+  return [{ now, before, seconds, value: counted.count / seconds, isEstimated: counted.isEstimated }]
+}
+
+function rateFact(rate: Rate): Fact {
+  return { value: rate.value, basis: 'measured', source: rate.now.source, period: periodOf(rate) }
+}
+
+function factOf(total: Total<Rate> | undefined): Fact | undefined {
+  return total && { value: total.value, basis: total.basis, source: total.source, period: periodOf(total.parts[0]) }
 }

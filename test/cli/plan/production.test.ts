@@ -168,7 +168,7 @@ test('asks running servers only cheap questions, and diff compares them with a f
     expect(stdout).toMatch(/tickTime +2000 ms \(line 3\) +3000 ms/)
     expect(stdout).toContain('The servers do not report snapCount.')
     const http = ['configuration', 'environment', 'system_properties'].map((command) => `/commands/${command}`)
-    expect([...asked].sort()).toEqual([...http, 'conf', 'envi', 'mntr', 'srvr', 'wchs'])
+    expect([...asked].sort()).toEqual([...http, 'conf', 'cons', 'envi', 'mntr', 'srvr', 'wchs'])
   } finally {
     server.close()
   }

@@ -1,41 +1,12 @@
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { Readable } from 'node:stream'
-import { afterAll, describe, expect, test } from 'vitest'
-import type { Facts } from '../../../src/config/production/production.ts'
+import { describe, expect, test } from 'vitest'
 import { connect } from '../../../src/index.ts'
-import { readProductionFiles } from '../../../src/tools/production/read-production.ts'
 import { LiveServer } from '../../support/live-server.ts'
+import { folderWith } from '../doctor/diagnosis-of.ts'
 import { putSavedFiles, savedFile } from '../fsck/apache-files.ts'
 import { mntr } from './mntr.ts'
-
-const root = mkdtempSync(join(tmpdir(), 'production-test-'))
-afterAll(() => rmSync(root, { recursive: true }))
-
-function fileWith(content: string | Buffer): string {
-  const file = join(mkdtempSync(join(root, 'input-')), 'input')
-  writeFileSync(file, content)
-  return file
-}
-
-function read(paths: readonly string[], serverCount: number | null = null): ReturnType<typeof readProductionFiles> {
-  return readProductionFiles(paths, {
-    live: [],
-    serverCount,
-    configurationFix: () => 'Use --config.',
-    stdin: () => Readable.from([]),
-    signal: new AbortController().signal,
-    onFile: () => undefined,
-  })
-}
-
-async function factsOf(...texts: readonly string[]): Promise<Facts> {
-  return (await read(texts.map(fileWith))).facts
-}
-
-const measured = (value: unknown): object => ({ value, basis: 'measured' })
-const estimated = (value: unknown): object => ({ value, basis: 'estimated' })
+import { estimated, factsOf, fileWith, measured, read } from './saved-inputs.ts'
 
 describe('counters', () => {
   const leader = { server_state: 'leader', learners: 2, quorum_size: 3, sum_dbinittime: 11, znode_count: 900 }
@@ -63,7 +34,7 @@ describe('counters', () => {
   test('does not count a server twice for its srvr, or for a series of readings', async () => {
     const own = mntr({ server_state: 'standalone', watch_count: 100, num_alive_connections: 6 })
     const srvr = 'Zookeeper version: 3.9.3-abc, built on 2024\nConnections: 90\nMode: standalone\nNode count: 5\n'
-    expect(await factsOf(own + srvr)).toMatchObject({ watches: measured(100), connections: measured(5) })
+    expect(await factsOf(own + srvr)).toMatchObject({ watches: measured(100), connections: measured(89) })
     const old = mntr({ server_state: 'follower', watch_count: 100 })
     expect(await factsOf(old.repeat(20))).toMatchObject({ watches: estimated(300) })
   })
@@ -99,7 +70,7 @@ describe('counters', () => {
 
   test('does not divide the counts of a whole process by the time since the last election', async () => {
     const facts = await factsOf(counted(10, 900_000, 100_000, { looking_count: 4, packets_received: 1_000 }))
-    expect(facts).toMatchObject({ readsPerSecond: estimated(90), writesPerSecond: estimated(10) })
+    expect([facts.readsPerSecond, facts.writesPerSecond]).toEqual([undefined, undefined])
   })
 
   test('does not take the pings of idle clients for reads', async () => {
@@ -126,7 +97,7 @@ describe('data', () => {
   })
 
   test('counts the znodes that are only in the transaction log', async () => {
-    const folder = mkdtempSync(join(root, 'server-'))
+    const folder = folderWith({})
     await using server = await LiveServer.start(folder, { snapCount: '100', preAllocSize: '64' })
     await using client = await connect(`127.0.0.1:${server.port}`)
     const data = join(folder, 'data')
@@ -143,7 +114,7 @@ describe('data', () => {
   test('refuses a truncated snapshot, also beside an older intact one', async () => {
     const cut = savedFile('snapshot.58').subarray(0, 3_000)
     await expect(read([fileWith(cut)])).rejects.toThrow('the snapshot cannot be used')
-    const folder = join(mkdtempSync(join(root, 'data-')), 'version-2')
+    const folder = join(folderWith({}), 'version-2')
     mkdirSync(folder)
     writeFileSync(join(folder, 'snapshot.58'), savedFile('snapshot.58'))
     writeFileSync(join(folder, 'snapshot.99'), cut)
@@ -151,7 +122,7 @@ describe('data', () => {
   })
 
   test('reads the transaction log of Apache, and refuses a damaged one', async () => {
-    const dataDir = mkdtempSync(join(root, 'data-'))
+    const dataDir = folderWith({})
     const folder = putSavedFiles(dataDir)
     expect((await read([dataDir])).facts.transactionBytes?.value).toBeGreaterThan(60)
     const log = join(folder, readdirSync(folder).findLast((name) => name.startsWith('log.')) ?? '')

@@ -2,7 +2,7 @@
 
 export interface AnswerField {
   /** `mntr`: the name had the prefix `zk_`; `line`: `key=value`, as in `conf` and `envi`. */
-  readonly form: 'mntr' | 'srvr' | 'prometheus' | 'json' | 'line'
+  readonly form: 'mntr' | 'srvr' | 'cons' | 'prometheus' | 'json' | 'line'
   /** With its prefix. A field of `srvr` has the name that `mntr` uses. */
   readonly name: string
   readonly labels: Readonly<Record<string, string>>
@@ -19,14 +19,17 @@ const MNTR = new RegExp(
 )
 const PROMETHEUS = /^([A-Za-z_]\w*)(\{.*\})? +(-?[\d.]+(?:[eE][+-]?\d+)?|NaN)(?: \d+)?$/
 const JSON_FIELD = /"((?:[^"\\]|\\.){1,300})" ?: ?(?:"((?:[^"\\]|\\.)*)"|(-?\d[\w.+-]*))/g
+const NEXT_JSON_FIELD = /, ?(?=")/
 const KEY_AND_VALUE = /^([\w.]+)=(.*)$/
+/** A line of `cons`. Only its timeout is read. Source: ServerCnxn.dumpConnectionInfo. */
+const CONNECTION = /,est=\d+,to=(\d{1,9})[,)]/
 const LABEL = /(\w+)="([^"]*)"/g
 
 /** Also `wchs`. Source: StatCommand, ServerStats and WatchManager of Apache ZooKeeper. */
 const SRVR_START =
-  /^(?:Zookeeper version|Latency min|Received|Connections|Outstanding|Zxid|Mode|Node count|Proposal|Total watches|.{0,20}connections watching)/
+  /^(?:Zookeeper version|ClickHouse Keeper version|Latency min|Received|Connections|Outstanding|Zxid|Mode|Node count|Proposal|Total watches|.{0,20}connections watching)/
 const SRVR: Readonly<Record<string, RegExp>> = {
-  version: /Zookeeper version: ([^,\s]+)/,
+  version: /(?:Zookeeper|Keeper) version: ([^,\s]+)/,
   avg_latency: /Latency min\/avg\/max: -?[\d.]+\/([\d.]+)\//,
   max_latency: /Latency min\/avg\/max: -?[\d.]+\/[\d.]+\/([\d.]+)/,
   packets_received: /Received: (\d+)/,
@@ -42,12 +45,15 @@ const SRVR: Readonly<Record<string, RegExp>> = {
 
 /** @param text one line */
 export function fieldsIn(text: string): readonly AnswerField[] {
+  if (text.length > LINE_LENGTH_MAX && NEXT_JSON_FIELD.test(text)) return text.split(NEXT_JSON_FIELD).flatMap(fieldsIn)
   // A no-break space, decoded as UTF-8 or as latin1.
   const line = text
     .slice(0, LINE_LENGTH_MAX)
     .replaceAll(/\xc2?\xa0/g, ' ')
     .trim()
   if (SRVR_START.test(line)) return srvrFields(line)
+  const timeoutMs = CONNECTION.exec(line)?.[1]
+  if (timeoutMs !== undefined) return [{ form: 'cons', name: 'session_timeout', labels: NO_LABELS, value: timeoutMs }]
   const exact = EXACT_MNTR.exec(line)
   if (exact !== null && !line.includes(' zk_')) return [metric('mntr', exact)]
   const sample = PROMETHEUS.exec(line)

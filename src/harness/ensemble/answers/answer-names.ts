@@ -1,6 +1,7 @@
 /** One name for each value, whichever program has reported it. */
 import { findMetric } from '../../../config/signals/metric-signals.ts'
 import type { AnswerField } from './answer-fields.ts'
+import { TIMEOUT_COUNTER } from './record-counters.ts'
 
 export interface NamedValue {
   readonly part: 'counters' | 'settings' | 'environment' | 'properties'
@@ -71,6 +72,9 @@ export function namedValues(
 ): readonly NamedValue[] {
   const { form, name, labels, value } = field
   if (form === 'srvr') return [{ part: 'counters', name, value }]
+  // A connection without a session has the timeout 0. Its other figures are not those of the server.
+  if (form === 'cons' || (form === 'json' && command === 'connections'))
+    return name === 'session_timeout' && /^[1-9]\d{0,8}$/.test(value) ? [counter(TIMEOUT_COUNTER + value, '1')] : []
   if (form === 'line') return [{ part: ENVIRONMENT.test(name) ? 'environment' : 'settings', name, value }]
   if (form === 'json') {
     if (name === 'command' || name === 'error') return []

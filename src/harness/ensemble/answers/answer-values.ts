@@ -13,3 +13,12 @@ export function heapBytesIn(environment: ServerAnswer['environment']): number | 
   const isJvm = /^\d/.test(environment.get('java.version') ?? '0')
   return digits === undefined || !isJvm ? null : Math.max(16, Number(digits)) * 2 ** 20
 }
+
+/** ClickHouse Keeper answers the same words. Its version starts with a year, and it has counters of its own. */
+export function isKeeper({ counters }: Pick<ServerAnswer, 'counters'>): boolean {
+  return (
+    /^v[2-9]\d\.\d+\./.test(counters.get('version') ?? '') ||
+    counters.has('key_arena_size') ||
+    counters.has('latest_snapshot_size')
+  )
+}

@@ -1,6 +1,8 @@
 /** The reader of `mntr`, `srvr`, `stat`, `conf`, `envi`, the AdminServer and Prometheus, for live and for saved answers. */
-import { fieldsIn, type AnswerField } from './answer-fields.ts'
-import { namedValues, type NamedValue } from './answer-names.ts'
+import type { AnswerField } from './answer-fields.ts'
+import { AnswerLines, type Sample } from './answer-lines.ts'
+import type { NamedValue } from './answer-names.ts'
+import { isRecordCounter } from './record-counters.ts'
 
 /** By the names of `mntr` without `zk_`. The parts of a summary are `cnt_X`, `sum_X`, `max_X`, `p99_X` and so on. */
 export type Counters = ReadonlyMap<string, string>
@@ -30,94 +32,110 @@ interface Place {
   readonly quote: string
 }
 
-interface PlacedField extends AnswerField, Place {
-  /** The number of the JSON object. */
-  readonly object: number
-}
-
 interface OpenAnswer extends Record<NamedValue['part'], Map<string, string>> {
   readonly members: string[]
-  readonly places: Map<string, Place>
+  places: Map<string, Place & Pick<Sample, 'series'>>
   readonly instance: string
 }
 
 /** A new answer begins when one of these names comes again. */
-const ONCE = ['version', 'server_state', 'avg_latency', 'znode_count', 'outstanding_requests', 'serverId', 'tickTime']
-const INSTANCE_LABELS = ['instance', 'zk_instance', 'zk_host', 'host', 'server', 'port', 'pod']
+const ONCE = [
+  'version',
+  'server_state',
+  'avg_latency',
+  'znode_count',
+  'outstanding_requests',
+  'serverId',
+  'tickTime',
+  'watched_paths',
+]
 const MEMBER = /^(?:server|group|weight)\.\d+$/
-const QUOTE_LENGTH_MAX = 100
-export const ANSWERS_MAX = 100
+/** Older answers of a file keep only the counters for the record of production. */
+export const DETAILED_ANSWERS = 100
 
 /** Reads the answer to one request. Other text gives an empty answer. */
 export function answerOf(text: string): ServerAnswer {
   const answer = emptyAnswer('')
-  for (const [field, values] of valuesIn(text, 0)) add(answer, field, values)
+  new AnswerLines(
+    () => true,
+    (sample) => add(answer, sample),
+  ).read(text, '', 0)
   return answer
 }
 
-/**
- * Reads a text that can have the answers of several servers, or of several times.
- *
- * @param linesBefore of the same file
- * @returns the last `ANSWERS_MAX` answers
- */
-export function answersIn(text: string, linesBefore = 0): readonly ServerAnswer[] {
-  const all: OpenAnswer[] = []
-  const open = new Map<string, OpenAnswer>()
-  for (const [field, values] of valuesIn(text, linesBefore)) {
-    const instance = INSTANCE_LABELS.flatMap((label) => field.labels[label] ?? []).join(' ')
-    let answer = open.get(instance)
-    if (answer === undefined || beginsAnother(answer, field, values)) {
-      answer = emptyAnswer(instance)
-      open.set(instance, answer)
-      if (all.push(answer) > ANSWERS_MAX) all.shift()
-    }
-    add(answer, field, values)
+/** Reads a text that can have the answers of several servers, or of several times. */
+export function answersIn(text: string): readonly ServerAnswer[] {
+  const reader = new AnswerReader(() => true)
+  reader.read(text, 0)
+  return reader.end()
+}
+
+/** `answersIn` for a long text. An answer can span any number of pieces. */
+export class AnswerReader {
+  readonly #all: OpenAnswer[] = []
+  readonly #open = new Map<string, OpenAnswer>()
+  readonly #closed: OpenAnswer[] = []
+  readonly #lines: AnswerLines
+  #waiting = { text: '', linesBefore: 0 }
+
+  /** @param isWanted whether to keep a counter that the record of production does not need */
+  constructor(isWanted: (name: string) => boolean) {
+    this.#lines = new AnswerLines(
+      (name) => isRecordCounter(name) || isWanted(name),
+      (sample) => this.#add(sample),
+    )
   }
-  return all
+
+  /** @param text whole lines @param linesBefore of the same file; null: the text follows the last one */
+  read(text: string, linesBefore: number | null): void {
+    const lineCount = this.#lines.read(this.#waiting.text, text, this.#waiting.linesBefore)
+    this.#waiting = { text, linesBefore: linesBefore ?? lineCount }
+  }
+
+  end(): readonly ServerAnswer[] {
+    this.read('', null)
+    return this.#all
+  }
+
+  #add(sample: Sample): void {
+    let answer = this.#open.get(sample.instance)
+    if (answer === undefined || beginsAnother(answer, sample)) {
+      if (answer !== undefined) this.#closed.push(answer)
+      const old = this.#closed.length > DETAILED_ANSWERS ? this.#closed.shift() : undefined
+      if (old !== undefined) dropDetails(old)
+      answer = emptyAnswer(sample.instance)
+      this.#open.set(sample.instance, answer)
+      this.#all.push(answer)
+    }
+    add(answer, sample)
+  }
+}
+
+function dropDetails(answer: OpenAnswer): void {
+  const counters = new Map<string, string>()
+  for (const [name, value] of answer.counters) if (isRecordCounter(name)) counters.set(name, value)
+  answer.counters = counters
+  // Its form tells whether the question had a connection of its own.
+  const place = answer.places.get('num_alive_connections')
+  answer.places = new Map(place === undefined ? [] : [['num_alive_connections', place]])
 }
 
 /** The order of the counters in `mntr` and of Prometheus' metrics is that of a hash table, so any of them can be the first. */
-function beginsAnother(answer: OpenAnswer, field: PlacedField, [first]: readonly NamedValue[]): boolean {
-  if (first === undefined || !answer[first.part].has(first.name)) return false
-  if (ONCE.includes(first.name)) return true
-  const isSample = field.form === 'mntr' || field.form === 'prometheus'
-  const isAgain = answer.places.get(first.name)?.quote.startsWith(`${field.name} `) === true
-  return isSample && isAgain && Object.keys(field.labels).length === 0
+function beginsAnother(answer: OpenAnswer, { values: [first], series, isAdded }: Sample): boolean {
+  if (first === undefined || isAdded || !answer[first.part].has(first.name)) return false
+  return ONCE.includes(first.name) || (series !== null && answer.places.get(first.name)?.series === series)
 }
 
-function add(answer: OpenAnswer, { form, line, quote }: PlacedField, values: readonly NamedValue[]): void {
+function add(answer: OpenAnswer, { form, line, quote, series, values, isAdded }: Sample): void {
   for (const { part, name, value } of values) {
-    if (form === 'line' && MEMBER.test(name)) answer.members.push(`${name}=${value}`)
+    if (isAdded) answer[part].set(name, String(Number(answer[part].get(name) ?? 0) + Number(value)))
+    else if (form === 'line' && MEMBER.test(name)) answer.members.push(`${name}=${value}`)
     // The last line of `conf` is the version of the server list.
     else if (form !== 'line' || name !== 'version') {
       answer[part].set(name, value)
-      answer.places.set(name, { line, form, quote })
+      answer.places.set(name, { line, form, quote, series })
     }
   }
-}
-
-function valuesIn(text: string, linesBefore: number): readonly (readonly [PlacedField, readonly NamedValue[]])[] {
-  const fields: PlacedField[] = []
-  let object = 0
-  for (const [index, line] of text.split('\n').entries()) {
-    // curl ends an answer of the AdminServer without a line break.
-    if (/^\}?\{/.test(line)) object++
-    for (const field of fieldsIn(line))
-      fields.push({ ...field, object, line: linesBefore + index + 1, quote: quoteOf(field, line) })
-  }
-  const commands = new Map(fields.filter(({ name }) => name === 'command').map((each) => [each.object, each.value]))
-  const sums = new Set(fields.flatMap(({ name }) => /^(?:zk_|zookeeper_)?(.+)_sum$/.exec(name)?.[1] ?? []))
-  return fields.flatMap((field) => {
-    const values = namedValues(field, commands.get(field.object) ?? null, (name) => sums.has(name))
-    return values.length === 0 ? [] : [[field, values] as const]
-  })
-}
-
-function quoteOf({ form, name, value }: AnswerField, line: string): string {
-  if (form === 'srvr') return line.trim().slice(0, QUOTE_LENGTH_MAX)
-  if (form === 'json') return `"${name}" : ${value}`
-  return form === 'line' ? `${name}=${value}` : `${name} ${value}`
 }
 
 function emptyAnswer(instance: string): OpenAnswer {

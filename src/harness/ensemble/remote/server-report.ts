@@ -5,6 +5,7 @@ import { errnoOf } from '../../../base/io/system-error.ts'
 import { ZktuneError } from '../../../base/kernel/errors.ts'
 import { askServer, isNotServing, parseRole } from '../four-letter-word.ts'
 import type { ServerRole } from '../../../engine/process/server-message.ts'
+import { isKeeper } from '../answers/answer-values.ts'
 import { answerOf, type Counters, type ServerAnswer } from '../answers/server-answer.ts'
 
 /** The report of a remote server about itself. */
@@ -49,7 +50,7 @@ export interface AskOptions {
   readonly metricsPort?: number | null
 }
 
-const ADMIN_ANSWER_MAX = 4 * 1024 * 1024
+const ADMIN_ANSWER_MAX = 32 * 2 ** 20
 const SILENCE_NOTES = {
   'no quorum': 'No quorum: the server runs, but it has no leader.',
   closed: 'Closed without an answer: the address of this machine is at the connection limit, or the port requires TLS.',
@@ -93,14 +94,16 @@ export async function reportOf(endpoint: Endpoint, options: AskOptions): Promise
     adminPort === null ? Promise.resolve(null) : askAdmin(endpoint.host, adminPort, command, timeoutMs)
   const answers = await Promise.all([adminOf('configuration'), adminOf('system_properties')])
 
-  const reported = answerOf(conf)
+  const isOfKeeper = isKeeper(answerOf(srvr))
+  if (isOfKeeper) notes.push('This is ClickHouse Keeper. Its settings are not checked.')
+  const reported = answerOf(isOfKeeper ? '' : conf)
   // Several servers on one host cannot all have the AdminServer at that port.
   const [ownId, adminId] = [reported, answers[0]].map((each) => each?.settings.get('serverId'))
   const isOfOther = ownId !== undefined && ownId !== adminId
   const [configuration, system] = isOfOther ? [null, null] : answers
   const settings = reported.settings.size > 0 ? reported.settings : (configuration?.settings ?? null)
   const settingsFrom = reported.settings.size > 0 ? 'conf' : 'AdminServer'
-  if (isReachable && settings === null && adminPort !== null) {
+  if (isReachable && !isOfKeeper && settings === null && adminPort !== null) {
     notes.push(`No AdminServer at ${endpoint.host}:${adminPort}. Use --admin-port for another port.`)
   }
   const id = Number(settings?.get('serverId') ?? Number.NaN)
@@ -148,6 +151,19 @@ export function basicCountersAt(connect: string, { timeoutMs, tls }: AskOptions)
     return answerOf(`${await ask('srvr')}\n${await ask('wchs')}`).counters
   }
   return Promise.all(parseConnectString(connect).hosts.map(figuresOf))
+}
+
+/** The number of sessions with each timeout, from `cons` or the AdminServer. The addresses of the clients are not kept. */
+export async function sessionTimeoutsOf(
+  report: ServerReport,
+  { tls, timeoutMs, adminPort }: AskOptions,
+): Promise<Counters> {
+  const { host, port, silence, hasAdminServer } = report
+  const { counters } = answerOf(
+    silence === null ? await askServer({ host, port }, 'cons', timeoutMs, tls).catch(() => '') : '',
+  )
+  if (counters.size > 0 || adminPort === null || !hasAdminServer) return counters
+  return (await askAdmin(host, adminPort, 'connections', timeoutMs))?.counters ?? counters
 }
 
 /** The answer of each server to `envi`, or that of its AdminServer, by key; empty for a server that offers neither. */

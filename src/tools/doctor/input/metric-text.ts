@@ -1,5 +1,6 @@
 /** The values in an answer of a server that can show trouble. */
 import { findMetric } from '../../../config/signals/metric-signals.ts'
+import { TIMEOUT_COUNTER } from '../../../harness/ensemble/answers/record-counters.ts'
 import type { ServerAnswer } from '../../../harness/ensemble/answers/server-answer.ts'
 
 interface MetricValue {
@@ -57,7 +58,8 @@ export function isAnswer({ counters, settings, environment, properties, places }
     (places.get(name)?.form === 'mntr' || /fsynctime|znode|outstanding_r|^zxid$/.test(name)) &&
     findMetric(name) !== null
   return (
-    [...counters.keys()].some(isOfZooKeeper) ||
+    ['znode_count', 'watched_paths'].some((name) => counters.has(name)) ||
+    [...counters.keys()].some((name) => isOfZooKeeper(name) || name.startsWith(TIMEOUT_COUNTER)) ||
     ['serverId', 'dataDirSize'].some((key) => /^\d+$/.test(settings.get(key) ?? '')) ||
     HEAP_KEYS.some((key) => environment.has(key) && places.get(key)?.form !== 'prometheus') ||
     properties.size > 0

@@ -8,16 +8,13 @@ import { STDIN } from '../../../config/files/profile-files.ts'
 import { readDeployment, UnknownContent } from '../../../config/files/server-files.ts'
 import { isRecordText } from '../../../config/production/record-file.ts'
 import { identityOf, UserFiles } from '../../../config/files/user-files.ts'
-import {
-  ANSWERS_MAX,
-  answersIn,
-  type Counters,
-  type ServerAnswer,
-} from '../../../harness/ensemble/answers/server-answer.ts'
+import { DETAILED_ANSWERS, type Counters, type ServerAnswer } from '../../../harness/ensemble/answers/server-answer.ts'
+import { isKeeper } from '../../../harness/ensemble/answers/answer-values.ts'
 import { snapshotFormatOf } from '../../fsck/data-sizes.ts'
 import type { DiagnosedInput } from '../diagnosis.ts'
 import { NO_TIME, sourceProcess, type LogObservations } from '../observations.ts'
 import { timeText } from '../time-text.ts'
+import { FileAnswers, LOG_LEVEL } from './file-answers.ts'
 import { LogScanner } from './log-scanner.ts'
 import { metricObservations, type MetricObservations } from './metric-events.ts'
 import { isAnswer, metricValuesOf } from './metric-text.ts'
@@ -29,8 +26,6 @@ const CHUNK_BYTES = 2 ** 20
 const SKIPPED_FOLDERS = ['.git', 'node_modules']
 const DATA_FOLDERS = ['version-2', 'zktune-1']
 const BESIDE_DATA = /^(myid|initialize|zktune-owner\.json|.*\.pid)$/
-const HEAD_BYTES = 2 ** 16
-const LOG_LEVEL = /\b(?:INFO|WARN|ERROR|DEBUG)\b/
 const LOG_NAME = /\.(?:log|out)$/i
 const MENTION = /zookeeper|o\.a\.z\.|myid|zxid/i
 const CONFIGURATION_LINE =
@@ -57,6 +52,8 @@ export interface InputAnswer {
   readonly answer: ServerAnswer
   /** Null for a saved answer. `earlier` are the counters of `seconds` before. */
   readonly live: { readonly earlier: Counters; readonly seconds: number; readonly endMs: number } | null
+  /** The time of a saved answer since 1970, if its source tells it. */
+  readonly timeMs?: number
 }
 
 export interface ReadOptions {
@@ -138,7 +135,7 @@ function filesAt(paths: readonly string[], all: Inputs): ReadonlyMap<string, boo
     throw new ZktuneError('BadConfigValue', {
       where: dirname(path),
       what: `more than ${FILES_MAX} files`,
-      mend: 'Name the folders with the logs.',
+      mend: 'Name the folders with the logs. Join saved answers into one file for each server.',
     })
   }
   for (const path of paths) {
@@ -159,7 +156,7 @@ interface TextInput {
 async function readText(input: TextInput, { stdin, signal, onPiece }: ReadOptions, all: Inputs): Promise<void> {
   const { path, file, isNamed } = input
   const scanner = new LogScanner(file)
-  let readings: readonly ServerAnswer[] = []
+  const fileAnswers = new FileAnswers()
   let start = ''
   let pieceCount = 0
   let lineOf: ((line: number) => number) | undefined
@@ -171,10 +168,8 @@ async function readText(input: TextInput, { stdin, signal, onPiece }: ReadOption
     )) {
       const isFirst = pieceCount++ === 0
       if (isFirst) start = piece.toString('latin1')
-      if (isFirst) readings = firstAnswers(start)
-      else if (readings.some(isAnswer))
-        readings = [...readings, ...answersIn(piece.toString('latin1'), scanner.lineCount)].slice(-ANSWERS_MAX)
       onPiece?.(file, piece)
+      if (fileAnswers.read(piece, scanner.lineCount)) continue
       const paste = isFirst && piece.length < CHUNK_BYTES / 2 ? rejoinedPaste(start) : null
       lineOf ??= paste?.lineOf
       scanner.read(paste?.bytes ?? piece)
@@ -188,6 +183,7 @@ async function readText(input: TextInput, { stdin, signal, onPiece }: ReadOption
     all.records.push({ file, text: Buffer.from(start, 'latin1').toString() })
     return void all.inputs.push({ file, kind: 'unknown', problem: 'it is a record of production, for --from and diff' })
   }
+  const readings = fileAnswers.end()
   const answers = readings.filter(isAnswer)
   const hasSettings = CONFIGURATION_LINE.test(start)
   const scanned = scanner.observations((isNamed || LOG_NAME.test(file)) && !hasSettings && answers.length === 0)
@@ -211,9 +207,10 @@ async function readText(input: TextInput, { stdin, signal, onPiece }: ReadOption
   const isLog = isGcLog || (isOfZooKeeper && (hasSignals || hasEntries)) || (isNamed && log.events.length > 0)
   const [source] = log.sources
   if (isLog) all.logs.push(log)
-  all.answers.push(...answers.map((answer) => ({ file, answer, live: null })))
+  for (const answer of answers) all.answers.push({ file, answer, live: null })
   // The start script of an image can print the configuration into the log.
-  for (const reading of (isLog ? readings : answers).map(metricValuesOf)) {
+  const newest = (isLog ? readings : answers).slice(-DETAILED_ANSWERS)
+  for (const reading of newest.filter((each) => !isKeeper(each)).map(metricValuesOf)) {
     if (reading.size === 0) continue
     const id = Number(reading.get('serverId')?.value) || null
     all.metrics.push(
@@ -233,13 +230,6 @@ async function readText(input: TextInput, { stdin, signal, onPiece }: ReadOption
       : refusal
   const why = start.trim() === '' ? IS_EMPTY : reason
   all.inputs.push({ file, kind: 'unknown', problem: problem ?? why })
-}
-
-/** Looking for metrics is slow, so only the head of a long log decides whether it has any. */
-function firstAnswers(start: string): readonly ServerAnswer[] {
-  if (start.length < CHUNK_BYTES / 2) return answersIn(start)
-  const inHead = answersIn(start.slice(0, start.lastIndexOf('\n', HEAD_BYTES) + 1))
-  return inHead.some(isAnswer) || !LOG_LEVEL.test(start.slice(0, HEAD_BYTES)) ? answersIn(start) : inHead
 }
 
 /** @returns null if the text is a configuration; otherwise the reason, as a clause */

@@ -1,5 +1,6 @@
 /** The observations from two readings of running servers. */
 import type { ServerReport } from '../../../harness/ensemble/remote/server-report.ts'
+import { isKeeper } from '../../../harness/ensemble/answers/answer-values.ts'
 import type { Counters, ServerAnswer } from '../../../harness/ensemble/answers/server-answer.ts'
 import type { DiagnosedInput } from '../diagnosis.ts'
 import { sourceProcess, timeless, type SourceProcess, type SignalEvent } from '../observations.ts'
@@ -61,6 +62,7 @@ function observationsOf(running: RunningServers): readonly MetricObservations[] 
     const { endpoint, silence, properties, notes } = report
     const source = sourceProcess(endpoint, { prefix: endpoint, isServer: true })
     const { answer, live } = answerOf(report, index, running)
+    if (isKeeper(answer)) return { checked: [], events: [], settings: [] }
     const before = metricObservations(metricValuesOf({ ...answer, counters: live.earlier }), source)
     const now = metricObservations(metricValuesOf(answer), source)
     const timed = (events: readonly SignalEvent[], atMs: number): readonly SignalEvent[] =>

@@ -1,0 +1,32 @@
+/** The answers that a diagnosis checks for trouble. */
+import { grouped } from '../../base/text/numbers.ts'
+import { isKeeper } from '../../harness/ensemble/answers/answer-values.ts'
+import { DETAILED_ANSWERS } from '../../harness/ensemble/answers/server-answer.ts'
+import type { InputAnswer, Inputs } from './input/read-inputs.ts'
+
+const OF_KEEPER = 'it is ClickHouse Keeper, which has no JVM and other settings than ZooKeeper'
+
+/** Leaves out ClickHouse Keeper and the older answers of a long series, and says so. */
+export function checkedAnswers(all: Inputs): { readonly inputs: Inputs; readonly notes: readonly string[] } {
+  const keepers = new Set(all.answers.filter(({ answer }) => isKeeper(answer)).map(({ file }) => file))
+  const byFile = new Map<string, InputAnswer[]>()
+  for (const each of all.answers.filter(({ file }) => !keepers.has(file))) {
+    const own = byFile.get(each.file) ?? []
+    own.push(each)
+    byFile.set(each.file, own)
+  }
+  const long = [...byFile].filter(([, own]) => own.length > DETAILED_ANSWERS)
+  return {
+    inputs: {
+      ...all,
+      inputs: all.inputs.map((each) =>
+        keepers.has(each.file) ? { file: each.file, kind: 'unknown', problem: OF_KEEPER } : each,
+      ),
+      answers: [...byFile.values()].flatMap((own) => own.slice(-DETAILED_ANSWERS)),
+    },
+    notes: long.map(
+      ([file, own]) =>
+        `Only the newest ${DETAILED_ANSWERS} of ${grouped(own.length)} readings in ${file} are checked for trouble. The sizes use all.`,
+    ),
+  }
+}

@@ -1,0 +1,52 @@
+/** The answers of servers in a file, which can also be a long log. */
+import { findMetric } from '../../../config/signals/metric-signals.ts'
+import { AnswerReader, type ServerAnswer } from '../../../harness/ensemble/answers/server-answer.ts'
+
+export const LOG_LEVEL = /\b(?:INFO|WARN|ERROR|DEBUG)\b/
+const HEAD_BYTES = 2 ** 16
+const SHORT_BYTES = 2 ** 19
+const MARKS = [
+  'znode_count',
+  '_per_namespace',
+  'Node count: ',
+  'NodeCount',
+  'nodecount',
+  ',sid=0x',
+  '"session_timeout"',
+  '# TYPE ',
+]
+
+export class FileAnswers {
+  readonly #reader = new AnswerReader((name) => findMetric(name) !== null)
+  /** Null before the first piece. */
+  #isLog: boolean | null = null
+  #hasMarks = false
+
+  /**
+   * Looking for metrics is slow, so a long log is searched only at its head and around an answer to `mntr`.
+   *
+   * @param linesBefore in a log
+   * @returns true if the piece continues a file of answers, and has no entry of a log
+   */
+  read(piece: Buffer, linesBefore: number): boolean {
+    const isFirst = this.#isLog === null
+    this.#isLog ??= LOG_LEVEL.test(piece.toString('latin1', 0, HEAD_BYTES))
+    if (this.#isLog) {
+      const followsAnswer = this.#hasMarks
+      this.#hasMarks = piece.includes('zk_version')
+      const isWhole = followsAnswer || this.#hasMarks || (isFirst && piece.length < SHORT_BYTES)
+      const end = isWhole ? piece.length : piece.lastIndexOf('\n', HEAD_BYTES) + 1
+      if (isWhole || isFirst) this.#reader.read(piece.toString('latin1', 0, end), linesBefore)
+      return false
+    }
+    this.#hasMarks ||= MARKS.some((mark) => piece.includes(mark))
+    if (!isFirst && !this.#hasMarks) return false
+    const text = piece.toString('latin1')
+    this.#reader.read(text, null)
+    return !isFirst && !LOG_LEVEL.test(text)
+  }
+
+  end(): readonly ServerAnswer[] {
+    return this.#reader.end()
+  }
+}
