@@ -25,6 +25,7 @@ const PURE_FOLDERS = [
     'deployment',
     'sizing',
     'releases',
+    'rollout',
     'lint',
     'explain',
     'profile',

@@ -2,7 +2,7 @@
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import { commandLine } from '../../base/text/command-line.ts'
 import type { Release } from '../../config/catalogue/release.ts'
-import { releaseDifferences, type ReleaseDifferences } from '../../config/explain/release-diff.ts'
+import { releaseDifferences, type ReleaseDifferences } from '../../config/releases/release-diff.ts'
 import { STDIN } from '../../config/files/profile-files.ts'
 import { readOneServer } from '../../config/files/server-files.ts'
 import { releaseCountText, releaseDiffDocument, releaseDiffRecords } from '../../report/config/release-document.ts'

@@ -1,6 +1,6 @@
 /** All facts of one setting. The records are in `settings/`, by topic. */
 import type { Knob } from './knob.ts'
-import type { Procedure } from './rollout-steps.ts'
+import type { Procedure } from './precautions.ts'
 import type { SearchFacts } from './search-knob.ts'
 import type { SettingSupport } from './setting-support.ts'
 import type { Undo } from './undo.ts'

@@ -1,26 +1,11 @@
-/** The procedures that several settings share, and the functions that choose one by the direction of a change. */
-import { deleted, say, setting, type Instruction } from './instruction.ts'
-import {
-  after,
-  changeMembers,
-  CLIENT_LOGINS,
-  inSteps,
-  MOVE_MONITORING,
-  NETTY_LINE,
-  QUORUM_LOGINS,
-  QUORUM_SASL_ON,
-  restart,
-  ROLLING,
-  stopAll,
-  storesStep,
-} from './rollout-steps.ts'
-import type { Procedure, RolloutPlan, SettingChange } from './rollout-steps.ts'
-
-/** A leader sends a ping every half tick, and a follower may wait as few as 2 of its own ticks for it. */
-const TICK_FACTOR_MAX = 3
+/** The precautions that several settings share, and the functions that choose them by the direction of a change. */
+import { say, setting } from './instruction.ts'
+import { after, MOVE_MONITORING, NETTY_LINE, storesStep, VOTES_HARM, type Procedure } from './precautions.ts'
 
 export const isTrue = (value: string): boolean => ['true', 'yes'].includes(value.toLowerCase())
-export const rolling: Procedure = () => ROLLING
+export const rolling: Procedure = () => null
+/** `config/rollout` has an order of its own for the setting. */
+export const ordered: Procedure = () => null
 
 export function bySwitch(on: Procedure, off: Procedure = rolling): Procedure {
   return (change) => (isTrue(change.after) ? on(change) : off(change))
@@ -36,7 +21,6 @@ export function ifWasSet(changed: Procedure, added: Procedure = rolling): Proced
   return (change) => (change.from === null ? added(change) : changed(change))
 }
 
-export const changeServerList: Procedure = ({ edit }) => changeMembers(edit)
 export const moveMonitoring = after('Health checks and monitoring that use the old address fail.', MOVE_MONITORING)
 export const moveClients = after(
   'Clients lose each server that restarts, if they use the old address.',
@@ -46,67 +30,47 @@ export const changeClientIdentity = after(
   'Clients whose login or identity changes lose access to their znodes.',
   'Give every client a login that works before and after the change, and add its new identity to the ACLs.',
 )
-export const requireLogin = after(
-  'The server closes the sessions of clients that have not logged in.',
-  CLIENT_LOGINS,
-  restart(say`Set ${setting('authProvider.sasl', 'org.apache.zookeeper.server.auth.SASLAuthenticationProvider')}`),
-  'Give every client a login, and check that each one uses it.',
-)
-const quorumSaslOff = inSteps(
-  'A server that requires SASL rejects the servers that have stopped using it.',
-  restart(say`Set ${setting('quorum.auth.serverRequireSasl', false)}`),
-  restart(say`Set ${setting('quorum.auth.learnerRequireSasl', false)}`),
-  restart(say`Set ${setting('quorum.auth.enableSasl', false)}`),
-)
-export const quorumTlsOff = inSteps(
-  'A server without TLS cannot talk to a server that requires it.',
-  restart(say`Set ${setting('portUnification', true)}`),
-  restart(say`Set ${setting('sslQuorum', false)}`),
-  restart(say`Delete ${deleted('portUnification')}`),
-)
 
-export function needsClientTls({ edit, other }: SettingChange): RolloutPlan {
-  const missing = [
+export const needsClientTls: Procedure = ({ other }) => {
+  const first = [
     ...((other('serverCnxnFactory') ?? '').includes('Netty') ? [] : [say`Set ${NETTY_LINE}.`]),
     ...(other('ssl.keyStore.location') === null ? [storesStep('ssl')] : []),
   ]
-  if (missing.length === 0) return ROLLING
-  return inSteps('TLS for clients works only with Netty and a key store.', ...missing, restart(edit))
+  return first.length === 0 ? null : { why: 'TLS for clients works only with Netty and a key store.', first }
 }
 
-export function changeTick({ before, after: value, edit, other }: SettingChange): RolloutPlan {
-  const from = Number(before)
-  const to = Number(value)
-  if (![from, to].every((tick) => Number.isSafeInteger(tick) && tick > 0)) return ROLLING
-  const between: Instruction[] = []
-  for (
-    let tick = from;
-    Math.max(tick / to, to / tick) > TICK_FACTOR_MAX;
-    between.push(restart(say`Set ${setting('tickTime', tick)}`))
-  )
-    tick = to > from ? tick * TICK_FACTOR_MAX : Math.ceil(tick / TICK_FACTOR_MAX)
-  const isShorter = to < from && other('maxSessionTimeout') === null
-  const reasons = [
-    ...(between.length > 0 ? ['A follower with a much shorter tick than its leader times out between two pings.'] : []),
-    ...(isShorter ? ['The longest session timeout is 20 ticks, so clients can get a shorter one than before.'] : []),
-  ]
-  const check = isShorter
-    ? [
+export const changeTick: Procedure = (change) =>
+  Number(change.after) > 0 && Number(change.after) < Number(change.before) && change.other('maxSessionTimeout') === null
+    ? after(
+        'The longest session timeout is 20 ticks, so clients can get a shorter one than before.',
         say`Check the session timeouts of the clients with the cons command. To keep them, set ${setting('maxSessionTimeout')}.`,
-      ]
-    : []
-  return reasons.length === 0 ? ROLLING : inSteps(reasons.join(' '), ...check, ...between, restart(edit))
-}
+      )(change)
+    : null
 
 export function changeTlsOf(who: 'server' | 'client'): Procedure {
-  return ({ edit }) =>
-    inSteps(
-      `TLS connections fail if a ${who}'s certificate, host name, protocol or cipher does not fit the new value.`,
-      `Check that every ${who} fits both the old and the new value. A new CA goes into all trust stores first.`,
-      say`${edit} on one follower. Restart it, and check that ${who === 'server' ? 'it joins the ensemble' : 'clients connect to it'}.`,
-      'Change and restart the other servers one at a time.',
-    )
+  return after(
+    `TLS connections fail if a ${who}'s certificate, host name, protocol or cipher does not fit the new value.`,
+    `Check that every ${who} fits both the old and the new value. A new CA goes into all trust stores first.`,
+    `Check after the first restart below that ${who === 'server' ? 'the server joins the ensemble' : 'clients connect to that server'}.`,
+  )
 }
+
+export const moveData = after(
+  'Apache does not move its files. With another dataDir, the server starts with an empty tree.',
+)
+
+export const moveLogs: Procedure = ({ from, to, other }) =>
+  (from ?? other('dataDir')) === (to ?? other('dataDir'))
+    ? null
+    : {
+        why: 'Apache does not move its transaction logs. Without them, the server refuses to start or loses the newest writes.',
+        first: [],
+      }
+
+export const purge: Procedure = ({ other }) => ({
+  why: `At each start and interval, purging deletes all but the newest ${Math.max(3, Number(other('autopurge.snapRetainCount')) || 3)} snapshots, and the transaction logs before them.`,
+  first: ['Copy the older snapshot.* and log.* files elsewhere if you need them as a backup.'],
+})
 
 export const changeHeap: Procedure = (change) =>
   Number(change.after) > Number(change.before || Infinity)
@@ -119,18 +83,14 @@ export const changeHeap: Procedure = (change) =>
         'Check the heap in use after a full collection on the production servers.',
       )(change)
 
-export const changeVotes: Procedure = ({ edit }) =>
-  stopAll('Servers that count votes differently can elect two leaders.', edit)
+export const changeVotes: Procedure = () => ({ why: VOTES_HARM, first: [], stopsAll: true })
 
 /** A leader without the setting answers the writes of local sessions with SessionExpired (LeaderSessionTracker.checkSession). */
-export const useLocalSessions: Procedure = ({ edit, other }) =>
-  stopAll(
-    'In a rolling restart, new clients of a changed server cannot write until a changed server leads. With the setting, each election expires all clients without an ephemeral znode, and they lose their watches.',
-    isTrue(other('localSessionsUpgradingEnabled') ?? '')
-      ? edit
-      : say`${edit}. Set ${setting('localSessionsUpgradingEnabled', true)}`,
-    'Check that every client opens a new session, and sets its watches again, after its session has expired.',
-  )
+export const useLocalSessions: Procedure = () => ({
+  why: 'In a rolling restart, new clients of a changed server cannot write until a changed server leads. With the setting, each election expires all clients without an ephemeral znode, and they lose their watches.',
+  first: ['Check that every client opens a new session, and sets its watches again, after its session has expired.'],
+  stopsAll: true,
+})
 
 export const COMPRESSION_HARM =
   'A purge takes a cut-off compressed snapshot for intact, so after a full disk it can delete the last intact one. The AdminServer cannot restore its own backup until you decompress the file.'
@@ -138,7 +98,7 @@ export const COMPRESSION_HARM =
 export const changeCompression: Procedure = (change) => {
   const method = change.after.toLowerCase()
   const isSnappy = method === 'snappy'
-  if (!isSnappy && method !== 'gz') return ROLLING
+  if (!isSnappy && method !== 'gz') return null
   return after(
     `${COMPRESSION_HARM}${isSnappy ? ' Without a working snappy library, the server cannot write or read its snapshots.' : ''}`,
     ...(isSnappy
@@ -157,16 +117,16 @@ export const changeQuorumLogin: Procedure = after(
 
 export const setTestSetting: Procedure = (change) =>
   change.to === null
-    ? ROLLING
+    ? null
     : after('The setting is for tests, and can hide the loss of data.', 'Back up version-2 on every server.')(change)
 
 export const changeRecordLimit: Procedure = (change) =>
   Number(change.after) > Number(change.before)
-    ? inSteps(
-        'A server with the old limit cannot read a larger record from the others.',
-        restart(change.edit),
-        'Only then raise the limit in the clients, and write larger values.',
-      )
+    ? {
+        why: 'A server with the old limit cannot read a larger record from the others.',
+        first: [],
+        last: 'Only then raise the limit in the clients, and write larger values.',
+      }
     : after(
         'A server refuses to start if its snapshot or log has a record above the new limit.',
         'Lower the limit in all clients. Shrink or delete the znodes that are larger.',
@@ -174,7 +134,7 @@ export const changeRecordLimit: Procedure = (change) =>
       )(change)
 
 export const changeClientAddress: Procedure = (change) =>
-  change.key === 'clientPort' && change.from === null ? ROLLING : moveClients(change)
+  change.key === 'clientPort' && change.from === null ? null : moveClients(change)
 
 export const changeConnectionLimit: Procedure = ifLowered(
   after(
@@ -184,13 +144,11 @@ export const changeConnectionLimit: Procedure = ifLowered(
 )
 
 export const switchTtlNodes: Procedure = bySwitch(
-  ({ edit }) =>
-    inSteps(
-      'A server without this setting misreads TTL znodes, and a server id above 254 stops a server with it.',
-      'Check that all server ids are 254 or less.',
-      restart(edit),
-      'Only then let clients create TTL znodes.',
-    ),
+  () => ({
+    why: 'A server without this setting misreads TTL znodes, and a server id above 254 stops a server with it.',
+    first: ['Check that all server ids are 254 or less.'],
+    last: 'Only then let clients create TTL znodes.',
+  }),
   after(
     'Existing TTL znodes are misread without this setting.',
     'Delete all TTL znodes, and stop the clients that create them.',
@@ -223,20 +181,3 @@ export const changeLoginProvider: Procedure = ifWasSet(
     'Check the credentials of the clients that already try to log in.',
   ),
 )
-
-export const switchQuorumSasl: Procedure = (change) => {
-  const order = ['enableSasl', 'learnerRequireSasl', 'serverRequireSasl'].map((name) => `quorum.auth.${name}`)
-  const isOn = isTrue(change.after)
-  const index = order.indexOf(change.key)
-  // One stage is safe when all stages before it are complete.
-  const earlier = isOn ? order.slice(0, index) : order.slice(index + 1)
-  if (earlier.some((key) => isTrue(change.other(key) ?? '') !== isOn)) return isOn ? QUORUM_SASL_ON : quorumSaslOff
-  return isOn
-    ? after(
-        'A server without a working login cannot join the ensemble.',
-        index === 0
-          ? QUORUM_LOGINS
-          : say`Check that all servers already run with ${setting(order[index - 1] ?? change.key, true)}.`,
-      )(change)
-    : ROLLING
-}

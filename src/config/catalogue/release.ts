@@ -6,6 +6,9 @@ export interface Release {
   readonly patch?: number
 }
 
+/** For files that state no release. */
+export const RELEASE_ASSUMED: Release = { major: 3, minor: 8 }
+
 /** The release lines that lint supports. */
 export const KNOWN_RELEASES: readonly string[] = ['3.5', '3.6', '3.7', '3.8', '3.9', '3.10']
 

@@ -1,7 +1,6 @@
-/** The steps for the heap, the memory limit and the volumes, which are no settings of ZooKeeper. */
-import { say } from './instruction.ts'
+/** The precautions for the heap, the memory limit and the volumes, which are no settings of ZooKeeper. */
 import { changeHeap } from './procedures.ts'
-import { after, inSteps, ROLLING, type Procedure } from './rollout-steps.ts'
+import { after, type Procedure } from './precautions.ts'
 
 interface Resource {
   /** The words for a new value, without a full stop. */
@@ -20,22 +19,23 @@ const changeMemoryLimit: Procedure = (change) =>
         'Change the heap together with the limit or before it, never after it.',
       )(change)
 
-const changeVolume: Procedure = ({ before, after: size, edit }) =>
-  Number(size) > Number(before)
-    ? inSteps(
+const changeVolume: Procedure = (change) => {
+  const edit = RESOURCES.get(change.key)?.edit(change.after)
+  return Number(change.after) > Number(change.before)
+    ? after(
         'Kubernetes refuses a StatefulSet whose volumeClaimTemplates have changed.',
-        say`${edit}, for one server at a time. In Kubernetes, edit its PersistentVolumeClaim; the storage class must allow expansion.`,
-      )
-    : inSteps(
+        `${edit}, for one server at a time. In Kubernetes, edit its PersistentVolumeClaim; the storage class must allow expansion.`,
+      )(change)
+    : after(
         'A volume cannot shrink, and a server that starts on an empty volume has lost its votes and data.',
-        say`${edit}: stop one server, and copy all files of its old volume to a new one.`,
-        'Start the server on the new volume, and wait until it serves. Repeat with the next one, the leader last.',
-      )
+        `${edit} when you next replace it: copy all files of the stopped server to the new volume.`,
+      )(change)
+}
 
 export const RESOURCES: ReadonlyMap<string, Resource> = new Map<string, Resource>([
   ['jvm.heapMiB', { edit: (to) => `Set the heap to ${to} MiB`, rollout: changeHeap }],
   ['container.memoryMiB', { edit: (to) => `Set the memory limit to ${to} MiB`, rollout: changeMemoryLimit }],
-  ['container.openFiles', { edit: (to) => `Set the limit of open files to ${to}`, rollout: () => ROLLING }],
+  ['container.openFiles', { edit: (to) => `Set the limit of open files to ${to}`, rollout: () => null }],
   ['container.volumeGiB', { edit: (to) => `Give the data volume ${to} GiB`, rollout: changeVolume }],
   ['container.logVolumeGiB', { edit: (to) => `Give the log volume ${to} GiB`, rollout: changeVolume }],
 ])

@@ -1,6 +1,7 @@
 /** Changes that the old value does not take back, once the servers have used the new one. */
+import type { SettingChange } from './precautions.ts'
 import { isTrue } from './procedures.ts'
-import type { SettingChange, UndoLimit } from './rollout-steps.ts'
+import type { UndoLimit } from './rollout-steps.ts'
 
 /** Null: the old value undoes this change at any time. */
 export type Undo = (change: SettingChange) => UndoLimit | null

@@ -1,9 +1,7 @@
 /** The advice of `lint`, `doctor` and `recommend`: what to change, in which steps, and how to go back. */
-import { changesIn, say, setting } from '../catalogue/instruction.ts'
+import { changesIn, setting } from '../catalogue/instruction.ts'
 import type { Change, Instruction } from '../catalogue/instruction.ts'
 import type { RolloutPlan } from '../catalogue/rollout-steps.ts'
-import { editOf, rolloutPlanOf } from '../catalogue/rollout.ts'
-import type { ServerView } from './server-view.ts'
 
 /** `inUserFormat` finds the place of each setting, and `wordedFix` makes the texts. */
 export interface Fix {
@@ -32,21 +30,4 @@ export interface ValueChange {
 export function fixOf(instruction: Instruction, rollout: RolloutPlan, key: string | null = null): Fix {
   const subject = key === null ? null : setting(key)
   return { changes: changesIn(instruction), instruction, subject, rollout, wayBack: null }
-}
-
-/**
- * The fix that gives one setting a new value, with the steps that the catalogue has for it.
- *
- * @param view the server before the change; null: its other settings are unknown
- */
-export function settingFix({ key, from, to }: ValueChange, view: ServerView | null = null): Fix {
-  const other = (name: string): string | null => {
-    const known = view?.setting(name)
-    return known?.kind === 'known' ? known.value : null
-  }
-  const instruction = say`${editOf(key, to)}.`
-  return {
-    ...fixOf(instruction, rolloutPlanOf(key, from, to, other), key),
-    wayBack: rolloutPlanOf(key, to, from, other),
-  }
 }

@@ -1,15 +1,19 @@
 /** Where running servers differ from the user's files, and from each other. */
 import { findKnob } from '../catalogue/catalogue.ts'
 import { keyOfProperty, propertyOf } from '../catalogue/jvm-property.ts'
-import { rolloutOf, type Rollout, wordedRollout } from '../catalogue/rollout.ts'
+import { type Rollout, wordedRollout } from '../catalogue/rollout.ts'
 import type { ServerView } from '../deployment/server-view.ts'
+import type { ChangePlan } from '../rollout/change-plan.ts'
+import { noPlan } from '../rollout/ensemble.ts'
+import { hasWholeList } from '../rollout/read-sides.ts'
+import { planValues } from '../rollout/setting-rollout.ts'
+import { rolloutFor } from '../rollout/short-steps.ts'
 import { isMemberKey } from '../zoocfg/members.ts'
 import { shownValue } from '../zoocfg/secrets.ts'
 import { readServerLine, type ServerLine } from '../zoocfg/server-line.ts'
 import { effectiveJvm } from './effective-jvm.ts'
 import { effectiveValue, effectiveValues, type EffectiveValue, type ValueOrigin } from './effective.ts'
 import { confSettings, isDerived, type ReportedSettings } from './running-settings.ts'
-import { hasWholeList, memberSteps } from './member-steps.ts'
 
 export interface RunningServer extends ReportedSettings {
   /** Such as `3.9.3`; null: not reported. */
@@ -53,6 +57,7 @@ export function driftOf(views: readonly ServerView[], servers: readonly RunningS
   const stated = views.flatMap((view) => statedValues(view).filter(({ origin }) => isWritten(origin)))
   const keys = [...new Set([...reported.flatMap(({ values }) => [...values.keys()]), ...stated.map(({ key }) => key)])]
   const drifts: Drift[] = []
+  const differing = new Map<string, Pair>()
   const compared: string[] = []
   const unreported: string[] = []
   for (const key of keys) {
@@ -65,8 +70,15 @@ export function driftOf(views: readonly ServerView[], servers: readonly RunningS
     if (pairs.length > 0 || (known.length > 1 && !OWN_KEYS.includes(key))) compared.push(key)
     const drift = pairs.length > 0 ? fileDrift(key, pairs) : serverDrift(key, known)
     if (drift !== null) drifts.push(drift)
+    const pair = pairs.find(({ agrees }) => !agrees)
+    if (drift !== null && pair !== undefined && key !== RELEASE) differing.set(key, pair)
   }
-  return { drifts, compared, unreported }
+  const plan = planToFile(differing)
+  const withRollout = (drift: Drift): Drift =>
+    plan !== null && differing.has(drift.key)
+      ? { ...drift, rollout: wordedRollout(rolloutFor(plan, [drift.key])) }
+      : drift
+  return { drifts: drifts.map(withRollout), compared, unreported }
 }
 
 interface RunningValue {
@@ -111,19 +123,33 @@ function fileDrift(key: string, pairs: readonly Pair[]): Drift | null {
     unit: unitOf(key),
     file: { name: view.files.file, value: stated.value, origin: stated.origin },
     running: byValue(key, differing),
-    ...(key === RELEASE ? {} : { rollout: rolloutToFile(key, first) }),
   }
 }
 
-function rolloutToFile(key: string, { server, value, view, stated }: Pair): Rollout {
-  if (!key.startsWith('server.') || !hasWholeList(view))
-    return rolloutOf(key, value, isWritten(stated.origin) ? stated.value : null, (other) => view.written(other))
+/** The way from the running servers to the file. @param differing by key, the first server that differs from its file */
+function planToFile(differing: ReadonlyMap<string, Pair>): ChangePlan | null {
+  const [, first] = [...differing].find(([key]) => isMemberKey(key)) ?? [...differing][0] ?? []
+  if (first === undefined) return null
+  const { server, view } = first
+  const changes = [...differing]
+    .filter(([key]) => !isMemberKey(key))
+    .map(([key, { value, stated }]) => ({ key, from: value, to: isWritten(stated.origin) ? stated.value : null }))
+  const other = (key: string): string | null => view.written(key)
+  if (changes.length === differing.size)
+    return planValues(changes, other, hasWholeList(view) ? [view.members, view.members] : undefined)
+  if (!hasWholeList(view))
+    return noPlan(
+      'The server list differs, and that of the file is not complete.',
+      'Name a file with all server lines.',
+    )
   // A server spells an unchanged line in its own way.
   const servers = reportedLines(server).map(
     (line) =>
-      view.members.servers.find((own) => own.id === line.id && isSame(key, memberText(own), memberText(line))) ?? line,
+      view.members.servers.find(
+        (own) => own.id === line.id && isSame(`server.${own.id}`, memberText(own), memberText(line)),
+      ) ?? line,
   )
-  return wordedRollout(memberSteps({ ...view.members, servers }, view.members))
+  return planValues(changes, other, [{ ...view.members, servers }, view.members])
 }
 
 function reportedLines({ members }: RunningServer): readonly ServerLine[] {

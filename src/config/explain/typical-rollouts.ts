@@ -1,7 +1,7 @@
 /** The steps of the changes that one setting can have, without the values of a file. */
 import type { Knob } from '../catalogue/knob.ts'
-import { rolloutOf } from '../catalogue/rollout.ts'
 import type { UndoLimit } from '../catalogue/rollout-steps.ts'
+import { rolloutOf } from '../rollout/setting-rollout.ts'
 
 export interface TypicalRollout {
   /** `To true`, `To a lower value` */

@@ -1,12 +1,14 @@
 import { findKnob } from '../catalogue/catalogue.ts'
+import type { ChangePlan } from '../rollout/change-plan.ts'
+import { planChange } from '../rollout/plan-change.ts'
+import { rolloutFor } from '../rollout/short-steps.ts'
 import { consequencesOf, effectiveValue, effectiveValues } from './effective.ts'
 import type { EffectiveValue, ValueOrigin } from './effective.ts'
 import { effectiveJvm } from './effective-jvm.ts'
 import { explainJvmOption } from './explain-jvm.ts'
-import { rolloutOf, wordedRollout } from '../catalogue/rollout.ts'
+import { wordedRollout } from '../catalogue/rollout.ts'
 import type { Rollout } from '../catalogue/rollout.ts'
 import type { ServerView } from '../deployment/server-view.ts'
-import { memberSteps, hasWholeList } from './member-steps.ts'
 
 export interface DifferingValue {
   readonly value: string | null
@@ -32,10 +34,17 @@ type Pair = readonly [EffectiveValue, EffectiveValue]
  * Compares effective values, so formatting, order, comments and explicit defaults make no difference. Secrets are hidden. An unknown
  * value is no difference: see `unknownValues`.
  */
-export function valueDifferences(one: ServerView, other: ServerView): readonly ValueDifference[] {
+export function valueDifferences(
+  one: ServerView,
+  other: ServerView,
+  plan = planOf(one, other),
+): readonly ValueDifference[] {
   const differences = pairsOf(one, other)
     .filter((pair) => !hasUnknown(pair) && (pair[0].value !== pair[1].value || differsUnseen(pair[0], one, other)))
-    .map((pair): ValueDifference => ({ ...differenceOf(pair), rollout: rolloutBetween(pair, one, other) }))
+    .map((pair): ValueDifference => ({
+      ...differenceOf(pair),
+      rollout: wordedRollout(rolloutFor(plan, [pair[0].key])),
+    }))
   const consequences = new Map(consequencesOf(other).map((each) => [each.name, each]))
   for (const { name, value, from } of consequencesOf(one)) {
     const counterpart = consequences.get(name)
@@ -77,17 +86,8 @@ function differsUnseen({ key, knob, value }: EffectiveValue, one: ServerView, ot
   return isCounted && whole !== value && whole !== other.whole(key)?.reveal()
 }
 
-function rolloutBetween(pair: Pair, before: ServerView, after: ServerView): Rollout {
-  const [{ key, knob }] = pair
-  if (knob.type === 'server-line' && hasWholeList(before) && hasWholeList(after))
-    return wordedRollout(memberSteps(before.members, after.members))
-  const [from = null, to = null] = pair.map(({ value, origin }, index) => {
-    if (value === null || origin.kind === 'default' || origin.kind === 'derived') return null
-    // The steps never name the value of a secret setting.
-    return knob.isSecret === true ? ((index === 0 ? before : after).whole(key)?.reveal() ?? value) : value
-  })
-  const next = to !== null && to === from ? to.replace('<comment', '<new comment') : to
-  return rolloutOf(key, from, next, (other) => before.written(other))
+function planOf(one: ServerView, other: ServerView): ChangePlan {
+  return planChange({ name: one.name, servers: [one.files] }, { name: other.name, servers: [other.files] })
 }
 
 function hasUnknown(pair: Pair): boolean {

@@ -1,22 +1,22 @@
 /** Rules about the volumes and ports of a container. */
 import { say, setting } from '../catalogue/instruction.ts'
-import type { FolderFacts } from '../deployment/host-facts.ts'
 import type { Variable } from '../formats/container.ts'
 import { isWildcard } from '../zoocfg/host-name.ts'
-import type { DeployedServer } from '../deployment/deployment.ts'
 import type { ServerView } from '../deployment/server-view.ts'
 import type { Site } from '../deployment/site.ts'
+import {
+  innermost,
+  isInFolder,
+  isPersistent,
+  storageOf,
+  volumeOf,
+  type Container,
+  type Volume,
+} from '../deployment/volumes.ts'
 import type { Checks, EnsembleChecks } from './check.ts'
 import { isLoopback } from './checks-members.ts'
 import { listenersOf } from './listeners.ts'
 
-type Container = NonNullable<DeployedServer['container']>
-type Volume = Container['volumes'][number]
-
-/** Docker puts an anonymous volume at each `VOLUME` of an image, also inside of a folder that is mounted. */
-const IMAGE_VOLUMES: readonly (readonly [image: RegExp, paths: readonly string[]])[] = [
-  [/(^|\/)cp-zookeeper\b/, ['/var/lib/zookeeper/data', '/var/lib/zookeeper/log']],
-]
 /** 2181 and 2281, and the numbers that people derive from them, such as 2182, 22181 and 21811. */
 export const LIKE_CLIENT_PORT = /2[12]8\d$|^218\d\d$/
 /** The folders of other images, such as /datalog and /bitnami/zookeeper. */
@@ -38,7 +38,7 @@ export const CONTAINER_CHECKS: Checks = {
     const data = container === undefined ? null : server.written('dataDir')
     if (container === undefined || data === null || isPersistent(server, data) !== false) return
     const log = server.detail(() => server.written('dataLogDir')) ?? data
-    const folders = isPersistent(server, log) === false && !isWithin(data, log) ? [data, log] : [data]
+    const folders = isPersistent(server, log) === false && !isInFolder(data, log) ? [data, log] : [data]
     const what = `the data (${folders.join(', ')}) is not on a persistent volume`
     const site = atFolder(container, what, folders, [data, log])
     const effect = `A new container has the transaction log, but no snapshot. Apache then refuses to start.`
@@ -68,7 +68,7 @@ export const CONTAINER_CHECKS: Checks = {
     const data = server.written('dataDir')
     if (data?.startsWith('/') !== true || !server.isDistributed) return
     const file = `${data}/myid`
-    const isMounted = container.volumes.some(({ path }) => isWithin(file, path))
+    const isMounted = container.volumes.some(({ path }) => isInFolder(file, path))
     if (isMounted || storageOf(server, data, null) === storageOf(server, folder, null)) return
     const isKept = isPersistent(server, data) !== false
     yield server.at('dataDir', `the image writes ${variable} to ${folder}/myid, but the server reads ${file}`, {
@@ -172,59 +172,12 @@ export const CONTAINER_ENSEMBLE_CHECKS: EnsembleChecks = {
   },
 }
 
-/** Whether a new container gets the files that the server writes to a folder; null: no container, or unknown. */
-export function isPersistent(server: ServerView, folder: string | null): boolean | null {
-  const { container } = server.files
-  if (container === undefined || folder?.startsWith('/') !== true) return null
-  if (container.volumes.some(({ path }) => !path.startsWith('/') || path.includes('$'))) return null
-  const volume = volumeOf(container, folder)
-  if (volume?.doubt === undefined) return volume?.isPersistent ?? false
-  server.readUnknown(`the volume at ${volume.path}`, volume.doubt)
-  return null
-}
-
 /** Whether a folder would be in a part of the image that belongs to root. */
 export function isClosedToServer(server: ServerView, folder: string): boolean {
   const { container } = server.files
   if (container?.writable === undefined || isPersistent(server, folder) === null) return false
-  const isMounted = container.volumes.some(({ path }) => isWithin(path, folder) || isWithin(folder, path))
+  const isMounted = container.volumes.some(({ path }) => isInFolder(path, folder) || isInFolder(folder, path))
   return !isMounted && !container.writable.test(folder)
-}
-
-/** The place of a folder outside of the container; null: none, or unknown. */
-export function outsideOf(
-  { files: { container } }: ServerView,
-  folder: string | null,
-): { readonly source: string; readonly path: string; readonly place: Container['place'] } | null {
-  const volume = container === undefined || folder === null ? null : volumeOf(container, folder)
-  if (volume?.source === undefined || folder === null) return null
-  const { source, place } = volume
-  const inside = partsOf(`${folder}/version-2`).slice(partsOf(volume.path).length)
-  return { source, place, path: [source.replace(/\/$/, ''), ...inside].join('/') }
-}
-
-/** A name that is the same for all paths of one folder. @param facts of the folder on this machine */
-function storageOf({ files: { container } }: ServerView, folder: string, facts: FolderFacts | null): string {
-  const volume = container === undefined ? null : volumeOf(container, folder)
-  const root = volume?.source ?? volume?.storage
-  if (volume === null || root === undefined)
-    return facts?.realPath ?? (folder.startsWith('/') ? '/' : '') + partsOf(folder).join('/')
-  return ['volume', ...partsOf(root), ...partsOf(`${folder}/version-2`).slice(partsOf(volume.path).length)].join('/')
-}
-
-/** The innermost volume with the data files of a folder. */
-function volumeOf(container: Container, folder: string): Volume | null {
-  const own = imageVolumes(container).map((path) => ({ path, isPersistent: false, place: container.place }))
-  return innermost([...container.volumes, ...own], folder)
-}
-
-function imageVolumes({ platform, image }: Container): readonly string[] {
-  return platform === 'compose' ? (IMAGE_VOLUMES.find(([name]) => name.test(image ?? ''))?.[1] ?? []) : []
-}
-
-function innermost(volumes: readonly Volume[], folder: string): Volume | null {
-  const around = volumes.filter(({ path }) => isWithin(path, `${folder}/version-2`))
-  return around.toSorted((one, other) => partsOf(other.path).length - partsOf(one.path).length)[0] ?? null
 }
 
 /** The user's mount that was meant for a folder, and why it does not keep the files, as a clause. */
@@ -242,20 +195,11 @@ function missedMount(
     }
   const stray = container.volumes.filter(
     ({ path, isPersistent }) =>
-      isPersistent && LIKE_DATA_FOLDER.test(path) && !used.some((each) => isWithin(path, `${each}/version-2`)),
+      isPersistent && LIKE_DATA_FOLDER.test(path) && !used.some((each) => isInFolder(path, `${each}/version-2`)),
   )
   const [first] = stray
   if (around !== null || first === undefined) return null
   return { at: first.place, why: `the server keeps no data in ${stray.map(({ path }) => path).join(' or ')}` }
-}
-
-function isWithin(folder: string, path: string): boolean {
-  const parts = partsOf(path)
-  return partsOf(folder).every((part, index) => parts[index] === part)
-}
-
-function partsOf(path: string): readonly string[] {
-  return path.split('/').filter((part) => part !== '' && part !== '.')
 }
 
 /** @param folders those without a volume; @param used all data folders of the server */

@@ -1,10 +1,19 @@
 /** The classes of fixes. Each says what following a fix does to an ensemble that has data and connected clients. */
 import { findKnob, keyOfHeading, suggestKey, valueMeant } from '../catalogue/catalogue.ts'
 import { allOf, APPLY, changesIn, say, setting, type Instruction } from '../catalogue/instruction.ts'
-import { rolloutPlanOf } from '../catalogue/rollout.ts'
 import * as plan from '../catalogue/rollout-steps.ts'
+import {
+  INIT_LIMIT_HARM,
+  MEMBERS_HARM,
+  MOVE_MONITORING,
+  NETTY_LINE,
+  storesStep,
+  VOTES_HARM,
+} from '../catalogue/precautions.ts'
 import type { ServerView } from '../deployment/server-view.ts'
 import type { Site } from '../deployment/site.ts'
+import { SASL_FLAGS } from '../rollout/peer-security.ts'
+import { rolloutPlanOf, valuesRollout } from '../rollout/setting-rollout.ts'
 import { numberMeant } from '../zoocfg/hint.ts'
 import { canBeHost } from '../zoocfg/host-name.ts'
 import { shownValue } from '../zoocfg/secrets.ts'
@@ -17,9 +26,21 @@ type ValueOf = (key: string) => string | null
 /** Safe in a rolling restart. That includes most fixes of a file that Apache refuses: no server runs with it. */
 export const ROLLING: FixClass = () => plan.ROLLING
 
+function thenApply(why: string, ...before: readonly Instruction[]): plan.RolloutPlan {
+  return plan.inSteps(why, ...before, plan.restart(APPLY))
+}
+
+/** The plan for these values; null deletes a line. */
+function planned(values: Readonly<Record<string, string | null>>, valueOf: ValueOf): plan.RolloutPlan {
+  return valuesRollout(
+    Object.entries(values).map(([key, to]) => ({ key, from: valueOf(key), to })),
+    valueOf,
+  )
+}
+
 /** Steps that must come before the fix and its rolling restart. */
 export function first(why: string, ...steps: readonly Instruction[]): FixClass {
-  return () => plan.after(why, ...steps)({ edit: APPLY })
+  return () => thenApply(why, ...steps)
 }
 
 /** A complete procedure. */
@@ -28,7 +49,7 @@ export function steps(why: string, ...all: readonly Instruction[]): FixClass {
 }
 
 /**
- * The class that the catalogue has for this change.
+ * The plan for this change.
  *
  * @param to null: the line is deleted
  * @param key default: the key of the finding
@@ -49,7 +70,7 @@ export const NEW_VALUE: FixClass = ({ key, fix }, valueOf) => {
   if (key === 'dataDir' || key === 'dataLogDir')
     return respelled(key, from ?? '', fix?.kind === 'set' ? fix.value.replaceAll('\\', '/') : null, valueOf)
   if (findKnob(key)?.isSecret === true)
-    return plan.after('The text after # can be part of the secret.', 'Check which text is the secret.')({ edit: APPLY })
+    return thenApply('The text after # can be part of the secret.', 'Check which text is the secret.')
   return fix?.kind === 'set' ? rolloutPlanOf(key, from, fix.value, valueOf) : plan.ROLLING
 }
 
@@ -69,9 +90,7 @@ export const TAKES_EFFECT: FixClass = ({ key, entry, fix }, valueOf, view) => {
   const isOwnLine = entry !== null && view.detail(() => view.line(meant))?.entry === entry
   const knob = findKnob(meant)
   const isOption = knob?.inZooCfg === false
-  const asOption = `Start the JVM with -D${knob?.apache?.property ?? meant}=${value}`
-  const edit = isOption && knob.isSecret !== true ? asOption : undefined
-  const rollout = rolloutPlanOf(meant, isOwnLine ? null : valueOf(meant), value, valueOf, edit)
+  const rollout = rolloutPlanOf(meant, isOwnLine ? null : valueOf(meant), value, valueOf)
   if (rollout.kind === 'rolling' || (isOwnLine && !isOption)) return rollout
   const clear = entry === null ? 'Delete the option.' : 'Delete the line.'
   return { ...rollout, why: `The fix puts ${meant} into effect. ${rollout.why}`, steps: [clear, ...rollout.steps] }
@@ -97,15 +116,8 @@ function respelled(key: string, from: string, to: string | null, valueOf: ValueO
 }
 
 /** The user chooses another folder for dataDir or dataLogDir. */
-export const NEW_FOLDER: FixClass = ({ key }, other) => {
-  const change = {
-    from: other(key ?? ''),
-    to: '<new folder>',
-    edit: say`Set ${setting(key ?? '', '<new folder>')}`,
-    other,
-  }
-  return key === 'dataLogDir' ? plan.moveLogs(change) : plan.moveData(change)
-}
+export const NEW_FOLDER: FixClass = ({ key }, valueOf) =>
+  planned({ [key === 'dataLogDir' ? key : 'dataDir']: '<new folder>' }, valueOf)
 
 /** Only the last line counts, but zkServer.sh reads all dataDir lines. */
 export const DUPLICATE: FixClass = ({ key }) =>
@@ -119,11 +131,10 @@ export const DUPLICATE: FixClass = ({ key }) =>
       )
 
 /** The fix changes the voters or their addresses. */
-export const NEW_MEMBERS: FixClass = () => plan.changeMembers(APPLY)
+export const NEW_MEMBERS: FixClass = () => plan.byDiff(MEMBERS_HARM, APPLY)
 
 /** The fix changes how votes are counted. */
-export const NEW_QUORUM: FixClass = () =>
-  plan.stopAll('Servers that count votes differently can elect two leaders.', APPLY)
+export const NEW_QUORUM: FixClass = () => ({ ...plan.byDiff(VOTES_HARM, APPLY), stopsAll: true })
 
 /** The fix repairs the server list of a server that cannot work with it. Moving a comment leaves the list as it is. */
 export const SAME_MEMBERS: FixClass = ({ fix }) =>
@@ -188,13 +199,13 @@ export const NEW_HEAP = first(
 /** The option had no effect. After the fix, it has. */
 export const LOST_OPTION: FixClass = (site, valueOf, view) =>
   site.mend === undefined
-    ? plan.after(
+    ? thenApply(
         'The servers have run without the option so far.',
         'Decide whether you want it. For a ZooKeeper setting, zktune explain KEY lists the risks. If not, delete it.',
-      )({ edit: APPLY })
+      )
     : NEW_HEAP(site, valueOf, view)
 
-export const MONITORING = first('Health checks and monitoring on other machines lose access.', plan.MOVE_MONITORING)
+export const MONITORING = first('Health checks and monitoring on other machines lose access.', MOVE_MONITORING)
 
 export const FOUR_LETTER_WORDS = first(
   'Health checks, monitoring and clients such as Solr fail if they use a removed command.',
@@ -220,7 +231,7 @@ export const SHORTER_LIMIT: FixClass = (site, valueOf, view) =>
   site.key !== 'initLimit'
     ? plan.ROLLING
     : first(
-        'A follower that needs longer to load a snapshot from the leader never joins.',
+        INIT_LIMIT_HARM,
         'Check in the server logs how long a full synchronization takes, and stay above that time.',
       )(site, valueOf, view)
 
@@ -228,29 +239,15 @@ export const SHORTER_LIMIT: FixClass = (site, valueOf, view) =>
 export function newTimes(general: FixClass = ROLLING): FixClass {
   return (site, valueOf, view) => {
     if (site.mend === undefined) return general(site, valueOf, view)
-    const changes = changesIn(site.mend)
-    const lowered = changes.filter(({ key, value }) => Number(value) < Number(valueOf(key))).map(({ key }) => key)
-    const tick = changes.find(({ key }) => key === 'tickTime')
-    const plans = [
-      lowered.includes('initLimit') ? SHORTER_LIMIT({ ...site, key: 'initLimit' }, valueOf, view) : plan.ROLLING,
-      lowered.some((key) => key.endsWith('SessionTimeout')) ? SHORTER_SESSIONS(site, valueOf, view) : plan.ROLLING,
-      tick === undefined ? plan.ROLLING : rolloutPlanOf(tick.key, valueOf(tick.key), tick.value, valueOf),
-    ].filter((each) => each.kind === 'steps')
-    if (plans.length === 0) return plan.ROLLING
-    // The ticks on the way must fit these limits too.
-    const raised = changes.filter(({ key }) => ![...lowered, 'tickTime', 'minSessionTimeout'].includes(key))
-    return plan.after(
-      plans.map(({ why }) => why).join(' '),
-      ...(tick === undefined || raised.length === 0 ? [] : [say`Set ${allOf(raised)}.`]),
-      ...plans.flatMap((each) => each.steps.slice(0, -1)),
-    )({ edit: say`Set ${allOf(changes)}` })
+    return planned(Object.fromEntries(changesIn(site.mend).map(({ key, value }) => [key, value])), valueOf)
   }
 }
 
-export const QUORUM_SASL: FixClass = () => plan.QUORUM_SASL_ON
+export const QUORUM_SASL: FixClass = (_, valueOf) =>
+  planned(Object.fromEntries(SASL_FLAGS.map((key) => [key, 'true'])), valueOf)
 
-export const QUORUM_TLS: FixClass = (_, valueOf) =>
-  plan.quorumTlsOn(['keyStore', 'trustStore'].every((store) => valueOf(`ssl.quorum.${store}.location`) !== null))
+/** A server whose TLS does not work counts as one without it. */
+export const QUORUM_TLS: FixClass = (_, valueOf) => rolloutPlanOf('sslQuorum', null, 'true', valueOf)
 
 /** The fix makes TLS stricter. */
 export const STRICTER_TLS = steps(
@@ -270,33 +267,26 @@ export const CLIENTS_TO_TLS: FixClass = (site, valueOf, view) => {
   if (site.key === 'sessionRequireClientSASLAuth') return CLIENT_LOGIN(site, valueOf, view)
   if (site.key === 'ssl.clientAuth') {
     const give = 'Give every client a certificate of a CA in the trust store (ssl.trustStore.location).'
-    return plan.after('The server rejects clients without a certificate.', give)({ edit: APPLY })
+    return thenApply('The server rejects clients without a certificate.', give)
   }
   const logins = changesIn(site.mend ?? '').flatMap((change) =>
     change.key === 'ssl.clientAuth' ? say`, ${change}` : [],
   )
   const open = [
-    plan.storesStep('ssl'),
-    plan.restart(say`Set ${setting('secureClientPort', 2281)}${logins} and ${plan.NETTY_LINE}`),
+    storesStep('ssl'),
+    plan.restart(say`Set ${setting('secureClientPort', 2281)}${logins} and ${NETTY_LINE}`),
   ]
-  return plan.after(
+  return thenApply(
     'Clients lose their connection if the plain port closes before they use TLS.',
     ...(valueOf('secureClientPort') === null ? open : []),
     say`Move every client and the monitoring to the TLS port, with a certificate unless ${setting('ssl.clientAuth', 'none')}. Check with the cons command that none is left on the plain port.`,
-  )({ edit: APPLY })
+  )
 }
 
 /** TLS or SASL between servers, from the stage that the file has reached. */
 export const PEER_SECURITY: FixClass = (site, valueOf, view) => {
-  if (site.key === 'quorum.auth.serverRequireSasl')
-    return plan.inSteps(
-      'A server that requires SASL rejects the servers that do not use it yet.',
-      ...(valueOf('quorum.auth.learnerRequireSasl') === 'true'
-        ? []
-        : [plan.restart(say`Set ${setting('quorum.auth.learnerRequireSasl', true)}`)]),
-      plan.restart(say`Set ${setting('quorum.auth.serverRequireSasl', true)}`),
-    )
+  if (site.key === 'quorum.auth.serverRequireSasl') return QUORUM_SASL(site, valueOf, view)
   if (valueOf('sslQuorum')?.toLowerCase() !== 'true') return QUORUM_TLS(site, valueOf, view)
   const check = say`Check that all servers already run with ${setting('sslQuorum', true)} and have a key store.`
-  return plan.after('A server without TLS or a certificate cannot join any more.', check)({ edit: APPLY })
+  return thenApply('A server without TLS or a certificate cannot join any more.', check)
 }

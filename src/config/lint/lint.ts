@@ -1,6 +1,6 @@
 /** Lint: finds errors and risky settings in configuration files, for one release of Apache ZooKeeper. */
 import { findKnob } from '../catalogue/catalogue.ts'
-import { isBefore, isWithin, parseRelease } from '../catalogue/release.ts'
+import { isBefore, isWithin, parseRelease, RELEASE_ASSUMED } from '../catalogue/release.ts'
 import type { Release } from '../catalogue/release.ts'
 import type { Checks, EnsembleChecks } from './check.ts'
 import { ENSEMBLE_CHECKS } from './checks-ensemble.ts'
@@ -30,7 +30,7 @@ import { RULE_TEXTS } from './rule-texts.ts'
 import type { ServerView } from '../deployment/server-view.ts'
 import type { DeployedServer } from '../deployment/deployment.ts'
 
-export const RELEASE_DEFAULT: Release = { major: 3, minor: 8 }
+export const RELEASE_DEFAULT: Release = RELEASE_ASSUMED
 
 const STOPPING: readonly Enforcement[] = [
   'startup-refusal',

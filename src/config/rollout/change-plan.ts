@@ -1,5 +1,6 @@
 /** The way from one deployment to another, as data. Commands print it, and the rehearsal executes it. */
 import type { Secret } from '../../base/kernel/secret.ts'
+import type { Instruction } from '../catalogue/instruction.ts'
 import type { UndoLimit } from '../catalogue/rollout-steps.ts'
 import type { DeployedServer } from '../deployment/deployment.ts'
 import type { Members } from '../zoocfg/members.ts'
@@ -12,6 +13,8 @@ export interface StagedPlan {
   readonly servers: readonly StageServer[]
   /** How clients connect before the first stage. */
   readonly clients: Clients
+  /** False: the files lack server lines, and three voters stand for the ensemble. */
+  readonly hasKnownList: boolean
   /** Empty: nothing differs. */
   readonly stages: readonly Stage[]
 }
@@ -28,6 +31,7 @@ export interface Stage {
   readonly title: string
   /** The keys that get another value, also `jvm.heapMiB`, `release` and the like. */
   readonly keys: readonly string[]
+  readonly edits: readonly StageEdit[]
   /** The servers that run at the end, by id. A server gets these files when an action starts or restarts it. */
   readonly servers: readonly StageServer[]
   readonly actions: readonly Action[]
@@ -35,6 +39,16 @@ export interface Stage {
   readonly check: { readonly voters: readonly number[]; readonly observers: readonly number[] }
   readonly hazards: readonly Hazard[]
   readonly wayBack: WayBack
+}
+
+/** A difference from the stage before. */
+export interface StageEdit {
+  readonly kind: 'set' | 'delete'
+  readonly key: string
+  /** Without secrets; null: deleted, or without a short text. */
+  readonly value: string | null
+  /** Null: all servers. */
+  readonly ids: readonly number[] | null
 }
 
 export interface StageServer {
@@ -101,7 +115,7 @@ export type Action =
   /** Copies the data folders of one server. */
   | { readonly kind: 'back-up' }
   /** Work or a check outside of ZooKeeper, in full sentences. A rehearsal skips it. */
-  | { readonly kind: 'manual'; readonly key: string | null; readonly text: string }
+  | { readonly kind: 'manual'; readonly key: string | null; readonly text: Instruction }
 
 export interface FileMove {
   readonly id: number

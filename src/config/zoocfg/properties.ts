@@ -88,6 +88,17 @@ export function propertyLine(key: string, value: string): string {
   return `${escapeKey(key)}=${escapeValue(value)}`
 }
 
+/** @returns the text without any line of `key` */
+export function withoutProperty({ text, entries }: Properties, key: string): string {
+  return entries
+    .filter((entry) => entry.key === key)
+    .reduceRight(
+      (rest, { start, column, valueEnd }) =>
+        rest.slice(0, start - column + 1) + rest.slice(valueEnd).replace(/^(\r\n|\n|\r)/, ''),
+      text,
+    )
+}
+
 /** `String.trim` of Java, which Apache applies to keys and values. */
 export function javaTrim(text: string): string {
   let start = 0

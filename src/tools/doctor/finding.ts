@@ -1,10 +1,11 @@
 /** The conclusion of one rule, and the incident that it becomes. */
 import { listed } from '../../base/kernel/list-text.ts'
 import { counted } from '../../base/text/numbers.ts'
-import { settingFix, type Fix } from '../../config/deployment/fix.ts'
+import type { Fix } from '../../config/deployment/fix.ts'
 import type { ServerView } from '../../config/deployment/server-view.ts'
 import { inUserFormat } from '../../config/deployment/user-format.ts'
 import { wordedFix } from '../../config/deployment/worded-fix.ts'
+import { settingFix } from '../../config/rollout/setting-rollout.ts'
 import type { SignalId } from '../../config/signals/log-signals.ts'
 import { PERIODS } from '../../config/signals/metric-signals.ts'
 import { countOf, inOrder, largest, startOf, type EvidenceSet, type RaisedValue } from './evidence-set.ts'

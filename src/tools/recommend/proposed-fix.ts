@@ -1,15 +1,11 @@
 /** One changed setting, with its reason and the steps that bring it to running servers. */
 import { findKnob } from '../../config/catalogue/catalogue.ts'
-import {
-  changeMembers,
-  changeVoterCount,
-  inSteps,
-  ROLLING,
-  type RolloutPlan,
-} from '../../config/catalogue/rollout-steps.ts'
+import { MEMBERS_HARM } from '../../config/catalogue/precautions.ts'
+import { byDiff, inSteps, ROLLING, type RolloutPlan } from '../../config/catalogue/rollout-steps.ts'
 import type { DeployedServer } from '../../config/deployment/deployment.ts'
-import { settingFix, type Fix } from '../../config/deployment/fix.ts'
+import type { Fix } from '../../config/deployment/fix.ts'
 import type { ServerView } from '../../config/deployment/server-view.ts'
+import { settingFix } from '../../config/rollout/setting-rollout.ts'
 import { viewOf } from '../sizing/provision-of.ts'
 
 /** One difference between the user's deployment and the recommended one. Secrets are hidden. */
@@ -49,9 +45,7 @@ function fixFor(change: ListedChange, view: ServerView | null): Fix {
   if (key === 'security') return { ...fix, rollout: SECURITY, wayBack: SECURITY }
   if (!isOfMembers(change)) return fix
   const resize = (old: string | null, next: string | null): RolloutPlan =>
-    key === 'size'
-      ? changeVoterCount(`Change the number of voters from ${old} to ${next}`, Number(old), Number(next))
-      : changeMembers(`Change the number of ${key} from ${old} to ${next}`)
+    byDiff(MEMBERS_HARM, `Change the number of ${key === 'size' ? 'voters' : key} from ${old} to ${next}`)
   return { ...fix, rollout: resize(from, to), wayBack: resize(to, from) }
 }
 

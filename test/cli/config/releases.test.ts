@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, describe, expect, test } from 'vitest'
-import type { ReleaseDifferences } from '../../../src/config/explain/release-diff.ts'
+import type { ReleaseDifferences } from '../../../src/config/releases/release-diff.ts'
 import type { ReleaseNotice } from '../../../src/config/releases/release-notice.ts'
 import { zktune } from '../zktune.ts'
 

@@ -1,6 +1,6 @@
 /** The steps of changes that no fix of lint makes, followed on Apache 3.9 with data and a connected client. */
 import { expect, test } from 'vitest'
-import { rolloutOf } from '../../../src/config/catalogue/rollout.ts'
+import { rolloutOf } from '../../../src/config/rollout/setting-rollout.ts'
 import { CLEAN_STANDALONE, withLines } from '../../config/lint/cases.ts'
 import { followSteps } from '../../config/lint/following/operator.ts'
 import { Production } from '../../config/lint/following/production.ts'

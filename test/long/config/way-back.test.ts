@@ -2,7 +2,7 @@
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeAll, expect, test } from 'vitest'
-import { rolloutOf } from '../../../src/config/catalogue/rollout.ts'
+import { rolloutOf } from '../../../src/config/rollout/setting-rollout.ts'
 import { CLEAN_STANDALONE, withLines } from '../../config/lint/cases.ts'
 import { Production } from '../../config/lint/following/production.ts'
 import { LiveApache } from '../../releases/live-apache.ts'

@@ -1,17 +1,16 @@
 /** Logins and access control. */
 import type { KnobRecord } from '../knob-record.ts'
+import { after } from '../precautions.ts'
 import {
   bySwitch,
   changeClientIdentity,
   changeLoginProvider,
   changeQuorumLogin,
   changeSuperuser,
-  requireLogin,
+  ordered,
   rolling,
   switchAccessException,
-  switchQuorumSasl,
 } from '../procedures.ts'
-import { after, ROLLING } from '../rollout-steps.ts'
 import { honoured, KERBEROS, notApplicable, notYet } from '../setting-support.ts'
 import { undoDigestAlgorithm } from '../undo.ts'
 
@@ -43,7 +42,7 @@ export const ACCESS_SETTINGS: readonly KnobRecord[] = [
             'ACLs that were ignored take effect, and clients without the right login get NoAuth errors.',
             'Read the ACLs with getAcl. Give each client its login, or correct the ACLs while they are still ignored.',
           )(change)
-        : ROLLING
+        : null
     },
     search: {
       position: 200,
@@ -238,7 +237,7 @@ export const ACCESS_SETTINGS: readonly KnobRecord[] = [
       source: 'server/AuthenticationHelper.java#initConfigurations',
     },
     builtin: honoured('with true, clients must log in with SASL before any other request'),
-    rollout: bySwitch(requireLogin),
+    rollout: ordered,
   },
   {
     key: 'enforce.auth.enabled',
@@ -519,7 +518,7 @@ export const ACCESS_SETTINGS: readonly KnobRecord[] = [
     builtin: honoured(
       'a server that connects can log in with SASL (DIGEST-MD5), with users from java.security.auth.login.config',
     ),
-    rollout: switchQuorumSasl,
+    rollout: ordered,
   },
   {
     key: 'quorum.auth.learnerRequireSasl',
@@ -535,7 +534,7 @@ export const ACCESS_SETTINGS: readonly KnobRecord[] = [
     builtin: honoured(
       'the server logs in to each server to which it connects, and that server must know the password, too',
     ),
-    rollout: switchQuorumSasl,
+    rollout: ordered,
   },
   {
     key: 'quorum.auth.serverRequireSasl',
@@ -550,7 +549,7 @@ export const ACCESS_SETTINGS: readonly KnobRecord[] = [
       source: 'server/quorum/auth/QuorumAuth.java#QUORUM_SERVER_SASL_AUTH_REQUIRED',
     },
     builtin: honoured('a server that connects must log in with SASL. Without this setting, the login is optional'),
-    rollout: switchQuorumSasl,
+    rollout: ordered,
   },
   {
     key: 'quorum.auth.learner.saslLoginContext',

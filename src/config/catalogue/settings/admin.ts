@@ -1,7 +1,7 @@
 /** Four-letter words, the AdminServer and the audit log. */
 import type { KnobRecord } from '../knob-record.ts'
-import { bySwitch, isTrue, moveMonitoring, rolling } from '../procedures.ts'
-import { adminHttps, after, ROLLING, storesStep } from '../rollout-steps.ts'
+import { after, storesStep } from '../precautions.ts'
+import { bySwitch, isTrue, moveMonitoring, ordered, rolling } from '../procedures.ts'
 import { honoured, notApplicable } from '../setting-support.ts'
 
 export const ADMIN_SETTINGS: readonly KnobRecord[] = [
@@ -28,7 +28,7 @@ export const ADMIN_SETTINGS: readonly KnobRecord[] = [
       const isKept =
         now.includes('*') || before.every((word) => word === 'srvr' || /[ #]/.test(word) || now.includes(word))
       return isKept
-        ? ROLLING
+        ? null
         : after(
             'Health checks, monitoring and clients such as Solr fail if they use a removed command.',
             'Find out which commands they use, and keep these in the list.',
@@ -169,7 +169,7 @@ export const ADMIN_SETTINGS: readonly KnobRecord[] = [
               'Without a key store and a trust store, the AdminServer does not start.',
               storesStep('ssl.quorum'),
             )(change)
-          : ROLLING,
+          : null,
       moveMonitoring,
     ),
   },
@@ -188,7 +188,7 @@ export const ADMIN_SETTINGS: readonly KnobRecord[] = [
       source: 'server/admin/JettyAdminServer.java#JettyAdminServer',
     },
     builtin: honoured('the AdminServer accepts only HTTPS, with the key store and trust store of ssl.quorum'),
-    rollout: bySwitch(adminHttps, moveMonitoring),
+    rollout: bySwitch(ordered, moveMonitoring),
   },
   {
     key: 'admin.needClientAuth',

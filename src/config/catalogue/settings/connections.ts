@@ -1,6 +1,6 @@
 /** Ports and connections of clients. */
 import { deleted, say } from '../instruction.ts'
-import type { KnobRecord } from '../knob-record.ts'
+import { after, storesStep } from '../precautions.ts'
 import {
   bySwitch,
   changeClientAddress,
@@ -11,7 +11,7 @@ import {
   needsClientTls,
   rolling,
 } from '../procedures.ts'
-import { after, ROLLING, storesStep } from '../rollout-steps.ts'
+import type { KnobRecord } from '../knob-record.ts'
 import { honoured, notApplicable } from '../setting-support.ts'
 import { inStaticField, readAtStart, wholeFrom } from '../warm-jvm.ts'
 
@@ -180,7 +180,7 @@ export const CONNECTIONS_SETTINGS: readonly KnobRecord[] = [
             'Move all clients to a port without TLS.',
             say`Delete ${deleted('secureClientPort')} and ${deleted('client.portUnification')}.`,
           )(change)
-        : ROLLING,
+        : null,
     search: {
       position: 210,
       tier: 'asked',
@@ -381,7 +381,7 @@ export const CONNECTIONS_SETTINGS: readonly KnobRecord[] = [
       (change) =>
         change.other('ssl.quorum.keyStore.location') === null
           ? after('The port cannot accept TLS without a key store.', storesStep('ssl.quorum'))(change)
-          : ROLLING,
+          : null,
       after(
         'Servers that differ in sslQuorum cannot talk to each other.',
         'Check that all servers already run with the same sslQuorum.',

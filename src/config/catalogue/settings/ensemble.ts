@@ -1,17 +1,7 @@
 /** Members, time limits and roles of an ensemble. */
-import { say } from '../instruction.ts'
+import { after, INIT_LIMIT_HARM } from '../precautions.ts'
+import { bySwitch, changeTick, ifLowered, ifWasSet, ordered, rolling, useLocalSessions } from '../procedures.ts'
 import type { KnobRecord } from '../knob-record.ts'
-import {
-  bySwitch,
-  changeServerList,
-  changeTick,
-  changeVotes,
-  ifLowered,
-  ifWasSet,
-  rolling,
-  useLocalSessions,
-} from '../procedures.ts'
-import { after, inSteps, restart, ROLLING } from '../rollout-steps.ts'
 import { honoured, notApplicable } from '../setting-support.ts'
 import { undoReconfig } from '../undo.ts'
 import { readAtStart, trueOrFalse, wholeFrom } from '../warm-jvm.ts'
@@ -62,7 +52,7 @@ export const ENSEMBLE_SETTINGS: readonly KnobRecord[] = [
     rollout: ifWasSet(
       ifLowered(
         after(
-          'A follower that needs longer to load a snapshot from the leader never joins.',
+          INIT_LIMIT_HARM,
           'Check in the server logs that a full synchronization takes less than initLimit x tickTime.',
         ),
       ),
@@ -130,7 +120,7 @@ export const ENSEMBLE_SETTINGS: readonly KnobRecord[] = [
     builtin: honoured(
       'sets a member of the ensemble: its host, role and client address. Only the first of the two ports is used for other servers',
     ),
-    rollout: changeServerList,
+    rollout: ordered,
   },
   {
     key: 'group.N',
@@ -149,7 +139,7 @@ export const ENSEMBLE_SETTINGS: readonly KnobRecord[] = [
     builtin: honoured(
       'sets the servers of a voting group. A quorum is more than half of the weight in more than half of the groups',
     ),
-    rollout: changeVotes,
+    rollout: ordered,
   },
   {
     key: 'weight.N',
@@ -167,7 +157,7 @@ export const ENSEMBLE_SETTINGS: readonly KnobRecord[] = [
       source: 'server/quorum/flexible/QuorumHierarchical.java#parse',
     },
     builtin: honoured('sets the weight of the vote of one server in its group. A server with weight 0 does not vote'),
-    rollout: changeVotes,
+    rollout: ordered,
   },
   {
     key: 'electionAlg',
@@ -223,7 +213,7 @@ export const ENSEMBLE_SETTINGS: readonly KnobRecord[] = [
       source: 'server/quorum/QuorumPeerConfig.java#setupPeerType',
     },
     builtin: honoured('the role on the server line is used; the server logs a warning if peerType differs'),
-    rollout: changeServerList,
+    rollout: ordered,
   },
   {
     key: 'dynamicConfigFile',
@@ -263,7 +253,7 @@ export const ENSEMBLE_SETTINGS: readonly KnobRecord[] = [
     ),
     rollout: (change) =>
       change.other('server.1') !== null && change.other('server.2') !== null
-        ? ROLLING
+        ? null
         : after(
             'With one server line, this setting decides between standalone mode and an ensemble.',
             'Check that each server has myid, initLimit, syncLimit and its own server line.',
@@ -284,13 +274,13 @@ export const ENSEMBLE_SETTINGS: readonly KnobRecord[] = [
     builtin: honoured(
       'allows reconfig requests. Only requests that change nothing succeed, with a new version number; changing the members is not supported yet',
     ),
-    rollout: ({ edit }) =>
-      inSteps(
-        'While the servers differ, the current leader decides whether reconfig works. With true, Apache rewrites zoo.cfg.',
+    rollout: () => ({
+      why: 'While the servers differ, the current leader decides whether reconfig works. With true, Apache rewrites zoo.cfg.',
+      first: [
         'Check that the server may write to the folder of zoo.cfg, and that no tool overwrites the file.',
-        restart(edit),
         'Do not use reconfig until all servers have restarted.',
-      ),
+      ],
+    }),
     undo: undoReconfig,
   },
   {
@@ -386,13 +376,7 @@ export const ENSEMBLE_SETTINGS: readonly KnobRecord[] = [
       'by-design',
       'observers of the built-in engine connect only to the leader, so that they receive writes sooner',
     ),
-    rollout: ({ edit }) =>
-      inSteps(
-        'An observer connects to this port on the followers, and cannot serve until they listen on it.',
-        'Open the port between the servers.',
-        say`${edit} on the voters. Restart them one at a time.`,
-        'Change and restart the observers.',
-      ),
+    rollout: ordered,
   },
   {
     key: 'observerMaster.sizeLimit',

@@ -1,7 +1,7 @@
 /** Metrics, the pause monitor and statistics. */
 import type { KnobRecord } from '../knob-record.ts'
+import { after } from '../precautions.ts'
 import { ifWasSet, moveMonitoring, rolling } from '../procedures.ts'
-import { after } from '../rollout-steps.ts'
 import { honoured, notApplicable } from '../setting-support.ts'
 
 export const METRICS_SETTINGS: readonly KnobRecord[] = [

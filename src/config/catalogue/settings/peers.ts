@@ -1,8 +1,7 @@
 /** Elections, and the connections between servers. */
-import { say } from '../instruction.ts'
-import type { KnobRecord } from '../knob-record.ts'
+import { after } from '../precautions.ts'
 import { bySwitch, changeQuorumLogin, changeVotes, rolling, setTestSetting } from '../procedures.ts'
-import { after, inSteps, restart, ROLLING } from '../rollout-steps.ts'
+import type { KnobRecord } from '../knob-record.ts'
 import { honoured, KERBEROS, notApplicable } from '../setting-support.ts'
 import { undoSeveralAddresses } from '../undo.ts'
 import { inStaticField, trueOrFalse } from '../warm-jvm.ts'
@@ -203,7 +202,7 @@ export const PEERS_SETTINGS: readonly KnobRecord[] = [
             'A client that knows only the leader cannot connect.',
             'Check that every client lists all servers, and that health checks accept a leader without clients.',
           )(change)
-        : ROLLING,
+        : null,
     search: {
       position: 140,
       tier: 'usual',
@@ -503,14 +502,15 @@ export const PEERS_SETTINGS: readonly KnobRecord[] = [
       'a server listens on all addresses in its server line, and other servers try them in turn. With false, only the first address is used; Apache refuses to start in this case',
     ),
     rollout: bySwitch(
-      ({ edit }) =>
-        inSteps(
-          'Releases before 3.6 do not understand the election messages.',
-          'Upgrade all servers to 3.6 or later.',
-          restart(say`${edit}, as a JVM property`),
-          'Only then add addresses to the server lines.',
-        ),
-      after('Apache refuses server lines with several addresses.', restart('Keep one address in each server line')),
+      () => ({
+        why: 'Releases before 3.6 do not understand the election messages.',
+        first: ['Check that all servers run 3.6 or later, and that they get the setting as a JVM property.'],
+        last: 'Only then add addresses to the server lines.',
+      }),
+      after(
+        'Apache refuses server lines with several addresses.',
+        'Check that all servers run with one address in each server line.',
+      ),
     ),
     undo: undoSeveralAddresses,
   },

@@ -1,7 +1,7 @@
 /** Group commit, response caches and quotas. */
 import type { KnobRecord } from '../knob-record.ts'
+import { after } from '../precautions.ts'
 import { bySwitch, rolling } from '../procedures.ts'
-import { after } from '../rollout-steps.ts'
 import { honoured, notApplicable } from '../setting-support.ts'
 import { inStaticField, readAtStart, wholeFrom } from '../warm-jvm.ts'
 

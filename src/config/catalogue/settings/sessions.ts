@@ -1,7 +1,7 @@
 /** Sessions, watches and special znodes. */
 import type { KnobRecord } from '../knob-record.ts'
+import { after } from '../precautions.ts'
 import { ifLowered, rolling, switchTtlNodes } from '../procedures.ts'
-import { after, ROLLING } from '../rollout-steps.ts'
 import { honoured, notApplicable } from '../setting-support.ts'
 import { undoContainerLifetime, undoTtlNodes } from '../undo.ts'
 import { DATABASE, oneOf, readAtStart, wholeFrom } from '../warm-jvm.ts'
@@ -50,7 +50,7 @@ export const SESSIONS_SETTINGS: readonly KnobRecord[] = [
             'Clients that ask for more get the shorter timeout, and lose their sessions in a longer pause.',
             'Check the session timeouts of the clients with the cons command.',
           )(change)
-        : ROLLING
+        : null
     },
     warmJvm: readAtStart('server/maxSessionTimeout', wholeFrom(1)),
   },
@@ -78,7 +78,7 @@ export const SESSIONS_SETTINGS: readonly KnobRecord[] = [
             'The server then answers addWatch with error -5, so persistent and recursive watches fail.',
             'Check that no client uses addWatch. CuratorCache and PersistentWatcher of Curator do.',
           )(change)
-        : ROLLING,
+        : null,
     warmJvm: readAtStart(
       `${DATABASE}/getDataTree()/dataWatches/getClass()`,
       oneOf(

@@ -1,6 +1,6 @@
 /** Snapshots, and the transactions that a server keeps for others. */
 import type { KnobRecord } from '../knob-record.ts'
-import { rolling, changeCompression, COMPRESSION_HARM } from '../procedures.ts'
+import { changeCompression, COMPRESSION_HARM, rolling } from '../procedures.ts'
 import { honoured } from '../setting-support.ts'
 import { undoCompression } from '../undo.ts'
 import { DATABASE, inStaticField, readAtStart, translated, wholeFrom } from '../warm-jvm.ts'

@@ -1,8 +1,7 @@
 /** Data folders, the transaction log and purging. */
-import { say } from '../instruction.ts'
+import { after } from '../precautions.ts'
+import { bySwitch, changeRecordLimit, moveData, moveLogs, ordered, purge, rolling } from '../procedures.ts'
 import type { KnobRecord } from '../knob-record.ts'
-import { bySwitch, changeRecordLimit, rolling } from '../procedures.ts'
-import { after, inSteps, moveData, moveLogs, purge, ROLLING, switchDigest } from '../rollout-steps.ts'
 import { honoured, notApplicable } from '../setting-support.ts'
 import {
   undoCloseSessionFormat,
@@ -148,7 +147,7 @@ export const STORAGE_SETTINGS: readonly KnobRecord[] = [
             'A power failure can then lose acknowledged writes.',
             'Check that you can rebuild the data from another source.',
           )(change)
-        : ROLLING,
+        : null,
     warmJvm: readAtStart(`${DATABASE}/snapLog/txnLog/forceSync`, translated({ yes: 'true', no: 'false' })),
     search: {
       position: 60,
@@ -245,8 +244,7 @@ export const STORAGE_SETTINGS: readonly KnobRecord[] = [
     builtin: honoured(
       'sets how many snapshots a purge keeps, at least 3. Logs that are older than the oldest of them are also deleted',
     ),
-    rollout: (change) =>
-      Math.max(3, Number(change.after)) < Number(change.before) ? purge(change, change.after) : ROLLING,
+    rollout: (change) => (Math.max(3, Number(change.after)) < Number(change.before) ? purge(change) : null),
     undo: undoRetainCount,
     warmJvm: readAtStart('purger/snapRetainCount', wholeFrom(3)),
   },
@@ -271,7 +269,7 @@ export const STORAGE_SETTINGS: readonly KnobRecord[] = [
     builtin: honoured(
       'sets the hours between two purges of old snapshots and logs, starting when the server starts; 0 disables them. Without this setting, the server purges after each new snapshot, so that the disk does not fill up. Apache does not purge by default',
     ),
-    rollout: (change) => (parseInt(change.after) > 0 && !(parseInt(change.before) > 0) ? purge(change) : ROLLING),
+    rollout: (change) => (parseInt(change.after) > 0 && !(parseInt(change.before) > 0) ? purge(change) : null),
     undo: undoPurgeInterval,
   },
   {
@@ -328,10 +326,7 @@ export const STORAGE_SETTINGS: readonly KnobRecord[] = [
     builtin: honoured(
       'with false, a server continues even if its data differs from that of the leader; the checksum is calculated in any case',
     ),
-    rollout: (change) =>
-      (change.before.toLowerCase() === 'true') === (change.after.toLowerCase() === 'true')
-        ? ROLLING
-        : switchDigest(change),
+    rollout: ordered,
     undo: undoDigest,
     warmJvm: inStaticField('ZooKeeperServer/digestEnabled', trueOrFalse),
     search: {
@@ -361,13 +356,11 @@ export const STORAGE_SETTINGS: readonly KnobRecord[] = [
       'apache-internal',
       'closing a session is always a single transaction, which all servers apply in the same way',
     ),
-    rollout: ({ edit }) =>
-      inSteps(
-        'The setting changes the format of a transaction. A server can fail to read its own log, or the messages of its leader.',
-        'Back up version-2 on every server.',
-        say`${edit} in a copy of the file. Rehearse it with zktune verify --config OLD --change-to NEW.`,
-        'Change the servers only if the rehearsal passes.',
-      ),
+    rollout: after(
+      'The setting changes the format of a transaction. A server can fail to read its own log, or the messages of its leader.',
+      'Back up version-2 on every server.',
+      'Check the change with zktune verify --config OLD --change-to NEW, and go on only if the rehearsal passes.',
+    ),
     undo: undoCloseSessionFormat,
   },
   {

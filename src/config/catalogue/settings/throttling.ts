@@ -1,7 +1,7 @@
 /** Limits on requests and new connections. */
 import type { KnobRecord } from '../knob-record.ts'
+import { after } from '../precautions.ts'
 import { ifLowered, rolling } from '../procedures.ts'
-import { after } from '../rollout-steps.ts'
 import { honoured, notApplicable, notYet } from '../setting-support.ts'
 import { inStaticField, readAtStart, wholeFrom } from '../warm-jvm.ts'
 

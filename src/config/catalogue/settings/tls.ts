@@ -1,7 +1,7 @@
 /** Switches for TLS, and TLS for clients. */
 import type { KnobRecord } from '../knob-record.ts'
-import { bySwitch, changeClientIdentity, changeTlsOf, quorumTlsOff, rolling } from '../procedures.ts'
-import { after, quorumTlsOn } from '../rollout-steps.ts'
+import { after } from '../precautions.ts'
+import { changeClientIdentity, changeTlsOf, ordered, rolling } from '../procedures.ts'
 import { honoured, notApplicable, notYet } from '../setting-support.ts'
 
 export const TLS_SETTINGS: readonly KnobRecord[] = [
@@ -21,11 +21,7 @@ export const TLS_SETTINGS: readonly KnobRecord[] = [
       source: 'server/quorum/QuorumPeerConfig.java#parseProperties',
     },
     builtin: honoured('connections between servers use TLS, with the key store and trust store of ssl.quorum'),
-    rollout: bySwitch(
-      ({ other }) =>
-        quorumTlsOn(other('ssl.quorum.keyStore.location') !== null && other('ssl.quorum.trustStore.location') !== null),
-      () => quorumTlsOff,
-    ),
+    rollout: ordered,
   },
   {
     key: 'sslQuorumReloadCertFiles',

@@ -1,6 +1,6 @@
 /** The risks from clients that reach the client ports. */
 import { allOf, changesIn, deleted, say, setting, type Instruction } from '../../catalogue/instruction.ts'
-import { NETTY_LINE } from '../../catalogue/rollout-steps.ts'
+import { NETTY_LINE } from '../../catalogue/precautions.ts'
 import type { Site } from '../../deployment/site.ts'
 import type { ServerView } from '../../deployment/server-view.ts'
 import {

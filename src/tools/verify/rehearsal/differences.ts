@@ -1,5 +1,4 @@
 /** Compares two deployments as a whole, and says for each difference whether a rehearsal tests it. */
-import { rolloutOf } from '../../../config/catalogue/rollout.ts'
 import { releaseText } from '../../../config/catalogue/release.ts'
 import type { Deployment } from '../../../config/deployment/deployment.ts'
 import type { ServerView } from '../../../config/deployment/server-view.ts'
@@ -7,6 +6,7 @@ import { HEAP_DEFAULT_MIB, jvmFlags } from '../../../config/profile/jvm-options.
 import { placementReason } from '../../../config/profile/placement.ts'
 import type { Plan } from '../../../config/profile/plan.ts'
 import { revealedSettings } from '../../../config/profile/planned-setting.ts'
+import { rolloutOf } from '../../../config/rollout/setting-rollout.ts'
 import { fitsMemory, MIB } from '../../../config/sizing/memory.ts'
 import { hasQuorumSasl } from '../../../harness/ensemble/run-users.ts'
 import { factsOf, HEAP, memoryLimitBytes, type FieldFact, type Treatment } from './deployment-facts.ts'

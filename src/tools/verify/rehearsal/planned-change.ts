@@ -1,11 +1,11 @@
 /** Maps two deployments to the scratch servers of one ensemble. */
 import { Secret } from '../../../base/kernel/secret.ts'
 import { posix } from 'node:path'
-import { outsideOf } from '../../../config/lint/checks-container.ts'
 import { ZktuneError } from '../../../base/kernel/errors.ts'
 import { releaseOfVersion } from '../../../config/catalogue/release.ts'
 import type { DeployedServer, Deployment } from '../../../config/deployment/deployment.ts'
 import { ServerView } from '../../../config/deployment/server-view.ts'
+import { outsideOf } from '../../../config/deployment/volumes.ts'
 import { everyServer, readDeployment } from '../../../config/files/server-files.ts'
 import { UserFiles } from '../../../config/files/user-files.ts'
 import { RELEASE_DEFAULT } from '../../../config/lint/lint.ts'

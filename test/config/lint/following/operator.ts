@@ -6,6 +6,7 @@ import { fixed } from '../../../../src/config/lint/fix.ts'
 import type { LintFinding } from '../../../../src/config/lint/lint-rule.ts'
 import { loginIn } from '../../../long/config/surroundings.ts'
 import { followed } from '../advice.ts'
+import { followMemberPlan } from './member-plan.ts'
 import type { Production } from './production.ts'
 
 /** The operator's own edit, where a fix leaves the choice open: "Use 3 voters." */
@@ -15,7 +16,7 @@ export type Action = (production: Production, ...words: readonly string[]) => Pr
 
 /** Checks and work outside the servers. They hold for these servers, which have no monitoring and no other client. */
 const REMARK =
-  /^(Check|Read|Find|Count|Choose|Compare|Copy|Give|Keep|Put a key store|Change the health|Change one voter|Update|If both exist|If you use TLS|A store with|A new CA|That takes|Only for a new|For snappy|For a change from or to a single|For a test|With reconfig|Wait until (the|each)|Only then|If other servers run|If the server ran|If the path of|If the line names|Decide|Move the listener|Server lines must|It may list|For jute|Raise it on|Open the port between|If a folder is on tmpfs|If the port or the name|Lower the limit|Back up|Plan an outage|Do this on all|Do the same|Use a new password|To keep them|Releases before)/
+  /^(Check|Read|Find|Count|Choose|Compare|Copy|Give|Keep|Put a key store|Change the health|Update|If both exist|If you use TLS|A store with|A new CA|That takes|Only for a new|For snappy|For a test|Wait until (the|each)|Only then|If other servers run|If the server ran|If the path of|If the line names|Decide|Move the listener|Server lines must|It may list|For jute|Raise it on|Open the port between|If a folder is on tmpfs|If the port or the name|Lower the limit|Back up|Plan an outage|Do this only|Do the same|Use a new password|To keep them|Releases before)/
 
 /** The zoo.cfg after the fix itself. @throws when the fix names no change */
 export function edited(text: string, finding: LintFinding, choice?: Choice): string {
@@ -65,45 +66,15 @@ const ACTIONS: readonly (readonly [RegExp, Action])[] = [
     async (production) => void (await Promise.all(production.ids.map((id) => production.stop(id)))),
   ],
   [/^Start all servers\./, (production) => production.start(...production.ids)],
-  [
-    /^Start a new server first/,
-    async (production) => {
-      for (const id of production.listedIds().filter((each) => !production.ids.includes(each))) {
-        production.install(id)
-        await production.start(id)
-      }
-    },
-  ],
-  [
-    /^If the leader loses its vote/,
-    async (production) => {
-      for (const id of withoutVote(production)) await production.handOver(id)
-    },
-  ],
-  [
-    /^Restart the followers one at a time/,
-    async (production) => {
-      const left = [await production.leader(), ...withoutVote(production)]
-      await production.restartEach(production.ids.filter((id) => !left.includes(id)))
-    },
-  ],
-  [
-    /^Stop a server that loses its vote/,
-    async (production) => {
-      for (const id of withoutVote(production)) await production.stop(id)
-      production.ids = production.listedIds()
-    },
-  ],
-  [/^Restart the leader/, async (production) => production.restartEach([await production.leader()])],
-  [/^If the stopped server becomes an observer/, (production) => production.start(...withoutVote(production))],
+  [/^Follow the checklist of zktune diff/, followMemberPlan],
   [/^Restart the other servers/, (production) => production.restartEach()],
   [/^Wait until every server has (?:a|written)/, (production) => production.writeUntilNewSnapshots()],
   [
-    /^Restart them one at a time/,
+    /^Restart the voters/,
     (production) => production.restartEach(production.ids.filter((id) => !isObserver(production, id))),
   ],
   [
-    /^Change and restart the observers/,
+    /^Restart the observers/,
     (production) => production.restartEach(production.ids.filter((id) => isObserver(production, id))),
   ],
   [
@@ -144,12 +115,19 @@ const ACTIONS: readonly (readonly [RegExp, Action])[] = [
   [/^Add .* to the JAAS file/, (production) => void Object.assign(production.properties, loginIn(production.folder))],
   [/logins with passwords also need (\S+=\w+)/, (production, line) => void (production.text += `\n${line}\n`)],
   [
-    /^Start the JVM with -D(\S+)=(\S+)\.$/,
+    /^(?:Start the JVM with|Set) -D(\S+)=(\S+)\.$/,
     (production, name = '', value = '') => void (production.properties[name] = value),
   ],
   [
     /^Move version-2 and myid from "(.*)" to "(.*)"/,
     (production, from = '', to = '') => move(production, from, to, /^(version-2|myid)$/),
+  ],
+  [
+    /^Move myid and version-2, without its log\.\* files, from "(.*)" to "(.*)"/,
+    (production, from = '', to = '') => {
+      move(production, `${from}/version-2`, `${to}/version-2`, /^(?!log\.)/)
+      move(production, from, to, /^myid$/)
+    },
   ],
   [
     /^Move the log\.\* files from "(.*)" to "(.*)"/,
@@ -163,10 +141,6 @@ const ACTIONS: readonly (readonly [RegExp, Action])[] = [
 
 export function withSecondAddresses(text: string): string {
   return text.replaceAll(/node(\d+:\d+:\d+)$/gm, 'node$1|alt$1')
-}
-
-function withoutVote(production: Production): readonly number[] {
-  return production.ids.filter((id) => !production.listedIds().includes(id) || isObserver(production, id))
 }
 
 function isObserver({ text }: Production, id: number): boolean {

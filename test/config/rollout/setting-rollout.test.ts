@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { rolloutOf } from '../../../src/config/catalogue/rollout.ts'
+import { rolloutOf } from '../../../src/config/rollout/setting-rollout.ts'
 
 function stepsOf(...change: Parameters<typeof rolloutOf>): readonly string[] {
   const rollout = rolloutOf(...change)
@@ -29,7 +29,7 @@ test.each([
 })
 
 test('a new dataLogDir gets the logs from dataDir', () => {
-  expect(stepsOf('dataLogDir', null, '/log', (key) => (key === 'dataDir' ? '/data' : null))[1]).toContain(
+  expect(stepsOf('dataLogDir', null, '/log', (key) => (key === 'dataDir' ? '/data' : null))[2]).toContain(
     'from "/data/version-2" to "/log/version-2"',
   )
 })

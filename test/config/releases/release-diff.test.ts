@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { Secret } from '../../../src/base/kernel/secret.ts'
 import { parseRelease } from '../../../src/config/catalogue/release.ts'
-import { releaseDifferences } from '../../../src/config/explain/release-diff.ts'
+import { releaseDifferences } from '../../../src/config/releases/release-diff.ts'
 import { securityRisks } from '../../../src/config/lint/security/security-risks.ts'
 import { CLEAN_ENSEMBLE, withLines } from '../lint/cases.ts'
 

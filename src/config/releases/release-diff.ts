@@ -4,11 +4,11 @@ import type { KnobRecord } from '../catalogue/knob-record.ts'
 import { isBefore, lacksFix, parseRelease, type Release } from '../catalogue/release.ts'
 import type { DeployedServer } from '../deployment/deployment.ts'
 import { ServerView } from '../deployment/server-view.ts'
-import { openConditions, type Setup } from '../releases/exposure.ts'
-import type { KnownBug } from '../releases/known-bug.ts'
-import { RELEASE_CHANGES } from '../releases/release-changes.ts'
-import { isOlder, releasesIn, versionText } from '../releases/release-lines.ts'
-import { exposedBugs, releaseNotice, type ListedBug, type ReleaseNotice, hasBug } from '../releases/release-notice.ts'
+import { openConditions, type Setup } from './exposure.ts'
+import type { KnownBug } from './known-bug.ts'
+import { RELEASE_CHANGES } from './release-changes.ts'
+import { isOlder, releasesIn, versionText } from './release-lines.ts'
+import { exposedBugs, releaseNotice, type ListedBug, type ReleaseNotice, hasBug } from './release-notice.ts'
 
 interface ChangedDefault {
   readonly key: string

@@ -1,0 +1,205 @@
+/** Turns two deployments into stages. The members change during the first round of the settings, and the other rounds follow. */
+import { MEMBERS_HARM } from '../catalogue/precautions.ts'
+import type { Release } from '../catalogue/release.ts'
+import type { Deployment } from '../deployment/deployment.ts'
+import type { ValueChange } from '../deployment/fix.ts'
+import type { Members } from '../zoocfg/members.ts'
+import type { ServerLine } from '../zoocfg/server-line.ts'
+import type { ChangePlan, Hazard, NoPlan } from './change-plan.ts'
+import { firstClients } from './client-security.ts'
+import { changedLines, isObserver, isOn, noPlan, plainValue, textOf, withId } from './ensemble.ts'
+import type { Ensemble, Server, Sides } from './ensemble.ts'
+import { hasSameAddress, memberChangeOf, type MemberChange } from './member-change.ts'
+import { changeMembers, type MemberWork } from './member-stages.ts'
+import { changeAllAtOnce, growFromOne } from './outage-stages.ts'
+import { SASL_FLAGS, saslLevel } from './peer-security.ts'
+import { hasKnownList, readSides } from './read-sides.ts'
+import { releaseHazards, releaseRefusal } from './release-change.ts'
+import { roundsOf, type SharedRound } from './rounds.ts'
+import { manual } from './sequence.ts'
+import { changedSettings } from './setting-facts.ts'
+import { StageBuilder } from './stage-builder.ts'
+import { stageServer } from './stage-server.ts'
+import { movesBetween } from './storage.ts'
+
+interface PlanOptions {
+  /** Default: those that the files state. */
+  readonly releases?: readonly [Release, Release]
+  /** Changes of all servers that the files do not show. */
+  readonly unwritten?: readonly ValueChange[]
+}
+
+const RECONFIG_ACCESS = 'Check that your login may write to /zookeeper/config. By default only the superuser may.'
+
+/** Both deployments need every container, also those that mount the same zoo.cfg. */
+export function planChange(
+  before: Deployment,
+  after: Deployment,
+  { releases, unwritten = [] }: PlanOptions = {},
+): ChangePlan {
+  const sides = readSides(before, after, releases)
+  return 'kind' in sides ? sides : planSides(withValues(sides, unwritten))
+}
+
+export function withValues({ before, after }: Sides, changes: readonly ValueChange[]): Sides {
+  const changed = ({ servers: [first, ...rest], ...ensemble }: Ensemble, end: 'from' | 'to'): Ensemble => {
+    const serverOf = (server: Server): Server => {
+      const values = new Map(server.values)
+      for (const { key, [end]: value } of changes) {
+        if (value === null) values.delete(key)
+        else values.set(key, plainValue(value))
+      }
+      return { ...server, values, written: { ...server.written, values } }
+    }
+    return { ...ensemble, servers: [serverOf(first), ...rest.map(serverOf)] }
+  }
+  return { before: changed(before, 'from'), after: changed(after, 'to') }
+}
+
+export function planSides(sides: Sides): ChangePlan {
+  const { before, after } = sides
+  const members = releaseRefusal(sides) ?? securityRefusal(after) ?? memberChangeOf(sides)
+  if (members.kind === 'no-safe-order') return members
+  const settings = changedSettings(sides)
+  const clients = firstClients(sides)
+  const limits = settings.flatMap(({ key, undo }) => (undo === null ? [] : { ...undo, key }))
+  const builder = new StageBuilder(before.servers, clients, limits)
+  const touchesData =
+    settings.some(({ key }) => key === 'release' || key === 'container.image') ||
+    after.servers.some((next) => movesBetween(withId(before.servers, next.id) ?? next, next).length > 0)
+  const isPlain = !touchesData && isPlainChange({ before: after, after: before })
+  builder.warn(...releaseHazards(sides), ...listHazards(sides, members))
+  if (touchesData || members.kind !== 'none') builder.add({ kind: 'back-up' })
+  for (const [index, round] of roundsOf(sides, settings, members).entries()) {
+    builder.warn(...round.hazards)
+    builder.add(...round.first)
+    builder.moveClients(round.clients)
+    if (index === 0 && members.kind !== 'none') {
+      const serverWith: MemberWork['serverWith'] = (id, list) =>
+        serverIn(sides, round, id, list, members.kind === 'reconfig')
+      runMembers({ ...sides, builder, serverWith }, members, round.title, touchesData)
+    } else {
+      const list = round.holdsList && members.kind === 'none' ? before.members : after.members
+      runRound(
+        builder,
+        round,
+        after.servers.map(({ id }) => serverIn(sides, round, id, list, true)),
+      )
+      builder.finish(round.title, isPlain && round.outage === null)
+    }
+    builder.append(round.last)
+  }
+  return {
+    kind: 'stages',
+    servers: before.servers.map(stageServer),
+    clients,
+    stages: builder.stages,
+    hasKnownList: hasKnownList(before),
+  }
+}
+
+/** Whether one round without precautions makes the change. */
+function isPlainChange(sides: Sides): boolean {
+  if (changedLines(sides.before.members, sides.after.members).length > 0) return false
+  return roundsOf(sides, changedSettings(sides), { kind: 'none' }).every(
+    ({ hazards, outage }) => hazards.length === 0 && outage === null,
+  )
+}
+
+function runRound(builder: StageBuilder, { outage }: SharedRound, servers: readonly Server[]): void {
+  if (outage === null) return builder.restart(servers)
+  builder.stopAll(outage.why, outage.key)
+  builder.start(servers)
+}
+
+/** @param touchesData a new release or a move of files gets a round of its own, so that a failure has one cause */
+function runMembers(
+  work: MemberWork,
+  change: Exclude<MemberChange, { kind: 'none' }>,
+  title: string,
+  touchesData: boolean,
+): void {
+  const { builder, before, serverWith } = work
+  if (change.kind === 'all-at-once') return changeAllAtOnce(work, change.why)
+  if (change.kind === 'grow-from-one') return growFromOne(work)
+  if (touchesData || change.kind === 'reconfig') {
+    builder.restart(before.servers.map(({ id }) => serverWith(id, before.members)))
+    builder.finish(title)
+  }
+  if (change.kind === 'reconfig') builder.add(manual(null, RECONFIG_ACCESS))
+  changeMembers(work, change.kind)
+}
+
+/**
+ * A server that leaves keeps its settings.
+ *
+ * @param isListExact false: a line that keeps its role and its address gets its new spelling at once
+ */
+function serverIn(
+  { before, after }: Sides,
+  { holds }: SharedRound,
+  id: number,
+  list: Members,
+  isListExact: boolean,
+): Server {
+  const old = withId(before.servers, id) ?? before.servers[0]
+  const next = withId(after.servers, id)
+  const spelled = (line: ServerLine): ServerLine => {
+    const final = withId(after.members.servers, line.id)
+    const isFinal = isListExact ? final === line : final?.role === line.role && hasSameAddress(final, line)
+    if (isFinal && next !== undefined) return withId(next.members.servers, line.id) ?? line
+    const isOld = old.id === id && before.members.servers.includes(line)
+    return (isOld ? withId(old.members.servers, line.id) : undefined) ?? line
+  }
+  const members = { ...list, servers: list.servers.map(spelled) }
+  if (next === undefined) return { ...old, members }
+  const values = new Map(next.values)
+  const hasOldRole = isObserver({ id, members }) !== isObserver(next)
+  const all = hasOldRole ? { ...holds, peerType: () => old.values.get('peerType') } : holds
+  for (const [key, hold] of Object.entries(all)) {
+    const value = hold(old, next)
+    if (value === undefined) values.delete(key)
+    else values.set(key, value)
+  }
+  return { ...next, values, members }
+}
+
+function listHazards({ before, after }: Sides, change: MemberChange): readonly Hazard[] {
+  const caution = (key: string | null, text: string): Hazard => ({ kind: 'caution', key, text })
+  if (!hasKnownList(before))
+    return [
+      caution(
+        null,
+        'The files do not have the whole server list. The plan holds for three or more voters that stay the same.',
+      ),
+    ]
+  const text =
+    change.kind === 'none'
+      ? 'Clients and servers lose a server whose line changes, if they use an address that goes away.'
+      : MEMBERS_HARM
+  const checksHosts =
+    change.kind === 'restarts' &&
+    textOf(before.servers[0], 'quorum.auth.kerberos.servicePrincipal')?.includes('_HOST') === true
+  return [
+    ...changedLines(before.members, after.members).map((key) => caution(key, text)),
+    ...(checksHosts
+      ? [
+          caution(
+            null,
+            'With _HOST in the Kerberos principal, servers refuse a host outside of their list. Do not go on if a new server does not serve.',
+          ),
+        ]
+      : []),
+  ]
+}
+
+function securityRefusal({ servers }: Ensemble): NoPlan | null {
+  if (servers.length === 1) return null
+  const hasGap = servers.some((server) => SASL_FLAGS.slice(saslLevel(server)).some((key) => isOn(server, key)))
+  return hasGap
+    ? noPlan(
+        'Apache does not start with the new quorum.auth flags.',
+        `Turn them on in this order, without a gap: ${SASL_FLAGS.join(', ')}.`,
+      )
+    : null
+}

@@ -1,0 +1,79 @@
+/** Everything of a server that a restart can change, by key. */
+import { keyOfProperty } from '../catalogue/jvm-property.ts'
+import { versionText, type Release } from '../catalogue/release.ts'
+import type { DeployedServer } from '../deployment/deployment.ts'
+import { limitValues } from '../deployment/limit-edits.ts'
+import type { ServerView } from '../deployment/server-view.ts'
+import { volumeOf } from '../deployment/volumes.ts'
+import { isSettingVariable } from '../formats/image-table.ts'
+import { isMemberKey } from '../zoocfg/members.ts'
+import { plainValue, type Value } from './ensemble.ts'
+
+type Entry = readonly [key: string, value: Value]
+
+const VOLUME_KEYS = ['container.volumeGiB', 'container.logVolumeGiB'] as const
+
+/** False for the JVM, the container and the release, which no line of zoo.cfg can override. */
+export function isSettingKey(key: string): boolean {
+  return !/^(jvm\.(heapMiB|collector|gcThreads|options)$|container\.|release$)/.test(key)
+}
+
+/** A volume grows while its server runs. */
+export function needsRestart(key: string): boolean {
+  return !VOLUME_KEYS.some((each) => each === key)
+}
+
+export function serverValues(view: ServerView, release: Release | null): ReadonlyMap<string, Value> {
+  return new Map<string, Value>([
+    ...settings(view),
+    ...jvmValues(view.files),
+    ...[...limitValues(view.files)].map(([key, value]): Entry => [key, plainValue(value)]),
+    ...containerValues(view),
+    ...(release === null ? [] : [['release', plainValue(versionText(release))] as const]),
+  ])
+}
+
+function* settings(view: ServerView): Iterable<Entry> {
+  for (const key of new Set([...view.lines.map((line) => line.key), ...view.optionKeys])) {
+    if (isMemberKey(key) || (key === 'dynamicConfigFile' && view.dynamic !== null)) continue
+    const setting = view.setting(key)
+    if (setting.kind === 'default') continue
+    yield [key, { whole: view.whole(key)?.reveal() ?? '', shown: setting.kind === 'known' ? setting.value : null }]
+  }
+}
+
+function* jvmValues({ jvm = null }: DeployedServer): Iterable<Entry> {
+  if (jvm === null) return
+  if (jvm.heapMaxBytes !== null) yield ['jvm.heapMiB', plainValue(Math.round(jvm.heapMaxBytes / 2 ** 20))]
+  const heapSize = jvm.heap.kind === 'known' ? jvm.heap.option.shown.slice('-Xmx'.length) : null
+  const others = jvm.options
+    .map(({ text }) => text.reveal())
+    .filter((text) => !text.startsWith('-Xmx') && text !== `-Xms${heapSize}`)
+    .filter((text) => keyOfProperty(/^-D([^=]+)/.exec(text)?.[1] ?? '') === null)
+  if (others.length > 0) yield ['jvm.options', { whole: others.join(' '), shown: null }]
+}
+
+function* containerValues(view: ServerView): Iterable<Entry> {
+  const { container, environment, made, host } = view.files
+  if (container === undefined) return
+  if (container.image !== null) yield ['container.image', plainValue(container.image)]
+  const volumes = new Set(
+    ['dataDir', 'dataLogDir'].flatMap((key) => view.written(key) ?? []).map((path) => volumeOf(container, path)),
+  )
+  for (const [index, key] of VOLUME_KEYS.entries()) {
+    const sizeBytes = [...volumes][index]?.sizeBytes
+    if (sizeBytes !== undefined) yield [key, plainValue(sizeBytes / 2 ** 30)]
+  }
+  const isCounted = (name: string): boolean =>
+    /FLAGS$|_OPTS$|HEAP|_ID$/.test(name) || (made?.image !== undefined && isSettingVariable(made.image, name))
+  const rest = [
+    container.volumes.map(({ path, source, storage, isPersistent }) => [path, source, storage, isPersistent]),
+    container.ports?.map(({ containerPort, hostPort }) => [containerPort, hostPort]),
+    environment
+      ?.reveal()
+      .variables.flatMap(({ name, value }) => (isCounted(name) ? [] : `${name}=${value}`))
+      .sort(),
+    host?.cores,
+  ]
+  yield ['container.others', { whole: JSON.stringify(rest), shown: null }]
+}

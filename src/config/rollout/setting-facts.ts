@@ -1,0 +1,41 @@
+/** The facts that the catalogue has about each changed setting. */
+import { defaultNumber, findKnob } from '../catalogue/catalogue.ts'
+import type { KnobRecord } from '../catalogue/knob-record.ts'
+import type { Precautions } from '../catalogue/precautions.ts'
+import { RESOURCES } from '../catalogue/resource-procedures.ts'
+import type { UndoLimit } from '../catalogue/rollout-steps.ts'
+import { changedKeys, listValues, textOf, withId, type Server, type Sides } from './ensemble.ts'
+
+export interface SettingFacts {
+  readonly key: string
+  readonly precautions: Precautions | null
+  readonly undo: UndoLimit | null
+}
+
+/** A new machine can have its own folders, ports and role without a change for the ensemble. */
+const OF_ONE_MACHINE =
+  /^(data(Log)?Dir|peerType|container\..*|(secureC|c)lientPort(Address)?|.*\.(serverPort|httpPort))$/
+
+/** One entry for each key, from the first server on which it changes. */
+export function changedSettings({ before, after }: Sides): readonly SettingFacts[] {
+  const facts = new Map<string, SettingFacts>()
+  const keepsNone = after.servers.every(({ id }) => withId(before.servers, id) === undefined)
+  for (const next of after.servers) {
+    const old = keepsNone ? before.servers[0] : withId(before.servers, next.id)
+    if (old === undefined) continue
+    for (const key of changedKeys(old, next))
+      if (!facts.has(key) && !(keepsNone && OF_ONE_MACHINE.test(key))) facts.set(key, factsOf(key, old, next))
+  }
+  return [...facts.values()]
+}
+
+function factsOf(key: string, old: Server, next: Server): SettingFacts {
+  const knob = findKnob(key)
+  const record: Pick<KnobRecord, 'rollout' | 'undo'> | null = RESOURCES.get(key) ?? knob
+  const from = textOf(old, key)
+  const to = textOf(next, key)
+  const fallback = String(knob?.default ?? '')
+  const other = (name: string): string | null => textOf(next, name) ?? listValues(next.members).get(name) ?? null
+  const change = { key, from, to, before: from ?? fallback, after: to ?? fallback, other, defaultOf: defaultNumber }
+  return { key, precautions: record?.rollout(change) ?? null, undo: record?.undo?.(change) ?? null }
+}
