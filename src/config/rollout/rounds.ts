@@ -44,7 +44,8 @@ export function roundsOf(
   const stillCareful = settings.filter(({ key }) =>
     sequences.some((each) => each.keepsPrecautions === true && each.keys.includes(key)),
   )
-  const late = isRolling ? free.filter((each) => together.includes(each) || AGREED_KEYS.includes(each.key)) : []
+  const agreed = members.kind === 'reconfig' ? [...AGREED_KEYS, 'standaloneEnabled'] : AGREED_KEYS
+  const late = isRolling ? free.filter((each) => together.includes(each) || agreed.includes(each.key)) : []
   const byRound = [free.filter((each) => !late.includes(each)), late]
   return Array.from(
     { length: Math.max(byRound.length, ...sequences.map(({ rounds }) => rounds.length)) },
@@ -54,7 +55,7 @@ export function roundsOf(
       const careful = [...own, ...(index === 0 ? stillCareful : [])].flatMap(({ key, precautions }) =>
         precautions === null ? [] : { key, ...precautions },
       )
-      const outage = careful.find(({ stopsAll }) => stopsAll === true && sides.before.servers.length > 1) ?? null
+      const outage = careful.find(({ stopsAll }) => stopsAll === true && sides.after.servers.length > 1) ?? null
       const reasons = [
         ...(index === 0 ? sequences.flatMap(({ keys, why }) => keys.map((key) => ({ key, why }))) : []),
         ...careful.filter((each) => each !== outage || (index === 0 && members.kind !== 'none')),
