@@ -29,6 +29,10 @@ const BENCHES: Readonly<Record<string, { readonly about: string; readonly load: 
     about: 'heap, snapshot, bytes written and outages, beside a measurement by hand',
     load: () => import('./costs/main.ts'),
   },
+  field: {
+    about: "zktune's figures, advice and checklists beside real programs on Apache ZooKeeper",
+    load: () => import('./field/main.ts'),
+  },
   transfer: {
     about: 'agreement between rankings on the built-in engine and on Apache',
     load: () => import('./transfer/main.ts'),

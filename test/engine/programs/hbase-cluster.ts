@@ -34,15 +34,18 @@ export class HBaseCluster implements AsyncDisposable {
   readonly #folder: string
   readonly #processes = new Map<number, Dialogue>()
 
-  /** @param parent znode below which the cluster has its own ones */
-  constructor(connect: string, parent: string) {
+  /**
+   * @param parent znode below which the cluster has its own ones
+   * @param sessionTimeoutMs HBase's default of 90 s would delay the reaction to a killed process
+   */
+  constructor(connect: string, parent: string, sessionTimeoutMs = 10_000) {
     this.#folder = mkdtempSync(join(tmpdir(), 'zktune-hbase-'))
     this.#classPath = [this.#folder, jarsOf('test/engine/programs/hbase.pom.xml', 'hbase')].join(delimiter)
     const [{ port = '' } = {}] = connect.split(',').map((server) => ({ port: server.split(':')[1] }))
     // Hosts with other ports than the default one keep theirs.
     this.key = `${connect}:${port}:${parent}`
     mkdirSync(join(this.#folder, 'data'))
-    writeFileSync(join(this.#folder, 'hbase-site.xml'), siteXml(this.#settings(connect, parent)))
+    writeFileSync(join(this.#folder, 'hbase-site.xml'), siteXml(this.#settings(connect, parent, sessionTimeoutMs)))
     this.worker = new Worker(this.#classPath, 'HBaseWork.java', [])
   }
 
@@ -64,7 +67,7 @@ export class HBaseCluster implements AsyncDisposable {
     rmSync(this.#folder, { recursive: true, force: true, maxRetries: 5 })
   }
 
-  #settings(connect: string, parent: string): Readonly<Record<string, string>> {
+  #settings(connect: string, parent: string, sessionTimeoutMs: number): Readonly<Record<string, string>> {
     const own = (role: Role): Record<string, string> => ({
       [`hbase.${role}.hostname`]: 'localhost',
       [`hbase.${role}.ipc.address`]: '127.0.0.1',
@@ -75,8 +78,7 @@ export class HBaseCluster implements AsyncDisposable {
       'hbase.tmp.dir': join(this.#folder, 'tmp'),
       'hbase.zookeeper.quorum': connect,
       'zookeeper.znode.parent': parent,
-      // The default of 90 s would delay the reaction to a killed process.
-      'zookeeper.session.timeout': '10000',
+      'zookeeper.session.timeout': String(sessionTimeoutMs),
       // The local file system has neither hflush nor the pipelines of HDFS.
       'hbase.unsafe.stream.capability.enforce': 'false',
       'hbase.wal.provider': 'filesystem',
