@@ -169,7 +169,7 @@ export const mayImport = {
       'report/config',
       'report/bench',
     ],
-    servers: ['report/document', 'report/config'],
+    servers: ['harness/ensemble', 'report/document', 'report/config'],
     verify: ['config', 'tools/verify', 'tools/fsck', 'report/document'],
     workload: ['tools/learn', 'report/document'],
   },

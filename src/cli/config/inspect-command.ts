@@ -1,8 +1,10 @@
 import { factsIn } from '../../config/production/merge.ts'
 import { inspect } from '../../library/inspect/inspect.ts'
+import { inspectStop } from '../../library/inspect/inspect-stop.ts'
 import { INSPECTED_PERIODS, inspectDocument } from '../../report/config/inspect-document.ts'
 import { productionDocument } from '../../report/config/production-document.ts'
 import { releaseNoticeDocument } from '../../report/config/release-document.ts'
+import { stopDocument } from '../../report/servers/stop-document.ts'
 import { incidentBlocks } from '../../report/doctor/incident-blocks.ts'
 import { commandAfter, type Document } from '../../report/document/document.ts'
 import { terminalText } from '../../report/document/terminal.ts'
@@ -13,6 +15,7 @@ import type { Shell } from '../shell/shell.ts'
 import type { Inspected } from '../../library/config/inspected.ts'
 
 export async function inspectCommand(flags: InspectFlags, shell: Shell): Promise<ExitCode> {
+  if (flags.canStop !== undefined) return await answerCanStop(flags.canStop, flags, shell)
   const { inspected, production, nextCommand, isRecordAsked, save } = await inspect(flags, shell)
   const next = nextCommand === null ? null : commandAfter('Next:', nextCommand)
   const record = isRecordAsked ? productionDocument(production) : null
@@ -26,6 +29,14 @@ export async function inspectCommand(flags: InspectFlags, shell: Shell): Promise
   if (flags.json === true) shell.progress.note(summary.trimEnd())
   else shell.print(`\n${summary}`)
   return EXIT.done
+}
+
+async function answerCanStop(id: string, flags: InspectFlags, shell: Shell): Promise<ExitCode> {
+  const verdict = await inspectStop(id, flags, shell)
+  shell.print(
+    flags.json === true ? documentOf('inspect', verdict) : terminalText(stopDocument(verdict), shell.terminal),
+  )
+  return verdict.canStop ? EXIT.done : EXIT.failed
 }
 
 function jsonOf(inspected: Inspected | null): object {

@@ -71,8 +71,8 @@ const BY_COMMAND: Readonly<Record<string, Meanings>> = {
     [EXIT.usage, 'invalid usage, or the folder is not empty'],
   ],
   inspect: [
-    [EXIT.done, 'at least one server answered'],
-    [EXIT.failed, 'no server answered'],
+    [EXIT.done, 'at least one server answered; with --can-stop: yes'],
+    [EXIT.failed, 'no server answered; with --can-stop: no, or unknown'],
     [EXIT.usage, USAGE],
     [EXIT.interrupted, 'interrupted (Ctrl-C)'],
   ],

@@ -109,7 +109,7 @@ export const EXAMPLES = {
       line: 'zktune inspect --from zk1:2181,zk2:2181 --save production.json',
       does: 'also save the record, for --from',
     },
-    { line: 'zktune inspect --from zk1:2281 --tls-ca ca.pem --json', does: 'over TLS, as JSON' },
+    { line: 'zktune inspect --from zk1:2181,zk2:2181,zk3:2181 --can-stop 2', does: 'check before a restart' },
     {
       line: 'zktune inspect --from zk1:2181,zk2:2181 --save-workload orders.ini --duration 5m',
       does: 'also save its reads and writes as a workload',

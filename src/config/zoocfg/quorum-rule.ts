@@ -82,6 +82,19 @@ export function quorumRuleOf(
   return { kind: 'groups', groups }
 }
 
+/** Whether these servers are a quorum of the list, by Apache's rules. */
+export function isQuorumOf(members: Members, ids: readonly number[]): boolean {
+  const voters = members.servers.filter(({ role }) => role === 'participant').map(({ id }) => id)
+  const present = voters.filter((id) => ids.includes(id))
+  if (members.groups.size === 0) return 2 * present.length > voters.length
+  // The weight of an observer counts for the total of its group, although it never votes.
+  const weightOf = (some: readonly number[]): number =>
+    some.reduce((sum, id) => sum + (members.weights.get(id) ?? Number(voters.includes(id))), 0)
+  const groups = [...members.groups.values()].filter((group) => weightOf(group) > 0)
+  const won = groups.filter((group) => 2 * weightOf(group.filter((id) => present.includes(id))) > weightOf(group))
+  return 2 * won.length > groups.length
+}
+
 /** Only voters; null if there are no groups. */
 function groupsOf({ servers, groups, weights }: Members): QuorumGroups['groups'] | null {
   if (groups.size === 0) return null

@@ -20,8 +20,7 @@ const LIMITS: Record<MetricUnit, { readonly read: (text: string) => number; read
   // Nobody means bytes with `heap.live<512`.
   bytes: { read: (text) => (/\d\s*$/.test(text) ? NaN : (bytesOf(text, 'zktune') ?? NaN)), offers: ['MiB', 'GiB'] },
   count: { read: numberOf, offers: [''] },
-  // Without the sign, 0.5 could be a share or a percentage.
-  percent: { read: (text) => (numberOf(text) > 0 ? NaN : percentOf(text)), offers: ['%'] },
+  percent: { read: percentOf, offers: ['%'] },
   'ops/s': { read: perSecondOf, offers: [''] },
 }
 

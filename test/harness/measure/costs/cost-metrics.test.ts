@@ -40,7 +40,7 @@ describe('names and thresholds', () => {
     ['heap.live<512', 'heap.live<512MiB'],
     ['heap.live<5s', 'invalid unit'],
     ['outage.crash<5', 'outage.crash<5s'],
-    ['expired.crash<5', 'expired.crash<5%'],
+    ['expired.crash<0.5', 'expired.crash<0.5%'],
     ['heap.life<1g', 'Did you mean "heap.live"'],
   ])('refuses %s', (text, hint) => {
     expect(() => parseThreshold(text)).toThrow(hint)

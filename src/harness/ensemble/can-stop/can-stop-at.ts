@@ -1,0 +1,56 @@
+/** `canStop` for the servers of a connect string. */
+import { RealClock } from '../../../base/io/real-clock.ts'
+import { RealEntropy } from '../../../base/io/real-entropy.ts'
+import { RealNetwork } from '../../../base/io/real-network.ts'
+import { ZktuneError } from '../../../base/kernel/errors.ts'
+import { endpointText, parseConnectString } from '../../../protocol/client/connect-string.ts'
+import { ZooKeeperClient } from '../../../protocol/client/zookeeper-client.ts'
+import { ZooKeeperError } from '../../../protocol/client/zookeeper-error.ts'
+import { askServer } from '../four-letter-word.ts'
+import type { ReadAccess } from '../remote/remote-access.ts'
+import { canStop, type SessionView } from './can-stop.ts'
+import type { StopVerdict } from './stop-verdict.ts'
+
+const TIMEOUT_MS = 3_000
+/** A session id begins with the id of its server. Source: SessionTrackerImpl.initializeNextSessionId. */
+const SERVER_ID_SHIFT = 56n
+
+/** @throws ZktuneError BadConfigValue for an invalid connect string */
+export async function canStopAt(server: number, connect: string, access: ReadAccess): Promise<StopVerdict> {
+  const { hosts } = parseConnectString(connect)
+  const ask = async (word: string): Promise<ReadonlyMap<string, string>> => {
+    const answers = hosts.map(async (host) => {
+      const answer = await askServer(host, word, TIMEOUT_MS, access.tls).catch(() => '')
+      return [endpointText(host), answer] as const
+    })
+    return new Map(await Promise.all(answers))
+  }
+  return await canStop(server, ask, (address) => sessionView(address, access))
+}
+
+/** By default a server allows only `srvr`, which has neither its id nor its list. */
+async function sessionView(address: string, { tls, digest, sasl }: ReadAccess): Promise<SessionView | null> {
+  const client = new ZooKeeperClient({
+    network: new RealNetwork(),
+    clock: new RealClock(),
+    entropy: new RealEntropy(),
+    connectString: address,
+    sessionTimeoutMs: TIMEOUT_MS,
+    ...(tls === null ? {} : { tls }),
+    sasl,
+  })
+  try {
+    await client.connected({ timeoutMs: TIMEOUT_MS })
+    if (digest !== null) await client.addAuth('digest', digest)
+    const { data } = await client.getData('/zookeeper/config')
+    return {
+      config: Buffer.from(data ?? []).toString(),
+      idByte: Number(BigInt.asUintN(8, client.sessionId >> SERVER_ID_SHIFT)),
+    }
+  } catch (error) {
+    if (error instanceof ZktuneError || error instanceof ZooKeeperError) return null
+    throw error
+  } finally {
+    await client.close({ deadlineMs: TIMEOUT_MS })
+  }
+}

@@ -1,0 +1,118 @@
+/** Asks each server for its role, its last transaction and its server list. The leader's `synced_followers` also counts a follower that still copies the tree. */
+import { setTimeout as sleep } from 'node:timers/promises'
+import { parseZxid } from '../../../base/kernel/zxid.ts'
+import type { Findings } from '../../../config/zoocfg/findings.ts'
+import { readMembers, type Members } from '../../../config/zoocfg/members.ts'
+import { answerOf } from '../answers/server-answer.ts'
+import { isNotServing, parseRole } from '../four-letter-word.ts'
+import { stopVerdict, type SeenServer, type StopVerdict } from './stop-verdict.ts'
+
+/** An address, or the id if the caller knows it. */
+type ServerKey = string | number
+
+/** The part of `conf` that a session can learn too. */
+export interface SessionView {
+  /** The value of /zookeeper/config. */
+  readonly config: string
+  /** The lowest byte of the id of the server. */
+  readonly idByte: number
+}
+
+interface Reading {
+  readonly role: SeenServer['role']
+  readonly zxid: bigint | null
+  readonly znodes: string | undefined
+}
+
+/** The readings of one server, at the beginning and now. */
+interface Readings {
+  readonly first: Reading
+  readonly last: Reading
+}
+
+/** A server has a second to reach the transaction that the leader had at the beginning. */
+const READINGS_MAX = 5
+const READING_PAUSE_MS = 200
+const COUNTER_BITS = 32
+
+/**
+ * @param ask sends a four-letter word to all servers; '' stands for no answer
+ * @param viewOf for a server that does not allow `conf`; null: it refuses that too
+ */
+export async function canStop<Key extends ServerKey>(
+  server: number,
+  ask: (word: string) => Promise<ReadonlyMap<Key, string>>,
+  viewOf: (key: Key) => Promise<SessionView | null> = () => Promise.resolve(null),
+): Promise<StopVerdict> {
+  const firsts = await ask('srvr')
+  const confs = await ask('conf')
+  const servers = await Promise.all(
+    [...firsts].map(async ([key, answer]) => {
+      const first = readingOf(answer)
+      const told = identityIn(confs.get(key) ?? '')
+      const needsSession = told.members === null && ['leader', 'follower', 'observer'].includes(first.role)
+      const view = needsSession ? await viewOf(key) : null
+      const { id, members } = view === null ? told : identityOf(view)
+      return typeof key === 'number'
+        ? { key, first, members, name: `Server ${key}`, id: id ?? key }
+        : { key, first, members, name: String(key), id }
+    }),
+  )
+  for (let reading = 1; ; reading++) {
+    await sleep(READING_PAUSE_MS)
+    const answers = await ask('srvr')
+    const all = servers.map((each) => ({ ...each, last: readingOf(answers.get(each.key) ?? '') }))
+    const leader = all.find(({ first }) => first.role === 'leader')
+    const seen = all.map(({ name, id, members, first, last }): SeenServer => ({
+      name,
+      id,
+      members,
+      role: first.role === last.role ? last.role : 'changing',
+      progress: leader === undefined ? null : progressOf({ first, last }, leader),
+    }))
+    const verdict = stopVerdict(server, seen)
+    if (reading === READINGS_MAX || !verdict.reasons.some(({ kind }) => kind === 'not-caught-up')) return verdict
+  }
+}
+
+function readingOf(srvr: string): Reading {
+  const { counters } = answerOf(srvr)
+  const role = parseRole(srvr)
+  return {
+    role: role === 'down' && !isNotServing(srvr) ? 'silent' : role,
+    zxid: parseZxid(counters.get('zxid') ?? ''),
+    znodes: counters.get('znode_count'),
+  }
+}
+
+/** Under writes, no two answers have the same zxid. So a later answer of one server is compared with an earlier one of the other. */
+function progressOf({ first, last }: Readings, leader: Readings): SeenServer['progress'] {
+  if (first.zxid === null || last.zxid === null || leader.first.zxid === null || leader.last.zxid === null) return null
+  if (first.zxid > leader.last.zxid) return 'ahead'
+  if (last.zxid >= leader.first.zxid) return 'caught-up'
+  // Until the first write of an epoch, only the leader shows a zxid of that epoch. Source: Leader.startZkServer.
+  const hasNoWrites = BigInt.asUintN(COUNTER_BITS, leader.last.zxid) === 0n
+  return hasNoWrites && last.znodes === leader.last.znodes ? 'caught-up' : 'behind'
+}
+
+function identityIn(conf: string): Pick<SeenServer, 'id' | 'members'> {
+  const id = Number(answerOf(conf).settings.get('serverId'))
+  return { id: Number.isInteger(id) ? id : null, members: membersIn(conf) }
+}
+
+function identityOf({ config, idByte }: SessionView): Pick<SeenServer, 'id' | 'members'> {
+  const members = membersIn(config)
+  const [own, other] = members?.servers.filter(({ id }) => id % 256 === idByte) ?? []
+  return { id: other === undefined ? (own?.id ?? null) : null, members }
+}
+
+/** @returns null unless the whole list can be read. Its last line is the version */
+function membersIn(text: string): Members | null {
+  const settings = answerOf(text).members.map((line) => {
+    const [key = '', value = ''] = line.split('=')
+    return [key, { key, value, where: 'conf' }] as const
+  })
+  const findings: Findings = { problems: [], remarks: [] }
+  const members = readMembers(new Map(settings), findings)
+  return members.servers.length > 0 && findings.problems.length === 0 && /^version=/m.test(text) ? members : null
+}

@@ -1,0 +1,153 @@
+/** Decides whether one server can stop without an outage. A yes needs evidence from each of the other servers. */
+import type { Members } from '../../../config/zoocfg/members.ts'
+import { isQuorumOf } from '../../../config/zoocfg/quorum-rule.ts'
+import type { ServerRole } from '../../../engine/process/server-message.ts'
+
+export interface SeenServer {
+  /** As the user named it, such as `zk1:2181`. */
+  readonly name: string
+  readonly id: number | null
+  /** `down`: it answers, but does not serve. `silent`: it does not answer. `changing`: it had several roles during the check. */
+  readonly role: ServerRole | 'silent' | 'changing'
+  /** Its own list. Without reconfig, the lists differ during a change of members. */
+  readonly members: Members | null
+  /** Compared with the leader; null: unknown. */
+  readonly progress: 'caught-up' | 'behind' | 'ahead' | null
+}
+
+interface StopReason {
+  /** `unknown`: the answers do not tell. */
+  readonly kind: 'not-serving' | 'no-leader' | 'not-caught-up' | 'no-quorum' | 'unknown'
+  /** Whole sentences. */
+  readonly text: string
+}
+
+export interface StopVerdict {
+  readonly server: number
+  readonly canStop: boolean
+  /** Empty if it can stop. */
+  readonly reasons: readonly StopReason[]
+  /** Stopping it causes an election. */
+  readonly isLeader: boolean
+  /** Other members that none of the answers came from. They count as stopped. */
+  readonly unseen: readonly number[]
+  readonly servers: readonly Omit<SeenServer, 'members'>[]
+}
+
+interface KnownServer extends SeenServer {
+  readonly id: number
+  readonly members: Members
+}
+
+const NOT_SERVING: Partial<Record<SeenServer['role'], string>> = {
+  silent: 'does not answer. It is stopped or out of reach, or its port needs other TLS flags',
+  down: 'runs, but does not serve. It has no leader, still copies the tree, or leads with leaderServes=no',
+  'read-only': 'has no leader, and serves only reads',
+  changing: 'changed its role during the check',
+}
+
+const NOT_CAUGHT_UP = {
+  behind: 'has not caught up with the leader',
+  ahead: 'has transactions that the leader lacks, so it follows another leader',
+  unknown: 'does not tell its last transaction',
+}
+
+export function stopVerdict(server: number, seen: readonly SeenServer[]): StopVerdict {
+  const listed = [...new Set(seen.flatMap(({ members }) => members?.servers.map(({ id }) => id) ?? []))]
+  const missing = listed.filter((id) => !seen.some((each) => each.id === id))
+  // A server that does not serve tells no id. It is the asked one if all other members have told theirs.
+  const [nameless, further] = seen.filter(({ id }) => id === null)
+  const isAsked = further === undefined && missing.length === 1 && missing[0] === server
+  const servers = seen.map((each) => (isAsked && each === nameless ? { ...each, id: server } : each))
+  const others = servers.filter(({ id }) => id !== server)
+  const isLeader = servers.some(({ id, role }) => id === server && role === 'leader')
+  // Each check relies on those before it.
+  const reasons =
+    [
+      others.flatMap(notServing),
+      withoutOneLeader(servers),
+      unidentified(server, servers, listed),
+      [...others.flatMap(notCaughtUp), ...withoutQuorum(others.filter(isKnown), isLeader)],
+    ].find(({ length }) => length > 0) ?? []
+  return {
+    server,
+    canStop: reasons.length === 0,
+    reasons,
+    isLeader,
+    unseen: missing.filter((id) => id !== server),
+    servers: servers.map(({ name, id, role, progress }) => ({ name, id, role, progress })),
+  }
+}
+
+function isKnown(server: SeenServer): server is KnownServer {
+  return server.id !== null && server.members !== null
+}
+
+function notServing({ name, role }: SeenServer): readonly StopReason[] {
+  const what = NOT_SERVING[role]
+  return what === undefined ? [] : [{ kind: 'not-serving', text: `${name} ${what}.` }]
+}
+
+function withoutOneLeader(servers: readonly SeenServer[]): readonly StopReason[] {
+  const alone = servers.find(({ role }) => role === 'standalone')
+  if (alone !== undefined) {
+    return [{ kind: 'no-quorum', text: `${alone.name} runs standalone, so no other server can take over.` }]
+  }
+  const leaders = servers.filter(({ role }) => role === 'leader').map(({ name }) => name)
+  if (leaders.length === 1) return []
+  const what = leaders.length === 0 ? 'None of these servers leads.' : `Several servers lead: ${leaders.join(', ')}.`
+  return [{ kind: 'no-leader', text: `${what} Name each server of one ensemble once.` }]
+}
+
+function unidentified(
+  server: number,
+  servers: readonly SeenServer[],
+  listed: readonly number[],
+): readonly StopReason[] {
+  const unknown = (text: string): readonly StopReason[] => [{ kind: 'unknown', text }]
+  const names = servers.filter((each) => each.id !== server && !isKnown(each)).map(({ name }) => name)
+  if (names.length > 0) {
+    return unknown(
+      `The id or the server list is unknown for ${names.join(', ')}. Add conf to 4lw.commands.whitelist, or give a login that may read /zookeeper/config.`,
+    )
+  }
+  const twice = servers.find((each) => servers.some((other) => other !== each && other.id === each.id))
+  if (twice !== undefined)
+    return unknown(`Two addresses answer as server ${twice.id}. Name each server once, by its own address.`)
+  return listed.includes(server)
+    ? []
+    : unknown(`No server list has the id ${server}. The ids are ${listed.join(', ')}.`)
+}
+
+function notCaughtUp({ name, progress }: SeenServer): readonly StopReason[] {
+  if (progress === 'caught-up') return []
+  return [
+    { kind: progress === null ? 'unknown' : 'not-caught-up', text: `${name} ${NOT_CAUGHT_UP[progress ?? 'unknown']}.` },
+  ]
+}
+
+/** Each server counts a quorum in its own list, and follows only a voter of that list. Source: FastLeaderElection.lookForLeader. */
+function withoutQuorum(others: readonly KnownServer[], needsElection: boolean): readonly StopReason[] {
+  const none = (text: string): readonly StopReason[] => [{ kind: 'no-quorum', text }]
+  const voters = others.filter(({ role }) => role !== 'observer')
+  if (voters.length === 0) return none('No other voter would remain.')
+  const ids = voters.map(({ id }) => id)
+  const short = voters.find(({ members }) => !isQuorumOf(members, ids))
+  if (short !== undefined) {
+    const rule = short.members.groups.size > 0 ? ', with their groups and weights' : ''
+    return none(
+      `The remaining voters (${ids.join(', ')}) are no quorum. Server ${short.id} counts the voters ${votersOf(short).join(', ')}${rule}.`,
+    )
+  }
+  const canLead = ({ id, members }: KnownServer): boolean =>
+    isQuorumOf(
+      members,
+      voters.filter((voter) => votersOf(voter).includes(id)).map((voter) => voter.id),
+    )
+  if (!needsElection || voters.some(canLead)) return []
+  return none('The server lists differ so much that the remaining voters cannot elect a leader.')
+}
+
+function votersOf({ members }: KnownServer): readonly number[] {
+  return members.servers.filter(({ role }) => role === 'participant').map(({ id }) => id)
+}

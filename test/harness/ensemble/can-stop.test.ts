@@ -1,0 +1,97 @@
+import { describe, expect, test } from 'vitest'
+import { canStop } from '../../../src/harness/ensemble/can-stop/can-stop.ts'
+
+interface Fake {
+  /** The later answers repeat the last value. */
+  readonly modes?: readonly string[]
+  readonly zxids?: readonly number[]
+  readonly list?: string
+  readonly id?: number
+  readonly znodes?: number
+  /** The answer to every word. */
+  readonly answer?: string
+}
+
+const EPOCH = 2 ** 32
+const LEADER = { modes: ['leader'] }
+const OBSERVER = { modes: ['observer'] }
+const COPYING = { answer: 'This ZooKeeper instance is not currently serving requests\n' }
+const STOPPED = { answer: '' }
+
+function listOf(voters: string, more = ''): string {
+  return `${[...voters].map((id) => `server.${id}=zk${id}:2888:3888:participant\n`).join('')}${more}version=0`
+}
+
+/** The servers have the ids from 1 on. @returns `yes`, or the kinds of the reasons */
+async function answerFor(server: number, common: string, fakes: readonly Fake[]): Promise<string> {
+  let reading = -1
+  const now = <Value>(values: readonly Value[]): Value | undefined => values[reading] ?? values.at(-1)
+  const verdict = await canStop(server, (word) => {
+    if (word === 'srvr') reading++
+    const answers = fakes.map(
+      ({ modes = ['follower'], zxids = [EPOCH + 9], list = common, znodes = 5, id, answer }, index) => {
+        const srvr = `Zxid: 0x${now(zxids)?.toString(16)}\nMode: ${now(modes)}\nNode count: ${znodes}\n`
+        const conf = `clientPort=2181\nserverId=${id ?? index + 1}\nmembership: \n${list}`
+        return [`zk${index + 1}:2181`, answer ?? (word === 'srvr' ? srvr : conf)] as const
+      },
+    )
+    return Promise.resolve(new Map(answers))
+  })
+  return verdict.canStop ? 'yes' : verdict.reasons.map(({ kind }) => kind).join()
+}
+
+const THREE = listOf('123')
+const FOUR = listOf('1234')
+const OBSERVED = listOf('123', 'server.4=zk4:2888:3888:observer\n')
+const WEIGHTED = listOf('123', 'group.1=1:2:3\nweight.1=2\nweight.2=1\nweight.3=1\n')
+const GROUPS = listOf('12345', 'group.1=1:2:3\ngroup.2=4:5\n')
+
+describe.concurrent('stopping a server', () => {
+  test.each<[string, string, number, string, readonly Fake[]]>([
+    ['a follower of three', 'yes', 2, THREE, [LEADER, {}, {}]],
+    ['the leader of three', 'yes', 1, THREE, [LEADER, {}, {}]],
+    ['one that is stopped already', 'yes', 3, THREE, [LEADER, {}, STOPPED]],
+    ['beside a stopped one', 'not-serving', 2, THREE, [LEADER, {}, STOPPED]],
+    ['beside one that copies the tree', 'not-serving', 2, THREE, [LEADER, {}, COPYING]],
+    ['beside an observer without a leader', 'not-serving', 2, OBSERVED, [LEADER, {}, {}, COPYING]],
+    ['during an election', 'not-serving', 2, THREE, [LEADER, {}, { modes: ['follower', 'leader'] }]],
+    ['beside one that lags', 'not-caught-up', 2, THREE, [LEADER, {}, { zxids: [EPOCH + 8] }]],
+    ['beside one of another ensemble', 'not-caught-up', 2, THREE, [LEADER, {}, { zxids: [7 * EPOCH] }]],
+    ['under writes', 'yes', 2, THREE, [{ ...LEADER, zxids: [10, 20, 30] }, {}, { zxids: [5, 9, 25] }]],
+    ['before the first write of an epoch', 'yes', 2, THREE, [{ ...LEADER, zxids: [2 * EPOCH] }, {}, {}]],
+    [
+      'beside another tree in a new epoch',
+      'not-caught-up',
+      2,
+      THREE,
+      [{ ...LEADER, zxids: [2 * EPOCH] }, {}, { znodes: 4 }],
+    ],
+    ['without an answer of the leader', 'no-leader', 2, THREE, [{}, {}]],
+    ['with two leaders', 'no-leader', 2, THREE, [LEADER, {}, LEADER]],
+    ['a standalone one', 'no-quorum', 1, '', [{ modes: ['standalone'] }]],
+    ['with three addresses of five', 'no-quorum', 2, listOf('12345'), [LEADER, {}, {}]],
+    ['with an observer in place of a voter', 'no-quorum', 2, OBSERVED, [LEADER, {}, { ...OBSERVER, id: 4 }]],
+    ['with a listed voter that still observes', 'no-quorum', 2, FOUR, [LEADER, {}, {}, OBSERVER]],
+    ['an observer', 'yes', 4, OBSERVED, [LEADER, {}, {}, OBSERVER]],
+    ['half of the weight', 'no-quorum', 1, WEIGHTED, [LEADER, {}, {}]],
+    ['a quarter of the weight', 'yes', 2, WEIGHTED, [LEADER, {}, {}]],
+    ['half of one of two groups', 'no-quorum', 4, GROUPS, [LEADER, {}, {}, {}, {}]],
+    ['a third of one of two groups', 'yes', 3, GROUPS, [LEADER, {}, {}, {}, {}]],
+    ['the old leader on the way to four', 'yes', 1, FOUR, [{ ...LEADER, list: THREE }, {}, {}, {}]],
+    ['the old leader on the way to three', 'yes', 1, FOUR, [LEADER, { list: THREE }, { list: THREE }, {}]],
+    ['while the leader counts a removed voter', 'no-quorum', 2, THREE, [{ ...LEADER, list: FOUR }, {}, {}]],
+    [
+      'the only leader that all lists accept',
+      'no-quorum',
+      1,
+      FOUR,
+      [LEADER, { list: THREE }, { list: listOf('134') }, { list: listOf('124') }],
+    ],
+    ['with one server under two addresses', 'unknown', 3, THREE, [LEADER, {}, { id: 2 }]],
+    ['an id that no list has', 'unknown', 9, THREE, [LEADER, {}, {}]],
+    ['with a list that is cut off', 'unknown', 2, THREE.replace('version=0', ''), [LEADER, {}, {}]],
+    ['without lists', 'unknown', 2, '', [LEADER, {}, {}]],
+  ])('%s: %s', async (_, expected, server, list, fakes) => {
+    expect(await answerFor(server, list, fakes)).toBe(expected)
+  })
+})
