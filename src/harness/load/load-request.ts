@@ -85,6 +85,7 @@ const OWN_FLAGS: Readonly<Record<OwnKind, number>> = {
 
 interface Own extends OwnZnode {
   readonly kind: OwnKind
+  path: string
   /** Path to delete; null while the znode does not exist. */
   madePath: string | null
 }
@@ -185,7 +186,6 @@ class LoadRequest implements ClientRequest, SentRequest {
   onReply(error: number, _zxid: number, from: ByteReader): void {
     const nowMs = this.#source.nowMs()
     if (this.#own !== null) this.#noteOwn(this.#own, error, from)
-    if (this.#own !== null && this.#followed !== null) this.#followed.madePath = this.#own.madePath
     const isMissing = error === WireError.noNode && this.#path === this.#source.detail?.requests.missingPath
     const isMulti = this.kind === 'multi' && error === WireError.ok
     const outcome = isMulti ? multiError(from) : error
@@ -228,9 +228,7 @@ class LoadRequest implements ClientRequest, SentRequest {
   #sendOne(move: Exclude<Action, 'visit' | 'watch' | RecipeKind>): void {
     const { keys, prng, detail } = this.#source
     if (move === 'churn' || move === 'ephemeral' || move === 'sequential') {
-      const usual = this.#ownOf(move === 'churn' ? 'create' : move)
-      const list = this.#followed
-      const own = list === null ? usual : { ...usual, path: `${list.path}/C`, madePath: list.madePath }
+      const own = this.#nextOwn(move === 'churn' ? 'create' : move)
       this.#own = own
       this.kind = own.madePath === null ? own.kind : 'delete'
     } else {
@@ -284,6 +282,18 @@ class LoadRequest implements ClientRequest, SentRequest {
     } else if (error === WireError.nodeExists) {
       own.madePath = own.path
     }
+    if (this.#followed !== null) this.#followed.madePath = own.madePath
+    else if (own.madePath !== null) this.#source.detail?.made[own.kind].push(own.madePath)
+  }
+
+  #nextOwn(kind: OwnKind): Own {
+    const { detail } = this.#source
+    const own = this.#ownOf(kind)
+    const list = this.#followed
+    if (detail === undefined) return own
+    own.path = list === null ? detail.requests.newPath() : `${list.path}/C`
+    own.madePath = list === null ? (detail.made[kind].pop() ?? null) : list.madePath
+    return own
   }
 
   #ownOf(kind: OwnKind): Own {

@@ -60,7 +60,13 @@ export function copyDoubt(check: CopyCheck, metric: string): string | null {
  */
 export function copyCaveat(check: CopyCheck, metrics: readonly string[]): string | null {
   const doubtful = metrics.filter((metric) => doubtsOf(check, metric).length > 0)
-  if (doubtful.length === 0) return null
+  if (doubtful.length === 0) {
+    const { helps } = check.figures.logBytesPerSecond
+    const hasDisk = metrics.some((metric) => metric.startsWith('disk.'))
+    return hasDisk && helps !== null
+      ? `disk use may be higher, because counters miss a part of small writes; try ${helps}`
+      : null
+  }
   const parts = doubtful.flatMap((metric) => doubtsOf(check, metric))
   const topics = [...new Set(doubtful.map(topicOf))]
   return `${listed(topics)} may differ in production; try ${helpsOf(check, parts)}`

@@ -23,7 +23,7 @@ export interface CopyFigure {
   readonly copy: number | null
   /** `unknown`: the record lacks the value. `unchecked`: the run cannot tell. Null for a time. */
   readonly verdict: 'matches' | 'differs' | 'unknown' | 'unchecked' | null
-  /** The input or flag that would help, as a noun phrase; null: none is needed. */
+  /** The input or flag that would help, as a noun phrase; null: none is needed. With `matches`, production's value is a rough estimate. */
   readonly helps: string | null
 }
 

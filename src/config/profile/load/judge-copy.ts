@@ -32,6 +32,8 @@ export interface MeasuredCopy {
 const NEGLIGIBLE = { znodes: 500, dataBytes: 256 * 1024, watches: 1_200, connections: 50, shareOfRequests: 0.002 }
 /** A phase can have so many requests of a kind more or fewer than their share. */
 const ROUNDING = 2
+/** An ACL, or a check in a multi, adds about so much to a change in the log. */
+const UNCOUNTED_BYTES = 60
 const RECORDING = 'a workload from zktune record'
 const DATA_FOLDER = '--from with a data folder'
 const ADDRESSES = '--from with the addresses of all servers'
@@ -39,24 +41,30 @@ const ADDRESSES = '--from with the addresses of all servers'
 export function judgeCopy(plan: Plan, production: Production, measured: MeasuredCopy): CopyCheck {
   const { facts, requests, loadSeconds, cpuSeconds } = measured
   const rate = requestsPerSecond(production) ?? 0
-  const speed = rate === 0 || requests === 0 ? null : requests / loadSeconds / rate
+  // A record without reads can only be compared by its writes.
+  const sent = production.readsPerSecond ? requests : (facts.writesPerSecond?.value ?? 0) * measured.seconds
+  const speed = rate === 0 || sent === 0 ? null : sent / loadSeconds / rate
   const judged = (part: CopyPart): CopyFigure => {
     const isRate = COPY_RATES.includes(part)
     const wanted = valueOf(production, part)
     const counted = valueOf(facts, part)
     const copy = counted !== null && isRate ? (counted * measured.seconds) / loadSeconds : counted
     const values = { production: wanted, copy }
-    if (wanted === null) return { ...values, verdict: 'unknown', helps: missingInput(production, part) }
+    if (wanted === null) return { ...values, verdict: 'unknown', helps: missingInput(plan, production, part) }
     if (copy === null) return { ...values, verdict: 'unchecked', helps: missingCounter(plan, facts) }
     const expected = isRate ? wanted * (speed ?? 1) : wanted
     const excess = Math.abs(copy - expected) - COPY_TOLERANCE * expected
     if (excess <= 0 || Math.abs(copy - expected) <= negligible(part, measured))
-      return { ...values, verdict: 'matches', helps: null }
+      return {
+        ...values,
+        verdict: 'matches',
+        helps: part === 'logBytesPerSecond' && isLogRough(production) ? DATA_FOLDER : null,
+      }
     if (excess <= (ROUNDING * sizeOfOne(production, part)) / loadSeconds)
       return { ...values, verdict: 'unchecked', helps: 'a longer --duration' }
     if (part === 'sentBytesPerSecond' && excess <= pingBytesPerSecond(production) * (speed ?? 1))
       return { ...values, verdict: 'unchecked', helps: 'a reading at a busier time' }
-    return { ...values, verdict: 'differs', helps: remedy(plan, part, rate) }
+    return { ...values, verdict: 'differs', helps: remedy(plan, part, facts) }
   }
   const time = (own: number | undefined, copy: number | undefined): CopyFigure => {
     return { production: own ?? null, copy: copy ?? null, verdict: null, helps: null }
@@ -94,6 +102,14 @@ function valueOf(facts: Facts, part: CopyPart): number | null {
   return writesPerSecond && transactionBytes ? writesPerSecond.value * transactionBytes.value : null
 }
 
+/** Only the received bytes include ACLs and checks, and the paths of many reads hide them there. */
+function isLogRough({ transactionBytes, changesPerWrite, readsPerSecond, writesPerSecond }: Facts): boolean {
+  const writes = writesPerSecond?.value ?? 0
+  if (transactionBytes?.basis !== 'estimated' || writes === 0 || (readsPerSecond?.value ?? 0) < writes / 2) return false
+  const uncounted = UNCOUNTED_BYTES * (changesPerWrite?.value ?? 1)
+  return uncounted > COPY_TOLERANCE * (transactionBytes.value + uncounted)
+}
+
 function negligible(part: CopyPart, { requests, loadSeconds }: MeasuredCopy): number {
   switch (part) {
     case 'znodes':
@@ -116,10 +132,12 @@ function sizeOfOne({ transactionBytes, watchersPerChange, watchersPerList }: Fac
   return part === 'readsPerSecond' || part === 'writesPerSecond' ? 1 : 0
 }
 
-function missingInput({ readsPerSecond }: Production, part: CopyPart): string {
+function missingInput({ workload, load }: Plan, { readsPerSecond }: Production, part: CopyPart): string {
   if (readsPerSecond === undefined || !COPY_LOAD.includes(part)) return ADDRESSES
   // The servers have told their rates, but their release or their exporter lacks the counter.
-  return part === 'sentBytesPerSecond' || part === 'notificationsPerSecond' ? RECORDING : DATA_FOLDER
+  if (part !== 'sentBytesPerSecond' && part !== 'notificationsPerSecond') return DATA_FOLDER
+  const counters = '--from with a new reading of servers from 3.6 on'
+  return workload.file === undefined && load.kind !== 'replay' ? `${counters}, or ${RECORDING}` : counters
 }
 
 function missingCounter({ engine, faults = [] }: Plan, facts: Facts): string {
@@ -128,7 +146,7 @@ function missingCounter({ engine, faults = [] }: Plan, facts: Facts): string {
   return engine === 'apache' ? 'test servers of release 3.7 or later' : '--engine apache'
 }
 
-function remedy(plan: Plan, part: CopyPart, productionRate: number): string {
+function remedy(plan: Plan, part: CopyPart, copy: Facts): string {
   const isLoad = COPY_LOAD.includes(part)
   if (!isLoad && plan.state?.scale !== undefined) return 'a larger machine or --hosts'
   if (plan.load.kind === 'replay') return 'a run without --replay'
@@ -136,7 +154,13 @@ function remedy(plan: Plan, part: CopyPart, productionRate: number): string {
     return 'a run without --workload'
   if (isByFlag(originOf(plan, 'workload.valueSizeBytes'), '--size')) return 'a run without --size'
   if (isByFlag(originOf(plan, 'workload.sessions'), '--sessions')) return 'a run without --sessions'
-  if (isLoad && productionRate === 0) return 'a reading at a busier time'
+  if (isLoad && requestsPerSecond(plan.production ?? {}) === 0) return 'a reading at a busier time'
+  if (part === 'notificationsPerSecond') {
+    if (plan.generators > 1) return '--generators 1'
+    // Writes that come before the watchers have read again notify nobody.
+    const isSlower = (copy.writeLatencyMs?.value ?? 0) > (plan.production?.writeLatencyMs?.value ?? Infinity)
+    if (isSlower && plan.load.kind === 'open') return 'a lower --rate or a faster machine'
+  }
   const isStored = ['logBytesPerSecond', 'changesPerWrite', 'znodes', 'dataBytes'].includes(part)
   return isStored && plan.production?.multiShare === undefined ? DATA_FOLDER : RECORDING
 }

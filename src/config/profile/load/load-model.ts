@@ -53,9 +53,13 @@ const COUNTING_ERROR = 0.05
 /** Each group of the load's own znodes is created before every trial, and must leave room for the rest of the tree. */
 const GROUP_MAX = { znodes: 4_000, bytes: 4 * 2 ** 20, shareOfTree: 0.25 }
 const KEYS_MAX = 1_000
-/** A watched znode takes no further write until its watchers have read it, which takes up to this long. */
-const ROUND_SECONDS = 0.02
-const WATCHED = { min: 4, max: 64, watches: 512 }
+/** A watched znode takes no further write until its watchers have read it. More znodes allow for slower servers. */
+const ROUNDS = [
+  { seconds: 0.1, most: { znodes: 8_000, bytes: 16 * 2 ** 20, shareOfTree: 0.5 } },
+  { seconds: 0.01, most: { znodes: DETAIL_LIMITS.znodes, bytes: Infinity, shareOfTree: 1 } },
+]
+/** At full speed, there are watched znodes for their share of so many requests. */
+const WATCHED = { min: 4, max: 64, requests: 512 }
 /** The smallest request or reply with a value, for judging whether two sizes differ. */
 const FRAME_BYTES = 100
 
@@ -146,7 +150,7 @@ function detailOf(model: LoadModel, total: number): WorkloadDetail {
     const nameBytes = length === 0 ? 1 : ((list.nameBytes + 4) * list.length) / length - 4
     detail.listLength = length
     detail.nameSize = within(Math.round(nameBytes), 1, DETAIL_LIMITS.nameBytes)
-    detail.lists = has(following.children) ? watchedCount(tree, ofLists, 1 + length, length * nameBytes) : 1
+    detail.lists = has(following.children) ? watchedCount(model, ofLists, 1 + length, length * nameBytes) : 1
     if (list.hasStat) detail.listRequest = 'getChildren2'
   }
   if (has(following.children)) {
@@ -157,7 +161,7 @@ function detailOf(model: LoadModel, total: number): WorkloadDetail {
     const sizes = watchedSizes ?? writeSizes
     detail.valueNotifications = percentNumber(ofValues.perSecond / total)
     detail.valueWatchers = ofValues.watchers
-    detail.watchedKeys = watchedCount(tree, ofValues, 1, sizes === null ? 0 : meanBytes(sizes))
+    detail.watchedKeys = watchedCount(model, ofValues, 1, sizes === null ? 0 : meanBytes(sizes))
     if (watchedSizes !== null) detail.watchedSize = watchedSizes
   }
   return detail
@@ -177,14 +181,14 @@ function roomFor(tree: LoadModel['tree'], znodes: number, bytes: number, most = 
   return Math.max(1, Math.floor(count))
 }
 
-function watchedCount(tree: LoadModel['tree'], of: Notifications, znodes: number, bytes: number): number {
-  const forFullSpeed = Math.min(WATCHED.max, Math.ceil(WATCHED.watches / of.watchers), roomFor(tree, znodes, bytes))
-  const forRate = Math.min(
-    Math.ceil((ROUND_SECONDS * of.perSecond) / of.watchers),
-    roomFor(tree, znodes, bytes, { znodes: DETAIL_LIMITS.znodes, bytes: Infinity, shareOfTree: 1 }),
+function watchedCount({ tree, rates }: LoadModel, of: Notifications, znodes: number, bytes: number): number {
+  const inFlight = (WATCHED.requests * of.perSecond) / weightIn(rates) / of.watchers
+  const forFullSpeed = Math.min(WATCHED.max, Math.ceil(inFlight), roomFor(tree, znodes, bytes))
+  const forRate = ROUNDS.map(({ seconds, most }) =>
+    Math.min(Math.ceil((seconds * of.perSecond) / of.watchers), roomFor(tree, znodes, bytes, most)),
   )
   const least = Math.min(WATCHED.min, roomFor(null, znodes, bytes))
-  return Math.min(DETAIL_LIMITS.lists, Math.max(least, forFullSpeed, forRate))
+  return Math.min(DETAIL_LIMITS.lists, Math.max(least, forFullSpeed, ...forRate))
 }
 
 export function within(value: number, min: number, max: number): number {

@@ -17,6 +17,12 @@ export class DetailedLoad {
   readonly split: SplitMix
   /** The share of the requests that a schedule starts. The others follow notifications. */
   readonly scheduledShare: number
+  /** Created znodes without watchers. The next write of any session deletes one, so that they do not add up. */
+  readonly made: Readonly<Record<'create' | 'ephemeral' | 'sequential', string[]>> = {
+    create: [],
+    ephemeral: [],
+    sequential: [],
+  }
   readonly #world: FollowingWorld
   readonly #prng: Prng
   readonly #watchers: Readonly<Record<Watched, number>>
@@ -63,7 +69,9 @@ export class DetailedLoad {
     await Promise.all(sessions.map(({ client, sync }) => new Promise((onReply) => client.submit({ ...sync, onReply }))))
     for (const { on, path, watchers } of [...this.#all.value, ...this.#all.list]) {
       const read = { kind: on === 'list' ? 'children' : 'exists', path, watch: true } as const
-      await Promise.all(watchers.map(({ client }) => new Promise((done) => client.submit(readOf(requests, read, done)))))
+      await Promise.all(
+        watchers.map(({ client }) => new Promise((done) => client.submit(readOf(requests, read, done)))),
+      )
     }
   }
 

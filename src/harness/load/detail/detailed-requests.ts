@@ -41,6 +41,7 @@ export class DetailedRequests {
   readonly missingPath: string
   readonly #options: DetailOptions
   readonly #names: readonly string[]
+  #pathCount = 0
 
   constructor(options: DetailOptions) {
     const { shape, keys, prng, name, share } = options
@@ -74,6 +75,11 @@ export class DetailedRequests {
       yield preparedZnode(list, null, acl)
       for (const name of this.#names) yield preparedZnode(`${list}/${name}`, null, acl)
     }
+  }
+
+  newPath(): string {
+    const { keys, name } = this.#options
+    return `${keys.ownRoot}/n${name}-${(this.#pathCount++).toString(36)}`
   }
 
   /** The requests for a value, a stat and children have the same record. */

@@ -52,3 +52,13 @@ test('the worse of two trials stands for both, and one of three does not decide'
   const bad = check({ notificationsPerSecond: 0 })
   expect([leadingCopy([bad, good]), leadingCopy([good, bad, undefined, good])]).toEqual([bad, good])
 })
+
+test('asks for a data folder if counters can miss a fifth of the log', () => {
+  const caveatFor = (value: number): string | null => {
+    const transactionBytes = { value, basis: 'estimated', source: 'mntr.txt', period: null } as const
+    const facts = { ...recordOf({ ...TABLES, changesPerWrite: 1 }), transactionBytes }
+    const measured = { facts, seconds: 1, loadSeconds: 1, requests: 200, cpuSeconds: null }
+    return copyCaveat(judgeCopy(planFrom(TABLES), facts, measured), ['disk.space'])
+  }
+  expect([caveatFor(150), caveatFor(2_000)]).toEqual([expect.stringContaining('a data folder'), null])
+})
