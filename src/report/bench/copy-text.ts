@@ -113,9 +113,10 @@ function helpsOf({ figures }: CopyCheck, parts: readonly CopyPart[]): string {
 }
 
 function changeOf({ figures, speed }: CopyCheck, name: CopyPart | CopyTime): string | null {
-  const { production, copy } = figures[name]
+  const { production, copy, verdict } = figures[name]
   if (production === null || copy === null || production === 0) return null
-  return changeText(copy / production / (COPY_RATES.some((part) => part === name) ? (speed ?? 1) : 1))
+  const ratio = copy / production / (COPY_RATES.some((part) => part === name) ? (speed ?? 1) : 1)
+  return verdict === 'matches' && Math.abs(ratio - 1) > COPY_TOLERANCE ? 'negligible' : changeText(ratio)
 }
 
 function isAtOwnRate({ speed }: CopyCheck): boolean {
