@@ -66,9 +66,19 @@ function quorumAlerts({ recommended }: Sizing): readonly Alert[] {
     severity: count === 1 ? 'critical' : 'warning',
     summary: count === null ? 'A server does not answer.' : `Fewer than ${counted(count, 'server')} answer.`,
   }
-  if (voters === null || voters === 1) return [down]
+  const notServing: Alert = {
+    name: 'ServerNotServing',
+    // synced_followers leaves out observers, and counts a follower from the start of its copy. Only a server that serves
+    // exports znode_count. Source: LearnerHandler.syncFollower, ZooKeeperServer.registerMetrics.
+    condition: `up${JOB} == 1 unless on (instance) znode_count${JOB}`,
+    duration: '5m',
+    severity: down.severity,
+    summary: '{{ $labels.instance }} runs, but serves no clients. It has no leader, or still copies the tree.',
+  }
+  if (voters === null || voters === 1) return [down, notServing]
   return [
     down,
+    notServing,
     {
       name: 'NoLeader',
       // Only a leader exports this metric.
@@ -82,7 +92,7 @@ function quorumAlerts({ recommended }: Sizing): readonly Alert[] {
       condition: `max(synced_followers${JOB}) < ${voters - 1}`,
       duration: '5m',
       severity: 'warning',
-      summary: `Fewer than ${counted(voters - 1, 'follower')} are in sync with the leader.`,
+      summary: `Fewer than ${counted(voters - 1, 'follower')} are connected to the leader.`,
     },
   ]
 }
@@ -129,7 +139,7 @@ function initLimitAlert({ recommended }: Sizing): Alert | null {
     condition: `${SNAPSHOT} > ${Math.floor(largestSnapshotBytes(initLimit * tickTime))}`,
     duration: '10m',
     severity: 'warning',
-    summary: `A server without data may need longer than initLimit=${initLimit} to copy the tree, and then never joins. ${SIZE_AGAIN}`,
+    summary: `A server without data may need longer than initLimit=${initLimit} to copy the tree. If a new leader needs that server for its quorum, the election repeats and nobody serves. ${SIZE_AGAIN}`,
   }
 }
 

@@ -1,23 +1,14 @@
-/** alerts.yaml in Prometheus's own promtool, with written series and with those of real servers. */
+/** alerts.yaml in Prometheus's own promtool, with written series. prometheus.test.ts has real servers. */
 import { spawnSync } from 'node:child_process'
-import { once } from 'node:events'
-import { readFileSync, writeFileSync } from 'node:fs'
+import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { expect, onTestFinished, test, vi } from 'vitest'
-import { parse, stringify } from 'yaml'
+import { expect, test } from 'vitest'
+import { stringify } from 'yaml'
 import { zktune } from '../../../cli/zktune.ts'
-import { freePorts } from '../../../releases/free-ports.ts'
-import { LiveApache } from '../../../releases/live-apache.ts'
-import { homeOf, jarsOf, RELEASE_3_9 } from '../../../releases/releases.ts'
 import { has } from '../../../support/machine.ts'
 import { folderWith } from '../../../tools/doctor/diagnosis-of.ts'
 
 type Metrics = Readonly<Record<string, number>>
-
-interface Rule {
-  readonly alert: string
-  readonly expr: string
-}
 
 const MEMBERS = [1, 2, 3].map((id) => `server.${id}=zk${id}:2888:3888`)
 const ZOO_CFG = [
@@ -53,11 +44,6 @@ async function alertsFolder(): Promise<string> {
   return output
 }
 
-function rulesIn(folder: string): readonly Rule[] {
-  const file = parse(readFileSync(join(folder, 'alerts.yaml'), 'utf8')) as { groups: { rules: Rule[] }[] }
-  return file.groups.flatMap(({ rules }) => rules)
-}
-
 function promtool(folder: string, ...words: string[]): void {
   const { status, stdout, stderr } = spawnSync('promtool', words, { cwd: folder, encoding: 'utf8' })
   expect(status, stdout + stderr).toBe(0)
@@ -88,6 +74,7 @@ test.runIf(has('promtool')).each<readonly [string, readonly Metrics[], readonly 
     ['ServerDown', 'FollowerMissing'],
   ],
   ['all servers run without a leader', [FOLLOWER, FOLLOWER, FOLLOWER], ['NoLeader']],
+  ['a follower still copies the tree', [...ensemble().slice(0, 2), { up: 1 }], ['ServerNotServing']],
   ['no server is scraped', [], ['ServerDown', 'NoLeader']],
   // Half of the heap is 1 GiB, and two servers share the watches of three.
   ['2.2 million watches on each server', ensemble({ watch_count: 2.2e6 }), []],
@@ -109,58 +96,3 @@ test.runIf(has('promtool')).each<readonly [string, readonly Metrics[], readonly 
   promtool(folder, 'check', 'rules', 'alerts.yaml')
   expectAlerts(folder, servers, names)
 })
-
-test.runIf(has('promtool'))(
-  'real servers export every metric of the rules, and fire only for the one that is down',
-  async () => {
-    const apache = await LiveApache.find(homeOf(RELEASE_3_9))
-    const provider = jarsOf('test/releases/prometheus.pom.xml', 'prometheus')
-    const ports = await freePorts(12)
-    const portOf = (id: number, index: number): number => ports[4 * (id - 1) + index] ?? 0
-    const members = [1, 2, 3].map(
-      (id) => `server.${id}=127.0.0.1:${portOf(id, 0)}:${portOf(id, 1)};127.0.0.1:${portOf(id, 2)}`,
-    )
-    for (const id of [1, 2]) {
-      const folder = folderWith({ myid: [String(id)] })
-      const lines = [
-        'tickTime=2000',
-        'initLimit=30',
-        'syncLimit=15',
-        `dataDir=${folder}`,
-        'admin.enableServer=false',
-        'metricsProvider.className=org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider',
-        'metricsProvider.httpHost=127.0.0.1',
-        `metricsProvider.httpPort=${portOf(id, 3)}`,
-      ]
-      writeFileSync(join(folder, 'zoo.cfg'), [...lines, ...members].join('\n'))
-      const server = apache.spawn(join(folder, 'zoo.cfg'), folder, {}, provider)
-      server.stdout.resume()
-      server.stderr.resume()
-      const closed = once(server, 'close')
-      onTestFinished(async () => {
-        server.kill('SIGKILL')
-        await closed
-      })
-    }
-    const scrape = async (id: number): Promise<Metrics> => {
-      const text = await (await fetch(`http://127.0.0.1:${portOf(id, 3)}/metrics`)).text()
-      const samples = [...text.matchAll(/^(\w+) ([\d.E]+)$/gm)].map(
-        ([, name = '', value]) => [name, Number(value)] as const,
-      )
-      return { up: 1, ...Object.fromEntries(samples) }
-    }
-    const servers = await vi.waitFor(
-      async () => {
-        const both = await Promise.all([scrape(1), scrape(2)])
-        expect(both.flatMap((metrics) => metrics['synced_followers'] ?? [])).toEqual([1])
-        for (const metrics of both) expect(metrics).toHaveProperty('znode_count')
-        return both
-      },
-      { timeout: 300_000, interval: 500 },
-    )
-    const folder = await alertsFolder()
-    const used = new Set(rulesIn(folder).flatMap(({ expr }) => expr.match(/\w+(?=\{)/g) ?? []))
-    expect(Object.keys({ ...servers[0], ...servers[1] })).toEqual(expect.arrayContaining([...used]))
-    expectAlerts(folder, [...servers, { up: 0 }], ['ServerDown', 'FollowerMissing'])
-  },
-)
