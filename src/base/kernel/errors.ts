@@ -1,4 +1,4 @@
-import { hiddenInMessage } from './secret.ts'
+import { hiddenInMessage, withoutLogins } from './secret.ts'
 
 /** Every kind of failure whose cause is outside the code. Callers branch on these codes. */
 export type ErrorCode =
@@ -54,7 +54,7 @@ export const FIX_LABEL = 'Fix:'
 export function errorText({ where, what, mend, isHint }: ErrorFacts): string {
   const label = isHint === true ? '' : `${FIX_LABEL} `
   // The problem may end with further lines, such as the end of a server's output.
-  return `${where}: ${hiddenInMessage(what)}${what.endsWith('\n') ? '' : '. '}${label}${hiddenInMessage(mend)}`
+  return `${withoutLogins(where)}: ${hiddenInMessage(what)}${what.endsWith('\n') ? '' : '. '}${label}${hiddenInMessage(mend)}`
 }
 
 /** An operating error: where, what is wrong and how to fix it, without secrets. Only `cli/` turns it into text and an exit code. */
@@ -70,7 +70,7 @@ export class ZktuneError extends Error {
   constructor(code: ErrorCode, facts: ErrorFacts) {
     super(errorText(facts), facts.cause === undefined ? undefined : { cause: facts.cause })
     this.code = code
-    this.where = facts.where
+    this.where = withoutLogins(facts.where)
     if (facts.host !== undefined) this.host = facts.host
     this.what = hiddenInMessage(facts.what)
     this.mend = hiddenInMessage(facts.mend)

@@ -84,9 +84,33 @@ const PLACEHOLDER = /^(\(hidden\)|[<…]|\.\.\.|PASSWORD\b)/
 
 /** Hides the secrets in a message that repeats parts of the user's files. */
 export function hiddenInMessage(message: string): string {
-  return message.replaceAll(QUOTED_OR_WORD, (part) => {
+  return withoutLogins(message).replaceAll(QUOTED_OR_WORD, (part) => {
     const index = secretIndex(part)
     if (index === null || PLACEHOLDER.test(part.slice(index))) return part
     return `${part.slice(0, index)}${HIDDEN}${part.startsWith('"') ? '"' : ''}`
   })
+}
+
+/** People do not escape the characters of a password, so a login reaches to the last `@` before a selector of PromQL. */
+const LOGIN = /^(https?:\/+)(?:(?!\{\s*\w+\s*[=!].*\}(?:\[[\w. ]*\])?$).)*@/is
+const PARAMETERS = /^(https?:\/[^?{]*)\?[^{[]*/i
+const LOGIN_WITHOUT_SCHEME = /^[\w.-]+:(?!\/)\S*@(?=[\w.-]+:\d)/
+/** A user and a password, which can have blanks, or can have lost its end at a `#`. A host has a port in that place. */
+const LOGIN_IN_TEXT = /(https?:\/+)[\w.%+-]{1,200}:(?!\d+(?!\w)|\s|$)(?:[^\n]{0,1000}@|\S*$)/gi
+const URL_IN_TEXT = /https?:\/\S{1,4000}/gi
+
+/** A value of `--from` without the login and the parameters of its URL. A path stays as it is. */
+export function publicInput(input: string): string {
+  return input.replace(LOGIN, '$1').replace(PARAMETERS, '$1')
+}
+
+/** Removes passwords and tokens from the URLs in a text. */
+export function withoutLogins(text: string): string {
+  return text
+    .replace(LOGIN_WITHOUT_SCHEME, '')
+    .replaceAll(LOGIN_IN_TEXT, '$1')
+    .replaceAll(URL_IN_TEXT, (word) => {
+      const [, url = '', end = ''] = /^(.*?)(['".,:]{0,3})$/.exec(word) ?? []
+      return (secretIndex(url) === null ? url.replace(LOGIN, '$1') : publicInput(url)) + end
+    })
 }

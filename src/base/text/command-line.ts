@@ -1,4 +1,5 @@
 /** Every command that zktune prints is built here, so that a POSIX shell reads each word back unchanged. */
+import { publicInput } from '../kernel/secret.ts'
 
 /** Flags by name. True: a flag without a value. A list: the flag repeats. False, null and undefined: no flag. */
 export type Flags = Readonly<Record<string, string | number | boolean | readonly string[] | null | undefined>>
@@ -10,7 +11,8 @@ export type Flags = Readonly<Record<string, string | number | boolean | readonly
 export function commandLine(program: string, operands: readonly string[] = [], flags: Flags = {}): string {
   const flagWords = Object.entries(flags).flatMap(([name, value]) => {
     if (value === undefined || value === null || value === false) return []
-    return value === true ? [name] : [value].flat().flatMap((each) => [name, String(each)])
+    const texts = [value].flat().map(String)
+    return value === true ? [name] : texts.flatMap((text) => [name, name === '--from' ? publicInput(text) : text])
   })
   const paths = operands.map((operand) => (/^-./.test(operand) ? `./${operand}` : operand))
   return [program, ...[...paths, ...flagWords].map(shellWord)].join(' ')

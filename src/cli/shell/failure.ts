@@ -4,6 +4,7 @@ import { explainSystemError } from '../../base/io/system-error.ts'
 import type { ErrorCode, ErrorFacts } from '../../base/kernel/errors.ts'
 import { errorText, hint, shownFacts, ZktuneError } from '../../base/kernel/errors.ts'
 import { InvalidInput } from '../../base/kernel/problems.ts'
+import { withoutLogins } from '../../base/kernel/secret.ts'
 import { EXAMPLES } from './examples.ts'
 import { meantCommand, meantFlag } from './meant-names.ts'
 
@@ -40,12 +41,13 @@ export function failuresOf(error: unknown, command: string): readonly ShownFailu
     return problems.map((problem) => ({
       code: problem.code,
       ...shownFacts(problem),
+      what: withoutLogins(problem.what),
       // The name of a folder can have the comment of its line in zoo.cfg.
-      where: problem.where.replace(/[ \t]#[ \t].*/, ' # ...'),
+      where: withoutLogins(problem.where).replace(/[ \t]#[ \t].*/, ' # ...'),
     }))
   }
   if (error instanceof Error && 'syscall' in error && 'path' in error && typeof error.path === 'string')
-    return [{ code: 'DiskFailed', where: error.path, ...explainSystemError(error) }]
+    return [{ code: 'DiskFailed', where: withoutLogins(error.path), ...explainSystemError(error) }]
   if (error instanceof CommanderError) return [usageFailure(error, command)]
   return [
     {
@@ -79,12 +81,12 @@ export function stackText(error: unknown): string {
   for (let each = error; each instanceof Error; each = each.cause) {
     lines.push(`${lines.length === 0 ? '' : 'caused by '}${each.stack ?? each.message}`)
   }
-  return lines.length === 0 ? '' : `${lines.join('\n')}\n`
+  return lines.length === 0 ? '' : `${withoutLogins(lines.join('\n'))}\n`
 }
 
 /** commander says `error: unknown option '--durtion'\n(Did you mean --duration?)`. */
 function usageFailure(error: CommanderError, command: string): ShownFailure {
-  const [first = '', second = ''] = error.message.split('\n')
+  const [first = '', second = ''] = withoutLogins(error.message).split('\n')
   const what = first.replace(/^error: /, '').replace(/\.$/, '')
   const guess = meantOf(error, command) ?? /\(Did you mean (.*)\?\)/.exec(second)?.[1]
   const help = command === 'zktune' ? 'zktune --help' : `zktune ${command} --help`

@@ -3,7 +3,7 @@ import type { FactName, FigureName } from './production.ts'
 export interface FactKind {
   /** For people. */
   readonly label: string
-  readonly topic: 'ensemble' | 'data' | 'clients' | 'load' | 'requests' | 'storage' | 'machine'
+  readonly topic: 'ensemble' | 'data' | 'clients' | 'load' | 'requests' | 'storage' | 'machine' | 'growth'
   readonly unit: 'count' | 'share' | 'bytes' | 'ms' | 'per second' | 'bytes per second' | 'per hour' | 'text'
   /** Which of two equally good values counts: the one that is harder for the servers, or for a name the later one. */
   readonly keeps: 'larger' | 'smaller' | 'later'
@@ -94,6 +94,11 @@ export const FACT_KINDS: Readonly<Record<FactName, FactKind>> = {
   java: kind('machine', 'Java', 'text'),
   collector: kind('machine', 'collector', 'text'),
   libraries: kind('machine', 'libraries', 'text'),
+  znodeGrowth: kind('growth', 'daily growth of znodes', 'count'),
+  dataGrowthBytes: kind('growth', 'daily growth of data', 'bytes'),
+  watchGrowth: kind('growth', 'daily growth of watches', 'count'),
+  connectionGrowth: kind('growth', 'daily growth of connections', 'count'),
+  writeGrowthPerSecond: kind('growth', 'daily growth of writes', 'per second'),
 }
 
 export const FACT_NAMES = Object.keys(FACT_KINDS) as readonly FactName[]

@@ -1,6 +1,21 @@
 import { FACT_KINDS, FIGURE_NAMES } from './fact-kinds.ts'
 import type { Fact, FigureName, Production } from './production.ts'
 
+interface DailyGrowth {
+  readonly name: FigureName
+  readonly of: FigureName
+  /** These figures grow in the same proportion. */
+  readonly along: readonly FigureName[]
+}
+
+export const DAILY_GROWTH: readonly DailyGrowth[] = [
+  { name: 'znodeGrowth', of: 'znodes', along: ['pathBytes'] },
+  { name: 'dataGrowthBytes', of: 'dataBytes', along: [] },
+  { name: 'watchGrowth', of: 'watches', along: ['watchedPaths'] },
+  { name: 'connectionGrowth', of: 'connections', along: ['sessions', 'localSessions'] },
+  { name: 'writeGrowthPerSecond', of: 'meanWritesPerSecond', along: ['writesPerSecond'] },
+]
+
 /** Multiplies data, clients and rates. Machines, limits and the longest times stay. A factor below 1 scales down. */
 export function grown(production: Production, factor: number): Production {
   if (factor === 1) return production

@@ -135,6 +135,13 @@ export interface Figures extends RequestShape {
   readonly cacheBytes: number
   readonly openFiles: number
   readonly openFilesLimit: number
+
+  /** The steady increase in one day, from a history of a week or more. 0: none. */
+  readonly znodeGrowth: number
+  readonly dataGrowthBytes: number
+  readonly watchGrowth: number
+  readonly connectionGrowth: number
+  readonly writeGrowthPerSecond: number
 }
 
 interface Names {
@@ -164,7 +171,7 @@ export interface SourceSnapshot {
 }
 
 export interface Production extends Facts {
-  /** The values of `--from`, as given. Empty: only flags state values. */
+  /** The values of `--from`, without the login of a URL. Empty: only flags state values. */
   readonly inputs: readonly string[]
   /** The factor of `--grow`, which the facts already include; 1: today's state. */
   readonly growth: number

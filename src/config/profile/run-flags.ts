@@ -136,7 +136,7 @@ export const METRICS_PORT_FLAG = flag(
 export const FROM_FLAG = commandLineOnly(
   flag(
     '--from <input>',
-    'host:port, data folder, snapshot, saved mntr or metrics, log, or record of inspect; repeatable',
+    'host:port, URL of Prometheus, data folder, snapshot, saved metrics, log, or record; repeatable',
     'repeatable',
   ),
 )

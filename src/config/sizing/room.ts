@@ -10,7 +10,13 @@ import { LOG_VOLUME_KEY, serverCount, VOLUME_KEY, type Provision, type SizedKey 
 
 export type Room =
   /** A multiple of today's production, before `--grow`. Below 1: the limit is exceeded already. At most GROWTH_MAX. */
-  | { readonly kind: 'growth'; readonly key: SizedKey; readonly factor: number }
+  | {
+      readonly kind: 'growth'
+      readonly key: SizedKey
+      readonly factor: number
+      /** The day on which the growth of a history reaches the limit, such as `2027-03-09`. Absent: it supports no date. */
+      readonly date?: string
+    }
   /** Nothing is purged, so the volume fills up without any growth. `days` from empty; null: unknown. */
   | { readonly kind: 'time'; readonly key: SizedKey; readonly days: number | null }
 

@@ -4,6 +4,7 @@ import { resolve } from 'node:path'
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import { STDIN } from '../../config/files/profile-files.ts'
 import { FACT_KINDS } from '../../config/production/fact-kinds.ts'
+import { isUrl, locationOf } from '../../config/production/history-input.ts'
 import type { Facts, Production, SourceSnapshot } from '../../config/production/production.ts'
 import type { Plan } from '../../config/profile/plan.ts'
 import type { Caller } from '../call/caller.ts'
@@ -20,7 +21,7 @@ const CHANGE_SHARE_MIN = 0.1
 export async function readAgain(earlier: Production, caller: Caller): Promise<Production> {
   const { inputs, workingFolder = '', snapshot } = earlier
   const files = inputs
-    .filter((input) => input !== STDIN && !isAddress(input))
+    .filter((input) => locationOf(input) !== STDIN && !isAddress(input) && !isUrl(input))
     .map((file) => resolve(workingFolder, file))
   const read = (from: readonly string[]): Promise<Production | null> =>
     readProduction({ from }, caller, { command: 'rerun' })

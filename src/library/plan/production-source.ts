@@ -3,10 +3,12 @@ import { existsSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { gather, throwProblems, type Problem } from '../../base/kernel/problems.ts'
 import { parseCount } from '../../base/kernel/quantity.ts'
+import { publicInput } from '../../base/kernel/secret.ts'
 import { commandLine } from '../../base/text/command-line.ts'
 import type { FlagValues } from '../../base/text/flag.ts'
 import { STDIN } from '../../config/files/profile-files.ts'
 import { readStart } from '../../config/files/server-files.ts'
+import { isUrl, locationOf } from '../../config/production/history-input.ts'
 import { refuseKeeper } from '../../config/production/keeper.ts'
 import { UNKNOWN_PRODUCTION, type Production } from '../../config/production/production.ts'
 import { readStatedFlags, withStatedValues } from '../../config/production/stated-facts.ts'
@@ -51,7 +53,6 @@ interface ReadInputs {
 const METRICS_PORT = 7_000
 /** Time between the two readings of running servers. */
 const READING_MS = 2_000
-const URL = /^https?:\/\//i
 const ADDRESS = /^(?:\[[\da-f:.]+\]|[\w.-]+):\d+$/i
 
 /** A connect string, unless a file has that name. Only the last server needs a port. */
@@ -68,7 +69,7 @@ export function connectStringOf(inputs: readonly string[]): string {
 
 export function absoluteInputs(inputs: readonly string[]): readonly string[] {
   return inputs.map((input) =>
-    input === STDIN || input.trim() === '' || URL.test(input) || isAddress(input) ? input : resolve(input),
+    locationOf(input) === STDIN || input.trim() === '' || isUrl(input) || isAddress(input) ? input : resolve(input),
   )
 }
 
@@ -145,10 +146,6 @@ function checkFlags(flags: ProductionFlags, hasServers: boolean, { settings }: C
   }
   for (const input of flags.from ?? []) {
     if (input.trim() === '') refuse('--from', 'the value is empty', 'Name a file, a folder or host:port.')
-    if (URL.test(input)) {
-      const mend = `Use host:port of the client port, or: ${commandLine('curl -s', [input])} | zktune … --from -`
-      refuse(`--from ${input}`, 'zktune does not read a URL', mend)
-    }
   }
 }
 
@@ -184,6 +181,7 @@ async function readInputs(flags: ProductionFlags, caller: Caller, options: Produ
       mayBeEmpty: inputs.length === 0,
       serverCount: options.serverCount ?? serverCountOf(flags.config),
       configurationFix: (file) => configurationFix(options.command, file),
+      environment: caller.environment,
       stdin: () => caller.streams().input,
       signal,
       onFile: (file) => {
@@ -194,7 +192,11 @@ async function readInputs(flags: ProductionFlags, caller: Caller, options: Produ
   progress.end()
   for (const note of notes) progress.note(note)
   if (servers !== null) addRunningServers(read.inputs, servers.running)
-  return { ...read, servers, production: { inputs, growth: 1, ...facts, ...(snapshot === null ? {} : { snapshot }) } }
+  return {
+    ...read,
+    servers,
+    production: { inputs: inputs.map(publicInput), growth: 1, ...facts, ...(snapshot === null ? {} : { snapshot }) },
+  }
 }
 
 async function askedServers(connect: string, flags: ProductionFlags, caller: Caller): Promise<AskedServers> {

@@ -1,6 +1,7 @@
 /** The commands that a recommendation suggests, with the user's flags. */
 import { commandLine } from '../../base/text/command-line.ts'
 import { ACCEPT_FLAG } from '../../config/deployment/offer.ts'
+import { isUrl, locationOf } from '../../config/production/history-input.ts'
 import { accessFlagsOf } from '../../config/profile/remote-flags.ts'
 import { acceptCommand } from '../../report/recommend/check-command.ts'
 import type { NextCommands } from '../../report/recommend/recommendation-document.ts'
@@ -38,7 +39,10 @@ export function nextCommands(
 export function doctorCommand(flags: RecommendFlags): string {
   const { from = [], config } = flags
   const connect = connectStringOf(from)
-  const files = [...from.filter((input) => !isAddress(input)), ...(config === undefined ? [] : [config])]
+  const files = [
+    ...from.filter((input) => !isAddress(input) && !isUrl(input)).map(locationOf),
+    ...(config === undefined ? [] : [config]),
+  ]
   const servers = { '--from': connect, ...accessFlagsOf(flags), '--metrics-port': flags.metricsPort }
   return commandLine('zktune doctor', files, connect === '' ? {} : servers)
 }

@@ -1,5 +1,5 @@
 /** `--pin`: a value for all trials, which the recommended files get too. */
-import { HIDDEN } from '../../base/kernel/secret.ts'
+import { HIDDEN, publicInput } from '../../base/kernel/secret.ts'
 import type { DeployedServer } from '../../config/deployment/deployment.ts'
 import { ServerView } from '../../config/deployment/server-view.ts'
 import { RELEASE_DEFAULT } from '../../config/lint/lint.ts'
@@ -15,7 +15,8 @@ import type { RecommendFlags } from '../call/options.ts'
 
 /** For the journal, and for commands that are printed. */
 export function withoutSecrets(flags: RecommendFlags): RecommendFlags {
-  return flags.pin === undefined ? flags : { ...flags, pin: flags.pin.map(shownPin) }
+  const { pin, from } = flags
+  return { ...flags, ...(pin && { pin: pin.map(shownPin) }), ...(from && { from: from.map(publicInput) }) }
 }
 
 /** A resumed search runs without the secrets of its pins. */

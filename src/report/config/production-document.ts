@@ -13,7 +13,9 @@ export function productionDocument(facts: Facts): Document {
       ? []
       : [[FACT_KINDS[name].label, factText(name, fact), fact.basis, periodText(fact.period)]]
   })
-  const unknown = FACT_NAMES.filter((name) => facts[name] === undefined && FACT_KINDS[name].topic !== 'requests')
+  const unknown = FACT_NAMES.filter(
+    (name) => facts[name] === undefined && !['requests', 'growth'].includes(FACT_KINDS[name].topic),
+  )
   return group(
     table(['production', ...right('value'), 'basis', 'period'], rows),
     unknown.length === 0 ? null : paragraph(`Unknown: ${labelsOf(unknown)}.`),
@@ -61,7 +63,7 @@ export function recordDiffText(changes: readonly FactChange[]): string {
   return `Within ${percent(CHANGE_SHARE_MIN, 'whole')}: ${labelsOf(same.map(({ name }) => name))}.`
 }
 
-function factText(name: FactName, { value }: Fact<number | string>): string {
+export function factText(name: FactName, { value }: Fact<number | string>): string {
   if (typeof value === 'string') return value
   const figure = value >= 100 || Number.isInteger(value) ? grouped(value) : significant(value, 2)
   const texts = {

@@ -16,6 +16,8 @@ import { readInputs, type InputAnswer, type Inputs, type ReadOptions } from '../
 import { AnswerDefects } from './answer-defects.ts'
 import { readAnswers } from './answer-facts.ts'
 import { dataFacts } from './data-facts.ts'
+import { historyFacts } from './history/history-facts.ts'
+import { pathsIn, readHistories } from './history/read-histories.ts'
 import { LogFacts } from './log-facts.ts'
 
 interface ProductionOptions extends Omit<ReadOptions, 'onPiece'> {
@@ -23,6 +25,8 @@ interface ProductionOptions extends Omit<ReadOptions, 'onPiece'> {
   readonly live: readonly InputAnswer[]
   /** The number of servers in the user's files; null: unknown. */
   readonly serverCount: number | null
+  /** Has the login for Prometheus. */
+  readonly environment: Readonly<Record<string, string | undefined>>
   /** The caller has other things to show of the servers. */
   readonly mayBeEmpty?: boolean
   /** The sentence for a user who has named a configuration file. */
@@ -44,9 +48,10 @@ const FROM_FIX =
 
 /** @throws ZktuneError or InvalidInput for an input that is damaged, unreadable, or says nothing about production */
 export async function readProductionFiles(
-  paths: readonly string[],
+  given: readonly string[],
   options: ProductionOptions,
 ): Promise<ReadProduction> {
+  const paths = pathsIn(given)
   const logs = new LogFacts()
   const defects = new AnswerDefects()
   const onPiece = (file: string, piece: Buffer): void => {
@@ -56,15 +61,24 @@ export async function readProductionFiles(
   const inputs = await readInputs(paths, { ...options, onPiece })
   const recorded = inputs.records.map(({ file, text }) => readRecord(file, text))
   const data = await readDataFiles(inputs, () => Promise.resolve([]), options.onFile)
-  const texts = inputs.inputs.filter(({ file }) => !inputs.records.some((record) => record.file === file))
+  const texts = inputs.inputs.filter(
+    ({ file }) => ![...inputs.records, ...inputs.histories].some((each) => each.file === file),
+  )
   const answers = texts.filter(({ kind }) => kind === 'metrics').map(({ file }) => file)
   const checked = texts.filter(({ file }) => answers.includes(file) || paths.map(nameOf).includes(file))
   throwProblems(checked.flatMap(({ file }) => defects.problemOf(file, answers.includes(file)) ?? []))
   throwProblems(paths.flatMap((path) => problemOf(path, texts, data.inputs, options) ?? []))
+  const histories = await readHistories(given, inputs.histories, options)
+  const ofHistories = histories.map((history) => historyFacts(history, options.serverCount))
   const ofData = dataFacts(data.sizes, inputs.dataFolders)
   const ofLogs = inputs.logs.map((log) => ({ file: log.file, facts: logs.factsOf(log) }))
   const ofAnswers = readAnswers([...inputs.answers, ...options.live], options.serverCount)
-  const facts = mergedFacts([...recorded, ofData.facts, ...ofLogs.map((each) => each.facts), ofAnswers.facts])
+  const facts = mergedFacts([
+    ...recorded,
+    ofData.facts,
+    ...[...ofLogs, ...ofHistories].map((each) => each.facts),
+    ofAnswers.facts,
+  ])
   if (isEmpty(facts) && options.mayBeEmpty !== true) {
     const what = 'there is no figure about the data, the clients or the load of a server in it'
     throw new ZktuneError('BadConfigValue', { where: paths.map(nameOf).join(', ') || '--from', what, mend: FROM_FIX })
@@ -79,6 +93,7 @@ export async function readProductionFiles(
     data,
     notes: [
       ...ofData.notes,
+      ...ofHistories.flatMap(({ notes }) => notes),
       ...ofAnswers.notes,
       ...answers.flatMap((file) => defects.noteOf(file) ?? []),
       ...skippedNote(texts),

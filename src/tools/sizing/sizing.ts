@@ -16,7 +16,7 @@ import {
   type Provision,
   type SizedKey,
 } from '../../config/sizing/provision.ts'
-import { keptBytesOn, roomOf, type Room } from '../../config/sizing/room.ts'
+import { keptBytesOn, type Room } from '../../config/sizing/room.ts'
 import { offerOf, todayOf } from './advice.ts'
 import type { Advice, Adviser, CalculatedSize, SizeChange, SizeOffer } from './advice.ts'
 import { logVolumeAdvice, purgeAdvice, volumeAdvice } from './disk-advice.ts'
@@ -25,6 +25,7 @@ import { heapAdvice, memoryAdvice } from './memory-advice.ts'
 import { serverCountAdvice } from './server-count-advice.ts'
 import { evidenceOf, type SizeEvidence } from './size-evidence.ts'
 import { sizeName, sizeValue } from './size-text.ts'
+import { datedRoomOf } from './room-date.ts'
 
 export interface Sizing {
   readonly production: Production
@@ -111,8 +112,8 @@ function advised(production: Production, today: Provision, accepted: readonly st
     liveHeapBytes: liveHeapPerServer(production, provision),
     sizes,
     room: {
-      today: roomOf(production, today).filter(isSeen),
-      recommended: roomOf(production, provision),
+      today: datedRoomOf(production, today).filter(isSeen),
+      recommended: datedRoomOf(production, provision),
     },
     changes,
     offers,
@@ -200,7 +201,7 @@ function notesOn(production: Production, { values, hasFiles, hasWatchBitmaps }: 
   const isMoment = [znodes, dataBytes, watches, production.connections].some((fact) => fact?.period?.kind === 'moment')
   return [
     isMoment &&
-      'One reading shows no peak. Add readings from your busiest hours with more --from flags, or add a margin with --grow.',
+      'One reading shows no peak. Add --from with the URL of Prometheus or readings from your busiest hours, or add a margin with --grow.',
     missing.length > 0 &&
       `Unknown, and not counted: ${missing.join(', ')}. State them, or add --from with your servers or their mntr output.`,
     hasTree &&

@@ -17,6 +17,7 @@ export function read(
 ): ReturnType<typeof readProductionFiles> {
   return readProductionFiles(paths, {
     live: [],
+    environment: {},
     serverCount,
     configurationFix: () => 'Use --config.',
     stdin: () => Readable.from([]),

@@ -52,6 +52,24 @@ const OTHER_NAMES: Readonly<Record<string, string>> = {
   ),
 }
 
+/** The receiver of OpenTelemetry, also in its early versions. A label tells the two directions and the two states. */
+const OPEN_TELEMETRY: ReadonlyMap<string, string> = new Map(
+  Object.entries({
+    znodes: 'znode_count',
+    watches: 'watch_count',
+    data_tree_size: 'approximate_data_size',
+    approximate_date_size: 'approximate_data_size',
+    data_tree_ephemeral_node_count: 'ephemerals_count',
+    connection_active: 'num_alive_connections',
+    connections_alive: 'num_alive_connections',
+    file_descriptor_open: 'open_file_descriptor_count',
+    file_descriptor_limit: 'max_file_descriptor_count',
+    'packet_count received': 'packets_received',
+    'packet_count sent': 'packets_sent',
+    'follower_count synced': 'synced_followers',
+  }),
+)
+
 /** The JMX exporter writes `NumAliveConnections` or `numaliveconnections`. */
 const bySpelling = (pairs: readonly (readonly [string, string])[]): ReadonlyMap<string, string> =>
   new Map(pairs.map(([spelling, name]) => [squashed(spelling), name]))
@@ -90,11 +108,26 @@ export function namedValues(
   // Exporters put a text into a label.
   if (bare === 'version') return [counter(bare, labels['version'] ?? labels['zk_version'] ?? value)]
   if (bare === 'server_state') return Number(value) === 0 ? [] : [counter(bare, labels['state'] ?? value)]
-  const role = (labels['memberType'] ?? labels['member_type'] ?? labels['state'] ?? '').toLowerCase()
+  const role = (
+    labels['memberType'] ??
+    labels['member_type'] ??
+    labels['membertype'] ??
+    labels['server_state'] ??
+    labels['state'] ??
+    ''
+  ).toLowerCase()
   return [
-    counter(COUNTER_BY_SPELLING.get(squashed(bare)) ?? counterName(bare, labels, hasSum), value),
+    counter(COUNTER_BY_SPELLING.get(squashed(bare)) ?? exportedName(field) ?? counterName(bare, labels, hasSum), value),
     ...(/^(?:leader|follower|observer|standalone)$/.test(role) ? [counter('server_state', role)] : []),
   ]
+}
+
+/** Exporters can append a unit, or `_total` to a counter. */
+function exportedName({ name, labels }: AnswerField): string | undefined {
+  if (!name.startsWith('zookeeper_')) return undefined
+  const bare = name.replaceAll(/^zookeeper_|_(?:total|bytes)$/g, '')
+  const part = `${bare} ${labels['direction'] ?? labels['state']}`
+  return OPEN_TELEMETRY.get(bare) ?? OPEN_TELEMETRY.get(part) ?? COUNTER_BY_SPELLING.get(squashed(bare))
 }
 
 /** The default provider names the parts of a summary `cnt_KEY_X` and `p99_KEY_X`; Prometheus has suffixes and labels. */

@@ -137,7 +137,11 @@ function roomBlocks({ room: { today, recommended }, changes }: Sizing): Document
   const [first] = today.length === 0 ? recommended : today
   if (first === undefined) return null
   return group(
-    paragraph(firstText(first), ' Throughput is not calculated.'),
+    paragraph(
+      firstText(first),
+      roomDateText(today.length === 0 ? recommended : today),
+      ' Throughput is not calculated.',
+    ),
     table(
       ['runs out', ...columns.map(({ title }) => title)],
       keys.map((key) => [sizeName(key), ...columns.map(({ rooms }) => cell(rooms, key))]),
@@ -154,12 +158,19 @@ function firstText(room: Room): string {
   return `The first known limit to run out is ${name}, at ${factorText(room.factor)} times today's data, clients and writes.`
 }
 
+function roomDateText(rooms: readonly Room[]): string {
+  const dated = rooms.flatMap((room) => (room.kind === 'growth' && room.date ? { ...room, date: room.date } : []))
+  const [first] = dated.sort((one, other) => one.date.localeCompare(other.date))
+  return first === undefined ? '' : ` If the growth continues, ${sizeName(first.key)} runs out about ${first.date}.`
+}
+
 function roomText(room: Room): string {
   if (room.kind === 'time')
     return room.days === null
       ? 'eventually'
       : `in ${room.days < 1 ? 'less than a day' : counted(Math.floor(room.days), 'day')}`
   if (room.factor < 1) return 'already'
+  if (room.date !== undefined) return `about ${room.date}`
   return room.factor >= GROWTH_MAX ? `above ${rounded(GROWTH_MAX)}x` : `at ${factorText(room.factor)}x`
 }
 

@@ -6,6 +6,7 @@ import { ZktuneError } from '../../../base/kernel/errors.ts'
 import type { Deployment } from '../../../config/deployment/deployment.ts'
 import { STDIN } from '../../../config/files/profile-files.ts'
 import { readDeployment, UnknownContent } from '../../../config/files/server-files.ts'
+import { isUrl } from '../../../config/production/history-input.ts'
 import { isRecordText } from '../../../config/production/record-file.ts'
 import { identityOf, UserFiles } from '../../../config/files/user-files.ts'
 import { DETAILED_ANSWERS, type Counters, type ServerAnswer } from '../../../harness/ensemble/answers/server-answer.ts'
@@ -30,6 +31,10 @@ const LOG_NAME = /\.(?:log|out)$/i
 const MENTION = /zookeeper|o\.a\.z\.|myid|zxid/i
 const CONFIGURATION_LINE =
   /^[ \t]*(?:(?:export )?[\w.-]+ ?=|"?(?:services|apiVersion|image|dataDir|clientPort)"?[: ]|<property>|FROM )|docker run /m
+/** An answer of Prometheus to a query, also with sorted keys, or its refusal. */
+const QUERY_ANSWER = /^\s*\{[^[]{0,2000}(?:"resultType"|"errorType"|"result"\s*:\s*\[\s*\{\s*"metric")/
+/** It is parsed as one text. */
+const HISTORY_PIECES_MAX = 256
 export const IS_EMPTY = 'it is empty'
 
 export interface Inputs {
@@ -40,6 +45,8 @@ export interface Inputs {
   readonly deployments: Deployment[]
   /** The files of `inspect --save`. */
   readonly records: { readonly file: string; readonly text: string }[]
+  /** Saved answers of Prometheus to `query_range`. */
+  readonly histories: { readonly file: string; readonly text: string }[]
   /** Folders with data files, and single snapshots. They are read later, when the settings are known. */
   readonly dataFolders: string[]
   readonly snapshots: string[]
@@ -72,6 +79,7 @@ export function noInputs(): Inputs {
     answers: [],
     deployments: [],
     records: [],
+    histories: [],
     dataFolders: [],
     snapshots: [],
   }
@@ -127,7 +135,7 @@ function filesAt(paths: readonly string[], all: Inputs): ReadonlyMap<string, boo
         throw new ZktuneError('BadConfigValue', {
           where: path,
           what,
-          mend: 'Check the path. For a running server, use --from host:port.',
+          mend: `${isUrl(path) ? 'This command reads no URL' : 'Check the path'}. For a running server, use --from host:port.`,
         })
       all.inputs.push({ file: path, kind: 'unknown', problem: `it cannot be read: ${what}` })
     }
@@ -157,6 +165,7 @@ async function readText(input: TextInput, { stdin, signal, onPiece }: ReadOption
   const { path, file, isNamed } = input
   const scanner = new LogScanner(file)
   const fileAnswers = new FileAnswers()
+  const history: Buffer[] = []
   let start = ''
   let pieceCount = 0
   let lineOf: ((line: number) => number) | undefined
@@ -168,6 +177,10 @@ async function readText(input: TextInput, { stdin, signal, onPiece }: ReadOption
     )) {
       const isFirst = pieceCount++ === 0
       if (isFirst) start = piece.toString('latin1')
+      if (QUERY_ANSWER.test(start)) {
+        if (history.push(piece) <= HISTORY_PIECES_MAX) continue
+        throw new Unreadable('the history is too large; save it with a longer step or fewer metrics')
+      }
       onPiece?.(file, piece)
       if (fileAnswers.read(piece, scanner.lineCount)) continue
       const paste = isFirst && piece.length < CHUNK_BYTES / 2 ? rejoinedPaste(start) : null
@@ -179,6 +192,11 @@ async function readText(input: TextInput, { stdin, signal, onPiece }: ReadOption
     problem = error.message
   }
   signal.throwIfAborted()
+  if (history.length > 0) {
+    if (problem === null) all.histories.push({ file, text: Buffer.concat(history).toString() })
+    problem ??= 'it is a history of Prometheus, for --from of inspect, bench and recommend'
+    return void all.inputs.push({ file, kind: 'unknown', problem })
+  }
   if (isRecordText(start)) {
     all.records.push({ file, text: Buffer.from(start, 'latin1').toString() })
     return void all.inputs.push({ file, kind: 'unknown', problem: 'it is a record of production, for --from and diff' })

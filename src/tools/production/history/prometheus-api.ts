@@ -1,0 +1,172 @@
+/** The HTTP API of Prometheus. No error of this file has a password or a token. */
+import { unescape } from 'node:querystring'
+import { ZktuneError, type ErrorCode } from '../../../base/kernel/errors.ts'
+import { HIDDEN, publicInput } from '../../../base/kernel/secret.ts'
+import { jsonRecordIn } from '../../../base/kernel/shape.ts'
+import { commandLine } from '../../../base/text/command-line.ts'
+import { isLabels, joinedSeries, seriesIn, type Labels, type Series } from './series.ts'
+
+/** In whole seconds since 1970, with both ends. */
+export interface Range {
+  readonly start: number
+  readonly end: number
+}
+
+export interface ApiOptions {
+  readonly environment: Readonly<Record<string, string | undefined>>
+  readonly signal: AbortSignal
+}
+
+const TOKEN = 'ZKTUNE_PROMETHEUS_TOKEN'
+const LOGIN = 'ZKTUNE_PROMETHEUS_LOGIN'
+const TENANT = 'ZKTUNE_PROMETHEUS_TENANT'
+/** Prometheus refuses more than 11,000. */
+const STEPS_MAX = 10_000
+const STEPS_MIN = 16
+/** A hundredth of the default of --query.max-samples. */
+const SAMPLES_MAX = 500_000
+/** Prometheus ends a query after two minutes. */
+const TIMEOUT_MS = 130_000
+const ANSWER_BYTES_MAX = 2 ** 28
+const QUOTE_LENGTH_MAX = 200
+/** People copy the address from a browser or from curl. */
+const PAGE = /\/(?:graph|query|targets|alerts|api\/v1(?:\/query(?:_range)?)?)\/?$/
+const SHORTER = 'Append a selector or a shorter period to the URL, such as [2d].'
+
+class QueryTooLarge extends ZktuneError {}
+
+export class PrometheusApi {
+  /** The warnings of Prometheus, such as that a store has not answered. */
+  readonly warnings = new Set<string>()
+  readonly #url: URL
+  readonly #where: string
+  readonly #headers: Record<string, string> = {}
+  readonly #secrets: readonly string[]
+  readonly #signal: AbortSignal
+  #samplesMax = SAMPLES_MAX
+
+  /** @throws ZktuneError BadConfigValue, UsageConflict */
+  constructor(location: string, { environment, signal }: ApiOptions) {
+    this.#where = publicInput(location)
+    this.#signal = signal
+    // People do not escape the characters of a password.
+    const [, scheme = '', typed, rest = ''] = /^(\w+:\/\/)(?:(.*)@)?(.*)$/s.exec(location) ?? []
+    if (!URL.canParse(scheme + rest) || /^[^?]*[{}]/.test(rest))
+      throw this.#error(
+        'BadConfigValue',
+        'this is no valid URL',
+        `Write 'http://prometheus:9090{job="zookeeper"}[14d]'.`,
+      )
+    this.#url = new URL(scheme + rest)
+    if (/\/(?:metrics\/?|commands(?:\/\w*)?)$/.test(this.#url.pathname)) throw this.#noPrometheus('UsageConflict', '')
+    const login = typed === undefined ? (environment[LOGIN] ?? '') : unescape(typed)
+    const basic = login === '' ? '' : Buffer.from(login.includes(':') ? login : `${login}:`).toString('base64')
+    const token = (environment[TOKEN] ?? '').trim().replace(/^Bearer /, '')
+    if (basic !== '' || token !== '')
+      this.#headers['authorization'] = basic === '' ? `Bearer ${token}` : `Basic ${basic}`
+    if (environment[TENANT]) this.#headers['x-scope-orgid'] = environment[TENANT]
+    if (Object.values(this.#headers).some((value) => /[^ -~]/.test(value)))
+      throw this.#error('BadConfigValue', `${TOKEN} or ${TENANT} is not one line of ASCII`, 'Correct the variable.')
+    this.#secrets = [basic, token, login.replace(/^[^:]*:/, ''), ...this.#url.searchParams.values()].filter(Boolean)
+  }
+
+  /** The labels of all series that match. */
+  async labels(selector: string, { start, end }: Range): Promise<readonly Labels[]> {
+    const data = await this.#get('series', { 'match[]': selector, start, end })
+    if (!Array.isArray(data) || !data.every(isLabels)) throw this.#noPrometheus('CannotConnect', '')
+    return data
+  }
+
+  /** Asks for one part of the range after the other, and for smaller parts after a refusal. The last step is at the end. */
+  async series(query: string, range: Range, step: number, seriesCount: number): Promise<readonly Series[]> {
+    const parts: (readonly Series[])[] = []
+    let start = range.end - step * Math.floor((range.end - range.start) / step)
+    while (start <= range.end) {
+      const allowed = Math.max(STEPS_MIN, Math.floor(this.#samplesMax / seriesCount))
+      const steps = Math.min(STEPS_MAX, allowed, (range.end - start) / step + 1)
+      try {
+        const part = seriesIn(await this.#get('query_range', { query, start, end: start + (steps - 1) * step, step }))
+        if (part === null) throw this.#noPrometheus('CannotConnect', '')
+        parts.push(part)
+        start += steps * step
+      } catch (error) {
+        if (!(error instanceof QueryTooLarge) || steps <= STEPS_MIN) throw error
+        this.#samplesMax = (steps * seriesCount) / 2
+      }
+    }
+    return joinedSeries(parts.flat())
+  }
+
+  async #get(endpoint: string, parameters: Readonly<Record<string, string | number>>): Promise<unknown> {
+    const url = new URL(this.#url)
+    url.pathname = `${url.pathname.replace(PAGE, '').replace(/\/+$/, '')}/api/v1/${endpoint}`
+    for (const [name, value] of Object.entries(parameters)) url.searchParams.set(name, String(value))
+    const { status, text } = await this.#answerOf(url)
+    const { status: outcome, data, error, warnings } = jsonRecordIn(text) ?? {}
+    if (outcome !== 'success') throw this.#refusal(status, typeof error === 'string' ? error : null)
+    if (Array.isArray(warnings)) for (const warning of warnings) this.warnings.add(this.#quoted(String(warning)))
+    return data
+  }
+
+  async #answerOf(url: URL): Promise<{ readonly status: number; readonly text: string }> {
+    const timeout = AbortSignal.timeout(TIMEOUT_MS)
+    try {
+      const signal = AbortSignal.any([this.#signal, timeout])
+      // A redirect could take the login to another host.
+      const { status, body } = await fetch(url, { headers: this.#headers, redirect: 'manual', signal })
+      const chunks: Uint8Array[] = []
+      let sizeBytes = 0
+      for await (const chunk of (body ?? []) as AsyncIterable<Uint8Array>) {
+        chunks.push(chunk)
+        sizeBytes += chunk.length
+        if (sizeBytes > ANSWER_BYTES_MAX) throw this.#error('CannotConnect', 'the answer is too large', SHORTER)
+      }
+      return { status, text: Buffer.concat(chunks).toString() }
+    } catch (error) {
+      this.#signal.throwIfAborted()
+      if (error instanceof ZktuneError || !(error instanceof Error)) throw error
+      if (timeout.aborted) throw this.#error('Timeout', `no answer within ${TIMEOUT_MS / 1_000} s`, SHORTER)
+      const cause: NodeJS.ErrnoException = error.cause instanceof Error ? error.cause : error
+      const why = this.#quoted(cause.message || (cause.code ?? error.message))
+      const mend = /certificate/i.test(why)
+        ? 'Check the host name, and name the file of your CA in NODE_EXTRA_CA_CERTS.'
+        : 'Check the URL. For a ZooKeeper server, write host:port without http://.'
+      throw this.#error('CannotConnect', `Prometheus does not answer: ${why}`, mend)
+    }
+  }
+
+  #refusal(status: number, message: string | null): ZktuneError {
+    if (status === 401 || status === 403) {
+      const what = `Prometheus ${'authorization' in this.#headers ? 'refuses the' : 'requires a'} login (HTTP ${status})`
+      return this.#error(
+        'CannotConnect',
+        what,
+        `Set ${TOKEN}, or set ${LOGIN} to user:password. ${TENANT} names a tenant.`,
+      )
+    }
+    if (status >= 300 && status < 400)
+      return this.#error('CannotConnect', `the server redirects (HTTP ${status})`, 'Use the final URL of Prometheus.')
+    if (message === null && (status >= 500 || status === 429))
+      return this.#error('CannotConnect', `Prometheus is not available (HTTP ${status})`, 'Try again later.')
+    if (message === null) return this.#noPrometheus('CannotConnect', ` (HTTP ${status})`)
+    const Refusal = /too many samples|exceed|timed out/i.test(message) ? QueryTooLarge : ZktuneError
+    const what = `Prometheus refuses a query: ${this.#quoted(message)}`
+    return new Refusal('CannotConnect', { where: this.#where, what, mend: SHORTER })
+  }
+
+  #noPrometheus(code: ErrorCode, detail: string): ZktuneError {
+    const piped = `${commandLine('curl -s', [this.#where])} | zktune … --from -`
+    const mend = `Name Prometheus, with its path prefix. For one ZooKeeper server, use host:port of the client port, or: ${piped}`
+    return this.#error(code, `this URL has no query API of Prometheus${detail}`, mend)
+  }
+
+  /** A proxy can repeat the request in its message. */
+  #quoted(text: string): string {
+    const hidden = this.#secrets.reduce((rest, secret) => rest.replaceAll(secret, HIDDEN), text)
+    return hidden.replaceAll(/\p{Cc}+/gu, ' ').slice(0, QUOTE_LENGTH_MAX)
+  }
+
+  #error(code: ErrorCode, what: string, mend: string): ZktuneError {
+    return new ZktuneError(code, { where: this.#where, what, mend })
+  }
+}

@@ -1,0 +1,107 @@
+/** Time series, as the HTTP API of Prometheus returns them. */
+import { isRecord } from '../../../base/kernel/shape.ts'
+import { namedValues, type NamedValue } from '../../../harness/ensemble/answers/answer-names.ts'
+
+export type Labels = Readonly<Record<string, string>>
+
+export interface Series {
+  readonly labels: Labels
+  /** Since 1970, ascending. */
+  readonly timesMs: readonly number[]
+  readonly values: readonly number[]
+}
+
+/** The series of one ensemble. */
+export interface History {
+  /** The input, without secrets. */
+  readonly source: string
+  /** The counters. A query repeats the newest sample at each of its steps. */
+  readonly series: readonly Series[]
+  /** The true time of each server's sample at those steps, in seconds. Empty: unknown. */
+  readonly scrapes: readonly Series[]
+  /** The series of collections, pauses and syncs, in the shortest steps that are available. */
+  readonly events: readonly Series[]
+  readonly notes: readonly string[]
+}
+
+export const DAY_MS = 86_400_000
+/** The year 5000. A later time is in the wrong unit. */
+const SECONDS_MAX = 1e11
+
+export function metricOf(labels: Labels): string {
+  return labels['__name__'] ?? ''
+}
+
+export function isLabels(value: unknown): value is Labels {
+  return isRecord(value) && Object.values(value).every((each) => typeof each === 'string')
+}
+
+/** @param data the field `data` of an answer to a query. @returns null if it has another form */
+export function seriesIn(data: unknown): readonly Series[] | null {
+  if (!isRecord(data) || !Array.isArray(data['result'])) return null
+  const all = data['result'].map(oneSeries)
+  return all.every((each) => each !== null) ? all.filter(({ values }) => values.length > 0) : null
+}
+
+function oneSeries(entry: unknown): Series | null {
+  if (!isRecord(entry)) return null
+  const { metric: labels, value: only, values: points = only === undefined ? [] : [only] } = entry
+  if (!isLabels(labels) || !Array.isArray(points)) return null
+  const timesMs: number[] = []
+  const values: number[] = []
+  for (const point of points as readonly unknown[]) {
+    if (!Array.isArray(point)) return null
+    const seconds = Number(point[0])
+    const value = Number(point[1])
+    if (!(seconds >= 0 && seconds < SECONDS_MAX)) return null
+    // A quantile is NaN while nothing happens.
+    if (!Number.isFinite(value)) continue
+    timesMs.push(Math.round(1_000 * seconds))
+    values.push(value)
+  }
+  return { labels, timesMs, values }
+}
+
+/** Joins the parts of each series, from queries for several periods. The periods may overlap. */
+export function joinedSeries(parts: readonly Series[]): readonly Series[] {
+  return groupsOf(parts, ({ labels }) => JSON.stringify(Object.entries(labels).sort())).map((own) => {
+    const timesMs: number[] = []
+    const values: number[] = []
+    for (const part of own.toSorted((one, other) => (one.timesMs[0] ?? 0) - (other.timesMs[0] ?? 0))) {
+      part.timesMs.forEach((timeMs, index) => {
+        if (timeMs <= (timesMs.at(-1) ?? -1)) return
+        timesMs.push(timeMs)
+        values.push(part.values[index] ?? 0)
+      })
+    }
+    return { labels: own[0].labels, timesMs, values }
+  })
+}
+
+/** @returns a function that gives a sample of these series its names in `mntr` and `envi` */
+export function namerFor(all: readonly Labels[]): (labels: Labels, value?: string) => readonly NamedValue[] {
+  const metrics = new Set(all.map((labels) => metricOf(labels).replace(/^(?:zk|zookeeper)_/, '')))
+  const hasSum = (name: string): boolean => metrics.has(`${name}_sum`)
+  return (labels, value = '1') =>
+    namedValues({ form: 'prometheus', name: metricOf(labels), labels, value }, null, hasSum)
+}
+
+export function groupsOf<Item>(items: readonly Item[], keyOf: (item: Item) => string | number): [Item, ...Item[]][] {
+  const groups = new Map<string | number, [Item, ...Item[]]>()
+  for (const item of items) {
+    const key = keyOf(item)
+    const group = groups.get(key)
+    if (group === undefined) groups.set(key, [item])
+    else group.push(item)
+  }
+  return [...groups.values()]
+}
+
+/** The lower median; 0 without values. */
+export function middleOf(values: readonly number[]): number {
+  return values.toSorted((one, other) => one - other)[(values.length - 1) >> 1] ?? 0
+}
+
+export function usualStepMs(timesMs: readonly number[]): number {
+  return middleOf(timesMs.slice(1).map((timeMs, index) => timeMs - (timesMs[index] ?? 0)))
+}
