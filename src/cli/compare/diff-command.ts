@@ -1,3 +1,5 @@
+import { existsSync } from 'node:fs'
+import { basename, join } from 'node:path'
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import type { ServerView } from '../../config/deployment/server-view.ts'
 import { unknownValues, valueDifferences } from '../../config/explain/value-diff.ts'
@@ -16,6 +18,7 @@ import type { Shell } from '../shell/shell.ts'
 import { diffRecords, recordAt } from './diff-records.ts'
 import { diffReleases, namesRelease } from './diff-releases.ts'
 import { suggestedComparison } from '../../library/compare/suggested-comparison.ts'
+import { RESULT_FILE } from '../../harness/measure/run-record.ts'
 
 /** @param third only with releases */
 export async function diff(
@@ -83,6 +86,11 @@ export async function diffFrom(operands: readonly string[], flags: DiffFlags, sh
   const { diffRunning } = await import('./diff-running.ts')
   await diffRunning(all, flags, shell)
   return EXIT.done
+}
+
+/** An output folder, or its result. */
+export function isResult(operand: string): boolean {
+  return existsSync(basename(operand) === RESULT_FILE ? operand : join(operand, RESULT_FILE))
 }
 
 function refuseAccessFlags(flags: DiffFlags): void {

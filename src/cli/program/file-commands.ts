@@ -26,8 +26,10 @@ export function addFileCommands({ program, shell, onDone }: ProgramContext): voi
   const diff = program
     .command('diff')
     .summary('Compare files, running servers, records or releases.')
-    .description('Compare two files, a file with running servers, two records of production, or two releases.')
-    .argument('[a]', 'zoo.cfg, or a record of zktune inspect; - reads stdin')
+    .description(
+      'Compare two files, a file or a recommendation with running servers, two records of production, or two releases.',
+    )
+    .argument('[a]', 'zoo.cfg, output folder of recommend, or record of inspect; - reads stdin')
     .argument(
       '[b]',
       'a file of the same kind, host:port,host:port, or a release such as 3.8.0; required without --from',
@@ -36,7 +38,12 @@ export function addFileCommands({ program, shell, onDone }: ProgramContext): voi
   withFlags(diff, DIFF_FLAGS).action(
     async (one: string | undefined, other: string | undefined, third: string | undefined, flags: DiffFlags) => {
       const command = await import('../compare/diff-command.ts')
-      if (flags.from !== undefined) onDone(await command.diffFrom(diff.args, flags, shell))
+      const advice = diff.args.find(command.isResult)
+      if (advice !== undefined) {
+        const { diffAdvice } = await import('../compare/diff-advice.ts')
+        const inputs = [...diff.args.filter((operand) => operand !== advice), ...(flags.from ?? [])]
+        onDone(await diffAdvice(advice, inputs, flags, shell))
+      } else if (flags.from !== undefined) onDone(await command.diffFrom(diff.args, flags, shell))
       else if (one !== undefined && other !== undefined)
         onDone(await command.diff([one, other], third ?? null, flags, shell))
       else

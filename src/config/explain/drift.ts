@@ -193,6 +193,12 @@ function reportedValues(server: RunningServer): ReadonlyMap<string, string | nul
   return values
 }
 
+/** Null: not set. Undefined: not reported. */
+export function runningValue(key: string, server: RunningServer): string | null | undefined {
+  const values = reportedValues(server)
+  return values.has(key) ? values.get(key) : absentValue(key, server)
+}
+
 /** Null: the server would report it if it were set. Undefined: unknown. */
 function absentValue(key: string, { members, isStandalone, properties }: RunningServer): string | null | undefined {
   if (key.startsWith('server.')) return members.length > 0 || isStandalone ? null : undefined
@@ -236,7 +242,7 @@ function isWritten({ kind }: ValueOrigin): boolean {
   return kind === 'file' || kind === 'jvm' || kind === 'option' || kind === 'replaced'
 }
 
-function isSame(key: string, one: string | null, other: string | null): boolean {
+export function isSame(key: string, one: string | null, other: string | null): boolean {
   if (one === null || other === null) return one === other
   if (key === HEAP) return Math.abs(Math.log(Number(one) / Number(other))) <= HEAP_TOLERANCE
   if (NUMBER.test(one) && NUMBER.test(other)) return Number(one) === Number(other)

@@ -1,0 +1,132 @@
+/** Compares a saved recommendation with running servers. */
+import { throwProblems, type Problem } from '../../base/kernel/problems.ts'
+import { arrivalOf } from '../../config/explain/arrival.ts'
+import { runningValue, type RunningServer } from '../../config/explain/drift.ts'
+import { factsFrom, type Facts } from '../../config/production/production.ts'
+import { factChanges } from '../../config/production/record-diff.ts'
+import { readAccessFlags } from '../../config/profile/remote-flags.ts'
+import { summaryOf } from '../../harness/ensemble/server-figures.ts'
+import type { PublishedRecommendation } from '../../report/recommend/published/published-result.ts'
+import { restoredRecommendation } from '../../report/recommend/published/restore.ts'
+import type { InputAnswer } from '../../tools/doctor/input/read-inputs.ts'
+import { reportedServers } from '../../tools/doctor/input/reported-servers.ts'
+import { liveAnswersOf } from '../../tools/doctor/input/running-servers.ts'
+import { answerFacts } from '../../tools/production/answer-facts.ts'
+import { countIn, readingOf } from '../../tools/production/reading.ts'
+import { transactions } from '../../tools/production/span-counts.ts'
+import { sinceStart } from '../../tools/production/span.ts'
+import { outcomesOf, type AdviceCheck, type Observation } from '../../tools/recommend/outcome.ts'
+import type { Prediction } from '../../tools/recommend/prediction.ts'
+import { listedChanges } from '../../tools/recommend/proposal.ts'
+import type { Caller } from '../call/caller.ts'
+import type { DiffFlags } from '../call/options.ts'
+import { connectStringOf, isAddress, readProduction } from '../plan/production-source.ts'
+import { readServers, refuseSilence } from '../plan/read-servers.ts'
+
+/** The first snapshots are those of the start, in a cold JVM. */
+const TIMED_SNAPSHOTS_MIN = 4
+const ELECTION_SHARE_MAX = 0.1
+
+/** @param inputs addresses, and any other input of `--from`. @throws ZktuneError or InvalidInput */
+export async function checkAdvice(
+  result: PublishedRecommendation,
+  inputs: readonly string[],
+  flags: DiffFlags,
+  caller: Caller,
+): Promise<AdviceCheck> {
+  const problems: Problem[] = []
+  const access = readAccessFlags(flags, problems)
+  throwProblems(problems)
+  const recommendation = restoredRecommendation(result, [])
+  const files = await readProduction({ from: inputs.filter((input) => !isAddress(input)) }, caller, {
+    command: 'inspect',
+  })
+  const connect = connectStringOf(inputs)
+  const { running } = await readServers(connect, access, caller, {})
+  refuseSilence(running.reports, connect)
+  for (const { endpoint, silence, settings, notes } of running.reports) {
+    if (silence !== null || settings === null)
+      caller.progress.note(`Warning: ${endpoint} has not reported its settings. ${notes.join(' ')}`)
+  }
+  const answers = liveAnswersOf(running)
+  const reported = reportedServers(answers)
+  const facts = factsOf(answers, files ?? {})
+  const settings = (result.differences ?? listedChanges(recommendation)).map((change) => arrivalOf(change, reported))
+  // Two addresses can lead to one server.
+  const checked = new Set(reported.map(({ conf, name }) => conf.get('serverId') ?? name)).size
+  const members = (facts.voters?.value ?? 0) + (facts.observers?.value ?? 0)
+  const total = Math.max(members, checked + running.reports.length - reported.length)
+  const verdict = verdictOf(settings, checked === total)
+  const { sizing } = recommendation
+  const production = sizing?.production ?? {}
+  const { predictions = [] } = result as { readonly predictions?: readonly Prediction[] }
+  const observation = {
+    ...storageOf(answers, reported),
+    facts,
+    counts: countsOf(answers),
+    isRolledOut: verdict !== 'missing',
+  }
+  return {
+    verdict,
+    servers: { checked, total, withAdminServer: reported.filter(({ properties }) => properties !== null).length },
+    settings,
+    outcomes: outcomesOf({ predictions, production, provision: sizing?.recommended ?? null }, observation),
+    changes: factChanges(production, facts),
+  }
+}
+
+function verdictOf(settings: AdviceCheck['settings'], hasAllServers: boolean): AdviceCheck['verdict'] {
+  if (settings.length === 0) return 'no-changes'
+  if (hasAllServers && settings.every(({ verdict }) => verdict === 'arrived')) return 'arrived'
+  return settings.some(({ verdict }) => verdict === 'missing' || verdict === 'partly') ? 'missing' : 'incomplete'
+}
+
+/** The rollout has restarted the servers, so their counters cover the time since then. Files can reach further back. */
+function factsOf(answers: readonly InputAnswer[], files: Facts): Facts {
+  const means = answerFacts(
+    answers.map((each) => ({ ...each, live: null })),
+    null,
+  )
+  const live = answerFacts(answers, null)
+  const { snapshotBytes, liveHeapBytes, transactionBytes } = files
+  return {
+    ...live,
+    ...means,
+    ...factsFrom({ connections: live.connections, snapshotBytes, liveHeapBytes, transactionBytes }),
+  }
+}
+
+/** A start and an election can write a snapshot too, so the server with the fewest elections counts. */
+function countsOf(answers: readonly InputAnswer[]): Observation['counts'] {
+  const all = answers.map(readingOf).map((reading) => {
+    const elections = Math.max(1, countIn(reading, 'looking_count') ?? 1)
+    const snapshots = (countIn(reading, 'cnt_snapshottime') ?? 0) - 1
+    return { elections, snapshots, transactions: transactions(sinceStart(reading)) ?? 0 }
+  })
+  const telling = all.filter(
+    (each) => each.transactions > 0 && each.elections - 1 <= ELECTION_SHARE_MAX * each.snapshots,
+  )
+  return telling.sort((one, other) => one.elections - other.elections)[0] ?? null
+}
+
+function storageOf(
+  answers: readonly InputAnswer[],
+  servers: readonly RunningServer[],
+): Pick<Observation, 'snapshotMs' | 'diskBytes' | 'hasPlainSnapshots'> {
+  const timesMs = answers.flatMap(({ answer }) => {
+    const { count, mean } = summaryOf(answer.counters, 'snapshottime')
+    return mean === null || (count ?? 0) < TIMED_SNAPSHOTS_MIN ? [] : [mean]
+  })
+  const sizes = servers
+    .map(({ conf }) => {
+      const logBytes = conf.get('dataLogDir') === conf.get('dataDir') ? 0 : Number(conf.get('dataLogSize'))
+      return Number(conf.get('dataDirSize')) + logBytes
+    })
+    .filter((bytes) => bytes > 0)
+  const methods = servers.map((server) => runningValue('snapshot.compression.method', server))
+  return {
+    snapshotMs: timesMs.length === 0 ? null : timesMs.reduce((sum, ms) => sum + ms) / timesMs.length,
+    diskBytes: sizes.length === 0 ? null : Math.max(...sizes),
+    hasPlainSnapshots: methods.every((method) => method === null || method === ''),
+  }
+}
