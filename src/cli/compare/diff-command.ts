@@ -1,14 +1,13 @@
 import { existsSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { ZktuneError } from '../../base/kernel/errors.ts'
-import type { ServerView } from '../../config/deployment/server-view.ts'
+import { ServerView } from '../../config/deployment/server-view.ts'
 import { unknownValues, valueDifferences } from '../../config/explain/value-diff.ts'
 import { STDIN } from '../../config/files/profile-files.ts'
 import { deployedSettings } from '../../config/profile/deployed-settings.ts'
 import { accessFlagsOf } from '../../config/profile/remote-flags.ts'
 import { diffDocument, differenceCountText } from '../../report/config/explain-document.ts'
 import { terminalText } from '../../report/document/terminal.ts'
-import { viewOf } from '../config/explain-command.ts'
 import { connectStringOf, isAddress } from '../../library/plan/production-source.ts'
 import { EXIT } from '../shell/failure.ts'
 import type { ExitCode } from '../shell/failure.ts'
@@ -30,6 +29,7 @@ export async function diff(
   const hasAddress = third === null && paths.some(isAddress)
   if (!hasAddress) refuseAccessFlags(flags)
   if (hasAddress) {
+    refuseOutput(flags.output)
     const { diffRunning } = await import('./diff-running.ts')
     await diffRunning(paths, flags, shell)
     return EXIT.done
@@ -48,11 +48,23 @@ export async function diff(
   }
   const records = paths.map(recordAt)
   if (records.some((record) => record !== null)) {
+    refuseOutput(flags.output)
     diffRecords(paths, records, flags, shell)
     return EXIT.done
   }
-  const [one, other] = paths.map((path) => viewOf(path, flags, shell)) as [ServerView, ServerView]
-  const differences = valueDifferences(one, other)
+  diffFiles(paths, flags, shell)
+  return EXIT.done
+}
+
+function diffFiles(paths: readonly [string, string], flags: DiffFlags, shell: Shell): void {
+  const [before, one] = readSide(paths[0], flags, shell)
+  const [after, other] = readSide(paths[1], flags, shell)
+  // The flag names the release of today. Another image brings its own.
+  const isSameImage = one.files.container?.image === other.files.container?.image
+  const releases = [one.release, (isSameImage ? undefined : other.files.release) ?? one.release] as const
+  const plan = planChange(before, after, flags.zookeeperVersion === undefined ? {} : { releases })
+  const checklist = flags.output === undefined ? null : savePlan(plan, before, after, flags.output)
+  const differences = valueDifferences(one, other, plan)
   const unknown = unknownValues(one, other)
   const count = differenceCountText(differences.length, unknown.length)
   if (flags.plain === true) {
@@ -63,16 +75,35 @@ export async function diff(
   else {
     const needsSize = [one, other].some(({ files }) => deployedSettings(files).missingMembers !== null)
     // compare needs two files: stdin has been read.
-    const canCompare = differences.length > 0 && !paths.includes(STDIN)
+    const canCompare = differences.length > 0 && paths.every((path) => path !== STDIN && configurationsAt(path)[0] === path)
     const next = canCompare ? suggestedComparison(paths, differences, needsSize) : { command: null, gap: null }
-    shell.print(terminalText(diffDocument(paths, differences, unknown, next), shell.terminal))
+    const canSave = checklist === null && plan.kind === 'stages' && plan.stages.length > 0 && !paths.includes(STDIN)
+    const save = commandLine('zktune diff', paths, { '--zookeeper-version': flags.zookeeperVersion, '--output': unusedName('plan') })
+    const rollout = [
+      planDocument(plan),
+      canSave ? commandAfter('For a checklist:', save) : null,
+      checklist === null ? null : commandAfter('Checklist:', checklist),
+    ]
+    shell.print(terminalText(diffDocument(paths, differences, unknown, next, rollout), shell.terminal))
   }
-  return EXIT.done
+}
+
+/** @returns all servers for the plan, and the one whose settings are compared */
+function readSide(path: string, flags: DiffFlags, shell: Shell): readonly [Deployment, ServerView] {
+  const files = new UserFiles()
+  const deployment = readWholeEnsemble(path, files)
+  const [first = path, ...others] = configurationsAt(path)
+  if (others.length > 0) shell.progress.note(`${path}: the table shows ${first}, and the plan covers all servers.`)
+  // A plan also covers containers that differ, such as observers.
+  const server = (flags.output === undefined ? undefined : deployment.servers[0]) ?? readOneServer(first, files)
+  if (server.note !== undefined) shell.progress.note(server.note)
+  return [deployment, new ServerView(server, releaseFor(flags.zookeeperVersion, server))]
 }
 
 /** Compares the servers of `--from` with a file, or only with each other. */
 export async function diffFrom(operands: readonly string[], flags: DiffFlags, shell: Shell): Promise<ExitCode> {
   const { from = [] } = flags
+  refuseOutput(flags.output)
   const refuse = (what: string): never => {
     const mend = 'Write for example: zktune diff zoo.cfg --from zk1:2181,zk2:2181'
     throw new ZktuneError('UsageConflict', { where: '--from', what, mend })

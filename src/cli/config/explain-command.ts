@@ -110,7 +110,7 @@ function explainFile(file: string, flags: ExplainFlags, shell: Shell): void {
   shell.print(terminalText(effectiveDocument(file, [...shown, ...jvm], consequences), shell.terminal))
 }
 
-export function viewOf(path: string, flags: Pick<ExplainFlags, 'zookeeperVersion'>, shell: Shell): ServerView {
+function viewOf(path: string, flags: Pick<ExplainFlags, 'zookeeperVersion'>, shell: Shell): ServerView {
   const files = readOneServer(path)
   if (files.note !== undefined) shell.progress.note(files.note)
   return new ServerView(files, releaseFor(flags.zookeeperVersion, files))

@@ -40,6 +40,8 @@ export interface DeployedServer {
   readonly made?: MadeOf
   /** `file` describes the container. */
   readonly container?: ContainerFacts & { readonly file: string }
+  /** The systemd unit. `unreadScripts`: sentences, if its command may not read the shell files beside zoo.cfg. */
+  readonly unit?: { readonly file: string; readonly name: string; readonly unreadScripts?: string }
   /** The variables of the container or the service, which stand in `file`. */
   readonly environment?: Secret<Environment & { readonly file: string }>
   /** Set if systemd or the container runtime expects the server to run in the other way, and ends it. */

@@ -19,11 +19,13 @@ export type Change =
   | { readonly kind: 'heap'; readonly mebibytes: number }
   /** Such as `-XX:+UseG1GC`. It replaces an option of the same name, or another collector. */
   | { readonly kind: 'option'; readonly text: string }
+  | { readonly kind: 'members'; readonly members: Members }
   | LimitChange
 
 /** @returns null if the server has the change already */
 export function nextEdit(view: ServerView, change: Change, files: EditedFiles): Edit | null {
   if (change.kind === 'limit') return nextLimitEdit(view.files, change, files)
+  if (change.kind === 'members') return nextMemberEdit(view, change.members, files)
   if (change.kind !== 'setting') return nextOptionEdit(view.files, change, files)
   const { key, value } = change
   const { file, made, unknown } = view.files

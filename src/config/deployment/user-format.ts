@@ -13,14 +13,18 @@ import type { ServerView } from './server-view.ts'
 export function inUserFormat(fix: Fix, view: ServerView): Fix {
   const placed = (change: Change): Change => ({ ...change, place: placeOf(change, view) ?? change.place })
   const withPlaces = (plan: RolloutPlan): RolloutPlan =>
-    plan.kind === 'rolling' ? plan : { ...plan, steps: plan.steps.map((step) => withChangesMapped(step, placed)) }
+    plan.kind === 'rolling' ? plan : { ...plan, steps: plan.steps.map((step) => inUserWords(step, view)) }
   return {
     changes: fix.changes.map(placed),
-    instruction: withChangesMapped(fix.instruction, placed),
+    instruction: inUserWords(fix.instruction, view),
     subject: fix.subject && placed({ ...fix.subject, kind: hasPart(fix.instruction, 'own-line') ? 'delete' : 'set' }),
     rollout: withPlaces(fix.rollout),
     wayBack: fix.wayBack && withPlaces(fix.wayBack),
   }
+}
+
+export function inUserWords(instruction: Instruction, view: ServerView): Instruction {
+  return withChangesMapped(instruction, (change) => ({ ...change, place: placeOf(change, view) ?? change.place }))
 }
 
 /** @returns null if the files have no place of their own for the key */

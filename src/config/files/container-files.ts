@@ -282,6 +282,7 @@ function filesOf(
       ...(hostNames && { hostNames }),
       ...(writtenId && { writtenId }),
       ...(statefulSet && { statefulSet }),
+      ...(container.chart !== undefined && { chart: container.chart }),
       ...(writable && { writable }),
     },
     ...(runMode(program) === 'background' && { wrongMode: { file, place, mode: 'background' as const } }),

@@ -90,8 +90,8 @@ export function readServers(paths: readonly string[], files = new UserFiles()): 
  *
  * @throws ZktuneError BadConfigValue when the servers differ in their settings
  */
-export function readOneServer(path: string): DeployedServer {
-  const servers = distinctServers(path)
+export function readOneServer(path: string, read = new UserFiles()): DeployedServer {
+  const servers = distinctServers(path, read)
   const [server, ...others] = servers
   if (server === undefined || others.some(({ files }) => differentKey(server.files, files) !== null)) {
     throw severalServers(path, `the file describes ${servers.length} servers`, servers)

@@ -1,6 +1,6 @@
 /** The server that a systemd unit starts. */
 import { existsSync, readdirSync, statSync } from 'node:fs'
-import { basename, dirname, isAbsolute, join } from 'node:path'
+import { basename, dirname, isAbsolute, join, resolve } from 'node:path'
 
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import { Secret } from '../../base/kernel/secret.ts'
@@ -79,16 +79,19 @@ export function unitServer(
   const mode = runMode(command?.value ?? '')
   const isWrongMode = command !== null && mode !== null && unit.expects !== null && mode !== unit.expects
   const [, version] = /zookeeper-(3\.(?:[5-9]|10)\.\d+)/.exec(words.join(' ')) ?? []
+  const unreadScripts = beside.script === ZK_SERVER ? unreadScriptsText(beside.read, path, scriptFolderIn(words, values)) : null
   const note = [
     configuration === path || named !== null ? [] : `${file}: the settings are read from ${configuration}.`,
     version === undefined
       ? []
       : `${file}: zktune takes no release from a path. --zookeeper-version ${version} selects it.`,
+    unreadScripts ?? [],
     server.note ?? [],
   ].flat()
   return {
     ...server,
     ...(isWrongMode && { wrongMode: { file, place: command.place, mode } }),
+    unit: { file, name: unitName(file), ...(unreadScripts !== null && { unreadScripts }) },
     environment: new Secret(environment),
     jvm: {
       ...jvmOptionsOf(file, beside.script, shell),
@@ -134,9 +137,27 @@ function configurationIn(words: readonly string[], values: ReadonlyMap<string, s
   const name = words.findLast((word) => CONFIGURATION.test(word) && !word.startsWith('-')) ?? values.get('ZOOCFG')
   if (script !== ZK_SERVER || name?.includes('/') === true)
     return name ?? (script === KAFKA ? 'zookeeper.properties' : 'zoo.cfg')
+  return join(scriptFolderIn(words, values) ?? '', name ?? 'zoo.cfg')
+}
+
+/** ZOOCFGDIR, where zkEnv.sh looks for its shell files; null: unknown. */
+function scriptFolderIn(words: readonly string[], values: ReadonlyMap<string, string>): string | null {
   const home = words.find((word) => /^\/.*zkServer\.sh$/.test(word))
   const given = words.includes('--config') ? words[words.indexOf('--config') + 1] : values.get('ZOOCFGDIR')
-  return join(given ?? (home === undefined ? '' : join(home, '../../conf')), name ?? 'zoo.cfg')
+  return given ?? (home === undefined ? null : join(home, '../../conf'))
+}
+
+/** The path of zoo.cfg as an argument does not change ZOOCFGDIR. */
+function unreadScriptsText(scripts: readonly TextFile[], path: string, folder: string | null): string | null {
+  if (scripts.length === 0 || folder === null || !isAbsolute(path) || join(folder, '/') === join(dirname(path), '/')) return null
+  const names = scripts.map(({ file }) => basename(file)).join(' and ')
+  return `zkServer.sh reads ${names} only in ${folder}. Put it there, or set ZOOCFGDIR=${dirname(path)} in the unit.`
+}
+
+/** A drop-in has the name of its folder. */
+function unitName(file: string): string {
+  const folder = basename(dirname(resolve(file)))
+  return (folder.endsWith('.service.d') ? folder : basename(file)).replace(/\.service\b.*/, '')
 }
 
 /** A copy beside the unit comes first: the path may belong to another server on this machine. */

@@ -70,6 +70,8 @@ export interface ContainerFacts {
     /** Looks in its file, and in the other manifests of the folder. */
     readonly hasService: (name: string) => boolean
   }
+  /** Set if Helm has rendered it: the chart with its version, or empty. */
+  readonly chart?: string
   /** The paths at which the user of the server can create folders without a mount; undefined: unknown. */
   readonly writable?: RegExp
   /** True if Compose starts it only with one of its `profiles`. */

@@ -78,6 +78,7 @@ export class Manifests {
       hasHostNetwork: pod.at('hostNetwork').text === 'true',
       replicaCount: /^\d+$/.test(replicas) ? Number(replicas) : null,
       ...this.#statefulSet(owner),
+      ...chartOf(owner),
       mountedAt: (path) => this.#mountedAt(path, container, pod, namespace),
     }
   }
@@ -259,6 +260,13 @@ export class Manifests {
     })
     return this.#beside
   }
+}
+
+function chartOf(owner: YamlNode): Pick<DescribedContainer, 'chart'> {
+  const label = (name: string): string | null => owner.at('metadata', 'labels', name).text
+  const chart = label('helm.sh/chart') ?? label('chart')
+  const isManaged = [label('app.kubernetes.io/managed-by'), label('heritage')].includes('Helm')
+  return chart !== null || isManaged ? { chart: chart ?? '' } : {}
 }
 
 function namespaceOf(object: YamlNode): string | null {

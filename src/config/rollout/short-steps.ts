@@ -147,7 +147,7 @@ export function clientSentences(old: Clients, next: Clients, addresses: string):
     .join(' ')
 }
 
-function moveSentences(moves: readonly FileMove[], serverCount: number): readonly string[] {
+export function moveSentences(moves: readonly FileMove[], serverCount: number): readonly string[] {
   const idsByText = new Map<string, readonly number[]>()
   for (const move of moves) {
     const { id, files, from, to } = move

@@ -121,6 +121,7 @@ export function diffDocument(
   differences: readonly ValueDifference[],
   unknown: readonly ValueDifference[],
   { command, gap }: SuggestedComparison,
+  rollout: Document,
 ): Document {
   const part = (title: string, all: readonly ValueDifference[], hasEffect: boolean): Document => {
     const rows = all.map(({ key, unit, values, effect }) => [
@@ -147,8 +148,8 @@ export function diffDocument(
         true,
       ),
     ),
-    rolloutsDocument(differences),
     part('not compared', unknown.filter(isSet), false),
+    rollout,
     group(
       ...unknownSentences(others).map((sentence) => paragraph(sentence)),
       paragraph(differenceCountText(differences.length, unknown.length, derivedCount)),

@@ -16,14 +16,15 @@ export function rolloutDocument(rollout: Rollout | undefined, lead = 'Needs step
   ]
 }
 
-/** Settings with the same steps, such as the lines of a server list, get them once. */
+/** The settings of one plan have the same steps, so these appear once, after all reasons. */
 export function rolloutsDocument(changes: readonly { readonly key: string; readonly rollout?: Rollout }[]): Document {
-  const texts = changes.map(({ rollout }) => JSON.stringify(rollout ?? null))
-  return changes.map(({ rollout }, index) => {
-    if (texts.indexOf(texts[index] ?? '') < index) return null
-    const keys = changes.filter((_, other) => texts[other] === texts[index]).map(({ key }) => key)
-    return group(rolloutDocument(rollout, `${keys.join(', ')} ${keys.length === 1 ? 'needs' : 'need'} steps`))
-  })
+  const stepped = changes.flatMap(({ key, rollout }) => (rollout?.kind === 'steps' ? { key, ...rollout } : []))
+  const lead = `${stepped.map(({ key }) => key).join(', ')} ${stepped.length === 1 ? 'needs' : 'need'} steps`
+  const why = [...new Set(stepped.map((each) => each.why))].join(' ')
+  return group(
+    stepped[0] === undefined ? null : rolloutDocument({ kind: 'steps', why, steps: stepped[0].steps }, lead),
+    changes.map(({ key, rollout }) => (rollout?.undo === undefined ? null : paragraph(`Way back for ${key}: ${undoText(rollout.undo)}`))),
+  )
 }
 
 function wayBackText(undo: UndoLimit): string {

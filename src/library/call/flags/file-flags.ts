@@ -32,6 +32,7 @@ export const DIFF_FLAGS = [
   releaseFlag('release that runs today', 'as the image or the servers say, else 3.8'),
   ...DIFF_ACCESS_FLAGS,
   heading('Output:'),
+  flag('--output <folder>', 'write the rollout from a to b: a checklist, and the files of each stage'),
   JSON_FLAG,
   flag('--plain', 'tab-separated lines: key, value in a, value in b'),
   flag('--quiet', 'print only the number of differences'),

@@ -1,0 +1,43 @@
+/** A plan with the user's own files for each stage. */
+import type { Secret } from '../../base/kernel/secret.ts'
+import type { ChangePlan } from './change-plan.ts'
+
+export interface WrittenPlan {
+  readonly plan: ChangePlan
+  /** By the number of the stage. The first entry has the files of today. */
+  readonly folders: readonly (readonly StageFolder[])[]
+  /** Null: Helm has not rendered the files. */
+  readonly chart: ChartValues | null
+  /** Sentences: work that comes before the first stage. */
+  readonly first: readonly string[]
+}
+
+export type StageFolder = { readonly ids: readonly number[] } & (
+  | {
+      readonly kind: 'files'
+      /** `stage-1/server-2`, or `stage-1` if all servers share the files. */
+      readonly name: string
+      /** The first one is the file that a command names. */
+      readonly files: readonly [StageFile, ...StageFile[]]
+    }
+  /** `why` is a clause. */
+  | { readonly kind: 'by-hand'; readonly why: string }
+)
+
+export interface StageFile {
+  /** Within its folder. */
+  readonly name: string
+  /** Bytes, as latin1. */
+  readonly content: Secret
+  /** The user's file from which it is made; null: none. */
+  readonly source: string | null
+}
+
+export interface ChartValues {
+  /** `zookeeper.` for a chart inside of another one, or else empty. */
+  readonly prefix: string
+  /** Null: zktune does not know the values that make this change. */
+  readonly file: StageFile | null
+  /** The values in that file, without the prefix. */
+  readonly names: readonly string[]
+}

@@ -1,0 +1,45 @@
+/** The client addresses of the servers, for the commands of a checklist. */
+import { shellWord } from '../../../base/text/command-line.ts'
+import { RELEASE_ASSUMED } from '../../../config/catalogue/release.ts'
+import { ServerView } from '../../../config/deployment/server-view.ts'
+import type { StagedPlan, StageServer } from '../../../config/rollout/change-plan.ts'
+import { withId } from '../../../config/rollout/ensemble.ts'
+import { allServers } from '../../../config/rollout/stateful-set.ts'
+import { isWildcard } from '../../../config/zoocfg/host-name.ts'
+import { hostPortText } from '../../../config/zoocfg/server-line.ts'
+
+/** @returns null unless the files give each server an address of its own */
+export function connectString(servers: readonly StageServer[], plan: StagedPlan, usesTls: boolean): string | null {
+  const addresses = servers.map((server) => addressOf(server, plan, usesTls))
+  const isKnown = plan.hasKnownList && !addresses.includes(null) && new Set(addresses).size === servers.length
+  return isKnown ? addresses.join(',') : null
+}
+
+/** The flags that reach the servers in all of these states. */
+export function fromFlags(states: readonly (readonly StageServer[])[], plan: StagedPlan): string {
+  const common = (usesTls: boolean): string | null => {
+    const [first = null, ...others] = states.map((servers) => connectString(servers, plan, usesTls))
+    return others.every((other) => other === first) ? first : null
+  }
+  const plain = common(false)
+  const isTls = plain === null && states.flat().some((server) => portOf(server, false) === null)
+  // The names of containers resolve only in their own network.
+  const connect = states[0]?.[0]?.source.container === undefined ? (plain ?? (isTls ? common(true) : null)) : null
+  return `--from ${connect === null ? '"$SERVERS"' : shellWord(connect)}${isTls ? ' --tls $TLS_FLAGS' : ''}`
+}
+
+function portOf({ id, files, members }: StageServer, usesTls: boolean): { readonly host: string | null; readonly port: number } | null {
+  const view = new ServerView(files, RELEASE_ASSUMED)
+  const isSecure = usesTls && !(view.isTrue('client.portUnification') && view.written('secureClientPort') === null)
+  const key = isSecure ? 'secureClientPort' : 'clientPort'
+  const listed = withId(members.servers, id)?.[isSecure ? 'secureClient' : 'client'] ?? null
+  const port = view.written(key)
+  return listed ?? (port === null ? null : { host: view.written(`${key}Address`), port: Number(port) })
+}
+
+function addressOf(server: StageServer, plan: StagedPlan, usesTls: boolean): string | null {
+  const own = portOf(server, usesTls)
+  const listed = [server, ...allServers(plan)].map(({ members }) => withId(members.servers, server.id)?.endpoints[0].host ?? null)
+  const host = [own?.host ?? null, ...listed].find((each) => !isWildcard(each))
+  return own === null || host === undefined || !Number.isInteger(own.port) ? null : hostPortText({ host, port: own.port })
+}

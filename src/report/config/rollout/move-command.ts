@@ -1,0 +1,26 @@
+/** The shell command that moves the data files of one server. It can run twice. */
+import { shellWord } from '../../../base/text/command-line.ts'
+import { storageOf } from '../../../config/deployment/volumes.ts'
+import type { FileMove, StageServer } from '../../../config/rollout/change-plan.ts'
+
+/** @returns null if the new container does not mount the old folders, or if a path is not known as written */
+export function moveCommand(moves: readonly FileMove[], old: StageServer, next: StageServer): string | null {
+  const parts: string[] = []
+  for (const { files, from: written, to } of moves) {
+    const from = next.source.container === undefined && old.source.container === undefined ? written : pathIn(next, written, old)
+    if (from === null || /[<#`]/.test(from + to)) return null
+    const find = (folder: string, test: string): string =>
+      `find ${shellWord(from + folder)} -maxdepth 1 -type f ${test} -exec mv -t ${shellWord(to + folder)} {} +`
+    parts.push(`mkdir -p ${shellWord(`${to}/version-2`)}`, find('/version-2', `${files === 'logs' ? '' : '! '}-name "log.*"`))
+    if (files === 'snapshots') parts.push(find('', '-name myid'))
+  }
+  return [...new Set(parts)].join(' && ')
+}
+
+/** The path at which the new container sees a folder of the old one. */
+function pathIn(next: StageServer, folder: string, old: StageServer): string | null {
+  const place = (server: StageServer, path: string): string => storageOf({ files: server.source }, path, null).replace(/version-2$/, '')
+  const wanted = place(old, folder)
+  const mount = next.source.container?.volumes.find(({ path, isPersistent }) => isPersistent && wanted.startsWith(place(next, path)))
+  return mount === undefined ? null : `${mount.path}/${wanted.slice(place(next, mount.path).length)}`.replace(/\/$/, '')
+}
