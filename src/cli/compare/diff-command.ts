@@ -1,12 +1,22 @@
 import { existsSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { ZktuneError } from '../../base/kernel/errors.ts'
+import { commandLine } from '../../base/text/command-line.ts'
+import type { Deployment } from '../../config/deployment/deployment.ts'
 import { ServerView } from '../../config/deployment/server-view.ts'
 import { unknownValues, valueDifferences } from '../../config/explain/value-diff.ts'
 import { STDIN } from '../../config/files/profile-files.ts'
+import { configurationsAt, readOneServer } from '../../config/files/server-files.ts'
+import { UserFiles } from '../../config/files/user-files.ts'
+import { readWholeEnsemble } from '../../config/files/whole-ensemble.ts'
 import { deployedSettings } from '../../config/profile/deployed-settings.ts'
 import { accessFlagsOf } from '../../config/profile/remote-flags.ts'
+import { planChange } from '../../config/rollout/plan-change.ts'
+import { releaseFor } from '../../library/plan/release-flag.ts'
+import { unusedName } from '../../library/recommend/recommendation-folder.ts'
 import { diffDocument, differenceCountText } from '../../report/config/explain-document.ts'
+import { stagesDocument } from '../../report/config/rollout/stages-document.ts'
+import { commandAfter } from '../../report/document/document.ts'
 import { terminalText } from '../../report/document/terminal.ts'
 import { connectStringOf, isAddress } from '../../library/plan/production-source.ts'
 import { EXIT } from '../shell/failure.ts'
@@ -14,6 +24,7 @@ import type { ExitCode } from '../shell/failure.ts'
 import type { DiffFlags } from '../../library/call/options.ts'
 import { documentOf, recordsText } from '../shell/output-form.ts'
 import type { Shell } from '../shell/shell.ts'
+import { refuseOutput, savePlan } from './diff-plan.ts'
 import { diffRecords, recordAt } from './diff-records.ts'
 import { diffReleases, namesRelease } from './diff-releases.ts'
 import { suggestedComparison } from '../../library/compare/suggested-comparison.ts'
@@ -75,12 +86,16 @@ function diffFiles(paths: readonly [string, string], flags: DiffFlags, shell: Sh
   else {
     const needsSize = [one, other].some(({ files }) => deployedSettings(files).missingMembers !== null)
     // compare needs two files: stdin has been read.
-    const canCompare = differences.length > 0 && paths.every((path) => path !== STDIN && configurationsAt(path)[0] === path)
+    const canCompare =
+      differences.length > 0 && paths.every((path) => path !== STDIN && configurationsAt(path)[0] === path)
     const next = canCompare ? suggestedComparison(paths, differences, needsSize) : { command: null, gap: null }
     const canSave = checklist === null && plan.kind === 'stages' && plan.stages.length > 0 && !paths.includes(STDIN)
-    const save = commandLine('zktune diff', paths, { '--zookeeper-version': flags.zookeeperVersion, '--output': unusedName('plan') })
+    const save = commandLine('zktune diff', paths, {
+      '--zookeeper-version': flags.zookeeperVersion,
+      '--output': unusedName('plan'),
+    })
     const rollout = [
-      planDocument(plan),
+      stagesDocument(plan),
       canSave ? commandAfter('For a checklist:', save) : null,
       checklist === null ? null : commandAfter('Checklist:', checklist),
     ]

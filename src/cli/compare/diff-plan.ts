@@ -16,7 +16,11 @@ export function savePlan(plan: ChangePlan, before: Deployment, after: Deployment
     throw new ZktuneError('NotSupported', { where: `--output ${output}`, what, mend: plan.mend })
   }
   refuseUsed(resolve(output), output)
-  writeRecommendation(output, planFolderFiles(writtenPlan(plan, { before, after })), 'Use --output for a folder that you can write to.')
+  writeRecommendation(
+    output,
+    planFolderFiles(writtenPlan(plan, { before, after })),
+    'Use --output for a folder that you can write to.',
+  )
   return join(output, CHECKLIST_FILE)
 }
 
@@ -24,7 +28,7 @@ export function refuseOutput(output: string | undefined): void {
   if (output === undefined) return
   throw new ZktuneError('UsageConflict', {
     where: '--output',
-    what: 'a plan needs the old and the new files, or one file and two releases',
+    what: 'a plan needs the old and the new files, or a zoo.cfg and two releases',
     mend: 'Write for example: zktune diff old/zoo.cfg new/zoo.cfg --output plan',
   })
 }

@@ -2,9 +2,13 @@
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import { commandLine } from '../../base/text/command-line.ts'
 import type { Release } from '../../config/catalogue/release.ts'
+import { UserFiles } from '../../config/files/user-files.ts'
+import { readWholeEnsemble } from '../../config/files/whole-ensemble.ts'
 import { releaseDifferences, type ReleaseDifferences } from '../../config/releases/release-diff.ts'
 import { STDIN } from '../../config/files/profile-files.ts'
 import { readOneServer } from '../../config/files/server-files.ts'
+import { planChange } from '../../config/rollout/plan-change.ts'
+import { planSummary } from '../../config/rollout/plan-summary.ts'
 import { releaseCountText, releaseDiffDocument, releaseDiffRecords } from '../../report/config/release-document.ts'
 import { terminalText } from '../../report/document/terminal.ts'
 import { checkRelease, releaseNamed } from '../config/explain-release.ts'
@@ -12,6 +16,7 @@ import { releaseOf } from '../../library/plan/release-flag.ts'
 import type { DiffFlags } from '../../library/call/options.ts'
 import { documentOf, recordsText } from '../shell/output-form.ts'
 import type { Shell } from '../shell/shell.ts'
+import { refuseOutput, savePlan } from './diff-plan.ts'
 
 const USAGE = 'Name one file and two releases: zktune diff zoo.cfg 3.8.4 3.9.4'
 
@@ -30,13 +35,21 @@ export function diffReleases(operands: readonly string[], flags: DiffFlags, shel
   }
   if (paths.length > 1) throw usageError('diff compares two files, or two releases for one file')
   const [path = null] = paths
-  const file = path === null ? null : readOneServer(path)
+  const files = new UserFiles()
+  const file = path === null ? null : readOneServer(path, files)
   if (file?.note !== undefined) shell.progress.note(file.note)
   const flagged = flags.zookeeperVersion === undefined ? [] : [releaseOf(flags.zookeeperVersion)]
   const given = [...flagged, ...named]
   const [from, to, third] = given.length === 1 && file?.release !== undefined ? [file.release, ...given] : given
   if (third !== undefined) throw usageError('three releases are too many')
   if (from === undefined || to === undefined) throw usageError('the release that runs today is unknown')
+  // The release of a container is in its file, so its plan needs the new file.
+  if (path === null || file?.container !== undefined) refuseOutput(flags.output)
+  else if (flags.output !== undefined) {
+    const deployment = readWholeEnsemble(path, files)
+    const plan = planChange(deployment, deployment, { releases: [from, to] })
+    shell.progress.note(`${planSummary(plan)} Checklist: ${savePlan(plan, deployment, deployment, flags.output)}`)
+  }
   const differences = releaseDifferences([from, to], file)
   if (flags.plain === true) shell.print(recordsText(releaseDiffRecords(differences)))
   else if (flags.quiet === true) shell.print(`${releaseCountText(differences)}\n`)

@@ -1,6 +1,6 @@
 /** Finds where the user's files have each setting of a fix: a variable of the image, a JVM option, a property of HBase. */
 import { findKnob } from '../catalogue/catalogue.ts'
-import { hasPart, withChangesMapped } from '../catalogue/instruction.ts'
+import { hasPart, withChangesMapped, type Instruction } from '../catalogue/instruction.ts'
 import type { Change, SettingPlace } from '../catalogue/instruction.ts'
 import { propertyOf } from '../catalogue/jvm-property.ts'
 import type { RolloutPlan } from '../catalogue/rollout-steps.ts'

@@ -5,7 +5,7 @@ import { basename, dirname, isAbsolute, join, resolve } from 'node:path'
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import { Secret } from '../../base/kernel/secret.ts'
 import { shellWith } from '../deployment/container-jvm.ts'
-import type { DeployedServer } from '../deployment/deployment.ts'
+import type { DeployedServer, TextFile } from '../deployment/deployment.ts'
 import { jvmOptionsOf } from '../deployment/jvm-options.ts'
 import { KAFKA, runMode, ZK_SERVER } from '../formats/start-script.ts'
 import type { StartScript } from '../formats/start-script.ts'
@@ -79,7 +79,8 @@ export function unitServer(
   const mode = runMode(command?.value ?? '')
   const isWrongMode = command !== null && mode !== null && unit.expects !== null && mode !== unit.expects
   const [, version] = /zookeeper-(3\.(?:[5-9]|10)\.\d+)/.exec(words.join(' ')) ?? []
-  const unreadScripts = beside.script === ZK_SERVER ? unreadScriptsText(beside.read, path, scriptFolderIn(words, values)) : null
+  const unreadScripts =
+    beside.script === ZK_SERVER ? unreadScriptsText(beside.read, path, scriptFolderIn(words, values)) : null
   const note = [
     configuration === path || named !== null ? [] : `${file}: the settings are read from ${configuration}.`,
     version === undefined
@@ -149,7 +150,8 @@ function scriptFolderIn(words: readonly string[], values: ReadonlyMap<string, st
 
 /** The path of zoo.cfg as an argument does not change ZOOCFGDIR. */
 function unreadScriptsText(scripts: readonly TextFile[], path: string, folder: string | null): string | null {
-  if (scripts.length === 0 || folder === null || !isAbsolute(path) || join(folder, '/') === join(dirname(path), '/')) return null
+  if (scripts.length === 0 || folder === null || !isAbsolute(path) || join(folder, '/') === join(dirname(path), '/'))
+    return null
   const names = scripts.map(({ file }) => basename(file)).join(' and ')
   return `zkServer.sh reads ${names} only in ${folder}. Put it there, or set ZOOCFGDIR=${dirname(path)} in the unit.`
 }

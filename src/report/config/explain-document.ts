@@ -17,7 +17,7 @@ import {
   type Fact,
   type Table,
 } from '../document/document.ts'
-import { rolloutDocument, rolloutsDocument } from './rollout-document.ts'
+import { rolloutDocument } from './rollout-document.ts'
 import { strong } from '../document/text.ts'
 
 const LABEL_WIDTH = 9

@@ -6,7 +6,7 @@ import { stagesIn } from '../../../config/rollout/short-steps.ts'
 import { allIds, allServers, statefulSetOf } from '../../../config/rollout/stateful-set.ts'
 import type { WrittenPlan } from '../../../config/rollout/written-plan.ts'
 import { visible } from '../../document/text.ts'
-import { limitTexts, stageText } from './plan-document.ts'
+import { limitTexts, stageText } from './stages-document.ts'
 import { afterPods, beforePods, podOf, pods } from './pods.ts'
 import { quoted, serviceOf } from './runner.ts'
 import { singleServers } from './single-servers.ts'
@@ -18,7 +18,10 @@ export function checklistText(written: WrittenPlan): string {
   const { plan } = written
   const opening = ['# Rollout checklist', planSummary(plan)]
   const rest = plan.kind === 'no-safe-order' ? [`Fix: ${plan.mend}`] : stagedBlocks(written, plan)
-  return `${[...opening, ...rest].filter((block) => block !== '').map(escaped).join('\n\n')}\n`
+  return `${[...opening, ...rest]
+    .filter((block) => block !== '')
+    .map(escaped)
+    .join('\n\n')}\n`
 }
 
 /** Sentences about files that the running servers may not read. */
@@ -28,7 +31,11 @@ export function placeNotes({ plan, chart }: WrittenPlan): readonly string[] {
   const names = chart?.names.map((name) => chart.prefix + name) ?? []
   return [
     ...(doubt === undefined ? [] : [doubt]),
-    ...(chart === null ? [] : [`Helm renders this file, so the change belongs in the values of your chart${names.length === 0 ? '' : `: ${names.join(', ')}`}.`]),
+    ...(chart === null
+      ? []
+      : [
+          `Helm renders this file, so the change belongs in the values of your chart${names.length === 0 ? '' : `: ${names.join(', ')}`}.`,
+        ]),
   ]
 }
 
@@ -36,10 +43,18 @@ function stagedBlocks(written: WrittenPlan, plan: StagedPlan): readonly string[]
   const { folders, chart, first } = written
   if (plan.stages.length === 0) return [stepsText(first)]
   const set = statefulSetOf(plan)
-  const before = [...first, ...preconditions(plan), ...(set === null ? [] : beforePods(set, plan, chart, folders[0] ?? []))]
+  const before = [
+    ...first,
+    ...preconditions(plan),
+    ...(set === null ? [] : beforePods(set, plan, chart, folders[0] ?? [])),
+  ]
   const afterwards = [
     ...(set === null ? [] : afterPods(set, plan, chart)),
-    ...(chart === null ? [] : [`Put ${chart.file === null ? 'the changes' : '`values.yaml`'} into your own values of the chart. Otherwise a later Helm upgrade takes them back, in no safe order.`]),
+    ...(chart === null
+      ? []
+      : [
+          `Put ${chart.file === null ? 'the changes' : '`values.yaml`'} into your own values of the chart. Otherwise a later Helm upgrade takes them back, in no safe order.`,
+        ]),
   ]
   const body = [
     ...stagesIn(plan).flatMap((each) => {
@@ -66,8 +81,16 @@ function preconditions(plan: StagedPlan): readonly string[] {
   const isShared = sources.size < plan.servers.length && first?.container === undefined
   return [
     'Check that the servers allow the command conf, or add `--admin-port` to each zktune command.',
-    ...(isShared ? ['Check that all servers have the files of `stage-0`. Add the lines that a server has for itself to its files in every stage.'] : []),
-    ...(first?.container === undefined ? ['Check where each server reads its files: an installed file replaces the one there, and `myid` belongs in dataDir.'] : []),
+    ...(isShared
+      ? [
+          'Check that all servers have the files of `stage-0`. Add the lines that a server has for itself to its files in every stage.',
+        ]
+      : []),
+    ...(first?.container === undefined
+      ? [
+          'Check where each server reads its files: an installed file replaces the one there, and `myid` belongs in dataDir.',
+        ]
+      : []),
   ]
 }
 
@@ -88,17 +111,32 @@ function wayBackText({ stage, number }: StageContext, { folders, chart }: Writte
   const [now, earlier] = [number, number - 1].map((each) => {
     const all = folders[each] ?? []
     const [folder] = all
-    if (folder?.kind !== 'files' || all.some(({ kind }) => kind === 'by-hand') || hasPods || stage.keys.includes('release')) return null
+    if (
+      folder?.kind !== 'files' ||
+      all.some(({ kind }) => kind === 'by-hand') ||
+      hasPods ||
+      stage.keys.includes('release')
+    )
+      return null
     return folder.files[0].name === 'zoo.cfg' ? `stage-${each}` : null
   })
   const oldFiles = chart === null ? `the files of ${quoted(`stage-${number - 1}`)}` : 'the earlier values'
-  const command = now === null || earlier === null ? `${quoted('zktune diff NOW EARLIER --output back')}, with the present files and the earlier ones` : quoted(`zktune diff ${now} ${earlier} --output back`)
+  const command =
+    now === null || earlier === null
+      ? `${quoted('zktune diff NOW EARLIER --output back')}, with the present files and the earlier ones`
+      : quoted(`zktune diff ${now} ${earlier} --output back`)
   const { kind, decompress } = stage.wayBack
   return [
     '**Way back:**',
     ...limitTexts(stage),
-    kind === 'same-actions' ? `Repeat these steps with ${oldFiles}.` : `The way back has its own steps. Plan it with ${command}.`,
-    ...(decompress === null ? [] : [`Before a restore through the AdminServer, decompress the backup with ${decompress === 'gz' ? 'gunzip' : 'the SnappyInputStream of snappy-java'}.`]),
+    kind === 'same-actions'
+      ? `Repeat these steps with ${oldFiles}.`
+      : `The way back has its own steps. Plan it with ${command}.`,
+    ...(decompress === null
+      ? []
+      : [
+          `Before a restore through the AdminServer, decompress the backup with ${decompress === 'gz' ? 'gunzip' : 'the SnappyInputStream of snappy-java'}.`,
+        ]),
   ].join(' ')
 }
 
@@ -107,9 +145,20 @@ function variablesText(plan: StagedPlan, steps: string): string {
   const set = statefulSetOf(plan)
   const named = (nameOf: (id: number) => string | null): string => {
     const names = allIds(plan).map(nameOf)
-    return plan.hasKnownList && new Set(names).size === names.length ? ` (${allIds(plan).map((id, index) => `${id}: ${names[index]}`).join(', ')})` : ''
+    return plan.hasKnownList && new Set(names).size === names.length
+      ? ` (${allIds(plan)
+          .map((id, index) => `${id}: ${names[index]}`)
+          .join(', ')})`
+      : ''
   }
-  const serviceName = (id: number): string => [...new Set(allServers(plan).filter((each) => each.id === id).map(({ source }) => serviceOf(source)))].join(', then ')
+  const serviceName = (id: number): string =>
+    [
+      ...new Set(
+        allServers(plan)
+          .filter((each) => each.id === id)
+          .map(({ source }) => serviceOf(source)),
+      ),
+    ].join(', then ')
   const meanings = {
     $ID: 'the id of the server whose turn it is. `zktune inspect` shows which one leads',
     $POD: `the pod of that server${named((id) => set && podOf(set, plan, id))}`,
@@ -121,7 +170,9 @@ function variablesText(plan: StagedPlan, steps: string): string {
     $FILE: 'the file that you have edited',
     $RELEASE: 'the Helm release. `$CHART` and `$VERSION` are its present chart, as in `helm list`',
   }
-  return Object.entries(meanings).flatMap(([name, meaning]) => (steps.includes(name) ? `- ${quoted(name)}: ${meaning}.` : [])).join('\n')
+  return Object.entries(meanings)
+    .flatMap(([name, meaning]) => (steps.includes(name) ? `- ${quoted(name)}: ${meaning}.` : []))
+    .join('\n')
 }
 
 function hazardText({ kind, text }: Hazard): string {
@@ -129,10 +180,18 @@ function hazardText({ kind, text }: Hazard): string {
 }
 
 function stepsText(steps: readonly Step[]): string {
-  return steps.flatMap((step) => [step].flat().map((text, index) => `${index === 0 ? '' : '  '}- [ ] ${text.replaceAll('\n', ' ')}`)).join('\n')
+  return steps
+    .flatMap((step) =>
+      [step].flat().map((text, index) => `${index === 0 ? '' : '  '}- [ ] ${text.replaceAll('\n', ' ')}`),
+    )
+    .join('\n')
 }
 
 /** Outside of commands, Markdown would take `<hidden>` for a tag. */
 function escaped(block: string): string {
-  return block.split('\n').map(visible).join('\n').replaceAll(/`[^`\n]*`|</g, (part) => (part === '<' ? '\\<' : part))
+  return block
+    .split('\n')
+    .map(visible)
+    .join('\n')
+    .replaceAll(/`[^`\n]*`|</g, (part) => (part === '<' ? '\\<' : part))
 }

@@ -60,6 +60,7 @@ const NO_CONTAINERS = 'the test servers run in no container or service'
 const CONTAINER: Readers<NonNullable<DeployedServer['container']>> = {
   file: LABEL,
   place: LABEL,
+  chart: LABEL,
   platform: untestable('platform', NO_CONTAINERS),
   name: untestable('container name', NO_CONTAINERS),
   image: untestable('image', NO_CONTAINERS),
@@ -128,6 +129,7 @@ const JVM: Readers<JvmOptions> = {
 const MADE: Readers<MadeOf> = {
   lines: DERIVED,
   place: LABEL,
+  chart: LABEL,
   name: LABEL,
   writer: untestable('writer of zoo.cfg', 'that program does not run here'),
   image: untestable('kind of image', NO_CONTAINERS, ({ name }) => name),
@@ -160,6 +162,7 @@ const ENVIRONMENT: Readers<ReturnType<NonNullable<DeployedServer['environment']>
 const SERVER: Readers<DeployedServer> = {
   file: LABEL,
   note: LABEL,
+  unit: LABEL,
   limits: LABEL,
   text: (_, view) => [...lineFacts(view, 'static'), ...propertyFacts(view)],
   dynamic: (_, view) => lineFacts(view, 'dynamic'),

@@ -41,6 +41,7 @@ const CONTAINER_EDITS: Readonly<Record<keyof Container, Edit | null>> = {
   file: null,
   place: null,
   writable: null,
+  chart: null,
   healthChecks: inContainer(({ place }, port) => ({
     healthChecks: [{ kind: 'healthcheck', place, port, word: 'ruok', usesAdminServer: false }],
   })),
@@ -64,6 +65,7 @@ const CONTAINER_EDITS: Readonly<Record<keyof Container, Edit | null>> = {
 const SERVER_EDITS: Readonly<Record<Exclude<keyof DeployedServer, 'container' | 'host'>, Edit | null>> = {
   file: null,
   note: null,
+  unit: null,
   limits: null,
   text: ({ text }, number) => ({ text: new Secret(`${text.reveal()}\n${KEYS[number % KEYS.length]}=${number}\n`) }),
   myid: (_, number) => ({ myid: { file: 'myid', text: new Secret(String(number)) } }),

@@ -13,7 +13,7 @@ import { group, indented, paragraph, titled, type Document } from '../../documen
 import { strong } from '../../document/text.ts'
 import { numbered } from '../rollout-document.ts'
 
-export function planDocument(plan: ChangePlan): Document {
+export function stagesDocument(plan: ChangePlan): Document {
   const summary = paragraph(strong('Plan.'), ` ${planSummary(plan)}`)
   if (plan.kind === 'no-safe-order') return group(summary, paragraph(`Fix: ${plan.mend}`))
   if (plan.stages.length === 0) return null
