@@ -95,7 +95,7 @@ function diffFiles(paths: readonly [string, string], flags: DiffFlags, shell: Sh
       '--output': unusedName('plan'),
     })
     const rollout = [
-      stagesDocument(plan),
+      plan.kind === 'stages' && plan.stages.length === 0 ? null : stagesDocument(plan),
       canSave ? commandAfter('For a checklist:', save) : null,
       checklist === null ? null : commandAfter('Checklist:', checklist),
     ]

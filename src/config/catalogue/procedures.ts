@@ -47,6 +47,17 @@ export const changeTick: Procedure = (change) =>
       )(change)
     : null
 
+/** A follower counts from the last packet, which can be a ping of half a tick earlier (Learner, Leader.lead). */
+export const lowerSyncLimit: Procedure = ({ before, after: ticks, other, defaultOf }) => {
+  const stallMs = (Number(ticks) - 0.5) * Number(other('tickTime') ?? defaultOf('tickTime'))
+  if (!(stallMs > 0 && Number(ticks) < Number(before))) return null
+  const known = other('tickTime') === null ? '' : `, which is ${durationText(stallMs)}`
+  return {
+    why: 'A shorter stall of the leader then causes an election.',
+    first: [`Check that all GC pauses and disk stalls are shorter than (syncLimit - 0.5) x tickTime${known}.`],
+  }
+}
+
 export function changeTlsOf(who: 'server' | 'client'): Procedure {
   return after(
     `TLS connections fail if a ${who}'s certificate, host name, protocol or cipher does not fit the new value.`,

@@ -1,4 +1,4 @@
-/** The advice of `lint`, `doctor` and `recommend`: what to change, in which steps, and how to go back. */
+/** The advice of `lint`, `doctor` and `recommend`: what to change, and in which steps. */
 import { changesIn, setting } from '../catalogue/instruction.ts'
 import type { Change, Instruction } from '../catalogue/instruction.ts'
 import type { RolloutPlan } from '../catalogue/rollout-steps.ts'
@@ -13,8 +13,6 @@ export interface Fix {
   readonly subject: Change | null
   /** How the change reaches servers that have data and clients. Its `undo` says until when the way back is open. */
   readonly rollout: RolloutPlan
-  /** How the old values reach them again; null: unknown, because the user chooses the change. */
-  readonly wayBack: RolloutPlan | null
 }
 
 export interface ValueChange {
@@ -29,5 +27,5 @@ export interface ValueChange {
 /** @param key the setting that is wrong */
 export function fixOf(instruction: Instruction, rollout: RolloutPlan, key: string | null = null): Fix {
   const subject = key === null ? null : setting(key)
-  return { changes: changesIn(instruction), instruction, subject, rollout, wayBack: null }
+  return { changes: changesIn(instruction), instruction, subject, rollout }
 }

@@ -12,12 +12,15 @@ export function nextMemberEdit(view: ServerView, { servers }: Members, files: Ed
   const { made, environment } = view.files
   const list = made?.image?.lists.find(({ family }) => family === 'server.')
   if (list === undefined) return impossible('zktune does not write a server list into this kind of file')
-  const valueOf = (name: string): string => environment?.reveal().variables.findLast((each) => each.name === name)?.value ?? ''
+  const valueOf = (name: string): string =>
+    environment?.reveal().variables.findLast((each) => each.name === name)?.value ?? ''
   // The forms of the official image, of Bitnami's and of Confluent's.
   const value = [
     wanted,
     servers.map((line) => `${serverLineText({ ...line, client: null })}::${line.id}`).join(' '),
     servers.map(serverLineText).join(';'),
   ].find((text) => list.lines(text, valueOf).join(' ') === wanted)
-  return value === undefined ? impossible(`${list.variable} cannot express this list`) : variableEdit(view.files, list.variable, { value }, files)
+  return value === undefined
+    ? impossible(`${list.variable} cannot express this list`)
+    : variableEdit(view.files, list.variable, { value }, files)
 }

@@ -19,7 +19,6 @@ export function inUserFormat(fix: Fix, view: ServerView): Fix {
     instruction: inUserWords(fix.instruction, view),
     subject: fix.subject && placed({ ...fix.subject, kind: hasPart(fix.instruction, 'own-line') ? 'delete' : 'set' }),
     rollout: withPlaces(fix.rollout),
-    wayBack: fix.wayBack && withPlaces(fix.wayBack),
   }
 }
 

@@ -7,18 +7,16 @@ import type { Rollout } from '../catalogue/rollout.ts'
 import { asWritten } from '../zoocfg/as-written.ts'
 import type { Fix } from './fix.ts'
 
-export interface WordedFix {
+interface WordedFix {
   /** Full sentences; people see them with the label "Fix:". */
   readonly mend: string
   readonly rollout: Rollout
-  readonly wayBack: Rollout | null
 }
 
 export function wordedFix(fix: Fix): WordedFix {
   return {
     mend: shown(mendOf(fix)),
     rollout: wordedRollout(fix.rollout),
-    wayBack: fix.wayBack && wordedRollout(fix.wayBack),
   }
 }
 

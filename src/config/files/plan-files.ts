@@ -62,7 +62,12 @@ function withMyid(folder: StageFolder, { id, source, members }: StageServer): St
   return { ...folder, files: [...folder.files, { name: 'myid', content: new Secret(`${id}\n`), source: null }] }
 }
 
-function withoutRestarts(folder: StageFolder, set: string, replicaCount: number | null, { source }: StageServer): StageFolder {
+function withoutRestarts(
+  folder: StageFolder,
+  set: string,
+  replicaCount: number | null,
+  { source }: StageServer,
+): StageFolder {
   if (folder.kind === 'by-hand') return folder
   const [main, ...others] = folder.files
   const bytes = main.content.reveal()
@@ -79,11 +84,17 @@ function chartValues(plan: StagedPlan, { before, after }: Deployments): ChartVal
   )
   const set = statefulSetOf(plan)
   const isKnown = made?.image?.id.variable === 'ZOO_SERVER_ID' && /^zookeeper-\d/.test(container.chart)
-  const changesPod = plan.stages.some(({ keys }) => keys.includes('container.image') || keys.includes('container.others'))
+  const changesPod = plan.stages.some(
+    ({ keys }) => keys.includes('container.image') || keys.includes('container.others'),
+  )
   const values = set !== null && isKnown && !changesPod ? bitnamiValues(old, next, set.name, container.name) : null
   return {
     prefix: valuesPrefix(old),
     names: values?.names ?? [],
-    file: values && { name: 'values.yaml', content: new Secret(Buffer.from(values.text).toString('latin1')), source: container.file },
+    file: values && {
+      name: 'values.yaml',
+      content: new Secret(Buffer.from(values.text).toString('latin1')),
+      source: container.file,
+    },
   }
 }

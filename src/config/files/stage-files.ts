@@ -28,12 +28,17 @@ export function ownView(server: DeployedServer): ServerView {
  * @param keepsList whether the server list stays the same in the whole plan
  * @returns a clause that says why there are no files
  */
-export function stageFiles(server: StageServer, deployment: Deployment, keepsList: boolean): readonly [StageFile, ...StageFile[]] | string {
+export function stageFiles(
+  server: StageServer,
+  deployment: Deployment,
+  keepsList: boolean,
+): readonly [StageFile, ...StageFile[]] | string {
   const { source, overrides, members } = server
   const main = mainFileOf(source)
   const texts = ownTexts(source, deployment)
   if (!texts.has(identityOf(main))) return 'the settings do not come from a file'
-  const hasOtherList = !keepsList && (Boolean(source.dynamic) || changedLines(ownView(source).members, members).length > 0)
+  const hasOtherList =
+    !keepsList && (Boolean(source.dynamic) || changedLines(ownView(source).members, members).length > 0)
   if (overrides.size > 0 || hasOtherList) {
     if (source.made === undefined) texts.set(identityOf(source.file), server.files.text.reveal())
     const service = source.container?.name ?? null

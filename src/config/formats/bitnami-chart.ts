@@ -31,7 +31,11 @@ interface Rendering extends Container {
 /** The path of the values of a chart inside of others, from the comment that `helm template` writes. */
 export function valuesPrefix(text: string): string {
   const [, path = ''] = /^# Source: (\S*zookeeper)\/templates\/statefulset/m.exec(text) ?? []
-  return path.split('/charts/').slice(1).map((name) => `${name}.`).join('')
+  return path
+    .split('/charts/')
+    .slice(1)
+    .map((name) => `${name}.`)
+    .join('')
 }
 
 /** @returns null if a changed variable has no known value */
@@ -55,7 +59,11 @@ export function bitnamiValues(
     const value = VALUES[name]
     // It stays a text: Helm renders the number 1000000 as 1e+06.
     if (value !== undefined) values.set(value, is?.value ?? '')
-    else if (EXTRA.test(name)) values.set('extraEnvVars', next.env?.filter((each) => EXTRA.test(each.name)))
+    else if (EXTRA.test(name))
+      values.set(
+        'extraEnvVars',
+        next.env?.filter((each) => EXTRA.test(each.name)),
+      )
     else return null
   }
   const document = new Document({}, { compat: 'yaml-1.1' })
@@ -67,5 +75,7 @@ function renderingOf(text: string, name: string, container: string | null): Rend
   const set = [...parseAllDocuments(text)].find((document) => isStatefulSet(document, name))
   const containers = set?.getIn(['spec', 'template', 'spec', 'containers'])
   const own = isSeq(containers) ? containers.items.find((item) => isMap(item) && item.get('name') === container) : null
-  return set === undefined || !isMap(own) ? null : { ...(own.toJS(set) as Container), replicas: set.getIn(['spec', 'replicas']) }
+  return set === undefined || !isMap(own)
+    ? null
+    : { ...(own.toJS(set) as Container), replicas: set.getIn(['spec', 'replicas']) }
 }

@@ -119,8 +119,5 @@ export function settingFix({ key, from, to }: ValueChange, view: ServerView | nu
     const known = view?.detail(() => view.setting(name))
     return known?.kind === 'known' ? known.value : null
   }
-  return {
-    ...fixOf(say`${editOf(key, to)}.`, rolloutPlanOf(key, from, to, other), key),
-    wayBack: rolloutPlanOf(key, to, from, other),
-  }
+  return fixOf(say`${editOf(key, to)}.`, rolloutPlanOf(key, from, to, other), key)
 }

@@ -66,7 +66,9 @@ function stepsOf(action: Action, edit: Instruction, context: StageInPlan): reado
       const isSingle = earlier.length === 1
       if (moves.length > 0)
         return [
-          `Stop ${isSingle ? 'the' : 'one'} server.`,
+          ids.length < earlier.length
+            ? `Stop one of the ${serversText(ids)}.`
+            : `Stop ${isSingle ? 'the' : 'one'} server.`,
           ...moveSentences(moves, ids.length),
           say`${edit}Start the server.`,
           ...(isSingle ? [] : [NEXT_SERVER]),

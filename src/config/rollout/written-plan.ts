@@ -10,6 +10,8 @@ export interface WrittenPlan {
   readonly chart: ChartValues | null
   /** Sentences: work that comes before the first stage. */
   readonly first: readonly string[]
+  /** Changes that the plan lacks, such as `the number of voters to 3`. */
+  readonly unplanned?: readonly string[]
 }
 
 export type StageFolder = { readonly ids: readonly number[] } & (

@@ -13,9 +13,17 @@ export function planFolderFiles(written: WrittenPlan, prefix = ''): readonly Con
   })
   const values = written.chart?.file ?? null
   return [
-    ...written.folders.flat().flatMap((folder) => (folder.kind === 'files' ? folder.files.map((file) => inFolder(`${folder.name}/`, file)) : [])),
+    ...written.folders
+      .flat()
+      .flatMap((folder) =>
+        folder.kind === 'files' ? folder.files.map((file) => inFolder(`${folder.name}/`, file)) : [],
+      ),
     ...(values === null ? [] : [inFolder('', values)]),
     // Last, so that a checklist never names a file that a full disk has left out.
-    openFile(prefix + CHECKLIST_FILE, 'the steps of the rollout, with the files of each stage beside it', checklistText(written)),
+    openFile(
+      prefix + CHECKLIST_FILE,
+      'the steps of the rollout, with the files of each stage beside it',
+      checklistText(written),
+    ),
   ]
 }

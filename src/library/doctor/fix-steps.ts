@@ -3,16 +3,17 @@ import { join, resolve } from 'node:path'
 import { commandLine } from '../../base/text/command-line.ts'
 import { STDIN } from '../../config/files/profile-files.ts'
 import { commands, listing, paragraph, type Document } from '../../report/document/document.ts'
-import { strong } from '../../report/document/text.ts'
 import { changesDiff, DIFF_FILE, shownDiff } from '../../report/recommend/files/changes-diff.ts'
 import type { ConfigurationFile } from '../../report/recommend/files/configuration-file.ts'
-import { hasPlainWayBack, patchCommand, wayBackSteps } from '../../report/recommend/rollout-section.ts'
+import { PLAN_FOLDER, rolloutSection } from '../../report/recommend/rollout-section.ts'
 import type { Diagnosis, SettingChange } from '../../tools/doctor/diagnosis.ts'
 import type { Inputs } from '../../tools/doctor/input/read-inputs.ts'
 import { proposedFix } from '../../tools/recommend/proposed-fix.ts'
+import { planFolderFiles } from '../config/plan-folder.ts'
 import { asAddresses } from '../plan/named-servers.ts'
 import { deploymentWith } from '../recommend/changed-deployment.ts'
 import type { DoctorFlags } from '../call/options.ts'
+import { changedRollout } from '../recommend/recommended-rollout.ts'
 
 const OUTPUT_DEFAULT = 'zktune-fix'
 
@@ -59,43 +60,26 @@ export function fixStepsOf({ incidents }: Diagnosis, { deployments }: Inputs, { 
   )
   const changed = deploymentWith(before, listed)
   const { files, patched, byHand } = changed
-  const step = (number: number, text: string): Document => paragraph(strong(`Step ${number}.`), ` ${text}`)
   const rehearsal = commandLine('zktune verify', [], {
     '--engine': 'apache',
     '--config': before.name,
     '--change-to': join(output, files[0]?.name ?? ''),
   })
-  const restart =
-    'Restart one server at a time, the leader last. Wait until each serves again, which the command srvr shows.'
-  const lastSteps = hasPlainWayBack(listed, changed)
-    ? [step(3, `${restart} The way back is:`), commands(patchCommand(changed, resolve(output), true))]
-    : [step(3, restart)]
-  const steps = [
-    listing(shownDiff(patched), 'diff'),
-    step(1, 'Rehearse the change on this machine. Add --zookeeper-home for the release of your servers:'),
-    commands(rehearsal),
-    step(2, 'Apply the diff. If each server has its own copy of the files, change every copy:'),
-    commands(patchCommand(changed, resolve(output))),
-    lastSteps,
-  ]
-  const manual = byHand.map(({ key, why }) =>
-    paragraph(`Change ${key === 'jvm.heapMiB' ? 'the heap' : key} by hand: ${why.replace(/\.$/, '')}.`),
-  )
-  const changeSet = { changes: listed, servers: null, folder: resolve(output) }
-  const wayBack = hasPlainWayBack(listed, changed)
-    ? null
-    : [paragraph(strong('The way back')), wayBackSteps(changeSet, changed, 'Undo')]
-  if (patched.length === 0) return only([manual, wayBack])
+  // The advice for a change by hand names a java.env that only `recommend` writes.
+  const rollout = changedRollout({ ...changed, byHand: byHand.map(({ key, to, why }) => ({ key, to, why })) }, listed)
+  const steps = rolloutSection(rollout, changed, resolve(output), rehearsal)
+  const planFiles = planFolderFiles(rollout, `${PLAN_FOLDER}/`)
+  if (patched.length === 0) return { next: steps, files: planFiles }
   return {
     next: [
       paragraph(`The changed files and ${DIFF_FILE} are in ${output}. Your own files are unchanged.`),
+      listing(shownDiff(patched), 'diff'),
       steps,
-      manual,
-      wayBack,
     ],
     files: [
       { name: DIFF_FILE, about: '', content: changesDiff(patched), sources: patched.map(({ source }) => source) },
       ...files.map(({ source, name, content }) => ({ name, about: '', content, sources: [source] })),
+      ...planFiles,
     ],
   }
 }

@@ -134,7 +134,7 @@ function whyByHand(
 ): readonly string[] {
   if (key === 'security') return ['it needs your own keys or users. The end of zoo.cfg lists the settings']
   if (key === 'size' || key === 'observers') {
-    if (!hasPlan) return ['only in the order of the steps above']
+    if (!hasPlan) return ['zktune does not know the hosts']
     const view = plain === null ? null : new ServerView(plain, RELEASE_DEFAULT)
     const hasList = view?.dynamic === null && view.listLines.length > 0
     return hasList ? [] : ['the list of servers is not in a zoo.cfg of its own']

@@ -18,13 +18,16 @@ import {
   RESULT_FILE,
   resultFiles,
 } from '../../report/recommend/recommendation-files.ts'
+import { PLAN_FOLDER } from '../../report/recommend/rollout-section.ts'
 import { unlistedDifferences } from '../../tools/recommend/read-back.ts'
 import type { RecommendFacts } from '../../tools/recommend/recommend-facts.ts'
 import { hasConfiguration, isMeasured, type Recommendation } from '../../tools/recommend/recommendation.ts'
 import { pageAssets } from '../call/page-assets.ts'
+import { planFolderFiles } from '../config/plan-folder.ts'
 import { changedDeployment } from './changed-deployment.ts'
 import { withReadBack } from './container-read-back.ts'
 import { writeRecommendation } from './recommendation-folder.ts'
+import { recommendedRollout } from './recommended-rollout.ts'
 
 export interface Recommended {
   /** The result of `--json`. */
@@ -50,9 +53,19 @@ export function writeResult(
   // An earlier release may have written one without the user's options.
   rmSync(join(folder, 'java.env'), { force: true })
   const files = configurationFiles(recommendation, { changed, server: facts.server }, withReadBack)
-  gather(unsaved, () => writeRecommendation(folder, files, mend))
+  const rollout = recommendedRollout(recommendation, changed, facts.server)
+  const planFiles = rollout === null ? [] : planFolderFiles(rollout, `${PLAN_FOLDER}/`)
+  // The plan before `--resume` can have had other stages.
+  rmSync(join(folder, PLAN_FOLDER), { recursive: true, force: true })
+  gather(unsaved, () => writeRecommendation(folder, [...files, ...planFiles], mend))
   const destination = { folder, config: changed === null ? null : configIn(folder, changed) }
-  const output = { files: [...files, ...resultFiles(recommendation)], changed, destination, next }
+  const output = {
+    files: [...files, ...planFiles.slice(-1), ...resultFiles(recommendation)],
+    changed,
+    rollout,
+    destination,
+    next,
+  }
   const document = recommendationDocument(recommendation, output)
   const json = publishedRecommendation(recommendation)
   const pages = [

@@ -23,7 +23,9 @@ export function rolloutsDocument(changes: readonly { readonly key: string; reado
   const why = [...new Set(stepped.map((each) => each.why))].join(' ')
   return group(
     stepped[0] === undefined ? null : rolloutDocument({ kind: 'steps', why, steps: stepped[0].steps }, lead),
-    changes.map(({ key, rollout }) => (rollout?.undo === undefined ? null : paragraph(`Way back for ${key}: ${undoText(rollout.undo)}`))),
+    changes.map(({ key, rollout }) =>
+      rollout?.undo === undefined ? null : paragraph(`Way back for ${key}: ${undoText(rollout.undo)}`),
+    ),
   )
 }
 

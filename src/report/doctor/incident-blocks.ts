@@ -1,6 +1,6 @@
 import { grouped } from '../../base/text/numbers.ts'
 import type { Certainty, Evidence, Incident } from '../../tools/doctor/diagnosis.ts'
-import { numbered, rolloutDocument } from '../config/rollout-document.ts'
+import { numbered, rolloutsDocument } from '../config/rollout-document.ts'
 import { commands, facts, group, indented, list, paragraph, titled, type Document } from '../document/document.ts'
 import { code, marked, strong, type Text } from '../document/text.ts'
 
@@ -35,7 +35,7 @@ export function incidentBlocks(incidents: readonly Incident[]): Document {
         group(paragraph(strong('Evidence')), indented(2, list(evidence.map(evidenceText), 2))),
         group(paragraph(strong('Fix')), fix.length === 1 ? indented(2, paragraph(fix[0] ?? '')) : numbered(fix)),
         commands(...incident.commands),
-        changes.map(({ key, rollout }) => rolloutDocument(rollout, `Changing ${key} needs steps`)),
+        rolloutsDocument(changes),
         collect.length === 0
           ? null
           : paragraph(

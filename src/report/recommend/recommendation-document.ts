@@ -1,5 +1,6 @@
 /** The one document of a recommendation. The answer comes first, and no file with a secret is part of it. */
 import { dateText } from '../../base/text/numbers.ts'
+import type { WrittenPlan } from '../../config/rollout/written-plan.ts'
 import { endingOf } from '../../tools/recommend/ending.ts'
 import { offersIn } from '../../tools/recommend/proposal.ts'
 import { isMeasured, type Recommendation } from '../../tools/recommend/recommendation.ts'
@@ -20,7 +21,7 @@ import { acceptCommand } from './check-command.ts'
 import type { RecommendedDeployment } from './files/recommended-deployment.ts'
 import { offersSection } from './offers-section.ts'
 import { findingText, openFindings, openFindingsText } from './open-findings.ts'
-import { changeSetOf, rolloutSteps, wayBackSteps, type Destination } from './rollout-section.ts'
+import { openRehearsal, rolloutSection, type Destination } from './rollout-section.ts'
 import { afterRunning, runningSections, runningSummary } from './running-section.ts'
 import { sizingHeadline, sizingSection } from './sizing/sizing-section.ts'
 import {
@@ -34,7 +35,7 @@ import {
   trialSubject,
   trialSummary,
 } from './trial-sections.ts'
-import { beforeRestart, troubleHeadline, troubleSection } from './trouble-section.ts'
+import { troubleHeadline, troubleSection } from './trouble-section.ts'
 import { answerText } from './verdict-text.ts'
 
 interface RecommendationOutput {
@@ -42,6 +43,8 @@ interface RecommendationOutput {
   readonly files: readonly { readonly name: string; readonly about: string }[]
   /** Null without a file of the user, and when no configuration works. */
   readonly changed: RecommendedDeployment | null
+  /** Null if no server changes. */
+  readonly rollout: WrittenPlan | null
   readonly destination: Destination
   readonly next: NextCommands
 }
@@ -58,20 +61,19 @@ export interface NextCommands {
 /** The content of RECOMMENDATION.md, of report.html and of the terminal. */
 export function recommendationDocument(
   recommendation: Recommendation,
-  { files, changed, destination, next }: RecommendationOutput,
+  { files, changed, rollout, destination, next }: RecommendationOutput,
 ): Document {
   const { running, releases } = recommendation
   const measured = isMeasured(recommendation) ? recommendation : null
   const findings = changed === null ? [] : openFindings(recommendation, changed.after)
-  const rollout = {
-    ...changeSetOf(recommendation, changed, destination),
-    firstStep: beforeRestart(recommendation, findings),
-  }
   const changes = [
     changesSection(recommendation),
     section('Diff', changed && diffBlocks(changed)),
     measured && trialRisks(measured, changed),
-    section('Rollout', changed && rolloutSteps(rollout, changed)),
+    section(
+      'Rollout',
+      rollout && rolloutSection(rollout, changed, destination.folder, openRehearsal(recommendation, destination)),
+    ),
   ]
   return [
     summaryOf(recommendation, next.doctor),
@@ -82,7 +84,6 @@ export function recommendationDocument(
     // After trials, the terminal has the short form of `nextSteps`.
     measured === null ? changes : inDepth(changes),
     inDepth(
-      section('The way back', changed && wayBackSteps(rollout, changed)),
       section('Lint findings', list(findings.map(findingText))),
       running && runningSections(recommendation, running),
       measured && trialEvidence(measured, changed),

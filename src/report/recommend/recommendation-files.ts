@@ -37,7 +37,7 @@ export interface OutputFile {
 /** Whether a file of the user with this name would replace one that zktune generates. zoo.cfg and java.env are meant to. */
 export function isGeneratedName(name: string): boolean {
   const isDocument = [REPORT_FILE, PAGE_FILE, RESULT_FILE, DIFF_FILE, JOURNAL_FILE, ALERTS_FILE].includes(name)
-  return isDocument || /^(docker|kubernetes|server-\d+)(\/|$)/.test(name)
+  return isDocument || /^(docker|kubernetes|plan|server-\d+)(\/|$)/.test(name)
 }
 
 interface GivenServers {

@@ -57,7 +57,7 @@ import { openingTable } from './opening-table.ts'
 import { sizingSection } from './sizing/sizing-section.ts'
 import { evidence } from './recommend-charts.ts'
 import { recoverySection } from './recovery-section.ts'
-import { openRehearsal, patchCommand, rehearsalText, rolloutRisks, type Destination } from './rollout-section.ts'
+import { openRehearsal, patchCommand, rehearsalText, type Destination } from './rollout-section.ts'
 import { securityPrices, securitySection } from './security-section.ts'
 import { sizeChoiceText } from './size-text.ts'
 import { sharedCoresRows, transferParagraphs } from './transfer-text.ts'
@@ -209,7 +209,6 @@ function risks(recommendation: MeasuredRecommendation, changed: RecommendedDeplo
     ...unsafe.map(({ key, trades }) => words`${strong(key)} is unsafe (${trades}). --allow-unsafe permitted it.`),
     keys.includes('security') &&
       words`${strong('Different security')}: ${recommendedPlan.profiles.security} instead of ${plan.profiles.security}. The end of zoo.cfg lists the required settings.`,
-    ...rolloutRisks(recommendation, changed),
     ...keys.map((key) => words`${code(key)}: ${tradesText(key, plan)}`),
     changed !== null && otherServersRisk(recommendation, changed.before),
     onCores.length > 0 && [

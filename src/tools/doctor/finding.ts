@@ -1,11 +1,12 @@
 /** The conclusion of one rule, and the incident that it becomes. */
 import { listed } from '../../base/kernel/list-text.ts'
 import { counted } from '../../base/text/numbers.ts'
-import type { Fix } from '../../config/deployment/fix.ts'
+import { fixOf, type Fix } from '../../config/deployment/fix.ts'
 import type { ServerView } from '../../config/deployment/server-view.ts'
 import { inUserFormat } from '../../config/deployment/user-format.ts'
 import { wordedFix } from '../../config/deployment/worded-fix.ts'
-import { settingFix } from '../../config/rollout/setting-rollout.ts'
+import { planValues } from '../../config/rollout/setting-rollout.ts'
+import { rolloutFor } from '../../config/rollout/short-steps.ts'
 import type { SignalId } from '../../config/signals/log-signals.ts'
 import { PERIODS } from '../../config/signals/metric-signals.ts'
 import { countOf, inOrder, largest, startOf, type EvidenceSet, type RaisedValue } from './evidence-set.ts'
@@ -36,9 +37,17 @@ const NAMES_MAX = 4
 export function incidentOf(evidence: EvidenceSet, finding: Finding, view: ServerView | null): Incident {
   const { impact, isOver, sentences } = courseOf(evidence, finding)
   const worded = (fix: Fix): ReturnType<typeof wordedFix> => wordedFix(view === null ? fix : inUserFormat(fix, view))
+  const values = (finding.changes ?? []).map(({ key, from, to }) => ({
+    key,
+    from: from === null ? null : String(from),
+    to: String(to),
+  }))
   const changeOf = ({ key, from, to }: RaisedValue): SettingChange => {
-    const fix = settingFix({ key, from: from === null ? null : String(from), to: String(to) }, view)
-    return { key, from, to, rollout: worded(fix).rollout }
+    const rollout = rolloutFor(
+      planValues(values, (other) => view?.written(other) ?? null),
+      [key],
+    )
+    return { key, from, to, rollout: worded(fixOf('', rollout)).rollout }
   }
   const { kind, certainty, title, cause, causes, effects = [], changes = [], collect = [] } = finding
   const timed = [...causes, ...effects].filter(({ atMs }) => atMs !== NO_TIME)

@@ -110,7 +110,7 @@ export function slowestSyncMs(recovery: RecoveryResult | null, lost: 'nothing' |
   return times.length === 0 ? null : Math.max(...times)
 }
 
-/** A learner that does not sync within initLimit is dropped and starts again, so with a small value it never joins. */
+/** A new leader that needs a follower for its quorum waits for its sync only for initLimit, and then the election repeats. */
 function initLimit(server: WrittenSettings, { recovery = null }: MeasuredTimes): readonly RaisedLimit[] {
   const from = written(server, 'initLimit')
   const syncMs = slowestSyncMs(recovery, 'data')

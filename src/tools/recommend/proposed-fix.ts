@@ -23,30 +23,13 @@ export interface ListedChange {
 
 export interface ProposedFix extends Fix, ListedChange {}
 
-const SECURITY = inSteps(
-  'Clients that connect in the old way are locked out.',
-  'Follow the order that zktune lint --security gives for your file.',
-)
-
 /** @param server before the change; null: unknown */
 export function proposedFix(change: ListedChange, server: DeployedServer | null): ProposedFix {
-  return { ...plainChange(change), ...fixFor(change, server && viewOf(server)) }
+  return { ...plainChange(change), ...settingFix(change, server && viewOf(server)) }
 }
 
 export function plainChange({ key, from, to, source, why }: ListedChange): ListedChange {
   return { key, from, to, source, why }
-}
-
-function fixFor(change: ListedChange, view: ServerView | null): Fix {
-  const { key, from, to, source } = change
-  const fix = settingFix(change, view)
-  // zktune applies only the fixes of lint that are safe in a rolling restart.
-  if (source === 'fix') return { ...fix, rollout: ROLLING, wayBack: ROLLING }
-  if (key === 'security') return { ...fix, rollout: SECURITY, wayBack: SECURITY }
-  if (!isOfMembers(change)) return fix
-  const resize = (old: string | null, next: string | null): RolloutPlan =>
-    byDiff(MEMBERS_HARM, `Change the number of ${key === 'size' ? 'voters' : key} from ${old} to ${next}`)
-  return { ...fix, rollout: resize(from, to), wayBack: resize(to, from) }
 }
 
 export function isOfMembers({ key }: ListedChange): boolean {

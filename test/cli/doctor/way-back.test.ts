@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { expect, test } from 'vitest'
 import { written, ZOO_CFG } from '../../config/files/folder.ts'
@@ -17,14 +18,16 @@ async function diagnosed(log: readonly string[], others: Texts = {}): Promise<st
   return stdout.replaceAll(/\s+/g, ' ')
 }
 
-test('the reverse patch of a higher jute.maxbuffer comes after its limit and its steps', async () => {
+test('a higher jute.maxbuffer has its limit, and no plain way back', async () => {
   const text = await diagnosed([LARGE_REQUEST], { 'java.env': 'JVMFLAGS=-Xmx1g\n' })
-  expect(text).toMatch(/Step 3\. .* safe only until .* two new snapshots\. .* patch -R/)
-  expect(text.match(/patch -R/g)).toHaveLength(1)
+  const [checklist = ''] = /\S+CHECKLIST\.md/.exec(text) ?? []
+  expect(readFileSync(checklist, 'utf8')).toMatch(/Way back:.* safe only until .* `zktune diff stage-1 stage-0/)
+  const back = await zktune('diff', join(checklist, '../stage-1'), join(checklist, '../stage-0'))
+  expect(back.stdout.replaceAll(/\s+/g, ' ')).toMatch(/two new snapshots\. .* Restart/)
 })
 
 test('a setting in the diff is no change by hand', async () => {
   const text = await diagnosed([LARGE_REQUEST, TOO_MANY])
   expect(text).toContain('+maxClientCnxns=')
-  expect(text.match(/Change \S+ by hand/g)).toEqual(['Change jute.maxbuffer by hand'])
+  expect(text.match(/[\w.]+(?==\d+ by hand)/g)).toEqual(['jute.maxbuffer'])
 })

@@ -133,7 +133,7 @@ describe.runIf(has('patch'))('the printed patch commands', () => {
     expect([settingAt(config, 'maxBatchSize'), settingAt(config, 'autopurge.purgeInterval')]).toEqual(['900', '1'])
     expect([...files.values()]).toEqual(expect.arrayContaining(texts()))
     if (Object.values(given).join().includes('\r\n')) expect(texts().join()).not.toMatch(/(?<!\r)\n/)
-    execSync(commandIn(files, 'patch -R '), { cwd: tmpdir() })
+    execSync(commandIn(files, 'patch ').replace('patch ', 'patch -R '), { cwd: tmpdir() })
     expect(texts()).toEqual(Object.values(given))
   })
 
@@ -194,9 +194,9 @@ test('only the configuration files and their diff have secrets, with the mode of
 test('the page has the answer before the evidence, and side findings last', () => {
   const page = recommendFor({ 'zoo.cfg': START }).get('RECOMMENDATION.md') ?? ''
   const titles = page.match(/(?<=^## ).*/gm) ?? []
-  expect(titles.slice(0, 5)).toEqual(['Changes', 'Diff', 'Risks', 'Rollout', 'The way back'])
+  expect(titles.slice(0, 4)).toEqual(['Changes', 'Diff', 'Risks', 'Rollout'])
   expect(page).toMatch(/^-maxBatchSize = 20\n(\+#.*\n)+\+maxBatchSize = 900\n/m)
-  expect(page.split('## Rollout')[0]).toContain('purging deletes all but the newest 3 snapshots')
+  expect(page.split('Stage 1')[0]).toContain('purging deletes all but the newest 3 snapshots')
   const [main = '', side = ''] = page.split('Side findings')
   for (const finding of ['Pravega', 'Scalability Law'])
     expect([main, side].map((part) => part.includes(finding))).toEqual([false, true])

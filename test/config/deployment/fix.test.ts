@@ -41,12 +41,11 @@ test('names the variable that wins, and a default that stays', () => {
   )
 })
 
-test('a new value has its place in the change, in the steps and in the way back', () => {
+test('a new value has its place in the change and in the steps', () => {
   const view = viewOf({ 'zoo.cfg': ZOO_CFG, 'java.env': 'JVMFLAGS=-Djute.maxbuffer=2000000' })
   const fix = inUserFormat(settingFix({ key: 'jute.maxbuffer', from: '2000000', to: '4000000' }, view), view)
   const place = { kind: 'option', property: 'jute.maxbuffer', variable: 'JVMFLAGS' }
   expect(fix.changes).toEqual([{ kind: 'set', key: 'jute.maxbuffer', value: '4000000', place }])
-  const { rollout, wayBack } = wordedFix(fix)
+  const { rollout } = wordedFix(fix)
   expect(JSON.stringify(rollout)).toContain('Set -Djute.maxbuffer=4000000 in JVMFLAGS.')
-  expect(JSON.stringify(wayBack)).toContain('Set -Djute.maxbuffer=2000000 in JVMFLAGS.')
 })

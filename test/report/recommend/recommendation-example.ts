@@ -145,7 +145,7 @@ export function describedRecommendation(
   changed: RecommendedDeployment | null,
   destination: Destination,
 ): Document {
-  return recommendationDocument(decidedAgain(example), {
+  return recommendationDocument(decidedAgain(example), { rollout: changed && recommendedRollout(recommendation, changed, null),
     files: resultFiles(example),
     changed,
     destination,

@@ -71,14 +71,14 @@ export const ENSEMBLE_SETTINGS: readonly KnobRecord[] = [
       summary:
         'The time, in ticks, after which a leader disconnects a follower that is silent or too far behind. A follower gives up a silent leader after the same time.',
       trade: 'A low value makes failover faster. A high value tolerates GC pauses and slow networks.',
-      risk: 'A value that is too low causes unnecessary elections. Writes stop during each election.',
+      risk: 'A value that is too low causes unnecessary elections, in which writes stop. The time runs from the last ping, so a stall of (syncLimit - 0.5) x tickTime can be enough.',
       note: 'Required in an ensemble. It is also the default read timeout of election connections (see quorumCnxnTimeoutMs).',
       source: 'server/quorum/QuorumPeerConfig.java#checkValidity',
     },
     builtin: honoured(
       'sets after how many ticks of silence a server gives up its leader, and a leader without a quorum resigns',
     ),
-    rollout: rolling,
+    rollout: lowerSyncLimit,
     warmJvm: readAtStart('peer/syncLimit', wholeFrom(1)),
   },
   {

@@ -28,7 +28,10 @@ export function fromFlags(states: readonly (readonly StageServer[])[], plan: Sta
   return `--from ${connect === null ? '"$SERVERS"' : shellWord(connect)}${isTls ? ' --tls $TLS_FLAGS' : ''}`
 }
 
-function portOf({ id, files, members }: StageServer, usesTls: boolean): { readonly host: string | null; readonly port: number } | null {
+function portOf(
+  { id, files, members }: StageServer,
+  usesTls: boolean,
+): { readonly host: string | null; readonly port: number } | null {
   const view = new ServerView(files, RELEASE_ASSUMED)
   const isSecure = usesTls && !(view.isTrue('client.portUnification') && view.written('secureClientPort') === null)
   const key = isSecure ? 'secureClientPort' : 'clientPort'
@@ -39,7 +42,11 @@ function portOf({ id, files, members }: StageServer, usesTls: boolean): { readon
 
 function addressOf(server: StageServer, plan: StagedPlan, usesTls: boolean): string | null {
   const own = portOf(server, usesTls)
-  const listed = [server, ...allServers(plan)].map(({ members }) => withId(members.servers, server.id)?.endpoints[0].host ?? null)
+  const listed = [server, ...allServers(plan)].map(
+    ({ members }) => withId(members.servers, server.id)?.endpoints[0].host ?? null,
+  )
   const host = [own?.host ?? null, ...listed].find((each) => !isWildcard(each))
-  return own === null || host === undefined || !Number.isInteger(own.port) ? null : hostPortText({ host, port: own.port })
+  return own === null || host === undefined || !Number.isInteger(own.port)
+    ? null
+    : hostPortText({ host, port: own.port })
 }

@@ -13,10 +13,11 @@ import { singleServers } from './single-servers.ts'
 import { stageSteps, type StageContext, type Step } from './stage-steps.ts'
 
 export const CHECKLIST_FILE = 'CHECKLIST.md'
+const CONF_ALLOWED = 'Check that the servers allow the command conf, or add `--admin-port` to each zktune command.'
 
 export function checklistText(written: WrittenPlan): string {
   const { plan } = written
-  const opening = ['# Rollout checklist', planSummary(plan)]
+  const opening = ['# Rollout checklist', rolloutLine(written)]
   const rest = plan.kind === 'no-safe-order' ? [`Fix: ${plan.mend}`] : stagedBlocks(written, plan)
   return `${[...opening, ...rest]
     .filter((block) => block !== '')
@@ -24,8 +25,18 @@ export function checklistText(written: WrittenPlan): string {
     .join('\n\n')}\n`
 }
 
+/** The summary, and what the reader must know before editing a file. */
+export function rolloutLine(written: WrittenPlan): string {
+  const { plan, unplanned = [] } = written
+  const further = unplanned.map(
+    (change) => `Change ${change} in a copy of your files, and plan that with zktune diff OLD NEW --output plan.`,
+  )
+  const isEmpty = plan.kind === 'stages' && plan.stages.length === 0
+  return [...(isEmpty && further.length > 0 ? [] : [planSummary(plan)]), ...placeNotes(written), ...further].join(' ')
+}
+
 /** Sentences about files that the running servers may not read. */
-export function placeNotes({ plan, chart }: WrittenPlan): readonly string[] {
+function placeNotes({ plan, chart }: WrittenPlan): readonly string[] {
   if (plan.kind === 'no-safe-order') return []
   const doubt = plan.stages.at(-1)?.servers[0]?.source.unit?.unreadScripts
   const names = chart?.names.map((name) => chart.prefix + name) ?? []
@@ -43,9 +54,11 @@ function stagedBlocks(written: WrittenPlan, plan: StagedPlan): readonly string[]
   const { folders, chart, first } = written
   if (plan.stages.length === 0) return [stepsText(first)]
   const set = statefulSetOf(plan)
+  const hasFiles = folders.flat().some(({ kind }) => kind === 'files')
   const before = [
     ...first,
-    ...preconditions(plan),
+    CONF_ALLOWED,
+    ...(hasFiles ? fileChecks(plan) : []),
     ...(set === null ? [] : beforePods(set, plan, chart, folders[0] ?? [])),
   ]
   const afterwards = [
@@ -66,21 +79,19 @@ function stagedBlocks(written: WrittenPlan, plan: StagedPlan): readonly string[]
   ]
   return [
     ...hazardsOf(plan.stages).filter(isUnavoidable).map(hazardText),
-    ...placeNotes(written),
     '## Before you start',
-    'Run zktune in this folder. `stage-0` has the files of today. Stop at the first step that fails.',
+    `${hasFiles ? 'Run zktune in this folder. `stage-0` has the files of today. ' : ''}Stop at the first step that fails.`,
     variablesText(plan, body.join('\n')),
     stepsText(before),
     ...body,
   ]
 }
 
-function preconditions(plan: StagedPlan): readonly string[] {
+function fileChecks(plan: StagedPlan): readonly string[] {
   const sources = new Set(plan.servers.map(({ source }) => source))
   const [first] = sources
   const isShared = sources.size < plan.servers.length && first?.container === undefined
   return [
-    'Check that the servers allow the command conf, or add `--admin-port` to each zktune command.',
     ...(isShared
       ? [
           'Check that all servers have the files of `stage-0`. Add the lines that a server has for itself to its files in every stage.',
@@ -120,7 +131,10 @@ function wayBackText({ stage, number }: StageContext, { folders, chart }: Writte
       return null
     return folder.files[0].name === 'zoo.cfg' ? `stage-${each}` : null
   })
-  const oldFiles = chart === null ? `the files of ${quoted(`stage-${number - 1}`)}` : 'the earlier values'
+  const oldFiles =
+    chart === null && folders[number - 1]?.[0]?.kind === 'files'
+      ? `the files of ${quoted(`stage-${number - 1}`)}`
+      : 'the earlier values'
   const command =
     now === null || earlier === null
       ? `${quoted('zktune diff NOW EARLIER --output back')}, with the present files and the earlier ones`
@@ -129,9 +143,7 @@ function wayBackText({ stage, number }: StageContext, { folders, chart }: Writte
   return [
     '**Way back:**',
     ...limitTexts(stage),
-    kind === 'same-actions'
-      ? `Repeat these steps with ${oldFiles}.`
-      : `The way back has its own steps. Plan it with ${command}.`,
+    kind === 'same-actions' ? `Repeat these steps with ${oldFiles}.` : `Plan its own steps with ${command}.`,
     ...(decompress === null
       ? []
       : [

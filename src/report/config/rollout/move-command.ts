@@ -7,11 +7,15 @@ import type { FileMove, StageServer } from '../../../config/rollout/change-plan.
 export function moveCommand(moves: readonly FileMove[], old: StageServer, next: StageServer): string | null {
   const parts: string[] = []
   for (const { files, from: written, to } of moves) {
-    const from = next.source.container === undefined && old.source.container === undefined ? written : pathIn(next, written, old)
+    const from =
+      next.source.container === undefined && old.source.container === undefined ? written : pathIn(next, written, old)
     if (from === null || /[<#`]/.test(from + to)) return null
     const find = (folder: string, test: string): string =>
       `find ${shellWord(from + folder)} -maxdepth 1 -type f ${test} -exec mv -t ${shellWord(to + folder)} {} +`
-    parts.push(`mkdir -p ${shellWord(`${to}/version-2`)}`, find('/version-2', `${files === 'logs' ? '' : '! '}-name "log.*"`))
+    parts.push(
+      `mkdir -p ${shellWord(`${to}/version-2`)}`,
+      find('/version-2', `${files === 'logs' ? '' : '! '}-name "log.*"`),
+    )
     if (files === 'snapshots') parts.push(find('', '-name myid'))
   }
   return [...new Set(parts)].join(' && ')
@@ -19,8 +23,11 @@ export function moveCommand(moves: readonly FileMove[], old: StageServer, next: 
 
 /** The path at which the new container sees a folder of the old one. */
 function pathIn(next: StageServer, folder: string, old: StageServer): string | null {
-  const place = (server: StageServer, path: string): string => storageOf({ files: server.source }, path, null).replace(/version-2$/, '')
+  const place = (server: StageServer, path: string): string =>
+    storageOf({ files: server.source }, path, null).replace(/version-2$/, '')
   const wanted = place(old, folder)
-  const mount = next.source.container?.volumes.find(({ path, isPersistent }) => isPersistent && wanted.startsWith(place(next, path)))
+  const mount = next.source.container?.volumes.find(
+    ({ path, isPersistent }) => isPersistent && wanted.startsWith(place(next, path)),
+  )
   return mount === undefined ? null : `${mount.path}/${wanted.slice(place(next, mount.path).length)}`.replace(/\/$/, '')
 }

@@ -39,23 +39,39 @@ function isByHelm({ stages }: StagedPlan, chart: ChartValues | null): boolean {
   return chart !== null && chart.file !== null && stages.length === 1 && !chart.names.includes('replicaCount')
 }
 
-export function beforePods(set: StatefulSet, plan: StagedPlan, chart: ChartValues | null, [today]: readonly StageFolder[]): readonly string[] {
+export function beforePods(
+  set: StatefulSet,
+  plan: StagedPlan,
+  chart: ChartValues | null,
+  [today]: readonly StageFolder[],
+): readonly string[] {
   return [
     'Pause any tool that applies these objects by itself, such as Argo CD or Flux.',
     `Keep Kubernetes from restarting pods in its own order: ${kubectl(set, `patch statefulset ${set.name} -p '${ON_DELETE}'`)}`,
     // kubectl removes only the fields that it has applied itself.
-    ...(chart !== null && !isByHelm(plan, chart) && today?.kind === 'files' ? [`Let kubectl know the present objects: ${apply(set, today)}`] : []),
-    ...(chart?.names.includes('extraEnvVars') === true ? ['Add your other extraEnvVars to `values.yaml`, because Helm replaces a whole list.'] : []),
+    ...(chart !== null && !isByHelm(plan, chart) && today?.kind === 'files'
+      ? [`Let kubectl know the present objects: ${apply(set, today)}`]
+      : []),
+    ...(chart?.names.includes('extraEnvVars') === true
+      ? ['Add your other extraEnvVars to `values.yaml`, because Helm replaces a whole list.']
+      : []),
   ]
 }
 
 export function afterPods(set: StatefulSet, plan: StagedPlan, chart: ChartValues | null): readonly string[] {
   const strategy = 'Return to rolling updates, if you had them'
-  if (isByHelm(plan, chart)) return [`${strategy}: ${helm(set, `--set ${chart?.prefix}updateStrategy.type=RollingUpdate`)}`]
+  if (isByHelm(plan, chart))
+    return [`${strategy}: ${helm(set, `--set ${chart?.prefix}updateStrategy.type=RollingUpdate`)}`]
   return [
     `${strategy}: ${kubectl(set, `patch statefulset ${set.name} -p '{"spec":{"updateStrategy":{"type":"RollingUpdate"}}}'`)}`,
-    ...(chart === null ? ['Keep the new manifest as your source. Those of the stages have another updateStrategy, and can have other replicas.'] : []),
-    ...(chart !== null && chart.file !== null ? [`Only now, let Helm know the new state: ${helm(set, '-f values.yaml')}`] : []),
+    ...(chart === null
+      ? [
+          'Keep the new manifest as your source. Those of the stages have another updateStrategy, and can have other replicas.',
+        ]
+      : []),
+    ...(chart !== null && chart.file !== null
+      ? [`Only now, let Helm know the new state: ${helm(set, '-f values.yaml')}`]
+      : []),
   ]
 }
 
@@ -70,10 +86,14 @@ export function pods(set: StatefulSet, chart: ChartValues | null, context: Stage
       `Wait for the end: ${kubectl(set, `wait --for=delete --timeout=10m pod ${ids.map(pod).join(' ')}`)}`,
     ],
     start: (action, count) => [
-      ...action.ids.flatMap((id) => emptyFolders(action, id).map((step) => `${step} Check that no volume of an earlier ${pod(id)} is left.`)),
+      ...action.ids.flatMap((id) =>
+        emptyFolders(action, id).map((step) => `${step} Check that no volume of an earlier ${pod(id)} is left.`),
+      ),
       `Start ${serversText(action.ids)}: ${scale(count)}`,
     ],
-    restart: ({ ids }) => [`Restart server $ID: ${kubectl(set, `delete pod ${ids.length === 1 ? ids.map(pod).join() : '"$POD"'}`)}`],
+    restart: ({ ids }) => [
+      `Restart server $ID: ${kubectl(set, `delete pod ${ids.length === 1 ? ids.map(pod).join() : '"$POD"'}`)}`,
+    ],
     handOver: (id, wait) => [`Restart server ${id}: ${kubectl(set, `delete pod ${pod(id)}`)}`, wait],
   }
 }
@@ -94,10 +114,19 @@ function moveSteps(set: StatefulSet, context: StageContext): readonly string[] {
   if (old === undefined || next === undefined) return []
   const moves = movesOf(context).filter(({ id }) => id === old.id)
   const command = moveCommand(moves, old, next)
-  const how = command === null ? `, in an init container that mounts the old and the new volumes. ${moveSentences(moves, 1).join(' ')}` : inInitContainer(command)
-  const [was, is] = [old, next].map(({ source }) => source.container?.volumes.flatMap(({ sizeBytes }) => sizeBytes ?? []).join())
+  const how =
+    command === null
+      ? `, in an init container that mounts the old and the new volumes. ${moveSentences(moves, 1).join(' ')}`
+      : inInitContainer(command)
+  const [was, is] = [old, next].map(({ source }) =>
+    source.container?.volumes.flatMap(({ sizeBytes }) => sizeBytes ?? []).join(),
+  )
   return [
     ...(moves.length === 0 ? [] : [`Move the files of each server${how}`]),
-    ...(was === is ? [] : [`Delete the StatefulSet without its pods, because its claim templates change: ${kubectl(set, `delete statefulset ${set.name} --cascade=orphan`)}`]),
+    ...(was === is
+      ? []
+      : [
+          `Delete the StatefulSet without its pods, because its claim templates change: ${kubectl(set, `delete statefulset ${set.name} --cascade=orphan`)}`,
+        ]),
   ]
 }

@@ -27,7 +27,11 @@ export function serviceOf({ container, unit }: DeployedServer): string | null {
  * @param name of the service, as a word of the shell
  * @param isByProject true if the installed Compose file may lack the service
  */
-export function runnerOf({ container, unit, made, jvm, file }: DeployedServer, name: string, isByProject: boolean): Runner {
+export function runnerOf(
+  { container, unit, made, jvm, file }: DeployedServer,
+  name: string,
+  isByProject: boolean,
+): Runner {
   const onMachine = (command: string): string => `: ${quoted(command)}. Run it as the user of the server.`
   const commands = (stop: string, start: string, resume = start): Runner => ({
     stop: `: ${quoted(stop)}`,
@@ -38,7 +42,11 @@ export function runnerOf({ container, unit, made, jvm, file }: DeployedServer, n
   if (container?.platform === 'compose') {
     const project = `docker compose${isByProject ? ' -p "$PROJECT"' : ''}`
     return {
-      ...commands(`${project} stop ${name}`, `docker compose up -d --no-deps --force-recreate ${name}`, `${project} start ${name}`),
+      ...commands(
+        `${project} stop ${name}`,
+        `docker compose up -d --no-deps --force-recreate ${name}`,
+        `${project} start ${name}`,
+      ),
       onData: (command) =>
         `: ${quoted(`docker compose run --rm --no-deps --entrypoint sh ${name} -c ${shellWord(command)}`)}. Give the folders to the user of the new image.`,
     }
@@ -52,10 +60,17 @@ export function runnerOf({ container, unit, made, jvm, file }: DeployedServer, n
       onData: inInitContainer,
     }
   }
-  if (unit !== undefined) return commands(`systemctl stop ${name}`, `systemctl daemon-reload && systemctl start ${name}`, `systemctl start ${name}`)
+  if (unit !== undefined)
+    return commands(
+      `systemctl stop ${name}`,
+      `systemctl daemon-reload && systemctl start ${name}`,
+      `systemctl start ${name}`,
+    )
   if (jvm?.script === DEBIAN) return commands('systemctl stop zookeeper', 'systemctl start zookeeper')
   const isOfOtherProduct = (made?.writer ?? null) !== null || /\.(properties|conf)$/.test(file)
-  return isOfOtherProduct ? { stop: '.', start: '.', resume: '.', onData: onMachine } : commands('zkServer.sh stop', 'zkServer.sh start')
+  return isOfOtherProduct
+    ? { stop: '.', start: '.', resume: '.', onData: onMachine }
+    : commands('zkServer.sh stop', 'zkServer.sh start')
 }
 
 export function inInitContainer(command: string): string {

@@ -13,10 +13,9 @@ import { group, indented, paragraph, titled, type Document } from '../../documen
 import { strong } from '../../document/text.ts'
 import { numbered } from '../rollout-document.ts'
 
-export function stagesDocument(plan: ChangePlan): Document {
-  const summary = paragraph(strong('Plan.'), ` ${planSummary(plan)}`)
+export function stagesDocument(plan: ChangePlan, line = planSummary(plan)): Document {
+  const summary = paragraph(strong('Plan.'), ` ${line}`)
   if (plan.kind === 'no-safe-order') return group(summary, paragraph(`Fix: ${plan.mend}`))
-  if (plan.stages.length === 0) return null
   const hazard = ({ kind, text }: Hazard): Document => paragraph(`${HAZARD_LABELS[kind]}: ${text}`)
   return [
     group(summary, indented(2, group(hazardsOf(plan.stages).map(hazard)))),

@@ -129,7 +129,6 @@ const JVM: Readers<JvmOptions> = {
 const MADE: Readers<MadeOf> = {
   lines: DERIVED,
   place: LABEL,
-  chart: LABEL,
   name: LABEL,
   writer: untestable('writer of zoo.cfg', 'that program does not run here'),
   image: untestable('kind of image', NO_CONTAINERS, ({ name }) => name),

@@ -1,0 +1,70 @@
+/** The plan from the user's files to those with the changes of `recommend` or `doctor`. */
+import { instructionText } from '../../config/catalogue/instruction.ts'
+import { editOf } from '../../config/catalogue/rollout.ts'
+import type { DeployedServer } from '../../config/deployment/deployment.ts'
+import { writtenPlan } from '../../config/files/plan-files.ts'
+import { UserFiles } from '../../config/files/user-files.ts'
+import { readWholeEnsemble } from '../../config/files/whole-ensemble.ts'
+import { planChange } from '../../config/rollout/plan-change.ts'
+import { needsRestart } from '../../config/rollout/server-values.ts'
+import type { WrittenPlan } from '../../config/rollout/written-plan.ts'
+import type { ManualChange, RecommendedDeployment } from '../../report/recommend/files/recommended-deployment.ts'
+import { openFindings } from '../../report/recommend/open-findings.ts'
+import { beforeRestart } from '../../report/recommend/trouble-section.ts'
+import { listedChanges } from '../../tools/recommend/proposal.ts'
+import type { ListedChange } from '../../tools/recommend/proposed-fix.ts'
+import type { Recommendation } from '../../tools/recommend/recommendation.ts'
+
+/** Only the user knows the hosts, the keys and the logins that these need. */
+const UNPLANNED: Readonly<Record<string, string>> = {
+  size: 'the number of voters',
+  observers: 'the number of observers',
+  security: 'the security',
+}
+
+/** @param server as running servers report it, if there is no file; @returns null if no server changes */
+export function recommendedRollout(
+  recommendation: Recommendation,
+  changed: RecommendedDeployment | null,
+  server: DeployedServer | null,
+): WrittenPlan | null {
+  const listed = listedChanges(recommendation)
+  if (listed.length === 0) return null
+  const first = [
+    beforeRestart(recommendation, changed === null ? [] : openFindings(recommendation, changed.after)) ?? [],
+  ].flat()
+  if (changed !== null) return changedRollout(changed, listed, first)
+  if (server === null || recommendation.running === null) return null
+  const before = { name: server.file, servers: [server] }
+  const plan = planChange(before, before, { unwritten: listed.filter(isPlanned) })
+  return { ...writtenPlan(plan, { before, after: before }, first), unplanned: unplannedOf(listed) }
+}
+
+export function changedRollout(
+  changed: RecommendedDeployment,
+  listed: readonly ListedChange[],
+  first: readonly string[] = [],
+): WrittenPlan {
+  const { byHand, files } = changed
+  const { name, texts } = changed.before
+  const before = readWholeEnsemble(name, new UserFiles(texts?.reveal()))
+  // Not `changed.after`: its java.env can have only the added options, and must not replace the one on a server.
+  const newTexts = files.map(({ source, content }) => [source, content.reveal()] as const)
+  const after = readWholeEnsemble(name, new UserFiles([...(texts?.reveal() ?? []), ...newTexts]))
+  const manual = listed.filter(({ key }) => byHand.some((each) => each.key === key))
+  const plan = planChange(before, after, { unwritten: manual.filter(isPlanned) })
+  const edits = byHand.filter((each) => isPlanned(each) && needsRestart(each.key)).map(manualText)
+  return { ...writtenPlan(plan, { before, after }, [...first, ...edits]), unplanned: unplannedOf(manual) }
+}
+
+function isPlanned({ key }: { readonly key: string }): boolean {
+  return !(key in UNPLANNED)
+}
+
+function unplannedOf(changes: readonly ListedChange[]): readonly string[] {
+  return changes.flatMap(({ key, to }) => (key in UNPLANNED ? `${UNPLANNED[key]} to ${to}` : []))
+}
+
+function manualText({ key, to, why, advice }: ManualChange): string {
+  return `${instructionText(editOf(key, to))} by hand, when you install the files of a server: ${why}.${advice === undefined ? '' : ` ${advice}`}`
+}
