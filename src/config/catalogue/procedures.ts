@@ -1,4 +1,5 @@
 /** The precautions that several settings share, and the functions that choose them by the direction of a change. */
+import { durationText } from '../../base/kernel/duration-text.ts'
 import { say, setting } from './instruction.ts'
 import { after, MOVE_MONITORING, NETTY_LINE, storesStep, VOTES_HARM, type Procedure } from './precautions.ts'
 

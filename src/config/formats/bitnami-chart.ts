@@ -1,5 +1,5 @@
 /** The values of Bitnami's chart that turn one rendering into another. Source: templates/statefulset.yaml of bitnami/zookeeper 13. */
-import { Document, isMap, isSeq, parseAllDocuments } from 'yaml'
+import { isMap, isSeq, parseAllDocuments, parseDocument } from 'yaml'
 import { isStatefulSet } from './stage-manifest.ts'
 
 const VALUES: Readonly<Record<string, string>> = {
@@ -66,7 +66,8 @@ export function bitnamiValues(
       )
     else return null
   }
-  const document = new Document({}, { compat: 'yaml-1.1' })
+  const document = parseDocument('', { compat: 'yaml-1.1' })
+  document.contents = null
   for (const [name, value] of values) document.setIn((valuesPrefix(before) + name).split('.'), value)
   return values.size === 0 ? null : { names: [...values.keys()], text: document.toString({ lineWidth: 0 }) }
 }

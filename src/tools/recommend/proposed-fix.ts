@@ -1,10 +1,7 @@
 /** One changed setting, with its reason and the steps that bring it to running servers. */
 import { findKnob } from '../../config/catalogue/catalogue.ts'
-import { MEMBERS_HARM } from '../../config/catalogue/precautions.ts'
-import { byDiff, inSteps, ROLLING, type RolloutPlan } from '../../config/catalogue/rollout-steps.ts'
 import type { DeployedServer } from '../../config/deployment/deployment.ts'
 import type { Fix } from '../../config/deployment/fix.ts'
-import type { ServerView } from '../../config/deployment/server-view.ts'
 import { settingFix } from '../../config/rollout/setting-rollout.ts'
 import { viewOf } from '../sizing/provision-of.ts'
 

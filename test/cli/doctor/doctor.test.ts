@@ -54,7 +54,9 @@ test('--output writes the file with one more line, keeps its mode, and has the s
   expect(statSync(join(output, 'zoo.cfg')).mode & 0o777).toBe(0o600)
   expect(readFileSync(config, 'utf8')).toBe(CONFIG)
   expect(stdout).toContain(`zktune verify --engine apache --config ${config} --change-to ${output}/zoo.cfg`)
-  const withSecret = readdirSync(output, { recursive: true, encoding: 'utf8' }).filter((name) => statSync(join(output, name)).isFile() && readFileSync(join(output, name), 'utf8').includes('hunter2'))
+  const withSecret = readdirSync(output, { recursive: true, encoding: 'utf8' }).filter(
+    (name) => statSync(join(output, name)).isFile() && readFileSync(join(output, name), 'utf8').includes('hunter2'),
+  )
   expect(withSecret.sort()).toEqual(['changes.diff', 'zoo.cfg'])
   expect(stdout).not.toContain('hunter2')
 })

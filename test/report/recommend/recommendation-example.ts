@@ -1,5 +1,6 @@
 import type { DeployedServer } from '../../../src/config/deployment/deployment.ts'
 import type { RecoveryResult } from '../../../src/harness/measure/recovery.ts'
+import { recommendedRollout } from '../../../src/library/recommend/recommended-rollout.ts'
 import type { Document } from '../../../src/report/document/document.ts'
 import type { RecommendedDeployment } from '../../../src/report/recommend/files/recommended-deployment.ts'
 import { recommendationDocument, type NextCommands } from '../../../src/report/recommend/recommendation-document.ts'
@@ -145,7 +146,8 @@ export function describedRecommendation(
   changed: RecommendedDeployment | null,
   destination: Destination,
 ): Document {
-  return recommendationDocument(decidedAgain(example), { rollout: changed && recommendedRollout(recommendation, changed, null),
+  return recommendationDocument(decidedAgain(example), {
+    rollout: changed && recommendedRollout(decidedAgain(example), changed, null),
     files: resultFiles(example),
     changed,
     destination,

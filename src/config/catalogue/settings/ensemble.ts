@@ -1,6 +1,15 @@
 /** Members, time limits and roles of an ensemble. */
 import { after, INIT_LIMIT_HARM } from '../precautions.ts'
-import { bySwitch, changeTick, ifLowered, ifWasSet, ordered, rolling, useLocalSessions } from '../procedures.ts'
+import {
+  bySwitch,
+  changeTick,
+  ifLowered,
+  ifWasSet,
+  lowerSyncLimit,
+  ordered,
+  rolling,
+  useLocalSessions,
+} from '../procedures.ts'
 import type { KnobRecord } from '../knob-record.ts'
 import { honoured, notApplicable } from '../setting-support.ts'
 import { undoReconfig } from '../undo.ts'

@@ -1,5 +1,7 @@
 /** The actions of one stage as the lines of a checklist. */
 import { shellWord } from '../../../base/text/command-line.ts'
+import { RELEASE_ASSUMED } from '../../../config/catalogue/release.ts'
+import { ServerView } from '../../../config/deployment/server-view.ts'
 import type { Action, StagedPlan, StageServer } from '../../../config/rollout/change-plan.ts'
 import { serversText, withId } from '../../../config/rollout/ensemble.ts'
 import {
@@ -62,8 +64,14 @@ function stepsOf(
   const { plan, stage } = context
   const inspect = (...states: readonly (readonly StageServer[])[]): string =>
     `zktune inspect ${fromFlags(states, plan)}`
+  // Such a leader reports nothing, so --can-stop always says no.
+  const isLeaderMute = [...before, ...after].some(
+    ({ files }) => new ServerView(files, RELEASE_ASSUMED).written('leaderServes') === 'no',
+  )
   const guard = (id: number | string, command: string): string =>
-    `Repeat until it exits with 0: ${quoted(`${command} --can-stop ${id}`)}`
+    isLeaderMute
+      ? `Check that the leader runs, and that all followers serve and have caught up: ${quoted(command)}`
+      : `Repeat until it exits with 0: ${quoted(`${command} --can-stop ${id}`)}`
   const wait = (id: number | string, command: string): string =>
     `Wait until server ${id} serves, with all your znodes: ${quoted(command)}`
   switch (action.kind) {
