@@ -109,7 +109,16 @@ export const mayImport = {
   tools: {
     compare: ['base/stats', 'config', 'harness/measure', 'harness/trial'],
     sizing: ['config'],
-    verify: ['base', 'protocol', 'config', 'harness/state', 'harness/ensemble', 'harness/fault', 'harness/measure'],
+    verify: [
+      'base',
+      'protocol',
+      'config',
+      'harness/snapshot',
+      'harness/state',
+      'harness/ensemble',
+      'harness/fault',
+      'harness/measure',
+    ],
     fsck: ['base', 'protocol/wire', 'config', 'engine', 'harness/snapshot'],
     learn: [
       'base',

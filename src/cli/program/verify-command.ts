@@ -10,7 +10,7 @@ export function addVerifyCommand({ program, shell, onDone }: ProgramContext): vo
     .description(
       'Check that an ensemble keeps its promises while servers fail. Clients read and write while servers are paused, ' +
         'killed and restarted. Then verify checks every answer and compares the data of all servers. ' +
-        'With --change-to it rehearses a change instead: a rolling restart into the new configuration, and back.',
+        'With --change-to it rehearses a change instead: the plan that diff prints, and the way back.',
     )
   withFlags(verify, VERIFY_FLAGS).action(async (flags: VerifyFlags) => {
     const command = await import('../verify/verify-command.ts')

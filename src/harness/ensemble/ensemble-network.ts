@@ -2,7 +2,6 @@
 import type { PlannedLink } from '../../config/profile/plan.ts'
 import type { EnsembleOptions, EnsemblePart } from './ensemble-options.ts'
 import { LinkRelays } from './link-relay.ts'
-import { optionsOf } from './planned-start.ts'
 import { makeRunCertificates, writeRunCertificates, type RunCertificates } from './run-certificates.ts'
 import type { RunFolders } from './run-folders.ts'
 import { hasQuorumSasl, makeRunUsers, type EnsembleSasl } from './run-users.ts'
@@ -28,9 +27,7 @@ export async function openNetwork(
   part: EnsemblePart | null,
 ): Promise<EnsembleNetwork> {
   const certificates = await certificatesFor(folders, settings, options, part)
-  const hasUser =
-    needsSasl(settings, options) || (options.laterPlans ?? []).some((plan) => needsSasl(plan.settings, optionsOf(plan)))
-  const sasl = hasUser ? makeRunUsers(folders.run, part?.saslPassword ?? undefined) : null
+  const sasl = needsSasl(settings, options) ? makeRunUsers(folders.run, part?.saslPassword ?? undefined) : null
   const ports =
     part?.ports ??
     (await choosePorts(folders.servers.length, options.firstClientPort ?? null, options.hasGateway ?? false))
@@ -46,15 +43,12 @@ export async function openNetwork(
 async function certificatesFor(
   folders: RunFolders,
   settings: readonly ConfigLine[],
-  { tls = 'none', laterPlans = [] }: EnsembleOptions,
+  { tls = 'none' }: EnsembleOptions,
   part: EnsemblePart | null,
 ): Promise<RunCertificates | null> {
   if (part !== null) return part.certificates === null ? null : writeRunCertificates(folders.run, part.certificates)
-  const isPeerTls =
-    folders.servers.length > 1 && [{ settings }, ...laterPlans].some((each) => hasPeerTls(each.settings))
-  const modes = [tls, ...laterPlans.map(({ clients }) => clients.tls)]
-  const mode = (['mutual', 'server'] as const).find((each) => modes.includes(each)) ?? 'none'
-  return mode === 'none' && !isPeerTls ? null : await makeRunCertificates(folders.run, mode, isPeerTls)
+  const isPeerTls = folders.servers.length > 1 && hasPeerTls(settings)
+  return tls === 'none' && !isPeerTls ? null : await makeRunCertificates(folders.run, tls, isPeerTls)
 }
 
 /** Whether the run has a SASL user, for clients or between servers. */

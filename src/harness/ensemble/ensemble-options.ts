@@ -1,6 +1,6 @@
 import type { DiskModel } from '../../base/kernel/disk-model.ts'
 import { ZktuneError } from '../../base/kernel/errors.ts'
-import type { Plan, PlannedLink } from '../../config/profile/plan.ts'
+import type { PlannedLink } from '../../config/profile/plan.ts'
 import type { PlannedJvm } from '../../config/profile/planned-jvm.ts'
 import type { JvmPool } from './apache/jvm-pool.ts'
 import type { StartingTree } from './prepared-tree.ts'
@@ -40,8 +40,6 @@ interface InternalOptions {
   readonly seed?: number
   /** Stores each transaction log in a folder of its own, next to the data unless `logParent` is set. Default false. */
   readonly splitsLog?: boolean
-  /** Plans with the same members that `control.configure` may give to a server. Default: none. */
-  readonly laterPlans?: readonly Plan[]
   /** The tree with which new servers start. Default: none. */
   readonly tree?: StartingTree | null
   /** Whether the servers hold the user's znodes, so that their output is shown without paths. Default false. */
@@ -109,7 +107,6 @@ export type RunOptions = Pick<
   | 'onServerExit'
   | 'onServerWaiting'
   | 'onOtherPorts'
-  | 'laterPlans'
 > & {
   /** The user's znodes admit every client. Default: only `digest` of the ensemble. */
   readonly isOpen?: boolean

@@ -57,7 +57,7 @@ export class LinkRelays {
 
   /** @param ports listening ports of all servers, by id from 1 */
   static async start(
-    ports: readonly ServerPorts[],
+    ports: readonly PeerPorts[],
     links: readonly PlannedLink[],
     options: RelayOptions,
   ): Promise<LinkRelays> {
@@ -95,7 +95,7 @@ export class LinkRelays {
     this.#arrivals.close()
   }
 
-  async #connect(from: number, to: number, ports: readonly ServerPorts[], link: RelayedLink): Promise<void> {
+  async #connect(from: number, to: number, ports: readonly PeerPorts[], link: RelayedLink): Promise<void> {
     const own = ports[to - 1]
     if (own === undefined) throw new RangeError(`server ${to} has no ports`)
     const prng = this.#prng.fork(`link ${from} ${to}`)

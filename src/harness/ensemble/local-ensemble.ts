@@ -45,7 +45,7 @@ export class LocalEnsemble implements Ensemble {
   readonly #servers: readonly LocalServer[]
   readonly #shown: (text: string) => string
   readonly #onStopping: () => void
-  readonly #onStopped: () => Promise<void>
+  readonly #onStopped: () => void
   #stopped: Promise<void> | null = null
 
   constructor(
@@ -62,7 +62,7 @@ export class LocalEnsemble implements Ensemble {
       readonly control: LocalServerControl
       /** Each is called once: before the first server is stopped, and after the last one has stopped. */
       readonly onStopping: () => void
-      readonly onStopped: () => Promise<void>
+      readonly onStopped: () => void
     },
   ) {
     this.#engine = engine
@@ -149,7 +149,7 @@ export class LocalEnsemble implements Ensemble {
     this.#onStopping()
     await Promise.all(this.#servers.map((server) => stopServer(server)))
     await this.#engine.close()
-    await this.#onStopped()
+    this.#onStopped()
   }
 
   async #describe(server: LocalServer): Promise<LocalRunningServer> {

@@ -4,14 +4,14 @@ import type { PeerPorts } from './link-relay.ts'
 import type { ServerPaths } from './run-folders.ts'
 import type { ServerProcess } from './local-process.ts'
 
-/** A server of a local ensemble, with its current process. `LocalServerControl.configure` can change its folders and its port. */
+/** A server of a local ensemble, with its current process. */
 export interface LocalServer {
-  paths: ServerPaths
+  readonly paths: ServerPaths
   /** Address on which it listens. */
   readonly host: string
-  clientPort: number
+  readonly clientPort: number
   /** How zktune connects to the client port; null without TLS. */
-  tls: TlsClientOptions | null
+  readonly tls: TlsClientOptions | null
   /** Null without an AdminServer. */
   adminPort: number | null
   /** Null without a REST gateway. */

@@ -7,6 +7,7 @@ import { revealedSettings } from '../../config/profile/planned-setting.ts'
 import { stateHeapBytes } from '../../config/profile/state-fit.ts'
 import { stateStartMs } from '../../config/profile/state-time.ts'
 import { withoutPaths } from '../state/hidden-paths.ts'
+import type { JvmExtras } from './apache/apache-engine.ts'
 import { closedSettings } from './closed-copy.ts'
 import { READY_TIMEOUT_MS, APACHE_READY_TIMEOUT_MS, type EnsembleOptions } from './ensemble-options.ts'
 import { builtinEngine, type LocalEngine } from './local-engine.ts'
@@ -16,11 +17,10 @@ import type { ConfigLine } from './server-config.ts'
 /** A slow or busy machine needs several times the usual time to load a state. */
 const STATE_TIME_MARGIN = 10
 
-export function settingsOf(plan: Plan, { tree, laterPlans = [] }: EnsembleOptions): readonly ConfigLine[] {
+export function settingsOf(plan: Plan, { tree }: EnsembleOptions): readonly ConfigLine[] {
   const settings = revealedSettings(plan.settings)
   if ((tree?.login ?? null) === null) return settings
-  // A rehearsal checks that the AdminServer still answers.
-  return closedSettings(settings, plan.workload.shape.via === 'admin' || laterPlans.length > 0)
+  return closedSettings(settings, plan.workload.shape.via === 'admin')
 }
 
 export function readyTimeoutOf(plan: Plan): number {
@@ -64,9 +64,9 @@ export function optionsOf(plan: Plan): EnsembleOptions {
   }
 }
 
-export async function engineFor(options: EnsembleOptions): Promise<LocalEngine> {
+export async function engineFor(options: EnsembleOptions, extras: JvmExtras = {}): Promise<LocalEngine> {
   const { engine = 'builtin', zookeeperHome = null, heapBytes = null, jvm, jvms } = options
   if (engine === 'builtin') return builtinEngine(undefined, heapBytes)
   const { apacheEngine } = await import('./apache/apache-engine.ts')
-  return await apacheEngine({ zookeeperHome, heapBytes, jvm, jvms, environment: process.env })
+  return await apacheEngine({ zookeeperHome, heapBytes, jvm, jvms, ...extras, environment: process.env })
 }

@@ -24,7 +24,7 @@ export interface StartingTree {
   readonly login: string | null
 }
 
-interface PreparedTree extends StartingTree, Pick<TreeFiles, 'list'> {
+export interface PreparedTree extends StartingTree, Pick<TreeFiles, 'list'> {
   /** One in each temporary folder of the tree. The last one has the files. */
   readonly folders: readonly string[]
 }

@@ -146,6 +146,6 @@ function writeClientTls(
   }
 }
 
-function clientOptions(authorityPem: string, identity: TlsIdentity | null): TlsClientOptions {
+export function clientOptions(authorityPem: string, identity: TlsIdentity | null): TlsClientOptions {
   return { authorityPem, identity, minVersion: 'TLSv1.2', maxVersion: 'TLSv1.3', ciphers: null, verifiesHost: true }
 }

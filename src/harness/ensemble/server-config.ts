@@ -54,19 +54,34 @@ export function serverConfig(
   const { clients: tls, peers } = certificates
   const own = ports[paths.id - 1]
   if (own === undefined) throw new RangeError(`server ${paths.id} has no ports`)
-  const lines: ConfigLine[] = [
+  return configText([
+    ...commonLines(paths, own, paths.id - 1, settings),
+    ...clientLines(own, tls),
+    ...(peers === null ? [] : storeLines('ssl.quorum', peers)),
+    ...(ports.length === 1 ? [] : ports.map((peer, index) => memberLine(peer, index, voters, tls === null))),
+  ])
+}
+
+export function configText(lines: readonly ConfigLine[]): string {
+  return lines.map(({ key, value }) => `${propertyLine(key, value)}\n`).join('')
+}
+
+/** The settings, the folders and the HTTP ports of a server. @param index its position among the servers */
+export function commonLines(
+  paths: ServerPaths,
+  own: Pick<ServerPorts, 'admin' | 'gateway'>,
+  index: number,
+  settings: readonly ConfigLine[],
+): readonly ConfigLine[] {
+  return [
     ...[...prometheusDefaults(settings), ...settings]
       .filter(({ key }) => !OWN_KEYS.has(key) && !(key === GATEWAY_KEY && own.gateway !== null))
-      .map((setting) => spread(setting, paths.id - 1)),
+      .map((setting) => spread(setting, index)),
     { key: 'dataDir', value: paths.dataDir },
     ...(paths.dataLogDir === null ? [] : [{ key: 'dataLogDir', value: paths.dataLogDir }]),
-    ...clientLines(own, tls),
-    ...peerTlsLines(peers),
     ...(hasAdminServer(settings) ? adminLines(own.admin) : [{ key: 'admin.enableServer', value: 'false' }]),
     ...(own.gateway === null ? [] : [{ key: GATEWAY_KEY, value: String(own.gateway) }]),
-    ...(ports.length === 1 ? [] : ports.map((peer, index) => memberLine(peer, index, voters, tls === null))),
   ]
-  return lines.map(({ key, value }) => `${propertyLine(key, value)}\n`).join('')
 }
 
 /** Each server of a local ensemble has an AdminServer on its own port, unless the settings disable it. */
@@ -129,11 +144,10 @@ function isTrue(settings: readonly ConfigLine[], name: string): boolean {
   return setting?.value.trim().toLowerCase() === 'true'
 }
 
-function peerTlsLines(stores: PeerStores | null): readonly ConfigLine[] {
-  if (stores === null) return []
+export function storeLines(prefix: string, stores: PeerStores): readonly ConfigLine[] {
   return [
-    { key: 'ssl.quorum.keyStore.location', value: stores.keyStore },
-    { key: 'ssl.quorum.trustStore.location', value: stores.trustStore },
+    { key: `${prefix}.keyStore.location`, value: stores.keyStore },
+    { key: `${prefix}.trustStore.location`, value: stores.trustStore },
   ]
 }
 
@@ -149,7 +163,6 @@ function clientLines({ host = LOOPBACK, client }: ServerPorts, tls: EnsembleTls 
     { key: 'secureClientPort', value: String(client) },
     { key: 'secureClientPortAddress', value: host },
     { key: 'serverCnxnFactory', value: 'org.apache.zookeeper.server.NettyServerCnxnFactory' },
-    { key: 'ssl.keyStore.location', value: tls.server.keyStore },
-    { key: 'ssl.trustStore.location', value: tls.server.trustStore },
+    ...storeLines('ssl', tls.server),
   ]
 }

@@ -2,7 +2,6 @@ import { rmSync } from 'node:fs'
 import { connect } from 'node:net'
 import { dirname, join } from 'node:path'
 import { setTimeout as delay } from 'node:timers/promises'
-import type { Plan } from '../../config/profile/plan.ts'
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import type { ProbeKind } from '../../engine/process/server-probe.ts'
 import { allServing, type WaitOptions } from './all-serving.ts'
@@ -19,29 +18,17 @@ import { SlowSyncs } from './slow-syncs.ts'
 const STOP_DEADLINE_MS = 5_000
 const LISTEN_POLL_MS = 5
 
-/** Another configuration for one server. */
-export interface ServerSetup {
-  /** The plan of the ensemble, or one of its `laterPlans`. */
-  readonly plan: Plan
-  /** Names of folders of the server. It starts with `data` and `log`; any other name is a new, empty folder. */
-  readonly dataDir: string
-  readonly dataLogDir: string | null
-  /** Listens for clients on another port than at its first start. */
-  readonly hasOtherClientPort: boolean
-}
-
 /** How to start the servers of an ensemble. */
 interface StartOptions {
   /** Subfolder of dataDir with the engine's data. */
   readonly dataFolder: string
   readonly relays: LinkRelays
   readonly launch: (server: LocalServer) => ServerProcess
-  readonly configure: (server: LocalServer, setup: ServerSetup) => Promise<void>
   /** Called when a process was replaced. */
   readonly onStarted: () => void
 }
 
-/** Stops and starts the servers of a local ensemble. Each keeps its folders, ports and configuration until `configure`. */
+/** Stops and starts the servers of a local ensemble. Each keeps its folders, ports and configuration. */
 export class LocalServerControl implements ServerControl {
   readonly #servers: readonly LocalServer[]
   readonly #options: StartOptions
@@ -132,11 +119,6 @@ export class LocalServerControl implements ServerControl {
     return Promise.resolve()
   }
 
-  /** Replaces the configuration of a stopped server. */
-  async configure(id: number, setup: ServerSetup): Promise<void> {
-    await this.#options.configure(this.#stopped(id), setup)
-  }
-
   async start(id: number, patience: WaitOptions): Promise<ServerReturn> {
     const server = this.#stopped(id)
     const { launch, onStarted } = this.#options
@@ -171,7 +153,7 @@ export class LocalServerControl implements ServerControl {
  * @returns when the client port accepted the first connection, by `performance.now()`; null when the process ended
  * earlier
  */
-async function listeningMs({ host, clientPort, process: server }: LocalServer): Promise<number | null> {
+export async function listeningMs({ host, clientPort, process: server }: LocalServer): Promise<number | null> {
   while (server.isAlive) {
     if (await acceptsConnections(host, clientPort)) return performance.now()
     await delay(LISTEN_POLL_MS)

@@ -29,14 +29,6 @@ export async function choosePorts(
   })
 }
 
-/** One more port, for a server that starts at once. */
-export async function freePort(): Promise<number> {
-  await using held = await holdFreePorts(1)
-  const [port] = held.ports
-  if (port === undefined) throw new RangeError('too few ports')
-  return port
-}
-
 /** @throws RangeError for an unknown server */
 export function portsOf(ports: readonly ServerPorts[], paths: ServerPaths): ServerPorts {
   const own = ports[paths.id - 1]

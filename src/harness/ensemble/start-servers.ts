@@ -1,14 +1,12 @@
 /** Writes the files of the servers, starts their processes and watches them. */
 import { allServing, interrupted } from './all-serving.ts'
-import { type EnsembleNetwork, needsSasl } from './ensemble-network.ts'
+import type { EnsembleNetwork } from './ensemble-network.ts'
 import { READY_TIMEOUT_MS, APACHE_READY_TIMEOUT_MS, type EnsembleOptions } from './ensemble-options.ts'
 import type { LocalEngine } from './local-engine.ts'
 import { LocalEnsemble } from './local-ensemble.ts'
 import type { Exit, ServerProcess } from './local-process.ts'
 import type { LocalServer } from './local-server.ts'
-import { settingsOf, optionsOf, engineFor } from './planned-start.ts'
-import type { RunCertificates } from './run-certificates.ts'
-import { type RunFolders, withFolders, writeServerFiles, type ServerPaths } from './run-folders.ts'
+import type { RunFolders, ServerPaths } from './run-folders.ts'
 import { withRunUsers } from './run-users.ts'
 import {
   hasAdminServer,
@@ -18,55 +16,29 @@ import {
   type ServerPorts,
   type ConfigLine,
 } from './server-config.ts'
-import { LocalServerControl, type ServerSetup } from './server-control.ts'
-import { freePort, portsOf } from './server-ports.ts'
-
-/** The software and the settings of a server. */
-interface ServerProgram {
-  readonly engine: LocalEngine
-  readonly settings: readonly ConfigLine[]
-  /** Only those that the settings need. */
-  readonly certificates: Pick<RunCertificates, 'clients' | 'peers'>
-}
-
-function programOf(
-  engine: LocalEngine,
-  settings: readonly ConfigLine[],
-  options: EnsembleOptions,
-  { certificates, sasl }: EnsembleNetwork,
-): ServerProgram {
-  const hasUser = sasl !== null && needsSasl(settings, options)
-  return {
-    engine,
-    settings: hasUser ? withRunUsers(settings, sasl, engine.kind, options.sasl === true) : settings,
-    certificates: {
-      clients: (options.tls ?? 'none') === 'none' ? null : (certificates?.clients ?? null),
-      peers: hasPeerTls(settings) ? (certificates?.peers ?? null) : null,
-    },
-  }
-}
+import { LocalServerControl } from './server-control.ts'
+import { portsOf } from './server-ports.ts'
 
 export async function startServers(
   folders: RunFolders,
   network: EnsembleNetwork,
-  settings: readonly ConfigLine[],
+  given: readonly ConfigLine[],
   options: EnsembleOptions,
   engine: LocalEngine,
   isKept: boolean,
 ): Promise<LocalEnsemble> {
   const { ports, voters, relays, certificates, sasl } = network
-  const first = programOf(engine, settings, options, network)
-  const tls = first.certificates.clients
+  const settings = sasl === null ? given : withRunUsers(given, sasl, engine.kind, options.sasl === true)
+  const tls = (options.tls ?? 'none') === 'none' ? null : (certificates?.clients ?? null)
+  const stores = { clients: tls, peers: hasPeerTls(settings) ? (certificates?.peers ?? null) : null }
   /** Ports as seen from this server: relay ports where it has links. */
   const portsSeenFrom = (paths: ServerPaths): readonly ServerPorts[] => {
     if (!engine.hasRelayPortsInConfig) return ports
     return ports.map((own, index) => ({ ...own, ...relays.relayPortsOf(paths.id).get(index + 1) }))
   }
-  const configOf = (paths: ServerPaths, client: number, program: ServerProgram): string => {
-    const seen = portsSeenFrom(paths).map((each, index) => (index + 1 === paths.id ? { ...each, client } : each))
-    return serverConfig(paths, { ports: seen, voters }, engine.inZooCfg(program.settings), program.certificates)
-  }
-  folders.write((paths) => configOf(paths, portsOf(ports, paths).client, first))
+  folders.write((paths) =>
+    serverConfig(paths, { ports: portsSeenFrom(paths), voters }, engine.inZooCfg(settings), stores),
+  )
   await engine.prepare()
   if (options.signal?.aborted === true) throw interrupted()
 
@@ -76,33 +48,15 @@ export async function startServers(
     for (const { process: server } of started) server.killNow()
     if (!isKept) folders.removeNow()
   }
-  /** By id, for the servers that `configure` has changed. */
-  const programs = new Map<number, ServerProgram>()
-  /** By their options. */
-  const laterEngines = new Map<string, LocalEngine>()
-  const configure = async (server: LocalServer, setup: ServerSetup): Promise<void> => {
-    const own = optionsOf(setup.plan)
-    const name = JSON.stringify(setup.plan.apache)
-    const later = laterEngines.get(name) ?? (await engineFor(own))
-    laterEngines.set(name, later)
-    await later.prepare()
-    const program = programOf(later, settingsOf(setup.plan, options), own, network)
-    programs.set(server.paths.id, program)
-    server.paths = withFolders(server.paths, setup.dataDir, setup.dataLogDir)
-    server.clientPort = setup.hasOtherClientPort ? await freePort() : portsOf(ports, server.paths).client
-    server.tls = program.certificates.clients?.client ?? null
-    writeServerFiles(server.paths, configOf(server.paths, server.clientPort, program))
-  }
   const launch = ({ paths, ...server }: Omit<LocalServer, 'process'>): ServerProcess => {
-    const program = programs.get(paths.id) ?? first
     // The first server also removes the folders with secrets if this process ends without doing so.
     const isFirst = paths.id === folders.servers[0]?.id
     const secrets = [certificates, sasl].flatMap((made) => (made === null || !isFirst ? [] : [made.folder]))
     const orphanRemoves = [...paths.ownFolders, ...secrets]
-    return program.engine.start({
+    return engine.start({
       ...server,
       paths,
-      settings: program.settings,
+      settings,
       orphanRemoves: [...(isKept ? [] : orphanRemoves), ...(isFirst ? (options.orphanRemoves ?? []) : [])],
       onWaiting: (text) => options.onServerWaiting?.(paths.id, text),
     })
@@ -135,7 +89,6 @@ export async function startServers(
   const control = new LocalServerControl(started, {
     dataFolder: engine.dataFolder,
     relays,
-    configure,
     launch: (server) => {
       const again = launch(server)
       watch(again)
@@ -163,8 +116,7 @@ export async function startServers(
     onStopping: () => {
       isStopping = true
     },
-    onStopped: async () => {
-      await Promise.all([...laterEngines.values()].map((later) => later.close()))
+    onStopped: () => {
       relays.close()
       process.off('exit', onProcessExit)
       if (!isKept) folders.removeNow()

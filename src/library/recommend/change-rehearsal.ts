@@ -17,8 +17,8 @@ import {
   type RehearsedChanges,
 } from '../../tools/recommend/recommendation.ts'
 import { withRehearsal } from '../../tools/recommend/rehearsed.ts'
-import type { ChangeSide } from '../../tools/verify/rehearsal/planned-change.ts'
 import { rehearse, REHEARSAL_SESSIONS } from '../../tools/verify/rehearsal/rehearse.ts'
+import type { ChangeSide } from '../../tools/verify/rehearsal/sides.ts'
 import type { Caller } from '../call/caller.ts'
 import { readPlan } from '../plan/plan-source.ts'
 import { changedDeployment } from './changed-deployment.ts'
@@ -28,6 +28,8 @@ import { withStartingJvm } from './starting-jvm.ts'
 
 /** No rolling restart makes these changes. Their steps are in the recommendation. */
 const NOT_BY_RESTART = ['size', 'observers', 'security', 'dataLogDir']
+/** The budget has no time for more writes. The trials have measured the restart with the longer log. */
+const TESTED_SNAP_COUNT_MAX = 300_000
 
 interface RehearsalInputs {
   readonly request: RecommendRequest
@@ -118,13 +120,14 @@ async function rehearseChanges(
     const what = 'no rolling restart makes these changes'
     throw new ZktuneError('NotSupported', { where: 'rehearsal', what, mend: 'Follow their steps.' })
   }
-  progress.note('Rehearsing the changes: a rolling restart with data and clients, and the way back.')
+  progress.note('Rehearsing the changes: their plan with data and clients, and the way back.')
   const outcome = await rehearse(sideOf(before), sideOf(after), {
     signal,
     keep,
     // A search turns the syncs off only at the user's request.
     accepted: [
-      ...(keptChanges(recommendation).some(({ key }) => key === 'forceSync') ? ['force-sync-off'] : []),
+      ...(keptChanges(recommendation).some(({ key }) => key === 'forceSync') ? ['force-sync-off', 'forceSync'] : []),
+      ...(listedChanges(restarted).some(isLongLog) ? ['snapCount'] : []),
       ...acceptedLosses(offersIn(recommendation)),
     ],
     ...(timeLimitMs === undefined ? {} : { timeLimitMs }),
@@ -133,8 +136,12 @@ async function rehearseChanges(
     },
   })
   signal.throwIfAborted()
-  const { verdict, reason, longestOutageMs } = outcome
+  const { verdict, reason, longestOutageMs, lackedTime } = outcome
   const tested = outcome.differences.filter(({ untested }) => untested === null).map(({ name }) => name)
   const notRehearsed = listedChanges(recommendation).flatMap(({ key }) => (tested.includes(key) ? [] : [key]))
-  return { verdict, reason, notRehearsed, longestOutageMs }
+  return { verdict, reason, notRehearsed, longestOutageMs, ...(lackedTime && { lackedTime }) }
+}
+
+function isLongLog({ key, to }: { readonly key: string; readonly to: unknown }): boolean {
+  return key === 'snapCount' && Number(to) > TESTED_SNAP_COUNT_MAX
 }

@@ -1,4 +1,4 @@
-import type { ByteReader } from '../../base/kernel/bytes.ts'
+import type { ByteReader, ByteWriter } from '../../base/kernel/bytes.ts'
 
 /**
  * reconfig (op code 16): changes the members of the ensemble. The response is that of getData on `/zookeeper/config`.
@@ -26,4 +26,9 @@ export function readReconfigRequest(from: ByteReader): ReconfigRequest {
     newMembers: from.nullableString('reconfig.newMembers'),
     curConfigId: from.clampedLong('reconfig.curConfigId'),
   }
+}
+
+export function writeReconfigRequest(out: ByteWriter, request: ReconfigRequest): void {
+  out.string(request.joiningServers).string(request.leavingServers).string(request.newMembers)
+  out.long(BigInt(request.curConfigId))
 }

@@ -1,5 +1,11 @@
 import { seconds } from '../../base/text/numbers.ts'
-import type { Difference, Rehearsal, RehearsalStep, StepProblem } from '../../tools/verify/rehearsal/rehearsal.ts'
+import type {
+  Difference,
+  Rehearsal,
+  RehearsalStage,
+  RehearsalStep,
+  StepProblem,
+} from '../../tools/verify/rehearsal/rehearsal.ts'
 import type { VerifyResult } from '../../tools/verify/verify-result.ts'
 import { commandAfter, list, paragraph, right, table, warnings, type Document } from '../document/document.ts'
 import { marked, strong, type Text } from '../document/text.ts'
@@ -7,13 +13,16 @@ import { marked, strong, type Text } from '../document/text.ts'
 const BUILT_IN =
   'This result holds only for the built-in engine. Only Apache ZooKeeper can rehearse for Apache ZooKeeper: use --engine apache.'
 
+const FOLLOW_PLAN =
+  'The result holds only for this order of steps. zktune diff with --output writes them as a checklist.'
+
 export function rehearsalHeadline({ verdict, reason }: Rehearsal): string {
   return `${verdict.toUpperCase()}: ${reason}`
 }
 
 /** The part between the headline and the audit. */
-export function rehearsalDocument(rehearsal: Rehearsal, { engine, servers }: VerifyResult): Document {
-  const { differences, notRehearsed, errors, accepted, acceptable, steps, longestOutageMs } = rehearsal
+export function rehearsalDocument(rehearsal: Rehearsal, { engine }: VerifyResult): Document {
+  const { differences, notRehearsed, errors, accepted, acceptable, stages = [], steps, longestOutageMs } = rehearsal
   const later = steps.filter(({ problem }) => problem !== null).slice(1)
   const outage = `Longest outage of writes: ${seconds(longestOutageMs)} s.`
   const mark = (name: string): string => (accepted.includes(name) ? ' (accepted)' : '')
@@ -26,10 +35,11 @@ export function rehearsalDocument(rehearsal: Rehearsal, { engine, servers }: Ver
         `Not tested${mark(name)}: ${name}: ${reason}. ${risk}`.trim(),
       ),
     ]),
+    stageList(stages),
     stepTable(steps),
     list(later.map(({ direction, problem }) => `In the ${direction}, ${problem?.what}.`)),
     warnings([...steps.flatMap(({ warning }) => (warning === null ? [] : `${warning}.`)), ...rehearsal.warnings]),
-    steps.length === 0 ? null : paragraph(outage, servers === 1 ? ' A single server is down while it restarts.' : ''),
+    steps.length === 0 ? null : paragraph(outage, ' ', FOLLOW_PLAN),
     acceptable.length === 0
       ? null
       : commandAfter('If you have checked that these do you no harm, add:', `--ignore ${acceptable.join(',')}`),
@@ -38,14 +48,14 @@ export function rehearsalDocument(rehearsal: Rehearsal, { engine, servers }: Ver
 
 function differenceTable(differences: readonly Difference[]): Document {
   return table(
-    ['difference', 'old', 'new', 'tested'],
-    differences.map(({ name, servers, before, after, default: fallback, untested }) => {
+    ['difference', 'old', 'new', 'tested by'],
+    differences.map(({ name, servers, before, after, default: fallback, untested, testedBy }) => {
       const unset = fallback === undefined || fallback === '' ? 'not set' : `${fallback} (default)`
       return [
         servers === undefined ? name : `${name} (${servers.join(', ')})`,
         before ?? unset,
         after ?? unset,
-        answer(untested === null),
+        untested === null ? (testedBy ?? 'yes') : strong('NOTHING'),
       ]
     }),
   )
@@ -57,23 +67,42 @@ const COLUMNS: Readonly<Record<StepProblem['kind'], 'served' | 'data' | 'clients
   'server-ended': 'served',
   'over-memory-limit': 'served',
   'heap-too-small': 'served',
+  'action-refused': 'served',
   'lost-data': 'data',
+  'unstated-outage': 'clients',
+  'session-expired': 'clients',
   'clients-cut-off': 'clients',
   'lost-requests': 'clients',
   'dropped-when-quiet': 'clients',
 }
 
+function stageList(stages: readonly RehearsalStage[]): Document {
+  return list(
+    stages.map(
+      ({ direction, title, statesOutage }, index) =>
+        `Stage ${index + 1}${direction === 'rollback' ? ', rollback' : ''}: ${title}${statesOutage ? ' (stated outage)' : ''}`,
+    ),
+  )
+}
+
+function stepText({ action = 'restart', server, servers = [server], role }: RehearsalStep): string {
+  if (action === 'move-clients') return servers.length === 0 ? 'stop the clients' : `clients to ${servers.join(',')}`
+  return `${action} ${servers.join(',')}${servers.length > 1 || role === 'down' ? '' : ` (${role})`}`
+}
+
 function stepTable(steps: readonly RehearsalStep[]): Document {
   return table(
-    ['step', 'server', 'served', 'kept its data', 'clients work', ...right('outage')],
-    steps.map(({ direction, server, role, served, clientsConnected, outageMs, problem }) => {
+    ['stage', 'step', 'served', 'kept data', 'clients work', ...right('outage')],
+    steps.map((step) => {
+      const { direction, stage, action, served, clientsConnected, outageMs, problem } = step
+      const isDown = action === 'stop' && clientsConnected === null && problem === null
       const failed = problem === null ? null : COLUMNS[problem.kind]
       return [
-        direction,
-        `${server} (${role})`,
-        answer(served && failed !== 'served'),
-        answer(served ? failed !== 'data' : null),
-        answer(clientsConnected && failed !== 'clients'),
+        stage === undefined ? direction : `${stage + 1} ${direction}`,
+        stepText(step),
+        answer(isDown ? null : served && failed !== 'served'),
+        answer(served && !isDown ? failed !== 'data' : null),
+        answer(failed === 'clients' ? false : clientsConnected),
         `${seconds(outageMs)} s`,
       ]
     }),

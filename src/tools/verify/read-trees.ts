@@ -1,13 +1,15 @@
 import { durationText } from '../../base/kernel/duration-text.ts'
+import type { RunningServer } from '../../harness/ensemble/ensemble.ts'
 import { OWN_OF_SERVER, type FinalStat, type FinalTrees, type FinalZnode } from './audit/final-tree.ts'
 import type { ZooKeeperClient } from '../../protocol/client/zookeeper-client.ts'
 import type { ZnodeStat } from '../../protocol/client/znode-stat.ts'
-import type { Ensemble } from '../../harness/ensemble/ensemble.ts'
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import { openClient, type ClientAccess } from './session-client.ts'
 
 const CONNECT_TIMEOUT_MS = 30_000
 const IN_FLIGHT = 64
+
+export type ServerAddress = Pick<RunningServer, 'id' | 'host' | 'clientPort'>
 
 /**
  * Reads the tree of every server, after a sync. Nothing may write meanwhile.
@@ -17,12 +19,11 @@ const IN_FLIGHT = 64
  * @throws ZktuneError CannotConnect for a server that does not serve clients; ZooKeeperError when a request fails
  */
 export async function readTrees(
-  ensemble: Pick<Ensemble, 'servers'>,
+  servers: readonly ServerAddress[],
   access: ClientAccess,
   { signal, nowMs, root = '/' }: { readonly signal: AbortSignal; readonly nowMs: () => number; readonly root?: string },
 ): Promise<FinalTrees> {
   const startMs = nowMs()
-  const servers = await ensemble.servers()
   const trees = await Promise.all(
     servers.map(async ({ id, host, clientPort }) => {
       const client = openClient(`${host}:${clientPort}`, access)

@@ -1,20 +1,19 @@
 import { hardwareText } from '../../config/profile/hardware-text.ts'
-import { randomBytes } from 'node:crypto'
 import { setMaxListeners } from 'node:events'
 import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises'
 import { errorText, ZktuneError } from '../../base/kernel/errors.ts'
 import { Prng } from '../../base/kernel/prng.ts'
 import { stateText } from '../../config/profile/state-text.ts'
 import type { Plan } from '../../config/profile/plan.ts'
-import type { Ensemble } from '../../harness/ensemble/ensemble.ts'
+import type { Software } from '../../harness/ensemble/ensemble.ts'
 import { ZooKeeperError } from '../../protocol/client/zookeeper-error.ts'
 import type { History } from './audit/audit-history.ts'
 import { withWritesInFlight } from './coverage.ts'
 import type { SavedHistory } from './history-file.ts'
 import { Pace } from './pace.ts'
-import { readTrees } from './read-trees.ts'
+import { readTrees, type ServerAddress } from './read-trees.ts'
 import { Recorder } from './recorder.ts'
-import { aclFor, openClient, type ClientAccess } from './session-client.ts'
+import { aclFor, openClient, type ClientTarget } from './session-client.ts'
 import type { VerifiedFault } from './verify-result.ts'
 import { ledgerOf, ROOT, VerifySession } from './verify-session.ts'
 
@@ -44,22 +43,21 @@ type FinalState = Pick<History, 'trees' | 'treesProblem'>
 /** The clients of one run, and the record of their operations. */
 export class Recording {
   readonly recorder = new Recorder()
-  readonly access: ClientAccess
   readonly quietPeriods: Interval[] = []
   readonly #startedAt = new Date().toISOString()
   readonly #plan: Plan
-  readonly #ensemble: Ensemble
   readonly #sessions: number
   readonly #signal: AbortSignal
+  #target: ClientTarget
+  #running: readonly VerifySession[] = []
   #durationMs = 0
   #pace: Pace | null = null
   /** Resolves at the end of a quiet period; null: there is none. */
   #quiet: Promise<unknown> | null = null
 
-  private constructor(plan: Plan, ensemble: Ensemble, access: ClientAccess, sessions: number, signal: AbortSignal) {
+  private constructor(plan: Plan, target: ClientTarget, sessions: number, signal: AbortSignal) {
     this.#plan = plan
-    this.#ensemble = ensemble
-    this.access = access
+    this.#target = target
     this.#sessions = sessions
     this.#signal = signal
   }
@@ -70,16 +68,9 @@ export class Recording {
    * @param signal ends all waiting
    * @throws ZktuneError when the ensemble accepts no client
    */
-  static async begin(plan: Plan, ensemble: Ensemble, sessions: number, signal: AbortSignal): Promise<Recording> {
-    const { tls, sasl } = ensemble
-    // The ensemble has a client certificate also if only a later plan requires one.
-    const isAnonymous = tls !== null && plan.clients.tls === 'server'
-    const access: ClientAccess = {
-      tls: isAnonymous ? { ...tls, client: { ...tls.client, identity: null } } : tls,
-      digest: ensemble.digest ?? (plan.clients.auth === 'digest' ? `zktune:${randomBytes(16).toString('hex')}` : null),
-      sasl,
-    }
-    const client = openClient(ensemble.hosts, access)
+  static async begin(plan: Plan, target: ClientTarget, sessions: number, signal: AbortSignal): Promise<Recording> {
+    const { hosts, access } = target
+    const client = openClient(hosts, access)
     try {
       await client.connected({ signal, timeoutMs: CONNECT_TIMEOUT_MS })
       const folders = Array.from({ length: sessions }, (_, index) => ledgerOf(index))
@@ -87,7 +78,7 @@ export class Recording {
     } finally {
       await client.close({ deadlineMs: 2_000 })
     }
-    return new Recording(plan, ensemble, access, sessions, signal)
+    return new Recording(plan, target, sessions, signal)
   }
 
   /**
@@ -96,7 +87,7 @@ export class Recording {
    * @param perSecond limit for the operations of all sessions together
    */
   async during<T>(work: () => Promise<T>, perSecond: number, onRate: (opsPerSecond: number) => void): Promise<T> {
-    const { access, recorder } = this
+    const { recorder } = this
     const stop = new AbortController()
     const until = AbortSignal.any([this.#signal, stop.signal])
     // One for each session and fault, which Node would take for a leak.
@@ -107,8 +98,7 @@ export class Recording {
     const sessions = Array.from({ length: this.#sessions }, (_, index) => {
       const turn = pace.forSession(index, until)
       return new VerifySession(index, new Prng(this.#plan.seed).fork(`session ${index}`), {
-        hosts: this.#ensemble.hosts,
-        access,
+        ...this.#target,
         recorder,
         signal: until,
         nextSession: () => ++sessionCount,
@@ -116,6 +106,7 @@ export class Recording {
         turn: () => turn().then(() => this.#quiet?.then(turn, turn)),
       })
     })
+    this.#running = sessions
     let before = recorder.count
     const timer = setInterval(() => {
       onRate(((recorder.count - before) * 1_000) / PROGRESS_MS)
@@ -137,6 +128,12 @@ export class Recording {
       await running
       this.#durationMs = recorder.nowMs()
     }
+  }
+
+  /** Restarts the clients. @param target null: they stay stopped */
+  async moveTo(target: ClientTarget | null): Promise<void> {
+    this.#target = target ?? this.#target
+    await Promise.all(this.#running.map((session) => session.moveTo(target)))
   }
 
   /** The sessions start no operation until the work has ended. */
@@ -161,14 +158,14 @@ export class Recording {
   }
 
   /** Reads the trees of all servers. Nothing may write meanwhile. */
-  async finalState(): Promise<FinalState> {
+  async finalState(servers: readonly ServerAddress[]): Promise<FinalState> {
     const signal = this.#signal
     const interrupted = { trees: null, treesProblem: 'the run was interrupted' }
     if (signal.aborted) return interrupted
     try {
       // The history is saved, and a starting tree is too large for it or confidential.
       const root = (this.#plan.state?.tree ?? null) === null ? '/' : ROOT
-      const trees = await readTrees(this.#ensemble, this.access, { signal, nowMs: () => this.recorder.nowMs(), root })
+      const trees = await readTrees(servers, this.#target.access, { signal, nowMs: () => this.recorder.nowMs(), root })
       return { trees, treesProblem: null }
     } catch (error) {
       if (signal.aborted) return interrupted
@@ -178,7 +175,7 @@ export class Recording {
     }
   }
 
-  saved(state: FinalState, faults: readonly VerifiedFault[]): SavedHistory {
+  saved(state: FinalState, faults: readonly VerifiedFault[], software: readonly Software[]): SavedHistory {
     const plan = this.#plan
     const { operations, creates } = this.recorder
     const hardware = hardwareText(plan)
@@ -187,7 +184,7 @@ export class Recording {
       run: {
         startedAt: this.#startedAt,
         engine: plan.engine,
-        software: this.#ensemble.software.map(({ name, version }) => `${name} ${version}`),
+        software: software.map(({ name, version }) => `${name} ${version}`),
         servers: plan.voters + plan.observers,
         settings: plan.settings.map(({ key, value }) => ({ key, value })),
         ...(hardware === null ? {} : { hardware }),

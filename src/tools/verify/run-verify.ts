@@ -11,6 +11,7 @@ import { ensembleSizeText } from '../../config/profile/ensemble-size.ts'
 import type { Plan } from '../../config/profile/plan.ts'
 import type { SavedHistory } from './history-file.ts'
 import { pause, Recording, type VerifyProgress } from './recording.ts'
+import { newDigestLogin } from './session-client.ts'
 import type { VerifiedFault } from './verify-result.ts'
 
 const OPERATIONS_PER_SECOND_MAX = 2_000
@@ -50,7 +51,9 @@ export async function runVerify(plan: Plan, options: VerifyOptions): Promise<Sav
   })
   options.onBooted?.(ensemble)
   await using _standing = await openStandingSessions(plan, ensemble, { signal, onOpening: report })
-  const recording = await Recording.begin(plan, ensemble, options.sessions, signal)
+  const { hosts, tls, sasl } = ensemble
+  const digest = ensemble.digest ?? (plan.clients.auth === 'digest' ? newDigestLogin() : null)
+  const recording = await Recording.begin(plan, { hosts, access: { tls, digest, sasl } }, options.sessions, signal)
   const inject = async (): Promise<readonly InjectedFault[]> => {
     const { onFault } = options
     const injecting = injectFaults(ensemble, options.faults, {
@@ -68,7 +71,7 @@ export async function runVerify(plan: Plan, options: VerifyOptions): Promise<Sav
   })
   report('reading the trees of all servers')
   const faults = injected.map((each) => faultOf(each, recording.recorder.startMs))
-  return recording.saved(await recording.finalState(), faults)
+  return recording.saved(await recording.finalState(await ensemble.servers()), faults, ensemble.software)
 }
 
 function faultOf(

@@ -1,3 +1,4 @@
+import { newRunPassword } from '../../harness/ensemble/run-users.ts'
 import { ZooKeeperClient } from '../../protocol/client/zookeeper-client.ts'
 import type { ClientSettings } from '../../protocol/client/client-options.ts'
 import type { Ensemble } from '../../harness/ensemble/ensemble.ts'
@@ -23,6 +24,19 @@ export interface ClientAccess {
   readonly digest: string | null
   /** Null: no SASL login. */
   readonly sasl: SaslLogin | null
+  /** Their znodes admit everyone, because their login changes during the run. Default false. */
+  readonly hasOpenAcls?: boolean
+}
+
+/** Where and how clients connect. */
+export interface ClientTarget {
+  readonly hosts: string
+  readonly access: ClientAccess
+}
+
+/** The digest login of a run that needs one. */
+export function newDigestLogin(): string {
+  return `zktune:${newRunPassword()}`
 }
 
 /** A client that connects to any of the hosts, and keeps trying. */
@@ -48,8 +62,10 @@ export function openClient(
 }
 
 /** Only the creator of a znode may use it, if the clients log in. */
-export function aclFor({ digest, sasl }: Pick<ClientAccess, 'digest' | 'sasl'>): readonly Acl[] {
-  return digest === null && sasl === null ? OPEN_ACL : [{ perms: Permission.all, scheme: 'auth', id: '' }]
+export function aclFor({ digest, sasl, hasOpenAcls = false }: Omit<ClientAccess, 'tls'>): readonly Acl[] {
+  return hasOpenAcls || (digest === null && sasl === null)
+    ? OPEN_ACL
+    : [{ perms: Permission.all, scheme: 'auth', id: '' }]
 }
 
 /** Deletes a znode. @returns the zxid of the change, which the client's own method does not tell */

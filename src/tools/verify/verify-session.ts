@@ -5,7 +5,14 @@ import type { Prng } from '../../base/kernel/prng.ts'
 import { WireError } from '../../protocol/wire/wire-error.ts'
 import type { SessionGroup } from './pace.ts'
 import type { Answer, Recorder, Request } from './recorder.ts'
-import { aclFor, deleteZnode, openClient, PATIENT_TIMEOUT_MS, type ClientAccess } from './session-client.ts'
+import {
+  aclFor,
+  deleteZnode,
+  openClient,
+  PATIENT_TIMEOUT_MS,
+  type ClientAccess,
+  type ClientTarget,
+} from './session-client.ts'
 
 /** All znodes of a run are below this one. */
 export const ROOT = '/zktune-verify'
@@ -50,6 +57,9 @@ export class VerifySession {
   readonly #ledger: string
   /** Undefined: the default of `openClient`. */
   readonly #timeoutMs: number | undefined
+  /** Null: the client is stopped. */
+  #target: ClientTarget | null
+  #hasMoved = false
   #client: ZooKeeperClient
   #session: number
   #written = 0
@@ -58,6 +68,7 @@ export class VerifySession {
 
   constructor(index: number, prng: Prng, options: SessionOptions) {
     this.#options = options
+    this.#target = options
     this.#prng = prng
     this.#ledger = ledgerOf(index)
     this.#timeoutMs = index % 2 === 0 ? PATIENT_TIMEOUT_MS : undefined
@@ -67,15 +78,24 @@ export class VerifySession {
 
   /** Works until the signal aborts. */
   async run(): Promise<void> {
-    const { turn, signal, hosts, access, nextSession } = this.#options
+    const { turn, signal, nextSession } = this.#options
     for (await turn(); !signal.aborted; await turn()) {
-      if (this.#client.state === 'expired') {
-        this.#client = openClient(hosts, access, this.#timeoutMs)
+      if (this.#target === null) continue
+      if (this.#hasMoved || this.#client.state === 'expired') {
+        this.#hasMoved = false
+        this.#client = openClient(this.#target.hosts, this.#target.access, this.#timeoutMs)
         this.#session = nextSession()
       }
       if (this.#prng.chance(RECONNECT_CHANCE)) this.#client.reconnect()
       await this.#operate()
     }
+  }
+
+  /** Ends the session, as the restart of an application does. @param target null: no new one follows */
+  async moveTo(target: ClientTarget | null): Promise<void> {
+    this.#target = target
+    this.#hasMoved = true
+    await this.close()
   }
 
   /** Operations under way end without an answer. */

@@ -11,6 +11,7 @@ import type { KeptJvms, Software } from '../ensemble.ts'
 import type { LoggedEvent } from '../server-event.ts'
 import type { ServerProcess } from '../local-process.ts'
 import { eventsInApacheLog, pausesInGcLog } from './apache-log.ts'
+import { ClassArchive } from './class-archive.ts'
 import { findJava } from './find-java.ts'
 import { findZooKeeper, installationText } from './find-zookeeper.ts'
 import { GC_LOG, isJvmProperty, jvmArguments, restartScript, type JvmOptions } from './jvm-command.ts'
@@ -23,7 +24,14 @@ import { slowDiskArguments } from './slow-disk-agent.ts'
 
 const RESTART_SCRIPT = 'start.sh'
 
-interface ApacheOptions {
+/** For the servers of a rehearsal. */
+export interface JvmExtras {
+  readonly archive?: ClassArchive | null
+  /** Unlike those of a plan, these options are not checked. */
+  readonly jvmOptions?: readonly string[]
+}
+
+interface ApacheOptions extends JvmExtras {
   /** Installation folder; null: search the usual locations. */
   readonly zookeeperHome: string | null
   /** Heap of each server's JVM in bytes, allocated at startup; null: at most 1,000 MiB, as with zkServer.sh. */
@@ -42,7 +50,11 @@ export async function apacheEngine(options: ApacheOptions): Promise<LocalEngine>
   const { zookeeperHome: home, heapBytes, jvm, environment, jvms = null } = options
   const zooKeeper = findZooKeeper({ home, environment })
   const java = await findJava(environment)
-  return new ApacheEngine({ java, zooKeeper, heapBytes, jvm }, jvms)
+  return new ApacheEngine(
+    { java, zooKeeper, heapBytes, jvm, sharesClasses: (options.archive ?? null) !== null },
+    jvms,
+    options,
+  )
 }
 
 /** @returns a line with the versions that `--engine apache` uses, or with the reason why it is not available */
@@ -62,6 +74,7 @@ class ApacheEngine implements LocalEngine {
   readonly dataFolder = 'version-2'
   readonly hasRelayPortsInConfig = true
   readonly #options: JvmOptions
+  readonly #extras: JvmExtras
   readonly #pool: JvmPool | null
   /** The latest server of each id, if it runs in a JVM of the pool. */
   readonly #hosted = new Map<number, HostedServer>()
@@ -69,7 +82,8 @@ class ApacheEngine implements LocalEngine {
   #version: string | null
   #watchdog: JvmWatchdog | null = null
 
-  constructor(options: JvmOptions, pool: JvmPool | null) {
+  constructor(options: JvmOptions, pool: JvmPool | null, extras: JvmExtras) {
+    this.#extras = extras
     this.#options = options
     this.#pool = pool
     this.#version = options.zooKeeper.version
@@ -102,7 +116,13 @@ class ApacheEngine implements LocalEngine {
     const folder = dirname(paths.config)
     writeLogConfig(folder)
     const java = this.#options.java.path
-    const words = [...slowDiskArguments(disk, folder), ...jvmArguments(paths, settings, this.#options)]
+    const { archive, jvmOptions = [] } = this.#extras
+    const words = [
+      ...slowDiskArguments(disk, folder),
+      ...(archive?.nextOptions(this.#options) ?? []),
+      ...jvmOptions,
+      ...jvmArguments(paths, settings, this.#options),
+    ]
     const script = restartScript(java, words, folder, join(paths.dataDir, PID_FILE))
     writeFileSync(join(folder, RESTART_SCRIPT), script, { mode: 0o700 })
     const onAnswer = (answer: string): void => {

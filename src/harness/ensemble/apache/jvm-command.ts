@@ -9,7 +9,7 @@ import type { ServerPaths } from '../run-folders.ts'
 import type { ConfigLine } from '../server-config.ts'
 import { unlocked, type Java } from './find-java.ts'
 import type { ZooKeeperInstallation } from './find-zookeeper.ts'
-import { SIMPLE_LOGGER } from './log-config.ts'
+import { LOG_FILES, SIMPLE_LOGGER } from './log-config.ts'
 
 /** File name in the server's folder, which is the working directory of its JVM. */
 export const GC_LOG = 'gc.log'
@@ -27,6 +27,8 @@ export interface JvmOptions {
   readonly heapBytes: number | null
   /** Absent: the JVM chooses. */
   readonly jvm?: PlannedJvm | undefined
+  /** The JVM may get an archive of classes. Default false. */
+  readonly sharesClasses?: boolean
 }
 
 /** @returns whether Apache ZooKeeper reads a setting only as a JVM property of the same name, never from zoo.cfg */
@@ -42,7 +44,7 @@ export function jvmArguments(paths: ServerPaths, settings: readonly ConfigLine[]
 
 /** @param folder the working directory of the JVM @returns the arguments before the main class */
 export function jvmOptionWords(folder: string, settings: readonly ConfigLine[], options: JvmOptions): string[] {
-  const { java, zooKeeper, heapBytes, jvm } = options
+  const { java, zooKeeper, heapBytes, jvm, sharesClasses = false } = options
   const flags = jvmFlags(jvm)
   checkHarmless(flags)
   // ZGC logs its pauses only as phases.
@@ -52,6 +54,7 @@ export function jvmOptionWords(folder: string, settings: readonly ConfigLine[], 
     // ZooKeeper looks for the log4j MBean even without log4j.
     'zookeeper.jmx.log4j.disable': 'true',
     ...(zooKeeper.layout === 'debian' ? SIMPLE_LOGGER : {}),
+    ...(sharesClasses ? LOG_FILES : {}),
     ...Object.fromEntries(settings.filter(({ key }) => isJvmProperty(key)).map(({ key, value }) => [key, value])),
   }
   return [
@@ -64,8 +67,8 @@ export function jvmOptionWords(folder: string, settings: readonly ConfigLine[], 
       : [`-Xloggc:${GC_LOG}`, '-XX:+PrintGCDateStamps']),
     ...Object.entries(properties).map(([key, value]) => `-D${key}=${value}`),
     '-cp',
-    // The server's folder comes first, because it contains the logging configuration.
-    [folder, ...zooKeeper.jars].join(delimiter),
+    // The server's folder has the logging configuration. With an archive, the path must start with the jars.
+    (sharesClasses ? [...zooKeeper.jars, folder] : [folder, ...zooKeeper.jars]).join(delimiter),
   ]
 }
 

@@ -30,6 +30,12 @@ log4j.appender.out.layout.ConversionPattern=%d{${TIME}} %-5p [%t:%c{1}] %m%n
 `,
 } as const
 
+/** Properties that select the files in the working folder, whatever the class path has. */
+export const LOG_FILES = {
+  'logback.configurationFile': `file:${LOGBACK.file}`,
+  'log4j.configuration': `file:${LOG4J.file}`,
+}
+
 /** For the class path of Debian's package. This library is configured with JVM properties only. */
 export const SIMPLE_LOGGER: Readonly<Record<string, string>> = {
   'org.slf4j.simpleLogger.logFile': 'System.out',

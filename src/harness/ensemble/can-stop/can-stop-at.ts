@@ -29,7 +29,7 @@ export async function canStopAt(server: number, connect: string, access: ReadAcc
 }
 
 /** By default a server allows only `srvr`, which has neither its id nor its list. */
-async function sessionView(address: string, { tls, digest, sasl }: ReadAccess): Promise<SessionView | null> {
+export async function sessionView(address: string, { tls, digest, sasl }: ReadAccess): Promise<SessionView | null> {
   const client = new ZooKeeperClient({
     network: new RealNetwork(),
     clock: new RealClock(),

@@ -15,7 +15,7 @@ export const VERIFY_FLAGS = [
     '--engine <name>': 'builtin (default) or apache (installed locally); a rehearsal takes apache if it is installed',
   }),
   heading('Rehearsal (uses Apache ZooKeeper if it is installed):'),
-  commandLineOnly(flag('--change-to <file>', 'restart the servers one by one into this configuration, then roll back')),
+  commandLineOnly(flag('--change-to <file>', 'run the rollout plan for this configuration, then roll back')),
   commandLineOnly(flag('--change-to-home <folder>', 'the same for an upgrade to this unpacked binary release')),
   commandLineOnly(flag('--change-to-version <release>', 'the same for a release from zktune install')),
   heading('Load and faults:'),

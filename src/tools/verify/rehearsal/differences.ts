@@ -8,27 +8,37 @@ import type { Plan } from '../../../config/profile/plan.ts'
 import { revealedSettings } from '../../../config/profile/planned-setting.ts'
 import { rolloutOf } from '../../../config/rollout/setting-rollout.ts'
 import { fitsMemory, MIB } from '../../../config/sizing/memory.ts'
-import { hasQuorumSasl } from '../../../harness/ensemble/run-users.ts'
+import type { ServerLine } from '../../../config/zoocfg/server-line.ts'
 import { factsOf, HEAP, memoryLimitBytes, type FieldFact, type Treatment } from './deployment-facts.ts'
+import { loggingOption } from './logging-options.ts'
 import { isUpgrade, serverPairs, type PlannedChange, type ServerChange, type ServerPair } from './planned-change.ts'
 import type { Difference, NotRehearsed } from './rehearsal.ts'
 import { skippedWords } from './request-names.ts'
-import { defaultOf, LOWER_LIMIT, whyUntested } from './setting-evidence.ts'
+import { actionsOf, lastServers, type Script } from './script.ts'
+import { LOWER_LIMIT } from './setting-checks.ts'
+import { defaultOf, settingFinding } from './setting-evidence.ts'
 import { NOTHING_SHOWN, type ShownState } from './shown-state.ts'
+import { KEPT_PLACEMENT } from './test-servers.ts'
 import { heapBytesOf, whyWithheld } from './test-setup.ts'
 import { unreadLines } from './unread-lines.ts'
 import type { UndoLimit } from '../../../config/catalogue/rollout-steps.ts'
 
 const OWN_ADDRESS = 'the run uses free ports of this machine'
-const OWN_LOGIN = 'the run logs in with its own user, DIGEST-MD5 and fips-mode=false'
+/** The test servers have their own value, which changes when that of the user does. */
+const STAND_INS =
+  /^(data(Log)?Dir|(secureC|c)lientPort|ssl(\.quorum)?\.(key|trust)Store\.\w+|java\.security\.auth\.login\.config|quorum\.auth\.\w+\.saslLoginContext|standaloneEnabled|peerType)$/
+/** The facts that make a server another one. */
+const IDENTITY = /^(myid|container\.(name|volumes|ports|hostNames|healthChecks))$/
 /** JVM options that limit a kind of memory. */
 const MEMORY_OPTIONS = /^-(Xss|Xmn|XX:(Max\w*Size|NewSize|ReservedCodeCacheSize|CompressedClassSpaceSize))$/
 /** Above it, a collector that stops the server for a whole collection can outlast sessions. */
 const SMALL_HEAP_BYTES = 2_048 * MIB
 
-type Evidence = Pick<Difference, 'isApplied' | 'untested'>
+type Evidence = Pick<Difference, 'isApplied' | 'untested' | 'testedBy'>
 
-const TESTED: Evidence = { isApplied: true, untested: null }
+const TESTED: Evidence = { isApplied: true, untested: null, testedBy: 'start' }
+const BY_MEMBERS: Evidence = { ...TESTED, testedBy: 'members' }
+const BY_DATA: Evidence = { ...TESTED, testedBy: 'your-data' }
 
 interface FieldDifference {
   readonly difference: Difference
@@ -43,6 +53,7 @@ interface Compared {
   readonly old: ServerView
   readonly next: ServerView
   readonly server: ServerChange
+  readonly script: Script
   readonly shown: ShownState
 }
 
@@ -92,7 +103,9 @@ function serverDifferences(change: PlannedChange, shown: ShownState): readonly F
   const pairs = serverPairs(change.before, change.after)
   const found = new Map<string, { readonly compared: FieldDifference; readonly servers: string[] }>()
   for (const [index, pair] of pairs.entries()) {
-    for (const compared of pairDifferences(pair, change.servers[index] ?? change.servers[0], shown)) {
+    const server = change.servers[index]
+    if (server === undefined) throw new RangeError('each pair has test servers')
+    for (const compared of pairDifferences(pair, server, change.script, shown)) {
       const identity = JSON.stringify(compared)
       const entry = found.get(identity) ?? { compared, servers: [] }
       entry.servers.push((pair.next ?? pair.old)?.files.container?.name ?? String(index + 1))
@@ -105,20 +118,45 @@ function serverDifferences(change: PlannedChange, shown: ShownState): readonly F
 }
 
 function pairDifferences(
-  { old, next }: ServerPair,
-  server: ServerChange | undefined,
+  pair: ServerPair,
+  server: ServerChange,
+  script: Script,
   shown: ShownState,
 ): readonly FieldDifference[] {
-  if (old === null || next === null || server === undefined) {
-    const evidence = withheld('only one deployment has this server')
-    return [ofNoField({ name: 'server', before: old?.name ?? null, after: next?.name ?? null, ...evidence })]
-  }
+  const old = server.from.view
+  const next = server.to.view
+  const isReplaced = [pair.old, pair.next].every((view) => view === null || comesOrGoes(view.id, script))
+  const whole = { name: 'server', before: pair.old?.name ?? null, after: pair.next?.name ?? null }
+  if (!isReplaced && (pair.old === null || pair.next === null))
+    return [ofNoField({ ...whole, ...withheld('only one deployment has this server') })]
   const was = factsOf(old)
   const is = factsOf(next)
   const differences = [...new Set([...was.keys(), ...is.keys()])].flatMap((name) =>
-    differenceOf(was.get(name), is.get(name), { old, next, server, shown }),
+    differenceOf(was.get(name), is.get(name), { old, next, server, script, shown }),
   )
-  return [...differences, ...clientDifferences(server)]
+  if (!isReplaced) return [...differences, ...clientDifferences(server)]
+  // A new member is compared with an old one.
+  const rest = differences.filter(({ fields }) => pair.next !== null && !fields.every((field) => IDENTITY.test(field)))
+  return [ofNoField({ ...whole, ...BY_MEMBERS }), ...rest]
+}
+
+function comesOrGoes(id: number | null, script: Script): boolean {
+  const [was, is] = [script.first, lastServers(script)].map((servers) => servers.some((server) => server.id === id))
+  return was !== is
+}
+
+/** The plan executes a line that comes, goes, or gets another role or client port. The addresses are those of this machine. */
+function memberEvidence(id: number, { old, next, script }: Compared): Evidence {
+  const [was, is] = [old, next].map(({ members }) => members.servers.find((line) => line.id === id))
+  const [wasRun, isRun] = [script.first, lastServers(script)].map(([server]) =>
+    JSON.stringify(server?.members.find((member) => member.id === id)),
+  )
+  const addressOf = ({ endpoints, client }: ServerLine): string =>
+    JSON.stringify([endpoints, client?.host ?? '0.0.0.0'])
+  const isElsewhere = was !== undefined && is !== undefined && addressOf(was) !== addressOf(is)
+  const isReplaced = actionsOf(script).some((action) => action.kind === 'start' && action.ids.includes(id))
+  const isExecuted = isElsewhere ? isReplaced : wasRun !== isRun || (was !== undefined && is !== undefined)
+  return isExecuted ? BY_MEMBERS : withheld('the test servers have their own addresses')
 }
 
 function differenceOf(was: FieldFact | undefined, is: FieldFact | undefined, of: Compared): readonly FieldDifference[] {
@@ -128,7 +166,8 @@ function differenceOf(was: FieldFact | undefined, is: FieldFact | undefined, of:
   if (first === undefined || isSame) return []
   const { name } = first
   const all = facts.map(({ treatment }) => evidenceOf(name, treatment, { was, is }, of))
-  const evidence = all.find(({ isApplied }) => !isApplied) ?? all.find(({ untested }) => untested !== null) ?? TESTED
+  const evidence =
+    all.find(({ isApplied }) => !isApplied) ?? all.find(({ untested }) => untested !== null) ?? all.at(-1) ?? TESTED
   const before = was?.shown ?? null
   const after = is?.shown ?? null
   const isSetting = first.treatment.kind === 'setting'
@@ -170,9 +209,24 @@ function evidenceOf(
     }
     case 'ineffective':
       return facts.is === undefined ? TESTED : withheld(`it has no effect: ${treatment.why}`)
-    case 'untestable':
-      return withheld(treatment.why)
+    case 'untestable': {
+      if (name === 'image' && isOnlyOtherRelease(of.server)) return TESTED
+      const followsMembers = ['replicas', 'host names'].includes(name) || (name === 'myid' && !(facts.was && facts.is))
+      const hasOtherMembers = [...of.script.first, ...lastServers(of.script)].some(({ id }) =>
+        comesOrGoes(id, of.script),
+      )
+      return followsMembers && hasOtherMembers ? BY_MEMBERS : withheld(treatment.why)
+    }
   }
+}
+
+/** Whether two images differ only in their tags, and these name the releases of the run. */
+function isOnlyOtherRelease({ from, to }: ServerChange): boolean {
+  const [was, is] = [from, to].map(({ view, plan }) => {
+    const [, name, tag] = /^(.*):([\d.]+)$/.exec(view.files.container?.image ?? '') ?? []
+    return `${plan.apache?.version}.`.startsWith(`${tag}.`) ? name : undefined
+  })
+  return was !== undefined && was === is
 }
 
 function ofNoField(difference: Difference): FieldDifference {
@@ -183,28 +237,29 @@ function withheld(untested: string): Evidence {
   return { isApplied: false, untested }
 }
 
-function settingEvidence(key: string, { old, next, server, shown }: Compared): Evidence {
-  const { from, to } = server
-  // Each path stands for a folder of the test server.
-  if (key === 'dataDir' || key === 'dataLogDir') return TESTED
+function settingEvidence(key: string, of: Compared): Evidence {
+  const {
+    old,
+    next,
+    server: { from, to },
+    shown,
+  } = of
+  if (key.startsWith('server.')) return memberEvidence(Number(key.slice('server.'.length)), of)
   if (
     key === '4lw.commands.whitelist' &&
     skippedWords(from.plan).some((word) => allows(old, word) && !allows(next, word))
   )
     return { isApplied: true, untested: 'it removes words that are too expensive to try with your state' }
-  if (/^(secureC|c)lientPort$/.test(key) && clientDifferences(server).length > 0) return TESTED
-  const why =
-    replacedBecause(key, [from.plan, to.plan]) ?? whyNotGiven(key, old, from.plan) ?? whyNotGiven(key, next, to.plan)
-  return why === null ? { isApplied: true, untested: whyUntested(key, old, next, shown) } : withheld(why)
+  const why = STAND_INS.test(key)
+    ? null
+    : (replacedBecause(key) ?? whyNotGiven(key, old, from.plan) ?? whyNotGiven(key, next, to.plan))
+  return why === null ? { isApplied: true, ...settingFinding(key, old, next, shown) } : withheld(why)
 }
 
 /** @returns why the servers of a run do not get the value in the plan; null: they get it */
-function replacedBecause(key: string, plans: readonly Plan[]): string | null {
+function replacedBecause(key: string): string | null {
   if (key === 'admin.serverAddress' || key === 'admin.serverPort') return OWN_ADDRESS
-  if (key === 'fips-mode' && plans.some(hasLogin)) return OWN_LOGIN
-  if (key === 'serverCnxnFactory' && plans.some(({ clients }) => clients.tls !== 'none'))
-    return 'a run with TLS always uses Netty'
-  return placementReason(key)
+  return KEPT_PLACEMENT.includes(key) ? null : placementReason(key)
 }
 
 /** @returns why the test server has another value than the user's server; null: it has the same */
@@ -221,15 +276,12 @@ function allows(view: ServerView, word: string): boolean {
   return (view.written('4lw.commands.whitelist') ?? '').split(',').some((each) => ['*', word].includes(each.trim()))
 }
 
-function hasLogin({ clients, settings }: Plan): boolean {
-  return clients.auth === 'sasl' || hasQuorumSasl(settings)
-}
-
 function heapEvidence({ old, next, server: { to }, shown }: Compared): Evidence {
   if (to.plan.apache === null) return withheld('the built-in engine has no JVM')
   const heapBytes = to.plan.apache.heapBytes ?? HEAP_DEFAULT_MIB * MIB
   if (heapBytes !== heapBytesOf(next)) return withheld('the test servers get another heap, which fits this machine')
-  if (heapBytes >= (heapBytesOf(old) ?? Infinity) || shown.fitsHeap) return TESTED
+  if (heapBytes >= (heapBytesOf(old) ?? Infinity)) return TESTED
+  if (shown.fitsHeap) return BY_DATA
   return { isApplied: true, untested: lessThanYours('heap', to.plan) }
 }
 
@@ -239,7 +291,7 @@ function memoryEvidence({ old, next, server: { to }, shown }: Compared): Evidenc
   if (limitBytes >= (memoryLimitBytes(old) ?? Infinity)) return TESTED
   if (!shown.fitsHeap) return { isApplied: true, untested: lessThanYours('memory', to.plan) }
   const fits = fitsMemory(heapBytesOf(next) ?? Infinity, limitBytes)
-  return fits ? TESTED : { isApplied: true, untested: 'the server takes more memory once it has used its whole heap' }
+  return fits ? BY_DATA : { isApplied: true, untested: 'the server takes more memory once it has used its whole heap' }
 }
 
 function lessThanYours(what: string, { state }: Plan): string {
@@ -250,7 +302,9 @@ function lessThanYours(what: string, { state }: Plan): string {
 function optionEvidence(name: string, was: FieldFact | undefined, is: FieldFact | undefined, of: Compared): Evidence {
   const { from, to } = of.server
   const isGiven = (fact: FieldFact | undefined, { apache }: Plan): boolean =>
-    (fact?.value.reveal().split('\n') ?? []).every((text) => jvmFlags(apache?.jvm).includes(text))
+    (fact?.value.reveal().split('\n') ?? []).every(
+      (text) => jvmFlags(apache?.jvm).includes(text) || (apache !== null && loggingOption(text) !== null),
+    )
   if (!isGiven(was, from.plan) || !isGiven(is, to.plan)) return withheld('the test servers do not get this JVM option')
   if (MEMORY_OPTIONS.test(name) && !(sizeOf(is) >= sizeOf(was))) return { isApplied: true, untested: LOWER_LIMIT }
   const stopsLong = name === 'jvm.collector' && /Serial|Parallel/.test(is?.shown ?? '')
@@ -271,6 +325,7 @@ function clientDifferences({ from, to }: ServerChange): readonly FieldDifference
   const is = to.plan.clients.tls
   const port = { name: 'client port', before: 'open', after: 'closed' }
   const tls = { name: 'TLS for clients', before: was, after: is }
-  const found = [...(to.hasOtherClientPort ? [port] : []), ...((was === 'none') === (is === 'none') ? [] : [tls])]
-  return found.map((each) => ofNoField({ ...each, ...TESTED }))
+  const isClosed = ![to.plainPort, to.securePort].includes(from.plainPort ?? from.securePort)
+  const found = [...(isClosed ? [port] : []), ...((was === 'none') === (is === 'none') ? [] : [tls])]
+  return found.map((each) => ofNoField({ ...each, ...TESTED, testedBy: 'sessions' }))
 }

@@ -1,9 +1,11 @@
+import { untilAborted } from '../../../base/io/until-aborted.ts'
 import { ZktuneError } from '../../../base/kernel/errors.ts'
-import type { Plan } from '../../../config/profile/plan.ts'
-import type { Ensemble } from '../../../harness/ensemble/ensemble.ts'
-import { pause, type Recording } from '../recording.ts'
-import { openClient, PATIENT_TIMEOUT_MS } from '../session-client.ts'
+import { Recorder } from '../recorder.ts'
+import { pause } from '../recording.ts'
+import { openClient, PATIENT_TIMEOUT_MS, type ClientTarget } from '../session-client.ts'
 import { appendEntry, ledgerOf } from '../verify-session.ts'
+import type { TestEnsemble, TestServer } from './test-servers.ts'
+import { withSettings } from './test-setup.ts'
 
 const SNAP_COUNT = 200
 /** Fewer than half of `SNAP_COUNT`, so that the first snapshot of the fill has znodes. */
@@ -16,10 +18,9 @@ const BOOT_TIMES = 4
 /** The sessions of the load count from 1. */
 const SESSION = 0
 
-/** The plan for the fill. `snapCount` decides when a server writes a snapshot, not what the snapshot contains. */
-export function withEarlySnapshots(plan: Plan): Plan {
-  const others = plan.settings.filter(({ key }) => key !== 'snapCount')
-  return { ...plan, settings: [...others, { key: 'snapCount', value: String(SNAP_COUNT), origin: 'rehearsal' }] }
+/** The server for the fill. `snapCount` decides when a server writes a snapshot, not what the snapshot contains. */
+export function withEarlySnapshots(server: TestServer): TestServer {
+  return { ...server, plan: withSettings(server.plan, new Map([['snapCount', String(SNAP_COUNT)]])) }
 }
 
 /**
@@ -27,36 +28,36 @@ export function withEarlySnapshots(plan: Plan): Plan {
  *
  * @throws ZktuneError Timeout
  */
-export async function fill(ensemble: Ensemble, recording: Recording, signal: AbortSignal): Promise<void> {
-  const client = openClient(ensemble.hosts, recording.access, PATIENT_TIMEOUT_MS)
+export async function fill(
+  ensemble: TestEnsemble,
+  { hosts, access }: ClientTarget,
+  recorder: Recorder,
+  signal: AbortSignal,
+): Promise<void> {
+  const client = openClient(hosts, access, PATIENT_TIMEOUT_MS)
   let count = 0
   const create = (): Promise<void> =>
-    appendEntry(client, recording, { session: SESSION, ledger: ledgerOf(0), value: `${SESSION}.${++count}` })
+    appendEntry(client, { recorder, access }, { session: SESSION, ledger: ledgerOf(0), value: `${SESSION}.${++count}` })
   const timeoutMs = Math.round(TIMEOUT_MS + BOOT_TIMES * ensemble.bootMs)
   const deadlineMs = performance.now() + timeoutMs
-  let waiting = (await ensemble.servers()).map(({ id }) => id)
+  let waiting = ensemble.ids
   try {
-    await Promise.all(Array.from({ length: BATCH }, create))
-    const earlier = await snapshotWriters(ensemble)
+    await untilAborted(Promise.all(Array.from({ length: BATCH }, create)), signal)
+    const earlier = await snapshotCounts(ensemble)
     while (waiting.length > 0 && !signal.aborted) {
       if (performance.now() > deadlineMs) throw noSnapshot(waiting, timeoutMs)
-      await Promise.all(Array.from({ length: BATCH }, create))
+      await untilAborted(Promise.all(Array.from({ length: BATCH }, create)), signal)
       await pause(BATCH_PAUSE_MS, signal)
-      const writers = await snapshotWriters(ensemble)
-      waiting = waiting.filter((id) => countOf(id, writers) === countOf(id, earlier))
+      const counts = await snapshotCounts(ensemble)
+      waiting = waiting.filter((id) => counts.get(id) === earlier.get(id))
     }
   } finally {
     await client.close({ deadlineMs: 2_000 })
   }
 }
 
-/** @returns the id of the server for each snapshot */
-async function snapshotWriters(ensemble: Ensemble): Promise<readonly number[]> {
-  return (await ensemble.events()).filter(({ kind }) => kind === 'snapshot').map(({ server }) => server)
-}
-
-function countOf(id: number, ids: readonly number[]): number {
-  return ids.filter((each) => each === id).length
+async function snapshotCounts(ensemble: TestEnsemble): Promise<ReadonlyMap<number, number>> {
+  return new Map(await Promise.all(ensemble.ids.map(async (id) => [id, await ensemble.snapshotCountOf(id)] as const)))
 }
 
 function noSnapshot(ids: readonly number[], timeoutMs: number): ZktuneError {

@@ -12,9 +12,10 @@ import { lintConclusions, RELEASE_DEFAULT } from '../../../config/lint/lint.ts'
 import type { RuleId } from '../../../config/lint/rule-texts.ts'
 import { hideSecrets } from '../../../config/zoocfg/secrets.ts'
 import { apacheRefusals, type ServerTexts } from '../../../harness/ensemble/apache/apache-parser.ts'
-import type { DeployedSide, PlannedChange } from './planned-change.ts'
+import type { PlannedChange } from './planned-change.ts'
 import type { FileError, NotRehearsed } from './rehearsal.ts'
 import { APACHE_PARSER } from './request-names.ts'
+import type { DeployedSide } from './sides.ts'
 import { whyWithheld } from './test-setup.ts'
 
 /** Warnings about a choice of the user. They predict no failure of the rollout. */
@@ -42,7 +43,8 @@ export function lintFindings({ before, after }: Pick<PlannedChange, 'before' | '
   const ignored = rulesInComments(after.deployment)
   const found = findingsOf(after).filter(({ rule, key, severity }) => {
     const same = old.findIndex((each) => each.rule === rule && each.key === key && each.severity === severity)
-    if (same >= 0) old.splice(same, 1)
+    // A further container repeats the findings of the others.
+    if (same >= 0 && after.deployment.servers.length <= before.deployment.servers.length) old.splice(same, 1)
     return same < 0 && !ignored.includes(rule)
   })
   const clause = ({ message, file, line }: LintFinding): string => `${message} (${file}:${line})`

@@ -5,6 +5,7 @@ import type { Plan } from '../../../config/profile/plan.ts'
 import { ZooKeeperError } from '../../../protocol/client/zookeeper-error.ts'
 import { pause } from '../recording.ts'
 import { openClient, PATIENT_TIMEOUT_MS, type ClientAccess } from '../session-client.ts'
+import { plannedValue } from './test-setup.ts'
 
 /** For the last writes before the period. */
 const MARGIN_MS = 500
@@ -15,22 +16,28 @@ export const QUIET_TICK_MAX_MS = 30_000
 
 /** A leader sends a heartbeat every half tick, so one tick contains a whole pause between two. */
 export function quietMs(before: Plan, after: Plan): number {
-  const isSame = ['tickTime', 'syncLimit'].every((key) => valueOf(key, before) === valueOf(key, after))
-  return MARGIN_MS + Math.min(longestTickMs(before, after), isSame ? SAME_TIMING_MAX_MS : QUIET_TICK_MAX_MS)
+  return (
+    MARGIN_MS +
+    Math.min(longestTickMs(before, after), hasSameTiming(before, after) ? SAME_TIMING_MAX_MS : QUIET_TICK_MAX_MS)
+  )
+}
+
+export function hasSameTiming(before: Plan, after: Plan): boolean {
+  return ['tickTime', 'syncLimit'].every((key) => plannedValue(key, before) === plannedValue(key, after))
 }
 
 export function longestTickMs(...plans: readonly Plan[]): number {
-  return Math.max(...plans.map((plan) => Number(valueOf('tickTime', plan) ?? defaultNumber('tickTime'))))
+  return Math.max(...plans.map((plan) => Number(plannedValue('tickTime', plan) ?? defaultNumber('tickTime'))))
 }
 
 /**
  * Keeps an idle session on each server. A server closes its connections when it loses its leader or its quorum.
  *
- * @param addresses by id from 1
+ * @param addresses by id
  * @returns the id of the first server that lost or refused its session; null: none did
  */
 export async function firstDropped(
-  addresses: readonly string[],
+  addresses: ReadonlyMap<number, string>,
   access: ClientAccess,
   durationMs: number,
   signal: AbortSignal,
@@ -38,10 +45,10 @@ export async function firstDropped(
   const dropped = new AbortController()
   let first: number | null = null
   const drop = (index: number): void => {
-    if (!dropped.signal.aborted) first = index + 1
+    if (!dropped.signal.aborted) first = [...addresses.keys()][index] ?? null
     dropped.abort()
   }
-  const clients = addresses.map((address, index) => {
+  const clients = [...addresses.values()].map((address, index) => {
     let wasConnected = false
     return openClient(address, access, PATIENT_TIMEOUT_MS, {
       onState: (state) => {
@@ -65,8 +72,4 @@ export async function firstDropped(
     dropped.abort()
     await Promise.all(clients.map((client) => client.close({ deadlineMs: 2_000 })))
   }
-}
-
-function valueOf(key: string, { settings }: Plan): string | undefined {
-  return settings.findLast((setting) => setting.key === key)?.value
 }

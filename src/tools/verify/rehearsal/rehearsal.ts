@@ -1,4 +1,4 @@
-/** The outcome of a rehearsal: a rolling restart into a new deployment, and back. */
+/** The outcome of a rehearsal: the plan from one deployment to another, and the way back. */
 export interface Rehearsal {
   /** `undecided`: nothing failed, but something is neither tested nor accepted, or the rehearsal ended early. */
   readonly verdict: 'passed' | 'failed' | 'undecided'
@@ -22,6 +22,8 @@ export interface Rehearsal {
   readonly warnings: readonly string[]
   /** Version of Apache ZooKeeper in the new deployment; null: unknown, or the built-in engine. */
   readonly newVersion: string | null
+  /** The stages of the plan and of the way back. Absent before release 0.3.0. */
+  readonly stages?: readonly RehearsalStage[]
   /** In their order. The change ends with its first failed step, and so does the rollback. */
   readonly steps: readonly RehearsalStep[]
   /** The longest outage of all steps. */
@@ -42,8 +44,36 @@ export interface Difference {
   readonly isApplied: boolean
   /** Why the rehearsal cannot show that it works, as a clause; null: it is tested. */
   readonly untested: string | null
+  /** The part of the rehearsal that depends on a tested difference. */
+  readonly testedBy?: CheckName
   /** Sentences about the harm that an untested difference can do. */
   readonly risk?: string
+}
+
+/** The parts of a rehearsal. docs/reference/verify.md describes them. */
+export type CheckName =
+  | 'start'
+  | 'catch-up'
+  | 'members'
+  | 'sessions'
+  | 'requests'
+  | 'writes'
+  | 'quiet-period'
+  | 'tls-sessions'
+  | 'logins'
+  | 'ttl-znodes'
+  | 'snapshots'
+  | 'purge'
+  | 'long-log'
+  | 'backup'
+  | 'restore'
+  | 'your-data'
+
+export interface RehearsalStage {
+  readonly direction: 'change' | 'rollback'
+  readonly title: string
+  /** Whether the plan says that no server serves for a part of the stage. */
+  readonly statesOutage: boolean
 }
 
 export interface NotRehearsed {
@@ -63,17 +93,23 @@ export interface FileError {
   readonly effect: string
 }
 
-/** The restart of one server. Times are milliseconds since the start of the load. */
+/** One action, or the restart of one server in a round. Times are milliseconds since the start of the load. */
 export interface RehearsalStep {
   readonly direction: 'change' | 'rollback'
+  /** The index in `stages`. This and the next two fields are absent before release 0.3.0. */
+  readonly stage?: number
+  readonly action?: 'restart' | 'start' | 'stop' | 'hand-over' | 'reconfig' | 'move-clients'
+  /** The ids of the servers; for `move-clients`, those that the clients get. */
+  readonly servers?: readonly number[]
+  /** The first of `servers`; 0: none. */
   readonly server: number
-  /** Before the restart, such as `follower`; `down` after a failed start. */
+  /** The role of `server` before the step, such as `follower` or `down`. */
   readonly role: string
   readonly startMs: number
   readonly endMs: number
-  /** Whether the server started and caught up with the others. */
+  /** False if a server did not start, or did not catch up with the others. */
   readonly served: boolean
-  /** Whether a new session that connects in the old way could read and write; null: not tried. */
+  /** Whether old and new sessions could read and write on all servers that have clients; null: not tried. */
   readonly clientsConnected: boolean | null
   /** The longest time in which no client got a write acknowledged. */
   readonly outageMs: number
@@ -87,6 +123,7 @@ export interface StepProblem {
   /**
    * `lost-data`: the server started without its snapshots or its transaction log. `lost-requests`: a kind of request
    * worked before and fails now. `dropped-when-quiet`: a server lost its clients in a time without requests.
+   * `unstated-outage`: a stop cost the quorum, and the plan does not say so.
    */
   readonly kind:
     | 'did-not-serve'
@@ -97,6 +134,9 @@ export interface StepProblem {
     | 'dropped-when-quiet'
     | 'over-memory-limit'
     | 'heap-too-small'
+    | 'unstated-outage'
+    | 'session-expired'
+    | 'action-refused'
   /** A clause that names the server. */
   readonly what: string
   /** The names with which `--ignore` leaves out the part of the rehearsal that failed; absent: there are none. */

@@ -1,11 +1,10 @@
+import { ChangingEnsemble } from '../../../harness/ensemble/changing/changing-ensemble.ts'
 import { isAcknowledgedWrite } from '../audit/recorded-operation.ts'
 import { durationText } from '../../../base/kernel/duration-text.ts'
 import { ensembleSizeText } from '../../../config/profile/ensemble-size.ts'
 import type { Plan } from '../../../config/profile/plan.ts'
 import { interrupted } from '../../../harness/ensemble/all-serving.ts'
 import { requireEngine } from '../../../harness/ensemble/open-ensemble.ts'
-import { startPlannedEnsemble } from '../../../harness/ensemble/start-ensemble.ts'
-import { openStandingSessions } from '../../../harness/measure/standing-sessions.ts'
 import { auditRun } from '../audit-run.ts'
 import type { AuditResult, PromiseName } from '../audit/audit-history.ts'
 import type { SavedHistory } from '../history-file.ts'
@@ -13,19 +12,30 @@ import { Recording, type Interval, type VerifyProgress } from '../recording.ts'
 import { differencesOf, gapsOf } from './differences.ts'
 import { fill, withEarlySnapshots } from './fill.ts'
 import { lintFindings, parserFindings, type FileFindings } from './new-findings.ts'
-import { plannedChange, type ChangeSide, type PlannedChange } from './planned-change.ts'
-import type { NotRehearsed, Rehearsal, RehearsalStep } from './rehearsal.ts'
+import { plannedChange, type PlannedChange } from './planned-change.ts'
+import type { CheckName, Difference, NotRehearsed, Rehearsal, RehearsalStage, RehearsalStep } from './rehearsal.ts'
 import { dataLossBugs } from './release-bugs.ts'
-import { RequestCheck } from './request-check.ts'
-import { ignoreName, PURGED_ROLLBACK, REQUEST_NAMES, skippedWords } from './request-names.ts'
-import { RollingRestart, type Restart } from './rolling-restart.ts'
+import { BACKUP, ignoreName, PURGED_ROLLBACK, REQUEST_NAMES, RESTORE } from './request-names.ts'
+import { ScriptRun, type TimedStep } from './script-run.ts'
+import { lastServers, oldServer, type Planner } from './script.ts'
+import { hasTighterMemory } from './server-memory.ts'
 import type { ShownState } from './shown-state.ts'
+import type { ChangeSide } from './sides.ts'
+import { spareOf } from './spare-server.ts'
+import { standInFindings } from './stand-in-findings.ts'
+import { TestClients } from './test-clients.ts'
 import { upgradeFindings } from './upgrade-findings.ts'
 import { acceptableOf, judged } from './verdict.ts'
 
 export const REHEARSAL_SESSIONS = 5
 /** Leaves CPU time to the servers that start. */
-const OPERATIONS_PER_SECOND = 1_000
+const OPERATIONS_PER_SECOND = 500
+/** A server of Apache ZooKeeper that misses an election waits for initLimit, usually 20 s. */
+const TIMEOUT_MIN_MS = 30_000
+/** A slow machine gets this multiple of the time that the first start took. */
+const BOOT_TIMES = 4
+/** Longer than the session timeout of many clients. */
+const LONG_OUTAGE_MS = 10_000
 
 interface RehearsalOptions {
   /** Before the first step the rehearsal rejects with Interrupted. Later it ends as `undecided`, unless a step has failed. */
@@ -39,12 +49,16 @@ interface RehearsalOptions {
   readonly accepted?: readonly string[]
   /** Further things that the caller knows to be untested. */
   readonly gaps?: readonly NotRehearsed[]
+  /** Default: the planner of `diff`. */
+  readonly planner?: Planner
   readonly keep?: boolean
   readonly onProgress?: (progress: VerifyProgress) => void
   readonly onBooted?: (folder: string) => void
 }
 
 interface Rehearsed extends Rehearsal {
+  /** Set if `timeLimitMs` has ended the rehearsal. */
+  readonly lackedTime?: true
   /** Null: the time was over before the first step. */
   readonly record: {
     readonly saved: SavedHistory
@@ -54,17 +68,17 @@ interface Rehearsed extends Rehearsal {
 }
 
 /**
- * Starts the old deployment in scratch folders, fills it until it has snapshots, and restarts one server after the other
- * into the new one while clients work. Then it rolls back. The result holds only for the engine of the plans.
+ * Starts the old deployment in scratch folders, fills it until it has snapshots, and executes the plan of the change
+ * while clients work. Then it takes the way back. The result holds only for the engine of the plans.
  *
- * @throws ZktuneError NotSupported for a change of the members; others when the old deployment does not run
+ * @throws ZktuneError NotSupported, see `plannedChange`; others when the old deployment does not run
  */
 export async function rehearse(
   before: ChangeSide,
   after: ChangeSide,
   options: RehearsalOptions = {},
 ): Promise<Rehearsed> {
-  const change = plannedChange(before, after)
+  const change = plannedChange(before, after, options.planner)
   const { timeLimitMs } = options
   const limit = timeLimitMs === undefined ? null : AbortSignal.timeout(Math.max(0, Math.round(timeLimitMs)))
   const signal = AbortSignal.any([options.signal ?? [], limit ?? []].flat())
@@ -78,12 +92,15 @@ export async function rehearse(
     return null
   })
   const facts = { ...accountOf(change, run, options), requests: run?.requests ?? [] }
-  const serverCount = change.servers.length
   const versions = [before, after].map(({ plan }) => plan.apache?.version ?? null)
-  const observed = { ...facts, serverCount, releaseBugs: dataLossBugs(versions, serverCount) }
+  const observed = {
+    ...facts,
+    isComplete: run?.isComplete ?? false,
+    releaseBugs: dataLossBugs(versions, Math.max(change.script.first.length, lastServers(change.script).length)),
+  }
   if (run === null) {
     const verdict = judged({ ...observed, steps: [], promises: [], ignored: [], whyEarly: early() })
-    return { ...verdict, ...facts, acceptable: [], steps: [], longestOutageMs: 0, record: null }
+    return { ...verdict, ...facts, acceptable: [], steps: [], longestOutageMs: 0, lackedTime: true, record: null }
   }
   const { saved } = run
   options.onProgress?.({ phase: 'checking all answers', totalMs: null, opsPerSecond: null })
@@ -94,8 +111,10 @@ export async function rehearse(
     ...judged({ ...observed, steps, promises: audit.promises, ignored, whyEarly: saved.run.partial ? early() : null }),
     ...facts,
     acceptable: acceptableOf({ ...facts, steps }),
+    stages: run.stages,
     steps,
     longestOutageMs: Math.max(0, ...steps.map(({ outageMs }) => outageMs)),
+    ...(saved.run.partial && limit?.aborted === true ? { lackedTime: true } : {}),
     record: { saved, audit, ignored },
   }
 }
@@ -105,17 +124,18 @@ type Account = Omit<Rehearsal, 'verdict' | 'reason' | 'acceptable' | 'requests' 
 /** Everything about a change that is no step. @param run null: no server has started */
 export function accountOf(
   change: PlannedChange,
-  run: Pick<Run, 'findings' | 'shown'> | null,
+  run: Pick<Run, 'findings' | 'shown' | 'passed'> | null,
   { accepted = [], gaps = [] }: Pick<RehearsalOptions, 'accepted' | 'gaps'>,
 ): Account {
   const compared = differencesOf(change, run?.shown)
-  const differences = compared.map(({ difference }) => difference)
+  const differences = compared.map(({ difference }) => confirmed(difference, run?.passed ?? null))
   const undoLimits = compared.flatMap(({ difference: { name }, undo }) =>
     undo === null ? [] : `The old value of ${name} takes the change back only until ${undo.until}. ${undo.afterwards}`,
   )
   const findings = [
     ...(change.hasFiles ? [lintFindings(change)] : []),
     upgradeFindings(change),
+    standInFindings(change, differences),
     ...(run === null ? [] : [run.findings]),
   ]
   const untested = [
@@ -124,11 +144,18 @@ export function accountOf(
     ),
     ...findings.flatMap((each) => each.untested),
     ...gapsOf(change),
+    ...change.script.gaps,
     ...gaps,
   ]
   const notRehearsed = [...new Map(untested.map((each) => [each.name, each])).values()]
   const errors = findings.flatMap((each) => each.errors)
-  const names = [...[...notRehearsed, ...errors].map(({ name }) => name), ...REQUEST_NAMES, PURGED_ROLLBACK]
+  const names = [
+    ...[...notRehearsed, ...errors].map(({ name }) => name),
+    ...REQUEST_NAMES,
+    BACKUP,
+    RESTORE,
+    PURGED_ROLLBACK,
+  ]
   return {
     differences,
     changes: [...new Set(differences.filter(({ isApplied }) => isApplied).map(({ name }) => name))],
@@ -138,6 +165,13 @@ export function accountOf(
     warnings: [...new Set([...undoLimits, ...findings.flatMap((each) => each.warnings)])],
     newVersion: change.after.plan.apache?.version ?? null,
   }
+}
+
+/** A difference is tested only if its check has passed. @param passed null: the verdict has another reason */
+function confirmed({ testedBy, ...rest }: Difference, passed: ReadonlySet<CheckName> | null): Difference {
+  if (testedBy === undefined) return rest
+  if (passed === null || passed.has(testedBy)) return { ...rest, testedBy }
+  return { ...rest, untested: `the check "${testedBy}" depends on it, but did not run or did not work` }
 }
 
 /** The leader of Apache ZooKeeper answers `sync` on its own. It can do that with any settings, so it is no fault of the change. */
@@ -154,7 +188,10 @@ export function ignoredIn(
 /** The observations on the test servers. */
 interface Run {
   readonly saved: SavedHistory
-  readonly restarts: readonly Restart[]
+  readonly stages: readonly RehearsalStage[]
+  readonly steps: readonly TimedStep[]
+  readonly isComplete: boolean
+  readonly passed: ReadonlySet<CheckName> | null
   readonly quietPeriods: readonly Interval[]
   readonly requests: readonly string[]
   readonly findings: FileFindings
@@ -163,65 +200,75 @@ interface Run {
 
 async function record(change: PlannedChange, options: RehearsalOptions, signal: AbortSignal): Promise<Run> {
   const { sessions = REHEARSAL_SESSIONS, accepted = [], keep = false, onProgress, onBooted } = options
-  const { servers } = change
-  const [first] = servers
-  if (first === undefined) throw new RangeError('an ensemble has at least one server')
-  const { plan, dataLogDir } = first.from
+  const { script } = change
+  const { plan } = oldServer(script, 0)
   let phase = ''
   const onPhase = (next: string): void => {
     phase = next
     onProgress?.({ phase, totalMs: null, opsPerSecond: null })
   }
-  await Promise.all([requireEngine(plan), requireEngine(first.to.plan)])
+  await Promise.all([requireEngine(plan), requireEngine(change.after.plan)])
   const parsed = await parserFindings(change, signal)
   onPhase(`starting ${ensembleSizeText(plan)}`)
-  await using ensemble = await startPlannedEnsemble(
-    { ...withEarlySnapshots(plan), logParent: null, splitsLog: dataLogDir !== null },
-    { signal, keep, laterPlans: servers.map(({ to }) => to.plan) },
-  )
+  const staged = [...script.first, ...[...script.change, ...script.rollback].flatMap(({ servers }) => servers)]
+  await using ensemble = await ChangingEnsemble.open({
+    plan,
+    first: script.first.map(withEarlySnapshots),
+    later: [...staged, ...staged.map((server) => spareOf(server, script))],
+    startsQuickly: !change.servers.some(({ from, to }) => hasTighterMemory(from.view, to.view)),
+    keep,
+    signal,
+  })
   onBooted?.(ensemble.folder)
   onPhase('filling the servers until they have snapshots')
-  const recording = await Recording.begin(plan, ensemble, sessions, signal)
-  await fill(ensemble, recording, signal)
+  const clients = new TestClients(ensemble, change)
+  await clients.configure(clients.setup, script.first, script.first)
+  const recording = await Recording.begin(plan, clients.target, sessions, signal)
+  await fill(ensemble, clients.target, recording.recorder, signal)
   signal.throwIfAborted()
-  onPhase('restarting the old deployment with its data')
-  const requests = new RequestCheck(ensemble, plan, recording.access, signal)
-  const purges = plan.apache !== null && !accepted.includes(PURGED_ROLLBACK)
-  const rolling = new RollingRestart(ensemble, recording, servers, { requests, purges, signal, onPhase })
-  await rolling.restartOld()
-  onPhase('trying every kind of request')
-  await requests.learn([...accepted, ...skippedWords(plan)])
-  await using _standing = await openStandingSessions(plan, ensemble, { signal, onOpening: onPhase })
-  const restarts = await recording.during(
-    () => rolling.run(),
+  const patience = { timeoutMs: Math.max(TIMEOUT_MIN_MS, Math.round(BOOT_TIMES * ensemble.bootMs)), signal }
+  await using run = new ScriptRun({ change, ensemble, clients, recording, patience, accepted, onPhase })
+  await run.prepare()
+  await recording.during(
+    () => run.run(),
     OPERATIONS_PER_SECOND,
     (opsPerSecond) => onProgress?.({ phase, totalMs: null, opsPerSecond }),
   )
   onPhase('reading the trees of all servers')
-  const isStuck = restarts.some(({ direction, problem }) => direction === 'rollback' && problem !== null)
-  const state = isStuck ? { trees: null, treesProblem: 'the rollback failed' } : await recording.finalState()
+  const { stages, steps, isComplete } = run
+  const isStuck = steps.some(({ direction, problem }) => direction === 'rollback' && problem !== null)
+  const addresses = ensemble.ids.map((id) => clients.addressOf(id))
+  const state = isStuck ? { trees: null, treesProblem: 'the rollback failed' } : await recording.finalState(addresses)
+  const saved = recording.saved(state, [], ensemble.software)
   return {
-    saved: recording.saved(state, []),
-    restarts,
+    // Without a whole rollback, the run ends with other servers than it began with.
+    saved: { ...saved, run: { ...saved.run, servers: state.trees === null ? saved.run.servers : addresses.length } },
+    stages,
+    steps,
+    isComplete,
+    passed: run.final.passed,
     quietPeriods: recording.quietPeriods,
-    requests: requests.working,
-    shown: rolling.state.shown,
-    findings: { ...parsed, untested: [...parsed.untested, ...rolling.untested] },
+    requests: run.service.requests.working,
+    shown: run.service.state.shown,
+    findings: { ...parsed, untested: [...parsed.untested, ...run.untested] },
   }
 }
 
-function withOutages({ restarts, quietPeriods, saved: { history } }: Run): readonly RehearsalStep[] {
+function withOutages({ stages, steps, quietPeriods, saved: { history } }: Run): readonly RehearsalStep[] {
   const writes = [...history.operations, ...history.creates].filter(isAcknowledgedWrite).map(({ endMs }) => endMs)
-  const endMs = restarts.at(-1)?.endMs ?? 0
+  const endMs = steps.at(-1)?.endMs ?? 0
   const edges = quietPeriods.flatMap(({ fromMs, toMs }) => [fromMs, toMs])
   const times = [...[...writes, ...edges].filter((atMs) => atMs < endMs), endMs].sort((one, other) => one - other)
   const gaps = times
     .slice(1)
     .map((toMs, index) => ({ fromMs: times[index] ?? 0, toMs }))
     .filter((gap) => !quietPeriods.some(({ fromMs, toMs }) => gap.fromMs >= fromMs && gap.toMs <= toMs))
-  return restarts.map((restart) => {
+  return steps.map((step) => {
     // An outage counts in full for each step that it touches.
-    const own = gaps.filter(({ fromMs, toMs }) => toMs > restart.startMs && fromMs < restart.endMs)
-    return { ...restart, outageMs: own.reduce((most, { fromMs, toMs }) => Math.max(most, toMs - fromMs), 0) }
+    const own = gaps.filter(({ fromMs, toMs }) => toMs > step.startMs && fromMs < step.endMs)
+    const outageMs = own.reduce((most, { fromMs, toMs }) => Math.max(most, toMs - fromMs), 0)
+    const isLong = outageMs > LONG_OUTAGE_MS && step.problem === null && stages[step.stage ?? 0]?.statesOutage === false
+    const long = `writes stopped for ${durationText(outageMs, 2)} at a step of server ${step.server}; unless this machine was busy, that is more than one election`
+    return { ...step, outageMs, warning: step.warning ?? (isLong ? long : null) }
   })
 }

@@ -1,15 +1,18 @@
 import { randomBytes } from 'node:crypto'
+import { untilAborted } from '../../../base/io/until-aborted.ts'
 import { ZktuneError } from '../../../base/kernel/errors.ts'
 import { defaultNumber } from '../../../config/catalogue/catalogue.ts'
 import type { Plan } from '../../../config/profile/plan.ts'
 import { askServer } from '../../../harness/ensemble/four-letter-word.ts'
-import type { LocalEnsemble } from '../../../harness/ensemble/local-ensemble.ts'
 import type { ZooKeeperClient } from '../../../protocol/client/zookeeper-client.ts'
 import { ZooKeeperError } from '../../../protocol/client/zookeeper-error.ts'
 import { pause } from '../recording.ts'
-import { openClient, PATIENT_TIMEOUT_MS, type ClientAccess } from '../session-client.ts'
+import { openClient, PATIENT_TIMEOUT_MS } from '../session-client.ts'
 import { EXAMPLES, REQUESTS_ROOT, WrongAnswer } from './client-requests.ts'
 import { CLIENT_REQUESTS, REQUEST_NAMES, type ClientRequestName, type RequestName } from './request-names.ts'
+import { TestClients } from './test-clients.ts'
+import type { TestEnsemble } from './test-servers.ts'
+import { plannedValue } from './test-setup.ts'
 
 /** A busy machine can cost a connection, so a request counts as lost only if it also fails on its own, this often. */
 const RETRIES = 2
@@ -29,11 +32,9 @@ interface LostRequest {
 
 /** Tries every kind of request on a server, and compares the outcome with that in the old deployment. */
 export class RequestCheck {
-  readonly #ensemble: LocalEnsemble
-  readonly #access: ClientAccess
+  readonly #ensemble: TestEnsemble
+  readonly #clients: TestClients
   readonly #signal: AbortSignal
-  /** The address of each server as the clients know it, by id from 1. */
-  readonly #addresses: readonly string[]
   readonly #largeValue: Uint8Array
   readonly #adminPath: string
   /** By the id of the server. */
@@ -41,15 +42,13 @@ export class RequestCheck {
   #pathCount = 0
 
   /** @param plan of the old deployment */
-  constructor(ensemble: LocalEnsemble, plan: Plan, access: ClientAccess, signal: AbortSignal) {
-    const setting = (key: string): string | undefined => plan.settings.findLast((each) => each.key === key)?.value
-    const limitBytes = Number(setting('jute.maxbuffer')) || defaultNumber('jute.maxbuffer')
+  constructor(ensemble: TestEnsemble, plan: Plan, clients: TestClients, signal: AbortSignal) {
+    const limitBytes = Number(plannedValue('jute.maxbuffer', plan)) || defaultNumber('jute.maxbuffer')
     this.#ensemble = ensemble
-    this.#access = access
+    this.#clients = clients
     this.#signal = signal
-    this.#addresses = ensemble.hosts.split(',')
     this.#largeValue = randomBytes(Math.max(0, Math.min(LARGE_VALUE_MAX_BYTES, limitBytes - REQUEST_OVERHEAD_BYTES)))
-    this.#adminPath = `${setting('admin.commandURL') ?? '/commands'}/ruok`
+    this.#adminPath = `${plannedValue('admin.commandURL', plan) ?? '/commands'}/ruok`
   }
 
   /** The requests that work on at least one old server. */
@@ -59,9 +58,10 @@ export class RequestCheck {
 
   /** Finds out what works in the old deployment. @param skipped these are never sent */
   async learn(skipped: readonly string[]): Promise<void> {
-    await this.#withSessions(1, ({ client }) => client.create(REQUESTS_ROOT))
+    const ids = [...this.#clients.addresses.keys()]
+    await this.#withSessions(ids[0] ?? 0, ({ client }) => untilAborted(client.create(REQUESTS_ROOT), this.#signal))
     const names = REQUEST_NAMES.filter((name) => !skipped.includes(name))
-    for (let id = 1; id <= this.#addresses.length; id++) {
+    for (const id of ids) {
       const lost = await this.#lostOf(id, names, 1)
       this.#working.set(
         id,
@@ -70,9 +70,14 @@ export class RequestCheck {
     }
   }
 
-  /** The requests that worked on this server in the old deployment, and fail now. */
+  /** The requests that worked on this server in the old deployment, or else on any, and fail now. */
   lostOn(id: number): Promise<readonly LostRequest[]> {
-    return this.#lostOf(id, this.#working.get(id) ?? [], RETRIES)
+    return this.#lostOf(id, this.#working.get(id) ?? this.working, RETRIES)
+  }
+
+  /** For a request that only the new deployment allows. */
+  async works(id: number, name: RequestName): Promise<boolean> {
+    return (await this.#lostOf(id, [name], RETRIES)).length === 0
   }
 
   async #lostOf(id: number, names: readonly RequestName[], retries: number): Promise<readonly LostRequest[]> {
@@ -113,15 +118,20 @@ export class RequestCheck {
   }
 
   async #askWord(id: number, word: string): Promise<void> {
-    const { hostname: host, port } = new URL(`tcp://${this.#addresses[id - 1]}`)
-    const answer = await askServer({ host, port: Number(port) }, word, TIMEOUT_MS, this.#access.tls?.client ?? null)
+    const { hostname: host, port } = new URL(`tcp://${this.#clients.addresses.get(id)}`)
+    const answer = await askServer(
+      { host, port: Number(port) },
+      word,
+      TIMEOUT_MS,
+      this.#clients.access.tls?.client ?? null,
+    )
     // A server closes the connection after a word that its release does not know.
     if (answer === '') throw new WrongAnswer('no answer')
     if (REFUSED_WORD.test(answer.slice(0, 100))) throw new WrongAnswer('not allowed')
   }
 
   async #askAdminServer(id: number): Promise<void> {
-    const port = (await this.#ensemble.servers()).find((server) => server.id === id)?.adminPort ?? null
+    const port = this.#ensemble.serverOf(id).adminPort
     if (port === null) throw new WrongAnswer('not running')
     const url = `http://127.0.0.1:${port}${this.#adminPath}`
     const response = await fetch(url, { signal: AbortSignal.timeout(TIMEOUT_MS) }).catch(() => null)
@@ -130,14 +140,14 @@ export class RequestCheck {
   }
 
   async #withSessions<T>(id: number, work: (sessions: Sessions) => Promise<T>): Promise<T> {
-    const own = this.#addresses[id - 1] ?? ''
+    const own = this.#clients.addresses.get(id) ?? ''
     const opened: ZooKeeperClient[] = []
     const open = (hosts: string): ZooKeeperClient => {
-      const client = openClient(hosts, this.#access, PATIENT_TIMEOUT_MS, { hostOrder: 'given' })
+      const client = openClient(hosts, this.#clients.access, PATIENT_TIMEOUT_MS, { hostOrder: 'given' })
       opened.push(client)
       return client
     }
-    const other = this.#addresses[id % this.#addresses.length] ?? own
+    const other = [...this.#clients.reachable().values()].find((address) => address !== own) ?? own
     try {
       return await work({ client: open(own), openMoving: () => open(`${own},${other}`) })
     } finally {

@@ -45,6 +45,15 @@ export type RequestName = (typeof REQUEST_NAMES)[number]
 /** With this name, the rollback keeps the files of the old servers. */
 export const PURGED_ROLLBACK = 'rollback-after-purge'
 
+/** The commands of the AdminServer, from 3.9. */
+export const BACKUP = 'backup'
+export const RESTORE = 'restore'
+
+/** The gaps of a plan. */
+export const SAFE_ORDER = 'safe-order'
+export const ROLLBACK = 'rollback'
+export const DATA_LOSS = 'data-loss'
+
 export const APACHE_PARSER = 'apache-parser'
 export const HEARTBEATS = 'heartbeats'
 
@@ -52,6 +61,11 @@ export const HEARTBEATS = 'heartbeats'
 export const REHEARSAL_PARTS: readonly string[] = [
   ...REQUEST_NAMES,
   PURGED_ROLLBACK,
+  BACKUP,
+  RESTORE,
+  SAFE_ORDER,
+  ROLLBACK,
+  DATA_LOSS,
   APACHE_PARSER,
   HEARTBEATS,
   'jvm.heapMiB',

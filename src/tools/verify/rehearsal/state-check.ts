@@ -1,40 +1,37 @@
 /** The checks for test servers that hold the data, the sessions and the watches of production. */
-import { ZktuneError } from '../../../base/kernel/errors.ts'
+import { untilAborted } from '../../../base/io/until-aborted.ts'
 import { grouped, sizeText } from '../../../base/text/numbers.ts'
 import { clientCount } from '../../../config/production/derived-figures.ts'
 import { HEAP_DEFAULT_MIB } from '../../../config/profile/jvm-options.ts'
 import type { Plan } from '../../../config/profile/plan.ts'
 import { heapFor, isHeapTooSmall, MIB } from '../../../config/sizing/memory.ts'
+import { allServing } from '../../../harness/ensemble/all-serving.ts'
 import { fieldsIn } from '../../../harness/ensemble/answers/answer-fields.ts'
-import type { LocalServerControl } from '../../../harness/ensemble/server-control.ts'
+import { listeningMs } from '../../../harness/ensemble/server-control.ts'
 import { pause } from '../recording.ts'
-import type { ServerChange } from './planned-change.ts'
+import { ASK_TIMEOUT_MS, nullIfExpected, type Patience } from './patience.ts'
+import type { PlannedChange } from './planned-change.ts'
 import type { StepProblem } from './rehearsal.ts'
+import { oldServer } from './script.ts'
 import { limitMs } from './setting-evidence.ts'
 import { NOTHING_SHOWN, type ShownState } from './shown-state.ts'
+import type { TestEnsemble } from './test-servers.ts'
 import { heapBytesOf } from './test-setup.ts'
 
-const ASK_TIMEOUT_MS = 5_000
 const POLL_MS = 200
-
-interface Patience {
-  readonly timeoutMs: number
-  readonly signal: AbortSignal
-}
 
 export class StateCheck {
   /** Grows with each check that holds. */
   shown: ShownState = NOTHING_SHOWN
-  readonly #control: LocalServerControl
-  readonly #servers: readonly ServerChange[]
+  readonly #ensemble: TestEnsemble
+  readonly #change: PlannedChange
   readonly #plan: Plan
   readonly #patience: Patience
 
-  /** @param plan of the old deployment */
-  constructor(control: LocalServerControl, servers: readonly ServerChange[], plan: Plan, patience: Patience) {
-    this.#control = control
-    this.#servers = servers
-    this.#plan = plan
+  constructor(ensemble: TestEnsemble, change: PlannedChange, patience: Patience) {
+    this.#ensemble = ensemble
+    this.#change = change
+    this.#plan = change.before.plan
     this.#patience = patience
   }
 
@@ -45,7 +42,7 @@ export class StateCheck {
     const least = state.tree === null ? 0 : state.tree.znodes - state.tree.ephemerals
     const deadlineMs = performance.now() + this.#patience.timeoutMs
     for (;;) {
-      const answers = await this.#control.ask('srvr', ASK_TIMEOUT_MS)
+      const answers = await this.#ensemble.ask('srvr', ASK_TIMEOUT_MS)
       const znodes = figureIn(answers.get(id), 'znode_count') ?? NaN
       const connections = [...answers.values()].reduce(
         (sum, each) => sum + (figureIn(each, 'num_alive_connections') ?? 0),
@@ -81,13 +78,14 @@ export class StateCheck {
   /** @param hasAll the state lacks no part of production */
   async #heapProblem(hasAll: boolean): Promise<StepProblem | null> {
     if (this.#plan.apache === null) return null
-    for (const [index, { to, views }] of this.#servers.entries()) {
-      const heapBytes = to.plan.apache?.heapBytes ?? HEAP_DEFAULT_MIB * MIB
-      if (views === null || heapBytes >= (heapBytesOf(views[0]) ?? 0)) continue
-      const liveBytes = await this.#control.probe(index + 1, 'live-heap').catch(nullIfExpected)
+    for (const id of this.#ensemble.ids) {
+      const { setup, process: server } = this.#ensemble.serverOf(id)
+      const heapBytes = setup.plan.apache?.heapBytes ?? HEAP_DEFAULT_MIB * MIB
+      if (!this.#change.hasFiles || heapBytes >= (heapBytesOf(oldServer(this.#change.script, id).view) ?? 0)) continue
+      const liveBytes = await untilAborted(server.probe('live-heap'), this.#patience.signal).catch(nullIfExpected)
       if (liveBytes === null) return null
       if (!isHeapTooSmall(heapBytes, liveBytes)) continue
-      const what = `your data and watches fill ${sizeText(liveBytes)} of the ${sizeText(heapBytes)} heap of server ${index + 1}, which leaves too little for requests; use ${sizeText(heapFor(liveBytes))}`
+      const what = `your data and watches fill ${sizeText(liveBytes)} of the ${sizeText(heapBytes)} heap of server ${id}, which leaves too little for requests; use ${sizeText(heapFor(liveBytes))}`
       return { kind: 'heap-too-small', what }
     }
     this.shown = { ...this.shown, fitsHeap: hasAll }
@@ -96,17 +94,21 @@ export class StateCheck {
 
   /** A server that has lost its disk must get the whole tree within initLimit. */
   async #copyProblem(id: number): Promise<StepProblem | null> {
-    const [oldMs = 0, newMs = 0] = this.#servers[id - 1]?.views?.map((view) => limitMs('initLimit', view)) ?? []
-    if (this.#servers.length < 3 || newMs >= oldMs) return null
-    await this.#control.stop(id)
-    await this.#control.loseData(id)
-    const returned = await this.#control.start(id, this.#patience).catch(nullIfExpected)
-    if (returned === null)
+    const ensemble = this.#ensemble
+    const { setup } = ensemble.serverOf(id)
+    const oldMs = limitMs('initLimit', oldServer(this.#change.script, id).view)
+    if (setup.view.voters.length < 3 || limitMs('initLimit', setup.view) >= oldMs) return null
+    await ensemble.stop([id])
+    ensemble.files.erase(setup)
+    await ensemble.launch(setup, true)
+    const listening = listeningMs(ensemble.serverOf(id))
+    if ((await allServing([ensemble.serverOf(id)], this.#patience).catch(nullIfExpected)) === null)
       return {
         kind: 'did-not-serve',
         what: `server ${id}, started without data, did not get your tree within initLimit`,
       }
-    this.shown = { ...this.shown, copyMs: returned.syncMs }
+    const listenedMs = (await listening) ?? 0
+    this.shown = { ...this.shown, copyMs: performance.now() - listenedMs }
     return null
   }
 }
@@ -118,9 +120,4 @@ function figureIn(answer: string | undefined, name: string): number | null {
     .flatMap(fieldsIn)
     .find((each) => each.name === name)
   return field === undefined ? null : Number(field.value)
-}
-
-function nullIfExpected(error: unknown): null {
-  if (error instanceof ZktuneError) return null
-  throw error
 }

@@ -5,6 +5,7 @@ import type { ServerView } from '../../../config/deployment/server-view.ts'
 import { isHarmlessOption } from '../../../config/profile/harmless-options.ts'
 import { HEAP_DEFAULT_MIB } from '../../../config/profile/jvm-options.ts'
 import type { Plan, PlannedSetting } from '../../../config/profile/plan.ts'
+import { plannedSetting } from '../../../config/profile/planned-setting.ts'
 import { MIB } from '../../../config/sizing/memory.ts'
 import { effectiveOptions, memoryLimitBytes } from './deployment-facts.ts'
 
@@ -48,6 +49,18 @@ export function testPlan(plan: Plan, view: ServerView | null): Plan {
   // The plan has the collector of the first server.
   const jvm = options.some((text) => COLLECTOR.test(text)) ? { options } : { ...plan.apache.jvm, options }
   return { ...plan, settings, apache: { ...plan.apache, heapBytes, jvm } }
+}
+
+/** @param values null removes a setting */
+export function withSettings(plan: Plan, values: ReadonlyMap<string, string | null>): Plan {
+  const added = [...values].flatMap(([key, value]) =>
+    value === null ? [] : plannedSetting(key, value, { kind: 'step', name: 'rehearsal' }),
+  )
+  return { ...plan, settings: [...plan.settings.filter(({ key }) => !values.has(key)), ...added] }
+}
+
+export function plannedValue(key: string, { settings }: Plan): string | undefined {
+  return settings.findLast((setting) => setting.key === key)?.value
 }
 
 /** @returns why test servers do not get a setting of their plan; null: they get it */

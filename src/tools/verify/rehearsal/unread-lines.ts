@@ -40,13 +40,21 @@ interface Hunk {
 export function unreadLines(before: Deployment, after: Deployment): readonly Difference[] {
   const old = new DeploymentFiles(before, after)
   const next = new DeploymentFiles(after, before)
+  const hasOtherSize = before.servers.length !== after.servers.length
   return [...new Set([...old.files.keys(), ...next.files.keys()])].flatMap((role) => {
     const hunks = hunksOf(old.linesOf(role), next.linesOf(role))
     if (hunks === null) return [unread(next.nameOf(role), null, null, 'too many of its lines differ')]
+    // A container that comes or goes repeats the lines of those that stay.
+    const isRepeated = ({ text }: SourceLine, other: DeploymentFiles): boolean =>
+      hasOtherSize && other.linesOf(role).some((line) => line.text === text)
     return hunks.flatMap(({ removed, added }) => {
       const isOnlyMoved = wordsOf(removed).toSorted().join() === wordsOf(added).toSorted().join()
-      const gone = removed.filter((line) => !old.understands(role, line, isOnlyMoved ? [] : wordsOf(added)))
-      const come = added.filter((line) => !next.understands(role, line, isOnlyMoved ? [] : wordsOf(removed)))
+      const gone = removed.filter(
+        (line) => !isRepeated(line, next) && !old.understands(role, line, isOnlyMoved ? [] : wordsOf(added)),
+      )
+      const come = added.filter(
+        (line) => !isRepeated(line, old) && !next.understands(role, line, isOnlyMoved ? [] : wordsOf(removed)),
+      )
       const first = come[0] ?? gone[0]
       if (first === undefined) return []
       const name = `${(come.length > 0 ? next : old).nameOf(role)}:${first.number}`

@@ -1,11 +1,11 @@
 /** The effects of another release that no step shows. */
 import { exactRelease } from '../../../config/catalogue/release.ts'
 import { releaseDifferences } from '../../../config/releases/release-diff.ts'
-import type { ServerView } from '../../../config/deployment/server-view.ts'
 import { hasQuorumSasl } from '../../../harness/ensemble/run-users.ts'
 import type { FileFindings } from './new-findings.ts'
 import { isUpgrade, type PlannedChange } from './planned-change.ts'
 import type { NotRehearsed } from './rehearsal.ts'
+import { hasJaas } from './test-security.ts'
 
 /** Switches for features that no step uses, with the reason. */
 const UNUSED_FEATURES: Readonly<Record<string, string>> = {
@@ -23,7 +23,7 @@ const SASL_LOGINS: NotRehearsed = {
 export function upgradeFindings(change: PlannedChange): FileFindings {
   if (!isUpgrade(change)) return { errors: [], untested: [], warnings: [] }
   const { before, after, servers } = change
-  const view = servers[0]?.views?.[1] ?? null
+  const view = change.hasFiles ? (servers[0]?.to.view ?? null) : null
   const hasLogin = [before, after].some(({ plan }) => plan.clients.auth === 'sasl' || hasQuorumSasl(plan.settings))
   const unused = [
     ...(hasLogin || (view !== null && hasJaas(view)) ? [SASL_LOGINS] : []),
@@ -54,9 +54,4 @@ export function upgradeFindings(change: PlannedChange): FileFindings {
       ...known.changes.map((text) => `Only in ${known.isDowngrade ? oldName : newName}: ${text}`),
     ],
   }
-}
-
-function hasJaas(view: ServerView): boolean {
-  const hasProvider = view.family('authProvider.').some((name) => name.includes('SASL'))
-  return hasProvider || view.written('java.security.auth.login.config') !== null
 }

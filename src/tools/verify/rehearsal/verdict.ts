@@ -7,7 +7,8 @@ import { ignoreName } from './request-names.ts'
 const NAMES_SHOWN = 4
 
 export interface Observed extends Pick<Rehearsal, 'steps' | 'changes' | 'notRehearsed' | 'errors' | 'accepted'> {
-  readonly serverCount: number
+  /** Whether every action of the plan and of its way back has run. */
+  readonly isComplete: boolean
   readonly promises: AuditResult['promises']
   readonly ignored: readonly PromiseName[]
   /** A sentence; null: the rehearsal ran to its end. */
@@ -27,14 +28,14 @@ export function judged(observed: Observed): Pick<Rehearsal, 'verdict' | 'reason'
   if (audit === 'violated')
     return { verdict: 'failed', reason: `The ensemble broke the promise ${found?.promise}.${bugsText(observed)}` }
   if (observed.whyEarly !== null) return { verdict: 'undecided', reason: observed.whyEarly }
-  if (steps.length !== 2 * observed.serverCount)
-    return { verdict: 'undecided', reason: 'Not every server was changed and rolled back.' }
+  if (!observed.isComplete) return { verdict: 'undecided', reason: 'Not every server was changed and rolled back.' }
   if (audit !== 'held') return { verdict: 'undecided', reason: `The audit is undecided: ${found?.reason}.` }
   const open = observed.notRehearsed.filter(isOpen).map(({ name }) => name)
   if (open.length > 0)
     return { verdict: 'undecided', reason: `No step failed, but the rehearsal did not test ${namesText(open)}.` }
   const isChange = observed.changes.length + observed.notRehearsed.length > 0
-  const subject = isChange ? 'the change and the rollback' : 'a rolling restart without any change'
+  const back = steps.some(({ direction }) => direction === 'rollback') ? ' and the rollback' : ''
+  const subject = isChange ? `the change${back}` : 'a rolling restart without any change'
   const rest = accepted.length === 0 ? '' : ` Accepted without evidence: ${namesText(accepted)}.`
   return { verdict: 'passed', reason: `The ensemble kept its data and its clients through ${subject}.${rest}` }
 }

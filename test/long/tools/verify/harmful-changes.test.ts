@@ -58,11 +58,10 @@ test('WatchManagerOptimized breaks addWatch, and --ignore accepts that loss', as
   expect(again?.requests).not.toContain('persistent-watches')
 })
 
-test('a follower with a tick of 500 ms drops out when its leader has 6000 ms and nobody writes', async () => {
-  const change = { before: THREE.replace('=2000', '=6000'), after: THREE.replace('=2000', '=500') }
-  const rehearsal = await outcomeOf(rehearseChange(change, '--json'), 3)
-  expect(rehearsal).toMatchObject(failedAndRolledBack('dropped-when-quiet'))
-  expect(rehearsal?.reason).toContain('Read timed out')
+test('serializeLastProcessedZxid.enabled=false breaks the backup of the AdminServer', async () => {
+  const change = { before: SINGLE, after: `${SINGLE}serializeLastProcessedZxid.enabled=false\n` }
+  const rehearsal = await outcomeOf(rehearseChange(change, ...ON_3_9), 3)
+  expect(rehearsal?.steps[0]?.problem?.losses).toEqual(['backup'])
 })
 
 test.each([

@@ -7,7 +7,11 @@ import { compose, SINGLE, THREE, zooCfg, type Files } from '../../../tools/verif
 import { outcomeOf } from './rehearsal-outcome.ts'
 
 test.each<[string, string | Files, string | Files]>([
-  ['purging', SINGLE, `${SINGLE}autopurge.purgeInterval=24\nautopurge.snapRetainCount=5\n`],
+  [
+    'purging and fewer snapshots',
+    SINGLE,
+    `${SINGLE}snapCount=150000\nautopurge.purgeInterval=24\nautopurge.snapRetainCount=5\n`,
+  ],
   [
     'more four-letter words',
     `${SINGLE}4lw.commands.whitelist=ruok\n`,

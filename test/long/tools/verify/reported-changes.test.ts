@@ -63,12 +63,6 @@ const REPORTED: readonly Reported[] = [
     harm: /requires TLS|clientport-equals-secureport/,
   },
   {
-    name: 'TLS between servers is turned on in one step (ZOOKEEPER-236)',
-    before: THREE,
-    after: `${THREE}sslQuorum=true\n${stores('ssl.quorum')}`,
-    harm: /did not serve/,
-  },
-  {
     name: 'a new release refuses SASL logins with passwords (ZOOKEEPER-5043)',
     before: WITH_SASL,
     after: WITH_SASL,

@@ -1,7 +1,9 @@
 import { basename } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { plannedChange } from '../../../../src/tools/verify/rehearsal/planned-change.ts'
+import type { CheckName } from '../../../../src/tools/verify/rehearsal/rehearsal.ts'
 import { accountOf } from '../../../../src/tools/verify/rehearsal/rehearse.ts'
+import { NOTHING_SHOWN } from '../../../../src/tools/verify/rehearsal/shown-state.ts'
 import { accounted, sideOf } from './accounted.ts'
 import { compose, SINGLE, THREE, UNIT, zooCfg, type Files } from './sample-files.ts'
 
@@ -79,7 +81,15 @@ describe('not tested are', () => {
   })
 
   test.each([
-    ['server.3', THREE.replace('zk3', 'other3')],
+    ['closeSessionTxn.enabled', `${THREE}closeSessionTxn.enabled=false`],
+    ['connectToLearnerMasterLimit', `${THREE}connectToLearnerMasterLimit=1`],
+    ['globalOutstandingLimit', `${THREE}globalOutstandingLimit=5000`],
+    ['snapCount', `${THREE}snapCount=50000000`],
+    ['snapSizeLimitInKb', `${THREE}snapSizeLimitInKb=-1`],
+    ['forceSync', `${THREE}forceSync=no`],
+    ['flushDelay', `${THREE}flushDelay=900`],
+    ['jvm.pause.sleep.time.ms', `${THREE}jvm.pause.sleep.time.ms=0`],
+    ['netty.advancedFlowControl.enabled', `${THREE}netty.advancedFlowControl.enabled=true`],
     ['tickTime', THREE.replace('=2000', '=1500')],
     ['initLimit', THREE.replace('=10\n', '=8\n')],
     ['maxCnxns', `${THREE}maxCnxns=1000`],
@@ -225,4 +235,46 @@ test('test servers get only harmless options and known classes, and only the all
   expect(keys).toContain('serverCnxnFactory')
   expect(keys).not.toContain('authProvider.1')
   expect(keys).not.toContain('4lw.commands.whitelist')
+})
+
+test('another address of a server is executed, with a warning that the test servers have their own', () => {
+  const account = accounted(zooCfg(THREE), zooCfg(THREE.replace('zk3', 'other3')))
+  expect(account.differences).toMatchObject([{ name: 'server.3', testedBy: 'members' }])
+  expect(account.warnings.join()).toContain('their own addresses')
+})
+
+test('further containers are tested, but not a limit that only they have', () => {
+  const files = (ids: readonly number[], more = ''): Files =>
+    composeFile(compose((id) => `${id === 5 ? more : ''}    restart: always\n`, ids))
+  expect(untested(files([1, 2, 3]), files([1, 2, 3, 4, 5]))).toEqual([])
+  expect(untested(files([1, 2, 3]), files([1, 2, 3, 4, 5], '      ZOO_MAX_CLIENT_CNXNS: 30\n'))).toContain(
+    'maxClientCnxns',
+  )
+})
+
+test('a setting is not tested if the check that depends on it has not passed', () => {
+  const change = plannedChange(
+    sideOf(zooCfg(SINGLE)),
+    sideOf(zooCfg(`${SINGLE}autopurge.purgeInterval=1\n`)),
+  )
+  const after = (...passed: CheckName[]): readonly string[] => {
+    const run = { findings: { errors: [], untested: [], warnings: [] }, shown: NOTHING_SHOWN, passed: new Set(passed) }
+    return accountOf(change, run, {}).notRehearsed.map(({ name }) => name)
+  }
+  expect(after('start', 'backup')).toContain('autopurge.purgeInterval')
+  expect(after('purge')).not.toContain('autopurge.purgeInterval')
+})
+
+test.each([
+  ['-Xlog:gc', '-Xlog:gc:file=Xlog.out'],
+  [
+    '-Xlog:gc*,safepoint=info:file=/var/log/gc-%t.log:time,uptime:filecount=5,filesize=20M',
+    '-Xlog:gc*,safepoint=info:file=Xlog.out:time,uptime:filecount=5,filesize=20M',
+  ],
+  ['-Xloggc:/var/log/gc.log', '-Xloggc:Xloggc.out'],
+  ['-XX:HeapDumpPath=/var/dumps', '-XX:HeapDumpPath=XXHeapDumpPath.out'],
+])('%s is tested, with a file in the folder of the test server', (option, given) => {
+  const change = plannedChange(sideOf(zooCfg(THREE)), sideOf(zooCfg(THREE, option)))
+  expect(change.script.change[0]?.servers[0]?.jvmOptions).toEqual([given])
+  expect(accountOf(change, null, {}).notRehearsed).toEqual([])
 })

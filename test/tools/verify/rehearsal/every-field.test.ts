@@ -25,7 +25,7 @@ const SIDES = [
   zooCfg(THREE, '-Xmx64m -XX:+UseG1GC'),
   { 'compose.yml': compose(() => '    mem_limit: 2g\n') },
   { 'zk.service': UNIT, 'zoo.cfg': THREE },
-].map(sideOf)
+].map((files) => sideOf(files))
 
 function inContainer(edit: (container: Container, number: number) => Partial<Container>): Edit {
   return ({ container }, number) =>
@@ -137,11 +137,7 @@ test('every changed field of a deployment is tested or listed as not tested', ()
         expect(own, field).not.toEqual([])
         expect(listed).toEqual(expect.arrayContaining(own.map((each) => each.name)))
       }
-      // Both sides have one plan, so no test server gets another value of a setting.
-      const applied = differences.filter((each) => each.isApplied && each.fields.includes('text'))
-      expect(
-        applied.filter((each) => !/^(data(Log)?Dir|(secureC|c)lientPort)$/.test(each.name) && each.after !== null),
-      ).toEqual([])
+      expect(differences.filter((each) => (each.untested === null) !== (each.testedBy !== undefined))).toEqual([])
     }),
     { numRuns: examples.length + 150, examples },
   )

@@ -17,7 +17,7 @@ const STEP: RehearsalStep = {
   warning: null,
 }
 const GOOD: Observed = {
-  serverCount: 1,
+  isComplete: true,
   steps: [STEP, { ...STEP, direction: 'rollback' }],
   changes: ['snapCount'],
   notRehearsed: [],
@@ -37,7 +37,7 @@ test.each<[string, string, Partial<Observed>]>([
   ['undecided', 'an untested difference', UNTESTED],
   ['passed', 'an accepted one', { ...UNTESTED, accepted: ['published ports'] }],
   ['undecided', 'another accepted name', { ...UNTESTED, accepted: ['mntr'] }],
-  ['undecided', 'a missing step', { steps: [STEP] }],
+  ['undecided', 'a missing step', { steps: [STEP], isComplete: false }],
   ['undecided', 'an early end', { whyEarly: 'The rehearsal was interrupted.' }],
   ['failed', 'an error in the files', ERROR],
   ['failed', 'an error and an early end', { ...ERROR, steps: [], whyEarly: 'The rehearsal was interrupted.' }],

@@ -1,0 +1,45 @@
+import { ZktuneError } from '../../../base/kernel/errors.ts'
+import { ZooKeeperError } from '../../../protocol/client/zookeeper-error.ts'
+import { pause } from '../recording.ts'
+
+const RETRY_MS = 100
+/** For a four-letter word to a busy server. */
+export const ASK_TIMEOUT_MS = 5_000
+
+/** The limit for each single wait of a rehearsal. */
+export interface Patience {
+  readonly timeoutMs: number
+  readonly signal: AbortSignal
+}
+
+/**
+ * Repeats an attempt until it returns null.
+ * @param attempt gets a signal that aborts at the limit
+ * @returns null, or the last failure that the limit did not cut short
+ */
+export async function lastFailure<Failure>(
+  { timeoutMs, signal }: Patience,
+  attempt: (limit: AbortSignal) => Promise<Failure | null> | Failure | null,
+): Promise<Failure | null> {
+  const late = new AbortController()
+  const timer = setTimeout(() => late.abort(), timeoutMs)
+  const limit = AbortSignal.any([signal, late.signal])
+  try {
+    let failure = await attempt(limit)
+    while (failure !== null) {
+      await pause(RETRY_MS, limit)
+      if (limit.aborted) break
+      const next = await attempt(limit)
+      if (next === null || !limit.aborted) failure = next
+    }
+    return failure
+  } finally {
+    clearTimeout(timer)
+  }
+}
+
+/** For `catch`: a server that fails is an outcome, and any other error is a bug. */
+export function nullIfExpected(error: unknown): null {
+  if (error instanceof ZktuneError || error instanceof ZooKeeperError) return null
+  throw error
+}

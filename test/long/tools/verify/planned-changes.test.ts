@@ -1,0 +1,58 @@
+/** Each kind of change by its plan. The way back is a plan too, so each case also tests the opposite change. */
+import { describe, expect, test } from 'vitest'
+import { rehearseChange } from '../../../integration/tools/verify/rehearsed-change.ts'
+import { homeOf, RELEASE_3_9, RELEASES } from '../../../releases/releases.ts'
+import { ensembleOf, SINGLE, THREE, zooCfg, type Files } from '../../../tools/verify/rehearsal/sample-files.ts'
+import { outcomeOf } from './rehearsal-outcome.ts'
+import { CLIENT_SASL, JAAS, QUORUM_SASL, quorumTls, withClientTls } from './secure-files.ts'
+
+const withReconfig = (text: string): string =>
+  `${text.replaceAll(/^server.*/gm, '$&;2181').replace('clientPort=2181\n', '')}reconfigEnabled=true\n`
+
+const CHANGES: readonly (readonly [name: string, before: string | Files, after: string | Files])[] = [
+  ['one server to three, with a folder for the log', SINGLE, `${THREE}dataLogDir=/var/lib/zk-log\n`],
+  ['three servers to five', THREE, ensembleOf([1, 2, 3, 4, 5])],
+  ['replacing all servers', THREE, ensembleOf([4, 5, 6])],
+  [
+    'an observer that takes the place of a voter, and a new observer',
+    ensembleOf([1, 2, 3], [4]),
+    ensembleOf([1, 2, 4], [5]),
+  ],
+  [
+    'replacing a server and changing roles by reconfig',
+    withReconfig(ensembleOf([1, 2, 3], [4])),
+    withReconfig(ensembleOf([1, 4, 5], [2])),
+  ],
+  [
+    'TLS and SASL between servers and for clients',
+    THREE,
+    zooCfg(withClientTls(THREE, 1) + quorumTls(1) + QUORUM_SASL + CLIENT_SASL, JAAS),
+  ],
+  [
+    'a new CA for servers and for clients',
+    withClientTls(THREE, 1) + quorumTls(1),
+    withClientTls(THREE, 2) + quorumTls(2),
+  ],
+  [
+    'new certificates, other folders, compression and a GC log',
+    `${withClientTls(THREE, 1)}${quorumTls(1)}dataLogDir=/var/lib/zk-log\n`,
+    zooCfg(
+      `${withClientTls(THREE.replace('sample', 'other'), 2, 1)}${quorumTls(2, 1)}snapshot.compression.method=snappy\n`,
+      '-Xlog:gc',
+    ),
+  ],
+]
+
+describe.each([RELEASES.find((version) => version.startsWith('3.8.')) ?? '', RELEASE_3_9])('%s', (release) => {
+  test.each(CHANGES)('passes %s', async (_, before, after) => {
+    const change = rehearseChange({ before, after }, '--zookeeper-home', homeOf(release), '--json')
+    expect(await outcomeOf(change, 0)).toMatchObject({ verdict: 'passed', notRehearsed: [], accepted: [] })
+  })
+
+  test('passes local sessions, with one stated outage', async () => {
+    const after = `${THREE}localSessionsEnabled=true\nlocalSessionsUpgradingEnabled=true\n`
+    const words = ['--zookeeper-home', homeOf(release), '--ignore', 'session-moves', '--json']
+    const rehearsal = await outcomeOf(rehearseChange({ before: THREE, after }, ...words), 0)
+    expect(rehearsal?.stages?.[0]).toMatchObject({ direction: 'change', statesOutage: true })
+  })
+})
