@@ -108,8 +108,10 @@ function leadingDoubt(check: CopyCheck, parts: readonly CopyPart[]): { what: str
   return null
 }
 
+/** The input for the most important doubt. The table has the others. */
 function helpsOf({ figures }: CopyCheck, parts: readonly CopyPart[]): string {
-  return [...new Set(parts.flatMap((part) => figures[part].helps ?? []))].join(', and ')
+  const ranked = DOUBTS.flatMap(([verdict]) => parts.filter((part) => figures[part].verdict === verdict))
+  return ranked.flatMap((part) => figures[part].helps ?? [])[0] ?? ''
 }
 
 function changeOf({ figures, speed }: CopyCheck, name: CopyPart | CopyTime): string | null {

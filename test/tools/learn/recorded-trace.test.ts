@@ -236,6 +236,40 @@ test('a write that notifies clients counts once, and the reads that follow stay 
   })
 })
 
+test('a recording has the lists that watchers read, and counts long paths as written bytes', () => {
+  const traffic = new Traffic(null)
+  const clients = [new Talk(traffic, 7), new Talk(traffic, 8)]
+  const names = Array.from({ length: 30 }, (_, index) => String(index).padEnd(229, 'x'))
+  const path = `/s/${names[0]}`
+  const event = { type: WatchEventType.nodeChildrenChanged, state: KeeperState.syncConnected, path: '/s' }
+  const create: Write = (out) => out.string(path).buffer(Buffer.alloc(10)).int32(0).int32(1)
+  const list: Write = (out) =>
+    writeStat(
+      names.reduce((all, name) => all.string(name), out.int32(30)),
+      STAT,
+    )
+  for (let round = 0; round < 6; round++) {
+    if (round % 2 === 0) clients[0]?.exchange(OpCode.create, create, 0, (out) => out.string(path))
+    else clients[0]?.exchange(OpCode.delete, (out) => out.string(path).int32(-1), 0)
+    for (const client of clients) {
+      client.answer(-1, 0, (out) => writeWatchEvent(out, event))
+      client.exchange(OpCode.getChildren2, read('/s', true), 0, list)
+    }
+  }
+  expect(learnedWorkload({ ...traffic, tree: null, readShare: 0, inFlight: 1 })?.profile).toMatchObject({
+    'mix.children': 60,
+    'mix.ephemeral': 30,
+    listNotifications: 60,
+    listWatchers: 2,
+    listLength: 30,
+    nameSize: '229B',
+    listRequest: 'getChildren2',
+    sessionTimeout: '4000ms',
+    // The path is 200 bytes longer than those of the load, in the create and in the delete.
+    writeSize: '410B',
+  })
+})
+
 test('answers find their requests when logins and restored watches have ordinary xids, and overtake others', async () => {
   const value = (out: ByteWriter): void => writeStat(out.buffer(Buffer.alloc(300)), STAT)
   const lines = await traced(true, (traffic) => {

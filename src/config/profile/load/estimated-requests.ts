@@ -14,8 +14,10 @@ export function estimatedRequests(facts: Facts, otherReads: OtherReads): ModelRe
   const share = (fact: Facts['getShare']): number => within(fact?.value ?? 0, 0, 1)
   const ofChildren = of('notificationsPerSecond') * share(facts.childNotificationShare)
   const ofLists = { perSecond: ofChildren, watchers: facts.watchersPerList?.value ?? 1 }
+  // A release without counters of watches has no persistent watches either, so each notification needs a read.
+  const mostNotified = facts.childNotificationShare ? Infinity : of('readsPerSecond')
   const ofValues = {
-    perSecond: of('notificationsPerSecond') - ofChildren,
+    perSecond: Math.min(mostNotified, of('notificationsPerSecond') - ofChildren),
     watchers: facts.watchersPerChange?.value ?? 1,
   }
 

@@ -34,6 +34,8 @@ const NEGLIGIBLE = { znodes: 500, dataBytes: 256 * 1024, watches: 1_200, connect
 const ROUNDING = 2
 /** An ACL, or a check in a multi, adds about so much to a change in the log. */
 const UNCOUNTED_BYTES = 60
+/** Below this rate, the counters mostly show pings and monitoring. */
+const IDLE_PER_SECOND = 1
 const RECORDING = 'a workload from zktune record'
 const DATA_FOLDER = '--from with a data folder'
 const ADDRESSES = '--from with the addresses of all servers'
@@ -154,7 +156,8 @@ function remedy(plan: Plan, part: CopyPart, copy: Facts): string {
     return 'a run without --workload'
   if (isByFlag(originOf(plan, 'workload.valueSizeBytes'), '--size')) return 'a run without --size'
   if (isByFlag(originOf(plan, 'workload.sessions'), '--sessions')) return 'a run without --sessions'
-  if (isLoad && requestsPerSecond(plan.production ?? {}) === 0) return 'a reading at a busier time'
+  if (isLoad && (requestsPerSecond(plan.production ?? {}) ?? Infinity) < IDLE_PER_SECOND)
+    return 'a reading at a busier time'
   if (part === 'notificationsPerSecond') {
     if (plan.generators > 1) return '--generators 1'
     // Writes that come before the watchers have read again notify nobody.

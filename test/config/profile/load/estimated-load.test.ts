@@ -44,6 +44,12 @@ test('notifications without reads become persistent watches', () => {
   expect([workload.mix, state?.treeWatchers]).toEqual([{ set: 100 }, 3])
 })
 
+test('a release before 3.6 gets no persistent watches', () => {
+  expect(
+    planFrom({ ...CACHES, readsPerSecond: 1, childNotificationShare: undefined }).state?.treeWatchers,
+  ).toBeUndefined()
+})
+
 test('--size replaces the sizes of production', () => {
   const { shape } = planFrom(CACHES, { size: '10B' }).workload
   expect([meanBytes(shape.valueSizes), shape.detail?.writeSize]).toEqual([10, undefined])
