@@ -30,7 +30,7 @@ export interface Period {
  * The kinds and sizes of requests. All are means or shares from 0 to 1, so they hold at any rate. A change is the creation,
  * update or deletion of one znode.
  */
-export interface RequestShape {
+interface RequestShape {
   /** The reads that return a value. */
   readonly getShare: number
   /** The reads that list children. Counters see only the lists with a stat (getChildren2). */

@@ -1,4 +1,4 @@
-import { modelEntries } from '../../config/profile/load/load-model.ts'
+import { modelEntries, type LoadModel } from '../../config/profile/load/load-model.ts'
 import { weightIn } from '../../config/profile/load/split-mix.ts'
 import { largestBytes, meanBytes, valueSizesText } from '../../config/profile/value-sizes.ts'
 import { WORKLOAD_LIMITS } from '../../config/profile/profile.ts'
@@ -34,6 +34,8 @@ interface LearningOptions extends CountedLoad {
 
 /** The keys get the sizes of the requests, unless that changes the size of the tree by more than this. */
 const TREE_ERROR_BYTES = 2 ** 20
+/** The length of `k1234`. */
+const KEY_NAME_BYTES = 5
 /** A value is an outlier if it exceeds the sizes of the profile by this factor and these bytes. */
 const OUTLIER = { factor: 1.25, bytes: 1_024 }
 
@@ -62,7 +64,7 @@ export function learnedWorkload(options: LearningOptions): LearnedWorkload | nul
     counts,
     znodeCount: tree?.znodeCount ?? null,
     profile: {
-      ...modelEntries(model),
+      ...modelEntries(listsFolders(model, tree) ? { ...model, list: null } : model),
       inFlight: within('inFlight', inFlight ?? 1),
       ...(bands.length === 0 ? {} : { valueSize: valueSizesText(bands) }),
       keys,
@@ -74,6 +76,12 @@ export function learnedWorkload(options: LearningOptions): LearnedWorkload | nul
     leftOutShare: 1 - usableCount / requestCount,
     ...(hasOutlier ? { outlierBytes: largest } : {}),
   }
+}
+
+/** Whether the folders of the keys are like the lists that clients read, so that the load needs no others. */
+function listsFolders({ list, ofLists }: LoadModel, tree: TreeShape | null): boolean {
+  if (list === null || tree === null || list.hasStat || ofLists.perSecond > 0) return false
+  return list.nameBytes <= KEY_NAME_BYTES && Math.abs(list.length / tree.folderSize - 1) <= 0.1
 }
 
 function within(key: keyof typeof WORKLOAD_LIMITS, value: number): number {

@@ -16,7 +16,7 @@ import {
 import { pingBytesPerSecond } from './estimated-load.ts'
 
 /** One phase on the test servers. */
-export interface MeasuredCopy {
+interface MeasuredCopy {
   /** From their counters before and after the phase. */
   readonly facts: Facts
   /** Between the two readings, and the part of it that had load. */
