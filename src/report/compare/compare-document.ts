@@ -34,7 +34,7 @@ import {
   ratioText,
   valueText,
 } from './compare-figures.ts'
-import { costsTable } from './costs-table.ts'
+import { costsTable, outageNote } from './costs-table.ts'
 import { securityCostsTable } from './security-costs-table.ts'
 import { ratioAxis } from '../document/axis.ts'
 import { copyCaveat, copyLine, copyTable } from '../bench/copy-text.ts'
@@ -91,6 +91,7 @@ export function compareDocument(result: CompareResult, isVerbose = false): Docum
               outcome(result, comparison),
             ),
       ),
+    outageNote(result),
     costsTable(result),
     copyPart(result, isVerbose),
     inDepth(settling === null ? null : titled('For a verdict', commands(settling))),

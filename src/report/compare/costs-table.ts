@@ -1,9 +1,9 @@
 import { changeText } from '../../base/text/numbers.ts'
-import { metricWords, type CostResult } from '../../harness/measure/metric.ts'
+import { FAILOVER_METRIC, metricWords, type CostResult } from '../../harness/measure/metric.ts'
 import { armName } from '../../tools/compare/arm-name.ts'
 import type { CompareResult } from '../../tools/compare/compare-result.ts'
 import { costNotes, costText } from '../bench/costs-text.ts'
-import { group, list, right, table, type Document } from '../document/document.ts'
+import { group, list, right, table, warnings, type Document } from '../document/document.ts'
 
 /** The costs of each configuration, with the change from the first one. One trial gives no verdict. */
 export function costsTable({ costs = [], arms }: Pick<CompareResult, 'costs' | 'arms'>): Document {
@@ -24,6 +24,21 @@ export function costsTable({ costs = [], arms }: Pick<CompareResult, 'costs' | '
   return group(
     rows.length === 0 ? null : table(['costs in one trial', ...right(...names)], rows),
     list([...problems, ...costNotes(all, arms[0]?.plan.engine === 'builtin')], 2),
+  )
+}
+
+/** A shorter outage of the ensemble can leave the wait of its clients as it is. */
+export function outageNote({ comparisons }: Pick<CompareResult, 'comparisons'>): Document {
+  const names = (comparisons[0]?.figures ?? []).map(({ metric }) =>
+    metric === FAILOVER_METRIC ? 'outage.crash' : metric,
+  )
+  const flags = ['crash', 'hang']
+    .filter((fault) => names.includes(`outage.${fault}`) && !names.includes(`wait.${fault}`))
+    .map((fault) => `--metric wait.${fault}`)
+  if (flags.length === 0) return null
+  return warnings(
+    [`clients wait longer than the ensemble is without writes. ${flags.join(' ')} compares their wait.`],
+    'Note',
   )
 }
 
