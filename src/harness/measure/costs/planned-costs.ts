@@ -11,7 +11,7 @@ const LOADED_MS = 700
 const OUTAGE_MS = 2_000
 const RESTART_MS = 3_000
 const RECONNECT_MS = 3_000
-const LOG_MS = 5_000
+const LOG_MS = 7_000
 /** Rates that differ by less are the same, apart from rounding. */
 const SAME_RATE = 0.02
 const WAITS: readonly CostName[] = ['wait.crash', 'wait.hang', 'meanWait.crash', 'meanWait.hang']

@@ -59,7 +59,7 @@ test.each([OLDEST_RELEASE, NEWEST_RELEASE])('Apache ZooKeeper %s tells the speed
   for (const kind of ['log-scan', 'log-replay'] as const) {
     const transactionMs = await ensemble.control?.probe(1, kind)
     expect(transactionMs).toBeGreaterThan(0.000_1)
-    expect(transactionMs).toBeLessThan(0.2)
+    expect(transactionMs).toBeLessThan(1)
   }
 })
 

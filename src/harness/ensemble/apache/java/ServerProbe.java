@@ -10,8 +10,9 @@ import java.util.concurrent.Callable;
 /** A Java agent for a running server. It times the server's own code for a snapshot, and for the transaction log. */
 public final class ServerProbe {
   private static final String PROCESSOR = "org.apache.zookeeper.server.SyncRequestProcessor";
-  /** The compiler needs about half of this time. */
-  private static final long REPEAT_NS = 1_000_000_000L;
+  /** The first 100,000 take about twice as long as later ones, until the code is compiled. */
+  private static final long REPEATED_TRANSACTIONS = 300_000;
+  private static final long REPEAT_NS_MAX = 3_000_000_000L;
   private static final int PASSES_MAX = 10_000;
   /** With fewer, the time to open the file counts too much. */
   private static final int TRANSACTIONS_MIN = 1_000;
@@ -40,8 +41,8 @@ public final class ServerProbe {
     long first = firstZxid(files, applied.getLong(tree));
     long count = readAfter(files, first);
     if (count == 0) return Double.NaN;
-    if (!applies) return steadyMs(() -> readAfter(files, first)) / count;
-    return steadyMs(() -> {
+    if (!applies) return steadyMs(count, () -> readAfter(files, first)) / count;
+    return steadyMs(count, () -> {
       applied.setLong(tree, first);
       return call(database, "fastForwardDataBase");
     }) / count;
@@ -75,10 +76,10 @@ public final class ServerProbe {
   }
 
   /** The median of the later passes. The first ones run uncompiled code, which matters little in a long log. */
-  private static double steadyMs(Callable<Object> pass) throws Exception {
-    long[] timesNs = new long[PASSES_MAX];
+  private static double steadyMs(long transactions, Callable<Object> pass) throws Exception {
+    long[] timesNs = new long[(int) Math.min(PASSES_MAX, 1 + REPEATED_TRANSACTIONS / transactions)];
     int count = 0;
-    for (long totalNs = 0; totalNs < REPEAT_NS && count < PASSES_MAX; totalNs += timesNs[count++]) {
+    for (long totalNs = 0; totalNs < REPEAT_NS_MAX && count < timesNs.length; totalNs += timesNs[count++]) {
       long startNs = System.nanoTime();
       pass.call();
       timesNs[count] = System.nanoTime() - startNs;
