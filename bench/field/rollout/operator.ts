@@ -67,13 +67,19 @@ export class Operator {
     } else if (text.startsWith('Start server')) server().start()
     else if (text.startsWith('Install the files of')) this.#install(quoted, server())
     else if (/^Give server \d+ empty data folders/.test(text))
-      rmSync(server().dataFolder, { recursive: true, force: true })
+      this.#empty(server(), quoted === 'initialize')
     else if (/^Wait until server \d+ serves/.test(text)) await site.serving([server()])
     else if (text.startsWith('Wait until another server leads'))
       await until('another server leads', async () => (await site.leader()) !== undefined)
     else if (text.startsWith('Give the clients the connection string')) await this.#moveClients(quoted)
+    else if (text.startsWith('Check that all servers serve')) await site.serving()
     else if (PRECONDITION.test(text)) this.skipped.push(text)
     else throw new Error(`unknown step: ${text}`)
+  }
+
+  #empty(server: Server, isInitialized: boolean): void {
+    rmSync(server.dataFolder, { recursive: true, force: true })
+    if (isInitialized) server.install({ 'data/initialize': '' })
   }
 
   #install(folder: string, server: Server): void {
@@ -88,6 +94,7 @@ export class Operator {
 
   async #passes(command: string): Promise<boolean> {
     const words = command.split(' ').slice(1)
+    // Throws if the command would reach a server outside of the test.
     this.#site.at(words[words.indexOf('--from') + 1] ?? '')
     const needsPort = !words.includes('--admin-port') && !words.includes('--can-stop')
     if (needsPort) words.push('--admin-port', this.#site.adminPort)
