@@ -6,6 +6,7 @@ import type { Plan } from '../../config/profile/plan.ts'
 import type { Ensemble, ServerCounters } from '../ensemble/ensemble.ts'
 import type { RecordedPhase } from '../load/generator-message.ts'
 import { PhaseFigures } from './phase-figures.ts'
+import { warmCpuSeconds } from './phase-use.ts'
 
 /** The reader of production's counters. It is in a higher folder, so callers pass it. */
 export type ReadFacts = (before: ServerCounters, after: ServerCounters, seconds: number) => Facts
@@ -31,11 +32,11 @@ export class CopyWatch {
     if (this.check !== undefined || production === undefined || production.inputs.length === 0 || remote !== null)
       return null
     const startMs = performance.now()
-    const cpuBefore = await this.#cpuSeconds()
+    const usage = await this.#ensemble.usage()
     return async (recorded) => {
       const loadSeconds = recorded[0]?.seconds ?? 0
       if (loadSeconds === 0) return
-      const cpuSeconds = (await this.#cpuSeconds()) - cpuBefore
+      const cpuSeconds = warmCpuSeconds(usage, await this.#ensemble.usage())
       // A server that starts again also counts from 0 again.
       const after = faults.length === 0 ? await this.#ensemble.counters() : null
       const seconds = (performance.now() - startMs) / 1_000
@@ -47,11 +48,5 @@ export class CopyWatch {
         cpuSeconds: after !== null && cpuSeconds > 0 ? cpuSeconds : null,
       })
     }
-  }
-
-  /** NaN if that of a server is unknown. */
-  async #cpuSeconds(): Promise<number> {
-    const servers = [...(await this.#ensemble.usage()).values()]
-    return servers.reduce((sum, { cpuSeconds }) => sum + (cpuSeconds ?? Number.NaN), 0)
   }
 }

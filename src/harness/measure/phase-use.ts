@@ -57,6 +57,7 @@ interface UseSample {
 
 /** Linux cuts the name of a thread after 15 characters. */
 const BACKGROUND_THREAD = /^(C[12] Compiler|GC Thread|G1 |VM Thread|Snapshot|V8Worker)/
+const COMPILER_THREAD = /^C[12] Compiler/
 
 export class UseWatch implements AsyncDisposable {
   readonly #ensemble: Pick<Ensemble, 'usage' | 'counters'>
@@ -147,4 +148,18 @@ function threadsBetween(first: ServerUse | undefined, last: ServerUse | undefine
 
 function sum<T>(items: readonly T[], of: (item: T) => number): number {
   return items.reduce((total, item) => total + of(item), 0)
+}
+
+/**
+ * The CPU time of all servers without their JIT compilers, which take up to half of it in a young JVM and rest in production.
+ * @returns NaN if the time of a server is unknown
+ */
+export function warmCpuSeconds(before: ReadonlyMap<number, ServerUse>, after: ReadonlyMap<number, ServerUse>): number {
+  return sum([...after], ([id, last]) => {
+    const first = before.get(id)
+    const compilers = threadsBetween(first, last).filter(({ name }) => COMPILER_THREAD.test(name))
+    return (
+      (last.cpuSeconds ?? Number.NaN) - (first?.cpuSeconds ?? Number.NaN) - sum(compilers, ({ cpuMs }) => cpuMs) / 1_000
+    )
+  })
 }

@@ -13,7 +13,7 @@ export type CopyPart =
   | 'watches'
   | 'connections'
 
-/** These depend on the hardware. The CPU time is that of all servers together. */
+/** These depend on the hardware. The CPU time is that of all servers together, without JIT compilers. */
 export type CopyTime = 'readLatencyMs' | 'writeLatencyMs' | 'cpuUsPerRequest'
 
 export interface CopyFigure {
