@@ -75,3 +75,10 @@ test('an unknown write rate gives the same purge interval', async () => {
   expect(await said(hours, 'doctor', folder)).toBe('24')
   expect(await recommended(folder)).toEqual({ 'autopurge.purgeInterval': '24' })
 })
+
+test('a heap is not far too large while the watches are unknown', async () => {
+  const tree = 'zk_znode_count\t5000\nzk_approximate_data_size\t1000000\n'
+  const folder = folderWith({ 'compose.yaml': compose('8g', '12g'), 'mntr.txt': tree })
+  expect(await said(/(far larger)/, 'doctor', folder)).toBeUndefined()
+  expect(await recommended(folder, '--from', join(folder, 'mntr.txt'))).not.toHaveProperty(['jvm.heapMiB'])
+})

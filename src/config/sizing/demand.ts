@@ -81,6 +81,7 @@ function stateOf(facts: Facts, provision: Provision, servers: number): Required<
     connections: (clientCount(facts) ?? 0) / servers,
     recentWriteBytes: recentWriteBytes(facts, settingIn(provision, 'commitLogCount')),
     cacheBytes: facts.cacheBytes?.value ?? 0,
+    isMember: serverCount(provision) > 1,
     hasLargePointers: provision.usesZgc || (provision.values['jvm.heapMiB'] ?? 0) * MIB >= LARGE_POINTERS_FROM_BYTES,
     hasWatchBitmaps: provision.hasWatchBitmaps,
   }

@@ -20,6 +20,8 @@ export interface ServerState {
   readonly recentWriteBytes?: number
   /** The replies in the response caches. */
   readonly cacheBytes?: number
+  /** False for a standalone server. */
+  readonly isMember?: boolean
   /** With ZGC, and with a heap from 32 GiB on. */
   readonly hasLargePointers?: boolean
   /** With WatchManagerOptimized. */
@@ -28,6 +30,8 @@ export interface ServerState {
 
 /** A server without data and clients. */
 const IDLE_BYTES = 6 * 2 ** 20
+/** A serving member of an ensemble measures this much more than a standalone server. */
+const MEMBER_BYTES = 1.5 * 2 ** 20
 /** The objects of a znode, besides its path and value. */
 export const ZNODE_BYTES = 320
 /** The other sizes include copies of a path of this length: the name in the parent, and the path in each watch. */
@@ -50,7 +54,8 @@ export function liveHeapBytes(state: ServerState): number {
   const { znodes, dataBytes, ephemerals = 0, connections = 0, cacheBytes = 0 } = state
   const { recentWriteBytes = (defaultNumber('commitLogCount') * dataBytes) / Math.max(1, znodes) } = state
   const treeBytes = znodes * (ZNODE_BYTES + longPathBytes(state)) + ephemerals * EPHEMERAL_BYTES
-  const objectBytes = IDLE_BYTES + treeBytes + watchBytes(state) + connections * CONNECTION_BYTES
+  const idleBytes = IDLE_BYTES + (state.isMember === true ? MEMBER_BYTES : 0)
+  const objectBytes = idleBytes + treeBytes + watchBytes(state) + connections * CONNECTION_BYTES
   return (
     objectBytes * (state.hasLargePointers === true ? LARGE_POINTER_FACTOR : 1) +
     dataBytes +

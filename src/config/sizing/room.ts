@@ -83,6 +83,7 @@ export function roomOf(production: Production, provision: Provision): readonly R
     const factor = largestFactor(
       (each) => isExceeded(key, grown(production, each / production.growth), provision) === true,
     )
+    if (factor >= 1 && restsOnAssumedTree(key, production)) return []
     return [{ kind: 'growth', key, factor }]
   })
   const rooms = [
@@ -92,6 +93,12 @@ export function roomOf(production: Production, provision: Provision): readonly R
     ...listRoom(production, provision),
   ]
   return rooms.sort((one, other) => nearness(one) - nearness(other))
+}
+
+/** A number of znodes without their size shows no room. */
+function restsOnAssumedTree(key: SizedKey, { dataBytes, snapshotBytes, liveHeapBytes, znodes }: Production): boolean {
+  if (znodes === undefined || znodes.basis === 'stated' || (dataBytes ?? snapshotBytes) !== undefined) return false
+  return key === 'jvm.heapMiB' ? liveHeapBytes === undefined : key === 'initLimit' || key === VOLUME_KEY
 }
 
 function nearness(room: Room): number {

@@ -1,16 +1,18 @@
 /** The answers that a diagnosis checks for trouble. */
 import { grouped } from '../../base/text/numbers.ts'
 import { isKeeper } from '../../harness/ensemble/answers/answer-values.ts'
+import { TIMEOUT_COUNTER } from '../../harness/ensemble/answers/record-counters.ts'
 import { DETAILED_ANSWERS } from '../../harness/ensemble/answers/server-answer.ts'
 import type { InputAnswer, Inputs } from './input/read-inputs.ts'
 
 const OF_KEEPER = 'it is ClickHouse Keeper, which has no JVM and other settings than ZooKeeper'
+const OF_CLIENTS = 'an answer to cons or wchs shows no trouble; add mntr or a log'
 
-/** Leaves out ClickHouse Keeper and the older answers of a long series, and says so. */
+/** Leaves out ClickHouse Keeper, lists of clients and the older answers of a long series, and says so. */
 export function checkedAnswers(all: Inputs): { readonly inputs: Inputs; readonly notes: readonly string[] } {
   const keepers = new Set(all.answers.filter(({ answer }) => isKeeper(answer)).map(({ file }) => file))
   const byFile = new Map<string, InputAnswer[]>()
-  for (const each of all.answers.filter(({ file }) => !keepers.has(file))) {
+  for (const each of all.answers.filter((one) => !keepers.has(one.file) && !isOnlyOfClients(one))) {
     const own = byFile.get(each.file) ?? []
     own.push(each)
     byFile.set(each.file, own)
@@ -19,9 +21,11 @@ export function checkedAnswers(all: Inputs): { readonly inputs: Inputs; readonly
   return {
     inputs: {
       ...all,
-      inputs: all.inputs.map((each) =>
-        keepers.has(each.file) ? { file: each.file, kind: 'unknown', problem: OF_KEEPER } : each,
-      ),
+      inputs: all.inputs.map((each) => {
+        const { file, kind } = each
+        if (keepers.has(file)) return { file, kind: 'unknown', problem: OF_KEEPER }
+        return kind === 'metrics' && !byFile.has(file) ? { file, kind: 'unknown', problem: OF_CLIENTS } : each
+      }),
       answers: [...byFile.values()].flatMap((own) => own.slice(-DETAILED_ANSWERS)),
     },
     notes: long.map(
@@ -29,4 +33,12 @@ export function checkedAnswers(all: Inputs): { readonly inputs: Inputs; readonly
         `Only the newest ${DETAILED_ANSWERS} of ${grouped(own.length)} readings in ${file} are checked for trouble. The sizes use all.`,
     ),
   }
+}
+
+function isOnlyOfClients({ answer: { counters, settings, environment, properties }, live }: InputAnswer): boolean {
+  const isOfClients = (name: string): boolean =>
+    name.startsWith(TIMEOUT_COUNTER) || name === 'watched_paths' || name === 'data_watch_count'
+  return (
+    live === null && settings.size + environment.size + properties.size === 0 && [...counters.keys()].every(isOfClients)
+  )
 }

@@ -71,10 +71,12 @@ export function writeShape(byServer: readonly (readonly Span[])[], serverCount: 
   const createShare = createShareIn(counted.flat())
   const creates = Number.isNaN(createShare) ? 0 : createShare
   const fieldBytes = (1 - creates) * FIELD_BYTES.set + (creates * (FIELD_BYTES.create + FIELD_BYTES.delete)) / 2
+  const addedZnodes = Math.max(-changes * creates, Math.min(changes * creates, growthIn(spans) / writes))
   const inMultis = Math.max(0, Math.min(changes, 2 * (changes - 1)))
   const changedBytes =
     sum(spans, 'sum_write') / writes +
     changes * fieldBytes +
+    (addedZnodes * (FIELD_BYTES.create - FIELD_BYTES.delete)) / 2 +
     inMultis * FIELD_BYTES.inMulti +
     Math.max(0, 1 - changes) * FIELD_BYTES.other
   const receivedBytes = byServer.length === serverCount ? receivedWriteBytes(byServer.flat()) || 0 : 0
@@ -87,6 +89,12 @@ export function writeShape(byServer: readonly (readonly Span[])[], serverCount: 
     createShare: estimated(createShare),
     transactionBytes: estimated(Math.round(HEADER_BYTES + bodyBytes)),
   })
+}
+
+/** Creates minus deletes; 0 if unknown. */
+function growthIn(spans: readonly Span[]): number {
+  const znodes = (reading: Reading): number => countIn(reading, 'znode_count') ?? NaN
+  return spans.reduce((count, { now, before }) => count + (znodes(now) - znodes(before ?? now) || 0), 0)
 }
 
 /** The replay of the log at a start changes znodes too. */

@@ -12,6 +12,7 @@ export function sessionTimeoutFacts(answers: readonly InputAnswer[]): Facts {
     for (const name of each.answer.counters.keys()) {
       if (!name.startsWith(TIMEOUT_COUNTER)) continue
       const ms = Number(name.slice(TIMEOUT_COUNTER.length))
+      if (!(ms > 0)) continue
       sessions.set(ms, (sessions.get(ms) ?? 0) + Number(each.answer.counters.get(name)))
       telling.add(each)
     }

@@ -5,6 +5,7 @@ import { zktune } from '../zktune.ts'
 
 test.each([
   'zk_version\tv25.3.2.39-lts-abc\nzk_znode_count\t700\n',
+  'zk_version   v25.3.2.39-lts-abc\nzk_znode_count   700\n',
   'zk_znode_count 700\nzk_latest_snapshot_size 4000\n',
   'ClickHouse Keeper version: v25.3.2.39-lts-abc\nZxid: 0x1fa000000\nMode: leader\nNode count: 700\n',
 ])('ClickHouse Keeper gets a record, but no advice for a JVM: %j', async (text) => {

@@ -180,10 +180,10 @@ test.each([
   ],
 ])('takes the session timeouts from %s, and no address', async (_, entryOf, head, tail) => {
   const facts = await factsOf(
-    head + [40_000, 0, 6_000, 18_000, 6_000, 9_000, 6_000, 6_000].map(entryOf).join('') + tail,
+    head + [40_000, 0, 6_000, 18_000, 6_000, 9_000, 18_000, 18_000].map(entryOf).join('') + tail,
   )
   expect(facts).toMatchObject({
-    sessionTimeoutMs: measured(6_000),
+    sessionTimeoutMs: measured(18_000),
     shortestSessionTimeoutMs: measured(6_000),
     longestSessionTimeoutMs: measured(40_000),
   })
@@ -215,4 +215,15 @@ test.each([
 test('ignores a number of servers that no ensemble can have', async () => {
   const facts = await factsOf(mntr({ ...LEADER, learners: 1e9, quorum_size: 1e9 }))
   expect([facts.voters, facts.watches?.value]).toEqual([undefined, 15])
+})
+
+test('opens a record of 0.2.0, which lacks the later values', async () => {
+  const znodes = {
+    value: 900,
+    basis: 'measured',
+    source: 'zk1:2181',
+    period: { kind: 'moment', seconds: null, end: null },
+  }
+  const text = JSON.stringify({ zktuneProduction: 1, facts: { znodes, watches: 'unknown', openFilesLimit: 2 ** 64 } })
+  expect(await factsOf(text)).toMatchObject({ znodes })
 })

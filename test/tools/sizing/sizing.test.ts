@@ -174,6 +174,10 @@ test.each([
   expect(offers.map(({ name }) => name)).not.toContain(offer)
 })
 
+test('promises no room for a tree of unknown size', () => {
+  expect(generous({ znodes: COMPLETE.znodes }).room.today).toEqual([])
+})
+
 test('marks an offer that rests on a short reading', () => {
   const { offers } = generous({ ...COMPLETE, writesPerSecond: seen(10, 2) })
   expect(offers.find(({ name }) => name === 'smaller-volume')?.evidence.kind).toBe('one-reading')

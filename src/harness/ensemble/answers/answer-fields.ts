@@ -14,15 +14,15 @@ const NO_LABELS = {}
 const NUMBER = String.raw`-?\d[\w.+-]*|NaN`
 const EXACT_MNTR = /^(zk_[^\t{]+)(\{.*\})?\t(\S[^\t]*)$/
 const MNTR = new RegExp(
-  String.raw`(?<![\w.])(zk_[\w.-]{1,300})(\{[^}]{0,1000}\})?(?:[ \t]*[=:|][ \t]*|[ \t]+)(${NUMBER}|leader|follower|observer|standalone|read-only)`,
+  String.raw`(?<![\w.])(zk_[\w.-]{1,300})(\{[^}]{0,1000}\})?(?:[ \t]*[=:|][ \t]*|[ \t]+)(${NUMBER}|v\d\d\.[\w.-]+|leader|follower|observer|standalone|read-only)`,
   'g',
 )
 const PROMETHEUS = /^([A-Za-z_]\w*)(\{.*\})? +(-?[\d.]+(?:[eE][+-]?\d+)?|NaN)(?: \d+)?$/
 const JSON_FIELD = /"((?:[^"\\]|\\.){1,300})" ?: ?(?:"((?:[^"\\]|\\.)*)"|(-?\d[\w.+-]*))/g
 const NEXT_JSON_FIELD = /, ?(?=")/
 const KEY_AND_VALUE = /^([\w.]+)=(.*)$/
-/** A line of `cons`. Only its timeout is read. Source: ServerCnxn.dumpConnectionInfo. */
-const CONNECTION = /,est=\d+,to=(\d{1,9})[,)]/
+/** A line of `cons`. Only its timeout is read; the asking connection has none. Source: ServerCnxn.dumpConnectionInfo. */
+const CONNECTION = /,est=\d+,to=(\d{1,9})[,)]|\]\(queued=0,recved=1,sent=0\)/
 const LABEL = /(\w+)="([^"]*)"/g
 
 /** Also `wchs`. Source: StatCommand, ServerStats and WatchManager of Apache ZooKeeper. */
@@ -52,8 +52,8 @@ export function fieldsIn(text: string): readonly AnswerField[] {
     .replaceAll(/\xc2?\xa0/g, ' ')
     .trim()
   if (SRVR_START.test(line)) return srvrFields(line)
-  const timeoutMs = CONNECTION.exec(line)?.[1]
-  if (timeoutMs !== undefined) return [{ form: 'cons', name: 'session_timeout', labels: NO_LABELS, value: timeoutMs }]
+  const [connection, timeoutMs = '0'] = CONNECTION.exec(line) ?? []
+  if (connection !== undefined) return [{ form: 'cons', name: 'session_timeout', labels: NO_LABELS, value: timeoutMs }]
   const exact = EXACT_MNTR.exec(line)
   if (exact !== null && !line.includes(' zk_')) return [metric('mntr', exact)]
   const sample = PROMETHEUS.exec(line)

@@ -19,14 +19,21 @@ export interface Sample {
   readonly isAdded: boolean
 }
 
-/** The sample of a line that differs only in its number; null: the line has no wanted value. */
-type KnownLine = ((value: string, line: number) => Sample) | null
+/** Lines that differ only in the number at their end. */
+interface KnownLine {
+  readonly head: string
+  /** Null: the line has no wanted value. */
+  readonly sampleOf: ((value: string, line: number) => Sample) | null
+  /** The line that followed last time. Comparing with it is faster than a lookup. */
+  next: KnownLine | undefined
+}
 
 const INSTANCE_LABELS = ['instance', 'zk_instance', 'zk_host', 'host', 'server', 'port', 'pod']
 const QUOTE_LENGTH_MAX = 100
 const KNOWN_LINES_MAX = 100_000
 /** After this many names, the counters of further top-level znodes are added up. */
 const FOLDED_FROM = 20_000
+const COMMENT = /^# (?:TYPE|HELP) /
 const NUMBER = /^-?\d[\d.E+-]*$/i
 const NAMESPACE = /^\s*"?(?:zk_)?(?:(cnt|sum|min|max|avg)_\S+_)?((?:read|write)_per_namespace)(?:_(count|sum))?\b/
 const SUM = /(?<![\w.-])(?:zk_|zookeeper_)?([\w.-]{1,300})_sum\b/g
@@ -40,6 +47,7 @@ export class AnswerLines {
   readonly #isWanted: (name: string) => boolean
   readonly #onSample: (sample: Sample) => void
   readonly #known = new Map<string, KnownLine>()
+  #last: KnownLine | undefined
   #text = ''
   #nextText = ''
   #sums: ReadonlySet<string> | null = null
@@ -62,10 +70,10 @@ export class AnswerLines {
     for (let start = 0; start < text.length;) {
       const end = text.indexOf('\n', start) + 1 || text.length
       const line = text.slice(start, end).trimEnd()
-      if (this.#command === undefined || line.startsWith('{') || line.startsWith('}{'))
+      if (this.#command === undefined || line[0] === '{' || (line[0] === '}' && line[1] === '{'))
         this.#command = this.#commandAt(start)
       number++
-      if (!line.startsWith('# TYPE') && !line.startsWith('# HELP')) this.#readLine(line, number)
+      if (line[0] !== '#' || !COMMENT.test(line)) this.#readLine(line, number)
       start = end
     }
     return number
@@ -82,12 +90,15 @@ export class AnswerLines {
     let at = line.length
     while (at > 0 && line.charCodeAt(at - 1) > 0x20) at--
     const head = line.slice(0, at)
-    const known = this.#known.get(head)
-    if (known === null) return
+    const last = this.#last
+    const known = last?.next?.head === head ? last.next : this.#known.get(head)
+    if (last !== undefined && known !== undefined) last.next = known
+    this.#last = known ?? last
+    if (known?.sampleOf === null) return
     const value = line.slice(at, line.endsWith(',') ? -1 : line.length)
     if (value === 'NaN' && head.includes('quantile=')) return
     if (!NUMBER.test(value)) return this.#parse(line, number, null)
-    if (known !== undefined) return this.#onSample(known(detached(value), number))
+    if (known !== undefined) return this.#onSample(known.sampleOf(detached(value), number))
     if (!this.#fold(head, value, number)) this.#parse(line, number, value)
   }
 
@@ -126,8 +137,9 @@ export class AnswerLines {
       if (!isPlain || TEXTS.some((name) => field.name.endsWith(name)) || this.#known.size === KNOWN_LINES_MAX) continue
       const [first] = sample.values
       const head = own.slice(0, own.lastIndexOf(lastNumber))
-      if (first === undefined) this.#known.set(head, null)
-      else if (first.part === 'counters' && first.value === lastNumber) this.#known.set(head, knownLine(sample, first))
+      if (first === undefined) this.#known.set(head, { head, sampleOf: null, next: undefined })
+      else if (first.part === 'counters' && first.value === lastNumber)
+        this.#known.set(head, { head, sampleOf: samplesLike(sample, first), next: undefined })
     }
   }
 
@@ -137,10 +149,10 @@ export class AnswerLines {
   }
 }
 
-function knownLine(
+function samplesLike(
   { form, instance, series, quote, values }: Sample,
   { part, name, value: first }: NamedValue,
-): KnownLine {
+): KnownLine['sampleOf'] {
   const quoteHead = quote.slice(0, -first.length)
   const others = values.slice(1)
   return (value, line) => ({

@@ -90,9 +90,9 @@ export function namedValues(
 ): readonly NamedValue[] {
   const { form, name, labels, value } = field
   if (form === 'srvr') return [{ part: 'counters', name, value }]
-  // A connection without a session has the timeout 0. Its other figures are not those of the server.
+  // The other figures of a connection are not those of the server.
   if (form === 'cons' || (form === 'json' && command === 'connections'))
-    return name === 'session_timeout' && /^[1-9]\d{0,8}$/.test(value) ? [counter(TIMEOUT_COUNTER + value, '1')] : []
+    return name === 'session_timeout' && /^\d{1,9}$/.test(value) ? [counter(TIMEOUT_COUNTER + value, '1')] : []
   if (form === 'line') return [{ part: ENVIRONMENT.test(name) ? 'environment' : 'settings', name, value }]
   if (form === 'json') {
     if (name === 'command' || name === 'error') return []

@@ -1,6 +1,6 @@
 /** The counters from which the record of production is made, by the names of `mntr` without `zk_`. */
 
-/** With a timeout in milliseconds after it: the number of connections in `cons` that have this timeout. */
+/** With a timeout in milliseconds after it: the number of connections in `cons` that have this timeout; 0: no session. */
 export const TIMEOUT_COUNTER = 'sessions_with_timeout_'
 
 const NAMES: ReadonlySet<string> = new Set(

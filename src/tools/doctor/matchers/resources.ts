@@ -13,6 +13,7 @@ import {
 import { fileLimitFor } from '../../../config/sizing/open-files.ts'
 import { heapAdvice } from '../../sizing/memory-advice.ts'
 import { provisionOf } from '../../sizing/provision-of.ts'
+import { evidenceOf } from '../../sizing/size-evidence.ts'
 import { countOf, largest, only, type EvidenceSet } from '../evidence-set.ts'
 import type { RuleInput, RuleMatch } from '../rule.ts'
 
@@ -79,8 +80,14 @@ function heapOf(
   return { liveBytes: liveHeapPerServer(production, provision) ?? 0, neededBytes: (calculated ?? 0) * MIB }
 }
 
-function noteLargeHeap({ notes }: EvidenceSet, heapBytes: number, liveBytes: number, neededBytes: number): void {
-  if (!isHeapFarTooLarge(heapBytes, neededBytes)) return
+function noteLargeHeap(
+  { notes, sizing }: EvidenceSet,
+  heapBytes: number,
+  liveBytes: number,
+  neededBytes: number,
+): void {
+  const isGuess = evidenceOf('jvm.heapMiB', { ...UNKNOWN_PRODUCTION, ...sizing?.production }).kind === 'guess'
+  if (isGuess || !isHeapFarTooLarge(heapBytes, neededBytes)) return
   notes.push(
     `The heap of ${sizeText(heapBytes)} is far larger than the data in these inputs needs. By calculation, the live heap is ${sizeText(liveBytes)}, and a heap of ${neededBytes / MIB} MiB is enough. One reading shows no peak; zktune recommend --quick offers the change.`,
   )
