@@ -82,6 +82,7 @@ describe.each(RELEASES.filter((version) => !/^3\.[67]\./.test(version)))('Apache
     async () => {
       await using servers = await plainServers(await LiveApache.find(homeOf(version)), 1, [
         '4lw.commands.whitelist=mntr,srvr,srst,conf,envi',
+        'admin.enableServer=true',
       ])
       const [server] = servers as readonly PlainServer[] as [PlainServer]
       const { transactionBytes, libraries } = await expectLoad('at first', servers, hasDetails)
