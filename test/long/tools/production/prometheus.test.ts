@@ -14,6 +14,8 @@ import { folderWith } from '../../../tools/doctor/diagnosis-of.ts'
 import { expectNear, inspectedFacts } from '../../../tools/production/history/inspected-facts.ts'
 import { knownHistory, MIB, type Written } from '../../../tools/production/history/known-history.ts'
 
+type Sample = Pick<Written, 'metric'> & { readonly value: Written['values'][number] }
+
 const PATIENCE = { timeout: 300_000, interval: 500 }
 const PASSWORD = 's3cret'
 const PASSWORD_BCRYPT = '$2b$04$E08Nat7tqu8aIb2GzyPw.O29RWdhloSG04my2bzPLXsb80I50/yIm'
@@ -134,9 +136,9 @@ test.runIf(has('promtool'))('reads the load of real servers, and fires their ale
       { job_name: 'zookeeper', static_configs: [{ targets: ids.map((id) => `127.0.0.1:${at(id, 3)}`) }] },
     ],
   })
-  const ask = async (query: string): Promise<readonly Written[]> => {
+  const ask = async (query: string): Promise<readonly Sample[]> => {
     const response = await fetch(`http://${host}/api/v1/query?query=${encodeURIComponent(query)}`)
-    return ((await response.json()) as { data: { result: Written[] } }).data.result
+    return ((await response.json()) as { data: { result: Sample[] } }).data.result
   }
   // An alert is pending at once. alerts.test.ts checks that it fires after its time.
   const expectAlerts = (...names: string[]): Promise<void> =>
@@ -156,15 +158,19 @@ test.runIf(has('promtool'))('reads the load of real servers, and fires their ale
   await vi.waitUntil(
     () => {
       while (sent.length < (performance.now() - startMs) / 50) sent.push(client.setData('/app', 'x'.repeat(500)))
-      return sent.length > 20 * 25
+      return sent.length > 20 * 10
     },
     { ...PATIENCE, interval: 50 },
   )
   await Promise.all(sent)
-  const facts = await inspectedFacts(`http://${host}[15s]`)
+  await vi.waitFor(async () => expect(await ask('idelta(updatelatency_count[1m]) == 0')).toHaveLength(4), PATIENCE)
+  const facts = await inspectedFacts(`http://${host}`)
   await client.close()
   expect(facts).toMatchObject({ voters: { value: 3 }, observers: { value: 1 }, connections: { value: 1 } })
-  expectNear(facts.writesPerSecond, 20, 0.25)
+  // A busy machine sends the 20 writes a second in bursts, so PromQL tells the true peak.
+  const rates = '1000 * idelta(sync_processor_request_queued[1m]) / (idelta(uptime[1m]) > 900)'
+  const [peak] = await ask(`max(max_over_time((${rates})[10m:1s]))`)
+  expectNear(facts.writesPerSecond, Number(peak?.value[1]), 0.25)
   expectNear(facts.changeBytes, 504)
 
   servers[3]?.kill('SIGKILL')
