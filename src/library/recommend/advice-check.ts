@@ -16,7 +16,6 @@ import { countIn, readingOf } from '../../tools/production/reading.ts'
 import { transactions } from '../../tools/production/span-counts.ts'
 import { sinceStart } from '../../tools/production/span.ts'
 import { outcomesOf, type AdviceCheck, type Observation } from '../../tools/recommend/outcome.ts'
-import type { Prediction } from '../../tools/recommend/prediction.ts'
 import { listedChanges } from '../../tools/recommend/proposal.ts'
 import type { Caller } from '../call/caller.ts'
 import type { DiffFlags } from '../call/options.ts'
@@ -59,7 +58,7 @@ export async function checkAdvice(
   const verdict = verdictOf(settings, checked === total)
   const { sizing } = recommendation
   const production = sizing?.production ?? {}
-  const { predictions = [] } = result as { readonly predictions?: readonly Prediction[] }
+  const { predictions = [] } = result
   const observation = {
     ...storageOf(answers, reported),
     facts,

@@ -46,7 +46,7 @@ export interface Observation {
   readonly isRolledOut: boolean
 }
 
-export interface Promises {
+interface Promises {
   readonly predictions: readonly Prediction[]
   readonly production: Facts
   /** The recommended sizes; null: unknown. */

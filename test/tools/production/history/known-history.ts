@@ -2,7 +2,7 @@
  * Two weeks of three servers, in the names of Apache's Prometheus provider. They have 100 writes and 600 reads a second, and four
  * times as many in one hour. The leader is down for ten minutes, and Prometheus for three hours.
  */
-export const DAY = 86_400
+const DAY = 86_400
 export const MIB = 2 ** 20
 
 export interface Written {
