@@ -12,7 +12,7 @@ export function addTuneCommands({ program, shell, onDone }: ProgramContext): voi
     )
   withFlags(recommend, RECOMMEND_FLAGS).action(async (flags: RecommendRunFlags) => {
     const command = await import('../recommend/recommend-command.ts')
-    onDone((await command.recommendCommand(flags, shell)).code)
+    onDone((await command.recommendCommand({ ...flags, verbose: program.opts()['verbose'] === true }, shell)).code)
   })
 
   const knobs = program.command('knobs').description('List the settings that recommend varies, with ranges.')

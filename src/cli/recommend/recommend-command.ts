@@ -8,10 +8,12 @@ import { pageAssets } from '../../library/call/page-assets.ts'
 import { sourceOf, withSources } from '../../library/plan/plan-source.ts'
 import { plannedMeasurement, recommend } from '../../library/recommend/recommend.ts'
 import { planDocument } from '../../report/config/plan-document.ts'
+import { withDetails } from '../../report/document/document.ts'
 import { htmlText } from '../../report/document/html.ts'
 import { markdownText } from '../../report/document/markdown.ts'
 import { terminalText } from '../../report/document/terminal.ts'
 import { knobsDocument } from '../../report/recommend/knobs-document.ts'
+import { SCREEN } from '../../report/recommend/screen/screen.ts'
 import { checkExports, writeExports } from '../shell/export-files.ts'
 import { EXIT, type ExitCode } from '../shell/failure.ts'
 import type { RecommendFlags, RecommendRunFlags } from '../../library/call/options.ts'
@@ -36,8 +38,11 @@ interface RecommendRun {
   readonly saved: SavedRecommendation | null
 }
 
-export async function recommendCommand(given: RecommendRunFlags, shell: Shell): Promise<RecommendRun> {
-  const { markdown, html, results, export: exports = [], ...flags } = given
+export async function recommendCommand(
+  given: RecommendRunFlags & { readonly verbose?: boolean },
+  shell: Shell,
+): Promise<RecommendRun> {
+  const { markdown, html, verbose, results, export: exports = [], ...flags } = given
   const problems: Problem[] = []
   checkExports(exports, RECOMMENDATION_ENDINGS, problems)
   if (flags.quick === true && typeof withoutDefaults(given, shell.settings).results === 'string') problems.push(NO_RUN)
@@ -46,9 +51,7 @@ export async function recommendCommand(given: RecommendRunFlags, shell: Shell): 
   throwProblems(problems)
   if (flags.printConfig === true) return await printPlan(flags, shell)
   const isPage = markdown === true || html === true
-  const { json, document, nextSteps, hasConfiguration, unsaved, request } = await recommend(flags, shell, (summary) => {
-    if (!isPage && flags.json !== true) shell.print(`${terminalText(summary, shell.terminal)}\n`)
-  })
+  const { json, document, hasConfiguration, unsaved, request } = await recommend(flags, shell)
   const forms = {
     '.json': () => `${JSON.stringify(json, null, 2)}\n`,
     '.md': () => markdownText(document),
@@ -57,7 +60,9 @@ export async function recommendCommand(given: RecommendRunFlags, shell: Shell): 
   // A resumed search keeps its --json.
   const isJson = request.flags.json === true
   if (isPage) shell.print(forms[markdown === true ? '.md' : '.html']())
-  else shell.print(isJson ? forms['.json']() : terminalText([document, nextSteps], shell.terminal))
+  else if (isJson) shell.print(forms['.json']())
+  else if (verbose === true) shell.print(terminalText(withDetails(document), shell.terminal))
+  else shell.print(terminalText(document, shell.terminal, SCREEN.columns))
   writeExports(exports, forms, [...unsaved])
   const saved = { folder: json.folder, result: json }
   // The output folder has everything, so a failure here is only a warning.

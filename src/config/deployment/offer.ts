@@ -4,6 +4,17 @@ import type { ValueChange } from './fix.ts'
 
 export const ACCEPT_FLAG = '--accept'
 
+/** The value of `--accept` that stands for all recommended offers. */
+export const ALL_RECOMMENDED = 'recommended'
+
+/** The advice on one change. */
+export interface Stance {
+  /** `your-choice`: a question is open, or the change is untested. */
+  readonly position: 'recommended' | 'your-choice' | 'not-worth-it'
+  /** One or two short sentences. */
+  readonly reason: string
+}
+
 export interface Offer {
   /** The value of `--accept`, such as `smaller-heap`. */
   readonly name: string
@@ -49,13 +60,17 @@ export function acceptedNames(values: readonly string[] = []): readonly string[]
   return [...new Set(values.flatMap((value) => value.toLowerCase().split(/[\s,]+/)))].filter((name) => name !== '')
 }
 
+export function hasConsent(accepted: readonly string[], name: string, position: Stance['position']): boolean {
+  return accepted.includes(name) || (position === 'recommended' && accepted.includes(ALL_RECOMMENDED))
+}
+
 export function withAccepted(offers: readonly Offer[], names: readonly string[]): readonly Offer[] {
   return offers.map((offer) => (names.includes(offer.name) ? { ...offer, isAccepted: true } : offer))
 }
 
 /** @param offers all offers of the result; @throws ZktuneError UsageConflict for a name that none of them has */
 export function checkAccepted(offers: readonly Offer[], names: readonly string[]): void {
-  const unknown = names.find((name) => !offers.some((offer) => offer.name === name))
+  const unknown = names.find((name) => name !== ALL_RECOMMENDED && !offers.some((offer) => offer.name === name))
   if (unknown === undefined) return
   throw new ZktuneError('UsageConflict', {
     where: ACCEPT_FLAG,

@@ -1,6 +1,6 @@
 /** How much one server writes to its disk, and how much of that stays there. */
 
-interface WrittenData {
+export interface WrittenData {
   readonly transactionsPerSecond: number
   /** Mean size in the log. */
   readonly transactionBytes: number
@@ -9,7 +9,7 @@ interface WrittenData {
   readonly snapshotMs?: number
 }
 
-interface SnapshotLimits {
+export interface SnapshotLimits {
   readonly snapCount: number
   /** Null: no limit. */
   readonly snapSizeLimitBytes: number | null

@@ -3,7 +3,7 @@ import { RealDisk } from '../../base/io/real-disk.ts'
 import { assert } from '../../base/kernel/assert.ts'
 import { errorText, ZktuneError } from '../../base/kernel/errors.ts'
 import type { Deployment } from '../../config/deployment/deployment.ts'
-import { acceptedLosses } from '../../config/deployment/offer.ts'
+import { acceptedLosses, ALL_RECOMMENDED } from '../../config/deployment/offer.ts'
 import type { Plan } from '../../config/profile/plan.ts'
 import { rehearsalProfiles } from '../../report/recommend/check-command.ts'
 import type { Evidence } from '../../tools/recommend/evidence.ts'
@@ -56,7 +56,7 @@ export async function rehearsed(
       folder,
       signal,
       leftMs: evidence.leftMs,
-      isResumed: resumed !== null,
+      isAskedAgain: resumed !== null && facts.accepted.some((name) => name !== ALL_RECOMMENDED),
       rehearse: (timeLimitMs) => rehearseChanges(recommendation, inputs, timeLimitMs, caller),
       onUnsaved: (error) => progress.note(`Warning: the rehearsal is not saved. ${errorText(error)}`),
     })

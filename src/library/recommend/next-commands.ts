@@ -4,7 +4,7 @@ import { ACCEPT_FLAG } from '../../config/deployment/offer.ts'
 import { isUrl, locationOf } from '../../config/production/history-input.ts'
 import { accessFlagsOf } from '../../config/profile/remote-flags.ts'
 import { acceptCommand } from '../../report/recommend/check-command.ts'
-import type { NextCommands } from '../../report/recommend/recommendation-document.ts'
+import type { NextCommands } from '../../report/recommend/screen/next-steps.ts'
 import { isMeasured, type Recommendation } from '../../tools/recommend/recommendation.ts'
 import type { Caller } from '../call/caller.ts'
 import type { RecommendFlags } from '../call/options.ts'
@@ -20,9 +20,11 @@ export function nextCommands(
   caller: Caller,
 ): NextCommands {
   const doctor = doctorCommand(flags)
+  const connect = connectStringOf(flags.from ?? [])
+  const afterRollout = connect === '' ? null : commandLine('zktune diff', [output, connect], accessFlagsOf(flags))
   if (isMeasured(recommendation)) {
     const onApache = hasApache(caller) ? searchOnApache(flags, recommendation.seed, folder) : null
-    return { doctor, onApache, accept: (name) => acceptCommand(recommendation, folder, name) }
+    return { doctor, onApache, afterRollout, accept: (name) => acceptCommand(recommendation, output, name) }
   }
   const nextOutput = { '--output': unusedName(output.replace(/-\d+$/, ''), folder) }
   // In a search, --heap is the heap of the test servers.
@@ -31,6 +33,7 @@ export function nextCommands(
   )
   return {
     doctor,
+    afterRollout,
     onApache: commandLine(lineOf({ ...search, engine: 'apache' }, null), [], nextOutput),
     accept: (name) => commandLine(recommendation.line, [], { [ACCEPT_FLAG]: name, ...nextOutput }),
   }
@@ -48,7 +51,7 @@ export function doctorCommand(flags: RecommendFlags): string {
 }
 
 /** The same search, with its goal and limits. Null if it varies or pins a setting that only the built-in engine has. */
-function searchOnApache(flags: RecommendFlags, seed: number, folder: string): string | null {
+export function searchOnApache(flags: RecommendFlags, seed: number, folder: string): string | null {
   const keys = [flags.knobs, flags.pin, flags.allowUnsafe].flatMap((values) => values ?? [])
   if (keys.some((key) => key.startsWith('zktune.'))) return null
   const line = lineOf({ ...withoutSecrets(flags), engine: 'apache' }, seed)

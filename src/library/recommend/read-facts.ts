@@ -48,7 +48,8 @@ export async function readFacts(request: RecommendRequest, caller: Caller): Prom
   // A search of release 0.1.0 has stated values, but no record.
   const sized = production ?? withStatedValues(UNKNOWN_PRODUCTION, readStatedFlags(flags, []))
   const planned = method === 'trials' && files === null ? plannedValues(flags, production) : {}
-  const sizing = sizingOf(sized, withValues(provisionOf(fixed, sized, stated), planned), accepted)
+  const provision = withValues(provisionOf(fixed, sized, stated), planned)
+  const sizing = sizingOf(sized, provision, accepted)
   return {
     line: lineOf(withoutSecrets(flags), null),
     startFile: flags.config ?? null,
@@ -60,6 +61,7 @@ export async function readFacts(request: RecommendRequest, caller: Caller): Prom
     trouble: resumed?.trouble ?? troubleIn(incidents),
     releases: inspected?.releases ?? knownBugs(flags.zookeeperVersion ?? production?.release?.value, files),
     accepted,
+    provision,
     sizing,
     running: inspected && runningOf(inspected.inspection, { incidents, sizing, configuredBy: first?.file ?? null }),
   }

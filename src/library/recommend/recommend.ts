@@ -1,8 +1,7 @@
 /** facts -> proposals -> evidence -> decision -> files and one document */
-import { ACCEPT_FLAG, checkAccepted } from '../../config/deployment/offer.ts'
+import { ACCEPT_FLAG, ALL_RECOMMENDED, checkAccepted } from '../../config/deployment/offer.ts'
 import type { Plan } from '../../config/profile/plan.ts'
-import type { Document } from '../../report/document/document.ts'
-import { decide } from '../../tools/recommend/decision.ts'
+import { advised, concluded } from '../../tools/recommend/conclusion.ts'
 import type { Evidence } from '../../tools/recommend/evidence.ts'
 import { propose } from '../../tools/recommend/fact-proposals.ts'
 import { isWithdrawn, offersIn } from '../../tools/recommend/proposal.ts'
@@ -23,20 +22,19 @@ import { measureInTrials, type TrialInputs } from './trial-evidence.ts'
 /**
  * `--quick` and `--engine remote` take the same way, without trials.
  *
- * @param onCalculated gets the answer from the facts of production, before the first trial
  * @throws ZktuneError or InvalidInput
  */
 export async function recommend(
   flags: RecommendFlags,
   caller: Caller,
-  onCalculated?: (summary: Document) => void,
 ): Promise<Recommended & { readonly request: RecommendRequest }> {
+  const startMs = performance.now()
   const request = readRequest(flags, caller)
   const facts = await readFacts(request, caller)
   const proposals = propose(facts)
-  const evidence = await gatherEvidence({ request, facts, proposals, onCalculated }, caller)
-  const decision = decide(facts, proposals, evidence)
-  const recommendation = await rehearsed(decision, { request, facts, evidence }, caller)
+  const evidence = await gatherEvidence({ request, facts, proposals, startMs }, caller)
+  const advice = await rehearsed(advised(facts, evidence), { request, facts, evidence }, caller)
+  const recommendation = concluded(facts, evidence, advice)
   checkConsent(recommendation, facts.accepted, caller)
   const next = nextCommands(recommendation, request, caller)
   return { ...writeResult(recommendation, facts, request.folder, next), request }
@@ -52,8 +50,9 @@ async function gatherEvidence(inputs: TrialInputs, caller: Caller): Promise<Evid
 function checkConsent(recommendation: Recommendation, accepted: readonly string[], { progress }: Caller): void {
   const offers = offersIn(recommendation)
   if (!isMeasured(recommendation) && recommendation.load === undefined) checkAccepted(offers, accepted)
+  const made = recommendation.proposals.filter(({ decision }) => decision === 'applied')
   if (isWithdrawn(recommendation)) return
-  for (const name of accepted.filter((each) => !offers.some((offer) => offer.name === each)))
+  for (const name of accepted.filter((each) => each !== ALL_RECOMMENDED && !made.some(({ name }) => name === each)))
     progress.note(`Warning: ${ACCEPT_FLAG} ${name} has no effect, because the result has no such offer.`)
 }
 

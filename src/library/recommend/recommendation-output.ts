@@ -10,7 +10,7 @@ import { markdownText } from '../../report/document/markdown.ts'
 import type { RecommendedDeployment } from '../../report/recommend/files/recommended-deployment.ts'
 import { publishedRecommendation } from '../../report/recommend/published/publish.ts'
 import type { PublishedRecommendation } from '../../report/recommend/published/published-result.ts'
-import { nextSteps, recommendationDocument, type NextCommands } from '../../report/recommend/recommendation-document.ts'
+import { recommendationDocument } from '../../report/recommend/recommendation-document.ts'
 import {
   configurationFiles,
   PAGE_FILE,
@@ -19,6 +19,7 @@ import {
   resultFiles,
 } from '../../report/recommend/recommendation-files.ts'
 import { PLAN_FOLDER } from '../../report/recommend/rollout-section.ts'
+import type { NextCommands } from '../../report/recommend/screen/next-steps.ts'
 import { unlistedDifferences } from '../../tools/recommend/read-back.ts'
 import type { RecommendFacts } from '../../tools/recommend/recommend-facts.ts'
 import { hasConfiguration, isMeasured, type Recommendation } from '../../tools/recommend/recommendation.ts'
@@ -33,8 +34,6 @@ export interface Recommended {
   /** The result of `--json`. */
   readonly json: PublishedRecommendation & { readonly folder: string }
   readonly document: Document
-  /** The last lines in a terminal. */
-  readonly nextSteps: Document
   /** False if no configuration has met the constraints. */
   readonly hasConfiguration: boolean
   /** The files that could not be written. The result can still be shown. */
@@ -77,7 +76,6 @@ export function writeResult(
   return {
     json: { folder, ...json },
     document,
-    nextSteps: nextSteps(recommendation, output),
     hasConfiguration: hasConfiguration(recommendation),
     unsaved,
   }

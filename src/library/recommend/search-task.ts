@@ -4,7 +4,7 @@ import { ZktuneError } from '../../base/kernel/errors.ts'
 import { gather, throwProblems, type Problem } from '../../base/kernel/problems.ts'
 import { Secret } from '../../base/kernel/secret.ts'
 import { releaseOfVersion, type Release } from '../../config/catalogue/release.ts'
-import { ACCEPT_FLAG } from '../../config/deployment/offer.ts'
+import { ACCEPT_FLAG, ALL_RECOMMENDED } from '../../config/deployment/offer.ts'
 import { readStart } from '../../config/files/server-files.ts'
 import { RELEASE_DEFAULT } from '../../config/lint/lint.ts'
 import { meanValueBytes } from '../../config/production/derived-figures.ts'
@@ -17,6 +17,7 @@ import type { Plan } from '../../config/profile/plan.ts'
 import { replayTrialMs } from '../../config/profile/recorded-load.ts'
 import { withUsualWarmup } from '../../config/profile/steady-warmup.ts'
 import type { ConnectedHosts } from '../../harness/hosts/connected-hosts.ts'
+import { metricName } from '../../harness/measure/metric.ts'
 import { parseThreshold } from '../../harness/measure/threshold.ts'
 import { parseBudget, type Budget } from '../../tools/recommend/budget.ts'
 import type { RecommendingHost } from '../../tools/recommend/evidence.ts'
@@ -236,14 +237,16 @@ export function withKnownChanges(task: RecommendTask, { flags, resumed }: Recomm
   const release = releaseIn(facts)
   const syncMs = Math.max(plan.hardware?.disk?.syncMs ?? 0, ...host.disks.slice(0, 1).map(syncMsOf))
   const pinned = space.pinned.map(({ key }) => key)
-  const known = resumed?.known ?? fittingChanges(plan, { release, server, knobs: flags.knobs ?? null, pinned, syncMs })
+  const objective = task.isForProduction === true ? undefined : metricName(task.objective.metric)
+  const known =
+    resumed?.known ?? fittingChanges(plan, { release, server, knobs: flags.knobs ?? null, pinned, syncMs, objective })
   const names = [...known, ...proposals.filter(({ price }) => price !== null)].map(({ name }) => name)
-  const unknown = accepted.find((name) => name !== SEARCH_OFFER && !names.includes(name))
+  const unknown = accepted.find((name) => name !== SEARCH_OFFER && name !== ALL_RECOMMENDED && !names.includes(name))
   if (unknown === undefined) return { ...task, known }
   throw new ZktuneError('UsageConflict', {
     where: ACCEPT_FLAG,
     what: `"${unknown}" is no offer for these servers`,
-    mend: names.length === 0 ? 'Remove the flag.' : `Use one of: ${names.join(', ')}.`,
+    mend: names.length === 0 ? 'Remove the flag.' : `Use one of: ${[ALL_RECOMMENDED, ...names].join(', ')}.`,
   })
 }
 

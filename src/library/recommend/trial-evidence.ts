@@ -3,23 +3,25 @@ import { existsSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { RealDisk } from '../../base/io/real-disk.ts'
 import { errorText, ZktuneError } from '../../base/kernel/errors.ts'
+import type { Plan } from '../../config/profile/plan.ts'
 import { requireEngine } from '../../harness/ensemble/open-ensemble.ts'
 import type { ConnectedHosts } from '../../harness/hosts/connected-hosts.ts'
 import { metricName } from '../../harness/measure/metric.ts'
 import { isUnreachableHost } from '../../harness/trial/trial.ts'
-import type { Document } from '../../report/document/document.ts'
-import { summaryOf } from '../../report/recommend/recommendation-document.ts'
-import { decide } from '../../tools/recommend/decision.ts'
+import { ranApacheFileOnBuiltin } from '../../report/bench/next-command.ts'
+import { headlineOf } from '../../report/recommend/screen/headline.ts'
+import { concluded } from '../../tools/recommend/conclusion.ts'
 import { diskText } from '../../tools/recommend/disk-text.ts'
 import type { TrialEvidence } from '../../tools/recommend/evidence.ts'
 import { appliedFixText } from '../../tools/recommend/fixed-start.ts'
+import type { RecommendFacts } from '../../tools/recommend/recommend-facts.ts'
 import type { RecommendTask } from '../../tools/recommend/recommend-task.ts'
 import { runTrials } from '../../tools/recommend/run-trials.ts'
 import { boundedByDisk } from '../../tools/recommend/space/disk-bounds.ts'
 import type { Caller } from '../call/caller.ts'
 import { openHosts } from '../plan/plan-hosts.ts'
 import { noteState } from '../plan/plan-state.ts'
-import { doctorCommand } from './next-commands.ts'
+import { searchOnApache } from './next-commands.ts'
 import { withoutSecrets } from './pinned-settings.ts'
 import { JOURNAL_VERSION, type Session } from './recommend-session.ts'
 import { resumeCommand } from './recommendation-folder.ts'
@@ -32,12 +34,13 @@ import { TuningProgress } from './tuning-progress.ts'
 const PRAVEGA_FILE = 'kubernetes/pravega.yaml'
 
 export interface TrialInputs extends SearchSources {
-  readonly onCalculated?: ((summary: Document) => void) | undefined
+  /** The start of the command, by `performance.now()`. */
+  readonly startMs: number
 }
 
 /** @throws ZktuneError Interrupted, with the command that resumes; InvalidInput before the first trial */
 export async function measureInTrials(inputs: TrialInputs, caller: Caller): Promise<TrialEvidence> {
-  const { request, facts, proposals, onCalculated } = inputs
+  const { request, facts, startMs } = inputs
   const { flags, folder, resumed } = request
   const { production, trouble } = facts
   const checked = taskOf(inputs)
@@ -45,7 +48,15 @@ export async function measureInTrials(inputs: TrialInputs, caller: Caller): Prom
   const prepared = onHosts(hosts, checked, inputs)
   const { task, hashes, dropped } = prepared
   if (resumed === null && (production ?? flags.memory ?? flags.volume) !== undefined)
-    onCalculated?.(summaryOf(decide(facts, proposals, { kind: 'none' }), doctorCommand(flags)))
+    caller.progress.note(`By calculation: ${headlineOf(concluded(facts, { kind: 'none' }), [])}.`)
+  const onApache =
+    resumed === null && flags.engine === undefined && isOfApache(facts, task.plan)
+      ? searchOnApache(flags, task.seed, folder)
+      : null
+  if (onApache !== null)
+    caller.progress.note(
+      `These trials run on the built-in engine. For figures of your Apache ZooKeeper, run: ${onApache}`,
+    )
   if (hosts === null) await requireEngine(task.plan)
   for (const what of dropped) caller.progress.note(`Skipped: ${what}.`)
   const host = resumed?.host ?? {
@@ -71,10 +82,16 @@ export async function measureInTrials(inputs: TrialInputs, caller: Caller): Prom
     host,
     began: decisionsOf({ ...prepared, task: whole }),
   }
-  return await search(whole, { folder, session, hosts }, caller)
+  return await search(whole, { folder, session, hosts, startMs }, caller)
+}
+
+function isOfApache({ production }: RecommendFacts, plan: Plan): boolean {
+  if (production === null || production.inputs.length === 0) return ranApacheFileOnBuiltin(plan)
+  return (production.release ?? production.java) !== undefined || production.snapshot?.format === 'apache'
 }
 
 interface SearchContext {
+  readonly startMs: number
   readonly folder: string
   readonly session: Session
   readonly hosts: ConnectedHosts | null
@@ -82,7 +99,7 @@ interface SearchContext {
 
 async function search(
   task: RecommendTask,
-  { folder, session, hosts }: SearchContext,
+  { folder, session, hosts, startMs }: SearchContext,
   caller: Caller,
 ): Promise<TrialEvidence> {
   const { progress, signal } = caller
@@ -99,6 +116,7 @@ async function search(
       disk: new RealDisk(),
       folder,
       session,
+      startMs,
       signal,
       keep: session.flags.keep === true,
       ...(hosts === null ? {} : { hosts }),

@@ -11,7 +11,11 @@ import { valueText } from '../../tools/recommend/known/metric-effect.ts'
 import type { BenchProgress } from '../../harness/measure/bench-progress.ts'
 import type { ProgressListener } from '../call/caller.ts'
 
-const SHOWN_FOR = { ...METRICS_OF, ordinary: ['all.p99', 'heap.live', 'snapshot.size', 'disk.writtenPerDay'] }
+const SHOWN_FOR = {
+  ...METRICS_OF,
+  ordinary: ['all.p99', 'heap.live', 'snapshot.size', 'disk.writtenPerDay'],
+  failures: ['disk.writtenPerDay', 'wait.crash', 'wait.hang', 'restart.withData'],
+}
 
 /** Prints a line per completed trial and, on a terminal, a progress line. */
 export class TuningProgress {

@@ -1,6 +1,6 @@
 /** A result for people, described once. `terminalText`, `markdownText` and `htmlText` render it. */
 import type { Drawing, Sketch } from './chart.ts'
-import { marked, type Text } from './text.ts'
+import { marked, strong, type Text } from './text.ts'
 
 /** Blocks in order; null is no block. A terminal has an empty line between them, except in a group. */
 export type Document = Block | null | readonly Document[]
@@ -197,6 +197,16 @@ export function indented(indent: number, ...content: readonly Document[]): Block
 /** Details that Markdown and HTML have, and that a terminal leaves out. */
 export function inDepth(...content: readonly Document[]): Block | null {
   return around(content, (blocks) => ({ kind: 'in-depth', blocks }))
+}
+
+/** For `--verbose`: a terminal gets the details too, below the titles of their sections. */
+export function withDetails(document: Document): Document {
+  return blocksOf(document).map((block): Document => {
+    if (block.kind === 'in-depth') return withDetails(block.blocks)
+    if (block.kind === 'section' || block.kind === 'folded')
+      return [paragraph(strong(block.title)), withDetails(block.blocks)]
+    return block.kind === 'group' ? { ...block, blocks: blocksOf(withDetails(block.blocks)) } : block
+  })
 }
 
 function around(content: Document, make: (blocks: readonly Block[]) => Block): Block | null {

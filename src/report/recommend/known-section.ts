@@ -9,6 +9,7 @@ import { code, joined } from '../document/text.ts'
 const OUTCOMES: Readonly<Record<KnownResult['outcome'], string>> = {
   made: 'made',
   offered: 'confirmed; its price needs your answer',
+  calculated: 'decided from the facts',
   'no-gain': 'gain not confirmed',
   unfinished: 'not enough time',
   'not-measured': 'not measured',

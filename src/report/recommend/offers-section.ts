@@ -1,29 +1,37 @@
 /** The changes that wait for the user's answer. */
-import { ACCEPT_FLAG, type Offer } from '../../config/deployment/offer.ts'
-import { commands, facts, paragraph, section, titled, type Document } from '../document/document.ts'
-import { code, strong } from '../document/text.ts'
+import { offersIn } from '../../tools/recommend/proposal.ts'
+import type { Recommendation } from '../../tools/recommend/recommendation.ts'
+import { facts, paragraph, section, titled, type Document } from '../document/document.ts'
+import { marked, strong } from '../document/text.ts'
 import { changeText } from '../../tools/sizing/size-text.ts'
 
 /** @param acceptCommand the command that writes the files with one more offer, without a new search */
-export function offersSection(offers: readonly Offer[], acceptCommand: (name: string) => string): Document {
-  const open = offers.filter(({ isAccepted }) => !isAccepted)
-  const [first] = open
-  if (first === undefined) return null
+export function offersSection(
+  recommendation: Pick<Recommendation, 'proposals'>,
+  acceptCommand: (name: string) => string,
+): Document {
+  const open = offersIn(recommendation).filter(({ isAccepted }) => !isAccepted)
+  if (open.length === 0) return null
+  const positionOf = (name: string): string | null => {
+    const own = recommendation.proposals.find((each) => each.name === name)
+    if (own === undefined) return null
+    const words = own.position.replaceAll('-', ' ')
+    return own.position === 'your-choice' ? words : `${words}. ${own.reason}`
+  }
   return section(
     'Offers',
-    paragraph('These changes are not in the files, because only you know whether their price is acceptable.'),
+    paragraph('These changes are not in the files. Each needs your consent.'),
     open.map(({ name, changes, gain, basis, question }) =>
       titled(
         strong(`Offer ${name}`),
         facts([
+          ['advice', positionOf(name)],
           ['change', changes.map(changeText).join(', ')],
           [`gain, ${basis}`, gain],
           ['question', question],
-          ['if yes', ['add ', code(`${ACCEPT_FLAG} ${name}`)]],
+          ['if yes', marked('command', acceptCommand(name))],
         ]),
       ),
     ),
-    paragraph(open.length === 1 ? 'To accept it:' : 'For example:'),
-    commands(acceptCommand(first.name)),
   )
 }

@@ -22,9 +22,7 @@ export function openFindingsText(findings: readonly LintFinding[]): string {
     const count = findings.filter((finding) => finding.severity === severity).length
     return count === 0 ? [] : [counted(count, severity)]
   })
-  return parts.length === 0
-    ? ''
-    : `Lint reports ${parts.join(' and ')} in the recommended files, which zktune does not fix by itself.`
+  return parts.length === 0 ? '' : `Lint reports ${parts.join(' and ')} in the recommended files.`
 }
 
 export function findingText({ severity, file, line: at, message, mend, rule }: LintFinding): Text {

@@ -2,7 +2,7 @@
 import { gainText, keptChanges, type MeasuredRecommendation } from '../../tools/recommend/recommendation.ts'
 import type { ChangeVerdict } from '../../tools/recommend/tuning/tuning-result.ts'
 import { changedKeys } from '../../tools/recommend/space/configuration-space.ts'
-import { objectiveText } from './confirmed-figures.ts'
+import { objectiveText } from '../../tools/recommend/confirmed-figures.ts'
 import type { LoggedTrial } from '../../tools/recommend/trial-log.ts'
 import { grouped, latencyText, percent, rateText } from '../../base/text/numbers.ts'
 import { trialName } from './trial-name.ts'

@@ -1,42 +1,32 @@
 /** The one document of a recommendation. The answer comes first, and no file with a secret is part of it. */
-import { dateText } from '../../base/text/numbers.ts'
+import { ALL_RECOMMENDED } from '../../config/deployment/offer.ts'
 import type { WrittenPlan } from '../../config/rollout/written-plan.ts'
-import { endingOf } from '../../tools/recommend/ending.ts'
-import { offersIn } from '../../tools/recommend/proposal.ts'
+import { awaitingConsent } from '../../tools/recommend/proposal.ts'
 import { isMeasured, type Recommendation } from '../../tools/recommend/recommendation.ts'
 import { releaseNoticeDocument } from '../config/release-document.ts'
-import {
-  commandAfter,
-  commands,
-  group,
-  inDepth,
-  list,
-  paragraph,
-  section,
-  type Document,
-} from '../document/document.ts'
+import { rolloutLine } from '../config/rollout/checklist.ts'
+import { commandAfter, commands, inDepth, list, section, type Document } from '../document/document.ts'
 import { code } from '../document/text.ts'
 import { changesSection, diffBlocks, rejectedTable } from './change-tables.ts'
 import { acceptCommand } from './check-command.ts'
 import type { RecommendedDeployment } from './files/recommended-deployment.ts'
 import { offersSection } from './offers-section.ts'
-import { findingText, openFindings, openFindingsText } from './open-findings.ts'
-import { openRehearsal, rolloutSection, type Destination } from './rollout-section.ts'
-import { afterRunning, runningSections, runningSummary } from './running-section.ts'
-import { sizingHeadline, sizingSection } from './sizing/sizing-section.ts'
+import { findingText, openFindings } from './open-findings.ts'
+import { checklistIn, openRehearsal, rolloutSection, type Destination } from './rollout-section.ts'
+import { runningSections } from './running-section.ts'
+import { nextSteps, type NextCommands } from './screen/next-steps.ts'
+import { screenOf } from './screen/screen.ts'
+import { sizingSection } from './sizing/sizing-section.ts'
 import {
-  afterSearch,
   putBackTable,
   sideFindings,
   trialConditions,
   trialEvidence,
   trialMethod,
   trialRisks,
-  trialSubject,
   trialSummary,
 } from './trial-sections.ts'
-import { troubleHeadline, troubleSection } from './trouble-section.ts'
-import { answerText } from './verdict-text.ts'
+import { troubleSection } from './trouble-section.ts'
 
 interface RecommendationOutput {
   /** The files in its folder, each with its purpose. */
@@ -49,21 +39,12 @@ interface RecommendationOutput {
   readonly next: NextCommands
 }
 
-export interface NextCommands {
-  /** Writes the files with one more offer. */
-  readonly accept: (name: string) => string
-  /** Reads the same inputs. */
-  readonly doctor: string
-  /** The same question with trials on Apache ZooKeeper; null if they cannot run here. */
-  readonly onApache: string | null
-}
-
 /** The content of RECOMMENDATION.md, of report.html and of the terminal. */
 export function recommendationDocument(
   recommendation: Recommendation,
   { files, changed, rollout, destination, next }: RecommendationOutput,
 ): Document {
-  const { running, releases } = recommendation
+  const { running } = recommendation
   const measured = isMeasured(recommendation) ? recommendation : null
   const findings = changed === null ? [] : openFindings(recommendation, changed.after)
   const changes = [
@@ -76,14 +57,17 @@ export function recommendationDocument(
     ),
   ]
   return [
-    summaryOf(recommendation, next.doctor),
-    paragraph(openFindingsText(findings)),
-    measured && trialConditions(measured, destination.folder),
-    offersSection(offersIn(recommendation), next.accept),
-    section('Known bugs', releases.map(releaseNoticeDocument)),
-    // After trials, the terminal has the short form of `nextSteps`.
-    measured === null ? changes : inDepth(changes),
+    screenOf(recommendation, {
+      changed,
+      findings,
+      rollout: rollout === null ? '' : rolloutLine(rollout),
+      next: nextSteps(recommendation, destination, rollout && checklistIn(destination.folder), next),
+    }),
     inDepth(
+      reasonsOf(recommendation),
+      measured && trialConditions(measured, destination.folder),
+      changes,
+      offersSection(recommendation, next.accept),
       section('Lint findings', list(findings.map(findingText))),
       running && runningSections(recommendation, running),
       measured && trialEvidence(measured, changed),
@@ -93,19 +77,6 @@ export function recommendationDocument(
       measured && sideFindings(measured),
     ),
   ]
-}
-
-/** The last lines in a terminal. */
-export function nextSteps(
-  recommendation: Recommendation,
-  { changed, destination, next }: RecommendationOutput,
-): Document {
-  if (isMeasured(recommendation)) return afterSearch(recommendation, changed, destination, next.onApache)
-  if (recommendation.running !== null) return afterRunning(recommendation.running, destination.folder)
-  return group(
-    commandAfter('Files:', destination.folder),
-    next.onApache === null ? null : commandAfter('Measure:', next.onApache),
-  )
 }
 
 /**
@@ -119,44 +90,32 @@ export function savedRecommendationDocument(
   folder: string | null,
   command: string,
 ): Document {
-  const { running, releases } = recommendation
-  const canAccept = folder !== null && isMeasured(recommendation)
+  const { running } = recommendation
+  const accept =
+    folder !== null && isMeasured(recommendation) ? (name: string) => acceptCommand(recommendation, folder, name) : null
+  const next = [
+    accept !== null && awaitingConsent(recommendation).length > 0
+      ? commandAfter('Next:', accept(ALL_RECOMMENDED))
+      : null,
+    folder === null ? null : commandAfter('Files:', folder),
+    commandAfter('Details:', command),
+  ]
   return [
-    summaryOf(recommendation, null),
-    canAccept ? offersSection(offersIn(recommendation), (name) => acceptCommand(recommendation, folder, name)) : null,
+    screenOf(recommendation, { changed: null, findings: [], rollout: '', next }),
+    inDepth(
+      reasonsOf(recommendation),
+      changesSection(recommendation),
+      accept && offersSection(recommendation, accept),
+      running && runningSections(recommendation, running),
+    ),
+  ]
+}
+
+function reasonsOf(recommendation: Recommendation): Document {
+  const { sizing, releases } = recommendation
+  return [
+    troubleSection(recommendation),
     section('Known bugs', releases.map(releaseNoticeDocument)),
-    changesSection(recommendation),
-    inDepth(running && runningSections(recommendation, running)),
-    group(folder === null ? null : commandAfter('Files:', folder), commandAfter('Details:', command)),
+    isMeasured(recommendation) ? section('Trials', trialSummary(recommendation)) : sizing && sizingSection(sizing),
   ]
-}
-
-/** The title, the trouble and the figures. A search prints this before its first trial. */
-export function summaryOf(recommendation: Recommendation, doctorCommand: string | null): Document {
-  const { sizing, running } = recommendation
-  return [
-    titleOf(recommendation),
-    troubleSection(recommendation, doctorCommand),
-    running && runningSummary(recommendation, running),
-    isMeasured(recommendation) ? trialSummary(recommendation) : sizing && sizingSection(sizing),
-  ]
-}
-
-function titleOf(recommendation: Recommendation): Document {
-  const { startedAt, startFile, running, sizing } = recommendation
-  const trouble = troubleHeadline(recommendation)
-  if (isMeasured(recommendation)) {
-    const engine = recommendation.plan.engine === 'builtin' ? 'built-in engine' : 'Apache ZooKeeper'
-    // An ensemble in trouble is not fine.
-    const ofTrials =
-      trouble !== '' && endingOf(recommendation).kind === 'fine' ? 'No tested change helps' : answerText(recommendation)
-    const answer = trouble === '' ? ofTrials : `${trouble}. ${ofTrials}`
-    return { kind: 'title', subject: trialSubject(recommendation), answer, about: [engine, dateText(startedAt)] }
-  }
-  const ofFile = `Calculated sizes${startFile === null ? '' : ` for ${startFile}`}`
-  const isShort = sizing?.sizes.some(({ verdict }) => verdict === 'too-small') === true
-  const ofSizes = sizing !== null && (trouble === '' || isShort) ? sizingHeadline(sizing) : ''
-  const answer = [trouble, ofSizes].filter((sentence) => sentence !== '').join('. ')
-  const subject = running === null ? ofFile : `Advice for ${running.connect}`
-  return { kind: 'title', subject, ...(answer === '' ? {} : { answer }), about: [dateText(startedAt)] }
 }

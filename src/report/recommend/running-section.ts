@@ -5,7 +5,7 @@ import { commandLine } from '../../base/text/command-line.ts'
 import type { RemoteMeasurement } from '../../tools/recommend/evidence.ts'
 import type { RunningEnsemble } from '../../tools/recommend/recommend-facts.ts'
 import type { Recommendation } from '../../tools/recommend/recommendation.ts'
-import { commands, line, list, paragraph, section, table, type Document } from '../document/document.ts'
+import { commands, list, paragraph, section, table, type Document } from '../document/document.ts'
 import { code, strong } from '../document/text.ts'
 
 /** Not the zoo.cfg of the advice, which is incomplete. */
@@ -46,7 +46,7 @@ export function afterRunning({ configuredBy }: RunningEnsemble, folder: string):
     configuredBy === null
       ? 'There is no zoo.cfg, because no server reported its settings.'
       : `${folder}/zoo.cfg has only the lines to change in your own file.`
-  return line(`Next: read ${folder}/RECOMMENDATION.md. ${zooCfg}`)
+  return paragraph(zooCfg)
 }
 
 function headline({ workload, metrics }: RemoteMeasurement): string {

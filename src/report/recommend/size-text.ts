@@ -5,7 +5,7 @@ import { valuesOf } from '../../tools/recommend/headroom.ts'
 import { offersIn } from '../../tools/recommend/proposal.ts'
 import { gainText, keptChanges, type MeasuredRecommendation } from '../../tools/recommend/recommendation.ts'
 import { SEARCH_OFFER } from '../../tools/recommend/search-proposal.ts'
-import { objectiveText } from './confirmed-figures.ts'
+import { objectiveText } from '../../tools/recommend/confirmed-figures.ts'
 
 const SIZE = 'size'
 

@@ -13,6 +13,8 @@ const TESTS: Readonly<Record<TestName, string>> = {
   full: 'full load',
   ordinary: 'ordinary load',
   hang: 'the leader hangs',
+  failures: 'crash, hang and restart',
+  'short-lists': 'shorter lists',
   memory: 'process memory',
 }
 

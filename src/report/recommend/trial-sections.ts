@@ -1,4 +1,7 @@
 /** The parts of a recommendation that only trials give: effects, risks, capacity and method. */
+import { stateText } from '../../config/profile/state-text.ts'
+import { settingsText } from '../../tools/recommend/joint/joint-figures.ts'
+import { effectText as metricEffectText } from '../../tools/recommend/known/metric-effect.ts'
 import { durationText } from '../../base/kernel/duration-text.ts'
 import { commandLine } from '../../base/text/command-line.ts'
 import { counted, dateText, rateText, sizeText } from '../../base/text/numbers.ts'
@@ -10,7 +13,7 @@ import type { Plan } from '../../config/profile/plan.ts'
 import { hideSecrets } from '../../config/zoocfg/secrets.ts'
 import { metricName, metricWords } from '../../harness/measure/metric.ts'
 import { diskText } from '../../tools/recommend/disk-text.ts'
-import { isWithdrawn, listedChanges } from '../../tools/recommend/proposal.ts'
+import { isWithdrawn } from '../../tools/recommend/proposal.ts'
 import { jvmValueOf } from '../../tools/recommend/read-back.ts'
 import {
   confirmingServers,
@@ -28,49 +31,63 @@ import { apacheNote, tradesOf } from '../../tools/recommend/space/search-space.t
 import { isHarm } from '../../tools/recommend/transfer-checks.ts'
 import type { LoggedTrial } from '../../tools/recommend/trial-log.ts'
 import type { ChangeVerdict } from '../../tools/recommend/tuning/tuning-result.ts'
-import { ranApacheFileOnBuiltin } from '../bench/next-command.ts'
+import { copyTable } from '../bench/copy-text.ts'
 import { hardwareNote } from '../config/hardware-profile.ts'
 import {
-  commandAfter,
   commands,
   folded,
   group,
   inDepth,
-  line,
   list,
   listing,
   paragraph,
   section,
   table,
-  tiles,
   titled,
   type Document,
 } from '../document/document.ts'
 import { code, joined, strong, words, type Text } from '../document/text.ts'
 import { capacitySection, scalabilityLaw } from './capacity-section.ts'
-import { valuesRow } from './change-tables.ts'
 import { checkCommand, continueCommand } from './check-command.ts'
 import type { RecommendedDeployment } from './files/recommended-deployment.ts'
 import { freshZooCfg } from './files/zoo-cfg-file.ts'
 import { knownTable } from './known-section.ts'
-import { openingTable } from './opening-table.ts'
 import { sizingSection } from './sizing/sizing-section.ts'
 import { evidence } from './recommend-charts.ts'
 import { recoverySection } from './recovery-section.ts'
-import { openRehearsal, patchCommand, rehearsalText, type Destination } from './rollout-section.ts'
+import { rehearsalText, type Destination } from './rollout-section.ts'
 import { securityPrices, securitySection } from './security-section.ts'
 import { sizeChoiceText } from './size-text.ts'
 import { sharedCoresRows, transferParagraphs } from './transfer-text.ts'
-import { endingText, recommendationTiles, verdictText } from './verdict-text.ts'
+import { endingText, verdictText } from './verdict-text.ts'
 
 /** Source: pkg/zk/generators.go of pravega/zookeeper-operator. */
 const PRAVEGA = words`There is no file for the Pravega operator. It adds ${code('skipACL=yes')} and its own list of four-letter words, so its servers would differ from the measured ones. Use the StatefulSet or the Stackable operator.`
 
+function stateSentence(plan: Plan): string {
+  const state = stateText(plan)
+  if (state !== null) return `The test servers had ${state}.`
+  return plan.production === undefined ? 'Add --from to measure memory and disk with the state of your servers.' : ''
+}
+
+function jointText({ joint }: MeasuredRecommendation): string {
+  if (joint === undefined) return ''
+  if (joint.kind === 'not-measured') return `The changes are not measured together: ${joint.why}.`
+  const { costs, speed, settings } = joint.value
+  const pairs = costs.length === 0 ? [] : [`sizes, crash, hang and restart in ${counted(costs.length, 'pair')}`]
+  return `Measured together (${settingsText(settings)}): ${[...pairs, ...speed.map(metricEffectText)].join('; ')}.`
+}
+
 export function trialSummary(recommendation: MeasuredRecommendation): Document {
+  const copy = recommendation.known?.copy
   return [
-    openingTable(recommendation),
-    inDepth(tiles(recommendationTiles(recommendation), null)),
-    group([verdictText, sizeChoiceText, endingText, rehearsalText].map((text) => paragraph(text(recommendation)))),
+    paragraph(stateSentence(recommendation.plan)),
+    copy === undefined ? null : copyTable(copy),
+    group(
+      [verdictText, jointText, sizeChoiceText, endingText, rehearsalText].map((text) =>
+        paragraph(text(recommendation)),
+      ),
+    ),
   ]
 }
 
@@ -121,53 +138,7 @@ export function sideFindings(recommendation: MeasuredRecommendation): Document {
   return folded('Side findings', scalabilityLaw(recommendation), security, paragraph(PRAVEGA))
 }
 
-/**
- * The changes and the next steps, for the terminal.
- *
- * @param searchOnApache the same search with `--engine apache`; null if that cannot run here
- */
-export function afterSearch(
-  recommendation: MeasuredRecommendation,
-  changed: RecommendedDeployment | null,
-  destination: Destination,
-  searchOnApache: string | null,
-): Document {
-  const { tuning, plan, startFile } = recommendation
-  const { folder, config } = destination
-  const rest =
-    tuning.verdict.kind === 'nothing-works'
-      ? ', and check the starting file with zktune lint'
-      : `. The configuration is ${config ?? `${folder}/zoo.cfg`}`
-  const rows = listedChanges(recommendation).map((change) => {
-    return [...valuesRow(change), changed?.byHand.some(({ key }) => key === change.key) === true ? 'by hand' : 'yes']
-  })
-  const nextCommand = (): string | null => {
-    if (searchOnApache === null || !ranApacheFileOnBuiltin(plan) || startFile === null || config === null) return null
-    return tuning.verdict.kind === 'better'
-      ? checkCommand(plan, startFile, config, recommendation.objective)
-      : searchOnApache
-  }
-  const then = nextCommand()
-  const further = continueCommand(recommendation, folder)
-  const rehearsal = openRehearsal(recommendation, destination)
-  return [
-    table(['setting', 'before', 'after', 'in the files'], rows),
-    group(
-      line(`Next: read ${folder}/RECOMMENDATION.md${rest}.`),
-      further === null ? null : commandAfter('Continue:', further),
-      then === null ? null : commandAfter('Then:', then),
-      rehearsal === null ? null : commandAfter('Rehearse:', rehearsal),
-      changed === null || changed.patched.length === 0 ? null : commandAfter('Apply:', patchCommand(changed, folder)),
-    ),
-  ]
-}
-
-export function trialSubject(recommendation: MeasuredRecommendation): string {
-  const { plan, startFile } = recommendation
-  return `Recommendation for ${plan.workload.name} on ${ensembleText(recommendation)}${startFile === null ? '' : `, from ${startFile}`}`
-}
-
-function ensembleText({ recommendedPlan: plan }: MeasuredRecommendation): string {
+export function ensembleText({ recommendedPlan: plan }: MeasuredRecommendation): string {
   const observers = plan.observers === 0 ? '' : ` and ${counted(plan.observers, 'observer')}`
   return plan.voters + plan.observers === 1 ? 'one server' : `${counted(plan.voters, 'voter')}${observers}`
 }

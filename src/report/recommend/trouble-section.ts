@@ -4,7 +4,7 @@ import type { LintFinding } from '../../config/lint/lint-rule.ts'
 import { isAcute } from '../../tools/recommend/recommend-facts.ts'
 import type { Recommendation } from '../../tools/recommend/recommendation.ts'
 import { incidentBlocks } from '../doctor/incident-blocks.ts'
-import { commandAfter, section, warnings, type Document } from '../document/document.ts'
+import { section, warnings, type Document } from '../document/document.ts'
 
 /** Stands before the answer; empty without acute trouble. */
 export function troubleHeadline({ trouble }: Recommendation): string {
@@ -12,16 +12,11 @@ export function troubleHeadline({ trouble }: Recommendation): string {
   return count === 0 ? '' : `Fix ${counted(count, 'problem')} of your ensemble first`
 }
 
-/** @param doctorCommand shows the causes and the fixes; null: the inputs may be gone */
-export function troubleSection({ trouble, running }: Recommendation, doctorCommand: string | null): Document {
+export function troubleSection({ trouble, running }: Recommendation): Document {
   const title = 'Trouble to fix first'
   if (running !== null) return section(title, incidentBlocks(running.incidents ?? []))
   if (trouble.length === 0) return null
-  return section(
-    title,
-    warnings(trouble.map((each) => `${each.title}${each.isOver ? ' (over)' : ''}.`)),
-    doctorCommand === null ? null : commandAfter('Causes and fixes:', doctorCommand),
-  )
+  return section(title, warnings(trouble.map((each) => `${each.title}${each.isOver ? ' (over)' : ''}.`)))
 }
 
 /** The first step of a rollout; null: nothing known makes a restart dangerous. */

@@ -1,7 +1,6 @@
-import { changeRange, changeText, counted, grouped, insteadOf, percent, rateText } from '../../base/text/numbers.ts'
-import { findCost, metricName, metricWords } from '../../harness/measure/metric.ts'
+import { counted, percent } from '../../base/text/numbers.ts'
 import { endingOf, UNFINISHED_SEARCH } from '../../tools/recommend/ending.ts'
-import { isSearchHeldBack, isWithdrawn, listedChanges, offersIn } from '../../tools/recommend/proposal.ts'
+import { isSearchHeldBack, isWithdrawn, listedChanges } from '../../tools/recommend/proposal.ts'
 import type { ListedChange } from '../../tools/recommend/proposed-fix.ts'
 import {
   confirmingServers,
@@ -10,10 +9,6 @@ import {
   type MeasuredRecommendation,
 } from '../../tools/recommend/recommendation.ts'
 import type { ChangeVerdict } from '../../tools/recommend/tuning/tuning-result.ts'
-import { speedWords } from '../bench/speed-words.ts'
-import type { Tile } from '../document/document.ts'
-import { capitalised } from '../document/text.ts'
-import { confirmedFigures, objectiveText } from './confirmed-figures.ts'
 
 const SOURCES: Readonly<Record<ListedChange['source'], string>> = {
   search: 'from the search',
@@ -26,7 +21,7 @@ const SOURCES: Readonly<Record<ListedChange['source'], string>> = {
   fix: 'from lint',
 }
 
-/** The sentences after `answerText`. */
+/** The verdict on the search. */
 export function verdictText(recommendation: MeasuredRecommendation): string {
   const { tuning, plan, rehearsal } = recommendation
   const { verdict } = tuning
@@ -106,113 +101,4 @@ export function endingText(recommendation: MeasuredRecommendation): string {
   ]
     .filter((sentence) => sentence !== false)
     .join(' ')
-}
-
-/** The first sentence: `Improved: with 2 changes, zoo.cfg is 46 % faster: 4,090 instead of 2,800 ops/s` */
-export function answerText(recommendation: MeasuredRecommendation): string {
-  const { tuning, objective, startFile, plan } = recommendation
-  const { verdict } = tuning
-  const { start, candidate } = confirmedFigures(recommendation)
-  const name = startFile?.replace(/^.*[\\/]/, '') ?? plan.profiles.cluster
-  const text = (value: number): string => objectiveText(value, recommendation)
-  const metric = metricWords(metricName(objective.metric))
-  const of = metric === 'throughput' ? '' : `a ${metric} of `
-  const stays = start === null ? '' : `: ${name} stays at ${of}${text(start)}`
-  if (isWithdrawn(recommendation)) return `No change is recommended, because the rehearsal failed${stays}`
-  switch (verdict.kind) {
-    case 'better': {
-      const both = start === null || candidate === null ? '' : `: ${of}${insteadOf(text(candidate), text(start))}`
-      const changes = `Improved: with ${counted(listedChanges(recommendation).length, 'change')}`
-      if (isCost(recommendation)) return `${changes}, ${name} has a lower ${metric}${both}`
-      // The gain of a latency is one in speed too.
-      return `${changes}, ${name} ${speedWords('all.opsPerSecond', verdict.gain.ratio, true)}${both}`
-    }
-    case 'already-fine': {
-      const { kind } = endingOf(recommendation)
-      if (kind === 'improved') return improvedText(recommendation, name)
-      if (kind === 'not-enough-time') return `Not enough time to confirm or exclude a gain${stays}`
-      if (tuning.records.length === 0 && endingOf(recommendation).excludedGain === null)
-        return `Fine: nothing points to a change of ${name}`
-      return `Fine: no tested change improves ${name}${start === null ? '' : `, which stays at ${of}${text(start)}`}`
-    }
-    case 'start-fails':
-      return `Improved: ${name} fails, and the recommended configuration works${candidate === null ? '' : ` at ${of}${text(candidate)}`}`
-    case 'nothing-works':
-      return 'No configuration met the constraints, so there is no recommendation'
-  }
-}
-
-function isCost({ objective }: MeasuredRecommendation): boolean {
-  return findCost(metricName(objective.metric)) !== null
-}
-
-/** `Improved: 1 change and 2 offers for zoo.cfg; snapshot size -67 %` */
-function improvedText(recommendation: MeasuredRecommendation, name: string): string {
-  const { known } = recommendation
-  const offers = offersIn(recommendation)
-  const changes = listedChanges(recommendation).length
-  const open = offers.filter(({ isAccepted }) => !isAccepted).length
-  const counts = [
-    ...(changes === 0 ? [] : [counted(changes, 'change')]),
-    ...(open === 0 ? [] : [counted(open, 'offer')]),
-  ]
-  const gains = (known?.results ?? []).flatMap(({ change, outcome, benefit }) => {
-    const isPart = outcome === 'made' || offers.some((offer) => offer.name === change.name)
-    return isPart && benefit !== null
-      ? [`${metricWords(benefit.metric)} ${changeText(benefit.after / benefit.before)}`]
-      : []
-  })
-  const lead = changes === 0 ? 'Improved if you accept' : 'Improved'
-  return `${lead}: ${counts.join(' and ')} for ${name}${gains.length === 0 ? '' : `; ${gains.join(', ')}`}`
-}
-
-/** The objective before and after, the gain, the changes and the failed trials. */
-export function recommendationTiles(recommendation: MeasuredRecommendation): readonly (Tile | null)[] {
-  const { tuning, objective } = recommendation
-  const { verdict, records } = tuning
-  if (records.length === 0) return []
-  const { start, candidate } = confirmedFigures(recommendation)
-  const text = (value: number): string => objectiveText(value, recommendation)
-  const after = verdict.kind === 'better' || verdict.kind === 'start-fails' ? candidate : start
-  const [value = '', unit = ''] = after === null ? [] : text(after).split(' ')
-  const rate = objective.ratePerSecond === null ? '' : `at ${rateText(objective.ratePerSecond)}; `
-  const sides =
-    verdict.kind !== 'better' || start === null || candidate === null
-      ? []
-      : [
-          { name: 'before', value: start, text: text(start), look: 'baseline' },
-          { name: 'after', value: candidate, text: text(candidate), look: 'series-1' },
-        ]
-  const failed = records.filter(({ outcome }) => outcome.kind === 'failed').length
-  const metric = metricWords(metricName(objective.metric))
-  return [
-    after === null
-      ? null
-      : {
-          label: /^p\d/.test(metric) ? `${metric} latency` : capitalised(metric),
-          value,
-          unit,
-          note: `${rate}${objective.direction === 'raise' ? 'higher' : 'lower'} is better`,
-          bars: sides,
-        },
-    verdict.kind === 'better'
-      ? {
-          label: isCost(recommendation) ? 'Gain' : 'Gain in speed',
-          value: changeText(verdict.gain.ratio),
-          note: `${changeRange(verdict.gain)} with 95 % confidence`,
-          look: 'pass',
-        }
-      : {
-          label: isCost(recommendation) ? 'Gain' : 'Gain in speed',
-          value: verdict.kind === 'already-fine' ? 'none' : 'unknown',
-          note: 'no gain was confirmed',
-        },
-    { label: 'Changes', value: grouped(listedChanges(recommendation).length), note: 'to the configuration' },
-    {
-      label: 'Errors',
-      value: grouped(failed),
-      note: `failed trials, of ${grouped(records.length)} in the search`,
-      look: failed === 0 ? undefined : 'alert',
-    },
-  ]
 }

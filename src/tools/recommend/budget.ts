@@ -38,3 +38,10 @@ export function largerBudget(budget: Budget): string {
   if (budget.kind === 'trials') return String(Math.min(TRIALS.max, Math.max(USUAL.trials, 2 * budget.count)))
   return `${Math.ceil(Math.min(TIME_MS.max, Math.max(USUAL.ms, 2 * budget.ms)) / 60_000)}m`
 }
+
+export const TIME_OVER = 'the time budget was used up'
+
+/** A budget of trials stays as it is. */
+export function lessTime(budget: Budget, ms: number): Budget {
+  return budget.kind === 'trials' ? budget : { kind: 'time', ms: budget.ms - ms }
+}

@@ -3,11 +3,12 @@ import { commandLine } from '../../base/text/command-line.ts'
 import { findKnob } from '../../config/catalogue/catalogue.ts'
 import { ignoredBy } from '../../config/catalogue/known-since.ts'
 import { releaseOfVersion } from '../../config/catalogue/release.ts'
+import { hasConsent } from '../../config/deployment/offer.ts'
 import { isJvmKey } from '../../config/profile/jvm-options.ts'
 import type { Plan } from '../../config/profile/plan.ts'
 import { withSettings } from './configured-plan.ts'
 import type { Evidence, TrialEvidence } from './evidence.ts'
-import { listedChanges, PROPOSAL_SOURCES, type DecidedProposal, type Proposal } from './proposal.ts'
+import { listedChanges, PROPOSAL_SOURCES, sentenceOf, type DecidedProposal, type Proposal } from './proposal.ts'
 import type { ProposedFix } from './proposed-fix.ts'
 import type { RecommendFacts } from './recommend-facts.ts'
 import { keptChanges, type MeasuredRecommendation, type Recommendation } from './recommendation.ts'
@@ -61,9 +62,13 @@ function decided(
   for (const proposal of ordered) {
     const objection =
       conflictOf(proposal, results, trials?.pinnedKeys ?? []) ?? proposal.objection ?? whyNotLower(proposal, all)
-    const hasConsent = proposal.price === null || facts.accepted.includes(proposal.name)
-    const unlessRejected = hasConsent ? 'applied' : 'offered'
-    results.push({ ...proposal, objection, decision: objection === null ? unlessRejected : 'rejected' })
+    const isAllowed = proposal.price === null || hasConsent(facts.accepted, proposal.name, proposal.position)
+    const unlessRejected = isAllowed ? 'applied' : 'offered'
+    results.push(
+      objection === null
+        ? { ...proposal, decision: unlessRejected }
+        : { ...proposal, objection, decision: 'rejected', position: 'not-worth-it', reason: sentenceOf(objection) },
+    )
   }
   return results
 }
@@ -107,10 +112,15 @@ function withDecidedPlan(found: MeasuredRecommendation, basePlan: Plan): Measure
 export function withoutChanges(recommendation: MeasuredRecommendation): MeasuredRecommendation {
   const { tuning, plan, proposals } = recommendation
   const start = withoutSearchResult(recommendation, plan)
+  const failed = listedChanges(recommendation)
+  const hasFailed = ({ decision, fixes }: DecidedProposal): boolean =>
+    decision !== 'rejected' &&
+    (decision === 'applied' || fixes.some(({ key, to }) => failed.some((each) => each.key === key && each.to === to)))
+  const withdrawn = { decision: 'withdrawn', position: 'not-worth-it', reason: 'The rehearsal failed.' } as const
   return {
     ...start,
     tuning: { ...start.tuning, changes: tuning.changes },
-    proposals: proposals.map((each) => (each.decision === 'applied' ? { ...each, decision: 'withdrawn' } : each)),
+    proposals: proposals.map((each) => (hasFailed(each) ? { ...each, ...withdrawn } : each)),
   }
 }
 

@@ -1,7 +1,7 @@
 /** How a recommendation ends. It is "fine" only if trials have excluded a gain. */
 import { THRESHOLDS } from '../../base/stats/thresholds.ts'
 import { gainRange } from './known/metric-effect.ts'
-import { isSearchHeldBack, isWithdrawn, offersIn } from './proposal.ts'
+import { isOfTrials, isSearchHeldBack, isWithdrawn, type DecidedProposal } from './proposal.ts'
 import { isUntested, type Ending, type MeasuredRecommendation } from './recommendation.ts'
 import { isHarm } from './transfer-checks.ts'
 
@@ -22,17 +22,17 @@ export function endingOf(recommendation: MeasuredRecommendation): Ending {
   const facts = { excludedGain: bounds.length === 0 ? null : Math.max(1, ...bounds), unfinished }
   if (tuning.verdict.kind === 'nothing-works' || isWithdrawn(recommendation)) return { kind: 'failed', ...facts }
   const isImproved =
-    tuning.verdict.kind !== 'already-fine' ||
-    results.some(({ outcome }) => outcome === 'made') ||
-    offersIn(recommendation).some(({ basis }) => basis === 'measured')
+    tuning.verdict.kind !== 'already-fine' || proposals.some((each) => isOfTrials(each) && isOpenGain(each))
   if (isImproved) return { kind: 'improved', ...facts }
   if (unfinished.length > 0) return { kind: 'not-enough-time', ...facts }
   const hasOtherSizes =
     plan.production !== undefined &&
-    proposals.some(
-      ({ source, decision }) => (source === 'calculation' || source === 'doctor') && decision !== 'rejected',
-    )
+    proposals.some((each) => (each.source === 'calculation' || each.source === 'doctor') && isOpenGain(each))
   return { kind: hasOtherSizes ? 'improved' : 'fine', ...facts }
+}
+
+function isOpenGain({ decision, position }: DecidedProposal): boolean {
+  return decision === 'applied' || (decision === 'offered' && position !== 'not-worth-it')
 }
 
 function isSearchFinished(recommendation: MeasuredRecommendation): boolean {

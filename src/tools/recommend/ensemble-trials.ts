@@ -1,10 +1,12 @@
 /** Runs the trials of a tuning on real ensembles. */
 import { copyFacts } from '../production/copy-facts.ts'
 import { InvalidInput } from '../../base/kernel/problems.ts'
-import { allMetrics, costsAmong, metricName } from '../../harness/measure/metric.ts'
+import { allMetrics, costsAmong, costsOf, metricName } from '../../harness/measure/metric.ts'
 import type { RunHosts } from '../../harness/measure/run-hosts.ts'
 import type { WarmJvms } from '../../harness/trial/warm-jvms.ts'
 import type { Threshold } from '../../harness/measure/threshold.ts'
+import { TIME_OVER } from './budget.ts'
+import { withShortLists } from './known/short-lists.ts'
 import { changedKeys } from './space/configuration-space.ts'
 import { runTrial } from '../../harness/trial/trial.ts'
 import type { Trial, TrialProgress } from '../../harness/trial/trial.ts'
@@ -28,6 +30,8 @@ interface EnsembleTrialOptions extends StartingPlan {
   readonly onLeftBehind: (error: Error) => void
   /** The best value of the objective so far; null without one. */
   readonly best: () => number | null
+  /** A trial that takes longer is stopped; Infinity: no limit. */
+  readonly leftMs: () => number
   /** Null: every trial has new processes. */
   readonly jvms: WarmJvms | null
   /** The disk of the alternative `faster-disk`. */
@@ -57,11 +61,13 @@ export function ensembleTrials(options: EnsembleTrialOptions): RunTrial {
     }
     // The validation trials also measure the failover of the recommended configuration, unless that costs a warm JVM.
     const isRecommended = purpose === 'validation' && changedKeys(start, configuration).length > 0
+    const leftMs = options.leftMs()
+    const deadline = leftMs === Infinity ? null : AbortSignal.timeout(Math.max(0, Math.ceil(leftMs)))
     try {
       const configured = configuredPlan(options, configuration, `trial ${number}`)
       const own = check === undefined ? configured : checkedPlan(configured, check, options.fasterDisk)
       const trial = await runTrial(own, {
-        signal,
+        signal: deadline === null ? signal : AbortSignal.any([signal, deadline]),
         keep,
         // Limits for latency and throughput belong to the load of the search.
         constraints: check === undefined ? constraints : constraints.filter(({ figure }) => figure === 'errors'),
@@ -81,6 +87,10 @@ export function ensembleTrials(options: EnsembleTrialOptions): RunTrial {
       const lost = lostHosts === undefined ? {} : { lostHosts }
       return { outcome: outcomeOf(trial, share), startedAt: trialStartedAt, tookMs, ...lost }
     } catch (error) {
+      if (deadline?.aborted === true && !signal.aborted) {
+        const outcome = { kind: 'stopped', what: TIME_OVER, metrics: {}, share: 0 } as const
+        return { outcome, startedAt, tookMs: Date.now() - Date.parse(startedAt) }
+      }
       if (!(error instanceof InvalidInput)) throw error
       // The value would have been rejected at the start of a server.
       const outcome = { kind: 'failed', why: 'refused', what: error.what, metrics: null } as const
@@ -90,7 +100,10 @@ export function ensembleTrials(options: EnsembleTrialOptions): RunTrial {
 }
 
 function checkedPlan(plan: Plan, { load, alternative, known }: TrialCheck, disk: DiskModel | null): Plan {
-  const loaded = planAtLoad(plan, load)
+  const { warmupLimitMs, ...cold } = plan
+  // Sizes and timeouts need no compiled code.
+  const loaded = planAtLoad(known?.test === 'failures' && warmupLimitMs !== undefined ? cold : plan, load)
+  if (known?.test === 'short-lists') return withShortLists(loaded)
   if (alternative?.kind !== 'faster-disk') return withSettings(loaded, known?.settings ?? alternative?.settings ?? {})
   return plan.hardware === undefined ? loaded : { ...loaded, hardware: { ...plan.hardware, disk } }
 }
@@ -108,12 +121,14 @@ function outcomeOf(trial: Trial, share: number): TrialOutcome {
   switch (trial.kind) {
     case 'measured': {
       const { cause = 'unclear', setting = null } = trial.result.bottleneck ?? {}
+      const costs = costsOf(trial.result)
       return {
         kind: 'measured',
         metrics: trial.metrics,
         steady: trial.health.steady,
         bottleneck: { cause, setting },
         ...(trial.result.copy && { copy: trial.result.copy }),
+        ...(costs.length === 0 ? {} : { costs }),
       }
     }
     case 'stopped':

@@ -3,8 +3,9 @@ import type { Plan } from '../../config/profile/plan.ts'
 import type { DiskFigures } from '../../harness/measure/disk-probe.ts'
 import type { TreeSize } from '../../harness/measure/recovery.ts'
 import type { Metrics } from '../../harness/trial/trial.ts'
-import type { FinalMeasurements } from './final-measurements.ts'
+import type { FinalMeasurements, Measured } from './final-measurements.ts'
 import type { Headroom } from './headroom.ts'
+import type { JointTrials } from './joint/joint-figures.ts'
 import type { KnownStage } from './known/known-stage.ts'
 import type { Objective } from './objective.ts'
 import type { Proposal } from './proposal.ts'
@@ -34,6 +35,8 @@ export interface TrialEvidence {
   readonly basePlan: Plan
   /** The keys of `--pin`, which no other proposal may change. */
   readonly pinnedKeys: readonly string[]
+  /** An earlier release has finished the search, and its verdicts stand. */
+  readonly isFinished?: boolean
   /** The rest of a time budget; Infinity without a limit. */
   readonly leftMs: number
 }
@@ -55,6 +58,8 @@ export interface TrialResults {
   /** The known changes that fit, and today's figures. The search starts from the changes that are made. */
   readonly known?: KnownStage
   readonly tuning: TuningResult
+  /** The recommended and the accepted changes together, beside today. Absent: there was nothing more to measure. */
+  readonly joint?: Measured<JointTrials>
   /** The value in the user's files for each key that the search has changed; null: not set. Absent without a starting file. */
   readonly written?: Readonly<Record<string, string | null>>
   /** The expected data tree: `--tree`, or the znodes of the workload. */

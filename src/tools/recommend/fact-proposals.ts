@@ -5,6 +5,7 @@ import type { ValueChange } from '../../config/deployment/fix.ts'
 import { acceptedChanges, mustBeOffer } from '../../config/deployment/offer.ts'
 import type { ServerView } from '../../config/deployment/server-view.ts'
 import { viewOf } from '../sizing/provision-of.ts'
+import { sizeReason } from '../sizing/size-stance.ts'
 import type { Sizing } from '../sizing/sizing.ts'
 import type { AppliedFix } from './fixed-start.ts'
 import { offerParts, proposalOf, type Proposal, type ProposalParts } from './proposal.ts'
@@ -32,15 +33,22 @@ function whyNotForAll({ key }: AppliedFix, deployment: Deployment | null): strin
   return values.size > 1 ? 'your servers have different values; zktune lint has the fix for each' : null
 }
 
-function sizeParts({ sizes, changes, offers }: Sizing): readonly ProposalParts[] {
+function sizeParts(sizing: Sizing): readonly ProposalParts[] {
+  const { sizes, changes, offers } = sizing
   const accepted = acceptedChanges(offers)
   const needed = changes.filter(({ key, to }) => !accepted.some((each) => each.key === key && each.to === to))
   return [
-    ...offers.map((offer) => offerParts(offer, 'calculation')),
+    ...offers.map((offer) => ({ ...offerParts(offer, 'calculation'), position: offer.position, reason: offer.reason })),
     ...needed.map((change): ProposalParts => {
       const why = sizes.find(({ key }) => key === change.key)?.why.replace(/\.$/, '')
       const gain = why === undefined ? 'calculated' : `calculated. ${why}`
-      return { source: 'calculation', changes: [change], gain, basis: 'calculated' }
+      return {
+        source: 'calculation',
+        changes: [change],
+        gain,
+        basis: 'calculated',
+        reason: sizeReason(change.key, sizing),
+      }
     }),
   ]
 }

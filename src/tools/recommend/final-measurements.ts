@@ -12,6 +12,7 @@ import type { Threshold } from '../../harness/measure/threshold.ts'
 import { counted } from '../../base/text/numbers.ts'
 import { serversPerMachine } from '../../config/profile/planned-hosts.ts'
 import type { Plan } from '../../config/profile/plan.ts'
+import { TIME_OVER } from './budget.ts'
 import { measureLosses, measureSaturation } from './capacity.ts'
 import type { CarriedLoad, SaturationSweep } from './capacity.ts'
 import type { Journal } from './journal.ts'
@@ -21,12 +22,10 @@ import type { BenchProgress } from '../../harness/measure/bench-progress.ts'
 /** The load generator counts as one process. With fewer cores, a stopped server gives its CPU time to the others. */
 const CORES_PER_PROCESS = 2
 
-const TIME_OVER = 'the time budget was used up'
-
 export type Measured<T> =
   | { readonly kind: 'measured'; readonly value: T }
   /** The reason, as a clause without a full stop. */
-  | { readonly kind: 'not-measured'; readonly why: string }
+  | { readonly kind: 'not-measured'; readonly why: string; readonly lackedTime?: true }
 
 export interface FinalMeasurements {
   /** How long a server takes to rejoin after a restart. */
@@ -153,7 +152,10 @@ export class SavedMeasurements {
   async once<T>(name: string, signal: AbortSignal, measure: () => Promise<T>): Promise<Measured<T>> {
     if (this.#known.has(name)) return this.#known.get(name) as Measured<T>
     signal.throwIfAborted()
-    const outcome = await attempted(measure, signal)
+    return this.save(name, await attempted(measure, signal))
+  }
+
+  save<T>(name: string, outcome: Measured<T>): Measured<T> {
     this.#journal.append({ kind: 'measurement', name, outcome })
     this.#known.set(name, outcome)
     return outcome

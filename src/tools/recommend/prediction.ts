@@ -1,4 +1,6 @@
 /** What a recommendation promises. `zktune diff` compares it with the servers after the rollout. */
+import { findCost } from '../../harness/measure/costs/cost-metrics.ts'
+import type { BeforeAndAfter } from './worth.ts'
 
 export interface Prediction {
   /** A cost such as `heap.live`, a latency such as `write.p50`, or `all.opsPerSecond` at full load. */
@@ -11,4 +13,18 @@ export interface Prediction {
   readonly basis: 'measured' | 'calculated'
   /** `worse` is a price that the result names. With `same`, the trials show no difference, and both figures are equal. */
   readonly effect: 'better' | 'worse' | 'same'
+}
+
+export function unitOf(metric: string): Prediction['unit'] {
+  return findCost(metric)?.unit ?? (metric.endsWith('opsPerSecond') ? 'per-second' : 'us')
+}
+
+export function predictionOf({ metric, before, after }: BeforeAndAfter): Prediction {
+  const unit = unitOf(metric)
+  const effect = after > before === (unit === 'per-second') ? 'better' : 'worse'
+  return { metric, unit, today: before, promised: after, basis: 'measured', effect: before === after ? 'same' : effect }
+}
+
+export function bothOf({ metric, today, promised }: Prediction): BeforeAndAfter {
+  return { metric, before: today ?? promised, after: promised }
 }

@@ -1,13 +1,13 @@
 /** The one type for everything that `recommend` could change. */
 import type { DeployedServer } from '../../config/deployment/deployment.ts'
 import type { ValueChange } from '../../config/deployment/fix.ts'
-import type { Offer } from '../../config/deployment/offer.ts'
+import type { Offer, Stance } from '../../config/deployment/offer.ts'
 import { proposedFix, type ProposedFix } from './proposed-fix.ts'
 
 /** By precedence: if two proposals give a setting different values, the earlier source wins. `fix` is a fix of lint. */
 export const PROPOSAL_SOURCES = ['search', 'pin', 'known', 'doctor', 'calculation', 'rule', 'fix'] as const
 
-export interface Proposal {
+export interface Proposal extends Stance {
   /** With a price, the value of `--accept`. */
   readonly name: string
   readonly source: (typeof PROPOSAL_SOURCES)[number]
@@ -28,7 +28,9 @@ export interface DecidedProposal extends Proposal {
 }
 
 export interface ProposalParts
-  extends Pick<Proposal, 'source' | 'gain' | 'basis'>, Partial<Pick<Proposal, 'name' | 'price' | 'objection'>> {
+  extends
+    Pick<Proposal, 'source' | 'gain' | 'basis'>,
+    Partial<Pick<Proposal, 'name' | 'price' | 'objection' | keyof Stance>> {
   /** Without `why`, the gain is the reason. */
   readonly changes: readonly (ValueChange & { readonly why?: string })[]
 }
@@ -38,14 +40,34 @@ type Decided = { readonly proposals: readonly DecidedProposal[] }
 /** @param server before the change; null: unknown */
 export function proposalOf(parts: ProposalParts, server: DeployedServer | null): Proposal {
   const { changes, source, gain, basis, name = changes[0]?.key ?? source, price = null, objection = null } = parts
-  const reason =
+  const { position = price === null ? 'recommended' : 'your-choice', reason = sentenceOf(gain) } = parts
+  const origin =
     price === null
       ? { source, why: gain }
       : { source: 'offer' as const, why: `accepted offer ${name}. ${gain.replace(/\.$/, '')}` }
   const fixes = changes.map(({ why, ...change }) =>
-    proposedFix({ ...change, ...(why === undefined ? reason : { source, why }) }, server),
+    proposedFix({ ...change, ...(why === undefined ? origin : { source, why }) }, server),
   )
-  return { name, source, fixes, gain, basis, price, objection }
+  return { name, source, fixes, gain, basis, price, objection, position, reason }
+}
+
+/** It keeps the case of the first word, which can be a key. */
+export function sentenceOf(clause: string): string {
+  return `${clause.replace(/\.$/, '')}.`
+}
+
+/** The proposal stays out of the files until the user accepts it. */
+export function asOffer(proposal: Proposal, stance: Stance, question: string): Proposal {
+  return { ...proposal, ...stance, price: { question, losses: proposal.price?.losses ?? [] } }
+}
+
+/** The recommended proposals that are not in the files, because they need consent. */
+export function awaitingConsent({ proposals }: Decided): readonly DecidedProposal[] {
+  return proposals.filter(({ decision, position }) => decision === 'offered' && position === 'recommended')
+}
+
+export function isOfTrials({ source }: Proposal): boolean {
+  return source === 'known' || source === 'search'
 }
 
 export function offerParts(

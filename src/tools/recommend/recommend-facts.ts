@@ -5,6 +5,7 @@ import type { RunningSetting } from '../../config/explain/running-settings.ts'
 import type { LintFinding } from '../../config/lint/lint-rule.ts'
 import type { Production } from '../../config/production/production.ts'
 import type { ReleaseNotice } from '../../config/releases/release-notice.ts'
+import type { Provision } from '../../config/sizing/provision.ts'
 import type { Incident } from '../doctor/diagnosis.ts'
 import type { Sizing } from '../sizing/sizing.ts'
 import type { AppliedFix } from './fixed-start.ts'
@@ -29,6 +30,8 @@ export interface RecommendFacts {
   readonly releases: readonly ReleaseNotice[]
   /** The names of `--accept`. */
   readonly accepted: readonly string[]
+  /** The resources of the servers today. */
+  readonly provision: Provision
   /** With the accepted offers, because one size follows from another. */
   readonly sizing: Sizing
   /** Only with `--engine remote`. */

@@ -69,6 +69,8 @@ export interface RecommendOptions {
   /** The first entry of the journal, with everything needed to rebuild the task. */
   readonly session: object
   readonly signal: AbortSignal
+  /** The start of the command, by `performance.now()`. A budget of time counts from there. */
+  readonly startMs?: number
   /** Keeps the folders of the trials. */
   readonly keep: boolean
   readonly onStage?: (stage: TuningStage) => void

@@ -4,6 +4,8 @@ import { changeRange, changeText } from '../../base/text/numbers.ts'
 import type { RemoteMeasurement, TrialResults } from './evidence.ts'
 import type { Measured } from './final-measurements.ts'
 import type { Sizing } from '../sizing/sizing.ts'
+import type { Outlook } from './outlook.ts'
+import type { Prediction } from './prediction.ts'
 import type { DecidedProposal } from './proposal.ts'
 import type { RecommendFacts } from './recommend-facts.ts'
 import type { ChangeVerdict } from './tuning/tuning-result.ts'
@@ -16,6 +18,8 @@ export interface RehearsedChanges {
   /** The verdict says nothing about these changes. */
   readonly notRehearsed: readonly string[]
   readonly longestOutageMs: number
+  /** The budget has ended it. */
+  readonly lackedTime?: true
 }
 
 export interface Recommendation extends Pick<
@@ -28,6 +32,10 @@ export interface Recommendation extends Pick<
   readonly sizing: Sizing | null
   /** In the order of their precedence. */
   readonly proposals: readonly DecidedProposal[]
+  /** With all recommended changes, also those that wait for consent. Absent in a saved result of an earlier release. */
+  readonly outlook?: Outlook
+  /** The same for the changes in the files. */
+  readonly predictions?: readonly Prediction[]
   /** Only for running servers that may be written to. */
   readonly load?: RemoteMeasurement
 }

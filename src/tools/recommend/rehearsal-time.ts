@@ -4,11 +4,9 @@ import type { RecommendFacts } from './recommend-facts.ts'
 import type { RecommendTask } from './recommend-task.ts'
 
 /** A rolling restart of three servers and its rollback. */
-export const REHEARSAL_MS = 90_000
+const REHEARSAL_MS = 90_000
 /** In less time, Apache ZooKeeper does not even start and fill its snapshots. */
 export const REHEARSAL_LEAST_MS = 10_000
-/** A short budget goes to the trials, and the result gives the command for the rehearsal. */
-const REHEARSAL_SHARE_MAX = 0.15
 
 /** A clause; null if the result can be rehearsed. */
 export function whyNotRehearsed({ engine, hosts }: Plan): string | null {
@@ -23,5 +21,5 @@ export function rehearsalMsOf({
   plan,
 }: Pick<RecommendTask, 'budget' | 'plan'> & { readonly facts: Pick<RecommendFacts, 'server'> }): number {
   if (budget.kind === 'trials' || facts.server === null || whyNotRehearsed(plan) !== null) return 0
-  return Math.min(REHEARSAL_MS, REHEARSAL_SHARE_MAX * budget.ms)
+  return REHEARSAL_MS
 }

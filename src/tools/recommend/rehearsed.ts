@@ -1,8 +1,9 @@
 /** The last check of a decision. The journal keeps its outcome. */
+import { TIME_OVER } from './budget.ts'
 import { withoutChanges } from './decision.ts'
 import { SavedMeasurements, type Measured } from './final-measurements.ts'
 import { Journal } from './journal.ts'
-import { listedChanges, offersIn } from './proposal.ts'
+import { listedChanges } from './proposal.ts'
 import type { RecommendOptions } from './recommend-task.ts'
 import type { MeasuredRecommendation, RehearsedChanges } from './recommendation.ts'
 import { REHEARSAL_LEAST_MS, whyNotRehearsed } from './rehearsal-time.ts'
@@ -10,7 +11,8 @@ import { REHEARSAL_LEAST_MS, whyNotRehearsed } from './rehearsal-time.ts'
 export interface RehearsalOptions extends Pick<RecommendOptions, 'disk' | 'folder' | 'signal' | 'onUnsaved'> {
   /** The rest of a time budget; Infinity without a limit. */
   readonly leftMs: number
-  readonly isResumed: boolean
+  /** The user has come back to accept an offer by its name, so a rehearsal that lacked time runs again. */
+  readonly isAskedAgain: boolean
   /** Rehearses the listed changes. The time limit is undefined for a budget of trials. */
   readonly rehearse: (timeLimitMs: number | undefined) => Promise<RehearsedChanges>
 }
@@ -35,7 +37,7 @@ export async function withRehearsal(
 async function rehearsalOf(
   found: MeasuredRecommendation,
   saved: SavedMeasurements,
-  { leftMs, isResumed, rehearse, signal }: RehearsalOptions,
+  { leftMs, isAskedAgain, rehearse, signal }: RehearsalOptions,
 ): Promise<Measured<RehearsedChanges>> {
   // A resumed search can derive other values, from a measurement for which the time was missing.
   const subject = `rehearsal of ${listedChanges(found)
@@ -43,12 +45,16 @@ async function rehearsalOf(
     .join(' ')}`
   // A larger budget repeats the rehearsal, because the smaller one may have cut it short.
   const name = `${subject} within ${found.budget}`
-  // The trials have used the budget when the user comes back to accept an offer.
-  const limitMs = isResumed && offersIn(found).some(({ isAccepted }) => isAccepted) ? Infinity : leftMs
-  const why = whyNotRehearsed(found.plan) ?? (limitMs < REHEARSAL_LEAST_MS ? 'the time budget was used up' : null)
   // Journals before version 4 name no budget.
   const earlier = saved.find<RehearsedChanges>(name) ?? saved.find<RehearsedChanges>(subject)
-  if (earlier !== null) return earlier
+  if (earlier !== null && !(isAskedAgain && lackedTime(earlier))) return earlier
+  const why = whyNotRehearsed(found.plan)
   if (why !== null) return { kind: 'not-measured', why }
-  return await saved.once(name, signal, () => rehearse(limitMs === Infinity ? undefined : limitMs))
+  if (leftMs < REHEARSAL_LEAST_MS) return saved.save(name, { kind: 'not-measured', why: TIME_OVER, lackedTime: true })
+  const own = earlier === null ? name : `${subject} without a limit`
+  return await saved.once(own, signal, () => rehearse(leftMs === Infinity ? undefined : leftMs))
+}
+
+export function lackedTime(rehearsal: Measured<RehearsedChanges>): boolean {
+  return (rehearsal.kind === 'measured' ? rehearsal.value : rehearsal).lackedTime === true
 }

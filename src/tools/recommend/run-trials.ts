@@ -8,9 +8,11 @@ import { FAILOVER_METRIC } from '../../harness/measure/metric.ts'
 import { sessionsFromOneAddress } from '../../harness/measure/session-room.ts'
 import { WarmJvms } from '../../harness/trial/warm-jvms.ts'
 import { budgetText, isTooShort, largerBudget } from './budget.ts'
-import { decide } from './decision.ts'
+import { advised } from './conclusion.ts'
 import type { TrialEvidence, TrialResults } from './evidence.ts'
+import { withJointTrials } from './joint/joint-trials.ts'
 import { knownParts } from './known/known-proposals.ts'
+import { jointMsOf } from './known/known-stage.ts'
 import {
   connectionLimit,
   limitParts,
@@ -26,13 +28,16 @@ import { trialLoad } from './objective.ts'
 import { listedChanges, proposalOf, type Proposal } from './proposal.ts'
 import type { RecommendOptions, RecommendTask } from './recommend-task.ts'
 import { keptChanges } from './recommendation.ts'
-import { REHEARSAL_MS, whyNotRehearsed } from './rehearsal-time.ts'
+import { rehearsalMsOf } from './rehearsal-time.ts'
 import { savedSearchParts, searchParts } from './search-proposal.ts'
 import { changedKeys } from './space/configuration-space.ts'
 import { treeOf } from './tree-size.ts'
 import type { LoggedTrial } from './trial-log.ts'
-import { runTrialStages, type StageContext, type TrialFindings } from './trial-stages.ts'
+import { checkTrials, runTrialStages, shownCosts, type StageContext, type TrialFindings } from './trial-stages.ts'
 import type { ChangeVerdict } from './tuning/tuning-result.ts'
+
+/** For stopping the last servers and writing the files. */
+const CLOSING_MS = 6_000
 
 /** @throws ZktuneError Interrupted; the trials in the journal are kept */
 export async function runTrials(task: RecommendTask, options: RecommendOptions): Promise<TrialEvidence> {
@@ -55,8 +60,10 @@ async function evidenceOf(context: StageContext): Promise<TrialEvidence> {
   const overlay = Object.fromEntries(needed.map(({ key, to }) => [key, to]))
   const load = trialLoad(task.plan, task.objective, task.constraints)
   const found = await runTrialStages({ ...overlaidPlan(task.plan, overlay, 'recommend'), load, repeats: 1 }, context)
-  const endMs = performance.now() + found.leftMs
-  const leftMs = (): number => endMs - performance.now()
+  const endMs = Math.min(performance.now() + found.leftMs, deadlineOf(context))
+  const leftMs = (): number => (isTooShort(task.budget) ? 0 : endMs - performance.now())
+  // The trials have used the budget when the user comes back to accept an offer.
+  const leftForChecksMs = (): number => (entries.length > 0 && task.facts.accepted.length > 0 ? Infinity : leftMs())
   const saved = new SavedMeasurements(journal, entries)
   const evidenceWith = (afterwards: FinalMeasurements | null): TrialEvidence => {
     const results = resultsOf(task, { ...found, afterwards, jvms })
@@ -66,18 +73,36 @@ async function evidenceOf(context: StageContext): Promise<TrialEvidence> {
       proposals: measuredProposals(task, results, needed),
       basePlan: found.basePlan,
       pinnedKeys: task.space.pinned.map(({ key }) => key),
-      leftMs: isTooShort(task.budget) ? 0 : leftMs(),
+      isFinished: task.finished !== undefined,
+      leftMs: leftForChecksMs(),
     }
   }
-  const hasChanges = listedChanges(decide(task.facts, task.proposals, evidenceWith(null))).length > 0
-  const isRehearsed = task.facts.server !== null && whyNotRehearsed(found.plan) === null && hasChanges
-  const reservedMs = isRehearsed ? REHEARSAL_MS : 0
-  return evidenceWith(await finalMeasurements(found, saved, () => leftMs() - reservedMs, context))
+  const hasChanges = listedChanges(advised(task.facts, evidenceWith(null))).length > 0
+  const rehearsalMs = hasChanges ? rehearsalMsOf(task) : 0
+  const reservedMs = rehearsalMs + (hasChanges ? jointMsOf(found.known?.survey) : 0)
+  const evidence = evidenceWith(await finalMeasurements(found, saved, () => leftMs() - reservedMs, context))
+  if (task.finished !== undefined) return evidence
+  const leftForJointMs = (): number => leftForChecksMs() - rehearsalMs
+  const checked = await withJointTrials(evidence, {
+    facts: task.facts,
+    saved,
+    run: checkTrials(found.plan, leftForJointMs, context),
+    leftMs: leftForJointMs,
+    costs: shownCosts(found.plan),
+    number: found.trials.length + 1,
+    onRecord: (record) => context.options.onRecord?.(record, false),
+  })
+  await jvms?.renew()
+  return { ...checked, leftMs: leftForChecksMs() }
+}
+
+function deadlineOf({ task: { budget }, options: { startMs = Infinity } }: StageContext): number {
+  return budget.kind === 'trials' ? Infinity : startMs + budget.ms - CLOSING_MS
 }
 
 /** @param needed the limits that the trials needed for their own clients */
 function measuredProposals(
-  { facts, pinned, finished }: RecommendTask,
+  { facts, pinned, finished, isForProduction, hasAskedKnobs }: RecommendTask,
   results: TrialResults,
   needed: readonly RaisedLimit[],
 ): readonly Proposal[] {
@@ -89,7 +114,9 @@ function measuredProposals(
     basis: 'measured',
   } as const
   return [
-    ...(finished === undefined ? searchParts(results) : savedSearchParts(finished)),
+    ...(finished === undefined
+      ? searchParts(results, isForProduction !== true || hasAskedKnobs === true)
+      : savedSearchParts(finished)),
     pins,
     ...knownParts(results.known?.results ?? [], results.plan),
     ...limits.map((limit) => limitParts(limit, facts)),

@@ -1,17 +1,23 @@
 /** The result of the search is one proposal, because its changes were measured only together. */
 import { rateText } from '../../base/text/numbers.ts'
 import { mustBeOffer } from '../../config/deployment/offer.ts'
+import { metricName } from '../../harness/measure/metric.ts'
 import { hasLoad, recordedRate } from './checked-load.ts'
+import { confirmedFigures } from './confirmed-figures.ts'
 import type { TrialResults } from './evidence.ts'
 import { changeWithPriceOf } from './known/known-changes.ts'
 import type { Proposal, ProposalParts } from './proposal.ts'
 import { gainText, keptChanges, type MeasuredRecommendation } from './recommendation.ts'
 import type { ChangeVerdict } from './tuning/tuning-result.ts'
+import { isWorthwhile, tooLittle } from './worth.ts'
 
 export const SEARCH_OFFER = 'search-result'
 
-/** @returns none without a confirmed change */
-export function searchParts(results: TrialResults): readonly ProposalParts[] {
+/**
+ * @param isAnyGainWanted the user has chosen the objective or the settings
+ * @returns none without a confirmed change
+ */
+export function searchParts(results: TrialResults, isAnyGainWanted = true): readonly ProposalParts[] {
   const {
     tuning: { verdict },
     written,
@@ -27,7 +33,12 @@ export function searchParts(results: TrialResults): readonly ProposalParts[] {
     verdict.kind === 'better'
       ? `The gain in ${objective.text} is ${gainText(verdict.gain)}.`
       : 'Trials fail without it.'
-  return [{ name: SEARCH_OFFER, source: 'search', changes, gain, basis: 'measured', price: priceOfAll(kept) }]
+  const price = priceOfAll(kept)
+  const parts = { name: SEARCH_OFFER, source: 'search', changes, gain, basis: 'measured', price } as const
+  const { start: before, candidate: after } = confirmedFigures(results)
+  const figures = before === null || after === null ? null : { metric: metricName(objective.metric), before, after }
+  if (isAnyGainWanted || figures === null || isWorthwhile(figures)) return [parts]
+  return [{ ...parts, ...tooLittle(figures), price: price ?? { question: 'Is that worth a restart?', losses: [] } }]
 }
 
 /** The same as an earlier release has decided it. A withdrawn result has lost its price in the saved file. */

@@ -3,6 +3,7 @@
  * resumed tuning repeats the same requests and gets the saved results.
  */
 import type { CopyCheck } from '../../config/profile/load/copy-check.ts'
+import type { CostResult } from '../../harness/measure/costs/cost-metrics.ts'
 import type { PromisingChange } from './space/promising-changes.ts'
 import type { CostName } from '../../harness/measure/metric.ts'
 import type { TestName } from './known/known-change.ts'
@@ -60,6 +61,8 @@ export type TrialOutcome =
       readonly steady: boolean
       readonly bottleneck?: Cause
       readonly copy?: CopyCheck
+      /** The costs among the metrics, with their parts. */
+      readonly costs?: readonly CostResult[]
     }
   /** The trial crashed or did not meet a constraint. It never counts as a slow one. */
   | {

@@ -1,16 +1,21 @@
 /** The trials of a recommendation: the known changes, then the search on top of those that are made. */
+import { leadingCopy } from '../../config/profile/load/copy-check.ts'
 import type { Plan } from '../../config/profile/plan.ts'
 import { stateStartMs } from '../../config/profile/state-time.ts'
-import { possibleCosts } from '../../harness/measure/costs/planned-costs.ts'
+import type { CostName } from '../../harness/measure/costs/cost-metrics.ts'
+import { costsMs, possibleCosts } from '../../harness/measure/costs/planned-costs.ts'
 import { metricName } from '../../harness/measure/metric.ts'
 import type { WarmJvms } from '../../harness/trial/warm-jvms.ts'
-import { isTooShort, type Budget } from './budget.ts'
+import { isTooShort, lessTime, type Budget } from './budget.ts'
 import { planAtLoad, productionRate } from './checked-load.ts'
 import { configuredPlan, withSettings, type StartingPlan } from './configured-plan.ts'
 import { ensembleTrials, FAILOVER_VOTERS_MIN } from './ensemble-trials.ts'
 import type { RecommendingHost } from './evidence.ts'
 import type { Journal } from './journal.ts'
-import { runKnownStage, type KnownStage } from './known/known-stage.ts'
+import { recalculated } from './known/fitting-changes.ts'
+import { METRICS_OF } from './known/known-result.ts'
+import { jointMsOf, runKnownStage, type KnownStage } from './known/known-stage.ts'
+import { copiesOf, shortListsOf, watchedLists } from './known/short-lists.ts'
 import { parseObjective, trialLoad, type Objective } from './objective.ts'
 import type { RecommendOptions, RecommendTask, TransferOptions } from './recommend-task.ts'
 import { rehearsalMsOf } from './rehearsal-time.ts'
@@ -55,6 +60,8 @@ const FIXED_COST_APACHE = 0.85
 /** Restart, load generator and znodes of a trial in warm JVMs, and the shortest warm-up. */
 const RESTART_MS = 1_500
 const WARMUP_AGAIN_MS = 1_000
+/** For reading the inputs, stopping the servers and writing the files. */
+const BESIDE_TRIALS_MS = 15_000
 /** With fewer trials, a search cannot even compare two configurations. */
 const SEARCH_TRIALS_LEAST = 3
 
@@ -63,14 +70,15 @@ export async function runTrialStages(start: Plan, context: StageContext): Promis
   const { task, options, journal, entries } = context
   const { constraints, finished } = task
   const saved = entries.flatMap((entry) => readRecord(entry) ?? [])
-  const knownLog = new TrialLog({
+  const own = lessTime(task.budget, reservedMsOf(task))
+  const knownLog: TrialLog = new TrialLog({
     known: saved,
     spare: entries.flatMap((entry) => readRecord(entry, 'spare-trial') ?? []),
     keep: (record) => journal.append(recordJson(record)),
     ...(options.onRecord === undefined ? {} : { onRecord: options.onRecord }),
-    run: trialsOf({ plan: start, start: new Map(), choices: [] }, task.objective, () => null, context),
+    run: checkTrials(start, () => (own.kind === 'trials' ? Infinity : own.ms - knownLog.tookMs), context),
   })
-  const known = finished === undefined ? await knownStageOf(start, knownLog, context) : (finished.known ?? null)
+  const known = finished === undefined ? await knownStageOf(start, knownLog, own, context) : (finished.known ?? null)
   const made = known?.results.flatMap(({ outcome, change }) => (outcome === 'made' ? change.changes : [])) ?? []
   const objective = known?.search === 'throughput' ? parseObjective('throughput') : task.objective
   const plan = objective === task.objective ? start : { ...start, load: trialLoad(start, objective, constraints) }
@@ -79,15 +87,19 @@ export async function runTrialStages(start: Plan, context: StageContext): Promis
   const space = new ConfigurationSpace(searched, task.promising)
   const starting = { plan: basePlan, start: space.start, choices: searched.choices }
   const log: TrialLog = knownLog.continued(
-    trialsOf(starting, objective, () => bestFigure(log.records, objective), context),
+    trialsOf(starting, objective, { best: () => bestFigure(log.records, objective), leftMs: () => Infinity }, context),
   )
   const budget = restOf(task.budget, knownLog.all)
-  const neededMs = SEARCH_TRIALS_LEAST * expectedTrialMs(plan, task) + rehearsalMsOf(task)
-  const hasTime = budget.kind === 'trials' || budget.ms >= neededMs
-  const isSearched = known?.search !== 'none' && !isTooShort(task.budget) && (knownLog.all.length === 0 || hasTime)
+  const reservedMs = reservedMsOf(task) + jointMsOf(known?.survey)
+  const leastMs =
+    knownLog.all.length === 0 ? newServersTrialMs(plan) : SEARCH_TRIALS_LEAST * expectedTrialMs(plan, task)
+  const hasTime = budget.kind === 'trials' || budget.ms >= leastMs + reservedMs
+  const isSearched = known?.search !== 'none' && hasTime
   const tuning =
     finished?.tuning ??
-    (isSearched ? await search({ space, objective, budget, log }, basePlan, context) : unchanged(space))
+    (isSearched
+      ? await search({ space, objective, budget, log, rehearsalMs: reservedMs }, basePlan, context)
+      : unchanged(space))
   const trials = finished === undefined ? [...knownLog.all, ...log.all] : saved
   const rest = restOf(task.budget, trials)
   return {
@@ -103,24 +115,36 @@ export async function runTrialStages(start: Plan, context: StageContext): Promis
   }
 }
 
-async function knownStageOf(plan: Plan, log: TrialLog, { task, options }: StageContext): Promise<KnownStage | null> {
-  const { known = [], isForProduction = false, hasAskedKnobs = false, space, budget, seed } = task
+async function knownStageOf(
+  plan: Plan,
+  log: TrialLog,
+  budget: Budget,
+  { task, options }: StageContext,
+): Promise<KnownStage | null> {
+  const { known = [], isForProduction = false, hasAskedKnobs = false, space, seed } = task
   if (known.length === 0 && !isForProduction) return null
   const names = known.flatMap(({ name, obstacle }) => (obstacle === null ? [name] : []))
   options.onStage?.({ kind: 'known-changes', names })
-  const isOfJvm = (name: string): boolean => name === 'heap.live' || name === 'memory.peak'
-  return await runKnownStage({
+  const costs = shownCosts(plan)
+  const surveyed = costs.filter((name) => METRICS_OF.failures.includes(name))
+  const stage = await runKnownStage({
     changes: known,
     log,
     seed,
     budget,
-    costs: possibleCosts(planAtLoad(plan, 'ordinary')).filter((name) => plan.engine === 'apache' || !isOfJvm(name)),
+    costs,
+    surveyMs: RESTART_MS + stateStartMs(plan) + plan.warmupMs + plan.durationMs + costsMs(surveyed, plan),
+    recalculate: (change, survey) => recalculated(change, plan, survey, task.facts.sizing),
     trialMs: expectedTrialMs(plan, task),
     newJvmTrialMs: newServersTrialMs(plan),
     objective: isForProduction ? null : task.objective,
     ratePerSecond: productionRate(plan),
     hasOwnKnobs: hasAskedKnobs || space.dimensions.some(({ start, fallback }) => start !== (fallback ?? start)),
+    hasWatchedLists: watchedLists(plan.workload) !== null,
   })
+  const copy = leadingCopy(copiesOf(log.all, 'ordinary')) ?? leadingCopy(copiesOf(log.all, 'full'))
+  const shortLists = shortListsOf(plan.workload, log.all)
+  return { ...stage, ...(copy && { copy }), ...(shortLists && { shortLists }) }
 }
 
 interface SearchInput {
@@ -128,6 +152,7 @@ interface SearchInput {
   readonly objective: Objective
   readonly budget: Budget
   readonly log: TrialLog
+  readonly rehearsalMs: number
 }
 
 function search(input: SearchInput, plan: Plan, { task, options }: StageContext): Promise<TuningResult> {
@@ -140,7 +165,6 @@ function search(input: SearchInput, plan: Plan, { task, options }: StageContext)
     fixedCost: plan.engine === 'apache' ? FIXED_COST_APACHE : FIXED_COST,
     transfer: transfer && transferTask(plan, transfer, keepsJvms),
     laterTrialMs: keepsJvms ? expectedTrialMs(plan, task) : undefined,
-    rehearsalMs: rehearsalMsOf(task),
     onStage: options.onStage,
   })
 }
@@ -150,10 +174,33 @@ function unchanged({ start }: ConfigurationSpace): TuningResult {
   return { verdict, start, recommended: start, changes: [], importance: [], records: [], checks: [], spentTrials: 0 }
 }
 
+/** The memory of the built-in engine says nothing about a JVM. */
+export function shownCosts(plan: Plan): readonly CostName[] {
+  const isOfJvm = (name: string): boolean => name === 'heap.live' || name === 'memory.peak'
+  return possibleCosts(planAtLoad(plan, 'ordinary')).filter((name) => plan.engine === 'apache' || !isOfJvm(name))
+}
+
+/** The time that no trial may use. */
+function reservedMsOf(task: RecommendTask): number {
+  if (isTooShort(task.budget)) return Infinity
+  const rehearsalMs = rehearsalMsOf(task)
+  return rehearsalMs === 0 && task.isForProduction !== true ? 0 : rehearsalMs + BESIDE_TRIALS_MS
+}
+
+/** Runs the trials whose check has their settings. */
+export function checkTrials(plan: Plan, leftMs: () => number, context: StageContext): RunTrial {
+  return trialsOf(
+    { plan, start: new Map(), choices: [] },
+    context.task.objective,
+    { best: () => null, leftMs },
+    context,
+  )
+}
+
 function trialsOf(
   starting: StartingPlan,
   objective: Objective,
-  best: () => number | null,
+  limits: { readonly best: () => number | null; readonly leftMs: () => number },
   { task, options, jvms }: StageContext,
 ): RunTrial {
   const { constraints, transfer } = task
@@ -166,7 +213,7 @@ function trialsOf(
     keep: options.keep,
     onProgress: (request, progress) => options.onProgress?.(request, progress),
     onLeftBehind: (error) => options.onLeftBehind?.(error),
-    best,
+    ...limits,
     jvms,
     fasterDisk: transfer?.fasterDisk ?? null,
     hosts: options.hosts ?? null,

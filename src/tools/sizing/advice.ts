@@ -1,7 +1,7 @@
 /** The common form of the advice on one size. */
 import { durationText } from '../../base/kernel/duration-text.ts'
 import type { ValueChange } from '../../config/deployment/fix.ts'
-import type { Offer } from '../../config/deployment/offer.ts'
+import type { Offer, Stance } from '../../config/deployment/offer.ts'
 import type { Fact, FigureName, Production } from '../../config/production/production.ts'
 import type { Provision, SizedKey } from '../../config/sizing/provision.ts'
 import type { SizeEvidence } from './size-evidence.ts'
@@ -33,7 +33,7 @@ export interface SizeChange extends ValueChange {
   readonly to: string
 }
 
-export interface SizeOffer extends Offer {
+export interface SizeOffer extends Offer, Stance {
   readonly changes: readonly SizeChange[]
   readonly evidence: SizeEvidence
 }
@@ -42,7 +42,7 @@ export interface Advice {
   readonly size: Omit<CalculatedSize, 'evidence'>
   /** For the files. */
   readonly change?: SizeChange
-  readonly offer?: Omit<SizeOffer, 'evidence'>
+  readonly offer?: Omit<SizeOffer, 'evidence' | keyof Stance>
 }
 
 export interface AdviceInput {
@@ -72,7 +72,7 @@ export function offerOf(
   changes: readonly SizeChange[],
   gain: string,
   question: string,
-): Omit<SizeOffer, 'evidence'> {
+): Omit<SizeOffer, 'evidence' | keyof Stance> {
   return {
     name,
     changes,

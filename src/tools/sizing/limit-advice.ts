@@ -1,6 +1,7 @@
 /** The limits of open files, of connections, and of the time to join. */
 import { durationText } from '../../base/kernel/duration-text.ts'
 import { counted, grouped } from '../../base/text/numbers.ts'
+import { defaultNumber } from '../../config/catalogue/catalogue.ts'
 import { clientCount } from '../../config/production/derived-figures.ts'
 import { connectionLimitFor } from '../../config/sizing/connections.ts'
 import { clientsPerServer, fullSyncMsIn, openFilesPerServer } from '../../config/sizing/demand.ts'
@@ -52,7 +53,8 @@ export function addressLimitAdvice(input: AdviceInput): Advice | null {
   const limit = provision.values[key]
   const clients = clientsPerServer(production, provision)
   if (clients === null) return null
-  const calculated = Math.max(connectionLimitFor(clients), 10)
+  const needed = Math.max(connectionLimitFor(clients), 10)
+  const calculated = Math.max(needed, defaultNumber(key))
   const size = {
     key,
     today: todayOf(input.today, key),
@@ -68,12 +70,12 @@ export function addressLimitAdvice(input: AdviceInput): Advice | null {
     const offer = offerOf('connection-limit', [changeTo(input, key, offered)], gain, question)
     return { size: { ...size, verdict: 'larger-than-needed' }, offer }
   }
-  if (limit >= calculated) return { size: { ...size, verdict: provision.hasFiles ? 'enough' : 'unknown' } }
+  if (limit >= needed) return { size: { ...size, verdict: provision.hasFiles ? 'enough' : 'unknown' } }
   const gain = `No client is refused when it moves to another server. The price: an application that leaks connections can open ${grouped(calculated)}.`
   const question = `Do more than ${counted(Math.floor(limit / 2), 'client')} share one address, such as a proxy, a NAT gateway or a Kubernetes node?`
   const offer = { ...offerOf('more-connections', [changeTo(input, key, calculated)], gain, question), losses: [] }
   const change = changeTo(input, key, calculated)
-  return { size: { ...size, verdict: 'unknown' }, ...(provision.ownKeys.includes(key) ? { offer } : { change }) }
+  return { size: { ...size, verdict: 'unknown' }, ...(provision.hasFiles ? { offer } : { change }) }
 }
 
 export function connectionLimitAdvice(input: AdviceInput): Advice | null {

@@ -63,9 +63,12 @@ export function heapAdvice(input: AdviceInput): Advice {
   if (!isHeapFarTooLarge(today * MIB, calculated * MIB) && !(isAboveMemory && calculated < today))
     return { size: { ...size, verdict: 'enough' } }
   const changes = [...heapChange(input, calculated), ...memoryChange(input, calculated)]
-  const gain = `Each server needs ${sizeText(memoryFor(calculated * MIB))} of memory instead of ${sizeText(memoryFor(today * MIB))}. ${FILLS_HEAP}`
+  const gain = `Each server needs ${sizeText(memoryFor(calculated * MIB))} of memory instead of ${sizeText(memoryFor(today * MIB))}.`
   const question = `Does the heap in use after a full collection stay below ${sizeText((calculated * MIB) / 2)}, also at your peaks and with the growth that you expect?`
-  return { size: { ...size, verdict: 'larger-than-needed' }, offer: offerOf('smaller-heap', changes, gain, question) }
+  return {
+    size: { ...size, verdict: 'larger-than-needed', why: `${size.why} ${FILLS_HEAP}` },
+    offer: offerOf('smaller-heap', changes, gain, question),
+  }
 }
 
 /** How much data the heap, or the largest heap for the memory, is enough for; empty if both are unknown. */

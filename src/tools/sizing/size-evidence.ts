@@ -67,3 +67,9 @@ function isBrief(fact: Fact | undefined): boolean {
   const period = fact?.period ?? null
   return period !== null && (period.seconds ?? 0) < PEAK_SECONDS_MIN
 }
+
+/** A user who states the size of a value also states that of a write. */
+export function isDiskUseKnown(production: Production): boolean {
+  const isStated = production.dataBytes?.basis === 'stated'
+  return evidenceOf(VOLUME_KEY, production).lacks.every((name) => name === 'transactionBytes' && isStated)
+}

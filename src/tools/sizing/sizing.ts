@@ -1,6 +1,7 @@
 /** The sizes of an ensemble by calculation alone. */
 import { sizeText } from '../../base/text/numbers.ts'
-import { mustBeOffer } from '../../config/deployment/offer.ts'
+import type { ValueChange } from '../../config/deployment/fix.ts'
+import { hasConsent, mustBeOffer } from '../../config/deployment/offer.ts'
 import { clientCount } from '../../config/production/derived-figures.ts'
 import { FACT_KINDS } from '../../config/production/fact-kinds.ts'
 import type { Production } from '../../config/production/production.ts'
@@ -24,6 +25,7 @@ import { addressLimitAdvice, connectionLimitAdvice, initLimitAdvice, openFilesAd
 import { heapAdvice, memoryAdvice } from './memory-advice.ts'
 import { serverCountAdvice } from './server-count-advice.ts'
 import { evidenceOf, type SizeEvidence } from './size-evidence.ts'
+import { stanceOn, withoutGuessedChange } from './size-stance.ts'
 import { sizeName, sizeValue } from './size-text.ts'
 import { datedRoomOf } from './room-date.ts'
 
@@ -65,30 +67,42 @@ const FOLLOWS: Partial<Record<SizedKey, Dependence>> = {
   [LOG_VOLUME_KEY]: onPurge(LOG_VOLUME_KEY),
 }
 
+/** They change how much disk or heap the same load needs. */
+const DEMAND_SETTINGS = ['snapCount', 'snapSizeLimitInKb', 'commitLogCount', 'autopurge.snapRetainCount']
+
 const MANY_WATCHES = 1_000_000
 const MANY_SESSIONS = 10_000
 
-export function sizingOf(production: Production, today: Provision, accepted: readonly string[] = []): Sizing {
-  const sizing = advised(production, today, accepted)
+/** @param others changes that are decided already */
+export function sizingOf(
+  production: Production,
+  today: Provision,
+  accepted: readonly string[] = [],
+  others: readonly ValueChange[] = [],
+): Sizing {
+  const start = others.reduce(withOtherChange, today)
+  const sizing = advised(production, today, start, accepted)
   const offers = sizing.offers.map((offer) =>
-    withConsequences(offer, sizing, advised(production, today, [...accepted, offer.name])),
+    withConsequences(offer, sizing, advised(production, today, start, [...accepted, offer.name])),
   )
   return { ...sizing, sizes: inOnePlan(sizing), offers }
 }
 
 /** Each adviser sees the changes of those before it: fewer servers need more heap, and more heap needs more memory. */
-function advised(production: Production, today: Provision, accepted: readonly string[]): Sizing {
+function advised(production: Production, today: Provision, start: Provision, accepted: readonly string[]): Sizing {
   const sizes: CalculatedSize[] = []
   const changes: SizeChange[] = []
   const offers: SizeOffer[] = []
-  let provision = today
+  let provision = start
   const ask = <Answer extends Advice | null>(adviser: (...input: Parameters<Adviser>) => Answer): Answer => {
-    const advice = adviser({ production, today, provision })
+    const input = { production, today, provision }
+    const advice = adviser(input)
     if (advice === null) return advice
     const evidence = evidenceFor(advice, production, provision)
     const supported = withoutGuess(advice, evidence, production)
-    const { size, change, offer } = withoutLowering(supported, today)
-    const isAccepted = offer !== undefined && accepted.includes(offer.name)
+    const { size, change, offer: asked } = withoutLowering(withoutGuessedChange(supported, evidence, input), today)
+    const offer = asked && { ...asked, ...stanceOn(asked, input) }
+    const isAccepted = offer !== undefined && hasConsent(accepted, offer.name, offer.position)
     sizes.push({ ...size, evidence })
     if (offer !== undefined) offers.push({ ...offer, isAccepted, evidence })
     for (const each of [...(change === undefined ? [] : [change]), ...(isAccepted ? offer.changes : [])]) {
@@ -166,9 +180,10 @@ function withConsequences(offer: SizeOffer, open: Sizing, accepted: Sizing): Siz
     if (isNamed || calculated === null || next === null || next === calculated) return []
     return `${sizeName(key)} ${sizeValue(key, next)} instead of ${sizeValue(key, calculated)}`
   })
-  return clauses.length === 0
-    ? offer
-    : { ...offer, gain: `${offer.gain} Each server then needs: ${clauses.join('; ')}.` }
+  if (clauses.length === 0) return offer
+  const needs = `Each server then needs: ${clauses.join('; ')}.`
+  const reason = offer.position === 'your-choice' ? `${offer.reason} ${needs}` : offer.reason
+  return { ...offer, gain: `${offer.gain} ${needs}`, reason }
 }
 
 /** A change reaches all servers, so it would lower the value of one that has more than the others. */
@@ -180,6 +195,13 @@ function withoutLowering(advice: Advice, { highest }: Provision): Advice {
   const gain = 'All servers get the same value, and the lowest one is raised.'
   const question = `Your servers differ, and one has ${most} instead of ${change.to}. Can it do with less? If not, raise only the others.`
   return { size, offer: offerOf(name, [change], gain, question) }
+}
+
+function withOtherChange(provision: Provision, { key, to }: ValueChange): Provision {
+  if (key === 'jvm.collector') return { ...provision, usesZgc: to === 'Z' }
+  if (key === 'watchManagerName')
+    return { ...provision, hasWatchBitmaps: to?.endsWith('WatchManagerOptimized') === true }
+  return DEMAND_SETTINGS.includes(key) && to !== null ? withValues(provision, { [key]: Number(to) }) : provision
 }
 
 function withChange(provision: Provision, { key, to }: SizeChange): Provision {

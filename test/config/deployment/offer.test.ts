@@ -10,6 +10,7 @@ import {
 } from '../../../src/config/deployment/offer.ts'
 import { markdownText } from '../../../src/report/document/markdown.ts'
 import { offersSection } from '../../../src/report/recommend/offers-section.ts'
+import { offerParts, proposalOf } from '../../../src/tools/recommend/proposal.ts'
 
 function offer(name: string, key: string): Offer {
   const changes = [{ key, from: '8', to: '2' }]
@@ -32,7 +33,11 @@ test('only an accepted offer has changes and losses, and only an open one is sho
   const offers = withAccepted(OFFERS, acceptedNames([' Smaller-Heap, ']))
   expect(acceptedChanges(offers)).toEqual([{ key: 'jvm.heapMiB', from: '8', to: '2' }])
   expect(acceptedLosses(offers)).toEqual(['jvm.heapMiB'])
-  const text = markdownText(offersSection(offers, (name) => `again --accept ${name}`))
+  const proposals = offers.map(
+    (each) =>
+      ({ ...proposalOf(offerParts(each, 'known'), null), decision: each.isAccepted ? 'applied' : 'offered' }) as const,
+  )
+  const text = markdownText(offersSection({ proposals }, (name) => `again --accept ${name}`))
   expect(text).toContain('again --accept faster-failover')
   expect(text).not.toContain('smaller-heap')
 })

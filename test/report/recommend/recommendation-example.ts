@@ -3,9 +3,10 @@ import type { RecoveryResult } from '../../../src/harness/measure/recovery.ts'
 import { recommendedRollout } from '../../../src/library/recommend/recommended-rollout.ts'
 import type { Document } from '../../../src/report/document/document.ts'
 import type { RecommendedDeployment } from '../../../src/report/recommend/files/recommended-deployment.ts'
-import { recommendationDocument, type NextCommands } from '../../../src/report/recommend/recommendation-document.ts'
+import { recommendationDocument } from '../../../src/report/recommend/recommendation-document.ts'
 import { resultFiles } from '../../../src/report/recommend/recommendation-files.ts'
 import type { Destination } from '../../../src/report/recommend/rollout-section.ts'
+import type { NextCommands } from '../../../src/report/recommend/screen/next-steps.ts'
 import { decide } from '../../../src/tools/recommend/decision.ts'
 import { lintParts } from '../../../src/tools/recommend/fact-proposals.ts'
 import { proposalOf, type DecidedProposal } from '../../../src/tools/recommend/proposal.ts'
@@ -139,6 +140,7 @@ export const NEXT: NextCommands = {
   accept: (name) => `zktune recommend --accept ${name}`,
   doctor: 'zktune doctor',
   onApache: null,
+  afterRollout: null,
 }
 
 export function describedRecommendation(

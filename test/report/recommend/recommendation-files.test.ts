@@ -3,9 +3,10 @@ import { parseAllDocuments } from 'yaml'
 
 import { Secret } from '../../../src/base/kernel/secret.ts'
 import { byFlag, withOrigins } from '../../../src/config/profile/origin.ts'
+import { headlineOf } from '../../../src/report/recommend/screen/headline.ts'
 import { changedKeys } from '../../../src/tools/recommend/space/configuration-space.ts'
 import type { MeasuredRecommendation } from '../../../src/tools/recommend/recommendation.ts'
-import { answerText, verdictText } from '../../../src/report/recommend/verdict-text.ts'
+import { verdictText } from '../../../src/report/recommend/verdict-text.ts'
 import { commentedText } from '../../../src/report/recommend/files/zoo-cfg-text.ts'
 import { parseObjective } from '../../../src/tools/recommend/objective.ts'
 import { lint } from '../../../src/config/lint/lint.ts'
@@ -134,7 +135,7 @@ test('the page begins with what lint reports in the recommended file, and lists 
   const fine = recommendationWith({ kind: 'already-fine', gain: null })
   const page = filesOf(fine, `${START}forceSync=no\n`).get('RECOMMENDATION.md') ?? ''
   expect(page).toMatch(
-    /^# .*\n\n\*\*Not enough time.*\*\*\n[^#]*The budget ended [^#]*\n\nLint reports 1 error and \d warnings in the recommended files/,
+    /^# .*\n\n\*\*.*Not enough time.*\*\*\n[^#]*fix this: forceSync is no[^]*Lint reports 1 error and \d warnings[^]*The budget ended /,
   )
   expect(page).toMatch(
     /## Lint findings\n\n- \*\*error\*\*, start\.cfg:11: forceSync is no \(`force-sync-off`\)\. Fix: /,
@@ -219,9 +220,10 @@ test('the verdict distinguishes no gain from too much noise', () => {
   const answerFor = (low: number, high: number, trials: number): string => {
     const { tuning, ...rest } = recommendationWith({ kind: 'already-fine', gain: { ratio: 1.01, low, high } })
     const records = Array.from({ length: trials }, () => tuning.records).flat()
-    return answerText({ ...rest, tuning: { ...tuning, records, changes: [] } })
+    const unchanged = { ...rest, proposals: [], tuning: { ...tuning, records, changes: [] } }
+    return headlineOf(unchanged, [])
   }
-  expect(answerFor(0.98, 1.04, 20)).toMatch(/^Fine/)
+  expect(answerFor(0.98, 1.04, 20)).toMatch(/^start.cfg is fine/)
   expect(answerFor(0.7, 1.9, 20)).toMatch(/^Not enough time/)
   expect(answerFor(0.98, 1.04, 2)).toMatch(/^Not enough time/)
 })
@@ -269,7 +271,7 @@ describe('an ensemble that is another', () => {
     expect(files.get('docker/compose.yaml')).toContain('hostname: zookeeper-5')
     expect(files.get('kubernetes/statefulset.yaml')).toContain('replicas: 5')
     const page = files.get('RECOMMENDATION.md')
-    expect(page).toContain('# Recommendation for write-heavy on 5 voters, from start.cfg\n')
+    expect(page).toMatch(/^# Measured on .*: 5 voters, workload write-heavy\n/)
     expect(page).toContain('| `size` | `3` | `5` | +40 % (+20 % to +60 %) |')
     expect(page).not.toContain('zktune compare start.cfg')
   })

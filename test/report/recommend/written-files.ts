@@ -36,8 +36,7 @@ export function writeFor(
   const [first = null] = deployment?.servers ?? []
   const server = first && { ...first, text: new Secret(fixedText ?? first.text.reveal()) }
   const decided = decidedAgain({ ...recommendation, startFile: config }, server)
-  const { document, nextSteps } = writeResult(decided, { deployment, server }, folder, NEXT)
-  return [document, nextSteps]
+  return writeResult(decided, { deployment, server }, folder, NEXT).document
 }
 
 /** The files of a recommendation for a start.cfg, without the path of their temporary folder. @param start null: no file */

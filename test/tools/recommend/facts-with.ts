@@ -20,6 +20,7 @@ export function factsWith(given: Partial<RecommendFacts> = {}): RecommendFacts {
     server,
     production,
     accepted,
+    provision: provisionOf(deployment, sized),
     sizing: sizingOf(sized, provisionOf(deployment, sized), accepted),
     ...given,
   }

@@ -9,9 +9,10 @@ import { renewJournal } from '../../../src/library/recommend/saved-search.ts'
 import { markdownText } from '../../../src/report/document/markdown.ts'
 import { continueCommand } from '../../../src/report/recommend/check-command.ts'
 import { freshZooCfg } from '../../../src/report/recommend/files/zoo-cfg-file.ts'
-import { openingTable } from '../../../src/report/recommend/opening-table.ts'
+import { headlineOf, shownOutlook } from '../../../src/report/recommend/screen/headline.ts'
+import { outlookTable } from '../../../src/report/recommend/screen/outlook-table.ts'
 import { sizeChoiceText } from '../../../src/report/recommend/size-text.ts'
-import { answerText, endingText } from '../../../src/report/recommend/verdict-text.ts'
+import { endingText } from '../../../src/report/recommend/verdict-text.ts'
 import { endingOf } from '../../../src/tools/recommend/ending.ts'
 import type { RecommendFacts } from '../../../src/tools/recommend/recommend-facts.ts'
 import type { RecommendTask } from '../../../src/tools/recommend/recommend-task.ts'
@@ -53,19 +54,17 @@ function run(folder: string, task: Partial<RecommendTask & RecommendFacts>): Ret
   return recommended(new RealDisk(), join(parent, folder), outcome, own)
 }
 
-test('an offer reaches the files only when it is accepted, which needs no new trial', async () => {
+test('an offer reaches the files only when it is accepted, which needs no new search', async () => {
   const task = { known: [FAILOVER], isForProduction: true }
   const { recommendation } = await run('offer', task)
   expect(freshZooCfg(recommendation)).not.toContain('syncLimit=2')
-  expect(answerText(recommendation)).toMatch(/^Improved.*1 offer.*outage after a hang -50 %/)
-  expect(markdownText(openingTable(recommendation))).toMatch(
-    /after a hang \| 12\S* s \| same[^]*faster-failover \| +\| 6\S* s/,
-  )
+  expect(headlineOf(recommendation, [])).toBe('No change is recommended, and 1 is your choice')
+  expect(recommendation.proposals[0]?.reason).toMatch(/after a hang 6\S* instead of 12\S* s. The price: writes wait/)
   const accepted = await run('offer', { ...task, accepted: ['faster-failover'] })
-  expect(accepted.ran).toEqual({ trials: 0, measurements: 0 })
+  expect(accepted.ran).toEqual({ trials: 1, measurements: 0 })
   expect(freshZooCfg(accepted.recommendation)).toContain('\nsyncLimit=2\n')
-  expect(markdownText(openingTable(accepted.recommendation))).toMatch(
-    /after a hang \| 12\S* s \| 6\S* s \| writes wait/,
+  expect(markdownText(outlookTable(shownOutlook(accepted.recommendation), true))).toMatch(
+    /after a hang \| 12\S* s \| 6\S* s/,
   )
 })
 

@@ -1,7 +1,7 @@
 import type { Disk } from '../../../src/base/kernel/ports.ts'
 import { Prng } from '../../../src/base/kernel/prng.ts'
 import { parseThreshold } from '../../../src/harness/measure/threshold.ts'
-import { decide } from '../../../src/tools/recommend/decision.ts'
+import { advised, concluded } from '../../../src/tools/recommend/conclusion.ts'
 import { propose } from '../../../src/tools/recommend/fact-proposals.ts'
 import { JOURNAL_FILE } from '../../../src/tools/recommend/journal.ts'
 import type { RecommendFacts } from '../../../src/tools/recommend/recommend-facts.ts'
@@ -88,7 +88,9 @@ export async function recommended(
       },
     },
   )
-  const decided = decide(facts, proposals, evidence) as MeasuredRecommendation
-  const options = { disk, folder, signal, isResumed, rehearse, leftMs: evidence.leftMs }
-  return { recommendation: facts.server === null ? decided : await withRehearsal(decided, options), ran }
+  const advice = advised(facts, evidence) as MeasuredRecommendation
+  const isAskedAgain = isResumed && facts.accepted.some((name) => name !== 'recommended')
+  const options = { disk, folder, signal, isAskedAgain, rehearse, leftMs: evidence.leftMs }
+  const checked = facts.server === null ? advice : await withRehearsal(advice, options)
+  return { recommendation: concluded(facts, evidence, checked) as MeasuredRecommendation, ran }
 }

@@ -9,7 +9,7 @@ const minutes = (count: number): Budget => ({ kind: 'time', ms: count * 60_000 }
 
 test.each<[string, Budget, number]>([
   ['apache', minutes(30), 90_000],
-  ['apache', minutes(2), 18_000],
+  ['apache', minutes(2), 90_000],
   ['apache', { kind: 'trials', count: 80 }, 0],
   ['builtin', minutes(30), 0],
 ])('a search on %s with the budget %j leaves %d ms to the rehearsal', (engine, budget, ms) => {

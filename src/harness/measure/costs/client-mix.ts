@@ -22,7 +22,7 @@ const SHORTER_SHARE = 0.2
 /** The share with the shortest timeout, and that with the longest. The record has only these two and the median. */
 const EXTREME_SHARE = 0.1
 /** The default of zkCli.sh, Solr and ClickHouse. */
-const ASSUMED_TIMEOUT_MS = 30_000
+export const ASSUMED_TIMEOUT_MS = 30_000
 const SHORTER_TIMEOUT_MS = 10_000
 /** A hang lasts two thirds of the longest timeout. */
 const TIMEOUT_MS_MAX = 180_000

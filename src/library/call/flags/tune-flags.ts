@@ -40,7 +40,13 @@ export const RECOMMEND_FLAGS = [
   commandLineOnly(
     flag('--quick', 'only calculate heap, memory, disk and limits for Apache; needs no --engine and no Java'),
   ),
-  commandLineOnly(flag('--accept <offer>', 'put an offered change into the files; repeatable', 'repeatable')),
+  commandLineOnly(
+    flag(
+      '--accept <offer>',
+      'put an offered change into the files, or all with "recommended"; repeatable',
+      'repeatable',
+    ),
+  ),
   flag(
     '--objective <goal>',
     "such as 'p99 at 5000/s' (default: throughput; all costs with --from; p99 with --replay or --speed)",

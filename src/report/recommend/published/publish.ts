@@ -16,6 +16,7 @@ import {
 } from '../../../tools/recommend/recommendation.ts'
 import type { Sizing } from '../../../tools/sizing/sizing.ts'
 import { calculatedHeap } from '../files/java-env.ts'
+import { shownOutlook } from '../screen/headline.ts'
 import type { DerivedSetting, PublishedHead, PublishedRecommendation, RecommendDocument } from './published-result.ts'
 
 export function publishedRecommendation(recommendation: Recommendation): PublishedRecommendation {
@@ -40,7 +41,7 @@ export function publishedRecommendation(recommendation: Recommendation): Publish
   }
 }
 
-function headOf(recommendation: Recommendation): Required<Omit<PublishedHead, 'folder' | 'predictions'>> {
+function headOf(recommendation: Recommendation): Required<Omit<PublishedHead, 'folder'>> {
   const { startedAt, line, releases, trouble, proposals } = recommendation
   return {
     schemaVersion: 1,
@@ -49,6 +50,11 @@ function headOf(recommendation: Recommendation): Required<Omit<PublishedHead, 'f
     line,
     releases,
     trouble,
+    positions: proposals.map(({ name, position, reason, decision, fixes }) => {
+      return { name, position, reason, decision, changes: fixes.map(({ key, from, to }) => ({ key, from, to })) }
+    }),
+    outlook: shownOutlook(recommendation),
+    predictions: recommendation.predictions ?? [],
     differences: listedChanges(recommendation).map(plainChange),
     offers: offersIn(recommendation),
     withheld: proposals.flatMap((proposal) => {

@@ -1,11 +1,13 @@
 /** The three published forms of a recommendation. Only this folder knows them. */
+import type { Outlook } from '../../../tools/recommend/outlook.ts'
 import type { Prediction } from '../../../tools/recommend/prediction.ts'
 import type { ValueChange } from '../../../config/deployment/fix.ts'
-import type { Offer } from '../../../config/deployment/offer.ts'
+import type { Offer, Stance } from '../../../config/deployment/offer.ts'
 import type { ReleaseNotice } from '../../../config/releases/release-notice.ts'
 import type { RemoteMeasurement, TrialResults } from '../../../tools/recommend/evidence.ts'
 import type { Measured } from '../../../tools/recommend/final-measurements.ts'
 import type { AppliedFix } from '../../../tools/recommend/fixed-start.ts'
+import type { DecidedProposal } from '../../../tools/recommend/proposal.ts'
 import type { ListedChange } from '../../../tools/recommend/proposed-fix.ts'
 import type { RunningEnsemble, Trouble } from '../../../tools/recommend/recommend-facts.ts'
 import type { Ending, RehearsedChanges } from '../../../tools/recommend/recommendation.ts'
@@ -33,10 +35,21 @@ export interface PublishedHead {
   readonly differences?: readonly ListedChange[]
   /** Changes whose price the user must judge, the accepted ones included. Absent in earlier releases. */
   readonly offers?: readonly Offer[]
+  /** The advice on each proposal. Absent in earlier releases. */
+  readonly positions?: readonly PublishedPosition[]
+  /** The table of today and recommended, with the changes that wait for consent. Absent in earlier releases. */
+  readonly outlook?: Outlook
   /** The figures that the written files promise. Absent in earlier releases. */
   readonly predictions?: readonly Prediction[]
   /** Proposed values that are not recommended. */
   readonly withheld?: readonly WithheldSetting[]
+}
+
+interface PublishedPosition extends Stance {
+  readonly name: string
+  readonly changes: readonly ValueChange[]
+  /** Only `applied` is in the files. */
+  readonly decision: DecidedProposal['decision']
 }
 
 /** A setting that follows from a rule instead of the search: from the machine, the load and the ensemble. */

@@ -75,8 +75,21 @@ function factsOf({
   line,
   releases = [],
   trouble = [],
-}: PublishedHead): Pick<Recommendation, 'startedAt' | 'line' | 'releases' | 'trouble' | 'running'> {
-  return { startedAt, line, releases, trouble, running: null }
+  outlook,
+  predictions,
+}: PublishedHead): Pick<
+  Recommendation,
+  'startedAt' | 'line' | 'releases' | 'trouble' | 'running' | 'outlook' | 'predictions'
+> {
+  return {
+    startedAt,
+    line,
+    releases,
+    trouble,
+    running: null,
+    ...(outlook && { outlook }),
+    ...(predictions && { predictions }),
+  }
 }
 
 function ruledChanges({ derived, mends }: RemoteAdvice | RecommendDocument): readonly ListedChange[] {
@@ -86,7 +99,20 @@ function ruledChanges({ derived, mends }: RemoteAdvice | RecommendDocument): rea
   ]
 }
 
-function proposalsOf(
+/** Earlier releases have no positions, so their offers are the user's choice. */
+function proposalsOf(head: PublishedHead, differences: readonly ListedChange[]): readonly DecidedProposal[] {
+  return storedProposals(head, differences).flatMap((proposal) => {
+    const parts = (head.positions ?? []).flatMap(({ name, position, reason, decision, changes }) => {
+      const fixes = proposal.fixes.filter((fix) => changes.some(({ key, to }) => key === fix.key && to === fix.to))
+      const isPart =
+        decision === proposal.decision && fixes.length > 0 && (proposal.price === null || name === proposal.name)
+      return isPart ? [{ ...proposal, name, position, reason, fixes }] : []
+    })
+    return parts.length === 0 ? [proposal] : parts
+  })
+}
+
+function storedProposals(
   { offers = [], withheld = [] }: PublishedHead,
   differences: readonly ListedChange[],
 ): readonly DecidedProposal[] {

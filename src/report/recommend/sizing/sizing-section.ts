@@ -1,4 +1,4 @@
-/** The calculated sizes and the room for growth. A search prints this part before its first trial. */
+/** The calculated sizes and the room for growth. */
 import { counted, rounded, significant } from '../../../base/text/numbers.ts'
 import { GROWTH_MAX, type Room } from '../../../config/sizing/room.ts'
 import type { CalculatedSize } from '../../../tools/sizing/advice.ts'
@@ -22,7 +22,7 @@ export function sizingSection(answer: Sizing): Document {
     sizeName(size.key),
     sizeValue(size.key, size.today),
     calculatedText(size),
-    [verdictText(size), conditionText(size)],
+    [sizeVerdictText(size), conditionText(size)],
   ])
   return [
     section(
@@ -43,14 +43,12 @@ export function sizingSection(answer: Sizing): Document {
 export function sizingHeadline({ sizes }: Sizing): string {
   const withVerdict = (verdict: CalculatedSize['verdict']): readonly string[] =>
     sizes.filter((size) => size.verdict === verdict && size.key !== PURGE).map(({ key }) => sizeName(key))
-  const groups = [
-    ['not enough', withVerdict('too-small')],
-    ['more than needed', withVerdict('larger-than-needed')],
-  ] as const
-  const found = groups.flatMap(([label, names]) => (names.length === 0 ? [] : [`${label}: ${names.join(', ')}`]))
+  const [short, spare] = [withVerdict('too-small'), withVerdict('larger-than-needed')]
+  const found = short.length === 0 ? [] : [`not enough: ${short.join(', ')}`]
   if (sizes.some(({ key, verdict }) => key === PURGE && verdict === 'too-small'))
     found.push('old files pile up on the disk')
   if (found.length > 0) return capitalised(found.join('; '))
+  if (spare.length > 0) return `More than needed: ${spare.join(', ')}`
   if (sizes.some(({ key, verdict }) => key === 'jvm.heapMiB' && verdict === 'enough'))
     return `Enough: ${withVerdict('enough').join(', ')}`
   const [heap, memory] = (['jvm.heapMiB', 'container.memoryMiB'] as const).map((key) => {
@@ -73,7 +71,7 @@ function momentText({ production, servers: { count, down } }: Sizing): string {
   return `These sizes are calculated, not measured: ${moment}.${growth}`
 }
 
-function verdictText({ key, verdict, today }: CalculatedSize): Text {
+export function sizeVerdictText({ key, verdict, today }: Pick<CalculatedSize, 'key' | 'verdict' | 'today'>): Text {
   if (verdict !== 'too-small') return VERDICTS[verdict]
   if (key === PURGE) return marked('alert', (today ?? 0) > 0 ? 'too long' : 'fills the disk')
   return marked('alert', key === 'size' ? 'too few' : VERDICTS[verdict])

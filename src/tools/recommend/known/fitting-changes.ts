@@ -6,15 +6,23 @@ import { isKnownTo } from '../../../config/catalogue/known-since.ts'
 import { releaseOfVersion, type Release } from '../../../config/catalogue/release.ts'
 import type { DeployedServer } from '../../../config/deployment/deployment.ts'
 import { ServerView } from '../../../config/deployment/server-view.ts'
+import { stated } from '../../../config/production/production.ts'
 import { isJvmKey, jvmOptionOf } from '../../../config/profile/jvm-options.ts'
 import type { Plan } from '../../../config/profile/plan.ts'
 import { snapshotBytesOf } from '../../../config/profile/state-fit.ts'
+import { dailyWriteRate, transactionBytesIn } from '../../../config/sizing/demand.ts'
+import { DISK_SHARE_FULL, GIB } from '../../../config/sizing/disk.ts'
 import { liveHeapBytes } from '../../../config/sizing/live-heap.ts'
+import { LOG_VOLUME_KEY, VOLUME_KEY, withValues } from '../../../config/sizing/provision.ts'
+import { keptBytesOn } from '../../../config/sizing/room.ts'
+import { findCost, type CostName, type CostResult } from '../../../harness/measure/costs/cost-metrics.ts'
+import type { Sizing } from '../../sizing/sizing.ts'
 import { recordedRate } from '../checked-load.ts'
 import { jvmValueOf } from '../read-back.ts'
 import { shareOf } from '../space/workload-activities.ts'
 import type { EnsembleFacts, KnownChange, PlannedChange } from './known-change.ts'
 import { KNOWN_CHANGES } from './known-changes.ts'
+import type { Survey } from './known-result.ts'
 
 interface FittingOptions {
   /** The release that will use the recommended files. */
@@ -26,6 +34,8 @@ interface FittingOptions {
   readonly pinned: readonly string[]
   /** The duration of a sync on the disk that the trials use. */
   readonly syncMs: number
+  /** The metric of an objective that the user has chosen. */
+  readonly objective?: string | undefined
 }
 
 export function fittingChanges(plan: Plan, options: FittingOptions): readonly PlannedChange[] {
@@ -46,7 +56,7 @@ export function fittingChanges(plan: Plan, options: FittingOptions): readonly Pl
     const keys = values.map(([key]) => key)
     const isChange = values.some(([key, to]) => facts.valueOf(key) !== to)
     if (!isChange || !keys.every(isFree) || (knobs !== null && !knobs.includes(keys[0] ?? ''))) return []
-    return {
+    const change: PlannedChange = {
       name: known.name,
       changes: values.map(([key, to]) => ({ key, from: writtenOf(key), to })),
       benefit: known.benefit,
@@ -58,6 +68,51 @@ export function fittingChanges(plan: Plan, options: FittingOptions): readonly Pl
       isOnlyForCapacity: known.isOnlyForCapacity ?? false,
       obstacle: obstacleOf(known, keys, plan),
     }
+    const review = known.review?.(facts) ?? {}
+    const { objective: metric = '' } = options
+    if (!isSameTopic(metric, known.benefit.metric)) return { ...change, ...review }
+    const { price = change.price, question = change.question } = review
+    return { ...change, price, question, benefit: { ...known.benefit, metric }, isForObjective: true }
+  })
+}
+
+function isSameTopic(objective: string, benefit: string): boolean {
+  const isWait = (metric: string): boolean => metric.endsWith('.hang') && findCost(metric)?.unit === 'ms'
+  return objective === benefit || (isWait(objective) && isWait(benefit))
+}
+
+/** Calculates a change again, with the figures of today's trial and the room on the volumes. */
+export function recalculated(change: PlannedChange, plan: Plan, { costs }: Survey, sizing: Sizing): PlannedChange {
+  const known = KNOWN_CHANGES.find(({ name }) => name === change.name)
+  const { answer, dismissal, ...fixed } = change
+  if (known?.review === undefined || (change.estimate ?? answer ?? dismissal) === undefined) return change
+  const cost = (name: CostName): CostResult | undefined => costs.find(({ metric }) => metric === name)
+  const replay = plan.engine === 'apache' ? cost('restart.withData')?.log : undefined
+  const assumed = factsOf(plan, 0)
+  const facts: EnsembleFacts = {
+    ...assumed,
+    snapshotBytes: (plan.engine === 'apache' ? cost('snapshot.size')?.value : null) ?? assumed.snapshotBytes,
+    hangWaitMs: cost('wait.hang')?.value ?? null,
+    logSpeed:
+      replay === undefined
+        ? null
+        : {
+            restartMs: replay.msPerTransaction,
+            // The clients of a single server wait for its restart.
+            electionMs: (cost('wait.crash')?.log ?? replay).msPerTransaction,
+          },
+    hasRoomFor: (snapCount) => hasRoomFor(snapCount, sizing),
+  }
+  const values = known.valuesFor(facts) ?? {}
+  const changes = change.changes.map((each) => ({ ...each, to: values[each.key] ?? each.to }))
+  return { ...fixed, changes, question: known.question, ...known.review(facts) }
+}
+
+function hasRoomFor(snapCount: number, { production, recommended }: Sizing): boolean {
+  const changed = withValues(recommended, { snapCount })
+  return ([VOLUME_KEY, LOG_VOLUME_KEY] as const).every((key) => {
+    const roomBytes = DISK_SHARE_FULL * GIB * (recommended.values[key] ?? Infinity)
+    return (keptBytesOn(key, production, changed) ?? 0) <= roomBytes
   })
 }
 
@@ -90,7 +145,7 @@ function factsOf(plan: Plan, syncMs: number): EnsembleFacts {
     workload,
     shares,
     hasTlsClients: plan.clients.tls !== 'none',
-    writesPerSecond: production?.writesPerSecond?.value ?? (recordedRate(plan) ?? 0) * shares.writes,
+    writesPerSecond: dailyWriteRate(production ?? {}) ?? (recordedRate(plan) ?? 0) * shares.writes,
     syncMs,
     snapshotBytes: full === null ? dataBytes : snapshotBytesOf(full),
     liveHeapBytes: liveHeapBytes({ znodes: tree.znodes, dataBytes, watches: watchesPerServer }),
@@ -99,6 +154,13 @@ function factsOf(plan: Plan, syncMs: number): EnsembleFacts {
     usesAddWatch: (full?.persistentWatches ?? 0) + (full?.treeWatchers ?? 0) > 0,
     java: java === undefined ? null : Number(java),
     longestStallMs: Math.max(production?.longestPauseMs?.value ?? 0, production?.longestSyncMs?.value ?? 0),
+    production: production ?? {},
+    transactionBytes: transactionBytesIn(
+      production ?? { znodes: stated(tree.znodes, ''), dataBytes: stated(dataBytes, '') },
+    ),
+    logSpeed: null,
+    hangWaitMs: null,
+    hasRoomFor: () => true,
   }
 }
 

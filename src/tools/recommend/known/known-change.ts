@@ -1,15 +1,19 @@
 /** Changes whose gain is known from other ensembles. A recommendation measures those that fit, before any blind search. */
 import type { ValueChange } from '../../../config/deployment/fix.ts'
 import type { Workload } from '../../../config/profile/plan.ts'
+import type { LogSpeed } from '../../../config/sizing/snap-count.ts'
+import type { Facts } from '../../../config/production/production.ts'
 
 /**
  * The conditions of a trial:
  * - `full`: full load
  * - `ordinary`: ordinary load, with a snapshot and a full collection
  * - `hang`: ordinary load, and the leader hangs
+ * - `failures`: ordinary load in new JVMs, with a snapshot, a crash, a hang and a restart
+ * - `short-lists`: ordinary load, with lists of children that are a tenth as long
  * - `memory`: ordinary load in new JVMs
  */
-export type TestName = 'full' | 'ordinary' | 'hang' | 'memory'
+export type TestName = 'full' | 'ordinary' | 'hang' | 'failures' | 'short-lists' | 'memory'
 
 /** A change for these servers. The journal keeps it, so a resumed search does not depend on the table. */
 export interface PlannedChange {
@@ -31,7 +35,18 @@ export interface PlannedChange {
   readonly isOnlyForCapacity: boolean
   /** Why these test servers cannot measure it, as a clause; null: they can. */
   readonly obstacle: string | null
+  /** The benefit by calculation. Such a change gets no pairs of its own. */
+  readonly estimate?: { readonly before: number; readonly after: number }
+  /** The facts answer its question. A sentence. */
+  readonly answer?: string
+  /** The facts show that it is not worth its price, so it gets no trial. Sentences. */
+  readonly dismissal?: string
+  /** Its benefit is the user's objective, so pairs measure it and any gain counts. */
+  readonly isForObjective?: true
 }
+
+/** The parts of a change that depend on the ensemble. */
+export type Review = Partial<Pick<PlannedChange, 'estimate' | 'answer' | 'dismissal' | 'price' | 'question'>>
 
 export interface KnownChange
   extends
@@ -39,6 +54,7 @@ export interface KnownChange
     Partial<Pick<PlannedChange, 'isPriceMeasurable' | 'losses' | 'isOnlyForCapacity'>> {
   /** The new values; null if the change does not fit. The catalogue has the releases that know the keys. */
   readonly valuesFor: (facts: EnsembleFacts) => Readonly<Record<string, string>> | null
+  readonly review?: (facts: EnsembleFacts) => Review
   /** The user must accept its price also when the search finds one of these lines of zoo.cfg. */
   readonly pricedLines?: readonly string[]
   /** It also replaces a value that is not the default. */
@@ -67,4 +83,12 @@ export interface EnsembleFacts {
   /** 17 for Java 17; null: unknown. */
   readonly java: number | null
   readonly longestStallMs: number
+  readonly production: Facts
+  readonly transactionBytes: number
+  /** Measured on Apache ZooKeeper with the writes of production; null: it is not. */
+  readonly logSpeed: LogSpeed | null
+  /** The longest wait of a client in a hang, as measured; null: it is not. */
+  readonly hangWaitMs: number | null
+  /** Whether the volumes hold the logs of this `snapCount`. */
+  readonly hasRoomFor: (snapCount: number) => boolean
 }

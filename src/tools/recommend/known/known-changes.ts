@@ -1,16 +1,20 @@
-/** The table of known changes, most valuable first. docs/recommend/studies.md has their measured gains. */
+/** The table of known changes, most valuable first. */
 import { MIB } from '../../../config/sizing/memory.ts'
-import type { EnsembleFacts, KnownChange } from './known-change.ts'
+import type { KnownChange } from './known-change.ts'
+import {
+  higherSnapCount,
+  reviewCompression,
+  reviewSnapCount,
+  reviewSyncLimit,
+  reviewZgc,
+  shorterSyncLimit,
+  withLibrary,
+} from './reviews.ts'
 
 const THROUGHPUT = { metric: 'all.opsPerSecond', test: 'full' } as const
 const COMPACT_WATCHES = 'org.apache.zookeeper.server.watch.WatchManagerOptimized'
 const SHORT_SESSIONS_SHARE = 0.05
 const LARGE_SNAPSHOT_BYTES = 16 * MIB
-/** A follower waits at least this long, and three times the longest known pause or sync. */
-const SYNC_LEAST_MS = 4_000
-const STALL_MARGIN = 3
-/** The leader sends a ping every half tick, and checks the answers once a tick. */
-const SYNC_LEAST_TICKS = 2
 /** Earlier releases of Java have ZGC only as an experiment. */
 const JAVA_WITH_ZGC = 15
 
@@ -29,11 +33,14 @@ export const KNOWN_CHANGES: readonly KnownChange[] = [
     question:
       'Does every client open a new session, and set its watches again, after its session has expired, and can you plan an outage?',
     losses: ['session-moves'],
+    isOnlyForCapacity: true,
     holdsOnBuiltin: true,
   },
   {
     name: 'openssl',
     valuesFor: ({ hasTlsClients }) => (hasTlsClients ? { 'ssl.sslProvider': 'OPENSSL' } : null),
+    review: ({ production }) =>
+      withLibrary(production, 'tcnative', 'May the servers load a library from their temporary folder (no noexec)?'),
     benefit: THROUGHPUT,
     priceTests: ['ordinary'],
     price: 'TLS needs the native library of netty-tcnative',
@@ -72,35 +79,40 @@ export const KNOWN_CHANGES: readonly KnownChange[] = [
     losses: ['persistent-watches'],
   },
   {
-    // Source: ZOOKEEPER-3179.
+    // Source: ZOOKEEPER-3179, SnapStream.isValidSnapshot and ZKDatabase.calculateTxnLogSizeLimit.
     name: 'compressed-snapshots',
     pricedLines: ['snapshot.compression.method=snappy', 'snapshot.compression.method=gz'],
     valuesFor: ({ snapshotBytes }) =>
       snapshotBytes >= LARGE_SNAPSHOT_BYTES ? { 'snapshot.compression.method': 'snappy' } : null,
+    review: reviewCompression,
     benefit: { metric: 'snapshot.size', test: 'ordinary' },
     priceTests: [],
     price:
-      'after a full disk, a purge can delete the last intact snapshot; the AdminServer cannot restore a compressed backup; snapshots need snappy-java and release 3.6',
+      'after a full disk, a purge can delete the last intact snapshot; the AdminServer cannot restore a compressed backup; a returning follower needs a full copy sooner',
     question:
       'Do your servers have snappy-java in lib/ and a temporary folder that is not mounted noexec? Do you get an alert before the disk is full? Does your backup take snapshot.*.snappy files, and decompress them for a restore?',
   },
   {
+    // Source: ZooKeeperServer.shutdown, which calls fastForwardDataBase in each election.
     name: 'fewer-snapshots',
-    valuesFor: ({ snapshotBytes, writesPerSecond }) =>
-      snapshotBytes >= LARGE_SNAPSHOT_BYTES && writesPerSecond >= 10 ? { snapCount: '1000000' } : null,
+    valuesFor: (facts) =>
+      facts.snapshotBytes >= LARGE_SNAPSHOT_BYTES && facts.writesPerSecond >= 10 ? higherSnapCount(facts) : null,
+    review: reviewSnapCount,
     benefit: { metric: 'disk.writtenPerDay', test: 'ordinary' },
     priceTests: [],
-    price: 'a restart replays up to ten times as many transactions, which no trial measures',
-    question: 'May a restart take longer, and does the log volume have room for ten times as many transactions?',
+    price: 'each restart and each election reads a longer log',
+    question: 'May a restart and an election take longer?',
+    replacesOwnValue: true,
     holdsOnBuiltin: true,
   },
   {
     name: 'faster-failover',
     valuesFor: shorterSyncLimit,
-    benefit: { metric: 'outage.hang', test: 'hang' },
+    review: reviewSyncLimit,
+    benefit: { metric: 'wait.hang', test: 'hang' },
     priceTests: [],
     price: 'a shorter stall of the leader causes an election',
-    question: 'Are all GC pauses, syncs and network stalls of your servers shorter than the new syncLimit x tickTime?',
+    question: 'Are all GC pauses, syncs and network stalls of your servers shorter than that?',
     losses: ['syncLimit'],
     replacesOwnValue: true,
     holdsOnBuiltin: true,
@@ -139,6 +151,7 @@ export const KNOWN_CHANGES: readonly KnownChange[] = [
       valueOf('jvm.collector') !== 'Shenandoah'
         ? { 'jvm.collector': 'Z' }
         : null,
+    review: reviewZgc,
     benefit: { metric: 'all.p99', test: 'ordinary' },
     priceTests: ['full', 'memory'],
     price: 'more memory and CPU time',
@@ -151,10 +164,4 @@ export const KNOWN_CHANGES: readonly KnownChange[] = [
 /** The known change whose price a value of the search has too. */
 export function changeWithPriceOf(key: string, value: string | undefined): KnownChange | undefined {
   return KNOWN_CHANGES.find(({ pricedLines }) => pricedLines?.includes(`${key}=${value}`))
-}
-
-function shorterSyncLimit({ voters, valueOf, longestStallMs }: EnsembleFacts): Record<string, string> | null {
-  const leastMs = Math.max(SYNC_LEAST_MS, STALL_MARGIN * longestStallMs)
-  const ticks = Math.max(SYNC_LEAST_TICKS, Math.ceil(leastMs / Number(valueOf('tickTime'))))
-  return voters >= 3 && ticks <= 0.6 * Number(valueOf('syncLimit')) ? { syncLimit: String(ticks) } : null
 }

@@ -1,6 +1,8 @@
 /** The verdict on a known change, from its pairs of trials. */
 import { THRESHOLDS } from '../../../base/stats/thresholds.ts'
+import { faultCostsOf, type CostResult } from '../../../harness/measure/costs/cost-metrics.ts'
 import type { Metrics } from '../../../harness/trial/trial.ts'
+import { isWorthwhile, type BeforeAndAfter } from '../worth.ts'
 import type { PlannedChange, TestName } from './known-change.ts'
 import { effectOn, effectText, gainRange, judgeMetric } from './metric-effect.ts'
 import type { MetricEffect, MetricPair } from './metric-effect.ts'
@@ -8,10 +10,11 @@ import type { MetricEffect, MetricPair } from './metric-effect.ts'
 /**
  * - `made`: it has a gain, and its whole price is measured and small
  * - `offered`: it has a gain, and the user must judge its price
+ * - `calculated`: the facts decide, see `estimate` and `dismissal` of the change
  * - `unfinished`: the budget ended before a verdict
  * - `not-measured`: see `why`
  */
-type KnownOutcome = 'made' | 'offered' | 'no-gain' | 'unfinished' | 'not-measured'
+type KnownOutcome = 'made' | 'offered' | 'calculated' | 'no-gain' | 'unfinished' | 'not-measured'
 
 export interface KnownResult {
   readonly change: PlannedChange
@@ -29,6 +32,15 @@ export interface KnownFindings {
   /** The starting configuration: the medians of its trials. The throughput is that at full load, the latencies those at ordinary load. */
   readonly today: Metrics
   readonly trials: number
+  /** Absent without a record of production, and without the time for it. */
+  readonly survey?: Survey
+}
+
+/** One trial with all costs. */
+export interface Survey {
+  readonly metrics: Metrics
+  readonly costs: readonly CostResult[]
+  readonly tookMs: number
 }
 
 /** The trials of one change so far. */
@@ -52,7 +64,17 @@ export const METRICS_OF: Readonly<Record<TestName, readonly string[]>> = {
     'disk.writtenPerDay',
     'disk.space',
   ],
-  hang: ['outage.hang'],
+  hang: ['wait.hang', 'meanWait.hang', 'outage.hang'],
+  failures: [
+    'heap.live',
+    'snapshot.size',
+    'disk.writtenPerDay',
+    'disk.space',
+    ...faultCostsOf('crash'),
+    ...faultCostsOf('hang'),
+    'restart.withData',
+  ],
+  'short-lists': [],
   memory: ['memory.peak'],
 }
 
@@ -66,17 +88,24 @@ export function resultOf({ change, pairs, problem }: ChangeTrials): KnownResult 
   const effects = all.filter((effect) => effect !== benefit)
   const result = { change, benefit, effects }
   const count = pairs.get(change.benefit.test)?.length ?? 0
+  const isCalculated = (change.estimate ?? change.dismissal) !== undefined
+  if (isCalculated && (problem === null || change.dismissal !== undefined)) return { ...result, outcome: 'calculated' }
   if (problem !== null) return { ...result, outcome: 'not-measured', why: problem }
   if (benefit === null && count >= PAIRS.verdict) {
     return { ...result, outcome: 'not-measured', why: 'its trials had too few requests for the metric' }
   }
   if (benefit === null) return { ...result, outcome: 'unfinished' }
   if (benefit.verdict === 'better') {
-    return { ...result, outcome: change.isPriceMeasurable && isPriceSmall(change, pairs, effects) ? 'made' : 'offered' }
+    const isMade = change.isPriceMeasurable && isWanted(change, benefit) && isPriceSmall(change, pairs, effects)
+    return { ...result, outcome: isMade ? 'made' : 'offered' }
   }
   const isExcluded = count >= PAIRS.verdict && gainRange(benefit).most < factors.small
   const isOver = benefit.verdict !== 'open' || isExcluded || count >= PAIRS.usual
   return { ...result, outcome: isOver ? 'no-gain' : 'unfinished' }
+}
+
+export function isWanted({ isForObjective }: PlannedChange, gain: BeforeAndAfter): boolean {
+  return isForObjective === true || isWorthwhile(gain)
 }
 
 /** Whether the benefit needs another pair. A gain ends the pairs early only if it is settled. */

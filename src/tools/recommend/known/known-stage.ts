@@ -1,14 +1,18 @@
 /** The first part of a recommendation: today's figures and the known changes. It decides which search follows. */
+import { percent } from '../../../base/text/numbers.ts'
+import type { CopyCheck } from '../../../config/profile/load/copy-check.ts'
 import { metricName } from '../../../harness/measure/metric.ts'
-import { isTooShort, type Budget } from '../budget.ts'
+import { lessTime, type Budget } from '../budget.ts'
 import type { Objective } from '../objective.ts'
 import { USEFUL_TRIALS_MIN } from '../tuning/trial-budget.ts'
 import type { PlannedChange } from './known-change.ts'
-import type { KnownFindings } from './known-result.ts'
+import type { KnownFindings, Survey } from './known-result.ts'
 import { KnownTrials } from './known-trials.ts'
 import type { KnownTask } from './known-trials.ts'
+import type { ShortLists } from './short-lists.ts'
 
 export interface KnownStageTask extends KnownTask {
+  /** Without the time of the rehearsal. */
   readonly budget: Budget
   /** Null: the goal is the best ensemble for the load of production. */
   readonly objective: Objective | null
@@ -16,6 +20,8 @@ export interface KnownStageTask extends KnownTask {
   readonly ratePerSecond: number | null
   /** The user asked for knobs, or has set some to other values than their defaults. A search can then gain much. */
   readonly hasOwnKnobs: boolean
+  readonly hasWatchedLists: boolean
+  readonly recalculate: (change: PlannedChange, survey: Survey) => PlannedChange
 }
 
 /** The goal of the blind search. `objective`: that of the task, which for the load of production is its latency. */
@@ -25,16 +31,20 @@ export interface KnownStage extends KnownFindings {
   readonly search: SearchGoal
   /** The rate of production divided by the capacity; null without one of them, and with an objective. */
   readonly usedShare: number | null
+  /** The test servers beside production; absent without a record of it. */
+  readonly copy?: CopyCheck
+  readonly shortLists?: ShortLists
 }
 
 /** Above this share of the capacity, the room is small: a peak or the loss of a server would use it up. */
 const BUSY_SHARE = 0.5
-/** The share of the budget for known changes, by what follows them. The rest includes the rehearsal. */
-const SHARES = { beforeOwnKnobs: 0.4, beforeSearch: 0.75, alone: 0.85 } as const
+/** The share of the budget for known changes, by what follows them. */
+const SHARES = { beforeOwnKnobs: 0.4, beforeSearch: 0.75, alone: 1 } as const
+
+const JOINT_MARGIN = 1.4
 
 export async function runKnownStage(task: KnownStageTask): Promise<KnownStage> {
   const trials = new KnownTrials(task)
-  if (isTooShort(task.budget)) return { ...trials.findings, search: 'objective', usedShare: null }
   const { search, usedShare } =
     task.objective === null ? await forProduction(task, trials) : await forObjective(task, task.objective, trials)
   return { ...trials.findings, search, usedShare }
@@ -55,14 +65,20 @@ async function forProduction(task: KnownStageTask, trials: KnownTrials): Promise
   const needsSearch = hasOwnKnobs || (capacity ?? readUs ?? writeUs) === undefined
   const unlessBusy = needsSearch ? 'objective' : 'none'
   const search = isBusy ? 'throughput' : unlessBusy
+  await trials.survey('failures', budget)
+  const { survey } = trials.findings
+  if (survey !== undefined) trials.revise((change) => task.recalculate(change, survey))
   if (!isBusy && usedShare !== null) {
-    trials.leaveOut(({ isOnlyForCapacity }) => isOnlyForCapacity, 'it adds capacity, and your load leaves enough room')
+    const dismissal = `It adds capacity, and your load uses ${percent(usedShare, 2)} of today's.`
+    trials.revise((change) => (change.isOnlyForCapacity ? { ...change, dismissal } : change))
   }
-  const own = partOf(budget, search === 'none' ? SHARES.alone : shareBeforeSearch(task))
+  const rest = lessTime(budget, task.log.tookMs + jointMsOf(survey))
+  const share = search === 'none' ? SHARES.alone : shareBeforeSearch(task)
+  const own = lessTime(partOf(rest, share), -task.log.tookMs)
+  if (task.hasWatchedLists) await trials.surveyAgain('short-lists', own)
   if (isBusy) await trials.measureBenefits(({ benefit }) => benefit.test === 'full', own)
   await trials.measureBenefits(() => true, own)
   await trials.measurePrices(own)
-  await trials.survey('hang', own)
   return { search, usedShare }
 }
 
@@ -77,7 +93,14 @@ async function forObjective(task: KnownStageTask, objective: Objective, trials: 
   const servesObjective = ({ benefit }: PlannedChange): boolean => benefit.metric === metricName(objective.metric)
   const hasSpare = (budget.kind === 'trials' ? budget.count : budget.ms / trialMs) >= 2 * USEFUL_TRIALS_MIN
   const own = partOf(budget, shareBeforeSearch(task))
-  if (changes.some((change) => change.obstacle === null && (hasSpare || servesObjective(change)))) {
+  if (
+    changes.some(
+      (change) =>
+        change.obstacle === null &&
+        (change.estimate ?? change.dismissal) === undefined &&
+        (hasSpare || servesObjective(change)),
+    )
+  ) {
     // It warms up the JVMs, so it is in no pair.
     await trials.survey('full', own)
     await trials.measureBenefits(servesObjective, own)
@@ -96,4 +119,9 @@ function partOf(budget: Budget, share: number): Budget {
   return budget.kind === 'trials'
     ? { kind: 'trials', count: Math.floor(share * budget.count) }
     : { kind: 'time', ms: share * budget.ms }
+}
+
+/** The time to keep for one trial of the recommended changes together. */
+export function jointMsOf(survey: Survey | undefined): number {
+  return JOINT_MARGIN * (survey?.tookMs ?? 0)
 }

@@ -9,7 +9,7 @@ import type { Metrics } from '../../../harness/trial/trial.ts'
 import type { Budget } from '../budget.ts'
 import type { LoggedTrial, TrialCheck, TrialLog } from '../trial-log.ts'
 import type { PlannedChange, TestName } from './known-change.ts'
-import { isBenefitOpen, lossesOf, METRICS_OF, resultOf } from './known-result.ts'
+import { isBenefitOpen, isWanted, lossesOf, METRICS_OF, resultOf, type Survey } from './known-result.ts'
 import type { KnownFindings } from './known-result.ts'
 import { isSteady, judgeMetric } from './metric-effect.ts'
 import type { MetricPair } from './metric-effect.ts'
@@ -24,10 +24,12 @@ export interface KnownTask {
   readonly trialMs: number
   /** The same for one that needs new JVMs. */
   readonly newJvmTrialMs: number
+  /** The same for the test `failures`. */
+  readonly surveyMs: number
 }
 
 interface OpenChange {
-  readonly change: PlannedChange
+  change: PlannedChange
   readonly pairs: Map<TestName, MetricPair[]>
   problem: string | null
 }
@@ -41,6 +43,7 @@ export class KnownTrials {
   readonly #changes: readonly OpenChange[]
   readonly #today = new Map<TestName, Metrics[]>()
   #failures: string[] = []
+  #survey: Survey | null = null
 
   constructor(task: KnownTask) {
     this.#task = task
@@ -57,14 +60,19 @@ export class KnownTrials {
         return values.length === 0 ? [] : [[metric, median(values)] as const]
       }),
     )
-    return { results: this.#changes.map(resultOf), today: Object.fromEntries(today), trials: this.#task.log.all.length }
+    return {
+      results: this.#changes.map(resultOf),
+      today: Object.fromEntries(today),
+      trials: this.#task.log.all.length,
+      ...(this.#survey === null ? {} : { survey: this.#survey }),
+    }
   }
 
-  /** Measures the start alone, unless it has such a trial. The first trial always runs. */
+  /** Measures the start alone, unless it has such a trial. */
   async survey(test: TestName, budget: Budget): Promise<void> {
     const isShown = test === 'full' || this.#costsOf(test).length > 0
     if (this.#today.has(test) || !isShown) return
-    if (this.#task.log.all.length === 0 || this.#fits([null], test, budget)) await this.#run(test, null)
+    if (this.#fits([null], test, budget)) await this.#run(test, null)
   }
 
   /** Measures the start alone once more. */
@@ -72,9 +80,8 @@ export class KnownTrials {
     if (this.#fits([null], test, budget)) await this.#run(test, null)
   }
 
-  /** @param why a clause */
-  leaveOut(isLeftOut: (change: PlannedChange) => boolean, why: string): void {
-    for (const open of this.#changes) if (isLeftOut(open.change)) open.problem ??= why
+  revise(revised: (change: PlannedChange) => PlannedChange): void {
+    for (const open of this.#changes) open.change = revised(open.change)
   }
 
   /** Measures until each selected change has a verdict on its benefit. The metrics that need few pairs come first. */
@@ -95,6 +102,7 @@ export class KnownTrials {
       const isOpen = (open: OpenChange): boolean => {
         const result = resultOf(open)
         if (result.outcome !== 'offered' || !open.change.priceTests.includes(test)) return false
+        if (result.benefit !== null && !isWanted(open.change, result.benefit)) return false
         const pairs = open.pairs.get(test) ?? []
         if (open.change.isPriceMeasurable && lossesOf(result).length === 0) return pairs.length < THRESHOLDS.pairs.usual
         const isSettled = METRICS_OF[test].every((metric) => judgeMetric(metric, pairs).isSettled)
@@ -133,7 +141,8 @@ export class KnownTrials {
       fraction: 1,
       check: this.#checkOf(test, side),
     } as const
-    const { outcome } = await this.#task.log.trial(request)
+    const { outcome, tookMs } = await this.#task.log.trial(request)
+    if (outcome.kind === 'stopped') return null
     if (outcome.kind !== 'measured') {
       if (side === null) this.#failures.push(outcome.what)
       else side.problem = `a trial with it failed (${outcome.what})`
@@ -141,6 +150,7 @@ export class KnownTrials {
     }
     if (side === null) {
       this.#failures = []
+      if (test === 'failures') this.#survey = { metrics: outcome.metrics, costs: outcome.costs ?? [], tookMs }
       this.#today.set(test, [...(this.#today.get(test) ?? []), outcome.metrics])
     }
     return outcome.metrics
@@ -153,7 +163,11 @@ export class KnownTrials {
   }
 
   #costsOf(test: TestName): readonly CostName[] {
-    return this.#task.costs.filter((name) => METRICS_OF[test].includes(name))
+    // The wait of the clients makes a hang three times as long.
+    const isAsked = (name: string): boolean =>
+      test !== 'hang' ||
+      this.#changes.some(({ change }) => change.estimate === undefined && change.benefit.metric === name)
+    return this.#task.costs.filter((name) => METRICS_OF[test].includes(name) && isAsked(name))
   }
 
   #fits(sides: readonly (OpenChange | null)[], test: TestName, budget: Budget): boolean {
@@ -166,7 +180,8 @@ export class KnownTrials {
     const { log, trialMs, newJvmTrialMs } = this.#task
     const isOfSide = ({ check }: LoggedTrial): boolean => check?.known?.name === side?.change.name
     const hasOtherJvm = side?.change.changes.some(({ key }) => !isSameJvm(key)) === true && !log.all.some(isOfSide)
-    if (test === 'memory' || hasOtherJvm) return newJvmTrialMs
+    if (test === 'failures') return this.#task.surveyMs
+    if (test === 'memory' || hasOtherJvm || log.all.length === 0) return newJvmTrialMs
     const same = log.all.slice(1).filter(({ check }) => check?.known?.test === test)
     return same.length < 2 ? trialMs : median(same.map(({ tookMs }) => tookMs))
   }

@@ -11,7 +11,7 @@ import { normal } from '../../../../src/tools/recommend/search/coded-space.ts'
 import { TrialLog } from '../../../../src/tools/recommend/trial-log.ts'
 import { plannedChange } from './planned-change.ts'
 
-const TODAY = { 'all.opsPerSecond': 10_000, 'write.p50': 2_000, 'snapshot.size': 3e8, 'heap.live': 5e8 }
+const TODAY = { 'all.opsPerSecond': 10_000, 'write.p50': 2_000, 'snapshot.size': 6e8, 'heap.live': 5e8 }
 const BATCHES = plannedChange('batches', { isPriceMeasurable: true, isOnlyForCapacity: true })
 const SMALLER = plannedChange('smaller', { benefit: { metric: 'snapshot.size', test: 'ordinary' }, priceTests: [] })
 
@@ -51,6 +51,9 @@ function staged(
     objective: parseObjective('throughput'),
     ratePerSecond: null,
     hasOwnKnobs: false,
+    hasWatchedLists: false,
+    surveyMs: 10_000,
+    recalculate: (change) => change,
     ...task,
   })
 }
@@ -111,8 +114,8 @@ describe('for the load of production', () => {
   const factors = { batches: { 'all.opsPerSecond': 1.2 }, smaller: { 'snapshot.size': 0.3 } }
 
   test.each([
-    [700, false, 'none', ['not-measured', 'offered']],
-    [700, true, 'objective', ['not-measured', 'offered']],
+    [700, false, 'none', ['calculated', 'offered']],
+    [700, true, 'objective', ['calculated', 'offered']],
     [7_000, false, 'throughput', ['made', 'offered']],
   ])(
     'at %d of 10,000 requests/s, with own knobs: %s, the search is for %s',
@@ -127,8 +130,8 @@ describe('for the load of production', () => {
     expect([stage.search, stage.usedShare, stage.today['all.opsPerSecond']]).toEqual(['none', 0.3, 10_000])
   })
 
-  test('a budget below a minute runs no trial', async () => {
-    const stage = await staged([SMALLER], factors, { objective: null, budget: { kind: 'time', ms: 50_000 } })
+  test('a budget below the time of one trial runs no trial', async () => {
+    const stage = await staged([SMALLER], factors, { objective: null, budget: { kind: 'time', ms: 9_000 } })
     expect([stage.trials, outcomesOf(stage)]).toEqual([0, ['unfinished']])
   })
 })

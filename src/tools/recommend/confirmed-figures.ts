@@ -1,9 +1,9 @@
 /** The absolute figures behind the gain of a recommendation. */
-import { meanOf, recommendedTrials } from '../../tools/recommend/headroom.ts'
+import type { TrialResults } from './evidence.ts'
+import { meanOf, recommendedTrials } from './headroom.ts'
 import { metricName, metricText, metricUnit } from '../../harness/measure/metric.ts'
-import type { MeasuredRecommendation } from '../../tools/recommend/recommendation.ts'
-import { changedKeys } from '../../tools/recommend/space/configuration-space.ts'
-import type { LoggedTrial } from '../../tools/recommend/trial-log.ts'
+import { changedKeys } from './space/configuration-space.ts'
+import type { LoggedTrial } from './trial-log.ts'
 
 /** Values of a metric, by default the objective; null: not measured. */
 interface ConfirmedFigures {
@@ -14,7 +14,7 @@ interface ConfirmedFigures {
 
 /** Geometric means, because the gain is their ratio. Without a confirmation, the start has the mean of its other trials. */
 export function confirmedFigures(
-  recommendation: MeasuredRecommendation,
+  recommendation: TrialResults,
   name = metricName(recommendation.objective.metric),
 ): ConfirmedFigures {
   const { tuning } = recommendation
@@ -32,6 +32,6 @@ export function confirmedFigures(
 }
 
 /** A value of the objective with its unit. */
-export function objectiveText(value: number, { objective }: Pick<MeasuredRecommendation, 'objective'>): string {
+export function objectiveText(value: number, { objective }: Pick<TrialResults, 'objective'>): string {
   return metricText(value, metricUnit(objective.metric))
 }

@@ -1,0 +1,39 @@
+/** Gains that only a change of the clients gives, each with its measured effect. */
+import { durationText } from '../../../base/kernel/duration-text.ts'
+import { insteadOf, percent, rounded, sizeText } from '../../../base/text/numbers.ts'
+import type { KnownStage } from '../../../tools/recommend/known/known-stage.ts'
+import type { MeasuredRecommendation } from '../../../tools/recommend/recommendation.ts'
+import { isWorthwhile } from '../../../tools/recommend/worth.ts'
+import { valueText } from '../../../tools/recommend/known/metric-effect.ts'
+
+export function clientLevers({ known }: MeasuredRecommendation): readonly string[] {
+  return known === undefined ? [] : [...timeoutLever(known), ...listLever(known)]
+}
+
+function timeoutLever({ survey }: KnownStage): readonly string[] {
+  const {
+    value = null,
+    shorterTimeout: shorter,
+    clients,
+  } = survey?.costs.find(({ metric }) => metric === 'wait.hang') ?? {}
+  if (value === null || clients === undefined) return []
+  const assumed = clients.isTimeoutAssumed ? 'an assumed ' : ''
+  const own = `${assumed}${durationText(clients.sessionTimeoutMs)}`
+  if (shorter === undefined || !isWorthwhile({ metric: 'wait.hang', before: value, after: shorter.waitMs }))
+    return clients.isTimeoutAssumed ? [`The waits are for ${own} of session timeout; cons shows yours.`] : []
+  const price =
+    shorter.expiredPercent > 0
+      ? `${percent(shorter.expiredPercent / 100, 'whole')} of them expired`
+      : 'a shorter pause expires them'
+  return [
+    `Sessions with a timeout of ${durationText(shorter.sessionTimeoutMs)} instead of ${own} wait ${valueText('wait.hang', shorter.waitMs)} in a hang. The price: ${price}.`,
+  ]
+}
+
+function listLever({ shortLists }: KnownStage): readonly string[] {
+  if (shortLists === undefined) return []
+  const { listBytes, watchers, sentBytesPerSecond: sent } = shortLists
+  return [
+    `${rounded(watchers)} watchers read ${sizeText(listBytes)} of children after each change. With lists of a tenth, the servers send ${insteadOf(sizeText(sent.after), sizeText(sent.before))} a second.`,
+  ]
+}

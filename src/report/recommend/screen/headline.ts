@@ -1,0 +1,87 @@
+/** The verdict of a recommendation, and the dangers that come before any gain. */
+import { counted } from '../../../base/text/numbers.ts'
+import type { LintFinding } from '../../../config/lint/lint-rule.ts'
+import type { ReleaseNotice } from '../../../config/releases/release-notice.ts'
+import { endingOf } from '../../../tools/recommend/ending.ts'
+import { outlookOf, type Outlook } from '../../../tools/recommend/outlook.ts'
+import { bothOf } from '../../../tools/recommend/prediction.ts'
+import { isWithdrawn } from '../../../tools/recommend/proposal.ts'
+import { isAcute } from '../../../tools/recommend/recommend-facts.ts'
+import {
+  hasConfiguration,
+  isMeasured,
+  type MeasuredRecommendation,
+  type Recommendation,
+} from '../../../tools/recommend/recommendation.ts'
+import { figuresText } from '../../../tools/recommend/worth.ts'
+import { sizingHeadline } from '../sizing/sizing-section.ts'
+import { troubleHeadline } from '../trouble-section.ts'
+
+/** A saved result of an earlier release has none of its own. */
+export function shownOutlook(recommendation: Recommendation): Outlook {
+  return recommendation.outlook ?? outlookOf(recommendation, null)
+}
+
+/** Without the last full stop. @param findings of lint, in the recommended files */
+export function headlineOf(recommendation: Recommendation, findings: readonly LintFinding[]): string {
+  const { sizing } = recommendation
+  const trouble = troubleHeadline(recommendation)
+  const isShort = sizing?.sizes.some(({ verdict }) => verdict === 'too-small') === true
+  const hasSizes = isMeasured(recommendation)
+    ? isShort && recommendation.plan.production !== undefined
+    : isShort || trouble === ''
+  const hasDoubt = isShort || findings.length > 0 || dangersOf(recommendation, findings).length > 0
+  return [trouble, sizing !== null && hasSizes ? sizingHeadline(sizing) : '', adviceText(recommendation, hasDoubt)]
+    .filter((sentence) => sentence !== '')
+    .join('. ')
+}
+
+function adviceText(recommendation: Recommendation, hasDoubt: boolean): string {
+  const { startFile, running, proposals } = recommendation
+  const measured = isMeasured(recommendation) ? recommendation : null
+  if (!hasConfiguration(recommendation)) return 'No configuration met the constraints, so there is no recommendation'
+  if (isWithdrawn(recommendation)) return 'No change is recommended, because the rehearsal failed'
+  const name = startFile?.replace(/^.*[\\/]/, '') ?? measured?.plan.profiles.cluster ?? (running && 'your servers')
+  if (name === null) return ''
+  const { changes, figures } = shownOutlook(recommendation)
+  const make = `Make ${counted(changes.length, 'change')} to ${name}`
+  const gain = figures.find(({ effect, today }) => effect === 'better' && today !== null)
+  if (measured?.tuning.verdict.kind === 'start-fails') return `${make}, which fails in the trials`
+  if (changes.length > 0 && gain !== undefined) return `${make}: ${figuresText(bothOf(gain))}`
+  const ending = measured && endingOf(measured).kind
+  if (ending === 'not-enough-time')
+    return `${changes.length === 0 ? '' : `${make}. `}Not enough time to confirm or exclude a gain`
+  if (changes.length > 0) return make
+  const open = proposals.filter(({ decision, position }) => decision === 'offered' && position === 'your-choice').length
+  if (open > 0) return `No change is recommended, and ${open} ${open === 1 ? 'is' : 'are'} your choice`
+  if (measured === null || ending !== 'fine' || hasDoubt || !isProven(measured))
+    return `No change to ${name} is recommended`
+  return `${name} is fine: no change is worth making`
+}
+
+/** For production, that needs Apache's own figures under a load that matches, and a verdict on each known size. */
+function isProven({ plan, known, sizing, tuning }: MeasuredRecommendation): boolean {
+  if ((plan.production?.inputs.length ?? 0) === 0) return tuning.records.length > 0
+  const hasOpenSize = sizing?.sizes.some(({ today, verdict }) => today !== null && verdict === 'unknown') === true
+  return plan.engine === 'apache' && known?.survey !== undefined && known.copy?.verdict !== 'differs' && !hasOpenSize
+}
+
+/** Sentences, the worst first. The sizes have theirs in the headline. */
+export function dangersOf({ trouble, releases }: Recommendation, findings: readonly LintFinding[]): readonly string[] {
+  const errors = new Set(findings.flatMap(({ severity, message }) => (severity === 'error' ? [message] : [])))
+  return [
+    ...trouble.filter(isAcute).map(({ title }) => `${title}.`),
+    ...releases.flatMap(releaseDanger),
+    ...[...errors].map((message) => `Before a restart, fix this: ${message}.`),
+    ...trouble.filter((each) => !isAcute(each)).map(({ title, isOver }) => `${title}${isOver ? ' (over)' : ''}.`),
+  ]
+}
+
+function releaseDanger({ version, bugs, nearestFix }: ReleaseNotice): readonly string[] {
+  const serious = bugs.filter(({ isSerious, onlyWith }) => isSerious && onlyWith === null)
+  const [worst] = serious
+  if (worst === undefined) return []
+  const harm = worst.harm === 'loses-data' ? 'can lose data' : `has ${counted(serious.length, 'serious bug')}`
+  const fix = nearestFix === null ? `See zktune explain ${worst.id}.` : `Upgrade to ${nearestFix}.`
+  return [`ZooKeeper ${version} ${harm} (${worst.id}). ${fix}`]
+}

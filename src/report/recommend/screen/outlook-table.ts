@@ -1,0 +1,108 @@
+/** Today beside the recommended configuration, as a table and as a picture. */
+import { changeText } from '../../../base/text/numbers.ts'
+import { LOG_VOLUME_KEY, VOLUME_KEY } from '../../../config/sizing/provision.ts'
+import { metricWords } from '../../../harness/measure/metric.ts'
+import type { Outlook, OutlookSize } from '../../../tools/recommend/outlook.ts'
+import type { Prediction } from '../../../tools/recommend/prediction.ts'
+import { sizeName, sizeValue } from '../../../tools/sizing/size-text.ts'
+import { valueText } from '../../../tools/recommend/known/metric-effect.ts'
+import { right, table, tiles, type Document, type Tile } from '../../document/document.ts'
+import { capitalised, marked, type Text } from '../../document/text.ts'
+import { sizeVerdictText } from '../sizing/sizing-section.ts'
+
+interface Row {
+  readonly name: string
+  readonly today: string
+  readonly recommended: string
+  readonly remark: Text
+  readonly isChanged: boolean
+}
+
+/** These are shown also without a change. */
+const MAIN_SIZES = ['jvm.heapMiB', 'container.memoryMiB', VOLUME_KEY, LOG_VOLUME_KEY]
+const TILES_MAX = 4
+
+/** @param hasAllRows also those in which nothing changes */
+export function outlookTable({ sizes, figures }: Outlook, hasAllRows: boolean): Document {
+  const rows = [...sizes.filter(isShown).map(sizeRow), ...figures.map(figureRow)]
+  return table(
+    ['', ...right('today', 'recommended'), ''],
+    rows.flatMap(({ name, today, recommended, remark, isChanged }) =>
+      isChanged || hasAllRows ? [[name, today, recommended, remark]] : [],
+    ),
+  )
+}
+
+function isShown({ key, recommended, verdict, today }: OutlookSize): boolean {
+  if (recommended === null) return false
+  // A changed setting has its own line.
+  const isToCheck = today === null && key === 'size'
+  return MAIN_SIZES.includes(key) || isToCheck || (verdict === 'too-small' && recommended === today)
+}
+
+function sizeRow(size: OutlookSize): Row {
+  const { key, today, recommended, isLowerBound, verdict } = size
+  const least = isLowerBound === true && today === null ? 'at least ' : ''
+  return {
+    name: sizeName(key),
+    today: sizeValue(key, today),
+    recommended: recommended === today ? 'same' : `${least}${sizeValue(key, recommended)}`,
+    remark: verdict === 'unknown' && today !== null ? 'not verified' : sizeVerdictText(size),
+    isChanged: (today !== null && recommended !== today) || verdict === 'too-small',
+  }
+}
+
+function figureRow(figure: Prediction): Row {
+  const { metric, promised, effect } = figure
+  const change = changeOf(figure)
+  return {
+    name: metricWords(metric),
+    today: todayText(figure),
+    recommended: effect === 'same' ? 'same' : valueText(metric, promised),
+    remark: effect === 'worse' ? marked('alert', `price${change === '' ? '' : `: ${change}`}`) : change,
+    isChanged: effect !== 'same',
+  }
+}
+
+function todayText({ metric, today }: Prediction): string {
+  return today === null ? 'no limit' : valueText(metric, today)
+}
+
+function changeOf({ today, promised, effect }: Prediction): string {
+  return effect === 'same' || today === null || today === 0 ? '' : changeText(promised / today)
+}
+
+/** Only a page shows them. */
+export function outlookTiles({ sizes, figures }: Outlook): Document {
+  const ofSizes = sizes.flatMap(({ key, today, recommended }) =>
+    MAIN_SIZES.includes(key) && today !== null && recommended !== null && recommended !== today
+      ? [tileOf(sizeName(key), today, recommended, (value) => sizeValue(key, value))]
+      : [],
+  )
+  const ofFigures = (['better', 'worse'] as const).map((effect) =>
+    figures
+      .filter((figure) => figure.effect === effect)
+      .map((figure): Tile => ({
+        ...tileOf(metricWords(figure.metric), figure.today, figure.promised, (value) =>
+          valueText(figure.metric, value),
+        ),
+        note: `${effect === 'better' ? 'gain' : 'price'}: ${changeOf(figure) || `${todayText(figure)} today`}`,
+        look: effect === 'better' ? 'pass' : 'alert',
+      })),
+  )
+  const [gains = [], prices = []] = ofFigures
+  const shown = [...gains, ...ofSizes].slice(0, Math.max(TILES_MAX / 2, TILES_MAX - prices.length))
+  return tiles([...shown, ...prices], null)
+}
+
+function tileOf(name: string, today: number | null, after: number, textOf: (value: number) => string): Tile {
+  const [value = '', unit = ''] = textOf(after).split(' ')
+  const bars =
+    today === null
+      ? []
+      : [
+          { name: 'before', value: today, text: textOf(today), look: 'baseline' },
+          { name: 'after', value: after, text: textOf(after), look: 'series-1' },
+        ]
+  return { label: /^p\d/.test(name) ? `${name} latency` : capitalised(name), value, unit, bars }
+}

@@ -1,0 +1,86 @@
+/** The proposals by position: the changed lines, the open questions, and the changes to leave. */
+import { ACCEPT_FLAG, type Stance } from '../../../config/deployment/offer.ts'
+import { awaitingConsent, type DecidedProposal } from '../../../tools/recommend/proposal.ts'
+import type { ListedChange } from '../../../tools/recommend/proposed-fix.ts'
+import { isMeasured, type Recommendation } from '../../../tools/recommend/recommendation.ts'
+import { changeText, sizeName } from '../../../tools/sizing/size-text.ts'
+import { indented, list, titled, type Document } from '../../document/document.ts'
+import { code, joined, type Text } from '../../document/text.ts'
+import type { RecommendedDeployment } from '../files/recommended-deployment.ts'
+import { shownOutlook } from './headline.ts'
+
+export interface PositionDetail {
+  /** The items of a list that get their reason or question. The others are only named. */
+  readonly recommended: number
+  readonly choices: number
+  readonly dismissed: number
+  /** An open question also has the gain and the price. */
+  readonly hasChoiceReasons: boolean
+}
+
+const HANG = 2
+
+export function positionLists(
+  recommendation: Recommendation,
+  changed: RecommendedDeployment | null,
+  detail: PositionDetail,
+): Document {
+  const { proposals, startFile, running } = recommendation
+  const { changes } = shownOutlook(recommendation)
+  const offered = (wanted: Stance['position']): readonly DecidedProposal[] =>
+    proposals.filter(({ decision, position }) => decision === 'offered' && position === wanted)
+  const awaiting = awaitingConsent(recommendation)
+  const made = [...proposals.filter(({ decision }) => decision === 'applied'), ...awaiting].flatMap((proposal) => {
+    // Consent to one change can make another one needless, as a purge does with a larger volume.
+    const fixes = changes.filter(({ key, to }) =>
+      proposal.fixes.some((fix) => fix.key === key && (fix.to === to || fix.source === 'calculation')),
+    )
+    return fixes.length === 0 ? [] : [{ proposal, lines: joined(fixes.map(lineOf)) }]
+  })
+  const isSeen = isMeasured(recommendation) || (startFile ?? running) !== null
+  return [
+    listOf(
+      isSeen ? 'Recommended' : 'Check on your servers',
+      made.map(({ proposal, lines }) => ({ name: [lines, markOf(proposal, changed)], text: proposal.reason })),
+      detail.recommended,
+    ),
+    listOf(
+      ['Your choice, with ', code(`${ACCEPT_FLAG} NAME`)],
+      offered('your-choice').map(({ name, reason, price }) => ({
+        name: code(name),
+        text: `${detail.hasChoiceReasons ? `${reason} ` : ''}${price?.question ?? ''}`,
+      })),
+      detail.choices,
+    ),
+    listOf(
+      'Not worth it',
+      offered('not-worth-it').map(({ name, reason }) => ({ name: code(name), text: reason })),
+      detail.dismissed,
+    ),
+  ]
+}
+
+function lineOf(change: ListedChange): Text {
+  const { key, from, to } = change
+  if (to === null) return ['remove ', code(key)]
+  return sizeName(key) === key ? [code(`${key}=${to}`), from === null ? '' : ` (was ${from})`] : changeText(change)
+}
+
+function markOf({ decision, position, fixes }: DecidedProposal, changed: RecommendedDeployment | null): string {
+  if (decision === 'offered') return ', needs your consent'
+  if (changed?.byHand.some(({ key }) => fixes.some((fix) => fix.key === key)) === true) return ', by hand'
+  return position === 'recommended' ? '' : ', at your request'
+}
+
+/** More names would not fit a screen. */
+const NAMES_MAX = 8
+
+function listOf(title: Text, items: readonly { readonly name: Text; readonly text: string }[], most: number): Document {
+  const rest = items.slice(most).map(({ name }) => name)
+  const names = [...rest.slice(0, NAMES_MAX), ...(rest.length > NAMES_MAX ? [`${rest.length - NAMES_MAX} more`] : [])]
+  const full = items.slice(0, most).map(({ name, text }) => [name, `: ${text}`])
+  return titled(
+    title,
+    indented(2, list([...full, names.length > 0 && names.map((name, at) => [at === 0 ? '' : '; ', name])], HANG)),
+  )
+}

@@ -1,0 +1,159 @@
+/** The opening of a recommendation. It is all that a terminal shows, so it drops details until it fits. */
+import { dateText } from '../../../base/text/numbers.ts'
+import type { LintFinding } from '../../../config/lint/lint-rule.ts'
+import { scaleText } from '../../../config/profile/state-text.ts'
+import { endingOf, UNFINISHED_SEARCH } from '../../../tools/recommend/ending.ts'
+import { isWithdrawn } from '../../../tools/recommend/proposal.ts'
+import {
+  isMeasured,
+  type MeasuredRecommendation,
+  type Recommendation,
+} from '../../../tools/recommend/recommendation.ts'
+import { sizeName } from '../../../tools/sizing/size-text.ts'
+import { copyCaveat, copyLine } from '../../bench/copy-text.ts'
+import { group, indented, list, paragraph, titled, warnings, type Document } from '../../document/document.ts'
+import { terminalText } from '../../document/terminal.ts'
+import type { RecommendedDeployment } from '../files/recommended-deployment.ts'
+import { openFindingsText } from '../open-findings.ts'
+import { rehearsalText } from '../rollout-section.ts'
+import { runningSummary } from '../running-section.ts'
+import { ensembleText } from '../trial-sections.ts'
+import { verdictText } from '../verdict-text.ts'
+import { clientLevers } from './client-levers.ts'
+import { dangersOf, headlineOf, shownOutlook } from './headline.ts'
+import { outlookTable, outlookTiles } from './outlook-table.ts'
+import { positionLists, type PositionDetail } from './positions.ts'
+
+export const SCREEN = { lines: 40, columns: 80 } as const
+
+export interface ScreenParts {
+  /** Null without a file of the user. */
+  readonly changed: RecommendedDeployment | null
+  /** Those of lint that remain. */
+  readonly findings: readonly LintFinding[]
+  /** A sentence on the restarts; empty without a rollout. */
+  readonly rollout: string
+  readonly next: Document
+}
+
+interface Detail extends PositionDetail {
+  readonly dangers: number
+  readonly notes: number
+  readonly hasAllRows: boolean
+  readonly hasLevers: boolean
+}
+
+const WHOLE: Detail = {
+  recommended: Infinity,
+  choices: Infinity,
+  dismissed: Infinity,
+  hasChoiceReasons: true,
+  dangers: Infinity,
+  notes: Infinity,
+  hasAllRows: true,
+  hasLevers: true,
+}
+
+/** Each adds to those before it. */
+const CUTS: readonly Partial<Detail>[] = [
+  { notes: 1 },
+  { dismissed: 0 },
+  { dangers: 3 },
+  { hasAllRows: false },
+  { notes: 0 },
+  { hasChoiceReasons: false },
+  { recommended: 2 },
+  { choices: 2 },
+  { recommended: 0 },
+  { hasLevers: false },
+  { choices: 0, dangers: 1 },
+]
+
+export function screenOf(recommendation: Recommendation, parts: ScreenParts): Document {
+  const style = { hasColour: false, hasUnicode: false, columns: SCREEN.columns }
+  let detail = WHOLE
+  for (const cut of CUTS) {
+    const lines = terminalText(screenWith(recommendation, parts, detail), style)
+      .trimEnd()
+      .split('\n')
+    if (lines.length <= SCREEN.lines) break
+    detail = { ...detail, ...cut }
+  }
+  return screenWith(recommendation, parts, detail)
+}
+
+function screenWith(recommendation: Recommendation, parts: ScreenParts, detail: Detail): Document {
+  const { changed, findings, rollout, next } = parts
+  const { startedAt, running } = recommendation
+  const measured = isMeasured(recommendation) ? recommendation : null
+  const outlook = shownOutlook(recommendation)
+  const answer = headlineOf(recommendation, findings)
+  const dangers = dangersOf(recommendation, findings)
+  const hidden = dangers.length - detail.dangers
+  return [
+    {
+      kind: 'title',
+      subject: subjectOf(recommendation),
+      ...(answer === '' ? {} : { answer }),
+      about: [dateText(startedAt)],
+    },
+    warnings([...dangers.slice(0, detail.dangers), ...(hidden > 0 ? [`--verbose shows ${hidden} more.`] : [])]),
+    outlookTiles(outlook),
+    outlookTable(outlook, detail.hasAllRows),
+    positionLists(recommendation, changed, detail),
+    measured && detail.hasLevers ? titled('In your clients', indented(2, list(clientLevers(measured), 2))) : null,
+    group(
+      running && runningSummary(recommendation, running),
+      measured && evidenceLines(measured),
+      paragraph([rollout, measured === null ? '' : rehearsalLine(measured)].join(' ').trim()),
+      warnings(notesOf(recommendation, findings).slice(0, detail.notes), 'Note'),
+      next,
+    ),
+  ]
+}
+
+function subjectOf(recommendation: Recommendation): string {
+  const { startFile, running } = recommendation
+  if (running !== null) return `Advice for ${running.connect}`
+  if (!isMeasured(recommendation)) return `Calculated sizes${startFile === null ? '' : ` for ${startFile}`}`
+  const { plan, known, tuning } = recommendation
+  if ((known?.trials ?? 0) + tuning.records.length === 0) return 'Calculated sizes: no trial fits the budget'
+  const engine =
+    plan.engine === 'builtin'
+      ? 'the built-in engine, not on Apache'
+      : `Apache ZooKeeper ${plan.apache?.version ?? ''}`.trim()
+  return `Measured on ${engine}: ${ensembleText(recommendation)}, workload ${plan.workload.name}`
+}
+
+function evidenceLines(recommendation: MeasuredRecommendation): Document {
+  const { known, tuning, plan } = recommendation
+  const { unfinished } = endingOf(recommendation)
+  const hasFailed = isWithdrawn(recommendation) || ['start-fails', 'nothing-works'].includes(tuning.verdict.kind)
+  const metrics = shownOutlook(recommendation).figures.map(({ metric }) => metric)
+  const caveat = known?.copy === undefined ? null : copyCaveat(known.copy, metrics)
+  const untested = [
+    ...unfinished.map((name) => (name === UNFINISHED_SEARCH ? 'other settings' : name)),
+    ...(known?.results ?? []).flatMap(({ change, outcome }) => (outcome === 'not-measured' ? [change.name] : [])),
+  ]
+  return [
+    hasFailed ? paragraph(verdictText(recommendation)) : null,
+    known?.copy === undefined
+      ? null
+      : paragraph(`The copy ${copyLine(known.copy)}${caveat === null ? '' : `: ${caveat}`}.`),
+    paragraph(scaleText(plan) ?? ''),
+    untested.length === 0 ? null : paragraph(`Untested, and not recommended: ${untested.join(', ')}.`),
+  ]
+}
+
+function rehearsalLine(recommendation: MeasuredRecommendation): string {
+  const { rehearsal } = recommendation
+  if (rehearsal?.kind !== 'measured' || rehearsal.value.verdict !== 'passed') return rehearsalText(recommendation)
+  const { notRehearsed } = rehearsal.value
+  return `The rehearsal passed${notRehearsed.length === 0 ? '' : `, but does not test ${notRehearsed.map(sizeName).join(', ')}`}.`
+}
+
+function notesOf(recommendation: Recommendation, findings: readonly LintFinding[]): readonly string[] {
+  const { sizing } = recommendation
+  const isSized = !isMeasured(recommendation) || recommendation.plan.production !== undefined
+  return [openFindingsText(findings), ...(isSized ? (sizing?.notes ?? []) : [])].filter((note) => note !== '')
+}

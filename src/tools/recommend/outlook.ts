@@ -1,0 +1,101 @@
+/** Today beside one recommended configuration. The headline, the table and the predictions all take their figures from here. */
+import { diskDemand } from '../../config/sizing/demand.ts'
+import type { Provision } from '../../config/sizing/provision.ts'
+import { metricName } from '../../harness/measure/metric.ts'
+import type { CalculatedSize } from '../sizing/advice.ts'
+import { isDiskUseKnown } from '../sizing/size-evidence.ts'
+import type { Sizing } from '../sizing/sizing.ts'
+import { confirmedFigures } from './confirmed-figures.ts'
+import { appliedResults, costFigures, jointSettings, settingsText } from './joint/joint-figures.ts'
+import { lossesOf } from './known/known-result.ts'
+import { predictionOf, unitOf, type Prediction } from './prediction.ts'
+import { isWithdrawn, listedChanges } from './proposal.ts'
+import { plainChange, type ListedChange } from './proposed-fix.ts'
+import {
+  hasConfiguration,
+  isMeasured,
+  keptChanges,
+  type MeasuredRecommendation,
+  type Recommendation,
+} from './recommendation.ts'
+import type { BeforeAndAfter } from './worth.ts'
+
+export interface Outlook {
+  readonly changes: readonly ListedChange[]
+  readonly sizes: readonly OutlookSize[]
+  readonly figures: readonly Prediction[]
+}
+
+export interface OutlookSize extends Pick<CalculatedSize, 'key' | 'today' | 'verdict' | 'isLowerBound'> {
+  /** The calculated size if today's is unknown. */
+  readonly recommended: number | null
+}
+
+/** These are shown also without a difference. */
+const USUAL = ['heap.live', 'disk.writtenPerDay', 'disk.space', 'wait.crash', 'wait.hang', 'restart.withData']
+/** The longest wait of the clients stands for these. */
+const IMPLIED = /^(outage|meanWait)\./
+
+/** @param today null: unknown, as in a saved result */
+export function outlookOf(recommendation: Recommendation, today: Provision | null): Outlook {
+  if (!hasConfiguration(recommendation)) return { changes: [], sizes: [], figures: [] }
+  const { sizing } = recommendation
+  const changes = listedChanges(recommendation).map(plainChange)
+  const sizes = (sizing?.sizes ?? []).map(({ key, today: own, calculated, verdict, isLowerBound = false }) => {
+    const to = changes.find((change) => change.key === key)?.to ?? null
+    return { key, today: own, verdict, isLowerBound, recommended: to === null ? (own ?? calculated) : Number(to) }
+  })
+  const all = [
+    ...(isMeasured(recommendation) ? measuredFigures(recommendation) : []),
+    ...(sizing === null || today === null || isWithdrawn(recommendation) ? [] : calculatedFigures(sizing, today)),
+  ]
+  return { changes, sizes, figures: all.filter((each) => each === all.find(({ metric }) => metric === each.metric)) }
+}
+
+function measuredFigures(recommendation: MeasuredRecommendation): readonly Prediction[] {
+  const { known, joint } = recommendation
+  const results = appliedResults(recommendation)
+  const settings = jointSettings(recommendation)
+  const isJoint = joint?.kind === 'measured' && settingsText(joint.value.settings) === settingsText(settings)
+  const survey = settings !== null && settingsText(settings) === '' ? known?.survey?.metrics : undefined
+  const unchanged = survey === undefined ? [] : [{ today: survey, changed: survey }]
+  const benefits = results.map(({ change }) => change.benefit.metric)
+  const costs = costFigures(isJoint ? joint.value.costs : unchanged, benefits).filter(
+    ({ metric, effect, promised }) => {
+      if (USUAL.includes(metric) || benefits.includes(metric)) return true
+      return !IMPLIED.test(metric) && (effect !== 'same' || (unitOf(metric) === 'percent' && promised > 0))
+    },
+  )
+  const alone = results.flatMap((result) => [...(result.benefit === null ? [] : [result.benefit]), ...lossesOf(result)])
+  const speed = [...(isJoint ? joint.value.speed : []), ...searchedFigure(recommendation, alone), ...alone]
+  return [...costs, ...speed.map(predictionOf)]
+}
+
+/** @param made the effects of the known changes, from which the search has started */
+function searchedFigure(
+  recommendation: MeasuredRecommendation,
+  made: readonly BeforeAndAfter[],
+): readonly BeforeAndAfter[] {
+  const metric = metricName(recommendation.objective.metric)
+  const { start, candidate } = confirmedFigures(recommendation)
+  const earlier = made.find((each) => each.metric === metric)
+  if (start === null) return []
+  if (keptChanges(recommendation).length > 0)
+    return candidate === null ? [] : [{ metric, before: earlier?.before ?? start, after: candidate }]
+  // The speed of test servers is no promise for production.
+  const isShown = earlier === undefined && recommendation.known?.survey === undefined
+  return isShown ? [{ metric, before: start, after: start }] : []
+}
+
+/** A figure that rests on a guess is no promise. */
+function calculatedFigures({ production, recommended }: Sizing, today: Provision): readonly Prediction[] {
+  if (!isDiskUseKnown(production) || !today.hasFiles) return []
+  const [before, after] = [diskDemand(production, today), diskDemand(production, recommended)]
+  const [kept = null, keptAfter = null] = [before, after].map(
+    (each) => each.kept && each.kept.logsBytes + each.kept.snapshotsBytes,
+  )
+  const figures = [predictionOf({ metric: 'disk.writtenPerDay', before: before.dailyBytes, after: after.dailyBytes })]
+  if (keptAfter !== null)
+    figures.push({ ...predictionOf({ metric: 'disk.space', before: kept ?? Infinity, after: keptAfter }), today: kept })
+  return figures.map((figure) => ({ ...figure, basis: 'calculated' }))
+}

@@ -1,0 +1,85 @@
+/** The position on each change of a size. The facts answer the question of an offer where they can. */
+import { durationText } from '../../base/kernel/duration-text.ts'
+import { sizeText } from '../../base/text/numbers.ts'
+import type { Stance } from '../../config/deployment/offer.ts'
+import { observedPeriod } from '../../config/production/observed-peak.ts'
+import { fullSyncMsIn } from '../../config/sizing/demand.ts'
+import { GIB } from '../../config/sizing/disk.ts'
+import { LOG_VOLUME_KEY, VOLUME_KEY, type SizedKey } from '../../config/sizing/provision.ts'
+import { keptBytesOn } from '../../config/sizing/room.ts'
+import { offerOf, type Advice, type AdviceInput } from './advice.ts'
+import { isDiskUseKnown, type SizeEvidence } from './size-evidence.ts'
+import { sizeName } from './size-text.ts'
+import type { Sizing } from './sizing.ts'
+
+const PURGE = 'autopurge.purgeInterval'
+/** A smaller saving of storage does not pay for moving the data. */
+const SAVING_LEAST_GIB = 20
+
+export function stanceOn({ name, gain, changes }: NonNullable<Advice['offer']>, input: AdviceInput): Stance {
+  const { production, today } = input
+  const open = { position: 'your-choice', reason: gain } as const
+  switch (name) {
+    case 'smaller-heap': {
+      const period = observedPeriod(production.liveHeapBytes)
+      if (period === null || production.liveHeapBytes?.basis !== 'measured') return open
+      const reason = `The live heap was at most ${sizeText(production.liveHeapBytes.value)} in ${period}. The price: less room for growth.`
+      return { position: 'recommended', reason }
+    }
+    case 'purge': {
+      // With an interval of 0, a job of the user may delete the files.
+      const isFull = (key: SizedKey): boolean =>
+        (today.values[PURGE] ?? 0) > 0 &&
+        isDiskUseKnown(production) &&
+        (keptBytesOn(key, production, today) ?? 0) > (today.values[key] ?? Infinity) * GIB
+      if (!isFull(VOLUME_KEY) && !isFull(LOG_VOLUME_KEY)) return open
+      return {
+        position: 'recommended',
+        reason: 'The volume is full before the next purge. The price: older files go earlier.',
+      }
+    }
+    case 'smaller-volume':
+    case 'smaller-log-volume':
+      return changes.some(({ from, to }) => Number(from) - Number(to) >= SAVING_LEAST_GIB)
+        ? open
+        : { position: 'not-worth-it', reason: `${gain} For that, its data must move.` }
+    default:
+      return open
+  }
+}
+
+/** Turns a change into an offer if the size would be enough under another assumption. */
+export function withoutGuessedChange(advice: Advice, { lacks, helps }: SizeEvidence, input: AdviceInput): Advice {
+  const { size, change } = advice
+  const { dataBytes, snapshotBytes } = input.production
+  if (change === undefined || !input.today.hasFiles || size.key === PURGE || size.isLowerBound === true) return advice
+  const isGuessed = lacks.some((name) =>
+    name === 'transactionBytes'
+      ? size.key.endsWith('olumeGiB') && dataBytes?.basis !== 'stated'
+      : (name === 'znodes' || name === 'dataBytes') && snapshotBytes === undefined,
+  )
+  if (!isGuessed) return advice
+  const name = `larger-${sizeName(size.key).replace(' ', '-').toLowerCase()}`
+  const question = `Does that assumption hold? ${helps ?? ''}`.trim()
+  const gain = `The ${sizeName(size.key)} is too small for the assumed size of your data.`
+  return { size, offer: { ...offerOf(name, [change], gain, question), losses: [] } }
+}
+
+/** Why a change needs no question, in one sentence. */
+export function sizeReason(key: SizedKey, { production, liveHeapBytes, recommended }: Sizing): string {
+  switch (key) {
+    case 'jvm.heapMiB':
+      return `The live heap needs ${sizeText(liveHeapBytes ?? 0)}, and the collector needs room beside it.`
+    case 'container.memoryMiB':
+      return 'The JVM needs memory beside its heap.'
+    case PURGE:
+      return 'Without a purge, snapshots and logs fill the disk. The price: older files are deleted.'
+    case VOLUME_KEY:
+    case LOG_VOLUME_KEY:
+      return `The files take ${sizeText(keptBytesOn(key, production, recommended) ?? 0)} before a purge.`
+    case 'initLimit':
+      return `A server without data needs about ${durationText(Math.ceil(fullSyncMsIn(production) ?? 0), 2)} to copy the tree.`
+    default:
+      return 'The clients of a failed server need room on the others.'
+  }
+}

@@ -1,0 +1,192 @@
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, describe, expect, test } from 'vitest'
+import { RealDisk } from '../../../src/base/io/real-disk.ts'
+import { Secret } from '../../../src/base/kernel/secret.ts'
+import type { Figures, Production } from '../../../src/config/production/production.ts'
+import { ProfileLibrary } from '../../../src/config/profile/library.ts'
+import { planOf } from '../../../src/config/profile/plan-of.ts'
+import { measuredCost } from '../../../src/harness/measure/costs/cost-metrics.ts'
+import { terminalText } from '../../../src/report/document/terminal.ts'
+import { fittingChanges } from '../../../src/tools/recommend/known/fitting-changes.ts'
+import { listedChanges } from '../../../src/tools/recommend/proposal.ts'
+import type { RehearsedChanges } from '../../../src/tools/recommend/recommendation.ts'
+import { searchSpaceOf } from '../../../src/tools/recommend/space/search-space.ts'
+import type { TrialCheck, TrialOutcome } from '../../../src/tools/recommend/trial-log.ts'
+import { describedRecommendation } from '../../report/recommend/recommendation-example.ts'
+import { recommended } from './recommended.ts'
+import { DEFAULT_SPACE_OPTIONS } from './space/default-options.ts'
+import { shippedProfiles } from '../../config/profile/shipped-profiles.ts'
+
+const parent = mkdtempSync(join(tmpdir(), 'positions-test-'))
+afterAll(() => rmSync(parent, { recursive: true }))
+
+const SERVERS = [1, 2, 3].map((id) => `server.${id}=zk${id}:2888:3888\n`).join('')
+const FILE = `tickTime=2000\ninitLimit=30\nsyncLimit=5\nautopurge.purgeInterval=1\n${SERVERS}`
+const QUIET = {
+  znodes: 2_000,
+  dataBytes: 4e5,
+  watches: 10,
+  connections: 9,
+  writesPerSecond: 5,
+  transactionBytes: 300,
+  sessionTimeoutMs: 30_000,
+}
+const BUSY = { ...QUIET, znodes: 300_000, dataBytes: 9e7, writesPerSecond: 800 }
+const SHORT_SESSIONS = { ...QUIET, sessionTimeoutMs: 6_000, longestPauseMs: 200, longestSyncMs: 300 }
+const PASSED = { verdict: 'passed', reason: '', notRehearsed: [], longestOutageMs: 0 } as const
+const DAYS = 14 * 86_400
+
+interface World {
+  readonly figures: typeof QUIET & Partial<Figures>
+  readonly seconds?: number
+  readonly replayMs?: number
+  /** Replaces figures of the trials with the recommended changes. */
+  readonly together?: Record<string, number>
+  readonly accepted?: string[]
+  readonly rehearsal?: RehearsedChanges
+  readonly folder?: string
+}
+
+/** Servers whose costs follow `snapCount` and `syncLimit`. */
+function outcomeIn({ figures, replayMs = 0.005, together }: World, check?: TrialCheck): TrialOutcome {
+  const { snapCount = '100000', syncLimit = '5' } = check?.known?.settings ?? {}
+  const snapshot = figures.dataBytes + 76 * figures.znodes
+  const transactions = 0.39 * Number(snapCount)
+  const logOf = (withoutLogMs: number, msPerTransaction: number) => {
+    return { withoutLogMs, msPerTransaction, transactions, measuredTransactions: 1, transactionBytes: 300 }
+  }
+  const costs = [
+    measuredCost('snapshot.size', snapshot),
+    measuredCost(
+      'disk.writtenPerDay',
+      86_400 * figures.writesPerSecond * (300 + snapshot / (0.75 * Number(snapCount))),
+    ),
+    measuredCost('wait.hang', 1_000 + Math.max(2_000 * Number(syncLimit), (2 / 3) * figures.sessionTimeoutMs)),
+    measuredCost('expired.crash', 0),
+    { ...measuredCost('restart.withData', 2_000 + transactions * replayMs), log: logOf(2_000, replayMs) },
+    { ...measuredCost('wait.crash', 3_000), log: logOf(3_000, replayMs / 10) },
+  ]
+  const metrics = {
+    'all.opsPerSecond': 10_000,
+    ...Object.fromEntries(costs.map(({ metric, value }) => [metric, value ?? 0])),
+    ...(check?.known?.name === 'recommended' ? together : {}),
+  }
+  return { kind: 'measured', metrics, costs, steady: true }
+}
+
+async function adviceFor(world: World) {
+  const { figures, seconds = 2, accepted = [], rehearsal = PASSED, folder = mkdtempSync(join(parent, 'run-')) } = world
+  const fact = { basis: 'measured', source: 'zk1:2181', period: { kind: 'interval', seconds, end: null } }
+  const facts = Object.entries(figures).map(([name, value]) => [name, { ...fact, value }] as const)
+  const production: Production = { inputs: ['zk1:2181'], growth: 1, ...Object.fromEntries(facts) }
+  const server = { file: 'zoo.cfg', text: new Secret(FILE) }
+  const library = new ProfileLibrary(shippedProfiles())
+  const plan = planOf({ library, profiles: [], config: server, flags: { engine: 'apache' }, freshSeed: 1, production })
+  const known = fittingChanges(plan, { release: { major: 3, minor: 9 }, server, knobs: null, pinned: [], syncMs: 0.1 })
+  const space = searchSpaceOf(plan, { ...DEFAULT_SPACE_OPTIONS, knobs: [] }, 2)
+  const budget = { kind: 'time', ms: 600_000 } as const
+  const task = { plan, space, server, production, known, accepted, budget, isForProduction: true }
+  const tried = new Set<string | null | undefined>()
+  const { recommendation, ran } = await recommended(
+    new RealDisk(),
+    folder,
+    (...[, , , check]) => {
+      tried.add(check?.known?.name)
+      return outcomeIn(world, check)
+    },
+    task,
+    () => Promise.resolve(rehearsal),
+  )
+  const document = describedRecommendation(recommendation, null, { folder: 'advice', config: null })
+  return {
+    recommendation,
+    ran,
+    tried,
+    folder,
+    screen: terminalText(document, { hasColour: false, hasUnicode: false, columns: 80 }),
+    written: Object.fromEntries(listedChanges(recommendation).map(({ key, to }) => [key, Number(to)])),
+    on: (name: string) => recommendation.proposals.find((each) => each.name === name),
+  }
+}
+
+test('calls the file of a quiet ensemble fine, and spends no trial on syncLimit', async () => {
+  const { screen, on, tried } = await adviceFor({ figures: QUIET })
+  expect(screen).toMatch(/^zoo.cfg is fine/)
+  expect(on('faster-failover')).toMatchObject({ position: 'not-worth-it', decision: 'offered' })
+  expect(tried).toEqual(new Set([null]))
+})
+
+test('takes a change that is not worth it by its name, but not as a recommended one', async () => {
+  expect((await adviceFor({ figures: QUIET, accepted: ['recommended'] })).written).toEqual({})
+  expect((await adviceFor({ figures: QUIET, accepted: ['faster-failover'] })).written).toEqual({ syncLimit: 2 })
+})
+
+describe('snapCount', () => {
+  test('goes into the files, with one figure in headline, table and predictions', async () => {
+    const { screen, written, recommendation, on } = await adviceFor({ figures: BUSY, replayMs: 0.01 })
+    expect(written).toEqual({ snapCount: 500_000 })
+    expect(screen).toMatch(/^Make 1 change to zoo.cfg: bytes written per day 39 instead of 116 GiB/)
+    expect(screen).toMatch(/^bytes written per day +116 GiB +39 GiB/m)
+    expect(screen).toMatch(/^restart time .* price/m)
+    expect(recommendation.predictions).toEqual(recommendation.outlook?.figures)
+    expect(on('compressed-snapshots')?.position).toBe('not-worth-it')
+  })
+
+  test('is lower where the replay is slow', async () => {
+    expect((await adviceFor({ figures: BUSY, replayMs: 0.05 })).written).toEqual({ snapCount: 300_000 })
+  })
+
+  test.each<[string, Partial<World>, string]>([
+    ['few writes', { figures: { ...BUSY, writesPerSecond: 30 } }, 'not-worth-it'],
+    ['no gain in the trial', { together: { 'disk.writtenPerDay': 110 * 2 ** 30 } }, 'not-worth-it'],
+    ['expired sessions in the trials', { together: { 'expired.crash': 50 } }, 'your-choice'],
+    ['no time for the rehearsal', { rehearsal: { ...PASSED, verdict: 'undecided', lackedTime: true } }, 'your-choice'],
+    ['a failed rehearsal', { rehearsal: { ...PASSED, verdict: 'failed' } }, 'not-worth-it'],
+  ])('stays with %s, also after a later --accept recommended', async (_, own, position) => {
+    const { on, written, folder, recommendation } = await adviceFor({ figures: BUSY, ...own })
+    expect([on('fewer-snapshots')?.position, written]).toEqual([position, {}])
+    expect(recommendation.outlook?.figures.filter(({ effect }) => effect !== 'same')).toEqual([])
+    const again = await adviceFor({ figures: own.figures ?? BUSY, folder, accepted: ['recommended'] })
+    expect(again.written).toEqual({})
+  })
+})
+
+describe('a lower syncLimit', () => {
+  test('has an open question after one reading, which names the stall that causes an election', async () => {
+    const { on, written } = await adviceFor({ figures: SHORT_SESSIONS, accepted: ['recommended'] })
+    expect([on('faster-failover')?.position, written]).toEqual(['your-choice', {}])
+    expect(on('faster-failover')?.price?.question).toContain('shorter than 3 s')
+  })
+
+  test('is recommended after two weeks of short pauses, and waits for consent', async () => {
+    const world = { figures: SHORT_SESSIONS, seconds: DAYS }
+    const { screen, written, folder, recommendation } = await adviceFor(world)
+    expect(screen).toMatch(/in a hang +11\S* s +5\S* s[^]*needs your consent[^]*Next: .*--accept recommended/)
+    expect(written).toEqual({})
+    expect(recommendation.predictions).toContainEqual(
+      expect.objectContaining({ metric: 'wait.hang', promised: 11_000 }),
+    )
+    const accepted = await adviceFor({ ...world, folder, accepted: ['recommended'] })
+    expect([accepted.written, accepted.ran.trials]).toEqual([{ syncLimit: 2 }, 0])
+  })
+})
+
+test.each([
+  [600, {}],
+  [DAYS, { 'jvm.heapMiB': 768 }],
+])('with a live heap that was observed for %d s, the recommended changes are %j', async (seconds, changes) => {
+  const figures = { ...QUIET, heapBytes: 2 ** 33, liveHeapBytes: 1e8 }
+  expect((await adviceFor({ figures, seconds, accepted: ['recommended'] })).written).toEqual(changes)
+})
+
+test('fits 40 lines of 80 columns when nearly everything needs a change', async () => {
+  const crowd = { connections: 9_000, openFilesLimit: 1_024, watches: 6e6, watchedPaths: 1e4, heapBytes: 2 ** 28 }
+  const figures = { ...SHORT_SESSIONS, ...crowd, znodes: 4e6, dataBytes: 2e9, writesPerSecond: 800 }
+  const { screen } = await adviceFor({ figures })
+  const lines = screen.trimEnd().split('\n')
+  expect(lines.length).toBeLessThanOrEqual(40)
+  expect(lines.filter((line) => line.length > 80 && !line.includes('zktune '))).toEqual([])
+  for (const word of ['snapCount=', 'initLimit=', 'faster-failover', 'more-connections']) expect(screen).toContain(word)
+})
