@@ -46,7 +46,6 @@ const BENCHES: Readonly<Record<string, { readonly about: string; readonly load: 
     load: () => import('./sizing/main.ts'),
   },
   tuning: { about: 'the search of recommend on surfaces with a known optimum', load: () => import('./tuning/main.ts') },
-  ordinary: { about: 'what recommend gains for six ordinary ensembles', load: () => import('./ordinary/main.ts') },
   'whole-tuning': {
     about: 'the result of recommend beside the best configuration that it measured',
     load: () => import('./tuning/whole-tuning.ts'),

@@ -1,4 +1,4 @@
-/** What a recommendation promises. `zktune diff` compares it with the servers after the rollout. */
+/** The promises of a recommendation. `zktune diff` compares them with the servers after the rollout. */
 import { findCost } from '../../harness/measure/costs/cost-metrics.ts'
 import type { BeforeAndAfter } from './worth.ts'
 

@@ -22,7 +22,7 @@ export function stanceOn({ name, gain, changes }: NonNullable<Advice['offer']>, 
   switch (name) {
     case 'smaller-heap': {
       const period = observedPeriod(production.liveHeapBytes)
-      if (period === null || production.liveHeapBytes?.basis !== 'measured') return open
+      if (period === null || production.liveHeapBytes === undefined) return open
       const reason = `The live heap was at most ${sizeText(production.liveHeapBytes.value)} in ${period}. The price: less room for growth.`
       return { position: 'recommended', reason }
     }

@@ -17,6 +17,7 @@ import type { RecommendedDeployment } from '../files/recommended-deployment.ts'
 import { openFindingsText } from '../open-findings.ts'
 import { rehearsalText } from '../rollout-section.ts'
 import { runningSummary } from '../running-section.ts'
+import { roomDateText } from '../sizing/sizing-section.ts'
 import { ensembleText } from '../trial-sections.ts'
 import { verdictText } from '../verdict-text.ts'
 import { clientLevers } from './client-levers.ts'
@@ -155,5 +156,6 @@ function rehearsalLine(recommendation: MeasuredRecommendation): string {
 function notesOf(recommendation: Recommendation, findings: readonly LintFinding[]): readonly string[] {
   const { sizing } = recommendation
   const isSized = !isMeasured(recommendation) || recommendation.plan.production !== undefined
-  return [openFindingsText(findings), ...(isSized ? (sizing?.notes ?? []) : [])].filter((note) => note !== '')
+  const ofSizes = isSized && sizing !== null ? [roomDateText(sizing.room.recommended).trim(), ...sizing.notes] : []
+  return [...ofSizes, openFindingsText(findings)].filter((note) => note !== '')
 }

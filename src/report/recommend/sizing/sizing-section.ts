@@ -156,7 +156,7 @@ function firstText(room: Room): string {
   return `The first known limit to run out is ${name}, at ${factorText(room.factor)} times today's data, clients and writes.`
 }
 
-function roomDateText(rooms: readonly Room[]): string {
+export function roomDateText(rooms: readonly Room[]): string {
   const dated = rooms.flatMap((room) => (room.kind === 'growth' && room.date ? { ...room, date: room.date } : []))
   const [first] = dated.sort((one, other) => one.date.localeCompare(other.date))
   return first === undefined ? '' : ` If the growth continues, ${sizeName(first.key)} runs out about ${first.date}.`
