@@ -39,13 +39,14 @@ export function rolloutLine(written: WrittenPlan): string {
 function placeNotes({ plan, chart }: WrittenPlan): readonly string[] {
   if (plan.kind === 'no-safe-order') return []
   const doubt = plan.stages.at(-1)?.servers[0]?.source.unit?.unreadScripts
+  const isOrdered = plan.stages.length > 1 || plan.stages.some(({ servers }) => servers.length !== plan.servers.length)
   const names = chart?.names.map((name) => chart.prefix + name) ?? []
   return [
     ...(doubt === undefined ? [] : [doubt]),
     ...(chart === null
       ? []
       : [
-          `Helm renders this file, so the change belongs in the values of your chart${names.length === 0 ? '' : `: ${names.join(', ')}`}.`,
+          `Helm renders this file, so the change belongs in the values of your chart${names.length === 0 ? '' : `: ${names.join(', ')}`}.${isOrdered ? ' Set them only at the end of the checklist.' : ''}`,
         ]),
   ]
 }
@@ -95,6 +96,11 @@ function fileChecks(plan: StagedPlan): readonly string[] {
     ...(isShared
       ? [
           'Check that all servers have the files of `stage-0`. Add the lines that a server has for itself to its files in every stage.',
+        ]
+      : []),
+    ...(first?.container?.platform === 'compose'
+      ? [
+          'Check which Compose file your project reads: an installed one replaces it, under its name. Run `docker compose` in that folder.',
         ]
       : []),
     ...(first?.container === undefined

@@ -50,7 +50,10 @@ export function beforePods(
     `Keep Kubernetes from restarting pods in its own order: ${kubectl(set, `patch statefulset ${set.name} -p '${ON_DELETE}'`)}`,
     // kubectl removes only the fields that it has applied itself.
     ...(chart !== null && !isByHelm(plan, chart) && today?.kind === 'files'
-      ? [`Let kubectl know the present objects: ${apply(set, today)}`]
+      ? [
+          'Create the Secrets that only the new rendering has. The stages have none, because a chart can make new passwords each time.',
+          `Let kubectl know the present objects: ${apply(set, today)}`,
+        ]
       : []),
     ...(chart?.names.includes('extraEnvVars') === true
       ? ['Add your other extraEnvVars to `values.yaml`, because Helm replaces a whole list.']
@@ -60,8 +63,7 @@ export function beforePods(
 
 export function afterPods(set: StatefulSet, plan: StagedPlan, chart: ChartValues | null): readonly string[] {
   const strategy = 'Return to rolling updates, if you had them'
-  if (isByHelm(plan, chart))
-    return [`${strategy}: ${helm(set, `--set ${chart?.prefix}updateStrategy.type=RollingUpdate`)}`]
+  const values = isByHelm(plan, chart) ? `--set ${chart?.prefix}updateStrategy.type=RollingUpdate` : '-f values.yaml'
   return [
     `${strategy}: ${kubectl(set, `patch statefulset ${set.name} -p '{"spec":{"updateStrategy":{"type":"RollingUpdate"}}}'`)}`,
     ...(chart === null
@@ -69,9 +71,7 @@ export function afterPods(set: StatefulSet, plan: StagedPlan, chart: ChartValues
           'Keep the new manifest as your source. Those of the stages have another updateStrategy, and can have other replicas.',
         ]
       : []),
-    ...(chart !== null && chart.file !== null
-      ? [`Only now, let Helm know the new state: ${helm(set, '-f values.yaml')}`]
-      : []),
+    ...(chart !== null && chart.file !== null ? [`Only now, let Helm know the new state: ${helm(set, values)}`] : []),
   ]
 }
 

@@ -16,7 +16,7 @@ export type Action = (production: Production, ...words: readonly string[]) => Pr
 
 /** Checks and work outside the servers. They hold for these servers, which have no monitoring and no other client. */
 const REMARK =
-  /^(Check|Read|Find|Count|Choose|Compare|Copy|Give|Keep|Put a key store|Change the health|Update|If both exist|If you use TLS|A store with|A new CA|That takes|Only for a new|For snappy|For a test|Wait until (the|each)|Only then|If other servers run|If the server ran|If the path of|If the line names|Decide|Move the listener|Server lines must|It may list|For jute|Raise it on|Open the port between|If a folder is on tmpfs|If the port or the name|Lower the limit|Back up|Plan an outage|Do this only|Do the same|Use a new password|To keep them|Releases before)/
+  /^(Check|Read|Find|Count|Choose|Compare|Copy|Give|Keep|Put a key store|Change the health|Update|If both exist|If you use TLS|A store with|A new CA|That takes|Only for a new|For snappy|For a test|Wait until (the|each)|Only then|If other servers run|If the server ran|If the path of|If the line names|Decide|Move the listener|Server lines must|It may list|For jute|Raise it on|Open the port between|If a folder is on tmpfs|If the port or the name|Lower the limit|Back up|Plan an outage|Do this only|Do not use reconfig|Do the same|Use a new password|To keep them|Releases before)/
 
 /** The zoo.cfg after the fix itself. @throws when the fix names no change */
 export function edited(text: string, finding: LintFinding, choice?: Choice): string {
@@ -35,6 +35,7 @@ export async function followSteps(
 ): Promise<void> {
   const text = steps
     .join(' ')
+    .replaceAll(/ on the (voters|observers)\./g, '.')
     .replaceAll('<new folder>', '/mnt/new')
     .replaceAll(/ <comment of (\w+)>/g, (_, key: string) => production.value(key)?.replace(/^[^#]*#/, '') ?? '')
   for (const sentence of text.split(/(?<=\.) (?=[A-Z])/)) {

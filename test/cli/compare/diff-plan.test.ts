@@ -1,0 +1,125 @@
+import { chmodSync, existsSync, readFileSync, statSync } from 'node:fs'
+import { dirname, join } from 'node:path'
+import { expect, test } from 'vitest'
+import { parse } from 'yaml'
+import { written, type Texts } from '../../config/files/folder.ts'
+import { fileWith, PEER_TLS, THREE } from '../../config/rollout/deployments.ts'
+import { zktune } from '../zktune.ts'
+
+/** Plans from the first file to the second. */
+async function planned(texts: Texts) {
+  const folder = dirname(written({ '.keep': '', ...texts }))
+  const paths = Object.keys(texts)
+    .slice(0, 2)
+    .map((name) => join(folder, name))
+  for (const each of paths) chmodSync(each, 0o600)
+  const path = (name: string): string => join(folder, 'plan', name)
+  const result = await zktune('diff', ...paths, '--output', path(''))
+  return { ...result, paths, path, read: (name = 'CHECKLIST.md') => readFileSync(path(name), 'utf8') }
+}
+
+const upTo = (count: number): number[] => Array.from({ length: count }, (_, index) => index + 1)
+
+function composeOf(count: number): string {
+  const list = (own: number): string =>
+    upTo(count)
+      .map((id) => `server.${id}=${id === own ? '0.0.0.0' : `zk${id}`}:2888:3888;2181`)
+      .join(' ')
+  const service = (id: number): string =>
+    `  zk${id}: {image: "zookeeper:3.9", environment: {ZOO_MY_ID: ${id}, ZOO_SERVERS: "${list(id)}"}}\n`
+  return `services:\n${upTo(count).map(service).join('')}`
+}
+
+function chartOf(count: number, snapCount = 100_000): string {
+  const list = upTo(count).map((id) => `zk-${id - 1}.zk:2888:3888::${id}`)
+  return `---
+apiVersion: v1
+kind: Secret
+metadata: {name: zk}
+---
+# Source: app/charts/zookeeper/templates/statefulset.yaml
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: {name: zk, namespace: prod, labels: {helm.sh/chart: zookeeper-13.8.0}}
+spec:
+  replicas: ${count}
+  serviceName: zk
+  template:
+    spec:
+      containers:
+        - name: zk
+          image: bitnami/zookeeper:3.9.3
+          command: [/scripts/setup.sh]
+          volumeMounts: [{name: data, mountPath: /bitnami/zookeeper}]
+          env:
+            - {name: ZOO_SNAPCOUNT, value: "${snapCount}"}
+            - {name: ZOO_SERVERS, value: "${list.join(' ')}"}
+`
+}
+
+test('writes the files of each stage, and a secret only into files as private as their source', async () => {
+  const next = `# mine\n${fileWith(`${THREE} ${PEER_TLS} ssl.quorum.keyStore.password=hunter2`)}`
+  const { read, path, stdout } = await planned({ 'a.cfg': fileWith(THREE), 'b.cfg': next })
+  expect(read('stage-1/server-2/zoo.cfg')).toMatch(/^# mine.*sslQuorum=false.*hunter2.*portUnification=true/s)
+  expect(read('stage-3/server-2/zoo.cfg')).toBe(next)
+  expect(read('stage-3/server-2/myid')).toBe('2\n')
+  expect(statSync(path('stage-1/server-2/zoo.cfg')).mode & 0o777).toBe(0o600)
+  expect(read() + stdout).not.toContain('hunter2')
+  expect(read().match(/--from zk1:2181,zk2:2181,zk3:2181 --can-stop \$ID`\n.*zkServer.sh stop/g)).toHaveLength(3)
+  expect(read().match(/nothing differs: `zktune diff stage-\d/g)).toHaveLength(3)
+})
+
+test('uses the unit, and says where its script reads java.env', async () => {
+  const unit = '[Service]\nExecStart=/srv/zk/bin/zkServer.sh start-foreground /etc/coord/zoo.cfg\n'
+  const cfg = fileWith(THREE)
+  const { read } = await planned({
+    'a/coord.service': unit,
+    'b/coord.service': unit,
+    'a/zoo.cfg': cfg,
+    'b/zoo.cfg': cfg,
+    'b/java.env': 'JVMFLAGS=-Xmx2g\n',
+  })
+  expect(read()).toMatch(/only in \/srv\/zk\/conf.*systemctl stop coord`/s)
+  expect(read('stage-1/server-1/java.env')).toContain('-Xmx2g')
+})
+
+test('gives each service of Compose the list of its stage, in its own spelling', async () => {
+  const { read } = await planned({ 'a.yml': composeOf(3), 'b.yml': composeOf(5) })
+  expect(read('stage-1/server-4/b.yml')).toMatch(/ZOO_MY_ID: 4.*server\.4=0\.0\.0\.0:2888:3888;2181"/)
+  expect(read()).toContain('`docker compose up -d --no-deps --force-recreate zk4`')
+})
+
+test('states a loss of data first', async () => {
+  const { read } = await planned({ 'a.yml': composeOf(1), 'b.yml': composeOf(3) })
+  expect(read()).toMatch(/^# .*\n\nLoss of data/)
+})
+
+test('a StatefulSet keeps its last pod until the others have the shorter list', async () => {
+  const { read } = await planned({ 'a/zk.yaml': chartOf(5), 'b/zk.yaml': chartOf(3) })
+  expect(parse(read('stage-1/zk.yaml'))).toMatchObject({ spec: { replicas: 5, updateStrategy: { type: 'OnDelete' } } })
+  expect(read('stage-1/zk.yaml')).toContain('zk-3.zk:2888:3888::4"')
+  expect(read()).toMatch(
+    /-n prod apply -f stage-1.*delete pod "\$POD".*--replicas 4.*stage-2.*--replicas 3.*helm upgrade/s,
+  )
+})
+
+test('names the values of a chart inside of another, with numbers as texts', async () => {
+  const { read } = await planned({ 'a/zk.yaml': chartOf(3), 'b/zk.yaml': chartOf(3, 1_000_000) })
+  expect(parse(read('values.yaml'))).toEqual({ zookeeper: { snapCount: '1000000' } })
+  expect(read()).toContain('-f values.yaml --set zookeeper.updateStrategy.type=OnDelete')
+})
+
+test('does not give the address of one server to the others', async () => {
+  const own = `${THREE} clientPortAddress=zk1`
+  const { read, path } = await planned({ 'a.cfg': fileWith(own), 'b.cfg': fileWith(`${own} snapCount=5000`) })
+  expect(existsSync(path('stage-1/server-2'))).toBe(false)
+  expect(read()).toMatch(/Set snapCount=5000.*Make the edits/s)
+})
+
+test('writes nothing without a safe order, or into a used folder', async () => {
+  const refused = await planned({ 'a.cfg': fileWith('dynamicConfigFile=/absent'), 'b.cfg': fileWith(THREE) })
+  expect(refused.stderr).toContain('no safe order')
+  expect(existsSync(refused.path(''))).toBe(false)
+  const { paths, path } = await planned({ 'a.cfg': fileWith(''), 'b.cfg': fileWith(THREE) })
+  expect((await zktune('diff', ...paths, '--output', path(''))).stderr).toContain('not empty')
+})
