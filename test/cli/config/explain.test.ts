@@ -100,6 +100,6 @@ test('explain and diff show the steps of a change that a rolling restart would b
   writeFileSync(before, 'dataDir=/data\n')
   writeFileSync(after, 'dataDir=/data\ndataLogDir=/log\nsnapCount=5000\n')
   const { stdout } = await zktune('diff', before, after)
-  expect(stdout.match(/\S+ needs steps/g)).toEqual(['dataLogDir needs steps'])
+  expect(stdout.match(/Stage \d.*/g)).toEqual(['Stage 1: Change dataLogDir and snapCount'])
   expect(stdout).toContain('Move the log.* files from "/data/version-2" to "/log/version-2".')
 })

@@ -90,7 +90,7 @@ test('names the known bugs only of a release that the user or the servers have t
 
 test('a heap that zktune has not seen is to be raised by hand, unless it is larger', async () => {
   const { read } = await quick({ 'zoo.cfg': PURGED }, 'zoo.cfg --tree 3Mx300B')
-  expect(read('RECOMMENDATION.md')).toMatch(/heap to 6144 MiB: .*Keep your heap if it is larger/)
+  expect(read('RECOMMENDATION.md')).toMatch(/heap to 6144 MiB by hand.*Keep your heap if it is larger/)
 })
 
 test('counts the watches and clients of a server that is down', async () => {

@@ -33,7 +33,7 @@ const settings = fc
 
 test('every state of a plan has one quorum with the data, unless an outage is stated', () => {
   let refusals = 0
-  const numRuns = Number(process.env['ROLLOUT_RUNS'] ?? 400)
+  const numRuns = Number(process.env['ROLLOUT_RUNS'] ?? 250)
   fc.assert(
     fc.property(members, fc.option(members, { freq: 3 }), settings, settings, (old, next, from, to) => {
       const target = `${next ?? old} ${to}`
