@@ -1,4 +1,4 @@
-/** The precautions for the heap, the memory limit and the volumes, which are no settings of ZooKeeper. */
+/** The precautions for the JVM, the memory limit and the volumes, which are no settings of ZooKeeper. */
 import { changeHeap } from './procedures.ts'
 import { after, type Procedure } from './precautions.ts'
 
@@ -34,6 +34,8 @@ const changeVolume: Procedure = (change) => {
 
 export const RESOURCES: ReadonlyMap<string, Resource> = new Map<string, Resource>([
   ['jvm.heapMiB', { edit: (to) => `Set the heap to ${to} MiB`, rollout: changeHeap }],
+  ['jvm.collector', { edit: (to) => `Give the JVM -XX:+Use${to}GC`, rollout: () => null }],
+  ['jvm.gcThreads', { edit: (to) => `Give the JVM -XX:ParallelGCThreads=${to}`, rollout: () => null }],
   ['container.memoryMiB', { edit: (to) => `Set the memory limit to ${to} MiB`, rollout: changeMemoryLimit }],
   ['container.openFiles', { edit: (to) => `Set the limit of open files to ${to}`, rollout: () => null }],
   ['container.volumeGiB', { edit: (to) => `Give the data volume ${to} GiB`, rollout: changeVolume }],

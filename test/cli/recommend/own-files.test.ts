@@ -99,7 +99,7 @@ describe('java.env', () => {
       /^# Do not replace your java\.env.*\n(#.*\n)+SERVER_JVMFLAGS="\$SERVER_JVMFLAGS -XX:\+UseSerialGC"\n$/,
     )
     expect(files.get('changes.diff')).not.toContain('java.env')
-    expect(files.get('RECOMMENDATION.md')).toContain('- Set `jvm.collector` to `Serial`: zktune has not seen')
+    expect(files.get('RECOMMENDATION.md')).toMatch(/UseSerialGC by hand.*: zktune has not seen/)
   })
 })
 
@@ -187,7 +187,8 @@ test('only the configuration files and their diff have secrets, with the mode of
   const summary = writeFor(withSearched('jute.maxbuffer', '7', '8'), join(folder, 'zoo.cfg'), advice)
   const holders = [...filesIn(advice)].filter(([, text]) => text.includes('s3cr3t'))
   const modes = holders.map(([name]) => [name, statSync(join(advice, name)).mode & 0o777])
-  expect(Object.fromEntries(modes)).toEqual({ 'zoo.cfg': 0o640, 'java.env': 0o600, 'changes.diff': 0o600 })
+  const distinct = new Set(modes.map((each) => each.join(' ').replace(/^plan\/.*\//, '')))
+  expect(distinct).toEqual(new Set([`zoo.cfg ${0o640}`, `java.env ${0o600}`, `changes.diff ${0o600}`]))
   expect(markdownText(summary)).not.toContain('s3cr3t')
 })
 
