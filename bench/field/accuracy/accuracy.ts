@@ -13,13 +13,12 @@ const SIZE = { words: '20 %', lowest: 0.8, highest: 1.2 }
 const WAIT = { words: '25 %', lowest: 0.75, highest: 1.25 }
 const CPU = { words: 'factor 1.5', lowest: 1 / 1.5, highest: 1.5 }
 
-/** @param isRepeat zktune gets the saved answers of an earlier run, in place of its own record of the live servers */
+/** @param isRepeat the folder has the readings and the real figures of an earlier run */
 export async function checkAccuracy(subject: Subject, place: Case, isRepeat: boolean): Promise<Outcome> {
   const file = join(place.folder, 'truth.json')
   if (!isRepeat) writeFileSync(file, JSON.stringify(await measureTruth(subject, place.home, place.folder), null, 2))
   const { usual, high, liveHeapBytes, hangs } = JSON.parse(readFileSync(file, 'utf8')) as Truth
-  const ending = isRepeat ? '' : '.json'
-  const claims = await claimsOf(place, { usual: `usual${ending}`, high: `high${ending}` })
+  const claims = await claimsOf(place)
 
   const rows = [
     row('log a day', 'bytes', usual.logBytesPerDay, claims.log, SIZE),

@@ -46,11 +46,8 @@ const REQUESTS = [
   'notificationsPerSecond',
 ]
 
-/** @param inputs the values of `--from` for both rates */
-export async function claimsOf(
-  { folder, home }: Case,
-  inputs: Readonly<Record<'usual' | 'high', string>>,
-): Promise<Claims> {
+/** Gives zktune the readings in the subfolders `usual` and `high`. */
+export async function claimsOf({ folder, home }: Case): Promise<Claims> {
   const run = async <Result>(name: string, words: readonly string[]): Promise<Result> => {
     progress(`zktune ${name}`)
     return JSON.parse(await outputOf(folder, name, [...words, '--json'])) as Result
@@ -61,15 +58,15 @@ export async function claimsOf(
     'zoo.cfg',
     '--quick',
     '--from',
-    inputs.usual,
+    'usual',
     '--output',
     'quick',
   ])
   const bench = ['bench', 'zoo.cfg', '--engine', 'apache', '--zookeeper-home', home, '--no-costs']
   // A threshold makes bench measure that cost.
   const costs = ['--threshold', 'heap.live<100GiB', '--threshold', 'wait.hang<1000s']
-  const usual = await run<Bench>('bench-usual', [...bench, '--from', inputs.usual, ...costs])
-  const high = await run<Bench>('bench-high', [...bench, '--from', inputs.high])
+  const usual = await run<Bench>('bench-usual', [...bench, '--from', 'usual', ...costs])
+  const high = await run<Bench>('bench-high', [...bench, '--from', 'high'])
 
   const cost = (name: string): Cost | undefined => usual.boots[0]?.costs?.find(({ metric }) => metric === name)
   const assumed =

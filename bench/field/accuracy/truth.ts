@@ -8,7 +8,6 @@ import { liveHeapBytes, loadDuring, WARM_UP_MS, WINDOW_MS, type Load } from '../
 import { saveReadings } from '../site/readings.ts'
 import { Site } from '../site/site.ts'
 import { progress } from '../site/waiting.ts'
-import { outputOf } from '../zktune.ts'
 import type { Subject } from './subjects.ts'
 
 const IDS = [1, 2, 3]
@@ -32,12 +31,8 @@ export async function measureTruth(subject: Subject, home: string, folder: strin
     await program.pace(pace)
     progress(`measuring at the ${name} rate`)
     await sleep(WARM_UP_MS)
-    const live = ['--from', site.addresses, '--admin-port', site.adminPort, '--duration', `${WINDOW_MS}ms`]
-    const [load] = await Promise.all([
-      loadDuring(site, () => saveReadings(site, join(folder, name), WINDOW_MS)),
-      outputOf(folder, `inspect-${name}`, ['inspect', ...live, '--save', `${name}.json`]),
-    ])
-    return load
+    // zktune gets these readings. Its own would start later, and a program's rate varies.
+    return loadDuring(site, () => saveReadings(site, join(folder, name), WINDOW_MS))
   }
   const usual = await loadAt(1, 'usual')
   const heapBytes = await liveHeapBytes(site)

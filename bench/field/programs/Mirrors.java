@@ -5,14 +5,14 @@ import org.apache.zookeeper.WatchedEvent;
 import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.ZooKeeper;
 
-/** Many watches: 120 instances each watch the same 5,000 znodes, of which one changes every second. */
+/** Many watches: 60 instances each watch the same 5,000 znodes, of which one changes every second. */
 public final class Mirrors extends Service {
     private static final int ZNODES = 5_000;
     private static final int IN_FLIGHT = 500;
 
     @Override void start() throws Exception {
         Semaphore room = new Semaphore(IN_FLIGHT);
-        for (int instance = 0; instance < 120; instance++) {
+        for (int instance = 0; instance < 60; instance++) {
             ZooKeeper mirror = client().getZookeeperClient().getZooKeeper();
             Watcher watcher = new Watcher() {
                 @Override public void process(WatchedEvent event) {

@@ -11,7 +11,7 @@ import type { Stage, Step } from './checklist.ts'
 const WRITE_LIMIT_MS = 45_000
 
 /** Steps that change no running server. */
-const PRECONDITION = /^(Back up|Check|Put a key store|Make sure)/
+const PRECONDITION = /^(Back up|Copy the older|Check|Put a key store|Make sure)/
 
 /** Does what the steps of a checklist say, word for word. A step that it does not know is an error. */
 export class Operator {
