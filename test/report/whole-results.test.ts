@@ -234,7 +234,7 @@ describe('a recommendation', () => {
     const document = documentOf(confirmed([10_000, 10_000], [12_500, 12_500], 'write.p99 at 5000/s'))
     expect(faultsIn(document)).toEqual([])
     expect(pageText(document)).toMatch(
-      /^Improved: with 2 changes, start\.cfg is 25 % faster: a write p99 of 8\.00 instead of 10\.0 ms/,
+      /^Make 2 changes to start\.cfg: write p99 8\.00 instead of 10\.0 ms/,
     )
   })
 })

@@ -32,7 +32,7 @@ export function limitValues({ limits, host }: DeployedServer): ReadonlyMap<strin
 }
 
 /**
- * A value that was equal to the limit, or that would be on its wrong side, follows it. Such values come first, while the old limit
+ * A request follows the limit, and so does a higher limit that was equal or would be lower. Such values come first, while the old limit
  * still tells whether they were equal.
  *
  * @returns null if the server has the change already
@@ -46,7 +46,8 @@ export function nextLimitEdit(server: DeployedServer, { name, value }: LimitChan
   if (limit === undefined) return null
   const follows = ({ role, value: own }: WrittenLimit): boolean => {
     if (role === 'limit') return false
-    return own === limit.value || (role === 'at most' ? own > value : own < value)
+    // A JVM fills its heap, and Kubernetes first evicts the pods that use more than their request.
+    return own === limit.value || (role === 'at most' ? own !== value : own < value)
   }
   const { slot } = written.find(follows) ?? limit
   const file = slot.file === null ? limits.file : files.beside(limits.file, slot.file)

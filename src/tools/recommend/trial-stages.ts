@@ -123,10 +123,11 @@ async function knownStageOf(
 ): Promise<KnownStage | null> {
   const { known = [], isForProduction = false, hasAskedKnobs = false, space, seed } = task
   if (known.length === 0 && !isForProduction) return null
-  const names = known.flatMap(({ name, obstacle }) => (obstacle === null ? [name] : []))
+  const names = known.flatMap(({ name, obstacle, dismissal }) => ((obstacle ?? dismissal) === undefined ? [name] : []))
   options.onStage?.({ kind: 'known-changes', names })
   const costs = shownCosts(plan)
   const surveyed = costs.filter((name) => METRICS_OF.failures.includes(name))
+  const searched = withoutKeys(space, known.flatMap(({ estimate, changes }) => (estimate === undefined ? [] : changes)))
   const stage = await runKnownStage({
     changes: known,
     log,
@@ -139,7 +140,7 @@ async function knownStageOf(
     newJvmTrialMs: newServersTrialMs(plan),
     objective: isForProduction ? null : task.objective,
     ratePerSecond: productionRate(plan),
-    hasOwnKnobs: hasAskedKnobs || space.dimensions.some(({ start, fallback }) => start !== (fallback ?? start)),
+    hasOwnKnobs: hasAskedKnobs || searched.dimensions.some(({ start, fallback }) => start !== (fallback ?? start)),
     hasWatchedLists: watchedLists(plan.workload) !== null,
   })
   const copy = leadingCopy(copiesOf(log.all, 'ordinary')) ?? leadingCopy(copiesOf(log.all, 'full'))

@@ -71,7 +71,7 @@ export function sizeReason(key: SizedKey, { production, liveHeapBytes, recommend
     case 'jvm.heapMiB':
       return `The live heap needs ${sizeText(liveHeapBytes ?? 0)}, and the collector needs room beside it.`
     case 'container.memoryMiB':
-      return 'The JVM needs memory beside its heap.'
+      return 'The JVM needs memory beside its heap. A request follows the limit, so each node needs that much room.'
     case PURGE:
       return 'Without a purge, snapshots and logs fill the disk. The price: older files are deleted.'
     case VOLUME_KEY:

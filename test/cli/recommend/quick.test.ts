@@ -69,6 +69,12 @@ test('lowers nothing until the offer is accepted, and then the limit and its req
   expect(accepted.read('RECOMMENDATION.md')).toMatch(/by hand[^]*data volume 5 GiB/)
 })
 
+test('a small request of memory rises with the heap and the limit', async () => {
+  const small = statefulSet('512m', '1Gi', '50Gi').replace('requests: { memory: 1Gi', 'requests: { memory: 256Mi')
+  const { read } = await quick({ 'zk.yaml': small }, 'zk.yaml --tree 1000000x1KiB')
+  expect(read('zk.yaml')).toContain('requests: { memory: 5888Mi }, limits: { memory: 5888Mi }')
+})
+
 test('raising the heap of one server does not lower that of another unasked', async () => {
   const service = (name: string, heap: string): string =>
     `  ${name}:\n    image: zookeeper:3.9.3\n    environment: { JVMFLAGS: -Xmx${heap}, ZOO_AUTOPURGE_PURGEINTERVAL: 1 }`

@@ -83,7 +83,7 @@ test.each([1, 2, 3, 4])(
     const derived = result.derived.map(({ key, from }) => ({ key, from }))
     const shown = await zktune('report', join(folder, 'adv'))
     expect(shown.stdout, shown.stderr).toMatch(
-      version < 3 ? /autopurge.purgeInterval/ : /^Improved: with [^]*maxBatchSize/,
+      version < 3 ? /autopurge.purgeInterval/ : /Make\s\d\schanges?\sto[^]*throughput[^]*maxBatchSize/,
     )
     for (const round of ['first', 'second']) {
       const { code, stdout, stderr } = await zktune('recommend', '--resume', join(folder, 'adv'), '--json')
