@@ -1,6 +1,6 @@
 import type { FactName, FigureName } from './production.ts'
 
-export interface FactKind {
+interface FactKind {
   /** For people. */
   readonly label: string
   readonly topic: 'ensemble' | 'data' | 'clients' | 'load' | 'requests' | 'storage' | 'machine' | 'growth'

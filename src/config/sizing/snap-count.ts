@@ -7,7 +7,7 @@ export interface LogSpeed {
   readonly electionMs: number
 }
 
-export interface SnapCountEffect {
+interface SnapCountEffect {
   readonly snapCount: number
   readonly writtenBytesPerDay: number
   /** In addition to today's, at a random moment. */

@@ -39,7 +39,7 @@ export function nextCommands(
   }
 }
 
-export function doctorCommand(flags: RecommendFlags): string {
+function doctorCommand(flags: RecommendFlags): string {
   const { from = [], config } = flags
   const connect = connectStringOf(from)
   const files = [

@@ -8,7 +8,7 @@ import { DIFF_FILE, shownDiff } from './files/changes-diff.ts'
 import type { RecommendedDeployment } from './files/recommended-deployment.ts'
 import { sizeName, sizeValue } from '../../tools/sizing/size-text.ts'
 
-export function valuesRow({ key, from, to }: Pick<ListedChange, 'key' | 'from' | 'to'>): readonly Text[] {
+function valuesRow({ key, from, to }: Pick<ListedChange, 'key' | 'from' | 'to'>): readonly Text[] {
   return [code(key), from === null ? 'not set' : code(from), to === null ? 'removed' : code(to)]
 }
 

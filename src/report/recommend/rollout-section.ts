@@ -50,7 +50,7 @@ export function openRehearsal(recommendation: Recommendation, { config }: Destin
   return hasPassed || changes.some(isOfMembers) ? null : rehearsalCommand(plan, startFile, config, losses)
 }
 
-export function patchCommand({ patchFolder, patched }: RecommendedDeployment, folder: string): string {
+function patchCommand({ patchFolder, patched }: RecommendedDeployment, folder: string): string {
   // Without --binary, GNU patch removes the carriage returns from the diff.
   const isBinary = hasCarriageReturns(patched)
   const flags = { '--binary': isBinary, '-p1': true, '-d': patchFolder }

@@ -11,7 +11,7 @@ export interface Reading {
   readonly namespaces: ReadonlyMap<string, number>
   /** `leader`, `follower`, `observer` or `standalone`; null: unknown. */
   readonly role: string | null
-  /** Of clients; null: not reported. */
+  /** Only those of clients; null: not reported. */
   readonly connections: number | null
   /** Since 1970; null: unknown. */
   readonly timeMs: number | null

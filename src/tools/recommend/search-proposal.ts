@@ -1,7 +1,7 @@
 /** The result of the search is one proposal, because its changes were measured only together. */
 import { rateText } from '../../base/text/numbers.ts'
 import { mustBeOffer } from '../../config/deployment/offer.ts'
-import { metricName } from '../../harness/measure/metric.ts'
+import { metricName, metricWords } from '../../harness/measure/metric.ts'
 import { hasLoad, recordedRate } from './checked-load.ts'
 import { confirmedFigures } from './confirmed-figures.ts'
 import type { TrialResults } from './evidence.ts'
@@ -31,7 +31,7 @@ export function searchParts(results: TrialResults, isAnyGainWanted = true): read
   })
   const gain =
     verdict.kind === 'better'
-      ? `The gain in ${objective.text} is ${gainText(verdict.gain)}.`
+      ? `The gain in ${metricWords(metricName(objective.metric))} is ${gainText(verdict.gain)}.`
       : 'Trials fail without it.'
   const price = priceOfAll(kept)
   const parts = { name: SEARCH_OFFER, source: 'search', changes, gain, basis: 'measured', price } as const

@@ -51,7 +51,7 @@ export class AnswerLines {
   #text = ''
   #nextText = ''
   #sums: ReadonlySet<string> | null = null
-  /** Of the current JSON object; undefined before the first line. */
+  /** In the current JSON object; undefined before the first line. */
   #command: string | null | undefined
   #hasInstances = false
   #largestReadBytes = 0

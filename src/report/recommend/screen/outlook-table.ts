@@ -4,6 +4,7 @@ import { LOG_VOLUME_KEY, VOLUME_KEY } from '../../../config/sizing/provision.ts'
 import { metricWords } from '../../../harness/measure/metric.ts'
 import type { Outlook, OutlookSize } from '../../../tools/recommend/outlook.ts'
 import type { Prediction } from '../../../tools/recommend/prediction.ts'
+import type { LoggedTrial } from '../../../tools/recommend/trial-log.ts'
 import { sizeName, sizeValue } from '../../../tools/sizing/size-text.ts'
 import { valueText } from '../../../tools/recommend/known/metric-effect.ts'
 import { right, table, tiles, type Document, type Tile } from '../../document/document.ts'
@@ -72,8 +73,8 @@ function changeOf({ today, promised, effect }: Prediction): string {
   return effect === 'same' || today === null || today === 0 ? '' : changeText(promised / today)
 }
 
-/** Only a page shows them. */
-export function outlookTiles({ sizes, figures }: Outlook): Document {
+/** Only a page shows them. @param trials those of the search */
+export function outlookTiles({ sizes, figures }: Outlook, trials: readonly LoggedTrial[]): Document {
   const ofSizes = sizes.flatMap(({ key, today, recommended }) =>
     MAIN_SIZES.includes(key) && today !== null && recommended !== null && recommended !== today
       ? [tileOf(sizeName(key), today, recommended, (value) => sizeValue(key, value))]
@@ -92,7 +93,14 @@ export function outlookTiles({ sizes, figures }: Outlook): Document {
   )
   const [gains = [], prices = []] = ofFigures
   const shown = [...gains, ...ofSizes].slice(0, Math.max(TILES_MAX / 2, TILES_MAX - prices.length))
-  return tiles([...shown, ...prices], null)
+  return tiles([...shown, ...prices, errorTile(trials)], null)
+}
+
+function errorTile(trials: readonly LoggedTrial[]): Tile | null {
+  if (trials.length === 0) return null
+  const failed = trials.filter(({ outcome }) => outcome.kind === 'failed').length
+  const note = `failed trials, of ${trials.length} in the search`
+  return { label: 'Errors', value: String(failed), note, look: failed === 0 ? undefined : 'alert' }
 }
 
 function tileOf(name: string, today: number | null, after: number, textOf: (value: number) => string): Tile {

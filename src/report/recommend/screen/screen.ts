@@ -27,7 +27,7 @@ import { positionLists, type PositionDetail } from './positions.ts'
 
 export const SCREEN = { lines: 40, columns: 80 } as const
 
-export interface ScreenParts {
+interface ScreenParts {
   /** Null without a file of the user. */
   readonly changed: RecommendedDeployment | null
   /** Those of lint that remain. */
@@ -99,7 +99,7 @@ function screenWith(recommendation: Recommendation, parts: ScreenParts, detail: 
       about: [dateText(startedAt)],
     },
     warnings([...dangers.slice(0, detail.dangers), ...(hidden > 0 ? [`--verbose shows ${hidden} more.`] : [])]),
-    outlookTiles(outlook),
+    outlookTiles(outlook, measured?.tuning.records ?? []),
     outlookTable(outlook, detail.hasAllRows),
     positionLists(recommendation, changed, detail),
     measured && detail.hasLevers ? titled('In your clients', indented(2, list(clientLevers(measured), 2))) : null,

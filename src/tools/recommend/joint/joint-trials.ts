@@ -28,7 +28,7 @@ import {
 } from './joint-figures.ts'
 import { withJointVerdict } from './joint-verdict.ts'
 
-export interface JointOptions {
+interface JointOptions {
   readonly facts: RecommendFacts
   readonly saved: SavedMeasurements
   /** Starts from today's plan. A trial is stopped when `leftMs` runs out. */
