@@ -170,7 +170,7 @@ export class ServerActions {
     const failed = all.filter((id) => (isLate ? down.includes(id) : !ensemble.serverOf(id).process.isAlive))
     const ids = failed.length > 0 ? failed : all
     const log = await ensemble.logOf(ids[0] ?? 0)
-    const failure = isLate ? `did not serve within ${durationText(patience.timeoutMs)}` : 'did not start'
+    const failure = isLate ? `did not serve within ${durationText(patience.timeoutMs, 2)}` : 'did not start'
     const what = `${serversText(ids)} ${failure}${this.purges ? ' with only the files that a purge leaves' : ''}`
     const losses = [...(this.purges ? [PURGED_ROLLBACK] : []), ...(hasTooLargeRecord(log) ? ['large-values'] : [])]
     return {

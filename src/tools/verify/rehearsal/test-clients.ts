@@ -75,10 +75,12 @@ export class TestClients {
   async fullTarget(server: TestServer, usesTls: boolean): Promise<ClientTarget> {
     const { keys, users, digest } = this.#ensemble
     const stores = usesTls || server.plainPort === null ? server.stores.ssl : null
+    // Apache accepts the users of its JAAS file also without the provider.
+    const hasLogin = server.logins === 'clients' || (server.logins === 'servers' && server.plan.apache !== null)
     const access = {
       tls: stores && { client: await keys.clientOf(stores.trusted[0] ?? null, [stores.issuer]), files: null },
       digest: digest ?? (server.plan.clients.auth === 'digest' ? this.#digest : this.access.digest),
-      sasl: server.logins === 'nobody' ? null : users.login,
+      sasl: hasLogin ? users.login : null,
     }
     return { hosts: `${LOOPBACK}:${this.#portOf(server, stores !== null)}`, access }
   }

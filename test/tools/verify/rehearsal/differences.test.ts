@@ -243,12 +243,12 @@ test('another address of a server is executed, with a warning that the test serv
   expect(account.warnings.join()).toContain('their own addresses')
 })
 
-test('further containers are tested, but not a limit that only they have', () => {
+test('further containers are tested, but not a line that only they have', () => {
   const files = (ids: readonly number[], more = ''): Files =>
     composeFile(compose((id) => `${id === 5 ? more : ''}    restart: always\n`, ids))
   expect(untested(files([1, 2, 3]), files([1, 2, 3, 4, 5]))).toEqual([])
-  expect(untested(files([1, 2, 3]), files([1, 2, 3, 4, 5], '      ZOO_MAX_CLIENT_CNXNS: 30\n'))).toContain(
-    'maxClientCnxns',
+  expect(untested(files([1, 2, 3]), files([1, 2, 3, 4, 5], '    user: nobody\n'))).toHaveLength(
+    1,
   )
 })
 
