@@ -1,5 +1,5 @@
 import type { DiskModel } from '../../base/kernel/disk-model.ts'
-import { ZktuneError } from '../../base/kernel/errors.ts'
+import type { ZktuneError } from '../../base/kernel/errors.ts'
 import type { PlannedLink } from '../../config/profile/plan.ts'
 import type { PlannedJvm } from '../../config/profile/planned-jvm.ts'
 import type { JvmPool } from './apache/jvm-pool.ts'

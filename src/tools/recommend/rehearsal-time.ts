@@ -1,10 +1,14 @@
 /** Whether a recommendation is rehearsed, and the time that it keeps for that. */
 import type { Plan } from '../../config/profile/plan.ts'
+import { stateStartMs } from '../../config/profile/state-time.ts'
 import type { RecommendFacts } from './recommend-facts.ts'
 import type { RecommendTask } from './recommend-task.ts'
 
-/** A rolling restart of three servers and its rollback. */
+/** One round on up to three servers and its rollback take about 70 s of CPU time. The rest is for the check of snapCount. */
 const REHEARSAL_MS = 90_000
+const FURTHER_SERVER_MS = 20_000
+/** Each server loads the state four times. Snapshots, backups and the restore are assumed to take as long again. */
+const STATE_STARTS = 8
 /** In less time, Apache ZooKeeper does not even start and fill its snapshots. */
 export const REHEARSAL_LEAST_MS = 10_000
 
@@ -21,5 +25,6 @@ export function rehearsalMsOf({
   plan,
 }: Pick<RecommendTask, 'budget' | 'plan'> & { readonly facts: Pick<RecommendFacts, 'server'> }): number {
   if (budget.kind === 'trials' || facts.server === null || whyNotRehearsed(plan) !== null) return 0
-  return REHEARSAL_MS
+  const further = Math.max(0, plan.voters + plan.observers - 3)
+  return Math.round(REHEARSAL_MS + further * FURTHER_SERVER_MS + STATE_STARTS * stateStartMs(plan))
 }

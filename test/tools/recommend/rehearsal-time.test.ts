@@ -13,11 +13,22 @@ test.each<[string, Budget, number]>([
   ['apache', { kind: 'trials', count: 80 }, 0],
   ['builtin', minutes(30), 0],
 ])('a search on %s with the budget %j leaves %d ms to the rehearsal', (engine, budget, ms) => {
-  expect(rehearsalMsOf({ budget, facts: { server: {} }, plan: { engine } } as RecommendTask)).toBe(ms)
+  expect(
+    rehearsalMsOf({ budget, facts: { server: {} }, plan: { engine, voters: 3, observers: 0 } } as RecommendTask),
+  ).toBe(ms)
 })
 
 test('the time of the rehearsal stays also when the search itself changes nothing', () => {
   const budget = new TrialBudget({ budget: minutes(4), laterTrialMs: 8_000, rehearsalMs: 90_000 } as BudgetInput)
   budget.skipRehearsal()
   expect(budget.limitMs).toBe(150_000)
+})
+
+test('further servers and a state get more time', () => {
+  const msOf = (more: object): number => {
+    const plan = { engine: 'apache', voters: 3, observers: 0, ...more }
+    return rehearsalMsOf({ budget: minutes(10), facts: { server: {} }, plan } as RecommendTask)
+  }
+  expect(msOf({ voters: 5 })).toBe(130_000)
+  expect(msOf({ state: { tree: null, watches: 1e6, persistentWatches: 0, idleSessions: 0 } })).toBeGreaterThan(100_000)
 })

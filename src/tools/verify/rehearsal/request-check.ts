@@ -10,7 +10,7 @@ import { pause } from '../recording.ts'
 import { openClient, PATIENT_TIMEOUT_MS } from '../session-client.ts'
 import { EXAMPLES, REQUESTS_ROOT, WrongAnswer } from './client-requests.ts'
 import { CLIENT_REQUESTS, REQUEST_NAMES, type ClientRequestName, type RequestName } from './request-names.ts'
-import { TestClients } from './test-clients.ts'
+import type { TestClients } from './test-clients.ts'
 import type { TestEnsemble } from './test-servers.ts'
 import { plannedValue } from './test-setup.ts'
 

@@ -1,5 +1,5 @@
 import { readFile } from 'node:fs/promises'
-import { ServerView } from '../../../config/deployment/server-view.ts'
+import type { ServerView } from '../../../config/deployment/server-view.ts'
 import { memoryLimitBytes } from './deployment-facts.ts'
 import { heapBytesOf } from './test-setup.ts'
 

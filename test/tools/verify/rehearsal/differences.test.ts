@@ -247,16 +247,11 @@ test('further containers are tested, but not a line that only they have', () => 
   const files = (ids: readonly number[], more = ''): Files =>
     composeFile(compose((id) => `${id === 5 ? more : ''}    restart: always\n`, ids))
   expect(untested(files([1, 2, 3]), files([1, 2, 3, 4, 5]))).toEqual([])
-  expect(untested(files([1, 2, 3]), files([1, 2, 3, 4, 5], '    user: nobody\n'))).toHaveLength(
-    1,
-  )
+  expect(untested(files([1, 2, 3]), files([1, 2, 3, 4, 5], '    user: nobody\n'))).toHaveLength(1)
 })
 
 test('a setting is not tested if the check that depends on it has not passed', () => {
-  const change = plannedChange(
-    sideOf(zooCfg(SINGLE)),
-    sideOf(zooCfg(`${SINGLE}autopurge.purgeInterval=1\n`)),
-  )
+  const change = plannedChange(sideOf(zooCfg(SINGLE)), sideOf(zooCfg(`${SINGLE}autopurge.purgeInterval=1\n`)))
   const after = (...passed: CheckName[]): readonly string[] => {
     const run = { findings: { errors: [], untested: [], warnings: [] }, shown: NOTHING_SHOWN, passed: new Set(passed) }
     return accountOf(change, run, {}).notRehearsed.map(({ name }) => name)
