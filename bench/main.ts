@@ -25,10 +25,6 @@ const BENCHES: Readonly<Record<string, { readonly about: string; readonly load: 
     about: 'start of three servers with a million znodes, and the memory of zktune',
     load: () => import('./state.ts'),
   },
-  costs: {
-    about: 'heap, snapshot, bytes written and outages, beside a measurement by hand',
-    load: () => import('./costs/main.ts'),
-  },
   field: {
     about: "zktune's figures, advice and checklists beside real programs on Apache ZooKeeper",
     load: () => import('./field/main.ts'),
@@ -40,10 +36,6 @@ const BENCHES: Readonly<Record<string, { readonly about: string; readonly load: 
   'warm-jvms': {
     about: 'trials of a search in warm JVMs, and their agreement with new JVMs',
     load: () => import('./warm-jvms.ts'),
-  },
-  sizing: {
-    about: 'the calculated heap and memory, compared with Apache ZooKeeper',
-    load: () => import('./sizing/main.ts'),
   },
   tuning: { about: 'the search of recommend on surfaces with a known optimum', load: () => import('./tuning/main.ts') },
   'whole-tuning': {

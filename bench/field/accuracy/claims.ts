@@ -14,7 +14,7 @@ export interface Claim {
   readonly warnings: readonly { readonly part: string; readonly helps: string | null }[]
 }
 
-export type Claims = Readonly<Record<'log' | 'sent' | 'notifications' | 'heap' | 'wait' | 'cpu', Claim>>
+type Claims = Readonly<Record<'log' | 'sent' | 'notifications' | 'heap' | 'wait' | 'cpu', Claim>>
 
 interface CopyFigure {
   readonly production: number | null

@@ -22,7 +22,7 @@ export const CHANGES: Readonly<Record<string, Change>> = {
 const TREE = { znodes: 5_000, valueBytes: 200 }
 const PACE = 0.1
 /** The servers restart often, and their speed does not matter. */
-const JAVA_ENV = 'SERVER_JVMFLAGS="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC"\n'
+const JAVA_ENV = 'SERVER_JVMFLAGS="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dzookeeper.admin.enableServer=false"\n'
 const PASSWORD = 'field-test'
 
 /** Lets `zktune diff` write the checklist of a change, and follows it under the program `tables`. */
@@ -61,7 +61,10 @@ function tlsLines(folder: string, hosts: readonly string[]): readonly string[] {
   const store = join(folder, 'quorum.p12')
   const names = [...hosts, '127.0.0.1'].map((host) => `ip:${host}`).join(',')
   const key = ['-genkeypair', '-keyalg', 'EC', '-dname', 'CN=zookeeper', '-ext', `san=${names}`]
-  execFileSync('keytool', [...key, '-keystore', store, '-storepass', PASSWORD], { stdio: 'pipe' })
+  // ZooKeeper trusts only entries that are certificates, so the store gets its own certificate again.
+  const trust = ['-importcert', '-noprompt', '-alias', 'trusted', '-file', 'quorum.crt']
+  for (const words of [key, ['-exportcert', '-file', 'quorum.crt'], trust])
+    execFileSync('keytool', [...words, '-keystore', store, '-storepass', PASSWORD], { cwd: folder, stdio: 'pipe' })
   return [
     'sslQuorum=true',
     'serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory',

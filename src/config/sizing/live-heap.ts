@@ -1,6 +1,6 @@
 /**
  * The heap that a server of Apache ZooKeeper uses after a full collection. The sizes of its objects are those of 3.9 on Java 17;
- * `npm run bench -- sizing` compares them with real servers.
+ * `npm run bench -- field` compares them with real servers.
  */
 import { defaultNumber } from '../catalogue/catalogue.ts'
 
