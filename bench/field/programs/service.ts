@@ -35,7 +35,9 @@ export class Service implements Program {
   }
 
   static kazoo(file: string, connect: string): Service {
-    return new Service(new Dialogue('/usr/bin/python3', [join(FOLDER, file), connect]))
+    return new Service(
+      new Dialogue('setpriv', ['--pdeathsig', 'KILL', '/usr/bin/python3', join(FOLDER, file), connect]),
+    )
   }
 
   pace(factor: number): Promise<string> {
