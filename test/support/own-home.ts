@@ -3,8 +3,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 
-/** `npm run` passes on the paths of its own files in the home. */
-const OF_THE_USER = /^(XDG_\w+_HOME|ZKTUNE_(?!TEST_)\w+|npm_config_(cache|userconfig))$/
+/** `npm run` passes on the paths of its own files in the home. On GitHub Actions, zktune would print annotations. */
+const OF_THE_USER = /^(XDG_\w+_HOME|ZKTUNE_(?!TEST_)\w+|npm_config_(cache|userconfig)|GITHUB_ACTIONS)$/
 
 export default function useOwnHome(): () => void {
   const home = mkdtempSync(join(tmpdir(), 'test-home-'))

@@ -1,0 +1,27 @@
+name: CI
+on:
+  push:
+    branches: [main]
+  pull_request:
+permissions:
+  contents: read
+concurrency:
+  group: ci-${{ github.ref }}
+  cancel-in-progress: true
+jobs:
+  checks:
+    runs-on: ubuntu-latest
+    timeout-minutes: 40
+    # .ci/software installs packages of Debian 12. Tests trace their servers, and wait until killed ones are reaped.
+    container:
+      image: node:20-bookworm
+      options: --init --cap-add SYS_PTRACE --shm-size 2g
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          # Tests build earlier releases from the history.
+          fetch-depth: 0
+          persist-credentials: false
+      - name: Give the checkout to the user of the container
+        run: chown -R root:root .
+      - run: .ci/run

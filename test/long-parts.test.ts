@@ -1,0 +1,68 @@
+/** Runs a copy of .ci/long in which each program only notes its call. */
+import { spawnSync } from 'node:child_process'
+import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { dirname, join } from 'node:path'
+
+import { afterEach, beforeEach, describe, expect, test } from 'vitest'
+
+import { has } from './support/machine.ts'
+
+const FILES = ['cli/a', 'engine/clients/b', 'engine/clients/tls/c', 'tools/fsck/d']
+const NPX = `
+echo "$*"
+echo "passed: a test" >>"$ZKTUNE_TEST_TALLY"
+case "$*" in *"\${STOP_AT:-none}"*) kill -TERM $PPID ;; *"\${FAIL_AT:-none}"*) exit 1 ;; esac`
+
+let folder: string
+
+function write(path: string, script: string): void {
+  mkdirSync(dirname(join(folder, path)), { recursive: true })
+  writeFileSync(join(folder, path), `#!/bin/sh\n${script}\n`, { mode: 0o755 })
+}
+
+function long(words: readonly string[] = [], variables: Readonly<Record<string, string>> = {}) {
+  const env = { PATH: `${folder}/bin:${process.env['PATH'] ?? ''}`, TMPDIR: folder, ...variables }
+  const { status, stdout } = spawnSync('bash', ['.ci/long', ...words], { cwd: folder, env, encoding: 'utf8' })
+  return { status, stdout, ran: stdout.match(/\w(?=\.test\.ts)/g)?.join('') ?? '' }
+}
+
+describe.runIf(has('Linux', 'bash'))('the long tests', () => {
+  beforeEach(() => {
+    folder = mkdtempSync(join(tmpdir(), 'long-parts-'))
+    cpSync(new URL('../.ci', import.meta.url), join(folder, '.ci'), { recursive: true })
+    for (const path of ['.ci/fresh-clone', '.ci/software', '.ci/node', 'bin/npm', 'bin/go']) write(path, '')
+    for (const name of FILES) write(`test/long/${name}.test.ts`, '')
+    write('bin/npx', NPX)
+  })
+
+  afterEach(() => rmSync(folder, { recursive: true, force: true }))
+
+  test('continue after an interruption, and start again after a complete pass', () => {
+    expect(long([], { STOP_AT: 'clients' }).ran).toBe('abc')
+    const continued = long()
+    expect(continued).toMatchObject({ status: 0, ran: 'bcd' })
+    expect(continued.stdout).toMatch(/^ +0 min \d\d s {2}cli +passed earlier/m)
+    expect(long().ran).toBe('abcd')
+  })
+
+  test('repeat a failed part until all its files have passed together', () => {
+    expect(long([], { FAIL_AT: 'clients' })).toMatchObject({ status: 1, ran: 'abcd' })
+    expect(long(['tls']).ran).toBe('c')
+    expect(long(['engine/clients', '-t', 'one']).stdout).toContain('c.test.ts -t one')
+    expect(long([], { FAIL_AT: 'clients' })).toMatchObject({ status: 1, ran: 'bc' })
+    expect(long(['engine/clients']).ran).toBe('bc')
+    expect(long()).toMatchObject({ status: 0, ran: '' })
+  })
+
+  test('forget earlier passes with --fresh', () => {
+    long([], { FAIL_AT: 'fsck' })
+    expect(long(['--fresh']).ran).toBe('abcd')
+  })
+
+  test('take the name of a part before a word of a path, and refuse other words', () => {
+    expect(long(['--list']).stdout).toMatch(/\nnode\ncli\nengine\/clients\ntools\/fsck\n$/)
+    expect(long(['cli', 'fsck']).ran).toBe('ad')
+    expect(long(['cli', 'fcsk'])).toMatchObject({ status: 2, ran: '' })
+  })
+})
