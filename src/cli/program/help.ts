@@ -1,14 +1,22 @@
 /** `--help` fits one screen. `--help-all` has every command, flag and exit code. */
 import { Help, Option, type Command } from 'commander'
 
-import { wrapped } from '../../base/text/wrap.ts'
-import { COMMANDS, EXAMPLES, examplesText } from '../shell/examples.ts'
+import { EXAMPLES, examplesText } from '../shell/examples.ts'
 import { commandExitCodesText, EXIT_CODES_TEXT } from './exit-codes.ts'
 
 export const HELP_ALL = ['--help-all', 'print all options and the exit codes'] as const
 
-/** The commands that the first screen describes, in this order. */
-const MAIN_COMMANDS = ['bench', 'compare', 'recommend', 'lint', 'doctor']
+/** Every command, under the heading of its task. */
+const TASKS: Readonly<Record<string, readonly string[]>> = {
+  'Measure:': ['bench', 'compare', 'disk', 'profiles'],
+  'Size and tune:': ['recommend', 'knobs'],
+  'Check files and changes:': ['lint', 'explain', 'diff', 'verify'],
+  'Find trouble:': ['doctor', 'fsck'],
+  'Learn from production:': ['inspect', 'workload', 'record'],
+  'Run test servers:': ['up', 'install', 'server', 'certs', 'hosts', 'agent'],
+  'Use saved runs:': ['report', 'rerun', 'history', 'clean'],
+  'Other:': ['completion', 'help'],
+}
 
 /** The flags in the `--help` of a command, at most ten. Other commands show all of theirs. */
 const COMMON_FLAGS: Readonly<Record<string, string>> = {
@@ -32,30 +40,30 @@ Defaults for flags:
 
 /** Call it after all commands are added. */
 export function addHelp(program: Command, isFull: boolean): void {
+  const commands = new Help().visibleCommands(program)
+  for (const [task, names] of Object.entries(TASKS)) {
+    for (const command of commands) if (names.includes(command.name())) command.helpGroup(task)
+  }
   program.configureHelp({
     subcommandTerm: (command) => command.name(),
     formatHelp: (_, help) =>
-      isFull
-        ? pageOf(program, help, ownOptions(program)) + EXIT_CODES_TEXT + SETTINGS_TEXT
-        : firstScreen(program, help),
+      isFull ? pageOf(program, help, ownOptions(program)) + EXIT_CODES_TEXT + SETTINGS_TEXT : firstScreen(program),
   })
   for (const command of program.commands) {
     command.configureHelp({ formatHelp: (_, help) => commandHelp(command, help, isFull) })
   }
 }
 
-function firstScreen(program: Command, { helpWidth = 80 }: Help): string {
-  const main = MAIN_COMMANDS.flatMap((name) => program.commands.find((command) => command.name() === name) ?? [])
-  const others = COMMANDS.filter((name) => !MAIN_COMMANDS.includes(name))
+function firstScreen(program: Command): string {
+  const width = Math.max(...Object.keys(TASKS).map((task) => task.length))
   return [
     program.description(),
     '',
     'Usage: zktune <command> [options]',
     '',
-    ...main.map((command) => `  ${command.name().padEnd(9)}  ${command.summary() || command.description()}`),
-    '',
     examplesText(EXAMPLES.zktune),
-    ...wrapped(`Other commands: ${others.join(', ')}.`, helpWidth),
+    'Commands:',
+    ...Object.entries(TASKS).map(([task, names]) => `  ${task.padEnd(width)}  ${names.join(', ')}`),
     '',
     'More: `zktune bench --help` for one command, `zktune --help-all` for all.\n',
   ].join('\n')

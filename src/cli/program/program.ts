@@ -41,23 +41,17 @@ export function buildProgram({ shell, version, onDone }: ProgramOptions, hasFull
     .usage('<command> [options]')
 
   const context: ProgramContext = { program, shell, onDone }
-  program.commandsGroup('Measure:')
   addMeasureCommands(context)
   addVerifyCommand(context)
-  program.commandsGroup('Tune:')
   addTuneCommands(context)
-  program.commandsGroup('Check configuration files:')
   addFileCommands(context)
-  program.commandsGroup('Run and inspect servers:')
   addDoctorCommand(context)
   addServerCommands(context)
   addHostsCommand(context)
   addFsckCommand(context)
   addWorkloadCommand(context)
   addAgentCommand(context)
-  program.commandsGroup('Saved runs:')
   addRunCommands(context)
-  program.commandsGroup('Other:')
   program
     .command('completion')
     .description('Print a completion script for your shell.')

@@ -90,7 +90,9 @@ export function endingText(recommendation: MeasuredRecommendation): string {
   const isUntried = kind === 'fine' && excludedGain === null && recommendation.tuning.records.length === 0
   return [
     isUntried && 'No change was measured.',
-    isUntried && results.length === 0 && 'No known change fits these servers, and their knobs have the defaults.',
+    isUntried &&
+      results.length === 0 &&
+      'No known change fits these servers, and the settings of the search have the defaults.',
     rejected.length > 0 && `Known changes without a confirmed gain: ${rejected.join(', ')}.`,
     ...results.map(({ change, why }) => why !== undefined && `${change.name} was not measured: ${why}.`),
     excludedGain !== null &&

@@ -66,13 +66,14 @@ const STATED: Readonly<Record<string, readonly string[]>> = {
 }
 
 describe('zktune --help', () => {
-  test('fits one screen, leads with the main commands and names all others', async () => {
+  test('fits one screen, leads with the main commands and groups all commands by task', async () => {
     const { code, stdout, stderr } = await zktune('--help')
     expect([code, stderr]).toEqual([0, ''])
     expect(stdout.trimEnd().split('\n').length).toBeLessThanOrEqual(23)
     expect(stdout.split('\n').filter((line) => line.length > 80)).toEqual([])
-    expect(stdout.match(/(?<=^ {2})[a-z]+/gm)?.slice(0, 4)).toEqual(['bench', 'compare', 'recommend', 'lint'])
-    for (const name of COMMANDS) expect(stdout).toMatch(new RegExp(`\\b${name}\\b`))
+    expect(stdout.match(/(?<=^ {2}\$ zktune )[a-z]+/gm)).toEqual(['bench', 'compare', 'recommend', 'lint'])
+    const grouped = [...stdout.matchAll(/^ {2}[A-Z][a-z ]+: +(.+)$/gm)].flatMap(([, names = '']) => names.split(', '))
+    expect(grouped.sort()).toEqual([...COMMANDS, 'help'].sort())
     expect(stdout).toContain('zktune --help-all')
     for (const words of [[], ['help'], ['-h']]) expect((await zktune(...words)).stdout).toBe(stdout)
   })

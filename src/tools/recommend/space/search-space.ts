@@ -241,7 +241,7 @@ function tierOf(key: string): Tier | null {
 
 function checkNames(where: string, keys: readonly string[], problems: Problem[]): void {
   const known = [...SEARCH_KNOBS.map(({ key }) => key), ...JVM_KEYS]
-  const list = '`zktune knobs` lists all knobs.'
+  const list = '`zktune knobs` lists the settings of the search.'
   for (const key of keys) {
     if (known.includes(key)) continue
     const closest = closestName(key, known)
@@ -249,7 +249,7 @@ function checkNames(where: string, keys: readonly string[], problems: Problem[])
     problems.push({
       code: 'UnknownName',
       where: `${where} ${key}`,
-      what: isSetting ? 'this setting cannot be searched' : 'unknown knob',
+      what: isSetting ? 'this setting cannot be searched' : 'unknown setting',
       ...(closest === null ? { mend: list } : hint(`Did you mean ${closest}? ${list}`)),
     })
   }
@@ -267,7 +267,7 @@ function checkAllowed(key: string, where: string, { allowUnsafe }: SpaceOptions,
 }
 
 function notUnsafe(key: string): Problem {
-  const what = 'this knob is not unsafe'
+  const what = 'this setting is not unsafe'
   return { code: 'UsageConflict', where: `--allow-unsafe ${key}`, what, mend: `Use --knobs ${key}.` }
 }
 
@@ -294,7 +294,7 @@ function readPin(text: string, plan: Plan, options: SpaceOptions, problems: Prob
     return setting
   }
   if (findKnob(setting.key) === null) {
-    const mend = `\`zktune knobs\` lists all knobs.`
+    const mend = `\`zktune knobs\` lists the settings of the search.`
     problems.push({ code: 'UnknownName', where, what: `unknown ZooKeeper setting "${setting.key}"`, mend })
     return null
   }
