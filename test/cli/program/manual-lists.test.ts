@@ -43,6 +43,7 @@ test('results.md says for each command with --json whether the schema covers it'
 })
 
 test('costs.md has a row for each cost', () => {
-  const names = rowsOf(textOf('costs.md')).flatMap(([first]) => quotedIn(first))
+  const [, metrics = ''] = textOf('reference/costs.md').split(/^## /m)
+  const names = rowsOf(metrics).flatMap(([first]) => quotedIn(first))
   expect(names.toSorted()).toEqual(COSTS.map(({ name }) => name).toSorted())
 })

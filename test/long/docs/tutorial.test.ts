@@ -1,0 +1,30 @@
+import { execFileSync } from 'node:child_process'
+
+import { expect, test, vi } from 'vitest'
+
+import { beginTutorial, blockOf } from '../../integration/tutorial-steps.ts'
+import { homeOf } from '../../releases/releases.ts'
+
+test('steps 4 to 6 of the tutorial recommend a change, rehearse it and see it arrive', async () => {
+  const { env, start, run } = await beginTutorial()
+  // With the release in the cache of the tests, the command downloads nothing.
+  const install = blockOf(4).script
+  const release = homeOf(install.split(' ').at(-1) ?? '')
+  env['XDG_CACHE_HOME'] = execFileSync('test/releases/cache', { encoding: 'utf8' }).trim()
+  expect(await run(`${install} --maven`)).toContain(release)
+
+  const advice = await run(blockOf(4, 1).script)
+  expect(await run('cat advice/changes.diff'), advice).toMatch(/^\+snapCount=/m)
+  await run('ls advice/report.html advice/plan/CHECKLIST.md')
+  await run(blockOf(5).script)
+
+  const up = start(`exec ${blockOf(6).script}`)
+  await vi.waitFor(() => expect(up.output.stdout, up.output.stderr).toContain('\n'), 120_000)
+  const { servers } = JSON.parse(up.output.stdout) as { servers: { adminPort: number }[] }
+  env['ADMIN_PORT'] = String(servers[0]?.adminPort)
+  const check = await run(blockOf(6, 1).script)
+  expect(check).toMatch(/^snapCount .*\d +arrived/m)
+  expect(check).toMatch(/^autopurge\.purgeInterval .*cannot see/m)
+  up.child.kill('SIGINT')
+  expect(await up.ended).toBe(130)
+}, 1_200_000)
