@@ -116,6 +116,11 @@ export const clusterObservations: Observations = {
     expect(await servesWithout([6], { 'zktune.quorum': 'unanimous' })).toBe(false)
     expect(await servesWithout([5, 6], { 'zktune.quorum': '4:4' })).toBe(true)
     expect(await servesWithout([5, 6], { 'zktune.quorum': '2:5' })).toBe(false)
+    for (const rule of ['unanimous', '1:3']) {
+      const world = new KnobWorld()
+      const { follower } = rolesOf(await world.ensemble(3, { 'zktune.quorum': rule }))
+      expect(await world.word('srvr', follower.name)).toContain(`\nQuorum: ${rule}\n`)
+    }
   },
 
   leaderServes: async () => {

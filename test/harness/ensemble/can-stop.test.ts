@@ -8,6 +8,7 @@ interface Fake {
   readonly list?: string
   readonly id?: number
   readonly znodes?: number
+  readonly more?: string
   /** The answer to every word. */
   readonly answer?: string
 }
@@ -29,8 +30,8 @@ async function answerFor(server: number, common: string, fakes: readonly Fake[])
   const verdict = await canStop(server, (word) => {
     if (word === 'srvr') reading++
     const answers = fakes.map(
-      ({ modes = ['follower'], zxids = [EPOCH + 9], list = common, znodes = 5, id, answer }, index) => {
-        const srvr = `Zxid: 0x${now(zxids)?.toString(16)}\nMode: ${now(modes)}\nNode count: ${znodes}\n`
+      ({ modes = ['follower'], zxids = [EPOCH + 9], list = common, znodes = 5, id, answer, more = '' }, index) => {
+        const srvr = `Zxid: 0x${now(zxids)?.toString(16)}\nMode: ${now(modes)}\nNode count: ${znodes}\n${more}`
         const conf = `clientPort=2181\nserverId=${id ?? index + 1}\nmembership: \n${list}`
         return [`zk${index + 1}:2181`, answer ?? (word === 'srvr' ? srvr : conf)] as const
       },
@@ -39,6 +40,9 @@ async function answerFor(server: number, common: string, fakes: readonly Fake[])
   })
   return verdict.canStop ? 'yes' : verdict.reasons.map(({ kind }) => kind).join()
 }
+
+const ruled = (rule: string): readonly Fake[] =>
+  [LEADER, {}, {}].map((each) => ({ ...each, more: `Quorum: ${rule}\n` }))
 
 const THREE = listOf('123')
 const FOUR = listOf('1234')
@@ -72,6 +76,11 @@ describe.concurrent('stopping a server', () => {
     ['with three addresses of five', 'no-quorum', 2, listOf('12345'), [LEADER, {}, {}]],
     ['with an observer in place of a voter', 'no-quorum', 2, OBSERVED, [LEADER, {}, { ...OBSERVER, id: 4 }]],
     ['with a listed voter that still observes', 'no-quorum', 2, FOUR, [LEADER, {}, {}, OBSERVER]],
+    ['a voter of a unanimous quorum', 'no-quorum', 2, THREE, ruled('unanimous')],
+    ['an observer of a unanimous quorum', 'yes', 4, OBSERVED, [...ruled('unanimous'), OBSERVER]],
+    ['where a write needs all voters', 'no-quorum', 2, THREE, ruled('1:3')],
+    ['where an election needs all voters', 'no-quorum', 1, THREE, ruled('3:1')],
+    ['where both need two', 'yes', 1, THREE, ruled('2:2')],
     ['an observer', 'yes', 4, OBSERVED, [LEADER, {}, {}, OBSERVER]],
     ['half of the weight', 'no-quorum', 1, WEIGHTED, [LEADER, {}, {}]],
     ['a quarter of the weight', 'yes', 2, WEIGHTED, [LEADER, {}, {}]],

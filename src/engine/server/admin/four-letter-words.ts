@@ -109,8 +109,16 @@ function summary(facts: AdminFacts): string {
     `Connections: ${count}\nOutstanding: ${pool.inUse}\n` +
     `Zxid: ${zxidText(service.tree.lastZxid)}\n` +
     `Mode: ${service.mode}\nNode count: ${service.tree.nodeCount}\n` +
-    (sizes === null ? '' : `Proposal sizes last/min/max: ${sizes.last}/${sizes.min}/${sizes.max}\n`)
+    (sizes === null ? '' : `Proposal sizes last/min/max: ${sizes.last}/${sizes.min}/${sizes.max}\n`) +
+    quorumLine(facts)
   )
+}
+
+/** The server list does not show this rule, and every whitelist allows srvr. */
+function quorumLine({ settings }: AdminFacts): string {
+  const { quorum } = settings.cluster
+  if (quorum.kind === 'sizes') return `Quorum: ${quorum.phase1}:${quorum.phase2}\n`
+  return quorum.kind === 'unanimous' ? 'Quorum: unanimous\n' : ''
 }
 
 function cons(facts: AdminFacts, requester: ClientConnection | null): string {

@@ -22,6 +22,7 @@ interface Reading {
   readonly role: SeenServer['role']
   readonly zxid: bigint | null
   readonly znodes: string | undefined
+  readonly leastVoters: SeenServer['leastVoters']
 }
 
 /** The readings of one server, at the beginning and now. */
@@ -67,6 +68,7 @@ export async function canStop<Key extends ServerKey>(
       name,
       id,
       members,
+      leastVoters: last.leastVoters,
       role: first.role === last.role ? last.role : 'changing',
       progress: leader === undefined ? null : progressOf({ first, last }, leader),
     }))
@@ -82,7 +84,14 @@ function readingOf(srvr: string): Reading {
     role: role === 'down' && !isNotServing(srvr) ? 'silent' : role,
     zxid: parseZxid(counters.get('zxid') ?? ''),
     znodes: counters.get('znode_count'),
+    leastVoters: leastVotersIn(srvr),
   }
+}
+
+function leastVotersIn(srvr: string): SeenServer['leastVoters'] {
+  const rule = /^Quorum: (unanimous|\d+:\d+)$/m.exec(srvr)?.[1]
+  if (rule === undefined) return 0
+  return rule === 'unanimous' ? 'all' : Math.max(...rule.split(':').map(Number))
 }
 
 /** Under writes, no two answers have the same zxid. So a later answer of one server is compared with an earlier one of the other. */

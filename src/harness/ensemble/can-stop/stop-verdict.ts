@@ -11,6 +11,8 @@ export interface SeenServer {
   readonly role: ServerRole | 'silent' | 'changing'
   /** Its own list. Without reconfig, the lists differ during a change of members. */
   readonly members: Members | null
+  /** For an election and a write, by `zktune.quorum` of the built-in engine; 0: only Apache's rules hold. */
+  readonly leastVoters: number | 'all'
   /** Compared with the leader; null: unknown. */
   readonly progress: 'caught-up' | 'behind' | 'ahead' | null
 }
@@ -31,7 +33,7 @@ export interface StopVerdict {
   readonly isLeader: boolean
   /** Other members that none of the answers came from. They count as stopped. */
   readonly unseen: readonly number[]
-  readonly servers: readonly Omit<SeenServer, 'members'>[]
+  readonly servers: readonly Omit<SeenServer, 'members' | 'leastVoters'>[]
 }
 
 interface KnownServer extends SeenServer {
@@ -139,6 +141,11 @@ function withoutQuorum(others: readonly KnownServer[], needsElection: boolean): 
       `The remaining voters (${ids.join(', ')}) are no quorum. Server ${short.id} counts the voters ${votersOf(short).join(', ')}${rule}.`,
     )
   }
+  const least = Math.max(
+    ...voters.map((each) => (each.leastVoters === 'all' ? votersOf(each).length : each.leastVoters)),
+  )
+  if (voters.length < least)
+    return none(`The remaining voters (${ids.join(', ')}) are no quorum, because zktune.quorum requires ${least}.`)
   const canLead = ({ id, members }: KnownServer): boolean =>
     isQuorumOf(
       members,
