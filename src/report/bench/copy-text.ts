@@ -44,13 +44,7 @@ const DOUBTS = [
 /** Follows the words "The copy": `matches production within 20 %`. */
 export function copyLine(check: CopyCheck): string {
   const at = isAtOwnRate(check) ? '' : `, at ${significant(check.speed ?? 1, 2)} times its rate`
-  return leadingDoubt(check, COPY_PARTS)?.what ?? `matches production within ${percent(COPY_TOLERANCE, 'whole')}${at}`
-}
-
-/** `the copy differs from production in log bytes (-80 %); try --from with a data folder`. Null: the metric has no doubt. */
-export function copyDoubt(check: CopyCheck, metric: string): string | null {
-  const doubt = leadingDoubt(check, doubtsOf(check, metric))
-  return doubt && `the copy ${doubt.what}; try ${doubt.helps}`
+  return leadingDoubt(check) ?? `matches production within ${percent(COPY_TOLERANCE, 'whole')}${at}`
 }
 
 /**
@@ -95,15 +89,15 @@ export function copyTable(check: CopyCheck): Document {
   )
 }
 
-function leadingDoubt(check: CopyCheck, parts: readonly CopyPart[]): { what: string; helps: string } | null {
+function leadingDoubt(check: CopyCheck): string | null {
   for (const [verdict, words] of DOUBTS) {
-    const own = parts.filter((part) => check.figures[part].verdict === verdict)
+    const own = COPY_PARTS.filter((part) => check.figures[part].verdict === verdict)
     const [first] = own
     if (first === undefined) continue
     const labels = own.map((part) => ROWS[part][0])
     const named = labels.length > NAMED_MAX ? [ROWS[first][0], `${labels.length - 1} more figures`] : labels
     const change = verdict === 'differs' && own.length === 1 ? changeOf(check, first) : null
-    return { what: `${words} ${listed(named)}${change === null ? '' : ` (${change})`}`, helps: helpsOf(check, parts) }
+    return `${words} ${listed(named)}${change === null ? '' : ` (${change})`}`
   }
   return null
 }

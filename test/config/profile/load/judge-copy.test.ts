@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { doubtsOf, leadingCopy, type CopyCheck } from '../../../../src/config/profile/load/copy-check.ts'
 import { judgeCopy } from '../../../../src/config/profile/load/judge-copy.ts'
-import { copyCaveat, copyDoubt, copyLine } from '../../../../src/report/bench/copy-text.ts'
+import { copyCaveat, copyLine } from '../../../../src/report/bench/copy-text.ts'
 import { planFrom, recordOf, TABLES, type SomeFigures } from './recorded-programs.ts'
 
 function check(copy: SomeFigures, production: SomeFigures = {}): CopyCheck {
@@ -28,9 +28,8 @@ test('allows for another rate, and names it', () => {
 test('only the metrics that depend on a different part have a doubt', () => {
   const smaller = check({ transactionBytes: 456 })
   expect(smaller.verdict).toBe('differs')
-  expect(copyDoubt(smaller, 'disk.space')).toMatch(
-    /differs from production in log bytes .*; try --from with a data folder$/,
-  )
+  expect(copyLine(smaller)).toMatch(/^differs from production in log bytes/)
+  expect(copyCaveat(smaller, ['disk.space'])).toMatch(/; try --from with a data folder$/)
   expect(doubtsOf(smaller, 'snapshot.size')).toEqual([])
 })
 
