@@ -52,6 +52,18 @@ describe('counters', () => {
       ...more,
     })
 
+  test('reads a folder with a file for each minute, in the order of their numbers', async () => {
+    const folder = folderWith({ '10.txt': '' })
+    for (let minute = 11; minute < 2_100; minute++) {
+      const text = counted(60 * minute, 0, 600 * minute, { znode_count: minute === 700 ? 9_000 : 5, avg_latency: 1 })
+      writeFileSync(join(folder, `${minute}.txt`), text.trimEnd())
+    }
+    expect((await read([folder])).facts).toMatchObject({
+      znodes: { ...measured(9_000), period: { seconds: 60 * 2_088 } },
+      writesPerSecond: measured(10),
+    })
+  })
+
   test('takes the rates since the start from one reading, and those between two readings', async () => {
     expect(await factsOf(counted(100, 5_000, 1_000))).toMatchObject({
       readsPerSecond: { ...measured(50), period: { kind: 'uptime', seconds: 100 } },

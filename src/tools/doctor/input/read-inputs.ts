@@ -1,6 +1,7 @@
 /** Reads whatever the user has, and recognises each input by its content. */
 import { createReadStream, readdirSync, realpathSync, statSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
+import { Readable } from 'node:stream'
 import { explainSystemError, errnoOf } from '../../../base/io/system-error.ts'
 import { ZktuneError } from '../../../base/kernel/errors.ts'
 import type { Deployment } from '../../../config/deployment/deployment.ts'
@@ -15,6 +16,7 @@ import { snapshotFormatOf } from '../../fsck/data-sizes.ts'
 import type { DiagnosedInput } from '../diagnosis.ts'
 import { NO_TIME, sourceProcess, type LogObservations } from '../observations.ts'
 import { timeText } from '../time-text.ts'
+import { answerSeriesIn, seriesBytes } from './answer-series.ts'
 import { FileAnswers, LOG_LEVEL } from './file-answers.ts'
 import { LogScanner } from './log-scanner.ts'
 import { metricObservations, type MetricObservations } from './metric-events.ts'
@@ -23,6 +25,8 @@ import { rejoinedPaste } from './paste.ts'
 import { textPieces, Unreadable } from './text-stream.ts'
 
 const FILES_MAX = 2_000
+/** With more files, a series of answers counts as one. */
+const SINGLE_FILES_MAX = 1_000
 const CHUNK_BYTES = 2 ** 20
 const SKIPPED_FOLDERS = ['.git', 'node_modules']
 const DATA_FOLDERS = ['version-2', 'zktune-1']
@@ -88,13 +92,13 @@ export function noInputs(): Inputs {
 /** @throws ZktuneError BadConfigValue for a path that does not exist, and for too many files; the reason of the signal */
 export async function readInputs(paths: readonly string[], options: ReadOptions): Promise<Inputs> {
   const all = noInputs()
-  for (const [path, isNamed] of filesAt(paths, all)) {
+  for (const [path, { isNamed, series }] of filesAt(paths, all)) {
     const file = path === STDIN ? 'stdin' : path
     options.onFile(file)
     try {
-      const isFile = path !== STDIN && statSync(path).isFile()
+      const isFile = path !== STDIN && series === undefined && statSync(path).isFile()
       if (isFile && snapshotFormatOf(path) !== null) all.snapshots.push(path)
-      else await readText({ path, file, isNamed, isFile }, options, all)
+      else await readText({ path, file, isNamed, isFile, series }, options, all)
     } catch (error) {
       options.signal.throwIfAborted()
       if (errnoOf(error) === null) throw error
@@ -109,9 +113,16 @@ export async function readInputs(paths: readonly string[], options: ReadOptions)
   return { ...all, inputs }
 }
 
-/** @returns each file once, with true if the user has named it */
-function filesAt(paths: readonly string[], all: Inputs): ReadonlyMap<string, boolean> {
-  const files = new Map<string, boolean>()
+interface FoundFile {
+  /** By the user, and not only through its folder. */
+  readonly isNamed: boolean
+  /** The files that the path stands for, if it is a pattern. */
+  readonly series?: readonly string[] | undefined
+}
+
+/** @returns each file once */
+function filesAt(paths: readonly string[], all: Inputs): ReadonlyMap<string, FoundFile> {
+  const files = new Map<string, FoundFile>()
   const seen = new Set<string>()
   const visit = (path: string, isNamed: boolean): void => {
     try {
@@ -119,12 +130,15 @@ function filesAt(paths: readonly string[], all: Inputs): ReadonlyMap<string, boo
       const identity = facts.isFile() || facts.isDirectory() ? realpathSync(path) : path
       if (seen.has(identity)) return
       seen.add(identity)
-      if (!facts.isDirectory()) return void (isNamed || facts.isFile() ? files.set(path, isNamed) : null)
+      if (!facts.isDirectory()) return void (isNamed || facts.isFile() ? files.set(path, { isNamed }) : null)
       const names = readdirSync(path).sort()
       if (DATA_FOLDERS.includes(basename(identity)) || names.includes('currentEpoch'))
         return void all.dataFolders.push(path)
       const hasData = names.some((name) => DATA_FOLDERS.includes(name))
-      for (const name of names)
+      const allSeries = seen.size + names.length > SINGLE_FILES_MAX ? [...answerSeriesIn(path, names)] : []
+      for (const [pattern, series] of allSeries) files.set(pattern, { isNamed: false, series })
+      const joined = new Set(allSeries.flatMap(([, series]) => series))
+      for (const name of names.filter((each) => !joined.has(join(path, each))))
         if (!SKIPPED_FOLDERS.includes(name) && !(hasData && BESIDE_DATA.test(name))) visit(join(path, name), false)
       if (isNamed && names.length === 0)
         all.inputs.push({ file: path, kind: 'unknown', problem: 'the folder is empty' })
@@ -147,18 +161,23 @@ function filesAt(paths: readonly string[], all: Inputs): ReadonlyMap<string, boo
     })
   }
   for (const path of paths) {
-    if (path === STDIN) files.set(path, true)
+    if (path === STDIN) files.set(path, { isNamed: true })
     else visit(path, true)
   }
   return files
 }
 
-interface TextInput {
+interface TextInput extends FoundFile {
   readonly path: string
   readonly file: string
-  readonly isNamed: boolean
   /** False for a pipe, which can be read only once. */
   readonly isFile: boolean
+}
+
+function streamOf({ path, series }: TextInput): Readable {
+  return series === undefined
+    ? createReadStream(path, { highWaterMark: CHUNK_BYTES })
+    : Readable.from(seriesBytes(series))
 }
 
 async function readText(input: TextInput, { stdin, signal, onPiece }: ReadOptions, all: Inputs): Promise<void> {
@@ -171,10 +190,7 @@ async function readText(input: TextInput, { stdin, signal, onPiece }: ReadOption
   let lineOf: ((line: number) => number) | undefined
   let problem: string | null = null
   try {
-    for await (const piece of textPieces(
-      path === STDIN ? stdin() : createReadStream(path, { highWaterMark: CHUNK_BYTES }),
-      signal,
-    )) {
+    for await (const piece of textPieces(path === STDIN ? stdin() : streamOf(input), signal)) {
       const isFirst = pieceCount++ === 0
       if (isFirst) start = piece.toString('latin1')
       if (QUERY_ANSWER.test(start)) {
