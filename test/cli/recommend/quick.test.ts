@@ -49,6 +49,11 @@ const changesOf = ({ changes }: QuickRecommendation): object =>
   Object.fromEntries(changes.map(({ key, to }) => [key, to]))
 const offersOf = ({ offers }: QuickRecommendation): readonly string[] => offers.map(({ name }) => name)
 
+test('warns of data in /tmp first, and does not recommend staying with too few voters', async () => {
+  const { read } = await quick({ 'zoo.cfg': ['dataDir=/tmp/zookeeper', 'clientPort=2181'] }, 'zoo.cfg')
+  expect(read('RECOMMENDATION.md')).toMatch(/Data can be lost: dataDir is \/tmp[^]*voters .* your choice .*too few/)
+})
+
 test('raises a heap of 128 MiB for a tree of 123 MiB, in the file that sets it', async () => {
   const files = { 'zoo.cfg': PURGED, 'java.env': 'SERVER_JVMFLAGS="-Xmx128m"\n', 'mntr.txt': MNTR }
   const { read, ...answer } = await quick(files, 'zoo.cfg --from mntr.txt')

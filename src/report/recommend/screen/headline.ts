@@ -69,10 +69,12 @@ function isProven({ plan, known, sizing, tuning }: MeasuredRecommendation): bool
 /** Sentences, the worst first. The sizes have theirs in the headline. */
 export function dangersOf({ trouble, releases }: Recommendation, findings: readonly LintFinding[]): readonly string[] {
   const errors = new Set(findings.flatMap(({ severity, message }) => (severity === 'error' ? [message] : [])))
+  const volatile = findings.find(({ rule, severity }) => rule === 'data-dir-volatile' && severity !== 'error')
   return [
     ...trouble.filter(isAcute).map(({ title }) => `${title}.`),
     ...releases.flatMap(releaseDanger),
     ...[...errors].map((message) => `Before a restart, fix this: ${message}.`),
+    ...(volatile === undefined ? [] : [`Data can be lost: ${volatile.message}.`]),
     ...trouble.filter((each) => !isAcute(each)).map(({ title, isOver }) => `${title}${isOver ? ' (over)' : ''}.`),
   ]
 }

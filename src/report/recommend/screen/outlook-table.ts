@@ -44,10 +44,11 @@ function isShown({ key, recommended, verdict, today }: OutlookSize): boolean {
 function sizeRow(size: OutlookSize): Row {
   const { key, today, recommended, isLowerBound, verdict } = size
   const least = isLowerBound === true && today === null ? 'at least ' : ''
+  const unchanged = verdict === 'too-small' ? 'your choice' : 'same'
   return {
     name: sizeName(key),
     today: sizeValue(key, today),
-    recommended: recommended === today ? 'same' : `${least}${sizeValue(key, recommended)}`,
+    recommended: recommended === today ? unchanged : `${least}${sizeValue(key, recommended)}`,
     remark: verdict === 'unknown' && today !== null ? 'not verified' : sizeVerdictText(size),
     isChanged: (today !== null && recommended !== today) || verdict === 'too-small',
   }
