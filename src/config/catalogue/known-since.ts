@@ -26,3 +26,8 @@ export function ignoredBy(key: string, release: Release): string | null {
   const isEarlierPatch = !isBefore(since, release) && (release.patch ?? Infinity) < (since.patch ?? 0)
   return isEarlierPatch ? `not supported by ZooKeeper ${version}; ${added}` : null
 }
+
+/** Before 3.6, only `snapCount` ends a log. An unknown release counts as a recent one. */
+export function limitsLogSize(release: Release | null): boolean {
+  return release === null || isKnownTo('snapSizeLimitInKb', release)
+}

@@ -48,7 +48,7 @@ export async function readFacts(request: RecommendRequest, caller: Caller): Prom
   // A search of release 0.1.0 has stated values, but no record.
   const sized = production ?? withStatedValues(UNKNOWN_PRODUCTION, readStatedFlags(flags, []))
   const planned = method === 'trials' && files === null ? plannedValues(flags, production) : {}
-  const provision = withValues(provisionOf(fixed, sized, stated), planned)
+  const provision = withValues(provisionOf(fixed, sized, stated, parseRelease(flags.zookeeperVersion ?? '')), planned)
   const sizing = sizingOf(sized, provision, accepted)
   return {
     line: lineOf(withoutSecrets(flags), null),

@@ -1,5 +1,7 @@
 /** The resources of the servers, from the user's flags, files and the record of production, in that order. */
 import { Secret } from '../../base/kernel/secret.ts'
+import { limitsLogSize } from '../../config/catalogue/known-since.ts'
+import { releaseOfVersion, type Release } from '../../config/catalogue/release.ts'
 import type { DeployedServer, Deployment } from '../../config/deployment/deployment.ts'
 import { ServerView } from '../../config/deployment/server-view.ts'
 import { RELEASE_DEFAULT } from '../../config/lint/lint.ts'
@@ -35,7 +37,12 @@ const NEW_SERVER: DeployedServer = {
 }
 
 /** The smallest limit counts if the servers differ. */
-export function provisionOf(deployment: Deployment | null, production: Facts, stated = NOTHING_STATED): Provision {
+export function provisionOf(
+  deployment: Deployment | null,
+  production: Facts,
+  stated = NOTHING_STATED,
+  statedRelease: Release | null = null,
+): Provision {
   const views = (deployment?.servers ?? [NEW_SERVER]).map(viewOf)
   const [view = viewOf(NEW_SERVER)] = views
   const members = deployment === null ? null : membersOf(view)
@@ -51,9 +58,11 @@ export function provisionOf(deployment: Deployment | null, production: Facts, st
   const hasLogVolume = stated.volumeBytes === null && logVolume !== undefined && logVolume !== dataVolume
   const collector = view.jvm?.collector
   const settings = Object.fromEntries(SIZED_SETTINGS.map((key) => [key, smallestSetting(views, key)]))
+  const release = statedRelease ?? releaseOfVersion(production.release?.value ?? null) ?? view.files.release ?? null
   return {
     values: {
       ...(settings as Record<SizedSetting, number | null>),
+      ...(limitsLogSize(release) ? {} : { snapSizeLimitInKb: -1 }),
       size: members?.voters ?? stated.voters ?? production.voters?.value ?? null,
       observers: members?.observers ?? production.observers?.value ?? null,
       'jvm.heapMiB': heapBytes === null ? null : Math.round(heapBytes / MIB),

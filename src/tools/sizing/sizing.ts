@@ -1,11 +1,12 @@
 /** The sizes of an ensemble by calculation alone. */
 import { sizeText } from '../../base/text/numbers.ts'
+import { defaultNumber } from '../../config/catalogue/catalogue.ts'
 import type { ValueChange } from '../../config/deployment/fix.ts'
-import { hasConsent, mustBeOffer } from '../../config/deployment/offer.ts'
+import { hasConsent, mustBeOffer, type Stance } from '../../config/deployment/offer.ts'
 import { clientCount } from '../../config/production/derived-figures.ts'
 import { FACT_KINDS } from '../../config/production/fact-kinds.ts'
 import type { Production } from '../../config/production/production.ts'
-import { ASSUMED_ZNODE_DATA_BYTES, liveHeapPerServer, treeIn } from '../../config/sizing/demand.ts'
+import { ASSUMED_ZNODE_DATA_BYTES, diskDemand, liveHeapPerServer, treeIn } from '../../config/sizing/demand.ts'
 import { GIB, PURGE_HOURS, volumeFor } from '../../config/sizing/disk.ts'
 import { memoryFor, MIB } from '../../config/sizing/memory.ts'
 import {
@@ -70,26 +71,40 @@ const FOLLOWS: Partial<Record<SizedKey, Dependence>> = {
 /** They change how much disk or heap the same load needs. */
 const DEMAND_SETTINGS = ['snapCount', 'snapSizeLimitInKb', 'commitLogCount', 'autopurge.snapRetainCount']
 
+const NOTED_SAVING = { dailyBytes: 10 * GIB, share: 0.3 } as const
 const MANY_WATCHES = 1_000_000
 const MANY_SESSIONS = 10_000
 
-/** @param others changes that are decided already */
+/** By the name of an offer. */
+export type Stances = Readonly<Record<string, Stance>>
+
+/**
+ * @param others changes that are decided already
+ * @param stances from trials; they replace the calculated ones
+ */
 export function sizingOf(
   production: Production,
   today: Provision,
   accepted: readonly string[] = [],
   others: readonly ValueChange[] = [],
+  stances: Stances = {},
 ): Sizing {
   const start = others.reduce(withOtherChange, today)
-  const sizing = advised(production, today, start, accepted)
+  const sizing = advised(production, today, start, accepted, stances)
   const offers = sizing.offers.map((offer) =>
-    withConsequences(offer, sizing, advised(production, today, start, [...accepted, offer.name])),
+    withConsequences(offer, sizing, advised(production, today, start, [...accepted, offer.name], stances)),
   )
   return { ...sizing, sizes: inOnePlan(sizing), offers }
 }
 
 /** Each adviser sees the changes of those before it: fewer servers need more heap, and more heap needs more memory. */
-function advised(production: Production, today: Provision, start: Provision, accepted: readonly string[]): Sizing {
+function advised(
+  production: Production,
+  today: Provision,
+  start: Provision,
+  accepted: readonly string[],
+  stances: Stances,
+): Sizing {
   const sizes: CalculatedSize[] = []
   const changes: SizeChange[] = []
   const offers: SizeOffer[] = []
@@ -101,7 +116,7 @@ function advised(production: Production, today: Provision, start: Provision, acc
     const evidence = evidenceFor(advice, production, provision)
     const supported = withoutGuess(advice, evidence, production)
     const { size, change, offer: asked } = withoutLowering(withoutGuessedChange(supported, evidence, input), today)
-    const offer = asked && { ...asked, ...stanceOn(asked, input) }
+    const offer = asked && { ...asked, ...(stances[asked.name] ?? stanceOn(asked, input)) }
     const isAccepted = offer !== undefined && hasConsent(accepted, offer.name, offer.position)
     sizes.push({ ...size, evidence })
     if (offer !== undefined) offers.push({ ...offer, isAccepted, evidence })
@@ -211,7 +226,18 @@ function withChange(provision: Provision, { key, to }: SizeChange): Provision {
   return withValues(changed, { 'jvm.heapMiB': Math.floor(provision.heapShare * Number(to)) })
 }
 
-function notesOn(production: Production, { values, hasFiles, hasWatchBitmaps }: Provision): readonly string[] {
+function lowSnapCountNote(production: Production, provision: Provision): string | false {
+  const snapCount = defaultNumber('snapCount')
+  const own = diskDemand(production, provision).dailyBytes
+  const usual = diskDemand(production, withValues(provision, { snapCount })).dailyBytes
+  return (
+    own - usual >= Math.max(NOTED_SAVING.dailyBytes, NOTED_SAVING.share * own) &&
+    `With the default snapCount=${snapCount}, a server writes ${sizeText(usual)} a day instead of ${sizeText(own)}. A restart then replays a longer log.`
+  )
+}
+
+function notesOn(production: Production, provision: Provision): readonly string[] {
+  const { values, hasFiles, hasWatchBitmaps } = provision
   const { znodes, dataBytes, watches, writesPerSecond } = production
   const hasTree = treeIn(production) !== null
   const missing = [
@@ -222,6 +248,7 @@ function notesOn(production: Production, { values, hasFiles, hasWatchBitmaps }: 
   ]
   const isMoment = [znodes, dataBytes, watches, production.connections].some((fact) => fact?.period?.kind === 'moment')
   return [
+    lowSnapCountNote(production, provision),
     isMoment &&
       'One reading shows no peak. Add --from with the URL of Prometheus or readings from your busiest hours, or add a margin with --grow.',
     missing.length > 0 &&

@@ -199,3 +199,24 @@ test('fills the disk at the daily mean, and at the peak between two hourly purge
   expect(peaked.dailyBytes / steady.dailyBytes).toBeCloseTo(0.1)
   expect(peaked.kept).toEqual(steady.kept)
 })
+
+test('counts the whole log of large writes on 3.5, which has no snapSizeLimitInKb', () => {
+  const logsOn = (release: string): number => {
+    const load = { writesPerSecond: stated(1, ''), transactionBytes: stated(5e5, '') }
+    const facts = { ...load, release: { ...stated(0, ''), value: release } }
+    const provision = withValues(provisionOf(null, facts), { 'autopurge.purgeInterval': 1 })
+    return diskDemand(facts, provision).kept?.logsBytes ?? NaN
+  }
+  expect(logsOn('3.5.10')).toBeGreaterThan(3 * 75_000 * 5e5)
+  expect(logsOn('3.6.4')).toBeLessThan(75_000 * 5e5)
+})
+
+test.each([
+  [10_000, 300, true],
+  [10_000, 1, false],
+  [100_000, 300, false],
+])('snapCount=%d at %d writes a second is named as the cause of the writing: %s', (snapCount, rate, isNamed) => {
+  const production = { ...UNKNOWN_PRODUCTION, znodes: stated(1e6, ''), writesPerSecond: stated(rate, '') }
+  const { notes } = sizingOf(production, withValues(provisionOf(null, production), { snapCount }))
+  expect(notes[0]?.includes('snapCount')).toBe(isNamed)
+})

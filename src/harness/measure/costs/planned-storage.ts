@@ -1,3 +1,5 @@
+import { limitsLogSize } from '../../../config/catalogue/known-since.ts'
+import { releaseOfVersion } from '../../../config/catalogue/release.ts'
 import type { Plan } from '../../../config/profile/plan.ts'
 import { revealedSettings } from '../../../config/profile/planned-setting.ts'
 import { SettingReader } from '../../../config/zoocfg/setting-reader.ts'
@@ -10,6 +12,8 @@ export function plannedStorage(plan: Plan): StorageSettings {
   const storage = readStorageSettings(reader)
   // The built-in engine counts only data against snapSizeLimitInKb.
   if (plan.engine !== 'apache') return { ...storage, preAllocSizeBytes: 0 }
+  const isLimited = limitsLogSize(releaseOfVersion(plan.apache?.version ?? null))
+  const snapSizeLimitBytes = isLimited ? storage.snapSizeLimitBytes : null
   // Without the setting, the built-in engine purges after each snapshot, and Apache never.
-  return { ...storage, purgeIntervalMs: storage.purgeIntervalMs ?? 0 }
+  return { ...storage, snapSizeLimitBytes, purgeIntervalMs: storage.purgeIntervalMs ?? 0 }
 }

@@ -1,6 +1,8 @@
 /** The values of known changes for one ensemble, and the answers that its facts give. */
 import { durationText } from '../../../base/kernel/duration-text.ts'
 import { seconds, sizeText } from '../../../base/text/numbers.ts'
+import { limitsLogSize } from '../../../config/catalogue/known-since.ts'
+import { releaseOfVersion } from '../../../config/catalogue/release.ts'
 import { hasLibrary, type Library } from '../../../config/production/libraries.ts'
 import { observedPeriod } from '../../../config/production/observed-peak.ts'
 import { UNKNOWN_PRODUCTION, type Facts } from '../../../config/production/production.ts'
@@ -28,7 +30,8 @@ const NOTICED_PAUSE_MS = 50
 
 function snapCountChoice(facts: EnsembleFacts): ReturnType<typeof snapCountFor> {
   const { writesPerSecond, transactionBytes, snapshotBytes, valueOf, logSpeed, hasRoomFor } = facts
-  const limitKib = Number(valueOf('snapSizeLimitInKb'))
+  const release = releaseOfVersion(facts.production.release?.value ?? null)
+  const limitKib = limitsLogSize(release) ? Number(valueOf('snapSizeLimitInKb')) : 0
   return snapCountFor(
     { transactionsPerSecond: writesPerSecond, transactionBytes, snapshotBytes },
     {
