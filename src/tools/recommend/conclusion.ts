@@ -36,7 +36,8 @@ export function concluded(facts: RecommendFacts, found: Evidence, checked = advi
 /** A longer log needs a larger volume, and ZGC a larger heap. */
 function sizedDecision(facts: RecommendFacts, evidence: Evidence): Recommendation {
   const others = listedChanges(decide(facts, [], evidence))
-  const sizing = sizingOf(facts.sizing.production, facts.provision, facts.accepted, others)
+  const stances = evidence.kind === 'trials' ? evidence.sizeStances : undefined
+  const sizing = sizingOf(facts.sizing.production, facts.provision, facts.accepted, others, stances)
   const sized = { ...facts, sizing }
   return decide(sized, propose(sized), evidence)
 }

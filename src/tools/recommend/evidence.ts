@@ -3,6 +3,7 @@ import type { Plan } from '../../config/profile/plan.ts'
 import type { DiskFigures } from '../../harness/measure/disk-probe.ts'
 import type { TreeSize } from '../../harness/measure/recovery.ts'
 import type { Metrics } from '../../harness/trial/trial.ts'
+import type { Stances } from '../sizing/sizing.ts'
 import type { FinalMeasurements, Measured } from './final-measurements.ts'
 import type { Headroom } from './headroom.ts'
 import type { JointTrials } from './joint/joint-figures.ts'
@@ -35,6 +36,8 @@ export interface TrialEvidence {
   readonly basePlan: Plan
   /** The keys of `--pin`, which no other proposal may change. */
   readonly pinnedKeys: readonly string[]
+  /** On calculated sizes with which a trial has failed. */
+  readonly sizeStances?: Stances
   /** An earlier release has finished the search, and its verdicts stand. */
   readonly isFinished?: boolean
   /** The rest of a time budget; Infinity without a limit. */

@@ -44,6 +44,8 @@ interface World {
   readonly replayMs?: number
   /** Replaces figures of the trials with the recommended changes. */
   readonly together?: Record<string, number>
+  /** The trials with the recommended changes fail after this many. */
+  readonly failsAfter?: number
   readonly accepted?: string[]
   readonly rehearsal?: RehearsedChanges
   readonly folder?: string
@@ -65,6 +67,7 @@ function outcomeIn({ figures, replayMs = 0.005, together }: World, check?: Trial
     ),
     measuredCost('wait.hang', 1_000 + Math.max(2_000 * Number(syncLimit), (2 / 3) * figures.sessionTimeoutMs)),
     measuredCost('expired.crash', 0),
+    measuredCost('disk.space', 2 ** 31),
     { ...measuredCost('restart.withData', 2_000 + transactions * replayMs), log: logOf(2_000, replayMs) },
     { ...measuredCost('wait.crash', 3_000), log: logOf(3_000, replayMs / 10) },
   ]
@@ -88,12 +91,15 @@ async function adviceFor(world: World) {
   const space = searchSpaceOf(plan, { ...DEFAULT_SPACE_OPTIONS, knobs: [] }, 2)
   const budget = { kind: 'time', ms: 600_000 } as const
   const task = { plan, space, server, production, known, accepted, budget, isForProduction: true }
+  let { failsAfter = Infinity } = world
   const tried = new Set<string | null | undefined>()
   const { recommendation, ran } = await recommended(
     new RealDisk(),
     folder,
     (...[, , , check]) => {
       tried.add(check?.known?.name)
+      if (check?.known?.name === 'recommended' && failsAfter-- <= 0)
+        return { kind: 'failed', why: 'refused', what: 'server 2 ended', metrics: null }
       return outcomeIn(world, check)
     },
     task,
@@ -134,6 +140,12 @@ describe('snapCount', () => {
     expect(on('compressed-snapshots')?.position).toBe('not-worth-it')
   })
 
+  test('waits for consent if its log needs more space on a volume of unknown size', async () => {
+    const { on, written } = await adviceFor({ figures: BUSY, together: { 'disk.space': 2 ** 33 } })
+    expect([on('fewer-snapshots')?.position, written]).toEqual(['recommended', {}])
+    expect(on('fewer-snapshots')?.reason).toContain('room for 8 GiB')
+  })
+
   test('is lower where the replay is slow', async () => {
     expect((await adviceFor({ figures: BUSY, replayMs: 0.05 })).written).toEqual({ snapCount: 300_000 })
   })
@@ -142,6 +154,7 @@ describe('snapCount', () => {
     ['few writes', { figures: { ...BUSY, writesPerSecond: 30 } }, 'not-worth-it'],
     ['no gain in the trial', { together: { 'disk.writtenPerDay': 110 * 2 ** 30 } }, 'not-worth-it'],
     ['expired sessions in the trials', { together: { 'expired.crash': 50 } }, 'your-choice'],
+    ['a failure in a later pair', { together: { 'restart.withData': 6_000 }, failsAfter: 1 }, 'your-choice'],
     ['no time for the rehearsal', { rehearsal: { ...PASSED, verdict: 'undecided', lackedTime: true } }, 'your-choice'],
     ['a failed rehearsal', { rehearsal: { ...PASSED, verdict: 'failed' } }, 'not-worth-it'],
   ])('stays with %s, also after a later --accept recommended', async (_, own, position) => {
@@ -179,6 +192,13 @@ test.each([
 ])('with a live heap that was observed for %d s, the recommended changes are %j', async (seconds, changes) => {
   const figures = { ...QUIET, heapBytes: 2 ** 33, liveHeapBytes: 1e8 }
   expect((await adviceFor({ figures, seconds, accepted: ['recommended'] })).written).toEqual(changes)
+})
+
+test('does not recommend a smaller heap with which a trial has failed', async () => {
+  const figures = { ...QUIET, heapBytes: 2 ** 33, liveHeapBytes: 1e8 }
+  const { written, screen } = await adviceFor({ figures, seconds: DAYS, accepted: ['recommended'], failsAfter: 0 })
+  expect(written).toEqual({})
+  expect(screen).toContain('smaller-heap: With the smaller heap, a trial failed')
 })
 
 test('fits 40 lines of 80 columns when nearly everything needs a change', async () => {

@@ -59,6 +59,10 @@ export async function withJointTrials(evidence: TrialEvidence, options: JointOpt
     const joint = await runner.outcomeFor(advice, settings)
     const proposals = current.proposals.map((each) => withJointVerdict(each, advice, joint))
     current = { ...current, proposals, results: { ...current.results, joint } }
+    if (joint.kind === 'not-measured' && joint.why !== TIME_OVER && 'jvm.heapMiB' in settings) {
+      const stance = { position: 'your-choice', reason: `With the smaller heap, ${joint.why}.` } as const
+      current = { ...current, sizeStances: { 'smaller-heap': stance } }
+    }
   }
 }
 
@@ -87,6 +91,8 @@ class JointRunner {
   #number: number
   /** Why the last trial without figures had none. */
   #problem = TIME_OVER
+  /** Why a trial with the current changes has failed. Earlier pairs do not make up for that. */
+  #failure: string | null = null
 
   constructor(options: JointOptions) {
     this.#options = options
@@ -101,8 +107,10 @@ class JointRunner {
     const earlier = saved.find<JointTrials>(attempt) ?? saved.find<JointTrials>(name)
     if (earlier !== null) return earlier
     const value = await this.#measure(advice, settings)
+    const why = this.#failure ?? this.#problem
+    this.#failure = null
     return value === null
-      ? saved.save(attempt, { kind: 'not-measured', why: this.#problem })
+      ? saved.save(attempt, { kind: 'not-measured', why })
       : saved.save(name, { kind: 'measured', value })
   }
 
@@ -124,7 +132,7 @@ class JointRunner {
       if (pair === null) break
       costs.push(pair)
     }
-    return { settings, costs, speed }
+    return this.#failure === null ? { settings, costs, speed } : null
   }
 
   async #speed(metrics: readonly string[], settings: Settings): Promise<readonly MetricEffect[] | null> {
@@ -164,6 +172,7 @@ class JointRunner {
     onRecord(record)
     const { outcome } = record
     if (outcome.kind === 'failed') this.#problem = `a trial failed (${outcome.what})`
+    if (outcome.kind === 'failed' && settings !== null) this.#failure = this.#problem
     return outcome.kind === 'measured'
       ? { metrics: outcome.metrics, costs: outcome.costs ?? [], tookMs: record.tookMs }
       : null

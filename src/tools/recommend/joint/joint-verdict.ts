@@ -1,9 +1,12 @@
 /** A change stays recommended only if the trials of all changes together show its gain, and a small price. */
+import { sizeText } from '../../../base/text/numbers.ts'
 import { metricName } from '../../../harness/measure/metric.ts'
 import { capitalised } from '../../../report/document/text.ts'
 import { doubtsOf } from '../../../config/profile/load/copy-check.ts'
+import { GIB } from '../../../config/sizing/disk.ts'
+import { LOG_VOLUME_KEY, VOLUME_KEY } from '../../../config/sizing/provision.ts'
 import type { Measured } from '../final-measurements.ts'
-import { bothOf } from '../prediction.ts'
+import { bothOf, type Prediction } from '../prediction.ts'
 import { asOffer, isOfTrials, sentenceOf, type Proposal } from '../proposal.ts'
 import type { MeasuredRecommendation } from '../recommendation.ts'
 import { figuresText, isWorthwhile, tooLittle, type BeforeAndAfter } from '../worth.ts'
@@ -50,11 +53,23 @@ export function withJointVerdict(
   const prices = figures.filter(({ metric, effect }) => effect === 'worse' && metric in SMALL_PRICES).map(bothOf)
   const measured: Proposal =
     gain === undefined || change?.estimate === undefined ? proposal : withMeasuredGain(proposal, gain, change.price)
-  const question = `Is this price acceptable: ${prices.map(figuresText).join('; ')}?`
+  const space = change?.benefit.metric === 'disk.writtenPerDay' ? unknownRoom(figures, advice) : []
+  const question = `Is this price acceptable: ${[...prices, ...space].map(figuresText).join('; ')}?`
   if (prices.some(({ metric, before, after }) => after - before > (SMALL_PRICES[metric] ?? 0)))
     return asOffer(measured, { position: 'your-choice', reason: sentenceOf(measured.gain) }, question)
-  const isNoticed = prices.some(({ metric }) => metric !== 'restart.withData')
-  return isNoticed ? asOffer(measured, { position: 'recommended', reason: proposal.reason }, question) : measured
+  const room = space.map(({ after }) => ` Check that your disk has room for ${sizeText(after)}.`).join('')
+  const isNoticed = space.length > 0 || prices.some(({ metric }) => metric !== 'restart.withData')
+  return isNoticed ? asOffer(measured, { position: 'recommended', reason: proposal.reason + room }, question) : measured
+}
+
+/** The space of a longer log, if it grows on a volume of unknown size. */
+function unknownRoom(figures: readonly Prediction[], { sizing }: MeasuredRecommendation): readonly BeforeAndAfter[] {
+  const { values, hasLogVolume = false } = sizing?.recommended ?? {}
+  if ((values?.[hasLogVolume ? LOG_VOLUME_KEY : VOLUME_KEY] ?? null) !== null) return []
+  return figures
+    .filter(({ metric, effect }) => metric === 'disk.space' && effect === 'worse')
+    .map(bothOf)
+    .filter(({ before, after }) => after - before > GIB)
 }
 
 function withMeasuredGain(proposal: Proposal, figures: BeforeAndAfter, price: string): Proposal {
