@@ -59,6 +59,7 @@ test('raises a heap of 128 MiB for a tree of 123 MiB, in the file that sets it',
   const { read, ...answer } = await quick(files, 'zoo.cfg --from mntr.txt')
   expect(read('changes.diff')).toContain('-SERVER_JVMFLAGS="-Xmx128m"\n+SERVER_JVMFLAGS="-Xmx768m"')
   expect(read('RECOMMENDATION.md')).toMatch(/calculated, not measured[^]*Based on one reading: heap[^]*shows no peak/)
+  expect(read('RECOMMENDATION.md')).toContain('Sized for 250,000 znodes, 41 MiB.')
   expect(answer.room.today[0]).toMatchObject({ key: 'jvm.heapMiB', factor: expect.closeTo(0.5, 1) as number })
   expect(faultsOf(answer, 'QuickRecommendation')).toEqual([])
 })

@@ -1,7 +1,9 @@
 /** The opening of a recommendation. It is all that a terminal shows, so it drops details until it fits. */
-import { dateText } from '../../../base/text/numbers.ts'
+import { counted, dateText, rounded, sizeText } from '../../../base/text/numbers.ts'
 import type { LintFinding } from '../../../config/lint/lint-rule.ts'
+import type { Facts } from '../../../config/production/production.ts'
 import { scaleText } from '../../../config/profile/state-text.ts'
+import { dailyWriteRate } from '../../../config/sizing/demand.ts'
 import { endingOf, UNFINISHED_SEARCH } from '../../../tools/recommend/ending.ts'
 import { isWithdrawn } from '../../../tools/recommend/proposal.ts'
 import {
@@ -85,7 +87,7 @@ export function screenOf(recommendation: Recommendation, parts: ScreenParts): Do
 
 function screenWith(recommendation: Recommendation, parts: ScreenParts, detail: Detail): Document {
   const { changed, findings, rollout, next } = parts
-  const { startedAt, running } = recommendation
+  const { startedAt, running, sizing } = recommendation
   const measured = isMeasured(recommendation) ? recommendation : null
   const outlook = shownOutlook(recommendation)
   const answer = headlineOf(recommendation, findings)
@@ -106,6 +108,7 @@ function screenWith(recommendation: Recommendation, parts: ScreenParts, detail: 
     group(
       running && runningSummary(recommendation, running),
       measured && evidenceLines(measured),
+      measured === null && sizing !== null && detail.notes > 0 ? paragraph(demandText(sizing.production)) : null,
       paragraph([rollout, measured === null ? '' : rehearsalLine(measured)].join(' ').trim()),
       warnings(notesOf(recommendation, findings).slice(0, detail.notes), 'Note'),
       next,
@@ -124,6 +127,19 @@ function subjectOf(recommendation: Recommendation): string {
       ? 'the built-in engine, not on Apache'
       : `Apache ZooKeeper ${plan.apache?.version ?? ''}`.trim()
   return `Measured on ${engine}: ${ensembleText(recommendation)}, workload ${plan.workload.name}`
+}
+
+/** An operator sees here whether the inputs were read as meant. */
+function demandText(facts: Facts): string {
+  const { znodes, dataBytes, watches } = facts
+  const rate = dailyWriteRate(facts)
+  const parts = [
+    znodes && counted(Math.round(znodes.value), 'znode'),
+    dataBytes && sizeText(dataBytes.value),
+    watches && `${rounded(watches.value)} ${watches.value === 1 ? 'watch' : 'watches'}`,
+    rate === null ? undefined : `${rounded(rate)} writes/s`,
+  ].filter((part) => part !== undefined)
+  return parts.length === 0 ? '' : `Sized for ${parts.join(', ')}.`
 }
 
 function evidenceLines(recommendation: MeasuredRecommendation): Document {
