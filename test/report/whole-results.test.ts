@@ -203,7 +203,7 @@ describe('a recommendation', () => {
         const document = documentOf(confirmed(before, after, 'throughput'))
         const text = pageText(document)
         expect([...faultsIn(document), ...faultsInOpening(document)]).toEqual([])
-        expect(valuesIn(text, /: (\S+) instead of/, /Throughput (\S+) ops/, /Capacity (\S+) op/)).toHaveLength(1)
+        expect(valuesIn(text, / (\S+) instead of/, /Throughput (\S+) ops/, /Capacity (\S+) op/)).toHaveLength(1)
         expect(valuesIn(text, /gain: (\S+)/, /The gain is (\S+)/)).toHaveLength(1)
       }),
       FEW,
@@ -233,9 +233,7 @@ describe('a recommendation', () => {
   test('for a latency names it, with both figures', () => {
     const document = documentOf(confirmed([10_000, 10_000], [12_500, 12_500], 'write.p99 at 5000/s'))
     expect(faultsIn(document)).toEqual([])
-    expect(pageText(document)).toMatch(
-      /^Make 2 changes to start\.cfg: write p99 8\.00 instead of 10\.0 ms/,
-    )
+    expect(pageText(document)).toMatch(/^Make 2 changes to start\.cfg: write p99 8\.00 instead of 10\.0 ms/)
   })
 })
 

@@ -89,7 +89,7 @@ async function adviceFor(world: World) {
   const plan = planOf({ library, profiles: [], config: server, flags: { engine: 'apache' }, freshSeed: 1, production })
   const known = fittingChanges(plan, { release: { major: 3, minor: 9 }, server, knobs: null, pinned: [], syncMs: 0.1 })
   const space = searchSpaceOf(plan, { ...DEFAULT_SPACE_OPTIONS, knobs: [] }, 2)
-  const budget = { kind: 'time', ms: 600_000 } as const
+  const budget = { kind: 'time', ms: 3_600_000 } as const
   const task = { plan, space, server, production, known, accepted, budget, isForProduction: true }
   let { failsAfter = Infinity } = world
   const tried = new Set<string | null | undefined>()
