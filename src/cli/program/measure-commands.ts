@@ -27,7 +27,13 @@ export function addMeasureCommands({ program, shell, onDone }: ProgramContext): 
     .argument('<other...>', 'one or more configurations to compare with the baseline')
   withFlags(compare, COMPARE_FLAGS).action(async (first: string, others: string[], flags: CompareFlags) => {
     const command = await import('../compare/compare-command.ts')
-    onDone(await command.compareCommand([first, ...others], { ...flags, verbose: program.opts()['verbose'] === true }, shell))
+    onDone(
+      await command.compareCommand(
+        [first, ...others],
+        { ...flags, verbose: program.opts()['verbose'] === true },
+        shell,
+      ),
+    )
   })
 
   const disk = program

@@ -266,7 +266,10 @@ function checkTogether(layers: PlanLayers, ensembleFile: string | null, problems
 
 function checkValueSize(plan: Plan, { limits: { juteMaxBufferBytes } }: EngineSettings, problems: Problem[]): void {
   const { writeSize = [], readSize = [], watchedSize = [] } = plan.workload.shape.detail ?? {}
-  const valueSizeBytes = Math.max(plan.workload.valueSizeBytes, largestBytes([...writeSize, ...readSize, ...watchedSize]))
+  const valueSizeBytes = Math.max(
+    plan.workload.valueSizeBytes,
+    largestBytes([...writeSize, ...readSize, ...watchedSize]),
+  )
   if (valueSizeBytes + REQUEST_OVERHEAD_BYTES <= juteMaxBufferBytes) return
   problems.push({
     code: 'BadConfigValue',
@@ -339,7 +342,11 @@ function assemble(
       inFlight: inFlight.value,
       valueSizeBytes: largestBytes(valueSizes.value),
       keyCount: layers.keyCount.value,
-      shape: { ...layers.shape.value, valueSizes: valueSizes.value, ...(Object.keys(detail).length === 0 ? {} : { detail }) },
+      shape: {
+        ...layers.shape.value,
+        valueSizes: valueSizes.value,
+        ...(Object.keys(detail).length === 0 ? {} : { detail }),
+      },
       ...recorded,
     },
     load: load.value,

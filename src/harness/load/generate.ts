@@ -77,7 +77,11 @@ export class LoadGenerator implements Generator {
     const detail = requests && new DetailedLoad(workload, { requests, sessionCount, prng: own.prng, nowMs, setTimer })
     const source: LoadSource = {
       ...(detail && { detail }),
-      mix: new OperationMix(detail?.split.plain ?? workload.mix, detail?.split.notifying, shape.detail?.mixOrder === 'even'),
+      mix: new OperationMix(
+        detail?.split.plain ?? workload.mix,
+        detail?.split.notifying,
+        shape.detail?.mixOrder === 'even',
+      ),
       keys,
       prng: this.#prng.fork(`load from session ${firstSession}`),
       nowMs,

@@ -126,7 +126,8 @@ export class KeySet {
     yield preparedZnode(this.ownRoot, null, acl)
     if (this.#loadedFolders !== null) return
     for (let depth = 1; depth <= this.#shape.depth; depth++) {
-      for (let folder = 0; folder < this.folderCount; folder++) yield preparedZnode(this.#folderPath(folder, depth), null, acl)
+      for (let folder = 0; folder < this.folderCount; folder++)
+        yield preparedZnode(this.#folderPath(folder, depth), null, acl)
     }
     for (let key = 0; key < this.keyCount; key++) yield preparedZnode(this.#keyPath(key), this.#valueOf(key), acl)
   }

@@ -37,4 +37,3 @@ export interface LoadSource {
   /** Absent: the workload has no detail. */
   readonly detail?: DetailedLoad
 }
-

@@ -37,7 +37,11 @@ export class OperationMix {
   readonly #upTo: readonly number[]
 
   /** @throws RangeError when no weight is above 0 */
-  constructor(weights: Readonly<Partial<Record<OperationKind, number>>>, notifying: readonly NotifyingWrite[] = [], isEven = false) {
+  constructor(
+    weights: Readonly<Partial<Record<OperationKind, number>>>,
+    notifying: readonly NotifyingWrite[] = [],
+    isEven = false,
+  ) {
     this.#points = isEven ? new EvenPoints() : null
     const byAction = new Map<Action | NotifyingWrite, number>(notifying.map((write) => [write, write.weight]))
     for (const kind of OPERATION_KINDS) {

@@ -53,7 +53,9 @@ function besideLoad(tree: PlannedTree, workload: Plan['workload']): PlannedTree 
   const znodes = Math.max(Math.min(tree.znodes, ZNODES_MIN), tree.znodes - own.znodes)
   const dataBytes = tree.znodes * (tree.pathBytes + tree.valueBytes) - own.dataBytes
   // Requests for znodes of the tree rely on the size of their values.
-  const valueBytes = usesTreeValues(workload) ? tree.valueBytes : Math.max(0, Math.round(dataBytes / znodes) - tree.pathBytes)
+  const valueBytes = usesTreeValues(workload)
+    ? tree.valueBytes
+    : Math.max(0, Math.round(dataBytes / znodes) - tree.pathBytes)
   return { ...tree, znodes, valueBytes, ephemerals: Math.min(znodes, tree.ephemerals) }
 }
 

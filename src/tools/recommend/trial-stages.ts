@@ -127,7 +127,10 @@ async function knownStageOf(
   options.onStage?.({ kind: 'known-changes', names })
   const costs = shownCosts(plan)
   const surveyed = costs.filter((name) => METRICS_OF.failures.includes(name))
-  const searched = withoutKeys(space, known.flatMap(({ estimate, changes }) => (estimate === undefined ? [] : changes)))
+  const searched = withoutKeys(
+    space,
+    known.flatMap(({ estimate, changes }) => (estimate === undefined ? [] : changes)),
+  )
   const stage = await runKnownStage({
     changes: known,
     log,

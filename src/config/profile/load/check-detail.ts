@@ -2,7 +2,10 @@ import type { Problem } from '../../../base/kernel/problems.ts'
 import type { OperationKind, Plan } from '../plan.ts'
 import { CREATIONS, weightIn } from './split-mix.ts'
 
-const NEEDS: readonly (readonly ['listNotifications' | 'valueNotifications' | 'missingReads', readonly OperationKind[]])[] = [
+const NEEDS: readonly (readonly [
+  'listNotifications' | 'valueNotifications' | 'missingReads',
+  readonly OperationKind[],
+])[] = [
   ['listNotifications', ['children']],
   ['listNotifications', [...CREATIONS, 'multi']],
   ['valueNotifications', ['get', 'exists']],

@@ -112,7 +112,11 @@ export class Round {
 
 export function readOf(
   requests: DetailedRequests,
-  { kind, path, watch }: { readonly kind: 'get' | 'exists' | 'children'; readonly path: string; readonly watch: boolean },
+  {
+    kind,
+    path,
+    watch,
+  }: { readonly kind: 'get' | 'exists' | 'children'; readonly path: string; readonly watch: boolean },
   onReply: (error: number) => void,
 ): ClientRequest {
   const ofValue = kind === 'get' ? OpCode.getData : OpCode.exists

@@ -21,10 +21,10 @@ function timeoutLever({ survey }: KnownStage): readonly string[] {
   const own = `${assumed}${durationText(clients.sessionTimeoutMs)}`
   if (shorter === undefined || !isWorthwhile({ metric: 'wait.hang', before: value, after: shorter.waitMs }))
     return clients.isTimeoutAssumed ? [`The waits are for ${own} of session timeout; cons shows yours.`] : []
-  const price =
-    shorter.expiredPercent > 0
-      ? `${percent(shorter.expiredPercent / 100, 'whole')} of them expired`
-      : 'a shorter pause expires them'
+  // Curator counts a session as lost when its timeout passes without a connection.
+  const risk =
+    shorter.waitMs > shorter.sessionTimeoutMs ? 'Curator gives such a session up' : 'a shorter pause expires them'
+  const price = shorter.expiredPercent > 0 ? `${percent(shorter.expiredPercent / 100, 'whole')} of them expired` : risk
   return [
     `Sessions with a timeout of ${durationText(shorter.sessionTimeoutMs)} instead of ${own} wait ${valueText('wait.hang', shorter.waitMs)} in a hang. The price: ${price}.`,
   ]
