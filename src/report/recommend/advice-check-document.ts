@@ -4,8 +4,7 @@ import { propertyOf } from '../../config/catalogue/jvm-property.ts'
 import type { Arrival } from '../../config/explain/arrival.ts'
 import { FACT_KINDS } from '../../config/production/fact-kinds.ts'
 import type { FactName } from '../../config/production/production.ts'
-import { findCost } from '../../harness/measure/costs/cost-metrics.ts'
-import { metricText } from '../../harness/measure/metric.ts'
+import { metricText, metricWords } from '../../harness/measure/metric.ts'
 import type { AdviceCheck, Lack, Outcome } from '../../tools/recommend/outcome.ts'
 import { sizeName, sizeValue } from '../../tools/sizing/size-text.ts'
 import { factText } from '../config/production-document.ts'
@@ -131,7 +130,7 @@ function outcomesBlock({ outcomes }: AdviceCheck): Document {
 }
 
 function wordsOf(metric: string): string {
-  return findCost(metric)?.words ?? metric
+  return metricWords(metric)
 }
 
 function recordBlock({ changes }: AdviceCheck): Document {

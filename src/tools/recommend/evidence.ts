@@ -6,8 +6,8 @@ import type { Metrics } from '../../harness/trial/trial.ts'
 import type { Stances } from '../sizing/sizing.ts'
 import type { FinalMeasurements, Measured } from './final-measurements.ts'
 import type { Headroom } from './headroom.ts'
-import type { JointTrials } from './joint/joint-figures.ts'
 import type { KnownStage } from './known/known-stage.ts'
+import type { MetricEffect } from './known/metric-effect.ts'
 import type { Objective } from './objective.ts'
 import type { Proposal } from './proposal.ts'
 import type { MeasuredAlternative } from './transfer-checks.ts'
@@ -96,4 +96,18 @@ export interface RecommendingHost {
   readonly cgroup: { readonly cores: number | null; readonly memoryBytes: number | null }
   /** The possible folders for the transaction log, measured before the first trial; empty when nothing was measured. */
   readonly disks: readonly DiskFigures[]
+}
+
+export interface JointPair {
+  readonly today: Metrics
+  readonly changed: Metrics
+}
+
+export interface JointTrials {
+  /** The changed settings that test servers can have. */
+  readonly settings: Readonly<Record<string, string>>
+  /** Trials with all costs; empty without a record of production. */
+  readonly costs: readonly JointPair[]
+  /** The effects on speed that the changes had one by one, measured again. */
+  readonly speed: readonly MetricEffect[]
 }

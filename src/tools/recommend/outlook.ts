@@ -2,15 +2,14 @@
 import { diskDemand } from '../../config/sizing/demand.ts'
 import type { Provision } from '../../config/sizing/provision.ts'
 import { metricName } from '../../harness/measure/metric.ts'
-import type { CalculatedSize } from '../sizing/advice.ts'
 import { isDiskUseKnown } from '../sizing/size-evidence.ts'
 import type { Sizing } from '../sizing/sizing.ts'
 import { confirmedFigures } from './confirmed-figures.ts'
 import { appliedResults, costFigures, jointSettings, settingsText } from './joint/joint-figures.ts'
 import { lossesOf } from './known/known-result.ts'
-import { predictionOf, unitOf, type Prediction } from './prediction.ts'
+import { predictionOf, unitOf, type Outlook, type Prediction } from './prediction.ts'
 import { isWithdrawn, listedChanges } from './proposal.ts'
-import { plainChange, type ListedChange } from './proposed-fix.ts'
+import { plainChange } from './proposed-fix.ts'
 import {
   hasConfiguration,
   isMeasured,
@@ -19,17 +18,6 @@ import {
   type Recommendation,
 } from './recommendation.ts'
 import type { BeforeAndAfter } from './worth.ts'
-
-export interface Outlook {
-  readonly changes: readonly ListedChange[]
-  readonly sizes: readonly OutlookSize[]
-  readonly figures: readonly Prediction[]
-}
-
-export interface OutlookSize extends Pick<CalculatedSize, 'key' | 'today' | 'verdict' | 'isLowerBound'> {
-  /** The calculated size if today's is unknown. */
-  readonly recommended: number | null
-}
 
 /** These are shown also without a difference. */
 const USUAL = ['heap.live', 'disk.writtenPerDay', 'disk.space', 'wait.crash', 'wait.hang', 'restart.withData']
@@ -90,7 +78,8 @@ function searchedFigure(
 /** A figure that rests on a guess is no promise. */
 function calculatedFigures({ production, recommended }: Sizing, today: Provision): readonly Prediction[] {
   if (!isDiskUseKnown(production) || !today.hasFiles) return []
-  const [before, after] = [diskDemand(production, today), diskDemand(production, recommended)]
+  const before = diskDemand(production, today)
+  const after = diskDemand(production, recommended)
   const [kept = null, keptAfter = null] = [before, after].map(
     (each) => each.kept && each.kept.logsBytes + each.kept.snapshotsBytes,
   )

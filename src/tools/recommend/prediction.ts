@@ -1,5 +1,7 @@
 /** The promises of a recommendation. `zktune diff` compares them with the servers after the rollout. */
 import { findCost } from '../../harness/measure/costs/cost-metrics.ts'
+import type { CalculatedSize } from '../sizing/advice.ts'
+import type { ListedChange } from './proposed-fix.ts'
 import type { BeforeAndAfter } from './worth.ts'
 
 export interface Prediction {
@@ -27,4 +29,16 @@ export function predictionOf({ metric, before, after }: BeforeAndAfter): Predict
 
 export function bothOf({ metric, today, promised }: Prediction): BeforeAndAfter {
   return { metric, before: today ?? promised, after: promised }
+}
+
+/** Today beside one recommended configuration. */
+export interface Outlook {
+  readonly changes: readonly ListedChange[]
+  readonly sizes: readonly OutlookSize[]
+  readonly figures: readonly Prediction[]
+}
+
+export interface OutlookSize extends Pick<CalculatedSize, 'key' | 'today' | 'verdict' | 'isLowerBound'> {
+  /** The calculated size if today's is unknown. */
+  readonly recommended: number | null
 }

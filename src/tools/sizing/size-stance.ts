@@ -1,16 +1,13 @@
 /** The position on each change of a size. The facts answer the question of an offer where they can. */
-import { durationText } from '../../base/kernel/duration-text.ts'
 import { sizeText } from '../../base/text/numbers.ts'
 import type { Stance } from '../../config/deployment/offer.ts'
 import { observedPeriod } from '../../config/production/observed-peak.ts'
-import { fullSyncMsIn } from '../../config/sizing/demand.ts'
 import { GIB } from '../../config/sizing/disk.ts'
 import { LOG_VOLUME_KEY, VOLUME_KEY, type SizedKey } from '../../config/sizing/provision.ts'
 import { keptBytesOn } from '../../config/sizing/room.ts'
 import { offerOf, type Advice, type AdviceInput } from './advice.ts'
 import { isDiskUseKnown, type SizeEvidence } from './size-evidence.ts'
 import { sizeName } from './size-text.ts'
-import type { Sizing } from './sizing.ts'
 
 const PURGE = 'autopurge.purgeInterval'
 /** A smaller saving of storage does not pay for moving the data. */
@@ -63,23 +60,4 @@ export function withoutGuessedChange(advice: Advice, { lacks, helps }: SizeEvide
   const question = `Does that assumption hold? ${helps ?? ''}`.trim()
   const gain = `The ${sizeName(size.key)} is too small for the assumed size of your data.`
   return { size, offer: { ...offerOf(name, [change], gain, question), losses: [] } }
-}
-
-/** Why a change needs no question, in one sentence. */
-export function sizeReason(key: SizedKey, { production, liveHeapBytes, recommended }: Sizing): string {
-  switch (key) {
-    case 'jvm.heapMiB':
-      return `The live heap needs ${sizeText(liveHeapBytes ?? 0)}, and the collector needs room beside it.`
-    case 'container.memoryMiB':
-      return 'The JVM needs memory beside its heap. A request follows the limit, so each node needs that much room.'
-    case PURGE:
-      return 'Without a purge, snapshots and logs fill the disk. The price: older files are deleted.'
-    case VOLUME_KEY:
-    case LOG_VOLUME_KEY:
-      return `The files take ${sizeText(keptBytesOn(key, production, recommended) ?? 0)} before a purge.`
-    case 'initLimit':
-      return `A server without data needs about ${durationText(Math.ceil(fullSyncMsIn(production) ?? 0), 2)} to copy the tree.`
-    default:
-      return 'The clients of a failed server need room on the others.'
-  }
 }

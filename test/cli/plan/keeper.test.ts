@@ -10,7 +10,8 @@ test.each([
   'ClickHouse Keeper version: v25.3.2.39-lts-abc\nZxid: 0x1fa000000\nMode: leader\nNode count: 700\n',
 ])('ClickHouse Keeper gets a record, but no advice for a JVM: %j', async (text) => {
   const folder = folderWith({ 'answer.txt': text })
-  const [answer, record] = [join(folder, 'answer.txt'), join(folder, 'record.json')]
+  const answer = join(folder, 'answer.txt')
+  const record = join(folder, 'record.json')
   expect((await zktune('inspect', '--from', answer, '--save', record)).stdout).toMatch(/^znodes +700/m)
   const advice = await zktune('recommend', '--quick', '--from', record, '--output', join(folder, 'out'))
   expect(advice.stderr).toMatch(/ClickHouse\s+Keeper[^]*--tree\s+700/)

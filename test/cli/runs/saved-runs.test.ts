@@ -59,5 +59,7 @@ test('the page of history lists comparisons and recommendations with their resul
   // The script of the page exists only after a build.
   vi.spyOn(assets, 'pageAssets').mockReturnValue({ script: '', style: '', scriptHash: '', styleHash: '' })
   const { stdout } = await run('history --html')
-  expect(stdout).toMatch(/>Comparisons<[^]*new\.cfg[^]*compare-333[^]*>Recommendations<[^]*faster[^]*recommend-7/)
+  expect(stdout).toMatch(
+    />Comparisons<[^]*new\.cfg[^]*compare-333[^]*>Recommendations<[^]*Make 2 changes[^]*recommend-7/,
+  )
 })

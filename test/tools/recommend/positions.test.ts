@@ -6,6 +6,7 @@ import { RealDisk } from '../../../src/base/io/real-disk.ts'
 import { Secret } from '../../../src/base/kernel/secret.ts'
 import type { Figures, Production } from '../../../src/config/production/production.ts'
 import { ProfileLibrary } from '../../../src/config/profile/library.ts'
+import { COPY_PARTS, type CopyCheck } from '../../../src/config/profile/load/copy-check.ts'
 import { planOf } from '../../../src/config/profile/plan-of.ts'
 import { measuredCost } from '../../../src/harness/measure/costs/cost-metrics.ts'
 import { terminalText } from '../../../src/report/document/terminal.ts'
@@ -76,7 +77,16 @@ function outcomeIn({ figures, replayMs = 0.005, together }: World, check?: Trial
     ...Object.fromEntries(costs.map(({ metric, value }) => [metric, value ?? 0])),
     ...(check?.known?.name === 'recommended' ? together : {}),
   }
-  return { kind: 'measured', metrics, costs, steady: true }
+  const parts = Object.fromEntries(
+    COPY_PARTS.map((part) => [part, { production: 1, copy: 1, verdict: 'matches', helps: null }]),
+  )
+  const time = { production: null, copy: null, verdict: null, helps: null }
+  const copy = {
+    verdict: 'matches',
+    speed: 1,
+    figures: { ...parts, readLatencyMs: time, writeLatencyMs: time, cpuUsPerRequest: time },
+  } as CopyCheck
+  return { kind: 'measured', metrics, costs, copy, steady: true }
 }
 
 async function adviceFor(world: World) {

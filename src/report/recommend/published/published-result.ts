@@ -1,6 +1,5 @@
 /** The three published forms of a recommendation. Only this folder knows them. */
-import type { Outlook } from '../../../tools/recommend/outlook.ts'
-import type { Prediction } from '../../../tools/recommend/prediction.ts'
+import type { Outlook, Prediction } from '../../../tools/recommend/prediction.ts'
 import type { ValueChange } from '../../../config/deployment/fix.ts'
 import type { Offer, Stance } from '../../../config/deployment/offer.ts'
 import type { ReleaseNotice } from '../../../config/releases/release-notice.ts'

@@ -3,8 +3,8 @@ import { counted } from '../../../base/text/numbers.ts'
 import type { LintFinding } from '../../../config/lint/lint-rule.ts'
 import type { ReleaseNotice } from '../../../config/releases/release-notice.ts'
 import { endingOf } from '../../../tools/recommend/ending.ts'
-import { outlookOf, type Outlook } from '../../../tools/recommend/outlook.ts'
-import { bothOf } from '../../../tools/recommend/prediction.ts'
+import { outlookOf } from '../../../tools/recommend/outlook.ts'
+import { bothOf, type Outlook } from '../../../tools/recommend/prediction.ts'
 import { isWithdrawn } from '../../../tools/recommend/proposal.ts'
 import { isAcute } from '../../../tools/recommend/recommend-facts.ts'
 import {
@@ -62,8 +62,13 @@ function adviceText(recommendation: Recommendation, hasDoubt: boolean): string {
 /** For production, that needs Apache's own figures under a load that matches, and a verdict on each known size. */
 function isProven({ plan, known, sizing, tuning }: MeasuredRecommendation): boolean {
   if ((plan.production?.inputs.length ?? 0) === 0) return tuning.records.length > 0
+  const { copy } = known ?? {}
+  const isCopyChecked =
+    copy !== undefined &&
+    copy.verdict !== 'differs' &&
+    !Object.values(copy.figures).some(({ verdict }) => verdict === 'unknown')
   const hasOpenSize = sizing?.sizes.some(({ today, verdict }) => today !== null && verdict === 'unknown') === true
-  return plan.engine === 'apache' && known?.survey !== undefined && known.copy?.verdict !== 'differs' && !hasOpenSize
+  return plan.engine === 'apache' && known?.survey !== undefined && isCopyChecked && !hasOpenSize
 }
 
 /** Sentences, the worst first. The sizes have theirs in the headline. */

@@ -43,7 +43,8 @@ export function sizingSection(answer: Sizing): Document {
 export function sizingHeadline({ sizes }: Sizing): string {
   const withVerdict = (verdict: CalculatedSize['verdict']): readonly string[] =>
     sizes.filter((size) => size.verdict === verdict && size.key !== PURGE).map(({ key }) => sizeName(key))
-  const [short, spare] = [withVerdict('too-small'), withVerdict('larger-than-needed')]
+  const short = withVerdict('too-small')
+  const spare = withVerdict('larger-than-needed')
   const found = short.length === 0 ? [] : [`not enough: ${short.join(', ')}`]
   if (sizes.some(({ key, verdict }) => key === PURGE && verdict === 'too-small'))
     found.push('old files pile up on the disk')

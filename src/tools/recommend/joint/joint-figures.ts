@@ -6,26 +6,12 @@ import { engineSupport } from '../../../config/catalogue/engine-support.ts'
 import { isJvmKey } from '../../../config/profile/jvm-options.ts'
 import { MIB } from '../../../config/sizing/memory.ts'
 import type { Metrics } from '../../../harness/trial/trial.ts'
+import type { JointPair, JointTrials } from '../evidence.ts'
 import { METRICS_OF, type KnownResult, type Survey } from '../known/known-result.ts'
-import type { MetricEffect } from '../known/metric-effect.ts'
 import { unitOf, type Prediction } from '../prediction.ts'
 import { listedChanges } from '../proposal.ts'
 import { isOfMembers, type ListedChange } from '../proposed-fix.ts'
 import type { MeasuredRecommendation } from '../recommendation.ts'
-
-export interface JointPair {
-  readonly today: Metrics
-  readonly changed: Metrics
-}
-
-export interface JointTrials {
-  /** The changed settings that test servers can have. */
-  readonly settings: Readonly<Record<string, string>>
-  /** Trials with all costs; empty without a record of production. */
-  readonly costs: readonly JointPair[]
-  /** The effects on speed that the changes had one by one, measured again. */
-  readonly speed: readonly MetricEffect[]
-}
 
 /** Few trials show only large differences. A difference must reach the factor and the amount, in every pair. */
 const NOTICED = {
@@ -69,10 +55,8 @@ export function costFigures(pairs: readonly JointPair[], benefits: readonly stri
   const isSlower = (metric: string): boolean =>
     pairs.length >= THRESHOLDS.pairs.verdict && differenceIn(metric, pairs) === 'worse'
   return [...METRICS_OF.failures, ...GUARDED_LATENCIES.filter(isSlower)].flatMap((metric): Prediction | [] => {
-    const [today, changed] = [
-      pairs.flatMap((pair) => pair.today[metric] ?? []),
-      pairs.flatMap((pair) => pair.changed[metric] ?? []),
-    ]
+    const today = pairs.flatMap((pair) => pair.today[metric] ?? [])
+    const changed = pairs.flatMap((pair) => pair.changed[metric] ?? [])
     if (changed.length === 0) return []
     const figure = { metric, unit: unitOf(metric), basis: 'measured' } as const
     if (today.length === 0 && metric === 'disk.space')

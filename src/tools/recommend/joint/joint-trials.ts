@@ -7,7 +7,7 @@ import { metricName } from '../../../harness/measure/metric.ts'
 import { TIME_OVER } from '../budget.ts'
 import { hasLoad, type CheckedLoad } from '../checked-load.ts'
 import { advised } from '../conclusion.ts'
-import type { TrialEvidence } from '../evidence.ts'
+import type { JointPair, JointTrials, TrialEvidence } from '../evidence.ts'
 import type { Measured, SavedMeasurements } from '../final-measurements.ts'
 import type { TestName } from '../known/known-change.ts'
 import { lossesOf, METRICS_OF, type Survey } from '../known/known-result.ts'
@@ -23,8 +23,6 @@ import {
   jointSettings,
   pairOf,
   settingsText,
-  type JointPair,
-  type JointTrials,
 } from './joint-figures.ts'
 import { withJointVerdict } from './joint-verdict.ts'
 

@@ -1,16 +1,16 @@
 /** A change stays recommended only if the trials of all changes together show its gain, and a small price. */
 import { sizeText } from '../../../base/text/numbers.ts'
 import { metricName } from '../../../harness/measure/metric.ts'
-import { capitalised } from '../../../report/document/text.ts'
 import { doubtsOf } from '../../../config/profile/load/copy-check.ts'
 import { GIB } from '../../../config/sizing/disk.ts'
 import { LOG_VOLUME_KEY, VOLUME_KEY } from '../../../config/sizing/provision.ts'
+import type { JointTrials } from '../evidence.ts'
 import type { Measured } from '../final-measurements.ts'
 import { bothOf, type Prediction } from '../prediction.ts'
 import { asOffer, isOfTrials, sentenceOf, type Proposal } from '../proposal.ts'
 import type { MeasuredRecommendation } from '../recommendation.ts'
 import { figuresText, isWorthwhile, tooLittle, type BeforeAndAfter } from '../worth.ts'
-import { appliedResults, costFigures, type JointTrials } from './joint-figures.ts'
+import { appliedResults, costFigures } from './joint-figures.ts'
 
 /** The highest prices that need no question, in the unit of each metric. Clients notice all but a restart. */
 const SMALL_PRICES: Readonly<Record<string, number>> = {
@@ -73,7 +73,7 @@ function unknownRoom(figures: readonly Prediction[], { sizing }: MeasuredRecomme
 }
 
 function withMeasuredGain(proposal: Proposal, figures: BeforeAndAfter, price: string): Proposal {
-  const gain = `${capitalised(figuresText(figures))}. The price: ${price}`
+  const gain = `Measured: ${figuresText(figures)}. The price: ${price}`
   const fixes = proposal.fixes.map((fix) => ({ ...fix, why: `${proposal.name}. ${gain}` }))
   return { ...proposal, basis: 'measured', gain: `${gain}.`, fixes }
 }

@@ -1,6 +1,5 @@
 /** The known changes that the user can accept, each with a position. `KnownStage` has the verdicts on the others. */
 import type { Plan } from '../../../config/profile/plan.ts'
-import { capitalised } from '../../../report/document/text.ts'
 import type { ProposalParts } from '../proposal.ts'
 import { figuresText, isWorthwhile, tooLittle } from '../worth.ts'
 import type { PlannedChange } from './known-change.ts'
@@ -13,7 +12,7 @@ export function knownParts(results: readonly KnownResult[], plan: Pick<Plan, 'en
     if (outcome === 'calculated') return calculatedParts(change)
     if (benefit === null || (outcome !== 'made' && outcome !== 'offered')) return []
     const { name, changes, question, losses } = change
-    const reason = `${capitalised(figuresText(benefit))}. The price: ${priceText(result)}.`
+    const reason = `Measured: ${figuresText(benefit)}. The price: ${priceText(result)}.`
     const parts = { name, source: 'known', changes, basis: 'measured', reason } as const
     if (outcome === 'made')
       return { ...parts, gain: `${name}: ${effectText(benefit)}; the price: ${priceText(result)}` }

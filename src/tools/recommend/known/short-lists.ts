@@ -42,7 +42,8 @@ export function copiesOf(trials: readonly LoggedTrial[], test: TestName): readon
 export function shortListsOf(workload: Workload, trials: readonly LoggedTrial[]): ShortLists | null {
   const lists = watchedLists(workload)
   const sentIn = (test: TestName): number | null => copiesOf(trials, test)[0]?.figures.sentBytesPerSecond?.copy ?? null
-  const [before, after] = [sentIn('ordinary'), sentIn('short-lists')]
+  const before = sentIn('ordinary')
+  const after = sentIn('short-lists')
   return lists === null || before === null || after === null
     ? null
     : { ...lists, sentBytesPerSecond: { before, after } }

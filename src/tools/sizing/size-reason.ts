@@ -1,0 +1,25 @@
+import { durationText } from '../../base/kernel/duration-text.ts'
+import { sizeText } from '../../base/text/numbers.ts'
+import { fullSyncMsIn } from '../../config/sizing/demand.ts'
+import { LOG_VOLUME_KEY, VOLUME_KEY, type SizedKey } from '../../config/sizing/provision.ts'
+import { keptBytesOn } from '../../config/sizing/room.ts'
+import type { Sizing } from './sizing.ts'
+
+/** Why a change needs no question, in one sentence. */
+export function sizeReason(key: SizedKey, { production, liveHeapBytes, recommended }: Sizing): string {
+  switch (key) {
+    case 'jvm.heapMiB':
+      return `The live heap needs ${sizeText(liveHeapBytes ?? 0)}, and the collector needs room beside it.`
+    case 'container.memoryMiB':
+      return 'The JVM needs memory beside its heap. A request follows the limit, so each node needs that much room.'
+    case 'autopurge.purgeInterval':
+      return 'Without a purge, snapshots and logs fill the disk. The price: older files are deleted.'
+    case VOLUME_KEY:
+    case LOG_VOLUME_KEY:
+      return `The files take ${sizeText(keptBytesOn(key, production, recommended) ?? 0)} before a purge.`
+    case 'initLimit':
+      return `A server without data needs about ${durationText(Math.ceil(fullSyncMsIn(production) ?? 0), 2)} to copy the tree.`
+    default:
+      return 'The clients of a failed server need room on the others.'
+  }
+}
