@@ -34,7 +34,7 @@ export default tseslint.config(
   { files: ['src/cli/**', 'bench/**', 'test/**'], rules: { 'no-console': 'off' } },
   // The rules that need types take minutes, so .ci/run turns them off.
   {
-    files: process.env.LINT_TYPES === 'off' ? ['**/*.ts', '**/*.mjs'] : ['**/*.mjs'],
+    files: ['**/*.mjs'],
     ...tseslint.configs.disableTypeChecked,
   },
 )

@@ -14,7 +14,7 @@ import { budgetText, parseBudget } from '../../tools/recommend/budget.ts'
 import type { FixedStart } from '../../tools/recommend/fixed-start.ts'
 import { Journal, JOURNAL_FILE } from '../../tools/recommend/journal.ts'
 import type { MeasuredRecommendation } from '../../tools/recommend/recommendation.ts'
-import { readRecord, recordJson, type LoggedTrial } from '../../tools/recommend/trial-log.ts'
+import { isCutByBudget, readRecord, recordJson } from '../../tools/recommend/trial-log.ts'
 import type { SpaceOptions } from '../../tools/recommend/space/search-space.ts'
 import { checkEntries } from './journal-shapes.ts'
 import { JOURNAL_VERSION, type SearchDecisions, type Session } from './recommend-session.ts'
@@ -131,8 +131,9 @@ export function renewJournal(folder: string, budget: string | undefined): void {
   const unused = later
     .flatMap((entry) => readRecord(entry, 'spare-trial') ?? [])
     .filter(({ startedAt }) => !used.some((trial) => trial.startedAt === startedAt))
-  const isWhole = ({ check, outcome }: LoggedTrial): boolean => check === undefined || outcome.kind !== 'stopped'
-  const spare = [...used, ...unused].filter(isWhole).map((trial) => ({ ...recordJson(trial), kind: 'spare-trial' }))
+  const spare = [...used, ...unused]
+    .filter((trial) => !isCutByBudget(trial))
+    .map((trial) => ({ ...recordJson(trial), kind: 'spare-trial' }))
   const first = { ...session, schemaVersion: JOURNAL_VERSION, firstVersion, flags: { ...flags, budget } }
   const lines = [first, ...spare].map((entry) => JSON.stringify(entry))
   writeOutputFile(resolve(folder, JOURNAL_FILE), `${lines.join('\n')}\n`)

@@ -9,7 +9,8 @@ import type { ConnectedHosts } from '../../harness/hosts/connected-hosts.ts'
 import { metricName } from '../../harness/measure/metric.ts'
 import { isUnreachableHost } from '../../harness/trial/trial.ts'
 import { ranApacheFileOnBuiltin } from '../../report/bench/next-command.ts'
-import { headlineOf } from '../../report/recommend/screen/headline.ts'
+import { dangersOf } from '../../report/recommend/screen/headline.ts'
+import { sizingHeadline } from '../../report/recommend/sizing/sizing-section.ts'
 import { concluded } from '../../tools/recommend/conclusion.ts'
 import { diskText } from '../../tools/recommend/disk-text.ts'
 import type { TrialEvidence } from '../../tools/recommend/evidence.ts'
@@ -48,7 +49,9 @@ export async function measureInTrials(inputs: TrialInputs, caller: Caller): Prom
   const prepared = onHosts(hosts, checked, inputs)
   const { task, hashes, dropped } = prepared
   if (resumed === null && (production ?? flags.memory ?? flags.volume) !== undefined)
-    caller.progress.note(`By calculation: ${headlineOf(concluded(facts, { kind: 'none' }), [])}.`)
+    caller.progress.note(`By calculation: ${sizingHeadline(facts.sizing)}.`)
+  if (resumed === null)
+    for (const danger of dangersOf(concluded(facts, { kind: 'none' }), [])) caller.progress.note(`Warning: ${danger}`)
   const onApache =
     resumed === null && flags.engine === undefined && isOfApache(facts, task.plan)
       ? searchOnApache(flags, task.seed, folder)

@@ -33,11 +33,15 @@ import { savedSearchParts, searchParts } from './search-proposal.ts'
 import { changedKeys } from './space/configuration-space.ts'
 import { treeOf } from './tree-size.ts'
 import type { LoggedTrial } from './trial-log.ts'
-import { checkTrials, runTrialStages, shownCosts, type StageContext, type TrialFindings } from './trial-stages.ts'
+import {
+  checkTrials,
+  deadlineOf,
+  runTrialStages,
+  shownCosts,
+  type StageContext,
+  type TrialFindings,
+} from './trial-stages.ts'
 import type { ChangeVerdict } from './tuning/tuning-result.ts'
-
-/** For stopping the last servers and writing the files. */
-const CLOSING_MS = 6_000
 
 /** @throws ZktuneError Interrupted; the trials in the journal are kept */
 export async function runTrials(task: RecommendTask, options: RecommendOptions): Promise<TrialEvidence> {
@@ -94,10 +98,6 @@ async function evidenceOf(context: StageContext): Promise<TrialEvidence> {
   })
   await jvms?.renew()
   return { ...checked, leftMs: leftForChecksMs() }
-}
-
-function deadlineOf({ task: { budget }, options: { startMs = Infinity } }: StageContext): number {
-  return budget.kind === 'trials' ? Infinity : startMs + budget.ms - CLOSING_MS
 }
 
 /** @param needed the limits that the trials needed for their own clients */

@@ -196,3 +196,8 @@ export function readRecord(entry: unknown, wanted: 'trial' | 'spare-trial' = 'tr
   void kind
   return { ...rest, configuration: new Map(Object.entries(configuration)) }
 }
+
+/** Only the end of the budget stops a check. */
+export function isCutByBudget({ check, outcome }: LoggedTrial): boolean {
+  return check !== undefined && outcome.kind === 'stopped'
+}

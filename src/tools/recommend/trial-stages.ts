@@ -23,7 +23,7 @@ import { changedKeys, ConfigurationSpace, type Configuration } from './space/con
 import { fasterLog } from './space/disk-bounds.ts'
 import type { SearchSpace } from './space/search-space.ts'
 import type { TransferTask } from './transfer-checks.ts'
-import { readRecord, recordJson, TrialLog, type LoggedTrial, type RunTrial } from './trial-log.ts'
+import { isCutByBudget, readRecord, recordJson, TrialLog, type LoggedTrial, type RunTrial } from './trial-log.ts'
 import type { TuningResult } from './tuning/tuning-result.ts'
 import { runTuning } from './tuning/tuning.ts'
 
@@ -60,6 +60,8 @@ const FIXED_COST_APACHE = 0.85
 /** Restart, load generator and znodes of a trial in warm JVMs, and the shortest warm-up. */
 const RESTART_MS = 1_500
 const WARMUP_AGAIN_MS = 1_000
+/** For stopping the last servers and writing the files. */
+const CLOSING_MS = 6_000
 /** For reading the inputs, stopping the servers and writing the files. */
 const BESIDE_TRIALS_MS = 15_000
 /** With fewer trials, a search cannot even compare two configurations. */
@@ -71,12 +73,16 @@ export async function runTrialStages(start: Plan, context: StageContext): Promis
   const { constraints, finished } = task
   const saved = entries.flatMap((entry) => readRecord(entry) ?? [])
   const own = lessTime(task.budget, reservedMsOf(task))
+  const leftMs = (): number =>
+    own.kind === 'trials'
+      ? Infinity
+      : Math.min(own.ms - knownLog.tookMs, deadlineOf(context) - rehearsalMsOf(task) - performance.now())
   const knownLog: TrialLog = new TrialLog({
     known: saved,
     spare: entries.flatMap((entry) => readRecord(entry, 'spare-trial') ?? []),
     keep: (record) => journal.append(recordJson(record)),
     ...(options.onRecord === undefined ? {} : { onRecord: options.onRecord }),
-    run: checkTrials(start, () => (own.kind === 'trials' ? Infinity : own.ms - knownLog.tookMs), context),
+    run: checkTrials(start, leftMs, context),
   })
   const known = finished === undefined ? await knownStageOf(start, knownLog, own, context) : (finished.known ?? null)
   const made = known?.results.flatMap(({ outcome, change }) => (outcome === 'made' ? change.changes : [])) ?? []
@@ -93,7 +99,7 @@ export async function runTrialStages(start: Plan, context: StageContext): Promis
   const reservedMs = reservedMsOf(task) + jointMsOf(known?.survey)
   const leastMs =
     knownLog.all.length === 0 ? newServersTrialMs(plan) : SEARCH_TRIALS_LEAST * expectedTrialMs(plan, task)
-  const hasTime = budget.kind === 'trials' || budget.ms >= leastMs + reservedMs
+  const hasTime = budget.kind === 'trials' || (budget.ms >= leastMs + reservedMs && !knownLog.all.some(isCutByBudget))
   const isSearched = known?.search !== 'none' && hasTime
   const tuning =
     finished?.tuning ??
@@ -182,6 +188,11 @@ function unchanged({ start }: ConfigurationSpace): TuningResult {
 export function shownCosts(plan: Plan): readonly CostName[] {
   const isOfJvm = (name: string): boolean => name === 'heap.live' || name === 'memory.peak'
   return possibleCosts(planAtLoad(plan, 'ordinary')).filter((name) => plan.engine === 'apache' || !isOfJvm(name))
+}
+
+/** The end of a budget of time, by `performance.now()`. */
+export function deadlineOf({ task: { budget }, options: { startMs = Infinity } }: StageContext): number {
+  return budget.kind === 'trials' ? Infinity : startMs + budget.ms - CLOSING_MS
 }
 
 /** The time that no trial may use. */

@@ -5,11 +5,12 @@ import { LOG_VOLUME_KEY, VOLUME_KEY, type SizedKey } from '../../config/sizing/p
 import { keptBytesOn } from '../../config/sizing/room.ts'
 import type { Sizing } from './sizing.ts'
 
-/** Why a change needs no question, in one sentence. */
-export function sizeReason(key: SizedKey, { production, liveHeapBytes, recommended }: Sizing): string {
+/** Why a change needs no question. */
+export function sizeReason(key: SizedKey, { production, liveHeapBytes, recommended, sizes }: Sizing): string {
+  const isUnseen = sizes.some((size) => size.key === key && size.today === null)
   switch (key) {
     case 'jvm.heapMiB':
-      return `The live heap needs ${sizeText(liveHeapBytes ?? 0)}, and the collector needs room beside it.`
+      return `The live heap needs ${sizeText(liveHeapBytes ?? 0)}, and the collector needs room beside it.${isUnseen ? ' Keep a larger heap.' : ''}`
     case 'container.memoryMiB':
       return 'The JVM needs memory beside its heap. A request follows the limit, so each node needs that much room.'
     case 'autopurge.purgeInterval':

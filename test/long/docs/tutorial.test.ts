@@ -28,3 +28,9 @@ test('steps 4 to 6 of the tutorial recommend a change, rehearse it and see it ar
   up.child.kill('SIGINT')
   expect(await up.ended).toBe(130)
 }, 1_200_000)
+
+test('step 3 of the tutorial finds the proposed file worse', async () => {
+  const { run } = await beginTutorial()
+  const { script, shown } = blockOf(3)
+  for (const text of [await run(script), shown.join('')]) expect(text).toMatch(/^Verdict: WORSE/m)
+}, 300_000)

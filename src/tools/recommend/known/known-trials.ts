@@ -7,7 +7,7 @@ import { findKnob } from '../../../config/catalogue/catalogue.ts'
 import type { CostName } from '../../../harness/measure/metric.ts'
 import type { Metrics } from '../../../harness/trial/trial.ts'
 import type { Budget } from '../budget.ts'
-import type { LoggedTrial, TrialCheck, TrialLog } from '../trial-log.ts'
+import { isCutByBudget, type LoggedTrial, type TrialCheck, type TrialLog } from '../trial-log.ts'
 import type { PlannedChange, TestName } from './known-change.ts'
 import { isBenefitOpen, isWanted, lossesOf, METRICS_OF, resultOf, type Survey } from './known-result.ts'
 import type { KnownFindings } from './known-result.ts'
@@ -172,6 +172,7 @@ export class KnownTrials {
 
   #fits(sides: readonly (OpenChange | null)[], test: TestName, budget: Budget): boolean {
     const { log } = this.#task
+    if (log.all.some(isCutByBudget)) return false
     if (budget.kind === 'trials') return log.all.length + sides.length <= budget.count
     return sides.reduce((sum, side) => sum + this.#expectedMs(test, side), log.tookMs) <= budget.ms
   }
