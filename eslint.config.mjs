@@ -32,7 +32,6 @@ export default tseslint.config(
     },
   },
   { files: ['src/cli/**', 'bench/**', 'test/**'], rules: { 'no-console': 'off' } },
-  // The rules that need types take minutes, so .ci/run turns them off.
   {
     files: ['**/*.mjs'],
     ...tseslint.configs.disableTypeChecked,

@@ -147,7 +147,7 @@ function advised(
     changes,
     offers,
     recommended: provision,
-    notes: notesOn(production, today),
+    notes: notesOn(production, start),
   }
 }
 

@@ -1,5 +1,6 @@
 /** The verdict of a recommendation, and the dangers that come before any gain. */
 import { counted } from '../../../base/text/numbers.ts'
+import { isHardening } from '../../../config/lint/hardening.ts'
 import type { LintFinding } from '../../../config/lint/lint-rule.ts'
 import type { ReleaseNotice } from '../../../config/releases/release-notice.ts'
 import { endingOf } from '../../../tools/recommend/ending.ts'
@@ -30,7 +31,7 @@ export function headlineOf(recommendation: Recommendation, findings: readonly Li
   const hasSizes = isMeasured(recommendation)
     ? isShort && recommendation.plan.production !== undefined
     : isShort || trouble === ''
-  const hasDoubt = isShort || findings.length > 0 || dangersOf(recommendation, findings).length > 0
+  const hasDoubt = isShort || !findings.every(isHardening) || dangersOf(recommendation, findings).length > 0
   return [trouble, sizing !== null && hasSizes ? sizingHeadline(sizing) : '', adviceText(recommendation, hasDoubt)]
     .filter((sentence) => sentence !== '')
     .join('. ')

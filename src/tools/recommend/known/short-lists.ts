@@ -41,7 +41,12 @@ export function copiesOf(trials: readonly LoggedTrial[], test: TestName): readon
 
 export function shortListsOf(workload: Workload, trials: readonly LoggedTrial[]): ShortLists | null {
   const lists = watchedLists(workload)
-  const sentIn = (test: TestName): number | null => copiesOf(trials, test)[0]?.figures.sentBytesPerSecond?.copy ?? null
+  const sentIn = (test: TestName): number | null => {
+    const [check] = copiesOf(trials, test)
+    const sent = check?.figures.sentBytesPerSecond.copy ?? null
+    // Trials have a lowest rate, which can be above that of production.
+    return sent === null ? null : sent / (check?.speed ?? 1)
+  }
   const before = sentIn('ordinary')
   const after = sentIn('short-lists')
   return lists === null || before === null || after === null
