@@ -205,6 +205,8 @@ test.each<Record<string, string>>([
       words.join(' '),
     ).toEqual([])
   }
+  const { code } = await zktune('diff', plain, path, '--output', join(own, 'plan'))
+  if (code === 0) expect(readFileSync(join(own, 'plan/CHECKLIST.md'), 'utf8')).not.toContain(SECRET)
 })
 
 test.each([0o600, 0o640, 0o644])('the copies of lint --fix have the mode of their source, %i', async (mode) => {

@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import { commandLine } from '../../base/text/command-line.ts'
+import { findKnob } from '../../config/catalogue/catalogue.ts'
 import type { Deployment } from '../../config/deployment/deployment.ts'
 import { ServerView } from '../../config/deployment/server-view.ts'
 import { unknownValues, valueDifferences } from '../../config/explain/value-diff.ts'
@@ -89,18 +90,26 @@ function diffFiles(paths: readonly [string, string], flags: DiffFlags, shell: Sh
     const canCompare =
       differences.length > 0 && paths.every((path) => path !== STDIN && configurationsAt(path)[0] === path)
     const next = canCompare ? suggestedComparison(paths, differences, needsSize) : { command: null, gap: null }
-    const canSave = checklist === null && plan.kind === 'stages' && plan.stages.length > 0 && !paths.includes(STDIN)
+    const isSame =
+      differences.length + unknown.length === 0 && [before, after].every(({ servers }) => servers.length === 1)
+    const needsNoPlan = plan.kind === 'stages' && plan.stages.every(({ keys }) => isSame && keys.every(isCompared))
+    const canSave = checklist === null && plan.kind === 'stages' && !needsNoPlan && !paths.includes(STDIN)
     const save = commandLine('zktune diff', paths, {
       '--zookeeper-version': flags.zookeeperVersion,
       '--output': unusedName('plan'),
     })
     const rollout = [
-      plan.kind === 'stages' && plan.stages.length === 0 ? null : stagesDocument(plan),
+      needsNoPlan ? null : stagesDocument(plan),
       canSave ? commandAfter('For a checklist:', save) : null,
       checklist === null ? null : commandAfter('Checklist:', checklist),
     ]
     shell.print(terminalText(diffDocument(paths, differences, unknown, next, rollout), shell.terminal))
   }
+}
+
+/** The plan also covers the image, other JVM options and unknown keys, which have no effective value. */
+function isCompared(key: string): boolean {
+  return key === 'jvm.heapMiB' || findKnob(key) !== null
 }
 
 /** @returns all servers for the plan, and the one whose settings are compared */

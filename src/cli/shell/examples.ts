@@ -77,8 +77,7 @@ export const EXAMPLES = {
     { line: 'zktune explain 3.8.0', does: 'known bugs of this release' },
   ],
   diff: [
-    { line: 'zktune diff a.cfg b.cfg', does: 'settings that differ, and the consequences' },
-    { line: 'zktune diff a.cfg b.cfg --output plan', does: 'a checklist for the rollout' },
+    { line: 'zktune diff a.cfg b.cfg', does: 'settings that differ, and a plan for the rollout' },
     { line: 'zktune diff zoo.cfg 3.8.4 3.9.4', does: 'changed defaults and fixed bugs of an upgrade' },
     { line: 'zktune diff zoo.cfg --from zk1:2181,zk2:2181', does: 'where running servers differ from the file' },
     { line: 'zktune diff before.json after.json', does: 'two records of zktune inspect --save' },

@@ -41,7 +41,7 @@ export function failuresOf(error: unknown, command: string): readonly ShownFailu
     return problems.map((problem) => ({
       code: problem.code,
       ...shownFacts(problem),
-      what: withoutLogins(problem.what),
+      what: withoutLogins(shownFacts(problem).what),
       // The name of a folder can have the comment of its line in zoo.cfg.
       where: withoutLogins(problem.where).replace(/[ \t]#[ \t].*/, ' # ...'),
     }))

@@ -30,6 +30,9 @@ const TITLES: Readonly<Record<Step['kind'], string>> = {
   remove: 'Remove',
 }
 
+const SLOW_ELECTION =
+  'When the leader of three or four voters stops, the election needs all others. A failed first attempt stops writes for up to initLimit x tickTime, and sessions can expire.'
+
 export function changeMembers(work: MemberWork, way: 'restarts' | 'reconfig'): void {
   const { builder, before, after } = work
   const steps = stepsOf(work, way)
@@ -108,6 +111,10 @@ function byRestarts(work: MemberWork, step: Step, list: Members): void {
   const { builder } = work
   const [own, others] = split(work, step, list)
   const ids = idsOf(step.lines)
+  const lists = [list, ...builder.running.map(({ members }) => members)]
+  const isStated = builder.stages.some(({ hazards }) => hazards.some(({ text }) => text === SLOW_ELECTION))
+  if (!isStated && lists.some((each) => voterCount(each) <= 4))
+    builder.warn({ kind: 'caution', key: null, text: SLOW_ELECTION })
   if (step.kind === 'demote' || step.kind === 'remove') {
     // A server ignores a leader outside of its list. The leader counts by its old list, so it needs the leaving vote to the end.
     for (const { id, role } of step.lines)

@@ -1,4 +1,5 @@
 /** Everything of a server that a restart can change, by key. */
+import { findKnob } from '../catalogue/catalogue.ts'
 import { keyOfProperty } from '../catalogue/jvm-property.ts'
 import { versionText, type Release } from '../catalogue/release.ts'
 import type { DeployedServer } from '../deployment/deployment.ts'
@@ -38,7 +39,9 @@ function* settings(view: ServerView): Iterable<Entry> {
     if (isMemberKey(key) || (key === 'dynamicConfigFile' && view.dynamic !== null)) continue
     const setting = view.setting(key)
     if (setting.kind === 'default') continue
-    yield [key, { whole: view.whole(key)?.reveal() ?? '', shown: setting.kind === 'known' ? setting.value : null }]
+    // A secret can stand under any unknown key.
+    const isShown = setting.kind === 'known' && findKnob(key) !== null
+    yield [key, { whole: view.whole(key)?.reveal() ?? '', shown: isShown ? setting.value : null }]
   }
 }
 

@@ -16,6 +16,8 @@ import { needsRestart } from './server-values.ts'
 import { stageServer } from './stage-server.ts'
 import { movesBetween, volumeHazards } from './storage.ts'
 
+const SESSIONS_END = 'Sessions can end if the outage is longer than their timeout.'
+
 export class StageBuilder {
   readonly stages: Stage[] = []
   readonly #running: Map<number, Server>
@@ -66,7 +68,7 @@ export class StageBuilder {
         this.running.length === 1
           ? 'Clients cannot work while the only server restarts.'
           : 'Clients cannot work while a voter restarts, because the others are no quorum.'
-      this.warn({ kind: 'outage', key: null, text })
+      this.warn({ kind: 'outage', key: null, text: `${text} ${SESSIONS_END}` })
     }
     const moves = pairs.flatMap(([old, next]) => movesBetween(old, next))
     if (pairs.length > 0)
@@ -87,7 +89,7 @@ export class StageBuilder {
   /** @param why full sentences */
   stopAll(why: string, key: string | null = null): void {
     const fact = this.running.length === 1 ? 'The server stops' : 'All servers stop together'
-    this.warn({ kind: 'outage', key, text: `${fact}, and clients cannot work meanwhile. ${why}` })
+    this.warn({ kind: 'outage', key, text: `${fact}, and clients cannot work meanwhile. ${why} ${SESSIONS_END}` })
     this.stop(idsOf(this.running))
   }
 

@@ -16,7 +16,8 @@ export function movesBetween(old: Server, next: Server): readonly FileMove[] {
       storageOf({ files: server.source }, folderOf(server, files)?.whole ?? '', null),
     )
     const [from = '', to = ''] = [old, next].map((server) => folderOf(server, files)?.shown ?? '<dataDir>')
-    return was === is ? [] : [{ id: next.id, files, from, to }]
+    const looksSame = from === to && folderOf(old, files)?.whole !== folderOf(next, files)?.whole
+    return was === is ? [] : [{ id: next.id, files, from, to: looksSame ? to.replace('<comment', '<new comment') : to }]
   })
 }
 

@@ -116,7 +116,8 @@ function defaultsOf({ options }: Command): readonly { flag: string; value: strin
 async function outcomeOf(name: string, words: readonly string[]): Promise<unknown> {
   const { code, stdout } = await zktune(name, ...words)
   if (code === 2) return null
-  if (!words.includes('--json')) return { code, stdout }
+  // The suggested command repeats a typed release.
+  if (!words.includes('--json')) return { code, stdout: stdout.replace(/ --zookeeper-version \S+(?= --output)/, '') }
   // A plan also records where each value comes from.
   const text = name === 'compare' ? JSON.stringify(await requestOf(words)) : stdout
   return JSON.parse(text, (key, value: unknown) => (/origin|^named$|^seed$/i.test(key) ? undefined : value))

@@ -68,3 +68,13 @@ test.each([
 ])('invents no steps from "%s" to "%s" (%s, %s)', (before, after, from, to) => {
   expect(planBetween(before, after, from, to).kind).toBe('no-safe-order')
 })
+
+test.each([
+  [THREE, '4=zk4 5=zk5 6=zk6', 'initLimit x tickTime', ['caution']],
+  [`${THREE} 4=zk4 5=zk5`, `${THREE} 4=zk4 5=zk5 6=zk6`, 'initLimit x tickTime', []],
+  ['', THREE, 'Sessions can end', ['outage']],
+  ['', 'snapCount=5000', 'Sessions can end', ['outage']],
+])('the plan from %j to %j states %j in the hazards %j', (before, after, words, kinds) => {
+  const hazards = staged(planBetween(before, after)).stages.flatMap((stage) => stage.hazards)
+  expect(hazards.filter(({ text }) => text.includes(words)).map(({ kind }) => kind)).toEqual(kinds)
+})

@@ -76,7 +76,12 @@ test('a recommendation, its repetition, and the commands of its page', async () 
     readFileSync(join(FOLDER, 'zktune-recommendation/report.html'), 'utf8'),
   )
   const page = readFileSync(join(FOLDER, 'zktune-recommendation/RECOMMENDATION.md'), 'utf8')
-  // The page has the patch and its way back, in this order.
-  expect((await follow(stdout.replace(/^Apply: .*/m, '') + page)).length).toBeGreaterThan(2)
+  // The other commands need the unchanged file, so the patch comes last.
+  const patch = /^patch .*/m
+  expect((await follow(stdout + page.replace(patch, ''))).length).toBeGreaterThan(1)
   expect(readFileSync(join(FOLDER, 'zoo.cfg'), 'utf8')).toBe(CONFIG)
+  await follow(patch.exec(page)?.[0] ?? '')
+  expect(readFileSync(join(FOLDER, 'zoo.cfg'), 'utf8')).toBe(
+    readFileSync(join(FOLDER, 'zktune-recommendation/zoo.cfg'), 'utf8'),
+  )
 })

@@ -157,7 +157,7 @@ export const SECURITY_RULES = [
     enforcement: 'advice',
     when: '4lw.commands.whitelist contains wchc, wchp, dump or cons',
     why: 'These commands read all watches or connections and can slow down a busy server.',
-    mend: 'Remove them from the list. Use the AdminServer behind a firewall instead.',
+    mend: 'Remove them from the list, except cons if zktune should read session timeouts. Use the AdminServer behind a firewall instead.',
     rollout: fix.FOUR_LETTER_WORDS,
     source: 'advice',
   },
