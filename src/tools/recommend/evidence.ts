@@ -101,6 +101,8 @@ export interface RecommendingHost {
 export interface JointPair {
   readonly today: Metrics
   readonly changed: Metrics
+  /** The times that differ only by the length of the log, so that their difference is free of noise. */
+  readonly byLog?: readonly string[]
 }
 
 export interface JointTrials {

@@ -157,7 +157,14 @@ describe('snapCount', () => {
   })
 
   test('is lower where the replay is slow', async () => {
-    expect((await adviceFor({ figures: BUSY, replayMs: 0.05 })).written).toEqual({ snapCount: 300_000 })
+    const world = { figures: BUSY, replayMs: 0.05 }
+    // The election takes 0.4 s longer, which clients notice.
+    expect((await adviceFor(world)).written).toEqual({})
+    expect((await adviceFor({ ...world, accepted: ['recommended'] })).written).toEqual({ snapCount: 300_000 })
+  })
+
+  test('shows a longer replay as a price, also if it is a small part of the restart', async () => {
+    expect((await adviceFor({ figures: BUSY, replayMs: 0.002 })).screen).toMatch(/^restart time .* price/m)
   })
 
   test.each<[string, Partial<World>, string]>([

@@ -17,6 +17,7 @@ import type { MeasuredRecommendation } from '../recommendation.ts'
 const NOTICED = {
   bytes: { factor: 1.1, amount: 8 * MIB },
   ms: { factor: 1.25, amount: 500 },
+  byLog: { factor: 1, amount: 250 },
   percent: { factor: 1, amount: 10 },
   us: { factor: 1.5, amount: 1_000 },
 } as const
@@ -39,12 +40,21 @@ export function pairOf(today: Survey, changed: Survey, settings: JointTrials['se
     })
     return { ...own.metrics, ...Object.fromEntries(times) }
   }
-  return { today: pooled(today, changed), changed: pooled(changed, today) }
+  const hasLog = ({ costs }: Survey, name: string): boolean =>
+    costs.some(({ metric, log }) => metric === name && log !== undefined)
+  const byLog =
+    'snapCount' in settings ? METRICS_OF.failures.filter((name) => hasLog(today, name) && hasLog(changed, name)) : []
+  return { today: pooled(today, changed), changed: pooled(changed, today), byLog }
+}
+
+export function isByLog(metric: string, pairs: readonly JointPair[]): boolean {
+  return pairs.every(({ byLog = [] }) => byLog.includes(metric))
 }
 
 export function differenceIn(metric: string, pairs: readonly JointPair[]): Prediction['effect'] {
   const unit = unitOf(metric)
-  const { factor, amount } = unit === 'count' || unit === 'per-second' ? NOTICED.percent : NOTICED[unit]
+  const ofUnit = unit === 'count' || unit === 'per-second' ? NOTICED.percent : NOTICED[unit]
+  const { factor, amount } = isByLog(metric, pairs) ? NOTICED.byLog : ofUnit
   const exceeds = (one = NaN, other = NaN): boolean => one >= factor * other && one - other >= amount
   if (pairs.every(({ today, changed }) => exceeds(changed[metric], today[metric]))) return 'worse'
   return pairs.every(({ today, changed }) => exceeds(today[metric], changed[metric])) ? 'better' : 'same'

@@ -20,6 +20,7 @@ import {
   appliedResults,
   differenceIn,
   GUARDED_LATENCIES,
+  isByLog,
   jointSettings,
   pairOf,
   settingsText,
@@ -123,7 +124,8 @@ class JointRunner {
     const speed = await this.#speed(speedClaims(advice), settings)
     if (speed === null) return null
     const times = [...METRICS_OF.failures, ...GUARDED_LATENCIES].filter((metric) => unitOf(metric) !== 'bytes')
-    const isOpen = (): boolean => times.some((metric) => differenceIn(metric, costs) === 'worse')
+    const isOpen = (): boolean =>
+      times.some((metric) => !isByLog(metric, costs) && differenceIn(metric, costs) === 'worse')
     while (survey !== undefined && costs.length < THRESHOLDS.pairs.verdict && isOpen()) {
       const pair =
         this.#options.leftMs() < 2 * survey.tookMs ? null : await this.#pair('failures', settings, costs.length)
