@@ -68,6 +68,7 @@ function outcomeIn({ figures, replayMs = 0.005, together }: World, check?: Trial
     ),
     measuredCost('wait.hang', 1_000 + Math.max(2_000 * Number(syncLimit), (2 / 3) * figures.sessionTimeoutMs)),
     measuredCost('expired.crash', 0),
+    measuredCost('meanWait.hang', 5_000),
     measuredCost('disk.space', 2 ** 31),
     { ...measuredCost('restart.withData', 2_000 + transactions * replayMs), log: logOf(2_000, replayMs) },
     { ...measuredCost('wait.crash', 3_000), log: logOf(3_000, replayMs / 10) },
@@ -171,7 +172,11 @@ describe('snapCount', () => {
     ['few writes', { figures: { ...BUSY, writesPerSecond: 30 } }, 'not-worth-it'],
     ['no gain in the trial', { together: { 'disk.writtenPerDay': 110 * 2 ** 30 } }, 'not-worth-it'],
     ['expired sessions in the trials', { together: { 'expired.crash': 50 } }, 'your-choice'],
-    ['a failure in a later pair', { together: { 'restart.withData': 6_000 }, failsAfter: 1 }, 'your-choice'],
+    [
+      'a failure in a later pair',
+      { together: { 'meanWait.hang': 9_000 }, together: { 'restart.withData': 6_000 }, failsAfter: 1 },
+      'your-choice',
+    ],
     ['no time for the rehearsal', { rehearsal: { ...PASSED, verdict: 'undecided', lackedTime: true } }, 'your-choice'],
     ['a failed rehearsal', { rehearsal: { ...PASSED, verdict: 'failed' } }, 'not-worth-it'],
   ])('stays with %s, also after a later --accept recommended', async (_, own, position) => {
