@@ -14,6 +14,8 @@ const SPREAD_KEYS_MAX = 100_000
 const KEY_PATH_BYTES = 27
 /** Limits the sessions that are opened only to share watched paths. */
 const SHARING_SESSIONS_MAX = 1_000
+/** From this number on each server, the heap shows how the watches are spread. */
+const SPREAD_WATCHES_LEAST = 1_000
 
 interface StateInputs {
   /** The keys that the workload sets. */
@@ -97,19 +99,26 @@ function standingOf(plan: Plan, { standing: own, hasOwnLoad }: StateInputs, znod
   const sharing = Math.min(SHARING_SESSIONS_MAX, servers * Math.ceil(perServer / wantedPaths))
   const { treeWatchers = 0 } = own
   const busySessions = hasOwnLoad === true ? 0 : workload.sessions
-  const wantedSessions = chosen(production && idleSessionsOf(production, busySessions), own.idleSessions) ?? sharing
+  const holders = perServer < SPREAD_WATCHES_LEAST ? 0 : sharing
+  const wantedSessions =
+    chosen(production && idleSessionsOf(production, busySessions, holders), own.idleSessions) ?? sharing
   // Every server gets its part of the watches.
   const idleSessions = Math.max(treeWatchers, wantedSessions === 0 && perServer > 0 ? servers : wantedSessions)
   const standing = { idleSessions, watches, persistentWatches, ...(treeWatchers === 0 ? {} : { treeWatchers }) }
   return { ...standing, watchedPaths: Math.max(watchesPerSession(standing), Math.min(wantedPaths, perServer)) }
 }
 
-function idleSessionsOf(production: Production, busySessions: number): Pick<Fact, 'value' | 'basis'> | undefined {
+/** @param holders the sessions that the watches need. In production the busy sessions hold watches too, but here only idle ones do */
+function idleSessionsOf(
+  production: Production,
+  busySessions: number,
+  holders: number,
+): Pick<Fact, 'value' | 'basis'> | undefined {
   const clients = clientCount(production)
   if (clients === null) return undefined
   // --idle-sessions counts without the sessions of the load.
   if (production.connections?.basis === 'stated') return production.connections
-  return { value: Math.max(0, clients - busySessions), basis: 'measured' }
+  return { value: Math.max(clients - busySessions, Math.min(clients, holders)), basis: 'measured' }
 }
 
 function chosen(fact: Pick<Fact, 'value' | 'basis'> | undefined, ofWorkload: number | undefined): number | undefined {

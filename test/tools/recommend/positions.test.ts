@@ -172,11 +172,7 @@ describe('snapCount', () => {
     ['few writes', { figures: { ...BUSY, writesPerSecond: 30 } }, 'not-worth-it'],
     ['no gain in the trial', { together: { 'disk.writtenPerDay': 110 * 2 ** 30 } }, 'not-worth-it'],
     ['expired sessions in the trials', { together: { 'expired.crash': 50 } }, 'your-choice'],
-    [
-      'a failure in a later pair',
-      { together: { 'meanWait.hang': 9_000 }, together: { 'restart.withData': 6_000 }, failsAfter: 1 },
-      'your-choice',
-    ],
+    ['a failure in a later pair', { together: { 'meanWait.hang': 9_000 }, failsAfter: 1 }, 'your-choice'],
     ['no time for the rehearsal', { rehearsal: { ...PASSED, verdict: 'undecided', lackedTime: true } }, 'your-choice'],
     ['a failed rehearsal', { rehearsal: { ...PASSED, verdict: 'failed' } }, 'not-worth-it'],
   ])('stays with %s, also after a later --accept recommended', async (_, own, position) => {

@@ -61,3 +61,8 @@ test('asks for a data folder if counters can miss a fifth of the log', () => {
   }
   expect([caveatFor(150), caveatFor(2_000)]).toEqual([expect.stringContaining('a data folder'), null])
 })
+
+test('spreads many watches as production does, also if nearly all of its clients are busy', () => {
+  const { state } = planFrom({ ...TABLES, connections: 18, watches: 90_000, watchedPaths: 5_000 })
+  expect(state).toMatchObject({ idleSessions: 18, watchedPaths: 5_000 })
+})
