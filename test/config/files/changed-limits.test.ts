@@ -22,7 +22,7 @@ function pod(request: string, limit: string): string {
 
 test.each([
   ['a request that was equal follows', pod('1Gi', '1Gi'), 2048, pod('2048Mi', '2048Mi')],
-  ['a lower request stays', pod('256Mi', '"1Gi"'), 2048, pod('256Mi', '"2048Mi"')],
+  ['a lower request follows', pod('256Mi', '"1Gi"'), 2048, pod('2048Mi', '"2048Mi"')],
   ['a request never stays above the limit', pod('4Gi', '8Gi'), 768, pod('768Mi', '768Mi')],
   ['Compose', service('mem_limit: 512m'), 1024, service('mem_limit: 1024M')],
   [

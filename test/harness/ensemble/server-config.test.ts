@@ -20,11 +20,11 @@ test('writes shared settings, own folders and ports, and all members to zoo.cfg'
     [
       'tickTime=2000',
       'dataDir=/run/server-2/data',
-      'clientPort=2182',
-      'clientPortAddress=127.0.0.1',
       'admin.enableServer=true',
       'admin.serverAddress=127.0.0.1',
       'admin.serverPort=8081',
+      'clientPort=2182',
+      'clientPortAddress=127.0.0.1',
       'server.1=127.0.0.1:2888:3888;127.0.0.1:2181',
       'server.2=127.0.0.1:2889:3889;127.0.0.1:2182',
       '',
@@ -39,8 +39,8 @@ test('writes no members for a standalone server', () => {
     [{ key: 'admin.enableServer', value: 'false' }],
   )
   expect(alone).toBe(
-    'dataDir=/run/server-2/data\ndataLogDir=/log/server-1/log\nclientPort=2181\nclientPortAddress=127.0.0.1\n' +
-      'admin.enableServer=false\n',
+    'dataDir=/run/server-2/data\ndataLogDir=/log/server-1/log\nadmin.enableServer=false\n' +
+      'clientPort=2181\nclientPortAddress=127.0.0.1\n',
   )
 })
 
