@@ -43,7 +43,7 @@ export function oldValues(keys: readonly string[]): Holds {
   return Object.fromEntries(keys.map((key) => [key, (old: Server) => old.values.get(key)]))
 }
 
-/** A setting that goes away stays for now. */
+/** A setting that goes away keeps its old value in this round. */
 export function keptValues(keys: readonly string[]): Holds {
   return Object.fromEntries(
     keys.map((key) => [key, (old: Server, next: Server) => next.values.get(key) ?? old.values.get(key)]),
