@@ -59,6 +59,7 @@ export class ServerView {
   readonly #members: Members
   readonly #evidence: Evidence | null
   readonly #byKey: ReadonlyMap<string, Line>
+  readonly #writtenDetails = new Map<string, string | null>()
 
   /** @param evidence records every setting that is read */
   constructor(files: DeployedServer, release: Release, evidence: Evidence | null = null) {
@@ -231,6 +232,16 @@ export class ServerView {
   /** The effective text of a setting. zoo.cfg overrides JVM properties, except for settings that are only JVM properties. */
   written(key: string): string | null {
     return this.jvmSetting(key)?.value ?? (isOfJvmAlone(key) ? null : (this.line(key)?.value ?? null))
+  }
+
+  /** The same as a `detail`. The steps of each fix read all settings in this way. */
+  writtenDetail(key: string): string | null {
+    if (!this.#writtenDetails.has(key))
+      this.#writtenDetails.set(
+        key,
+        this.detail(() => this.written(key)),
+      )
+    return this.#writtenDetails.get(key) ?? null
   }
 
   /** The effective JVM property for a key; null if there is none or zoo.cfg overrides it. */

@@ -58,7 +58,7 @@ function severityOf(rule: RuleText, site: Site, view: ServerView): Severity {
 }
 
 function fixFor(rule: RuleText, site: Site, view: ServerView): Fix {
-  const valueOf = (key: string): string | null => view.detail(() => view.written(key))
+  const valueOf = (key: string): string | null => view.writtenDetail(key)
   const plan = forSingleServer(rule.rollout(site, valueOf, view), view)
   const own = containerFix(rule.id, view)
   if (own !== null) return fixOf(own, plan)
@@ -69,12 +69,13 @@ function fixFor(rule: RuleText, site: Site, view: ServerView): Fix {
     const { rollout, ...fix } = settingFix({ key, from: valueOf(key), to: String(view.defaultOf(key) ?? '') }, view)
     return { ...fix, rollout: forSingleServer(rollout, view) }
   }
+  if (plan.kind === 'rolling') return fixOf(instruction, plan, key)
   const [undo = plan.undo] = changesIn(instruction).flatMap(({ kind, key: changed, value }) =>
     kind === 'set' && value === null
       ? []
       : (rolloutPlanOf(changed, valueOf(changed), kind === 'set' ? value : null, valueOf).undo ?? []),
   )
-  return fixOf(instruction, undo === undefined || plan.kind === 'rolling' ? plan : { ...plan, undo }, site.key)
+  return fixOf(instruction, undo === undefined ? plan : { ...plan, undo }, key)
 }
 
 function forSingleServer(plan: RolloutPlan, view: ServerView): RolloutPlan {

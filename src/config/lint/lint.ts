@@ -128,6 +128,13 @@ function conclusionsIn(
   return { findings: inOrder(findings, servers), unchecked }
 }
 
+/** False if `lint` reports no error of these rules. Much cheaper, because it plans no fixes for the others. */
+export function mayHaveError(server: DeployedServer, isWanted: (rule: RuleText) => boolean): boolean {
+  const examination = new Examination([server], RELEASE_DEFAULT)
+  const runs = lintRuns(examination, RELEASE_DEFAULT).filter(({ rule }) => isWanted(rule))
+  return examination.conclude(runs).findings.some(({ severity }) => severity === 'error')
+}
+
 /** Every rule of the release, for each server and for all together. */
 export function lintRuns(examination: Examination, release: Release): readonly Run[] {
   return (RULE_TEXTS as readonly Rule[])

@@ -1,5 +1,5 @@
 import type { DeployedServer } from '../deployment/deployment.ts'
-import { lint } from './lint.ts'
+import { lint, mayHaveError } from './lint.ts'
 import type { LintFinding, RuleText } from './lint-rule.ts'
 import { RULE_TEXTS } from './rule-texts.ts'
 
@@ -14,7 +14,9 @@ const EFFECTS: ReadonlyMap<string, string> = new Map(
 export function unworkable({ file, text, unknown, jvm = null }: DeployedServer): readonly LintFinding[] {
   // A run has its own machine, heap and server list.
   const options = jvm === null ? null : { ...jvm, heapMaxBytes: null, refused: [] }
-  return lint([{ file, text, jvm: options, ...(unknown === undefined ? {} : { unknown }) }]).flatMap((finding) => {
+  const server = { file, text, jvm: options, ...(unknown === undefined ? {} : { unknown }) }
+  if (!mayHaveError(server, ({ id }) => EFFECTS.has(id))) return []
+  return lint([server]).flatMap((finding) => {
     const effect = EFFECTS.get(finding.rule)
     return finding.severity === 'error' && effect !== undefined ? [{ ...finding, effect }] : []
   })

@@ -75,8 +75,10 @@ export function clientPortOf(server: Server, key: 'clientPort' | 'secureClientPo
 
 /** A written default is no change, unless the default depends on the release. */
 export function changedKeys(old: Server, next: Server): readonly string[] {
-  return [...new Set([...next.values.keys(), ...old.values.keys()])].filter((key) => {
-    const [was, is] = [old, next].map(({ values }) => values.get(key)?.whole)
+  if (old.values === next.values) return []
+  return [...next.values.keys(), ...[...old.values.keys()].filter((key) => !next.values.has(key))].filter((key) => {
+    const was = old.values.get(key)?.whole
+    const is = next.values.get(key)?.whole
     if (was === is) return false
     const knob = findKnob(key)
     const fallback = knob?.earlierDefault === undefined ? knob?.default?.toString() : undefined

@@ -10,7 +10,7 @@ import { fixOf, type Fix, type ValueChange } from '../deployment/fix.ts'
 import type { ServerView } from '../deployment/server-view.ts'
 import { isMemberKey, type Members } from '../zoocfg/members.ts'
 import type { ChangePlan } from './change-plan.ts'
-import { idsOf, plainValue, standInList, type Ensemble, type Server } from './ensemble.ts'
+import { idsOf, plainValue, standInList, type Ensemble, type Server, type Value } from './ensemble.ts'
 import { SASL_FLAGS } from './peer-security.ts'
 import { planSides, withValues } from './plan-change.ts'
 import { rolloutFor } from './short-steps.ts'
@@ -18,6 +18,7 @@ import { rolloutFor } from './short-steps.ts'
 /** The value of a setting that does not change; null: not set, or not known. */
 type ValueOf = (key: string) => string | null
 
+const SINGLE_KEYS = allKnobs().flatMap(({ key }) => (key.endsWith('.N') ? [] : key))
 const SASL_PROVIDER = 'org.apache.zookeeper.server.auth.SASLAuthenticationProvider'
 
 /** @param lists before and after; default: three voters stand for the ensemble */
@@ -26,12 +27,11 @@ export function planValues(
   other: ValueOf,
   lists?: readonly [Members, Members],
 ): ChangePlan {
-  const values = new Map(
-    allKnobs().flatMap(({ key }) => {
-      const value = key.endsWith('.N') ? null : other(key)
-      return value === null ? [] : [[key, plainValue(value)] as const]
-    }),
-  )
+  const values = new Map<string, Value>()
+  for (const key of SINGLE_KEYS) {
+    const value = other(key)
+    if (value !== null) values.set(key, plainValue(value))
+  }
   // Flags that Apache refuses are a finding of their own.
   if (!changes.some(({ key }) => SASL_FLAGS.includes(key))) for (const key of SASL_FLAGS) values.delete(key)
   const usual = usualList(changes, other)

@@ -19,7 +19,18 @@ export function stageServer(server: Server): StageServer {
       return [key, value === undefined ? null : new Secret(value.whole)]
     }),
   )
-  return { id, side, source, overrides, members, files: filesOf(server, overrides) }
+  let files: DeployedServer | undefined
+  return {
+    id,
+    side,
+    source,
+    overrides,
+    members,
+    // The steps of a fix need no files.
+    get files() {
+      return (files ??= filesOf(server, overrides))
+    },
+  }
 }
 
 function filesOf({ id, source, members, written }: Server, overrides: StageServer['overrides']): DeployedServer {
