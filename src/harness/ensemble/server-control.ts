@@ -14,6 +14,7 @@ import type { ServerProcess } from './local-process.ts'
 import { PausedProcess } from './paused-process.ts'
 import { footprintOf } from './server-footprint.ts'
 import { SlowSyncs } from './slow-syncs.ts'
+import { pollPauseMs } from './poll-pause.ts'
 
 const STOP_DEADLINE_MS = 5_000
 const LISTEN_POLL_MS = 5
@@ -154,9 +155,10 @@ export class LocalServerControl implements ServerControl {
  * earlier
  */
 export async function listeningMs({ host, clientPort, process: server }: LocalServer): Promise<number | null> {
+  const sinceMs = performance.now()
   while (server.isAlive) {
     if (await acceptsConnections(host, clientPort)) return performance.now()
-    await delay(LISTEN_POLL_MS)
+    await delay(pollPauseMs(sinceMs, LISTEN_POLL_MS))
   }
   return null
 }

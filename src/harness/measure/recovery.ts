@@ -49,6 +49,8 @@ export const RECOVERY_VOTERS_MIN = 3
 const SERVERS = 2
 /** About as long as a restart by hand or by a process supervisor. */
 const AWAY_MS = 2_000
+/** New JVMs still compile for a moment after their last request. */
+const COMPILING_MS = 500
 const GIVE_UP_MS = 600_000
 const SETTLED_MS = 60_000
 const SETTLED_POLL_MS = 50
@@ -99,13 +101,15 @@ export async function measureRecovery(plan: Plan, tree: TreeSize, options: Recov
 interface Restart {
   readonly control: ServerControl
   readonly writers: SteadyClients
+  /** Ends the writers before the start. Default false. */
+  readonly isQuiet?: boolean
   readonly timeoutMs: number
   readonly signal: AbortSignal
 }
 
 /** Stops a server and starts it again. @throws ZktuneError see `ServerControl.start` */
 export async function comeBack(
-  { control, writers, timeoutMs, signal }: Restart,
+  { control, writers, isQuiet = false, timeoutMs, signal }: Restart,
   server: number,
   lost: RecoveredServer['lost'],
 ): Promise<RecoveredServer> {
@@ -114,6 +118,7 @@ export async function comeBack(
   const before = writers.acknowledged
   if (lost === 'data') await control.loseData(server)
   await sleep(AWAY_MS)
+  if (isQuiet) await writers[Symbol.asyncDispose]().then(() => sleep(COMPILING_MS))
   signal.throwIfAborted()
   const awayMs = performance.now() - stoppedMs
   const missedWrites = writers.acknowledged - before

@@ -11,6 +11,7 @@ import { ServerChild } from '../server-child.ts'
 import { endedEarly, exitText, notStarted, tailOf, type Exit, type ServerProcess } from '../local-process.ts'
 import { probeJvm } from './jvm-probe.ts'
 import { isSilentLeader } from './silent-leader.ts'
+import { pollPauseMs } from '../poll-pause.ts'
 
 /** The cause of an exit stands above its stack trace, and a few log lines follow that. */
 const FAILURE_LINES = 80
@@ -85,6 +86,7 @@ export async function untilServing(
   onAnswer: (answer: string) => void,
 ): Promise<ServerRole> {
   const address = { host, port: clientPort }
+  const sinceMs = performance.now()
   for (;;) {
     if (server.exit !== null) throw whyEnded(paths, server.exit)
     const answer = await askServer(address, 'srvr', LOCAL_ASK_TIMEOUT_MS, tls).catch(() => '')
@@ -94,7 +96,7 @@ export async function untilServing(
       onAnswer(answer)
       return role
     }
-    await Promise.race([server.exited, new Promise((resolve) => setTimeout(resolve, POLL_MS))])
+    await Promise.race([server.exited, new Promise((resolve) => setTimeout(resolve, pollPauseMs(sinceMs, POLL_MS)))])
   }
 }
 

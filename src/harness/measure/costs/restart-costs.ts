@@ -1,4 +1,7 @@
-/** The time from the start of a stopped follower until it serves, under light writes. */
+/**
+ * The time from the start of a stopped follower until it serves. All writes that it misses come before its start, because in production
+ * the other servers and the clients do not take its cores.
+ */
 import { durationText } from '../../../base/kernel/duration-text.ts'
 import { ZktuneError } from '../../../base/kernel/errors.ts'
 import type { Ensemble } from '../../ensemble/ensemble.ts'
@@ -23,6 +26,8 @@ const RESTARTS = [
 const RETURN_PATIENCE_MS = 60_000
 /** The writers must not make the way back longer than an ordinary load does. */
 const WRITE_PAUSE_MS = { least: 20, most: 500 }
+/** The writes of the pause stand for those of the start too. */
+const MISSED_FACTOR = 2
 
 /** @throws ZktuneError Interrupted; Timeout when the ensemble does not settle */
 export async function measureRestarts(
@@ -38,14 +43,14 @@ export async function measureRestarts(
   const timeoutMs = RETURN_PATIENCE_MS + 10 * ensemble.bootMs
   const partsOf = names.includes('restart.withData') ? await log?.beforeRestart(server) : undefined
   // The number of missed writes decides whether the leader sends them, or its whole tree.
-  const evenMs = (1_000 * STEADY_CLIENTS) / (writesPerSecond ?? Infinity)
+  const evenMs = (1_000 * STEADY_CLIENTS) / (writesPerSecond ?? Infinity) / MISSED_FACTOR
   const pauseMs = Math.min(WRITE_PAUSE_MS.most, Math.max(WRITE_PAUSE_MS.least, evenMs))
-  await using writers = await SteadyClients.open(ensemble, signal, { pauseMs })
   const costs: CostResult[] = []
   for (const { name, lost, phase } of wanted) {
     onPhase(phase)
+    await using writers = await SteadyClients.open(ensemble, signal, { pauseMs })
     try {
-      const { startMs, syncMs } = await comeBack({ control, writers, signal, timeoutMs }, server, lost)
+      const { startMs, syncMs } = await comeBack({ control, writers, isQuiet: true, signal, timeoutMs }, server, lost)
       const parts = lost === 'nothing' ? ((await partsOf?.(startMs + syncMs)) ?? null) : null
       costs.push(parts === null ? measuredCost(name, startMs + syncMs) : withLog(name, parts))
     } catch (error) {
