@@ -30,7 +30,7 @@ export async function closeLoop(ensemble: Ensemble, place: Case, budget: string)
   await site.start(IDS, files, (data) => writeTree(home, ensemble.tree, data))
   await using program = Service.curator(ensemble.program, await site.connectString())
   const complete = async (name: string, { load, steady }: Period): Promise<Figures> => {
-    const figures = { ...steady, ...(await failureFigures(site, program, load)) }
+    const figures = { ...steady, ...(await failureFigures(site, program, load, ensemble.pace)) }
     writeFileSync(join(folder, `${name}.json`), JSON.stringify({ load, figures }, null, 2))
     return figures
   }
@@ -40,7 +40,6 @@ export async function closeLoop(ensemble: Ensemble, place: Case, budget: string)
   // The test servers of recommend need the cores.
   await program.pace(0)
   const { predictions, seconds } = await recommend(place, budget)
-  await program.pace(ensemble.pace)
   const before = await complete('before', first)
 
   const plan = join(folder, 'advice', 'plan')
@@ -60,13 +59,14 @@ export async function closeLoop(ensemble: Ensemble, place: Case, budget: string)
   const promises = judgePromises(predictions, before, after)
   const both = (figure: 'requestsPerSecond' | 'machineLoad'): string =>
     `${first.load[figure].toFixed(1)} before and ${last.load[figure].toFixed(1)} after`
+  const isInBudget = seconds <= Number.parseFloat(budget) * ({ m: 60, h: 3_600 }[budget.slice(-1)] ?? 1)
   const lines = [
     `recommend took ${seconds} s with a budget of ${budget}, and made ${predictions.length} predictions.`,
     `Requests per second: ${both('requestsPerSecond')}. Load average on ${availableParallelism()} cores: ${both('machineLoad')}.`,
   ]
   return {
     text: [lines.join('\n'), promises.text, rollout.text].join('\n\n'),
-    isPassed: promises.isPassed && rollout.isPassed,
+    isPassed: promises.isPassed && rollout.isPassed && isInBudget,
   }
 }
 

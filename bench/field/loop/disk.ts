@@ -11,6 +11,12 @@ export function newestSnapshot({ dataFolder }: Server): { readonly size: number;
     .reduce((newest, file) => (file.mtimeMs > newest.mtimeMs ? file : newest))
 }
 
+export function snapshotZxid({ dataFolder }: Server): number {
+  return Math.max(
+    ...readdirSync(dataFolder).map((name) => Number.parseInt(/^snapshot\.(\w+)/.exec(name)?.[1] ?? '0', 16)),
+  )
+}
+
 export function transactionBytes(load: Load): number {
   return load.logBytesPerDay / DAY_SECONDS / load.transactionsPerSecond
 }

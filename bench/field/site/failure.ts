@@ -1,4 +1,5 @@
 import { sum } from './numbers.ts'
+import type { Server } from './server.ts'
 import type { Site } from './site.ts'
 import { until, within } from './waiting.ts'
 
@@ -11,8 +12,6 @@ export interface Failure {
   readonly sessions: number
   /** Sessions that a server refused, or that did not come back within their timeout. The latter have no wait. */
   readonly expired: number
-  /** From the start of the killed server until it serves; null after a hang. */
-  readonly restartMs: number | null
 }
 
 /** Kills or freezes the leader until all clients are back, and then repairs the ensemble. */
@@ -31,7 +30,6 @@ export async function failLeader(site: Site, kind: 'crash' | 'hang'): Promise<Fa
   const waitsMs = sessions.map(({ answeredAtMs }) => answeredAtMs - startMs).filter((ms) => ms > 0)
   const expired = missing().length + sessions.filter(({ state }) => state === 'expired').length
 
-  const repairMs = Date.now()
   if (kind === 'hang') leader.signal('SIGCONT')
   else leader.start()
   await until(`server ${leader.id} follows`, async () => (await leader.mode()) === 'follower')
@@ -41,8 +39,16 @@ export async function failLeader(site: Site, kind: 'crash' | 'hang'): Promise<Fa
     meanWaitMs: sum(waitsMs) / waitsMs.length,
     sessions: sessions.length,
     expired,
-    restartMs: kind === 'crash' ? Date.now() - repairMs : null,
   }
+}
+
+/** From the start of a stopped follower until it serves. */
+export async function restartMs(follower: Server): Promise<number> {
+  await follower.stop('SIGTERM')
+  const startMs = Date.now()
+  follower.start()
+  await until(`server ${follower.id} follows`, async () => (await follower.mode()) === 'follower')
+  return Date.now() - startMs
 }
 
 /** Lets all clients connect again, so that a server that was down gets its share. */
