@@ -92,8 +92,11 @@ export async function runTrialStages(start: Plan, context: StageContext): Promis
   const searched = withoutKeys(task.space, made)
   const space = new ConfigurationSpace(searched, task.promising)
   const starting = { plan: basePlan, start: space.start, choices: searched.choices }
+  // The search plans its own time, so this only ends a trial that hangs. Without the first one, there is no answer.
+  const searchLeftMs = (): number =>
+    log.all.length === 0 ? Infinity : deadlineOf(context) + CLOSING_MS / 2 - performance.now()
   const log: TrialLog = knownLog.continued(
-    trialsOf(starting, objective, { best: () => bestFigure(log.records, objective), leftMs: () => Infinity }, context),
+    trialsOf(starting, objective, { best: () => bestFigure(log.records, objective), leftMs: searchLeftMs }, context),
   )
   const budget = restOf(task.budget, knownLog.all)
   const reservedMs = reservedMsOf(task) + jointMsOf(known?.survey)
