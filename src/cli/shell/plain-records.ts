@@ -15,8 +15,8 @@ export function benchRecords(result: BenchResult): readonly PlainRecord[] {
 function faultRecords({ boots }: BenchResult): readonly PlainRecord[] {
   return boots
     .flatMap(({ faults }) => faults ?? [])
-    .flatMap(({ fault, withoutWritesMs, withoutReadsMs, catchUpMs }) =>
-      Object.entries({ withoutWritesMs, withoutReadsMs, catchUpMs }).map(([name, value]) => {
+    .flatMap(({ fault, withoutWritesMs, withoutReadsMs, catchUpMs, waitMs = null }) =>
+      Object.entries({ withoutWritesMs, withoutReadsMs, catchUpMs, waitMs }).map(([name, value]) => {
         return [`fault.${name}`, numberText(value), 'ms', fault, null, null]
       }),
     )

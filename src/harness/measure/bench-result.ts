@@ -343,6 +343,8 @@ export interface FaultResult {
    */
   readonly withoutWritesMs: number
   readonly withoutReadsMs: number
+  /** The longest time without a write of one Java client in the same period, in steps of 0.2 s. Absent before release 0.3.0. */
+  readonly waitMs?: number
   /** Failed requests of the load in the same period, by error code. */
   readonly errors: Readonly<Record<string, number>>
   /** Sessions of the load that expired in the same period. */

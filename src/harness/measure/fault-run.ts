@@ -5,6 +5,8 @@ import type { PlannedFault } from '../fault/fault-plan.ts'
 import { injectFaults, type FaultProgress, type InjectedFault } from '../fault/inject-faults.ts'
 import { machineOffsetMs } from '../load/machine-clock.ts'
 import type { FaultResult } from './bench-result.ts'
+import type { PlannedClient } from './costs/client-mix.ts'
+import { WaitingClients } from './costs/waiting-clients.ts'
 import type { MeasuredBoot } from './measure-boot.ts'
 import type { KeptPhase } from './run-record.ts'
 import { SteadyClients } from './steady-clients.ts'
@@ -16,6 +18,8 @@ const FLOWING_DEADLINE_MS = 30_000
 const POLL_MS = 20
 
 interface FaultRunOptions {
+  /** The clients whose wait is measured. */
+  readonly waiting: readonly PlannedClient[]
   readonly signal: AbortSignal
   readonly onFault?: (progress: FaultProgress) => void
 }
@@ -32,6 +36,7 @@ export class FaultRun implements AsyncDisposable {
   readonly #faults: readonly PlannedFault[]
   readonly #options: FaultRunOptions
   readonly #clients: readonly SteadyClients[]
+  readonly #waiting: WaitingClients
   readonly #writesMs: readonly number[]
   readonly #readsMs: readonly number[]
   readonly #over = new AbortController()
@@ -45,6 +50,7 @@ export class FaultRun implements AsyncDisposable {
     options: FaultRunOptions,
     observed: {
       readonly clients: readonly SteadyClients[]
+      readonly waiting: WaitingClients
       readonly writesMs: readonly number[]
       readonly readsMs: readonly number[]
     },
@@ -53,6 +59,7 @@ export class FaultRun implements AsyncDisposable {
     this.#faults = faults
     this.#options = options
     this.#clients = observed.clients
+    this.#waiting = observed.waiting
     this.#writesMs = observed.writesMs
     this.#readsMs = observed.readsMs
   }
@@ -71,15 +78,17 @@ export class FaultRun implements AsyncDisposable {
       pauseMs: PAUSE_MS,
       onAcknowledged: (nowMs) => writesMs.push(nowMs),
     })
+    const waiting = new WaitingClients(ensemble, options.waiting, false)
     try {
+      await waiting.begin(signal)
       const readers = await SteadyClients.open(ensemble, signal, {
         operation: 'read',
         pauseMs: PAUSE_MS,
         onAcknowledged: (nowMs) => readsMs.push(nowMs),
       })
-      return new FaultRun(ensemble, faults, options, { clients: [writers, readers], writesMs, readsMs })
+      return new FaultRun(ensemble, faults, options, { clients: [writers, readers], waiting, writesMs, readsMs })
     } catch (error) {
-      await writers[Symbol.asyncDispose]()
+      await Promise.all([writers, waiting].map((each) => each[Symbol.asyncDispose]()))
       throw error
     }
   }
@@ -99,7 +108,7 @@ export class FaultRun implements AsyncDisposable {
     this.#injected = (await this.#injecting) ?? []
     const backMs = performance.now()
     const isFlowing = (times: readonly number[]): boolean => (times.at(-1) ?? 0) > backMs
-    while (!(isFlowing(this.#writesMs) && isFlowing(this.#readsMs))) {
+    while (![this.#writesMs, this.#readsMs, ...this.#waiting.writesMs].every(isFlowing)) {
       if (this.#options.signal.aborted || performance.now() - backMs > FLOWING_DEADLINE_MS) break
       await sleep(POLL_MS)
     }
@@ -117,6 +126,7 @@ export class FaultRun implements AsyncDisposable {
         startMs: startMs - zeroMs,
         durationMs: endMs - startMs,
         catchUpMs: caughtUpMs === null ? null : caughtUpMs - endMs,
+        waitMs: Math.max(...this.#waiting.writesMs.map((timesMs) => longestGapMs(timesMs, window))),
         withoutWritesMs: longestGapMs(this.#writesMs, window),
         withoutReadsMs: longestGapMs(this.#readsMs, window),
         errors: errorsIn(kept, window),
@@ -131,7 +141,7 @@ export class FaultRun implements AsyncDisposable {
   async [Symbol.asyncDispose](): Promise<void> {
     this.#over.abort()
     await this.#injecting?.catch(() => undefined)
-    await Promise.all(this.#clients.map((each) => each[Symbol.asyncDispose]()))
+    await Promise.all([...this.#clients, this.#waiting].map((each) => each[Symbol.asyncDispose]()))
   }
 }
 

@@ -23,6 +23,7 @@ import { measureConnections } from './connections.ts'
 import { checkMachineFor } from '../fault/check-machine.ts'
 import { plannedFaults, startOptionsFor, type PlannedFault } from '../fault/fault-plan.ts'
 import type { FaultProgress } from '../fault/inject-faults.ts'
+import { clientOnEachServer } from './costs/client-mix.ts'
 import { FaultRun } from './fault-run.ts'
 import { LostServers } from './lost-servers.ts'
 import { checkMachine, machineRoom } from './machine-check.ts'
@@ -144,7 +145,11 @@ export async function runBench(plan: Plan, given: BenchOptions = {}): Promise<Be
       options.onBooted?.(ensemble)
       const onOpening = (phase: string): void => report(options, { phase, totalMs: null })
       await using _standing = await openStandingSessions(plan, ensemble, { signal, places: options.hosts, onOpening })
-      await using faultRun = await FaultRun.open(ensemble, faults, { ...options, signal })
+      await using faultRun = await FaultRun.open(ensemble, faults, {
+        ...options,
+        signal,
+        waiting: clientOnEachServer(plan),
+      })
       const task = await taskOf(plan, ensemble)
       const measured = await measureEnd(
         await measure(plan, task, ensemble, { repeat, capacity, knee, faultRun, places }, { ...options, signal }).catch(

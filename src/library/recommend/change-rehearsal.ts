@@ -136,10 +136,17 @@ async function rehearseChanges(
     },
   })
   signal.throwIfAborted()
-  const { verdict, reason, longestOutageMs, lackedTime } = outcome
+  const { verdict, reason, longestWaitMs, longestOutageMs, lackedTime } = outcome
   const tested = outcome.differences.filter(({ untested }) => untested === null).map(({ name }) => name)
   const notRehearsed = listedChanges(recommendation).flatMap(({ key }) => (tested.includes(key) ? [] : [key]))
-  return { verdict, reason, notRehearsed, longestOutageMs, ...(lackedTime && { lackedTime }) }
+  return {
+    verdict,
+    reason,
+    notRehearsed,
+    ...(longestWaitMs !== undefined && { longestWaitMs }),
+    longestOutageMs,
+    ...(lackedTime && { lackedTime }),
+  }
 }
 
 function isLongLog({ key, to }: { readonly key: string; readonly to: unknown }): boolean {

@@ -1,6 +1,6 @@
 /** The effects of the planned faults of a run, as a table. */
 import type { BenchResult, FaultResult } from '../../harness/measure/bench-result.ts'
-import { grouped } from '../../base/text/numbers.ts'
+import { grouped, seconds } from '../../base/text/numbers.ts'
 import { errorCount, errorsText } from './bench-warnings.ts'
 import { list, table, titled, type Document } from '../document/document.ts'
 import { strong } from '../document/text.ts'
@@ -8,6 +8,7 @@ import { strong } from '../document/text.ts'
 const COLUMNS = [
   { title: 'fault', align: 'left' },
   { title: 'server', align: 'right', keep: 4 },
+  { title: 'wait', align: 'right' },
   { title: 'no writes', align: 'right' },
   { title: 'no reads', align: 'right', keep: 6 },
   { title: 'caught up', align: 'right', keep: 3 },
@@ -23,6 +24,7 @@ export function faultTable(result: Pick<BenchResult, 'boots'>, hasErrors: boolea
   const rows = faults.map((each) => [
     each.name,
     each.servers.join(', ') || 'none',
+    each.waitMs === undefined ? '-' : `${seconds(each.waitMs)} s`,
     `${grouped(each.withoutWritesMs)} ms`,
     `${grouped(each.withoutReadsMs)} ms`,
     catchUpText(each),

@@ -11,7 +11,7 @@ import type {
 import { isSize } from '../../tools/compare/compared-metric.ts'
 import { armName } from '../../tools/compare/arm-name.ts'
 import { changeText, counted, dateText, grouped, percent } from '../../base/text/numbers.ts'
-import { metricWords } from '../../harness/measure/metric.ts'
+import { FAILOVER_METRIC, metricWords } from '../../harness/measure/metric.ts'
 import {
   answerOf,
   comparisonTiles,
@@ -34,7 +34,7 @@ import {
   ratioText,
   valueText,
 } from './compare-figures.ts'
-import { costsTable, outageNote } from './costs-table.ts'
+import { clientRows, costsTable, outageNote } from './costs-table.ts'
 import { securityCostsTable } from './security-costs-table.ts'
 import { ratioAxis } from '../document/axis.ts'
 import { copyCaveat, copyLine, copyTable } from '../bench/copy-text.ts'
@@ -186,13 +186,16 @@ function outcome(result: CompareResult, comparison: ArmComparison): Document {
         ),
         { title: 'verdict', align: 'left', keep: 1 },
       ],
-      measured.map((each) => [
-        metricWords(each.metric),
-        valueText(each.baseline, each.unit),
-        valueText(each.value, each.unit),
-        ratioText(each),
-        intervalText(each),
-        figureVerdict(each),
+      measured.flatMap((each) => [
+        ...(each.metric === FAILOVER_METRIC ? clientRows(result, comparison) : []),
+        [
+          metricWords(each.metric),
+          valueText(each.baseline, each.unit),
+          valueText(each.value, each.unit),
+          ratioText(each),
+          intervalText(each),
+          figureVerdict(each),
+        ],
       ]),
     ),
     paragraph(ratioNote(comparison) ?? ''),

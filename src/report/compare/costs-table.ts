@@ -1,7 +1,9 @@
+import { median } from '../../base/stats/quantile.ts'
 import { changeText } from '../../base/text/numbers.ts'
+import { clientCostsOf, measuredCost } from '../../harness/measure/costs/cost-metrics.ts'
 import { FAILOVER_METRIC, metricWords, type CostResult } from '../../harness/measure/metric.ts'
 import { armName } from '../../tools/compare/arm-name.ts'
-import type { CompareResult } from '../../tools/compare/compare-result.ts'
+import type { ArmComparison, CompareResult } from '../../tools/compare/compare-result.ts'
 import { costNotes, costText } from '../bench/costs-text.ts'
 import { group, list, right, table, warnings, type Document } from '../document/document.ts'
 
@@ -27,6 +29,23 @@ export function costsTable({ costs = [], arms }: Pick<CompareResult, 'costs' | '
   )
 }
 
+/** The medians of the clients in the crashes of `--failover`, as rows. They count in the verdict only with `--metric`. */
+export function clientRows(
+  { arms, trials }: Pick<CompareResult, 'arms' | 'trials'>,
+  { arm, figures }: ArmComparison,
+): readonly (readonly string[])[] {
+  const unjudged = clientCostsOf('crash').filter((name) => !figures.some(({ metric }) => metric === name))
+  return unjudged.flatMap((name) => {
+    const [base, own] = [arms[0]?.label, arm].map((label) => {
+      const values = trials.flatMap((trial) => (trial.arm === label ? (trial.metrics[name] ?? []) : []))
+      return values.length === 0 ? undefined : measuredCost(name, median(values))
+    })
+    return (base ?? own) === undefined
+      ? []
+      : [[metricWords(name), cellOf(base), cellOf(own), changeOf(base, own), '-', '-']]
+  })
+}
+
 /** A shorter outage of the ensemble can leave the wait of its clients as it is. */
 export function outageNote({ comparisons }: Pick<CompareResult, 'comparisons'>): Document {
   const names = (comparisons[0]?.figures ?? []).map(({ metric }) =>
@@ -37,7 +56,7 @@ export function outageNote({ comparisons }: Pick<CompareResult, 'comparisons'>):
     .map((fault) => `--metric wait.${fault}`)
   if (flags.length === 0) return null
   return warnings(
-    [`clients wait longer than the ensemble is without writes. ${flags.join(' ')} compares their wait.`],
+    [`clients wait longer than the ensemble is without writes. ${flags.join(' ')} gives a verdict on their wait.`],
     'Note',
   )
 }

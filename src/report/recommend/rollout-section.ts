@@ -1,6 +1,6 @@
 /** How the changes reach the user's servers. */
 import { commandLine, shellWord } from '../../base/text/command-line.ts'
-import { seconds } from '../../base/text/numbers.ts'
+import { outageText } from '../document/outage-text.ts'
 import { acceptedLosses } from '../../config/deployment/offer.ts'
 import { productionFlags } from '../../config/profile/command-flags.ts'
 import type { WrittenPlan } from '../../config/rollout/written-plan.ts'
@@ -28,11 +28,10 @@ export function rehearsalText(recommendation: MeasuredRecommendation): string {
   const { rehearsal } = recommendation
   if (rehearsal === undefined || isWithdrawn(recommendation)) return ''
   if (rehearsal.kind === 'not-measured') return `The changes are not rehearsed: ${rehearsal.why}.`
-  const { verdict, reason, notRehearsed, longestOutageMs } = rehearsal.value
+  const { verdict, reason, notRehearsed } = rehearsal.value
   if (verdict !== 'passed') return `The changes are not rehearsed to the end. ${reason}`
   const rest = notRehearsed.length === 0 ? '' : ` Not rehearsed: ${notRehearsed.join(', ')}.`
-  const outage = `the longest outage of writes was ${seconds(longestOutageMs)} s`
-  return `Rehearsed on Apache ZooKeeper: a rolling restart and its rollback passed, and ${outage}.${rest}`
+  return `Rehearsed on Apache ZooKeeper: the plan and its way back passed. ${outageText(rehearsal.value)}${rest}`
 }
 
 /** Null if the rehearsal has passed, or if `verify` would refuse it. */

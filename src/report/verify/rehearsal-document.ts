@@ -8,6 +8,7 @@ import type {
 } from '../../tools/verify/rehearsal/rehearsal.ts'
 import type { VerifyResult } from '../../tools/verify/verify-result.ts'
 import { commandAfter, list, paragraph, right, table, warnings, type Document } from '../document/document.ts'
+import { outageText } from '../document/outage-text.ts'
 import { marked, strong, type Text } from '../document/text.ts'
 
 const BUILT_IN =
@@ -22,9 +23,8 @@ export function rehearsalHeadline({ verdict, reason }: Rehearsal): string {
 
 /** The part between the headline and the audit. */
 export function rehearsalDocument(rehearsal: Rehearsal, { engine }: VerifyResult): Document {
-  const { differences, notRehearsed, errors, accepted, acceptable, stages = [], steps, longestOutageMs } = rehearsal
+  const { differences, notRehearsed, errors, accepted, acceptable, stages = [], steps } = rehearsal
   const later = steps.filter(({ problem }) => problem !== null).slice(1)
-  const outage = `Longest outage of writes: ${seconds(longestOutageMs)} s.`
   const mark = (name: string): string => (accepted.includes(name) ? ' (accepted)' : '')
   return [
     engine === 'builtin' ? paragraph(marked('alert', BUILT_IN)) : null,
@@ -39,7 +39,7 @@ export function rehearsalDocument(rehearsal: Rehearsal, { engine }: VerifyResult
     stepTable(steps),
     list(later.map(({ direction, problem }) => `In the ${direction}, ${problem?.what}.`)),
     warnings([...steps.flatMap(({ warning }) => (warning === null ? [] : `${warning}.`)), ...rehearsal.warnings]),
-    steps.length === 0 ? null : paragraph(outage, ' ', FOLLOW_PLAN),
+    steps.length === 0 ? null : paragraph(outageText(rehearsal), ' ', FOLLOW_PLAN),
     acceptable.length === 0
       ? null
       : commandAfter('If you have checked that these do you no harm, add:', `--ignore ${acceptable.join(',')}`),
@@ -92,9 +92,9 @@ function stepText({ action = 'restart', server, servers = [server], role }: Rehe
 
 function stepTable(steps: readonly RehearsalStep[]): Document {
   return table(
-    ['stage', 'step', 'served', 'kept data', 'clients work', ...right('outage')],
+    ['stage', 'step', 'served', 'kept data', 'clients', ...right('wait', 'outage')],
     steps.map((step) => {
-      const { direction, stage, action, served, clientsConnected, outageMs, problem } = step
+      const { direction, stage, action, served, clientsConnected, waitMs, outageMs, problem } = step
       const isDown = action === 'stop' && clientsConnected === null && problem === null
       const failed = problem === null ? null : COLUMNS[problem.kind]
       return [
@@ -103,6 +103,7 @@ function stepTable(steps: readonly RehearsalStep[]): Document {
         answer(isDown ? null : served && failed !== 'served'),
         answer(served && !isDown ? failed !== 'data' : null),
         answer(failed === 'clients' ? false : clientsConnected),
+        waitMs === undefined ? '-' : `${seconds(waitMs)} s`,
         `${seconds(outageMs)} s`,
       ]
     }),

@@ -124,7 +124,9 @@ function verifyTiles({ promises, ignored, operations, faults, durationMs, rehear
     { label: 'Operations', value: grouped(operationCount(operations)), note: `in ${seconds(durationMs)} s` },
     rehearsal === undefined
       ? { label: 'Faults', value: grouped(faults.length), note: 'caused on purpose' }
-      : { label: 'Longest outage', value: seconds(rehearsal.longestOutageMs), unit: 's', note: 'of writes' },
+      : rehearsal.longestWaitMs !== undefined
+        ? { label: 'Longest wait', value: seconds(rehearsal.longestWaitMs), unit: 's', note: 'of a client' }
+        : { label: 'Longest outage', value: seconds(rehearsal.longestOutageMs), unit: 's', note: 'of writes' },
     {
       label: 'Without an answer',
       value: grouped(operations.unanswered),

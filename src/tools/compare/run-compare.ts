@@ -18,6 +18,7 @@ import { WarmJvms } from '../../harness/trial/warm-jvms.ts'
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import { Prng } from '../../base/kernel/prng.ts'
 import { plannedDurability } from '../../harness/measure/environment.ts'
+import { clientCostsOf } from '../../harness/measure/costs/cost-metrics.ts'
 import { checkCosts, possibleCosts } from '../../harness/measure/costs/planned-costs.ts'
 import { costsOf, findCost, type CostName } from '../../harness/measure/metric.ts'
 import { checkCanFailOver } from '../../harness/measure/failover.ts'
@@ -271,11 +272,13 @@ class Comparison {
 
   #try(block: number, arm: Arm, plan: Plan, own: OwnOptions): Promise<Trial> {
     const of = this.#request.length.kind === 'pairs' ? ` of ${this.#request.length.pairs}` : ''
+    const failover = this.#request.failover && block > 0
     // Sizes do not depend on compiled code.
     return this.#tryOnce(this.#request.metrics.every(isSize) ? withoutSteadyWarmup(plan) : plan, {
       ...this.#trialOptions(block === 0 ? 'rate calibration' : `pair ${block}${of}`, arm),
       ...own,
-      failover: this.#request.failover && block > 0,
+      ...(failover && { costs: [...new Set([...(own.costs ?? []), ...clientCostsOf('crash')])] }),
+      failover,
       connections: this.#differInSecurity && block > 0,
     })
   }

@@ -16,6 +16,8 @@ export interface RehearsedChanges {
   readonly reason: string
   /** The verdict says nothing about these changes. */
   readonly notRehearsed: readonly string[]
+  /** The longest wait of one client; absent: not measured. */
+  readonly longestWaitMs?: number
   readonly longestOutageMs: number
   /** The budget has ended it. */
   readonly lackedTime?: true

@@ -44,6 +44,8 @@ type FinalState = Pick<History, 'trees' | 'treesProblem'>
 export class Recording {
   readonly recorder = new Recorder()
   readonly quietPeriods: Interval[] = []
+  /** For each client that behaves as the Java client, the numbers of its sessions. */
+  readonly javaClients: Set<number>[] = []
   readonly #startedAt = new Date().toISOString()
   readonly #plan: Plan
   readonly #sessions: number
@@ -85,8 +87,14 @@ export class Recording {
    * Runs the sessions until the work has ended.
    *
    * @param perSecond limit for the operations of all sessions together
+   * @param hasJavaClients every second client reconnects as slowly as Apache's Java client
    */
-  async during<T>(work: () => Promise<T>, perSecond: number, onRate: (opsPerSecond: number) => void): Promise<T> {
+  async during<T>(
+    work: () => Promise<T>,
+    perSecond: number,
+    onRate: (opsPerSecond: number) => void,
+    hasJavaClients = false,
+  ): Promise<T> {
     const { recorder } = this
     const stop = new AbortController()
     const until = AbortSignal.any([this.#signal, stop.signal])
@@ -97,11 +105,18 @@ export class Recording {
     let sessionCount = 0
     const sessions = Array.from({ length: this.#sessions }, (_, index) => {
       const turn = pace.forSession(index, until)
+      const isLikeJava = hasJavaClients && index % 2 === 0
+      const own = new Set<number>()
+      if (isLikeJava) this.javaClients.push(own)
       return new VerifySession(index, new Prng(this.#plan.seed).fork(`session ${index}`), {
         ...this.#target,
         recorder,
         signal: until,
-        nextSession: () => ++sessionCount,
+        isLikeJava,
+        nextSession: () => {
+          own.add(++sessionCount)
+          return sessionCount
+        },
         group: pace.groupOf(index),
         turn: () => turn().then(() => this.#quiet?.then(turn, turn)),
       })

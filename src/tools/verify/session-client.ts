@@ -1,6 +1,6 @@
 import { newRunPassword } from '../../harness/ensemble/run-users.ts'
 import { ZooKeeperClient } from '../../protocol/client/zookeeper-client.ts'
-import type { ClientSettings } from '../../protocol/client/client-options.ts'
+import type { ClientOptions } from '../../protocol/client/client-options.ts'
 import type { Ensemble } from '../../harness/ensemble/ensemble.ts'
 import { RealClock } from '../../base/io/real-clock.ts'
 import { RealEntropy } from '../../base/io/real-entropy.ts'
@@ -44,7 +44,7 @@ export function openClient(
   hosts: string,
   { tls, digest, sasl }: ClientAccess,
   sessionTimeoutMs = SESSION_TIMEOUT_MS,
-  settings: Pick<ClientSettings, 'hostOrder' | 'onState'> = {},
+  settings: Pick<ClientOptions, 'hostOrder' | 'onState' | 'pausesAsJava'> = {},
 ): ZooKeeperClient {
   const client = new ZooKeeperClient({
     ...settings,

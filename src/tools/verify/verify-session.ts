@@ -37,6 +37,8 @@ interface SessionOptions {
   readonly access: ClientAccess
   readonly recorder: Recorder
   readonly group: SessionGroup
+  /** Pauses between connections as Apache's Java client does, and leaves a server only when it must. */
+  readonly isLikeJava: boolean
   /** @returns the number of a session that no other has */
   readonly nextSession: () => number
   /** Resolves when the next operation may start. */
@@ -72,7 +74,7 @@ export class VerifySession {
     this.#prng = prng
     this.#ledger = ledgerOf(index)
     this.#timeoutMs = index % 2 === 0 ? PATIENT_TIMEOUT_MS : undefined
-    this.#client = openClient(options.hosts, options.access, this.#timeoutMs)
+    this.#client = this.#open(options)
     this.#session = options.nextSession()
   }
 
@@ -83,10 +85,10 @@ export class VerifySession {
       if (this.#target === null) continue
       if (this.#hasMoved || this.#client.state === 'expired') {
         this.#hasMoved = false
-        this.#client = openClient(this.#target.hosts, this.#target.access, this.#timeoutMs)
+        this.#client = this.#open(this.#target)
         this.#session = nextSession()
       }
-      if (this.#prng.chance(RECONNECT_CHANCE)) this.#client.reconnect()
+      if (this.#prng.chance(RECONNECT_CHANCE) && !this.#options.isLikeJava) this.#client.reconnect()
       await this.#operate()
     }
   }
@@ -101,6 +103,10 @@ export class VerifySession {
   /** Operations under way end without an answer. */
   async close(): Promise<void> {
     await this.#client.close({ deadlineMs: 2_000 })
+  }
+
+  #open({ hosts, access }: ClientTarget): ZooKeeperClient {
+    return openClient(hosts, access, this.#timeoutMs, { pausesAsJava: this.#options.isLikeJava })
   }
 
   async #operate(): Promise<void> {

@@ -17,6 +17,7 @@ const KILL: FaultResult = {
   durationMs: 2_000,
   catchUpMs: 850.4,
   withoutWritesMs: 1_240.2,
+  waitMs: 2_410,
   withoutReadsMs: 35,
   errors: { CONNECTIONLOSS: 1_204, SESSIONEXPIRED: 3 },
   sessionsLost: 1,
@@ -28,9 +29,9 @@ test('lists what each fault did', () => {
   const lines = terminalText(faultTable({ boots }, true), STYLE).trimEnd().split('\n')
   expect(lines).toEqual([
     'Faults',
-    'fault            server  no writes  no reads  caught up  errors  expired',
+    'fault            server   wait  no writes  no reads  caught up  errors  expired',
     expect.stringMatching(/^-+$/),
-    'kill-leader@10s       2   1,240 ms     35 ms     850 ms   1,207        1',
+    'kill-leader@10s       2  2.4 s   1,240 ms     35 ms     850 ms   1,207        1',
     'kill-leader@10s: CONNECTIONLOSS 1,204, SESSIONEXPIRED 3',
   ])
   expect(faultTable(RESULT, true)).toBeNull()
@@ -43,7 +44,7 @@ test('marks each fault in the chart over time', () => {
 test('exports the effect of each fault as Markdown and as plain lines', () => {
   const result = { ...RESULT, boots }
   const text = markdownText(benchDocument(result))
-  expect(text).toContain('| kill-leader@10s | 2 | 1,240 ms | 35 ms | 850 ms | 1,207 | 1 |')
+  expect(text).toContain('| kill-leader@10s | 2 | 2.4 s | 1,240 ms | 35 ms | 850 ms | 1,207 | 1 |')
   expect(text).toContain('- kill-leader@10s: CONNECTIONLOSS 1,204')
   expect(benchRecords(result)).toContainEqual(['fault.withoutWritesMs', '1240.2', 'ms', 'kill-leader@10s', null, null])
 })

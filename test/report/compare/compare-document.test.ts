@@ -93,6 +93,23 @@ describe('a comparison on a terminal', () => {
     expect(next?.match(/--warmup \S+/g)).toEqual(['--warmup steady'])
   })
 
+  test('shows the wait of the clients before the outage of a failover', () => {
+    const example = comparisonExample()
+    const comparisons = example.comparisons.map((each) => ({
+      ...each,
+      figures: each.figures
+        .slice(0, 1)
+        .map((figure) => ({ ...figure, metric: 'failover.withoutWritesMs', unit: 'ms' }) as const),
+    }))
+    const trials = example.trials.map((trial) => ({
+      ...trial,
+      metrics: { 'wait.crash': trial.arm === 'A' ? 2_000 : 3_000 },
+    }))
+    expect(compareText({ ...example, comparisons, trials }, STYLE)).toMatch(
+      /wait.* 2[.0]* s +3[.0]* s +\+50 %.*\nfailover time/,
+    )
+  })
+
   test('warns about an interruption', () => {
     expect(compareText({ ...comparisonExample(), partial: true }, STYLE)).toContain('Warning: interrupted')
   })

@@ -54,6 +54,18 @@ export function clientMix(plan: Plan, triesShorter: boolean): readonly PlannedCl
   ]
 }
 
+/** One client on each server, with the usual timeout. So few do not change a running benchmark. */
+export function clientOnEachServer(plan: Plan): readonly PlannedClient[] {
+  const length = plan.voters + plan.observers
+  const sessionTimeoutMs = timeoutsOf(plan).medianMs
+  return Array.from({ length }, (_, index) => ({
+    sessionTimeoutMs,
+    hasEphemeral: false,
+    order: orderOf(index, length),
+    isCounted: true,
+  }))
+}
+
 /** The longest timeout that the servers will grant to these clients. */
 export function longestTimeoutMs(plan: Plan): number {
   const leastMs = Number(settingOf(plan, 'minSessionTimeout') ?? 0)

@@ -47,6 +47,11 @@ export class WaitingClients implements AsyncDisposable {
     for (const [index, client] of this.#clients.entries()) client.begin((WRITE_PAUSE_MS * index) / this.#clients.length)
   }
 
+  /** For each client, the times of its writes by `performance.now()`. */
+  get writesMs(): readonly (readonly number[])[] {
+    return this.#clients.map(({ writesMs }) => writesMs)
+  }
+
   /** Call it when the ensemble works again. Waits until each client has written once more, or for `patienceMs`. */
   async waits(patienceMs: number, signal: AbortSignal): Promise<readonly ClientWait[]> {
     const sinceMs = performance.now()
@@ -66,6 +71,7 @@ export class WaitingClients implements AsyncDisposable {
 type Connect = (hostOrder: 'given' | 'random') => ZooKeeperClient
 
 class WaitingClient {
+  readonly writesMs: number[] = []
   readonly #planned: PlannedClient
   readonly #connect: Connect
   #client: ZooKeeperClient
@@ -73,7 +79,6 @@ class WaitingClient {
   #hasEphemeral = false
   #hasExpired = false
   #longestMs = 0
-  #writtenMs = 0
   #loop: Promise<void> | null = null
   #isOver = false
 
@@ -104,7 +109,7 @@ class WaitingClient {
       sessionTimeoutMs: this.#client.sessionTimeoutMs,
       hasEphemeral: this.#hasEphemeral,
       isCounted: this.#planned.isCounted,
-      waitMs: this.#writtenMs > sinceMs ? this.#longestMs : null,
+      waitMs: (this.writesMs.at(-1) ?? 0) > sinceMs ? this.#longestMs : null,
       hasExpired: this.#hasExpired,
     }
   }
@@ -120,8 +125,8 @@ class WaitingClient {
     while (!this.#isOver) {
       try {
         await this.#client.setData(this.#path, '')
-        this.#writtenMs = performance.now()
-        this.#longestMs = Math.max(this.#longestMs, this.#writtenMs - firstTryMs)
+        this.writesMs.push(performance.now())
+        this.#longestMs = Math.max(this.#longestMs, performance.now() - firstTryMs)
         await sleep(WRITE_PAUSE_MS)
         firstTryMs = performance.now()
       } catch {

@@ -26,6 +26,8 @@ export interface Rehearsal {
   readonly stages?: readonly RehearsalStage[]
   /** In their order. The change ends with its first failed step, and so does the rollback. */
   readonly steps: readonly RehearsalStep[]
+  /** The longest wait of all steps. Absent without steps, and before release 0.3.0. */
+  readonly longestWaitMs?: number
   /** The longest outage of all steps. */
   readonly longestOutageMs: number
 }
@@ -111,6 +113,8 @@ export interface RehearsalStep {
   readonly served: boolean
   /** Whether old and new sessions could read and write on all servers that have clients; null: not tried. */
   readonly clientsConnected: boolean | null
+  /** The longest time without a write of one client that reconnects as the Java client does. Absent before release 0.3.0. */
+  readonly waitMs?: number
   /** The longest time in which no client got a write acknowledged. */
   readonly outageMs: number
   /** Null: the step passed. */

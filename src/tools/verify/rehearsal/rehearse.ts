@@ -1,5 +1,4 @@
 import { ChangingEnsemble } from '../../../harness/ensemble/changing/changing-ensemble.ts'
-import { isAcknowledgedWrite } from '../audit/recorded-operation.ts'
 import { durationText } from '../../../base/kernel/duration-text.ts'
 import { ensembleSizeText } from '../../../config/profile/ensemble-size.ts'
 import type { Plan } from '../../../config/profile/plan.ts'
@@ -8,21 +7,22 @@ import { requireEngine } from '../../../harness/ensemble/open-ensemble.ts'
 import { auditRun } from '../audit-run.ts'
 import type { AuditResult, PromiseName } from '../audit/audit-history.ts'
 import type { SavedHistory } from '../history-file.ts'
-import { Recording, type Interval, type VerifyProgress } from '../recording.ts'
+import { Recording, type VerifyProgress } from '../recording.ts'
 import { differencesOf, gapsOf } from './differences.ts'
 import { fill, withEarlySnapshots } from './fill.ts'
 import { lintFindings, parserFindings, type FileFindings } from './new-findings.ts'
 import { plannedChange, type PlannedChange } from './planned-change.ts'
-import type { CheckName, Difference, NotRehearsed, Rehearsal, RehearsalStage, RehearsalStep } from './rehearsal.ts'
+import type { CheckName, Difference, NotRehearsed, Rehearsal } from './rehearsal.ts'
 import { dataLossBugs } from './release-bugs.ts'
 import { BACKUP, ignoreName, PURGED_ROLLBACK, REQUEST_NAMES, RESTORE } from './request-names.ts'
-import { ScriptRun, type TimedStep } from './script-run.ts'
+import { ScriptRun } from './script-run.ts'
 import { lastServers, oldServer, type Planner } from './script.ts'
 import { hasTighterMemory } from './server-memory.ts'
 import type { ShownState } from './shown-state.ts'
 import type { ChangeSide } from './sides.ts'
 import { spareOf } from './spare-server.ts'
 import { standInFindings } from './stand-in-findings.ts'
+import { withOutages, type StepRecord } from './step-outages.ts'
 import { TestClients } from './test-clients.ts'
 import { upgradeFindings } from './upgrade-findings.ts'
 import { acceptableOf, judged } from './verdict.ts'
@@ -34,8 +34,6 @@ const OPERATIONS_PER_SECOND = 500
 const TIMEOUT_MIN_MS = 30_000
 /** A slow machine gets this multiple of the time that the first start took. */
 const BOOT_TIMES = 4
-/** Longer than the session timeout of many clients. */
-const LONG_OUTAGE_MS = 10_000
 
 interface RehearsalOptions {
   /** Before the first step the rehearsal rejects with Interrupted. Later it ends as `undecided`, unless a step has failed. */
@@ -105,7 +103,7 @@ export async function rehearse(
   const { saved } = run
   options.onProgress?.({ phase: 'checking all answers', totalMs: null, opsPerSecond: null })
   const audit = await auditRun(saved, () => undefined, options.signal)
-  const steps = withOutages(run)
+  const steps = withOutages(run, [...saved.history.operations, ...saved.history.creates])
   const ignored = ignoredIn(audit, before.plan, options.ignored ?? [])
   return {
     ...judged({ ...observed, steps, promises: audit.promises, ignored, whyEarly: saved.run.partial ? early() : null }),
@@ -113,6 +111,7 @@ export async function rehearse(
     acceptable: acceptableOf({ ...facts, steps }),
     stages: run.stages,
     steps,
+    longestWaitMs: Math.max(0, ...steps.map(({ waitMs = 0 }) => waitMs)),
     longestOutageMs: Math.max(0, ...steps.map(({ outageMs }) => outageMs)),
     ...(saved.run.partial && limit?.aborted === true ? { lackedTime: true } : {}),
     record: { saved, audit, ignored },
@@ -186,13 +185,10 @@ export function ignoredIn(
 }
 
 /** The observations on the test servers. */
-interface Run {
+interface Run extends StepRecord {
   readonly saved: SavedHistory
-  readonly stages: readonly RehearsalStage[]
-  readonly steps: readonly TimedStep[]
   readonly isComplete: boolean
   readonly passed: ReadonlySet<CheckName> | null
-  readonly quietPeriods: readonly Interval[]
   readonly requests: readonly string[]
   readonly findings: FileFindings
   readonly shown: ShownState
@@ -233,6 +229,7 @@ async function record(change: PlannedChange, options: RehearsalOptions, signal: 
     () => run.run(),
     OPERATIONS_PER_SECOND,
     (opsPerSecond) => onProgress?.({ phase, totalMs: null, opsPerSecond }),
+    true,
   )
   onPhase('reading the trees of all servers')
   const { stages, steps, isComplete } = run
@@ -248,27 +245,9 @@ async function record(change: PlannedChange, options: RehearsalOptions, signal: 
     isComplete,
     passed: run.final.passed,
     quietPeriods: recording.quietPeriods,
+    javaClients: recording.javaClients,
     requests: run.service.requests.working,
     shown: run.service.state.shown,
     findings: { ...parsed, untested: [...parsed.untested, ...run.untested] },
   }
-}
-
-function withOutages({ stages, steps, quietPeriods, saved: { history } }: Run): readonly RehearsalStep[] {
-  const writes = [...history.operations, ...history.creates].filter(isAcknowledgedWrite).map(({ endMs }) => endMs)
-  const endMs = steps.at(-1)?.endMs ?? 0
-  const edges = quietPeriods.flatMap(({ fromMs, toMs }) => [fromMs, toMs])
-  const times = [...[...writes, ...edges].filter((atMs) => atMs < endMs), endMs].sort((one, other) => one - other)
-  const gaps = times
-    .slice(1)
-    .map((toMs, index) => ({ fromMs: times[index] ?? 0, toMs }))
-    .filter((gap) => !quietPeriods.some(({ fromMs, toMs }) => gap.fromMs >= fromMs && gap.toMs <= toMs))
-  return steps.map((step) => {
-    // An outage counts in full for each step that it touches.
-    const own = gaps.filter(({ fromMs, toMs }) => toMs > step.startMs && fromMs < step.endMs)
-    const outageMs = own.reduce((most, { fromMs, toMs }) => Math.max(most, toMs - fromMs), 0)
-    const isLong = outageMs > LONG_OUTAGE_MS && step.problem === null && stages[step.stage ?? 0]?.statesOutage === false
-    const long = `writes stopped for ${durationText(outageMs, 2)} at a step of server ${step.server}; unless this machine was busy, that is more than one election`
-    return { ...step, outageMs, warning: step.warning ?? (isLong ? long : null) }
-  })
 }

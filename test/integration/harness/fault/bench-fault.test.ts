@@ -19,6 +19,7 @@ test('bench --fault shows the outage after the leader was killed', { timeout: 60
     expect(fault).toMatchObject({ fault: 'kill-leader=500ms@1s', problem: null, servers: [expect.any(Number)] })
     // An election needs several round trips, and the next regular write comes within a few milliseconds.
     expect(fault?.withoutWritesMs).toBeGreaterThan(5)
+    expect(fault?.waitMs).toBeGreaterThan(Math.max(200, fault?.withoutWritesMs ?? NaN))
     expect(fault?.catchUpMs).toBeGreaterThan(0)
     expect((fault?.startMs ?? 0) - (boot?.phases[0]?.startMs ?? 0)).toBeGreaterThan(900)
     // The killed server is back.

@@ -42,6 +42,7 @@ test('compares real ensembles with failovers, and leaves only the saved runs', a
     ['measured', null],
     ['measured', null],
   ])
+  for (const { metrics } of result.trials) expect(metrics['wait.crash']).toBeGreaterThan(metrics[FAILOVER.name] ?? NaN)
   const [comparison] = result.comparisons
   expect(comparison?.differences.map(({ key }) => key)).toContain('flushDelay')
   for (const { baseline, value, pairs, verdict } of comparison?.figures ?? []) {

@@ -27,6 +27,7 @@ test('a rehearsal uses Apache, reports why a server does not start, and moves it
   })
   expect(result.rehearsal?.reason).toMatch(/did not start.*Java Virtual Machine/)
   expect(result.rehearsal?.longestOutageMs).toBeGreaterThan(300)
+  expect(result.rehearsal?.longestWaitMs).toBeGreaterThan(result.rehearsal?.longestOutageMs ?? NaN)
   expect(result.promises.filter(({ verdict }) => verdict !== 'held')).toEqual([])
   expect(faultsOf(result, 'VerifyResult')).toEqual([])
   expect([processesIn(folder), leftIn(folder)]).toEqual([[], ['new', 'old']])
