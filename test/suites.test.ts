@@ -15,7 +15,10 @@ const TEST_FILES = ['bench', 'src', 'test']
 
 function filesOf(config: string): string[] {
   const words = ['node_modules/vitest/vitest.mjs', 'list', '--filesOnly', '--config', config]
-  return execFileSync(process.execPath, words, { cwd: ROOT, encoding: 'utf8' }).trim().split('\n')
+  return execFileSync(process.execPath, words, { cwd: ROOT, encoding: 'utf8' })
+    .replaceAll(/^\[\w+\] /gm, '')
+    .trim()
+    .split('\n')
 }
 
 test('every test file belongs to exactly one suite', () => {

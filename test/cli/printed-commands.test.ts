@@ -4,10 +4,9 @@ import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSy
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import fc from 'fast-check'
-import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { commandLine } from '../../src/base/text/command-line.ts'
 import { lineOf } from '../../src/library/recommend/recommendation-folder.ts'
-import * as assets from '../../src/library/call/page-assets.ts'
 import { benchCommand } from '../../src/config/profile/command-flags.ts'
 import type { Plan } from '../../src/config/profile/plan.ts'
 import { TraceWriter } from '../../src/harness/load/trace/trace-writer.ts'
@@ -293,8 +292,6 @@ describe('in the folder of the user', () => {
     mkdirSync('advice')
     const journal = readFileSync(new URL('finished-v2.ndjson', journals), 'utf8').replaceAll('FOLDER', folder)
     writeFileSync('advice/journal.ndjson', journal)
-    // The script of the report page exists only after a build.
-    vi.spyOn(assets, 'pageAssets').mockReturnValue({ script: '', style: '', scriptHash: '', styleHash: '' })
     const refused = await zktune('recommend', 'zoo.cfg', '--output', 'advice')
     expect(refused.stderr).toContain('Use --output advice-2, or continue it with: ')
     const [resume = ''] = commandsIn(refused.stderr)

@@ -10,6 +10,7 @@ import type { Java } from '../../src/harness/ensemble/apache/find-java.ts'
 import { findZooKeeper } from '../../src/harness/ensemble/apache/find-zookeeper.ts'
 import type { ZooKeeperInstallation } from '../../src/harness/ensemble/apache/find-zookeeper.ts'
 import { LOGBACK } from '../../src/harness/ensemble/apache/log-config.ts'
+import { sharedClassesOf } from './shared-classes.ts'
 
 export type Start =
   | { readonly kind: 'refused'; readonly exitCode: number | null; readonly printed: string }
@@ -27,6 +28,8 @@ const PATIENCE_MS = 20_000
 const AFTERMATH_MS = 500
 
 export class LiveApache {
+  /** The options that shorten the start of a JVM whose class path begins with `classPath`. */
+  readonly quickOptions = ['-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC']
   readonly #java: Java
   readonly #zooKeeper: ZooKeeperInstallation
 
@@ -42,7 +45,9 @@ export class LiveApache {
    */
   static async find(home: string | null = null): Promise<LiveApache> {
     const zooKeeper = findZooKeeper({ home, environment: process.env })
-    return new LiveApache(await findJava(process.env), zooKeeper)
+    const apache = new LiveApache(await findJava(process.env), zooKeeper)
+    apache.quickOptions.push(`-XX:SharedArchiveFile=${await sharedClassesOf(apache)}`)
+    return apache
   }
 
   get version(): string {
@@ -69,8 +74,7 @@ export class LiveApache {
     writeFileSync(logConfig, LOGBACK.text)
     const words = [
       '-Xmx64m',
-      '-XX:TieredStopAtLevel=1',
-      '-XX:+UseSerialGC',
+      ...this.quickOptions,
       ...options,
       ...Object.entries({
         'zookeeper.jmx.log4j.disable': 'true',

@@ -12,9 +12,21 @@ export const RELEASE_3_9 = RELEASES.find((version) => version.startsWith('3.9.')
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url))
 
+const homes = new Map<string, string>()
+
+export function cacheFolder(): string {
+  return outputOf('test/releases/cache', [])
+}
+
 /** @returns the home folder of a release, for `--zookeeper-home`. The first call downloads its jars. */
 export function homeOf(version: string): string {
-  const cache = outputOf('test/releases/cache', [])
+  const home = homes.get(version) ?? install(version)
+  homes.set(version, home)
+  return home
+}
+
+function install(version: string): string {
+  const cache = cacheFolder()
   // Java does not take its home from HOME.
   const env = {
     ...process.env,

@@ -12,6 +12,8 @@ export function whatIsBuilt(): Plugin {
   return {
     name: 'what-is-built',
     enforce: 'pre',
+    // Node loads these files itself. Vite would rewrite each of them, and slow down every call of an import.
+    config: () => ({ test: { server: { deps: { external: [new RegExp(BUILT.replaceAll(/\W/g, '\\$&'))] } } } }),
     async resolveId(source, importer) {
       if (!source.endsWith('.ts')) return null
       const resolved = await this.resolve(source, importer, { skipSelf: true })

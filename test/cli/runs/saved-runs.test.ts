@@ -1,8 +1,7 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterAll, expect, test, vi } from 'vitest'
-import * as assets from '../../../src/library/call/page-assets.ts'
+import { afterAll, expect, test } from 'vitest'
 import { publishedTrials } from '../../../src/report/recommend/published/publish.ts'
 import { recommendationWith } from '../../report/recommend/recommendation-example.ts'
 import { RESULT } from '../../report/bench/bench-example.ts'
@@ -56,8 +55,6 @@ test.each([
 })
 
 test('the page of history lists comparisons and recommendations with their results', async () => {
-  // The script of the page exists only after a build.
-  vi.spyOn(assets, 'pageAssets').mockReturnValue({ script: '', style: '', scriptHash: '', styleHash: '' })
   const { stdout } = await run('history --html')
   expect(stdout).toMatch(
     />Comparisons<[^]*new\.cfg[^]*compare-333[^]*>Recommendations<[^]*Make 2 changes[^]*recommend-7/,

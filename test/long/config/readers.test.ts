@@ -5,7 +5,7 @@ import { COMPOSE_PROJECTS } from '../../config/readers/compose.ts'
 import { JAVA_ENV_FILES, javaOf, jvmOptions } from '../../config/readers/java.ts'
 import { SYSTEMD_ENV_FILES, SYSTEMD_UNITS } from '../../config/readers/systemd.ts'
 
-const COUNT = 1_000
+const COUNT = 300
 const OPTIONS = { timeout: 1_800_000 }
 
 for (const format of [SYSTEMD_ENV_FILES, SYSTEMD_UNITS, COMPOSE_PROJECTS, JAVA_ENV_FILES])

@@ -4,6 +4,7 @@ import { appendFileSync, closeSync, mkdirSync, openSync, readFileSync, writeFile
 import { join } from 'node:path'
 import { askRole } from '../../../../src/harness/ensemble/four-letter-word.ts'
 import { holdFreePorts } from '../../../../src/harness/ensemble/ports.ts'
+import { LiveApache } from '../../../releases/live-apache.ts'
 import { connectedClient } from '../../connected-client.ts'
 
 /** The layout of Apache's own conf/logback.xml. */
@@ -34,9 +35,11 @@ export class TroubledEnsemble implements AsyncDisposable {
   readonly ports: readonly number[]
   readonly ids: readonly number[]
   readonly logs: string
+  readonly #apache: LiveApache
   readonly #running = new Map<number | string, ChildProcess>()
 
-  private constructor(folder: string, home: string, ports: readonly number[]) {
+  private constructor(folder: string, home: string, ports: readonly number[], apache: LiveApache) {
+    this.#apache = apache
     this.folder = folder
     this.home = home
     this.ports = ports
@@ -45,9 +48,10 @@ export class TroubledEnsemble implements AsyncDisposable {
   }
 
   static async prepare(folder: string, home: string, setup: Setup): Promise<TroubledEnsemble> {
+    const apache = await LiveApache.find(home)
     const held = await holdFreePorts(3 * setup.size)
     await held.release()
-    const ensemble = new TroubledEnsemble(folder, home, held.ports)
+    const ensemble = new TroubledEnsemble(folder, home, held.ports, apache)
     const { ids, ports } = ensemble
     mkdirSync(ensemble.logs, { recursive: true })
     writeFileSync(join(folder, 'logback.xml'), LOGBACK)
@@ -198,11 +202,10 @@ export class TroubledEnsemble implements AsyncDisposable {
       `-Djdk.net.hosts.file=${this.folder}/hosts`,
     ]
     return [
-      '-XX:TieredStopAtLevel=1',
-      '-XX:+UseSerialGC',
+      ...this.#apache.quickOptions,
       ...files,
       '-cp',
-      [`${this.home}/lib/*`, '/usr/share/java/commons-cli.jar', ...classPath].join(':'),
+      [this.#apache.classPath, '/usr/share/java/commons-cli.jar', ...classPath].join(':'),
     ]
   }
 
