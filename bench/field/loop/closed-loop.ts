@@ -56,7 +56,13 @@ export async function closeLoop(ensemble: Ensemble, place: Case, budget: string)
     await zktune(folder, 'diff-advice', ['diff', 'advice', site.addresses, '--admin-port', site.adminPort])
     after = await complete('after', last)
   }
-  const promises = judgePromises(predictions, before, after)
+  const screen = readFileSync(join(folder, 'recommend.out'), 'utf8').replaceAll(/\s+/g, ' ')
+  const promises = judgePromises(
+    predictions,
+    before,
+    after,
+    screen.includes('takes more memory') ? ['memory.peak'] : [],
+  )
   const both = (figure: 'requestsPerSecond' | 'machineLoad'): string =>
     `${first.load[figure].toFixed(1)} before and ${last.load[figure].toFixed(1)} after`
   const isInBudget = seconds <= Number.parseFloat(budget) * ({ m: 60, h: 3_600 }[budget.slice(-1)] ?? 1)

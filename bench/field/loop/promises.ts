@@ -17,9 +17,17 @@ const GAIN = 0.3
 /** A Java client sleeps for a random time of up to a second before it connects. */
 const RANDOM_WAIT_MS = 1_000
 
-/** Judges each promise, and looks for figures that got worse without one. */
-export function judgePromises(promises: readonly Promised[], before: Figures, after: Figures): Outcome {
-  const prices = promises.filter(({ effect }) => effect === 'worse').map(({ metric }) => familyOf(metric))
+/** Judges each promise, and looks for figures that got worse without one. @param named metrics whose price is in words */
+export function judgePromises(
+  promises: readonly Promised[],
+  before: Figures,
+  after: Figures,
+  named: readonly string[],
+): Outcome {
+  const prices = promises
+    .filter(({ effect }) => effect === 'worse')
+    .map(({ metric }) => familyOf(metric))
+    .concat(named)
   const metrics = new Set([...promises.map(({ metric }) => metric), ...Object.keys(after)])
   const rows = [...metrics].map((metric) => {
     const promise = promises.find((each) => each.metric === metric)

@@ -24,7 +24,7 @@ export function knobs(flags: KnobsFlags, shell: Shell): ExitCode {
   if (flags.engine === 'remote') refuseUnlessCan('remote', 'settings', '--engine remote', problems)
   throwProblems(problems)
   const machine = { cores: usableCores(), memoryBytes: usableMemoryBytes() }
-  const plan = withStartingJvm(readPlan({ ...flags, javaEnv: true }, problems), machine, null)
+  const plan = withStartingJvm(readPlan({ ...flags, javaEnv: true }, problems), machine, {})
   const choices = choicesOf(plan, flags, null, problems)
   throwProblems(problems)
   const { release } = targetRelease(flags.zookeeperVersion, plan.apache?.version ?? null)

@@ -110,7 +110,7 @@ async function rehearseChanges(
     }
     const read = readPlan(source, [], server ?? null)
     // The heap must fit this machine, as in the trials.
-    const heapBytes = withStartingJvm(read, host, null).apache?.heapBytes ?? null
+    const heapBytes = withStartingJvm(read, host, flags).apache?.heapBytes ?? null
     // The state of the trials can also come from their workload, or be scaled down for this machine.
     const state = plan.state === undefined ? {} : { state: plan.state }
     return { ...read, ...state, apache: read.apache && { ...read.apache, heapBytes } }

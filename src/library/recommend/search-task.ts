@@ -181,7 +181,7 @@ function releaseIn({ zookeeperVersion }: RecommendFacts): Release {
 function trialPlan(read: Plan, host: RecommendingHost, { request: { flags, resumed }, facts }: SearchSources): Plan {
   const usualMs = read.load.kind === 'replay' ? replayTrialMs(read.load, read.durationMs) : DURATION_DEFAULT_MS
   const timed = { ...read, ...(flags.duration === undefined ? { durationMs: usualMs } : {}) }
-  return withStartingJvm(warmedUp(withCalculatedHeap(timed, facts, flags), flags, resumed), host, resumed)
+  return withStartingJvm(warmedUp(withCalculatedHeap(timed, facts, flags), flags, resumed), host, flags, resumed)
 }
 
 function wholeSpace(

@@ -1,6 +1,7 @@
 /** The JVM of a search on Apache ZooKeeper starts from the heap and the collector of the user's servers. */
 import { sizeText } from '../../base/text/numbers.ts'
 import type { Plan } from '../../config/profile/plan.ts'
+import { PRODUCTION_PROFILE } from '../../config/profile/production-profiles.ts'
 import type { RecommendingHost } from '../../tools/recommend/evidence.ts'
 import { largestHeapMiB, startingJvm } from '../../tools/recommend/space/jvm-knobs.ts'
 import type { SavedSearch } from './saved-search.ts'
@@ -13,12 +14,15 @@ import type { SavedSearch } from './saved-search.ts'
 export function withStartingJvm(
   plan: Plan,
   host: Pick<RecommendingHost, 'cores' | 'memoryBytes'>,
-  resumed: SavedSearch | null,
+  flags: { readonly heap?: string | undefined },
+  resumed: SavedSearch | null = null,
 ): Plan {
   const { apache } = plan
   if (apache === null) return plan
-  // The fallback is the value of --heap.
-  const flagBytes = apache.javaEnv === undefined ? apache.heapBytes : apache.javaEnv.fallbackHeapBytes
+  const fallbackBytes = apache.javaEnv === undefined ? apache.heapBytes : apache.javaEnv.fallbackHeapBytes
+  // The record has the heap of today, which must not replace a recommended one.
+  const isRecorded = flags.heap === undefined && plan.hardware?.name === PRODUCTION_PROFILE
+  const flagBytes = isRecorded ? null : fallbackBytes
   const largestBytes = largestHeapMiB(plan, host) * 2 ** 20
   const heapBytes = flagBytes ?? resumed?.heapBytes ?? (apache.heapBytes && Math.min(apache.heapBytes, largestBytes))
   const sized = { ...apache, heapBytes }

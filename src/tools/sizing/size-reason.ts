@@ -10,7 +10,7 @@ export function sizeReason(key: SizedKey, { production, liveHeapBytes, recommend
   const isUnseen = sizes.some((size) => size.key === key && size.today === null)
   switch (key) {
     case 'jvm.heapMiB':
-      return `The live heap needs ${sizeText(liveHeapBytes ?? 0)}, and the collector needs room beside it.${isUnseen ? ' Keep a larger heap.' : ''}`
+      return `The live heap needs ${sizeText(liveHeapBytes ?? 0)}, and the collector needs room beside it.${isUnseen ? ' Keep a larger heap.' : ' The price: the process takes more memory.'}`
     case 'container.memoryMiB':
       return 'The JVM needs memory beside its heap. A request follows the limit, so each node needs that much room.'
     case 'autopurge.purgeInterval':

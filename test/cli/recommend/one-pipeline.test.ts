@@ -185,6 +185,26 @@ test('both sides of the rehearsal have the state of the trials', async () => {
   expect([before?.plan.state, after?.plan.state]).toEqual([plan.state, plan.state])
 })
 
+test('the trials and the rehearsal get the larger heap, although the servers report the small one', async () => {
+  using server = await serverWith({ znode_count: 200_000, approximate_data_size: 6e7 }, {}, 128)
+  vi.spyOn(engines, 'requireEngine').mockResolvedValue()
+  const rehearse = vi
+    .spyOn(rehearsal, 'rehearse')
+    .mockRejectedValue(new ZktuneError('NotSupported', { where: 'test', what: 'no Java', mend: '' }))
+  const { plan } = await recommended<RecommendDocument>(
+    server.config,
+    '--engine',
+    'apache',
+    '--budget',
+    '20',
+    ...server.from,
+  )
+  const [before, after] = rehearse.mock.calls[0] ?? []
+  expect(before?.plan.apache?.heapBytes).toBe(128 * 2 ** 20)
+  expect(after?.plan.apache?.heapBytes).toBeGreaterThan(256 * 2 ** 20)
+  expect(plan.apache?.heapBytes).toBe(after?.plan.apache?.heapBytes)
+})
+
 test.each([
   [1, ['missing-member']],
   [2, []],

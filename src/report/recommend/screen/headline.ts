@@ -2,6 +2,7 @@
 import { counted } from '../../../base/text/numbers.ts'
 import { isHardening } from '../../../config/lint/hardening.ts'
 import type { LintFinding } from '../../../config/lint/lint-rule.ts'
+import { isJvmKey } from '../../../config/profile/jvm-options.ts'
 import type { ReleaseNotice } from '../../../config/releases/release-notice.ts'
 import { endingOf } from '../../../tools/recommend/ending.ts'
 import { outlookOf } from '../../../tools/recommend/outlook.ts'
@@ -45,9 +46,11 @@ function adviceText(recommendation: Recommendation, hasDoubt: boolean): string {
   const name = startFile?.replace(/^.*[\\/]/, '') ?? measured?.plan.profiles.cluster ?? (running && 'your servers')
   if (name === null) return ''
   const { changes, figures } = shownOutlook(recommendation)
-  const make = `Make ${counted(changes.length, 'change')} to ${name}`
+  const count = `Make ${counted(changes.length, 'change')}`
+  // A zoo.cfg has no options of the JVM.
+  const make = name.endsWith('.cfg') && changes.some(({ key }) => isJvmKey(key)) ? count : `${count} to ${name}`
   const gain = figures.find(({ effect, today }) => effect === 'better' && today !== null)
-  if (measured?.tuning.verdict.kind === 'start-fails') return `${make}, which fails in the trials`
+  if (measured?.tuning.verdict.kind === 'start-fails') return `${count} to ${name}, which fails in the trials`
   if (changes.length > 0 && gain !== undefined) return `${make}: ${figuresText(bothOf(gain))}`
   const ending = measured && endingOf(measured).kind
   if (ending === 'not-enough-time')
