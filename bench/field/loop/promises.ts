@@ -22,7 +22,7 @@ export function judgePromises(
   promises: readonly Promised[],
   before: Figures,
   after: Figures,
-  named: readonly string[],
+  named: readonly string[] = [],
 ): Outcome {
   const prices = promises
     .filter(({ effect }) => effect === 'worse')

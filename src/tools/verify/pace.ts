@@ -13,15 +13,17 @@ export interface SessionGroup {
  * show more faults than the same number spread evenly. The groups take turns.
  */
 export class Pace {
+  readonly #burst: number
   readonly #sliceMs: number
   readonly #groupCount: number
   /** Ends the sleep of a session, oldest first. */
   readonly #sleepers = new Set<() => void>()
   #rush = { endMs: 0, places: 0 }
 
-  /** @param perSecond operations of all sessions together */
-  constructor(perSecond: number, sessions: number) {
-    this.#sliceMs = (1_000 * BURST * sessions) / perSecond
+  /** @param perSecond operations of all sessions together @param burst operations of one session in a row */
+  constructor(perSecond: number, sessions: number, burst = BURST) {
+    this.#burst = burst
+    this.#sliceMs = (1_000 * burst * sessions) / perSecond
     this.#groupCount = Math.ceil(sessions / GROUP)
   }
 
@@ -51,7 +53,7 @@ export class Pace {
     return async () => {
       while (!signal.aborted && !joinsRush()) {
         const nowMs = performance.now()
-        if (sliceAt(nowMs) > slice) [slice, left] = [sliceAt(nowMs), BURST]
+        if (sliceAt(nowMs) > slice) [slice, left] = [sliceAt(nowMs), this.#burst]
         if (left-- > 0) return
         await this.#sleep((slice + 1) * this.#sliceMs + offsetMs - nowMs, signal)
       }

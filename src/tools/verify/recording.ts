@@ -38,6 +38,13 @@ export interface Interval {
   readonly toMs: number
 }
 
+interface ClientStyle {
+  /** See `Pace`. */
+  readonly burst?: number
+  /** Every second client reconnects as slowly as Apache's Java client. */
+  readonly hasJavaClients?: boolean
+}
+
 type FinalState = Pick<History, 'trees' | 'treesProblem'>
 
 /** The clients of one run, and the record of their operations. */
@@ -87,20 +94,19 @@ export class Recording {
    * Runs the sessions until the work has ended.
    *
    * @param perSecond limit for the operations of all sessions together
-   * @param hasJavaClients every second client reconnects as slowly as Apache's Java client
    */
   async during<T>(
     work: () => Promise<T>,
     perSecond: number,
     onRate: (opsPerSecond: number) => void,
-    hasJavaClients = false,
+    { burst, hasJavaClients = false }: ClientStyle = {},
   ): Promise<T> {
     const { recorder } = this
     const stop = new AbortController()
     const until = AbortSignal.any([this.#signal, stop.signal])
     // One for each session and fault, which Node would take for a leak.
     setMaxListeners(0, this.#signal, until)
-    const pace = new Pace(perSecond, this.#sessions)
+    const pace = new Pace(perSecond, this.#sessions, burst)
     this.#pace = pace
     let sessionCount = 0
     const sessions = Array.from({ length: this.#sessions }, (_, index) => {

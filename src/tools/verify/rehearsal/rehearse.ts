@@ -29,7 +29,9 @@ import { acceptableOf, judged } from './verdict.ts'
 
 export const REHEARSAL_SESSIONS = 5
 /** Leaves CPU time to the servers that start. */
-const OPERATIONS_PER_SECOND = 500
+const OPERATIONS_PER_SECOND = 200
+/** Five bursts a second, which is the resolution of an outage. */
+const BURST = OPERATIONS_PER_SECOND / REHEARSAL_SESSIONS / 5
 /** A server of Apache ZooKeeper that misses an election waits for initLimit, usually 20 s. */
 const TIMEOUT_MIN_MS = 30_000
 /** A slow machine gets this multiple of the time that the first start took. */
@@ -229,7 +231,7 @@ async function record(change: PlannedChange, options: RehearsalOptions, signal: 
     () => run.run(),
     OPERATIONS_PER_SECOND,
     (opsPerSecond) => onProgress?.({ phase, totalMs: null, opsPerSecond }),
-    true,
+    { burst: BURST, hasJavaClients: true },
   )
   onPhase('reading the trees of all servers')
   const { stages, steps, isComplete } = run
