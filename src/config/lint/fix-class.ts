@@ -10,6 +10,7 @@ import {
   storesStep,
   VOTES_HARM,
 } from '../catalogue/precautions.ts'
+import { isTrue } from '../catalogue/procedures.ts'
 import type { ServerView } from '../deployment/server-view.ts'
 import type { Site } from '../deployment/site.ts'
 import { SASL_FLAGS } from '../rollout/peer-security.ts'
@@ -91,7 +92,11 @@ export const TAKES_EFFECT: FixClass = ({ key, entry, fix }, valueOf, view) => {
   const knob = findKnob(meant)
   const isOption = knob?.inZooCfg === false
   const rollout = rolloutPlanOf(meant, isOwnLine ? null : valueOf(meant), value, valueOf)
-  if (rollout.kind === 'rolling' || (isOwnLine && !isOption)) return rollout
+  if (rollout.kind === 'rolling') return rollout
+  // A wrong line must not stay for the rounds before its own.
+  const [firstEdits = []] = rollout.steps.map(changesIn).filter((edits) => edits.length > 0)
+  const isSetLater = firstEdits.length > 0 && firstEdits.every((edit) => edit.key !== meant)
+  if (isOwnLine && !isOption && !isSetLater) return rollout
   const clear = entry === null ? 'Delete the option.' : 'Delete the line.'
   return { ...rollout, why: `The fix puts ${meant} into effect. ${rollout.why}`, steps: [clear, ...rollout.steps] }
 }
@@ -243,11 +248,28 @@ export function newTimes(general: FixClass = ROLLING): FixClass {
   }
 }
 
-export const QUORUM_SASL: FixClass = (_, valueOf) =>
-  planned(Object.fromEntries(SASL_FLAGS.map((key) => [key, 'true'])), valueOf)
+export const QUORUM_SASL: FixClass = (_, valueOf) => {
+  const states = SASL_FLAGS.map((key) => isTrue(valueOf(key) ?? ''))
+  const isRefused = states.some((isOn, index) => isOn && states.slice(0, index).includes(false))
+  return isRefused ? fromOff(SASL_FLAGS, valueOf) : turnedOn(SASL_FLAGS, valueOf)
+}
 
 /** A server whose TLS does not work counts as one without it. */
-export const QUORUM_TLS: FixClass = (_, valueOf) => rolloutPlanOf('sslQuorum', null, 'true', valueOf)
+export const QUORUM_TLS: FixClass = (_, valueOf) => fromOff(['sslQuorum'], valueOf)
+
+function turnedOn(keys: readonly string[], valueOf: ValueOf): plan.RolloutPlan {
+  return planned(Object.fromEntries(keys.map((key) => [key, 'true'])), valueOf)
+}
+
+/** No server works with these lines of the file, so the steps take them back before the first restart. */
+function fromOff(keys: readonly string[], valueOf: ValueOf): plan.RolloutPlan {
+  const rollout = turnedOn(keys, (key) => (keys.includes(key) ? null : valueOf(key)))
+  const resets = keys.filter((key) => isTrue(valueOf(key) ?? '')).map((key) => setting(key, false))
+  if (rollout.kind === 'rolling' || resets.length === 0) return rollout
+  const joining =
+    'If other servers run with this security already, only give this server their settings and restart it.'
+  return { ...rollout, steps: [joining, say`Set ${allOf(resets)}.`, ...rollout.steps] }
+}
 
 /** The fix makes TLS stricter. */
 export const STRICTER_TLS = steps(

@@ -35,6 +35,7 @@ export async function followSteps(
 ): Promise<void> {
   const text = steps
     .join(' ')
+    .replaceAll(/ on the (voters|observers)\. Restart them/g, '. Restart the $1')
     .replaceAll(/ on the (voters|observers)\./g, '.')
     .replaceAll('<new folder>', '/mnt/new')
     .replaceAll(/ <comment of (\w+)>/g, (_, key: string) => production.value(key)?.replace(/^[^#]*#/, '') ?? '')

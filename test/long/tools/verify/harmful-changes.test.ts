@@ -67,12 +67,12 @@ test('serializeLastProcessedZxid.enabled=false breaks the backup of the AdminSer
 test.each([
   ['a single server', SINGLE],
   ['a follower', THREE],
-])('after a purge, %s of 3.5 does not start with compressed snapshots', async (_, before) => {
+])('%s has no way back to 3.5 with compressed snapshots', async (_, before) => {
   const homes = ['--zookeeper-home', homeOf(OLDEST_RELEASE), '--change-to-home', homeOf(RELEASE_3_9)]
   const { run } = rehearseChange({ before, after: `${before}snapshot.compression.method=gz\n` }, ...homes)
-  expect(await run.ended, run.stdout).toBe(3)
+  expect(await run.ended, run.stdout).toBe(4)
   expect(run.stdout.replaceAll(/\s+/g, ' ')).toMatch(
-    /^FAILED: In the rollback, server \d did not start with only the files that a purge leaves.*--ignore rollback-after-purge/,
+    /^UNDECIDED: .*no safe way back\. Releases before 3\.6 cannot read compressed snapshots/,
   )
 })
 

@@ -60,7 +60,7 @@ const REPORTED: readonly Reported[] = [
     name: 'TLS takes the port that the server lines name (ZOOKEEPER-4276)',
     before: LISTED,
     after: `${LISTED.replace('clientPort', 'secureClientPort')}${NETTY}${stores('ssl')}`,
-    harm: /requires TLS|clientport-equals-secureport/,
+    harm: /secureClientPort and the client port both use port 2181/,
   },
   {
     name: 'a new release refuses SASL logins with passwords (ZOOKEEPER-5043)',
