@@ -76,7 +76,7 @@ const ACTIONS: readonly (readonly [RegExp, Action])[] = [
     (production) => production.restartEach(production.ids.filter((id) => !isObserver(production, id))),
   ],
   [
-    /^Restart the observers/,
+    /^(?:Change and r|R)estart the observers/,
     (production) => production.restartEach(production.ids.filter((id) => isObserver(production, id))),
   ],
   [
