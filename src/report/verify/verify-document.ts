@@ -110,6 +110,12 @@ function operationCount({ acknowledged, refused, unanswered }: VerifyResult['ope
   return acknowledged + refused + unanswered
 }
 
+function outageTile({ longestWaitMs, longestOutageMs }: NonNullable<VerifyResult['rehearsal']>): Tile {
+  return longestWaitMs === undefined
+    ? { label: 'Longest outage', value: seconds(longestOutageMs), unit: 's', note: 'of writes' }
+    : { label: 'Longest wait', value: seconds(longestWaitMs), unit: 's', note: 'of a client' }
+}
+
 function verifyTiles({ promises, ignored, operations, faults, durationMs, rehearsal }: VerifyResult): readonly Tile[] {
   const counting = promises.filter(({ promise }) => !ignored.includes(promise))
   const held = counting.filter(({ verdict }) => verdict === 'held').length
@@ -124,9 +130,7 @@ function verifyTiles({ promises, ignored, operations, faults, durationMs, rehear
     { label: 'Operations', value: grouped(operationCount(operations)), note: `in ${seconds(durationMs)} s` },
     rehearsal === undefined
       ? { label: 'Faults', value: grouped(faults.length), note: 'caused on purpose' }
-      : rehearsal.longestWaitMs !== undefined
-        ? { label: 'Longest wait', value: seconds(rehearsal.longestWaitMs), unit: 's', note: 'of a client' }
-        : { label: 'Longest outage', value: seconds(rehearsal.longestOutageMs), unit: 's', note: 'of writes' },
+      : outageTile(rehearsal),
     {
       label: 'Without an answer',
       value: grouped(operations.unanswered),

@@ -81,13 +81,14 @@ async function recommended<Result>(...words: string[]): Promise<Result & { folde
   return { ...(JSON.parse(stdout) as Result), folder, page: readFileSync(join(folder, 'RECOMMENDATION.md'), 'utf8') }
 }
 
-function onEveryPath({ config, from }: { config: string; from: string[] }) {
-  return Promise.all([
-    recommended<QuickRecommendation>(config, '--quick', ...from),
-    recommended<RemoteAdvice>('--engine', 'remote', ...from),
-    recommended<RecommendDocument>(config, '--budget', '20', ...from),
+/** One after the other: the server is in this process, and cannot answer in time while another run calculates. */
+async function onEveryPath({ config, from }: { config: string; from: string[] }) {
+  return [
+    await recommended<QuickRecommendation>(config, '--quick', ...from),
+    await recommended<RemoteAdvice>('--engine', 'remote', ...from),
+    await recommended<RecommendDocument>(config, '--budget', '20', ...from),
     zktune('doctor', config, ...from, '--json').then(({ stdout }) => JSON.parse(stdout) as Diagnosis),
-  ])
+  ] as const
 }
 
 const upTo = (most: number) => fc.integer({ min: 30, max: 100 }).map((step) => Math.round(most ** (step / 100)))
