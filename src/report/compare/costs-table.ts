@@ -1,7 +1,12 @@
 import { median } from '../../base/stats/quantile.ts'
 import { changeText } from '../../base/text/numbers.ts'
-import { clientCostsOf, measuredCost } from '../../harness/measure/costs/cost-metrics.ts'
-import { FAILOVER_METRIC, metricWords, type CostResult } from '../../harness/measure/metric.ts'
+import {
+  clientCostsOf,
+  FAILOVER_METRIC,
+  measuredCost,
+  metricWords,
+  type CostResult,
+} from '../../harness/measure/metric.ts'
 import { armName } from '../../tools/compare/arm-name.ts'
 import type { ArmComparison, CompareResult } from '../../tools/compare/compare-result.ts'
 import { costNotes, costText } from '../bench/costs-text.ts'

@@ -87,7 +87,7 @@ async function onEveryPath({ config, from }: { config: string; from: string[] })
     await recommended<QuickRecommendation>(config, '--quick', ...from),
     await recommended<RemoteAdvice>('--engine', 'remote', ...from),
     await recommended<RecommendDocument>(config, '--budget', '20', ...from),
-    zktune('doctor', config, ...from, '--json').then(({ stdout }) => JSON.parse(stdout) as Diagnosis),
+    await zktune('doctor', config, ...from, '--json').then(({ stdout }) => JSON.parse(stdout) as Diagnosis),
   ] as const
 }
 
@@ -114,8 +114,8 @@ test('every path calculates the same sizes, and proposes the same values', async
     heapMiB: 512,
     settings: { initLimit: 2, maxClientCnxns: 10 },
   }
-  // All at once, because each reading of a server waits two seconds.
-  const checks = [manyWatches, ...fc.sample(ensembles, { seed: testSeed(), numRuns: 10 })].map(async (facts) => {
+  const drawn = fc.sample(ensembles, { seed: testSeed(), numRuns: 10 })
+  const check = async (facts: typeof manyWatches) => {
     const { znodes, valueBytes, watches, clients, heapMiB, settings } = facts
     const counters = {
       znode_count: znodes,
@@ -143,9 +143,10 @@ test('every path calculates the same sizes, and proposes the same values', async
     const cures = diagnosis.incidents.flatMap(({ changes }) => changes)
     for (const { key, to } of cures) expect(to, `${key} of ${message}`).toBe(sizes[key])
     if (facts === manyWatches) expect([sizes['jvm.heapMiB'], cures[0]?.to]).toEqual([2_816, 2_816])
-  })
-  await Promise.all(checks)
-})
+  }
+  // The first one loads the modules. The others run together, because each reading of a server waits two seconds.
+  for (const group of [[manyWatches], drawn.slice(0, 5), drawn.slice(5)]) await Promise.all(group.map(check))
+}, 180_000)
 
 test('every path names a missing voter first, and before any restart', async () => {
   using server = await serverWith({ learners: 1, synced_followers: 1 })
