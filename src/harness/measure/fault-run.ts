@@ -18,7 +18,7 @@ const FLOWING_DEADLINE_MS = 30_000
 const POLL_MS = 20
 
 interface FaultRunOptions {
-  /** The clients whose wait is measured. */
+  /** The run measures the wait of these clients. */
   readonly waiting: readonly PlannedClient[]
   readonly signal: AbortSignal
   readonly onFault?: (progress: FaultProgress) => void

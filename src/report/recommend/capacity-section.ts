@@ -26,6 +26,8 @@ export function capacitySection(recommendation: MeasuredRecommendation): Documen
   const writes = figure('write.opsPerSecond')
   const rates = valuesOf(own, 'all.opsPerSecond')
   const failover = meanOf([...own, ...(tuning.checks ?? [])], FAILOVER_METRIC)
+  const waitMs = meanOf([...own, ...(tuning.checks ?? [])], 'wait.crash')
+  const wait = waitMs === null ? '' : `clients wait up to ${Math.round(waitMs)} ms; `
   const write = writesOf(recommendedPlan.workload)
   const daily = averageWrites ?? null
   const limits = constraints.filter((text) => text !== 'errors==0')
@@ -40,7 +42,7 @@ export function capacitySection(recommendation: MeasuredRecommendation): Documen
       const us = figure(`all.${name}`)
       return us === null ? [] : [`${name}: ${latencyText(us)}${latencyLoadText(recommendedPlan)}`]
     }),
-    failover !== null && `failover: no writes for ${Math.round(failover)} ms after the loss of the leader`,
+    failover !== null && `failover: ${wait}no writes for ${Math.round(failover)} ms after the loss of the leader`,
     daily === null
       ? 'log growth: not known; add --average-writes with the writes per second in production'
       : `log growth at ${rounded(daily)} writes per second: about ${sizeText(daily * write.bytes * DAY_S)} per day on each server`,

@@ -66,12 +66,14 @@ export function ensembleTrials(options: EnsembleTrialOptions): RunTrial {
     try {
       const configured = configuredPlan(options, configuration, `trial ${number}`)
       const own = check === undefined ? configured : checkedPlan(configured, check, options.fasterDisk)
+      const failover = (check?.hasFailover ?? (isRecommended && jvms === null)) && own.voters >= FAILOVER_VOTERS_MIN
+      const costs = check === undefined ? costsAmong([objective.metric]) : (check.known?.costs ?? [])
       const trial = await runTrial(own, {
         signal: deadline === null ? signal : AbortSignal.any([signal, deadline]),
         keep,
         // Limits for latency and throughput belong to the load of the search.
         constraints: check === undefined ? constraints : constraints.filter(({ figure }) => figure === 'errors'),
-        costs: check === undefined ? costsAmong([objective.metric]) : (check.known?.costs ?? []),
+        costs: failover && !costs.includes('wait.crash') ? [...costs, 'wait.crash'] : costs,
         giveUp,
         readFacts: copyFacts,
         lengthShare: fraction,
@@ -79,7 +81,7 @@ export function ensembleTrials(options: EnsembleTrialOptions): RunTrial {
         probesDisks: false,
         ...(hosts === null ? {} : { hosts }),
         ...(jvms === null ? {} : { opens: jvms.open }),
-        failover: (check?.hasFailover ?? (isRecommended && jvms === null)) && own.voters >= FAILOVER_VOTERS_MIN,
+        failover,
         onProgress: (progress) => onProgress(request, progress),
         onLeftBehind,
       })
