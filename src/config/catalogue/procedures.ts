@@ -67,6 +67,14 @@ export function changeTlsOf(who: 'server' | 'client'): Procedure {
   )
 }
 
+export const changeClientCertificates: Procedure = (change) =>
+  change.after.toLowerCase() === 'need'
+    ? {
+        why: 'The server rejects clients without a certificate.',
+        first: ['Give every client a certificate of a CA in the trust store (ssl.trustStore.location).'],
+      }
+    : changeTlsOf('client')(change)
+
 export const moveData = after(
   'Apache does not move its files. With another dataDir, the server starts with an empty tree.',
 )
@@ -193,3 +201,16 @@ export const changeLoginProvider: Procedure = ifWasSet(
     'Check the credentials of the clients that already try to log in.',
   ),
 )
+
+export const changeWatchManager: Procedure = (change) => {
+  if (change.after.endsWith('.WatchManagerOptimized'))
+    return {
+      why: 'The server then answers addWatch with error -5, so persistent and recursive watches fail.',
+      first: ['Check that no client uses addWatch. CuratorCache and PersistentWatcher of Curator do.'],
+    }
+  if (!change.before.endsWith('.WatchManagerOptimized')) return null
+  return {
+    why: 'The default class needs about 170 bytes of heap for each watch on a shared path.',
+    first: ['Check that the heap has room for all watches.'],
+  }
+}

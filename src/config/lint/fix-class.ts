@@ -1,20 +1,20 @@
-/** The classes of fixes. Each says what following a fix does to an ensemble that has data and connected clients. */
+/**
+ * The classes of fixes. A fix that changes the settings of running servers gets its steps from `config/rollout`. Only a repair
+ * has steps of its own: of a line that Apache misreads, or of something outside the settings.
+ */
 import { findKnob, keyOfHeading, suggestKey, valueMeant } from '../catalogue/catalogue.ts'
 import { allOf, APPLY, changesIn, say, setting, type Instruction } from '../catalogue/instruction.ts'
 import * as plan from '../catalogue/rollout-steps.ts'
-import {
-  INIT_LIMIT_HARM,
-  MEMBERS_HARM,
-  MOVE_MONITORING,
-  NETTY_LINE,
-  storesStep,
-  VOTES_HARM,
-} from '../catalogue/precautions.ts'
+import { MEMBERS_HARM, NETTY_LINE, VOTES_HARM } from '../catalogue/precautions.ts'
 import { isTrue } from '../catalogue/procedures.ts'
+import type { ValueChange } from '../deployment/fix.ts'
 import type { ServerView } from '../deployment/server-view.ts'
 import type { Site } from '../deployment/site.ts'
+import { standInList } from '../rollout/ensemble.ts'
 import { SASL_FLAGS } from '../rollout/peer-security.ts'
-import { rolloutPlanOf, valuesRollout } from '../rollout/setting-rollout.ts'
+import { planValues, rolloutPlanOf, SASL_PROVIDER, valuesRollout } from '../rollout/setting-rollout.ts'
+import { rolloutFor } from '../rollout/short-steps.ts'
+import type { ServerLine } from '../zoocfg/server-line.ts'
 import { numberMeant } from '../zoocfg/hint.ts'
 import { canBeHost } from '../zoocfg/host-name.ts'
 import { shownValue } from '../zoocfg/secrets.ts'
@@ -39,12 +39,29 @@ function planned(values: Readonly<Record<string, string | null>>, valueOf: Value
   )
 }
 
-/** Steps that must come before the fix and its rolling restart. */
+/** Stands for a value that the user chooses. */
+const CHOSEN = 'chosen'
+
+/** The plan for these changes, in which the fix is the last edit. So the fix keeps its alternatives. */
+function endingInFix(changes: readonly ValueChange[], valueOf: ValueOf = () => null): plan.RolloutPlan {
+  return rolloutFor(
+    planValues(changes, valueOf),
+    changes.map(({ key }) => key),
+    [APPLY],
+  )
+}
+
+/** For a fix that leaves the value to the user. It gets the plan of this example. */
+export function like(key: string, from: string | null = null, to: string | null = CHOSEN): FixClass {
+  return () => endingInFix([{ key, from, to }])
+}
+
+/** What the user must find out before a repair and its rolling restart. */
 export function first(why: string, ...steps: readonly Instruction[]): FixClass {
   return () => thenApply(why, ...steps)
 }
 
-/** A complete procedure. */
+/** A repair that is no rolling restart. */
 export function steps(why: string, ...all: readonly Instruction[]): FixClass {
   return () => plan.inSteps(why, ...all)
 }
@@ -138,6 +155,9 @@ export const DUPLICATE: FixClass = ({ key }) =>
 /** The fix changes the voters or their addresses. */
 export const NEW_MEMBERS: FixClass = () => plan.byDiff(MEMBERS_HARM, APPLY)
 
+export const CLIENT_PORT_IN_LINES: FixClass = () =>
+  plan.byDiff('Apache rewrites the server lines itself, and a server without a client port serves no clients.', APPLY)
+
 /** The fix changes how votes are counted. */
 export const NEW_QUORUM: FixClass = () => ({ ...plan.byDiff(VOTES_HARM, APPLY), stopsAll: true })
 
@@ -158,14 +178,32 @@ export const OWN_ID = steps(
   say`${APPLY}. Restart the server.`,
 )
 
-/** The order that the catalogue has for multiAddress.enabled. */
-export const SEVERAL_ADDRESSES = steps(
-  'A server without the JVM property cannot read server lines with several addresses.',
-  'If other servers run with several addresses, only apply the fix and restart this server.',
-  'Otherwise keep only the address in use in each server line.',
-  plan.restart(APPLY),
-  plan.restart('If all servers have the JVM property, add the other addresses to the server lines'),
-)
+/** No server runs with this file, so the steps take its further addresses back first. */
+export const SEVERAL_ADDRESSES: FixClass = () => {
+  const key = 'multiAddress.enabled'
+  const single = standInList(3)
+  const servers = single.servers.map(({ endpoints: [own], ...line }): ServerLine => ({
+    ...line,
+    endpoints: [own, { ...own, host: `second-${own.host}` }],
+  }))
+  const change = planValues([{ key, from: null, to: 'true' }], () => null, [single, { ...single, servers }])
+  return withFirst(
+    rolloutFor(
+      change,
+      [key],
+      [APPLY, 'If all servers have the JVM property, add the other addresses to the server lines'],
+    ),
+    'If other servers run with several addresses, only apply the fix and restart this server.',
+    'Otherwise keep only the address in use in each server line.',
+  )
+}
+
+function withFirst(rollout: plan.RolloutPlan, ...before: readonly Instruction[]): plan.RolloutPlan {
+  return rollout.kind === 'rolling' ? rollout : { ...rollout, steps: [...before, ...rollout.steps] }
+}
+
+/** Some servers have a port, and the user chooses one for all. */
+export const SAME_OBSERVER_PORT: FixClass = () => rolloutPlanOf('observerMasterPort', CHOSEN, '<port>')
 
 export const DATA_FILES = steps(
   'The fix changes which data files the server reads. A mistake loses data.',
@@ -196,10 +234,7 @@ export const NEW_VOLUME: FixClass = (_, __, view) =>
     view.detail(() => view.isDistributed) === false ? 'Check that the znodes are there.' : plan.NEXT_SERVER,
   )
 
-export const NEW_HEAP = first(
-  'A server whose data does not fit into the heap cannot start.',
-  'Check the heap in use after a full collection on the production servers.',
-)
+export const NEW_HEAP = like('jvm.heapMiB')
 
 /** The option had no effect. After the fix, it has. */
 export const LOST_OPTION: FixClass = (site, valueOf, view) =>
@@ -210,35 +245,20 @@ export const LOST_OPTION: FixClass = (site, valueOf, view) =>
       )
     : NEW_HEAP(site, valueOf, view)
 
-export const MONITORING = first('Health checks and monitoring on other machines lose access.', MOVE_MONITORING)
+export const MONITORING = like('admin.serverAddress')
+export const FOUR_LETTER_WORDS = like('4lw.commands.whitelist', '*')
+export const CLIENT_ADDRESS = like('clientPort', '2181')
+export const CLIENT_LOGIN = like('enforce.auth.enabled', null, 'true')
+export const SUPERUSER = like('DigestAuthenticationProvider.superDigest', CHOSEN, null)
+export const SHORTER_SESSIONS = like('maxSessionTimeout', '3600000', '40000')
 
-export const FOUR_LETTER_WORDS = first(
-  'Health checks, monitoring and clients such as Solr fail if they use a removed command.',
-  'Find out which commands they use, and keep these in the list.',
-)
+export const COMPRESSION: FixClass = (_, valueOf) => {
+  const key = 'snapshot.compression.method'
+  return endingInFix([{ key, from: null, to: /^g/i.test(valueOf(key) ?? '') ? 'gz' : 'snappy' }])
+}
 
-export const CLIENT_ADDRESS = first(
-  'Clients lose each server that restarts, if they use the old address.',
-  'Give every client a connection string that works before and after the change. It may list both addresses.',
-)
-
-export const CLIENT_LOGIN = first(
-  'The server closes the sessions of clients that have no valid login.',
-  'Give every client a login, and check that each one uses it.',
-)
-
-export const SHORTER_SESSIONS = first(
-  'Clients that ask for more get the shorter timeout, and lose their sessions in a longer pause.',
-  'Check the session timeouts of the clients with the cons command.',
-)
-
-export const SHORTER_LIMIT: FixClass = (site, valueOf, view) =>
-  site.key !== 'initLimit'
-    ? plan.ROLLING
-    : first(
-        INIT_LIMIT_HARM,
-        'Check in the server logs how long a full synchronization takes, and stay above that time.',
-      )(site, valueOf, view)
+export const SHORTER_LIMIT: FixClass = ({ key }, valueOf) =>
+  key === 'initLimit' ? endingInFix([{ key, from: valueOf(key), to: '1' }]) : plan.ROLLING
 
 /** For a fix that can change several of tickTime, the limits and the session timeouts. @param general for a fix without values */
 export function newTimes(general: FixClass = ROLLING): FixClass {
@@ -265,43 +285,37 @@ function turnedOn(keys: readonly string[], valueOf: ValueOf): plan.RolloutPlan {
 function fromOff(keys: readonly string[], valueOf: ValueOf): plan.RolloutPlan {
   const rollout = turnedOn(keys, (key) => (keys.includes(key) ? null : valueOf(key)))
   const resets = keys.filter((key) => isTrue(valueOf(key) ?? '')).map((key) => setting(key, false))
-  if (rollout.kind === 'rolling' || resets.length === 0) return rollout
+  if (resets.length === 0) return rollout
   const joining =
     'If other servers run with this security already, only give this server their settings and restart it.'
-  return { ...rollout, steps: [joining, say`Set ${allOf(resets)}.`, ...rollout.steps] }
+  return withFirst(rollout, joining, say`Set ${allOf(resets)}.`)
 }
 
-/** The fix makes TLS stricter. */
-export const STRICTER_TLS = steps(
-  'TLS connections fail if a certificate, host name, protocol or cipher does not meet the stricter setting.',
-  'Check that the certificates name the right hosts, and that all servers and clients support TLS 1.2.',
-  say`${APPLY} on one follower. Restart it, and check that it joins the ensemble and that clients connect to it.`,
-  'Change and restart the other servers one at a time.',
-)
+/** The fix makes the TLS setting of the finding stricter. */
+export const STRICTER_TLS: FixClass = ({ key }) => {
+  if (key?.endsWith('portUnification') === true) return endingInFix([{ key, from: 'true', to: null }])
+  if (key?.endsWith('clientAuth') === true) return endingInFix([{ key, from: 'none', to: 'need' }])
+  if (key?.startsWith('ssl.') === true) return endingInFix([{ key, from: null, to: CHOSEN }])
+  return endingInFix([{ key: 'fips-mode', from: 'true', to: 'false' }])
+}
 
-export const SUPERUSER = first(
-  'Tools that log in as superuser lose access, and znodes with a forgotten password become unreachable.',
-  'Give these tools another login, or ACL entries of their own.',
-)
-
-/** The port without TLS closes last. */
+/** The fix closes the port without TLS, or requires an identity. */
 export const CLIENTS_TO_TLS: FixClass = (site, valueOf, view) => {
-  if (site.key === 'sessionRequireClientSASLAuth') return CLIENT_LOGIN(site, valueOf, view)
-  if (site.key === 'ssl.clientAuth') {
-    const give = 'Give every client a certificate of a CA in the trust store (ssl.trustStore.location).'
-    return thenApply('The server rejects clients without a certificate.', give)
-  }
-  const logins = changesIn(site.mend ?? '').flatMap((change) =>
-    change.key === 'ssl.clientAuth' ? say`, ${change}` : [],
-  )
-  const open = [
-    storesStep('ssl'),
-    plan.restart(say`Set ${setting('secureClientPort', 2281)}${logins} and ${NETTY_LINE}`),
-  ]
-  return thenApply(
-    'Clients lose their connection if the plain port closes before they use TLS.',
-    ...(valueOf('secureClientPort') === null ? open : []),
-    say`Move every client and the monitoring to the TLS port, with a certificate unless ${setting('ssl.clientAuth', 'none')}. Check with the cons command that none is left on the plain port.`,
+  const { key } = site
+  if (key === 'ssl.clientAuth') return STRICTER_TLS(site, valueOf, view)
+  if (key === 'sessionRequireClientSASLAuth')
+    return endingInFix([
+      { key, from: null, to: 'true' },
+      { key: 'authProvider.sasl', from: SASL_PROVIDER, to: SASL_PROVIDER },
+    ])
+  const logins = changesIn(site.mend ?? '').filter((change) => change.key === 'ssl.clientAuth')
+  const opening = valueOf('secureClientPort') === null ? [setting('secureClientPort', 2281), ...logins, NETTY_LINE] : []
+  return endingInFix(
+    [
+      { key: 'clientPort', from: CHOSEN, to: null },
+      ...opening.map((change) => ({ key: change.key, from: valueOf(change.key), to: change.value })),
+    ],
+    valueOf,
   )
 }
 
@@ -309,6 +323,5 @@ export const CLIENTS_TO_TLS: FixClass = (site, valueOf, view) => {
 export const PEER_SECURITY: FixClass = (site, valueOf, view) => {
   if (site.key === 'quorum.auth.serverRequireSasl') return QUORUM_SASL(site, valueOf, view)
   if (valueOf('sslQuorum')?.toLowerCase() !== 'true') return QUORUM_TLS(site, valueOf, view)
-  const check = say`Check that all servers already run with ${setting('sslQuorum', true)} and have a key store.`
-  return thenApply('A server without TLS or a certificate cannot join any more.', check)
+  return STRICTER_TLS(site, valueOf, view)
 }

@@ -19,7 +19,7 @@ import { rolloutFor } from './short-steps.ts'
 type ValueOf = (key: string) => string | null
 
 const SINGLE_KEYS = allKnobs().flatMap(({ key }) => (key.endsWith('.N') ? [] : key))
-const SASL_PROVIDER = 'org.apache.zookeeper.server.auth.SASLAuthenticationProvider'
+export const SASL_PROVIDER = 'org.apache.zookeeper.server.auth.SASLAuthenticationProvider'
 
 /** @param lists before and after; default: three voters stand for the ensemble */
 export function planValues(

@@ -27,8 +27,16 @@ export function stagesIn({ stages, servers, clients }: StagedPlan): readonly Sta
   }))
 }
 
-/** `rolling` if these keys need no more than a restart, and otherwise the steps of the whole plan. */
-export function rolloutFor(plan: ChangePlan, keys: readonly string[]): RolloutPlan {
+/**
+ * `rolling` if these keys need no more than a restart, and otherwise the steps of the whole plan.
+ *
+ * @param lastEdits other words for the edits of the last stages, one for each
+ */
+export function rolloutFor(
+  plan: ChangePlan,
+  keys: readonly string[],
+  lastEdits: readonly Instruction[] = [],
+): RolloutPlan {
   if (plan.kind === 'no-safe-order') return inSteps(plan.why, plan.mend)
   const all = plan.stages.flatMap(({ hazards }) => hazards)
   const own = all.filter(({ key }) => key !== null && keys.includes(key))
@@ -41,18 +49,26 @@ export function rolloutFor(plan: ChangePlan, keys: readonly string[]): RolloutPl
   const stopsAll = stages.some((each) => each.stage.actions.some((action) => isStopOfAll(action, each)))
   const grave = all.filter(({ kind }) => kind === 'data-loss' || kind === 'outage')
   const why = [...new Set([...grave, ...own].map(({ text }) => text))].join(' ')
-  return { kind: 'steps', why, steps: stages.flatMap(shortSteps), ...(stopsAll && { stopsAll }), ...undo }
+  const steps = stages.flatMap((stage, index) => {
+    const edit = lastEdits.at(index - stages.length)
+    return edit === undefined ? shortSteps(stage) : stepsWith([say`${edit}.`], stage)
+  })
+  return { kind: 'steps', why, steps, ...(stopsAll && { stopsAll }), ...undo }
 }
 
 export function isStopOfAll(action: Action, { earlier }: StageInPlan): boolean {
   return action.kind === 'stop' && action.ids.length === earlier.length
 }
 
-/** The edits stand before the first start, and only there. */
 export function shortSteps(context: StageInPlan): readonly Instruction[] {
+  return stepsWith(editSentences(context.stage), context)
+}
+
+/** The edits stand before the first start, and only there. */
+function stepsWith(edits: readonly Instruction[], context: StageInPlan): readonly Instruction[] {
   const { actions } = context.stage
   const first = actions.find(({ kind }) => kind === 'start' || kind === 'restart')
-  const sentences = editSentences(context.stage).flatMap((sentence) => say`${sentence} `)
+  const sentences = edits.flatMap((sentence) => say`${sentence} `)
   const isReconfig = actions.some(({ kind }) => kind === 'reconfig')
   const edit = isReconfig ? 'Give the joining server the present list and its own line. ' : sentences
   return actions.flatMap((action) => stepsOf(action, action === first ? edit : '', context))

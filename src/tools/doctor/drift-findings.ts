@@ -37,7 +37,7 @@ export function driftFindings({ answers, deployments }: Inputs, notes: string[])
         'A server reads its files only at its start. Either the files have changed since then, or the servers use other files.',
       steps: [
         'Decide for each setting which value is right. If it is that of the servers, write it into the file before a server restarts.',
-        `If it is that of the file, restart the servers one at a time. Some settings need further steps: ${command ?? 'zktune explain SETTING'}`,
+        `If it is that of the file, follow the plan: ${command ?? 'zktune explain SETTING'}`,
       ],
     }),
     ...findingOf(ofServers, 'The running servers differ from each other', {

@@ -1,7 +1,7 @@
 /** Sessions, watches and special znodes. */
 import type { KnobRecord } from '../knob-record.ts'
 import { after } from '../precautions.ts'
-import { ifLowered, rolling, switchTtlNodes } from '../procedures.ts'
+import { changeWatchManager, ifLowered, rolling, switchTtlNodes } from '../procedures.ts'
 import { honoured, notApplicable } from '../setting-support.ts'
 import { undoContainerLifetime, undoTtlNodes } from '../undo.ts'
 import { DATABASE, oneOf, readAtStart, wholeFrom } from '../warm-jvm.ts'
@@ -72,13 +72,7 @@ export const SESSIONS_SETTINGS: readonly KnobRecord[] = [
       source: 'server/watch/WatchManagerFactory.java#createWatchManager',
     },
     builtin: notApplicable('jvm', 'it names a Java class'),
-    rollout: (change) =>
-      change.after.endsWith('.WatchManagerOptimized')
-        ? after(
-            'The server then answers addWatch with error -5, so persistent and recursive watches fail.',
-            'Check that no client uses addWatch. CuratorCache and PersistentWatcher of Curator do.',
-          )(change)
-        : null,
+    rollout: changeWatchManager,
     warmJvm: readAtStart(
       `${DATABASE}/getDataTree()/dataWatches/getClass()`,
       oneOf(

@@ -1,7 +1,7 @@
 /** Switches for TLS, and TLS for clients. */
 import type { KnobRecord } from '../knob-record.ts'
 import { after } from '../precautions.ts'
-import { changeClientIdentity, changeTlsOf, ordered, rolling } from '../procedures.ts'
+import { changeClientIdentity, changeClientCertificates, changeTlsOf, ordered, rolling } from '../procedures.ts'
 import { honoured, notApplicable, notYet } from '../setting-support.ts'
 
 export const TLS_SETTINGS: readonly KnobRecord[] = [
@@ -524,7 +524,7 @@ export const TLS_SETTINGS: readonly KnobRecord[] = [
     builtin: honoured(
       'sets whether clients must (need), can (want) or need not (none) show a certificate. A certificate that is shown must be trusted',
     ),
-    rollout: changeTlsOf('client'),
+    rollout: changeClientCertificates,
   },
   {
     key: 'ssl.handshakeDetectionTimeoutMillis',

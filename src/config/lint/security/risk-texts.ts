@@ -171,10 +171,7 @@ export const RISK_TEXTS = [
     when: 'SASL logins with passwords, and fips-mode (default from 3.9)',
     why: 'fips-mode refuses DIGEST-MD5, the only login with a password. Kerberos still works.',
     mend: say`Set ${setting('fips-mode', false)}.`,
-    rollout: fix.first(
-      'Servers then check the host names in certificates, and reject a server whose name does not fit.',
-      'If you use TLS, check that each certificate names the host of its server line.',
-    ),
+    rollout: fix.setTo('false', 'fips-mode'),
     source: 'util/SecurityUtils',
   },
   {

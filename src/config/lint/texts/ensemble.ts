@@ -23,12 +23,7 @@ export const ENSEMBLE_RULES = [
     when: 'observerMasterPort differs between servers',
     why: 'An observer uses its own value to connect to the other servers, so the value must be the same everywhere.',
     mend: 'Set the same observerMasterPort on all servers.',
-    rollout: fix.steps(
-      'An observer cannot serve until the followers listen on this port.',
-      'Open the port between the servers.',
-      'Apply the fix on the voters. Restart them one at a time.',
-      'Change and restart the observers.',
-    ),
+    rollout: fix.SAME_OBSERVER_PORT,
     source: 'QuorumPeer.updateObserverMasterList',
   },
   {

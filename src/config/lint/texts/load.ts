@@ -41,10 +41,7 @@ export const LOAD_RULES = [
     when: 'watchManagerName is WatchManagerOptimized',
     why: 'Apache answers addWatch with error -5. Clients with persistent or recursive watches fail, such as those that use CuratorCache.',
     mend: say`Delete ${THE_LINE}, unless no client uses addWatch.`,
-    rollout: fix.first(
-      'The default class needs about 170 bytes of heap for each watch on a shared path.',
-      'Check that the heap has room for all watches.',
-    ),
+    rollout: fix.setTo(null),
     source: 'IWatchManager.addWatch',
   },
   {

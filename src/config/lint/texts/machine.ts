@@ -23,10 +23,7 @@ export const MACHINE_RULES = [
     mend: say`Give each server its own admin.serverPort, or set ${setting('admin.enableServer', false)}.`,
     message: 'Problem starting AdminServer',
     releases: '>=3.5',
-    rollout: fix.first(
-      'Health checks and monitoring use the old port.',
-      'Plan a port for each server, and add these ports to them.',
-    ),
+    rollout: fix.MONITORING,
     source: 'QuorumPeer.start',
     tried: '3.9.6',
   },

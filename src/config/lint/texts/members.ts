@@ -424,11 +424,7 @@ export const MEMBER_RULES = [
     when: 'reconfigEnabled=true and clientPort in the static file',
     why: 'The dynamic server list does not contain the client port, so clients cannot follow changes.',
     mend: say`Delete ${deleted('clientPort')}, and add the port to the end of each server line: host:2888:3888;2181.`,
-    rollout: fix.steps(
-      'Apache rewrites the server lines itself, and a server without a client port serves no clients.',
-      'Add the present client port to each server line with the reconfig command.',
-      say`Delete ${deleted('clientPort')} where Apache has not removed it.`,
-    ),
+    rollout: fix.CLIENT_PORT_IN_LINES,
     source: 'QuorumPeerConfig.setupClientPort',
   },
   {
@@ -489,12 +485,7 @@ export const MEMBER_RULES = [
     when: 'observers > 10 and observerMasterPort unset',
     why: 'The leader sends every write to all of them.',
     mend: say`Set ${setting('observerMasterPort')}, so that observers connect to followers.`,
-    rollout: fix.steps(
-      'An observer cannot serve until the followers listen on this port.',
-      'Open the port between the servers.',
-      'Apply the fix on the voters. Restart them one at a time.',
-      'Change and restart the observers.',
-    ),
+    rollout: fix.setTo('<port>', 'observerMasterPort'),
     source: 'advice',
   },
   {

@@ -168,10 +168,7 @@ export const SECURITY_RULES = [
     when: 'secureClientPort set and clientPort still open on a non-loopback address',
     why: 'Clients can still connect without TLS.',
     mend: say`Delete ${deleted('clientPort')}, or set ${setting('clientPortAddress', '127.0.0.1')}.`,
-    rollout: fix.first(
-      'Clients that use the plain port lose their connection.',
-      'Move every client to the TLS port. Check with the cons command that none is left on the plain port.',
-    ),
+    rollout: fix.CLIENTS_TO_TLS,
     source: 'advice',
   },
   {
@@ -181,10 +178,7 @@ export const SECURITY_RULES = [
     when: 'sslQuorum=true and portUnification=true, or client.portUnification=true with a secure port',
     why: 'The port still accepts connections without TLS. This setting is only for a migration.',
     mend: say`Delete ${THE_LINE} when all clients and servers use TLS.`,
-    rollout: fix.first(
-      'Servers and clients that do not use TLS yet lose their connection.',
-      say`Check that all servers run with ${setting('sslQuorum', true)}, and that TLS clients use secureClientPort.`,
-    ),
+    rollout: fix.STRICTER_TLS,
     source: 'advice',
   },
   {

@@ -220,10 +220,7 @@ export const STORAGE_RULES = [
     when: 'jute.maxbuffer is above 64 MiB; info above 10 MiB',
     why: 'Large records block other requests and need much heap.',
     mend: say`Store large values outside ZooKeeper, then lower ${setting('jute.maxbuffer')}. Ignore this if your application requires the limit.`,
-    rollout: fix.first(
-      'A server refuses to start if its snapshot or log has a record above a lower limit.',
-      'Shrink or delete the large znodes. Keep jute.maxbuffer until every server has written two new snapshots.',
-    ),
+    rollout: fix.like('jute.maxbuffer', '100000000', null),
     source: 'advice',
   },
   {

@@ -84,11 +84,8 @@ export const SURROUNDING_RULES = [
     enforcement: 'advice',
     when: 'jute.maxbuffer differs between servers and clients',
     why: 'The side with the smaller limit closes the connection with a length error.',
-    mend: 'Use the same jute.maxbuffer on all servers and clients.',
-    rollout: fix.first(
-      'A server refuses to start if its snapshot or log has a record above its limit.',
-      'Choose the highest value in use. Raise it on the servers first, and then in the clients.',
-    ),
+    mend: 'Use the same jute.maxbuffer on all servers and clients: the highest value in use.',
+    rollout: fix.like('jute.maxbuffer', null, '4000000'),
     source: 'BinaryInputArchive.checkLength, NIOServerCnxn.readLength',
   },
   {

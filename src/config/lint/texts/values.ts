@@ -2,7 +2,6 @@
 import { say, setting, THE_LINE } from '../../catalogue/instruction.ts'
 import * as fix from '../fix-class.ts'
 import type { RuleText } from '../lint-rule.ts'
-import { COMPRESSION_HARM } from '../../catalogue/procedures.ts'
 
 export const VALUE_RULES = [
   {
@@ -222,10 +221,7 @@ export const VALUE_RULES = [
     why: 'The authentication scheme is not available, so ACLs that use it never match.',
     mend: 'Write the full class name, and check that its jar is on the class path.',
     message: 'Problems loading <v>',
-    rollout: fix.first(
-      'A client with wrong credentials was ignored so far, and can now be disconnected.',
-      'Check the credentials of the clients that already try to log in.',
-    ),
+    rollout: fix.like('authProvider.1'),
     source: 'ProviderRegistry.addOrUpdateProvider',
     tried: '3.8.0',
   },
@@ -345,10 +341,7 @@ export const VALUE_RULES = [
     when: 'snapshot.compression.method is neither gz nor snappy',
     why: 'Snapshots are not compressed.',
     mend: say`Write gz or snappy, or delete ${THE_LINE}.`,
-    rollout: fix.first(
-      `Releases before 3.6 cannot read compressed snapshots. ${COMPRESSION_HARM}`,
-      'Check that your backup accepts snapshot.*.gz or snapshot.*.snappy files. For snappy, check that snappy-java is on the class path.',
-    ),
+    rollout: fix.COMPRESSION,
     source: 'SnapStream.StreamMode.fromString',
     tried: '3.8.0',
   },

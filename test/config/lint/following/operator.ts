@@ -35,8 +35,8 @@ export async function followSteps(
 ): Promise<void> {
   const text = steps
     .join(' ')
-    .replaceAll(/ on the (voters|observers)\. Restart them/g, '. Restart the $1')
     .replaceAll(/ on the (voters|observers)\./g, '.')
+    .replaceAll('<port>', '2182')
     .replaceAll('<new folder>', '/mnt/new')
     .replaceAll(/ <comment of (\w+)>/g, (_, key: string) => production.value(key)?.replace(/^[^#]*#/, '') ?? '')
   for (const sentence of text.split(/(?<=\.) (?=[A-Z])/)) {
@@ -57,10 +57,7 @@ function unknown(sentence: string): never {
 const ACTIONS: readonly (readonly [RegExp, Action])[] = [
   [/^Restart the servers one at a time/, (production) => production.restartEach()],
   [/^Restart (?:it|the server)\b/, (production) => production.restartEach([1])],
-  [
-    /^(?:Change and restart the other servers|Repeat with the next server)/,
-    (production) => production.restartEach(production.ids.slice(1)),
-  ],
+  [/^Repeat with the next server/, (production) => production.restartEach(production.ids.slice(1))],
   [/^Stop (?:one|the) server\./, (production) => production.stop(1)],
   [/^Start the server\./, (production) => production.start(1)],
   [
@@ -70,13 +67,13 @@ const ACTIONS: readonly (readonly [RegExp, Action])[] = [
   [/^Start all servers\./, (production) => production.start(...production.ids)],
   [/^Follow the checklist of zktune diff/, followMemberPlan],
   [/^Restart the other servers/, (production) => production.restartEach()],
-  [/^Wait until every server has (?:a|written)/, (production) => production.writeUntilNewSnapshots()],
+  [/^Wait until every server has a /, (production) => production.writeUntilNewSnapshots()],
   [
     /^Restart the voters/,
     (production) => production.restartEach(production.ids.filter((id) => !isObserver(production, id))),
   ],
   [
-    /^(?:Change and r|R)estart the observers/,
+    /^Restart the observers/,
     (production) => production.restartEach(production.ids.filter((id) => isObserver(production, id))),
   ],
   [
@@ -87,9 +84,9 @@ const ACTIONS: readonly (readonly [RegExp, Action])[] = [
     /, add the other addresses to the server lines/,
     (production) => void (production.text = withSecondAddresses(production.text)),
   ],
-  [/^Shrink or delete the large znodes/, (production) => production.client.delete('/large')],
+  [/^Shrink or delete the znodes that are larger/, (production) => production.client.delete('/large')],
   [
-    /^Keep jute\.maxbuffer until every server has written two new snapshots/,
+    /^Wait until every server has written two new snapshots/,
     async (production) => {
       for (let count = 0; count < 2; count++) await production.writeUntilNewSnapshots(Date.now())
     },
