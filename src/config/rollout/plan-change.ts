@@ -16,7 +16,7 @@ import { SASL_FLAGS, saslLevel } from './peer-security.ts'
 import { hasKnownList, readSides } from './read-sides.ts'
 import { releaseHazards, releaseRefusal } from './release-change.ts'
 import { roundsOf, type SharedRound } from './rounds.ts'
-import { manual } from './sequence.ts'
+import { manual, oldValues } from './sequence.ts'
 import { changedSettings } from './setting-facts.ts'
 import { StageBuilder } from './stage-builder.ts'
 import { stageServer } from './stage-server.ts'
@@ -155,13 +155,24 @@ function serverIn(
   if (next === undefined) return { ...old, members }
   const values = new Map(next.values)
   const hasOldRole = isObserver({ id, members }) !== isObserver(next)
-  const all = hasOldRole ? { ...holds, peerType: () => old.values.get('peerType') } : holds
+  const all = {
+    ...holds,
+    ...oldValues(hasOldRole ? ['peerType'] : []),
+    ...oldValues(old.id === id ? portsOfOldLine(withId(members.servers, id), withId(next.members.servers, id)) : []),
+  }
   for (const [key, hold] of Object.entries(all)) {
     const value = hold(old, next)
     if (value === undefined) values.delete(key)
     else values.set(key, value)
   }
   return { ...next, values, members }
+}
+
+/** A client port can move between zoo.cfg and the server line. Without it in either, a server serves no clients. */
+function portsOfOldLine(line: ServerLine | undefined, final: ServerLine | undefined): readonly string[] {
+  return (['client', 'secureClient'] as const)
+    .filter((part) => line?.[part]?.port !== final?.[part]?.port)
+    .flatMap((part) => [`${part}Port`, `${part}PortAddress`])
 }
 
 function listHazards({ before, after }: Sides, change: MemberChange): readonly Hazard[] {

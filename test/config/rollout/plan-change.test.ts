@@ -42,6 +42,16 @@ test('all new servers join and the clients move before an old server leaves', ()
   )
 })
 
+test.each(['reconfigEnabled=true', '', '4=zk4;2181'])(
+  'a port that moves into the server lines stays open, with "%s"',
+  (more) => {
+    const before = `${THREE} ${more.startsWith('reconfig') ? more : ''}`
+    const { stages } = staged(planBetween(before, `1=zk1;2181 2=zk2;2181 3=zk3;2181 clientPort= ${more}`))
+    for (const { id, files } of stages.flatMap(({ servers }) => servers))
+      expect(files.text.reveal()).toMatch(new RegExp(`^(clientPort=|server.${id}=.*;)2181$`, 'm'))
+  },
+)
+
 test('only the empty voter of the first quorum gets the file initialize', () => {
   const actions = staged(planBetween('', `${THREE} db.autocreate=false`)).stages.flatMap((stage) => stage.actions)
   expect(actions.flatMap((action) => (action.kind === 'start' ? action.initializedIds : []))).toEqual([2])

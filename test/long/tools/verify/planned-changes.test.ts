@@ -23,6 +23,7 @@ const CHANGES: readonly (readonly [name: string, before: string | Files, after: 
     withReconfig(ensembleOf([1, 2, 3], [4])),
     withReconfig(ensembleOf([1, 4, 5], [2])),
   ],
+  ['moving the client port into the server lines by reconfig', `${THREE}reconfigEnabled=true\n`, withReconfig(THREE)],
   [
     'TLS and SASL between servers and for clients',
     THREE,
