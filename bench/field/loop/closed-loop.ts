@@ -61,7 +61,7 @@ export async function closeLoop(ensemble: Ensemble, place: Case, budget: string)
     predictions,
     before,
     after,
-    screen.includes('takes more memory') ? ['memory.peak'] : [],
+    /takes up to \S+ \w+ more memory/.test(screen) ? ['memory.peak'] : [],
   )
   const both = (figure: 'requestsPerSecond' | 'machineLoad'): string =>
     `${first.load[figure].toFixed(1)} before and ${last.load[figure].toFixed(1)} after`

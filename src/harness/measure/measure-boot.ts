@@ -63,7 +63,11 @@ export async function measureBoot(
     await options.untilSettled?.()
     const counters = await ensemble.counters()
     const result = await bootResultOf(ensemble, costs, run, { startMs, counters, hostUse: options.hostUse ?? null })
-    return ensemble.kind === 'apache' ? { ...result, gc: gcPausesOf(result) } : result
+    return {
+      ...result,
+      ...(ensemble.kind === 'apache' && { gc: gcPausesOf(result) }),
+      ...(options.costs?.includes('cpu.perRequest') === true && { costs: [costs.cpuPerRequest(run.operations)] }),
+    }
   }
   const tasks = poolTasksOf(plan, task, loaded !== null)
   for (const each of tasks) {
@@ -73,8 +77,9 @@ export async function measureBoot(
       else capacity = await runLoad(plan, run, options)
       if (plan.load.kind === 'find-rate' && capacity !== null) foundRate = await findRate(plan, run, capacity)
       // The counters and events of the result must not include the work for the costs.
-      if (loaded !== null && each === tasks.at(-1))
-        boot = { ...(await endOfPhases()), costs: await run.measureCosts(loaded) }
+      if (loaded === null || each !== tasks.at(-1)) return
+      const result = await endOfPhases()
+      boot = { ...result, costs: [...(result.costs ?? []), ...(await run.measureCosts(loaded))] }
     })
   }
   return {

@@ -1,5 +1,7 @@
 import type { Ensemble, ServerUse } from '../ensemble/ensemble.ts'
 import type { ProcessTotals } from '../../base/io/process-totals.ts'
+import { measuredCost, missingCost, type CostResult } from './costs/cost-metrics.ts'
+import { warmCpuSeconds } from './phase-use.ts'
 
 /** Resources that one server used during the measured phases. */
 interface ServerCost extends ProcessTotals {
@@ -18,6 +20,7 @@ export class ServerCosts {
   readonly #ensemble: Pick<Ensemble, 'usage'>
   readonly #sums = new Map<number, Sum>()
   #atStart: ReadonlyMap<number, ServerUse> = new Map()
+  #warmCpuSeconds = 0
 
   constructor(ensemble: Pick<Ensemble, 'usage'>) {
     this.#ensemble = ensemble
@@ -28,7 +31,9 @@ export class ServerCosts {
   }
 
   async end(): Promise<void> {
-    for (const [id, now] of await this.#ensemble.usage()) {
+    const atEnd = await this.#ensemble.usage()
+    this.#warmCpuSeconds += atEnd.size === this.#atStart.size ? warmCpuSeconds(this.#atStart, atEnd) : NaN
+    for (const [id, now] of atEnd) {
       const before = this.#atStart.get(id)
       const sum = this.#sums.get(id) ?? { pid: now.pid, cpuSeconds: 0, bytesWritten: 0 }
       // The totals of another process say nothing about the whole time.
@@ -40,6 +45,14 @@ export class ServerCosts {
         memoryBytes: isSame ? now.memoryBytes : null,
       })
     }
+  }
+
+  /** Of all servers together, without their JIT compilers. */
+  cpuPerRequest(requests: number): CostResult {
+    const isKnown = this.#warmCpuSeconds > 0 && [...this.#sums.values()].every(({ cpuSeconds }) => cpuSeconds !== null)
+    if (!isKnown) return missingCost('cpu.perRequest', 'a server has stopped, or its CPU time cannot be read')
+    if (requests === 0) return missingCost('cpu.perRequest', 'no request was answered')
+    return measuredCost('cpu.perRequest', (1e6 * this.#warmCpuSeconds) / requests)
   }
 
   /** All null when nothing was measured, or when another process has replaced the server. */

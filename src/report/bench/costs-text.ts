@@ -20,6 +20,7 @@ type Parts = Partial<Record<CostName, (value: string) => string>>
 
 const ROWS: readonly (readonly [label: string, parts: Parts])[] = [
   ['Memory', { 'heap.live': (size) => `live heap ${size}`, 'memory.peak': (size) => `process ${size}` }],
+  ['CPU', { 'cpu.perRequest': (time) => `${time} per request on all servers together` }],
   [
     'Disk',
     { 'disk.writtenPerDay': (size) => `${size} written a day`, 'disk.space': (size) => `${size} before a purge` },

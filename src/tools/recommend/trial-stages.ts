@@ -187,9 +187,9 @@ function unchanged({ start }: ConfigurationSpace): TuningResult {
   return { verdict, start, recommended: start, changes: [], importance: [], records: [], checks: [], spentTrials: 0 }
 }
 
-/** The memory of the built-in engine says nothing about a JVM. */
+/** The memory and the CPU time of the built-in engine say nothing about a JVM. */
 export function shownCosts(plan: Plan): readonly CostName[] {
-  const isOfJvm = (name: string): boolean => name === 'heap.live' || name === 'memory.peak'
+  const isOfJvm = (name: string): boolean => ['heap.live', 'memory.peak', 'cpu.perRequest'].includes(name)
   return possibleCosts(planAtLoad(plan, 'ordinary')).filter((name) => plan.engine === 'apache' || !isOfJvm(name))
 }
 

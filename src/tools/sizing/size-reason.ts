@@ -2,15 +2,17 @@ import { durationText } from '../../base/kernel/duration-text.ts'
 import { sizeText } from '../../base/text/numbers.ts'
 import { fullSyncMsIn } from '../../config/sizing/demand.ts'
 import { LOG_VOLUME_KEY, VOLUME_KEY, type SizedKey } from '../../config/sizing/provision.ts'
+import { MIB } from '../../config/sizing/memory.ts'
 import { keptBytesOn } from '../../config/sizing/room.ts'
 import type { Sizing } from './sizing.ts'
 
 /** Why a change needs no question. */
 export function sizeReason(key: SizedKey, { production, liveHeapBytes, recommended, sizes }: Sizing): string {
-  const isUnseen = sizes.some((size) => size.key === key && size.today === null)
+  const today = sizes.find((size) => size.key === key)?.today
+  const isUnseen = today === null
   switch (key) {
     case 'jvm.heapMiB':
-      return `The live heap needs ${sizeText(liveHeapBytes ?? 0)}, and the collector needs room beside it.${isUnseen ? ' Keep a larger heap.' : ' The price: the process takes more memory.'}`
+      return `The live heap needs ${sizeText(liveHeapBytes ?? 0)}, and the collector needs room beside it.${isUnseen ? ' Keep a larger heap.' : ` The price: the process takes up to ${sizeText(MIB * ((recommended.values[key] ?? 0) - (today ?? 0)))} more memory.`}`
     case 'container.memoryMiB':
       return 'The JVM needs memory beside its heap. A request follows the limit, so each node needs that much room.'
     case 'autopurge.purgeInterval':

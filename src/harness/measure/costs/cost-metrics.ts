@@ -1,8 +1,9 @@
-/** The metrics beside speed: memory, disk, snapshots and outages. Lower is better for all of them. */
+/** The metrics beside speed: memory, CPU time, disk, snapshots and outages. Lower is better for all of them. */
 
 export type CostName =
   | 'heap.live'
   | 'memory.peak'
+  | 'cpu.perRequest'
   | 'disk.writtenPerDay'
   | 'disk.space'
   | 'snapshot.size'
@@ -21,11 +22,12 @@ export type CostName =
   | 'restart.withoutData'
 
 export type CostSubject =
-  'heap' | 'memory' | 'disk' | 'snapshot' | 'wait' | 'meanWait' | 'expired' | 'outage' | 'restart'
+  'heap' | 'memory' | 'cpu' | 'disk' | 'snapshot' | 'wait' | 'meanWait' | 'expired' | 'outage' | 'restart'
 
 export type CostFigure =
   | 'live'
   | 'peak'
+  | 'perRequest'
   | 'writtenPerDay'
   | 'space'
   | 'size'
@@ -66,6 +68,7 @@ export const COSTS: readonly Cost[] = [
     isSize: true,
     needsNewJvms: true,
   },
+  { name: 'cpu.perRequest', unit: 'us', words: 'CPU time per request', otherNames: ['cpu', 'cpu time'] },
   {
     name: 'disk.writtenPerDay',
     unit: 'bytes',

@@ -76,6 +76,7 @@ export function costsMs(names: readonly CostName[], plan: Plan): number {
     [clientCostsOf('crash'), RECONNECT_MS],
     [faultCostsOf('hang'), OUTAGE_MS + silenceMs],
     [clientCostsOf('hang'), RECONNECT_MS + lateMs],
+    [['cpu.perRequest'], 0],
     [['restart.withData'], restartMs],
     [['restart.withoutData'], restartMs],
     [names.filter((name) => dependsOnLog(name, plan)), LOG_MS],

@@ -21,8 +21,16 @@ const NOTICED = {
   percent: { factor: 1, amount: 10 },
   us: { factor: 1.5, amount: 1_000 },
 } as const
-/** These depend on the hardware, so they are no promise. They appear only as a price. */
-export const GUARDED_LATENCIES = ['read.p50', 'write.p50']
+/** These depend on the hardware or on the age of a JVM, so they appear only as a price, and only with that many pairs. */
+const ONLY_PRICES: Readonly<
+  Record<string, { readonly factor: number; readonly amount: number; readonly pairs: number }>
+> = {
+  'read.p50': { ...NOTICED.us, pairs: THRESHOLDS.pairs.verdict },
+  'write.p50': { ...NOTICED.us, pairs: THRESHOLDS.pairs.verdict },
+  'cpu.perRequest': { factor: 1.3, amount: 0, pairs: THRESHOLDS.pairs.interval },
+  'memory.peak': { factor: 1.25, amount: 128 * MIB, pairs: 1 },
+}
+export const JOINT_METRICS = [...new Set([...METRICS_OF.failures, ...Object.keys(ONLY_PRICES)])]
 
 /** These settings change neither the start of a server nor the speed of a replay. */
 const BESIDE_START = /^(snapCount|snapSizeLimitInKb|initLimit|syncLimit|autopurge\..*)$/
@@ -54,7 +62,7 @@ export function isByLog(metric: string, pairs: readonly JointPair[]): boolean {
 export function differenceIn(metric: string, pairs: readonly JointPair[]): Prediction['effect'] {
   const unit = unitOf(metric)
   const ofUnit = unit === 'count' || unit === 'per-second' ? NOTICED.percent : NOTICED[unit]
-  const { factor, amount } = isByLog(metric, pairs) ? NOTICED.byLog : ofUnit
+  const { factor, amount } = isByLog(metric, pairs) ? NOTICED.byLog : (ONLY_PRICES[metric] ?? ofUnit)
   const exceeds = (one = NaN, other = NaN): boolean => one >= factor * other && one - other >= amount
   if (pairs.every(({ today, changed }) => exceeds(changed[metric], today[metric]))) return 'worse'
   return pairs.every(({ today, changed }) => exceeds(today[metric], changed[metric])) ? 'better' : 'same'
@@ -62,9 +70,11 @@ export function differenceIn(metric: string, pairs: readonly JointPair[]): Predi
 
 /** @param benefits the metrics that a change is meant to improve. A shorter time in another one counts as chance */
 export function costFigures(pairs: readonly JointPair[], benefits: readonly string[]): readonly Prediction[] {
-  const isSlower = (metric: string): boolean =>
-    pairs.length >= THRESHOLDS.pairs.verdict && differenceIn(metric, pairs) === 'worse'
-  return [...METRICS_OF.failures, ...GUARDED_LATENCIES.filter(isSlower)].flatMap((metric): Prediction | [] => {
+  const isShown = (metric: string): boolean => {
+    const price = ONLY_PRICES[metric]
+    return price === undefined || (pairs.length >= price.pairs && differenceIn(metric, pairs) === 'worse')
+  }
+  return JOINT_METRICS.filter(isShown).flatMap((metric): Prediction | [] => {
     const today = pairs.flatMap((pair) => pair.today[metric] ?? [])
     const changed = pairs.flatMap((pair) => pair.changed[metric] ?? [])
     if (changed.length === 0) return []

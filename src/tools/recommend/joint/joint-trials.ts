@@ -19,8 +19,8 @@ import type { LoggedTrial, RunTrial } from '../trial-log.ts'
 import {
   appliedResults,
   differenceIn,
-  GUARDED_LATENCIES,
   isByLog,
+  JOINT_METRICS,
   jointSettings,
   pairOf,
   settingsText,
@@ -123,9 +123,9 @@ class JointRunner {
     }
     const speed = await this.#speed(speedClaims(advice), settings)
     if (speed === null) return null
-    const times = [...METRICS_OF.failures, ...GUARDED_LATENCIES].filter((metric) => unitOf(metric) !== 'bytes')
+    const varying = JOINT_METRICS.filter((metric) => unitOf(metric) !== 'bytes' || metric === 'memory.peak')
     const isOpen = (): boolean =>
-      times.some((metric) => !isByLog(metric, costs) && differenceIn(metric, costs) === 'worse')
+      varying.some((metric) => !isByLog(metric, costs) && differenceIn(metric, costs) === 'worse')
     while (survey !== undefined && costs.length < THRESHOLDS.pairs.verdict && isOpen()) {
       const pair =
         this.#options.leftMs() < 2 * survey.tookMs ? null : await this.#pair('failures', settings, costs.length)

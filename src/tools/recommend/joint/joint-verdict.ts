@@ -12,7 +12,7 @@ import type { MeasuredRecommendation } from '../recommendation.ts'
 import { figuresText, isWorthwhile, tooLittle, type BeforeAndAfter } from '../worth.ts'
 import { appliedResults, costFigures } from './joint-figures.ts'
 
-/** The highest prices that need no question, in the unit of each metric. Clients notice all but a restart. */
+/** The highest prices that need no question, in the unit of each metric. Only a longer restart needs no consent. */
 const SMALL_PRICES: Readonly<Record<string, number>> = {
   'restart.withData': 10_000,
   'wait.crash': 3_000,
@@ -21,6 +21,8 @@ const SMALL_PRICES: Readonly<Record<string, number>> = {
   'expired.hang': 0,
   'read.p50': 0,
   'write.p50': 0,
+  'cpu.perRequest': 0,
+  'memory.peak': 0,
 }
 
 /** @param why a clause */

@@ -57,6 +57,7 @@ export const METRICS_OF: Readonly<Record<TestName, readonly string[]>> = {
     'read.p50',
     'write.p50',
     'all.p99',
+    'cpu.perRequest',
     'heap.live',
     'snapshot.size',
     'snapshot.duration',
@@ -67,6 +68,8 @@ export const METRICS_OF: Readonly<Record<TestName, readonly string[]>> = {
   hang: ['wait.hang', 'meanWait.hang', 'outage.hang'],
   failures: [
     'heap.live',
+    'memory.peak',
+    'cpu.perRequest',
     'snapshot.size',
     'disk.writtenPerDay',
     'disk.space',
