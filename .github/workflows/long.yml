@@ -48,3 +48,4 @@ jobs:
       - run: npm run long -- "$PART"
         env:
           PART: ${{ matrix.part }}
+          ZKTUNE_TEST_RELEASES: all

@@ -11,16 +11,17 @@ import type { BenchResult } from '../../src/harness/measure/bench-result.ts'
 import { ProfileLibrary } from '../../src/config/profile/library.ts'
 import { planOf } from '../../src/config/profile/plan-of.ts'
 import type { Inspection } from '../../src/report/config/inspect-document.ts'
-import { parseRelease } from '../../src/config/catalogue/release.ts'
+import { isWithin, parseRelease } from '../../src/config/catalogue/release.ts'
 import type { Release } from '../../src/config/catalogue/release.ts'
 import { leftIn, processesIn, Run } from '../integration/command-line.ts'
 import { until } from '../integration/processes.ts'
 import { shippedProfiles } from '../config/profile/shipped-profiles.ts'
-import { REFUSALS } from '../config/lint/refusals.ts'
+import { REFUSALS, type Refusal } from '../config/lint/refusals.ts'
 import { freePorts } from './free-ports.ts'
 import { LiveApache } from './live-apache.ts'
 import { disagreements } from './refusals-of.ts'
-import { homeOf } from './releases.ts'
+import { homeOf, RELEASES } from './releases.ts'
+import { casesFor } from './turns.ts'
 
 const HEAP_BYTES = 128 * 2 ** 20
 const READY_MS = 90_000
@@ -110,15 +111,24 @@ export function testRelease(version: string, extent: 'servers' | 'all'): void {
     })
 
     test('refuses to start exactly where lint reports it for this release', async () => {
-      expect(await disagreements(apache, releaseOf(version), REFUSALS)).toEqual([])
+      const isGeneral = ({ releases }: Refusal): boolean =>
+        RELEASES.every((each) => isWithin(releaseOf(each), releases))
+      const refusals = [
+        ...casesFor(version, REFUSALS.filter(isGeneral)),
+        ...REFUSALS.filter((each) => !isGeneral(each)),
+      ]
+      expect(await disagreements(apache, releaseOf(version), refusals)).toEqual([])
     })
 
-    test.each(generatedProfiles())('starts with the zoo.cfg that zktune writes for profile %s', async (profile) => {
-      const own = mkdtempSync(join(folder, 'profile-'))
-      const config = await writeConfig(profile, own)
-      const start = await apache.start(config, own, 'started')
-      expect(start.kind, start.printed).toBe('started')
-    })
+    test.each(casesFor(version, generatedProfiles()))(
+      'starts with the zoo.cfg that zktune writes for profile %s',
+      async (profile) => {
+        const own = mkdtempSync(join(folder, 'profile-'))
+        const config = await writeConfig(profile, own)
+        const start = await apache.start(config, own, 'started')
+        expect(start.kind, start.printed).toBe('started')
+      },
+    )
   })
 }
 

@@ -16,6 +16,7 @@ import { SecuredServers, SECURITIES } from '../../../integration/engine/clients/
 import { TLS_CLASSPATH } from '../../../integration/engine/clients/tls/secure-servers.ts'
 import { requirePackages } from '../../../integration/servers-under-test.ts'
 import { homeOf, NEWEST_RELEASE, RELEASE_3_9 } from '../../../releases/releases.ts'
+import { casesFor } from '../../../releases/turns.ts'
 
 const newest = homeOf(NEWEST_RELEASE)
 /** Without Logback, which would print every packet. */
@@ -27,13 +28,15 @@ const buildCClient = fileURLToPath(new URL('../../../releases/c-client', import.
 const cClient = new CClient(execFileSync(buildCClient, { encoding: 'utf8', stdio: 'pipe' }).trim())
 afterAll(() => cClient[Symbol.dispose]())
 
+const APACHES = ['3.8.0', RELEASE_3_9, NEWEST_RELEASE]
+
 describe.each([
-  ['built-in engine', 'builtin', null],
-  ['Apache ZooKeeper 3.8.0', 'apache', null],
-  [`Apache ZooKeeper ${RELEASE_3_9}`, 'apache', homeOf(RELEASE_3_9)],
-  [`Apache ZooKeeper ${NEWEST_RELEASE}`, 'apache', newest],
-] as const)('%s', (_engine, engine, home) => {
-  describe.each(SECURITIES)('with the profile %s', (security) => {
+  ['built-in engine', 'builtin', null, SECURITIES],
+  ['Apache ZooKeeper 3.8.0', 'apache', null, casesFor('3.8.0', SECURITIES, APACHES)],
+  [`Apache ZooKeeper ${RELEASE_3_9}`, 'apache', homeOf(RELEASE_3_9), casesFor(RELEASE_3_9, SECURITIES, APACHES)],
+  [`Apache ZooKeeper ${NEWEST_RELEASE}`, 'apache', newest, casesFor(NEWEST_RELEASE, SECURITIES, APACHES)],
+] as const)('%s', (_engine, engine, home, securities) => {
+  describe.each(securities)('with the profile %s', (security) => {
     let servers: SecuredServers
     beforeAll(async () => {
       requirePackages()

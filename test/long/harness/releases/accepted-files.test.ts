@@ -8,6 +8,7 @@ import { isBefore, parseRelease } from '../../../../src/config/catalogue/release
 import { inParallel } from '../../../releases/in-parallel.ts'
 import { LiveApache } from '../../../releases/live-apache.ts'
 import { homeOf, RELEASES } from '../../../releases/releases.ts'
+import { casesFor } from '../../../releases/turns.ts'
 import { readCorpus, readExpected } from '../../../config/lint/corpus.ts'
 import { movedHere } from '../../config/moved-here.ts'
 import { jvmPropertiesOf, loginIn, metricsProviderIn } from '../../config/surroundings.ts'
@@ -24,7 +25,7 @@ test.each(RELEASES)('Apache ZooKeeper %s starts with the files that lint accepts
   const apache = await LiveApache.find(homeOf(version))
   const release = parseRelease(version)
   if (release === null) throw new Error(`${version} is not a release`)
-  const wrong = await inParallel(ACCEPTED, async ({ name, server, needs }) => {
+  const wrong = await inParallel(casesFor(version, ACCEPTED), async ({ name, server, needs }) => {
     const folder = mkdtempSync(join(tmpdir(), 'zktune-long-'))
     const { config, adminPort } = await movedHere(server, folder)
     const properties = {

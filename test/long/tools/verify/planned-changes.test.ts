@@ -1,7 +1,8 @@
 /** Each kind of change by its plan. The way back is a plan too, so each case also tests the opposite change. */
 import { describe, expect, test } from 'vitest'
 import { rehearseChange } from '../../../integration/tools/verify/rehearsed-change.ts'
-import { homeOf, RELEASE_3_9, RELEASES } from '../../../releases/releases.ts'
+import { homeOf } from '../../../releases/releases.ts'
+import { casesFor, RELEASES_3_8_AND_3_9 } from '../../../releases/turns.ts'
 import { ensembleOf, SINGLE, THREE, zooCfg, type Files } from '../../../tools/verify/rehearsal/sample-files.ts'
 import { outcomeOf } from './rehearsal-outcome.ts'
 import { CLIENT_SASL, JAAS, QUORUM_SASL, quorumTls, withClientTls } from './secure-files.ts'
@@ -44,8 +45,8 @@ const CHANGES: readonly (readonly [name: string, before: string | Files, after: 
   ],
 ]
 
-describe.each([RELEASES.find((version) => version.startsWith('3.8.')) ?? '', RELEASE_3_9])('%s', (release) => {
-  test.each(CHANGES)('passes %s', async (_, before, after) => {
+describe.each(RELEASES_3_8_AND_3_9)('%s', (release) => {
+  test.each(casesFor(release, CHANGES, RELEASES_3_8_AND_3_9))('passes %s', async (_, before, after) => {
     const change = rehearseChange({ before, after }, '--zookeeper-home', homeOf(release), '--json')
     expect(await outcomeOf(change, 0)).toMatchObject({ verdict: 'passed', notRehearsed: [], accepted: [] })
   })
