@@ -33,13 +33,9 @@ export const NETTY_LINE = setting('serverCnxnFactory', 'org.apache.zookeeper.ser
 const NO_FIPS = say`From Apache 3.9 on, logins with passwords also need ${setting('fips-mode', false)}.`
 export const QUORUM_LOGINS = say`Add QuorumServer and QuorumLearner sections to the JAAS file of each server (-Djava.security.auth.login.config). ${NO_FIPS}`
 export const CLIENT_LOGINS = say`Add a Server section to the JAAS file of each server (-Djava.security.auth.login.config). ${NO_FIPS}`
-export const MOVE_MONITORING =
-  'Change the health checks and the monitoring that use this port, so that they work afterwards.'
 export const MEMBERS_HARM =
   'In a wrong order, new servers without data can outvote the old ones, and all znodes are then lost. Servers with different lists can elect two leaders, or none.'
 export const VOTES_HARM = 'Servers that count votes differently can elect two leaders.'
-export const INIT_LIMIT_HARM =
-  'If a new leader needs a follower for its quorum, and that follower copies the tree for longer, the election repeats and nobody serves.'
 
 /** @param first what must be true before the restarts */
 export function after(why: string, ...first: readonly Instruction[]): Procedure {

@@ -1,7 +1,7 @@
 /** The precautions that several settings share, and the functions that choose them by the direction of a change. */
 import { durationText } from '../../base/kernel/duration-text.ts'
 import { say, setting } from './instruction.ts'
-import { after, MOVE_MONITORING, NETTY_LINE, storesStep, VOTES_HARM, type Procedure } from './precautions.ts'
+import { after, NETTY_LINE, storesStep, VOTES_HARM, type Procedure } from './precautions.ts'
 
 export const isTrue = (value: string): boolean => ['true', 'yes'].includes(value.toLowerCase())
 export const rolling: Procedure = () => null
@@ -22,7 +22,10 @@ export function ifWasSet(changed: Procedure, added: Procedure = rolling): Proced
   return (change) => (change.from === null ? added(change) : changed(change))
 }
 
-export const moveMonitoring = after('Health checks and monitoring that use the old address fail.', MOVE_MONITORING)
+export const moveMonitoring = after(
+  'Health checks and monitoring that use the old address fail.',
+  'Change the health checks and the monitoring that use this port, so that they work afterwards.',
+)
 export const moveClients = after(
   'Clients lose each server that restarts, if they use the old address.',
   'Give every client a connection string that works before and after the change. It may list both addresses.',

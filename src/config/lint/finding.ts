@@ -4,7 +4,8 @@ import { NEXT_SERVER, type RolloutPlan } from '../catalogue/rollout-steps.ts'
 import { fixOf, type Fix } from '../deployment/fix.ts'
 import { inUserFormat } from '../deployment/user-format.ts'
 import { wordedFix } from '../deployment/worded-fix.ts'
-import { rolloutPlanOf, settingFix } from '../rollout/setting-rollout.ts'
+import { settingFacts } from '../rollout/setting-facts.ts'
+import { settingFix } from '../rollout/setting-rollout.ts'
 import { asWritten } from '../zoocfg/as-written.ts'
 import type { Enforcement, RuleText, TypedFinding } from './lint-rule.ts'
 import type { Severity, Site } from '../deployment/site.ts'
@@ -73,7 +74,7 @@ function fixFor(rule: RuleText, site: Site, view: ServerView): Fix {
   const [undo = plan.undo] = changesIn(instruction).flatMap(({ kind, key: changed, value }) =>
     kind === 'set' && value === null
       ? []
-      : (rolloutPlanOf(changed, valueOf(changed), kind === 'set' ? value : null, valueOf).undo ?? []),
+      : (settingFacts({ key: changed, from: valueOf(changed), to: kind === 'set' ? value : null }, valueOf).undo ?? []),
   )
   return fixOf(instruction, undo === undefined ? plan : { ...plan, undo }, key)
 }

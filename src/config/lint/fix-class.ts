@@ -53,10 +53,11 @@ function endingInFix(changes: readonly ValueChange[], valueOf: ValueOf = () => n
 
 /** For a fix that leaves the value to the user. It gets the plan of this example. */
 export function like(key: string, from: string | null = null, to: string | null = CHOSEN): FixClass {
-  return () => endingInFix([{ key, from, to }])
+  let rollout: plan.RolloutPlan | undefined
+  return () => (rollout ??= endingInFix([{ key, from, to }]))
 }
 
-/** What the user must find out before a repair and its rolling restart. */
+/** Checks that come before a repair and its rolling restart. */
 export function first(why: string, ...steps: readonly Instruction[]): FixClass {
   return () => thenApply(why, ...steps)
 }

@@ -1,9 +1,10 @@
 /** The facts that the catalogue has about each changed setting. */
 import { defaultNumber, findKnob } from '../catalogue/catalogue.ts'
 import type { KnobRecord } from '../catalogue/knob-record.ts'
-import type { Precautions } from '../catalogue/precautions.ts'
+import type { Precautions, SettingChange } from '../catalogue/precautions.ts'
 import { RESOURCES } from '../catalogue/resource-procedures.ts'
 import type { UndoLimit } from '../catalogue/rollout-steps.ts'
+import type { ValueChange } from '../deployment/fix.ts'
 import { changedKeys, listValues, textOf, withId, type Server, type Sides } from './ensemble.ts'
 
 export interface SettingFacts {
@@ -30,12 +31,17 @@ export function changedSettings({ before, after }: Sides): readonly SettingFacts
 }
 
 function factsOf(key: string, old: Server, next: Server): SettingFacts {
+  return settingFacts(
+    { key, from: textOf(old, key), to: textOf(next, key) },
+    (name) => textOf(next, name) ?? listValues(next.members).get(name) ?? null,
+  )
+}
+
+export function settingFacts({ key, from, to }: ValueChange, other: SettingChange['other']): SettingFacts {
   const knob = findKnob(key)
   const record: Pick<KnobRecord, 'rollout' | 'undo'> | null = RESOURCES.get(key) ?? knob
-  const from = textOf(old, key)
-  const to = textOf(next, key)
   const fallback = String(knob?.default ?? '')
-  const other = (name: string): string | null => textOf(next, name) ?? listValues(next.members).get(name) ?? null
   const change = { key, from, to, before: from ?? fallback, after: to ?? fallback, other, defaultOf: defaultNumber }
-  return { key, precautions: record?.rollout(change) ?? null, undo: record?.undo?.(change) ?? null }
+  const undo = change.before === change.after ? null : (record?.undo?.(change) ?? null)
+  return { key, precautions: record?.rollout(change) ?? null, undo }
 }

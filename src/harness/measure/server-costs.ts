@@ -47,7 +47,7 @@ export class ServerCosts {
     }
   }
 
-  /** Of all servers together, without their JIT compilers. */
+  /** The time of all servers together, without their JIT compilers. */
   cpuPerRequest(requests: number): CostResult {
     const isKnown = this.#warmCpuSeconds > 0 && [...this.#sums.values()].every(({ cpuSeconds }) => cpuSeconds !== null)
     if (!isKnown) return missingCost('cpu.perRequest', 'a server has stopped, or its CPU time cannot be read')

@@ -1,5 +1,5 @@
 /** Members, time limits and roles of an ensemble. */
-import { after, INIT_LIMIT_HARM } from '../precautions.ts'
+import { after } from '../precautions.ts'
 import {
   bySwitch,
   changeTick,
@@ -61,7 +61,7 @@ export const ENSEMBLE_SETTINGS: readonly KnobRecord[] = [
     rollout: ifWasSet(
       ifLowered(
         after(
-          INIT_LIMIT_HARM,
+          'If a new leader needs a follower for its quorum, and that follower copies the tree for longer, the election repeats and nobody serves.',
           'Check in the server logs that a full synchronization takes less than initLimit x tickTime.',
         ),
       ),
