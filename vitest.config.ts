@@ -11,6 +11,8 @@ const SHARED = {
   testTimeout: 90_000,
   // Files share their modules: nothing here keeps state in one, and a fresh process for each file costs more than the tests.
   isolate: false,
+  // Most objects of a test die young.
+  execArgv: ['--max-semi-space-size=64'],
 }
 
 export default defineConfig({

@@ -42,6 +42,10 @@ test.each(['builtin', 'apache'])('%s: measures every cost', async (engine) => {
   // The last heartbeat can be half a tick old.
   expect(metrics['outage.hang']).toBeGreaterThan(2_400)
   expect(metrics['memory.peak']).toBeGreaterThan(metrics['heap.live'] ?? Infinity)
+  const withCompilersUs =
+    result.boots[0]?.servers.reduce((sum, each) => sum + (each.cpuUsPerOperation ?? NaN), 0) ?? NaN
+  expect(metrics['cpu.perRequest']).toBeLessThan(1.01 * withCompilersUs)
+  expect(metrics['cpu.perRequest']).toBeGreaterThan(0.1 * withCompilersUs)
 })
 
 test('a crash expires the local sessions, and keeps those with an ephemeral znode', async () => {
