@@ -57,7 +57,7 @@ export class TuningProgress {
         this.#expected = this.#beforeSearch + Math.max(stage.trials - stage.reserved, 1)
         this.#progress.note(
           `The budget allows ${this.#limit === null ? 'about' : 'at most'} ${stage.trials} ${this.#beforeSearch === 0 ? '' : 'more '}trials` +
-            `${this.trials === 0 ? '' : `, about ${estimateText(this.#timeOf(this.#beforeSearch + stage.trials))} including warm-up`}: ` +
+            `${this.trials === 0 ? '' : `, about ${estimateText(this.#timeOf(this.#beforeSearch + stage.trials))} ${this.#beforeSearch === 0 ? 'including warm-up' : 'in all'}`}: ` +
             `${stage.trials - stage.reserved} to search, ${stage.reserved} to confirm the result.`,
         )
         if (stage.trials < USEFUL_TRIALS_MIN && this.trials > 0 && this.#beforeSearch === 0)

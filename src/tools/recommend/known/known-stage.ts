@@ -73,7 +73,8 @@ async function forProduction(task: KnownStageTask, trials: KnownTrials): Promise
     trials.revise((change) => (change.isOnlyForCapacity ? { ...change, dismissal } : change))
   }
   const rest = lessTime(budget, task.log.tookMs + jointMsOf(survey))
-  const share = search === 'none' ? SHARES.alone : shareBeforeSearch(task)
+  // From the defaults, a blind search gains less than a known change whose verdict is open.
+  const share = hasOwnKnobs ? SHARES.beforeOwnKnobs : SHARES.alone
   const own = lessTime(partOf(rest, share), -task.log.tookMs)
   if (task.hasWatchedLists) await trials.surveyAgain('short-lists', own)
   if (isBusy) await trials.measureBenefits(({ benefit }) => benefit.test === 'full', own)

@@ -125,6 +125,13 @@ describe('for the load of production', () => {
     },
   )
 
+  test('a search for throughput takes no trials from open verdicts', async () => {
+    const busy = { objective: null, ratePerSecond: 7_000 }
+    const { trials } = await staged([BATCHES, SMALLER], factors, busy)
+    const stage = await staged([BATCHES, SMALLER], factors, { ...busy, budget: { kind: 'trials', count: trials } })
+    expect([stage.search, outcomesOf(stage)]).toEqual(['throughput', ['made', 'offered']])
+  })
+
   test('a first trial in cold JVMs does not make the ensemble look busy', async () => {
     const stage = await staged([BATCHES], factors, { objective: null, ratePerSecond: 3_000 }, 0, 0.5)
     expect([stage.search, stage.usedShare, stage.today['all.opsPerSecond']]).toEqual(['none', 0.3, 10_000])
