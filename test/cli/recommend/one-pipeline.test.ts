@@ -6,6 +6,7 @@ import { join } from 'node:path'
 import fc from 'fast-check'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 
+import * as asking from '../../../src/harness/ensemble/four-letter-word.ts'
 import * as engines from '../../../src/harness/ensemble/open-ensemble.ts'
 import * as realTrials from '../../../src/tools/recommend/ensemble-trials.ts'
 import * as measurements from '../../../src/tools/recommend/final-measurements.ts'
@@ -47,6 +48,9 @@ const lines = (values: Values, line: (key: string, value: string | number) => st
     .join('')
 
 beforeEach(() => {
+  // The servers are in this process, and cannot answer while a run calculates.
+  const { askServer } = asking
+  vi.spyOn(asking, 'askServer').mockImplementation((server, word) => askServer(server, word, 120_000))
   const outcome = { kind: 'measured', metrics: { 'all.opsPerSecond': 1e6, 'write.p50': 900 }, steady: true } as const
   vi.spyOn(realTrials, 'ensembleTrials').mockReturnValue(() =>
     Promise.resolve({ outcome, startedAt: new Date().toISOString(), tookMs: 1_000 }),
@@ -81,7 +85,6 @@ async function recommended<Result>(...words: string[]): Promise<Result & { folde
   return { ...(JSON.parse(stdout) as Result), folder, page: readFileSync(join(folder, 'RECOMMENDATION.md'), 'utf8') }
 }
 
-/** One after the other: the server is in this process, and cannot answer in time while another run calculates. */
 async function onEveryPath({ config, from }: { config: string; from: string[] }) {
   return [
     await recommended<QuickRecommendation>(config, '--quick', ...from),
