@@ -256,7 +256,9 @@ export function fixGroups(): readonly FixGroup[] {
 /** Follows the fixes. Afterwards the servers serve, the client has its session, the data is there and the findings are gone. */
 export async function followFixes(apache: LiveApache, { base, cases }: Omit<FixGroup, 'name'>): Promise<void> {
   const text = textOf(base, cases)
-  await using production = await Production.open(apache, isUnworkable(text) ? textOf(base, []) : text)
+  // After a split vote at the first start, a server waits for the whole initLimit.
+  const mayHang = cases.some(([lines, rule]) => rule === 'window-of-hours' && lines.startsWith('initLimit'))
+  await using production = await Production.open(apache, isUnworkable(text) || mayHang ? textOf(base, []) : text)
   production.text = text
   let needsRestart = false
   const followedFindings: LintFinding[] = []

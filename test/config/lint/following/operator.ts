@@ -110,7 +110,7 @@ const ACTIONS: readonly (readonly [RegExp, Action])[] = [
       return production.start(1)
     },
   ],
-  [/^Move every client/, (production) => production.connect(true)],
+  [/^Move (?:every client|the clients that use TLS)/, (production) => production.connect(true)],
   [/^Add .* to the JAAS file/, (production) => void Object.assign(production.properties, loginIn(production.folder))],
   [/logins with passwords also need (\S+=\w+)/, (production, line) => void (production.text += `\n${line}\n`)],
   [
