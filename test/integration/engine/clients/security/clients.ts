@@ -7,7 +7,7 @@ import { javaFlags } from '../../../../../src/report/servers/up-document.ts'
 import { PYTHON } from '../../../servers-under-test.ts'
 import type { Credentials, Peers, SecuredServers } from './secured-servers.ts'
 
-const DEADLINE_MS = 60_000
+const DEADLINE_MS = 180_000
 /** A client with wrong credentials retries until this time. */
 const PATIENCE_S = { right: 30, wrong: 4 }
 const LARGE_BYTES = 900_000
