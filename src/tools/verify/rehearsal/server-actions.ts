@@ -7,6 +7,7 @@ import type { FileMove } from '../../../config/rollout/change-plan.ts'
 import { readServerLine } from '../../../config/zoocfg/server-line.ts'
 import { sessionView } from '../../../harness/ensemble/can-stop/can-stop-at.ts'
 import { canStop } from '../../../harness/ensemble/can-stop/can-stop.ts'
+import { LOOPBACK } from '../../../harness/ensemble/server-config.ts'
 import { progressOf } from '../../../harness/fault/server-progress.ts'
 import { newDigestLogin } from '../session-client.ts'
 import { ASK_TIMEOUT_MS, lastFailure } from './patience.ts'
@@ -131,8 +132,13 @@ export class ServerActions {
   refusalToStop(id: number): Promise<StepProblem | null> {
     const { ensemble, clients, patience } = this.#scene
     const viewOf = async (each: number): ReturnType<typeof sessionView> => {
-      const { hosts, access } = await clients.fullTarget(ensemble.serverOf(each).setup, false)
-      return await sessionView(hosts, { ...access, tls: access.tls?.client ?? null })
+      const { setup } = ensemble.serverOf(each)
+      const { hosts, access } = await clients.fullTarget(setup, false)
+      const view = await sessionView(hosts, { ...access, tls: access.tls?.client ?? null })
+      if (view === null || view.config.includes(`=${LOOPBACK}:`)) return view
+      // The first leader keeps the /zookeeper/config of its snapshot. A copied or generated one does not have the test servers.
+      const lines = setup.members.map((member) => `server.${member.id}=${ensemble.ports.lineOf(member, null)}`)
+      return { ...view, config: [...lines, 'version=0'].join('\n') }
     }
     return lastFailure<StepProblem>(patience, async (limit) => {
       const verdict = await untilAborted(
