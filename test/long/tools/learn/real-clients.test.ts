@@ -59,6 +59,8 @@ describe.each(['apache', 'builtin'] as const)('in front of the engine %s', (engi
       children: 100,
       'exists NONODE': 100,
     })
-    expect(recorded.workload?.profile).toMatchObject({ valueSize: '300B', inFlight: 1, watchers: 1 })
+    expect(recorded.workload?.profile).toMatchObject({ valueSize: '300B', inFlight: 1 })
+    // A quarter of the requests read a value again after its notification.
+    expect(recorded.workload?.profile['valueNotifications']).toBeCloseTo(24.8, 0)
   })
 })
