@@ -113,14 +113,19 @@ describe('data', () => {
     await using server = await LiveServer.start(folder, { snapCount: '100', preAllocSize: '64' })
     await using client = await connect(`127.0.0.1:${server.port}`)
     const data = join(folder, 'data')
-    const paths = Array.from({ length: 130 }, (_, index) => `/n${index}`)
-    for (const path of paths) await client.create(path, 'x'.repeat(100))
-    await client.delete('/n129')
-    await expect.poll(async () => (await read([data])).snapshot, { timeout: 20_000 }).not.toBeNull()
+    let count = 0
+    const createFive = async (): Promise<void> => {
+      for (const end = count + 5; count < end; count++) await client.create(`/n${count}`, 'x'.repeat(100))
+    }
+    // The first snapshot comes at a random write, and the next one at least 50 writes later.
+    const snapshotAfterWrites = () => createFive().then(async () => (await read([data])).snapshot)
+    await expect.poll(snapshotAfterWrites, { timeout: 60_000 }).not.toBeNull()
+    await createFive()
+    await client.delete('/n0')
     const { facts, snapshot } = await read([data])
-    expect(snapshot?.znodes).toBeLessThan(129)
+    expect(snapshot?.znodes).toBeLessThan(count)
     // With the root and the three znodes of /zookeeper.
-    expect(facts.znodes).toMatchObject(estimated(133))
+    expect(facts.znodes).toMatchObject(estimated(count - 1 + 4))
   })
 
   test('refuses a truncated snapshot, also beside an older intact one', async () => {
