@@ -180,9 +180,8 @@ export class BayesianSearch {
     let topScore = -Infinity
     const consider = (point: Point): void => {
       if (!this.#space.isFeasible(point)) return
-      if (history.some((each) => isSamePoint(each.point, point))) return
       const score = scoreOf(point)
-      if (score > topScore) {
+      if (score > topScore && !history.some((each) => isSamePoint(each.point, point))) {
         top = point
         topScore = score
       }

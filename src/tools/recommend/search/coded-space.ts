@@ -25,11 +25,10 @@ const DRAWS_MAX = 2_000
 /** @returns null when no feasible point was found */
 export function randomPoint(space: CodedSpace, prng: Prng): Point | null {
   for (let draw = 0; draw < DRAWS_MAX; draw++) {
-    const point = space.snap(
-      Float64Array.from(space.dimensions, (dimension) =>
-        dimension.kind === 'number' ? usually(dimension, prng.float()) : prng.below(dimension.count),
-      ),
+    const drawn = space.dimensions.map((dimension) =>
+      dimension.kind === 'number' ? usually(dimension, prng.float()) : prng.below(dimension.count),
     )
+    const point = space.snap(new Float64Array(drawn))
     if (space.isFeasible(point)) return point
   }
   return null
@@ -59,7 +58,7 @@ export function mutated(
   { chance, step }: { readonly chance: number; readonly step: number },
   prng: Prng,
 ): Point {
-  const point = Float64Array.from(from)
+  const point = from.slice()
   const sure = prng.below(space.dimensions.length)
   space.dimensions.forEach((dimension, index) => {
     if (index !== sure && !prng.chance(chance)) return

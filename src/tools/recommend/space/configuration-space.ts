@@ -52,12 +52,9 @@ export class ConfigurationSpace {
 
   /** The point that exactly represents the texts of `point`. A knob without effect gets its starting value. */
   snap(point: Float64Array): Float64Array {
-    const texts = this.configurationOf(point)
-    return Float64Array.from(this.#space.dimensions, ({ key, range, knob, start }) => {
-      const { needs } = knob
-      const isIdle = needs !== undefined && texts.get(needs.key) === needs.not
-      return encodeText(range, isIdle ? start : (texts.get(key) ?? start))
-    })
+    return new Float64Array(
+      this.#space.dimensions.map(({ range, start }, at) => encodeText(range, this.#effectiveText(point, at) ?? start)),
+    )
   }
 
   /**
@@ -95,15 +92,27 @@ export class ConfigurationSpace {
   }
 
   isFeasible(point: Float64Array): boolean {
-    const texts = this.configurationOf(point)
-    const idle = this.#space.dimensions.filter(({ knob }) => {
-      return knob.needs !== undefined && texts.get(knob.needs.key) === knob.needs.not
-    })
     const number = (key: string): number | null => {
-      const text = texts.get(key)
-      return text === undefined || idle.some((dimension) => dimension.key === key) ? null : Number(text)
+      const text = this.#effectiveText(point, this.#indexOf(key))
+      return text === null ? null : Number(text)
     }
     return COMBINATION_RULES.every((holds) => holds(number))
+  }
+
+  /** @returns null for a knob that is not searched, or that has no effect at this point */
+  #effectiveText(point: Float64Array, at: number): string | null {
+    const needs = this.#space.dimensions[at]?.knob.needs
+    const isIdle = needs !== undefined && this.#text(point, this.#indexOf(needs.key)) === needs.not
+    return isIdle ? null : this.#text(point, at)
+  }
+
+  #text(point: Float64Array, at: number): string | null {
+    const dimension = this.#space.dimensions[at]
+    return dimension === undefined ? null : decodeText(dimension.range, point[at] as number)
+  }
+
+  #indexOf(key: string): number {
+    return this.#space.dimensions.findIndex((dimension) => dimension.key === key)
   }
 }
 

@@ -95,7 +95,9 @@ function shareOf({ scale, low, high }: KnobRange & { readonly kind: 'whole' }, v
 
 /** Rounds to three digits, because no trial is more precise than that. The bounds are not rounded. */
 function rounded(value: number, { low, high }: { readonly low: number; readonly high: number }): number {
-  const whole = Math.round(value < 1_000 ? value : Number(value.toPrecision(3)))
+  let step = 1
+  while (value / step >= 1_000) step *= 10
+  const whole = Math.round(value / step) * step
   return Math.min(high, Math.max(low, whole))
 }
 
