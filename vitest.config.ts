@@ -11,26 +11,35 @@ const SHARED = {
   testTimeout: 90_000,
   // Files share their modules: nothing here keeps state in one, and a fresh process for each file costs more than the tests.
   isolate: false,
-  // Most objects of a test die young.
-  execArgv: ['--max-semi-space-size=64'],
+  execArgv: [
+    // Most objects of a test die young.
+    '--max-semi-space-size=64',
+    '--min-semi-space-size=64',
+    // No core is free for the threads of the collector and of the compiler.
+    '--single-threaded-gc',
+    '--no-turbo-inlining',
+    // Later files call the same functions again.
+    '--no-flush-bytecode',
+  ],
 }
 
 export default defineConfig({
   test: {
     globalSetup: ['test/support/own-home.ts', 'test/support/build.ts'],
-    // The default leaves one core unused.
-    maxWorkers: availableParallelism(),
+    // The extra worker runs while another one waits for a socket or a timer.
+    maxWorkers: availableParallelism() + 1,
     projects: [
       {
         plugins: [whatIsBuilt(), tally()],
         test: {
           ...SHARED,
-          name: 'dist',
+          name: 'plain',
           include: ['test/**/*.test.ts'],
           exclude: ['test/{integration,long}/**', ...ON_SOURCES],
         },
       },
-      { test: { ...SHARED, name: 'src', include: ON_SOURCES } },
+      // Projects start in the order of their names. This one has the longest file, so it must come first.
+      { test: { ...SHARED, name: 'mocked', include: ON_SOURCES } },
     ],
   },
 })
