@@ -1,4 +1,4 @@
-import { latencyText, rateText } from '../../base/text/numbers.ts'
+import { counted, latencyText, rateText } from '../../base/text/numbers.ts'
 import { durationText } from '../../base/kernel/duration-text.ts'
 import { metricText, metricUnit, metricWords, parseMetric } from '../../harness/measure/metric.ts'
 import { trialName } from '../../report/recommend/trial-name.ts'
@@ -102,7 +102,7 @@ export class TuningProgress {
       this.#replayed++
       return
     }
-    if (this.#replayed > 0) this.#progress.note(`${this.#replayed} trials loaded from the journal.`)
+    if (this.#replayed > 0) this.#progress.note(`${counted(this.#replayed, 'trial')} loaded from the journal.`)
     this.#replayed = 0
     this.#progress.note(`trial ${this.#counter(record.number)} (${trialName(record)}): ${this.#outcomeText(record)}`)
   }
