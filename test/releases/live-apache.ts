@@ -45,8 +45,9 @@ export class LiveApache {
    */
   static async find(home: string | null = null): Promise<LiveApache> {
     const zooKeeper = findZooKeeper({ home, environment: process.env })
-    const apache = new LiveApache(await findJava(process.env), zooKeeper)
-    apache.quickOptions.push(`-XX:SharedArchiveFile=${await sharedClassesOf(apache)}`)
+    const java = await findJava(process.env)
+    const apache = new LiveApache(java, zooKeeper)
+    apache.quickOptions.push(`-XX:SharedArchiveFile=${await sharedClassesOf(apache, java.version)}`)
     return apache
   }
 

@@ -12,16 +12,13 @@ import type { LiveApache } from './live-apache.ts'
 import { cacheFolder } from './releases.ts'
 
 /** @returns the file for `-XX:SharedArchiveFile`. The first call makes it in the cache of the tests. */
-export async function sharedClassesOf(apache: LiveApache): Promise<string> {
-  // Java ignores an archive after a change of one of these files.
-  const versions = [apache.java, ...apache.classPath.split(delimiter)].map((path) => [
-    path,
-    statSync(path, { throwIfNoEntry: false })?.mtimeMs,
-  ])
-  const file = join(
-    cacheFolder(),
-    `classes-${createHash('sha256').update(versions.join()).digest('hex').slice(0, 12)}.jsa`,
-  )
+export async function sharedClassesOf(apache: LiveApache, javaVersion: string): Promise<string> {
+  // Java ignores an archive after a change of its own version, or of one of these files.
+  const versions = apache.classPath
+    .split(delimiter)
+    .map((path) => [path, statSync(path, { throwIfNoEntry: false })?.mtimeMs])
+  const hash = createHash('sha256').update([javaVersion, ...versions].join())
+  const file = join(cacheFolder(), `classes-${hash.digest('hex').slice(0, 12)}.jsa`)
   if (existsSync(file)) return file
   const folder = mkdtempSync(`${file}-`)
   try {
