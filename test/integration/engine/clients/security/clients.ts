@@ -1,7 +1,7 @@
 import { execFileSync, spawnSync } from 'node:child_process'
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { homedir, tmpdir } from 'node:os'
+import { delimiter, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { javaFlags } from '../../../../../src/report/servers/up-document.ts'
 import { PYTHON } from '../../../servers-under-test.ts'
@@ -53,15 +53,28 @@ export const kazoo: Client = ({ hosts }, path, credentials, patienceS) => {
   return outputOf(PYTHON, [pathOf('kazoo_client.py'), JSON.stringify(given)])
 }
 
+const compiled = new Map<string, string>()
+
+/** Compiles the Java program once for each class path, into the home that the tests remove at their end. */
+function withProgram(classPath: string): string {
+  let folder = compiled.get(classPath)
+  if (folder === undefined) {
+    folder = mkdtempSync(join(homedir(), 'secure-client-'))
+    execFileSync('javac', ['-proc:none', '-cp', classPath, '-d', folder, pathOf('SecureClient.java')])
+    compiled.set(classPath, folder)
+  }
+  return `${classPath}${delimiter}${folder}`
+}
+
 /** @param classPath with Apache ZooKeeper and Netty */
 export const javaClient =
   (classPath: string): Client =>
   ({ hosts }, path, credentials, patienceS) => {
     // The flags that `zktune up` prints for zkCli.sh.
     const [, flags = ''] = /'(.*)'/.exec(javaFlags(credentials)) ?? []
-    const words = [...flags.split(' ').filter((flag) => flag !== ''), '-Xmx128m', '-cp', classPath]
+    const words = [...flags.split(' ').filter((flag) => flag !== ''), '-Xmx128m', '-cp', withProgram(classPath)]
     const given = [hosts, path, String(isIdentified(credentials)), credentials.digest ?? '-', String(patienceS)]
-    return outputOf('java', [...words, pathOf('SecureClient.java'), ...given])
+    return outputOf('java', [...words, 'SecureClient', ...given])
   }
 
 /** Apache's C client, compiled with TLS and SASL. */
