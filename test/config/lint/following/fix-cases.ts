@@ -125,6 +125,34 @@ const DISTRIBUTED: readonly FixCase[] = [
   [QUORUM_TLS, 'fips-disables-quorum-hostname-check'],
 ]
 
+/**
+ * The steps of these fixes only edit zoo.cfg and restart, so they can follow each other on the same servers. A finding that
+ * could hide the harm of another fix, such as skip-acl or trust-empty-left-on, does not belong here.
+ */
+const STEPS_THAT_SHARE: readonly RuleId[] = [
+  'admin-open-everywhere',
+  'admin-plain-http',
+  'admin-server-not-off',
+  'autopurge-disabled',
+  'forwarded-for-trusted',
+  'four-letter-expensive',
+  'four-letter-wildcard',
+  'hostname-verification-off',
+  'local-upgrade-without-local',
+  'max-client-cnxns-unlimited',
+  'max-session-below-failover-time',
+  'max-session-too-long',
+  'oracle-with-more-than-two',
+  'prealloc-large',
+  'sasl-failures-allowed',
+  'snapshot-at-many-writes',
+  'super-digest-present',
+  'sync-window-too-long',
+  'tls-below-12',
+  'watch-manager-breaks-add-watch',
+  'weight-without-group',
+]
+
 /** Files with the risks that the plan of lint --security must close. TLS between servers opens peer-names-unchecked. */
 export const RISK_CASES: readonly (readonly [name: string, text: string, risks: readonly RiskId[]])[] = [
   [
@@ -202,7 +230,12 @@ function followable(base: readonly string[], cases: readonly FixCase[], own: rea
   })
 }
 
-/** Fixes without steps share a file and a restart if their findings do not depend on each other. */
+function adviceOf(finding: LintFinding | undefined): string {
+  const rollout = finding?.rollout
+  return JSON.stringify([finding?.mend, rollout?.kind, rollout?.kind === 'steps' ? rollout.steps : []])
+}
+
+/** Fixes share their servers if their findings do not depend on each other. Those without steps share one restart too. */
 function grouped(kind: string, base: readonly string[], cases: readonly FixCase[]): readonly FixGroup[] {
   const groups: FixCase[][] = []
   const keysOf = ([lines]: FixCase): readonly string[] =>
@@ -210,13 +243,16 @@ function grouped(kind: string, base: readonly string[], cases: readonly FixCase[
   const canShare = (all: readonly FixCase[]): boolean => {
     const keys = all.flatMap((each) => [...new Set(keysOf(each))])
     if (all.length > GROUP_SIZE_MAX || new Set(keys).size < keys.length) return false
-    if (all.some((each) => findingOf(textOf(base, [each]), each)?.rollout?.kind !== 'rolling')) return false
+    const alone = (each: FixCase): LintFinding | undefined => findingOf(textOf(base, [each]), each)
+    const isRolling = all.every((each) => alone(each)?.rollout?.kind === 'rolling')
+    const hasSteps = all.every((each) => alone(each)?.rollout?.kind === 'steps' && STEPS_THAT_SHARE.includes(each[1]))
     let text = textOf(base, all)
+    // The first steps would restart a server with the broken line of a later case.
+    if (!isRolling && (!hasSteps || isUnworkable(text))) return false
     if (all.some((each) => isUnworkable(textOf(base, [each])) !== isUnworkable(text))) return false
     for (const each of all) {
       const finding = findingOf(text, each)
-      if (finding?.rollout?.kind !== 'rolling' || finding.mend !== findingOf(textOf(base, [each]), each)?.mend)
-        return false
+      if (finding === undefined || adviceOf(finding) !== adviceOf(alone(each))) return false
       text = edited(text, finding, each[2])
     }
     return !isUnworkable(text) && all.every((each) => findingOf(text, each) === undefined)
@@ -267,14 +303,19 @@ export async function followFixes(apache: LiveApache, { base, cases }: Omit<FixG
     if (finding === undefined) throw new Error(`${each[1]} does not report:\n${production.text}`)
     followedFindings.push(finding)
     const applyFix = (): void => void (production.text = edited(production.text, finding, each[2]))
-    if (finding.rollout?.kind === 'steps') await followSteps(production, finding, finding.rollout.steps, applyFix)
-    else {
+    if (finding.rollout?.kind === 'steps') {
+      await followSteps(production, finding, finding.rollout.steps, applyFix)
+      // The next case must not repair what this one has broken.
+      await production.expectIntact()
+    } else {
       applyFix()
       needsRestart = true
     }
   }
-  if (needsRestart) await production.restartEach()
-  await production.expectIntact()
+  if (needsRestart) {
+    await production.restartEach()
+    await production.expectIntact()
+  }
   const left = findingsIn(production.text).filter(({ rule, key }) =>
     followedFindings.some((each) => each.rule === rule && each.key === key),
   )

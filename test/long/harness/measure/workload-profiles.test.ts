@@ -1,7 +1,8 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import type { LocalEnsemble } from '../../../../src/harness/ensemble/local-ensemble.ts'
 import { startEnsemble } from '../../../../src/harness/ensemble/start-ensemble.ts'
-import { runBench } from '../../../../src/harness/measure/run-bench.ts'
+import { runBench, type BenchOptions } from '../../../../src/harness/measure/run-bench.ts'
+import { WarmJvms } from '../../../../src/harness/trial/warm-jvms.ts'
 import type { PlanFlags } from '../../../../src/config/profile/run-flags.ts'
 import { smallPlan, WORKLOADS, znodesInHand } from '../../../integration/harness/measure/shipped-workloads.ts'
 
@@ -9,9 +10,14 @@ import { smallPlan, WORKLOADS, znodesInHand } from '../../../integration/harness
  * Runs a complete benchmark: startup, warm-up, capacity. There are no fixed rates, because on a busy machine an open loop can have any
  * number of requests in flight, and each creates its own znodes.
  */
-async function runs(workload: string, flags: PlanFlags, cluster: string | null): Promise<void> {
+async function runs(
+  workload: string,
+  flags: PlanFlags,
+  cluster: string | null,
+  options: BenchOptions = {},
+): Promise<void> {
   const plan = smallPlan(workload, { closed: true, duration: '2s', warmup: '500ms', ...flags }, cluster)
-  const { phases, boots, partial } = await runBench(plan)
+  const { phases, boots, partial } = await runBench(plan, options)
   expect(phases.map(({ name, errors, byOperation }) => ({ name, errors, byOperation }))).toEqual(
     phases.map(({ name, byOperation }) => ({ name, errors: {}, byOperation })),
   )
@@ -29,8 +35,13 @@ describe('every workload runs without errors and keeps the number of znodes', ()
     await runs(name, {}, 'small-cluster')
   })
 
-  test.each(WORKLOADS.filter((name) => name !== 'http-gateway'))('%s on Apache', async (name) => {
-    await runs(name, { engine: 'apache', heap: '256MiB' }, 'standalone')
+  describe('on Apache, in one JVM', () => {
+    const jvms = new WarmJvms()
+    afterAll(() => jvms[Symbol.asyncDispose]())
+
+    test.each(WORKLOADS.filter((name) => name !== 'http-gateway'))('%s', async (name) => {
+      await runs(name, { engine: 'apache', heap: '256MiB' }, 'standalone', { opens: jvms.open })
+    })
   })
 
   describe('on a running ensemble', () => {

@@ -2,6 +2,7 @@ import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
+import { JvmPool } from '../../../../src/harness/ensemble/apache/jvm-pool.ts'
 import { startEnsemble } from '../../../../src/harness/ensemble/start-ensemble.ts'
 import { learnWorkload } from '../../../../src/tools/learn/learn-workload.ts'
 import type { LearnedWorkload } from '../../../../src/tools/learn/learned-workload.ts'
@@ -72,12 +73,13 @@ async function sendKnownLoad(hosts: string, workload: Workload): Promise<Observe
 }
 
 /** Runs a workload on Apache ZooKeeper, and derives it from the requests and from the data files. */
-async function observe(workload: Workload, zookeeperHome: string | null): Promise<Observed> {
+async function observe(workload: Workload, zookeeperHome: string | null, jvms: JvmPool): Promise<Observed> {
   const data = mkdtempSync(join(folder, 'data-'))
   const end = new AbortController()
   await using ensemble = await startEnsemble({
     engine: 'apache',
     zookeeperHome,
+    jvms,
     replicas: 1,
     folder: data,
     keep: true,
@@ -177,10 +179,11 @@ test.each([
   [NEWEST_RELEASE, NEWEST_RELEASE],
 ])('a load on Apache ZooKeeper (%s) gives a workload that causes the same load', async (_, release) => {
   const home = release === null ? null : homeOf(release)
-  const known = await observe(KNOWN, home)
+  await using jvms = new JvmPool()
+  const known = await observe(KNOWN, home, jvms)
   for (const { profile } of [known.requests, known.log]) expect(profile).toMatchObject({ folderSize: 40, depth: 2 })
-  const byRequests = await observe(await derived(known.requests, 0), home)
+  const byRequests = await observe(await derived(known.requests, 0), home, jvms)
   expectAlike(known.requests, byRequests.requests, byRequests.sent, 0)
-  const byLog = await observe(await derived(known.log, READ_SHARE), home)
+  const byLog = await observe(await derived(known.log, READ_SHARE), home, jvms)
   expectAlike(known.log, byLog.log, byLog.sent, READ_SHARE)
 })
