@@ -18,6 +18,8 @@ export interface Site {
   readonly what: string
   /** Replaces the fix text of the rule with a more specific one. */
   readonly mend?: Instruction
+  /** The value of a misspelled line that is meant for the missing key. The steps of the fix set this value. */
+  readonly intended?: string
   /** Replaces the effect of the rule with a more specific one. */
   readonly effect?: string
   /** Replaces the severity of the rule. */

@@ -76,7 +76,7 @@ export function steps(why: string, ...all: readonly Instruction[]): FixClass {
 export function setTo(to: string | null, key?: string): FixClass {
   return (site, valueOf) => {
     const changed = key ?? site.key ?? ''
-    return rolloutPlanOf(changed, valueOf(changed), to, valueOf)
+    return rolloutPlanOf(changed, valueOf(changed), changed === site.key ? (site.intended ?? to) : to, valueOf)
   }
 }
 

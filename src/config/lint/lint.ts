@@ -23,6 +23,7 @@ import { Examination } from './conclusions.ts'
 import type { Conclusions, Found, Run } from './conclusions.ts'
 import { withCommentFixes } from './comment-fix.ts'
 import { findingOf } from './finding.ts'
+import { withIntendedValues } from './intended-values.ts'
 import { SEVERITIES } from './lint-rule.ts'
 import type { Enforcement, LintFinding, RuleText, TypedFinding } from './lint-rule.ts'
 import type { Site } from '../deployment/site.ts'
@@ -150,7 +151,8 @@ function* ofServer(rule: Rule, view: ServerView): Found {
   if (check === undefined) return
   // An advice is about a value that Apache has understood.
   for (const site of rule.enforcement === 'advice' ? check(view) : withCommentFixes(check, view))
-    if (!isUnknownSetting(rule, site, view)) yield [view, findingOf(rule, site, view)]
+    if (!isUnknownSetting(rule, site, view))
+      yield [view, findingOf(rule, withIntendedValues(site, rule, check, view), view)]
 }
 
 function* ofEnsemble(rule: Rule, { views, neighbours }: Examination): Found {
