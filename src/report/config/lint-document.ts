@@ -71,8 +71,12 @@ function verdictText(findings: readonly LintFinding[], { unchecked = [], hasIgno
   const warnings = findings.filter((finding) => finding.severity === 'warning' && !isHardening(finding))
   if (warnings.some(({ rule }) => RULES.get(rule)?.losesData === true))
     return `Lint found no error${scope}, but this configuration can lose data.`
-  if (warnings.length > 0)
-    return `Lint found no error${scope}, but ${counted(warnings.length, 'warning')} ${warnings.length === 1 ? 'needs' : 'need'} attention.`
+  if (warnings.length > 0) {
+    // The last line counts these too.
+    const hasMore = findings.some((finding) => finding.severity === 'warning' && isHardening(finding))
+    const need = `${counted(warnings.length, 'warning')} ${warnings.length === 1 ? 'needs' : 'need'} attention`
+    return `Lint found no error${scope}, but ${need}${hasMore ? ', besides hardening advice' : ''}.`
+  }
   const hardening = ` The hardening advice applies to nearly every file; --ignore ${ALL_HARDENING} turns it off.`
   return `Lint found nothing broken${scope}.${findings.some(isHardening) ? hardening : ''}`
 }

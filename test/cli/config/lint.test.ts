@@ -373,9 +373,13 @@ test.each([
   ['tickTime=2s\n', 'Broken: a server does not run with this configuration.'],
   ['forceSync=no\n', 'Broken: this configuration does not work as written, or is not safe.'],
   ['flushDelay=100\n', 'Lint found no error, but 1 warning needs attention.'],
+  [
+    'flushDelay=100\nadmin.enableServer=true\n',
+    expect.stringMatching(/warnings? needs? attention, besides hardening advice\.$/),
+  ],
   ['dynamicConfigFile=/zktune/absent\n', 'Lint found nothing broken in the values that it knows.'],
 ])('opens with a verdict for %j', async (line, verdict) => {
-  expect(firstSentence((await zktune('lint', put('zoo.cfg', CLEAN + line))).stdout)).toBe(verdict)
+  expect(firstSentence((await zktune('lint', put('zoo.cfg', CLEAN + line))).stdout)).toEqual(verdict)
 })
 
 test('a file with only hardening advice is not broken, and passes with --ignore hardening', async () => {
