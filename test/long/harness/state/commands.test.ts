@@ -1,9 +1,10 @@
+import { once } from 'node:events'
 import { copyFileSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { gunzipSync } from 'node:zlib'
-import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
+import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest'
 import { startEnsemble } from '../../../../src/harness/ensemble/start-ensemble.ts'
 import type { BenchResult } from '../../../../src/harness/measure/bench-result.ts'
 import type { CompareResult } from '../../../../src/tools/compare/compare-result.ts'
@@ -55,6 +56,14 @@ async function confidential(words: readonly string[], folder = newFolder()): Pro
   return run
 }
 
+/** Another test gives the port back after some seconds. A program that keeps it for a minute occupies it just as well. */
+async function occupyDefaultPort(): Promise<void> {
+  const occupier = createServer()
+  onTestFinished(() => void occupier.close())
+  const listen = (): Promise<unknown> => once(occupier.listen(2181, '127.0.0.1'), 'listening')
+  await vi.waitFor(listen, { timeout: 60_000, interval: 200 }).catch(() => undefined)
+}
+
 describe.each(ENGINES)('with a snapshot on the engine %s', (engine) => {
   const from = (): string[] => ['--engine', engine, '--from', snapshot]
 
@@ -87,10 +96,8 @@ describe.each(ENGINES)('with a snapshot on the engine %s', (engine) => {
   })
 
   test('up --data keeps the tree for the user alone, and takes no second one', async () => {
-    // The move to free ports must not count as a second start. If another program has the port, the effect is the same.
-    const occupier = createServer().on('error', () => undefined)
-    onTestFinished(() => void occupier.close())
-    occupier.listen(2181, '127.0.0.1')
+    // The move to free ports must not count as a second start.
+    await occupyDefaultPort()
     const folder = newFolder()
     const words = ['up', '--servers', '1', '--engine', engine, '--data', join(folder, 'data'), '--json']
     const run = new Run([...words, '--from', snapshot], folder)
