@@ -146,13 +146,15 @@ export function lintRuns(examination: Examination, release: Release): readonly R
     ])
 }
 
+const ALL_CHECKS = Object.values(CHECKS)
+
 function* ofServer(rule: Rule, view: ServerView): Found {
   const check = CHECKS[rule.id]
   if (check === undefined) return
   // An advice is about a value that Apache has understood.
   for (const site of rule.enforcement === 'advice' ? check(view) : withCommentFixes(check, view))
     if (!isUnknownSetting(rule, site, view))
-      yield [view, findingOf(rule, withIntendedValues(site, rule, check, view), view)]
+      yield [view, findingOf(rule, withIntendedValues(site, rule, ALL_CHECKS, view), view)]
 }
 
 function* ofEnsemble(rule: Rule, { views, neighbours }: Examination): Found {

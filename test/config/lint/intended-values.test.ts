@@ -19,9 +19,12 @@ test.each([
   expect(new Set(adviceFor(rule, lines).match(new RegExp(`(?<=${key}=)[\\w/]+`, 'g')))).toEqual(new Set([value]))
 })
 
-test.each(['autopurge.purgeInteval=0', 'autopurge.purgeInteval=1d', 'autopurge.purgeInteval='])(
-  'the fix keeps its own value beside %j, which would not turn purging on',
-  (line) => {
-    expect(adviceFor('autopurge-disabled', line)).toMatch(/^Set autopurge\.purgeInterval=24 /)
-  },
-)
+test.each([
+  ['autopurge-disabled', 'autopurge.purgeInteval=0', 'autopurge.purgeInterval=24'],
+  ['autopurge-disabled', 'autopurge.purgeInteval=1d', 'autopurge.purgeInterval=24'],
+  ['autopurge-disabled', 'autopurge.purgeInteval=', 'autopurge.purgeInterval=24'],
+  ['datadir-unset', 'datadir=/tmp/zookeeper', 'dataDir=/var/lib/zookeeper'],
+  ['no-client-port-at-all', 'clientport=70000', 'clientPort=2181'],
+])('the fix of %s keeps its own value beside the bad one of %j', (rule, line, advised) => {
+  expect(adviceFor(rule, line)).toContain(`Set ${advised}`)
+})
