@@ -1,4 +1,4 @@
-/** A fix for a missing setting takes the value of a line whose key is misspelled, so that two findings do not advise two values. */
+/** A fix for a missing setting takes the value of its misspelled line, so that both findings advise the same value. */
 import { Secret } from '../../base/kernel/secret.ts'
 import { findKnob, suggestKey } from '../catalogue/catalogue.ts'
 import { changesIn, withChangesMapped, type Change } from '../catalogue/instruction.ts'

@@ -53,6 +53,7 @@ const STANDALONE: readonly FixCase[] = [
   ['digest.enable=false', 'unknown-key'],
   ['zookeeper.digest.enabled=false', 'key-with-zookeeper-prefix'],
   ['-autopurge.purgeInterval', 'autopurge-disabled'],
+  ['-autopurge.purgeInterval\nautopurge.purgeInteval=12', 'autopurge-disabled'],
   ['autopurge.purgeInterval=1d', 'purge-interval-suffix-pre-310'],
   ['admin.enableServer=true', 'admin-plain-http'],
   ['admin.enableServer=true', 'admin-open-everywhere'],
