@@ -9,11 +9,9 @@ import { askServer } from '../../../../src/harness/ensemble/four-letter-word.ts'
 import { writeFiles, writtenFiles } from '../../../report/recommend/written-files.ts'
 import { BETTER, recommendationWith } from '../../../report/recommend/recommendation-example.ts'
 import { freePorts } from '../../../releases/free-ports.ts'
-import { homeOf } from '../../../releases/releases.ts'
+import { homeOf, RELEASE_3_9 } from '../../../releases/releases.ts'
 import { leaderPort, untilServing } from '../../servers-under-test.ts'
 import { has } from '../../../support/machine.ts'
-
-const VERSION = '3.9.6'
 
 let folder: string
 let servers: ChildProcess[]
@@ -32,7 +30,7 @@ afterEach(async () => {
 })
 
 test('Apache ZooKeeper 3.9 starts with the recommended files, without changes', async () => {
-  const home = homeOf(VERSION)
+  const home = homeOf(RELEASE_3_9)
   const ports = await freePorts(9)
   const clients = ports.slice(0, 3)
   const members = ports.slice(3)
@@ -43,7 +41,7 @@ test('Apache ZooKeeper 3.9 starts with the recommended files, without changes', 
   const start = `tickTime=2000\ninitLimit=10\nsyncLimit=5\ndataDir=data\nadmin.enableServer=false\n${lines.join('\n')}\n`
   const example = recommendationWith(BETTER, start)
   const beside = { 'java.env': 'SERVER_JVMFLAGS=-Xmx128m\n' }
-  writeFiles(folder, Object.fromEntries(writtenFiles({ ...example, zookeeperVersion: VERSION }, start, beside)))
+  writeFiles(folder, Object.fromEntries(writtenFiles({ ...example, zookeeperVersion: RELEASE_3_9 }, start, beside)))
   for (const id of [1, 2, 3]) {
     const own = join(folder, `server-${id}`)
     mkdirSync(join(own, 'data'))
@@ -53,7 +51,9 @@ test('Apache ZooKeeper 3.9 starts with the recommended files, without changes', 
   }
   for (const port of clients) await untilServing(port)
   await leaderPort(clients)
-  expect(await askServer({ host: '127.0.0.1', port: clients[0] ?? 0 }, 'srvr', 5_000)).toContain(`version: ${VERSION}`)
+  expect(await askServer({ host: '127.0.0.1', port: clients[0] ?? 0 }, 'srvr', 5_000)).toContain(
+    `version: ${RELEASE_3_9}`,
+  )
 
   const probe = (port: number): number | null => {
     const documents = parseAllDocuments(readFileSync(join(folder, 'kubernetes/statefulset.yaml'), 'utf8'))

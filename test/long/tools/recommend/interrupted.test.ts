@@ -4,7 +4,7 @@ import { join } from 'node:path'
 
 import { afterEach, beforeEach, expect, test } from 'vitest'
 
-import { leftIn, processesIn, Run } from '../../command-line.ts'
+import { leftIn, processesIn, Run } from '../../../integration/command-line.ts'
 
 let folder: string
 let runs: Run[]
