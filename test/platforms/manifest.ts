@@ -14,6 +14,8 @@ export interface Pods {
   readonly memory?: string
   readonly options?: string
   readonly hasLogVolume?: boolean
+  /** The data is in an emptyDir. */
+  readonly isTemporary?: boolean
   /** They stand in a ConfigMap. */
   readonly variables?: Readonly<Record<string, string>>
 }
@@ -52,11 +54,11 @@ spec:
   serviceName: zk
   podManagementPolicy: ${policy}
   selector: {matchLabels: {app: zk}}
-  volumeClaimTemplates: [${volumes.map(claim).join(', ')}]
+  volumeClaimTemplates: [${pods.isTemporary === true ? '' : volumes.map(claim).join(', ')}]
   template:
     metadata: {labels: {app: zk}}
     spec:
-      securityContext: {runAsUser: 1000, fsGroup: 1000}
+      securityContext: {runAsUser: 1000, fsGroup: 1000}${pods.isTemporary === true ? '\n      volumes:\n        - name: data\n          emptyDir: {}' : ''}
       containers:
         - name: server
           image: ${image}

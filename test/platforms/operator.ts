@@ -12,7 +12,7 @@ export const FATAL_OPTION = '-javaagent:/absent.jar'
 
 /** Work for a person that these ensembles do not need. The ledger knows all addresses from its start. */
 const NEEDLESS =
-  /^(Back up|Pause any|Create the Secrets|Keep (your|the)|Give the clients|Make sure that|Check that|If server \d+ moves|Give server \d+ empty)/
+  /^(Back up|Copy the older|Pause any|Create the Secrets|Keep (your|the)|Give the clients|Make sure that|Check that|If server \d+ moves|Give server \d+ empty)/
 
 export interface Site {
   readonly terminal: Terminal
@@ -22,8 +22,15 @@ export interface Site {
   readonly install?: string
   /** A line that prints the output of the ledger. */
   readonly ledger: string
+  /** A line that sends `$SIGNAL` to the ledger. */
+  readonly signalLedger?: string
   /** A longer time without a write is an outage. */
   readonly pauseMaxMs: number
+}
+
+/** Writes the recommendation for a file to `advice`, and its plan to `plan`. */
+export function recommendCommand(file: string): string {
+  return `zktune recommend ${file} --quick --accept recommended --output advice; cp -r advice/plan plan`
 }
 
 /** Runs in the folder of a release from the script `images`. */
@@ -99,13 +106,21 @@ export class Operator {
     if (step.steps.length > 0) return await this.#doForEach(step, section, id)
     if (/^If server \d+ leads/.test(text) && leader !== id) return
     this.done.push(text)
-    const [, folder] = /^Install the files of `(.*?)`/.exec(text) ?? []
-    const command = folder === undefined ? step.command : `FOLDER=${folder}; ${this.#site.install ?? 'false'}`
+    const command = step.command ?? this.#byHand(text)
     if (command === null) return expect(text).toMatch(NEEDLESS)
     const { code, output } = await this.#run(command.replace('--wait 5m', `--wait ${this.#wait}`), id)
     if (code !== 0) throw new Error(`${text}: exit code ${code} of ${command}\n${output}`)
     // The return of a server must not hide a lost quorum.
     if (text.startsWith('Stop server') && !section.statesOutage) await this.awaitWrite()
+  }
+
+  #byHand(text: string): string | null {
+    const { install = 'false', signalLedger = 'false' } = this.#site
+    // The session of the ledger lasts 30 s.
+    if (text.startsWith('Stop all clients')) return `SIGNAL=STOP; ${signalLedger}; sleep 35`
+    if (text.startsWith('Start the clients')) return `SIGNAL=CONT; ${signalLedger}`
+    const [, folder] = /^Install the files of `(.*?)`/.exec(text) ?? []
+    return folder === undefined ? null : `FOLDER=${folder}; ${install}`
   }
 
   async #doForEach({ text, steps }: Step, section: Section, only: number): Promise<void> {

@@ -11,7 +11,7 @@ import type { ChartValues, StageFolder, WrittenPlan } from '../rollout/written-p
 import { isWildcard } from '../zoocfg/host-name.ts'
 import { isMemberKey } from '../zoocfg/members.ts'
 import { mainFileOf, type Deployments } from './installed-names.ts'
-import { podFolders, withOwnWorkload, withStores } from './pod-folders.ts'
+import { podFolders, withCopyPods, withOwnWorkload, withStores } from './pod-folders.ts'
 import { leadsToEarlierStage } from './stage-folder.ts'
 import { stageFiles, ownView } from './stage-files.ts'
 import { identityOf } from './user-files.ts'
@@ -46,9 +46,10 @@ export function writtenPlan(plan: ChangePlan, deployments: Deployments, first: r
         : withMyid(folderOf(`${name}/server-${server.id}`, server, [server.id]), server),
     )
   })
+  const staged = set === null ? folders : podFolders(folders.flat(), plan, set, isWayBack).map((folder) => [folder])
   return {
     ...common,
-    folders: set === null ? folders : podFolders(folders.flat(), plan, set, isWayBack).map((folder) => [folder]),
+    folders: staged.map((own, number) => own.map((folder) => withCopyPods(folder, plan, number))),
     chart: chartValues(plan, deployments),
   }
 }

@@ -1,7 +1,9 @@
 /** The manifests of the stages. Applying one must restart no pod out of its turn. */
 import { Secret } from '../../base/kernel/secret.ts'
 import type { Deployment } from '../deployment/deployment.ts'
+import { volumeOf } from '../deployment/volumes.ts'
 import { decodedText } from '../formats/configuration-format.ts'
+import { copyPodManifest } from '../formats/copy-pod.ts'
 import {
   fixedFields,
   singleWorkload,
@@ -10,6 +12,9 @@ import {
   type ManifestOptions,
 } from '../formats/stage-manifest.ts'
 import type { Stage, StagedPlan, StageServer } from '../rollout/change-plan.ts'
+import { withId } from '../rollout/ensemble.ts'
+import { refusalOfData } from '../rollout/move-command.ts'
+import { copiesIn, copyPodFile, copyPodName } from '../rollout/new-volumes.ts'
 import { needsParallelPods, podMoves, type StatefulSet } from '../rollout/stateful-set.ts'
 import type { StageFolder } from '../rollout/written-plan.ts'
 import type { Deployments } from './installed-names.ts'
@@ -78,6 +83,31 @@ export function withOwnWorkload(
     return { kind: 'by-hand', ids, why: 'one manifest would restart several servers' }
   const original = decodedText(deployments[side].texts?.reveal().get(identityOf(container.file)) ?? '')
   return withMainText(folder, singleWorkload(mainText(folder), original, container.place.line))
+}
+
+/** Adds a manifest for each pod that gets new volumes for its files. @param number of the stage */
+export function withCopyPods(folder: StageFolder, plan: StagedPlan, number: number): StageFolder {
+  const stage = plan.stages[number - 1]
+  if (folder.kind === 'by-hand' || stage === undefined) return folder
+  const earlier = plan.stages[number - 2]?.servers ?? plan.servers
+  const manifests = folder.ids.flatMap((id, ordinal) => {
+    const copied = copiesIn(stage, earlier, id)
+    const container = withId(stage.servers, id)?.source.container
+    // Without server lines, the ids of the plan are not those of the pods.
+    if (copied.length === 0 || container?.statefulSet === undefined || !plan.hasKnownList) return []
+    const set = container.statefulSet.name
+    const text = copyPodManifest(mainText(folder), {
+      name: copyPodName(set, id),
+      set,
+      serverPod: `${set}-${ordinal}`,
+      serverContainer: container.name,
+      mountPaths: copied.flatMap((path) => volumeOf(container, path)?.path ?? []),
+      command: [...copied.map(refusalOfData), 'sleep 1d'].join(' && '),
+    })
+    if (text === null) return []
+    return { ...folder.files[0], name: copyPodFile(id), content: new Secret(Buffer.from(text).toString('latin1')) }
+  })
+  return { ...folder, files: [...folder.files, ...manifests] }
 }
 
 function moveOf(stage: Stage, earlier: readonly StageServer[]): ManifestOptions['move'] {

@@ -1,4 +1,4 @@
-/** The shell command that moves the data files of one server. It can run twice. */
+/** Shell commands for the data files of one server. A move can run twice. */
 import { shellWord } from '../../base/text/command-line.ts'
 import { storageOf } from '../deployment/volumes.ts'
 import type { FileMove, Stage, StageServer } from './change-plan.ts'
@@ -28,6 +28,11 @@ export function moveCommand(moves: readonly FileMove[], old: StageServer, next: 
     if (files === 'snapshots') parts.push(find('', '-name myid'))
   }
   return [...new Set(parts)].join(' && ')
+}
+
+/** A shell command that fails if a new volume has data files, which can be those of a running server. */
+export function refusalOfData(folder: string): string {
+  return `if ls ${shellWord(`${folder}/version-2`)}/* 2>/dev/null; then echo The new volume has data already.; exit 1; fi`
 }
 
 /** The path at which the new container sees a folder of the old one. */

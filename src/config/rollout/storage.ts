@@ -4,6 +4,7 @@ import { ServerView } from '../deployment/server-view.ts'
 import { isPersistent, storageOf, volumeOf, type Container } from '../deployment/volumes.ts'
 import type { FileMove, Hazard } from './change-plan.ts'
 import { serversText, withId, type Server, type Value } from './ensemble.ts'
+import { foldersToCopy } from './new-volumes.ts'
 
 const OFFICIAL_IMAGE = /^((docker\.io\/)?(library\/)?)zookeeper([:@]|$)/
 /** The `VOLUME`s of that image. */
@@ -42,6 +43,12 @@ export function volumeHazards(
     const text = `The data of ${serversText(ids)} is on anonymous volumes. Compose keeps them when it recreates a container, but after docker compose down or rm the server starts without its data.`
     return [{ kind: 'caution', key: null, text }]
   }
+  if (lacking.every((old) => isCopiedWhole(old, withId(running, old.id) ?? old))) {
+    const isPod = lacking[0]?.source.container?.platform === 'kubernetes'
+    const clients = isPod && !keepsQuorum ? ' All clients must stop before the copy.' : ''
+    const text = `A new volume is empty. Copy the files of ${serversText(ids)} to it before the old container is deleted, as the checklist does.${clients}`
+    return [{ kind: 'caution', key: null, text }]
+  }
   const fact = `The data of ${serversText(ids)} is not all on a persistent volume, and a new container starts without it.`
   return [
     keepsQuorum
@@ -65,6 +72,11 @@ function passingFolders(server: Server): readonly string[] {
   return (['logs', 'snapshots'] as const)
     .flatMap((files) => folderOf(server, files)?.shown ?? [])
     .filter((folder) => isPersistent(view, folder) === false)
+}
+
+function isCopiedWhole(old: Server, next: Server): boolean {
+  const copied = foldersToCopy(old.source, next.source)
+  return passingFolders(old).every((folder) => copied.includes(folder))
 }
 
 function keepsAnonymousVolumes(old: Server, next: Server): boolean {

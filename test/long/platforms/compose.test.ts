@@ -1,11 +1,13 @@
 import { afterAll, beforeAll, describe, expect, test, type TestContext } from 'vitest'
 import { stringify } from 'yaml'
+import { commandsOf } from '../../platforms/checklist.ts'
 import {
   expectStopAtFirstServer,
   FATAL_OPTION,
   ledgerCommand,
   Operator,
   QUICK_JVM,
+  recommendCommand,
   upTo,
   type Site,
 } from '../../platforms/operator.ts'
@@ -49,13 +51,14 @@ async function started(
   { onTestFinished }: TestContext,
   old: Services,
   changes: Partial<Services>,
+  plan = 'zktune diff compose.yaml new.yaml --output plan',
 ): Promise<Site> {
   const terminal = platform.terminal(name)
   onTestFinished(
     async () => void (await terminal.run('docker rm --force ledger; docker compose down --remove-orphans')),
   )
   terminal.write({ 'compose.yaml': composeOf(old), 'new.yaml': composeOf({ ...old, ...changes }) })
-  await terminal.must(`docker compose up -d; zktune diff compose.yaml new.yaml --output plan
+  await terminal.must(`docker compose up -d; ${plan}
     docker run -d --name ledger --network ${name}_default zookeeper:3.9 ${ledgerCommand('zk1,zk2,zk3')}`)
   const addresses = Object.fromEntries(upTo(4).map((id) => [`SERVER_${id}`, `127.0.0.1:${FIRST_PORT + id}`]))
   const project = { PROJECT: name, INSTALLED_COMPOSE_YAML: `${terminal.folder}/compose.yaml` }
@@ -88,6 +91,22 @@ describe.runIf(has('private platforms'))('a checklist with Docker Compose', () =
     expect(operator.checklist).not.toContain('Loss of data')
     await operator.follow()
     await site.terminal.must('zktune inspect --from "$SERVER_1,$SERVER_2,$SERVER_3" --can-stop 2', site.variables(1))
+  })
+
+  test.for([
+    { count: 1, hasVolumes: false, log: '/datalog' },
+    { count: 3, hasVolumes: true, log: '/logs' },
+  ])('fills the volumes that recommend adds to $count services', async ({ log, ...services }, context) => {
+    const old = { ...services, variables: { ZOO_DATA_LOG_DIR: log } }
+    const site = await started(`fill${old.count}`, context, old, {}, recommendCommand('compose.yaml'))
+    const operator = new Operator(site)
+    await operator.follow()
+    await site.terminal.must('docker compose rm --stop --force --volumes; docker compose up -d')
+    await operator.awaitWrite()
+    for (const id of upTo(old.count))
+      await site.terminal.must(`docker compose exec zk${id} ls ${log}/version-2 | grep -xE 'log.(10000000)?1'`)
+    const copy = commandsOf(operator.checklist).find((command) => command.includes('docker cp')) ?? ''
+    await expect(site.terminal.must(copy, site.variables(1))).rejects.toThrow(/^The new volume has data already/m)
   })
 
   test('adds a service, and takes the way back', async (context) => {

@@ -5,6 +5,7 @@ import {
   FATAL_OPTION,
   ledgerCommand,
   Operator,
+  recommendCommand,
   upTo,
   type Site,
 } from '../../platforms/operator.ts'
@@ -30,10 +31,10 @@ async function open(namespace: string, { onTestFinished }: TestContext): Promise
 }
 
 /** Plans from old.yaml to new.yaml, forwards the ports as the checklist says, and starts the ledger in the cluster. */
-async function planned(terminal: Terminal, namespace: string, count = 3): Promise<Site> {
+async function planned(terminal: Terminal, namespace: string, count = 3, plan = 'zktune diff old.yaml new.yaml --output plan'): Promise<Site> {
   const kubectl = `kubectl -n ${namespace}`
   await terminal.must(
-    `zktune diff old.yaml new.yaml --output plan; ${kubectl} rollout status statefulset zk --timeout=10m`,
+    `${plan}; ${kubectl} rollout status statefulset zk --timeout=10m`,
   )
   const [forward = 'false'] = /while sleep[^`]*/.exec(await terminal.must('cat plan/CHECKLIST.md')) ?? []
   const ports = await freePorts(count)
@@ -42,13 +43,14 @@ async function planned(terminal: Terminal, namespace: string, count = 3): Promis
     .map((id) => `zk-${id - 1}.zk:2181`)
     .join()
   await terminal.must(
-    `${kubectl} run ledger --image zookeeper:3.9 --restart Never --command -- ${ledgerCommand(connect)}`,
+    `${kubectl} run ledger --image zookeeper:3.9 --restart Never --command -- sh -c "${ledgerCommand(connect)} & echo \\$! >/tmp/pid; wait"`,
   )
   await terminal.must(`zktune inspect --from ${ports.map((port) => `127.0.0.1:${port}`).join()} --wait 5m \
     --serving "$(seq -s , "$(${kubectl} get statefulset zk -o 'jsonpath={.spec.replicas}')")"`)
   const addresses = Object.fromEntries(ports.map((port, index) => [`SERVER_${index + 1}`, `127.0.0.1:${port}`]))
   const variables: Site['variables'] = (id) => ({ ...addresses, ...HELM, POD: `zk-${id - 1}` })
-  return { terminal, variables, ledger: `${kubectl} logs ledger`, pauseMaxMs: PAUSE_MAX_MS }
+  const signalLedger = `${kubectl} exec ledger -- bash -c "kill -s $SIGNAL \\$(cat /tmp/pid)"`
+  return { terminal, variables, signalLedger, ledger: `${kubectl} logs ledger`, pauseMaxMs: PAUSE_MAX_MS }
 }
 
 async function applied(namespace: string, context: TestContext, old: Pods, changes: Pods): Promise<Site> {
@@ -97,6 +99,21 @@ describe.runIf(has('Kubernetes'))('a checklist on Kubernetes', { concurrent: tru
     await new Operator(site).follow()
     await expectSettled(site, 'volume')
     await inEachPod(site, 'volume', 'ls /datalog/version-2/log.* && ! ls /data/version-2/log.*')
+  })
+
+  test.for([
+    { count: 3, variables: { ZOO_DATA_LOG_DIR: '/datalog' } },
+    { count: 1, variables: { ZOO_DATA_LOG_DIR: '/datalog' }, isTemporary: true },
+  ])('fills the volumes that recommend adds to $count pods', async (pods, context) => {
+    const namespace = `fill${pods.count}`
+    const terminal = await open(namespace, context)
+    terminal.write({ 'old.yaml': manifestOf(namespace, pods) })
+    await terminal.must('kubectl apply -f old.yaml')
+    const site = await planned(terminal, namespace, pods.count, recommendCommand('old.yaml'))
+    await new Operator(site).follow()
+    await expectSettled(site, namespace, 'advice/old.yaml')
+    for (const id of upTo(pods.count))
+      await terminal.must(`kubectl -n ${namespace} exec zk-${id - 1} -- grep -rq /write-0 /datalog/version-2`)
   })
 
   test('grows from one ordered pod to three, with a probe that needs a quorum', async (context) => {

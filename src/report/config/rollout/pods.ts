@@ -12,10 +12,11 @@ import {
 } from '../../../config/rollout/stateful-set.ts'
 import type { ChartValues, StageFolder, WrittenPlan } from '../../../config/rollout/written-plan.ts'
 import { mainPath } from './checks.ts'
-import { labelOf, LEADER_LAST, WAIT_LIMIT, type Platform, type StageContext, type Step } from './step.ts'
+import { podCopy } from './copy-steps.ts'
+import { kubectl, placeFlags, TIMEOUT } from './kubectl.ts'
+import { labelOf, LEADER_LAST, type Platform, type StageContext, type Step } from './step.ts'
 
 const ON_DELETE = '{"spec":{"updateStrategy":{"type":"OnDelete","rollingUpdate":null}}}'
-const TIMEOUT = `--timeout=${WAIT_LIMIT}`
 const REQUEST_TIMEOUT = '--request-timeout=1m'
 /** CoreDNS and Java each keep an address for 30 seconds. */
 const DNS_SECONDS = 60
@@ -111,11 +112,14 @@ export function pods(set: StatefulSet, context: StageContext): Platform {
     text: `Restart server ${labelOf(ids)}`,
     command: kubectl(set, `delete pod ${pod(ids)} ${TIMEOUT}`),
   })
+  const copyOf = (ids: readonly number[]): ReturnType<typeof podCopy> => podCopy(context, ids[0] ?? 0, labelOf(ids), pod(ids))
   const addsClaim = claimsOf(stage.servers).some((claim) => !claimsOf(earlier).includes(claim))
   return {
     prepare: applySteps(set, context),
     order: addsClaim ? FIRST_POD_FIRST : LEADER_LAST,
+    copy: (ids) => copyOf(ids).copy,
     stop: (ids, count) => [
+...ids.flatMap((id) => copyOf([id]).check),
       { text: `Stop ${serversText(ids)}`, command: scale(count) },
       { text: 'Wait for the end', command: kubectl(set, `wait --for=delete pod ${names(ids)} ${TIMEOUT}`) },
     ],
@@ -134,7 +138,7 @@ export function pods(set: StatefulSet, context: StageContext): Platform {
             },
           ]
         : [],
-    restart: (ids) => [restart(ids)],
+    restart: (ids) => [...copyOf(ids).check, restart(ids)],
     afterStart: (ids) => [
       {
         text: `Wait until the pod of server ${labelOf(ids)} is ready`,
@@ -220,13 +224,4 @@ function podCount({ hasKnownList }: StagedPlan, servers: readonly StageServer[])
 
 function claimsOf([first]: readonly StageServer[]): readonly string[] {
   return first?.source.container?.statefulSet?.claims ?? []
-}
-
-function placeFlags({ namespace, source }: StatefulSet, contextFlag: string): string {
-  const context = source?.context ? ` ${contextFlag} ${shellWord(source.context)}` : ''
-  return namespace === null ? context : `${context} -n ${namespace}`
-}
-
-function kubectl(set: StatefulSet, words: string): string {
-  return `kubectl${placeFlags(set, '--context')} ${words}`
 }

@@ -3,13 +3,16 @@ import { shellWord } from '../../../base/text/command-line.ts'
 import type { StagedPlan, StageServer } from '../../../config/rollout/change-plan.ts'
 import { idsOf, serversText, withId } from '../../../config/rollout/ensemble.ts'
 import { moveCommand, movesIn } from '../../../config/rollout/move-command.ts'
+import { copiesIn } from '../../../config/rollout/new-volumes.ts'
 import { moveSentences } from '../../../config/rollout/short-steps.ts'
 import { allServers } from '../../../config/rollout/stateful-set.ts'
 import type { StageFolder } from '../../../config/rollout/written-plan.ts'
 import { code, words } from '../../document/text.ts'
 import { editedLinesCommand, installedCommand } from './checks.ts'
+import { composeCopy, podCopy, setWithCopyPod } from './copy-steps.ts'
+import { kubectl, TIMEOUT } from './kubectl.ts'
 import { runnerOf, shapeOf } from './runner.ts'
-import { labelOf, LEADER_LAST, type ActionOf, type Platform, type StageContext, type Step } from './step.ts'
+import { folderName, labelOf, LEADER_LAST, type ActionOf, type Platform, type StageContext, type Step } from './step.ts'
 
 /** A step for one server, which the text calls `label`; null: that server needs none. */
 type StepFor = (id: number, label: string) => Step | null
@@ -23,19 +26,30 @@ export function singleServers(context: StageContext): Platform {
       return command === undefined ? { text: `${verb} server ${label}.` } : { text: `${verb} server ${label}`, command }
     }
   const stop = control('Stop', 'stop', earlier)
-  const changes = [upgrade, install, checkInstalled, move].map(
+  const changes = [upgrade, install, checkInstalled, copyStopped, move].map(
     (step): StepFor =>
       (id, label) =>
         step(context, id, label),
   )
   const start = [...changes, control('Start', 'start', stage.servers)]
+  const copySteps = (ids: readonly number[], part: 'copy' | 'check'): readonly Step[] =>
+    ids.flatMap((id) =>
+      podCopy(context, id, String(id), `${setWithCopyPod(context, id)?.name}-0`)[part].map((step) =>
+        ids.length === 1 ? step : onlyFor([id], step),
+      ),
+    )
+  const stopForChange = (ids: readonly number[]): readonly Step[] => [
+    ...copySteps(ids, 'check'),
+    ...forEach(ids, (id, label) => deleteSet(context, id, label) ?? stop(id, label)),
+  ]
   return {
     prepare: [],
     order: LEADER_LAST,
-    stop: (ids) => ids.flatMap((id) => forEach([id], stop)),
+    copy: (ids) => copySteps(ids, 'copy'),
+    stop: (ids) => ids.flatMap((id) => stopForChange([id])),
     start: (action) => action.ids.flatMap((id) => [...emptyFolders(action, id), ...forEach([id], ...start)]),
     beforeRestart: () => [],
-    restart: (ids) => forEach(ids, stop, ...start),
+    restart: (ids) => [...stopForChange(ids), ...forEach(ids, ...start)],
     afterStart: (ids) => forEach(ids, (id, label) => checkEdited(context, id, label)),
     handOver: (id, wait) => [...forEach([id], stop), wait, ...forEach([id], control('Start', 'resume', earlier))],
     checks: [],
@@ -62,14 +76,38 @@ function runnerFor(
   label: string,
 ): ReturnType<typeof runnerOf> {
   const { source } = serverIn(servers, id)
-  const serviceCount = (some: readonly StageServer[]): number =>
-    new Set(some.map((each) => each.source.container?.name)).size
   const losesService = serviceCount(allServers(plan)) > serviceCount(plan.stages.at(-1)?.servers ?? [])
   // The new unit can be a draft with another name.
   const unit = (withId(plan.servers, id) ?? plan.servers[0])?.source.unit ?? source.unit
   if (source.container === undefined) return runnerOf(shapeOf(source), shellWord(unit?.name ?? ''), false)
+  return runnerOf(shapeOf(source), serviceWord(servers, id, label), losesService)
+}
+
+function serviceWord(servers: readonly StageServer[], id: number, label: string): string {
   const isNamed = label !== '$ID' && serviceCount(servers) === servers.length
-  return runnerOf(shapeOf(source), isNamed ? shellWord(source.container.name ?? '') : '"$SERVICE"', losesService)
+  return isNamed ? shellWord(serverIn(servers, id).source.container?.name ?? '') : '"$SERVICE"'
+}
+
+function serviceCount(servers: readonly StageServer[]): number {
+  return new Set(servers.map(({ source }) => source.container?.name)).size
+}
+
+/** Without `orphan`, a retention policy could delete the old claims too. */
+function deleteSet(context: StageContext, id: number, label: string): Step | null {
+  const set = setWithCopyPod(context, id)
+  if (set === undefined) return null
+  const objects = [`statefulset ${set.name} --cascade=orphan`, `pod ${set.name}-0`]
+  return {
+    text: `Stop server ${label}, and delete its StatefulSet, because only a new one can get a claim`,
+    command: objects.map((object) => kubectl(set, `delete ${object} ${TIMEOUT}`)).join(' && '),
+  }
+}
+
+function copyStopped({ stage, earlier }: StageContext, id: number, label: string): Step | null {
+  const folders = copiesIn(stage, earlier, id)
+  return folders.length > 0 && serverIn(earlier, id).source.container?.platform === 'compose'
+    ? composeCopy(folders, serviceWord(stage.servers, id, label), label)
+    : null
 }
 
 function upgrade({ stage }: StageContext, id: number, label: string): Step | null {
@@ -131,7 +169,7 @@ function compareCommand(
 }
 
 function move({ plan, stage, earlier }: StageContext, id: number, label: string): Step | null {
-  const moves = movesIn(stage, id)
+  const moves = movesIn(stage, id).filter(({ from }) => !copiesIn(stage, earlier, id).includes(from))
   if (moves.length === 0) return null
   const next = serverIn(stage.servers, id)
   const command = moveCommand(moves, serverIn(earlier, id), next)
@@ -161,13 +199,13 @@ function forEach(ids: readonly number[], ...makers: readonly StepFor[]): readonl
       if (step !== null) groups.set(identity, { step, own: [...(groups.get(identity)?.own ?? []), id] })
     }
     return [...groups.values()].map(({ step, own }) =>
-      own.length === ids.length ? step : { ...step, text: [`Only for ${serversText(own)}: `, step.text] },
+      own.length === ids.length ? step : onlyFor(own, step),
     )
   })
 }
 
-function folderName(name: string, label: string): string {
-  return name.replace(/(?<=server-).*/, () => label)
+function onlyFor(ids: readonly number[], step: Step): Step {
+ return { ...step, text: [`Only for ${serversText(ids)}: `, step.text] }
 }
 
 function serverIn(servers: readonly StageServer[], id: number): StageServer {

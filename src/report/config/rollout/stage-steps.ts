@@ -11,15 +11,20 @@ import {
 import { code, joined, words } from '../../document/text.ts'
 import { connectString } from './addresses.ts'
 import { guard, releaseCheck, reportedChecks, servingCommand, snapshotWait } from './checks.ts'
+import { needsStoppedClients } from './copy-steps.ts'
 import { stageText } from './stages-document.ts'
 import { labelOf, type ActionOf, type Platform, type StageContext, type Step } from './step.ts'
 
 /** The servers that run before and after an action. */
 type Around = readonly [before: readonly StageServer[], after: readonly StageServer[]]
 
+const STOP_CLIENTS = 'Stop all clients, and wait until their sessions have ended. A write after the copy is lost.'
+
 export function stageSteps(context: StageContext, platform: Platform): readonly Step[] {
   const { stage, earlier, folders, plan } = context
   const first = stage.actions.find(({ kind }) => kind === 'start' || kind === 'stop' || kind === 'restart')
+  const stopsClients = needsStoppedClients(context)
+  const prepare = [...platform.prepare, ...(stopsClients ? [{ text: STOP_CLIENTS }] : [])]
   let running = earlier
   const steps = stage.actions.flatMap((action) => {
     const before = running
@@ -29,11 +34,12 @@ export function stageSteps(context: StageContext, platform: Platform): readonly 
         (one, other) => one.id - other.id,
       )
     }
-    return [...(action === first ? platform.prepare : []), ...stepsOf(action, [before, running], context, platform)]
+    return [...(action === first ? prepare : []), ...stepsOf(action, [before, running], context, platform)]
   })
   return [
     ...steps,
     ...(first === undefined ? platform.prepare : []),
+    ...(stopsClients ? [{ text: 'Start the clients again.' }] : []),
     ...platform.checks,
     { text: 'Check that all servers serve', command: servingCommand([stage.servers], plan) },
     ...releaseCheck(stage, plan),
@@ -61,6 +67,7 @@ function stepsOf(action: Action, [before, after]: Around, context: StageContext,
         command: servingCommand([before], plan),
       }
       return [
+        ...action.ids.flatMap((id) => platform.copy([id])),
         ...(action.isGuarded ? action.ids.map((id) => guard(String(id), [before], plan)) : []),
         ...(isStopOfAll(action, context) ? [all] : []),
         ...platform.stop(action.ids, after.length),
@@ -102,7 +109,9 @@ function roundSteps(
   // A new leader need not admit a server that leaves.
   const staying = around.map((servers) => servers.filter(({ id }) => withId(stage.servers, id) !== undefined))
   const steps = [
-    ...(isGuarded ? [...platform.beforeRestart(ids), guard(label, around, plan)] : []),
+    ...(isGuarded ? platform.beforeRestart(ids) : []),
+...platform.copy(ids),
+...(isGuarded ? [guard(label, around, plan)] : []),
     ...platform.restart(ids),
     { text: `Wait until server ${label} serves`, command: servingCommand(staying, plan) },
     ...platform.afterStart(ids),

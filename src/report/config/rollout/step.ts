@@ -25,6 +25,8 @@ export interface Platform {
   readonly prepare: readonly Step[]
   /** Follows "one at a time". */
   readonly order: string
+  /** Saves the files that a stop would delete. `ids` are the servers of one round. */
+  readonly copy: (ids: readonly number[]) => readonly Step[]
   /** @param count of the servers that run afterwards */
   readonly stop: (ids: readonly number[], count: number) => readonly Step[]
   readonly start: (action: ActionOf<'start'>, count: number) => readonly Step[]
@@ -46,4 +48,8 @@ export const LEADER_LAST = 'the leader last'
 /** `$ID` stands for each server of a round. */
 export function labelOf(ids: readonly number[]): string {
   return ids.length === 1 ? ids.join() : '$ID'
+}
+
+export function folderName(name: string, label: string): string {
+  return name.replace(/(?<=server-).*/, () => label)
 }

@@ -38,7 +38,7 @@ const PROBE_WORDS = ['srvr', 'ruok', 'isro']
 export function riskOf(change: ValueChange, view: ServerView): EditRisk {
   const { key, from, to } = change
   if (partOf(key)?.part === 'volume')
-    return { kind: 'consent', price: 'each server needs new storage, which must get its data as the checklist says' }
+    return { kind: 'consent', price: 'new storage for each server. Follow the checklist, which copies the files first' }
   if (key === 'jvm.heapMiB')
     return Number(to) > Number(from) ? { kind: 'consent', price: 'more memory' } : lowered(change)
   const knob = findKnob(key)
