@@ -1,7 +1,10 @@
 /** The keys of changes to a deployment that concern no setting, such as `volume:/datalog`. */
 
-/** `line`: only the line of zoo.cfg, not its setting. `option`: a JVM property. */
-const PARTS = ['volume', 'variable', 'option', 'line'] as const
+/**
+ * `line`: only the line of zoo.cfg, not its setting. `duplicate`: its lines before the last one. `option`: a JVM property.
+ * `encoding`: that of a file. `port`: a mapping of a Compose service.
+ */
+const PARTS = ['volume', 'variable', 'option', 'line', 'duplicate', 'encoding', 'port'] as const
 
 export interface DeploymentPart {
   readonly part: (typeof PARTS)[number]
@@ -10,6 +13,32 @@ export interface DeploymentPart {
 
 /** The new value of a folder that gets a volume. */
 export const PERSISTENT = 'persistent'
+
+/** The new encoding of a file: without a byte order mark, and for a shell with LF line ends. */
+export const PLAIN_TEXT = 'UTF-8'
+
+export interface ServicePort {
+  readonly service: string
+  /** In the container. */
+  readonly port: number
+}
+
+export function portKey({ service, port }: ServicePort): string {
+  return partKey('port', `${service}/${port}`)
+}
+
+export function servicePortOf(key: string): ServicePort | null {
+  const [, service, port] = /^port:(.*)\/(\d+)$/.exec(key) ?? []
+  return service === undefined ? null : { service, port: Number(port) }
+}
+
+export function encodingKey(file: string): string {
+  return partKey('encoding', fileNameOf(file))
+}
+
+export function fileNameOf(path: string): string {
+  return path.replace(/.*[/\\]/, '')
+}
 
 export function partKey(part: DeploymentPart['part'], name: string): string {
   return `${part}:${name}`

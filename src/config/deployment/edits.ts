@@ -6,13 +6,17 @@ import { hbasePropertyFor } from '../formats/hbase-site.ts'
 import { variableFor, whyNoVariable } from '../formats/image-table.ts'
 import { lineOffset } from '../formats/yaml-edits.ts'
 import type { Members } from '../zoocfg/members.ts'
-import { escapeValue, propertyLine, setProperty } from '../zoocfg/properties.ts'
+import { findEntry, propertyLine, readProperties, setProperty, type Properties } from '../zoocfg/properties.ts'
+import { isSecret } from '../zoocfg/secrets.ts'
 import type { DeploymentPart } from './change-keys.ts'
 import type { DeployedServer } from './deployment.ts'
+import { nextEncodingEdit } from './encoding-edits.ts'
 import { nextLimitEdit, type LimitChange } from './limit-edits.ts'
+import { withLineEdit } from './line-edit.ts'
 import { nextMemberEdit } from './member-edits.ts'
 import { nextOptionEdit } from './option-edits.ts'
-import { nextLineRemoval, nextOptionRemoval, nextVariableRemoval } from './removal-edits.ts'
+import { nextPortEdit, type PortChange } from './port-edits.ts'
+import { nextDuplicateRemoval, nextLineRemoval, nextOptionRemoval, nextVariableRemoval } from './removal-edits.ts'
 import type { ServerView } from './server-view.ts'
 import { impossible, variableEdit } from './variable-edits.ts'
 import type { Edit, EditedFiles } from './variable-edits.ts'
@@ -27,14 +31,16 @@ export type Change =
   | { readonly kind: 'option'; readonly text: string }
   | { readonly kind: 'members'; readonly members: Members }
   | LimitChange
+  | PortChange
   /** The setting gets Apache's default. A key that Apache does not know loses its line. */
   | { readonly kind: 'default'; readonly key: string }
-  /** A folder gets a volume. Every other part is removed. */
+  /** A folder gets a volume, and a file a plain encoding. Every other part is removed. */
   | ({ readonly kind: 'part' } & DeploymentPart)
 
 /** @returns null if the server has the change already */
 export function nextEdit(view: ServerView, change: Change, files: EditedFiles): Edit | null {
   if (change.kind === 'limit') return nextLimitEdit(view.files, change, files)
+  if (change.kind === 'port') return nextPortEdit(view.files, change, files)
   if (change.kind === 'members') return nextMemberEdit(view, change.members, files)
   if (change.kind === 'default') return nextDefaultEdit(view, change.key, files)
   if (change.kind === 'part') return nextPartEdit(view, change, files)
@@ -62,7 +68,7 @@ export function nextEdit(view: ServerView, change: Change, files: EditedFiles): 
     const word = { word: `${key}=${value}`, old: old === null ? null : `${key}=${old}` }
     return variableEdit(view.files, source?.name ?? name, word, files)
   }
-  if (made === undefined) return { kind: 'bytes', file, text: setProperty(view.properties.reveal(), key, value) }
+  if (made === undefined) return { kind: 'bytes', file, text: withSetting(view.properties.reveal(), change) }
   if (made.writer === 'Ambari') return impossible('Ambari keeps the settings of a running cluster, not the blueprint')
   const text = files.textOf(file) ?? ''
   const line = source === null || source.kind === 'start script' ? null : source.line
@@ -84,6 +90,12 @@ function nextPartEdit(view: ServerView, { part, name }: DeploymentPart, files: E
       return nextVolumeEdit(view, name, files)
     case 'line':
       return nextLineRemoval(view, name, files)
+    case 'duplicate':
+      return nextDuplicateRemoval(view, name, files)
+    case 'encoding':
+      return nextEncodingEdit(view, name, files)
+    case 'port':
+      return impossible('zktune does not remove a port')
     case 'variable':
       return nextVariableRemoval(view.files, name, files)
     case 'option':
@@ -93,13 +105,17 @@ function nextPartEdit(view: ServerView, { part, name }: DeploymentPart, files: E
 
 type SettingChange = Extract<Change, { kind: 'setting' }>
 
+/** A # in a secret starts no comment. */
+function withSetting(properties: Properties, { key, value }: SettingChange): string {
+  const entry = isSecret(key) ? null : findEntry(properties, key)
+  return entry === null
+    ? setProperty(properties, key, value)
+    : withLineEdit(properties.text, entry, { kind: 'set', value })
+}
+
 /** In a zoo.cfg that stands line by line in another file, or in a template. @param line null: the key has none */
-function lineEdit(
-  { file, made }: DeployedServer,
-  text: string,
-  line: number | null,
-  { key, value }: SettingChange,
-): Edit {
+function lineEdit({ file, made }: DeployedServer, text: string, line: number | null, change: SettingChange): Edit {
+  const { key, value } = change
   const own = made?.lines
     .reveal()
     .findLast((each) => each.text.trim() !== '' && (line === null || each.place.line === line))
@@ -112,8 +128,10 @@ function lineEdit(
   if (own === undefined || written.trim() !== own.text.trim())
     return impossible('the zoo.cfg is not a block of plain lines in this file')
   const end = start + written.length
-  const [head = ''] = /^\s*[^=:\s]+\s*[=:]?\s*/.exec(written) ?? []
-  if (line !== null) return { kind: 'text', file, start: start + head.length, end, text: escapeValue(value) }
+  if (line !== null) {
+    const next = lineOffset(text, line + 1)
+    return { kind: 'text', file, start, end: next, text: withSetting(readProperties(text.slice(start, next)), change) }
+  }
   const { before } = lineAfter(text, end, ' '.repeat(written.search(/\S/)))
   return { kind: 'text', file, start: end, end, text: before + propertyLine(key, value) }
 }

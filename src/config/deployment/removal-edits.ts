@@ -2,6 +2,7 @@
 import { removed, withoutLines } from '../formats/yaml-edits.ts'
 import { withoutProperty } from '../zoocfg/properties.ts'
 import type { DeployedServer } from './deployment.ts'
+import { withLineEdit } from './line-edit.ts'
 import { replacingEdit } from './option-edits.ts'
 import type { ServerView } from './server-view.ts'
 import { impossible, variableEdit, type Edit, type EditedFiles } from './variable-edits.ts'
@@ -20,11 +21,23 @@ export function nextLineRemoval(view: ServerView, key: string, files: EditedFile
       ? variableEdit(view.files, variable, { word: '', old: `${key}=${whole.reveal()}` }, files)
       : (nextVariableRemoval(view.files, variable, files) ?? NOT_HERE)
   }
+  return embeddedLineRemoval(view.files, entry.line, files)
+}
+
+export function nextDuplicateRemoval(view: ServerView, key: string, files: EditedFiles): Edit | null {
+  const { file, made } = view.files
+  const [first, second] = view.lines.filter((line) => line.key === key)
+  if (first === undefined || second === undefined) return null
+  if (made !== undefined) return embeddedLineRemoval(view.files, first.entry.line, files)
+  return { kind: 'bytes', file, text: withLineEdit(view.files.text.reveal(), first.entry, { kind: 'delete' }) }
+}
+
+function embeddedLineRemoval({ file, made }: DeployedServer, line: number, files: EditedFiles): Edit {
   const text = files.textOf(file) ?? ''
-  const edit = withoutLines(text, entry.line)
+  const edit = withoutLines(text, line)
   const written = text.slice(edit.start, edit.end).trim()
-  const isPlainLine = made.lines.reveal().some((each) => each.place.line === entry.line && each.text.trim() === written)
-  return isPlainLine ? { kind: 'text', file, ...edit } : NOT_HERE
+  const isPlainLine = made?.lines.reveal().some((each) => each.place.line === line && each.text.trim() === written)
+  return isPlainLine === true ? { kind: 'text', file, ...edit } : NOT_HERE
 }
 
 export function nextVariableRemoval(server: DeployedServer, name: string, files: EditedFiles): Edit | null {

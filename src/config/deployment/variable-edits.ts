@@ -16,6 +16,8 @@ export type Edit =
   | { readonly kind: 'impossible'; readonly why: string }
 
 export interface EditedFiles {
+  /** As latin1; null: no such file. */
+  readonly bytesOf: (file: string) => string | null
   /** The decoded text; null if there is no such file. */
   readonly textOf: (file: string) => string | null
   readonly beside: (file: string, path: string) => string

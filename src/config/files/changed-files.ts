@@ -65,7 +65,11 @@ export function withChanges(deployment: Deployment, changes: readonly Change[]):
 /** @param edited gets the names of the files; @returns the reason if it cannot be done */
 function apply(path: string, change: Change, files: UserFiles, edited: Map<string, string>): string | null {
   const own = (file: string): string => (file === 'stdin' && path === STDIN ? STDIN : file)
-  const access = { textOf: (file: string) => files.decoded(own(file))?.text ?? null, beside: besidePath }
+  const access = {
+    bytesOf: (file: string) => files.bytes(own(file))?.text ?? null,
+    textOf: (file: string) => files.decoded(own(file))?.text ?? null,
+    beside: besidePath,
+  }
   try {
     let servers = everyServer(path, files)
     for (const index of servers.keys()) {

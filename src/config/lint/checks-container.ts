@@ -1,6 +1,6 @@
 /** Rules about the volumes and ports of a container. */
 import { say, setting } from '../catalogue/instruction.ts'
-import { partKey, PERSISTENT } from '../deployment/change-keys.ts'
+import { partKey, PERSISTENT, portKey } from '../deployment/change-keys.ts'
 import type { Variable } from '../formats/container.ts'
 import { isWildcard } from '../zoocfg/host-name.ts'
 import type { ServerView } from '../deployment/server-view.ts'
@@ -138,6 +138,9 @@ export const CONTAINER_CHECKS: Checks = {
       mend: isCompose
         ? `Publish "${hostPort === null ? '' : `${hostPort}:`}${client.port}" instead.`
         : `Use ${client.port} as containerPort, and as targetPort of the Services.`,
+      ...(isCompose && {
+        edits: { [portKey({ service: container.name ?? '', port: containerPort })]: String(client.port) },
+      }),
     }
   },
 }
@@ -167,6 +170,9 @@ export const CONTAINER_ENSEMBLE_CHECKS: EnsembleChecks = {
         at: first.place,
         what: `the other servers are on other hosts, but the container does not publish ${missing.join(' and ')}`,
         mend: `Publish ${missing.map((port) => `"${port}:${port}"`).join(' and ')}.`,
+        edits: Object.fromEntries(
+          missing.map((port) => [portKey({ service: container.name ?? '', port }), String(port)]),
+        ),
       }
       yield { server, site }
     }

@@ -3,7 +3,7 @@ import { HIDDEN } from '../../base/kernel/secret.ts'
 import { allKnobs, findKnob, suggestKey, keyOfHeading, valueMeant } from '../catalogue/catalogue.ts'
 import { say, setting } from '../catalogue/instruction.ts'
 import { javasAccepting, TESTED_JAVAS, javaNamedIn } from '../catalogue/java-options.ts'
-import { partKey } from '../deployment/change-keys.ts'
+import { encodingKey, partKey, PLAIN_TEXT } from '../deployment/change-keys.ts'
 import type { ServerView } from '../deployment/server-view.ts'
 import type { Site } from '../deployment/site.ts'
 import { tagOf } from '../formats/container-image.ts'
@@ -48,7 +48,8 @@ export const JVM_CHECKS: Checks = {
     for (const { file, line, cause } of jvm?.faults ?? []) {
       const { what, effect } = FAULT_TEXTS[cause]
       const option = cause === 'line-ends' ? refused.find((each) => each.file === file) : undefined
-      const site = { entry: null, key: null, file, at: { line: option?.line ?? line, column: 1 }, what }
+      const edits = { [encodingKey(file)]: PLAIN_TEXT }
+      const site = { entry: null, key: null, file, at: { line: option?.line ?? line, column: 1 }, what, edits }
       yield option === undefined ? { ...site, severity: 'warning', effect } : site
     }
   },

@@ -3,18 +3,17 @@ import { bytesOf } from '../../base/kernel/quantity.ts'
 import { HIDDEN } from '../../base/kernel/secret.ts'
 import { MIB } from '../../base/kernel/units.ts'
 import { say, setting } from '../catalogue/instruction.ts'
-import { partKey } from '../deployment/change-keys.ts'
+import { encodingKey, partKey, PLAIN_TEXT } from '../deployment/change-keys.ts'
 import type { DroppedAssignment } from '../formats/container.ts'
 import { laterTagFor, type ImageTable } from '../formats/image-table.ts'
 import { unusedVariables, type UnusedVariable } from '../formats/unused-variables.ts'
 import { findKnob } from '../catalogue/catalogue.ts'
+import { BYTE_ORDER_MARK } from '../zoocfg/properties.ts'
 import { CUT, shownValue } from '../zoocfg/secrets.ts'
 import type { Checks } from './check.ts'
 import type { Site } from '../deployment/site.ts'
 import type { Line, ServerView } from '../deployment/server-view.ts'
 
-/** The byte order mark of UTF-8, decoded as latin1. */
-const BYTE_ORDER_MARK = '\u00ef\u00bb\u00bf'
 const DRIVE = /^[A-Za-z]:/
 const CONTROLS: ReadonlyMap<string, string> = new Map([
   ['\t', '<tab>'],
@@ -53,7 +52,12 @@ export const TEXT_CHECKS: Checks = {
     if (first === undefined || !hasMark(first)) return
     const word = first.key.slice(BYTE_ORDER_MARK.length)
     const what = `the file starts with a byte order mark, which Apache reads as part of "${word}"`
-    yield { entry: first.entry, key: null, what }
+    const isIdle = /^([#!]|$)/.test(word) || server.line(word) !== null
+    const edits = {
+      [encodingKey(server.files.file)]: PLAIN_TEXT,
+      ...(!isIdle && { [word]: shownValue(word, first.value) }),
+    }
+    yield { entry: first.entry, key: null, what, edits }
   },
   'duplicate-key': function* (server) {
     // A template can choose between two lines of one key.
@@ -112,7 +116,7 @@ export const TEXT_CHECKS: Checks = {
       for (const [, swallowed = ''] of rawValue(server, line).matchAll(/\\(?:\r\n|\n|\r)[ \t\f]*([\w.]+)[ \t]*[=:]/g)) {
         if (findKnob(swallowed) === null) continue
         const what = `the line ends with a backslash, so ${swallowed} on the next line becomes part of ${line.key}`
-        yield { entry: line.entry, key: line.key, what }
+        yield { entry: line.entry, key: line.key, what, ...splitEdits(line, swallowed) }
       }
     }
   },
@@ -131,6 +135,13 @@ export const TEXT_CHECKS: Checks = {
       }
     }
   },
+}
+
+/** Both settings of two joined lines. */
+function splitEdits({ key, value }: Line, swallowed: string): Pick<Site, 'edits'> {
+  const [own = '', next, ...others] = value.split(`${swallowed}=`)
+  if (next === undefined || others.length > 0 || next.includes('=')) return {}
+  return { edits: { [key]: own.trim(), [swallowed]: shownValue(swallowed, next.trim()) } }
 }
 
 /** The setting or the heap that a variable is meant for, in place of the variable. */
@@ -159,7 +170,8 @@ function* duplicates(lines: readonly Line[], file: string): Iterable<Site> {
     const what = `${line.key} is set again on line ${last.entry.line}`
     const value = findKnob(line.key) === null ? '' : `: ${line.key}=${last.value}`
     const mend = `Delete this line. Apache uses line ${last.entry.line}${value}.`
-    yield { entry: line.entry, key: line.key, what, file, mend, fix: { kind: 'delete' } }
+    const edits = { [partKey('duplicate', line.key)]: null }
+    yield { entry: line.entry, key: line.key, what, file, mend, fix: { kind: 'delete' }, edits }
   }
 }
 

@@ -74,6 +74,7 @@ const RULES: readonly (readonly [EditsOf, readonly RuleId[]])[] = [
       'quorum-sasl-server-without-learner',
       'fips-disables-quorum-hostname-check',
       'tls-client-auth-off',
+      'tls-13-without-protocol',
       'health-check-fails',
     ],
   ],

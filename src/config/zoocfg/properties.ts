@@ -83,6 +83,9 @@ function isOneMore(properties: Properties, than: Properties): boolean {
   return properties.entries.length === than.entries.length + 1
 }
 
+/** The byte order mark of UTF-8, decoded as latin1. */
+export const BYTE_ORDER_MARK = '\u00ef\u00bb\u00bf'
+
 /** An escaped `key=value` line without a line break. */
 export function propertyLine(key: string, value: string): string {
   return `${escapeKey(key)}=${escapeValue(value)}`

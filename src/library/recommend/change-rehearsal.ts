@@ -86,7 +86,9 @@ async function rehearseChanges(
   const { plan, host, seed } = recommendation
   const proposals = recommendation.proposals.map((each) => ({
     ...each,
-    fixes: each.fixes.filter(({ key }) => !NOT_BY_RESTART.includes(key) && partOf(key)?.part !== 'volume'),
+    fixes: each.fixes.filter(
+      ({ key }) => !NOT_BY_RESTART.includes(key) && !['volume', 'port'].includes(partOf(key)?.part ?? ''),
+    ),
   }))
   const restarted = { ...recommendation, recommendedPlan: plan, proposals }
   const changed = changedDeployment(restarted, facts)

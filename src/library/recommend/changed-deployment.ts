@@ -5,10 +5,11 @@ import { basename, dirname, join, relative, resolve, sep } from 'node:path'
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import { HIDDEN, Secret } from '../../base/kernel/secret.ts'
 import { findKnob } from '../../config/catalogue/catalogue.ts'
-import { partOf } from '../../config/deployment/change-keys.ts'
+import { partOf, servicePortOf } from '../../config/deployment/change-keys.ts'
 import type { DeployedServer, Deployment } from '../../config/deployment/deployment.ts'
 import type { Change } from '../../config/deployment/edits.ts'
 import { limitChange } from '../../config/deployment/limit-edits.ts'
+import { withCommentOf } from '../../config/deployment/line-edit.ts'
 import { ServerView } from '../../config/deployment/server-view.ts'
 import { withChanges } from '../../config/files/changed-files.ts'
 import { everyServer } from '../../config/files/server-files.ts'
@@ -83,7 +84,12 @@ export function withListed(
   const texts = new Map(original)
   if (plain !== null && listed.length > 0) {
     const fixedText = server.text.reveal()
-    texts.set(resolve(plain.file), measured === null ? fixedText : changedZooCfg(measured, fixedText, made))
+    const changed = measured === null ? fixedText : changedZooCfg(measured, fixedText, made)
+    const keys = [...new Set(made.map(({ key }) => key))]
+    texts.set(
+      resolve(plain.file),
+      keys.reduce((text, key) => withCommentOf(plain.text.reveal(), text, key), changed),
+    )
   }
   return deploymentWith(before, listed, { texts, made, byHand })
 }
@@ -121,6 +127,9 @@ export function deploymentWith(
 ): RecommendedDeployment {
   const original = new Map(before.texts?.reveal())
   const open = listed.filter((change) => !made.includes(change) && !byHand.has(change))
+  // A new encoding can reveal the line that another change must edit.
+  const rankOf = ({ key }: ListedChange): number => (partOf(key)?.part === 'encoding' ? 0 : 1)
+  open.sort((one, other) => rankOf(one) - rankOf(other))
   const edits = new Map(open.map((change) => [editOf(change), change] as const))
   const { files, refused, deployment: after } = withChanges({ ...before, texts: new Secret(texts) }, [...edits.keys()])
   for (const [edit, change] of edits) for (const each of refused) if (each.change === edit) byHand.set(change, each.why)
@@ -186,6 +195,8 @@ function isInZooCfg({ key, to, source }: ListedChange, server: DeployedServer): 
 }
 
 function editOf({ key, to }: ListedChange): Change {
+  const port = servicePortOf(key)
+  if (port !== null) return { kind: 'port', ...port, target: Number(to) }
   const part = partOf(key)
   if (part !== null) return { kind: 'part', ...part }
   if (to === null) return { kind: 'default', key }

@@ -1,12 +1,14 @@
 /** Compares the user's deployment with the one that was read back from the recommended files. */
 import { HIDDEN } from '../../base/kernel/secret.ts'
 import { keyOfProperty } from '../../config/catalogue/jvm-property.ts'
-import { partOf, PERSISTENT } from '../../config/deployment/change-keys.ts'
+import { encodingKey, partOf, PERSISTENT, PLAIN_TEXT, servicePortOf } from '../../config/deployment/change-keys.ts'
 import type { DeployedServer } from '../../config/deployment/deployment.ts'
 import { optionName, type JvmOptions } from '../../config/deployment/jvm-options.ts'
 import { limitValues } from '../../config/deployment/limit-edits.ts'
+import { lacksPort } from '../../config/deployment/port-edits.ts'
 import { ServerView } from '../../config/deployment/server-view.ts'
 import { isPersistent } from '../../config/deployment/volumes.ts'
+import { hasMark } from '../../config/lint/checks-text.ts'
 import { RELEASE_DEFAULT } from '../../config/lint/lint.ts'
 import { isJvmKey } from '../../config/profile/jvm-options.ts'
 import type { JvmKey } from '../../config/profile/planned-jvm.ts'
@@ -14,6 +16,7 @@ import type { ListedChange } from './proposed-fix.ts'
 
 const MEMBER_COUNTS = ['size', 'observers']
 const VOLUMES = 'the volumes'
+const PORTS = 'the ports'
 const THREADS = '-XX:ParallelGCThreads'
 
 /**
@@ -33,12 +36,16 @@ export function unlistedDifferences(
     if (changed === undefined || after.length !== before.length) return ['the number of servers differs']
     const old = viewOf(server)
     const next = viewOf(changed)
-    const was = factsOf(old)
-    const is = factsOf(next)
+    // A new encoding of a shell file lets its options take effect.
+    const keepsOptions = !faultyEncodings(old).some((key) => keys.includes(key))
+    const was = factsOf(old, keepsOptions)
+    const is = factsOf(next, keepsOptions)
     const differing = [...was.keys(), ...is.keys()].filter((subject) => was.get(subject) !== is.get(subject))
     return [
       ...differing.filter((subject) => !isListed(subject)).map((subject) => `${subject} differs, but is not listed`),
       ...changes.flatMap(({ key, to }) => {
+        const { service } = servicePortOf(key) ?? {}
+        if (service !== undefined) return lacksPort(changed, service, Number(to)) ? [`port ${to} is not published`] : []
         const isRight = to === null || (valueOf(next, key.trim()) ?? '') === to.trim()
         return isRight ? [] : [`${key} does not have ${to.includes(HIDDEN) ? 'its new value' : `the value ${to}`}`]
       }),
@@ -52,11 +59,12 @@ function viewOf(server: DeployedServer): ServerView {
 }
 
 /** Everything that zktune knows about a server, by the key of the change that may alter it. */
-function factsOf(view: ServerView): ReadonlyMap<string, string> {
+function factsOf(view: ServerView, hasOptions: boolean): ReadonlyMap<string, string> {
   const { jvm, myid, files } = view
   const { container, release } = files
-  const facts = new Map([...view.lines, ...view.dynamicLines].map(({ key, whole }) => [key, whole.reveal()]))
-  for (const { text } of [...(jvm?.options ?? []), ...(jvm?.unknown ?? [])]) {
+  const lines = [...view.lines, ...view.dynamicLines].filter((line) => !hasMark(line))
+  const facts = new Map(lines.map(({ key, whole }) => [key, whole.reveal()]))
+  for (const { text } of hasOptions ? [...(jvm?.options ?? []), ...(jvm?.unknown ?? [])] : []) {
     const subject = subjectOf(text.reveal())
     facts.set(subject, `${facts.get(subject) ?? ''} ${text.reveal()}`)
   }
@@ -65,13 +73,20 @@ function factsOf(view: ServerView): ReadonlyMap<string, string> {
   for (const [key, value] of limitValues(files)) facts.set(key, value)
   return facts
     .set('the id of a server', myid?.text.reveal() ?? '')
-    .set('the container', JSON.stringify([container?.image, release, ports]))
+    .set('the container', JSON.stringify([container?.image, release]))
+    .set(PORTS, JSON.stringify([ports]))
     .set(VOLUMES, JSON.stringify([volumes]))
+}
+
+function faultyEncodings({ jvm }: ServerView): readonly string[] {
+  return jvm?.faults.map(({ file }) => encodingKey(file)) ?? []
 }
 
 function subjectOfKey(key: string): string {
   const { part, name } = partOf(key) ?? {}
   if (part === 'volume') return VOLUMES
+  if (part === 'port') return PORTS
+  if (part === 'encoding' || part === 'duplicate') return key
   return part === 'option' ? subjectOf(`-D${name}`) : (name ?? key)
 }
 
@@ -88,6 +103,7 @@ function subjectOf(option: string): string {
 function valueOf(view: ServerView, key: string): string | null {
   const part = partOf(key)
   if (part?.part === 'volume') return isPersistent(view, part.name) === true ? PERSISTENT : null
+  if (part?.part === 'encoding') return faultyEncodings(view).includes(key) ? null : PLAIN_TEXT
   if (key === 'size') return String(view.voters.length)
   if (key === 'observers') return String(view.observers.length)
   if (isJvmKey(key)) return jvmValueOf(view.jvm, key)

@@ -1,6 +1,6 @@
 /** The names and values of sizes, for people. */
 import { GIB, MIB } from '../../base/kernel/units.ts'
-import { partOf } from '../../config/deployment/change-keys.ts'
+import { partOf, servicePortOf } from '../../config/deployment/change-keys.ts'
 import type { ValueChange } from '../../config/deployment/fix.ts'
 import { coresText, counted, grouped, sizeText } from '../../base/text/numbers.ts'
 
@@ -31,6 +31,9 @@ export function sizeValue(key: string, value: number | null): string {
 /** `heap from 8 GiB to 512 MiB`, also for a setting that is no size. */
 export function changeText({ key, from, to }: ValueChange): string {
   const part = partOf(key)
+  const port = servicePortOf(key)
+  if (port !== null) return `publish port ${to} of ${port.service}`
+  if (part?.part === 'encoding') return `save ${part.name} as plain ${to}`
   if (part !== null)
     return part.part === 'volume' ? `a volume for ${part.name}` : `remove the ${part.part} ${part.name}`
   if (to === null) return `remove ${key}`

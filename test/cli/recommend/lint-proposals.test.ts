@@ -13,8 +13,8 @@ const MEMBERS = [1, 2, 3].map((id) => `server.${id}=zk${id}:2888:3888\n`).join('
 const PLAIN = `tickTime=2000\ninitLimit=10\nsyncLimit=5\ndataDir=/srv/zk\nclientPort=2181\n${MEMBERS}`
 const ACCEPT = ['--accept', 'recommended']
 
-async function adviceFor(text: string, flags: string[] = ACCEPT, name = 'zoo.cfg') {
-  const home = folderWith({ [name]: text })
+async function adviceFor(text: string, flags: string[] = ACCEPT, name = 'zoo.cfg', beside = {}) {
+  const home = folderWith({ [name]: text, ...beside })
   const output = join(home, 'advice')
   const { code, stdout, stderr } = await zktune('recommend', join(home, name), '--quick', '--output', output, ...flags)
   expect(code, stderr).toBe(0)
@@ -55,6 +55,59 @@ test.each([
   expect(left).toEqual([])
   expect(/^- \[ \].*repair.*/m.exec(read('plan/CHECKLIST.md'))?.[0]).toContain(edit)
   expect(read('plan/stage-0/server-3/zoo.cfg')).toContain(edit)
+})
+
+test('moves the comment of a repaired line above it', async () => {
+  const { written } = await adviceFor(PLAIN.replace('zk2:2888:3888', '$& # Zürich'))
+  expect(written).toContain('\n# Zürich\nserver.2=zk2:2888:3888\n')
+})
+
+test('keeps the dataDir that Apache uses, of two', async () => {
+  const { written, left } = await adviceFor(`${PLAIN}dataDir=/srv/used\n`)
+  expect([written.match(/^dataDir.*/gm), left]).toEqual([['dataDir=/srv/used'], []])
+})
+
+test.each(['# ours\n', 'maxClientCnxns=200\n'])('removes a byte order mark before %j', async (first) => {
+  const { written, left } = await adviceFor(`\ufeff${first}${PLAIN}`)
+  expect([written.startsWith(first + PLAIN), left]).toEqual([true, []])
+})
+
+test.each(['forceSync=no', 'maxClientCnxns=5'])('keeps a byte order mark that hides %s', async (line) => {
+  const { written, screen } = await adviceFor(`\ufeff${line}\n${PLAIN}`)
+  expect([written.split('\n').includes(line), screen.includes('byte-order-mark')]).toEqual([false, true])
+})
+
+test('splits two lines that a backslash joins', async () => {
+  const { written, left } = await adviceFor(`${PLAIN}maxClientCnxns=90\\\nmaxCnxns=900\n`, [
+    '--accept',
+    'line-continued',
+  ])
+  expect([written.match(/^max.*/gm), left]).toEqual([['maxClientCnxns=90', 'maxCnxns=900'], []])
+})
+
+const OPTIONS = 'SERVER_JVMFLAGS=-Xmx2g\n'
+
+test.each([
+  ['a byte order mark', Buffer.from(`\ufeff${OPTIONS}`)],
+  ['CR LF', Buffer.from(OPTIONS.replace('\n', '\r\n'))],
+  ['UTF-16', Buffer.from(`\ufeff${OPTIONS.replace('\n', '\r\n')}`, 'utf16le')],
+])('offers to convert a java.env with %s', async (_, bytes) => {
+  const advice = (flags: string[]) => adviceFor(PLAIN, flags, 'zoo.cfg', { 'java.env': bytes })
+  expect((await advice(ACCEPT)).left.map(({ rule }) => rule)).toEqual(['shell-file-format'])
+  expect((await advice(['--accept', 'shell-file-format'])).read('java.env')).toBe(OPTIONS)
+})
+
+test.each([
+  ['client', '["2182:2182"]', ['2182:2181']],
+  ['client', '[{published: 2182, target: 2182}]', [{ published: 2182, target: 2181 }]],
+  ['peer', '["2181:2181"]', ['2181:2181', '2888:2888', '3888:3888']],
+])('offers to publish the %s ports beside %s', async (kind, ports, wanted) => {
+  const list = ['0.0.0.0', '192.0.2.2', '192.0.2.3'].map((host, index) => `server.${index + 1}=${host}:2888:3888;2181`)
+  const variables = kind === 'peer' ? `, ZOO_SERVERS: "${list.join(' ')}"` : ''
+  const text = `services:\n  zk:\n    image: zookeeper:3.9.4\n    ports: ${ports}\n    environment: {ZOO_MY_ID: 1${variables}}\n`
+  expect((await adviceFor(text, ACCEPT, 'compose.yaml')).written).toContain(ports)
+  const { written } = await adviceFor(text, ['--accept', `${kind}-port-not-published`], 'compose.yaml')
+  expect(parse(written)).toMatchObject({ services: { zk: { ports: wanted } } })
 })
 
 const statefulSet = (mounts: string, rest: string) => `kind: StatefulSet
@@ -174,4 +227,15 @@ test.each([
     (await adviceFor(text)).screen,
   ]
   for (const answer of answers) expect(answer.split('.')[0]).toMatch(new RegExp(opening))
+})
+
+test.each([
+  ['Compose', 'services:\n  zk:\n    image: zookeeper:3.9.4\n', /compose stop.*docker cp .*datalog.*compose up/s],
+  [
+    'Kubernetes',
+    statefulSet(' [{name: data, mountPath: /data}]', CLAIM),
+    /Stop all clients.*apply -f stage-1.copy.server-1.yaml.*tar -cf - -C . datalog.*cksum.*delete pod zk-0 /s,
+  ],
+])('fills a new volume before the only server starts with it, on %s', async (_, text, order) => {
+  expect((await adviceFor(text, ACCEPT, 'zk.yaml')).read('plan/CHECKLIST.md')).toMatch(order)
 })

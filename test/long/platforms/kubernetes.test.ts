@@ -31,11 +31,14 @@ async function open(namespace: string, { onTestFinished }: TestContext): Promise
 }
 
 /** Plans from old.yaml to new.yaml, forwards the ports as the checklist says, and starts the ledger in the cluster. */
-async function planned(terminal: Terminal, namespace: string, count = 3, plan = 'zktune diff old.yaml new.yaml --output plan'): Promise<Site> {
+async function planned(
+  terminal: Terminal,
+  namespace: string,
+  count = 3,
+  plan = 'zktune diff old.yaml new.yaml --output plan',
+): Promise<Site> {
   const kubectl = `kubectl -n ${namespace}`
-  await terminal.must(
-    `${plan}; ${kubectl} rollout status statefulset zk --timeout=10m`,
-  )
+  await terminal.must(`${plan}; ${kubectl} rollout status statefulset zk --timeout=10m`)
   const [forward = 'false'] = /while sleep[^`]*/.exec(await terminal.must('cat plan/CHECKLIST.md')) ?? []
   const ports = await freePorts(count)
   for (const [index, port] of ports.entries()) terminal.background(forward, { POD: `zk-${index}`, PORT: String(port) })
@@ -114,6 +117,13 @@ describe.runIf(has('Kubernetes'))('a checklist on Kubernetes', { concurrent: tru
     await expectSettled(site, namespace, 'advice/old.yaml')
     for (const id of upTo(pods.count))
       await terminal.must(`kubectl -n ${namespace} exec zk-${id - 1} -- grep -rq /write-0 /datalog/version-2`)
+  })
+
+  test('keeps the only pod while a client still writes after the copy', async (context) => {
+    const site = await applied('writes', context, { count: 1, isTemporary: true }, { count: 1, isTemporary: false })
+    const operator = new Operator({ ...site, signalLedger: 'true' })
+    await expect(operator.follow()).rejects.toThrow(/^Check the copy.*exit code 1/)
+    await operator.awaitWrite()
   })
 
   test('grows from one ordered pod to three, with a probe that needs a quorum', async (context) => {

@@ -112,14 +112,15 @@ export function pods(set: StatefulSet, context: StageContext): Platform {
     text: `Restart server ${labelOf(ids)}`,
     command: kubectl(set, `delete pod ${pod(ids)} ${TIMEOUT}`),
   })
-  const copyOf = (ids: readonly number[]): ReturnType<typeof podCopy> => podCopy(context, ids[0] ?? 0, labelOf(ids), pod(ids))
+  const copyOf = (ids: readonly number[]): ReturnType<typeof podCopy> =>
+    podCopy(context, ids[0] ?? 0, labelOf(ids), pod(ids))
   const addsClaim = claimsOf(stage.servers).some((claim) => !claimsOf(earlier).includes(claim))
   return {
     prepare: applySteps(set, context),
     order: addsClaim ? FIRST_POD_FIRST : LEADER_LAST,
     copy: (ids) => copyOf(ids).copy,
     stop: (ids, count) => [
-...ids.flatMap((id) => copyOf([id]).check),
+      ...ids.flatMap((id) => copyOf([id]).check),
       { text: `Stop ${serversText(ids)}`, command: scale(count) },
       { text: 'Wait for the end', command: kubectl(set, `wait --for=delete pod ${names(ids)} ${TIMEOUT}`) },
     ],

@@ -198,14 +198,12 @@ function forEach(ids: readonly number[], ...makers: readonly StepFor[]): readonl
       const identity = JSON.stringify(step)
       if (step !== null) groups.set(identity, { step, own: [...(groups.get(identity)?.own ?? []), id] })
     }
-    return [...groups.values()].map(({ step, own }) =>
-      own.length === ids.length ? step : onlyFor(own, step),
-    )
+    return [...groups.values()].map(({ step, own }) => (own.length === ids.length ? step : onlyFor(own, step)))
   })
 }
 
 function onlyFor(ids: readonly number[], step: Step): Step {
- return { ...step, text: [`Only for ${serversText(ids)}: `, step.text] }
+  return { ...step, text: [`Only for ${serversText(ids)}: `, step.text] }
 }
 
 function serverIn(servers: readonly StageServer[], id: number): StageServer {

@@ -110,8 +110,8 @@ function roundSteps(
   const staying = around.map((servers) => servers.filter(({ id }) => withId(stage.servers, id) !== undefined))
   const steps = [
     ...(isGuarded ? platform.beforeRestart(ids) : []),
-...platform.copy(ids),
-...(isGuarded ? [guard(label, around, plan)] : []),
+    ...platform.copy(ids),
+    ...(isGuarded ? [guard(label, around, plan)] : []),
     ...platform.restart(ids),
     { text: `Wait until server ${label} serves`, command: servingCommand(staying, plan) },
     ...platform.afterStart(ids),

@@ -4,7 +4,7 @@
  */
 import { findKnob } from '../../../config/catalogue/catalogue.ts'
 import { lacksFix } from '../../../config/catalogue/release.ts'
-import { partOf } from '../../../config/deployment/change-keys.ts'
+import { fileNameOf, partOf, type DeploymentPart } from '../../../config/deployment/change-keys.ts'
 import type { ValueChange } from '../../../config/deployment/fix.ts'
 import { mustBeOffer } from '../../../config/deployment/offer.ts'
 import type { ServerView } from '../../../config/deployment/server-view.ts'
@@ -37,8 +37,8 @@ const PROBE_WORDS = ['srvr', 'ruok', 'isro']
 
 export function riskOf(change: ValueChange, view: ServerView): EditRisk {
   const { key, from, to } = change
-  if (partOf(key)?.part === 'volume')
-    return { kind: 'consent', price: 'new storage for each server. Follow the checklist, which copies the files first' }
+  const part = partOf(key)
+  if (part !== null) return riskOfPart(part, change, view)
   if (key === 'jvm.heapMiB')
     return Number(to) > Number(from) ? { kind: 'consent', price: 'more memory' } : lowered(change)
   const knob = findKnob(key)
@@ -57,6 +57,29 @@ export function riskOf(change: ValueChange, view: ServerView): EditRisk {
   return {
     kind: 'question',
     question: `Do all servers and clients work ${value}? zktune explain ${key} has the risks.`,
+  }
+}
+
+function riskOfPart({ part, name }: DeploymentPart, { to }: ValueChange, view: ServerView): EditRisk {
+  switch (part) {
+    case 'volume':
+      return {
+        kind: 'consent',
+        price: 'new storage for each server. Follow the checklist, which copies the files first',
+      }
+    case 'port':
+      return { kind: 'question', question: `May other machines reach port ${to}?` }
+    case 'duplicate':
+      return { kind: 'consent', price: `none, if the running servers use ${name}=${view.line(name)?.value}` }
+    case 'encoding':
+      // The setting that a mark hides in zoo.cfg is a separate change.
+      return name === fileNameOf(view.files.file)
+        ? NONE
+        : { kind: 'question', question: `May all options in ${name} take effect?` }
+    case 'line':
+    case 'option':
+    case 'variable':
+      return NONE
   }
 }
 
