@@ -12,7 +12,7 @@ export const FATAL_OPTION = '-javaagent:/absent.jar'
 
 /** Work for a person that these ensembles do not need. The ledger knows all addresses from its start. */
 const NEEDLESS =
-  /^(Back up|Copy the older|Pause any|Create the Secrets|Keep (your|the)|Give the clients|Make sure that|Check that|If server \d+ moves|Give server \d+ empty)/
+  /^(Back up|Copy the older|Pause any|Create the Secrets|Keep (your|the)|Give the (clients|data volume)|Make sure that|Check that|If server \d+ moves|Give server \d+ empty)/
 
 export interface Site {
   readonly terminal: Terminal

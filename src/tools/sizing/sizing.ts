@@ -263,10 +263,6 @@ function notesOn(production: Production, provision: Provision): readonly string[
     hasTree &&
       (znodes === undefined || dataBytes === undefined) &&
       `The tree is known only in part, so zktune assumes ${sizeText(ASSUMED_ZNODE_DATA_BYTES)} for the path and value of a znode. Smaller znodes need more heap for the same data.`,
-    hasTree &&
-      (production.acls === undefined || production.acls.basis === 'estimated') &&
-      production.liveHeapBytes === undefined &&
-      'The live heap can double if each znode has its own ACL. Add --from with a new snapshot to count the ACLs.',
     (watches?.value ?? 0) >= MANY_WATCHES &&
       !hasWatchBitmaps &&
       'Clients set all their watches again after each lost connection. If many watch the same paths, WatchManagerOptimized saves most of their heap, but it breaks addWatch. Without --quick, zktune measures it.',
@@ -275,6 +271,15 @@ function notesOn(production: Production, provision: Provision): readonly string[
     values.size === null && 'The number of servers is unknown, so zktune assumes 3. State it with --servers.',
     !hasFiles && 'zktune has not seen your settings. Name your zoo.cfg, Compose or Kubernetes file to get a diff.',
   ].filter((note) => note !== false)
+}
+
+/** A rare risk, which only the page names. */
+export function aclNotes(production: Production): readonly string[] {
+  const { acls, liveHeapBytes } = production
+  const isCounted = (acls !== undefined && acls.basis !== 'estimated') || liveHeapBytes !== undefined
+  return treeIn(production) === null || isCounted
+    ? []
+    : ['The live heap can double if each znode has its own ACL. Add --from with a new snapshot to count the ACLs.']
 }
 
 /** The value for new servers: the recommended one, else the calculated one; null: unknown. */

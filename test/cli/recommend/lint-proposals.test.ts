@@ -239,3 +239,8 @@ test.each([
 ])('fills a new volume before the only server starts with it, on %s', async (_, text, order) => {
   expect((await adviceFor(text, ACCEPT, 'zk.yaml')).read('plan/CHECKLIST.md')).toMatch(order)
 })
+
+test('names uncounted ACLs on the page, and not on the screen', async () => {
+  const { screen, read } = await adviceFor(PLAIN, ['--tree', '100000x200B'])
+  expect([screen, read('RECOMMENDATION.md')].map((text) => text.includes('its own ACL'))).toEqual([false, true])
+})

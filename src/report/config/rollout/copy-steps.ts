@@ -66,8 +66,8 @@ export function podCopy(context: StageContext, id: number, label: string, pod: s
     kubectl(set, `exec ${pod} -c ${shellWord(container.name ?? '')} -- sh -c ${shellWord(line)}`)
   const inCopy = (line: string, flag = ''): string =>
     kubectl(set, `exec ${flag}${copyPod} -c ${COPY_CONTAINER} -- sh -c ${shellWord(line)}`)
-  // tar exits with 1 if a file changes meanwhile.
-  const pack = `tar -cf - -C / ${paths.map((path) => shellWord(path.slice(1))).join(' ')} || test $? = 1`
+  // tar exits with 1 if a file changes meanwhile. kubectl can drop the end of the output if the command ends at once.
+  const pack = `tar -cf - -C / ${paths.map((path) => shellWord(path.slice(1))).join(' ')} || test $? = 1 && sleep 5`
   const unpack = `rm -rf ${paths.map(shellWord).join(' ')} && tar -xf - -C / && sync`
   // The leader supplies the end of the newest log, but a missing log would leave a gap.
   const isExact = needsStoppedClients(context)
@@ -81,7 +81,7 @@ export function podCopy(context: StageContext, id: number, label: string, pod: s
           kubectl(set, `wait --for=condition=Ready pod ${copyPod} ${TIMEOUT}`),
         ].join(' && '),
       },
-      { text, command: `${inServer(pack)} | ${inCopy(unpack, '-i ')}` },
+      { text: `${text}. You can repeat this step`, command: `${inServer(pack)} | ${inCopy(unpack, '-i ')}` },
     ],
     check: [
       {

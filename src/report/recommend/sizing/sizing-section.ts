@@ -2,7 +2,7 @@
 import { counted, rounded, significant } from '../../../base/text/numbers.ts'
 import { GROWTH_MAX, type Room } from '../../../config/sizing/room.ts'
 import type { CalculatedSize } from '../../../tools/sizing/advice.ts'
-import type { Sizing } from '../../../tools/sizing/sizing.ts'
+import { aclNotes, type Sizing } from '../../../tools/sizing/sizing.ts'
 import { facts, group, inDepth, paragraph, section, table, warnings, type Document } from '../../document/document.ts'
 import { capitalised, marked, type Text } from '../../document/text.ts'
 import { sizeName, sizeValue } from '../../../tools/sizing/size-text.ts'
@@ -35,7 +35,7 @@ export function sizingSection(answer: Sizing): Document {
       inDepth(reasons(sizes.filter((size) => !isTelling(size)))),
     ),
     section('Room', roomBlocks(answer)),
-    warnings(notes, 'Note'),
+    warnings([...notes, ...aclNotes(answer.production)], 'Note'),
   ]
 }
 
