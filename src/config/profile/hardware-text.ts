@@ -1,6 +1,8 @@
 /** The emulated and the other values of a hardware profile, in words. */
 import type { DiskModel } from '../../base/kernel/disk-model.ts'
 import { grouped, rounded, sizeText } from '../../base/text/numbers.ts'
+import { hasHardwareLinks } from './plan-hardware.ts'
+import { layoutIn } from './plan-layout.ts'
 import type { RunPlan } from './plan.ts'
 
 /** A sync here may take this multiple of the target's before it counts as slower. */
@@ -15,7 +17,12 @@ export function hardwareText(plan: RunPlan): string | null {
     [disk && diskValues(disk).join(', '), hasSyncs],
     [
       roundTripMs === null ? null : `round trip ${roundTripMs} ms`,
-      plan.links.length > 0 && plan.links.every(({ delayMs }) => 2 * delayMs === roundTripMs),
+      plan.links.length > 0 &&
+        (hasHardwareLinks(plan) || plan.links.every(({ delayMs }) => 2 * delayMs === roundTripMs)),
+    ],
+    [
+      layoutIn(plan) === null || plan.voters === 1 ? null : `each server as its original (server ${plan.voters} leads)`,
+      true,
     ],
     [heapBytes === null ? null : `heap ${sizeText(heapBytes)}`, plan.apache?.heapBytes === heapBytes],
     [cores === null ? null : `${cores} ${cores === 1 ? 'core' : 'cores'}`, false],

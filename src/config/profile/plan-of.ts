@@ -4,6 +4,7 @@ import { hiddenInMessage } from '../../base/kernel/secret.ts'
 import { gather, throwProblems } from '../../base/kernel/problems.ts'
 import type { Problem } from '../../base/kernel/problems.ts'
 import type { Production } from '../production/production.ts'
+import type { PlannedHardware } from './hardware.ts'
 import type { HostsFile } from './hosts-file.ts'
 import type { ProfileLibrary } from './library.ts'
 import { plannedLinks } from './links.ts'
@@ -15,6 +16,7 @@ import { readFlags, usualDurationMsOf } from './plan-flags.ts'
 import { refuseUnlessCan } from './engine.ts'
 import { checkHttp, loadOf } from './http-workload.ts'
 import type { CheckedFlags, Sourced } from './plan-flags.ts'
+import { layoutHardware, recordedLayout, withLayout } from './plan-layout.ts'
 import type { PlanFlags } from './run-flags.ts'
 import { withHardware } from './plan-hardware.ts'
 import { PlanLayers } from './plan-layers.ts'
@@ -131,7 +133,7 @@ export function planOf(inputs: PlanInputs): RunPlan {
   const { hosts = null } = inputs
   const placed = hosts === null ? assembled : withHosts(assembled, hosts, hasOwnSize, problems)
   if (placed.engine === 'apache') checkLinksHold(placed, layers, problems)
-  const emulated = layers.hardware === null ? placed : withHardware(placed, layers.hardware, flags.links)
+  const emulated = withMachines(placed, layers.hardware, recorded.includes('hardware'), flags)
   const hasOwnValueSizes = flags.valueSizes !== null || layers.valueSizes !== defaultValueSizes
   const plan = withState(emulated, {
     standing: layers.standing,
@@ -155,6 +157,18 @@ export function planOf(inputs: PlanInputs): RunPlan {
   }
   const started = withUserCollector(sized, user, inputs.javaAccepts ?? (() => true))
   return jvm === null ? started : withUnappliedOptions(started, jvm, deployed?.options ?? [])
+}
+
+function withMachines(
+  plan: RunPlan,
+  hardware: PlannedHardware | null,
+  isRecorded: boolean,
+  { links }: CheckedFlags,
+): RunPlan {
+  if (hardware === null) return plan
+  const layout = isRecorded ? recordedLayout(plan) : null
+  if (layout === null) return withHardware(plan, hardware, links)
+  return withLayout(withHardware(plan, layoutHardware(layout, hardware), links), layout)
 }
 
 /** The concerns that the record decides: those for which the user has chosen nothing. Stated values alone decide none. */

@@ -1,4 +1,5 @@
 import type { Secret } from '../../base/kernel/secret.ts'
+import type { Layout } from '../production/latency/layout.ts'
 import type { Production } from '../production/production.ts'
 import type { EngineKind, PlannedRemote } from './engine.ts'
 import type { PlannedHardware } from './hardware.ts'
@@ -88,6 +89,8 @@ export interface WorkloadDetail {
   readonly mixOrder?: 'even' | 'random'
   /** In milliseconds: that of the clients that measure a crash or a hang, unless the record of production has one. */
   readonly sessionTimeout?: number
+  /** At a fixed rate, a session waits for each answer, and sends this many requests one after the other. */
+  readonly requestsInRow?: number
   /** With either of these two, `set` and `multi` change znodes of their own. */
   readonly writeSize?: readonly ValueSizes[]
   readonly writtenKeys?: number
@@ -355,6 +358,8 @@ export interface RunPlan {
   readonly links: readonly PlannedLink[]
   /** The machines that the run stands for. Absent without a hardware profile. */
   readonly hardware?: PlannedHardware
+  /** The originals of the test servers. Absent: all servers are alike, and any of them leads. */
+  readonly layout?: Layout
   /** The data and load of the user's servers, after `--grow`. Absent without `--from` and flags that state such values. */
   readonly production?: Production
   /** The state of the test servers before the load begins. Absent: they start empty. */

@@ -1,7 +1,9 @@
 /** The record of production as profiles, which lie below everything that the user chooses. */
+import { meanSyncMs } from '../../base/kernel/disk-model.ts'
 import { MIB } from '../../base/kernel/units.ts'
 import { significant } from '../../base/text/numbers.ts'
-import { requestsPerSecond } from '../production/derived-figures.ts'
+import { clientCount, requestsPerSecond } from '../production/derived-figures.ts'
+import { waitingClients } from '../production/latency/waiting-clients.ts'
 import type { Fact, Production } from '../production/production.ts'
 import { estimatedLoad, SENDING_SESSIONS, sendingSessions } from './load/estimated-load.ts'
 import { modelEntries, within } from './load/load-model.ts'
@@ -16,6 +18,8 @@ export const PRODUCTION_PROFILE = 'production'
 const RATE = { min: 20, max: 10_000_000 }
 /** At full speed, as in the default workload. */
 const REQUESTS_IN_FLIGHT = 256
+/** With this many sessions for each busy one, a request nearly always finds an idle session. */
+const SPARE_FACTOR = 2.5
 const TIME_MAX_MS = 10_000
 
 type Entries = Readonly<Record<string, string | number | undefined>>
@@ -82,14 +86,26 @@ function hardwareOf({ syncMs, syncP99Ms, roundTripMs, cores, memoryBytes, heapBy
   }
 }
 
+function syncSpreadOf({ syncMs, syncP99Ms }: Production): number {
+  if (syncMs === undefined || syncP99Ms === undefined || syncMs.value === 0) return 1
+  return (
+    meanSyncMs({ syncMs: syncMs.value, syncP99Ms: syncP99Ms.value, syncsPerSecond: null, bytesPerSecond: null }) /
+    syncMs.value
+  )
+}
+
 function workloadOf(production: Production): Entries {
   if (requestsPerSecond(production) === null) return {}
   const model = estimatedLoad(production)
   if (model === null) return { 'mix.get': 50, 'mix.set': 50, rate: RATE.min, sessions: sendingSessions(production) }
   const entries = modelEntries(model)
-  const sessions = Number(entries['sessions'])
+  const waiting = production.latency && waitingClients(production.latency, syncSpreadOf(production))
+  const needed = Math.min(SPARE_FACTOR * (waiting?.busySessions ?? 0), clientCount(production) ?? 0, REQUESTS_IN_FLIGHT)
+  const sessions = Math.max(Number(entries['sessions']), Math.round(needed))
   return {
     ...entries,
+    sessions,
+    requestsInRow: waiting?.requestsInRow,
     rate: within(Math.round(weightIn(model.rates)), RATE.min, RATE.max),
     inFlight: sessions > SENDING_SESSIONS ? Math.ceil(REQUESTS_IN_FLIGHT / sessions) : undefined,
   }

@@ -34,6 +34,8 @@ interface InternalOptions {
   readonly links?: readonly PlannedLink[]
   /** The disk that each server emulates. Default: none. */
   readonly disk?: DiskModel | null
+  /** Replaces `disk`, by id from 1. */
+  readonly serverDisks?: readonly (DiskModel | null)[]
   /** Sends all data between servers through relays, so that faults can delay or stop it. Costs some speed. Default false. */
   readonly hasRelays?: boolean
   /** Seed of the random numbers for jitter and losses of the links. Default 0. */

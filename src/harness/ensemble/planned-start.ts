@@ -1,6 +1,7 @@
 /** The options, the engine and the time limit for the servers of a plan. */
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import { defaultNumber } from '../../config/catalogue/catalogue.ts'
+import { serverDisks } from '../../config/profile/plan-layout.ts'
 import { hasUserData } from '../../config/profile/plan-traits.ts'
 import type { RunPlan } from '../../config/profile/plan.ts'
 import { revealedSettings } from '../../config/profile/planned-setting.ts'
@@ -49,6 +50,7 @@ export function optionsOf(plan: RunPlan): EnsembleOptions {
   return {
     links,
     disk: plan.hardware?.disk ?? null,
+    serverDisks: serverDisks(plan),
     seed,
     engine: plan.apache === null ? 'builtin' : 'apache',
     zookeeperHome: plan.apache?.zookeeperHome ?? null,

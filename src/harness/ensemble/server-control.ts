@@ -133,6 +133,10 @@ export class LocalServerControl implements ServerControl {
     return { startMs: listenedMs - startMs, syncMs: endMs - listenedMs }
   }
 
+  untilServing(patience: WaitOptions): Promise<void> {
+    return allServing(this.#servers, patience)
+  }
+
   #serverOf(id: number): LocalServer {
     const server = this.#servers.find(({ paths }) => paths.id === id)
     if (server === undefined) throw new RangeError(`there is no server ${id}`)

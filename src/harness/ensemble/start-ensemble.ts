@@ -1,8 +1,10 @@
 import { ZktuneError } from '../../base/kernel/errors.ts'
+import { layoutIn } from '../../config/profile/plan-layout.ts'
 import { hasUserData } from '../../config/profile/plan-traits.ts'
 import type { RunPlan } from '../../config/profile/plan.ts'
 import type { EnsembleOptions, RunOptions, EnsemblePart } from './ensemble-options.ts'
 import type { LocalEnsemble } from './local-ensemble.ts'
+import { electLastVoter } from './planned-leader.ts'
 import { settingsOf, readyTimeoutOf, withTreeCause, optionsOf, engineFor } from './planned-start.ts'
 import { preparedTree } from './prepared-tree.ts'
 import type { ConfigLine } from './server-config.ts'
@@ -51,7 +53,10 @@ export async function startPlannedEnsemble(
   const tree = part?.tree ?? prepared
   const withTree = { ...own, tree, hasUserData: hasUserData(plan), orphanRemoves: prepared?.folders ?? [] }
   try {
-    return await startLocalEnsemble(plan.voters, settingsOf(plan, withTree), withTree, engine, part)
+    const ensemble = await startLocalEnsemble(plan.voters, settingsOf(plan, withTree), withTree, engine, part)
+    if (layoutIn(plan) !== null)
+      await electLastVoter(ensemble, plan.voters, { timeoutMs: own.readyTimeoutMs, signal: own.signal })
+    return ensemble
   } catch (error) {
     if (!(error instanceof ZktuneError) || tree === null) throw error
     throw withTreeCause(error, plan, tree)

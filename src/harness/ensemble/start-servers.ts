@@ -69,7 +69,7 @@ export async function startServers(
       const { host = LOOPBACK, client: clientPort, admin, gateway: gatewayPort } = portsOf(ports, paths)
       const adminPort = hasAdminServer(settings) ? admin : null
       const relayPorts = relays.relayPortsOf(paths.id)
-      const { disk = null } = options
+      const [disk = options.disk ?? null] = options.serverDisks?.slice(paths.id - 1) ?? []
       const server = { paths, host, clientPort, tls: tls?.client ?? null, adminPort, gatewayPort, relayPorts, disk }
       started.push({ ...server, process: launch(server) })
     }

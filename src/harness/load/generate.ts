@@ -136,9 +136,10 @@ export class LoadGenerator implements Generator {
       })
     }
     const { arrivals, offset } = load
-    const ratePerSecond = load.ratePerSecond * (detail?.scheduledShare ?? 1)
+    const { requestsInRow } = this.#task.workload.shape.detail ?? {}
+    const ratePerSecond = (load.ratePerSecond * (detail?.scheduledShare ?? 1)) / (requestsInRow ?? 1)
     const prng = this.#prng.fork(`arrivals of phase ${this.#phaseCount++}, session ${this.#task.firstSession}`)
     const schedule = scheduleOf({ arrivals, ratePerSecond, startMs, offset, prng })
-    return new OpenLoop({ pools, schedule, endMs, recorder, clock, unansweredMax: UNANSWERED_MAX })
+    return new OpenLoop({ pools, schedule, endMs, recorder, clock, unansweredMax: UNANSWERED_MAX, requestsInRow })
   }
 }

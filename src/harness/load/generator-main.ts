@@ -114,7 +114,9 @@ function sessionOptions(task: GeneratorTask, index: number): Omit<ClientLoadSess
   return {
     ...ports,
     ...(task.hasOwnAddresses === true ? { network: new RealNetwork(loopbackAddress(index % ADDRESSES)) } : {}),
-    connectString: rotated(task.hosts.split(','), index).join(','),
+    connectString: rotated(task.hosts.split(','), task.firstServers?.[index % task.firstServers.length] ?? index).join(
+      ',',
+    ),
     sessionTimeoutMs: task.sessionTimeoutMs,
     digest: task.digest,
     sasl: task.sasl ?? null,

@@ -65,6 +65,8 @@ export interface StandingTask extends StandingClients {
 export interface GeneratorTask {
   /** `host:port,host:port`. Consecutive sessions start with consecutive servers. */
   readonly hosts: string
+  /** The index in `hosts` for each session instead. Further sessions repeat the list. */
+  readonly firstServers?: readonly number[]
   readonly workload: Workload
   /** Range of the workload's sessions that belong to this generator. */
   readonly firstSession: number

@@ -34,6 +34,18 @@ interface OpenLoopOptions {
    * Maximum number of unanswered requests of all sessions. Further requests wait, which adds to their response time.
    */
   readonly unansweredMax: number
+  /**
+   * A due request takes a session that waits for no answer. That session sends this many requests, each after the answer to the last.
+   * While all sessions wait, they take turns, so the schedule holds. Absent: sessions always take turns, with one request.
+   */
+  readonly requestsInRow?: number | undefined
+}
+
+/** The requests that one session sends one after the other. */
+interface Row {
+  readonly pool: SendingPool
+  readonly wasIdle: boolean
+  unsent: number
 }
 
 /**
@@ -46,6 +58,9 @@ export class OpenLoop implements LoadLoop, RequestOwner {
   readonly #options: OpenLoopOptions
   /** Delay of the requests that were late only because of this process. */
   readonly lateness = new LatencyHistogram()
+  /** With `requestsInRow`: the sessions without a row, and the row of each unanswered request. */
+  readonly #idle: SendingPool[]
+  readonly #rows = new Map<SentRequest, Row>()
   #poolIndex = 0
   #sentCount = 0
   #heldBackCount = 0
@@ -60,6 +75,7 @@ export class OpenLoop implements LoadLoop, RequestOwner {
 
   constructor(options: OpenLoopOptions) {
     this.#options = options
+    this.#idle = [...options.pools]
     this.#schedule = options.schedule
     this.#endMs = options.endMs
   }
@@ -117,6 +133,7 @@ export class OpenLoop implements LoadLoop, RequestOwner {
     request.pool.release(request)
     this.#unansweredCount--
     if (this.#isAbandoned) return
+    if (this.#rows.size > 0) this.#continueRow(request, nowMs)
     // The process is awake because of the reply, so it sends due requests without waiting for the timer.
     if (this.#schedule.dueMs <= nowMs) this.#sendDue(nowMs)
     if (this.#onIdle !== null) this.#reportIfIdle()
@@ -124,7 +141,7 @@ export class OpenLoop implements LoadLoop, RequestOwner {
 
   #sendDue(nowMs: number): void {
     const schedule = this.#schedule
-    const { pools, unansweredMax } = this.#options
+    const { pools, unansweredMax, requestsInRow } = this.#options
     while (schedule.dueMs <= nowMs && schedule.dueMs < this.#endMs) {
       if (this.#unansweredCount >= unansweredMax) {
         this.#heldBackUntilMs = nowMs
@@ -137,10 +154,34 @@ export class OpenLoop implements LoadLoop, RequestOwner {
       this.#sentCount++
       if (dueMs <= this.#heldBackUntilMs) this.#heldBackCount++
       else this.lateness.record((nowMs - dueMs) * 1_000)
-      pool.take().send(this, dueMs, nowMs)
+      if (requestsInRow === undefined) pool.take().send(this, dueMs, nowMs)
+      else this.#beginRow(pool, requestsInRow, dueMs, nowMs)
       schedule.advance()
     }
     if (schedule.dueMs >= this.#endMs) this.#followed?.cancel()
+  }
+
+  #beginRow(next: SendingPool, length: number, dueMs: number, nowMs: number): void {
+    const idle = this.#idle.shift()
+    this.#sendInRow({ pool: idle ?? next, wasIdle: idle !== undefined, unsent: length }, dueMs, nowMs)
+  }
+
+  #continueRow(answered: SentRequest, nowMs: number): void {
+    const row = this.#rows.get(answered)
+    if (row === undefined) return
+    this.#rows.delete(answered)
+    if (row.unsent > 0 && nowMs < this.#endMs) {
+      this.#unansweredCount++
+      this.#sentCount++
+      this.#sendInRow(row, nowMs, nowMs)
+    } else if (row.wasIdle) this.#idle.push(row.pool)
+  }
+
+  #sendInRow(row: Row, dueMs: number, nowMs: number): void {
+    const request = row.pool.take()
+    row.unsent--
+    this.#rows.set(request, row)
+    request.send(this, dueMs, nowMs)
   }
 
   #reportIfIdle(): void {

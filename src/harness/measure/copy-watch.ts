@@ -5,6 +5,7 @@ import { judgeCopy } from '../../config/profile/load/judge-copy.ts'
 import type { RunPlan } from '../../config/profile/plan.ts'
 import type { Ensemble, ServerCounters } from '../ensemble/ensemble.ts'
 import type { RecordedPhase } from '../load/generator-message.ts'
+import { breakdownBetween } from './phase-breakdown.ts'
 import { PhaseFigures } from './phase-figures.ts'
 import { warmCpuSeconds } from './phase-use.ts'
 
@@ -42,6 +43,7 @@ export class CopyWatch {
       const seconds = (performance.now() - startMs) / 1_000
       this.check = judgeCopy(this.#plan, production, {
         facts: this.#readFacts(before, after ?? before, after === null ? 0 : seconds),
+        breakdown: after && breakdownBetween(before, after),
         seconds,
         loadSeconds,
         requests: PhaseFigures.operationsIn(recorded),

@@ -127,8 +127,15 @@ export function metricWords(name: string): string {
   return `${subject === 'all' ? '' : `${subject} `}${FIGURE_WORDS[figure] ?? figure}`.trim()
 }
 
+/** The mean latencies in the counters of the servers, in microseconds. Only the trials of `recommend` have them. */
+export const IN_SERVER = { write: 'write.inServer', read: 'read.inServer' } as const
+/** The request rate of production, in percent of the capacity. */
+export const USED_CAPACITY = 'capacity.used'
+
 const FIGURE_WORDS: Readonly<Record<string, string>> = {
   opsPerSecond: 'throughput',
+  inServer: 'latency',
+  used: 'in use',
   p999: 'p99.9',
   mean: 'mean latency',
   max: 'maximum latency',

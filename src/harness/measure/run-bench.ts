@@ -1,4 +1,5 @@
 import { randomBytes } from 'node:crypto'
+import { firstServers } from '../../config/profile/plan-layout.ts'
 import type { Ensemble, RunningServer } from '../ensemble/ensemble.ts'
 import { openEnsemble, requireEngine } from '../ensemble/open-ensemble.ts'
 import type { RunOptions } from '../ensemble/ensemble-options.ts'
@@ -315,6 +316,7 @@ async function taskOf(plan: RunPlan, ensemble: Ensemble): Promise<PoolTask> {
   return {
     ...(tree === null ? {} : { loaded: { list: tree.list, keepsValueSizes } }),
     hosts: ensemble.hosts,
+    firstServers: firstServers(plan),
     chroot: ensemble.chroot,
     workload: plan.workload,
     // Every run gets the same load on a fresh ensemble.

@@ -1,6 +1,7 @@
 /** The check of the copy: one line, a table, and the doubt about a metric. */
 import { listed } from '../../base/kernel/list-text.ts'
-import { changeText, grouped, percent, significant, exactSizeText } from '../../base/text/numbers.ts'
+import { changeText, exactSizeText, grouped, insteadOf, percent, significant } from '../../base/text/numbers.ts'
+import { STAGES, timeIn } from '../../config/production/latency/breakdown.ts'
 import {
   COPY_PARTS,
   COPY_RATES,
@@ -10,6 +11,7 @@ import {
   type CopyPart,
   type CopyTime,
 } from '../../config/profile/load/copy-check.ts'
+import { msText, STAGE_LABELS } from '../config/latency/stage-text.ts'
 import { list, right, table, titled, type Document } from '../document/document.ts'
 import { strong } from '../document/text.ts'
 
@@ -46,7 +48,27 @@ const DOUBTS = [
 /** Follows the words "The copy": `matches production within 20 %`. */
 export function copyLine(check: CopyCheck): string {
   const at = isAtOwnRate(check) ? '' : `, at ${significant(check.speed ?? 1, 2)} times its rate`
-  return leadingDoubt(check) ?? `matches production within ${percent(COPY_TOLERANCE, 'whole')}${at}`
+  const doubt = leadingDoubt(check)
+  const speed = otherSpeedText(check)
+  if (speed !== null) return doubt === null ? `has the load of production, but ${speed}` : `${speed}, and ${doubt}`
+  return doubt ?? `matches production within ${percent(COPY_TOLERANCE, 'whole')}${at}`
+}
+
+function otherSpeedText({ stages }: CopyCheck): string | null {
+  if (stages === undefined || stages.stage === null) return null
+  const both = insteadOf(msText(timeIn(stages.copy)), msText(timeIn(stages.production)))
+  return `is ${stages.verdict} (a write takes ${both}, mainly by the stage "${STAGE_LABELS[stages.stage]}")`
+}
+
+function stageRows(check: CopyCheck): readonly string[][] {
+  if (check.stages === undefined) return []
+  const { production, copy, verdict, stage } = check.stages
+  return STAGES.map((each) => [
+    `write: ${STAGE_LABELS[each]}`,
+    ...[production, ...(isScaled(check) ? [production] : []), copy].map((times) => msText(times[each])),
+    '',
+    each === stage ? verdict : '',
+  ])
 }
 
 /**
@@ -89,12 +111,12 @@ export function copyTable(check: CopyCheck): Document {
         ...right('production', ...(isScaled(check) ? ['expected'] : []), 'test servers', 'difference'),
         'verdict',
       ],
-      rows,
+      [...rows, ...stageRows(check)],
     ),
     list([
       isScaled(check) &&
         `The run had ${significant(check.speed ?? 1, 3)} times the rate of production, so differences are from the expected figure.`,
-      'Times depend on the hardware, so they have no verdict.',
+      check.stages === undefined && 'Times depend on the hardware, so they have no verdict.',
       ...helps,
     ]),
   )

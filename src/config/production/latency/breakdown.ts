@@ -83,6 +83,15 @@ export function stageTimes(msOf: (stage: Stage) => number): StageTimes {
   return Object.fromEntries(STAGES.map((stage) => [stage, msOf(stage)])) as StageTimes
 }
 
+export function timeIn(times: StageTimes, stages: readonly Stage[] = STAGES): number {
+  return stages.reduce((sum, stage) => sum + times[stage], 0)
+}
+
+/** Two mean latencies agree within 30 %, or within the unit of the counters. */
+export function isSameLatency(ms: number, referenceMs: number): boolean {
+  return Math.abs(ms - referenceMs) <= Math.max(1, 0.3 * referenceMs)
+}
+
 export function logMs({ queueMs, batchMs, syncMs }: LogTime): number {
   return queueMs + batchMs + syncMs
 }

@@ -6,6 +6,7 @@ import { sceneOf, sumOf, type Scene } from './scene.ts'
 import { SPREAD_RULES } from './spread-causes.ts'
 import { stageCauses } from './stage-causes.ts'
 
+export const NO_VALUES: DelayingValues = { flushDelay: null, maxBatchSize: null, maxRequests: null, cpuLimit: null }
 const SHARE_MIN = 0.15
 const TAIL = [
   { kind: 'pause', fact: 'longestPauseMs', leastMs: 100 },
@@ -23,6 +24,17 @@ export function explainLatency(latency: ObservedLatency, values: DelayingValues,
     slowestCauses: slowest === null ? [] : causesOf({ ...latency, ...slowest, pauses: [], debugLogs: [] }, values),
     tail: tailOf(facts),
   }
+}
+
+/** The causes in the disk and the network that reach their share only when the larger ones are gone. */
+export function furtherCauses(latency: ExplainedLatency): readonly LatencyCause[] {
+  const { causes } = latency
+  const scene = sceneOf(latency, NO_VALUES)
+  if (scene === null || causes.some(({ stage }) => stage === null)) return []
+  const leftMs = scene.time.meanMs - sumOf(causes, ({ ms }) => ms)
+  return stageCauses(scene).filter(
+    ({ kind, ms }) => ms >= SHARE_MIN * leftMs && !causes.some((cause) => cause.kind === kind),
+  )
 }
 
 function causesOf(latency: ObservedLatency, values: DelayingValues): readonly LatencyCause[] {

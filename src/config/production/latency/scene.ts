@@ -47,6 +47,10 @@ export function causeIn({ request }: Scene, facts: CauseFacts, parts: CauseParts
   return { ...facts, request, ms, stage, servers: servers.map(({ id, file }) => ({ id, file })), suspects }
 }
 
+export function requestCount({ write, read }: ServerBreakdown): number {
+  return (write?.count ?? 0) + (read?.count ?? 0)
+}
+
 export function sumOf<Item>(items: readonly Item[], amountOf: (item: Item) => number): number {
   return items.reduce((sum, item) => sum + amountOf(item), 0)
 }

@@ -1,7 +1,7 @@
 /** The causes that slow all stages. Each rule gets the time that is still open, and returns null if it does not apply. */
 import type { ServerBreakdown, ServerName } from './breakdown.ts'
 import type { LatencyCause, Suspect } from './cause.ts'
-import { causeIn, mostOf, SESSION_QUEUE_MIN, STALL_MS_MIN, sumOf, type Scene } from './scene.ts'
+import { causeIn, mostOf, requestCount, SESSION_QUEUE_MIN, STALL_MS_MIN, sumOf, type Scene } from './scene.ts'
 import { leaderPauseMs } from './stage-causes.ts'
 
 type Rule = (scene: Scene, openMs: number) => LatencyCause | null
@@ -170,8 +170,4 @@ function meanQueue({ latency: { period } }: Scene, server: ServerBreakdown): num
 
 function busyMs({ write, read }: ServerBreakdown): number {
   return sumOf([write, read], (time) => (time === null ? 0 : time.count * time.meanMs))
-}
-
-function requestCount({ write, read }: ServerBreakdown): number {
-  return (write?.count ?? 0) + (read?.count ?? 0)
 }

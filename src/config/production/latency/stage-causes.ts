@@ -1,5 +1,5 @@
 /** The causes that have a stage of their own: the disk, the batching of the log, and the network. */
-import { logMs, REQUESTS_MIN, type LogTime, type ServerBreakdown, type StageTimes } from './breakdown.ts'
+import { logMs, REQUESTS_MIN, type LogTime, type ServerBreakdown } from './breakdown.ts'
 import type { LatencyCause } from './cause.ts'
 import { causeIn, SESSION_QUEUE_MIN, STALL_MS_MIN, sumOf, type Scene } from './scene.ts'
 
@@ -13,7 +13,7 @@ export function stageCauses(scene: Scene): readonly LatencyCause[] {
   const { log } = scene.latency
   if (stagesMs === null || scene.request === 'read') return []
   const ofLog = log === null ? [] : logCauses(scene, log, (stagesMs.logWait + stagesMs.sync) / logMs(log) || 0)
-  return [...ofLog, ...network(scene, stagesMs)]
+  return [...ofLog, ...network(scene)]
 }
 
 /** @param waitedShare the part of the log's time that the clients have waited for */
@@ -47,17 +47,33 @@ function logCauses(scene: Scene, log: LogTime, waitedShare: number): readonly La
   return causes
 }
 
-function network(scene: Scene, { quorum, logWait, sync }: StageTimes): readonly LatencyCause[] {
+/** The times in the network, without the waits for a CPU. */
+interface RoundTrips {
+  readonly majorityMs: number
+  /** The part that even the fastest write had. */
+  readonly leastMs: number
+  /** Null: too few writes have passed this server. */
+  readonly ofServer: (server: ServerBreakdown) => number | null
+}
+
+export function roundTripsIn(scene: Scene): RoundTrips {
   const { latency, time, stallMs } = scene
-  const noiseMs = STALLS_PER_ROUND_TRIP * stallMs
+  const { quorum = 0, logWait = 0, sync = 0 } = time.stagesMs ?? {}
   const leastMs = Math.min(quorum, (latency.fastestQuorumMs ?? 0) - logWait - sync)
-  const distanceOf = (ms: number): number => {
-    const ownMs = Math.min(ms, Math.max(ms - noiseMs, leastMs))
-    return ownMs >= SLOW.roundTripMs ? ownMs : 0
+  const ownOf = (ms: number): number => Math.min(ms, Math.max(ms - STALLS_PER_ROUND_TRIP * stallMs, leastMs))
+  const ofServer = (server: ServerBreakdown): number | null => {
+    const ms = forwardingOf(server)
+    return ms === null ? null : ownOf(ms - leaderPauseMs(scene, quorum))
   }
-  const quorumMs = distanceOf(quorum)
-  const pausedMs = leaderPauseMs(scene, quorum)
-  const wayOf = (server: ServerBreakdown): number => distanceOf((forwardingOf(server) ?? 0) - pausedMs)
+  return { majorityMs: ownOf(quorum), leastMs, ofServer }
+}
+
+function network(scene: Scene): readonly LatencyCause[] {
+  const { latency, time } = scene
+  const { majorityMs, ofServer } = roundTripsIn(scene)
+  const ifSlow = (ms: number): number => (ms >= SLOW.roundTripMs ? ms : 0)
+  const quorumMs = ifSlow(majorityMs)
+  const wayOf = (server: ServerBreakdown): number => ifSlow(ofServer(server) ?? 0)
   const far = latency.servers.filter((server) => wayOf(server) > 0)
   const forwardingMs = sumOf(far, (server) => wayOf(server) * (server.write?.count ?? 0)) / time.count
   if (quorumMs === 0) {

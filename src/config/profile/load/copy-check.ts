@@ -1,4 +1,5 @@
 /** Whether the test servers hold and do what production does, and which metrics depend on that. */
+import type { Stage, StageTimes } from '../../production/latency/breakdown.ts'
 
 /** The figures that get a verdict. */
 export type CopyPart =
@@ -33,6 +34,17 @@ export interface CopyCheck {
   /** The request rate of the run divided by that of production. The verdicts allow for it. Null: unknown. */
   readonly speed: number | null
   readonly figures: Readonly<Record<CopyPart | CopyTime, CopyFigure>>
+  /** Absent unless both have the stages of their writes, at the same rate. */
+  readonly stages?: CopyStages
+}
+
+/** The mean stages of a write. */
+export interface CopyStages {
+  readonly production: StageTimes
+  readonly copy: StageTimes
+  readonly verdict: 'matches' | 'faster' | 'slower'
+  /** The stage with the largest part of the difference; null with `matches`. */
+  readonly stage: Stage | null
 }
 
 /** A part matches if it is within this share of production's value. */

@@ -1,5 +1,13 @@
 /** Compares the facts of the test servers with the record of production. */
 import { requestsPerSecond } from '../../production/derived-figures.ts'
+import {
+  isSameLatency,
+  REQUESTS_MIN,
+  STAGES,
+  type Breakdown,
+  type RequestTime,
+} from '../../production/latency/breakdown.ts'
+import { mostOf } from '../../production/latency/scene.ts'
 import type { Facts, Production } from '../../production/production.ts'
 import type { RunPlan } from '../plan.ts'
 import { PRODUCTION_PROFILE } from '../production-profiles.ts'
@@ -12,6 +20,7 @@ import {
   type CopyCheck,
   type CopyFigure,
   type CopyPart,
+  type CopyStages,
 } from './copy-check.ts'
 import { pingBytesPerSecond } from './estimated-load.ts'
 
@@ -19,6 +28,7 @@ import { pingBytesPerSecond } from './estimated-load.ts'
 interface MeasuredCopy {
   /** From their counters before and after the phase. */
   readonly facts: Facts
+  readonly breakdown?: Breakdown | null
   /** Between the two readings, and the part of it that had load. */
   readonly seconds: number
   readonly loadSeconds: number
@@ -72,9 +82,12 @@ export function judgeCopy(plan: RunPlan, production: Production, measured: Measu
     return { production: own ?? null, copy: copy ?? null, verdict: null, helps: null }
   }
   const parts = Object.fromEntries(COPY_PARTS.map((part) => [part, judged(part)])) as Record<CopyPart, CopyFigure>
+  const isAtRate = speed !== null && Math.abs(speed - 1) <= COPY_TOLERANCE
+  const stages = isAtRate ? judgeStages(production.latency?.write, measured.breakdown?.write) : null
   return {
     verdict: verdictOf(Object.values(parts)),
     speed,
+    ...(stages && { stages }),
     figures: {
       ...parts,
       readLatencyMs: time(production.readLatencyMs?.value, facts.readLatencyMs?.value),
@@ -85,6 +98,16 @@ export function judgeCopy(plan: RunPlan, production: Production, measured: Measu
       ),
     },
   }
+}
+
+function judgeStages(original: RequestTime | null = null, own: RequestTime | null = null): CopyStages | null {
+  if (!original?.stagesMs || !own?.stagesMs || Math.min(original.count, own.count) < REQUESTS_MIN) return null
+  const production = original.stagesMs
+  const copy = own.stagesMs
+  if (isSameLatency(own.meanMs, original.meanMs)) return { production, copy, verdict: 'matches', stage: null }
+  const sign = Math.sign(original.meanMs - own.meanMs)
+  const stage = mostOf(STAGES, (each) => sign * (production[each] - copy[each])) ?? null
+  return { production, copy, verdict: sign > 0 ? 'faster' : 'slower', stage }
 }
 
 function verdictOf(figures: readonly CopyFigure[]): CopyCheck['verdict'] {

@@ -17,6 +17,7 @@ const sizes: Parse<readonly ValueSizes[]> = ({ value, where }) =>
 const PARSERS: { readonly [Key in keyof WorkloadDetail]-?: Parse<NonNullable<WorkloadDetail[Key]>> } = {
   mixOrder: word('even', 'random'),
   sessionTimeout: ({ value, where }) => parseDurationMs(value, { where, min: 1, max: DETAIL_LIMITS.timeoutMs }),
+  requestsInRow: count(1, 100),
   writeSize: sizes,
   writtenKeys: count(1, DETAIL_LIMITS.znodes),
   readSize: sizes,
