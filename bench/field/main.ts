@@ -12,21 +12,23 @@ import { ENSEMBLES } from './loop/ensembles.ts'
 import { CHANGES, rollOut } from './rollout/changes.ts'
 import { progress } from './site/waiting.ts'
 import { SLOW_ENSEMBLES } from './slow/ensembles.ts'
+import { followRemedies } from './slow/follow-remedies.ts'
 import { nameCauses } from './slow/name-causes.ts'
 
-const USAGE = `npm run bench -- field [accuracy|loop|rollout|slow] [NAME...] [options]
+const USAGE = `npm run bench -- field [accuracy|loop|rollout|slow|remedies] [NAME...] [options]
 
   accuracy  zktune's figures beside the real ones (default): ${Object.keys(SUBJECTS).join(' ')}
   loop      the promises of recommend beside the result: ${Object.keys(ENSEMBLES).join(' ')}
   rollout   a written checklist, followed under load: ${Object.keys(CHANGES).join(' ')}
   slow      the cause that zktune names beside the planted one: ${Object.keys(SLOW_ENSEMBLES).join(' ')}
+  remedies  the first remedy of recommend beside the scripted one, for the same ensembles
 
   --output FOLDER    gets a new folder for each name (default: a temporary folder)
   --release VERSION  release of Apache ZooKeeper (default: ${RELEASE_3_9})
   --again            accuracy, slow: run only zktune, on the readings in --output
   --budget TIME      loop: the budget of recommend (default: 10m)
 
-Needs Linux, a JDK 17, Maven, kazoo and "npm run build". slow also needs gcc, and cpu-limit the right to create a cgroup.`
+Needs Linux, a JDK 17, Maven, kazoo and "npm run build". slow and remedies also need gcc, and cpu-limit the right to create a cgroup.`
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -48,6 +50,7 @@ const MODES = {
   loop: casesOf(ENSEMBLES, (ensemble, place) => closeLoop(ensemble, place, values.budget ?? '10m')),
   rollout: casesOf(CHANGES, rollOut),
   slow: casesOf(SLOW_ENSEMBLES, (ensemble, place) => nameCauses(ensemble, place, values.again)),
+  remedies: casesOf(SLOW_ENSEMBLES, followRemedies),
 }
 
 const [mode, cases] = Object.entries(MODES).find(([name]) => name === positionals[0]) ?? ['accuracy', MODES.accuracy]

@@ -84,6 +84,17 @@ export const SLOW_ENSEMBLES: Readonly<Record<string, SlowEnsemble>> = {
     conditions: { syncMs: 8, leaders: [3], clientsAt: [1, 2] },
     remedies: [{ leaders: [1, 2] }, { syncMs: 0 }],
   },
+  'request-limit': {
+    causes: ['request-limit'],
+    conditions: { syncMs: 3, settings: ['request_throttle_max_requests=1'], clientsAt: [1, 1, 1, 2] },
+    remedies: [{ settings: [] }],
+  },
+  'far-site': {
+    causes: ['network'],
+    roundTripMs: farThird(9),
+    conditions: { syncMs: 1, leaders: [3], clientsAt: [1, 1, 2, 3] },
+    remedies: [{ leaders: [1, 2] }],
+  },
   kafka: { causes: [], hasKafka: true, conditions: {}, remedies: [] },
   cloud: { causes: [], roundTripMs: () => 1, conditions: { syncMs: 2 }, remedies: [] },
 }

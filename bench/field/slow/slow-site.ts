@@ -14,7 +14,7 @@ import { CpuGroup } from './cpu-group.ts'
 import { openRelay } from './distance.ts'
 import { USUAL, type Conditions, type SlowEnsemble } from './ensembles.ts'
 
-const IDS = [1, 2, 3]
+export const IDS = [1, 2, 3]
 const TREE = { znodes: 20_000, valueBytes: 200 }
 const WARM_UP = { pace: 4, ms: 5_000, settleMs: 2_000 }
 /** The optimizing compilers of three young JVMs would take the cores of a small machine for minutes. */

@@ -17,6 +17,10 @@ const GAINS: Limits = {
   'outage.hang': { amount: 2_000, share: 0.2 },
   'all.p99': { amount: 5_000, share: 0.2 },
   'all.mean': { amount: 1_000, share: 0.2 },
+  'read.mean': { amount: 1_000, share: 0.2 },
+  'write.mean': { amount: 1_000, share: 0.2 },
+  'read.inServer': { amount: 1_000, share: 0.1 },
+  'write.inServer': { amount: 1_000, share: 0.1 },
 }
 
 /** An estimate beyond one of these makes a change the user's choice. Only expired sessions have no room for noise. */

@@ -67,10 +67,11 @@ export async function checkAdvice(
   const verdict = verdictOf(settings, checked === total)
   const { sizing } = recommendation
   const production = sizing?.production ?? {}
-  const { predictions = [] } = result
+  const { predictions = [], remedies = [] } = result
   const observation = {
     ...storageOf(answers, reported),
     facts,
+    recent: answerFacts(answers, null),
     counts: countsOf(answers),
     isRolledOut: verdict !== 'missing',
   }
@@ -78,7 +79,7 @@ export async function checkAdvice(
     verdict,
     servers: { checked, total, withAdminServer: reported.filter(({ properties }) => properties !== null).length },
     settings,
-    outcomes: outcomesOf({ predictions, production, provision: sizing?.recommended ?? null }, observation),
+    outcomes: outcomesOf({ predictions, remedies, production, provision: sizing?.recommended ?? null }, observation),
     changes: factChanges(production, facts),
   }
 }

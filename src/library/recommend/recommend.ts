@@ -4,9 +4,11 @@ import { join } from 'node:path'
 import type { OutputFolder } from '../../base/io/output-folder.ts'
 import { ACCEPT_FLAG, ALL_RECOMMENDED, checkAccepted } from '../../config/deployment/offer.ts'
 import type { RunPlan } from '../../config/profile/plan.ts'
+import { confirmedNotes } from '../../report/recommend/interim-notes.ts'
 import { advised, concluded, type Grounds } from '../../tools/recommend/conclusion.ts'
 import { propose } from '../../tools/recommend/fact-proposals.ts'
 import { isWithdrawn, offersIn } from '../../tools/recommend/proposal.ts'
+import type { ConfirmedGains } from '../../tools/recommend/recommend-task.ts'
 import { isMeasured, type Recommendation } from '../../tools/recommend/recommendation.ts'
 import type { SearchSpace } from '../../tools/recommend/space/search-space.ts'
 import type { Caller } from '../call/caller.ts'
@@ -38,14 +40,33 @@ export async function recommend(
   const asked = readRequest(flags, caller)
   using folder = claimOutput(asked)
   const { request, facts } = await requestAndFacts({ ...asked, output: folder.name, folder: folder.path }, caller)
-  const grounds = await gatherEvidence({ request, facts, proposals: propose(facts), startMs }, caller)
-  const advice = await rehearseAdvice(advised(grounds), { ...grounds, request }, caller)
+  const { grounds, advice } = await measureAdvice({ request, facts, proposals: propose(facts), startMs }, caller)
   const recommendation = withNewServers(concluded(grounds, advice), facts.profilePlan ?? null, request.flags)
   checkConsent(recommendation, facts.accepted, caller)
   const next = nextCommands(recommendation, request, caller)
   const result = writeResult(recommendation, facts, folder, next)
   noteKeptFiles(folder, caller)
   return { ...result, request }
+}
+
+/** An interruption still shows the confirmed gains. */
+async function measureAdvice(
+  inputs: Omit<TrialInputs, 'onConfirmed'>,
+  caller: Caller,
+): Promise<{ grounds: Grounds; advice: Recommendation }> {
+  const { request } = inputs
+  let confirmed: ConfirmedGains = {}
+  const onConfirmed = (gains: ConfirmedGains): void => {
+    confirmed = { ...confirmed, ...gains }
+  }
+  try {
+    const grounds = await gatherEvidence({ ...inputs, onConfirmed }, caller)
+    return { grounds, advice: await rehearseAdvice(advised(grounds), { ...grounds, request }, caller) }
+  } catch (error) {
+    if (caller.signal.aborted && request.method === 'trials')
+      for (const note of confirmedNotes(confirmed)) caller.progress.note(note)
+    throw error
+  }
 }
 
 function noteKeptFiles({ name, kept }: OutputFolder, { progress }: Caller): void {

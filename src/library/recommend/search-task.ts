@@ -10,6 +10,7 @@ import type { Production } from '../../config/production/production.ts'
 import type { StartingServer } from '../../config/profile/deployed-settings.ts'
 import { refuseFlags } from '../../config/profile/engine-flags.ts'
 import { withJvmOption } from '../../config/profile/jvm-options.ts'
+import { withoutLayout } from '../../config/profile/plan-layout.ts'
 import { hasServerLines } from '../../config/profile/plan-traits.ts'
 import type { RunPlan } from '../../config/profile/plan.ts'
 import { replayTrialMs } from '../../config/profile/recorded-load.ts'
@@ -21,6 +22,7 @@ import { parseBudget, type Budget } from '../../tools/recommend/budget.ts'
 import type { RecommendingHost } from '../../tools/recommend/evidence.ts'
 import type { FixedStart } from '../../tools/recommend/fixed-start.ts'
 import { fittingChanges } from '../../tools/recommend/known/fitting-changes.ts'
+import { testedRemedies } from '../../tools/recommend/known/fitting-remedies.ts'
 import {
   checkObjective,
   parseObjective,
@@ -116,7 +118,9 @@ export function taskOf(sources: SearchSources, machine: RecommendingHost | null 
   const objective = isForProduction && !isRecorded(flags) ? productionObjective(plan) : stated
   const promising = resumed?.promising ?? [...otherSizes(choices), ...promisingChanges(plan)]
   const { space, ...conditions } = conditionsOf(whole, plan, { flags, resumed, cores: host.cores, promising })
-  const pinned = fittedHere(pinnedPlan(plan, space.pinned), mostServers(plan, choices))
+  // Ensembles of other sizes have no originals, so a fair comparison makes all servers alike.
+  const compared = choices.some(({ key }) => key === 'size' || key === 'observers') ? withoutLayout(plan) : plan
+  const pinned = fittedHere(pinnedPlan(compared, space.pinned), mostServers(plan, choices))
   const hasAskedKnobs =
     [flags.knobs, flags.search, flags.allowUnsafe].some((flag) => flag !== undefined) || choices.length > 0
   const task: RecommendTask = {
@@ -235,20 +239,27 @@ export function withKnownChanges(task: RecommendTask, { flags, resumed }: Recomm
   const { plan, host, space, facts, proposals } = task
   const { server, accepted } = facts
   const release = releaseIn(facts)
-  const syncMs = Math.max(plan.hardware?.disk?.syncMs ?? 0, ...host.disks.slice(0, 1).map(syncMsOf))
+  const [localSyncMs = 0] = host.disks.map(syncMsOf)
+  const syncMs = Math.max(plan.hardware?.disk?.syncMs ?? 0, localSyncMs)
   const pinned = space.pinned.map(({ key }) => key)
   const objective = task.isForProduction === true ? undefined : metricName(task.objective.metric)
-  const known =
-    resumed?.known ?? fittingChanges(plan, { release, server, knobs: flags.knobs ?? null, pinned, syncMs, objective })
-  const names = [...known, ...proposals.filter(({ price }) => price !== null), ...facts.sizing.offers].map(
-    ({ name }) => name,
-  )
+  const remedies = task.isForProduction === true ? testedRemedies(task, localSyncMs) : []
+  const others = fittingChanges(plan, { release, server, knobs: flags.knobs ?? null, pinned, syncMs, objective })
+  const known = resumed?.known ?? [
+    ...remedies,
+    ...others.filter(({ name }) => !remedies.some((each) => each.name === name)),
+  ]
+  const names = [
+    ...known.filter(({ changes }) => changes.length > 0),
+    ...proposals.filter(({ price }) => price !== null),
+    ...facts.sizing.offers,
+  ].map(({ name }) => name)
   const unknown = accepted.find((name) => name !== SEARCH_OFFER && name !== ALL_RECOMMENDED && !names.includes(name))
   if (unknown === undefined) return { ...task, known }
   throw new ZktuneError('UsageConflict', {
     where: ACCEPT_FLAG,
     what: `"${unknown}" is no offer for these servers`,
-    mend: names.length === 0 ? 'Remove the flag.' : `Use one of: ${[ALL_RECOMMENDED, ...names].join(', ')}.`,
+    mend: names.length === 0 ? 'Remove the flag.' : `Use one of: ${[ALL_RECOMMENDED, ...new Set(names)].join(', ')}.`,
   })
 }
 

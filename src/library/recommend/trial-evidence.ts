@@ -9,6 +9,7 @@ import type { ConnectedHosts } from '../../harness/hosts/connected-hosts.ts'
 import { metricName } from '../../harness/measure/metric.ts'
 import { isUnreachableHost } from '../../harness/trial/trial.ts'
 import { ranApacheFileOnBuiltin } from '../../report/bench/next-command.ts'
+import { breakdownNotes } from '../../report/recommend/interim-notes.ts'
 import { dangersOf } from '../../report/recommend/screen/dangers.ts'
 import { sizingHeadline } from '../../report/recommend/sizing/sizing-section.ts'
 import type { Grounds } from '../../tools/recommend/conclusion.ts'
@@ -16,7 +17,7 @@ import { diskText } from '../../tools/recommend/disk-text.ts'
 import { appliedFixText } from '../../tools/recommend/fixed-start.ts'
 import { trackedFindings } from '../../tools/recommend/lint/finding-states.ts'
 import type { RecommendFacts } from '../../tools/recommend/recommend-facts.ts'
-import type { RecommendTask } from '../../tools/recommend/recommend-task.ts'
+import type { ConfirmedGains, RecommendTask } from '../../tools/recommend/recommend-task.ts'
 import { runTrials } from '../../tools/recommend/run-trials.ts'
 import { boundedByDisk } from '../../tools/recommend/space/disk-bounds.ts'
 import type { Caller } from '../call/caller.ts'
@@ -35,13 +36,14 @@ import { TuningProgress } from './tuning-progress.ts'
 const PRAVEGA_FILE = 'kubernetes/pravega.yaml'
 
 export interface TrialInputs extends SearchSources {
+  readonly onConfirmed: (gains: ConfirmedGains) => void
   /** The start of the command, by `performance.now()`. */
   readonly startMs: number
 }
 
 /** @throws ZktuneError Interrupted, with the command that resumes; InvalidInput before the first trial */
 export async function measureInTrials(inputs: TrialInputs, caller: Caller): Promise<Grounds> {
-  const { request, facts, startMs } = inputs
+  const { request, facts, startMs, onConfirmed } = inputs
   const { flags, folder, resumed } = request
   const { production, trouble } = facts
   const checked = taskOf(inputs)
@@ -53,6 +55,7 @@ export async function measureInTrials(inputs: TrialInputs, caller: Caller): Prom
   const lint = trackedFindings(facts.findings, facts.findings, [])
   if (resumed === null)
     for (const danger of dangersOf({ ...facts, lint }, false)) caller.progress.note(`Warning: ${danger}`)
+  if (resumed === null) for (const note of breakdownNotes(facts.latency)) caller.progress.note(note)
   const onApache =
     resumed === null && flags.engine === undefined && isOfApache(facts, task.plan)
       ? searchOnApache(flags, task.seed, folder)
@@ -86,7 +89,7 @@ export async function measureInTrials(inputs: TrialInputs, caller: Caller): Prom
     host,
     began: decisionsOf({ ...prepared, task: whole }),
   }
-  return await search(whole, { folder, session, hosts, startMs }, caller)
+  return await search(whole, { folder, session, hosts, startMs, onConfirmed }, caller)
 }
 
 function isOfApache({ production }: RecommendFacts, plan: RunPlan): boolean {
@@ -94,8 +97,7 @@ function isOfApache({ production }: RecommendFacts, plan: RunPlan): boolean {
   return (production.release ?? production.java) !== undefined || production.snapshot?.format === 'apache'
 }
 
-interface SearchContext {
-  readonly startMs: number
+interface SearchContext extends Pick<TrialInputs, 'startMs' | 'onConfirmed'> {
   readonly folder: string
   readonly session: Session
   readonly hosts: ConnectedHosts | null
@@ -103,7 +105,7 @@ interface SearchContext {
 
 async function search(
   task: RecommendTask,
-  { folder, session, hosts, startMs }: SearchContext,
+  { folder, session, hosts, startMs, onConfirmed }: SearchContext,
   caller: Caller,
 ): Promise<Grounds> {
   const { progress, signal } = caller
@@ -121,6 +123,7 @@ async function search(
       folder,
       session,
       startMs,
+      onConfirmed,
       signal,
       keep: session.flags.keep === true,
       ...(hosts === null ? {} : { hosts }),

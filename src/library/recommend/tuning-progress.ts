@@ -1,6 +1,6 @@
 import { counted, latencyText, rateText } from '../../base/text/numbers.ts'
 import { durationText } from '../../base/kernel/duration-text.ts'
-import { metricText, metricUnit, metricWords, parseMetric } from '../../harness/measure/metric.ts'
+import { IN_SERVER, metricText, metricUnit, metricWords, parseMetric } from '../../harness/measure/metric.ts'
 import { trialName } from '../../report/recommend/trial-name.ts'
 import type { LoggedTrial, TrialRequest } from '../../tools/recommend/trial-log.ts'
 import { timeBudgetMs, USEFUL_TRIALS_MIN } from '../../tools/recommend/tuning/trial-budget.ts'
@@ -13,9 +13,13 @@ import type { ProgressListener } from '../call/caller.ts'
 
 const SHOWN_FOR = {
   ...METRICS_OF,
-  ordinary: ['all.p99', 'heap.live', 'snapshot.size', 'disk.writtenPerDay'],
+  latency: Object.values(IN_SERVER),
+  ordinary: [IN_SERVER.write, 'all.p99', 'heap.live', 'snapshot.size', 'disk.writtenPerDay'],
   failures: ['disk.writtenPerDay', 'wait.crash', 'wait.hang', 'restart.withData'],
 }
+
+/** The usual trials of a guided search, besides one for each setting of the user. */
+const GUIDED_TRIALS = { withoutGain: 6, withGain: 22 }
 
 /** Prints a line per completed trial and, on a terminal, a progress line. */
 export class TuningProgress {
@@ -47,6 +51,8 @@ export class TuningProgress {
       case 'known-changes':
         this.#stage = 'known changes'
         if (stage.names.length > 0) this.#progress.note(`Known changes that fit: ${stage.names.join(', ')}.`)
+        if (stage.expectedMs !== undefined)
+          this.#progress.note(`Expected duration: about ${estimateText(stage.expectedMs)}.`)
         return
       case 'objective':
         this.#metric = stage.metric
@@ -55,6 +61,8 @@ export class TuningProgress {
         this.#stage = 'defaults and remedies'
         this.#expected = null
         if (stage.ownKeys.length > 0) this.#progress.note(`Trying the defaults of: ${stage.ownKeys.join(', ')}.`)
+        this.#laterTrialMs = stage.laterTrialMs
+        this.#progress.note(this.#guidedTimeText(stage.ownKeys.length))
         return
       case 'search':
         this.#stage = 'search'
@@ -88,6 +96,12 @@ export class TuningProgress {
     return this.#tookMs + (trials - this.trials) * (this.#laterTrialMs ?? this.#tookMs / this.trials)
   }
 
+  #guidedTimeText(ownKeys: number): string {
+    const timeOf = (more: number): string =>
+      estimateText(this.#timeOf(Math.min(this.#limit ?? Infinity, this.trials + ownKeys + more)) - this.#tookMs)
+    return `The search takes about ${timeOf(GUIDED_TRIALS.withoutGain)}, or ${timeOf(GUIDED_TRIALS.withGain)} if it finds a gain.`
+  }
+
   #shortBudgetText(): string {
     const leastMs = timeBudgetMs(USEFUL_TRIALS_MIN, this.#timeOf(USEFUL_TRIALS_MIN) / USEFUL_TRIALS_MIN)
     return `With so few trials, only a very large gain can be confirmed. Fix: --budget ${Math.ceil(leastMs / 60_000)}m or more.`
@@ -109,7 +123,9 @@ export class TuningProgress {
     }
     if (this.#replayed > 0) this.#progress.note(`${counted(this.#replayed, 'trial')} loaded from the journal.`)
     this.#replayed = 0
-    this.#progress.note(`trial ${this.#counter(record.number)} (${trialName(record)}): ${this.#outcomeText(record)}`)
+    this.#progress.note(
+      `trial ${this.#counter(record.number)} (${trialName(record, this.#beforeSearch + 1)}): ${this.#outcomeText(record)}`,
+    )
   }
 
   onProgress({ number }: TrialRequest & { readonly number: number }, step: BenchProgress): void {

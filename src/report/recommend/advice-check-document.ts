@@ -34,6 +34,9 @@ const LACKS: Readonly<Record<Lack, string>> = {
   'gc-log': 'Add --from with a GC log or a Prometheus history that begins after the rollout.',
   clients: 'Only clients or a test can measure that.',
   counter: 'The servers do not report that.',
+  requests: 'The servers have counted no such request. Ask again under load; this needs mntr of 3.6 or newer.',
+  'same-load': 'The promise is for another request rate. Ask again under the load of the advice.',
+  step: 'The latency is higher than promised, and zktune cannot see whether you have taken that step.',
 }
 const DEMAND: readonly FactName[] = [
   'znodes',
@@ -115,22 +118,22 @@ function valueText(key: string, value: string | null): string {
 
 function outcomesBlock({ outcomes }: AdviceCheck): Document {
   if (outcomes.length === 0) return paragraph('The recommendation has no predictions to check.')
-  const rows = outcomes.map(({ metric, unit, promised, expected, observed, verdict }) => [
-    wordsOf(metric),
+  const rows = outcomes.map(({ metric, unit, promised, expected, observed, verdict, remedy }) => [
+    wordsOf(metric, remedy),
     ...[promised, expected, observed].map((value) =>
       value === null ? '-' : metricText(value, unit === 'per-second' ? 'ops/s' : unit),
     ),
     OUTCOMES[verdict],
   ])
   const reasons = Object.entries(LACKS).map(([lack, sentence]) => {
-    const names = outcomes.flatMap(({ metric, lacks }) => (lacks === lack ? wordsOf(metric) : []))
+    const names = outcomes.flatMap(({ metric, lacks, remedy }) => (lacks === lack ? wordsOf(metric, remedy) : []))
     return names.length === 0 ? null : paragraph(`No verdict on ${names.join(', ')}. ${sentence}`)
   })
   return group(table(['', ...right('promised', 'at this load', 'observed'), ''], rows), ...reasons)
 }
 
-function wordsOf(metric: string): string {
-  return metricWords(metric)
+function wordsOf(metric: string, remedy: string | undefined): string {
+  return `${metricWords(metric)}${remedy === undefined ? '' : ` after ${remedy}`}`
 }
 
 function recordBlock({ changes }: AdviceCheck): Document {

@@ -16,17 +16,22 @@ const OUTCOMES: Readonly<Record<KnownResult['outcome'], string>> = {
 }
 
 export function knownTable({ known, proposals }: MeasuredRecommendation): Document {
-  const rows = (known?.results ?? []).map((result) => {
-    const { change, outcome, benefit, effects, why } = result
-    const gains = effects.filter(({ verdict }) => verdict === 'better').map(effectText)
-    const objection = proposals.find(({ name }) => name === change.name)?.objection ?? null
-    const verdict = objection === null ? OUTCOMES[outcome] : `confirmed, but ${objection}`
-    return [
-      [change.name, ': ', joined(change.changes.map(({ key, to }) => code(`${key}=${to}`)))],
-      benefit === null ? '-' : [`${effectText(benefit)} in ${counted(benefit.pairs, 'pair')}`, ...gains].join('; '),
-      priceText(result),
-      why === undefined ? verdict : `${verdict}: ${why}`,
-    ]
-  })
+  const rows = (known?.results ?? [])
+    .filter(({ change }) => change.remedy?.trial !== 'copy')
+    .map((result) => {
+      const { change, outcome, benefit, effects, why } = result
+      const gains = effects.filter(({ verdict }) => verdict === 'better').map(effectText)
+      const objection = proposals.find(({ name }) => name === change.name)?.objection ?? null
+      const own =
+        outcome === 'offered' && change.changes.length === 0 ? 'confirmed; no file can make it' : OUTCOMES[outcome]
+      const edits = change.changes.map(({ key, to }) => (to === null ? ['remove ', code(key)] : code(`${key}=${to}`)))
+      const verdict = objection === null ? own : `confirmed, but ${objection}`
+      return [
+        [change.name, edits.length === 0 ? '' : ': ', joined(edits)],
+        benefit === null ? '-' : [`${effectText(benefit)} in ${counted(benefit.pairs, 'pair')}`, ...gains].join('; '),
+        priceText(result),
+        why === undefined ? verdict : `${verdict}: ${why}`,
+      ]
+    })
   return table(['change', 'effect', 'price', 'result'], rows)
 }

@@ -16,6 +16,7 @@ import { offersSection } from './offers-section.ts'
 import { checklistIn, openRehearsal, rolloutSection, type Destination } from './rollout-section.ts'
 import { runningSections } from './running-section.ts'
 import { nextSteps, type NextCommands } from './screen/next-steps.ts'
+import { remedyList } from './screen/remedies.ts'
 import { screenOf } from './screen/screen.ts'
 import { sizingSection } from './sizing/sizing-section.ts'
 import {
@@ -122,7 +123,7 @@ function reasonsOf(recommendation: Recommendation): Document {
   const { sizing, releases } = recommendation
   return [
     troubleSection(recommendation),
-    section('Latency', latencyDocument(recommendation.latency)),
+    section('Latency', latencyDocument(recommendation.latency), remedyList(recommendation, true)),
     section('Known bugs', releases.map(releaseNoticeDocument)),
     isMeasured(recommendation) ? section('Trials', trialSummary(recommendation)) : sizing && sizingSection(sizing),
   ]

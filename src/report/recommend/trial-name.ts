@@ -12,14 +12,18 @@ const NAMES: Readonly<Record<TrialPurpose, string>> = {
 const TESTS: Readonly<Record<TestName, string>> = {
   full: 'full load',
   ordinary: 'ordinary load',
+  latency: 'your load',
   hang: 'the leader hangs',
   failures: 'crash, hang and restart',
   'short-lists': 'shorter lists',
   memory: 'process memory',
 }
 
-/** The purpose of a trial as people read it. */
-export function trialName({ number, purpose, check }: Pick<LoggedTrial, 'number' | 'purpose' | 'check'>): string {
+/** The purpose of a trial as people read it. @param first the number of the first trial of the search */
+export function trialName(
+  { number, purpose, check }: Pick<LoggedTrial, 'number' | 'purpose' | 'check'>,
+  first = 1,
+): string {
   if (check?.known !== undefined) return `${check.known.name ?? 'today'}, ${TESTS[check.known.test]}`
   if (check?.hasFailover === true) return 'loss of the leader'
   if (check?.load === 'ordinary') return 'ordinary load'
@@ -28,5 +32,5 @@ export function trialName({ number, purpose, check }: Pick<LoggedTrial, 'number'
     return Object.entries(check.alternative.settings)
       .map((entry) => entry.join('='))
       .join(', ')
-  return number === 1 ? 'baseline' : NAMES[purpose]
+  return number === first ? 'baseline' : NAMES[purpose]
 }

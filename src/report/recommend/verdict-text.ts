@@ -49,10 +49,12 @@ export function verdictText(recommendation: MeasuredRecommendation): string {
   }
 }
 
-/** The settings that a guided search has tried, and the way to the wide search. Empty for other searches. */
-export function triedText({ tuning: { guided }, objective }: MeasuredRecommendation): string {
-  if (guided === undefined) return ''
-  const tried = guided.tried.length === 0 ? '' : `Tried: ${guided.tried.join(', ')}. `
+/** The changes that had trials, and the way to the wide search. Empty after that search. */
+export function triedText({ tuning: { guided }, known, objective }: MeasuredRecommendation): string {
+  if (guided === undefined && known?.search !== 'none') return ''
+  const paired = (known?.results ?? []).filter(({ benefit, sides }) => (benefit ?? sides) !== undefined)
+  const names = [...paired.map(({ change }) => change.name), ...(guided?.tried ?? [])]
+  const tried = names.length === 0 ? '' : `Tried: ${names.join(', ')}. `
   return `${tried}To search all settings, add --objective ${shellWord(objective.text)}.`
 }
 

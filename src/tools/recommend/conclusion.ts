@@ -2,6 +2,7 @@
 import { ALL_RECOMMENDED } from '../../config/deployment/offer.ts'
 import { decide } from './decision.ts'
 import type { Evidence } from './evidence.ts'
+import { rankedRemedies } from './known/ranked-remedies.ts'
 import { outlookOf } from './outlook.ts'
 import { isWithdrawn, type Proposal } from './proposal.ts'
 import type { RecommendFacts } from './recommend-facts.ts'
@@ -23,7 +24,13 @@ export function advised({ facts, proposals, evidence }: Grounds): Recommendation
 /** @param checked the result of `advised`, after its rehearsal if it has one */
 export function concluded(grounds: Grounds, checked = advised(grounds)): Recommendation {
   const { facts, proposals } = grounds
-  if (isWithdrawn(checked)) return { ...checked, outlook: outlookOf(checked, facts.provision), predictions: [] }
+  if (isWithdrawn(checked))
+    return {
+      ...checked,
+      outlook: outlookOf(checked, facts.provision),
+      predictions: [],
+      remedies: rankedRemedies(checked, facts),
+    }
   const rehearsal = isMeasured(checked) ? checked.rehearsal : undefined
   const isRehearsalCutShort = rehearsal !== undefined && lackedTime(rehearsal)
   const evidence = grounds.evidence.kind === 'trials' ? { ...grounds.evidence, isRehearsalCutShort } : grounds.evidence
@@ -32,6 +39,7 @@ export function concluded(grounds: Grounds, checked = advised(grounds)): Recomme
     ...written,
     ...(rehearsal === undefined ? {} : { rehearsal }),
     outlook: outlookOf(isRehearsalCutShort ? advised({ ...grounds, evidence }) : checked, facts.provision),
-    predictions: outlookOf(written, facts.provision).figures,
+    predictions: outlookOf(written, facts.provision).figures.filter(({ isUntested }) => isUntested !== true),
+    remedies: rankedRemedies(written, facts),
   }
 }

@@ -1,4 +1,6 @@
 /** Runs the trials of a tuning on real ensembles. */
+import { movedLayout, type LayoutMove } from '../../config/production/latency/layout-move.ts'
+import { layoutIn, withLayout } from '../../config/profile/plan-layout.ts'
 import { copyFacts } from '../production/copy-facts.ts'
 import { InvalidInput } from '../../base/kernel/problems.ts'
 import { allMetrics, costsAmong, costsOf, metricName } from '../../harness/measure/metric.ts'
@@ -6,6 +8,7 @@ import type { RunHosts } from '../../harness/measure/run-hosts.ts'
 import type { WarmJvms } from '../../harness/trial/warm-jvms.ts'
 import type { Threshold } from '../../harness/measure/threshold.ts'
 import { TIME_OVER } from './budget.ts'
+import { latencyMetrics } from './known/latency-metrics.ts'
 import { withShortLists } from './known/short-lists.ts'
 import { changedKeys } from './space/configuration-space.ts'
 import { runTrial } from '../../harness/trial/trial.ts'
@@ -106,8 +109,13 @@ function checkedPlan(plan: RunPlan, { load, alternative, known }: TrialCheck, di
   // Sizes and timeouts need no compiled code.
   const loaded = planAtLoad(known?.test === 'failures' && warmupLimitMs !== undefined ? cold : plan, load)
   if (known?.test === 'short-lists') return withShortLists(loaded)
-  if (alternative?.kind !== 'faster-disk') return withSettings(loaded, known?.settings ?? alternative?.settings ?? {})
-  return plan.hardware === undefined ? loaded : { ...loaded, hardware: { ...plan.hardware, disk } }
+  const layout = layoutIn(loaded)
+  const moved = (moves: readonly LayoutMove[]): RunPlan =>
+    layout === null || moves.length === 0 ? loaded : withLayout(loaded, moves.reduce(movedLayout, layout))
+  if (alternative?.kind !== 'faster-disk')
+    return withSettings(moved(known?.moves ?? []), known?.settings ?? alternative?.settings ?? {})
+  const faster = moved([{ kind: 'faster-disk', syncMs: disk?.syncMs ?? 0 }])
+  return plan.hardware === undefined ? loaded : { ...faster, hardware: { ...plan.hardware, disk } }
 }
 
 function hopeless(objective: Objective, soFar: TrialProgress, share: number, best: number | null): string | null {
@@ -124,9 +132,10 @@ function outcomeOf(trial: Trial, share: number): TrialOutcome {
     case 'measured': {
       const { cause = 'unclear', setting = null } = trial.result.bottleneck ?? {}
       const costs = costsOf(trial.result)
+      const { breakdown, plan } = trial.result
       return {
         kind: 'measured',
-        metrics: trial.metrics,
+        metrics: { ...trial.metrics, ...(plan.production && breakdown && latencyMetrics(breakdown)) },
         steady: trial.health.steady,
         bottleneck: { cause, setting },
         ...(trial.result.copy && { copy: trial.result.copy }),

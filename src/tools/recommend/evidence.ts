@@ -119,4 +119,6 @@ export interface JointTrials {
   readonly speed: readonly MetricEffect[]
   /** The effects on the costs that the changes aim at. Absent in release 0.3.0. */
   readonly gains?: readonly MetricEffect[]
+  /** The breakdown at the rate of production, and the capacity. Absent if the pairs of a remedy have them. */
+  readonly atLoads?: JointPair
 }

@@ -9,6 +9,7 @@ import { sizeReason } from '../sizing/size-reason.ts'
 import type { Sizing } from '../sizing/sizing.ts'
 import { cpuLimitParts } from './cpu-proposal.ts'
 import type { AppliedFix } from './fixed-start.ts'
+import { remedyParts } from './known/fitting-remedies.ts'
 import { lintEditParts, messageSentence } from './lint/lint-proposals.ts'
 import { factsBehind, offerParts, proposalOf, type Proposal, type ProposalParts } from './proposal.ts'
 import { isLineOfZooCfg } from './proposed-fix.ts'
@@ -25,7 +26,9 @@ export function propose(facts: RecommendFacts): readonly Proposal[] {
     .filter((fix, _, all) => fix === all.find(({ name }) => name === fix.name))
   const fixes = mends.map((fix) => ({ ...lintParts(fix), objection: whyNotForAll(fix, deployment) }))
   const edits = server === null ? [] : lintEditParts(lintEdits, new ServerView(server, releaseIn(facts)))
-  return [...cpuLimitParts(facts), ...incidentFixes, ...edits, ...fixes].map((parts) => proposalOf(parts, server))
+  return [...cpuLimitParts(facts), ...remedyParts(facts), ...incidentFixes, ...edits, ...fixes].map((parts) =>
+    proposalOf(parts, server),
+  )
 }
 
 export function lintParts({ rule, key, from, to, why }: AppliedFix): ProposalParts {

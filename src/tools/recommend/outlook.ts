@@ -8,7 +8,7 @@ import { confirmedFigures } from './confirmed-figures.ts'
 import { costFigures, JOINT_METRICS } from './joint/joint-figures.ts'
 import { appliedResults, jointSettings, settingsText } from './joint/joint-settings.ts'
 import { lossesOf } from './known/known-result.ts'
-import { predictionOf, unitOf, type Outlook, type Prediction } from './prediction.ts'
+import { predictionOf, unitOf, untestedFigure, type Outlook, type Prediction } from './prediction.ts'
 import { isWithdrawn, listedChanges } from './proposal.ts'
 import { plainChange } from './proposed-fix.ts'
 import {
@@ -18,6 +18,7 @@ import {
   type MeasuredRecommendation,
   type Recommendation,
 } from './recommendation.ts'
+import { speedFigures } from './speed-figures.ts'
 import type { BeforeAndAfter } from './worth.ts'
 
 /** These are shown also without a difference. */
@@ -58,23 +59,26 @@ function measuredFigures(recommendation: MeasuredRecommendation): readonly Predi
   })
   const alone = results.flatMap((result) => [...(result.benefit === null ? [] : [result.benefit]), ...lossesOf(result)])
   const together = (isJoint ? joint.value.speed : []).map((each) => ({ ...predictionOf(each), effect: each.verdict }))
-  return [...costs, ...together, ...[...searchedFigure(recommendation, alone), ...alone].map(predictionOf)]
+  const speed = speedFigures(recommendation, isJoint ? joint.value : null)
+  return [...speed, ...costs, ...together, ...searchedFigure(recommendation, alone), ...alone.map(predictionOf)]
 }
 
 /** @param made the effects of the known changes, from which the search has started */
 function searchedFigure(
   recommendation: MeasuredRecommendation,
   made: readonly BeforeAndAfter[],
-): readonly BeforeAndAfter[] {
+): readonly Prediction[] {
   const metric = metricName(recommendation.objective.metric)
   const { start, candidate } = confirmedFigures(recommendation)
   const earlier = made.find((each) => each.metric === metric)
   if (start === null) return []
   if (keptChanges(recommendation).length > 0)
-    return candidate === null ? [] : [{ metric, before: earlier?.before ?? start, after: candidate }]
+    return candidate === null ? [] : [predictionOf({ metric, before: earlier?.before ?? start, after: candidate })]
   // The speed of test servers is no promise for production.
   const isShown = earlier === undefined && recommendation.known?.survey === undefined
-  return isShown ? [{ metric, before: start, after: start }] : []
+  if (!isShown) return []
+  const isChanged = listedChanges(recommendation).some(({ source }) => source !== 'fix' && source !== 'pin')
+  return [isChanged ? untestedFigure(metric, start) : predictionOf({ metric, before: start, after: start })]
 }
 
 /** A figure that rests on a guess is no promise. */

@@ -1,11 +1,12 @@
 /** The promises of a recommendation. `zktune diff` compares them with the servers after the rollout. */
 import { findCost } from '../../harness/measure/costs/cost-metrics.ts'
+import { USED_CAPACITY } from '../../harness/measure/metric.ts'
 import type { CalculatedSize } from '../sizing/advice.ts'
 import type { ListedChange } from './proposed-fix.ts'
 import type { BeforeAndAfter } from './worth.ts'
 
 export interface Prediction {
-  /** A cost such as `heap.live`, a latency such as `write.p50`, or `all.opsPerSecond` at full load. */
+  /** A cost such as `heap.live`, a latency such as `write.p50` or `write.inServer`, `capacity.used`, or `all.opsPerSecond` at full load. */
   readonly metric: string
   readonly unit: 'bytes' | 'ms' | 'us' | 'count' | 'percent' | 'per-second'
   /** Null: there is no figure, as for the disk space without a purge. */
@@ -15,9 +16,12 @@ export interface Prediction {
   readonly basis: 'measured' | 'calculated'
   /** `worse` is a price. `same`: nothing changes, or the trials exclude a difference. `open`: they give no verdict. */
   readonly effect: 'better' | 'worse' | 'same' | 'open'
+  /** No trial had the changes, so `promised` repeats today's figure. */
+  readonly isUntested?: true
 }
 
 export function unitOf(metric: string): Prediction['unit'] {
+  if (metric === USED_CAPACITY) return 'percent'
   return findCost(metric)?.unit ?? (metric.endsWith('opsPerSecond') ? 'per-second' : 'us')
 }
 
@@ -25,6 +29,10 @@ export function predictionOf({ metric, before, after }: BeforeAndAfter): Predict
   const unit = unitOf(metric)
   const effect = after > before === (unit === 'per-second') ? 'better' : 'worse'
   return { metric, unit, today: before, promised: after, basis: 'measured', effect: before === after ? 'same' : effect }
+}
+
+export function untestedFigure(metric: string, today: number): Prediction {
+  return { ...predictionOf({ metric, before: today, after: today }), effect: 'open', isUntested: true }
 }
 
 export function bothOf({ metric, today, promised }: Prediction): BeforeAndAfter {

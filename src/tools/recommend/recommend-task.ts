@@ -10,6 +10,7 @@ import type { Budget } from './budget.ts'
 import type { RecommendingHost } from './evidence.ts'
 import type { Measurements } from './final-measurements.ts'
 import type { PlannedChange } from './known/known-change.ts'
+import type { KnownResult } from './known/known-result.ts'
 import type { Objective } from './objective.ts'
 import type { Proposal } from './proposal.ts'
 import type { RecommendFacts } from './recommend-facts.ts'
@@ -17,6 +18,7 @@ import type { MeasuredRecommendation } from './recommendation.ts'
 import type { PromisingChange } from './space/promising-changes.ts'
 import type { SearchSpace } from './space/search-space.ts'
 import type { LoggedTrial, RunTrial, TrialRequest } from './trial-log.ts'
+import type { ChangeVerdict } from './tuning/tuning-result.ts'
 import type { TuningStage } from './tuning/tuning-task.ts'
 import type { BenchProgress } from '../../harness/measure/bench-progress.ts'
 
@@ -64,6 +66,12 @@ export interface TransferOptions {
   readonly fasterDisk: DiskModel | null
 }
 
+/** The gains that pairs of trials have confirmed. */
+export interface ConfirmedGains {
+  readonly results?: readonly KnownResult[]
+  readonly search?: { readonly changes: readonly ChangeVerdict[]; readonly objective: Objective }
+}
+
 export interface RecommendOptions {
   readonly disk: Disk
   /** Folder of the journal. */
@@ -76,6 +84,8 @@ export interface RecommendOptions {
   /** Keeps the folders of the trials. */
   readonly keep: boolean
   readonly onStage?: (stage: TuningStage) => void
+  /** Each field replaces that of an earlier call. */
+  readonly onConfirmed?: (gains: ConfirmedGains) => void
   readonly onRecord?: (record: LoggedTrial, isReplayed: boolean) => void
   readonly onProgress?: (request: TrialRequest & { readonly number: number }, progress: BenchProgress) => void
   /** Progress of the measurements after the search. */

@@ -10,6 +10,7 @@ import type { Objective } from './objective.ts'
 import type { Outlook, Prediction } from './prediction.ts'
 import type { DecidedProposal } from './proposal.ts'
 import type { RecommendFacts } from './recommend-facts.ts'
+import type { Remedy } from './remedy.ts'
 import type { ChangeVerdict } from './tuning/tuning-result.ts'
 
 /** The outcome of a rolling restart into the recommendation, and back. */
@@ -40,6 +41,8 @@ export interface Recommendation extends Pick<
   readonly outlook?: Outlook
   /** The same for the changes in the files. */
   readonly predictions?: readonly Prediction[]
+  /** The largest saving first. Absent in a saved result of an earlier release. */
+  readonly remedies?: readonly Remedy[]
   /** Only with `--quick --profile`. */
   readonly newServers?: NewServers
   /** The findings of lint, once the files are made. Absent in a saved result of an earlier release. */

@@ -13,6 +13,7 @@ import { keysThatNeed } from './default-values.ts'
 import type { TrialEvidence, TrialResults } from './evidence.ts'
 import { runJointTrials } from './joint/joint-trials.ts'
 import { knownParts } from './known/known-proposals.ts'
+import { isConfirmed } from './known/known-result.ts'
 import { jointMsOf } from './known/known-stage.ts'
 import {
   connectionLimit,
@@ -75,7 +76,10 @@ async function runStages(context: StageContext): Promise<Grounds<TrialEvidence>>
     const results = resultsOf(task, { ...found, afterwards, jvms })
     return {
       facts: task.facts,
-      proposals: [...measuredProposals(task, results, needed), ...task.proposals],
+      proposals: [
+        ...measuredProposals(task, results, needed),
+        ...task.proposals.filter((each) => !isJudged(each, results)),
+      ],
       evidence: {
         kind: 'trials',
         results,
@@ -103,6 +107,15 @@ async function runStages(context: StageContext): Promise<Grounds<TrialEvidence>>
   })
   await jvms?.renew()
   return { ...grounds, evidence: { ...checked, leftMs: leftForChecksMs() } }
+}
+
+/** The verdict of its pairs replaces the calculated proposal of a remedy. */
+function isJudged({ name }: Proposal, { known }: TrialResults): boolean {
+  return (
+    known?.results.some(
+      (result) => result.change.name === name && (isConfirmed(result) || result.outcome === 'no-gain'),
+    ) === true
+  )
 }
 
 /** @param needed the limits that the trials needed for their own clients */

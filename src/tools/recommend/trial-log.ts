@@ -2,6 +2,7 @@
  * Runs each trial of a tuning only once: trials in the journal are not run again. Each request depends only on the previous trials, so a
  * resumed tuning repeats the same requests and gets the saved results.
  */
+import type { LayoutMove } from '../../config/production/latency/layout-move.ts'
 import type { CopyCheck } from '../../config/profile/load/copy-check.ts'
 import type { CostResult } from '../../harness/measure/costs/cost-metrics.ts'
 import type { PromisingChange } from './space/promising-changes.ts'
@@ -37,6 +38,7 @@ interface KnownCheck {
   readonly name: string | null
   readonly settings: PromisingChange
   readonly costs: readonly CostName[]
+  readonly moves?: readonly LayoutMove[]
 }
 
 /** A difference from the recommended configuration that is measured, but never recommended. */

@@ -11,6 +11,7 @@ import { planAtLoad, productionRate } from './checked-load.ts'
 import { configuredPlan, withSettings, type StartingPlan } from './configured-plan.ts'
 import { ensembleTrials, FAILOVER_VOTERS_MIN } from './ensemble-trials.ts'
 import type { RecommendingHost } from './evidence.ts'
+import { expectedDurationMs } from './expected-duration.ts'
 import type { Journal } from './journal.ts'
 import { recalculated } from './known/fitting-changes.ts'
 import { METRICS_OF } from './known/known-result.ts'
@@ -66,6 +67,8 @@ const CLOSING_MS = 6_000
 const BESIDE_TRIALS_MS = 15_000
 /** With fewer trials, a search cannot even compare two configurations. */
 const SEARCH_TRIALS_LEAST = 3
+/** So many writes give their mean latency within a few percent. */
+const WRITES_FOR_MEAN = 400
 
 /** @param start the plan of the starting configuration */
 export async function runTrialStages(start: RunPlan, context: StageContext): Promise<TrialFindings> {
@@ -134,26 +137,37 @@ async function measureKnownChanges(
   const { known = [], isForProduction = false, hasAskedKnobs = false, space, seed } = task
   if (known.length === 0 && !isForProduction) return null
   const names = known.flatMap(({ name, obstacle, dismissal }) => ((obstacle ?? dismissal) === undefined ? [name] : []))
-  options.onStage?.({ kind: 'known-changes', names })
   const costs = shownCosts(plan)
+  // Only the trials of a search check these limits.
+  const hasSlo = isForProduction && task.constraints.some(({ figure }) => figure !== 'errors')
   const surveyed = costs.filter((name) => METRICS_OF.failures.includes(name))
   const searched = withoutKeys(
     space,
-    known.flatMap(({ estimate, changes }) => (estimate === undefined ? [] : changes)),
+    known.flatMap(({ estimate, remedy, obstacle, changes }) =>
+      estimate !== undefined || (remedy?.trial === 'pairs' && obstacle === null) ? changes : [],
+    ),
   )
+  const surveyMs = RESTART_MS + stateStartMs(plan) + plan.warmupMs + plan.durationMs + costsMs(surveyed, plan)
+  const trialMs = expectedTrialMs(plan, task)
+  const expectedMs = expectedDurationMs(task, { firstMs: newServersTrialMs(plan), trialMs, surveyMs })
+  options.onStage?.({ kind: 'known-changes', names, ...(isForProduction && { expectedMs }) })
+  const writes = ((plan.production?.writesPerSecond?.value ?? 0) * plan.durationMs) / 1_000
   const stage = await runKnownStage({
     changes: known,
     log,
     seed,
     budget,
     costs,
-    surveyMs: RESTART_MS + stateStartMs(plan) + plan.warmupMs + plan.durationMs + costsMs(surveyed, plan),
+    surveyMs,
+    latencyFraction: writes >= 2 * WRITES_FOR_MEAN ? 0.5 : 1,
+    onConfirmed: (results) => options.onConfirmed?.({ results }),
     recalculate: (change, survey) => recalculated(change, plan, survey, task.facts.sizing),
-    trialMs: expectedTrialMs(plan, task),
+    trialMs,
     newJvmTrialMs: newServersTrialMs(plan),
     objective: isForProduction ? null : task.objective,
     ratePerSecond: productionRate(plan),
-    hasOwnKnobs: hasAskedKnobs || searched.dimensions.some(({ start, fallback }) => start !== (fallback ?? start)),
+    hasOwnKnobs:
+      hasAskedKnobs || hasSlo || searched.dimensions.some(({ start, fallback }) => start !== (fallback ?? start)),
     hasWatchedLists: watchedLists(plan.workload) !== null,
   })
   const copy = leadingCopy(copiesOf(log.all, 'ordinary')) ?? leadingCopy(copiesOf(log.all, 'full'))
@@ -181,6 +195,7 @@ function search(input: SearchInput, plan: RunPlan, { task, options }: StageConte
     transfer: transfer && transferTask(plan, transfer, keepsJvms),
     laterTrialMs: keepsJvms ? expectedTrialMs(plan, task) : undefined,
     onStage: options.onStage,
+    onConfirmed: (changes) => options.onConfirmed?.({ search: { changes, objective: input.objective } }),
   })
 }
 

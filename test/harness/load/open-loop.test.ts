@@ -21,6 +21,7 @@ interface OpenRun {
   readonly arrivals?: Arrivals
   readonly seconds?: number
   readonly unansweredMax?: number
+  readonly requestsInRow?: number
 }
 
 function openLoop(
@@ -35,7 +36,15 @@ function openLoop(
   const schedule = scheduleOf({ arrivals, ratePerSecond, startMs, offset: 0, prng: new Prng(7) })
   const pools = lanesTo(connections, workloadOf(), { nowMs: () => clock.nowMs() })
   const endMs = startMs + seconds * 1_000
-  const loop = new OpenLoop({ pools, schedule, endMs, recorder, clock, unansweredMax })
+  const loop = new OpenLoop({
+    pools,
+    schedule,
+    endMs,
+    recorder,
+    clock,
+    unansweredMax,
+    requestsInRow: run.requestsInRow,
+  })
   loop.start(startMs)
   const end = (): RecordedPhase => {
     clock.runUntil(endMs)
@@ -67,6 +76,20 @@ function expectUs(found: number | null | undefined, exactMs: number): void {
 }
 
 describe('an open loop', () => {
+  test('sends a row of requests after each other, and passes over a session that waits', () => {
+    const clock = new ScheduleClock()
+    const servers = [3_000, 10].map((ms) => new FakeServer(clock, () => ms))
+    openLoop(clock, servers, { ratePerSecond: 10, requestsInRow: 3, seconds: 5 }).end()
+    expect(servers.map(({ askedCount }) => askedCount)).toEqual([2, 3 * 49])
+  })
+
+  test('keeps its schedule while all sessions wait', () => {
+    const clock = new ScheduleClock()
+    const server = new FakeServer(clock, () => 3_000)
+    openLoop(clock, [server], { ratePerSecond: 10, requestsInRow: 1 }).end()
+    expect(server.askedCount).toBe(100)
+  })
+
   test('includes every request that was due during a stall of 1.4 s in the latencies', () => {
     const clock = new ScheduleClock()
     const startMs = clock.nowMs()

@@ -59,6 +59,7 @@ function headOf(recommendation: Recommendation): Required<Omit<PublishedHead, 'f
     releases,
     trouble,
     latency: recommendation.latency ?? null,
+    remedies: recommendation.remedies ?? [],
     lint: recommendation.lint ?? [],
     positions: proposals.map(({ name, position, reason, decision, fixes }) => {
       return { name, position, reason, decision, changes: fixes.map(({ key, from, to }) => ({ key, from, to })) }

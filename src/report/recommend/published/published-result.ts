@@ -12,6 +12,7 @@ import type { DecidedProposal } from '../../../tools/recommend/proposal.ts'
 import type { ListedChange } from '../../../tools/recommend/proposed-fix.ts'
 import type { RunningEnsemble, Trouble } from '../../../tools/recommend/recommend-facts.ts'
 import type { Ending, RehearsedChanges } from '../../../tools/recommend/recommendation.ts'
+import type { Remedy } from '../../../tools/recommend/remedy.ts'
 import type {
   ChangeVerdict,
   GuidedSearch,
@@ -40,6 +41,8 @@ export interface PublishedHead {
   readonly trouble?: readonly Trouble[]
   /** In production, with its causes. Null without counters; absent in earlier releases. */
   readonly latency?: ExplainedLatency | null
+  /** For the causes of slow requests, the largest saving first. Absent in earlier releases. */
+  readonly remedies?: readonly Remedy[]
   /** The warnings and errors of lint, the worst first, without hardening advice. Absent in earlier releases. */
   readonly lint?: readonly TrackedFinding[]
   /** Everything that differs between the starting configuration and the recommended one. Absent in earlier releases. */

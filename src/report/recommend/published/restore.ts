@@ -85,12 +85,22 @@ function factsOf({
   releases = [],
   trouble = [],
   latency = null,
+  remedies = [],
   lint = [],
   outlook,
   predictions,
 }: PublishedHead): Pick<
   Recommendation,
-  'startedAt' | 'line' | 'releases' | 'trouble' | 'latency' | 'lint' | 'running' | 'outlook' | 'predictions'
+  | 'startedAt'
+  | 'line'
+  | 'releases'
+  | 'trouble'
+  | 'latency'
+  | 'remedies'
+  | 'lint'
+  | 'running'
+  | 'outlook'
+  | 'predictions'
 > {
   return {
     startedAt,
@@ -98,6 +108,7 @@ function factsOf({
     releases,
     trouble,
     latency,
+    remedies,
     lint,
     running: null,
     ...(outlook && { outlook }),

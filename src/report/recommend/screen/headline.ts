@@ -60,10 +60,10 @@ function adviceText(recommendation: Recommendation, hasDoubt: boolean): string {
   if (ending === 'not-enough-time')
     return `${changes.length === 0 ? '' : `${make}. `}Not enough time to confirm or exclude a gain`
   if (changes.length > 0) return make
+  // The remedies for slow requests are the advice.
+  if (slowAnswer(recommendation.latency) !== null) return ''
   const open = proposals.filter(({ decision, position }) => decision === 'offered' && position === 'your-choice').length
   if (open > 0) return `No change is recommended, and ${open} ${open === 1 ? 'is' : 'are'} your choice`
-  // The remedies for slow requests are the advice.
-  if (measured === null && slowAnswer(recommendation.latency) !== null) return ''
   if (measured === null || ending !== 'fine' || hasDoubt || !isProven(measured))
     return `No change to ${name} is recommended`
   return `${name} is fine: no change is worth making`
@@ -79,7 +79,8 @@ function renamedCount({ proposals }: Recommendation, changes: Outlook['changes']
 /** For production, that needs Apache's own figures under a load that matches, and a verdict on each known size. */
 function isProven({ plan, known, sizing, tuning }: MeasuredRecommendation): boolean {
   // Single trials of a few settings exclude no gain.
-  if (tuning.guided !== undefined) return false
+  if (tuning.guided !== undefined || known?.results.some(({ change }) => change.remedy !== undefined) === true)
+    return false
   if ((plan.production?.inputs.length ?? 0) === 0) return tuning.records.length > 0
   const { copy } = known ?? {}
   const isCopyChecked =

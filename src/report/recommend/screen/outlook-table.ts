@@ -1,11 +1,11 @@
 /** Today beside the recommended configuration, as a table and as a picture. */
 import { changeText } from '../../../base/text/numbers.ts'
 import { LOG_VOLUME_KEY, VOLUME_KEY } from '../../../config/sizing/provision.ts'
-import { metricWords } from '../../../harness/measure/metric.ts'
+import { metricWords, USED_CAPACITY } from '../../../harness/measure/metric.ts'
 import type { Outlook, OutlookSize, Prediction } from '../../../tools/recommend/prediction.ts'
 import type { LoggedTrial } from '../../../tools/recommend/trial-log.ts'
 import { sizeName, sizeValue } from '../../../tools/sizing/size-text.ts'
-import { valueText } from '../../../tools/recommend/known/metric-effect.ts'
+import { isInServer, valueText } from '../../../tools/recommend/known/metric-effect.ts'
 import { right, table, tiles, type Document, type Tile } from '../../document/document.ts'
 import { capitalised, marked, type Text } from '../../document/text.ts'
 import { sizeVerdictText } from '../sizing/sizing-section.ts'
@@ -15,7 +15,8 @@ interface Row {
   readonly today: string
   readonly recommended: string
   readonly remark: Text
-  readonly isChanged: boolean
+  /** It stays on a crowded screen. */
+  readonly isEssential: boolean
 }
 
 /** These are shown also without a change. */
@@ -24,13 +25,21 @@ const TILES_MAX = 4
 
 /** @param hasAllRows also those in which nothing changes */
 export function outlookTable({ sizes, figures }: Outlook, hasAllRows: boolean): Document {
-  const rows = [...sizes.filter(isShown).map(sizeRow), ...figures.map(figureRow)]
+  const rows = [
+    ...figures.filter(isOfSpeed).map(figureRow),
+    ...sizes.filter(isShown).map(sizeRow),
+    ...figures.filter((each) => !isOfSpeed(each)).map(figureRow),
+  ]
   return table(
     ['', ...right('today', 'recommended'), ''],
-    rows.flatMap(({ name, today, recommended, remark, isChanged }) =>
-      isChanged || hasAllRows ? [[name, today, recommended, remark]] : [],
+    rows.flatMap(({ name, today, recommended, remark, isEssential }) =>
+      isEssential || hasAllRows ? [[name, today, recommended, remark]] : [],
     ),
   )
+}
+
+function isOfSpeed({ metric }: Prediction): boolean {
+  return isInServer(metric) || metric === USED_CAPACITY
 }
 
 function isShown({ key, recommended, verdict, today }: OutlookSize): boolean {
@@ -49,19 +58,20 @@ function sizeRow(size: OutlookSize): Row {
     today: sizeValue(key, today),
     recommended: recommended === today ? unchanged : `${least}${sizeValue(key, recommended)}`,
     remark: verdict === 'unknown' && today !== null ? 'not verified' : sizeVerdictText(size),
-    isChanged: (today !== null && recommended !== today) || verdict === 'too-small',
+    isEssential: (today !== null && recommended !== today) || verdict === 'too-small',
   }
 }
 
 function figureRow(figure: Prediction): Row {
   const { metric, promised, effect } = figure
   const change = changeOf(figure)
+  const after = figure.isUntested === true ? 'not measured' : valueText(metric, promised)
   return {
     name: metricWords(metric),
     today: todayText(figure),
-    recommended: effect === 'same' ? 'same' : valueText(metric, promised),
+    recommended: effect === 'same' ? 'same' : after,
     remark: effect === 'worse' ? marked('alert', `price${change === '' ? '' : `: ${change}`}`) : change,
-    isChanged: effect === 'better' || effect === 'worse',
+    isEssential: effect === 'better' || effect === 'worse' || isOfSpeed(figure),
   }
 }
 

@@ -155,7 +155,9 @@ function evidenceLines(recommendation: MeasuredRecommendation): Document {
   const caveat = known?.copy === undefined ? null : copyCaveat(known.copy, metrics)
   const untested = [
     ...unfinished.map((name) => (name === UNFINISHED_SEARCH ? 'other settings' : name)),
-    ...(known?.results ?? []).flatMap(({ change, outcome }) => (outcome === 'not-measured' ? [change.name] : [])),
+    ...(known?.results ?? []).flatMap(({ change, outcome }) =>
+      outcome === 'not-measured' && change.remedy === undefined ? [change.name] : [],
+    ),
   ]
   return [
     hasFailed ? paragraph(verdictText(recommendation)) : null,

@@ -6,6 +6,7 @@ import { ALL_RECOMMENDED } from '../../../config/deployment/offer.ts'
 import { findCost, type CostName } from '../../../harness/measure/costs/cost-metrics.ts'
 import { metricName } from '../../../harness/measure/metric.ts'
 import { runBlocks } from '../../../harness/trial/blocks.ts'
+import type { Metrics } from '../../../harness/trial/trial.ts'
 import { TIME_OVER } from '../budget.ts'
 import { hasLoad, type CheckedLoad } from '../checked-load.ts'
 import { advised, type Grounds } from '../conclusion.ts'
@@ -13,6 +14,7 @@ import type { JointPair, JointTrials, TrialEvidence } from '../evidence.ts'
 import type { Measured, SavedMeasurements } from '../final-measurements.ts'
 import type { TestName } from '../known/known-change.ts'
 import { isWanted, lossesOf, METRICS_OF, type Survey } from '../known/known-result.ts'
+import { CAPACITY, LATENCY_METRICS, mediansOf } from '../known/latency-metrics.ts'
 import { effectOn, judgeMetric, type MetricEffect } from '../known/metric-effect.ts'
 import { unitOf } from '../prediction.ts'
 import { isMeasured, keptChanges, type MeasuredRecommendation } from '../recommendation.ts'
@@ -131,7 +133,23 @@ class JointRunner {
       if (effect !== null) gains.push(effect)
     }
     const speed = await this.#measureSpeed(speedClaims(advice), settings)
-    return speed !== null && this.#failure === null ? { settings, costs, speed, gains } : null
+    const hasPairs = appliedResults(advice).some(({ sides }) => sides !== undefined)
+    const atLoads = survey === undefined || speed === null || hasPairs ? null : await this.#measureLoads(settings)
+    return speed !== null && this.#failure === null
+      ? { settings, costs, speed, gains, ...(atLoads && { atLoads }) }
+      : null
+  }
+
+  /** One pair at each load. Full load comes first, because it warms up new JVMs. */
+  async #measureLoads(settings: Settings): Promise<JointPair | null> {
+    const [full] = await this.#measurePairs('full', settings, [], ({ length }) => length === 0)
+    const [atRate] = await this.#measurePairs('latency', settings, [], ({ length }) => length === 0)
+    if (full === undefined || atRate === undefined) return null
+    const sideOf = (side: Side): Metrics => ({
+      ...mediansOf([full[side]], [CAPACITY]),
+      ...mediansOf([atRate[side]], LATENCY_METRICS),
+    })
+    return { today: sideOf('today'), changed: sideOf('changed') }
   }
 
   /** Today's survey is one side of the first pair. */

@@ -21,7 +21,7 @@ import type { Sizing } from '../../sizing/sizing.ts'
 import { recordedRate } from '../checked-load.ts'
 import { jvmValueOf } from '../read-back.ts'
 import { shareOf } from '../space/workload-activities.ts'
-import type { EnsembleFacts, KnownChange, PlannedChange } from './known-change.ts'
+import type { EnsembleFacts, PlannedChange } from './known-change.ts'
 import { KNOWN_CHANGES } from './known-changes.ts'
 import type { Survey } from './known-result.ts'
 
@@ -67,7 +67,7 @@ export function fittingChanges(plan: RunPlan, options: FittingOptions): readonly
       isPriceMeasurable: known.isPriceMeasurable ?? false,
       losses: known.losses ?? [],
       isOnlyForCapacity: known.isOnlyForCapacity ?? false,
-      obstacle: obstacleOf(known, keys, plan),
+      obstacle: obstacleOf(known.holdsOnBuiltin === true, keys, plan),
     }
     const review = known.review?.(facts) ?? {}
     const { objective: metric = '' } = options
@@ -86,7 +86,12 @@ function isSameTopic(objective: string, benefit: string): boolean {
 export function recalculated(change: PlannedChange, plan: RunPlan, { costs }: Survey, sizing: Sizing): PlannedChange {
   const known = KNOWN_CHANGES.find(({ name }) => name === change.name)
   const { answer, dismissal, ...fixed } = change
-  if (known?.review === undefined || (change.estimate ?? answer ?? dismissal) === undefined) return change
+  if (
+    known?.review === undefined ||
+    change.remedy !== undefined ||
+    (change.estimate ?? answer ?? dismissal) === undefined
+  )
+    return change
   const cost = (name: CostName): CostResult | undefined => costs.find(({ metric }) => metric === name)
   const replay = plan.engine === 'apache' ? cost('restart.withData')?.log : undefined
   const assumed = factsOf(plan, 0)
@@ -117,13 +122,13 @@ function hasRoomFor(snapCount: number, { production, recommended }: Sizing): boo
   })
 }
 
-function obstacleOf(
-  { holdsOnBuiltin }: KnownChange,
+export function obstacleOf(
+  holdsOnBuiltin: boolean,
   keys: readonly string[],
   { engine, apache }: RunPlan,
 ): string | null {
   if (engine !== 'apache') {
-    const isShown = holdsOnBuiltin === true && keys.every((key) => engineSupport(key).honoured)
+    const isShown = holdsOnBuiltin && keys.every((key) => engineSupport(key).honoured)
     return isShown ? null : 'it needs --engine apache'
   }
   const installed = releaseOfVersion(apache?.version ?? null)

@@ -1,5 +1,8 @@
 /** Changes whose gain is known from other ensembles. A recommendation measures those that fit, before any blind search. */
 import type { ValueChange } from '../../../config/deployment/fix.ts'
+import type { Stage } from '../../../config/production/latency/breakdown.ts'
+import type { LatencyCause } from '../../../config/production/latency/cause.ts'
+import type { LayoutMove } from '../../../config/production/latency/layout-move.ts'
 import type { Workload } from '../../../config/profile/plan.ts'
 import type { LogSpeed } from '../../../config/sizing/snap-count.ts'
 import type { Facts } from '../../../config/production/production.ts'
@@ -8,12 +11,13 @@ import type { Facts } from '../../../config/production/production.ts'
  * The conditions of a trial:
  * - `full`: full load
  * - `ordinary`: ordinary load, with a snapshot and a full collection
+ * - `latency`: ordinary load alone
  * - `hang`: ordinary load, and the leader hangs
  * - `failures`: ordinary load in new JVMs, with a snapshot, a crash, a hang and a restart
  * - `short-lists`: ordinary load, with lists of children that are a tenth as long
  * - `memory`: ordinary load in new JVMs
  */
-export type TestName = 'full' | 'ordinary' | 'hang' | 'failures' | 'short-lists' | 'memory'
+export type TestName = 'full' | 'ordinary' | 'latency' | 'hang' | 'failures' | 'short-lists' | 'memory'
 
 /** A change for these servers. The journal keeps it, so a resumed search does not depend on the table. */
 export interface PlannedChange {
@@ -43,12 +47,37 @@ export interface PlannedChange {
   readonly dismissal?: string
   /** Its benefit is the user's objective, so pairs measure it and any gain counts. */
   readonly isForObjective?: true
+  /** Present if it aims at the latency of production. */
+  readonly remedy?: PlannedRemedy
+}
+
+export interface PlannedRemedy {
+  /** Null: the counters do not point to it. */
+  readonly cause: LatencyCause['kind'] | null
+  readonly request: LatencyCause['request']
+  /** The stages of a write that it shortens. */
+  readonly stages: readonly Stage[]
+  /** `pairs`: with and without it. `copy`: the test servers lack the cause, so today's trials show the result. */
+  readonly trial: 'pairs' | 'copy' | 'none'
+  /** The action, in sentences. */
+  readonly step: string
+  /** The assumption of its figure, as the start of a sentence: `With syncs of 1 ms`. */
+  readonly condition: string
+  /** The most that it can save; null: there is no such figure. */
+  readonly mostMs: number | null
+  /** The calculated saving if the assumption is wrong. */
+  readonly otherwise?: { readonly condition: string; readonly savedMs: number }
+  readonly move?: LayoutMove
+  /** A change of one of these keys makes it, also by another proposal. */
+  readonly keys: readonly string[]
+  /** It eases a cause that another remedy ends, so no trial combines the two. */
+  readonly isAlternative?: true
+  /** Requests per second. A loss of capacity is no price while this much remains. */
+  readonly neededCapacity?: number
 }
 
 /** The parts of a change that depend on the ensemble. */
-export type Review = Partial<
-  Pick<PlannedChange, 'estimate' | 'answer' | 'dismissal' | 'price' | 'question' | 'benefit' | 'isOnlyForCapacity'>
->
+export type Review = Partial<Pick<PlannedChange, 'estimate' | 'answer' | 'dismissal' | 'price' | 'question'>>
 
 export interface KnownChange
   extends

@@ -4,7 +4,6 @@ import type { KnownChange } from './known-change.ts'
 import {
   higherSnapCount,
   reviewCompression,
-  reviewGroupCommit,
   reviewSnapCount,
   reviewSyncLimit,
   reviewZgc,
@@ -62,7 +61,6 @@ export const KNOWN_CHANGES: readonly KnownChange[] = [
         : null,
     benefit: THROUGHPUT,
     priceTests: ['ordinary'],
-    review: reviewGroupCommit,
     price: 'a single write waits up to 3 ms longer',
     question: 'Is more capacity worth up to 3 ms more for each write?',
     isPriceMeasurable: true,

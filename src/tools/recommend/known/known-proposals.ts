@@ -1,16 +1,20 @@
 /** The known changes that the user can accept. `KnownStage` has the verdicts on the others. */
 import type { RunPlan } from '../../../config/profile/plan.ts'
+import { metricWords } from '../../../harness/measure/metric.ts'
 import type { JointTrials } from '../evidence.ts'
 import { gainIn } from '../joint/joint-figures.ts'
 import type { Proposal, ProposalParts } from '../proposal.ts'
 import { figuresText, isWorthwhile, tooLittle } from '../worth.ts'
 import type { PlannedChange } from './known-change.ts'
-import { isWanted, priceText, type KnownResult } from './known-result.ts'
+import { isConfirmed, isWanted, priceText, type KnownResult } from './known-result.ts'
+import { CAPACITY } from './latency-metrics.ts'
 import { effectText } from './metric-effect.ts'
 
 export function knownParts(results: readonly KnownResult[], plan: Pick<RunPlan, 'engine'>): readonly ProposalParts[] {
   return results.flatMap((result): ProposalParts | [] => {
     const { change, outcome, benefit } = result
+    if (change.remedy !== undefined)
+      return isConfirmed(result) && change.changes.length > 0 ? confirmedRemedy(result) : []
     if (outcome === 'calculated') return calculatedParts(change)
     if (benefit === null || (outcome !== 'made' && outcome !== 'offered')) return []
     const { name, changes, question, losses } = change
@@ -34,6 +38,27 @@ export function knownParts(results: readonly KnownResult[], plan: Pick<RunPlan, 
       dismissal: isWanted(change, benefit) ? null : tooLittle(benefit),
     }
   })
+}
+
+/** The table has the figure, which is for production and not for the test servers. */
+function confirmedRemedy(result: KnownResult): ProposalParts {
+  const { name, changes, question, losses, benefit } = result.change
+  const [before, after] = [result.sides?.without, result.sides?.withChange].map((side) => side?.[CAPACITY])
+  const isOffer = result.outcome === 'offered'
+  const capacity =
+    isOffer && before !== undefined && after !== undefined && after < before
+      ? `; ${figuresText({ metric: CAPACITY, before, after })}`
+      : ''
+  const gain = `${result.benefit?.pairs ?? 0} pairs of trials confirm a lower ${metricWords(benefit.metric)}. The price: ${priceText(result)}${capacity}`
+  return {
+    name,
+    source: 'known',
+    changes,
+    basis: 'measured',
+    gain: isOffer ? `${gain}.` : gain,
+    benefit: { metric: benefit.metric, isEstimate: false },
+    price: isOffer ? { question, losses } : null,
+  }
 }
 
 function calculatedParts(change: PlannedChange): ProposalParts {

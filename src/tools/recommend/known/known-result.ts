@@ -1,9 +1,11 @@
 /** The verdict on a known change, from its pairs of trials. */
 import { THRESHOLDS } from '../../../base/stats/thresholds.ts'
 import { faultCostsOf, type CostResult } from '../../../harness/measure/costs/cost-metrics.ts'
+import { IN_SERVER } from '../../../harness/measure/metric.ts'
 import type { Metrics } from '../../../harness/trial/trial.ts'
 import { isWorthwhile, type BeforeAndAfter } from '../worth.ts'
-import type { PlannedChange, TestName } from './known-change.ts'
+import type { PlannedChange, PlannedRemedy, TestName } from './known-change.ts'
+import { CAPACITY, LATENCY_METRICS, mediansOf } from './latency-metrics.ts'
 import { effectOn, effectText, gainRange, judgeMetric } from './metric-effect.ts'
 import type { MetricEffect, MetricPair } from './metric-effect.ts'
 
@@ -25,6 +27,10 @@ export interface KnownResult {
   readonly effects: readonly MetricEffect[]
   /** A clause; only for `not-measured`. */
   readonly why?: string
+  /** Only for a remedy with pairs: the median breakdown and the capacity of each side. */
+  readonly sides?: { readonly without: Metrics; readonly withChange: Metrics }
+  /** The earlier remedies that both sides had. */
+  readonly base?: readonly string[]
 }
 
 export interface KnownFindings {
@@ -49,6 +55,7 @@ interface ChangeTrials {
   readonly pairs: ReadonlyMap<TestName, readonly MetricPair[]>
   /** Why it cannot be measured, as a clause. */
   readonly problem: string | null
+  readonly base?: readonly PlannedChange[]
 }
 
 export const METRICS_OF: Readonly<Record<TestName, readonly string[]>> = {
@@ -65,6 +72,7 @@ export const METRICS_OF: Readonly<Record<TestName, readonly string[]>> = {
     'disk.writtenPerDay',
     'disk.space',
   ],
+  latency: [IN_SERVER.write, IN_SERVER.read, 'write.mean', 'read.mean'],
   hang: ['wait.hang', 'meanWait.hang', 'outage.hang'],
   failures: [
     'heap.live',
@@ -83,9 +91,56 @@ export const METRICS_OF: Readonly<Record<TestName, readonly string[]>> = {
 
 /** A change is made only if a loss is excluded for these. The tails vary too much for that, so only a confirmed loss counts there. */
 const GUARDED: readonly string[] = ['all.opsPerSecond', 'read.p50', 'write.p50']
+const NOTICED_US = 1_000
 const { pairs: PAIRS, factors } = THRESHOLDS
 
-export function resultOf({ change, pairs, problem }: ChangeTrials): KnownResult {
+export function resultOf(trials: ChangeTrials): KnownResult {
+  const { remedy } = trials.change
+  return remedy === undefined ? judgedResult(trials) : remedyResult(trials, remedy)
+}
+
+/** A remedy must save a worthwhile time. Without a hint in the counters, one pair is enough to drop it. */
+function remedyResult(trials: ChangeTrials, { trial, cause, neededCapacity = Infinity }: PlannedRemedy): KnownResult {
+  const { change, pairs, problem, base = [] } = trials
+  const judged = judgedResult(trials)
+  const own = pairs.get('latency') ?? []
+  if (problem !== null || own.length === 0)
+    return trial === 'copy' && problem === null ? { ...judged, outcome: 'calculated' } : judged
+  const { metric } = change.benefit
+  const sideOf = (side: 0 | 1): Metrics => ({
+    ...mediansOf(
+      own.map((pair) => pair[side]),
+      [...LATENCY_METRICS, metric],
+    ),
+    ...mediansOf(
+      (pairs.get('full') ?? []).map((pair) => pair[side]),
+      [CAPACITY],
+    ),
+  })
+  const without = sideOf(0)
+  const withChange = sideOf(1)
+  // A read of 0.3 instead of 0.2 ms is no price.
+  const effects = judged.effects.filter(
+    ({ metric: name, before, after }) => name === CAPACITY || Math.abs(after - before) >= NOTICED_US,
+  )
+  const result = { ...judged, effects, sides: { without, withChange }, base: base.map(({ name }) => name) }
+  const isWorth = isWorthwhile({ metric, before: without[metric] ?? 0, after: withChange[metric] ?? Infinity })
+  if (!isWorth)
+    return { ...result, outcome: own.length >= (cause === null ? 1 : PAIRS.verdict) ? 'no-gain' : 'unfinished' }
+  if (judged.benefit?.verdict !== 'better') return result
+  const hasRoom =
+    (withChange[CAPACITY] ?? 0) >= Math.min(neededCapacity, (without[CAPACITY] ?? Infinity) / factors.small)
+  return {
+    ...result,
+    outcome: change.isPriceMeasurable && hasRoom && lossesOf(result).length === 0 ? 'made' : 'offered',
+  }
+}
+
+export function isConfirmed({ outcome }: KnownResult): boolean {
+  return outcome === 'made' || outcome === 'offered'
+}
+
+function judgedResult({ change, pairs, problem }: ChangeTrials): KnownResult {
   const all = [...pairs].flatMap(([test, own]) => METRICS_OF[test].flatMap((metric) => effectOn(metric, own) ?? []))
   const benefit = all.find(({ metric }) => metric === change.benefit.metric) ?? null
   const effects = all.filter((effect) => effect !== benefit)
@@ -113,8 +168,8 @@ export function isWanted({ isForObjective }: PlannedChange, gain: BeforeAndAfter
 
 /** Whether the benefit needs another pair. A gain ends the pairs early only if it is settled. */
 export function isBenefitOpen(trials: ChangeTrials): boolean {
-  const { outcome } = resultOf(trials)
-  if (outcome !== 'made' && outcome !== 'offered') return outcome === 'unfinished'
+  const result = resultOf(trials)
+  if (!isConfirmed(result)) return result.outcome === 'unfinished'
   const { metric, test } = trials.change.benefit
   const pairs = trials.pairs.get(test) ?? []
   return pairs.length < PAIRS.usual && !judgeMetric(metric, pairs).isSettled

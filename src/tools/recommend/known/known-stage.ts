@@ -18,7 +18,7 @@ export interface KnownStageTask extends KnownTask {
   readonly objective: Objective | null
   /** Requests per second in production; null: unknown. */
   readonly ratePerSecond: number | null
-  /** The user asked for knobs, or has set some to other values than their defaults. A search can then gain much. */
+  /** The user asked for knobs, or has set some that no known change tries at their defaults. A search can then gain much. */
   readonly hasOwnKnobs: boolean
   readonly hasWatchedLists: boolean
   readonly recalculate: (change: PlannedChange, survey: Survey) => PlannedChange
@@ -37,7 +37,7 @@ export interface KnownStage extends KnownFindings {
 }
 
 /** Above this share of the capacity, the room is small: a peak or the loss of a server would use it up. */
-const BUSY_SHARE = 0.5
+export const BUSY_SHARE = 0.5
 /** The share of the budget for known changes, by what follows them. */
 const SHARES = { beforeOwnKnobs: 0.4, beforeSearch: 0.75, alone: 1 } as const
 
@@ -67,6 +67,7 @@ async function measureForProduction(task: KnownStageTask, trials: KnownTrials): 
   const needsSearch = hasOwnKnobs || (capacity ?? readUs ?? writeUs) === undefined
   const unlessBusy = needsSearch ? 'objective' : 'none'
   const search = isBusy ? 'throughput' : unlessBusy
+  await trials.measureRemedies(lessTime(budget, JOINT_MARGIN * task.surveyMs))
   await trials.survey('failures', budget)
   const { survey } = trials.findings
   if (survey !== undefined) trials.revise((change) => task.recalculate(change, survey))

@@ -9,8 +9,18 @@ import type { Metrics } from '../../../harness/trial/trial.ts'
 import type { Budget } from '../budget.ts'
 import { isCutByBudget, type LoggedTrial, type TrialCheck, type TrialLog } from '../trial-log.ts'
 import type { PlannedChange, TestName } from './known-change.ts'
-import { isBenefitOpen, isWanted, lossesOf, METRICS_OF, resultOf, type Survey } from './known-result.ts'
+import {
+  isBenefitOpen,
+  isConfirmed,
+  isWanted,
+  lossesOf,
+  METRICS_OF,
+  resultOf,
+  type KnownResult,
+  type Survey,
+} from './known-result.ts'
 import type { KnownFindings } from './known-result.ts'
+import { latenciesIn, LATENCY_METRICS, meanMsOf, mediansOf } from './latency-metrics.ts'
 import { isSteady, judgeMetric } from './metric-effect.ts'
 import type { MetricPair } from './metric-effect.ts'
 
@@ -26,16 +36,24 @@ export interface KnownTask {
   readonly newJvmTrialMs: number
   /** The same for the test `failures`. */
   readonly surveyMs: number
+  /** The length of the test `latency`, as a share of a full trial. Default 1. */
+  readonly latencyFraction?: number
+  /** Called with all confirmed gains so far. */
+  readonly onConfirmed?: (results: readonly KnownResult[]) => void
 }
 
 interface OpenChange {
   change: PlannedChange
   readonly pairs: Map<TestName, MetricPair[]>
   problem: string | null
+  /** The earlier remedies that both sides of its pairs have. */
+  base: readonly PlannedChange[]
 }
 
 /** A start that fails this often is left to the search. */
 const FAILURES_MAX = 2
+/** The stages of a remedy must have this share of its cause's time on the test servers. */
+const SHOWN_SHARE = 0.4
 
 export class KnownTrials {
   readonly #task: KnownTask
@@ -48,21 +66,18 @@ export class KnownTrials {
   constructor(task: KnownTask) {
     this.#task = task
     this.#prng = new Prng(task.seed).fork('known changes')
-    this.#changes = task.changes.map((change) => ({ change, pairs: new Map(), problem: change.obstacle }))
+    this.#changes = task.changes.map((change) => ({ change, pairs: new Map(), problem: change.obstacle, base: [] }))
   }
 
   get findings(): KnownFindings {
     const today = [...this.#today].flatMap(([test, all]) =>
-      METRICS_OF[test].flatMap((metric) => {
-        // The first trial warms up the JVMs, and often ends before they have their full speed.
-        const trials = test === 'full' && all.length > 1 ? all.slice(1) : all
-        const values = trials.flatMap((metrics) => metrics[metric] ?? [])
-        return values.length === 0 ? [] : [[metric, median(values)] as const]
-      }),
+      // The first trial warms up the JVMs, and often ends before they have their full speed.
+      Object.entries(mediansOf(test === 'full' && all.length > 1 ? all.slice(1) : all, METRICS_OF[test])),
     )
+    const atRate = (['ordinary', 'latency'] as const).flatMap((test) => this.#today.get(test) ?? [])
     return {
       results: this.#changes.map(resultOf),
-      today: Object.fromEntries(today),
+      today: { ...Object.fromEntries(today), ...mediansOf(atRate, LATENCY_METRICS) },
       trials: this.#task.log.all.length,
       ...(this.#survey === null ? {} : { survey: this.#survey }),
     }
@@ -84,9 +99,32 @@ export class KnownTrials {
     for (const open of this.#changes) open.change = revised(open.change)
   }
 
+  /** Measures the user's settings at their defaults, and then each remedy on top of the confirmed ones. */
+  async measureRemedies(budget: Budget): Promise<void> {
+    const remedies = this.#changes.filter(({ change, problem }) => change.remedy !== undefined && problem === null)
+    const defaults = remedies.filter(({ change }) => change.remedy?.cause === null)
+    await this.#measureRemedy(defaults, budget)
+    for (const open of remedies.filter((each) => !defaults.includes(each))) {
+      const { results, today } = this.findings
+      const earlier = results.filter((result) => isConfirmed(result) && isBaseOf(open.change, result))
+      open.base = earlier.map(({ change }) => change)
+      open.problem = whyNotShown(open.change, earlier.at(-1)?.sides?.withChange ?? today)
+      if (open.change.remedy?.trial === 'pairs') await this.#measureRemedy([open], budget)
+      else for (let count = 1; count < THRESHOLDS.pairs.verdict; count++) await this.surveyAgain('latency', budget)
+    }
+  }
+
+  /** One pair at full load shows whether an edit leaves enough capacity. @param group has one base */
+  async #measureRemedy(group: readonly OpenChange[], budget: Budget): Promise<void> {
+    const lacksCapacity = (open: OpenChange): boolean =>
+      isConfirmed(resultOf(open)) && open.change.priceTests.includes('full') && !open.pairs.has('full')
+    await this.#runBlocks('latency', () => group.filter(isBenefitOpen), budget)
+    await this.#runBlocks('full', () => group.filter(lacksCapacity), budget)
+  }
+
   /** Measures until each selected change has a verdict on its benefit. The metrics that need few pairs come first. */
   async measureBenefits(isSelected: (change: PlannedChange) => boolean, budget: Budget): Promise<void> {
-    const selected = this.#changes.filter(({ change }) => isSelected(change))
+    const selected = this.#changes.filter(({ change }) => change.remedy === undefined && isSelected(change))
     for (const isQuick of [true, false]) {
       const own = selected.filter(({ change }) => isSteady(change.benefit.metric) === isQuick)
       for (const test of new Set(own.map(({ change }) => change.benefit.test))) {
@@ -101,6 +139,7 @@ export class KnownTrials {
     for (const test of ['ordinary', 'full', 'hang', 'memory'] as const) {
       const isOpen = (open: OpenChange): boolean => {
         const result = resultOf(open)
+        if (open.change.remedy !== undefined) return false
         if (result.outcome !== 'offered' || !open.change.priceTests.includes(test)) return false
         if (result.benefit !== null && !isWanted(open.change, result.benefit)) return false
         const pairs = open.pairs.get(test) ?? []
@@ -113,6 +152,7 @@ export class KnownTrials {
   }
 
   async #runBlocks(test: TestName, openOf: () => readonly OpenChange[], budget: Budget): Promise<void> {
+    const base = openOf()[0]?.base ?? []
     await runBlocks<OpenChange | null, Metrics>({
       order: this.#prng,
       nextSides: () => {
@@ -122,7 +162,7 @@ export class KnownTrials {
         for (const each of open) each.problem = `the trials of your configuration failed (${this.#failures[0]})`
         return []
       },
-      measure: (side) => this.#run(test, side),
+      measure: (side) => this.#run(test, side, base),
       onBlock: (values) => {
         const without = values.get(null) ?? null
         for (const [side, withChange] of values) {
@@ -131,15 +171,16 @@ export class KnownTrials {
         }
       },
     })
+    this.#task.onConfirmed?.(this.#changes.map(resultOf).filter(isConfirmed))
   }
 
   /** @param side null: the start; @returns null for a failed trial */
-  async #run(test: TestName, side: OpenChange | null): Promise<Metrics | null> {
+  async #run(test: TestName, side: OpenChange | null, base: readonly PlannedChange[] = []): Promise<Metrics | null> {
     const request = {
       purpose: 'check',
       configuration: new Map(),
-      fraction: 1,
-      check: this.#checkOf(test, side),
+      fraction: test === 'latency' ? (this.#task.latencyFraction ?? 1) : 1,
+      check: this.#checkOf(test, side === null ? base : [...base, side.change]),
     } as const
     const { outcome, tookMs } = await this.#task.log.trial(request)
     if (outcome.kind === 'stopped') return null
@@ -148,17 +189,19 @@ export class KnownTrials {
       else side.problem = `a trial with it failed (${outcome.what})`
       return null
     }
-    if (side === null) {
-      this.#failures = []
+    if (side === null) this.#failures = []
+    if (side === null && base.length === 0) {
       if (test === 'failures') this.#survey = { metrics: outcome.metrics, costs: outcome.costs ?? [], tookMs }
       this.#today.set(test, [...(this.#today.get(test) ?? []), outcome.metrics])
     }
     return outcome.metrics
   }
 
-  #checkOf(test: TestName, side: OpenChange | null): TrialCheck {
-    const settings = Object.fromEntries(side?.change.changes.map(({ key, to }) => [key, to ?? '']) ?? [])
-    const known = { test, name: side?.change.name ?? null, settings, costs: this.#costsOf(test) }
+  #checkOf(test: TestName, all: readonly PlannedChange[]): TrialCheck {
+    const settings = Object.fromEntries(all.flatMap(({ changes }) => changes.map(({ key, to }) => [key, to ?? ''])))
+    const moves = all.flatMap(({ remedy }) => remedy?.move ?? [])
+    const name = all.length === 0 ? null : all.map((each) => each.name).join(' and ')
+    const known = { test, name, settings, costs: this.#costsOf(test), ...(moves.length > 0 && { moves }) }
     return { load: test === 'full' ? 'full' : 'ordinary', known }
   }
 
@@ -186,6 +229,22 @@ export class KnownTrials {
     const same = log.all.slice(1).filter(({ check }) => check?.known?.test === test)
     return same.length < 2 ? trialMs : median(same.map(({ tookMs }) => tookMs))
   }
+}
+
+/** The files must not rely on a step that the user may never take. */
+function isBaseOf({ changes, remedy: own }: PlannedChange, { change: { remedy }, outcome }: KnownResult): boolean {
+  return (
+    remedy !== undefined &&
+    remedy.isAlternative !== true &&
+    (outcome === 'made' || (changes.length === 0 && own?.isAlternative !== true))
+  )
+}
+
+/** @param metrics of the test servers, with the earlier remedies */
+function whyNotShown({ remedy }: PlannedChange, metrics: Metrics): string | null {
+  if (remedy?.trial !== 'pairs') return null
+  const ms = meanMsOf(latenciesIn(metrics), remedy.request, remedy.stages)
+  return ms >= SHOWN_SHARE * (remedy.mostMs ?? 0) ? null : 'the test servers do not have this delay'
 }
 
 function isSameJvm(key: string): boolean {

@@ -1,7 +1,14 @@
 /** The effect of a change on one metric, from pairs of trials. */
 import { judgeAlone, type LogPair, type PairedJudgement } from '../../../base/stats/paired-verdict.ts'
-import { changeRange, changeText, isTooWide, insteadOf } from '../../../base/text/numbers.ts'
-import { findCost, isHigherBetter, metricText, metricUnit, metricWords } from '../../../harness/measure/metric.ts'
+import { changeRange, changeText, grouped, insteadOf, isTooWide, percent } from '../../../base/text/numbers.ts'
+import {
+  findCost,
+  IN_SERVER,
+  metricText,
+  metricUnit,
+  metricWords,
+  USED_CAPACITY,
+} from '../../../harness/measure/metric.ts'
 import { metricKind, parseMetric } from '../../../harness/measure/metric.ts'
 import type { Metrics } from '../../../harness/trial/trial.ts'
 
@@ -59,9 +66,16 @@ export function effectText(effect: MetricEffect): string {
 }
 
 export function valueText(metric: string, value: number): string {
+  // The counters have whole milliseconds.
+  if (isInServer(metric)) return `${value < 9_950 ? (value / 1_000).toFixed(1) : grouped(value / 1_000)} ms`
+  if (metric === USED_CAPACITY) return percent(value / 100, 2)
   return metricText(value, findCost(metric)?.unit ?? metricUnit(parseMetric(metric, metric)))
 }
 
+export function isInServer(metric: string): boolean {
+  return metric === IN_SERVER.write || metric === IN_SERVER.read
+}
+
 function isMoreBetter(metric: string): boolean {
-  return findCost(metric) === null && isHigherBetter(parseMetric(metric, metric))
+  return metricKind(metric) === 'throughput'
 }

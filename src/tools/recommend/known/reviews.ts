@@ -3,7 +3,6 @@ import { durationText } from '../../../base/kernel/duration-text.ts'
 import { seconds, sizeText } from '../../../base/text/numbers.ts'
 import { limitsLogSize } from '../../../config/catalogue/known-since.ts'
 import { releaseOfVersion } from '../../../config/catalogue/release.ts'
-import { SLOW } from '../../../config/production/latency/stage-causes.ts'
 import { hasLibrary, type Library } from '../../../config/production/libraries.ts'
 import { observedPeriod } from '../../../config/production/observed-peak.ts'
 import { UNKNOWN_PRODUCTION, type Facts } from '../../../config/production/production.ts'
@@ -123,14 +122,4 @@ export function reviewZgc({ java, production: { longestPauseMs } }: EnsembleFact
   if (period !== null && pauseMs > 0 && pauseMs < NOTICED_PAUSE_MS)
     return { dismissal: `The longest pause in ${period} took only ${durationText(pauseMs, 2)}.` }
   return java === null ? {} : { question: 'Does each server have a spare core, and memory for the whole heap?' }
-}
-
-/** On a slow disk, a short delay lets a write share a sync instead of waiting for the next one. */
-export function reviewGroupCommit({ production }: EnsembleFacts): Review {
-  if ((production.syncMs?.value ?? 0) < SLOW.syncMs) return {}
-  return {
-    benefit: { metric: 'write.p50', test: 'ordinary' },
-    isOnlyForCapacity: false,
-    question: 'May a write on an idle server wait up to 3 ms longer?',
-  }
 }

@@ -17,7 +17,7 @@ const { lead, clearLead } = THRESHOLDS.factors
 export async function runGuidedSearch(tuning: Tuning): Promise<{ candidate: Candidate; guided: GuidedSearch }> {
   const { space, log, onStage } = tuning
   const { start, fallbacks } = space
-  onStage?.({ kind: 'guided-search', ownKeys: changedKeys(start, fallbacks) })
+  onStage?.({ kind: 'guided-search', ownKeys: changedKeys(start, fallbacks), laterTrialMs: tuning.laterTrialMs })
   let best = start
   let next = nextTry(tuning, best)
   // A small budget still gets one try.

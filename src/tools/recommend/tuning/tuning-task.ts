@@ -27,6 +27,8 @@ export interface TuningTask {
   /** The trials leave at least this much of a time budget. */
   readonly rehearsalMs?: number | undefined
   readonly onStage?: ((stage: TuningStage) => void) | undefined
+  /** Called with the kept changes when pairs have confirmed their gain. */
+  readonly onConfirmed?: (changes: readonly ChangeVerdict[]) => void
 }
 
 export interface Tuning extends Omit<TuningTask, 'budget'> {
@@ -49,9 +51,9 @@ export interface Candidate {
 export type TuningStage =
   /** The search begins, with the metric that it improves. */
   | { readonly kind: 'objective'; readonly metric: string }
-  | { readonly kind: 'known-changes'; readonly names: readonly string[] }
+  | { readonly kind: 'known-changes'; readonly names: readonly string[]; readonly expectedMs?: number }
   /** `ownKeys`: the settings that differ from their defaults. */
-  | { readonly kind: 'guided-search'; readonly ownKeys: readonly string[] }
+  | { readonly kind: 'guided-search'; readonly ownKeys: readonly string[]; readonly laterTrialMs?: number | undefined }
   /** About how many trials the budget allows, and how many of them are kept to confirm the result. */
   | {
       readonly kind: 'search'

@@ -77,10 +77,3 @@ test('the built-in engine measures no change whose effect depends on the JVM', (
     zgc: 'it needs --engine apache',
   })
 })
-
-test('on a slow disk, group-commit gets a trial for latency at any load', () => {
-  const groupCommit = (syncMs: number) =>
-    fitting({ syncMs, figures: { syncMs } }).find(({ name }) => name === 'group-commit')
-  expect(groupCommit(15)).toMatchObject({ benefit: { metric: 'write.p50' }, isOnlyForCapacity: false })
-  expect(groupCommit(2)).toMatchObject({ isOnlyForCapacity: true })
-})

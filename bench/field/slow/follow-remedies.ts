@@ -1,0 +1,135 @@
+/** Follows the first remedy of `recommend`, and compares the result with its promise and with the scripted remedy. */
+import { existsSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import type { Case, Outcome } from '../case.ts'
+import type { Files } from '../site/server.ts'
+import { figureText, tableText } from '../table.ts'
+import { outputOf, zktune } from '../zktune.ts'
+import { USUAL, type Conditions, type SlowEnsemble } from './ensembles.ts'
+import { IDS, SlowSite, type Times } from './slow-site.ts'
+
+/** The part of result.json that is used here. */
+interface Advice {
+  readonly remedies: readonly Remedy[]
+  readonly differences: readonly { readonly key: string; readonly source: string }[]
+}
+
+interface Remedy {
+  readonly name: string
+  readonly state: string
+  readonly promisedMs: number | null
+}
+
+interface Step extends Times {
+  readonly name: string
+  /** The mean write in the counters of the servers. */
+  readonly countedMs: number
+  readonly promisedMs: number | null
+}
+
+const SAVING_SHARE_MIN = 0.8
+const TOLERANCE = { share: 0.3, ms: 1 }
+/** It eases a slow disk, so the program tries it on that disk, apart from the others. */
+const FLUSH_DELAY = 'group-commit'
+
+/** The steps by hand. The leader of each distant ensemble is server 3. */
+const BY_HAND: Readonly<Record<string, Partial<Conditions>>> = {
+  'faster-disk': { syncMs: 0.5 },
+  'other-leader': { leaders: [1, 2] },
+  'cpu-limit': { cores: null },
+  'log-level': { jvmFlags: USUAL.jvmFlags },
+  'even-connections': { clientsAt: USUAL.clientsAt },
+  'smaller-bursts': { burst: 20 },
+}
+
+export async function followRemedies(ensemble: SlowEnsemble, place: Case): Promise<Outcome> {
+  await using slow = await SlowSite.start(ensemble, place)
+  const folder = join(place.folder, 'before')
+  const steps: Step[] = []
+  const measure = async ({ name, promisedMs = null }: Pick<Remedy, 'name'> & Partial<Remedy>): Promise<Step> => {
+    const own = join(place.folder, name)
+    const step = { ...(await slow.measure(own)), name, promisedMs, countedMs: countedWriteMs(own) }
+    steps.push(step)
+    return step
+  }
+  const follow = async (remedy: Remedy): Promise<Step> => {
+    await slow.change(BY_HAND[remedy.name] ?? {}, remedy.state === 'applied' ? filesIn(join(folder, 'advice')) : {})
+    const step = await measure(remedy)
+    await zktune(folder, `diff-${remedy.name}`, [
+      'diff',
+      'advice',
+      slow.site.addresses,
+      '--admin-port',
+      slow.site.adminPort,
+    ])
+    return step
+  }
+  const before = await measure({ name: 'before' })
+  // The test servers of recommend need the cores.
+  await slow.program.pace(0)
+  const startMs = Date.now()
+  const { remedies, differences } = await recommend(folder, place.home)
+  const lines = [
+    `recommend took ${Math.round((Date.now() - startMs) / 1_000)} s.`,
+    `Remedies: ${remedies.map(({ name, state }) => `${name} (${state})`).join(', ') || 'none'}.`,
+    `Changes: ${differences.map(({ key }) => key).join(', ') || 'none'}.`,
+  ]
+  const checks: boolean[] = []
+  if (ensemble.remedies.length === 0) {
+    checks.push(
+      remedies.length === 0,
+      differences.every(({ source }) => source !== 'known' && source !== 'search'),
+    )
+  } else {
+    const figure = ensemble.judgedBy ?? 'meanMs'
+    const savingOf = ({ job }: Times): number => before.job[figure] - job[figure]
+    for (const delay of remedies.filter(({ name, state }) => name === FLUSH_DELAY && state === 'applied')) {
+      checks.push(savingOf(await follow(delay)) > 0)
+      await slow.change({}, filesIn(join(folder, 'conf')))
+    }
+    let last = before
+    for (const remedy of remedies.filter(({ name }) => name !== FLUSH_DELAY).slice(0, ensemble.remedies.length))
+      last = await follow(remedy)
+    await slow.change(ensemble.remedies.reduce((all, remedy) => ({ ...all, ...remedy })))
+    const scripted = savingOf(await measure({ name: 'scripted' }))
+    lines.push(
+      `The advice gives ${Math.round((100 * savingOf(last)) / scripted)} % of the scripted saving in ${figure}.`,
+    )
+    checks.push(scripted > 0, savingOf(last) >= SAVING_SHARE_MIN * scripted, steps.every(isPromiseKept))
+  }
+  return { text: `${lines.join('\n')}\n\n${stepTable(steps)}`, isPassed: !checks.includes(false) }
+}
+
+async function recommend(folder: string, home: string): Promise<Advice> {
+  const inputs = ['conf/zoo.cfg', '--from', 'readings', '--engine', 'apache', '--zookeeper-home', home]
+  await outputOf(folder, 'recommend', ['recommend', ...inputs, '--accept', 'recommended', '--output', 'advice'])
+  return JSON.parse(readFileSync(join(folder, 'advice', 'result.json'), 'utf8')) as Advice
+}
+
+function filesIn(folder: string): Files {
+  const names = ['zoo.cfg', 'java.env'].filter((name) => existsSync(join(folder, name)))
+  return Object.fromEntries(names.map((name) => [name, readFileSync(join(folder, name), 'utf8')]))
+}
+
+function countedWriteMs(folder: string): number {
+  const totalOf = (counter: string, reading: number): number =>
+    IDS.reduce((sum, id) => {
+      const answer = readFileSync(join(folder, 'readings', `zk${id}`, `mntr-${reading}.txt`), 'utf8')
+      return sum + Number(new RegExp(`^zk_${counter}_updatelatency\\s+(\\S+)`, 'm').exec(answer)?.[1])
+    }, 0)
+  return (totalOf('sum', 2) - totalOf('sum', 1)) / (totalOf('cnt', 2) - totalOf('cnt', 1))
+}
+
+function isPromiseKept({ promisedMs, countedMs }: Step): boolean {
+  return promisedMs === null || Math.abs(promisedMs - countedMs) <= Math.max(TOLERANCE.ms, TOLERANCE.share * countedMs)
+}
+
+function stepTable(steps: readonly Step[]): string {
+  return tableText(
+    ['', 'mean job', 'p99 of jobs', 'write in the program', 'write in mntr', 'promised'],
+    steps.map(({ name, job, write, countedMs, promisedMs }) => [
+      name,
+      ...[job.meanMs, job.p99Ms, write.meanMs, countedMs, promisedMs].map((ms) => figureText(ms, 'ms')),
+    ]),
+  )
+}

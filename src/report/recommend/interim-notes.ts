@@ -1,0 +1,38 @@
+/** The notes that come before the result: the breakdown, and the confirmed gains after Ctrl-C. */
+import { STAGES } from '../../config/production/latency/breakdown.ts'
+import type { ExplainedLatency } from '../../config/production/latency/cause.ts'
+import { metricName, metricWords } from '../../harness/measure/metric.ts'
+import { effectText } from '../../tools/recommend/known/metric-effect.ts'
+import type { ConfirmedGains } from '../../tools/recommend/recommend-task.ts'
+import { gainText } from '../../tools/recommend/recommendation.ts'
+import { slowAnswer } from '../config/latency/latency-document.ts'
+import { msText, STAGE_LABELS } from '../config/latency/stage-text.ts'
+
+export function breakdownNotes(latency: ExplainedLatency | null | undefined): readonly string[] {
+  const answer = slowAnswer(latency)
+  const stagesMs = latency?.write?.stagesMs ?? null
+  const stages = STAGES.flatMap((stage) =>
+    stagesMs !== null && stagesMs[stage] >= 0.1 ? `${STAGE_LABELS[stage]} ${msText(stagesMs[stage])}` : [],
+  )
+  return [
+    ...(answer === null ? [] : [`${answer}.`]),
+    ...(stages.length === 0 ? [] : [`Stages of a write: ${stages.join(', ')}.`]),
+  ]
+}
+
+export function confirmedNotes({ results = [], search }: ConfirmedGains): readonly string[] {
+  const ofKnown = results.flatMap(({ change: { changes, remedy }, benefit }) => {
+    const edit = changes.map(({ key, to }) => (to === null ? `remove ${key}` : `${key}=${to}`)).join(', ')
+    return benefit === null ? [] : `${edit || `${remedy?.step} ${remedy?.condition}`}: ${effectText(benefit)}`
+  })
+  const ofSearch = search?.changes.map(({ key, to, effect }) => {
+    const metric = metricWords(metricName(search.objective.metric))
+    return `${key}=${to}: ${effect === null ? 'trials fail without it' : `${metric} ${gainText(effect, search.objective)}`}`
+  })
+  const all = [...ofKnown, ...(ofSearch ?? [])]
+  if (all.length === 0) return ['No gain is confirmed so far.']
+  return [
+    'Confirmed on the test servers so far. The checks of the prices are not complete:',
+    ...all.map((text) => `  ${text}.`),
+  ]
+}

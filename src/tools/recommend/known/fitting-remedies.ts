@@ -1,0 +1,172 @@
+/** Selects the remedies for the causes of slow requests, and puts them in the order of their trials. */
+import { listed } from '../../../base/kernel/list-text.ts'
+import { isKnownTo } from '../../../config/catalogue/known-since.ts'
+import { cpuLimitOf } from '../../../config/deployment/cpu-limit.ts'
+import type { ValueChange } from '../../../config/deployment/fix.ts'
+import { mustBeOffer } from '../../../config/deployment/offer.ts'
+import { ServerView } from '../../../config/deployment/server-view.ts'
+import { requestsPerSecond } from '../../../config/production/derived-figures.ts'
+import { STAGES } from '../../../config/production/latency/breakdown.ts'
+import type { LatencyCause } from '../../../config/production/latency/cause.ts'
+import { furtherCauses } from '../../../config/production/latency/explain-latency.ts'
+import { layoutOf } from '../../../config/production/latency/layout.ts'
+import { isJvmKey } from '../../../config/profile/jvm-options.ts'
+import { hasHardwareLinks } from '../../../config/profile/plan-hardware.ts'
+import { layoutIn } from '../../../config/profile/plan-layout.ts'
+import type { RunPlan } from '../../../config/profile/plan.ts'
+import { PRODUCTION_PROFILE } from '../../../config/profile/production-profiles.ts'
+import { IN_SERVER } from '../../../harness/measure/metric.ts'
+import { withoutDefaultLines } from '../default-values.ts'
+import type { ProposalParts } from '../proposal.ts'
+import { jvmValueOf } from '../read-back.ts'
+import { releaseIn, type RecommendFacts } from '../recommend-facts.ts'
+import type { RecommendTask } from '../recommend-task.ts'
+import { changedKeys, ConfigurationSpace } from '../space/configuration-space.ts'
+import { shareOf } from '../space/workload-activities.ts'
+import { obstacleOf } from './fitting-changes.ts'
+import type { PlannedChange, PlannedRemedy } from './known-change.ts'
+import { KNOWN_REMEDIES, type KnownRemedy, type RemedyFacts, type RemedyFit } from './known-remedies.ts'
+import { BUSY_SHARE } from './known-stage.ts'
+import { valueText } from './metric-effect.ts'
+
+/** With fewer writes, a trial has too few for their mean. */
+const TELLING_WRITES_SHARE = 0.02
+
+/** The largest cause first. A return to a default precedes all others. @param localSyncMs of the disk that the trials use */
+export function fittingRemedies(facts: RecommendFacts, localSyncMs = 0): readonly PlannedChange[] {
+  const { latency = null, server, sizing, provision } = facts
+  if (latency === null) return []
+  const { production } = sizing
+  const size = { voters: provision.values.size ?? 0, observers: production.observers?.value ?? 0 }
+  const own: RemedyFacts = {
+    latency,
+    layout: provision.hasQuorumGroups ? null : layoutOf(latency, size),
+    production,
+    view: server && new ServerView(server, releaseIn(facts)),
+    cores: (server && cpuLimitOf(server))?.cores ?? production.cores?.value ?? null,
+    tolerate: provision.tolerate,
+    localSyncMs,
+  }
+  const all = [...latency.causes, ...furtherCauses(latency)].flatMap((cause) =>
+    KNOWN_REMEDIES.flatMap((known) => {
+      const fit = known.fitFor(cause, own)
+      return fit === null ? [] : plannedRemedy(known, cause, fit, facts)
+    }),
+  )
+  const isReturn = ({ changes }: PlannedChange): boolean => changes.some(({ to }) => to === null)
+  return all
+    .filter((each) => each === all.find(({ name }) => name === each.name))
+    .sort((one, other) => Number(isReturn(other)) - Number(isReturn(one)))
+}
+
+function plannedRemedy(
+  known: Omit<KnownRemedy, 'fitFor'>,
+  cause: Pick<LatencyCause, 'request' | 'ms'> & { readonly kind: PlannedRemedy['cause'] },
+  fit: RemedyFit,
+  facts: RecommendFacts,
+): PlannedChange {
+  const { name, price, question = '', ...fixed } = known
+  const { values = {}, answer, ...fitted } = fit
+  const { kind, request, ms } = cause
+  const { server, sizing } = facts
+  const view = server && new ServerView(server, releaseIn(facts))
+  const writtenOf = (key: string): string | null =>
+    isJvmKey(key) ? jvmValueOf(server?.jvm ?? null, key) : (view?.written(key) ?? null)
+  const changes = withoutDefaultLines(
+    Object.entries(values).map(([key, to]) => ({ key, from: writtenOf(key), to })),
+    writtenOf,
+  )
+  const rate = requestsPerSecond(sizing.production)
+  return {
+    name,
+    changes,
+    benefit: { metric: request === 'read' ? IN_SERVER.read : IN_SERVER.write, test: 'latency' },
+    priceTests: changes.length === 0 ? [] : ['full'],
+    price,
+    question,
+    ...(answer !== undefined && { answer }),
+    isPriceMeasurable: changes.length > 0,
+    losses: changes.map(({ key }) => key).filter(isJvmKey),
+    isOnlyForCapacity: false,
+    obstacle: null,
+    remedy: {
+      cause: kind,
+      request,
+      condition: '',
+      mostMs: ms,
+      keys: Object.keys(values),
+      ...fixed,
+      ...fitted,
+      ...(rate !== null && { neededCapacity: rate / BUSY_SHARE }),
+    },
+  }
+}
+
+/** The user's other settings at their defaults, and then the remedies that have a trial. */
+export function testedRemedies(task: RecommendTask, localSyncMs: number): readonly PlannedChange[] {
+  const { facts, plan, space, isGuided = false, hasAskedKnobs = false } = task
+  const isFree = ({ key }: ValueChange): boolean =>
+    !hasAskedKnobs && isKnownTo(key, releaseIn(facts)) && !space.pinned.some((pin) => pin.key === key)
+  const remedies = fittingRemedies(facts, localSyncMs)
+    .filter(({ remedy, changes }) => remedy?.trial === 'copy' || (remedy?.trial === 'pairs' && changes.every(isFree)))
+    .map((change) => ({ ...change, obstacle: whyUntestable(change, plan, localSyncMs) }))
+  const taken = remedies.flatMap(({ changes }) => changes.map(({ key }) => key))
+  return [...(isGuided ? returnsToDefaults(task, taken) : []), ...remedies]
+}
+
+/** A limit can hold requests in their sockets, where only the clients see the wait. */
+function returnsToDefaults({ facts, plan, space }: RecommendTask, taken: readonly string[]): readonly PlannedChange[] {
+  const searched = new ConfigurationSpace(space)
+  const { start, fallbacks } = searched
+  const request = shareOf(plan.workload, 'writes') >= TELLING_WRITES_SHARE ? 'write' : 'read'
+  const ownKeys = changedKeys(start, fallbacks).filter((key) => !taken.includes(key) && !isJvmKey(key))
+  return searched.dependentGroups(ownKeys).map((keys) => {
+    const values = Object.fromEntries(keys.map((key) => [key, fallbacks.get(key) ?? null]))
+    const known = {
+      name: `default-${keys[0] ?? ''}`.toLowerCase(),
+      stages: STAGES,
+      trial: 'pairs',
+      price: 'your value may serve another load',
+      question: `Can you do without your value of ${listed(keys)}?`,
+    } as const
+    const fit = { step: `Use the default of ${listed(keys)}.`, condition: 'With the default', mostMs: null, values }
+    return {
+      ...plannedRemedy(known, { kind: null, request, ms: 0 }, fit, facts),
+      benefit: { metric: `${request}.mean`, test: 'latency' },
+      isPriceMeasurable: !keys.some((key) => mustBeOffer(key, Number(start.get(key)), Number(fallbacks.get(key)))),
+    }
+  })
+}
+
+function whyUntestable({ changes, remedy }: PlannedChange, plan: RunPlan, localSyncMs: number): string | null {
+  if (plan.workload.name !== PRODUCTION_PROFILE) return 'the trials have another load'
+  const { move, isAlternative, trial } = remedy ?? {}
+  if (move === undefined) {
+    const keys = changes.map(({ key }) => key).filter((key) => !isJvmKey(key))
+    return obstacleOf(trial === 'pairs' && isAlternative !== true, keys, plan)
+  }
+  if (layoutIn(plan) === null) return 'the test servers do not copy each of your servers'
+  if (move.kind === 'faster-disk') return localSyncMs > move.syncMs ? 'the disk of this machine is too slow' : null
+  return move.kind === 'even-connections' || hasHardwareLinks(plan) ? null : 'the trials do not emulate your network'
+}
+
+/** The edits of the remedies, while no pairs have judged them. An alternative can harm, so it needs its pairs. */
+export function remedyParts(facts: RecommendFacts): readonly ProposalParts[] {
+  return fittingRemedies(facts).flatMap(
+    ({ name, changes, price, question, losses, answer, remedy }): ProposalParts | [] => {
+      if (facts.server === null || changes.length === 0 || remedy === undefined || remedy.isAlternative === true)
+        return []
+      const saving = `This saves at most ${valueText(IN_SERVER.write, 1_000 * (remedy.mostMs ?? 0))} of a ${remedy.request} (calculated).`
+      const gain = `${answer ?? `${remedy.step} ${saving}`} The price: ${price}.`
+      return {
+        name,
+        source: 'doctor',
+        changes,
+        gain,
+        basis: 'calculated',
+        price: { question, losses },
+        isAnswered: answer !== undefined,
+      }
+    },
+  )
+}

@@ -1,0 +1,21 @@
+import type { PlannedRemedy } from './known/known-change.ts'
+
+/** A way to faster requests. Its times are means within the servers of production. */
+export interface Remedy extends Pick<PlannedRemedy, 'cause' | 'request' | 'step' | 'condition' | 'keys' | 'otherwise'> {
+  readonly name: string
+  /** A clause. */
+  readonly price: string
+  /** Only `applied` is in the files. `offered`: an edit waits for `--accept`. `no-gain`: pairs of trials have rejected it. */
+  readonly state: 'applied' | 'offered' | 'by-hand' | 'no-gain'
+  /** `calculated`: `savedMs` is an upper limit. */
+  readonly basis: 'measured' | 'calculated'
+  /** The remedies that its figures assume. */
+  readonly after: readonly string[]
+  readonly beforeMs: number
+  /** Null: it has no figure. */
+  readonly savedMs: number | null
+  /** Null without a measured gain. */
+  readonly promisedMs: number | null
+  /** Why its trial has not run, as a clause. */
+  readonly untested?: string
+}

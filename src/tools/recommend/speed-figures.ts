@@ -1,0 +1,56 @@
+/** The latencies at the rate of production, and the share of the capacity that this rate uses. */
+import { IN_SERVER, USED_CAPACITY } from '../../harness/measure/metric.ts'
+import { productionRate } from './checked-load.ts'
+import type { JointTrials } from './evidence.ts'
+import { jointSettings, settingsText } from './joint/joint-settings.ts'
+import type { KnownResult } from './known/known-result.ts'
+import { CAPACITY, meanMsOf } from './known/latency-metrics.ts'
+import { hasPromise, latenciesAfter, todaysLatencies } from './known/promised-latency.ts'
+import { predictionOf, untestedFigure, type Prediction } from './prediction.ts'
+import { listedChanges } from './proposal.ts'
+import type { MeasuredRecommendation } from './recommendation.ts'
+import { isWorthwhile } from './worth.ts'
+
+/**
+ * @param joint the trials of exactly these changes; null: there were none
+ * @returns none unless the trials are for the load of production
+ */
+export function speedFigures(recommendation: MeasuredRecommendation, joint: JointTrials | null): readonly Prediction[] {
+  const { known, plan } = recommendation
+  const rate = productionRate(plan)
+  if (known === undefined || known.usedShare === null || rate === null) return []
+  const applied = appliedRemedies(recommendation)
+  const settings = jointSettings(recommendation)
+  const isUnchanged = settings !== null && settingsText(settings) === ''
+  const sides = applied.findLast((result) => result.sides !== undefined)?.sides
+  const pair = joint?.atLoads ?? (sides && { today: known.today, changed: sides.withChange })
+  const figure = (metric: string, before: number, factor: number): Prediction => {
+    if (isUnchanged) return predictionOf({ metric, before, after: before })
+    if (!Number.isFinite(factor)) return untestedFigure(metric, before)
+    return { ...predictionOf({ metric, before, after: before * factor }), effect: 'open' }
+  }
+  const factorOf = (metric: string): number => (pair?.changed[metric] ?? NaN) / (pair?.today[metric] ?? NaN)
+  const promised = latenciesAfter(
+    applied.map(({ change }) => change.name),
+    recommendation,
+  )
+  const latencies = (['write', 'read'] as const).flatMap((request): Prediction | [] => {
+    const metric = IN_SERVER[request]
+    const before = 1_000 * meanMsOf(todaysLatencies(recommendation), request)
+    if (before === 0) return []
+    if (applied.length === 0) return figure(metric, before, factorOf(metric))
+    const both = { metric, before, after: 1_000 * meanMsOf(promised, request) }
+    return { ...predictionOf(both), effect: isWorthwhile(both) ? 'better' : 'open' }
+  })
+  const capacity = pair?.today[CAPACITY] ?? known.today[CAPACITY] ?? rate / known.usedShare
+  return [...latencies, figure(USED_CAPACITY, (100 * rate) / capacity, 1 / factorOf(CAPACITY))]
+}
+
+/** The remedies in the files that have a promise. */
+function appliedRemedies(recommendation: MeasuredRecommendation): readonly KnownResult[] {
+  const changed = listedChanges(recommendation).map(({ key }) => key)
+  return (recommendation.known?.results ?? []).filter(
+    (result) =>
+      hasPromise(result, recommendation) && result.change.remedy?.keys.some((key) => changed.includes(key)) === true,
+  )
+}

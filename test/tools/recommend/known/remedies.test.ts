@@ -1,0 +1,214 @@
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { describe, expect, test } from 'vitest'
+import { RealDisk } from '../../../../src/base/io/real-disk.ts'
+import type { LatencyCause } from '../../../../src/config/production/latency/cause.ts'
+import { stated } from '../../../../src/config/production/production.ts'
+import type { Caller } from '../../../../src/library/call/caller.ts'
+import { readFacts } from '../../../../src/library/recommend/read-facts.ts'
+import { readRequest } from '../../../../src/library/recommend/recommend-request.ts'
+import { taskOf, withKnownChanges } from '../../../../src/library/recommend/search-task.ts'
+import { confirmedNotes } from '../../../../src/report/recommend/interim-notes.ts'
+import { propose } from '../../../../src/tools/recommend/fact-proposals.ts'
+import { KNOWN_REMEDIES, type RemedyFacts } from '../../../../src/tools/recommend/known/known-remedies.ts'
+import { outcomesOf, type Observation } from '../../../../src/tools/recommend/outcome.ts'
+import { listedChanges } from '../../../../src/tools/recommend/proposal.ts'
+import type { Remedy } from '../../../../src/tools/recommend/remedy.ts'
+import { zktune } from '../../../cli/zktune.ts'
+import { recommended } from '../recommended.ts'
+import { slowInputs } from './slow-inputs.ts'
+
+type Inputs = ReturnType<typeof slowInputs>
+/** The stages of a write on the test servers, in milliseconds. */
+type Copy = (
+  has: (name: string) => boolean,
+) => Partial<Record<'logWait' | 'sync' | 'quorum' | 'socket' | 'capacity', number>>
+
+const DELAY = ['flushDelay=20', 'maxWriteQueuePollTime=20']
+const SLOW_DISK = { syncMs: 15, logQueueMs: 12 }
+const near = (ms: number): unknown => expect.closeTo(ms, 0)
+
+async function quick({ config, from, output }: Inputs, ...words: string[]): Promise<readonly Remedy[]> {
+  const { stdout, stderr } = await zktune(
+    'recommend',
+    config,
+    '--from',
+    from,
+    '--quick',
+    '--output',
+    output,
+    '--json',
+    ...words,
+  )
+  expect(stdout, stderr).not.toBe('')
+  return (JSON.parse(stdout) as { remedies: Remedy[] }).remedies
+}
+
+/** With simulated trials, which can measure each remedy. */
+async function measured({ config, from, output }: Inputs, copy: Copy) {
+  const silent = (): void => undefined
+  const progress = { note: silent, show: silent, end: silent }
+  const caller = { progress, signal: new AbortController().signal, settings: [], environment: {} } as unknown as Caller
+  const request = readRequest({ config, from: [from], output, seed: '1' }, caller)
+  const facts = await readFacts(request, caller)
+  const task = withKnownChanges(taskOf({ request, facts, proposals: propose(facts) }).task, request)
+  const known = (task.known ?? [])
+    .filter(({ remedy }) => remedy !== undefined)
+    .map((change) => ({ ...change, obstacle: null }))
+  const tried = new Set<string | null>()
+  const { recommendation } = await recommended(
+    new RealDisk(),
+    output,
+    (_configuration, prng, _fraction, check) => {
+      const { name = null, settings = {}, moves = [] } = check?.known ?? {}
+      tried.add(name)
+      const has = (word: string): boolean => word in settings || moves.some(({ kind }) => kind === word)
+      const { logWait = 0.1, sync = 0.4, quorum = 0.2, socket = 0, capacity = 9_000 } = copy(has)
+      const us = 990 + 20 * prng.float()
+      const metrics = {
+        'all.opsPerSecond': capacity,
+        'write.inServer': us * (logWait + sync + quorum),
+        'write.mean': us * (logWait + sync + quorum + socket),
+        'read.inServer': 100,
+        'stage.logWait': us * logWait,
+        'stage.sync': us * sync,
+        'stage.quorum': us * quorum,
+      }
+      return { kind: 'measured', steady: true, metrics }
+    },
+    { ...task, ...facts, known },
+  )
+  const edits = listedChanges(recommendation).map(({ key, to }) => `${key}=${to}`)
+  return { ...recommendation, tried: [...tried], edits }
+}
+
+describe('--quick', () => {
+  test('ranks the remedies by the most that they can save, and applies none', async () => {
+    expect(await quick(slowInputs({ roundTripMs: 30, syncMs: 8 }))).toMatchObject([
+      { name: 'other-leader', state: 'by-hand', basis: 'calculated', savedMs: near(50), promisedMs: null },
+      { name: 'faster-disk', state: 'by-hand', savedMs: near(8) },
+      { name: 'joined-writes', savedMs: null },
+    ])
+  })
+
+  test('has no remedy for an ordinary cloud', async () => {
+    expect(await quick(slowInputs({ syncMs: 2.5, logQueueMs: 1, roundTripMs: 1.5 }))).toEqual([])
+  })
+
+  test.each([
+    ['recommended', true],
+    ['no-flush-delay', false],
+  ])('with --accept %s keeps a harmful delay: %s', async (name, isKept) => {
+    const inputs = slowInputs({ batchMs: 16 }, {}, DELAY)
+    await quick(inputs, '--accept', name)
+    const lines = readFileSync(join(inputs.output, 'zoo.cfg'), 'utf8').split('\n')
+    expect(DELAY.map((line) => lines.includes(line))).toEqual([isKept, isKept])
+  })
+})
+
+describe('the trials of remedies', () => {
+  test('undo a harmful delay without a search, and promise the latency of production', async () => {
+    const { edits, tuning, predictions, known } = await measured(
+      slowInputs({ batchMs: 16, roundTripMs: 1.5 }, {}, DELAY),
+      (has) => (has('flushDelay') ? {} : { logWait: 14 }),
+    )
+    expect([edits, tuning.records]).toEqual([['flushDelay=null', 'maxWriteQueuePollTime=null'], []])
+    expect(predictions?.slice(0, 3)).toMatchObject([
+      {
+        metric: 'write.inServer',
+        today: expect.closeTo(19_150, -2) as unknown,
+        promised: expect.closeTo(3_200, -3) as unknown,
+        effect: 'better',
+      },
+      { metric: 'read.inServer', effect: 'open' },
+      { metric: 'capacity.used', today: near(3.3) },
+    ])
+    expect(confirmedNotes({ results: known?.results ?? [] })[1]).toMatch(/remove flushDelay.*0\.7 instead of 15 ms/)
+  })
+
+  test('leave the choice to the user if the edit takes the capacity that production needs', async () => {
+    const { edits, proposals } = await measured(slowInputs({ batchMs: 16 }, {}, DELAY), (has) =>
+      has('flushDelay') ? { capacity: 400 } : { logWait: 14 },
+    )
+    expect(edits).toEqual([])
+    expect(proposals.filter(({ name }) => name === 'no-flush-delay')).toMatchObject([
+      { position: 'your-choice', gain: expect.stringContaining('throughput 400') as unknown },
+    ])
+  })
+
+  test('measure the second cause on top of the first remedy, and promise nothing for the files', async () => {
+    const { remedies, tried, predictions } = await measured(slowInputs({ roundTripMs: 30, syncMs: 8 }), (has) => ({
+      quorum: has('other-leader') ? 10 : 50,
+      sync: has('faster-disk') ? 1 : 8,
+    }))
+    expect(tried).toEqual([null, 'other-leader', 'other-leader and faster-disk'])
+    expect(remedies?.slice(0, 2)).toMatchObject([
+      { name: 'other-leader', state: 'by-hand', promisedMs: near(18.3) },
+      { name: 'faster-disk', after: ['other-leader'], beforeMs: near(18.3), promisedMs: near(11.3) },
+    ])
+    expect(predictions?.[0]).toMatchObject({ metric: 'write.inServer', effect: 'same' })
+  })
+
+  test.each([
+    [5, 'applied', ['flushDelay=3', 'maxWriteQueuePollTime=2']],
+    [13, 'no-gain', []],
+  ])('judge a flush delay on the slow disk: a log wait of %d instead of 12 ms is %s', async (ms, state, expected) => {
+    const { remedies, edits } = await measured(slowInputs(SLOW_DISK), (has) =>
+      has('faster-disk') ? { sync: 1 } : { sync: 15, logWait: has('flushDelay') ? ms : 12 },
+    )
+    expect(remedies?.slice(0, 2)).toMatchObject([{ name: 'faster-disk' }, { name: 'group-commit', state, after: [] }])
+    expect(edits).toEqual(expected)
+  })
+
+  test('promise nothing if the test servers lack the delay', async () => {
+    const { remedies, tried } = await measured(slowInputs({}, { 1: { writesPerSecond: 900, threadMs: 5 } }), () => ({}))
+    expect([remedies, tried]).toMatchObject([
+      [{ name: 'even-connections', basis: 'calculated', promisedMs: null }],
+      [null],
+    ])
+  })
+
+  test('undo a limit that only the clients notice, and keep a harmless setting', async () => {
+    const inputs = slowInputs({}, {}, ['globalOutstandingLimit=1', 'maxBatchSize=900'])
+    const { edits, tuning, tried } = await measured(inputs, (has) => ({
+      socket: has('globalOutstandingLimit') ? 0 : 9,
+    }))
+    expect([edits, tuning.records]).toEqual([['globalOutstandingLimit=null'], []])
+    expect(tried).toContain('default-maxbatchsize')
+  })
+})
+
+test.each([
+  [[20, 20], null, undefined],
+  [[0, 20, 20], null, 1],
+  [[0, 20, 20, 20], null, undefined],
+  [[0, 20, 20, 20], 1, 2],
+])('followers at %j ms with --tolerate %s give up %s votes', (distances, tolerate, count) => {
+  const at = (roundTripMs: number) => ({ name: null, syncMs: 0, requestShare: 0, roundTripMs })
+  const layout = { leader: at(0), followers: distances.map(at), observers: [] }
+  const cause = { kind: 'network', far: 'leader', roundTripMs: 20 } as LatencyCause
+  const fit = KNOWN_REMEDIES.find(({ name }) => name === 'distant-observer')?.fitFor(cause, {
+    layout,
+    tolerate,
+  } as unknown as RemedyFacts)
+  expect(fit?.move).toEqual(count && { kind: 'observers', count })
+})
+
+test.each([
+  [3.5, 100, ['kept', 'better']],
+  [21, 100, ['open', 'kept']],
+  [40, 100, ['open', 'missed']],
+  [3.5, 10, ['open', 'open']],
+])('writes of %d ms at %d/s judge promises of 3 ms by hand and 20 ms by the files as %j', (ms, rate, verdicts) => {
+  const predictions = [
+    { metric: 'write.inServer', unit: 'us', today: 40_000, promised: 20_000, basis: 'measured', effect: 'better' },
+  ] as const
+  const remedies = [{ name: 'faster-disk', state: 'by-hand', request: 'write', beforeMs: 40, promisedMs: 3 } as Remedy]
+  const production = { writesPerSecond: stated(100, '') }
+  const recent = { writesPerSecond: stated(rate, ''), writeLatencyMs: stated(ms, '') }
+  const outcomes = outcomesOf({ predictions, remedies, production, provision: null }, {
+    recent,
+    isRolledOut: true,
+  } as Observation)
+  expect(outcomes.map(({ verdict }) => verdict)).toEqual(verdicts)
+})
