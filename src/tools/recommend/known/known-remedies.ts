@@ -1,6 +1,6 @@
 /** The known changes for slow requests. The causes in the breakdown select them. */
 import { listed } from '../../../base/kernel/list-text.ts'
-import { counted, significant } from '../../../base/text/numbers.ts'
+import { counted } from '../../../base/text/numbers.ts'
 import { findKnob } from '../../../config/catalogue/catalogue.ts'
 import { ignoredBy } from '../../../config/catalogue/known-since.ts'
 import { CORES_KEY } from '../../../config/deployment/limit-edits.ts'
@@ -20,7 +20,7 @@ export interface RemedyFacts {
   readonly production: Facts
   /** Null without the user's files. */
   readonly view: ServerView | null
-  /** Of each server; null: unknown. */
+  /** The cores of each server; null: unknown. */
   readonly cores: number | null
   /** `--tolerate`; null: as many failures as today. */
   readonly tolerate: number | null
@@ -95,7 +95,7 @@ export const KNOWN_REMEDIES: readonly KnownRemedy[] = [
       const syncMs = localSyncMs < cause.syncMs / 2 ? Math.max(FAST_SYNC_MS, localSyncMs) : FAST_SYNC_MS
       return {
         step: 'Give the transaction log a faster disk, or one that nothing else uses.',
-        condition: `With syncs of ${significant(syncMs, 2)} ms`,
+        condition: `With syncs of ${Number(syncMs.toFixed(1))} ms`,
         move: { kind: 'faster-disk', syncMs },
       }
     },

@@ -195,7 +195,7 @@ test('recommend ranks the remedies, applies none, and keeps them in its saved re
   const output = join(folderWith({}), 'advice')
   const advice = await zktune('recommend', config, '--from', readings, '--quick', '--output', output)
   for (const { stdout } of [advice, await zktune('report', output)])
-    expect(stdout.replaceAll(/\s+/g, ' ')).toMatch(/A write takes 32 ms.*lead\. This saves at most 23 ms.*faster disk/)
+    expect(stdout.replaceAll(/\s+/g, ' ')).toMatch(/A write takes 32 ms.*leads\. This saves at most 23 ms.*faster disk/)
   expect(JSON.parse(readFileSync(join(output, 'result.json'), 'utf8'))).toMatchObject({ differences: [] })
 })
 
