@@ -10,6 +10,7 @@ import type { ContainerFacts } from '../formats/described-container.ts'
 import type { ImageTable } from '../formats/image-table.ts'
 import type { HostFacts } from './host-facts.ts'
 import type { JvmOptions } from './jvm-options.ts'
+import type { ManagedPods } from './pod-owner.ts'
 
 export interface Deployment {
   /** The file or the connect string, as the user named it. */
@@ -18,6 +19,8 @@ export interface Deployment {
   readonly servers: readonly DeployedServer[]
   /** The bytes of all files that were read, as latin1, by absolute path. */
   readonly texts?: Secret<ReadonlyMap<string, string>>
+  /** Set if the files are from a cluster, and must not be installed. */
+  readonly managed?: ManagedPods
 }
 
 /** One server. `ServerView` computes its effective settings for a release. */

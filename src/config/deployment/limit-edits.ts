@@ -46,6 +46,16 @@ export function nextLimitEdit(server: DeployedServer, { name, value }: LimitChan
     return impossible('your files do not set it as a plain number of these servers alone')
   const limit = written.find((each) => each.role === 'limit' && each.value !== value)
   if (limit === undefined) return null
+  if (limit.request !== undefined && value > limit.value) {
+    const { offset, before, between, after } = limit.request
+    return {
+      kind: 'text',
+      file: limits.file,
+      start: offset,
+      end: offset,
+      text: `${before}cpu${between}${limit.value}${after}`,
+    }
+  }
   const follows = ({ role, value: own }: WrittenLimit): boolean => {
     if (role === 'limit') return false
     // A JVM fills its heap, and Kubernetes first evicts the pods that use more than their request.

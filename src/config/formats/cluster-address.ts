@@ -1,16 +1,18 @@
-/** A value of `--from` that names an ensemble on Kubernetes: `k8s://NAMESPACE/NAME@CONTEXT`. */
+/** A value of `--from` that names an ensemble on Kubernetes: `k8s://NAMESPACE/NAME:PORT@CONTEXT`. */
 import { ZktuneError } from '../../base/kernel/errors.ts'
 
 export interface ClusterAddress {
   readonly namespace: string
   /** The StatefulSet, or another owner of pods. Null: the only ZooKeeper. */
   readonly name: string | null
+  /** The client port. Absent: each pod tells it. */
+  readonly port?: number
   /** Null: the current context of kubectl. */
   readonly context: string | null
 }
 
 /** The name of a context can have `/`, `:` and `@`. */
-const ADDRESS = /^k8s:\/\/([a-z\d][a-z\d-]*)(?:\/([a-z\d][a-z\d.-]*)?)?(?:@([^\p{Cc}]+))?$/u
+const ADDRESS = /^k8s:\/\/([a-z\d][a-z\d-]*)(?:\/([a-z\d][a-z\d.-]*)?)?(?::([1-9]\d{0,4}))?(?:@([^\p{Cc}]+))?$/u
 /** The first line of a manifest that was read from a cluster. An annotation would be applied with the objects. */
 const SOURCE_MARK = '# zktune-source: '
 
@@ -20,17 +22,18 @@ export function isClusterAddress(input: string): boolean {
 
 /** @throws ZktuneError BadConfigValue */
 export function parseClusterAddress(input: string): ClusterAddress {
-  const [, namespace, name = null, context = null] = ADDRESS.exec(input) ?? []
-  if (namespace !== undefined) return { namespace, name, context }
+  const [, namespace, name = null, port, context = null] = ADDRESS.exec(input) ?? []
+  if (namespace !== undefined && Number(port ?? 0) < 2 ** 16)
+    return { namespace, name, context, ...(port !== undefined && { port: Number(port) }) }
   throw new ZktuneError('BadConfigValue', {
     where: input,
     what: 'this is no address of a StatefulSet',
-    mend: 'Write k8s://NAMESPACE/NAME in lower case. For another context of kubectl, add @CONTEXT.',
+    mend: 'Write k8s://NAMESPACE/NAME in lower case. Add :PORT for another client port, and @CONTEXT for another context of kubectl.',
   })
 }
 
-export function clusterAddressText({ namespace, name, context }: ClusterAddress): string {
-  return `k8s://${namespace}${name === null ? '' : `/${name}`}${context === null ? '' : `@${context}`}`
+export function clusterAddressText({ namespace, name, port, context }: ClusterAddress): string {
+  return `k8s://${namespace}${name === null ? '' : `/${name}`}${port === undefined ? '' : `:${port}`}${context === null ? '' : `@${context}`}`
 }
 
 export function withSource(manifest: string, source: ClusterAddress): string {

@@ -30,6 +30,8 @@ export interface WrittenLimit {
   /** Bytes, files or cores. */
   readonly value: number
   readonly slot: ValueSlot
+  /** The place of a missing CPU request. It gets the old limit, so that the pod still fits its node. */
+  readonly request?: VariableSlot
 }
 
 /** An empty list: the limit is not set, or zktune cannot change it. */

@@ -114,7 +114,7 @@ export class Manifests {
           .at('spec', 'volumeClaimTemplates')
           .items.flatMap((claim) => claim.at('metadata', 'name').text ?? []),
         hasOperator: owner.at('metadata', 'ownerReferences').items.length > 0,
-        ...(this.#source?.name === name && this.#source.namespace === namespace && { source: this.#source }),
+        ...(this.#source?.namespace === namespace && { source: this.#source }),
       },
     }
   }
@@ -410,8 +410,14 @@ function wordsOf(node: YamlNode): string | null {
 
 /** Without a request, a pod reserves its whole limit, so a higher one may fit no node. */
 function writtenCores(container: YamlNode): readonly WrittenLimit[] {
-  const hasRequest = container.at('resources', 'requests', 'cpu').text !== null
-  return hasRequest ? writtenLimits(container, { 'resources.limits.cpu': 'limit' }, coresOf) : []
+  const limits = writtenLimits(container, { 'resources.limits.cpu': 'limit' }, coresOf)
+  const resources = container.at('resources')
+  const requests = resources.at('requests')
+  if (requests.at('cpu').text !== null) return limits
+  const request = requests.isAbsent
+    ? resources.addition(resources.isFlow ? '"requests": {"NAME": "VALUE"}' : 'requests:\nNAME: "VALUE"')
+    : requests.addition(requests.isFlow ? '"NAME": "VALUE"' : 'NAME: "VALUE"')
+  return request === null ? [] : limits.map((limit) => ({ ...limit, request }))
 }
 
 export function coresOf(text: string): number | null {

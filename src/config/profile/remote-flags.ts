@@ -10,6 +10,8 @@ type AccessFlags = FlagValues<typeof CONNECTION_FLAGS>
 
 /** Default of admin.serverPort. */
 export const ADMIN_PORT = 8080
+/** Default of metricsProvider.httpPort. */
+export const METRICS_PORT = 7_000
 const CHROOT = /^(?:\/[^/\s]+)+$/
 
 /** @returns null for engines that the run starts */

@@ -1,5 +1,6 @@
 /** A plan with the user's own files for each stage. */
 import type { Secret } from '../../base/kernel/secret.ts'
+import type { ManagedPods } from '../deployment/pod-owner.ts'
 import type { ChangePlan } from './change-plan.ts'
 
 export interface WrittenPlan {
@@ -8,6 +9,8 @@ export interface WrittenPlan {
   readonly folders: readonly (readonly StageFolder[])[]
   /** Null: Helm has not rendered the files. */
   readonly chart: ChartValues | null
+  /** Set if the user makes the changes in the source of the pods. The plan then has no files. */
+  readonly handover?: Handover
   /** Sentences: work that comes before the first stage. */
   readonly first: readonly string[]
   /** The errors of lint that only the new files have, as sentences. */
@@ -16,6 +19,10 @@ export interface WrittenPlan {
   readonly isWayBack?: boolean
   /** Changes that the plan lacks, such as `the number of voters to 3`. */
   readonly unplanned?: readonly string[]
+}
+
+export interface Handover extends ManagedPods {
+  readonly changes: readonly { readonly key: string; readonly to: string | null }[]
 }
 
 export type StageFolder = { readonly ids: readonly number[] } & (

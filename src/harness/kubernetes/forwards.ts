@@ -37,7 +37,7 @@ export class Forwards implements Disposable {
   readonly route: Route = async (target, ask) => {
     const pod = this.#ensemble.pods.find(({ name }) => name === target.host)
     const state = pod === undefined ? 'missing' : whyNotRunning(pod)
-    if (state !== null) throw unreachable(target, `the pod is ${state}`)
+    if (state !== null) throw unreachable(target, `the pod does not run (${state})`)
     for (let isLast = false; ; isLast = true) {
       const forward = this.#forwardTo(target)
       const port = await forward.localPort

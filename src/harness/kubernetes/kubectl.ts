@@ -9,7 +9,7 @@ export const CALL_TIMEOUT_MS = 20_000
 const OUTPUT_BYTES_MAX = 128 * 2 ** 20
 const MESSAGE_LENGTH_MAX = 300
 /** Its input closes when zktune ends in any way. */
-const GUARD = 'read -r line; kill -KILL "$0" 2>/dev/null'
+const GUARD = 'read -r line; kill -s KILL -- "-$0" "$0" 2>/dev/null'
 
 export interface Kubectl extends Pick<ClusterAddress, 'namespace' | 'context'> {
   readonly environment: Readonly<Record<string, string | undefined>>
@@ -27,14 +27,20 @@ export type KubectlProcess = ChildProcessByStdio<null, Readable, Readable>
 
 export function startKubectl({ namespace, context, environment }: Kubectl, words: readonly string[]): KubectlProcess {
   const place = [...(context === null ? [] : [`--context=${context}`]), `--namespace=${namespace}`]
-  const child = spawn('kubectl', [...place, ...words], { env: environment, stdio: ['ignore', 'pipe', 'pipe'] })
+  // A forward never ends by itself, also behind a wrapper, so it gets a process group. A login may need the terminal.
+  const detached = words[0] === 'port-forward' && process.platform !== 'win32'
+  const child = spawn('kubectl', [...place, ...words], {
+    env: environment,
+    detached,
+    stdio: ['ignore', 'pipe', 'pipe'],
+  })
   if (child.pid === undefined) return child
   const guard = spawn('/bin/sh', ['-c', GUARD, String(child.pid)], {
     stdio: ['pipe', 'ignore', 'ignore'],
     detached: true,
   })
   guard.on('error', () => undefined) // without a shell, only `stopKubectl` ends it
-  child.once('exit', () => guard.kill('SIGKILL'))
+  child.once('exit', () => (detached ? guard.stdin.destroy() : guard.kill('SIGKILL')))
   return child
 }
 
@@ -95,7 +101,7 @@ export async function getObjects(
 export function failureIn(errors: string): string {
   const rights = [...errors.matchAll(/cannot (\w+) resource "([\w/]+)"/g)].map(([, verb, kind]) => `${verb} ${kind}`)
   if (rights.length > 0) return `your role lacks the right to ${[...new Set(rights)].join(', ')}`
-  if (errors.includes('"sh": executable file not found')) return 'the image has no shell'
+  if (/"sh": executable file not found|executable file `sh` not found/.test(errors)) return 'the image has no shell'
   const last = errors.trim().split('\n').at(-1) ?? ''
   return last.replaceAll(/^error: |[.?]$|\p{Cc}/giu, '').slice(0, MESSAGE_LENGTH_MAX) || 'kubectl failed'
 }

@@ -9,7 +9,7 @@ export interface ClusterObject {
     readonly uid?: string
     readonly labels?: Labels
     readonly annotations?: Labels
-    readonly ownerReferences?: readonly { readonly kind: string; readonly name: string }[]
+    readonly ownerReferences?: readonly { readonly apiVersion?: string; readonly kind: string; readonly name: string }[]
   }
 }
 
@@ -27,7 +27,7 @@ export interface Container extends Named {
     readonly valueFrom?: { readonly configMapKeyRef?: Named }
   })[]
   readonly envFrom?: readonly { readonly configMapRef?: Named }[]
-  readonly volumeMounts?: readonly Named[]
+  readonly volumeMounts?: readonly (Named & { readonly mountPath?: string })[]
   readonly resources?: { readonly limits?: { readonly memory?: string; readonly cpu?: string } }
 }
 
@@ -42,7 +42,7 @@ export interface PodSpec {
 
 interface ContainerState {
   readonly running?: object
-  readonly waiting?: { readonly reason?: string }
+  readonly waiting?: { readonly reason?: string; readonly message?: string }
   readonly terminated?: { readonly reason?: string; readonly exitCode: number; readonly finishedAt?: string | null }
 }
 
@@ -60,12 +60,18 @@ interface Storage {
 interface Kinds {
   readonly Pod: {
     readonly spec: PodSpec
-    readonly status?: { readonly phase?: string; readonly containerStatuses?: readonly ContainerStatus[] }
+    readonly status?: {
+      readonly phase?: string
+      readonly conditions?: readonly { readonly type: string; readonly status: string; readonly message?: string }[]
+      readonly initContainerStatuses?: readonly ContainerStatus[]
+      readonly containerStatuses?: readonly ContainerStatus[]
+    }
   }
   readonly StatefulSet: {
     readonly spec: {
       readonly replicas?: number
       readonly ordinals?: { readonly start?: number }
+      readonly podManagementPolicy?: string
       readonly serviceName?: string
       readonly template: { readonly spec: PodSpec }
       readonly volumeClaimTemplates?: readonly {

@@ -9,19 +9,20 @@ for p in /proc/[0-9]*; do
   read -r name <$p/comm && [ "$name" = java ] || continue
   words=$(tr '\0' '\n' <$p/cmdline)
   case $words in *QuorumPeerMain*|*ZooKeeperServerMain*|*ZooKeeperStarter*) ;; *) continue ;; esac
-  echo @@jvm; printf '%s\n' "$words"
+  echo @@jvm; printf '%s\n' $JAVA_TOOL_OPTIONS $JDK_JAVA_OPTIONS "$words" $_JAVA_OPTIONS
   cd $p/cwd; file=$(printf '%s\n' "$words" | tail -n 1)
   echo @@cfg; cat "$file"; echo
+  echo @@dynamic; sed -n 's/^dynamicConfigFile *= *//p' "$file" | while read -r list; do cat "$list"; done; echo
   echo @@df; sed -n 's/^data\(Log\)\{0,1\}Dir *= *//p' "$file" | while read -r dir; do df -Pk "$dir"; done
   break
 done
 cpu; sleep 4; cpu; true`
-const JVM_OPTION = /^-(?:X|D(?:zookeeper|jute)\.)[\w.:+=,/@%-]+$/
+const JVM_OPTION = /^-(?:X|D(?:zookeeper|jute)\.)[\w.:+=,/@%*-]+$/
 
 export interface PodInside {
   /** The plain options that tune the JVM or the server, without secrets. */
   readonly jvmOptions: readonly string[]
-  /** With hidden secrets; '': not found. */
+  /** With hidden secrets, and with the lines of its dynamic file; '': not found. */
   readonly zooCfg: string
   readonly cpuStat: string
   readonly volumes: readonly { readonly path: string; readonly usedBytes: number; readonly freeBytes: number }[]
@@ -44,13 +45,21 @@ export async function readInside(kubectl: Kubectl, { name, container }: ServerPo
       .split(/^@@/m)
       .flatMap((text) => (text.startsWith(`${title}\n`) ? text.slice(title.length + 1) : []))
       .join('')
+  const members = part('dynamic')
+    .replace(/^version=.*/m, '')
+    .trim()
   const options = part('jvm')
+    .replaceAll(', ', ',')
     .split('\n')
     .filter((word) => JVM_OPTION.test(word) && hideSecrets(word) === word)
   return {
     // A start script puts its defaults first, and the JVM takes the last value.
     jvmOptions: [...new Map(options.map((word) => [/^-X(?:m[nsx]|ss)|^[^=]+/.exec(word)?.[0], word])).values()],
-    zooCfg: hideSecrets(part('cfg').trim()),
+    zooCfg: hideSecrets(
+      part('cfg')
+        .replace(/^dynamicConfigFile.*/m, (line) => members || line)
+        .trim(),
+    ),
     cpuStat: part('cpu'),
     volumes: [...part('df').matchAll(/ (\d+) +(\d+) +\d+% (.+)/g)].map(([, used, free, path = '']) => ({
       path,

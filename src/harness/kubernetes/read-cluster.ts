@@ -3,21 +3,24 @@ import { Secret } from '../../base/kernel/secret.ts'
 import { kubernetesYaml } from '../../base/text/kubernetes-yaml.ts'
 import { withSource } from '../../config/formats/cluster-address.ts'
 import { withoutServerFields } from '../../config/formats/stage-manifest.ts'
-import { serverContainer, whyNotRunning, type PodEnsemble, type ServerPod } from './find-ensemble.ts'
+import { whyNotRunning, type PodEnsemble, type ServerPod } from './find-ensemble.ts'
 import { getObjects, runKubectl, type Kubectl } from './kubectl.ts'
-import { ofKind, selects, type ClusterObject, type PodSpec } from './objects.ts'
+import { ofKind, selects, type ClusterObject } from './objects.ts'
 import { readInside, type PodInside } from './pod-inside.ts'
+import { configMapsOf } from './server-container.ts'
 
 export const LOG_LINES_MAX = 20_000
 const LOG_BYTES_MAX = 16 * 2 ** 20
 const LISTED_KINDS = 'services,events,persistentvolumeclaims,poddisruptionbudgets.policy'
 
 export interface Gap {
-  readonly part: 'objects' | 'zones' | 'log' | 'previous log' | 'inside' | 'answers'
+  readonly part: 'objects' | 'zones' | 'log' | 'previous log' | 'inside' | 'settings' | 'answers'
   /** Null: the part belongs to no single pod. */
   readonly pod: string | null
   /** A clause. */
   readonly why: string
+  /** A sentence, in place of the usual one for this part. */
+  readonly fix?: string
 }
 
 export interface ReadPod extends ServerPod {
@@ -26,11 +29,11 @@ export interface ReadPod extends ServerPod {
   readonly inside: PodInside | null
 }
 
-export interface ClusterReading extends Pick<PodEnsemble, 'address' | 'set'> {
+export interface ClusterReading extends Pick<PodEnsemble, 'address' | 'sets'> {
   readonly pods: readonly ReadPod[]
   /** The nodes of the pods; the Services, events, claims and disruption budgets of the namespace. */
   readonly objects: readonly ClusterObject[]
-  /** The StatefulSet with its ConfigMaps and Service, for `kubectl apply`. */
+  /** The StatefulSets with their ConfigMaps and Services, for `kubectl apply`. */
   readonly manifest: Secret | null
   readonly gaps: readonly Gap[]
 }
@@ -38,7 +41,7 @@ export interface ClusterReading extends Pick<PodEnsemble, 'address' | 'set'> {
 export async function readObjects({
   kubectl,
   address,
-  set,
+  sets,
   setFailure,
   pods,
 }: PodEnsemble): Promise<Omit<ClusterReading, 'pods'>> {
@@ -51,7 +54,10 @@ export async function readObjects({
   }
   const [listed, maps, nodes] = await Promise.all([
     get('objects', [LISTED_KINDS]),
-    get('objects', set === null ? [] : configMapsOf(set.spec.template.spec).map((name) => `configmap/${name}`)),
+    get(
+      'objects',
+      sets.flatMap(({ spec }) => configMapsOf(spec.template.spec)).map((name) => `configmap/${name}`),
+    ),
     get(
       'zones',
       pods.length === 1 ? [] : pods.flatMap(({ object }) => object?.spec.nodeName ?? []).map((name) => `node/${name}`),
@@ -59,12 +65,14 @@ export async function readObjects({
   ])
   const services = ofKind(listed, 'Service').filter(
     ({ metadata, spec }) =>
-      metadata.name === set?.spec.serviceName ||
+      sets.some((set) => set.spec.serviceName === metadata.name) ||
       pods.some(({ object }) => object !== null && selects(spec.selector, object)),
   )
   const manifest =
-    set && new Secret(withSource(withoutServerFields(kubernetesYaml([...services, ...maps, set])), address))
-  return { address, set, objects: [...listed, ...nodes], manifest, gaps }
+    sets.length === 0
+      ? null
+      : new Secret(withSource(withoutServerFields(kubernetesYaml([...services, ...maps, ...sets])), address))
+  return { address, sets, objects: [...listed, ...nodes], manifest, gaps }
 }
 
 export async function readPods({ kubectl, pods }: PodEnsemble): Promise<Pick<ClusterReading, 'pods' | 'gaps'>> {
@@ -94,18 +102,7 @@ async function readPod(kubectl: Kubectl, pod: ServerPod, gaps: Gap[]): Promise<R
     isRunning ? readInside(kubectl, pod) : null,
   ])
   if (typeof inside === 'string') gaps.push({ part: 'inside', pod: name, why: inside })
+  else if (inside?.zooCfg === '')
+    gaps.push({ part: 'settings', pod: name, why: 'no JVM in the container names a readable zoo.cfg' })
   return { ...pod, log, previousLog, inside: typeof inside === 'string' ? null : inside }
-}
-
-/** Only those of the server, because a rollout applies them. */
-function configMapsOf(pod: PodSpec): readonly string[] {
-  const { env = [], envFrom = [], volumeMounts = [] } = serverContainer(pod) ?? {}
-  return [
-    ...env.map(({ valueFrom }) => valueFrom?.configMapKeyRef),
-    ...envFrom.map(({ configMapRef }) => configMapRef),
-    ...volumeMounts.flatMap((mount) => {
-      const volume = pod.volumes?.find(({ name }) => name === mount.name)
-      return [volume, ...(volume?.projected?.sources ?? [])].map((source) => source?.configMap)
-    }),
-  ].flatMap((map) => map?.name ?? [])
 }

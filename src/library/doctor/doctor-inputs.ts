@@ -1,9 +1,11 @@
 /** Reads the files of a diagnosis, its running servers, and their objects in Kubernetes. */
 import { join } from 'node:path'
 import type { SecretFile } from '../../config/deployment/deployment.ts'
+import { ownerText } from '../../config/deployment/pod-owner.ts'
 import { clusterAddressText, isClusterAddress } from '../../config/formats/cluster-address.ts'
 import type { RemoteAccess } from '../../config/profile/engine.ts'
-import { clusterFiles, clusterInputs } from '../../tools/inputs/cluster-inputs.ts'
+import { clusterFiles } from '../../tools/inputs/cluster-files.ts'
+import { clusterInputs } from '../../tools/inputs/cluster-inputs.ts'
 import { readInputs, type Inputs, type ReadOptions } from '../../tools/inputs/read-inputs.ts'
 import { addRunningServers } from '../../tools/inputs/running-servers.ts'
 import type { Caller } from '../call/caller.ts'
@@ -33,7 +35,7 @@ export async function doctorInputs(
   if (connect !== undefined) addRunningServers(inputs, (pods ?? (await ask(connect))).running)
   // The user's own file is the one to change.
   if (!pods?.cluster || !cluster || inputs.deployments.length > 0) return { inputs, copies: [] }
-  const namespace = clusterAddressText({ ...pods.cluster.address, name: null, context: null })
+  const namespace = clusterAddressText({ namespace: pods.cluster.address.namespace, name: null, context: null })
   const { deployment, files, notes } = clusterFiles(
     pods.cluster,
     output === undefined ? namespace : join(output, CLUSTER_FOLDER),
@@ -42,5 +44,9 @@ export async function doctorInputs(
     inputs.deployments.push(deployment)
     inputs.inputs.push({ file: deployment.name, kind: 'configuration', problem: null })
   }
-  return { inputs: { ...inputs, cluster: { ...cluster, notes: [...cluster.notes, ...notes] } }, copies: files }
+  const owner = deployment?.managed === undefined ? [] : [ownerText(deployment.managed)]
+  return {
+    inputs: { ...inputs, cluster: { ...cluster, notes: [...cluster.notes, ...notes, ...owner] } },
+    copies: files,
+  }
 }

@@ -2,8 +2,9 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { untilAborted } from '../../base/io/until-aborted.ts'
 import { gather, throwProblems, type Problem } from '../../base/kernel/problems.ts'
 import { parseCount, parseDurationMs } from '../../base/kernel/quantity.ts'
+import { isClusterAddress } from '../../config/formats/cluster-address.ts'
 import { readAccessFlags } from '../../config/profile/remote-flags.ts'
-import { areServing, canStop, type ServerAccess } from '../../harness/ensemble/can-stop/can-stop.ts'
+import { areServing, areServingAmong, canStop, type ServerAccess } from '../../harness/ensemble/can-stop/can-stop.ts'
 import type { ServingVerdict } from '../../harness/ensemble/can-stop/serving-verdict.ts'
 import type { StopVerdict } from '../../harness/ensemble/can-stop/stop-verdict.ts'
 import { readAccess } from '../../harness/ensemble/remote/remote-access.ts'
@@ -24,7 +25,9 @@ export function inspectStop(id: string, flags: InspectFlags, caller: Caller): Pr
 /** `inspect --serving`. @param list ids with commas, or `all` */
 export function inspectServing(list: string, flags: InspectFlags, caller: Caller): Promise<ServingVerdict> {
   const ids = list === 'all' ? null : [...new Set(list.split(',').map((id) => idOf(id, '--serving')))]
-  return askUntilYes('--serving', flags, caller, (servers) => areServing(ids, servers))
+  return askUntilYes('--serving', flags, caller, (servers, connect) =>
+    isClusterAddress(connect) ? areServingAmong(ids, servers) : areServing(ids, servers),
+  )
 }
 
 function idOf(text: string, where: string): number {
@@ -35,7 +38,7 @@ async function askUntilYes<Verdict extends Pick<StopVerdict, 'reasons'>>(
   question: '--can-stop' | '--serving',
   given: InspectFlags,
   caller: Caller,
-  ask: (servers: ServerAccess<string>) => Promise<Verdict>,
+  ask: (servers: ServerAccess<string>, connect: string) => Promise<Verdict>,
 ): Promise<Verdict> {
   const flags = withNamedServers(given, caller)
   const { connect = '', wait = '0s' } = flags
@@ -46,7 +49,10 @@ async function askUntilYes<Verdict extends Pick<StopVerdict, 'reasons'>>(
   const options = { access: readAccess(access), caller, onGap: waitMs > 0 ? 'warn' : 'refuse' } as const
   const deadlineMs = performance.now() + waitMs
   for (let attempt = 1; ; attempt++) {
-    const verdict = await untilAborted(askMembers(connect, options, ask), caller.signal)
+    const verdict = await untilAborted(
+      askMembers(connect, options, (servers) => ask(servers, connect)),
+      caller.signal,
+    )
     if (verdict === null) throw caller.signal.reason
     const [reason] = verdict.reasons
     if (reason === undefined || performance.now() >= deadlineMs) return verdict

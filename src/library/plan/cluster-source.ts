@@ -2,22 +2,30 @@
 import { writeOutputFile } from '../../base/io/output-file.ts'
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import { isClusterAddress, parseClusterAddress } from '../../config/formats/cluster-address.ts'
+import { ADMIN_PORT, METRICS_PORT } from '../../config/profile/remote-flags.ts'
 import type { ServerAccess } from '../../harness/ensemble/can-stop/can-stop.ts'
 import { serversAt } from '../../harness/ensemble/can-stop/server-access.ts'
 import type { ReadAccess } from '../../harness/ensemble/remote/remote-access.ts'
 import { reportOf, type AskOptions, type ServerReport } from '../../harness/ensemble/remote/server-report.ts'
-import { clientPortOf, findEnsemble, whyNotRunning, type PodEnsemble } from '../../harness/kubernetes/find-ensemble.ts'
+import {
+  findEnsemble,
+  whyNotRunning,
+  type PodEnsemble,
+  type ServerPod,
+} from '../../harness/kubernetes/find-ensemble.ts'
 import { Forwards } from '../../harness/kubernetes/forwards.ts'
 import { runKubectl, type Kubectl } from '../../harness/kubernetes/kubectl.ts'
 import { readObjects, readPods, type ClusterReading, type Gap } from '../../harness/kubernetes/read-cluster.ts'
+import { clientPortOf, namedPort } from '../../harness/kubernetes/server-container.ts'
 import { endpointText, type Endpoint } from '../../protocol/client/connect-string.ts'
-import type { ClusterFiles } from '../../tools/inputs/cluster-inputs.ts'
+import type { ClusterFiles } from '../../tools/inputs/cluster-files.ts'
 import { gapNotes } from '../../tools/inputs/cluster-notes.ts'
 import type { Caller } from '../call/caller.ts'
 
 /** In an output folder. */
 export const CLUSTER_FOLDER = 'cluster'
-const TLS_FIX = 'If it needs TLS, add --tls-ca, --tls-cert and --no-tls-verify-host'
+const PORT_FIX =
+  'If it needs TLS, add --tls-ca, --tls-cert and --no-tls-verify-host. For another port, write k8s://NAMESPACE/NAME:PORT.'
 
 export interface PodReports {
   readonly reports: readonly ServerReport[]
@@ -48,15 +56,13 @@ const kubectlFor = oncePerCall(async (input, { environment, signal, progress }):
 })
 
 const presentEnsemble: Reader<PodEnsemble> = async (input, caller) =>
-  findEnsemble(await kubectlFor(input, caller), parseClusterAddress(input).name)
+  findEnsemble(await kubectlFor(input, caller), parseClusterAddress(input))
 
 export const ensembleAt = oncePerCall(presentEnsemble)
 
-export const objectsAt = oncePerCall(async (input, caller) => readObjects(await ensembleAt(input, caller)))
-
 export const clusterAt = oncePerCall(async (input, caller): Promise<ClusterReading> => {
   const ensemble = await ensembleAt(input, caller)
-  const [objects, { pods, gaps }] = await Promise.all([objectsAt(input, caller), readPods(ensemble)])
+  const [objects, { pods, gaps }] = await Promise.all([readObjects(ensemble), readPods(ensemble)])
   return { ...objects, pods, gaps: [...objects.gaps, ...gaps] }
 })
 
@@ -75,6 +81,15 @@ export function saveCopies(files: ClusterFiles['files']): void {
   for (const { file, text } of files) writeOutputFile(file, text.reveal(), { makesFolders: true, sources: [] })
 }
 
+/** The HTTP ports that the pods declare replace the defaults. */
+export function declaredPorts({ pods: [pod] }: PodEnsemble, ask: AskOptions): Partial<AskOptions> {
+  const [adminPort, metricsPort] = [/admin/, /metrics|prom/].map((name) => pod && namedPort(pod.container, name))
+  return {
+    ...(ask.adminPort === ADMIN_PORT && adminPort && { adminPort }),
+    ...(ask.metricsPort === METRICS_PORT && metricsPort && { metricsPort }),
+  }
+}
+
 /** Leaves out the pods that zktune cannot ask, because their silence says nothing about their servers. */
 export async function podReports(ensemble: PodEnsemble, forwards: Forwards, ask: AskOptions): Promise<PodReports> {
   const opened = await openClientPorts(ensemble, forwards, ask.tls !== null)
@@ -90,7 +105,7 @@ export async function podReports(ensemble: PodEnsemble, forwards: Forwards, ask:
     ...all.flatMap((report): readonly Gap[] => {
       const isReady = ensemble.pods.some(({ name, status }) => name === report.host && status?.ready === true)
       const why = whyUnasked(report, isReady)
-      return why === null ? [] : [{ part: 'answers', pod: report.host, why }]
+      return why === null ? [] : [{ part: 'answers', pod: report.host, why, fix: PORT_FIX }]
     }),
   ]
   const reports = all.filter(({ host }) => isRead(gaps, host))
@@ -104,23 +119,26 @@ export async function podReports(ensemble: PodEnsemble, forwards: Forwards, ask:
 
 /** A server in a ready pod can listen on another port, or only on the address of the pod. */
 function whyUnasked({ silence, failure, port }: ServerReport, isReady: boolean): string | null {
-  if (silence === 'closed') return `port ${port} closes the connection. ${TLS_FIX}`
-  return silence === 'no answer' && isReady ? `${failure}, although the pod is ready. ${TLS_FIX}` : null
+  if (silence === 'closed') return `port ${port} closes the connection`
+  return silence === 'no answer' && isReady ? `${failure}, although the pod is ready` : null
 }
 
 /** @returns the client ports of all pods, and the running pods that kubectl does not reach */
 async function openClientPorts(
-  { pods }: PodEnsemble,
+  { pods, address }: PodEnsemble,
   forwards: Forwards,
   usesTls: boolean,
 ): Promise<{ readonly endpoints: readonly Endpoint[]; readonly gaps: readonly Gap[] }> {
+  const endpointOf = ({ name, container }: ServerPod): Endpoint => ({
+    host: name,
+    port: address.port ?? clientPortOf(container, usesTls),
+  })
   const gaps = pods.map(async (pod): Promise<readonly Gap[]> => {
-    const why =
-      whyNotRunning(pod) === null ? await forwards.open({ host: pod.name, port: clientPortOf(pod, usesTls) }) : null
+    const why = whyNotRunning(pod) === null ? await forwards.open(endpointOf(pod)) : null
     return why === null ? [] : [{ part: 'answers', pod: pod.name, why }]
   })
   return {
-    endpoints: pods.map((pod) => ({ host: pod.name, port: clientPortOf(pod, usesTls) })),
+    endpoints: pods.map(endpointOf),
     gaps: (await Promise.all(gaps)).flat(),
   }
 }
@@ -148,7 +166,7 @@ export async function askMembers<Answer>(
   return await ask(serversAt(endpoints.map(endpointText).join(), access, forwards.route))
 }
 
-export function noForward(where: string, { pod, why }: Gap): ZktuneError {
-  const mend = 'This command needs the answers of the servers. zktune doctor also works from objects and logs.'
+export function noForward(where: string, { pod, why, fix }: Gap): ZktuneError {
+  const mend = fix ?? 'This command needs the answers of the servers. zktune doctor also works from objects and logs.'
   return new ZktuneError('CannotConnect', { where, what: `no answer from ${pod}: ${why}`, mend })
 }

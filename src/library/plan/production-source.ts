@@ -14,7 +14,7 @@ import { isUrl, locationOf } from '../../config/production/history-input.ts'
 import { refuseKeeper } from '../../config/production/keeper.ts'
 import { UNKNOWN_PRODUCTION, type Production } from '../../config/production/production.ts'
 import { readStatedFlags, withStatedValues } from '../../config/production/stated-facts.ts'
-import { accessFlagsOf, readAccessFlags } from '../../config/profile/remote-flags.ts'
+import { accessFlagsOf, METRICS_PORT, readAccessFlags } from '../../config/profile/remote-flags.ts'
 import type { FROM_ACCESS_FLAGS, PRODUCTION_FLAGS } from '../../config/profile/run-flags.ts'
 import type { ClusterInputs } from '../../tools/inputs/cluster-inputs.ts'
 import type { DataFiles } from '../../tools/inputs/data-files.ts'
@@ -54,8 +54,6 @@ interface ReadInputs {
   readonly servers: AskedServers | null
 }
 
-/** Default of metricsProvider.httpPort. */
-const METRICS_PORT = 7_000
 /** Time between the two readings of running servers. */
 const READING_MS = 2_000
 const ADDRESS = /^(?:\[[\da-f:.]+\]|[\w.-]+):\d+$/i
@@ -242,9 +240,12 @@ async function askedServers(
   const { running, readings, cluster: read } = await withCluster(connect, caller, asked)
   if (!allowsGaps) refuseSilence(running.reports, connect)
   const cluster = read && clusterInputs(read)
-  for (const doubt of cluster?.doubts ?? []) caller.progress.note(`Warning: ${doubt}`)
+  const unready = cluster?.unreadyPods ?? []
+  const warnings = [...unready.map(({ state }) => state), ...(cluster?.doubts ?? [])]
+  for (const warning of warnings) caller.progress.note(`Warning: ${warning}`)
   for (const note of cluster?.notes ?? []) caller.progress.note(note)
-  for (const { endpoint, silence, counters, notes } of running.reports) {
+  for (const { endpoint, host, silence, counters, notes } of running.reports) {
+    if (silence !== null && unready.some(({ name }) => name === host)) continue
     if (silence !== null) caller.progress.note(`Warning: ${endpoint} is not in the record. ${notes[0] ?? ''}`)
     else if (counters === null) {
       const fix = 'Add mntr to 4lw.commands.whitelist, or name --admin-port or --metrics-port.'

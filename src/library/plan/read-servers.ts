@@ -17,7 +17,7 @@ import { Forwards } from '../../harness/kubernetes/forwards.ts'
 import type { Gap } from '../../harness/kubernetes/read-cluster.ts'
 import type { RunningServers } from '../../tools/inputs/running-servers.ts'
 import type { Caller } from '../call/caller.ts'
-import { ensembleAt, noForward, podReports, type PodReports } from './cluster-source.ts'
+import { declaredPorts, ensembleAt, noForward, podReports, type PodReports } from './cluster-source.ts'
 
 const ASK_TIMEOUT_MS = 3_000
 const FORWARDED_TIMEOUT_MS = 5_000
@@ -70,7 +70,7 @@ export async function readServers(
       gaps: [],
     }
   using forwards = new Forwards(ensemble)
-  const routed = { ...ask, timeoutMs: FORWARDED_TIMEOUT_MS, route: forwards.route }
+  const routed = { ...ask, ...declaredPorts(ensemble, ask), timeoutMs: FORWARDED_TIMEOUT_MS, route: forwards.route }
   const { gaps, ...first } = await unlessAborted(podReports(ensemble, forwards, routed), signal)
   if (gaps[0] !== undefined && !allowsGaps) throw noForward(connect, gaps[0])
   return { ...(await readAgain(first, routed, caller, overMs)), gaps }

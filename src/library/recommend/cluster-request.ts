@@ -2,13 +2,11 @@
 import { rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { ZktuneError } from '../../base/kernel/errors.ts'
-import { bytesOf } from '../../base/kernel/quantity.ts'
-import { MIB } from '../../base/kernel/units.ts'
 import { isClusterAddress } from '../../config/formats/cluster-address.ts'
-import { clusterFiles } from '../../tools/inputs/cluster-inputs.ts'
+import { clusterFiles } from '../../tools/inputs/cluster-files.ts'
 import type { RecommendFacts } from '../../tools/recommend/recommend-facts.ts'
 import type { Caller } from '../call/caller.ts'
-import { CLUSTER_FOLDER, clusterAt, ensembleAt, objectsAt, saveCopies } from '../plan/cluster-source.ts'
+import { CLUSTER_FOLDER, clusterAt, saveCopies } from '../plan/cluster-source.ts'
 import { connectStringOf } from '../plan/production-source.ts'
 import { readFacts } from './read-facts.ts'
 import type { RecommendRequest } from './recommend-request.ts'
@@ -37,21 +35,13 @@ export async function requestAndFacts(
   if (!needsClusterFiles(asked)) return { request: asked, facts: await readFacts(asked, caller) }
   // A search may be resumed from another working directory.
   const folder = join(method === 'trials' ? asked.folder : asked.output, CLUSTER_FOLDER)
-  const ofObjects = clusterFiles({ ...(await objectsAt(connect, caller)), pods: [] }, folder)
-  const { deployment, files, notes } =
-    ofObjects.deployment === null ? clusterFiles(await clusterAt(connect, caller), folder) : ofObjects
-  const { pods } = await ensembleAt(connect, caller)
+  const { deployment, files, notes } = clusterFiles(await clusterAt(connect, caller), folder)
   for (const note of notes) caller.progress.note(note)
-  const limitBytes = bytesOf(pods[0]?.container.resources?.limits?.memory ?? '', 'kubernetes')
-  const lacksLimit = limitBytes !== null && deployment?.servers[0]?.container === undefined
-  const found = {
-    ...(deployment && { config: deployment.name }),
-    ...(lacksLimit && { memory: flags.memory ?? `${Math.floor(limitBytes / MIB)}MiB` }),
-  }
-  const request = { ...asked, flags: { ...flags, ...found } }
+  const request = { ...asked, flags: { ...flags, ...(deployment && { config: deployment.name }) } }
   try {
     saveCopies(files)
-    return { request, facts: await readFacts(request, caller) }
+    const facts = await readFacts(request, caller, deployment)
+    return { request, facts: { ...facts, clusterNotes: [...notes, ...(facts.clusterNotes ?? [])] } }
   } catch (error) {
     // The next attempt needs an empty folder.
     rmSync(folder, { recursive: true, force: true })

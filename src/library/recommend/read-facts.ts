@@ -38,9 +38,13 @@ import { keptRelease } from './search-task.ts'
 import { statedSizes } from './stated-sizes.ts'
 
 /** It changes no file and no server. @throws ZktuneError or InvalidInput */
-export async function readFacts(request: RecommendRequest, caller: Caller): Promise<RecommendFacts> {
+export async function readFacts(
+  request: RecommendRequest,
+  caller: Caller,
+  ofCluster: Deployment | null = null,
+): Promise<RecommendFacts> {
   const { method, flags, resumed } = request
-  const files = flags.config === undefined ? null : readDeployment(flags.config)
+  const files = ofCluster ?? (flags.config === undefined ? null : readDeployment(flags.config))
   const stated = statedIn(request, files)
   const { production, read } = await observe(request, stated.voters ?? serverCountIn(files), caller)
   const inspected = method === 'remote' && read?.servers ? inspectedOf(read.servers) : null
@@ -74,7 +78,7 @@ export async function readFacts(request: RecommendRequest, caller: Caller): Prom
     accepted,
     provision,
     profilePlan,
-    clusterNotes: clusterNotesIn(read),
+    clusterNotes: read?.inputs.cluster?.doubts ?? [],
     sizing,
     running: inspected && runningOf(inspected.inspection, { incidents, sizing, configuredBy: first?.file ?? null }),
   }
@@ -83,11 +87,6 @@ export async function readFacts(request: RecommendRequest, caller: Caller): Prom
 function withFixes(files: Deployment, server: DeployedServer, mends: RecommendFacts['mends']): Deployment {
   const changes = mends.flatMap((fix) => (whyNotForAll(fix, files) === null ? { ...fix, source: 'fix' as const } : []))
   return changes.length === 0 ? files : withListed(files, server, changes).after
-}
-
-function clusterNotesIn(read: ObservedProduction['read']): readonly string[] {
-  const { ownerNotes = [], doubts = [] } = read?.inputs.cluster ?? {}
-  return [...ownerNotes, ...doubts]
 }
 
 function statedIn({ method, flags }: RecommendRequest, files: Deployment | null): StatedSizes {

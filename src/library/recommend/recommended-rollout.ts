@@ -33,7 +33,7 @@ export function recommendedRollout(
   if (listed.length === 0) return null
   const first = [repair && repairText(repair), beforeRestart(recommendation)].filter((step) => step !== null)
   if (changed !== null)
-    return changedRollout({ ...changed, before: repair?.deployment ?? changed.before }, listed, first)
+    return changedRollout({ ...changed, before: { ...changed.before, ...repair?.deployment } }, listed, first)
   if (server === null || recommendation.running === null) return null
   const before = { name: server.file, servers: [server] }
   const plan = planChange(before, before, { unwritten: listed.filter(isPlanned) })
@@ -46,13 +46,17 @@ export function changedRollout(
   first: readonly string[] = [],
 ): WrittenPlan {
   const { byHand, files } = changed
-  const { name, texts } = changed.before
+  const { name, texts, managed } = changed.before
   const before = readWholeEnsemble(name, new UserFiles(texts?.reveal()))
   // Not `changed.after`: its java.env can have only the added options, and must not replace the one on a server.
   const newTexts = files.map(({ source, content }) => [source, content.reveal()] as const)
   const after = readWholeEnsemble(name, new UserFiles([...(texts?.reveal() ?? []), ...newTexts]))
   const manual = listed.filter(({ key }) => byHand.some((each) => each.key === key))
   const plan = planChange(before, after, { unwritten: manual.filter(isPlanned) })
+  if (managed !== undefined) {
+    const handover = { ...managed, changes: listed.filter(isPlanned) }
+    return { plan, first, handover, folders: [], chart: null, unplanned: unplannedOf(listed) }
+  }
   const edits = byHand.filter((each) => isPlanned(each) && needsRestart(each.key)).map(manualText)
   return { ...writtenPlan(plan, { before, after }, [...first, ...edits]), unplanned: unplannedOf(manual) }
 }

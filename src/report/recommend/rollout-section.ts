@@ -75,7 +75,7 @@ export function rolloutSection(
     rehearsal === null || !isPatched ? null : [paragraph('Rehearse the changes on this machine:'), commands(rehearsal)],
     stagesDocument(rollout.plan, rolloutLine(rollout)),
     commandAfter('Commands, checks and the way back:', checklistIn(folder)),
-    isPatched && rollout.chart === null
+    isPatched && rollout.chart === null && rollout.handover === undefined
       ? [
           paragraph('This makes all edits at once in your own copy of the files:'),
           commands(patchCommand(changed, folder)),

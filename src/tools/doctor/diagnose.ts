@@ -32,6 +32,7 @@ import { loadTimes } from './load-times.ts'
 import { withOwnerDoubt, withOwners } from './log-owners.ts'
 import { missingFollowers } from './missing-followers.ts'
 import type { LogObservations, SignalEvent } from '../inputs/observations.ts'
+import { isDown, withDownPods } from './pod-findings.ts'
 import { releaseNotices, seenConditions } from './release-notices.ts'
 import { FIRST_RULES, LATER_RULES } from './rules/rules.ts'
 import { timelineOf } from './timeline.ts'
@@ -113,7 +114,12 @@ export function diagnose(parts: DiagnosisParts): Diagnosis {
   const seen = seenConditions(evidence, inputs.answers)
   const findings: Finding[] = []
   for (const rule of FIRST_RULES) findings.push(...applyRule(rule, evidence, findings))
-  const { doubts: podDoubts = [], notes: podNotes = [], hasFailingPod = false } = read.cluster ?? {}
+  const { unreadyPods = [], podCount = 0, notes: podNotes = [], hasFailingPod = false } = read.cluster ?? {}
+  const down = unreadyPods.filter((pod) => isDown(pod, evidence))
+  const podDoubts = [
+    ...unreadyPods.flatMap((pod) => (down.includes(pod) ? [] : pod.state)),
+    ...(read.cluster?.doubts ?? []),
+  ]
   const linted = inputs.deployments.map((each) => ({ name: each.name, found: lint?.(each, release) ?? [] }))
   for (const { name, found } of linted) findings.push(...configurationErrors(evidence, name, found, hasFailingPod))
   const dangers = configurationDangers(
@@ -123,7 +129,7 @@ export function diagnose(parts: DiagnosisParts): Diagnosis {
   findings.push(...driftFindings(inputs, evidence.notes))
   for (const report of data?.reports ?? []) findings.push(...damagedFiles(evidence, report))
   for (const rule of LATER_RULES) findings.push(...applyRule(rule, evidence, findings))
-  const byCourse = withKnownBugs(evidence, findings.map(withOwnerDoubt), {
+  const byCourse = withKnownBugs(evidence, withDownPods(findings.map(withOwnerDoubt), down, podCount), {
     servers: view === null ? [] : [view],
     seen,
   }).toSorted((one, other) => courseOf(evidence, one).rank - courseOf(evidence, other).rank)

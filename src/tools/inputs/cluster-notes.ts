@@ -1,84 +1,48 @@
 /** The facts from Kubernetes that no log or configuration has, as sentences. */
 import { bytesOf } from '../../base/kernel/quantity.ts'
-import { counted, grouped, sizeText } from '../../base/text/numbers.ts'
-import { hideSecrets } from '../../config/zoocfg/secrets.ts'
-import { whyNotRunning } from '../../harness/kubernetes/find-ensemble.ts'
+import { grouped, sizeText } from '../../base/text/numbers.ts'
 import { ofKind, selects } from '../../harness/kubernetes/objects.ts'
 import { LOG_LINES_MAX, type ClusterReading, type Gap, type ReadPod } from '../../harness/kubernetes/read-cluster.ts'
+import { restartNotes } from './cluster-pods.ts'
 
 const ZONE_LABEL = 'topology.kubernetes.io/zone'
-const EVENT_LENGTH_MAX = 200
 const FREE_SHARE_MIN = 0.2
-const PARTS: Readonly<Record<Gap['part'], string>> = {
-  objects: 'some objects',
-  zones: 'the zones',
-  log: 'the log',
-  'previous log': 'the previous log',
-  inside: 'throttling, free space and JVM options',
-  answers: 'load, latency and role',
+const PARTS: Readonly<Record<Gap['part'], { readonly name: string; readonly fix: string }>> = {
+  objects: { name: 'some objects', fix: 'Use the Role in docs/kubernetes.md, or name a saved manifest.' },
+  zones: { name: 'the zones', fix: 'Use a ClusterRole that may get nodes.' },
+  log: { name: 'the log', fix: 'Use a role that may get pods/log, or name a saved log.' },
+  'previous log': { name: 'the previous log', fix: 'Name a copy from your log store.' },
+  inside: {
+    name: 'throttling, free space and the settings in use',
+    fix: 'Allow pods/exec for an image with sh, or name copies of cpu.stat and zoo.cfg.',
+  },
+  settings: { name: 'the settings in use', fix: 'If they differ from the manifest, name a copy of zoo.cfg.' },
+  answers: {
+    name: 'load, latency and role',
+    fix: 'Check that kubectl port-forward works, or name the saved output of mntr.',
+  },
 }
 
 export function gapNotes(gaps: readonly Gap[]): readonly string[] {
-  const texts = gaps.map(({ part, why }) => {
+  const texts = gaps.map(({ part, why, fix = PARTS[part].fix }) => {
     const pods = gaps.flatMap((each) => (each.part === part && each.why === why ? (each.pod ?? []) : []))
-    return `Not read: ${PARTS[part]}${pods.length === 0 ? '' : ` of ${pods.sort().join(', ')}`}. Reason: ${why}.`
+    return `Not read: ${PARTS[part].name}${pods.length === 0 ? '' : ` of ${pods.sort().join(', ')}`}. Reason: ${why}. Fix: ${fix}`
   })
   return [...new Set(texts)].sort()
 }
 
-/** The pods that are not ready, with the warnings of Kubernetes. A probe also fails during a normal start. */
-export function unreadyNotes({ pods, objects, set }: ClusterReading): readonly string[] {
-  return pods
-    .filter(({ status }) => status?.ready !== true)
-    .map(
-      (pod) =>
-        `The pod ${pod.name} is ${whyNotRunning(pod) ?? 'not ready'}.${warningOf(objects, (pod.object ?? set)?.metadata.uid)}`,
-    )
-}
-
 export function clusterNotes(cluster: ClusterReading): readonly string[] {
   return [
-    ...ownerNotes(cluster),
-    ...cluster.pods.flatMap((pod) => podNotes(pod, cluster)),
+    ...restartNotes(cluster),
+    ...cluster.pods.flatMap(podNotes),
     ...(cluster.pods.length < 3 ? [] : [...placementNotes(cluster), ...budgetNotes(cluster)]),
     ...claimNotes(cluster),
   ]
 }
 
-function warningOf(objects: ClusterReading['objects'], uid: string | undefined): string {
-  const warnings = ofKind(objects, 'Event').filter(
-    ({ type, involvedObject }) => type === 'Warning' && involvedObject.uid === uid,
-  )
-  // A back-off, and a probe that finds no container, only follow from the end of the container.
-  const message = warnings.findLast(
-    ({ reason, message = '' }) => reason !== 'BackOff' && !message.includes('rpc error'),
-  )?.message
-  if (message === undefined) return ''
-  const line = hideSecrets(message).replaceAll(/[\s\p{Cc}]+/gu, ' ')
-  return ` Kubernetes warns: "${line.replace(/[ :]+$/, '').slice(0, EVENT_LENGTH_MAX)}".`
-}
-
-export function ownerNotes({ set, pods, address }: ClusterReading): readonly string[] {
-  const { ownerReferences: [owner] = [], annotations } = (set ?? pods[0]?.object)?.metadata ?? {}
-  const release = annotations?.['meta.helm.sh/release-name']
-  if (owner !== undefined && !['StatefulSet', 'ReplicaSet'].includes(owner.kind))
-    return [
-      `The ${owner.kind} ${owner.name} owns these pods. Make each change through its operator, which takes other edits back.`,
-    ]
-  return release === undefined
-    ? []
-    : [
-        `The Helm release ${release} owns ${address.name}. Put each change into its values, or the next upgrade takes it back.`,
-      ]
-}
-
-function podNotes({ name, status, object, inside, log }: ReadPod, { objects }: ClusterReading): readonly string[] {
-  const end = status?.lastState?.terminated
+function podNotes({ name, inside, log }: ReadPod): readonly string[] {
   const full = inside?.volumes.find(({ usedBytes, freeBytes }) => freeBytes < FREE_SHARE_MIN * (usedBytes + freeBytes))
-  const warning = status?.ready === true ? warningOf(objects, object?.metadata.uid) : ''
   return [
-    end !== undefined &&
-      `${name} has had ${counted(status?.restartCount ?? 0, 'restart')}. Its last container ended with exit code ${end.exitCode} (${[end.reason, end.finishedAt].filter(Boolean).join(', ')}).${warning}`,
     full !== undefined && `${name} has only ${sizeText(full.freeBytes)} free in ${full.path}.`,
     log.split('\n').length > LOG_LINES_MAX &&
       `Only the last ${grouped(LOG_LINES_MAX)} lines of the log of ${name} are read.`,
@@ -111,7 +75,7 @@ function budgetNotes({ pods, objects }: ClusterReading): readonly string[] {
 }
 
 /** The template of a claim cannot change, so it keeps its size after an expansion. */
-function claimNotes({ set, pods, objects }: ClusterReading): readonly string[] {
+function claimNotes({ sets: [set], pods, objects }: ClusterReading): readonly string[] {
   return (set?.spec.volumeClaimTemplates ?? []).flatMap(({ metadata: { name }, spec }) => {
     const written = bytesOf(spec.resources?.requests?.storage ?? '', 'kubernetes')
     const sizes = ofKind(objects, 'PersistentVolumeClaim')

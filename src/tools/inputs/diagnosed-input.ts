@@ -7,6 +7,7 @@ export interface DiagnosedInput {
     | 'metrics'
     | 'CPU statistics'
     | 'running server'
+    | 'pod state'
     | 'configuration'
     | 'data'
     | 'unknown'

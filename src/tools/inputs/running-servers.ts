@@ -27,8 +27,12 @@ const SILENCES = {
   closed: ['refused-connections', 'The server closed the connection without an answer'],
 } as const
 
-export function addRunningServers({ inputs, metrics, answers }: Inputs, running: RunningServers): void {
-  inputs.push(...running.reports.map(inputOf))
+export function addRunningServers({ inputs, metrics, answers, cluster }: Inputs, running: RunningServers): void {
+  const pods = cluster?.unreadyPods.map(({ name }) => name) ?? []
+  inputs.push(
+    ...running.reports.filter(({ host, silence }) => silence !== 'no answer' || !pods.includes(host)).map(inputOf),
+    ...pods.map((file) => ({ file, kind: 'pod state', problem: null }) as const),
+  )
   metrics.push(...observationsOf(running))
   answers.push(...liveAnswersOf(running))
 }

@@ -1,13 +1,17 @@
 /** A higher CPU limit for pods that were throttled while requests waited. */
 import { percent } from '../../base/text/numbers.ts'
-import { CORES_KEY, limitValues } from '../../config/deployment/limit-edits.ts'
+import { CORES_KEY } from '../../config/deployment/limit-edits.ts'
 import type { ProposalParts } from './proposal.ts'
 import type { RecommendFacts } from './recommend-facts.ts'
 
 /** A limit stays, because a JVM without one sizes its threads for the whole node, and they need memory. */
 export function cpuLimitParts({ latency, deployment }: RecommendFacts): readonly ProposalParts[] {
   const throttledShare = latency?.causes.find((cause) => cause.kind === 'cpu-limit')?.throttledShare ?? null
-  const [from, ...others] = new Set(deployment?.servers.map((server) => limitValues(server).get(CORES_KEY)))
+  const [from, ...others] = new Set(
+    deployment?.servers.map((server) =>
+      server.container?.platform === 'kubernetes' ? server.host?.cores?.toString() : undefined,
+    ),
+  )
   if (throttledShare === null || from === undefined || others.length > 0) return []
   return [
     {

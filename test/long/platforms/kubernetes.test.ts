@@ -10,7 +10,7 @@ import {
   type Site,
 } from '../../platforms/operator.ts'
 import { Platform, START_LIMIT_MS, type Terminal } from '../../platforms/platform.ts'
-import { freePorts } from '../../releases/free-ports.ts'
+
 import { has } from '../../support/machine.ts'
 
 /** The plan states that a client can wait for its session timeout, here 30 s, at the old address of a pod. */
@@ -30,7 +30,7 @@ async function open(namespace: string, { onTestFinished }: TestContext): Promise
   return terminal
 }
 
-/** Plans from old.yaml to new.yaml, forwards the ports as the checklist says, and starts the ledger in the cluster. */
+/** Plans from old.yaml to new.yaml, and starts the ledger in the cluster. */
 async function planned(
   terminal: Terminal,
   namespace: string,
@@ -39,19 +39,15 @@ async function planned(
 ): Promise<Site> {
   const kubectl = `kubectl -n ${namespace}`
   await terminal.must(`${plan}; ${kubectl} rollout status statefulset zk --timeout=10m`)
-  const [forward = 'false'] = /while sleep[^`]*/.exec(await terminal.must('cat plan/CHECKLIST.md')) ?? []
-  const ports = await freePorts(count)
-  for (const [index, port] of ports.entries()) terminal.background(forward, { POD: `zk-${index}`, PORT: String(port) })
   const connect = upTo(count)
     .map((id) => `zk-${id - 1}.zk:2181`)
     .join()
   await terminal.must(
     `${kubectl} run ledger --image zookeeper:3.9 --restart Never --command -- sh -c "${ledgerCommand(connect)} & echo \\$! >/tmp/pid; wait"`,
   )
-  await terminal.must(`zktune inspect --from ${ports.map((port) => `127.0.0.1:${port}`).join()} --wait 5m \
+  await terminal.must(`zktune inspect --from k8s://${namespace}/zk --wait 5m \
     --serving "$(seq -s , "$(${kubectl} get statefulset zk -o 'jsonpath={.spec.replicas}')")"`)
-  const addresses = Object.fromEntries(ports.map((port, index) => [`SERVER_${index + 1}`, `127.0.0.1:${port}`]))
-  const variables: Site['variables'] = (id) => ({ ...addresses, ...HELM, POD: `zk-${id - 1}` })
+  const variables: Site['variables'] = (id) => ({ ...HELM, POD: `zk-${id - 1}` })
   const signalLedger = `${kubectl} exec ledger -- bash -c "kill -s $SIGNAL \\$(cat /tmp/pid)"`
   return { terminal, variables, signalLedger, ledger: `${kubectl} logs ledger`, pauseMaxMs: PAUSE_MAX_MS }
 }

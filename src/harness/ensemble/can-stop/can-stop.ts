@@ -61,6 +61,13 @@ export function areServing<Key extends ServerKey>(
   return judgeServers(access, (seen, hosts) => servingVerdict(ids, seen, hosts))
 }
 
+/** For an address that names all pods, also one that is about to leave. */
+export function areServingAmong(ids: readonly number[] | null, access: ServerAccess<string>): Promise<ServingVerdict> {
+  const isAsked = ({ id, role }: SeenServer): boolean =>
+    id === null || role === 'standalone' || ids?.includes(id) !== false
+  return judgeServers(access, (seen, hosts) => servingVerdict(ids, seen.filter(isAsked), hosts))
+}
+
 async function judgeServers<Key extends ServerKey, Verdict extends Pick<StopVerdict, 'reasons'>>(
   { ask, viewOf, resolve }: ServerAccess<Key>,
   judge: (seen: readonly SeenServer[], hosts: ResolvedHosts | null) => Verdict,

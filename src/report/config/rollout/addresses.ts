@@ -5,7 +5,7 @@ import { ServerView } from '../../../config/deployment/server-view.ts'
 import { clusterAddressText } from '../../../config/formats/cluster-address.ts'
 import type { StagedPlan, StageServer } from '../../../config/rollout/change-plan.ts'
 import { withId } from '../../../config/rollout/ensemble.ts'
-import { allIds, allServers, statefulSetOf } from '../../../config/rollout/stateful-set.ts'
+import { allServers } from '../../../config/rollout/stateful-set.ts'
 import { isWildcard } from '../../../config/zoocfg/host-name.ts'
 import { hostPortText } from '../../../config/zoocfg/server-line.ts'
 
@@ -26,15 +26,25 @@ export function fromFlags(states: readonly (readonly StageServer[])[], plan: Sta
   }
   const plain = common(false)
   const isTls = plain === null && states.flat().some((server) => portOf(server, false) === null)
-  const source = statefulSetOf(plan)?.source
-  // The address stands for all pods, and for the client port that each declares.
-  const isWhole = states.every(({ length }) => length === allIds(plan).length)
-  const hasUsualPort = states.flat().every((server) => portOf(server, false)?.port === CLIENT_PORT)
-  if (source !== undefined && isWhole && hasUsualPort) return `--from ${shellWord(clusterAddressText(source))}`
+  const pods = podsAddress(states.flat(), plan, isTls)
+  if (pods !== null) return `--from ${pods}${isTls ? ' --tls --no-tls-verify-host $TLS_FLAGS' : ''}`
   // The names of containers resolve only in their own network.
   const connect = states[0]?.[0]?.source.container === undefined ? (plain ?? (isTls ? common(true) : null)) : null
   const variables = plan.hasKnownList ? states[0]?.map(({ id }) => `$SERVER_${id}`).join() : '$SERVERS'
   return `--from ${connect === null ? `"${variables}"` : shellWord(connect)}${isTls ? ' --tls $TLS_FLAGS' : ''}`
+}
+
+/** As a word of the shell. @returns null if no single address reaches these servers */
+function podsAddress(servers: readonly StageServer[], plan: StagedPlan, usesTls: boolean): string | null {
+  const sets = allServers(plan).map(({ source }) => source.container?.statefulSet)
+  const [set] = sets
+  const [port = CLIENT_PORT, ...others] = new Set(servers.map((server) => portOf(server, usesTls)?.port))
+  if (set === undefined || others.length > 0 || !Number.isInteger(port)) return null
+  // With a dead member among the pods, --can-stop would never say yes.
+  if (plan.down.length > 0 || (set.source === undefined && sets.some((each) => each?.name !== set.name))) return null
+  const address = set.source ?? { namespace: set.namespace ?? '$NAMESPACE', name: set.name, context: null }
+  const text = clusterAddressText(port === CLIENT_PORT ? address : { ...address, port })
+  return set.namespace === null ? `"${text}"` : shellWord(text)
 }
 
 export function portOf(

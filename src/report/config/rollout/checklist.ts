@@ -5,10 +5,11 @@ import { idsOf, serversText } from '../../../config/rollout/ensemble.ts'
 import { HAZARD_LABELS, hazardsOf, isUnavoidable, planSummary } from '../../../config/rollout/plan-summary.ts'
 import { stagesIn } from '../../../config/rollout/short-steps.ts'
 import { allServers, statefulSetOf } from '../../../config/rollout/stateful-set.ts'
-import type { WrittenPlan } from '../../../config/rollout/written-plan.ts'
+import type { Handover, WrittenPlan } from '../../../config/rollout/written-plan.ts'
 import { markdownLine } from '../../document/markdown.ts'
 import { code, strong, words, type Text } from '../../document/text.ts'
 import { failingLint, reportedChecks, servingCommand } from './checks.ts'
+import { handoverSteps, handoverText, servingStep } from './handover.ts'
 import { afterPods, beforePods, pods } from './pods.ts'
 import { SHAPE_NOTES, shapeOf } from './runner.ts'
 import { singleServers, todaysFiles } from './single-servers.ts'
@@ -48,8 +49,9 @@ export function rolloutLine(written: WrittenPlan): string {
 }
 
 /** Sentences about files that the running servers may not read. */
-function placeNotes({ plan, chart }: WrittenPlan): readonly string[] {
+function placeNotes({ plan, chart, handover }: WrittenPlan): readonly string[] {
   if (plan.kind === 'no-safe-order') return []
+  if (handover !== undefined) return [handoverText(handover)]
   const doubt = plan.stages.at(-1)?.servers[0]?.source.unit?.unreadScripts
   const names = chart?.names.map((name) => chart.prefix + name) ?? []
   return [
@@ -65,6 +67,7 @@ function placeNotes({ plan, chart }: WrittenPlan): readonly string[] {
 function stagedBlocks(written: WrittenPlan, plan: StagedPlan): readonly string[] {
   const { folders, chart } = written
   const first = written.first.map((text) => ({ text }))
+  if (written.handover !== undefined) return handoverBlocks(written.handover, plan, first)
   if (plan.stages.length === 0) return [stepsText(first)]
   const set = statefulSetOf(plan)
   const before = [
@@ -97,6 +100,19 @@ function stagedBlocks(written: WrittenPlan, plan: StagedPlan): readonly string[]
       .map((text) => `- ${markdownLine(text)}`)
       .join('\n'),
     ...body,
+  ]
+}
+
+function handoverBlocks(handover: Handover, { stages }: StagedPlan, first: readonly Step[]): readonly string[] {
+  return [
+    '## Before you start',
+    stepsText([...first, servingStep(handover), { text: 'Save the present values, for the way back.' }]),
+    ...(stages.length === 0 ? [stepsText(handoverSteps(handover, stages, 0))] : []),
+    ...stages.flatMap((stage, index) => [
+      `## ${markdownLine(`Stage ${index + 1}: ${stage.title}`)}`,
+      ...hazardsOf([stage]).map(hazardText).map(markdownLine),
+      stepsText(handoverSteps(handover, stages, index)),
+    ]),
   ]
 }
 

@@ -51,6 +51,8 @@ export function reportedChecks(
     const [folder] = own
     if (folder?.kind !== 'files' || own.some(({ kind }) => kind === 'by-hand'))
       return all.length > 1 ? `zktune diff ${fromFlags([all], plan)} --exit-code` : []
+    // The address of the pods also names the servers of the other files.
+    if (servers.length < all.length && source.container?.statefulSet?.source !== undefined) return []
     const service = source.container?.platform === 'compose' ? `#${source.container.name}` : ''
     return `zktune diff ${shellWord(mainPath(folder) + service)} ${fromFlags([servers], plan)} --exit-code`
   })

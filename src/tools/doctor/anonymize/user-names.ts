@@ -49,6 +49,7 @@ export function userNames({ logs, metrics, answers, deployments, cluster }: Inpu
     texts: [
       ...(cluster?.notes ?? []),
       ...(cluster?.doubts ?? []),
+      ...(cluster?.unreadyPods.flatMap(({ state, step }) => [state, step]) ?? []),
       ...events.map(({ quote }) => quote),
       ...reported,
       ...[...files.map(([, text]) => text), ...servers.map(({ text }) => text.reveal())].map((text) =>

@@ -63,6 +63,7 @@ const DEPLOYMENT: Readonly<
 > = {
   // The name of the file.
   name: () => [],
+  managed: () => [],
   servers: serverDifferences,
   texts: ({ before, after }) => unreadLines(before.deployment, after.deployment).map(ofNoField),
 }

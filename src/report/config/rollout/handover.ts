@@ -1,0 +1,54 @@
+/** The steps for pods that Helm, an operator or a script configures. No command edits an object. */
+import { shellWord } from '../../../base/text/command-line.ts'
+import { instructionText } from '../../../config/catalogue/instruction.ts'
+import { editOf } from '../../../config/catalogue/rollout.ts'
+import { ownerEdit, ownerText } from '../../../config/deployment/pod-owner.ts'
+import { clusterAddressText } from '../../../config/formats/cluster-address.ts'
+import type { Stage } from '../../../config/rollout/change-plan.ts'
+import type { Handover } from '../../../config/rollout/written-plan.ts'
+import { WAIT_LIMIT, type Step } from './step.ts'
+
+const ORDER =
+  'Apply these changes together, and wait until each pod is new and ready. The leader may not come last, so clients can see several elections.'
+
+export function handoverText(handover: Handover): string {
+  return [ownerText(handover), ...handover.changes.map(({ key, to }) => editText(handover, key, to))].join(' ')
+}
+
+export function servingStep({ address }: Handover): Step {
+  return {
+    text: 'Check that all servers serve',
+    command: `zktune inspect --from ${shellWord(clusterAddressText(address))} --serving all --wait ${WAIT_LIMIT}`,
+  }
+}
+
+/** @param index of the stage. The first one also takes the changes that no stage has, such as a limit. */
+export function handoverSteps(handover: Handover, stages: readonly Stage[], index: number): readonly Step[] {
+  const { edits = [], actions = [], keys = [] } = stages[index] ?? {}
+  const stageOf = (key: string): number =>
+    Math.max(
+      0,
+      stages.findIndex((stage) => stage.keys.includes(key)),
+    )
+  const others = handover.changes.filter(({ key }) => stageOf(key) === index && !edits.some((edit) => edit.key === key))
+  const texts = [
+    ...edits.map(({ key, value }) => editText(handover, key, value)),
+    ...others.map(({ key, to }) => editText(handover, key, to)),
+  ]
+  if (!actions.every((action) => action.kind === 'restart' && action.moves.length === 0))
+    return [
+      {
+        text: `Stop here: a rolling restart alone cannot change ${keys.join(', ')} safely. zktune explain SETTING has the steps.`,
+      },
+    ]
+  return [
+    ...texts.map((text) => ({ text })),
+    { text: ORDER },
+    { text: 'If the pods do not restart, delete one at a time, the leader last, and run the next check after each.' },
+    servingStep(handover),
+  ]
+}
+
+function editText(handover: Handover, key: string, value: string | null): string {
+  return ownerEdit(handover, key, value) ?? `${instructionText(editOf(key, value))}.`
+}

@@ -1,0 +1,114 @@
+/** The configuration of an ensemble on Kubernetes: its manifest if that tells what runs, and otherwise the files in a pod. */
+import { gather, type Problem } from '../../base/kernel/problems.ts'
+import { Secret } from '../../base/kernel/secret.ts'
+import { kubernetesYaml } from '../../base/text/kubernetes-yaml.ts'
+import type { DeployedServer, Deployment, SecretFile } from '../../config/deployment/deployment.ts'
+import { readDeployment } from '../../config/files/server-files.ts'
+import { identityOf, UserFiles } from '../../config/files/user-files.ts'
+import { clusterAddressText } from '../../config/formats/cluster-address.ts'
+import { NO_FILES } from '../../config/formats/described-container.ts'
+import { Manifests } from '../../config/formats/kubernetes.ts'
+import { YamlNode } from '../../config/formats/yaml-node.ts'
+import type { ClusterReading, ReadPod } from '../../harness/kubernetes/read-cluster.ts'
+import { podDifferences, type PodDifference } from './cluster-drift.ts'
+import { ownerOf } from './cluster-owner.ts'
+
+export interface ClusterFiles {
+  /** Null: no configuration can be read. */
+  readonly deployment: Deployment | null
+  readonly files: readonly SecretFile[]
+  readonly notes: readonly string[]
+}
+
+interface PodCopy {
+  readonly pod: ReadPod
+  readonly files: readonly SecretFile[]
+  readonly deployment: Deployment
+  readonly differences: readonly PodDifference[]
+}
+
+/** @param folder need not exist */
+export function clusterFiles({ address, manifest, pods }: ClusterReading, folder: string): ClusterFiles {
+  const problems: Problem[] = []
+  const manifests = manifest === null ? [] : [{ file: `${folder}/${address.name}.yaml`, text: manifest }]
+  const written = deploymentOf(manifests, problems)
+  const copies = pods.flatMap((pod): readonly PodCopy[] => {
+    const files = filesIn(pod, folder)
+    const deployment = deploymentOf(files, problems)
+    const differences = deployment?.servers.flatMap((server) => podDifferences(server, written?.servers ?? [])) ?? []
+    return deployment === null ? [] : [{ pod, files, deployment, differences }]
+  })
+  const managed = { address, owner: pods[0] === undefined ? null : ownerOf(pods[0]) }
+  const notes = differenceNotes(copies)
+  const [copy] = copies
+  // One pod that agrees shows that the manifest takes effect. The others lack a restart.
+  if (written !== null && (copy === undefined || copies.some(({ differences }) => differences.length === 0)))
+    return { deployment: { ...written, ...(managed.owner && { managed }) }, files: manifests, notes }
+  if (copy === undefined) {
+    const why = problems[0]?.what ?? 'there is no StatefulSet to read'
+    return {
+      deployment: null,
+      files: [],
+      notes: [`Not read: the configuration. Reason: ${why}. Fix: Name a copy of zoo.cfg.`],
+    }
+  }
+  const { pod, files, deployment } = copy
+  const container = containerOf(pod, clusterAddressText(address))
+  const servers = deployment.servers.map((server): DeployedServer => ({ ...server, ...container }))
+  return {
+    files,
+    deployment: { ...deployment, servers, managed },
+    notes: [
+      ...notes,
+      `The advice rests on the zoo.cfg and the JVM options that run in ${pod.name}. Do not install the copies.`,
+    ],
+  }
+}
+
+/** The limits, volumes and probes, which no file in the pod has. */
+function containerOf({ set, object, container }: ReadPod, file: string): Pick<DeployedServer, 'container' | 'host'> {
+  const documents = YamlNode.documents(kubernetesYaml([set ?? object ?? {}]))
+  const all = 'what' in documents ? [] : new Manifests(documents, NO_FILES).containers()
+  const described = all.find(({ name }) => name === container.name)
+  if (described === undefined) return {}
+  const { platform, name, image, place, volumes, hasHostNetwork, healthChecks = [], memoryBytes, cores } = described
+  const replicaCount = set?.spec.replicas ?? null
+  return {
+    container: { file, platform, name, image, place, volumes, ports: null, hasHostNetwork, healthChecks, replicaCount },
+    host: { dataDir: null, dataLogDir: null, somaxconn: null, openFiles: null, memoryBytes, cores },
+  }
+}
+
+function deploymentOf(files: readonly SecretFile[], problems: Problem[]): Deployment | null {
+  const [main] = files
+  const texts = files.map(
+    ({ file, text }) => [identityOf(file), Buffer.from(text.reveal()).toString('latin1')] as const,
+  )
+  return main === undefined ? null : gather(problems, () => readDeployment(main.file, new UserFiles(texts)))
+}
+
+function filesIn({ name, inside }: ReadPod, folder: string): readonly SecretFile[] {
+  if (inside === null || inside.zooCfg === '') return []
+  const { zooCfg, jvmOptions } = inside
+  const texts = {
+    'zoo.cfg': `${zooCfg}\n# A copy from ${name}, without passwords. Do not install it.`,
+    // A java.env implies the default heap of zkServer.sh, and Debian's file implies none.
+    [jvmOptions.some((option) => option.startsWith('-Xmx')) ? 'java.env' : 'environment']:
+      `SERVER_JVMFLAGS="${jvmOptions.join(' ')}"`,
+  }
+  return Object.entries(texts).map(([file, text]) => ({ file: `${folder}/${file}`, text: new Secret(`${text}\n`) }))
+}
+
+function differenceNotes(copies: readonly PodCopy[]): readonly string[] {
+  const podsByText = new Map<string, readonly string[]>()
+  for (const { pod, differences } of copies) {
+    const text = differences
+      .flatMap(({ key, running, written }) => (written === null ? [] : `${key} is ${running} (manifest: ${written})`))
+      .join('; ')
+    if (text !== '') podsByText.set(text, [...(podsByText.get(text) ?? []), pod.name])
+  }
+  return [...podsByText].map(
+    ([text, pods]) =>
+      `In ${pods.join(', ')}, ${text}. Either a script overrides the manifest, or the next restart brings its values.`,
+  )
+}
