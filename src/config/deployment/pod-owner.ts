@@ -91,7 +91,9 @@ const FIELDS: Readonly<Record<NonNullable<PodOwner['product']>, Fields>> = {
 export function ownerText({ owner }: ManagedPods): string {
   if (owner === null) return 'Make each change where the pods get that setting, such as their start script.'
   const subchart =
-    owner.product === 'bitnami' ? ' If another chart includes ZooKeeper, its values stand below "zookeeper".' : ''
+    owner.product === 'bitnami'
+      ? ' If another chart includes ZooKeeper, its values stand below "zookeeper". The value resources replaces the whole resourcesPreset.'
+      : ''
   return `The ${owner.kind} ${owner.name} owns these pods, and takes direct edits back. Make each change there.${subchart}`
 }
 

@@ -4,6 +4,7 @@ import type { SecretFile } from '../../config/deployment/deployment.ts'
 import { ownerText } from '../../config/deployment/pod-owner.ts'
 import { clusterAddressText, isClusterAddress } from '../../config/formats/cluster-address.ts'
 import type { RemoteAccess } from '../../config/profile/engine.ts'
+import { withSavedPodFacts } from '../../tools/inputs/cluster-facts.ts'
 import { clusterFiles } from '../../tools/inputs/cluster-files.ts'
 import { clusterInputs } from '../../tools/inputs/cluster-inputs.ts'
 import { readInputs, type Inputs, type ReadOptions } from '../../tools/inputs/read-inputs.ts'
@@ -31,7 +32,8 @@ export async function doctorInputs(
   const pods =
     connect !== undefined && isClusterAddress(connect) ? await withCluster(connect, caller, ask(connect)) : null
   const cluster = pods?.cluster && clusterInputs(pods.cluster)
-  const inputs = await readInputs(paths, { ...options, ...(cluster && { cluster }) })
+  const read = await readInputs(paths, { ...options, ...(cluster && { cluster }) })
+  const inputs = { ...read, deployments: read.deployments.map(withSavedPodFacts) }
   if (connect !== undefined) addRunningServers(inputs, (pods ?? (await ask(connect))).running)
   // The user's own file is the one to change.
   if (!pods?.cluster || !cluster || inputs.deployments.length > 0) return { inputs, copies: [] }

@@ -12,6 +12,7 @@ import type { Inspection } from '../../report/config/inspect-document.ts'
 import { diagnose } from '../../tools/doctor/diagnose.ts'
 import type { Incident } from '../../tools/doctor/diagnosis.ts'
 import { explainedLatency } from '../../tools/doctor/explained-latency.ts'
+import { withSavedPodFacts } from '../../tools/inputs/cluster-facts.ts'
 import { whyNotForAll } from '../../tools/recommend/fact-proposals.ts'
 import { isLineOfZooCfg } from '../../tools/recommend/proposed-fix.ts'
 import { troubleIn, type RecommendFacts, type RunningEnsemble } from '../../tools/recommend/recommend-facts.ts'
@@ -38,13 +39,9 @@ import { keptRelease } from './search-task.ts'
 import { statedSizes } from './stated-sizes.ts'
 
 /** It changes no file and no server. @throws ZktuneError or InvalidInput */
-export async function readFacts(
-  request: RecommendRequest,
-  caller: Caller,
-  ofCluster: Deployment | null = null,
-): Promise<RecommendFacts> {
+export async function readFacts(request: RecommendRequest, caller: Caller): Promise<RecommendFacts> {
   const { method, flags, resumed } = request
-  const files = ofCluster ?? (flags.config === undefined ? null : readDeployment(flags.config))
+  const files = flags.config === undefined ? null : withSavedPodFacts(readDeployment(flags.config))
   const stated = statedIn(request, files)
   const { production, read } = await observe(request, stated.voters ?? serverCountIn(files), caller)
   const inspected = method === 'remote' && read?.servers ? inspectedOf(read.servers) : null

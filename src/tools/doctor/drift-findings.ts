@@ -14,7 +14,7 @@ import { reportedServers } from '../inputs/reported-servers.ts'
 const SHOWN_MAX = 6
 
 /** @param notes gets the settings that could not be compared */
-export function driftFindings({ answers, deployments }: Inputs, notes: string[]): readonly Finding[] {
+export function driftFindings({ answers, deployments, cluster }: Inputs, notes: string[]): readonly Finding[] {
   const servers = reportedServers(answers)
   if (servers.length === 0) return []
   const release = parseRelease(servers[0]?.release ?? '')
@@ -22,13 +22,15 @@ export function driftFindings({ answers, deployments }: Inputs, notes: string[])
     deployment.servers.map((server) => new ServerView(server, release ?? server.release ?? RELEASE_DEFAULT)),
   )
   const { drifts, unreported } = driftOf(views, servers)
-  if (unreported.length > 0)
+  // The settings in pods are read by exec, or a note says why not.
+  if (unreported.length > 0 && cluster === undefined)
     notes.push(
       `The servers do not report ${unreported.join(', ')}, so they may run with other values than the files have.`,
     )
   const connect = answers.flatMap(({ file, live }) => (live === null ? [] : [file])).join(',')
   const file = deployments[0]?.name ?? 'stdin'
-  const command = connect === '' || file === 'stdin' ? null : commandLine('zktune diff', [file, connect])
+  const command =
+    connect === '' || cluster !== undefined || file === 'stdin' ? null : commandLine('zktune diff', [file, connect])
   const ofFiles = drifts.filter((drift) => drift.file !== null)
   const ofServers = drifts.filter((drift) => drift.file === null)
   return [

@@ -2,15 +2,17 @@
 import { gather, type Problem } from '../../base/kernel/problems.ts'
 import { Secret } from '../../base/kernel/secret.ts'
 import { kubernetesYaml } from '../../base/text/kubernetes-yaml.ts'
-import type { DeployedServer, Deployment, SecretFile } from '../../config/deployment/deployment.ts'
+import type { Deployment, SecretFile } from '../../config/deployment/deployment.ts'
 import { readDeployment } from '../../config/files/server-files.ts'
 import { identityOf, UserFiles } from '../../config/files/user-files.ts'
 import { clusterAddressText } from '../../config/formats/cluster-address.ts'
 import { NO_FILES } from '../../config/formats/described-container.ts'
 import { Manifests } from '../../config/formats/kubernetes.ts'
 import { YamlNode } from '../../config/formats/yaml-node.ts'
+import { ofKind } from '../../harness/kubernetes/objects.ts'
 import type { ClusterReading, ReadPod } from '../../harness/kubernetes/read-cluster.ts'
 import { podDifferences, type PodDifference } from './cluster-drift.ts'
+import { podFactsFile, withPodFacts, type PodFacts } from './cluster-facts.ts'
 import { ownerOf } from './cluster-owner.ts'
 
 export interface ClusterFiles {
@@ -28,7 +30,7 @@ interface PodCopy {
 }
 
 /** @param folder need not exist */
-export function clusterFiles({ address, manifest, pods }: ClusterReading, folder: string): ClusterFiles {
+export function clusterFiles({ address, manifest, pods, objects }: ClusterReading, folder: string): ClusterFiles {
   const problems: Problem[] = []
   const manifests = manifest === null ? [] : [{ file: `${folder}/${address.name}.yaml`, text: manifest }]
   const written = deploymentOf(manifests, problems)
@@ -41,9 +43,20 @@ export function clusterFiles({ address, manifest, pods }: ClusterReading, folder
   const managed = { address, owner: pods[0] === undefined ? null : ownerOf(pods[0]) }
   const notes = differenceNotes(copies)
   const [copy] = copies
+  const withFacts = (
+    deployment: Deployment,
+    files: readonly SecretFile[],
+    server: PodFacts['server'],
+  ): Omit<ClusterFiles, 'notes'> => ({
+    deployment: withPodFacts(deployment, { managed, server }),
+    files: [...files, podFactsFile(folder, { managed, server })],
+  })
   // One pod that agrees shows that the manifest takes effect. The others lack a restart.
   if (written !== null && (copy === undefined || copies.some(({ differences }) => differences.length === 0)))
-    return { deployment: { ...written, ...(managed.owner && { managed }) }, files: manifests, notes }
+    return {
+      ...(managed.owner === null ? { deployment: written, files: manifests } : withFacts(written, manifests, {})),
+      notes,
+    }
   if (copy === undefined) {
     const why = problems[0]?.what ?? 'there is no StatefulSet to read'
     return {
@@ -53,11 +66,8 @@ export function clusterFiles({ address, manifest, pods }: ClusterReading, folder
     }
   }
   const { pod, files, deployment } = copy
-  const container = containerOf(pod, clusterAddressText(address))
-  const servers = deployment.servers.map((server): DeployedServer => ({ ...server, ...container }))
   return {
-    files,
-    deployment: { ...deployment, servers, managed },
+    ...withFacts(deployment, files, containerOf(pod, objects, clusterAddressText(address))),
     notes: [
       ...notes,
       `The advice rests on the zoo.cfg and the JVM options that run in ${pod.name}. Do not install the copies.`,
@@ -66,8 +76,14 @@ export function clusterFiles({ address, manifest, pods }: ClusterReading, folder
 }
 
 /** The limits, volumes and probes, which no file in the pod has. */
-function containerOf({ set, object, container }: ReadPod, file: string): Pick<DeployedServer, 'container' | 'host'> {
-  const documents = YamlNode.documents(kubernetesYaml([set ?? object ?? {}]))
+function containerOf(
+  { set, object, container }: ReadPod,
+  objects: ClusterReading['objects'],
+  file: string,
+): PodFacts['server'] {
+  const documents = YamlNode.documents(
+    kubernetesYaml([set ?? object ?? {}, ...ofKind(objects, 'PersistentVolumeClaim')]),
+  )
   const all = 'what' in documents ? [] : new Manifests(documents, NO_FILES).containers()
   const described = all.find(({ name }) => name === container.name)
   if (described === undefined) return {}

@@ -1,6 +1,7 @@
 /** A script stands in for kubectl. */
 import { once } from 'node:events'
 import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import { readFile } from 'node:fs/promises'
 import { createServer, type AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -22,7 +23,7 @@ case "$*" in
   *configmap/*) cat map ;;
   *services*) cat service ;;
   *port-forward*) [ -e port ] || refuse portforward
-    echo $$ >>pids; echo "Forwarding from 127.0.0.1:$(cat port) -> 2181"; exec sleep 60 ;;
+    sleep 60 & echo $! >>pids; echo "Forwarding from 127.0.0.1:$(cat port) -> 2181"; wait ;;
   *' exec '*) cat inside || refuse exec ;;
 esac`
 const [SERVICE, MAP, SET] = parseAllDocuments(
@@ -111,14 +112,14 @@ test('a probe that the whitelist forbids is an incident when a pod is not ready'
   expect(code).toBe(1)
 })
 
-test('a port that closes is no incident, and its forwards end', async () => {
+test('a port that closes is no incident, and its forwards end behind a wrapper of kubectl', async () => {
   const server = createServer((socket) => socket.destroy()).listen(0, '127.0.0.1')
   onTestFinished(() => void server.close())
   await once(server, 'listening')
   const { run, read } = clusterOf([SET, ...podsOf('zk')], { port: String((server.address() as AddressInfo).port) })
   expect((await run('doctor --from k8s://shop')).text).toMatch(/Undecided.*If it needs TLS/)
   for (const pid of read('pids').trim().split('\n'))
-    await expect.poll(() => statSync(`/proc/${pid}`, { throwIfNoEntry: false })).toBeUndefined()
+    await expect.poll(() => readFile(`/proc/${pid}/cmdline`, 'utf8').catch(() => '')).toBe('')
 })
 
 test('recommend writes a checklist for the context that it has read, and no password into a report', async () => {
@@ -136,11 +137,94 @@ test('the pods of an operator are read from inside, and get no command that edit
   const inside = `@@jvm\njava\n-Xmx1000m\n-Xmx200m\n-Dzookeeper.a.password=${PASSWORD}\n@@cfg\ndataDir=/absent\nclientPort=2181\nssl.keyStore.password=${PASSWORD}\n`
   const { run, read, folder } = clusterOf(podsOf('bus', {}, 'StrimziPodSet'), { inside })
   const { text } = await run(`recommend --quick --from k8s://shop --tree 1000x1KiB --output ${folder}/advice`)
-  expect(text).toMatch(/The StrimziPodSet bus owns.* heap 200 MiB .* memory 512 MiB/)
+  expect(text).toMatch(/heap 200 MiB .* memory 512 MiB.* The StrimziPodSet bus owns/)
   expect(read('advice/cluster/zoo.cfg') + read('advice/cluster/java.env')).not.toContain(PASSWORD)
   expect(read('advice/RECOMMENDATION.md')).toContain('The StrimziPodSet bus owns')
   expect(text).not.toContain('-Xmx1000m')
   expect(read('advice/plan/CHECKLIST.md')).not.toContain('kubectl')
+})
+
+const UNSCHEDULED = { type: 'PodScheduled', status: 'False', message: `${'One node is tainted. '.repeat(12)}No memory` }
+const waiting = (reason: string, more: object = {}): object => ({
+  containerStatuses: [{ name: 'server', ready: false, restartCount: 4, state: { waiting: { reason } }, ...more }],
+})
+
+test.each([
+  ['does not exist', null, 'describe statefulset zk'],
+  ['No memory', { phase: 'Pending', conditions: [UNSCHEDULED] }, 'No node can take zk-2'],
+  ['(ImagePullBackOff)', waiting('ImagePullBackOff'), 'Correct the name of the image'],
+  ['exit code 3', waiting('CrashLoopBackOff', { lastState: { terminated: { exitCode: 3 } } }), 'logs zk-2 -c server'],
+])('doctor says "%s" once about a pod, with the step that fits', async (reason, status, step) => {
+  const pods = podsOf('zk').flatMap((pod, index) => (index < 2 ? pod : ((status && { ...pod, status }) ?? [])))
+  const { code, text } = await clusterOf([SET, ...pods]).run('doctor k8s://shop')
+  expect(text.split(reason)).toHaveLength(2)
+  expect(text).toContain(step)
+  expect(code).toBe(1)
+})
+
+test('doctor counts no stopped pod as a running server, and does not ask to start it', async () => {
+  const { text } = await clusterOf([SET]).run('doctor k8s://shop')
+  expect(text).toContain('zk-0, zk-1 and zk-2 are down')
+  expect(text).not.toMatch(/running server|Start that/)
+})
+
+test.each([
+  ['-Xmx300m', '300 MiB', '300 MiB'],
+  ['-XX:MaxRAMPercentage=50', '50 % of the memory', '256 MiB'],
+])('recommend sizes the heap of %s in the pods, and names the difference', async (option, running, heap) => {
+  const inside = `@@jvm\njava\n${option}\n@@cfg\ndataDir=/data\nclientPort=2181\nsyncLimit=9\n`
+  const { run, folder } = clusterOf([SET, ...podsOf('zk')], { inside })
+  const { text } = await run(`recommend --quick --from k8s://shop --tree 1000x1KiB --output ${folder}/advice`)
+  expect(text).toContain(`heap ${heap}`)
+  expect(text).toContain(`the heap is ${running} (manifest: 96 MiB)`)
+  expect(text.split('syncLimit is 9 (manifest: 5)')).toHaveLength(2)
+  expect(text.split('Not read: load')).toHaveLength(2)
+})
+
+const ownedBy = (apiVersion: string, kind = 'ZookeeperCluster'): object => ({
+  ownerReferences: [{ apiVersion, kind, name: 'main' }],
+})
+
+test.each([
+  ['spec.config.autoPurgePurgeInterval to', ownedBy('zookeeper.pravega.io/v1beta1')],
+  ['autopurge.purgeInterval in spec.servers.configOverrides', ownedBy('zookeeper.stackable.tech/v1alpha1')],
+  [
+    'autopurge.purgeInterval in spec.zookeeper.config',
+    { ...ownedBy('kafka.strimzi.io/v1beta2', 'Kafka'), labels: { 'strimzi.io/cluster': 'main' } },
+  ],
+  ['autopurge.purgeInterval=', { annotations: { 'meta.helm.sh/release-name': 'main' } }],
+])('the checklist for an owner says "Set %s", also from the saved copy', async (field, metadata) => {
+  const { run, read, folder } = clusterOf([{ ...SET, metadata: { ...SET.metadata, ...metadata } }, ...podsOf('zk')])
+  const command = 'recommend --quick --tree 1000x1KiB'
+  await run(`${command} --from k8s://shop --output ${folder}/first`)
+  await run(`${command} --config ${folder}/first/cluster/zk.yaml --output ${folder}/second`)
+  for (const checklist of ['first', 'second'].map((name) => read(`${name}/plan/CHECKLIST.md`))) {
+    expect(checklist).toContain('main owns these pods')
+    expect(checklist).toContain(`- [ ] Set ${field}`)
+    expect(checklist).not.toContain('kubectl')
+  }
+})
+
+test.each([
+  ['server.1=zk1:2888:3888 server.2=zk2:2888:3888', 'zk1-0 and zk2-0 are down'],
+  ['', 'several ensembles'],
+])('joins StatefulSets only if they list each other: "%s"', async (value, expected) => {
+  const containers = [{ name: 'server', image: 'zookeeper:3.9', env: [{ name: 'ZOO_SERVERS', value }] }]
+  const sets = ['zk1', 'zk2'].map((name) => ({
+    ...SET,
+    metadata: { name },
+    spec: { replicas: 1, serviceName: name, template: { spec: { containers } } },
+  }))
+  expect((await clusterOf(sets).run('doctor k8s://shop')).text).toContain(expected)
+})
+
+test('the checks of a plan for more pods on another port need no forward by hand', async () => {
+  const [old = '', next = ''] = [3, 5].map((count) => manifestOf('shop', { count }).replaceAll('2181', '2999'))
+  const { run, read, folder } = clusterOf([SET, ...podsOf('zk')], { 'old.yaml': old, 'new.yaml': next })
+  await run(`diff ${folder}/old.yaml ${folder}/new.yaml --output ${folder}/plan`)
+  expect(new Set(read('plan/CHECKLIST.md').match(/--from \S+/g))).toEqual(new Set(['--from k8s://shop/zk:2999']))
+  await run('inspect --from k8s://shop/zk:2999 --serving all')
+  expect(read('calls')).toContain('pod/zk-0 :2999')
 })
 
 test.each([

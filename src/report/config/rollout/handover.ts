@@ -4,9 +4,11 @@ import { instructionText } from '../../../config/catalogue/instruction.ts'
 import { editOf } from '../../../config/catalogue/rollout.ts'
 import { ownerEdit, ownerText } from '../../../config/deployment/pod-owner.ts'
 import { clusterAddressText } from '../../../config/formats/cluster-address.ts'
-import type { Stage } from '../../../config/rollout/change-plan.ts'
+import type { Action, Stage } from '../../../config/rollout/change-plan.ts'
+import { outsideStep } from '../../../config/rollout/short-steps.ts'
 import type { Handover } from '../../../config/rollout/written-plan.ts'
-import { WAIT_LIMIT, type Step } from './step.ts'
+import { stageText } from './stages-document.ts'
+import { WAIT_LIMIT, type ActionOf, type Step } from './step.ts'
 
 const ORDER =
   'Apply these changes together, and wait until each pod is new and ready. The leader may not come last, so clients can see several elections.'
@@ -24,29 +26,40 @@ export function servingStep({ address }: Handover): Step {
 
 /** @param index of the stage. The first one also takes the changes that no stage has, such as a limit. */
 export function handoverSteps(handover: Handover, stages: readonly Stage[], index: number): readonly Step[] {
-  const { edits = [], actions = [], keys = [] } = stages[index] ?? {}
+  const stage = stages[index]
+  const { edits = [], actions = [], keys = [] } = stage ?? {}
   const stageOf = (key: string): number =>
     Math.max(
       0,
-      stages.findIndex((stage) => stage.keys.includes(key)),
+      stages.findIndex((each) => each.keys.includes(key)),
     )
   const others = handover.changes.filter(({ key }) => stageOf(key) === index && !edits.some((edit) => edit.key === key))
   const texts = [
     ...edits.map(({ key, value }) => editText(handover, key, value)),
     ...others.map(({ key, to }) => editText(handover, key, to)),
   ]
-  if (!actions.every((action) => action.kind === 'restart' && action.moves.length === 0))
-    return [
-      {
-        text: `Stop here: a rolling restart alone cannot change ${keys.join(', ')} safely. zktune explain SETTING has the steps.`,
-      },
-    ]
-  return [
+  const change = [
     ...texts.map((text) => ({ text })),
     { text: ORDER },
     { text: 'If the pods do not restart, delete one at a time, the leader last, and run the next check after each.' },
     servingStep(handover),
   ]
+  const rounds = actions.filter((action) => action.kind === 'restart' && action.moves.length === 0)
+  if (rounds.length + actions.filter(isPreparation).length < actions.length)
+    return [
+      {
+        text: `Stop here: a rolling restart alone cannot change ${keys.join(', ')} safely. zktune explain SETTING has the steps.`,
+      },
+    ]
+  const steps = actions.flatMap((action): readonly Step[] => {
+    if (action === rounds[0]) return change
+    return stage !== undefined && isPreparation(action) ? [{ text: stageText(outsideStep(action), stage) }] : []
+  })
+  return rounds.length === 0 ? [...steps, ...texts.map((text) => ({ text }))] : steps
+}
+
+function isPreparation(action: Action): action is ActionOf<'manual' | 'back-up' | 'await-snapshot'> {
+  return action.kind === 'manual' || action.kind === 'back-up' || action.kind === 'await-snapshot'
 }
 
 function editText(handover: Handover, key: string, value: string | null): string {
