@@ -22,6 +22,8 @@ export interface WrittenPlan {
 }
 
 export interface Handover extends ManagedPods {
+  /** A new pod lacks the snapshots or the log of the old one. */
+  readonly losesData: boolean
   readonly changes: readonly { readonly key: string; readonly to: string | null }[]
 }
 

@@ -241,8 +241,7 @@ async function askedServers(
   if (!allowsGaps) refuseSilence(running.reports, connect)
   const cluster = read && clusterInputs(read)
   const unready = cluster?.unreadyPods ?? []
-  // The answer of a calculation names its gaps itself.
-  const warnings = [...unready.map(({ state }) => state), ...(allowsGaps ? [] : (cluster?.doubts ?? []))]
+  const warnings = [...unready.map(({ state }) => state), ...(cluster?.doubts ?? [])]
   for (const warning of warnings) caller.progress.note(`Warning: ${warning}`)
   for (const note of cluster?.notes ?? []) caller.progress.note(note)
   for (const { endpoint, host, silence, counters, notes } of running.reports) {

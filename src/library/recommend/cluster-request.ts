@@ -36,8 +36,7 @@ export async function requestAndFacts(
   // A search may be resumed from another working directory.
   const folder = join(method === 'trials' ? asked.folder : asked.output, CLUSTER_FOLDER)
   const { deployment, files, notes } = clusterFiles(await clusterAt(connect, caller), folder)
-  // The answer has these notes too, but a search takes long.
-  if (method === 'trials') for (const note of notes) caller.progress.note(note)
+  for (const note of notes) caller.progress.note(note)
   const request = { ...asked, flags: { ...flags, ...(deployment && { config: deployment.name }) } }
   try {
     saveCopies(files)

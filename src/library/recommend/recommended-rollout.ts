@@ -2,6 +2,7 @@
 import { instructionText } from '../../config/catalogue/instruction.ts'
 import { editOf } from '../../config/catalogue/rollout.ts'
 import type { DeployedServer } from '../../config/deployment/deployment.ts'
+import { isPersistent } from '../../config/deployment/volumes.ts'
 import { writtenPlan } from '../../config/files/plan-files.ts'
 import { UserFiles } from '../../config/files/user-files.ts'
 import { readWholeEnsemble } from '../../config/files/whole-ensemble.ts'
@@ -13,6 +14,7 @@ import { beforeRestart } from '../../report/recommend/trouble-section.ts'
 import { listedChanges } from '../../tools/recommend/proposal.ts'
 import type { ListedChange } from '../../tools/recommend/proposed-fix.ts'
 import type { Recommendation } from '../../tools/recommend/recommendation.ts'
+import { viewOf } from '../../tools/sizing/provision-of.ts'
 import type { Repair } from './changed-deployment.ts'
 
 /** Only the user knows the hosts, the keys and the logins that these need. */
@@ -54,7 +56,10 @@ export function changedRollout(
   const manual = listed.filter(({ key }) => byHand.some((each) => each.key === key))
   const plan = planChange(before, after, { unwritten: manual.filter(isPlanned) })
   if (managed !== undefined) {
-    const handover = { ...managed, changes: listed.filter(isPlanned) }
+    const losesData = changed.before.servers
+      .map(viewOf)
+      .some((view) => ['dataDir', 'dataLogDir'].some((key) => isPersistent(view, key) === false))
+    const handover = { ...managed, losesData, changes: listed.filter(isPlanned) }
     return { plan, first, handover, folders: [], chart: null, unplanned: unplannedOf(listed) }
   }
   const edits = byHand.filter((each) => isPlanned(each) && needsRestart(each.key)).map(manualText)

@@ -43,6 +43,7 @@ export function decide(facts: RecommendFacts, proposals: readonly Proposal[], ev
     releases,
     running,
     sizing,
+    clusterNotes: facts.clusterNotes ?? [],
     proposals: decided([...proposals, ...sizes], facts, trials),
   }
   switch (evidence.kind) {

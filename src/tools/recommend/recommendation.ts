@@ -35,6 +35,8 @@ export interface Recommendation extends Pick<
   readonly startedAt: string
   /** Null only in a saved result of an earlier release. */
   readonly sizing: Sizing | null
+  /** The notes of `sizing` that the terminal has shown while zktune read Kubernetes. */
+  readonly clusterNotes?: readonly string[]
   /** In the order of their precedence. */
   readonly proposals: readonly DecidedProposal[]
   /** With all recommended changes, also those that wait for consent. Absent in a saved result of an earlier release. */

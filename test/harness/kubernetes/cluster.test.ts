@@ -134,7 +134,7 @@ test('recommend writes a checklist for the context that it has read, and no pass
 })
 
 test('the pods of an operator are read from inside, and get no command that edits them', async () => {
-  const inside = `@@jvm\njava\n-Xmx1000m\n-Xmx200m\n-Dzookeeper.a.password=${PASSWORD}\n@@cfg\ndataDir=/absent\nclientPort=2181\nssl.keyStore.password=${PASSWORD}\n`
+  const inside = `@@jvm\njava\n-Xmx1000m\n-Xmx200m\n-Dzookeeper.a.password=${PASSWORD}\n@@cfg\ndataDir=/data\n4lw.commands.whitelist=*\nclientPort=2181\nssl.keyStore.password=${PASSWORD}\n`
   const { run, read, folder } = clusterOf(podsOf('bus', {}, 'StrimziPodSet'), { inside })
   const { text } = await run(`recommend --quick --from k8s://shop --tree 1000x1KiB --output ${folder}/advice`)
   expect(text).toMatch(/heap 200 MiB .* memory 512 MiB.* The StrimziPodSet bus owns/)
@@ -216,6 +216,14 @@ test.each([
     spec: { replicas: 1, serviceName: name, template: { spec: { containers } } },
   }))
   expect((await clusterOf(sets).run('doctor k8s://shop')).text).toContain(expected)
+})
+
+test('gives an owner no change while its restart could lose the data', async () => {
+  const inside = '@@jvm\n-Xmx200m\n@@cfg\ndataDir=/scratch\nclientPort=2181\n'
+  const { run, read, folder } = clusterOf(podsOf('bus', {}, 'StrimziPodSet'), { inside })
+  await run(`recommend --quick --from k8s://shop --tree 1000x1KiB --output ${folder}/advice`)
+  expect(read('advice/plan/CHECKLIST.md')).toContain('Stop here: the data is on no persistent volume')
+  expect(read('advice/plan/CHECKLIST.md')).not.toContain('Set autopurge')
 })
 
 test('the checks of a plan for more pods on another port need no forward by hand', async () => {

@@ -1,4 +1,5 @@
 /** CHECKLIST.md. Each step is one line with its command at the end, so that a person can tick it off and a script can read it. */
+import { ownerText } from '../../../config/deployment/pod-owner.ts'
 import type { Hazard, StagedPlan } from '../../../config/rollout/change-plan.ts'
 import { editSentences } from '../../../config/rollout/edit-text.ts'
 import { idsOf, serversText } from '../../../config/rollout/ensemble.ts'
@@ -50,8 +51,8 @@ export function rolloutLine(written: WrittenPlan): string {
 
 /** Sentences about files that the running servers may not read. */
 function placeNotes({ plan, chart, handover }: WrittenPlan): readonly string[] {
-  if (plan.kind === 'no-safe-order') return []
-  if (handover !== undefined) return [handoverText(handover)]
+  if (plan.kind === 'no-safe-order') return handover === undefined ? [] : [ownerText(handover)]
+  if (handover !== undefined) return [handoverText(handover, plan.stages)]
   const doubt = plan.stages.at(-1)?.servers[0]?.source.unit?.unreadScripts
   const names = chart?.names.map((name) => chart.prefix + name) ?? []
   return [

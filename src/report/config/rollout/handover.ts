@@ -13,8 +13,11 @@ import { WAIT_LIMIT, type ActionOf, type Step } from './step.ts'
 const ORDER =
   'Apply these changes together, and wait until each pod is new and ready. The leader may not come last, so clients can see several elections.'
 
-export function handoverText(handover: Handover): string {
-  return [ownerText(handover), ...handover.changes.map(({ key, to }) => editText(handover, key, to))].join(' ')
+/** Names the edits only if one round of restarts can make them all. */
+export function handoverText(handover: Handover, stages: readonly Stage[]): string {
+  const isOneRound = stages.length <= 1 && stages.every((stage) => obstacleIn(stage, handover) === null)
+  const edits = handover.changes.map(({ key, to }) => editText(handover, key, to))
+  return [ownerText(handover), ...(isOneRound ? edits : ['Read the checklist before the first change.'])].join(' ')
 }
 
 export function servingStep({ address }: Handover): Step {
@@ -27,7 +30,9 @@ export function servingStep({ address }: Handover): Step {
 /** @param index of the stage. The first one also takes the changes that no stage has, such as a limit. */
 export function handoverSteps(handover: Handover, stages: readonly Stage[], index: number): readonly Step[] {
   const stage = stages[index]
-  const { edits = [], actions = [], keys = [] } = stage ?? {}
+  const { edits = [], actions = [] } = stage ?? {}
+  const obstacle = stage === undefined ? null : obstacleIn(stage, handover)
+  if (obstacle !== null) return [{ text: `Stop here: ${obstacle}` }]
   const stageOf = (key: string): number =>
     Math.max(
       0,
@@ -44,18 +49,21 @@ export function handoverSteps(handover: Handover, stages: readonly Stage[], inde
     { text: 'If the pods do not restart, delete one at a time, the leader last, and run the next check after each.' },
     servingStep(handover),
   ]
-  const rounds = actions.filter((action) => action.kind === 'restart' && action.moves.length === 0)
-  if (rounds.length + actions.filter(isPreparation).length < actions.length)
-    return [
-      {
-        text: `Stop here: a rolling restart alone cannot change ${keys.join(', ')} safely. zktune explain SETTING has the steps.`,
-      },
-    ]
+  const round = actions.find(({ kind }) => kind === 'restart')
   const steps = actions.flatMap((action): readonly Step[] => {
-    if (action === rounds[0]) return change
+    if (action === round) return change
     return stage !== undefined && isPreparation(action) ? [{ text: stageText(outsideStep(action), stage) }] : []
   })
-  return rounds.length === 0 ? [...steps, ...texts.map((text) => ({ text }))] : steps
+  return round === undefined ? [...steps, ...texts.map((text) => ({ text }))] : steps
+}
+
+/** An owner can only restart one pod after the other, and waits only for its probe. */
+function obstacleIn({ actions, keys }: Stage, { losesData }: Handover): string | null {
+  if (losesData)
+    return 'the data is on no persistent volume, so restarts can lose it. Back it up, and move it to a volume first.'
+  return actions.every((action) => isPreparation(action) || (action.kind === 'restart' && action.moves.length === 0))
+    ? null
+    : `a rolling restart alone cannot change ${keys.join(', ')} safely. zktune explain SETTING has the steps.`
 }
 
 function isPreparation(action: Action): action is ActionOf<'manual' | 'back-up' | 'await-snapshot'> {

@@ -149,7 +149,12 @@ function checkEdited({ stage, folders }: StageContext, id: number, label: string
   const folder = folders.find(({ ids }) => ids.includes(id))
   if (folder?.kind === 'files' && shapeOf(serverIn(stage.servers, id).source) === 'kubernetes') {
     const file = `${folderName(folder.name, label)}/${shellWord(folder.files[0].name)}`
-    return { text: `Check the objects of server ${label}`, command: `kubectl diff -f ${file} --request-timeout=1m` }
+    const set = serverIn(stage.servers, id).source.container?.statefulSet
+    const diff = `diff -f ${file} --request-timeout=1m`
+    return {
+      text: `Check the objects of server ${label}`,
+      command: set?.source === undefined ? `kubectl ${diff}` : kubectl(set, diff),
+    }
   }
   const command = stage.actions.some(({ kind }) => kind === 'reconfig') ? null : editedLinesCommand(stage, id)
   return command === null ? null : { text: `Check the edited lines of server ${label}`, command }

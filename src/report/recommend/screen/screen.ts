@@ -178,8 +178,8 @@ function rehearsalLine(recommendation: MeasuredRecommendation): string {
 }
 
 function notesOf(recommendation: Recommendation): readonly string[] {
-  const { sizing } = recommendation
+  const { sizing, clusterNotes = [] } = recommendation
   const isSized = !isMeasured(recommendation) || recommendation.plan.production !== undefined
   const ofSizes = isSized && sizing !== null ? [roomDateText(sizing.room.recommended).trim(), ...sizing.notes] : []
-  return ofSizes.filter((note) => note !== '')
+  return ofSizes.filter((note) => note !== '' && !clusterNotes.includes(note))
 }

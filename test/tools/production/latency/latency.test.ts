@@ -226,15 +226,16 @@ const THROTTLED = {
   throttled: 300,
   flags: ['--accept', 'recommended'],
   request: '128Mi, cpu: 200m',
+  added: '',
   limit: 'cpu: 200m',
 }
 
 test.each([
   { ...THROTTLED, pods: 'throttled pods', limit: 'cpu: 1' },
   { ...THROTTLED, pods: 'pods without consent', flags: [] },
-  { ...THROTTLED, pods: 'pods without a CPU request', request: '128Mi' },
+  { ...THROTTLED, pods: 'pods without a CPU request', request: '128Mi', added: ', "cpu": "0.2"', limit: 'cpu: 1' },
   { ...THROTTLED, pods: 'pods that were not throttled', throttled: 0 },
-])('recommend decides on the CPU limit of $pods', async ({ throttled, flags, request, limit }) => {
+])('recommend decides on the CPU limit of $pods', async ({ throttled, flags, request, added, limit }) => {
   const stat = `nr_periods 100\nnr_throttled 0\nnr_periods 500\nnr_throttled ${throttled}\n`
   const readings = folderWith({ ...STALLED, ...onEach('cpu.stat', stat) })
   const resources = (cpu: string): string => `limits: {${cpu}, `
@@ -242,5 +243,5 @@ test.each([
   const folder = folderWith({ 'zk.yaml': manifest })
   const output = join(folder, 'advice')
   await zktune('recommend', join(folder, 'zk.yaml'), '--from', readings, '--quick', '--output', output, ...flags)
-  expect(readFileSync(join(output, 'zk.yaml'), 'utf8')).toContain(`${request}}, ${resources(limit)}`)
+  expect(readFileSync(join(output, 'zk.yaml'), 'utf8')).toContain(`${request}${added}}, ${resources(limit)}`)
 })
