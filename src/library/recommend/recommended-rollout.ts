@@ -58,7 +58,7 @@ export function changedRollout(
   if (managed !== undefined) {
     const losesData = changed.before.servers
       .map(viewOf)
-      .some((view) => ['dataDir', 'dataLogDir'].some((key) => isPersistent(view, key) === false))
+      .some((view) => ['dataDir', 'dataLogDir'].some((key) => isPersistent(view, view.written(key)) === false))
     const handover = { ...managed, losesData, changes: listed.filter(isPlanned) }
     return { plan, first, handover, folders: [], chart: null, unplanned: unplannedOf(listed) }
   }
