@@ -87,6 +87,15 @@ export function absoluteInputs(inputs: readonly string[]): readonly string[] {
   )
 }
 
+const askedAhead = new WeakMap<Caller, ReturnType<typeof askedServers>>()
+
+/** Asks the running servers of `--from` before the configuration is known. The next reading of this call takes their answers. */
+export async function askAhead(flags: ProductionFlags, caller: Caller, options: ProductionOptions): Promise<void> {
+  const asked = askedServers(connectStringOf(flags.from ?? []), flags, caller, options)
+  askedAhead.set(caller, asked)
+  await asked
+}
+
 /** Reads the record, for `readPlan`. */
 export async function withProduction<Flags extends ProductionFlags>(
   flags: Flags,
@@ -186,7 +195,9 @@ async function readInputs(flags: ProductionFlags, caller: Caller, options: Produ
   const { readProductionFiles } = await import('../../tools/production/read-production.ts')
   const { addRunningServers, liveAnswersOf } = await import('../../tools/inputs/running-servers.ts')
   const connect = options.connect || connectStringOf(inputs)
-  const servers = connect === '' ? null : await askedServers(connect, flags, caller, options)
+  const servers =
+    connect === '' ? null : await (askedAhead.get(caller) ?? askedServers(connect, flags, caller, options))
+  askedAhead.delete(caller)
   const cluster = servers?.cluster ?? null
   const live = servers === null ? [] : liveAnswersOf(servers.running)
   const { facts, latency, snapshot, notes, ...read } = await readProductionFiles(

@@ -7,7 +7,7 @@ import { clusterFiles } from '../../tools/inputs/cluster-files.ts'
 import type { RecommendFacts } from '../../tools/recommend/recommend-facts.ts'
 import type { Caller } from '../call/caller.ts'
 import { CLUSTER_FOLDER, clusterAt, saveCopies } from '../plan/cluster-source.ts'
-import { connectStringOf } from '../plan/production-source.ts'
+import { askAhead, connectStringOf } from '../plan/production-source.ts'
 import { readFacts } from './read-facts.ts'
 import type { RecommendRequest } from './recommend-request.ts'
 
@@ -35,6 +35,8 @@ export async function requestAndFacts(
   if (!needsClusterFiles(asked)) return { request: asked, facts: await readFacts(asked, caller) }
   // A search may be resumed from another working directory.
   const folder = join(method === 'trials' ? asked.folder : asked.output, CLUSTER_FOLDER)
+  // This reads the pods and the answers at the same time. Each takes several seconds.
+  if (method === 'quick') await askAhead(flags, caller, { command: 'recommend', isCalculation: true })
   const { deployment, files, notes } = clusterFiles(await clusterAt(connect, caller), folder)
   for (const note of notes) caller.progress.note(note)
   const request = { ...asked, flags: { ...flags, ...(deployment && { config: deployment.name }) } }

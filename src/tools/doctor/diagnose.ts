@@ -32,7 +32,7 @@ import { loadTimes } from './load-times.ts'
 import { withOwnerDoubt, withOwners } from './log-owners.ts'
 import { missingFollowers } from './missing-followers.ts'
 import type { LogObservations, SignalEvent } from '../inputs/observations.ts'
-import { isDown, withDownPods } from './pod-findings.ts'
+import { isDown, isOfFormerMember, withDownPods } from './pod-findings.ts'
 import { releaseNotices, seenConditions } from './release-notices.ts'
 import { FIRST_RULES, LATER_RULES } from './rules/rules.ts'
 import { timelineOf } from './timeline.ts'
@@ -129,7 +129,9 @@ export function diagnose(parts: DiagnosisParts): Diagnosis {
   findings.push(...driftFindings(inputs, evidence.notes))
   for (const report of data?.reports ?? []) findings.push(...damagedFiles(evidence, report))
   for (const rule of LATER_RULES) findings.push(...applyRule(rule, evidence, findings))
-  const byCourse = withKnownBugs(evidence, withDownPods(findings.map(withOwnerDoubt), down, podCount), {
+  const servingPods = podCount === 0 ? [] : inputs.answers.filter(({ live }) => live !== null)
+  const present = findings.filter((finding) => !isOfFormerMember(finding, servingPods.length, evidence))
+  const byCourse = withKnownBugs(evidence, withDownPods(present.map(withOwnerDoubt), down, podCount), {
     servers: view === null ? [] : [view],
     seen,
   }).toSorted((one, other) => courseOf(evidence, one).rank - courseOf(evidence, other).rank)
