@@ -36,6 +36,9 @@ export function withDownPods(
       impact: hasMajority ? 'errors' : 'outage',
       certainty: 'certain',
       causes: explained.flatMap(({ causes }) => causes),
+      ...(explained.length === 0 && {
+        evidence: down.map(({ name }) => ({ file: name, line: null, time: null, text: 'not ready', count: 1 })),
+      }),
       title: down.length === 1 ? `The server in ${names} is down` : `The servers in ${names} are down`,
       happened: `The ensemble has ${podCount - down.length} of its ${podCount} pods left${hasMajority ? '' : ', which is no majority'}.`,
       cause: down.map(({ state }) => state).join(' '),

@@ -51,7 +51,7 @@ function stepFor(pod: ReadPod, { address, pods }: ClusterReading): string {
   if (object === null) {
     const blocker = pods.slice(0, pods.indexOf(pod)).find((each) => each.set === set && each.status?.ready !== true)
     return blocker !== undefined && set?.spec.podManagementPolicy !== 'Parallel'
-      ? `Kubernetes creates ${name} only when ${blocker.name} is ready. If that needs a quorum, the StatefulSet needs podManagementPolicy Parallel.`
+      ? `Kubernetes creates further pods only when ${blocker.name} is ready. If that needs a quorum, the StatefulSet needs podManagementPolicy Parallel.`
       : `Remove what keeps the StatefulSet from creating ${name}. Its events tell: ${kubectl('describe statefulset', set?.metadata.name ?? '')}`
   }
   if (unscheduled(pod) !== undefined)
