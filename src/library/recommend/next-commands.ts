@@ -61,7 +61,7 @@ export function searchOnApache(flags: RecommendFlags, seed: number, folder: stri
 }
 
 /** Relative if the path is inside the working directory. */
-function shortPath(path: string): string {
+export function shortPath(path: string): string {
   const inside = relative('.', path)
   return inside === '' || inside.startsWith('..') ? path : inside
 }

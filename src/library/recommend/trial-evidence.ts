@@ -23,7 +23,7 @@ import { boundedByDisk } from '../../tools/recommend/space/disk-bounds.ts'
 import type { Caller } from '../call/caller.ts'
 import { openHosts } from '../plan/plan-hosts.ts'
 import { noteState } from '../plan/plan-state.ts'
-import { searchOnApache } from './next-commands.ts'
+import { searchOnApache, shortPath } from './next-commands.ts'
 import { withoutSecrets } from './pinned-settings.ts'
 import { JOURNAL_VERSION, type Session } from './recommend-session.ts'
 import { resumeCommand } from './recommendation-folder.ts'
@@ -111,7 +111,7 @@ async function search(
   const { progress, signal } = caller
   for (const fix of task.facts.mends) progress.note(appliedFixText(session.flags.config ?? '', fix))
   noteState(task.plan, session.flags.keep === true, caller)
-  for (const remark of task.plan.remarks) progress.note(errorText(remark))
+  for (const remark of task.plan.remarks) progress.note(errorText({ ...remark, where: shortPath(remark.where) }))
   if (task.plan.warmupLimitMs !== undefined) {
     const who = task.keepsJvms === true ? 'The first trial warms up the JVMs' : 'Each trial warms up the servers'
     progress.note(`${who} until they are steady, usually for 30 to 60 s. The budget includes this time.`)

@@ -7,7 +7,8 @@ export type LayoutMove =
   | { readonly kind: 'other-leader' }
   /** The most distant followers become observers. */
   | { readonly kind: 'observers'; readonly count: number }
-  | { readonly kind: 'even-connections' }
+  /** `hasLeader`: the leader takes clients too. */
+  | { readonly kind: 'even-connections'; readonly hasLeader: boolean }
 
 export function movedLayout(layout: Layout, move: LayoutMove): Layout {
   switch (move.kind) {
@@ -20,8 +21,10 @@ export function movedLayout(layout: Layout, move: LayoutMove): Layout {
       const followers = layout.followers.filter((server) => !far.includes(server))
       return { ...layout, followers, observers: [...far, ...layout.observers] }
     }
-    case 'even-connections':
-      return withEach(layout, () => ({ requestShare: 1 / serversIn(layout).length }))
+    case 'even-connections': {
+      const serving = serversIn(layout).filter((server) => move.hasLeader || server !== layout.leader)
+      return withEach(layout, (server) => ({ requestShare: serving.includes(server) ? 1 / serving.length : 0 }))
+    }
   }
 }
 

@@ -54,7 +54,7 @@ function remedyText(remedy: Remedy, hasPrice: boolean, cause: LatencyCause | und
     untested !== undefined && `There was no trial, because ${untested}.`,
     cause !== undefined && savedMs !== null && suspectsText(cause),
     // An offer states its price below.
-    hasPrice && state !== 'offered' && savedMs !== null && `The price: ${price}.`,
+    hasPrice && state !== 'offered' && `The price: ${price}.`,
   ]
     .filter((sentence) => sentence !== false && sentence !== '')
     .join(' ')

@@ -67,8 +67,8 @@ export const KNOWN_REMEDIES: readonly KnownRemedy[] = [
     fitFor: (cause) =>
       cause.kind === 'flush-delay' && cause.setting !== null
         ? {
-            step: 'Remove flushDelay and maxWriteQueuePollTime.',
-            condition: 'Without them',
+            step: 'Remove the flush delay.',
+            condition: 'Without the delay',
             values: { flushDelay: null },
           }
         : null,
@@ -108,7 +108,7 @@ export const KNOWN_REMEDIES: readonly KnownRemedy[] = [
     trial: 'pairs',
     isAlternative: true,
     fitFor: fittingFlushDelay,
-    price: 'writes get slower on a fast disk, so remove both lines when you get one',
+    price: 'writes get slower on a fast disk, so remove the delay when you get one',
     question: 'Will the log stay on this disk?',
   },
   {
@@ -124,8 +124,7 @@ export const KNOWN_REMEDIES: readonly KnownRemedy[] = [
     trial: 'pairs',
     isAlternative: true,
     fitFor: distantObservers,
-    price:
-      'a majority then stands near the leader, so the loss of that site stops the ensemble and can lose its last writes',
+    price: 'the loss of that site stops the ensemble, and can lose these writes',
   },
   {
     name: 'cpu-limit',
@@ -176,12 +175,12 @@ export const KNOWN_REMEDIES: readonly KnownRemedy[] = [
     name: 'even-connections',
     stages: STAGES,
     trial: 'pairs',
-    fitFor: ({ kind }) =>
+    fitFor: ({ kind }, { view }) =>
       kind === 'busy-server'
         ? {
             step: 'Name all servers in the connect strings, and let the clients reconnect.',
             condition: 'With even connections',
-            move: { kind: 'even-connections' },
+            move: { kind: 'even-connections', hasLeader: view?.written('leaderServes') !== 'no' },
           }
         : null,
     price: 'each rolling restart moves the clients again',
@@ -253,7 +252,7 @@ function distantObservers(cause: LatencyCause, { layout, tolerate }: RemedyFacts
   const mostMs = move.count > 0 ? majorityRoundTripMs(layout) - majorityRoundTripMs(movedLayout(layout, move)) : 0
   if (mostMs < cause.roundTripMs / 2) return null
   return {
-    step: `Add :observer to the line of ${namesOf(farthestFollowers(layout, move.count))} in a copy of your file; zktune diff plans that rollout. The ensemble then tolerates ${counted(failures, 'failed voter')}.`,
+    step: `If the leader's site alone may hold the last writes, add :observer to the line of ${namesOf(farthestFollowers(layout, move.count))} in a copy of your file; zktune diff plans that rollout. The ensemble then tolerates ${counted(failures, 'failed voter')}.`,
     condition: 'With the same leader',
     mostMs,
     move,
