@@ -109,7 +109,7 @@ async function search(
   caller: Caller,
 ): Promise<Grounds> {
   const { progress, signal } = caller
-  for (const fix of task.facts.mends) progress.note(appliedFixText(session.flags.config ?? '', fix))
+  for (const fix of task.facts.mends) progress.note(appliedFixText(shortPath(session.flags.config ?? ''), fix))
   noteState(task.plan, session.flags.keep === true, caller)
   for (const remark of task.plan.remarks) progress.note(errorText({ ...remark, where: shortPath(remark.where) }))
   if (task.plan.warmupLimitMs !== undefined) {
