@@ -16,9 +16,11 @@ import { USUAL, type Conditions, type SlowEnsemble } from './ensembles.ts'
 
 export const IDS = [1, 2, 3]
 const TREE = { znodes: 20_000, valueBytes: 200 }
-const WARM_UP = { pace: 4, ms: 5_000, settleMs: 2_000 }
+const WARM_UP = { pace: 4, ms: 10_000, settleMs: 2_000 }
 /** The optimizing compilers of three young JVMs would take the cores of a small machine for minutes. */
 const QUICK_JIT = '-XX:TieredStopAtLevel=1'
+/** On a virtual machine, the first use of each page slows a young JVM for a minute. */
+const TOUCHED_HEAP = '-XX:+AlwaysPreTouch'
 const WINDOW_MS = 15_000
 
 interface Spread {
@@ -140,7 +142,10 @@ export class SlowSite implements AsyncDisposable {
     const { syncMs } = this.#conditions
     const disk = syncMs === 0 ? {} : slowDiskEnvironment(this.#place.folder, syncMs)
     for (const id of IDS)
-      this.site.server(id).environment = { ...disk, JVMFLAGS: `${QUICK_JIT} ${this.#relayFlags.get(id) ?? ''}` }
+      this.site.server(id).environment = {
+        ...disk,
+        JVMFLAGS: `${QUICK_JIT} ${TOUCHED_HEAP} ${this.#relayFlags.get(id) ?? ''}`,
+      }
   }
 
   async #restart(): Promise<void> {

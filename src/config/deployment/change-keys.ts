@@ -2,9 +2,9 @@
 
 /**
  * `line`: only the line of zoo.cfg, not its setting. `duplicate`: its lines before the last one. `option`: a JVM property.
- * `encoding`: that of a file. `port`: a mapping of a Compose service.
+ * `encoding`: that of a file. `port`: a mapping of a Compose service. `words`: a text in a file. `field`: one of a manifest.
  */
-const PARTS = ['volume', 'variable', 'option', 'line', 'duplicate', 'encoding', 'port'] as const
+const PARTS = ['volume', 'variable', 'option', 'line', 'duplicate', 'encoding', 'port', 'words', 'field'] as const
 
 export interface DeploymentPart {
   readonly part: (typeof PARTS)[number]
@@ -30,6 +30,22 @@ export function portKey({ service, port }: ServicePort): string {
 export function servicePortOf(key: string): ServicePort | null {
   const [, service, port] = /^port:(.*)\/(\d+)$/.exec(key) ?? []
   return service === undefined ? null : { service, port: Number(port) }
+}
+
+export interface FileWords {
+  /** Without its folder. */
+  readonly file: string
+  /** No secret. */
+  readonly words: string
+}
+
+export function wordsKey(file: string, words: string): string {
+  return partKey('words', `${fileNameOf(file)}/${words}`)
+}
+
+export function fileWordsOf(key: string): FileWords | null {
+  const [, file, words = ''] = /^words:([^/]*)\/(.*)$/.exec(key) ?? []
+  return file === undefined ? null : { file, words }
 }
 
 export function encodingKey(file: string): string {

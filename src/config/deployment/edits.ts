@@ -11,6 +11,7 @@ import { isSecret } from '../zoocfg/secrets.ts'
 import type { DeploymentPart } from './change-keys.ts'
 import type { DeployedServer } from './deployment.ts'
 import { nextEncodingEdit } from './encoding-edits.ts'
+import { nextFieldEdit } from './field-edits.ts'
 import { nextLimitEdit, type LimitChange } from './limit-edits.ts'
 import { withLineEdit } from './line-edit.ts'
 import { nextMemberEdit } from './member-edits.ts'
@@ -21,6 +22,7 @@ import type { ServerView } from './server-view.ts'
 import { impossible, variableEdit } from './variable-edits.ts'
 import type { Edit, EditedFiles } from './variable-edits.ts'
 import { nextVolumeEdit } from './volume-edits.ts'
+import { nextWordsEdit, type WordsChange } from './word-edits.ts'
 
 export type Change =
   /** A key of the catalogue, also one that is only a JVM property. */
@@ -32,15 +34,17 @@ export type Change =
   | { readonly kind: 'members'; readonly members: Members }
   | LimitChange
   | PortChange
+  | WordsChange
   /** The setting gets Apache's default. A key that Apache does not know loses its line. */
   | { readonly kind: 'default'; readonly key: string }
-  /** A folder gets a volume, and a file a plain encoding. Every other part is removed. */
+  /** A folder gets a volume, a file a plain encoding, and a field its value. Every other part is removed. */
   | ({ readonly kind: 'part' } & DeploymentPart)
 
 /** @returns null if the server has the change already */
 export function nextEdit(view: ServerView, change: Change, files: EditedFiles): Edit | null {
   if (change.kind === 'limit') return nextLimitEdit(view.files, change, files)
   if (change.kind === 'port') return nextPortEdit(view.files, change, files)
+  if (change.kind === 'words') return nextWordsEdit(view.files, change, files)
   if (change.kind === 'members') return nextMemberEdit(view, change.members, files)
   if (change.kind === 'default') return nextDefaultEdit(view, change.key, files)
   if (change.kind === 'part') return nextPartEdit(view, change, files)
@@ -94,8 +98,11 @@ function nextPartEdit(view: ServerView, { part, name }: DeploymentPart, files: E
       return nextDuplicateRemoval(view, name, files)
     case 'encoding':
       return nextEncodingEdit(view, name, files)
+    case 'field':
+      return nextFieldEdit(view.files, name, files)
     case 'port':
-      return impossible('zktune does not remove a port')
+    case 'words':
+      return impossible('this change needs a value')
     case 'variable':
       return nextVariableRemoval(view.files, name, files)
     case 'option':

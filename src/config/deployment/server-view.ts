@@ -45,7 +45,7 @@ export const FIRST_TO_TRIM_ROLES: Release = { major: 3, minor: 6 }
 const FIRST_WITH_ADMIN_SERVER: Release = { major: 3, minor: 5 }
 
 /** Replaces texts of the rule. */
-type SiteTexts = Pick<Site, 'mend' | 'fix' | 'effect' | 'severity'>
+type SiteTexts = Pick<Site, 'mend' | 'fix' | 'effect' | 'severity' | 'edits'>
 
 /** The effective configuration of one server in one release of Apache. All values may be shown; see `whole` for comparisons. */
 export class ServerView {

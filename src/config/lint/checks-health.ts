@@ -1,6 +1,8 @@
 /** Rules about health checks and probes, which need their port and their four-letter word. */
 import { say, setting } from '../catalogue/instruction.ts'
 import { lacksFix } from '../catalogue/release.ts'
+import { partKey } from '../deployment/change-keys.ts'
+import { POD_FIELDS } from '../deployment/field-edits.ts'
 import type { ServerView } from '../deployment/server-view.ts'
 import type { Site } from '../deployment/site.ts'
 import type { HealthCheck } from '../formats/health-check.ts'
@@ -44,13 +46,19 @@ export const HEALTH_CHECKS: Checks = {
     if (container === undefined || set?.readinessNeedsQuorum !== true || (container.replicaCount ?? 0) < 2) return
     const site = { entry: null, key: null, file: container.file, at: container.place }
     const what = 'a pod becomes ready only with a quorum'
+    const editsOf = (field: keyof typeof POD_FIELDS) => ({ [partKey('field', field)]: String(POD_FIELDS[field]) })
     if (set.isOrdered)
-      yield { ...site, what: `${what}, and podManagementPolicy OrderedReady starts the next pod only then` }
+      yield {
+        ...site,
+        what: `${what}, and podManagementPolicy OrderedReady starts the next pod only then`,
+        edits: editsOf('podManagementPolicy'),
+      }
     if (set.hidesUnreadyPods())
       yield {
         ...site,
         what: `${what}, and the Service ${set.service} gives it a name only then`,
         mend: 'Give that Service publishNotReadyAddresses: true.',
+        edits: editsOf('publishNotReadyAddresses'),
       }
   },
 }

@@ -3,7 +3,7 @@ import { HIDDEN } from '../../base/kernel/secret.ts'
 import { allKnobs, findKnob, suggestKey, keyOfHeading, valueMeant } from '../catalogue/catalogue.ts'
 import { say, setting } from '../catalogue/instruction.ts'
 import { javasAccepting, TESTED_JAVAS, javaNamedIn } from '../catalogue/java-options.ts'
-import { encodingKey, partKey, PLAIN_TEXT } from '../deployment/change-keys.ts'
+import { encodingKey, partKey, PLAIN_TEXT, wordsKey } from '../deployment/change-keys.ts'
 import type { ServerView } from '../deployment/server-view.ts'
 import type { Site } from '../deployment/site.ts'
 import { tagOf } from '../formats/container-image.ts'
@@ -61,7 +61,7 @@ export const JVM_CHECKS: Checks = {
         yield {
           ...place,
           what: `Java has no option "${option}"`,
-          ...(meant === null ? {} : { mend: `Write ${meant}.` }),
+          ...(meant === null ? {} : { mend: `Write ${meant}.`, edits: { [wordsKey(file, option)]: meant } }),
         }
         continue
       }
@@ -147,7 +147,12 @@ function* refusedByOwnJava(server: ServerView): Iterable<Site> {
   for (const { shown, place, javas } of optionsOfSomeJavas(server)) {
     if (java === null || javas.includes(java.major)) continue
     const what = `Java ${java.major} of ${java.source} does not start with ${shown}`
-    yield { ...place, what, mend: `Delete the option. It works with Java ${javas.join(', ')}.` }
+    yield {
+      ...place,
+      what,
+      mend: `Delete the option. It works with Java ${javas.join(', ')}.`,
+      edits: { [wordsKey(place.file, shown)]: null },
+    }
   }
 }
 

@@ -1,4 +1,5 @@
 /** Rules about the server list: `server.N`, `group.N`, `weight.N`, the dynamic file and myid. */
+import { partKey, wordsKey } from '../deployment/change-keys.ts'
 import { areOtherAddresses, boundAddress, isWildcard } from '../zoocfg/host-name.ts'
 import { deleted, say, setting } from '../catalogue/instruction.ts'
 import { javaTrim } from '../zoocfg/properties.ts'
@@ -98,7 +99,9 @@ export const MEMBER_CHECKS: Checks = {
     )
     for (const [group, ids] of groups) {
       for (const id of ids.filter((each) => unweighted.has(each)))
-        yield server.atMember(`group.${group}`, `group.${group} contains server ${id}, which is an observer`)
+        yield server.atMember(`group.${group}`, `group.${group} contains server ${id}, which is an observer`, {
+          edits: { [`group.${group}`]: ids.filter((each) => !unweighted.has(each)).join(':') },
+        })
     }
   },
   'all-weights-zero': function* (server) {
@@ -122,7 +125,9 @@ export const MEMBER_CHECKS: Checks = {
   },
   'multiaddress-only-in-zoocfg': function* (server) {
     if (!server.isTrue('multiAddress.enabled')) return
-    if (!isGivenToJvm(server, 'zookeeper.multiAddress.enabled')) yield* severalAddresses(server)
+    const property = 'zookeeper.multiAddress.enabled'
+    if (isGivenToJvm(server, property)) return
+    for (const site of severalAddresses(server)) yield { ...site, edits: { [partKey('option', property)]: 'true' } }
   },
   'no-participants': wholeList((server) =>
     server.voters.length === 0 && server.observers.length > 0 ? 'there are observers, but no participants' : null,
@@ -144,7 +149,8 @@ export const MEMBER_CHECKS: Checks = {
     if (server.listLines[0]?.variable === null) return
     const what = 'there is only one server line, which Apache ignores'
     const port = server.line('clientPort') === null ? (voter?.client?.port ?? null) : null
-    const site = atFirstOf(server, 'server.', port === null ? what : `${what} except for its client port`)
+    const edits = { [`server.${voter?.id}`]: null, ...(port !== null && { clientPort: String(port) }) }
+    const site = { ...atFirstOf(server, 'server.', port === null ? what : `${what} except for its client port`), edits }
     yield port === null ? site : { ...site, mend: say`Replace the line with ${setting('clientPort', port)}.` }
   },
   'two-voters': wholeList((server) =>
@@ -245,7 +251,13 @@ export const MEMBER_CHECKS: Checks = {
     const line = server.dynamicLines.find(({ key }) => key === 'version')
     const file = server.dynamic?.file
     if (line !== undefined && file !== undefined) {
-      yield { entry: line.entry, key: 'version', what: 'the dynamic file has a version line', file }
+      yield {
+        entry: line.entry,
+        key: 'version',
+        what: 'the dynamic file has a version line',
+        file,
+        edits: { [wordsKey(file, `version=${line.value}`)]: null },
+      }
     }
   },
   'client-port-conflict-static-dynamic': onKey('clientPort', (server) => {

@@ -61,6 +61,7 @@ export const QUORUM_CHECKS: Checks = {
       yield {
         entry: null,
         key: `server.${id}`,
+        edits: { [`server.${id}`]: value },
         at: {
           line: text.slice(0, index).split(/\r\n|\n|\r/).length,
           column: indent.length + 1,

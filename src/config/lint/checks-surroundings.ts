@@ -1,4 +1,5 @@
 /** Rules about what a server meets when it starts: other programs, names, and its own data. Each sees only some causes. */
+import { wordsKey } from '../deployment/change-keys.ts'
 import type { ServerView } from '../deployment/server-view.ts'
 import type { Site } from '../deployment/site.ts'
 import { canBeHost, isWildcard } from '../zoocfg/host-name.ts'
@@ -13,10 +14,16 @@ import type { Listener } from './listeners.ts'
 const EXTRA_MIN_BYTES = 1_024
 
 export const SURROUNDING_CHECKS: Checks = {
-  'server-ended-after-start': function* ({ files: { wrongMode, container } }) {
+  'server-ended-after-start': function* ({ files: { wrongMode, container }, jvm }) {
     if (wrongMode === undefined) return
-    const site = { entry: null, key: null, file: wrongMode.file, at: wrongMode.place }
-    if (wrongMode.mode === 'foreground') {
+    const { file, place, mode } = wrongMode
+    const toForeground =
+      jvm?.script.name === 'zkServer.sh'
+        ? { [wordsKey(file, 'zkServer.sh start')]: 'zkServer.sh start-foreground' }
+        : { [wordsKey(file, '-daemon')]: null }
+    const edits = mode === 'foreground' ? { [wordsKey(file, 'Type=forking')]: 'Type=simple' } : toForeground
+    const site = { entry: null, key: null, file, at: place, edits }
+    if (mode === 'foreground') {
       yield {
         ...site,
         what: 'the command runs the server in the foreground, but the unit has Type=forking',

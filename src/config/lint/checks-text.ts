@@ -3,7 +3,7 @@ import { bytesOf } from '../../base/kernel/quantity.ts'
 import { HIDDEN } from '../../base/kernel/secret.ts'
 import { MIB } from '../../base/kernel/units.ts'
 import { say, setting } from '../catalogue/instruction.ts'
-import { encodingKey, partKey, PLAIN_TEXT } from '../deployment/change-keys.ts'
+import { encodingKey, partKey, PLAIN_TEXT, wordsKey } from '../deployment/change-keys.ts'
 import type { DroppedAssignment } from '../formats/container.ts'
 import { laterTagFor, type ImageTable } from '../formats/image-table.ts'
 import { unusedVariables, type UnusedVariable } from '../formats/unused-variables.ts'
@@ -78,7 +78,8 @@ export const TEXT_CHECKS: Checks = {
     const environment = files.environment?.reveal()
     for (const { name, file, line, cause } of environment?.dropped ?? []) {
       const place = { entry: null, key: null, file: file ?? environment?.file ?? files.file, at: { line, column: 1 } }
-      yield { ...place, ...DROPPED_TEXTS[cause](name) }
+      const edits = cause === 'export' && { edits: { [wordsKey(place.file, `export ${name}`)]: name } }
+      yield { ...place, ...DROPPED_TEXTS[cause](name), ...edits }
     }
   },
   'unknown-variable': function* ({ files: { made, environment } }) {

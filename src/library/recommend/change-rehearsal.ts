@@ -87,7 +87,7 @@ async function rehearseChanges(
   const proposals = recommendation.proposals.map((each) => ({
     ...each,
     fixes: each.fixes.filter(
-      ({ key }) => !NOT_BY_RESTART.includes(key) && !['volume', 'port'].includes(partOf(key)?.part ?? ''),
+      ({ key }) => !NOT_BY_RESTART.includes(key) && !['volume', 'port', 'field'].includes(partOf(key)?.part ?? ''),
     ),
   }))
   const restarted = { ...recommendation, recommendedPlan: plan, proposals }

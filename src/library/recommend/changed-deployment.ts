@@ -5,7 +5,7 @@ import { basename, dirname, join, relative, resolve, sep } from 'node:path'
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import { HIDDEN, Secret } from '../../base/kernel/secret.ts'
 import { findKnob } from '../../config/catalogue/catalogue.ts'
-import { partOf, servicePortOf } from '../../config/deployment/change-keys.ts'
+import { fileWordsOf, partOf, servicePortOf } from '../../config/deployment/change-keys.ts'
 import type { DeployedServer, Deployment } from '../../config/deployment/deployment.ts'
 import type { Change } from '../../config/deployment/edits.ts'
 import { limitChange } from '../../config/deployment/limit-edits.ts'
@@ -197,7 +197,10 @@ function isInZooCfg({ key, to, source }: ListedChange, server: DeployedServer): 
 function editOf({ key, to }: ListedChange): Change {
   const port = servicePortOf(key)
   if (port !== null) return { kind: 'port', ...port, target: Number(to) }
+  const words = fileWordsOf(key)
+  if (words !== null) return { kind: 'words', ...words, replacement: to ?? '' }
   const part = partOf(key)
+  if (part?.part === 'option' && to !== null) return { kind: 'option', text: `-D${part.name}=${to}` }
   if (part !== null) return { kind: 'part', ...part }
   if (to === null) return { kind: 'default', key }
   if (key === 'jvm.heapMiB') return { kind: 'heap', mebibytes: Number(to) }

@@ -5,8 +5,10 @@ import type { Arrival } from '../../config/explain/arrival.ts'
 import { FACT_KINDS } from '../../config/production/fact-kinds.ts'
 import type { FactName } from '../../config/production/production.ts'
 import { metricText, metricWords } from '../../harness/measure/metric.ts'
+import { isInServer } from '../../tools/recommend/known/metric-effect.ts'
 import type { AdviceCheck, Lack, Outcome } from '../../tools/recommend/outcome.ts'
 import { sizeName, sizeValue } from '../../tools/sizing/size-text.ts'
+import { msText } from '../config/latency/stage-text.ts'
 import { factText } from '../config/production-document.ts'
 import { group, paragraph, right, table, type Document } from '../document/document.ts'
 import { marked, type Text } from '../document/text.ts'
@@ -120,9 +122,7 @@ function outcomesBlock({ outcomes }: AdviceCheck): Document {
   if (outcomes.length === 0) return paragraph('The recommendation has no predictions to check.')
   const rows = outcomes.map(({ metric, unit, promised, expected, observed, verdict, remedy }) => [
     wordsOf(metric, remedy),
-    ...[promised, expected, observed].map((value) =>
-      value === null ? '-' : metricText(value, unit === 'per-second' ? 'ops/s' : unit),
-    ),
+    ...[promised, expected, observed].map((value) => (value === null ? '-' : figureText(metric, value, unit))),
     OUTCOMES[verdict],
   ])
   const reasons = Object.entries(LACKS).map(([lack, sentence]) => {
@@ -130,6 +130,10 @@ function outcomesBlock({ outcomes }: AdviceCheck): Document {
     return names.length === 0 ? null : paragraph(`No verdict on ${names.join(', ')}. ${sentence}`)
   })
   return group(table(['', ...right('promised', 'at this load', 'observed'), ''], rows), ...reasons)
+}
+
+function figureText(metric: string, value: number, unit: Outcome['unit']): string {
+  return isInServer(metric) ? msText(value / 1_000) : metricText(value, unit === 'per-second' ? 'ops/s' : unit)
 }
 
 function wordsOf(metric: string, remedy: string | undefined): string {

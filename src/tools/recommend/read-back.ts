@@ -1,7 +1,14 @@
 /** Compares the user's deployment with the one that was read back from the recommended files. */
 import { HIDDEN } from '../../base/kernel/secret.ts'
 import { keyOfProperty } from '../../config/catalogue/jvm-property.ts'
-import { encodingKey, partOf, PERSISTENT, PLAIN_TEXT, servicePortOf } from '../../config/deployment/change-keys.ts'
+import {
+  encodingKey,
+  fileWordsOf,
+  partOf,
+  PERSISTENT,
+  PLAIN_TEXT,
+  servicePortOf,
+} from '../../config/deployment/change-keys.ts'
 import type { DeployedServer } from '../../config/deployment/deployment.ts'
 import { optionName, type JvmOptions } from '../../config/deployment/jvm-options.ts'
 import { limitValues } from '../../config/deployment/limit-edits.ts'
@@ -36,8 +43,9 @@ export function unlistedDifferences(
     if (changed === undefined || after.length !== before.length) return ['the number of servers differs']
     const old = viewOf(server)
     const next = viewOf(changed)
-    // A new encoding of a shell file lets its options take effect.
-    const keepsOptions = !faultyEncodings(old).some((key) => keys.includes(key))
+    // A new encoding of a shell file lets its options take effect, and so do corrected words.
+    const keepsOptions =
+      changes.every(({ key }) => fileWordsOf(key) === null) && !faultyEncodings(old).some((key) => keys.includes(key))
     const was = factsOf(old, keepsOptions)
     const is = factsOf(next, keepsOptions)
     const differing = [...was.keys(), ...is.keys()].filter((subject) => was.get(subject) !== is.get(subject))
@@ -46,6 +54,8 @@ export function unlistedDifferences(
       ...changes.flatMap(({ key, to }) => {
         const { service } = servicePortOf(key) ?? {}
         if (service !== undefined) return lacksPort(changed, service, Number(to)) ? [`port ${to} is not published`] : []
+        // These are no settings. Lint has checked that their findings end.
+        if (['words', 'field', 'option'].includes(partOf(key)?.part ?? '')) return []
         const isRight = to === null || (valueOf(next, key.trim()) ?? '') === to.trim()
         return isRight ? [] : [`${key} does not have ${to.includes(HIDDEN) ? 'its new value' : `the value ${to}`}`]
       }),
@@ -86,6 +96,7 @@ function subjectOfKey(key: string): string {
   const { part, name } = partOf(key) ?? {}
   if (part === 'volume') return VOLUMES
   if (part === 'port') return PORTS
+  if (part === 'words') return fileWordsOf(key)?.words.replace(/=.*/, '') ?? key
   if (part === 'encoding' || part === 'duplicate') return key
   return part === 'option' ? subjectOf(`-D${name}`) : (name ?? key)
 }

@@ -6,6 +6,7 @@ import { parse } from 'yaml'
 
 import { isHardening } from '../../../src/config/lint/hardening.ts'
 import type { LintFinding } from '../../../src/config/lint/lint-rule.ts'
+import { manifestOf } from '../../platforms/manifest.ts'
 import { folderWith } from '../../tools/doctor/diagnosis-of.ts'
 import { zktune } from '../zktune.ts'
 
@@ -55,6 +56,42 @@ test.each([
   expect(left).toEqual([])
   expect(/^- \[ \].*repair.*/m.exec(read('plan/CHECKLIST.md'))?.[0]).toContain(edit)
   expect(read('plan/stage-0/server-3/zoo.cfg')).toContain(edit)
+})
+
+const unitWith = (type: string, mode: string) =>
+  `[Service]\nType=${type}\nExecStart=/opt/zk/bin/zkServer.sh ${mode} /etc/zk/zoo.cfg\n`
+
+test.each([
+  ['jvm-option-refused', 'java.env', '-Xmx1G"', { 'java.env': '# -Xmx1GB\nSERVER_JVMFLAGS="-Xmx1GB"\n' }],
+  ['server-ended-after-start', 'zk.service', 'start-foreground /', { 'zk.service': unitWith('simple', 'start') }],
+  ['server-ended-after-start', 'zk.service', 'Type=simple', { 'zk.service': unitWith('forking', 'start-foreground') }],
+])('repairs %s in %s with %s', async (rule, file, words, files: Record<string, string>) => {
+  const name = file === 'java.env' ? 'zoo.cfg' : file
+  const { read, left } = await adviceFor('', [], name, { 'zoo.cfg': PLAIN, ...files })
+  expect(read(file).toLowerCase()).toContain(words.toLowerCase())
+  expect(left.map((each) => each.rule)).not.toContain(rule)
+  expect(read('plan/CHECKLIST.md')).toMatch(/repair it.*Replace /)
+})
+
+test.each([
+  ['server-line-in-comment', PLAIN.replace('server.2', '# second server.2')],
+  ['observer-in-group', `${PLAIN}server.4=zk4:2888:3888:observer\ngroup.1=1:2:3:4\n`],
+  ['single-server-line', PLAIN.replaceAll(/server\.[23].*\n/g, '')],
+])('edits the members for %s only if it is accepted by name', async (rule, text) => {
+  const rulesAfter = async (name: string) => (await adviceFor(text, ['--accept', name])).left.map((each) => each.rule)
+  expect(await rulesAfter('recommended')).toContain(rule)
+  expect(await rulesAfter(rule)).not.toContain(rule)
+})
+
+test('lets pods start together, if they become ready only with a quorum', async () => {
+  const manifest = manifestOf('zk', {
+    policy: 'OrderedReady',
+    probe: 'quorum',
+    variables: { ZOO_AUTOPURGE_PURGEINTERVAL: '1' },
+  })
+  const { written, read } = await adviceFor(manifest, ACCEPT, 'zk.yaml')
+  expect(written).toBe(manifest.replace('OrderedReady', 'Parallel'))
+  expect(read('plan/CHECKLIST.md')).toContain('--cascade=orphan')
 })
 
 test('moves the comment of a repaired line above it', async () => {

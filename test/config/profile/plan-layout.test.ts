@@ -34,7 +34,7 @@ test.each([
 
 test.each([
   ['at random times', { logQueueMs: 7 }, 1],
-  ['after each answer', { logQueueMs: 13 }, 5],
+  ['after each answer', { logQueueMs: 13 }, 6],
   ['several at once', { logQueueMs: 13, sessionQueue: 4 }, undefined],
 ])('writes that come %s do so in the copy', async (_, delays, requestsInRow) => {
   const { workload } = await planFor(slowInputs({ syncMs: 15, ...delays }))

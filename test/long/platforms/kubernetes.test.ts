@@ -115,6 +115,18 @@ describe.runIf(has('Kubernetes'))('a checklist on Kubernetes', { concurrent: tru
       await terminal.must(`kubectl -n ${namespace} exec zk-${id - 1} -- grep -rq /write-0 /datalog/version-2`)
   })
 
+  test('lets the pods start together, as recommend advises', async (context) => {
+    const terminal = await open('policy', context)
+    terminal.write({ 'old.yaml': manifestOf('policy', { policy: 'OrderedReady', probe: 'quorum' }) })
+    // Ordered pods would never get their first quorum.
+    await terminal.must(`sed s/OrderedReady/Parallel/ old.yaml | kubectl apply -f -; kubectl -n policy rollout status statefulset zk --timeout=10m
+      kubectl -n policy delete statefulset zk --cascade=orphan; kubectl apply -f old.yaml`)
+    const site = await planned(terminal, 'policy', 3, recommendCommand('old.yaml'))
+    await new Operator(site).follow()
+    await expectSettled(site, 'policy', 'advice/old.yaml')
+    await terminal.must('kubectl -n policy get statefulset zk -o jsonpath={.spec.podManagementPolicy} | grep Parallel')
+  })
+
   test('keeps the only pod while a client still writes after the copy', async (context) => {
     const site = await applied('writes', context, { count: 1, isTemporary: true }, { count: 1, isTemporary: false })
     const operator = new Operator({ ...site, signalLedger: 'true' })

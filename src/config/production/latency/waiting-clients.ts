@@ -13,9 +13,9 @@ interface WaitingClients {
 
 /** A write finds this many requests of its session at most. Pings count too. */
 const SESSION_QUEUE_MAX = 1.2
-/** A write that follows an answer just misses the next sync, and waits for about this share of it. */
-const MISSED_SYNC_SHARE = 0.9
-const IN_ROW_MAX = { writes: 3, requests: 30 }
+/** A client that works through a job sends its next write about this long after an answer. */
+const CLIENT_MS = 1.5
+const IN_ROW_MAX = { followingShare: 2 / 3, requests: 30 }
 
 /** @param syncSpread the mean of a sync divided by its median @returns null if sessions have several requests in flight, or that is unknown */
 export function waitingClients(latency: ObservedLatency, syncSpread = 1): WaitingClients | null {
@@ -25,23 +25,35 @@ export function waitingClients(latency: ObservedLatency, syncSpread = 1): Waitin
   const queue = sumOf(writing, (server) => (server.write?.count ?? 0) * (server.sessionQueue ?? Infinity)) / write.count
   if (queue > SESSION_QUEUE_MAX) return null
   const periodMs = 1_000 * (period.seconds ?? Infinity)
-  const writes = writesInRow(latency, write.count / periodMs, syncSpread)
-  const requests = 1 + (writes - 1) * (1 + (read?.count ?? 0) / write.count)
+  const following = Math.min(IN_ROW_MAX.followingShare, followingShare(latency, write.count / periodMs, syncSpread))
   return {
-    requestsInRow: Math.min(IN_ROW_MAX.requests, Math.round(requests)),
+    requestsInRow: rowLength(following, write.count / (write.count + (read?.count ?? 0))),
     busySessions: sumOf([write, read], (time) => (time === null ? 0 : time.count * time.meanMs)) / periodMs,
   }
 }
 
-/** Writes at random times wait for half of the running sync. A longer wait shows writes that follow an answer. */
-function writesInRow({ log }: ObservedLatency, writesPerMs: number, syncSpread: number): number {
-  if (log === null || log.syncMs < SLOW.syncMs || writesPerMs === 0) return 1
+/** The time from the end of a sync until the next write of the same session reaches the log. */
+export function nextWriteMs({ write }: ObservedLatency): number {
+  const { logWait = 0, sync = 0 } = write?.stagesMs ?? {}
+  return (write?.meanMs ?? 0) - logWait - sync + CLIENT_MS
+}
+
+/** The share of the writes that follow an answer. They just miss a sync, while writes at random times wait for half of one. */
+function followingShare(latency: ObservedLatency, writesPerMs: number, syncSpread: number): number {
+  const { log } = latency
+  // A wait beyond one sync has another cause.
+  if (log === null || log.syncMs < SLOW.syncMs || log.queueMs > log.syncMs || writesPerMs === 0) return 0
   const perSync = writesPerMs * log.syncMs
   const busyShare = perSync / (perSync + Math.exp(-perSync))
-  const randomShare = syncSpread ** 2 / 2
-  const waitedShare = log.queueMs / (busyShare * log.syncMs)
-  // A wait beyond one sync has another cause.
-  if (waitedShare <= randomShare || randomShare >= MISSED_SYNC_SHARE || log.queueMs > log.syncMs) return 1
-  const following = (waitedShare - randomShare) / (MISSED_SYNC_SHARE - randomShare)
-  return 1 / Math.max(1 / IN_ROW_MAX.writes, 1 - following)
+  const randomMs = (log.syncMs * syncSpread ** 2) / 2
+  const missedMs = log.syncMs - nextWriteMs(latency)
+  return missedMs <= randomMs ? 0 : (log.queueMs / busyShare - randomMs) / (missedMs - randomMs)
+}
+
+/** The number of requests in which about this share of the writes is not the first one. */
+function rowLength(following: number, writeShare: number): number {
+  const shareAt = (length: number): number => 1 - (1 - (1 - writeShare) ** length) / (length * writeShare)
+  let length = 1
+  while (length < IN_ROW_MAX.requests && shareAt(length + 0.5) < following) length++
+  return length
 }

@@ -7,6 +7,7 @@ import { clusterAddressText } from '../../../config/formats/cluster-address.ts'
 import type { Action, Stage } from '../../../config/rollout/change-plan.ts'
 import { outsideStep } from '../../../config/rollout/short-steps.ts'
 import type { Handover } from '../../../config/rollout/written-plan.ts'
+import { editSentence } from './edit-sentence.ts'
 import { stageText } from './stages-document.ts'
 import { WAIT_LIMIT, type ActionOf, type Step } from './step.ts'
 
@@ -71,5 +72,5 @@ function isPreparation(action: Action): action is ActionOf<'manual' | 'back-up' 
 }
 
 function editText(handover: Handover, key: string, value: string | null): string {
-  return ownerEdit(handover, key, value) ?? `${instructionText(editOf(key, value))}.`
+  return ownerEdit(handover, key, value) ?? `${editSentence(key, value)}.`
 }

@@ -59,7 +59,7 @@ function worstFirst(dangers: readonly Danger[]): readonly string[] {
 }
 
 function findingText({ rule, message, mend, state }: TrackedFinding, hasFixes: boolean): string {
-  const fix = { fixed: ' The new files fix this.', offered: '', open: hasFixes ? ` Fix: ${mend}` : '' }[state]
+  const fix = { fixed: ' The changes fix this.', offered: '', open: hasFixes ? ` Fix: ${mend}` : '' }[state]
   return messageSentence(`${message} [${rule}]`) + fix
 }
 

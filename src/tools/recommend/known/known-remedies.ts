@@ -9,7 +9,7 @@ import { STAGES, type ServerName, type Stage } from '../../../config/production/
 import type { ExplainedLatency, LatencyCause, PlacedValue } from '../../../config/production/latency/cause.ts'
 import { farthestFollowers, movedLayout, nextLeader } from '../../../config/production/latency/layout-move.ts'
 import { majorityRoundTripMs, type Layout, type PlacedServer } from '../../../config/production/latency/layout.ts'
-import { waitingClients } from '../../../config/production/latency/waiting-clients.ts'
+import { nextWriteMs, waitingClients } from '../../../config/production/latency/waiting-clients.ts'
 import type { Facts } from '../../../config/production/production.ts'
 import type { PlannedRemedy } from './known-change.ts'
 
@@ -53,10 +53,10 @@ const LOG: readonly Stage[] = ['logWait', 'sync']
 const NETWORK: readonly Stage[] = ['forwarding', 'quorum']
 /** A local SSD or a fast network volume reaches this. */
 const FAST_SYNC_MS = 1
-/** A client sends its next write within this time after an answer. */
-const NEXT_WRITE_MS = 3
+/** The delay must also catch the writes of slower clients. */
+const DELAY_MARGIN_MS = 1
 /** A longer delay costs more than a shared sync saves. */
-const DELAY_SHARE_OF_SYNC = 0.25
+const DELAY_SHARE_OF_SYNC = 0.4
 const METRICS_QUEUE = { key: 'metricsProvider.maxQueueSize', size: 100_000 }
 
 export const KNOWN_REMEDIES: readonly KnownRemedy[] = [
@@ -108,7 +108,7 @@ export const KNOWN_REMEDIES: readonly KnownRemedy[] = [
     trial: 'pairs',
     isAlternative: true,
     fitFor: fittingFlushDelay,
-    price: 'writes get slower on a fast disk, so remove the delay when you get one',
+    price: 'writes get slower on a fast disk, or if clients pause between them',
     question: 'Will the log stay on this disk?',
   },
   {
@@ -213,17 +213,15 @@ function isBelowDefault({ key, value }: PlacedValue): boolean {
   return value < (Number(findKnob(key)?.default) || Infinity)
 }
 
-function fittingFlushDelay(cause: LatencyCause, { latency, layout, view }: RemedyFacts): RemedyFit | null {
+function fittingFlushDelay(cause: LatencyCause, { latency, view }: RemedyFacts): RemedyFit | null {
   if (cause.kind !== 'slow-disk' || (view?.number('flushDelay') ?? 0) > 0) return null
   const { queueMs = 0 } = latency.log ?? {}
-  // An answer and the next write pass the network twice.
-  const delayMs = Math.round(NEXT_WRITE_MS + 2 * (layout === null ? 0 : majorityRoundTripMs(layout)))
-  const fittingMs = Math.min(delayMs, Math.ceil(DELAY_SHARE_OF_SYNC * cause.syncMs))
-  if (queueMs <= delayMs || fittingMs < 2) return null
+  const delayMs = Math.ceil(nextWriteMs(latency) + DELAY_MARGIN_MS)
+  if (delayMs > Math.min(queueMs, DELAY_SHARE_OF_SYNC * cause.syncMs)) return null
   return {
-    step: `Let a trial decide on flushDelay=${fittingMs}, with which more writes share a sync.`,
+    step: `Let a trial decide on flushDelay=${delayMs}, with which more writes share a sync.`,
     condition: 'With this delay',
-    values: { flushDelay: String(fittingMs), maxWriteQueuePollTime: String(fittingMs - 1) },
+    values: { flushDelay: String(delayMs), maxWriteQueuePollTime: String(delayMs) },
     mostMs: Math.min(cause.ms, queueMs),
   }
 }

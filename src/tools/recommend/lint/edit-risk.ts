@@ -4,11 +4,12 @@
  */
 import { findKnob } from '../../../config/catalogue/catalogue.ts'
 import { lacksFix } from '../../../config/catalogue/release.ts'
-import { fileNameOf, partOf, type DeploymentPart } from '../../../config/deployment/change-keys.ts'
+import { fileNameOf, fileWordsOf, partOf, type DeploymentPart } from '../../../config/deployment/change-keys.ts'
 import type { ValueChange } from '../../../config/deployment/fix.ts'
 import { mustBeOffer } from '../../../config/deployment/offer.ts'
 import type { ServerView } from '../../../config/deployment/server-view.ts'
 import { ignoredBy } from '../../../config/catalogue/known-since.ts'
+import { isMemberKey } from '../../../config/zoocfg/members.ts'
 
 type EditRisk =
   /** The servers behave as before, or get what sizing would give them without a question. */
@@ -34,6 +35,8 @@ const FILE_SIZES = ['preAllocSize', 'snapSizeLimitInKb', 'txnLogSizeLimitInKb']
 const DEFAULT_SESSION_TICKS: Readonly<Record<string, number>> = { minSessionTimeout: 2, maxSessionTimeout: 20 }
 /** Their answers tell nothing about data or clients. */
 const PROBE_WORDS = ['srvr', 'ruok', 'isro']
+/** They hide no setting of ZooKeeper. */
+const HARMLESS_WORDS = /^(-X|zkServer\.sh start$|-daemon$|Type=forking$|version=)/
 
 export function riskOf(change: ValueChange, view: ServerView): EditRisk {
   const { key, from, to } = change
@@ -41,6 +44,8 @@ export function riskOf(change: ValueChange, view: ServerView): EditRisk {
   if (part !== null) return riskOfPart(part, change, view)
   if (key === 'jvm.heapMiB')
     return Number(to) > Number(from) ? { kind: 'consent', price: 'more memory' } : lowered(change)
+  if (isMemberKey(key) && from?.trim() !== to && !from?.includes('#'))
+    return { kind: 'question', question: 'Is that the list of servers that you mean?' }
   const knob = findKnob(key)
   const fallback = view.defaultOf(key)?.toString()
   if (knob === null || ignoredBy(key, view.release) !== null || (from ?? fallback) === (to ?? fallback)) return NONE
@@ -60,7 +65,7 @@ export function riskOf(change: ValueChange, view: ServerView): EditRisk {
   }
 }
 
-function riskOfPart({ part, name }: DeploymentPart, { to }: ValueChange, view: ServerView): EditRisk {
+function riskOfPart({ part, name }: DeploymentPart, { key, to }: ValueChange, view: ServerView): EditRisk {
   switch (part) {
     case 'volume':
       return {
@@ -76,6 +81,14 @@ function riskOfPart({ part, name }: DeploymentPart, { to }: ValueChange, view: S
       return name === fileNameOf(view.files.file)
         ? NONE
         : { kind: 'question', question: `May all options in ${name} take effect?` }
+    case 'words':
+      return HARMLESS_WORDS.test(fileWordsOf(key)?.words ?? '')
+        ? CONSENT
+        : { kind: 'question', question: 'May the corrected line take effect?' }
+    case 'field':
+      return name === 'podManagementPolicy'
+        ? { kind: 'consent', price: 'the StatefulSet must be created again, while its pods stay' }
+        : { kind: 'question', question: 'May the Service also name pods that are not ready?' }
     case 'line':
     case 'option':
     case 'variable':

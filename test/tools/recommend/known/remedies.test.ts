@@ -150,7 +150,7 @@ describe('the trials of remedies', () => {
   })
 
   test.each([
-    [5, 'applied', ['flushDelay=3', 'maxWriteQueuePollTime=2']],
+    [5, 'applied', ['flushDelay=3', 'maxWriteQueuePollTime=3']],
     [13, 'no-gain', []],
   ])('judge a flush delay on the slow disk: a log wait of %d instead of 12 ms is %s', async (ms, state, expected) => {
     const { remedies, edits } = await measured(slowInputs(SLOW_DISK), (has) =>
