@@ -90,7 +90,7 @@ export async function followRemedies(ensemble: SlowEnsemble, place: Case): Promi
     let last = before
     for (const remedy of remedies.filter(({ name }) => name !== FLUSH_DELAY).slice(0, ensemble.remedies.length))
       last = await follow(remedy)
-    await slow.change(ensemble.remedies.reduce((all, remedy) => ({ ...all, ...remedy })))
+    await slow.reach(ensemble.remedies.reduce((all, remedy) => ({ ...all, ...remedy })))
     const scripted = savingOf(await measure({ name: 'scripted' }))
     lines.push(
       `The advice gives ${Math.round((100 * savingOf(last)) / scripted)} % of the scripted saving in ${figure}.`,

@@ -1,6 +1,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { isDeepStrictEqual } from 'node:util'
 import { slowDiskEnvironment } from '../../slow-disk/library.ts'
 import type { Case } from '../case.ts'
 import { startKafka } from '../programs/clusters.ts'
@@ -78,6 +79,14 @@ export class SlowSite implements AsyncDisposable {
     }
     if (remedy.clientsAt !== undefined) await this.program.do(`place ${this.#clientAddresses()}`)
     await this.#settle(remedy)
+  }
+
+  /** Applies the parts of a remedy that the site does not have yet. */
+  async reach(remedy: Partial<Conditions>): Promise<void> {
+    const open = Object.entries(remedy).filter(
+      ([name, value]) => !isDeepStrictEqual(value, this.#conditions[name as keyof Conditions]),
+    )
+    await this.change(Object.fromEntries(open))
   }
 
   /** @param folder gets all that an operator has: `conf`, and `readings` with answers, logs and cpu.stat */

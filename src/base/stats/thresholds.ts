@@ -19,8 +19,8 @@ const GAINS: Limits = {
   'all.mean': { amount: 1_000, share: 0.2 },
   'read.mean': { amount: 1_000, share: 0.2 },
   'write.mean': { amount: 1_000, share: 0.2 },
-  'read.inServer': { amount: 1_000, share: 0.1 },
-  'write.inServer': { amount: 1_000, share: 0.1 },
+  'read.inServer': { amount: 1_000, share: 0.05 },
+  'write.inServer': { amount: 1_000, share: 0.05 },
 }
 
 /** An estimate beyond one of these makes a change the user's choice. Only expired sessions have no room for noise. */

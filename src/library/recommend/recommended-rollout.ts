@@ -1,6 +1,4 @@
 /** The plan from the user's files to those with the changes of `recommend` or `doctor`. */
-import { instructionText } from '../../config/catalogue/instruction.ts'
-import { editOf } from '../../config/catalogue/rollout.ts'
 import { partOf } from '../../config/deployment/change-keys.ts'
 import type { DeployedServer } from '../../config/deployment/deployment.ts'
 import { isPersistent } from '../../config/deployment/volumes.ts'
@@ -11,14 +9,12 @@ import { planChange } from '../../config/rollout/plan-change.ts'
 import { needsRestart } from '../../config/rollout/server-values.ts'
 import type { WrittenPlan } from '../../config/rollout/written-plan.ts'
 import { editSentence } from '../../report/config/rollout/edit-sentence.ts'
-import { capitalised } from '../../report/document/text.ts'
 import type { ManualChange, RecommendedDeployment } from '../../report/recommend/files/recommended-deployment.ts'
 import { beforeRestart } from '../../report/recommend/trouble-section.ts'
 import { listedChanges } from '../../tools/recommend/proposal.ts'
 import type { ListedChange } from '../../tools/recommend/proposed-fix.ts'
 import type { Recommendation } from '../../tools/recommend/recommendation.ts'
 import { viewOf } from '../../tools/sizing/provision-of.ts'
-import { changeText } from '../../tools/sizing/size-text.ts'
 import type { Repair } from './changed-deployment.ts'
 
 /** Only the user knows the hosts, the keys and the logins that these need. */
@@ -28,7 +24,8 @@ const UNPLANNED: Readonly<Record<string, string>> = {
   security: 'the security',
 }
 
-const NEW_FIELDS = 'Delete the StatefulSet with kubectl delete --cascade=orphan, which keeps its pods. Then apply the new manifest.'
+const NEW_FIELDS =
+  'Delete the StatefulSet with kubectl delete --cascade=orphan, which keeps its pods. Then apply the new manifest.'
 
 /** @param server as running servers report it, if there is no file; @returns null if no server changes */
 export function recommendedRollout(
@@ -70,8 +67,12 @@ export function changedRollout(
   }
   const edits = byHand.filter((each) => isPlanned(each) && needsRestart(each.key)).map(manualText)
   // A stage applies the whole manifest, and creates the StatefulSet again if it must.
-  const hasOnlyFields = plan.kind === 'stages' && plan.stages.length === 0 && listed.some(({ key }) => partOf(key)?.part === 'field')
-  return { ...writtenPlan(plan, { before, after }, [...first, ...edits, ...(hasOnlyFields ? [NEW_FIELDS] : [])]), unplanned: unplannedOf(manual) }
+  const hasOnlyFields =
+    plan.kind === 'stages' && plan.stages.length === 0 && listed.some(({ key }) => partOf(key)?.part === 'field')
+  return {
+    ...writtenPlan(plan, { before, after }, [...first, ...edits, ...(hasOnlyFields ? [NEW_FIELDS] : [])]),
+    unplanned: unplannedOf(manual),
+  }
 }
 
 function repairText({ changes }: Repair): string {

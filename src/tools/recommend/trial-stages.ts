@@ -149,7 +149,11 @@ async function measureKnownChanges(
   )
   const surveyMs = RESTART_MS + stateStartMs(plan) + plan.warmupMs + plan.durationMs + costsMs(surveyed, plan)
   const trialMs = expectedTrialMs(plan, task)
-  const expectedMs = expectedDurationMs(task, { firstMs: newServersTrialMs(plan), trialMs, surveyMs })
+  const expectedMs = expectedDurationMs(task, {
+    firstMs: newServersTrialMs(plan),
+    trialMs,
+    surveyMs: isOnlySlow(task) ? 0 : surveyMs,
+  })
   options.onStage?.({ kind: 'known-changes', names, ...(isForProduction && { expectedMs }) })
   const writes = ((plan.production?.writesPerSecond?.value ?? 0) * plan.durationMs) / 1_000
   const stage = await runKnownStage({
@@ -168,11 +172,19 @@ async function measureKnownChanges(
     ratePerSecond: productionRate(plan),
     hasOwnKnobs:
       hasAskedKnobs || hasSlo || searched.dimensions.some(({ start, fallback }) => start !== (fallback ?? start)),
+    isOnlySlow: isOnlySlow(task),
     hasWatchedLists: watchedLists(plan.workload) !== null,
   })
   const copy = leadingCopy(copiesOf(log.all, 'ordinary')) ?? leadingCopy(copiesOf(log.all, 'full'))
   const shortLists = shortListsOf(plan.workload, log.all)
   return { ...stage, ...(copy && { copy }), ...(shortLists && { shortLists }) }
+}
+
+function isOnlySlow({ facts: { latency, sizing }, proposals, known = [] }: RecommendTask): boolean {
+  const others = proposals.filter(
+    ({ name }) => !known.some((each) => each.name === name && each.remedy?.trial === 'pairs'),
+  )
+  return (latency?.causes.length ?? 0) > 0 && others.length + sizing.changes.length + sizing.offers.length === 0
 }
 
 interface SearchInput {

@@ -1,7 +1,5 @@
 /** The steps for pods that Helm, an operator or a script configures. No command edits an object. */
 import { shellWord } from '../../../base/text/command-line.ts'
-import { instructionText } from '../../../config/catalogue/instruction.ts'
-import { editOf } from '../../../config/catalogue/rollout.ts'
 import { ownerEdit, ownerText } from '../../../config/deployment/pod-owner.ts'
 import { clusterAddressText } from '../../../config/formats/cluster-address.ts'
 import type { Action, Stage } from '../../../config/rollout/change-plan.ts'

@@ -75,6 +75,17 @@ function speedClaims(advice: MeasuredRecommendation): readonly string[] {
   return [...new Set(all)].filter((metric) => findCost(metric) === null)
 }
 
+function isOnlyRemedies(advice: MeasuredRecommendation): boolean {
+  const results = appliedResults(advice)
+  return results.length > 0 && results.every(({ sides }) => sides !== undefined) && keptChanges(advice).length === 0
+}
+
+function withoutSpeed(pair: JointPair): JointPair {
+  const rest = (metrics: Metrics): Metrics =>
+    Object.fromEntries(Object.entries(metrics).filter(([metric]) => unitOf(metric) !== 'us'))
+  return { ...pair, today: rest(pair.today), changed: rest(pair.changed) }
+}
+
 function loadOf(metric: string): CheckedLoad {
   return unitOf(metric) === 'per-second' ? 'full' : 'ordinary'
 }
@@ -119,7 +130,7 @@ class JointRunner {
 
   async #measure(advice: MeasuredRecommendation, settings: Settings): Promise<JointTrials | null> {
     const survey = advice.known?.survey
-    const costs = survey === undefined ? [] : await this.#measureCosts(survey, settings)
+    const costs = survey === undefined ? [] : await this.#measureCosts(survey, settings, isOnlyRemedies(advice))
     if (costs === null) return null
     const gains: MetricEffect[] = []
     for (const { change, benefit } of appliedResults(advice)) {
@@ -152,12 +163,13 @@ class JointRunner {
     return { today: sideOf('today'), changed: sideOf('changed') }
   }
 
-  /** Today's survey is one side of the first pair. */
-  async #measureCosts(survey: Survey, settings: Settings): Promise<readonly JointPair[] | null> {
+  /** Today's survey is one side of the first pair. @param hasSpeed pairs in warm JVMs have judged latency and capacity */
+  async #measureCosts(survey: Survey, settings: Settings, hasSpeed: boolean): Promise<readonly JointPair[] | null> {
+    const judged = (pairs: readonly JointPair[]): readonly JointPair[] => (hasSpeed ? pairs.map(withoutSpeed) : pairs)
     const changed = await this.#runTrial('failures', settings)
     const isOpen = (pairs: readonly JointPair[]): boolean =>
-      mayClearPrices(pairs) && this.#options.leftMs() >= 2 * survey.tookMs
-    return changed && (await this.#measurePairs('failures', settings, [pairOf(survey, changed)], isOpen))
+      mayClearPrices(judged(pairs)) && this.#options.leftMs() >= 2 * survey.tookMs
+    return changed && judged(await this.#measurePairs('failures', settings, [pairOf(survey, changed)], isOpen))
   }
 
   async #measureSpeed(metrics: readonly string[], settings: Settings): Promise<readonly MetricEffect[] | null> {

@@ -44,6 +44,7 @@ export function fittingRemedies(facts: RecommendFacts, localSyncMs = 0): readonl
     production,
     view: server && new ServerView(server, releaseIn(facts)),
     cores: (server && cpuLimitOf(server))?.cores ?? production.cores?.value ?? null,
+    isHeapTooSmall: sizing.sizes.some(({ key, verdict }) => key === 'jvm.heapMiB' && verdict === 'too-small'),
     tolerate: provision.tolerate,
     localSyncMs,
   }

@@ -22,6 +22,7 @@ export interface RemedyFacts {
   readonly view: ServerView | null
   /** The cores of each server; null: unknown. */
   readonly cores: number | null
+  readonly isHeapTooSmall: boolean
   /** `--tolerate`; null: as many failures as today. */
   readonly tolerate: number | null
   /** The fastest sync that the test servers can have. */
@@ -72,7 +73,7 @@ export const KNOWN_REMEDIES: readonly KnownRemedy[] = [
             values: { flushDelay: null },
           }
         : null,
-    price: 'the disk gets more syncs',
+    price: 'more syncs, and their CPU time',
     question: 'Can the disk of the log take more syncs per second?',
   },
   {
@@ -146,7 +147,7 @@ export const KNOWN_REMEDIES: readonly KnownRemedy[] = [
     trial: 'copy',
     fitFor: shorterPauses,
     price: 'more memory and CPU time',
-    question: 'Does each server have two cores for G1?',
+    question: 'Do the pauses stay with enough heap, and does each server have two cores?',
   },
   {
     // Source: ZOOKEEPER-4289.
@@ -257,8 +258,8 @@ function distantObservers(cause: LatencyCause, { layout, tolerate }: RemedyFacts
   }
 }
 
-/** The calculated sizes raise a heap that is too small. */
-function shorterPauses({ kind }: LatencyCause, { production, cores }: RemedyFacts): RemedyFit | null {
+/** The calculated sizes raise a heap that is too small. That often ends the pauses, so the collector is then a choice. */
+function shorterPauses({ kind }: LatencyCause, { production, cores, isHeapTooSmall }: RemedyFacts): RemedyFit | null {
   if (kind !== 'gc-pauses') return null
   const fit = { condition: 'Without long pauses', keys: ['jvm.heapMiB', 'jvm.collector'] }
   const collector = production.collector?.value ?? ''
@@ -267,7 +268,7 @@ function shorterPauses({ kind }: LatencyCause, { production, cores }: RemedyFact
     ...fit,
     step: `Give the heap more room, and use G1 in place of ${collector}.`,
     values: { 'jvm.collector': 'G1' },
-    ...((cores ?? 0) >= 2 && { answer: `${collector} stops the server for each whole collection.` }),
+    ...((cores ?? 0) >= 2 && !isHeapTooSmall && { answer: `${collector} stops the server for each whole collection.` }),
   }
 }
 

@@ -6,7 +6,7 @@ import { lessTime, type Budget } from '../budget.ts'
 import type { Objective } from '../objective.ts'
 import { USEFUL_TRIALS_MIN } from '../tuning/trial-budget.ts'
 import type { PlannedChange } from './known-change.ts'
-import type { KnownFindings, Survey } from './known-result.ts'
+import { isConfirmed, type KnownFindings, type KnownResult, type Survey } from './known-result.ts'
 import { KnownTrials } from './known-trials.ts'
 import type { KnownTask } from './known-trials.ts'
 import type { ShortLists } from './short-lists.ts'
@@ -21,6 +21,8 @@ export interface KnownStageTask extends KnownTask {
   /** The user asked for knobs, or has set some that no known change tries at their defaults. A search can then gain much. */
   readonly hasOwnKnobs: boolean
   readonly hasWatchedLists: boolean
+  /** The requests are slow, and the facts propose nothing but their remedies. */
+  readonly isOnlySlow?: boolean
   readonly recalculate: (change: PlannedChange, survey: Survey) => PlannedChange
 }
 
@@ -68,13 +70,14 @@ async function measureForProduction(task: KnownStageTask, trials: KnownTrials): 
   const unlessBusy = needsSearch ? 'objective' : 'none'
   const search = isBusy ? 'throughput' : unlessBusy
   await trials.measureRemedies(lessTime(budget, JOINT_MARGIN * task.surveyMs))
-  await trials.survey('failures', budget)
-  const { survey } = trials.findings
-  if (survey !== undefined) trials.revise((change) => task.recalculate(change, survey))
   if (!isBusy && usedShare !== null) {
     const dismissal = `It adds capacity, and your load uses ${percent(usedShare, 2)} of today's.`
     trials.revise((change) => (change.isOnlyForCapacity ? { ...change, dismissal } : change))
   }
+  if (task.isOnlySlow !== true || search !== 'none' || trials.findings.results.some(canAffectFailures))
+    await trials.survey('failures', budget)
+  const { survey } = trials.findings
+  if (survey !== undefined) trials.revise((change) => task.recalculate(change, survey))
   const rest = lessTime(budget, task.log.tookMs + jointMsOf(survey))
   // From the defaults, a blind search gains less than a known change whose verdict is open.
   const share = hasOwnKnobs ? SHARES.beforeOwnKnobs : SHARES.alone
@@ -84,6 +87,12 @@ async function measureForProduction(task: KnownStageTask, trials: KnownTrials): 
   await trials.measureBenefits(() => true, own)
   await trials.measurePrices(own)
   return { search, usedShare }
+}
+
+/** The remedies for a known cause change neither elections nor restarts. */
+function canAffectFailures(result: KnownResult): boolean {
+  const { remedy, dismissal } = result.change
+  return remedy === undefined ? dismissal === undefined : remedy.cause === null && isConfirmed(result)
 }
 
 function usedShareOf(ratePerSecond: number | null, { findings }: KnownTrials): number | null {
