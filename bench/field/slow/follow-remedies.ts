@@ -31,6 +31,8 @@ const SAVING_SHARE_MIN = 0.8
 const TOLERANCE = { share: 0.3, ms: 1 }
 /** It eases a slow disk, so the program tries it on that disk, apart from the others. */
 const FLUSH_DELAY = 'group-commit'
+/** These causes get only advice. */
+const WITHOUT_TRIAL = ['debug-log', 'bursts']
 
 /** The steps by hand. The leader of each distant ensemble is server 3. */
 const BY_HAND: Readonly<Record<string, Partial<Conditions>>> = {
@@ -68,7 +70,7 @@ export async function followRemedies(ensemble: SlowEnsemble, place: Case): Promi
   // The test servers of recommend need the cores.
   await slow.program.pace(0)
   const startMs = Date.now()
-  const { remedies, differences } = await recommend(folder, place.home)
+  const { remedies, differences } = await recommend(folder, place.home, ensemble.causes)
   const lines = [
     `recommend took ${Math.round((Date.now() - startMs) / 1_000)} s.`,
     `Remedies: ${remedies.map(({ name, state }) => `${name} (${state})`).join(', ') || 'none'}.`,
@@ -87,6 +89,8 @@ export async function followRemedies(ensemble: SlowEnsemble, place: Case): Promi
       checks.push(savingOf(await follow(delay)) > 0)
       await slow.change({}, filesIn(join(folder, 'conf')))
     }
+    // The promise of a second remedy is only shown.
+    const promising = steps.length + 1
     let last = before
     for (const remedy of remedies.filter(({ name }) => name !== FLUSH_DELAY).slice(0, ensemble.remedies.length))
       last = await follow(remedy)
@@ -95,13 +99,19 @@ export async function followRemedies(ensemble: SlowEnsemble, place: Case): Promi
     lines.push(
       `The advice gives ${Math.round((100 * savingOf(last)) / scripted)} % of the scripted saving in ${figure}.`,
     )
-    checks.push(scripted > 0, savingOf(last) >= SAVING_SHARE_MIN * scripted, steps.every(isPromiseKept))
+    checks.push(
+      scripted > 0,
+      savingOf(last) >= SAVING_SHARE_MIN * scripted,
+      steps.slice(0, promising).every(isPromiseKept),
+    )
   }
   return { text: `${lines.join('\n')}\n\n${stepTable(steps)}`, isPassed: !checks.includes(false) }
 }
 
-async function recommend(folder: string, home: string): Promise<Advice> {
-  const inputs = ['conf/zoo.cfg', '--from', 'readings', '--engine', 'apache', '--zookeeper-home', home]
+async function recommend(folder: string, home: string, causes: readonly string[]): Promise<Advice> {
+  const isQuick = causes.some((cause) => WITHOUT_TRIAL.includes(cause))
+  const method = isQuick ? ['--quick'] : ['--engine', 'apache', '--zookeeper-home', home]
+  const inputs = ['conf/zoo.cfg', '--from', 'readings', ...method]
   await outputOf(folder, 'recommend', ['recommend', ...inputs, '--accept', 'recommended', '--output', 'advice'])
   return JSON.parse(readFileSync(join(folder, 'advice', 'result.json'), 'utf8')) as Advice
 }

@@ -77,6 +77,11 @@ export class SlowSite implements AsyncDisposable {
       await this.#elect()
       await this.#warmUp()
     }
+    if (remedy.cores === null) {
+      // The compilers of a throttled JVM have a backlog.
+      await this.#settle({})
+      await this.#warmUp()
+    }
     if (remedy.clientsAt !== undefined) await this.program.do(`place ${this.#clientAddresses()}`)
     await this.#settle(remedy)
   }

@@ -42,10 +42,12 @@ export function isLoadSpread(plan: Pick<RunPlan, 'remote' | 'hosts' | 'productio
 
 /** The most that the load has open at the same time. */
 export function sessionsFromOneAddress(plan: Parameters<typeof checkSessionRoom>[0]): number {
-  // The sessions of `verify` always share an address. Only a load has watchers.
-  if (isLoadSpread(plan)) return hasNotifications(plan.workload.shape) ? 1 : plan.workload.sessions
+  // The sessions of `verify` always share an address. Only a load has watchers, or sessions that wait.
+  const { shape } = plan.workload
+  const isLoad = hasNotifications(shape) || shape.detail?.requestsInRow !== undefined
+  if (isLoadSpread(plan)) return isLoad ? 1 : plan.workload.sessions
   const { inFlight, mix } = plan.workload
-  const { parties, stormSize } = plan.workload.shape
+  const { parties, stormSize } = shape
   const has = (...kinds: readonly OperationKind[]): boolean => kinds.some((kind) => (mix[kind] ?? 0) > 0)
   // These operations open additional sessions for each request in flight.
   const own = (has('election') ? parties : 0) + (has('storm', 'reconnect') ? stormSize : 0)

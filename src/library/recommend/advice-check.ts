@@ -19,6 +19,7 @@ import { answerFacts } from '../../tools/production/answer-facts.ts'
 import { countIn, readingOf } from '../../tools/production/reading.ts'
 import { transactions } from '../../tools/production/span-counts.ts'
 import { sinceStart } from '../../tools/production/span.ts'
+import { isInServer } from '../../tools/recommend/known/metric-effect.ts'
 import { outcomesOf, type AdviceCheck, type Observation } from '../../tools/recommend/outcome.ts'
 import { listedChanges } from '../../tools/recommend/proposal.ts'
 import { isDeadLine } from '../../tools/recommend/proposed-fix.ts'
@@ -31,6 +32,8 @@ import { readServers, refuseSilence } from '../plan/read-servers.ts'
 /** The first snapshots are those of the start, in a cold JVM. */
 const TIMED_SNAPSHOTS_MIN = 4
 const ELECTION_SHARE_MAX = 0.1
+/** In a shorter time, the queries themselves raise the mean latency. */
+const LATENCY_OVER_MS = 10_000
 
 /** @param inputs addresses, and any other input of `--from`. @throws ZktuneError or InvalidInput */
 export async function checkAdvice(
@@ -47,7 +50,9 @@ export async function checkAdvice(
     command: 'inspect',
   })
   const connect = connectStringOf(inputs)
-  const { running } = await readServers(connect, access, caller, {})
+  const { predictions = [], remedies = [] } = result
+  const hasLatency = predictions.some(({ metric }) => isInServer(metric))
+  const { running } = await readServers(connect, access, caller, hasLatency ? { overMs: LATENCY_OVER_MS } : {})
   refuseSilence(running.reports, connect)
   for (const { endpoint, silence, settings, notes } of running.reports) {
     if (silence !== null || settings === null)
@@ -67,7 +72,6 @@ export async function checkAdvice(
   const verdict = verdictOf(settings, checked === total)
   const { sizing } = recommendation
   const production = sizing?.production ?? {}
-  const { predictions = [], remedies = [] } = result
   const observation = {
     ...storageOf(answers, reported),
     facts,

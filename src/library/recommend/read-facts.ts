@@ -30,6 +30,7 @@ import { releaseOf, targetRelease } from '../plan/release-flag.ts'
 import { withListed } from './changed-deployment.ts'
 import { fixedServer } from './fixed-server.ts'
 import { lintEditsIn } from './lint-edits.ts'
+import { shortPath } from './next-commands.ts'
 import { withoutSecrets } from './pinned-settings.ts'
 import { profilePlanOf, withPlanned } from './profile-plan.ts'
 import type { RecommendRequest } from './recommend-request.ts'
@@ -70,7 +71,11 @@ export async function readFacts(request: RecommendRequest, caller: Caller): Prom
     lintEdits: files === null || server === null ? [] : lintEditsIn(withFixes(files, server, mends), release),
     zookeeperVersion: version,
     trouble: resumed?.trouble ?? troubleIn(incidents),
-    latency: explainedLatency(production, deployment === null ? (read?.inputs.deployments ?? []) : [deployment]),
+    latency: explainedLatency(
+      production,
+      deployment === null ? (read?.inputs.deployments ?? []) : [deployment],
+      shortPath,
+    ),
     releases: inspected?.releases ?? knownBugs(flags.zookeeperVersion ?? production?.release?.value, files),
     accepted,
     provision,

@@ -10,21 +10,28 @@ import type { Observed } from '../../config/production/production.ts'
 export function explainedLatency(
   production: Observed | null,
   deployments: readonly Deployment[],
+  shownPath: (path: string) => string = (path) => path,
 ): ExplainedLatency | null {
   if (production?.latency === undefined) return null
-  return explainLatency(production.latency, delayingValues(deployments), production)
+  return explainLatency(production.latency, delayingValues(deployments, shownPath), production)
 }
 
-function delayingValues(deployments: readonly Deployment[]): DelayingValues {
+function delayingValues(deployments: readonly Deployment[], shownPath: (path: string) => string): DelayingValues {
   const servers = deployments.flatMap((deployment) => deployment.servers)
   const views = servers.map((server) => new ServerView(server, server.release ?? RELEASE_DEFAULT))
-  const placed = (key: string): PlacedValue | null => views.flatMap((view) => placedIn(view, key) ?? [])[0] ?? null
+  const placed = (key: string): PlacedValue | null => {
+    const [first] = views.flatMap((view) => placedIn(view, key) ?? [])
+    return first === undefined ? null : { ...first, file: shownPath(first.file) }
+  }
   const [limit] = servers.flatMap((server) => cpuLimitOf(server) ?? []).sort((one, other) => one.cores - other.cores)
   return {
     flushDelay: placed('flushDelay'),
     maxBatchSize: placed('maxBatchSize'),
     maxRequests: placed('request_throttle_max_requests'),
-    cpuLimit: limit === undefined ? null : { key: 'container.cores', value: limit.cores, file: limit.file, line: null },
+    cpuLimit:
+      limit === undefined
+        ? null
+        : { key: 'container.cores', value: limit.cores, file: shownPath(limit.file), line: null },
   }
 }
 

@@ -60,7 +60,8 @@ function gcPauses(scene: Scene, openMs: number): LatencyCause | null {
 function requestLimit(scene: Scene, openMs: number): LatencyCause | null {
   const setting = scene.values.maxRequests
   const ms = Math.min(openMs, scene.time.stagesMs?.admission ?? 0)
-  if (setting === null || ms < Math.max(OPEN_MS_MIN, openMs / 2)) return null
+  // Each read waits there too, so a shorter time counts.
+  if (setting === null || ms < Math.max(OPEN_MS_MIN / 3, openMs / 3)) return null
   return causeIn(scene, { kind: 'request-limit', setting }, { ms, stage: 'admission', servers: stalled(scene) })
 }
 

@@ -23,10 +23,17 @@ interface Row {
 const MAIN_SIZES = ['jvm.heapMiB', 'container.memoryMiB', VOLUME_KEY, LOG_VOLUME_KEY]
 const TILES_MAX = 4
 
-/** @param hasAllRows also those in which nothing changes */
-export function outlookTable({ sizes, figures }: Outlook, hasAllRows: boolean): Document {
+/**
+ * @param hasAllRows also those in which nothing changes
+ * @param isCopyFaster production then has less capacity than the test servers
+ */
+export function outlookTable({ sizes, figures }: Outlook, hasAllRows: boolean, isCopyFaster = false): Document {
+  const speedRow = (figure: Prediction): Row =>
+    isCopyFaster && figure.metric === USED_CAPACITY
+      ? { ...figureRow(figure), remark: 'of the faster copy' }
+      : figureRow(figure)
   const rows = [
-    ...figures.filter(isOfSpeed).map(figureRow),
+    ...figures.filter(isOfSpeed).map(speedRow),
     ...sizes.filter(isShown).map(sizeRow),
     ...figures.filter((each) => !isOfSpeed(each)).map(figureRow),
   ]

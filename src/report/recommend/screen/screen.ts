@@ -1,6 +1,7 @@
 /** The opening of a recommendation. It is all that a terminal shows, so it drops details until it fits, but no finding. */
 import { counted, dateText, rounded, sizeText } from '../../../base/text/numbers.ts'
 import type { Facts } from '../../../config/production/production.ts'
+import type { CopyCheck } from '../../../config/profile/load/copy-check.ts'
 import { scaleText } from '../../../config/profile/state-text.ts'
 import { dailyWriteRate } from '../../../config/sizing/demand.ts'
 import { endingOf, UNFINISHED_SEARCH } from '../../../tools/recommend/ending.ts'
@@ -15,6 +16,7 @@ import { copyCaveat, copyLine } from '../../bench/copy-text.ts'
 import { latencyLines } from '../../config/latency/latency-document.ts'
 import { group, indented, list, paragraph, titled, warnings, type Document } from '../../document/document.ts'
 import { terminalText } from '../../document/terminal.ts'
+import { capitalised } from '../../document/text.ts'
 import type { RecommendedDeployment } from '../files/recommended-deployment.ts'
 import { rehearsalText } from '../rollout-section.ts'
 import { runningSummary } from '../running-section.ts'
@@ -106,7 +108,7 @@ function screenWith(recommendation: Recommendation, parts: ScreenParts, detail: 
     warnings(dangersOf(recommendation, detail.hasFixes)),
     group(remedyList(recommendation, detail.hasFixes), latencyLines(recommendation.latency, detail.notes > 0)),
     outlookTiles(outlook, measured?.tuning.records ?? []),
-    outlookTable(outlook, detail.hasAllRows),
+    outlookTable(outlook, detail.hasAllRows, measured?.known?.copy?.stages?.verdict === 'faster'),
     positionLists(recommendation, changed, detail),
     leftFindings(recommendation, detail.hasFixes),
     measured && detail.hasLevers ? titled('In your clients', indented(2, list(clientLevers(measured), 2))) : null,
@@ -152,7 +154,6 @@ function evidenceLines(recommendation: MeasuredRecommendation): Document {
   const { unfinished } = endingOf(recommendation)
   const hasFailed = isWithdrawn(recommendation) || ['start-fails', 'nothing-works'].includes(tuning.verdict.kind)
   const metrics = shownOutlook(recommendation).figures.map(({ metric }) => metric)
-  const caveat = known?.copy === undefined ? null : copyCaveat(known.copy, metrics)
   const untested = [
     ...unfinished.map((name) => (name === UNFINISHED_SEARCH ? 'other settings' : name)),
     ...(known?.results ?? []).flatMap(({ change, outcome }) =>
@@ -161,13 +162,17 @@ function evidenceLines(recommendation: MeasuredRecommendation): Document {
   ]
   return [
     hasFailed ? paragraph(verdictText(recommendation)) : null,
-    known?.copy === undefined
-      ? null
-      : paragraph(`The copy ${copyLine(known.copy)}${caveat === null ? '' : `: ${caveat}`}.`),
+    known?.copy === undefined ? null : paragraph(copyText(known.copy, metrics)),
     paragraph(scaleText(plan) ?? ''),
     paragraph(triedText(recommendation)),
     untested.length === 0 ? null : paragraph(`Untested, and not recommended: ${untested.join(', ')}.`),
   ]
+}
+
+function copyText(copy: CopyCheck, metrics: readonly string[]): string {
+  const caveat = copyCaveat(copy, metrics)
+  if (caveat === null) return `The copy ${copyLine(copy)}.`
+  return `The copy ${copyLine(copy)}${copy.verdict === 'matches' ? `. ${capitalised(caveat)}` : `: ${caveat}`}.`
 }
 
 function rehearsalLine(recommendation: MeasuredRecommendation): string {

@@ -33,7 +33,7 @@ export interface RemedyFacts {
 export interface RemedyFit
   extends
     Pick<PlannedRemedy, 'step'>,
-    Partial<Pick<PlannedRemedy, 'condition' | 'mostMs' | 'otherwise' | 'move' | 'keys'>> {
+    Partial<Pick<PlannedRemedy, 'condition' | 'mostMs' | 'otherwise' | 'move' | 'keys' | 'stages'>> {
   /** The edit. Null removes the line. */
   readonly values?: Readonly<Record<string, string | null>>
   /** The facts answer the question. A sentence. */
@@ -82,7 +82,12 @@ export const KNOWN_REMEDIES: readonly KnownRemedy[] = [
     trial: 'pairs',
     fitFor: (cause) =>
       cause.kind === 'request-limit' && isBelowDefault(cause.setting)
-        ? { step: `Remove ${cause.setting.key}.`, condition: 'With its default', values: { [cause.setting.key]: null } }
+        ? {
+            step: `Remove ${cause.setting.key}.`,
+            condition: 'With its default',
+            stages: cause.stage === 'admission' ? ['admission'] : LOG,
+            values: { [cause.setting.key]: null },
+          }
         : null,
     price: 'a server works on more requests at once',
     question: 'Can your servers do without this limit?',
@@ -147,7 +152,7 @@ export const KNOWN_REMEDIES: readonly KnownRemedy[] = [
     trial: 'copy',
     fitFor: shorterPauses,
     price: 'more memory and CPU time',
-    question: 'Do the pauses stay with enough heap, and does each server have two cores?',
+    question: 'Do the pauses stay with enough heap, and does each server have two cores for G1?',
   },
   {
     // Source: ZOOKEEPER-4289.
@@ -237,8 +242,8 @@ function otherLeader(cause: LatencyCause, { layout }: RemedyFacts): RemedyFit | 
   const others = distant.length === 0 ? 'the followers' : namesOf(distant)
   return {
     step: `Run ping between ${others}. If they are close and in sync, stop the leader, and start it when one of them leads.`,
-    condition: 'If they are close',
-    otherwise: { condition: 'If they are as far apart', savedMs: gainedShare * cause.roundTripMs },
+    condition: 'With close followers',
+    otherwise: { condition: 'With distant followers', savedMs: gainedShare * cause.roundTripMs },
     move: { kind: 'other-leader' },
   }
 }

@@ -6,7 +6,7 @@ import type { Metrics } from '../../../harness/trial/trial.ts'
 import { isWorthwhile, type BeforeAndAfter } from '../worth.ts'
 import type { PlannedChange, PlannedRemedy, TestName } from './known-change.ts'
 import { CAPACITY, LATENCY_METRICS, mediansOf } from './latency-metrics.ts'
-import { effectOn, effectText, gainRange, judgeMetric } from './metric-effect.ts'
+import { effectOn, effectText, gainRange, isInServer, judgeMetric } from './metric-effect.ts'
 import type { MetricEffect, MetricPair } from './metric-effect.ts'
 
 /**
@@ -96,7 +96,22 @@ const { pairs: PAIRS, factors } = THRESHOLDS
 
 export function resultOf(trials: ChangeTrials): KnownResult {
   const { remedy } = trials.change
-  return remedy === undefined ? judgedResult(trials) : remedyResult(trials, remedy)
+  return remedy === undefined ? judgedResult(trials) : remedyResult(withTellingMetric(trials), remedy)
+}
+
+/** A limit can add little to a write, and multiply the time of a read. The first pair chooses between the two. */
+function withTellingMetric(trials: ChangeTrials): ChangeTrials {
+  const { change, pairs } = trials
+  const [without = {}, withChange = {}] = pairs.get('latency')?.[0] ?? []
+  const figuresOf = (metric: string): BeforeAndAfter => ({
+    metric,
+    before: without[metric] ?? NaN,
+    after: withChange[metric] ?? NaN,
+  })
+  const own = figuresOf(change.benefit.metric)
+  const read = figuresOf(isInServer(own.metric) ? IN_SERVER.read : 'read.mean')
+  const isClearer = change.changes.length > 0 && isWorthwhile(read) && read.after / read.before < own.after / own.before
+  return isClearer ? { ...trials, change: { ...change, benefit: { ...change.benefit, metric: read.metric } } } : trials
 }
 
 /** A remedy must save a worthwhile time. Without a hint in the counters, one pair is enough to drop it. */
@@ -170,7 +185,7 @@ export function isWanted({ isForObjective }: PlannedChange, gain: BeforeAndAfter
 export function isBenefitOpen(trials: ChangeTrials): boolean {
   const result = resultOf(trials)
   if (!isConfirmed(result)) return result.outcome === 'unfinished'
-  const { metric, test } = trials.change.benefit
+  const { metric, test } = result.change.benefit
   const pairs = trials.pairs.get(test) ?? []
   return pairs.length < PAIRS.usual && !judgeMetric(metric, pairs).isSettled
 }

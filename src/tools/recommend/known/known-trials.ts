@@ -241,8 +241,8 @@ function isBaseOf({ changes, remedy: own }: PlannedChange, { change: { remedy },
 }
 
 /** @param metrics of the test servers, with the earlier remedies */
-function whyNotShown({ remedy }: PlannedChange, metrics: Metrics): string | null {
-  if (remedy?.trial !== 'pairs') return null
+function whyNotShown({ remedy, changes }: PlannedChange, metrics: Metrics): string | null {
+  if (remedy?.trial !== 'pairs' || changes.length > 0) return null
   const ms = meanMsOf(latenciesIn(metrics), remedy.request, remedy.stages)
   return ms >= SHOWN_SHARE * (remedy.mostMs ?? 0) ? null : 'the test servers do not have this delay'
 }

@@ -22,7 +22,7 @@ type Inputs = ReturnType<typeof slowInputs>
 /** The stages of a write on the test servers, in milliseconds. */
 type Copy = (
   has: (name: string) => boolean,
-) => Partial<Record<'logWait' | 'sync' | 'quorum' | 'socket' | 'capacity', number>>
+) => Partial<Record<'logWait' | 'sync' | 'quorum' | 'socket' | 'read' | 'capacity', number>>
 
 const DELAY = ['flushDelay=20', 'maxWriteQueuePollTime=20']
 const SLOW_DISK = { syncMs: 15, logQueueMs: 12 }
@@ -63,13 +63,13 @@ async function measured({ config, from, output }: Inputs, copy: Copy) {
       const { name = null, settings = {}, moves = [] } = check?.known ?? {}
       tried.add(name)
       const has = (word: string): boolean => word in settings || moves.some(({ kind }) => kind === word)
-      const { logWait = 0.1, sync = 0.4, quorum = 0.2, socket = 0, capacity = 9_000 } = copy(has)
+      const { logWait = 0.1, sync = 0.4, quorum = 0.2, socket = 0, read = 0.1, capacity = 9_000 } = copy(has)
       const us = 990 + 20 * prng.float()
       const metrics = {
         'all.opsPerSecond': capacity,
         'write.inServer': us * (logWait + sync + quorum),
         'write.mean': us * (logWait + sync + quorum + socket),
-        'read.inServer': 100,
+        'read.inServer': us * read,
         'stage.logWait': us * logWait,
         'stage.sync': us * sync,
         'stage.quorum': us * quorum,
@@ -113,6 +113,7 @@ describe('the trials of remedies', () => {
       (has) => (has('flushDelay') ? {} : { logWait: 14 }),
     )
     expect([edits, tuning.records]).toEqual([['flushDelay=null', 'maxWriteQueuePollTime=null'], []])
+    expect(known?.survey).toBeUndefined()
     expect(predictions?.slice(0, 3)).toMatchObject([
       {
         metric: 'write.inServer',
@@ -166,6 +167,14 @@ describe('the trials of remedies', () => {
       [{ name: 'even-connections', basis: 'calculated', promisedMs: null }],
       [null],
     ])
+  })
+
+  test('undo a limit that mainly delays the reads', async () => {
+    const inputs = slowInputs({ threadMs: 1.2 }, {}, ['request_throttle_max_requests=1'])
+    const { edits, tried } = await measured(inputs, (has) => ({
+      read: has('request_throttle_max_requests') ? 0.3 : 1.7,
+    }))
+    expect([edits, tried]).toEqual([['request_throttle_max_requests=null'], [null, 'no-request-limit']])
   })
 
   test('undo a limit that only the clients notice, and keep a harmless setting', async () => {
