@@ -134,13 +134,15 @@ function remedyResult(trials: ChangeTrials, { trial, cause, neededCapacity = Inf
   })
   const without = sideOf(0)
   const withChange = sideOf(1)
+  const before = without[metric]
+  const after = withChange[metric]
+  if (before === undefined || after === undefined) return judged
   // A read of 0.3 instead of 0.2 ms is no price.
   const effects = judged.effects.filter(
-    ({ metric: name, before, after }) => name === CAPACITY || Math.abs(after - before) >= NOTICED_US,
+    (effect) => effect.metric === CAPACITY || Math.abs(effect.after - effect.before) >= NOTICED_US,
   )
   const result = { ...judged, effects, sides: { without, withChange }, base: base.map(({ name }) => name) }
-  const isWorth = isWorthwhile({ metric, before: without[metric] ?? 0, after: withChange[metric] ?? Infinity })
-  if (!isWorth)
+  if (!isWorthwhile({ metric, before, after }))
     return { ...result, outcome: own.length >= (cause === null ? 1 : PAIRS.verdict) ? 'no-gain' : 'unfinished' }
   if (judged.benefit?.verdict !== 'better') return result
   const hasRoom =
