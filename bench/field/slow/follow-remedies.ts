@@ -41,7 +41,7 @@ const BY_HAND: Readonly<Record<string, Partial<Conditions>>> = {
   'cpu-limit': { cores: null },
   'log-level': { jvmFlags: USUAL.jvmFlags },
   'even-connections': { clientsAt: USUAL.clientsAt },
-  'smaller-bursts': { burst: 20 },
+  'smaller-bursts': { burst: 5 },
 }
 
 export async function followRemedies(ensemble: SlowEnsemble, place: Case): Promise<Outcome> {

@@ -65,3 +65,18 @@ export function partOf(key: string): DeploymentPart | null {
   const part = PARTS.find((each) => key.startsWith(`${each}:`))
   return part === undefined ? null : { part, name: key.slice(part.length + 1) }
 }
+
+/** `publish port 2181 of zk1`; null for the key of a setting or a size. */
+export function partChangeText(key: string, to: string | null): string | null {
+  const part = partOf(key)
+  if (part === null) return null
+  const port = servicePortOf(key)
+  if (port !== null) return `publish port ${to} of ${port.service}`
+  const { file, words } = fileWordsOf(key) ?? {}
+  if (words !== undefined)
+    return to === null ? `remove ${words} from ${file}` : `replace ${words} with ${to} in ${file}`
+  if (part.part === 'field') return `set ${part.name} to ${to}`
+  if (part.part === 'option' && to !== null) return `add -D${part.name}=${to}`
+  if (part.part === 'encoding') return `save ${part.name} as plain ${to}`
+  return part.part === 'volume' ? `a volume for ${part.name}` : `remove the ${part.part} ${part.name}`
+}

@@ -1,6 +1,6 @@
 /** The names and values of sizes, for people. */
 import { GIB, MIB } from '../../base/kernel/units.ts'
-import { fileWordsOf, partOf, servicePortOf } from '../../config/deployment/change-keys.ts'
+import { partChangeText } from '../../config/deployment/change-keys.ts'
 import type { ValueChange } from '../../config/deployment/fix.ts'
 import { coresText, counted, grouped, sizeText } from '../../base/text/numbers.ts'
 
@@ -30,17 +30,8 @@ export function sizeValue(key: string, value: number | null): string {
 
 /** `heap from 8 GiB to 512 MiB`, also for a setting that is no size. */
 export function changeText({ key, from, to }: ValueChange): string {
-  const part = partOf(key)
-  const port = servicePortOf(key)
-  if (port !== null) return `publish port ${to} of ${port.service}`
-  const { file, words } = fileWordsOf(key) ?? {}
-  if (words !== undefined)
-    return to === null ? `remove ${words} from ${file}` : `replace ${words} with ${to} in ${file}`
-  if (part?.part === 'field') return `set ${part.name} to ${to}`
-  if (part?.part === 'option' && to !== null) return `add -D${part.name}=${to}`
-  if (part?.part === 'encoding') return `save ${part.name} as plain ${to}`
-  if (part !== null)
-    return part.part === 'volume' ? `a volume for ${part.name}` : `remove the ${part.part} ${part.name}`
+  const ofPart = partChangeText(key, to)
+  if (ofPart !== null) return ofPart
   if (to === null) return `remove ${key}`
   const shown = (value: string): string => (key in NAMES ? sizeValue(key, Number(value)) : value)
   return `${sizeName(key)}${from === null ? '' : ` from ${shown(from)}`} to ${shown(to)}`

@@ -76,7 +76,8 @@ function headOf(recommendation: Recommendation): Required<Omit<PublishedHead, 'f
 }
 
 export function publishedTrials(recommendation: MeasuredRecommendation): RecommendDocument {
-  const { tuning, sizing, proposals, running, savedEnding, ...results } = recommendation
+  const { tuning, sizing, proposals, running, savedEnding, clusterNotes, ...results } = recommendation
+  void clusterNotes // the notes of the sizes have them
   assert(running === null, 'trials run on test servers')
   const { verdict, changes, importance, start, recommended, records, spentTrials } = tuning
   const knownTrials = results.known?.trials ?? 0

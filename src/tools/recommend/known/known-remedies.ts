@@ -196,7 +196,9 @@ export const KNOWN_REMEDIES: readonly KnownRemedy[] = [
     stages: STAGES,
     trial: 'none',
     fitFor: ({ kind }) =>
-      kind === 'bursts' ? { step: 'Let the clients with bursts send fewer requests at once.' } : null,
+      kind === 'bursts'
+        ? { step: 'Let the clients with bursts spread their requests evenly, about five at a time.' }
+        : null,
     price: 'each burst takes longer',
   },
   {
