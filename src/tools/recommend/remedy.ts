@@ -16,6 +16,8 @@ export interface Remedy extends Pick<PlannedRemedy, 'cause' | 'request' | 'step'
   readonly savedMs: number | null
   /** Null without a measured gain. */
   readonly promisedMs: number | null
+  /** Only with `no-gain`: the latency of the test servers with it, divided by that without. */
+  readonly ratio?: number
   /** Why its trial has not run, as a clause. */
   readonly untested?: string
 }

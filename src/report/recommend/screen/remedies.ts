@@ -1,5 +1,5 @@
 import { listed } from '../../../base/kernel/list-text.ts'
-import { insteadOf } from '../../../base/text/numbers.ts'
+import { changeText, insteadOf } from '../../../base/text/numbers.ts'
 import type { LatencyCause } from '../../../config/production/latency/cause.ts'
 import type { Recommendation } from '../../../tools/recommend/recommendation.ts'
 import type { Remedy } from '../../../tools/recommend/remedy.ts'
@@ -46,8 +46,9 @@ export function remedyList(recommendation: Recommendation, hasDetails: boolean):
 }
 
 function remedyText(remedy: Remedy, hasPrice: boolean, cause: LatencyCause | undefined): string {
-  const { name, step, state, price, savedMs, untested } = remedy
-  if (state === 'no-gain') return `${name}: the trials confirm no gain.`
+  const { name, step, state, price, savedMs, untested, ratio } = remedy
+  if (state === 'no-gain')
+    return `${name}: the trials confirm no worthwhile gain${ratio === undefined ? '' : ` (latency ${changeText(ratio)})`}.`
   return [
     `${name}: ${step}`,
     savingText(remedy),

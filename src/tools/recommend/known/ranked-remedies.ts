@@ -52,9 +52,16 @@ function calculatedRemedy(
 }
 
 function measuredRemedy(result: KnownResult, recommendation: Recommendation): readonly Remedy[] {
-  const { change, outcome, why, base: after = [] } = result
+  const { change, outcome, benefit, why, base: after = [] } = result
   return calculatedRemedy(change, recommendation).map((remedy): Remedy => {
-    if (outcome === 'no-gain') return { ...remedy, state: 'no-gain', basis: 'measured', savedMs: null }
+    if (outcome === 'no-gain')
+      return {
+        ...remedy,
+        state: 'no-gain',
+        basis: 'measured',
+        savedMs: null,
+        ...(benefit && { ratio: benefit.after / benefit.before }),
+      }
     if (!hasPromise(result, recommendation)) return why === undefined ? remedy : { ...remedy, untested: why }
     const beforeMs = meanMsOf(latenciesAfter(after, recommendation), remedy.request)
     const promisedMs = meanMsOf(latenciesAfter([...after, change.name], recommendation), remedy.request)
