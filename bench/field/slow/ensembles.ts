@@ -10,6 +10,7 @@ export interface Conditions {
   /** The limit of each server; null: none. */
   readonly cores: number | null
   readonly leaders: readonly number[]
+  readonly observers: readonly number[]
   /** The sessions are dealt to these servers in turn. */
   readonly clientsAt: readonly number[]
   /** An import sends this many writes at once; null: there is no import. */
@@ -24,6 +25,8 @@ export interface SlowEnsemble {
   readonly remedies: readonly Partial<Conditions>[]
   /** The figure of a job that the remedies must shorten. Default: the mean. */
   readonly judgedBy?: 'p99Ms'
+  /** Default: three servers. */
+  readonly ids?: readonly number[]
   readonly roundTripMs?: (one: number, other: number) => number
   readonly tree?: Tree
   /** Further work, as an order to Scheduler.java. */
@@ -37,6 +40,7 @@ export const USUAL: Conditions = {
   syncMs: 0,
   cores: null,
   leaders: [1, 2, 3],
+  observers: [],
   clientsAt: [1, 2, 3],
   burst: null,
 }
@@ -73,7 +77,7 @@ export const SLOW_ENSEMBLES: Readonly<Record<string, SlowEnsemble>> = {
   'busy-server': {
     causes: ['busy-server'],
     tree: { znodes: 100_000, valueBytes: 10 },
-    work: 'count 24',
+    work: 'count 18',
     conditions: { leaders: [2, 3], clientsAt: [1, 1, 1, 1, 1, 2, 1, 1, 1, 1, 1, 3] },
     remedies: [{ clientsAt: USUAL.clientsAt }],
   },
@@ -94,6 +98,13 @@ export const SLOW_ENSEMBLES: Readonly<Record<string, SlowEnsemble>> = {
     roundTripMs: farThird(9),
     conditions: { syncMs: 1, leaders: [3], clientsAt: [1, 1, 2, 3] },
     remedies: [{ leaders: [1, 2] }],
+  },
+  'two-sites': {
+    causes: ['network'],
+    ids: [1, 2, 3, 4],
+    roundTripMs: (one, other) => (one <= 2 === other <= 2 ? 0 : 16),
+    conditions: { leaders: [3, 4], clientsAt: [3, 4] },
+    remedies: [{ observers: [1] }],
   },
   kafka: { causes: [], hasKafka: true, conditions: {}, remedies: [] },
   cloud: { causes: [], roundTripMs: () => 1, conditions: { syncMs: 2 }, remedies: [] },

@@ -1,12 +1,12 @@
 /** Follows the first remedy of `recommend`, and compares the result with its promise and with the scripted remedy. */
-import { existsSync, readFileSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Case, Outcome } from '../case.ts'
 import type { Files } from '../site/server.ts'
 import { figureText, tableText } from '../table.ts'
 import { outputOf, zktune } from '../zktune.ts'
 import { USUAL, type Conditions, type SlowEnsemble } from './ensembles.ts'
-import { IDS, SlowSite, type Times } from './slow-site.ts'
+import { SlowSite, type Times } from './slow-site.ts'
 
 /** The part of result.json that is used here. */
 interface Advice {
@@ -34,10 +34,11 @@ const FLUSH_DELAY = 'group-commit'
 /** These causes get only advice. */
 const WITHOUT_TRIAL = ['debug-log', 'bursts']
 
-/** The steps by hand. The leader of each distant ensemble is server 3. */
+/** The steps by hand. A distant leader is server 3, and the distant voters 1 and 2 are alike. */
 const BY_HAND: Readonly<Record<string, Partial<Conditions>>> = {
   'faster-disk': { syncMs: 0.5 },
   'other-leader': { leaders: [1, 2] },
+  'distant-observer': { observers: [1] },
   'cpu-limit': { cores: null },
   'log-level': { jvmFlags: USUAL.jvmFlags },
   'even-connections': { clientsAt: USUAL.clientsAt },
@@ -123,8 +124,8 @@ function filesIn(folder: string): Files {
 
 function countedWriteMs(folder: string): number {
   const totalOf = (counter: string, reading: number): number =>
-    IDS.reduce((sum, id) => {
-      const answer = readFileSync(join(folder, 'readings', `zk${id}`, `mntr-${reading}.txt`), 'utf8')
+    readdirSync(join(folder, 'readings')).reduce((sum, server) => {
+      const answer = readFileSync(join(folder, 'readings', server, `mntr-${reading}.txt`), 'utf8')
       return sum + Number(new RegExp(`^zk_${counter}_updatelatency\\s+(\\S+)`, 'm').exec(answer)?.[1])
     }, 0)
   return (totalOf('sum', 2) - totalOf('sum', 1)) / (totalOf('cnt', 2) - totalOf('cnt', 1))

@@ -15,13 +15,14 @@ import { CpuGroup } from './cpu-group.ts'
 import { openRelay } from './distance.ts'
 import { USUAL, type Conditions, type SlowEnsemble } from './ensembles.ts'
 
-export const IDS = [1, 2, 3]
 const TREE = { znodes: 20_000, valueBytes: 200 }
 const WARM_UP = { pace: 4, ms: 10_000, settleMs: 2_000 }
 /** The optimizing compilers of three young JVMs would take the cores of a small machine for minutes. */
 const QUICK_JIT = '-XX:TieredStopAtLevel=1'
 /** On a virtual machine, the first use of each page slows a young JVM for a minute. */
 const TOUCHED_HEAP = '-XX:+AlwaysPreTouch'
+/** A parallel stream would take the cores of the other servers. */
+const ONE_CORE_STREAMS = '-Djava.util.concurrent.ForkJoinPool.common.parallelism=0'
 const WINDOW_MS = 15_000
 
 interface Spread {
@@ -33,10 +34,11 @@ interface Spread {
 /** By the clock of the program. */
 export type Times = Readonly<Record<'job' | 'read' | 'write', Spread>>
 
-/** Three plain servers under the conditions of a slow ensemble, with a program that times its requests. */
+/** Plain servers under the conditions of a slow ensemble, with a program that times its requests. */
 export class SlowSite implements AsyncDisposable {
   readonly site: Site
   readonly #place: Case
+  readonly #ids: readonly number[]
   readonly #relayFlags = new Map<number, string>()
   readonly #groups = new Map<Server, CpuGroup>()
   readonly #programs: AsyncDisposable[] = []
@@ -45,13 +47,14 @@ export class SlowSite implements AsyncDisposable {
   #files: Files = {}
   #program: Service | null = null
 
-  private constructor(site: Site, place: Case) {
+  private constructor(site: Site, place: Case, { ids = [1, 2, 3] }: SlowEnsemble) {
+    this.#ids = ids
     this.site = site
     this.#place = place
   }
 
   static async start(ensemble: SlowEnsemble, place: Case): Promise<SlowSite> {
-    const slow = new SlowSite(await Site.open(place.home, place.folder), place)
+    const slow = new SlowSite(await Site.open(place.home, place.folder), place, ensemble)
     try {
       await slow.#start(ensemble)
       return slow
@@ -125,7 +128,7 @@ export class SlowSite implements AsyncDisposable {
     this.#files = this.#filesOf(this.#conditions)
     if (roundTripMs !== undefined) await this.#openRelays(roundTripMs)
     this.#prepareMachines()
-    await site.start(IDS, this.#files, (data) => writeTree(this.#place.home, tree, data))
+    await site.start(this.#ids, this.#files, (data) => writeTree(this.#place.home, tree, data))
     await this.#elect()
     this.#program = Service.curator('Scheduler', this.#clientAddresses())
     this.#programs.push(this.#program)
@@ -136,29 +139,36 @@ export class SlowSite implements AsyncDisposable {
   }
 
   async #openRelays(roundTripMs: (one: number, other: number) => number): Promise<void> {
-    for (const id of IDS) {
-      const relay = await openRelay(new Map(IDS.map((to) => [this.site.server(to).host, roundTripMs(id, to)])))
+    for (const id of this.#ids) {
+      const relay = await openRelay(new Map(this.#ids.map((to) => [this.site.server(to).host, roundTripMs(id, to)])))
       this.#relays.push(relay)
       this.#relayFlags.set(id, relay.jvmFlags)
     }
   }
 
-  #filesOf({ settings, jvmFlags }: Partial<Conditions>): Files {
+  #filesOf({ settings, observers, jvmFlags }: Partial<Conditions>): Files {
     const gcLog = '-Xlog:gc*:file=gc.log:time,uptime,level,tags'
     return {
-      ...(settings && { 'zoo.cfg': this.site.zooCfg(IDS, ['autopurge.purgeInterval=24', ...settings]) }),
+      ...((settings ?? observers) && { 'zoo.cfg': this.#zooCfg() }),
       ...(jvmFlags && { 'java.env': `export SERVER_JVMFLAGS="${jvmFlags} ${gcLog}"\n` }),
     }
+  }
+
+  #zooCfg(): string {
+    const { settings, observers } = this.#conditions
+    return this.site
+      .zooCfg(this.#ids, ['autopurge.purgeInterval=24', ...settings])
+      .replaceAll(/^server\.(\d+)=.*/gm, (line, id) => (observers.includes(Number(id)) ? `${line}:observer` : line))
   }
 
   /** The disk and the network are in no file that zktune gets. */
   #prepareMachines(): void {
     const { syncMs } = this.#conditions
     const disk = syncMs === 0 ? {} : slowDiskEnvironment(this.#place.folder, syncMs)
-    for (const id of IDS)
+    for (const id of this.#ids)
       this.site.server(id).environment = {
         ...disk,
-        JVMFLAGS: `${QUICK_JIT} ${TOUCHED_HEAP} ${this.#relayFlags.get(id) ?? ''}`,
+        JVMFLAGS: `${QUICK_JIT} ${TOUCHED_HEAP} ${ONE_CORE_STREAMS} ${this.#relayFlags.get(id) ?? ''}`,
       }
   }
 
