@@ -37,7 +37,8 @@ export interface ScalabilityLaw {
 
 /** The fitted law, or a clause that says why there is none. */
 export type ScalabilityFit =
-  { readonly law: ScalabilityLaw; readonly refused: null } | { readonly law: null; readonly refused: string }
+  | { readonly law: ScalabilityLaw; readonly refused: null }
+  | { readonly law: null; readonly refused: string }
 
 /** Twice the number of parameters. */
 const CONCURRENCIES_MIN = 6

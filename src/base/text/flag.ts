@@ -77,7 +77,8 @@ type CamelCase<Name extends string> = Name extends `${infer First}-${infer Rest}
   : Name
 
 type ValueOf<Each, List extends FlagList> = Each extends
-  Flag<string, 'repeatable' | 'comma-separated'> | Flag<`${string}...>`>
+  | Flag<string, 'repeatable' | 'comma-separated'>
+  | Flag<`${string}...>`>
   ? readonly string[]
   : Each extends Flag<`${string}>`>
     ? string

@@ -16,7 +16,16 @@ export type KnobGroup =
   | 'zktune' // only in the built-in engine
 
 type KnobType =
-  'bool' | 'bytes' | 'duration-ms' | 'enum' | 'float' | 'host-list' | 'int' | 'path' | 'server-line' | 'string'
+  | 'bool'
+  | 'bytes'
+  | 'duration-ms'
+  | 'enum'
+  | 'float'
+  | 'host-list'
+  | 'int'
+  | 'path'
+  | 'server-line'
+  | 'string'
 
 /** How Apache reacts to an invalid value. */
 export type OnInvalid =

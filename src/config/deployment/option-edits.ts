@@ -11,7 +11,8 @@ import { impossible, PLAIN_TEXT, variableEdit } from './variable-edits.ts'
 import type { Edit, EditedFiles } from './variable-edits.ts'
 
 type OptionChange =
-  { readonly kind: 'heap'; readonly mebibytes: number } | { readonly kind: 'option'; readonly text: string }
+  | { readonly kind: 'heap'; readonly mebibytes: number }
+  | { readonly kind: 'option'; readonly text: string }
 
 /** @returns null if the server has the change already */
 export function nextOptionEdit(server: DeployedServer, change: OptionChange, files: EditedFiles): Edit | null {

@@ -7,7 +7,9 @@ import type { Prng } from '../../base/kernel/prng.ts'
  * consists of reconnects. Requests to an AdminServer do not use sessions.
  */
 export type Action =
-  Exclude<OperationKind, 'create' | 'delete' | 'connect' | 'close' | 'reconnect' | 'admin'> | 'churn' | 'visit'
+  | Exclude<OperationKind, 'create' | 'delete' | 'connect' | 'close' | 'reconnect' | 'admin'>
+  | 'churn'
+  | 'visit'
 
 const ACTIONS: Readonly<Partial<Record<OperationKind, Action>>> = {
   create: 'churn',

@@ -32,7 +32,13 @@ import type { WatchRegistry } from './watch-registry.ts'
  *         └──────────┴──→ expired | authFailed        final: create a new client
  */
 export type ClientState =
-  'connecting' | 'connected' | 'connectedReadOnly' | 'closing' | 'closed' | 'expired' | 'authFailed'
+  | 'connecting'
+  | 'connected'
+  | 'connectedReadOnly'
+  | 'closing'
+  | 'closed'
+  | 'expired'
+  | 'authFailed'
 
 interface SessionIdentity {
   readonly high: number

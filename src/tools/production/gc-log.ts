@@ -124,10 +124,8 @@ export class GcLog {
   facts(source: string, dated: Period): Facts {
     const seconds = this.#lastSeconds - (this.#firstSeconds ?? Infinity)
     const period = { ...dated, seconds: dated.seconds ?? (seconds > 0 ? seconds : null) }
-    const fact = <Value>(
-      value: Value | null | undefined,
-      basis: Fact['basis'] = 'measured',
-    ): Fact<Value> | undefined => (value === null || value === undefined ? undefined : { value, basis, source, period })
+    const fact = <Value>(value: Value | null | undefined, basis: Fact['basis'] = 'measured'): Fact<Value> | undefined =>
+      value === null || value === undefined ? undefined : { value, basis, source, period }
     const found = (pattern: RegExp): string | undefined => pattern.exec(this.#head)?.slice(1).join('')
     // The first collections can be from before the data was loaded.
     const later = this.#collections.slice(this.#collections.length >> 1)

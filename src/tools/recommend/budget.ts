@@ -3,7 +3,8 @@ import { DAY_MS } from '../../base/kernel/units.ts'
 
 /** In full-length trials, or in milliseconds. */
 export type Budget =
-  { readonly kind: 'trials'; readonly count: number } | { readonly kind: 'time'; readonly ms: number }
+  | { readonly kind: 'trials'; readonly count: number }
+  | { readonly kind: 'time'; readonly ms: number }
 
 /** A smaller budget does not allow a search and a validation. */
 const TRIALS = { min: 20, max: 10_000 } as const

@@ -43,7 +43,8 @@ interface KnownCheck {
 
 /** A difference from the recommended configuration that is measured, but never recommended. */
 export type Alternative =
-  { readonly kind: 'faster-disk' } | { readonly kind: 'shared-cores'; readonly settings: PromisingChange }
+  | { readonly kind: 'faster-disk' }
+  | { readonly kind: 'shared-cores'; readonly settings: PromisingChange }
 
 export interface TrialRequest {
   readonly purpose: TrialPurpose

@@ -4,7 +4,14 @@
  * ids are integers beyond 2^53.
  */
 export type JavaJson =
-  null | boolean | number | bigint | string | Decimal | readonly JavaJson[] | { readonly [key: string]: JavaJson }
+  | null
+  | boolean
+  | number
+  | bigint
+  | string
+  | Decimal
+  | readonly JavaJson[]
+  | { readonly [key: string]: JavaJson }
 
 /** A Java double: printed with a decimal point even if it is an integer. */
 export class Decimal {

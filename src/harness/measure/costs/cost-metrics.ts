@@ -22,7 +22,16 @@ export type CostName =
   | 'restart.withoutData'
 
 export type CostSubject =
-  'heap' | 'memory' | 'cpu' | 'disk' | 'snapshot' | 'wait' | 'meanWait' | 'expired' | 'outage' | 'restart'
+  | 'heap'
+  | 'memory'
+  | 'cpu'
+  | 'disk'
+  | 'snapshot'
+  | 'wait'
+  | 'meanWait'
+  | 'expired'
+  | 'outage'
+  | 'restart'
 
 export type CostFigure =
   | 'live'

@@ -269,7 +269,14 @@ function isBack(evidence: EvidenceSet, id: string, missed: SignalEvent): boolean
 
 type NameFact = 'names' | 'missing' | 'hasSeveralNames' | 'isAllSilent' | 'isNoneServing'
 type AbsenceFact =
-  'followers' | 'expected' | 'since' | 'isLogged' | 'hasOwnLog' | 'isRunning' | 'isFiltered' | 'isGlimpse'
+  | 'followers'
+  | 'expected'
+  | 'since'
+  | 'isLogged'
+  | 'hasOwnLog'
+  | 'isRunning'
+  | 'isFiltered'
+  | 'isGlimpse'
 
 export function missingMember({ evidence, open, follow, note }: RuleInput): RuleMatch<NameFact | AbsenceFact> | null {
   const misses = open.filter(({ signal }) => signal.startsWith('peer-'))

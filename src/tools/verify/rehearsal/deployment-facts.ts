@@ -52,7 +52,10 @@ type Reader<Value> = (value: Value, view: ServerView) => readonly (Fact | FieldF
 
 type Readers<Model> = {
   readonly [Field in keyof Required<Model>]:
-    Reader<NonNullable<Model[Field]>> | typeof LABEL | typeof DERIVED | typeof THIS_MACHINE
+    | Reader<NonNullable<Model[Field]>>
+    | typeof LABEL
+    | typeof DERIVED
+    | typeof THIS_MACHINE
 }
 
 const NO_CONTAINERS = 'the test servers run in no container or service'

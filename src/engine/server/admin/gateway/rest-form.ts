@@ -5,7 +5,9 @@ import { RestError } from './rest-error.ts'
 
 /** The format of a response. */
 export type Form =
-  { readonly kind: 'json' } | { readonly kind: 'script'; readonly callback: string } | { readonly kind: 'bytes' }
+  | { readonly kind: 'json' }
+  | { readonly kind: 'script'; readonly callback: string }
+  | { readonly kind: 'bytes' }
 
 const CALLBACK = /^[A-Za-z_$][\w$.]*$/
 
