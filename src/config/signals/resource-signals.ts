@@ -223,6 +223,7 @@ export const RESOURCE_SIGNALS = {
     line: /Prometheus metrics/,
     releases: '3.8, 3.9',
   }),
+  standstill: cause('Requests queue up in the server, and it answers none.'),
   'request-queue': cause('Many requests wait in the server.'),
   'slow-requests': cause('The mean latency of requests is high.'),
   'many-watches': cause(

@@ -35,6 +35,7 @@ import type { LogObservations, SignalEvent } from '../inputs/observations.ts'
 import { isDown, isOfFormerMember, withDownPods } from './pod-findings.ts'
 import { releaseNotices, seenConditions } from './release-notices.ts'
 import { FIRST_RULES, LATER_RULES } from './rules/rules.ts'
+import { standstills } from './standstills.ts'
 import { timelineOf } from './timeline.ts'
 
 const CHECKED: Readonly<Partial<Record<DiagnosedInput['kind'], readonly string[]>>> = {
@@ -91,6 +92,7 @@ export function diagnose(parts: DiagnosisParts): Diagnosis {
     ...logs.flatMap((log) => log.events.filter((each) => !isOfOtherProgram(each, log))),
     ...inputs.metrics.flatMap((each) => each.events).filter((each) => !isExplainedWait(each, latency)),
     ...logs.flatMap(loadTimes),
+    ...standstills(inputs.answers),
     ...missingFollowers(inputs.answers, (view && membersOf(view))?.voters ?? null),
     ...(data?.sizes ?? []).flatMap((each) => dataEvents(each, bufferBytes, release)),
   ]

@@ -89,3 +89,8 @@ export function pause({ evidence, open }: RuleInput): RuleMatch<StallFact | 'who
   const { facts, ...aftermath } = aftermathOf(evidence, open)
   return { ...aftermath, causes: [...open, ...same], facts: { ...facts, who: who(evidence, open) } }
 }
+
+/** The queue of such a server is no overload. */
+export function standstill({ evidence, open }: RuleInput): RuleMatch<never> {
+  return { causes: evidence.explain(open), effects: evidence.take('request-queue'), facts: {} }
+}

@@ -1,5 +1,5 @@
 /** A server stood still: in a sync, in a garbage collection, or stopped from outside. */
-import { pause, slowDisk } from '../matchers/stalls.ts'
+import { pause, slowDisk, standstill } from '../matchers/stalls.ts'
 import { rule, type Rule } from '../rule.ts'
 
 const COMPARISON = 'Servers give each other up after {limit} (syncLimit × tickTime).'
@@ -11,6 +11,23 @@ const PAUSE = {
 }
 
 export const STALL_RULES: readonly Rule[] = [
+  rule({
+    kind: 'pause',
+    signals: ['standstill'],
+    match: standstill,
+    impact: 'outage',
+    certainty: 'likely',
+    title: '{who} stopped answering requests',
+    happened: ['The queue grew for {standstill:time}, and no read or write ended.'],
+    cause: 'A thread hangs, or writes wait for a disk or for the leader. The commands ruok and srvr still answer.',
+    fix: [
+      'Save the output of "jcmd PID Thread.print" on that server. The threads CommitProcWorkThread and SyncThread show where it waits.',
+      {
+        several: 'Check the disks and the network of these servers, and the threads of the leader.',
+        else: 'If it still hangs, and "zktune inspect --can-stop" allows it, restart that server.',
+      },
+    ],
+  }),
   rule({
     kind: 'slow-disk',
     signals: ['slow-sync', 'slow-syncs', 'snapshot-skipped'],
