@@ -77,7 +77,7 @@ export const SLOW_ENSEMBLES: Readonly<Record<string, SlowEnsemble>> = {
   'busy-server': {
     causes: ['busy-server'],
     tree: { znodes: 100_000, valueBytes: 10 },
-    work: 'count 18',
+    work: 'count 14',
     conditions: { leaders: [2, 3], clientsAt: [1, 1, 1, 1, 1, 2, 1, 1, 1, 1, 1, 3] },
     remedies: [{ clientsAt: USUAL.clientsAt }],
   },

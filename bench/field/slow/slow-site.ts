@@ -21,8 +21,6 @@ const WARM_UP = { pace: 4, ms: 10_000, settleMs: 2_000 }
 const QUICK_JIT = '-XX:TieredStopAtLevel=1'
 /** On a virtual machine, the first use of each page slows a young JVM for a minute. */
 const TOUCHED_HEAP = '-XX:+AlwaysPreTouch'
-/** A parallel stream would take the cores of the other servers. */
-const ONE_CORE_STREAMS = '-Djava.util.concurrent.ForkJoinPool.common.parallelism=0'
 const WINDOW_MS = 15_000
 
 interface Spread {
@@ -85,7 +83,12 @@ export class SlowSite implements AsyncDisposable {
       await this.#settle({})
       await this.#warmUp()
     }
-    if (remedy.clientsAt !== undefined) await this.program.do(`place ${this.#clientAddresses()}`)
+    if (remedy.clientsAt !== undefined) {
+      await this.program.do(`place ${this.#clientAddresses()}`)
+      // New sessions are slow at first, and a higher pace would overload these servers.
+      await this.program.pace(1)
+      await sleep(WARM_UP.ms)
+    }
     await this.#settle(remedy)
   }
 
@@ -168,7 +171,7 @@ export class SlowSite implements AsyncDisposable {
     for (const id of this.#ids)
       this.site.server(id).environment = {
         ...disk,
-        JVMFLAGS: `${QUICK_JIT} ${TOUCHED_HEAP} ${ONE_CORE_STREAMS} ${this.#relayFlags.get(id) ?? ''}`,
+        JVMFLAGS: `${QUICK_JIT} ${TOUCHED_HEAP} ${this.#relayFlags.get(id) ?? ''}`,
       }
   }
 
