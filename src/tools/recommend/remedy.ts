@@ -18,6 +18,6 @@ export interface Remedy extends Pick<PlannedRemedy, 'cause' | 'request' | 'step'
   readonly promisedMs: number | null
   /** Only with `no-gain`: the latency of the test servers with it, divided by that without. */
   readonly ratio?: number
-  /** Why its trial has not run, as a clause. */
+  /** Why it has no measured gain, as a clause. */
   readonly untested?: string
 }

@@ -52,7 +52,7 @@ function remedyText(remedy: Remedy, hasPrice: boolean, cause: LatencyCause | und
   return [
     `${name}: ${step}`,
     savingText(remedy),
-    untested !== undefined && `There was no trial, because ${untested}.`,
+    untested !== undefined && `The gain is not measured, because ${untested}.`,
     cause !== undefined && savedMs !== null && suspectsText(cause),
     // An offer states its price below.
     hasPrice && state !== 'offered' && `The price: ${price}.`,

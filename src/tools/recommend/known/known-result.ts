@@ -142,8 +142,10 @@ function remedyResult(trials: ChangeTrials, { trial, cause, neededCapacity = Inf
     (effect) => effect.metric === CAPACITY || Math.abs(effect.after - effect.before) >= NOTICED_US,
   )
   const result = { ...judged, effects, sides: { without, withChange }, base: base.map(({ name }) => name) }
-  if (!isWorthwhile({ metric, before, after }))
+  if (!isWorthwhile(judged.benefit ?? { metric, before, after }))
     return { ...result, outcome: own.length >= (cause === null ? 1 : PAIRS.verdict) ? 'no-gain' : 'unfinished' }
+  if (judged.outcome === 'no-gain' && judged.benefit?.verdict === 'open' && cause !== null)
+    return { ...result, outcome: 'not-measured', why: 'its trials varied too much for a verdict' }
   if (judged.benefit?.verdict !== 'better') return result
   const hasRoom =
     (withChange[CAPACITY] ?? 0) >= Math.min(neededCapacity, (without[CAPACITY] ?? Infinity) / factors.small)

@@ -161,6 +161,15 @@ describe('the trials of remedies', () => {
     expect(edits).toEqual(expected)
   })
 
+  test('keep the calculated advice if noise hides a large gain', async () => {
+    let count = 0
+    const { remedies } = await measured(slowInputs(SLOW_DISK), (has) => ({
+      sync: has('faster-disk') ? (count++ % 3 === 0 ? 1 : 22) : 15,
+    }))
+    expect(remedies?.[0]).toMatchObject({ name: 'faster-disk', state: 'by-hand', promisedMs: null })
+    expect(remedies?.[0]?.untested).toContain('varied')
+  })
+
   test('promise nothing if the test servers lack the delay', async () => {
     const { remedies, tried } = await measured(slowInputs({}, { 1: { writesPerSecond: 900, threadMs: 5 } }), () => ({}))
     expect([remedies, tried]).toMatchObject([
