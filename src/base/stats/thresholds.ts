@@ -67,6 +67,9 @@ export const THRESHOLDS = {
     small: 1.1,
     /** Below this ratio a change harms ordinary load, also without a verdict. */
     harm: 0.9,
+    /** A return to a default with this gain can keep that harm as its price, down to this ratio. */
+    outweighingGain: 2,
+    bearableHarm: 0.7,
     /** The start is not "fine" while an interval includes a larger gain. */
     hiddenGain: 1.25,
     /** The model must predict this gain for a change. */

@@ -10,6 +10,7 @@ import {
   isUntested,
   type MeasuredRecommendation,
 } from '../../tools/recommend/recommendation.ts'
+import { isHarm } from '../../tools/recommend/transfer-checks.ts'
 import type { ChangeVerdict } from '../../tools/recommend/tuning/tuning-result.ts'
 
 const SOURCES: Readonly<Record<ListedChange['source'], string>> = {
@@ -50,10 +51,14 @@ export function verdictText(recommendation: MeasuredRecommendation): string {
 }
 
 /** The changes that had trials, and the way to the wide search. Empty after that search. */
-export function triedText({ tuning: { guided }, known, objective }: MeasuredRecommendation): string {
+export function triedText({ tuning: { guided, changes }, known, objective }: MeasuredRecommendation): string {
   if (guided === undefined && known?.search !== 'none') return ''
   const paired = (known?.results ?? []).filter(({ benefit, sides }) => (benefit ?? sides) !== undefined)
-  const names = [...paired.map(({ change }) => change.name), ...(guided?.tried ?? [])]
+  const harmful = changes.filter(({ kind, atLoads }) => kind === 'put-back' && isHarm(atLoads?.ordinary))
+  const keys = (guided?.tried ?? []).map((key) =>
+    harmful.some((each) => each.key === key) ? `${key} (slower at ordinary load)` : key,
+  )
+  const names = [...paired.map(({ change }) => change.name), ...keys]
   const tried = names.length === 0 ? '' : `Tried: ${names.join(', ')}. `
   return `${tried}To search all settings, add --objective ${shellWord(objective.text)}.`
 }

@@ -9,6 +9,7 @@ import type { TrialResults } from './evidence.ts'
 import { changeWithPriceOf } from './known/known-changes.ts'
 import { factsBehind, type Proposal, type ProposalParts } from './proposal.ts'
 import { gainText, keptChanges, type MeasuredRecommendation } from './recommendation.ts'
+import { isHarm } from './transfer-checks.ts'
 import type { ChangeVerdict } from './tuning/tuning-result.ts'
 import { isWorthwhile, tooLittle } from './worth.ts'
 
@@ -34,7 +35,7 @@ export function searchParts(results: TrialResults, isAnyGainWanted = true): read
   const metric = metricName(objective.metric)
   const gain =
     verdict.kind === 'better'
-      ? `It changes the ${metricWords(metric)} by ${gainText(verdict.gain, objective)}.`
+      ? `It changes the ${metricWords(metric)} by ${gainText(verdict.gain, objective)}.${harmText(kept)}`
       : 'Trials fail without it.'
   const { start: before, candidate: after } = confirmedFigures(results)
   const figures = before === null || after === null ? null : { metric, before, after }
@@ -54,6 +55,12 @@ export function savedSearchParts({ proposals, tuning }: MeasuredRecommendation):
       changes: fixes,
       price: decision === 'withdrawn' ? priceOfAll(tuning.changes.filter(({ kind }) => kind === 'kept')) : price,
     }))
+}
+
+function harmText(changes: readonly ChangeVerdict[]): string {
+  const losses = changes.flatMap(({ atLoads }) => atLoads?.ordinary ?? []).filter(isHarm)
+  const [worst] = losses.sort((one, other) => one.ratio - other.ratio)
+  return worst === undefined ? '' : ` The price: ${gainText(worst)} with one request per session.`
 }
 
 function priceOfAll(changes: readonly ChangeVerdict[]): Proposal['price'] {

@@ -40,8 +40,8 @@ const outcome: Parameters<typeof recommended>[2] = (configuration, prng, _, chec
   }
 }
 
-async function searched(knobs: readonly string[], plan: RunPlan, task: Partial<RecommendTask> = {}) {
-  const { recommendation, ran } = await recommended(new RealDisk(), folder, outcome, {
+async function searched(knobs: readonly string[], plan: RunPlan, task: Partial<RecommendTask> = {}, trial = outcome) {
+  const { recommendation, ran } = await recommended(new RealDisk(), folder, trial, {
     plan,
     space: searchSpaceOf(plan, { ...DEFAULT_SPACE_OPTIONS, knobs }, 2),
     budget: { kind: 'trials', count: 50 },
@@ -71,6 +71,21 @@ test('keeps a change that leaves ordinary load alone, and not one that harms it;
   expect(faultsOf(JSON.parse(JSON.stringify(json)), 'RecommendDocument')).toEqual([])
   const again = await searched(['flushDelay', 'maxBatchSize'], planWith(TEXT))
   expect([again.ran.trials, again.json.changes, again.json.alternatives]).toEqual([0, json.changes, json.alternatives])
+})
+
+test.each([
+  [5, 0.8, false, /The price: -20 %.* with one request per session/],
+  [5, 0.5, true, /maxBatchSize \(slower at ordinary load\)/],
+  [1.6, 0.8, true, /maxBatchSize \(slower at ordinary load\)/],
+])('a default with x%d at full and x%d at ordinary load leaves the limit: %s', async (full, ordinary, stays, text) => {
+  const trial: typeof outcome = (configuration, prng, _, check) => {
+    const factor = check?.load === 'ordinary' ? ordinary : full
+    const rate = 2_000 * (configuration.get('maxBatchSize') === '20' ? 1 : factor) * Math.exp(0.002 * normal(prng))
+    return { kind: 'measured', steady: true, metrics: { 'all.opsPerSecond': rate } }
+  }
+  const { config, page } = await searched(['maxBatchSize'], planWith(TEXT), { isGuided: true }, trial)
+  expect(/^maxBatchSize=20$/m.test(config)).toBe(stays)
+  expect(page).toMatch(text)
 })
 
 test('a recorded rate is the ordinary load, and stands beside the capacity with the stated writes', async () => {

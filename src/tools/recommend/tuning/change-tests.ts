@@ -1,10 +1,12 @@
 /** The trials that decide which changes of a candidate stay. */
+import { THRESHOLDS } from '../../../base/stats/thresholds.ts'
 import { metricKind, metricName } from '../../../harness/measure/metric.ts'
 import { Prng } from '../../../base/kernel/prng.ts'
+import { recordedRate } from '../checked-load.ts'
 import { withKeysOf } from '../space/configuration-space.ts'
 import { isHarm } from '../transfer-checks.ts'
 import { ablate, ABLATION_BLOCKS } from './ablation.ts'
-import { measureValue } from './paired-trials.ts'
+import { meanValue, measureValue } from './paired-trials.ts'
 import { PAIRS, PAIRS_FOR_PROMISING } from './trial-budget.ts'
 import { changeVerdicts } from './tuning-result.ts'
 import type { ChangeVerdict } from './tuning-result.ts'
@@ -53,9 +55,25 @@ export async function checkAtOtherLoads(tuning: Tuning, candidate: Candidate): P
   const changes = candidate.changes.map((change): ChangeVerdict => {
     const atLoads = effects[groups.findIndex((keys) => keys.includes(change.key))]
     if (atLoads === undefined) return change
-    return { ...change, atLoads, kind: isHarm(atLoads.ordinary) ? 'put-back' : 'kept' }
+    const checked = { ...change, atLoads }
+    const stays = !isHarm(atLoads.ordinary) || isWorthItsHarm(tuning, candidate, checked)
+    return { ...checked, kind: stays ? 'kept' : 'put-back' }
   })
   return withVerdicts(tuning, candidate, changes)
+}
+
+/** A tight limit can be a little faster while few requests wait. Only the user's own load is a reason to keep it. */
+function isWorthItsHarm(
+  tuning: Tuning,
+  { configuration }: Candidate,
+  { key, to, effect, atLoads }: ChangeVerdict,
+): boolean {
+  const { space, transfer, isGuided } = tuning
+  if (isGuided !== true || transfer === undefined || recordedRate(transfer.plan) !== null) return false
+  const gain =
+    effect?.ratio ?? Math.exp((meanValue(tuning, configuration) ?? NaN) - (meanValue(tuning, space.start) ?? NaN))
+  const { outweighingGain, bearableHarm } = THRESHOLDS.factors
+  return to === space.fallbacks.get(key) && gain >= outweighingGain && (atLoads?.ordinary?.ratio ?? 0) >= bearableHarm
 }
 
 function withVerdicts({ space }: Tuning, candidate: Candidate, changes: readonly ChangeVerdict[]): Candidate {

@@ -44,7 +44,7 @@ export async function runTuning(task: TuningTask): Promise<TuningResult> {
   budget.reservedForEnd = checks?.reservedForEnd ?? 0
   const tuning = { ...task, budget, model, checks }
   const isGuided = task.isGuided === true && meanValue(tuning, space.start) !== null
-  const decision = isGuided ? await decideGuided(tuning) : await decideWide(tuning, first)
+  const decision = isGuided ? await decideGuided(tuning) : await decideWide({ ...tuning, isGuided }, first)
   if (decision.verdict.kind === 'better') task.onConfirmed?.(decision.changes.filter(({ kind }) => kind === 'kept'))
   const result = { ...decision, start: space.start, importance: isGuided ? [] : model.importance, records: log.records }
   if (checks === null || decision.verdict.kind === 'nothing-works') return { ...result, spentTrials: budget.spent }
