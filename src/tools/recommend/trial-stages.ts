@@ -1,4 +1,5 @@
 /** The trials of a recommendation: the known changes, then the search on top of those that are made. */
+import { THRESHOLDS } from '../../base/stats/thresholds.ts'
 import { leadingCopy } from '../../config/profile/load/copy-check.ts'
 import type { RunPlan } from '../../config/profile/plan.ts'
 import { stateStartMs } from '../../config/profile/state-time.ts'
@@ -202,6 +203,7 @@ function search(input: SearchInput, plan: RunPlan, { task, options }: StageConte
     ...input,
     seed,
     isGuided,
+    lead: plan.engine === 'builtin' ? THRESHOLDS.factors.builtinLead : undefined,
     proposals: proposalsOf(input.space, host),
     fixedCost: plan.engine === 'apache' ? FIXED_COST_APACHE : FIXED_COST,
     transfer: transfer && transferTask(plan, transfer, keepsJvms),

@@ -44,6 +44,13 @@ test('tries the remedy for the bottleneck', async () => {
   expect(changedKeys(start, recommended)).toEqual(['snapCount'])
 })
 
+test('drops a candidate after four pairs if its lead was noise', async () => {
+  const rates = [1_500, 1_200, 800, 1_150, 850, 1_200, 800, 1_150, 850, 1_200, 800]
+  const outcome = rated((of) => (of('snapCount') === 50_000 ? 1_000 : (rates.shift() ?? 1_000)))
+  const { verdict, records } = await tuned('snapCount=50000\n', { ...GUIDED, outcome })
+  expect([verdict.kind, records.filter(({ purpose }) => purpose === 'validation').length]).toEqual(['already-fine', 8])
+})
+
 test('leaves a start that fails to the wide search', async () => {
   const { verdict, guided } = await tuned('globalOutstandingLimit=1\n', { ...GUIDED, trials: 20 })
   expect([verdict.kind, guided]).toEqual(['start-fails', undefined])

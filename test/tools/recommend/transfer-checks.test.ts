@@ -75,6 +75,7 @@ test('keeps a change that leaves ordinary load alone, and not one that harms it;
 
 test.each([
   [5, 0.8, false, /The price: -20 %.* with one request per session/],
+  [1.15, 1, true, /Tried: maxBatchSize\./],
   [5, 0.5, true, /maxBatchSize \(slower at ordinary load\)/],
   [1.6, 0.8, true, /maxBatchSize \(slower at ordinary load\)/],
 ])('a default with x%d at full and x%d at ordinary load leaves the limit: %s', async (full, ordinary, stays, text) => {

@@ -11,8 +11,6 @@ import { PAIRS_FOR_CLEAR_GAIN } from './trial-budget.ts'
 import { changeVerdicts, type GuidedSearch } from './tuning-result.ts'
 import type { Candidate, Tuning } from './tuning-task.ts'
 
-const { lead, clearLead } = THRESHOLDS.factors
-
 /** Call it after the trial of the start. */
 export async function runGuidedSearch(tuning: Tuning): Promise<{ candidate: Candidate; guided: GuidedSearch }> {
   const { space, log, onStage } = tuning
@@ -68,9 +66,10 @@ async function restoreHarmless(tuning: Tuning, best: Configuration): Promise<Con
 
 /** A small lead can be noise, or JVMs that have become faster, so both sides run once more. */
 async function confirmLead(tuning: Tuning, leader: Configuration, other: Configuration): Promise<boolean> {
+  const { lead = THRESHOLDS.factors.lead } = tuning
   const ratio = (): number =>
     Math.exp((meanValue(tuning, leader) ?? -Infinity) - (meanValue(tuning, other) ?? -Infinity))
-  if (ratio() > lead && ratio() < clearLead && hasSpareTrials(tuning, 2))
+  if (ratio() > lead && ratio() < THRESHOLDS.factors.clearLead && hasSpareTrials(tuning, 2))
     for (const side of [leader, other]) await tuning.model.observe('given', side)
   return ratio() > lead
 }

@@ -1,9 +1,10 @@
 /** Compares two configurations: in pairs of random order, or by the trials that they have had. */
 import { mean } from 'simple-statistics'
 import type { PairedJudgement } from '../../../base/stats/paired-verdict.ts'
+import { THRESHOLDS } from '../../../base/stats/thresholds.ts'
 import { metricKind, metricName } from '../../../harness/measure/metric.ts'
 import { runBlocks } from '../../../harness/trial/blocks.ts'
-import { judgeSides } from '../judged-sides.ts'
+import { effectOf, judgeSides } from '../judged-sides.ts'
 import type { Prng } from '../../../base/kernel/prng.ts'
 import { objectiveValue } from '../objective.ts'
 import { changedKeys } from '../space/configuration-space.ts'
@@ -37,12 +38,19 @@ export async function judgeInPairs(
   const blocks = await runBlocks<Configuration, number>({
     order,
     nextSides: (done) => {
-      const isOpen = done.length < pairs.min || !judgeSides(done, sides, kind).isSettled
+      const isOpen = done.length < pairs.min || isWorthMore(tuning, judgeSides(done, sides, kind))
       return isOpen && done.length < pairs.max && tuning.budget.hasPair ? sides : []
     },
     measure: (side) => measureValue(tuning, purpose, side),
   })
   return judgeSides(blocks, sides, kind)
+}
+
+/** The guided search drops a candidate that has lost its lead. The wide search goes on, to exclude a gain. */
+function isWorthMore({ isGuided }: Tuning, judged: PairedJudgement): boolean {
+  const effect = effectOf(judged)
+  const hasLostLead = effect !== null && effect.low <= 1 && effect.ratio < THRESHOLDS.factors.lead
+  return !judged.isSettled && !(isGuided === true && hasLostLead)
 }
 
 /** The mean logarithm of the objective in the trials so far; null without a trial, or if one has failed. */

@@ -15,6 +15,8 @@ export interface TuningTask {
   readonly seed: number
   /** The wide search runs only if the start fails. */
   readonly isGuided?: boolean
+  /** The guided search follows only a larger factor. Default: `lead` of the thresholds. */
+  readonly lead?: number | undefined
   /** Rule-based proposals besides the start, most promising first. */
   readonly proposals: readonly Configuration[]
   /** Share of a full-length trial's cost that does not depend on its length. */
