@@ -163,8 +163,9 @@ describe('the trials of remedies', () => {
 
   test('keep the calculated advice if noise hides a large gain', async () => {
     let count = 0
+    const noisyMs = (): number => (count++ % 3 === 0 ? 1 : 22)
     const { remedies } = await measured(slowInputs(SLOW_DISK), (has) => ({
-      sync: has('faster-disk') ? (count++ % 3 === 0 ? 1 : 22) : 15,
+      sync: has('faster-disk') ? noisyMs() : 15,
     }))
     expect(remedies?.[0]).toMatchObject({ name: 'faster-disk', state: 'by-hand', promisedMs: null })
     expect(remedies?.[0]?.untested).toContain('varied')
