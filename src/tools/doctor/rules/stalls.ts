@@ -24,7 +24,7 @@ export const STALL_RULES: readonly Rule[] = [
       'Save the output of "jcmd PID Thread.print" on that server. The threads CommitProcWorkThread and SyncThread show where it waits.',
       {
         several: 'Check the disks and the network of these servers, and the threads of the leader.',
-        else: 'If it still hangs, and "zktune inspect --can-stop" allows it, restart that server.',
+        else: 'If it still hangs, run "zktune inspect --from ADDRESSES --can-stop ID" with all servers and its id. After a yes, restart that server.',
       },
     ],
   }),
