@@ -27,7 +27,7 @@ export interface BootOptions extends PoolHooks {
   readonly knee: number | null
   /** Those that need the load are measured after its phases. */
   readonly costs?: readonly CostName[]
-  /** Called before each measured phase. */
+  /** Called just before the load of each measured phase. The times of faults count from the first call. */
   readonly onMeasuring?: () => void
   /** Awaited after the load, before the final state of the servers is read. */
   readonly untilSettled?: () => Promise<void>
@@ -185,9 +185,9 @@ export class BootRun {
     this.#countersBefore ??= counters
     const endCopy = givesThroughput ? await this.#options.copy?.begin(counters) : null
     this.#options.onPhase(phase)
-    this.#options.onMeasuring?.()
     await Promise.all([this.#costs.begin(), this.#options.hostUse?.begin()])
     const endUse = await this.#use.begin(counters)
+    this.#options.onMeasuring?.()
     const recorded = (await this.pool?.run(phase)) ?? []
     const [use] = await Promise.all([
       endUse(recorded.reduce((sum, { costs }) => sum + costs.cpuSeconds, 0)),

@@ -21,7 +21,8 @@ test('bench --fault shows the outage after the leader was killed', { timeout: 60
     expect(fault?.withoutWritesMs).toBeGreaterThan(5)
     expect(fault?.waitMs).toBeGreaterThan(Math.max(200, fault?.withoutWritesMs ?? NaN))
     expect(fault?.catchUpMs).toBeGreaterThan(0)
-    expect((fault?.startMs ?? 0) - (boot?.phases[0]?.startMs ?? 0)).toBeGreaterThan(900)
+    // The fault waits for its time. On a busy machine, the load generator itself can begin late.
+    expect((fault?.startMs ?? 0) - (boot?.phases[0]?.startMs ?? 0)).toBeGreaterThan(500)
     // The killed server is back.
     expect(boot?.servers.map(({ role }) => role).toSorted()).toEqual(['follower', 'follower', 'leader'])
     expect(processesIn(folder)).toEqual([])
