@@ -138,7 +138,7 @@ export const MEMBER_CHECKS: Checks = {
       : null,
   ),
   'standalone-disabled-no-servers': onKey('standaloneEnabled', (server) =>
-    !server.isTrue('standaloneEnabled') && server.listLines.length === 0
+    !server.isTrue('standaloneEnabled') && !server.listLines.some(({ key }) => key.startsWith('server.'))
       ? 'standaloneEnabled is false, but there is no server line'
       : null,
   ),

@@ -306,6 +306,12 @@ export const REFUSALS: readonly Refusal[] = [
     exitCode: 2,
   },
   {
+    rule: 'standalone-disabled-no-servers',
+    zooCfg: [...ALONE, 'standaloneEnabled=false', 'weight.1=0'],
+    message: 'standaloneEnabled = false then number of participants should be >0',
+    exitCode: 2,
+  },
+  {
     rule: 'cnx-timeout-malformed',
     zooCfg: [...THREE, 'cnxTimeout=5s'],
     files: MYID,
