@@ -56,6 +56,8 @@ export interface ClientOptions extends ClientPorts, ClientSettings {
   readonly connectString: string
   /** Pauses between connections as long as Apache's Java client does. Default false: reconnects at once. */
   readonly pausesAsJava?: boolean
+  /** Limits the wait for one server, which is otherwise the session timeout divided by the number of servers. */
+  readonly connectTimeoutMs?: number
 }
 
 export interface CreateOptions {

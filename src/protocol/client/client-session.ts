@@ -57,6 +57,7 @@ interface SessionOptions {
   readonly hosts: readonly Endpoint[]
   readonly hostOrder: HostOrder
   readonly pausesAsJava: boolean
+  readonly connectTimeoutMs: number
   /** Requested session timeout; the server decides the effective one. */
   readonly timeoutMs: number
   readonly readOnly: boolean
@@ -315,7 +316,7 @@ export class ClientSession implements LinkOwner {
   #tryNextHost(): void {
     const endpoint = this.#hosts.next()
     this.#endpoint = endpoint
-    const timeoutMs = this.#timeoutMs / this.#hosts.count
+    const timeoutMs = Math.min(this.#options.connectTimeoutMs, this.#timeoutMs / this.#hosts.count)
     const { network, tls } = this.#options
     const to = { ...endpoint, timeoutMs, ...(tls === null ? {} : { tls }) }
     this.#attempt = network.connect(to, (result) => {

@@ -73,6 +73,7 @@ export class ZooKeeperClient implements AsyncDisposable {
       hosts,
       hostOrder: options.hostOrder ?? 'random',
       pausesAsJava: options.pausesAsJava ?? false,
+      connectTimeoutMs: options.connectTimeoutMs ?? Infinity,
       timeoutMs: options.sessionTimeoutMs ?? SESSION_TIMEOUT_MS_DEFAULT,
       readOnly: options.readOnly ?? false,
       identity: identity === undefined ? null : { ...halvesOf(identity.id), password: identity.password },

@@ -16,6 +16,8 @@ import type { SaslLogin } from '../../protocol/sasl/digest-client.ts'
 const SESSION_TIMEOUT_MS = 6_000
 /** These stay until it continues, and ask it again before it knows that it has missed something. */
 export const PATIENT_TIMEOUT_MS = 30_000
+/** A single Apache server can leave a connection open and unanswered if it arrives before the data is loaded. */
+const CONNECT_TIMEOUT_MS = PATIENT_TIMEOUT_MS / 3
 
 /** How the clients of a run connect. */
 export interface ClientAccess {
@@ -53,6 +55,7 @@ export function openClient(
     entropy: new RealEntropy(),
     connectString: hosts,
     sessionTimeoutMs,
+    connectTimeoutMs: CONNECT_TIMEOUT_MS,
     ...(tls === null ? {} : { tls: tls.client }),
     sasl,
   })

@@ -1,7 +1,7 @@
 import { ByteReader, ByteWriter } from '../../../src/base/kernel/bytes.ts'
 import type { Connection, ConnectionHandler, Entropy, Network } from '../../../src/base/kernel/ports.ts'
 import { Prng } from '../../../src/base/kernel/prng.ts'
-import type { ClientSettings } from '../../../src/protocol/client/client-options.ts'
+import type { ClientOptions } from '../../../src/protocol/client/client-options.ts'
 import { ZooKeeperClient } from '../../../src/protocol/client/zookeeper-client.ts'
 import { readConnectRequest, writeConnectResponse, type ConnectRequest } from '../../../src/protocol/wire/connect.ts'
 import { beginFrame, endFrame } from '../../../src/protocol/wire/frame.ts'
@@ -207,7 +207,7 @@ export class FakeWorld implements Network {
   readonly entropy: Entropy = { fill: (bytes) => this.#prng.fill(bytes) }
   readonly attempts: Attempt[] = []
 
-  client(connectString: string, settings: ClientSettings = {}): ZooKeeperClient {
+  client(connectString: string, settings: Partial<ClientOptions> = {}): ZooKeeperClient {
     return new ZooKeeperClient({
       network: this,
       clock: this.clock,

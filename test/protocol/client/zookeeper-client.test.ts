@@ -123,6 +123,16 @@ describe('connecting', () => {
     expect(world.accept().where).not.toBe(silent.where)
   })
 
+  test('leaves its only server after the connect timeout, while the session is still alive', () => {
+    const world = new FakeWorld()
+    world.client('a:1', { connectTimeoutMs: 3_000 })
+    const silent = world.accept()
+    world.clock.advance(2_999)
+    expect(silent.isDropped).toBe(false)
+    world.clock.advance(1)
+    expect(silent.isDropped).toBe(true)
+  })
+
   test('requests a new session after a read-only session', () => {
     const world = new FakeWorld()
     const states: string[] = []
