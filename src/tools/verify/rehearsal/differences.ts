@@ -1,5 +1,6 @@
 /** Compares two deployments as a whole, and says for each difference whether a rehearsal tests it. */
 import { MIB } from '../../../base/kernel/units.ts'
+import { findKnob, suggestKey } from '../../../config/catalogue/catalogue.ts'
 import { releaseText } from '../../../config/catalogue/release.ts'
 import type { Deployment } from '../../../config/deployment/deployment.ts'
 import type { ServerView } from '../../../config/deployment/server-view.ts'
@@ -247,6 +248,9 @@ function settingEvidence(key: string, of: Compared): Evidence {
     shown,
   } = of
   if (key.startsWith('server.')) return memberEvidence(Number(key.slice('server.'.length)), of)
+  // A plugin can read any other unknown key.
+  const isMisspelt = findKnob(key) === null && suggestKey(key) !== null
+  if (isMisspelt && next.whole(key) === null) return TESTED
   if (
     key === '4lw.commands.whitelist' &&
     skippedWords(from.plan).some((word) => allows(old, word) && !allows(next, word))

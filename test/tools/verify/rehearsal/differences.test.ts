@@ -29,6 +29,13 @@ describe('a change is tested as a whole', () => {
     expect(account.changes).toEqual(lines.split('\n').map((line) => line.split('=')[0]))
   })
 
+  test('when it corrects a misspelt key, but not when it adds one or removes the key of a plugin', () => {
+    const misspelt = zooCfg(`${THREE}maxClientCnxn=200\n`)
+    expect(untested(misspelt, zooCfg(`${THREE}maxClientCnxns=200\n`))).toEqual([])
+    expect(untested(zooCfg(THREE), misspelt)).toContain('maxClientCnxn')
+    expect(untested(zooCfg(`${THREE}acme.realm=a\n`), zooCfg(THREE))).toEqual(['acme.realm'])
+  })
+
   test('when a shorter tick keeps all time limits', () => {
     const after = THREE.replace('=2000', '=1000').replace('=10\n', '=20\n').replace('=5\n', '=10\n')
     expect(untested(zooCfg(THREE), zooCfg(`${after}maxSessionTimeout=40000\n`))).toEqual([])
