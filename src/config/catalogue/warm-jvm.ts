@@ -7,7 +7,8 @@
 type ValueOfText = (text: string) => string | null
 
 export interface WarmJvmValue {
-  readonly path: string
+  /** Null: the host itself hands the value to each server. */
+  readonly path: string | null
   readonly valueOf: ValueOfText
   /** Apache fills this static field only once, so the host sets it. */
   readonly isStatic?: true
@@ -23,6 +24,10 @@ export function readAtStart(path: string, valueOf: ValueOfText): WarmJvmValue {
 
 export function inStaticField(path: string, valueOf: ValueOfText): WarmJvmValue {
   return { path, valueOf, isStatic: true }
+}
+
+export function passedByHost(valueOf: ValueOfText): WarmJvmValue {
+  return { path: null, valueOf }
 }
 
 /** @param factor from the unit of the setting to that of the field */

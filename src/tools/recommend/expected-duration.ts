@@ -18,7 +18,7 @@ export function expectedDurationMs(task: RecommendTask, { firstMs, trialMs, surv
   const hasEdits =
     proposals.length + facts.sizing.changes.length > 0 ||
     open.some(({ changes, remedy }) => changes.length > 0 && remedy?.cause !== null)
-  const checksMs = surveyMs + 2 * trialMs + rehearsalMsOf({ ...task, budget: { kind: 'time', ms: Infinity } })
+  const checksMs = surveyMs + 4 * trialMs + rehearsalMsOf({ ...task, budget: { kind: 'time', ms: Infinity } })
   const ms = firstMs + trials * trialMs + surveyMs + (hasEdits ? checksMs : 0)
   return budget.kind === 'time' ? Math.min(ms, budget.ms) : ms
 }

@@ -30,7 +30,7 @@ import { trialLoad } from './objective.ts'
 import { listedChanges, proposalOf, type Proposal } from './proposal.ts'
 import type { RecommendOptions, RecommendTask } from './recommend-task.ts'
 import { keptChanges } from './recommendation.ts'
-import { rehearsalMsOf } from './rehearsal-time.ts'
+import { REHEARSAL_OVERRUN, rehearsalMsOf } from './rehearsal-time.ts'
 import { savedSearchParts, searchParts } from './search-proposal.ts'
 import { changedKeys } from './space/configuration-space.ts'
 import { treeOf } from './tree-size.ts'
@@ -38,6 +38,7 @@ import type { LoggedTrial } from './trial-log.ts'
 import {
   checkTrials,
   deadlineOf,
+  expectedTrialMs,
   runTrialStages,
   shownCosts,
   type StageContext,
@@ -101,6 +102,8 @@ async function runStages(context: StageContext): Promise<Grounds<TrialEvidence>>
     saved,
     run: checkTrials(found.plan, leftForJointMs, context),
     leftMs: leftForJointMs,
+    hasTimeToSpare: (trials) =>
+      leftForJointMs() >= trials * expectedTrialMs(found.plan, task) + REHEARSAL_OVERRUN * rehearsalMs,
     costs: shownCosts(found.plan),
     number: found.trials.length + 1,
     onRecord: (record) => context.options.onRecord?.(record, false),

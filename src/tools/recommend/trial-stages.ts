@@ -282,7 +282,7 @@ function restOf(budget: Budget, trials: readonly LoggedTrial[]): Budget {
 }
 
 /** The duration of a trial after the first one. */
-function expectedTrialMs(plan: RunPlan, { keepsJvms }: RecommendTask): number {
+export function expectedTrialMs(plan: RunPlan, { keepsJvms }: RecommendTask): number {
   if (keepsJvms !== true) return newServersTrialMs(plan)
   const { durationMs, warmupMs, warmupLimitMs } = plan
   return RESTART_MS + stateStartMs(plan) + (warmupLimitMs === undefined ? warmupMs : WARMUP_AGAIN_MS) + durationMs

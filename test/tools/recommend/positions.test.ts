@@ -9,7 +9,9 @@ import { ProfileLibrary } from '../../../src/config/profile/library.ts'
 import { COPY_PARTS, type CopyCheck } from '../../../src/config/profile/load/copy-check.ts'
 import { planOf } from '../../../src/config/profile/plan-of.ts'
 import { measuredCost } from '../../../src/harness/measure/costs/cost-metrics.ts'
+import { IN_SERVER } from '../../../src/harness/measure/metric.ts'
 import { terminalText } from '../../../src/report/document/terminal.ts'
+import { TIME_OVER } from '../../../src/tools/recommend/budget.ts'
 import { fittingChanges } from '../../../src/tools/recommend/known/fitting-changes.ts'
 import { listedChanges } from '../../../src/tools/recommend/proposal.ts'
 import type { RehearsedChanges } from '../../../src/tools/recommend/recommendation.ts'
@@ -50,6 +52,8 @@ interface World {
   readonly accepted?: string[]
   readonly rehearsal?: RehearsedChanges
   readonly folder?: string
+  /** The budget ends in this test of the recommended changes. */
+  readonly endsIn?: string
 }
 
 /** Servers whose costs follow `snapCount` and `syncLimit`. */
@@ -75,6 +79,8 @@ function outcomeIn({ figures, replayMs = 0.005, together }: World, check?: Trial
   ]
   const metrics = {
     'all.opsPerSecond': 10_000,
+    [IN_SERVER.write]: 4_000,
+    'stage.rest': 4_000,
     ...Object.fromEntries(costs.map(({ metric, value }) => [metric, value ?? 0])),
     ...(check?.known?.name === 'recommended' ? together : {}),
   }
@@ -111,6 +117,8 @@ async function adviceFor(world: World) {
       tried.add(check?.known?.name)
       if (check?.known?.name === 'recommended' && failsAfter-- <= 0)
         return { kind: 'failed', why: 'refused', what: 'server 2 ended', metrics: null }
+      if (check?.known?.name === 'recommended' && check.known.test === world.endsIn)
+        return { kind: 'stopped', what: TIME_OVER, metrics: {}, share: 0 }
       return outcomeIn(world, check)
     },
     task,
@@ -149,6 +157,16 @@ describe('snapCount', () => {
     expect(screen).toMatch(/^restart time .* price/m)
     expect(recommendation.predictions).toEqual(recommendation.outlook?.figures)
     expect(on('compressed-snapshots')?.position).toBe('not-worth-it')
+  })
+
+  test.each([
+    ['latency', /^capacity in use +\S+ % +\S+ %/m],
+    ['full', /^capacity in use .*not measured/m],
+  ])('takes the latency from the pair that confirms its gain, without time for the test %s', async (endsIn, row) => {
+    const figures = { ...BUSY, readsPerSecond: 200 }
+    const { screen } = await adviceFor({ figures, together: { [IN_SERVER.write]: 4_400 }, endsIn })
+    expect(screen).toMatch(/^write latency +4(\.0)? ms +4\.4 ms/m)
+    expect(screen).toMatch(row)
   })
 
   test('waits for consent if its log needs more space on a volume of unknown size', async () => {

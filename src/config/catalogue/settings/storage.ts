@@ -11,7 +11,7 @@ import {
   undoRecordLimit,
   undoRetainCount,
 } from '../undo.ts'
-import { DATABASE, inStaticField, readAtStart, translated, trueOrFalse, wholeFrom } from '../warm-jvm.ts'
+import { DATABASE, inStaticField, passedByHost, readAtStart, translated, trueOrFalse, wholeFrom } from '../warm-jvm.ts'
 
 export const STORAGE_SETTINGS: readonly KnobRecord[] = [
   {
@@ -271,6 +271,7 @@ export const STORAGE_SETTINGS: readonly KnobRecord[] = [
     ),
     rollout: (change) => (parseInt(change.after) > 0 && !(parseInt(change.before) > 0) ? purge(change) : null),
     undo: undoPurgeInterval,
+    warmJvm: passedByHost(wholeFrom(0)),
   },
   {
     key: 'snapshot.trust.empty',

@@ -16,6 +16,10 @@ export const RESTART_SETTINGS: ReadonlyMap<string, WarmJvmValue> = new Map(
   allKnobs().flatMap(({ key, warmJvm }) => (warmJvm === undefined ? [] : [[key, warmJvm] as const])),
 )
 
+export function needsOtherJvm(key: string): boolean {
+  return !RESTART_SETTINGS.has(key)
+}
+
 export interface SplitSettings {
   /** The settings of the JVM, for all its servers. */
   readonly fixed: readonly ConfigLine[]
@@ -39,12 +43,12 @@ export function splitSettings(settings: readonly ConfigLine[], release: Release 
     const setting = RESTART_SETTINGS.get(key)
     const value = setting?.valueOf(text) ?? null
     if (setting === undefined || value === null) fixed.push({ key, value: text })
-    else if (release === null || isKnownTo(key, release)) {
+    else if (setting.path !== null && (release === null || isKnownTo(key, release))) {
       values.push({ key, path: setting.path, value, isStatic: setting.isStatic === true })
     }
   }
   const statics = [...RESTART_SETTINGS]
     .filter(([key, { isStatic }]) => isStatic === true && !fixed.some((each) => each.key === key))
-    .flatMap(([key, { path }]) => [`zookeeper.${key}`, path])
+    .flatMap(([key, { path }]) => (path === null ? [] : [`zookeeper.${key}`, path]))
   return { fixed: fixed.toSorted((one, other) => one.key.localeCompare(other.key)), values, statics }
 }

@@ -3,6 +3,8 @@ import { assert } from '../../../base/kernel/assert.ts'
 import { Prng } from '../../../base/kernel/prng.ts'
 import { THRESHOLDS } from '../../../base/stats/thresholds.ts'
 import { ALL_RECOMMENDED } from '../../../config/deployment/offer.ts'
+import type { RunPlan } from '../../../config/profile/plan.ts'
+import { needsOtherJvm } from '../../../harness/ensemble/apache/restart-settings.ts'
 import { findCost, type CostName } from '../../../harness/measure/costs/cost-metrics.ts'
 import { metricName } from '../../../harness/measure/metric.ts'
 import { runBlocks } from '../../../harness/trial/blocks.ts'
@@ -27,6 +29,8 @@ interface JointOptions {
   /** Starts from today's plan. A trial is stopped when `leftMs` runs out. */
   readonly run: RunTrial
   readonly leftMs: () => number
+  /** Whether so many short trials fit without a risk for the rehearsal. */
+  readonly hasTimeToSpare: (trials: number) => boolean
   /** The costs that the test servers can show. */
   readonly costs: readonly CostName[]
   /** The number of the first trial. */
@@ -133,6 +137,7 @@ class JointRunner {
     const costs = survey === undefined ? [] : await this.#measureCosts(survey, settings, isOnlyRemedies(advice))
     if (costs === null) return null
     const gains: MetricEffect[] = []
+    const atRate: JointPair[] = []
     for (const { change, benefit } of appliedResults(advice)) {
       const { metric, test } = change.benefit
       if (findCost(metric) === null) continue
@@ -140,26 +145,38 @@ class JointRunner {
         const estimate = estimateOf(metric, pairs)
         return estimate !== null && isWanted(change, estimate) && lacksVerdict(metric, pairs)
       }
-      const effect = benefit ?? effectOn(metric, metricPairs(await this.#measurePairs(test, settings, costs, isOpen)))
+      const pairs = benefit === null ? await this.#measurePairs(test, settings, costs, isOpen) : costs
+      if (test === 'ordinary') atRate.push(...pairs.slice(costs.length))
+      const effect = benefit ?? effectOn(metric, metricPairs(pairs))
       if (effect !== null) gains.push(effect)
     }
     const speed = await this.#measureSpeed(speedClaims(advice), settings)
     const hasPairs = appliedResults(advice).some(({ sides }) => sides !== undefined)
-    const atLoads = survey === undefined || speed === null || hasPairs ? null : await this.#measureLoads(settings)
+    const atLoads =
+      survey === undefined || speed === null || hasPairs
+        ? null
+        : await this.#measureLoads(settings, atRate, advice.plan)
     return speed !== null && this.#failure === null
       ? { settings, costs, speed, gains, ...(atLoads && { atLoads }) }
       : null
   }
 
-  /** One pair at each load. Full load comes first, because it warms up new JVMs. */
-  async #measureLoads(settings: Settings): Promise<JointPair | null> {
-    const [full] = await this.#measurePairs('full', settings, [], ({ length }) => length === 0)
-    const [atRate] = await this.#measurePairs('latency', settings, [], ({ length }) => length === 0)
-    if (full === undefined || atRate === undefined) return null
-    const sideOf = (side: Side): Metrics => ({
-      ...mediansOf([full[side]], [CAPACITY]),
-      ...mediansOf([atRate[side]], LATENCY_METRICS),
-    })
+  /**
+   * One pair at each load, as far as the time allows. No decision depends on them.
+   * @param earlier pairs at the rate of production
+   */
+  async #measureLoads(settings: Settings, earlier: readonly JointPair[], plan: RunPlan): Promise<JointPair | null> {
+    const { hasTimeToSpare } = this.#options
+    const isCold = plan.engine === 'apache' && Object.keys(settings).some(needsOtherJvm)
+    // New JVMs look up to twice as slow as today's until they have had a full load.
+    if (isCold && !(hasTimeToSpare(3) && (await this.#runTrial('full', settings)))) return null
+    const lacksPair = ({ length }: readonly JointPair[]): boolean => length === 0 && hasTimeToSpare(2)
+    const atRate = await this.#measurePairs('latency', settings, isCold ? [] : earlier, lacksPair)
+    const full = await this.#measurePairs('full', settings, [], lacksPair)
+    const sideOf = (side: Side): Metrics => {
+      const own = (pair: JointPair): Metrics => pair[side]
+      return { ...mediansOf(full.map(own), [CAPACITY]), ...mediansOf(atRate.map(own), LATENCY_METRICS) }
+    }
     return { today: sideOf('today'), changed: sideOf('changed') }
   }
 

@@ -1,9 +1,9 @@
 /** Measures known changes in blocks: the start and each open change once, in random order. The result depends only on the trials. */
 import { THRESHOLDS } from '../../../base/stats/thresholds.ts'
+import { needsOtherJvm } from '../../../harness/ensemble/apache/restart-settings.ts'
 import { runBlocks } from '../../../harness/trial/blocks.ts'
 import { Prng } from '../../../base/kernel/prng.ts'
 import { median } from '../../../base/stats/quantile.ts'
-import { findKnob } from '../../../config/catalogue/catalogue.ts'
 import type { CostName } from '../../../harness/measure/metric.ts'
 import type { Metrics } from '../../../harness/trial/trial.ts'
 import type { Budget } from '../budget.ts'
@@ -223,7 +223,7 @@ export class KnownTrials {
   #expectedMs(test: TestName, side: OpenChange | null): number {
     const { log, trialMs, newJvmTrialMs } = this.#task
     const isOfSide = ({ check }: LoggedTrial): boolean => check?.known?.name === side?.change.name
-    const hasOtherJvm = side?.change.changes.some(({ key }) => !isSameJvm(key)) === true && !log.all.some(isOfSide)
+    const hasOtherJvm = side?.change.changes.some(({ key }) => needsOtherJvm(key)) === true && !log.all.some(isOfSide)
     if (test === 'failures') return this.#task.surveyMs
     if (test === 'memory' || hasOtherJvm || log.all.length === 0) return newJvmTrialMs
     const same = log.all.slice(1).filter(({ check }) => check?.known?.test === test)
@@ -245,8 +245,4 @@ function whyNotShown({ remedy, changes }: PlannedChange, metrics: Metrics): stri
   if (remedy?.trial !== 'pairs' || changes.length > 0) return null
   const ms = meanMsOf(latenciesIn(metrics), remedy.request, remedy.stages)
   return ms >= SHOWN_SHARE * (remedy.mostMs ?? 0) ? null : 'the test servers do not have this delay'
-}
-
-function isSameJvm(key: string): boolean {
-  return findKnob(key)?.warmJvm !== undefined
 }

@@ -71,6 +71,7 @@ const EFFECTS: Readonly<Record<string, Effect>> = {
   minSessionTimeout: says('4700', /^minSessionTimeout=4700$/m),
   maxSessionTimeout: says('47000', /^maxSessionTimeout=47000$/m),
   'autopurge.snapRetainCount': says('7', /snapRetainCount set to 7/),
+  'autopurge.purgeInterval': says('5', /Purge task started/),
   globalOutstandingLimit: { ...lacks('2', /zk_max_sync_processor_batch_size\t\d\d/), beside: { flushDelay: '30' } },
 }
 
