@@ -34,9 +34,12 @@ export function speedFigures(recommendation: MeasuredRecommendation, joint: Join
     applied.map(({ change }) => change.name),
     recommendation,
   )
+  // The JVMs of the last pair are warmer than those of the first trials.
+  const today = { ...known.today, ...(applied.length === 0 && joint?.atLoads?.today) }
+  const todays = todaysLatencies({ ...recommendation, known: { ...known, today } })
   const latencies = (['write', 'read'] as const).flatMap((request): Prediction | [] => {
     const metric = IN_SERVER[request]
-    const before = 1_000 * meanMsOf(todaysLatencies(recommendation), request)
+    const before = 1_000 * meanMsOf(todays, request)
     if (before === 0) return []
     if (applied.length === 0) return figure(metric, before, factorOf(metric))
     const both = { metric, before, after: 1_000 * meanMsOf(promised, request) }
