@@ -46,6 +46,7 @@ export interface DriftReport {
 
 /** Each server has its own, also if one file stands for all. */
 const OWN_KEYS = ['clientPort', 'secureClientPort', 'dataDir', 'dataLogDir']
+const BIND_ADDRESSES = ['admin.serverAddress', 'metricsProvider.httpHost']
 const HEAP = 'jvm.heapMiB'
 const RELEASE = 'release'
 /** Some collectors leave a survivor space out of the heap that they report. */
@@ -69,6 +70,8 @@ export function driftOf(views: readonly ServerView[], servers: readonly RunningS
     })
     if (known.length === 0) unreported.push(key)
     const pairs = known.flatMap((each) => pairOf(key, each, views) ?? [])
+    const fitsFiles = pairs.length === 0 || (views.length === 1 && pairs.some(({ agrees }) => agrees))
+    if (fitsFiles && areOwnAddresses(key, known)) continue
     if (pairs.length > 0 || (known.length > 1 && !OWN_KEYS.includes(key))) compared.push(key)
     const drift = pairs.length > 0 ? fileDrift(key, pairs) : serverDrift(key, known)
     if (drift !== null) drifts.push(drift)
@@ -92,6 +95,12 @@ interface Pair extends RunningValue {
   readonly view: ServerView
   readonly stated: Pick<EffectiveValue, 'value' | 'origin'>
   readonly agrees: boolean
+}
+
+/** Whether each server binds to an address of its own machine. One file can state only one of them. */
+function areOwnAddresses(key: string, known: readonly RunningValue[]): boolean {
+  const addresses = new Set(known.flatMap(({ value }) => (value === null || /^[0.:]+$/.test(value) ? [] : [value])))
+  return BIND_ADDRESSES.includes(key) && known.length > 1 && addresses.size === known.length
 }
 
 /** Compares a server with its own file, or else with the file that fits best. Null: no file states the value. */

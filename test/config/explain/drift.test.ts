@@ -92,3 +92,13 @@ test('doctor reports a file that differs from a saved answer to conf', async () 
   expect(await titles(FILE)).toEqual([])
   expect(await titles(FILE.with(0, 'tickTime=3000'))).toEqual([expect.stringMatching(/differ from \S+ in 1 setting$/)])
 })
+
+test('an own address of the AdminServer on each server is no difference, unless one is open or the file has none of them', () => {
+  const boundTo = (...hosts: string[]): RunningServer[] =>
+    hosts.map((host, at) => server(at + 1, {}, { properties: new Map([['zookeeper.admin.serverAddress', host]]) }))
+  const file = [...FILE, 'admin.serverAddress=10.0.0.1']
+  expect(sentences(file, boundTo('10.0.0.1', '10.0.0.2', '10.0.0.3'))).toEqual([])
+  expect(sentences(null, boundTo('10.0.0.1', '10.0.0.2', '10.0.0.3'))).toEqual([])
+  expect(sentences(file, boundTo('10.0.0.1', '10.0.0.2', '0.0.0.0'))).toHaveLength(1)
+  expect(sentences(file, boundTo('10.0.0.4', '10.0.0.2', '10.0.0.3'))).toHaveLength(1)
+})
