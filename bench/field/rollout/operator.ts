@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync, rmSync } from 'node:fs'
+import { appendFileSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Section as Stage, Step } from '../../../test/platforms/checklist.ts'
 import type { Service } from '../programs/service.ts'
@@ -90,6 +90,9 @@ export class Operator {
     const words = command.split(' ').slice(1)
     // Throws if the command would reach a server outside of the test.
     this.#site.at(words[words.indexOf('--from') + 1] ?? '')
+    // The checklist asks for the lines that only this server has.
+    const [file, id] = /stage-\d+\/server-(\d+)\/zoo\.cfg/.exec(command) ?? []
+    if (file !== undefined) appendFileSync(join(this.#planFolder, file), this.#site.server(Number(id)).ownLines)
     if (words[0] === 'diff') words.push('--admin-port', this.#site.adminPort)
     return (await zktune(this.#planFolder, `command-${++this.#commands}`, words)) === 0
   }

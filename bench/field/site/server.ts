@@ -72,10 +72,14 @@ export class Server {
     return readFileSync(join(this.folder, name), 'utf8')
   }
 
+  /** The lines of zoo.cfg that keep it on its own address. */
+  get ownLines(): string {
+    return `\nclientPortAddress=${this.host}\nadmin.serverAddress=${this.host}\n`
+  }
+
   start(): void {
     if (this.isRunning) throw new Error(`server ${this.id} is already running`)
-    const own = `clientPortAddress=${this.host}\nadmin.serverAddress=${this.host}\n`
-    this.install({ 'running.cfg': `${this.read('zoo.cfg')}\n${own}` })
+    this.install({ 'running.cfg': this.read('zoo.cfg') + this.ownLines })
     const log = openSync(join(this.folder, 'server.log'), 'a')
     const flags = ['-cp', join(this.#home, 'lib', '*'), `-Dlogback.configurationFile=${LOGGING}`]
     this.#process = spawn('setpriv', ['--pdeathsig', 'KILL', 'bash', '-c', START, 'bash', ...flags], {
