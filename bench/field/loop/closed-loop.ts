@@ -7,7 +7,7 @@ import { Service, writeTree } from '../programs/service.ts'
 import { followPlan } from '../rollout/follow-plan.ts'
 import { spreadClients } from '../site/failure.ts'
 import { loadDuring, WARM_UP_MS, WINDOW_MS, type Load } from '../site/load.ts'
-import { saveReadings } from '../site/readings.ts'
+import { countedMeanMs, saveReadings } from '../site/readings.ts'
 import { Site } from '../site/site.ts'
 import { progress } from '../site/waiting.ts'
 import { outputOf, zktune } from '../zktune.ts'
@@ -58,7 +58,8 @@ export async function closeLoop(ensemble: Ensemble, place: Case, budget: string)
   }
   const screen = readFileSync(join(folder, 'recommend.out'), 'utf8').replaceAll(/\s+/g, ' ')
   const promises = judgePromises(
-    predictions,
+    // The program never runs at full load.
+    predictions.filter(({ metric }) => metric !== 'capacity.used'),
     before,
     after,
     /takes up to \S+ \w+ more memory/.test(screen) ? ['memory.peak'] : [],
@@ -88,7 +89,11 @@ async function observe(site: Site, readings: string): Promise<Period> {
   const load = await loadDuring(site, () => saveReadings(site, readings, WINDOW_MS))
   // The logs are copied first, because an operator's log lacks the full collection that measures the live heap.
   for (const server of site.running) writeFileSync(join(readings, `zk${server.id}`, 'gc.log'), server.read('gc.log'))
-  return { load, steady: await steadyFigures(site, load) }
+  const inServer = {
+    'write.inServer': 1_000 * countedMeanMs(readings, 'update'),
+    'read.inServer': 1_000 * countedMeanMs(readings, 'read'),
+  }
+  return { load, steady: { ...inServer, ...(await steadyFigures(site, load)) } }
 }
 
 async function recommend(

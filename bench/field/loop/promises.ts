@@ -16,6 +16,8 @@ const TIME_BOUND = 0.3
 const GAIN = 0.3
 /** A Java client sleeps for a random time of up to a second before it connects. */
 const RANDOM_WAIT_MS = 1_000
+/** The servers count whole milliseconds. */
+const COUNTED_US = 1_000
 
 /** Judges each promise, and looks for figures that got worse without one. @param named metrics whose price is in words */
 export function judgePromises(
@@ -35,8 +37,13 @@ export function judgePromises(
     const bound = unit === 'ms' || unit === 'us' ? TIME_BOUND : SIZE_BOUND
     const old = before[metric] ?? NaN
     const seen = after[metric] ?? NaN
-    const isChanged = Math.abs(seen - old) > (/wait\./i.test(metric) ? RANDOM_WAIT_MS : 0)
-    const isKept = promise === undefined || promise.promised === seen || Math.abs(promise.promised / seen - 1) <= bound
+    const slack = metric.endsWith('.inServer') ? COUNTED_US : 0
+    const isChanged = Math.abs(seen - old) > (/wait\./i.test(metric) ? RANDOM_WAIT_MS : slack)
+    const isKept =
+      promise === undefined ||
+      promise.promised === seen ||
+      Math.abs(promise.promised - seen) <= slack ||
+      Math.abs(promise.promised / seen - 1) <= bound
     const isUnnamed = isChanged && seen > old * (1 + bound) && !prices.includes(familyOf(metric))
     const verdicts = {
       kept: promise !== undefined && isKept,
@@ -74,7 +81,7 @@ function familyOf(metric: string): string {
 
 function unitOf(metric: string): Unit {
   if (/^(heap|memory|disk)\.|\.size$/.test(metric)) return 'bytes'
-  if (/^cpu\.|\.p\d+$/.test(metric)) return 'us'
+  if (/^cpu\.|\.(p\d+|inServer)$/.test(metric)) return 'us'
   if (metric.startsWith('expired.')) return 'percent'
   return metric === 'snapshot.perDay' ? 'count' : 'ms'
 }

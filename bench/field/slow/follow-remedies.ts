@@ -1,7 +1,8 @@
 /** Follows the first remedy of `recommend`, and compares the result with its promise and with the scripted remedy. */
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Case, Outcome } from '../case.ts'
+import { countedMeanMs } from '../site/readings.ts'
 import type { Files } from '../site/server.ts'
 import { figureText, tableText } from '../table.ts'
 import { outputOf, zktune } from '../zktune.ts'
@@ -123,12 +124,7 @@ function filesIn(folder: string): Files {
 }
 
 function countedWriteMs(folder: string): number {
-  const totalOf = (counter: string, reading: number): number =>
-    readdirSync(join(folder, 'readings')).reduce((sum, server) => {
-      const answer = readFileSync(join(folder, 'readings', server, `mntr-${reading}.txt`), 'utf8')
-      return sum + Number(new RegExp(`^zk_${counter}_updatelatency\\s+(\\S+)`, 'm').exec(answer)?.[1])
-    }, 0)
-  return (totalOf('sum', 2) - totalOf('sum', 1)) / (totalOf('cnt', 2) - totalOf('cnt', 1))
+  return countedMeanMs(join(folder, 'readings'), 'update')
 }
 
 function isPromiseKept({ promisedMs, countedMs }: Step): boolean {
