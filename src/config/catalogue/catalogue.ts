@@ -121,6 +121,11 @@ function sortedWords(key: string): string {
     .join(' ')
 }
 
+/** Whether test servers that differ in this setting cannot share a JVM. */
+export function needsOtherJvm(key: string): boolean {
+  return findKnob(key)?.warmJvm === undefined
+}
+
 /** The key whose heading in the administrator's guide is `heading`, if the heading does not work as a key. */
 export function keyOfHeading(heading: string): string | undefined {
   return byAlias.get(heading)?.key

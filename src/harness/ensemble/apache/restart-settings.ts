@@ -16,10 +16,6 @@ export const RESTART_SETTINGS: ReadonlyMap<string, WarmJvmValue> = new Map(
   allKnobs().flatMap(({ key, warmJvm }) => (warmJvm === undefined ? [] : [[key, warmJvm] as const])),
 )
 
-export function needsOtherJvm(key: string): boolean {
-  return !RESTART_SETTINGS.has(key)
-}
-
 export interface SplitSettings {
   /** The settings of the JVM, for all its servers. */
   readonly fixed: readonly ConfigLine[]

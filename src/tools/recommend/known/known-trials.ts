@@ -1,6 +1,6 @@
 /** Measures known changes in blocks: the start and each open change once, in random order. The result depends only on the trials. */
 import { THRESHOLDS } from '../../../base/stats/thresholds.ts'
-import { needsOtherJvm } from '../../../harness/ensemble/apache/restart-settings.ts'
+import { needsOtherJvm } from '../../../config/catalogue/catalogue.ts'
 import { runBlocks } from '../../../harness/trial/blocks.ts'
 import { Prng } from '../../../base/kernel/prng.ts'
 import { median } from '../../../base/stats/quantile.ts'
