@@ -248,9 +248,7 @@ function settingEvidence(key: string, of: Compared): Evidence {
     shown,
   } = of
   if (key.startsWith('server.')) return memberEvidence(Number(key.slice('server.'.length)), of)
-  // A plugin can read any other unknown key.
-  const isMisspelt = findKnob(key) === null && suggestKey(key) !== null
-  if (isMisspelt && next.whole(key) === null) return TESTED
+  if (isCorrectedTypo(key, next)) return TESTED
   if (
     key === '4lw.commands.whitelist' &&
     skippedWords(from.plan).some((word) => allows(old, word) && !allows(next, word))
@@ -260,6 +258,12 @@ function settingEvidence(key: string, of: Compared): Evidence {
     ? null
     : (replacedBecause(key) ?? whyNotGiven(key, old, from.plan) ?? whyNotGiven(key, next, to.plan))
   return why === null ? { isApplied: true, ...settingFinding(key, old, next, shown) } : withheld(why)
+}
+
+/** A key with a dot can belong to a plugin, however much it resembles a setting. */
+function isCorrectedTypo(key: string, next: ServerView): boolean {
+  const meant = findKnob(key) === null && !key.includes('.') ? suggestKey(key) : null
+  return meant !== null && next.whole(key) === null && next.whole(meant) !== null
 }
 
 /** @returns why the servers of a run do not get the value in the plan; null: they get it */

@@ -29,11 +29,12 @@ describe('a change is tested as a whole', () => {
     expect(account.changes).toEqual(lines.split('\n').map((line) => line.split('=')[0]))
   })
 
-  test('when it corrects a misspelt key, but not when it adds one or removes the key of a plugin', () => {
+  test('when it corrects a misspelt key, but not when it adds one or only removes an unknown key', () => {
     const misspelt = zooCfg(`${THREE}maxClientCnxn=200\n`)
     expect(untested(misspelt, zooCfg(`${THREE}maxClientCnxns=200\n`))).toEqual([])
     expect(untested(zooCfg(THREE), misspelt)).toContain('maxClientCnxn')
-    expect(untested(zooCfg(`${THREE}acme.realm=a\n`), zooCfg(THREE))).toEqual(['acme.realm'])
+    for (const key of ['acme.timeout', 'kerberos.realm', 'maxClientCnxn'])
+      expect(untested(zooCfg(`${THREE}${key}=5\n`), zooCfg(THREE))).toContain(key)
   })
 
   test('when a shorter tick keeps all time limits', () => {
