@@ -9,7 +9,7 @@ const REHEARSAL_MS = 90_000
 const FURTHER_SERVER_MS = 20_000
 /** Each server loads the state four times. Snapshots, backups and the restore are assumed to take as long again. */
 const STATE_STARTS = 8
-/** A rehearsal can exceed its time by this share, mostly for the writes up to a snapshot. */
+/** Optional trials leave this further share of its time to the rehearsal, whose duration varies. */
 export const REHEARSAL_OVERRUN = 0.3
 /** In less time, Apache ZooKeeper does not even start and fill its snapshots. */
 export const REHEARSAL_LEAST_MS = 10_000
