@@ -47,6 +47,7 @@ export interface DriftReport {
 /** Each server has its own, also if one file stands for all. */
 const OWN_KEYS = ['clientPort', 'secureClientPort', 'dataDir', 'dataLogDir']
 const BIND_ADDRESSES = ['admin.serverAddress', 'metricsProvider.httpHost']
+const ON_EVERY_MACHINE = /^(?:\[?[0.:]+1?\]?|127\.0\.0\.1|localhost)$/i
 const HEAP = 'jvm.heapMiB'
 const RELEASE = 'release'
 /** Some collectors leave a survivor space out of the heap that they report. */
@@ -97,9 +98,11 @@ interface Pair extends RunningValue {
   readonly agrees: boolean
 }
 
-/** Whether each server binds to an address of its own machine. One file can state only one of them. */
+/** Whether each server binds to a different address. A shared file can state only one. */
 function areOwnAddresses(key: string, known: readonly RunningValue[]): boolean {
-  const addresses = new Set(known.flatMap(({ value }) => (value === null || /^[0.:]+$/.test(value) ? [] : [value])))
+  const addresses = new Set(
+    known.flatMap(({ value }) => (value === null || ON_EVERY_MACHINE.test(value) ? [] : [value])),
+  )
   return BIND_ADDRESSES.includes(key) && known.length > 1 && addresses.size === known.length
 }
 

@@ -100,5 +100,7 @@ test('an own address of the AdminServer on each server is no difference, unless 
   expect(sentences(file, boundTo('10.0.0.1', '10.0.0.2', '10.0.0.3'))).toEqual([])
   expect(sentences(null, boundTo('10.0.0.1', '10.0.0.2', '10.0.0.3'))).toEqual([])
   expect(sentences(file, boundTo('10.0.0.1', '10.0.0.2', '0.0.0.0'))).toHaveLength(1)
+  const local = [...FILE, 'admin.serverAddress=127.0.0.1']
+  expect(sentences(local, boundTo('127.0.0.1', '10.0.0.2', '10.0.0.3'))).toHaveLength(1)
   expect(sentences(file, boundTo('10.0.0.4', '10.0.0.2', '10.0.0.3'))).toHaveLength(1)
 })
