@@ -4,6 +4,7 @@ import { describe, expect, test } from 'vitest'
 import type { BenchResult, PhaseResult } from '../../src/harness/measure/bench-result.ts'
 import { judge, parseThreshold } from '../../src/harness/measure/threshold.ts'
 import { benchDocument } from '../../src/report/bench/bench-document.ts'
+import { hasSmallEffect } from '../../src/report/compare/compare-figures.ts'
 import { compareDocument } from '../../src/report/compare/compare-document.ts'
 import { historyTable } from '../../src/report/runs/history-text.ts'
 import { historyDocument, runsDocument } from '../../src/report/runs/runs-document.ts'
@@ -107,9 +108,10 @@ describe('a comparison', () => {
           expect(text).toContain(`throughput ${before} ops/s ${after} ops/s ${direction === 'fast' ? '+' : '-'}`)
         }
         const open = result.comparisons[0]?.figures.filter(({ verdict }) => verdict === 'inconclusive')
-        expect(text.match(/(?:may be|looks|is probably) [^.]*; [^.]* settle it\./g) ?? []).toHaveLength(
-          open?.length ?? 0,
-        )
+        const reasons = /(?:may be|looks) [^.]*; [^.]* settle it\.|has a small change at most, between [^;.]*\./g
+        const isSmall = result.comparisons.every((comparison) => hasSmallEffect(comparison, result))
+        const unsettled = isSmall ? text.match(/may be better or worse\./g) : null
+        expect([...(text.match(reasons) ?? []), ...(unsettled ?? [])], text).toHaveLength(open?.length ?? 0)
       }),
       FEW,
     )
