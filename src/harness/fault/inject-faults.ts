@@ -234,6 +234,8 @@ class FaultSchedule {
     onEnd: () => void,
   ): Promise<number> {
     const { signal } = this.#options
+    // Another fault can have stopped a server since it was chosen, and only one may start it.
+    while (servers.some((id) => this.#stopped.has(id))) await sleep(TARGET_POLL_MS)
     for (const id of servers) this.#stopped.add(id)
     try {
       await Promise.all(servers.map(stop))

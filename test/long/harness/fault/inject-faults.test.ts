@@ -43,6 +43,19 @@ describe('faults in an ensemble', { timeout: 60_000 }, () => {
     expect(lost).toEqual([])
   })
 
+  test('restart a server in turn when two of them have chosen it', async () => {
+    await using ensemble = await startEnsemble()
+    const faults = ['kill-follower=200ms@0', 'kill-follower=300ms@0'].map((text) => parseFault(text))
+    let chosenCount = 0
+    const beforeFault = async (): Promise<void> => {
+      chosenCount++
+      await until(() => chosenCount === faults.length)
+    }
+    const injected = await injectFaults(ensemble, faults, { signal: NEVER, beforeFault })
+    expect(injected[0]?.servers).toEqual(injected[1]?.servers)
+    expectRecovery(injected)
+  })
+
   test('stop all writes while the servers are cut off from each other', async () => {
     const faults = [parseFault('partition-all=1s@0')]
     await using ensemble = await startEnsemble(startOptionsFor(faults))
