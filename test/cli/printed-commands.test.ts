@@ -286,6 +286,17 @@ describe('in the folder of the user', () => {
     for (const morePairs of [88, 900]) await paste(nextOf(morePairs))
   })
 
+  test('a comparison in new JVMs is repeated in new ones', async () => {
+    const { arms } = await printed<{ arms: ComparedArm[] }>(['compare', 'a.cfg', 'b.cfg', '--engine', 'apache'])
+    const example = comparisonExample({ factor: 1.02, noise: 0.1 })
+    const commandOf = (jvms: 'new' | 'warm', trials = example.trials): string =>
+      repeatedComparison({ ...example, arms, trials, design: { ...example.design, jvms } })
+    expect(commandOf('new')).toContain('--fresh-jvm')
+    expect(commandOf('warm')).not.toContain('--fresh-jvm')
+    expect(commandOf('new', example.trials.slice(0, 1))).not.toContain('--fresh-jvm')
+    await paste(commandOf('new'))
+  })
+
   test('the commands of a recommendation run, also with defaults in the environment', async () => {
     const journals = new URL('recommend/journals/', import.meta.url)
     copyFileSync(new URL('0.1.0.cfg', journals), 'zoo.cfg')

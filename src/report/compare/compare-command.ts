@@ -19,7 +19,7 @@ export function repeatedComparison(result: CompareResult): string {
 }
 
 /** The same configurations, profiles, load and metrics. @param changes flags to add, replace or remove */
-export function compareCommand({ arms, comparisons, design, notes }: CompareResult, changes: Flags): string {
+export function compareCommand({ arms, comparisons, design, notes, trials }: CompareResult, changes: Flags): string {
   const figures = comparisons[0]?.figures ?? []
   const metrics = figures.map(({ metric }) => metric).filter((name) => name !== FAILOVER_METRIC)
   const plan = arms[0]?.plan
@@ -39,6 +39,8 @@ export function compareCommand({ arms, comparisons, design, notes }: CompareResu
       '--profile': profiles.filter((name) => others.every((each) => each.includes(name))),
       '--metric': plan !== undefined && usualMetricNames(plan.load).join() === metrics.join() ? null : metrics,
       '--failover': metrics.length < figures.length,
+      // The first trial of each side has new JVMs also without the flag.
+      '--fresh-jvm': design.jvms === 'new' && trials.length > arms.length,
       '--min-effect': design.minEffect === THRESHOLDS.minEffect ? null : `${percentNumber(design.minEffect, 9)}%`,
       '--across-durability': notes.some(({ kind }) => kind === 'durability'),
       '--fail-on': design.failOn?.join(','),
