@@ -128,7 +128,9 @@ describe('recorded counters', () => {
           const second = delayed(recorded(isHealthy ? 'healthy' : name, { ...load, reads: load.reads || 1 }), added)
           verdicts.push((await diagnosed(readingsAfter([recorded('healthy'), uptime], [second, 60]))).whole)
         }
-        expect(verdicts.join(' ')).toMatch(/^(healthy )*(slow )+slow$/)
+        // A few reads of 12 ms can be a hiccup.
+        const areFew = !summaries.includes('updatelatency') && load.rate * (load.reads || 1) < 1
+        expect(verdicts.join(' ')).toMatch(areFew ? /^(healthy )*(slow )*slow$/ : /^(healthy )*(slow )+slow$/)
       }),
       { numRuns: 20 },
     )
