@@ -39,7 +39,11 @@ export function servingCount(
 function namedAtOnce(servers: readonly ReportingServer[]): number {
   const ranges = servers
     .filter(({ isNamed }) => isNamed)
-    .map(({ readings, newest }) => ({ fromMs: readings[0]?.timeMs ?? 0, toMs: newest.timeMs ?? 0 }))
+    .map(({ readings, newest }) => {
+      // A sample is older than its step, so the last step of an old address can be the first one of its successor.
+      const last = newest.isStepped ? (readings.at(-2) ?? newest) : newest
+      return { fromMs: readings[0]?.timeMs ?? 0, toMs: last.timeMs ?? 0 }
+    })
   const countAt = (ms: number): number => ranges.filter(({ fromMs, toMs }) => fromMs <= ms && ms <= toMs).length
   return Math.max(0, ...ranges.map(({ fromMs, toMs }) => countAt((fromMs + toMs) / 2)))
 }

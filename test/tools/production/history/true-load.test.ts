@@ -47,6 +47,25 @@ const worlds = fc.record({
 })
 type World = typeof worlds extends fc.Arbitrary<infer Value> ? Value : never
 
+/** One step near the end has the old and the new address of a server. */
+const LATE_RESTARTS: World = {
+  serverCount: 3,
+  clients: 100,
+  readsPerClient: 20,
+  writes: 10,
+  busyFactor: 1,
+  scrapeSeconds: 15,
+  phases: [0, 0, 0, 0, 0, 0],
+  firstShare: 0.3,
+  restarts: { first: 6224, count: 2, down: 22, pause: 70 },
+  move: { at: 0, from: 0 },
+  labels: 'newAddresses',
+  hasUptime: false,
+  marksStale: false,
+  whole: { step: 300, offset: 0 },
+  parts: [],
+}
+
 interface Server {
   /** Its share of all clients. */
   share: number
@@ -159,5 +178,5 @@ test('the record is within 10 % of the true load, or says that it cannot tell', 
       expect(Math.abs(ratio - 1), `${name} is ${ratio} times the truth`).toBeLessThanOrEqual(0.1)
     }
   })
-  fc.assert(property, { numRuns: 30 })
+  fc.assert(property, { numRuns: 30, examples: [[LATE_RESTARTS]] })
 })
