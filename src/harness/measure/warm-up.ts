@@ -83,16 +83,19 @@ export async function warmUntilSteady(
 }
 
 /**
- * Asks Apache servers for their counters throughout the warm-up. A measurement starts with this query, which takes rare paths through the
- * code for connections. A JVM that has compiled this code without those paths discards it, and is slow for seconds.
+ * Asks the servers for their counters before and throughout the warm-up. A measurement starts with this query, which takes rare paths through
+ * the code for connections. A JVM or V8 that has compiled this code without those paths discards it. Under a share of CPU, the server is then
+ * slow for most of a trial.
  */
 export async function withCounterQueries(
   ensemble: Pick<Ensemble, 'kind' | 'counters'>,
   warmUp: () => Promise<void>,
 ): Promise<void> {
-  if (ensemble.kind !== 'apache') return await warmUp()
+  if (ensemble.kind === 'remote') return await warmUp()
   // The measurement reports servers that do not answer.
-  const timer = setInterval(() => void ensemble.counters().catch(() => undefined), QUERY_EVERY_MS)
+  const query = (): Promise<unknown> => ensemble.counters().catch(() => undefined)
+  await query()
+  const timer = setInterval(() => void query(), QUERY_EVERY_MS)
   try {
     await warmUp()
   } finally {

@@ -1,6 +1,6 @@
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
-import type { ServerUse } from '../../../src/harness/ensemble/ensemble.ts'
-import { isWarm, warmUntilSteady, type WarmupStep } from '../../../src/harness/measure/warm-up.ts'
+import type { Ensemble, ServerUse } from '../../../src/harness/ensemble/ensemble.ts'
+import { isWarm, warmUntilSteady, withCounterQueries, type WarmupStep } from '../../../src/harness/measure/warm-up.ts'
 
 /**
  * Three Apache ZooKeeper 3.8.0 servers after their start: Java 17, two cores that other programs use too, workload read-heavy. Operations
@@ -102,4 +102,28 @@ test.each([
   }
   const result = await warmUntilSteady(ensemble, { kind: 'closed' }, { leastMs: 2_000, mostMs: 60_000, isAgain }, step)
   expect(result).toEqual({ seconds, isSteady: false })
+})
+
+describe('the queries of a warm-up', () => {
+  async function eventsOf(kind: Ensemble['kind'], answer: Ensemble['counters'] = () => Promise.resolve(new Map())) {
+    const events: string[] = []
+    const counters = () => {
+      events.push('query')
+      return answer()
+    }
+    await withCounterQueries({ kind, counters }, () => Promise.resolve(void events.push('load')))
+    return events
+  }
+
+  test.each(['builtin', 'apache'] as const)('asks %s servers for their counters before the load', async (kind) => {
+    expect(await eventsOf(kind)).toEqual(['query', 'load'])
+  })
+
+  test('asks running servers nothing', async () => {
+    expect(await eventsOf('remote')).toEqual(['load'])
+  })
+
+  test('starts the load after a failed query', async () => {
+    expect(await eventsOf('builtin', () => Promise.reject(new Error('refused')))).toEqual(['query', 'load'])
+  })
 })
