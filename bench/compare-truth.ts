@@ -26,7 +26,7 @@ import { comparedMetric } from '../src/tools/compare/compared-metric.ts'
 import type { ComparedFigure, CompareResult } from '../src/tools/compare/compare-result.ts'
 import { runCompare } from '../src/tools/compare/run-compare.ts'
 import { prepareEngines } from './engines.ts'
-import { withPlantedLoss } from './planted-loss.ts'
+import { withPlantedLoss, type Stops } from './planted-loss.ts'
 
 const MIN_EFFECT = 0.05
 const PLANTED_LOSS = 0.15
@@ -79,18 +79,14 @@ async function askSame(run: number): Promise<CheckedComparison> {
 
 async function askPlanted(run: number): Promise<CheckedComparison> {
   const loadAverage = loadavg()[0] ?? NaN
+  const stops = { plannedShare: PLANTED_LOSS, stoppedMs: 0, sliceMs: 0 }
   const { figures } = await ask(
     ['durable', 'durable'],
     { seed: String(run), closed: true, metric: ['throughput'] },
-    PLANTED_LOSS,
+    stops,
   )
-  return judged(
-    'planted',
-    loadAverage,
-    ['worse'],
-    `its servers are stopped for ${100 * PLANTED_LOSS} % of the time`,
-    figures,
-  )
+  const because = `its servers were stopped for ${((100 * stops.stoppedMs) / stops.sliceMs).toFixed(1)} % of the time`
+  return judged('planted', loadAverage, ['worse'], because, figures)
 }
 
 async function askForceSync(): Promise<CheckedComparison> {
@@ -132,7 +128,7 @@ async function syncTimeUs(): Promise<number> {
 async function ask(
   names: readonly string[],
   flags: CompareFlags,
-  loss = 0,
+  stops?: Stops,
 ): Promise<{ readonly figures: CompareResult['comparisons'][number]['figures']; readonly delayMs: number }> {
   const problems: Problem[] = []
   const { duration, warmup, cluster, folder } = values
@@ -153,7 +149,7 @@ async function ask(
       acrossDurability: true,
     },
     { onBlock: (block) => process.stderr.write(`pair ${block}\n`) },
-    await withPlantedLoss(({ workload }) => loss > 0 && workload === arms[1]?.plan.workload, loss),
+    await withPlantedLoss(({ workload }) => workload === arms[1]?.plan.workload, stops),
   )
   return { figures: comparisons[0]?.figures ?? [], delayMs: Number(delay ?? 0) }
 }

@@ -7,16 +7,24 @@ import { built } from './engines.ts'
 
 const RUNNING_MS = 50
 
-/** Stops the servers for `share` of each of their slices. */
-export async function withPlantedLoss(isSlower: (plan: RunPlan) => boolean, share: number): Promise<TrialRunner> {
+/** Timers and signals are late on a busy machine, so the servers are stopped for longer than planned. */
+export interface Stops {
+  readonly plannedShare: number
+  /** From the first SIGSTOP to the last SIGCONT of each stop. */
+  stoppedMs: number
+  sliceMs: number
+}
+
+/** Stops the servers for a share of each of their slices, and adds the real times to `stops`. */
+export async function withPlantedLoss(isSlower: (plan: RunPlan) => boolean, stops?: Stops): Promise<TrialRunner> {
   const { runTrial } = (await built('harness/trial/trial')) as { runTrial: TrialRunner }
   const opener = (await built('harness/ensemble/open-ensemble')) as { openEnsemble: typeof openEnsemble }
   return async (plan, options) => {
-    if (!isSlower(plan)) return await runTrial(plan, options)
+    if (stops === undefined || !isSlower(plan)) return await runTrial(plan, options)
     const slices = options.pacing?.slices
     if (slices === undefined) throw new Error('the loss can be planted only in slices')
     let pids: readonly number[] = []
-    const alone = <T>(work: () => Promise<T>): Promise<T> => slices.turn.alone(() => stuttering(pids, share, work))
+    const alone = <T>(work: () => Promise<T>): Promise<T> => slices.turn.alone(() => stuttering(pids, stops, work))
     return await runTrial(plan, {
       ...options,
       pacing: { ...options.pacing, slices: { ...slices, turn: { ...slices.turn, alone } } },
@@ -30,15 +38,19 @@ export async function withPlantedLoss(isSlower: (plan: RunPlan) => boolean, shar
 }
 
 /** The processes are stopped afterwards, as after every slice. */
-async function stuttering<T>(pids: readonly number[], share: number, work: () => Promise<T>): Promise<T> {
+async function stuttering<T>(pids: readonly number[], stops: Stops, work: () => Promise<T>): Promise<T> {
+  const { plannedShare } = stops
+  const startMs = performance.now()
   const send = (signal: NodeJS.Signals): void => pids.forEach((pid) => process.kill(pid, signal))
   const ended = new AbortController()
   const stutter = async (): Promise<never> => {
     for (let runningMs = Math.random() * RUNNING_MS; ; runningMs = RUNNING_MS) {
       await sleep(runningMs, null, { signal: ended.signal })
+      const stopMs = performance.now()
       send('SIGSTOP')
-      await sleep(Math.round((RUNNING_MS * share) / (1 - share)), null, { signal: ended.signal })
+      await sleep(Math.round((RUNNING_MS * plannedShare) / (1 - plannedShare)), null, { signal: ended.signal })
       send('SIGCONT')
+      stops.stoppedMs += performance.now() - stopMs
     }
   }
   try {
@@ -46,5 +58,6 @@ async function stuttering<T>(pids: readonly number[], share: number, work: () =>
   } finally {
     ended.abort()
     send('SIGSTOP')
+    stops.sliceMs += performance.now() - startMs
   }
 }
