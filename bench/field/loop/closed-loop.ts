@@ -50,7 +50,9 @@ export async function closeLoop(ensemble: Ensemble, place: Case, budget: string)
   let last = first
   let after = before
   if (existsSync(plan)) {
-    rollout = await followPlan(site, program, ensemble.tree, plan)
+    const advised = Object.keys(files).filter((name) => existsSync(join(folder, 'advice', name)))
+    const target = Object.fromEntries(advised.map((name) => [name, readFileSync(join(folder, 'advice', name), 'utf8')]))
+    rollout = await followPlan(site, program, ensemble.tree, { folder: plan, target })
     await spreadClients(site)
     last = await observe(site, join(folder, 'readings-after'))
     await zktune(folder, 'diff-advice', ['diff', 'advice', site.addresses, '--admin-port', site.adminPort])

@@ -31,14 +31,15 @@ export async function rollOut({ oldIds, newIds, addsTls }: Change, { folder, hom
   const hosts = newIds.map((id) => site.server(id).host)
   const oldCfg = site.zooCfg(oldIds)
   writeFileSync(join(folder, 'old.cfg'), oldCfg)
-  writeFileSync(join(folder, 'new.cfg'), site.zooCfg(newIds, addsTls ? tlsLines(folder, hosts) : []))
+  const newCfg = site.zooCfg(newIds, addsTls ? tlsLines(folder, hosts) : [])
+  writeFileSync(join(folder, 'new.cfg'), newCfg)
   await outputOf(folder, 'diff', ['diff', 'old.cfg', 'new.cfg', '--output', 'plan'], [0, 1])
 
   for (const id of [...oldIds, ...newIds]) site.server(id).install({ 'java.env': JAVA_ENV })
   await site.start(oldIds, { 'zoo.cfg': oldCfg }, (data) => writeTree(home, TREE, data))
   await using program = Service.curator('Tables', await site.connectString())
   await program.pace(PACE)
-  const outcome = await followPlan(site, program, TREE, join(folder, 'plan'))
+  const outcome = await followPlan(site, program, TREE, { folder: join(folder, 'plan'), target: { 'zoo.cfg': newCfg } })
   if (await hasArrived(site, newIds, addsTls)) return outcome
   return { text: `${outcome.text}\n- FAIL: the servers do not run as new.cfg says`, isPassed: false }
 }

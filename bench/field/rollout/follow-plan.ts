@@ -5,7 +5,7 @@ import type { Outcome } from '../case.ts'
 import type { Service, Tree } from '../programs/service.ts'
 import type { Site } from '../site/site.ts'
 import { figureText, tableText } from '../table.ts'
-import { Operator } from './operator.ts'
+import { Operator, type Plan } from './operator.ts'
 
 /** An election and a new connection take less. A longer time without a write is an outage. */
 const LONGEST_ELECTION_MS = 15_000
@@ -17,14 +17,15 @@ interface Audit {
   readonly acknowledgedAtMs: readonly number[]
 }
 
-/** Follows the checklist in `folder` while the program runs, and checks its data, its writes and its sessions. */
-export async function followPlan(site: Site, program: Service, tree: Tree, folder: string): Promise<Outcome> {
+/** Follows the checklist of a plan while the program runs, and checks its data, its writes and its sessions. */
+export async function followPlan(site: Site, program: Service, tree: Tree, plan: Plan): Promise<Outcome> {
+  const { folder } = plan
   const stages = sectionsOf(readFileSync(join(folder, 'CHECKLIST.md'), 'utf8')).filter(({ title }) =>
     title.startsWith('Stage'),
   )
   if (stages.length === 0) throw new Error(`the checklist in ${folder} has no stage`)
   await program.do('ledger')
-  const operator = new Operator(site, program, folder)
+  const operator = new Operator(site, program, plan)
   const periods = []
   for (const stage of stages) {
     const fromMs = Date.now()
