@@ -1,6 +1,6 @@
 /** The compared configurations, and how they differ before anything is measured. */
 import { Secret } from '../../base/kernel/secret.ts'
-import { differs, SIMILAR, type ApacheEffect } from '../../config/catalogue/apache-effect.ts'
+import { SIMILAR, type ApacheEffect } from '../../config/catalogue/apache-effect.ts'
 import { apacheEffectOf, needsApache } from '../../config/catalogue/apache-support.ts'
 import { findKnob } from '../../config/catalogue/catalogue.ts'
 import { ALL_KNOWN } from '../../config/catalogue/knowledge.ts'
@@ -81,11 +81,9 @@ export function armDifferences(baseline: Arm, arm: Arm): readonly ArmDifference[
 }
 
 function withApacheEffect(difference: ArmDifference): ArmDifference {
-  const { key, baseline, arm } = difference
+  const { key } = difference
   const isOfApache = findKnob(key) !== null && !key.startsWith('zktune.')
-  const onApache = isOfApache
-    ? apacheEffectOf(key)
-    : PLAN_PARTS.find((part) => part.key === key)?.onApache?.([baseline.value, arm.value])
+  const onApache = isOfApache ? apacheEffectOf(key) : PLAN_PARTS.find((part) => part.key === key)?.onApache
   return onApache === undefined ? difference : { ...difference, onApache }
 }
 
@@ -198,7 +196,7 @@ interface PlanPart {
   readonly read: (plan: RunPlan) => ArmValue
   readonly effect: string | null
   /** @param values of both sides */
-  readonly onApache?: (values: readonly (string | null)[]) => ApacheEffect
+  readonly onApache?: ApacheEffect
 }
 
 const PLAN_PARTS: readonly PlanPart[] = [
@@ -235,14 +233,13 @@ const PLAN_PARTS: readonly PlanPart[] = [
     key: 'clients by TLS',
     read: ({ clients, origins }) => ({ value: clients.tls, from: origins['clients.tls'] }),
     effect: null,
-    onApache: () => SIMILAR,
+    onApache: SIMILAR,
   },
   {
     key: 'clients prove',
     read: ({ clients, origins }) => ({ value: clients.auth, from: origins['clients.auth'] }),
     effect: null,
-    onApache: (values) =>
-      values.includes('sasl') ? differs('logins with SASL cost less throughput') : { kind: 'unknown' },
+    onApache: { kind: 'unknown' },
   },
   {
     key: 'log',

@@ -44,7 +44,7 @@ test('a setting whose effect differs on Apache gets a warning before the trials,
 })
 
 test.each([
-  ['sasl-client', 'On Apache ZooKeeper, logins with SASL cost less throughput.'],
+  ['sasl-client', 'The effect on Apache ZooKeeper is unknown.'],
   ['digest-acl', 'The effect on Apache ZooKeeper is unknown.'],
   ['tls-client', 'The effect is similar on Apache ZooKeeper.'],
 ])('the clients of %s get the measured effect on Apache', async (profile, sentence) => {
