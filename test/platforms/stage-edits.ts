@@ -15,7 +15,7 @@ export function withStageEdits(text: string, { edits }: Section, server: EditedS
     if (verb === undefined) throw new Error(`not an edit: ${sentence}`)
     if (scope !== undefined && !isIn(scope, server)) continue
     // The options of the JVM are in another file.
-    for (const item of items.split(/, | and /).filter((each) => !each.startsWith('-D'))) {
+    for (const item of items.split(/, | and /).filter((each) => !/^(-D|the heap )/.test(each))) {
       const properties = readProperties(edited)
       edited =
         verb === 'Set' ? setProperty(properties, ...assignment(item, text, server)) : withoutProperty(properties, item)

@@ -92,7 +92,7 @@ export class Operator {
 
   #edit(server: Server, stage: Stage, isNew: boolean): void {
     const model = (isNew ? this.#site.running[0] : undefined) ?? server
-    const javaEnv = /(^|\s)-[DX]/.test(stage.edits) ? this.#plan.target['java.env'] : undefined
+    const javaEnv = / (-D|the heap )/.test(stage.edits) ? this.#plan.target['java.env'] : undefined
     server.install({
       'zoo.cfg': this.#edited(model.read('zoo.cfg'), stage, server),
       'java.env': javaEnv ?? model.read('java.env'),
