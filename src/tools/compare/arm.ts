@@ -195,7 +195,6 @@ interface PlanPart {
   readonly key: string
   readonly read: (plan: RunPlan) => ArmValue
   readonly effect: string | null
-  /** @param values of both sides */
   readonly onApache?: ApacheEffect
 }
 
