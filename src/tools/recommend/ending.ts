@@ -1,5 +1,6 @@
 /** How a recommendation ends. It is "fine" only if the search has finished without a gain. */
 import { THRESHOLDS } from '../../base/stats/thresholds.ts'
+import { isLikelyGain } from './judged-sides.ts'
 import { gainRange } from './known/metric-effect.ts'
 import { isSearchHeldBack, isWithdrawn, type DecidedProposal } from './proposal.ts'
 import { isUntested, type Ending, type MeasuredRecommendation } from './recommendation.ts'
@@ -45,8 +46,7 @@ function isSearchFinished(recommendation: MeasuredRecommendation): boolean {
   if (known?.search === 'none' || isWithdrawn(recommendation) || isSearchHeldBack(recommendation)) return true
   if (verdict.kind !== 'already-fine') return true
   const { gain } = verdict
-  const isUnconfirmed =
-    gain === null ? changes.some(({ kind }) => kind === 'kept') : gain.verdict === 'inconclusive' && gain.low > 1
+  const isUnconfirmed = gain === null ? changes.some(({ kind }) => kind === 'kept') : isLikelyGain(gain)
   if (tuning.guided !== undefined) return tuning.guided.isFinished && !isUnconfirmed
   if (records.length < THRESHOLDS.trialsForFine || isUnconfirmed || changes.some(isUntested)) return false
   return searchBounds(recommendation).every((bound) => bound <= THRESHOLDS.factors.hiddenGain)

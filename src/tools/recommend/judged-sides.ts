@@ -84,3 +84,8 @@ export function verdictOf({ verdict, ratio, low, high }: RatioInterval): PairedV
   if (low > 1) return 'better'
   return high < 1 && Math.log(ratio) < -EARLIER_LOSS_LOG ? 'worse' : 'inconclusive'
 }
+
+/** The interval shows a gain, but a verdict needs more pairs. */
+export function isLikelyGain(gain: RatioInterval | null): boolean {
+  return gain?.verdict === 'inconclusive' && gain.low > 1
+}

@@ -4,7 +4,7 @@ import type { PairedJudgement } from '../../../base/stats/paired-verdict.ts'
 import { THRESHOLDS } from '../../../base/stats/thresholds.ts'
 import { metricKind, metricName } from '../../../harness/measure/metric.ts'
 import { runPairs } from '../trial-pairs.ts'
-import { effectOf, judgeTrials, type Yardstick } from '../judged-sides.ts'
+import { effectOf, isLikelyGain, judgeTrials, type Yardstick } from '../judged-sides.ts'
 import type { Prng } from '../../../base/kernel/prng.ts'
 import { objectiveValue } from '../objective.ts'
 import { changedKeys } from '../space/configuration-space.ts'
@@ -15,7 +15,8 @@ import type { Tuning } from './tuning-task.ts'
 interface PairsTask {
   readonly purpose: TrialPurpose
   readonly sides: readonly [reference: Configuration, other: Configuration]
-  readonly pairs: { readonly min: number; readonly max: number }
+  /** `forLikelyGain`: the limit while the interval shows a gain that has no verdict yet. */
+  readonly pairs: { readonly min: number; readonly max: number; readonly forLikelyGain?: number }
   readonly order: Prng
 }
 
@@ -41,8 +42,12 @@ export async function judgeInPairs(
     requestOf: (configuration) => ({ purpose, fraction: 1, configuration }),
     nextSides: (soFar) => {
       const { length } = soFar.blocks
-      const isOpen = length < pairs.min || isWorthMore(tuning, judgeTrials(soFar, sides, yardstick))
-      return isOpen && length < pairs.max && tuning.budget.hasPair ? sides : []
+      const judged = judgeTrials(soFar, sides, yardstick)
+      const isOpen =
+        length < pairs.max
+          ? length < pairs.min || isWorthMore(tuning, judged)
+          : length < (pairs.forLikelyGain ?? 0) && isLikelyGain(effectOf(judged))
+      return isOpen && tuning.budget.hasPair ? sides : []
     },
   })
   return judgeTrials(measured, sides, yardstick)

@@ -14,7 +14,7 @@ export interface BudgetInput {
 }
 
 /** The pairs of the validation. */
-export const PAIRS = { min: 4, max: THRESHOLDS.pairs.usual } as const
+export const PAIRS = { min: 4, max: THRESHOLDS.pairs.usual, forLikelyGain: 2 * THRESHOLDS.pairs.usual } as const
 /** Enough to confirm a gain of about 30 % when trials vary by 10 %. */
 export const PAIRS_FOR_PROMISING = 6
 /** Enough to confirm a gain by a factor. */

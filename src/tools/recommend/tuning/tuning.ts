@@ -91,7 +91,7 @@ async function validate(tuning: Tuning, candidate: Candidate, startFailure: stri
   }
   if (startFailure !== null) return { verdict: { kind: 'start-fails', what: startFailure }, recommended, changes }
   // A verdict can be settled sooner, but the reported gain needs a useful interval.
-  const pairs = { min: PAIRS.min, max: budget.rounds(2, 0, PAIRS.max) }
+  const pairs = { ...PAIRS, max: budget.rounds(2, 0, PAIRS.max) }
   onStage?.({ kind: 'validation', pairs: pairs.max })
   const order = new Prng(seed).fork('validation')
   const gain = effectOf(
