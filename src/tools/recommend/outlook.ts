@@ -26,8 +26,9 @@ import type { BeforeAndAfter } from './worth.ts'
 const USUAL = ['heap.live', 'disk.writtenPerDay', 'disk.space', 'wait.crash', 'wait.hang', 'restart.withData']
 /** The longest wait of the clients stands for these. */
 const IMPLIED = /^(outage|meanWait)\./
-/** The purge, and limits that a trial does not reach. */
-const OUTSIDE_REQUESTS = /^(autopurge\..*|max(Client)?Cnxns|(min|max)SessionTimeout|(init|sync)Limit)$/
+/** The purge, the administration, and limits that a trial does not reach. Test servers have their own ports and folders. */
+const OUTSIDE_REQUESTS =
+  /^((autopurge|admin|4lw)\..*|max(Client)?Cnxns|(min|max)SessionTimeout|(init|sync)Limit|clientPort(Address)?|dataDir)$/
 
 /** @param today null: unknown, as in a saved result */
 export function outlookOf(recommendation: Recommendation, today: Provision | null): Outlook {

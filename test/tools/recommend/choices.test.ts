@@ -3,12 +3,13 @@ import type { RecommendFlags } from '../../../src/library/call/options.ts'
 import { readPlan } from '../../../src/library/plan/plan-source.ts'
 import { openChoices } from '../../../src/library/recommend/open-choices.ts'
 import { markdownText } from '../../../src/report/document/markdown.ts'
+import { terminalText } from '../../../src/report/document/terminal.ts'
 import { pricedChoices } from '../../../src/report/recommend/screen/priced-choices.ts'
 import type { CompareResult, ThroughputBasis } from '../../../src/tools/compare/compare-result.ts'
 import type { CompareRequest } from '../../../src/tools/compare/run-compare.ts'
 import { priceChoices } from '../../../src/tools/recommend/choices/choice-prices.ts'
 import { SavedMeasurements } from '../../../src/tools/recommend/final-measurements.ts'
-import { recommendationWith } from '../../report/recommend/recommendation-example.ts'
+import { describedRecommendation, recommendationWith, ruled } from '../../report/recommend/recommendation-example.ts'
 import { screenText } from './recommended.ts'
 
 const EXAMPLE = recommendationWith({ kind: 'already-fine', gain: null })
@@ -104,4 +105,34 @@ test('starts no comparison after the end of the budget', async () => {
   const { comparisons, screen } = await priced({ kind: 'capacity' }, [], 0)
   expect(comparisons).toBe(0)
   expect(screen).toContain('the time budget was used up')
+})
+
+test('a crowded screen drops the dismissed offers before the rows of the tried changes', async () => {
+  const { choices } = await priced({ kind: 'capacity' })
+  const dismissed = {
+    ...ruled('syncLimit', '2', 'less waiting'),
+    position: 'not-worth-it',
+    decision: 'offered',
+  } as const
+  const row = {
+    settings: { snapCount: '1000000' },
+    effect: null,
+    writeLatency: null,
+    excludedGain: null,
+    pairs: 1,
+    outcome: 'no-lead',
+    needsApacheCheck: false,
+  } as const
+  const screens = Array.from({ length: 30 }, (_, count) => {
+    const guided = { tried: [], isFinished: true, screened: Array.from({ length: count + 1 }, () => row) }
+    return screenText({ ...EXAMPLE, choices, proposals: [dismissed], tuning: { ...EXAMPLE.tuning, guided } })
+  }).filter((screen) => screen.includes('snapCount=1000000'))
+  expect(screens[0]).toContain('Not worth it')
+  expect(screens.at(-1)).not.toContain('Not worth it')
+})
+
+test('the screen for new servers names the page once', () => {
+  const document = describedRecommendation({ ...EXAMPLE, startFile: null }, null, { folder: 'advice', config: null })
+  const screen = terminalText(document, { hasColour: false, hasUnicode: false, columns: 80 })
+  expect(screen.match(/RECOMMENDATION\.md/g)).toHaveLength(1)
 })

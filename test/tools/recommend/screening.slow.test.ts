@@ -4,12 +4,14 @@ import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { RealDisk } from '../../../src/base/io/real-disk.ts'
 import { publishedTrials } from '../../../src/report/recommend/published/publish.ts'
+import { outlookOf } from '../../../src/tools/recommend/outlook.ts'
 import { normal } from '../../../src/tools/recommend/search/coded-space.ts'
 import { changedKeys, ConfigurationSpace } from '../../../src/tools/recommend/space/configuration-space.ts'
 import { fittingCandidates, screeningChanges } from '../../../src/tools/recommend/space/first-tries.ts'
 import { searchSpaceOf } from '../../../src/tools/recommend/space/search-space.ts'
 import type { LoggedTrial } from '../../../src/tools/recommend/trial-log.ts'
 import { faultsOf } from '../../cli/schema/published-schema.ts'
+import { ruled } from '../../report/recommend/recommendation-example.ts'
 import { recommended, screenText } from './recommended.ts'
 import { DEFAULT_SPACE_OPTIONS } from './space/default-options.ts'
 import { planWith, tuned, type outcomeOf } from './synthetic.ts'
@@ -45,7 +47,7 @@ async function adviceOn(outcome: typeof outcomeOf, accepted: readonly string[] =
   const budget = { kind: 'trials', count: 80 } as const
   const task = { plan: PLAN, space: KNOBS, isGuided: true, screening: screening.changes, budget, accepted }
   const { recommendation } = await recommended(new RealDisk(), folder, outcome, task)
-  return { screen: screenText(recommendation), result: publishedTrials(recommendation) }
+  return { recommendation, screen: screenText(recommendation), result: publishedTrials(recommendation) }
 }
 
 test.each([0.03, 0.15])(
@@ -83,6 +85,17 @@ test.each([
   expect(changedKeys(result.start, result.recommended)).toEqual(keys)
 })
 
+test('gives a likely gain more than ten pairs while the budget lasts', async () => {
+  let count = 0
+  const outcome: typeof outcomeOf = (...trial) => {
+    const isStart = trial[0].get('maxBatchSize') === '20'
+    return servers({ 'maxBatchSize=20': isStart && count++ % 2 === 0 ? 0.5 : 1.03 }, 0)(...trial)
+  }
+  const { verdict, records } = await tuned('maxBatchSize=20\n', { ...SCREENED, outcome })
+  expect(verdict.kind).toBe('better')
+  expect(records.filter(({ purpose }) => purpose === 'validation').length).toBeGreaterThan(20)
+})
+
 test('is unfinished if the budget has no room for it', async () => {
   expect((await tuned('', { ...SCREENED, trials: 10 })).guided).toMatchObject({ isFinished: false, screened: [] })
 })
@@ -106,6 +119,17 @@ test('shows each change, the excluded gain and the speed of the files', async ()
   expect(screen).toContain('none gained over 7 %. The latency is at full load.')
   expect(screen).toContain('256 open requests: 10,000 ops/s, write p50 10.0 ms')
   expect(faultsOf(JSON.parse(JSON.stringify(result)), 'RecommendDocument')).toEqual([])
+})
+
+test.each([
+  ['clientPort', '2181', 'Result at full load'],
+  ['4lw.commands.whitelist', 'srvr', 'Result at full load'],
+  ['forceSync', 'yes', 'Before the changes, at full load'],
+])('shows a measured speed beside an untested %s', async (key, to, words) => {
+  const changed = { ...(await adviceOn(servers({}, 0))).recommendation, proposals: [ruled(key, to, 'a repair')] }
+  const outlook = outlookOf(changed, null)
+  const predictions = outlook.figures.filter(({ isUntested }) => isUntested !== true)
+  expect(screenText({ ...changed, outlook, predictions })).toContain(`${words} with 256 open requests: 10,000 ops/s`)
 })
 
 test('offers a gain of the built-in engine, with the command that checks it on Apache', async () => {

@@ -6,14 +6,17 @@ import type { Outlook } from '../../../tools/recommend/prediction.ts'
 import type { MeasuredRecommendation } from '../../../tools/recommend/recommendation.ts'
 import { openRequestsText, throughputText } from '../throughput-text.ts'
 
-/** Empty if the files have a change that no trial had. */
+/** If the files have a change that no trial had, the sentence gives the speed without it. */
 export function fileSpeedText(recommendation: MeasuredRecommendation): string {
-  const { plan, tuning, predictions = [] } = recommendation
-  const figure = predictions.find(({ metric }) => metric === CAPACITY)
+  const { plan, tuning, predictions = [], outlook } = recommendation
+  const figure = [...predictions, ...(outlook?.figures ?? []).filter(({ isUntested }) => isUntested === true)].find(
+    ({ metric }) => metric === CAPACITY,
+  )
   if (figure === undefined || plan.load.kind !== 'closed' || tuning.guided?.screened === undefined) return ''
+  const subject = figure.isUntested === true ? 'Before the changes,' : 'Result'
   const us = meanOf(recommendedTrials(recommendation), 'write.p50')
   const latency = us === null ? '' : `, write p50 ${latencyText(us)}`
-  return `Result at full load ${openRequestsText(recommendation)}: ${throughputText(figure.promised, recommendation)}${latency}.`
+  return `${subject} at full load ${openRequestsText(recommendation)}: ${throughputText(figure.promised, recommendation)}${latency}.`
 }
 
 /** Without the row that would only repeat `fileSpeedText`. */

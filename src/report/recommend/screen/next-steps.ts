@@ -32,6 +32,7 @@ const LIKE_A_FILE = /\.(cfg|conf|properties|ya?ml|json|md|html|txt)$/i
 
 interface Step {
   readonly lead: string
+  readonly namesPage?: boolean
   readonly textAfter: (lead: string) => Document
 }
 
@@ -50,7 +51,7 @@ export function nextSteps(
   const step = (lead: string, command: string | null): Step | null =>
     command === null ? null : { lead, textAfter: (own) => commandAfter(own, command) }
   const doctor = step('Causes and fixes:', trouble.length === 0 ? null : next.doctor)
-  const [first, ...further] = [
+  const [first, ...further]: readonly Step[] = [
     trouble.some(isAcute) ? doctor : null,
     needsRepair ? repairStep(recommendation, next) : null,
     step('Secure the servers:', choice?.source === 'target' ? next.accept(choice.name) : null),
@@ -68,7 +69,7 @@ export function nextSteps(
       running && afterRunning(running, folder),
       writtenFile(recommendation, destination),
       first?.textAfter('Next:') ?? accept,
-      line(`Reasons and steps: ${folder}/${PAGE_FILE}`),
+      first?.namesPage === true ? null : line(`Reasons and steps: ${folder}/${PAGE_FILE}`),
     ],
     further: further.map(({ lead, textAfter }) => textAfter(lead)),
   }
@@ -84,8 +85,9 @@ function writtenFile(recommendation: Recommendation, { folder, config }: Destina
 }
 
 function deployStep(recommendation: Recommendation, folder: string): Step {
-  const where = isMeasured(recommendation) ? `in ${folder}/${PAGE_FILE}` : 'above'
-  return { lead: 'Deploy:', textAfter: (own) => line(`${own} follow "Your steps" ${where}`) }
+  const namesPage = isMeasured(recommendation)
+  const where = namesPage ? `in ${folder}/${PAGE_FILE}` : 'above'
+  return { lead: 'Deploy:', namesPage, textAfter: (own) => line(`${own} follow "Your steps" ${where}`) }
 }
 
 function repairStep({ proposals }: Recommendation, next: NextCommands): Step {

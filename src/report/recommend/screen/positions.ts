@@ -14,6 +14,8 @@ export interface PositionDetail {
   readonly recommended: number
   readonly choices: number
   readonly dismissed: number
+  /** False: only the page names the dismissed offers. */
+  readonly hasDismissed: boolean
   /** An open question also has the gain and the price. */
   readonly hasChoiceReasons: boolean
 }
@@ -58,7 +60,7 @@ export function positionLists(
       detail.choices,
       (proposal, isShort) => editItem(proposal, changed, { label: 'name', detail: isShort ? 'label' : choice }),
     ),
-    listOf('Not worth it', offered('not-worth-it'), detail.dismissed, (proposal, isShort) =>
+    listOf('Not worth it', detail.hasDismissed ? offered('not-worth-it') : [], detail.dismissed, (proposal, isShort) =>
       editItem(proposal, changed, { label: 'name', detail: isShort ? 'label' : 'reason' }),
     ),
   ]

@@ -77,6 +77,7 @@ const WHOLE: Detail = {
   recommended: Infinity,
   choices: Infinity,
   dismissed: Infinity,
+  hasDismissed: true,
   hasChoiceReasons: true,
   hasFixes: true,
   notes: Infinity,
@@ -100,6 +101,7 @@ const CUTS: readonly Partial<Detail>[] = [
   { hasLevers: false },
   { choices: 0 },
   { isDense: true },
+  { hasDismissed: false },
   { hasScreenedRows: false },
 ]
 
