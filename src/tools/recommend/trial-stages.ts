@@ -73,8 +73,8 @@ const BESIDE_TRIALS_MS = 15_000
 const SEARCH_TRIALS_LEAST = 3
 /** The load of a short trial. The threads of Apache vary more. */
 const SCREENING_MS = { builtin: 1_500, apache: 3_000 }
-/** Each takes about 5 s on two cores, where the whole command has four minutes. */
-const SCREENING_TRIALS = { alone: 24, beforeChoices: 15 }
+/** Each takes about 5 s on two cores, where the whole command has four minutes. On Apache it has ten, and needs no cut. */
+const SCREENING_TRIALS = { usual: 24, beforeChoices: 15 }
 /** A longer `--duration` lengthens the short trials too. */
 const SCREENING_SHARE_MIN = 0.25
 /** So many writes give their mean latency within a few percent. */
@@ -246,7 +246,7 @@ function screeningOf(
     changes: screening.filter((change) => !paired.some(({ key }) => key in change)),
     // A percentile needs the samples of a whole trial.
     fraction: plan.load.kind === 'closed' ? Math.min(1, Math.max(SCREENING_SHARE_MIN, shortMs / plan.durationMs)) : 1,
-    trialsMax: choices.length === 0 ? SCREENING_TRIALS.alone : SCREENING_TRIALS.beforeChoices,
+    trialsMax: isOnBuiltin && choices.length > 0 ? SCREENING_TRIALS.beforeChoices : SCREENING_TRIALS.usual,
     isOnBuiltin,
   }
 }

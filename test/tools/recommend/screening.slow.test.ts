@@ -132,6 +132,10 @@ test.each([
   expect(screenText({ ...changed, outlook, predictions })).toContain(`${words} with 256 open requests: 10,000 ops/s`)
 })
 
+test('says that strong noise can hide a gain', async () => {
+  expect((await adviceOn(servers({}, 0.15))).screen).toMatch(/the noise can hide one of up to \d+ %/)
+})
+
 test('offers a gain of the built-in engine, with the command that checks it on Apache', async () => {
   const outcome = servers({ [LIMIT]: 1.5 })
   const { screen, result } = await adviceOn(outcome)

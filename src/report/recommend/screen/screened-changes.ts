@@ -1,4 +1,5 @@
 /** The changes that the screening has tried, each with its effect and its fate. */
+import { THRESHOLDS } from '../../../base/stats/thresholds.ts'
 import type { RatioInterval } from '../../../tools/recommend/judged-sides.ts'
 import { changeText, counted } from '../../../base/text/numbers.ts'
 import { metricName, metricWords } from '../../../harness/measure/metric.ts'
@@ -86,5 +87,8 @@ function summaryOf(rows: readonly ScreenedChange[]): string {
   const most = Math.max(...rows.map(({ excludedGain }) => excludedGain ?? Infinity))
   const tried = `Tried ${counted(rows.length, 'change')}`
   if (most === Infinity) return `${tried}: the trials neither show nor exclude a gain.`
-  return `${tried}: none gained over ${Math.max(1, Math.ceil(100 * (most - 1)))} %.`
+  const percent = Math.max(1, Math.ceil(100 * (most - 1)))
+  return most > THRESHOLDS.factors.hiddenGain
+    ? `${tried}: no clear gain, but the noise can hide one of up to ${percent} %.`
+    : `${tried}: none gained over ${percent} %.`
 }
