@@ -11,6 +11,7 @@ import { runExperiment } from '../experiment/run-experiment.ts'
 import { isTooShort } from './budget.ts'
 import { configuredPlan } from './configured-plan.ts'
 import type { SavedMeasurements } from './final-measurements.ts'
+import { sliceableLevel } from './sliceable-level.ts'
 import { changedKeys, ConfigurationSpace } from './space/configuration-space.ts'
 import { checkTrials, type StageContext } from './trial-stages.ts'
 
@@ -81,7 +82,7 @@ async function calibrate(start: RunPlan, { task, options, jvms }: StageContext):
   const most = Math.max(1, ...found.flatMap(({ steps }) => steps.map(({ opsPerSecond }) => opsPerSecond)))
   const waitMs = (1_000 * plan.workload.sessions * inFlight) / most
   return {
-    level: end === undefined ? null : { inFlight, generators, waitMs, end },
+    level: end === undefined ? null : sliceableLevel({ inFlight, generators, waitMs, end }, plan, thisMachine()),
     tookMs: performance.now() - startMs,
   }
 }
