@@ -31,8 +31,8 @@ function servers(factors: Readonly<Record<string, number>>, noise = 0.005): type
   }
 }
 
-async function shareWithChange(outcome: typeof outcomeOf, runs: number): Promise<number> {
-  const space = new ConfigurationSpace(KNOBS)
+async function shareWithChange(outcome: typeof outcomeOf, runs: number, text = ''): Promise<number> {
+  const space = new ConfigurationSpace(searchSpaceOf(planWith(text), DEFAULT_SPACE_OPTIONS, 2))
   let count = 0
   for (let seed = 1; seed <= runs; seed++) {
     const result = await tuned('', { ...SCREENED, space, outcome, seed })
@@ -54,6 +54,9 @@ test.each([0.03, 0.15])(
   'keeps a change without effect in at most 5 percent of the runs, with noise of %f',
   async (noise) => {
     expect(await shareWithChange(servers({}, noise), 200)).toBeLessThanOrEqual(0.05)
+    expect(await shareWithChange(servers({}, noise), 200, 'maxBatchSize=20\nsnapCount=5000\n')).toBeLessThanOrEqual(
+      0.05,
+    )
   },
 )
 
@@ -94,6 +97,13 @@ test('gives a likely gain more than ten pairs while the budget lasts', async () 
   const { verdict, records } = await tuned('maxBatchSize=20\n', { ...SCREENED, outcome })
   expect(verdict.kind).toBe('better')
   expect(records.filter(({ purpose }) => purpose === 'validation').length).toBeGreaterThan(20)
+})
+
+test('repairs a harmful setting whose first trial was lucky', async () => {
+  let count = 0
+  const outcome: typeof outcomeOf = (...trial) => servers({ 'maxBatchSize=20': count++ === 0 ? 0.96 : 0.7 })(...trial)
+  const { changes } = await tuned('maxBatchSize=20\nsnapCount=5000\n', { ...SCREENED, outcome })
+  expect(changes).toMatchObject([{ key: 'maxBatchSize', to: '1000', kind: 'kept' }])
 })
 
 test('is unfinished if the budget has no room for it', async () => {

@@ -2,12 +2,13 @@
  * Tries only what can help: the user's settings at their defaults, then the known changes for the bottleneck of the best trial, until
  * none is left, and then a screening of likely changes. It needs no model. Its result is a candidate, which new pairs must confirm.
  */
+import { Prng } from '../../../base/kernel/prng.ts'
 import { THRESHOLDS } from '../../../base/stats/thresholds.ts'
 import { changesFor, fittingCandidates, type Cause } from '../space/first-tries.ts'
 import { changedKeys, withKeysOf, type Configuration } from '../space/configuration-space.ts'
 import type { LoggedTrial } from '../trial-log.ts'
-import { meanValue } from './paired-trials.ts'
-import { PAIRS_FOR_CLEAR_GAIN } from './trial-budget.ts'
+import { judgeInPairs, meanValue } from './paired-trials.ts'
+import { PAIRS_FOR_CHOICE, PAIRS_FOR_CLEAR_GAIN } from './trial-budget.ts'
 import { changeVerdicts, type GuidedSearch } from './tuning-result.ts'
 import type { Candidate, Tuning } from './tuning-task.ts'
 import type { PromisingChange } from '../known/known-change.ts'
@@ -26,7 +27,7 @@ export async function runGuidedSearch(tuning: Tuning): Promise<{ candidate: Cand
     if (await confirmLead(tuning, next, best)) best = next
     next = nextTry(tuning, best)
   }
-  const repaired = await restoreHarmless(tuning, best)
+  const repaired = await retryBestDefault(tuning, await restoreHarmless(tuning, best))
   const screening =
     tuning.screening &&
     (await runScreening(tuning, repaired, { ...tuning.screening, changes: candidatesFor(tuning, repaired) }))
@@ -34,7 +35,7 @@ export async function runGuidedSearch(tuning: Tuning): Promise<{ candidate: Cand
   const ofWinner = screening?.winner ? [changedKeys(repaired, configuration)] : []
   const groups = testableGroups(tuning, [...space.dependentGroups(changedKeys(start, repaired)), ...ofWinner])
   const changes = changedKeys(repaired, best)
-    .filter((key) => !ofWinner.flat().includes(key))
+    .filter((key) => configuration.get(key) === start.get(key))
     .flatMap((key) => changeVerdicts('put-back', [key], { start, changed: best }))
   const tried = [...new Set(log.records.flatMap((record) => changedKeys(start, record.configuration)))]
   return {
@@ -53,16 +54,36 @@ function nextTry(tuning: Tuning, best: Configuration): Configuration | null {
   const forBottleneck = changesFor(bottleneckOf(tuning, best), space).filter(
     (change) => !Object.keys(change).every((key) => screenedKeys.includes(key)),
   )
-  // A helpful setting can hide a harmful one when both return to their defaults.
-  const singleDefaults = space
-    .dependentGroups(changedKeys(best, space.fallbacks).filter((key) => best.get(key) === space.start.get(key)))
-    .map((keys) => withKeysOf(best, space.fallbacks, keys))
   const options = [
     ...proposals,
-    ...singleDefaults,
+    ...singleDefaults(tuning, best),
     ...forBottleneck.flatMap((each) => space.withChange(best, each) ?? []),
   ]
   return options.find((each) => isAllowed(tuning, each) && trialsOf(tuning, each).length === 0) ?? null
+}
+
+/** A helpful setting can hide a harmful one when both return to their defaults. */
+function singleDefaults({ space }: Tuning, best: Configuration): readonly Configuration[] {
+  return space
+    .dependentGroups(changedKeys(best, space.fallbacks).filter((key) => best.get(key) === space.start.get(key)))
+    .map((keys) => withKeysOf(best, space.fallbacks, keys))
+}
+
+/** One lucky trial can hide a harmful setting, and the screening replaces no value of the user. So the default with the best lead gets pairs. */
+async function retryBestDefault(tuning: Tuning, repaired: Configuration): Promise<Configuration> {
+  if (tuning.screening === undefined || !hasSpareTrials(tuning, 2 * PAIRS_FOR_CLEAR_GAIN)) return repaired
+  const valueOf = (configuration: Configuration): number => meanValue(tuning, configuration) ?? -Infinity
+  const [leader] = singleDefaults(tuning, repaired)
+    .filter((each) => valueOf(each) > valueOf(repaired))
+    .sort((one, other) => valueOf(other) - valueOf(one))
+  if (leader === undefined) return repaired
+  const { ratio } = await judgeInPairs(tuning, {
+    purpose: 'given',
+    sides: [repaired, leader],
+    pairs: { min: PAIRS_FOR_CHOICE, max: PAIRS_FOR_CLEAR_GAIN },
+    order: new Prng(tuning.seed).fork('defaults'),
+  })
+  return (ratio ?? 0) > THRESHOLDS.factors.lead ? leader : repaired
 }
 
 function candidatesFor(tuning: Tuning, baseline: Configuration): readonly PromisingChange[] {
