@@ -30,7 +30,7 @@ export const REQUESTS_SETTINGS: readonly KnobRecord[] = [
     ),
     rollout: rolling,
     warmJvm: inStaticField('ZooKeeperServer/flushDelay', wholeFrom(0)),
-    onApache: differs('a delay costs less throughput than on the built-in engine, and can raise it'),
+    onApache: differs('a delay can raise the throughput'),
     search: {
       position: 10,
       tier: 'usual',
@@ -61,7 +61,7 @@ export const REQUESTS_SETTINGS: readonly KnobRecord[] = [
     builtin: honoured('with flushDelay, the server syncs early if no write arrives for this time'),
     rollout: rolling,
     warmJvm: inStaticField('ZooKeeperServer/maxWriteQueuePollTime', wholeFrom(0)),
-    onApache: differs('a delay costs less throughput than on the built-in engine, and can raise it'),
+    onApache: differs('a delay can raise the throughput'),
     search: {
       position: 20,
       tier: 'usual',
