@@ -27,7 +27,10 @@ export const WORKLOAD_FLAGS = [
     'profile or path (default: mixed, with the value size of --tree; or the load of --from or --replay)',
   ),
   flag('--sessions <count>', 'client sessions (default: from the workload)'),
-  flag('--in-flight <count>', 'concurrent requests per session at maximum throughput (default: from the workload)'),
+  flag(
+    '--in-flight <count>',
+    'concurrent requests per session at maximum throughput (default: as calibrated, or from the workload)',
+  ),
   flag('--size <size>', 'value size: 1KiB, 100B..4KiB (range) or 90:100B,10:64KiB (weighted)'),
 ]
 
@@ -80,7 +83,10 @@ export const GENERATOR_FLAGS = [
     '--warmup <time>',
     'warm-up time, not measured, or steady: until the servers are warm (default: 2s; steady with Apache)',
   ),
-  flag('--generators <count>', 'load generator processes (default: one for each load host of --hosts, else 1)'),
+  flag(
+    '--generators <count>',
+    'load generator processes (default: one for each load host, or as calibrated); turns the calibration off',
+  ),
   flag('--seed <number>', 'random seed, to repeat the same load'),
 ]
 

@@ -114,7 +114,10 @@ export const COMPARE_FLAGS = [
   ...RATE_FLAGS,
   REQUESTS_FLAG,
   ...REPLAY_FLAGS,
-  flag('--duration <time>', 'time per trial (default: 6s; about 3s if the sides take turns, or if you state the load)'),
+  flag(
+    '--duration <time>',
+    'time per trial (default: 6s; about 3s if the sides take turns, or with --rate, --closed or --from)',
+  ),
   ...GENERATOR_FLAGS,
   ...LINK_FLAGS,
   ...HOSTS_FLAGS,
