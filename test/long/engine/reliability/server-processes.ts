@@ -102,7 +102,11 @@ export async function makeServers(more = '') {
 }
 
 export async function serving(...servers: readonly Server[]): Promise<void> {
-  await until('servers to serve', async () => !(await Promise.all(servers.map((each) => each.role()))).includes('down'))
+  const allServe = async () => !(await Promise.all(servers.map((each) => each.role()))).includes('down')
+  await until('servers to serve', allServe).catch((cause: unknown) => {
+    const logs = servers.map(({ dataDir, exitCode, log }) => `${dataDir}, exit code ${exitCode}:\n${log}`)
+    throw new Error(`a server does not serve\n${logs.join('\n')}`, { cause })
+  })
 }
 
 export async function start(...servers: readonly Server[]): Promise<void> {
