@@ -83,7 +83,8 @@ describe.each(PROFILES)('with the profile %s', (profile) => {
   const how = ['--profile', isBetweenServers ? 'small-cluster' : 'standalone', '--profile', profile]
 
   test('zktune bench measures, prints no secret and leaves no files or processes behind', async () => {
-    const run = zktune('bench', ...how, '--config', config, '--duration', '2s', '--warmup', '0', '--json')
+    // A count, because cold servers beside other jobs can take longer than a short phase for their first reply.
+    const run = zktune('bench', ...how, '--config', config, '--requests', '2000', '--warmup', '0', '--json')
     expect(await run.ended, run.stderr).toBe(0)
     const { environment, phases, plan } = JSON.parse(run.stdout) as {
       environment: { tls: { protocol: string } | null }
