@@ -39,6 +39,8 @@ function speedText(result: BenchResult): string {
   const rate = headline.find(({ unit }) => unit === 'ops/s')
   if (rate?.phase === THROTTLED) return 'was throttled for a comparison, so this trial shows no capacity'
   const phase = phases.find(({ name }) => name === rate?.phase)
+  if (phase?.operations === 0 && errorCount(phase) === 0)
+    return 'has no measured throughput: the measurement ended before its first reply'
   const figure = rateText(rate?.value ?? 0)
   const { kind } = throughputClaim(result)
   const atFullLoad = {

@@ -70,6 +70,12 @@ test('calls the throughput of a stated load no capacity', () => {
   expect(text).not.toContain('capacity')
 })
 
+test('claims no throughput if the measurement ended before its first reply', () => {
+  const text = screenOf(resultWith([{ ...CAPACITY, operations: 0, opsPerSecond: 0 }]))
+  expect(text).toContain('has no measured throughput')
+  expect(text).not.toContain('handles')
+})
+
 test('names a missed rate, and does not draw its latency at a lower one', () => {
   const behind = { ...OPEN, ratePerSecond: 9_000, opsPerSecond: 4_500 }
   expect(screenOf(resultWith([CAPACITY, behind])).replaceAll('\n', ' ')).toMatch(
