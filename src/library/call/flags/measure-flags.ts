@@ -138,6 +138,7 @@ export const COMPARE_FLAGS = [
 export const DISK_FLAGS = [
   ...reworded(WORKLOAD_FLAGS, {
     '--workload <name>': 'workload profile whose writes are tested, name or path (default: mixed)',
+    '--in-flight <count>': 'concurrent requests per session at maximum throughput (default: from the workload)',
   }),
   flag('--duration <time>', 'measurement time per folder (default: 2s)'),
   heading('Output:'),
