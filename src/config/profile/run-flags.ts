@@ -85,7 +85,7 @@ export const GENERATOR_FLAGS = [
   ),
   flag(
     '--generators <count>',
-    'load generator processes (default: one for each load host, or as calibrated); turns the calibration off',
+    'load generator processes (default: one per load host, or as calibrated); turns the calibration off',
   ),
   flag('--seed <number>', 'random seed, to repeat the same load'),
 ]
