@@ -106,6 +106,12 @@ test('repairs a harmful setting whose first trial was lucky', async () => {
   expect(changes).toMatchObject([{ key: 'maxBatchSize', to: '1000', kind: 'kept' }])
 })
 
+test('spends no pairs of a small budget on a default with a slight lead', async () => {
+  const outcome = servers({ 'maxBatchSize=20': 0.3, 'snapCount=5000': 0.95 })
+  const { records } = await tuned('maxBatchSize=20\nsnapCount=5000\n', { ...SCREENED, trials: 20, outcome })
+  expect(records.filter(({ purpose }) => purpose === 'given')).toHaveLength(3)
+})
+
 test('is unfinished if the budget has no room for it', async () => {
   expect((await tuned('', { ...SCREENED, trials: 10 })).guided).toMatchObject({ isFinished: false, screened: [] })
 })

@@ -8,7 +8,7 @@ import { changesFor, fittingCandidates, type Cause } from '../space/first-tries.
 import { changedKeys, withKeysOf, type Configuration } from '../space/configuration-space.ts'
 import type { LoggedTrial } from '../trial-log.ts'
 import { judgeInPairs, meanValue } from './paired-trials.ts'
-import { PAIRS_FOR_CHOICE, PAIRS_FOR_CLEAR_GAIN } from './trial-budget.ts'
+import { PAIRS, PAIRS_FOR_CHOICE, PAIRS_FOR_CLEAR_GAIN } from './trial-budget.ts'
 import { changeVerdicts, type GuidedSearch } from './tuning-result.ts'
 import type { Candidate, Tuning } from './tuning-task.ts'
 import type { PromisingChange } from '../known/known-change.ts'
@@ -71,7 +71,8 @@ function singleDefaults({ space }: Tuning, best: Configuration): readonly Config
 
 /** One lucky trial can hide a harmful setting, and the screening replaces no value of the user. So the default with the best lead gets pairs. */
 async function retryBestDefault(tuning: Tuning, repaired: Configuration): Promise<Configuration> {
-  if (tuning.screening === undefined || !hasSpareTrials(tuning, 2 * PAIRS_FOR_CLEAR_GAIN)) return repaired
+  // A small budget needs its trials to confirm the repairs.
+  if (tuning.screening === undefined || !hasSpareTrials(tuning, 2 * PAIRS.max)) return repaired
   const valueOf = (configuration: Configuration): number => meanValue(tuning, configuration) ?? -Infinity
   const [leader] = singleDefaults(tuning, repaired)
     .filter((each) => valueOf(each) > valueOf(repaired))
