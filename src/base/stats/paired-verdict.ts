@@ -121,7 +121,7 @@ export function judgePairs(
     const whole = effectOf(figure)
     // A rare long latency or outage is a result, and no fault of the measurement.
     const steady = kind === 'throughput' && replicates.length === 0 ? withoutStalls(pairs) : pairs
-    const effect = steady.length === pairs.length ? whole : effectOf({ ...figure, pairs: steady })
+    const effect = steady.length === pairs.length ? whole : effectOfChosen({ ...figure, pairs: steady })
     // The choice of pairs is a further chance of a wrong verdict.
     const p = Math.min(1, (effect === whole ? 1 : THRESHOLDS.stall.penalty) * differenceP(effect, kind))
     return { figure, effect, whole, p, weight: weightOf(kind, kinds) }
@@ -145,6 +145,12 @@ export function judgeAlone(figure: PairedFigure): PairedJudgement {
 function effectOf({ pairs, replicates, isSerial = false, bias = 0 }: PairedFigure): Effect {
   const independent = blockEffect(pairs, replicates)
   return { ...independent, deviation: independent.deviation * (isSerial ? serialFactor(pairs) : 1), bias }
+}
+
+/** Pairs that were chosen for their agreement show too little noise. */
+function effectOfChosen(figure: PairedFigure): Effect {
+  const effect = effectOf(figure)
+  return { ...effect, deviation: Math.max(effect.deviation, THRESHOLDS.stall.deviationMin) }
 }
 
 function weightOf(kind: MetricKind, all: readonly MetricKind[]): number {

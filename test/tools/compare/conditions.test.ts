@@ -59,6 +59,12 @@ test('one stalled trial does not hide a difference, and does not count as equali
   expect(judged([...STEADY.map((log) => log - 0.07), -0.4]).verdict).toBe('inconclusive')
 })
 
+test('the pairs that remain after a stall claim no precision by chance', () => {
+  const figure = judged([0.83, 0.638, 0.636, 0.629, 0.63, 0.64].map(Math.log))
+  expect(figure).toMatchObject({ verdict: 'worse', stalledPairs: 1 })
+  expect(figure.half).toBeGreaterThan(0.03)
+})
+
 test('a side that stalls often keeps all its pairs', () => {
   expect(judged([...STEADY, -0.3, -0.3, -0.3]).stalledPairs).toBeUndefined()
 })
