@@ -26,8 +26,10 @@ test.each([
     await using servers = await makeServers(more)
     const { voters, observer } = servers
     await start(...voters, observer)
+    // Only the leader of a new ensemble is sure to have synced its right to vote.
+    const firstLeader = await withRole('leader', voters)
     await stop(...voters)
-    const backup = servers.three.backUp()
+    const backup = firstLeader.backUp()
     await start(...voters)
     await serving(observer)
     const witness = await withRole(role, [...voters, observer])

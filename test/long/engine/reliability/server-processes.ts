@@ -4,7 +4,7 @@ import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { askRole } from '../../../../src/harness/ensemble/four-letter-word.ts'
-import { holdFreePorts } from '../../../../src/harness/ensemble/ports.ts'
+import { freePorts } from '../../../releases/free-ports.ts'
 import { connect } from '../../../../src/index.ts'
 import { MAIN } from '../../../integration/command-line.ts'
 import { until } from '../../../support/peer-ensemble.ts'
@@ -84,12 +84,12 @@ export class Server {
 /** Three voters and an observer, none of them started. syncLimit is 2.5 s. */
 export async function makeServers(more = '') {
   const folder = mkdtempSync(join(tmpdir(), 'zktune-reliability-'))
-  await using held = await holdFreePorts(8)
+  const ports = await freePorts(8)
   const members = [1, 2, 3, 4].map((id) => {
-    return `server.${id}=127.0.0.1:${held.ports[id + 3]}:${3887 + id}${id === 4 ? ':observer' : ''}\n`
+    return `server.${id}=127.0.0.1:${ports[id + 3]}:${3887 + id}${id === 4 ? ':observer' : ''}\n`
   })
   const lines = `tickTime=500\ninitLimit=10\nsyncLimit=5\npreAllocSize=64\nadmin.enableServer=false\n${members.join('')}${more}`
-  const make = (id: number): Server => new Server(join(folder, `${id}`), id, held.ports[id - 1] ?? 0, lines)
+  const make = (id: number): Server => new Server(join(folder, `${id}`), id, ports[id - 1] ?? 0, lines)
   const one = make(1)
   const two = make(2)
   const three = make(3)
