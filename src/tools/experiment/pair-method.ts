@@ -63,6 +63,8 @@ export interface MethodOptions {
   readonly groupSize?: number | undefined
   /** Default true. */
   readonly maySlice?: boolean
+  /** The mean latency of the slowest side in earlier trials. Default 0. */
+  readonly knownLatencyMs?: number
   /** A threshold judges the throughput itself, so no server may be throttled. Default false. */
   readonly judgesThroughput?: boolean
 }
@@ -85,6 +87,7 @@ export class PairMethod {
   readonly #metrics: readonly MeasuredMetric[]
   readonly #machine: Machine
   readonly #judgesThroughput: boolean
+  readonly #knownLatencyMs: number
   #pilots: readonly Pilot[] = []
   readonly #voids: VoidReason[] = []
 
@@ -96,12 +99,21 @@ export class PairMethod {
 
   constructor(
     plans: readonly RunPlan[],
-    { metrics, machine, keepsJvms, groupSize, maySlice = true, judgesThroughput = false }: MethodOptions,
+    {
+      metrics,
+      machine,
+      keepsJvms,
+      groupSize,
+      maySlice = true,
+      knownLatencyMs = 0,
+      judgesThroughput = false,
+    }: MethodOptions,
   ) {
     this.#groupSize = Math.min(groupSize ?? Infinity, plans.length)
     this.#plans = plans
     this.#metrics = metrics
     this.#machine = machine
+    this.#knownLatencyMs = knownLatencyMs
     this.#judgesThroughput = judgesThroughput || plans.some((plan) => isGated(plan) || plan.load.kind === 'find-rate')
     const hasCosts = metrics.some(({ name }) => name === FAILOVER_METRIC || findCost(name) !== null)
     // The points of a sweep on running servers would hold each other's znodes.
@@ -220,6 +232,7 @@ export class PairMethod {
     })
     const earlierMs = this.#plans.map((plan) => (plan.load.kind === 'open' ? 0 : (levelOf(plan).waitMs ?? 0)))
     if (this.#canSlice) this.#sliceMs = this.#sliceMsFor(Math.max(0, ...latenciesMs, ...earlierMs))
+    this.#fitSlices(this.#knownLatencyMs)
   }
 
   /** The plan with the full load of the pairs. A side without a pilot may be as slow as the slowest one. */
@@ -316,11 +329,15 @@ export class PairMethod {
   }
 
   #reviewSlices(trials: readonly MeasuredSigns[]): VoidReason | null {
-    const sliceMs = this.#sliceMs
     const latencyMs = Math.max(...trials.map(({ slowestMs }) => slowestMs ?? Infinity))
-    if (sliceMs === null || !isTooSlowFor(sliceMs, latencyMs)) return null
+    return this.#fitSlices(latencyMs) ? 'slow-requests' : null
+  }
+
+  /** @returns whether the slices were too short */
+  #fitSlices(latencyMs: number): boolean {
+    if (this.#sliceMs === null || !isTooSlowFor(this.#sliceMs, latencyMs)) return false
     this.#sliceMs = this.#sliceMsFor(latencyMs)
-    return 'slow-requests'
+    return true
   }
 
   #reviewShares(trials: readonly MeasuredSigns[]): VoidReason | null {

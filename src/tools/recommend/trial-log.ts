@@ -9,6 +9,7 @@ import type { CostName } from '../../harness/measure/metric.ts'
 import type { PromisingChange, TestName } from './known/known-change.ts'
 import type { CheckedLoad } from './checked-load.ts'
 import { ZktuneError } from '../../base/kernel/errors.ts'
+import { median } from '../../base/stats/quantile.ts'
 import type { Cause } from './space/first-tries.ts'
 import type { Configuration } from './space/configuration-space.ts'
 import type { RunPlan } from '../../config/profile/plan.ts'
@@ -178,6 +179,13 @@ export class TrialLog {
     return this.#options.run.servers
   }
 
+  latencyMsOf(request: TrialRequest): number {
+    const latenciesUs = this.#records
+      .filter((each) => isSameSetup(each, request))
+      .flatMap(({ outcome }) => (outcome.kind === 'measured' ? (outcome.metrics['all.mean'] ?? []) : []))
+    return latenciesUs.length === 0 ? 0 : median(latenciesUs) / 1_000
+  }
+
   /** The trials of a void pair stay in the journal, but give no figure. */
   discard(trials: readonly LoggedTrial[]): void {
     for (const trial of trials) this.#void.add(trial)
@@ -218,9 +226,11 @@ export class TrialLog {
 }
 
 function isSameRequest(one: TrialRequest, other: TrialRequest): boolean {
+  return one.purpose === other.purpose && one.fraction === other.fraction && isSameSetup(one, other)
+}
+
+function isSameSetup(one: TrialRequest, other: TrialRequest): boolean {
   return (
-    one.purpose === other.purpose &&
-    one.fraction === other.fraction &&
     JSON.stringify(one.check) === JSON.stringify(other.check) &&
     one.configuration.size === other.configuration.size &&
     [...one.configuration].every(([key, text]) => other.configuration.get(key) === text)

@@ -13,6 +13,8 @@ export interface TrialSource {
   readonly servers: RunTrial['servers']
   /** @returns null if no time is left */
   trial(request: TrialRequest, place: PairedPlace): Promise<LoggedTrial | null>
+  /** The mean latency in earlier trials of the same configuration and load; 0 without one. */
+  latencyMsOf?(request: TrialRequest): number
   discard(trials: readonly LoggedTrial[]): void
 }
 
@@ -35,6 +37,7 @@ export async function runPairs<Side>(source: TrialSource, task: PairsTask<Side>)
     sides,
     order,
     maySlice,
+    knownLatencyMs: Math.max(0, ...sides.map((side) => source.latencyMsOf?.(requestOf(side)) ?? 0)),
     plans: setups.length === sides.length ? setups.map(({ plan }) => plan) : [],
     metrics: setups.flatMap(({ costs }) => costs.map(costNamed)),
     machine: thisMachine(),

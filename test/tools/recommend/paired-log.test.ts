@@ -16,7 +16,7 @@ const CALM = {
   isGeneratorFull: false,
 } as const
 
-async function pairs(canSlice: boolean, known: readonly LoggedTrial[] = [], spoilt = {}) {
+async function pairs(canSlice: boolean, known: readonly LoggedTrial[] = [], spoilt = {}, earlierUs = 0) {
   const kept: LoggedTrial[] = []
   let together = 0
   const run: RunTrial = async ({ configuration }, shared) => {
@@ -24,13 +24,19 @@ async function pairs(canSlice: boolean, known: readonly LoggedTrial[] = [], spoi
     if (shared?.turn) together++
     await sleep(configuration.get('side') === 'slow' ? 5 : 0)
     const signs = { ...CALM, ...(shared?.turn && configuration.get('side') === 'slow' && spoilt) }
-    return { signs, outcome: { kind: 'measured', metrics: {}, steady: true }, startedAt: '', tookMs: 1 }
+    return {
+      signs,
+      outcome: { kind: 'measured', metrics: { 'all.mean': earlierUs }, steady: true },
+      startedAt: '',
+      tookMs: 1,
+    }
   }
   const log = new TrialLog({
     known,
     run: Object.assign(run, { servers: { keepsJvms: false, setupOf: () => setup } }),
     keep: (each) => void kept.push(each),
   })
+  if (earlierUs > 0) await log.trial({ purpose: 'given', fraction: 1, configuration: new Map([['side', 'slow']]) })
   await runPairs(log, {
     sides: SIDES,
     order: new Prng(1),
@@ -51,6 +57,14 @@ test('a journal that ends within a pair resumes in slices', async () => {
   const { kept } = await pairs(false)
   const resumed = await pairs(true, kept.slice(0, 3))
   expect([resumed.all, resumed.kept]).toEqual([kept, kept.slice(3)])
+})
+
+test.each([
+  [900, 0],
+  [150, 8],
+])('a side with a known latency of %i ms loses no pair to short slices', async (slowestMs, sliced) => {
+  const { together, all, counted } = await pairs(true, [], { slowestMs }, 1_000 * slowestMs)
+  expect([together, all.length, counted.length]).toEqual([sliced, 9, 9])
 })
 
 test.each([{ hasElection: true }, { hasBacklog: true }, { slowestMs: 900 }])(

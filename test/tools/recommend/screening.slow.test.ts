@@ -112,6 +112,15 @@ test('spends no pairs of a small budget on a default with a slight lead', async 
   expect(records.filter(({ purpose }) => purpose === 'given')).toHaveLength(3)
 })
 
+test('a small budget keeps three pairs for a clear gain, after the trials at ordinary load', async () => {
+  const slight = ['snapCount=5000', 'preAllocSize=1024', 'globalOutstandingLimit=500']
+  const outcome = servers({ 'maxBatchSize=20': 0.1, ...Object.fromEntries(slight.map((line) => [line, 0.8])) })
+  const transfer = { plan: { ...PLAN, load: { kind: 'closed' } }, alternatives: [], endsWithFailover: true } as const
+  const result = await tuned(['maxBatchSize=20', ...slight].join('\n'), { ...SCREENED, trials: 20, outcome, transfer })
+  expect(result.verdict.kind).toBe('better')
+  expect(result.records.filter(({ purpose }) => purpose === 'validation').length).toBeGreaterThanOrEqual(6)
+})
+
 test('is unfinished if the budget has no room for it', async () => {
   expect((await tuned('', { ...SCREENED, trials: 10 })).guided).toMatchObject({ isFinished: false, screened: [] })
 })

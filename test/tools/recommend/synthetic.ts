@@ -15,7 +15,7 @@ import type { Configuration } from '../../../src/tools/recommend/space/configura
 import { searchSpaceOf } from '../../../src/tools/recommend/space/search-space.ts'
 import { shippedProfiles } from '../../config/profile/shipped-profiles.ts'
 import { DEFAULT_SPACE_OPTIONS } from './space/default-options.ts'
-import type { ScreeningTask } from '../../../src/tools/recommend/tuning/tuning-task.ts'
+import type { ScreeningTask, TuningTask } from '../../../src/tools/recommend/tuning/tuning-task.ts'
 
 const library = new ProfileLibrary(shippedProfiles())
 
@@ -75,6 +75,7 @@ interface SyntheticOptions {
   /** Tries all searched settings at their defaults, as the command does. */
   readonly triesDefaults?: boolean
   readonly isGuided?: boolean
+  readonly transfer?: TuningTask['transfer']
   readonly screening?: ScreeningTask
   readonly fixedCost?: number
   /** With warm JVMs: the durations of the first trials. The others take 10 s, as expected. */
@@ -114,6 +115,7 @@ export async function tuned(text: string, options: SyntheticOptions = {}): Promi
     proposals: triesDefaults ? [space.fallbacks] : [],
     isGuided: options.isGuided === true,
     screening: options.screening,
+    ...(options.transfer && { transfer: options.transfer }),
     fixedCost,
     laterTrialMs: options.firstTrialsMs && 10_000,
     log,

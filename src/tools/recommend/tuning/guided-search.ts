@@ -8,7 +8,7 @@ import { changesFor, fittingCandidates, type Cause } from '../space/first-tries.
 import { changedKeys, withKeysOf, type Configuration } from '../space/configuration-space.ts'
 import type { LoggedTrial } from '../trial-log.ts'
 import { judgeInPairs, meanValue } from './paired-trials.ts'
-import { PAIRS, PAIRS_FOR_CHOICE, PAIRS_FOR_CLEAR_GAIN } from './trial-budget.ts'
+import { PAIRS, PAIRS_FOR_CHOICE, PAIRS_FOR_CLEAR_GAIN, trialsToConfirm } from './trial-budget.ts'
 import { changeVerdicts, type GuidedSearch } from './tuning-result.ts'
 import type { Candidate, Tuning } from './tuning-task.ts'
 import type { PromisingChange } from '../known/known-change.ts'
@@ -138,6 +138,11 @@ function isAllowed({ space }: Tuning, configuration: Configuration): boolean {
   return space.isFeasible(space.pointOf(configuration))
 }
 
-function hasSpareTrials({ budget }: Tuning, count: number): boolean {
-  return budget.leftForTests >= count + 2 * PAIRS_FOR_CLEAR_GAIN
+/** A clear gain also needs its trials at other loads, which come before the validation. */
+function hasSpareTrials(tuning: Tuning, count: number): boolean {
+  const { budget, checks, log, space } = tuning
+  const clear = (meanValue(tuning, space.start) ?? Infinity) + Math.log(THRESHOLDS.factors.clearLead)
+  const hasGain = log.records.some(({ configuration }) => (meanValue(tuning, configuration) ?? -Infinity) > clear)
+  const trialsEach = hasGain ? (checks?.trialsPerChange ?? 0) : 0
+  return budget.leftForTests >= count + trialsToConfirm(1, trialsEach, PAIRS_FOR_CLEAR_GAIN)
 }
