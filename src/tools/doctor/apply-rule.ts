@@ -23,13 +23,15 @@ export function applyRule(rule: Rule, evidence: EvidenceSet, earlier: readonly F
   const { release } = evidence
   const follow: RuleInput['follow'] = (causes, withinMs = rule.withinMs) =>
     evidence.explain(evidence.around(causes, rule.effects ?? [], withinMs))
-  const note: RuleInput['note'] = (facts = {}) => {
+  const doubted = new Set<SignalEvent>()
+  const note: RuleInput['note'] = (facts = {}, doubtful = []) => {
+    for (const each of doubtful) doubted.add(each)
     evidence.notes.push(...textsOf([rule.note ?? ''], { facts, causes: [], release }))
   }
   const explainedCount = evidence.explained.length
   const match = (rule.match ?? takeAll)({ evidence, rule, open, earlier, follow, note })
   if (match === null) {
-    for (const each of evidence.explained.slice(explainedCount)) evidence.excused.push(each)
+    for (const each of evidence.explained.slice(explainedCount)) if (!doubted.has(each)) evidence.excused.push(each)
     return []
   }
   const { causes, effects = follow(causes), raiseTo = null } = match

@@ -86,8 +86,8 @@ export interface RuleInput {
   readonly earlier: readonly Finding[]
   /** Takes the rule's effects that follow these events. */
   readonly follow: (causes: readonly SignalEvent[], withinMs?: number) => readonly SignalEvent[]
-  /** Adds the rule's note to the diagnosis. */
-  readonly note: (facts?: Facts) => void
+  /** Adds the rule's note to the diagnosis. @param doubtful events that are no incident, and not harmless either */
+  readonly note: (facts?: Facts, doubtful?: readonly SignalEvent[]) => void
 }
 
 export interface RuleMatch<Name extends string = string> {

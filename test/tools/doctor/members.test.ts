@@ -20,7 +20,7 @@ test.each([
   ['NoRouteToHostException: No route to host', true],
   ['ConnectException: Connection refused', false],
 ])('one %s on the way to the leader gets a note: %s', async (error, hasNote) => {
-  const { incidents, notes } = await pasted([
+  const { incidents, notes, harmless } = await pasted([
     line(
       0,
       1,
@@ -30,6 +30,7 @@ test.each([
     info(1, 1, 'Getting a diff from the leader 0x100000001'),
   ])
   expect([incidents, notes.join().includes('firewall')]).toEqual([[], hasNote])
+  expect(harmless.some(({ text }) => text.includes('tries='))).toBe(!hasNote)
 })
 
 test.each([12, 50])('dates an absence from the second stop, %i s after a restart', async (second) => {

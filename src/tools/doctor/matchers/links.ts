@@ -48,8 +48,9 @@ export function quorumPort({ evidence, open, note }: RuleInput): RuleMatch<'isOn
   const refused = only(open, 'leader-unreachable')
   const waits = only(open, 'epoch-timeout')
   if (!isLasting(evidence, refused) && !isLasting(evidence, waits)) {
-    const dropped = evidence.explain(refused.filter(({ quote }) => DROPPED.test(quote))).at(-1)
-    if (dropped !== undefined) note({ who: who(evidence, [dropped]), quote: dropped.quote })
+    const dropped = evidence.explain(refused.filter(({ quote }) => DROPPED.test(quote)))
+    const last = dropped.at(-1)
+    if (last !== undefined) note({ who: who(evidence, [last]), quote: last.quote }, dropped)
     return null
   }
   const causes = evidence.explain([...refused, ...waits])
