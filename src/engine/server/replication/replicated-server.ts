@@ -192,6 +192,8 @@ export class ReplicatedServer implements ReplicatedService {
   /** @param clients receives calls from now on */
   start(clients: ClientSide): void {
     this.#clients = clients
+    // As in Apache, the search after the start counts. Readers of mntr take 0 for a reset or a standalone server.
+    if (this.#options.settings.members.length > 0) this.#options.counters.lookings++
     this.#loop.start()
     this.#availability.start()
     this.#waiting.start()

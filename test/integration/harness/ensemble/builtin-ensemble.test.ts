@@ -33,6 +33,18 @@ test('elects a leader among three servers and keeps the data over a restart', as
   expect((await client.getData('/kept')).data?.toString()).toBe('over a restart')
 })
 
+test.each([
+  ['builtin', 1],
+  ['builtin', 3],
+  ['apache', 1],
+  ['apache', 3],
+] as const)('looking_count includes the first election: %s, %i servers', async (engine, replicas) => {
+  await using ensemble = await startEnsemble({ engine, replicas })
+  const counts = [...(await ensemble.counters()).values()].map((each) => Number(each?.get('looking_count')))
+  // A busy machine can need a second election.
+  expect(counts.map(Math.sign)).toEqual(replicas === 1 ? [0] : [1, 1, 1])
+})
+
 test('keeps serving after a server was killed, and accepts it back after a manual restart', async () => {
   let exited: (id: number) => void = () => undefined
   const exit = new Promise<number>((resolve) => {
