@@ -69,3 +69,11 @@ test('lists the bugs only of a known release, and stays healthy', async () => {
   })
   expect((await pasted(started(0, 1, 'LEADING'))).releases).toEqual([])
 })
+
+test.each([
+  ['3.8.0-5a02a05e', ['3.8.0']],
+  ['3.8.0-zktune', []],
+])('lists the bugs of a release only for Apache: %s', async (version, expected) => {
+  const { releases } = await pasted([`zk_version\t${version}`, 'zk_server_state\tfollower', 'zk_znode_count\t5'])
+  expect(releases.map((each) => each.version)).toEqual(expected)
+})
