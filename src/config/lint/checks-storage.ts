@@ -116,7 +116,7 @@ export const STORAGE_CHECKS: Checks = {
       : null
   }),
   'force-sync-off': onWord('forceSync', ['no']),
-  'flush-delay-long': onNumber('flushDelay', (value) => value > 50),
+  'flush-delay-long': onNumber('flushDelay', (value) => value > 50, 'so a write can wait that many milliseconds'),
   'write-queue-poll-without-flush-delay': onKey('maxWriteQueuePollTime', (server) =>
     server.written('maxWriteQueuePollTime') !== null && (server.number('flushDelay') ?? 0) === 0
       ? 'maxWriteQueuePollTime is set, but flushDelay is 0'

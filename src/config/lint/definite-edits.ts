@@ -105,6 +105,7 @@ const RULES: readonly (readonly [EditsOf, readonly RuleId[]])[] = [
       'oracle-with-more-than-two',
       'maxbuffer-too-small',
       'force-sync-off',
+      'flush-delay-long',
       'trust-empty-left-on',
       'skip-acl',
       'port-unification-left-on',

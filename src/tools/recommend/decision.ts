@@ -125,6 +125,7 @@ function decided(
     .map((proposal) => gated(proposal, views))
   const results: DecidedProposal[] = []
   for (const proposal of ordered) {
+    if (repeatsEarlier(proposal, results) && !facts.accepted.includes(proposal.name)) continue
     const objection =
       conflictOf(proposal, results, trials?.pinnedKeys ?? []) ?? proposal.objection ?? whyNotLower(proposal, all)
     const measured = withMeasuredGain(withEvidence({ ...proposal, objection }, sharedEvidence(proposal.name, trials)))
@@ -132,6 +133,14 @@ function decided(
     results.push({ ...judged, decision: decisionOn(judged, facts.accepted) })
   }
   return results
+}
+
+/** The search and a remedy have better evidence than lint for the same edit. */
+function repeatsEarlier({ source, fixes }: Proposal, earlier: readonly DecidedProposal[]): boolean {
+  const shown = earlier
+    .filter((each) => (each.source === 'search' ? each.decision === 'applied' : each.remedy !== null))
+    .flatMap((each) => each.fixes)
+  return source === 'lint' && fixes.every(({ key, to }) => shown.some((each) => each.key === key && each.to === to))
 }
 
 function decisionOn(

@@ -40,6 +40,13 @@ test('names the limit in force if the correction of a misspelled key would be a 
   expect(screen).toMatch(/Your choice.*Do you want maxClientCnxns=60/)
 })
 
+test('removes a long flush delay with consent, also without a measured gain', async () => {
+  const text = `${PLAIN}flushDelay=400\nmaxWriteQueuePollTime=400\n`
+  expect((await adviceFor(text, [])).screen).toMatch(/Recommended.*remove flushDelay, needs your consent/)
+  const { written, left } = await adviceFor(text)
+  expect([written.match(/^flushDelay/m), left]).toEqual([null, []])
+})
+
 test('the headline names the file that changes', async () => {
   const unit = '[Service]\nExecStart=/opt/zk/bin/zkServer.sh start-foreground /etc/zk/zoo.cfg\n'
   const home = folderWith({ 'zk.service': unit, 'zoo.cfg': PLAIN })
