@@ -146,3 +146,11 @@ describe('the cure for an incident', () => {
     expect(cured({ certainty: 'likely' }, '8', measured).rejected).toEqual(['faster-failover'])
   })
 })
+
+test('lint offers no edit that the search has made', () => {
+  const removal = { gain: '', basis: 'measured', changes: [{ key: 'flushDelay', from: '400', to: null }] } as const
+  const ofLint = { ...removal, source: 'lint', name: 'lint', price: { question: 'Remove it?', losses: [] } } as const
+  const own = { text: new Secret(`${PLAIN}flushDelay=400\n`) }
+  expect(decided(own, { measured: [ofLint] }).offered).toContain('lint')
+  expect(decided(own, { measured: [ofLint, { ...removal, source: 'search' }] }).offered).not.toContain('lint')
+})

@@ -433,3 +433,10 @@ test.each([
   } as Observation)
   expect(outcomes.map(({ verdict }) => verdict)).toEqual(verdicts)
 })
+
+test('lint does not repeat the remedy for a long flush delay', async () => {
+  const { config, from, output } = slowInputs({ batchMs: 80 }, {}, ['flushDelay=90'])
+  const { stdout } = await zktune('recommend', config, '--from', from, '--quick', '--output', output)
+  expect(stdout).toContain('no-flush-delay')
+  expect(stdout).not.toContain('flushDelay is 90, so')
+})
