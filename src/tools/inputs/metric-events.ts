@@ -1,5 +1,5 @@
 import { METRICS } from '../../config/signals/metric-signals.ts'
-import { releaseOfVersion } from '../../harness/ensemble/answers/answer-values.ts'
+import { apacheReleaseIn } from '../../harness/ensemble/answers/answer-values.ts'
 import { NO_TIME, timeless, type SourceProcess, type ReportedSetting, type SignalEvent } from './observations.ts'
 import { REPORTED_KEYS, type MetricValues } from './metric-text.ts'
 
@@ -40,7 +40,7 @@ export function metricObservations(reading: MetricValues, source: SourceProcess)
       return [timeless(signal, source, shown.quote, parts)]
     }),
   )
-  const release = releaseOfVersion(reading.get('version')?.value ?? '') ?? undefined
+  const release = apacheReleaseIn(reading.get('version')?.value ?? '') ?? undefined
   const values = [...REPORTED_KEYS.map((key) => [key, reading.get(key)?.value] as const), ['release', release] as const]
   const settings = values.flatMap(([key, value]) =>
     value === undefined ? [] : [{ key, value, source, atMs: NO_TIME }],

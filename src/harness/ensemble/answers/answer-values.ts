@@ -1,12 +1,12 @@
 import type { ServerAnswer } from './server-answer.ts'
 
 /** The release of Apache ZooKeeper. Null also for the built-in engine, which names the release whose protocol it speaks. */
-export function releaseOfVersion(version: string): string | null {
+export function apacheReleaseIn(version: string): string | null {
   return version.includes('zktune') ? null : (/^3\.\d+\.\d+/.exec(version)?.[0] ?? null)
 }
 
 export function releaseIn({ counters, environment }: ServerAnswer): string | null {
-  return releaseOfVersion(counters.get('version') ?? environment.get('zookeeper.version') ?? '')
+  return apacheReleaseIn(counters.get('version') ?? environment.get('zookeeper.version') ?? '')
 }
 
 /** The largest heap that the JVM may use; null without a JVM. */
