@@ -226,7 +226,7 @@ export class ZooServer {
     this.#snapshotter.takeNow(this.#server.appliedSlot, this.#server.tree, onWritten)
   }
 
-  /** Closes everything. All acknowledged writes are already on disk. May be called more than once. */
+  /** Closes everything, after the log has all that this server has served. May be called more than once. */
   stop(onStopped: () => void): void {
     if (this.#isStopped) return onStopped()
     this.#isStopped = true
@@ -235,9 +235,20 @@ export class ZooServer {
     this.#sessions.stop()
     this.#snapshotter.stop()
     this.#transfer.stop()
-    this.#state.log.close()
-    this.#state.watermark.close()
-    this.#listener.close(() => this.#links.stop(onStopped))
+    const { log, watermark } = this.#state
+    let openParts = 2
+    const onClosed = (): void => {
+      if (--openParts === 0) onStopped()
+    }
+    const closeFiles = (): void => {
+      log.close()
+      watermark.close()
+      onClosed()
+    }
+    // After a fatal error, the pending records may be wrong.
+    if (this.#hasFailed) closeFiles()
+    else log.drain(closeFiles)
+    this.#listener.close(() => this.#links.stop(onClosed))
   }
 
   #makeIdentity({ voters }: QuorumSystem): EnsembleIdentity {

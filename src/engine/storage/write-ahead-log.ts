@@ -92,6 +92,7 @@ export class WriteAheadLog {
   /** The preamble of the newest segment. */
   #preamble: readonly PreambleRecord[] = []
   #isStopped = false
+  #onDrained: (() => void) | null = null
   #isFlushDue = false
   #syncCount = 0
   /** The mark of the last written record that has one. */
@@ -213,7 +214,20 @@ export class WriteAheadLog {
     }
   }
 
-  /** Closes the file. Pending commits are not called back, so commit first and close when that commit is durable. */
+  /** Writes the pending commits without a delay. @param onDrained also called after a failure, and possibly within this call */
+  drain(onDrained: () => void): void {
+    if (this.#isStopped || (this.#inFlight.length === 0 && !this.#hasDueGroup)) return onDrained()
+    this.#onDrained = onDrained
+    this.commit(() => this.#endDrain(), false)
+  }
+
+  #endDrain(): void {
+    const onDrained = this.#onDrained
+    this.#onDrained = null
+    onDrained?.()
+  }
+
+  /** Closes the file. Pending commits are not called back, so `drain` first. */
   close(): void {
     if (this.#isStopped) return
     this.#isStopped = true
@@ -295,6 +309,7 @@ export class WriteAheadLog {
   #isHeldBack(): boolean {
     this.#holdTimer?.cancel()
     this.#holdTimer = null
+    if (this.#onDrained !== null) return false
     // A commit without records needs no flush of its own.
     if (this.#filling.recordCount <= this.#filling.preambleCount) return false
     const { clock } = this.#options
@@ -395,5 +410,6 @@ export class WriteAheadLog {
     this.#isStopped = true
     this.#cancelTimers()
     this.#options.onFailure(error instanceof Error ? error : new Error(String(error)))
+    this.#endDrain()
   }
 }

@@ -111,6 +111,12 @@ export class SimServer implements Machine {
     return this.#server?.server.appliedSlot ?? 0
   }
 
+  /** The last slot that a copy of the folder has; 0 if a server could not vote with that copy. */
+  get storedSlot(): number {
+    const stored = durableState(this.disk, this.#options.settings, false)
+    return stored?.hasVote === true ? endOf(stored) : 0
+  }
+
   get digest(): number {
     return this.#server?.server.tree.digest ?? 0
   }
@@ -155,6 +161,11 @@ export class SimServer implements Machine {
     if (!this.isServing || this.#acceptor?.isVoting !== true) return false
     this.format()
     return true
+  }
+
+  /** As with SIGTERM. */
+  stop(): void {
+    this.#server?.stop(() => this.process.scheduler.after(0, 'exit', () => this.process.crash('kill')))
   }
 
   moveDataAway(): void {

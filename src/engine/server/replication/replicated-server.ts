@@ -541,7 +541,12 @@ export class ReplicatedServer implements ReplicatedService {
     this.#options.snapshotter.onApplied(slot, this.tree)
     const digest = this.#machine.digestDue(slot)
     if (digest !== null) this.#announceDigest(slot, digest)
-    if (slot === this.#role.serveFrom) this.#onCaughtUp()
+    if (slot === this.#role.serveFrom && (this.#role.state === 'leading' || this.#hasJoinedOnDisk)) this.#onCaughtUp()
+  }
+
+  /** Until then, the folder of a follower lacks the history that it has copied from its leader. */
+  get #hasJoinedOnDisk(): boolean {
+    return !this.#options.keepsLog || this.#loop.isLogBallotDurable
   }
 
   #onCaughtUp(): void {
@@ -559,8 +564,9 @@ export class ReplicatedServer implements ReplicatedService {
     this.#machine.endTurn()
     const applied = this.#loop.appliedSlot
     const role = this.#role
-    // Needed if a follower had already applied `serveFrom` when it joined.
-    if (role.state === 'following' && applied >= role.serveFrom) this.#availability.onCaughtUp()
+    // Needed if a follower had already applied `serveFrom` when it joined, or before its disk had the log.
+    if (role.state === 'following' && applied >= role.serveFrom && this.#hasJoinedOnDisk)
+      this.#availability.onCaughtUp()
     this.#history.onApplied()
     const nowMs = this.#clock.nowMs()
     this.#freshness.onTurn(nowMs)
