@@ -232,7 +232,11 @@ export const QUORUM_SIGNALS = {
     'is less than accepted epoch',
     'Epoch of leader is lower',
     'is less than our accepted epoch',
-    'Follower is ahead of the leader',
+    { text: 'Follower is ahead of the leader', line: /Follower is ahead of the leader(?! \(has a later)/ },
+  ),
+  'later-configuration': cause(
+    "The dynamic file of a follower has a later version than the leader's, so the leader refuses that follower. The message says nothing about the data.",
+    { text: 'has a later activated configuration', releases: '3.5+' },
   ),
   'other-history': cause(
     'Two servers have different committed writes: one has the folder of another ensemble, or data was restored or lost.',

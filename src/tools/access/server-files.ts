@@ -54,12 +54,7 @@ export function usesFiles(view: ServerView): boolean {
 
 async function storeEvidence(view: ServerView, machine: Machine): Promise<Evidence> {
   const stores = storesOf(view)
-  const gaps = tlsPrefixes(view)
-    .filter((prefix) => !view.written(`${prefix}keyStore.location`))
-    .map(
-      (prefix) =>
-        `${view.name} has no ${prefix}keyStore.location. If it is a JVM option, put java.env beside the file.`,
-    )
+  const gaps = tlsPrefixes(view).flatMap((prefix) => missingStores(view, prefix))
   if (stores.length === 0) return { subjects: [], gaps, notes: [] }
   const { trials, note } = await trialsOf(view, machine)
   const subjects: CheckedFile[] = []
@@ -72,6 +67,26 @@ async function storeEvidence(view: ServerView, machine: Machine): Promise<Eviden
     subjects.push({ file, kind: store.kind, problem, ...(isUndecided && { isUndecided }) })
   }
   return { subjects, gaps, notes: [note, ...untriedNotes(view)] }
+}
+
+function missingStores(view: ServerView, prefix: string): readonly string[] {
+  const isOfPeers = prefix === 'ssl.quorum.'
+  // A server always checks the peer that it calls.
+  const needsTrust = isOfPeers || view.written('ssl.clientAuth')?.toLowerCase() !== 'none'
+  const effects = {
+    keyStore: '',
+    ...(needsTrust && {
+      trustStore: isOfPeers
+        ? ' The servers then refuse each other, unless Java trusts their CA. No handshake between servers was tried.'
+        : ' The server then refuses clients with a certificate.',
+    }),
+  }
+  return Object.entries(effects).flatMap(([store, effect]) => {
+    const key = `${prefix}${store}.location`
+    return view.written(key)
+      ? []
+      : `${view.name} has no ${key}.${effect} If it is a JVM option, put java.env beside the file.`
+  })
 }
 
 async function trialsOf(

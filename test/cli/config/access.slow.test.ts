@@ -213,6 +213,7 @@ describe('the files of a server', () => {
     const store = await keyStore(90, { altNames: { names: ['zk9.invalid'], addresses } })
     const lines = [
       `ssl.quorum.keyStore.location=${store}`,
+      `ssl.quorum.trustStore.location=${store}`,
       'ssl.quorum.allowReverseDnsLookup=false',
       'server.1=127.0.0.71:2888:3888',
     ]

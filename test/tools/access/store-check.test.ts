@@ -5,6 +5,7 @@ import { checkStore } from '../../../src/tools/access/store-check.ts'
 import { viewOf } from '../../../src/tools/sizing/provision-of.ts'
 import { written } from '../../config/files/folder.ts'
 import { serverIdentity } from '../../support/tls-certificates.ts'
+import { checkFiles } from '../../../src/tools/access/server-files.ts'
 
 test.each([
   ['late', 'doubt', 'Repeat the check'],
@@ -17,4 +18,14 @@ test.each([
   const views = readDeployment(file).servers.map(viewOf)
   const findings = views.flatMap((view) => storesOf(view).map((each) => checkStore(each, view, trials)))
   expect(await Promise.all(findings)).toEqual([{ kind, text: expect.stringContaining(advice) as unknown }])
+})
+
+test.each([
+  ['secureClientPort=2281', ['ssl.trustStore.location']],
+  ['secureClientPort=2281\nssl.clientAuth=none', null],
+  ['sslQuorum=true\nssl.quorum.clientAuth=none', ['ssl.quorum.trustStore.location']],
+])('%j lacks the trust store %j', async (lines, keys) => {
+  const views = readDeployment(written({ 'zoo.cfg': `dataDir=/srv/zk\n${lines}\n` })).servers.map(viewOf)
+  const { gaps } = await checkFiles(views, null, { environment: {}, signal: new AbortController().signal })
+  expect(gaps.join(' ').match(/\S+trustStore.location/g)).toEqual(keys)
 })

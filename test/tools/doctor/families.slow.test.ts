@@ -221,3 +221,10 @@ test('an expiry after a closed connection may be a client that has ended', async
   const lines = ['Unable to read additional data from client', 'Expiring session 0x1, timeout of 9000ms exceeded']
   expect((await onlyIncident(lines.map((text) => line(1, 1, text)).join('\n')))?.cause).toContain('without closing')
 })
+
+test.each([
+  [' (has a later activated configuration)', 'server-list'],
+  [', leader summary: 1 (current epoch), 4294967296 (last zxid)', 'wiped-data'],
+])('tells the causes of a follower that is ahead of the leader%s', async (end, kind) => {
+  expect(await onlyIncident(`java.io.IOException: Follower is ahead of the leader${end}`)).toMatchObject({ kind })
+})

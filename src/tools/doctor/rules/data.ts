@@ -98,6 +98,24 @@ export const DATA_RULES: readonly Rule[] = [
     ],
   }),
   rule({
+    kind: 'server-list',
+    needs: ['server ERROR'],
+    signals: ['later-configuration'],
+    effects: [...LINK_EFFECTS, 'few-followers', 'no-leader'],
+    impact: 'outage',
+    certainty: 'certain',
+    title: 'A follower has a later dynamic configuration than the leader',
+    happened: ['The leader refuses that follower each time.'],
+    cause:
+      "The name of its dynamic file ends in a later version than the leader's, as after a copy from another ensemble or a restore.",
+    fix: [
+      'Leave the data of all servers in place. Compare dynamicConfigFile in zoo.cfg on the leader and on the server that does not join. The version is the hexadecimal end of the name.',
+      "Compare the server lines of both files. If the leader's are outdated, or the refused server has later transactions (zktune fsck FOLDER), stop here: the others may have been restored or wiped.",
+      "Stop the refused server, and move its dynamic files to a backup. Copy the leader's dynamic file there under the same name, and set dynamicConfigFile to it.",
+      'Start the server. Check that srvr shows it as a follower or an observer.',
+    ],
+  }),
+  rule({
     kind: 'damaged-data',
     needs: ['server ERROR'],
     signals: ['other-data'],
