@@ -199,7 +199,7 @@ export const VALUE_CHECKS: Checks = {
     if (port === null || isUnset || (port >= 0 && port <= 65_535)) return null
     return { what: `${line.key} is ${port}, not a port from 0 to 65535` }
   }),
-  'unknown-key': eachUnknownLine((line) => {
+  'unknown-key': eachUnknownLine((line, server) => {
     if (line.key.startsWith('zookeeper.') || keyOfHeading(line.key) !== undefined) return null
     if (line.key === HIDDEN) {
       const mend = say`Delete ${THE_LINE}, join it to the line above, or add the missing "=".`
@@ -214,6 +214,12 @@ export const VALUE_CHECKS: Checks = {
         mend: say`Replace the line with one line for each ${family}, such as ${setting(`${family}.1`, value)}.`,
       }
     }
+    if (meant !== null && server.lines.some(({ key }) => key === meant))
+      return {
+        what: `ZooKeeper has no setting "${line.key}"`,
+        mend: say`Delete ${THE_LINE}. The file already sets ${setting(meant)}.`,
+        meantKey: null,
+      }
     const value = valueMeant(meant ?? '', line.value)
     if (meant !== null && value !== line.value)
       return {
@@ -394,11 +400,11 @@ function ofOption(key: string, look: Look, server: ServerView): Site | null {
   )
 }
 
-function eachUnknownLine(look: (line: Line) => Found): Check {
+function eachUnknownLine(look: (line: Line, server: ServerView) => Found): Check {
   return function* (server) {
     for (const line of server.lines) {
       if (findKnob(line.key) !== null || isMemberKey(line.key) || hasMark(line)) continue
-      const found = look(line)
+      const found = look(line, server)
       if (found !== null) yield { entry: line.entry, key: line.key, ...found }
     }
   }

@@ -35,6 +35,12 @@ export function stopsServer({ rule, severity, assumption }: Ranked): boolean {
   )
 }
 
+/** Whether Apache serves with the value, or with the default in its place. */
+export function leavesServerWorking({ rule }: Ranked): boolean {
+  const enforcement = RULES.get(rule)?.enforcement
+  return enforcement === 'advice' || enforcement === 'silent' || enforcement === 'warning-log'
+}
+
 /** Whether no client can use a server with this file. A rollout then starts from the repaired file. */
 export function needsRepair(finding: Ranked): boolean {
   return stopsServer(finding) || (finding.assumption === undefined && RULES.get(finding.rule)?.isUnreachable === true)

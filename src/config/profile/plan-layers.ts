@@ -42,6 +42,7 @@ import { valueSizesText } from './value-sizes.ts'
 import { ignoredGap, gapValue } from './gaps/plan-gaps.ts'
 import { hiddenInMessage } from '../../base/kernel/secret.ts'
 import { shownFacts } from '../../base/kernel/errors.ts'
+import { withCautions } from '../lint/cautions.ts'
 
 /** A setting with its origin for `--print-config`. */
 interface LayeredSetting extends Setting {
@@ -330,6 +331,7 @@ export class PlanLayers {
   addDeployed(deployed: DeployedSettings): void {
     const { cfg, options, logFolder } = deployed
     this.#problems.push(...cfg.findings.problems)
+    const earlierRemarks = this.remarks.length
     this.remarks.push(...cfg.findings.remarks)
     for (const setting of cfg.settings.values()) {
       const placement = placementReason(setting.key)
@@ -344,6 +346,7 @@ export class PlanLayers {
     for (const option of options) this.#addOption(option, cfg)
     this.#addUnknown(deployed)
     this.#addUnworkable(deployed)
+    this.remarks.push(...withCautions(this.remarks.splice(earlierRemarks), deployed.server))
     const secure = cfg.settings.get('secureClientPort')
     // The security profile decides only if clients can choose between both ports.
     if (deployed.demandsTls || (secure !== undefined && !cfg.settings.has('clientPort'))) {

@@ -79,8 +79,8 @@ function logText({ metric, log }: CostResult): string {
 }
 
 /** `522 MiB`; `~1.3 GiB` when extrapolated, and `>4.2 s` for a lower bound. */
-export function costText({ value, unit, scaled }: CostResult): string {
-  if (value === null) return '-'
+export function costText({ value, unit, scaled, isUnlimited }: CostResult): string {
+  if (value === null) return isUnlimited ? 'no limit' : '-'
   const mark = scaled === undefined ? '' : { extrapolated: '~', 'lower-bound': '>' }[scaled]
   return `${mark}${metricText(value, unit)}`
 }

@@ -1,10 +1,11 @@
 /** The ways in which a run differs from the user's input, as every result prints them. */
 import { needsApache } from '../../config/catalogue/apache-support.ts'
-import { findKnob, suggestKey } from '../../config/catalogue/catalogue.ts'
+import { findKnob } from '../../config/catalogue/catalogue.ts'
 import { gapsOf, gapText, isQuiet } from '../../config/profile/gaps/plan-gaps.ts'
 import { runsOnApache } from '../../config/profile/plan-traits.ts'
 import type { RunPlan, GapKind } from '../../config/profile/plan.ts'
 import { indented, list, titled, type Document } from '../document/document.ts'
+import { commandLine } from '../../base/text/command-line.ts'
 
 const KEYS_SHOWN = 3
 
@@ -20,7 +21,6 @@ const RANKS: Partial<Record<GapKind, number>> = {
 export function gapWarnings(...plans: readonly RunPlan[]): readonly string[] {
   const gaps = plans.flatMap(gapsOf).filter((gap) => !isQuiet(gap))
   const ignored = [...new Set(gaps.flatMap(({ kind, key }) => (kind === 'ignored' ? key : [])))]
-  const canMove = plans.every((plan) => plan.engine === 'builtin' && runsOnApache(plan))
   const texts = gaps
     .filter(({ kind }) => kind !== 'ignored')
     .toSorted((one, other) => (RANKS[one.kind] ?? 0) - (RANKS[other.kind] ?? 0))
@@ -28,7 +28,7 @@ export function gapWarnings(...plans: readonly RunPlan[]): readonly string[] {
       const places = gaps.flatMap(({ what, mend, where }) => (what === gap.what && mend === gap.mend ? where : []))
       return gapText({ ...gap, where: [...new Set(places)].join(', ') })
     })
-  return [...new Set(texts), ...ignoredTexts(ignored, canMove)]
+  return [...new Set(texts), ...ignoredTexts(ignored, plans)]
 }
 
 /** The whole list, with the reasons. */
@@ -37,17 +37,19 @@ export function gapList(...plans: readonly RunPlan[]): Document {
   return titled('The run differs from your input:', indented(2, list(texts, 2)))
 }
 
-/** @param canMove Apache ZooKeeper can replace the built-in engine */
-function ignoredTexts(keys: readonly string[], canMove: boolean): readonly string[] {
+function ignoredTexts(keys: readonly string[], plans: readonly RunPlan[]): readonly string[] {
+  const canMove = plans.every((plan) => plan.engine === 'builtin' && runsOnApache(plan))
   const unknown = keys.filter((key) => findKnob(key) === null)
   const forApache = canMove ? keys.filter(needsApache) : []
   const others = keys.filter((key) => !unknown.includes(key) && !forApache.includes(key))
-  const fixes = unknown.slice(0, KEYS_SHOWN).map((key) => {
-    const meant = suggestKey(key)
-    return meant === null ? `delete ${key}` : `write ${meant}`
-  })
+  // The right name can move data or replace another line, and only lint knows the steps.
+  const files = plans.flatMap((plan) =>
+    gapsOf(plan).some(({ key }) => unknown.includes(key)) ? (plan.named?.config ?? []) : [],
+  )
+  const lints = [...new Set(files)].map((file) => commandLine('zktune lint', [file]))
   return [
-    unknown.length > 0 && `ZooKeeper has no setting ${keysText(unknown)}. Fix: ${fixes.join(', ')}.`,
+    unknown.length > 0 &&
+      `ZooKeeper has no setting ${keysText(unknown)}. Fix: run ${lints.join(' and ') || 'zktune lint'}.`,
     forApache.length > 0 && `the built-in engine ignores ${keysText(forApache)}. Fix: measure with --engine apache.`,
     others.length > 0 && `this run ignores ${keysText(others)}; the details give the reasons.`,
   ].filter((text) => text !== false)

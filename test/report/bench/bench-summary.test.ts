@@ -93,8 +93,7 @@ describe('the summary of a bench', () => {
   })
 
   test.each([
-    ['tickTme', 'ZooKeeper has no setting tickTme. Fix: write tickTime.'],
-    ['colour', 'ZooKeeper has no setting colour. Fix: delete colour.'],
+    ['tickTme', 'ZooKeeper has no setting tickTme. Fix: run zktune lint.'],
     ['serverCnxnFactory', 'the built-in engine ignores serverCnxnFactory. Fix: measure with --engine apache.'],
     ['clientCnxnSocket', 'this run ignores clientCnxnSocket; the details give the reasons.'],
   ])('sends the user to Apache ZooKeeper only if it reads the ignored key: %s', (key, warning) => {

@@ -1,13 +1,21 @@
 /** The parts of the user's servers that no test server has: limits, a release, and the errors of folders and ports. */
 import { commandLine } from '../../../base/text/command-line.ts'
 import { sizeText } from '../../../base/text/numbers.ts'
-import { versionText } from '../../catalogue/release.ts'
+import { releaseOfVersion, versionText, type Release } from '../../catalogue/release.ts'
 import { cpuLimitOf } from '../../deployment/cpu-limit.ts'
 import type { LintFinding } from '../../lint/lint-rule.ts'
 import type { DeployedSettings } from '../deployed-settings.ts'
 import type { PlanGap, RunPlan } from '../plan.ts'
+import { findKnob } from '../../catalogue/catalogue.ts'
+import { leavesServerWorking } from '../../lint/harm.ts'
+import { settingOrigin } from '../origin.ts'
 
 export const RELEASE_KEY = 'release'
+
+/** The release that runs, or the one for which the built-in engine stands; null: unknown. */
+export function plannedRelease({ apache, gaps = [] }: RunPlan): Release | null {
+  return releaseOfVersion(apache?.version ?? gaps.find(({ key }) => key === RELEASE_KEY)?.value ?? null)
+}
 
 export function serverGaps({ engine }: RunPlan, { server, cfg }: DeployedSettings): readonly PlanGap[] {
   const { container, host, release } = server
@@ -36,14 +44,18 @@ export function serverGaps({ engine }: RunPlan, { server, cfg }: DeployedSetting
   return gaps
 }
 
-/** One for each rule. An error that reaches the test servers has a remark instead. */
+/** One for each rule. An error that reaches the test servers is no gap. */
 export function hiddenErrorGaps(
-  { remarks }: RunPlan,
+  { remarks, settings }: RunPlan,
   path: string,
   errors: readonly LintFinding[],
 ): readonly PlanGap[] {
+  const isApplied = ({ key }: LintFinding): boolean =>
+    findKnob(key ?? '')?.inZooCfg !== false &&
+    settings.some((setting) => setting.key === key && settingOrigin(setting).kind === 'line')
   return errors
-    .filter((error) => error === errors.find(({ rule }) => rule === error.rule))
+    .filter((error) => !(leavesServerWorking(error) && isApplied(error)))
+    .filter((error, _, hidden) => error === hidden.find(({ rule }) => rule === error.rule))
     .map(({ rule, file, line, message }): PlanGap => ({
       kind: 'hidden-error',
       key: rule,

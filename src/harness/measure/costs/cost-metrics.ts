@@ -177,6 +177,8 @@ export interface CostResult {
   readonly ratePerSecond: number | null
   /** Why there is no value, as a clause. */
   readonly problem: string | null
+  /** Present if there is no value because it grows for ever. */
+  readonly isUnlimited?: true
   /** Present if the servers held only a part of the state. `lower-bound`: as measured with that part. */
   readonly scaled?: 'extrapolated' | 'lower-bound'
   /** For `wait`, `meanWait` and `expired`. */

@@ -27,6 +27,7 @@ const OF_SNAPSHOT: readonly CostName[] = ['snapshot.size', 'snapshot.duration', 
 const OF_DISK: readonly CostName[] = ['disk.writtenPerDay', 'disk.space', 'snapshot.perDay']
 /** A snapshot is part of the peak of the memory. */
 const WITH_SNAPSHOT: readonly CostName[] = ['memory.peak', ...OF_SNAPSHOT, ...OF_DISK]
+const NO_PURGE = 'it grows without limit, because autopurge.purgeInterval is 0 or not set'
 const NO_SNAPSHOT = 'the server wrote no snapshot file'
 
 export class LoadedCosts implements AsyncDisposable {
@@ -150,7 +151,7 @@ export function diskCosts(
   return [
     measuredCost('disk.writtenPerDay', writtenBytesPerDay, rate),
     spaceBytes === null
-      ? missingCost('disk.space', 'it grows without limit, because autopurge.purgeInterval is 0 or not set')
+      ? { ...missingCost('disk.space', NO_PURGE), isUnlimited: true }
       : measuredCost('disk.space', spaceBytes, rate),
     measuredCost('snapshot.perDay', snapshotsPerDay, rate),
   ]
