@@ -6,7 +6,7 @@
  */
 import { mean, sum } from 'simple-statistics'
 import { blockEffect, freedomOf, type BlockEffect } from './block-design.ts'
-import { withoutStalls } from './stalled-pairs.ts'
+import { stalledSides, type Stalls } from './stalled-pairs.ts'
 import { normalBelow, studentBelow, studentPoint } from './student.ts'
 import { THRESHOLDS, type MetricKind } from './thresholds.ts'
 
@@ -40,7 +40,7 @@ export interface PairedFigure {
   readonly replicates?: readonly (readonly (readonly number[])[])[]
 }
 
-type Effect = BlockEffect & { readonly bias: number }
+type Effect = BlockEffect & { readonly bias: number; readonly leastNoise: number }
 
 export interface PairedJudgement {
   readonly pairs: number
@@ -59,16 +59,16 @@ export interface PairedJudgement {
   readonly leaning: PairedVerdict
   /** Estimated number of additional pairs for a verdict; null when there is a verdict or no estimate. */
   readonly morePairs: number | null
-  /** So many of the pairs have no part in the ratio and its interval. Absent: none. */
-  readonly stalledPairs?: number
+  /** They are part of the ratio and its interval. Absent: none. */
+  readonly stalls?: Stalls
   readonly lowerBounds?: LowerBounds
 }
 
 interface Test {
   readonly figure: PairedFigure
   readonly effect: Effect
-  /** With the stalled pairs. A side may stall by its own fault, so equality must hold for all pairs. */
-  readonly whole: Effect
+  /** By pair. */
+  readonly stalled: readonly (keyof Stalls | null)[]
   readonly p: number
   /** Its part of the error budget, relative to the others. */
   readonly weight: number
@@ -116,15 +116,14 @@ export function judgePairs(
 ): readonly PairedJudgement[] {
   const kinds = figures.flatMap(({ pairs, kind }) => (pairs.length === 0 ? [] : kind))
   const tests = figures.map((figure): Test | null => {
-    const { pairs, kind, replicates = [] } = figure
+    const { pairs, kind } = figure
     if (pairs.length === 0) return null
-    const whole = effectOf(figure)
-    // A rare long latency or outage is a result, and no fault of the measurement.
-    const steady = kind === 'throughput' && replicates.length === 0 ? withoutStalls(pairs) : pairs
-    const effect = steady.length === pairs.length ? whole : effectOfChosen({ ...figure, pairs: steady })
-    // The choice of pairs is a further chance of a wrong verdict.
-    const p = Math.min(1, (effect === whole ? 1 : THRESHOLDS.stall.penalty) * differenceP(effect, kind))
-    return { figure, effect, whole, p, weight: weightOf(kind, kinds) }
+    const effect = effectOf(figure)
+    // A rare long latency or outage is usual.
+    const stalled = kind === 'throughput' ? stalledSides(pairs) : []
+    const ofAll = differenceP(effect, kind)
+    const p = ofAll > 1 - THRESHOLDS.confidence ? ofAll : Math.min(ofAll, steadyP(figure, effect, stalled))
+    return { figure, effect, stalled, p, weight: weightOf(kind, kinds) }
   })
   const all = tests.filter((test) => test !== null)
   const weighted = holm(all, ({ weight }) => weight)
@@ -142,15 +141,35 @@ export function judgeAlone(figure: PairedFigure): PairedJudgement {
   return judgePairs([figure])[0] ?? WITHOUT_PAIRS
 }
 
-function effectOf({ pairs, replicates, isSerial = false, bias = 0 }: PairedFigure): Effect {
+function effectOf({ pairs, kind, replicates, isSerial = false, bias = 0 }: PairedFigure): Effect {
   const independent = blockEffect(pairs, replicates)
-  return { ...independent, deviation: independent.deviation * (isSerial ? serialFactor(pairs) : 1), bias }
+  const factor = isSerial ? serialFactor(pairs) : 1
+  return {
+    ...independent,
+    deviation: independent.deviation * factor,
+    bias,
+    leastNoise: THRESHOLDS.leastNoise[kind] * factor,
+  }
 }
 
-/** Pairs that were chosen for their agreement show too little noise. */
-function effectOfChosen(figure: PairedFigure): Effect {
-  const effect = effectOf(figure)
-  return { ...effect, deviation: Math.max(effect.deviation, THRESHOLDS.stall.deviationMin) }
+/**
+ * The test without the stalls of the slower side: they add noise, but can only confirm that it is slower. The stalls of the faster side
+ * always count, because they can be its own fault.
+ */
+function steadyP(figure: PairedFigure, { difference }: Effect, stalled: Test['stalled']): number {
+  const { pairsMin, penalty, deviationMin } = THRESHOLDS.stall
+  const slower = difference > 0 ? 'baseline' : 'other'
+  if (!stalled.includes(slower) || figure.pairs.length < pairsMin) return 1
+  const steady = effectOf({ ...figure, pairs: figure.pairs.filter((_, at) => stalled[at] !== slower), replicates: [] })
+  if (steady.difference * difference <= 0) return 1
+  // Pairs that were chosen for their agreement show too little noise, and the choice is a further chance of a wrong verdict.
+  return penalty * differenceP({ ...steady, deviation: Math.max(steady.deviation, deviationMin) }, figure.kind)
+}
+
+/** A few pairs can agree by chance, and the trials end early just then. Further pairs can show a machine to be quieter than the known ones. */
+function withLeastNoise(effect: Effect): Effect {
+  const share = Math.min(1, (THRESHOLDS.pairs.verdict - 1) / freedomOf(effect))
+  return { ...effect, deviation: Math.max(effect.deviation, effect.leastNoise * Math.sqrt(share)) }
 }
 
 function weightOf(kind: MetricKind, all: readonly MetricKind[]): number {
@@ -170,14 +189,14 @@ function serialFactor(pairs: readonly LogPair[]): number {
 }
 
 function judged(test: Test, family: Family, minLog: number): PairedJudgement {
-  const { figure, effect, whole, p } = test
+  const { figure, effect, stalled, p } = test
   const { alpha, pairs } = THRESHOLDS
   const { difference, blocks } = effect
   const isSmall = Math.abs(difference) < minLog
   const direction = difference > 0 === figure.isHigherBetter ? 'better' : 'worse'
   const leaning = isSmall ? 'no-difference' : direction
   const adjustedP = family.weighted.get(test) ?? 1
-  const equalP = isSmall ? family.length * equivalenceP(whole, minLog) : null
+  const equalP = isSmall ? family.length * equivalenceP(effect, minLog) : null
   // Unequal weights would delay the early end for every latency.
   const lookP = equalP ?? Math.max(family.even.get(test) ?? 1, (adjustedP * alpha.look) / alpha.verdict)
   const { lowerBounds } = figure
@@ -185,9 +204,10 @@ function judged(test: Test, family: Family, minLog: number): PairedJudgement {
     (lowerBounds?.baseline === true && leaning !== 'worse') || (lowerBounds?.other === true && leaning !== 'better')
   const hasVerdict = (equalP ?? adjustedP) <= alpha.verdict && !isHidden
   const correction = Math.max(1, family.openWeight / test.weight)
-  const interval = intervalOf(effect)
+  const interval = intervalOf(withLeastNoise(effect))
+  const stallsOf = (side: keyof Stalls): number => stalled.filter((each) => each === side).length
   // An estimate just below the minimum effect would need endless pairs, but it will not stay there.
-  const aim = isSmall ? { ...whole, difference: Math.min(Math.abs(difference), minLog / 2) } : effect
+  const aim = isSmall ? { ...effect, difference: Math.min(Math.abs(difference), minLog / 2) } : effect
   const isEnough = (count: number): boolean => {
     const later = { ...aim, blocks: count }
     return (
@@ -196,7 +216,7 @@ function judged(test: Test, family: Family, minLog: number): PairedJudgement {
     )
   }
   return {
-    pairs: whole.blocks,
+    pairs: blocks,
     ratio: Math.exp(difference),
     interval,
     p,
@@ -205,7 +225,9 @@ function judged(test: Test, family: Family, minLog: number): PairedJudgement {
     isSettled: lookP <= alpha.look * Math.min(1, pairs.usual / blocks),
     leaning,
     morePairs: hasVerdict || isHidden || interval === null ? null : pairsUntil(isEnough, aim.blocks + 1) - aim.blocks,
-    ...(whole.blocks > blocks && { stalledPairs: whole.blocks - blocks }),
+    ...(stalled.some((side) => side !== null) && {
+      stalls: { baseline: stallsOf('baseline'), other: stallsOf('other') },
+    }),
     ...(lowerBounds && { lowerBounds }),
   }
 }
@@ -218,8 +240,9 @@ function differenceP(effect: Effect, kind: MetricKind): number {
   const { pairs, confidence, worstNoise } = THRESHOLDS
   if (effect.blocks < pairs.interval) return 1
   const distance = Math.abs(effect.difference)
+  const ofInterval = 2 * tailBeyond(distance, withLeastNoise(effect))
+  if (ofInterval > 1 - confidence) return ofInterval
   const byOwnNoise = 2 * tailBeyond(distance, effect)
-  if (byOwnNoise > 1 - confidence) return byOwnNoise
   const deviation = Math.hypot(effect.deviation, worstNoise[kind])
   const byWorstNoise = 2 * normalBelow((-distance * Math.sqrt(effect.blocks)) / deviation)
   return showsNoise(effect) ? Math.min(byOwnNoise, byWorstNoise) : byWorstNoise
@@ -227,7 +250,10 @@ function differenceP(effect: Effect, kind: MetricKind): number {
 
 /** Two one-sided tests (Schuirmann, 1987). */
 function equivalenceP(effect: Effect, minLog: number): number {
-  return showsNoise(effect) ? tailBeyond(minLog - Math.abs(effect.difference), effect) : 1
+  if (!showsNoise(effect)) return 1
+  const margin = minLog - Math.abs(effect.difference)
+  const ofInterval = tailBeyond(margin, withLeastNoise(effect))
+  return 2 * ofInterval > 1 - THRESHOLDS.confidence ? ofInterval : tailBeyond(margin, effect)
 }
 
 /** Two pairs alone can agree by chance. */

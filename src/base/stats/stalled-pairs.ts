@@ -1,23 +1,36 @@
-/** One stalled trial can widen an interval so much that ten good pairs give no verdict. */
+/** Finds the trials whose throughput fell far below that of the others. */
 import { sampleStandardDeviation } from 'simple-statistics'
 import { median } from './quantile.ts'
 import { THRESHOLDS } from './thresholds.ts'
 
+/** The number of stalled trials of each side. */
+export interface Stalls {
+  readonly baseline: number
+  readonly other: number
+}
+
 /**
- * Leaves out the few pairs that are far from all others. More of them in one direction are a trait of that side, so all stay.
+ * A trial has stalled if it is slow for its side, and its pair is far from most pairs.
  *
  * @param pairs logarithms
+ * @returns for each pair, the side that stalled, or null
  */
-export function withoutStalls<Pair extends readonly [number, number, ...number[]]>(
-  pairs: readonly Pair[],
-): readonly Pair[] {
-  const { pairsMin, deviations, distanceMin, shareOfOneSide } = THRESHOLDS.stall
-  if (pairs.length < pairsMin) return pairs
+export function stalledSides(
+  pairs: readonly (readonly [number, number, ...number[]])[],
+): readonly (keyof Stalls | null)[] {
+  const { deviations, distanceMin } = THRESHOLDS.stall
   const centre = median(pairs.map(([baseline, other]) => other - baseline))
-  const offsetOf = ([baseline, other]: Pair): number => other - baseline - centre
-  const counts = [1, -1].map((sign) => pairs.filter((pair) => sign * offsetOf(pair) > distanceMin).length)
-  if (Math.max(...counts) > shareOfOneSide * pairs.length) return pairs
-  const near = pairs.map(offsetOf).filter((offset) => Math.abs(offset) <= distanceMin)
+  const near = pairs
+    .map(([baseline, other]) => other - baseline - centre)
+    .filter((offset) => Math.abs(offset) <= distanceMin)
+  if (near.length === pairs.length || near.length < Math.max(THRESHOLDS.pairs.verdict, pairs.length / 2))
+    return pairs.map(() => null)
   const limit = Math.max(distanceMin, deviations * sampleStandardDeviation(near))
-  return pairs.filter((pair) => Math.abs(offsetOf(pair)) <= limit)
+  return pairs.map((pair) => {
+    const offset = pair[1] - pair[0] - centre
+    const slower = offset > 0 ? 0 : 1
+    const drop = median(pairs.map((each) => each[slower])) - pair[slower]
+    if (Math.abs(offset) <= limit || drop < Math.abs(offset) / 2) return null
+    return slower === 0 ? 'baseline' : 'other'
+  })
 }

@@ -51,8 +51,10 @@ export const THRESHOLDS = {
   },
   /** The part of that budget for the throughput, if other metrics are judged with it. */
   throughputShare: 0.8,
-  /** A pair has a stalled trial if its log ratio is this far from the median: absolutely, and in standard deviations of the others. If it is left out, the p-value is multiplied by `penalty`, and the others get at least `deviationMin`. */
-  stall: { pairsMin: 6, distanceMin: 0.25, deviations: 6, shareOfOneSide: 0.2, penalty: 4, deviationMin: 0.03 },
+  /** A pair has a stalled trial if its log ratio is this far from the median: absolutely, and in standard deviations of the others. A test without it needs `pairsMin` pairs, multiplies its p-value by `penalty`, and assumes at least `deviationMin`. */
+  stall: { pairsMin: 6, distanceMin: 0.25, deviations: 6, penalty: 4, deviationMin: 0.03 },
+  /** Three pairs claim no lower standard deviation of their log ratio. It is below that of every throughput in bench/judge/noise. */
+  leastNoise: { size: 0, timeout: 0, throughput: 0.046, time: 0.046 },
   /** The level of the interval of one metric. */
   confidence: 0.95,
   pairs: {

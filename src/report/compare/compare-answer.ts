@@ -29,7 +29,7 @@ import {
   valueText,
 } from './compare-figures.ts'
 import { readCostSentences, apacheSentences } from './apache-text.ts'
-import { generatorSentence, openLossSentence } from './doubt-text.ts'
+import { generatorSentence, openLossSentence, stallSentence } from './doubt-text.ts'
 import { saysNothing } from './method-text.ts'
 import { costSentences, failureSentence, scalingSentence } from './compare-trade.ts'
 import { failedRequestsSentence, failedTrialsSentence, isDecidedByErrors } from './failure-text.ts'
@@ -73,7 +73,8 @@ export function answerOf(result: CompareResult, comparison: ArmComparison): stri
   const isHidden = figures.some((each) => each.lowerBounds !== undefined && each.verdict === 'inconclusive')
   const answer = isHidden ? [...generator, ...(verdict === 'inconclusive' ? [] : [trade])] : [trade, ...generator]
   const doubt = isHidden ? [] : (openLossSentence(result, comparison) ?? [])
-  return [failures, equal, isUrgent ? [gaps, doubt, answer] : [doubt, answer, gaps]].flat(2).join('. ')
+  const stalls = stallSentence(result, comparison) ?? []
+  return [failures, equal, isUrgent ? [gaps, doubt, answer, stalls] : [doubt, answer, stalls, gaps]].flat(2).join('. ')
 }
 
 function tradeOf(result: CompareResult, comparison: ArmComparison): string {

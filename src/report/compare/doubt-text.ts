@@ -23,6 +23,20 @@ export function openLossSentence({ design, arms }: CompareResult, comparison: Ar
   return `Undecided: ${counted(figure.pairs, 'pair')} cannot rule out that ${armName(arms, arm)} has ${loss}`
 }
 
+/** Null if no trial has stalled. */
+export function stallSentence(result: CompareResult, { arm, figures }: ArmComparison): string | null {
+  const { stalls, pairs = 0 } = figures.find((each) => each.stalls !== undefined) ?? {}
+  if (stalls === undefined) return null
+  const sides = [
+    [armName(result.arms, arm), stalls.other],
+    [baselineName(result), stalls.baseline],
+  ] as const
+  const clauses = sides.flatMap(([name, count]) =>
+    count === 0 ? [] : `${name} stalled in ${count} of ${counted(pairs, 'trial')}`,
+  )
+  return `${clauses.join(', and ')}. The change in throughput includes all trials`
+}
+
 /** Null unless the load generator has limited a side. */
 export function generatorSentence(result: CompareResult, { arm, figures }: ArmComparison): string | null {
   const { lowerBounds, verdict } = figures.find((each) => each.lowerBounds !== undefined) ?? {}

@@ -36,8 +36,10 @@ export function failedRequestsSentence(result: CompareResult, { arm }: ArmCompar
     return `${armName(arms, label)} had ${count === 0 ? 'no failed request' : counted(count, 'failed request')}`
   }
   const failing = failingOf(trials, base, side)
-  if (failing === 'baseline') return `With ${baselineName(result)}, ${sideErrorsText(trials, base)}. ${rest(arm)}`
   const own = sideErrorsText(trials, side)
+  const ofBase = sideErrorsText(trials, base)
+  if (ofBase !== null && (failing === 'baseline' || own === null))
+    return `With ${baselineName(result)}, ${ofBase}. ${rest(arm)}`
   const start = failing === 'other' ? `${name} is worse:` : `With ${name},`
   return own === null ? null : `${start} ${own}. ${rest(base.label)}`
 }

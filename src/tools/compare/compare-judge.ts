@@ -139,8 +139,13 @@ function figureOf(judged: JudgedFigure): ComparedFigure {
     verdict: judged.verdict,
     morePairs: judged.morePairs,
     ...(judged.lowerBounds && { lowerBounds: judged.lowerBounds }),
-    ...(judged.stalledPairs !== undefined && { stalledPairs: judged.stalledPairs }),
+    ...(judged.stalls && { stalls: judged.stalls }),
   }
+}
+
+/** A lower median latency does not outweigh stalls. */
+function mayLoseByStalls({ stalls, low }: ComparedFigure): boolean {
+  return stalls !== undefined && stalls.other > stalls.baseline && (low ?? 0) < 1
 }
 
 function verdictOf(
@@ -176,6 +181,7 @@ function verdictOf(
   if (isUntested(differingOf(first, arm)))
     return { verdict: 'inconclusive', because: 'the test servers lack the difference' }
   if (isWorse && isBetter) return { verdict: 'mixed', because }
+  if (isBetter && figures.some(mayLoseByStalls)) return { verdict: 'inconclusive', because: `it stalled; ${all}` }
   if (isWorse || isBetter) return { verdict: isWorse ? 'worse' : 'better', because }
   return { verdict: metricsWith('inconclusive').length > 0 ? 'inconclusive' : 'no-difference', because }
 }

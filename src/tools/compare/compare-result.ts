@@ -21,6 +21,7 @@ import type { FailedTrial, Metrics } from '../../harness/trial/trial.ts'
 import type { Calibration } from '../../harness/measure/calibration/plateau-search.ts'
 import type { VoidReason } from '../experiment/pair-method.ts'
 import type { ShareObstacle, ThroughputBasis } from '../experiment/throughput-basis.ts'
+import type { Stalls } from '../../base/stats/stalled-pairs.ts'
 
 export type { ShareObstacle, ThroughputBasis, VoidReason }
 
@@ -174,8 +175,10 @@ export interface ComparedFigure {
   readonly basis?: ThroughputBasis
   /** For a throughput: the sides for which the load generator was the limit. Absent: neither. */
   readonly lowerBounds?: LowerBounds
-  /** Pairs that the ratio leaves out, because one trial has stalled. Absent: none. */
+  /** Pairs that the ratio leaves out, because one trial has stalled. Only in the results of earlier releases. */
   readonly stalledPairs?: number
+  /** Trials with a far lower throughput than the others of their side. The ratio includes them. Absent: none. */
+  readonly stalls?: Stalls
   /** For a latency that measured this, and not only the configuration, in at least half of the trials of one side. */
   readonly mark?: LatencyMark
 }

@@ -4,6 +4,7 @@ import { errorsClause, summedErrors } from '../../harness/measure/failed-request
 import { failingSide, type FailingSide } from '../experiment/failed-requests.ts'
 import type { Arm } from './arm.ts'
 import type { TrialRecord } from './compare-result.ts'
+import { isUsual } from '../experiment/pair-conditions.ts'
 
 /** Without the calibration block. */
 export function errorsOf(trials: readonly TrialRecord[], side: Pick<Arm, 'label'>): number {
@@ -16,7 +17,10 @@ export function errorsOf(trials: readonly TrialRecord[], side: Pick<Arm, 'label'
 }
 
 export function failingOf(trials: readonly TrialRecord[], baseline: Arm, other: Arm): FailingSide {
-  return failingSide(errorsOf(trials, baseline), errorsOf(trials, other))
+  const failing = failingSide(errorsOf(trials, baseline), errorsOf(trials, other))
+  if (failing !== 'baseline') return failing
+  // One broken connection fails all its open requests, so only failures that recur are a trait of the baseline.
+  return isUsual(pairedTrials(trials, baseline).map((trial) => errorsOf([trial], baseline) > 0)) ? failing : null
 }
 
 /** `153 requests failed with NOAUTH, because …`; null without any. */

@@ -7,8 +7,8 @@ const MORE_ERRORS = 10
 
 export type FailingSide = 'baseline' | 'other' | null
 
-/** The side that its failed requests make the worse one, whatever its speed. */
+/** The side that its failed requests make the worse one, whatever its speed. One failure rules out a change, but is no reason for one. */
 export function failingSide(ofBaseline: number, ofOther: number): FailingSide {
   if (ofOther > MORE_ERRORS * ofBaseline) return 'other'
-  return ofBaseline > MORE_ERRORS * ofOther ? 'baseline' : null
+  return ofBaseline > Math.max(1, MORE_ERRORS * ofOther) ? 'baseline' : null
 }

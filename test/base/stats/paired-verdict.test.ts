@@ -57,7 +57,7 @@ describe('judgePairs', () => {
   })
 
   test('judges pairs without any noise', () => {
-    expect([verdictOf([1, 1, 1]), verdictOf([1.1, 1.1, 1.1])]).toEqual(['no-difference', 'better'])
+    expect([verdictOf([1, 1, 1, 1, 1]), verdictOf([1.2, 1.2, 1.2])]).toEqual(['no-difference', 'better'])
   })
 
   test('has the true ratio in at least 93 % of the intervals of eight pairs', () => {

@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest'
 import type { RunPlan } from '../../../src/config/profile/plan.ts'
-import { judgeMetrics } from '../../../src/tools/compare/compare-judge.ts'
+import { judgeArms, judgeMetrics } from '../../../src/tools/compare/compare-judge.ts'
 import { sweepResultOf } from '../../../src/tools/compare/sweep/sweep-points.ts'
 import { recordOf } from '../../../src/tools/compare/trial-record.ts'
 import { arm, measured, THROUGHPUT } from '../../harness/trial/simulated-trial.ts'
+import { comparedMetric } from '../../../src/tools/compare/compared-metric.ts'
 
 const ARMS = [arm('A', 'old'), arm('B', 'new')]
 const STEADY = [0.06, 0.08, 0.06, 0.08, 0.06, 0.08]
@@ -54,19 +55,41 @@ test.each([
   ).toBe(verdict)
 })
 
-test('one stalled trial does not hide a difference, and does not count as equality', () => {
-  expect(judged([...STEADY, -0.3])).toMatchObject({ verdict: 'better', pairs: 7, stalledPairs: 1 })
+test('a side that stalls is neither better nor equal, and its interval includes the loss', () => {
+  const figure = judged([...STEADY, ...STEADY, -1.6, -1.6])
+  expect(figure).toMatchObject({ verdict: 'inconclusive', stalls: { baseline: 0, other: 2 } })
+  expect(figure.interval?.low).toBeLessThan(0.9)
   expect(judged([...STEADY.map((log) => log - 0.07), -0.4]).verdict).toBe('inconclusive')
 })
 
-test('the pairs that remain after a stall claim no precision by chance', () => {
-  const figure = judged([0.83, 0.638, 0.636, 0.629, 0.63, 0.64].map(Math.log))
-  expect(figure).toMatchObject({ verdict: 'worse', stalledPairs: 1 })
-  expect(figure.half).toBeGreaterThan(0.03)
+test('a stall of the slower side does not hide its loss, and counts in the ratio', () => {
+  const figure = judged([...STEADY.map((log) => log - 0.27), -0.9])
+  expect(figure).toMatchObject({ verdict: 'worse', stalls: { baseline: 0, other: 1 } })
+  expect(Math.log(figure.ratio ?? 1)).toBeCloseTo(-0.3)
 })
 
-test('a side that stalls often keeps all its pairs', () => {
-  expect(judged([...STEADY, -0.3, -0.3, -0.3]).stalledPairs).toBeUndefined()
+test('a lower latency does not make a side better that stalls', () => {
+  const verdictOf = (logs: readonly number[]) => {
+    const trials = trialsOf(logs).map((trial) => ({
+      ...trial,
+      metrics: { ...trial.metrics, 'all.p50': trial.arm === 'A' ? 900 : 500 },
+    }))
+    return judgeArms({ arms: ARMS, metrics: [THROUGHPUT, comparedMetric('all.p50', '')], minEffect: 0.05 }, trials)[0]
+      ?.verdict
+  }
+  expect([verdictOf(STEADY), verdictOf([...STEADY, -1.6])]).toEqual(['better', 'inconclusive'])
+})
+
+test('three pairs that agree by chance claim no precision, and no verdict beyond their interval', () => {
+  expect(judged([-0.46, -0.461, -0.459])).toMatchObject({ verdict: 'worse', half: expect.closeTo(0.114) as number })
+  expect([0, 0.07].map((log) => judged([log, log, log]).verdict)).toEqual(['inconclusive', 'inconclusive'])
+})
+
+test('a stalled round moves no interval of a sweep off the truth', () => {
+  const sweep = { kind: 'curve', axes: [{ key: 'size', values: ['1', '2'] }], flags: {} } as const
+  const trials = trialsOf([0.01, -0.02, 0, -0.7, 0.01, 0])
+  const { points } = sweepResultOf(sweep, { arms: ARMS, metrics: [THROUGHPUT] }, trials, true)
+  expect(points[1]?.figures[0]?.high).toBeGreaterThan(1)
 })
 
 test('the interval of a multiple has the noise of both points, and the first point has none', () => {

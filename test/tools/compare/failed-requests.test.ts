@@ -67,3 +67,23 @@ test.each([
   )
   expect(result).toMatchObject({ voided: [{ reason: 'lost-connection' }], comparisons: [{ verdict }] })
 })
+
+test.each([1, 64])(
+  '%i failed requests in one trial of the baseline are named, and make no side better',
+  async (count) => {
+    let trials = 0
+    const result = await runCompare(request(ARMS), {}, (plan) =>
+      Promise.resolve(withErrors(!plan.splitsLog && ++trials === 3 ? count : 0)),
+    )
+    expect(result.comparisons).toMatchObject([{ verdict: 'no-difference' }])
+    expect(result.comparisons.map((each) => answerOf(result, each))[0]).toContain(`With old, ${count} request`)
+  },
+)
+
+test('names the side that stalled', async () => {
+  let trials = 0
+  const result = await runCompare(request(ARMS), {}, (plan) =>
+    Promise.resolve(measured({ 'all.opsPerSecond': plan.splitsLog && ++trials === 3 ? 200 : 1_000 })),
+  )
+  expect(result.comparisons.map((each) => answerOf(result, each))[0]).toContain('new stalled in 1 of 10 trials')
+})

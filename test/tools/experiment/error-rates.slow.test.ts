@@ -82,10 +82,30 @@ describe('compare', () => {
 
   test.each([
     [0.12, 0, 0.4],
-    [0.046, 0.1, 0.5],
+    [0.046, 0.1, 0.33],
   ])('with noise %f and stalls %f, it finds a loss of a tenth in %f of the runs', async (noise, stalls, least) => {
     expect((await tally(600, comparison('decided', noise, stalls, 0.9))).verdicts).toBeGreaterThanOrEqual(least)
   })
+
+  test.each([
+    [1.08, 0.2],
+    [1.08, 0.6],
+    [1.18, 0.2],
+  ])(
+    'a side with a lead of %f that keeps %f of it in a fifth of its trials is never better after a stall',
+    async (lead, kept) => {
+      const asked = request(arms, { length: { kind: 'decided', pairs: 10 } })
+      const { verdicts } = await tally(500, (prng) => {
+        const trials = steppedTrials(asked, () => ({ plan }) => {
+          const factor = plan.profiles.storage === 'other' ? lead * (prng.float() < 0.2 ? kept : 1) : 1
+          return { [OPS]: 20_000 * factor * Math.exp(0.033 * normal(prng)), factor }
+        })
+        const hasStalled = trials.some((trial) => trial.block > 0 && (trial.metrics['factor'] ?? 1) < 1)
+        return { hasVerdict: hasStalled && judgeMetrics(asked, trials)[0]?.[0]?.verdict === 'better', intervals: [] }
+      })
+      expect(verdicts).toBe(0)
+    },
+  )
 })
 
 test.each([
