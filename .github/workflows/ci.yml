@@ -31,7 +31,7 @@ jobs:
       matrix:
         system: [macos-latest, windows-latest]
     runs-on: ${{ matrix.system }}
-    timeout-minutes: 20
+    timeout-minutes: 30
     defaults:
       run:
         shell: bash
@@ -46,3 +46,5 @@ jobs:
       - run: zktune bench --profile small-cluster
       - run: zktune compare examples/zoo.cfg examples/proposed.cfg
       - run: zktune recommend examples/zoo.cfg --from examples/production.json --quick
+      - run: zktune recommend examples/zoo.cfg --output measured
+      - run: npm test

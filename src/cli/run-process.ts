@@ -1,8 +1,10 @@
+import { closeSync } from 'node:fs'
+import { isatty } from 'node:tty'
 import { ownVersion } from '../base/io/own-version.ts'
 import { ZktuneError } from '../base/kernel/errors.ts'
 import type { Environment } from '../library/call/caller.ts'
 import { EXIT } from './shell/failure.ts'
-import { Interrupt, onlyReads } from './shell/interrupt.ts'
+import { Interrupt, onlyReads, measures } from './shell/interrupt.ts'
 import { watchNpmParent } from './shell/npm-parent.ts'
 import type { Progress } from './shell/progress.ts'
 import { reportFailure, runCli } from './run.ts'
@@ -43,14 +45,18 @@ export async function runProcess({ words, environment, progress }: ProcessContex
     signal: interrupt.signal,
   }
 
-  if (!onlyReads(words)) interrupt.listenTo(process)
-  watchNpmParent(process.env, () => interrupt.end('npm, the parent process, has ended'))
+  // Node resets the SIGHUP that nohup ignores, so only the redirected output shows nohup.
+  if (!onlyReads(words)) interrupt.listenTo(process, measures(words) && !process.stdout.isTTY && !process.stderr.isTTY)
+  watchNpmParent(process.env, () => interrupt.end({ kind: 'ended-parent' }))
+  releaseClosedTerminal()
 
-  // A closed pipe (`zktune profiles | head -1`) is no error, but without a reader there is nothing left to do.
-  process.stdout.on('error', (error: NodeJS.ErrnoException) =>
-    onPipeError(error, () => interrupt.end('the output pipe is closed')),
-  )
-  process.stderr.on('error', (error: NodeJS.ErrnoException) => onPipeError(error, () => undefined))
+  for (const stream of [process.stdout, process.stderr]) {
+    stream.on('error', (error: NodeJS.ErrnoException) => {
+      if (stream.isTTY) interrupt.end({ kind: 'closed-terminal' })
+      // A run must not be lost with its progress lines.
+      else if (stream === process.stdout) onPipeError(error, () => interrupt.end({ kind: 'closed-pipe' }))
+    })
+  }
   process.on('uncaughtException', (error) => {
     reportFailure(error, { words, shell, complain })
     process.exit(EXIT.failed)
@@ -62,6 +68,15 @@ export async function runProcess({ words, environment, progress }: ProcessContex
   process.stdout.write('', () => setImmediate(() => process.exit(code)))
 }
 
+/** At its exit, Node restores the modes of each open terminal, and aborts if that fails. Source: nodejs/node, issue 51519. */
+function releaseClosedTerminal(): void {
+  const terminals = [0, 1, 2].filter((fd) => isatty(fd))
+  process.on('exit', () => {
+    for (const fd of terminals) if (!isatty(fd)) closeSync(fd)
+  })
+}
+
+/** A closed pipe (`zktune profiles | head -1`) is no error, but without a reader there is nothing left to do. */
 function onPipeError(error: NodeJS.ErrnoException, onClosed: () => void): void {
   if (error.code === 'EPIPE') return onClosed()
   throw new ZktuneError('DiskFailed', {

@@ -10,6 +10,7 @@ export default function useOwnHome(): () => void {
   const home = mkdtempSync(join(tmpdir(), 'test-home-'))
   for (const name of Object.keys(process.env)) if (OF_THE_USER.test(name)) Reflect.deleteProperty(process.env, name)
   process.env['HOME'] = home
+  process.env['USERPROFILE'] = home
   // In a container, the checkout often belongs to another user.
   writeFileSync(join(home, '.gitconfig'), `[safe]\ndirectory = ${JSON.stringify(process.cwd())}\n`)
   return () => rmSync(home, { recursive: true, force: true, maxRetries: 3 })

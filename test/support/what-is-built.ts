@@ -1,8 +1,10 @@
+import { sep } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import type { Plugin } from 'vitest/config'
 
-const SOURCES = fileURLToPath(new URL('../../src/', import.meta.url))
-const BUILT = fileURLToPath(new URL('../../dist/', import.meta.url))
+// The ids of Vite have slashes on every system.
+const SOURCES = fileURLToPath(new URL('../../src/', import.meta.url)).replaceAll(sep, '/')
+const BUILT = fileURLToPath(new URL('../../dist/', import.meta.url)).replaceAll(sep, '/')
 
 /**
  * Replaces imports of src/ in tests with the compiled files in dist/. Users run those, and child processes start faster

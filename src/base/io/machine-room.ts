@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process'
 import { existsSync, readFileSync, statfsSync } from 'node:fs'
 import os from 'node:os'
 import { join } from 'node:path'
@@ -72,9 +73,19 @@ export function freeBytesAt(folders: readonly string[]): number | null {
 /** Limit of this process and its children; null if unknown. Source: proc_pid_limits(5), `Max open files  soft  hard`. */
 export function openFilesLimit(): number | null {
   try {
+    if (process.platform === 'darwin') return Number(execFileSync('/bin/sh', ['-c', 'ulimit -n']).toString()) || null
     const soft = /^Max open files\s+(\d+)/m.exec(readFileSync('/proc/self/limits', 'utf8'))?.[1]
     return soft === undefined ? null : Number(soft)
   } catch {
     return null
+  }
+}
+
+/** How often Linux has killed a process for lack of memory; 0 on other systems. */
+export function memoryKills(): number {
+  try {
+    return Number(/^oom_kill (\d+)/m.exec(readFileSync('/proc/vmstat', 'latin1'))?.[1] ?? 0)
+  } catch {
+    return 0
   }
 }

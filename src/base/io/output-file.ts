@@ -16,7 +16,7 @@ import {
   writeFileSync,
   type Stats,
 } from 'node:fs'
-import { dirname, resolve } from 'node:path'
+import { dirname, resolve, isAbsolute } from 'node:path'
 
 import { ZktuneError } from '../kernel/errors.ts'
 import { makeFolders } from './make-folders.ts'
@@ -135,7 +135,7 @@ function targetOf(file: string): string {
   if (lstatSync(file, { throwIfNoEntry: false })?.isSymbolicLink() !== true) return file
   const link = readlinkSync(file)
   // Not `resolve`: the operating system must follow the links before each `..`.
-  return targetOf(link.startsWith('/') ? link : `${dirname(file)}/${link}`)
+  return targetOf(isAbsolute(link) ? link : `${dirname(file)}/${link}`)
 }
 
 function nearestFolder(folder: string): string {
@@ -145,7 +145,7 @@ function nearestFolder(folder: string): string {
 }
 
 /** Permissions say nothing about root, or about a folder such as /proc. */
-function tryFileIn(folder: string): void {
+export function tryFileIn(folder: string): void {
   const draft = draftIn(folder)
   closeSync(openSync(draft, 'wx', PRIVATE))
   rmSync(draft)

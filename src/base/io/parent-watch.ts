@@ -4,8 +4,10 @@ import { Worker } from 'node:worker_threads'
 const WATCH = `
 const { rmSync } = require('node:fs')
 const { workerData: { parent, graceMs, removes } } = require('node:worker_threads')
+// Windows keeps the id of a parent that has ended.
+const exists = () => { try { return process.kill(parent, 0) } catch (error) { return error.code !== 'ESRCH' } }
 const timer = setInterval(() => {
-  if (process.ppid === parent) return
+  if (process.ppid === parent && exists()) return
   clearInterval(timer)
   setTimeout(() => {
     for (const folder of removes) try { rmSync(folder, { recursive: true, force: true }) } catch {}

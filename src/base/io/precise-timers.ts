@@ -1,5 +1,6 @@
 import { Worker } from 'node:worker_threads'
 import type { Timer } from '../kernel/ports.ts'
+import { SLEEP_CODE } from './exact-sleep.ts'
 
 /** Linux ends a sleep up to 0.05 ms late (timer slack), and the message takes time too. */
 const LEAD_MS = 0.07
@@ -8,14 +9,14 @@ const LEAD_MS = 0.07
  * Code of the thread that sleeps until the shared time and then posts a message. A new turn announces a new time. Plain
  * JavaScript in a string, because worker threads cannot load TypeScript.
  */
-const SLEEPER = `
+const SLEEPER = `${SLEEP_CODE}
 const { parentPort, workerData } = require('node:worker_threads')
 const turns = new Int32Array(workerData, 0, 1)
 const due = new Float64Array(workerData, 8, 1)
 for (;;) {
   const turn = Atomics.load(turns, 0)
   const waitMs = due[0] - Number(process.hrtime.bigint()) / 1e6
-  if (waitMs > 0 && Atomics.wait(turns, 0, turn, waitMs) !== 'timed-out') continue
+  if (waitMs > 0 && !sleep(turns, 0, turn, waitMs)) continue
   parentPort.postMessage(0)
   Atomics.wait(turns, 0, turn)
 }

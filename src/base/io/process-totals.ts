@@ -1,8 +1,10 @@
+import { execFile } from 'node:child_process'
 import { readdirSync, readFileSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
 
 /** USER_HZ, the time unit of proc(5): 100 on every Linux platform that Node supports. */
 const TICKS_PER_SECOND = 100
+const PS_TIMEOUT_MS = 2_000
 
 /** Resources used by another process since its start. Each value is null without /proc. */
 export interface ProcessTotals {
@@ -45,6 +47,24 @@ export function processTotals(pid: number): ProcessTotals {
 export function cpuSecondsOf(pid: number): number | null {
   const stat = textOf(`/proc/${pid}/stat`)
   return stat === null ? null : cpuSecondsIn(stat)
+}
+
+/** As `cpuSecondsOf`, for a system with `ps` and without /proc. */
+export function cpuTimeByPs(pid: number): Promise<{ readonly cpuSeconds: number } | null> {
+  return new Promise((resolve) => {
+    execFile('ps', ['-o', 'time=', '-p', String(pid)], { timeout: PS_TIMEOUT_MS }, (_, output) => {
+      const cpuSeconds = secondsInPsTime(output)
+      resolve(cpuSeconds === null ? null : { cpuSeconds })
+    })
+  })
+}
+
+/** @param time `75:03.42` on macOS, `1-02:15:03` by POSIX */
+export function secondsInPsTime(time: string): number | null {
+  const [, days = 0, hours = 0, minutes, seconds] =
+    /^(?:(\d+)-)?(?:(\d+):)?(\d+):(\d+(?:[.,]\d+)?)$/.exec(time.trim()) ?? []
+  if (seconds === undefined) return null
+  return 60 * (60 * (24 * Number(days) + Number(hours)) + Number(minutes)) + Number(seconds.replace(',', '.'))
 }
 
 /** @returns memory that another process uses, in bytes; null without /proc */

@@ -1,7 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs'
-import { arch, homedir, hostname, release, tmpdir, type, userInfo } from 'node:os'
+import { arch, hostname, release, tmpdir, type, userInfo } from 'node:os'
 import { getHeapStatistics } from 'node:v8'
 import type { Host } from '../kernel/ports.ts'
+import { homeFolder } from './own-folders.ts'
 
 /** Java's names for the processor architectures. Monitoring tools compare these values. */
 const ARCHITECTURES: Readonly<Record<string, string>> = { x64: 'amd64', arm64: 'aarch64', ia32: 'x86' }
@@ -59,7 +60,7 @@ function readProperties(): ReadonlyMap<string, string> {
     ['os.arch', ARCHITECTURES[arch()] ?? arch()],
     ['os.version', release()],
     ['user.name', userName()],
-    ['user.home', homedir()],
+    ['user.home', homeFolder()],
     ['user.dir', process.cwd()],
   ])
 }

@@ -3,6 +3,7 @@ import type { OpenFile } from '../kernel/ports.ts'
 import { Prng } from '../kernel/prng.ts'
 import { PreciseTimers } from './precise-timers.ts'
 import { RealDisk } from './real-disk.ts'
+import { measureTickMs, sleepExactly } from './exact-sleep.ts'
 
 type OnDone = (error: Error | null) => void
 
@@ -12,6 +13,7 @@ const NEVER_CHANGED = new Int32Array(new SharedArrayBuffer(4))
 export class SlowedDisk extends RealDisk {
   readonly #schedule: SyncSchedule
   readonly #timers = new PreciseTimers()
+  readonly #tickMs = measureTickMs()
 
   constructor(model: DiskModel) {
     super()
@@ -37,7 +39,7 @@ export class SlowedDisk extends RealDisk {
       writeAndSyncNow: (bytes, position) => {
         const endMs = endOfSync(bytes.length)
         file.writeAndSyncNow(bytes, position)
-        blockUntil(endMs)
+        blockUntil(endMs, this.#tickMs)
       },
       resizeNow: (sizeBytes) => file.resizeNow(sizeBytes),
       closeNow: () => file.closeNow(),
@@ -47,7 +49,7 @@ export class SlowedDisk extends RealDisk {
   override syncFolder(folder: string): void {
     const endMs = this.#schedule.endOf(performance.now(), 0)
     super.syncFolder(folder)
-    blockUntil(endMs)
+    blockUntil(endMs, this.#tickMs)
   }
 
   #notBefore(endMs: number, onDone: OnDone): OnDone {
@@ -58,7 +60,7 @@ export class SlowedDisk extends RealDisk {
   }
 }
 
-function blockUntil(endMs: number): void {
+function blockUntil(endMs: number, tickMs: number): void {
   const waitMs = endMs - performance.now()
-  if (waitMs > 0) Atomics.wait(NEVER_CHANGED, 0, 0, waitMs)
+  if (waitMs > 0) sleepExactly(NEVER_CHANGED, 0, 0, waitMs, tickMs)
 }

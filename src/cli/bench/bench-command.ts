@@ -21,6 +21,7 @@ import { assignedSettings, sourceOf } from '../../library/plan/plan-source.ts'
 import { noteSavedRun, typedRun } from '../shell/saved-run.ts'
 import type { Shell } from '../shell/shell.ts'
 import { terminalText } from '../../report/document/terminal.ts'
+import { endedByFailure } from '../../base/kernel/disturbance.ts'
 
 export async function benchCommand(flags: BenchFlags, shell: Shell): Promise<ExitCode> {
   const { progress } = shell
@@ -57,6 +58,6 @@ export async function benchCommand(flags: BenchFlags, shell: Shell): Promise<Exi
   if (extension !== null) for (const verdict of breached) progress.note(`Threshold failed: ${sentenceOf(verdict)}`)
   if (isOnGitHub(shell.environment)) for (const line of annotationsOf(result)) progress.note(line)
   if (leftBehind.length > 0) return EXIT.failed
-  if (result.partial) return EXIT.interrupted
+  if (result.partial) return endedByFailure(result.disturbances) ? EXIT.failed : EXIT.interrupted
   return breached.length > 0 ? EXIT.breached : EXIT.done
 }

@@ -24,6 +24,7 @@ import { noteSavedRun } from '../shell/saved-run.ts'
 import type { Shell } from '../shell/shell.ts'
 import { terminalText } from '../../report/document/terminal.ts'
 import { gapList } from '../../report/config/gap-text.ts'
+import { endedByFailure } from '../../base/kernel/disturbance.ts'
 
 /** Prints the comparison. After an interruption it covers the completed pairs. */
 export async function compareCommand(names: readonly string[], flags: CompareFlags, shell: Shell): Promise<ExitCode> {
@@ -66,7 +67,10 @@ export function printCompared(compared: Compared, flags: OutputFlags, shell: She
 /** A failed configuration gives exit code 1, whatever `failOn` holds. */
 export function exitCodeOf(result: CompareResult, failOn: readonly FailOn[]): ExitCode {
   const { comparisons, arms, notes, partial, trials } = result
-  if (partial) return notes.some(({ kind }) => kind === 'lost-host') ? EXIT.failed : EXIT.interrupted
+  if (partial)
+    return endedByFailure(result.disturbances) || notes.some(({ kind }) => kind === 'lost-host')
+      ? EXIT.failed
+      : EXIT.interrupted
   if (result.sweep?.limit !== undefined) return result.sweep.limit.passed === null ? EXIT.breached : EXIT.done
   const hasFailedPoint = result.sweep?.points.some(({ problem }) => problem !== null) === true
   if (

@@ -32,6 +32,7 @@ import { readRecommendation } from '../../library/recommend/saved-recommendation
 import { refuseFlags, refuseUnrepeatable } from './repeatable.ts'
 import { rerunComparison, rerunRecommendation } from './rerun-others.ts'
 import { findRun } from './saved-runs.ts'
+import { endedByFailure } from '../../base/kernel/disturbance.ts'
 
 /** Fewer runs give no confidence interval to judge by. */
 const RUNS_MIN = 3
@@ -86,7 +87,7 @@ async function repeat(path: string, flags: RerunFlags, shell: Shell): Promise<Ex
       : terminalText(rerunDocument(document), shell.terminal),
   )
   throwProblems(unsaved)
-  if (result.partial) return EXIT.interrupted
+  if (result.partial) return endedByFailure(result.disturbances) ? EXIT.failed : EXIT.interrupted
   return leftBehind.length > 0 || document.verdict === 'not-reproduced' ? EXIT.failed : EXIT.done
 }
 

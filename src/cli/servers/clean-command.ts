@@ -1,5 +1,3 @@
-import { tmpdir } from 'node:os'
-
 import { findLeftovers, removeLeftover } from '../../harness/ensemble/leftovers.ts'
 import { gather, throwProblems, type Problem } from '../../base/kernel/problems.ts'
 import { commandLine } from '../../base/text/command-line.ts'
@@ -12,13 +10,14 @@ import { cleanHosts } from './clean-hosts.ts'
 import { requireFolder } from '../../config/files/profile-files.ts'
 import type { Shell } from '../shell/shell.ts'
 import { terminalText } from '../../report/document/terminal.ts'
+import { scratchFolders } from '../../base/io/own-folders.ts'
 
 /** Removes folders that zktune marked as its own, and stops the servers that still use them. */
 export async function clean(parents: readonly string[], flags: CleanFlags, shell: Shell): Promise<ExitCode> {
   const problems: Problem[] = []
   for (const parent of parents) gather(problems, () => requireFolder('zktune clean', parent))
   throwProblems(problems)
-  const { leftovers, leftAlone } = findLeftovers([tmpdir(), ...parents])
+  const { leftovers, leftAlone } = findLeftovers([...scratchFolders(), ...parents])
   const isDryRun = flags.dryRun === true
   const hosts = flags.hosts === undefined ? null : await cleanHosts(flags.hosts, isDryRun, shell)
   if (!isDryRun) for (const leftover of leftovers) await removeLeftover(leftover)

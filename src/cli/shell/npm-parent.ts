@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs'
 import type { Environment } from '../../library/call/caller.ts'
+import { errnoOf } from '../../base/io/system-error.ts'
 
 const POLL_MS = 500
 const ANCESTORS_MAX = 6
@@ -33,7 +34,7 @@ export function watchNpmParent(environment: Environment, onEnded: () => void): v
 /** @returns a check whether the ancestors up to npm are still the same; null when npm is not among them */
 function readLineage(): (() => boolean) | null {
   const parentPid = process.ppid
-  if (process.platform !== 'linux') return () => process.ppid === parentPid
+  if (process.platform !== 'linux') return () => process.ppid === parentPid && exists(parentPid)
   const lineage = lineageToNpm(process.pid, readAncestor)
   if (lineage === null) return null
   return () => lineage.every((each) => readAncestor(each.pid)?.parentPid === each.parentPid)
@@ -61,5 +62,14 @@ function readAncestor(pid: number): Ancestor | null {
     return { pid, parentPid, commandLine }
   } catch {
     return null // it has ended
+  }
+}
+
+/** Windows keeps the id of a parent that has ended. */
+function exists(pid: number): boolean {
+  try {
+    return process.kill(pid, 0)
+  } catch (error) {
+    return errnoOf(error) !== 'ESRCH'
   }
 }

@@ -1,6 +1,6 @@
 const MEASURING = ['bench', 'compare', 'recommend']
-/** These print no command, or only for a program. */
-const SILENT = ['agent', 'completion', 'server']
+/** These print no command that depends on the shell. */
+const SILENT = ['agent', 'clean', 'completion', 'lint', 'server']
 
 /** The limits of a system other than Linux. @param isCalculation the command starts no server */
 export function systemNotes(command: string, isCalculation: boolean): readonly string[] {
@@ -9,8 +9,7 @@ export function systemNotes(command: string, isCalculation: boolean): readonly s
   const measures = MEASURING.includes(command) && !isCalculation
   return [
     isWindows && 'Printed commands are for a POSIX shell, such as Git Bash.',
-    measures &&
-      'Left out for servers on this machine: their CPU time, their process memory, and shares of CPU. These need Linux.',
+    measures && 'Left out for servers on this machine: their process memory, and shares of CPU. These need Linux.',
     measures && isWindows && 'Left out too: the costs of a hang, because Windows cannot freeze a server.',
   ].filter((note) => note !== false)
 }

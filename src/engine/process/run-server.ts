@@ -1,5 +1,6 @@
+import { performance } from 'node:perf_hooks'
 import { removeOrphanedNow } from './orphaned-folders.ts'
-import type { ServerMessage, ServerRole } from './server-message.ts'
+import type { ServerMessage, ServerRole, ServerOrder } from './server-message.ts'
 import { asProbeRequest, liveHeapBytes } from './server-probe.ts'
 import { endWithParent } from '../../base/io/parent-watch.ts'
 import { errnoOf, explainSystemError } from '../../base/io/system-error.ts'
@@ -17,6 +18,8 @@ export interface RunnableServer {
   stop(): Promise<void>
   /** @returns its duration in milliseconds */
   takeSnapshot(): Promise<number>
+  /** Removes the files that the newest snapshot has replaced. */
+  purge(): void
 }
 
 export interface ServerHooks {
@@ -59,7 +62,11 @@ export async function runServer(options: RunServerOptions): Promise<void> {
     })
     if (process.connected)
       setTimeout(() => endWithParent(ORPHAN_GRACE_MS, options.orphanRemoves), WATCH_AFTER_MS).unref()
-    process.on('message', (message) => void answerProbe(message, server))
+    process.on('message', (message: ServerOrder | object) => {
+      if (message === 'stop') end({ kind: 'asked' })
+      else if (message === 'purge') server.purge()
+      else void (message === 'tell-cpu' ? tellCpu() : answerProbe(message, server))
+    })
     const ended = await ending
     if (ended.kind === 'failed') throw ended.error
     await stopWithin(STOP_DEADLINE_MS, server)
@@ -70,6 +77,15 @@ export async function runServer(options: RunServerOptions): Promise<void> {
     await sendToParent({ kind: 'failed', code, where, what, mend })
     throw known
   }
+}
+
+function tellCpu(): Promise<void> {
+  const { user, system } = process.cpuUsage()
+  return sendToParent({
+    kind: 'cpu',
+    cpuMs: (user + system) / 1_000,
+    loopMs: performance.eventLoopUtilization().active,
+  })
 }
 
 async function answerProbe(message: unknown, server: RunnableServer): Promise<void> {

@@ -20,6 +20,12 @@ export type ServerMessage =
       readonly value: number
     }
   | {
+      /** The answer to the order `tell-cpu`: the time of the process, and the time in which its event loop did not wait. */
+      readonly kind: 'cpu'
+      readonly cpuMs: number
+      readonly loopMs: number
+    }
+  | {
       /** Why the process is about to exit with code 1 or 2. */
       readonly kind: 'failed'
       readonly code: ErrorCode
@@ -28,7 +34,10 @@ export type ServerMessage =
       readonly mend: string
     }
 
-const KINDS: readonly ServerMessage['kind'][] = ['serving', 'waiting', 'probed', 'failed']
+/** Messages of the parent. `stop` is for Windows, where a signal kills at once. */
+export type ServerOrder = 'stop' | 'purge' | 'tell-cpu'
+
+const KINDS: readonly ServerMessage['kind'][] = ['serving', 'waiting', 'probed', 'cpu', 'failed']
 
 /** @returns null for any other message */
 export function asServerMessage(value: unknown): ServerMessage | null {

@@ -66,6 +66,7 @@ export function startServer(
   const watches = watchStores(settings, server, hooks.onNote)
   return {
     takeSnapshot: () => new Promise((resolve) => server.takeSnapshot(resolve)),
+    purge: () => server.purge(),
     stop: () =>
       new Promise((resolve) => {
         for (const watch of watches) watch.stop()

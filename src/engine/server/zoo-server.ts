@@ -226,6 +226,11 @@ export class ZooServer {
     this.#snapshotter.takeNow(this.#server.appliedSlot, this.#server.tree, onWritten)
   }
 
+  /** Removes the files that the newest snapshot has replaced. */
+  purge(): void {
+    this.#snapshotter.purge(1)
+  }
+
   /** Closes everything, after the log has all that this server has served. May be called more than once. */
   stop(onStopped: () => void): void {
     if (this.#isStopped) return onStopped()

@@ -1,13 +1,13 @@
 import { spawn, type ChildProcess } from 'node:child_process'
 import { closeSync, openSync } from 'node:fs'
 import { getHeapStatistics } from 'node:v8'
-import type { ServerRole } from '../../engine/process/server-message.ts'
+import type { ServerRole, ServerOrder } from '../../engine/process/server-message.ts'
 import type { ProbeKind, ProbeRequest } from '../../engine/process/server-probe.ts'
 import type { ServerPaths } from './run-folders.ts'
 import { writeServerArguments, type ServerArguments } from '../../engine/process/server-arguments.ts'
 import { ServerChild } from './server-child.ts'
 import { asServerMessage } from '../../engine/process/server-message.ts'
-import { endedEarly, exitText, nodeArguments, notStarted, type ServerProcess } from './local-process.ts'
+import { endedEarly, exitText, nodeArguments, notStarted, type ServerProcess, type CpuTime } from './local-process.ts'
 import { ZktuneError } from '../../base/kernel/errors.ts'
 
 interface StartOptions extends Pick<ServerArguments, 'orphanRemoves' | 'reaches' | 'disk'> {
@@ -20,6 +20,8 @@ interface StartOptions extends Pick<ServerArguments, 'orphanRemoves' | 'reaches'
  * With this one, they all collect once for about 64 MiB of commands.
  */
 const FIRST_HEAP_LIMIT = '--initial-old-space-size=128'
+/** A frozen server does not answer. */
+const CPU_ANSWER_MS = 1_000
 
 /**
  * One built-in server as a child process, with its output in a file. The IPC channel closes when either process ends,
@@ -28,6 +30,7 @@ const FIRST_HEAP_LIMIT = '--initial-old-space-size=128'
 export class BuiltinProcess extends ServerChild implements ServerProcess {
   readonly serving: Promise<ServerRole>
   readonly #child: ChildProcess
+  readonly #cpuWaiters: ((time: CpuTime) => void)[] = []
   #onProbed: (value: number) => void = () => undefined
 
   private constructor(paths: ServerPaths, child: ChildProcess, pid: number, onWaiting: (text: string) => void) {
@@ -40,11 +43,13 @@ export class BuiltinProcess extends ServerChild implements ServerProcess {
         if (message?.kind === 'serving') resolve(message.role)
         if (message?.kind === 'waiting') onWaiting(message.text)
         if (message?.kind === 'probed') this.#onProbed(message.value)
+        if (message?.kind === 'cpu')
+          this.#cpuWaiters.shift()?.({ cpuSeconds: message.cpuMs / 1_000, loopMs: message.loopMs })
         if (message?.kind === 'failed') {
           failure = new ZktuneError(message.code, { ...message, where: `server ${paths.id}, ${message.where}` })
         }
       })
-      child.once('exit', (code, signal) => reject(failure ?? endedEarly(paths, exitText({ code, signal }))))
+      child.once('exit', (code, signal) => reject(failure ?? endedEarly(paths, { code, signal })))
     })
     // Prevents an unhandled rejection when a caller stops the server during startup.
     this.serving.catch(() => undefined)
@@ -80,6 +85,20 @@ export class BuiltinProcess extends ServerChild implements ServerProcess {
     } finally {
       closeSync(printed)
     }
+  }
+
+  cpuTime(): Promise<CpuTime | null> {
+    return new Promise((resolve) => {
+      if (!this.#child.connected) return resolve(null)
+      setTimeout(resolve, CPU_ANSWER_MS, null).unref()
+      this.#cpuWaiters.push(resolve)
+      this.#child.send('tell-cpu' satisfies ServerOrder)
+    })
+  }
+
+  purge(): Promise<void> {
+    if (this.#child.connected) this.#child.send('purge' satisfies ServerOrder)
+    return Promise.resolve()
   }
 
   probe(kind: ProbeKind): Promise<number> {

@@ -86,6 +86,8 @@ export interface EnsembleOptions extends InternalOptions {
   readonly signal?: AbortSignal
   /** Keeps the temporary folders after the ensemble has stopped. Default false. */
   readonly keep?: boolean
+  /** @internal Removes old logs and snapshots while the servers run, unless their folders are kept. */
+  readonly boundsDisk?: boolean
   /** A permanent folder: an ensemble that is started on it again has its earlier data. Null: a temporary folder. */
   readonly folder?: string | null
   /** Gives each server a REST gateway on a free port; only for the built-in engine. Default false. */
@@ -103,6 +105,7 @@ export type RunOptions = Pick<
   EnsembleOptions,
   | 'signal'
   | 'keep'
+  | 'boundsDisk'
   | 'hasRelays'
   | 'jvms'
   | 'folder'

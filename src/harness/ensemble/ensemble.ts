@@ -58,6 +58,8 @@ export interface ServerUse extends ProcessTotals {
   readonly compilationMs: number | null
   /** Absent or empty: unknown. */
   readonly threads?: readonly ThreadTimes[]
+  /** Without /proc, for a built-in server: the time in which its event loop did not wait. */
+  readonly loopMs?: number
   /** Absent or null: no CPU limit is known. */
   readonly throttling?: CpuThrottling | null
 }

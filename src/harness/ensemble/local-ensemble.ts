@@ -118,16 +118,18 @@ export class LocalEnsemble implements Ensemble {
     return new Map(await Promise.all(texts))
   }
 
-  usage(): Promise<ReadonlyMap<number, ServerUse>> {
+  async usage(): Promise<ReadonlyMap<number, ServerUse>> {
     const hasJvm = this.kind === 'apache'
-    const perServer = this.#servers.map((server) => {
+    const perServer = this.#servers.map(async (server) => {
       const pid = pidOf(server)
+      const totals = processTotals(pid)
       const compiledMs = hasJvm ? compilationMs(pid) : null
       return [
         server.paths.id,
         {
           pid,
-          ...processTotals(pid),
+          ...totals,
+          ...(totals.cpuSeconds === null && server.process.isAlive && (await server.process.cpuTime())),
           memoryBytes: memoryBytesOf(pid),
           compilationMs: compiledMs,
           threads: threadTimes(pid),
@@ -135,7 +137,7 @@ export class LocalEnsemble implements Ensemble {
         },
       ] as const
     })
-    return Promise.resolve(new Map(perServer))
+    return new Map(await Promise.all(perServer))
   }
 
   stop(): Promise<void> {

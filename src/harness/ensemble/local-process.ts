@@ -4,7 +4,7 @@ import { fileURLToPath, pathToFileURL } from 'node:url'
 import type { ServerRole } from '../../engine/process/server-message.ts'
 import type { ProbeKind } from '../../engine/process/server-probe.ts'
 import type { ServerPaths } from './run-folders.ts'
-import { ZktuneError } from '../../base/kernel/errors.ts'
+import { ZktuneError, type ErrorFacts } from '../../base/kernel/errors.ts'
 
 const TAIL_LINES = 12
 
@@ -12,6 +12,24 @@ const TAIL_LINES = 12
 export interface Exit {
   readonly code: number | null
   readonly signal: NodeJS.Signals | null
+}
+
+export interface CpuTime {
+  readonly cpuSeconds: number
+  /** The time in which the only thread for requests did not wait. Absent: there are several. */
+  readonly loopMs?: number
+}
+
+/** A server has ended before it served. */
+export class EndedEarly extends ZktuneError {
+  readonly server: number
+  readonly exit: Exit
+
+  constructor(server: number, exit: Exit, facts: ErrorFacts) {
+    super('ServerFailed', facts)
+    this.server = server
+    this.exit = exit
+  }
 }
 
 /** One server of a local ensemble. The process ends with zktune. */
@@ -25,6 +43,10 @@ export interface ServerProcess {
   /** Asks the process to stop, and kills it after `deadlineMs`. */
   stop(deadlineMs: number): Promise<void>
   killNow(): void
+  /** For a system without /proc. @returns null if it is unknown */
+  cpuTime(): Promise<CpuTime | null>
+  /** Removes old snapshots, and the logs that only they need. */
+  purge(): Promise<void>
   /** One at a time, while the server serves clients. @throws ZktuneError ServerFailed */
   probe(kind: ProbeKind): Promise<number>
 }
@@ -57,12 +79,11 @@ export function exitText({ code, signal }: Exit): string {
   return signal ?? `exit code ${code}`
 }
 
-/** @param how for example `exit code 1` or `SIGKILL` */
-export function endedEarly(paths: ServerPaths, how: string): ZktuneError {
+export function endedEarly(paths: ServerPaths, exit: Exit): ZktuneError {
   const tail = tailOf(paths.output)
-  return new ZktuneError('ServerFailed', {
+  return new EndedEarly(paths.id, exit, {
     where: `server ${paths.id}`,
-    what: `the server ended during startup with ${how}${tail === '' ? ' and without output' : `; last output:\n${tail}\n`}`,
+    what: `the server ended during startup with ${exitText(exit)}${tail === '' ? ' and without output' : `; last output:\n${tail}\n`}`,
     mend: `Check its configuration ${paths.config}. Use --keep to keep the folders of the run.`,
   })
 }

@@ -29,6 +29,7 @@ const NAMES = Object.keys({
   seed: true,
   splitsLog: true,
   tree: true,
+  boundsDisk: false,
   hasUserData: true,
   orphanRemoves: true,
   onServerWaiting: true,

@@ -1,11 +1,11 @@
 import { existsSync, readFileSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { mkdtemp } from 'node:fs/promises'
-import { tmpdir } from 'node:os'
 import { dirname, join, resolve } from 'node:path'
 import { makeFolders } from '../../base/io/make-folders.ts'
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import { formInConfig } from './ensemble-form.ts'
 import { processMarkOf, newOwner, writeOwner, type RunOwner } from '../../base/io/run-owner.ts'
+import { scratchFolder } from '../../base/io/own-folders.ts'
 
 /** Subfolders of dataDir in which the two engines store their data. */
 const DATA_FOLDERS = ['zktune-1', 'version-2']
@@ -93,7 +93,7 @@ export class RunFolders {
       if (options.form !== undefined) refuseOtherForm(run, options.form)
       return RunFolders.#lay({ run, dataRoot: null, logRoot: null }, options, false)
     }
-    const run = await freshFolder(tmpdir())
+    const run = await freshFolder(scratchFolder())
     const roots: string[] = [run]
     try {
       const rootIn = async (parent: string | null): Promise<string | null> => {

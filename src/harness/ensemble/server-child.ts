@@ -1,5 +1,6 @@
 import type { ChildProcess } from 'node:child_process'
 import type { Exit } from './local-process.ts'
+import type { ServerOrder } from '../../engine/process/server-message.ts'
 
 /** A server process started by zktune, with its exit status and methods to stop it. */
 export class ServerChild {
@@ -34,7 +35,8 @@ export class ServerChild {
   /** Asks the process to stop, and kills it after `deadlineMs`. */
   async stop(deadlineMs: number): Promise<void> {
     if (!this.isAlive) return
-    this.#child.kill('SIGTERM')
+    if (process.platform === 'win32' && this.#child.connected) this.#child.send('stop' satisfies ServerOrder)
+    else this.#child.kill('SIGTERM')
     const deadline = setTimeout(() => this.killNow(), deadlineMs)
     await this.exited
     clearTimeout(deadline)

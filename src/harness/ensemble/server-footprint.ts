@@ -22,7 +22,7 @@ export async function footprintOf(pid: number, paths: ServerPaths, dataFolder: s
   }
 }
 
-function filesIn(folder: string, pattern: RegExp): readonly string[] {
+export function filesIn(folder: string, pattern: RegExp): readonly string[] {
   try {
     return readdirSync(folder).flatMap((name) => (pattern.test(name) ? [join(folder, name)] : []))
   } catch {

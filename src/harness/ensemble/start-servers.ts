@@ -18,6 +18,7 @@ import {
 } from './server-config.ts'
 import { LocalServerControl } from './server-control.ts'
 import { portsOf } from './server-ports.ts'
+import { boundDiskUse } from './disk-bound.ts'
 
 export async function startServers(
   folders: RunFolders,
@@ -105,6 +106,7 @@ export async function startServers(
     watch(server.process)
     if (server.adminPort !== null && !(await engine.hasAdminServer(server.paths))) server.adminPort = null
   }
+  const endBound = options.boundsDisk === true && !isKept ? boundDiskUse(started, engine.dataFolder) : null
   return new LocalEnsemble(engine, started, {
     control,
     bootMs,
@@ -115,6 +117,7 @@ export async function startServers(
     sasl: options.sasl === true ? sasl : null,
     onStopping: () => {
       isStopping = true
+      endBound?.()
     },
     onStopped: () => {
       relays.close()

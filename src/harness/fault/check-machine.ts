@@ -1,10 +1,10 @@
-import { tmpdir } from 'node:os'
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import type { RunPlan } from '../../config/profile/plan.ts'
 import { requireSmallDisk } from '../ensemble/disk-filler.ts'
 import { pauseObstacle } from '../ensemble/process-pauses.ts'
 import type { PlannedFault } from './fault-plan.ts'
 import { requireSlowSyncs } from '../ensemble/slow-syncs.ts'
+import { scratchFolder } from '../../base/io/own-folders.ts'
 
 /**
  * Checks that this machine can create the faults. Call it before the ensemble starts.
@@ -24,6 +24,6 @@ export async function checkMachineFor(
       what: 'it needs strace, which only Linux has',
       mend: 'Emulate a slow disk with --profile hard-disk.',
     })
-  if (faults.some(({ kind }) => kind === 'fill-disk')) requireSmallDisk(logParent ?? dataParent ?? tmpdir())
+  if (faults.some(({ kind }) => kind === 'fill-disk')) requireSmallDisk(logParent ?? dataParent ?? scratchFolder())
   if (faults.some(({ kind }) => kind === 'slow-disk')) await requireSlowSyncs()
 }

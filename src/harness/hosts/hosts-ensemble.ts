@@ -270,7 +270,7 @@ async function startOnce(
   parts: readonly Part[],
   count: number,
   secrets: RunSecrets,
-  { signal, keep = false, jvms, readyTimeoutMs }: StartOptions,
+  { signal, keep = false, boundsDisk = false, jvms, readyTimeoutMs }: StartOptions,
 ): Promise<Started> {
   const held = await Promise.all(
     parts.map(({ servers, address, ports }) => servers.call('hold', servers.ids.length, address, ports)),
@@ -294,6 +294,7 @@ async function startOnce(
           const what = { ids: servers.ids, ports, tree, ...secrets }
           return await servers.call('start', own, what, {
             keep,
+            boundsDisk,
             jvmPool: jvms?.name ?? null,
             readyTimeoutMs: readyTimeoutMs ?? null,
           })

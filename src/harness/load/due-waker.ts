@@ -1,5 +1,6 @@
 import { Worker } from 'node:worker_threads'
 import type { Schedule } from './arrivals.ts'
+import { SLEEP_CODE } from '../../base/io/exact-sleep.ts'
 
 /** A schedule whose times wake this process until it is cancelled. */
 export interface FollowedSchedule extends Schedule {
@@ -44,7 +45,7 @@ const WAKE_MIN_MS = 0.1
  * next request; the thread posts nothing for a request that was sent in the meantime. Differences of the counters are
  * taken modulo 2^32. Plain JavaScript in a string, because worker threads cannot load TypeScript.
  */
-const WAKER = `
+const WAKER = `${SLEEP_CODE}
 const { parentPort, workerData } = require('node:worker_threads')
 const control = new Int32Array(workerData, 0, ${CONTROL_BYTES / 4})
 const times = new Float64Array(workerData, ${CONTROL_BYTES})
@@ -72,7 +73,7 @@ for (;;) {
   // A pending message covers this request only if the process reads the clock after the due time.
   if (waitMs <= 0 && Atomics.load(control, ${POSTED}) === 1) waitMs = dueMs - now
   if (waitMs > 0) {
-    Atomics.wait(control, ${TURN}, turn, waitMs)
+    sleep(control, ${TURN}, turn, waitMs)
     continue
   }
   next = (next + 1) | 0

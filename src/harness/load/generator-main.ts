@@ -1,6 +1,6 @@
 /**
  * Process of a load generator. It receives tasks from its parent over the IPC channel, sends back results, and ends
- * with its parent. It ignores SIGINT, because Ctrl-C reaches every process of a terminal and the parent handles it.
+ * with its parent. It ignores the signals that reach a whole process group, because the parent handles them.
  */
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import { endWithParent } from '../../base/io/parent-watch.ts'
@@ -29,7 +29,7 @@ let generator: Generator | null = null
 /** Resolves when the last message has been sent. Messages are lost if the process exits earlier. */
 let lastSent: Promise<void> = Promise.resolve()
 
-process.on('SIGINT', () => undefined)
+for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => undefined)
 process.once('disconnect', () => process.exit(0))
 if (!process.connected) process.exit(0)
 endWithParent(ORPHAN_GRACE_MS)

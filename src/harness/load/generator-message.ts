@@ -155,6 +155,8 @@ interface RecordedSending {
 export interface RecordedCosts {
   readonly pid: number
   readonly cpuSeconds: number
+  /** Time in which the event loop did not wait. Absent in results of earlier releases. */
+  readonly loopSeconds?: number
   readonly eventLoopDelayMs: { readonly p50: number; readonly p99: number; readonly max: number }
 }
 

@@ -1,4 +1,4 @@
-import { monitorEventLoopDelay } from 'node:perf_hooks'
+import { monitorEventLoopDelay, performance } from 'node:perf_hooks'
 import type { CostMeter } from './generate.ts'
 import type { RecordedCosts } from './generator-message.ts'
 
@@ -8,9 +8,11 @@ const SAMPLING_MS = 10
 export class ProcessCosts implements CostMeter {
   readonly #delay = monitorEventLoopDelay({ resolution: SAMPLING_MS })
   #before: NodeJS.CpuUsage = process.cpuUsage()
+  #loopBefore = performance.eventLoopUtilization()
 
   start(): void {
     this.#before = process.cpuUsage()
+    this.#loopBefore = performance.eventLoopUtilization()
     this.#delay.reset()
     this.#delay.enable()
   }
@@ -23,6 +25,7 @@ export class ProcessCosts implements CostMeter {
     return {
       pid: process.pid,
       cpuSeconds: (user + system) / 1e6,
+      loopSeconds: performance.eventLoopUtilization(this.#loopBefore).active / 1_000,
       eventLoopDelayMs: {
         p50: lateMs(this.#delay.percentile(50)),
         p99: lateMs(this.#delay.percentile(99)),

@@ -16,6 +16,8 @@ import type { AgreedTls } from '../load/generator-message.ts'
 import type { Arrivals, OperationKind, RunPlan, SweptKey } from '../../config/profile/plan.ts'
 import type { ScalabilityLaw, ScalabilityPoint } from '../../base/stats/scalability-law.ts'
 import type { LatencySummary } from '../../base/stats/latency-histogram.ts'
+import type { Disturbance } from '../../base/kernel/disturbance.ts'
+import type { MachineFinding } from './machine-finding.ts'
 
 export type { LatencySummary, ServerEvent }
 
@@ -182,6 +184,10 @@ export interface BenchResult {
   readonly notHonoured: readonly { readonly key: string; readonly reason: string }[]
   /** True for an interrupted run: the results cover only part of it. */
   readonly partial: boolean
+  /** Absent: none. */
+  readonly disturbances?: readonly Disturbance[]
+  /** Absent: none. */
+  readonly machineFindings?: readonly MachineFinding[]
 }
 
 /** A machine of a run with `--hosts`. */
@@ -407,6 +413,8 @@ export interface GeneratorCost {
   readonly pid: number
   /** User and system time of the process. */
   readonly cpuSeconds: number
+  /** Time in which the event loop did not wait. Absent in results of earlier releases. */
+  readonly loopSeconds?: number
   /** Share of one core, 0 to about 1; near 1, the load generator limits the results. */
   readonly cpuShare: number
   /** Event loop delay in milliseconds, sampled every 10 ms. */

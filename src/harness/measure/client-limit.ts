@@ -26,7 +26,7 @@ interface ClientSigns {
  * @returns the reason as a clause; null without a sign of that
  */
 export function clientLimit({ generators, responseUs, serviceUs, lateness }: ClientSigns): string | null {
-  const busiest = Math.max(0, ...generators.map(({ cpuShare }) => cpuShare))
+  const busiest = busiestShare(generators)
   if (busiest >= CPU_SHARE_MAX) return `a process used ${percent(busiest, 'whole')} of a core`
   const p99 = responseUs.p99 ?? responseUs.max
   if (p99 === null) return null
@@ -46,4 +46,12 @@ export function clientLimit({ generators, responseUs, serviceUs, lateness }: Cli
     return `the event loop was delayed by ${durationText(delayUs / 1_000, 2)} (p99)`
   }
   return null
+}
+
+/** The share of a core that the busiest generator needed for its requests. Its collector and its timer can run on other cores. */
+export function busiestShare(generators: readonly GeneratorCost[]): number {
+  const shares = generators.map(({ cpuShare, cpuSeconds, loopSeconds = Infinity }) =>
+    loopSeconds < cpuSeconds ? (cpuShare * loopSeconds) / cpuSeconds : cpuShare,
+  )
+  return Math.max(0, ...shares)
 }

@@ -5,6 +5,7 @@ import { exactCores, usableMemoryBytes } from '../../base/io/machine-room.ts'
 import { ownVersion } from '../../base/io/own-version.ts'
 import type { RunPlan } from '../../config/profile/plan.ts'
 import type { Durability, Environment } from './bench-result.ts'
+import { isInMemory, scratchFolder } from '../../base/io/own-folders.ts'
 
 /** The parent folders of all servers. */
 interface DataFolders {
@@ -19,12 +20,9 @@ export function foldersOf({
   logParent,
   splitsLog,
 }: Pick<RunPlan, 'dataParent' | 'logParent' | 'splitsLog'>): DataFolders {
-  const dataFolder = dataParent ?? os.tmpdir()
+  const dataFolder = dataParent ?? scratchFolder()
   return { dataFolder, logFolder: logParent ?? (splitsLog ? dataFolder : null) }
 }
-
-/** File systems in memory: a sync does not make data durable there. */
-const MEMORY_FILE_SYSTEMS: readonly string[] = ['tmpfs', 'ramfs']
 
 export function environmentOf({ dataFolder, logFolder }: DataFolders): Omit<Environment, 'tls'> {
   return {
@@ -62,7 +60,7 @@ export function durabilityOf(
   platform: NodeJS.Platform,
 ): Durability {
   if (plan.isUnsafe) return 'unsynced'
-  if (logFileSystem !== null && MEMORY_FILE_SYSTEMS.includes(logFileSystem)) return 'unsynced'
+  if (isInMemory(logFileSystem)) return 'unsynced'
   // Only Linux reports a file system.
   if (platform === 'linux' || plan.hosts !== undefined) return logFileSystem === null ? 'unknown' : 'synced'
   return platform === 'darwin' && plan.engine === 'builtin' ? 'synced' : 'unknown'
@@ -73,7 +71,7 @@ export function plannedDurability(plan: RunPlan): Durability {
   // The file systems of this machine say nothing about remote servers.
   if (plan.remote !== null) return 'unknown'
   if (plan.hosts !== undefined) return durabilityOf(plan, plan.hosts.logFileSystem ?? null, process.platform)
-  return durabilityOf(plan, fileSystemType(plan.logParent ?? plan.dataParent ?? os.tmpdir()), process.platform)
+  return durabilityOf(plan, fileSystemType(plan.logParent ?? plan.dataParent ?? scratchFolder()), process.platform)
 }
 
 const CLOCK_STEPS = 1_000

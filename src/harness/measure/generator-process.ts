@@ -8,6 +8,8 @@ import type {
   RecordedPhase,
 } from '../load/generator-message.ts'
 import { startLocalGenerator, type GeneratorChannel, type StartGenerator } from './generator-channel.ts'
+import { Disturbed } from '../../base/kernel/disturbance.ts'
+import { OUTSIDE_SIGNALS } from './disturbance-watch.ts'
 
 /** Applies after `close`; closing the sessions has its own, shorter deadline. */
 const CLOSE_DEADLINE_MS = 5_000
@@ -102,6 +104,8 @@ export class GeneratorProcess implements AsyncDisposable {
 }
 
 function endedEarly(name: string, how: string, printed: string): ZktuneError {
+  if (OUTSIDE_SIGNALS.some((signal) => signal === how))
+    return new Disturbed({ kind: 'killed-generator', signal: how }, { where: `load generator (${name})` })
   return new ZktuneError('ServerFailed', {
     where: `load generator (${name})`,
     what: `the process ended with ${how} before it returned results${printed === '' ? '' : `; its output:\n${printed}\n`}`,

@@ -1,6 +1,7 @@
 /** Finds the latencies of a phase that say more about the measuring machine than about the configuration. */
 import type { BootPhase, LatencyMark, LatencyMarks } from './bench-result.ts'
 import type { MachineUse } from './phase-use.ts'
+import { busiestShare } from './client-limit.ts'
 
 /** Below this share of all cores, a request rarely waits for one. */
 const CORES_BUSY_MAX = 0.6
@@ -38,7 +39,7 @@ function markIn(phase: BootPhase, figure: keyof LatencyMarks): LatencyMark | nul
   const lateUs = phase.sending?.latenessUs[figure] ?? 0
   const serviceUs = phase.serviceUs?.[figure] ?? latencyUs
   const isLate = Math.min(lateUs, latencyUs - serviceUs) > DISTORTS * latencyUs
-  return isLate || phase.generators.some(({ cpuShare }) => cpuShare >= 0.9) ? 'load-generator' : null
+  return isLate || busiestShare(phase.generators) >= 0.9 ? 'load-generator' : null
 }
 
 function waitsForCores({ busyShare, otherShare, coreWaitUs }: MachineUse, waits: number, latencyUs: number): boolean {

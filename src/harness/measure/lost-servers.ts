@@ -3,8 +3,11 @@ import { lastLines } from '../ensemble/local-process.ts'
 import type { LostHost } from '../ensemble/ensemble-options.ts'
 import { atHost, ZktuneError } from '../../base/kernel/errors.ts'
 import type { RunPlan } from '../../config/profile/plan.ts'
+import { Disturbed } from '../../base/kernel/disturbance.ts'
 
-const DISK_FULL = /no space left on/i
+const DISK_FULL = /no space left on|disk quota exceeded/i
+/** Apache logs a stack trace and its shutdown after the cause. */
+const CAUSE_LINES = 80
 
 /**
  * The servers that ended during a run although nothing stopped them. The run fails if one ended because of an error, or
@@ -59,13 +62,14 @@ export class LostServers {
     if (this.#first === null) return null
     const { id, how } = this.#first
     const server = (await ensemble.servers()).find((each) => each.id === id)
-    const output = lastLines((await ensemble.logs()).get(id) ?? '')
-    if (DISK_FULL.test(output)) {
-      return new ZktuneError('DiskFailed', {
-        where: server?.dataDir ?? `server ${id}`,
-        what: `the disk is full, so server ${id} stopped during the run`,
-        mend: 'Free space on this disk, use --data-dir for a folder on another disk, or shorten the run.',
-      })
+    const log = (await ensemble.logs()).get(id) ?? ''
+    const output = lastLines(log)
+    if (DISK_FULL.test(lastLines(log, CAUSE_LINES))) {
+      const folder = server?.dataDir ?? `server ${id}`
+      return new Disturbed(
+        { kind: 'full-disk', folder },
+        { where: folder, what: `the disk is full, so server ${id} stopped during the run` },
+      )
     }
     return new ZktuneError('ServerFailed', {
       where: `server ${id}`,

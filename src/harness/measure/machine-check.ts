@@ -1,3 +1,5 @@
+import { tmpdir } from 'node:os'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { getHeapStatistics } from 'node:v8'
 import { sizeText } from '../../base/text/numbers.ts'
 import { exactCores, freeBytesAt, openFilesLimit, usableMemoryBytes } from '../../base/io/machine-room.ts'
@@ -7,6 +9,17 @@ import type { RunPlan } from '../../config/profile/plan.ts'
 import { ownState } from '../../config/profile/load/own-znodes.ts'
 import { CREATIONS, weightIn } from '../../config/profile/load/split-mix.ts'
 import { meanBytes } from '../../config/profile/value-sizes.ts'
+import { logDemand } from './disk-demand.ts'
+import { servingServers } from '../../config/profile/plan-traits.ts'
+import { gather, throwProblems, type Problem } from '../../base/kernel/problems.ts'
+import { measureTickMs } from '../../base/io/exact-sleep.ts'
+import { isInMemory } from '../../base/io/own-folders.ts'
+import { fileSystemType } from '../../base/io/file-system-type.ts'
+import { CoreUse } from './core-search.ts'
+import { isCrowded, type MachineFinding } from './machine-finding.ts'
+import { median } from '../../base/stats/quantile.ts'
+import { foldersOf } from './environment.ts'
+import { Disturbed } from '../../base/kernel/disturbance.ts'
 
 /** The limits of this machine. */
 export interface MachineRoom {
@@ -24,6 +37,9 @@ export interface MachineRoom {
 const REQUEST_BYTES = 500
 /** Files that a process has open besides its connections. */
 const OTHER_FILES = 64
+/** The same for a server. A JVM also holds its libraries open. */
+const SERVER_FILES = { least: 20, most: 128 }
+const SAMPLES = { count: 5, ms: 100 }
 
 export interface Machine {
   readonly platform: string
@@ -74,6 +90,7 @@ export function checkMachine(plan: RunPlan, room: MachineRoom): void {
       'Raise the limit with ulimit -n, use fewer sessions, or more --generators.',
     )
   }
+  if (plan.remote === null && plan.hosts === undefined) checkServers(plan, room)
   // A tree from a snapshot was scaled to the machine.
   if (plan.remote !== null || (plan.state?.tree ?? null) !== null) return
   const own = ownState(shape)
@@ -102,6 +119,106 @@ export function checkMachine(plan: RunPlan, room: MachineRoom): void {
       `${fix} Or use --data-dir for a folder on a larger disk.`,
     )
   }
+}
+
+/** The free bytes at the check before the first trial, by folder. */
+const freeAtStart = new Map<string, number | null>()
+
+/** As `checkMachine`. @throws Disturbed if the plan fitted until the disk filled up */
+export function checkBeforeTrial(plan: RunPlan): void {
+  const { dataFolder, logFolder } = foldersOf(plan)
+  const room = machineRoom(dataFolder, logFolder)
+  const folder = logFolder ?? dataFolder
+  try {
+    checkMachine(plan, room)
+  } catch {
+    checkMachine(plan, { ...room, logBytes: freeAtStart.get(folder) ?? room.logBytes })
+    throw new Disturbed({ kind: 'full-disk', folder })
+  }
+}
+
+function checkServers(plan: RunPlan, { openFiles, logBytes }: MachineRoom): void {
+  const connections = connectionsPerServer(plan)
+  if (openFiles !== null && connections + SERVER_FILES.least > openFiles) {
+    refuse(
+      plan.origins['workload.sessions'],
+      `a server with ${connections} sessions needs about ${connections + SERVER_FILES.most} open files, and the limit is ${openFiles}`,
+      'Raise the limit with ulimit -n, or use fewer sessions.',
+    )
+  }
+  const { leastBytes, mostBytes } = logDemand(plan)
+  if (logBytes !== null && leastBytes > logBytes) {
+    refuse(
+      plan.origins.load,
+      `the transaction logs need up to ${sizeText(mostBytes)} of disk space; ${sizeText(logBytes)} are free`,
+      'Use --data-dir for a folder on a larger disk, fewer or smaller writes, or a lower snapCount.',
+    )
+  }
+}
+
+function connectionsPerServer(plan: RunPlan): number {
+  return Math.ceil((plan.workload.sessions + (plan.state?.idleSessions ?? 0)) / Math.max(1, servingServers(plan)))
+}
+
+/**
+ * The check before the first trial of a command. It takes less than a second. Other hosts check themselves.
+ *
+ * @throws ZktuneError UsageConflict if none of the plans can finish
+ */
+export async function machineFindings(plans: readonly RunPlan[]): Promise<readonly MachineFinding[]> {
+  const here = plans.filter(({ hosts }) => hosts === undefined)
+  if (here.length === 0) return []
+  const problems: Problem[] = []
+  const ofPlans = here.flatMap((plan) => gather(problems, () => roomFindings(plan)) ?? [])
+  if (problems.length === here.length) throwProblems(problems.slice(0, 1))
+  const tickMs = measureTickMs()
+  const servers = Math.max(...here.map(({ remote, voters, observers }) => (remote === null ? voters + observers : 0)))
+  const share = servers === 0 ? null : await crowdingShare(servers + 1)
+  return [
+    ...(share === null ? [] : [{ kind: 'other-programs', share } as const]),
+    ...new Map(ofPlans.map((finding) => [finding.kind, finding])).values(),
+    ...(tickMs === 0 ? [] : [{ kind: 'coarse-timer', tickMs } as const]),
+  ]
+}
+
+function roomFindings(plan: RunPlan): readonly MachineFinding[] {
+  const { dataFolder, logFolder } = foldersOf(plan)
+  const room = machineRoom(dataFolder, logFolder)
+  checkMachine(plan, room)
+  if (plan.remote !== null) return []
+  const folder = logFolder ?? dataFolder
+  const { logBytes: freeBytes, openFiles: limit } = room
+  freeAtStart.set(folder, freeBytes)
+  const neededBytes = Math.round(logDemand(plan).mostBytes)
+  const needed = connectionsPerServer(plan) + SERVER_FILES.most
+  const findings: readonly (MachineFinding | false)[] = [
+    plan.dataParent === null && dataFolder !== tmpdir() && { kind: 'moved-data', folder: dataFolder },
+    isInMemory(fileSystemType(folder)) && { kind: 'memory-folder', folder },
+    freeBytes !== null && neededBytes > freeBytes && { kind: 'small-disk', folder, freeBytes, neededBytes },
+    limit !== null && needed > limit && { kind: 'few-files', limit, needed },
+  ]
+  return findings.filter((finding) => finding !== false)
+}
+
+/**
+ * The share of the cores that other programs use, while no test server runs. One quiet sample ends the check.
+ *
+ * @param processes of the run, each of which can fill a core
+ * @returns null if they leave room
+ */
+export async function crowdingShare(processes: number): Promise<number | null> {
+  const cores = exactCores()
+  const use = new CoreUse()
+  const shares: number[] = []
+  while (shares.length < SAMPLES.count) {
+    const before = process.cpuUsage()
+    await sleep(SAMPLES.ms)
+    const { user, system } = process.cpuUsage(before)
+    const share = use.read() - (user + system) / 1_000 / SAMPLES.ms / cores
+    if (!isCrowded(share, share + processes / cores)) return null
+    shares.push(share)
+  }
+  return median(shares)
 }
 
 function refuse(where: string, what: string, mend: string): never {

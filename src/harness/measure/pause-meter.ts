@@ -1,6 +1,7 @@
 import { once } from 'node:events'
 import { Worker } from 'node:worker_threads'
 import { cgroupCores } from '../../base/io/cgroup.ts'
+import { SLEEP_CODE } from '../../base/io/exact-sleep.ts'
 
 /** Times in which the whole machine did not run, as under a CPU quota or a busy hypervisor. */
 export interface MachinePauses {
@@ -20,7 +21,7 @@ const PAUSE_MIN_MS = 3
  * no pause; Linux reports it as the second number of schedstat. Under a CPU quota, that number includes the pauses, and is not used.
  * Plain JavaScript in a string, because worker threads cannot load TypeScript.
  */
-const SLEEPER = `
+const SLEEPER = `${SLEEP_CODE}
 const { parentPort, workerData } = require('node:worker_threads')
 const { openSync, closeSync, readSync } = require('node:fs')
 const isOn = new Int32Array(workerData.shared)
@@ -38,7 +39,7 @@ parentPort.on('message', () => {
     const sleepMs = before < alertUntil ? ${SLEEP_MS.short} : ${SLEEP_MS.long}
     Atomics.wait(isOn, 0, 1, sleepMs)
     const now = performance.now() - waitedMs()
-    const lateMs = now - before - sleepMs
+    const lateMs = now - before - sleepMs - tickMs
     before = now
     if (lateMs < ${PAUSE_MIN_MS}) continue
     alertUntil = now + ${ALERT_MS}

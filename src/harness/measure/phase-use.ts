@@ -51,6 +51,8 @@ interface ThreadUse {
   /** Shares of the time in which it ran, and in which it waited for a core. */
   readonly cores: number
   readonly waitShare: number
+  /** Present if the system shows no threads, and the server has reported its event loop. */
+  readonly isReported?: true
 }
 
 interface Span {
@@ -170,12 +172,24 @@ function serverUse(id: number, before: UseSample, after: UseSample, spanMs: numb
     cores: from === null || to === null || first?.pid !== last?.pid ? null : (1_000 * (to - from)) / spanMs,
     busiestThread:
       busiest === undefined
-        ? null
+        ? eventLoopUse(first, last, spanMs)
         : { name: busiest.name, cores: busiest.cpuMs / spanMs, waitShare: busiest.waitMs / spanMs },
     figures: earlier && later && serverFigures(later, earlier),
     syncMs: earlier && later && syncMeanMsOf(later, earlier),
     throttleWaits: earlier && later && increaseOf(later, 'request_throttle_wait_count', earlier),
     ...throttledBetween(first?.throttling, last?.throttling),
+  }
+}
+
+/** An event loop also counts as active while it is stopped or waits for a core, so the time of the process caps it. */
+function eventLoopUse(first: ServerUse | undefined, last: ServerUse | undefined, spanMs: number): ThreadUse | null {
+  if (first?.loopMs === undefined || last?.loopMs === undefined || first.pid !== last.pid) return null
+  const cpuMs = 1_000 * ((last.cpuSeconds ?? 0) - (first.cpuSeconds ?? 0))
+  return {
+    name: 'main',
+    cores: Math.min(spanMs, cpuMs, last.loopMs - first.loopMs) / spanMs,
+    waitShare: 0,
+    isReported: true,
   }
 }
 

@@ -32,7 +32,7 @@ import type { FaultProgress } from '../fault/inject-faults.ts'
 import { clientOnEachServer } from './costs/client-mix.ts'
 import { FaultRun } from './fault-run.ts'
 import { LostServers } from './lost-servers.ts'
-import { checkMachine, machineRoom } from './machine-check.ts'
+import { checkBeforeTrial } from './machine-check.ts'
 import { headlineOf } from './headline.ts'
 import type { BootOptions } from './boot-run.ts'
 import { measureBoot, type MeasuredBoot } from './measure-boot.ts'
@@ -51,9 +51,15 @@ import { Prng } from '../../base/kernel/prng.ts'
 import { meanInterval } from '../../base/stats/mean-interval.ts'
 import { fitScalabilityLaw } from '../../base/stats/scalability-law.ts'
 import type { BenchProgress } from './bench-progress.ts'
+import { Disturbed, type DisturbingEvent } from '../../base/kernel/disturbance.ts'
+import type { DisturbanceLog } from './disturbance-log.ts'
+import { DisturbanceWatch, type Suspension, watched } from './disturbance-watch.ts'
+import { findingFields, type MachineFinding, otherProgramsShare } from './machine-finding.ts'
 
 /** Total for both folders. */
 const PROBE_MS = 400
+/** A longer run goes on after a suspension, because a repetition would lose too much. */
+const REPEATED_MAX_MS = 10 * 60_000
 
 export interface OpenOptions extends RunOptions {
   /** A JVM that has run other servers would change a result. */
@@ -63,6 +69,10 @@ export interface OpenOptions extends RunOptions {
 export interface BenchOptions extends Pick<RunOptions, 'keep' | 'onServerExit' | 'onLeftBehind' | 'onHostLost'> {
   /** The machines of a plan with hosts. */
   readonly hosts?: RunHosts
+  /** With it, a disturbed run is repeated or gives a partial result. Absent: it rejects with `Disturbed`. */
+  readonly disturbances?: DisturbanceLog
+  /** Those of the check before the run, for the result. */
+  readonly machineFindings?: readonly MachineFinding[]
   /** Conditions for the results; the result says whether each was met. */
   readonly thresholds?: readonly Threshold[]
   /** Operations per second of an earlier run, from which the target rates follow; null or absent: the measured capacity. */
@@ -118,7 +128,11 @@ export async function runBench(plan: RunPlan, given: BenchOptions = {}): Promise
   checkCosts(costs, plan)
   checkSessionRoom(plan)
   const faults = plannedFaults(plan)
-  await checkMachines(plan, faults, options.hosts ?? null)
+  await watched(
+    plan,
+    () => checkMachines(plan, faults, options),
+    () => options.disturbances !== undefined,
+  )
   if ((plan.state?.tree ?? null) !== null) report(options, { phase: 'writing the tree of the servers', totalMs: null })
   await preparedTree(plan, options.signal)
   const startedAt = new Date().toISOString()
@@ -126,80 +140,142 @@ export async function runBench(plan: RunPlan, given: BenchOptions = {}): Promise
   const save = saverOf(options)
   const record = results === undefined ? null : save(() => RunRecord.begin(results, plan, startedAt))
   if (record !== null) options.onRecord?.(record.folder)
-  const disk = await probe(plan, options)
-  const boots: MeasuredBoot[] = []
-  for (let repeat = 1; repeat <= plan.repeats; repeat++) {
-    if (repeat > 1 && options.signal?.aborted === true) break
-    const capacity = options.capacity ?? boots[0]?.capacity ?? null
-    const knee = options.knee ?? boots[0]?.knee ?? null
-    const loaded = atCalibratedLevel(plan, boots)
-    try {
-      const killed = new Set<number>()
-      const lost = new LostServers(plan, options.losses ?? 0)
-      const onServerExit: BenchOptions['onServerExit'] = (id, code, killedBy) => {
-        if (!killed.has(id) && lost.add(id, code, killedBy)) options.onServerExit?.(id, code, killedBy)
-      }
-      const onHostLost: BenchOptions['onHostLost'] = (host) => {
-        if (lost.addHost(host)) options.onHostLost?.(host)
-      }
-      const signal = options.signal === undefined ? lost.signal : AbortSignal.any([options.signal, lost.signal])
-      // Beside servers that start in a fraction of a second, they would distort the time of the start.
-      const earlyCount = plan.apache === null || options.hosts !== undefined ? 0 : levelOf(loaded).generators
-      await using early = new EarlyGenerators(Math.min(earlyCount, plan.workload.sessions))
-      const places = options.hosts ?? early
-      await using ensemble = await boot(plan, repeat, {
-        ...options,
-        ...startOptionsFor(faults),
-        onServerExit,
-        onHostLost,
-      })
-      await loseFollowers(ensemble, options.losses ?? 0)
-      options.onBooted?.(ensemble)
-      const onOpening = (phase: string): void => report(options, { phase, totalMs: null })
-      await using _standing = await openStandingSessions(plan, ensemble, { signal, places: options.hosts, onOpening })
-      await using faultRun = await FaultRun.open(ensemble, faults, {
-        ...options,
-        signal,
-        waiting: clientOnEachServer(plan),
-      })
-      const task = await taskOf(plan, ensemble)
-      const measured = await measureEnd(
-        await measure(
-          loaded,
-          task,
-          ensemble,
-          { repeat, capacity, knee, faultRun, places },
-          { ...options, signal },
-        ).catch(async (error: unknown) => {
-          throw (await lost.error(ensemble)) ?? error
-        }),
-        { plan, task, ensemble },
-        { ...options, signal },
-        (id) => killed.add(id),
-      )
-      // Before the ensemble is closed, which deletes the server logs.
-      if (record !== null) {
-        const logs = await ensemble.logs()
-        save(() => record.addBoot(repeat, measured.kept, logs))
-      }
-      const failure = await lost.error(ensemble)
-      if (failure !== null) throw failure
-      boots.push(measured)
-    } catch (error) {
-      // An interruption keeps the results of earlier runs.
-      if (repeat === 1 || options.signal?.aborted !== true) throw error
-    }
-  }
-  const result = resultOf(plan, {
+  const disk = await watched(
+    plan,
+    () => probe(plan, options),
+    () => options.disturbances !== undefined,
+  )
+  const boots = await measureRuns(plan, options, (repeat, { measured, logs }) =>
+    save(() => record?.addBoot(repeat, measured.kept, logs)),
+  )
+  const figures = resultOf(plan, {
     startedAt,
     disk,
     boots,
     thresholds: options.thresholds ?? [],
-    isPartial: options.signal?.aborted === true,
+    isPartial: options.signal?.aborted === true || options.disturbances?.hasEnded === true,
     hosts: options.hosts ?? null,
   })
+  const result = {
+    ...figures,
+    ...options.disturbances?.fields(),
+    ...findingFields(options.machineFindings ?? [], otherProgramsShare(figures)),
+  }
   save(() => record?.end(result))
   return result
+}
+
+interface EndedRun {
+  readonly measured: MeasuredBoot
+  readonly logs: ReadonlyMap<number, string>
+  /** Why it ended early, unless the caller asked for that. */
+  readonly failure: ZktuneError | null
+}
+
+/** @param save called when the servers have freed their disk space */
+async function measureRuns(
+  plan: RunPlan,
+  options: BenchOptions,
+  save: (repeat: number, run: EndedRun) => void,
+): Promise<readonly MeasuredBoot[]> {
+  const { disturbances, signal } = options
+  const boots: MeasuredBoot[] = []
+  let cutShort: MeasuredBoot[] = []
+  const measureNext = async (): Promise<void> => {
+    const endMs = performance.now() + REPEATED_MAX_MS
+    const tolerates = (event: Suspension): boolean => {
+      // Running servers must not get more load than the user has allowed.
+      if (disturbances === undefined || (plan.remote === null && performance.now() - event.durationMs < endMs))
+        return false
+      disturbances.add(event, 'continued')
+      return true
+    }
+    using watch = new DisturbanceWatch(plan, tolerates)
+    const run = await watch.explaining(measureRun(plan, boots, watch, options))
+    save(boots.length + 1, run)
+    cutShort = run.failure instanceof Disturbed ? [run.measured] : []
+    if (run.failure !== null) throw run.failure
+    // The other trial of a pair must not follow an event that came while the servers stopped.
+    if (disturbances === undefined && signal?.aborted !== true) watch.throwIfDisturbed()
+    boots.push(run.measured)
+  }
+  try {
+    do await (disturbances?.undisturbed(measureNext, () => (cutShort = [])) ?? measureNext())
+    while (boots.length < plan.repeats && signal?.aborted !== true)
+  } catch (error) {
+    const hasEnded = signal?.aborted === true || disturbances?.hasEnded === true
+    if (!hasEnded || boots.length + cutShort.length === 0)
+      throw signal?.aborted === true && error instanceof Disturbed ? signal.reason : error
+  }
+  return boots.length > 0 ? boots : cutShort
+}
+
+/** One fresh ensemble. @param earlier the finished runs */
+async function measureRun(
+  plan: RunPlan,
+  earlier: readonly MeasuredBoot[],
+  watch: DisturbanceWatch,
+  options: BenchOptions,
+): Promise<EndedRun> {
+  const { disturbances } = options
+  const repeat = earlier.length + 1
+  const faults = plannedFaults(plan)
+  const capacity = options.capacity ?? earlier[0]?.capacity ?? null
+  const knee = options.knee ?? earlier[0]?.knee ?? null
+  const loaded = atCalibratedLevel(plan, earlier)
+  const killed = new Set<number>()
+  const lost = new LostServers(plan, options.losses ?? 0)
+  const endings: DisturbingEvent[] = []
+  const onServerExit: BenchOptions['onServerExit'] = (id, code, killedBy) => {
+    // A signal to the process group ends the servers too.
+    if (killed.has(id) || options.signal?.aborted === true || watch.found() !== null) return
+    const event = watch.endingOf(id, { code, signal: killedBy })
+    const isKilled = event.kind === 'killed-server'
+    endings.push(event)
+    const goesOn =
+      lost.add(id, isKilled && code !== null ? 0 : code, killedBy) && !(isKilled && disturbances === undefined)
+    if (goesOn) options.onServerExit?.(id, code, killedBy)
+    else if (isKilled) watch.report(event)
+  }
+  const onHostLost: BenchOptions['onHostLost'] = (host) => {
+    if (lost.addHost(host)) options.onHostLost?.(host)
+  }
+  const signal = AbortSignal.any([options.signal ?? [], watch.signal, lost.signal].flat())
+  // Beside servers that start in a fraction of a second, they would distort the time of the start.
+  const earlyCount = plan.apache === null || options.hosts !== undefined ? 0 : levelOf(loaded).generators
+  await using early = new EarlyGenerators(Math.min(earlyCount, plan.workload.sessions))
+  const places = options.hosts ?? early
+  await using ensemble = await boot(plan, repeat, { ...options, ...startOptionsFor(faults), onServerExit, onHostLost })
+  const failureOf = async (): Promise<ZktuneError | null> => {
+    const failure = (options.signal?.aborted === true ? null : watch.found()) ?? (await lost.error(ensemble))
+    const crash = endings.find(({ kind }) => kind === 'crashed-server')
+    if (failure === null) for (const event of endings) disturbances?.add(event, 'continued')
+    else if (crash && !(failure instanceof Disturbed)) disturbances?.add(crash, 'ended')
+    return failure
+  }
+  await loseFollowers(ensemble, options.losses ?? 0)
+  options.onBooted?.(ensemble)
+  const onOpening = (phase: string): void => report(options, { phase, totalMs: null })
+  await using _standing = await openStandingSessions(plan, ensemble, { signal, places: options.hosts, onOpening })
+  await using faultRun = await FaultRun.open(ensemble, faults, {
+    ...options,
+    signal,
+    waiting: clientOnEachServer(plan),
+  })
+  const task = await taskOf(plan, ensemble)
+  const measured = await measureEnd(
+    await measure(loaded, task, ensemble, { repeat, capacity, knee, faultRun, places }, { ...options, signal }).catch(
+      async (error: unknown) => {
+        throw (await failureOf()) ?? error
+      },
+    ),
+    { plan, task, ensemble },
+    { ...options, signal },
+    (id) => killed.add(id),
+  )
+  // Before the ensemble is closed, which deletes the server logs.
+  const logs = options.results === undefined ? new Map<number, string>() : await ensemble.logs()
+  return { measured, logs, failure: await failureOf() }
 }
 
 /** All runs get the load that the first one has found. */
@@ -207,26 +283,25 @@ function atCalibratedLevel(plan: RunPlan, [first]: readonly MeasuredBoot[]): Run
   return first?.calibration ? atLevel(plan, first.calibration) : plan
 }
 
-/** @returns a function that writes a part of the saved run. After a failure it writes nothing more, and returns null */
+/** @returns a function that writes a part of the saved run. It returns null after a failure, and reports only the first */
 function saverOf({ onUnsaved }: BenchOptions): <T>(write: () => T) => T | null {
   let hasFailed = false
   return (write) => {
     try {
-      return hasFailed ? null : write()
+      return write()
     } catch (error) {
       if (onUnsaved === undefined || !(error instanceof ZktuneError)) throw error
+      if (!hasFailed) onUnsaved(error)
       hasFailed = true
-      onUnsaved(error)
       return null
     }
   }
 }
 
 /** Each machine checks its part of the plan. */
-async function checkMachines(plan: RunPlan, faults: readonly PlannedFault[], hosts: RunHosts | null): Promise<void> {
-  if (hosts !== null) return await hosts.check(plan)
-  const { dataFolder, logFolder } = foldersOf(plan)
-  checkMachine(plan, machineRoom(dataFolder, logFolder))
+async function checkMachines(plan: RunPlan, faults: readonly PlannedFault[], { hosts }: BenchOptions): Promise<void> {
+  if (hosts !== undefined) return await hosts.check(plan)
+  checkBeforeTrial(plan)
   await requireEngine(plan)
   await checkMachineFor(faults, plan)
 }
@@ -252,6 +327,7 @@ async function boot(
   const doing = plan.remote === null ? `starting ${ensembleSizeText(plan)}` : `connecting to ${plan.remote.connect}`
   report(options, { phase: nthText(plan, repeat) + doing, totalMs: null })
   return await opens(withCounters(plan), {
+    boundsDisk: true,
     ...(options.costs?.some((name) => costNamed(name).needsNewJvms) === true ? { needsNewJvms: true } : {}),
     ...(keep === undefined ? {} : { keep }),
     ...(hasRelays === undefined ? {} : { hasRelays }),

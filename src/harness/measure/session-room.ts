@@ -35,16 +35,31 @@ export function checkSessionRoom(
   })
 }
 
-/** Lifts a limit of the user's file, because real clients have their own addresses. The limit of a flag or a profile stays. */
+/**
+ * Lifts a limit of the user's file, and the default for the sessions of production, because real clients have their own addresses.
+ * The limit of a flag or a profile stays.
+ */
 export function withSessionRoom(plan: RunPlan): RunPlan {
-  const limit = plan.settings.findLast(({ key }) => key === 'maxClientCnxns')
-  if (limit === undefined || settingOrigin(limit).kind !== 'line' || hasSessionRoom(plan)) return plan
-  const { key, value, origin: where } = limit
+  const key = 'maxClientCnxns'
+  const limit = plan.settings.findLast((setting) => setting.key === key)
+  const mayLift = limit === undefined ? plan.production !== undefined : settingOrigin(limit).kind === 'line'
+  if (!mayLift || (hasSessionRoom(plan) && !isProductionCrowded(plan))) return plan
+  const { value, origin: where } = limit ?? { value: String(MAX_CLIENT_CNXNS_DEFAULT), origin: 'test servers' }
   const lifted = plannedSetting(key, '0', { kind: 'step', name: 'lifted for the test' })
   const what = `the run lifts ${key}=${value}, because all test sessions come from one address`
   const mend = `Check that no machine needs more than ${value} connections to one server.`
-  const settings = plan.settings.map((setting) => (setting === limit ? lifted : setting))
+  const settings =
+    limit === undefined
+      ? [...plan.settings, lifted]
+      : plan.settings.map((setting) => (setting === limit ? lifted : setting))
   return withGaps({ ...plan, settings }, [{ kind: 'lifted-limit', key, value, where, what, mend }])
+}
+
+/** After restarts, one server can have all sessions, and must still answer zktune. */
+export function isProductionCrowded(plan: RunPlan): boolean {
+  if (plan.production === undefined || plan.remote !== null || plan.hosts !== undefined || hasOwnAddresses(plan))
+    return false
+  return limitOf(plan) > 0 && sessionsFromOneAddress(plan) + SPARE_VISITS > limitOf(plan)
 }
 
 /** True also for remote servers, because their settings are unknown. */

@@ -24,6 +24,7 @@ import { phaseWords } from '../../config/profile/phase-name.ts'
 import type { RunPlan } from '../../config/profile/plan.ts'
 import type { BenchProgress } from '../measure/bench-progress.ts'
 import { errorsClause, failedRequestsText, summedErrors } from '../measure/failed-requests.ts'
+import { Disturbed } from '../../base/kernel/disturbance.ts'
 
 /**
  * Values by metric name, as in thresholds and objectives: `all.opsPerSecond`, `set.p99`, `heap.live`. See `metricUnit`.
@@ -182,7 +183,7 @@ const FAILURES: readonly ErrorCode[] = [
  * Starts the plan's ensemble once (ignoring its `repeats`), applies the load, and stops it. A trial during which a host was lost
  * is repeated, because it says nothing about the configuration.
  *
- * @throws ZktuneError Interrupted when the signal was aborted; DiskFailed, CannotConnect for a host and similar errors when a machine
+ * @throws ZktuneError Interrupted when the signal was aborted; `Disturbed`; DiskFailed, CannotConnect for a host and similar errors when a machine
  * failed, not the configuration; UsageConflict for a cost that the plan cannot measure
  */
 export async function runTrial(plan: RunPlan, options: TrialOptions = {}, bench: Bench = runBench): Promise<Trial> {
@@ -223,6 +224,7 @@ async function tryOnce(plan: RunPlan, options: TrialOptions, bench: Bench): Prom
     return { ...tried(), ...judged(result, constraints) }
   } catch (error) {
     signal?.throwIfAborted()
+    if (error instanceof Disturbed && watch.loss === null) throw error
     if (watch.loss !== null) return { ...tried(), ...watch.loss }
     if (watch.hopeless !== null) return { ...tried(), kind: 'stopped', what: watch.hopeless, metrics: {} }
     if (!(error instanceof ZktuneError)) throw error

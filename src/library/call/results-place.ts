@@ -1,10 +1,13 @@
-import { homedir } from 'node:os'
 import { join, resolve } from 'node:path'
 
 import { commandLine } from '../../base/text/command-line.ts'
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import { whatIsAt } from '../../config/files/profile-files.ts'
-import type { Environment } from './caller.ts'
+import type { Environment, Caller } from './caller.ts'
+import { homeFolder } from '../../base/io/own-folders.ts'
+import { makeFolders } from '../../base/io/make-folders.ts'
+import { tryFileIn } from '../../base/io/output-file.ts'
+import { explainSystemError } from '../../base/io/system-error.ts'
 
 /**
  * The folder of saved runs. The default follows the XDG base directory specification.
@@ -18,7 +21,7 @@ export function resultsParent(given: string | undefined, environment: Environmen
     return resolve(given)
   }
   const state = environment['XDG_STATE_HOME']
-  return join(state === undefined || state === '' ? join(homedir(), '.local', 'state') : state, 'zktune', 'runs')
+  return join(state === undefined || state === '' ? join(homeFolder(), '.local', 'state') : state, 'zktune', 'runs')
 }
 
 function noFolder(given: string): ZktuneError {
@@ -27,4 +30,26 @@ function noFolder(given: string): ZktuneError {
     what: 'this is a file, not a folder',
     mend: `Name the folder of the runs. To print this run: ${commandLine('zktune report', [given])}`,
   })
+}
+
+/**
+ * The parent folder for a run that begins. Only a folder that the user has named must be writable.
+ *
+ * @returns null: the run is not saved
+ */
+export function savingParent(given: string | false | undefined, { environment, progress }: Caller): string | null {
+  if (given === false) return null
+  const parent = resultsParent(given, environment)
+  if (given !== undefined) return parent
+  try {
+    makeFolders(parent)
+    tryFileIn(parent)
+    return parent
+  } catch (error) {
+    const { what } = explainSystemError(error instanceof ZktuneError ? error.cause : error)
+    progress.note(
+      `Warning: this run is not saved: cannot write to ${parent}: ${what}. Fix: --results with a writable folder.`,
+    )
+    return null
+  }
 }

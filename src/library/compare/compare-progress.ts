@@ -18,6 +18,8 @@ import { pointsOf } from '../../config/profile/sweep.ts'
 import { groupSizeOf } from '../../tools/compare/sweep/point-groups.ts'
 import type { ProgressListener } from '../call/caller.ts'
 import { expectedLoadMs } from '../../config/profile/request-count.ts'
+import { repeatText } from '../../harness/measure/disturbance-log.ts'
+import type { Disturbance } from '../../base/kernel/disturbance.ts'
 
 /** Time of a trial besides its load: starting and ending an ensemble, and creating the znodes. */
 const TRIAL_OVERHEAD_MS = 3_000
@@ -101,6 +103,11 @@ export class CompareProgress {
     this.#progress.note(
       `Round ${block} of ${rounds}, ${armName(arms, arm)}: ${value}${leftMs > 0 ? `; about ${roughTime(leftMs)} left` : ''}`,
     )
+  }
+
+  onRepeat(disturbance: Disturbance): void {
+    this.#endedInRound = 0
+    this.#progress.note(repeatText(disturbance, this.#request.sweep?.kind === 'curve' ? 'round' : 'pair'))
   }
 
   onVoid(reason: VoidReason): void {

@@ -128,7 +128,8 @@ export function engineWarnings(arms: readonly Arm[]): readonly string[] {
     blindSentence(each) ?? omissionSentence(each) ?? [],
     apacheSentences(each.differences),
   ])
-  return [...new Set(sentences.flat())].map((text) => `Warning: ${text}. Fix: --engine apache.`)
+  const where = process.platform === 'win32' ? 'run zktune in WSL, with ' : ''
+  return [...new Set(sentences.flat())].map((text) => `Warning: ${text}. Fix: ${where}--engine apache.`)
 }
 
 /** The notes before the start, each once. */

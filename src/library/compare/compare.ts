@@ -21,9 +21,11 @@ import { errorText } from '../../base/kernel/errors.ts'
 import type { CompareFlags } from '../call/options.ts'
 import { noteState, noteOpenCopy } from '../plan/plan-state.ts'
 import { openHosts } from '../plan/plan-hosts.ts'
-import { resultsParent } from '../call/results-place.ts'
+import { savingParent } from '../call/results-place.ts'
 import type { Caller } from '../call/caller.ts'
 import { engineWarnings, planComparison, remarksOf, type PlannedComparison } from './compare-request.ts'
+import { checkedMachine, lateProgramsNote } from '../plan/checked-machine.ts'
+import { DisturbanceLog } from '../../harness/measure/disturbance-log.ts'
 
 export type Compared = FinishedRun<CompareResult>
 
@@ -84,25 +86,30 @@ async function measure(
   const { copyFacts } = await import('../../tools/production/copy-facts.ts')
   if (arms[0] !== undefined) noteState(arms[0].plan, false, caller)
   for (const { plan } of arms.slice(1)) noteOpenCopy(plan, caller)
+  const machineFindings = await checkedMachine(
+    arms.map(({ plan }) => plan),
+    caller,
+  )
+  const noteOthers = lateProgramsNote(machineFindings, caller)
   // A damaged snapshot is no fault of a configuration.
   for (const { plan } of arms) await preparedTree(plan, signal)
   const trips = await roundTripsOf(request, caller)
+  const parent = savingParent(flags.results, caller)
   const record =
-    flags.results === false
+    parent === null
       ? null
-      : CompareRecord.begin(
-          resultsParent(flags.results, caller.environment),
-          seedOf(arms),
-          request.sweep?.kind === 'curve' ? 'sweep' : 'compare',
-        )
+      : CompareRecord.begin(parent, seedOf(arms), request.sweep?.kind === 'curve' ? 'sweep' : 'compare')
   const pairs = new CompareProgress(progress, request)
   const leftBehind: Problem[] = []
   const unsaved: Problem[] = []
   const save = (work: () => void): void => {
-    if (unsaved.length === 0) gather(unsaved, work)
+    // A full disk can have room again for the result.
+    gather(unsaved.length === 0 ? unsaved : [], work)
   }
   const measured = await runCompare(request, {
     readFacts: copyFacts,
+    machineFindings,
+    disturbances: new DisturbanceLog(signal, (disturbance) => pairs.onRepeat(disturbance)),
     signal,
     ...(hosts === null ? {} : { hosts }),
     ...(record === null ? {} : { results: record.trials }),
@@ -118,7 +125,10 @@ async function measure(
       if (unsaved.length === 0) unsaved.push(error)
     },
     onNewJvms: (text) => progress.note(text),
-    onTrialEnd: (trial) => pairs.onTrialEnd(trial),
+    onTrialEnd: (trial) => {
+      noteOthers(trial.otherShare)
+      pairs.onTrialEnd(trial)
+    },
     onVoid: (reason) => pairs.onVoid(reason),
     onBlock: (block, trials) => pairs.onBlock(block, trials),
     onLeftBehind: (error) => {

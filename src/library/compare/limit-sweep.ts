@@ -18,11 +18,15 @@ import { plainFigure, sweepResultOf } from '../../tools/compare/sweep/sweep-poin
 import type { LimitCause, SweepPlan } from '../../tools/compare/sweep/sweep-result.ts'
 import type { Caller } from '../call/caller.ts'
 import type { BenchFlags } from '../call/options.ts'
-import { resultsParent } from '../call/results-place.ts'
+import { savingParent } from '../call/results-place.ts'
 import { openHosts } from '../plan/plan-hosts.ts'
 import { CompareRecord } from './compare-record.ts'
 import type { Compared } from './compare.ts'
 import { startNotes } from '../../config/profile/gaps/plan-gaps.ts'
+import { checkedMachine } from '../plan/checked-machine.ts'
+import { DisturbanceLog, repeatText } from '../../harness/measure/disturbance-log.ts'
+import { findingFields } from '../../harness/measure/machine-finding.ts'
+import { otherShareIn } from '../../tools/compare/trial-record.ts'
 
 interface LimitTask {
   readonly range: SweepRange
@@ -57,10 +61,10 @@ export async function searchLimit(
   await using hosts = await openHosts(plan, caller)
   if (hosts === null) await requireEngine(plan)
   await using jvms = first.keepsJvms === true ? new WarmJvms(hosts, (text) => progress.note(text)) : null
-  const record =
-    flags.results === false
-      ? null
-      : CompareRecord.begin(resultsParent(flags.results, caller.environment), plan.seed, 'sweep')
+  const findings = await checkedMachine([plan], caller)
+  const disturbances = new DisturbanceLog(signal, (disturbance) => progress.note(repeatText(disturbance, 'try')))
+  const parent = savingParent(flags.results, caller)
+  const record = parent === null ? null : CompareRecord.begin(parent, plan.seed, 'sweep')
   const leftBehind: Problem[] = []
   const unsaved: Problem[] = []
   const tried = new Map<number, TriedValue>()
@@ -78,6 +82,7 @@ export async function searchLimit(
         { ...request, arms },
         {
           signal,
+          disturbances,
           ...(hosts && { hosts }),
           ...(jvms && { jvms }),
           ...(record && { results: record.trials }),
@@ -89,7 +94,7 @@ export async function searchLimit(
             progress.note(errorText(error))
           },
         },
-      ).catch((error: unknown) => (signal.aborted && tried.size > 0 ? null : Promise.reject(error as Error)))
+      ).catch((error: unknown) => (disturbances.hasEnded && tried.size > 0 ? null : Promise.reject(error as Error)))
       if (result === null || result.partial) break
       // A calibration counts only if it has failed.
       const trials = result.trials.filter(({ block, kind }) => block > 0 || kind === 'failed')
@@ -106,13 +111,16 @@ export async function searchLimit(
     search.report(isKept)
   }
   const values = [...tried.values()].toSorted((one, other) => one.amount - other.amount)
+  const { machineFindings: _ofFirstTry, ...found } = limitResult(values, search, { range, sweep }, first)
   const result = {
-    ...limitResult(values, search, { range, sweep }, first),
+    ...found,
     tookMs: performance.now() - startMs,
     ...(lost !== null && { notes: [{ kind: 'lost-host', text: lost } as const] }),
-    partial: signal.aborted || lost !== null,
+    partial: disturbances.hasEnded || lost !== null,
+    ...disturbances.fields(),
+    ...findingFields(findings, otherShareIn(found.trials)),
   }
-  if (unsaved.length === 0) gather(unsaved, () => record?.end(result))
+  gather(unsaved, () => record?.end(result))
   progress.end()
   return {
     result,

@@ -1,6 +1,6 @@
 /** Arguments of `compare` that name a release or a build: `3.9.7`, `zoo.cfg@3.9.7`, `zoo.cfg@./build`. */
 import { existsSync } from 'node:fs'
-import { homedir } from 'node:os'
+import { homeFolder } from '../../base/io/own-folders.ts'
 
 export interface ArmArgument {
   /** A file or a profile; null: the defaults. */
@@ -20,7 +20,7 @@ export function readArmArgument(argument: string): ArmArgument {
   if (release !== undefined) return { configuration, release }
   const [, file, folder = ''] = existsSync(argument) ? [] : (WITH_BUILD.exec(argument) ?? [])
   // A shell does not expand a tilde within a word.
-  const home = folder.replace(/^~(?=\/)/, homedir())
+  const home = folder.replace(/^~(?=\/)/, homeFolder())
   return file !== undefined && (home.includes('/') || existsSync(home))
     ? { configuration: file, release: null, home }
     : { configuration: argument, release: null }

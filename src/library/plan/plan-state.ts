@@ -1,4 +1,3 @@
-import { tmpdir } from 'node:os'
 import { freeBytesAt, openFilesLimit, usableMemoryBytes } from '../../base/io/machine-room.ts'
 import type { RunPlan } from '../../config/profile/plan.ts'
 import { hasUserData, hasClosedCopy } from '../../config/profile/plan-traits.ts'
@@ -6,6 +5,7 @@ import { fittedState, roomOfOne } from '../../config/profile/state-fit.ts'
 import { gapText } from '../../config/profile/gaps/plan-gaps.ts'
 import { scaleGap } from '../../config/profile/state-text.ts'
 import type { Caller } from '../call/caller.ts'
+import { scratchFolder } from '../../base/io/own-folders.ts'
 
 /**
  * Scales the state down to what this machine can hold. Hosts do that when they are connected.
@@ -16,7 +16,7 @@ export function fittedHere(plan: RunPlan, servers = plan.voters + plan.observers
   if (plan.state === undefined || plan.hosts !== undefined || plan.remote !== null) return plan
   const room = {
     memoryBytes: usableMemoryBytes(),
-    diskBytes: freeBytesAt([plan.dataParent ?? tmpdir()]),
+    diskBytes: freeBytesAt([plan.dataParent ?? scratchFolder()]),
     openFiles: openFilesLimit(),
   }
   return fittedState(plan, roomOfOne(room, servers))

@@ -12,8 +12,12 @@ import { errorText } from '../../base/kernel/errors.ts'
 import type { Caller } from '../call/caller.ts'
 import { noteState } from './plan-state.ts'
 import { openHosts } from './plan-hosts.ts'
-import { resultsParent } from '../call/results-place.ts'
+import { savingParent } from '../call/results-place.ts'
 import type { BenchFlags } from '../call/options.ts'
+import { checkedMachine } from './checked-machine.ts'
+import { DisturbanceLog, repeatText } from '../../harness/measure/disturbance-log.ts'
+import { checkSessionRoom } from '../../harness/measure/session-room.ts'
+import { requireEngine } from '../../harness/ensemble/open-ensemble.ts'
 
 /** Usual time to measure the disk, start an ensemble and create the znodes. */
 const STARTUP_MS = 3_000
@@ -54,14 +58,19 @@ async function runOn(
   plan: RunPlan,
   flags: PlanRunFlags,
   options: PlanRunOptions,
-  { progress, signal, environment }: Caller,
+  caller: Caller,
 ): Promise<FinishedRun<BenchResult>> {
+  const { progress, signal } = caller
   const leftBehind: Problem[] = []
   let kept: string | null = null
   const unsaved: Problem[] = []
   const { runBench } = await import('../../harness/measure/run-bench.ts')
   const { copyFacts } = await import('../../tools/production/copy-facts.ts')
   noteState(plan, flags.keep === true, { progress })
+  checkSessionRoom(plan)
+  if (hosts === null) await requireEngine(plan)
+  const machineFindings = await checkedMachine([plan], caller)
+  const results = savingParent(flags.results, caller)
   let isAnnounced = false
   const result = await runBench(plan, {
     ...options,
@@ -69,7 +78,9 @@ async function runOn(
     signal,
     readFacts: copyFacts,
     keep: flags.keep === true,
-    ...(flags.results === false ? {} : { results: resultsParent(flags.results, environment) }),
+    ...(results === null ? {} : { results }),
+    machineFindings,
+    disturbances: new DisturbanceLog(signal, (disturbance) => progress.note(repeatText(disturbance, 'run'))),
     onRecord: (folder) => (kept = folder),
     onUnsaved: (error) => {
       // Nothing is measured before the folder exists, so nothing is lost.

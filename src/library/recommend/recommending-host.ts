@@ -1,5 +1,4 @@
 /** Facts about this machine: they limit the search space and appear in the recommendation. */
-import { tmpdir } from 'node:os'
 import { isAbsolute } from 'node:path'
 
 import type { ConnectedHosts } from '../../harness/hosts/connected-hosts.ts'
@@ -11,6 +10,7 @@ import { cgroupCores, cgroupMemoryBytes } from '../../base/io/cgroup.ts'
 import { freeBytesAt, usableCores, usableMemoryBytes } from '../../base/io/machine-room.ts'
 import type { RecommendingHost } from '../../tools/recommend/evidence.ts'
 import type { RecommendFlags } from '../call/options.ts'
+import { scratchFolder } from '../../base/io/own-folders.ts'
 
 /** Per folder. */
 const PROBE_MS = 400
@@ -50,7 +50,7 @@ export async function probeLogDisks(
   logDirs: readonly string[],
   signal: AbortSignal,
 ): Promise<readonly DiskFigures[]> {
-  const folders = logDirs.length > 0 ? [...new Set(logDirs)] : [plan.logParent ?? plan.dataParent ?? tmpdir()]
+  const folders = logDirs.length > 0 ? [...new Set(logDirs)] : [plan.logParent ?? plan.dataParent ?? scratchFolder()]
   const disks: DiskFigures[] = []
   for (const folder of folders) disks.push(await probeFolder(folder, writesOf(plan.workload), PROBE_MS, signal))
   return disks

@@ -3,7 +3,7 @@
  * the journal. None of them has a secret, and they stay when the user deletes the output folder.
  */
 import { existsSync, readFileSync, statSync } from 'node:fs'
-import { dirname, join, resolve } from 'node:path'
+import { dirname, join, resolve, basename } from 'node:path'
 
 import { makeFolders } from '../../base/io/make-folders.ts'
 import { writeOutputFile } from '../../base/io/output-file.ts'
@@ -19,6 +19,7 @@ import { PAGE_FILE, REPORT_FILE, RESULT_FILE } from '../../report/recommend/reco
 import { JOURNAL_FILE } from '../../tools/recommend/journal.ts'
 import { readRecord, type LoggedTrial } from '../../tools/recommend/trial-log.ts'
 import { pageAssets } from '../call/page-assets.ts'
+import { resultText } from '../../harness/measure/read-run.ts'
 
 export const RECOMMENDATION_ENDINGS = ['.json', '.md', '.html'] as const
 
@@ -35,9 +36,9 @@ export interface SavedRecommendation {
 export function readRecommendation(path: string): SavedRecommendation | null {
   try {
     const file = resolve(statSync(path).isDirectory() ? join(path, RESULT_FILE) : path)
-    const result = JSON.parse(readFileSync(file, 'utf8')) as Partial<SavedRecommendation['result']> | null
+    const result = JSON.parse(resultText(file)) as Partial<SavedRecommendation['result']> | null
     if (result?.command !== 'recommend' || result.schemaVersion !== 1 || result.line === undefined) return null
-    const folder = file.endsWith(`/${RESULT_FILE}`) ? dirname(file) : (result.folder ?? dirname(file))
+    const folder = basename(file) === RESULT_FILE ? dirname(file) : (result.folder ?? dirname(file))
     return { folder, result: { folder, ...(result as SavedRecommendation['result']) } }
   } catch {
     return null

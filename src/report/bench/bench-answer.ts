@@ -8,11 +8,13 @@ import { metricText } from '../../harness/measure/metric.ts'
 import type { Tile } from '../document/document.ts'
 import { capitalised } from '../document/text.ts'
 import { throughputParts } from './bench-headline.ts'
-import { errorCount, failedCount, hasFaults, failuresOf } from './bench-warnings.ts'
+import { errorCount, failedCount, hasFaults, failuresOf, hasOutsideErrors } from './bench-warnings.ts'
 import { hasWholeMs, latencyRows, leadingPhase } from './latency-table.ts'
 import { loadOf, placeOf } from './load-words.ts'
 import { foundText, scalabilitySummary } from './search-text.ts'
 import { errorsClause } from '../../harness/measure/failed-requests.ts'
+import { otherProgramsText, otherShareOf } from '../../harness/measure/machine-finding.ts'
+import { eventText } from '../../base/kernel/disturbance.ts'
 
 export const NO_RESULTS = 'No results: the run ended before anything was measured'
 
@@ -20,7 +22,11 @@ export const NO_RESULTS = 'No results: the run ended before anything was measure
 export function benchAnswer(result: BenchResult, subject: string): string {
   const { headline, thresholds, partial } = result
   if (headline.length === 0) return NO_RESULTS
-  const failed = failedCount(result)
+  const event = result.disturbances?.find(({ effect }) => effect === 'continued')?.event
+  const lead = event === undefined ? '' : `${capitalised(eventText(event))}. With that, `
+  const share = otherShareOf(result)
+  const beside = share === null ? '' : ` while ${otherProgramsText(share)}`
+  const failed = partial && hasOutsideErrors(result) ? 0 : failedCount(result)
   // The table of faults explains their errors.
   const cause = hasFaults(result.plan) ? '' : errorsClause(failuresOf(result), result.plan)
   const broken = thresholds.filter(({ isKept }) => !isKept).length
@@ -29,13 +35,14 @@ export function benchAnswer(result: BenchResult, subject: string): string {
     ...(failed === 0 ? [] : [`${counted(failed, 'request')} failed${cause}`]),
   ]
   const but = faults.length === 0 ? '' : `, but ${faults.join(' and ')}`
-  return `${partial ? 'Interrupted: until then, ' : ''}${subject} ${speedText(result)}${but}${latencySentence(result)}`
+  return `${partial ? 'Interrupted: until then, ' : lead}${subject} ${speedText(result)}${beside}${but}${latencySentence(result)}`
 }
 
 function speedText(result: BenchResult): string {
   const { headline, phases, rateSearch, partial, scalability } = result
   const verb = partial ? 'handled' : 'handles'
-  if (rateSearch !== null && rateSearch.ratePerSecond !== null) return `${verb} up to ${foundText(rateSearch)}`
+  if (rateSearch !== null && rateSearch.ratePerSecond !== null)
+    return `${verb} ${otherShareOf(result) === null ? 'up to' : 'at least'} ${foundText(rateSearch)}`
   const rate = headline.find(({ unit }) => unit === 'ops/s')
   if (rate?.phase === THROTTLED) return 'was throttled for a comparison, so this trial shows no capacity'
   const phase = phases.find(({ name }) => name === rate?.phase)

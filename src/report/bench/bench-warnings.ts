@@ -14,6 +14,8 @@ import { otherAnswersText } from './replay-text.ts'
 import { counted, grouped, seconds } from '../../base/text/numbers.ts'
 import { gapWarnings } from '../config/gap-text.ts'
 import { summedErrors, tooLongCause, type ErrorCounts } from '../../harness/measure/failed-requests.ts'
+import { otherProgramsText, otherShareOf } from '../../harness/measure/machine-finding.ts'
+import { disturbanceWarnings, endWarning, isPassing } from '../../base/kernel/disturbance.ts'
 
 /** The errors that the load generator counts itself: no server answered these requests. */
 const UNSENT = 'UNSENT'
@@ -21,7 +23,7 @@ const UNSENT = 'UNSENT'
 const SHORT_NOTE_MAX = 124
 
 /** A way in which the measuring machine has changed the figures. All texts are clauses. */
-interface Disturbance {
+interface Distortion {
   readonly brief: string
   readonly what: string
   readonly fix: string
@@ -40,25 +42,26 @@ export function caveatsOf(
   const star = marks === '' ? [] : [`* measures ${marks}`]
   if (!isShort)
     return { machineNote: star.length === 0 ? null : `${star[0]}, not the configuration`, causes: warningsOf(result) }
-  const disturbances = disturbancesOf(result)
-  const clauses = [...star, ...disturbances.map(({ brief }) => brief)]
+  const distortions = distortionsOf(result)
+  const clauses = [...star, ...distortions.map(({ brief }) => brief)]
   const notes = [
-    ...disturbances.slice(0, 1).map(({ fix }) => `${clauses.join('; ')}. Fix: ${fix}.`),
+    ...distortions.slice(0, 1).map(({ fix }) => `${clauses.join('; ')}. Fix: ${fix}.`),
     ...clauses.map((_, cut) => `${clauses.slice(0, clauses.length - cut).join('; ')}; see the details`),
   ]
   return { machineNote: notes.find(({ length }) => length <= SHORT_NOTE_MAX) ?? null, causes: warningsOf(result, []) }
 }
 
 /** Sentences, the most serious cause first. */
-export function warningsOf(result: BenchResult, disturbances = disturbancesOf(result)): readonly string[] {
+export function warningsOf(result: BenchResult, distortions = distortionsOf(result)): readonly string[] {
   const { plan, durability, environment } = result
   return [
     ...(result.partial
-      ? [`interrupted; the results cover only part of the run. Fix: run it again (same load: --seed ${result.seed}).`]
+      ? [endWarning(result.disturbances, 'only part of the run', `run it again (same load: --seed ${result.seed}).`)]
       : []),
+    ...disturbanceWarnings(result.disturbances, 'run'),
     // A planned fault causes errors, and its table lists them.
     ...(hasFaults(plan) ? faultProblems(result) : failedRequests(result)),
-    ...unsentRequests(result),
+    ...(hasOutsideErrors(result) ? [] : unsentRequests(result)),
     ...[otherAnswersText(result) ?? []].flat(),
     ...(durability === 'unsynced' ? [`a power failure can lose acknowledged writes. Fix: ${syncFix(plan)}.`] : []),
     ...plan.remarks
@@ -66,20 +69,22 @@ export function warningsOf(result: BenchResult, disturbances = disturbancesOf(re
       .map(({ where, what, mend }) => `${where}: ${what}. Fix: ${mend}`),
     ...gapWarnings(plan),
     ...hardwareWarnings(result),
-    ...disturbances.map(({ what, fix }) => `${what}. Fix: ${fix}.`),
+    ...distortions.map(({ what, fix }) => `${what}. Fix: ${fix}.`),
     ...(environment.isLogApart === false
       ? [`the transaction log and the snapshots are on the same device. Fix: ${otherDeviceFix(plan)}.`]
       : []),
   ]
 }
 
-function disturbancesOf(result: BenchResult): readonly Disturbance[] {
+function distortionsOf(result: BenchResult): readonly Distortion[] {
   const { plan, phases, environment } = result
   const judged = judgedPhases(phases)
   const unsteady = judged.filter(({ steady }) => !steady)
   const overloaded = judged.filter(({ clientLimited }) => clientLimited !== null)
   const canBeDisk = environment.platform.startsWith('linux') && environment.logFileSystem !== 'tmpfs'
+  const share = otherShareOf(result)
   return [
+    share !== null && { brief: 'other programs ran', what: otherProgramsText(share), fix: 'stop other programs' },
     ...coldServers(result),
     hasPauses(result) && {
       brief: 'the machine stood still at times',
@@ -157,11 +162,23 @@ export function failuresOf({ phases }: Pick<BenchResult, 'phases'>): ErrorCounts
   return Object.fromEntries(Object.entries(summedErrors(phases)).filter(([code]) => code !== UNSENT))
 }
 
-function failedRequests({ phases, plan }: BenchResult): readonly string[] {
+/** Whether an event from outside has taken servers or sessions away from the measured load. */
+export function hasOutsideErrors({ disturbances = [] }: BenchResult): boolean {
+  return disturbances.some(
+    ({ event, effect }) =>
+      effect !== 'repeated' &&
+      (isPassing(event) || event.kind === 'full-disk' || (event.kind === 'signal' && event.signal === 'SIGTERM')),
+  )
+}
+
+function failedRequests(result: BenchResult): readonly string[] {
+  const { phases, plan } = result
   const failed = failuresOf({ phases })
   const total = errorCount({ errors: failed })
   if (total === 0) return []
   if (REPLY_TOO_LONG.name in failed) return [`${counted(total, 'request')} failed: ${tooLongText(plan)}.`]
+  if (hasOutsideErrors(result))
+    return [`${counted(total, 'request')} failed, possibly because of that event: ${errorsText(failed)}.`]
   const logs = plan.remote === null ? 'read the server logs (--keep keeps them)' : 'read the logs of the servers'
   return [`${counted(total, 'request')} failed: ${errorsText(failed)}. Fix: ${logs}.`]
 }
@@ -171,7 +188,7 @@ function tooLongText(plan: RunPlan): string {
   return `${tooLongCause(plan)}. Fix: shorter lists, or --set clientMaxBuffer=SIZE if your clients have a larger one`
 }
 
-function coldServers({ boots, plan }: BenchResult): readonly Disturbance[] {
+function coldServers({ boots, plan }: BenchResult): readonly Distortion[] {
   const cold = boots.find(({ warmup }) => warmup?.isSteady === false)?.warmup
   if (cold === undefined) return []
   const fix = plan.warmupLimitMs === undefined ? 'steady' : durationArgument(2 * plan.warmupLimitMs)

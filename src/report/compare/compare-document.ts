@@ -73,6 +73,7 @@ import type { Style } from '../document/style.ts'
 import { gapList, gapWarnings } from '../config/gap-text.ts'
 import { sideValue } from './side-gaps.ts'
 import { commonProfilesText } from '../../config/profile/profile-names.ts'
+import { runWarnings } from './run-warnings.ts'
 
 const COLUMNS_MAX = 80
 
@@ -80,7 +81,7 @@ type Named = Pick<ComparedArm, 'label' | 'name'>
 type DifferingArm = Pick<ArmComparison, 'arm' | 'differences' | 'unheeded' | 'gaps'>
 
 export function compareDocument(result: CompareResult, isVerbose = false): Document {
-  const { arms, comparisons, notes, environment, partial, sweep } = result
+  const { arms, comparisons, notes, environment, sweep } = result
   if (sweep?.kind === 'curve') return sweepDocument({ ...result, sweep })
   const leading = leadingComparison(result)
   const settling = settlingCommand(result)
@@ -93,10 +94,7 @@ export function compareDocument(result: CompareResult, isVerbose = false): Docum
       about: [dateText(result.startedAt)],
       version: environment?.zktune,
     },
-    warnings([
-      ...(partial ? ['interrupted; the results cover the completed pairs.'] : []),
-      ...notes.flatMap(({ kind, text }) => (kind === 'no-snapshots' ? text : [])),
-    ]),
+    warnings([...runWarnings(result), ...notes.flatMap(({ kind, text }) => (kind === 'no-snapshots' ? text : []))]),
     sweep === undefined ? null : inDepth(sweepChart({ ...result, sweep })),
     comparisons
       .toSorted((one, other) => Number(other === leading) - Number(one === leading))

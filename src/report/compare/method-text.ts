@@ -10,10 +10,12 @@ import type {
   ShareObstacle,
 } from '../../tools/compare/compare-result.ts'
 import { bottleneckText, marksText } from '../bench/bottleneck-text.ts'
+import { otherShareOf } from '../../harness/measure/machine-finding.ts'
 
 const OWN_HOSTS = 'Fix: --hosts, with a machine for each server.'
 const OBSTACLES: Readonly<Record<ShareObstacle, string>> = {
   system: `Equal shares of CPU need the /proc of Linux. ${OWN_HOSTS}`,
+  'shared-disk': `The cores have room, but the servers wait for one disk. ${OWN_HOSTS}`,
   'shared-hosts': 'Several of them run on one host. Fix: a host for each server.',
   'busy-machine': 'The machine had no room for equal shares of CPU. Fix: stop other programs, or use --hosts.',
   elections: `Equal shares of CPU caused elections. ${OWN_HOSTS}`,
@@ -57,7 +59,7 @@ export function limitLines({ arms }: CompareResult, { arm, figures }: ArmCompari
       return [OBSTACLES['busy-machine']]
     case 'shared-cores':
       return [
-        `The servers take CPU time from each other. ${OBSTACLES[basis.obstacle]}`,
+        `${basis.obstacle === 'shared-disk' ? '' : 'The servers take CPU time from each other. '}${OBSTACLES[basis.obstacle]}`,
         ...limits(() => basis.obstacle === 'other-limit'),
       ]
   }
@@ -69,7 +71,7 @@ function waitsForHardware({ bottleneck }: ComparedArm): boolean {
 
 /** The footnotes of the table. */
 export function figureLines(
-  { arms }: CompareResult,
+  { arms, machineFindings = [] }: CompareResult,
   { arm, figures, settingFigures = [] }: ArmComparison,
 ): readonly string[] {
   const measured = [...figures, ...settingFigures].filter(({ ratio }) => ratio !== null)
@@ -82,7 +84,7 @@ export function figureLines(
   const hasSharedLatency = isOtherSize && plans[0]?.hosts === undefined && measured.some(({ unit }) => unit === 'us')
   return [
     cores === undefined
-      ? loadLines(sides, measured)
+      ? loadLines(sides, measured, otherShareOf({ machineFindings }) !== null)
       : `The throughput is a ratio: each server was limited to ${coresText(cores)}, with ${openRequestsText(sides)} of ${counted(plans[0]?.workload.sessions ?? 0, 'session')} in all.`,
     stalled === undefined
       ? []
@@ -94,13 +96,19 @@ export function figureLines(
   ].flat()
 }
 
-function loadLines(sides: readonly ComparedArm[], figures: readonly ComparedFigure[]): readonly string[] {
+function loadLines(
+  sides: readonly ComparedArm[],
+  figures: readonly ComparedFigure[],
+  isCrowded: boolean,
+): readonly string[] {
   const throughput = figures.find(({ basis }) => basis !== undefined)
-  return throughput === undefined ? [] : [fullLoadSentence(sides, throughput.lowerBounds !== undefined)]
+  return throughput === undefined ? [] : [fullLoadSentence(sides, throughput.lowerBounds !== undefined, isCrowded)]
 }
 
 /** Only a plateau that each side has reached makes the throughput a capacity. @param isLimited by the load generator, or by shares of CPU */
-export function fullLoadSentence(sides: readonly ComparedArm[], isLimited: boolean): string {
+export function fullLoadSentence(sides: readonly ComparedArm[], isLimited: boolean, isCrowded: boolean): string {
+  if (isCrowded)
+    return `The servers handle at least this throughput: it is measured beside other programs, with ${openRequestsText(sides)}.`
   const isCapacity =
     !isLimited &&
     sides.every(

@@ -22,6 +22,8 @@ import type { Calibration } from '../../harness/measure/calibration/plateau-sear
 import type { VoidReason } from '../experiment/pair-method.ts'
 import type { ShareObstacle, ThroughputBasis } from '../experiment/throughput-basis.ts'
 import type { Stalls } from '../../base/stats/stalled-pairs.ts'
+import type { Disturbance } from '../../base/kernel/disturbance.ts'
+import type { MachineFinding } from '../../harness/measure/machine-finding.ts'
 
 export type { ShareObstacle, ThroughputBasis, VoidReason }
 
@@ -56,6 +58,10 @@ export interface CompareResult {
   readonly voided?: readonly VoidedPair[]
   /** True when the comparison was interrupted: the results are based on the pairs measured until then. */
   readonly partial: boolean
+  /** Absent: none. */
+  readonly disturbances?: readonly Disturbance[]
+  /** Absent: none. */
+  readonly machineFindings?: readonly MachineFinding[]
 }
 
 export interface VoidedPair {
@@ -232,6 +238,8 @@ export interface TrialRecord {
   readonly hasReachedShare?: boolean
   /** Absent if its servers were throttled. */
   readonly bottleneck?: Bottleneck
+  /** The share of the cores that other programs took. Absent: they did not disturb the trial. */
+  readonly otherShare?: number
   readonly latencyMarks?: LatencyMarks
   /** Within the servers; absent if they have counted none. */
   readonly write?: RequestTime

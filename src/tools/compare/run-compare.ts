@@ -22,7 +22,7 @@ import { experimentOf, livingArms, nextLook } from './compare-rule.ts'
 import { checkRequest, type CompareRequest } from './compare-task.ts'
 import { isSize } from './compared-metric.ts'
 import { costTrialOf } from './cost-trial.ts'
-import { recordOf, withoutLatency } from './trial-record.ts'
+import { recordOf, withoutLatency, otherShareIn } from './trial-record.ts'
 import {
   isUnreachableHost,
   runTrial,
@@ -30,6 +30,9 @@ import {
   type TrialOptions,
   type TrialRunner,
 } from '../../harness/trial/trial.ts'
+import { Disturbed } from '../../base/kernel/disturbance.ts'
+import { DisturbanceLog } from '../../harness/measure/disturbance-log.ts'
+import { findingFields, type MachineFinding } from '../../harness/measure/machine-finding.ts'
 
 export { checkRequest, type CompareRequest }
 
@@ -45,6 +48,10 @@ interface CompareOptions {
   /** When aborted, the current trial ends, and the result is based on the pairs measured until then. */
   readonly signal?: AbortSignal
   readonly onProgress?: (progress: CompareProgress) => void
+  /** Default: a log of its own. */
+  readonly disturbances?: DisturbanceLog
+  /** Those of the check before the comparison, for the result. */
+  readonly machineFindings?: readonly MachineFinding[]
   /** Default: this one. */
   readonly machine?: Machine
   /** Monotonic milliseconds. Default: those of this process. */
@@ -101,6 +108,9 @@ class Comparison {
   readonly #jvms: WarmJvms | null
   readonly #experiment: Experiment<Arm, Outcome>
   readonly #log: CompareLog
+  readonly #disturbances: DisturbanceLog
+  /** The finished trials of the block under way. */
+  readonly #unkept = new Map<Arm, Outcome>()
   readonly #nowMs: () => number
   readonly #startMs: number
   #blockStartMs = 0
@@ -119,6 +129,7 @@ class Comparison {
     this.#options = options
     this.#tryOnce = tryOnce
     this.#jvms = jvms
+    this.#disturbances = options.disturbances ?? new DisturbanceLog(options.signal)
     this.#nowMs = options.nowMs ?? (() => performance.now())
     this.#startMs = this.#nowMs()
     this.#pairsMax = length.kind === 'conclusive' ? null : pairsLimit(length)
@@ -134,11 +145,23 @@ class Comparison {
     const startedAt = new Date().toISOString()
     await runExperiment(this.#experiment, {
       measure: (arm, place) => this.#measure(arm, place),
+      disturbances: this.#disturbances,
+      onTrials: () => {
+        const earlier = new Set(this.#unkept.keys())
+        return () => {
+          for (const arm of this.#unkept.keys()) if (!earlier.has(arm)) this.#unkept.delete(arm)
+          this.#blockStartMs = this.#nowMs()
+        }
+      },
       onBlock: (outcomes, block) => this.#keep(outcomes, block),
       onVoid: (outcomes, reason) => {
+        this.#unkept.clear()
         this.#log.addVoid({ reason, trials: [...outcomes.values()].flatMap((outcome) => outcome?.record ?? []) })
         this.#options.onVoid?.(reason)
       },
+    }).catch((error: unknown) => {
+      if (!(error instanceof Disturbed) || !this.#hasResult) throw error
+      this.#keep(this.#unkept, this.#experiment.blocks.length + 1)
     })
     const costs = await this.#measureCosts()
     const result = this.#log.result({
@@ -149,7 +172,16 @@ class Comparison {
       jvmProblems: this.#jvms?.problems ?? [],
       isPartial: this.#isAborted,
     })
-    return costs.length === 0 ? result : { ...result, costs }
+    return {
+      ...result,
+      ...(costs.length > 0 && { costs }),
+      ...this.#disturbances.fields(),
+      ...findingFields(this.#options.machineFindings ?? [], otherShareIn(result.trials)),
+    }
+  }
+
+  get #hasResult(): boolean {
+    return this.#hasPoint || this.#experiment.blocks.length > 0
   }
 
   #look(): Look<Arm> {
@@ -175,10 +207,12 @@ class Comparison {
       )
       if (planned === null) return []
       try {
-        const trial = await this.#runTrial(arm, 0, planned.plan, {
-          ...this.#trialOptions('costs', arm),
-          ...planned.options,
-        })
+        const trial = await this.#disturbances.undisturbed(() =>
+          this.#runTrial(arm, 0, planned.plan, {
+            ...this.#trialOptions('costs', arm),
+            ...planned.options,
+          }),
+        )
         const result = trial.kind === 'stopped' ? null : trial.result
         const problem = result === null && trial.kind !== 'measured' ? trial.what : null
         all.push({ arm: arm.label, costs: result === null ? [] : costsOf(result), problem })
@@ -191,7 +225,7 @@ class Comparison {
   }
 
   get #isAborted(): boolean {
-    return this.#options.signal?.aborted === true || this.#lostHost !== null
+    return this.#disturbances.hasEnded || this.#lostHost !== null
   }
 
   /** @returns null when the comparison is interrupted */
@@ -207,11 +241,13 @@ class Comparison {
       const judged = verdicts.length === 0 ? record : { ...record, thresholds: verdicts }
       this.#hasPoint ||= block > 0 && this.#request.sweep?.kind === 'curve'
       this.#options.onTrialEnd?.(judged)
-      return { trial, signs: signsOf(trial), record: method.hasLatency ? judged : withoutLatency(judged) }
+      const outcome = { trial, signs: signsOf(trial), record: method.hasLatency ? judged : withoutLatency(judged) }
+      this.#unkept.set(arm, outcome)
+      return outcome
     } catch (error) {
       if (error instanceof ZktuneError && isUnreachableHost(error)) this.#lostHost = error.message
       // After an interruption, the result uses the pairs that are complete.
-      if (!this.#isAborted || !(this.#hasPoint || this.#experiment.blocks.length > 0)) throw error
+      if (!this.#isAborted || !this.#hasResult) throw error
       return null
     }
   }
@@ -222,6 +258,7 @@ class Comparison {
       this.#log.add(outcome.trial, outcome.record)
       this.#options.onTrial?.(outcome.record)
     }
+    this.#unkept.clear()
     if (block === 0 || this.#isAborted) return
     this.#pairsMax ??= this.#pairsInTime(this.#nowMs() - this.#blockStartMs)
     this.#options.onBlock?.(block, this.#log.trials)

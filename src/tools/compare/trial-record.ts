@@ -9,11 +9,14 @@ import type { TrialRecord } from './compare-result.ts'
 import { marksOf } from '../experiment/trial-signs.ts'
 import { hasReachedShare } from '../experiment/throughput-basis.ts'
 import { summedErrors } from '../../harness/measure/failed-requests.ts'
+import { otherShareOf, usualShare } from '../../harness/measure/machine-finding.ts'
 
 /** @param sliceMs null: the trial had the machine to itself */
 export function recordOf(block: number, arm: Arm, trial: Trial, sliceMs: number | null): TrialRecord {
   const { startedAt, tookMs, folder } = trial
   const errors = summedErrors(trial.kind === 'stopped' ? [] : (trial.result?.phases ?? []))
+  // The sides of a calibration can run beside each other.
+  const otherShare = trial.kind === 'measured' && block > 0 ? otherShareOf(trial.result) : null
   const own = {
     block,
     arm: arm.label,
@@ -21,6 +24,7 @@ export function recordOf(block: number, arm: Arm, trial: Trial, sliceMs: number 
     tookMs,
     run: folder === null ? null : baseName(folder),
     ...(Object.keys(errors).length > 0 && { errors }),
+    ...(otherShare !== null && { otherShare }),
     ...(sliceMs === null ? {} : { sliceMs }),
     ...(trial.lostHosts === undefined ? {} : { lostHosts: trial.lostHosts }),
   }
@@ -70,4 +74,9 @@ export function withoutLatency(record: TrialRecord): TrialRecord {
 function limitOf(result: BenchResult): Pick<TrialRecord, 'bottleneck' | 'hasReachedShare'> {
   if (result.phases.some(({ name }) => name === THROTTLED)) return { hasReachedShare: hasReachedShare(result) }
   return result.bottleneck === undefined ? {} : { bottleneck: result.bottleneck }
+}
+
+/** The usual share of other programs; null: they did not disturb the comparison. */
+export function otherShareIn(trials: readonly TrialRecord[]): number | null {
+  return usualShare(trials.filter(({ block }) => block > 0).map(({ otherShare }) => otherShare))
 }

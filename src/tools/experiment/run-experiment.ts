@@ -2,6 +2,7 @@
 import { Turns, type Turn } from '../../harness/measure/pacing/turns.ts'
 import type { Block, Experiment, TrialResult } from './experiment.ts'
 import type { VoidReason } from './pair-method.ts'
+import type { DisturbanceLog } from '../../harness/measure/disturbance-log.ts'
 
 export interface TrialPlace {
   /** 0 is the calibration. */
@@ -14,6 +15,10 @@ export interface TrialPlace {
 
 interface ExperimentShell<Side, Result> {
   readonly measure: (side: Side, place: TrialPlace) => Promise<Result | null>
+  /** With it, all trials of a disturbed step run again, so that no pair spans the event. Absent: the event is thrown. */
+  readonly disturbances?: DisturbanceLog | undefined
+  /** Called before the trials of a step. @returns drops those of them that have ended */
+  readonly onTrials?: () => (() => void) | undefined
   /** Called for each block that counts, before the rule looks at it. */
   readonly onBlock?: (results: Block<Side, Result>, block: number) => void
   readonly onVoid?: (results: Block<Side, Result>, reason: VoidReason) => void
@@ -21,12 +26,14 @@ interface ExperimentShell<Side, Result> {
 
 export async function runExperiment<Side, Result extends TrialResult>(
   experiment: Experiment<Side, Result>,
-  { measure, onBlock, onVoid }: ExperimentShell<Side, Result>,
+  { measure, disturbances, onTrials, onBlock, onVoid }: ExperimentShell<Side, Result>,
 ): Promise<void> {
+  const run = (step: Parameters<typeof runTrials<Side, Result>>[0]): Promise<Block<Side, Result>> =>
+    disturbances?.undisturbed(() => runTrials(step, measure), onTrials?.()) ?? runTrials(step, measure)
   for (let step = experiment.step(); step.kind !== 'end';) {
     if (step.kind === 'block') onBlock?.(step.results, step.block)
     if (step.kind === 'void') onVoid?.(step.results, step.reason)
-    step = step.kind === 'trials' ? experiment.step(await runTrials(step, measure)) : experiment.step()
+    step = step.kind === 'trials' ? experiment.step(await run(step)) : experiment.step()
   }
 }
 

@@ -6,6 +6,7 @@ import { sum } from 'simple-statistics'
 import { hasSilentLeader } from '../../config/profile/plan-traits.ts'
 import type { RunPlan } from '../../config/profile/plan.ts'
 import type { BenchResult, BootPhase, BottleneckCause } from '../../harness/measure/bench-result.ts'
+import { busiestShare } from '../../harness/measure/client-limit.ts'
 
 /**
  * - `capacity`: as measured; the configurations divide the work alike, or each server had CPU of its own
@@ -19,7 +20,14 @@ export type ThroughputBasis =
   | { readonly kind: 'cpu-shares' | 'missed-shares'; readonly cores: number }
   | { readonly kind: 'shared-cores'; readonly obstacle: ShareObstacle }
 
-export type ShareObstacle = 'system' | 'shared-hosts' | 'busy-machine' | 'elections' | 'other-limit' | 'threshold'
+export type ShareObstacle =
+  | 'system'
+  | 'shared-disk'
+  | 'shared-hosts'
+  | 'busy-machine'
+  | 'elections'
+  | 'other-limit'
+  | 'threshold'
 
 /** The parts of all cores, and of the core of a load generator, that the shares are planned for. */
 const PLANNED = { machine: 0.7, generator: 0.55 }
@@ -56,7 +64,10 @@ export function throughputBasis(pilots: readonly BenchResult[]): ThroughputBasis
   if (pilots.every((pilot) => hasRoom(pilot) && OF_A_SERVER.includes(pilot.bottleneck?.cause ?? 'unclear')))
     return { kind: 'capacity' }
   const shares = pilots.flatMap((pilot) => largestShare(pilot) ?? [])
-  return shares.length < pilots.length ? { kind: 'shared-cores', obstacle: 'system' } : sharesOf(Math.min(...shares))
+  if (shares.length === pilots.length) return sharesOf(Math.min(...shares))
+  if (!pilots.every(hasRoom)) return { kind: 'shared-cores', obstacle: 'system' }
+  const isByDisk = pilots.some(({ bottleneck }) => bottleneck?.cause === 'disk-syncs')
+  return isByDisk ? { kind: 'shared-cores', obstacle: 'shared-disk' } : { kind: 'limited' }
 }
 
 export function smallerShares(cores: number): ThroughputBasis {
@@ -69,7 +80,7 @@ export function hasReachedShare(result: BenchResult): boolean {
   if (!phase?.use?.machine) return false
   return (
     phase.use.machine.busyShare < FULL.machine &&
-    phase.generators.every(({ cpuShare }) => cpuShare < FULL.generator) &&
+    busiestShare(phase.generators) < FULL.generator &&
     phase.use.servers.some(({ throttled }) => (throttled?.share ?? 0) >= STOPPED_MIN)
   )
 }
@@ -97,7 +108,11 @@ function hasOwnHosts({ hosts, voters, observers }: RunPlan): boolean {
 /** @returns null if the system does not show the CPU time of threads */
 function largestShare(pilot: BenchResult): number | null {
   const phase = fullLoadOf(pilot)
-  if (!phase?.use?.machine || phase.use.servers.some(({ busiestThread }) => busiestThread === null)) return null
+  if (
+    !phase?.use?.machine ||
+    phase.use.servers.some(({ busiestThread }) => busiestThread === null || busiestThread.isReported)
+  )
+    return null
   const { machine, servers } = phase.use
   const serverCores = sum(servers.map(({ cores }) => cores ?? 0))
   if (serverCores === 0) return null

@@ -68,7 +68,7 @@ test.runIf(has('Linux'))('leaves no file descriptor open after synced writes and
   const openOnes = (): number =>
     fs.readdirSync('/proc/self/fd').filter((fd) => {
       try {
-        return fs.readlinkSync(`/proc/self/fd/${fd}`) === file
+        return fs.readlinkSync(`/proc/self/fd/${fd}`) === path.join(fs.realpathSync(folder), path.basename(file))
       } catch {
         return false // the descriptor of the listing itself
       }

@@ -20,7 +20,7 @@ test.each(['SIGINT', 'SIGTERM', 'SIGHUP'])('%s aborts the signal', (name) => {
   interrupt.listenTo(source)
   source.emit(name)
   expect(interrupt.signal.aborted).toBe(true)
-  expect(log).toEqual([`first ${name}`])
+  expect(log).toEqual([`first ${name === 'SIGHUP' ? 'the terminal was closed' : name}`])
   const reason: unknown = interrupt.signal.reason
   expect(reason instanceof ZktuneError && reason.code).toBe('Interrupted')
 })
@@ -29,9 +29,9 @@ test('Ctrl-C exits immediately if the program is already stopping', () => {
   const { interrupt, log } = interruptWithLog()
   const source = new EventEmitter()
   interrupt.listenTo(source)
-  interrupt.end('npm has ended')
+  interrupt.end({ kind: 'ended-parent' })
   source.emit('SIGINT')
-  expect(log).toEqual(['first npm has ended', 'second'])
+  expect(log).toEqual(['first npm, the parent process, has ended', 'second'])
 })
 
 test('SIGHUP and internal reasons never cause an immediate exit', () => {
@@ -40,6 +40,14 @@ test('SIGHUP and internal reasons never cause an immediate exit', () => {
   interrupt.listenTo(source)
   source.emit('SIGINT')
   source.emit('SIGHUP')
-  interrupt.end('the output pipe is closed')
+  interrupt.end({ kind: 'closed-pipe' })
   expect(log).toEqual(['first SIGINT'])
+})
+
+test('takes the two SIGTERM of timeout for one request, and ignores SIGHUP under nohup', () => {
+  const { interrupt, log } = interruptWithLog()
+  const source = new EventEmitter()
+  interrupt.listenTo(source, true)
+  for (const signal of ['SIGHUP', 'SIGTERM', 'SIGTERM']) source.emit(signal)
+  expect(log).toEqual(['first SIGTERM'])
 })

@@ -12,13 +12,19 @@ const ROOM: MachineRoom = {
   logBytes: 300 * 2 ** 20,
 }
 
-function check(workload: Partial<Workload>, valueBytes = 100): void {
+function check(workload: Partial<Workload>, valueBytes = 100, more: Partial<RunPlan> = {}): void {
   const plan = {
     remote: null,
     voters: 3,
     observers: 0,
     generators: 1,
+    apache: null,
+    settings: [],
+    load: { kind: 'closed' },
+    warmupMs: 0,
+    durationMs: 600_000,
     origins: {
+      load: '--rate',
       'workload.inFlight': '--in-flight',
       'workload.sessions': '--sessions',
       'workload.keyCount': 'profile big',
@@ -34,7 +40,7 @@ function check(workload: Partial<Workload>, valueBytes = 100): void {
       ...workload,
     },
   }
-  checkMachine(plan as unknown as RunPlan, ROOM)
+  checkMachine({ ...plan, ...more } as unknown as RunPlan, ROOM)
 }
 
 test('accepts a plan that fits', () => {
@@ -56,4 +62,19 @@ test('refuses znodes that do not fit into the memory or on the disk', () => {
     /profile big: 3000000 znodes .* need at least 8\.2 TiB of memory/,
   )
   expect(() => check({ keyCount: 1_000 }, 1_000_000)).toThrow(/need at least 2\.8 GiB of disk space; 300 MiB are free/)
+})
+
+test('refuses more sessions than a server can open, although the generators can', () => {
+  check({ sessions: 1_500 }, 100, { generators: 4 })
+  expect(() => check({ sessions: 1_500 }, 100, { generators: 4, voters: 1 })).toThrow(
+    /a server with 1500 sessions.*ulimit -n/,
+  )
+})
+
+test('refuses a rate only if the log between two snapshots cannot fit', () => {
+  const load = { kind: 'open', ratePerSecond: 100, arrivals: 'constant' } as const
+  const settings = [{ key: 'snapCount', value: '100', origin: '--set' }]
+  expect(() => check({ mix: { set: 1 } }, 100_000, { load })).toThrow(/logs need up to .* GiB.*300 MiB are free/)
+  check({ mix: { set: 1 } }, 100_000, { load, settings })
+  check({ mix: { get: 1 } }, 100_000, { load })
 })

@@ -167,7 +167,7 @@ export class Snapshotter {
         const tookMs = Math.round(exactMs)
         this.#options.counters.snapshotTime.add(tookMs)
         this.#options.onNote(`wrote a snapshot of slot ${slot} in ${tookMs} ms`)
-        if (this.#options.settings.purgeIntervalMs === null) this.#purge()
+        if (this.#options.settings.purgeIntervalMs === null) this.purge()
       })
     }
     make()
@@ -189,7 +189,7 @@ export class Snapshotter {
 
   /** Purges now and then every purgeIntervalMs. */
   #purgeByClock(): void {
-    this.#purge()
+    this.purge()
     this.#purgeAfter(this.#options.settings.purgeIntervalMs ?? 0)
   }
 
@@ -201,10 +201,10 @@ export class Snapshotter {
     })
   }
 
-  #purge(): void {
-    const { store, log, settings } = this.#options
+  purge(retainCount = this.#options.settings.snapRetainCount): void {
+    const { store, log } = this.#options
     try {
-      store.purge(settings.snapRetainCount)
+      store.purge(retainCount)
       // Keep the log back to the oldest snapshot, so that the server can start from each of them.
       const oldestSlot = store.slots().at(-1)
       if (oldestSlot !== undefined) log.purge(oldestSlot)

@@ -4,6 +4,10 @@ import { delimiter, join } from 'node:path'
 import { ZktuneError } from '../../../base/kernel/errors.ts'
 
 const ASK_TIMEOUT_MS = 20_000
+const INSTALLS: Partial<Record<NodeJS.Platform, string>> = {
+  linux: ' (Debian: apt-get install openjdk-17-jre-headless)',
+  darwin: ' (Homebrew: brew install --cask temurin)',
+}
 
 export interface Java {
   /** Full path of the executable. */
@@ -76,7 +80,7 @@ function pathOfJava(environment: Readonly<Record<string, string | undefined>>): 
     where: '--engine apache',
     what: 'Java is not installed',
     mend:
-      'Install a Java runtime (Debian: apt-get install openjdk-17-jre-headless), or set JAVA_HOME. ' +
+      `Install a Java runtime${INSTALLS[process.platform] ?? ''}, or set JAVA_HOME. ` +
       '--engine builtin needs neither Java nor ZooKeeper.',
   })
 }

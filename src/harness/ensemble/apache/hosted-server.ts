@@ -2,12 +2,15 @@ import { ZktuneError } from '../../../base/kernel/errors.ts'
 import type { ServerRole } from '../../../engine/process/server-message.ts'
 import type { ProbeKind } from '../../../engine/process/server-probe.ts'
 import type { ServerToStart } from '../local-engine.ts'
-import type { Exit, ServerProcess } from '../local-process.ts'
+import type { Exit, ServerProcess, CpuTime } from '../local-process.ts'
 import type { ConfigLine } from '../server-config.ts'
 import type { HostJvm } from './host-jvm.ts'
 import { probeJvm } from './jvm-probe.ts'
 import { untilServing } from './jvm-process.ts'
 import type { SplitSettings } from './restart-settings.ts'
+import { cpuTimeByPs } from '../../../base/io/process-totals.ts'
+import { purgeApacheFiles } from './apache-purge.ts'
+import type { ServerPaths } from '../run-folders.ts'
 
 interface HostedStart extends Pick<SplitSettings, 'values' | 'statics'> {
   readonly server: ServerToStart
@@ -31,6 +34,7 @@ export class HostedServer implements ServerProcess {
   readonly exited: Promise<Exit>
   readonly gcLog: () => Promise<string>
   readonly #jvm: HostJvm
+  readonly #paths: ServerPaths
   readonly #onEnded: HostedStart['onEnded']
   #resolveExit: (exit: Exit) => void = () => undefined
   #exit: Exit | null = null
@@ -43,6 +47,7 @@ export class HostedServer implements ServerProcess {
     this.isWarm = jvm.servers++ > 0
     this.gcLog = jvm.followGcLog()
     this.#jvm = jvm
+    this.#paths = start.server.paths
     this.#onEnded = start.onEnded
     this.exited = new Promise((resolve) => (this.#resolveExit = resolve))
     void jvm.exited.then((exit) => {
@@ -70,6 +75,14 @@ export class HostedServer implements ServerProcess {
 
   killNow(): void {
     if (this.isAlive) this.#jvm.killNow()
+  }
+
+  cpuTime(): Promise<CpuTime | null> {
+    return cpuTimeByPs(this.pid)
+  }
+
+  purge(): Promise<void> {
+    return purgeApacheFiles(this.#paths)
   }
 
   probe(kind: ProbeKind): Promise<number> {

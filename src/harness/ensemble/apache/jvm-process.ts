@@ -1,4 +1,4 @@
-import { spawn, type ChildProcess, type SpawnOptions } from 'node:child_process'
+import { spawn, type ChildProcess, type SpawnOptions, spawnSync } from 'node:child_process'
 import { accessSync, closeSync, constants, openSync } from 'node:fs'
 import { delimiter, dirname, join } from 'node:path'
 import { ZktuneError } from '../../../base/kernel/errors.ts'
@@ -8,14 +8,17 @@ import { askServer, isNotServing, parseRole, LOCAL_ASK_TIMEOUT_MS } from '../fou
 import type { ServerPaths } from '../run-folders.ts'
 import type { ServerToStart } from '../local-engine.ts'
 import { ServerChild } from '../server-child.ts'
-import { endedEarly, exitText, notStarted, tailOf, type Exit, type ServerProcess } from '../local-process.ts'
+import { endedEarly, notStarted, tailOf, type Exit, type ServerProcess, type CpuTime } from '../local-process.ts'
 import { probeJvm } from './jvm-probe.ts'
 import { isSilentLeader } from './silent-leader.ts'
 import { pollPauseMs } from '../poll-pause.ts'
+import { cpuTimeByPs } from '../../../base/io/process-totals.ts'
+import { purgeApacheFiles } from './apache-purge.ts'
 
 /** The cause of an exit stands above its stack trace, and a few log lines follow that. */
 const FAILURE_LINES = 80
 const POLL_MS = 25
+const TRY_MS = 1_000
 
 type ServerAddress = Pick<ServerToStart, 'paths' | 'host' | 'clientPort' | 'tls'>
 
@@ -27,11 +30,11 @@ interface JvmToStart extends ServerAddress {
 /** One ZooKeeper server as a JVM. */
 export class JvmProcess extends ServerChild implements ServerProcess {
   readonly serving: Promise<ServerRole>
-  readonly #folder: string
+  readonly #paths: ServerPaths
 
   private constructor(jvm: JvmToStart, child: ChildProcess, pid: number, onAnswer: (answer: string) => void) {
     super(jvm.paths.id, child, pid)
-    this.#folder = dirname(jvm.paths.config)
+    this.#paths = jvm.paths
     this.serving = untilServing(this, jvm, onAnswer)
     this.serving.catch(() => undefined) // prevents an unhandled rejection when a caller stops the server during startup
   }
@@ -54,8 +57,16 @@ export class JvmProcess extends ServerChild implements ServerProcess {
     }
   }
 
+  cpuTime(): Promise<CpuTime | null> {
+    return cpuTimeByPs(this.pid)
+  }
+
+  purge(): Promise<void> {
+    return purgeApacheFiles(this.#paths)
+  }
+
   probe(kind: ProbeKind): Promise<number> {
-    return probeJvm(this, this.#folder, kind)
+    return probeJvm(this, dirname(this.#paths.config), kind)
   }
 }
 
@@ -71,9 +82,9 @@ export function spawnJvm(
   words: readonly string[],
   options: Pick<SpawnOptions, 'stdio' | 'cwd'>,
 ): { readonly child: ChildProcess; readonly pid: number } {
-  const setpriv = process.platform === 'linux' ? programInPath('setpriv') : null
+  const setpriv = process.platform === 'linux' ? workingSetpriv() : null
   const all = setpriv === null ? words : ['--pdeathsig', 'KILL', java, ...words]
-  const child = spawn(setpriv ?? java, all, { ...options, detached: true })
+  const child = spawn(setpriv ?? java, all, { ...options, detached: true, env: environmentFor(words) })
   child.on('error', () => undefined) // a failed spawn has no pid; a failed kill is followed by `exit`
   if (child.pid === undefined) throw notStarted(paths, java)
   return { child, pid: child.pid }
@@ -102,11 +113,31 @@ export async function untilServing(
 
 /** A port conflict gets its own error code, so that the caller retries with other ports. */
 function whyEnded(paths: ServerPaths, exit: Exit): ZktuneError {
-  const error = endedEarly(paths, exitText(exit))
+  const error = endedEarly(paths, exit)
   const [cause] = /BindException.*|Address already in use/.exec(tailOf(paths.output, FAILURE_LINES)) ?? []
   if (cause === undefined) return error
   const { where, mend } = error
   return new ZktuneError('PortInUse', { where, what: `the server could not open a port: ${cause}`, mend })
+}
+
+/** By path. */
+const hasDeathSignal = new Map<string, boolean>()
+
+/** BusyBox and util-linux before 2.33 have a `setpriv` without `--pdeathsig`. */
+function workingSetpriv(): string | null {
+  const path = programInPath('setpriv')
+  if (path === null) return null
+  const works =
+    hasDeathSignal.get(path) ??
+    spawnSync(path, ['--pdeathsig', 'KILL', '/bin/sh', '-c', ':'], { stdio: 'ignore', timeout: TRY_MS }).status === 0
+  hasDeathSignal.set(path, works)
+  return works ? path : null
+}
+
+/** On Linux, Java decodes paths by the locale, and an unset or missing locale has only ASCII. */
+function environmentFor(words: readonly string[]): NodeJS.ProcessEnv {
+  const needsUnicode = process.platform === 'linux' && words.some((word) => /\P{ASCII}/u.test(word))
+  return needsUnicode ? { ...process.env, LC_ALL: 'C.UTF-8' } : process.env
 }
 
 function programInPath(name: string): string | null {

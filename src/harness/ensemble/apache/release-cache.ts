@@ -1,13 +1,13 @@
 /** The folder in which `zktune install` keeps releases of Apache ZooKeeper. It follows the XDG base directory specification. */
-import { homedir } from 'node:os'
 import { isAbsolute, join } from 'node:path'
+import { homeFolder } from '../../../base/io/own-folders.ts'
 
 export type Environment = Readonly<Record<string, string | undefined>>
 
 export function releaseCache(environment: Environment): string {
   const cache = environment['XDG_CACHE_HOME'] ?? ''
   const home = environment['HOME'] ?? ''
-  return join(isAbsolute(cache) ? cache : join(home === '' ? homedir() : home, '.cache'), 'zktune', 'releases')
+  return join(isAbsolute(cache) ? cache : join(home === '' ? homeFolder() : home, '.cache'), 'zktune', 'releases')
 }
 
 export function cachedHome(version: string, environment: Environment): string {

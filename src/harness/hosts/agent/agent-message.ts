@@ -26,7 +26,7 @@ import type { PortRange } from '../../../config/profile/hosts-file.ts'
 import type { RunPlan } from '../../../config/profile/plan.ts'
 
 /** Raise it with each change of these messages or of the plan. Builds with the same version of zktune can differ in them. */
-export const AGENT_PROTOCOL = 5
+export const AGENT_PROTOCOL = 6
 
 export interface AgentHello {
   readonly kind: 'zktune-agent'
@@ -81,6 +81,7 @@ export interface HostWork {
 
 export interface PartOptions {
   readonly keep: boolean
+  readonly boundsDisk?: boolean
   /** The name of a `JvmPool`; null: new JVMs. The agent keeps the JVMs of the latest name. */
   readonly jvmPool: string | null
   readonly readyTimeoutMs: number | null

@@ -1,4 +1,3 @@
-import { tmpdir } from 'node:os'
 import { JvmPool } from '../../ensemble/apache/jvm-pool.ts'
 import { requireEngine } from '../../ensemble/open-ensemble.ts'
 import { findLeftovers, removeLeftover, type Found } from '../../ensemble/leftovers.ts'
@@ -43,6 +42,7 @@ import { EchoPorts, ownAddresses, reach } from './echo-ports.ts'
 import { ReceivedFiles } from './received-files.ts'
 import { ServerPart } from './server-part.ts'
 import { Tunnels } from './tunnels.ts'
+import { scratchFolders } from '../../../base/io/own-folders.ts'
 
 /** Carries out the requests of the other side with the code of a local run. `close` ends everything that was started. */
 export class AgentService implements AgentCalls {
@@ -273,7 +273,7 @@ export class AgentService implements AgentCalls {
   }
 
   findLeftovers(folders: readonly string[]): Promise<Found> {
-    return Promise.resolve(findLeftovers([tmpdir(), ...folders]))
+    return Promise.resolve(findLeftovers([...scratchFolders(), ...folders]))
   }
 
   async removeLeftovers(folders: readonly string[]): Promise<Found> {

@@ -23,11 +23,12 @@ export class ServerPart {
 
   /** @throws ZktuneError see `startPlannedEnsemble` */
   async start(plan: RunPlan, own: EnsemblePart, options: PartOptions, jvms: JvmPool | undefined): Promise<StartedPart> {
-    const { keep, readyTimeoutMs } = options
+    const { keep, boundsDisk = false, readyTimeoutMs } = options
     this.#ensemble = startPlannedEnsemble(
       plan,
       {
         keep,
+        boundsDisk,
         jvms,
         ...(readyTimeoutMs === null ? {} : { readyTimeoutMs }),
         signal: this.#abort.signal,

@@ -3,6 +3,7 @@ import { mean } from 'simple-statistics'
 import { coresText, counted, percent } from '../../../base/text/numbers.ts'
 import type { ServerEvent } from '../bench-result.ts'
 import { settingOf, type Finding, type Signs } from './signs.ts'
+import { busiestShare } from '../client-limit.ts'
 
 /** Share of a core, or of all cores, from which on it is the limit. Servers that wait for each other never reach 100 %. */
 const FULL = 0.85
@@ -89,7 +90,7 @@ export function cpuLimit({ servers }: Signs): Finding | null {
 
 /** A thread cannot use more than one core, and a server not more than its host has. */
 export function busyProcess({ phase, servers, hosts }: Signs): Finding | null {
-  const generator = Math.max(0, ...phase.generators.map(({ cpuShare }) => cpuShare))
+  const generator = busiestShare(phase.generators)
   const candidates: (Finding & { readonly share: number })[] = [
     { cause: 'load-generator', share: generator, evidence: `a process used ${whole(generator)} of a core` },
   ]

@@ -17,7 +17,7 @@ export function limitingSetting(signs: Signs): Finding | null {
   const [tightest] = limits.sort((one, other) => one.limit - other.limit)
   const busiest = Math.max(
     signs.machine?.busyShare ?? 0,
-    ...signs.servers.map((each) => each.busiestThread?.cores ?? 0),
+    ...signs.servers.map((each) => each.busiestThread?.cores ?? each.cores ?? 0),
   )
   if (tightest === undefined || (busiest >= CORES_FULL && tightest.limit >= EFFICIENT)) return null
   return { cause: 'setting', setting: tightest.setting, evidence: tightest.evidence }

@@ -10,6 +10,7 @@ import type { BootPhase } from '../bench-result.ts'
 import type { BootRun } from '../boot-run.ts'
 import { shortestTimeoutMs } from '../timeouts.ts'
 import { nextStep, type Calibration, type MeasuredStep, type SearchLimits } from './plateau-search.ts'
+import { busiestShare } from '../client-limit.ts'
 
 const STEP = { shareOfDuration: 0.035, minMs: 400, maxMs: 2_000 }
 /** A shorter step would mostly measure how its queue fills and drains. */
@@ -27,7 +28,16 @@ const USUAL_STEPS = { usual: 11, ofShortest: 8 }
 /** New servers gain speed until after their first snapshot. So a repeated step has this length, while the time allows it. */
 const LONG_STEP = 2.8
 
-export function expectedCalibrationMs(plan: Pick<RunPlan, 'durationMs'>): number {
+/** More load generators need new processes and znodes, and the search starts again. */
+const DOUBLING = { startMs: 1_500, steps: 3, usualMax: 2 }
+
+export function expectedCalibrationMs(plan: RunPlan): number {
+  const freeCores = plan.hosts === undefined ? exactCores() - plan.voters - plan.observers : 0
+  const doublings = Math.floor(Math.log2(Math.max(1, Math.min(freeCores, plan.workload.sessions))))
+  return searchMs(plan) + Math.min(doublings, DOUBLING.usualMax) * (DOUBLING.startMs + DOUBLING.steps * stepMsOf(plan))
+}
+
+function searchMs(plan: RunPlan): number {
   return USUAL_STEPS[kindOf(plan)] * stepMsOf(plan)
 }
 
@@ -44,7 +54,7 @@ export async function calibrate(
     const { inFlight, generators } = step.level
     await run.useGenerators(generators)
     const longMs = LONG_STEP * stepMsOf(plan)
-    const isLong = hasLongSteps(plan) && step.isRepeated && usedMs + longMs <= expectedCalibrationMs(plan)
+    const isLong = hasLongSteps(plan) && step.isRepeated && usedMs + longMs <= searchMs(plan)
     const durationMs = Math.min(STEP.maxMs, Math.max(isLong ? longMs : stepMsOf(plan), WAITS_PER_STEP * step.waitMs))
     usedMs += durationMs
     const probed = await run.probe({
@@ -59,7 +69,7 @@ export async function calibrate(
       opsPerSecond: steadyRate(phase) ?? opsPerSecond,
       p50Us: (phase.write ?? phase).latencyUs.p50,
       errors: sum(Object.values(phase.errors)),
-      generatorShare: Math.max(...phase.generators.map(({ cpuShare }) => cpuShare)),
+      generatorShare: busiestShare(phase.generators),
       idleCores: plan.hosts === undefined ? (1 - busyShare) * exactCores() : 0,
     })
   }

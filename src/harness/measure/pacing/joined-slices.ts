@@ -40,6 +40,7 @@ export function joinedSlices(slices: readonly RecordedPhase[]): RecordedPhase {
     costs: {
       pid: first.costs.pid,
       cpuSeconds: counted(({ costs }) => costs.cpuSeconds),
+      loopSeconds: counted(({ costs }) => costs.loopSeconds ?? costs.cpuSeconds),
       eventLoopDelayMs: {
         p50: sum(delays.map(({ p50 }) => p50)) / delays.length,
         p99: sum(delays.map(({ p99 }) => p99)) / delays.length,

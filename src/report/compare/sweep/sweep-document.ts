@@ -46,6 +46,8 @@ import {
 } from './sweep-figures.ts'
 import { gapList, gapWarnings } from '../../config/gap-text.ts'
 import { commonProfilesText } from '../../../config/profile/profile-names.ts'
+import { runWarnings } from '../run-warnings.ts'
+import { otherShareOf } from '../../../harness/measure/machine-finding.ts'
 
 /** These notes speak of pairs with a baseline, or the document says the same for each point. */
 const LEFT_OUT: readonly CompareNote['kind'][] = [
@@ -59,7 +61,7 @@ const LEFT_OUT: readonly CompareNote['kind'][] = [
 ]
 
 export function sweepDocument(result: SweptResult): Document {
-  const { sweep, arms, comparisons, notes, environment, partial } = result
+  const { sweep, arms, comparisons, notes, environment } = result
   const own = notes.filter(({ kind }) => !LEFT_OUT.includes(kind))
   const isVoid = comparisons.find(({ figures }) => figures.some(saysNothing))
   const drawn = sweepChart(result)
@@ -72,11 +74,7 @@ export function sweepDocument(result: SweptResult): Document {
       about: [dateText(result.startedAt)],
       version: environment?.zktune,
     },
-    warnings(
-      partial && !notes.some(({ kind }) => kind === 'lost-host')
-        ? ['interrupted; the results cover the finished points.']
-        : [],
-    ),
+    warnings(runWarnings(result)),
     comparisons.length > 0 && comparisons.every(isBlind) ? commandsForApache(result) : null,
     sweep.axes.length === 1 && sweep.limit === undefined ? drawn : inDepth(drawn),
     sweep.axes.length === 1 ? curveTable(result) : gridTable(result),
@@ -227,7 +225,7 @@ function methodLines(result: SweptResult): readonly string[] {
     cores === undefined || reference === undefined
       ? []
       : `The throughput is a multiple of ${pointName(sweep, reference)}. It estimates servers with their own CPUs: each was limited to ${coresText(cores)}.`,
-    hasFullLoad ? fullLoadSentence(result.arms, isLimited) : [],
+    hasFullLoad ? fullLoadSentence(result.arms, isLimited, otherShareOf(result) !== null) : [],
     factors.length === 0
       ? []
       : `The widest 95 % interval of a figure is ${changeRange({ low: 1 / widest, high: widest }, 'too wide for so few rounds')}.`,

@@ -38,6 +38,7 @@ async function start(hooks: ServerHooks): Promise<RunnableServer> {
   writePidFile(dataDir)
   if (!(isMarked && behaviour === 'never-serves')) hooks.onServing(id === 1 ? 'leader' : 'follower')
   return {
+    purge: () => undefined,
     takeSnapshot: () => Promise.resolve(0),
     stop: () =>
       isMarked && behaviour === 'hangs'
