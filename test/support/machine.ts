@@ -12,6 +12,7 @@ const ABILITIES = {
   root: () => process.getuid?.() === 0,
   '/dev/full': () => existsSync('/dev/full'),
   'network namespaces': () => process.getuid?.() === 0 && canCreateNamespace(),
+  mounts: () => process.getuid?.() === 0 && succeeds('unshare', '--mount', 'true'),
   'private platforms': canStartPlatform,
   Kubernetes: () => Boolean(process.env['ZKTUNE_TEST_KUBECONFIG']) || canStartPlatform(),
 }

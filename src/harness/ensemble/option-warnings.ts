@@ -29,7 +29,7 @@ const NAMES = Object.keys({
   seed: true,
   splitsLog: true,
   tree: true,
-  boundsDisk: false,
+  boundsDisk: true,
   hasUserData: true,
   orphanRemoves: true,
   onServerWaiting: true,

@@ -1,0 +1,6 @@
+import { testDisturbance } from './disturbed-runs.ts'
+
+testDisturbance('bench', 'closed-terminal')
+testDisturbance('bench', 'suspension')
+testDisturbance('compare', 'killed-server')
+testDisturbance('sweep', 'signal')
