@@ -78,7 +78,7 @@ export const mayImport = {
       'harness/state',
     ],
     kubernetes: ['base/io', 'protocol/client', 'config/zoocfg', 'config/formats', 'harness/ensemble'],
-    fault: ['config/profile', 'harness/ensemble'],
+    fault: ['base/io', 'config/profile', 'harness/ensemble'],
     load: ['base', 'protocol', 'config/catalogue', 'config/profile', 'config/production', 'harness/state'],
     measure: [
       'base',
@@ -333,6 +333,7 @@ export default {
         path: within(mayUseNode),
         pathNot:
           '^src/(harness/measure/(calibration/throughput-claim|missed-rate|metric|disk-probe|failed-requests)|tools/doctor/incident-harm)\\.ts$',
+          '^src/(harness/measure/(machine-finding|missed-rate|metric|disk-probe|failed-requests)|tools/doctor/incident-harm)\\.ts$',
         dependencyTypesNot: ['type-only'],
       },
     },

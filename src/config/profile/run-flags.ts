@@ -105,7 +105,7 @@ export const LINK_FLAGS = [
 
 export const DATA_DIR_FLAG = flag(
   '--data-dir <folder>',
-  'parent folder for snapshots (default: system temporary folder)',
+  'parent folder for snapshots (default: a temporary folder on a disk)',
 )
 
 export const FOLDER_FLAGS = [

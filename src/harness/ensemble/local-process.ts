@@ -7,6 +7,8 @@ import type { ServerPaths } from './run-folders.ts'
 import { ZktuneError, type ErrorFacts } from '../../base/kernel/errors.ts'
 
 const TAIL_LINES = 12
+/** No server sends these to itself. A JVM handles the last three, and exits with 128 plus their number. */
+export const OUTSIDE_SIGNALS = ['SIGKILL', 'SIGTERM', 'SIGINT', 'SIGHUP'] as const
 
 /** How a server process ended: with an exit code or by a signal. */
 export interface Exit {

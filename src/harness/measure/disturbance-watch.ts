@@ -5,15 +5,13 @@ import { errnoOf } from '../../base/io/system-error.ts'
 import { Disturbed, type DisturbingEvent } from '../../base/kernel/disturbance.ts'
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import type { RunPlan } from '../../config/profile/plan.ts'
-import { EndedEarly, type Exit, exitText } from '../ensemble/local-process.ts'
+import { EndedEarly, type Exit, exitText, OUTSIDE_SIGNALS } from '../ensemble/local-process.ts'
 import { plannedFaults } from '../fault/fault-plan.ts'
 import { foldersOf } from './environment.ts'
 
 const DISK_LOOK_MS = 200
 /** A file system refuses writes a little before its last block. */
 const FULL_BYTES = 256 * 1_024
-/** No server sends these to itself. A JVM handles the last three, and exits with 128 plus their number. */
-export const OUTSIDE_SIGNALS = ['SIGKILL', 'SIGTERM', 'SIGINT', 'SIGHUP'] as const
 
 export type Suspension = Extract<DisturbingEvent, { kind: 'suspension' }>
 

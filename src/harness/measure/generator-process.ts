@@ -9,7 +9,7 @@ import type {
 } from '../load/generator-message.ts'
 import { startLocalGenerator, type GeneratorChannel, type StartGenerator } from './generator-channel.ts'
 import { Disturbed } from '../../base/kernel/disturbance.ts'
-import { OUTSIDE_SIGNALS } from './disturbance-watch.ts'
+import { OUTSIDE_SIGNALS } from '../ensemble/local-process.ts'
 
 /** Applies after `close`; closing the sessions has its own, shorter deadline. */
 const CLOSE_DEADLINE_MS = 5_000

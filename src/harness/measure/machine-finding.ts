@@ -1,7 +1,6 @@
 /** The facts about this machine that change a measurement, or its meaning. */
 import { median } from '../../base/stats/quantile.ts'
 import { percent, sizeText } from '../../base/text/numbers.ts'
-import type { BenchResult } from './bench-result.ts'
 
 export type MachineFinding =
   /** The temporary folder is in memory, so the data is in this one. */
@@ -18,20 +17,6 @@ const CROWDED = { otherShare: 0.25, busyShare: 0.6 }
 
 export function isCrowded(otherShare: number, busyShare: number): boolean {
   return otherShare >= CROWDED.otherShare && busyShare >= CROWDED.busyShare
-}
-
-/** The share of the cores that other programs took, at full load if the run has one; null: they did not disturb it. */
-export function otherProgramsShare({ plan, boots }: Pick<BenchResult, 'plan' | 'boots'>): number | null {
-  // Running servers may be those programs.
-  if (plan.remote !== null) return null
-  const phases = boots.flatMap((boot) => boot.phases)
-  const closed = phases.filter(({ kind }) => kind === 'closed')
-  return usualShare(
-    (closed.length > 0 ? closed : phases).map(({ use }) => {
-      const { otherShare = null, busyShare = 0 } = use?.machine ?? {}
-      return isCrowded(otherShare ?? 0, busyShare) ? otherShare : null
-    }),
-  )
 }
 
 /** @param shares of other programs, in each measurement. @returns null if they disturbed fewer than a third */
@@ -53,7 +38,11 @@ export function findingFields(
 }
 
 /** The share of other programs that a result names; null: none. */
-export function otherShareOf({ machineFindings = [] }: Pick<BenchResult, 'machineFindings'>): number | null {
+export function otherShareOf({
+  machineFindings = [],
+}: {
+  readonly machineFindings?: readonly MachineFinding[]
+}): number | null {
   return machineFindings.find((finding) => finding.kind === 'other-programs')?.share ?? null
 }
 

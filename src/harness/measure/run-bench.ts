@@ -54,7 +54,8 @@ import type { BenchProgress } from './bench-progress.ts'
 import { Disturbed, type DisturbingEvent } from '../../base/kernel/disturbance.ts'
 import type { DisturbanceLog } from './disturbance-log.ts'
 import { DisturbanceWatch, type Suspension, watched } from './disturbance-watch.ts'
-import { findingFields, type MachineFinding, otherProgramsShare } from './machine-finding.ts'
+import { findingFields, type MachineFinding } from './machine-finding.ts'
+import { otherProgramsShare } from './other-programs.ts'
 
 /** Total for both folders. */
 const PROBE_MS = 400

@@ -111,7 +111,8 @@ export async function searchLimit(
     search.report(isKept)
   }
   const values = [...tried.values()].toSorted((one, other) => one.amount - other.amount)
-  const { machineFindings: _ofFirstTry, ...found } = limitResult(values, search, { range, sweep }, first)
+  const found = { ...limitResult(values, search, { range, sweep }, first) }
+  delete found.machineFindings // those of one try
   const result = {
     ...found,
     tookMs: performance.now() - startMs,

@@ -51,7 +51,7 @@ export function historyTable(parent: string, runs: readonly ListedRun[]): Docume
     { title: 'p99', align: 'right' } as const,
   ]
   const rows = runs.map(({ folder, result, comparison, recommendation = null }) => {
-    const name = folder.slice(folder.lastIndexOf('/') + 1)
+    const name = folder.replace(/.*[/\\]/, '')
     if (comparison !== null) {
       const { arms, comparisons, partial, sweep } = comparison
       const common = commonProfilesText(arms.map(({ plan }) => plan))

@@ -16,7 +16,7 @@ const PATIENCE = { timeout: 240_000, interval: 20 }
 /** `after`: the progress that shows a finished trial. */
 export const COMMANDS = {
   bench: { line: 'bench --rate 100 --repeat 2', after: /run 2 of 2: 100\/s/ },
-  compare: { line: 'compare standalone --sweep snapCount=50000,60000 --rate 100 --pairs 2', after: /Pair 1 of 2/ },
+  compare: { line: 'compare standalone standalone --rate 100 --pairs 2', after: /Pair 1 of 2/ },
   sweep: {
     line: 'bench --sweep snapCount=50000,60000 --rate 100 --repeat 2',
     after: /(Round 1 of 2[^]*){2}|round 2 of 2/,
@@ -66,7 +66,8 @@ export function testDisturbance(command: keyof typeof COMMANDS, kind: keyof type
       const data = join(folder, 'data')
       const line = `${COMMANDS[command].line} ${LOAD} --engine ${engine} --data-dir data --results runs`
       const run = start(line, folder, kind === 'closed-terminal')
-      await vi.waitFor(() => expect(run.output()).toMatch(COMMANDS[command].after), PATIENCE)
+      await vi.waitUntil(() => run.hasEnded() || COMMANDS[command].after.test(run.output()), PATIENCE)
+      expect(run.hasEnded(), run.output()).toBe(false)
       await cause({ pid: run.pid, server: await vi.waitUntil(() => loadedServer(folder), PATIENCE), data })
       expect(await run.ended, run.output()).toBe(code)
       await vi.waitUntil(() => processesIn(folder).length === 0, PATIENCE)
@@ -106,7 +107,12 @@ function start(line: string, folder: string, hasTerminal = false) {
   if (child.pid === undefined) throw new Error(`cannot start ${program}`)
   let output = ''
   for (const stream of [child.stdout, child.stderr]) stream.on('data', (chunk: Buffer) => (output += chunk.toString()))
-  return { pid: child.pid, output: () => output, ended: new Promise((resolve) => child.on('close', resolve)) }
+  return {
+    pid: child.pid,
+    output: () => output,
+    hasEnded: () => child.exitCode !== null,
+    ended: new Promise((resolve) => child.on('close', resolve)),
+  }
 }
 
 /** A server, as soon as a load generator runs too. */
