@@ -332,8 +332,7 @@ export default {
       to: {
         path: within(mayUseNode),
         pathNot:
-          '^src/(harness/measure/(calibration/throughput-claim|missed-rate|metric|disk-probe|failed-requests)|tools/doctor/incident-harm)\\.ts$',
-          '^src/(harness/measure/(machine-finding|missed-rate|metric|disk-probe|failed-requests)|tools/doctor/incident-harm)\\.ts$',
+          '^src/(harness/measure/(calibration/throughput-claim|machine-finding|missed-rate|metric|disk-probe|failed-requests)|tools/doctor/incident-harm)\\.ts$',
         dependencyTypesNot: ['type-only'],
       },
     },

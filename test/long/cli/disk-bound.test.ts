@@ -2,7 +2,7 @@ import { mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
-import { Run } from '../command-line.ts'
+import { Run } from '../../integration/command-line.ts'
 
 test.each(['builtin', 'apache'])(
   'a test server of %s keeps only a part of its writes, and restarts from it',
@@ -10,7 +10,7 @@ test.each(['builtin', 'apache'])(
     const folder = mkdtempSync(join(tmpdir(), 'bound-'))
     onTestFinished(() => rmSync(folder, { recursive: true, force: true }))
     const settings = ['reads=0%', 'keys=4', 'snapCount=100', 'preAllocSize=1024', 'autopurge.purgeInterval=1']
-    const line = `bench --engine ${engine} --servers 1 --closed --in-flight 1 --requests 1600 --size 512KiB --warmup 0s --threshold restart.withData<60s`
+    const line = `bench --engine ${engine} --servers 1 --closed --in-flight 1 --requests 6400 --size 128KiB --warmup 0s --threshold restart.withData<60s`
     const run = new Run([...line.split(' '), ...settings.flatMap((each) => ['--set', each])], folder)
     let peakMiB = 0
     const timer = setInterval(() => (peakMiB = Math.max(peakMiB, bytesIn(folder) / 2 ** 20)), 100)
