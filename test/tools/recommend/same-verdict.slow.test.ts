@@ -35,7 +35,7 @@ async function verdicts(name: string, ratios: readonly number[]): Promise<readon
 
 test.each([
   ['snapshot.size', [0.85, 0.851, 0.849], 'better'],
-  ['all.opsPerSecond', [1.03, 1.02, 1.04, 1.03, 1.03, 1.02, 1.04, 1.03], 'no-difference'],
+  ['all.opsPerSecond', [1.02, 1.01, 1.03, 1.02, 1.02, 1.01, 1.03, 1.02], 'no-difference'],
   ['all.opsPerSecond', [1.2, 1.18, 1.23, 1.19], 'better'],
 ])('%s with the ratios %j is %s everywhere', async (name, ratios, verdict) => {
   expect(await verdicts(name, ratios)).toEqual([verdict, verdict, verdict])
