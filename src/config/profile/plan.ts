@@ -12,7 +12,7 @@ import type { PlannedState } from './server-state.ts'
  * `delete` alternates with `create`, `ephemeral` and `sequential`, and `close` with `connect`, so that the number of
  * znodes and sessions stays constant. `sync` is a sync followed by a get. `multi` sets several znodes at once. In `watch`,
  * one session sets a znode that several others watch; the latency is the time from the reply to the write until an event
- * arrives.
+ * arrives. Each event also counts as `notification`, from the start of the write; no mix has that kind.
  *
  * The following ones are recipes with several requests. Their latencies are: `lock` from the release to the next holder,
  * `election` from the end of a leader to the next one, `queue` from adding an item to taking it, `barrier` from the last
@@ -35,6 +35,7 @@ export type OperationKind =
   | 'connect'
   | 'close'
   | 'watch'
+  | 'notification'
   | 'lock'
   | 'election'
   | 'queue'
@@ -57,6 +58,7 @@ export const OPERATION_KINDS: readonly OperationKind[] = [
   'connect',
   'close',
   'watch',
+  'notification',
   'lock',
   'election',
   'queue',

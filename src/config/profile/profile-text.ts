@@ -13,7 +13,7 @@ import {
   truthOf,
   weightOf,
 } from '../../base/kernel/quantity.ts'
-import { KEY_ORDERS, OPERATION_KINDS, VIAS } from './plan.ts'
+import { KEY_ORDERS, VIAS } from './plan.ts'
 import type { OperationKind } from './plan.ts'
 import { HARDWARE_KEYS, readHardwareSection } from './hardware.ts'
 import { readLinksSection } from './links.ts'
@@ -26,6 +26,7 @@ import { suggestKey } from '../catalogue/catalogue.ts'
 import { noFindings } from '../zoocfg/findings.ts'
 import type { Setting } from '../zoocfg/findings.ts'
 import { checkSetting } from '../zoocfg/setting-check.ts'
+import { MIX_KINDS } from './read-or-write.ts'
 
 export interface ProfileText {
   /** The path, for errors. */
@@ -59,7 +60,7 @@ const SHAPE_KEYS = [
   'keepCreated',
 ]
 const STANDING_KEYS = ['idleSessions', 'watches', 'persistentWatches', 'treeWatchers', 'watchedPaths'] as const
-const WORKLOAD_KEYS = [...OPERATION_KINDS.map((kind) => `mix.${kind}`), ...SHAPE_KEYS, ...DETAIL_KEYS, ...STANDING_KEYS]
+const WORKLOAD_KEYS = [...MIX_KINDS.map((kind) => `mix.${kind}`), ...SHAPE_KEYS, ...DETAIL_KEYS, ...STANDING_KEYS]
 
 const VALUE_SECTIONS = {
   cluster: CLUSTER_KEYS,
@@ -353,7 +354,7 @@ function readMix(section: Section, problems: Problem[]): WorkloadPart['mix'] {
   const mix: Partial<Record<OperationKind, number>> = {}
   let first: Setting | null = null
   let sum = 0
-  for (const kind of OPERATION_KINDS) {
+  for (const kind of MIX_KINDS) {
     const setting = section.get(`mix.${kind}`)
     if (setting === undefined) continue
     first ??= setting

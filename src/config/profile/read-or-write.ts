@@ -6,7 +6,9 @@ const READS: readonly OperationKind[] = ['get', 'exists', 'children', 'sync', 'a
  * Neither reads nor writes: a watch notification is not a request, and a reconnect is part of its storm. They have their own
  * results.
  */
-export const PARTS: readonly OperationKind[] = ['watch', 'reconnect']
+export const PARTS: readonly OperationKind[] = ['watch', 'notification', 'reconnect']
+
+export const MIX_KINDS: readonly OperationKind[] = OPERATION_KINDS.filter((kind) => kind !== 'notification')
 
 export const REQUESTS: readonly OperationKind[] = OPERATION_KINDS.filter((kind) => !PARTS.includes(kind))
 

@@ -57,6 +57,7 @@ const OP_CODES: Readonly<Record<OperationKind, number>> = {
   connect: 0,
   close: 0,
   watch: 0,
+  notification: 0,
   lock: 0,
   election: 0,
   queue: 0,
@@ -176,6 +177,7 @@ class LoadRequest implements ClientRequest, SentRequest {
       case 'connect':
       case 'close':
       case 'watch':
+      case 'notification':
       case 'lock':
       case 'election':
       case 'queue':

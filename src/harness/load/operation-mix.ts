@@ -7,7 +7,7 @@ import type { Prng } from '../../base/kernel/prng.ts'
  * consists of reconnects. Requests to an AdminServer do not use sessions.
  */
 export type Action =
-  | Exclude<OperationKind, 'create' | 'delete' | 'connect' | 'close' | 'reconnect' | 'admin'>
+  | Exclude<OperationKind, 'create' | 'delete' | 'connect' | 'close' | 'reconnect' | 'notification' | 'admin'>
   | 'churn'
   | 'visit'
 

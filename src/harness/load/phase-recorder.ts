@@ -91,9 +91,11 @@ export class PhaseRecorder {
       line.errors.set(error, (line.errors.get(error) ?? 0) + 1)
       return
     }
-    this.#operations++
+    // The same event also counts as a watch.
+    const count = kind === 'notification' ? 0 : 1
+    this.#operations += count
     if (dueMs < this.#leadEndMs && this.#index > 0) {
-      this.#carriedCount++
+      this.#carriedCount += count
       return
     }
     line.response.record((nowMs - dueMs) * 1_000)

@@ -18,7 +18,7 @@ const NOTIFIED_MAX_MS = 5_000
 interface ChangeHooks {
   /**
    * Called once with `set` when the write is answered, and once with `watch` for each watcher, measured from that
-   * reply.
+   * reply. Each of these is also a `notification`, measured from the start of the write.
    */
   readonly onPart: (kind: OperationKind, error: number, nowMs: number, sinceMs: number) => void
   /** @param error of the last part that failed; 0 without failures */
@@ -28,7 +28,7 @@ interface ChangeHooks {
 /**
  * A znode that one session writes and several sessions watch, as in configuration management and service discovery.
  * Each change sets the watches, writes the znode, and waits for all notifications. A watcher may be notified before the
- * writer receives its reply; that counts as a latency of 0.
+ * writer receives its reply; that counts as a `watch` of 0.
  */
 export class WatchedZnode {
   readonly #session: WatchingSession
@@ -85,6 +85,7 @@ export class WatchedZnode {
 
   #write(change: Change): void {
     const sentMs = this.#source.nowMs()
+    change.sentMs = sentMs
     const { keys } = this.#source
     const writeTo = (out: ByteWriter): void => keys.writeSetAt(out, this.#own.path, keys.nextValue())
     this.#session.client.submit(requestOf(OpCode.setData, writeTo, (error) => change.onWritten(error, sentMs)))
@@ -99,6 +100,8 @@ export class WatchedZnode {
 
 /** One write and its expected notifications. */
 class Change {
+  /** The start of the write; null before it. */
+  sentMs: number | null = null
   readonly #source: LoadSource
   readonly #hooks: ChangeHooks
   readonly #watchers: readonly WatchingSession[]
@@ -133,6 +136,7 @@ class Change {
 
   onNotified(nowMs: number): void {
     if (this.#isOver) return
+    if (this.sentMs !== null) this.#hooks.onPart('notification', WireError.ok, nowMs, this.sentMs)
     if (this.#writtenMs === null) {
       this.#earlyCount++
       return

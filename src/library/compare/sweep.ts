@@ -204,9 +204,10 @@ function curveMetrics(
   if (kind === 'find-rate') return [comparedMetric(THROUGHPUT, '--metric')]
   const [main = null, ...otherMains] = new Set(mixes.map(mainOperationOf))
   const medians = mixes.every(hasReadsAndWrites) ? SPLIT_MEDIANS.toReversed() : ['all.p50']
-  const latencies =
-    kind === 'closed' ? [] : [...(main === null || otherMains.length > 0 ? [] : [`${main}.p50`]), ...medians, 'all.p99']
-  const isAboutLatency = kind === 'open' || kind === 'replay' || latencies[0] === `${main}.p50`
+  const mains =
+    main === null || otherMains.length > 0 ? [] : [...(main === 'watch' ? ['notification.p50'] : []), `${main}.p50`]
+  const latencies = kind === 'closed' ? [] : [...mains, ...medians, 'all.p99']
+  const isAboutLatency = kind === 'open' || kind === 'replay' || (kind !== 'closed' && mains.length > 0)
   const usual = isAboutLatency ? [latencies[0] ?? THROUGHPUT, THROUGHPUT, ...latencies] : [THROUGHPUT, ...latencies]
   const isCounted = points[0]?.plan.requests !== undefined && kind === 'closed'
   const first = asked?.name ?? (isCounted ? 'all.time' : (usual[0] ?? THROUGHPUT))

@@ -1,7 +1,7 @@
 /** The latency of reads and of writes. The median of both together would describe neither. */
 import { meanInterval } from '../../base/stats/mean-interval.ts'
 import { milliseconds, valueRange, wholeMilliseconds } from '../../base/text/numbers.ts'
-import type { RunPlan } from '../../config/profile/plan.ts'
+import type { OperationKind, RunPlan } from '../../config/profile/plan.ts'
 import { mainOperationOf } from '../../config/profile/read-or-write.ts'
 import type { BenchResult, OperationResult, PhaseResult } from '../../harness/measure/bench-result.ts'
 import { right, table, type Document } from '../document/document.ts'
@@ -21,6 +21,11 @@ interface ShownLatency {
 type LatencyRow = { readonly name: string } & Readonly<Record<(typeof FIGURES)[number], ShownLatency | null>>
 
 const FIGURES = ['p50', 'p99', 'max'] as const
+const NAMES: Partial<Record<OperationKind, string>> = {
+  connect: 'new session',
+  close: 'end of a session',
+  watch: 'notification after the reply',
+}
 
 /** Whether autocannon measured the latencies: its clock has a resolution of one millisecond. */
 export function hasWholeMs({ workload }: Pick<RunPlan, 'workload'>): boolean {
@@ -54,14 +59,25 @@ export function latencyRows(result: BenchResult): readonly LatencyRow[] {
     }
     return [{ name, p50: shown('p50'), p99: shown('p99'), max: shown('max') }]
   }
-  const main = mainOperationOf(result.plan.workload.mix)
-  const isOnlyWrite =
-    main !== null && main !== 'watch' && phase.byOperation[main]?.operations === phase.write?.operations
-  const rows = [
-    ...rowOf('read', ({ read }) => read),
-    ...(isOnlyWrite ? [] : rowOf('write', ({ write }) => write)),
-    ...(main === null ? [] : rowOf(main === 'watch' ? 'notification' : main, ({ byOperation }) => byOperation[main])),
-  ]
+  const { mix } = result.plan.workload
+  const main = mainOperationOf(mix)
+  const { byOperation, write } = phase
+  const ownRow = (kind: OperationKind): readonly LatencyRow[] =>
+    rowOf(NAMES[kind] ?? kind, (each) => each.byOperation[kind])
+  const areAllWrites = (...kinds: readonly OperationKind[]): boolean =>
+    kinds.reduce((sum, kind) => sum + (byOperation[kind]?.operations ?? 0), 0) === write?.operations
+  const writes = areAllWrites('connect', 'close')
+    ? [...ownRow('close'), ...ownRow('connect')]
+    : rowOf('write', (each) => each.write)
+  const rows = [...rowOf('read', ({ read }) => read)]
+  if (main === 'watch') {
+    // Earlier releases have saved only the time since the reply to the write.
+    const notifications = byOperation.notification ? ownRow('notification') : ownRow('watch')
+    const leads =
+      byOperation.notification !== undefined && byOperation.notification.operations >= (write?.operations ?? 0)
+    rows.push(...(leads ? [...writes, ...notifications] : [...notifications, ...writes]))
+  } else if (main === null) rows.push(...writes)
+  else rows.push(...(areAllWrites(main) ? [] : writes), ...ownRow(main))
   return rows.length > 0 ? rows : rowOf('request', (all) => all)
 }
 

@@ -145,7 +145,7 @@ describe('a request', () => {
 })
 
 describe('a watched znode', () => {
-  test('is watched by the configured number of sessions, and notifications are measured from the reply to the write', () => {
+  test('is watched by the configured number of sessions, and notifications are measured from the write and from its reply', () => {
     const one = new One({ watch: 1 }, { connections: 4, shape: { watchers: 3 } })
     const [first, second, third, fourth] = one.connections
     const path = '/run/own/w0-0'
@@ -169,7 +169,7 @@ describe('a watched znode', () => {
     one.pools[2]?.onNotified(path)
     // All notifications have arrived, so the watches are set again.
     expect(second?.asked.map(({ operation }) => operation)).toEqual(['getData'])
-    expect(one.recorded()).toEqual({ set: [1, 10, 10, {}], watch: [3, 0, 9, {}] })
+    expect(one.recorded()).toEqual({ set: [1, 10, 10, {}], notification: [3, 4, 19, {}], watch: [3, 0, 9, {}] })
   })
 
   test('counts a missing notification as an error and continues', () => {

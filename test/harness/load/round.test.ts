@@ -38,10 +38,10 @@ test('each watcher reads after its notification, also before the reply to the wr
   notify(0)
   round.onWritten(WireError.ok)
   await turn()
-  expect([seen, load.hasRoom]).toEqual([['watch', 'get'], false])
+  expect([seen, load.hasRoom]).toEqual([['watch', 'notification', 'get'], false])
   notify(1)
   await turn()
-  expect([seen.slice(2), load.hasRoom]).toEqual([['watch', 'get', 'over'], true])
+  expect([seen.slice(3), load.hasRoom]).toEqual([['watch', 'notification', 'get', 'over'], true])
 })
 
 test('watchers that have lost their watches read after a time limit', async () => {

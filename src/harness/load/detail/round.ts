@@ -56,9 +56,11 @@ export class Round {
     this.#setsWatches = setsWatches
     this.#waiting = new Set(znode.watchers)
     if (!setsWatches) return
+    const sentMs = world.nowMs()
     for (const watcher of znode.watchers) {
       watcher.watch(znode.path, (nowMs) => {
         hooks.onPart('watch', WireError.ok, nowMs, this.#writtenMs ?? nowMs)
+        hooks.onPart('notification', WireError.ok, nowMs, sentMs)
         this.#read(watcher)
       })
     }
