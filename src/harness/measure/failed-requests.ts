@@ -2,8 +2,14 @@
 import { counted, grouped } from '../../base/text/numbers.ts'
 import { clientBufferBytes, REPLY_TOO_LONG } from '../../config/profile/client-buffer.ts'
 import type { RunPlan } from '../../config/profile/plan.ts'
+import { defaultNumber } from '../../config/catalogue/catalogue.ts'
+import { OWN_PATH_BYTES } from '../../config/profile/load/own-znodes.ts'
+import { meanBytes } from '../../config/profile/value-sizes.ts'
 
 export type ErrorCounts = Readonly<Record<string, number>>
+
+/** The header, two lengths and the version of one write in a multi. */
+const MULTI_PART_BYTES = 21
 
 const CAUSES: Readonly<Record<string, string>> = {
   CONNECTIONLOSS: 'a connection ended before the reply',
@@ -36,7 +42,8 @@ export function errorsClause(errors: ErrorCounts, plan: RunPlan): string {
   const weightOf = (code: string): number => (code === REPLY_TOO_LONG.name ? Infinity : (errors[code] ?? 0))
   const [main, ...others] = Object.keys(errors).toSorted((one, other) => weightOf(other) - weightOf(one))
   if (main === undefined) return ''
-  const cause = main === REPLY_TOO_LONG.name ? tooLongCause(plan) : CAUSES[main]
+  const cause =
+    main === REPLY_TOO_LONG.name ? tooLongCause(plan) : (largeRequestCause({ [main]: 1 }, plan) ?? CAUSES[main])
   return ` with ${main}${others.length === 0 ? '' : ` (also ${others.join(', ')})`}${cause === undefined ? '' : `, because ${cause}`}`
 }
 
@@ -50,4 +57,15 @@ export function tooLongCause(plan: RunPlan): string {
   const others =
     plan.workload.shape.clientMaxBuffer === undefined ? '; Kafka and clients before 3.6 allow 4 MiB by default' : ''
   return `a reply exceeds the jute.maxbuffer of Java clients (${grouped(clientBufferBytes(plan) ?? 0)} bytes${others})`
+}
+
+/** A server closes the connection without an error of its own. @returns null unless a multi of the mean size is too large */
+export function largeRequestCause(errors: ErrorCounts, { workload, settings, remote }: RunPlan): string | null {
+  const { mix, shape } = workload
+  if (!('CONNECTIONLOSS' in errors) || !mix.multi || shape.detail !== undefined) return null
+  const limit =
+    Number(settings.findLast(({ key }) => key === 'jute.maxbuffer')?.value) || defaultNumber('jute.maxbuffer')
+  const bytes = shape.multiSize * (Math.round(meanBytes(shape.valueSizes)) + OWN_PATH_BYTES + MULTI_PART_BYTES)
+  if (bytes <= limit) return null
+  return `a multi of about ${grouped(bytes)} bytes exceeds the ${remote === null ? '' : 'default '}jute.maxbuffer of the servers (${grouped(limit)} bytes)`
 }

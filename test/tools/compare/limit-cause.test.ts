@@ -7,6 +7,7 @@ import { recordOf } from '../../../src/tools/compare/trial-record.ts'
 import { arm, measured } from '../../harness/trial/simulated-trial.ts'
 import { OPEN, resultWith } from '../../report/bench/bench-example.ts'
 import { armsOf } from './simulated-machine.ts'
+import { readPlan } from '../../../src/library/plan/plan-source.ts'
 
 function overloaded(cause: string, ...kept: string[]): TrialRecord {
   return {
@@ -57,4 +58,13 @@ test('a missed rate fails a latency threshold, and any try', () => {
   ])
   expect(hasPassed(recordOf(1, arm('A', ''), { ...measured({}), result }, null))).toBe(false)
   expect(hasPassed(recordOf(1, arm('A', ''), measured({}), null))).toBe(true)
+})
+
+test.each([
+  [10, 'unclear'],
+  [11, 'zookeeper'],
+])('a lost connection with multis of %i times 100 KiB has the cause %s', (size, of) => {
+  const plan = readPlan({ workload: 'transactions', set: [`multiSize=${size}`], size: '100KiB' })
+  const cause = limitCause({ ...overloaded('all-cores'), kind: 'failed', errors: { CONNECTIONLOSS: 5 } }, plan)
+  expect([cause.of, cause.what.includes('jute.maxbuffer')]).toEqual([of, size > 10])
 })

@@ -7,7 +7,7 @@ import { missedRateText } from '../../../harness/measure/missed-rate.ts'
 import { markOf } from '../../experiment/trial-signs.ts'
 import type { TrialRecord } from '../compare-result.ts'
 import type { LimitCause } from './sweep-result.ts'
-import { tooLongCause } from '../../../harness/measure/failed-requests.ts'
+import { largeRequestCause, tooLongCause } from '../../../harness/measure/failed-requests.ts'
 
 /** An overload can cause these errors. All others are a decision of a server. */
 const OF_OVERLOAD: readonly string[] = ['UNANSWERED', 'UNSENT', 'CONNECTIONLOSS', 'SESSIONEXPIRED', 'OPERATIONTIMEOUT']
@@ -41,6 +41,8 @@ export function hasPassed({ kind, errors, missedRate, thresholds = [] }: TrialRe
 export function limitCause(trial: TrialRecord, plan: RunPlan): LimitCause {
   const { kind, what, errors = {}, thresholds = [], clientLimited, bottleneck, missedRate } = trial
   if (REPLY_TOO_LONG.name in errors) return { of: 'zookeeper', what: tooLongCause(plan) }
+  const large = largeRequestCause(errors, plan)
+  if (large !== null) return { of: 'zookeeper', what: large }
   if (kind === 'failed') {
     const [first = ''] = (what ?? '').split('\n')
     // A JVM ends itself when its heap is full, and the kernel kills a process when the memory is.
