@@ -110,7 +110,7 @@ describe('a comparison', () => {
     fc.assert(
       fc.property(between(0.1, 10), between(0.005, 0.8), (factor, noise) => {
         const result = comparisonExample({ factor, noise })
-        const document = compareDocument(result)
+        const document = compareDocument(result, true)
         const text = pageText(document)
         expect([...faultsIn(document), ...faultsInOpening(document)]).toEqual([])
         expect(valuesIn(text, / old\.cfg (\S+) ops\/s new/, /verdict throughput (\S+)/)).toHaveLength(1)

@@ -28,6 +28,8 @@ export interface KnobRecord extends Knob {
   readonly warmJvm?: WarmJvmValue
   /** Absent: `recommend` cannot search the setting. */
   readonly search?: SearchFacts
+  /** No workable value changes the speed of servers that have their quorum and their clients. Absent: it may. */
+  readonly isSpeedNeutral?: true
   /** The figures that the setting is for, the main one first. Absent: throughput and latency show its effect, or no metric does. */
   readonly metrics?: readonly SettingMetric[]
 }

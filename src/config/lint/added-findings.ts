@@ -36,9 +36,13 @@ export function keptFindings(before: LintedSide, after: LintedSide): readonly Li
 /** The certain errors of a deployment on any machine, unless a comment ignores them. */
 export function certainErrors({ deployment, release }: LintedSide): readonly LintFinding[] {
   const ignored = rulesInComments(deployment)
-  return findingsOf({ deployment: { ...deployment, servers: deployment.servers.map(withoutMachine) }, release }).filter(
+  return findingsOf({ deployment: onAnyMachine(deployment), release }).filter(
     ({ rule, severity, assumption }) => severity === 'error' && assumption === undefined && !ignored.includes(rule),
   )
+}
+
+export function onAnyMachine(deployment: Deployment): Deployment {
+  return { ...deployment, servers: deployment.servers.map(withoutMachine) }
 }
 
 function findingsOf({ deployment: { servers }, release: given }: LintedSide): readonly LintFinding[] {

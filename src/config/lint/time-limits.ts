@@ -1,5 +1,6 @@
 /** The limits of the rules about time, and values that keep all of them. */
 
+export const TICK_MIN_MS = 200
 export const MIN_SESSION_TICKS = 2
 export const MAX_SESSION_TICKS = 20
 /** Twice a GC pause of one second, which is common with an ordinary heap. */
@@ -27,7 +28,7 @@ export interface Times {
 }
 
 export function isUsualTick(tickMs: number): boolean {
-  return tickMs >= 200 && tickMs <= 10_000
+  return tickMs >= TICK_MIN_MS && tickMs <= 10_000
 }
 
 export function looksLikeTicks(timeout: number): boolean {

@@ -15,7 +15,13 @@ import { requireEngine } from '../../harness/ensemble/open-ensemble.ts'
 import { apacheSentences, blindSentence, omissionSentence } from '../../report/compare/apache-text.ts'
 import { hasApache } from '../plan/installed-apache.ts'
 import { differingArms, isBlind, settingsOnlyApacheHas, type Arm, isUntested } from '../../tools/compare/arm.ts'
-import { comparedMetric, FAILOVER, usualMetrics, type ComparedMetric } from '../../tools/compare/compared-metric.ts'
+import {
+  comparedMetric,
+  FAILOVER,
+  isOfSpeed,
+  usualMetrics,
+  type ComparedMetric,
+} from '../../tools/compare/compared-metric.ts'
 import type { CompareRequest } from '../../tools/compare/run-compare.ts'
 import { findCost } from '../../harness/measure/metric.ts'
 import { settingMetrics } from '../../tools/compare/setting-metrics.ts'
@@ -29,6 +35,9 @@ import { withProduction } from '../plan/production-source.ts'
 import type { Caller } from '../call/caller.ts'
 import { startNotes } from '../../config/profile/gaps/plan-gaps.ts'
 import { equalSentences } from '../../report/compare/side-gaps.ts'
+import { calculatedChange, type CalculatedChange } from '../../tools/compare/calculated-change.ts'
+import { lintedSideOf } from '../plan/measured-plan.ts'
+import { withCheckLoad } from '../../tools/compare/check-load.ts'
 
 const PAIRS_MAX = 1_000
 
@@ -143,10 +152,18 @@ function readRequest(arms: readonly Arm[], flags: CompareFlags, problems: Proble
   const length = readLength(flags, problems)
   // No number of pairs gives meaning to noise.
   const isNoise = arms.length > 1 && flags.pairs === undefined && differingArms(arms).every(isUntested)
+  const calculated = problems.length === 0 ? calculatedChanges(arms) : []
+  // One pair shows that each side serves the load.
+  const isAnswered =
+    length.kind === 'decided' &&
+    calculated.length > 0 &&
+    calculated.every(({ isSpeedNeutral }) => isSpeedNeutral) &&
+    metrics.every(({ name }) => isOfSpeed(name))
   return {
-    arms,
+    arms: isAnswered ? arms.map(withCheckLoad) : arms,
     metrics,
-    length: isNoise ? { kind: 'pairs', pairs: 1 } : length,
+    calculated,
+    length: isNoise || isAnswered ? { kind: 'pairs', pairs: 1 } : length,
     minEffect: readShare(flags.minEffect, problems),
     failover: flags.failover === true,
     hasCostTrials:
@@ -161,6 +178,15 @@ function readRequest(arms: readonly Arm[], flags: CompareFlags, problems: Proble
     acrossDurability: flags.acrossDurability === true,
     keepsJvms: arms[0]?.plan.engine === 'apache' && flags.freshJvm !== true,
   }
+}
+
+function calculatedChanges([first, ...others]: readonly Arm[]): readonly CalculatedChange[] {
+  if (first === undefined || first.plan.remote !== null) return []
+  const baseline = lintedSideOf(first.plan)
+  return others.map((arm) => {
+    const own = arm.plan.named?.config === first.plan.named?.config ? null : lintedSideOf(arm.plan)
+    return calculatedChange(first, arm, baseline && own && [baseline, own])
+  })
 }
 
 function readMetrics(

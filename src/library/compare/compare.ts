@@ -3,6 +3,7 @@ import { pairsLimit } from '../../tools/compare/compare-length.ts'
 import { pairsNotes } from '../../tools/compare/compare-notes.ts'
 import { preparedTree } from '../../harness/ensemble/prepared-tree.ts'
 import { requireEngine } from '../../harness/ensemble/open-ensemble.ts'
+import { calculatedNotes } from '../../report/compare/calculated-text.ts'
 import { counted } from '../../base/text/numbers.ts'
 import { roundTripsUs } from '../../harness/ensemble/remote/remote-ensemble.ts'
 import { gather } from '../../base/kernel/problems.ts'
@@ -44,6 +45,7 @@ export async function compare(
   const planned = await planComparison(names, flags, caller, problems)
   const { request } = planned
   for (const text of [...remarksOf(request.arms), ...engineWarnings(request.arms)]) progress.note(text)
+  for (const text of calculatedNotes(request)) progress.note(text)
   if (request.length.kind === 'pairs' && flags.pairs !== undefined) {
     for (const { text } of pairsNotes(request.length.pairs)) progress.note(text)
   }

@@ -1,6 +1,6 @@
 import { exactRelease } from '../../config/catalogue/release.ts'
 import { readDeployment } from '../../config/files/server-files.ts'
-import { certainErrors } from '../../config/lint/added-findings.ts'
+import { certainErrors, onAnyMachine, type LintedSide } from '../../config/lint/added-findings.ts'
 import type { LintFinding } from '../../config/lint/lint-rule.ts'
 import { withGaps } from '../../config/profile/gaps/plan-gaps.ts'
 import { hiddenErrorGaps } from '../../config/profile/gaps/server-gaps.ts'
@@ -21,6 +21,13 @@ export function measuredPlan(plan: RunPlan, linted: LintedFiles = new Map()): Ru
   const errors = linted.get(key) ?? certainErrors({ deployment: readDeployment(file), release: exactRelease(version) })
   linted.set(key, errors)
   return withSessionRoom(withGaps(plan, hiddenErrorGaps(plan, file, errors)))
+}
+
+/** The user's file, without facts of this machine; null for a profile or a stream. */
+export function lintedSideOf({ named, apache }: RunPlan): LintedSide | null {
+  const file = named?.config ?? null
+  if (file === null || isStream(file)) return null
+  return { deployment: onAnyMachine(readDeployment(file)), release: exactRelease(apache?.version ?? null) }
 }
 
 /** It cannot be read a second time. */

@@ -4,6 +4,7 @@ import { isRead } from '../../config/profile/read-or-write.ts'
 import { listed } from '../../base/kernel/list-text.ts'
 import { isBlind, settingsOnlyApacheHas, type ArmDifference } from '../../tools/compare/arm.ts'
 import type { ArmComparison } from '../../tools/compare/compare-result.ts'
+import { findKnob } from '../../config/catalogue/catalogue.ts'
 
 /** One sentence for each way in which the effect of these differences is another one on Apache ZooKeeper. */
 export function apacheSentences(differences: readonly ArmDifference[]): readonly string[] {
@@ -26,14 +27,14 @@ export function omissionSentence(comparison: Pick<ArmComparison, 'differences' |
 }
 
 /** For the list of differences, with its full stop. Empty unless the built-in engine has measured. */
-export function apacheEffectText({ onApache }: ArmDifference): string {
+export function apacheEffectText({ key, onApache }: ArmDifference): string {
   switch (onApache?.kind) {
     case 'similar':
       return 'The effect is similar on Apache ZooKeeper.'
     case 'differs':
       return `On Apache ZooKeeper, ${onApache.how}.`
     case 'unknown':
-      return 'The effect on Apache ZooKeeper is unknown.'
+      return findKnob(key)?.isSpeedNeutral ? '' : 'Its effect on the speed can be another one on Apache ZooKeeper.'
     case 'only-apache':
     case undefined:
       return ''

@@ -34,6 +34,8 @@ import { saysNothing } from './method-text.ts'
 import { costSentences, failureSentence, scalingSentence } from './compare-trade.ts'
 import { failedRequestsSentence, failedTrialsSentence, isDecidedByErrors } from './failure-text.ts'
 import { equalSentences, gapSentences } from './side-gaps.ts'
+import { isDanger } from '../../config/lint/harm.ts'
+import { changedText, mainClause, needsNoVerdict, SPEED_NEUTRAL, tradeSentences } from './calculated-text.ts'
 
 /** The most important first. */
 const VERDICTS: readonly ArmVerdict[] = ['failed', 'better', 'mixed', 'worse', 'inconclusive', 'no-difference']
@@ -62,19 +64,67 @@ export function answerOf(result: CompareResult, comparison: ArmComparison): stri
   const failed = failedTrialsSentence(result, comparison)
   if (failed !== null && (verdict === 'failed' || !hasFigures)) return failed
   const failures = [failed ?? [], failedRequestsSentence(result, comparison) ?? []].flat()
-  const gaps = gapSentences(result.arms, comparison)
-  if (isDecidedByErrors(result, comparison) || isBlind(comparison)) return [...failures, ...gaps].join('. ')
-  if (isUntested(comparison)) return [...failures, ...gaps, 'So the figures say nothing about this change'].join('. ')
+  const { addedFindings = [], fixedFindings = [] } = comparison.calculated ?? {}
+  const untold = (comparison.gaps ?? []).filter(
+    ({ key }) => ![...addedFindings, ...fixedFindings].some(({ rule }) => rule === key),
+  )
+  const gaps = gapSentences(result.arms, { ...comparison, gaps: untold })
+  const calculated = tradeSentences(armName(result.arms, comparison.arm), comparison.calculated)
+  if (needsNoVerdict(result, comparison))
+    return [failures, calculated.length > 0 ? calculated : changeSentences(result, comparison), SPEED_NEUTRAL]
+      .flat()
+      .join('. ')
+  if (isDecidedByErrors(result, comparison) || isBlind(comparison))
+    return [...failures, ...calculated, ...gaps].join('. ')
+  if (isUntested(comparison))
+    return [...failures, ...calculated, ...gaps, 'So the figures say nothing about this change'].join('. ')
   const own = comparison === leadingComparison(result) ? result.comparisons : [comparison]
   const equal = equalSentences(result.arms, own)
   const trade = hasFigures ? tradeOf(result, comparison) : speedSentence(result, comparison)
-  const isUrgent = equal.length > 0 || comparison.gaps?.some(({ kind }) => kind === 'hidden-error') === true
+  const isUrgent = equal.length > 0 || untold.some(({ kind }) => kind === 'hidden-error')
   const generator = [generatorSentence(result, comparison) ?? []].flat()
   const isHidden = figures.some((each) => each.lowerBounds !== undefined && each.verdict === 'inconclusive')
   const answer = isHidden ? [...generator, ...(verdict === 'inconclusive' ? [] : [trade])] : [trade, ...generator]
   const doubt = isHidden ? [] : (openLossSentence(result, comparison) ?? [])
   const stalls = stallSentence(result, comparison) ?? []
-  return [failures, equal, isUrgent ? [gaps, doubt, answer, stalls] : [doubt, answer, stalls, gaps]].flat(2).join('. ')
+  const opening = calculated.length > 0 ? calculated : changeSentences(result, comparison)
+  const whole = (isSpeedFirst(result, comparison) ? [answer, stalls, calculated] : [opening, answer, stalls]).flat()
+  return [failures, equal, isUrgent ? [gaps, doubt, whole] : [doubt, whole, gaps]].flat(2).join('. ')
+}
+
+/** A confirmed speed, or another size of the ensemble, matters more than a calculated effect. A new danger matters most. */
+function isSpeedFirst(result: CompareResult, comparison: ArmComparison): boolean {
+  const { verdict, calculated } = comparison
+  const differs =
+    (verdict !== 'inconclusive' && verdict !== 'no-difference') || failureSentence(result, comparison) !== null
+  return differs && calculated?.addedFindings.some(isDanger) !== true
+}
+
+function changeSentences(result: CompareResult, comparison: ArmComparison): readonly string[] {
+  const changed = changedText(result, comparison)
+  return changed === null ? [] : [`${armName(result.arms, comparison.arm)} differs in ${changed}`]
+}
+
+/** The title of a page: one clause of the answer. */
+export function headlineOf(result: CompareResult, comparison: ArmComparison): string {
+  const { arm, verdict, calculated } = comparison
+  const name = armName(result.arms, arm)
+  const both = `${baselineName(result)} and ${name}`
+  if (failedTrialsSentence(result, comparison) !== null) return `Trials failed in the comparison of ${both}`
+  if (isDecidedByErrors(result, comparison))
+    return `Requests fail with ${verdict === 'worse' ? name : baselineName(result)}`
+  const clause = isSpeedFirst(result, comparison) ? null : mainClause(calculated)
+  if (clause !== null) return `${name} ${clause}`
+  if (needsNoVerdict(result, comparison)) return `${both} differ in nothing that acts on speed`
+  const ofSize = failureSentence(result, comparison) ?? scalingSentence(result, comparison)
+  if (ofSize !== null) return ofSize
+  if (verdict === 'inconclusive') return `No verdict on ${both}`
+  const decided = ['better', 'worse'].flatMap(
+    (wanted) => shownFigures(comparison).find((each) => each.verdict === wanted) ?? [],
+  )
+  return decided.length === 0
+    ? `No measured difference between ${both}`
+    : `${name} ${decided.map(speedOf).join(', but ')}`
 }
 
 function tradeOf(result: CompareResult, comparison: ArmComparison): string {
@@ -85,7 +135,9 @@ function tradeOf(result: CompareResult, comparison: ArmComparison): string {
   const hasSpeed = verdict !== 'inconclusive' && verdict !== 'no-difference'
   return [
     failureSentence(result, comparison) ?? [],
-    hasSpeed ? [speed, ...onApache, ...costs] : [...costs, speed, ...onApache],
+    hasSpeed
+      ? [speed, ...onApache, ...costs]
+      : [...costs, speed, ...(mainClause(comparison.calculated) === null ? onApache : [])],
   ]
     .flat()
     .join('. ')
@@ -105,7 +157,9 @@ function speedSentence(result: CompareResult, comparison: ArmComparison, follows
   if (better !== undefined && worse !== undefined)
     return `${name} ${speedOf(better)} (${bothOf(better)}), but ${speedOf(worse)} (${bothOf(worse)})`
   const decided = better ?? worse
-  if (decided !== undefined) return `${name} ${speedOf(decided)}: ${bothOf(decided)}`
+  const changed = changedText(result, comparison)
+  if (decided !== undefined)
+    return `${name} ${speedOf(decided)}: ${bothOf(decided)}${changed === null ? '' : ` (it differs in ${changed})`}`
   const within = percent(result.design.minEffect)
   if (verdict === 'inconclusive' && hasSmallEffect(comparison, result))
     return `${followsCosts ? 'The' : `With ${name}, the`} change in ${metricWords(first.metric)} is ${betweenText(first)}`
@@ -159,10 +213,14 @@ export function verdictReason(result: CompareResult, comparison: ArmComparison):
 }
 
 /** For each metric without a verdict: what is known, and what would settle it. */
-export function openQuestions(result: CompareResult, comparison: ArmComparison): readonly string[] {
+export function openQuestions(
+  result: CompareResult,
+  comparison: ArmComparison,
+  isWanted: (figure: ComparedFigure) => boolean,
+): readonly string[] {
   const figures = shownFigures(comparison)
   if (comparison.verdict === 'failed' || figures.every(({ ratio }) => ratio === null)) return []
-  if (isUntested(comparison) || isDecidedByErrors(result, comparison)) return []
+  if (isUntested(comparison) || isDecidedByErrors(result, comparison) || needsNoVerdict(result, comparison)) return []
   const family = result.comparisons.flatMap(shownFigures).length
   const within = percent(result.design.minEffect)
   const knownOf = (figure: ComparedFigure): string => {
@@ -180,6 +238,7 @@ export function openQuestions(result: CompareResult, comparison: ArmComparison):
   const isEnough = (figure: ComparedFigure): boolean =>
     figure.ratio !== null && (isBounded(figure, result) || hasSmallEffect(comparison, result))
   return figures
+    .filter(isWanted)
     .filter((figure) => figure.verdict === 'inconclusive' && !isOutOfReach(figure) && !saysNothing(figure))
     .filter(({ lowerBounds }) => lowerBounds === undefined)
     .filter(({ unit, ratio }) => unit !== 'us' || ratio === null || !figures.some(isThrottled))
@@ -215,7 +274,7 @@ export function comparisonTiles(result: CompareResult, comparison: ArmComparison
     return [
       {
         label: /^p\d/.test(name) ? `${name} latency` : capitalised(name),
-        ...(ratioText(figure) === UNCLEAR
+        ...(figure.verdict === 'inconclusive'
           ? { value: UNCLEAR }
           : { value: ratioText(figure), unit: figureVerdict(figure) }),
         note: `${directionText(figure)}${figure.mark === undefined ? '' : `; * measures ${marksText([figure.mark])}`}`,

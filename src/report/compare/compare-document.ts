@@ -1,6 +1,8 @@
 /** A comparison: the verdict, the ratios with every pair, and the settings that differ. */
 import { workloadText } from '../config/plan-document.ts'
+import { findKnob } from '../../config/catalogue/catalogue.ts'
 import { repeatedComparison } from './compare-command.ts'
+import { calculatedPart, mainClause, needsNoVerdict } from './calculated-text.ts'
 import { apacheEffectText } from './apache-text.ts'
 import { isBlind, isUntested } from '../../tools/compare/arm.ts'
 import { commandsForApache, nextComparison, settlingCommand } from './next-comparison.ts'
@@ -8,6 +10,7 @@ import type {
   ArmComparison,
   ComparedArm,
   ComparedFigure,
+  CompareNote,
   CompareResult,
   TrialRecord,
 } from '../../tools/compare/compare-result.ts'
@@ -18,6 +21,7 @@ import { FAILOVER_METRIC, metricWords } from '../../harness/measure/metric.ts'
 import {
   answerOf,
   comparisonTiles,
+  headlineOf,
   leadingComparison,
   lookOf,
   openQuestions,
@@ -29,6 +33,7 @@ import {
   designLines,
   differenceValue,
   directionText,
+  excludesNoChange,
   figureVerdict,
   hasTooFewPairs,
   intervalText,
@@ -76,6 +81,9 @@ import { commonProfilesText } from '../../config/profile/profile-names.ts'
 import { runWarnings } from './run-warnings.ts'
 
 const COLUMNS_MAX = 80
+const COST_ROWS_MAX = 2
+/** The answer or the intervals already tell these. */
+const MINOR_NOTES: readonly CompareNote['kind'][] = ['drift', 'snapshots', 'unsteady', 'errors', 'too-few-pairs']
 
 type Named = Pick<ComparedArm, 'label' | 'name'>
 type DifferingArm = Pick<ArmComparison, 'arm' | 'differences' | 'unheeded' | 'gaps'>
@@ -85,12 +93,14 @@ export function compareDocument(result: CompareResult, isVerbose = false): Docum
   if (sweep?.kind === 'curve') return sweepDocument({ ...result, sweep })
   const leading = leadingComparison(result)
   const settling = settlingCommand(result)
+  const details = detailsOf(isVerbose)
   return [
     {
       kind: 'title',
       engine: enginesText(result.arms),
       subject: subjectOf(result),
       answer: leading === undefined ? 'Nothing was compared' : answerOf(result, leading),
+      headline: leading && headlineOf(result, leading),
       about: [dateText(result.startedAt)],
       version: environment?.zktune,
     },
@@ -100,37 +110,28 @@ export function compareDocument(result: CompareResult, isVerbose = false): Docum
       .toSorted((one, other) => Number(other === leading) - Number(one === leading))
       .map((comparison) =>
         comparison === leading
-          ? outcome(result, comparison)
+          ? outcome(result, comparison, isVerbose)
           : section(
               armName(arms, comparison.arm),
-              paragraph(strong(`${answerOf(result, comparison)}.`)),
-              outcome(result, comparison),
+              paragraph(`${answerOf(result, comparison)}.`),
+              outcome(result, comparison, isVerbose),
             ),
       ),
     outageNote(result),
-    costsTable(result),
+    isCalculated(result) ? details(costsTable(result)) : costsTable(result),
     copyPart(result, isVerbose),
     inDepth(settling === null ? null : titled('For a verdict', commands(settling))),
     section(
       'Evidence',
       comparisons.map((comparison) => [
-        differences(arms, comparison),
-        ratioChart(result, comparison),
-        stageChanges(result, comparison),
+        comparison.calculated ? details(differences(arms, comparison)) : differences(arms, comparison),
+        details(ratioChart(result, comparison), stageChanges(result, comparison)),
       ]),
       securityCostsTable(result, arms),
       warnings(gapWarnings(...arms.map(({ plan }) => plan))),
       inDepth(gapList(...arms.map(({ plan }) => plan))),
     ),
-    section(
-      'Notes',
-      list(designLines(result)),
-      warnings(
-        notes.flatMap(({ kind, text }) => (kind === 'no-snapshots' ? [] : text)),
-        'Note',
-      ),
-      paragraph(labelLegend(result)),
-    ),
+    section('Notes', designPart(result, isVerbose), notesPart(result, isVerbose), paragraph(labelLegend(result))),
     inDepth(
       section(
         'How it was measured',
@@ -174,6 +175,44 @@ function subjectOf(result: CompareResult): string {
   return [`Comparison of ${baselineName(result)} ${others.length > 1 ? 'with' : 'and'} ${names}`, ...how].join(' · ')
 }
 
+/** A page always has the details, and a terminal only with `--verbose`. */
+function detailsOf(isVerbose: boolean): (...content: readonly Document[]) => Document {
+  return isVerbose ? (...content) => content : inDepth
+}
+
+/** Whether the table of costs is long, and the rows of the differences already tell its direction. */
+function isCalculated({ costs = [], design: { settingMetrics = [] }, comparisons }: CompareResult): boolean {
+  const told = comparisons
+    .flatMap(({ calculated }) => calculated?.effects ?? [])
+    .flatMap(({ key }) => findKnob(key)?.metrics ?? [])
+  const metrics = new Set(costs.flatMap((each) => each.costs.map(({ metric }) => metric)))
+  return (
+    metrics.size > COST_ROWS_MAX &&
+    costs.every(({ problem }) => problem === null) &&
+    [...metrics].every((metric) => settingMetrics.includes(metric) && told.some((each) => each === metric))
+  )
+}
+
+function designPart(result: CompareResult, isVerbose: boolean): Document {
+  const [method = '', ...conditions] = designLines(result)
+  const hasTrade = result.comparisons.some(({ calculated }) => mainClause(calculated) !== null)
+  return hasTrade && !isVerbose ? [inDepth(list([method])), list(conditions)] : list([method, ...conditions])
+}
+
+function notesPart(result: CompareResult, isVerbose: boolean): Document {
+  const { notes, trials, comparisons } = result
+  const isAnswered = comparisons.every((each) => needsNoVerdict(result, each))
+  const all = notes.filter(({ kind }) => kind !== 'no-snapshots' && !(isAnswered && kind === 'too-few-pairs'))
+  const isMinor = ({ kind }: CompareNote): boolean =>
+    !isVerbose && MINOR_NOTES.includes(kind) && !(kind === 'snapshots' && trials.some(({ elections }) => elections > 0))
+  const part = (wanted: boolean): Document =>
+    warnings(
+      all.flatMap((note) => (isMinor(note) === wanted ? note.text : [])),
+      'Note',
+    )
+  return [part(false), inDepth(part(true))]
+}
+
 function copyPart({ copy, comparisons, costs = [] }: CompareResult, isVerbose: boolean): Document {
   if (copy === undefined) return null
   const shown = [...comparisons.flatMap(({ figures }) => figures), ...costs.flatMap((each) => each.costs)]
@@ -192,40 +231,61 @@ function trialsText({ name, measured, failed, durability }: ComparedArm): string
   return `${name}: ${counted(measured, 'trial')} measured${failures}, writes ${durability}`
 }
 
-function outcome(result: CompareResult, comparison: ArmComparison): Document {
+function outcome(result: CompareResult, comparison: ArmComparison, isVerbose: boolean): Document {
   const { arm, figures, settingFigures = [] } = comparison
   const measured = [...shownFigures(comparison), ...settingFigures].filter(({ ratio }) => ratio !== null)
+  // The table alone would seem to contradict such a verdict, or lack its row.
+  const isShown = (figure: ComparedFigure): boolean => isVerbose || excludesNoChange(figure) || figure.ratio === null
+  const calculated = calculatedPart(result, comparison, isVerbose)
+  if (needsNoVerdict(result, comparison) && measured.every(({ low }) => low === null)) {
+    const rows = measured.map((each) => [metricWords(each.metric), ...sideTexts(each)])
+    const columns = ['one trial', ...right(baselineName(result), armName(result.arms, arm))]
+    const noise = 'The trials check that both sides serve the load. Their difference is noise.'
+    return [
+      calculated,
+      rows.length === 0 ? null : group(table(columns, rows), list([noise, ...figureLines(result, comparison)])),
+    ]
+  }
   return [
     isBlind(comparison) ? commandsForApache(result) : null,
     list(limitLines(result, comparison)),
+    calculated,
     tiles(comparisonTiles(result, comparison), null),
     group(
       paragraph('Verdict: ', strong(verdictWord(comparison)), verdictReason(result, comparison)),
-      list(openQuestions(result, comparison), 2),
-    ),
-    table(
-      [
-        'median',
-        ...right(
-          baselineName(result),
-          armName(result.arms, arm),
-          'change',
-          `${percent(result.design.confidence)} interval`,
+      list(openQuestions(result, comparison, isShown), 2),
+      inDepth(
+        list(
+          openQuestions(result, comparison, (figure) => !isShown(figure)),
+          2,
         ),
-        { title: 'verdict', align: 'left', keep: 1 },
-      ],
-      measured.flatMap((each) => [
-        ...(each.metric === FAILOVER_METRIC ? clientRows(result, comparison) : []),
-        [
-          metricWords(each.metric),
-          ...sideTexts(each),
-          ratioText(each),
-          intervalText(each),
-          figures.includes(each) && !isUntested(comparison) ? figureVerdict(each) : '-',
-        ],
-      ]),
+      ),
     ),
-    list(figureLines(result, comparison)),
+    group(
+      table(
+        [
+          'median',
+          ...right(
+            baselineName(result),
+            armName(result.arms, arm),
+            'change',
+            `${percent(result.design.confidence)} interval`,
+          ),
+          { title: 'verdict', align: 'left', keep: 1 },
+        ],
+        measured.flatMap((each) => [
+          ...(each.metric === FAILOVER_METRIC ? clientRows(result, comparison) : []),
+          [
+            metricWords(each.metric),
+            ...sideTexts(each),
+            ratioText(each),
+            intervalText(each),
+            figures.includes(each) && !isUntested(comparison) ? figureVerdict(each) : '-',
+          ],
+        ]),
+      ),
+      list(figureLines(result, comparison)),
+    ),
     paragraph(ratioNote(comparison) ?? ''),
   ]
 }
@@ -278,10 +338,10 @@ function ratioChart(result: CompareResult, comparison: ArmComparison): Document 
       })),
     }
   })
-  const change = main.low === null ? changeText(main.ratio ?? 1) : intervalText(main)
+  const change = main.verdict === 'inconclusive' ? 'has no verdict' : `changes by ${intervalText(main)}`
   const band = [1 / (1 + minEffect), 1 + minEffect] as const
   return chart({
-    finding: `With ${name}, ${metricWords(main.metric)} ${hasTooFewPairs(main) ? `has ${TOO_FEW_PAIRS} for an interval` : `changes by ${change}`}`,
+    finding: `With ${name}, ${metricWords(main.metric)} ${hasTooFewPairs(main) ? `has ${TOO_FEW_PAIRS} for an interval` : change}`,
     how: `The change with its ${percent(confidence)} interval, and one grey dot for each pair. The shaded range counts as equal (${percent(minEffect)}).`,
     drawing: {
       kind: 'rows',

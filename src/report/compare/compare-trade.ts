@@ -59,7 +59,13 @@ function requestWords({ trials }: CompareResult, { metric }: ComparedFigure): re
 
 /** The main metric of the settings that differ, and the price of security for new sessions. */
 export function costSentences(result: CompareResult, comparison: ArmComparison): readonly string[] {
-  const mains = new Set(comparison.differences.flatMap(({ key }) => findKnob(key)?.metrics?.[0] ?? []))
+  // One trial could contradict a calculated gain or loss.
+  const told = comparison.calculated?.effects.map(({ key }) => key) ?? []
+  const mains = new Set(
+    comparison.differences
+      .filter(({ key }) => !told.includes(key))
+      .flatMap(({ key }) => findKnob(key)?.metrics?.[0] ?? []),
+  )
   const clauses = [
     sessionClause(result, comparison),
     ...[...mains].map((metric) => metricClause(result, comparison, metric)),

@@ -13,6 +13,7 @@ import type { ArmComparison, CompareResult } from '../../tools/compare/compare-r
 import { costNotes, costText } from '../bench/costs-text.ts'
 import { group, list, right, table, warnings, type Document } from '../document/document.ts'
 import { hasGeneratedData } from './compare-trade.ts'
+import { THRESHOLDS } from '../../base/stats/thresholds.ts'
 
 /** The costs of each configuration, with the change from the first one. One trial gives no verdict. */
 export function costsTable({ costs = [], arms }: Pick<CompareResult, 'costs' | 'arms'>): Document {
@@ -24,7 +25,9 @@ export function costsTable({ costs = [], arms }: Pick<CompareResult, 'costs' | '
     return [metricWords(metric), cellOf(base), ...own.flatMap((cost) => [cellOf(cost), changeOf(base, cost)])]
   })
   const problems = costs.flatMap(({ arm, costs: own, problem }) => {
-    const missing = own.flatMap((cost) => (cost.problem === null ? [] : `${metricWords(cost.metric)}: ${cost.problem}`))
+    const missing = own.flatMap((cost) =>
+      cost.problem === null || cost.isUnlimited ? [] : `${metricWords(cost.metric)}: ${cost.problem}`,
+    )
     return (problem === null ? missing : [`the trial failed: ${problem}`]).map(
       (text) => `${armName(arms, arm)}, ${text}`,
     )
@@ -89,5 +92,8 @@ function cellOf(cost: CostResult | undefined): string {
 function changeOf(base: CostResult | undefined, cost: CostResult | undefined): string {
   const before = base?.value ?? 0
   const after = cost?.value ?? 0
-  return before > 0 && after > 0 ? changeText(after / before) : '-'
+  if (before <= 0 || after <= 0) return '-'
+  // Each side measures the size of its writes, and that noise could turn a small calculated change around.
+  const isNoise = findCost(cost?.metric ?? '')?.needsRate && Math.abs(after / before - 1) < THRESHOLDS.minEffect
+  return isNoise ? 'small' : changeText(after / before)
 }

@@ -16,9 +16,13 @@ import type { ComparedFigure, CompareResult } from '../../tools/compare/compare-
 import { blocksMs, isOutOfReach } from '../../tools/compare/compare-length.ts'
 import { commandAfter, commands, titled, type Document } from '../document/document.ts'
 import { compareCommand, repeatedComparison } from './compare-command.ts'
-import { hasSmallEffect, shownFigures } from './compare-figures.ts'
+import { excludesNoChange, hasSmallEffect, shownFigures } from './compare-figures.ts'
 import { saysNothing } from './method-text.ts'
 import { isDecidedByErrors } from './failure-text.ts'
+import { isDanger, needsAttention } from '../../config/lint/harm.ts'
+import { mainClause, needsNoVerdict } from './calculated-text.ts'
+import { CALCULATED_KEYS } from '../../config/explain/operator-effects.ts'
+import { isOfSpeed } from '../../tools/compare/compared-metric.ts'
 
 /** An early end needs stronger evidence than a verdict at the limit, and the number of pairs is an estimate. */
 const PAIRS_MARGIN = 2
@@ -47,6 +51,10 @@ export function nextComparison(result: CompareResult, hasApache: boolean): Docum
     return commandAfter('Next, to keep the logs of the failure:', command)
   }
   if (result.partial) return commandAfter('Next:', repeatedComparison(result))
+  const risky = comparisons.find(({ calculated }) => calculated?.addedFindings.some(isDanger))
+  const riskyFile = arms.find(({ label }) => label === risky?.arm)?.plan.named?.config
+  if (riskyFile) return commandAfter('Next, to see the fix:', commandLine('zktune lint', [riskyFile]))
+  if (comparisons.every((each) => needsNoVerdict(result, each))) return rolloutStep(result)
   if (comparisons.every((each) => isUntested(each) || isDecidedByErrors(result, each))) return null
   const [basis] = comparisons.flatMap(({ figures }) => figures.filter(saysNothing)).map((each) => each.basis)
   if (basis?.kind === 'shared-cores' && basis.obstacle !== 'busy-machine')
@@ -58,11 +66,36 @@ export function nextComparison(result: CompareResult, hasApache: boolean): Docum
       !hasSmallEffect(each, result) &&
       each.figures.some((figure) => figure.verdict === 'inconclusive' && isWorthPairs(figure)),
   )
+  const rollout = isDecidedByTrade(result) ? rolloutStep(result) : null
+  if (rollout !== null) return rollout
   const settling = settlingCommand(result)
   if (settling !== null) return commandAfter('Next, for a verdict:', settling)
+  if (comparisons.every(({ calculated }) => calculated?.isSpeedNeutral)) return rolloutStep(result)
   if (!canMove(result)) return null
   const onApache = compareCommand(result, { ...ON_APACHE, '--until-conclusive': isOpen || design.untilConclusive })
   return commandAfter(hasApache ? 'Next:' : 'Next, after installing Apache ZooKeeper:', onApache)
+}
+
+/** The files differ in calculated effects alone, and the usual pairs show no sign of another speed. */
+function isDecidedByTrade({ design, comparisons }: CompareResult): boolean {
+  return (
+    design.untilDecided === true &&
+    comparisons.every(
+      ({ calculated, figures }) =>
+        mainClause(calculated) !== null &&
+        calculated?.rows.every(({ key, canChangeSpeed }) => !canChangeSpeed || CALCULATED_KEYS.includes(key)) &&
+        figures.every((figure) => isOfSpeed(figure.metric) && !excludesNoChange(figure)),
+    )
+  )
+}
+
+/** Null unless two files were compared, and the second one is not worse. */
+function rolloutStep({ arms, comparisons: [only, ...others] }: CompareResult): Document {
+  const files = [...new Set(arms.flatMap(({ plan }) => plan.named?.config ?? []))]
+  if (files.length !== 2 || others.length > 0 || only?.verdict === 'worse') return null
+  return only?.calculated?.addedFindings.some(needsAttention)
+    ? commandAfter('Next, to see the fix:', commandLine('zktune lint', files.slice(1)))
+    : commandAfter('Next, for the steps of the change:', commandLine('zktune diff', files))
 }
 
 /** The commands that measure settings which the built-in engine ignores. */
@@ -85,7 +118,7 @@ export function settlingCommand(result: CompareResult): string | null {
     (figure.ratio !== null || findCost(figure.metric) === null) &&
     (needsVerdict || place === 0 || isWorthPairs(figure))
   const open = result.comparisons
-    .filter((each) => each.verdict === 'inconclusive' && !isUntested(each))
+    .filter((each) => each.verdict === 'inconclusive' && !isUntested(each) && !needsNoVerdict(result, each))
     .filter((each) => needsVerdict || !(hasSmallEffect(each, result) || each.figures.some(saysNothing)))
     .map((each) => ({ ...each, figures: shownFigures(each).filter(canSettle) }))
     .filter(({ figures }) => figures.length > 0)

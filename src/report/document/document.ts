@@ -31,6 +31,8 @@ interface Title {
   readonly subject: string
   /** The result as one sentence, without a full stop: the first line, and the headline of a page. */
   readonly answer?: string
+  /** For an answer of several sentences: the headline of a page, which has the answer below it. */
+  readonly headline?: string | undefined
   /** Follows the subject on a page and in Markdown: the engine, the date. */
   readonly about?: readonly string[]
   /** A page names it in each chart, because charts get passed on as pictures. */

@@ -21,7 +21,13 @@ const HEADLINE_MAX = 180
 export function htmlText(document: Document, assets: PageAssets): string {
   const blocks = blocksOf(document)
   const first = blocks.flatMap((block) => (block.kind === 'in-depth' ? block.blocks : block))
-  const { subject = '', answer = '', engine = '', version } = first.find((block) => block.kind === 'title') ?? {}
+  const {
+    subject = '',
+    answer = '',
+    headline = answer,
+    engine = '',
+    version,
+  } = first.find((block) => block.kind === 'title') ?? {}
   const { script, style, scriptHash, styleHash } = assets
   const policy = `default-src 'none'; script-src '${scriptHash}'; style-src '${styleHash}'; base-uri 'none'; form-action 'none'`
   const page = markup`<!doctype html>
@@ -32,7 +38,7 @@ export function htmlText(document: Document, assets: PageAssets): string {
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <meta name="color-scheme" content="light dark">
 <meta name="generator" content="zktune">
-<title>${answer === '' ? '' : `${answer} – `}${subject}</title>
+<title>${headline === '' ? '' : `${headline} – `}${subject}</title>
 <style>${{ markup: style }}</style>
 </head>
 <body>
@@ -57,9 +63,10 @@ function blockMarkup(block: Block, engine: string): Markup {
       const { subject, answer, about = [] } = block
       const parts = [...(answer === undefined ? [] : [subject]), ...about]
       const below = parts.length === 0 ? '' : markup`<p class="subject">${inline(parts.join(' · '))}</p>`
-      const headline = answer ?? subject
+      const headline = block.headline ?? answer ?? subject
+      const whole = answer === undefined || answer === headline ? '' : markup`<p>${inline(answer)}.</p>`
       const start = headline.length > HEADLINE_MAX ? markup`<header class="long">` : markup`<header>`
-      return markup`${start}<h1>${inline(headline)}</h1>${below}</header>`
+      return markup`${start}<h1>${inline(headline)}</h1>${whole}${below}</header>`
     }
     case 'tiles':
       return block.tiles.length === 0 ? markup`` : markup`<dl class="tiles">${block.tiles.map(tileMarkup)}</dl>`

@@ -82,8 +82,8 @@ function allDifferences(baseline: Arm, arm: Arm): readonly ArmDifference[] {
       ...planDifferences(baseline.plan, arm.plan).filter(({ key }) => key === 'servers' || key === 'clients prove'),
       ...ofLoad,
     ]
-  const one = viewOf(withOwnWords(baseline.plan, arm.plan))
-  const other = viewOf(withOwnWords(arm.plan, baseline.plan))
+  const one = planView(withOwnWords(baseline.plan, arm.plan))
+  const other = planView(withOwnWords(arm.plan, baseline.plan))
   const settings = valueDifferences(one, other).flatMap(({ key, group, unit, values: [left, right], effect }) => {
     if (isMember(key)) return []
     const values = { baseline: valueOf(key, left, baseline.plan), arm: valueOf(key, right, arm.plan) }
@@ -210,11 +210,11 @@ function ignoredSettings(baseline: Arm, arm: Arm): readonly IgnoredSetting[] {
 /** See `survivedFailures`. */
 export function survivedFailuresOf(plan: RunPlan): number {
   const counted = countedQuorumOf(settingOf(plan, QUORUM_KEY)?.value ?? '') ?? { kind: 'majority' }
-  return survivedFailures(viewOf(plan).members, counted)
+  return survivedFailures(planView(plan).members, counted)
 }
 
 /** The part of the configuration that all servers share. */
-function viewOf({ settings, voters, observers, apache }: RunPlan): ServerView {
+export function planView({ settings, voters, observers, apache }: RunPlan): ServerView {
   const servers = voters + observers
   const members = Array.from({ length: servers === 1 ? 0 : servers }, (_, index) =>
     propertyLine(`server.${index + 1}`, `127.0.0.1:2888:3888${index < voters ? '' : ':observer'}`),

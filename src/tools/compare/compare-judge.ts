@@ -10,11 +10,14 @@ import type { ArmComparison, ArmVerdict, ComparedFigure, ThroughputBasis, TrialR
 import { figureBasis } from './figure-basis.ts'
 import { comparedStages } from './compared-stages.ts'
 import { failingOf, sideErrorsText } from './side-errors.ts'
+import type { CalculatedChange } from './calculated-change.ts'
 
 export interface Compared {
   /** The baseline first. */
   readonly arms: readonly Arm[]
   readonly metrics: readonly ComparedMetric[]
+  /** For each configuration besides the baseline. Default: none. */
+  readonly calculated?: readonly CalculatedChange[]
   readonly minEffect: number
   readonly settingMetrics?: readonly string[]
   /** The labels of the configurations that never ran in the JVMs of the baseline. */
@@ -95,10 +98,12 @@ export function judgeArms(
     })
     const figures = (judged[index] ?? []).map(shown)
     const settingFigures = (added[index] ?? []).filter(({ pairs }) => pairs > 0).map(shown)
+    const calculated = compared.calculated?.[index]
     return {
       arm: arm.label,
       ...verdictOf(figures, first, arm, trials),
       ...differingOf(first, arm),
+      ...(calculated && { calculated }),
       figures,
       ...(settingFigures.length > 0 && { settingFigures }),
       ...comparedStages(trials, first.label, arm.label),

@@ -139,7 +139,7 @@ export class CompareLog {
 }
 
 function statedRate([first, ...others]: readonly Arm[]): { readonly perSecond: number; readonly from: string } | null {
-  if (first?.plan.load.kind !== 'open' && first?.plan.load.kind !== 'replay') return null
+  if (first === undefined || !('ratePerSecond' in first.plan.load)) return null
   const { ratePerSecond } = first.plan.load
   if (others.some(({ plan: { load } }) => 'ratePerSecond' in load && load.ratePerSecond !== ratePerSecond)) return null
   return { perSecond: ratePerSecond, from: first.plan.origins.load }

@@ -15,6 +15,7 @@ import type { CostResult } from '../../harness/measure/metric.ts'
 import type { RunPlan } from '../../config/profile/plan.ts'
 import type { LowerBounds, PairedVerdict } from '../../base/stats/paired-verdict.ts'
 import type { Differing } from './arm.ts'
+import type { CalculatedChange } from './calculated-change.ts'
 import type { SweepResult } from './sweep/sweep-result.ts'
 import type { SecurityCosts } from './security-costs.ts'
 import type { FailedTrial, Metrics } from '../../harness/trial/trial.ts'
@@ -139,6 +140,8 @@ export interface ArmComparison extends Differing {
   /** The reason, as a clause that follows the verdict. */
   readonly because: string
   readonly figures: readonly ComparedFigure[]
+  /** Absent for running ensembles, for a curve, and in the results of earlier releases. It has no part in the verdict. */
+  readonly calculated?: CalculatedChange
   /** The latencies among `design.settingMetrics`. They have no part in the verdict. Absent: none. */
   readonly settingFigures?: readonly ComparedFigure[]
   /** Absent if the servers have counted no stages of writes. It has no part in the verdict. */

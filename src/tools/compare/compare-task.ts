@@ -10,12 +10,15 @@ import type { Arm } from './arm.ts'
 import type { CompareLength } from './compare-length.ts'
 import type { ComparedMetric } from './compared-metric.ts'
 import type { SweepPlan } from './sweep/sweep-result.ts'
+import type { CalculatedChange } from './calculated-change.ts'
 
 export interface CompareRequest {
   /** At least two, with plans that have the same seed and load. */
   readonly arms: readonly Arm[]
   readonly metrics: readonly ComparedMetric[]
   readonly length: CompareLength
+  /** For each configuration besides the baseline. Default: none. */
+  readonly calculated?: readonly CalculatedChange[]
   readonly minEffect: number
   readonly failover: boolean
   /** Ends with one trial of each configuration that measures all costs. Default false. */

@@ -58,3 +58,8 @@ export function usualMetrics(load: PlannedLoad, mix: Workload['mix'] = {}): read
 }
 
 export const FAILOVER: ComparedMetric = { name: FAILOVER_METRIC, unit: 'ms', isHigherBetter: false }
+
+/** Whether it is a throughput or a latency of servers without a fault. */
+export function isOfSpeed(name: string): boolean {
+  return findCost(name) === null && name !== FAILOVER.name
+}

@@ -8,7 +8,7 @@ const STYLE = { hasColour: false, hasUnicode: true, columns: 80 }
 
 describe('a comparison on a terminal', () => {
   test('has the answer first, then figures, differences, the chart of intervals, and notes', () => {
-    expect(compareText(comparisonExample(), STYLE)).toMatchSnapshot()
+    expect(compareText(comparisonExample(), STYLE, false, true)).toMatchSnapshot()
   })
 
   test('fits 80 columns with and without Unicode', () => {

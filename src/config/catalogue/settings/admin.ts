@@ -35,6 +35,7 @@ export const ADMIN_SETTINGS: readonly KnobRecord[] = [
             'Find out which commands they use, and keep these in the list.',
           )(change)
     },
+    isSpeedNeutral: true,
   },
   {
     key: 'admin.enableServer',
@@ -61,6 +62,7 @@ export const ADMIN_SETTINGS: readonly KnobRecord[] = [
             'Check that admin.serverPort (default 8080) is free.',
           )(change)
         : moveMonitoring(change),
+    isSpeedNeutral: true,
   },
   {
     key: 'admin.serverAddress',
@@ -80,6 +82,7 @@ export const ADMIN_SETTINGS: readonly KnobRecord[] = [
       'sets the address of the AdminServer. The default is 127.0.0.1, because it has no authentication',
     ),
     rollout: moveMonitoring,
+    isSpeedNeutral: true,
   },
   {
     key: 'admin.serverPort',
@@ -101,6 +104,7 @@ export const ADMIN_SETTINGS: readonly KnobRecord[] = [
       'sets the port of the AdminServer. If the port is in use, the server logs an error and runs without AdminServer',
     ),
     rollout: moveMonitoring,
+    isSpeedNeutral: true,
   },
   {
     key: 'admin.idleTimeout',
@@ -118,6 +122,7 @@ export const ADMIN_SETTINGS: readonly KnobRecord[] = [
     },
     builtin: honoured('closes HTTP connections that are idle for this time'),
     rollout: rolling,
+    isSpeedNeutral: true,
   },
   {
     key: 'admin.commandURL',
@@ -132,6 +137,7 @@ export const ADMIN_SETTINGS: readonly KnobRecord[] = [
     },
     builtin: honoured('sets the URL path of the commands'),
     rollout: moveMonitoring,
+    isSpeedNeutral: true,
   },
   {
     key: 'admin.httpVersion',

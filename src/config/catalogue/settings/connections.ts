@@ -134,6 +134,7 @@ export const CONNECTIONS_SETTINGS: readonly KnobRecord[] = [
     ),
     rollout: changeConnectionLimit,
     warmJvm: readAtStart('factory/maxClientCnxns', wholeFrom(0)),
+    isSpeedNeutral: true,
   },
   {
     key: 'maxCnxns',
@@ -152,6 +153,7 @@ export const CONNECTIONS_SETTINGS: readonly KnobRecord[] = [
     },
     builtin: honoured('sets how many client connections can be open; the server closes further ones immediately'),
     rollout: changeConnectionLimit,
+    isSpeedNeutral: true,
   },
   {
     key: 'serverCnxnFactory',
@@ -210,6 +212,7 @@ export const CONNECTIONS_SETTINGS: readonly KnobRecord[] = [
     },
     builtin: honoured('the operating system checks idle client connections (SO_KEEPALIVE)'),
     rollout: rolling,
+    isSpeedNeutral: true,
   },
   {
     key: 'nio.sessionlessCnxnTimeout',

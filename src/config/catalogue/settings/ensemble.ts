@@ -40,6 +40,7 @@ export const ENSEMBLE_SETTINGS: readonly KnobRecord[] = [
     rollout: changeTick,
     warmJvm: readAtStart('server/tickTime', wholeFrom(1)),
     metrics: ['wait.hang'],
+    isSpeedNeutral: true,
   },
   {
     key: 'initLimit',
@@ -68,6 +69,7 @@ export const ENSEMBLE_SETTINGS: readonly KnobRecord[] = [
       ),
     ),
     warmJvm: readAtStart('peer/initLimit', wholeFrom(1)),
+    isSpeedNeutral: true,
   },
   {
     key: 'syncLimit',
@@ -91,6 +93,7 @@ export const ENSEMBLE_SETTINGS: readonly KnobRecord[] = [
     rollout: lowerSyncLimit,
     warmJvm: readAtStart('peer/syncLimit', wholeFrom(1)),
     metrics: ['wait.hang'],
+    isSpeedNeutral: true,
   },
   {
     key: 'connectToLearnerMasterLimit',
@@ -114,6 +117,7 @@ export const ENSEMBLE_SETTINGS: readonly KnobRecord[] = [
       'servers connect to each other before a leader is elected; cnxTimeout limits each attempt',
     ),
     rollout: rolling,
+    isSpeedNeutral: true,
   },
   {
     key: 'server.N',
@@ -190,6 +194,7 @@ export const ENSEMBLE_SETTINGS: readonly KnobRecord[] = [
       'it belongs to the election algorithm of Apache; the built-in engine elects leaders with Paxos',
     ),
     rollout: rolling,
+    isSpeedNeutral: true,
   },
   {
     key: 'electionPortBindRetry',
@@ -211,6 +216,7 @@ export const ENSEMBLE_SETTINGS: readonly KnobRecord[] = [
       'sets how often the server tries to open its port for other servers, one second apart, before it exits; 0 means no limit',
     ),
     rollout: rolling,
+    isSpeedNeutral: true,
   },
   {
     key: 'peerType',
@@ -295,6 +301,7 @@ export const ENSEMBLE_SETTINGS: readonly KnobRecord[] = [
       ],
     }),
     undo: undoReconfig,
+    isSpeedNeutral: true,
   },
   {
     key: 'localSessionsEnabled',
@@ -368,6 +375,7 @@ export const ENSEMBLE_SETTINGS: readonly KnobRecord[] = [
       'opens the port for other servers on all network interfaces, not only on the address in the server line',
     ),
     rollout: rolling,
+    isSpeedNeutral: true,
   },
   {
     key: 'observerMasterPort',

@@ -46,6 +46,7 @@ export const METRICS_SETTINGS: readonly KnobRecord[] = [
     },
     builtin: honoured('sets the address of /metrics. The default is 127.0.0.1, because it has no authentication'),
     rollout: moveMonitoring,
+    isSpeedNeutral: true,
   },
   {
     key: 'metricsProvider.httpPort',
@@ -64,6 +65,7 @@ export const METRICS_SETTINGS: readonly KnobRecord[] = [
     },
     builtin: honoured('sets the port of /metrics. If the port is in use, the server logs an error and runs without it'),
     rollout: moveMonitoring,
+    isSpeedNeutral: true,
   },
   {
     key: 'metricsProvider.httpsPort',

@@ -27,6 +27,7 @@ export const PEERS_SETTINGS: readonly KnobRecord[] = [
     builtin: honoured('an observer waits for a random time below this value before it reconnects to a server'),
     rollout: rolling,
     metrics: ['wait.crash'],
+    isSpeedNeutral: true,
   },
   {
     key: 'observer.election.DelayMs',
@@ -48,6 +49,7 @@ export const PEERS_SETTINGS: readonly KnobRecord[] = [
     builtin: notApplicable('apache-internal', 'observers do not take part in elections of the built-in engine'),
     rollout: rolling,
     metrics: ['wait.crash'],
+    isSpeedNeutral: true,
   },
   {
     key: 'fastleader.minNotificationInterval',
@@ -71,6 +73,7 @@ export const PEERS_SETTINGS: readonly KnobRecord[] = [
     ),
     rollout: rolling,
     metrics: ['wait.crash'],
+    isSpeedNeutral: true,
   },
   {
     key: 'fastleader.maxNotificationInterval',
@@ -94,6 +97,7 @@ export const PEERS_SETTINGS: readonly KnobRecord[] = [
     ),
     rollout: rolling,
     metrics: ['wait.crash'],
+    isSpeedNeutral: true,
   },
   {
     key: 'cnxTimeout',
@@ -113,6 +117,7 @@ export const PEERS_SETTINGS: readonly KnobRecord[] = [
     },
     builtin: honoured('sets the timeout of an attempt to connect to another server'),
     rollout: rolling,
+    isSpeedNeutral: true,
   },
   {
     key: 'quorumCnxnTimeoutMs',
@@ -135,6 +140,7 @@ export const PEERS_SETTINGS: readonly KnobRecord[] = [
       'the built-in engine has no separate election connections; syncLimit sets how long a server waits for a silent leader',
     ),
     rollout: rolling,
+    isSpeedNeutral: true,
   },
   {
     key: 'quorum.cnxn.threads.size',
@@ -181,6 +187,7 @@ export const PEERS_SETTINGS: readonly KnobRecord[] = [
       'a server that cannot become leader within a few hundred milliseconds gives up by itself',
     ),
     rollout: rolling,
+    isSpeedNeutral: true,
   },
   {
     key: 'leaderServes',
@@ -236,6 +243,7 @@ export const PEERS_SETTINGS: readonly KnobRecord[] = [
     builtin: honoured('sets the longest time between two attempts to connect to another server'),
     rollout: rolling,
     metrics: ['wait.crash'],
+    isSpeedNeutral: true,
   },
   {
     key: 'leader.maxConcurrentSnapSyncs',
@@ -255,6 +263,7 @@ export const PEERS_SETTINGS: readonly KnobRecord[] = [
     },
     builtin: honoured('sets how many observers can receive a snapshot at the same time; voters never wait'),
     rollout: rolling,
+    isSpeedNeutral: true,
   },
   {
     key: 'leader.maxConcurrentDiffSyncs',
@@ -275,6 +284,7 @@ export const PEERS_SETTINGS: readonly KnobRecord[] = [
       'sets how many observers can copy missing writes from the log at the same time; voters never wait',
     ),
     rollout: rolling,
+    isSpeedNeutral: true,
   },
   {
     key: 'leader.maxConcurrentSnapshots',
@@ -348,6 +358,7 @@ export const PEERS_SETTINGS: readonly KnobRecord[] = [
     },
     builtin: notApplicable('apache-internal', 'closing a connection never blocks the built-in engine'),
     rollout: rolling,
+    isSpeedNeutral: true,
   },
   {
     key: 'learner.closeSocketAsync',
@@ -366,6 +377,7 @@ export const PEERS_SETTINGS: readonly KnobRecord[] = [
     },
     builtin: notApplicable('apache-internal', 'closing a connection never blocks the built-in engine'),
     rollout: rolling,
+    isSpeedNeutral: true,
   },
   {
     key: 'learner.asyncSending',
@@ -607,6 +619,7 @@ export const PEERS_SETTINGS: readonly KnobRecord[] = [
     },
     builtin: honoured('the operating system checks idle connections between servers (SO_KEEPALIVE)'),
     rollout: rolling,
+    isSpeedNeutral: true,
   },
   {
     key: 'kerberos.canonicalizeHostNames',

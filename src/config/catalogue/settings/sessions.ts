@@ -26,6 +26,7 @@ export const SESSIONS_SETTINGS: readonly KnobRecord[] = [
     rollout: rolling,
     warmJvm: readAtStart('server/minSessionTimeout', wholeFrom(1)),
     metrics: ['expired.hang', 'wait.hang'],
+    isSpeedNeutral: true,
   },
   {
     key: 'maxSessionTimeout',
@@ -55,6 +56,7 @@ export const SESSIONS_SETTINGS: readonly KnobRecord[] = [
     },
     warmJvm: readAtStart('server/maxSessionTimeout', wholeFrom(1)),
     metrics: ['expired.hang', 'wait.hang'],
+    isSpeedNeutral: true,
   },
   {
     key: 'watchManagerName',
@@ -281,6 +283,7 @@ export const SESSIONS_SETTINGS: readonly KnobRecord[] = [
     builtin: honoured('clients of this server can create TTL znodes'),
     rollout: switchTtlNodes,
     undo: undoTtlNodes,
+    isSpeedNeutral: true,
   },
   {
     key: 'emulate353TTLNodes',
@@ -321,5 +324,6 @@ export const SESSIONS_SETTINGS: readonly KnobRecord[] = [
       'a server that has had no leader for two seconds serves reads and watches to clients that allow read-only mode',
     ),
     rollout: rolling,
+    isSpeedNeutral: true,
   },
 ]

@@ -181,6 +181,7 @@ export const STORAGE_SETTINGS: readonly KnobRecord[] = [
       'logs a warning if an fsync of the log takes longer, and counts it (metric fsync_threshold_exceed_count)',
     ),
     rollout: rolling,
+    isSpeedNeutral: true,
   },
   {
     key: 'datadir.autocreate',
@@ -204,6 +205,7 @@ export const STORAGE_SETTINGS: readonly KnobRecord[] = [
         'Check that dataDir and dataLogDir have a version-2 folder on every server.',
       ),
     ),
+    isSpeedNeutral: true,
   },
   {
     key: 'db.autocreate',
@@ -229,6 +231,7 @@ export const STORAGE_SETTINGS: readonly KnobRecord[] = [
         'Check that every server has a snapshot.* file in version-2. Only for a new ensemble, create an empty file named "initialize" in dataLogDir, or in dataDir if dataLogDir is not set.',
       ),
     ),
+    isSpeedNeutral: true,
   },
   {
     key: 'autopurge.snapRetainCount',
@@ -252,6 +255,7 @@ export const STORAGE_SETTINGS: readonly KnobRecord[] = [
     undo: undoRetainCount,
     warmJvm: readAtStart('purger/snapRetainCount', wholeFrom(3)),
     metrics: ['disk.space'],
+    isSpeedNeutral: true,
   },
   {
     key: 'autopurge.purgeInterval',
@@ -266,7 +270,8 @@ export const STORAGE_SETTINGS: readonly KnobRecord[] = [
       since: '3.4.0',
       summary:
         'The time between two runs of the job that deletes old snapshots and logs. The first run is at startup. 0 or less disables the job.',
-      trade: 'The job briefly uses the same disk as the transaction log.',
+      trade:
+        'A short interval needs less disk space, and with 0 the disk fills up. The job briefly uses the same disk as the transaction log.',
       risk: 'Without the job, snapshots and logs fill the disk. A full disk stops the server.',
       note: 'Time units (ms, s, m, h, d) are allowed from release 3.10.0 on. Release 3.8.0 exits with code 2 for a value such as 10m.',
       source: 'server/quorum/QuorumPeerConfig.java#parseProperties',
@@ -278,6 +283,7 @@ export const STORAGE_SETTINGS: readonly KnobRecord[] = [
     undo: undoPurgeInterval,
     warmJvm: passedByHost(wholeFrom(0)),
     metrics: ['disk.space'],
+    isSpeedNeutral: true,
   },
   {
     key: 'snapshot.trust.empty',
@@ -314,6 +320,7 @@ export const STORAGE_SETTINGS: readonly KnobRecord[] = [
       trades: 'a server can start after its snapshots were lost; it may start with an empty tree',
       relieves: ['snapshots'],
     },
+    isSpeedNeutral: true,
   },
   {
     key: 'digest.enabled',
@@ -411,6 +418,7 @@ export const STORAGE_SETTINGS: readonly KnobRecord[] = [
     ),
     rollout: changeRecordLimit,
     undo: undoRecordLimit,
+    isSpeedNeutral: true,
   },
   {
     key: 'jute.maxbuffer.extrasize',

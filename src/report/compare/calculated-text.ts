@@ -1,0 +1,156 @@
+/** The differences, gains and losses that need no trial. The sentences have no last full stop. */
+import { harmOf, isDanger, needsAttention, type Harm } from '../../config/lint/harm.ts'
+import { armName } from '../../tools/compare/arm-name.ts'
+import type { CalculatedChange, ChangeRow, SideFinding } from '../../tools/compare/calculated-change.ts'
+import type { ArmComparison, CompareResult } from '../../tools/compare/compare-result.ts'
+import type { CompareRequest } from '../../tools/compare/compare-task.ts'
+import { isOfSpeed } from '../../tools/compare/compared-metric.ts'
+import { keysText } from '../config/gap-text.ts'
+import { group, indented, list, titled, type Document } from '../document/document.ts'
+import { strong } from '../document/text.ts'
+import { baselineName } from './compare-figures.ts'
+
+export const SPEED_NEUTRAL = 'No difference can act on the speed of the test servers'
+
+const CLAUSES_MAX = 3
+const ROWS_MAX = 10
+const HARMS: Readonly<Record<Harm, string | null>> = {
+  'cannot-start': 'does not run on Apache ZooKeeper',
+  'loses-data': 'can lose data',
+  'loses-quorum': 'can lose its quorum',
+  other: null,
+}
+const SEVERITIES = { error: 'an error', warning: 'a warning', info: 'a hint' } as const
+
+/** It follows the name of a configuration. */
+interface Clause {
+  readonly isGain: boolean
+  readonly text: string
+  readonly finding?: SideFinding
+}
+
+/** Whether the trials only check that both sides work. A difference that they confirm counts all the same. */
+export function needsNoVerdict({ design }: CompareResult, { calculated, figures, verdict }: ArmComparison): boolean {
+  return (
+    calculated?.isSpeedNeutral === true &&
+    verdict === 'inconclusive' &&
+    design.failOn === undefined &&
+    figures.every(({ metric }) => isOfSpeed(metric))
+  )
+}
+
+/** One sentence with the main gains and one with the main losses. The more important one is first. */
+export function tradeSentences(name: string, calculated: CalculatedChange | undefined): readonly string[] {
+  const clauses = openingClauses(calculated)
+  return [...new Set(clauses.map(({ isGain }) => isGain))].map((isGain, index) => {
+    const texts = clauses
+      .filter((each) => each.isGain === isGain)
+      .map(({ text, finding }) => (finding ? `${text} (${messageOf(finding)})` : text))
+    return `${index === 0 ? name : 'But it'} ${[texts.slice(0, -1).join(', '), texts.at(-1)].filter(Boolean).join(', and ')}`
+  })
+}
+
+/** For a title; null without a gain or a loss. */
+export function mainClause(calculated: CalculatedChange | undefined): string | null {
+  return openingClauses(calculated)[0]?.text ?? null
+}
+
+function openingClauses(calculated: CalculatedChange | undefined): readonly Clause[] {
+  if (calculated === undefined) return []
+  const { effects } = calculated
+  const findings = findingClauses(calculated)
+  const isTold = ({ key }: SideFinding, isGain: boolean): boolean =>
+    effects.some((each) => each.key === key && (isGain ? each.gain : each.loss) !== undefined)
+  const all: readonly Clause[] = [
+    ...findings.filter(({ finding }) => isDanger(finding)),
+    ...effects.flatMap(({ gain, loss }) => [
+      ...(gain ? [{ isGain: true, text: gain }] : []),
+      ...(loss ? [{ isGain: false, text: loss }] : []),
+    ]),
+    ...findings.filter(
+      ({ finding, isGain }) => effects.length === 0 || (needsAttention(finding) && !isTold(finding, isGain)),
+    ),
+  ]
+  const distinct = all.filter((clause, at) => at === all.findIndex((each) => isAlike(each, clause)))
+  return distinct.filter(
+    (clause) => distinct.filter(({ isGain }) => isGain === clause.isGain).indexOf(clause) < CLAUSES_MAX,
+  )
+}
+
+/** A sentence has room for one finding. */
+function isAlike(one: Clause, other: Clause): boolean {
+  return one.finding && other.finding ? one.isGain === other.isGain : one.text === other.text
+}
+
+function findingClauses({ addedFindings, fixedFindings }: CalculatedChange): readonly Required<Clause>[] {
+  const kindOf = ({ severity }: SideFinding): string => `${SEVERITIES[severity]} of lint`
+  return [
+    ...addedFindings.map((finding) => ({
+      isGain: false,
+      finding,
+      text: HARMS[harmOf(finding)] ?? `has ${kindOf(finding)}`,
+    })),
+    ...fixedFindings.map((finding) => ({ isGain: true, finding, text: `fixes ${kindOf(finding)}` })),
+  ]
+}
+
+function messageOf({ message, assumption }: SideFinding): string {
+  return assumption === undefined ? message : `${message}, if ${assumption}`
+}
+
+/** The settings of a file that can explain its result; null for a profile, whose name tells them. */
+export function changedText({ arms, sweep }: CompareResult, { arm, calculated }: ArmComparison): string | null {
+  if (calculated === undefined || sweep !== undefined || !arms.find(({ label }) => label === arm)?.plan.named?.config)
+    return null
+  const rows = calculated.rows.filter(({ canChangeSpeed }) => canChangeSpeed || calculated.isSpeedNeutral)
+  return rows.length === 0 ? null : keysText(rows.map(({ key }) => key))
+}
+
+/** The findings that the answer had no room for, and a row for each difference. */
+export function calculatedPart(result: CompareResult, { arm, calculated }: ArmComparison, isWhole: boolean): Document {
+  if (calculated === undefined) return null
+  const names = [baselineName(result), armName(result.arms, arm)] as const
+  const said = openingClauses(calculated).map(({ finding }) => finding)
+  const findings = findingClauses(calculated).filter(({ finding }) => !said.includes(finding))
+  const { rows } = calculated
+  const hidden = isWhole ? [] : rows.slice(ROWS_MAX)
+  const lines = [
+    ...rows.filter((row) => !hidden.includes(row)).map(rowText),
+    hidden.length > 0 && `also ${keysText(hidden.map(({ key }) => key))}; --verbose has all`,
+  ]
+  return group(
+    list(
+      findings.map((each) => findingText(each, names)),
+      2,
+    ),
+    titled(strong(headingOf(names)), indented(2, list(lines, 2))),
+  )
+}
+
+/** Before the first trial. */
+export function calculatedNotes({ arms, calculated = [], sweep }: CompareRequest): readonly string[] {
+  return calculated.flatMap((change, index) => {
+    const names = [armName(arms, arms[0]?.label ?? ''), armName(arms, arms[index + 1]?.label ?? '')] as const
+    if (change.rows.length === 0 || sweep !== undefined) return []
+    return [
+      `${headingOf(names)}:`,
+      ...change.rows.map((row) => `- ${rowText(row)}`),
+      ...findingClauses(change).map((each) => findingText(each, names)),
+      ...(change.isSpeedNeutral ? [`${SPEED_NEUTRAL}.`] : []),
+    ]
+  })
+}
+
+function headingOf([baseline, name]: readonly [string, string]): string {
+  return `Differences between ${baseline} and ${name}`
+}
+
+function findingText({ isGain, finding }: Required<Clause>, [baseline, name]: readonly [string, string]): string {
+  return `Only ${isGain ? baseline : name} has ${SEVERITIES[finding.severity]} of lint: ${messageOf(finding)}.`
+}
+
+function rowText({ key, baseline, arm, effect }: ChangeRow): string {
+  const [before, after] = [baseline, arm].map((value) => (value === '' ? '(empty)' : (value ?? 'not set')))
+  const values = before === after ? ` ${after}` : ` ${before} -> ${after}`
+  return `${key}${(baseline ?? arm) === null ? '' : values}${effect === null ? '' : `: ${effect}`}`
+}

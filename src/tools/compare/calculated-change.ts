@@ -1,0 +1,178 @@
+/** All that is known about two configurations before the first trial. A user's file counts as a file for Apache ZooKeeper. */
+import { findKnob } from '../../config/catalogue/catalogue.ts'
+import { ServerView } from '../../config/deployment/server-view.ts'
+import {
+  hasTightTimes,
+  operatorEffects,
+  plainEffect,
+  type OperatorEffect,
+} from '../../config/explain/operator-effects.ts'
+import { valueDifferences } from '../../config/explain/value-diff.ts'
+import { addedFindings, type LintedSide } from '../../config/lint/added-findings.ts'
+import { byHarm } from '../../config/lint/harm.ts'
+import type { LintFinding } from '../../config/lint/lint-rule.ts'
+import { RELEASE_DEFAULT } from '../../config/lint/lint.ts'
+import { gapsOf } from '../../config/profile/gaps/plan-gaps.ts'
+import { isPlacement } from '../../config/profile/placement.ts'
+import type { GapKind, RunPlan } from '../../config/profile/plan.ts'
+import { plannedSetting } from '../../config/profile/planned-setting.ts'
+import { differingOf, planView, type Arm, type Differing } from './arm.ts'
+import { settingOrigin } from '../../config/profile/origin.ts'
+
+export interface ChangeRow {
+  readonly key: string
+  /** Null: no value. */
+  readonly baseline: string | null
+  readonly arm: string | null
+  /** For the operator; null: only the trials can tell. */
+  readonly effect: string | null
+  readonly canChangeSpeed: boolean
+}
+
+export type SideFinding = Pick<LintFinding, 'rule' | 'severity' | 'key' | 'message' | 'assumption'>
+
+export interface CalculatedChange {
+  readonly rows: readonly ChangeRow[]
+  /** The most important first. */
+  readonly effects: readonly OperatorEffect[]
+  /** The findings of `lint` that only this file has, and those that only the baseline has. The worst first. */
+  readonly addedFindings: readonly SideFinding[]
+  readonly fixedFindings: readonly SideFinding[]
+  /** The sides differ, and no difference can act on the speed of the test servers. */
+  readonly isSpeedNeutral: boolean
+}
+
+type Files = readonly [baseline: LintedSide, arm: LintedSide]
+
+const NEUTRAL_GAPS: readonly GapKind[] = ['ignored', 'lifted-limit', 'hidden-error', 'overridden']
+
+/** @param files null unless both sides are files */
+export function calculatedChange(baseline: Arm, arm: Arm, files: Files | null): CalculatedChange {
+  const one = withOwnLimits(baseline)
+  const other = withOwnLimits(arm)
+  const differing = differingOf(one, other)
+  const views = [deployedView(one.plan), deployedView(other.plan)] as const
+  const tested = testedRows(differing, other.plan, views[1])
+  // A setting that has changed comes before one that only follows from the ticks.
+  const isChanged = ({ key }: OperatorEffect): number => Number(views[0].written(key) !== views[1].written(key))
+  const effects = operatorEffects(...views).toSorted((left, right) => isChanged(right) - isChanged(left))
+  const calculated = effects.map(({ key, text }): ChangeRow => {
+    const value = views[1].written(key)
+    const row = tested.find((each) => each.key === key) ?? { key, baseline: value, arm: value, canChangeSpeed: false }
+    return { ...row, effect: text }
+  })
+  const all = [
+    ...calculated,
+    ...tested,
+    ...ignoredRows(differing, one.plan, other.plan),
+    ...(files ? untestedRows(files) : []),
+  ]
+  const rows = all.filter((row) => row === all.find(({ key }) => key === row.key))
+  return {
+    rows,
+    effects,
+    addedFindings: files ? ownFindings(files[0], files[1]) : [],
+    fixedFindings: files ? ownFindings(files[1], files[0]) : [],
+    isSpeedNeutral:
+      rows.length > 0 &&
+      !rows.some(({ canChangeSpeed }) => canChangeSpeed) &&
+      (differing.gaps ?? []).every(({ kind }) => NEUTRAL_GAPS.includes(kind)) &&
+      !views.some(hasTightTimes) &&
+      arm.plan.workload.shape.via === 'sessions',
+  }
+}
+
+/** The user's servers keep a limit that the test lifts. */
+function withOwnLimits(arm: Arm): Arm {
+  const settings = arm.plan.settings.map((setting) => {
+    const gap = gapsOf(arm.plan).find(({ kind, key }) => kind === 'lifted-limit' && key === setting.key)
+    return gap?.value ? plannedSetting(gap.key, gap.value, { kind: 'step', name: gap.where }) : setting
+  })
+  return { ...arm, plan: { ...arm.plan, settings } }
+}
+
+/** The file of an ensemble keeps its limits between servers, also if the test has a single one. */
+function deployedView(plan: RunPlan): ServerView {
+  const members = plan.replaced.filter(({ key }) => key.startsWith('server.')).length
+  return planView({ ...plan, voters: Math.max(plan.voters, members - plan.observers) })
+}
+
+function testedRows({ differences }: Differing, plan: RunPlan, view: ServerView): readonly ChangeRow[] {
+  const isMisplaced = (key: string): boolean =>
+    findKnob(key)?.inZooCfg === false &&
+    plan.settings
+      .filter((setting) => setting.key === key)
+      .map(settingOrigin)
+      .some((origin) => origin.kind === 'line' && !origin.property)
+  return differences
+    .filter(({ group }) => group !== 'consequence')
+    .map(({ key, baseline, arm, effect }) => ({
+      key,
+      baseline: baseline.value,
+      arm: arm.value,
+      effect: isMisplaced(key) ? 'Apache ignores it in zoo.cfg' : (plainEffect(key, view) ?? purposeOf(key) ?? effect),
+      canChangeSpeed: findKnob(key)?.isSpeedNeutral !== true,
+    }))
+}
+
+function ignoredRows({ unheeded }: Differing, baseline: RunPlan, arm: RunPlan): readonly ChangeRow[] {
+  return unheeded.map(({ key, reason }) => {
+    const valueIn = (plan: RunPlan): string | null =>
+      gapsOf(plan).find((gap) => gap.kind === 'ignored' && gap.key === key)?.value ?? null
+    const isOfApache = unheeded.some((each) => each.key === key && each.onApache !== undefined)
+    const knob = findKnob(key)
+    return {
+      key,
+      baseline: valueIn(baseline),
+      arm: valueIn(arm),
+      effect:
+        (isOfApache ? purposeOf(key) : null) ??
+        (knob === null ? 'ZooKeeper has no such setting' : `ignored: ${reason}`),
+      canChangeSpeed: isOfApache && knob?.isSpeedNeutral !== true,
+    }
+  })
+}
+
+/** Folders, ports, hosts and options of the JVM, which a run replaces. */
+function untestedRows(files: Files): readonly ChangeRow[] {
+  const [one, other] = files.map(
+    ({
+      deployment: {
+        servers: [server],
+      },
+      release,
+    }) => server && new ServerView(server, server.release ?? release ?? RELEASE_DEFAULT),
+  )
+  if (one === undefined || other === undefined) return []
+  return valueDifferences(one, other)
+    .filter(
+      ({ key, group, values }) =>
+        (isPlacement(key) || group === 'jvm') && values.some(({ origin }) => origin.kind !== 'derived'),
+    )
+    .map(({ key, group, values: [left, right] }) => ({
+      key,
+      baseline: left.value,
+      arm: right.value,
+      effect: 'the test uses its own',
+      canChangeSpeed: group === 'jvm',
+    }))
+}
+
+/** The first sentence of the catalogue. */
+function purposeOf(key: string): string | null {
+  const { apache, isSpeedNeutral } = findKnob(key) ?? {}
+  return ((isSpeedNeutral ? undefined : apache?.trade) ?? apache?.summary)?.split(/(?<=\.) /)[0] ?? null
+}
+
+function ownFindings(other: LintedSide, own: LintedSide): readonly SideFinding[] {
+  return addedFindings(other, own)
+    .filter((finding, _, all) => finding === all.find(({ rule, key }) => rule === finding.rule && key === finding.key))
+    .toSorted(byHarm)
+    .map(({ rule, severity, key, message, assumption }) => ({
+      rule,
+      severity,
+      key,
+      message,
+      ...(assumption !== undefined && { assumption }),
+    }))
+}
