@@ -86,8 +86,7 @@ export const THRESHOLDS = {
     lead: 1.1,
     /** and with this lead it goes to the validation without them. */
     clearLead: 1.4,
-    /** A smaller gain takes minutes to confirm, and on the built-in engine it says little about Apache. */
-    builtinLead: 1.25,
+
     /** Defaults that are this far behind get no pairs. */
     hopeless: 1.2,
   },

@@ -52,7 +52,9 @@ const SESSION = fields({
       heapBytes: optional(orNull(wholeFrom(1))),
       onSharedCores: CHANGES,
       promising: CHANGES,
-      screening: CHANGES,
+      repairs: optional(
+        listOf(fields({ name: TEXT, label: TEXT, settings: recordOf(TEXT), unrepaired: recordOf(TEXT) })),
+      ),
       known: optional(listOf(publishedShape('PlannedChange'))),
     }),
   ),

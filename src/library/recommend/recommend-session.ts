@@ -1,13 +1,14 @@
 import type { Production } from '../../config/production/production.ts'
 import type { PlannedJvm } from '../../config/profile/planned-jvm.ts'
 import type { AppliedFix } from '../../tools/recommend/fixed-start.ts'
+import type { PlannedChange, PromisingChange } from '../../tools/recommend/known/known-change.ts'
+import type { SpeedRepair } from '../../tools/recommend/race/race-result.ts'
 import type { Trouble } from '../../tools/recommend/recommend-facts.ts'
 import type { RecommendTask } from '../../tools/recommend/recommend-task.ts'
-import type { PlannedChange, PromisingChange } from '../../tools/recommend/known/known-change.ts'
 import type { RecommendFlags } from '../call/options.ts'
 
 /** Raise it when a search asks for other trials than before. */
-export const JOURNAL_VERSION = 8
+export const JOURNAL_VERSION = 9
 
 /** The first record of the journal: everything that is needed to resume the search. */
 export interface Session {
@@ -54,7 +55,7 @@ export interface SearchDecisions {
   /** See `RecommendTask`. */
   readonly promising?: readonly PromisingChange[]
   /** See `RecommendTask`. */
-  readonly screening?: readonly PromisingChange[]
+  readonly repairs?: readonly SpeedRepair[]
   /** The known changes that fit; absent before version 4. */
   readonly known?: readonly PlannedChange[]
   /** Absent: the clients of its trials use any plain port of the file, also one on a loopback address. */

@@ -53,7 +53,7 @@ export interface SavedSearch extends Pick<
   readonly pricesTargets: boolean
   readonly calibrates: boolean
   readonly promising: NonNullable<SearchDecisions['promising']>
-  readonly screening: SearchDecisions['screening']
+  readonly repairs: NonNullable<SearchDecisions['repairs']>
   readonly known: NonNullable<SearchDecisions['known']>
   /** The result of a search that an earlier release has finished; null: today's method decides. */
   readonly finished: MeasuredRecommendation | null
@@ -178,7 +178,7 @@ function migrated(session: StoredSession, entries: readonly unknown[]): Omit<Sav
     calibrates: recorded.calibrates === true,
     pricesTargets: recorded.pricesTargets === true,
     promising: recorded.promising ?? [],
-    screening: recorded.screening,
+    repairs: recorded.repairs ?? [],
     known: recorded.known ?? [],
     defaultBudget: keepsBudget ? null : BUDGET_0_1_0,
   }

@@ -1,7 +1,7 @@
 /** The task of a search, from its flags and files. A resumed search keeps the decisions that it began with. */
 import { assert } from '../../base/kernel/assert.ts'
 import { ZktuneError } from '../../base/kernel/errors.ts'
-import { gather, throwProblems, type Problem } from '../../base/kernel/problems.ts'
+import { gather, type Problem, throwProblems } from '../../base/kernel/problems.ts'
 import { Secret } from '../../base/kernel/secret.ts'
 import { ACCEPT_FLAG, ALL_RECOMMENDED } from '../../config/deployment/offer.ts'
 import { readStart } from '../../config/files/server-files.ts'
@@ -20,7 +20,7 @@ import type { ConnectedHosts } from '../../harness/hosts/connected-hosts.ts'
 import { costsAmong, metricName } from '../../harness/measure/metric.ts'
 import { parseThreshold } from '../../harness/measure/threshold.ts'
 import { NO_FAILED_REQUESTS } from '../../tools/experiment/failed-requests.ts'
-import { parseBudget, type Budget } from '../../tools/recommend/budget.ts'
+import { type Budget, parseBudget } from '../../tools/recommend/budget.ts'
 import type { RecommendingHost } from '../../tools/recommend/evidence.ts'
 import type { FixedStart } from '../../tools/recommend/fixed-start.ts'
 import { fittingChanges } from '../../tools/recommend/known/fitting-changes.ts'
@@ -28,24 +28,26 @@ import { testedRemedies } from '../../tools/recommend/known/fitting-remedies.ts'
 import type { PromisingChange } from '../../tools/recommend/known/known-change.ts'
 import {
   checkObjective,
+  type Objective,
   parseObjective,
   productionObjective,
   trialLoad,
-  type Objective,
 } from '../../tools/recommend/objective.ts'
-import { releaseIn, type RecommendFacts } from '../../tools/recommend/recommend-facts.ts'
+import { raceOfferNames, repairsOf } from '../../tools/recommend/race/candidates.ts'
+import { type RecommendFacts, releaseIn } from '../../tools/recommend/recommend-facts.ts'
 import type { RecommendTask } from '../../tools/recommend/recommend-task.ts'
 import { SEARCH_OFFER } from '../../tools/recommend/search-proposal.ts'
 import { syncMsOf } from '../../tools/recommend/space/disk-bounds.ts'
-import { promisingChanges, screeningChanges } from '../../tools/recommend/space/first-tries.ts'
+import { promisingChanges } from '../../tools/recommend/space/first-tries.ts'
 import { FOR_COMPARE, isOfMembersOnSharedCores } from '../../tools/recommend/space/held-knobs.ts'
 import { keptJvmOptions } from '../../tools/recommend/space/jvm-knobs.ts'
-import { tolerableChoices, type PlanChoice } from '../../tools/recommend/space/plan-choice.ts'
-import { searchSpaceOf, type SearchSpace } from '../../tools/recommend/space/search-space.ts'
+import { type PlanChoice, tolerableChoices } from '../../tools/recommend/space/plan-choice.ts'
+import { type SearchSpace, searchSpaceOf } from '../../tools/recommend/space/search-space.ts'
 import { checkTolerance } from '../../tools/recommend/tolerance.ts'
+import { candidateSources } from '../../tools/recommend/trial-stages.ts'
+import type { RecommendFlags } from '../call/options.ts'
 import { type PlanSource, readPlan } from '../plan/plan-source.ts'
 import { fittedHere } from '../plan/plan-state.ts'
-import type { RecommendFlags } from '../call/options.ts'
 import { startOf } from './fixed-server.ts'
 import { checkedHashes } from './input-hashes.ts'
 import { pinnedChanges, pinnedPlan, usablePins } from './pinned-settings.ts'
@@ -154,6 +156,7 @@ export function taskOf(sources: SearchSources, machine: RecommendingHost | null 
     budget,
     ...(resumed?.finished ? { finished: resumed.finished } : {}),
     ...conditions,
+    repairs: resumed?.repairs ?? repairsOf(proposals, plan, space),
     promising,
     isForProduction,
     hasAskedKnobs,
@@ -252,7 +255,7 @@ function mostServers({ voters, observers }: RunPlan, choices: readonly PlanChoic
 }
 
 /**
- * Adds the known changes that fit, which depends on the measured disk, and the candidates of the screening.
+ * Adds the known changes that fit, which depends on the measured disk.
  *
  * @throws ZktuneError UsageConflict if `--accept` names something that cannot become an offer
  */
@@ -274,9 +277,11 @@ export function withKnownChanges(task: RecommendTask, { flags, resumed }: Recomm
     ...known.filter(({ changes }) => changes.length > 0),
     ...proposals.filter(({ price }) => price !== null),
     ...facts.sizing.offers,
-  ].map(({ name }) => name)
+  ]
+    .map(({ name }) => name)
+    .concat(raceOfferNames(candidateSources(task)))
   const unknown = accepted.find((name) => name !== SEARCH_OFFER && name !== ALL_RECOMMENDED && !names.includes(name))
-  if (unknown === undefined) return { ...task, known, ...screeningFor(task, resumed) }
+  if (unknown === undefined) return { ...task, known }
   throw new ZktuneError('UsageConflict', {
     where: ACCEPT_FLAG,
     what: `"${unknown}" is no offer for these servers`,
@@ -284,16 +289,8 @@ export function withKnownChanges(task: RecommendTask, { flags, resumed }: Recomm
   })
 }
 
-function screeningFor(
-  { isGuided, isForProduction, plan }: RecommendTask,
-  resumed: SavedSearch | null,
-): Pick<RecommendTask, 'screening'> {
-  if (resumed !== null) return resumed.screening === undefined ? {} : { screening: resumed.screening }
-  return isGuided === true && isForProduction !== true ? { screening: screeningChanges(plan) } : {}
-}
-
 export function decisionsOf({
-  task: { space, plan, todayPlan, keepsJvms, isGuided, transfer, screening, promising = [], known = [] },
+  task: { space, plan, todayPlan, keepsJvms, isGuided, transfer, repairs = [], promising = [], known = [] },
   startFixes,
 }: PreparedSearch): SearchDecisions {
   return {
@@ -305,7 +302,7 @@ export function decisionsOf({
     ...(isGuided === true ? { isGuided } : {}),
     onSharedCores: transfer?.onSharedCores ?? [],
     ...(promising.length === 0 ? {} : { promising }),
-    ...(screening && { screening }),
+    ...(repairs.length > 0 && { repairs }),
     known,
     fixes: startFixes,
     searchedKeys: space.dimensions.map(({ key }) => key),

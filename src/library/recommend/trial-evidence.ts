@@ -84,7 +84,7 @@ export async function measureInTrials(inputs: TrialInputs, caller: Caller): Prom
   const choices = openChoices(known, flags, (profiles, isOnBuiltin) =>
     planWith(profiles, isOnBuiltin === true ? onBuiltin(inputs) : inputs, hosts),
   )
-  const whole = resumed === null && choices.length > 0 ? withoutSharedCores(known) : known
+
   if (resumed?.finished === null) renewJournal(folder, flags.budget)
   if (existsSync(resolve(folder, PRAVEGA_FILE)))
     caller.progress.note(`${PRAVEGA_FILE} is not part of this recommendation. RECOMMENDATION.md gives the reason.`)
@@ -96,9 +96,9 @@ export async function measureInTrials(inputs: TrialInputs, caller: Caller): Prom
     ...hashes,
     ...(production === null ? {} : { production, trouble: trouble.map(withoutNames) }),
     host,
-    began: decisionsOf({ ...prepared, task: whole }),
+    began: decisionsOf({ ...prepared, task: known }),
   }
-  return await search({ ...whole, choices }, { folder, session, hosts, startMs, onConfirmed }, caller)
+  return await search({ ...known, choices }, { folder, session, hosts, startMs, onConfirmed }, caller)
 }
 
 function onBuiltin({ request, ...sources }: SearchSources): SearchSources {
@@ -106,11 +106,6 @@ function onBuiltin({ request, ...sources }: SearchSources): SearchSources {
   for (const name of ['heap', 'zookeeperHome', 'zookeeperVersion', 'freshJvm'] as const)
     Reflect.deleteProperty(flags, name)
   return { ...sources, request: { ...request, flags: { ...flags, engine: 'builtin' }, resumed: null } }
-}
-
-/** These trials change no file, and the prices of the choices need their time. */
-function withoutSharedCores(task: RecommendTask): RecommendTask {
-  return task.transfer === undefined ? task : { ...task, transfer: { ...task.transfer, onSharedCores: [] } }
 }
 
 /** The baseline for the price of the security targets. */

@@ -1,22 +1,24 @@
-import { counted, latencyText, rateText } from '../../base/text/numbers.ts'
 import { durationText } from '../../base/kernel/duration-text.ts'
+import { median } from '../../base/stats/quantile.ts'
+import { counted, latencyText, rateText } from '../../base/text/numbers.ts'
+import type { BenchProgress } from '../../harness/measure/bench-progress.ts'
 import { IN_SERVER, metricText, metricUnit, metricWords, parseMetric } from '../../harness/measure/metric.ts'
 import { savedPriceNotes } from '../../report/recommend/interim-notes.ts'
 import { trialName } from '../../report/recommend/trial-name.ts'
-import type { LoggedTrial, TrialRequest } from '../../tools/recommend/trial-log.ts'
-import { timeBudgetMs, USEFUL_TRIALS_MIN } from '../../tools/recommend/tuning/trial-budget.ts'
 import type { Budget } from '../../tools/recommend/budget.ts'
-import type { PricingStep } from '../../tools/recommend/target/security-target.ts'
-import type { TuningStage } from '../../tools/recommend/tuning/tuning-task.ts'
+import { expectedSearchMs } from '../../tools/recommend/expected-duration.ts'
 import { METRICS_OF } from '../../tools/recommend/known/known-result.ts'
 import { valueText } from '../../tools/recommend/known/metric-effect.ts'
-import type { BenchProgress } from '../../harness/measure/bench-progress.ts'
-import type { ProgressListener } from '../call/caller.ts'
-import { expectedSearchMs } from '../../tools/recommend/expected-duration.ts'
-import { settingsText } from '../../tools/recommend/joint/joint-settings.ts'
+import { entriesOf } from '../../tools/recommend/race/candidates.ts'
+import { MEDIANS } from '../../tools/recommend/race/race-loads.ts'
 import type { RecommendTask } from '../../tools/recommend/recommend-task.ts'
 import { changedKeys, type Configuration } from '../../tools/recommend/space/configuration-space.ts'
-import { expectedTrialMs } from '../../tools/recommend/trial-stages.ts'
+import type { PricingStep } from '../../tools/recommend/target/security-target.ts'
+import type { LoggedTrial, TrialRequest } from '../../tools/recommend/trial-log.ts'
+import { candidateSources, expectedTrialMs } from '../../tools/recommend/trial-stages.ts'
+import { timeBudgetMs, USEFUL_TRIALS_MIN } from '../../tools/recommend/tuning/trial-budget.ts'
+import type { TuningStage } from '../../tools/recommend/tuning/tuning-task.ts'
+import type { ProgressListener } from '../call/caller.ts'
 
 const SHOWN_FOR = {
   ...METRICS_OF,
@@ -25,9 +27,15 @@ const SHOWN_FOR = {
   failures: ['disk.writtenPerDay', 'wait.crash', 'wait.hang', 'restart.withData'],
 }
 
+const STEPS = { price: 'Measuring the price', select: 'Trying', confirm: 'Confirming', offer: 'Trying' } as const
+/** The first trials also warm up the JVMs, so only the latest ones predict the time. */
+const RECENT_TRIALS = 8
+
 /** The first line of a search. */
 export function openingNote(task: RecommendTask): string {
-  const time = estimateText(expectedSearchMs(task, expectedTrialMs(task.plan, task)))
+  const time = estimateText(
+    expectedSearchMs(task, entriesOf(candidateSources(task), undefined), expectedTrialMs(task.plan, task)),
+  )
   return `This takes about ${time}${task.isGuided === true ? ', or longer to confirm a gain' : ''}. --quick skips the trials.`
 }
 
@@ -36,6 +44,9 @@ export class TuningProgress {
   readonly #progress: ProgressListener
   #metric: string
   #stage = 'baseline'
+  /** Null before the race. */
+  #stepNote: string | null = null
+  #recentMs: readonly number[] = []
   #expected: number | null = null
   /** The number of trials in the budget; null for a budget of time. */
   #limit: number | null = null
@@ -69,20 +80,17 @@ export class TuningProgress {
       case 'objective':
         this.#metric = stage.metric
         return
-      case 'guided-search':
-        this.#stage = 'defaults and known changes'
-        this.#expected = null
-        if (stage.ownKeys.length > 0) this.#progress.note(`Trying the defaults of: ${stage.ownKeys.join(', ')}.`)
-        this.#laterTrialMs = stage.laterTrialMs
+      case 'race': {
+        const note = `${STEPS[stage.step]}: ${stage.labels.join(', ')}.`
+        if (note !== this.#stepNote) this.#progress.note(note)
+        this.#stepNote = note
+        this.#stage = STEPS[stage.step].toLowerCase()
+        this.#expected = Math.min(this.#limit ?? Infinity, this.trials + stage.trials)
         return
-      case 'screening':
-        this.#stage = 'screening'
-        this.#progress.note(
-          `Trying ${counted(stage.changes.length, 'change')}: ${stage.changes.map(settingsText).join(', ')}.`,
-        )
-        return
+      }
       case 'search':
         this.#stage = 'search'
+        this.#stepNote = null
         this.#laterTrialMs = stage.laterTrialMs
         this.#expected = this.#beforeSearch + Math.max(stage.trials - stage.reserved, 1)
         this.#progress.note(
@@ -96,15 +104,6 @@ export class TuningProgress {
       case 'ablation':
         this.#stage = `effect of ${stage.keys.join(', ')}`
         this.#expected = this.trials + stage.trials
-        return
-      case 'validation':
-        this.#stage = 'confirmation against the baseline'
-        this.#expected = this.trials + 2 * stage.pairs
-        return
-      case 'other-loads':
-      case 'alternatives':
-        this.#stage = stage.kind === 'alternatives' ? 'full load and alternatives' : 'effect at other loads'
-        this.#expected = null
     }
   }
 
@@ -122,6 +121,7 @@ export class TuningProgress {
     this.trials++
     if (record.check?.known !== undefined) this.#beforeSearch++
     this.#tookMs += record.tookMs
+    this.#recentMs = [...this.#recentMs, record.tookMs].slice(-RECENT_TRIALS)
     if (record.check === undefined) this.#start ??= record.configuration
     const { outcome } = record
     const value =
@@ -136,19 +136,23 @@ export class TuningProgress {
     if (this.#replayed > 0) this.#progress.note(`${counted(this.#replayed, 'trial')} loaded from the journal.`)
     this.#replayed = 0
     this.#progress.note(
-      `trial ${this.#counter(record.number)} (${trialName(record, this.#beforeSearch + 1)}${this.#triedText(record)}): ${this.#outcomeText(record)}`,
+      `trial ${this.#counter(record.number)} (${trialName(record, this.#beforeSearch + 1)}${this.#triedText(record)}): ${this.#outcomeText(record)}${this.#progress.isInteractive ? '' : this.#leftText()}`,
     )
   }
 
   onProgress(request: TrialRequest & { readonly number: number }, step: BenchProgress): void {
     // In a log file one line per trial is enough.
     if (!this.#progress.isInteractive) return
-    const best = this.#best === null ? '' : `, best ${this.#figure(this.#best)}`
-    const left = this.#expected === null || this.trials === 0 ? null : Math.max(0, this.#expected - this.trials)
-    const time =
-      left === null ? '' : `, about ${estimateText(this.#timeOf(this.trials + left) - this.#tookMs)} left in this stage`
-    const phase = `trial ${this.#counter(request.number)}, ${this.#stage}${this.#triedText(request)}${best}${time}: ${step.phase}`
+    const best = this.#best === null || this.#stepNote !== null ? '' : `, best ${this.#figure(this.#best)}`
+    const phase = `trial ${request.number}${this.#leftText()}${best}, ${this.#stage}: ${step.phase}`
     this.#progress.show({ phase, totalMs: step.totalMs, opsPerSecond: step.opsPerSecond })
+  }
+
+  #leftText(): string {
+    if (this.#expected === null || this.trials === 0) return ''
+    // A running comparison needs at least one more pair.
+    const leftMs = Math.max(2, this.#expected - this.trials) * (this.#laterTrialMs ?? median([...this.#recentMs]))
+    return `, about ${estimateText(leftMs)} left${this.#stepNote === null ? ' in this stage' : ''}`
   }
 
   /** After the search: measurements that are not trials. */
@@ -176,13 +180,17 @@ export class TuningProgress {
   }
 
   #counter(number: number): string {
-    return this.#limit === null || number > this.#limit ? String(number) : `${number} of at most ${this.#limit}`
+    // A race usually ends far below its budget.
+    return this.#limit === null || number > this.#limit || this.#stepNote !== null
+      ? String(number)
+      : `${number} of at most ${this.#limit}`
   }
 
   #outcomeText({ outcome, check }: LoggedTrial): string {
     switch (outcome.kind) {
       case 'measured': {
-        const shown = check?.known === undefined ? [] : SHOWN_FOR[check.known.test]
+        const ofRace = check?.ratePerSecond === undefined ? [] : MEDIANS
+        const shown = check?.known === undefined ? ofRace : SHOWN_FOR[check.known.test]
         const figures = shown.flatMap((name) => {
           const value = outcome.metrics[name]
           return value === undefined ? [] : [`${metricWords(name)} ${valueText(name, value)}`]

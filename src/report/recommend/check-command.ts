@@ -1,16 +1,15 @@
 import { commandLine } from '../../base/text/command-line.ts'
+import { ACCEPT_FLAG } from '../../config/deployment/offer.ts'
 import { namedBy, ON_APACHE, planFlags, productionFlags } from '../../config/profile/command-flags.ts'
 import { usualMetricNames } from '../../config/profile/comparison-defaults.ts'
 import { originOf } from '../../config/profile/origin.ts'
 import type { RunPlan } from '../../config/profile/plan.ts'
 import { metricName } from '../../harness/measure/metric.ts'
-import { ACCEPT_FLAG } from '../../config/deployment/offer.ts'
 import { endingOf } from '../../tools/recommend/ending.ts'
+import type { Objective } from '../../tools/recommend/objective.ts'
 import { offersIn } from '../../tools/recommend/proposal.ts'
 import type { MeasuredRecommendation } from '../../tools/recommend/recommendation.ts'
-import type { Objective } from '../../tools/recommend/objective.ts'
 import { withoutTargets } from '../../tools/recommend/target/security-target.ts'
-import type { PromisingChange } from '../../tools/recommend/known/known-change.ts'
 
 /** The comparison on Apache ZooKeeper that checks a recommendation, with the profiles and the load of its search. */
 export function checkCommand(plan: RunPlan, startFile: string, recommendedFile: string, objective?: Objective): string {
@@ -29,21 +28,6 @@ export function checkCommand(plan: RunPlan, startFile: string, recommendedFile: 
     // The trials of a search are shorter than those of a comparison.
     '--duration': null,
     '--metric': metric === null || usualMetricNames(plan.load).includes(metric) ? null : metric,
-  })
-}
-
-/** The comparison on Apache ZooKeeper that checks settings which are not in the files. */
-export function settingsCheckCommand({ plan, startFile }: MeasuredRecommendation, settings: PromisingChange): string {
-  const { cluster } = plan.profiles
-  const baseline = startFile ?? plan.profileFiles?.findLast(({ name }) => name === cluster)?.file ?? cluster
-  return commandLine('zktune compare', [baseline], {
-    ...planFlags(plan),
-    ...ON_APACHE,
-    '--config': null,
-    '--profile': namedBy(plan).profiles.filter((profile) => profile !== baseline),
-    '--duration': null,
-    '--closed': null,
-    '--sweep': Object.entries(settings).map((entry) => entry.join('=')),
   })
 }
 

@@ -2,10 +2,9 @@
 import { counted } from '../../base/text/numbers.ts'
 import { STAGES } from '../../config/production/latency/breakdown.ts'
 import type { ExplainedLatency } from '../../config/production/latency/cause.ts'
-import { metricName, metricWords } from '../../harness/measure/metric.ts'
+import { metricWords } from '../../harness/measure/metric.ts'
 import { effectText } from '../../tools/recommend/known/metric-effect.ts'
 import type { ConfirmedGains } from '../../tools/recommend/recommend-task.ts'
-import { gainText } from '../../tools/recommend/recommendation.ts'
 import type { TargetPrice } from '../../tools/recommend/target/security-target.ts'
 import { intervalText, sideTexts } from '../compare/compare-figures.ts'
 import { slowAnswer } from '../config/latency/latency-document.ts'
@@ -23,15 +22,16 @@ export function breakdownNotes(latency: ExplainedLatency | null | undefined): re
   ]
 }
 
-export function confirmedNotes({ results = [], search }: ConfirmedGains): readonly string[] {
+export function confirmedNotes({ results = [], race }: ConfirmedGains): readonly string[] {
   const ofKnown = results.flatMap(({ change: { changes, remedy }, benefit }) => {
     const edit = changes.map(({ key, to }) => (to === null ? `remove ${key}` : `${key}=${to}`)).join(', ')
     return benefit === null ? [] : `${edit || `${remedy?.step} ${remedy?.condition}`}: ${effectText(benefit)}`
   })
-  const ofSearch = search?.changes.map(({ key, to, effect }) => {
-    const metric = metricWords(metricName(search.objective.metric))
-    return `${key}=${to}: ${effect === null ? 'trials fail without it' : `${metric} ${gainText(effect, search.objective)}`}`
-  })
+  const ofSearch = race?.rows.flatMap(({ candidates, outcome, effects: [gain] }) =>
+    gain !== undefined && (outcome === 'kept' || outcome === 'offered')
+      ? `${candidates.map(({ label }) => label).join(', ')}: ${effectText(gain)}`
+      : [],
+  )
   const all = [...ofKnown, ...(ofSearch ?? [])]
   if (all.length === 0) return ['No gain is confirmed so far.']
   return [

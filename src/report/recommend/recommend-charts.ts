@@ -1,21 +1,24 @@
 /** The evidence of a recommendation: the effect of each change, the search, and the saturation point. */
+import { grouped, isTooWide, latencyText, percent, rateText } from '../../base/text/numbers.ts'
+import { metricName, metricUnit, type MetricUnit, metricWords } from '../../harness/measure/metric.ts'
+import type { SaturationSweep } from '../../tools/recommend/capacity.ts'
+import { objectiveText } from '../../tools/recommend/confirmed-figures.ts'
+import { valueText } from '../../tools/recommend/known/metric-effect.ts'
+import { bothOf, type Prediction } from '../../tools/recommend/prediction.ts'
 import {
   gainText,
   keptChanges,
-  metricChange,
   type MeasuredRecommendation,
+  metricChange,
 } from '../../tools/recommend/recommendation.ts'
-import type { ChangeVerdict } from '../../tools/recommend/tuning/tuning-result.ts'
 import { changedKeys } from '../../tools/recommend/space/configuration-space.ts'
-import { objectiveText } from '../../tools/recommend/confirmed-figures.ts'
 import type { LoggedTrial } from '../../tools/recommend/trial-log.ts'
-import { grouped, isTooWide, latencyText, percent, rateText } from '../../base/text/numbers.ts'
-import { trialName } from './trial-name.ts'
+import type { ChangeVerdict } from '../../tools/recommend/tuning/tuning-result.ts'
+import { figuresText } from '../../tools/recommend/worth.ts'
 import { linearAxis, logAxis, ratioAxis, tickText } from '../document/axis.ts'
-import type { SaturationSweep } from '../../tools/recommend/capacity.ts'
-import { metricName, metricUnit, metricWords, type MetricUnit } from '../../harness/measure/metric.ts'
 import { plot } from '../document/chart.ts'
-import { chart, right, table, type Document } from '../document/document.ts'
+import { chart, type Document, right, table } from '../document/document.ts'
+import { trialName } from './trial-name.ts'
 
 /** More requests in flight cost some throughput, but not as much as this. */
 const NOISY_SHARE = 0.5
@@ -30,6 +33,8 @@ const SIDES = {
 
 export function evidence(recommendation: MeasuredRecommendation): Document {
   const kept = keptChanges(recommendation)
+  const { race, guided } = recommendation.tuning
+  if (race !== undefined && guided !== undefined) return null
   return [effectChart(recommendation, kept), searchChart(recommendation), importanceChart(recommendation, kept)]
 }
 
@@ -171,5 +176,32 @@ export function saturationChart({ points, knee: at }: SaturationSweep, isLocal: 
       ]),
     ),
     drawing: plot('capacity', axes, [{ look: 'series-1', points: drawn }], { markers }),
+  })
+}
+
+/** Today beside the recommended files, for each figure of speed that changes. */
+export function beforeAndAfterCharts(figures: readonly Prediction[]): Document {
+  return figures.map((figure) => {
+    const { metric, today, promised, effect, unit } = figure
+    if (today === null || (effect !== 'better' && effect !== 'worse') || (unit !== 'us' && unit !== 'per-second'))
+      return null
+    const { label, divisor } = AXIS_UNITS[unit === 'us' ? unit : 'ops/s']
+    const row = (name: string, value: number, look: string) => ({
+      name,
+      result: valueText(metric, value),
+      look,
+      value: value / divisor,
+    })
+    return chart({
+      finding: `With the changes: ${figuresText(bothOf(figure))}`,
+      how: `One bar for each file; ${unit === 'us' ? 'shorter' : 'longer'} is better.`,
+      drawing: {
+        kind: 'rows',
+        name: `before-and-after-${metric.replace('.', '-')}`,
+        axis: linearAxis(Math.max(today, promised) / divisor, tickText),
+        axisTitle: metricWords(metric) + label,
+        rows: [row('before', today, 'baseline'), row('after', promised, 'series-1')],
+      },
+    })
   })
 }

@@ -74,6 +74,7 @@ export function recommendationDocument(
     changed,
     rollout: rollout === null ? '' : rolloutLine(rollout),
     next: steps.first,
+    onApache: next.onApache,
   })
   const details = inDepth(
     isNew ? setupBlocks(setupSteps(measuredEnsemble(measured))) : null,

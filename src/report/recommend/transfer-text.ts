@@ -14,7 +14,8 @@ export function transferParagraphs(recommendation: MeasuredRecommendation): Docu
     headroom === undefined ? null : paragraph(headroomText(headroom, recommendation)),
     ...alternatives.map(({ alternative, effect }) => {
       if (alternative.kind === 'faster-disk') return paragraph(diskText(effect, recommendation))
-      return verdictOf(effect) === 'better'
+      // A race makes it an offer.
+      return verdictOf(effect) === 'better' && recommendation.tuning.race === undefined
         ? paragraph(sharedCoresText(alternative.settings, effect, recommendation))
         : null
     }),
@@ -22,9 +23,9 @@ export function transferParagraphs(recommendation: MeasuredRecommendation): Docu
 }
 
 /** Rows for the table of rejected changes: setting, value, effect and reason. */
-export function sharedCoresRows({ alternatives = [] }: MeasuredRecommendation): readonly (readonly Text[])[] {
+export function sharedCoresRows({ alternatives = [], tuning }: MeasuredRecommendation): readonly (readonly Text[])[] {
   return alternatives.flatMap(({ alternative, effect }) => {
-    if (alternative.kind !== 'shared-cores') return []
+    if (alternative.kind !== 'shared-cores' || tuning.race !== undefined) return []
     const { settings } = alternative
     const reason = verdictOf(effect) === 'better' ? 'only measured on shared cores' : 'gain not confirmed'
     return [

@@ -3,7 +3,7 @@ import type { LoggedTrial, TrialPurpose } from '../../tools/recommend/trial-log.
 
 const NAMES: Readonly<Record<TrialPurpose, string>> = {
   given: 'first candidate',
-  screening: 'screening',
+  screening: 'race',
   search: 'search',
   ablation: 'effect of one change',
   validation: 'confirmation',
@@ -27,11 +27,12 @@ export function trialName(
 ): string {
   if (check?.known !== undefined) return `${check.known.name ?? 'today'}, ${TESTS[check.known.test]}`
   if (check?.hasFailover === true) return 'loss of the leader'
-  if (check?.load === 'ordinary') return 'ordinary load'
+
   if (check?.alternative?.kind === 'faster-disk') return 'faster disk'
   if (check?.alternative !== undefined)
     return Object.entries(check.alternative.settings)
       .map((entry) => entry.join('='))
       .join(', ')
+  if (check?.load === 'ordinary') return 'ordinary load'
   return number === first ? 'baseline' : NAMES[purpose]
 }

@@ -1,40 +1,42 @@
 /** The parts of a recommendation that only trials give: effects, risks, capacity and method. */
-import { stateText } from '../../config/profile/state-text.ts'
-import { settingsText } from '../../tools/recommend/joint/joint-settings.ts'
-import { effectText as metricEffectText } from '../../tools/recommend/known/metric-effect.ts'
 import { durationText } from '../../base/kernel/duration-text.ts'
 import { commandLine } from '../../base/text/command-line.ts'
 import { counted, dateText, rateText, sizeText } from '../../base/text/numbers.ts'
 import { findKnob, SEARCH_KNOBS } from '../../config/catalogue/catalogue.ts'
 import type { Deployment } from '../../config/deployment/deployment.ts'
+import { gapsOf, gapText, isQuiet } from '../../config/profile/gaps/plan-gaps.ts'
+import { dependsOnCores, sharedCoresText, sharesCores } from '../../config/profile/gaps/shared-cores.ts'
 import { hasJvmOption, isJvmKey, jvmOptionOf } from '../../config/profile/jvm-options.ts'
 import { settingOrigin } from '../../config/profile/origin.ts'
 import type { RunPlan } from '../../config/profile/plan.ts'
+import { stateText } from '../../config/profile/state-text.ts'
 import { hideSecrets } from '../../config/zoocfg/secrets.ts'
 import { metricName, metricWords } from '../../harness/measure/metric.ts'
 import { diskText } from '../../tools/recommend/disk-text.ts'
+import { settingsText } from '../../tools/recommend/joint/joint-settings.ts'
+import { effectText as metricEffectText } from '../../tools/recommend/known/metric-effect.ts'
 import { isWithdrawn } from '../../tools/recommend/proposal.ts'
 import { jvmValueOf } from '../../tools/recommend/read-back.ts'
 import {
   confirmingServers,
   gainText,
   hasConfiguration,
+  isForNewServers,
   isUntested,
   keptChanges,
   type MeasuredRecommendation,
-  isForNewServers,
 } from '../../tools/recommend/recommendation.ts'
 import { effectsAtLoads } from '../../tools/recommend/search-proposal.ts'
 import { changedKeys } from '../../tools/recommend/space/configuration-space.ts'
 import { CHOICE_TRADES } from '../../tools/recommend/space/plan-choice.ts'
 import { apacheNote, tradesOf } from '../../tools/recommend/space/search-space.ts'
-import { isHarm } from '../../tools/recommend/transfer-checks.ts'
 import type { LoggedTrial } from '../../tools/recommend/trial-log.ts'
-import type { ChangeVerdict } from '../../tools/recommend/tuning/tuning-result.ts'
+import { type ChangeVerdict, isHarm } from '../../tools/recommend/tuning/tuning-result.ts'
 import { copyTable } from '../bench/copy-text.ts'
 import { hardwareNote } from '../config/hardware-profile.ts'
 import {
   commands,
+  type Document,
   folded,
   group,
   inDepth,
@@ -44,26 +46,24 @@ import {
   section,
   table,
   titled,
-  type Document,
 } from '../document/document.ts'
-import { code, joined, strong, words, type Text, capitalised } from '../document/text.ts'
+import { capitalised, code, joined, strong, type Text, words } from '../document/text.ts'
 import { capacitySection, scalabilityLaw } from './capacity-section.ts'
 import { checkCommand, continueCommand } from './check-command.ts'
-import type { RecommendedDeployment } from './files/recommended-deployment.ts'
 import { measuredEnsemble } from './files/new-ensemble.ts'
 import { newZooCfg } from './files/new-zoo-cfg.ts'
+import type { RecommendedDeployment } from './files/recommended-deployment.ts'
 import { knownTable } from './known-section.ts'
-import { sizingSection } from './sizing/sizing-section.ts'
 import { evidence } from './recommend-charts.ts'
 import { recoverySection } from './recovery-section.ts'
-import { rehearsalText, type Destination } from './rollout-section.ts'
+import { type Destination, rehearsalText } from './rollout-section.ts'
+import { raceDetails } from './screen/race-table.ts'
 import { securityPrices, securitySection } from './security-section.ts'
 import { sizeChoiceText } from './size-text.ts'
+import { sizingSection } from './sizing/sizing-section.ts'
+import { isCapacity } from './throughput-text.ts'
 import { sharedCoresRows, transferParagraphs } from './transfer-text.ts'
 import { endingText, verdictText } from './verdict-text.ts'
-import { dependsOnCores, sharesCores, sharedCoresText } from '../../config/profile/gaps/shared-cores.ts'
-import { gapsOf, gapText, isQuiet } from '../../config/profile/gaps/plan-gaps.ts'
-import { isCapacity } from './throughput-text.ts'
 
 /** Source: pkg/zk/generators.go of pravega/zookeeper-operator. */
 const PRAVEGA = words`There is no file for the Pravega operator. It adds ${code('skipACL=yes')} and its own list of four-letter words, so its servers would differ from the measured ones. Use the StatefulSet or the Stackable operator.`
@@ -122,7 +122,7 @@ export function trialEvidence(recommendation: MeasuredRecommendation, changed: R
     section('Security', changed && securitySection(recommendation, changed.before)),
     sizing && sizingSection(sizing, isForNewServers(recommendation)),
     section('Known changes', knownTable(recommendation)),
-    section('Evidence', evidence(recommendation)),
+    section('Evidence', raceDetails(recommendation), evidence(recommendation)),
   ]
 }
 
@@ -157,6 +157,8 @@ function effectText({ effect, together }: ChangeVerdict, { objective }: Measured
 
 export function putBackTable(recommendation: MeasuredRecommendation): Document {
   const { tuning } = recommendation
+  // The table of the race has them.
+  if (tuning.race !== undefined && tuning.guided !== undefined) return null
   const isConfirmed = tuning.verdict.kind !== 'already-fine' || isWithdrawn(recommendation)
   const kinds = isConfirmed ? ['put-back'] : ['kept', 'put-back']
   const rows = kinds

@@ -10,8 +10,8 @@ import {
   isUntested,
   type MeasuredRecommendation,
 } from '../../tools/recommend/recommendation.ts'
-import { isHarm } from '../../tools/recommend/transfer-checks.ts'
-import type { ChangeVerdict } from '../../tools/recommend/tuning/tuning-result.ts'
+import { confirmedText } from '../../tools/recommend/search-proposal.ts'
+import { type ChangeVerdict, isHarm } from '../../tools/recommend/tuning/tuning-result.ts'
 import { throughputName } from './throughput-text.ts'
 
 const SOURCES: Readonly<Record<ListedChange['source'], string>> = {
@@ -42,7 +42,7 @@ export function verdictText(recommendation: MeasuredRecommendation): string {
   const count = countText(listedChanges(recommendation))
   switch (verdict.kind) {
     case 'better':
-      return `The ${metricWords(metricName(objective.metric))} changes by ${gainText(verdict.gain, objective)} with 95 % confidence, measured ${on}.${count}${untestedText(tuning.changes)}`
+      return `The ${metricWords(tuning.race?.confirmation[0]?.metric ?? metricName(objective.metric))} changes by ${confirmedText(recommendation, verdict.gain)} with 95 % confidence, measured ${on}.${count}${untestedText(tuning.changes)}`
     case 'already-fine':
       return `${unchangedText(recommendation, on)}${count}`.trim()
     case 'start-fails':
@@ -52,10 +52,14 @@ export function verdictText(recommendation: MeasuredRecommendation): string {
   }
 }
 
-/** The changes that had trials outside the screening, and the way to the wide search. Empty after that search. */
-export function triedText({ tuning: { guided, changes }, known, objective }: MeasuredRecommendation): string {
+/** The changes that had trials but have no row in the table of the race. */
+export function triedText({ tuning: { guided, changes, race }, known, objective }: MeasuredRecommendation): string {
   if (guided === undefined && known?.search !== 'none') return ''
-  const paired = (known?.results ?? []).filter(({ benefit, sides }) => (benefit ?? sides) !== undefined)
+  const paired = (known?.results ?? []).filter(
+    ({ benefit, sides, change }) =>
+      (benefit ?? sides) !== undefined &&
+      race?.rows.some(({ candidates }) => candidates[0]?.name === change.name) !== true,
+  )
   const harmful = changes.filter(({ kind, atLoads }) => kind === 'put-back' && isHarm(atLoads?.ordinary))
   const screened = (guided?.screened ?? []).flatMap(({ settings }) => Object.keys(settings))
   const keys = (guided?.tried ?? [])
@@ -63,7 +67,9 @@ export function triedText({ tuning: { guided, changes }, known, objective }: Mea
     .map((key) => (harmful.some((each) => each.key === key) ? `${key} (slower at ordinary load)` : key))
   const names = [...paired.map(({ change }) => change.name), ...keys]
   const tried = names.length === 0 ? '' : `${screened.length === 0 ? 'Tried' : 'Also tried'}: ${names.join(', ')}. `
-  return `${tried}To search all settings, add --objective ${shellWord(objective.text)}.`
+  return guided?.screened === undefined
+    ? `${tried}To search all settings, add --objective ${shellWord(objective.text)}.`
+    : tried.trim()
 }
 
 function countText(changes: readonly ListedChange[]): string {

@@ -13,7 +13,7 @@ import { configuredPlan } from './configured-plan.ts'
 import type { SavedMeasurements } from './final-measurements.ts'
 import { sliceableLevel } from './sliceable-level.ts'
 import { changedKeys, ConfigurationSpace } from './space/configuration-space.ts'
-import { checkTrials, type StageContext } from './trial-stages.ts'
+import { checkTrials, type StageContext, withRepairs } from './trial-stages.ts'
 
 interface CalibratedLoad {
   /** Null: no side has worked, so the workload keeps its load. */
@@ -39,7 +39,7 @@ export async function calibratedLoad(
 /** A tight limit in the user's file has an early plateau, so the load must be enough for the defaults too. */
 async function calibrate(start: RunPlan, { task, options, jvms }: StageContext): Promise<CalibratedLoad> {
   const startMs = performance.now()
-  const plan: RunPlan = { ...start, load: { kind: 'closed' } }
+  const plan: RunPlan = { ...withRepairs(start, task), load: { kind: 'closed' } }
   const space = new ConfigurationSpace(task.space, task.promising)
   const starting = { plan, start: space.start, choices: task.space.choices }
   const defaults =

@@ -1,10 +1,7 @@
 /** The loads at which a result is checked, besides the load of the search. */
-import { mean } from 'simple-statistics'
-import type { MetricKind } from '../../base/stats/thresholds.ts'
 import { requestsPerSecond } from '../../config/production/derived-figures.ts'
 import { atLevel } from '../../config/profile/full-load.ts'
 import type { RunPlan } from '../../config/profile/plan.ts'
-import type { Metrics } from '../../harness/trial/trial.ts'
 
 /**
  * - `full`: as many requests as the servers take
@@ -35,28 +32,9 @@ export function hasLoad(plan: LoadedPlan, load: CheckedLoad): boolean {
   return own.kind === 'open' && own.ratePerSecond === Number(rate.toPrecision(3))
 }
 
-export function planAtLoad(plan: RunPlan, load: CheckedLoad): RunPlan {
-  const rate = recordedRate(plan)
+export function planAtLoad(plan: RunPlan, load: CheckedLoad, rate = recordedRate(plan)): RunPlan {
   if (load === 'full') return { ...plan, load: { kind: 'closed' } }
   if (rate === null)
     return { ...atLevel(plan, null), load: { kind: 'closed' }, workload: { ...plan.workload, inFlight: 1 } }
   return { ...plan, load: { kind: 'open', ratePerSecond: rate, arrivals: 'poisson' } }
-}
-
-/**
- * The throughput. At a recorded rate that is fixed, so the value is the geometric mean of the median latencies of reads and of writes:
- * the median of all requests would hide slower writes among many reads.
- *
- * @returns a logarithm, higher is better; null when it was not measured
- */
-export function valueAtLoad(plan: LoadedPlan, load: CheckedLoad, metrics: Metrics): number | null {
-  const isLatency = kindAtLoad(plan, load) === 'time'
-  const values = (isLatency ? ['read.p50', 'write.p50'] : ['all.opsPerSecond']).flatMap((name) => metrics[name] ?? [])
-  if (values.length === 0 || values.some((value) => value <= 0)) return null
-  const meanLog = mean(values.map(Math.log))
-  return isLatency ? -meanLog : meanLog
-}
-
-export function kindAtLoad(plan: LoadedPlan, load: CheckedLoad): MetricKind {
-  return load === 'ordinary' && recordedRate(plan) !== null ? 'time' : 'throughput'
 }

@@ -2,9 +2,9 @@
 import { THRESHOLDS } from '../../base/stats/thresholds.ts'
 import { isLikelyGain } from './judged-sides.ts'
 import { gainRange } from './known/metric-effect.ts'
-import { isSearchHeldBack, isWithdrawn, type DecidedProposal } from './proposal.ts'
-import { isUntested, type Ending, type MeasuredRecommendation } from './recommendation.ts'
-import { isHarm } from './transfer-checks.ts'
+import { type DecidedProposal, isSearchHeldBack, isWithdrawn } from './proposal.ts'
+import { type Ending, isUntested, type MeasuredRecommendation } from './recommendation.ts'
+import { isHarm } from './tuning/tuning-result.ts'
 
 export const UNFINISHED_SEARCH = 'search'
 
@@ -43,6 +43,7 @@ function isOpenGain({ decision, position }: DecidedProposal): boolean {
 function isSearchFinished(recommendation: MeasuredRecommendation): boolean {
   const { tuning, known } = recommendation
   const { verdict, changes, records } = tuning
+  if (tuning.race !== undefined && tuning.guided?.isFinished === false) return false
   if (known?.search === 'none' || isWithdrawn(recommendation) || isSearchHeldBack(recommendation)) return true
   if (verdict.kind !== 'already-fine') return true
   const { gain } = verdict

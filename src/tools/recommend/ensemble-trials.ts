@@ -1,28 +1,25 @@
 /** Runs the trials of a tuning on real ensembles. */
-import { movedLayout, type LayoutMove } from '../../config/production/latency/layout-move.ts'
-import { layoutIn, withLayout } from '../../config/profile/plan-layout.ts'
-import { copyFacts } from '../production/copy-facts.ts'
+import type { DiskModel } from '../../base/kernel/disk-model.ts'
 import { gather, InvalidInput } from '../../base/kernel/problems.ts'
-import { allMetrics, costsAmong, costsOf, metricName, type CostName } from '../../harness/measure/metric.ts'
+import { type LayoutMove, movedLayout } from '../../config/production/latency/layout-move.ts'
+import { CAPACITY, phaseWords } from '../../config/profile/phase-name.ts'
+import { layoutIn, withLayout } from '../../config/profile/plan-layout.ts'
+import type { RunPlan } from '../../config/profile/plan.ts'
+import type { BenchProgress } from '../../harness/measure/bench-progress.ts'
+import { allMetrics, type CostName, costsAmong, costsOf, metricName } from '../../harness/measure/metric.ts'
 import type { RunHosts } from '../../harness/measure/run-hosts.ts'
-import { signsOf } from '../experiment/trial-signs.ts'
-import type { WarmJvms } from '../../harness/trial/warm-jvms.ts'
 import type { Threshold } from '../../harness/measure/threshold.ts'
+import { runTrial, type Trial, type TrialOptions, type TrialProgress } from '../../harness/trial/trial.ts'
+import type { WarmJvms } from '../../harness/trial/warm-jvms.ts'
+import { signsOf } from '../experiment/trial-signs.ts'
+import { copyFacts } from '../production/copy-facts.ts'
 import { TIME_OVER } from './budget.ts'
+import { planAtLoad } from './checked-load.ts'
+import { configuredPlan, type StartingPlan, withSettings } from './configured-plan.ts'
 import { latencyMetrics } from './known/latency-metrics.ts'
 import { withShortLists } from './known/short-lists.ts'
-import { changedKeys } from './space/configuration-space.ts'
-import { runTrial } from '../../harness/trial/trial.ts'
-import type { Trial, TrialOptions, TrialProgress } from '../../harness/trial/trial.ts'
-import type { DiskModel } from '../../base/kernel/disk-model.ts'
-import { CAPACITY, phaseWords } from '../../config/profile/phase-name.ts'
-import type { RunPlan } from '../../config/profile/plan.ts'
-import { planAtLoad } from './checked-load.ts'
-import { configuredPlan, withSettings } from './configured-plan.ts'
-import type { StartingPlan } from './configured-plan.ts'
 import type { Objective } from './objective.ts'
 import type { RunTrial, TrialCheck, TrialOutcome, TrialRequest } from './trial-log.ts'
-import type { BenchProgress } from '../../harness/measure/bench-progress.ts'
 
 /** The load of the starting plan measures the objective. */
 interface EnsembleTrialOptions extends StartingPlan {
@@ -59,14 +56,12 @@ const HOPELESS_AFTER_MS = 1_000
 export const FAILOVER_VOTERS_MIN = 3
 
 export function ensembleTrials(options: EnsembleTrialOptions): RunTrial {
-  const { start, objective, constraints, signal, keep, onProgress, onLeftBehind, best, jvms, hosts } = options
+  const { objective, constraints, signal, keep, onProgress, onLeftBehind, best, jvms, hosts } = options
   const setupOf = (request: TrialRequest, step: string): TrialSetup => {
-    const { configuration, purpose, check } = request
-    // The validation trials also measure the failover of the recommended configuration, unless that costs a warm JVM.
-    const isRecommended = purpose === 'validation' && changedKeys(start, configuration).length > 0
+    const { configuration, check } = request
     const configured = configuredPlan(options, configuration, step)
     const plan = check === undefined ? configured : checkedPlan(configured, check, options.fasterDisk)
-    const failover = (check?.hasFailover ?? (isRecommended && jvms === null)) && plan.voters >= FAILOVER_VOTERS_MIN
+    const failover = check?.hasFailover === true && plan.voters >= FAILOVER_VOTERS_MIN
     const costs = check === undefined ? costsAmong([objective.metric]) : (check.known?.costs ?? [])
     return { plan, failover, costs: failover && !costs.includes('wait.crash') ? [...costs, 'wait.crash'] : costs }
   }
@@ -132,10 +127,18 @@ export function ensembleTrials(options: EnsembleTrialOptions): RunTrial {
   return Object.assign(run, { servers })
 }
 
-function checkedPlan(plan: RunPlan, { load, alternative, known }: TrialCheck, disk: DiskModel | null): RunPlan {
+function checkedPlan(
+  plan: RunPlan,
+  { load, ratePerSecond, alternative, known }: TrialCheck,
+  disk: DiskModel | null,
+): RunPlan {
   const { warmupLimitMs, ...cold } = plan
   // Sizes and timeouts need no compiled code.
-  const loaded = planAtLoad(known?.test === 'failures' && warmupLimitMs !== undefined ? cold : plan, load)
+  const loaded = planAtLoad(
+    known?.test === 'failures' && warmupLimitMs !== undefined ? cold : plan,
+    load,
+    ratePerSecond,
+  )
   if (known?.test === 'short-lists') return withShortLists(loaded)
   const layout = layoutIn(loaded)
   const moved = (moves: readonly LayoutMove[]): RunPlan =>

@@ -1,11 +1,12 @@
 /** The measurements behind a recommendation. */
-import type { PairConditions } from '../experiment/pair-conditions.ts'
-import type { Calibration } from '../../harness/measure/calibration/plateau-search.ts'
 import type { CopyCheck } from '../../config/profile/load/copy-check.ts'
 import type { RunPlan } from '../../config/profile/plan.ts'
+import type { Calibration } from '../../harness/measure/calibration/plateau-search.ts'
 import type { DiskFigures } from '../../harness/measure/disk-probe.ts'
 import type { TreeSize } from '../../harness/measure/recovery.ts'
 import type { Metrics } from '../../harness/trial/trial.ts'
+import type { PairConditions } from '../experiment/pair-conditions.ts'
+import type { PricedChoice } from './choices/open-choice.ts'
 import type { FinalMeasurements, Measured } from './final-measurements.ts'
 import type { Headroom } from './headroom.ts'
 import type { KnownFindings } from './known/known-result.ts'
@@ -14,9 +15,7 @@ import type { ShortLists } from './known/short-lists.ts'
 import type { Objective } from './objective.ts'
 import type { HeldMembers } from './space/held-knobs.ts'
 import type { TargetPrice } from './target/security-target.ts'
-import type { MeasuredAlternative } from './transfer-checks.ts'
-import type { TuningResult } from './tuning/tuning-result.ts'
-import type { PricedChoice } from './choices/open-choice.ts'
+import type { MeasuredAlternative, TuningResult } from './tuning/tuning-result.ts'
 
 export type Evidence =
   | { readonly kind: 'none' }

@@ -1,4 +1,5 @@
 import type { PlannedChange } from './known/known-change.ts'
+import { bundlesOf, type Entries } from './race/candidates.ts'
 import type { RecommendTask } from './recommend-task.ts'
 import { rehearsalMsOf } from './rehearsal-time.ts'
 import { PAIRS } from './tuning/trial-budget.ts'
@@ -23,22 +24,32 @@ export function expectedDurationMs(task: RecommendTask, { firstMs, trialMs, surv
   return budget.kind === 'time' ? Math.min(ms, budget.ms) : ms
 }
 
-/** Measured on two cores, in the time of one usual trial: the calibration, the screening and the recovery. */
-const SCREENED_SEARCH_TRIALS = 16
-/** The same for the choices of new servers, less their shorter screening. */
-const CHOICES_TRIALS = 8
-/** The same for the warm-up of JVMs, the alternatives and the rehearsal, as an estimate. */
-const APACHE_TRIALS = 35
+/** Measured on two cores, in the time of one usual trial: the calibration, the trials of the file, and the recovery. */
+const FIXED_TRIALS = 5
+/** The same for one comparison of the race. */
+const COMPARISON_TRIALS = { builtin: 5, apache: 9 }
+/** The same for the choices of new servers. */
+const CHOICES_TRIALS = 10
+/** The same for the warm-up of JVMs and the rehearsal. */
+const APACHE_TRIALS = 26
 
-/** The usual duration of a search without a record of production. A guided search takes longer if it finds a gain. */
-export function expectedSearchMs(task: RecommendTask, trialMs: number): number {
-  const { budget, isGuided, space, plan } = task
+/** The usual duration of a search without a record of production. A race takes longer if it finds a gain. */
+export function expectedSearchMs(task: RecommendTask, entries: Entries, trialMs: number): number {
+  const { budget, isGuided, plan } = task
   const limitMs = budget.kind === 'time' ? budget.ms : budget.count * trialMs
   if (isGuided !== true) return limitMs
-  const own = space.dimensions.filter(({ start, fallback }) => start !== (fallback ?? start)).length
+  const { repairs, candidates } = entries
+  const offers = candidates.filter(({ question }) => question !== undefined)
+  const comparisons =
+    repairs.length +
+    bundlesOf(candidates).length +
+    offers.length +
+    Number(candidates.some(({ isFavourite }) => isFavourite === true))
   const trials =
-    SCREENED_SEARCH_TRIALS +
-    (task.facts.startFile === null ? CHOICES_TRIALS : own) +
-    (plan.engine === 'apache' ? APACHE_TRIALS : 0)
+    FIXED_TRIALS +
+    (task.facts.startFile === null ? CHOICES_TRIALS : 0) +
+    (plan.engine === 'apache'
+      ? APACHE_TRIALS + comparisons * COMPARISON_TRIALS.apache
+      : comparisons * COMPARISON_TRIALS.builtin)
   return Math.min(budget.kind === 'time' ? limitMs : Infinity, trials * trialMs)
 }

@@ -3,21 +3,23 @@
  * in the journal, so a resumed tuning does not measure it again.
  */
 import { ZktuneError } from '../../base/kernel/errors.ts'
-import { measureRecovery, RECOVERY_VOTERS_MIN } from '../../harness/measure/recovery.ts'
-import type { RecoveryResult, TreeSize } from '../../harness/measure/recovery.ts'
+import { counted } from '../../base/text/numbers.ts'
+import type { RunPlan } from '../../config/profile/plan.ts'
+import { serversPerMachine } from '../../config/profile/planned-hosts.ts'
+import type { BenchProgress } from '../../harness/measure/bench-progress.ts'
+import { isLatency } from '../../harness/measure/metric.ts'
+import {
+  measureRecovery,
+  RECOVERY_VOTERS_MIN,
+  type RecoveryResult,
+  type TreeSize,
+} from '../../harness/measure/recovery.ts'
 import type { BenchOptions } from '../../harness/measure/run-bench.ts'
 import type { RunHosts } from '../../harness/measure/run-hosts.ts'
-import { isLatency } from '../../harness/measure/metric.ts'
 import type { Threshold } from '../../harness/measure/threshold.ts'
-import { counted } from '../../base/text/numbers.ts'
-import { serversPerMachine } from '../../config/profile/planned-hosts.ts'
-import type { RunPlan } from '../../config/profile/plan.ts'
 import { TIME_OVER } from './budget.ts'
-import { measureLosses, measureSaturation } from './capacity.ts'
-import type { CarriedLoad, SaturationSweep } from './capacity.ts'
+import { type CarriedLoad, measureLosses, measureSaturation, type SaturationSweep } from './capacity.ts'
 import type { Journal } from './journal.ts'
-import { measureSecurity, openProtections, type SecurityPrice } from './security-price.ts'
-import type { BenchProgress } from '../../harness/measure/bench-progress.ts'
 
 /** The load generator counts as one process. With fewer cores, a stopped server gives its CPU time to the others. */
 const CORES_PER_PROCESS = 2
@@ -26,6 +28,16 @@ export type Measured<T> =
   | { readonly kind: 'measured'; readonly value: T }
   /** The reason, as a clause without a full stop. */
   | { readonly kind: 'not-measured'; readonly why: string; readonly lackedTime?: true }
+
+/** Measured by releases before 0.8.0, once each. `targetPrices` has the paired price. */
+export interface SecurityPrice {
+  /** `clients`: TLS with certificates on both sides; `servers`: the same between the servers. */
+  readonly protection: 'clients' | 'servers'
+  /** Throughput with it, divided by that without it. */
+  readonly throughputRatio: number
+  /** The same for the CPU time of all servers for each operation; null: not reported. */
+  readonly cpuRatio: number | null
+}
 
 export interface FinalMeasurements {
   /** How long a server takes to rejoin after a restart. */
@@ -47,7 +59,7 @@ interface FinalMeasurementsTask {
   readonly constraints: readonly Threshold[]
   /** The cores of this machine. */
   readonly cores: number
-  /** Whether to measure what encryption costs. */
+  /** Whether the result says how to get the price of encryption. */
   readonly pricesSecurity: boolean
 }
 
@@ -70,14 +82,12 @@ export interface Measurements {
   readonly recovery: typeof measureRecovery
   readonly losses: typeof measureLosses
   readonly saturation: typeof measureSaturation
-  readonly security: typeof measureSecurity
 }
 
 export const MEASUREMENTS: Measurements = {
   recovery: measureRecovery,
   losses: measureLosses,
   saturation: measureSaturation,
-  security: measureSecurity,
 }
 
 export async function runFinalMeasurements(
@@ -115,10 +125,8 @@ export async function runFinalMeasurements(
       : notMeasured(`servers and clients share ${counted(cores, 'core')}, so fewer servers look faster`)) ??
     (await inTime('losses', () => measurements.losses(plan, { lost, constraints }, limited)))
   const saturation = byHttp ?? (await inTime('knee', () => measurements.saturation(plan, limited)))
-  if (!pricesSecurity || byHttp !== null || openProtections(plan).length === 0)
-    return { recovery, losses, knee: saturation }
-  const security = await inTime('security', () => measurements.security(plan, limited))
-  return { recovery, losses, knee: saturation, security }
+  const security = notMeasured('add a profile such as --profile tls-client, which gets its price in pairs of trials')
+  return { recovery, losses, knee: saturation, ...(pricesSecurity && plan.clients.tls === 'none' && { security }) }
 }
 
 function notMeasured(why: string): { readonly kind: 'not-measured'; readonly why: string } {

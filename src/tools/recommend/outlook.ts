@@ -9,9 +9,10 @@ import { confirmedFigures } from './confirmed-figures.ts'
 import { costFigures, JOINT_METRICS } from './joint/joint-figures.ts'
 import { appliedResults, jointSettings, settingsText } from './joint/joint-settings.ts'
 import { lossesOf } from './known/known-result.ts'
-import { predictionOf, unitOf, untestedFigure, type Outlook, type Prediction } from './prediction.ts'
+import { type Outlook, type Prediction, predictionOf, unitOf, untestedFigure } from './prediction.ts'
 import { isWithdrawn, listedChanges } from './proposal.ts'
-import { isDeadLine, plainChange, type ListedChange } from './proposed-fix.ts'
+import { isDeadLine, type ListedChange, plainChange } from './proposed-fix.ts'
+import { lacksRepair, raceFigures } from './race/race-outlook.ts'
 import {
   hasConfiguration,
   isMeasured,
@@ -79,7 +80,11 @@ function searchedFigure(
   const metric = metricName(recommendation.objective.metric)
   const { start, candidate } = confirmedFigures(recommendation)
   const earlier = made.find((each) => each.metric === metric)
-  if (start === null) return []
+  const raced = raceFigures(recommendation)
+  // Known changes with their own trials come before the race, and so does the survey of production.
+  if (raced.length > 0 && (recommendation.known?.trials ?? 0) === 0) return raced
+  if (start === null || lacksRepair(recommendation)) return []
+  if (raced.length > 0 && recommendation.known?.survey === undefined && earlier === undefined) return raced
   if (keptChanges(recommendation).length > 0)
     return candidate === null ? [] : [predictionOf({ metric, before: earlier?.before ?? start, after: candidate })]
   // The speed of test servers is no promise for production.

@@ -3,26 +3,26 @@ import type { ZktuneError } from '../../base/kernel/errors.ts'
 import type { Disk } from '../../base/kernel/ports.ts'
 import type { ValueChange } from '../../config/deployment/fix.ts'
 import type { RunPlan } from '../../config/profile/plan.ts'
+import type { BenchProgress } from '../../harness/measure/bench-progress.ts'
 import type { TreeSize } from '../../harness/measure/recovery.ts'
 import type { RunHosts } from '../../harness/measure/run-hosts.ts'
 import type { Threshold } from '../../harness/measure/threshold.ts'
 import type { Budget } from './budget.ts'
+import type { PlannedChoice } from './choices/open-choice.ts'
 import type { RecommendingHost } from './evidence.ts'
 import type { Measurements } from './final-measurements.ts'
 import type { PlannedChange, PromisingChange } from './known/known-change.ts'
 import type { KnownResult } from './known/known-result.ts'
 import type { Objective } from './objective.ts'
 import type { Proposal } from './proposal.ts'
+import type { RaceResult, SpeedRepair } from './race/race-result.ts'
 import type { RecommendFacts } from './recommend-facts.ts'
 import type { MeasuredRecommendation } from './recommendation.ts'
 import type { HeldMembers } from './space/held-knobs.ts'
-import type { PricingStep } from './target/security-target.ts'
 import type { SearchSpace } from './space/search-space.ts'
+import type { PricingStep } from './target/security-target.ts'
 import type { LoggedTrial, RunTrial, TrialRequest } from './trial-log.ts'
-import type { ChangeVerdict } from './tuning/tuning-result.ts'
 import type { TuningStage } from './tuning/tuning-task.ts'
-import type { BenchProgress } from '../../harness/measure/bench-progress.ts'
-import type { PlannedChoice } from './choices/open-choice.ts'
 
 export interface RecommendTask {
   readonly facts: RecommendFacts
@@ -45,8 +45,8 @@ export interface RecommendTask {
   readonly transfer?: TransferOptions | undefined
   /** Tried before the search, each on top of the best configuration so far. Absent: none. */
   readonly promising?: readonly PromisingChange[]
-  /** The candidates of the screening. Absent: the guided search has none. */
-  readonly screening?: readonly PromisingChange[]
+  /** All trials of the search have them. Absent: none. */
+  readonly repairs?: readonly SpeedRepair[]
   /** The choices of `--search` that the search leaves out; absent: none. */
   readonly heldMembers?: readonly HeldMembers[]
   /** Measured before the search. Absent: none. */
@@ -79,7 +79,7 @@ export interface TransferOptions {
 /** The gains that pairs of trials have confirmed. */
 export interface ConfirmedGains {
   readonly results?: readonly KnownResult[]
-  readonly search?: { readonly changes: readonly ChangeVerdict[]; readonly objective: Objective }
+  readonly race?: RaceResult
 }
 
 export interface RecommendOptions {

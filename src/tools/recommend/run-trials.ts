@@ -1,20 +1,31 @@
 /** Runs the trials of a recommendation, or takes them from its journal. */
-import { withGaps } from '../../config/profile/gaps/plan-gaps.ts'
 import { findKnob } from '../../config/catalogue/catalogue.ts'
 import type { DeployedServer } from '../../config/deployment/deployment.ts'
 import { ServerView } from '../../config/deployment/server-view.ts'
 import { RELEASE_DEFAULT } from '../../config/lint/lint.ts'
 import { atLevel } from '../../config/profile/full-load.ts'
-import { calibratedLoad } from './calibrated-load.ts'
+import { withGaps } from '../../config/profile/gaps/plan-gaps.ts'
 import { overlaidPlan } from '../../config/profile/plan-overlay.ts'
+import type { RunPlan } from '../../config/profile/plan.ts'
 import { FAILOVER_METRIC } from '../../harness/measure/metric.ts'
 import { sessionsFromOneAddress } from '../../harness/measure/session-room.ts'
 import { WarmJvms } from '../../harness/trial/warm-jvms.ts'
 import { budgetText, isTooShort, largerBudget, lessTime } from './budget.ts'
+import { calibratedLoad } from './calibrated-load.ts'
+import { priceChoices } from './choices/choice-prices.ts'
 import { advised, type DecisionInputs } from './conclusion.ts'
 import { keysThatNeed } from './default-values.ts'
 import type { TrialEvidence, TrialResults } from './evidence.ts'
+import {
+  type FinalMeasurements,
+  type FinalMeasurementsOptions,
+  MEASUREMENTS,
+  runFinalMeasurements,
+  SavedMeasurements,
+} from './final-measurements.ts'
+import { headroomOf, isGeneratorFull, valuesOf } from './headroom.ts'
 import { runJointTrials } from './joint/joint-trials.ts'
+import { Journal } from './journal.ts'
 import { withResults } from './known/known-proposals.ts'
 import { jointMsOf } from './known/known-stage.ts'
 import {
@@ -25,12 +36,10 @@ import {
   type MeasuredTimes,
   type RaisedLimit,
 } from './measured-limits.ts'
-import { MEASUREMENTS, runFinalMeasurements, SavedMeasurements } from './final-measurements.ts'
-import type { FinalMeasurements, FinalMeasurementsOptions } from './final-measurements.ts'
-import { headroomOf, isGeneratorFull, valuesOf } from './headroom.ts'
-import { Journal } from './journal.ts'
 import { trialLoad } from './objective.ts'
-import { listedChanges, proposalOf, type Proposal } from './proposal.ts'
+import { listedChanges, type Proposal, proposalOf } from './proposal.ts'
+import { raceOfferParts, withRepairPrice } from './race/race-proposals.ts'
+import { settingsOfAll } from './race/race-result.ts'
 import type { RecommendOptions, RecommendTask } from './recommend-task.ts'
 import { keptChanges } from './recommendation.ts'
 import { REHEARSAL_OVERRUN, rehearsalMsOf } from './rehearsal-time.ts'
@@ -47,10 +56,9 @@ import {
   shownCosts,
   type StageContext,
   type TrialFindings,
+  withRepairs,
 } from './trial-stages.ts'
-import type { ChangeVerdict } from './tuning/tuning-result.ts'
-import type { RunPlan } from '../../config/profile/plan.ts'
-import { priceChoices } from './choices/choice-prices.ts'
+import type { TuningResult } from './tuning/tuning-result.ts'
 
 /** Adds the proposals that only trials give. @throws ZktuneError Interrupted; the trials in the journal are kept */
 export async function runTrials(
@@ -97,7 +105,9 @@ async function runStages(context: StageContext): Promise<DecisionInputs<TrialEvi
       facts: task.facts,
       proposals: [
         ...measuredProposals(task, results, needed),
-        ...withResults(task.proposals, results, task.facts.server),
+        ...withResults(task.proposals, results, task.facts.server).map((each) =>
+          withRepairPrice(each, found.tuning.race),
+        ),
       ],
       evidence: {
         kind: 'trials',
@@ -184,6 +194,7 @@ function measuredProposals(
     ...(finished === undefined
       ? searchParts(results, isForProduction !== true || hasAskedKnobs === true)
       : savedSearchParts(finished)),
+    ...raceOfferParts(results),
     pins,
     ...limits.map((limit) => limitParts(limit, facts)),
   ].map((parts) => proposalOf(parts, facts.server))
@@ -201,7 +212,7 @@ async function measureFinalConfiguration(
   const { signal, hosts } = options
   return await runFinalMeasurements(
     {
-      plan: recommendedPlan,
+      plan: withRepairs(recommendedPlan, task),
       tree: task.statedTree ?? treeOf(task.plan.workload),
       tolerate: task.tolerate,
       constraints: task.constraints,
@@ -245,7 +256,7 @@ function resultsOf(task: RecommendTask, findings: Findings): TrialResults {
     nextBudget: largerBudget(budget),
     ...(known === null ? {} : { known }),
     tuning,
-    ...(server === null ? {} : { written: writtenValues(server, keptChanges({ tuning })) }),
+    ...(server === null ? {} : { written: writtenValues(server, tuning) }),
     tree: statedTree ?? treeOf(task.plan.workload),
     ...(task.averageWrites === null ? {} : { averageWrites: task.averageWrites }),
     ...(task.tolerate === null ? {} : { tolerate: task.tolerate }),
@@ -260,9 +271,11 @@ function resultsOf(task: RecommendTask, findings: Findings): TrialResults {
 }
 
 /** The trials can start from other values: of a profile, or from a folder of `--log-dir`. */
-function writtenValues(server: DeployedServer, changes: readonly ChangeVerdict[]): Record<string, string | null> {
+function writtenValues(server: DeployedServer, tuning: TuningResult): Record<string, string | null> {
   const view = new ServerView(server, RELEASE_DEFAULT)
-  const keys = changes.flatMap(({ key }) => [key, ...keysThatNeed(key)])
+  const offers = tuning.race?.rows.flatMap(({ outcome, candidates }) => (outcome === 'offered' ? candidates : [])) ?? []
+  const changed = [...keptChanges({ tuning }).map(({ key }) => key), ...Object.keys(settingsOfAll(offers))]
+  const keys = changed.flatMap((key) => [key, ...keysThatNeed(key)])
   return Object.fromEntries(keys.flatMap((key) => (findKnob(key) === null ? [] : [[key, view.written(key)]])))
 }
 
@@ -279,7 +292,7 @@ function timeKeeper(
 /** From the trials of the recommended configuration. */
 function timesOf({ tuning, afterwards }: TrialResults): MeasuredTimes {
   const { records, checks = [], recommended } = tuning
-  // The sides of the screening pause each other, which is no stall of a server.
+  // The sides of the race pause each other, which is no stall of a server.
   const own = records
     .filter(({ purpose }) => purpose !== 'screening')
     .flatMap(({ outcome, configuration }) => {

@@ -2,19 +2,21 @@
 import { rateText } from '../../base/text/numbers.ts'
 import type { ValueChange } from '../../config/deployment/fix.ts'
 import { mustBeOffer } from '../../config/deployment/offer.ts'
+import { sharesCores } from '../../config/profile/gaps/shared-cores.ts'
 import { metricName, metricWords } from '../../harness/measure/metric.ts'
-import { hasLoad, kindAtLoad, recordedRate } from './checked-load.ts'
+import { hasLoad, recordedRate } from './checked-load.ts'
 import { confirmedFigures } from './confirmed-figures.ts'
 import { withoutDefaultLines } from './default-values.ts'
 import type { TrialResults } from './evidence.ts'
+import type { RatioInterval } from './judged-sides.ts'
 import { changeWithPriceOf } from './known/known-changes.ts'
 import type { Proposal, ProposalParts } from './proposal.ts'
+import { figureTexts } from './race/race-proposals.ts'
+import { forbiddingLosses, isLoss } from './race/race-rule.ts'
 import { gainText, keptChanges, type MeasuredRecommendation } from './recommendation.ts'
 import { MEMBER_KEYS } from './space/held-knobs.ts'
-import { isHarm } from './transfer-checks.ts'
-import type { ChangeVerdict, ScreenedChange } from './tuning/tuning-result.ts'
+import type { ChangeVerdict } from './tuning/tuning-result.ts'
 import { isWorthwhile, tooLittle } from './worth.ts'
-import { sharesCores } from '../../config/profile/gaps/shared-cores.ts'
 
 export const SEARCH_OFFER = 'search-result'
 
@@ -24,31 +26,51 @@ export const SEARCH_OFFER = 'search-result'
  */
 export function searchParts(results: TrialResults, isAnyGainWanted = true): readonly ProposalParts[] {
   const {
-    tuning: { verdict },
+    tuning: { verdict, race },
     written,
     objective,
   } = results
   const kept = keptChanges(results)
   if (kept.length === 0) return []
+  const candidates = race?.rows.flatMap((row) => (row.outcome === 'kept' ? row.candidates : [])) ?? []
   const searched = kept.map((change) => {
     const { key, from, to } = change
-    return { key, from: written?.[key] === undefined ? from : written[key], to, why: effectText(change, results) }
+    const own = written?.[key] === undefined ? from : written[key]
+    // A default can depend on the cores, so a line with it would describe the test machine.
+    const isRemoved =
+      typeof written?.[key] === 'string' &&
+      candidates.some(({ source, settings }) => source === 'own' && key in settings)
+    return { key, from: own, to: isRemoved ? null : to, why: effectText(change, results) }
   })
   const changes = withoutDefaultLines(searched, (key) => written?.[key] ?? null)
-  const metric = metricName(objective.metric)
+  const [confirmed, ...others] = race?.confirmation ?? []
+  const metric = confirmed?.metric ?? metricName(objective.metric)
+  const losses = others.filter(isLoss)
+  const lossText = race === undefined || losses.length === 0 ? '' : ` The price: ${figureTexts(losses, race)}.`
   const gain =
     verdict.kind === 'better'
-      ? `It changes the ${metricWords(metric)} by ${gainText(verdict.gain, objective)}.${harmText(kept)}`
+      ? `It changes the ${metricWords(metric)} by ${confirmedText(results, verdict.gain)}.${lossText}`
       : 'Trials fail without it.'
   const { start: before, candidate: after } = confirmedFigures(results)
-  const figures = before === null || after === null ? null : { metric, before, after }
+  const figures = confirmed ?? (before === null || after === null ? null : { metric, before, after })
   const dismissal = isAnyGainWanted || figures === null || isWorthwhile(figures) ? null : tooLittle(figures)
   const benefit = { metric, isEstimate: false }
-  const price = priceOfAll(kept, results.tuning.guided?.screened)
+  const price = priceOfAll(
+    kept,
+    results.tuning.guided !== undefined && forbiddingLosses(race?.confirmation ?? [], candidates).length > 0,
+  )
   const objection = whyNotMembers(changes, results)
   return [
     { name: SEARCH_OFFER, source: 'search', changes, gain, basis: 'measured', price, benefit, dismissal, objection },
   ]
+}
+
+/** The change of the figure that the confirmation has judged. @param gain of the objective */
+export function confirmedText({ tuning, objective }: TrialResults, gain: RatioInterval): string {
+  const [effect] = tuning.race?.confirmation ?? []
+  return effect === undefined
+    ? gainText(gain, objective)
+    : gainText({ ratio: effect.after / effect.before, low: effect.low, high: effect.high })
 }
 
 /** On shared cores, each server takes CPU time from the others. */
@@ -71,17 +93,10 @@ export function savedSearchParts(finished: MeasuredRecommendation): readonly Pro
     }))
 }
 
-function harmText(changes: readonly ChangeVerdict[]): string {
-  const losses = changes.flatMap(({ atLoads }) => atLoads?.ordinary ?? []).filter(isHarm)
-  const [worst] = losses.sort((one, other) => one.ratio - other.ratio)
-  return worst === undefined ? '' : ` The price: ${gainText(worst)} with one request per session.`
-}
-
-function priceOfAll(changes: readonly ChangeVerdict[], screened: readonly ScreenedChange[] = []): Proposal['price'] {
-  const isOfBuiltin = screened.some(({ outcome, needsApacheCheck }) => outcome === 'confirmed' && needsApacheCheck)
+function priceOfAll(changes: readonly ChangeVerdict[], hasLoss = false): Proposal['price'] {
   const prices = [
     ...changes.flatMap((change) => priceOf(change) ?? []),
-    ...(isOfBuiltin ? [{ question: 'Does this gain hold on Apache ZooKeeper?', losses: [] }] : []),
+    ...(hasLoss ? [{ question: 'Is the gain worth that price?', losses: [] }] : []),
   ]
   if (prices.length === 0) return null
   return { question: prices.map(({ question }) => question).join(' '), losses: prices.flatMap(({ losses }) => losses) }
@@ -107,21 +122,24 @@ function effectText(change: ChangeVerdict, results: TrialResults): string {
   const others = together === undefined ? '' : `, together with ${together.join(', ')}`
   if (effect === null) return `trials fail without it${others}`
   if (results.tuning.checks === undefined) return `${gainText(effect, results.objective)}${others}`
-  return `${effectsAtLoads(change, results).join('; ')}${others}`
+  const all = effectsAtLoads(change, results)
+  const isForLatency = (change.atLoads?.ordinary?.ratio ?? 0) > effect.ratio && results.tuning.guided !== undefined
+  return `${(isForLatency ? all.toReversed() : all).join('; ')}${others}`
 }
 
 /** The effect of a change at the load of the search, and at the others: `+8 % (…) at full load`. */
 export function effectsAtLoads(
   { effect, atLoads = {} }: ChangeVerdict,
-  { plan, objective }: TrialResults,
+  { plan, objective, tuning }: TrialResults,
 ): readonly string[] {
-  const rate = recordedRate(plan)
+  const rate = tuning.race?.ratePerSecond ?? recordedRate(plan)
+  const recorded = recordedRate(plan) === null ? '' : 'the recorded '
   const names = {
     full: 'full load',
-    ordinary: `ordinary load (${rate === null ? 'one request per session' : `the recorded ${rateText(rate)}`})`,
+    ordinary: `ordinary load (${rate === null ? 'one request per session' : recorded + rateText(rate)})`,
   }
   const loads = ['full', 'ordinary'] as const
-  const own = loads.filter((load) => hasLoad(plan, load)).map((load) => names[load])
+  const own = loads.filter((load) => hasLoad(plan, load) && atLoads[load] === undefined).map((load) => names[load])
   const searched = [
     ...(objective.direction === 'lower' || own.length === 0 ? [`in ${objective.text}`] : []),
     ...(own.length === 0
@@ -136,7 +154,7 @@ export function effectsAtLoads(
       const other = atLoads[load]
       if (other === undefined) return []
       if (other === null) return `not measured at ${names[load]}`
-      return kindAtLoad(plan, load) === 'time'
+      return load === 'ordinary' && rate !== null
         ? `${gainText(other, { direction: 'lower' })} in median latency at ${names[load]}`
         : `${gainText(other)} at ${names[load]}`
     }),

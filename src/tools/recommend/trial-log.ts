@@ -20,7 +20,7 @@ import type { FailedTrial, Metrics } from '../../harness/trial/trial.ts'
 
 /**
  * - `given`: the starting configuration, and rule-based proposals
- * - `screening`: short trials of the likely changes, and of their baseline
+ * - `screening`: the candidates of the race, and their baseline
  * - `search`: proposals of the search
  * - `ablation`: the winner, and the winner without one of its changes
  * - `validation`: the recommended and the starting configuration, in turns
@@ -30,7 +30,10 @@ export type TrialPurpose = 'given' | 'screening' | 'search' | 'ablation' | 'vali
 
 export interface TrialCheck {
   readonly load: CheckedLoad
-  readonly alternative?: Alternative
+  /** Of the ordinary load. Absent: see `CheckedLoad`. */
+  readonly ratePerSecond?: number
+  /** `settings`: those of a candidate that are outside the search space. */
+  readonly alternative?: Alternative | { readonly kind: 'settings'; readonly settings: PromisingChange }
   /** Kills the leader at the end. */
   readonly hasFailover?: true
   readonly known?: KnownCheck
@@ -46,7 +49,7 @@ interface KnownCheck {
   readonly moves?: readonly LayoutMove[]
 }
 
-/** A difference from the recommended configuration that is measured, but never recommended. */
+/** A difference from the recommended configuration whose effect depends on the hardware. */
 export type Alternative =
   | { readonly kind: 'faster-disk' }
   | { readonly kind: 'shared-cores'; readonly settings: PromisingChange }

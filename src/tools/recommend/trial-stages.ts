@@ -1,5 +1,4 @@
 /** The trials of a recommendation: the known changes, then the search on top of those that are made. */
-import { THRESHOLDS } from '../../base/stats/thresholds.ts'
 import { leadingCopy } from '../../config/profile/load/copy-check.ts'
 import type { RunPlan } from '../../config/profile/plan.ts'
 import { stateStartMs } from '../../config/profile/state-time.ts'
@@ -7,30 +6,32 @@ import type { CostName } from '../../harness/measure/costs/cost-metrics.ts'
 import { costsMs, possibleCosts } from '../../harness/measure/costs/planned-costs.ts'
 import { metricName } from '../../harness/measure/metric.ts'
 import type { WarmJvms } from '../../harness/trial/warm-jvms.ts'
-import { isTooShort, lessTime, type Budget } from './budget.ts'
+import { type Budget, isTooShort, lessTime } from './budget.ts'
 import { planAtLoad, productionRate } from './checked-load.ts'
-import { configuredPlan, withSettings, type StartingPlan } from './configured-plan.ts'
-import { ensembleTrials, FAILOVER_VOTERS_MIN } from './ensemble-trials.ts'
+import { configuredPlan, type StartingPlan, withSettings } from './configured-plan.ts'
+import { ensembleTrials } from './ensemble-trials.ts'
 import type { KnownStage, RecommendingHost } from './evidence.ts'
 import { expectedDurationMs } from './expected-duration.ts'
 import type { Journal } from './journal.ts'
 import { recalculated } from './known/fitting-changes.ts'
-import { needsNoConsent } from './price-check.ts'
-import { hasEditsOf, type Proposal } from './proposal.ts'
+import type { PlannedChange } from './known/known-change.ts'
 import { METRICS_OF } from './known/known-result.ts'
 import { jointMsOf, runKnownStage } from './known/known-stage.ts'
 import { copiesOf, shortListsOf, watchedLists } from './known/short-lists.ts'
-import { parseObjective, trialLoad, type Objective } from './objective.ts'
-import type { RecommendOptions, RecommendTask, TransferOptions } from './recommend-task.ts'
+import { type Objective, parseObjective, trialLoad } from './objective.ts'
+import { needsNoConsent } from './price-check.ts'
+import { hasEditsOf, type Proposal } from './proposal.ts'
+import type { CandidateSources } from './race/candidates.ts'
+import { settingsOfAll } from './race/race-result.ts'
+import { knownResultOf } from './race/race-summary.ts'
+import type { RecommendOptions, RecommendTask } from './recommend-task.ts'
 import { rehearsalMsOf } from './rehearsal-time.ts'
-import { changedKeys, ConfigurationSpace, type Configuration } from './space/configuration-space.ts'
+import { changedKeys, type Configuration, ConfigurationSpace } from './space/configuration-space.ts'
 import { fasterLog } from './space/disk-bounds.ts'
 import type { SearchSpace } from './space/search-space.ts'
-import type { TransferTask } from './transfer-checks.ts'
-import { isCutByBudget, readRecord, recordJson, TrialLog, type LoggedTrial, type RunTrial } from './trial-log.ts'
+import { isCutByBudget, type LoggedTrial, readRecord, recordJson, type RunTrial, TrialLog } from './trial-log.ts'
 import type { TuningResult } from './tuning/tuning-result.ts'
 import { runTuning } from './tuning/tuning.ts'
-import type { ScreeningTask } from './tuning/tuning-task.ts'
 
 export interface StageContext {
   readonly task: RecommendTask
@@ -71,12 +72,7 @@ const CLOSING_MS = 6_000
 const BESIDE_TRIALS_MS = 15_000
 /** With fewer trials, a search cannot even compare two configurations. */
 const SEARCH_TRIALS_LEAST = 3
-/** The load of a short trial. The threads of Apache vary more. */
-const SCREENING_MS = { builtin: 1_500, apache: 3_000 }
-/** Each takes about 5 s on two cores, where the whole command has four minutes. On Apache it has ten, and needs no cut. */
-const SCREENING_TRIALS = { usual: 24, beforeChoices: 15 }
-/** A longer `--duration` lengthens the short trials too. */
-const SCREENING_SHARE_MIN = 0.25
+
 /** So many writes give their mean latency within a few percent. */
 const WRITES_FOR_MEAN = 400
 
@@ -95,7 +91,7 @@ export async function runTrialStages(start: RunPlan, context: StageContext): Pro
     spare: entries.flatMap((entry) => readRecord(entry, 'spare-trial') ?? []),
     keep: (record) => journal.append(recordJson(record)),
     ...(options.onRecord === undefined ? {} : { onRecord: options.onRecord }),
-    run: checkTrials(start, leftMs, context),
+    run: checkTrials(task.isForProduction === true ? start : withRepairs(start, task), leftMs, context),
   })
   const known =
     finished === undefined ? await measureKnownChanges(start, knownLog, own, context) : (finished.known ?? null)
@@ -110,7 +106,12 @@ export async function runTrialStages(start: RunPlan, context: StageContext): Pro
   const searchLeftMs = (): number =>
     log.all.length === 0 ? Infinity : deadlineOf(context) + CLOSING_MS / 2 - performance.now()
   const log: TrialLog = knownLog.continued(
-    trialsOf(starting, objective, { best: () => bestFigure(log.records, objective), leftMs: searchLeftMs }, context),
+    trialsOf(
+      { ...starting, plan: withRepairs(basePlan, task) },
+      objective,
+      { best: () => bestFigure(log.records, objective), leftMs: searchLeftMs },
+      context,
+    ),
   )
   const budget = restOf(task.budget, knownLog.all)
   const reservedMs = reservedMsOf(task) + jointMsOf(known?.survey)
@@ -122,19 +123,28 @@ export async function runTrialStages(start: RunPlan, context: StageContext): Pro
     finished?.tuning ??
     (isSearched
       ? await search(
-          { space, objective, budget, log, rehearsalMs: reservedMs, screening: screeningOf(task, known) },
+          {
+            space,
+            objective,
+            budget,
+            log,
+            rehearsalMs: reservedMs,
+            sources: task.transfer && candidateSources(task, basePlan, searched),
+          },
           basePlan,
           context,
         )
       : unchanged(space))
   const trials = finished === undefined ? [...knownLog.all, ...log.all] : saved
   const rest = restOf(task.budget, trials)
+  const raced =
+    finished === undefined ? racedChanges(task).map((change) => knownResultOf(change, tuning.race?.rows ?? [])) : []
   return {
     plan,
     basePlan,
     recommendedPlan: configuredPlan(starting, tuning.recommended, 'recommended'),
     objective,
-    known,
+    known: known && { ...known, results: [...known.results, ...raced] },
     tuning,
     isSearched: tuning.records.length > 0,
     trials,
@@ -148,8 +158,9 @@ async function measureKnownChanges(
   budget: Budget,
   { task, options }: StageContext,
 ): Promise<KnownStage | null> {
-  const { known = [], isForProduction = false, hasAskedKnobs = false, space, seed } = task
-  if (known.length === 0 && !isForProduction) return null
+  const { isForProduction = false, hasAskedKnobs = false, space, seed } = task
+  if ((task.known ?? []).length === 0 && !isForProduction) return null
+  const known = (task.known ?? []).filter((change) => !racedChanges(task).includes(change))
   const names = known.flatMap(({ name, obstacle, dismissal }) => ((obstacle ?? dismissal) === undefined ? [name] : []))
   const costs = shownCosts(plan)
   // Only the trials of a search check these limits.
@@ -213,7 +224,7 @@ interface SearchInput {
   readonly budget: Budget
   readonly log: TrialLog
   readonly rehearsalMs: number
-  readonly screening: ScreeningTask | undefined
+  readonly sources: CandidateSources | undefined
 }
 
 function search(input: SearchInput, plan: RunPlan, { task, options }: StageContext): Promise<TuningResult> {
@@ -223,32 +234,14 @@ function search(input: SearchInput, plan: RunPlan, { task, options }: StageConte
     ...input,
     seed,
     isGuided,
-    lead: plan.engine === 'builtin' ? THRESHOLDS.factors.builtinLead : undefined,
+
     proposals: proposalsOf(input.space, host),
     fixedCost: plan.engine === 'apache' ? FIXED_COST_APACHE : FIXED_COST,
-    transfer: transfer && transferTask(plan, transfer, keepsJvms),
+    hasFasterDisk: Boolean(transfer?.fasterDisk),
     laterTrialMs: keepsJvms ? expectedTrialMs(plan, task) : undefined,
     onStage: options.onStage,
-    onConfirmed: (changes) => options.onConfirmed?.({ search: { changes, objective: input.objective } }),
+    onConfirmed: (race) => options.onConfirmed?.({ race }),
   })
-}
-
-/** A known change that has had its own pairs gets no second chance without its price. */
-function screeningOf(
-  { screening, plan, choices = [] }: RecommendTask,
-  known: KnownStage | null,
-): ScreeningTask | undefined {
-  if (screening === undefined) return undefined
-  const paired = (known?.results ?? []).flatMap(({ benefit, change }) => (benefit === null ? [] : change.changes))
-  const isOnBuiltin = plan.engine === 'builtin'
-  const shortMs = isOnBuiltin ? SCREENING_MS.builtin : SCREENING_MS.apache
-  return {
-    changes: screening.filter((change) => !paired.some(({ key }) => key in change)),
-    // A percentile needs the samples of a whole trial.
-    fraction: plan.load.kind === 'closed' ? Math.min(1, Math.max(SCREENING_SHARE_MIN, shortMs / plan.durationMs)) : 1,
-    trialsMax: isOnBuiltin && choices.length > 0 ? SCREENING_TRIALS.beforeChoices : SCREENING_TRIALS.usual,
-    isOnBuiltin,
-  }
 }
 
 function unchanged({ start }: ConfigurationSpace): TuningResult {
@@ -330,15 +323,23 @@ function newServersTrialMs(plan: RunPlan): number {
   return RESTART_MS + stateStartMs(plan) + (plan.warmupLimitMs ?? plan.warmupMs) + plan.durationMs
 }
 
-function transferTask(plan: RunPlan, { onSharedCores, fasterDisk }: TransferOptions, keepsJvms: boolean): TransferTask {
-  return {
-    plan,
-    alternatives: [
-      ...(fasterDisk === null ? [] : [{ kind: 'faster-disk' } as const]),
-      ...onSharedCores.map((settings) => ({ kind: 'shared-cores', settings }) as const),
-    ],
-    endsWithFailover: keepsJvms && plan.voters >= FAILOVER_VOTERS_MIN,
-  }
+/** @param plan with the user's values */
+export function candidateSources(task: RecommendTask, plan = task.plan, space = task.space): CandidateSources {
+  const { repairs = [], transfer, facts } = task
+  const suspectKeys = facts.findings.flatMap(({ key }) => key ?? [])
+  return { plan, space, repairs, suspectKeys, onSharedCores: transfer?.onSharedCores ?? [], known: racedChanges(task) }
+}
+
+/** The known changes for throughput. For production, the room of the servers decides first whether they get trials. */
+function racedChanges({ known = [], isGuided, isForProduction }: RecommendTask): readonly PlannedChange[] {
+  if (isGuided !== true || isForProduction === true) return []
+  return known.filter(
+    ({ benefit, obstacle, dismissal }) => benefit.test === 'full' && (obstacle ?? dismissal) === undefined,
+  )
+}
+
+export function withRepairs(plan: RunPlan, { repairs = [] }: RecommendTask): RunPlan {
+  return withSettings(plan, settingsOfAll(repairs))
 }
 
 /** Rule-based proposals: the log on the fastest disk, and all searched knobs at their defaults, which often repairs a bad file. */

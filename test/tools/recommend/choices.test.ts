@@ -16,12 +16,12 @@ const EXAMPLE = recommendationWith({ kind: 'already-fine', gain: null })
 const TLS = ['tls-client', 'mtls-everything']
 
 function choicesFor(flags: Pick<RecommendFlags, 'profile' | 'servers' | 'config'>) {
-  const task = { plan: readPlan(flags), host: { ...EXAMPLE.host, disks: [] }, screening: [] }
+  const task = { plan: readPlan(flags), host: { ...EXAMPLE.host, disks: [] }, isGuided: true }
   return openChoices(task, flags, (profile) => readPlan({ ...flags, profile }))
 }
 
 /** @param basis of the comparison of sizes */
-async function priced(basis: ThroughputBasis, journal: object[] = [], leftMs = Infinity) {
+async function priced(basis: ThroughputBasis, journal: object[] = [], leftMs = Infinity, trials: object[] = []) {
   const compare = vi.fn(({ arms, metrics }: CompareRequest) => {
     const comparisons = arms.slice(1).map(({ label, plan }) => {
       const figure = {
@@ -37,7 +37,7 @@ async function priced(basis: ThroughputBasis, journal: object[] = [], leftMs = I
         figures: metrics.map(({ name }) => ({ ...figure, metric: name, ...(plan.voters === 5 && { basis }) })),
       }
     })
-    return Promise.resolve({ comparisons, trials: [], partial: false } as unknown as CompareResult)
+    return Promise.resolve({ comparisons, trials, partial: false } as unknown as CompareResult)
   })
   const choices = await priceChoices(
     { baseline: readPlan({}), choices: choicesFor({}), opsPerSecond: 4_200, leftMs: () => leftMs },
@@ -84,7 +84,7 @@ test.each([
 ])('chooses the engine of each price for Apache on %i cores', (cores, engines) => {
   const planWith = (profile: readonly string[], isOnBuiltin = false) =>
     readPlan({ profile, engine: isOnBuiltin ? 'builtin' : 'apache' })
-  const task = { plan: planWith(['hard-disk']), host: { ...EXAMPLE.host, cores, disks: [] }, screening: [] }
+  const task = { plan: planWith(['hard-disk']), host: { ...EXAMPLE.host, cores, disks: [] }, isGuided: true }
   const choices = openChoices(task, { profile: ['hard-disk'] }, planWith)
   expect(choices.map(({ plan }) => plan.engine)).toEqual(engines)
   expect(choices.map(({ builtinBaseline }) => builtinBaseline?.engine ?? 'apache')).toEqual(engines)
@@ -92,6 +92,13 @@ test.each([
 
 test('gives another size no price on shared cores', async () => {
   expect((await priced({ kind: 'shared-cores', obstacle: 'system' })).screen).toContain('2 failures not measured')
+})
+
+test('gives a choice with failed requests no price', async () => {
+  const { choices } = await priced({ kind: 'capacity' }, [], Infinity, [
+    { arm: 'tls-client', errors: { CONNECTIONLOSS: 3 } },
+  ])
+  expect(choices.map(({ problem }) => problem)).toEqual([null, 'requests failed', null])
 })
 
 test('takes the prices from the journal', async () => {

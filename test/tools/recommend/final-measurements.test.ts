@@ -40,7 +40,6 @@ function counted(recovery: Measurements['recovery']): { measurements: Measuremen
     measurements: {
       losses: (_, { lost }) => Promise.resolve([carried(lost)]),
       saturation: () => Promise.resolve({ points: [], knee: null, law: { law: null, refused: 'why' } }),
-      security: () => Promise.resolve([]),
       recovery: async (...given) => {
         times++
         return await recovery(...given)

@@ -93,7 +93,6 @@ export async function recommended(
       measurements: {
         recovery: () => measured({ tree: TREE, returns: [{ ...RETURN, lost: 'data', syncMs: 900 }] }),
         losses: () => measured([{ lost: 1, slo: null, opsPerSecond: 9, writesPerSecond: null, p99Ms: 7 }]),
-        security: () => measured([{ protection: 'clients', throughputRatio: 0.8, cpuRatio: 1.1 }]),
         saturation: () =>
           measured({ points: [point], knee: null, law: { law: null, refused: 'there is only one point' } }),
       },

@@ -5,17 +5,14 @@ import { ProfileLibrary } from '../../../src/config/profile/library.ts'
 import { planOf } from '../../../src/config/profile/plan-of.ts'
 import type { RunPlan } from '../../../src/config/profile/plan.ts'
 import { parseObjective } from '../../../src/tools/recommend/objective.ts'
-import { TrialLog } from '../../../src/tools/recommend/trial-log.ts'
-import type { TrialOutcome, LoggedTrial } from '../../../src/tools/recommend/trial-log.ts'
-import { runTuning } from '../../../src/tools/recommend/tuning/tuning.ts'
-import type { TuningResult } from '../../../src/tools/recommend/tuning/tuning-result.ts'
 import { normal } from '../../../src/tools/recommend/search/coded-space.ts'
-import { ConfigurationSpace } from '../../../src/tools/recommend/space/configuration-space.ts'
-import type { Configuration } from '../../../src/tools/recommend/space/configuration-space.ts'
+import { type Configuration, ConfigurationSpace } from '../../../src/tools/recommend/space/configuration-space.ts'
 import { searchSpaceOf } from '../../../src/tools/recommend/space/search-space.ts'
+import { type LoggedTrial, TrialLog, type TrialOutcome } from '../../../src/tools/recommend/trial-log.ts'
+import type { TuningResult } from '../../../src/tools/recommend/tuning/tuning-result.ts'
+import { runTuning } from '../../../src/tools/recommend/tuning/tuning.ts'
 import { shippedProfiles } from '../../config/profile/shipped-profiles.ts'
 import { DEFAULT_SPACE_OPTIONS } from './space/default-options.ts'
-import type { ScreeningTask, TuningTask } from '../../../src/tools/recommend/tuning/tuning-task.ts'
 
 const library = new ProfileLibrary(shippedProfiles())
 
@@ -74,9 +71,7 @@ interface SyntheticOptions {
   readonly outcome?: typeof outcomeOf
   /** Tries all searched settings at their defaults, as the command does. */
   readonly triesDefaults?: boolean
-  readonly isGuided?: boolean
-  readonly transfer?: TuningTask['transfer']
-  readonly screening?: ScreeningTask
+
   readonly fixedCost?: number
   /** With warm JVMs: the durations of the first trials. The others take 10 s, as expected. */
   readonly firstTrialsMs?: readonly number[]
@@ -113,9 +108,7 @@ export async function tuned(text: string, options: SyntheticOptions = {}): Promi
     budget: budgetMs === undefined ? { kind: 'trials', count: trials } : { kind: 'time', ms: budgetMs },
     seed,
     proposals: triesDefaults ? [space.fallbacks] : [],
-    isGuided: options.isGuided === true,
-    screening: options.screening,
-    ...(options.transfer && { transfer: options.transfer }),
+
     fixedCost,
     laterTrialMs: options.firstTrialsMs && 10_000,
     log,

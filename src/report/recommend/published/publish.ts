@@ -114,6 +114,7 @@ export function publishedTrials(recommendation: MeasuredRecommendation): Recomme
     verdict,
     changes,
     importance,
+    ...(tuning.race && { race: tuning.race }),
     ...(tuning.guided && { guided: tuning.guided }),
     start: Object.fromEntries(start),
     recommended: Object.fromEntries(recommended),

@@ -1,16 +1,18 @@
 /** The three published forms of a recommendation. Only this folder knows them. */
-import type { ExplainedLatency } from '../../../config/production/latency/cause.ts'
-import type { KnownResult } from '../../../tools/recommend/known/known-result.ts'
-import type { TrackedFinding } from '../../../tools/recommend/lint/finding-states.ts'
-import type { Outlook, Prediction } from '../../../tools/recommend/prediction.ts'
 import type { ValueChange } from '../../../config/deployment/fix.ts'
 import type { Offer, Stance } from '../../../config/deployment/offer.ts'
+import type { ExplainedLatency } from '../../../config/production/latency/cause.ts'
 import type { ReleaseNotice } from '../../../config/releases/release-notice.ts'
 import type { KnownStage, RemoteMeasurement, TrialResults } from '../../../tools/recommend/evidence.ts'
 import type { Measured } from '../../../tools/recommend/final-measurements.ts'
 import type { AppliedFix } from '../../../tools/recommend/fixed-start.ts'
+import type { KnownResult } from '../../../tools/recommend/known/known-result.ts'
+import type { TrackedFinding } from '../../../tools/recommend/lint/finding-states.ts'
+import type { NewServers } from '../../../tools/recommend/new-servers.ts'
+import type { Outlook, Prediction } from '../../../tools/recommend/prediction.ts'
 import type { DecidedProposal } from '../../../tools/recommend/proposal.ts'
 import type { ListedChange } from '../../../tools/recommend/proposed-fix.ts'
+import type { RaceResult } from '../../../tools/recommend/race/race-result.ts'
 import type { RunningEnsemble, Trouble } from '../../../tools/recommend/recommend-facts.ts'
 import type { Ending, RehearsedChanges } from '../../../tools/recommend/recommendation.ts'
 import type { Remedy } from '../../../tools/recommend/remedy.ts'
@@ -21,7 +23,6 @@ import type {
   TuningResult,
   TuningVerdict,
 } from '../../../tools/recommend/tuning/tuning-result.ts'
-import type { NewServers } from '../../../tools/recommend/new-servers.ts'
 import type { Sizing } from '../../../tools/sizing/sizing.ts'
 import type { HeapAdvice } from '../files/java-env.ts'
 
@@ -155,6 +156,8 @@ export interface RecommendDocument extends WithRules, Omit<TrialResults, 'tuning
   readonly importance: TuningResult['importance']
   /** Absent: the wide search has run, or none. */
   readonly guided?: GuidedSearch
+  /** Each candidate with its figures. Absent before release 0.8.0, and without a search. */
+  readonly race?: RaceResult
   /** The value of every searched knob by key. */
   readonly start: Readonly<Record<string, string>>
   readonly recommended: Readonly<Record<string, string>>

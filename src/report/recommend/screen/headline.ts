@@ -3,16 +3,19 @@ import { listed } from '../../../base/kernel/list-text.ts'
 import { counted } from '../../../base/text/numbers.ts'
 import { isJvmKey } from '../../../config/profile/jvm-options.ts'
 import { endingOf } from '../../../tools/recommend/ending.ts'
+import { valueText } from '../../../tools/recommend/known/metric-effect.ts'
 import { outlookOf } from '../../../tools/recommend/outlook.ts'
-import { bothOf, type Outlook } from '../../../tools/recommend/prediction.ts'
-import { isWithdrawn, awaitingConsent } from '../../../tools/recommend/proposal.ts'
+import { bothOf, type Outlook, type Prediction } from '../../../tools/recommend/prediction.ts'
+import { awaitingConsent, isWithdrawn } from '../../../tools/recommend/proposal.ts'
 import { isDeadLine, type ListedChange } from '../../../tools/recommend/proposed-fix.ts'
+import { MEDIANS } from '../../../tools/recommend/race/race-loads.ts'
+import { proposalFor } from '../../../tools/recommend/race/race-outlook.ts'
 import {
   hasConfiguration,
+  isForNewServers,
   isMeasured,
   type MeasuredRecommendation,
   type Recommendation,
-  isForNewServers,
 } from '../../../tools/recommend/recommendation.ts'
 import { figuresText } from '../../../tools/recommend/worth.ts'
 import { slowAnswer } from '../../config/latency/latency-document.ts'
@@ -55,7 +58,7 @@ function adviceText(recommendation: Recommendation, hasDoubt: boolean, changed: 
   const name = (startFile && fileName(startFile)) ?? measured?.plan.profiles.cluster ?? (running && 'your servers')
   if (name === null) return ''
   const { changes, figures } = shownOutlook(recommendation)
-  const count = `Make ${counted(changes.length - renamedCount(recommendation, changes), 'change')}`
+  const count = `Make ${counted(changes.length - renamedCount(recommendation, changes) - furtherLines(recommendation, changes), 'change')}`
   const files = [...new Set(changed?.patched.map(({ source }) => fileName(source)))]
   // A zoo.cfg has no options of the JVM.
   const lacksFile =
@@ -63,7 +66,7 @@ function adviceText(recommendation: Recommendation, hasDoubt: boolean, changed: 
   const make = (lacksFile ? count : `${count} to ${listed(files) || name}`) + consentText(recommendation, changes)
   const gain = figures.find(({ effect, today }) => effect === 'better' && today !== null)
   if (measured?.tuning.verdict.kind === 'start-fails') return `${count} to ${name}, which fails in the trials`
-  if (changes.length > 0 && gain !== undefined) return `${make}: ${figuresText(bothOf(gain))}`
+  if (changes.length > 0 && gain !== undefined) return `${make}: ${gainClause(gain)}`
   const ending = measured && endingOf(measured).kind
   if (ending === 'not-enough-time')
     return `${changes.length === 0 ? '' : `${make}. `}Not enough time to confirm or exclude a gain`
@@ -77,10 +80,26 @@ function adviceText(recommendation: Recommendation, hasDoubt: boolean, changed: 
   return `${name} is fine: no change is worth making`
 }
 
+function gainClause(gain: Prediction): string {
+  const { metric, before, after } = bothOf(gain)
+  if (!MEDIANS.includes(metric)) return figuresText({ metric, before, after })
+  return `a ${metric === 'write.p50' ? 'write' : 'read'} takes ${valueText(metric, after)} instead of ${valueText(metric, before)}`
+}
+
+/** A candidate of the race is one change, as in its table. */
+function furtherLines(recommendation: Recommendation, changes: Outlook['changes']): number {
+  const rows = isMeasured(recommendation) ? (recommendation.tuning.race?.rows ?? []) : []
+  const made = rows
+    .filter((row) => proposalFor(row, recommendation)?.decision === 'applied')
+    .flatMap(({ candidates }) => candidates.filter(({ source }) => source !== 'search'))
+  const ofCandidates = changes.flatMap(({ key }) => made.find(({ settings }) => key in settings) ?? [])
+  return ofCandidates.length - new Set(ofCandidates).size
+}
+
 function newServersText(recommendation: MeasuredRecommendation): string {
   const answer = newServersAnswer(recommendation.recommendedPlan)
   const gain = shownOutlook(recommendation).figures.find(({ effect, today }) => effect === 'better' && today !== null)
-  if (gain !== undefined) return `${answer}: ${figuresText(bothOf(gain))}`
+  if (gain !== undefined) return `${answer}: ${gainClause(gain)}`
   return endingOf(recommendation).kind === 'not-enough-time'
     ? `${answer}. Not enough time to confirm or exclude a gain`
     : answer

@@ -110,5 +110,7 @@ function measuringCommand(
   if (!isMeasured(recommendation) || onApache === null) return onApache
   const { plan, startFile, tuning, objective } = recommendation
   if (!ranApacheFileOnBuiltin(plan) || startFile === null || config === null) return null
-  return tuning.verdict.kind === 'better' ? checkCommand(plan, startFile, config, objective) : onApache
+  if (tuning.verdict.kind === 'better') return checkCommand(plan, startFile, config, objective)
+  // The hint at the known gains has this command.
+  return tuning.race?.forApache.some(({ source }) => source === 'known') === true ? null : onApache
 }

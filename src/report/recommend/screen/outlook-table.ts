@@ -140,10 +140,14 @@ export function outlookTiles({ sizes, figures }: Outlook, trials: readonly Logge
 }
 
 function errorTile(trials: readonly LoggedTrial[]): Tile | null {
-  if (trials.length === 0) return null
   const failed = trials.filter(({ outcome }) => outcome.kind === 'failed').length
-  const note = `failed trials, of ${trials.length} in the search`
-  return { label: 'Errors', value: String(failed), note, look: failed === 0 ? undefined : 'alert' }
+  if (failed === 0) return null
+  return {
+    label: 'Errors',
+    value: String(failed),
+    note: `failed trials, of ${trials.length} in the search`,
+    look: 'alert',
+  }
 }
 
 function tileOf(name: string, today: number | null, after: number, textOf: (value: number) => string): Tile {

@@ -38,6 +38,7 @@ export function positionLists(
   const isNew = isForNewServers(recommendation)
   const awaiting = awaitingConsent({ proposals })
   const made = [...proposals.filter(({ decision }) => decision === 'applied'), ...awaiting]
+    .filter((proposal) => !isInTable(proposal, recommendation))
     .sort(byWorstFinding)
     .flatMap((proposal) => {
       // Consent to one change can make another one needless, as a purge does with a larger volume.
@@ -64,6 +65,12 @@ export function positionLists(
       editItem(proposal, changed, { label: 'name', detail: isShort ? 'label' : 'reason' }),
     ),
   ]
+}
+
+/** The table of the race says all about a change that it has made. */
+function isInTable({ source, price }: DecidedProposal, recommendation: Recommendation): boolean {
+  const tuning = isMeasured(recommendation) ? recommendation.tuning : null
+  return source === 'search' && price === null && tuning?.race !== undefined && tuning.guided !== undefined
 }
 
 function byWorstFinding(one: DecidedProposal, other: DecidedProposal): number {

@@ -2,36 +2,41 @@
 import { counted, dateText, rounded, sizeText } from '../../../base/text/numbers.ts'
 import { doubtTexts } from '../../../config/catalogue/knowledge.ts'
 import type { Facts } from '../../../config/production/production.ts'
+import { gapsOf, gapText, isQuiet } from '../../../config/profile/gaps/plan-gaps.ts'
 import type { CopyCheck } from '../../../config/profile/load/copy-check.ts'
+import { commonProfilesText } from '../../../config/profile/profile-names.ts'
 import { dailyWriteRate } from '../../../config/sizing/demand.ts'
 import { endingOf, UNFINISHED_SEARCH } from '../../../tools/recommend/ending.ts'
+import type { Outlook } from '../../../tools/recommend/prediction.ts'
 import { isWithdrawn } from '../../../tools/recommend/proposal.ts'
 import {
+  hasConfiguration,
+  isForNewServers,
   isMeasured,
   type MeasuredRecommendation,
   type Recommendation,
-  hasConfiguration,
-  isForNewServers,
 } from '../../../tools/recommend/recommendation.ts'
 import { sizeName } from '../../../tools/sizing/size-text.ts'
+import type { Sizing } from '../../../tools/sizing/sizing.ts'
 import { copyCaveat, copyLine } from '../../bench/copy-text.ts'
 import { latencyLines } from '../../config/latency/latency-document.ts'
 import {
+  type Document,
+  type Fact,
+  facts,
   group,
-  inDepth,
   indented,
+  inDepth,
   list,
   paragraph,
   titled,
   warnings,
-  type Document,
-  facts,
-  type Fact,
 } from '../../document/document.ts'
 import { terminalText } from '../../document/terminal.ts'
 import { capitalised, joined } from '../../document/text.ts'
 import { recommendedHeap } from '../files/java-env.ts'
 import type { RecommendedDeployment } from '../files/recommended-deployment.ts'
+import { beforeAndAfterCharts } from '../recommend-charts.ts'
 import { rehearsalText } from '../rollout-section.ts'
 import { runningSummary } from '../running-section.ts'
 import { roomDateText } from '../sizing/sizing-section.ts'
@@ -39,19 +44,16 @@ import { ensembleText } from '../trial-sections.ts'
 import { triedText, verdictText } from '../verdict-text.ts'
 import { clientLevers } from './client-levers.ts'
 import { dangersOf, leftFindings } from './dangers.ts'
+import { fileSpeedText, withoutFileSpeed } from './file-speed.ts'
 import { headlineOf, shownOutlook } from './headline.ts'
 import { memberComparisons } from './member-comparison.ts'
-import { newServersScreen, needsOf } from './new-servers-screen.ts'
-import { outlookTable, outlookTiles, newFigures } from './outlook-table.ts'
-import { positionLists, type PositionDetail } from './positions.ts'
+import { needsOf, newServersScreen } from './new-servers-screen.ts'
+import { newFigures, outlookTable, outlookTiles } from './outlook-table.ts'
+import { type PositionDetail, positionLists } from './positions.ts'
+import { pricedChoices } from './priced-choices.ts'
+import { apacheHint, raceTable, shownRows } from './race-table.ts'
 import { remedyList } from './remedies.ts'
 import { targetSections } from './targets.ts'
-import { gapsOf, gapText, isQuiet } from '../../../config/profile/gaps/plan-gaps.ts'
-import { commonProfilesText } from '../../../config/profile/profile-names.ts'
-import type { Outlook } from '../../../tools/recommend/prediction.ts'
-import { fileSpeedText, withoutFileSpeed } from './file-speed.ts'
-import { screenedChanges, screenedTable } from './screened-changes.ts'
-import { pricedChoices } from './priced-choices.ts'
 
 export const SCREEN = { lines: 40, columns: 80 } as const
 
@@ -61,6 +63,8 @@ interface ScreenParts {
   /** A sentence on the restarts; empty without a rollout. */
   readonly rollout: string
   readonly next: Document
+  /** The same question with trials on Apache ZooKeeper. */
+  readonly onApache?: string | null
 }
 
 interface Detail extends PositionDetail {
@@ -68,8 +72,8 @@ interface Detail extends PositionDetail {
   readonly notes: number
   readonly hasAllRows: boolean
   readonly hasLevers: boolean
-  readonly hasScreenedRows: boolean
-  /** The sizes of new servers share a line, and the screened rows have no intervals. */
+  readonly hasAllCandidates: boolean
+  /** The sizes of new servers share a line. */
   readonly isDense: boolean
 }
 
@@ -83,7 +87,7 @@ const WHOLE: Detail = {
   notes: Infinity,
   hasAllRows: true,
   hasLevers: true,
-  hasScreenedRows: true,
+  hasAllCandidates: true,
   isDense: false,
 }
 
@@ -102,7 +106,7 @@ const CUTS: readonly Partial<Detail>[] = [
   { choices: 0 },
   { isDense: true },
   { hasDismissed: false },
-  { hasScreenedRows: false },
+  { hasAllCandidates: false },
 ]
 
 export function screenOf(recommendation: Recommendation, parts: ScreenParts): Document {
@@ -131,6 +135,14 @@ function screenWith(recommendation: Recommendation, parts: ScreenParts, detail: 
   const outlook = speed === '' ? shownOutlook(recommendation) : withoutFileSpeed(shownOutlook(recommendation))
   const isNew = measured !== null && isForNewServers(measured) && hasConfiguration(measured)
   const answer = headlineOf(recommendation, changed)
+  const race = measured && group(raceTable(measured, detail.hasAllCandidates), paragraph(speed))
+  const hasRacedChange =
+    measured !== null && shownRows(measured).some(({ outcome }) => outcome === 'kept' || outcome === 'repaired')
+  const lists = positionLists(recommendation, changed, detail)
+  const sizes = isNew
+    ? newEnsembleFacts(measured, outlook, detail.isDense)
+    : outlookTable(withoutGuesses(outlook, sizing), detail.hasAllRows, measured)
+  const whole = shownOutlook(recommendation)
   return [
     {
       kind: 'title',
@@ -142,24 +154,33 @@ function screenWith(recommendation: Recommendation, parts: ScreenParts, detail: 
     warnings(dangersOf(recommendation, detail.hasFixes)),
     group(remedyList(recommendation, detail.hasFixes, changed), latencyLines(recommendation.latency, detail.notes > 0)),
     targetSections(recommendation, changed),
-    outlookTiles(isNew ? { ...outlook, sizes: [] } : outlook, measured?.tuning.records ?? []),
-    isNew ? newEnsembleFacts(measured, outlook, detail.isDense) : outlookTable(outlook, detail.hasAllRows, measured),
+    outlookTiles(isNew ? { ...whole, sizes: [] } : whole, measured?.tuning.records ?? []),
+    hasRacedChange ? [race, lists] : [lists, race],
+    measured?.tuning.race === undefined ? null : inDepth(beforeAndAfterCharts(whole.figures)),
+    sizes,
     measured && pricedChoices(measured),
-    measured && group(screenedChanges(measured, detail.hasScreenedRows, detail.isDense), paragraph(speed)),
-    measured && !detail.hasScreenedRows ? inDepth(screenedTable(measured)) : null,
     paragraph(doubtTexts(...(changed?.before.servers ?? []).map(({ knowledge }) => knowledge.image)).join(' ')),
-    positionLists(recommendation, changed, detail),
     leftFindings(recommendation, detail.hasFixes),
     measured && detail.hasLevers ? titled('In your clients', indented(2, list(clientLevers(measured), 2))) : null,
     group(
       running && runningSummary(recommendation, running),
       measured && evidenceLines(measured),
+      measured && apacheHint(measured, parts.onApache ?? null),
       measured === null && sizing !== null && detail.notes > 0 ? paragraph(demandText(sizing.production)) : null,
       paragraph([rollout, measured === null ? '' : rehearsalLine(measured)].join(' ').trim()),
       warnings(notesOf(recommendation).slice(0, detail.notes), 'Note'),
       next,
     ),
   ]
+}
+
+/** Without any data or load, a calculated size would only be its lower limit. */
+function withoutGuesses(outlook: Outlook, sizing: Sizing | null): Outlook {
+  if (demandText(sizing?.production ?? {}) !== '') return outlook
+  return {
+    ...outlook,
+    sizes: outlook.sizes.filter(({ today, isLowerBound }) => today !== null || isLowerBound !== true),
+  }
 }
 
 function newEnsembleFacts(recommendation: MeasuredRecommendation, outlook: Outlook, isDense: boolean): Document {
@@ -202,7 +223,9 @@ function evidenceLines(recommendation: MeasuredRecommendation): Document {
   const metrics = shownOutlook(recommendation).figures.map(({ metric }) => metric)
   const untested = [
     ...unfinished.map((name) => (name === UNFINISHED_SEARCH ? 'other settings' : name)),
-    ...(known?.results ?? []).flatMap(({ change: { name, remedy }, outcome, hasFailedTrial, why }) => {
+    ...(known?.results ?? []).flatMap(({ change: { name, remedy, obstacle }, outcome, hasFailedTrial, why }) => {
+      // The hint at Apache ZooKeeper stands for these.
+      if (obstacle !== null && plan.production === undefined && (tuning.race?.forApache.length ?? 0) > 0) return []
       if (outcome !== 'not-measured' || (remedy !== undefined && remedies.some((each) => each.name === name))) return []
       if (hasFailedTrial === true) return `${name} (${why})`
       return remedy === undefined ? name : []
@@ -231,7 +254,8 @@ function copyText(copy: CopyCheck, metrics: readonly string[]): string {
 }
 
 function rehearsalLine(recommendation: MeasuredRecommendation): string {
-  const { rehearsal } = recommendation
+  const { rehearsal, plan } = recommendation
+  if (rehearsal?.kind === 'not-measured' && plan.engine === 'builtin') return 'Not rehearsed.'
   if (rehearsal?.kind !== 'measured' || rehearsal.value.verdict !== 'passed') return rehearsalText(recommendation)
   const { notRehearsed } = rehearsal.value
   return `The rehearsal passed${notRehearsed.length === 0 ? '' : `, but does not test ${notRehearsed.map(sizeName).join(', ')}`}.`

@@ -3,13 +3,12 @@ import { THRESHOLDS } from '../../../base/stats/thresholds.ts'
 import type { PlannedLoad, RunPlan } from '../../../config/profile/plan.ts'
 import type { CompareResult } from '../../compare/compare-result.ts'
 import { comparedMetric } from '../../compare/compared-metric.ts'
-import { withEvenSessions } from '../../compare/even-sessions.ts'
-import { runCompare, type CompareRequest } from '../../compare/run-compare.ts'
-import { TIME_OVER, withTimeLimit } from '../budget.ts'
+import { TIME_OVER } from '../budget.ts'
 import type { SavedMeasurements } from '../final-measurements.ts'
 import { CAPACITY } from '../known/latency-metrics.ts'
+import { comparePrices, type PriceRequest, type PricingContext } from '../price-comparison.ts'
+import { ordinaryRate } from '../race/race-loads.ts'
 import { activitiesOf } from '../space/workload-activities.ts'
-import type { StageContext } from '../trial-stages.ts'
 import type { OpenChoice, PlannedChoice, PricedChoice } from './open-choice.ts'
 
 interface PricingTask {
@@ -21,15 +20,8 @@ interface PricingTask {
   readonly leftMs: () => number
 }
 
-interface PricingContext extends Pick<StageContext, 'jvms'> {
-  readonly options: Pick<StageContext['options'], 'signal' | 'hosts' | 'onLeftBehind' | 'onPricing'>
-  /** Tests pass a fake. */
-  readonly compare?: typeof runCompare
-}
-
 const TRIAL_MS = { builtin: 2_000, apache: 4_000 }
-/** At this rate, requests wait neither for each other nor for a core, although new servers still compile their code. */
-const LIGHT = { shareOfThroughput: 0.1, perSecondMax: 200 }
+
 const WRITE_LATENCY = 'write.p50'
 
 /** The journal keeps each comparison. @throws ZktuneError Interrupted */
@@ -64,19 +56,19 @@ function pairsOf({ choices }: Pick<PricingTask, 'choices'>): number {
 
 function lightRateOf({ baseline: { workload }, opsPerSecond }: PricingTask): number | null {
   if (opsPerSecond === null || workload.shape.via !== 'sessions' || !activitiesOf(workload).has('writes')) return null
-  return Math.max(1, Math.min(LIGHT.perSecondMax, Number((LIGHT.shareOfThroughput * opsPerSecond).toPrecision(1))))
+  return ordinaryRate(opsPerSecond)
 }
 
 async function compareChoices(
   task: PricingTask,
   ratePerSecond: number | null,
-  { options, jvms, compare = runCompare }: PricingContext,
+  context: PricingContext,
 ): Promise<readonly PricedChoice[]> {
   const { choices } = task
-  const { signal, hosts, onLeftBehind, onPricing } = options
+  const { signal, onPricing } = context.options
   const limitMs = task.leftMs()
   if (limitMs <= 0) return choices.map((choice) => unpriced(choice, TIME_OVER))
-  const limited = withTimeLimit(signal, limitMs)
+
   const onBlock = (pairs: number): void => {
     if (pairs < pairsOf(task))
       onPricing?.({
@@ -87,23 +79,14 @@ async function compareChoices(
       })
   }
   onBlock(0)
-  const result = await compare(requestOf(task, ratePerSecond), {
-    signal: limited,
-    ...(jvms && { jvms }),
-    ...(hosts && { hosts }),
-    ...(onLeftBehind && { onLeftBehind }),
-    onBlock,
-  }).catch((error: unknown) => {
-    if (limited.aborted) return null
-    throw error
-  })
+  const result = await comparePrices(requestOf(task, ratePerSecond), limitMs, context, onBlock)
   signal.throwIfAborted()
   return choices.map((choice) =>
     result === null ? unpriced(choice, TIME_OVER) : priceIn(result, choice, ratePerSecond),
   )
 }
 
-function requestOf({ baseline, choices }: PricingTask, ratePerSecond: number | null): CompareRequest {
+function requestOf({ baseline, choices }: PricingTask, ratePerSecond: number | null): PriceRequest {
   const load: PlannedLoad =
     ratePerSecond === null ? { kind: 'closed' } : { kind: 'capacity-and-rate', ratePerSecond, arrivals: 'constant' }
   const durationMs = Math.min(baseline.durationMs, baseline.engine === 'builtin' ? TRIAL_MS.builtin : TRIAL_MS.apache)
@@ -113,13 +96,10 @@ function requestOf({ baseline, choices }: PricingTask, ratePerSecond: number | n
     plan: { ...plan, load, durationMs },
   }))
   return {
-    arms: withEvenSessions(arms),
+    arms,
     metrics: [CAPACITY, ...(ratePerSecond === null ? [] : [WRITE_LATENCY])].map((name) => comparedMetric(name, name)),
     length: { kind: 'pairs', pairs: pairsOf({ choices }) },
-    minEffect: THRESHOLDS.minEffect,
-    failover: false,
     skipsConnections: true,
-    acrossDurability: false,
   }
 }
 

@@ -93,7 +93,7 @@ export type Review = Partial<Pick<PlannedChange, 'estimate' | 'answer' | 'dismis
 export type PromisingChange = Readonly<Record<string, string>>
 
 /** A row of the table. Each `for…` is a way in which it is selected. */
-export type KnownChange = PricedChange | { readonly name: string; readonly forSearch: SearchUse }
+export type KnownChange = PricedChange | Pick<PricedChange, 'name' | 'forSearch' | 'forRace'>
 
 export interface PricedChange
   extends Pick<PlannedChange, 'name' | 'price'>, Partial<Pick<PlannedChange, 'question' | 'losses'>> {
@@ -102,12 +102,23 @@ export interface PricedChange
   readonly forCause?: CauseUse
   readonly forFacts?: FactsUse
   readonly forSearch?: SearchUse
+  readonly forRace?: RaceUse
 }
 
-/** A search tries it early. It then belongs to the proposal of the search. */
+/** It is a candidate of the race on Apache ZooKeeper. */
+export interface RaceUse {
+  /** `ensemble`: with several voters. `connections`: the workload opens sessions. It also fits if its setting is the bottleneck. */
+  readonly when: 'always' | 'ensemble' | 'connections' | BottleneckCause
+  readonly label: string
+  readonly values: PromisingChange
+  /** Sentences for its offer. */
+  readonly note?: string
+}
+
+/** The wide search tries it early. It then belongs to the proposal of the search. */
 export interface SearchUse {
-  /** `apache`: always on that engine, whose trials are too few to find it by chance. `screening`: only in that step. */
-  readonly when: 'apache' | 'screening' | BottleneckCause
+  /** `apache`: always on that engine, whose trials are too few to find it by chance.  */
+  readonly when: 'apache' | BottleneckCause
   readonly values: PromisingChange
 }
 

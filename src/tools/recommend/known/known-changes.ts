@@ -2,10 +2,10 @@
 import { MIB } from '../../../base/kernel/units.ts'
 import { ignoredBy } from '../../../config/catalogue/known-since.ts'
 import { CORES_KEY } from '../../../config/deployment/limit-edits.ts'
-import { STAGES, type Stage } from '../../../config/production/latency/breakdown.ts'
+import { type Stage, STAGES } from '../../../config/production/latency/breakdown.ts'
 import { CAUSE_FIXES } from '../../../config/production/latency/cause-fixes.ts'
 import { waitingClients } from '../../../config/production/latency/waiting-clients.ts'
-import type { KnownChange, PricedChange } from './known-change.ts'
+import type { KnownChange, PricedChange, RaceUse } from './known-change.ts'
 import {
   distantObservers,
   fewerSnapshots,
@@ -38,18 +38,31 @@ const NETWORK: readonly Stage[] = ['forwarding', 'quorum']
 const FAST_SYNC_MS = 1
 const METRICS_QUEUE = { key: 'metricsProvider.maxQueueSize', size: 100_000 }
 const SHORT_FLUSH_DELAY = { flushDelay: '3', maxWriteQueuePollTime: '2' }
+const NO_WORKERS = { 'nio.numWorkerThreads': '0', 'commitProcessor.numWorkerThreads': '0' }
+const ASYNC_SENDING = { 'learner.asyncSending': 'true' }
+const RARE_SNAPSHOTS = { snapCount: '1000000' }
+const PARALLEL_COLLECTOR = { 'jvm.collector': 'Parallel' }
 const COMMIT_BATCHES = { 'commitProcessor.maxReadBatchSize': '10', 'commitProcessor.maxCommitBatchSize': '10' }
 
 export const KNOWN_CHANGES: readonly KnownChange[] = [
   {
     // Each pool of workers costs a request one more thread switch. With 0, the calling thread does the work (WorkerService).
     name: 'no-worker-pools',
-    forSearch: { when: 'apache', values: { 'nio.numWorkerThreads': '0', 'commitProcessor.numWorkerThreads': '0' } },
+    forSearch: { when: 'apache', values: NO_WORKERS },
+    forRace: { when: 'always', label: 'no worker threads', values: NO_WORKERS },
   },
   // The write barriers and background threads of G1 take CPU time from requests.
   { name: 'serial-collector', forSearch: { when: 'apache', values: { 'jvm.collector': 'Serial' } } },
-  { name: 'parallel-collector', forSearch: { when: 'gc', values: { 'jvm.collector': 'Parallel' } } },
-  { name: 'async-sending', forSearch: { when: 'round-trips', values: { 'learner.asyncSending': 'true' } } },
+  {
+    name: 'parallel-collector',
+    forSearch: { when: 'gc', values: PARALLEL_COLLECTOR },
+    forRace: { when: 'gc', label: 'ParallelGC', values: PARALLEL_COLLECTOR },
+  },
+  {
+    name: 'async-sending',
+    forSearch: { when: 'round-trips', values: ASYNC_SENDING },
+    forRace: { when: 'round-trips', label: 'learner.asyncSending=true', values: ASYNC_SENDING },
+  },
   { name: 'leader-without-clients', forSearch: { when: 'leader-cpu', values: { leaderServes: 'no' } } },
   {
     name: 'no-flush-delay',
@@ -301,7 +314,8 @@ export const KNOWN_CHANGES: readonly KnownChange[] = [
     price: 'each restart and each election reads a longer log',
     question: 'May a restart and an election take longer?',
     forCause: { stages: STAGES, trial: 'none', fitFor: fewerSnapshots },
-    forSearch: { when: 'snapshots', values: { snapCount: '1000000' } },
+    forSearch: { when: 'snapshots', values: RARE_SNAPSHOTS },
+    forRace: { when: 'snapshots', label: 'snapCount=1000000', values: RARE_SNAPSHOTS },
     forFacts: {
       valuesFor: (facts) =>
         facts.snapshotBytes >= LARGE_SNAPSHOT_BYTES && facts.writesPerSecond >= 10 ? higherSnapCount(facts) : null,
@@ -374,12 +388,16 @@ export const KNOWN_CHANGES: readonly KnownChange[] = [
       replacesOwnValue: true,
     },
   },
-  { name: 'longer-backlog', forSearch: { when: 'screening', values: { clientPortListenBacklog: '1024' } } },
-  { name: 'commit-batches', forSearch: { when: 'screening', values: COMMIT_BATCHES } },
-  { name: 'more-open-requests', forSearch: { when: 'screening', values: { globalOutstandingLimit: '5000' } } },
-  { name: 'larger-flushes', forSearch: { when: 'screening', values: { maxBatchSize: '5000' } } },
-  { name: 'larger-log-steps', forSearch: { when: 'screening', values: { preAllocSize: '131072' } } },
+  { name: 'longer-backlog', forRace: raceOfLine('connections', 'clientPortListenBacklog', '1024') },
+  { name: 'commit-batches', forRace: { when: 'ensemble', label: 'commit batches of 10', values: COMMIT_BATCHES } },
+  { name: 'more-open-requests', forRace: raceOfLine('round-trips', 'globalOutstandingLimit', '5000') },
+  { name: 'larger-flushes', forRace: raceOfLine('disk-syncs', 'maxBatchSize', '5000') },
+  { name: 'larger-log-steps', forRace: raceOfLine('disk-syncs', 'preAllocSize', '131072') },
 ]
+
+function raceOfLine(when: RaceUse['when'], key: string, value: string): RaceUse {
+  return { when, label: `${key}=${value}`, values: { [key]: value } }
+}
 
 /** The rows that can become proposals of their own. */
 export function pricedChanges(): readonly PricedChange[] {

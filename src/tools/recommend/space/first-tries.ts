@@ -6,12 +6,8 @@ import type { PromisingChange, SearchUse } from '../known/known-change.ts'
 import { KNOWN_CHANGES } from '../known/known-changes.ts'
 import type { ConfigurationSpace } from './configuration-space.ts'
 import { searchFactsOf } from './search-facts.ts'
-import { needsOtherJvm } from '../../../config/catalogue/catalogue.ts'
 
 export type Cause = Pick<Bottleneck, 'cause' | 'setting'>
-
-/** With more sides, the pauses between their slices come close to the timeouts. */
-const CANDIDATES_MAX = 5
 
 const LIMITS: Readonly<Partial<Record<BottleneckCause, Limit>>> = {
   'disk-syncs': 'disk-syncs',
@@ -26,34 +22,6 @@ const LIMITS: Readonly<Partial<Record<BottleneckCause, Limit>>> = {
 /** For any bottleneck, the most promising first. */
 export function promisingChanges({ engine }: Pick<RunPlan, 'engine'>): readonly PromisingChange[] {
   return engine === 'apache' ? knownValues(engine) : []
-}
-
-/** The candidates of a screening, the most promising first. Changes that warm JVMs can take come before all others. */
-export function screeningChanges({ engine, hardware, links }: RunPlan): readonly PromisingChange[] {
-  const isForHardware = (key: string): boolean =>
-    (Boolean(hardware?.disk) && relieves(key, 'disk-syncs')) || (links.length > 0 && relieves(key, 'round-trips'))
-  const all = KNOWN_CHANGES.flatMap(({ forSearch }) => (forSearch === undefined ? [] : [forSearch.values]))
-  return withFirst(withFirst(all, isForHardware), (key) => engine !== 'apache' || !needsOtherJvm(key))
-}
-
-/** The candidates that fit these servers, first those for the bottleneck. None replaces a value of the user. */
-export function fittingCandidates(
-  all: readonly PromisingChange[],
-  found: Cause | undefined,
-  { start, fallbacks }: ConfigurationSpace,
-): readonly PromisingChange[] {
-  const fitting = all.filter((change) =>
-    Object.keys(change).every((key) => start.has(key) && start.get(key) === fallbacks.get(key)),
-  )
-  return withFirst(fitting, (key) => found !== undefined && isFor(found, key) && !needsOtherJvm(key)).slice(
-    0,
-    CANDIDATES_MAX,
-  )
-}
-
-function withFirst(all: readonly PromisingChange[], isFirst: (key: string) => boolean): readonly PromisingChange[] {
-  const first = all.filter((change) => Object.keys(change).every(isFirst))
-  return [...first, ...all.filter((change) => !first.includes(change))]
 }
 
 function isFor({ cause, setting }: Cause, key: string): boolean {

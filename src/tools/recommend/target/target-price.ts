@@ -10,10 +10,9 @@ import { CAPACITY_PERCENTS } from '../../../config/profile/plan-flags.ts'
 import { overlaidPlan } from '../../../config/profile/plan-overlay.ts'
 import type { RunPlan } from '../../../config/profile/plan.ts'
 import { usualMetrics } from '../../compare/compared-metric.ts'
-import { withEvenSessions } from '../../compare/even-sessions.ts'
-import { runCompare } from '../../compare/run-compare.ts'
-import { spareMs, TIME_OVER, withTimeLimit } from '../budget.ts'
+import { spareMs, TIME_OVER } from '../budget.ts'
 import type { SavedMeasurements } from '../final-measurements.ts'
+import { comparePrices } from '../price-comparison.ts'
 import type { RecommendOptions, RecommendTask } from '../recommend-task.ts'
 import type { SecurityTarget, TargetPrice } from './security-target.ts'
 
@@ -50,20 +49,18 @@ async function compareWith(
   target: SecurityTarget,
   { plan, keepsJvms = false }: RecommendTask,
   limitMs: number,
-  { signal, hosts, onLeftBehind, onPricing }: RecommendOptions,
+  options: RecommendOptions,
 ): Promise<TargetPrice> {
+  const { signal, onPricing } = options
   const startMs = performance.now()
   const hasRate = plan.load.kind !== 'replay' && plan.workload.shape.via === 'sessions'
   const load = hasRate ? ({ kind: 'capacity', percents: CAPACITY_PERCENTS, arrivals: 'constant' } as const) : plan.load
-  const arms = withEvenSessions(
-    withCommonCalibration([
-      { label: 'A', name: 'today', plan: { ...plan, load } },
-      { label: 'B', name: target.name, plan: protectedPlan({ ...plan, load }, target) },
-    ]),
-  )
+  const arms = withCommonCalibration([
+    { label: 'A', name: 'today', plan: { ...plan, load } },
+    { label: 'B', name: target.name, plan: protectedPlan({ ...plan, load }, target) },
+  ])
   const length = { kind: 'decided', pairs: THRESHOLDS.pairs.usual } as const
-  const { minEffect } = THRESHOLDS
-  const limited = withTimeLimit(signal, limitMs)
+
   let blockStartMs = startMs
   const onBlock = (pairs: number): void => {
     const nowMs = performance.now()
@@ -72,18 +69,12 @@ async function compareWith(
     onPricing?.({ kind: 'pair', pairs, pairsMax: length.pairs, leftMs: Math.max(0, leftMs) })
   }
   onPricing?.({ kind: 'start', name: target.name })
-  const result = await runCompare(
-    { arms, metrics: usualMetrics(load), length, minEffect, failover: false, acrossDurability: false, keepsJvms },
-    {
-      signal: limited,
-      ...(hosts && { hosts }),
-      ...(onLeftBehind && { onLeftBehind }),
-      onBlock,
-    },
-  ).catch((error: unknown) => {
-    if (limited.aborted) return null
-    throw error
-  })
+  const result = await comparePrices(
+    { arms, metrics: usualMetrics(load), length, keepsJvms },
+    limitMs,
+    { options, jvms: null },
+    onBlock,
+  )
   const tookMs = performance.now() - startMs
   const [comparison] = result?.comparisons ?? []
   const figures = comparison?.figures.filter(({ pairs }) => pairs > 0) ?? []
@@ -93,7 +84,11 @@ async function compareWith(
     signal.throwIfAborted()
   }
   if (result === null || figures.length === 0)
-    return unpriced(target, limited.aborted ? TIME_OVER : (comparison?.because ?? 'no pair has ended'), tookMs)
+    return unpriced(
+      target,
+      result === null || result.partial ? TIME_OVER : (comparison?.because ?? 'no pair has ended'),
+      tookMs,
+    )
   const { securityCosts: costs = [], design, notes } = result
   const price = {
     name: target.name,

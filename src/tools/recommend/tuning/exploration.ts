@@ -14,9 +14,9 @@ const SEARCH_SHARE_LEAST = 0.5
 
 /** @param first the trial of the start */
 export async function explore(tuning: Tuning, first: LoggedTrial): Promise<void> {
-  const { budget, model, checks, proposals, space, log, laterTrialMs, onStage } = tuning
+  const { budget, model, trialsAtOtherLoads = 0, proposals, space, log, laterTrialMs, onStage } = tuning
   const { whole } = budget
-  const forChecks = checks === null ? 0 : 2 * checks.trialsPerChange + checks.reservedForEnd
+  const forChecks = 2 * trialsAtOtherLoads + budget.reservedForEnd
   const searchPartOf = (all: number): number => searchTrials(tuning, all - forChecks)
   const forSearch = searchPartOf(whole)
   onStage?.({ kind: 'search', trials: Math.floor(whole), reserved: Math.floor(whole - forSearch), laterTrialMs })

@@ -9,14 +9,14 @@ import type { Configuration } from '../space/configuration-space.ts'
 import { judgeInPairs, meanValue, measureValue } from './paired-trials.ts'
 import { PAIRS, PAIRS_FOR_CHOICE, PAIRS_FOR_CLEAR_GAIN, trialsToConfirm } from './trial-budget.ts'
 import { changeVerdicts } from './tuning-result.ts'
-import type { Candidate, Tuning } from './tuning-task.ts'
+import type { Winner, Tuning } from './tuning-task.ts'
 
 const { factors } = THRESHOLDS
 /** The trials that the ablation keeps for each change, and for the candidate itself. */
 const ABLATION_TRIALS_EACH = 3
 
 /** @param estimate used if the candidate has no trial. Without an estimate, a new trial measures the candidate. */
-export async function tryDefaults(tuning: Tuning, candidate: Candidate, estimate?: number): Promise<Candidate> {
+export async function tryDefaults(tuning: Tuning, candidate: Winner, estimate?: number): Promise<Winner> {
   const { space } = tuning
   for (const configuration of plainerOptions(tuning, candidate)) {
     if (!(await confirmAsGood(tuning, candidate, configuration, estimate))) continue
@@ -32,7 +32,7 @@ export async function tryDefaults(tuning: Tuning, candidate: Candidate, estimate
 }
 
 /** The candidate with all values at their defaults, then with all but the most valuable change. */
-function plainerOptions({ space, model }: Tuning, { configuration, groups, isSingle }: Candidate): Configuration[] {
+function plainerOptions({ space, model }: Tuning, { configuration, groups, isSingle }: Winner): Configuration[] {
   const { start, fallbacks } = space
   const withDefaults = (keys: readonly string[]): Configuration => withKeysOf(configuration, fallbacks, keys)
   // If the start has the defaults of a whole group, the ablation makes this comparison, with more trials.
@@ -48,7 +48,7 @@ function plainerOptions({ space, model }: Tuning, { configuration, groups, isSin
 
 async function confirmAsGood(
   tuning: Tuning,
-  candidate: Candidate,
+  candidate: Winner,
   plain: Configuration,
   estimate: number | undefined,
 ): Promise<boolean> {
@@ -74,11 +74,11 @@ async function confirmAsGood(
 }
 
 /** The later steps come first: a small gain needs all pairs of the validation. */
-function reservedTrials(tuning: Tuning, candidate: Candidate, estimate: number | undefined): number {
-  const { space, model, checks } = tuning
+function reservedTrials(tuning: Tuning, candidate: Winner, estimate: number | undefined): number {
+  const { space, model, trialsAtOtherLoads = 0 } = tuning
   const { configuration, groups, isSingle } = candidate
   const gain = (estimate ?? model.mean(configuration)) - model.mean(space.start)
-  const trialsEach = (isSingle ? 0 : ABLATION_TRIALS_EACH) + (checks?.trialsPerChange ?? 0)
+  const trialsEach = (isSingle ? 0 : ABLATION_TRIALS_EACH) + trialsAtOtherLoads
   return trialsToConfirm(
     groups.length,
     trialsEach,

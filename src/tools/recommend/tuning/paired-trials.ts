@@ -1,22 +1,20 @@
 /** Compares two configurations: in pairs of random order, or by the trials that they have had. */
 import { mean } from 'simple-statistics'
-import type { PairedJudgement } from '../../../base/stats/paired-verdict.ts'
-import { THRESHOLDS } from '../../../base/stats/thresholds.ts'
-import { metricKind, metricName } from '../../../harness/measure/metric.ts'
-import { runPairs } from '../trial-pairs.ts'
-import { effectOf, isLikelyGain, judgeTrials, type Yardstick } from '../judged-sides.ts'
 import type { Prng } from '../../../base/kernel/prng.ts'
+import type { PairedJudgement } from '../../../base/stats/paired-verdict.ts'
+import { metricKind, metricName } from '../../../harness/measure/metric.ts'
+import { judgeTrials, type Yardstick } from '../judged-sides.ts'
 import { objectiveValue } from '../objective.ts'
-import { changedKeys } from '../space/configuration-space.ts'
-import type { Configuration } from '../space/configuration-space.ts'
+import { changedKeys, type Configuration } from '../space/configuration-space.ts'
 import type { TrialPurpose } from '../trial-log.ts'
+import { runPairs } from '../trial-pairs.ts'
 import type { Tuning } from './tuning-task.ts'
 
 interface PairsTask {
   readonly purpose: TrialPurpose
   readonly sides: readonly [reference: Configuration, other: Configuration]
-  /** `forLikelyGain`: the limit while the interval shows a gain that has no verdict yet. */
-  readonly pairs: { readonly min: number; readonly max: number; readonly forLikelyGain?: number }
+
+  readonly pairs: { readonly min: number; readonly max: number }
   readonly order: Prng
 }
 
@@ -43,10 +41,7 @@ export async function judgeInPairs(
     nextSides: (soFar) => {
       const { length } = soFar.blocks
       const judged = judgeTrials(soFar, sides, yardstick)
-      const isOpen =
-        length < pairs.max
-          ? length < pairs.min || isWorthMore(tuning, judged)
-          : length < (pairs.forLikelyGain ?? 0) && isLikelyGain(effectOf(judged))
+      const isOpen = length < pairs.max && (length < pairs.min || !judged.isSettled)
       return isOpen && tuning.budget.hasPair ? sides : []
     },
   })
@@ -55,13 +50,6 @@ export async function judgeInPairs(
 
 export function yardstickOf({ objective }: Pick<Tuning, 'objective'>): Yardstick {
   return { kind: metricKind(metricName(objective.metric)), valueOf: (metrics) => objectiveValue(objective, metrics) }
-}
-
-/** The guided search drops a candidate that has lost its lead. The wide search goes on, to exclude a gain. */
-function isWorthMore({ isGuided }: Tuning, judged: PairedJudgement): boolean {
-  const effect = effectOf(judged)
-  const hasLostLead = effect !== null && effect.low <= 1 && effect.ratio < THRESHOLDS.factors.lead
-  return !judged.isSettled && !(isGuided === true && hasLostLead)
 }
 
 /** The mean logarithm of the objective in the trials so far; null without a trial, or if one has failed. */

@@ -12,7 +12,7 @@ import { judgeInPairs, meanValue, measureValue, trialValues } from './paired-tri
 import { withNearValues, withRoundValues } from './reduction.ts'
 import { PAIRS_FOR_CHOICE, PAIRS_FOR_CLEAR_GAIN, trialsToConfirm } from './trial-budget.ts'
 import { changeVerdicts } from './tuning-result.ts'
-import type { Candidate, Tuning } from './tuning-task.ts'
+import type { Winner, Tuning } from './tuning-task.ts'
 
 interface Rival {
   readonly configuration: Configuration
@@ -22,10 +22,10 @@ interface Rival {
 
 const { factors, minEffect } = THRESHOLDS
 
-export async function playOff(tuning: Tuning, candidate: Candidate): Promise<Candidate> {
-  const { space, budget, seed, checks } = tuning
+export async function playOff(tuning: Tuning, candidate: Winner): Promise<Winner> {
+  const { space, budget, seed, trialsAtOtherLoads = 0 } = tuning
   const { configuration, groups } = candidate
-  const reserved = trialsToConfirm(Math.max(1, groups.length), checks?.trialsPerChange ?? 0, PAIRS_FOR_CLEAR_GAIN)
+  const reserved = trialsToConfirm(Math.max(1, groups.length), trialsAtOtherLoads, PAIRS_FOR_CLEAR_GAIN)
   const isAffordable = budget.leftForTests > reserved
   if (trialValues(tuning, configuration).length === 0 && isAffordable) {
     await measureValue(tuning, 'ablation', configuration)

@@ -4,9 +4,9 @@ import { changedKeys, withKeysOf } from '../space/configuration-space.ts'
 import type { Configuration } from '../space/configuration-space.ts'
 import { changeVerdicts } from './tuning-result.ts'
 import type { ChangeVerdict } from './tuning-result.ts'
-import type { Candidate, Tuning } from './tuning-task.ts'
+import type { Winner, Tuning } from './tuning-task.ts'
 
-type Groups = Candidate['groups']
+type Groups = Winner['groups']
 
 interface Reduced {
   readonly configuration: Configuration
@@ -31,7 +31,7 @@ const NEAR_SHARE = 0.05
 const ROUND_DIGITS: readonly number[] = [1, 2, 5, 10]
 
 /** The best change stays also without a predicted benefit, because its validation shows how small a gain is excluded. */
-export function reduce(tuning: Tuning, winner: Configuration, doesStartFail: boolean): Candidate {
+export function reduce(tuning: Tuning, winner: Configuration, doesStartFail: boolean): Winner {
   const most = testableChanges(tuning, doesStartFail)
   const lossMaxLog = doesStartFail ? Infinity : UNTESTED_LOSS_MAX_LOG
   const { configuration, putBack } = withFewerChanges(tuning, winner, doesStartFail, { least: 1, most, lossMaxLog })
@@ -40,8 +40,8 @@ export function reduce(tuning: Tuning, winner: Configuration, doesStartFail: boo
   return { configuration: plain, groups, changes: putBack, isSingle: groups.length === 1 }
 }
 
-function testableChanges({ budget, checks }: Tuning, doesStartFail: boolean): number {
-  return budget.testableChanges(checks?.trialsPerChange ?? 0, !doesStartFail)
+function testableChanges({ budget, trialsAtOtherLoads = 0 }: Tuning, doesStartFail: boolean): number {
+  return budget.testableChanges(trialsAtOtherLoads, !doesStartFail)
 }
 
 /** Reverts the changes with the smallest predicted benefit, as long as the total predicted loss stays below the minimum gain. */

@@ -14,7 +14,7 @@ export interface BudgetInput {
 }
 
 /** The pairs of the validation. */
-export const PAIRS = { min: 4, max: THRESHOLDS.pairs.usual, forLikelyGain: 2 * THRESHOLDS.pairs.usual } as const
+export const PAIRS = { min: 4, max: THRESHOLDS.pairs.usual } as const
 /** Enough to confirm a gain of about 30 % when trials vary by 10 %. */
 export const PAIRS_FOR_PROMISING = 6
 /** Enough to confirm a gain by a factor. */
@@ -47,7 +47,7 @@ export function timeBudgetMs(trials: number, trialMs: number): number {
 
 export class TrialBudget {
   readonly #input: BudgetInput
-  /** The trials that are kept for the alternatives, the last step. */
+  /** The trials that are kept for the offers, the last step. */
   reservedForEnd = 0
   #finalShareWarm = FINAL_MEASUREMENTS_SHARE_WARM
 

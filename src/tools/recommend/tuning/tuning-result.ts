@@ -1,7 +1,8 @@
-import type { RatioInterval } from '../judged-sides.ts'
+import { THRESHOLDS } from '../../../base/stats/thresholds.ts'
+import { type RatioInterval, verdictOf } from '../judged-sides.ts'
+import type { RaceResult } from '../race/race-result.ts'
 import type { Configuration } from '../space/configuration-space.ts'
-import type { LoadEffects, MeasuredAlternative } from '../transfer-checks.ts'
-import type { LoggedTrial } from '../trial-log.ts'
+import type { Alternative, LoggedTrial } from '../trial-log.ts'
 
 /** The result for one change of the search's winner. */
 export type ChangeVerdict =
@@ -31,6 +32,7 @@ export type ChangeVerdict =
     }
 
 export type TuningVerdict =
+  /** `gain` is that of the objective. A set that is confirmed on its latency can have none there. */
   | { readonly kind: 'better'; readonly gain: RatioInterval }
   /** The search found nothing better, or the validation did not confirm the gain. */
   | { readonly kind: 'already-fine'; readonly gain: RatioInterval | null }
@@ -39,7 +41,7 @@ export type TuningVerdict =
   /** No configuration ran and met the constraints. */
   | { readonly kind: 'nothing-works'; readonly what: string }
 
-/** One row of the screening. Both ratios are the figure with the change, divided by the figure without it. */
+/** One row of the race, at the load of the objective. Both ratios are the figure with the change, divided by the figure without it. */
 export interface ScreenedChange {
   readonly settings: Readonly<Record<string, string>>
   /** The metric of the objective; null with fewer than two pairs. */
@@ -71,7 +73,18 @@ export interface GuidedSearch {
   readonly isFinished: boolean
 }
 
+export interface MeasuredAlternative {
+  readonly alternative: Alternative
+  /** Its throughput at full load, divided by that of the recommended configuration. */
+  readonly effect: RatioInterval
+}
+
+/** The effect of one change, for the loads that the search did not have. Null: too few trials have succeeded. */
+export type LoadEffects = { readonly ordinary?: RatioInterval | null; readonly full?: RatioInterval | null }
+
 export interface TuningResult {
+  /** Absent before release 0.8.0, and without a search. */
+  readonly race?: RaceResult
   /** Absent: the wide search has run, or none. */
   readonly guided?: GuidedSearch
   readonly verdict: TuningVerdict
@@ -99,4 +112,9 @@ export function changeVerdicts(
     const together = keys.length === 1 ? {} : { together: keys.filter((other) => other !== key) }
     return { kind, key, from: start.get(key) ?? '', to: changed.get(key) ?? '', effect, ...together }
   })
+}
+
+export function isHarm(effect: RatioInterval | null | undefined): boolean {
+  if (effect === null || effect === undefined) return false
+  return effect.ratio < THRESHOLDS.factors.harm || verdictOf(effect) === 'worse'
 }

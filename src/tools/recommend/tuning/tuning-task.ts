@@ -1,13 +1,14 @@
 /** The input of a tuning, and the state that its steps share. */
 import type { Budget } from '../budget.ts'
 import type { Objective } from '../objective.ts'
+import type { CandidateSources } from '../race/candidates.ts'
+import type { RaceResult } from '../race/race-result.ts'
+import type { RaceStep } from '../race/race.ts'
 import type { Configuration, ConfigurationSpace } from '../space/configuration-space.ts'
-import type { TransferChecks, TransferTask } from '../transfer-checks.ts'
 import type { TrialLog } from '../trial-log.ts'
 import type { SearchModel } from './search-model.ts'
 import type { TrialBudget } from './trial-budget.ts'
 import type { ChangeVerdict } from './tuning-result.ts'
-import type { PromisingChange } from '../known/known-change.ts'
 
 export interface TuningTask {
   readonly space: ConfigurationSpace
@@ -16,44 +17,34 @@ export interface TuningTask {
   readonly seed: number
   /** The wide search runs only if the start fails. */
   readonly isGuided?: boolean
-  /** The guided search follows only a larger factor. Default: `lead` of the thresholds. */
-  readonly lead?: number | undefined
-  /** The last step of the guided search. Absent: it has none. */
-  readonly screening?: ScreeningTask | undefined
+
   /** Rule-based proposals besides the start, most promising first. */
   readonly proposals: readonly Configuration[]
   /** Share of a full-length trial's cost that does not depend on its length. */
   readonly fixedCost: number
   readonly log: TrialLog
-  /** Absent: the result is not checked at other loads, and has no alternatives. */
-  readonly transfer?: TransferTask | undefined
+  /** Absent: only the winner of the wide search races, and only at the load of the objective. */
+  readonly sources?: CandidateSources | undefined
+  /** The result is also measured on a faster disk. */
+  readonly hasFasterDisk?: boolean
   /** Expected duration of a trial, if only the first one has a long warm-up. Absent: all take about the same time. */
   readonly laterTrialMs?: number | undefined
   /** The trials leave at least this much of a time budget. */
   readonly rehearsalMs?: number | undefined
   readonly onStage?: ((stage: TuningStage) => void) | undefined
-  /** Called with the kept changes when pairs have confirmed their gain. */
-  readonly onConfirmed?: (changes: readonly ChangeVerdict[]) => void
-}
-
-export interface ScreeningTask {
-  /** The most promising first. */
-  readonly changes: readonly PromisingChange[]
-  /** The length of a trial, as a share of a full one. */
-  readonly fraction: number
-  /** For all blocks together. */
-  readonly trialsMax: number
-  readonly isOnBuiltin: boolean
+  /** Called after the confirmation. */
+  readonly onConfirmed?: (race: RaceResult) => void
 }
 
 export interface Tuning extends Omit<TuningTask, 'budget'> {
   readonly budget: TrialBudget
   readonly model: SearchModel
-  readonly checks: TransferChecks | null
+  /** The trials to keep for the race, for each change and for the winner itself. Absent: none. */
+  readonly trialsAtOtherLoads?: number
 }
 
-/** The configuration to recommend, while the steps after the search test it. */
-export interface Candidate {
+/** The best configuration of the wide search, while its later steps test it. */
+export interface Winner {
   readonly configuration: Configuration
   /** The changed keys. Those of one group are measured together, and kept or reverted together. */
   readonly groups: readonly (readonly string[])[]
@@ -67,9 +58,13 @@ export type TuningStage =
   /** The search begins, with the metric that it improves. */
   | { readonly kind: 'objective'; readonly metric: string }
   | { readonly kind: 'known-changes'; readonly names: readonly string[]; readonly expectedMs?: number }
-  /** `ownKeys`: the settings that differ from their defaults. */
-  | { readonly kind: 'guided-search'; readonly ownKeys: readonly string[]; readonly laterTrialMs?: number | undefined }
-  | { readonly kind: 'screening'; readonly changes: readonly PromisingChange[] }
+  /** `trials`: about how many the rest of the race needs. */
+  | {
+      readonly kind: 'race'
+      readonly step: RaceStep['step']
+      readonly labels: readonly string[]
+      readonly trials: number
+    }
   /** About how many trials the budget allows, and how many of them are kept to confirm the result. */
   | {
       readonly kind: 'search'
@@ -77,7 +72,5 @@ export type TuningStage =
       readonly reserved: number
       readonly laterTrialMs?: number | undefined
     }
-  /** `trials` and `pairs` are upper limits. */
+  /** `trials` is an upper limit. */
   | { readonly kind: 'ablation'; readonly keys: readonly string[]; readonly trials: number }
-  | { readonly kind: 'validation'; readonly pairs: number }
-  | { readonly kind: 'other-loads' | 'alternatives' }

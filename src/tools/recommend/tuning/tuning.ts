@@ -1,129 +1,194 @@
-/**
- * A complete tuning, from the starting configuration to a validated recommendation:
- *
- * 1. Exploration: trials of the start, of rule-based proposals and of promising changes, then the search.
- * 2. Reduction: changes without a predicted benefit are reverted, and values become defaults or round. Trials decide on the
- *    defaults that the model cannot judge.
- * 3. Ablation: the candidate is compared with itself without each change, in blocks.
- * 4. Play-off: a configuration that has measured clearly better replaces it.
- * 5. Other loads: the ablation at ordinary load and at full load. A change that harms ordinary load is reverted.
- * 6. Validation: the candidate is compared with the start, in pairs.
- * 7. Alternatives: the result on a faster disk, and with other threads.
- *
- * A guided search replaces steps 1, 2 and 4.
- *
- * The result depends only on the trials: see TrialLog.
- */
-import { effectOf } from '../judged-sides.ts'
+/** A complete tuning: the trial of the start, the candidates of all sources, and their race. */
 import { Prng } from '../../../base/kernel/prng.ts'
-import { changedKeys, withKeysOf } from '../space/configuration-space.ts'
-import type { Configuration } from '../space/configuration-space.ts'
-import { isHarm, TransferChecks } from '../transfer-checks.ts'
-import type { LoggedTrial } from '../trial-log.ts'
-import { ablateCandidate, checkAtOtherLoads } from './change-tests.ts'
-import { explore } from './exploration.ts'
-import { runGuidedSearch } from './guided-search.ts'
-import { tryDefaults } from './measured-defaults.ts'
-import { judgeInPairs, meanValue } from './paired-trials.ts'
-import { playOff } from './play-off.ts'
-import { reduce } from './reduction.ts'
+import { median } from '../../../base/stats/quantile.ts'
+import { THRESHOLDS } from '../../../base/stats/thresholds.ts'
+import { metricName } from '../../../harness/measure/metric.ts'
+import type { Metrics } from '../../../harness/trial/trial.ts'
+import { FAILOVER_VOTERS_MIN } from '../ensemble-trials.ts'
+import { valuesOf } from '../headroom.ts'
+import type { RatioInterval } from '../judged-sides.ts'
+import { CAPACITY } from '../known/latency-metrics.ts'
+import { objectiveValue } from '../objective.ts'
+import { bundlesOf, type Entries, entriesOf } from '../race/candidates.ts'
+import { type Comparison, Comparisons, configurationOf, type RaceSide } from '../race/comparisons.ts'
+import { otherLoads, type RaceLoad, raceLoads, type RaceLoads } from '../race/race-loads.ts'
+import type { Candidate, RaceResult } from '../race/race-result.ts'
+import { changesOfRows, gainInterval, guidedOf, sharedCoresAlternatives } from '../race/race-summary.ts'
+import { Race, type RaceStep } from '../race/race.ts'
+import { changedKeys, type Configuration } from '../space/configuration-space.ts'
+import type { LoggedTrial, TrialLog } from '../trial-log.ts'
 import { SearchModel } from './search-model.ts'
-import { PAIRS, TrialBudget } from './trial-budget.ts'
-import type { ChangeVerdict, TuningResult } from './tuning-result.ts'
-import type { Candidate, Tuning, TuningTask } from './tuning-task.ts'
-import { afterValidation } from './screening.ts'
+import { TrialBudget } from './trial-budget.ts'
+import type { ChangeVerdict, MeasuredAlternative, TuningResult } from './tuning-result.ts'
+import type { Tuning, TuningStage, TuningTask } from './tuning-task.ts'
+import { type Entry, runWideSearch } from './wide-search.ts'
 
-type Decision = Pick<TuningResult, 'verdict' | 'recommended' | 'changes' | 'guided'>
+type Decision = Pick<TuningResult, 'verdict' | 'recommended' | 'changes'> & Pick<RaceResult, 'confirmation'>
+
+const NO_ENTRIES: Entries = { repairs: [], candidates: [], forApache: [] }
+/** A usual comparison, with three pairs at each of two loads. */
+const TRIALS_EACH = 4 * THRESHOLDS.pairs.verdict
+/** With smaller budgets, a wide search leaves the offers only its rest. */
+const TRIALS_FOR_OFFERS = 40
 
 export async function runTuning(task: TuningTask): Promise<TuningResult> {
-  const { space, log, transfer, seed, onStage } = task
+  const { space, log, objective, sources, seed } = task
   const budget = new TrialBudget(task)
   const model = new SearchModel({ ...task, countedFixedCost: budget.fixedCost })
   const first = await model.observe('given', space.start)
-  const checks =
-    transfer === undefined ? null : new TransferChecks(transfer, log, new Prng(seed).fork('checks'), budget.whole)
-  budget.reservedForEnd = checks?.reservedForEnd ?? 0
-  const tuning = { ...task, budget, model, checks }
-  const isGuided = task.isGuided === true && meanValue(tuning, space.start) !== null
-  const decision = isGuided ? await decideGuided(tuning) : await decideWide({ ...tuning, isGuided }, first)
-  if (decision.verdict.kind === 'better') task.onConfirmed?.(decision.changes.filter(({ kind }) => kind === 'kept'))
-  const result = { ...decision, start: space.start, importance: isGuided ? [] : model.importance, records: log.records }
-  if (checks === null || decision.verdict.kind === 'nothing-works') return { ...result, spentTrials: budget.spent }
-  onStage?.({ kind: 'alternatives' })
-  const isChanged = changedKeys(space.start, decision.recommended).length > 0
-  if (!isChanged) budget.skipRehearsal()
-  const options = { isChanged, isTimed: budget.isTimed }
-  const alternatives = await checks.measureAlternatives(decision.recommended, () => budget.left, options)
-  return { ...result, checks: log.checks, alternatives, spentTrials: budget.spent }
+  const measured = first.outcome.kind === 'measured' ? first.outcome : null
+  const isGuided = task.isGuided === true && measured !== null && objectiveValue(objective, measured.metrics) !== null
+  const loads = raceLoads(sources?.plan ?? null, objective, !isGuided, measured?.metrics[CAPACITY] ?? null)
+  const others = sources === undefined ? [] : otherLoads(loads)
+  const all = sources === undefined ? NO_ENTRIES : entriesOf(sources, measured?.bottleneck)
+  const entries = isGuided ? all : outsideOf(space.start, all)
+  const comparisons = new Comparisons(space.start, log, budget, new Prng(seed).fork('race'))
+  const race = new Race({
+    comparisons,
+    budget,
+    loads,
+    others,
+    onStep: (step) => task.onStage?.(stageOf(step, entries, race)),
+  })
+  const offers = entries.candidates.filter(({ question }) => question !== undefined)
+  const lastSteps = offers.length + Number(task.hasFasterDisk === true)
+  budget.reservedForEnd = isGuided || budget.whole < TRIALS_FOR_OFFERS ? 0 : lastSteps * (TRIALS_EACH / 2)
+  const tuning = { ...task, budget, model, trialsAtOtherLoads: THRESHOLDS.pairs.interval * others.length }
+
+  const hasMore = !isGuided || entries.candidates.length > 0
+  for (const repair of entries.repairs) await race.price(repair, hasMore ? budget.left / 2 : 0)
+  const { confirmation, ...decision } = isGuided
+    ? await decideByRace(tuning, entries, { race, others })
+    : await decideAfterSearch(tuning, first, { race, others })
+  const importance = isGuided ? [] : model.importance
+  const result = { ...decision, start: space.start, importance }
+  if (sources === undefined || decision.verdict.kind === 'nothing-works')
+    return { ...result, records: log.records, spentTrials: budget.spent }
+
+  const ratePerSecond = loads.ordinary?.check?.ratePerSecond ?? null
+  const soFar = { ratePerSecond, start: {}, rows: race.rows, confirmation, forApache: entries.forApache }
+  task.onConfirmed?.(soFar)
+  budget.reservedForEnd = 0
+  if (decision.verdict.kind === 'already-fine') budget.skipRehearsal()
+  for (const candidate of [...race.trades, ...offers]) await race.offer(candidate)
+  const disk = task.hasFasterDisk === true ? await measureFasterDisk(comparisons, race.side, loads) : []
+  await measureResult(tuning, decision.recommended, others)
+  return {
+    ...result,
+    ...(isGuided && { guided: guidedOf(race.rows, objective, sources.plan.engine === 'builtin') }),
+    race: { ...soFar, start: figuresOfStart(tuning, [loads.objective, ...others]), rows: race.rows },
+    records: log.records,
+    checks: log.checks,
+    alternatives: [...disk, ...sharedCoresAlternatives(race.rows)],
+    spentTrials: budget.spent,
+  }
 }
 
-async function decideGuided(tuning: Tuning): Promise<Decision> {
-  const { candidate, guided } = await runGuidedSearch(tuning)
-  const checked = await checkAtOtherLoads(tuning, await ablateCandidate(tuning, candidate))
-  const decision = await validate(tuning, checked, null)
-  const screened = guided.screened?.map((row) => afterValidation(row, decision))
-  return { ...decision, guided: { ...guided, ...(screened && { screened }) } }
+/** The wide search has the candidates within its space. */
+function outsideOf(start: Configuration, { repairs, candidates }: Entries): Entries {
+  const isOutside = ({ settings }: Candidate): boolean => Object.keys(settings).some((key) => !start.has(key))
+  return { repairs, candidates: candidates.filter(isOutside), forApache: [] }
 }
 
-/** Steps 1 to 6. */
-async function decideWide(tuning: Tuning, first: LoggedTrial): Promise<Decision> {
-  await explore(tuning, first)
-  const { space, log, model } = tuning
-  const { start } = space
-  // Also if the start looks best: the validation then shows how small a gain is excluded.
-  const winner = model.bestChanged ?? model.winner
-  if (winner === null) {
+function stageOf({ step, candidates, hasLeaders }: RaceStep, entries: Entries, { rows }: Race): TuningStage {
+  const begun = [...candidates, ...rows.flatMap((row) => row.candidates)]
+  const later = entries.candidates.filter((each) => !begun.includes(each))
+  const steps = 1 + bundlesOf(later).length + later.filter(({ question }) => question !== undefined).length
+  const mayConfirm = step === 'select' && (hasLeaders || candidates.some(({ isFavourite }) => isFavourite === true))
+  return {
+    kind: 'race',
+    step,
+    labels: candidates.map(({ label }) => label),
+    trials: TRIALS_EACH * (steps + Number(mayConfirm)),
+  }
+}
+
+async function decideByRace(tuning: Tuning, { candidates }: Entries, { race, others }: Entry): Promise<Decision> {
+  const { space, log, objective } = tuning
+  // The single trials of an earlier release stay part of the result.
+  for (const { purpose, configuration, fraction } of log.spareOfSearch(space.start))
+    await log.trial({ purpose, configuration, fraction })
+  for (const bundle of bundlesOf(candidates)) await race.select(bundle)
+  const decision = decided(tuning, race, await race.confirm('verdict'))
+  return { ...decision, changes: changesOfRows(race.rows, space.start, metricName(objective.metric), others) }
+}
+
+async function decideAfterSearch(tuning: Tuning, first: LoggedTrial, entry: Entry): Promise<Decision> {
+  const { space, log } = tuning
+  const { race } = entry
+  const changes = await runWideSearch(tuning, first, entry)
+  if (changes === null) {
     const failed = log.records.find(({ outcome }) => outcome.kind === 'failed')?.outcome
     const what = failed?.kind === 'failed' ? failed.what : 'no trial had enough samples for the objective'
-    return { verdict: { kind: 'nothing-works', what }, recommended: start, changes: [] }
+    return { verdict: { kind: 'nothing-works', what }, recommended: space.start, changes: [], confirmation: [] }
   }
-  const startFailure = first.outcome.kind === 'failed' ? first.outcome.what : null
-  return await validate(tuning, await testWinner(tuning, winner, startFailure !== null), startFailure)
+  if (first.outcome.kind === 'failed' && changes.some(({ kind }) => kind === 'kept')) {
+    const recommended = configurationOf(race.side, space.start)
+    return { verdict: { kind: 'start-fails', what: first.outcome.what }, recommended, changes, confirmation: [] }
+  }
+  const decision = decided(tuning, race, await race.confirm('settled'))
+  const { kind, gain } = decision.verdict
+  // Without an ablation, only the confirmation has measured the changes.
+  const isSingle = gain !== null && changes.every((change) => change.kind !== 'kept' || change.effect === null)
+  const withGain = (change: ChangeVerdict): ChangeVerdict =>
+    isSingle && change.kind === 'kept'
+      ? { ...change, effect: gain, kind: kind === 'better' ? 'kept' : 'put-back' }
+      : change
+  return { ...decision, changes: changes.map(withGain) }
 }
 
-/** Step 6. */
-async function validate(tuning: Tuning, candidate: Candidate, startFailure: string | null): Promise<Decision> {
-  const { space, budget, seed, onStage } = tuning
-  const { start } = space
-  const { configuration: recommended, changes, isSingle } = candidate
-  if (changedKeys(start, recommended).length === 0) {
-    return { verdict: { kind: 'already-fine', gain: null }, recommended: start, changes }
-  }
-  if (startFailure !== null) return { verdict: { kind: 'start-fails', what: startFailure }, recommended, changes }
-  // A verdict can be settled sooner, but the reported gain needs a useful interval.
-  const pairs = { ...PAIRS, max: budget.rounds(2, 0, PAIRS.max) }
-  onStage?.({ kind: 'validation', pairs: pairs.max })
-  const order = new Prng(seed).fork('validation')
-  const gain = effectOf(
-    await judgeInPairs(tuning, { purpose: 'validation', sides: [start, recommended], pairs, order }),
+function decided(
+  { space: { start }, objective }: Tuning,
+  race: Race,
+  confirmed: Comparison | null,
+): Omit<Decision, 'changes'> & { readonly verdict: { readonly gain: RatioInterval | null } } {
+  const confirmation = confirmed?.effects ?? []
+  const kept = race.rows.filter(({ outcome }) => outcome === 'kept')
+  const gain = gainInterval([...confirmation, ...kept.flatMap(({ effects }) => effects)], metricName(objective.metric))
+  return kept.length > 0 && gain !== null
+    ? { verdict: { kind: 'better', gain }, recommended: configurationOf(race.side, start), confirmation }
+    : { verdict: { kind: 'already-fine', gain }, recommended: start, confirmation }
+}
+
+async function measureFasterDisk(
+  comparisons: Comparisons,
+  side: RaceSide,
+  { full }: RaceLoads,
+): Promise<readonly MeasuredAlternative[]> {
+  const sides = [side, { ...side, hasFasterDisk: true }] as const
+  const { effects } = await comparisons.compare({ sides, loads: [full], proof: 'price', reserved: 0 })
+  const effect = gainInterval(effects, CAPACITY)
+  return effect === null ? [] : [{ alternative: { kind: 'faster-disk' }, effect }]
+}
+
+/** One trial for each figure that no pair has given. The loss of the leader comes last, because it costs a warm JVM. */
+async function measureResult(
+  { space, log, budget, sources }: Tuning,
+  configuration: Configuration,
+  others: readonly RaceLoad[],
+): Promise<void> {
+  const lacking = others.filter((load) => trialsAt(load, configuration, log).length === 0)
+  const hasFailover =
+    changedKeys(space.start, configuration).length > 0 && (sources?.plan.voters ?? 0) >= FAILOVER_VOTERS_MIN
+  const failover = { check: { load: 'full', hasFailover: true }, fraction: 1 } as const
+  for (const { check, fraction } of hasFailover ? [...lacking, failover] : lacking)
+    if (check !== undefined && budget.left >= 1) await log.trial({ purpose: 'check', configuration, fraction, check })
+}
+
+function figuresOfStart({ space, log }: Tuning, loads: readonly RaceLoad[]): Metrics {
+  const entries = loads.flatMap((load) =>
+    load.metrics.map((metric) => [metric, valuesOf(trialsAt(load, space.start, log), metric)] as const),
   )
-  const isBetter = gain?.verdict === 'better'
-  const shown = changes.map((change): ChangeVerdict => {
-    if (!isSingle || change.kind !== 'kept' || gain === null) return change
-    return { ...change, effect: gain, kind: isBetter ? 'kept' : 'put-back' }
-  })
-  return isBetter
-    ? { verdict: { kind: 'better', gain }, recommended, changes: shown }
-    : { verdict: { kind: 'already-fine', gain }, recommended: start, changes: shown }
+  return Object.fromEntries(
+    entries.filter(([, values]) => values.length > 0).map(([metric, values]) => [metric, median([...values])]),
+  )
 }
 
-/** Steps 2 to 5. @param isRepeated the winner is without changes that harm, and a play-off would bring them back */
-async function testWinner(
-  tuning: Tuning,
-  winner: Configuration,
-  doesStartFail: boolean,
-  isRepeated = false,
-): Promise<Candidate> {
-  const { space, budget, checks } = tuning
-  const reduced = await tryDefaults(tuning, reduce(tuning, winner, doesStartFail))
-  const confirmed = await ablateCandidate(tuning, reduced)
-  const best = doesStartFail || isRepeated ? confirmed : await playOff(tuning, confirmed)
-  const checked = await checkAtOtherLoads(tuning, best)
-  const tried = checked.changes.filter((change) => !reduced.changes.includes(change))
-  const isHarmOnly = tried.length > 0 && tried.every(({ atLoads }) => isHarm(atLoads?.ordinary))
-  if (!isHarmOnly || budget.leftForTests < 2 * ((checks?.trialsPerChange ?? 0) + PAIRS.min)) return checked
-  // The changes that had to make room for the harmful ones get their turn.
-  const harmful = tried.map(({ key }) => key)
-  const rest = await testWinner(tuning, withKeysOf(winner, space.start, harmful), doesStartFail, true)
-  return { ...rest, changes: [...rest.changes, ...tried] }
+function trialsAt(load: RaceLoad, wanted: Configuration, log: TrialLog): readonly LoggedTrial[] {
+  return [...log.records, ...log.checks].filter(
+    ({ check, configuration }) =>
+      check?.load === load.check?.load &&
+      check?.alternative === undefined &&
+      changedKeys(configuration, wanted).length === 0,
+  )
 }

@@ -2,24 +2,24 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { RealDisk } from '../../../src/base/io/real-disk.ts'
-import { Secret } from '../../../src/base/kernel/secret.ts'
-import { ALL_KNOWN } from '../../../src/config/catalogue/knowledge.ts'
-import type { RunPlan } from '../../../src/config/profile/plan.ts'
-import { publishedTrials } from '../../../src/report/recommend/published/publish.ts'
-import { planAtLoad } from '../../../src/tools/recommend/checked-load.ts'
-import { parseObjective } from '../../../src/tools/recommend/objective.ts'
-import type { RecommendTask } from '../../../src/tools/recommend/recommend-task.ts'
-import { normal } from '../../../src/tools/recommend/search/coded-space.ts'
-import { searchSpaceOf } from '../../../src/tools/recommend/space/search-space.ts'
-import { faultsOf } from '../../cli/schema/published-schema.ts'
-import { writtenFiles } from '../../report/recommend/written-files.ts'
-import { recommended } from './recommended.ts'
-import { DEFAULT_SPACE_OPTIONS } from './space/default-options.ts'
-import { planWith } from './synthetic.ts'
+import { RealDisk } from '../../../../src/base/io/real-disk.ts'
+import { Secret } from '../../../../src/base/kernel/secret.ts'
+import { ALL_KNOWN } from '../../../../src/config/catalogue/knowledge.ts'
+import type { RunPlan } from '../../../../src/config/profile/plan.ts'
+import { publishedTrials } from '../../../../src/report/recommend/published/publish.ts'
+import { planAtLoad } from '../../../../src/tools/recommend/checked-load.ts'
+import { parseObjective } from '../../../../src/tools/recommend/objective.ts'
+import type { RecommendTask } from '../../../../src/tools/recommend/recommend-task.ts'
+import { normal } from '../../../../src/tools/recommend/search/coded-space.ts'
+import { searchSpaceOf } from '../../../../src/tools/recommend/space/search-space.ts'
+import { faultsOf } from '../../../cli/schema/published-schema.ts'
+import { writtenFiles } from '../../../report/recommend/written-files.ts'
+import { recommended } from '../recommended.ts'
+import { DEFAULT_SPACE_OPTIONS } from '../space/default-options.ts'
+import { planWith } from '../synthetic.ts'
 
 const TEXT = 'tickTime=2000\nmaxBatchSize=20\n'
-const NO_WORKERS = { 'nio.numWorkerThreads': '0' }
+
 const DISK = { syncMs: 0.1, syncP99Ms: 0.1, syncsPerSecond: null, bytesPerSecond: null }
 
 let folder = ''
@@ -30,7 +30,7 @@ afterEach(() => rmSync(folder, { recursive: true }))
 const outcome: Parameters<typeof recommended>[2] = (configuration, prng, _, check) => {
   const isDelayed = (configuration.get('flushDelay') ?? '0') !== '0'
   const isBatched = (configuration.get('maxBatchSize') ?? '20') !== '20'
-  const other = { none: 1, 'faster-disk': 2.1, 'shared-cores': 1.9 }[check?.alternative?.kind ?? 'none']
+  const other = check?.alternative?.kind === 'faster-disk' ? 2.1 : 1
   const full = 5_000 * (isBatched ? 2 : 1) * (isDelayed ? 1.5 : 1) * other
   const rate = (check?.load === 'ordinary' ? 2_000 / (isDelayed ? 2 : 1) : full) * Math.exp(0.002 * normal(prng))
   const latencies = { 'all.p99': 1e8 / rate, 'write.p50': 1e7 / rate, 'read.p50': 300 }
@@ -47,7 +47,7 @@ async function searched(knobs: readonly string[], plan: RunPlan, task: Partial<R
     space: searchSpaceOf(plan, { ...DEFAULT_SPACE_OPTIONS, knobs }, 2),
     budget: { kind: 'trials', count: 50 },
     server: { file: 'zoo.cfg', knowledge: ALL_KNOWN, text: new Secret(TEXT) },
-    transfer: { onSharedCores: [NO_WORKERS], fasterDisk: DISK },
+    transfer: { onSharedCores: [], fasterDisk: DISK },
     ...task,
   })
   const files = writtenFiles(recommendation, TEXT)
@@ -64,30 +64,14 @@ test('keeps a change that leaves ordinary load alone, and not one that harms it;
   const { json, ran, config, page } = await searched(['flushDelay', 'maxBatchSize'], planWith(TEXT))
   expect(json.verdict).toMatchObject({ kind: 'better', gain: { ratio: expect.closeTo(2, 1) as unknown } })
   expect(config).not.toMatch(/flushDelay|numWorkerThreads|maxBatchSize=20\n/)
-  expect(page).toMatch(/`maxBatchSize`.* at full load; .* at ordinary load \(one request per session\)/)
-  expect(page).toMatch(/`flushDelay`.*\+50 %.* at full load; -50 %.*it harms ordinary load/)
-  expect(page).toMatch(/Only measured on shared cores, and not in the files: `nio.numWorkerThreads=0` gave \+90 %/)
+  expect(page).toMatch(/`maxBatchSize`.* at full load; .* at ordinary load \(200 ops\/s\)/)
+  expect(page).toMatch(/`flushDelay`.*\+50 %.* at full load; \+(99|100|101) %.*it harms ordinary load/)
+
   expect(page).toMatch(/A faster disk .* would give more writes: (\+1[01]\d %|x2\.1)/)
   expect([json.trials, json.trials <= 50]).toEqual([ran.trials, true])
   expect(faultsOf(JSON.parse(JSON.stringify(json)), 'RecommendDocument')).toEqual([])
   const again = await searched(['flushDelay', 'maxBatchSize'], planWith(TEXT))
   expect([again.ran.trials, again.json.changes, again.json.alternatives]).toEqual([0, json.changes, json.alternatives])
-})
-
-test.each([
-  [5, 0.8, false, /The price: -20 %.* with one request per session/],
-  [1.15, 1, true, /Tried: maxBatchSize\./],
-  [5, 0.5, true, /maxBatchSize \(slower at ordinary load\)/],
-  [1.6, 0.8, true, /maxBatchSize \(slower at ordinary load\)/],
-])('a default with x%d at full and x%d at ordinary load leaves the limit: %s', async (full, ordinary, stays, text) => {
-  const trial: typeof outcome = (configuration, prng, _, check) => {
-    const factor = check?.load === 'ordinary' ? ordinary : full
-    const rate = 2_000 * (configuration.get('maxBatchSize') === '20' ? 1 : factor) * Math.exp(0.002 * normal(prng))
-    return { kind: 'measured', steady: true, metrics: { 'all.opsPerSecond': rate } }
-  }
-  const { config, page } = await searched(['maxBatchSize'], planWith(TEXT), { isGuided: true }, trial)
-  expect(/^maxBatchSize=20$/m.test(config)).toBe(stays)
-  expect(page).toMatch(text)
 })
 
 test('a recorded rate is the ordinary load, and stands beside the capacity with the stated writes', async () => {

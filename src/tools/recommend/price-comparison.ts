@@ -1,0 +1,49 @@
+/** The one way to price other ensembles: a security target, or a choice for new servers. These need their own keys, users or servers. */
+import { THRESHOLDS } from '../../base/stats/thresholds.ts'
+import type { WarmJvms } from '../../harness/trial/warm-jvms.ts'
+import type { CompareResult } from '../compare/compare-result.ts'
+import type { CompareRequest } from '../compare/compare-task.ts'
+import { withEvenSessions } from '../compare/even-sessions.ts'
+import { runCompare } from '../compare/run-compare.ts'
+import { withTimeLimit } from './budget.ts'
+import type { RecommendOptions } from './recommend-task.ts'
+
+export interface PricingContext {
+  readonly jvms: WarmJvms | null
+  readonly options: Pick<RecommendOptions, 'signal' | 'hosts' | 'onLeftBehind' | 'onPricing'>
+  /** Tests pass a fake. */
+  readonly compare?: typeof runCompare
+}
+
+export type PriceRequest = Omit<CompareRequest, 'minEffect' | 'failover' | 'acrossDurability'>
+
+/** @returns null if the time limit or an interruption came before any result */
+export async function comparePrices(
+  request: PriceRequest,
+  limitMs: number,
+  { options: { signal, hosts, onLeftBehind }, jvms, compare = runCompare }: PricingContext,
+  onBlock: (pairs: number) => void,
+): Promise<CompareResult | null> {
+  const limited = withTimeLimit(signal, limitMs)
+  try {
+    return await compare(
+      {
+        ...request,
+        arms: withEvenSessions(request.arms),
+        minEffect: THRESHOLDS.minEffect,
+        failover: false,
+        acrossDurability: false,
+      },
+      {
+        signal: limited,
+        ...(jvms && { jvms }),
+        ...(hosts && { hosts }),
+        ...(onLeftBehind && { onLeftBehind }),
+        onBlock,
+      },
+    )
+  } catch (error) {
+    if (limited.aborted) return null
+    throw error
+  }
+}

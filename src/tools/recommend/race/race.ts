@@ -1,0 +1,263 @@
+/**
+ * The race decides on every candidate for speed. Its result depends only on the trials: see TrialLog.
+ *
+ * ```
+ * price     each repair against the user's value; all other trials have the repairs
+ * select    each bundle against the file; one that moves a figure is split, by leaving parts out
+ * confirm   the final set against the file, in new pairs, on the figure of its clearest gain
+ * offer     each candidate with a question or a loss, on top of that set
+ * ```
+ */
+import { THRESHOLDS } from '../../../base/stats/thresholds.ts'
+import type { TrialBudget } from '../tuning/trial-budget.ts'
+import type { Comparison, Comparisons, ComparisonTask, RaceSide } from './comparisons.ts'
+import { MEDIANS, type RaceLoad, type RaceLoads } from './race-loads.ts'
+import { type Candidate, type RaceEffect, type RaceRow, type SpeedRepair, settingsOfAll } from './race-result.ts'
+import { clearestFirst, forbiddingLosses, gainOf, isClear, isLead, isLoss, type Proof } from './race-rule.ts'
+
+interface RaceTask {
+  readonly comparisons: Comparisons
+  readonly budget: TrialBudget
+  readonly loads: RaceLoads
+  /** The loads of a selection besides that of the objective. */
+  readonly others: readonly RaceLoad[]
+  readonly onStep: (step: RaceStep) => void
+}
+
+export interface RaceStep {
+  readonly step: 'price' | 'select' | 'confirm' | 'offer'
+  readonly candidates: readonly Candidate[]
+  /** Whether a confirmation will follow. */
+  readonly hasLeaders: boolean
+}
+
+/** Candidates that stay or go together. */
+interface Leader {
+  readonly candidates: readonly Candidate[]
+  readonly comparison: Comparison
+}
+
+const { factors, pairs: PAIRS } = THRESHOLDS
+
+export class Race {
+  readonly #task: RaceTask
+  readonly #rows: RaceRow[] = []
+  /** The candidates in the configuration: the leaders, and the undecided members of a bundle. */
+  #members: readonly Candidate[] = []
+  #leaders: readonly Leader[] = []
+  /** They gain in one figure, and lose in another. */
+  readonly #trades: Candidate[] = []
+
+  constructor(task: RaceTask) {
+    this.#task = task
+  }
+
+  get rows(): readonly RaceRow[] {
+    return this.#rows
+  }
+
+  get trades(): readonly Candidate[] {
+    return this.#trades
+  }
+
+  /** The repaired file with the candidates that are still in the race. */
+  get side(): RaceSide {
+    return { settings: settingsOfAll(this.#members) }
+  }
+
+  /** @param reserved trials for the other candidates */
+  async price({ unrepaired, ...repair }: SpeedRepair, reserved: number): Promise<void> {
+    const sides = [{ settings: unrepaired }, this.side] as const
+    const comparison = await this.#compare('price', [repair], {
+      sides,
+      loads: this.#bothLoads,
+      proof: 'price',
+      reserved,
+    })
+    this.#record([repair], comparison, 'repaired')
+  }
+
+  async select(bundle: readonly Candidate[]): Promise<void> {
+    const favourites = bundle.filter(({ isFavourite }) => isFavourite === true)
+    // Without the trials for a split, a gain of the favourites would carry the others into the file.
+    if (favourites.length % bundle.length > 0 && !this.#affords(2))
+      return await this.#selectEach(partsOf(bundle).toReversed())
+    this.#members = [...this.#members, ...bundle]
+    await this.#judge(bundle, await this.#leaveOut(bundle, 'lead'))
+  }
+
+  /** The wide search has shown the gain of these, so only a loss at another load removes one. @returns the effects of each */
+  async admit(candidates: readonly Candidate[]): Promise<ReadonlyMap<Candidate, readonly RaceEffect[]>> {
+    this.#members = candidates
+    const whole = await this.#leaveOut(candidates, 'none')
+    const effects = new Map<Candidate, readonly RaceEffect[]>()
+    for (const candidate of candidates) {
+      const own = isHarmful(whole) ? await this.#leaveOut([candidate], 'none') : whole
+      const comparison = own.effects.length === 0 && own.failure === null ? whole : own
+      effects.set(candidate, comparison.effects)
+      if (isHarmful(comparison)) this.#drop([candidate], comparison, 'loss')
+    }
+    this.#leaders = this.#members.length === 0 ? [] : [{ candidates: this.#members, comparison: whole }]
+    return effects
+  }
+
+  /** The leaders leave the race unless new pairs confirm their gain. @returns null without leaders */
+  async confirm(proof: 'verdict' | 'settled'): Promise<Comparison | null> {
+    await this.#proveEach()
+    const { loads, others } = this.#task
+    const leaders = this.#leaders
+    if (leaders.length === 0) return null
+    const [clearest] = clearestFirst(leaders.flatMap(({ comparison }) => comparison.best ?? []))
+    const [confirms = ''] = clearest === undefined ? loads.objective.metrics : [clearest.metric]
+    const task = { sides: [{ settings: {} }, this.side], proof, confirms } as const
+    const all = [loads.objective, ...others]
+    const own = all.filter(({ metrics }) => metrics.includes(confirms))
+    this.#leaders = []
+    // The figure that decides gets its pairs first. The result also needs two at the load of the objective.
+    const reserved = own.includes(loads.objective) ? 0 : 2 * PAIRS.interval
+    const gain = await this.#compare('confirm', this.#members, { ...task, loads: own, reserved })
+    const whole = isBetter(gain) ? await this.#task.comparisons.compare({ ...task, loads: all, reserved: 0 }) : gain
+    for (const { candidates, comparison } of leaders) {
+      // The first pairs of a leader are partly luck.
+      const later = leaders.length === 1 ? whole.effects : []
+      const earlier = comparison.effects.filter(({ metric }) => !later.some((each) => each.metric === metric))
+      const shown = { ...whole, effects: [...later, ...earlier] }
+      if (isBetter(whole)) this.#record(candidates, shown, 'kept')
+      else this.#drop(candidates, shown, whole.isCutShort ? 'no-time' : 'unconfirmed')
+    }
+    return whole
+  }
+
+  async offer(candidate: Candidate): Promise<void> {
+    const { side } = this
+    const sides = [side, { settings: { ...side.settings, ...candidate.settings } }] as const
+    const loads = this.#trades.includes(candidate)
+      ? [this.#task.loads.objective, ...this.#task.others]
+      : this.#bothLoads
+    const comparison = await this.#compare('offer', [candidate], { sides, loads, proof: 'verdict', reserved: 0 })
+    this.#record(
+      [candidate],
+      comparison,
+      isBetter(comparison) && leads(comparison) ? 'offered' : whyDropped(comparison),
+    )
+  }
+
+  /** They can have settings outside the search space. */
+  get #bothLoads(): readonly RaceLoad[] {
+    const { full, ordinary } = this.#task.loads
+    return [full, ordinary].flatMap((load) => (load === null ? [] : { ...load, countsGains: true }))
+  }
+
+  /** The trials of the shortest confirmation. */
+  get #reserved(): number {
+    const { budget, loads } = this.#task
+    return 2 * (PAIRS.verdict + PAIRS.interval) * budget.costOf(loads.objective.fraction)
+  }
+
+  #affords(comparisons: number): boolean {
+    const { budget, others } = this.#task
+    return budget.left - this.#reserved >= comparisons * 2 * PAIRS.interval * (1 + others.length)
+  }
+
+  async #selectEach(bundles: readonly (readonly Candidate[])[]): Promise<void> {
+    for (const bundle of bundles) await this.select(bundle)
+  }
+
+  async #judge(candidates: readonly Candidate[], comparison: Comparison): Promise<void> {
+    const { effects, failure } = comparison
+    if (candidates.length > 1 && failure !== null) {
+      // Any member can be the cause, so the parts enter again, one after the other.
+      this.#members = this.#members.filter((each) => !candidates.includes(each))
+      return await this.#selectEach(partsOf(candidates))
+    }
+    const hasMoved = leads(comparison) || effects.some((each) => isLoss(each) && isClear(each))
+    if (candidates.length > 1 && hasMoved && this.#affords(1)) return await this.#split(candidates, comparison)
+    if (!leads(comparison)) return this.#drop(candidates, comparison, whyDropped(comparison))
+    if (forbiddingLosses(effects, candidates).length === 0)
+      this.#leaders = [...this.#leaders, { candidates, comparison }]
+    else {
+      this.#members = this.#members.filter((each) => !candidates.includes(each))
+      this.#trades.push(...candidates)
+    }
+  }
+
+  /** One tight limit hides the harm of another, so each part is measured with the rest of its bundle in place. */
+  async #split(candidates: readonly Candidate[], whole: Comparison): Promise<void> {
+    const [first, second] = partsOf(candidates)
+    await this.#judge(first, await this.#leaveOut(first, 'lead'))
+    const isFirstIdle = first.every((each) =>
+      this.#rows.some((row) => row.outcome === 'no-gain' && row.candidates.includes(each)),
+    )
+    const isBothLikely = second.length > 1 && second.every(({ isFavourite }) => isFavourite === true)
+    const own = (isFirstIdle || isBothLikely) && leads(whole) ? whole : await this.#leaveOut(second, 'lead')
+    await this.#judge(second, own.best === null && own.isCutShort ? whole : own)
+  }
+
+  /** A useless change would pass the confirmation beside a useful one, so each of several leaders needs its own verdict. */
+  async #proveEach(): Promise<void> {
+    const sizeOf = ({ comparison: { best } }: Leader): number => (best === null ? 0 : gainOf(best))
+    for (const leader of this.#leaders.toSorted((one, other) => sizeOf(one) - sizeOf(other))) {
+      if (this.#leaders.length === 1) return
+      const { candidates } = leader
+      const own = await this.#leaveOut(candidates, 'verdict')
+      const comparison = own.best === null && own.isCutShort ? leader.comparison : own
+      const isLarge = own.isCutShort && sizeOf({ candidates, comparison }) >= factors.clearLead
+      const stays = leads(comparison) && (isBetter(comparison) || isLarge)
+      this.#leaders = this.#leaders.flatMap((each) =>
+        each === leader ? [{ candidates, comparison }].filter(() => stays) : each,
+      )
+      if (!stays) this.#drop(candidates, own, whyDropped(own))
+    }
+  }
+
+  #leaveOut(candidates: readonly Candidate[], proof: Proof): Promise<Comparison> {
+    const { loads, others } = this.#task
+    const without = { settings: settingsOfAll(this.#members.filter((each) => !candidates.includes(each))) }
+    return this.#compare('select', candidates, {
+      sides: [without, this.side],
+      loads: proof === 'none' ? others : [loads.objective, ...others],
+      proof,
+      reserved: proof === 'none' ? 2 * PAIRS.interval : this.#reserved,
+    })
+  }
+
+  #compare(step: RaceStep['step'], candidates: readonly Candidate[], task: ComparisonTask): Promise<Comparison> {
+    this.#task.onStep({ step, candidates, hasLeaders: this.#leaders.length > 0 })
+    return this.#task.comparisons.compare(task)
+  }
+
+  #drop(candidates: readonly Candidate[], comparison: Comparison, outcome: RaceRow['outcome']): void {
+    this.#members = this.#members.filter((each) => !candidates.includes(each))
+    this.#record(candidates, comparison, outcome)
+  }
+
+  #record(candidates: readonly Candidate[], { effects, failure }: Comparison, outcome: RaceRow['outcome']): void {
+    this.#rows.push({ candidates, effects, ...(failure === null ? { outcome } : { outcome: 'failed', failure }) })
+  }
+}
+
+function leads({ best, failure }: Comparison): boolean {
+  return failure === null && best !== null && isLead(best)
+}
+
+function isBetter({ best, failure }: Comparison): boolean {
+  return failure === null && best?.verdict === 'better'
+}
+
+function isHarmful({ effects, failure }: Comparison): boolean {
+  return failure !== null || effects.some((each) => MEDIANS.includes(each.metric) && isLoss(each))
+}
+
+function whyDropped(comparison: Comparison): RaceRow['outcome'] {
+  if (comparison.isCutShort) return 'no-time'
+  if (leads(comparison)) return 'unconfirmed'
+  return comparison.effects.some((each) => isLoss(each) && isClear(each)) ? 'loss' : 'no-gain'
+}
+
+/** The favourites come second. If the others change nothing, the favourites need no pairs of their own. */
+function partsOf(candidates: readonly Candidate[]): readonly [readonly Candidate[], readonly Candidate[]] {
+  const others = candidates.filter(({ isFavourite }) => isFavourite !== true)
+  const first =
+    others.length % candidates.length === 0 ? candidates.slice(0, Math.floor(candidates.length / 2)) : others
+  return [first, candidates.filter((each) => !first.includes(each))]
+}

@@ -1,0 +1,124 @@
+/** A whole recommendation for a file, with invented trials. */
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { onTestFinished } from 'vitest'
+import { ZktuneError } from '../../../../src/base/kernel/errors.ts'
+import type { Disk } from '../../../../src/base/kernel/ports.ts'
+import { Prng } from '../../../../src/base/kernel/prng.ts'
+import type { BottleneckCause } from '../../../../src/harness/measure/bench-result.ts'
+import type { Caller } from '../../../../src/library/call/caller.ts'
+import type { RecommendFlags } from '../../../../src/library/call/options.ts'
+import { readFacts } from '../../../../src/library/recommend/read-facts.ts'
+import { readRequest } from '../../../../src/library/recommend/recommend-request.ts'
+import { taskOf, withKnownChanges } from '../../../../src/library/recommend/search-task.ts'
+import { publishedTrials } from '../../../../src/report/recommend/published/publish.ts'
+import { concluded } from '../../../../src/tools/recommend/conclusion.ts'
+import { propose } from '../../../../src/tools/recommend/fact-proposals.ts'
+import { listedChanges } from '../../../../src/tools/recommend/proposal.ts'
+import type { MeasuredRecommendation } from '../../../../src/tools/recommend/recommendation.ts'
+import { runTrials } from '../../../../src/tools/recommend/run-trials.ts'
+import { normal } from '../../../../src/tools/recommend/search/coded-space.ts'
+import type { LoggedTrial, RunTrial, TrialRequest } from '../../../../src/tools/recommend/trial-log.ts'
+import { withRepairs } from '../../../../src/tools/recommend/trial-stages.ts'
+import { ManualDisk } from '../../../support/manual-disk.ts'
+import { screenText } from '../recommended.ts'
+
+const FILE = `tickTime=2000
+initLimit=10
+syncLimit=5
+dataDir=/srv/zk
+clientPort=2181
+autopurge.purgeInterval=1
+${[1, 2, 3].map((id) => `server.${id}=zk${id}:2888:3888\n`).join('')}`
+
+/** Factors of the speed, above 1 for faster, by line of zoo.cfg. */
+export type Effects = Readonly<Record<string, readonly [full: number, ordinary?: number]>>
+
+interface Servers {
+  readonly effects?: Effects | ((request: TrialRequest, lines: readonly string[]) => Effects | 'fails')
+  /** Of one trial, as a logarithm. */
+  readonly noise?: number
+  readonly cause?: BottleneckCause
+  readonly seed?: number
+  /** The number of the trial in which zktune is killed. */
+  readonly diesIn?: number
+  /** Of the journal. Default: a new one. */
+  readonly disk?: Disk
+}
+
+/** @param own further lines of the file @returns runs the recommendation */
+export async function racing(own: readonly string[], flags: RecommendFlags = {}) {
+  const folder = mkdtempSync(join(tmpdir(), 'zktune-race-'))
+  onTestFinished(() => rmSync(folder, { recursive: true }))
+  const config = join(folder, 'zoo.cfg')
+  writeFileSync(config, `${FILE}${own.join('\n')}\n`)
+  const { signal } = new AbortController()
+  const caller = { signal, environment: {}, version: 'test', progress: { note: () => undefined } } as unknown as Caller
+  const request = readRequest({ config, ...flags }, caller)
+  const facts = await readFacts(request, caller)
+  const host = {
+    cores: 2,
+    memoryBytes: 2 ** 34,
+    roomBytes: null,
+    cgroup: { cores: null, memoryBytes: null },
+    disks: [],
+  }
+  const task = withKnownChanges(taskOf({ request, facts, proposals: propose(facts) }, host).task, request)
+  const refuse = () => Promise.reject(new ZktuneError('NotSupported', { where: 'test', what: 'no servers', mend: '' }))
+  const measurements = { recovery: refuse, losses: refuse, saturation: refuse }
+
+  return async ({
+    effects = {},
+    noise = 0.005,
+    cause = 'all-cores',
+    seed = 1,
+    diesIn,
+    disk = new ManualDisk(),
+  }: Servers = {}) => {
+    const run: RunTrial = (trial) => {
+      const { configuration, check, number } = trial
+      if (number === diesIn) return Promise.reject(new Error('killed'))
+      const values = {
+        ...Object.fromEntries(withRepairs(task.plan, task).settings.map(({ key, value }) => [key, value])),
+        ...Object.fromEntries(configuration),
+        ...(check?.alternative?.kind === 'settings' && check.alternative.settings),
+      }
+      const lines = Object.entries(values).map((entry) => entry.join('='))
+      const factors = typeof effects === 'function' ? effects(trial, lines) : effects
+      const ended = (outcome: LoggedTrial['outcome']) =>
+        Promise.resolve({ outcome, startedAt: '2026-11-23T00:00:00Z', tookMs: 5_000 })
+      if (factors === 'fails') return ended({ kind: 'failed', why: 'crashed', what: 'a server exited', metrics: null })
+      const isOrdinary = check?.load === 'ordinary'
+      const speed = lines.reduce((all, line) => all * (factors[line]?.[isOrdinary ? 1 : 0] ?? 1), 1)
+      const prng = new Prng(seed).fork(`noise ${number}`)
+      const seen = (value: number) => value * Math.exp(noise * normal(prng))
+      const metrics = {
+        'all.opsPerSecond': isOrdinary ? 200 : seen(10_000 * speed),
+        'write.p50': seen((isOrdinary ? 3_000 : 30_000) / speed),
+        'read.p50': seen(500),
+      }
+      return ended({ kind: 'measured', metrics, steady: true, bottleneck: { cause, setting: null } })
+    }
+    const inputs = await runTrials(
+      { ...task, seed },
+      { disk, folder: '/advice', session: {}, signal, keep: false, run, measurements },
+    )
+    const recommendation = concluded(inputs) as MeasuredRecommendation
+    return {
+      recommendation,
+      made: listedChanges(recommendation)
+        .map(({ key, to }) => (to === null ? `remove ${key}` : `${key}=${to}`))
+        .sort(),
+      offered: recommendation.proposals
+        .filter(({ decision, position }) => decision === 'offered' && position !== 'not-worth-it')
+        .map(({ name }) => name),
+      get json() {
+        return publishedTrials(recommendation)
+      },
+      get screen() {
+        return screenText(recommendation)
+      },
+    }
+  }
+}
