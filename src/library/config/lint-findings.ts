@@ -58,11 +58,16 @@ export function reportedFindings(
 }
 
 /** The findings in one ensemble, the worst first, without information and those that a comment ignores. */
-export function findingsIn({ servers, texts }: Deployment, release: Release): readonly TypedFinding[] {
+export function findingsIn(deployment: Deployment, release: Release): readonly TypedFinding[] {
+  return allFindingsIn(deployment, release).filter(({ severity }) => severity !== 'info')
+}
+
+/** The same with information. */
+export function allFindingsIn({ servers, texts }: Deployment, release: Release): readonly TypedFinding[] {
   // Only `lint` refuses a comment with an unknown rule.
   const isKept = gather([], () => unlessIgnored(servers, new UserFiles(texts?.reveal()), [])) ?? (() => true)
   return lintConclusions(servers, release)
-    .findings.filter((finding) => finding.severity !== 'info' && isKept(finding))
+    .findings.filter((finding) => isKept(finding))
     .sort(byHarm)
 }
 

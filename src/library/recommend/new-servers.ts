@@ -1,4 +1,4 @@
-/** The answer of `recommend --quick --profile`: its dangers, its assumptions, and the steps for the user. */
+/** The answer of `recommend --quick` for new servers: its dangers, its assumptions, and the steps for the user. */
 import { MIB } from '../../base/kernel/units.ts'
 import { exactRelease } from '../../config/catalogue/release.ts'
 import { readJvmOptions } from '../../config/deployment/jvm-options.ts'

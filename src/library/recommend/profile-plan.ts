@@ -15,15 +15,12 @@ import { withGaps } from '../../config/profile/gaps/plan-gaps.ts'
 
 /**
  * @param today gives the number of voters if no profile does
- * @returns null without `--profile`
+ * @returns null if the flags describe running servers
  * @throws InvalidInput for a profile that this release cannot run
  */
-export function profilePlanOf(
-  { profile: names, servers }: RecommendFlags,
-  release: Release,
-  today: Provision,
-): RunPlan | null {
-  if (names === undefined) return null
+export function profilePlanOf(flags: RecommendFlags, release: Release, today: Provision): RunPlan | null {
+  if (!asksForNewServers(flags)) return null
+  const { profile: names = [], servers } = flags
   const problems: Problem[] = []
   const library = new ProfileLibrary(readShippedProfiles())
   const profiles = names.flatMap((name) => gather(problems, () => namedProfile(name, library)) ?? [])
@@ -41,6 +38,22 @@ export function profilePlanOf(
     installedVersion: installableVersion(release),
   })
   return withoutLonePeerTls({ ...plan, named: { config: null, profiles: names, workload: null } })
+}
+
+/** Stated data or load asks whether the sizes are enough. With a number of servers and no heap, it describes new ones. */
+function asksForNewServers({
+  profile,
+  from,
+  servers,
+  heap,
+  tree,
+  watches,
+  idleSessions,
+  averageWrites,
+}: RecommendFlags): boolean {
+  if (profile !== undefined) return true
+  const hasDemand = (tree ?? watches ?? idleSessions ?? averageWrites) !== undefined
+  return from === undefined && (!hasDemand || (servers !== undefined && heap === undefined))
 }
 
 /** The files of a single server have no stores for other servers. */

@@ -21,18 +21,6 @@ const OF_ACCESS = [
 ]
 const OF_OUTPUT = ['output', 'json']
 const OF_A_CALCULATION = [...ONLY_TYPED, ...OF_PRODUCTION, ...OF_SIZING, ...OF_ACCESS, ...OF_OUTPUT]
-const FACT_FLAGS = [
-  'config',
-  'profile',
-  'from',
-  'tree',
-  'watches',
-  'idleSessions',
-  'averageWrites',
-  'heap',
-  'memory',
-  'volume',
-] as const
 
 /** Without the settings of a search from files and variables. @throws InvalidInput for such a flag on the command line */
 export function calculationFlags(given: RecommendFlags, caller: Caller): RecommendFlags {
@@ -43,7 +31,12 @@ export function calculationFlags(given: RecommendFlags, caller: Caller): Recomme
   for (const name of typed.filter((each) => !OF_A_CALCULATION.includes(each))) {
     const edit =
       'Write that setting into a copy of your zoo.cfg. zktune diff OLD NEW --output plan has the steps for it.'
-    const mends: Readonly<Record<string, string>> = { connect: `Use --from ${given.connect}.`, pin: edit, set: edit }
+    const mends: Readonly<Record<string, string>> = {
+      connect: `Use --from ${given.connect}.`,
+      pin: edit,
+      set: edit,
+      workload: 'State the load with --average-writes and --tree, or remove --quick to measure that workload.',
+    }
     const mend = mends[name] ?? 'Remove it, or remove --quick.'
     refuse(`--${dashed(name)}`, 'this flag is for a measurement, and --quick only calculates', mend)
   }
@@ -64,11 +57,7 @@ export function calculationFlags(given: RecommendFlags, caller: Caller): Recomme
   )
   const flags = sessions === undefined ? kept : { ...kept, idleSessions: sessions }
   if (flags.config === STDIN) refuse('--config -', 'a diff needs a file', 'Save the text as a file, and name that.')
-  if (problems.length === 0 && !FACT_FLAGS.some((name) => flags[name] !== undefined)) {
-    const mend =
-      'Add --from with your servers (host:port) or their mntr output, or state the data: --tree 100000x1KiB. For new servers, add --profile small-cluster.'
-    refuse('--quick', 'there is nothing to calculate from', mend)
-  }
+
   throwProblems(problems)
   return flags
 }

@@ -1,11 +1,11 @@
 /** Reads the user's files and the inputs of `--from`, and asks `lint`, `doctor` and the rules of sizing about them. */
-import { gather, throwProblems, type Problem } from '../../base/kernel/problems.ts'
+import { gather, type Problem, throwProblems } from '../../base/kernel/problems.ts'
 import { parseRelease, releaseOfVersion, releaseText } from '../../config/catalogue/release.ts'
 import { NEW_SERVERS_RELEASE } from '../../config/catalogue/tested-releases.ts'
 import type { DeployedServer, Deployment } from '../../config/deployment/deployment.ts'
 import { acceptedNames } from '../../config/deployment/offer.ts'
 import { readDeployment } from '../../config/files/server-files.ts'
-import { UNKNOWN_PRODUCTION, type Production } from '../../config/production/production.ts'
+import { type Production, UNKNOWN_PRODUCTION } from '../../config/production/production.ts'
 import { readStatedFlags, withStatedValues } from '../../config/production/stated-facts.ts'
 import type { RunPlan } from '../../config/profile/plan.ts'
 import { isWorthTelling, releaseNotice, type ReleaseNotice } from '../../config/releases/release-notice.ts'
@@ -18,18 +18,19 @@ import { withReports } from '../../tools/inputs/data-files.ts'
 import { clientFacts } from '../../tools/production/clients/client-facts.ts'
 import { withLoadSources } from '../../tools/production/clients/load-sources.ts'
 import { positionOnSize, whyNotForAll } from '../../tools/recommend/fact-proposals.ts'
+import { isSlowValue } from '../../tools/recommend/lint/slow-values.ts'
 import { isLineOfZooCfg } from '../../tools/recommend/proposed-fix.ts'
-import { troubleIn, type RecommendFacts, type RunningEnsemble } from '../../tools/recommend/recommend-facts.ts'
+import { type RecommendFacts, type RunningEnsemble, troubleIn } from '../../tools/recommend/recommend-facts.ts'
 import { provisionOf, serverCountIn, type StatedSizes } from '../../tools/sizing/provision-of.ts'
-import { sizingOf, type Sizing } from '../../tools/sizing/sizing.ts'
+import { type Sizing, sizingOf } from '../../tools/sizing/sizing.ts'
 import type { Caller } from '../call/caller.ts'
 import type { RecommendFlags } from '../call/options.ts'
 import { inspectedOf } from '../config/inspected.ts'
-import { findingsIn, findingsInAssumed } from '../config/lint-findings.ts'
+import { allFindingsIn, findingsIn, findingsInAssumed } from '../config/lint-findings.ts'
 import { releaseNotices } from '../config/release-notices.ts'
 import { installedFor, readPlan } from '../plan/plan-source.ts'
 import { readAgain } from '../plan/production-again.ts'
-import { observeProduction, type ObservedProduction } from '../plan/production-source.ts'
+import { type ObservedProduction, observeProduction } from '../plan/production-source.ts'
 import { releaseOf, targetRelease } from '../plan/release-flag.ts'
 import { withListed } from './changed-deployment.ts'
 import { fixedServer } from './fixed-server.ts'
@@ -82,6 +83,7 @@ export async function readFacts(request: RecommendRequest, caller: Caller): Prom
     server,
     mends,
     findings: files === null ? (inspected?.inspection.findings ?? []) : findingsOf(files, release),
+    slowFindings: files === null ? [] : allFindingsIn(files, release).filter(isSlowValue),
     lintEdits: mended === null ? [] : lintEditsIn(mended, release, findingsOf(mended, release)),
     zookeeperVersion: version,
     trouble: resumed?.trouble ?? troubleIn(incidents),

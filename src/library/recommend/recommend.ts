@@ -1,14 +1,12 @@
 /** facts -> proposals -> evidence -> decision -> files and one document */
-import { withExposedBugs, withSafeRelease } from './new-release.ts'
-import { withAssignments } from './pinned-settings.ts'
 import { join } from 'node:path'
-
 import type { OutputFolder } from '../../base/io/output-folder.ts'
 import { ACCEPT_FLAG, ALL_RECOMMENDED, checkAccepted } from '../../config/deployment/offer.ts'
 import type { RunPlan } from '../../config/profile/plan.ts'
 import { confirmedNotes } from '../../report/recommend/interim-notes.ts'
 import { advised, concluded, type DecisionInputs } from '../../tools/recommend/conclusion.ts'
 import { propose } from '../../tools/recommend/fact-proposals.ts'
+import { slowValueProposals } from '../../tools/recommend/lint/slow-values.ts'
 import { isWithdrawn, offersIn } from '../../tools/recommend/proposal.ts'
 import type { ConfirmedGains } from '../../tools/recommend/recommend-task.ts'
 import { isMeasured, type Recommendation } from '../../tools/recommend/recommendation.ts'
@@ -19,11 +17,13 @@ import { openHosts } from '../plan/plan-hosts.ts'
 import { rehearseAdvice } from './change-rehearsal.ts'
 import { refuseUnsavedCluster, requestAndFacts } from './cluster-request.ts'
 import { measureLoad } from './load-evidence.ts'
+import { withExposedBugs, withSafeRelease } from './new-release.ts'
 import { withNewServers } from './new-servers.ts'
 import { nextCommands } from './next-commands.ts'
+import { withAssignments } from './pinned-settings.ts'
 import { readFacts } from './read-facts.ts'
 import { claimOutput, readRequest, type RecommendRequest } from './recommend-request.ts'
-import { writeResult, type Recommended } from './recommendation-output.ts'
+import { type Recommended, writeResult } from './recommendation-output.ts'
 import { onHosts, taskOf } from './search-task.ts'
 import { measureInTrials, type TrialInputs } from './trial-evidence.ts'
 
@@ -84,7 +84,8 @@ function noteKeptFiles({ name, kept }: OutputFolder, { progress }: Caller): void
 async function gatherEvidence(inputs: TrialInputs, caller: Caller): Promise<DecisionInputs> {
   const { method, loadPlan } = inputs.request
   if (method === 'trials') return await measureInTrials(inputs, caller)
-  return { ...inputs, evidence: loadPlan === null ? { kind: 'none' } : await measureLoad(loadPlan, caller) }
+  const proposals = [...inputs.proposals, ...slowValueProposals(inputs.facts, inputs.proposals)]
+  return { ...inputs, proposals, evidence: loadPlan === null ? { kind: 'none' } : await measureLoad(loadPlan, caller) }
 }
 
 /** A measurement must not be lost because an accepted change turned out to be no offer. */

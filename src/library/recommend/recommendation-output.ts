@@ -1,7 +1,6 @@
 /** Writes a recommendation into its folder. */
 import { readdirSync } from 'node:fs'
 import { join, relative } from 'node:path'
-
 import { explainingFolder } from '../../base/io/output-file.ts'
 import type { OutputFolder } from '../../base/io/output-folder.ts'
 import { gather, type Problem } from '../../base/kernel/problems.ts'
@@ -23,8 +22,9 @@ import {
 import { PLAN_FOLDER } from '../../report/recommend/rollout-section.ts'
 import type { NextCommands } from '../../report/recommend/screen/next-steps.ts'
 import { trackedFindings } from '../../tools/recommend/lint/finding-states.ts'
+import { slowFindingsLeft } from '../../tools/recommend/lint/slow-values.ts'
 import { unlistedDifferences } from '../../tools/recommend/read-back.ts'
-import { releaseIn, type RecommendFacts } from '../../tools/recommend/recommend-facts.ts'
+import { type RecommendFacts, releaseIn } from '../../tools/recommend/recommend-facts.ts'
 import { hasConfiguration, isMeasured, type Recommendation } from '../../tools/recommend/recommendation.ts'
 import { pageAssets } from '../call/page-assets.ts'
 import { findingsIn } from '../config/lint-findings.ts'
@@ -46,7 +46,7 @@ export interface Recommended {
 
 export function writeResult(
   decided: Recommendation,
-  facts: Pick<RecommendFacts, 'deployment' | 'server' | 'findings'>,
+  facts: Pick<RecommendFacts, 'deployment' | 'server' | 'findings' | 'slowFindings'>,
   folder: OutputFolder,
   next: NextCommands,
 ): Recommended {
@@ -60,7 +60,7 @@ export function writeResult(
     decided.proposals,
     facts.server?.operator,
   )
-  const recommendation = { ...decided, lint }
+  const recommendation = { ...decided, lint: [...lint, ...(decided.remedies?.length ? [] : slowFindingsLeft(facts))] }
   const files = configurationFiles(recommendation, { changed, server: facts.server }, withReadBack)
   const rollout = recommendedRollout(
     recommendation,
@@ -83,11 +83,12 @@ export function writeResult(
     next,
   }
   const document = recommendationDocument(recommendation, output)
+  const page = recommendationDocument(recommendation, { ...output, isPage: true })
   const json = publishedRecommendation(recommendation)
   const pages = [
     { name: RESULT_FILE, text: `${JSON.stringify(json, null, 2)}\n` },
-    { name: PAGE_FILE, text: markdownText(document) },
-    { name: REPORT_FILE, text: htmlText(document, pageAssets()) },
+    { name: PAGE_FILE, text: markdownText(page) },
+    { name: REPORT_FILE, text: htmlText(page, pageAssets()) },
   ]
   if (unsaved.length === 0) gather(unsaved, () => writeRecommendation(folder, pages, mend))
   if (unsaved.length === 0 && isMeasured(recommendation)) gather(unsaved, () => folder.saveRecord())

@@ -50,16 +50,18 @@ interface RecommendationOutput {
   readonly rollout: WrittenPlan | null
   readonly destination: Destination
   readonly next: NextCommands
+  /** It is for RECOMMENDATION.md or report.html, which do not point to themselves. */
+  readonly isPage?: true
 }
 
 /** The content of RECOMMENDATION.md, of report.html and of the terminal. */
 export function recommendationDocument(
   recommendation: Recommendation,
-  { files, changed, findings, rollout, destination, next }: RecommendationOutput,
+  { files, changed, findings, rollout, destination, next, isPage }: RecommendationOutput,
 ): Document {
   const { running } = recommendation
   const measured = isMeasured(recommendation) ? recommendation : null
-  const steps = nextSteps(recommendation, destination, rollout, next)
+  const steps = nextSteps(recommendation, destination, rollout, next, changed)
   const changes = [
     changesSection(recommendation),
     section('Diff', changed && diffBlocks(changed)),
@@ -73,7 +75,7 @@ export function recommendationDocument(
   const screen = screenOf(recommendation, {
     changed,
     rollout: rollout === null ? '' : rolloutLine(rollout),
-    next: steps.first,
+    next: isPage === true ? steps.first : [steps.first, steps.pointer],
     onApache: next.onApache,
   })
   const details = inDepth(

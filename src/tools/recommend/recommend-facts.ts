@@ -36,6 +36,8 @@ export interface RecommendFacts {
   readonly mends: readonly AppliedFix[]
   /** The warnings and errors of lint in the files as they are. */
   readonly findings: readonly LintFinding[]
+  /** The information of lint about values that are known to be slow. Absent: none. */
+  readonly slowFindings?: readonly LintFinding[]
   /** For the findings that remain after `mends`. */
   readonly lintEdits: readonly LintEdit[]
   readonly trouble: readonly Trouble[]
@@ -49,7 +51,7 @@ export interface RecommendFacts {
   readonly provision: Provision
   /** With the accepted offers, because one size follows from another. */
   readonly sizing: Sizing
-  /** Only with `--quick --profile`. */
+  /** Only with `--quick`, for new servers. */
   readonly profilePlan?: RunPlan | null
   /** One for each security profile beside the user's files; absent: none. */
   readonly targets?: readonly SecurityTarget[]

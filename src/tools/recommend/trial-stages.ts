@@ -326,7 +326,7 @@ function newServersTrialMs(plan: RunPlan): number {
 /** @param plan with the user's values */
 export function candidateSources(task: RecommendTask, plan = task.plan, space = task.space): CandidateSources {
   const { repairs = [], transfer, facts } = task
-  const suspectKeys = facts.findings.flatMap(({ key }) => key ?? [])
+  const suspectKeys = [...facts.findings, ...(facts.slowFindings ?? [])].flatMap(({ key }) => key ?? [])
   return { plan, space, repairs, suspectKeys, onSharedCores: transfer?.onSharedCores ?? [], known: racedChanges(task) }
 }
 

@@ -30,7 +30,8 @@ export interface ContainerInput {
   /** Sentences about options that the user must add. */
   readonly jvmNotes: readonly string[]
   /** Cores that the measured servers could use. */
-  readonly cores: number
+  /** Of each server; null: unknown. */
+  readonly cores: number | null
   /** True if profiles, and no file of the user, have chosen the security. */
   readonly isOfProfiles?: boolean
   /** Set if nothing was measured. */

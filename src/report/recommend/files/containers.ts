@@ -3,23 +3,26 @@
  * lists the settings that it does not contain.
  */
 import { findKnob } from '../../../config/catalogue/catalogue.ts'
-import { optionName, type JvmOptions } from '../../../config/deployment/jvm-options.ts'
+import { exactRelease } from '../../../config/catalogue/release.ts'
+import { NEW_SERVERS_RELEASE } from '../../../config/catalogue/tested-releases.ts'
+import { type JvmOptions, optionName } from '../../../config/deployment/jvm-options.ts'
 import { ServerView } from '../../../config/deployment/server-view.ts'
 import { RELEASE_DEFAULT } from '../../../config/lint/lint.ts'
 import { settingOrigin } from '../../../config/profile/origin.ts'
+import { dataLossIn } from '../../../config/releases/release-notice.ts'
 import { listedChanges } from '../../../tools/recommend/proposal.ts'
 import type { MeasuredRecommendation } from '../../../tools/recommend/recommendation.ts'
+import type { ContainerFile, ContainerInput } from './container-settings.ts'
+import { dockerCompose } from './docker-compose.ts'
 import { collectorOptions, heapOptions, jvmProperties, recommendedHeap } from './java-env.ts'
+import { inProduction } from './new-ensemble.ts'
 import { LOCAL_ADMIN } from './new-zoo-cfg.ts'
 import type { RecommendedDeployment } from './recommended-deployment.ts'
-import { inProduction } from './new-ensemble.ts'
-import { dockerCompose } from './docker-compose.ts'
-import type { ContainerFile, ContainerInput } from './container-settings.ts'
 import { stackable } from './stackable.ts'
 import { statefulSet } from './stateful-set.ts'
 
 export function containerFiles(input: ContainerInput): readonly ContainerFile[] {
-  // The operator's resource states the cores, which only trials tell.
+  // The notes of the operator's resource refer to the trials.
   return [dockerCompose(input), statefulSet(input), ...(input.calculated === undefined ? [stackable(input)] : [])]
 }
 
@@ -28,7 +31,7 @@ export function containerInput(
   recommendation: MeasuredRecommendation,
   changed: RecommendedDeployment | null,
 ): ContainerInput {
-  const { recommendedPlan: plan, zookeeperVersion, host } = recommendation
+  const { recommendedPlan: plan } = recommendation
   const server = changed?.after.servers[0]
   const view = server === undefined ? null : new ServerView(server, RELEASE_DEFAULT)
   // The user's file can lack settings that the measured ensemble got from a profile.
@@ -49,9 +52,9 @@ export function containerInput(
   return {
     settings,
     plan,
-    zookeeperVersion,
+    zookeeperVersion: imageRelease(recommendation),
     heapMiB,
-    cores: host.cores,
+    cores: plan.hardware?.cores ?? null,
     isOfProfiles: changed === null,
     unknown: [...(server?.knowledge.keys.keys() ?? [])].filter((key) => !settings.has(key)),
     jvmOptions: [...jvmOptions, ...properties.map(({ key, value }) => `-D${key}=${value}`)],
@@ -60,6 +63,13 @@ export function containerInput(
       ...jvmNotes,
     ],
   }
+}
+
+/** These files start a new ensemble. Only the user's own release can give it one that loses data, and the screen warns of that. */
+function imageRelease({ zookeeperVersion, releases }: MeasuredRecommendation): string {
+  const release = exactRelease(zookeeperVersion)
+  const isSafe = release !== null && dataLossIn(release) === null
+  return isSafe || releases.length > 0 ? zookeeperVersion : NEW_SERVERS_RELEASE
 }
 
 function jvmOf(

@@ -39,7 +39,7 @@ export function calculatedContainers(ensemble: NewEnsemble, volumeGiB: number): 
     heapMiB: heap.heapMiB,
     jvmOptions: [...heapOptions(heap.heapMiB), ...ensemble.jvmOptions],
     jvmNotes: [],
-    cores: 1,
+    cores: null,
     isOfProfiles: true,
     calculated: { volumeGiB: Math.ceil(volumeGiB) },
   }

@@ -3,6 +3,8 @@ import type { ContainerFile, ContainerInput } from './container-settings.ts'
 
 /** The operator gives the JVM this share of the memory limit. */
 export const HEAP_SHARE = 0.8
+/** With fewer cores, the JVM chooses the serial collector. */
+const USUAL_CORES = 2
 /** The operator has its own defaults for these. */
 const OWN_DEFAULTS = ['tickTime', 'snapCount', 'snapSizeLimitInKb', 'preAllocSize']
 
@@ -22,7 +24,7 @@ export function stackable(input: ContainerInput): ContainerFile {
   const defaults = OWN_DEFAULTS.map((key) => [key, effectiveValue(input, key) ?? ''] as const)
   const overrides = { ...Object.fromEntries(defaults), ...Object.fromEntries(withStatusWord(held.settings)) }
   const resources = {
-    cpu: { min: '500m', max: String(cores) },
+    cpu: { min: '500m', max: String(cores ?? USUAL_CORES) },
     memory: { limit: `${Math.ceil(heapMiB / HEAP_SHARE)}Mi` },
     storage: { data: { capacity: '20Gi' } },
   }
@@ -44,6 +46,9 @@ export function stackable(input: ContainerInput): ContainerFile {
   const notes = [
     `The operator encrypts connections with TLS. The measurement had ${measuredTls}, so expect a lower throughput.`,
     'Replace productVersion if your operator does not support it; it must be a full version.',
+    cores === null
+      ? `Choose cpu.max. zktune does not know your hardware, and has assumed ${USUAL_CORES} cores.`
+      : 'cpu.max comes from the hardware profile.',
     'Choose the storage size. Log and snapshots share one volume.',
     ...(plan.observers === 0
       ? []

@@ -1,4 +1,4 @@
-/** The opening of the answer to `--quick --profile`. New servers have no values of today to compare with. */
+/** The opening of the answer to `--quick` for new servers. New servers have no values of today to compare with. */
 import { MIB } from '../../../base/kernel/units.ts'
 import { counted, dateText } from '../../../base/text/numbers.ts'
 import { memoryFor } from '../../../config/sizing/memory.ts'
@@ -66,8 +66,10 @@ export function setupBlocks(all: readonly SetupStep[]): Document {
 }
 
 export function needsOf({ heapMiB }: Pick<NewServers, 'heapMiB'>, sizing: Sizing | null): readonly Fact[] {
+  const { znodes, dataBytes, writesPerSecond, connections } = sizing?.production ?? {}
+  const hasDemand = (znodes ?? dataBytes ?? writesPerSecond ?? connections) !== undefined
   const others = (sizing?.sizes ?? []).flatMap(({ key, calculated, isLowerBound }): readonly Fact[] => {
-    const isShown = calculated !== null && (key === VOLUME_KEY || key === 'container.openFiles')
+    const isShown = calculated !== null && hasDemand && (key === VOLUME_KEY || key === 'container.openFiles')
     return isShown ? [[sizeName(key), `${isLowerBound === true ? 'at least ' : ''}${sizeValue(key, calculated)}`]] : []
   })
   return [

@@ -1,20 +1,22 @@
 /** The commands that follow a recommendation. */
+import { counted } from '../../../base/text/numbers.ts'
 import { ALL_RECOMMENDED } from '../../../config/deployment/offer.ts'
 import { stopsServer } from '../../../config/lint/harm.ts'
 import { isBlocked, type WrittenPlan } from '../../../config/rollout/written-plan.ts'
-import { awaitingConsent } from '../../../tools/recommend/proposal.ts'
+import { awaitingConsent, isWithdrawn, listedChanges } from '../../../tools/recommend/proposal.ts'
 import { isAcute } from '../../../tools/recommend/recommend-facts.ts'
 import {
-  isMeasured,
-  type Recommendation,
   hasConfiguration,
   isForNewServers,
+  isMeasured,
+  type Recommendation,
 } from '../../../tools/recommend/recommendation.ts'
 import { ranApacheFileOnBuiltin } from '../../bench/next-command.ts'
-import { commandAfter, line, type Document } from '../../document/document.ts'
+import { commandAfter, type Document, line } from '../../document/document.ts'
 import { checkCommand, continueCommand } from '../check-command.ts'
+import type { RecommendedDeployment } from '../files/recommended-deployment.ts'
 import { PAGE_FILE } from '../recommendation-files.ts'
-import { type Destination, checklistIn } from '../rollout-section.ts'
+import { checklistIn, type Destination } from '../rollout-section.ts'
 import { afterRunning } from '../running-section.ts'
 
 export interface NextCommands {
@@ -42,7 +44,8 @@ export function nextSteps(
   destination: Destination,
   rollout: WrittenPlan | null,
   next: NextCommands,
-): { readonly first: Document; readonly further: Document } {
+  changed: RecommendedDeployment | null,
+): { readonly first: Document; readonly pointer: Document; readonly further: Document } {
   const { folder } = destination
   const { trouble, running, proposals } = recommendation
   const needsRepair = rollout !== null && isBlocked(rollout)
@@ -67,21 +70,33 @@ export function nextSteps(
   return {
     first: [
       running && afterRunning(running, folder),
-      writtenFile(recommendation, destination),
+      writtenFile(recommendation, destination, changed?.patched.length === 0),
       first?.textAfter('Next:') ?? accept,
-      first?.namesPage === true ? null : line(`Reasons and steps: ${folder}/${PAGE_FILE}`),
     ],
+    pointer: first?.namesPage === true ? null : line(`Reasons and steps: ${folder}/${PAGE_FILE}`),
     further: further.map(({ lead, textAfter }) => textAfter(lead)),
   }
 }
 
 /** A name such as `new.cfg` is a folder too. */
-function writtenFile(recommendation: Recommendation, { folder, config }: Destination): Document {
+function writtenFile(recommendation: Recommendation, { folder, config }: Destination, isUnchanged: boolean): Document {
   const hasFile = hasConfiguration(recommendation) && recommendation.running === null
   return [
     LIKE_A_FILE.test(folder) ? line(`--output names a folder, so the files are in ${folder}/`) : null,
-    hasFile ? line(`Wrote ${config ?? `${folder}/zoo.cfg`}`) : null,
+    hasFile
+      ? line(
+          `Wrote ${config ?? `${folder}/zoo.cfg`}`,
+          isUnchanged ? `, unchanged: ${whyUnchanged(recommendation)}` : '',
+        )
+      : null,
   ]
+}
+
+function whyUnchanged(recommendation: Recommendation): string {
+  const { length } = awaitingConsent(recommendation)
+  if (length > 0) return `${counted(length, 'change')} ${length === 1 ? 'needs' : 'need'} your consent`
+  if (isWithdrawn(recommendation)) return 'the rehearsal failed'
+  return listedChanges(recommendation).length > 0 ? 'the changes are outside this file' : 'no change is recommended'
 }
 
 function deployStep(recommendation: Recommendation, folder: string): Step {

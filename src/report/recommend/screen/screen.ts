@@ -116,7 +116,12 @@ export function screenOf(recommendation: Recommendation, parts: ScreenParts): Do
     return newServersScreen(recommendation, newServers, { ...shared, next: parts.next })
   }
   const style = { hasColour: false, hasUnicode: false, columns: SCREEN.columns }
-  let detail = WHOLE
+  // Without facts of production, a dismissal rests on assumptions.
+  const isPlain =
+    isMeasured(recommendation) &&
+    recommendation.tuning.race !== undefined &&
+    recommendation.plan.production === undefined
+  let detail = { ...WHOLE, hasDismissed: !isPlain }
   for (const cut of CUTS) {
     const lines = terminalText(screenWith(recommendation, parts, detail), style)
       .trimEnd()

@@ -3,12 +3,13 @@
  * durability or security, or locks clients out.
  */
 import { findKnob } from '../../../config/catalogue/catalogue.ts'
+import { ignoredBy } from '../../../config/catalogue/known-since.ts'
 import { lacksFix } from '../../../config/catalogue/release.ts'
-import { fileNameOf, fileWordsOf, partOf, type DeploymentPart } from '../../../config/deployment/change-keys.ts'
+import { type DeploymentPart, fileNameOf, fileWordsOf, partOf } from '../../../config/deployment/change-keys.ts'
 import type { ValueChange } from '../../../config/deployment/fix.ts'
 import { mustBeOffer } from '../../../config/deployment/offer.ts'
 import type { ServerView } from '../../../config/deployment/server-view.ts'
-import { ignoredBy } from '../../../config/catalogue/known-since.ts'
+import { javaLong } from '../../../config/zoocfg/java-number.ts'
 import { isMemberKey } from '../../../config/zoocfg/members.ts'
 
 type EditRisk =
@@ -49,6 +50,14 @@ export function riskOf(change: ValueChange, view: ServerView): EditRisk {
   const knob = findKnob(key)
   const fallback = view.defaultOf(key)?.toString()
   if (knob === null || ignoredBy(key, view.release) !== null || (from ?? fallback) === (to ?? fallback)) return NONE
+  // Apache uses the default in place of such a malformed number.
+  if (
+    knob.onInvalid !== 'refuse' &&
+    FILE_SIZES.includes(key) &&
+    String(view.number(key)) === (to ?? fallback) &&
+    javaLong(from ?? '') === null
+  )
+    return NONE
   if (key === 'autopurge.purgeInterval' && Number(to) > 0) return NONE
   if (key === 'autopurge.snapRetainCount' && Number(to) >= (view.number(key) ?? 0)) return NONE
   if (key === 'clientPort' && from === null && !showsWishForTls(view)) return CONSENT

@@ -5,6 +5,7 @@ import type { ServerView } from '../../../config/deployment/server-view.ts'
 import { wishesBeforeStart } from '../../../config/lint/edit-gate.ts'
 import { needsRepair } from '../../../config/lint/harm.ts'
 import type { LintFinding } from '../../../config/lint/lint-rule.ts'
+import { withoutDefaultLines } from '../default-values.ts'
 import type { ProposalParts } from '../proposal.ts'
 import { riskOf } from './edit-risk.ts'
 
@@ -31,10 +32,14 @@ export function lintEditParts(edits: readonly LintEdit[], view: ServerView): rea
       name: isOnlyOne ? rule : `${rule}-${subject}`,
       source: 'lint',
       findings,
-      changes: changes.map((change) => {
-        const own = findings.find((each) => each.key === change.key) ?? findings[0]
-        return { ...change, why: `${own.message} (${own.rule})` }
-      }),
+      changes: changes
+        .flatMap((change) =>
+          change.to === null ? withoutDefaultLines([change], (each) => view.written(each)) : change,
+        )
+        .map((change) => {
+          const own = findings.find((each) => each.key === change.key) ?? findings[0]
+          return { ...change, why: `${own.message} (${own.rule})` }
+        }),
       gain: `${messageSentence(message)}${prices.size === 0 ? '' : ` The price: ${[...prices].join('; ')}.`}`,
       basis: 'calculated',
       price: isFree ? null : { question, losses: [] },

@@ -1,12 +1,13 @@
 /** The sources of a race. They only propose, and run no trial. */
 import { findKnob } from '../../../config/catalogue/catalogue.ts'
 import { engineSupport } from '../../../config/catalogue/engine-support.ts'
+import { gapsOf } from '../../../config/profile/gaps/plan-gaps.ts'
 import { settingOrigin } from '../../../config/profile/origin.ts'
 import type { RunPlan } from '../../../config/profile/plan.ts'
-import { gapsOf } from '../../../config/profile/gaps/plan-gaps.ts'
 import { keysThatNeed } from '../default-values.ts'
 import type { PlannedChange, PromisingChange, RaceUse } from '../known/known-change.ts'
 import { KNOWN_CHANGES } from '../known/known-changes.ts'
+import { defaultOfferName } from '../lint/slow-values.ts'
 import { written } from '../measured-limits.ts'
 import type { Proposal } from '../proposal.ts'
 import type { ProposedFix } from '../proposed-fix.ts'
@@ -122,7 +123,7 @@ function removal(settings: PromisingChange, plan: RunPlan): Candidate {
   const [key = '', ...others] = Object.keys(settings)
   const further = others.filter((each) => !keysThatNeed(key).includes(each))
   const label = `remove ${[key, ...further].map((each) => `${each}=${written(plan, each)}`).join(', ')}`
-  return { name: `default-${key.toLowerCase()}`, source: 'own', label, settings }
+  return { name: defaultOfferName(key), source: 'own', label, settings }
 }
 
 function ignoredCandidates({ plan, space }: CandidateSources): readonly Candidate[] {

@@ -166,5 +166,6 @@ function nextSeries(all: readonly Series[], task: ComparisonTask): Series | unde
   if (proof === 'price') return seriesOf(effects.filter(isPriceOpen))
   if (proof === 'none' || (best !== null && hasGain(best, proof)))
     return seriesOf(effects.filter((each) => isLossOpen(each) || (proof === 'verdict' && each.pairs === PAIRS_MIN)))
-  return seriesOf(gainsIn(all, task).filter((effect) => isGainOpen(effect, proof)))
+  const isLikelyLoss = (effect: RaceEffect): boolean => isLossOpen(effect) && effect.pairs === PAIRS_MIN
+  return seriesOf(gainsIn(all, task).filter((effect) => isGainOpen(effect, proof) || isLikelyLoss(effect)))
 }

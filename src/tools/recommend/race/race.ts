@@ -201,7 +201,7 @@ export class Race {
       const { candidates } = leader
       const own = await this.#leaveOut(candidates, 'verdict')
       const comparison = own.best === null && own.isCutShort ? leader.comparison : own
-      const isLarge = own.isCutShort && sizeOf({ candidates, comparison }) >= factors.clearLead
+      const isLarge = own.isCutShort && sizeOf({ candidates, comparison }) >= factors.outweighingGain
       const stays = leads(comparison) && (isBetter(comparison) || isLarge)
       this.#leaders = this.#leaders.flatMap((each) =>
         each === leader ? [{ candidates, comparison }].filter(() => stays) : each,

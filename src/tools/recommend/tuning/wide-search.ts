@@ -12,7 +12,7 @@ import type { RaceLoad } from '../race/race-loads.ts'
 import type { Candidate } from '../race/race-result.ts'
 import { loadEffects } from '../race/race-summary.ts'
 import type { Race } from '../race/race.ts'
-import { type Configuration, withKeysOf } from '../space/configuration-space.ts'
+import { type Configuration, type ConfigurationSpace, withKeysOf } from '../space/configuration-space.ts'
 import type { LoggedTrial } from '../trial-log.ts'
 import { ablate, ABLATION_BLOCKS } from './ablation.ts'
 import { explore } from './exploration.ts'
@@ -53,7 +53,7 @@ async function testWinner(
   const { space, budget, trialsAtOtherLoads = 0 } = tuning
   const reduced = await tryDefaults(tuning, reduce(tuning, winner, doesStartFail))
   const ablated = await ablateWinner(tuning, reduced)
-  const changes = await enter(doesStartFail || isRepeated ? ablated : await playOff(tuning, ablated), entry)
+  const changes = await enter(doesStartFail || isRepeated ? ablated : await playOff(tuning, ablated), space, entry)
   const tried = changes.filter((change) => !reduced.changes.includes(change))
   const isHarmOnly =
     tried.length > 0 && tried.every(({ kind, atLoads }) => kind === 'put-back' && isHarm(atLoads?.ordinary))
@@ -69,10 +69,11 @@ async function testWinner(
 
 async function enter(
   { configuration, groups, changes }: Winner,
+  space: ConfigurationSpace,
   { race, others }: Entry,
 ): Promise<readonly ChangeVerdict[]> {
   if (groups.length === 0) return changes
-  const candidates = groups.map((keys): Candidate => {
+  const candidates = space.dependentGroups(groups.flat()).map((keys): Candidate => {
     const lines = [...configuration].filter(([key]) => keys.includes(key))
     const label = lines.map((line) => line.join('=')).join(', ')
     return { name: keys.join(','), source: 'search', label, settings: Object.fromEntries(lines) }
