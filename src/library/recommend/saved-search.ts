@@ -14,8 +14,8 @@ import { budgetText, parseBudget } from '../../tools/recommend/budget.ts'
 import type { FixedStart } from '../../tools/recommend/fixed-start.ts'
 import { Journal, JOURNAL_FILE } from '../../tools/recommend/journal.ts'
 import type { MeasuredRecommendation } from '../../tools/recommend/recommendation.ts'
-import { isCutByBudget, readRecord, recordJson } from '../../tools/recommend/trial-log.ts'
 import type { SpaceOptions } from '../../tools/recommend/space/search-space.ts'
+import { isCutByBudget, type LoggedTrial, readRecord, recordJson } from '../../tools/recommend/trial-log.ts'
 import { checkEntries } from './journal-shapes.ts'
 import { JOURNAL_VERSION, type SearchDecisions, type Session } from './recommend-session.ts'
 import { readRecommendation } from './saved-recommendation.ts'
@@ -75,6 +75,8 @@ const FIXED_BY_0_1_0: ReadonlySet<string> = new Set([
   'yes-no-switch-wrong-word',
 ])
 
+/** A version of the journal. */
+const FIRST_WITH_RACE = 9
 /** The default of zktune 0.1.0. */
 const WARMUP_0_1_0_MS = 2_000
 /** The default of zktune 0.1.0, which counted short trials in part. */
@@ -116,8 +118,9 @@ function finishedIn(
   if (saved === null || !('verdict' in saved.result)) return null
   const { result } = saved
   const trials = entries.flatMap((entry) => readRecord(entry) ?? [])
+  // The result does not count the trials of void pairs.
   const isCurrent =
-    result.trials === trials.length && (budget === undefined || result.budget === budgetText(parseBudget(budget, true)))
+    result.trials <= trials.length && (budget === undefined || result.budget === budgetText(parseBudget(budget, true)))
   return isCurrent ? restoredTrials(result, trials) : null
 }
 
@@ -138,7 +141,7 @@ export function renewJournal(folder: string, budget: string | undefined): void {
   const unused = later
     .flatMap((entry) => readRecord(entry, 'spare-trial') ?? [])
     .filter(({ startedAt }) => !used.some((trial) => trial.startedAt === startedAt))
-  const spare = [...used, ...unused]
+  const spare = withSuperseded([...used, ...unused], session)
     .filter((trial) => !isCutByBudget(trial))
     .map((trial) => ({ ...recordJson(trial), kind: 'spare-trial' }))
   const first = { ...session, schemaVersion: JOURNAL_VERSION, firstVersion, flags: { ...flags, budget } }
@@ -146,6 +149,16 @@ export function renewJournal(folder: string, budget: string | undefined): void {
   const load = later.filter(({ kind, name }) => kind === 'measurement' && name === 'calibration')
   const lines = [first, ...load, ...spare].map((entry) => JSON.stringify(entry))
   writeOutputFile(resolve(folder, JOURNAL_FILE), `${lines.join('\n')}\n`)
+}
+
+/** The race has replaced the guided search, and can use only its trial of the start. */
+function withSuperseded(
+  trials: readonly LoggedTrial[],
+  { schemaVersion, began }: StoredSession,
+): readonly LoggedTrial[] {
+  const [first, ...later] = trials.filter(({ check }) => check?.known === undefined)
+  if (schemaVersion >= FIRST_WITH_RACE || began?.isGuided !== true || first?.outcome.kind !== 'measured') return trials
+  return trials.map((trial) => (later.includes(trial) ? { ...trial, isSuperseded: true } : trial))
 }
 
 function migrated(session: StoredSession, entries: readonly unknown[]): Omit<SavedSearch, 'finished'> {

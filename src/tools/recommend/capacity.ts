@@ -33,7 +33,7 @@ export interface CarriedLoad {
   readonly p99Ms: number | null
 }
 
-export type CapacityOptions = Pick<BenchOptions, 'signal' | 'onProgress' | 'onLeftBehind' | 'hosts' | 'opens'>
+type CapacityOptions = Pick<BenchOptions, 'signal' | 'onProgress' | 'onLeftBehind' | 'hosts' | 'opens'>
 
 /** Duration in trial lengths; longer than a trial because it is split into several parts. */
 const LENGTHS_OF_TRIAL = 2

@@ -69,7 +69,7 @@ export interface RecommendTask {
   readonly averageWrites: number | null
 }
 
-export interface TransferOptions {
+interface TransferOptions {
   /** See `HeldSpace`. */
   readonly onSharedCores: readonly PromisingChange[]
   /** Null: the plan emulates no slower disk. */

@@ -55,10 +55,7 @@ export function searchParts(results: TrialResults, isAnyGainWanted = true): read
   const figures = confirmed ?? (before === null || after === null ? null : { metric, before, after })
   const dismissal = isAnyGainWanted || figures === null || isWorthwhile(figures) ? null : tooLittle(figures)
   const benefit = { metric, isEstimate: false }
-  const price = priceOfAll(
-    kept,
-    results.tuning.guided !== undefined && forbiddingLosses(race?.confirmation ?? [], candidates).length > 0,
-  )
+  const price = priceOfAll(kept, forbiddingLosses(race?.confirmation ?? [], candidates).length > 0)
   const objection = whyNotMembers(changes, results)
   return [
     { name: SEARCH_OFFER, source: 'search', changes, gain, basis: 'measured', price, benefit, dismissal, objection },

@@ -30,7 +30,7 @@ export type TrialPurpose = 'given' | 'screening' | 'search' | 'ablation' | 'vali
 
 export interface TrialCheck {
   readonly load: CheckedLoad
-  /** Of the ordinary load. Absent: see `CheckedLoad`. */
+  /** The rate of the ordinary load. Absent: see `CheckedLoad`. */
   readonly ratePerSecond?: number
   /** `settings`: those of a candidate that are outside the search space. */
   readonly alternative?: Alternative | { readonly kind: 'settings'; readonly settings: PromisingChange }
@@ -93,6 +93,8 @@ export interface LoggedTrial extends TrialRequest {
   readonly tookMs: number
   /** Why the trial was repeated: hosts that were lost, with the reason; absent: it was not. */
   readonly lostHosts?: readonly string[]
+  /** From the guided search of an earlier release. It fits no pair of the race, so it gives no figure and uses no budget. */
+  readonly isSuperseded?: true
   /** Only for a trial of a pair. */
   readonly signs?: TrialSigns
 }
@@ -154,16 +156,23 @@ export class TrialLog {
 
   /** The trials under the conditions of the search. */
   get records(): readonly LoggedTrial[] {
-    return this.#records.filter((trial) => trial.check === undefined && !this.#void.has(trial))
+    return this.all.filter((trial) => trial.check === undefined && !this.#void.has(trial))
   }
 
   get checks(): readonly LoggedTrial[] {
-    return this.#records.filter((trial) => trial.check !== undefined && !this.#void.has(trial))
+    return this.all.filter((trial) => trial.check !== undefined && !this.#void.has(trial))
   }
 
   /** Both kinds in order, and the trials of void pairs, which have used the budget too. */
   get all(): readonly LoggedTrial[] {
-    return this.#records
+    return this.#records.filter(({ isSuperseded }) => isSuperseded !== true)
+  }
+
+  /** Gives the superseded trials their place in the journal. @returns their number */
+  async keepSuperseded(): Promise<number> {
+    const superseded = this.#spare.filter(({ isSuperseded }) => isSuperseded === true)
+    for (const trial of superseded) await this.trial(trial)
+    return superseded.length
   }
 
   /** The unused spare trials that explored the same knobs. They cost no time, so the search takes them all. */
@@ -175,7 +184,7 @@ export class TrialLog {
 
   /** Total duration of all trials so far. */
   get tookMs(): number {
-    return this.#records.reduce((sum, { tookMs }) => sum + tookMs, 0)
+    return this.all.reduce((sum, { tookMs }) => sum + tookMs, 0)
   }
 
   get servers(): RunTrial['servers'] {

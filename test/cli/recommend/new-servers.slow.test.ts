@@ -12,6 +12,9 @@ const PROFILES = ['cluster', 'storage', 'security']
 /** The findings that a profile asks for. */
 const ASKED: Readonly<Record<string, readonly string[]>> = { volatile: ['force-sync-off'] }
 
+/** Only a security profile ends these risks. */
+const LEFT_TO_PROFILES = /^(clients|peers)-un(authenticated|encrypted)$/
+
 async function quick(line: string) {
   const output = join(folderWith({}), 'new')
   const { code, stdout, stderr } = await zktune('recommend', '--quick', '--output', output, ...line.split(' '))
@@ -31,6 +34,12 @@ test.each(PROFILES)('lint finds only what %s asks for, and the answer names it',
     for (const { effect } of serious) expect('basis' in result && result.newServers?.warnings.join()).toContain(effect)
     if (name in ASKED) continue
     expect((await zktune('lint', file)).code, file).toBe(0)
+    const { stdout } = await zktune('lint', '--security', '--json', file)
+    const risks = (JSON.parse(stdout) as { findings: { rule: string; severity: string }[] }).findings
+    expect(
+      risks.filter(({ rule, severity }) => severity !== 'info' && !LEFT_TO_PROFILES.test(rule)),
+      file,
+    ).toEqual([])
     const { screen } = await quick(file)
     expect(screen, file).toContain('No change')
     expect(screen, file).not.toMatch(/Recommended|Left to you|Upgrade to/)
@@ -63,6 +72,16 @@ test('combines three profiles with the sizes for the data', async () => {
 test('takes the number of servers from --tolerate, and warns if the profile has fewer', async () => {
   expect((await quick('--profile durable --tolerate 2')).read('zoo.cfg')).toContain('server.5=')
   expect((await quick('--profile small-cluster --tolerate 2')).screen).toContain('3 is not enough')
+})
+
+test.each([
+  ['--quick', 3],
+  ['--servers 5 --memory 8GB', 5],
+  ['--servers 5 --tree 1000x1KiB', 5],
+])('answers %s with the files for %i new servers', async (line, count) => {
+  const { screen } = await quick(line)
+  expect(screen).toMatch(new RegExp(`^Wrote zoo.cfg and java.env for ${count} new servers.* heap .*Your steps`))
+  expect(screen.includes(' volume ')).toBe(line.includes('--tree'))
 })
 
 test('warns if the default heap does not fit the stated memory', async () => {

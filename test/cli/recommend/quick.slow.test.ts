@@ -157,7 +157,6 @@ test('a heap for test servers in the environment is not taken for that of produc
 })
 
 test.each([
-  ['', /nothing to calculate from/],
   ['--tree 10x1B --budget 5m', /--budget: this flag is for a measurement/],
   ['--tree 10x1B --accept smaller-heap', /no offer "smaller-heap"/],
   ['- --tree 10x1B', /a diff needs a file/],

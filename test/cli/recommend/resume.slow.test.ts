@@ -75,7 +75,7 @@ function finishedSearch(version: number) {
   return { journal, result: JSON.parse(result) as RecommendDocument }
 }
 
-test.each([1, 2, 3, 4, 5, 6, 7])(
+test.each([1, 2, 3, 4, 5, 6, 7, 8])(
   'a finished search with a journal of version %d keeps its result without a trial',
   async (version) => {
     const { journal, result } = finishedSearch(version)
@@ -104,10 +104,12 @@ test('an offer of zktune 0.2.0 is accepted without a trial', async () => {
   expect(readFileSync(join(folder, 'adv', 'journal.ndjson'), 'utf8')).toBe(journal)
 })
 
-test.each([1, 2, 3, 4, 5, 6, 7])(
+test.each([1, 2, 3, 4, 5, 6, 7, 8])(
   'an interrupted search with a journal of version %d goes on with all its trials',
   async (version) => {
-    const lines = finishedSearch(version).journal.split('\n').slice(0, 8)
+    const lines = finishedSearch(version)
+      .journal.split('\n')
+      .slice(0, version < 8 ? 8 : 9)
     const file = join(folder, 'adv', 'journal.ndjson')
     // The result stays, as it does when a search with a larger budget is interrupted.
     writeFileSync(file, `${lines.join('\n')}\n`)
@@ -163,7 +165,7 @@ test('a resumed search does not recommend the fix of an earlier release that mov
 }, 60_000)
 
 test.each([
-  [1, 'schemaVersion', { schemaVersion: 9 }],
+  [1, 'schemaVersion', { schemaVersion: 10 }],
   [1, 'flags.budget', { flags: { budget: 20 } }],
   [1, 'host.cores', { host: {} }],
   [2, 'configuration', { configuration: null }],

@@ -249,7 +249,7 @@ describe('a lower syncLimit', () => {
   test('is recommended after two weeks of short pauses, and waits for consent', async () => {
     const world = { figures: SHORT_SESSIONS, seconds: DAYS }
     const { screen, written, folder, recommendation } = await adviceFor(world)
-    expect(screen).toMatch(/in a hang +11\S* s +5\S* s[^]*needs your consent[^]*Next: .*--accept recommended/)
+    expect(screen).toMatch(/, needs your consent[^]*in a hang +11\S* s +5\S* s[^]*Next: .*--accept recommended/)
     expect(written).toEqual({})
     expect(recommendation.predictions).toContainEqual(
       expect.objectContaining({ metric: 'wait.hang', promised: 11_000 }),

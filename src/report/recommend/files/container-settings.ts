@@ -30,7 +30,7 @@ export interface ContainerInput {
   /** Sentences about options that the user must add. */
   readonly jvmNotes: readonly string[]
   /** Cores that the measured servers could use. */
-  /** Of each server; null: unknown. */
+  /** The cores of each server; null: unknown. */
   readonly cores: number | null
   /** True if profiles, and no file of the user, have chosen the security. */
   readonly isOfProfiles?: boolean

@@ -118,7 +118,7 @@ export function publishedTrials(recommendation: MeasuredRecommendation): Recomme
     ...(tuning.guided && { guided: tuning.guided }),
     start: Object.fromEntries(start),
     recommended: Object.fromEntries(recommended),
-    trials: records.length + (tuning.checks?.length ?? 0) + knownTrials,
+    trials: records.length + (tuning.checks?.length ?? 0) + (tuning.supersededTrials ?? 0) + knownTrials,
     spentTrials: spentTrials + knownTrials,
   }
 }

@@ -63,8 +63,9 @@ function restoredAdvice(result: RemoteAdvice): Recommendation {
 
 export function restoredTrials(
   { known, ...result }: RecommendDocument,
-  records: readonly LoggedTrial[],
+  all: readonly LoggedTrial[],
 ): MeasuredRecommendation {
+  const records = all.filter(({ isSuperseded }) => isSuperseded !== true)
   const checks = records.filter(({ check }) => check !== undefined && check.known === undefined)
   const tuning = {
     ...result,
@@ -72,6 +73,7 @@ export function restoredTrials(
     recommended: new Map(Object.entries(result.recommended)),
     records: records.filter(({ check }) => check === undefined),
     ...(result.guided && { guided: result.guided }),
+    supersededTrials: all.length - records.length,
     spentTrials: result.spentTrials - (known?.trials ?? 0),
     ...(checks.length === 0 ? {} : { checks }),
   }

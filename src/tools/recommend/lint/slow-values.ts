@@ -31,7 +31,7 @@ export function slowValueProposals(facts: RecommendFacts, others: readonly Propo
   if (server === null) return []
   const view = new ServerView(server, releaseIn(facts))
   const question = 'Can you do without it? A run without --quick measures its effect.'
-  const values = new Map(
+  const values = new Map<string, { readonly gain: string; readonly question: string }>(
     slowFindings.flatMap(({ key, message }) =>
       key === null ? [] : [[key, { gain: messageSentence(message), question }] as const],
     ),

@@ -11,7 +11,7 @@ import { runPairs } from '../trial-pairs.ts'
 import type { TrialBudget } from '../tuning/trial-budget.ts'
 import type { RaceLoad } from './race-loads.ts'
 import type { Candidate, RaceEffect } from './race-result.ts'
-import { clearestFirst, hasGain, isGainOpen, isLossOpen, isPriceOpen, type Proof } from './race-rule.ts'
+import { clearestFirst, gainOf, hasGain, isGainOpen, isLossOpen, isPriceOpen, type Proof } from './race-rule.ts'
 
 /** The settings in which a side differs from the repaired file, or the same with a faster disk. */
 export interface RaceSide {
@@ -44,7 +44,12 @@ export interface Comparison {
 interface Series {
   readonly load: RaceLoad
   readonly requests: readonly [without: TrialRequest, withChange: TrialRequest]
-  readonly measured: { readonly pairs: MetricPair[]; blocks: number; failure: string | null }
+  readonly measured: {
+    readonly pairs: MetricPair[]
+    effects: readonly RaceEffect[]
+    blocks: number
+    failure: string | null
+  }
 }
 
 const { interval: PAIRS_MIN } = THRESHOLDS.pairs
@@ -71,7 +76,7 @@ export class Comparisons {
     // A single pair gives no figure, so a series begins only with room for two.
     const fits = ({ load, measured }: Series): boolean =>
       !this.#log.all.some(({ outcome, purpose }) => outcome.kind === 'stopped' && purpose !== 'search') &&
-      this.#budget.leftForTests - task.reserved >=
+      this.#budget.left - task.reserved >=
         2 * Math.max(1, PAIRS_MIN - measured.blocks) * this.#budget.costOf(load.fraction)
     for (;;) {
       const open = nextSeries(all, task)
@@ -85,7 +90,7 @@ export class Comparisons {
     const requests = [this.#requestOf(sides[0], load, purpose), this.#requestOf(sides[1], load, purpose)] as const
     const isNew = confirms !== undefined && load.metrics.includes(confirms)
     const key = JSON.stringify([isNew, requests.map((each) => ({ ...each, configuration: [...each.configuration] }))])
-    const measured = this.#measured.get(key) ?? { pairs: [], blocks: 0, failure: null }
+    const measured = this.#measured.get(key) ?? { pairs: [], effects: [], blocks: 0, failure: null }
     this.#measured.set(key, measured)
     return { load, requests, measured }
   }
@@ -102,7 +107,7 @@ export class Comparisons {
     return { purpose: 'check', configuration, fraction, check: { ...check, ...(alternative && { alternative }) } }
   }
 
-  async #measure({ requests, measured }: Series, isOpen: () => boolean): Promise<void> {
+  async #measure({ load, requests, measured }: Series, isOpen: () => boolean): Promise<void> {
     // The sides change their JVMs with every block, also across a pause of their series.
     const sides = measured.blocks % 2 === 0 ? requests : requests.toReversed()
     const { blocks } = await runPairs<TrialRequest>(this.#log, {
@@ -116,6 +121,7 @@ export class Comparisons {
         if (withChange?.kind === 'failed') measured.failure = withChange.what
         if (without?.kind === 'measured' && withChange?.kind === 'measured')
           measured.pairs.push([without.metrics, withChange.metrics, soFar.conditionsOf(...requests)])
+        measured.effects = effectsIn(measured.pairs, load)
       },
     })
     if (blocks.length === 0 && isOpen()) measured.blocks += EMPTY_BLOCKS_MAX
@@ -126,7 +132,7 @@ export function configurationOf({ settings }: RaceSide, start: Configuration): C
   return new Map([...start].map(([key, value]) => [key, settings[key] ?? value]))
 }
 
-function effectsIn({ load, measured: { pairs } }: Series): readonly RaceEffect[] {
+function effectsIn(pairs: readonly MetricPair[], load: RaceLoad): readonly RaceEffect[] {
   return load.metrics.flatMap((metric): RaceEffect | [] => {
     const effect = effectOn(metric, pairs)
     const { isSettled, lowerBounds } = judgeMetric(metric, pairs)
@@ -139,13 +145,13 @@ function effectsIn({ load, measured: { pairs } }: Series): readonly RaceEffect[]
 
 /** The figures whose gain counts, the clearest first. */
 function gainsIn(all: readonly Series[], { confirms }: ComparisonTask): readonly RaceEffect[] {
-  const effects = all.filter(({ load }) => load.countsGains).flatMap(effectsIn)
+  const effects = all.filter(({ load }) => load.countsGains).flatMap(({ measured }) => measured.effects)
   return clearestFirst(effects.filter(({ metric }) => metric === (confirms ?? metric)))
 }
 
 function standing(all: readonly Series[], task: ComparisonTask): Omit<Comparison, 'isCutShort'> {
   const [best = null] = gainsIn(all, task)
-  const others = all.flatMap(effectsIn).filter(({ metric }) => metric !== best?.metric)
+  const others = all.flatMap(({ measured }) => measured.effects).filter(({ metric }) => metric !== best?.metric)
   const [failure = null] = all.flatMap(({ measured }) => measured.failure ?? [])
   return { effects: best === null ? others : [best, ...others], best, failure }
 }
@@ -164,7 +170,9 @@ function nextSeries(all: readonly Series[], task: ComparisonTask): Series | unde
     )[0]
   if (lacking !== undefined) return lacking
   if (proof === 'price') return seriesOf(effects.filter(isPriceOpen))
-  if (proof === 'none' || (best !== null && hasGain(best, proof)))
+  if (proof === 'none')
+    return seriesOf(effects.filter((each) => isLossOpen(each) && gainOf(each) > THRESHOLDS.factors.bearableHarm))
+  if (best !== null && hasGain(best, proof))
     return seriesOf(effects.filter((each) => isLossOpen(each) || (proof === 'verdict' && each.pairs === PAIRS_MIN)))
   const isLikelyLoss = (effect: RaceEffect): boolean => isLossOpen(effect) && effect.pairs === PAIRS_MIN
   return seriesOf(gainsIn(all, task).filter((effect) => isGainOpen(effect, proof) || isLikelyLoss(effect)))

@@ -48,10 +48,11 @@ export function isClear({ verdict, pairs, low, high }: MetricEffect): boolean {
   return pairs >= PAIRS.verdict && (low > least || high < 1 / least)
 }
 
-/** Whether the pairs exclude a difference that counts. */
+/** Whether the estimate is too small to count, and the pairs exclude twice that limit. */
 export function isSame(effect: RaceEffect): boolean {
-  const least = leastFactor(effect)
-  return effect.isGeneratorFull !== true && effect.high < least && effect.low > 1 / least
+  const most = 2 * leastFactor(effect) - 1
+  const isSmall = !isLead(effect) && !isLoss(effect)
+  return effect.isGeneratorFull !== true && isSmall && effect.high < most && effect.low > 1 / most
 }
 
 /** The verdicts come first, and then the estimates that are farthest beyond their limit. */
@@ -75,7 +76,12 @@ export function forbiddingLosses(
   const [gain] = effects
   const mayLose =
     gain !== undefined && gainOf(gain) >= factors.outweighingGain && candidates.some(({ source }) => source === 'own')
-  return effects.filter((effect) => isLoss(effect) && !(mayLose && gainOf(effect) >= factors.bearableHarm))
+  // A stated objective outranks the throughput.
+  const counts = ({ metric }: RaceEffect): boolean =>
+    MEDIANS.includes(metric) || candidates.every(({ source }) => source !== 'search')
+  return effects.filter(
+    (effect) => isLoss(effect) && counts(effect) && !(mayLose && gainOf(effect) >= factors.bearableHarm),
+  )
 }
 
 export function hasGain(effect: RaceEffect, proof: Proof): boolean {

@@ -93,11 +93,14 @@ export class Race {
     const effects = new Map<Candidate, readonly RaceEffect[]>()
     for (const candidate of candidates) {
       const own = isHarmful(whole) ? await this.#leaveOut([candidate], 'none') : whole
-      const comparison = own.effects.length === 0 && own.failure === null ? whole : own
+      // Without trials of its own, a member is to blame until another one has left.
+      const isBlamed = own.effects.length === 0 && own.failure === null && this.#members === candidates
+      const comparison = isBlamed ? whole : own
       effects.set(candidate, comparison.effects)
       if (isHarmful(comparison)) this.#drop([candidate], comparison, 'loss')
     }
-    this.#leaders = this.#members.length === 0 ? [] : [{ candidates: this.#members, comparison: whole }]
+    const comparison = isHarmful(whole) ? { ...whole, effects: [], failure: null } : whole
+    this.#leaders = this.#members.length === 0 ? [] : [{ candidates: this.#members, comparison }]
     return effects
   }
 

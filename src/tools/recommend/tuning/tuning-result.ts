@@ -97,6 +97,8 @@ export interface TuningResult {
   /** The trials under other conditions; absent in a search of an earlier release. */
   readonly checks?: readonly LoggedTrial[]
   readonly alternatives?: readonly MeasuredAlternative[]
+  /** The number of further trials, from the method of an earlier release. Absent: none. */
+  readonly supersededTrials?: number
   /** As the budget counts them. */
   readonly spentTrials: number
 }

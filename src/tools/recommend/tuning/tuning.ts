@@ -36,6 +36,7 @@ export async function runTuning(task: TuningTask): Promise<TuningResult> {
   const budget = new TrialBudget(task)
   const model = new SearchModel({ ...task, countedFixedCost: budget.fixedCost })
   const first = await model.observe('given', space.start)
+  const supersededTrials = await log.keepSuperseded()
   const measured = first.outcome.kind === 'measured' ? first.outcome : null
   const isGuided = task.isGuided === true && measured !== null && objectiveValue(objective, measured.metrics) !== null
   const loads = raceLoads(sources?.plan ?? null, objective, !isGuided, measured?.metrics[CAPACITY] ?? null)
@@ -52,7 +53,7 @@ export async function runTuning(task: TuningTask): Promise<TuningResult> {
   })
   const offers = entries.candidates.filter(({ question }) => question !== undefined)
   const lastSteps = offers.length + Number(task.hasFasterDisk === true)
-  budget.reservedForEnd = isGuided || budget.whole < TRIALS_FOR_OFFERS ? 0 : lastSteps * (TRIALS_EACH / 2)
+  budget.reservedForEnd = isGuided || budget.whole < TRIALS_FOR_OFFERS ? 0 : lastSteps * TRIALS_EACH
   const tuning = { ...task, budget, model, trialsAtOtherLoads: THRESHOLDS.pairs.interval * others.length }
 
   const hasMore = !isGuided || entries.candidates.length > 0
@@ -61,14 +62,14 @@ export async function runTuning(task: TuningTask): Promise<TuningResult> {
     ? await decideByRace(tuning, entries, { race, others })
     : await decideAfterSearch(tuning, first, { race, others })
   const importance = isGuided ? [] : model.importance
-  const result = { ...decision, start: space.start, importance }
+  const result = { ...decision, start: space.start, importance, ...(supersededTrials > 0 && { supersededTrials }) }
   if (sources === undefined || decision.verdict.kind === 'nothing-works')
     return { ...result, records: log.records, spentTrials: budget.spent }
 
   const ratePerSecond = loads.ordinary?.check?.ratePerSecond ?? null
   const soFar = { ratePerSecond, start: {}, rows: race.rows, confirmation, forApache: entries.forApache }
   task.onConfirmed?.(soFar)
-  budget.reservedForEnd = 0
+
   if (decision.verdict.kind === 'already-fine') budget.skipRehearsal()
   for (const candidate of [...race.trades, ...offers]) await race.offer(candidate)
   const disk = task.hasFasterDisk === true ? await measureFasterDisk(comparisons, race.side, loads) : []
@@ -104,10 +105,7 @@ function stageOf({ step, candidates, hasLeaders }: RaceStep, entries: Entries, {
 }
 
 async function decideByRace(tuning: Tuning, { candidates }: Entries, { race, others }: Entry): Promise<Decision> {
-  const { space, log, objective } = tuning
-  // The single trials of an earlier release stay part of the result.
-  for (const { purpose, configuration, fraction } of log.spareOfSearch(space.start))
-    await log.trial({ purpose, configuration, fraction })
+  const { space, objective } = tuning
   for (const bundle of bundlesOf(candidates)) await race.select(bundle)
   const decision = decided(tuning, race, await race.confirm('verdict'))
   return { ...decision, changes: changesOfRows(race.rows, space.start, metricName(objective.metric), others) }

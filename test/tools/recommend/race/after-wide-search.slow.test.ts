@@ -62,10 +62,11 @@ async function searched(knobs: readonly string[], plan: RunPlan, task: Partial<R
 
 test('keeps a change that leaves ordinary load alone, and not one that harms it; a resumed search needs no trial', async () => {
   const { json, ran, config, page } = await searched(['flushDelay', 'maxBatchSize'], planWith(TEXT))
+
   expect(json.verdict).toMatchObject({ kind: 'better', gain: { ratio: expect.closeTo(2, 1) as unknown } })
   expect(config).not.toMatch(/flushDelay|numWorkerThreads|maxBatchSize=20\n/)
   expect(page).toMatch(/`maxBatchSize`.* at full load; .* at ordinary load \(200 ops\/s\)/)
-  expect(page).toMatch(/`flushDelay`.*\+50 %.* at full load; \+(99|100|101) %.*it harms ordinary load/)
+  expect(page).toMatch(/`flushDelay`.* \+(99|100|101) %.*it harms ordinary load/)
 
   expect(page).toMatch(/A faster disk .* would give more writes: (\+1[01]\d %|x2\.1)/)
   expect([json.trials, json.trials <= 50]).toEqual([ran.trials, true])

@@ -37,13 +37,13 @@ export type Effects = Readonly<Record<string, readonly [full: number, ordinary?:
 
 interface Servers {
   readonly effects?: Effects | ((request: TrialRequest, lines: readonly string[]) => Effects | 'fails')
-  /** Of one trial, as a logarithm. */
+  /** The deviation of one trial, as a logarithm. */
   readonly noise?: number
   readonly cause?: BottleneckCause
   readonly seed?: number
   /** The number of the trial in which zktune is killed. */
   readonly diesIn?: number
-  /** Of the journal. Default: a new one. */
+  /** It holds the journal. Default: a new one. */
   readonly disk?: Disk
 }
 
