@@ -33,6 +33,10 @@ const BENCHES: Readonly<Record<string, { readonly about: string; readonly load: 
     about: 'the effect of settings and profiles on the built-in engine and on Apache',
     load: () => import('./transfer.ts'),
   },
+  gains: {
+    about: 'the gain of a recommended file on plain Apache servers, by the generator in C',
+    load: () => import('./gains/main.ts'),
+  },
   'warm-jvms': {
     about: 'trials of a search in warm JVMs, and their agreement with new JVMs',
     load: () => import('./warm-jvms.ts'),
