@@ -136,18 +136,14 @@ export function outlookTiles({ sizes, figures }: Outlook, trials: readonly Logge
   )
   const [gains = [], prices = []] = ofFigures
   const shown = [...gains, ...ofSizes].slice(0, Math.max(TILES_MAX / 2, TILES_MAX - prices.length))
-  return tiles([...shown, ...prices, errorTile(trials)], null)
+  return tiles([...shown, ...prices, errorTile(trials, shown.length + prices.length === 0)], null)
 }
 
-function errorTile(trials: readonly LoggedTrial[]): Tile | null {
+function errorTile(trials: readonly LoggedTrial[], isAlone: boolean): Tile | null {
   const failed = trials.filter(({ outcome }) => outcome.kind === 'failed').length
-  if (failed === 0) return null
-  return {
-    label: 'Errors',
-    value: String(failed),
-    note: `failed trials, of ${trials.length} in the search`,
-    look: 'alert',
-  }
+  if (trials.length === 0 || (failed === 0 && isAlone)) return null
+  const note = `failed trials, of ${trials.length} in the search`
+  return { label: 'Errors', value: String(failed), note, look: failed === 0 ? undefined : 'alert' }
 }
 
 function tileOf(name: string, today: number | null, after: number, textOf: (value: number) => string): Tile {

@@ -42,7 +42,7 @@ describe('a value of the user', () => {
     expect(screen).toMatch(/^Make 1 change to zoo.cfg: a write takes 3.00 ms instead of 15.0 ms\./)
     expect(screen).toMatch(/change write at 200\/s throughput advice -+ remove flushDelay=20 -80 % (same|unclear) made/)
     expect(screen).toContain('Result: 10,000 ops/s with 256 open requests; write p50 3.00 ms at 200/s.')
-    expect(json.verdict).toMatchObject({ kind: 'better', gain: { ratio: expect.closeTo(1) } })
+    expect(json.verdict).toMatchObject({ kind: 'better', gain: { ratio: expect.closeTo(1) as unknown } })
     expect(faultsOf(JSON.parse(JSON.stringify(json)), 'RecommendDocument')).toEqual([])
   })
 
@@ -142,7 +142,7 @@ describe('a known change', () => {
     expect([made, offered]).toEqual([BATCHES, ['no-worker-pools']])
     expect(screen).toContain('commit batches of 10 same +30 % made no worker threads same +60 % your choice')
     expect(json.alternatives).toMatchObject([
-      { alternative: { kind: 'shared-cores' }, effect: { ratio: expect.closeTo(1.6) } },
+      { alternative: { kind: 'shared-cores' }, effect: { ratio: expect.closeTo(1.6) as unknown } },
     ])
   })
 
