@@ -1,7 +1,7 @@
 /** The one writer of a folder of results. It replaces and removes only files that zktune wrote and that are unchanged. */
 import { createHash } from 'node:crypto'
 import { lstatSync, readFileSync, renameSync, rmSync } from 'node:fs'
-import { dirname, join, resolve } from 'node:path'
+import { dirname, join, resolve, sep } from 'node:path'
 
 import { ZktuneError } from '../kernel/errors.ts'
 import { claimFolder, removeEmptyFolders } from './folder-claim.ts'
@@ -30,7 +30,8 @@ export class OutputFolder implements Disposable {
    * @throws ZktuneError UsageConflict if another call uses it, or DiskFailed
    */
   constructor(folder: string, where = folder) {
-    this.name = folder
+    // Texts continue this name with slashes, which Windows accepts too.
+    this.name = folder.replaceAll(sep, '/')
     this.path = resolve(folder)
     const claim = explainingFolder(where, () => claimFolder(this.path))
     if (claim.kind === 'in-use') {

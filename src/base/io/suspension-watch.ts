@@ -3,9 +3,10 @@ import { performance } from 'node:perf_hooks'
 const BEAT_MS = 100
 /**
  * The shortest gap that is a suspension: after SIGCONT; while the process waited, as in a paused container; and on the calendar
- * clock alone, which goes on in a sleeping laptop, but is also corrected in steps.
+ * clock alone, which goes on in a sleeping laptop, but is also corrected in steps. Some virtual machines stand still for 4 s
+ * twice a minute, so no repetition would end. Source: microsoft/WSL, issue 40745.
  */
-const GAP_MS = { continued: 200, waiting: 2_000, calendar: 10_000 }
+const GAP_MS = { continued: 200, waiting: 5_000, calendar: 10_000 }
 
 /** Detects times in which this process did not run. */
 export class SuspensionWatch implements Disposable {

@@ -100,12 +100,16 @@ export function eventText(event: DisturbingEvent): string {
   }
 }
 
-/** The warning of a partial result. @param covered `the completed pairs` @param fix after a request to stop */
-export function endWarning(disturbances: readonly Disturbance[] | undefined, covered: string, fix?: string): string {
+/** The warning of a partial result. @param covered `the completed pairs` @param fix after a request to stop; null: never any */
+export function endWarning(
+  disturbances: readonly Disturbance[] | undefined,
+  covered: string,
+  fix?: string | null,
+): string {
   const event = disturbances?.find(({ effect }) => effect === 'ended')?.event
-  const mend = event === undefined || eventFix(event) === AGAIN ? fix : eventFix(event)
+  const mend = fix === null || event === undefined || eventFix(event) === AGAIN ? fix : eventFix(event)
   const cause = event === undefined ? '' : `, because ${eventText(event)}`
-  return `interrupted; the results cover ${covered}${cause}.${mend === undefined ? '' : ` Fix: ${mend}`}`
+  return `interrupted; the results cover ${covered}${cause}.${!mend ? '' : ` Fix: ${mend}`}`
 }
 
 /** The warnings for events that did not end the command. @param unit the part that is repeated: `pair` */
@@ -117,6 +121,7 @@ export function disturbanceWarnings(disturbances: readonly Disturbance[] | undef
     const kinds = new Map(events.map((event) => [event.kind, eventText(event)]))
     const what =
       [...kinds.values()].join(', and ') + (events.length > kinds.size ? ` (${events.length} events in all)` : '')
+    if (kinds.has('resume')) return `${what}. No pair spans a break, but the machine may have changed its speed.`
     if (effect === 'repeated') return `${what}; the unfinished ${unit} was measured again.`
     return `${what}, so the figures are disturbed. Fix: ${eventFix(first)}`
   })

@@ -24,6 +24,8 @@ import {
   saveRecommendation,
   type SavedRecommendation,
 } from '../../library/recommend/saved-recommendation.ts'
+import { noteSavedRun } from '../shell/saved-run.ts'
+import { saveUnfinished } from '../../library/recommend/unfinished-recommendation.ts'
 
 const NO_RUN: Problem = {
   code: 'UsageConflict',
@@ -51,7 +53,18 @@ export async function recommendCommand(
   throwProblems(problems)
   if (flags.printConfig === true) return await printPlan(flags, shell)
   const isPage = markdown === true || html === true
-  const { json, document, hasConfiguration, unsaved, request } = await recommend(flags, shell)
+  const { json, document, hasConfiguration, unsaved, request } = await recommend(
+    flags,
+    shell,
+    (folder, disturbances) => {
+      // The journal has the trials too, so a failure here must not hide the command that resumes.
+      if (parent !== null)
+        noteSavedRun(
+          gather([], () => saveUnfinished(folder, disturbances, parent)),
+          shell,
+        )
+    },
+  )
   const forms = {
     '.json': () => `${JSON.stringify(json, null, 2)}\n`,
     '.md': () => markdownText(document),

@@ -35,6 +35,9 @@ import {
 } from '../../library/recommend/saved-recommendation.ts'
 import { findRun } from './saved-runs.ts'
 import { damageAt, explained } from './damaged-result.ts'
+import { readUnfinished } from '../../library/recommend/unfinished-recommendation.ts'
+import { unfinishedDocument } from '../../report/recommend/unfinished-document.ts'
+import { markdownText } from '../../report/document/markdown.ts'
 
 /** Prints a saved run, or several on one page. */
 export function report(runs: readonly string[], given: ReportFlags, shell: Shell): ExitCode {
@@ -66,7 +69,7 @@ function printRuns([path = '', ...others]: readonly string[], flags: ReportFlags
   }
   const exports = flags.export ?? []
   const comparison = readComparison(path)
-  const recommendation = readRecommendation(path)
+  const recommendation = shownRecommendation(path)
   const problems: Problem[] = []
   const endings = recommendation === null ? BENCH_ENDINGS : RECOMMENDATION_ENDINGS
   const comparedEndings = comparison?.sweep ? SWEEP_ENDINGS : COMPARISON_ENDINGS
@@ -82,8 +85,8 @@ function printRuns([path = '', ...others]: readonly string[], flags: ReportFlags
         mend: 'Remove it, or use --json, --markdown or --html instead.',
       })
     }
-    const forms = recommendationForms(recommendation)
-    shell.print(extension === null ? terminalText(savedDocument(recommendation), shell.terminal) : forms[extension]())
+    const { forms, document } = recommendation
+    shell.print(extension === null ? terminalText(document(), shell.terminal) : forms[extension]())
     writeExports(exports, forms)
     return EXIT.done
   }
@@ -113,6 +116,23 @@ function printRuns([path = '', ...others]: readonly string[], flags: ReportFlags
   return EXIT.done
 }
 
+/** @returns null for another kind of run */
+function shownRecommendation(
+  path: string,
+): { readonly document: () => Document; readonly forms: ReturnType<typeof recommendationForms> } | null {
+  const saved = readRecommendation(path)
+  if (saved !== null) return { document: () => savedDocument(saved), forms: recommendationForms(saved) }
+  const unfinished = readUnfinished(path)
+  if (unfinished === null) return null
+  const document = (): Document => unfinishedDocument(unfinished)
+  const forms = {
+    '.json': () => `${JSON.stringify(unfinished, null, 2)}\n`,
+    '.md': () => markdownText(document()),
+    '.html': () => htmlText(document(), pageAssets()),
+  }
+  return { document, forms }
+}
+
 function reportSeveral(paths: readonly string[], flags: ReportFlags, shell: Shell): ExitCode {
   if (flags.html !== true || flags.against !== undefined) {
     throw new ZktuneError('UsageConflict', {
@@ -137,7 +157,8 @@ export function history(flags: HistoryFlags, shell: Shell): ExitCode {
   const parent = resultsParent(flags.results, shell.environment)
   const runs = keptRuns(parent).map((run) => {
     const comparison = run.result === null ? readComparison(run.folder) : null
-    const recommendation = run.result === null ? (readRecommendation(run.folder)?.result ?? null) : null
+    const recommendation =
+      run.result === null ? (readRecommendation(run.folder)?.result ?? readUnfinished(run.folder)) : null
     return { ...run, comparison, recommendation }
   })
   try {

@@ -33,6 +33,8 @@ import { refuseFlags, refuseUnrepeatable } from './repeatable.ts'
 import { rerunComparison, rerunRecommendation } from './rerun-others.ts'
 import { findRun } from './saved-runs.ts'
 import { endedByFailure } from '../../base/kernel/disturbance.ts'
+import { readUnfinished } from '../../library/recommend/unfinished-recommendation.ts'
+import { commandLine } from '../../base/text/command-line.ts'
 
 /** Fewer runs give no confidence interval to judge by. */
 const RUNS_MIN = 3
@@ -50,6 +52,9 @@ async function repeat(path: string, flags: RerunFlags, shell: Shell): Promise<Ex
   if (comparison !== null) return await rerunComparison(path, comparison, flags, shell)
   const recommendation = readRecommendation(path)
   if (recommendation !== null) return await rerunRecommendation(path, recommendation, flags, shell)
+  const unfinished = readUnfinished(path)
+  if (unfinished !== null)
+    refuseUnrepeatable(path, [], true, commandLine('zktune recommend', [], { '--resume': unfinished.folder }))
   const earlier = readRun(path)
   refuseFlags('benchmark', { '--output': flags.output }, shell)
   refuseUnrepeatable(path, [earlier.plan], earlier.partial, runCommand(earlier, { '--seed': earlier.seed }))

@@ -24,6 +24,7 @@ import type { Tier } from '../../config/catalogue/search-knob.ts'
 import type { ExcludedKnob } from '../../tools/recommend/space/search-space.ts'
 import type { VerifyResult } from '../../tools/verify/verify-result.ts'
 import type { Failure } from './failure.ts'
+import type { UnfinishedRecommendation } from '../../report/recommend/unfinished-document.ts'
 
 /** `zktune disk --json`. */
 export interface DiskDocument {
@@ -169,6 +170,7 @@ export type ZktuneDocument =
   | CompareResult
   | VerifyResult
   | RecommendDocument
+  | UnfinishedRecommendation
   | QuickRecommendation
   | RemoteAdvice
   | KnobsDocument

@@ -10,6 +10,8 @@ export function systemNotes(command: string, isCalculation: boolean): readonly s
   return [
     isWindows && 'Printed commands are for a POSIX shell, such as Git Bash.',
     measures && 'Left out for servers on this machine: their process memory, and shares of CPU. These need Linux.',
-    measures && isWindows && 'Left out too: the costs of a hang, because Windows cannot freeze a server.',
+    measures &&
+      isWindows &&
+      'Left out too: the costs of a hang, because Windows cannot freeze a server. --engine apache needs WSL.',
   ].filter((note) => note !== false)
 }

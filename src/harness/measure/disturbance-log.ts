@@ -62,5 +62,6 @@ export class DisturbanceLog {
 
 /** The line of progress. @param unit `pair` */
 export function repeatText({ event }: Disturbance, unit: string): string {
+  if (event.kind === 'resume') return `Resuming after the last finished ${unit}.`
   return `Repeating the ${unit}: ${eventText(event)}.`
 }

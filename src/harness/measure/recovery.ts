@@ -12,6 +12,8 @@ import type { RunHosts } from './run-hosts.ts'
 import { openStandingSessions } from './standing-sessions.ts'
 import { clientOf, SteadyClients } from './steady-clients.ts'
 import type { BenchProgress } from './bench-progress.ts'
+import { crowdingShare } from './machine-check.ts'
+import { type DisturbanceWatch, watched } from './disturbance-watch.ts'
 
 /** The size of the data tree during the restarts. */
 export interface TreeSize {
@@ -23,6 +25,8 @@ export interface TreeSize {
 export interface RecoveryResult {
   readonly tree: TreeSize
   readonly returns: readonly RecoveredServer[]
+  /** The share of the cores that other programs took before or after the restarts. Absent: they left room. */
+  readonly otherShare?: number
 }
 
 interface RecoveredServer extends ServerReturn {
@@ -70,13 +74,32 @@ export async function measureRecovery(
   tree: TreeSize,
   options: RecoveryOptions,
 ): Promise<RecoveryResult> {
-  const { signal, onLeftBehind, hosts } = options
+  const others = async (): Promise<number | null> =>
+    options.hosts === undefined ? await crowdingShare(plan.voters) : null
+  const before = await others()
+  const result = await watched(plan, (watch) => restartFollowers(plan, tree, watch, options))
+  const otherShare = before ?? (await others())
+  return otherShare === null ? result : { ...result, otherShare }
+}
+
+async function restartFollowers(
+  plan: RunPlan,
+  tree: TreeSize,
+  watch: DisturbanceWatch,
+  options: RecoveryOptions,
+): Promise<RecoveryResult> {
+  const { onLeftBehind, hosts } = options
+  const signal = AbortSignal.any([options.signal, watch.signal])
   const report = (phase: string): void =>
     options.onProgress?.({ phase, totalMs: null, operations: 0, errors: 0, opsPerSecond: null, p99Us: null })
   report('starting servers for the restart test')
   const open = hosts?.open.bind(hosts) ?? openEnsemble
   await using ensemble = await open(patient(plan), {
     signal,
+    onServerExit: (id, code, killedBy) => {
+      const event = watch.endingOf(id, { code, signal: killedBy })
+      if (event.kind === 'killed-server') watch.report(event)
+    },
     ...(onLeftBehind === undefined ? {} : { onLeftBehind }),
   })
   const { control } = ensemble

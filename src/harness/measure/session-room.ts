@@ -56,7 +56,7 @@ export function withSessionRoom(plan: RunPlan): RunPlan {
 }
 
 /** After restarts, one server can have all sessions, and must still answer zktune. */
-function isProductionCrowded(plan: RunPlan): boolean {
+export function isProductionCrowded(plan: RunPlan): boolean {
   if (plan.production === undefined || plan.remote !== null || plan.hosts !== undefined || hasOwnAddresses(plan))
     return false
   return limitOf(plan) > 0 && sessionsFromOneAddress(plan) + SPARE_VISITS > limitOf(plan)

@@ -13,15 +13,16 @@ export async function checkedMachine(
   return findings
 }
 
-/** @returns takes the share of other programs in each trial, and names them once if they came after the check */
+/** @returns takes the share of other programs in each trial, and names them once if they came after the check; it then returns true */
 export function lateProgramsNote(
   before: readonly MachineFinding[],
   { progress }: Pick<Caller, 'progress'>,
-): (share?: number) => void {
+): (share?: number) => boolean {
   let isNamed = before.some(({ kind }) => kind === 'other-programs')
   return (share) => {
-    if (isNamed || share === undefined) return
+    if (isNamed || share === undefined) return false
     isNamed = true
     progress.note(findingNote({ kind: 'other-programs', share }))
+    return true
   }
 }

@@ -27,6 +27,8 @@ import { changedDeployment, repairedDeployment } from './changed-deployment.ts'
 import type { RecommendRequest } from './recommend-request.ts'
 import { resumeCommand } from './recommendation-folder.ts'
 import { withStartingJvm } from './starting-jvm.ts'
+import type { DisturbanceLog } from '../../harness/measure/disturbance-log.ts'
+import { watched } from '../../harness/measure/disturbance-watch.ts'
 
 /** No rolling restart makes these changes. Their steps are in the recommendation. */
 const NOT_BY_RESTART = ['size', 'observers', 'security', 'dataLogDir']
@@ -37,6 +39,7 @@ interface RehearsalInputs {
   readonly request: RecommendRequest
   readonly facts: RecommendFacts
   readonly evidence: Evidence
+  readonly disturbances: DisturbanceLog
 }
 
 /** Only a change to files of the user is rehearsed, and only after trials. */
@@ -49,19 +52,32 @@ export async function rehearseAdvice(
     request: { folder, resumed },
     facts,
     evidence,
+    disturbances,
   } = inputs
   if (!isMeasured(recommendation) || evidence.kind !== 'trials' || facts.deployment === null) return recommendation
   const { progress, signal } = caller
+  const earlier = disturbances.fields().disturbances?.length ?? 0
   try {
-    return await rehearseRecommendation(recommendation, {
+    const rehearsed = await rehearseRecommendation(recommendation, {
       disk: new RealDisk(),
       folder,
       signal,
       leftMs: evidence.leftMs,
       isAskedAgain: resumed !== null && facts.accepted.some((name) => name !== ALL_RECOMMENDED),
-      rehearse: (timeLimitMs) => rehearseChanges(recommendation, inputs, timeLimitMs, caller),
+      rehearse: (timeLimitMs) =>
+        disturbances.undisturbed(() =>
+          watched(recommendation.plan, (watch) =>
+            rehearseChanges(recommendation, inputs, timeLimitMs, {
+              ...caller,
+              signal: AbortSignal.any([signal, watch.signal]),
+            }),
+          ),
+        ),
       onUnsaved: (error) => progress.note(`Warning: the rehearsal is not saved. ${errorText(error)}`),
     })
+    const own = disturbances.fields().disturbances?.slice(earlier) ?? []
+    const disturbed = { ...rehearsed, disturbances: [...(rehearsed.disturbances ?? []), ...own] }
+    return own.length === 0 ? rehearsed : disturbed
   } catch (cause) {
     if (!signal.aborted) throw cause
     const what = 'interrupted during the rehearsal; the trials are saved'

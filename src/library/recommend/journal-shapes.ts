@@ -101,7 +101,12 @@ const MEASUREMENT = allOf(
   ...Object.entries(VALUES).map(([word, value]) => when({ name: firstWord(word) }, outcomeWith(value))),
 )
 
-const LATER_ENTRY = variants('kind', { trial: TRIAL, 'spare-trial': TRIAL, measurement: MEASUREMENT })
+const LATER_ENTRY = variants('kind', {
+  trial: TRIAL,
+  'spare-trial': TRIAL,
+  measurement: MEASUREMENT,
+  disturbance: fields({ disturbance: publishedShape('Disturbance') }),
+})
 
 /** @throws ZktuneError DamagedFile */
 export function checkEntries(entries: readonly unknown[], file: string): void {

@@ -26,23 +26,35 @@ import { claimOutput, readRequest, type RecommendRequest } from './recommend-req
 import { type Recommended, writeResult } from './recommendation-output.ts'
 import { onHosts, taskOf } from './search-task.ts'
 import { measureInTrials, type TrialInputs } from './trial-evidence.ts'
+import { DisturbanceLog, repeatText } from '../../harness/measure/disturbance-log.ts'
+import type { Disturbance } from '../../base/kernel/disturbance.ts'
 
 const NAMED_FILES_MAX = 4
 
 /**
  * `--quick` and `--engine remote` take the same way, without trials.
  *
+ * @param onUnfinished called when a disturbance ends the trials
  * @throws ZktuneError or InvalidInput
  */
 export async function recommend(
   flags: RecommendFlags,
   caller: Caller,
+  onUnfinished?: (folder: string, disturbances: readonly Disturbance[]) => void,
 ): Promise<Recommended & { readonly request: RecommendRequest }> {
   const startMs = performance.now()
   const asked = readRequest(withAssignments(flags), caller)
   using folder = claimOutput(asked)
   const { request, facts } = await requestAndFacts({ ...asked, output: folder.name, folder: folder.path }, caller)
-  const { decisionInputs, advice } = await measureAdvice({ request, facts, proposals: propose(facts), startMs }, caller)
+  const disturbances = new DisturbanceLog(caller.signal, (each) => caller.progress.note(repeatText(each, 'round')))
+  const { decisionInputs, advice } = await measureAdvice(
+    { request, facts, proposals: propose(facts), startMs, disturbances },
+    caller,
+  ).catch((error: unknown) => {
+    if (disturbances.hasEnded && request.method === 'trials')
+      onUnfinished?.(folder.path, disturbances.fields().disturbances ?? [])
+    throw error
+  })
   const decided = withSafeRelease(concluded(decisionInputs, advice), request.flags.zookeeperVersion)
   const recommendation = withExposedBugs(withNewServers(decided, facts.profilePlan ?? null, request.flags))
   checkConsent(recommendation, facts.accepted, caller)
@@ -66,10 +78,14 @@ async function measureAdvice(
     const decisionInputs = await gatherEvidence({ ...inputs, onConfirmed }, caller)
     return {
       decisionInputs,
-      advice: await rehearseAdvice(advised(decisionInputs), { ...decisionInputs, request }, caller),
+      advice: await rehearseAdvice(
+        advised(decisionInputs),
+        { ...decisionInputs, request, disturbances: inputs.disturbances },
+        caller,
+      ),
     }
   } catch (error) {
-    if (caller.signal.aborted && request.method === 'trials')
+    if (inputs.disturbances.hasEnded && request.method === 'trials')
       for (const note of confirmedNotes(confirmed)) caller.progress.note(note)
     throw error
   }

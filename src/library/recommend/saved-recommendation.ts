@@ -2,7 +2,7 @@
  * A recommendation among the saved runs: `<parent>/2026-11-22T20-45-12-recommend-42/` has copies of the result, the two pages and
  * the journal. None of them has a secret, and they stay when the user deletes the output folder.
  */
-import { existsSync, readFileSync, statSync } from 'node:fs'
+import { existsSync, readFileSync, statSync, rmSync } from 'node:fs'
 import { dirname, join, resolve, basename } from 'node:path'
 
 import { makeFolders } from '../../base/io/make-folders.ts'
@@ -17,11 +17,14 @@ import { restoredRecommendation } from '../../report/recommend/published/restore
 import { savedRecommendationDocument } from '../../report/recommend/recommendation-document.ts'
 import { PAGE_FILE, REPORT_FILE, RESULT_FILE } from '../../report/recommend/recommendation-files.ts'
 import { JOURNAL_FILE } from '../../tools/recommend/journal.ts'
-import { readRecord, type LoggedTrial } from '../../tools/recommend/trial-log.ts'
+import { recordsIn } from '../../tools/recommend/trial-log.ts'
 import { pageAssets } from '../call/page-assets.ts'
 import { resultText } from '../../harness/measure/read-run.ts'
 
 export const RECOMMENDATION_ENDINGS = ['.json', '.md', '.html'] as const
+
+/** Ends the name of a saved run that has only trials. */
+export const UNFINISHED = '-unfinished'
 
 export interface SavedRecommendation {
   /** Has the pages and the journal, if they still exist. */
@@ -47,8 +50,7 @@ export function readRecommendation(path: string): SavedRecommendation | null {
 
 /** @returns the folder of the saved run. @throws ZktuneError DiskFailed */
 export function saveRecommendation({ folder, result }: SavedRecommendation, parent: string): string {
-  const time = result.startedAt.slice(0, 19).replaceAll(':', '-')
-  const run = join(parent, `${time}-recommend${'seed' in result ? `-${result.seed}` : ''}`)
+  const run = runFolder(parent, result)
   onDisk(parent, 'the recommendation', () => {
     makeFolders(run)
     for (const name of [PAGE_FILE, REPORT_FILE, JOURNAL_FILE]) {
@@ -56,8 +58,16 @@ export function saveRecommendation({ folder, result }: SavedRecommendation, pare
       if (existsSync(source)) writeOutputFile(join(run, name), readFileSync(source), { sources: [source] })
     }
     writeOutputFile(join(run, RESULT_FILE), `${JSON.stringify(result, null, 2)}\n`)
+    rmSync(run + UNFINISHED, { recursive: true, force: true })
   })
   return run
+}
+
+export function runFolder(
+  parent: string,
+  { startedAt, seed }: { readonly startedAt: string; readonly seed?: number },
+): string {
+  return join(parent, `${startedAt.slice(0, 19).replaceAll(':', '-')}-recommend${seed === undefined ? '' : `-${seed}`}`)
 }
 
 /** The text by file extension. The pages are those that the search wrote, because they show the user's files of that time. */
@@ -75,14 +85,19 @@ export function savedDocument(saved: SavedRecommendation): Document {
   const { result } = saved
   const files = result.folder !== undefined && existsSync(result.folder) ? result.folder : null
   const details = commandLine('zktune report', [saved.folder], { '--format': 'markdown' })
-  return savedRecommendationDocument(restoredRecommendation(result, trialsIn(saved)), files, details)
+  return savedRecommendationDocument(
+    restoredRecommendation(result, recordsIn(journalEntries(saved.folder))),
+    files,
+    details,
+  )
 }
 
-function trialsIn(saved: SavedRecommendation): readonly LoggedTrial[] {
-  const lines = textIn(saved, JOURNAL_FILE)?.split('\n') ?? []
-  return lines.flatMap((line) => (line.endsWith('}') ? (readRecord(JSON.parse(line)) ?? []) : []))
+export function journalEntries(folder: string): readonly unknown[] {
+  // The last line is empty, or a full disk has cut it.
+  const lines = textIn({ folder }, JOURNAL_FILE)?.split('\n').slice(0, -1) ?? []
+  return lines.filter((line) => line.endsWith('}')).map((line): unknown => JSON.parse(line))
 }
 
-function textIn({ folder }: SavedRecommendation, name: string): string | null {
+function textIn({ folder }: Pick<SavedRecommendation, 'folder'>, name: string): string | null {
   return existsSync(join(folder, name)) ? readFileSync(join(folder, name), 'utf8') : null
 }

@@ -15,7 +15,7 @@ import type { FixedStart } from '../../tools/recommend/fixed-start.ts'
 import { Journal, JOURNAL_FILE } from '../../tools/recommend/journal.ts'
 import type { MeasuredRecommendation } from '../../tools/recommend/recommendation.ts'
 import type { SpaceOptions } from '../../tools/recommend/space/search-space.ts'
-import { isCutByBudget, type LoggedTrial, readRecord, recordJson } from '../../tools/recommend/trial-log.ts'
+import { isCutByBudget, type LoggedTrial, readRecord, recordJson, recordsIn } from '../../tools/recommend/trial-log.ts'
 import { checkEntries } from './journal-shapes.ts'
 import { JOURNAL_VERSION, type SearchDecisions, type Session } from './recommend-session.ts'
 import { readRecommendation } from './saved-recommendation.ts'
@@ -117,7 +117,7 @@ function finishedIn(
   const saved = readRecommendation(folder)
   if (saved === null || !('verdict' in saved.result)) return null
   const { result } = saved
-  const trials = entries.flatMap((entry) => readRecord(entry) ?? [])
+  const trials = recordsIn(entries)
   // The result does not count the trials of void pairs.
   const isCurrent =
     result.trials <= trials.length && (budget === undefined || result.budget === budgetText(parseBudget(budget, true)))
@@ -137,7 +137,7 @@ export function renewJournal(folder: string, budget: string | undefined): void {
   ]
   const { schemaVersion, firstVersion = schemaVersion, flags } = session
   if (flags.budget === budget && schemaVersion === JOURNAL_VERSION) return
-  const used = later.flatMap((entry) => readRecord(entry) ?? [])
+  const used = recordsIn(later)
   const unused = later
     .flatMap((entry) => readRecord(entry, 'spare-trial') ?? [])
     .filter(({ startedAt }) => !used.some((trial) => trial.startedAt === startedAt))

@@ -35,19 +35,26 @@ import { decisionsOf, onHosts, taskOf, withKnownChanges, type SearchSources } fr
 import { openingNote, TuningProgress } from './tuning-progress.ts'
 import { gapsOf, startNotes } from '../../config/profile/gaps/plan-gaps.ts'
 import { openChoices } from './open-choices.ts'
+import type { DisturbanceLog } from '../../harness/measure/disturbance-log.ts'
+import { checkedMachine, lateProgramsNote } from '../plan/checked-machine.ts'
+import { type MachineFinding, otherShareOf } from '../../harness/measure/machine-finding.ts'
+import { crowdingOf } from '../../tools/recommend/trial-log.ts'
+import { Disturbed } from '../../base/kernel/disturbance.ts'
 
 /** Written by zktune 0.1.0. */
 const PRAVEGA_FILE = 'kubernetes/pravega.yaml'
+const BESIDE_PROGRAMS = 'The trials can take several times as long as announced. --quick gives advice without trials.'
 
 export interface TrialInputs extends SearchSources {
   readonly onConfirmed: (gains: ConfirmedGains) => void
+  readonly disturbances: DisturbanceLog
   /** The start of the command, by `performance.now()`. */
   readonly startMs: number
 }
 
 /** @throws ZktuneError Interrupted, with the command that resumes; InvalidInput before the first trial */
 export async function measureInTrials(inputs: TrialInputs, caller: Caller): Promise<DecisionInputs> {
-  const { request, facts, startMs, onConfirmed } = inputs
+  const { request, facts, startMs, onConfirmed, disturbances } = inputs
   const { flags, folder, resumed } = request
   const { production, trouble } = facts
   const checked = taskOf(inputs)
@@ -55,6 +62,8 @@ export async function measureInTrials(inputs: TrialInputs, caller: Caller): Prom
   const prepared = onHosts(hosts, checked, inputs)
   const { task, hashes, dropped } = prepared
   if (hosts === null) await requireEngine(task.plan)
+  const machineFindings = await checkedMachine([task.plan], caller)
+  if (otherShareOf({ machineFindings }) !== null) caller.progress.note(BESIDE_PROGRAMS)
   if (resumed === null && task.isForProduction !== true) caller.progress.note(openingNote(task))
   if (resumed === null && (production ?? flags.memory ?? flags.volume) !== undefined)
     caller.progress.note(`By calculation: ${sizingHeadline(facts.sizing)}.`)
@@ -98,7 +107,11 @@ export async function measureInTrials(inputs: TrialInputs, caller: Caller): Prom
     host,
     began: decisionsOf({ ...prepared, task: known }),
   }
-  return await search({ ...known, choices }, { folder, session, hosts, startMs, onConfirmed }, caller)
+  return await search(
+    { ...known, choices },
+    { folder, session, hosts, startMs, onConfirmed, disturbances, machineFindings },
+    caller,
+  )
 }
 
 function onBuiltin({ request, ...sources }: SearchSources): SearchSources {
@@ -127,7 +140,8 @@ function isOfApache({ production }: RecommendFacts, plan: RunPlan): boolean {
   return runsApache(production) ?? ranApacheFileOnBuiltin(plan)
 }
 
-interface SearchContext extends Pick<TrialInputs, 'startMs' | 'onConfirmed'> {
+interface SearchContext extends Pick<TrialInputs, 'startMs' | 'onConfirmed' | 'disturbances'> {
+  readonly machineFindings: readonly MachineFinding[]
   readonly folder: string
   readonly session: Session
   readonly hosts: ConnectedHosts | null
@@ -135,7 +149,7 @@ interface SearchContext extends Pick<TrialInputs, 'startMs' | 'onConfirmed'> {
 
 async function search(
   task: RecommendTask,
-  { folder, session, hosts, startMs, onConfirmed }: SearchContext,
+  { folder, session, hosts, startMs, onConfirmed, disturbances, machineFindings }: SearchContext,
   caller: Caller,
 ): Promise<DecisionInputs> {
   const { progress, signal } = caller
@@ -151,6 +165,7 @@ async function search(
     const who = task.keepsJvms === true ? 'The first trial warms up the JVMs' : 'Each trial warms up the servers'
     progress.note(`${who} until they are steady, usually for 30 to 60 s. The budget includes this time.`)
   }
+  const noteOthers = lateProgramsNote(machineFindings, caller)
   const shown = new TuningProgress(progress, metricName(task.objective.metric), task.budget)
   try {
     return await runTrials(task, {
@@ -159,11 +174,16 @@ async function search(
       session,
       startMs,
       onConfirmed,
+      disturbances,
+      machineFindings,
       signal,
       keep: session.flags.keep === true,
       ...(hosts === null ? {} : { hosts }),
       onStage: (stage) => shown.onStage(stage),
-      onRecord: (record, isReplayed) => shown.onRecord(record, isReplayed),
+      onRecord: (record, isReplayed) => {
+        shown.onRecord(record, isReplayed)
+        if (!isReplayed && noteOthers(crowdingOf(record))) progress.note(BESIDE_PROGRAMS)
+      },
       onProgress: (request, step) => shown.onProgress(request, step),
       onFinalMeasurement: (step) => shown.onFinalMeasurement(step),
       onCalibration: (step) => shown.onCalibration(step),
@@ -177,6 +197,10 @@ async function search(
       const { code, where, what } = error
       const mend = `Repair the host. Then continue with: ${resumeCommand(folder)}`
       throw new ZktuneError(code, { where, what, mend, cause: error })
+    }
+    if (!signal.aborted && error instanceof Disturbed) {
+      const remedy = error.event.kind === 'full-disk' ? 'Free space on this disk' : 'Remove the cause'
+      throw new Disturbed(error.event, { mend: `${remedy}. Then continue with: ${resumeCommand(folder)}` })
     }
     if (!signal.aborted) throw error
     throw new ZktuneError('Interrupted', {

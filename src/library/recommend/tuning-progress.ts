@@ -118,7 +118,8 @@ export class TuningProgress {
   }
 
   onRecord(record: LoggedTrial, isReplayed: boolean): void {
-    this.trials++
+    // The trials of a repeated round have the numbers of those that they replace.
+    this.trials = record.number
     if (record.check?.known !== undefined) this.#beforeSearch++
     this.#tookMs += record.tookMs
     this.#recentMs = [...this.#recentMs, record.tookMs].slice(-RECENT_TRIALS)

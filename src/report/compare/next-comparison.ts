@@ -73,7 +73,8 @@ export function nextComparison(result: CompareResult, hasApache: boolean): Docum
   if (comparisons.every(({ calculated }) => calculated?.isSpeedNeutral)) return rolloutStep(result)
   if (!canMove(result)) return null
   const onApache = compareCommand(result, { ...ON_APACHE, '--until-conclusive': isOpen || design.untilConclusive })
-  return commandAfter(hasApache ? 'Next:' : 'Next, after installing Apache ZooKeeper:', onApache)
+  const where = result.environment?.platform.startsWith('win32') === true ? ' in WSL' : ''
+  return commandAfter(hasApache ? 'Next:' : `Next, after installing Apache ZooKeeper${where}:`, onApache)
 }
 
 /** The files differ in calculated effects alone, and the usual pairs show no sign of another speed. */

@@ -9,13 +9,14 @@ import { rounded, significant } from '../../base/text/numbers.ts'
 import type { MeasuredRecommendation } from '../../tools/recommend/recommendation.ts'
 import { list, paragraph, table, type Document } from '../document/document.ts'
 import { code } from '../document/text.ts'
+import { otherProgramsText } from '../../harness/measure/machine-finding.ts'
 
 export function recoverySection(recommendation: MeasuredRecommendation): Document {
   const { afterwards } = recommendation
   if (afterwards === null) return null
   const { recovery } = afterwards
   if (recovery.kind === 'not-measured') return paragraph(`Not measured: ${recovery.why}.`)
-  const { tree, returns } = recovery.value
+  const { tree, returns, otherShare } = recovery.value
   const rows = returns.map(({ server, lost, awayMs, missedWrites, startMs, syncMs }) => [
     String(server),
     lost === 'data' ? 'all data' : 'nothing',
@@ -27,7 +28,9 @@ export function recoverySection(recommendation: MeasuredRecommendation): Documen
   return [
     paragraph(`Servers were restarted one after the other under light writes, each with ${treeText(tree)}:`),
     table(head, rows),
-    limitList(recommendation, recovery.value),
+    otherShare === undefined
+      ? limitList(recommendation, recovery.value)
+      : paragraph(`No limit follows from these times, because ${otherProgramsText(otherShare)}.`),
   ]
 }
 

@@ -2,15 +2,16 @@
 import { counted, rateText } from '../../base/text/numbers.ts'
 import { openRequestsOf } from '../../config/profile/full-load.ts'
 import type { TrialResults } from '../../tools/recommend/evidence.ts'
+import { otherShareOf } from '../../harness/measure/machine-finding.ts'
 
-type FullLoad = Pick<TrialResults, 'plan' | 'calibrationEnd' | 'isGeneratorFull'>
+type FullLoad = Pick<TrialResults, 'plan' | 'calibrationEnd' | 'isGeneratorFull' | 'machineFindings'>
 
 export function isCapacity(load: FullLoad): boolean {
   return load.calibrationEnd === 'plateau' && !isLowerBound(load)
 }
 
-export function isLowerBound({ calibrationEnd = 'plateau', isGeneratorFull }: FullLoad): boolean {
-  return isGeneratorFull === true || calibrationEnd !== 'plateau'
+export function isLowerBound({ calibrationEnd = 'plateau', isGeneratorFull, ...load }: FullLoad): boolean {
+  return isGeneratorFull === true || calibrationEnd !== 'plateau' || otherShareOf(load) !== null
 }
 
 /** `with 256 open requests` */

@@ -18,7 +18,7 @@ interface ExperimentShell<Side, Result> {
   /** With it, all trials of a disturbed step run again, so that no pair spans the event. Absent: the event is thrown. */
   readonly disturbances?: DisturbanceLog | undefined
   /** Called before the trials of a step. @returns drops those of them that have ended */
-  readonly onTrials?: () => (() => void) | undefined
+  readonly onTrials?: (sides: readonly Side[]) => (() => void) | undefined
   /** Called for each block that counts, before the rule looks at it. */
   readonly onBlock?: (results: Block<Side, Result>, block: number) => void
   readonly onVoid?: (results: Block<Side, Result>, reason: VoidReason) => void
@@ -28,8 +28,10 @@ export async function runExperiment<Side, Result extends TrialResult>(
   experiment: Experiment<Side, Result>,
   { measure, disturbances, onTrials, onBlock, onVoid }: ExperimentShell<Side, Result>,
 ): Promise<void> {
-  const run = (step: Parameters<typeof runTrials<Side, Result>>[0]): Promise<Block<Side, Result>> =>
-    disturbances?.undisturbed(() => runTrials(step, measure), onTrials?.()) ?? runTrials(step, measure)
+  const run = (step: Parameters<typeof runTrials<Side, Result>>[0]): Promise<Block<Side, Result>> => {
+    const drop = onTrials?.(step.sides)
+    return disturbances?.undisturbed(() => runTrials(step, measure), drop) ?? runTrials(step, measure)
+  }
   for (let step = experiment.step(); step.kind !== 'end';) {
     if (step.kind === 'block') onBlock?.(step.results, step.block)
     if (step.kind === 'void') onVoid?.(step.results, step.reason)

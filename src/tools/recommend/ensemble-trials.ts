@@ -20,12 +20,15 @@ import { latencyMetrics } from './known/latency-metrics.ts'
 import { withShortLists } from './known/short-lists.ts'
 import type { Objective } from './objective.ts'
 import type { RunTrial, TrialCheck, TrialOutcome, TrialRequest } from './trial-log.ts'
+import type { DisturbanceLog } from '../../harness/measure/disturbance-log.ts'
+import { otherShareOf } from '../../harness/measure/machine-finding.ts'
 
 /** The load of the starting plan measures the objective. */
 interface EnsembleTrialOptions extends StartingPlan {
   readonly objective: Objective
   readonly constraints: readonly Threshold[]
   readonly signal: AbortSignal
+  readonly disturbances?: DisturbanceLog | undefined
   readonly keep: boolean
   readonly onProgress: (request: TrialRequest & { readonly number: number }, progress: BenchProgress) => void
   readonly onLeftBehind: (error: Error) => void
@@ -98,7 +101,11 @@ export function ensembleTrials(options: EnsembleTrialOptions): RunTrial {
         onLeftBehind,
       }
       const { set, ...next } = place?.jvms ?? { set: 0 }
-      const trial = await (jvms?.run(set, plan, { ...own, ...next }) ?? runTrial(plan, own))
+      const measure = (): Promise<Trial> => jvms?.run(set, plan, { ...own, ...next }) ?? runTrial(plan, own)
+      // The experiment repeats the whole round of a paired trial.
+      const trial = await (place === undefined && options.disturbances
+        ? options.disturbances.undisturbed(measure)
+        : measure())
       return {
         outcome: outcomeOf(trial, share),
         startedAt: trial.startedAt,
@@ -118,6 +125,7 @@ export function ensembleTrials(options: EnsembleTrialOptions): RunTrial {
     }
   }
   const servers: RunTrial['servers'] = {
+    disturbances: options.disturbances,
     keepsJvms: jvms !== null,
     setupOf: (request) => {
       const setup = gather([], () => setupOf(request, 'trial'))
@@ -163,12 +171,14 @@ function outcomeOf(trial: Trial, share: number): TrialOutcome {
     case 'measured': {
       const { cause = 'unclear', setting = null } = trial.result.bottleneck ?? {}
       const costs = costsOf(trial.result)
+      const otherShare = otherShareOf(trial.result)
       const { breakdown, plan } = trial.result
       return {
         kind: 'measured',
         metrics: { ...trial.metrics, ...(plan.production && breakdown && latencyMetrics(breakdown)) },
         steady: trial.health.steady,
         bottleneck: { cause, setting },
+        ...(otherShare !== null && { otherShare }),
         ...(trial.result.copy && { copy: trial.result.copy }),
         ...(costs.length === 0 ? {} : { costs }),
       }

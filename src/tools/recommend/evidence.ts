@@ -16,6 +16,8 @@ import type { Objective } from './objective.ts'
 import type { HeldMembers } from './space/held-knobs.ts'
 import type { TargetPrice } from './target/security-target.ts'
 import type { MeasuredAlternative, TuningResult } from './tuning/tuning-result.ts'
+import type { Disturbance } from '../../base/kernel/disturbance.ts'
+import type { MachineFinding } from '../../harness/measure/machine-finding.ts'
 
 export type Evidence =
   | { readonly kind: 'none' }
@@ -64,6 +66,10 @@ export interface TrialResults {
   readonly calibrationEnd?: Calibration['end']
   /** The load generator was the limit at full load, so the servers can do more. Absent: it was not. */
   readonly isGeneratorFull?: true
+  /** Absent: none. */
+  readonly disturbances?: readonly Disturbance[]
+  /** Absent: none. */
+  readonly machineFindings?: readonly MachineFinding[]
   /** Start of the first trial: ISO 8601, UTC. */
   readonly startedAt: string
   readonly seed: number

@@ -20,6 +20,8 @@ import type { Threshold } from '../../harness/measure/threshold.ts'
 import { TIME_OVER } from './budget.ts'
 import { type CarriedLoad, measureLosses, measureSaturation, type SaturationSweep } from './capacity.ts'
 import type { Journal } from './journal.ts'
+import type { DisturbanceLog } from '../../harness/measure/disturbance-log.ts'
+import { Disturbed } from '../../base/kernel/disturbance.ts'
 
 /** The load generator counts as one process. With fewer cores, a stopped server gives its CPU time to the others. */
 const CORES_PER_PROCESS = 2
@@ -136,10 +138,12 @@ function notMeasured(why: string): { readonly kind: 'not-measured'; readonly why
 /** The measurements saved in the journal. */
 export class SavedMeasurements {
   readonly #journal: Pick<Journal, 'append'>
+  readonly #disturbances: DisturbanceLog | undefined
   readonly #known = new Map<string, unknown>()
 
   /** @param entries entries of the journal when it was opened */
-  constructor(journal: Pick<Journal, 'append'>, entries: readonly unknown[]) {
+  constructor(journal: Pick<Journal, 'append'>, entries: readonly unknown[], disturbances?: DisturbanceLog) {
+    this.#disturbances = disturbances
     this.#journal = journal
     for (const entry of entries) {
       const { kind, name, outcome } = entry as { kind?: unknown; name?: unknown; outcome?: unknown }
@@ -160,7 +164,7 @@ export class SavedMeasurements {
   async once<T>(name: string, signal: AbortSignal, measure: () => Promise<T>): Promise<Measured<T>> {
     if (this.#known.has(name)) return this.#known.get(name) as Measured<T>
     signal.throwIfAborted()
-    return this.save(name, await attempt(measure, signal))
+    return this.save(name, await attempt(() => this.#disturbances?.undisturbed(measure) ?? measure(), signal))
   }
 
   save<T>(name: string, outcome: Measured<T>): Measured<T> {
@@ -174,7 +178,7 @@ async function attempt<T>(measure: () => Promise<T>, signal: AbortSignal): Promi
   try {
     return { kind: 'measured', value: await measure() }
   } catch (error) {
-    if (signal.aborted || !(error instanceof ZktuneError)) throw error
+    if (signal.aborted || error instanceof Disturbed || !(error instanceof ZktuneError)) throw error
     return notMeasured(`${error.where}: ${error.what}`)
   }
 }

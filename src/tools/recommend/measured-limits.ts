@@ -61,7 +61,8 @@ export function limitParts(
 }
 
 /** @returns only settings that differ from the starting configuration */
-export function measuredTimeouts(server: WrittenSettings, facts: MeasuredTimes): readonly RaisedLimit[] {
+export function measuredTimeouts(server: WrittenSettings, times: MeasuredTimes): readonly RaisedLimit[] {
+  const facts = times.recovery?.otherShare === undefined ? times : { ...times, recovery: null }
   return [...sessionBounds(server, facts), ...initLimit(server, facts), ...syncLimit(server, facts)].filter(
     ({ from, to }) => from !== to,
   )
@@ -87,7 +88,7 @@ export function connectionLimit(server: WrittenSettings, sessions: number): read
   ]
 }
 
-export function liftedGap({ key, from, to }: RaisedLimit): PlanGap {
+export function liftedGap({ key, from, to }: Pick<RaisedLimit, 'key' | 'from' | 'to'>): PlanGap {
   const what = `${key} is ${to} instead of ${from ?? 'its default'}, because all test sessions come from one address`
   return { kind: 'lifted-limit', key, value: from, where: 'test servers', what, mend: '' }
 }

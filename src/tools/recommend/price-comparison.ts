@@ -7,10 +7,12 @@ import { withEvenSessions } from '../compare/even-sessions.ts'
 import { runCompare } from '../compare/run-compare.ts'
 import { withTimeLimit } from './budget.ts'
 import type { RecommendOptions } from './recommend-task.ts'
+import { DisturbanceLog } from '../../harness/measure/disturbance-log.ts'
+import { Disturbed, endedByFailure } from '../../base/kernel/disturbance.ts'
 
 export interface PricingContext {
   readonly jvms: WarmJvms | null
-  readonly options: Pick<RecommendOptions, 'signal' | 'hosts' | 'onLeftBehind' | 'onPricing'>
+  readonly options: Pick<RecommendOptions, 'signal' | 'disturbances' | 'hosts' | 'onLeftBehind' | 'onPricing'>
   /** Tests pass a fake. */
   readonly compare?: typeof runCompare
 }
@@ -21,12 +23,14 @@ export type PriceRequest = Omit<CompareRequest, 'minEffect' | 'failover' | 'acro
 export async function comparePrices(
   request: PriceRequest,
   limitMs: number,
-  { options: { signal, hosts, onLeftBehind }, jvms, compare = runCompare }: PricingContext,
+  { options: { signal, disturbances, hosts, onLeftBehind }, jvms, compare = runCompare }: PricingContext,
   onBlock: (pairs: number) => void,
 ): Promise<CompareResult | null> {
   const limited = withTimeLimit(signal, limitMs)
+  // The time limit ends only this comparison.
+  const own = new DisturbanceLog(limited, ({ event }) => disturbances?.add(event, 'repeated'))
   try {
-    return await compare(
+    const result = await compare(
       {
         ...request,
         arms: withEvenSessions(request.arms),
@@ -36,12 +40,16 @@ export async function comparePrices(
       },
       {
         signal: limited,
+        disturbances: own,
         ...(jvms && { jvms }),
         ...(hosts && { hosts }),
         ...(onLeftBehind && { onLeftBehind }),
         onBlock,
       },
     )
+    const ending = result.disturbances?.find((each) => endedByFailure([each]))
+    if (ending !== undefined) throw new Disturbed(ending.event)
+    return result
   } catch (error) {
     if (limited.aborted) return null
     throw error

@@ -23,6 +23,8 @@ import type { SearchSpace } from './space/search-space.ts'
 import type { PricingStep } from './target/security-target.ts'
 import type { LoggedTrial, RunTrial, TrialRequest } from './trial-log.ts'
 import type { TuningStage } from './tuning/tuning-task.ts'
+import type { DisturbanceLog } from '../../harness/measure/disturbance-log.ts'
+import type { MachineFinding } from '../../harness/measure/machine-finding.ts'
 
 export interface RecommendTask {
   readonly facts: RecommendFacts
@@ -91,6 +93,10 @@ export interface RecommendOptions {
   readonly signal: AbortSignal
   /** The start of the command, by `performance.now()`. A budget of time counts from there. */
   readonly startMs?: number
+  /** Absent: a disturbance ends the search. */
+  readonly disturbances?: DisturbanceLog
+  /** Those of the check before the first trial, for the result. */
+  readonly machineFindings?: readonly MachineFinding[]
   /** Keeps the folders of the trials. */
   readonly keep: boolean
   readonly onStage?: (stage: TuningStage) => void

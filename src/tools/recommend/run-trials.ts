@@ -8,7 +8,7 @@ import { withGaps } from '../../config/profile/gaps/plan-gaps.ts'
 import { overlaidPlan } from '../../config/profile/plan-overlay.ts'
 import type { RunPlan } from '../../config/profile/plan.ts'
 import { FAILOVER_METRIC } from '../../harness/measure/metric.ts'
-import { sessionsFromOneAddress } from '../../harness/measure/session-room.ts'
+import { sessionsFromOneAddress, isProductionCrowded } from '../../harness/measure/session-room.ts'
 import { WarmJvms } from '../../harness/trial/warm-jvms.ts'
 import { budgetText, isTooShort, largerBudget, lessTime } from './budget.ts'
 import { calibratedLoad } from './calibrated-load.ts'
@@ -35,6 +35,7 @@ import {
   measuredTimeouts,
   type MeasuredTimes,
   type RaisedLimit,
+  written,
 } from './measured-limits.ts'
 import { trialLoad } from './objective.ts'
 import { listedChanges, type Proposal, proposalOf } from './proposal.ts'
@@ -47,7 +48,7 @@ import { savedSearchParts, searchParts } from './search-proposal.ts'
 import { changedKeys } from './space/configuration-space.ts'
 import { priceTargets } from './target/target-price.ts'
 import { treeOf } from './tree-size.ts'
-import type { LoggedTrial } from './trial-log.ts'
+import { type LoggedTrial, crowdingOf } from './trial-log.ts'
 import {
   checkTrials,
   deadlineOf,
@@ -59,6 +60,8 @@ import {
   withRepairs,
 } from './trial-stages.ts'
 import type { TuningResult } from './tuning/tuning-result.ts'
+import type { Disturbance } from '../../base/kernel/disturbance.ts'
+import { findingFields, usualShare } from '../../harness/measure/machine-finding.ts'
 
 /** Adds the proposals that only trials give. @throws ZktuneError Interrupted; the trials in the journal are kept */
 export async function runTrials(
@@ -68,11 +71,22 @@ export async function runTrials(
   const { disk, folder, session, hosts, onUnsaved } = options
   const { journal, entries } = Journal.open(disk, folder)
   await using jvms = task.keepsJvms !== true ? null : new WarmJvms(hosts, options.onNewJvms)
+  const repeated = (): readonly Disturbance[] =>
+    options.disturbances?.fields().disturbances?.filter(({ effect }) => effect === 'repeated') ?? []
   try {
     if (entries.length === 0) journal.append({ kind: 'session', ...session })
     if (onUnsaved !== undefined) journal.onFailure(onUnsaved)
-    return await runStages({ task, options, journal, entries, jvms })
+    const { evidence, ...inputs } = await runStages({ task, options, journal, entries, jvms })
+    const disturbances = [
+      ...entries.flatMap((entry) => (entry as { disturbance?: Disturbance }).disturbance ?? []),
+      ...repeated(),
+    ]
+    return {
+      ...inputs,
+      evidence: { ...evidence, results: { ...evidence.results, ...(disturbances.length > 0 && { disturbances }) } },
+    }
   } finally {
+    for (const disturbance of repeated()) journal.append({ kind: 'disturbance', disturbance })
     journal.close()
   }
 }
@@ -81,13 +95,16 @@ async function runStages(context: StageContext): Promise<DecisionInputs<TrialEvi
   const { task, journal, entries, jvms } = context
   const perServer = Math.ceil(sessionsFromOneAddress(task.plan) / (task.plan.voters + task.plan.observers))
   const needed = connectionLimit(task.plan, Math.max(task.plan.workload.sessions, perServer))
-  const overlay = Object.fromEntries(needed.map(({ key, to }) => [key, to]))
+  const lifted = isProductionCrowded(task.plan)
+    ? [{ key: 'maxClientCnxns', from: written(task.plan, 'maxClientCnxns'), to: '0' }]
+    : needed
+  const overlay = Object.fromEntries(lifted.map(({ key, to }) => [key, to]))
   const load = trialLoad(task.plan, task.objective, task.constraints)
-  const saved = new SavedMeasurements(journal, entries)
+  const saved = new SavedMeasurements(journal, entries, context.options.disturbances)
   const today = task.todayPlan && overlaidPlan(task.todayPlan, overlay, 'recommend')
   const targetPrices = today === undefined ? [] : await priceTargets({ ...task, plan: today }, saved, context.options)
   const pricesMs = targetPrices.reduce((sum, { tookMs }) => sum + tookMs, 0)
-  const start = { ...withGaps(overlaidPlan(task.plan, overlay, 'recommend'), needed.map(liftedGap)), load, repeats: 1 }
+  const start = { ...withGaps(overlaidPlan(task.plan, overlay, 'recommend'), lifted.map(liftedGap)), load, repeats: 1 }
   const { level, tookMs } = await calibratedLoad(start, saved, context)
   const found = await runTrialStages(atLevel(start, level), startedLater(context, pricesMs + tookMs))
   const endMs = Math.min(performance.now() + found.leftMs, deadlineOf(context))
@@ -98,6 +115,7 @@ async function runStages(context: StageContext): Promise<DecisionInputs<TrialEvi
   const inputsWith = (afterwards: FinalMeasurements | null): DecisionInputs<TrialEvidence> => {
     const results = {
       ...resultsOf(task, { ...found, afterwards, jvms }),
+      ...findingFields(context.options.machineFindings ?? [], usualShare(found.trials.map(crowdingOf))),
       ...(level && { calibrationEnd: level.end }),
       ...(targetPrices.length > 0 && { targetPrices }),
     }
@@ -289,9 +307,12 @@ function timeKeeper(
   return { hasTime: () => neededMs <= leftMs(), deadline: AbortSignal.timeout(Math.max(0, Math.floor(leftMs()))) }
 }
 
-/** From the trials of the recommended configuration. */
+/** From the trials of the recommended configuration that no other program has slowed down. */
 function timesOf({ tuning, afterwards }: TrialResults): MeasuredTimes {
-  const { records, checks = [], recommended } = tuning
+  const { recommended } = tuning
+  const [records = [], checks = []] = [tuning.records, tuning.checks].map((trials) =>
+    trials?.filter((trial) => crowdingOf(trial) === undefined),
+  )
   // The sides of the race pause each other, which is no stall of a server.
   const own = records
     .filter(({ purpose }) => purpose !== 'screening')

@@ -17,6 +17,7 @@ import type { PlannedTrial } from '../experiment/pair-method.ts'
 import type { TrialPlace } from '../experiment/run-experiment.ts'
 import type { TrialSigns } from '../experiment/trial-signs.ts'
 import type { FailedTrial, Metrics } from '../../harness/trial/trial.ts'
+import type { DisturbanceLog } from '../../harness/measure/disturbance-log.ts'
 
 /**
  * - `given`: the starting configuration, and rule-based proposals
@@ -71,6 +72,8 @@ export type TrialOutcome =
       readonly metrics: Metrics
       readonly steady: boolean
       readonly bottleneck?: Cause
+      /** The share of the cores that other programs took. Absent: they did not disturb the trial. */
+      readonly otherShare?: number
       readonly copy?: CopyCheck
       /** The costs among the metrics, with their parts. */
       readonly costs?: readonly CostResult[]
@@ -113,6 +116,7 @@ export interface RunTrial {
   ): Promise<Pick<LoggedTrial, 'outcome' | 'startedAt' | 'tookMs' | 'lostHosts' | 'signs'>>
   /** Absent: unknown, so the trials run one after the other, with the load of the workload. */
   readonly servers?: {
+    readonly disturbances?: DisturbanceLog | undefined
     readonly keepsJvms: boolean
     /** @returns null for settings that a server would refuse */
     readonly setupOf: (request: TrialRequest) => { readonly plan: RunPlan; readonly costs: readonly CostName[] } | null
@@ -125,6 +129,8 @@ interface TrialLogOptions {
   /** Trials of the same search with another budget, or from an earlier release. Each answers one equal request. */
   readonly spare?: readonly LoggedTrial[]
   readonly run: RunTrial
+  /** Called before each trial that the journal does not have. */
+  readonly onNewTrial?: () => void
   /** Saves the record durably before the next trial starts. */
   readonly keep: (record: LoggedTrial) => void
   /** Also called for trials from the journal. */
@@ -134,8 +140,11 @@ interface TrialLogOptions {
 export class TrialLog {
   readonly #options: TrialLogOptions
   readonly #records: LoggedTrial[] = []
+  readonly #known: LoggedTrial[]
   readonly #spare: LoggedTrial[]
   readonly #void = new Set<LoggedTrial>()
+  /** The numbers of the trials that must not take a spare one. */
+  #unspared = new Set<number>()
   #before = 0
   /** Trials that have begun, and are not among the records yet. */
   #running = 0
@@ -144,12 +153,13 @@ export class TrialLog {
 
   constructor(options: TrialLogOptions) {
     this.#options = options
+    this.#known = [...options.known]
     this.#spare = [...(options.spare ?? [])]
   }
 
   /** The log of the next stage. It starts empty, and its trials follow these in the journal. */
   continued(run: RunTrial): TrialLog {
-    const next = new TrialLog({ ...this.#options, spare: this.#spare, run })
+    const next = new TrialLog({ ...this.#options, known: this.#known, spare: this.#spare, run })
     next.#before = this.#before + this.#records.length
     return next
   }
@@ -198,6 +208,22 @@ export class TrialLog {
     return latenciesUs.length === 0 ? 0 : median(latenciesUs) / 1_000
   }
 
+  /**
+   * Begins a round whose trials are compared. Saved trials count only if they fill it, so that no pair spans a break.
+   *
+   * @returns drops the trials of this round. Those that replace them get the same numbers
+   */
+  beginRound(requests: readonly TrialRequest[]): () => void {
+    const count = this.#records.length
+    const first = this.#before + count
+    const spareAt = (request: TrialRequest): number => this.#spare.findIndex((each) => isSameRequest(each, request))
+    if (this.#known.length < first + requests.length) this.#known.splice(first)
+    this.#unspared = new Set(
+      requests.every((request) => spareAt(request) >= 0) ? [] : requests.map((_, at) => first + at + 1),
+    )
+    return () => void this.#records.splice(count)
+  }
+
   /** The trials of a void pair stay in the journal, but give no figure. */
   discard(trials: readonly LoggedTrial[]): void {
     for (const trial of trials) this.#void.add(trial)
@@ -212,12 +238,13 @@ export class TrialLog {
     const number = this.#before + this.#records.length + this.#running + 1
     // A trial of the journal uses up its spare one too, so that no trial counts twice.
     const at = this.#spare.findIndex((each) => isSameRequest(each, request))
-    const [spare] = at === -1 ? [] : this.#spare.splice(at, 1)
-    const known = this.#options.known[number - 1]
+    const [spare] = at === -1 || this.#unspared.has(number) ? [] : this.#spare.splice(at, 1)
+    const known = this.#known[number - 1]
     if (known !== undefined && !isSameRequest(known, request)) throw differs(number)
     const earlier = this.#running++ === 0 ? null : this.#recorded
     const measureAndKeep = async (): Promise<LoggedTrial> => {
       try {
+        if ((known ?? spare) === undefined) this.#options.onNewTrial?.()
         const ended = known ?? spare ?? (await this.#options.run({ ...request, number }, place))
         place?.turn?.leave()
         // A journal has no gaps, so this trial is lost with an earlier one.
@@ -276,4 +303,17 @@ export function readRecord(entry: unknown, wanted: 'trial' | 'spare-trial' = 'tr
 /** Only the end of the budget stops a check. */
 export function isCutByBudget({ check, outcome }: LoggedTrial): boolean {
   return check !== undefined && outcome.kind === 'stopped'
+}
+
+/** The trials of a journal. Those of a repeated round replace the earlier ones. */
+export function recordsIn(entries: readonly unknown[]): readonly LoggedTrial[] {
+  const records: LoggedTrial[] = []
+  for (const record of entries.flatMap((entry) => readRecord(entry) ?? []))
+    records.splice(record.number - 1, Infinity, record)
+  return records
+}
+
+/** The share of other programs; absent: they did not disturb the trial. */
+export function crowdingOf({ outcome }: LoggedTrial): number | undefined {
+  return outcome.kind === 'measured' ? outcome.otherShare : undefined
 }

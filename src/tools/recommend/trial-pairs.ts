@@ -15,6 +15,7 @@ export interface TrialSource {
   trial(request: TrialRequest, place: PairedPlace): Promise<LoggedTrial | null>
   /** The mean latency in earlier trials of the same configuration and load; 0 without one. */
   latencyMsOf?(request: TrialRequest): number
+  beginRound?(requests: readonly TrialRequest[]): () => void
   discard(trials: readonly LoggedTrial[]): void
 }
 
@@ -45,6 +46,8 @@ export async function runPairs<Side>(source: TrialSource, task: PairsTask<Side>)
     rule: (soFar) => ({ sides: nextSides(soFar) }),
   })
   await runExperiment(experiment, {
+    disturbances: servers?.disturbances,
+    onTrials: (round) => source.beginRound?.(round.map(requestOf)),
     measure: (side, place) =>
       source.trial(requestOf(side), {
         ...place,

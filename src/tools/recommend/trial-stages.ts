@@ -29,7 +29,16 @@ import { rehearsalMsOf } from './rehearsal-time.ts'
 import { changedKeys, type Configuration, ConfigurationSpace } from './space/configuration-space.ts'
 import { fasterLog } from './space/disk-bounds.ts'
 import type { SearchSpace } from './space/search-space.ts'
-import { isCutByBudget, type LoggedTrial, readRecord, recordJson, type RunTrial, TrialLog } from './trial-log.ts'
+import {
+  isCutByBudget,
+  type LoggedTrial,
+  readRecord,
+  recordJson,
+  type RunTrial,
+  TrialLog,
+  crowdingOf,
+  recordsIn,
+} from './trial-log.ts'
 import type { TuningResult } from './tuning/tuning-result.ts'
 import { runTuning } from './tuning/tuning.ts'
 
@@ -80,7 +89,8 @@ const WRITES_FOR_MEAN = 400
 export async function runTrialStages(start: RunPlan, context: StageContext): Promise<TrialFindings> {
   const { task, options, journal, entries } = context
   const { constraints, finished } = task
-  const saved = entries.flatMap((entry) => readRecord(entry) ?? [])
+  const saved = recordsIn(entries)
+  let isResuming = saved.length > 0
   const own = lessTime(task.budget, reservedMsOf(task))
   const leftMs = (): number =>
     own.kind === 'trials'
@@ -88,6 +98,10 @@ export async function runTrialStages(start: RunPlan, context: StageContext): Pro
       : Math.min(own.ms - knownLog.tookMs, deadlineOf(context) - rehearsalMsOf(task) - performance.now())
   const knownLog: TrialLog = new TrialLog({
     known: saved,
+    onNewTrial: () => {
+      if (isResuming) options.disturbances?.add({ kind: 'resume' }, 'repeated')
+      isResuming = false
+    },
     spare: entries.flatMap((entry) => readRecord(entry, 'spare-trial') ?? []),
     keep: (record) => journal.append(recordJson(record)),
     ...(options.onRecord === undefined ? {} : { onRecord: options.onRecord }),
@@ -190,7 +204,14 @@ async function measureKnownChanges(
     surveyMs,
     latencyFraction: writes >= 2 * WRITES_FOR_MEAN ? 0.5 : 1,
     onConfirmed: (results) => options.onConfirmed?.({ results }),
-    recalculate: (change, survey) => recalculated(change, plan, survey, task.facts.sizing),
+    recalculate: (change, survey) => {
+      const isCrowded = log.all.some(
+        (trial) => trial.check?.known?.test === 'failures' && crowdingOf(trial) !== undefined,
+      )
+      // The time to read the log would go into snapCount.
+      const costs = survey.costs.filter((cost) => !isCrowded || cost.metric !== 'restart.withData')
+      return recalculated(change, plan, { ...survey, costs }, task.facts.sizing)
+    },
     trialMs,
     newJvmTrialMs: newServersTrialMs(plan),
     objective: isForProduction ? null : task.objective,
@@ -290,6 +311,7 @@ function trialsOf(
     objective,
     constraints,
     signal: options.signal,
+    disturbances: options.disturbances,
     keep: options.keep,
     onProgress: (request, progress) => options.onProgress?.(request, progress),
     onLeftBehind: (error) => options.onLeftBehind?.(error),

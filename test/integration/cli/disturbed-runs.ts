@@ -15,6 +15,7 @@ const PATIENCE = { timeout: 240_000, interval: 20 }
 
 /** `after`: the progress that shows a finished trial. */
 export const COMMANDS = {
+  recommend: { line: 'recommend --generators 1 --budget 20 --output advice', after: /trial 1\b[^\r\n]*\): \d/ },
   bench: { line: 'bench --rate 100 --repeat 2', after: /run 2 of 2: 100\/s/ },
   compare: { line: 'compare standalone standalone --rate 100 --pairs 2', after: /Pair 1 of 2/ },
   sweep: {
@@ -80,6 +81,15 @@ export function testDisturbance(command: keyof typeof COMMANDS, kind: keyof type
       const text = (await report(folder)).replaceAll(/\s+/g, ' ')
       expect(text).toMatch(words)
       expect(text).toMatch(/\d (ms|ops\/s)/)
+      if (command !== 'recommend' || code === 0) return
+
+      rmSync(join(data, 'filler'), { force: true })
+      const resumed = start('recommend --resume advice --results runs', folder)
+      expect(await resumed.ended, resumed.output()).toBe(0)
+      expect(resumed.output()).toContain('resumed after a break')
+      expect(JSON.parse(await report(folder, '--json'))).toMatchObject({
+        disturbances: [{ event: { kind: 'resume' } }],
+      })
     },
     3 * PATIENCE.timeout,
   )

@@ -6,3 +6,5 @@ for (const command of Object.keys(COMMANDS) as (keyof typeof COMMANDS)[])
 testDisturbance('bench', 'killed-server', 'apache')
 testDisturbance('compare', 'suspension', 'apache')
 testDisturbance('compare', 'full-disk', 'apache')
+
+testDisturbance('recommend', 'killed-server', 'apache')

@@ -53,10 +53,10 @@ test('trials in slices get the same journal as trials one after the other', asyn
   expect(sliced.kept).toEqual((await pairs(false)).kept)
 })
 
-test('a journal that ends within a pair resumes in slices', async () => {
+test('a journal that ends within a pair repeats that pair in slices', async () => {
   const { kept } = await pairs(false)
   const resumed = await pairs(true, kept.slice(0, 3))
-  expect([resumed.all, resumed.kept]).toEqual([kept, kept.slice(3)])
+  expect([resumed.all, resumed.kept]).toEqual([kept, kept.slice(2)])
 })
 
 test.each([

@@ -54,6 +54,8 @@ import { pricedChoices } from './priced-choices.ts'
 import { apacheHint, raceTable, shownRows } from './race-table.ts'
 import { remedyList } from './remedies.ts'
 import { targetSections } from './targets.ts'
+import { disturbanceWarnings } from '../../../base/kernel/disturbance.ts'
+import { findingWarnings } from '../../../harness/measure/machine-finding.ts'
 
 export const SCREEN = { lines: 40, columns: 80 } as const
 
@@ -156,7 +158,11 @@ function screenWith(recommendation: Recommendation, parts: ScreenParts, detail: 
       about: [dateText(startedAt)],
       ...(measured && { engine: engineName(measured) }),
     },
-    warnings(dangersOf(recommendation, detail.hasFixes)),
+    warnings([
+      ...dangersOf(recommendation, detail.hasFixes),
+      ...disturbanceWarnings(measured?.disturbances, 'round'),
+      ...findingWarnings(measured?.machineFindings),
+    ]),
     group(remedyList(recommendation, detail.hasFixes, changed), latencyLines(recommendation.latency, detail.notes > 0)),
     targetSections(recommendation, changed),
     outlookTiles(isNew ? { ...whole, sizes: [] } : whole, measured?.tuning.records ?? []),
@@ -238,6 +244,11 @@ function evidenceLines(recommendation: MeasuredRecommendation): Document {
   ]
   return [
     hasFailed ? paragraph(verdictText(recommendation)) : null,
+    known?.surveyFailure === undefined
+      ? null
+      : paragraph(
+          `The trial of restarts and outages failed with your configuration: ${known.surveyFailure.split('\n')[0]}.`,
+        ),
     known?.copy === undefined ? null : paragraph(copyText(known.copy, metrics)),
     // The report lists the ignored settings and JVM options.
     paragraph(

@@ -43,6 +43,8 @@ export interface KnownFindings {
   readonly trials: number
   /** Absent without a record of production, and without the time for it. */
   readonly survey?: Survey
+  /** Why that trial has failed. Absent: it has not. */
+  readonly surveyFailure?: string
 }
 
 /** One trial with all costs. */

@@ -64,6 +64,7 @@ export class KnownTrials {
   readonly #today = new Map<TestName, Metrics[]>()
   #failures: string[] = []
   #survey: Survey | null = null
+  #surveyFailure: string | null = null
 
   constructor(task: KnownTask) {
     this.#task = task
@@ -82,6 +83,7 @@ export class KnownTrials {
       today: { ...Object.fromEntries(today), ...mediansOf(atRate, LATENCY_METRICS) },
       trials: this.#task.log.all.length,
       ...(this.#survey === null ? {} : { survey: this.#survey }),
+      ...(this.#surveyFailure !== null && { surveyFailure: this.#surveyFailure }),
     }
   }
 
@@ -201,6 +203,7 @@ export class KnownTrials {
   ): Metrics | null {
     if (outcome.kind === 'stopped') return null
     if (outcome.kind !== 'measured') {
+      if (side === null && base.length === 0 && test === 'failures') this.#surveyFailure = outcome.what
       if (side === null) this.#failures.push(outcome.what)
       else Object.assign(side, { problem: `a trial with it failed (${outcome.what})`, hasFailedTrial: true })
       return null

@@ -1,0 +1,57 @@
+/** A search that a disturbance has ended, among the saved runs. Its finished result replaces it. */
+import { join, resolve } from 'node:path'
+import { findingFields, usualShare } from '../../harness/measure/machine-finding.ts'
+import { trialName } from '../../report/recommend/trial-name.ts'
+import { onDisk, RESULT_FILE } from '../../harness/measure/run-record.ts'
+import { makeFolders } from '../../base/io/make-folders.ts'
+import { writeOutputFile } from '../../base/io/output-file.ts'
+import { resultText } from '../../harness/measure/read-run.ts'
+import { crowdingOf, recordsIn } from '../../tools/recommend/trial-log.ts'
+import { journalEntries, runFolder, UNFINISHED } from './saved-recommendation.ts'
+import type { Disturbance } from '../../base/kernel/disturbance.ts'
+import type { UnfinishedRecommendation } from '../../report/recommend/unfinished-document.ts'
+
+/** @param folder the output folder @returns the saved run; null without a finished trial. @throws ZktuneError DiskFailed */
+export function saveUnfinished(folder: string, disturbances: readonly Disturbance[], parent: string): string | null {
+  const entries = journalEntries(folder)
+  const trials = recordsIn(entries)
+  const [first] = trials
+  if (first === undefined) return null
+  const start = trials.find(({ check }) => check === undefined)
+  const result: UnfinishedRecommendation = {
+    schemaVersion: 1,
+    command: 'recommend',
+    partial: true,
+    startedAt: first.startedAt,
+    folder: resolve(folder),
+    disturbances,
+    ...findingFields([], usualShare(trials.map(crowdingOf))),
+    finishedTrials: trials.map((trial) => ({
+      number: trial.number,
+      name: trialName(trial, start?.number),
+      settings: Object.fromEntries(
+        [...trial.configuration].filter(([key, value]) => start?.configuration.get(key) !== value),
+      ),
+      metrics: trial.outcome.metrics ?? {},
+      problem: trial.outcome.kind === 'measured' ? null : trial.outcome.what,
+    })),
+  }
+  const named = runFolder(parent, { startedAt: first.startedAt, seed: (entries[0] as { seed: number }).seed })
+  // The same search can have a result from a smaller budget, which must stay.
+  const run = named + UNFINISHED
+  onDisk(parent, 'the finished trials', () => {
+    makeFolders(run)
+    writeOutputFile(join(run, RESULT_FILE), `${JSON.stringify(result, null, 2)}\n`)
+  })
+  return run
+}
+
+/** @returns null when `path` holds no such run */
+export function readUnfinished(path: string): UnfinishedRecommendation | null {
+  try {
+    const result = JSON.parse(resultText(path)) as Partial<UnfinishedRecommendation> | null
+    return result?.command === 'recommend' && result.partial === true ? (result as UnfinishedRecommendation) : null
+  } catch {
+    return null
+  }
+}

@@ -1,0 +1,59 @@
+import { expect, test } from 'vitest'
+import { Disturbed } from '../../../src/base/kernel/disturbance.ts'
+import { Prng } from '../../../src/base/kernel/prng.ts'
+import { DisturbanceLog } from '../../../src/harness/measure/disturbance-log.ts'
+import { type MeasuredTimes, measuredTimeouts } from '../../../src/tools/recommend/measured-limits.ts'
+import { recordJson, recordsIn, type RunTrial, TrialLog } from '../../../src/tools/recommend/trial-log.ts'
+import { runPairs } from '../../../src/tools/recommend/trial-pairs.ts'
+
+/** Two pairs. @param script the speed of the machine in each new trial, or its error @returns the speeds in each pair */
+async function pairsOf(journal: object[], script: (number | Disturbed)[]): Promise<unknown> {
+  const run: RunTrial = () => {
+    const speed = script.shift() ?? new Error('one trial too many')
+    if (typeof speed !== 'number') return Promise.reject(speed)
+    return Promise.resolve({
+      outcome: { kind: 'measured', metrics: { speed }, steady: true },
+      startedAt: '',
+      tookMs: 1,
+    })
+  }
+  const servers = { keepsJvms: false, setupOf: () => null, disturbances: new DisturbanceLog() }
+  const log = new TrialLog({
+    known: recordsIn(journal),
+    run: Object.assign(run, { servers }),
+    keep: (record) => journal.push(recordJson(record)),
+  })
+  const sides = ['1', '2']
+  const { blocks } = await runPairs(log, {
+    sides,
+    order: new Prng(1),
+    requestOf: (side) => ({ purpose: 'validation', fraction: 1, configuration: new Map([['maxBatchSize', side]]) }),
+    nextSides: (soFar) => (soFar.blocks.length < 2 ? sides : []),
+  })
+  expect(log.all).toHaveLength(4)
+  return blocks.map((block) => sides.map((side) => block.get(side)?.outcome.metrics?.['speed']).join(':'))
+}
+
+test('repeats both trials of a pair after a suspension, and the journal gives the repeated ones', async () => {
+  const journal: object[] = []
+  const suspension = new Disturbed({ kind: 'suspension', durationMs: 5_000 })
+  expect(await pairsOf(journal, [40, 40, 40, suspension, 250, 250])).toEqual(['40:40', '250:250'])
+  expect(await pairsOf(journal, [])).toEqual(['40:40', '250:250'])
+})
+
+test('repeats the unfinished pair of a resumed search', async () => {
+  const journal: object[] = []
+  await expect(pairsOf(journal, [40, 40, 40, new Disturbed({ kind: 'closed-terminal' })])).rejects.toThrow('terminal')
+  expect(await pairsOf(journal, [250, 250])).toEqual(['40:40', '250:250'])
+  expect(await pairsOf(journal, [])).toEqual(['40:40', '250:250'])
+})
+
+test('derives no limit from a restart beside other programs', () => {
+  const server = { settings: [{ key: 'initLimit', value: '10' }] }
+  const keysWith = (more: object): readonly string[] => {
+    const recovery = { tree: { znodes: 1, valueBytes: 1 }, returns: [{ lost: 'data', syncMs: 30_000 }], ...more }
+    return measuredTimeouts(server, { failoverMs: null, recovery } as unknown as MeasuredTimes).map(({ key }) => key)
+  }
+  expect(keysWith({})).toEqual(['initLimit'])
+  expect(keysWith({ otherShare: 0.8 })).toEqual([])
+})
