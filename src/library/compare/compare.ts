@@ -88,6 +88,7 @@ async function measure(
   const { copyFacts } = await import('../../tools/production/copy-facts.ts')
   if (arms[0] !== undefined) noteState(arms[0].plan, false, caller)
   for (const { plan } of arms.slice(1)) noteOpenCopy(plan, caller)
+  const parent = savingParent(flags.results, caller)
   const machineFindings = await checkedMachine(
     arms.map(({ plan }) => plan),
     caller,
@@ -96,7 +97,6 @@ async function measure(
   // A damaged snapshot is no fault of a configuration.
   for (const { plan } of arms) await preparedTree(plan, signal)
   const trips = await roundTripsOf(request, caller)
-  const parent = savingParent(flags.results, caller)
   const record =
     parent === null
       ? null

@@ -61,9 +61,9 @@ export async function searchLimit(
   await using hosts = await openHosts(plan, caller)
   if (hosts === null) await requireEngine(plan)
   await using jvms = first.keepsJvms === true ? new WarmJvms(hosts, (text) => progress.note(text)) : null
+  const parent = savingParent(flags.results, caller)
   const findings = await checkedMachine([plan], caller)
   const disturbances = new DisturbanceLog(signal, (disturbance) => progress.note(repeatText(disturbance, 'try')))
-  const parent = savingParent(flags.results, caller)
   const record = parent === null ? null : CompareRecord.begin(parent, plan.seed, 'sweep')
   const leftBehind: Problem[] = []
   const unsaved: Problem[] = []

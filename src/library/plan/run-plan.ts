@@ -69,8 +69,8 @@ async function runOn(
   noteState(plan, flags.keep === true, { progress })
   checkSessionRoom(plan)
   if (hosts === null) await requireEngine(plan)
-  const machineFindings = await checkedMachine([plan], caller)
   const results = savingParent(flags.results, caller)
+  const machineFindings = await checkedMachine([plan], caller)
   let isAnnounced = false
   const result = await runBench(plan, {
     ...options,
