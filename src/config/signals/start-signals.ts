@@ -62,10 +62,14 @@ export const START_SIGNALS = {
   ),
 
   'no-myid': cause('The file myid is missing in dataDir.', 'myid file is missing'),
+  'empty-myid': cause('The file myid is empty, as after a write to a full disk.', {
+    text: ' is not a number',
+    line: /serverid (?:null)? ?is not a number/,
+  }),
   'wrong-myid': cause(
     'The number in myid has no server line, or myid holds something else than a number.',
     { text: 'not in the peer list', line: /My id \d+ not in the peer list/ },
-    { text: ' is not a number', line: /serverid .* is not a number/ },
+    { text: ' is not a number', line: /serverid (?!null ).+ is not a number/ },
     { text: 'corresponding to myid', releases: '3.9+' },
   ),
   'no-config': cause(
@@ -172,6 +176,14 @@ export const START_SIGNALS = {
     ...['exiting abnormally', 'Unable to load database'].map((text) => ({
       text,
       stack: /FileHeader\.deserialize(?![^]*(?:FileSnap|FileTxnLog))/,
+    })),
+  ),
+  'cut-file': cause(
+    'A data file ends too early, mostly a transaction log after a full disk.',
+    // With further frames, another signal names the file.
+    ...['exiting abnormally', 'Unable to load database'].map((text) => ({
+      text,
+      stack: /EOFException(?![^]*(?:org\.apache\.zookeeper|File(?:Header|TxnLog|Snap)))/,
     })),
   ),
   'wrong-epoch': cause(

@@ -23,7 +23,7 @@ export function applyRule(rule: Rule, evidence: EvidenceSet, earlier: readonly F
   const { release } = evidence
   const follow: RuleInput['follow'] = (causes, withinMs = rule.withinMs) =>
     evidence.explain(evidence.around(causes, rule.effects ?? [], withinMs))
-  const doubted = new Set<SignalEvent>()
+  const { doubted } = evidence
   const note: RuleInput['note'] = (facts = {}, doubtful = []) => {
     for (const each of doubtful) doubted.add(each)
     evidence.notes.push(...textsOf([rule.note ?? ''], { facts, causes: [], release }))

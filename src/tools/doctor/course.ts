@@ -50,7 +50,7 @@ export function courseOf(evidence: EvidenceSet, finding: Signs): Course {
 function restartsAfter(evidence: EvidenceSet, { kind, causes, effects = [] }: Signs): readonly SignalEvent[] {
   // The cause of these is not in the server that logs them.
   if (kind === 'restart-loop' || kind === 'missing-member') return []
-  const signs = [...causes, ...only(effects, 'gave-up', 'empty-log')]
+  const signs = [...causes, ...only(effects, 'gave-up', 'empty-log', 'cut-file')]
   const restarts = evidence.namesOf(causes).map((name) => {
     const own = signs.filter((each) => evidence.nameOf(each) === name)
     const last = own.reduce((one, other) => (isLater(other, one) ? other : one))

@@ -31,7 +31,7 @@ import { explainedLatency } from './explained-latency.ts'
 import { configurationDangers, configurationErrors, damagedFiles } from './file-findings.ts'
 import { incidentOf, type Finding } from './finding.ts'
 import { givenFacts } from './given-inputs.ts'
-import { harmlessIn, loginNotes } from './harmless.ts'
+import { harmlessIn, loginNotes, timeoutDoubts } from './harmless.ts'
 import { withFileErrorsByHarm } from './incident-harm.ts'
 import { dataEvents, type DataFiles } from '../inputs/data-files.ts'
 import type { Inputs } from '../inputs/read-inputs.ts'
@@ -45,6 +45,7 @@ import { releaseNotices, seenConditions } from './release-notices.ts'
 import { FIRST_RULES, LATER_RULES } from './rules/rules.ts'
 import { standstills } from './standstills.ts'
 import { timelineOf } from './timeline.ts'
+import { longestRequestNotes } from './longest-request.ts'
 
 interface DiagnosisParts {
   readonly inputs: Inputs
@@ -132,7 +133,8 @@ export function diagnose(parts: DiagnosisParts): Diagnosis {
   const dropped = logs.filter(({ droppedCount }) => droppedCount > 0)
   const all = [...inputs.inputs, ...(data?.inputs ?? [])]
   const checked = checkedTroubles(inputs, data, givenFacts(evidence).hasGcLog === true)
-  const doubts = ranked.length > 0 ? [] : [...podDoubts, ...doubtsOf(evidence, all, inputs.metrics, checked)]
+  const unexplained = [...podDoubts, ...timeoutDoubts(evidence, ranked)]
+  const doubts = ranked.length > 0 ? [] : [...unexplained, ...doubtsOf(evidence, all, inputs.metrics, checked)]
   return {
     verdict: verdictOf(ranked, doubts, latency),
     doubts,
@@ -141,7 +143,8 @@ export function diagnose(parts: DiagnosisParts): Diagnosis {
     ...(dangers.length === 0 ? {} : { dangers }),
     unknown: unknownMessages(evidence, ranked),
     notes: [
-      ...(ranked.length > 0 ? podDoubts : []),
+      ...(ranked.length > 0 ? unexplained : []),
+      ...longestRequestNotes(inputs.answers),
       ...podNotes,
       ...loginNotes(evidence),
       ...pollingNotes(clients, [...ranked, ...(latency?.causes ?? [])]),

@@ -70,6 +70,8 @@ export class EvidenceSet {
   readonly notes: string[] = []
   /** The events that a rule has weighed and found normal. */
   readonly excused: SignalEvent[] = []
+  /** The events that are no incident, and not harmless either. */
+  readonly doubted = new Set<SignalEvent>()
   readonly #parts: EvidenceParts
   readonly #bySignal = new Map<SignalId, SignalEvent[]>()
   readonly #explained = new Set<SignalEvent>()

@@ -91,7 +91,7 @@ export function damagedFiles(evidence: EvidenceSet, { folder, start, findings }:
   if (first === undefined) return []
   const isRefused = start === 'refused'
   const causes = isRefused
-    ? evidence.take('empty-log', 'wrong-epoch', 'damaged-file', 'no-snapshot', 'skipped-snapshot')
+    ? evidence.take('empty-log', 'cut-file', 'wrong-epoch', 'damaged-file', 'no-snapshot', 'skipped-snapshot')
     : []
   if (own.some(({ rule }) => rule === 'repeated-transactions')) evidence.take('repeated-transactions')
   evidence.explain(evidence.around(causes, ['gave-up', ...ABSENCE_EFFECTS]))

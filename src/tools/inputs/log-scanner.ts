@@ -1,6 +1,6 @@
 /** Finds the signals in a log, piece by piece. An entry is parsed only if it has a known text, or is a warning. */
 import { fitsTrace, logEntry, type LogEntry } from '../../config/signals/log-entry.ts'
-import type { KnownMessage, SignalId } from '../../config/signals/log-signals.ts'
+import { SIGNALS, type KnownMessage, type SignalId } from '../../config/signals/log-signals.ts'
 import {
   NO_TIME,
   sourceProcess,
@@ -27,6 +27,8 @@ const UNQUOTED: readonly SignalId[] = ['serving', 'voting', 'in-role']
 /** A server and a client log these at about the same time. */
 const SESSION_ENDS: readonly SignalId[] = ['session-expired', 'late-client', 'client-expired', 'client-timeout']
 const INFO_SIGNALS: readonly SignalId[] = ['started', 'elected', 'serving', 'given-timeout', 'client-connected']
+const EXITS: readonly SignalId[] = ['gave-up', 'error-exit']
+const ENTRIES_BEFORE_EXIT = 2
 const BETWEEN_SERVERS = /[Qq]uorum(?:Cnx|Peer|Auth|Server|Connection)|Learner|UnifiedServerSocket|ListenerHandler/
 /** Logback adds the jar to each stack frame. */
 const JAR = /[[-]zookeeper-(\d+\.\d+\.\d+)[\w.-]*\.jar/
@@ -47,6 +49,9 @@ interface Tally {
   hasHead: boolean
   /** The last event says that the server serves, so that further such lines add nothing. */
   isServing: boolean
+  /** The last message that was only counted, and the `entryCount` with it. */
+  lastCounted?: KnownMessage
+  lastCountedAt?: number
 }
 
 interface CurrentEntry extends EntryContext {
@@ -61,6 +66,7 @@ export class LogScanner {
     counts: (keyword) => this.#isCounted(keyword, this.#tallyOf(null)),
   })
   readonly #clock = new LogClock()
+  readonly #beforeExit = new Set<KnownMessage>()
   readonly #events = new EventList()
   readonly #unknown = new UnknownEntries()
   /** The entries of other programs, which must not crowd out those of ZooKeeper. */
@@ -138,6 +144,7 @@ export class LogScanner {
       counts: this.#counts,
       wordings: this.#wordings,
       warnedWordings: this.#warnedWordings,
+      wordingsBeforeExit: this.#beforeExit,
       sessions: this.#sessions,
     }
   }
@@ -168,6 +175,8 @@ export class LogScanner {
     // The first entry of a wording shows its level.
     if (message.id === 'serving' ? !tally.isServing : !this.#wordings.has(message)) return false
     tally.entryCount++
+    tally.lastCounted = message
+    tally.lastCountedAt = tally.entryCount
     this.#keywordCounts[keyword] = (this.#keywordCounts[keyword] ?? 0) + 1
     return true
   }
@@ -198,8 +207,13 @@ export class LogScanner {
     const isWarning = (level() ?? 'info') !== 'info'
     if (match.isNormal || role === 'harmless' || role === 'routine') {
       if (isWarning && source.isServer) this.#warnedWordings.add(message)
+      tally.lastCounted = message
+      tally.lastCountedAt = tally.entryCount
       return this.#count(message)
     }
+    const { lastCounted, lastCountedAt = 0 } = tally
+    if (lastCounted && tally.entryCount - lastCountedAt <= ENTRIES_BEFORE_EXIT && isExit(entry.text))
+      this.#beforeExit.add(lastCounted)
     if (role === 'setting') {
       for (const [name, value = ''] of Object.entries(groups))
         this.#report(name.replace('_', '.'), value, source, lines)
@@ -371,4 +385,9 @@ function noteLevel(
 function once<Value>(compute: () => Value): () => Value {
   let result: { readonly value: Value } | undefined
   return () => (result ??= { value: compute() }).value
+}
+
+/** The signal of such an entry can also be its cause. */
+function isExit(text: string): boolean {
+  return EXITS.some((id) => SIGNALS[id].messages.some((message) => text.includes(message.text)))
 }

@@ -111,6 +111,8 @@ export interface LogObservations {
   readonly wordings: ReadonlyMap<KnownMessage, number>
   /** The wordings among them that were logged as warnings or errors; absent: none. */
   readonly warnedWordings?: ReadonlySet<KnownMessage>
+  /** Those that stand directly before an exit with an error. */
+  readonly wordingsBeforeExit?: ReadonlySet<KnownMessage>
   /** The time at which a session timed out or expired, by its id, for the first sessions. */
   readonly sessions: ReadonlyMap<string, number>
   /** Events that were dropped to keep the memory flat. */

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { Incident } from '../../../src/tools/doctor/diagnosis.ts'
-import { line, pasted } from './diagnosis-of.ts'
+import { election, line, pasted, started } from './diagnosis-of.ts'
 
 const NO_MEMORY = '# There is insufficient memory for the Java Runtime Environment to continue.'
 
@@ -227,4 +227,39 @@ test.each([
   [', leader summary: 1 (current epoch), 4294967296 (last zxid)', 'wiped-data'],
 ])('tells the causes of a follower that is ahead of the leader%s', async (end, kind) => {
   expect(await onlyIncident(`java.io.IOException: Follower is ahead of the leader${end}`)).toMatchObject({ kind })
+})
+
+test.each([
+  ['null', /myid is empty/],
+  ['one', /does not match/],
+])('names the myid %s', async (id, title) => {
+  expect((await onlyIncident(`java.lang.IllegalArgumentException: serverid ${id} is not a number`))?.title).toMatch(
+    title,
+  )
+})
+
+test('calls no message directly before an exit harmless', async () => {
+  const partial = line(0, 1, 'Last transaction was partial.')
+  const exit = line(0.1, 1, 'Unexpected exception, exiting abnormally', 'java.io.EOFException')
+  expect((await pasted([partial])).harmless).toHaveLength(1)
+  expect(await pasted([partial, exit])).toMatchObject({
+    harmless: [],
+    incidents: [{ title: expect.stringContaining('cut off') as unknown }],
+  })
+})
+
+test.each([
+  'Cannot open channel to 2 at election address zk2/10.0.0.2:3888',
+  'Unexpected exception, tries=0, remaining init limit=9000, connecting to zk2/10.0.0.2:2888',
+])('a timeout is neither healthy nor harmless: %s', async (text) => {
+  const timeout = line(1, 1, text, 'java.net.SocketTimeoutException: connect timed out')
+  const { verdict, harmless } = await pasted([...started(0, 1, 'FOLLOWING'), timeout, ...election(2, 1, 'FOLLOWING')])
+  expect(verdict).not.toBe('healthy')
+  expect(harmless.filter((each) => text.includes(each.text))).toEqual([])
+})
+
+test.each(['\t', ' \t', '\t ', '  '])('names a request of 12 s, with %j after the names', async (gap) => {
+  const counters = { server_state: 'standalone', znode_count: 9, avg_latency: 1, max_latency: 12_000 }
+  const { notes } = await pasted(Object.entries(counters).map(([name, value]) => `zk_${name}${gap}${value}`))
+  expect(notes.join()).toContain('The longest request took 12 s')
 })

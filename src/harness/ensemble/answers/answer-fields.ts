@@ -12,15 +12,15 @@ export interface AnswerField {
 const LINE_LENGTH_MAX = 100_000
 const NO_LABELS = {}
 const NUMBER = String.raw`-?\d[\w.+-]*|NaN`
-const EXACT_MNTR = /^(zk_[^\t{]+)(\{.*\})?\t(\S[^\t]*)$/
+const EXACT_MNTR = /^(zk_[^\t{]+)(?:(\{.*\}) *)?\t *(\S[^\t]*)$/
 /** A number after a space belongs to the value, as in `9 000`. */
 const BEFORE_REMARK = /^(-?\d+(?:\.\d+)?|leader|follower|observer|standalone|read-only)(?: +[^\s\d]|[#(<])/
 const MNTR = new RegExp(
   String.raw`(?<![\w.])(zk_[\w.-]{1,300})(\{[^}]{0,1000}\})?(?:[ \t]*[=:|][ \t]*|[ \t]+|"?[,;\t]"?)(${NUMBER}|v\d\d\.[\w.-]+|leader|follower|observer|standalone|read-only)`,
   'g',
 )
-const PROMETHEUS = /^([A-Za-z_]\w*)(\{.*\})? +(-?[\d.]+(?:[eE][+-]?\d+)?|NaN)(?: \d+)?$/
-const JSON_FIELD = /"((?:[^"\\]|\\.){1,300})" ?: ?(?:"((?:[^"\\]|\\.)*)"|(-?\d[\w.+-]*))/g
+const PROMETHEUS = /^([A-Za-z_]\w*)(?: *(\{.*\}))?[ \t]+(-?[\d.]+(?:[eE][+-]?\d+)?|NaN)(?: \d+)?$/
+const JSON_FIELD = /"((?:[^"\\]|\\.){1,300})" *: *(?:"((?:[^"\\]|\\.)*)"|(-?\d[\w.+-]*))/g
 const NEXT_JSON_FIELD = /, ?(?=")/
 const KEY_AND_VALUE = /^([\w.]+)=(.*)$/
 /** A line of `cons`. Only its timeout is read; the asking connection has none. Source: ServerCnxn.dumpConnectionInfo. */
@@ -41,7 +41,7 @@ const SRVR: Readonly<Record<string, RegExp>> = {
   server_state: /Mode: (\S+)/,
   znode_count: /Node count: (\d+)/,
   watched_paths: /connections watching (\d+) paths/,
-  data_watch_count: /Total watches:(\d+)/,
+  data_watch_count: /Total watches: (\d+)/,
   max_proposal_size: /Proposal sizes last\/min\/max: \S*\/(\d+)/,
 }
 
@@ -53,7 +53,7 @@ export function fieldsIn(text: string): readonly AnswerField[] {
     .slice(0, LINE_LENGTH_MAX)
     .replaceAll(/\xc2?\xa0/g, ' ')
     .trim()
-  if (SRVR_START.test(line)) return srvrFields(line)
+  if (SRVR_START.test(line)) return srvrFields(line.replaceAll(/\s+/g, ' ').replaceAll(/ ?: ?/g, ': '))
   const [connection, timeoutMs = '0'] = CONNECTION.exec(line) ?? []
   if (connection !== undefined) return [{ form: 'cons', name: 'session_timeout', labels: NO_LABELS, value: timeoutMs }]
   const exact = EXACT_MNTR.exec(line)
@@ -80,13 +80,18 @@ function srvrFields(line: string): readonly AnswerField[] {
 }
 
 function metric(form: AnswerField['form'], [, name = '', labels, value = '']: RegExpExecArray): AnswerField {
-  return { form, name, labels: labelsOf(labels), value }
+  return { form, name: name.trim(), labels: labelsOf(labels), value }
 }
 
 /** With the Prometheus provider, the keys of the AdminServer have labels too. */
 function jsonField([, key = '', text, number = '']: RegExpExecArray): AnswerField {
   const [name = '', labels] = unescaped(key).split('{', 2)
-  return { form: 'json', name, labels: labelsOf(labels), value: text === undefined ? number : unescaped(text) }
+  return {
+    form: 'json',
+    name: name.trim(),
+    labels: labelsOf(labels),
+    value: text === undefined ? number : unescaped(text),
+  }
 }
 
 function labelsOf(text: string | undefined): AnswerField['labels'] {

@@ -21,7 +21,7 @@ export function diskFull({
 }: RuleInput): RuleMatch<'neverPurges' | 'isPurgeUnknown' | 'isTorn'> {
   const causes = evidence.explain(open)
   const purgeHours = evidence.setting('autopurge.purgeInterval')
-  const torn = evidence.explain(evidence.around(causes, ['empty-log'], Infinity))
+  const torn = evidence.explain(evidence.around(causes, ['empty-log', 'cut-file'], Infinity))
   return {
     causes,
     effects: [...torn, ...follow(causes)],

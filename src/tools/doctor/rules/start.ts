@@ -78,6 +78,12 @@ const REFUSALS: readonly (readonly [SignalId, why: string, ...fix: string[]])[] 
     'Write the number of this server into the file myid in dataDir: 1 for server.1.',
   ],
   [
+    'empty-myid',
+    'myid is empty',
+    'Check the free space of the disk with dataDir, and the script or image that writes myid at each start.',
+    'Write the number of this server into the file myid in dataDir: 1 for server.1.',
+  ],
+  [
     'wrong-myid',
     'myid does not match the server list',
     'Make myid hold only the number N of the line server.N with the address of this machine. All servers need the same lines.',
@@ -137,6 +143,12 @@ const REFUSALS: readonly (readonly [SignalId, why: string, ...fix: string[]])[] 
     'a transaction log has no header',
     'Check the free space of the disk.',
     'Move the newest log.* out of version-2 if its size is 0; it holds no transaction. If it is larger, run zktune fsck DATADIR.',
+  ],
+  [
+    'cut-file',
+    'a data file is cut off or empty',
+    'Check the free space of the disk.',
+    'Delete nothing yet. Run zktune fsck DATADIR: it names the file, and the repair that keeps the other data.',
   ],
   ['wrong-epoch', 'its epoch files do not match its data', FSCK, ...REPLACE_DATA],
   ['damaged-file', 'a data file is damaged', FSCK, ...REPLACE_DATA],
