@@ -28,7 +28,7 @@ export async function lintCommand(paths: readonly string[], flags: LintFlags, sh
   const onDiff = (diff: string): void =>
     shell.progress.note(terminalText(listing(diff, 'diff'), shell.terminal).trimEnd())
   const { findings, files, unsaved } = await lint(paths, flags, { ...shell, onDiff })
-  shell.print(textOf(findings, { ...files, isFull: flags.verbose === true }, flags, shell))
+  shell.print(textOf(findings, { ...files, failing, isFull: flags.verbose === true }, flags, shell))
   throwProblems(unsaved)
   return findings.some(({ severity }) => failing.includes(severity)) ? EXIT.failed : EXIT.done
 }

@@ -2,6 +2,7 @@
 import { durationText } from '../../base/kernel/duration-text.ts'
 import { say, setting } from './instruction.ts'
 import { after, NETTY_LINE, storesStep, VOTES_HARM, type Procedure } from './precautions.ts'
+import { CONS, ROOM_FOR_OTHERS } from './rollout-steps.ts'
 
 export const isTrue = (value: string): boolean => ['true', 'yes'].includes(value.toLowerCase())
 export const rolling: Procedure = () => null
@@ -47,7 +48,7 @@ export const changeTick: Procedure = (change) =>
   Number(change.after) > 0 && Number(change.after) < Number(change.before) && change.other('maxSessionTimeout') === null
     ? after(
         'The longest session timeout is 20 ticks, so clients can get a shorter one than before.',
-        say`Check the session timeouts of the clients with the cons command. To keep them, set ${setting('maxSessionTimeout')}.`,
+        say`Check the session timeouts of the clients with ${CONS}. To keep them, set ${setting('maxSessionTimeout')}.`,
       )(change)
     : null
 
@@ -162,7 +163,7 @@ export const changeClientAddress: Procedure = (change) =>
 export const changeConnectionLimit: Procedure = ifLowered(
   after(
     'The server refuses connections above the limit. Clients behind one proxy or NAT share an address.',
-    'Count the connections with the cons command. Choose a limit that also holds while one server is down.',
+    say`Count the connections with ${CONS}. ${ROOM_FOR_OTHERS}`,
   ),
 )
 

@@ -18,6 +18,9 @@ export type RolloutPlan =
 export const ROLLING: RolloutPlan = { kind: 'rolling' }
 export const RESTART = 'Restart the servers one at a time, the leader last.'
 export const NEXT_SERVER = 'Wait until the server serves again. Repeat with the next server, the leader last.'
+/** As a part of its own in a step, so that a file without this command can get another way. */
+export const CONS = 'the cons command'
+export const ROOM_FOR_OTHERS = 'Choose a limit that also holds while one server is down.'
 export const STOP_ALL = 'Check that all servers show the same Zxid in srvr, then stop all of them.'
 
 export function inSteps(why: string, ...steps: readonly Instruction[]): RolloutPlan {

@@ -343,11 +343,15 @@ export const MEMBER_CHECKS: Checks = {
       ? 'reconfigEnabled is true, and there are groups'
       : null,
   ),
-  'reconfig-static-clientport': onKey('clientPort', (server) =>
-    server.isTrue('reconfigEnabled') && setsPort(server, 'clientPort')
-      ? 'reconfigEnabled is true, but clientPort is in the static file'
-      : null,
-  ),
+  'reconfig-static-clientport': onKey('clientPort', (server) => {
+    if (!server.isTrue('reconfigEnabled') || !setsPort(server, 'clientPort')) return null
+    const { servers } = server.members
+    if (servers.length > 0 && servers.every(({ client }) => client !== null)) return null
+    return {
+      what: 'reconfigEnabled is true, but clientPort is in the static file',
+      mend: say`Delete ${deleted('clientPort')}, and add the client port to the end of each server line, such as ;${server.number('clientPort') ?? ''} for this server.`,
+    }
+  }),
   'reconfig-without-acl': onKey('skipACL', (server) =>
     server.isTrue('reconfigEnabled') && server.written('skipACL') === 'yes'
       ? 'reconfigEnabled is true and skipACL is yes'

@@ -13,7 +13,9 @@ import { hintOf } from '../zoocfg/hint.ts'
 import type { FolderFacts } from '../deployment/host-facts.ts'
 import type { ServerView } from '../deployment/server-view.ts'
 
-const VOLATILE_PATHS = /^(\/tmp|\/var\/tmp|\/dev\/shm)(\/|$)/
+/** On Linux, macOS and Windows. Disks are mounted below /run/media and /run/desktop. */
+const VOLATILE_PATHS =
+  /^(\/+(private\/)?(tmp|var\/+(tmp|run|lock|folders|volatile)|run(?!\/(media|desktop)\/)|dev\/shm)|[A-Za-z]:.*[\\/](Windows|AppData[\\/]Local)[\\/]Temp)([\\/]|$)/
 const VOLATILE_FILE_SYSTEMS = ['tmpfs', 'ramfs']
 const PREALLOC_DEFAULT_KIB = defaultNumber('preAllocSize')
 const SNAP_SIZE_DEFAULT_KIB = defaultNumber('snapSizeLimitInKb')

@@ -1,6 +1,6 @@
 import { hiddenInMessage } from '../../base/kernel/secret.ts'
 import { changesIn, hasPart } from '../catalogue/instruction.ts'
-import { NEXT_SERVER, type RolloutPlan } from '../catalogue/rollout-steps.ts'
+import { fittedSteps, isSingleServer } from './fitted-steps.ts'
 import { fixOf, type Fix } from '../deployment/fix.ts'
 import { inUserFormat } from '../deployment/user-format.ts'
 import { wordedFix } from '../deployment/worded-fix.ts'
@@ -69,8 +69,8 @@ function severityOf(rule: RuleText, site: Site, view: ServerView): Severity {
 }
 
 function fixFor(rule: RuleText, site: Site, view: ServerView): Fix {
-  const valueOf = (key: string): string | null => view.writtenDetail(key)
-  const plan = forSingleServer(rule.rollout(site, valueOf, view), view)
+  const valueOf = Object.assign((key: string) => view.writtenDetail(key), { isSingle: isSingleServer(view) })
+  const plan = fittedSteps(rule.rollout(site, valueOf, view), view)
   const own = containerFix(rule.id, view)
   if (own !== null) return fixOf(own, plan)
   const instruction = site.mend ?? rule.mend
@@ -78,7 +78,7 @@ function fixFor(rule: RuleText, site: Site, view: ServerView): Fix {
   if (key !== null && hasPart(instruction, 'own-line') && isOfScript(site, view)) {
     // The user cannot delete an option of the script, but a later one wins.
     const { rollout, ...fix } = settingFix({ key, from: valueOf(key), to: String(view.defaultOf(key) ?? '') }, view)
-    return { ...fix, rollout: forSingleServer(rollout, view) }
+    return { ...fix, rollout: fittedSteps(rollout, view) }
   }
   if (plan.kind === 'rolling') return fixOf(instruction, plan, key)
   const [undo = plan.undo] = changesIn(instruction).flatMap(({ kind, key: changed, value }) =>
@@ -87,11 +87,6 @@ function fixFor(rule: RuleText, site: Site, view: ServerView): Fix {
       : (settingFacts({ key: changed, from: valueOf(changed), to: kind === 'set' ? value : null }, valueOf).undo ?? []),
   )
   return fixOf(instruction, undo === undefined ? plan : { ...plan, undo }, key)
-}
-
-function forSingleServer(plan: RolloutPlan, view: ServerView): RolloutPlan {
-  if (plan.kind === 'rolling' || view.detail(() => view.members.servers.length) !== 0) return plan
-  return { ...plan, steps: plan.steps.filter((step) => step !== NEXT_SERVER) }
 }
 
 /** The fix for a rule about something that a container or a unit sets in its own way; null: the rule's own fix fits. */

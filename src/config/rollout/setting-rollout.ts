@@ -17,7 +17,11 @@ import { planSides, withValues } from './plan-change.ts'
 import { rolloutFor } from './short-steps.ts'
 
 /** The value of a setting that does not change; null: not set, or not known. */
-type ValueOf = (key: string) => string | null
+interface ValueOf {
+  (key: string): string | null
+  /** The values are those of a server without peers. Absent: unknown. */
+  readonly isSingle?: boolean
+}
 
 const SINGLE_KEYS = allKnobs().flatMap(({ key }) => (key.endsWith('.N') ? [] : key))
 export const SASL_PROVIDER = 'org.apache.zookeeper.server.auth.SASLAuthenticationProvider'
@@ -52,7 +56,7 @@ function usualList(changes: readonly ValueChange[], other: ValueOf): Members {
   const keys = changes.map(({ key }) => key)
   const hasSeveral = other('server.1') !== null && other('server.2') !== null
   return standInList(
-    keys.includes('standaloneEnabled') && !hasSeveral ? 1 : 3,
+    other.isSingle === true || (keys.includes('standaloneEnabled') && !hasSeveral) ? 1 : 3,
     keys.includes('observerMasterPort') ? 1 : 0,
   )
 }

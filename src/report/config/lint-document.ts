@@ -26,19 +26,20 @@ export interface LintedFiles {
   readonly releases?: readonly ReleaseNotice[]
   /** Hardening advice also gets its effect and fix. */
   readonly isFull?: boolean
+  /** The severities that give the exit code 1. Absent: none. */
+  readonly failing?: readonly Severity[]
 }
 
 type Group = readonly [LintFinding, ...LintFinding[]]
 
 const SUBJECTS_MAX = 4
 
-/** The verdict; one block for each finding, worst first; then one line for each hardening advice, the gaps, and a summary. */
+/** The verdict; one block for each finding, worst first; then the names of the hardening advice, the gaps, and a summary. */
 export function lintDocument(findings: readonly LintFinding[], looked: LintedFiles): Document {
   const groups = grouped(looked.isSecurity === true ? findings : findings.toSorted(byHarm), looked)
-  const folded = looked.isFull === true ? [] : groups.filter(([first]) => isHardening(first))
-  const hardening = folded.map(([first, ...others]) =>
-    line(headline(first), others.length === 0 ? '' : ` (${others.length + 1} times)`),
-  )
+  const folded =
+    looked.isFull === true || looked.isSecurity === true ? [] : groups.filter(([first]) => isHardening(first))
+  const hardening = [...new Set(folded.map(([{ rule }]) => `[${rule}]`))].join(', ')
   const hasVerdict = looked.isSecurity !== true && (findings.length > 0 || (looked.unchecked ?? []).length > 0)
   return [
     hasVerdict
@@ -50,11 +51,11 @@ export function lintDocument(findings: readonly LintFinding[], looked: LintedFil
         )
       : null,
     groups.slice(0, groups.length - folded.length).map((each) => blockOf(each, looked)),
-    titled('Hardening advice (--verbose adds effects and fixes):', indented(2, hardening)),
+    hardening === '' ? null : paragraph(`Hardening advice, which --verbose explains: ${hardening}.`),
     planOf(looked.plan ?? []),
     (looked.releases ?? []).map(releaseNoticeDocument),
     uncheckedNotes(looked).map((note) => paragraph(note)),
-    line(lintSummary(findings, looked)),
+    group(line(lintSummary(findings, looked)), line(exitText(findings, looked))),
   ]
 }
 
@@ -74,6 +75,14 @@ function verdictText(findings: readonly LintFinding[], { unchecked = [], hasIgno
   }
   const hardening = ` The hardening advice applies to nearly every file; --ignore ${ALL_HARDENING} turns it off.`
   return `Lint found nothing broken${scope}.${findings.some(isHardening) ? hardening : ''}`
+}
+
+/** Empty for the exit code 0. */
+function exitText(findings: readonly LintFinding[], { failing = [] }: LintedFiles): string {
+  const [worst, ...others] = findings.filter(({ severity }) => failing.includes(severity)).toSorted(byHarm)
+  if (worst === undefined) return ''
+  const kind = isHardening(worst) ? 'hardening advice' : worst.severity
+  return `Exit code 1 because of the ${kind} ${worst.rule}${others.length === 0 ? '' : ` and ${others.length} more`}.`
 }
 
 function headline(finding: LintFinding): Text {
@@ -144,7 +153,7 @@ export function uncheckedNotes({ unchecked = [], isSecurity, isFull, fileCount }
   })
 }
 
-/** The last line: counts by severity. */
+/** The counts by severity. */
 export function lintSummary(findings: readonly LintFinding[], looked: LintedFiles): string {
   const { fileCount, corrected, ignoredCount = 0 } = looked
   const ignored = ignoredCount === 0 ? '' : ` ${counted(ignoredCount, 'finding')} ignored.`

@@ -73,7 +73,7 @@ test('--fix writes a second copy only when the first one differs', async () => {
 test('--fix says what it fixed, and that it wrote nothing', async () => {
   const file = put('zoo.cfg', `${CLEAN}forceSync=false\nflushDelay=100\n`)
   const fixed = (await zktune('lint', file, '--fix', '--in-place')).stdout
-  expect(fixed).toMatch(/Fixed in \S+zoo\.cfg\.\n[^]* in 1 file\. 1 fixed\.\n$/)
+  expect(fixed).toMatch(/Fixed in \S+zoo\.cfg\.\n[^]* in 1 file\. 1 fixed\.\nExit code 1 /)
   expect(fixed).not.toContain('fixable')
   const again = await zktune('lint', file, '--fix', '--in-place')
   expect(again.stderr).toBe('--fix wrote nothing: no finding has an automatic fix.\n')
@@ -252,7 +252,7 @@ test('--security reports a risk of several files once, with all places', async (
 
 const DEFAULTS = 'dataDir=/zktune/data\nclientPort=2181\nautopurge.purgeInterval=1\n'
 
-test('prints the errors of all files first, equal findings once, and hardening advice in one line each', async () => {
+test('prints the errors of all files first, equal findings once, and only the names of hardening advice', async () => {
   const files = [
     put('a.cfg', `${DEFAULTS}flushDelay=100\n`),
     put('b.cfg', `${DEFAULTS}flushDelay=100\nforceSync=no\nsnapCount=x\n`),
@@ -389,6 +389,7 @@ test('a file with only hardening advice is not broken, and passes with --ignore 
   const { code, stdout } = await zktune('lint', file)
   expect(code).toBe(1)
   expect(firstSentence(stdout)).toMatch(/^Lint found nothing broken\. .* --ignore hardening /)
+  expect(stdout).toMatch(/\nExit code 1 because of the hardening advice admin-open-everywhere\.\n$/)
   expect((await zktune('lint', file, '--ignore', 'hardening')).code).toBe(0)
   expect((await zktune('lint', put('own.cfg', `# zktune: ignore hardening\n${text}`))).code).toBe(0)
   const warned = await zktune('lint', put('warned.cfg', `${text}flushDelay=100\n`), '--ignore', 'hardening')
@@ -425,4 +426,24 @@ test('a blank after a line of the server list is an error, which --fix removes',
   expect((await zktune('bench', '--config', file, '--print-config')).stderr).toContain('server.1 ends with a blank')
   await zktune('lint', file, '--fix')
   expect(readFileSync(`${file}.fixed`, 'latin1')).toBe(head + members(''))
+})
+
+test.each([
+  ['tickTime=50', /ticktime-extreme/, /tickTime=150|leader last/],
+  [
+    'maxClientCnxns=0\nadmin.serverPort=9090',
+    /\/commands\/connections .* port 9090.* Restart the server\./,
+    /server is down/,
+  ],
+  ['maxClientCnxns=0\nadmin.enableServer=false', /lacks cons: add it/, /AdminServer/],
+  ['maxClientCnxns=0\n4lw.commands.whitelist=srvr, cons', /the cons command/, /lacks cons/],
+  ['reconfigEnabled=true\nserver.1=zk1:2888:3888', /;2190 for this server/, /;2181/],
+  ['reconfigEnabled=true\nserver.1=zk1:2888:3888;2190', /info in 1 file/, /reconfig-static-clientport/],
+  ['dataLogDir=/var/run/zk', /data-dir-volatile/, /next server/],
+  ['dataLogDir=/run/media/disk/zk', /info in 1 file/, /temporary files/],
+])('fits its steps to a single server with %j', async (lines, wanted, unwanted) => {
+  const { stdout } = await zktune('lint', put('zoo.cfg', `dataDir=/srv/zk\nclientPort=2190\n${lines}\n`))
+  const text = stdout.replaceAll(/\s+/g, ' ')
+  expect(text).toMatch(wanted)
+  expect(text).not.toMatch(unwanted)
 })

@@ -5,6 +5,8 @@ import { changeWatchManager, ifLowered, rolling, switchTtlNodes } from '../proce
 import { honoured, notApplicable } from '../setting-support.ts'
 import { undoContainerLifetime, undoTtlNodes } from '../undo.ts'
 import { DATABASE, oneOf, readAtStart, wholeFrom } from '../warm-jvm.ts'
+import { CONS } from '../rollout-steps.ts'
+import { say } from '../instruction.ts'
 
 export const SESSIONS_SETTINGS: readonly KnobRecord[] = [
   {
@@ -50,7 +52,7 @@ export const SESSIONS_SETTINGS: readonly KnobRecord[] = [
       return limit(change.to) < limit(change.from)
         ? after(
             'Clients that ask for more get the shorter timeout, and lose their sessions in a longer pause.',
-            'Check the session timeouts of the clients with the cons command.',
+            say`Check the session timeouts of the clients with ${CONS}.`,
           )(change)
         : null
     },

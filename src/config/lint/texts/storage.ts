@@ -128,7 +128,7 @@ export const STORAGE_RULES = [
     severity: 'warning',
     enforcement: 'advice',
     losesData: true,
-    when: 'dataDir or dataLogDir is in /tmp, /var/tmp or /dev/shm, or on tmpfs',
+    when: 'dataDir or dataLogDir is in a temporary folder such as /tmp, /var/tmp, /run, /var/run or /dev/shm, or on tmpfs',
     why: 'The data is lost at a reboot. A voter that comes back empty can cause the loss of acknowledged writes.',
     mend: 'Move the data to a folder on a persistent file system.',
     rollout: fix.NEW_FOLDER,
