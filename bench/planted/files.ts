@@ -4,7 +4,7 @@ export interface PlantedFile {
   readonly workload: string
   /** Engines on which the harmful settings have an effect. */
   readonly engines: readonly ('builtin' | 'apache')[]
-  /** Lines of zoo.cfg that each reduce the throughput considerably. */
+  /** Lines of zoo.cfg that each make the throughput or the latency considerably worse. */
   readonly harmful: Readonly<Record<string, string>>
   readonly harmless: Readonly<Record<string, string>>
 }
@@ -84,6 +84,21 @@ export const PLANTED: readonly PlantedFile[] = [
     engines: BUILTIN,
     // Derived instead of searched, because no trial would run with it.
     harmful: { maxClientCnxns: '4', maxBatchSize: '1' },
+    harmless: RARE_SNAPSHOTS,
+  },
+  // At full load, the batches fill before these delays end.
+  {
+    name: 'delay-of-a-write',
+    workload: 'mixed',
+    engines: BOTH,
+    harmful: { flushDelay: '20' },
+    harmless: RARE_SNAPSHOTS,
+  },
+  {
+    name: 'delay-unknown-to-lint',
+    workload: 'write-heavy',
+    engines: BOTH,
+    harmful: { flushDelay: '5', maxWriteQueuePollTime: '5' },
     harmless: RARE_SNAPSHOTS,
   },
   { name: 'good', workload: 'write-heavy', engines: BOTH, harmful: {}, harmless: RARE_SNAPSHOTS },

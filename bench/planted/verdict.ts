@@ -12,6 +12,9 @@ export interface PlantedResult {
   readonly derived: readonly { readonly key: string }[]
   readonly withheld?: readonly { readonly key: string }[]
   readonly trials: number
+  readonly race?: {
+    readonly confirmation: readonly { readonly metric: string; readonly before: number; readonly after: number }[]
+  }
 }
 
 const PAIRED_KNOBS: Readonly<Record<string, string>> = { maxWriteQueuePollTime: 'flushDelay' }
@@ -38,10 +41,8 @@ export function judged(
   const planted = new Set(Object.keys(harmful).map(nameOf))
   const missed = [...planted].filter((key) => !changed.has(key))
   const extra = [...changed].filter((key) => !planted.has(key))
-  const gain =
-    verdict.gain === undefined || verdict.gain === null
-      ? ''
-      : `, x${verdict.gain.ratio.toFixed(2)} (at least x${verdict.gain.low.toFixed(2)})`
+  const [figure] = result.race?.confirmation ?? []
+  const gain = figure === undefined ? '' : `, ${figure.metric} x${(figure.after / figure.before).toFixed(2)}`
   const parts = [
     `${verdict.kind}${gain}, ${trials} trials`,
     ...(missed.length === 0 ? [] : [`harmful settings left: ${missed.join(', ')}`]),

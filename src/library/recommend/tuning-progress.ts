@@ -84,6 +84,7 @@ export class TuningProgress {
         const note = `${STEPS[stage.step]}: ${stage.labels.join(', ')}.`
         if (note !== this.#stepNote) this.#progress.note(note)
         this.#stepNote = note
+        this.#laterTrialMs = stage.laterTrialMs
         this.#stage = STEPS[stage.step].toLowerCase()
         this.#expected = Math.min(this.#limit ?? Infinity, this.trials + stage.trials)
         return
@@ -153,7 +154,7 @@ export class TuningProgress {
     if (this.#expected === null || this.trials === 0) return ''
     // A running comparison needs at least one more pair.
     const leftMs = Math.max(2, this.#expected - this.trials) * (this.#laterTrialMs ?? median([...this.#recentMs]))
-    return `, about ${estimateText(leftMs)} left${this.#stepNote === null ? ' in this stage' : ''}`
+    return `, about ${estimateText(leftMs)} ${this.#stepNote === null ? 'left in this stage' : 'of trials left'}`
   }
 
   /** After the search: measurements that are not trials. */
@@ -201,7 +202,7 @@ export class TuningProgress {
         if (check !== undefined && rate !== undefined)
           return `${rateText(rate)}${us === undefined ? '' : `, p50 ${latencyText(us)}`}`
         const value = outcome.metrics[this.#metric]
-        return `${value === undefined ? 'too few samples' : this.#figure(value)}${outcome.steady ? '' : ' (throughput not steady)'}`
+        return `${value === undefined ? 'too few samples' : this.#figure(value)}${outcome.steady || this.#stepNote !== null ? '' : ' (throughput not steady)'}`
       }
       case 'failed':
         return `failed (${outcome.why}): ${outcome.what}`

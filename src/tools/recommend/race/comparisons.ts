@@ -45,6 +45,7 @@ interface Series {
   readonly load: RaceLoad
   readonly requests: readonly [without: TrialRequest, withChange: TrialRequest]
   readonly measured: {
+    readonly isConfirming: boolean
     readonly pairs: MetricPair[]
     effects: readonly RaceEffect[]
     blocks: number
@@ -56,6 +57,9 @@ const { interval: PAIRS_MIN } = THRESHOLDS.pairs
 /** A series ends after so many blocks that gave no figure. */
 const EMPTY_BLOCKS_MAX = 2
 
+/** A smaller budget has no pair to spare. */
+const TRIALS_FOR_WARM_UP = 40
+
 export class Comparisons {
   readonly #start: Configuration
   readonly #log: TrialLog
@@ -63,6 +67,8 @@ export class Comparisons {
   readonly #order: Prng
   /** By their requests. A second comparison of the same sides continues the first. */
   readonly #measured = new Map<string, Series['measured']>()
+
+  readonly #warmLoads = new Set<string>()
 
   constructor(start: Configuration, log: TrialLog, budget: TrialBudget, order: Prng) {
     this.#start = start
@@ -81,6 +87,7 @@ export class Comparisons {
     for (;;) {
       const open = nextSeries(all, task)
       if (open === undefined || !fits(open)) return { ...standing(all, task), isCutShort: open !== undefined }
+      await this.#warmUp(open)
       await this.#measure(open, () => nextSeries(all, task) === open && fits(open))
     }
   }
@@ -88,9 +95,14 @@ export class Comparisons {
   #seriesOf(load: RaceLoad, { sides, confirms }: ComparisonTask): Series {
     const purpose = confirms === undefined ? 'screening' : 'validation'
     const requests = [this.#requestOf(sides[0], load, purpose), this.#requestOf(sides[1], load, purpose)] as const
-    const isNew = confirms !== undefined && load.metrics.includes(confirms)
-    const key = JSON.stringify([isNew, requests.map((each) => ({ ...each, configuration: [...each.configuration] }))])
-    const measured = this.#measured.get(key) ?? { pairs: [], effects: [], blocks: 0, failure: null }
+    const key = JSON.stringify(requests.map((each) => ({ ...each, configuration: [...each.configuration] })))
+    const isConfirming = confirms !== undefined && load.metrics.includes(confirms)
+    const earlier = this.#measured.get(key)
+    // The pairs that have chosen a figure cannot confirm it, so the new ones replace them.
+    const measured =
+      earlier !== undefined && (earlier.isConfirming || !isConfirming)
+        ? earlier
+        : { isConfirming, pairs: [], effects: [], blocks: 0, failure: null }
     this.#measured.set(key, measured)
     return { load, requests, measured }
   }
@@ -105,6 +117,21 @@ export class Comparisons {
         ? ({ kind: 'faster-disk' } as const)
         : others.length > 0 && ({ kind: 'settings', settings: Object.fromEntries(others) } as const)
     return { purpose: 'check', configuration, fraction, check: { ...check, ...(alternative && { alternative }) } }
+  }
+
+  /** The JVMs compile other code for each load, so its first pair counts for nothing. */
+  async #warmUp({ load, requests }: Series): Promise<void> {
+    const name = load.metrics.join()
+    if (this.#log.servers?.keepsJvms !== true || this.#warmLoads.has(name) || this.#budget.left < TRIALS_FOR_WARM_UP)
+      return
+    this.#warmLoads.add(name)
+    await runPairs<TrialRequest>(this.#log, {
+      sides: requests,
+      order: this.#order,
+      requestOf: (request) => request,
+      nextSides: ({ blocks }) => (blocks.length === 0 ? requests : []),
+      onBlock: (block) => this.#log.discard([...block.values()].filter((trial) => trial !== null)),
+    })
   }
 
   async #measure({ load, requests, measured }: Series, isOpen: () => boolean): Promise<void> {

@@ -87,8 +87,13 @@ export function forbiddingLosses(
 export function hasGain(effect: RaceEffect, proof: Proof): boolean {
   if (proof === 'settled') return effect.verdict === 'better' && effect.isSettled && effect.pairs >= PAIRS_FOR_SETTLED
   if (!isLead(effect)) return false
-  if (proof === 'lead') return effect.pairs >= PAIRS.verdict || gainOf(effect) >= factors.clearLead
+  if (proof === 'lead') return effect.pairs >= PAIRS.verdict || gainOf(effect) >= factors.outweighingGain
   return effect.verdict === 'better' && effect.pairs >= PAIRS.verdict
+}
+
+/** The estimate is at least halfway to a lead. */
+export function isPromising(effect: RaceEffect): boolean {
+  return gainOf(effect) ** 2 >= leastFactor(effect)
 }
 
 /** Whether further pairs may show a gain. */
@@ -99,7 +104,7 @@ export function isGainOpen(effect: RaceEffect, proof: Proof): boolean {
   if (proof === 'settled') return pairs < PAIRS_FOR_SETTLED || (!isSettled && pairs < limit)
   if (most < leastFactor(effect)) return false
   if (pairs < PAIRS.verdict) return true
-  return pairs < PAIRS_FOR_ESTIMATE ? gainOf(effect) ** 2 >= leastFactor(effect) : isLead(effect) && pairs < limit
+  return pairs < PAIRS_FOR_ESTIMATE ? isPromising(effect) : isLead(effect) && pairs < limit
 }
 
 /** Whether further pairs may clear an estimated loss. */

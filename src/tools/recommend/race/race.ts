@@ -12,8 +12,17 @@ import { THRESHOLDS } from '../../../base/stats/thresholds.ts'
 import type { TrialBudget } from '../tuning/trial-budget.ts'
 import type { Comparison, Comparisons, ComparisonTask, RaceSide } from './comparisons.ts'
 import { MEDIANS, type RaceLoad, type RaceLoads } from './race-loads.ts'
-import { type Candidate, type RaceEffect, type RaceRow, type SpeedRepair, settingsOfAll } from './race-result.ts'
-import { clearestFirst, forbiddingLosses, gainOf, isClear, isLead, isLoss, type Proof } from './race-rule.ts'
+import { type Candidate, type RaceEffect, type RaceRow, settingsOfAll, type SpeedRepair } from './race-result.ts'
+import {
+  clearestFirst,
+  forbiddingLosses,
+  gainOf,
+  isClear,
+  isLead,
+  isLoss,
+  isPromising,
+  type Proof,
+} from './race-rule.ts'
 
 interface RaceTask {
   readonly comparisons: Comparisons
@@ -107,19 +116,15 @@ export class Race {
   /** The leaders leave the race unless new pairs confirm their gain. @returns null without leaders */
   async confirm(proof: 'verdict' | 'settled'): Promise<Comparison | null> {
     await this.#proveEach()
-    const { loads, others } = this.#task
     const leaders = this.#leaders
     if (leaders.length === 0) return null
-    const [clearest] = clearestFirst(leaders.flatMap(({ comparison }) => comparison.best ?? []))
-    const [confirms = ''] = clearest === undefined ? loads.objective.metrics : [clearest.metric]
-    const task = { sides: [{ settings: {} }, this.side], proof, confirms } as const
-    const all = [loads.objective, ...others]
-    const own = all.filter(({ metrics }) => metrics.includes(confirms))
     this.#leaders = []
-    // The figure that decides gets its pairs first. The result also needs two at the load of the objective.
-    const reserved = own.includes(loads.objective) ? 0 : 2 * PAIRS.interval
-    const gain = await this.#compare('confirm', this.#members, { ...task, loads: own, reserved })
-    const whole = isBetter(gain) ? await this.#task.comparisons.compare({ ...task, loads: all, reserved: 0 }) : gain
+    const [first = '', second] = this.#figuresToConfirm(leaders)
+    const once = await this.#confirmOn(first, proof)
+    const whole =
+      isBetter(once) || once.isCutShort || once.failure !== null || second === undefined
+        ? once
+        : await this.#confirmOn(second, proof)
     for (const { candidates, comparison } of leaders) {
       // The first pairs of a leader are partly luck.
       const later = leaders.length === 1 ? whole.effects : []
@@ -129,6 +134,28 @@ export class Race {
       else this.#drop(candidates, shown, whole.isCutShort ? 'no-time' : 'unconfirmed')
     }
     return whole
+  }
+
+  /** The best figure of each load, the clearest first. A lucky figure must not use up the chance of a true one. */
+  #figuresToConfirm(leaders: readonly Leader[]): readonly string[] {
+    const { loads, others } = this.#task
+    const likely = clearestFirst(leaders.flatMap(({ comparison }) => comparison.effects)).filter(isPromising)
+    const best = [loads.objective, ...others]
+      .filter(({ countsGains }) => countsGains)
+      .map(({ metrics }) => likely.find(({ metric }) => metrics.includes(metric)))
+    const metrics = likely.filter((effect) => best.includes(effect)).map(({ metric }) => metric)
+    return metrics.length === 0 ? loads.objective.metrics : metrics
+  }
+
+  async #confirmOn(confirms: string, proof: Proof): Promise<Comparison> {
+    const { loads, others, comparisons } = this.#task
+    const task = { sides: [{ settings: {} }, this.side], proof, confirms } as const
+    const all = [loads.objective, ...others]
+    const own = all.filter(({ metrics }) => metrics.includes(confirms))
+    // The figure that decides gets its pairs first. The result also needs two at the load of the objective.
+    const reserved = own.includes(loads.objective) ? 0 : 2 * PAIRS.interval
+    const gain = await this.#compare('confirm', this.#members, { ...task, loads: own, reserved })
+    return isBetter(gain) ? await comparisons.compare({ ...task, loads: all, reserved: 0 }) : gain
   }
 
   async offer(candidate: Candidate): Promise<void> {

@@ -63,6 +63,7 @@ export type TuningStage =
       readonly kind: 'race'
       readonly step: RaceStep['step']
       readonly labels: readonly string[]
+      readonly laterTrialMs?: number | undefined
       readonly trials: number
     }
   /** About how many trials the budget allows, and how many of them are kept to confirm the result. */

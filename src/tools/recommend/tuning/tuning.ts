@@ -49,7 +49,7 @@ export async function runTuning(task: TuningTask): Promise<TuningResult> {
     budget,
     loads,
     others,
-    onStep: (step) => task.onStage?.(stageOf(step, entries, race)),
+    onStep: (step) => task.onStage?.(stageOf(step, entries, race, task)),
   })
   const offers = entries.candidates.filter(({ question }) => question !== undefined)
   const lastSteps = offers.length + Number(task.hasFasterDisk === true)
@@ -91,13 +91,19 @@ function outsideOf(start: Configuration, { repairs, candidates }: Entries): Entr
   return { repairs, candidates: candidates.filter(isOutside), forApache: [] }
 }
 
-function stageOf({ step, candidates, hasLeaders }: RaceStep, entries: Entries, { rows }: Race): TuningStage {
+function stageOf(
+  { step, candidates, hasLeaders }: RaceStep,
+  entries: Entries,
+  { rows }: Race,
+  { laterTrialMs }: TuningTask,
+): TuningStage {
   const begun = [...candidates, ...rows.flatMap((row) => row.candidates)]
   const later = entries.candidates.filter((each) => !begun.includes(each))
   const steps = 1 + bundlesOf(later).length + later.filter(({ question }) => question !== undefined).length
   const mayConfirm = step === 'select' && (hasLeaders || candidates.some(({ isFavourite }) => isFavourite === true))
   return {
     kind: 'race',
+    laterTrialMs,
     step,
     labels: candidates.map(({ label }) => label),
     trials: TRIALS_EACH * (steps + Number(mayConfirm)),

@@ -193,6 +193,13 @@ describe('the confirmation', () => {
     expect([made, json.guided?.screened?.[0]?.outcome, json.trials < 20]).toEqual([[], 'rejected', true])
   })
 
+  test('turns to the throughput if the lead in latency was luck', async () => {
+    const { made, json } = await raced(['maxBatchSize=20'], {
+      effects: ({ number }) => ({ 'maxBatchSize=1000': [1.3, number < 10 ? 2.5 : 1] }),
+    })
+    expect([made, json.race?.confirmation[0]?.metric]).toEqual([['remove maxBatchSize'], 'all.opsPerSecond'])
+  })
+
   test('gives the figure of the row', async () => {
     expect((await raced(['maxBatchSize=20'], lucky(1.25))).screen).toContain('same +25 % made')
   })

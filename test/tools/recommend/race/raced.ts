@@ -19,7 +19,7 @@ import { listedChanges } from '../../../../src/tools/recommend/proposal.ts'
 import type { MeasuredRecommendation } from '../../../../src/tools/recommend/recommendation.ts'
 import { runTrials } from '../../../../src/tools/recommend/run-trials.ts'
 import { normal } from '../../../../src/tools/recommend/search/coded-space.ts'
-import type { LoggedTrial, RunTrial, TrialRequest } from '../../../../src/tools/recommend/trial-log.ts'
+import type { LoggedTrial, RunTrial } from '../../../../src/tools/recommend/trial-log.ts'
 import { withRepairs } from '../../../../src/tools/recommend/trial-stages.ts'
 import { ManualDisk } from '../../../support/manual-disk.ts'
 import { screenText } from '../recommended.ts'
@@ -36,7 +36,7 @@ ${[1, 2, 3].map((id) => `server.${id}=zk${id}:2888:3888\n`).join('')}`
 export type Effects = Readonly<Record<string, readonly [full: number, ordinary?: number]>>
 
 interface Servers {
-  readonly effects?: Effects | ((request: TrialRequest, lines: readonly string[]) => Effects | 'fails')
+  readonly effects?: Effects | ((request: Parameters<RunTrial>[0], lines: readonly string[]) => Effects | 'fails')
   /** The deviation of one trial, as a logarithm. */
   readonly noise?: number
   readonly cause?: BottleneckCause
