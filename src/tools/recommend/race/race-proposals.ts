@@ -4,6 +4,8 @@ import { dependsOnCores } from '../../../config/profile/gaps/shared-cores.ts'
 import { withoutDefaultLines } from '../default-values.ts'
 import type { TrialResults } from '../evidence.ts'
 import { KNOWN_CHANGES } from '../known/known-changes.ts'
+import { CAPACITY } from '../known/latency-metrics.ts'
+import { effectText } from '../known/metric-effect.ts'
 import type { Proposal, ProposalParts } from '../proposal.ts'
 import { figuresText } from '../worth.ts'
 import { MEDIANS } from './race-loads.ts'
@@ -44,8 +46,12 @@ export function withRepairPrice(proposal: Proposal, race: RaceResult | undefined
     ({ outcome, candidates }) => outcome === 'repaired' && candidates[0]?.name === proposal.name,
   )
   const losses = row?.effects.filter((each) => isClear(each) && gainOf(each) < 1) ?? []
-  if (race === undefined || losses.length === 0) return proposal
-  const price = ` Measured: ${figureTexts(losses, race)}.`
+  const throughput = row?.effects.find(({ metric }) => metric === CAPACITY)
+  if (race === undefined || throughput === undefined) return proposal
+  const price =
+    losses.length === 0
+      ? ` The trials show no clear loss: ${effectText(throughput)}.`
+      : ` Measured: ${figureTexts(losses, race)}.`
   return { ...proposal, gain: proposal.gain + price, reason: proposal.reason + price }
 }
 

@@ -113,5 +113,6 @@ export function isLossOpen(effect: RaceEffect): boolean {
 }
 
 export function isPriceOpen(effect: RaceEffect): boolean {
-  return effect.pairs < PAIRS.verdict || (!isClear(effect) && !isSame(effect) && effect.pairs < PAIRS_FOR_ESTIMATE)
+  const mayDiffer = isLead(effect) || isLoss(effect)
+  return effect.pairs < PAIRS.verdict || (mayDiffer && !isClear(effect) && effect.pairs < PAIRS_FOR_ESTIMATE)
 }

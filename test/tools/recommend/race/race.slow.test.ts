@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { RecommendFlags } from '../../../../src/library/call/options.ts'
+import { containerFiles, containerInput } from '../../../../src/report/recommend/files/containers.ts'
 import { outlookOf } from '../../../../src/tools/recommend/outlook.ts'
 import type { TrialRequest } from '../../../../src/tools/recommend/trial-log.ts'
 import { faultsOf } from '../../../cli/schema/published-schema.ts'
@@ -280,4 +281,16 @@ test.each([
   expect(screenText({ ...changed, outlook: outlookOf(changed, null) })).toContain(
     `${lead}: 10,000 ops/s with 256 open requests`,
   )
+})
+
+test('the files for containers have a release without data loss, and not the cores of the test machine', async () => {
+  const { recommendation } = await raced([], {})
+  const input = containerInput({ ...recommendation, host: { ...recommendation.host, cores: 64 } }, null)
+  const texts = containerFiles(input)
+    .map(({ text }) => text)
+    .join('')
+  expect(texts.match(/(?<=image: zookeeper:|productVersion: "?)[\d.]+/g)?.filter((each) => each !== '3.9.7')).toEqual(
+    [],
+  )
+  expect(texts).toMatch(/Choose cpu.max[^]*max: "2"/)
 })
