@@ -32,9 +32,13 @@ test('announces how the budget is used, and counts trials up to it', () => {
   expect(lines[1]).toBe(
     'The budget allows at most 20 trials, about 20 s including warm-up: 10 to search, 10 to confirm the result.\n',
   )
-  expect(lines[2]).toBe('trial 2 of at most 20 (first candidate, flushDelay=2): 900 ops/s\n')
-  expect(lines.at(-1)).toBe('trial 13 of at most 20 (search, flushDelay=13): 900 ops/s\n')
-  expect(linesOf({ kind: 'time', ms: 60_000 }).at(-1)).toBe('trial 13 (search, flushDelay=13): 900 ops/s\n')
+  expect(lines[2]).toBe(
+    'trial 2 of at most 20 (first candidate, flushDelay=2): 900 ops/s, about 8 s left in this stage\n',
+  )
+  expect(lines.at(-1)).toBe('trial 13 of at most 20 (search, flushDelay=13): 900 ops/s, about 2 s left in this stage\n')
+  expect(linesOf({ kind: 'time', ms: 60_000 }).at(-1)).toBe(
+    'trial 13 (search, flushDelay=13): 900 ops/s, about 2 s left in this stage\n',
+  )
 })
 
 test('says how long a search takes that can confirm more than very large gains', () => {

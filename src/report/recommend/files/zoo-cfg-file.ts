@@ -1,18 +1,22 @@
 /** The recommended zoo.cfg: the user's file with commented changes. */
+import { HIDDEN } from '../../../base/kernel/secret.ts'
 import { changeText } from '../../../base/text/numbers.ts'
 import { isJvmKey } from '../../../config/profile/jvm-options.ts'
 import { metricName, metricWords } from '../../../harness/measure/metric.ts'
 import type { ListedChange } from '../../../tools/recommend/proposed-fix.ts'
-import type { ChangeVerdict } from '../../../tools/recommend/tuning/tuning-result.ts'
+import { settingsOfAll } from '../../../tools/recommend/race/race-result.ts'
+import {
+  isForNewServers,
+  keptChanges,
+  type MeasuredRecommendation,
+  metricChange,
+} from '../../../tools/recommend/recommendation.ts'
 import { SEARCHED_CHOICES } from '../../../tools/recommend/space/plan-choice.ts'
 import { apacheNote } from '../../../tools/recommend/space/search-space.ts'
+import type { ChangeVerdict } from '../../../tools/recommend/tuning/tuning-result.ts'
 import { withMembers } from './member-lines.ts'
-import { keptChanges, metricChange, isForNewServers } from '../../../tools/recommend/recommendation.ts'
-import { HIDDEN } from '../../../base/kernel/secret.ts'
-import type { MeasuredRecommendation } from '../../../tools/recommend/recommendation.ts'
 import { securityNote } from './security-note.ts'
-import { changeComment, commentedText, withClosingComment } from './zoo-cfg-text.ts'
-import type { CommentedSetting } from './zoo-cfg-text.ts'
+import { changeComment, type CommentedSetting, commentedText, withClosingComment } from './zoo-cfg-text.ts'
 
 /**
  * @param text the user's file with the automatic fixes, as latin1
@@ -65,12 +69,19 @@ export function jvmEvidence(recommendation: MeasuredRecommendation): readonly st
 }
 
 /** `Was 1000: on Apache, this value changed the throughput by +14 %.` */
-function evidenceText({ from, effect, together }: ChangeVerdict, { plan, objective }: MeasuredRecommendation): string {
+function evidenceText(
+  { key, from, effect, together }: ChangeVerdict,
+  { plan, objective, tuning }: MeasuredRecommendation,
+): string {
   const engine = plan.engine === 'builtin' ? 'the built-in engine' : 'Apache'
   const subject = together === undefined ? 'this value' : 'this and related values'
+  const row =
+    tuning.guided &&
+    tuning.race?.rows.find(({ outcome, candidates }) => outcome === 'kept' && key in settingsOfAll(candidates))
+  const [gain] = row?.effects ?? []
   const evidence =
     effect === null
       ? `trials on ${engine} failed without ${subject}`
-      : `on ${engine}, ${subject} changed the ${metricWords(metricName(objective.metric))} by ${changeText(metricChange(effect, objective).ratio)}`
+      : `on ${engine}, ${subject} changed the ${metricWords(gain?.metric ?? metricName(objective.metric))} by ${changeText(gain ? gain.after / gain.before : metricChange(effect, objective).ratio)}`
   return changeComment(from || null, evidence)
 }

@@ -239,7 +239,10 @@ describe('with noise', () => {
   })
 
   test('the screen says which gain it can hide', async () => {
-    expect((await raced(HARMLESS, { noise: 0.2 })).screen).toMatch(
+    const swings = [1.3, 0.7, 1]
+    const effects = ({ purpose }: TrialRequest, lines: readonly string[]): Effects =>
+      purpose === 'screening' && lines.includes('snapCount=50000') ? { 'snapCount=50000': [swings.shift() ?? 1] } : {}
+    expect((await raced(['snapCount=50000'], { effects })).screen).toMatch(
       /The noise can hide a gain in throughput of up to \d+ %/,
     )
   })
