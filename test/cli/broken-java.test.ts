@@ -36,7 +36,10 @@ test.each([
     join(folder, 'zookeeper'),
   )
   expect([code, stdout]).toEqual([1, ''])
-  expect(stderr.startsWith(`${join(folder, 'jre/bin/java')}: `)).toBe(true)
+  // The calculated differences of a comparison need no Java.
+  const [before] = stderr.split(`${join(folder, 'jre/bin/java')}: `)
+  expect(stderr).toContain(`${join(folder, 'jre/bin/java')}: `)
+  expect(before).toMatch(words[0] === 'compare' ? /^Differences/ : /^$/)
   for (const fact of ['libjli.so: cannot open', 'Fix: ', 'JAVA_HOME', '--engine builtin'])
     expect(stderr).toContain(fact)
   expect(readdirSync(join(folder, 'runs'))).toEqual([])

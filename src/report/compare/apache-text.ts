@@ -34,7 +34,7 @@ export function apacheEffectText({ key, onApache }: ArmDifference): string {
     case 'differs':
       return `On Apache ZooKeeper, ${onApache.how}.`
     case 'unknown':
-      return findKnob(key)?.isSpeedNeutral ? '' : 'Its effect on the speed can be another one on Apache ZooKeeper.'
+      return findKnob(key)?.isSpeedNeutral ? '' : 'Its effect on the speed of Apache ZooKeeper is not measured.'
     case 'only-apache':
     case undefined:
       return ''

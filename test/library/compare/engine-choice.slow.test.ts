@@ -44,8 +44,8 @@ test('a setting whose effect differs on Apache gets a warning before the trials,
 })
 
 test.each([
-  ['sasl-client', 'The effect on Apache ZooKeeper is unknown.'],
-  ['digest-acl', 'The effect on Apache ZooKeeper is unknown.'],
+  ['sasl-client', 'Its effect on the speed of Apache ZooKeeper is not measured.'],
+  ['digest-acl', 'Its effect on the speed of Apache ZooKeeper is not measured.'],
   ['tls-client', 'The effect is similar on Apache ZooKeeper.'],
 ])('the clients of %s get the measured effect on Apache', async (profile, sentence) => {
   const { text } = await simulate(['open', profile])
