@@ -42,6 +42,16 @@ test('messages, written files, comments, profiles and examples name only pages a
   expect(links.filter(isBroken)).toEqual([])
 })
 
+test('no link leads to the section that it stands in', () => {
+  const circles = PAGES.flatMap((page) => {
+    const [, ...sections] = withoutCode(page).split(/^#+ .+$/m)
+    return anchorsOf(page)
+      .filter((anchor, index) => sections[index]?.includes(`](#${anchor})`))
+      .map((anchor) => `${page}#${anchor}`)
+  })
+  expect(circles).toEqual([])
+})
+
 test.each(PAGES)('%s names only sources that exist', (page) => {
   const named = [...withoutCode(page).matchAll(/`(src\/[\w/.-]+)`/g)].map(([, path = '']) => path)
   expect(named.filter((path) => !existsSync(join(ROOT, path)))).toEqual([])
