@@ -35,11 +35,11 @@ export function outlookTable(
   trials: TrialResults | null = null,
 ): Document {
   const speedRow = (figure: Prediction): Row =>
-    trials !== null && figure.metric === USED_CAPACITY ? usedShareRow(figure, trials) : figureRow(figure)
+    trials !== null && figure.metric === USED_CAPACITY ? usedShareRow(figure, trials) : comparedRow(figure)
   const rows = [
     ...figures.filter(isOfSpeed).map(speedRow),
     ...sizes.filter(isShown).map(sizeRow),
-    ...figures.filter((each) => !isOfSpeed(each)).map(figureRow),
+    ...figures.filter((each) => !isOfSpeed(each)).map(comparedRow),
   ]
   const shown = rows.filter(({ isEssential }) => isEssential || hasAllRows)
   if (figures.length === 0 && sizes.filter(isShown).every(({ today }) => today === null))
@@ -94,9 +94,15 @@ function sizeRow(size: OutlookSize): Row {
   }
 }
 
-function figureRow(figure: Prediction): Row {
+/** Two figures side by side read as an effect, even if they come from one noisy pair. */
+function comparedRow(figure: Prediction): Row {
+  const isUnclear = figure.effect === 'open' && valueText(figure.metric, figure.promised) !== todayText(figure)
+  return isUnclear ? figureRow(figure, 'unclear') : figureRow(figure)
+}
+
+function figureRow(figure: Prediction, change = changeOf(figure)): Row {
   const { metric, promised, effect } = figure
-  const change = changeOf(figure)
+
   const after = figure.isUntested === true ? 'not measured' : valueText(metric, promised)
   const remark = effect === 'worse' ? marked('alert', `cost${change === '' ? '' : `: ${change}`}`) : change
   return {

@@ -1,0 +1,25 @@
+import { expect, test } from 'vitest'
+import { markdownText } from '../../../../src/report/document/markdown.ts'
+import { outlookTable } from '../../../../src/report/recommend/screen/outlook-table.ts'
+import { predictionOf, untestedFigure, type Prediction } from '../../../../src/tools/recommend/prediction.ts'
+
+const read = (after: number): Prediction => predictionOf({ metric: 'read.inServer', before: 926, after })
+const tableOf = (figure: Prediction): string =>
+  markdownText(outlookTable({ changes: [], sizes: [], figures: [figure] }, true))
+
+test.each([
+  [read(1_432), '| 0.9 ms | 1.4 ms | unclear |'],
+  [{ ...read(500), isOfBuiltin: true as const }, '| 0.5 ms | unclear, built-in engine |'],
+  [predictionOf({ metric: 'wait.crash', before: 3_290, after: 3_590 }), '| 3.59 s | unclear |'],
+])('calls a difference without a verdict unclear: %#', (figure, row) => {
+  expect(tableOf({ ...figure, effect: 'open' })).toContain(row)
+})
+
+test.each([
+  ['a cost', read(1_432)],
+  ['a figure that looks the same', { ...read(930), effect: 'open' as const }],
+  ['a figure without a trial', untestedFigure('read.inServer', 926)],
+])('does not call %s unclear', (_, figure) => {
+  expect(tableOf(figure)).toContain('0.9 ms')
+  expect(tableOf(figure)).not.toContain('unclear')
+})
