@@ -21,6 +21,8 @@ interface Services {
 }
 
 const FIRST_PORT = 22_180
+const LAST_LOGS = 'tail -n 60 operator.log; docker compose ps --all; docker compose logs --tail 400'
+
 
 let platform: Platform
 
@@ -54,9 +56,11 @@ async function started(
   plan = 'zktune diff compose.yaml new.yaml --output plan',
 ): Promise<Site> {
   const terminal = platform.terminal(name)
-  onTestFinished(
-    async () => void (await terminal.run('docker rm --force ledger; docker compose down --remove-orphans')),
-  )
+    onTestFinished(async ({ task }) => {
+    if (task.result?.state === 'fail') console.log((await terminal.run(LAST_LOGS)).output)
+    await terminal.run('docker rm --force ledger; docker compose down --remove-orphans')
+  })
+
   terminal.write({ 'compose.yaml': composeOf(old), 'new.yaml': composeOf({ ...old, ...changes }) })
   await terminal.must(`docker compose up -d; ${plan}
     docker run -d --name ledger --network ${name}_default zookeeper:3.9 ${ledgerCommand('zk1,zk2,zk3')}`)
