@@ -23,7 +23,6 @@ interface Services {
 const FIRST_PORT = 22_180
 const LAST_LOGS = 'tail -n 60 operator.log; docker compose ps --all; docker compose logs --tail 400'
 
-
 let platform: Platform
 
 function composeOf({ count, hasVolumes, variables }: Services): string {
@@ -56,7 +55,7 @@ async function started(
   plan = 'zktune diff compose.yaml new.yaml --output plan',
 ): Promise<Site> {
   const terminal = platform.terminal(name)
-    onTestFinished(async ({ task }) => {
+  onTestFinished(async ({ task }) => {
     if (task.result?.state === 'fail') console.log((await terminal.run(LAST_LOGS)).output)
     await terminal.run('docker rm --force ledger; docker compose down --remove-orphans')
   })
