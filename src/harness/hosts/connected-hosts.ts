@@ -1,19 +1,21 @@
 import { atHost } from '../../base/kernel/errors.ts'
-import type { HostFacts, Reached } from './agent/agent-message.ts'
-import { FREE_PORTS } from '../ensemble/ports.ts'
-import type { LostHost, RunOptions } from '../ensemble/ensemble-options.ts'
 import { gather, throwProblems, type Problem } from '../../base/kernel/problems.ts'
+import { withoutProvider, type MissingProvider } from '../../config/profile/gaps/withheld-settings.ts'
+import type { HostEntry, HostsFile } from '../../config/profile/hosts-file.ts'
+import type { RunPlan } from '../../config/profile/plan.ts'
+import { isArchive, missingHosts } from '../../config/profile/planned-hosts.ts'
+import { fittedState, roomOfOne, type ServerRoom } from '../../config/profile/state-fit.ts'
+import { optionalProvider } from '../ensemble/apache/installed-provider.ts'
+import type { LostHost, RunOptions } from '../ensemble/ensemble-options.ts'
+import { FREE_PORTS } from '../ensemble/ports.ts'
+import { preparedTree, type StartingTree } from '../ensemble/prepared-tree.ts'
 import { machineMs } from '../load/machine-clock.ts'
 import type { Environment, HostResult } from '../measure/bench-result.ts'
 import type { DiskResult, ProbedWrites } from '../measure/disk-probe.ts'
 import type { StartGenerator } from '../measure/generator-channel.ts'
 import type { HostUseWatch, RunHosts } from '../measure/run-hosts.ts'
-import type { HostEntry, HostsFile } from '../../config/profile/hosts-file.ts'
-import { fittedState, roomOfOne, type ServerRoom } from '../../config/profile/state-fit.ts'
-import { preparedTree, type StartingTree } from '../ensemble/prepared-tree.ts'
-import type { RunPlan } from '../../config/profile/plan.ts'
-import { isArchive, missingHosts } from '../../config/profile/planned-hosts.ts'
 import { AgentConnection, type AgentCommand, type ConnectOptions } from './agent-connection.ts'
+import type { HostFacts, Reached } from './agent/agent-message.ts'
 import { FileCopies } from './file-copies.ts'
 import { HostsEnsemble, onHost, type ServerHost } from './hosts-ensemble.ts'
 import { startRemoteGenerator } from './remote-generator.ts'
@@ -53,6 +55,7 @@ export class ConnectedHosts implements RunHosts, AsyncDisposable {
   readonly #hosts = new Map<string, Host>()
   /** Agents of lost hosts, which may still end. */
   readonly #lostAgents: AgentConnection[] = []
+  #missingProvider: MissingProvider | null = null
 
   private constructor(file: HostsFile, options: HostsOptions) {
     this.#file = file
@@ -91,12 +94,28 @@ export class ConnectedHosts implements RunHosts, AsyncDisposable {
     return startRemoteGenerator(host.agent, host.files)
   }
 
+  /** If a host lacks the jar of this plan's metrics provider, `planned` leaves the provider out. */
+  async lookForProvider(plan: RunPlan): Promise<void> {
+    if (optionalProvider(plan) === undefined) return
+    for (const host of new Set(this.#serversOf(plan))) {
+      // `check` reports the problems of a host.
+      const own = await this.#unpacked(plan, host, [])
+      const missing = await gatherFrom(host.name, [], () => host.agent.call('missingProvider', own))
+      this.#missingProvider ??= missing && {
+        what: `${missing.what} on ${host.name}`,
+        mend: 'Name the archive of a release with that jar in --zookeeper-home.',
+      }
+    }
+  }
+
   /** The plan with what is known of its hosts. */
   planned(plan: RunPlan): RunPlan {
     if (plan.hosts === undefined) return plan
     const systems = this.#serversOf(plan).map(({ facts }) => facts.environment.logFileSystem)
     const weakest = systems.find((each) => each === null || MEMORY_FILE_SYSTEMS.includes(each)) ?? systems[0] ?? null
-    return fittedState({ ...plan, hosts: { ...plan.hosts, logFileSystem: weakest } }, this.#serverRoom(plan))
+    const missing = optionalProvider(plan) && this.#missingProvider
+    const installed = missing ? withoutProvider(plan, missing) : plan
+    return fittedState({ ...installed, hosts: { ...plan.hosts, logFileSystem: weakest } }, this.#serverRoom(plan))
   }
 
   async check(plan: RunPlan): Promise<void> {

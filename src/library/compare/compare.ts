@@ -1,32 +1,32 @@
+import { durationText } from '../../base/kernel/duration-text.ts'
+import { errorText } from '../../base/kernel/errors.ts'
+import { gather, throwProblems, type Problem } from '../../base/kernel/problems.ts'
 import { THRESHOLDS } from '../../base/stats/thresholds.ts'
+import { counted } from '../../base/text/numbers.ts'
+import { requireEngine } from '../../harness/ensemble/open-ensemble.ts'
+import { preparedTree } from '../../harness/ensemble/prepared-tree.ts'
+import { roundTripsUs } from '../../harness/ensemble/remote/remote-ensemble.ts'
+import type { ConnectedHosts } from '../../harness/hosts/connected-hosts.ts'
+import { DisturbanceLog } from '../../harness/measure/disturbance-log.ts'
+import { calculatedNotes } from '../../report/compare/calculated-text.ts'
+import { armName } from '../../tools/compare/arm-name.ts'
+import type { Arm } from '../../tools/compare/arm.ts'
 import { pairsLimit } from '../../tools/compare/compare-length.ts'
 import { pairsNotes } from '../../tools/compare/compare-notes.ts'
-import { preparedTree } from '../../harness/ensemble/prepared-tree.ts'
-import { requireEngine } from '../../harness/ensemble/open-ensemble.ts'
-import { calculatedNotes } from '../../report/compare/calculated-text.ts'
-import { counted } from '../../base/text/numbers.ts'
-import { roundTripsUs } from '../../harness/ensemble/remote/remote-ensemble.ts'
-import { gather } from '../../base/kernel/problems.ts'
-import type { Problem } from '../../base/kernel/problems.ts'
-import { durationText } from '../../base/kernel/duration-text.ts'
-import type { Arm } from '../../tools/compare/arm.ts'
 import type { CompareResult } from '../../tools/compare/compare-result.ts'
 import type { CompareRequest } from '../../tools/compare/run-compare.ts'
+import type { Caller } from '../call/caller.ts'
+import type { CompareFlags } from '../call/options.ts'
+import { savingParent } from '../call/results-place.ts'
+import { checkedMachine, lateProgramsNote } from '../plan/checked-machine.ts'
+import { openHosts } from '../plan/plan-hosts.ts'
+import { noteOpenCopy, noteState } from '../plan/plan-state.ts'
 import type { FinishedRun } from '../plan/run-plan.ts'
 import { withEqualState } from './arm-source.ts'
-import { armName } from '../../tools/compare/arm-name.ts'
 import { CompareProgress, plannedMs } from './compare-progress.ts'
 import { CompareRecord } from './compare-record.ts'
-import type { ConnectedHosts } from '../../harness/hosts/connected-hosts.ts'
-import { errorText } from '../../base/kernel/errors.ts'
-import type { CompareFlags } from '../call/options.ts'
-import { noteState, noteOpenCopy } from '../plan/plan-state.ts'
-import { openHosts } from '../plan/plan-hosts.ts'
-import { savingParent } from '../call/results-place.ts'
-import type { Caller } from '../call/caller.ts'
 import { engineWarnings, planComparison, remarksOf, type PlannedComparison } from './compare-request.ts'
-import { checkedMachine, lateProgramsNote } from '../plan/checked-machine.ts'
-import { DisturbanceLog } from '../../harness/measure/disturbance-log.ts'
+import { withEqualConditions } from './equal-conditions.ts'
 
 export type Compared = FinishedRun<CompareResult>
 
@@ -66,14 +66,22 @@ export async function runComparison(
   const hosts = first === undefined ? null : await openHosts(first.plan, caller)
   try {
     if (hosts === null) for (const { plan } of arms) await requireEngine(plan)
-    const placed =
-      hosts === null
-        ? request
-        : { ...request, arms: withEqualState(arms.map((arm) => ({ ...arm, plan: hosts.planned(arm.plan) }))) }
+    const placed = hosts === null ? request : { ...request, arms: await armsOn(hosts, arms) }
     return await measure({ request: placed, failOn }, hosts, flags, caller)
   } finally {
     await hosts?.[Symbol.asyncDispose]()
   }
+}
+
+async function armsOn(hosts: ConnectedHosts, arms: readonly Arm[]): Promise<readonly Arm[]> {
+  for (const { plan } of arms.slice(1)) await hosts.lookForProvider(plan)
+  const problems: Problem[] = []
+  const equal = withEqualConditions(
+    arms.map((arm) => ({ ...arm, plan: hosts.planned(arm.plan) })),
+    problems,
+  )
+  throwProblems(problems)
+  return withEqualState(equal)
 }
 
 async function measure(

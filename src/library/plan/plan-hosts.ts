@@ -32,7 +32,9 @@ export async function openHosts(plan: RunPlan, caller: Caller): Promise<Connecte
   }
   caller.progress.show({ phase: `connecting to ${counted(count, 'host')}`, totalMs: null, opsPerSecond: null })
   const { ConnectedHosts: Hosts } = await import('../../harness/hosts/connected-hosts.ts')
-  return await Hosts.open(file, agentOptions(caller))
+  const connected = await Hosts.open(file, agentOptions(caller))
+  await connected.lookForProvider(plan)
+  return connected
 }
 
 function agentOptions({ version, signal }: Pick<Caller, 'version' | 'signal'>): HostsOptions {

@@ -31,7 +31,7 @@ import { sharedCoresGaps } from '../../config/profile/gaps/shared-cores.ts'
 import { withFittedCpuLimit, withLiftedCpuLimit } from '../../config/profile/cpu-limit.ts'
 import { withoutSharedPlaces } from '../../config/profile/gaps/withheld-settings.ts'
 import { limitingMachine } from '../../harness/measure/pacing/limiting-machine.ts'
-import { withInstalledProvider } from './installed-provider.ts'
+import { withInstalledProvider } from '../../harness/ensemble/apache/installed-provider.ts'
 import { usableMemoryBytes } from '../../base/io/machine-room.ts'
 
 /** Short enough to type again. */

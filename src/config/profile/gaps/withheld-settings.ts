@@ -25,8 +25,10 @@ function sharedPlaceGap({ key, value, origin: where }: PlannedSetting, plan: Run
   return { ...about, what, mend: 'Use --hosts, with a machine for each server.' }
 }
 
+export type MissingProvider = Pick<PlanGap, 'what' | 'mend'>
+
 /** The `value` of the gap has the settings that can act on the cost of the provider. */
-export function withoutProvider(plan: RunPlan, { what, mend }: Pick<PlanGap, 'what' | 'mend'>): RunPlan {
+export function withoutProvider(plan: RunPlan, { what, mend }: MissingProvider): RunPlan {
   const provider = plan.settings.find(({ key }) => key === PROVIDER_KEY)
   if (provider === undefined) return plan
   const settings = plan.settings.filter(({ key }) => !key.startsWith('metricsProvider.'))

@@ -4,7 +4,12 @@
  *
  * All times are by `machineMs` of the agent's host. The other side converts them.
  */
-import type { Exit } from '../../ensemble/local-process.ts'
+import type { ErrorCode, ErrorFacts } from '../../../base/kernel/errors.ts'
+import type { ConnectTo, TlsSession } from '../../../base/kernel/ports.ts'
+import type { MissingProvider } from '../../../config/profile/gaps/withheld-settings.ts'
+import type { PortRange } from '../../../config/profile/hosts-file.ts'
+import type { RunPlan } from '../../../config/profile/plan.ts'
+import type { EnsemblePart } from '../../ensemble/ensemble-options.ts'
 import type {
   KeptJvms,
   ProbeKind,
@@ -15,16 +20,12 @@ import type {
   Software,
 } from '../../ensemble/ensemble.ts'
 import type { Found } from '../../ensemble/leftovers.ts'
+import type { Exit } from '../../ensemble/local-process.ts'
 import type { ServerPorts } from '../../ensemble/server-config.ts'
 import type { ServerEvent } from '../../ensemble/server-event.ts'
-import type { EnsemblePart } from '../../ensemble/ensemble-options.ts'
-import type { ErrorCode, ErrorFacts } from '../../../base/kernel/errors.ts'
-import type { ConnectTo, TlsSession } from '../../../base/kernel/ports.ts'
 import type { FromGenerator, ToGenerator } from '../../load/generator-message.ts'
-import type { DiskResult, ProbedWrites } from '../../measure/disk-probe.ts'
 import type { Environment } from '../../measure/bench-result.ts'
-import type { PortRange } from '../../../config/profile/hosts-file.ts'
-import type { RunPlan } from '../../../config/profile/plan.ts'
+import type { DiskResult, ProbedWrites } from '../../measure/disk-probe.ts'
 
 /** Raise it with each change of these messages or of the plan. Builds with the same version of zktune can differ in them. */
 export const AGENT_PROTOCOL = 7
@@ -102,6 +103,7 @@ export interface AgentCalls {
   machineUse(): Promise<MachineUse>
   /** @throws InvalidInput with everything that prevents the work on this host */
   check(work: HostWork): Promise<void>
+  missingProvider(plan: RunPlan): Promise<MissingProvider | null>
   probeDisks(dataDir: string | null, logDir: string | null, writes: ProbedWrites, ms: number): Promise<DiskResult>
   /** Reserves free ports for servers. Until `start` or `release` they answer with what they receive. */
   hold(part: string, servers: number, address: string, ports: PortRange | null): Promise<readonly ServerPorts[]>

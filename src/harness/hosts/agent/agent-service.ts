@@ -1,12 +1,3 @@
-import { JvmPool } from '../../ensemble/apache/jvm-pool.ts'
-import { requireEngine } from '../../ensemble/open-ensemble.ts'
-import { findLeftovers, removeLeftover, type Found } from '../../ensemble/leftovers.ts'
-import type { ProbeKind, RunningServer, ServerFootprint, ServerReturn, ServerUse } from '../../ensemble/ensemble.ts'
-import type { ServerPorts } from '../../ensemble/server-config.ts'
-import type { ServerEvent } from '../../ensemble/server-event.ts'
-import type { EnsemblePart } from '../../ensemble/ensemble-options.ts'
-import { checkMachineFor } from '../../fault/check-machine.ts'
-import { parseFault } from '../../fault/fault-plan.ts'
 import {
   freeBytesAt,
   usableCores,
@@ -14,17 +5,29 @@ import {
   usableMemoryBytes,
   usedMemoryBytes,
 } from '../../../base/io/machine-room.ts'
-import { throwProblems, InvalidInput, type Problem } from '../../../base/kernel/problems.ts'
+import { scratchFolders } from '../../../base/io/own-folders.ts'
 import { ZktuneError } from '../../../base/kernel/errors.ts'
 import type { ConnectTo } from '../../../base/kernel/ports.ts'
+import { InvalidInput, throwProblems, type Problem } from '../../../base/kernel/problems.ts'
+import type { MissingProvider } from '../../../config/profile/gaps/withheld-settings.ts'
+import type { PortRange } from '../../../config/profile/hosts-file.ts'
+import type { RunPlan } from '../../../config/profile/plan.ts'
+import { missingProvider } from '../../ensemble/apache/installed-provider.ts'
+import { JvmPool } from '../../ensemble/apache/jvm-pool.ts'
+import type { EnsemblePart } from '../../ensemble/ensemble-options.ts'
+import type { ProbeKind, RunningServer, ServerFootprint, ServerReturn, ServerUse } from '../../ensemble/ensemble.ts'
+import { findLeftovers, removeLeftover, type Found } from '../../ensemble/leftovers.ts'
+import { requireEngine } from '../../ensemble/open-ensemble.ts'
+import type { ServerPorts } from '../../ensemble/server-config.ts'
+import type { ServerEvent } from '../../ensemble/server-event.ts'
+import { checkMachineFor } from '../../fault/check-machine.ts'
+import { parseFault } from '../../fault/fault-plan.ts'
 import type { ToGenerator } from '../../load/generator-message.ts'
 import { machineMs, machineOffsetMs } from '../../load/machine-clock.ts'
 import { probeDisks, type DiskResult, type ProbedWrites } from '../../measure/disk-probe.ts'
 import { environmentOf, foldersOf } from '../../measure/environment.ts'
 import { startLocalGenerator, type GeneratorChannel } from '../../measure/generator-channel.ts'
 import { checkMachine, machineRoom } from '../../measure/machine-check.ts'
-import type { PortRange } from '../../../config/profile/hosts-file.ts'
-import type { RunPlan } from '../../../config/profile/plan.ts'
 import type {
   AgentCalls,
   AgentEvent,
@@ -42,7 +45,6 @@ import { EchoPorts, ownAddresses, reach } from './echo-ports.ts'
 import { ReceivedFiles } from './received-files.ts'
 import { ServerPart } from './server-part.ts'
 import { Tunnels } from './tunnels.ts'
-import { scratchFolders } from '../../../base/io/own-folders.ts'
 
 /** Carries out the requests of the other side with the code of a local run. `close` ends everything that was started. */
 export class AgentService implements AgentCalls {
@@ -110,6 +112,10 @@ export class AgentService implements AgentCalls {
       await attempt(() => checkMachineFor(planned, plan))
     }
     throwProblems(found)
+  }
+
+  missingProvider(plan: RunPlan): Promise<MissingProvider | null> {
+    return Promise.resolve(missingProvider(plan))
   }
 
   probeDisks(dataDir: string | null, logDir: string | null, writes: ProbedWrites, ms: number): Promise<DiskResult> {

@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import type { BenchResult } from '../../../../src/harness/measure/bench-result.ts'
 import type { CompareResult } from '../../../../src/tools/compare/compare-result.ts'
+import { written, ZOO_CFG } from '../../../config/files/folder.ts'
 import { Run } from '../../../integration/command-line.ts'
 import { expectNothingLeft, SHORT } from '../../../integration/harness/hosts/bench-on-hosts.ts'
 import { TestNetwork } from '../../../integration/harness/hosts/test-network.ts'
@@ -26,3 +27,26 @@ test.runIf(has('iproute2', 'network namespaces'))('compare restarts Apache insid
   expect([design.jvms, pids.length, new Set(pids).size]).toEqual(['warm', 4, 1])
   await expectNothingLeft(network)
 })
+
+test.runIf(has('iproute2', 'network namespaces'))(
+  "a host with Debian's package runs without the provider, unless it is the difference",
+  async () => {
+    await using network = new TestNetwork(['zk1', 'load1'])
+    const runs = new Map(network.hosts.map((host) => [host.name, network.runDirectly(host)]))
+    const words = [
+      '--engine',
+      'apache',
+      '--hosts',
+      network.hostsFile(runs, { servers: 'zk1', load: 'load1' }),
+      ...SHORT,
+    ]
+    const provider = 'metricsProvider.className=org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider'
+    const config = written({ 'zoo.cfg': [...ZOO_CFG, provider] })
+    const bench = new Run(['bench', config, ...words], network.folder)
+    expect(await bench.ended, bench.stderr).toBe(0)
+    expect(bench.stdout.replaceAll(/\s+/g, ' ')).toContain('without its metrics provider')
+    const compare = new Run(['compare', written({ 'zoo.cfg': ZOO_CFG }), config, ...words], network.folder)
+    expect(await compare.ended).toBe(2)
+    expect(compare.stderr.replaceAll(/\s+/g, ' ')).toContain('differ only in the metrics provider')
+  },
+)

@@ -1,0 +1,32 @@
+/** A run leaves out the metrics provider of the user's file if the installation lacks its jar. */
+import { gather } from '../../../base/kernel/problems.ts'
+import { withoutProvider, type MissingProvider } from '../../../config/profile/gaps/withheld-settings.ts'
+import { settingOrigin } from '../../../config/profile/origin.ts'
+import type { PlannedSetting, RunPlan } from '../../../config/profile/plan.ts'
+import { PROVIDER_KEY } from '../../../config/profile/private-ports.ts'
+import { findZooKeeper } from './find-zookeeper.ts'
+import { missingClass } from './required-classes.ts'
+
+/** A plan with hosts stays as it is, because they have other installations. */
+export function withInstalledProvider(plan: RunPlan): RunPlan {
+  const missing = plan.hosts === undefined ? missingProvider(plan) : null
+  return missing === null ? plan : withoutProvider(plan, missing)
+}
+
+/** A flag, a profile and `up` ask for the provider itself, so their start fails without its jar. */
+export function optionalProvider({ apache, keepsPorts, settings }: RunPlan): PlannedSetting | undefined {
+  if (apache === null || keepsPorts === true) return undefined
+  return settings.find((setting) => setting.key === PROVIDER_KEY && settingOrigin(setting).kind === 'line')
+}
+
+/** Looks at the installation of this machine. */
+export function missingProvider(plan: RunPlan): MissingProvider | null {
+  const provider = optionalProvider(plan)
+  if (provider === undefined) return null
+  // The start reports a missing installation.
+  const installation = gather([], () =>
+    findZooKeeper({ home: plan.apache?.zookeeperHome ?? null, environment: process.env }),
+  )
+  const missing = installation && missingClass([provider], installation)
+  return missing && { what: `the figures lack the cost of the metrics provider: ${missing.what}`, mend: missing.mend }
+}
