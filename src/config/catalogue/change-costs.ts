@@ -23,9 +23,9 @@ export function costsOfChange(key: string, from: string | null, to: string | nul
 export function effectOfChange(key: string, from: string | null, to: string | null): string | null {
   const knob = findKnob(key)
   if (knob?.directions === undefined) return null
-  const { higher, lower, isLimit } = knob.directions
+  const { higher, lower, isLimit, on } = knob.directions
   const amountOf = (text: string): number =>
-    SWITCHES.get(text.toLowerCase()) ?? (isLimit ? limitOf(text) : Number(text))
+    SWITCHES.get(String(on?.test(text) ?? text).toLowerCase()) ?? (isLimit ? limitOf(text) : Number(text))
   const { before, after } = moveOf(knob, from, to)
   // A computed default has no number here, but 0 is below it.
   if (knob.computedDefault !== undefined && before !== after && [before, after].includes('0'))

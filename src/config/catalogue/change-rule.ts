@@ -41,6 +41,8 @@ export interface Directions {
   readonly lower: string
   /** 0 or less means no limit, so it is the highest value. */
   readonly isLimit?: true
+  /** For a text: the values that count as on. */
+  readonly on?: RegExp
 }
 
 export function limitOf(text: string): number {

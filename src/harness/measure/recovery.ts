@@ -51,6 +51,8 @@ interface RecoveryOptions {
 export const RECOVERY_VOTERS_MIN = 3
 /** Number of servers to restart; the slowest one counts. The start of a JVM varies more. */
 const SERVERS = { builtin: 1, apache: 2 }
+/** A JVM that first touches a large heap starts more slowly than this. Only a tree of the user is then worth a second server. */
+const SLOW_START_MS = 8_000
 /** About as long as a restart by hand or by a process supervisor. */
 const AWAY_MS = 2_000
 /** New JVMs still compile for a moment after their last request. */
@@ -116,6 +118,7 @@ async function restartFollowers(
   // that restarts in between can adopt an old vote for the first one and later return it. The first one then elects itself, and waits
   // for followers until initLimit.
   for (const { id } of followers) {
+    if (loaded === null && returns.some(({ startMs }) => startMs > SLOW_START_MS)) break
     for (const lost of ['nothing', 'data'] as const) {
       report(lost === 'data' ? `restarting server ${id} without its data` : `restarting server ${id}`)
       await settledServers(ensemble, signal, GIVE_UP_MS)

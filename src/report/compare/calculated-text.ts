@@ -150,8 +150,13 @@ function findingText({ isGain, finding }: Required<Clause>, [baseline, name]: re
   return `Only in ${isGain ? baseline : name}: ${messageOf(finding)} [${finding.rule}].`
 }
 
+/** The name of a class says enough, and fits the line. */
+const APACHE_PACKAGE = /^org\.apache\.zookeeper\.([a-z]+\.)*(?=[A-Z]\w*$)/
+
 function rowText({ key, baseline, arm, effect, costs = [] }: ChangeRow): string {
-  const [before, after] = [baseline, arm].map((value) => (value === '' ? '(empty)' : (value ?? 'not set')))
+  const [before, after] = [baseline, arm].map((value) =>
+    value === '' ? '(empty)' : (value?.replace(APACHE_PACKAGE, '') ?? 'not set'),
+  )
   const values = before === after ? ` ${after}` : ` ${before} -> ${after}`
   const meaning =
     costs.length === 0 ? effect : [effect?.replace(/\.?$/, '.') ?? [], costs.map(({ text }) => text)].flat().join(' ')

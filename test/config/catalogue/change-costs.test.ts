@@ -48,4 +48,6 @@ test('an effect follows the direction of the change, and no limit is the highest
   expect(effectOfChange('maxBatchSize', null, '0')).toMatch(/^more writes/)
   expect(effectOfChange('forceSync', 'no', null)).toBe('each write waits for the disk')
   expect(effectOfChange('maxBatchSize', null, '1000')).toBeNull()
+  expect(effectOfChange('metricsProvider.className', null, 'a.PrometheusMetricsProvider')).toMatch(/takes CPU time/)
+  expect(effectOfChange('metricsProvider.className', null, 'a.NullMetricsProvider')).toBeNull()
 })

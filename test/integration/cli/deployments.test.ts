@@ -7,6 +7,7 @@ import { allKnobs } from '../../../src/config/catalogue/catalogue.ts'
 import { holdFreePorts } from '../../../src/harness/ensemble/ports.ts'
 import { startPlannedEnsemble } from '../../../src/harness/ensemble/start-ensemble.ts'
 import type { BenchResult } from '../../../src/harness/measure/bench-result.ts'
+import { WarmJvms } from '../../../src/harness/trial/warm-jvms.ts'
 import { readPlan } from '../../../src/library/plan/plan-source.ts'
 import { zktune } from '../../cli/zktune.ts'
 import { written, ZOO_CFG } from '../../config/files/folder.ts'
@@ -44,6 +45,14 @@ test.runIf(has('Linux'))(
   TIMEOUT_MS,
 )
 
+test.runIf(has('Linux'))(
+  'recommends for a small pod under its limit',
+  async () => {
+    expect(await said(...commandsFor('bitnami').recommend)).toMatch(/0\.375 cores.*RECOMMENDATION\.md/)
+  },
+  TIMEOUT_MS,
+)
+
 describe('with the Prometheus provider of Apache', { timeout: TIMEOUT_MS }, () => {
   let home: string
   beforeAll(() => {
@@ -57,6 +66,30 @@ describe('with the Prometheus provider of Apache', { timeout: TIMEOUT_MS }, () =
     expect(text).toMatch(/Apache ZooKeeper 3\.9\.3.*--tree.*jvm\.heapMiB 128 -> 512/)
     expect(text).toContain('longest GC pause')
     expect(text).not.toMatch(/new JVMs|lack the cost/)
+  })
+
+  test("measures Pulsar's chart, and recommends for it", async () => {
+    const { bench, recommend } = commandsFor('pulsar-chart')
+    const flags = ['--engine', 'apache', '--zookeeper-home', home]
+    expect(await said(...bench, ...flags)).toMatch(/\d ops\/s/)
+    const text = await said(...recommend, ...flags)
+    expect(text).toMatch(/Measured on Apache ZooKeeper 3\.9\.3.*Prometheus provider/)
+    expect(text).not.toMatch(/new JVMs|lack the cost/)
+  })
+
+  test('one JVM runs servers with and without the provider in turn', async () => {
+    await using jvms = new WarmJvms()
+    const pids = new Set()
+    for (const lines of [[], [PROVIDER], [], [PROVIDER]]) {
+      await using ensemble = await jvms.open(
+        readPlan({ config: cfg(...lines), engine: 'apache', zookeeperHome: home }),
+        {},
+      )
+      const [counters] = (await ensemble.control?.ask('mntr', 10_000))?.values() ?? []
+      expect(counters?.includes('quantile=')).toBe(lines.length > 0)
+      for (const { pid } of await ensemble.servers()) pids.add(pid)
+    }
+    expect(pids.size).toBe(1)
   })
 
   test.each(['builtin', 'apache'])('two %s ensembles use no port and no path of their file', async (engine) => {

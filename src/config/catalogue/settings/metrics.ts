@@ -4,6 +4,10 @@ import { after } from '../precautions.ts'
 import { ifWasSet, moveMonitoring, rolling } from '../procedures.ts'
 import { honoured, notApplicable } from '../setting-support.ts'
 import { leaves, lowered, raised, turnedOff } from '../change-rule.ts'
+import { oneOf, passedByHost, readAtStart } from '../warm-jvm.ts'
+
+const DEFAULT_PROVIDER = 'org.apache.zookeeper.metrics.impl.DefaultMetricsProvider'
+const PROMETHEUS_PROVIDER = 'org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider'
 
 export const METRICS_SETTINGS: readonly KnobRecord[] = [
   {
@@ -11,7 +15,7 @@ export const METRICS_SETTINGS: readonly KnobRecord[] = [
     group: 'metrics',
     type: 'string',
     unit: 'java-class',
-    default: 'org.apache.zookeeper.metrics.impl.DefaultMetricsProvider',
+    default: DEFAULT_PROVIDER,
     onInvalid: 'refuse',
     apache: {
       since: '3.6.0',
@@ -23,6 +27,11 @@ export const METRICS_SETTINGS: readonly KnobRecord[] = [
     builtin: honoured(
       'with PrometheusMetricsProvider, the server opens a Prometheus endpoint; it ignores other classes',
     ),
+    directions: {
+      on: /Prometheus/,
+      higher: 'each request updates the summaries of Prometheus, which takes CPU time',
+      lower: 'requests save the CPU time for the summaries of Prometheus',
+    },
     costs: [
       {
         kind: 'monitoring',
@@ -44,6 +53,10 @@ export const METRICS_SETTINGS: readonly KnobRecord[] = [
         'Check that the jar is on the class path, and that metricsProvider.httpPort is free.',
       ),
     ),
+    warmJvm: readAtStart(
+      'ServerMetrics/getMetrics()/getMetricsProvider()/getClass()',
+      oneOf(DEFAULT_PROVIDER, PROMETHEUS_PROVIDER),
+    ),
   },
   {
     key: 'metricsProvider.httpHost',
@@ -60,6 +73,7 @@ export const METRICS_SETTINGS: readonly KnobRecord[] = [
         'zookeeper-metrics-providers/zookeeper-prometheus-metrics/src/main/java/org/apache/zookeeper/metrics/prometheus/PrometheusMetricsProvider.java#configure',
     },
     builtin: honoured('sets the address of /metrics. The default is 127.0.0.1, because it has no authentication'),
+    warmJvm: passedByHost(oneOf('127.0.0.1')),
     rollout: moveMonitoring,
     isSpeedNeutral: true,
   },
@@ -79,6 +93,7 @@ export const METRICS_SETTINGS: readonly KnobRecord[] = [
         'zookeeper-metrics-providers/zookeeper-prometheus-metrics/src/main/java/org/apache/zookeeper/metrics/prometheus/PrometheusMetricsProvider.java#configure',
     },
     builtin: honoured('sets the port of /metrics. If the port is in use, the server logs an error and runs without it'),
+    warmJvm: passedByHost(oneOf('0')),
     rollout: moveMonitoring,
     isSpeedNeutral: true,
   },

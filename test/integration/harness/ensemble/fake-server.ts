@@ -29,14 +29,16 @@ async function start(hooks: ServerHooks): Promise<RunnableServer> {
   if (isMarked && behaviour === 'refuses') {
     throw new ZktuneError('ForeignData', { where: dataDir, what: 'it is not ours', mend: 'Name another.' })
   }
-  const once = join(dirname(dirname(config)), 'port-was-lost')
+  const once = join(dirname(dirname(config)), 'has-failed-once')
   if (isMarked && behaviour === 'loses-port' && !existsSync(once)) {
     writeFileSync(once, '')
     throw new ZktuneError('PortInUse', { where: '127.0.0.1', what: 'taken', mend: 'Choose another.' })
   }
   const server = await listen(Number(setting('clientPort')))
   writePidFile(dataDir)
-  if (!(isMarked && behaviour === 'never-serves')) hooks.onServing(id === 1 ? 'leader' : 'follower')
+  const isLate = isMarked && behaviour === 'late-once' && !existsSync(once)
+  if (isLate) writeFileSync(once, '')
+  else if (!(isMarked && behaviour === 'never-serves')) hooks.onServing(id === 1 ? 'leader' : 'follower')
   return {
     purge: () => undefined,
     takeSnapshot: () => Promise.resolve(0),

@@ -92,6 +92,11 @@ describe('a local ensemble', { timeout: 60_000 }, () => {
     expect((await ensemble.servers()).map(({ role }) => role)).toEqual(['leader', 'follower'])
   })
 
+  test('starts again when only a minority was late', async () => {
+    await using ensemble = await boot('late-once:2', 3, { readyTimeoutMs: 20_000 })
+    expect((await ensemble.servers()).map(({ role }) => role)).toEqual(['leader', 'follower', 'follower'])
+  })
+
   test('names the missing servers when the startup times out', async () => {
     await expect(boot('never-serves:2', 2, { readyTimeoutMs: 20_000 })).rejects.toMatchObject({
       code: 'Timeout',

@@ -32,7 +32,7 @@ function planOf(version: string, ...profile: string[]): RunPlan {
 function withAllSettings(plan: RunPlan, version: string): RunPlan {
   const release = releaseOfVersion(version)
   const settings = [...RESTART_SETTINGS]
-    .filter(([key]) => release !== null && isKnownTo(key, release))
+    .filter(([key]) => release !== null && isKnownTo(key, release) && !key.startsWith('metricsProvider.'))
     .map(([key, { valueOf }]) => [key, FEW[key] ?? TEXTS.find((text) => valueOf(text) !== null) ?? ''] as const)
   return overlaidPlan(plan, Object.fromEntries(settings), 'test')
 }

@@ -132,7 +132,9 @@ beforeAll(async () => {
 afterAll(() => jvms[Symbol.asyncDispose]())
 
 test('every such setting has a case', () => {
-  expect(Object.keys(EFFECTS).sort()).toEqual([...RESTART_SETTINGS.keys()].sort())
+  // test/integration/cli/deployments.test.ts has the metrics provider, on a release with its jar.
+  const keys = [...RESTART_SETTINGS.keys()].filter((key) => !key.startsWith('metricsProvider.'))
+  expect(Object.keys(EFFECTS).sort()).toEqual(keys.sort())
 })
 
 test.each(Object.entries(EFFECTS))('%s takes effect in a warm JVM, and ends with its server', async (key, effect) => {
