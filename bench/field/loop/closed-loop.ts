@@ -60,8 +60,10 @@ export async function closeLoop(ensemble: Ensemble, place: Case, budget: string)
   }
   const screen = readFileSync(join(folder, 'recommend.out'), 'utf8').replaceAll(/\s+/g, ' ')
   const promises = judgePromises(
-    // The program never runs at full load.
-    predictions.filter(({ metric }) => metric !== 'capacity.used'),
+    // The program never runs at full load, and zktune prints no figure for a latency without a verdict.
+    predictions.filter(
+      ({ metric, unit, effect }) => metric !== 'capacity.used' && (unit !== 'us' || effect !== 'open'),
+    ),
     before,
     after,
     /takes up to \S+ \w+ more memory/.test(screen) ? ['memory.peak'] : [],

@@ -170,10 +170,10 @@ export class TuningProgress {
   /** The settings that differ from the start. A known change and an alternative have names of their own. */
   #triedText({ configuration, number, check }: TrialRequest & { readonly number: number }): string {
     const start = this.#start
-    if (start === null || number === this.#beforeSearch + 1 || (check?.known ?? check?.alternative) !== undefined)
-      return ''
+    if (start === null || number === this.#beforeSearch + 1 || check?.known !== undefined) return ''
     const lines = changedKeys(start, configuration).map((key) => `${key}=${configuration.get(key)}`)
-    return `, ${lines.join(' ') || 'no change'}`
+    if (lines.length > 0) return `, ${lines.join(' ')}`
+    return check?.alternative === undefined ? ', no change' : ''
   }
 
   #counter(number: number): string {

@@ -14,7 +14,7 @@ export function sizeReason(key: SizedKey, { production, liveHeapBytes, recommend
     case 'jvm.heapMiB':
       return `The live heap needs ${sizeText(liveHeapBytes ?? 0)}, and the collector needs headroom beside it.${isUnseen ? ' Keep a larger heap.' : ` The cost: the process takes up to ${sizeText(MIB * ((recommended.values[key] ?? 0) - (today ?? 0)))} more memory.`}`
     case 'container.memoryMiB':
-      return 'The JVM needs memory beside its heap. A request follows the limit, so each node needs that much memory.'
+      return 'The JVM needs memory beside its heap. The memory request rises too, so each node needs that much memory.'
     case 'autopurge.purgeInterval':
       return 'Without a purge, snapshots and logs fill the disk. The cost: older files are deleted.'
     case VOLUME_KEY:

@@ -2,8 +2,9 @@
 import { disturbanceWarnings } from '../../../base/kernel/disturbance.ts'
 import { counted, dateText, percent, rounded, sizeText } from '../../../base/text/numbers.ts'
 import { costsOfChange } from '../../../config/catalogue/change-costs.ts'
+import { CORES_KEY } from '../../../config/deployment/limit-edits.ts'
 import type { Facts } from '../../../config/production/production.ts'
-import { gapsOf, gapText, isQuiet } from '../../../config/profile/gaps/plan-gaps.ts'
+import { gapsOf, isQuiet } from '../../../config/profile/gaps/plan-gaps.ts'
 import { isJvmKey } from '../../../config/profile/jvm-options.ts'
 import type { CopyCheck } from '../../../config/profile/load/copy-check.ts'
 import type { PlanGap } from '../../../config/profile/plan.ts'
@@ -144,11 +145,22 @@ export function evidenceLines(recommendation: MeasuredRecommendation, hasFixes =
     paragraph(
       gapsOf(plan)
         .filter(isMainGap)
-        .map((gap) => (hasFixes ? gapText(gap) : messageSentence(gap.what)))
+        .map((gap) => (hasFixes ? `${messageSentence(gap.what)} ${gap.mend}`.trim() : messageSentence(gap.what)))
         .join(' '),
     ),
+    paragraph(cpuLimitCaveat(recommendation)),
     memberComparisons(recommendation),
   ]
+}
+
+/** Near the cores of the test machine, a higher limit gains less than on separate machines. */
+function cpuLimitCaveat({ race, host }: MeasuredRecommendation): string {
+  const isOpen = race.rows.some(
+    ({ candidate, outcome, pairs }) => CORES_KEY in candidate.settings && outcome !== 'gain' && pairs.length > 0,
+  )
+  return isOpen
+    ? `The CPU limit throttles at full load. A higher one can gain more on your nodes than on these ${counted(host.cores, 'shared core')}.`
+    : ''
 }
 
 /** The appendix of the report has the ignored settings and JVM options. */

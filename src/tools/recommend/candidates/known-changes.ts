@@ -35,6 +35,8 @@ import {
 
 const COMPACT_WATCHES = 'org.apache.zookeeper.server.watch.WatchManagerOptimized'
 const SHORT_SESSIONS_SHARE = 0.05
+/** Below it, the heap causes the pauses, with any collector. */
+const TINY_HEAP_MIB = 256
 const LARGE_SNAPSHOT_BYTES = 16 * MIB
 /** Earlier releases of Java have ZGC only as an experiment. */
 const JAVA_WITH_ZGC = 15
@@ -197,6 +199,7 @@ export const KNOWN_CHANGES: readonly KnownChange[] = [
       valuesFor: (facts) => (facts.cpuLimit === null ? null : { [CORES_KEY]: String(higherCores(facts)) }),
       review: reviewCpuLimit,
       forBottleneck: 'cpu-limit',
+      isLikely: true,
       isOnlyForCapacity: true,
       holdsOnBuiltin: true,
     },
@@ -503,7 +506,10 @@ export const KNOWN_CHANGES: readonly KnownChange[] = [
 
 function collectorInPlaceOf(others: readonly string[], collector: string): FactsUse {
   return {
-    valuesFor: ({ valueOf }) => (others.includes(valueOf('jvm.collector')) ? { 'jvm.collector': collector } : null),
+    valuesFor: ({ valueOf }) =>
+      others.includes(valueOf('jvm.collector')) && (Number(valueOf('jvm.heapMiB')) || Infinity) >= TINY_HEAP_MIB
+        ? { 'jvm.collector': collector }
+        : null,
     forBottleneck: 'gc',
     isOnlyForCapacity: true,
   }

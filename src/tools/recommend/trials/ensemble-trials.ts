@@ -128,6 +128,7 @@ export function ensembleTrials(options: EnsembleTrialOptions): RunTrial {
   const servers: RunTrial['servers'] = {
     disturbances: options.disturbances,
     keepsJvms: jvms !== null,
+    renewJvms: jvms?.renew.bind(jvms),
     setupOf: (request) => {
       const setup = gather([], () => setupOf(request, 'trial'))
       return setup && { plan: setup.plan, costs: [...setup.costs, ...costsAmong(constraints)] }

@@ -117,6 +117,8 @@ export interface RunTrial {
   readonly servers?: {
     readonly disturbances?: DisturbanceLog | undefined
     readonly keepsJvms: boolean
+    /** Ends the kept JVMs, so that the next trials warm up new ones. */
+    readonly renewJvms?: (() => Promise<void>) | undefined
     /** @returns null for settings that a server would refuse */
     readonly setupOf: (request: TrialRequest) => { readonly plan: RunPlan; readonly costs: readonly CostName[] } | null
   }

@@ -103,6 +103,8 @@ test('a CPU limit answers the question about the cores, and a higher one is offe
   const effects = { [NO_WORKERS]: [1.25], 'container.cores=0.5': [1.33] } as const
   const { screen } = await raced([], { effects, cause: 'cpu-limit', noise: 0 }, { ...APACHE, config })
   expect(screen).toContain('no worker threads same +25 % recommended CPU limit of 0.5 cores same +33 % your choice')
+  const full = await raced([], { cause: 'cpu-limit', noise: 0 }, { ...APACHE, config })
+  expect([screen, full.screen].map((text) => text.includes('can gain more on your nodes'))).toEqual([false, true])
 })
 
 test('the memory limit follows a larger heap', async () => {

@@ -1,6 +1,7 @@
 /** The pairs of two sides. Two sides can always run in slices, which more sides on Apache ZooKeeper cannot. */
 import type { Prng } from '../../../../base/kernel/prng.ts'
 import { findCost } from '../../../../harness/measure/costs/cost-metrics.ts'
+import { jvmKindOf } from '../../../../harness/trial/jvm-sets.ts'
 import type { PairConditions } from '../../../experiment/pair-conditions.ts'
 import { compareStaleAnswers, type StaleComparison } from '../../../experiment/stale-answers.ts'
 import type { MeasuredSigns, TrialSigns } from '../../../experiment/trial-signs.ts'
@@ -82,9 +83,12 @@ export class Comparison {
     }
     if (!goesOn()) return
     const requests = [test.requestOf(this.#sides[0], purpose), test.requestOf(this.#sides[1], purpose)] as const
+    const sharesJvms = this.#sharesJvms(requests)
+    // JVMs get faster for minutes, so those of earlier candidates would hide a gain of a third.
+    if (!sharesJvms && isOfSpeed(requests) && this.#signs.length === 0) await log.servers?.renewJvms?.()
     await this.#warmUp(test, requests)
-    // The sides change their JVMs with every block, also across a pause of their series.
-    const sides = series.blocks % 2 === 0 ? requests : requests.toReversed()
+    // Sides that can share JVMs change them with every block, also across a pause of their series.
+    const sides = sharesJvms && series.blocks % 2 === 1 ? requests.toReversed() : requests
     await runPairs<TrialRequest>(log, {
       sides,
       order,
@@ -141,11 +145,23 @@ export class Comparison {
     return true
   }
 
+  #sharesJvms(requests: readonly TrialRequest[]): boolean {
+    const { servers } = this.#track.log
+    if (servers?.keepsJvms !== true) return true
+    const setups = requests.flatMap((request) => servers.setupOf(request) ?? [])
+    return new Set(setups.map(({ plan }) => jvmKindOf(plan))).size <= 1
+  }
+
   /** The JVMs compile other code for each load, so its first pair counts for nothing. */
   async #warmUp(test: RaceTest, requests: readonly TrialRequest[]): Promise<void> {
     const { log, order, budget, warmTests } = this.#track
-    const isOfSpeed = requests.every(({ check }) => check?.known === undefined)
-    if (log.servers?.keepsJvms !== true || !isOfSpeed || warmTests.has(test.name) || budget.left < TRIALS_FOR_WARM_UP)
+
+    if (
+      log.servers?.keepsJvms !== true ||
+      !isOfSpeed(requests) ||
+      warmTests.has(test.name) ||
+      budget.left < TRIALS_FOR_WARM_UP
+    )
       return
     warmTests.add(test.name)
     await runPairs<TrialRequest>(log, {
@@ -156,4 +172,8 @@ export class Comparison {
       onBlock: (block) => log.discard([...block.values()].filter((trial) => trial !== null)),
     })
   }
+}
+
+function isOfSpeed(requests: readonly TrialRequest[]): boolean {
+  return requests.every(({ check }) => check?.known === undefined)
 }
