@@ -49,6 +49,7 @@ async function answerOf(folder: string, name: string, words: readonly string[]):
       name,
       words.map((word) => word.replace(`${folder}/`, '')),
     )
+    if (name === 'recommend' && !output.includes('Measured on')) throw new Error('it ran no trial')
     return output.slice(0, output.indexOf('\n'))
   } catch (error) {
     process.exitCode = 1

@@ -41,6 +41,6 @@ export function commandsOf({ name, input, edit: [file, from, to] }: SetUp, folde
   return {
     bench: ['bench', old, '--closed', ...SHORT],
     compare: ['compare', old, join(folder, 'new', input), '--pairs', '2', '--rate', '200', '--no-costs', ...SHORT],
-    recommend: ['recommend', old, '--budget', '1m', '--output', join(folder, 'advice'), ...SHORT],
+    recommend: ['recommend', old, '--budget', '20', '--output', join(folder, 'advice'), ...SHORT],
   }
 }

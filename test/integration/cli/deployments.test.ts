@@ -48,7 +48,7 @@ test.runIf(has('Linux'))(
 test.runIf(has('Linux'))(
   'recommends for a small pod under its limit',
   async () => {
-    expect(await said(...commandsFor('bitnami').recommend)).toMatch(/0\.375 cores.*RECOMMENDATION\.md/)
+    expect(await said(...commandsFor('bitnami').recommend)).toMatch(/Measured on the built-in engine.*0\.375 cores/)
   },
   TIMEOUT_MS,
 )

@@ -4,7 +4,12 @@ import { DAY_MS } from '../../../base/kernel/units.ts'
 /** In full-length trials, or in milliseconds. */
 export type Budget =
   | { readonly kind: 'trials'; readonly count: number }
-  | { readonly kind: 'time'; readonly ms: number }
+  | {
+      readonly kind: 'time'
+      readonly ms: number
+      /** Used by the warm-up and other earlier work. */
+      readonly spentMs?: number
+    }
 
 /** A smaller budget does not allow a search and a validation. */
 const TRIALS = { min: 20, max: 10_000 } as const
@@ -26,7 +31,7 @@ export function parseBudget(text: string, canCalculate = false): Budget {
 
 /** Not even the first trial fits, with its warm-up. */
 export function isTooShort(budget: Budget): boolean {
-  return budget.kind === 'time' && budget.ms < TIME_MS.min
+  return budget.kind === 'time' && budget.ms + (budget.spentMs ?? 0) < TIME_MS.min
 }
 
 export function budgetText(budget: Budget): string {
@@ -45,7 +50,7 @@ export const TIME_OVER = 'the time budget was used up'
 
 /** A budget of trials stays as it is. */
 export function lessTime(budget: Budget, ms: number): Budget {
-  return budget.kind === 'trials' ? budget : { kind: 'time', ms: budget.ms - ms }
+  return budget.kind === 'trials' ? budget : { kind: 'time', ms: budget.ms - ms, spentMs: (budget.spentMs ?? 0) + ms }
 }
 
 /** The time that may go before the search: half of the budget, if the rest is still a valid one. */
