@@ -64,7 +64,7 @@ export function offerSections(
           proposal.name,
           facts([
             ['Lines', joined(proposal.fixes.map(lineOf))],
-            ['Why', isRemedy(proposal, recommendation) ? null : proposal.reason],
+            ['Why', isRemedy(proposal, recommendation) ? null : reasonWithEffect(proposal)],
             ...answer,
           ]),
         )
@@ -143,4 +143,11 @@ function otherFigures({ effects: [, ...others], costs, staleAnswers }: RaceRow):
     .filter((text) => text !== '')
     .map((text) => `${text}.`)
     .join(' ')
+}
+
+/** The message of a finding can be a bare fact, such as `skipACL is yes`. */
+function reasonWithEffect({ source, reason, findings: [finding] }: DecidedProposal): string {
+  return source !== 'lint' || finding === undefined || reason.includes(finding.effect)
+    ? reason
+    : `${reason} ${finding.effect}`
 }

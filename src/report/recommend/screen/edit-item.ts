@@ -9,7 +9,7 @@ import type { ListedChange } from '../../../tools/recommend/facts/proposed-fix.t
 import { costsText } from '../../../tools/recommend/race/row-text.ts'
 import { gainIn } from '../../../tools/recommend/race/row.ts'
 import { changeText, sizeName } from '../../../tools/sizing/size-text.ts'
-import { code, joined, type Text } from '../../document/text.ts'
+import { capitalised, code, joined, type Text } from '../../document/text.ts'
 import type { RecommendedDeployment } from '../files/recommended-deployment.ts'
 
 interface ItemOptions {
@@ -35,7 +35,10 @@ export function editItem(proposal: DecidedProposal, changed: RecommendedDeployme
     gain === null || label !== 'lines'
       ? ''
       : ` (${metricWords(gain.metric)} ${changeRange(gain)}${row?.candidate.cost ? `; the cost: ${costsText(row)}` : ''})`
-  const cost = row === null || gain === null || costsText(row) === '' ? '' : `The cost: ${costsText(row)}.`
+  const cost =
+    row === null || gain === null || costsText(row) === ''
+      ? ''
+      : `${capitalised(metricWords(gain.metric))} ${changeRange(gain)}. The cost: ${costsText(row)}.`
   if (detail === 'label') return [head, failure === null ? figure : ' (a trial failed)']
   const hasQuestion =
     decision === 'offered' && (label === 'whole' ? position !== 'recommended' : position === 'your-choice')

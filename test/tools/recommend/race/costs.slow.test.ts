@@ -107,6 +107,17 @@ test('a CPU limit answers the question about the cores, and a higher one is offe
   expect([screen, full.screen].map((text) => text.includes('can gain more on your nodes'))).toEqual([false, true])
 })
 
+test('a tiny heap races without another collector, and a crowded screen keeps the interval of its offers', async () => {
+  const config = fileURLToPath(new URL('../../../../bench/deployments/pulsar-chart/zookeeper.yaml', import.meta.url))
+  const { screen } = await raced(
+    [],
+    { effects: { [NO_WORKERS]: [1.6], 'jvm.heapMiB=512': [1.4] }, gcShare: 0.2 },
+    { ...APACHE, config },
+  )
+  expect(screen).toMatch(/no-worker-pools: Throughput \+\d+ % to \+\d+ %.*heap-for-speed/)
+  expect(screen).not.toContain('ParallelGC')
+})
+
 test('the memory limit follows a larger heap', async () => {
   const config = fileURLToPath(new URL('../../../../bench/deployments/bitnami/zookeeper.yaml', import.meta.url))
   const servers = { effects: { 'jvm.heapMiB=2048': [1.4] }, gcShare: 0.2 } as const
