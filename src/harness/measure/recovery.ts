@@ -1,19 +1,21 @@
 /** Measures how long a restarted server needs to rejoin, with its data and without. */
-import { defaultNumber } from '../../config/catalogue/catalogue.ts'
-import { setTimeout as sleep } from 'node:timers/promises'
 import { durationText } from '../../base/kernel/duration-text.ts'
-import type { Ensemble, ServerControl, ServerReturn } from '../ensemble/ensemble.ts'
-import { openEnsemble } from '../ensemble/open-ensemble.ts'
 import { ZktuneError } from '../../base/kernel/errors.ts'
+import { defaultNumber } from '../../config/catalogue/catalogue.ts'
 import { overlaidPlan } from '../../config/profile/plan-overlay.ts'
 import type { RunPlan } from '../../config/profile/plan.ts'
+import { isQuorumOf } from '../../config/zoocfg/quorum-rule.ts'
+import type { Ensemble, ServerControl, ServerReturn } from '../ensemble/ensemble.ts'
+import { openEnsemble } from '../ensemble/open-ensemble.ts'
+import type { BenchProgress } from './bench-progress.ts'
 import { settingOf } from './bottleneck/signs.ts'
+import { watched, type DisturbanceWatch } from './disturbance-watch.ts'
+import { crowdingShare } from './machine-check.ts'
+import { planView } from './plan-view.ts'
 import type { RunHosts } from './run-hosts.ts'
 import { openStandingSessions } from './standing-sessions.ts'
 import { clientOf, SteadyClients } from './steady-clients.ts'
-import type { BenchProgress } from './bench-progress.ts'
-import { crowdingShare } from './machine-check.ts'
-import { type DisturbanceWatch, watched } from './disturbance-watch.ts'
+import { setTimeout as sleep } from 'node:timers/promises'
 
 /** The size of the data tree during the restarts. */
 export interface TreeSize {
@@ -111,8 +113,14 @@ async function restartFollowers(
   await using _standing = await openStandingSessions(plan, ensemble, { signal, places: hosts, onOpening: report })
   await using writers = await SteadyClients.open(ensemble, signal)
   const followers = (await ensemble.servers())
-    .filter(({ role }) => role === 'follower')
+    .filter(({ id, role }) => role === 'follower' && hasQuorumWithout(plan, id))
     .slice(0, plan.engine === 'builtin' ? SERVERS.builtin : SERVERS.apache)
+  if (followers.length === 0)
+    throw new ZktuneError('NotSupported', {
+      where: 'ensemble',
+      what: 'the quorum needs each of its followers',
+      mend: 'Give the servers equal weights.',
+    })
   const returns: RecoveredServer[] = []
   // All restarts of one server come before those of the next. Apache servers send their last vote again on a new connection, so a server
   // that restarts in between can adopt an old vote for the first one and later return it. The first one then elects itself, and waits
@@ -126,6 +134,15 @@ async function restartFollowers(
     }
   }
   return { tree: loaded === null ? tree : { znodes: loaded.znodes, valueBytes: loaded.valueBytes }, returns }
+}
+
+/** With weights, the quorum can depend on one follower, and the loss of its data would stop the ensemble for good. */
+export function hasQuorumWithout(plan: RunPlan, server: number): boolean {
+  const { members } = planView(plan)
+  return isQuorumOf(
+    members,
+    members.servers.flatMap(({ id }) => (id === server ? [] : id)),
+  )
 }
 
 interface Restart {

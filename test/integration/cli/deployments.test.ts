@@ -7,6 +7,7 @@ import { allKnobs } from '../../../src/config/catalogue/catalogue.ts'
 import { holdFreePorts } from '../../../src/harness/ensemble/ports.ts'
 import { startPlannedEnsemble } from '../../../src/harness/ensemble/start-ensemble.ts'
 import type { BenchResult } from '../../../src/harness/measure/bench-result.ts'
+import { measureRecovery } from '../../../src/harness/measure/recovery.ts'
 import { WarmJvms } from '../../../src/harness/trial/warm-jvms.ts'
 import { readPlan } from '../../../src/library/plan/plan-source.ts'
 import { zktune } from '../../cli/zktune.ts'
@@ -15,7 +16,7 @@ import { homeOf } from '../../releases/releases.ts'
 import { has } from '../../support/machine.ts'
 
 const PROVIDER = 'metricsProvider.className=org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider'
-const TIMEOUT_MS = 300_000
+const TIMEOUT_MS = 600_000
 
 const newFolder = (): string => dirname(written({ '.keep': '' }))
 const commandsFor = (name: string) => commandsOf(SET_UPS.find((each) => each.name === name) as SetUp, newFolder())
@@ -49,6 +50,22 @@ test.runIf(has('Linux'))(
   'recommends for a small pod under its limit',
   async () => {
     expect(await said(...commandsFor('bitnami').recommend)).toMatch(/Measured on the built-in engine.*0\.375 cores/)
+  },
+  TIMEOUT_MS,
+)
+
+test(
+  'the restart test spares a follower whose weight the quorum needs',
+  async () => {
+    const plan = readPlan({
+      config: cfg(...[1, 2, 3].map((id) => `server.${id}=zk${id}:2888:3888`), 'group.1=1:2:3', 'weight.1=10'),
+    })
+    const { returns } = await measureRecovery(
+      plan,
+      { znodes: 10, valueBytes: 10 },
+      { signal: AbortSignal.timeout(60_000) },
+    )
+    expect(returns.map(({ server }) => server === 1)).toEqual([false, false])
   },
   TIMEOUT_MS,
 )

@@ -46,7 +46,7 @@ export class OutageCosts {
     const { names, failover, onPhase, signal } = this.#options
     const log = await this.#productionLog()
     const writesPerSecond = this.#plan.production?.writesPerSecond?.value ?? null
-    this.#add(await measureRestarts(this.#ensemble, names, { log, writesPerSecond, onPhase, signal }))
+    this.#add(await measureRestarts(this.#ensemble, names, { plan: this.#plan, log, writesPerSecond, onPhase, signal }))
     if (this.costs.some(({ value }) => value === null)) {
       const faults = [...faultCostsOf('hang'), ...faultCostsOf('crash')]
       return this.#add(faults.map((name) => missingCost(name, 'a restarted server did not come back')))

@@ -4,13 +4,15 @@
  */
 import { durationText } from '../../../base/kernel/duration-text.ts'
 import { ZktuneError } from '../../../base/kernel/errors.ts'
+import type { RunPlan } from '../../../config/profile/plan.ts'
 import type { Ensemble } from '../../ensemble/ensemble.ts'
-import { comeBack, settledServers } from '../recovery.ts'
+import { comeBack, hasQuorumWithout, settledServers } from '../recovery.ts'
 import { STEADY_CLIENTS, SteadyClients } from '../steady-clients.ts'
 import { measuredCost, missingCost, type CostName, type CostResult, type LogParts } from './cost-metrics.ts'
 import type { ProductionLog } from './production-log.ts'
 
 interface RestartOptions {
+  readonly plan: RunPlan
   readonly log: ProductionLog | null
   /** In production; null: unknown. */
   readonly writesPerSecond: number | null
@@ -33,13 +35,13 @@ const MISSED_FACTOR = 2
 export async function measureRestarts(
   ensemble: Ensemble,
   names: readonly CostName[],
-  { log, writesPerSecond, onPhase, signal }: RestartOptions,
+  { plan, log, writesPerSecond, onPhase, signal }: RestartOptions,
 ): Promise<readonly CostResult[]> {
   const wanted = RESTARTS.filter(({ name }) => names.includes(name))
   const { control } = ensemble
   if (wanted.length === 0 || control === null) return []
   const { leader, followers } = await settledServers(ensemble, signal)
-  const [server = leader] = followers
+  const server = followers.find((id) => hasQuorumWithout(plan, id)) ?? followers[0] ?? leader
   const timeoutMs = RETURN_PATIENCE_MS + 10 * ensemble.bootMs
   const partsOf = names.includes('restart.withData') ? await log?.beforeRestart(server) : undefined
   // The number of missed writes decides whether the leader sends them, or its whole tree.
