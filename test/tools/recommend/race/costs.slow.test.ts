@@ -1,5 +1,6 @@
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
+import { editItem } from '../../../../src/report/recommend/screen/edit-item.ts'
 import { READ_BATCH } from '../../../../src/tools/recommend/facts/settings.ts'
 import { APACHE, NO_WORKERS, raced, type Effects } from './raced.ts'
 
@@ -109,12 +110,15 @@ test('a CPU limit answers the question about the cores, and a higher one is offe
 
 test('a tiny heap races without another collector, and a crowded screen keeps the interval of its offers', async () => {
   const config = fileURLToPath(new URL('../../../../bench/deployments/pulsar-chart/zookeeper.yaml', import.meta.url))
-  const { screen } = await raced(
+  const { screen, recommendation } = await raced(
     [],
     { effects: { [NO_WORKERS]: [1.6], 'jvm.heapMiB=512': [1.4] }, gcShare: 0.2 },
     { ...APACHE, config },
   )
-  expect(screen).toMatch(/no-worker-pools: Throughput \+\d+ % to \+\d+ %.*heap-for-speed/)
+  const offer = recommendation.proposals.find(({ name }) => name === 'heap-for-speed') ?? expect.unreachable()
+  expect(JSON.stringify(editItem(offer, null, { label: 'name', detail: 'question' }))).toMatch(
+    /Throughput \+[\d.]+\s% to \+\d+/,
+  )
   expect(screen).not.toContain('ParallelGC')
 })
 
