@@ -1,9 +1,12 @@
 /** Measures how long a restarted server needs to rejoin, with its data and without. */
+import { setTimeout as sleep } from 'node:timers/promises'
 import { durationText } from '../../base/kernel/duration-text.ts'
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import { defaultNumber } from '../../config/catalogue/catalogue.ts'
 import { overlaidPlan } from '../../config/profile/plan-overlay.ts'
 import type { RunPlan } from '../../config/profile/plan.ts'
+import { noFindings } from '../../config/zoocfg/findings.ts'
+import { readMembers } from '../../config/zoocfg/members.ts'
 import { isQuorumOf } from '../../config/zoocfg/quorum-rule.ts'
 import type { Ensemble, ServerControl, ServerReturn } from '../ensemble/ensemble.ts'
 import { openEnsemble } from '../ensemble/open-ensemble.ts'
@@ -11,11 +14,9 @@ import type { BenchProgress } from './bench-progress.ts'
 import { settingOf } from './bottleneck/signs.ts'
 import { watched, type DisturbanceWatch } from './disturbance-watch.ts'
 import { crowdingShare } from './machine-check.ts'
-import { planView } from './plan-view.ts'
 import type { RunHosts } from './run-hosts.ts'
 import { openStandingSessions } from './standing-sessions.ts'
 import { clientOf, SteadyClients } from './steady-clients.ts'
-import { setTimeout as sleep } from 'node:timers/promises'
 
 /** The size of the data tree during the restarts. */
 export interface TreeSize {
@@ -137,11 +138,16 @@ async function restartFollowers(
 }
 
 /** With weights, the quorum can depend on one follower, and the loss of its data would stop the ensemble for good. */
-export function hasQuorumWithout(plan: RunPlan, server: number): boolean {
-  const { members } = planView(plan)
+export function hasQuorumWithout({ voters, settings }: RunPlan, server: number): boolean {
+  const ids = Array.from({ length: voters }, (_, index) => index + 1)
+  const lines = [...settings, ...ids.map((id) => ({ key: `server.${id}`, value: `server-${id}:2888:3888` }))]
+  const members = readMembers(
+    new Map(lines.map(({ key, value }) => [key, { key, value, where: 'plan' }])),
+    noFindings(),
+  )
   return isQuorumOf(
     members,
-    members.servers.flatMap(({ id }) => (id === server ? [] : id)),
+    ids.filter((id) => id !== server),
   )
 }
 

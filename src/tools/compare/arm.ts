@@ -1,22 +1,27 @@
 /** The compared configurations, and how they differ before anything is measured. */
+import { Secret } from '../../base/kernel/secret.ts'
 import { SIMILAR, type ApacheEffect } from '../../config/catalogue/apache-effect.ts'
 import { apacheEffectOf, needsApache } from '../../config/catalogue/apache-support.ts'
 import { findKnob } from '../../config/catalogue/catalogue.ts'
-import { WORDS_KEY } from '../../config/deployment/four-letter-words.ts'
-import { effectiveValues } from '../../config/explain/effective.ts'
-import { valueDifferences, type DifferingValue } from '../../config/explain/value-diff.ts'
-import { gapsOf, isSameGap, isUnused } from '../../config/profile/gaps/plan-gaps.ts'
-import { RELEASE_KEY } from '../../config/profile/gaps/server-gaps.ts'
+import { ALL_KNOWN } from '../../config/catalogue/knowledge.ts'
 import { diskValues } from '../../config/profile/hardware-text.ts'
-import { settingOrigin } from '../../config/profile/origin.ts'
-import type { GapKind, PlanGap, PlannedSetting, RunPlan } from '../../config/profile/plan.ts'
 import { revealedSettings } from '../../config/profile/planned-setting.ts'
-import { DEFAULT_PROFILES } from '../../config/profile/profile.ts'
+import { plannedDurability } from '../../harness/measure/environment.ts'
+import type { RunPlan, PlannedSetting, GapKind, PlanGap } from '../../config/profile/plan.ts'
+import { effectiveValues } from '../../config/explain/effective.ts'
+import { RELEASE_DEFAULT } from '../../config/lint/lint.ts'
+import { releaseOfVersion } from '../../config/catalogue/release.ts'
+import { ServerView } from '../../config/deployment/server-view.ts'
+import { propertyLine } from '../../config/zoocfg/properties.ts'
 import { countedQuorumOf, QUORUM_KEY, survivedFailures } from '../../config/zoocfg/quorum-rule.ts'
 import { shownValue } from '../../config/zoocfg/secrets.ts'
-import { plannedDurability } from '../../harness/measure/environment.ts'
-import { planView } from '../../harness/measure/plan-view.ts'
+import { valueDifferences, type DifferingValue } from '../../config/explain/value-diff.ts'
+import { gapsOf, isSameGap, isUnused } from '../../config/profile/gaps/plan-gaps.ts'
 import { loadValues } from './load-values.ts'
+import { settingOrigin } from '../../config/profile/origin.ts'
+import { WORDS_KEY } from '../../config/deployment/four-letter-words.ts'
+import { DEFAULT_PROFILES } from '../../config/profile/profile.ts'
+import { RELEASE_KEY } from '../../config/profile/gaps/server-gaps.ts'
 import { resourceDifferences } from './resource-differences.ts'
 
 /** One of the compared configurations. The first one, A, is the baseline. */
@@ -206,6 +211,17 @@ function ignoredSettings(baseline: Arm, arm: Arm): readonly IgnoredSetting[] {
 export function survivedFailuresOf(plan: RunPlan): number {
   const counted = countedQuorumOf(settingOf(plan, QUORUM_KEY)?.value ?? '') ?? { kind: 'majority' }
   return survivedFailures(planView(plan).members, counted)
+}
+
+/** The part of the configuration that all servers share. */
+export function planView({ settings, voters, observers, apache }: RunPlan): ServerView {
+  const servers = voters + observers
+  const members = Array.from({ length: servers === 1 ? 0 : servers }, (_, index) =>
+    propertyLine(`server.${index + 1}`, `127.0.0.1:2888:3888${index < voters ? '' : ':observer'}`),
+  )
+  const lines = [...revealedSettings(settings).map(({ key, value }) => propertyLine(key, value)), ...members]
+  const release = releaseOfVersion(apache?.version ?? null) ?? RELEASE_DEFAULT
+  return new ServerView({ file: 'plan', knowledge: ALL_KNOWN, text: new Secret(`${lines.join('\n')}\n`) }, release)
 }
 
 function isMember(key: string): boolean {
