@@ -58,7 +58,13 @@ test(
   'the restart test spares a follower whose weight the quorum needs',
   async () => {
     const plan = readPlan({
-      config: cfg(...[1, 2, 3].map((id) => `server.${id}=zk${id}:2888:3888`), 'group.1=1:2:3', 'weight.1=10'),
+      config: cfg(
+        ...[1, 2, 3].map((id) => `server.${id}=zk${id}:2888:3888`),
+        'initLimit=10',
+        'syncLimit=5',
+        'group.1=1:2:3',
+        'weight.1=10',
+      ),
     })
     const { returns } = await measureRecovery(
       plan,
