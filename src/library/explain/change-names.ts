@@ -50,16 +50,16 @@ const SIZES = {
 }
 
 export function changeExplanations(): readonly NameExplanation[] {
-  const known = KNOWN_CHANGES.map(({ name, label, why, cost, question }) => ({
+  const known = KNOWN_CHANGES.map(({ name, label, action, why, cost, question }) => ({
     name,
     ...(label !== undefined && { label }),
     kind: CHANGE,
     facts: factsOf({
-      Change: label,
+      Change: action ?? label,
       Why: why,
       Cost: cost,
       Question: question,
-      Settings: 'See docs/reference/advice.md.',
+      Conditions: 'See docs/reference/advice.md.',
     }),
   }))
   const others = explainedAs(CHANGE, {

@@ -51,3 +51,9 @@ test('suggests the name that a misspelling means', async () => {
 test('names the cost of the read batch', async () => {
   expect((await zktune('explain', 'commitProcessor.maxReadBatchSize')).stdout).toMatch(/Cost .*read after sync/)
 })
+
+test('names the edits of each known change', async () => {
+  for (const { name } of KNOWN_CHANGES)
+    expect((await zktune('explain', name)).stdout, name).toMatch(/Change:? +(?:[A-Z]\w+ |\S+=)/)
+  expect((await zktune('explain', 'no-worker-pools')).stdout).toContain('commitProcessor.numWorkerThreads=0')
+})

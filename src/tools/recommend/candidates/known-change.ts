@@ -16,6 +16,8 @@ export type Review = Partial<
 /** An entry of the table. It fits through the facts of the servers, through a cause of slow requests, or in both ways. */
 export interface KnownChange
   extends Pick<Candidate, 'name' | 'why'>, Partial<Pick<Candidate, 'label' | 'cost' | 'question' | 'losses'>> {
+  /** Its edits in a sentence, for `explain`. Absent: the label has its line. */
+  readonly action?: string
   /** Any change that writes one of these lines of zoo.cfg has its cost. */
   readonly costlyLines?: readonly string[]
   readonly forFacts?: FactsUse

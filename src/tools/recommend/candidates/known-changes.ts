@@ -52,6 +52,8 @@ export const KNOWN_CHANGES: readonly KnownChange[] = [
     // With 0, the calling thread does the work. Source: WorkerService and CommitProcessor.run.
     name: 'no-worker-pools',
     label: 'no worker threads',
+    action:
+      'Sets nio.numWorkerThreads=0, commitProcessor.numWorkerThreads=0 and commitProcessor.maxCommitBatchSize=10.',
     why: 'Each pool of workers costs a request one more thread switch. Without the pools, and with commits in batches, a request needs less CPU time.',
     cost: 'a slow read or login delays the other requests, and reads use only one core',
     question: 'Does each of your servers have only one or two cores?',
@@ -60,6 +62,7 @@ export const KNOWN_CHANGES: readonly KnownChange[] = [
   {
     name: returnName(PROVIDER),
     label: 'no Prometheus provider',
+    action: 'Removes metricsProvider.className.',
     why: 'The provider updates several summaries for each request. No setting and no release up to 3.9 avoids that work.',
     cost: 'the servers lose /metrics, and names in mntr change',
     question: 'Can your monitoring read mntr instead?',
@@ -73,6 +76,7 @@ export const KNOWN_CHANGES: readonly KnownChange[] = [
   {
     name: returnName('audit.enable'),
     label: 'no audit log',
+    action: 'Removes audit.enable.',
     why: 'The audit log gets a line for each write.',
     cost: 'no log shows which client has changed a znode',
     question: 'Can you do without the audit log?',
@@ -84,6 +88,7 @@ export const KNOWN_CHANGES: readonly KnownChange[] = [
   },
   {
     name: 'heap-for-speed',
+    action: 'Doubles the heap (-Xmx), to at least 512 MiB.',
     why: 'A larger heap needs fewer collections.',
     cost: 'more memory',
     question: 'Does each server have the memory for this heap?',
@@ -97,6 +102,7 @@ export const KNOWN_CHANGES: readonly KnownChange[] = [
   {
     name: 'parallel-collector',
     label: 'ParallelGC',
+    action: 'Sets -XX:+UseParallelGC.',
     why: 'The write barriers and background threads of G1 take CPU time from requests.',
     cost: 'a full collection stops the server, for longer with a larger tree',
     question: 'Can your clients bear such pauses?',
@@ -106,6 +112,7 @@ export const KNOWN_CHANGES: readonly KnownChange[] = [
   {
     name: 'g1-collector',
     label: 'G1',
+    action: 'Sets -XX:+UseG1GC.',
     why: 'G1 has shorter pauses than Serial and Parallel, and needs less heap and CPU time than ZGC.',
     cost: 'the pauses and the memory change with your tree',
     question: 'Have you compared the pauses with your tree?',
@@ -114,6 +121,7 @@ export const KNOWN_CHANGES: readonly KnownChange[] = [
   },
   {
     name: 'no-flush-delay',
+    action: 'Removes flushDelay and maxWriteQueuePollTime.',
     why: 'The log is synced at once, so no write waits for others.',
     cost: 'more syncs, and their CPU time',
     question: 'Can the disk of the log take more syncs per second?',
@@ -132,6 +140,7 @@ export const KNOWN_CHANGES: readonly KnownChange[] = [
   },
   {
     name: 'no-request-limit',
+    action: 'Removes the limit for which requests wait.',
     why: 'Requests do not wait for a place below the limit.',
     cost: 'a server works on more requests at once',
     question: 'Can your servers do without this limit?',
@@ -151,6 +160,7 @@ export const KNOWN_CHANGES: readonly KnownChange[] = [
   },
   {
     name: 'faster-disk',
+    action: 'You move the transaction log to a faster disk.',
     why: 'Each write waits for a sync of the log on a majority.',
     cost: 'a disk for each voter, and a move of its logs',
     forCause: {
@@ -169,6 +179,7 @@ export const KNOWN_CHANGES: readonly KnownChange[] = [
   },
   {
     name: 'other-leader',
+    action: 'You make a server near the majority the leader.',
     why: 'Each write waits for the round trip between the leader and a majority.',
     cost: 'one election, and a rolling restart or a later election can move the leader back',
     forCause: {
@@ -179,6 +190,7 @@ export const KNOWN_CHANGES: readonly KnownChange[] = [
   },
   {
     name: 'distant-observer',
+    action: 'You turn distant voters into observers.',
     why: 'A write does not wait for an observer.',
     cost: 'the loss of that site stops the ensemble, and can lose these writes',
     forCause: {
@@ -190,6 +202,7 @@ export const KNOWN_CHANGES: readonly KnownChange[] = [
   },
   {
     name: 'cpu-limit',
+    action: 'Raises the CPU limit of each server.',
     why: 'A server that has used its quota stops until the next period of 100 ms.',
     cost: 'the servers can use more CPU, and your quotas must allow that',
     question: 'Do your nodes and quotas have headroom for this limit?',
@@ -206,12 +219,14 @@ export const KNOWN_CHANGES: readonly KnownChange[] = [
   },
   {
     name: 'more-heap',
+    action: 'Raises the heap (-Xmx) to the calculated size.',
     why: 'A heap that is nearly full causes frequent and long pauses.',
     cost: 'more memory',
     forCause: { stages: STAGES, trial: 'copy', fitFor: moreHeap },
   },
   {
     name: 'shorter-pauses',
+    action: 'Sets -XX:+UseG1GC.',
     why: 'G1 does most of a collection while the server runs.',
     cost: 'more memory and CPU time',
     question: 'Do the pauses stay with enough heap, and does each server have two cores for G1?',
@@ -225,6 +240,7 @@ export const KNOWN_CHANGES: readonly KnownChange[] = [
   {
     // Source: ZOOKEEPER-4289.
     name: 'metrics-queue',
+    action: 'You lower metricsProvider.maxQueueSize.',
     why: 'A shorter queue of the Prometheus provider keeps fewer samples in the heap.',
     cost: 'the provider drops samples sooner',
     forCause: {
@@ -243,6 +259,7 @@ export const KNOWN_CHANGES: readonly KnownChange[] = [
   },
   {
     name: 'log-level',
+    action: 'You set the log level to INFO.',
     why: 'DEBUG and TRACE log each request.',
     cost: 'the log has fewer details',
     forCause: {
@@ -253,6 +270,7 @@ export const KNOWN_CHANGES: readonly KnownChange[] = [
   },
   {
     name: 'even-connections',
+    action: 'You spread the clients over all servers.',
     why: 'A server with most clients queues their requests while the others are idle.',
     cost: 'each rolling restart moves the clients again',
     forCause: {
@@ -270,6 +288,7 @@ export const KNOWN_CHANGES: readonly KnownChange[] = [
   },
   {
     name: 'smaller-bursts',
+    action: 'Your clients send fewer requests at once.',
     why: 'The requests of a burst wait for each other.',
     cost: 'each burst takes longer',
     forCause: {
@@ -280,6 +299,7 @@ export const KNOWN_CHANGES: readonly KnownChange[] = [
   },
   {
     name: 'cheaper-reads',
+    action: 'Your clients read smaller values and shorter lists.',
     why: 'Large values and long lists of children keep a server busy.',
     cost: 'a change of the application',
     forCause: {
@@ -290,6 +310,7 @@ export const KNOWN_CHANGES: readonly KnownChange[] = [
   },
   {
     name: 'joined-writes',
+    action: 'Your clients send writes together, or in a multi.',
     why: 'Writes that are sent together share their syncs and round trips.',
     cost: 'a change of the application',
     forCause: {
@@ -306,6 +327,7 @@ export const KNOWN_CHANGES: readonly KnownChange[] = [
   },
   {
     name: 'local-sessions',
+    action: 'Sets localSessionsEnabled=true and localSessionsUpgradingEnabled=true.',
     why: 'A local session opens and closes without a write to the quorum.',
     costlyLines: ['localSessionsEnabled=true'],
     cost: 'at each election, all clients without an ephemeral znode expire together and lose their watches; the rollout stops all servers',
@@ -323,6 +345,7 @@ export const KNOWN_CHANGES: readonly KnownChange[] = [
   },
   {
     name: 'openssl',
+    action: 'Sets ssl.sslProvider=OPENSSL.',
     why: 'OpenSSL encrypts with less CPU time than Java.',
     cost: 'TLS needs the native library of netty-tcnative',
     question:
@@ -336,6 +359,7 @@ export const KNOWN_CHANGES: readonly KnownChange[] = [
   {
     // Source: ZOOKEEPER-3311 and ZOOKEEPER-3359.
     name: 'group-commit',
+    action: 'Sets a short flushDelay and maxWriteQueuePollTime.',
     why: 'A short delay lets more writes share one sync.',
     cost: 'a single write waits up to 3 ms longer',
     question: 'Is more capacity worth up to 3 ms more for each write?',
@@ -350,6 +374,7 @@ export const KNOWN_CHANGES: readonly KnownChange[] = [
   {
     // Source: ZOOKEEPER-1177.
     name: 'compact-watches',
+    action: 'Sets watchManagerName to the class WatchManagerOptimized.',
     why: 'This watch manager keeps each watch as one bit.',
     costlyLines: [`watchManagerName=${COMPACT_WATCHES}`],
     cost: 'addWatch fails with error -5',
@@ -365,6 +390,7 @@ export const KNOWN_CHANGES: readonly KnownChange[] = [
   {
     // Source: ZOOKEEPER-3179, SnapStream.isValidSnapshot and ZKDatabase.calculateTxnLogSizeLimit.
     name: 'compressed-snapshots',
+    action: 'Sets snapshot.compression.method=snappy.',
     why: 'A compressed snapshot needs less disk space and fewer writes.',
     costlyLines: ['snapshot.compression.method=snappy', 'snapshot.compression.method=gz'],
     cost: 'after a full disk, a purge can delete the last intact snapshot; the AdminServer cannot restore a compressed backup; a returning follower needs a full copy sooner',
@@ -382,6 +408,7 @@ export const KNOWN_CHANGES: readonly KnownChange[] = [
   {
     // Source: ZooKeeperServer.shutdown, which calls fastForwardDataBase in each election.
     name: 'fewer-snapshots',
+    action: 'Raises snapCount or snapSizeLimitInKb.',
     why: 'Each snapshot writes the whole tree.',
     cost: 'each restart and each election reads a longer log',
     question: 'May a restart and an election take longer?',
@@ -397,6 +424,7 @@ export const KNOWN_CHANGES: readonly KnownChange[] = [
   },
   {
     name: 'faster-failover',
+    action: 'Lowers syncLimit.',
     why: 'Followers leave a leader that hangs sooner.',
     cost: 'a shorter stall of the leader causes an election',
     question: 'Are all GC pauses, syncs and network stalls of your servers shorter than that?',
@@ -412,6 +440,7 @@ export const KNOWN_CHANGES: readonly KnownChange[] = [
   {
     // Closing a TLS socket to a silent peer blocks. Source: Learner.closeSocket and LearnerHandler.closeSocket.
     name: 'background-close',
+    action: 'Sets leader.closeSocketAsync=true and learner.closeSocketAsync=true.',
     why: 'Closing a TLS connection to a silent server does not hold up the election.',
     cost: 'a thread for each connection that is being closed',
     question: 'Is the measured cost acceptable?',
@@ -428,6 +457,7 @@ export const KNOWN_CHANGES: readonly KnownChange[] = [
   {
     // The server serialises a large value again for each read that misses the cache. Source: ZOOKEEPER-3180.
     name: 'larger-response-cache',
+    action: 'Sets maxResponseCacheSize=5000.',
     why: 'A cached value is not serialised again for each read.',
     cost: 'the heap holds a second copy of up to 5,000 values',
     question: 'Does the heap have headroom for a second copy of your 5,000 largest values?',
@@ -441,6 +471,7 @@ export const KNOWN_CHANGES: readonly KnownChange[] = [
   },
   {
     name: 'zgc',
+    action: 'Sets -XX:+UseZGC.',
     why: 'ZGC collects while the server runs, so its pauses do not grow with the tree.',
     cost: 'more memory and CPU time',
     question: `Do your servers run Java ${JAVA_WITH_ZGC} or later, with a spare core and memory for the whole heap?`,
