@@ -150,7 +150,7 @@ async function rehearseChanges(
     },
   })
   signal.throwIfAborted()
-  const { verdict, reason, longestWaitMs, longestOutageMs, lackedTime } = outcome
+  const { verdict, reason, longestWaitMs, longestOutageMs, lackedTime, hasOnlyGaps } = outcome
   const tested = outcome.differences.filter(({ untested }) => untested === null).map(({ name }) => name)
   const notRehearsed = listedChanges(recommendation).flatMap(({ key, to }) =>
     tested.includes(key) || isDeadLine({ key, to }) ? [] : [key],
@@ -162,6 +162,7 @@ async function rehearseChanges(
     ...(longestWaitMs !== undefined && { longestWaitMs }),
     longestOutageMs,
     ...(lackedTime && { lackedTime }),
+    ...(hasOnlyGaps && { hasOnlyGaps }),
   }
 }
 

@@ -23,6 +23,8 @@ export interface RehearsedChanges {
   /** The longest wait of one client; absent: not measured. */
   readonly longestWaitMs?: number
   readonly longestOutageMs: number
+  /** It is undecided only because it cannot test a difference. */
+  readonly hasOnlyGaps?: true
   /** The budget has ended it. */
   readonly lackedTime?: true
 }

@@ -4,6 +4,8 @@ export interface Rehearsal {
   readonly verdict: 'passed' | 'failed' | 'undecided'
   /** One or two sentences. */
   readonly reason: string
+  /** All steps have passed. It is undecided only because of `notRehearsed`, so a repetition changes nothing. */
+  readonly hasOnlyGaps?: true
   /** Everything in which the two deployments differ. */
   readonly differences: readonly Difference[]
   /** The differences that were applied: keys of settings, `release`, `client port`, `jvm.heapMiB` and so on. */

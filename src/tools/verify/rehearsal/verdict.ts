@@ -16,7 +16,7 @@ export interface Observed extends Pick<Rehearsal, 'steps' | 'changes' | 'notRehe
   readonly releaseBugs: ReleaseBugs | null
 }
 
-export function rehearsalVerdict(observed: Observed): Pick<Rehearsal, 'verdict' | 'reason'> {
+export function rehearsalVerdict(observed: Observed): Pick<Rehearsal, 'verdict' | 'reason' | 'hasOnlyGaps'> {
   const { steps, errors, accepted, promises, ignored } = observed
   const isOpen = ({ name }: { readonly name: string }): boolean => !accepted.includes(name)
   for (const { direction, problem } of steps)
@@ -32,7 +32,11 @@ export function rehearsalVerdict(observed: Observed): Pick<Rehearsal, 'verdict' 
   if (audit !== 'held') return { verdict: 'undecided', reason: `The audit is undecided: ${found?.reason}.` }
   const open = observed.notRehearsed.filter(isOpen).map(({ name }) => name)
   if (open.length > 0)
-    return { verdict: 'undecided', reason: `No step failed, but the rehearsal did not test ${namesText(open)}.` }
+    return {
+      verdict: 'undecided',
+      reason: `No step failed, but the rehearsal did not test ${namesText(open)}.`,
+      hasOnlyGaps: true,
+    }
   const isChange = observed.changes.length + observed.notRehearsed.length > 0
   const back = steps.some(({ direction }) => direction === 'rollback') ? ' and the rollback' : ''
   const subject = isChange ? `the change${back}` : 'a rolling restart without any change'

@@ -64,3 +64,8 @@ test.each([
   const result = rehearsalVerdict({ ...GOOD, promises, releaseBugs: dataLossBugs(versions, count) })
   expect([result.verdict, result.reason]).toEqual(['failed', expect.stringMatching(reason)])
 })
+
+test('tells an untested difference from a rehearsal that has not run to its end', () => {
+  expect(rehearsalVerdict({ ...GOOD, ...UNTESTED }).hasOnlyGaps).toBe(true)
+  expect(rehearsalVerdict({ ...GOOD, ...UNTESTED, isComplete: false }).hasOnlyGaps).toBeUndefined()
+})
