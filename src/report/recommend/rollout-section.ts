@@ -32,13 +32,14 @@ export function rehearsalText(recommendation: MeasuredRecommendation): string {
   const { rehearsal } = recommendation
   if (rehearsal === undefined || isWithdrawn(recommendation)) return ''
   if (rehearsal.kind === 'not-measured') return `The changes are not rehearsed: ${rehearsal.why}.`
-  const { verdict, reason, notRehearsed } = rehearsal.value
+  const { verdict, reason, notRehearsed, hasOnlyGaps } = rehearsal.value
+  if (hasOnlyGaps === true) return `${reason} ${outageText(rehearsal.value)}`
   if (verdict !== 'passed') return `The changes are not rehearsed to the end. ${reason}`
   const rest = notRehearsed.length === 0 ? '' : ` Not rehearsed: ${notRehearsed.join(', ')}.`
   return `Rehearsed on Apache ZooKeeper: the plan and its rollback passed. ${outageText(rehearsal.value)}${rest}`
 }
 
-/** Null if the rehearsal has passed, or if `verify` would refuse it. */
+/** Null if the rehearsal has run to its end, or if `verify` would refuse it. */
 export function openRehearsal(recommendation: Recommendation, { config }: Destination): string | null {
   const { startFile, sizing } = recommendation
   const changes = listedChanges(recommendation)
@@ -51,8 +52,9 @@ export function openRehearsal(recommendation: Recommendation, { config }: Destin
     return commandLine('zktune verify', [], { '--engine': 'apache', ...files, ...productionFlags(sizing?.production) })
   }
   const { rehearsal } = recommendation
-  const hasPassed = rehearsal?.kind === 'measured' && rehearsal.value.verdict === 'passed'
-  return hasPassed || changes.some(isOfMembers)
+  const isDone =
+    rehearsal?.kind === 'measured' && (rehearsal.value.verdict === 'passed' || rehearsal.value.hasOnlyGaps === true)
+  return isDone || changes.some(isOfMembers)
     ? null
     : rehearsalCommand(rehearsedPlan(recommendation), startFile, config, losses)
 }
@@ -68,26 +70,35 @@ export function checklistIn(folder: string): string {
   return `${folder}/${PLAN_FOLDER}/${CHECKLIST_FILE}`
 }
 
-/** The plan in short. @param rehearsal the command; null: none is open @param summary null: the page has it already */
+/** The plan in short. @param rehearsal the command; null: none is open */
 export function rolloutSection(
   rollout: WrittenPlan,
   changed: RecommendedDeployment | null,
   folder: string,
   rehearsal: string | null,
-  summary: string | null = rolloutLine(rollout),
 ): Document {
-  if (isBlocked(rollout)) return paragraph(summary ?? '')
+  if (isBlocked(rollout)) return paragraph(rolloutLine(rollout))
   const isPatched = changed !== null && changed.patched.length > 0
   return [
     list(rollout.first),
     rehearsal === null || !isPatched ? null : [paragraph('Rehearse the changes on this machine:'), commands(rehearsal)],
-    stagesDocument(rollout.plan, summary, rollout.handover === undefined),
+    stagesDocument(rollout.plan, rolloutLine(rollout), rollout.handover === undefined),
     commandAfter('Commands, checks and the rollback:', checklistIn(folder)),
-    isPatched && rollout.chart === null && changed.before.managed === undefined
-      ? [
-          paragraph('This makes all edits at once in your own copy of the files:'),
-          commands(patchCommand(changed, folder)),
-        ]
-      : null,
+    patchBlocks(rollout, changed, folder),
+  ]
+}
+
+/** For the appendix. The first page has the summary, and the work that comes before a restart. */
+export function stageBlocks(rollout: WrittenPlan, changed: RecommendedDeployment | null, folder: string): Document {
+  if (isBlocked(rollout)) return null
+  return [stagesDocument(rollout.plan, null, rollout.handover === undefined), patchBlocks(rollout, changed, folder)]
+}
+
+function patchBlocks({ chart }: WrittenPlan, changed: RecommendedDeployment | null, folder: string): Document {
+  if (changed === null || changed.patched.length === 0 || chart !== null || changed.before.managed !== undefined)
+    return null
+  return [
+    paragraph('This makes all edits at once in your own copy of the files:'),
+    commands(patchCommand(changed, folder)),
   ]
 }

@@ -12,6 +12,7 @@ const ROOT = mkdtempSync(join(tmpdir(), 'following-advice-'))
 const FOLDER = join(ROOT, 'my cluster')
 /** A suggested command may take an hour. It counts as working if it measures for this long and then ends with Ctrl-C. */
 const PATIENCE_MS = 12_000
+const MEASURES = /^zktune (bench|compare|recommend|rerun|verify) /
 const SHORT = '--duration 500ms --warmup 100ms'
 
 mkdirSync(FOLDER)
@@ -46,7 +47,7 @@ async function paste(command: string, patienceMs = 240_000): Promise<Pasted> {
 async function follow(text: string): Promise<readonly string[]> {
   const commands = [...new Set(text.match(/(?<=^|: )(?:zktune [a-z]+|patch)(?: .*)?$/gm))]
   for (const command of commands) {
-    const { code, stderr } = await paste(command, PATIENCE_MS)
+    const { code, stderr } = await paste(command, MEASURES.test(command) ? PATIENCE_MS : undefined)
     expect(command.startsWith('zktune lint') ? [0, 1] : [0, 130], `${command}\n${stderr}`).toContain(code)
   }
   return commands

@@ -71,7 +71,7 @@ test('an offer reaches the files only when it is accepted, which needs no new se
   const accepted = await run('offer', { ...task, accepted: ['faster-failover'] })
   expect(accepted.ran).toEqual({ trials: 5, measurements: 0 })
   expect(newZooCfg(measuredEnsemble(accepted.recommendation))).toContain('\nsyncLimit=2\n')
-  expect(markdownText(outlookTable(shownOutlook(accepted.recommendation), true))).toMatch(
+  expect(markdownText(outlookTable(shownOutlook(accepted.recommendation), 'all'))).toMatch(
     /after a hang \| 12\S* s \| 6\S* s/,
   )
 })

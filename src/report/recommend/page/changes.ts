@@ -16,6 +16,7 @@ import { isTail } from '../../../tools/recommend/race/gain-rule.ts'
 import { costsText, figureText, ratioText } from '../../../tools/recommend/race/row-text.ts'
 import { gainIn, type FigureEffect, type RaceRow } from '../../../tools/recommend/race/row.ts'
 import { apacheNote } from '../../../tools/recommend/space/search-space.ts'
+import { isInServer } from '../../../tools/recommend/trials/metric-effect.ts'
 import { TAIL } from '../../../tools/recommend/trials/tests.ts'
 import { facts, list, section, titled, type Document, type Fact } from '../../document/document.ts'
 import { joined, marked } from '../../document/text.ts'
@@ -25,6 +26,7 @@ import { editItem, lineOf } from '../screen/edit-item.ts'
 import { headlineGain } from '../screen/headline.ts'
 import { advisedChanges } from '../screen/positions.ts'
 import { cellText } from '../screen/race-table.ts'
+import { savingText } from '../screen/remedies.ts'
 
 export function changeSections(recommendation: Recommendation, changed: RecommendedDeployment | null): Document {
   const all = advisedChanges(recommendation).filter(({ proposal }) => proposal.source !== 'target')
@@ -43,17 +45,31 @@ export function changeSections(recommendation: Recommendation, changed: Recommen
   )
 }
 
+/** The changes and offers that have a section with their pairs. */
+export function measuredNames(recommendation: Recommendation): readonly string[] {
+  return [...advisedChanges(recommendation).map(({ proposal }) => proposal), ...openOffers(recommendation)]
+    .filter((proposal) => gainRowOf(proposal, recommendation) !== undefined)
+    .map(({ name }) => name)
+}
+
+export function areAllGainsOffers(recommendation: Recommendation): boolean {
+  const hasGain = (proposal: DecidedProposal): boolean => gainRowOf(proposal, recommendation) !== undefined
+  return (
+    openOffers(recommendation).some(hasGain) &&
+    !advisedChanges(recommendation).some(({ proposal }) => hasGain(proposal))
+  )
+}
+
 /** @param acceptCommand writes the files with one more offer; null: the folder is gone */
 export function offerSections(
   recommendation: Recommendation,
   acceptCommand: ((name: string) => string) | null,
+  lead: Document = null,
 ): Document {
-  const offers = recommendation.proposals.filter(
-    ({ decision, position }) => decision === 'offered' && position === 'your-choice',
-  )
   return section(
     'Offers',
-    offers.map((proposal) => {
+    lead,
+    openOffers(recommendation).map((proposal) => {
       const answer: readonly Fact[] = [
         ['Question', proposal.price?.question ?? ''],
         ...(acceptCommand === null ? [] : [['If yes', marked('command', acceptCommand(proposal.name))] as const]),
@@ -71,6 +87,10 @@ export function offerSections(
       )
     }),
   )
+}
+
+function openOffers({ proposals }: Recommendation): readonly DecidedProposal[] {
+  return proposals.filter(({ decision, position }) => decision === 'offered' && position === 'your-choice')
 }
 
 /** The list of remedies has its figures, which are for production. */
@@ -94,6 +114,7 @@ function measuredChange(
   if (row === undefined || !gain || !isMeasured(recommendation)) return null
   const { candidate } = row
   const manual = changed?.byHand.find(({ key }) => lines.some((line) => line.key === key))
+  const remedy = recommendation.remedies?.find(({ name }) => name === proposal.name)
   const onApache = lines.flatMap(({ key }) => apacheNote(key, recommendation.plan) ?? [])
   return titled(
     `${capitalisedLabel(candidate)}${awaitingConsent(recommendation).includes(proposal) ? ' (needs your consent)' : ''}`,
@@ -101,6 +122,7 @@ function measuredChange(
     facts([
       ['Lines', [joined(lines.map(lineOf)), manual === undefined ? '' : `. Change them by hand: ${manual.why}.`]],
       ['Why', [candidate.why, candidate.answer ?? '', ...onApache].filter(Boolean).join(' ') || null],
+      ['Your servers', (remedy && savingText(remedy)) || null],
       ['Cost', costsText(row) === '' ? 'None is known, and the pairs show none.' : messageSentence(costsText(row))],
       ['Also measured', otherFigures(row) || null],
       ...further,
@@ -112,21 +134,22 @@ function capitalisedLabel({ label }: Candidate): string {
   return messageSentence(label).slice(0, -1)
 }
 
-/** The headline has the absolute figures of the main gain, and the list of remedies has those for production. */
+/** The headline has the absolute figures of the main gain, and a remedy has a prediction for production. */
 function gainSentence(gain: FigureEffect, row: RaceRow, recommendation: MeasuredRecommendation): string {
   const isInHeadline = headlineGain(recommendation)?.promised === gain.after
   const text =
     isInHeadline || row.candidate.remedy !== undefined
       ? ratioText(gain)
       : figureText(gain, recommendation.race.ratePerSecond)
-  return `Gain: ${text}${row.base.length > 0 ? ', on top of the earlier changes' : ''}`
+  return `Gain${row.candidate.remedy === undefined ? '' : ' on the test servers'}: ${text}${row.base.length > 0 ? ', on top of the earlier changes' : ''}`
 }
 
-/** The costs have the losses. */
+/** The costs have the losses. The means of the clients would repeat those within the servers. */
 function otherFigures({ effects: [, ...others], costs, staleAnswers }: RaceRow): string {
   const shown = others.filter(
     ({ metric, test }) =>
       !(metric === TAIL && test === 'light') &&
+      !(test === 'latency' && !isInServer(metric)) &&
       !costs.some((cost) => 'figures' in cost && cost.figures.metric === metric),
   )
   const figures = shown

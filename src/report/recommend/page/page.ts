@@ -33,14 +33,15 @@ import { measuredEnsemble } from '../files/new-ensemble.ts'
 import { newZooCfg, setupSteps } from '../files/new-zoo-cfg.ts'
 import type { RecommendedDeployment } from '../files/recommended-deployment.ts'
 import { recoverySection } from '../recovery-section.ts'
-import { checklistIn, openRehearsal, rehearsalText, rolloutSection, type Destination } from '../rollout-section.ts'
+import { checklistIn, openRehearsal, rehearsalText, stageBlocks, type Destination } from '../rollout-section.ts'
 import { runningSections, runningSummary } from '../running-section.ts'
 import { clientLevers } from '../screen/client-levers.ts'
 import { demandText, notesOf } from '../screen/conditions.ts'
 import { leftFindings } from '../screen/dangers.ts'
 import { fileSpeedText } from '../screen/file-speed.ts'
-import { headlineGain } from '../screen/headline.ts'
+import { headlineGain, shownOutlook } from '../screen/headline.ts'
 import { setupBlocks } from '../screen/new-servers-screen.ts'
+import { outlookTable } from '../screen/outlook-table.ts'
 import { pricedChoices } from '../screen/priced-choices.ts'
 import { apacheHint } from '../screen/race-table.ts'
 import { remedyList } from '../screen/remedies.ts'
@@ -49,7 +50,7 @@ import { targetSections } from '../screen/targets.ts'
 import { securityPrices, securitySection } from '../security-section.ts'
 import { hasDemand, sizingSection } from '../sizing/sizing-section.ts'
 import { troubleSection } from '../trouble-section.ts'
-import { changeSections, offerSections } from './changes.ts'
+import { areAllGainsOffers, changeSections, measuredNames, offerSections } from './changes.ts'
 import { conditionsSection, relevanceText } from './measurement.ts'
 import { methodSection, otherCandidates, PRAVEGA } from './method.ts'
 
@@ -76,18 +77,24 @@ export function firstPage(recommendation: Recommendation, parts: PageParts): Doc
   const { running, latency, sizing } = recommendation
   const measured = isMeasured(recommendation) ? recommendation : null
   const isNew = measured !== null && isForNewServers(measured) && hasConfiguration(measured)
+  const relevance = measured && paragraph(relevanceText(measured))
+  const isAboutOffers = areAllGainsOffers(recommendation)
   return [
-    group(remedyList(recommendation, true, changed), latencyLines(latency, true)),
+    group(
+      remedyList(recommendation, true, changed, measuredNames(recommendation)),
+      hasCopy(recommendation) ? null : latencyLines(latency, true),
+    ),
     targetSections(recommendation, changed),
     changeSections(recommendation, changed),
     measured && headlineGain(measured) === undefined ? paragraph(fileSpeedText(measured)) : null,
-    measured && paragraph(relevanceText(measured)),
+    isAboutOffers ? null : relevance,
     hasSizesFirst(recommendation)
-      ? [
-          sizesOf(recommendation),
+      ? section(
+          'Your servers',
+          sizesOf(recommendation, { isDense: false, outlookRows: hasCopy(recommendation) ? 'essential' : 'all' }),
           measured === null && sizing !== null ? paragraph(demandText(sizing.production)) : null,
           warnings(notesOf(recommendation), 'Note'),
-        ]
+        )
       : null,
     measured && [pricedChoices(measured), apacheHint(measured, parts.onApache), conditionsSection(measured)],
     running && runningSummary(recommendation, running),
@@ -97,7 +104,7 @@ export function firstPage(recommendation: Recommendation, parts: PageParts): Doc
       measured && paragraph(rehearsalText(measured)),
       rolloutSummary(recommendation, parts),
     ),
-    offerSections(recommendation, accept),
+    offerSections(recommendation, accept, isAboutOffers ? relevance : null),
     section('Next steps', steps),
   ]
 }
@@ -105,6 +112,16 @@ export function firstPage(recommendation: Recommendation, parts: PageParts): Doc
 /** With data or a load of the user, the sizes are a part of the answer. */
 function hasSizesFirst(recommendation: Recommendation): boolean {
   return isForNewServers(recommendation) || (recommendation.sizing !== null && hasDemand(recommendation.sizing))
+}
+
+/** Trials on a copy of production give many figures, and the appendix takes those that do not change. */
+function hasCopy(recommendation: Recommendation): boolean {
+  return (
+    isMeasured(recommendation) &&
+    recommendation.today !== undefined &&
+    !isForNewServers(recommendation) &&
+    hasSizesFirst(recommendation)
+  )
 }
 
 function rolloutSummary(recommendation: Recommendation, { rollout, changed, destination }: PageParts): Document {
@@ -118,6 +135,7 @@ function rolloutSummary(recommendation: Recommendation, { rollout, changed, dest
       ? 'To roll back, restore the old files and restart in the same way.'
       : 'To roll back, undo the stages in reverse order.'
   return [
+    list(rollout.first),
     rehearsal === null ? null : [paragraph('Rehearse them on this machine:'), commands(rehearsal)],
     paragraph([rolloutLine(rollout), ...(stages.length === 0 ? [] : [usual]), ...limits].join(' ')),
     awaitingConsent(recommendation).length > 0
@@ -141,8 +159,12 @@ export function appendix(
       'The new zoo.cfg',
       isFresh ? listing(hideSecrets(newZooCfg(measuredEnsemble(measured))), 'properties') : null,
     ),
-    section('Stages', rollout && destination && rolloutSection(rollout, changed, destination.folder, null, null)),
+    section('Stages', rollout && destination && stageBlocks(rollout, changed, destination.folder)),
     otherCandidates(recommendation),
+    section(
+      'Further figures',
+      hasCopy(recommendation) ? outlookTable({ ...shownOutlook(recommendation), sizes: [] }, 'others') : null,
+    ),
     troubleSection(recommendation),
     section('Latency', latencyDocument(latency)),
     section('In your clients', measured && list(clientLevers(measured))),

@@ -100,7 +100,7 @@ function adviceText(recommendation: Recommendation, hasDoubt: boolean, changed: 
   const open = proposals.filter(({ decision, position }) => decision === 'offered' && position === 'your-choice').length
   const best = bestOffer(recommendation)
   if (open > 0)
-    return `${counted(open, 'change')} to ${name} ${open === 1 ? 'is' : 'are'} your choice${best === null ? '' : `. With ${best.label}: ${gainClause(best.gain)}`}`
+    return `${counted(open, 'change')} for ${name} ${open === 1 ? 'is' : 'are'} your choice${best === null ? '' : `. With ${best.label}: ${gainClause(best.gain)}`}`
   if (measured !== null && measured.today === undefined && untriedText(measured) !== '') return ''
   if (measured === null || ending !== 'fine' || hasDoubt || !isProven(measured))
     return `No change to ${name} is recommended`

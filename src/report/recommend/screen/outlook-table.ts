@@ -27,13 +27,14 @@ interface Row {
 
 /** These are shown also without a change. */
 const MAIN_SIZES = ['jvm.heapMiB', 'container.memoryMiB', VOLUME_KEY, LOG_VOLUME_KEY]
-/**
- * @param hasAllRows also those in which nothing changes
- * @param trials null: there were none
- */
+
+/** `others`: the rows without a clear change. */
+export type OutlookRows = 'all' | 'essential' | 'others'
+
+/** @param trials null: there were none */
 export function outlookTable(
   { sizes, figures }: Outlook,
-  hasAllRows: boolean,
+  wanted: OutlookRows,
   trials: TrialResults | null = null,
 ): Document {
   const speedRow = (figure: Prediction): Row =>
@@ -43,7 +44,7 @@ export function outlookTable(
     ...sizes.filter(isShown).map(sizeRow),
     ...figures.filter((each) => !isOfSpeed(each)).map(comparedRow),
   ]
-  const shown = rows.filter(({ isEssential }) => isEssential || hasAllRows)
+  const shown = rows.filter(({ isEssential }) => wanted === 'all' || isEssential === (wanted === 'essential'))
   if (figures.length === 0 && sizes.filter(isShown).every(({ today }) => today === null))
     return table(
       ['', ...right('recommended')],

@@ -12,22 +12,30 @@ import { editItem } from './edit-item.ts'
 
 const STATES = { applied: 'among the changes below', offered: 'among the offers below', 'by-hand': 'by hand' } as const
 
-/** All remedies, the largest saving first. @param hasDetails also the prices of steps by hand, and advice without a figure */
+/**
+ * All remedies, the largest saving first.
+ *
+ * @param hasDetails also the prices of steps by hand, and advice without a figure
+ * @param elsewhere the names of remedies that have a section of their own
+ */
 export function remedyList(
   recommendation: Recommendation,
   hasDetails: boolean,
   changed: RecommendedDeployment | null = null,
+  elsewhere: readonly string[] = [],
 ): Document {
   const { latency, remedies = [], proposals } = recommendation
   const causes = latency?.causes ?? []
-  const items = remedies.map((remedy) => {
-    const { name, savedMs, basis } = remedy
-    const edit = proposals.find((each) => each.name === name && ['applied', 'offered'].includes(each.decision))
-    if (edit !== undefined)
-      return editItem(edit, changed, { label: 'whole', detail: 'reason', lead: editLead(remedy, edit) })
-    const cause = causes.find(({ kind }) => kind === remedy.cause)
-    return (hasDetails || savedMs !== null || basis === 'measured') && stepText(remedy, hasDetails, cause)
-  })
+  const items = remedies
+    .filter(({ name }) => !elsewhere.includes(name))
+    .map((remedy) => {
+      const { name, savedMs, basis } = remedy
+      const edit = proposals.find((each) => each.name === name && ['applied', 'offered'].includes(each.decision))
+      if (edit !== undefined)
+        return editItem(edit, changed, { label: 'whole', detail: 'reason', lead: editLead(remedy, edit) })
+      const cause = causes.find(({ kind }) => kind === remedy.cause)
+      return (hasDetails || savedMs !== null || basis === 'measured') && stepText(remedy, hasDetails, cause)
+    })
   const hasRemedy = ({ kind }: LatencyCause): boolean =>
     remedies.some(({ cause, savedMs, state }) => cause === kind && (savedMs !== null || state === 'no-gain'))
   const others = causes.filter((cause) => !hasRemedy(cause)).map(causeText)
@@ -59,7 +67,16 @@ function stepText(remedy: Remedy, hasPrice: boolean, cause: LatencyCause | undef
     .join(' ')
 }
 
-function savingText({ cause, request, condition, after, beforeMs, savedMs, promisedMs, otherwise }: Remedy): string {
+export function savingText({
+  cause,
+  request,
+  condition,
+  after,
+  beforeMs,
+  savedMs,
+  promisedMs,
+  otherwise,
+}: Remedy): string {
   if (savedMs === null) return ''
   const tail = cause === 'gc-pauses' || cause === 'bursts' ? ' The slowest requests gain most.' : ''
   const other =

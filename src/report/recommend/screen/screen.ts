@@ -36,7 +36,7 @@ import { dangersOf, leftFindings } from './dangers.ts'
 import { fileSpeedText, withoutFileSpeed } from './file-speed.ts'
 import { headlineGain, shownOutlook } from './headline.ts'
 import { needsOf, newServersScreen } from './new-servers-screen.ts'
-import { newFigures, outlookTable } from './outlook-table.ts'
+import { newFigures, outlookTable, type OutlookRows } from './outlook-table.ts'
 import { positionLists, type PositionDetail } from './positions.ts'
 import { pricedChoices } from './priced-choices.ts'
 import { apacheHint, raceTable, shownRows, type RowDetail } from './race-table.ts'
@@ -58,7 +58,7 @@ export interface ScreenParts {
 interface Detail extends PositionDetail {
   readonly hasFixes: boolean
   readonly notes: number
-  readonly hasAllRows: boolean
+  readonly outlookRows: OutlookRows
   readonly hasLevers: boolean
   readonly candidates: RowDetail
   /** The sizes of new servers share a line. */
@@ -73,7 +73,7 @@ const WHOLE: Detail = {
   hasChoiceReasons: true,
   hasFixes: true,
   notes: Infinity,
-  hasAllRows: true,
+  outlookRows: 'all',
   hasLevers: true,
   candidates: 'all',
   isDense: false,
@@ -84,7 +84,7 @@ const CUTS: readonly Partial<Detail>[] = [
   { notes: 1 },
   { candidates: 'open' },
   { dismissed: 0 },
-  { hasAllRows: false },
+  { outlookRows: 'essential' },
   { notes: 0 },
   { hasChoiceReasons: false },
   { hasFixes: false },
@@ -158,7 +158,7 @@ function screenWith(recommendation: Recommendation, parts: ScreenParts, detail: 
 /** The sizes and costs of today beside the recommended ones. */
 export function sizesOf(
   recommendation: Recommendation,
-  { isDense, hasAllRows }: Pick<Detail, 'isDense' | 'hasAllRows'> = WHOLE,
+  { isDense, outlookRows }: Pick<Detail, 'isDense' | 'outlookRows'> = WHOLE,
 ): Document {
   const { sizing } = recommendation
   const measured = isMeasured(recommendation) ? recommendation : null
@@ -166,7 +166,7 @@ export function sizesOf(
   const outlook = measured === null || fileSpeedText(measured) === '' ? whole : withoutFileSpeed(whole)
   if (measured !== null && isForNewServers(measured) && hasConfiguration(measured))
     return newEnsembleFacts(measured, outlook, isDense)
-  return group(outlookTable(withoutGuesses(outlook, sizing), hasAllRows, measured), paragraph(treeFitText(sizing)))
+  return group(outlookTable(withoutGuesses(outlook, sizing), outlookRows, measured), paragraph(treeFitText(sizing)))
 }
 
 function withoutGuesses(outlook: Outlook, sizing: Sizing | null): Outlook {

@@ -3,13 +3,13 @@ import { counted } from '../../../base/text/numbers.ts'
 import type { ValueChange } from '../../../config/deployment/fix.ts'
 import { appliedCores, cpuLimitText } from '../../../config/profile/cpu-limit.ts'
 import { dependsOnCores, sharesCores } from '../../../config/profile/gaps/shared-cores.ts'
-import { IN_SERVER, metricWords } from '../../../harness/measure/metric.ts'
+import { IN_SERVER } from '../../../harness/measure/metric.ts'
 import { calculatedGainOf, COST_QUESTION, isForSpeed, type Candidate } from '../candidates/candidate.ts'
 import type { RecommendFacts } from '../facts/recommend-facts.ts'
 import { isMade, needsConsent } from '../race/cost-rule.ts'
 import { isConfirmedLoss, isTail, isWanted } from '../race/gain-rule.ts'
 import type { RaceResult } from '../race/race-result.ts'
-import { costsText, figureText } from '../race/row-text.ts'
+import { costsText, figureText, ratioText } from '../race/row-text.ts'
 import { gainIn, type RaceRow } from '../race/row.ts'
 import { MEMBER_KEYS } from '../space/held-knobs.ts'
 import { CAPACITY } from '../trials/latency-metrics.ts'
@@ -88,11 +88,11 @@ function measuredParts(row: RaceRow, results: TrialResults): ProposalParts {
   const gain = gainIn(row)
   const asks = changes.length > 0 && (hasHiddenCost || costs.some(needsConsent))
   const cost = costsText(row)
-  // The prediction of a remedy has the figure, which is for production and not for the test servers.
+  // The prediction of a remedy has the absolute figures, which are for production and not for the test servers.
   const figures =
     gain &&
     (remedy
-      ? `${gain.pairs} pairs of trials confirm a lower ${metricWords(gain.metric)}`
+      ? `On the test servers: ${ratioText(gain)}`
       : `Measured${placeOf(candidate, results)}: ${figureText(gain, results.race.ratePerSecond)}`)
   const withoutFigures =
     results.race.startFailure === null ? 'Trials have confirmed its gain' : 'Trials fail without it'

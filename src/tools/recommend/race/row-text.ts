@@ -1,4 +1,5 @@
 /** The figures and the costs of a row in words. */
+import { listed } from '../../../base/kernel/list-text.ts'
 import { changeRange, changeText, isTooWide, rateText } from '../../../base/text/numbers.ts'
 import { metricWords } from '../../../harness/measure/metric.ts'
 import { staleAnswersText } from '../../experiment/stale-text.ts'
@@ -25,7 +26,13 @@ export function ratioText(effect: FigureEffect): string {
 
 /** The known cost, and then the measured ones; as clauses. Empty: there is none. */
 export function costsText({ candidate, costs }: Pick<RaceRow, 'candidate' | 'costs'>): string {
-  return [...(candidate.cost === null ? [] : [candidate.cost]), ...costs.map(rowCostText)].join('; ')
+  const hidden = costs.flatMap((cost) => (cost.kind === 'not-excluded' ? cost.figures.metric : []))
+  const clauses = costs.map((cost) => (cost.kind === 'not-excluded' ? hiddenLossText(hidden) : rowCostText(cost)))
+  return [...(candidate.cost === null ? [] : [candidate.cost]), ...new Set(clauses)].join('; ')
+}
+
+function hiddenLossText(metrics: readonly string[]): string {
+  return `the noise can hide a loss in the ${listed(metrics.map(metricWords))}`
 }
 
 export function rowCostText(cost: RowCost): string {
@@ -38,7 +45,7 @@ export function rowCostText(cost: RowCost): string {
     case 'possible-loss':
       return `perhaps ${figuresText(cost.figures)}`
     case 'not-excluded':
-      return `the noise can hide a loss in the ${metricWords(cost.figures.metric)}`
+      return hiddenLossText([cost.figures.metric])
     case 'no-figure':
       return `a trial with it gave no figure for the ${metricWords(cost.metric)}`
     case 'no-time':

@@ -9,7 +9,7 @@ import {
 
 const read = (after: number): Prediction => predictionOf({ metric: 'read.inServer', before: 926, after })
 const tableOf = (figure: Prediction): string =>
-  markdownText(outlookTable({ changes: [], sizes: [], figures: [figure] }, true))
+  markdownText(outlookTable({ changes: [], sizes: [], figures: [figure] }, 'all'))
 
 test.each([
   [read(1_432), '| 0.9 ms | unclear |'],

@@ -9,6 +9,9 @@ import type { Caller } from '../../../../src/library/call/caller.ts'
 import { readFacts } from '../../../../src/library/recommend/read-facts.ts'
 import { readRequest } from '../../../../src/library/recommend/recommend-request.ts'
 import { taskOf, withCandidates } from '../../../../src/library/recommend/search-task.ts'
+import { markdownText } from '../../../../src/report/document/markdown.ts'
+import { savedRecommendationDocument } from '../../../../src/report/recommend/recommendation-document.ts'
+import { openRehearsal } from '../../../../src/report/recommend/rollout-section.ts'
 import { confirmedNotes } from '../../../../src/report/recommend/interim-notes.ts'
 import { publishedTrials } from '../../../../src/report/recommend/published/publish.ts'
 import { restoredTrials } from '../../../../src/report/recommend/published/restore.ts'
@@ -317,6 +320,30 @@ describe('the trials of remedies', () => {
     expect(predictions?.slice(0, 2)).toMatchObject([{ effect: 'better' }, { metric: 'read.inServer', effect: 'worse' }])
   })
 
+  const withoutDelay = () =>
+    measured(slowInputs({ batchMs: 16 }, {}, DELAY), (has) => (has('flushDelay') ? {} : { logWait: 14 }))
+
+  test('stand once on the first page, and say which figure is for production', async () => {
+    const found = await withoutDelay()
+    const [first = '', rest] = markdownText(savedRecommendationDocument(found, null, '', true)).split('<details>')
+    expect(first.match(/remove `flushDelay`/g)).toHaveLength(1)
+    expect(first).toMatch(/Gain on the test servers: write latency -95 %.*Your servers: Without the delay/s)
+    expect(first).not.toContain('| heap')
+    expect(rest).toContain('| heap')
+    expect(screenText(found)).toMatch(/On the test servers: write latency -95 % \(95 % interval/)
+  })
+
+  test('ask for another rehearsal only if the first has not run to its end', async () => {
+    const found = await withoutDelay()
+    const commandAfter = (outcome: object) =>
+      openRehearsal(
+        { ...found, rehearsal: { kind: 'measured', value: { verdict: 'undecided', ...outcome } } } as never,
+        { folder: 'advice', config: 'advice/zoo.cfg' },
+      )
+    expect(commandAfter({})).toContain('zktune verify')
+    expect(commandAfter({ hasOnlyGaps: true })).toBeNull()
+  })
+
   test('undo a harmful delay without a search, and predict the latency of production', async () => {
     const { edits, race, predictions, today } = await measured(
       slowInputs({ batchMs: 16, roundTripMs: 1.5 }, {}, DELAY),
@@ -331,7 +358,7 @@ describe('the trials of remedies', () => {
         promised: expect.closeTo(3_200, -3) as unknown,
         effect: 'better',
       },
-      { metric: 'read.inServer', effect: 'open' },
+      { metric: 'read.inServer', effect: 'same' },
       { metric: 'capacity.used', today: near(3.3) },
     ])
     expect(confirmedNotes(race.rows)[1]).toMatch(/remove flushDelay.*0\.7 instead of 15 ms/)

@@ -2,7 +2,7 @@
 import { IN_SERVER, USED_CAPACITY } from '../../../../harness/measure/metric.ts'
 import { productionRate } from '../../facts/checked-load.ts'
 import { settingsText } from '../../facts/settings.ts'
-import { isConfirmedGain, isConfirmedLoss } from '../../race/gain-rule.ts'
+import { isConfirmedGain, isConfirmedLoss, isSame } from '../../race/gain-rule.ts'
 import { sidesOf, type RaceRow } from '../../race/row.ts'
 import { CAPACITY, meanMsOf } from '../../trials/latency-metrics.ts'
 import { isLatencyPrice, isWorthwhile } from '../../trials/worth.ts'
@@ -53,7 +53,9 @@ export function speedFigures(recommendation: MeasuredRecommendation, whole: Race
     if (applied.length === 0) return figure(metric, before, factorOf(metric))
     const both = { metric, before, after: 1_000 * meanMsOf(promised, request) }
     if (isLatencyPrice(both) || losses.includes(metric)) return { ...predictionOf(both), effect: 'worse' }
-    return { ...predictionOf(both), effect: isWorthwhile(both) ? 'better' : 'open' }
+    if (isWorthwhile(both)) return { ...predictionOf(both), effect: 'better' }
+    const staysSame = applied.every(({ effects }) => effects.some((each) => each.metric === metric && isSame(each)))
+    return { ...predictionOf(both), effect: staysSame ? 'same' : 'open' }
   })
   const capacity = together?.without[CAPACITY] ?? rate / figures.usedShare
   return [...latencies, figure(USED_CAPACITY, (100 * rate) / capacity, 1 / factorOf(CAPACITY))]
