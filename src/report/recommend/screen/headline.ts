@@ -2,6 +2,7 @@
 import { listed } from '../../../base/kernel/list-text.ts'
 import { counted } from '../../../base/text/numbers.ts'
 import { isJvmKey } from '../../../config/profile/jvm-options.ts'
+import { USED_CAPACITY } from '../../../harness/measure/metric.ts'
 import { isForSpeed, needsPairs } from '../../../tools/recommend/candidates/candidate.ts'
 import { endingOf } from '../../../tools/recommend/decision/ending.ts'
 import { outlookOf } from '../../../tools/recommend/decision/outlook/outlook.ts'
@@ -25,6 +26,7 @@ import { isDeadLine, type ListedChange } from '../../../tools/recommend/facts/pr
 import { largestFirst } from '../../../tools/recommend/race/gain-rule.ts'
 import { gainIn } from '../../../tools/recommend/race/row.ts'
 import { valueText } from '../../../tools/recommend/trials/metric-effect.ts'
+import { BUSY_SHARE } from '../../../tools/recommend/trials/survey.ts'
 import { MEDIANS } from '../../../tools/recommend/trials/tests.ts'
 import { figuresText } from '../../../tools/recommend/trials/worth.ts'
 import { slowAnswer } from '../../config/latency/latency-document.ts'
@@ -140,9 +142,10 @@ function untriedText(recommendation: Recommendation): string {
 /** The figure with which the answer opens: the gain of the changes, or else that of the best offer. */
 export function headlineGain(recommendation: Recommendation): Prediction | undefined {
   const { changes, figures } = shownOutlook(recommendation)
-  return changes.length > 0
-    ? figures.find(({ effect, today }) => effect === 'better' && today !== null)
-    : bestOffer(recommendation)?.gain
+  if (changes.length === 0) return bestOffer(recommendation)?.gain
+  const gains = figures.filter(({ effect, today }) => effect === 'better' && today !== null)
+  // More capacity changes nothing for an ensemble far below it.
+  return gains.find(({ metric, today }) => metric !== USED_CAPACITY || (today ?? 0) > 100 * BUSY_SHARE) ?? gains[0]
 }
 
 /** A feature is the user's wish, and a loss or a removed limit needs its words. So these do not open the answer. */

@@ -43,7 +43,7 @@ export function withHiddenCost({ answer, ...candidate }: Candidate, hidden: Hidd
   ])
   return {
     ...candidate,
-    cost: [...new Set([candidate.cost ?? hidden.cost, hidden.cost])].join('; '),
+    cost: hidden.cost.includes(candidate.cost ?? '') ? hidden.cost : `${candidate.cost}; ${hidden.cost}`,
     hasHiddenCost: true,
     question: [...questions].join(' '),
     losses: [...candidate.losses, ...hidden.losses],

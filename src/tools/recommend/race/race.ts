@@ -6,7 +6,7 @@ import { listed } from '../../../base/kernel/list-text.ts'
 import { Prng } from '../../../base/kernel/prng.ts'
 import { THRESHOLDS } from '../../../base/stats/thresholds.ts'
 import { needsOtherJvm } from '../../../config/catalogue/catalogue.ts'
-import { bundleOf, isCalculated, isForSpeed, type Candidate } from '../candidates/candidate.ts'
+import { bundleOf, isCalculated, isForSpeed, replacesOwnValue, type Candidate } from '../candidates/candidate.ts'
 import { withHiddenCost, type HiddenCost } from '../candidates/consent.ts'
 import { valuesAfter } from '../facts/settings.ts'
 import { CAPACITY } from '../trials/latency-metrics.ts'
@@ -136,23 +136,28 @@ export class Race {
     )
   }
 
-  /** For changes that a search has found together. They race one by one if the budget allows it, and the rest as a bundle. */
+  /**
+   * For changes that a search has found together. They race one by one if the budget allows it, and the rest as a bundle. No value of the
+   * user goes only because it was in a bundle.
+   */
   async judgeGroup(name: string, group: readonly Candidate[]): Promise<void> {
     const trialsEach = 2 * (THRESHOLDS.pairs.verdict * this.#task.tests.ofSpeed.length + 1)
     // A change with a question would make the whole bundle an offer.
     const isFree = ({ hasHiddenCost }: Candidate): boolean => this.isFailing || !hasHiddenCost
+    const needsOwnPairs = (each: Candidate): boolean => !this.isFailing && replacesOwnValue(each)
     const bundled = ([first, ...others]: readonly Candidate[]): Candidate | null =>
       first === undefined || others.length === 0 ? null : bundleOf(name, [first, ...others])
-    const whole = this.#task.budget.left < group.length * trialsEach ? bundled(group.filter(isFree)) : null
+    const joinable = group.filter((each) => isFree(each) && !needsOwnPairs(each))
+    const whole = this.#task.budget.left < group.length * trialsEach ? bundled(joinable) : null
     const rows: RaceRow[] = []
-    for (const candidate of new Set(group.map((each) => (isFree(each) ? (whole ?? each) : each))))
+    for (const candidate of new Set(group.map((each) => (joinable.includes(each) ? (whole ?? each) : each))))
       rows.push(await this.judge(candidate))
     const open = rows.filter(
       ({ outcome, candidate }) =>
         isFree(candidate) && (this.isFailing || outcome === 'no-gain' || outcome === 'unconfirmed'),
     )
     const rest = bundled(open.map(({ candidate }) => candidate))
-    if (rest !== null) await this.#replace(open, rest)
+    if (rest !== null) await this.#replace(open, needsOwnPairs(rest) ? withHiddenCost(rest, NOT_ONE_BY_ONE) : rest)
   }
 
   /** Measures a candidate that needs no gain: a repair, which all trials have, or a faster disk. */
@@ -193,6 +198,12 @@ export class Race {
     this.#rows = [...this.#rows, row]
     this.#task.onRows?.(this.#rows)
     return row
+  }
+
+  /** @param why a clause: why its pairs are no evidence */
+  annul(row: RaceRow, why: string): void {
+    this.#rows = this.#rows.filter((each) => each !== row)
+    this.record(rowWithoutPairs(row.candidate, 'not-measured', why))
   }
 
   /** The earlier rows stay unless the new pairs confirm a gain. */

@@ -20,6 +20,7 @@ import { fittingOptionsOf } from './task-candidates.ts'
 
 /** The stages of a remedy must have this share of its cause's time on the test servers. */
 const SHOWN_SHARE = 0.4
+const LACKS_DELAY = 'the test servers do not have this delay'
 
 /** Runs single trials of today's servers. */
 export interface Surveyor {
@@ -75,13 +76,14 @@ export async function raceRemedies(
   for (const candidate of remedies) {
     const earlier = race.rows.filter((row) => isBaseOf(candidate, row))
     const metrics = earlier.map(sidesOf).at(-1)?.withChange ?? todaysFigures(trials(), plan).metrics
-    const own = isShownIn(metrics, candidate)
-      ? candidate
-      : { ...candidate, obstacle: candidate.obstacle ?? 'the test servers do not have this delay' }
-    await race.judge(
-      own,
+    const lacksDelay = !isShownIn(metrics, candidate)
+    const isByHand = candidate.changes.length === 0
+    const judged = await race.judge(
+      lacksDelay && isByHand ? { obstacle: LACKS_DELAY, ...candidate } : candidate,
       earlier.map((row) => row.candidate),
     )
+    // An edit can still show a gain or a loss, but its pairs cannot exclude a gain in production.
+    if (lacksDelay && judged.outcome === 'no-gain') race.annul(judged, LACKS_DELAY)
   }
   if (remedies.some(({ remedy, obstacle }) => remedy?.trial === 'copy' && obstacle === undefined))
     for (let count = 1; count < THRESHOLDS.pairs.verdict; count++) await measure('latency')
@@ -108,8 +110,8 @@ function isBaseOf({ changes, remedy: own }: Candidate, earlier: RaceRow): boolea
 }
 
 /** @param metrics of the test servers, with the earlier remedies */
-function isShownIn(metrics: Metrics, { remedy, changes }: Candidate): boolean {
-  if (remedy?.trial !== 'pairs' || changes.length > 0) return true
+function isShownIn(metrics: Metrics, { remedy }: Candidate): boolean {
+  if (remedy?.trial !== 'pairs') return true
   return meanMsOf(latenciesIn(metrics), remedy.request, remedy.stages) >= SHOWN_SHARE * (remedy.mostMs ?? 0)
 }
 

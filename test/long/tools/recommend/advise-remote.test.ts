@@ -37,4 +37,4 @@ test('recommend for a running ensemble gives advice, measures only with permissi
     await ensemble.stop()
     rmSync(folder, { recursive: true, force: true })
   }
-}, 60_000)
+})

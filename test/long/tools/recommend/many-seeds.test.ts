@@ -20,8 +20,13 @@ test('finds a working configuration when the start fails, and reports no gain', 
   // With some of these seeds the search changes more settings than can be tested one by one, and the model, without a value for the
   // start, predicts no benefit for the one change that matters.
   for (const seed of [1, 4, 6, 9]) {
-    const { verdict, changes } = await tuned('globalOutstandingLimit=1\n', { trials: 36, seed })
+    const { verdict, rows } = await tuned('globalOutstandingLimit=1\n', { trials: 36, seed })
     expect(verdict).toEqual({ kind: 'start-fails', what: 'a server exited' })
-    expect(changes.find(({ key }) => key === 'globalOutstandingLimit')).toMatchObject({ kind: 'kept', effect: null })
+    // A higher limit needs consent.
+    expect(rows.findLast(({ candidate }) => 'globalOutstandingLimit' in candidate.settings)).toMatchObject({
+      outcome: 'gain',
+      effects: [],
+      candidate: { hasHiddenCost: true },
+    })
   }
 })

@@ -10,14 +10,29 @@ const HARMLESS = 'preAllocSize=32768\ntickTime=2000\nadmin.enableServer=false\n'
 
 describe('runTuning', () => {
   test('reverts harmful settings of the starting file and keeps harmless ones', async () => {
-    const { verdict, changes, recommended } = await tuned(`maxBatchSize=20\nsnapCount=500\n${HARMLESS}`, { trials: 50 })
-    expect(verdict.kind).toBe('better')
-    const kept = changes.filter(({ kind }) => kind === 'kept').map(({ key }) => key)
-    expect(kept.sort()).toEqual(['maxBatchSize', 'snapCount'])
-    expect(Number(recommended.get('maxBatchSize'))).toBeGreaterThan(200)
-    expect(recommended.get('preAllocSize')).toBe('32768')
-    // (500/20)^0.35 × (60000/500)^0.2 = 8.04
-    expect(verdict.kind === 'better' && verdict.gain.ratio).toBeGreaterThan(5)
+    const others: string[] = []
+    for (let seed = 1; seed <= 20; seed++) {
+      const { rows, recommended } = await tuned(`maxBatchSize=20\nsnapCount=500\n${HARMLESS}`, {
+        trials: 50,
+        seed,
+      })
+      // A snapCount above its default is an offer.
+      const gains = rows.filter(({ outcome }) => outcome === 'gain')
+      const kept = gains.flatMap(({ candidate }) => Object.keys(candidate.settings))
+      const harmful = ['maxBatchSize', 'snapCount']
+      expect(kept).toEqual(expect.arrayContaining(harmful))
+      others.push(...kept.filter((key) => !harmful.includes(key)))
+      expect(Number(recommended.get('maxBatchSize'))).toBeGreaterThan(200)
+      // (500/20)^0.35 × (60000/500)^0.2 = 8.04
+      expect(gains.reduce((ratio, { effects: [gain] }) => (ratio * gain!.after) / gain!.before, 1)).toBeGreaterThan(5)
+    }
+    // Noise may confirm a change without effect in 5 % of the runs.
+    expect(others.length).toBeLessThanOrEqual(1)
+  })
+
+  test('changes no harmless value in a bundle when the budget is short', async () => {
+    const { recommended } = await tuned(`maxBatchSize=20\n${HARMLESS}`, { trials: 20, triesDefaults: true })
+    expect(Object.fromEntries(recommended)).toMatchObject({ maxBatchSize: '1000', preAllocSize: '32768' })
   })
 
   test('prefers the default when the model cannot distinguish it from the chosen value', async () => {
@@ -109,9 +124,8 @@ describe('runTuning', () => {
     }
   })
 
-  // With seed 1, the defaults replace a result that lacks one of them. With the others, they replace values that are only as good.
   test.each([1, 4, 7])(
-    'returns four harmful settings to their defaults without a test of each: seed %i',
+    'confirms a change for each of four harmful settings, and offers that of the limit: seed %i',
     async (seed) => {
       const outcome: typeof outcomeOf = (configuration, prng, fraction) => {
         const { metrics } = outcomeOf(configuration, prng, fraction)
@@ -123,10 +137,14 @@ describe('runTuning', () => {
         }
       }
       const text = 'flushDelay=100\nglobalOutstandingLimit=10\nmaxBatchSize=1\nsnapCount=200\n'
-      const { recommended } = await tuned(text, { seed, trials: 24, outcome, triesDefaults: true })
+      const { recommended, rows } = await tuned(text, { seed, trials: 60, outcome, triesDefaults: true })
+      expect(rows.find(({ candidate }) => 'globalOutstandingLimit' in candidate.settings)).toMatchObject({
+        outcome: 'gain',
+        candidate: { hasHiddenCost: true },
+      })
       expect(Object.fromEntries(recommended)).toMatchObject({
         flushDelay: '0',
-        globalOutstandingLimit: '1000',
+        globalOutstandingLimit: '10',
         maxBatchSize: '1000',
         snapCount: '100000',
       })

@@ -333,6 +333,26 @@ describe('the trials of remedies', () => {
     expect(screenText(found)).toMatch(/On the test servers: write latency -95 % \(95 % interval/)
   })
 
+  test('predict only the latency whose gain they confirm', async () => {
+    const waitsMs = [1, 30, 3]
+    let count = 0
+    const found = await measured(slowInputs({ batchMs: 16 }, {}, DELAY), (has) =>
+      has('flushDelay') ? { logWait: waitsMs[count++ % 3] ?? 0 } : { logWait: 14, read: 9 },
+    )
+    expect(found.remedies?.[0]).toMatchObject({ name: 'no-flush-delay', request: 'read', basis: 'measured' })
+    expect(screenText(found)).not.toMatch(/(a write takes|write latency) [\d.]+ instead/)
+  })
+
+  test('do not reject an edit on test servers that lack its delay', async () => {
+    const { remedies, edits } = await measured(slowInputs({ batchMs: 16 }, {}, DELAY), () => ({}), ['recommended'])
+    expect(remedies?.[0]).toMatchObject({
+      name: 'no-flush-delay',
+      state: 'offered',
+      untested: 'the test servers do not have this delay',
+    })
+    expect(edits).toEqual([])
+  })
+
   test('ask for another rehearsal only if the first has not run to its end', async () => {
     const found = await withoutDelay()
     const commandAfter = (outcome: object) =>

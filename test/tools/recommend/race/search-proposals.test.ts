@@ -41,21 +41,38 @@ test.each([
 })
 
 test.each([6, 7, 9, 12, 80])(
-  'changes that gain only together are confirmed in %i trials, without one that needs consent',
+  'new lines that gain only together are confirmed in %i trials, without one that needs consent',
   async (trials) => {
     const { race, changeOf } = exactRace(
-      space.start,
-      (values) => (values.get('snapCount') === '500' || values.get('maxBatchSize') === '10' ? 1 : 2),
+      space.fallbacks,
+      (values) => (values.get('preAllocSize') === '32768' && values.get('maxBatchSize') === '5000' ? 2 : 1),
       trials,
     )
     await race.judgeGroup('all', [
-      changeOf('snapCount', '50000'),
-      changeOf('maxBatchSize', '500'),
+      changeOf('preAllocSize', '32768'),
+      changeOf('maxBatchSize', '5000'),
       changeOf('snapshot.compression.method', 'snappy'),
     ])
-    expect(madeSettings(race)).toEqual({ snapCount: '50000', maxBatchSize: '500' })
+    expect(madeSettings(race)).toEqual({ preAllocSize: '32768', maxBatchSize: '5000' })
   },
 )
+
+test('values of the user that gain only together are an offer', async () => {
+  const { race, changeOf } = exactRace(
+    space.start,
+    (values) => (values.get('snapCount') === '500' || values.get('maxBatchSize') === '10' ? 1 : 2),
+    80,
+  )
+  await race.judgeGroup('all', [changeOf('snapCount', '50000'), changeOf('maxBatchSize', '500')])
+  expect(race.rows).toMatchObject([{ outcome: 'gain', candidate: { name: 'all' } }])
+  expect(madeSettings(race)).toEqual({})
+})
+
+test.each([6, 12])('a harmless value of the user stays beside a harmful one, in %i trials', async (trials) => {
+  const { race, changeOf } = exactRace(space.start, (values) => (values.get('maxBatchSize') === '10' ? 1 : 2), trials)
+  await race.judgeGroup('all', [changeOf('maxBatchSize', '500'), changeOf('snapCount', '50000')])
+  expect(madeSettings(race)).toEqual({ maxBatchSize: '500' })
+})
 
 describe('the wide search proposes', () => {
   const withCount = (count: number) => configurationWith(space.start, { snapCount: String(count) })

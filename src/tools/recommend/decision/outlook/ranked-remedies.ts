@@ -1,4 +1,5 @@
 /** The figures of the proposals for slow requests, the largest saving first. */
+import { IN_SERVER } from '../../../../harness/measure/metric.ts'
 import { whyUnmeasured } from '../../race/row-text.ts'
 import { meanMsOf } from '../../trials/latency-metrics.ts'
 import { ownRowOf, type DecidedProposal } from '../proposal.ts'
@@ -55,7 +56,9 @@ function withTrials(remedy: Remedy, proposal: DecidedProposal, recommendation: R
     return { ...remedy, state: 'no-gain', basis: 'measured', savedMs: null, ...ratio }
   }
   if (!hasPromise(trials, recommendation)) return why === '' ? remedy : { ...remedy, untested: why }
-  const beforeMs = meanMsOf(latenciesAfter(after, recommendation), remedy.request)
-  const promisedMs = meanMsOf(latenciesAfter([...after, remedy.name], recommendation), remedy.request)
-  return { ...remedy, basis: 'measured', after, beforeMs, promisedMs, savedMs: beforeMs - promisedMs }
+  // A limit can delay writes, while the pairs confirm its cost only for reads.
+  const request = benefit?.metric === IN_SERVER.read ? 'read' : remedy.request
+  const beforeMs = meanMsOf(latenciesAfter(after, recommendation), request)
+  const promisedMs = meanMsOf(latenciesAfter([...after, remedy.name], recommendation), request)
+  return { ...remedy, basis: 'measured', request, after, beforeMs, promisedMs, savedMs: beforeMs - promisedMs }
 }

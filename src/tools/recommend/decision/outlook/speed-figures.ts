@@ -53,12 +53,18 @@ export function speedFigures(recommendation: MeasuredRecommendation, whole: Race
     if (applied.length === 0) return figure(metric, before, factorOf(metric))
     const both = { metric, before, after: 1_000 * meanMsOf(promised, request) }
     if (isLatencyPrice(both) || losses.includes(metric)) return { ...predictionOf(both), effect: 'worse' }
-    if (isWorthwhile(both)) return { ...predictionOf(both), effect: 'better' }
+    if (isWorthwhile(both) && applied.some((row) => showsGain(row, metric)))
+      return { ...predictionOf(both), effect: 'better' }
     const staysSame = applied.every(({ effects }) => effects.some((each) => each.metric === metric && isSame(each)))
     return { ...predictionOf(both), effect: staysSame ? 'same' : 'open' }
   })
   const capacity = together?.without[CAPACITY] ?? rate / figures.usedShare
   return [...latencies, figure(USED_CAPACITY, (100 * rate) / capacity, 1 / factorOf(CAPACITY))]
+}
+
+/** Test servers that lack the cause need no pairs. */
+function showsGain({ outcome, effects }: RaceRow, metric: string): boolean {
+  return outcome === 'calculated' || effects.some((each) => each.metric === metric && isConfirmedGain(each))
 }
 
 /** The remedies in the files that have a promise. */
