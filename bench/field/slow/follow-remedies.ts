@@ -18,12 +18,15 @@ interface Advice {
 interface Remedy {
   readonly name: string
   readonly state: string
+  readonly request: string
   readonly promisedMs: number | null
 }
 
 interface Step extends Times {
   readonly name: string
-  /** The mean write in the counters of the servers. */
+  /** The kind of request that the prediction is for. */
+  readonly request: string
+  /** Its mean in the counters of the servers. */
   readonly countedMs: number
   readonly promisedMs: number | null
 }
@@ -50,9 +53,15 @@ export async function followRemedies(ensemble: SlowEnsemble, place: Case): Promi
   await using slow = await SlowSite.start(ensemble, place)
   const folder = join(place.folder, 'before')
   const steps: Step[] = []
-  const measure = async ({ name, promisedMs = null }: Pick<Remedy, 'name'> & Partial<Remedy>): Promise<Step> => {
+  const measure = async ({
+    name,
+    request = 'write',
+    promisedMs = null,
+  }: Pick<Remedy, 'name'> & Partial<Remedy>): Promise<Step> => {
     const own = join(place.folder, name)
-    const step = { ...(await slow.measure(own)), name, promisedMs, countedMs: countedWriteMs(own) }
+    const times = await slow.measure(own)
+    const countedMs = countedMeanMs(join(own, 'readings'), request === 'read' ? 'read' : 'update')
+    const step = { ...times, name, request, promisedMs, countedMs }
     steps.push(step)
     return step
   }
@@ -114,7 +123,9 @@ async function recommend(folder: string, home: string, causes: readonly string[]
   const isQuick = causes.some((cause) => WITHOUT_TRIAL.includes(cause))
   const method = isQuick ? ['--quick'] : ['--engine', 'apache', '--zookeeper-home', home]
   const inputs = ['conf/zoo.cfg', '--from', 'readings', ...method]
-  await outputOf(folder, 'recommend', ['recommend', ...inputs, '--accept', 'recommended', '--output', 'advice'])
+  // The removal of a limit needs consent by its name.
+  const accepted = causes.includes('request-limit') ? 'recommended,no-request-limit' : 'recommended'
+  await outputOf(folder, 'recommend', ['recommend', ...inputs, '--accept', accepted, '--output', 'advice'])
   return JSON.parse(readFileSync(join(folder, 'advice', 'result.json'), 'utf8')) as Advice
 }
 
@@ -123,20 +134,17 @@ function filesIn(folder: string): Files {
   return Object.fromEntries(names.map((name) => [name, readFileSync(join(folder, name), 'utf8')]))
 }
 
-function countedWriteMs(folder: string): number {
-  return countedMeanMs(join(folder, 'readings'), 'update')
-}
-
 function isPromiseKept({ promisedMs, countedMs }: Step): boolean {
   return promisedMs === null || Math.abs(promisedMs - countedMs) <= Math.max(TOLERANCE.ms, TOLERANCE.share * countedMs)
 }
 
 function stepTable(steps: readonly Step[]): string {
   return tableText(
-    ['', 'mean job', 'p99 of jobs', 'write in the program', 'write in mntr', 'predicted'],
-    steps.map(({ name, job, write, countedMs, promisedMs }) => [
+    ['', 'mean job', 'p99 of jobs', 'write in the program', 'in mntr', 'predicted', 'for a'],
+    steps.map(({ name, job, write, request, countedMs, promisedMs }) => [
       name,
       ...[job.meanMs, job.p99Ms, write.meanMs, countedMs, promisedMs].map((ms) => figureText(ms, 'ms')),
+      request,
     ]),
   )
 }

@@ -1,6 +1,6 @@
 /** Crosses each disturbance with each measuring command. CI runs a sample, and the long tests run all. */
 import { execFileSync, spawn, spawnSync } from 'node:child_process'
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, statfsSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -11,11 +11,15 @@ import { has } from '../../support/machine.ts'
 import { MAIN, processesIn, Run } from '../command-line.ts'
 
 const LOAD = '--servers 1 --warmup 0s --duration 1s --size 100B'
+const DISK_MIB = 200
 const PATIENCE = { timeout: 240_000, interval: 20 }
 
 /** `after`: the progress that shows a finished trial. */
 export const COMMANDS = {
-  recommend: { line: 'recommend --generators 1 --budget 20 --output advice', after: /trial 1\b[^\r\n]*\): \d/ },
+  recommend: {
+    line: 'recommend --knobs maxBatchSize --generators 1 --budget 20 --output advice',
+    after: /trial 1\b[^\r\n]*\): \d/,
+  },
   bench: { line: 'bench --rate 100 --repeat 2', after: /run 2 of 2: 100\/s/ },
   compare: { line: 'compare standalone standalone --rate 100 --pairs 2', after: /Pair 1 of 2/ },
   sweep: {
@@ -52,7 +56,7 @@ export const EVENTS = {
   },
   'killed-server': { cause: ({ server }) => process.kill(server, 'SIGKILL'), words: /ended from outside/, code: 0 },
   'full-disk': {
-    cause: ({ data }) => spawnSync('dd', ['if=/dev/zero', `of=${data}/filler`, 'bs=1M']),
+    cause: ({ data }) => fill(data),
     words: /disk is full/,
     code: 1,
   },
@@ -88,7 +92,7 @@ export function testDisturbance(
       expect(text).toMatch(/\d (ms|ops\/s)/)
       if (command !== 'recommend' || code === 0) return
 
-      rmSync(join(data, 'filler'), { force: true })
+      if (kind === 'full-disk') resize(data, DISK_MIB)
       const resumed = start('recommend --resume advice --results runs', folder)
       expect(await resumed.ended, resumed.output()).toBe(0)
       expect(resumed.output()).toContain('resumed after a break')
@@ -112,13 +116,24 @@ function testFolder(hasSmallDisk: boolean): string {
   const folder = mkdtempSync(join(tmpdir(), 'disturbed-'))
   const data = join(folder, 'data')
   mkdirSync(data)
-  if (hasSmallDisk) execFileSync('mount', ['-t', 'tmpfs', '-o', 'size=200m', 'tmpfs', data])
+  if (hasSmallDisk) execFileSync('mount', ['-t', 'tmpfs', '-o', `size=${DISK_MIB}m`, 'tmpfs', data])
   onTestFinished(() => {
     for (const pid of processesIn(folder)) process.kill(pid, 'SIGKILL')
     if (hasSmallDisk) execFileSync('umount', ['--lazy', data])
     rmSync(folder, { recursive: true, force: true, maxRetries: 3 })
   })
   return folder
+}
+
+/** On a busy machine, filling the whole disk takes longer than a trial. */
+function fill(disk: string): void {
+  const { blocks, bfree, bsize } = statfsSync(disk)
+  resize(disk, Math.ceil(((blocks - bfree) * bsize) / 2 ** 20) + 4)
+  spawnSync('dd', ['if=/dev/zero', `of=${disk}/filler`, 'bs=1M'])
+}
+
+function resize(disk: string, sizeMiB: number): void {
+  execFileSync('mount', ['-o', `remount,size=${sizeMiB}m`, disk])
 }
 
 /** @param hasTerminal the process is then `script`, which holds the terminal */

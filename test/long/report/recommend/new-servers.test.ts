@@ -19,7 +19,8 @@ const SASL = { sasl_options: { mechanism: 'DIGEST-MD5', username: 'app', passwor
 async function supply({ text, lines = [] }: SetupStep, folder: string, ids: readonly number[]): Promise<void> {
   const [, name] = /\/etc\/zookeeper\/([\w-]+\.\w+)/.exec(text) ?? []
   if (name === undefined) return
-  const [program, ...words] = lines[0]?.split(' ') ?? []
+  // The step asks for the addresses of the user's hosts.
+  const [program, ...words] = lines[0]?.replaceAll('192.0.2.', '10.9.0.').split(' ') ?? []
   if (program === 'zktune') await run(process.execPath, [resolve('dist/cli/main.js'), ...words], { cwd: folder })
   for (const id of ids) {
     const target = join(folder, `supplied-${id}`, name)
