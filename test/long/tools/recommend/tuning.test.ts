@@ -24,7 +24,11 @@ describe('runTuning', () => {
       others.push(...kept.filter((key) => !harmful.includes(key)))
       expect(Number(recommended.get('maxBatchSize'))).toBeGreaterThan(200)
       // (500/20)^0.35 × (60000/500)^0.2 = 8.04
-      expect(gains.reduce((ratio, { effects: [gain] }) => (ratio * gain!.after) / gain!.before, 1)).toBeGreaterThan(5)
+      expect(
+        gains
+          .flatMap(({ effects }) => effects.slice(0, 1))
+          .reduce((ratio, { before, after }) => (ratio * after) / before, 1),
+      ).toBeGreaterThan(5)
     }
     // Noise may confirm a change without effect in 5 % of the runs.
     expect(others.length).toBeLessThanOrEqual(1)
