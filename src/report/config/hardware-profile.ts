@@ -51,15 +51,18 @@ export function hardwareSummary({ values }: MeasuredHardware, file: string, next
   )
 }
 
-/** For a result: what was emulated, and whether these disks were too slow for it. */
-export function hardwareNote(
+export function hardwareNote(plan: RunPlan): Document {
+  const text = hardwareText(plan)
+  return text === null ? null : paragraph(`Hardware: ${text}.`)
+}
+
+export function slowerDiskWarning(
   plan: RunPlan,
   disks: readonly { readonly alone: { readonly syncUs: { readonly p50: number | null } } }[],
 ): Document {
-  const text = hardwareText(plan)
   const syncsUs = disks.flatMap(({ alone }) => alone.syncUs.p50 ?? [])
   const slower = slowerDiskText(plan, syncsUs.length === 0 ? null : Math.min(...syncsUs))
-  return text === null ? null : group(paragraph(`Hardware: ${text}.`), warnings(slower === null ? [] : [slower]))
+  return warnings(slower === null ? [] : [slower])
 }
 
 function valueText(key: HardwareKey, value: number): string {

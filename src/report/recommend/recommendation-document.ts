@@ -25,7 +25,7 @@ export function recommendationDocument(recommendation: Recommendation, output: R
   const screen = {
     changed,
     rollout: rollout === null ? '' : rolloutLine(rollout),
-    next: [steps.first, isPage ? null : steps.pointer],
+    next: isPage ? steps.forPage : [steps.first, steps.pointer],
     onApache: next.onApache,
   }
   return documentOf(recommendation, isPage, screen, { ...output, ...next, steps: steps.forPage })

@@ -4,6 +4,9 @@ import { openRequestsOf } from '../../config/profile/full-load.ts'
 import type { TrialResults } from '../../tools/recommend/decision/evidence.ts'
 import { otherShareOf } from '../../harness/measure/machine-finding.ts'
 
+/** The name of the used share, unless the trials have found the capacity. */
+export const USED_THROUGHPUT = 'throughput in use'
+
 type FullLoad = Pick<TrialResults, 'plan' | 'calibrationEnd' | 'isGeneratorFull' | 'machineFindings'>
 
 export function isCapacity(load: FullLoad): boolean {

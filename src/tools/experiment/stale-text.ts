@@ -5,7 +5,7 @@ import { shareText, staleCountText } from '../../config/profile/load/answer-text
 export function staleAnswersText({ verdict, isSuspected, check, baseline, other }: StaleComparison): string {
   if (verdict === 'too-few-checks' && !isSuspected) return 'too few answers were checked for stale reads'
   if (verdict === 'not-more' && !isSuspected)
-    return `${staleCountText(check, other)}, and ${shareText(baseline)} without the change`
+    return `${staleCountText(check, other)}${other.stale === 0 ? '' : `, and ${shareText(baseline)} without the change`}`
   const rates = `${staleCountText(check, other)}, instead of ${shareText(baseline)}`
   return isSuspected ? `${rates}, which can still be chance` : rates
 }

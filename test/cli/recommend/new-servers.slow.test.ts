@@ -49,6 +49,13 @@ test.each(PROFILES)('lint finds only what %s asks for, and the answer names it',
   expect(readFileSync(join(output, 'zoo.cfg'), 'utf8')).not.toMatch(/^.{101}/m)
 })
 
+test('says why the file keeps a limit below the calculated one', async () => {
+  const { read } = await quick('--tree 200000x1KiB --servers 5')
+  expect(read('zoo.cfg')).toContain('\ninitLimit=10\n')
+  expect(read('RECOMMENDATION.md')).toMatch(/^- initLimit: .*at least 30 s.* 10 is enough for your inputs/m)
+  expect((await quick('--tree 1000000x1KiB --servers 5')).read('RECOMMENDATION.md')).not.toContain('so it stays')
+})
+
 test('combines three profiles with the sizes for the data', async () => {
   const { read, screen, output } = await quick(
     '--profile observers --profile small-snapshots --profile mtls-client --tree 1000000x1KiB',

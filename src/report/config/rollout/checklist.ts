@@ -51,12 +51,14 @@ export function rolloutLine(written: WrittenPlan): string {
     (change) => `Change ${change} in a copy of your files, and plan that with zktune diff OLD NEW --output plan.`,
   )
   const isEmpty = plan.kind === 'stages' && plan.stages.length === 0
-  return [
-    ...addedErrors,
-    ...(isEmpty && further.length > 0 ? [] : [planSummary(plan, written.handover === undefined)]),
-    ...placeNotes(written),
-    ...further,
-  ].join(' ')
+  // A repair starts servers too.
+  const summary =
+    isEmpty && written.first.length > 0
+      ? 'No rolling restart is needed.'
+      : planSummary(plan, written.handover === undefined)
+  return [...addedErrors, ...(isEmpty && further.length > 0 ? [] : [summary]), ...placeNotes(written), ...further].join(
+    ' ',
+  )
 }
 
 /** Sentences about files that the running servers may not read. */

@@ -1,5 +1,5 @@
 /** Each change and each offer for the colleague who must approve it: its lines, why they help, the gain and the cost. */
-import { metricWords } from '../../../harness/measure/metric.ts'
+import { IN_SERVER, metricWords } from '../../../harness/measure/metric.ts'
 import { staleAnswersText } from '../../../tools/experiment/stale-text.ts'
 import type { Candidate } from '../../../tools/recommend/candidates/candidate.ts'
 import { awaitingConsent, type DecidedProposal } from '../../../tools/recommend/decision/proposal.ts'
@@ -10,6 +10,7 @@ import {
   type MeasuredRecommendation,
   type Recommendation,
 } from '../../../tools/recommend/decision/recommendation.ts'
+import type { Remedy } from '../../../tools/recommend/decision/remedy.ts'
 import type { ListedChange } from '../../../tools/recommend/facts/proposed-fix.ts'
 import { messageSentence } from '../../../tools/recommend/facts/recommend-facts.ts'
 import { isTail } from '../../../tools/recommend/race/gain-rule.ts'
@@ -23,7 +24,7 @@ import { joined, marked } from '../../document/text.ts'
 import type { RecommendedDeployment } from '../files/recommended-deployment.ts'
 import { pairsChart } from '../recommend-charts.ts'
 import { editItem, lineOf } from '../screen/edit-item.ts'
-import { headlineGain } from '../screen/headline.ts'
+import { headlineGain, shownOutlook } from '../screen/headline.ts'
 import { advisedChanges } from '../screen/positions.ts'
 import { cellText } from '../screen/race-table.ts'
 import { savingText } from '../screen/remedies.ts'
@@ -122,11 +123,25 @@ function measuredChange(
     facts([
       ['Lines', [joined(lines.map(lineOf)), manual === undefined ? '' : `. Change them by hand: ${manual.why}.`]],
       ['Why', [candidate.why, candidate.answer ?? '', ...onApache].filter(Boolean).join(' ') || null],
-      ['Your servers', (remedy && savingText(remedy)) || null],
+      ['Your servers', remedy === undefined || isInTable(remedy, recommendation) ? null : savingText(remedy) || null],
       ['Cost', costsText(row) === '' ? 'None is known, and the pairs show none.' : messageSentence(costsText(row))],
       ['Also measured', otherFigures(row) || null],
       ...further,
     ]),
+  )
+}
+
+/** The table of the user's servers has the latency with all changes. */
+function isInTable({ name, request, promisedMs }: Remedy, recommendation: Recommendation): boolean {
+  const advised = advisedChanges(recommendation).filter(({ proposal }) => isRemedy(proposal, recommendation))
+  return (
+    promisedMs !== null &&
+    request !== 'request' &&
+    advised.length === 1 &&
+    advised[0]?.proposal.name === name &&
+    shownOutlook(recommendation).figures.some(
+      ({ metric, effect }) => metric === IN_SERVER[request] && effect === 'better',
+    )
   )
 }
 

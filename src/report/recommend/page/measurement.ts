@@ -1,6 +1,7 @@
 /** Whether the gain matters, and under which conditions it was measured. */
 import { percent, rateText, rounded } from '../../../base/text/numbers.ts'
 import { SEARCH_KNOBS } from '../../../config/catalogue/catalogue.ts'
+import { PRODUCTION_PROFILE } from '../../../config/profile/production-profiles.ts'
 import { stateText } from '../../../config/profile/state-text.ts'
 import { NO_FAILED_REQUESTS } from '../../../tools/experiment/failed-requests.ts'
 import { settingsOfAll } from '../../../tools/recommend/candidates/candidate.ts'
@@ -10,10 +11,10 @@ import type { ProductionRate } from '../../../tools/recommend/race/headroom.ts'
 import { gainIn } from '../../../tools/recommend/race/row.ts'
 import { CAPACITY } from '../../../tools/recommend/trials/latency-metrics.ts'
 import { BUSY_SHARE } from '../../../tools/recommend/trials/survey.ts'
-import { hardwareNote } from '../../config/hardware-profile.ts'
+import { hardwareNote, slowerDiskWarning } from '../../config/hardware-profile.ts'
 import { list, section, type Document } from '../../document/document.ts'
 import { code, joined, strong, words, type Text } from '../../document/text.ts'
-import { evidenceLines, jvmText } from '../screen/conditions.ts'
+import { evidenceLines } from '../screen/conditions.ts'
 import { isLowerBound, openRequestsText } from '../throughput-text.ts'
 
 /** More capacity changes nothing for an ensemble far below it. */
@@ -41,6 +42,11 @@ function rateSentence({ source, perSecond, share }: ProductionRate): string {
   return `${subject} is ${share > 1 ? percent(share) : percent(share, 2)} of today's measured throughput.`
 }
 
+/** The verdict on the copy then stands for the hardware, and the appendix has its figures. */
+export function isHardwareCopied({ today, plan }: MeasuredRecommendation): boolean {
+  return today?.copy !== undefined && plan.hardware?.name === PRODUCTION_PROFILE
+}
+
 export function conditionsSection(recommendation: MeasuredRecommendation): Document {
   const { plan, recommendedPlan, race, host, constraints } = recommendation
   if (race.trialCount === 0) return null
@@ -56,7 +62,7 @@ export function conditionsSection(recommendation: MeasuredRecommendation): Docum
       `The throughput is ${isLowerBound(recommendation) ? 'a lower bound, ' : ''}measured ${openRequestsText(recommendation)}${light}.`,
       limits.length > 0 && ['Each change had to meet ', joined(limits.map(code)), '.'],
       state !== null && `The test servers had ${state}.`,
-      jvmText(recommendation) || false,
+
       plan.isUnsafe && words`${strong('No durability')}: a power failure can lose acknowledged writes (forceSync=no).`,
       ...unsafe.map(({ key, trades }) => words`${strong(key)} is unsafe (${trades}). --allow-unsafe permitted it.`),
       keys.includes('security') &&
@@ -67,6 +73,7 @@ export function conditionsSection(recommendation: MeasuredRecommendation): Docum
         words`A large effect on writes usually has the same direction on Apache ZooKeeper. Check it with ${code('--engine apache')}.`,
     ]),
     evidenceLines(recommendation, false),
-    hardwareNote(plan, host.disks),
+    isHardwareCopied(recommendation) ? null : hardwareNote(plan),
+    slowerDiskWarning(plan, host.disks),
   )
 }

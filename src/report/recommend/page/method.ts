@@ -25,6 +25,7 @@ import { whyUnmeasured } from '../../../tools/recommend/race/row-text.ts'
 import type { RaceRow } from '../../../tools/recommend/race/row.ts'
 import { CHOICE_TRADES } from '../../../tools/recommend/space/plan-choice.ts'
 import { copyTable } from '../../bench/copy-text.ts'
+import { hardwareNote } from '../../config/hardware-profile.ts'
 import { commands, list, section, table, titled, type Document } from '../../document/document.ts'
 import { code, joined, words } from '../../document/text.ts'
 import { rejectedTable } from '../change-tables.ts'
@@ -32,9 +33,10 @@ import { checkCommand, continueCommand } from '../check-command.ts'
 import type { RecommendedDeployment } from '../files/recommended-deployment.ts'
 import { searchCharts } from '../recommend-charts.ts'
 import type { Destination } from '../rollout-section.ts'
-import { isMainGap } from '../screen/conditions.ts'
+import { isMainGap, jvmText } from '../screen/conditions.ts'
 import { adviceOn } from '../screen/race-table.ts'
 import { sizeChoiceText } from '../size-text.ts'
+import { isHardwareCopied } from './measurement.ts'
 
 /** Source: pkg/zk/generators.go of pravega/zookeeper-operator. */
 export const PRAVEGA = words`There is no file for the Pravega operator. It adds ${code('skipACL=yes')} and its own list of four-letter words, so its servers would differ from the measured ones. Use the StatefulSet or the Stackable operator.`
@@ -96,6 +98,7 @@ export function methodSection(
       race.importance !== null && `A wide search for the best ${objectiveWords(objective)} proposed changes.`,
       wholeAdviceText(recommendation),
       endingText(recommendation) || false,
+      jvmText(recommendation) || false,
       sizeChoiceText(recommendation) || false,
       `The settings are for ZooKeeper ${zookeeperVersion}. The machine: ${hostText(host)}.`,
       ...host.disks.map((disk) => `${diskText(disk)}.`),
@@ -106,6 +109,7 @@ export function methodSection(
         .filter((gap) => !isQuiet(gap) && !isMainGap(gap))
         .map(gapText),
     ]),
+    isHardwareCopied(recommendation) ? hardwareNote(plan) : null,
     today?.copy === undefined ? null : copyTable(today.copy),
     searchCharts(recommendation),
     further === null ? null : titled('Continue with a larger budget', commands(further)),

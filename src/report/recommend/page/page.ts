@@ -141,7 +141,7 @@ function rolloutSummary(recommendation: Recommendation, { rollout, changed, dest
     awaitingConsent(recommendation).length > 0
       ? paragraph('The files and the checklist get the remaining changes after your consent.')
       : null,
-    commandAfter('Commands and checks for both:', checklistIn(destination.folder)),
+    commandAfter(stages.length === 0 ? 'Checklist:' : 'Commands and checks for both:', checklistIn(destination.folder)),
   ]
 }
 

@@ -62,6 +62,7 @@ function labelText(
   const namesLines = row?.outcome === 'gain' && row.candidate.source === 'known' && detail === 'reason'
   if (label === 'name') return [code(name), namesLines ? [' (', edits, ')'] : '']
   if (label === 'lines') return [edits, markOf(proposal, isByHand)]
+  if (decision === 'applied' && position !== 'recommended' && !isByHand) return [`${name} (at your request): `, edits]
   const isOpen = decision === 'offered' && position !== 'recommended'
   const mark = isOpen ? [', with ', code(`${ACCEPT_FLAG} ${name}`)] : markOf(proposal, isByHand)
   return [`${name} (${position.replaceAll('-', ' ')}`, mark, '): ', edits]

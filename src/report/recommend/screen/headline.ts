@@ -1,6 +1,6 @@
 /** The verdict of a recommendation. */
 import { listed } from '../../../base/kernel/list-text.ts'
-import { counted } from '../../../base/text/numbers.ts'
+import { counted, insteadOf } from '../../../base/text/numbers.ts'
 import { isJvmKey } from '../../../config/profile/jvm-options.ts'
 import { USED_CAPACITY } from '../../../harness/measure/metric.ts'
 import { isForSpeed, needsPairs } from '../../../tools/recommend/candidates/candidate.ts'
@@ -32,6 +32,7 @@ import { figuresText } from '../../../tools/recommend/trials/worth.ts'
 import { slowAnswer } from '../../config/latency/latency-document.ts'
 import type { RecommendedDeployment } from '../files/recommended-deployment.ts'
 import { hasDemand, sizingHeadline } from '../sizing/sizing-section.ts'
+import { isCapacity, USED_THROUGHPUT } from '../throughput-text.ts'
 import { dangerHeadlines, dangersOf } from './dangers.ts'
 import { newServersAnswer } from './new-servers-screen.ts'
 
@@ -92,7 +93,7 @@ function adviceText(recommendation: Recommendation, hasDoubt: boolean, changed: 
   const gain = headlineGain(recommendation)
   if (measured !== null && measured.race.startFailure !== null && changes.length > 0)
     return `${count} to ${name}, which fails in the trials`
-  if (changes.length > 0 && gain !== undefined) return `${make}: ${gainClause(gain)}`
+  if (changes.length > 0 && gain !== undefined) return `${make}: ${gainClause(gain, recommendation)}`
   const ending = measured && endingOf(measured).kind
   if (ending === 'not-enough-time')
     return `${changes.length === 0 ? '' : `${make}. `}Not enough time to confirm or exclude a gain`
@@ -102,15 +103,18 @@ function adviceText(recommendation: Recommendation, hasDoubt: boolean, changed: 
   const open = proposals.filter(({ decision, position }) => decision === 'offered' && position === 'your-choice').length
   const best = bestOffer(recommendation)
   if (open > 0)
-    return `${counted(open, 'change')} for ${name} ${open === 1 ? 'is' : 'are'} your choice${best === null ? '' : `. With ${best.label}: ${gainClause(best.gain)}`}`
+    return `${counted(open, 'change')} for ${name} ${open === 1 ? 'is' : 'are'} your choice${best === null ? '' : `. With ${best.label}: ${gainClause(best.gain, recommendation)}`}`
   if (measured !== null && measured.today === undefined && untriedText(measured) !== '') return ''
   if (measured === null || ending !== 'fine' || hasDoubt || !isProven(measured))
     return `No change to ${name} is recommended`
   return `${name} is fine: no change is worth making`
 }
 
-function gainClause(gain: Prediction): string {
+function gainClause(gain: Prediction, recommendation: Recommendation): string {
   const { metric, before, after } = bothOf(gain)
+  if (metric === USED_CAPACITY && isMeasured(recommendation) && !isCapacity(recommendation))
+    return `${USED_THROUGHPUT} ${insteadOf(valueText(metric, after), valueText(metric, before))}`
+
   if (!MEDIANS.includes(metric)) return figuresText({ metric, before, after })
   return `a ${metric === 'write.p50' ? 'write' : 'read'} takes ${valueText(metric, after)} instead of ${valueText(metric, before)}`
 }
@@ -166,7 +170,7 @@ function bestOffer(recommendation: Recommendation): { readonly label: string; re
 function newServersText(recommendation: MeasuredRecommendation): string {
   const answer = newServersAnswer(recommendation.recommendedPlan)
   const gain = shownOutlook(recommendation).figures.find(({ effect, today }) => effect === 'better' && today !== null)
-  if (gain !== undefined) return `${answer}: ${gainClause(gain)}`
+  if (gain !== undefined) return `${answer}: ${gainClause(gain, recommendation)}`
   return endingOf(recommendation).kind === 'not-enough-time'
     ? `${answer}. Not enough time to confirm or exclude a gain`
     : answer

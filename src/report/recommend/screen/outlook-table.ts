@@ -14,7 +14,7 @@ import { sizeName, sizeValue } from '../../../tools/sizing/size-text.ts'
 import { right, table, type Document, type Fact } from '../../document/document.ts'
 import { marked, type Text } from '../../document/text.ts'
 import { sizeVerdictText } from '../sizing/sizing-section.ts'
-import { isCapacity, openRequestsText } from '../throughput-text.ts'
+import { isCapacity, openRequestsText, USED_THROUGHPUT } from '../throughput-text.ts'
 
 interface Row {
   readonly name: string
@@ -72,7 +72,7 @@ function usedShareRow(figure: Prediction, trials: TrialResults): Row {
   const isCopyFaster = trials.today?.copy?.stages?.verdict === 'faster' && figure.isOfBuiltin !== true
   const remark = isCopyFaster ? 'of the faster copy' : row.remark
   if (isCapacity(trials)) return { ...row, remark }
-  return { ...row, name: 'throughput in use', remark: remark === '' ? openRequestsText(trials) : remark }
+  return { ...row, name: USED_THROUGHPUT, remark: remark === '' ? openRequestsText(trials) : remark }
 }
 
 function isOfSpeed({ metric }: Prediction): boolean {

@@ -2,7 +2,7 @@
 import { listed } from '../../../base/kernel/list-text.ts'
 import { counted, rounded, significant } from '../../../base/text/numbers.ts'
 import { dailyWriteRate } from '../../../config/sizing/demand.ts'
-import { GROWTH_MAX, type Room } from '../../../config/sizing/room.ts'
+import { GROWTH_MAX, isExceeded, type Room } from '../../../config/sizing/room.ts'
 import type { CalculatedSize } from '../../../tools/sizing/advice.ts'
 import { sizeName, sizeValue } from '../../../tools/sizing/size-text.ts'
 import { aclNotes, type Sizing } from '../../../tools/sizing/sizing.ts'
@@ -36,7 +36,12 @@ export function sizingSection(answer: Sizing, isNew = false): Document {
   const sizes = answer.sizes
     .filter((size) => isNew || !isGuess(size, answer))
     .filter(({ key, today, calculated }) => (today ?? calculated) !== null || (key === 'jvm.heapMiB' && hasMemory))
-  if (isNew) return section('Calculated sizes', paragraph(momentText(answer)), reasons(sizes))
+  if (isNew)
+    return section(
+      'Calculated sizes',
+      paragraph(momentText(answer)),
+      reasons(sizes.map((size) => withKeptValue(size, answer))),
+    )
   const hasToday = sizes.some(({ today }) => today !== null)
   const rows = sizes.map((size) => [
     sizeName(size.key),
@@ -155,6 +160,18 @@ function periodText(sizes: readonly CalculatedSize[]): string {
 
 function isWithinMargin({ key, verdict, today, calculated }: CalculatedSize): boolean {
   return key !== PURGE && verdict === 'enough' && today !== null && today < (calculated ?? 0)
+}
+
+/** A setting of the profiles stays while it is enough, so the file can have less than its reason calculates. */
+function withKeptValue(size: CalculatedSize, { production, recommended }: Sizing): CalculatedSize {
+  const { key, calculated, why } = size
+  const kept = recommended.values[key]
+  return kept !== null && kept < (calculated ?? 0) && isExceeded(key, production, recommended) === false
+    ? {
+        ...size,
+        why: `${why} That includes a margin for growth. ${sizeValue(key, kept)} is enough for your inputs, so it stays.`,
+      }
+    : size
 }
 
 function isTelling({ key, verdict }: CalculatedSize): boolean {

@@ -83,7 +83,7 @@ describe.runIf(has('iproute2', 'OpenSSH', 'network namespaces'))('hosts that are
     expect([await run.ended, run.stderr]).toEqual([0, expect.any(String)])
     const page = readFileSync(join(output, 'RECOMMENDATION.md'), 'utf8')
     expect(page).toContain('servers on zk1, zk2, zk3, each with at least')
-    expect(page).toMatch(/hosts that were lost during a trial, which was then repeated: zk1 \(/)
+    expect(page).toMatch(/Trials were repeated, because they lost hosts: zk1 \(/)
     await expectNothingLeft('zk1')
   })
 })

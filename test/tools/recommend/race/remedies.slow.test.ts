@@ -4,6 +4,7 @@ import { describe, expect, onTestFinished, test } from 'vitest'
 import { RealDisk } from '../../../../src/base/io/real-disk.ts'
 import type { LatencyCause } from '../../../../src/config/production/latency/cause.ts'
 import { stated } from '../../../../src/config/production/production.ts'
+import { USED_CAPACITY } from '../../../../src/harness/measure/metric.ts'
 import type { Metrics } from '../../../../src/harness/trial/trial.ts'
 import type { Caller } from '../../../../src/library/call/caller.ts'
 import { readFacts } from '../../../../src/library/recommend/read-facts.ts'
@@ -12,6 +13,7 @@ import { taskOf, withCandidates } from '../../../../src/library/recommend/search
 import { markdownText } from '../../../../src/report/document/markdown.ts'
 import { savedRecommendationDocument } from '../../../../src/report/recommend/recommendation-document.ts'
 import { openRehearsal } from '../../../../src/report/recommend/rollout-section.ts'
+import { headlineOf, shownOutlook } from '../../../../src/report/recommend/screen/headline.ts'
 import { confirmedNotes } from '../../../../src/report/recommend/interim-notes.ts'
 import { publishedTrials } from '../../../../src/report/recommend/published/publish.ts'
 import { restoredTrials } from '../../../../src/report/recommend/published/restore.ts'
@@ -20,6 +22,7 @@ import { KNOWN_CHANGES } from '../../../../src/tools/recommend/candidates/known-
 import { distantObservers } from '../../../../src/tools/recommend/candidates/remedy-fits.ts'
 import { propose } from '../../../../src/tools/recommend/decision/fact-proposals.ts'
 import { outcomesOf, type Observation } from '../../../../src/tools/recommend/decision/outlook/outcome.ts'
+import { predictionOf } from '../../../../src/tools/recommend/decision/outlook/prediction.ts'
 import { rankedRemedies } from '../../../../src/tools/recommend/decision/outlook/ranked-remedies.ts'
 import { listedChanges } from '../../../../src/tools/recommend/decision/proposal.ts'
 import type { RehearsedChanges } from '../../../../src/tools/recommend/decision/recommendation.ts'
@@ -327,10 +330,23 @@ describe('the trials of remedies', () => {
     const found = await withoutDelay()
     const [first = '', rest] = markdownText(savedRecommendationDocument(found, null, '', true)).split('<details>')
     expect(first.match(/remove `flushDelay`/g)).toHaveLength(1)
-    expect(first).toMatch(/Gain on the test servers: write latency -95 %.*Your servers: Without the delay/s)
+    expect(first).toMatch(/Gain on the test servers: write latency -95 %.*## Your servers.*\| write latency/s)
+    expect(first).not.toContain('Your servers: Without the delay')
     expect(first).not.toContain('| heap')
     expect(rest).toContain('| heap')
     expect(screenText(found)).toMatch(/On the test servers: write latency -95 % \(95 % interval/)
+  })
+
+  test.each([
+    [5, /: bytes written per day/],
+    [90, /: throughput in use 45 instead of 90 %/],
+  ])('open with the share in use only if it is high: %d', async (before, expected) => {
+    const found = await withoutDelay()
+    const figures = [
+      predictionOf({ metric: USED_CAPACITY, before, after: before / 2 }),
+      predictionOf({ metric: 'disk.writtenPerDay', before: 8e9, after: 1e9 }),
+    ]
+    expect(headlineOf({ ...found, outlook: { ...shownOutlook(found), figures } })).toMatch(expected)
   })
 
   test('predict only the latency whose gain they confirm', async () => {
