@@ -135,8 +135,8 @@ function rolloutSummary(recommendation: Recommendation, { rollout, changed, dest
       ? 'To roll back, restore the old files and restart in the same way.'
       : 'To roll back, undo the stages in reverse order.'
   return [
+    rehearsal === null ? null : [paragraph('Rehearse the changes on this machine:'), commands(rehearsal)],
     list(rollout.first),
-    rehearsal === null ? null : [paragraph('Rehearse them on this machine:'), commands(rehearsal)],
     paragraph([rolloutLine(rollout), ...(stages.length === 0 ? [] : [usual]), ...limits].join(' ')),
     awaitingConsent(recommendation).length > 0
       ? paragraph('The files and the checklist get the remaining changes after your consent.')
