@@ -70,7 +70,8 @@ export function jvmFlags(jvm: PlannedJvm | undefined): readonly string[] {
 export function commandOptions(heapBytes: number | null, jvm: PlannedJvm | undefined): readonly string[] {
   const kib = heapBytes === null ? null : Math.floor(heapBytes / 1024)
   // A search can lower the heap below the user's initial one.
-  const fits = (word: string): boolean => (initialHeapBytesOf(word) ?? 0) <= (heapBytes ?? HEAP_DEFAULT_MIB * MIB)
+  const fits = (word: string): boolean =>
+    jvm?.keepsInitialHeap === true || (initialHeapBytesOf(word) ?? 0) <= (heapBytes ?? HEAP_DEFAULT_MIB * MIB)
   return [
     ...(kib === null ? [`-Xmx${HEAP_DEFAULT_MIB}m`] : [`-Xms${kib}k`, `-Xmx${kib}k`]),
     ...jvmFlags(jvm).filter(fits),

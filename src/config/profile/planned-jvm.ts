@@ -9,4 +9,6 @@ export interface PlannedJvm extends Readonly<Partial<Record<Exclude<JvmKey, 'jvm
   readonly processors?: number
   /** Further arguments of `java`, for which `isHarmlessOption` holds. They win over the heap and the other options. */
   readonly options?: readonly string[]
+  /** Java also gets an initial heap above the maximum, so that a rehearsal shows the failed start. */
+  readonly keepsInitialHeap?: true
 }

@@ -48,7 +48,7 @@ export function testPlan(plan: RunPlan, view: ServerView | null): RunPlan {
   const options = optionsOf(view, heapBytes ?? HEAP_DEFAULT_MIB * MIB)
   // The plan has the collector of the first server.
   const jvm = options.some((text) => COLLECTOR.test(text)) ? { options } : { ...plan.apache.jvm, options }
-  return { ...plan, settings, apache: { ...plan.apache, heapBytes, jvm } }
+  return { ...plan, settings, apache: { ...plan.apache, heapBytes, jvm: { ...jvm, keepsInitialHeap: true } } }
 }
 
 /** @param values null removes a setting */
