@@ -284,6 +284,9 @@ export function missingDemand(production: Production): readonly string[] {
   ]
 }
 
+export const UNSEEN_SETTINGS =
+  'zktune has not seen your settings. Name your zoo.cfg, Compose or Kubernetes file to get a diff.'
+
 function notesOn(production: Production, provision: Provision): readonly string[] {
   const { values, hasFiles, hasWatchBitmaps } = provision
   const { znodes, dataBytes, watches } = production
@@ -305,7 +308,7 @@ function notesOn(production: Production, provision: Provision): readonly string[
     (production.sessions?.value ?? 0) >= MANY_SESSIONS &&
       'Opening or closing a session is a write on all servers, so clients that connect together can overload the leader. Local sessions avoid that write, but expire at each election. Without --quick, zktune measures them.',
     values.size === null && 'The number of servers is unknown, so zktune assumes 3. State it with --servers.',
-    !hasFiles && 'zktune has not seen your settings. Name your zoo.cfg, Compose or Kubernetes file to get a diff.',
+    !hasFiles && UNSEEN_SETTINGS,
   ].filter((note) => note !== false)
 }
 

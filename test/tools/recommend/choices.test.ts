@@ -5,9 +5,11 @@ import { readPlan } from '../../../src/library/plan/plan-source.ts'
 import { openChoices } from '../../../src/library/recommend/open-choices.ts'
 import { markdownText } from '../../../src/report/document/markdown.ts'
 import { terminalText } from '../../../src/report/document/terminal.ts'
-import { pricedChoices } from '../../../src/report/recommend/screen/priced-choices.ts'
+import { fileSpeedText } from '../../../src/report/recommend/screen/file-speed.ts'
+import { priceChart, pricedChoices } from '../../../src/report/recommend/screen/priced-choices.ts'
 import type { CompareResult, ThroughputBasis } from '../../../src/tools/compare/compare-result.ts'
 import type { CompareRequest } from '../../../src/tools/compare/run-compare.ts'
+import { predictionOf } from '../../../src/tools/recommend/decision/outlook/prediction.ts'
 import { priceChoices } from '../../../src/tools/recommend/run/choice-prices.ts'
 import { SavedMeasurements } from '../../../src/tools/recommend/trials/final-measurements.ts'
 import {
@@ -70,7 +72,20 @@ test('shows another size as an estimate without a latency, and marks an unconfir
   expect(screen).toContain('survives 1 failure 6,000 ops/s 1.00 ms')
   expect(screen).toContain('survives 2 failures about -20 % --profile tls-client encrypts clients -20 %? 1.50 ms')
   expect(screen).toContain('keeps strangers out -20 % 1.50 ms The latency is at 200 ops/s.')
-  expect(markdownText(pricedChoices({ ...EXAMPLE, choices }))).toContain('-20 % (-30 % to -10 %)')
+  expect(markdownText(priceChart({ ...EXAMPLE, choices }))).toContain('-20 % (-30 % to -10 %)')
+})
+
+test('gives the speed of new servers once', async () => {
+  const { choices } = await priced({ kind: 'capacity' })
+  const same = { ...predictionOf({ metric: 'all.opsPerSecond', before: 6_000, after: 6_000 }), effect: 'same' as const }
+  const raced = {
+    ...EXAMPLE,
+    startFile: null,
+    race: { ...EXAMPLE.race, importance: null },
+    outlook: { changes: [], sizes: [], figures: [same] },
+  }
+  expect(fileSpeedText(raced)).toMatch(/^With these files: .*6,000 ops/)
+  expect(fileSpeedText({ ...raced, choices })).toBe('')
 })
 
 test('leaves out latencies that the machine has distorted', async () => {

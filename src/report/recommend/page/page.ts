@@ -42,7 +42,7 @@ import { fileSpeedText } from '../screen/file-speed.ts'
 import { headlineGain, shownOutlook } from '../screen/headline.ts'
 import { setupBlocks } from '../screen/new-servers-screen.ts'
 import { outlookTable } from '../screen/outlook-table.ts'
-import { pricedChoices } from '../screen/priced-choices.ts'
+import { priceChart, pricedChoices } from '../screen/priced-choices.ts'
 import { apacheHint } from '../screen/race-table.ts'
 import { remedyList } from '../screen/remedies.ts'
 import { sizesOf } from '../screen/screen.ts'
@@ -161,6 +161,7 @@ export function appendix(
     ),
     section('Stages', rollout && destination && stageBlocks(rollout, changed, destination.folder)),
     otherCandidates(recommendation),
+    section('Other profiles', measured && priceChart(measured)),
     section(
       'Further figures',
       hasCopy(recommendation) ? outlookTable({ ...shownOutlook(recommendation), sizes: [] }, 'others') : null,

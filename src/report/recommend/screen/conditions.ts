@@ -14,6 +14,7 @@ import { findingWarnings } from '../../../harness/measure/machine-finding.ts'
 import { MUCH_GC_SHARE } from '../../../tools/recommend/candidates/entrants.ts'
 import { listedChanges } from '../../../tools/recommend/decision/proposal.ts'
 import {
+  isForNewServers,
   isMeasured,
   type MeasuredRecommendation,
   type Recommendation,
@@ -21,7 +22,7 @@ import {
 import { messageSentence } from '../../../tools/recommend/facts/recommend-facts.ts'
 import { READ_BATCH } from '../../../tools/recommend/facts/settings.ts'
 import { sizeValue } from '../../../tools/sizing/size-text.ts'
-import type { Sizing } from '../../../tools/sizing/sizing.ts'
+import { UNSEEN_SETTINGS, type Sizing } from '../../../tools/sizing/sizing.ts'
 import { copyCaveat, copyLine } from '../../bench/copy-text.ts'
 import { paragraph, warnings, type Document } from '../../document/document.ts'
 import { capitalised } from '../../document/text.ts'
@@ -100,7 +101,8 @@ export function notesOf(recommendation: Recommendation): readonly string[] {
   const { sizing, clusterNotes = [] } = recommendation
   const isSized = !isMeasured(recommendation) || recommendation.plan.production !== undefined
   const ofSizes = isSized && sizing !== null ? [roomDateText(sizing.room.recommended).trim(), ...sizing.notes] : []
-  return ofSizes.filter((note) => note !== '' && !clusterNotes.includes(note))
+  const omitted = [...clusterNotes, ...(isForNewServers(recommendation) ? [UNSEEN_SETTINGS] : [])]
+  return ofSizes.filter((note) => note !== '' && !omitted.includes(note))
 }
 
 /** Empty without `--tree`. */

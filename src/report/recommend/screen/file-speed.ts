@@ -1,20 +1,32 @@
 /** The measured speed of the recommended files, for a search at full load. */
 import { latencyText, rounded } from '../../../base/text/numbers.ts'
 import { metricWords } from '../../../harness/measure/metric.ts'
-import { isUnclearLatency, type Outlook } from '../../../tools/recommend/decision/outlook/prediction.ts'
-import type { MeasuredRecommendation } from '../../../tools/recommend/decision/recommendation.ts'
+import {
+  isUnclearLatency,
+  type Outlook,
+  type Prediction,
+} from '../../../tools/recommend/decision/outlook/prediction.ts'
+import { isForNewServers, type MeasuredRecommendation } from '../../../tools/recommend/decision/recommendation.ts'
 import { isMedian } from '../../../tools/recommend/race/gain-rule.ts'
 import { CAPACITY } from '../../../tools/recommend/trials/latency-metrics.ts'
 import { MEDIANS, TAIL } from '../../../tools/recommend/trials/tests.ts'
 import { openRequestsText, throughputText } from '../throughput-text.ts'
 
+export function fileSpeedOf({ plan, race, outlook }: MeasuredRecommendation): Prediction | undefined {
+  if (plan.load.kind !== 'closed' || race.importance !== null) return undefined
+  return outlook?.figures.find(({ metric }) => metric === CAPACITY)
+}
+
 /** If the files have a change that no trial had, the sentence gives the speed without it. */
 export function fileSpeedText(recommendation: MeasuredRecommendation): string {
-  const { plan, race, outlook } = recommendation
-  const figure = outlook?.figures.find(({ metric }) => metric === CAPACITY)
-  if (figure === undefined || plan.load.kind !== 'closed' || race.importance !== null) return ''
+  const { race, outlook, choices = [] } = recommendation
+  const figure = fileSpeedOf(recommendation)
+  if (figure === undefined) return ''
   const hasEffect = figure.effect !== 'same' && figure.isUntested !== true
-  const ofTrials = hasEffect ? 'With the changes' : 'Today'
+  // The first row of the choices has the same servers, from other trials.
+  if (!hasEffect && choices.length > 0) return ''
+  const unchanged = isForNewServers(recommendation) ? 'With these files' : 'Today'
+  const ofTrials = hasEffect ? 'With the changes' : unchanged
   const subject = figure.isUntested === true ? 'Before the changes' : ofTrials
   const full = `${throughputText(figure.promised, recommendation)} ${openRequestsText(recommendation)}`
   const { startFigures, ratePerSecond } = race

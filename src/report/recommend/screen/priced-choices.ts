@@ -5,7 +5,7 @@ import { survivalText, type PricedChoice } from '../../../tools/recommend/candid
 import type { MeasuredRecommendation } from '../../../tools/recommend/decision/recommendation.ts'
 import { CAPACITY } from '../../../tools/recommend/trials/latency-metrics.ts'
 import { ratioAxis } from '../../document/axis.ts'
-import { chart, group, inDepth, paragraph, right, table, type Document } from '../../document/document.ts'
+import { chart, group, paragraph, right, table, type Document } from '../../document/document.ts'
 import { code } from '../../document/text.ts'
 
 export function pricedChoices(recommendation: MeasuredRecommendation): Document {
@@ -38,16 +38,13 @@ export function pricedChoices(recommendation: MeasuredRecommendation): Document 
       : '',
     ...choices.map(({ profile, problem }) => (problem === null ? '' : `${profile}: ${problem}.`)),
   ]
-  return [
-    group(
-      table(
-        ['choice', 'gives', ...right('throughput', 'write p50')].slice(0, columns),
-        rows.map((row) => row.slice(0, columns)),
-      ),
-      paragraph(notes.filter((note) => note !== '').join(' ')),
+  return group(
+    table(
+      ['choice', 'gives', ...right('throughput', 'write p50')].slice(0, columns),
+      rows.map((row) => row.slice(0, columns)),
     ),
-    inDepth(priceChart(choices, baselineName(recommendation))),
-  ]
+    paragraph(notes.filter((note) => note !== '').join(' ')),
+  )
 }
 
 function builtinText(choices: readonly PricedChoice[]): string {
@@ -73,7 +70,8 @@ function isInDoubt({ low, high, lowerBounds }: NonNullable<PricedChoice['through
   return lowerBounds !== undefined || ((low ?? 1) <= 1 && (high ?? 1) >= 1)
 }
 
-function priceChart(choices: readonly PricedChoice[], baseline: string): Document {
+export function priceChart(recommendation: MeasuredRecommendation): Document {
+  const { choices = [] } = recommendation
   const rows = choices.flatMap(({ profile, gives, throughput, isOfBuiltin }) => {
     const { ratio = null, low = null, high = null } = throughput ?? {}
     if (ratio === null || low === null || high === null) return []
@@ -87,7 +85,7 @@ function priceChart(choices: readonly PricedChoice[], baseline: string): Documen
   if (rows.length === 0) return null
   const hasShares = choices.some(({ throughput }) => throughput?.basis?.kind === 'cpu-shares')
   return chart({
-    finding: `The throughput of each choice, compared with ${baseline}`,
+    finding: `The throughput of each choice, compared with ${baselineName(recommendation)}`,
     how: 'One row for each profile.',
     note: `Each figure has its 95 % interval.${hasShares ? ' The figure for more servers is an estimate for servers with their own CPUs.' : ''}`,
     drawing: {

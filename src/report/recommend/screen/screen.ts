@@ -33,7 +33,7 @@ import { isGuess } from '../sizing/sizing-section.ts'
 import { clientLevers } from './client-levers.ts'
 import { demandText, evidenceLines, jvmText, notesOf, titleOf, treeFitText, warningsOf } from './conditions.ts'
 import { dangersOf, leftFindings } from './dangers.ts'
-import { fileSpeedText, withoutFileSpeed } from './file-speed.ts'
+import { fileSpeedOf, fileSpeedText, withoutFileSpeed } from './file-speed.ts'
 import { headlineGain, shownOutlook } from './headline.ts'
 import { needsOf, newServersScreen } from './new-servers-screen.ts'
 import { newFigures, outlookTable, type OutlookRows } from './outlook-table.ts'
@@ -163,7 +163,7 @@ export function sizesOf(
   const { sizing } = recommendation
   const measured = isMeasured(recommendation) ? recommendation : null
   const whole = shownOutlook(recommendation)
-  const outlook = measured === null || fileSpeedText(measured) === '' ? whole : withoutFileSpeed(whole)
+  const outlook = measured === null || fileSpeedOf(measured) === undefined ? whole : withoutFileSpeed(whole)
   if (measured !== null && isForNewServers(measured) && hasConfiguration(measured))
     return newEnsembleFacts(measured, outlook, isDense)
   return group(outlookTable(withoutGuesses(outlook, sizing), outlookRows, measured), paragraph(treeFitText(sizing)))
