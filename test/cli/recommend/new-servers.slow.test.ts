@@ -49,11 +49,11 @@ test.each(PROFILES)('lint finds only what %s asks for, and the answer names it',
   expect(readFileSync(join(output, 'zoo.cfg'), 'utf8')).not.toMatch(/^.{101}/m)
 })
 
-test('says why the file keeps a limit below the calculated one', async () => {
-  const { read } = await quick('--tree 200000x1KiB --servers 5')
+test.each(['', ' --servers 5'])('says why the file keeps a limit below the calculated one:%s', async (flags) => {
+  const { read } = await quick(`--tree 200000x1KiB${flags}`)
   expect(read('zoo.cfg')).toContain('\ninitLimit=10\n')
   expect(read('RECOMMENDATION.md')).toMatch(/^- initLimit: .*at least 30 s.* 10 is enough for your inputs/m)
-  expect((await quick('--tree 1000000x1KiB --servers 5')).read('RECOMMENDATION.md')).not.toContain('so it stays')
+  expect((await quick(`--tree 1000000x1KiB${flags}`)).read('RECOMMENDATION.md')).not.toContain('files keep it')
 })
 
 test('combines three profiles with the sizes for the data', async () => {

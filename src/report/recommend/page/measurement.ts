@@ -42,7 +42,7 @@ function rateSentence({ source, perSecond, share }: ProductionRate): string {
   return `${subject} is ${share > 1 ? percent(share) : percent(share, 2)} of today's measured throughput.`
 }
 
-/** The verdict on the copy then stands for the hardware, and the appendix has its figures. */
+/** The first page then says whether the copy matches, and the appendix lists the hardware. */
 export function isHardwareCopied({ today, plan }: MeasuredRecommendation): boolean {
   return today?.copy !== undefined && plan.hardware?.name === PRODUCTION_PROFILE
 }
@@ -62,7 +62,6 @@ export function conditionsSection(recommendation: MeasuredRecommendation): Docum
       `The throughput is ${isLowerBound(recommendation) ? 'a lower bound, ' : ''}measured ${openRequestsText(recommendation)}${light}.`,
       limits.length > 0 && ['Each change had to meet ', joined(limits.map(code)), '.'],
       state !== null && `The test servers had ${state}.`,
-
       plan.isUnsafe && words`${strong('No durability')}: a power failure can lose acknowledged writes (forceSync=no).`,
       ...unsafe.map(({ key, trades }) => words`${strong(key)} is unsafe (${trades}). --allow-unsafe permitted it.`),
       keys.includes('security') &&

@@ -36,12 +36,8 @@ export function sizingSection(answer: Sizing, isNew = false): Document {
   const sizes = answer.sizes
     .filter((size) => isNew || !isGuess(size, answer))
     .filter(({ key, today, calculated }) => (today ?? calculated) !== null || (key === 'jvm.heapMiB' && hasMemory))
-  if (isNew)
-    return section(
-      'Calculated sizes',
-      paragraph(momentText(answer)),
-      reasons(sizes.map((size) => withKeptValue(size, answer))),
-    )
+    .map((size) => (isNew || size.today === null ? withKeptValue(size, answer) : size))
+  if (isNew) return section('Calculated sizes', paragraph(momentText(answer)), reasons(sizes))
   const hasToday = sizes.some(({ today }) => today !== null)
   const rows = sizes.map((size) => [
     sizeName(size.key),
@@ -162,14 +158,14 @@ function isWithinMargin({ key, verdict, today, calculated }: CalculatedSize): bo
   return key !== PURGE && verdict === 'enough' && today !== null && today < (calculated ?? 0)
 }
 
-/** A setting of the profiles stays while it is enough, so the file can have less than its reason calculates. */
+/** New files keep a usual value while it is enough, even if the calculated one is higher. */
 function withKeptValue(size: CalculatedSize, { production, recommended }: Sizing): CalculatedSize {
   const { key, calculated, why } = size
   const kept = recommended.values[key]
   return kept !== null && kept < (calculated ?? 0) && isExceeded(key, production, recommended) === false
     ? {
         ...size,
-        why: `${why} That includes a margin for growth. ${sizeValue(key, kept)} is enough for your inputs, so it stays.`,
+        why: `${why} That includes a margin for growth. ${sizeValue(key, kept)} is enough for your inputs, so the written files keep it.`,
       }
     : size
 }
