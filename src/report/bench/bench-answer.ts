@@ -11,7 +11,7 @@ import { throughputParts } from './bench-headline.ts'
 import { errorCount, failedCount, hasFaults, failuresOf, hasOutsideErrors } from './bench-warnings.ts'
 import { hasWholeMs, latencyRows, leadingPhase } from './latency-table.ts'
 import { loadOf, placeOf } from './load-words.ts'
-import { foundText, scalabilitySummary } from './search-text.ts'
+import { foundText, hasFoundLimit, scalabilitySummary } from './search-text.ts'
 import { errorsClause } from '../../harness/measure/failed-requests.ts'
 import { otherProgramsText, otherShareOf } from '../../harness/measure/machine-finding.ts'
 import { eventText } from '../../base/kernel/disturbance.ts'
@@ -58,7 +58,7 @@ function speedText(result: BenchResult): string {
   const { headline, phases, rateSearch, partial, scalability } = result
   const verb = partial ? 'handled' : 'handles'
   if (rateSearch !== null && rateSearch.ratePerSecond !== null)
-    return `${verb} ${otherShareOf(result) === null ? 'up to' : 'at least'} ${foundText(rateSearch)}`
+    return `${verb} ${otherShareOf(result) === null && hasFoundLimit(rateSearch) ? 'up to' : 'at least'} ${foundText(rateSearch)}`
   const rate = headline.find(({ unit }) => unit === 'ops/s')
   if (rate?.phase === THROTTLED) return 'was throttled for a comparison, so this trial shows no capacity'
   const phase = phases.find(({ name }) => name === rate?.phase)
@@ -68,6 +68,7 @@ function speedText(result: BenchResult): string {
   const { kind } = throughputClaim(result)
   const atFullLoad = {
     capacity: `up to ${figure}`,
+    about: `about ${figure}`,
     'at-least': `at least ${figure}`,
     'of-load': `${figure} ${loadOf(rate?.phase ?? '', result)}`,
   }

@@ -6,29 +6,47 @@ import { otherShareOf } from '../machine-finding.ts'
 /** The meaning of a throughput at full load. */
 interface ThroughputClaim {
   /**
-   * - `capacity`: more open requests gave no more
-   * - `at-least`: the load generator or other programs were the limit, the calibration ended before a plateau, or one of its steps gave clearly more
+   * - `capacity`: a higher load was tried, and no step gave more throughput
+   * - `about`: the throughput levelled off, but another step gave slightly more, or no higher load was tried
+   * - `at-least`: the load generator or other programs were the limit, the calibration ended while the throughput was rising, or one of its steps gave clearly more
    * - `of-load`: the load was stated
    */
-  readonly kind: 'capacity' | 'at-least' | 'of-load'
+  readonly kind: 'capacity' | 'about' | 'at-least' | 'of-load'
   readonly openRequests: number
 }
 
 /** A step is short, so a smaller lead can be noise. */
 const STEP_LEAD_MAX = 1.25
+/** A smaller gain in the last step counts as level. */
+const LAST_RISE_MAX = 1.1
 
 export function throughputClaim({
   plan,
   calibration,
   bottleneck,
   phases,
+  headline,
   machineFindings = [],
-}: Pick<BenchResult, 'machineFindings' | 'plan' | 'calibration' | 'bottleneck' | 'phases'>): ThroughputClaim {
+}: Pick<
+  BenchResult,
+  'machineFindings' | 'plan' | 'calibration' | 'bottleneck' | 'phases' | 'headline'
+>): ThroughputClaim {
   const openRequests = openRequestsOf(calibration ? atLevel(plan, calibration) : plan)
   if (bottleneck?.cause === 'load-generator' || otherShareOf({ machineFindings }) !== null)
     return { kind: 'at-least', openRequests }
   if (calibration === undefined) return { kind: 'of-load', openRequests }
-  const measured = phases.find(({ name }) => name === CAPACITY)?.opsPerSecond ?? 0
-  const isHighest = calibration.steps.every(({ opsPerSecond }) => opsPerSecond <= STEP_LEAD_MAX * measured)
-  return { kind: calibration.end === 'plateau' && isHighest ? 'capacity' : 'at-least', openRequests }
+  const measured = fullLoadThroughput({ phases, headline })
+  const others = calibration.steps.filter((step) => step.openRequests !== openRequests)
+  const best = Math.max(0, ...others.map(({ opsPerSecond }) => opsPerSecond))
+  const hasHigherLoad = others.some((step) => step.openRequests > openRequests)
+  const isRising = !hasHigherLoad && measured > LAST_RISE_MAX * best
+  if (calibration.end !== 'plateau' || isRising || best > STEP_LEAD_MAX * measured)
+    return { kind: 'at-least', openRequests }
+  return { kind: hasHigherLoad && best <= measured ? 'capacity' : 'about', openRequests }
+}
+
+/** In operations per second. After several runs, this is their mean, as in the headline. */
+export function fullLoadThroughput({ phases, headline }: Pick<BenchResult, 'phases' | 'headline'>): number {
+  const stated = headline.find(({ unit, phase }) => unit === 'ops/s' && phase === CAPACITY)?.value
+  return stated ?? phases.find(({ name }) => name === CAPACITY)?.opsPerSecond ?? 0
 }

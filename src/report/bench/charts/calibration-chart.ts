@@ -3,7 +3,7 @@ import { counted, grouped, latencyText, rateText } from '../../../base/text/numb
 import { CAPACITY } from '../../../config/profile/phase-name.ts'
 import type { BenchResult } from '../../../harness/measure/bench-result.ts'
 import type { Calibration } from '../../../harness/measure/calibration/plateau-search.ts'
-import { throughputClaim } from '../../../harness/measure/calibration/throughput-claim.ts'
+import { fullLoadThroughput, throughputClaim } from '../../../harness/measure/calibration/throughput-claim.ts'
 import { linearAxis } from '../../document/axis.ts'
 import { chart, right, table, type Chart } from '../../document/document.ts'
 
@@ -23,7 +23,7 @@ export function calibrationChart(result: BenchResult, rowsMax = Infinity): Chart
   const rows = calibration.steps.map((step) => {
     const { opsPerSecond, p50Us } =
       step.openRequests === chosen
-        ? { opsPerSecond: full.opsPerSecond, p50Us: (full.write ?? full).latencyUs.p50 }
+        ? { opsPerSecond: fullLoadThroughput(result), p50Us: (full.write ?? full).latencyUs.p50 }
         : step
     const latency = p50Us === null ? '-' : latencyText(p50Us)
     return {
@@ -37,7 +37,7 @@ export function calibrationChart(result: BenchResult, rowsMax = Infinity): Chart
   const end = Math.max(rowsMax, calibration.steps.findIndex(({ openRequests }) => openRequests === chosen) + 2)
   const heads = { name: 'open requests', beside: `${full.write === null ? 'read' : 'write'} p50` }
   return chart({
-    finding: `Full load is ${counted(chosen, 'open request')}: ${CALIBRATION_ENDS[calibration.end]}`,
+    finding: `Full load is ${counted(chosen, 'open request')}: ${whyChosen(calibration, chosen)}`,
     how: 'Throughput by open requests. The other steps are short, so their figures are rough.',
     drawing: {
       kind: 'rows',
@@ -52,4 +52,9 @@ export function calibrationChart(result: BenchResult, rowsMax = Infinity): Chart
       rows.map((row) => [row.name, row.result, row.beside]),
     ),
   })
+}
+
+function whyChosen({ end, steps }: Calibration, chosen: number): string {
+  const isHighest = steps.every(({ openRequests }) => openRequests <= chosen)
+  return end === 'plateau' && isHighest ? 'no higher load was tried' : CALIBRATION_ENDS[end]
 }
