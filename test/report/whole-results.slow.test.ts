@@ -135,7 +135,7 @@ describe('a comparison', () => {
 
   test.each([
     [2, /^new\.cfg is about twice as fast: 40,\d00 instead of 19,900 ops\/s\./],
-    [1.3, /^new\.cfg is 3\d % faster: 26,\d00 instead of 19,900 ops\/s\./],
+    [1.3, /^new\.cfg is (about )?3\d % faster: 26,\d00 instead of 19,900 ops\/s\./],
     [7, /^new\.cfg is about 7(\.\d)? times as fast: /],
   ])('words a factor of %d', (factor, sentence) => {
     expect(answerOf(comparisonExample({ factor }))).toMatch(sentence)

@@ -11,12 +11,13 @@ const TWICE_MAX = 2.15
  *
  * @param metric `all.opsPerSecond`
  * @param ratio the new figure divided by the old one
- * @param hasSize false: without a number, because the figures beside it suggest another
+ * @param precision `none`: without a number, because the figures beside it suggest another
  */
-export function speedWords(metric: string, ratio: number, hasSize: boolean): string {
+export function speedWords(metric: string, ratio: number, precision: 'exact' | 'about' | 'none'): string {
+  const hasSize = precision !== 'none'
   const times = ratio < TWICE_MAX ? 'twice' : `${Number(ratio.toPrecision(2)).toLocaleString('en-US')} times`
   const much = Math.max(ratio, 1 / ratio) >= TIMES_MIN ? 'much ' : ''
-  const size = hasSize ? `${changeText(ratio).slice(1)} ` : much
+  const size = hasSize ? `${precision === 'about' ? 'about ' : ''}${changeText(ratio).slice(1)} ` : much
   const isTimes = hasSize && ratio >= TIMES_MIN
   if (metric === 'all.opsPerSecond')
     return isTimes ? `is about ${times} as fast` : `is ${size}${ratio > 1 ? 'faster' : 'slower'}`

@@ -1,5 +1,5 @@
 /** The verdicts of a comparison in plain words. */
-import { counted, grouped, insteadOf, percent } from '../../base/text/numbers.ts'
+import { changeText, counted, grouped, insteadOf, percent } from '../../base/text/numbers.ts'
 import { SUGGESTED_PAIRS_MAX } from '../../config/profile/comparison-defaults.ts'
 import { findCost, metricWords } from '../../harness/measure/metric.ts'
 import { isUntested, isBlind } from '../../tools/compare/arm.ts'
@@ -40,7 +40,6 @@ import {
   staleSentence,
 } from './failure-text.ts'
 import { equalSentences, gapSentences } from './side-gaps.ts'
-import { isDanger } from '../../config/lint/harm.ts'
 import { changedText, mainClause, needsNoVerdict, SPEED_NEUTRAL, tradeSentences } from './calculated-text.ts'
 
 /** The most important first. */
@@ -63,7 +62,7 @@ export function leadingComparison({ comparisons, trials }: CompareResult): ArmCo
   )[0]
 }
 
-/** The trade, in sentences without the last full stop: the failures that it survives, its speed, and what its settings are for. */
+/** The answer in sentences, without the last full stop. The measurement comes first, and the calculated effects follow it. */
 export function answerOf(result: CompareResult, comparison: ArmComparison): string {
   const { verdict, figures } = comparison
   const hasFigures = figures.some(({ ratio }) => ratio !== null)
@@ -81,13 +80,13 @@ export function answerOf(result: CompareResult, comparison: ArmComparison): stri
   const gaps = gapSentences(result.arms, { ...comparison, gaps: untold })
   const calculated = tradeSentences(armName(result.arms, comparison.arm), comparison.calculated)
   if (needsNoVerdict(result, comparison))
-    return [failures, calculated.length > 0 ? calculated : changeSentences(result, comparison), SPEED_NEUTRAL]
+    return [failures, SPEED_NEUTRAL, calculated.length > 0 ? calculated : changeSentences(result, comparison)]
       .flat()
       .join('. ')
   if (isDecidedByErrors(result, comparison) || isBlind(comparison))
-    return [...failures, ...calculated, ...gaps].join('. ')
+    return [...failures, ...gaps, ...calculated].join('. ')
   if (isUntested(comparison))
-    return [...failures, ...calculated, ...gaps, 'So the figures say nothing about this change'].join('. ')
+    return [...failures, ...gaps, 'So the figures say nothing about this change', ...calculated].join('. ')
   const own = comparison === leadingComparison(result) ? result.comparisons : [comparison]
   const equal = equalSentences(result.arms, own)
   const trade = hasFigures ? tradeOf(result, comparison) : speedSentence(result, comparison)
@@ -97,16 +96,8 @@ export function answerOf(result: CompareResult, comparison: ArmComparison): stri
   const answer = isHidden ? [...generator, ...(verdict === 'inconclusive' ? [] : [trade])] : [trade, ...generator]
   const doubt = isHidden ? [] : (openLossSentence(result, comparison) ?? [])
   const stalls = stallSentence(result, comparison) ?? []
-  const whole = (isSpeedFirst(result, comparison) ? [answer, stalls, calculated] : [calculated, answer, stalls]).flat()
+  const whole = [answer, stalls, calculated].flat()
   return [failures, equal, isUrgent ? [gaps, doubt, whole] : [doubt, whole, gaps]].flat(2).join('. ')
-}
-
-/** A confirmed speed, or another size of the ensemble, matters more than a calculated effect. A new danger matters most. */
-function isSpeedFirst(result: CompareResult, comparison: ArmComparison): boolean {
-  const { verdict, calculated } = comparison
-  const differs =
-    (verdict !== 'inconclusive' && verdict !== 'no-difference') || failureSentence(result, comparison) !== null
-  return differs && calculated?.addedFindings.some(isDanger) !== true
 }
 
 function changeSentences(result: CompareResult, comparison: ArmComparison): readonly string[] {
@@ -114,7 +105,7 @@ function changeSentences(result: CompareResult, comparison: ArmComparison): read
   return changed === null ? [] : [`${armName(result.arms, comparison.arm)} differs in ${changed}`]
 }
 
-/** The title of a page: one clause of the answer. */
+/** The title of a page: the measurement, and then the most important calculated effect. */
 export function headlineOf(result: CompareResult, comparison: ArmComparison): string {
   const { arm, verdict, calculated } = comparison
   const name = armName(result.arms, arm)
@@ -124,16 +115,26 @@ export function headlineOf(result: CompareResult, comparison: ArmComparison): st
   if (stale !== null) return `Clients get stale answers with ${stale}`
   if (isDecidedByErrors(result, comparison))
     return `Requests fail with ${verdict === 'worse' ? name : baselineName(result)}`
-  const clause = isSpeedFirst(result, comparison) ? null : mainClause(calculated)
-  if (clause !== null) return `${name} ${clause}`
+  const clause = mainClause(calculated)
+  const effect = failureSentence(result, comparison) ?? (clause === null ? [] : `${name} ${clause}`)
+  return [measuredTitle(result, comparison), effect].flat().join('. ')
+}
+
+function measuredTitle(result: CompareResult, comparison: ArmComparison): string {
+  const name = armName(result.arms, comparison.arm)
+  const both = `${baselineName(result)} and ${name}`
   if (needsNoVerdict(result, comparison)) return `${both} differ in nothing that acts on speed`
-  const ofSize = failureSentence(result, comparison) ?? scalingSentence(result, comparison)
-  if (ofSize !== null) return ofSize
-  if (verdict === 'inconclusive') return `No verdict on ${both}`
+  const scaling = scalingSentence(result, comparison)
+  if (scaling !== null) return scaling
+  if (comparison.verdict === 'no-difference') return `No measured difference between ${both}`
   const decided = largestEffects(comparison)
-  return decided.length === 0
-    ? `No measured difference between ${both}`
-    : `${name} ${decided.map(speedOf).join(', but ')}`
+  if (comparison.verdict !== 'inconclusive' && decided.length > 0)
+    return `${name} ${decided.map(speedOf).join(', but ')}`
+  const measured = shownFigures(comparison).filter(({ ratio }) => ratio !== null)
+  const figure = measured.find(excludesNoChange) ?? measured[0]
+  return figure === undefined || isUntested(comparison) || isBlind(comparison)
+    ? `No verdict on ${both}`
+    : `Inconclusive: ${name} ${reachedText(figure)}`
 }
 
 /** The largest confirmed gain and the largest confirmed loss, the larger one first. */
@@ -152,10 +153,10 @@ function tradeOf(result: CompareResult, comparison: ArmComparison): string {
   const onApache = [...apacheSentences(comparison.differences), ...readCostSentences(result.arms)]
   const hasSpeed = verdict !== 'inconclusive' && verdict !== 'no-difference'
   return [
-    failureSentence(result, comparison) ?? [],
     hasSpeed
       ? [speed, ...onApache, ...costs]
       : [...costs, speed, ...(mainClause(comparison.calculated) === null ? onApache : [])],
+    failureSentence(result, comparison) ?? [],
   ]
     .flat()
     .join('. ')
@@ -185,15 +186,23 @@ function speedSentence(result: CompareResult, comparison: ArmComparison, follows
     const same = first.metric === 'all.opsPerSecond' ? 'is as fast' : `has the same ${metricWords(first.metric)}`
     return `${verdict === 'inconclusive' ? 'Inconclusive: ' : ''}${name} ${same} as ${baselineName(result)}, within ${within}: ${bothOf(first)}`
   }
-  const reached = shown.metric === 'all.opsPerSecond' ? 'reached' : `had a ${metricWords(shown.metric)} of`
   const doubt = isSmall(shown, result)
     ? `which may be less or more than the ${within} that count as a difference`
     : `but ${counted(shown.pairs, 'pair')} cannot rule out chance`
-  return `${verdict === 'inconclusive' ? 'Inconclusive: ' : ''}${name} ${reached} ${bothOf(shown)}, ${doubt}`
+  return `${verdict === 'inconclusive' ? 'Inconclusive: ' : ''}${name} ${reachedText(shown)}, ${doubt}`
 }
 
+function reachedText(figure: ComparedFigure): string {
+  return `${figure.metric === 'all.opsPerSecond' ? 'reached' : `had a ${metricWords(figure.metric)} of`} ${bothOf(figure)}`
+}
+
+/** The table has the mean ratio of the pairs. A sentence has two medians, so its percentage is calculated from these. */
 function speedOf(figure: ComparedFigure): string {
-  return speedWords(figure.metric, figure.ratio ?? 1, !isApart(figure))
+  const ratio = figure.ratio ?? 1
+  if (isApart(figure)) return speedWords(figure.metric, ratio, 'none')
+  const [before = 0, after = 0] = [figure.baseline, figure.value].map((each) => Number((each ?? 0).toPrecision(3)))
+  const shown = before === 0 || before === after || isThrottled(figure) ? ratio : after / before
+  return speedWords(figure.metric, shown, changeText(shown) === changeText(ratio) ? 'exact' : 'about')
 }
 
 function bothOf(figure: ComparedFigure): string {

@@ -74,7 +74,9 @@ test('names each difference with its effect before the first trial', async () =>
 test('fits two ordinary files on one screen, and has the rest with --verbose', async () => {
   const { result, screen, text } = await compared({}, TUNED)
   expect(screen.trimEnd().split('\n').length, screen).toBeLessThanOrEqual(36)
-  expect(text).toMatch(/^new.cfg purges .* But it tolerates only shorter pauses.* Differences .* median .* Next/)
+  expect(text).toMatch(
+    /^With new.cfg, the change in throughput .*\. new.cfg purges .* But it tolerates only shorter pauses.* Differences .* median .* Next/,
+  )
   expect([screen, compareText(result, STYLE, false, true)].map((each) => each.includes('x tickTime'))).toEqual([
     false,
     true,
@@ -83,7 +85,9 @@ test('fits two ordinary files on one screen, and has the rest with --verbose', a
 
 test('gives the page a short title, and no undecided figure in bold', async () => {
   const page = htmlText(compareDocument((await compared({}, TUNED, { pairs: '3' })).result), pageAssets())
-  expect(page).toContain('<h1>new.cfg purges old snapshots before the disk fills</h1>')
+  expect(page).toMatch(
+    /<h1>Inconclusive: new.cfg reached \S+ instead of \S+ ops\/s\. new.cfg purges old snapshots before the disk fills<\/h1>/,
+  )
   expect(page).not.toMatch(/(class="value"|<strong|<h\d)>[^<]*\d %/)
 })
 
@@ -95,14 +99,17 @@ test.each<[Values, Values, RegExp]>([
   [{}, { maxClientCnxns: 2 }, /^new.cfg accepts fewer connections.*60 -> 2:/],
   [{}, { maxClientCnxns: 0 }, /^new.cfg accepts more connections.*Only in new.cfg.*max-client-cnxns-unlimited/],
   [{}, { '4lw.commands.whitelist': 'ruok,mntr' }, /^new.cfg [^:]*4lw.commands.whitelist/],
-])('opens the change from %j to %j with %s', async (before, after, opening) => {
-  expect((await compared(before, after)).text).toMatch(opening)
+])('follows the speed of the change from %j to %j with %s', async (before, after, effect) => {
+  const { text } = await compared(before, after)
+  const [speed = ''] = /^(Speed is not compared|With new.cfg, the change in throughput).*?\. /.exec(text) ?? []
+  expect(speed).not.toBe('')
+  expect(text.slice(speed.length)).toMatch(effect)
 })
 
 test('ends after one pair if nothing can act on speed, and offers no longer run', async () => {
   const { result, text } = await compared({}, { [PURGE]: 1, maxClientCnxns: 200 })
   expect(result.trials).toHaveLength(2)
-  expect(text).toMatch(/No difference can act on the speed.*Next.*: zktune diff/)
+  expect(text).toMatch(/^Speed is not compared.*Next.*: zktune diff/)
   expect(text).not.toMatch(/conclusive|more pairs/i)
 })
 

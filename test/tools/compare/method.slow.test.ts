@@ -29,7 +29,7 @@ describe('sides that divide the work differently', () => {
   test('open with the trade, and show no throttled rate', async () => {
     const { text, result } = await simulate(SIZES)
     expect(text).toMatch(
-      /^medium-cluster survives 2 failed servers instead of 1\. On servers with their own CPUs, .* estimated [67]\d % more reads\./,
+      /^On servers with their own CPUs, .* estimated [67]\d % more reads\..* medium-cluster survives 2 failed servers instead of 1\./,
     )
     expect(text).toMatch(/throughput 100 % 1[67]\d %/)
     expect(comparisonRecords(result)[0]?.slice(-3, -1)).toEqual([null, null])
