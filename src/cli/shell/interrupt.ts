@@ -8,14 +8,27 @@ interface SignalSource {
 /** `timeout` sends SIGTERM to the process, and then to its group. */
 const ECHO_MS = 1_000
 const MEASURING = ['bench', 'compare', 'recommend', 'rerun', 'verify']
-const READING = ['diff', 'doctor', 'explain', 'fsck', 'history', 'hosts', 'lint', 'profiles', 'report', 'workload']
+const READING = [
+  'diff',
+  'doctor',
+  'explain',
+  'fsck',
+  'history',
+  'hosts',
+  'knobs',
+  'lint',
+  'profiles',
+  'report',
+  'workload',
+]
 
 /**
- * Whether the command only reads files. It then works without a pause, so Node could not run a signal handler in time.
+ * Whether the command only reads files and calculates. It then works without a pause, so Node could not run a signal handler in time.
  * Without a handler, the operating system ends the process at once.
  */
 export function onlyReads(words: readonly string[]): boolean {
   const command = words.find((word) => !word.startsWith('-'))
+  if (command === 'recommend') return words.includes('--quick')
   return command !== undefined && READING.includes(command) && !words.includes('--fix')
 }
 

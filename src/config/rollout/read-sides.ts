@@ -12,6 +12,8 @@ import { serverValues } from './server-values.ts'
 
 type Views = readonly [ServerView, ...ServerView[]]
 
+/** The time for a plan grows with the third power of the number of servers. */
+const PLANNED_SERVERS_MAX = 62
 const UNKNOWN_LIST = standInList(3)
 
 /** `members` lacks a line that is unknown, or that Apache refuses. */
@@ -31,6 +33,12 @@ export function readSides(
 ): Sides | NoPlan {
   const old = viewsOf(before, releases?.[0])
   const next = viewsOf(after, releases?.[1])
+  const count = Math.max(...[...old, ...next].map(({ members }) => members.servers.length))
+  if (count > PLANNED_SERVERS_MAX)
+    return noPlan(
+      `The ensemble has ${count} servers, and zktune plans a rollout for at most ${PLANNED_SERVERS_MAX}.`,
+      'Check the server lines. If they are right, plan with a copy of the file that lists fewer servers.',
+    )
   const isKnown = [...old, ...next].every(hasWholeList)
   if (!isKnown && listText(old[0]) !== listText(next[0])) {
     const view = [...old, ...next].find((each) => !hasWholeList(each)) ?? old[0]

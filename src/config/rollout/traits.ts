@@ -40,8 +40,13 @@ const TRAITS: Readonly<Record<Trait, Holds>> = {
     container === undefined && unit === undefined && !jvm && /zookeeper[^/\\]*\.properties[^/\\]*$/i.test(file),
 }
 
+/** A checklist asks about each server many times, and a view of a large ensemble is slow to make. */
+const VIEWS = new WeakMap<StageServer, ServerView>()
+
 export function hasTrait(server: StageServer, trait: Trait): boolean {
-  return TRAITS[trait](server, new ServerView(server.files, server.release ?? RELEASE_ASSUMED))
+  const view = VIEWS.get(server) ?? new ServerView(server.files, server.release ?? RELEASE_ASSUMED)
+  VIEWS.set(server, view)
+  return TRAITS[trait](server, view)
 }
 
 /** Those that any server has in any stage. */

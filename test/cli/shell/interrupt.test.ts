@@ -2,7 +2,7 @@ import { EventEmitter } from 'node:events'
 
 import { expect, test } from 'vitest'
 
-import { Interrupt } from '../../../src/cli/shell/interrupt.ts'
+import { Interrupt, onlyReads } from '../../../src/cli/shell/interrupt.ts'
 import { ZktuneError } from '../../../src/base/kernel/errors.ts'
 
 function interruptWithLog(): { interrupt: Interrupt; log: string[] } {
@@ -50,4 +50,13 @@ test('takes the two SIGTERM of timeout for one request, and ignores SIGHUP under
   interrupt.listenTo(source, true)
   for (const signal of ['SIGHUP', 'SIGTERM', 'SIGTERM']) source.emit(signal)
   expect(log).toEqual(['first SIGTERM'])
+})
+
+test.each([
+  ['recommend zoo.cfg --quick', true],
+  ['diff old.cfg new.cfg', true],
+  ['recommend zoo.cfg', false],
+  ['lint --fix zoo.cfg', false],
+])('whether a signal ends "%s" without a handler: %s', (line, expected) => {
+  expect(onlyReads(line.split(' '))).toBe(expected)
 })
