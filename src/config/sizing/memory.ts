@@ -37,6 +37,12 @@ export function memoryFor(heapBytes: number): number {
   return upTo(MEMORY_STEP_BYTES, Math.max(heapBytes / HEAP_SHARE_MAX, heapBytes + BESIDE_HEAP_LEAST_BYTES))
 }
 
+/** As `memoryFor`, but it does not round up beyond a known memory size into which the heap fits. */
+export function memoryNeed(heapBytes: number, knownBytes: number | null): number {
+  const wanted = memoryFor(heapBytes)
+  return knownBytes !== null && fitsMemory(heapBytes, knownBytes) ? Math.min(wanted, knownBytes) : wanted
+}
+
 export function fitsMemory(heapBytes: number, memoryBytes: number): boolean {
   return heapBytes <= HEAP_SHARE_MAX * memoryBytes
 }

@@ -12,6 +12,7 @@ import { calculatedEnsemble, type NewEnsemble } from '../../report/recommend/fil
 import { lostInContainers, newServerFiles } from '../../report/recommend/files/new-server-files.ts'
 import { setupSteps } from '../../report/recommend/files/new-zoo-cfg.ts'
 import type { Recommendation } from '../../tools/recommend/decision/recommendation.ts'
+import { memoryShortage } from '../../tools/sizing/memory-shortage.ts'
 import { sizeName, sizeValue } from '../../tools/sizing/size-text.ts'
 import { missingDemand, type Sizing } from '../../tools/sizing/sizing.ts'
 import type { RecommendFlags } from '../call/options.ts'
@@ -62,8 +63,11 @@ function lintWarnings(ensemble: NewEnsemble): readonly string[] {
     .map(({ message, effect }) => `${message}. ${effect}`)
 }
 
-function sizeWarnings({ sizes, recommended }: Sizing): readonly string[] {
+function sizeWarnings(sizing: Sizing): readonly string[] {
+  const { sizes, recommended } = sizing
+  // The headline reports missing memory.
   return sizes
+    .filter(({ key }) => key !== 'container.memoryMiB' || memoryShortage(sizing) === null)
     .filter(
       ({ key, verdict, today }) => verdict === 'too-small' && (key !== 'size' || recommended.values.size === today),
     )

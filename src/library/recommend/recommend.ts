@@ -124,16 +124,11 @@ export async function plannedMeasurement(
   flags: RecommendFlags,
   caller: Caller,
 ): Promise<{ readonly plan: RunPlan; readonly space: SearchSpace | null; readonly request: RecommendRequest }> {
-  const request = readRequest(withAssignments(flags), caller)
+  const request = readRequest(flags, caller)
   if (request.loadPlan !== null) return { plan: request.loadPlan, space: null, request }
   refuseUnsavedCluster(request)
   const facts = await readFacts(request, caller)
-  const inputs = {
-    request,
-    facts,
-    proposals: propose(facts),
-    settings: request.resumed === null ? caller.settings : [],
-  }
+  const inputs = { request, facts, proposals: propose(facts) }
   const checked = taskOf(inputs)
   await using hosts = await openHosts(checked.task.plan, caller)
   const { plan, space } = onHosts(hosts, checked, inputs).task

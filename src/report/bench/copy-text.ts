@@ -45,13 +45,17 @@ const DOUBTS = [
   ['unchecked', 'is not checked for'],
 ] as const
 
-/** Follows the words "The copy": `matches production within 20 %`. */
+/** Follows the words "The copy": `matches production within 20 % in load and data; latency was not compared`. */
 export function copyLine(check: CopyCheck): string {
   const at = isAtOwnRate(check) ? '' : `, at ${significant(check.speed ?? 1, 2)} times its rate`
   const doubt = leadingDoubt(check)
   const speed = otherSpeedText(check)
   if (speed !== null) return doubt === null ? `has the load of production, but ${speed}` : `${speed}, and ${doubt}`
-  return doubt ?? `matches production within ${percent(COPY_TOLERANCE, 'whole')}${at}`
+  const uncompared = check.stages === undefined ? 'latency' : 'read latency'
+  return (
+    doubt ??
+    `matches production within ${percent(COPY_TOLERANCE, 'whole')} in load and data${at}; ${uncompared} was not compared`
+  )
 }
 
 function otherSpeedText({ stages }: CopyCheck): string | null {

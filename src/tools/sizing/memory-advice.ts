@@ -21,14 +21,17 @@ import {
   isHeapFarTooLarge,
   isHeapTooSmall,
   memoryFor,
+  memoryNeed,
   WORKING_BYTES,
 } from '../../config/sizing/memory.ts'
-import { withValues } from '../../config/sizing/provision.ts'
+import { withValues, type Provision } from '../../config/sizing/provision.ts'
 import { changeTo, CLIENT_FACTS, offerOf, periodsOf, TREE_FACTS } from './advice.ts'
 import type { Advice, AdviceInput, SizeChange } from './advice.ts'
+import { sizeValue } from './size-text.ts'
 
 const HEAP = 'jvm.heapMiB'
 const MEMORY = 'container.memoryMiB'
+export const MORE_MEMORY = 'more-memory'
 const CAPPED_STEP_MIB = 32
 const FILLS_HEAP = 'A JVM fills any heap with garbage, so its memory follows -Xmx and not the data.'
 
@@ -105,10 +108,15 @@ function largerHeap(input: AdviceInput, size: Advice['size'] & { readonly calcul
   }
   const neededBytes = memoryFor(size.calculated * MIB)
   const changes = [changeTo(input, HEAP, size.calculated), changeTo(input, MEMORY, neededBytes / MIB)]
-  const gain = `The data fits into the heap. It does not fit into any heap that ${sizeText(machineMiB * MIB)} of memory allow.`
+  const gain = `This much data needs a heap of ${sizeValue(HEAP, size.calculated)}, which does not fit into ${sizeValue(MEMORY, machineMiB)} of memory.`
   return {
     size,
-    offer: offerOf('more-memory', changes, gain, `Can each server get ${sizeText(neededBytes)} of memory?`),
+    offer: offerOf(
+      MORE_MEMORY,
+      changes,
+      gain,
+      `Can each server get ${sizeValue(MEMORY, neededBytes / MIB)} of memory?`,
+    ),
   }
 }
 
@@ -151,6 +159,11 @@ function liveHeapText({ production, provision }: AdviceInput, live: number): str
   return `The live heap is ${sizeText(live)} (${parts.join('; ')}). The heap is ${HEAP_PER_LIVE} times that plus ${sizeText(WORKING_BYTES)}, rounded up.`
 }
 
+export function neededMemoryMiB(heapMiB: number, provision: Provision | undefined): number {
+  const memoryMiB = provision?.values[MEMORY] ?? null
+  return memoryNeed(heapMiB * MIB, memoryMiB === null ? null : memoryMiB * MIB) / MIB
+}
+
 /** @param heap the advice on the heap */
 export function memoryAdvice(input: AdviceInput, heap: Advice): Advice {
   const { provision } = input
@@ -160,24 +173,26 @@ export function memoryAdvice(input: AdviceInput, heap: Advice): Advice {
   const { restsOn } = heap.size
   if (heapMiB === null)
     return { size: { key: MEMORY, today, calculated: null, verdict: 'unknown', why: 'The heap is unknown.', restsOn } }
-  const calculated = memoryFor(heapMiB * MIB) / MIB
+  const calculated = neededMemoryMiB(heapMiB, provision)
   const why = `Beside a heap of ${sizeText(heapMiB * MIB)}, the JVM needs memory for its collector, classes, threads and buffers.`
   const isLowerBound = provision.values[HEAP] === null && heap.size.isLowerBound === true
   const size = { key: MEMORY, today, calculated, isLowerBound, why, restsOn } as const
   if (today === null || memoryMiB === null) return { size: { ...size, verdict: 'unknown' } }
   if (memoryMiB !== today) return { size: { ...size, verdict: memoryMiB > today ? 'too-small' : 'larger-than-needed' } }
-  if (heap.offer?.name === 'more-memory')
+  if (heap.offer?.name === MORE_MEMORY)
     return { size: { ...size, calculated: null, verdict: 'too-small', why: heap.offer.gain } }
   if (provision.heapShare === null && !fitsMemory(heapMiB, memoryMiB)) {
     const tooSmall = { ...size, verdict: 'too-small' } as const
     if (provision.isMemoryLimit) return { size: tooSmall, change: changeTo(input, MEMORY, calculated) }
     if (heap.offer !== undefined && provision.values[HEAP] === heap.size.today) return { size: tooSmall }
     const gain = 'The server does not swap, and the kernel does not kill it, when the JVM has filled its heap.'
-    const question = `Can each server get ${sizeText(calculated * MIB)} of memory?`
-    return { size: tooSmall, offer: offerOf('more-memory', [changeTo(input, MEMORY, calculated)], gain, question) }
+    const question = `Can each server get ${sizeValue(MEMORY, calculated)} of memory?`
+    return { size: tooSmall, offer: offerOf(MORE_MEMORY, [changeTo(input, MEMORY, calculated)], gain, question) }
   }
   // The memory of a heap that zktune has not seen may be larger.
   if (provision.values[HEAP] === null) return { size: { ...size, verdict: 'unknown' } }
+  // A heap that takes a very large share of the memory leaves the JVM less than the calculation allows for.
+  if (memoryMiB < calculated) return { size: { ...size, verdict: 'unknown' } }
   const canShrink = provision.isMemoryLimit && provision.heapShare === null && heap.size.verdict !== 'unknown'
   if (!canShrink || heap.offer !== undefined || !isFarTooLarge(memoryMiB, calculated))
     return { size: { ...size, verdict: 'enough' } }

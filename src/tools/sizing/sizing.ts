@@ -1,5 +1,5 @@
 /** The sizes of an ensemble by calculation alone. */
-import { GIB, MIB } from '../../base/kernel/units.ts'
+import { GIB } from '../../base/kernel/units.ts'
 import { sizeText } from '../../base/text/numbers.ts'
 import { defaultNumber, findKnob } from '../../config/catalogue/catalogue.ts'
 import type { ValueChange } from '../../config/deployment/fix.ts'
@@ -10,7 +10,6 @@ import { FACT_KINDS } from '../../config/production/fact-kinds.ts'
 import type { Production } from '../../config/production/production.ts'
 import { ASSUMED_ZNODE_DATA_BYTES, diskDemand, liveHeapPerServer, treeIn } from '../../config/sizing/demand.ts'
 import { PURGE_HOURS, volumeFor } from '../../config/sizing/disk.ts'
-import { memoryFor } from '../../config/sizing/memory.ts'
 import {
   downCount,
   LOG_VOLUME_KEY,
@@ -26,7 +25,7 @@ import { offerOf, todayOf } from './advice.ts'
 import type { Advice, Adviser, CalculatedSize, OfferFacts, SizeChange, SizeOffer } from './advice.ts'
 import { logVolumeAdvice, purgeAdvice, volumeAdvice } from './disk-advice.ts'
 import { addressLimitAdvice, connectionLimitAdvice, initLimitAdvice, openFilesAdvice } from './limit-advice.ts'
-import { heapAdvice, memoryAdvice } from './memory-advice.ts'
+import { heapAdvice, memoryAdvice, neededMemoryMiB } from './memory-advice.ts'
 import { offerFacts, withoutGuessedChange } from './offer-facts.ts'
 import { serverCountAdvice } from './server-count-advice.ts'
 import { evidenceOf, type SizeEvidence } from './size-evidence.ts'
@@ -65,7 +64,7 @@ const onPurge = (volume: SizedKey): Dependence => ({
 const FOLLOWS: Partial<Record<SizedKey, Dependence>> = {
   'container.memoryMiB': {
     key: 'jvm.heapMiB',
-    sizeFor: (_, { values }) => memoryFor((values['jvm.heapMiB'] ?? 0) * MIB) / MIB,
+    sizeFor: (_, provision) => neededMemoryMiB(provision.values['jvm.heapMiB'] ?? 0, provision),
   },
   [VOLUME_KEY]: onPurge(VOLUME_KEY),
   [LOG_VOLUME_KEY]: onPurge(LOG_VOLUME_KEY),

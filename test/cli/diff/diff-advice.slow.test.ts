@@ -13,7 +13,15 @@ import { zktune } from '../zktune.ts'
 const MEMBERS = [1, 2, 3].map((id) => `server.${id}=zk${id}:2888:3888:participant`)
 
 function promise(metric: string, unit: Prediction['unit'], promised: number): Prediction {
-  return { metric, unit, today: 3 * promised, promised, basis: 'measured', effect: 'better' }
+  return {
+    metric,
+    unit,
+    today: 3 * promised,
+    promised,
+    basis: 'measured',
+    sources: { today: 'test-servers', recommended: 'test-servers' },
+    effect: 'better',
+  }
 }
 
 /** A recommendation for 100 writes a second, with these fields in its result. */

@@ -204,3 +204,32 @@ test('gives the memory one value if a stated heap stays', async () => {
   expect(others).toEqual([screen])
   expect(page).not.toContain('needs a heap of')
 })
+
+test.each([
+  ['new servers', ['--servers', '3'], /Your steps 1\. Give each server at least 11 GiB of memory\./],
+  ['a file', ['zoo.cfg'], /Next: Give each server at least 11 GiB of memory\. Then: .* --accept more-memory/],
+])('too little memory for %s is the headline and the first step', async (_, words, step) => {
+  const folder = folderWith({ 'zoo.cfg': ZOO_CFG })
+  const named = words.map((word) => (word === 'zoo.cfg' ? join(folder, word) : word))
+  const sizes = ['--tree', '2000000x1KiB', '--memory', '4GiB']
+  const { stdout } = await zktune('recommend', ...named, '--quick', ...sizes, '--output', join(folder, 'out'))
+  expect(stdout).toMatch(/^4 GiB of memory is not enough: this much data needs 11 GiB\./)
+  expect(stdout.replaceAll(/\s+/g, ' ')).toMatch(step)
+})
+
+test.each(['4GB', '3800MiB', '6GB'])(
+  'a memory of %s that is called enough is at least the stated need',
+  async (memory) => {
+    const { sizes } = await quick({}, `--tree 1000000x1KiB --memory ${memory} --heap 2816MiB`)
+    const size = sizes.find(({ key }) => key === 'container.memoryMiB')
+    expect(size?.verdict).toBe('enough')
+    expect(size?.withCalculated?.value ?? size?.calculated).toBeLessThanOrEqual(size?.today ?? 0)
+  },
+)
+
+test('a file with 301 voters gets its advice, and a checklist that says why it has no steps', async () => {
+  const members = Array.from({ length: 301 }, (_, at) => `server.${at + 1}=zk${at + 1}:2888:3888`)
+  const { changes, read } = await quick({ 'zoo.cfg': [...ZOO_CFG.slice(0, -3), ...members] }, 'zoo.cfg')
+  expect(changes.map(({ key }) => key)).toContain('autopurge.purgeInterval')
+  expect(read('plan/CHECKLIST.md')).toContain('zktune plans a rollout for at most 62')
+})

@@ -1,6 +1,7 @@
 import { expect, test, vi } from 'vitest'
 import { UNKNOWN_PRODUCTION } from '../../../src/config/production/production.ts'
 import type { RecommendFlags } from '../../../src/library/call/options.ts'
+import { readPlan } from '../../../src/library/plan/plan-source.ts'
 import { openChoices } from '../../../src/library/recommend/open-choices.ts'
 import { markdownText } from '../../../src/report/document/markdown.ts'
 import { terminalText } from '../../../src/report/document/terminal.ts'
@@ -18,7 +19,6 @@ import {
   searchRow,
 } from '../../report/recommend/recommendation-example.ts'
 import { screenText } from './recommended.ts'
-import { readPlan } from '../../../src/library/plan/planner.ts'
 
 const EXAMPLE = recommendationWith({ kind: 'already-fine', gain: null })
 const TLS = ['tls-client', 'mtls-everything']
@@ -84,7 +84,7 @@ test('gives the speed of new servers once', async () => {
     race: { ...EXAMPLE.race, importance: null },
     outlook: { changes: [], sizes: [], figures: [same] },
   }
-  expect(fileSpeedText(raced)).toMatch(/^With these files: .*6,000 ops/)
+  expect(fileSpeedText(raced)).toMatch(/^With these files, on the test servers: .*6,000 ops/)
   expect(fileSpeedText({ ...raced, choices })).toBe('')
 })
 

@@ -250,11 +250,18 @@ describe('snapCount', () => {
 
 test('trials on the built-in engine leave the disk to the formulas for Apache, and mark their own figures', async () => {
   const { screen, recommendation } = await adviceFor({ figures: BUSY, isBuiltin: true })
-  expect(screen).toMatch(/^disk space +no limit +\S+ GiB$/m)
+  expect(screen).toMatch(/^disk space +no limit +\S+ GiB +calculated$/m)
   expect(screen).toMatch(/^throughput in use .*built-in engine$/m)
   const measured = recommendation.outlook?.figures.filter(({ basis }) => basis === 'measured') ?? []
   expect(measured.map(({ metric }) => metric)).toContain('restart.withData')
   expect(measured.filter(({ metric, isOfBuiltin }) => isOfBuiltin !== true || metric.startsWith('disk'))).toEqual([])
+})
+
+test('shows the latency that a saved record of production has, and not that of the test servers', async () => {
+  const { screen, recommendation } = await adviceFor({ figures: { ...BUSY, writeLatencyMs: 12 } })
+  expect(screen).toMatch(/^your servers .*\n.*\nwrite latency +12 ms /m)
+  const figure = recommendation.outlook?.figures.find(({ metric }) => metric === 'write.inServer')
+  expect([figure?.today, figure?.sources.today]).toEqual([12_000, 'production'])
 })
 
 describe('a lower syncLimit', () => {

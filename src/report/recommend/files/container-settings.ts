@@ -25,6 +25,7 @@ export interface ContainerInput {
   /** The keys whose value zktune does not know. */
   readonly unknown: readonly string[]
   readonly heapMiB: number
+  readonly memoryMiB: number
   /** Including the heap. They can hold secrets. */
   readonly jvmOptions: readonly string[]
   /** Sentences about options that the user must add. */

@@ -12,6 +12,7 @@ import { settingOrigin } from '../../../config/profile/origin.ts'
 import { dataLossIn } from '../../../config/releases/release-notice.ts'
 import { listedChanges } from '../../../tools/recommend/decision/proposal.ts'
 import type { MeasuredRecommendation } from '../../../tools/recommend/decision/recommendation.ts'
+import { neededMemoryMiB } from '../../../tools/sizing/memory-advice.ts'
 import type { ContainerFile, ContainerInput } from './container-settings.ts'
 import { dockerCompose } from './docker-compose.ts'
 import { collectorOptions, heapOptions, jvmProperties, recommendedHeap } from './java-env.ts'
@@ -54,6 +55,7 @@ export function containerInput(
     plan,
     zookeeperVersion: imageRelease(recommendation),
     heapMiB,
+    memoryMiB: neededMemoryMiB(heapMiB, recommendation.sizing?.recommended),
     cores: plan.hardware?.cores ?? null,
     isOfProfiles: changed === null,
     unknown: [...(server?.knowledge.keys.keys() ?? [])].filter((key) => !settings.has(key)),

@@ -7,6 +7,8 @@ import { voterCount } from '../../../config/sizing/provision.ts'
 import type { ServerPlan } from '../../../tools/recommend/facts/new-servers.ts'
 import { listedChanges } from '../../../tools/recommend/decision/proposal.ts'
 import type { MeasuredRecommendation } from '../../../tools/recommend/decision/recommendation.ts'
+import { neededMemoryMiB } from '../../../tools/sizing/memory-advice.ts'
+import { memoryShortage, type MemoryShortage } from '../../../tools/sizing/memory-shortage.ts'
 import { NEW_SETTINGS } from '../../../tools/sizing/provision-of.ts'
 import type { Sizing } from '../../../tools/sizing/sizing.ts'
 import {
@@ -26,6 +28,10 @@ export interface NewEnsemble extends Omit<ServerPlan, 'settings'> {
   /** The lines of zoo.cfg, without hosts, ports and key stores. They can hold secrets. */
   readonly settings: readonly CommentedSetting[]
   readonly heap: HeapAdvice
+  /** The memory that each server needs. */
+  readonly memoryMiB: number
+  /** Null if the stated memory is enough, or if none is stated. */
+  readonly shortage: MemoryShortage | null
   /** Without the heap. */
   readonly jvmOptions: readonly string[]
   readonly jvmComments: readonly string[]
@@ -42,7 +48,8 @@ const WITHOUT_PROFILE: Omit<ServerPlan, 'voters' | 'observers'> = {
 }
 
 export function measuredEnsemble(recommendation: MeasuredRecommendation): NewEnsemble {
-  const { recommendedPlan: plan, zookeeperVersion, race } = recommendation
+  const { recommendedPlan: plan, zookeeperVersion, race, sizing } = recommendation
+  const heap = recommendedHeap(recommendation)
   const { voters, observers, clients, splitsLog } = plan
   const logFolder =
     listedChanges(recommendation).find(({ key }) => key === 'dataLogDir')?.to ?? race.start.get('dataLogDir')
@@ -57,7 +64,9 @@ export function measuredEnsemble(recommendation: MeasuredRecommendation): NewEns
     splitsLog,
     zookeeperVersion,
     settings: settingsOf(plan, changes, zookeeperVersion),
-    heap: recommendedHeap(recommendation),
+    heap,
+    memoryMiB: neededMemoryMiB(heap.heapMiB, sizing?.recommended),
+    shortage: memoryShortage(sizing),
     jvmOptions: [...collectorOptions(plan), ...propertyOptions(plan)],
     jvmComments: jvmEvidence(recommendation),
   }
@@ -78,6 +87,8 @@ export function calculatedEnsemble(sizing: Sizing, zookeeperVersion: string, pla
     zookeeperVersion,
     settings: settingsOf(plan, changes, zookeeperVersion),
     heap: heapMiB === advice.heapMiB ? advice : { heapMiB, why: 'from your inputs' },
+    memoryMiB: neededMemoryMiB(heapMiB, recommended),
+    shortage: memoryShortage(sizing),
     jvmOptions: [...GC_OPTIONS, ...propertyOptions(plan)],
     jvmComments: [],
   }

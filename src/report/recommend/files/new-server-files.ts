@@ -37,6 +37,7 @@ export function calculatedContainers(ensemble: NewEnsemble, volumeGiB: number): 
     zookeeperVersion,
     unknown: [],
     heapMiB: heap.heapMiB,
+    memoryMiB: ensemble.memoryMiB,
     jvmOptions: [...heapOptions(heap.heapMiB), ...ensemble.jvmOptions],
     jvmNotes: [],
     cores: null,

@@ -1,5 +1,3 @@
-import { MIB } from '../../../base/kernel/units.ts'
-import { memoryFor } from '../../../config/sizing/memory.ts'
 import { propertyLine } from '../../../config/zoocfg/properties.ts'
 import {
   CLIENT_PORT,
@@ -29,7 +27,7 @@ const SERVES = `exec 5<>/dev/tcp/127.0.0.1/${CLIENT_PORT} && echo srvr >&5 && gr
 const LEADS = `grep -qsE ':${QUORUM_PORT.toString(16).toUpperCase().padStart(4, '0')} [0-9A-F:]+ 01 ' /proc/net/tcp /proc/net/tcp6`
 
 export function statefulSet(input: ContainerInput): ContainerFile {
-  const { plan, zookeeperVersion, heapMiB } = input
+  const { plan, zookeeperVersion, memoryMiB } = input
   const held = heldSettings(input, {
     refusal: (key, value) =>
       key === 'reconfigEnabled' && value === 'true'
@@ -59,7 +57,7 @@ export function statefulSet(input: ContainerInput): ContainerFile {
     }
     return { metadata: { name }, spec }
   }
-  const memory = `${memoryFor(heapMiB * MIB) / MIB}Mi`
+  const memory = `${memoryMiB}Mi`
   const probe = input.settings.get('leaderServes') === 'no' ? `${SERVES} || ${LEADS}` : SERVES
   const container = {
     name: 'zookeeper',

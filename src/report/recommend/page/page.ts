@@ -74,7 +74,7 @@ export interface PageParts {
 /** Without its title and its warnings. */
 export function firstPage(recommendation: Recommendation, parts: PageParts): Document {
   const { changed, accept, steps } = parts
-  const { running, latency, sizing } = recommendation
+  const { running, latency } = recommendation
   const measured = isMeasured(recommendation) ? recommendation : null
   const isNew = measured !== null && isForNewServers(measured) && hasConfiguration(measured)
   const relevance = measured && paragraph(relevanceText(measured))
@@ -88,14 +88,7 @@ export function firstPage(recommendation: Recommendation, parts: PageParts): Doc
     changeSections(recommendation, changed),
     measured && headlineGain(measured) === undefined ? paragraph(fileSpeedText(measured)) : null,
     isAboutOffers ? null : relevance,
-    hasSizesFirst(recommendation)
-      ? section(
-          'Your servers',
-          sizesOf(recommendation, { isDense: false, outlookRows: hasCopy(recommendation) ? 'essential' : 'all' }),
-          measured === null && sizing !== null ? paragraph(demandText(sizing.production)) : null,
-          warnings(notesOf(recommendation), 'Note'),
-        )
-      : null,
+    hasSizesFirst(recommendation) ? sizeSections(recommendation, isNew) : null,
     measured && [pricedChoices(measured), apacheHint(measured, parts.onApache), conditionsSection(measured)],
     running && runningSummary(recommendation, running),
     isNew ? setupBlocks(setupSteps(measuredEnsemble(measured))) : null,
@@ -106,6 +99,20 @@ export function firstPage(recommendation: Recommendation, parts: PageParts): Doc
     ),
     offerSections(recommendation, accept, isAboutOffers ? relevance : null),
     section('Next steps', steps),
+  ]
+}
+
+function sizeSections(recommendation: Recommendation, isNew: boolean): Document {
+  const { sizing } = recommendation
+  const detail = { isDense: false, outlookRows: hasCopy(recommendation) ? 'essential' : 'all' } as const
+  return [
+    section(
+      isNew ? 'New servers' : 'Your servers',
+      sizesOf(recommendation, detail, ['your servers']),
+      !isMeasured(recommendation) && sizing !== null ? paragraph(demandText(sizing.production)) : null,
+      warnings(notesOf(recommendation), 'Note'),
+    ),
+    isNew ? null : section('Test servers', sizesOf(recommendation, detail, ['test servers'])),
   ]
 }
 
@@ -164,7 +171,7 @@ export function appendix(
     section('Other profiles', measured && priceChart(measured)),
     section(
       'Further figures',
-      hasCopy(recommendation) ? outlookTable({ ...shownOutlook(recommendation), sizes: [] }, 'others') : null,
+      hasCopy(recommendation) ? outlookTable({ ...shownOutlook(recommendation), sizes: [] }, 'others', measured) : null,
     ),
     troubleSection(recommendation),
     section('Latency', latencyDocument(latency)),

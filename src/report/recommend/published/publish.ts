@@ -1,6 +1,7 @@
 /** A recommendation in its published form. */
 import { assert } from '../../../base/kernel/assert.ts'
 import { endingOf } from '../../../tools/recommend/decision/ending.ts'
+import { sourceOfRow } from '../../../tools/recommend/decision/outlook/value-source.ts'
 import {
   isWithdrawn,
   listedChanges,
@@ -105,7 +106,7 @@ export function publishedTrials(recommendation: MeasuredRecommendation): Recomme
     ...(isWithdrawn(recommendation) ? { withdrawn: listedChanges(recommendation, 'withdrawn').map(plainChange) } : {}),
     ending: savedEnding ?? endingOf(recommendation),
     ...releasedFields(recommendation),
-    rows: race.rows,
+    rows: race.rows.map((row) => ({ ...row, valueSource: sourceOfRow(row) })),
     ...(race.gcShare !== undefined && { gcShare: race.gcShare }),
     importance: race.importance ?? [],
     start: Object.fromEntries(race.start),

@@ -6,6 +6,7 @@ import type { ReleaseNotice } from '../../../config/releases/release-notice.ts'
 import type { RemoteMeasurement, TrialResults } from '../../../tools/recommend/decision/evidence.ts'
 import type { TrackedFinding } from '../../../tools/recommend/decision/lint/finding-states.ts'
 import type { Outlook, Prediction } from '../../../tools/recommend/decision/outlook/prediction.ts'
+import type { ValueSource } from '../../../tools/recommend/decision/outlook/value-source.ts'
 import type { DecidedProposal } from '../../../tools/recommend/decision/proposal.ts'
 import type { Ending, RehearsedChanges } from '../../../tools/recommend/decision/recommendation.ts'
 import type { Remedy } from '../../../tools/recommend/decision/remedy.ts'
@@ -123,7 +124,7 @@ export interface RemoteAdvice extends WithRules, RunningEnsemble {
 export interface RecommendDocument
   extends WithRules, ReleasedFields, Omit<TrialResults, 'race' | 'today' | 'savedFields'>, Pick<RaceResult, 'gcShare'> {
   /** One for each candidate of the race. Absent before release 0.9.0. */
-  readonly rows?: readonly RaceRow[]
+  readonly rows?: readonly PublishedRow[]
   /** The starting file; null without one. */
   readonly startFile: string | null
   /** The ending of the whole recommendation; absent in the results of earlier releases. */
@@ -146,4 +147,9 @@ export interface RecommendDocument
   readonly trials: number
   /** The same in trials of full length, as the budget counts them. */
   readonly spentTrials: number
+}
+
+interface PublishedRow extends RaceRow {
+  /** Where the effects of the row come from. Absent in results of releases before 0.10.0. */
+  readonly valueSource?: ValueSource
 }

@@ -1,6 +1,14 @@
 /** The inverse of `publishedRecommendation`, for the results of all releases. It decides nothing again. */
 import { acceptedChanges } from '../../../config/deployment/offer.ts'
 import { lintParts } from '../../../tools/recommend/decision/fact-proposals.ts'
+import {
+  scaledFromProduction,
+  sourcesOfSize,
+  type OutlookSize,
+  type Prediction,
+} from '../../../tools/recommend/decision/outlook/prediction.ts'
+import { hasOwnLatencies } from '../../../tools/recommend/decision/outlook/promised-latency.ts'
+import type { ValueSources } from '../../../tools/recommend/decision/outlook/value-source.ts'
 import { positionOf } from '../../../tools/recommend/decision/position.ts'
 import {
   offerParts,
@@ -15,6 +23,7 @@ import { isMade } from '../../../tools/recommend/race/cost-rule.ts'
 import type { RaceResult } from '../../../tools/recommend/race/race-result.ts'
 import { figureText } from '../../../tools/recommend/race/row-text.ts'
 import { SEARCH_OFFER } from '../../../tools/recommend/search/wide-search.ts'
+import { isInServer } from '../../../tools/recommend/trials/metric-effect.ts'
 import type { LoggedTrial } from '../../../tools/recommend/trials/trial-log.ts'
 import type { PublishedHead, PublishedRecommendation, RecommendDocument, RemoteAdvice } from './published-result.ts'
 import { adviceOfJoint, rowsOfReleased, startFiguresOf } from './released-rows.ts'
@@ -141,9 +150,28 @@ function factsOf({
     lint,
     running: null,
     ...(targets.length > 0 && { targets }),
-    ...(outlook && { outlook }),
-    ...(predictions && { predictions }),
+    ...(outlook && {
+      outlook: {
+        ...outlook,
+        sizes: outlook.sizes.map((size) => ({ sources: sourcesOfSize(size), ...(size as Unsourced<OutlookSize>) })),
+        figures: outlook.figures.map((figure) => withSources(figure, latency)),
+      },
+    }),
+    ...(predictions && { predictions: predictions.map((figure) => withSources(figure, latency)) }),
   }
+}
+
+/** Results of releases before 0.10.0 do not record where their values come from. */
+type Unsourced<Value> = Omit<Value, 'sources'> & { readonly sources?: ValueSources }
+
+function withSources(figure: Unsourced<Prediction>, latency: Recommendation['latency']): Prediction {
+  if (figure.sources !== undefined) return { ...figure, sources: figure.sources }
+  const source = figure.basis === 'calculated' ? 'calculated' : 'test-servers'
+  const known: Prediction = {
+    ...figure,
+    sources: { today: source, recommended: figure.isUntested ? 'not-measured' : source },
+  }
+  return isInServer(figure.metric) && hasOwnLatencies(latency) ? scaledFromProduction(known) : known
 }
 
 function ruledChanges({ derived, mends }: RemoteAdvice | RecommendDocument): readonly ListedChange[] {

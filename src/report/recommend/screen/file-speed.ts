@@ -38,7 +38,7 @@ export function fileSpeedText(recommendation: MeasuredRecommendation): string {
       ? []
       : `; ${metricWords(metric)} ${latencyText(us)} at ${rounded(ratePerSecond)}/s`
   })
-  return `${subject}: ${full}${latency}.`
+  return `${subject}, on the test servers: ${full}${latency}.`
 }
 
 /** Without the rows that would only repeat `fileSpeedText` and the table of the race. */

@@ -29,9 +29,11 @@ import { valueText } from '../../../tools/recommend/trials/metric-effect.ts'
 import { BUSY_SHARE } from '../../../tools/recommend/trials/survey.ts'
 import { MEDIANS } from '../../../tools/recommend/trials/tests.ts'
 import { figuresText } from '../../../tools/recommend/trials/worth.ts'
+import { memoryShortage, shortageText } from '../../../tools/sizing/memory-shortage.ts'
 import { slowAnswer } from '../../config/latency/latency-document.ts'
 import type { RecommendedDeployment } from '../files/recommended-deployment.ts'
 import { hasDemand, sizingHeadline } from '../sizing/sizing-section.ts'
+import { sourceSuffix } from '../source-labels.ts'
 import { isCapacity, USED_THROUGHPUT } from '../throughput-text.ts'
 import { dangerHeadlines, dangersOf } from './dangers.ts'
 import { newServersAnswer } from './new-servers-screen.ts'
@@ -61,7 +63,9 @@ export function headlineOf(recommendation: Recommendation, changed: RecommendedD
   const advice = adviceText(recommendation, hasDoubt, changed)
   const asked = recommendation.proposals.filter(({ source, decision }) => source === 'target' && decision === 'applied')
   const forTargets = `You asked for ${listed(asked.map(({ name }) => name))}`
+  const shortage = memoryShortage(sizing)
   return [
+    shortage === null ? '' : shortageText(shortage),
     ...dangers,
     untriedText(recommendation),
     ...(asked.length > 0 ? [forTargets, advice, sizes, slow] : [sizes, slow, advice]),
@@ -111,6 +115,10 @@ function adviceText(recommendation: Recommendation, hasDoubt: boolean, changed: 
 }
 
 function gainClause(gain: Prediction, recommendation: Recommendation): string {
+  return gainValues(gain, recommendation) + sourceSuffix(gain.sources)
+}
+
+function gainValues(gain: Prediction, recommendation: Recommendation): string {
   const { metric, before, after } = bothOf(gain)
   if (metric === USED_CAPACITY && isMeasured(recommendation) && !isCapacity(recommendation))
     return `${USED_THROUGHPUT} ${insteadOf(valueText(metric, after), valueText(metric, before))}`

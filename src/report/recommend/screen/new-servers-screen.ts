@@ -1,10 +1,10 @@
 /** The opening of the answer to `--quick` for new servers. New servers have no values of today to compare with. */
-import { MIB } from '../../../base/kernel/units.ts'
 import { counted, dateText } from '../../../base/text/numbers.ts'
-import { memoryFor } from '../../../config/sizing/memory.ts'
 import { VOLUME_KEY } from '../../../config/sizing/provision.ts'
 import type { NewServers, SetupStep } from '../../../tools/recommend/facts/new-servers.ts'
 import type { Recommendation } from '../../../tools/recommend/decision/recommendation.ts'
+import { neededMemoryMiB } from '../../../tools/sizing/memory-advice.ts'
+import { memoryShortage, shortageText } from '../../../tools/sizing/memory-shortage.ts'
 import { sizeName, sizeValue } from '../../../tools/sizing/size-text.ts'
 import type { Sizing } from '../../../tools/sizing/sizing.ts'
 import {
@@ -35,11 +35,12 @@ export function newServersScreen(
   { dangers, demand, next }: SharedParts,
 ): Document {
   const { profiles, profileNames = Object.values(profiles) } = servers
+  const shortage = memoryShortage(sizing)
   return [
     {
       kind: 'title',
       leadsWithAnswer: true,
-      answer: newServersAnswer(servers),
+      answer: `${shortage === null ? '' : `${shortageText(shortage)}. `}${newServersAnswer(servers)}`,
       subject: `Calculated, not measured: ${profileNames.join(', ')}`,
       about: [dateText(startedAt)],
     },
@@ -75,7 +76,7 @@ export function needsOf({ heapMiB }: Pick<NewServers, 'heapMiB'>, sizing: Sizing
   })
   return [
     ['heap', sizeValue('jvm.heapMiB', heapMiB)],
-    ['memory', sizeValue('container.memoryMiB', memoryFor(heapMiB * MIB) / MIB)],
+    ['memory', sizeValue('container.memoryMiB', neededMemoryMiB(heapMiB, sizing?.recommended))],
     ...others,
   ]
 }

@@ -19,6 +19,8 @@ import {
   type Recommendation,
 } from '../../../tools/recommend/decision/recommendation.ts'
 import { isAcute } from '../../../tools/recommend/facts/recommend-facts.ts'
+import { MORE_MEMORY } from '../../../tools/sizing/memory-advice.ts'
+import { memoryShortage, moreMemoryStep } from '../../../tools/sizing/memory-shortage.ts'
 import { ranApacheFileOnBuiltin } from '../../bench/next-command.ts'
 import { commandAfter, line, type Document } from '../../document/document.ts'
 import { checkCommand, continueCommand } from '../check-command.ts'
@@ -73,6 +75,7 @@ export function nextSteps(
     command === null ? null : { lead, textAfter: (own) => commandAfter(own, command) }
   const doctor = step('Causes and fixes:', trouble.length === 0 ? null : next.doctor)
   const all: readonly Step[] = [
+    memoryStep(recommendation, next),
     trouble.some(isAcute) ? doctor : null,
     needsRepair ? repairStep(recommendation, next) : null,
     step('Secure the servers:', choice?.source === 'target' ? next.accept(choice.name) : null),
@@ -124,6 +127,20 @@ function whyUnchanged(recommendation: Recommendation): string {
   return recommendation.proposals.some(({ decision, position }) => decision === 'offered' && position === 'your-choice')
     ? 'you have accepted no offer'
     : 'no change is recommended'
+}
+
+/** For new servers, this is the first of "Your steps". */
+function memoryStep(recommendation: Recommendation, next: NextCommands): Step | null {
+  const shortage = memoryShortage(recommendation.sizing)
+  if (shortage === null || isForNewServers(recommendation)) return null
+  const isOpen = recommendation.proposals.some(({ name, decision }) => name === MORE_MEMORY && decision === 'offered')
+  return {
+    lead: 'First:',
+    textAfter: (own) => [
+      line(`${own} ${moreMemoryStep(shortage)}.`),
+      isOpen ? commandAfter('Then:', next.accept(MORE_MEMORY)) : null,
+    ],
+  }
 }
 
 function deployStep(recommendation: Recommendation, folder: string): Step {

@@ -9,11 +9,13 @@ import {
   type OutlookSize,
   type Prediction,
 } from '../../../tools/recommend/decision/outlook/prediction.ts'
+import type { ValueSources } from '../../../tools/recommend/decision/outlook/value-source.ts'
 import { isInServer, valueText } from '../../../tools/recommend/trials/metric-effect.ts'
 import { sizeName, sizeValue } from '../../../tools/sizing/size-text.ts'
 import { right, table, type Document, type Fact } from '../../document/document.ts'
-import { marked, type Text } from '../../document/text.ts'
+import { joined, marked, type Text } from '../../document/text.ts'
 import { sizeVerdictText } from '../sizing/sizing-section.ts'
+import { SERVER_GROUPS, serversOf, sourceRemark, sourceSuffix, type ServerGroup } from '../source-labels.ts'
 import { isCapacity, openRequestsText, USED_THROUGHPUT } from '../throughput-text.ts'
 
 interface Row {
@@ -21,9 +23,12 @@ interface Row {
   readonly today: string
   readonly recommended: string
   readonly remark: Text
+  readonly sources: ValueSources
   /** It stays on a crowded screen. */
   readonly isEssential: boolean
 }
+
+const UNCLEAR = 'unclear'
 
 /** These are shown also without a change. */
 const MAIN_SIZES = ['jvm.heapMiB', 'container.memoryMiB', VOLUME_KEY, LOG_VOLUME_KEY]
@@ -31,11 +36,16 @@ const MAIN_SIZES = ['jvm.heapMiB', 'container.memoryMiB', VOLUME_KEY, LOG_VOLUME
 /** `others`: the rows without a clear change. */
 export type OutlookRows = 'all' | 'essential' | 'others'
 
-/** @param trials null: there were none */
+/**
+ * One table for the user's servers and one for the test servers, so that a reader cannot take one for the other.
+ *
+ * @param trials null if there were none; the title then says that all values are calculated
+ */
 export function outlookTable(
   { sizes, figures }: Outlook,
   wanted: OutlookRows,
   trials: TrialResults | null = null,
+  groups: readonly ServerGroup[] = SERVER_GROUPS,
 ): Document {
   const speedRow = (figure: Prediction): Row =>
     trials !== null && figure.metric === USED_CAPACITY ? usedShareRow(figure, trials) : comparedRow(figure)
@@ -44,15 +54,25 @@ export function outlookTable(
     ...sizes.filter(isShown).map(sizeRow),
     ...figures.filter((each) => !isOfSpeed(each)).map(comparedRow),
   ]
-  const shown = rows.filter(({ isEssential }) => wanted === 'all' || isEssential === (wanted === 'essential'))
+  const shown = rows
+    .filter(({ isEssential }) => wanted === 'all' || isEssential === (wanted === 'essential'))
+    .filter(({ sources }) => groups.includes(serversOf(sources)))
   if (figures.length === 0 && sizes.filter(isShown).every(({ today }) => today === null))
     return table(
       ['', ...right('recommended')],
       shown.map(({ name, recommended }) => [name, recommended]),
     )
-  return table(
-    ['', ...right('today', 'recommended'), ''],
-    shown.map(({ name, today, recommended, remark }) => [name, today, recommended, remark]),
+  const remarkOf = ({ remark, sources, recommended }: Row): Text =>
+    trials === null || recommended === UNCLEAR
+      ? remark
+      : joined([remark, sourceRemark(sources)].filter((part) => part !== ''))
+  return groups.map((servers) =>
+    table(
+      [trials === null ? '' : servers, ...right('today', 'recommended'), ''],
+      shown
+        .filter(({ sources }) => serversOf(sources) === servers)
+        .map((row) => [row.name, row.today, row.recommended, remarkOf(row)]),
+    ),
   )
 }
 
@@ -62,8 +82,9 @@ export function newFigures({ figures }: Outlook): readonly Fact[] {
     .filter((each) => !isUnclearLatency(each) || each.isUntested === true)
     .map((figure): Fact => {
       const { name, today, recommended, remark } = figureRow(figure)
-      if (figure.isUntested === true) return [name, `${today}, with the profiles alone`]
-      return [name, [figure.effect === 'same' ? today : recommended, remark === '' ? '' : [' (', remark, ')']]]
+      if (figure.isUntested === true) return [name, `${today} on the test servers, with the profiles alone`]
+      const value = figure.effect === 'same' ? today : recommended
+      return [name, [value, sourceSuffix(figure.sources), remark === '' ? '' : [' (', remark, ')']]]
     })
 }
 
@@ -87,7 +108,7 @@ function isShown({ key, recommended, verdict, today }: OutlookSize): boolean {
 }
 
 function sizeRow(size: OutlookSize): Row {
-  const { key, today, recommended, isLowerBound, verdict } = size
+  const { key, today, recommended, isLowerBound, verdict, sources } = size
   const least = isLowerBound === true && today === null ? 'at least ' : ''
   const unchanged = verdict === 'too-small' ? 'your choice' : 'same'
   return {
@@ -95,27 +116,28 @@ function sizeRow(size: OutlookSize): Row {
     today: sizeValue(key, today),
     recommended: recommended === today ? unchanged : `${least}${sizeValue(key, recommended)}`,
     remark: verdict === 'unknown' && today !== null ? 'not verified' : sizeVerdictText(size),
+    sources,
     isEssential: (today !== null && recommended !== today) || verdict === 'too-small',
   }
 }
 
 /** Two figures side by side read as an effect, even if they come from one noisy pair. */
 function comparedRow(figure: Prediction): Row {
-  if (isUnclearLatency(figure) && figure.isUntested !== true) return { ...figureRow(figure), recommended: 'unclear' }
+  if (isUnclearLatency(figure) && figure.isUntested !== true) return { ...figureRow(figure), recommended: UNCLEAR }
   const isUnclear = figure.effect === 'open' && valueText(figure.metric, figure.promised) !== todayText(figure)
-  return isUnclear ? figureRow(figure, 'unclear') : figureRow(figure)
+  return isUnclear ? figureRow(figure, UNCLEAR) : figureRow(figure)
 }
 
 function figureRow(figure: Prediction, change = changeOf(figure)): Row {
-  const { metric, promised, effect } = figure
-
-  const after = figure.isUntested === true ? 'not measured' : valueText(metric, promised)
+  const { metric, promised, effect, sources } = figure
+  const after = sources.recommended === 'not-measured' ? 'not measured' : valueText(metric, promised)
   const remark = effect === 'worse' ? marked('alert', `cost${change === '' ? '' : `: ${change}`}`) : change
   return {
     name: metricWords(metric),
     today: todayText(figure),
     recommended: effect === 'same' ? 'same' : after,
     remark: figure.isOfBuiltin === true ? [remark, remark === '' ? '' : ', ', 'built-in engine'] : remark,
+    sources,
     isEssential: effect === 'better' || effect === 'worse' || isOfSpeed(figure),
   }
 }

@@ -4,6 +4,7 @@ import { THRESHOLDS } from '../../../base/stats/thresholds.ts'
 import { changeText, counted, rounded } from '../../../base/text/numbers.ts'
 import { IN_SERVER, metricWords } from '../../../harness/measure/metric.ts'
 import { calculatedGainOf, isForSpeed, needsPairs } from '../../../tools/recommend/candidates/candidate.ts'
+import { sourceOfRow } from '../../../tools/recommend/decision/outlook/value-source.ts'
 import {
   appliedRows,
   proposalFor,
@@ -138,8 +139,13 @@ export function adviceOn(row: RaceRow, recommendation: MeasuredRecommendation): 
   if (decision === 'offered') return position.replaceAll('-', ' ')
   if (appliedRows(recommendation).includes(row)) return 'replaced'
   if (candidate.needsApache === true) return 'needs Apache'
-  if (isChange(row) && candidate.changes.length === 0)
-    return row.effects.some(isConfirmedGain) ? 'by hand' : 'no gain found'
+  const isByHand = isChange(row) && candidate.changes.length === 0
+  if (isByHand && row.effects.some(isConfirmedGain)) return 'by hand'
+  const needsTrials = isByHand || ['no-gain', 'loss', 'unconfirmed', 'no-time'].includes(outcome)
+  const lackedTime = outcome === 'no-time' || row.costs.some(({ kind }) => kind === 'no-time')
+  if (needsTrials && sourceOfRow(row) === 'not-measured')
+    return `not measured: ${lackedTime ? 'no time' : 'too few trials'}`
+  if (isByHand) return lackedTime ? 'no time' : 'no gain found'
   const isOwn = candidate.source === 'own' || candidate.source === 'feature'
   return isOwn && ['no-gain', 'loss', 'calculated'].includes(outcome) ? 'keep yours' : WITHOUT_GAIN[outcome]
 }

@@ -85,7 +85,7 @@ export function savingText({
       : ` ${otherwise.condition}, it takes about ${msText(beforeMs - otherwise.savedMs)} (calculated).`
   if (promisedMs === null) return `This saves at most ${msText(savedMs)} of a ${request} (calculated).${other}${tail}`
   const earlier = after.length === 0 ? '' : `, and after ${listed(after)}`
-  return `${condition}${earlier}, a ${request} takes ${insteadOf(msText(promisedMs), msText(beforeMs))} (measured).${other}${tail}`
+  return `${condition}${earlier}, a ${request} takes ${insteadOf(msText(promisedMs), msText(beforeMs))} (estimated from the trials).${other}${tail}`
 }
 
 /** For a cause without a known remedy. */

@@ -30,6 +30,7 @@ import type { RecommendedDeployment } from '../files/recommended-deployment.ts'
 import { rehearsalText } from '../rollout-section.ts'
 import { runningSummary } from '../running-section.ts'
 import { isGuess } from '../sizing/sizing-section.ts'
+import { SERVER_GROUPS, type ServerGroup } from '../source-labels.ts'
 import { clientLevers } from './client-levers.ts'
 import { demandText, evidenceLines, jvmText, notesOf, titleOf, treeFitText, warningsOf } from './conditions.ts'
 import { dangersOf, leftFindings } from './dangers.ts'
@@ -159,6 +160,7 @@ function screenWith(recommendation: Recommendation, parts: ScreenParts, detail: 
 export function sizesOf(
   recommendation: Recommendation,
   { isDense, outlookRows }: Pick<Detail, 'isDense' | 'outlookRows'> = WHOLE,
+  groups: readonly ServerGroup[] = SERVER_GROUPS,
 ): Document {
   const { sizing } = recommendation
   const measured = isMeasured(recommendation) ? recommendation : null
@@ -166,7 +168,12 @@ export function sizesOf(
   const outlook = measured === null || fileSpeedOf(measured) === undefined ? whole : withoutFileSpeed(whole)
   if (measured !== null && isForNewServers(measured) && hasConfiguration(measured))
     return newEnsembleFacts(measured, outlook, isDense)
-  return group(outlookTable(withoutGuesses(outlook, sizing), outlookRows, measured), paragraph(treeFitText(sizing)))
+  return groups.map((servers) =>
+    group(
+      outlookTable(withoutGuesses(outlook, sizing), outlookRows, measured, [servers]),
+      servers === 'your servers' ? paragraph(treeFitText(sizing)) : null,
+    ),
+  )
 }
 
 function withoutGuesses(outlook: Outlook, sizing: Sizing | null): Outlook {

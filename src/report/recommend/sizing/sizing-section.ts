@@ -4,6 +4,7 @@ import { counted, rounded, significant } from '../../../base/text/numbers.ts'
 import { dailyWriteRate } from '../../../config/sizing/demand.ts'
 import { GROWTH_MAX, isExceeded, type Room } from '../../../config/sizing/room.ts'
 import type { CalculatedSize } from '../../../tools/sizing/advice.ts'
+import { memoryShortage } from '../../../tools/sizing/memory-shortage.ts'
 import { sizeName, sizeValue } from '../../../tools/sizing/size-text.ts'
 import { aclNotes, type Sizing } from '../../../tools/sizing/sizing.ts'
 import {
@@ -74,7 +75,12 @@ export function isGuess(
 }
 
 /** Without the last full stop. */
-export function sizingHeadline({ sizes }: Sizing): string {
+export function sizingHeadline(sizing: Sizing): string {
+  // The sentence about missing memory opens the headline, and covers the heap too.
+  const lacksMemory = memoryShortage(sizing) !== null
+  const sizes = sizing.sizes.filter(
+    ({ key }) => !lacksMemory || (key !== 'jvm.heapMiB' && key !== 'container.memoryMiB'),
+  )
   const withVerdict = (verdict: CalculatedSize['verdict']): readonly string[] =>
     sizes.filter((size) => size.verdict === verdict && size.key !== PURGE).map(({ key }) => sizeName(key))
   const short = withVerdict('too-small')
@@ -87,7 +93,7 @@ export function sizingHeadline({ sizes }: Sizing): string {
     small.length > 0 && `The ${listed(small)} ${small.length === 1 ? 'is' : 'are'} too small`,
     sizes.some(({ key, verdict }) => key === PURGE && verdict === 'too-small') && 'Old files pile up on the disk',
   ].filter((sentence) => sentence !== false)
-  if (found.length > 0) return found.join('. ')
+  if (found.length > 0 || lacksMemory) return found.join('. ')
   if (spare.length > 0) return `More than needed: ${spare.join(', ')}`
   if (sizes.some(({ key, verdict }) => key === 'jvm.heapMiB' && verdict === 'enough'))
     return `Enough: ${withVerdict('enough').join(', ')}`

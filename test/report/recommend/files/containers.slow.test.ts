@@ -45,6 +45,7 @@ function inputWith({
     plan: { ...planWith('tickTime=2000\n'), voters: 3, ...plan },
     zookeeperVersion,
     heapMiB: 1_024,
+    memoryMiB: 1_408,
     cores: 4,
     unknown: [],
     jvmNotes: [],

@@ -22,7 +22,7 @@ describe('a value of the user', () => {
       noise: 0,
     })
     expect(made).toEqual(['remove flushDelay', 'remove maxWriteQueuePollTime'])
-    expect(screen).toMatch(/^Make 1 change to zoo.cfg: a write takes 3.00 ms instead of 15.0 ms\./)
+    expect(screen).toMatch(/^Make 1 change to zoo.cfg: a write takes 3.00 ms instead of 15.0 ms on the test servers\./)
     expect(screen).toMatch(/change write at 200\/s throughput advice -+ remove flushDelay=20 -80 % (same|unclear) made/)
     expect(screen).toContain(
       'remove flushDelay, remove maxWriteQueuePollTime: Measured: write p50 3.00 instead of 15.0 ms at 200 ops/s (-80 %, 95 % interval',
@@ -139,7 +139,9 @@ test('a repair gets its cost, and all other trials have it', async () => {
       return { 'forceSync=no': [1.25, 3] }
     },
   })
-  expect(screen).toMatch(/remove forceSync=no \+200 % -20 % recommended .* With the changes: 10,000 ops\/s/)
+  expect(screen).toMatch(
+    /remove forceSync=no \+200 % -20 % recommended .* With the changes, on the test servers: 10,000 ops\/s/,
+  )
   expect([made, json.predictions, new Set(unsynced)]).toEqual([[], [], new Set(['50000'])])
 })
 
@@ -336,7 +338,7 @@ test('the smallest budget confirms a clear gain, and names the candidates withou
     { budget: '20' },
   )
   expect([made, json.trials <= 20, json.ending?.unfinished]).toEqual([['remove maxBatchSize'], true, ['search']])
-  expect(screen).toContain('remove globalOutstandingLimit=2000 - - no time')
+  expect(screen).toContain('remove globalOutstandingLimit=2000 - - not measured: no time')
 })
 
 test('a file that fails goes to the wide search', async () => {
@@ -363,7 +365,7 @@ test.each([
 ])('the screen has a measured speed beside an untested %s', async (key, to, lead) => {
   const changed = { ...(await raced([], { noise: 0 })).recommendation, proposals: [ruled(key, to, 'a repair')] }
   expect(screenText({ ...changed, outlook: outlookOf(changed, null) })).toContain(
-    `${lead}: 10,000 ops/s with 256 open requests`,
+    `${lead}, on the test servers: 10,000 ops/s with 256 open requests`,
   )
 })
 

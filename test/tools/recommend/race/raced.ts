@@ -147,8 +147,11 @@ export async function racing(own: readonly string[], flags: RecommendFlags = {})
       get json() {
         return publishedTrials(recommendation)
       },
+      get files() {
+        return writtenFiles(recommendation, `${FILE}${own.join('\n')}\n`)
+      },
       get page() {
-        return writtenFiles(recommendation, `${FILE}${own.join('\n')}\n`).get('RECOMMENDATION.md') ?? ''
+        return this.files.get('RECOMMENDATION.md') ?? ''
       },
       get screen() {
         return screenText(recommendation)

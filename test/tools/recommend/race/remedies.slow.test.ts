@@ -500,9 +500,7 @@ test.each([
   [40, 100, ['open', 'missed']],
   [3.5, 10, ['open', 'open']],
 ])('writes of %d ms at %d/s judge predictions of 3 ms by hand and 20 ms by the files as %j', (ms, rate, verdicts) => {
-  const predictions = [
-    { metric: 'write.inServer', unit: 'us', today: 40_000, promised: 20_000, basis: 'measured', effect: 'better' },
-  ] as const
+  const predictions = [predictionOf({ metric: 'write.inServer', before: 40_000, after: 20_000 })]
   const remedies = [{ name: 'faster-disk', state: 'by-hand', request: 'write', beforeMs: 40, promisedMs: 3 } as Remedy]
   const production = { writesPerSecond: stated(100, '') }
   const recent = { writesPerSecond: stated(rate, ''), writeLatencyMs: stated(ms, '') }

@@ -1,6 +1,5 @@
 /** Trials on the built-in engine often stand in for Apache ZooKeeper. Their figures must not read as those of the user's servers. */
 import type { Production } from '../../../../config/production/production.ts'
-import { isInServer } from '../../trials/metric-effect.ts'
 import type { Prediction } from './prediction.ts'
 import type { MeasuredRecommendation } from '../recommendation.ts'
 
@@ -16,13 +15,11 @@ export function runsApache(production: Production | null | undefined): boolean |
 /** @param figures measured on the test servers */
 export function figuresForProduction(
   figures: readonly Prediction[],
-  { plan, latency, sizing, startFile }: MeasuredRecommendation,
+  { plan, sizing, startFile }: MeasuredRecommendation,
 ): readonly Prediction[] {
   if (plan.engine !== 'builtin' || !(runsApache(sizing?.production) ?? startFile !== null)) return figures
-  // With counters, a latency starts from that of production.
-  const hasCounters = Boolean(latency) && latency?.gap !== 'one-total'
   return figures.flatMap((figure) => {
     if (OF_FILES.test(figure.metric)) return []
-    return hasCounters && isInServer(figure.metric) ? figure : { ...figure, isOfBuiltin: true }
+    return figure.sources.today === 'production' ? figure : { ...figure, isOfBuiltin: true }
   })
 }

@@ -20,7 +20,7 @@ import {
 import { testedSettings, wholeAdviceOf } from '../whole-advice.ts'
 import { figuresForProduction } from './builtin-figures.ts'
 import { COST_METRICS, costFigures } from './cost-figures.ts'
-import { predictionOf, unitOf, untestedFigure, type Outlook, type Prediction } from './prediction.ts'
+import { predictionOf, sourcesOfSize, unitOf, untestedFigure, type Outlook, type Prediction } from './prediction.ts'
 import { lacksRepair, raceFigures } from './race-outlook.ts'
 import { speedFigures } from './speed-figures.ts'
 
@@ -42,7 +42,8 @@ export function outlookOf(recommendation: Recommendation, today: Provision | nul
   const sharedHeap = memory !== null && today?.heapShare ? Math.floor(today.heapShare * Number(memory)) : null
   const sizes = (sizing?.sizes ?? []).map(({ key, today: own, calculated, verdict, isLowerBound = false }) => {
     const to = changedTo(key) ?? (key === 'jvm.heapMiB' ? sharedHeap : null)
-    return { key, today: own, verdict, isLowerBound, recommended: to === null ? (own ?? calculated) : Number(to) }
+    const size = { key, today: own, verdict, isLowerBound, recommended: to === null ? (own ?? calculated) : Number(to) }
+    return { ...size, sources: sourcesOfSize(size) }
   })
   const all = [
     ...(isMeasured(recommendation) ? measuredFigures(recommendation) : []),
@@ -107,5 +108,9 @@ function calculatedFigures({ production, recommended }: Sizing, today: Provision
   const figures = [predictionOf({ metric: 'disk.writtenPerDay', before: before.dailyBytes, after: after.dailyBytes })]
   if (keptAfter !== null)
     figures.push({ ...predictionOf({ metric: 'disk.space', before: kept ?? Infinity, after: keptAfter }), today: kept })
-  return figures.map((figure) => ({ ...figure, basis: 'calculated' }))
+  return figures.map((figure) => ({
+    ...figure,
+    basis: 'calculated',
+    sources: { today: 'calculated', recommended: 'calculated' },
+  }))
 }

@@ -4,6 +4,7 @@ import { USED_CAPACITY } from '../../../../harness/measure/metric.ts'
 import type { CalculatedSize } from '../../../sizing/advice.ts'
 import type { ListedChange } from '../../facts/proposed-fix.ts'
 import type { BeforeAndAfter } from '../../trials/worth.ts'
+import type { ValueSources } from './value-source.ts'
 
 export interface Prediction {
   /** A cost such as `heap.live`, a latency such as `write.p50` or `write.inServer`, `capacity.used`, or `all.opsPerSecond` at full load. */
@@ -14,6 +15,8 @@ export interface Prediction {
   /** With the changes in the files, at the load in the record of production. */
   readonly promised: number
   readonly basis: 'measured' | 'calculated'
+  /** The sources of `today` and `promised`. */
+  readonly sources: ValueSources
   /** `worse` is a price. `same`: nothing changes, or the trials exclude a difference. `open`: they give no verdict. */
   readonly effect: 'better' | 'worse' | 'same' | 'open'
   /** No trial had the changes, so `promised` repeats today's figure. */
@@ -27,14 +30,34 @@ export function unitOf(metric: string): Prediction['unit'] {
   return findCost(metric)?.unit ?? (metric.endsWith('opsPerSecond') ? 'per-second' : 'us')
 }
 
+/** For two values that trials have measured. */
 export function predictionOf({ metric, before, after }: BeforeAndAfter): Prediction {
   const unit = unitOf(metric)
   const effect = after > before === (unit === 'per-second') ? 'better' : 'worse'
-  return { metric, unit, today: before, promised: after, basis: 'measured', effect: before === after ? 'same' : effect }
+  return {
+    metric,
+    unit,
+    today: before,
+    promised: after,
+    basis: 'measured',
+    sources: { today: 'test-servers', recommended: 'test-servers' },
+    effect: before === after ? 'same' : effect,
+  }
 }
 
 export function untestedFigure(metric: string, today: number): Prediction {
-  return { ...predictionOf({ metric, before: today, after: today }), effect: 'open', isUntested: true }
+  return {
+    ...predictionOf({ metric, before: today, after: today }),
+    sources: { today: 'test-servers', recommended: 'not-measured' },
+    effect: 'open',
+    isUntested: true,
+  }
+}
+
+/** For a prediction that starts from a value of production, and scales it by the ratio that the trials have measured. */
+export function scaledFromProduction(figure: Prediction): Prediction {
+  const scaled = figure.promised === figure.today ? 'production' : 'calculated'
+  return { ...figure, sources: { today: 'production', recommended: figure.isUntested ? 'not-measured' : scaled } }
 }
 
 export function bothOf({ metric, today, promised }: Prediction): BeforeAndAfter {
@@ -51,6 +74,12 @@ export interface Outlook {
 export interface OutlookSize extends Pick<CalculatedSize, 'key' | 'today' | 'verdict' | 'isLowerBound'> {
   /** The calculated size if today's is unknown. */
   readonly recommended: number | null
+  readonly sources: ValueSources
+}
+
+export function sourcesOfSize({ today, recommended }: Pick<OutlookSize, 'today' | 'recommended'>): ValueSources {
+  const source = today === null ? 'not-measured' : 'production'
+  return { today: source, recommended: recommended === today ? source : 'calculated' }
 }
 
 /** One or two pairs can show several times a latency by chance, so no text gives such a figure. */

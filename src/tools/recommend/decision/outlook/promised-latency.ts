@@ -1,14 +1,21 @@
 /** Carries the trials of remedies over to production. */
-import { STAGES, stageTimes, timeIn } from '../../../../config/production/latency/breakdown.ts'
+import { STAGES, stageTimes, timeIn, type Breakdown } from '../../../../config/production/latency/breakdown.ts'
 import { sidesOf, type RaceRow } from '../../race/row.ts'
 import { latenciesIn, latenciesOf, meanMsOf, type Latencies } from '../../trials/latency-metrics.ts'
 import type { MeasuredRecommendation } from '../recommendation.ts'
 
 type Figures = Pick<MeasuredRecommendation, 'latency' | 'today'> & Partial<Pick<MeasuredRecommendation, 'race'>>
 
+/** Whether the counters of production give separate times for reads and writes. */
+export function hasOwnLatencies<Latency extends Pick<Breakdown, 'gap'>>(
+  latency: Latency | null | undefined,
+): latency is Latency {
+  return latency !== null && latency !== undefined && latency.gap !== 'one-total'
+}
+
 /** The test servers stand in for production if that has no counters. */
 export function todaysLatencies({ latency, today }: Figures): Latencies {
-  return latency && latency.gap !== 'one-total' ? latenciesOf(latency) : latenciesIn(today?.metrics ?? {})
+  return hasOwnLatencies(latency) ? latenciesOf(latency) : latenciesIn(today?.metrics ?? {})
 }
 
 /** @param names of remedies with a promise */

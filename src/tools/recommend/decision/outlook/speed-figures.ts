@@ -5,12 +5,12 @@ import { settingsText } from '../../facts/settings.ts'
 import { isConfirmedGain, isConfirmedLoss, isSame } from '../../race/gain-rule.ts'
 import { sidesOf, type RaceRow } from '../../race/row.ts'
 import { CAPACITY, meanMsOf } from '../../trials/latency-metrics.ts'
-import { isLatencyPrice, isWorthwhile } from '../../trials/worth.ts'
+import { isLatencyPrice, isWorthwhile, type BeforeAndAfter } from '../../trials/worth.ts'
 import { ownRowOf } from '../proposal.ts'
 import { makersOf, type MeasuredRecommendation } from '../recommendation.ts'
 import { testedSettings } from '../whole-advice.ts'
-import { predictionOf, untestedFigure, type Prediction } from './prediction.ts'
-import { hasPromise, latenciesAfter, todaysLatencies } from './promised-latency.ts'
+import { predictionOf, scaledFromProduction, untestedFigure, type Prediction } from './prediction.ts'
+import { hasOwnLatencies, hasPromise, latenciesAfter, todaysLatencies } from './promised-latency.ts'
 
 /**
  * @param whole the pairs of exactly these changes; null: there were none
@@ -46,17 +46,26 @@ export function speedFigures(recommendation: MeasuredRecommendation, whole: Race
   const metrics = { ...figures.metrics, ...(applied.length === 0 && together?.without) }
   const todays = todaysLatencies({ ...recommendation, today: { ...figures, metrics } })
   const losses = applied.flatMap(({ effects }) => effects.filter(isConfirmedLoss)).map(({ metric }) => metric)
-  const latencies = (['write', 'read'] as const).flatMap((request): Prediction | [] => {
-    const metric = IN_SERVER[request]
-    const before = 1_000 * meanMsOf(todays, request)
-    if (before === 0) return []
-    if (applied.length === 0) return figure(metric, before, factorOf(metric))
-    const both = { metric, before, after: 1_000 * meanMsOf(promised, request) }
+  const withRemedies = (both: BeforeAndAfter): Prediction => {
+    const { metric } = both
     if (isLatencyPrice(both) || losses.includes(metric)) return { ...predictionOf(both), effect: 'worse' }
     if (isWorthwhile(both) && applied.some((row) => showsGain(row, metric)))
       return { ...predictionOf(both), effect: 'better' }
     const staysSame = applied.every(({ effects }) => effects.some((each) => each.metric === metric && isSame(each)))
     return { ...predictionOf(both), effect: staysSame ? 'same' : 'open' }
+  }
+  const hasCounters = hasOwnLatencies(recommendation.latency)
+  const latencies = (['write', 'read'] as const).flatMap((request): Prediction | [] => {
+    const metric = IN_SERVER[request]
+    // A saved record of production has the mean latencies, but not the counters behind them.
+    const savedMs = hasCounters || applied.length > 0 ? undefined : plan.production?.[`${request}LatencyMs`]?.value
+    const before = 1_000 * (savedMs ?? meanMsOf(todays, request))
+    if (before === 0) return []
+    const prediction =
+      applied.length === 0
+        ? figure(metric, before, factorOf(metric))
+        : withRemedies({ metric, before, after: 1_000 * meanMsOf(promised, request) })
+    return hasCounters || savedMs !== undefined ? scaledFromProduction(prediction) : prediction
   })
   const capacity = together?.without[CAPACITY] ?? rate / figures.usedShare
   return [...latencies, figure(USED_CAPACITY, (100 * rate) / capacity, 1 / factorOf(CAPACITY))]

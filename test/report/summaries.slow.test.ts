@@ -1,0 +1,157 @@
+/** The headline, the tables, the JSON and the written files of a generated result must tell the same story. */
+import fc from 'fast-check'
+import { describe, expect, test } from 'vitest'
+import { rounded } from '../../src/base/text/numbers.ts'
+import type { BenchResult } from '../../src/harness/measure/bench-result.ts'
+import { benchAnswer } from '../../src/report/bench/bench-answer.ts'
+import { calibrationChart } from '../../src/report/bench/charts/calibration-chart.ts'
+import { answerOf, headlineOf } from '../../src/report/compare/compare-answer.ts'
+import { compareDocument } from '../../src/report/compare/compare-document.ts'
+import { restoredTrials } from '../../src/report/recommend/published/restore.ts'
+import { headlineOf as adviceHeadline } from '../../src/report/recommend/screen/headline.ts'
+import { adviceOn } from '../../src/report/recommend/screen/race-table.ts'
+import type { CompareResult } from '../../src/tools/compare/compare-result.ts'
+import { ManualDisk } from '../support/manual-disk.ts'
+import { screenText } from '../tools/recommend/recommended.ts'
+import { APACHE, racing, type Effects } from '../tools/recommend/race/raced.ts'
+import { CAPACITY, resultWith } from './bench/bench-example.ts'
+import { comparisonExample } from './compare/compare-example.ts'
+import { pageText } from './contradictions.ts'
+
+const between = (min: number, max: number): fc.Arbitrary<number> =>
+  fc.integer({ min: 0, max: 1_000 }).map((step) => min * (max / min) ** (step / 1_000))
+const numberIn = (text = ''): number => Number(text.replaceAll(',', ''))
+
+describe('a benchmark', () => {
+  const RUNS = fc
+    .record({
+      rates: fc.array(between(40_000, 70_000), { minLength: 2, maxLength: 5 }),
+      stepsAbove: fc.integer({ min: 0, max: 1 }),
+      end: fc.constantFrom('plateau', 'plateau', 'plateau', 'bound', 'errors', 'load-generator' as const),
+      partial: fc.boolean(),
+    })
+    .map(({ rates, stepsAbove, end, partial }) => {
+      const chosen = rates.length - 1 - stepsAbove
+      const opsPerSecond = rates[chosen] ?? 0
+      const steps = rates.map((rate, at) => ({ openRequests: 16 * 4 ** at, opsPerSecond: rate, p50Us: 900, errors: 0 }))
+      const calibration = { inFlight: 4 ** chosen, generators: 1, end, steps }
+      const result: BenchResult = resultWith([{ ...CAPACITY, opsPerSecond }], { calibration, partial })
+      return { result, opsPerSecond, rates, stepsAbove, end }
+    })
+
+  test('says "up to" only if a higher load was tried and no bar of the chart is higher', () => {
+    const seen = new Set<string | undefined>()
+    fc.assert(
+      fc.property(RUNS, ({ result, opsPerSecond, rates, stepsAbove, end }) => {
+        const answer = benchAnswer(result, 'zoo.cfg')
+        const [, claim, value] = /handle[sd] (up to|about|at least) (\S+) ops\/s/.exec(answer) ?? []
+        seen.add(claim)
+        expect(value).toBe(rounded(opsPerSecond))
+        expect(answer.startsWith('Interrupted')).toBe(result.partial)
+        expect(claim === 'up to').toBe(end === 'plateau' && stepsAbove > 0 && Math.max(...rates) === opsPerSecond)
+        const chart = calibrationChart(result)
+        expect(JSON.stringify(chart)).toContain(`${value} ops/s`)
+        if (stepsAbove === 0) expect(chart?.finding).not.toContain('more open requests gave')
+      }),
+      { numRuns: 150 },
+    )
+    expect([...seen].sort()).toEqual(['about', 'at least', 'up to'])
+  })
+})
+
+describe('a comparison', () => {
+  const PURGE = 'purges old snapshots before the disk fills'
+  const RESULTS = fc
+    .record({ factor: between(0.6, 1.7), noise: between(0.005, 0.6), partial: fc.boolean() })
+    .map(({ partial, ...options }): CompareResult => {
+      const example = comparisonExample(options)
+      const effects = [{ key: 'autopurge.purgeInterval', text: 'purges every hour', gain: PURGE }]
+      const calculated = { rows: [], effects, addedFindings: [], fixedFindings: [], isSpeedNeutral: false }
+      return { ...example, partial, comparisons: example.comparisons.map((each) => ({ ...each, calculated })) }
+    })
+
+  test('opens with the measurement, and its percentage follows from the two values beside it', () => {
+    fc.assert(
+      fc.property(RESULTS, (result) => {
+        const [comparison] = result.comparisons
+        if (comparison === undefined) throw new Error('the example has one comparison')
+        const answer = answerOf(result, comparison)
+        const title = headlineOf(result, comparison)
+        for (const text of [answer, title]) {
+          expect(text).toContain(`. new.cfg ${PURGE}`)
+          expect(text.split('. new.cfg purges')[0]).toMatch(/\d|fast|slow|higher|lower|No measured difference/)
+        }
+        expect(title.startsWith('Inconclusive')).toBe(comparison.verdict === 'inconclusive')
+        const [, size, direction, after, before] =
+          /(\S+) % (faster|slower): (\S+) instead of (\S+) ops/.exec(answer) ?? []
+        if (size === undefined) return
+        const change = 100 * (numberIn(after) / numberIn(before) - 1)
+        expect(numberIn(size) * (direction === 'faster' ? 1 : -1)).toBe(Number(change.toPrecision(2)))
+        const [figure] = comparison.figures
+        expect([before, after]).toEqual([rounded(figure?.baseline ?? 0), rounded(figure?.value ?? 0)])
+        expect(pageText(compareDocument(result, true))).toContain(`throughput ${before} ops/s ${after} ops/s`)
+      }),
+      { numRuns: 25 },
+    )
+  })
+})
+
+describe('a recommendation', () => {
+  const OWN = ['flushDelay=20', 'snapCount=1000']
+  const SCENES = fc.record({
+    budget: fc.constantFrom('4m', '7m', '30m'),
+    accept: fc.subarray(['recommended', 'no-worker-pools', 'fewer-snapshots']),
+    factors: fc.array(fc.constantFrom(1, 1.5, 2), { minLength: 3, maxLength: 3 }),
+    noise: fc.constantFrom(0.005, 0.1),
+    seed: fc.integer({ min: 1, max: 1_000 }),
+    diesIn: fc.option(fc.integer({ min: 2, max: 30 }), { nil: undefined }),
+  })
+
+  test('has the same values and changes on its screen, in its JSON and in its files', async () => {
+    await fc.assert(
+      fc.asyncProperty(
+        SCENES,
+        async ({ budget, accept, factors: [pools = 1, delay = 1, snapshots = 1], diesIn, ...rest }) => {
+          const effects: Effects = {
+            'commitProcessor.numWorkerThreads=0': [pools],
+            'flushDelay=20': [1 / delay, 1 / delay],
+            'snapCount=1000': [1 / snapshots],
+          }
+          const run = await racing(OWN, { ...APACHE, budget, accept })
+          const servers = { ...rest, effects, disk: new ManualDisk() }
+          // The second run resumes the journal of the interrupted one.
+          if (diesIn !== undefined) await run({ ...servers, diesIn }).catch(() => null)
+          const { recommendation, json, screen, files } = await run(servers)
+          const headline = adviceHeadline(recommendation)
+          const lines = files.get('start.cfg')?.split('\n') ?? []
+
+          expect(screen.startsWith(headline)).toBe(true)
+          expect(screenText(restoredTrials(JSON.parse(JSON.stringify(json)) as typeof json, []))).toContain(headline)
+          for (const row of json.rows ?? []) {
+            const advice = adviceOn(row, recommendation)
+            if (/^(no gain found|unconfirmed|no time)$/.test(advice)) expect(row.valueSource).toBe('test-servers')
+            if (advice.startsWith('not measured')) expect(row.valueSource).toBe('not-measured')
+            if (advice !== 'made') continue
+            for (const { key, to } of row.candidate.changes)
+              expect(lines.filter((line) => line.startsWith(`${key}=`))).toEqual(to === null ? [] : [`${key}=${to}`])
+          }
+          const [, after, before] = /throughput (\S+) instead of (\S+) ops\/s on the test servers/.exec(headline) ?? []
+          const shown = json.outlook?.figures.find(({ metric }) => metric === 'all.opsPerSecond')
+          if (after !== undefined && headline.startsWith('Make')) {
+            expect([before, after]).toEqual([rounded(shown?.today ?? 0), rounded(shown?.promised ?? 0)])
+            expect(shown?.sources).toEqual({ today: 'test-servers', recommended: 'test-servers' })
+          }
+          // The simulation knows the true gain of the written file.
+          const speedOf = (all: readonly string[]): number =>
+            all.reduce((speed, line) => speed * (effects[line]?.[0] ?? 1), 1)
+          const promise = json.predictions?.find(
+            ({ metric, effect }) => metric === 'all.opsPerSecond' && effect === 'better',
+          )
+          if (promise !== undefined && rest.noise < 0.01)
+            expect(promise.promised / (promise.today ?? 0) / (speedOf(lines) / speedOf(OWN))).toBeCloseTo(1, 1)
+        },
+      ),
+      { numRuns: 12 },
+    )
+  })
+})
