@@ -319,6 +319,17 @@ export default {
       to: { path: '/(experiment|run-experiment|run-compare|trial-pairs)\\.ts$', dependencyTypesNot: ['type-only'] },
     },
     {
+      name: 'only-the-planner-runs-its-steps',
+      from: { pathNot: '^src/library/plan/(planner\\.ts$|steps/)' },
+      to: { path: within(['library/plan/steps']) },
+    },
+    {
+      // `recommend --quick` only describes new servers, so its plan must not depend on this machine.
+      name: 'only-the-planner-combines-profiles-and-flags',
+      from: { pathNot: '^src/library/(plan/steps/read-inputs|recommend/profile-plan)\\.ts$' },
+      to: { path: '^src/config/profile/plan-of\\.ts$', dependencyTypesNot: ['type-only'] },
+    },
+    {
       name: 'only-the-race-opens-a-comparison',
       from: { pathNot: '^src/tools/recommend/race/race\\.ts$' },
       to: { path: '^src/tools/recommend/race/pairs/comparison\\.ts$', dependencyTypesNot: ['type-only'] },

@@ -6,7 +6,6 @@
  * Expected: agreement in at least 9 of 10 pairs. On a busy machine, disagreement may come from the machine.
  */
 import { parseArgs } from 'node:util'
-import { readPlan } from '../src/library/plan/plan-source.ts'
 import type { BenchResult } from '../src/harness/measure/bench-result.ts'
 import { runBench } from '../src/harness/measure/run-bench.ts'
 import {
@@ -15,6 +14,7 @@ import {
   reproducedFigures,
   type Reproduction,
 } from '../src/harness/measure/reproduction.ts'
+import { readPlan } from '../src/library/plan/planner.ts'
 
 const { values } = parseArgs({
   options: {

@@ -8,13 +8,13 @@ import { disksDocument } from '../../report/bench/disk-text.ts'
 import { hardwareProfile, hardwareSummary } from '../../report/config/hardware-profile.ts'
 import type { Document } from '../../report/document/document.ts'
 import { terminalText } from '../../report/document/terminal.ts'
-import { readPlan } from '../../library/plan/plan-source.ts'
 import type { DiskDocument } from '../shell/documents.ts'
 import { EXIT, type ExitCode } from '../shell/failure.ts'
 import { profileNameFor, saveProfile } from '../../library/call/new-profile.ts'
 import type { DiskFlags } from '../../library/call/options.ts'
 import type { Shell } from '../shell/shell.ts'
 import { probeHardware } from './probed-hardware.ts'
+import { readPlan } from '../../library/plan/planner.ts'
 
 const DURATION_MS = 2_000
 

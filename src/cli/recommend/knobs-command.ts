@@ -6,17 +6,16 @@ import { refuseUnlessCan } from '../../config/profile/engine.ts'
 import { knobsDocument } from '../../report/recommend/knobs-document.ts'
 import { readStart } from '../../config/files/server-files.ts'
 import { keptJvmOptions } from '../../tools/recommend/space/jvm-knobs.ts'
-import { withStartingJvm } from '../../library/recommend/starting-jvm.ts'
 import { searchSpaceOf } from '../../tools/recommend/space/search-space.ts'
 import type { KnobsDocument } from '../shell/documents.ts'
 import type { ExitCode } from '../shell/failure.ts'
 import { EXIT } from '../shell/failure.ts'
 import type { KnobsFlags } from '../../library/call/options.ts'
-import { readPlan } from '../../library/plan/plan-source.ts'
 import { targetRelease } from '../../library/plan/release-flag.ts'
 import type { Shell } from '../shell/shell.ts'
 import { choicesOf, spaceOptionsOf } from '../../library/recommend/search-space-flags.ts'
 import { terminalText } from '../../report/document/terminal.ts'
+import { planFor } from '../../library/plan/planner.ts'
 
 /** Lists what `recommend` would vary with the same flags. */
 export function knobs(flags: KnobsFlags, shell: Shell): ExitCode {
@@ -24,7 +23,7 @@ export function knobs(flags: KnobsFlags, shell: Shell): ExitCode {
   if (flags.engine === 'remote') refuseUnlessCan('remote', 'settings', '--engine remote', problems)
   throwProblems(problems)
   const machine = { cores: usableCores(), memoryBytes: usableMemoryBytes() }
-  const plan = withStartingJvm(readPlan({ ...flags, javaEnv: true }, problems), machine, {})
+  const plan = planFor('knobs', { ...flags, javaEnv: true }, { problems, search: { machine } })
   const choices = choicesOf(plan, flags, null, problems)
   throwProblems(problems)
   const { release } = targetRelease(flags.zookeeperVersion, plan.apache?.version ?? null)

@@ -5,7 +5,7 @@ import { gather, throwProblems, type Problem } from '../../base/kernel/problems.
 import { commandLine } from '../../base/text/command-line.ts'
 import { withoutDefaults } from '../../library/call/caller.ts'
 import { pageAssets } from '../../library/call/page-assets.ts'
-import { sourceOf, withSources } from '../../library/plan/plan-source.ts'
+import { sourceOf } from '../../library/plan/plan-source.ts'
 import { plannedMeasurement, recommend } from '../../library/recommend/recommend.ts'
 import { planDocument } from '../../report/config/plan-document.ts'
 import { withDetails } from '../../report/document/document.ts'
@@ -88,12 +88,11 @@ export async function recommendCommand(
 async function printPlan(flags: RecommendFlags, shell: Shell): Promise<RecommendRun> {
   const { plan, space, request } = await plannedMeasurement(flags, shell)
   const settings = request.resumed === null ? shell.settings : []
-  const shown = withSources(plan, settings)
   const knobs = space && knobsDocument(space, `engine ${plan.engine}, workload ${plan.workload.name}`)
   shell.print(
     request.flags.json === true
-      ? `${JSON.stringify(shown, null, 2)}\n`
-      : terminalText([planDocument(shown, (flag) => sourceOf(flag, settings)), knobs], shell.terminal),
+      ? `${JSON.stringify(plan, null, 2)}\n`
+      : terminalText([planDocument(plan, (flag) => sourceOf(flag, settings)), knobs], shell.terminal),
   )
   return { code: EXIT.done, saved: null }
 }

@@ -1,8 +1,8 @@
 import { throwProblems, type Problem } from '../../base/kernel/problems.ts'
 import { HIDDEN } from '../../base/kernel/secret.ts'
 import type { RunPlan } from '../../config/profile/plan.ts'
-import { readPlan } from '../../library/plan/plan-source.ts'
 import type { Shell } from '../shell/shell.ts'
+import { readPlan } from '../../library/plan/planner.ts'
 
 /**
  * @param command starts the same run from its files

@@ -1,4 +1,3 @@
-import { settingOrigin } from '../../config/profile/origin.ts'
 import { noteSlowerMachine } from '../../library/plan/slower-machine.ts'
 import { hardwareText } from '../../config/profile/hardware-text.ts'
 import { once } from 'node:events'
@@ -27,7 +26,7 @@ import { EXIT } from '../shell/failure.ts'
 import type { UpFlags } from '../../library/call/options.ts'
 import { withProduction } from '../../library/plan/production-source.ts'
 import { checkReleaseFlag } from '../../library/plan/chosen-release.ts'
-import { readPlan, sourceOf, withSources } from '../../library/plan/plan-source.ts'
+import { sourceOf } from '../../library/plan/plan-source.ts'
 import { ServerWatch } from './server-watch.ts'
 import type { Shell } from '../shell/shell.ts'
 import { upOnHosts } from './up-hosts.ts'
@@ -36,10 +35,10 @@ import { UP_FLAGS } from '../../library/call/flags/server-flags.ts'
 import { terminalText } from '../../report/document/terminal.ts'
 import { DEFAULT_PROFILES } from '../../config/profile/profile.ts'
 import { startNotes } from '../../config/profile/gaps/plan-gaps.ts'
+import { planFor } from '../../library/plan/planner.ts'
 
 const ZOOKEEPER_PORT = 2181
 const PORT_MAX = 65_535
-const WORDS_KEY = '4lw.commands.whitelist'
 
 /** Starts an ensemble, prints its address and runs it until the signal. */
 export async function up(given: UpFlags, shell: Shell): Promise<ExitCode> {
@@ -51,7 +50,7 @@ export async function up(given: UpFlags, shell: Shell): Promise<ExitCode> {
   if (flags.engine === 'remote') refuseUnlessCan('remote', 'boot', '--engine remote', problems)
   throwProblems(problems)
   const source = await withProduction({ ...flags, hasOwnLoad: true }, shell, { command: 'up' })
-  const plan = withFileWords(withSources(readPlan({ ...source, keepsPorts: true }, problems), shell.settings), flags)
+  const plan = planFor('up', { ...source, keepsPorts: true }, { problems, settings: shell.settings })
   checkReleaseFlag(flags.zookeeperVersion, plan.engine, shell.settings)
   refuseWorkload(plan)
   if (flags.printConfig === true) {
@@ -99,19 +98,6 @@ export async function up(given: UpFlags, shell: Shell): Promise<ExitCode> {
     flags.keep === true && flags.data === undefined ? `Stopped. Data folder: ${ensemble.folder}` : 'Stopped.',
   )
   return EXIT.interrupted
-}
-
-/**
- * The default profile allows all four-letter words, because measurements need them. Here the file's own default counts, so that
- * monitoring sees the same answers as from Apache.
- */
-function withFileWords(plan: RunPlan, { config, profile = [] }: UpFlags): RunPlan {
-  if (config === undefined || profile.includes(DEFAULT_PROFILES.security)) return plan
-  const isAdded = (setting: RunPlan['settings'][number]): boolean => {
-    const origin = settingOrigin(setting)
-    return setting.key === WORDS_KEY && origin.kind === 'profile' && origin.name === DEFAULT_PROFILES.security
-  }
-  return { ...plan, settings: plan.settings.filter((setting) => !isAdded(setting)) }
 }
 
 function readPort(flags: UpFlags): number | null {

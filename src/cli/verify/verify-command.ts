@@ -25,7 +25,7 @@ import type { VerifyResult } from '../../tools/verify/verify-result.ts'
 import type { ExitCode } from '../shell/failure.ts'
 import { EXIT } from '../shell/failure.ts'
 import { checkReleaseFlag } from '../../library/plan/chosen-release.ts'
-import { readPlan, sourceOf, withSources } from '../../library/plan/plan-source.ts'
+import { sourceOf } from '../../library/plan/plan-source.ts'
 import { withProduction } from '../../library/plan/production-source.ts'
 import { resultsParent } from '../../library/call/results-place.ts'
 import type { Shell } from '../shell/shell.ts'
@@ -39,8 +39,9 @@ import { VERIFY_FLAGS } from '../../library/call/flags/verify-flags.ts'
 import { terminalText } from '../../report/document/terminal.ts'
 import { DEFAULT_PROFILES } from '../../config/profile/profile.ts'
 import { startNotes } from '../../config/profile/gaps/plan-gaps.ts'
+import { planFor } from '../../library/plan/planner.ts'
 
-const DURATION = { ms: 60_000, minMs: 5_000 }
+const DURATION_MIN_MS = 5_000
 const SESSIONS = 10
 const WITHOUT_FAULTS = 'none'
 /** Start of the ensemble, and the audit. */
@@ -109,18 +110,16 @@ function refuseRunFlags(flags: VerifyFlags, { settings }: Shell): void {
 
 function planned(flags: VerifyFlags, shell: Shell, problems: Problem[]): RunPlan {
   const { sessions = String(SESSIONS) } = flags
-  const read = withSources(readPlan({ ...flags, sessions }, problems), shell.settings)
-  checkReleaseFlag(flags.zookeeperVersion, read.engine, shell.settings)
-  refuseWorkload(read)
-  const durationMs = flags.duration === undefined ? DURATION.ms : read.durationMs
-  if (durationMs < DURATION.minMs) {
+  const plan = planFor('verify', { ...flags, sessions }, { problems, settings: shell.settings })
+  checkReleaseFlag(flags.zookeeperVersion, plan.engine, shell.settings)
+  refuseWorkload(plan)
+  if (plan.durationMs < DURATION_MIN_MS) {
     throw new ZktuneError('BadConfigValue', {
       where: '--duration',
       what: `"${flags.duration}" is too short for faults and their consequences`,
-      mend: `Use at least ${durationArgument(DURATION.minMs)}.`,
+      mend: `Use at least ${durationArgument(DURATION_MIN_MS)}.`,
     })
   }
-  const plan = { ...read, durationMs }
   checkSessionRoom(plan)
   return plan
 }

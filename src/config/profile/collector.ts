@@ -29,9 +29,14 @@ const THREADS = '-XX:ParallelGCThreads'
 const PARTS_OF_HEAP: readonly string[] = ['-Xms', '-XX:InitialHeapSize', '-Xmn', '-XX:NewSize', '-XX:MaxNewSize']
 
 /** The collector that HotSpot chooses without an option. It rounds a CPU limit up. */
-export function defaultCollector(machine: { readonly cores: number; readonly memoryBytes: number }): 'G1' | 'Serial' {
+function defaultCollector(machine: { readonly cores: number; readonly memoryBytes: number }): 'G1' | 'Serial' {
   const isServer = Math.ceil(machine.cores) >= SERVER_CLASS.cores && machine.memoryBytes >= SERVER_CLASS.memoryBytes
   return isServer ? 'G1' : 'Serial'
+}
+
+/** The collector of the plan, or else the one that the JVM chooses on the test machine. */
+export function collectorOn(plan: RunPlan, machine: { readonly cores: number; readonly memoryBytes: number }): string {
+  return plan.apache?.jvm?.['jvm.collector'] ?? defaultCollector(machine)
 }
 
 /**

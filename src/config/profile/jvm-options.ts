@@ -7,6 +7,7 @@ import type { RunPlan } from './plan.ts'
 import { JVM_KEYS } from './planned-jvm.ts'
 import type { JvmKey, PlannedJvm } from './planned-jvm.ts'
 import { initialHeapBytesOf } from '../deployment/tuning-options.ts'
+import { serversPerMachine } from './planned-hosts.ts'
 
 /** The default heap of zkServer.sh, without allocation at startup. */
 export const HEAP_DEFAULT_MIB = 1_000
@@ -19,6 +20,14 @@ export const ALL_COLLECTORS: readonly string[] = [...COLLECTORS, 'Z', 'Shenandoa
 
 /** For servers whose options are unknown. Those of a user have the pause goal of that user, or the default. */
 const G1_PAUSE_GOAL = '-XX:MaxGCPauseMillis=100'
+
+/** The heaps of all servers together; the rest is for the page cache and the load generator. */
+const HEAPS_SHARE_MAX = 0.5
+
+/** The largest heap of a server in a trial, in MiB. */
+export function largestHeapMiB(plan: RunPlan, { memoryBytes }: { readonly memoryBytes: number }): number {
+  return Math.floor((HEAPS_SHARE_MAX * memoryBytes) / MIB / serversPerMachine(plan))
+}
 
 export function isJvmKey(key: string): key is JvmKey {
   return JVM_KEYS.some((known) => known === key)

@@ -4,9 +4,6 @@ import type { OperationKind, RunPlan } from '../../config/profile/plan.ts'
 import { servingServers } from '../../config/profile/plan-traits.ts'
 import { hasNotifications } from '../../config/profile/load/workload-detail.ts'
 import { hasOwnAddresses } from './standing-sessions.ts'
-import { withGaps } from '../../config/profile/gaps/plan-gaps.ts'
-import { settingOrigin } from '../../config/profile/origin.ts'
-import { plannedSetting } from '../../config/profile/planned-setting.ts'
 
 /** ZooKeeper's default. Source: QuorumPeerConfig, ServerCnxnFactory. */
 const MAX_CLIENT_CNXNS_DEFAULT = defaultNumber('maxClientCnxns')
@@ -35,24 +32,9 @@ export function checkSessionRoom(
   })
 }
 
-/**
- * Lifts a limit of the user's file, and the default for the sessions of production, because real clients have their own addresses.
- * The limit of a flag or a profile stays.
- */
-export function withSessionRoom(plan: RunPlan): RunPlan {
-  const key = 'maxClientCnxns'
-  const limit = plan.settings.findLast((setting) => setting.key === key)
-  const mayLift = limit === undefined ? plan.production !== undefined : settingOrigin(limit).kind === 'line'
-  if (!mayLift || (hasSessionRoom(plan) && !isProductionCrowded(plan))) return plan
-  const { value, origin: where } = limit ?? { value: String(MAX_CLIENT_CNXNS_DEFAULT), origin: 'test servers' }
-  const lifted = plannedSetting(key, '0', { kind: 'step', name: 'lifted for the test' })
-  const what = `the run lifts ${key}=${value}, because all test sessions come from one address`
-  const mend = `Check that no machine needs more than ${value} connections to one server.`
-  const settings =
-    limit === undefined
-      ? [...plan.settings, lifted]
-      : plan.settings.map((setting) => (setting === limit ? lifted : setting))
-  return withGaps({ ...plan, settings }, [{ kind: 'lifted-limit', key, value, where, what, mend }])
+/** The number of sessions for which `recommend` sizes `maxClientCnxns`. */
+export function sessionsOfOneServer(plan: RunPlan): number {
+  return Math.max(plan.workload.sessions, Math.ceil(sessionsFromOneAddress(plan) / (plan.voters + plan.observers)))
 }
 
 /** After restarts, one server can have all sessions, and must still answer zktune. */

@@ -1,6 +1,3 @@
-import { withCalibration } from '../../config/profile/full-load.ts'
-import { withGatedLoad } from '../../harness/measure/calibration/gated-load.ts'
-import { withUsualWarmup } from '../../config/profile/steady-warmup.ts'
 import { withAssignedLoad } from '../plan/assigned-flags.ts'
 import { parseFault, plannedFaults } from '../../harness/fault/fault-plan.ts'
 import { gather } from '../../base/kernel/problems.ts'
@@ -14,12 +11,10 @@ import { withProduction } from '../plan/production-source.ts'
 import { runPlan, type FinishedRun, type PlanRunOptions } from '../plan/run-plan.ts'
 import type { BenchFlags } from '../call/options.ts'
 import { checkReleaseFlag } from '../plan/chosen-release.ts'
-import { readPlan, withSources } from '../plan/plan-source.ts'
 import { BENCH_FLAGS } from '../call/flags/measure-flags.ts'
 import type { Caller } from '../call/caller.ts'
 import { startNotes } from '../../config/profile/gaps/plan-gaps.ts'
-import { measuredPlan } from '../plan/measured-plan.ts'
-import { withHarmfulValues } from './harmful-values.ts'
+import { planFor } from '../plan/planner.ts'
 
 interface PlannedBench {
   readonly plan: RunPlan
@@ -53,23 +48,10 @@ export async function planBench(given: BenchFlags, caller: Caller, problems: Pro
   if (flags.findRate !== undefined) gather(problems, () => parseRateObjective(flags.findRate ?? ''))
   for (const text of flags.fault ?? []) gather(problems, () => parseFault(text))
   const source = await withProduction(flags, caller, { command: 'bench' })
-  const read = withSources(
-    withUsualWarmup(withHarmfulValues(measuredPlan(readPlan(source, problems)))),
-    caller.settings,
-  )
-  const plan =
-    flags.fault === undefined
-      ? withGatedLoad(withCalibration(withLightLoad(read)), thresholds)
-      : { ...read, faults: flags.fault }
+  const plan = planFor('bench', source, { problems, settings: caller.settings, thresholds })
   plannedFaults(plan)
   checkReleaseFlag(flags.zookeeperVersion, plan.engine, caller.settings)
   const costs = costsForFlag(flags.costs, plan)
   checkCosts(costsAmong(thresholds), plan)
   return { plan, options: { thresholds, costs } }
-}
-
-/** The load of a running ensemble stays as it is stated. */
-function withLightLoad(plan: RunPlan): RunPlan {
-  if (plan.load.kind !== 'capacity' || plan.remote !== null) return plan
-  return { ...plan, load: { ...plan.load, findsKnee: true } }
 }

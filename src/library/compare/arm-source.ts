@@ -2,7 +2,6 @@ import { withCommonCalibration } from '../../config/profile/full-load.ts'
 import { existsSync } from 'node:fs'
 import { randomInt } from 'node:crypto'
 
-import { withUsualWarmup } from '../../config/profile/steady-warmup.ts'
 import { commandLine } from '../../base/text/command-line.ts'
 import { gather } from '../../base/kernel/problems.ts'
 import type { Problem } from '../../base/kernel/problems.ts'
@@ -12,7 +11,6 @@ import { ProfileLibrary } from '../../config/profile/library.ts'
 import { readProfile } from '../../config/profile/profile-text.ts'
 import { type Profile, BASE_PROFILES } from '../../config/profile/profile.ts'
 import type { RunPlan } from '../../config/profile/plan.ts'
-import { replayTrialMs } from '../../config/profile/recorded-load.ts'
 import { equallyScaled } from '../../config/profile/state-fit.ts'
 import type { Arm } from '../../tools/compare/arm.ts'
 import { armLabel } from '../../tools/compare/arm-name.ts'
@@ -21,19 +19,17 @@ import type { CompareFlags } from '../call/options.ts'
 import { versionToInstall } from '../plan/chosen-release.ts'
 import { isClusterAddress } from '../../config/formats/cluster-address.ts'
 import { isAddress } from '../plan/production-source.ts'
-import { readPlan, type PlanSource } from '../plan/plan-source.ts'
+import type { PlanSource } from '../plan/plan-source.ts'
 import { expandedArguments, readArmArgument, type ArmArgument } from './release-arms.ts'
 import { checkedText, readProfileFile, readShippedProfiles } from '../../config/files/profile-files.ts'
 import { isConfigurationName, jvmFileBeside } from '../../config/files/server-files.ts'
 import { checkSessionRoom } from '../../harness/measure/session-room.ts'
-import { measuredPlan, type LintedFiles } from '../plan/measured-plan.ts'
 import { installationIn } from '../../harness/ensemble/apache/find-zookeeper.ts'
 import { withEqualConditions } from './equal-conditions.ts'
+import { planFor, type PlanContext } from '../plan/planner.ts'
 
 const ARMS_MAX = 8
 const FRESH_SEED_END = 1_000_000_000
-/** Per phase. */
-const PHASE_MS = 3_000
 
 /** A path is recognized by its form, or because the file exists. Anything else is a profile name. */
 function armKind(argument: string): 'zoo.cfg' | 'profile-file' | 'profile' {
@@ -165,14 +161,10 @@ export function withEngineOf(names: readonly string[], flags: ArmFlags): ArmFlag
 /** All get the same seed. @returns those without errors */
 export function armsOf(sources: readonly ArmSource[], problems: Problem[]): readonly Arm[] {
   const found: Problem[] = []
-  const linted: LintedFiles = new Map()
-  const freshSeed = randomInt(FRESH_SEED_END)
+  const shared: PlanContext = { linted: new Map(), freshSeed: randomInt(FRESH_SEED_END) }
   const arms = sources.flatMap(({ name, argument, flags }, index): readonly Arm[] => {
-    const plan = gather(found, () => planOfArm(argument, flags, linted, found))
-    if (plan === null) return []
-    const length = flags.duration === undefined && flags.thorough !== true ? { durationMs: usualMs(plan) } : {}
-    const seed = flags.seed === undefined ? { seed: freshSeed } : {}
-    return [{ label: armLabel(index), name, plan: { ...plan, ...length, ...seed } }]
+    const plan = gather(found, () => planOfArm(argument, flags, shared, found))
+    return plan === null ? [] : [{ label: armLabel(index), name, plan }]
   })
   if (found.length === 0 && arms.every(({ plan }) => plan.apache?.javaEnv?.file === null)) {
     const what = 'no configuration has a java.env or zookeeper-env.sh in its folder'
@@ -190,7 +182,7 @@ export function withEqualState(arms: readonly Arm[]): readonly Arm[] {
   return arms.map((arm, index) => ({ ...arm, plan: plans[index] ?? arm.plan }))
 }
 
-function planOfArm(given: string | null, flags: ArmFlags, linted: LintedFiles, problems: Problem[]): RunPlan | null {
+function planOfArm(given: string | null, flags: ArmFlags, shared: PlanContext, problems: Problem[]): RunPlan | null {
   const argument = given ?? ''
   const {
     configuration: name,
@@ -205,19 +197,17 @@ function planOfArm(given: string | null, flags: ArmFlags, linted: LintedFiles, p
     ...flags,
     ...own,
     ...wanted,
-    ...(home !== undefined && { zookeeperHome: home, wantedRelease: null }),
+    ...(home !== undefined && { zookeeperHome: home, wantedRelease: null, isHomeOfArgument: true }),
   }
   if (release !== null) versionToInstall(release, argument)
   if (home !== undefined && flags.hosts === undefined) installationIn(home, argument)
-  const plan = measuredPlan(readPlan(source), linted)
+  const plan = planFor('compare', source, shared)
   gather(problems, () => checkSessionRoom(plan))
   if (release !== null) refuseUnlessCan(plan.engine, 'java', argument, problems)
   refuseFlags(plan.engine, { '--java-env': flags.javaEnv, '--fresh-jvm': flags.freshJvm }, problems)
   const jvmFile = source.config !== undefined && flags.javaEnv === true ? jvmFileBeside(source.config) : null
   if (jvmFile !== null) checkedText(jvmFile.file, jvmFile.text, 'configuration')
-  return withUsualWarmup(
-    home === undefined || plan.apache === null ? plan : { ...plan, apache: { ...plan.apache, isHomeOfArgument: true } },
-  )
+  return plan
 }
 
 /** @returns null for a workload */
@@ -251,12 +241,4 @@ function refuseRemote({ engine }: CompareFlags, problems: Problem[]): void {
       what: 'files and profiles need test servers, and these are already running',
       mend,
     })
-}
-
-/** The default duration of all phases of a trial. */
-function usualMs({ load, durationMs }: RunPlan): number {
-  if (load.kind === 'replay') return replayTrialMs(load, durationMs)
-  // A search has about ten tries.
-  if (load.kind === 'find-rate') return durationMs / 2
-  return load.kind === 'capacity' ? 2 * PHASE_MS : PHASE_MS
 }

@@ -23,11 +23,10 @@ import { rehearseRecommendation } from '../../tools/recommend/run/rehearse-recom
 import { REHEARSAL_SESSIONS, rehearseUndisturbed } from '../../tools/verify/rehearsal/rehearse.ts'
 import type { ChangeSide } from '../../tools/verify/rehearsal/sides.ts'
 import type { Caller } from '../call/caller.ts'
-import { readPlan } from '../plan/plan-source.ts'
 import { changedDeployment, repairedDeployment } from './changed-deployment.ts'
 import type { RecommendRequest } from './recommend-request.ts'
 import { resumeCommand } from './recommendation-folder.ts'
-import { withStartingJvm } from './starting-jvm.ts'
+import { planFor } from '../plan/planner.ts'
 
 /** No rolling restart makes these changes. Their steps are in the recommendation. */
 const NOT_BY_RESTART = ['size', 'observers', 'security', 'dataLogDir']
@@ -120,12 +119,7 @@ async function rehearseChanges(
       ...(heap === undefined ? {} : { heap }),
       ...(dataDir === undefined ? {} : { dataDir }),
     }
-    const read = readPlan(source, [], server ?? null)
-    // The heap must fit this machine, as in the trials.
-    const heapBytes = withStartingJvm(read, host, flags).apache?.heapBytes ?? null
-    // The state of the trials can also come from their workload, or be scaled down for this machine.
-    const state = plan.state === undefined ? {} : { state: plan.state }
-    return { ...read, ...state, apache: read.apache && { ...read.apache, heapBytes } }
+    return planFor('rehearsal', source, { server: server ?? null, search: { machine: host, state: plan.state } })
   }
   const sideOf = (deployment: Deployment): ChangeSide => ({ plan: planOf(deployment), deployment })
   if (listedChanges(restarted).length === 0) {

@@ -5,10 +5,8 @@ import type { DeployedServer } from '../../config/deployment/deployment.ts'
 import { ServerView } from '../../config/deployment/server-view.ts'
 import { RELEASE_DEFAULT } from '../../config/lint/lint.ts'
 import { isSetting, withAssignedFlags } from '../../config/profile/assignments.ts'
-import { isJvmKey, withJvmOption } from '../../config/profile/jvm-options.ts'
-import { byFlag } from '../../config/profile/origin.ts'
+import { isJvmKey } from '../../config/profile/jvm-options.ts'
 import type { RunPlan } from '../../config/profile/plan.ts'
-import { plannedSetting } from '../../config/profile/planned-setting.ts'
 import { shownValue } from '../../config/zoocfg/secrets.ts'
 import { jvmValueOf } from '../../tools/recommend/facts/settings.ts'
 import type { RecommendTask } from '../../tools/recommend/run/recommend-task.ts'
@@ -43,13 +41,6 @@ export function withoutSecrets(flags: RecommendFlags): RecommendFlags {
 /** A resumed search runs without the secrets of its pins. */
 export function usablePins({ pin = [] }: RecommendFlags): readonly string[] {
   return pin.filter((text) => !text.includes(HIDDEN))
-}
-
-export function pinnedPlan(plan: RunPlan, pins: RecommendTask['space']['pinned']): RunPlan {
-  const others = plan.settings.filter(({ key }) => !pins.some((pin) => pin.key === key))
-  const own = pins.flatMap(({ key, value }) => (isJvmKey(key) ? [] : [plannedSetting(key, value, byFlag('--pin'))]))
-  const started = pins.reduce((each, { key, value }) => (isJvmKey(key) ? withJvmOption(each, key, value) : each), plan)
-  return { ...started, settings: [...others, ...own] }
 }
 
 /** The pins that change the user's servers. @param plan without the pins */

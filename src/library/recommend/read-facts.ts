@@ -28,7 +28,7 @@ import type { RecommendFlags } from '../call/options.ts'
 import { inspectedOf } from '../config/inspected.ts'
 import { allFindingsIn, findingsIn, findingsInAssumed } from '../config/lint-findings.ts'
 import { releaseNotices } from '../config/release-notices.ts'
-import { installedFor, readPlan } from '../plan/plan-source.ts'
+import { installedFor } from '../plan/plan-source.ts'
 import { readAgain } from '../plan/production-again.ts'
 import { type ObservedProduction, observeProduction } from '../plan/production-source.ts'
 import { releaseOf, targetRelease } from '../plan/release-flag.ts'
@@ -44,6 +44,7 @@ import { withFirstLogDir } from './search-space-flags.ts'
 import { keptRelease } from './search-task.ts'
 import { securityTargets } from './security-targets.ts'
 import { statedSizes } from './stated-sizes.ts'
+import { readPlan } from '../plan/planner.ts'
 
 /** It changes no file and no server. @throws ZktuneError or InvalidInput */
 export async function readFacts(request: RecommendRequest, caller: Caller): Promise<RecommendFacts> {

@@ -10,13 +10,13 @@ import { isArchive } from '../../config/profile/planned-hosts.ts'
 import { readAccessFlags } from '../../config/profile/remote-flags.ts'
 import { withoutDefaults, type Caller } from '../call/caller.ts'
 import type { RecommendFlags } from '../call/options.ts'
-import { readPlan } from '../plan/plan-source.ts'
 import { absoluteInputs, connectStringOf, type ProductionFlags } from '../plan/production-source.ts'
 import { calculationFlags } from './quick-flags.ts'
 import { claimNewFolder, claimUnusedFolder, givenNames, OUTPUT_DEFAULT } from './recommendation-folder.ts'
 import { remoteProblems } from './remote-flags.ts'
 import { readSavedSearch, type SavedSearch } from './saved-search.ts'
 import { withFirstLogDir } from './search-space-flags.ts'
+import { planFor } from '../plan/planner.ts'
 
 export interface RecommendRequest {
   readonly method: 'quick' | 'remote' | 'trials'
@@ -67,7 +67,9 @@ function partsOf(given: RecommendFlags, caller: Caller): RequestParts {
   const problems = remoteProblems(flags)
   readAccessFlags(flags, problems)
   const loadPlan =
-    flags.allowRemoteWrites === true && flags.connect !== undefined ? readPlan(withFirstLogDir(flags), problems) : null
+    flags.allowRemoteWrites === true && flags.connect !== undefined
+      ? planFor('remote-load', withFirstLogDir(flags), { problems, settings: caller.settings })
+      : null
   throwProblems(problems)
   return { method: 'remote', flags, output, loadPlan }
 }

@@ -124,11 +124,16 @@ export async function plannedMeasurement(
   flags: RecommendFlags,
   caller: Caller,
 ): Promise<{ readonly plan: RunPlan; readonly space: SearchSpace | null; readonly request: RecommendRequest }> {
-  const request = readRequest(flags, caller)
+  const request = readRequest(withAssignments(flags), caller)
   if (request.loadPlan !== null) return { plan: request.loadPlan, space: null, request }
   refuseUnsavedCluster(request)
   const facts = await readFacts(request, caller)
-  const inputs = { request, facts, proposals: propose(facts) }
+  const inputs = {
+    request,
+    facts,
+    proposals: propose(facts),
+    settings: request.resumed === null ? caller.settings : [],
+  }
   const checked = taskOf(inputs)
   await using hosts = await openHosts(checked.task.plan, caller)
   const { plan, space } = onHosts(hosts, checked, inputs).task

@@ -9,9 +9,9 @@ import type { PlanChoice } from '../../tools/recommend/space/plan-choice.ts'
 import type { SpaceOptions } from '../../tools/recommend/space/search-space.ts'
 import type { Release } from '../../config/catalogue/release.ts'
 import type { RecommendFlags, SpaceFlags } from '../call/options.ts'
-import { readPlan } from '../plan/plan-source.ts'
 import type { PlanSource } from '../plan/plan-source.ts'
 import { requireFolder } from '../../config/files/profile-files.ts'
+import { planFor } from '../plan/planner.ts'
 
 export function spaceOptionsOf(
   { knobs: keys, pin, allowUnsafe }: SpaceFlags,
@@ -49,7 +49,7 @@ export function choicesOf(
     const others = (flags.profile ?? []).filter((profile) => profile !== plan.profiles.security)
     const changed = { ...withFirstLogDir(flags), profile: [...others, name], seed: String(plan.seed) }
     const own: Problem[] = []
-    const secured = gather(own, () => readPlan(changed, [], server))
+    const secured = gather(own, () => planFor('reading', changed, { server }))
     // The other profiles are already checked, so the error is in the --search value.
     throwProblems(
       own.map((problem) =>

@@ -7,16 +7,11 @@ import { ACCEPT_FLAG, ALL_RECOMMENDED } from '../../config/deployment/offer.ts'
 import { readStart } from '../../config/files/server-files.ts'
 import { meanValueBytes } from '../../config/production/derived-figures.ts'
 import type { Production } from '../../config/production/production.ts'
-import { withLiftedCpuLimit } from '../../config/profile/cpu-limit.ts'
 import type { StartingServer } from '../../config/profile/deployed-settings.ts'
 import { refuseFlags } from '../../config/profile/engine-flags.ts'
-import { needsCalibration, withCalibration } from '../../config/profile/full-load.ts'
-import { withJvmOption } from '../../config/profile/jvm-options.ts'
-import { withoutLayout } from '../../config/profile/plan-layout.ts'
+import { needsCalibration } from '../../config/profile/full-load.ts'
 import { hasServerLines } from '../../config/profile/plan-traits.ts'
 import type { RunPlan } from '../../config/profile/plan.ts'
-import { replayTrialMs } from '../../config/profile/recorded-load.ts'
-import { withUsualWarmup } from '../../config/profile/steady-warmup.ts'
 import type { ConnectedHosts } from '../../harness/hosts/connected-hosts.ts'
 import { costsAmong } from '../../harness/measure/metric.ts'
 import { parseThreshold } from '../../harness/measure/threshold.ts'
@@ -48,23 +43,21 @@ import { keptJvmOptions } from '../../tools/recommend/space/jvm-knobs.ts'
 import { tolerableChoices, type PlanChoice } from '../../tools/recommend/space/plan-choice.ts'
 import { searchSpaceOf, type SearchSpace } from '../../tools/recommend/space/search-space.ts'
 import type { RecommendFlags } from '../call/options.ts'
-import { readPlan, type PlanSource } from '../plan/plan-source.ts'
-import { fittedHere } from '../plan/plan-state.ts'
+import type { PlanSource } from '../plan/plan-source.ts'
 import { startOf } from './fixed-server.ts'
 import { checkedHashes } from './input-hashes.ts'
-import { pinnedChanges, pinnedPlan, usablePins } from './pinned-settings.ts'
+import { pinnedChanges, usablePins } from './pinned-settings.ts'
 import type { RecommendRequest } from './recommend-request.ts'
 import type { SearchDecisions } from './recommend-session.ts'
 import { hostNow, hostOf } from './recommending-host.ts'
 import type { SavedSearch } from './saved-search.ts'
 import { conditionsOf } from './search-conditions.ts'
 import { choicesOf, spaceOptionsOf, withFirstLogDir } from './search-space-flags.ts'
-import { withStartingJvm } from './starting-jvm.ts'
+import { planFor, planForTrials } from '../plan/planner.ts'
+import type { AppliedSetting } from '../call/caller.ts'
 
 /** The default budget. The spare trials are for the candidates that the first trial adds. */
 const BUDGET_TRIALS = { least: 80, spare: 48, each: 16 }
-const DURATION_DEFAULT_MS = 6_000
-const BEGUN_WITHOUT_LIMIT = { because: 'this search began without it', mend: 'Start again without --resume.' }
 const NO_CHOICES = { choices: [], dropped: [] } as const
 const SERVERS_IN_FILE: Problem = {
   code: 'UsageConflict',
@@ -84,6 +77,8 @@ interface PreparedSearch {
 
 export interface SearchSources extends Pick<RecommendTask, 'facts' | 'proposals'> {
   readonly request: RecommendRequest
+  /** The flags from zktune.ini and from variables, if the plan should show where they were set. */
+  readonly settings?: readonly AppliedSetting[]
 }
 
 /**
@@ -109,11 +104,19 @@ export function taskOf(sources: SearchSources, machine: RecommendingHost | null 
     ...(resumed === null ? {} : { seed: String(resumed.seed) }),
   }
   const javaEnv = file !== null && flags.engine === 'apache' && (resumed === null || resumed.heapBytes !== undefined)
-  const read = readPlan({ ...withFirstLogDir(seeded), javaEnv }, problems, measured)
-  if (flags.servers !== undefined && hasServerLines(read)) problems.push(SERVERS_IN_FILE)
-  if (stated !== null) gather(problems, () => checkObjective(stated, read))
   const host = resumed?.host ?? machine ?? hostNow(flags, start?.text ?? null)
-  const plan = trialPlan(read, host, sources)
+  const plan = planFor(
+    'recommend',
+    { ...withFirstLogDir(seeded), javaEnv },
+    {
+      problems,
+      server: measured,
+      search: { machine: host, neededHeapMiB: neededHeapMiB(facts), resumed },
+      ...(sources.settings && { settings: sources.settings }),
+    },
+  )
+  if (flags.servers !== undefined && hasServerLines(plan)) problems.push(SERVERS_IN_FILE)
+  if (stated !== null) gather(problems, () => checkObjective(stated, plan))
   const checkLosses = (other: RunPlan): void => checkTolerance(other, tolerate ?? 0)
   gather(problems, () => checkLosses(plan))
   const asked = choicesOf(plan, seeded, measured, problems)
@@ -135,9 +138,6 @@ export function taskOf(sources: SearchSources, machine: RecommendingHost | null 
   const objective = isForProduction && !isRecorded(flags) ? productionObjective(plan) : stated
   const promising = resumed?.promising ?? [...otherSizes(choices), ...promisingChanges(plan)]
   const { space, ...conditions } = conditionsOf(whole, plan, { flags, resumed, cores: host.cores, promising })
-  // Ensembles of other sizes have no originals, so a fair comparison makes all servers alike.
-  const compared = choices.some(({ key }) => key === 'size' || key === 'observers') ? withoutLayout(plan) : plan
-  const pinned = fittedHere(pinnedPlan(compared, space.pinned), mostServers(plan, choices))
   const hasAskedKnobs =
     [flags.knobs, flags.search, flags.allowUnsafe].some((flag) => flag !== undefined) || choices.length > 0
   const load = trialLoad(plan, objective, constraints)
@@ -149,7 +149,13 @@ export function taskOf(sources: SearchSources, machine: RecommendingHost | null 
   const task: RecommendTask = {
     facts,
     proposals,
-    plan: { ...(keepsLoad ? pinned : withCalibration(pinned)), load, repeats: 1 },
+    plan: planForTrials(plan, {
+      pins: space.pinned,
+      variesSize: choices.some(({ key }) => key === 'size' || key === 'observers'),
+      mostServers: mostServers(plan, choices),
+      load,
+      calibrates: !keepsLoad,
+    }),
     space: {
       ...space,
       left: [...space.left, ...held.map(({ key }) => ({ key, tier: 'asked', because: FOR_COMPARE }) as const)],
@@ -207,18 +213,6 @@ function isRecorded({ replay, speed }: RecommendFlags): boolean {
   return replay !== undefined || speed !== undefined
 }
 
-/** With the duration, the warm-up and the JVM of a trial. */
-function trialPlan(
-  read: RunPlan,
-  host: RecommendingHost,
-  { request: { flags, resumed }, facts }: SearchSources,
-): RunPlan {
-  const usualMs = read.load.kind === 'replay' ? replayTrialMs(read.load, read.durationMs) : DURATION_DEFAULT_MS
-  const limited = resumed?.hasCpuLimit === false ? withLiftedCpuLimit(read, BEGUN_WITHOUT_LIMIT) : read
-  const timed = { ...limited, ...(flags.duration === undefined ? { durationMs: usualMs } : {}) }
-  return withStartingJvm(warmedUp(withCalculatedHeap(timed, facts, flags), flags, resumed), host, flags, resumed)
-}
-
 function wholeSpace(
   plan: RunPlan,
   choices: readonly PlanChoice[],
@@ -241,13 +235,10 @@ function measuredServer(file: StartingServer, { text }: FixedStart, resumed: Sav
   return resumed === null ? server : { ...server, forRun: resumed.settingsOf(server) }
 }
 
-/** With a heap that is too small for the data, no trial would show anything else. */
-function withCalculatedHeap(plan: RunPlan, { sizing, production }: RecommendFacts, flags: RecommendFlags): RunPlan {
+/** @returns null if the user's heap is large enough for the data of production */
+function neededHeapMiB({ sizing, production }: RecommendFacts): number | null {
   const heap = production && sizing.sizes.find(({ key }) => key === 'jvm.heapMiB')
-  const isRaised = heap?.verdict === 'too-small' && heap.calculated !== null && flags.heap === undefined
-  return isRaised && plan.apache?.javaEnv !== undefined
-    ? withJvmOption(plan, 'jvm.heapMiB', String(heap.calculated))
-    : plan
+  return heap?.verdict === 'too-small' ? heap.calculated : null
 }
 
 /** Each size gets a trial, so that the result can say why it chose one. */
@@ -322,13 +313,6 @@ export function decisionsOf({
     ...(plan.apache?.jvm === undefined ? {} : { jvm: plan.apache.jvm }),
     ...(plan.apache?.javaEnv === undefined ? {} : { heapBytes: plan.apache.heapBytes }),
   }
-}
-
-/** With Apache, the warm-up lasts until the servers are steady. A resumed search keeps the warm-up that it began with. */
-function warmedUp(plan: RunPlan, { warmup }: RecommendFlags, resumed: SavedSearch | null): RunPlan {
-  if (warmup !== undefined) return plan
-  if (resumed === null) return withUsualWarmup(plan, 'recommend')
-  return { ...plan, ...resumed.warmup }
 }
 
 function treeIn(production: Production): RecommendTask['statedTree'] {

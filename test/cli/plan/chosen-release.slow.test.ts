@@ -2,11 +2,12 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, afterEach, beforeEach, expect, test, vi } from 'vitest'
-import { readPlan, type PlanSource } from '../../../src/library/plan/plan-source.ts'
+import type { PlanSource } from '../../../src/library/plan/plan-source.ts'
 import { stated, UNKNOWN_PRODUCTION } from '../../../src/config/production/production.ts'
 import { planFlags } from '../../../src/config/profile/command-flags.ts'
 import type { RunPlan } from '../../../src/config/profile/plan.ts'
 import { zktune } from '../zktune.ts'
+import { readPlan } from '../../../src/library/plan/planner.ts'
 
 const root = mkdtempSync(join(tmpdir(), 'release-test-'))
 afterAll(() => rmSync(root, { recursive: true }))

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { startNotes } from '../../../src/config/profile/gaps/plan-gaps.ts'
-import { readPlan } from '../../../src/library/plan/plan-source.ts'
 import { armsOf } from '../../tools/compare/simulated-machine.ts'
+import { readPlan } from '../../../src/library/plan/planner.ts'
 
 const planWith = (...profile: string[]) => readPlan({ profile })
 

@@ -10,8 +10,9 @@ import { jvmFlags } from '../../../src/config/profile/jvm-options.ts'
 import { overlaidPlan } from '../../../src/config/profile/plan-overlay.ts'
 import { rangeOf, readSweepAxes, type SweepRange } from '../../../src/config/profile/sweep.ts'
 import { withEqualConditions } from '../../../src/library/compare/equal-conditions.ts'
-import { readPlan, type PlanSource } from '../../../src/library/plan/plan-source.ts'
+import type { PlanSource } from '../../../src/library/plan/plan-source.ts'
 import { compose, written } from '../files/folder.ts'
+import { readPlan } from '../../../src/library/plan/planner.ts'
 
 const MACHINE = { cores: 8, canThrottle: true }
 

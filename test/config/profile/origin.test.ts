@@ -2,12 +2,12 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { readPlan, withSources } from '../../../src/library/plan/plan-source.ts'
 import { planFlags } from '../../../src/config/profile/command-flags.ts'
 import { originOf, settingOrigin } from '../../../src/config/profile/origin.ts'
 import type { OriginPath } from '../../../src/config/profile/plan.ts'
 import { checkCommand } from '../../../src/report/recommend/check-command.ts'
 import { withTextsOnly } from './saved-plan.ts'
+import { planFor, readPlan } from '../../../src/library/plan/planner.ts'
 
 const FOLDER = mkdtempSync(join(tmpdir(), 'origin-'))
 const START = process.cwd()
@@ -30,9 +30,11 @@ test('a file whose path reads like a profile stays a file', () => {
 })
 
 test('a flag that zktune.ini sets stays in printed commands', () => {
-  const plan = withSources(readPlan({ linkDelay: '2ms' }), [
-    { flag: '--link-delay', value: '2ms', origin: 'zktune.ini:2' },
-  ])
+  const plan = planFor(
+    'bench',
+    { linkDelay: '2ms' },
+    { settings: [{ flag: '--link-delay', value: '2ms', origin: 'zktune.ini:2' }] },
+  )
   expect(plan.origins.links).toBe('zktune.ini:2')
   expect(planFlags(plan)['--link-delay']).toBe('2ms')
 })

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { logDemand } from '../../../src/harness/measure/disk-demand.ts'
-import { readPlan } from '../../../src/library/plan/plan-source.ts'
+import { readPlan } from '../../../src/library/plan/planner.ts'
 
 test.each(['config-fanout', 'locks', 'session-storm'])('the workload %s needs space for its log', (workload) => {
   expect(logDemand(readPlan({ workload, closed: true })).mostBytes).toBeGreaterThan(2 ** 20)

@@ -9,11 +9,11 @@ import { startPlannedEnsemble } from '../../../src/harness/ensemble/start-ensemb
 import type { BenchResult } from '../../../src/harness/measure/bench-result.ts'
 import { measureRecovery } from '../../../src/harness/measure/recovery.ts'
 import { WarmJvms } from '../../../src/harness/trial/warm-jvms.ts'
-import { readPlan } from '../../../src/library/plan/plan-source.ts'
 import { zktune } from '../../cli/zktune.ts'
 import { written, ZOO_CFG } from '../../config/files/folder.ts'
 import { homeOf } from '../../releases/releases.ts'
 import { has } from '../../support/machine.ts'
+import { readPlan } from '../../../src/library/plan/planner.ts'
 
 const PROVIDER = 'metricsProvider.className=org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider'
 const TIMEOUT_MS = 600_000

@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest'
 import { exitCodeOf } from '../../../src/cli/compare/compare-command.ts'
 import type { Trial } from '../../../src/harness/trial/trial.ts'
-import { readPlan } from '../../../src/library/plan/plan-source.ts'
 import { answerOf } from '../../../src/report/compare/compare-answer.ts'
 import { sweepAnswer } from '../../../src/report/compare/sweep/sweep-answer.ts'
 import { sweepCsv } from '../../../src/report/compare/sweep/sweep-csv.ts'
@@ -9,6 +8,7 @@ import type { SweptResult } from '../../../src/report/compare/sweep/sweep-figure
 import { runCompare, type CompareRequest } from '../../../src/tools/compare/run-compare.ts'
 import { arm, failed, measured, request } from '../../harness/trial/simulated-trial.ts'
 import { CAPACITY, resultWith } from '../../report/bench/bench-example.ts'
+import { readPlan } from '../../../src/library/plan/planner.ts'
 
 const ARMS = [arm('A', 'old'), arm('B', 'new', { splitsLog: true })]
 

@@ -7,7 +7,7 @@ import { recordOf } from '../../../src/tools/compare/trial-record.ts'
 import { arm, measured } from '../../harness/trial/simulated-trial.ts'
 import { OPEN, resultWith } from '../../report/bench/bench-example.ts'
 import { armsOf } from './simulated-machine.ts'
-import { readPlan } from '../../../src/library/plan/plan-source.ts'
+import { readPlan } from '../../../src/library/plan/planner.ts'
 
 function overloaded(cause: string, ...kept: string[]): TrialRecord {
   return {

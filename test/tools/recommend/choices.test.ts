@@ -1,7 +1,6 @@
 import { expect, test, vi } from 'vitest'
 import { UNKNOWN_PRODUCTION } from '../../../src/config/production/production.ts'
 import type { RecommendFlags } from '../../../src/library/call/options.ts'
-import { readPlan } from '../../../src/library/plan/plan-source.ts'
 import { openChoices } from '../../../src/library/recommend/open-choices.ts'
 import { markdownText } from '../../../src/report/document/markdown.ts'
 import { terminalText } from '../../../src/report/document/terminal.ts'
@@ -19,6 +18,7 @@ import {
   searchRow,
 } from '../../report/recommend/recommendation-example.ts'
 import { screenText } from './recommended.ts'
+import { readPlan } from '../../../src/library/plan/planner.ts'
 
 const EXAMPLE = recommendationWith({ kind: 'already-fine', gain: null })
 const TLS = ['tls-client', 'mtls-everything']

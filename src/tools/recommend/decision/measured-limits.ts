@@ -1,8 +1,8 @@
 /** Limits and timeouts that the trials have shown to be too low. `tools/sizing` has those that follow from production. */
 import { defaultNumber } from '../../../config/catalogue/catalogue.ts'
 import type { ValueChange } from '../../../config/deployment/fix.ts'
-import type { PlanGap } from '../../../config/profile/plan.ts'
-import { connectionLimitFor } from '../../../config/sizing/connections.ts'
+import type { RunPlan } from '../../../config/profile/plan.ts'
+import { raisedConnectionLimit } from '../../../config/sizing/connections.ts'
 import { INIT_MARGIN, initLimitMsFor } from '../../../config/sizing/full-sync.ts'
 import type { RecoveryResult } from '../../../harness/measure/recovery.ts'
 import { viewOf } from '../../sizing/provision-of.ts'
@@ -11,7 +11,6 @@ import { written, type WrittenSettings } from '../facts/settings.ts'
 import { treeText } from '../facts/tree-size.ts'
 import type { Proposal, ProposalParts } from './proposal.ts'
 
-const CONNECTIONS_DEFAULT = defaultNumber('maxClientCnxns')
 const TICK_DEFAULT_MS = defaultNumber('tickTime')
 /**
  * Multiples of the failover time: the shortest session must survive one failover, and a client may request a session that survives several.
@@ -64,15 +63,15 @@ export function measuredTimeouts(server: WrittenSettings, times: MeasuredTimes):
   )
 }
 
-/**
- * The connection limit is applied before the first trial, because a server that rejects the load generator's clients cannot be measured.
- */
-export function connectionLimit(server: WrittenSettings, sessions: number): readonly RaisedLimit[] {
-  const from = written(server, 'maxClientCnxns')
-  const allowed = Number(from ?? CONNECTIONS_DEFAULT)
-  // Worst case: all clients share one address (NAT, a Kubernetes node) and connect to the only server left.
-  const needed = connectionLimitFor(sessions)
-  if (allowed === 0 || allowed >= needed) return []
+/** The limit that the clients of the trials need. The planner has raised it already, and the gap of the plan has the user's value. */
+export function connectionLimit(
+  plan: WrittenSettings & Pick<RunPlan, 'gaps'>,
+  sessions: number,
+): readonly RaisedLimit[] {
+  const lifted = plan.gaps?.find(({ kind, key }) => kind === 'lifted-limit' && key === 'maxClientCnxns')
+  const from = lifted === undefined ? written(plan, 'maxClientCnxns') : lifted.value
+  const needed = raisedConnectionLimit(from, sessions)
+  if (needed === null) return []
   return [
     {
       key: 'maxClientCnxns',
@@ -82,11 +81,6 @@ export function connectionLimit(server: WrittenSettings, sessions: number): read
       basis: 'calculated',
     },
   ]
-}
-
-export function liftedGap({ key, from, to }: Pick<RaisedLimit, 'key' | 'from' | 'to'>): PlanGap {
-  const what = `${key} is ${to} instead of ${from ?? 'its default'}, because all test sessions come from one address`
-  return { kind: 'lifted-limit', key, value: from, where: 'test servers', what, mend: '' }
 }
 
 /** A session shorter than a failover expires during it and loses its locks. */

@@ -1,19 +1,16 @@
 /** Runs the trials of a recommendation, or takes them from its journal. */
 import type { Disturbance } from '../../../base/kernel/disturbance.ts'
 import { atLevel } from '../../../config/profile/full-load.ts'
-import { withGaps } from '../../../config/profile/gaps/plan-gaps.ts'
-import { overlaidPlan } from '../../../config/profile/plan-overlay.ts'
 import type { RunPlan } from '../../../config/profile/plan.ts'
 import { findingFields, usualShare } from '../../../harness/measure/machine-finding.ts'
 import { FAILOVER_METRIC } from '../../../harness/measure/metric.ts'
-import { isProductionCrowded, sessionsFromOneAddress } from '../../../harness/measure/session-room.ts'
+import { sessionsOfOneServer } from '../../../harness/measure/session-room.ts'
 import { WarmJvms } from '../../../harness/trial/warm-jvms.ts'
 import { advised, type DecisionInputs } from '../decision/conclusion.ts'
 import type { TrialEvidence, TrialResults } from '../decision/evidence.ts'
 import { slowValueProposals } from '../decision/lint/slow-values.ts'
 import {
   connectionLimit,
-  liftedGap,
   limitParts,
   measuredTimeouts,
   type MeasuredTimes,
@@ -22,9 +19,7 @@ import {
 import { listedChanges, proposalOf, type Proposal } from '../decision/proposal.ts'
 import { withRows } from '../decision/row-proposals.ts'
 import { budgetText, isTooShort, largerBudget, lessTime } from '../facts/budget.ts'
-import { trialLoad } from '../facts/objective.ts'
 import { REHEARSAL_OVERRUN, rehearsalMsOf } from './rehearsal-time.ts'
-import { written } from '../facts/settings.ts'
 import { treeOf } from '../facts/tree-size.ts'
 import { headroomOf, isGeneratorFull } from '../race/headroom.ts'
 import { hasWorked, madeSettings, searchTrialsOf, trialsWith } from '../race/race-result.ts'
@@ -83,24 +78,17 @@ export async function runTrials(
 
 async function runStages(context: StageContext): Promise<DecisionInputs<TrialEvidence>> {
   const { task, journal, entries, jvms } = context
-  const perServer = Math.ceil(sessionsFromOneAddress(task.plan) / (task.plan.voters + task.plan.observers))
-  const needed = connectionLimit(task.plan, Math.max(task.plan.workload.sessions, perServer))
-  const lifted = isProductionCrowded(task.plan)
-    ? [{ key: 'maxClientCnxns', from: written(task.plan, 'maxClientCnxns'), to: '0' }]
-    : needed
-  const overlay = Object.fromEntries(lifted.map(({ key, to }) => [key, to]))
-  const load = trialLoad(task.plan, task.objective, task.constraints)
+  const needed = connectionLimit(task.plan, sessionsOfOneServer(task.plan))
   const saved = new SavedMeasurements(
     journal,
     [...(task.convertedEntries ?? []), ...entries],
     context.options.disturbances,
   )
-  const today = task.todayPlan && overlaidPlan(task.todayPlan, overlay, 'recommend')
+  const today = task.todayPlan
   const targetPrices = today === undefined ? [] : await priceTargets({ ...task, plan: today }, saved, context.options)
   const pricesMs = targetPrices.reduce((sum, { tookMs }) => sum + tookMs, 0)
-  const start = { ...withGaps(overlaidPlan(task.plan, overlay, 'recommend'), lifted.map(liftedGap)), load, repeats: 1 }
-  const { level, tookMs } = await calibratedLoad(start, saved, context)
-  const found = await runTrialStages(atLevel(start, level), startedLater(context, pricesMs + tookMs))
+  const { level, tookMs } = await calibratedLoad(task.plan, saved, context)
+  const found = await runTrialStages(atLevel(task.plan, level), startedLater(context, pricesMs + tookMs))
   const endMs = Math.min(performance.now() + found.leftMs, deadlineOf(context))
   const leftMs = (): number => (isTooShort(task.budget) ? 0 : endMs - performance.now())
   // The trials have used the budget when the user comes back to accept an offer.
@@ -144,14 +132,14 @@ async function runStages(context: StageContext): Promise<DecisionInputs<TrialEvi
       context.options.onStage?.({ kind: 'candidate', label: candidate.label, trials: 0, laterTrials: 0 }),
     onRecord: (record) => context.options.onRecord?.(record, false),
   })
-  const asMeasured = (plan: RunPlan): RunPlan => atLevel(overlaidPlan(plan, overlay, 'recommend'), level)
+  const asMeasured = (plan: RunPlan): RunPlan => atLevel(plan, level)
   const results = await withChoices(checked.results, { asMeasured, leftMs, saved }, context)
   await jvms?.renew()
   return { ...inputs, evidence: { ...checked, results, leftMs: leftForChecksMs() } }
 }
 
 interface ChoiceConditions {
-  /** Gives a plan the limits and the load of the trials. */
+  /** Gives a plan the calibrated load of the trials. */
   readonly asMeasured: (plan: RunPlan) => RunPlan
   readonly leftMs: () => number
   readonly saved: SavedMeasurements

@@ -1,10 +1,9 @@
 /** The options of the JVM as knobs of a search: garbage collector, heap and threads of the collector. Only for Apache ZooKeeper. */
-import { defaultCollector } from '../../../config/profile/collector.ts'
-import { COLLECTORS, HEAP_DEFAULT_MIB, withJvmOption } from '../../../config/profile/jvm-options.ts'
+import { collectorOn } from '../../../config/profile/collector.ts'
+import { COLLECTORS, HEAP_DEFAULT_MIB, withJvmOption, largestHeapMiB } from '../../../config/profile/jvm-options.ts'
 import type { RunPlan } from '../../../config/profile/plan.ts'
-import { serversPerMachine } from '../../../config/profile/planned-hosts.ts'
 import { JVM_KEYS } from '../../../config/profile/planned-jvm.ts'
-import type { JvmKey, PlannedJvm } from '../../../config/profile/planned-jvm.ts'
+import type { JvmKey } from '../../../config/profile/planned-jvm.ts'
 import type { JvmOptions } from '../../../config/deployment/jvm-options.ts'
 import { CHOICE_TRADES } from './plan-choice.ts'
 import type { PlanChoice } from './plan-choice.ts'
@@ -12,8 +11,6 @@ import type { SearchKnob } from '../../../config/catalogue/search-knob.ts'
 
 /** The pauses of other collectors than G1 grow with the heap: above this size they approach the time limits of an ensemble. */
 const LONG_PAUSES_MIB = 4_096
-/** The heaps of all servers together; the rest is for the page cache and the load generator. */
-const HEAPS_SHARE_MAX = 0.5
 /** Smaller heaps are left out: `java.env` never has less than the default. */
 const HEAP_FACTORS: readonly number[] = [2, 4]
 const GC_THREADS_FULL = 8
@@ -50,17 +47,6 @@ export function jvmKnobs(plan: RunPlan, machine: JvmMachine): readonly JvmKnob[]
 /** A JVM knob as a choice that changes the plan. */
 export function jvmChoice({ knob: { key }, words: [start = '', ...others] }: JvmKnob, because: string): PlanChoice {
   return { key, words: [start, ...others], because, apply: (plan, word) => withJvmOption(plan, key, word) }
-}
-
-/** The options of the starting configuration. They are explicit, so that `java.env` has exactly what was measured. */
-export function startingJvm(plan: RunPlan, machine: JvmMachine): PlannedJvm {
-  const [collector = ''] = wordsOf('jvm.collector', plan, machine)
-  return { ...plan.apache?.jvm, 'jvm.collector': collector }
-}
-
-/** The largest heap of a server in a trial, in MiB. */
-export function largestHeapMiB(plan: RunPlan, { memoryBytes }: Pick<JvmMachine, 'memoryBytes'>): number {
-  return Math.floor((HEAPS_SHARE_MAX * memoryBytes) / 2 ** 20 / serversPerMachine(plan))
 }
 
 /**
@@ -107,7 +93,7 @@ function wordsOf(key: JvmKey, plan: RunPlan, machine: JvmMachine): readonly stri
   switch (key) {
     case 'jvm.collector': {
       const others = heapMiB > LONG_PAUSES_MIB ? [] : COLLECTORS
-      return startingWith(given ?? defaultCollector(machine), others)
+      return startingWith(collectorOn(plan, machine), others)
     }
     case 'jvm.heapMiB': {
       const most = largestHeapMiB(plan, machine)

@@ -2,8 +2,8 @@ import { expect, test } from 'vitest'
 import { overlaidPlan } from '../../../../src/config/profile/plan-overlay.ts'
 import { openEnsemble } from '../../../../src/harness/ensemble/open-ensemble.ts'
 import { settledServers } from '../../../../src/harness/measure/recovery.ts'
-import { readPlan } from '../../../../src/library/plan/plan-source.ts'
 import { Run } from '../../command-line.ts'
+import { readPlan } from '../../../../src/library/plan/planner.ts'
 
 test.each([
   { engine: 'apache', security: 'open', allowed: 'srvr' },

@@ -3,7 +3,7 @@ import { withCalibration } from '../../../../src/config/profile/full-load.ts'
 import { withGatedLoad } from '../../../../src/harness/measure/calibration/gated-load.ts'
 import { runBench } from '../../../../src/harness/measure/run-bench.ts'
 import { parseThreshold } from '../../../../src/harness/measure/threshold.ts'
-import { readPlan } from '../../../../src/library/plan/plan-source.ts'
+import { readPlan } from '../../../../src/library/plan/planner.ts'
 
 test('a slow disk gets more open requests, and a threshold keeps the rate of the workload', async () => {
   const thresholds = [parseThreshold('write.p50<1s')]

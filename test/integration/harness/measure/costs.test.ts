@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { readPlan } from '../../../../src/library/plan/plan-source.ts'
 import { runTrial } from '../../../../src/harness/trial/trial.ts'
+import { readPlan } from '../../../../src/library/plan/planner.ts'
 
 // The load has 1,000 znodes of 8 KiB.
 test.each(['builtin', 'apache'])('%s: measures live heap and snapshot of a known tree', async (engine) => {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { openEnsemble } from '../../../../src/harness/ensemble/open-ensemble.ts'
-import { readPlan } from '../../../../src/library/plan/plan-source.ts'
 import { Run } from '../../command-line.ts'
+import { readPlan } from '../../../../src/library/plan/planner.ts'
 
 test('a server that refuses a certificate runs', async () => {
   const plan = readPlan({ engine: 'apache', profile: ['standalone', 'mtls-client'] })

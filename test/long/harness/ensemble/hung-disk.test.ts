@@ -3,11 +3,11 @@ import { expect, test } from 'vitest'
 import { overlaidPlan } from '../../../../src/config/profile/plan-overlay.ts'
 import { openEnsemble } from '../../../../src/harness/ensemble/open-ensemble.ts'
 import { settledServers } from '../../../../src/harness/measure/recovery.ts'
-import { readPlan } from '../../../../src/library/plan/plan-source.ts'
 import { Run } from '../../../integration/command-line.ts'
 import { connectedClient } from '../../../integration/connected-client.ts'
 import { homeOf } from '../../../releases/releases.ts'
 import { has } from '../../../support/machine.ts'
+import { readPlan } from '../../../../src/library/plan/planner.ts'
 
 test.runIf(has('root', 'strace')).each(['3.8.6', '3.9.7'])(
   'on %s under writes, a server can stop unless the disk of another one hangs',

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { readPlan, type PlanSource } from '../../../../src/library/plan/plan-source.ts'
+import type { PlanSource } from '../../../../src/library/plan/plan-source.ts'
 import { withJvmOption } from '../../../../src/config/profile/jvm-options.ts'
 import { overlaidPlan } from '../../../../src/config/profile/plan-overlay.ts'
 import type { RunPlan } from '../../../../src/config/profile/plan.ts'
@@ -9,6 +9,7 @@ import { COSTS } from '../../../../src/harness/measure/costs/cost-metrics.ts'
 import { runTrial, type MeasuredTrial, type TrialOptions } from '../../../../src/harness/trial/trial.ts'
 import { WarmJvms } from '../../../../src/harness/trial/warm-jvms.ts'
 import { homeOf, NEWEST_RELEASE, OLDEST_RELEASE, RELEASES } from '../../../releases/releases.ts'
+import { readPlan } from '../../../../src/library/plan/planner.ts'
 
 const MIB = 2 ** 20
 const LOAD = { size: '2KiB', rate: '100', duration: '500ms', warmup: '0s' }

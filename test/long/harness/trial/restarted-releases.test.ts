@@ -1,6 +1,5 @@
 import { existsSync, readdirSync, readFileSync, readlinkSync } from 'node:fs'
 import { afterEach, expect, test, vi } from 'vitest'
-import { readPlan } from '../../../../src/library/plan/plan-source.ts'
 import { isKnownTo } from '../../../../src/config/catalogue/known-since.ts'
 import { releaseOfVersion } from '../../../../src/config/catalogue/release.ts'
 import { overlaidPlan } from '../../../../src/config/profile/plan-overlay.ts'
@@ -11,6 +10,7 @@ import { watched } from '../../../../src/harness/measure/disturbance-watch.ts'
 import { clientOf } from '../../../../src/harness/measure/steady-clients.ts'
 import { WarmJvms } from '../../../../src/harness/trial/warm-jvms.ts'
 import { homeOf, NEWEST_RELEASE, OLDEST_RELEASE, RELEASE_3_9, RELEASES } from '../../../releases/releases.ts'
+import { readPlan } from '../../../../src/library/plan/planner.ts'
 
 const TEXTS = ['3000', 'true', 'yes', 'gz', 'org.apache.zookeeper.server.watch.WatchManagerOptimized']
 const FEW: Readonly<Record<string, string>> = {

@@ -2,13 +2,13 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { readPlan } from '../../../../src/library/plan/plan-source.ts'
 import { overlaidPlan } from '../../../../src/config/profile/plan-overlay.ts'
 import { RESTART_SETTINGS } from '../../../../src/harness/ensemble/apache/restart-settings.ts'
 import type { Ensemble } from '../../../../src/harness/ensemble/ensemble.ts'
 import { clientOf } from '../../../../src/harness/measure/steady-clients.ts'
 import { WarmJvms } from '../../../../src/harness/trial/warm-jvms.ts'
 import { homeOf, RELEASE_3_9 } from '../../../releases/releases.ts'
+import { readPlan } from '../../../../src/library/plan/planner.ts'
 
 interface Observation {
   /** The shortest of a few single writes. */

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
-import { readPlan } from '../../../../src/library/plan/plan-source.ts'
 import { rehearse } from '../../../../src/tools/verify/rehearsal/rehearse.ts'
 import { leftIn, processesIn } from '../../../integration/command-line.ts'
 import { rehearseChange } from '../../../integration/tools/verify/rehearsed-change.ts'
 import { homeOf, RELEASE_3_9 } from '../../../releases/releases.ts'
 import { zooCfg } from '../../../tools/verify/rehearsal/sample-files.ts'
 import { failedAndRolledBack, outcomeOf } from './rehearsal-outcome.ts'
+import { readPlan } from '../../../../src/library/plan/planner.ts'
 
 const SINGLE = 'tickTime=2000\nclientPort=2181\ndataDir=FOLDER/data\n'
 const MEMBERS = [1, 2, 3].map((id) => `server.${id}=zk${id}.invalid:2888:3888\n`).join('')

@@ -8,11 +8,11 @@ import type { PlanFlags } from '../../../../src/config/profile/run-flags.ts'
 import type { RunPlan } from '../../../../src/config/profile/plan.ts'
 import { configuredPlan } from '../../../../src/tools/recommend/trials/configured-plan.ts'
 import { ConfigurationSpace } from '../../../../src/tools/recommend/space/configuration-space.ts'
-import { startingJvm } from '../../../../src/tools/recommend/space/jvm-knobs.ts'
 import { searchSpaceOf } from '../../../../src/tools/recommend/space/search-space.ts'
 import type { SearchSpace, SpaceOptions } from '../../../../src/tools/recommend/space/search-space.ts'
 import { shippedProfiles } from '../../../config/profile/shipped-profiles.ts'
 import { DEFAULT_SPACE_OPTIONS } from './default-options.ts'
+import { planFor } from '../../../../src/library/plan/planner.ts'
 
 const library = new ProfileLibrary(shippedProfiles())
 const GIB = 2 ** 30
@@ -79,13 +79,10 @@ describe('JVM options', () => {
   })
 
   test('change the command line of the servers, and no line of zoo.cfg', () => {
-    const given = planWith()
-    const apache =
-      given.apache === null ? null : { ...given.apache, jvm: startingJvm(given, { cores: 2, memoryBytes: 24 * GIB }) }
-    const plan = { ...given, apache }
+    const plan = planFor('knobs', { engine: 'apache' }, { search: { machine: { cores: 2, memoryBytes: 24 * GIB } } })
     const { choices, ...space } = spaceOf(plan)
     const { start } = new ConfigurationSpace({ ...space, choices })
-    expect(jvmFlags(apache?.jvm)).toEqual(['-XX:+UseG1GC', '-XX:MaxGCPauseMillis=100'])
+    expect(jvmFlags(plan.apache?.jvm)).toEqual(['-XX:+UseG1GC', '-XX:MaxGCPauseMillis=100'])
     const other = new Map([...start, ['jvm.collector', 'Parallel'], ['jvm.heapMiB', '2000'], ['jvm.gcThreads', '1']])
     const configured = configuredPlan({ plan, start, choices }, other, 'trial 2')
     expect(jvmFlags(configured.apache?.jvm)).toEqual(['-XX:+UseParallelGC', '-XX:ParallelGCThreads=1'])

@@ -1,0 +1,71 @@
+/** The steps that choose the load of a run, its duration and its warm-up. */
+import { defaultNumber } from '../../../config/catalogue/catalogue.ts'
+import { withCalibration } from '../../../config/profile/full-load.ts'
+import { withGaps } from '../../../config/profile/gaps/plan-gaps.ts'
+import { isByFlag, originOf, settingOrigin, withOrigins } from '../../../config/profile/origin.ts'
+import type { RunPlan } from '../../../config/profile/plan.ts'
+import { plannedSetting } from '../../../config/profile/planned-setting.ts'
+import { replayTrialMs } from '../../../config/profile/recorded-load.ts'
+import { STEADY_WARMUP } from '../../../config/profile/steady-warmup.ts'
+import { withGatedLoad } from '../../../harness/measure/calibration/gated-load.ts'
+import { hasSessionRoom, isProductionCrowded } from '../../../harness/measure/session-room.ts'
+import type { StepInputs } from './step.ts'
+
+const COMPARE_PHASE_MS = 3_000
+const RECOMMEND_TRIAL_MS = 6_000
+const VERIFY_MS = 60_000
+
+/**
+ * Lifts a limit of the user's file, and the default for the sessions of production, because real clients have their own addresses.
+ * The limit of a flag or a profile stays.
+ */
+export function liftConnectionLimit(plan: RunPlan): RunPlan {
+  const key = 'maxClientCnxns'
+  const limit = plan.settings.findLast((setting) => setting.key === key)
+  const mayLift = limit === undefined ? plan.production !== undefined : settingOrigin(limit).kind === 'line'
+  if (!mayLift || (hasSessionRoom(plan) && !isProductionCrowded(plan))) return plan
+  const { value, origin: where } = limit ?? { value: String(defaultNumber(key)), origin: 'test servers' }
+  const lifted = plannedSetting(key, '0', { kind: 'step', name: 'lifted for the test' })
+  const what = `the run lifts ${key}=${value}, because all test sessions come from one address`
+  const mend = `Check that no machine needs more than ${value} connections to one server.`
+  const settings =
+    limit === undefined
+      ? [...plan.settings, lifted]
+      : plan.settings.map((setting) => (setting === limit ? lifted : setting))
+  return withGaps({ ...plan, settings }, [{ kind: 'lifted-limit', key, value, where, what, mend }])
+}
+
+/** Without `--duration`, each command has its own default. */
+export function chooseDuration(plan: RunPlan, { purpose, flags }: StepInputs): RunPlan {
+  if (flags.duration !== undefined || flags.thorough === true) return plan
+  return { ...plan, durationMs: purpose === 'verify' ? VERIFY_MS : trialMsOf(plan, purpose) }
+}
+
+/** The default duration of all phases of a trial. */
+function trialMsOf({ load, durationMs }: RunPlan, purpose: StepInputs['purpose']): number {
+  if (load.kind === 'replay') return replayTrialMs(load, durationMs)
+  if (purpose === 'recommend') return RECOMMEND_TRIAL_MS
+  // The search for a rate has about ten tries.
+  if (load.kind === 'find-rate') return durationMs / 2
+  return load.kind === 'capacity' ? 2 * COMPARE_PHASE_MS : COMPARE_PHASE_MS
+}
+
+/**
+ * A new JVM serves a fraction of its later throughput, so without `--warmup` Apache servers warm up until they are steady. A resumed
+ * search keeps the warm-up that it began with.
+ */
+export function chooseWarmup(plan: RunPlan, { purpose, flags, search }: StepInputs): RunPlan {
+  if (search?.resumed) return flags.warmup === undefined ? { ...plan, ...search.resumed.warmup } : plan
+  const origin = originOf(plan, 'warmupMs')
+  if (plan.engine !== 'apache' || !(origin.kind === 'default' || isByFlag(origin, '--thorough'))) return plan
+  const steady = { ...plan, warmupLimitMs: STEADY_WARMUP.limitMs }
+  return purpose === 'recommend' ? withOrigins(steady, { warmupMs: { kind: 'step', name: purpose } }) : steady
+}
+
+export function chooseBenchLoad(plan: RunPlan, { flags, thresholds = [] }: StepInputs): RunPlan {
+  if (flags.fault !== undefined) return { ...plan, faults: flags.fault }
+  // The load of a running ensemble stays as it is stated.
+  const addsLightLoad = plan.load.kind === 'capacity' && plan.remote === null
+  const load = addsLightLoad ? { ...plan.load, findsKnee: true } : plan.load
+  return withGatedLoad(withCalibration({ ...plan, load }), thresholds)
+}

@@ -1,0 +1,105 @@
+/** The steps for the trials of `recommend`, and for the rehearsal of its advice. */
+import { assert } from '../../../base/kernel/assert.ts'
+import { MIB } from '../../../base/kernel/units.ts'
+import { sizeText } from '../../../base/text/numbers.ts'
+import { collectorOn } from '../../../config/profile/collector.ts'
+import { withLiftedCpuLimit } from '../../../config/profile/cpu-limit.ts'
+import { withCalibration } from '../../../config/profile/full-load.ts'
+import { withGaps, withRemarkedGap } from '../../../config/profile/gaps/plan-gaps.ts'
+import { isJvmKey, largestHeapMiB, withJvmOption } from '../../../config/profile/jvm-options.ts'
+import { byFlag } from '../../../config/profile/origin.ts'
+import { withoutLayout } from '../../../config/profile/plan-layout.ts'
+import { overlaidPlan } from '../../../config/profile/plan-overlay.ts'
+import type { RunPlan } from '../../../config/profile/plan.ts'
+import { plannedSetting } from '../../../config/profile/planned-setting.ts'
+import { PRODUCTION_PROFILE } from '../../../config/profile/production-profiles.ts'
+import { raisedConnectionLimit } from '../../../config/sizing/connections.ts'
+import { isProductionCrowded, sessionsOfOneServer } from '../../../harness/measure/session-room.ts'
+import { fittedHere } from '../plan-state.ts'
+import type { StepInputs } from './step.ts'
+
+const BEGUN_WITHOUT_LIMIT = { because: 'this search began without it', mend: 'Start again without --resume.' }
+
+/** New trials must be comparable with those in the journal. */
+export function keepResumedCores(plan: RunPlan, { search }: StepInputs): RunPlan {
+  return search?.resumed?.hasCpuLimit === false ? withLiftedCpuLimit(plan, BEGUN_WITHOUT_LIMIT) : plan
+}
+
+/** With a heap that is too small for the data, no trial would show anything else. */
+export function raiseHeap(plan: RunPlan, { flags, search }: StepInputs): RunPlan {
+  const heapMiB = search?.neededHeapMiB ?? null
+  return heapMiB === null || flags.heap !== undefined || plan.apache?.javaEnv === undefined
+    ? plan
+    : withJvmOption(plan, 'jvm.heapMiB', String(heapMiB))
+}
+
+/** A resumed search keeps the heap that it began with. */
+export function fitHeap(plan: RunPlan, { purpose, flags, search }: StepInputs): RunPlan {
+  const { apache } = plan
+  assert(search !== undefined, 'the plan of a search needs its machine')
+  if (apache === null) return plan
+  const fallbackBytes = apache.javaEnv === undefined ? apache.heapBytes : apache.javaEnv.fallbackHeapBytes
+  // The record has the heap of today, which must not replace a recommended one.
+  const isRecorded = flags.heap === undefined && plan.hardware?.name === PRODUCTION_PROFILE
+  const flagBytes = isRecorded ? null : fallbackBytes
+  const largestBytes = largestHeapMiB(plan, search.machine) * MIB
+  const heapBytes =
+    flagBytes ?? search.resumed?.heapBytes ?? (apache.heapBytes && Math.min(apache.heapBytes, largestBytes))
+  const fitted = { ...plan, apache: { ...apache, heapBytes } }
+  // A rehearsal lists its own differences from the user's servers.
+  if (heapBytes === apache.heapBytes || purpose === 'rehearsal') return fitted
+  const own = sizeText(apache.heapBytes ?? 0)
+  const remark = {
+    where: apache.javaEnv?.file ?? '',
+    what: `the trials have a heap of ${sizeText(heapBytes ?? 0)}, and your servers have ${own}`,
+    mend: flagBytes === null ? 'Search on machines with more memory, with --hosts.' : 'Remove --heap.',
+  }
+  return withRemarkedGap(fitted, { kind: 'stand-in', key: 'heap', value: own }, remark)
+}
+
+/** The collector is explicit, so that `java.env` has exactly the options that were measured. */
+export function stateCollector(plan: RunPlan, { search }: StepInputs): RunPlan {
+  const { apache } = plan
+  assert(search !== undefined, 'the plan of a search needs its machine')
+  if (apache === null) return plan
+  const jvm = search.resumed
+    ? (search.resumed.jvm ?? {})
+    : { ...apache.jvm, 'jvm.collector': collectorOn(plan, search.machine) }
+  return { ...plan, apache: { ...apache, jvm } }
+}
+
+/** The state of the trials can also come from their workload, or be scaled down for this machine. */
+export function useTrialState(plan: RunPlan, { search }: StepInputs): RunPlan {
+  return search?.state === undefined ? plan : { ...plan, state: search.state }
+}
+
+export function fitSearchSpace(plan: RunPlan, { trials }: StepInputs): RunPlan {
+  assert(trials !== undefined, 'the plan of the trials needs their choices')
+  const { pins, variesSize, mostServers } = trials
+  // Ensembles of other sizes have no originals, so a fair comparison makes all servers alike.
+  const alike = variesSize ? withoutLayout(plan) : plan
+  const others = plan.settings.filter(({ key }) => !pins.some((pin) => pin.key === key))
+  const own = pins.flatMap(({ key, value }) => (isJvmKey(key) ? [] : [plannedSetting(key, value, byFlag('--pin'))]))
+  const started = pins.reduce((each, { key, value }) => (isJvmKey(key) ? withJvmOption(each, key, value) : each), alike)
+  return fittedHere({ ...started, settings: [...others, ...own] }, mostServers)
+}
+
+export function chooseTrialLoad(plan: RunPlan, { trials }: StepInputs): RunPlan {
+  assert(trials !== undefined, 'the plan of the trials needs their choices')
+  return { ...(trials.calibrates ? withCalibration(plan) : plan), load: trials.load, repeats: 1 }
+}
+
+/**
+ * A server that rejects the load generator cannot be measured. Unlike `bench`, a search keeps a limit where it can, because it may
+ * recommend the value that its trials had.
+ */
+export function raiseConnectionLimit(plan: RunPlan): RunPlan {
+  const key = 'maxClientCnxns'
+  const value = plan.settings.findLast((setting) => setting.key === key)?.value ?? null
+  const limit = isProductionCrowded(plan) ? 0 : raisedConnectionLimit(value, sessionsOfOneServer(plan))
+  if (limit === null) return plan
+  const what = `${key} is ${limit} instead of ${value ?? 'its default'}, because all test sessions come from one address`
+  return withGaps(overlaidPlan(plan, { [key]: String(limit) }, 'recommend'), [
+    { kind: 'lifted-limit', key, value, where: 'test servers', what, mend: '' },
+  ])
+}
