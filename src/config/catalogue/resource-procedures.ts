@@ -1,4 +1,5 @@
 /** The precautions for the JVM, the limits of a container and the volumes, which are no settings of ZooKeeper. */
+import { counted } from '../../base/text/numbers.ts'
 import { changeHeap } from './procedures.ts'
 import { after, type Procedure } from './precautions.ts'
 
@@ -24,6 +25,14 @@ const changeCpuLimit: Procedure = after(
   'Check that the ResourceQuota and LimitRange of the namespace allow the CPU limit.',
 )
 
+const changeCpus: Procedure = (change) =>
+  Number(change.after) > Number(change.before)
+    ? after(
+        'A server cannot use more cores than its machine has, and Docker refuses such a limit.',
+        `Check with nproc that each machine has at least ${counted(Math.ceil(Number(change.after)), 'core')}.`,
+      )(change)
+    : null
+
 const changeVolume: Procedure = (change) => {
   const edit = RESOURCES.get(change.key)?.edit(change.after)
   return Number(change.after) > Number(change.before)
@@ -44,7 +53,7 @@ export const RESOURCES: ReadonlyMap<string, Resource> = new Map<string, Resource
   ['container.memoryMiB', { edit: (to) => `Set the memory limit to ${to} MiB`, rollout: changeMemoryLimit }],
   ['container.cores', { edit: (to) => `Set the CPU limit to ${to}`, rollout: changeCpuLimit }],
   // The limit of Compose or systemd, which have no quota of a namespace.
-  ['container.cpus', { edit: (to) => `Set the CPU limit to ${to}`, rollout: () => null }],
+  ['container.cpus', { edit: (to) => `Set the CPU limit to ${to}`, rollout: changeCpus }],
   ['container.openFiles', { edit: (to) => `Set the limit of open files to ${to}`, rollout: () => null }],
   ['container.volumeGiB', { edit: (to) => `Give the data volume ${to} GiB`, rollout: changeVolume }],
   ['container.logVolumeGiB', { edit: (to) => `Give the log volume ${to} GiB`, rollout: changeVolume }],

@@ -1,6 +1,14 @@
 import type { ServerView } from './server-view.ts'
 
 export const WORDS_KEY = '4lw.commands.whitelist'
+/** Their answers grow with the connections, sessions or watches, until they exceed the buffers of a socket. */
+const LONG_ANSWERS = ['cons', 'dump', 'stat', 'wchc', 'wchp']
+
+/** The allowed commands whose answers can be long. Empty also if the whitelist is unknown. */
+export function wordsWithLongAnswers(view: ServerView): readonly string[] {
+  const allowed = (view.written(WORDS_KEY) ?? '').split(',').map((word) => word.trim())
+  return LONG_ANSWERS.filter((word) => allowed.includes(word) || allowed.includes('*'))
+}
 
 /**
  * The whitelist of a server with one more word. A list that changes also gets `mntr`, which shows the disks to `--can-stop`.

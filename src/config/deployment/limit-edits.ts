@@ -63,9 +63,10 @@ export function nextLimitEdit(server: DeployedServer, { name, value }: LimitChan
     // A JVM fills its heap, and Kubernetes first evicts the pods that use more than their request.
     return own === limit.value || (role === 'at most' ? own !== value : own < value)
   }
-  const { slot } = written.find(follows) ?? limit
+  const { slot, quota } = written.find(follows) ?? limit
   const file = slot.file === null ? limits.file : files.beside(limits.file, slot.file)
   const unit = server.container?.platform === 'kubernetes' ? 'Mi' : 'M'
-  const text = name === 'memory' ? `${value / MIB}${unit}` : String(value)
+  const plain = quota === undefined ? String(value) : `${Math.round(value * quota.perCore)}${quota.suffix}`
+  const text = name === 'memory' ? `${value / MIB}${unit}` : plain
   return { kind: 'text', file, start: slot.start, end: slot.end, text }
 }

@@ -6,7 +6,7 @@ import { composePlatform } from './compose-platform.ts'
 import { interpolated } from './compose-variables.ts'
 import type { Interpolated } from './compose-variables.ts'
 import { lastEntries } from './container.ts'
-import type { MissingVariable, Place, ValueSlot, Variable, VariableSlot } from './container.ts'
+import type { MissingVariable, Place, ValueSlot, Variable, VariableSlot, WrittenLimit } from './container.ts'
 import { below } from './described-container.ts'
 import type { DescribedContainer, FilesBeside, MountedFile } from './described-container.ts'
 import { entriesIn, environmentIn } from './env-file.ts'
@@ -25,6 +25,7 @@ const MEMORY_ROLES = {
   'deploy.resources.reservations.memory': 'at most',
   memswap_limit: 'at least',
 } as const
+const CPU_ROLES = { cpus: 'limit', 'deploy.resources.limits.cpus': 'limit' } as const
 const FILE_ROLES = {
   'ulimits.nofile': 'limit',
   'ulimits.nofile.soft': 'limit',
@@ -124,6 +125,7 @@ class ComposeReader {
       limits: {
         memory: isMerged ? [] : writtenLimits(own, MEMORY_ROLES, (text) => bytesOf(text, 'docker')),
         openFiles: isMerged ? [] : writtenLimits(own, FILE_ROLES, (text) => Number(text) || null),
+        cores: isMerged ? [] : writtenCores(own, limit('cpu_period')),
       },
       volumes: this.#volumesOf(layers, place),
       ports: this.#portsOf(layers, place),
@@ -484,6 +486,17 @@ function wordsIn(command: string): readonly string[] {
       return part.startsWith("'") ? part.slice(1, -1) : part.slice(1, -1).replaceAll(/\\(.)/gs, '$1')
     }),
   )
+}
+
+/** `cpus` takes precedence over a quota. */
+function writtenCores(service: YamlNode, period: string | null): readonly WrittenLimit[] {
+  const cpus = writtenLimits(service, CPU_ROLES, (text) => Number(text) || null)
+  if (cpus.length > 0) return cpus
+  const quota = { perCore: 1 / (coresOfQuota('1', period) ?? 1), suffix: '' }
+  return writtenLimits(service, { cpu_quota: 'limit' }, (text) => coresOfQuota(text, period)).map((limit) => ({
+    ...limit,
+    quota,
+  }))
 }
 
 /** Both are in microseconds. Docker takes a period of 100 ms by default, and a quota of -1 as no limit. */

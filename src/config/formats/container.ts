@@ -32,6 +32,8 @@ export interface WrittenLimit {
   /** Bytes, files or cores. */
   readonly value: number
   readonly slot: ValueSlot
+  /** For a CPU quota that is not written in cores: the number that stands for one core, and the text after the number. */
+  readonly quota?: { readonly perCore: number; readonly suffix: string }
   /** The place of a missing CPU request. It gets the old limit, so that the pod still fits its node. */
   readonly request?: VariableSlot
 }
@@ -40,7 +42,6 @@ export interface WrittenLimit {
 export interface WrittenLimits {
   readonly memory: readonly WrittenLimit[]
   readonly openFiles: readonly WrittenLimit[]
-  /** Only on Kubernetes: Docker refuses more cores than its machine has. */
   readonly cores?: readonly WrittenLimit[]
 }
 

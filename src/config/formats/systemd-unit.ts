@@ -96,6 +96,7 @@ export function readUnit(
     .flatMap(({ name, value }) => (unset.includes(`${name}=${value}`) ? name : []))
   const kept = given.filter(({ name }) => name === null || ![...unset, ...unsetNames].includes(name))
   const memory = validOf('MemoryMax', memoryIn) ?? validOf('MemoryLimit', memoryIn)
+  const quota = validOf('CPUQuota', coresIn)
   const openFiles = validOf('LimitNOFILE', hardLimitIn)
   const start = listOf('ExecStart').at(-1)
   const command = start === undefined ? null : commandIn(start)
@@ -112,8 +113,9 @@ export function readUnit(
     limits: {
       memory: limitIn(memory, (value) => finite(memoryIn(value))),
       openFiles: limitIn(openFiles, (value) => Number(value) || null),
+      cores: limitIn(quota, coresIn).map((limit) => ({ ...limit, quota: { perCore: 100, suffix: '%' } })),
     },
-    cores: coresIn(validOf('CPUQuota', coresIn)?.value ?? ''),
+    cores: coresIn(quota?.value ?? ''),
     workingFolder: valueOf('WorkingDirectory').replace(/^-/, '') || null,
     expects: expectedBy(valueOf),
   }

@@ -1,13 +1,16 @@
 /** Rules about limits, threads and file descriptors. */
+import { listed } from '../../base/kernel/list-text.ts'
 import { say, setting } from '../catalogue/instruction.ts'
 import { onKey, onNumber } from './check.ts'
 import type { Checks } from './check.ts'
 import { costsOfChange } from '../catalogue/change-costs.ts'
+import { wordsWithLongAnswers } from '../deployment/four-letter-words.ts'
 
 /** Files, jars and listeners of the server itself. */
 const DESCRIPTORS_OF_SERVER = 200
 const DESCRIPTORS_PER_PEER = 2
 const READ_BATCH = 'commitProcessor.maxReadBatchSize'
+const NIO_WORKERS = 'nio.numWorkerThreads'
 
 export const LOAD_CHECKS: Checks = {
   'outstanding-limit-extreme': onNumber('globalOutstandingLimit', (value) => value < 100 || value > 100_000),
@@ -44,6 +47,22 @@ export const LOAD_CHECKS: Checks = {
         yield server.at(key, `${key} is ${threads}, but the machine has only ${cores} cores`)
       }
     }
+  },
+  'nio-workers-too-few': function* (server) {
+    const workers = server.written(NIO_WORKERS) === null ? null : server.number(NIO_WORKERS)
+    if (workers === null || workers > 1 || (server.written('serverCnxnFactory') ?? '').includes('Netty')) return
+    const words = wordsWithLongAnswers(server)
+    if (words.length === 0)
+      yield server.at(NIO_WORKERS, `${NIO_WORKERS} is ${workers}, so one slow client can delay all others`)
+    else
+      yield server.at(
+        NIO_WORKERS,
+        `${NIO_WORKERS} is ${workers}, so one unread answer to ${words[0]} can block the server`,
+        {
+          severity: 'error',
+          effect: `The whitelist allows ${listed(words)}. While a long answer stays unread, for example in a pager, the server serves no client, and sessions expire.`,
+        },
+      )
   },
   'read-batch-stale-reads': function* (server) {
     const value = server.written(READ_BATCH) === null ? null : server.number(READ_BATCH)

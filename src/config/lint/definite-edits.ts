@@ -115,6 +115,7 @@ const RULES: readonly (readonly [EditsOf, readonly RuleId[]])[] = [
       'forwarded-for-trusted',
       'watch-manager-breaks-add-watch',
       'read-batch-stale-reads',
+      'nio-workers-too-few',
     ],
   ],
 ]

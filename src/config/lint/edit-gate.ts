@@ -44,11 +44,20 @@ export function clearanceOf(
 /** A repaired server would start without these: with a part of its data, with other members, or open to everyone. */
 export function wishesBeforeStart(view: ServerView): readonly Wish[] {
   return wishesOf(view).filter(({ kind, key, value }) => {
-    const isVital = OF_DATA_AND_MEMBERS.includes(key) || isMemberKey(key) || findKnob(key)?.group === 'security'
+    const isVital = isOfDataOrMembers({ key }) || findKnob(key)?.group === 'security'
     // No server starts without a dataDir.
     const isRequired = key === 'dataDir' && view.written(key) === null
     return kind === 'misspelled' && isVital && !isRequired && value !== valueAfter(key, [], view)
   })
+}
+
+/** A start without such a setting can lose acknowledged writes. */
+export function isOfDataOrMembers({ key }: Pick<Wish, 'key'>): boolean {
+  return OF_DATA_AND_MEMBERS.includes(key) || isMemberKey(key)
+}
+
+export function lastRunQuestion({ key, value }: Wish): string {
+  return `Did the servers last run with ${key}=${value}, or are they new?`
 }
 
 function ofOperator({ key, to }: Edit, { files: { operator } }: ServerView): readonly Clearance[] {
@@ -97,10 +106,9 @@ function ofPurge({ key, to }: Edit, view: ServerView): readonly Clearance[] {
     )
 }
 
-function ofStart({ key, value, text }: Wish, edits: readonly Edit[]): Clearance {
-  return edits.some((edit) => edit.key === key)
-    ? ask(`Did the servers last run with ${key}=${value}, or are they new?`)
-    : { kind: 'refused', why: `the server would start without ${text}; correct that line first` }
+function ofStart(wish: Wish, edits: readonly Edit[]): Clearance {
+  if (edits.some((edit) => edit.key === wish.key) || isOfDataOrMembers(wish)) return ask(lastRunQuestion(wish))
+  return ask(`The line ${wish.text} has no effect. May the server start without this protection?`)
 }
 
 function valueAfter(key: string, edits: readonly Edit[], view: ServerView): string | null {

@@ -23,6 +23,7 @@ const RULES: ReadonlyMap<string, RuleText> = new Map(RULE_TEXTS.map((rule) => [r
 /** These do harm under every load, so a benchmark names them too. */
 const UNDER_LOAD: readonly RuleId[] = [
   'read-batch-stale-reads',
+  'nio-workers-too-few',
   'snapcount-extreme',
   'snapshot-at-many-writes',
   'log-size-limit-near-prealloc',

@@ -31,8 +31,11 @@ export function serverValues(view: ServerView, release: Release | null): Readonl
   return new Map<string, Value>([
     ...settings(view),
     ...jvmValues(view.files),
-    ...[...limitValues(view.files)].map(([key, value]): Entry => [key, plainValue(value)]),
-    ...otherCpuLimit(view.files),
+    ...[...limitValues(view.files)].map(([key, value]): Entry => [
+      key === CORES_KEY ? cpuKeyOf(view.files) : key,
+      plainValue(value),
+    ]),
+    ...cpuLimit(view.files),
     ...containerValues(view),
     ...(release === null ? [] : [['release', plainValue(versionText(release))] as const]),
   ])
@@ -49,11 +52,15 @@ function* settings(view: ServerView): Iterable<Entry> {
   }
 }
 
-/** A limit that zktune reads, and does not edit. */
-function* otherCpuLimit(server: DeployedServer): Iterable<Entry> {
+/** Also a limit that zktune can read, but not edit. */
+function* cpuLimit(server: DeployedServer): Iterable<Entry> {
   const limit = cpuLimitOf(server)
-  const key = server.container?.platform === 'kubernetes' ? CORES_KEY : 'container.cpus'
-  if (limit !== null) yield [key, plainValue(limit.cores)]
+  if (limit !== null) yield [cpuKeyOf(server), plainValue(limit.cores)]
+}
+
+/** A change of the limit needs other checks on Kubernetes. */
+function cpuKeyOf({ container }: DeployedServer): string {
+  return container?.platform === 'kubernetes' ? CORES_KEY : 'container.cpus'
 }
 
 function* jvmValues({ jvm = null }: DeployedServer): Iterable<Entry> {

@@ -27,6 +27,8 @@ const OFFERS = {
   'more-servers': 'Adds voters, so that the ensemble survives more failures. Each write then needs more servers.',
   'commit-batches':
     'A former change, whose read batch causes stale reads. Remove commitProcessor.maxReadBatchSize. Its commit batch is a part of no-worker-pools.',
+  'no-nio-workers':
+    'A former change with nio.numWorkerThreads=0. With that line, one unread answer to a four-letter command blocks the server, so remove it. The other lines are no-worker-pools.',
   'fewer-servers':
     'Removes voters, so that each write needs fewer servers. The ensemble can then survive fewer failures.',
   'default-snapshots':

@@ -61,7 +61,9 @@ export async function rehearseAdvice(
       folder,
       signal,
       leftMs: evidence.leftMs,
-      isAskedAgain: resumed !== null && facts.accepted.some((name) => name !== ALL_RECOMMENDED),
+      isAskedAgain:
+        resumed !== null &&
+        (recommendation.isShortRun === true || facts.accepted.some((name) => name !== ALL_RECOMMENDED)),
       rehearse: (timeLimitMs) => rehearseChanges(recommendation, inputs, timeLimitMs, caller),
       onUnsaved: (error) => progress.note(`Warning: the rehearsal is not saved. ${errorText(error)}`),
     })

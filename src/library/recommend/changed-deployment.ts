@@ -101,7 +101,10 @@ export function repairedDeployment(
   { proposals }: Recommendation,
   { deployment, server, findings }: Pick<RecommendFacts, 'deployment' | 'server' | 'findings'>,
 ): Repair | null {
-  const repairs = proposals.filter((each) => each.source === 'fix' || each.findings.some(needsRepair))
+  const needed = proposals.flatMap(({ needs = [] }) => needs)
+  const repairs = proposals.filter(
+    (each) => each.source === 'fix' || each.findings.some(needsRepair) || needed.includes(each.name),
+  )
   const changes = listedChanges({ proposals: repairs })
   if (deployment === null || server === null || changes.length === 0 || !findings.some(needsRepair)) return null
   return {

@@ -5,7 +5,6 @@ import type { Deployment } from '../../config/deployment/deployment.ts'
 import type { ValueChange } from '../../config/deployment/fix.ts'
 import { ServerView } from '../../config/deployment/server-view.ts'
 import type { Edits } from '../../config/deployment/site.ts'
-import { wishesBeforeStart } from '../../config/lint/edit-gate.ts'
 import { isDanger, needsAttention, needsRepair } from '../../config/lint/harm.ts'
 import type { TypedFinding } from '../../config/lint/lint-rule.ts'
 import { isJvmKey } from '../../config/profile/jvm-options.ts'
@@ -42,23 +41,10 @@ export function lintEditsIn(
     // An error hides the findings that rest on its value.
     return !left.some((each) => isSameFinding(each, own)) && !added.some((each) => !needsRepair(own) || isDanger(each))
   }
-  const edits = [...byEdits.values()].slice(0, TRIED_EDITS_MAX).flatMap((findings) => {
+  return [...byEdits.values()].slice(0, TRIED_EDITS_MAX).flatMap((findings) => {
     const candidates = candidatesOf(findings[0].typedFix.edits ?? {}, views)
     return candidates.map((changes) => ({ findings, changes })).find(works) ?? []
   })
-  return withJointRepair(edits, views)
-}
-
-/** The repairs that let a server start are one edit with the corrections that must come before that start. */
-function withJointRepair(edits: readonly LintEdit[], views: readonly ServerView[]): readonly LintEdit[] {
-  const repairs = edits.filter(({ findings }) => findings.some(needsRepair))
-  const vital = views.flatMap(wishesBeforeStart)
-  const keys = [...vital, ...repairs.flatMap(({ changes }) => changes)].map(({ key }) => key)
-  const joint = new Set([...repairs, ...edits.filter(({ changes }) => changes.some(({ key }) => keys.includes(key)))])
-  const [worst, ...others] = [...joint].flatMap(({ findings }) => findings)
-  if (worst === undefined || repairs.length === 0 || vital.length === 0) return edits
-  const changes = new Map([...joint].flatMap((edit) => edit.changes).map((change) => [change.key, change]))
-  return [{ findings: [worst, ...others], changes: [...changes.values()] }, ...edits.filter((edit) => !joint.has(edit))]
 }
 
 /** A misspelled line can only be removed if its correction causes a finding. */

@@ -7,6 +7,7 @@ import { accessFlagsOf } from '../../config/profile/remote-flags.ts'
 import { acceptCommand } from '../../report/recommend/check-command.ts'
 import type { NextCommands } from '../../report/recommend/screen/next-steps.ts'
 import { isMeasured, type Recommendation } from '../../tools/recommend/decision/recommendation.ts'
+import { isBelowUsual, parseBudget } from '../../tools/recommend/facts/budget.ts'
 import type { Caller } from '../call/caller.ts'
 import type { RecommendFlags } from '../call/options.ts'
 import { hasApache } from '../plan/installed-apache.ts'
@@ -56,7 +57,10 @@ export function searchOnApache(flags: RecommendFlags, folder: string): string | 
   const keys = [flags.knobs, flags.pin, flags.allowUnsafe].flatMap((values) => values ?? [])
   if (keys.some((key) => key.startsWith('zktune.'))) return null
   const config = flags.config === undefined ? {} : { config: shortPath(flags.config) }
-  const line = lineOf({ ...withoutSecrets(flags), ...config, engine: 'apache' }, null)
+  const { budget, ...others } = withoutSecrets(flags)
+  // Apache ZooKeeper needs minutes to warm up, so a time budget that suits the built-in engine can be useless there.
+  const kept = budget === undefined || isBelowUsual(parseBudget(budget, true)) ? {} : { budget }
+  const line = lineOf({ ...others, ...kept, ...config, engine: 'apache' }, null)
   // A short name keeps the usual command within one line.
   const stem = shortPath(folder) === OUTPUT_DEFAULT ? 'zktune' : folder
   return commandLine(line, [], { '--output': shortPath(unusedName(`${stem}-apache`)) })

@@ -7,7 +7,7 @@ import type { RecommendTask } from '../../tools/recommend/run/recommend-task.ts'
 import type { RecommendFlags } from '../call/options.ts'
 
 /** Raise it when a search asks for other trials than before. */
-export const JOURNAL_VERSION = 11
+export const JOURNAL_VERSION = 12
 
 /** The first record of the journal: everything that is needed to resume the search. */
 export interface Session {

@@ -12,6 +12,7 @@ import { slowValueProposals } from '../../tools/recommend/decision/lint/slow-val
 import { isWithdrawn, offersIn } from '../../tools/recommend/decision/proposal.ts'
 import { isMeasured, type Recommendation } from '../../tools/recommend/decision/recommendation.ts'
 import type { RaceRow } from '../../tools/recommend/race/row.ts'
+import { planWithinBudget } from '../../tools/recommend/run/time-plan.ts'
 import { SEARCH_OFFER } from '../../tools/recommend/search/wide-search.ts'
 import type { SearchSpace } from '../../tools/recommend/space/search-space.ts'
 import type { Caller } from '../call/caller.ts'
@@ -115,8 +116,11 @@ function checkConsent(recommendation: Recommendation, accepted: readonly string[
     (each) =>
       each !== ALL_RECOMMENDED &&
       !made.some(({ name }) => name === each || (each === SEARCH_OFFER && name.startsWith(each))),
-  ))
-    progress.note(`Warning: ${ACCEPT_FLAG} ${name} has no effect, because the result has no such offer.`)
+  )) {
+    const { needs = [] } = recommendation.proposals.find((each) => each.name === name) ?? {}
+    const why = needs.length > 0 ? `it also needs ${ACCEPT_FLAG} ${needs.join(',')}` : 'the result has no such offer'
+    progress.note(`Warning: ${ACCEPT_FLAG} ${name} has no effect, because ${why}.`)
+  }
 }
 
 /** `--print-config`: the plan of the measurement, and the knobs of a search. It starts no server. */
@@ -136,6 +140,6 @@ export async function plannedMeasurement(
   }
   const checked = taskOf(inputs)
   await using hosts = await openHosts(checked.task.plan, caller)
-  const { plan, space } = onHosts(hosts, checked, inputs).task
-  return { plan, space, request }
+  const { task } = onHosts(hosts, checked, inputs)
+  return { plan: planWithinBudget(task), space: task.space, request }
 }

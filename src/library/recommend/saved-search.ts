@@ -7,21 +7,14 @@ import { resolve } from 'node:path'
 import { writeOutputFile } from '../../base/io/output-file.ts'
 import { RealDisk } from '../../base/io/real-disk.ts'
 import { ZktuneError } from '../../base/kernel/errors.ts'
-import { costsOfChange } from '../../config/catalogue/change-costs.ts'
-import type { ValueChange } from '../../config/deployment/fix.ts'
 import { deployedSettings, type DeployedSettings, type StartingServer } from '../../config/profile/deployed-settings.ts'
 import type { RunPlan } from '../../config/profile/plan.ts'
 import { adviceOfJoint } from '../../report/recommend/published/released-rows.ts'
 import type { JointTrials } from '../../report/recommend/published/released-shapes.ts'
 import { restoredTrials } from '../../report/recommend/published/restore.ts'
-import { candidateOf } from '../../tools/recommend/candidates/candidate.ts'
-import { withCostsOfEdits, withHiddenCost } from '../../tools/recommend/candidates/consent.ts'
-import { RETIRED_OFFER } from '../../tools/recommend/candidates/known-changes.ts'
 import type { MeasuredRecommendation } from '../../tools/recommend/decision/recommendation.ts'
 import { budgetText, parseBudget } from '../../tools/recommend/facts/budget.ts'
 import type { FixedStart } from '../../tools/recommend/facts/fixed-start.ts'
-import { READ_BATCH } from '../../tools/recommend/facts/settings.ts'
-import type { RaceRow } from '../../tools/recommend/race/row.ts'
 import type { SpaceOptions } from '../../tools/recommend/space/search-space.ts'
 import type { Measured } from '../../tools/recommend/trials/final-measurements.ts'
 import { Journal, JOURNAL_FILE } from '../../tools/recommend/trials/journal.ts'
@@ -32,6 +25,7 @@ import {
   recordsIn,
   type LoggedTrial,
 } from '../../tools/recommend/trials/trial-log.ts'
+import { byTodaysRules } from './earlier-rows.ts'
 import { checkEntries } from './journal-shapes.ts'
 import { JOURNAL_VERSION, type SearchDecisions, type Session } from './recommend-session.ts'
 import { readRecommendation } from './saved-recommendation.ts'
@@ -142,47 +136,8 @@ function finishedIn(
     result.trials <= trials.length && (budget === undefined || result.budget === budgetText(parseBudget(budget, true)))
   if (!isCurrent) return null
   const finished = restoredTrials(result, trials)
-  // A result with rows has passed this check in an earlier resumption.
-  return result.rows === undefined
-    ? { ...finished, race: { ...finished.race, rows: finished.race.rows.flatMap(withTodaysConsent) } }
-    : finished
-}
-
-/**
- * A measured gain stands, but the removal of a protective limit needs consent. The read batch becomes an offer of its own, so
- * no consent to another change writes it.
- */
-function withTodaysConsent(row: RaceRow): readonly RaceRow[] {
-  const { candidate } = row
-  const isReadBatch = ({ key, to }: ValueChange): boolean => key === READ_BATCH && to !== null
-  if (!candidate.changes.some(isReadBatch))
-    return [
-      row.outcome === 'gain' && candidate.changes.some(liftsOwnLimit)
-        ? { ...row, candidate: withCostsOfEdits(candidate) }
-        : row,
-    ]
-  const isBatch = ({ key }: ValueChange): boolean => key === READ_BATCH || key === 'commitProcessor.maxCommitBatchSize'
-  const batches = withCostsOfEdits(
-    candidateOf({
-      name: RETIRED_OFFER,
-      source: 'known',
-      label: 'read and commit batches',
-      changes: candidate.changes.filter(isBatch),
-    }),
-  )
-  const changes = candidate.changes.filter((change) => !isBatch(change))
-  if (changes.length === 0) return [{ ...row, candidate: batches }]
-  const settings = Object.fromEntries(Object.entries(candidate.settings).filter(([key]) => !(key in batches.settings)))
-  const doubt = {
-    cost: 'its pairs also had the read batch, so the gain can be smaller',
-    question: 'Do you want it without new trials?',
-    losses: [],
-  }
-  return [{ ...row, candidate: withHiddenCost(withCostsOfEdits({ ...candidate, changes, settings }), doubt) }]
-}
-
-function liftsOwnLimit({ key, from, to }: ValueChange): boolean {
-  return from !== null && costsOfChange(key, from, to).some(({ kind }) => kind === 'overload')
+  const rows = finished.race.rows.flatMap((row) => byTodaysRules(row, schemaVersion < FIRST_WITH_RACE))
+  return { ...finished, race: { ...finished.race, rows } }
 }
 
 /** Releases before 0.9.0 saved the pairs of all changes together in another form. */

@@ -18,7 +18,7 @@ import { parseThreshold } from '../../harness/measure/threshold.ts'
 import { NO_FAILED_REQUESTS } from '../../tools/experiment/failed-requests.ts'
 import { needsPairs } from '../../tools/recommend/candidates/candidate.ts'
 import { entrantsOf } from '../../tools/recommend/candidates/entrants.ts'
-import { KNOWN_CHANGES, RETIRED_OFFER } from '../../tools/recommend/candidates/known-changes.ts'
+import { KNOWN_CHANGES } from '../../tools/recommend/candidates/known-changes.ts'
 import { repairsOf } from '../../tools/recommend/decision/lint/repairs.ts'
 import { slowValueProposals } from '../../tools/recommend/decision/lint/slow-values.ts'
 import { parseBudget, type Budget } from '../../tools/recommend/facts/budget.ts'
@@ -32,6 +32,7 @@ import {
   type Objective,
 } from '../../tools/recommend/facts/objective.ts'
 import { releaseIn, type RecommendFacts } from '../../tools/recommend/facts/recommend-facts.ts'
+import { RETIRED_LINES } from '../../tools/recommend/facts/retired-lines.ts'
 import type { SettingValues } from '../../tools/recommend/facts/settings.ts'
 import { checkTolerance } from '../../tools/recommend/facts/tolerance.ts'
 import type { RecommendTask } from '../../tools/recommend/run/recommend-task.ts'
@@ -269,7 +270,7 @@ export function withCandidates(task: RecommendTask, { flags, resumed }: Recommen
   ].map(({ name }) => name)
   const released = [
     ALL_RECOMMENDED,
-    RETIRED_OFFER,
+    ...RETIRED_LINES.map(({ offer }) => offer),
     ...[...candidates, ...(plan.engine === 'apache' ? KNOWN_CHANGES : [])].map(({ name }) => name),
   ]
   const unknown = facts.accepted.find(

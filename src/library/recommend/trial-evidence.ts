@@ -28,6 +28,7 @@ import { expectedClosingMs } from '../../tools/recommend/run/expected-duration.t
 import type { RecommendTask } from '../../tools/recommend/run/recommend-task.ts'
 import { runTrials } from '../../tools/recommend/run/run-trials.ts'
 import { candidatesOf } from '../../tools/recommend/run/task-candidates.ts'
+import { scopeOf } from '../../tools/recommend/run/time-plan.ts'
 import { boundedByDisk } from '../../tools/recommend/space/disk-bounds.ts'
 import { crowdingOf } from '../../tools/recommend/trials/trial-log.ts'
 import type { Caller } from '../call/caller.ts'
@@ -165,7 +166,7 @@ async function search(
   })
   const noted = { ...task.plan, remarks: task.plan.remarks.map(short), gaps: gapsOf(task.plan).map(short) }
   for (const text of startNotes(noted)) progress.note(text)
-  if (task.plan.warmupLimitMs !== undefined) {
+  if (task.plan.warmupLimitMs !== undefined && scopeOf(task) === 'whole') {
     const who = task.keepsJvms === true ? 'The first trial warms up the JVMs' : 'Each trial warms up the servers'
     progress.note(`${who} until they are steady, usually for 30 to 60 s. The budget includes this time.`)
   }

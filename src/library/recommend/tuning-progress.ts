@@ -5,7 +5,8 @@ import type { BenchProgress } from '../../harness/measure/bench-progress.ts'
 import { IN_SERVER, metricText, metricUnit, metricWords, parseMetric } from '../../harness/measure/metric.ts'
 import { savedPriceNotes } from '../../report/recommend/interim-notes.ts'
 import { trialName } from '../../report/recommend/trial-name.ts'
-import type { Budget } from '../../tools/recommend/facts/budget.ts'
+import { minutesArgument, wholeMs, type Budget } from '../../tools/recommend/facts/budget.ts'
+import { scopeOf, usefulBudgetMs, wholeBudgetMs } from '../../tools/recommend/run/time-plan.ts'
 import type { PricingStep } from '../../tools/recommend/facts/security-target.ts'
 import { expectedRunMs } from '../../tools/recommend/run/expected-duration.ts'
 import type { RecommendTask, TuningStage } from '../../tools/recommend/run/recommend-task.ts'
@@ -28,7 +29,14 @@ const RECENT_TRIALS = 8
 const TRIALS_AT_LEAST = 4
 
 /** The first line of a search. */
+/** The expected time. A time budget that is too short is reported here, before any server starts. */
 export function openingNote(task: RecommendTask): string {
+  const usefulMs = usefulBudgetMs(task)
+  const useful = `Measuring the effect of a change needs at least --budget ${minutesArgument(usefulMs)}.`
+  if (scopeOf(task) === 'none') return `No trial fits into this budget, so the advice is only calculated. ${useful}`
+  if (wholeMs(task.budget) < usefulMs) return `This budget may only be enough for the baseline. ${useful}`
+  if (scopeOf(task) === 'short' && task.plan.engine === 'apache')
+    return `This short budget goes into the baseline and the most promising changes. For the whole warm-up and all checks, use at least --budget ${minutesArgument(wholeBudgetMs(task))}.`
   return `This takes about ${estimateText(expectedRunMs(task))}${task.isRaceOnly === true ? ', or longer to confirm a gain' : ''}. --quick skips the trials.`
 }
 
@@ -104,7 +112,7 @@ export class TuningProgress {
 
   #shortBudgetText(): string {
     const leastMs = timeBudgetMs(USEFUL_TRIALS_MIN, this.#timeOf(USEFUL_TRIALS_MIN) / USEFUL_TRIALS_MIN)
-    return `With so few trials, only a very large gain can be confirmed. Fix: --budget ${Math.ceil(leastMs / 60_000)}m or more.`
+    return `With so few trials, only a very large gain can be confirmed. Fix: --budget ${minutesArgument(leastMs)} or more.`
   }
 
   onRecord(record: LoggedTrial, isReplayed: boolean): void {

@@ -8,7 +8,7 @@ import { metricName } from '../../harness/measure/metric.ts'
 import { endingOf } from '../../tools/recommend/decision/ending.ts'
 import type { Objective } from '../../tools/recommend/facts/objective.ts'
 import { offersIn } from '../../tools/recommend/decision/proposal.ts'
-import type { MeasuredRecommendation } from '../../tools/recommend/decision/recommendation.ts'
+import { lackedTime, type MeasuredRecommendation } from '../../tools/recommend/decision/recommendation.ts'
 import { withoutTargets } from '../../tools/recommend/facts/security-target.ts'
 
 /** The comparison on Apache ZooKeeper that checks a recommendation, with the profiles and the load of its search. */
@@ -46,6 +46,13 @@ export function continueCommand(recommendation: MeasuredRecommendation, folder: 
     '--budget': recommendation.nextBudget,
     [ACCEPT_FLAG]: acceptedOffers(recommendation),
   })
+}
+
+/** Null unless a short budget has left the rehearsal out. */
+export function rehearseCommand(recommendation: MeasuredRecommendation, folder: string): string | null {
+  const { isShortRun, rehearsal } = recommendation
+  if (isShortRun !== true || rehearsal === undefined || !lackedTime(rehearsal)) return null
+  return commandLine('zktune recommend', [], { '--resume': folder, [ACCEPT_FLAG]: acceptedOffers(recommendation) })
 }
 
 function acceptedOffers(recommendation: MeasuredRecommendation): readonly string[] {

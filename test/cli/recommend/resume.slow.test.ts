@@ -70,7 +70,7 @@ function finishedSearch(version: number) {
   )
   if (version >= 3)
     cpSync(
-      new URL(`journals/v${version === 10 ? version : Math.min(version, 4)}.cfg`, import.meta.url),
+      new URL(`journals/v${version >= 10 ? version : Math.min(version, 4)}.cfg`, import.meta.url),
       join(folder, 'zoo.cfg'),
     )
   writeFileSync(join(folder, 'adv', 'journal.ndjson'), journal)
@@ -187,15 +187,34 @@ test.each([
   )
 })
 
+async function resumed(...words: string[]) {
+  vi.spyOn(rehearsal, 'rehearseRecommendation').mockImplementation((found) => Promise.resolve(found))
+  const { code, stdout, stderr } = await zktune('recommend', '--resume', join(folder, 'adv'), ...words)
+  expect(code, stderr).toBe(0)
+  return { screen: stdout.replaceAll(/\s+/g, ' '), file: readFileSync(join(folder, 'adv', 'zoo.cfg'), 'latin1') }
+}
+
+/** Release 0.9.0 has written this journal on real servers. It offers three lines with a gain of 73 %. */
+test('a search that has offered nio.numWorkerThreads=0 writes that line only under its own name', async () => {
+  const { journal } = finishedSearch(11)
+  const first = await resumed()
+  expect(first.screen).toMatch(/no-nio-workers .*stays unread/)
+  expect(first.screen).not.toContain('--accept no-nio-workers')
+  const { file, screen } = await resumed('--accept', 'recommended,no-worker-pools')
+  expect(file.match(/^\w+\.\w+(Threads|Size)=.*/gm)).toEqual([
+    'commitProcessor.numWorkerThreads=0',
+    'commitProcessor.maxCommitBatchSize=10',
+  ])
+  expect(screen).toContain('the gain without that line is unknown')
+  expect(file).not.toContain('%')
+  const all = await resumed('--accept', 'no-nio-workers')
+  expect(all.file).toMatch(/\+73 %[^]*^nio.numWorkerThreads=0/m)
+  expect(all.screen).toContain('Warning: This result has nio.numWorkerThreads=0')
+  expect(readFileSync(join(folder, 'adv', 'journal.ndjson'), 'utf8')).toBe(journal)
+})
+
 /** Release 0.8.0 has written this journal from invented trials, in which the read batch gains 30 %. */
 describe('a search that has made the read batch', () => {
-  async function resumed(...words: string[]) {
-    vi.spyOn(rehearsal, 'rehearseRecommendation').mockImplementation((found) => Promise.resolve(found))
-    const { code, stdout, stderr } = await zktune('recommend', '--resume', join(folder, 'adv'), ...words)
-    expect(code, stderr).toBe(0)
-    return { screen: stdout.replaceAll(/\s+/g, ' '), file: readFileSync(join(folder, 'adv', 'zoo.cfg'), 'latin1') }
-  }
-
   test('writes it only with consent to that offer', async () => {
     const { journal } = finishedSearch(10)
     expect((await zktune('report', join(folder, 'adv'))).stdout).toMatch(
@@ -203,7 +222,7 @@ describe('a search that has made the read batch', () => {
     )
     const { screen, file } = await resumed('--accept', 'recommended,search-result,no-worker-pools')
     expect(screen).toMatch(/commit-batches .*misses an acknowledged write/)
-    expect(file).toContain('numWorkerThreads=0')
+    expect(file.match(/^.*numWorkerThreads=0$/gm)).toEqual(['commitProcessor.numWorkerThreads=0'])
     expect(file + (await resumed()).file).not.toContain('maxReadBatchSize')
     expect((await resumed('--accept', 'commit-batches')).file).toContain('maxReadBatchSize=10')
     expect(readFileSync(join(folder, 'adv', 'journal.ndjson'), 'utf8')).toBe(journal)

@@ -60,6 +60,8 @@ export const STANDALONE_CASES: readonly Case[] = [
   ['requestThrottleLimit=10', 'documented-alias-without-effect'],
   ['jute.maxbuffer=4000000', 'bare-property-in-zoocfg'],
   ['secureClientPort=2281', 'secure-port-needs-netty'],
+  ['nio.numWorkerThreads=0', 'nio-workers-too-few'],
+  ['nio.numWorkerThreads=1', 'nio-workers-too-few'],
   ['clientPortAddress=10.0.0.1\nsecureClientPortAddress=10.0.0.1', 'secure-address-without-port'],
   ['electionAlg=fast', 'integer-key-not-a-number'],
   ['maxClientCnxns=2147483648', 'integer-key-not-a-number'],

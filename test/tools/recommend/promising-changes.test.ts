@@ -10,7 +10,7 @@ import { DEFAULT_SPACE_OPTIONS } from './space/default-options.ts'
 const NIO = 'nio.numWorkerThreads'
 const COMMIT = 'commitProcessor.numWorkerThreads'
 
-/** A search of 15 trials on simulated servers. @param gain of each pool without workers, as a logarithm */
+/** A search of 24 trials on simulated servers. @param gain of each pool without workers, as a logarithm */
 async function searched(gain: number, options: Partial<SpaceOptions> = {}, text = ''): ReturnType<typeof tuned> {
   const plan = planWith(text, 'apache')
   const knobs = searchSpaceOf(plan, { ...DEFAULT_SPACE_OPTIONS, memoryBytes: 2 ** 34, ...options }, 2)
@@ -21,23 +21,23 @@ async function searched(gain: number, options: Partial<SpaceOptions> = {}, text 
     return { kind: 'measured', steady: true, metrics: { 'all.opsPerSecond': Math.exp(log + 0.02 * normal(prng)) } }
   }
   const space = new ConfigurationSpace(knobs, promisingChanges(plan))
-  return await tuned(text, { space, outcome, trials: 15, fixedCost: 0.85 })
+  return await tuned(text, { space, outcome, trials: 24, fixedCost: 0.85 })
 }
 
 test('a small budget confirms the promising changes, and only offers those with a hidden cost', async () => {
   const { rows, records } = await searched(0.2)
-  expect(rows[0]).toMatchObject({
+  expect(rows.find(({ candidate }) => COMMIT in candidate.settings)).toMatchObject({
     outcome: 'gain',
-    candidate: { settings: { [NIO]: '0', [COMMIT]: '0' }, hasHiddenCost: true },
+    candidate: { settings: { [COMMIT]: '0' }, hasHiddenCost: true },
   })
-  expect(records.length).toBeLessThanOrEqual(15)
+  expect(records.length).toBeLessThanOrEqual(24)
 })
 
 test('a promising change that harms is neither recommended nor part of the next trial', async () => {
   const { verdict, records, start } = await searched(-0.2)
   expect(verdict.kind).toBe('already-fine')
   expect(records.slice(1, 3).map(({ configuration }) => changedKeys(start, configuration))).toEqual([
-    [NIO, COMMIT],
+    [COMMIT],
     ['jvm.collector'],
   ])
 })
@@ -46,4 +46,12 @@ test('promising changes leave out knobs that are not searched, and values that t
   const { records, start } = await searched(0.2, { knobs: [NIO, COMMIT, 'snapCount'] }, `${NIO}=0\n`)
   const given = records.filter(({ purpose }) => purpose === 'given')
   expect(given.map(({ configuration }) => changedKeys(start, configuration))).toEqual([[], [COMMIT]])
+})
+
+test('a search tries fewer than two NIO workers only if --knobs names them', async () => {
+  const triedIn = ({ records }: Awaited<ReturnType<typeof searched>>) =>
+    records.some(({ configuration }) => Number(configuration.get(NIO) ?? 2) < 2)
+  expect(triedIn(await searched(0.2))).toBe(false)
+  expect(triedIn(await searched(0.2, {}, `${NIO}=32\n`))).toBe(false)
+  expect(triedIn(await searched(0.2, { knobs: [NIO] }))).toBe(true)
 })

@@ -85,6 +85,18 @@ export const LOAD_RULES = [
     source: 'advice',
   },
   {
+    id: 'nio-workers-too-few',
+    severity: 'warning',
+    enforcement: 'advice',
+    when: 'nio.numWorkerThreads is 0 or 1, and the server does not use Netty. It is an error if the whitelist allows cons, dump, stat, wchc or wchp',
+    why: 'A single thread reads and answers all connections. If you allow a four-letter command with a long answer, such as dump, one unread answer blocks the server.',
+    mend: say`Delete ${THE_LINE}.`,
+    releases: '>=3.5',
+    rollout: fix.ROLLING,
+    source: 'NIOServerCnxn.sendBufferSync, WorkerService.schedule',
+    tried: '3.9.7',
+  },
+  {
     id: 'read-batch-stale-reads',
     severity: 'warning',
     enforcement: 'advice',

@@ -74,6 +74,7 @@ export function jvmEvidence(recommendation: MeasuredRecommendation): readonly st
 function evidenceText(from: string | null, row: RaceRow, { plan, race }: MeasuredRecommendation): string {
   const engine = plan.engine === 'builtin' ? 'the built-in engine' : 'Apache'
   const subject = row.candidate.changes.length === 1 ? 'this value' : 'this and related values'
+  if (row.unknownGain !== undefined) return changeComment(from || null, row.unknownGain)
   const gain = gainIn(row)
   const withoutFigure = `trials on ${engine} ${race.startFailure === null ? 'gained with' : 'failed without'} ${subject}`
   return changeComment(

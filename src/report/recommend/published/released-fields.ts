@@ -17,7 +17,7 @@ import {
   type RaceResult,
 } from '../../../tools/recommend/race/race-result.ts'
 import { whyUnmeasured } from '../../../tools/recommend/race/row-text.ts'
-import { sidesOf, type FigureEffect, type RaceRow } from '../../../tools/recommend/race/row.ts'
+import { gainIn, sidesOf, type FigureEffect, type RaceRow } from '../../../tools/recommend/race/row.ts'
 import { configurationWith } from '../../../tools/recommend/trials/configured-plan.ts'
 import { CAPACITY } from '../../../tools/recommend/trials/latency-metrics.ts'
 import { gainRange, type MetricEffect } from '../../../tools/recommend/trials/metric-effect.ts'
@@ -118,7 +118,7 @@ export function releasedSearch(
   const tried = tested.find(({ outcome, candidate }) => outcome !== 'gain' && candidate.source === 'search')
   const gain =
     gainInterval(chainedEffects(kept), metric) ??
-    gainInterval(kept[0]?.effects ?? [], kept[0]?.effects[0]?.metric ?? '')
+    gainInterval(kept[0]?.effects ?? [], (kept[0] && gainIn(kept[0]))?.metric ?? '')
   const ofGain =
     gain === null
       ? ({ kind: 'already-fine', gain: gainInterval(tried?.effects ?? [], metric) } as const)

@@ -20,7 +20,7 @@ import {
   type Recommendation,
 } from '../../../tools/recommend/decision/recommendation.ts'
 import { messageSentence } from '../../../tools/recommend/facts/recommend-facts.ts'
-import { READ_BATCH } from '../../../tools/recommend/facts/settings.ts'
+import { writesRetiredLine } from '../../../tools/recommend/facts/retired-lines.ts'
 import { sizeValue } from '../../../tools/sizing/size-text.ts'
 import { UNSEEN_SETTINGS, type Sizing } from '../../../tools/sizing/sizing.ts'
 import { copyCaveat, copyLine } from '../../bench/copy-text.ts'
@@ -47,13 +47,15 @@ export function titleOf(recommendation: Recommendation, changed: RecommendedDepl
 
 export function warningsOf(recommendation: Recommendation, hasFixes: boolean): Document {
   const measured = isMeasured(recommendation) ? recommendation : null
-  // A saved result of an earlier release can have this line.
-  const stale = listedChanges(recommendation)
-    .filter(({ key }) => key === READ_BATCH)
-    .flatMap(({ key, from, to }) => costsOfChange(key, from, to))
+  // A saved result of an earlier release can have such a line, and so can a search with --knobs.
+  const retired = listedChanges(recommendation)
+    .filter(writesRetiredLine)
+    .flatMap(({ key, from, to }) =>
+      costsOfChange(key, from, to).map(({ text }) => `This result has ${key}=${to}. ${text}`),
+    )
   return warnings([
     ...dangersOf(recommendation, hasFixes),
-    ...stale.map(({ text }) => `This result has ${READ_BATCH}. ${text}`),
+    ...retired,
     ...disturbanceWarnings(measured?.disturbances, 'round'),
     ...findingWarnings(measured?.machineFindings),
   ])
@@ -150,9 +152,16 @@ export function evidenceLines(recommendation: MeasuredRecommendation, hasFixes =
         .map((gap) => (hasFixes ? `${messageSentence(gap.what)} ${gap.mend}`.trim() : messageSentence(gap.what)))
         .join(' '),
     ),
+    paragraph(shortRunCaveat(recommendation)),
     paragraph(cpuLimitCaveat(recommendation)),
     memberComparisons(recommendation),
   ]
+}
+
+function shortRunCaveat({ isShortRun, plan, race }: MeasuredRecommendation): string {
+  return isShortRun === true && plan.warmupLimitMs !== undefined && race.trialCount > 0
+    ? 'The budget allowed only a short warm-up, so warm servers can be faster than these.'
+    : ''
 }
 
 /** Near the cores of the test machine, a higher limit gains less than on separate machines. */

@@ -3,7 +3,7 @@ import { counted } from '../../../base/text/numbers.ts'
 import { ALL_RECOMMENDED } from '../../../config/deployment/offer.ts'
 import { stopsServer } from '../../../config/lint/harm.ts'
 import { isBlocked, type WrittenPlan } from '../../../config/rollout/written-plan.ts'
-import { KNOWN_CHANGES, RETIRED_OFFER } from '../../../tools/recommend/candidates/known-changes.ts'
+import { KNOWN_CHANGES } from '../../../tools/recommend/candidates/known-changes.ts'
 import {
   awaitingConsent,
   isWithdrawn,
@@ -21,9 +21,10 @@ import {
 import { isAcute } from '../../../tools/recommend/facts/recommend-facts.ts'
 import { MORE_MEMORY } from '../../../tools/sizing/memory-advice.ts'
 import { memoryShortage, moreMemoryStep } from '../../../tools/sizing/memory-shortage.ts'
+import { isRetiredOffer } from '../../../tools/recommend/facts/retired-lines.ts'
 import { ranApacheFileOnBuiltin } from '../../bench/next-command.ts'
 import { commandAfter, line, type Document } from '../../document/document.ts'
-import { checkCommand, continueCommand } from '../check-command.ts'
+import { checkCommand, continueCommand, rehearseCommand } from '../check-command.ts'
 import type { RecommendedDeployment } from '../files/recommended-deployment.ts'
 import { PAGE_FILE } from '../recommendation-files.ts'
 import { checklistIn, type Destination } from '../rollout-section.ts'
@@ -63,10 +64,10 @@ export function nextSteps(
   const { trouble, running, proposals } = recommendation
   const needsRepair = rollout !== null && isBlocked(rollout)
   const checklist = rollout === null || needsRepair ? null : checklistIn(folder)
-  // No printed command turns off a feature, or makes reads stale.
+  // No printed command turns off a feature, writes a retired line, or makes reads stale.
   const isSuggested = (proposal: DecidedProposal): boolean =>
     !KNOWN_CHANGES.some(({ name, forFacts }) => name === proposal.name && forFacts?.source === 'feature') &&
-    proposal.name !== RETIRED_OFFER &&
+    !isRetiredOffer(proposal.name) &&
     ownRowOf(proposal)?.costs.some(({ kind }) => kind === 'stale-answers') !== true
   const choice = proposals.find(
     (each) => each.decision === 'offered' && each.position === 'your-choice' && isSuggested(each),
@@ -80,6 +81,7 @@ export function nextSteps(
     needsRepair ? repairStep(recommendation, next) : null,
     step('Secure the servers:', choice?.source === 'target' ? next.accept(choice.name) : null),
     step('Give your consent:', awaitingConsent(recommendation).length > 0 ? next.accept(ALL_RECOMMENDED) : null),
+    step('Rehearse:', isMeasured(recommendation) ? rehearseCommand(recommendation, folder) : null),
     checklist === null
       ? null
       : { lead: 'Roll out:', hasSection: true, textAfter: (own: string) => line(`${own} follow ${checklist}`) },
@@ -155,13 +157,14 @@ function deployStep(recommendation: Recommendation, folder: string): Step {
 }
 
 function repairStep({ proposals }: Recommendation, next: NextCommands): Step {
-  const offer = proposals.find(({ decision, findings }) => decision === 'offered' && findings.some(stopsServer))
+  const offers = proposals.filter(({ decision, findings }) => decision === 'offered' && findings.some(stopsServer))
+  const names = new Set(offers.flatMap(({ name, needs = [] }) => [name, ...needs]))
   return {
     lead: 'Repair:',
     textAfter: (own) =>
-      offer === undefined
+      names.size === 0
         ? line(`${own} make that fix in your file, and run this command again`)
-        : commandAfter(own, next.accept(offer.name)),
+        : commandAfter(own, next.accept([...names].join(','))),
   }
 }
 

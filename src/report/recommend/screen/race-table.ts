@@ -11,12 +11,13 @@ import {
   type MeasuredRecommendation,
 } from '../../../tools/recommend/decision/recommendation.ts'
 import { isClear, isConfirmedGain, isConfirmedLoss, isSame } from '../../../tools/recommend/race/gain-rule.ts'
-import { whyUnmeasured } from '../../../tools/recommend/race/row-text.ts'
+import { ratioText, whyUnmeasured } from '../../../tools/recommend/race/row-text.ts'
 import type { FigureEffect, RaceRow } from '../../../tools/recommend/race/row.ts'
 import { CAPACITY } from '../../../tools/recommend/trials/latency-metrics.ts'
 import type { BeforeAndAfter } from '../../../tools/recommend/trials/worth.ts'
 import { commandAfter, paragraph, right, table, type Document } from '../../document/document.ts'
 import { code } from '../../document/text.ts'
+import type { RecommendedDeployment } from '../files/recommended-deployment.ts'
 
 const WRITES = ['write.p50', IN_SERVER.write, 'write.mean']
 const WITHOUT_GAIN: Readonly<Record<RaceRow['outcome'], string>> = {
@@ -55,7 +56,12 @@ function isShown(row: RaceRow, detail: RowDetail): boolean {
   return detail === 'all' || isChange(row) || (detail === 'open' && !isDismissed)
 }
 
-export function raceTable(recommendation: MeasuredRecommendation, detail: RowDetail): Document {
+/** @param changed null without files of the user */
+export function raceTable(
+  recommendation: MeasuredRecommendation,
+  detail: RowDetail,
+  changed: RecommendedDeployment | null,
+): Document {
   const all = shownRows(recommendation)
   const rows = all.filter((row) => isShown(row, detail))
   const rate = recommendation.race.ratePerSecond
@@ -90,21 +96,40 @@ export function raceTable(recommendation: MeasuredRecommendation, detail: RowDet
       rows.map((row, index) => [
         row.candidate.label,
         ...columns.map(({ cells }) => cells[index] ?? ''),
-        adviceOn(row, recommendation),
+        isLeftToUser(row, changed) ? 'by hand' : adviceOn(row, recommendation),
       ]),
     ),
     failures.map((row) => paragraph(`${row.candidate.label}: ${whyUnmeasured(row).split('\n')[0]}.`)),
+    rows.map((row) => paragraph(unfinishedText(row))),
     paragraph(notes.filter((note) => note !== false).join(' ')),
     paragraph(hiddenGainText(rows)),
   ]
 }
 
-function writeIn({ effects }: RaceRow): FigureEffect | undefined {
-  return effects.find(({ metric, test }) => WRITES.includes(metric) && test !== 'objective')
+/** The change is accepted, but zktune could not write it into the user's files. */
+function isLeftToUser({ candidate }: RaceRow, changed: RecommendedDeployment | null): boolean {
+  const manual = changed?.byHand ?? []
+  return candidate.changes.some(({ key, to }) => manual.some((each) => each.key === key && each.to === to))
 }
 
-function throughputIn({ effects }: RaceRow): FigureEffect | undefined {
-  return effects.find(({ metric }) => metric === CAPACITY)
+/** The measurements of a written change describe the files only if its trials had the same other changes. */
+function shownEffects({ effects, unknownGain }: RaceRow): readonly FigureEffect[] {
+  return unknownGain === undefined ? effects : []
+}
+
+/** The table has no number for an effect that the budget has left open. */
+function unfinishedText({ outcome, candidate, effects }: RaceRow): string {
+  const effect = effects.find(({ metric, test }) => test === 'objective' || metric === CAPACITY)
+  if (outcome !== 'no-time' || effect === undefined) return ''
+  return `${candidate.label}: the budget ended before a verdict. So far, the trials show ${ratioText(effect)}.`
+}
+
+function writeIn(row: RaceRow): FigureEffect | undefined {
+  return shownEffects(row).find(({ metric, test }) => WRITES.includes(metric) && test !== 'objective')
+}
+
+function throughputIn(row: RaceRow): FigureEffect | undefined {
+  return shownEffects(row).find(({ metric }) => metric === CAPACITY)
 }
 
 export function cellText(effect: FigureEffect | undefined): string {
@@ -119,8 +144,8 @@ function calculatedIn({ candidate }: RaceRow): BeforeAndAfter | null {
 
 /** The figure that decides if it has no column, or else the gravest loss in another one. */
 function otherText(row: RaceRow): string {
-  const { effects, outcome, costs, candidate } = row
-
+  const { outcome, costs, candidate } = row
+  const effects = shownEffects(row)
   const calculated = calculatedIn(row)
   if (calculated !== null)
     return `${metricWords(calculated.metric)} ${changeText(calculated.after / calculated.before)}*`

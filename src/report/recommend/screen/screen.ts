@@ -125,7 +125,7 @@ function screenWith(recommendation: Recommendation, parts: ScreenParts, detail: 
   const measured = isMeasured(recommendation) ? recommendation : null
   // The headline has the figure of a gain in throughput.
   const speed = measured === null || headlineGain(measured)?.metric === CAPACITY ? '' : fileSpeedText(measured)
-  const race = measured && group(raceTable(measured, detail.candidates), paragraph(speed))
+  const race = measured && group(raceTable(measured, detail.candidates, changed), paragraph(speed))
   const hasRacedChange =
     measured !== null && shownRows(measured).some(({ outcome }) => outcome === 'gain' || outcome === 'priced')
   const lists = positionLists(recommendation, changed, detail)

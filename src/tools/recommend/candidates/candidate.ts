@@ -1,5 +1,4 @@
 /** A change that the race can measure. It is data: no source of candidates runs a pair. */
-import { findKnob } from '../../../config/catalogue/catalogue.ts'
 import type { ValueChange } from '../../../config/deployment/fix.ts'
 import type { Stage } from '../../../config/production/latency/breakdown.ts'
 import type { LatencyCause } from '../../../config/production/latency/cause.ts'
@@ -144,10 +143,6 @@ export function settingsOfAll(candidates: readonly Pick<Candidate, 'settings'>[]
 /** False if it aims at a size, an outage, or the latency of production. */
 export function isForSpeed({ aims, source }: Candidate): boolean {
   return source !== 'advice' && aims.every(({ test }) => SPEED_TESTS.includes(test))
-}
-
-export function replacesOwnValue({ changes }: Candidate): boolean {
-  return changes.some(({ key, from }) => from !== null && from !== (findKnob(key)?.default?.toString() ?? from))
 }
 
 export function isCalculated({ estimate, dismissal, remedy }: Candidate): boolean {

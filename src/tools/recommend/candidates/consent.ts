@@ -1,10 +1,43 @@
-/** The one rule for consent: an edit with a cost that no trial can show needs the user's answer. Lint and the race both ask here. */
+/** Decides whether a change needs `--accept`. Lint, the trials and the later checks only list their concerns. */
 import { findKnob } from '../../../config/catalogue/catalogue.ts'
 import { costsOfChange } from '../../../config/catalogue/change-costs.ts'
 import type { ValueChange } from '../../../config/deployment/fix.ts'
-import { mustBeOffer } from '../../../config/deployment/offer.ts'
+import { mustBeOffer, type Offer } from '../../../config/deployment/offer.ts'
 import { COST_QUESTION, type Candidate } from './candidate.ts'
 import { KNOWN_CHANGES } from './known-changes.ts'
+
+/** A reason to ask the user before a change is written. */
+export interface Concern {
+  /** The answer yes accepts the cost. */
+  readonly question: string
+  /** See `Offer`. */
+  readonly losses?: readonly string[]
+  /** The facts answer the question, so the change is recommended. */
+  readonly isAnswered?: boolean
+}
+
+export interface Consent {
+  /** Null: the change is written without `--accept`. */
+  readonly price: Pick<Offer, 'question' | 'losses'> | null
+  /** No question is open, so `--accept recommended` is enough. Otherwise `--accept` must name the change. */
+  readonly isAnswered: boolean
+}
+
+export function consentFor(concerns: readonly Concern[]): Consent {
+  const open = concerns.filter(({ isAnswered }) => isAnswered !== true)
+  const questions = new Set((open.length > 0 ? open : concerns).map(({ question }) => question))
+  const losses = [...new Set(concerns.flatMap((concern) => concern.losses ?? []))]
+  return {
+    price: concerns.length === 0 ? null : { question: [...questions].join(' '), losses },
+    isAnswered: open.length === 0,
+  }
+}
+
+export const UNSPLIT_BUNDLE: HiddenCost = {
+  cost: 'these lines were measured only together, so some of them may have no effect',
+  question: 'Do you want all of them?',
+  losses: [],
+}
 
 export interface HiddenCost extends Pick<Candidate, 'question' | 'losses'> {
   /** A clause. */

@@ -49,13 +49,12 @@ const PROVIDER = 'metricsProvider.className'
 export const SHORT_FLUSH_DELAY = { flushDelay: '3', maxWriteQueuePollTime: '2' }
 export const KNOWN_CHANGES: readonly KnownChange[] = [
   {
-    // With 0, the calling thread does the work. Source: WorkerService and CommitProcessor.run.
+    // With 0, the calling thread does the work. The NIO pool must stay: see `RETIRED_LINES`. Source: WorkerService and CommitProcessor.run.
     name: 'no-worker-pools',
-    label: 'no worker threads',
-    action:
-      'Sets nio.numWorkerThreads=0, commitProcessor.numWorkerThreads=0 and commitProcessor.maxCommitBatchSize=10.',
-    why: 'Each pool of workers costs a request one more thread switch. Without the pools, and with commits in batches, a request needs less CPU time.',
-    cost: 'a slow read or login delays the other requests, and reads use only one core',
+    label: 'no commit workers',
+    action: 'Sets commitProcessor.numWorkerThreads=0 and commitProcessor.maxCommitBatchSize=10.',
+    why: 'The worker pool of the commit processor adds a thread switch to each read. Without that pool, and with commits in batches, a request needs less CPU time.',
+    cost: 'a slow read delays the other requests, and reads use only one core',
     question: 'Does each of your servers have only one or two cores?',
     forFacts: { valuesFor: withoutWorkers, review: reviewWorkers, isLikely: true, isOnlyForCapacity: true },
   },
@@ -554,6 +553,3 @@ function higherLimit(forBottleneck: BottleneckCause, key: string, limit: number)
     isOnlyForCapacity: true,
   }
 }
-
-/** Release 0.8.0 has offered the read batch under this name. `--accept` still takes it. */
-export const RETIRED_OFFER = 'commit-batches'

@@ -8,6 +8,7 @@ import { settingOrigin } from '../../../config/profile/origin.ts'
 import type { RunPlan } from '../../../config/profile/plan.ts'
 import { withoutDefaultLines } from '../facts/default-values.ts'
 import { messageSentence, type RecommendFacts } from '../facts/recommend-facts.ts'
+import { retiredLineOf } from '../facts/retired-lines.ts'
 import { ownValueOf, written, type SettingValues } from '../facts/settings.ts'
 import { changedKeys, ConfigurationSpace } from '../space/configuration-space.ts'
 import type { SearchSpace } from '../space/search-space.ts'
@@ -39,9 +40,9 @@ export function ownCandidates(sources: OwnSources): readonly Candidate[] {
     .dependentGroups(changedKeys(start, fallbacks))
     .toSorted((one, other) => tightnessOf(other) - tightnessOf(one))
     .map((keys) => removal(Object.fromEntries(keys.map((key) => [key, fallbacks.get(key) ?? ''])), sources))
-  // A value of 0 is the known gain. The others race before that change, which would replace them.
+  // A value of 0 is the known gain, and lint removes a retired line. The others race before that gain, which would replace them.
   const threads = [...new Set(onSharedCores.flatMap(Object.keys))]
-    .filter((key) => ![null, '0'].includes(written(plan, key)))
+    .filter((key) => ![null, '0'].includes(written(plan, key)) && retiredLineOf(key, written(plan, key)) === null)
     .map((key) => withHiddenCost({ ...removal({ [key]: '' }, sources), isLikely: true }, OTHER_CORES))
   const ignored = ignoredKeys(sources).map((key) => ({ ...removal({ [key]: '' }, sources), ...NEEDS_APACHE }))
   return [...searched, ...threads, ...ignored]

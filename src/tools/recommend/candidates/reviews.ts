@@ -138,19 +138,15 @@ export function reviewZgc({ java, production: { longestPauseMs } }: EnsembleFact
   return java === null ? {} : { question: 'Does each server have a spare core, and memory for the whole heap?' }
 }
 
-/** A single server has no commit processor, and Netty has no pool of NIO. */
-export function withoutWorkers({ voters, valueOf, knows }: EnsembleFacts): Values {
+/** A single server has no commit processor. */
+export function withoutWorkers({ voters, knows }: EnsembleFacts): Values {
   const batch = 'commitProcessor.maxCommitBatchSize'
-  return {
-    ...(!valueOf('serverCnxnFactory').includes('Netty') && { 'nio.numWorkerThreads': '0' }),
-    ...(voters > 1 && { 'commitProcessor.numWorkerThreads': '0' }),
-    ...(voters > 1 && knows(batch) && { [batch]: '10' }),
-  }
+  return voters > 1 ? { 'commitProcessor.numWorkerThreads': '0', ...(knows(batch) && { [batch]: '10' }) } : null
 }
 
 /** A CPU limit answers the question about the cores, and so do trials on the user's own. */
 export function reviewWorkers({ cpuLimit, hasOwnCores }: EnsembleFacts): Review {
-  const answered = { cost: 'a slow read or login delays the other requests', question: COST_QUESTION }
+  const answered = { cost: 'a slow read delays the other requests', question: COST_QUESTION }
   if (cpuLimit !== null && cpuLimit <= FEW_CORES)
     return { ...answered, answer: `Each server has only ${cpuLimitText(cpuLimit)}.` }
   if (hasOwnCores) return { ...answered, answer: 'The trials had the cores of your servers.' }

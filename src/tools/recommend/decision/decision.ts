@@ -1,4 +1,5 @@
 /** Decides on each proposal: it goes into the files, waits for the user's consent, or is rejected. */
+import { listed } from '../../../base/kernel/list-text.ts'
 import { commandLine } from '../../../base/text/command-line.ts'
 import { findKnob } from '../../../config/catalogue/catalogue.ts'
 import { ignoredBy } from '../../../config/catalogue/known-since.ts'
@@ -21,6 +22,7 @@ import type { ProposalEvidence } from './doubt.ts'
 import type { Evidence, TrialEvidence } from './evidence.ts'
 import { asStopgap, positionOnSize, sizeParts } from './fact-proposals.ts'
 import { gated, viewsIn } from './lint/gated-proposal.ts'
+import { withUnknownGains } from './measured-combination.ts'
 import { positionOf, type Surroundings } from './position.ts'
 import {
   listedChanges,
@@ -61,7 +63,7 @@ export function decide(facts: RecommendFacts, proposals: readonly Proposal[], ev
     case 'load':
       return { ...recommendation, load: evidence.load }
     case 'trials':
-      return withDecidedPlan({ ...recommendation, ...evidence.results }, evidence.starting)
+      return withUnknownGains(withDecidedPlan({ ...recommendation, ...evidence.results }, evidence.starting))
   }
 }
 
@@ -143,7 +145,16 @@ function decided(
     const judged = { ...measured, ...positionOf(measured, surroundingsOf(facts, trials)) }
     results.push({ ...judged, decision: decisionOn(judged, facts.accepted) })
   }
-  return withoutReplaced(results)
+  return withoutReplaced(results.map((proposal) => withNeedsMet(proposal, results)))
+}
+
+/** A repair stays out of the files until the user has also accepted the corrections that must come before the first start. */
+function withNeedsMet(proposal: DecidedProposal, all: readonly DecidedProposal[]): DecidedProposal {
+  const { needs = [], decision, reason } = proposal
+  const unmet = needs.filter((name) => !all.some((each) => each.name === name && each.decision === 'applied'))
+  if (unmet.length === 0 || decision === 'rejected') return proposal
+  const together = `It is written only if you also accept ${listed(unmet)}, because the server could otherwise lose data.`
+  return { ...proposal, decision: 'offered', reason: `${reason} ${together}` }
 }
 
 /** A change that was measured on top of another one replaces its values. */

@@ -1,5 +1,5 @@
 /** The measurements that bear on a proposal, and the gravest reason among them to ask the user. */
-import { needsConsent } from '../race/cost-rule.ts'
+import { isSerious } from '../race/cost-rule.ts'
 import { whyUnmeasured } from '../race/row-text.ts'
 import type { RaceRow, RowCost } from '../race/row.ts'
 
@@ -35,7 +35,7 @@ function doubtIn(evidence: ProposalEvidence): Doubt | null {
     case 'row': {
       const { row } = evidence
       if (row.outcome === 'failed') return { kind: 'failed', why: whyUnmeasured(row) }
-      const costs = row.costs.filter((cost) => needsConsent(cost) && cost.kind !== 'no-time')
+      const costs = row.costs.filter((cost) => isSerious(cost) && cost.kind !== 'no-time')
       return costs.length === 0 ? null : { kind: 'costs', costs }
     }
   }

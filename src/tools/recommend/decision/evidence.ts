@@ -68,6 +68,8 @@ export interface TrialResults {
   readonly budget: string
   /** A value of `--budget` with which an unfinished search can go on; absent for that of an earlier release. */
   readonly nextBudget?: string
+  /** The time budget allowed only a short warm-up, and left the rehearsal to `--resume`. */
+  readonly isShortRun?: true
   /** Absent without a record of production. */
   readonly today?: TodaysFigures
   readonly race: RaceResult

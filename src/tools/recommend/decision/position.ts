@@ -1,8 +1,9 @@
-/** The position on one proposal, and whether it needs consent. */
+/** The position on one proposal. A doubt that later checks raise is a further concern for `consentFor`. */
 import { THRESHOLDS } from '../../../base/stats/thresholds.ts'
 import { sizeText } from '../../../base/text/numbers.ts'
 import { doubtsOf, type CopyCheck } from '../../../config/profile/load/copy-check.ts'
 import { calculatedGainOf } from '../candidates/candidate.ts'
+import { consentFor } from '../candidates/consent.ts'
 import { isWanted } from '../race/gain-rule.ts'
 import { rowCostText } from '../race/row-text.ts'
 import { estimateOf, gainIn, isLongerByLog, type RaceRow } from '../race/row.ts'
@@ -113,5 +114,5 @@ function notWorthIt(proposal: Proposal, reason: string): Advice {
 }
 
 function asking({ price }: Proposal, question: string): Proposal['price'] {
-  return { question, losses: price?.losses ?? [] }
+  return consentFor([{ question, losses: price?.losses ?? [] }]).price
 }

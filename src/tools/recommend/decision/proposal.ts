@@ -4,6 +4,7 @@ import type { ValueChange } from '../../../config/deployment/fix.ts'
 import type { Offer, Stance } from '../../../config/deployment/offer.ts'
 import type { LintFinding } from '../../../config/lint/lint-rule.ts'
 import type { Candidate, PlannedRemedy } from '../candidates/candidate.ts'
+import type { Consent } from '../candidates/consent.ts'
 import { proposedFix, type ProposedFix } from '../facts/proposed-fix.ts'
 import type { RaceRow } from '../race/row.ts'
 import type { ProposalEvidence } from './doubt.ts'
@@ -22,7 +23,7 @@ export const PROPOSAL_SOURCES = [
 ] as const
 
 /** It has facts, and no position: see `positionOf`. */
-export interface Proposal {
+export interface Proposal extends Consent {
   /** With a price, the value of `--accept`. */
   readonly name: string
   readonly source: (typeof PROPOSAL_SOURCES)[number]
@@ -31,10 +32,6 @@ export interface Proposal {
   /** The gain or the reason. With a price it has full sentences, and else it is a clause. */
   readonly gain: string
   readonly basis: Offer['basis']
-  /** Null: it needs no consent. */
-  readonly price: Pick<Offer, 'question' | 'losses'> | null
-  /** The facts answer the question of its price. */
-  readonly isAnswered: boolean
   /** One or two short sentences in its favour. */
   readonly reason: string
   /** The metric that it aims at; null: none. An estimate has no trials of its own. */
@@ -43,6 +40,8 @@ export interface Proposal {
   readonly dismissal: string | null
   /** The findings of lint that it ends. */
   readonly findings: readonly LintFinding[]
+  /** The names of the proposals without which it is not written. Accepting this one does not accept them. Absent: none. */
+  readonly needs?: readonly string[]
   /** Why it must not be made, as a clause; null: no such reason is known. */
   readonly objection: string | null
   /** Its cause, its step, and its price as a clause; null: it does not aim at slow requests. */
@@ -75,7 +74,7 @@ type Decided = { readonly proposals: readonly DecidedProposal[] }
 export function proposalOf(parts: ProposalParts, server: DeployedServer | null): Proposal {
   const { changes, source, gain, basis, name = changes[0]?.key ?? source, price = null, objection = null } = parts
   const { isAnswered = false, findings = [], benefit = null, dismissal = null, reason = sentenceOf(gain) } = parts
-  const { remedy = null, isRequired = false, evidence = [] } = parts
+  const { remedy = null, isRequired = false, evidence = [], needs = [] } = parts
   const origin =
     price === null
       ? { source, why: gain }
@@ -99,6 +98,7 @@ export function proposalOf(parts: ProposalParts, server: DeployedServer | null):
     remedy,
     isRequired,
     evidence,
+    ...(needs.length > 0 && { needs }),
   }
 }
 

@@ -4,9 +4,10 @@ import type { ValueChange } from '../../../config/deployment/fix.ts'
 import { appliedCores, cpuLimitText } from '../../../config/profile/cpu-limit.ts'
 import { dependsOnCores, sharesCores } from '../../../config/profile/gaps/shared-cores.ts'
 import { IN_SERVER } from '../../../harness/measure/metric.ts'
-import { calculatedGainOf, COST_QUESTION, isForSpeed, type Candidate } from '../candidates/candidate.ts'
+import { calculatedGainOf, isForSpeed, type Candidate } from '../candidates/candidate.ts'
+import { consentFor, type Concern } from '../candidates/consent.ts'
 import type { RecommendFacts } from '../facts/recommend-facts.ts'
-import { isMade, needsConsent } from '../race/cost-rule.ts'
+import { concernsOf, isMade } from '../race/cost-rule.ts'
 import { isConfirmedLoss, isTail, isWanted } from '../race/gain-rule.ts'
 import type { RaceResult } from '../race/race-result.ts'
 import { costsText, figureText, ratioText } from '../race/row-text.ts'
@@ -83,10 +84,11 @@ function partsOfRow(row: RaceRow, results: TrialResults): ProposalParts | null {
 }
 
 function measuredParts(row: RaceRow, results: TrialResults): ProposalParts {
-  const { candidate, costs } = row
-  const { name, source, changes, question, losses, remedy, hasHiddenCost } = candidate
+  const { candidate, unknownGain } = row
+  const { name, source, changes, remedy } = candidate
   const gain = gainIn(row)
-  const asks = changes.length > 0 && (hasHiddenCost || costs.some(needsConsent))
+  const consent = consentFor(changes.length === 0 ? [] : concernsOf(row))
+  const asks = consent.price !== null
   const cost = costsText(row)
   // The prediction of a remedy has the absolute figures, which are for production and not for the test servers.
   const figures =
@@ -101,10 +103,9 @@ function measuredParts(row: RaceRow, results: TrialResults): ProposalParts {
     source: source === 'search' || (isForSpeed(candidate) && !asks) ? 'search' : 'known',
     changes,
     basis: 'measured',
-    gain: `${figures ?? withoutFigures}${cost === '' ? '' : `. The cost: ${cost}`}${asks ? '.' : ''}`,
+    gain: `${figures ?? unknownGain ?? withoutFigures}${cost === '' ? '' : `. The cost: ${cost}`}${asks ? '.' : ''}`,
     benefit: gain && { metric: gain.metric, isEstimate: false },
-    price: asks ? { question: hasHiddenCost ? question : COST_QUESTION, losses } : null,
-    isAnswered: candidate.answer !== undefined && !costs.some(needsConsent),
+    ...consent,
     objection: whyNotMembers(changes, results),
     ...(remedy && { remedy: { ...remedy, price: cost } }),
   }
@@ -131,25 +132,30 @@ function whyNotMembers(changes: readonly ValueChange[], { plan, objective, host 
 
 function calculatedParts(candidate: Candidate): ProposalParts {
   const { name, changes, question, losses, dismissal = '', answer } = candidate
-  const offer = { name, source: 'known', changes, basis: 'calculated', price: { question, losses } } as const
+  const offer = { name, source: 'known', changes, basis: 'calculated' } as const
   const cost = candidate.cost === null ? '' : ` The cost: ${candidate.cost}.`
   const estimate = calculatedGainOf(candidate)
-  if (estimate === null || dismissal !== '') return { ...offer, gain: dismissal + cost, dismissal }
+  const asked = consentFor([{ question, losses }])
+  if (estimate === null || dismissal !== '') return { ...offer, ...asked, gain: dismissal + cost, dismissal }
   const gain = `By calculation, ${figuresText(estimate)}.${cost}`
-  if (answer === undefined) return { ...offer, gain }
-  const answered = {
+  if (answer === undefined) return { ...offer, ...asked, gain }
+  return {
     ...offer,
+    ...consentFor(concernsWithoutTrials(candidate)),
     gain,
     benefit: { metric: estimate.metric, isEstimate: true },
-    isAnswered: true,
     reason: answer + cost,
   }
-  return losses.length === 0 ? { ...answered, price: null } : answered
+}
+
+/** A change that takes something from clients stays a concern, even if the facts answer its question. */
+function concernsWithoutTrials({ question, losses, answer }: Candidate): readonly Concern[] {
+  return answer !== undefined && losses.length === 0 ? [] : [{ question, losses, isAnswered: answer !== undefined }]
 }
 
 /** A remedy before its trials. An alternative can harm, so only its pairs make it an edit. */
 export function remedyParts(change: Candidate, hasFiles: boolean): ProposalParts {
-  const { name, question, losses, answer, remedy = null } = change
+  const { name, answer, remedy = null } = change
   const price = change.cost ?? ''
   const { mostMs = null, request, step, note, isAlternative } = remedy ?? {}
   const changes = hasFiles && isAlternative !== true ? change.changes : []
@@ -159,15 +165,14 @@ export function remedyParts(change: Candidate, hasFiles: boolean): ProposalParts
       : `This saves at most ${valueText(IN_SERVER.write, 1_000 * mostMs)} of a ${request} (calculated).`
   // The lines of an edit stand beside this text.
   const lead = answer ?? (changes.length > 0 ? note : step)
-  const hasQuestion = changes.length > 0 && (answer === undefined || losses.length > 0)
+  const consent = consentFor(changes.length > 0 ? concernsWithoutTrials(change) : [])
   return {
     name,
     source: 'doctor',
     changes,
-    gain: [lead, saving, `The cost: ${price}${hasQuestion ? '.' : ''}`].filter(Boolean).join(' '),
+    gain: [lead, saving, `The cost: ${price}${consent.price === null ? '' : '.'}`].filter(Boolean).join(' '),
     basis: 'calculated',
-    price: hasQuestion ? { question, losses } : null,
-    isAnswered: answer !== undefined,
+    ...consent,
     remedy: remedy && { ...remedy, price },
   }
 }

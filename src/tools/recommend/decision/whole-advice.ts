@@ -9,7 +9,7 @@ import { candidateOf, type Candidate } from '../candidates/candidate.ts'
 import { isOfMembers, type ListedChange } from '../facts/proposed-fix.ts'
 import { settingsText, type SettingValues } from '../facts/settings.ts'
 import { isMade } from '../race/cost-rule.ts'
-import { estimateOf, gainIn, type RaceRow } from '../race/row.ts'
+import { estimateOf, type RaceRow } from '../race/row.ts'
 import { CAPACITY } from '../trials/latency-metrics.ts'
 import type { Figure } from '../trials/tests.ts'
 import type { BeforeAndAfter } from '../trials/worth.ts'
@@ -27,10 +27,10 @@ export function adviceCandidate(advice: MeasuredRecommendation): Candidate | nul
   )
   // Each offer was measured without the others.
   const offers = rows.filter((row) => row.outcome === 'gain' && !isMade(row))
-  const gains =
-    offers.length < 2
-      ? []
-      : offers.flatMap((row) => gainIn(row) ?? []).filter(({ metric }) => findCost(metric) === null)
+  const inDoubt = rows.filter(
+    (row) => (offers.length > 1 && offers.includes(row)) || (row.unknownGain !== undefined && row.pairs.length > 0),
+  )
+  const gains = inDoubt.flatMap(({ effects }) => effects.slice(0, 1)).filter(({ metric }) => findCost(metric) === null)
   const ofSpeed = [...new Set(gains.map(({ metric }) => metric))].map((metric): Figure => ({
     metric,
     test: metric === CAPACITY ? 'full' : 'ordinary',

@@ -29,9 +29,23 @@ export function parseBudget(text: string, canCalculate = false): Budget {
   return { kind: 'time', ms: parseDurationMs(text.trim(), { where, ...TIME_MS, ...(canCalculate ? { min: 1 } : {}) }) }
 }
 
-/** Not even the first trial fits, with its warm-up. */
+/** The user's time budget, including the part that is spent; Infinity for a budget of trials. */
+export function wholeMs(budget: Budget): number {
+  return budget.kind === 'time' ? budget.ms + (budget.spentMs ?? 0) : Infinity
+}
+
+/** Such a budget runs no trial on any servers. */
 export function isTooShort(budget: Budget): boolean {
-  return budget.kind === 'time' && budget.ms + (budget.spentMs ?? 0) < TIME_MS.min
+  return wholeMs(budget) < TIME_MS.min
+}
+
+export function isBelowUsual(budget: Budget): boolean {
+  return wholeMs(budget) < USUAL.ms
+}
+
+/** A value of `--budget`, rounded up. */
+export function minutesArgument(ms: number): string {
+  return `${Math.ceil(ms / 60_000)}m`
 }
 
 export function budgetText(budget: Budget): string {
@@ -40,10 +54,10 @@ export function budgetText(budget: Budget): string {
     : `${(budget.ms / 60_000).toFixed(1).replace(/\.0$/, '')} minutes`
 }
 
-/** Twice as much, and at least enough for an ordinary search, as a value of `--budget`. */
-export function largerBudget(budget: Budget): string {
+/** Twice as much, and at least enough for an ordinary search, as a value of `--budget`. @param leastMs for these servers */
+export function largerBudget(budget: Budget, leastMs: number): string {
   if (budget.kind === 'trials') return String(Math.min(TRIALS.max, Math.max(USUAL.trials, 2 * budget.count)))
-  return `${Math.ceil(Math.min(TIME_MS.max, Math.max(USUAL.ms, 2 * budget.ms)) / 60_000)}m`
+  return minutesArgument(Math.min(TIME_MS.max, Math.max(USUAL.ms, leastMs, 2 * budget.ms)))
 }
 
 export const TIME_OVER = 'the time budget was used up'

@@ -12,8 +12,6 @@ import { releaseIn, type RecommendFacts } from './recommend-facts.ts'
 /** Values by key. In a trial, an empty text removes a setting. */
 export type SettingValues = Readonly<Record<string, string>>
 
-/** It makes reads after `sync` stale. Releases up to 0.8.0 could recommend it. */
-export const READ_BATCH = 'commitProcessor.maxReadBatchSize'
 export const GC_THREADS = '-XX:ParallelGCThreads'
 
 export function valuesAfter(changes: readonly Pick<ValueChange, 'key' | 'to'>[]): SettingValues {

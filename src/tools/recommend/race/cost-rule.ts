@@ -1,7 +1,8 @@
 /** The second half of the rule: a change is made only if its gain is confirmed, and the trials cover its costs. */
 import { THRESHOLDS } from '../../../base/stats/thresholds.ts'
 import { findCost } from '../../../harness/measure/costs/cost-metrics.ts'
-import { isForSpeed, type Candidate } from '../candidates/candidate.ts'
+import { COST_QUESTION, isForSpeed, type Candidate } from '../candidates/candidate.ts'
+import { consentFor, type Concern } from '../candidates/consent.ts'
 import { CAPACITY } from '../trials/latency-metrics.ts'
 import { gainRange } from '../trials/metric-effect.ts'
 import { METRICS_OF, type Figure, type TestName } from '../trials/tests.ts'
@@ -31,17 +32,21 @@ export interface Standing extends Pick<RaceRow, 'candidate' | 'effects' | 'pairs
 }
 
 export function isMade(row: RaceRow): boolean {
-  const { candidate, outcome, costs } = row
   const gain = gainIn(row)
-  return (
-    outcome === 'gain' &&
-    (gain === null || isWanted(candidate, gain)) &&
-    !candidate.hasHiddenCost &&
-    !costs.some(needsConsent)
-  )
+  const hasGain = row.outcome === 'gain' && (gain === null || isWanted(row.candidate, gain))
+  return hasGain && consentFor(concernsOf(row)).price === null
 }
 
-export function needsConsent({ kind }: RowCost): boolean {
+/** The cost that no trial can show, and the costs that its trials have shown or failed to exclude. */
+export function concernsOf({ candidate, costs }: RaceRow): readonly Concern[] {
+  const { hasHiddenCost, question, losses, answer } = candidate
+  return [
+    ...(hasHiddenCost ? [{ question, losses, isAnswered: answer !== undefined }] : []),
+    ...(costs.some(isSerious) ? [{ question: hasHiddenCost ? question : COST_QUESTION, losses }] : []),
+  ]
+}
+
+export function isSerious({ kind }: RowCost): boolean {
   return kind !== 'small-loss'
 }
 

@@ -2,6 +2,7 @@
 import { THRESHOLDS } from '../../../base/stats/thresholds.ts'
 import { findCost } from '../../../harness/measure/costs/cost-metrics.ts'
 import { isForSpeed, type Candidate } from '../candidates/candidate.ts'
+import { gainRange } from '../trials/metric-effect.ts'
 import type { Figure } from '../trials/tests.ts'
 import { isWorthwhile } from '../trials/worth.ts'
 import { costsIn, isCostOpen, type Standing } from './cost-rule.ts'
@@ -12,6 +13,7 @@ import {
   isWanted,
   isWorthConfirming,
   largestFirst,
+  leastFactor,
   looksBetter,
   looksWorse,
   mayConfirm,
@@ -35,6 +37,7 @@ export async function measureGainAndCosts(
   { aims, countsAnyGain }: Goal,
 ): Promise<RaceRow> {
   await confirm(comparison, aims, candidate.isLikely === true)
+  if (candidate.source === 'search') await repeatNarrowGains(comparison, aims)
   const hasGain = effectsOn(aims, comparison).some(isConfirmedGain)
   const selected = countsAnyGain && !hasGain ? await selectAndConfirm(comparison, aims) : []
   const figures = [...aims, ...selected]
@@ -110,6 +113,14 @@ async function confirm(comparison: Comparison, figures: readonly Figure[], isLik
     }
     if (own.length > 0) await comparison.measure(test, isOpen, 'validation')
   }
+}
+
+/** A search proposes many lines, so one of them can win by chance. New pairs must repeat a gain that may be too small to count. */
+async function repeatNarrowGains(comparison: Comparison, aims: readonly Figure[]): Promise<void> {
+  const gains = effectsOn(aims, comparison).filter(isConfirmedGain)
+  if (gains.some((gain) => gainRange(gain).least >= leastFactor(gain))) return
+  for (const test of comparison.tests) if (gains.some((gain) => gain.test === test.name)) comparison.forget(test)
+  await confirm(comparison, gains, true)
 }
 
 /**

@@ -67,6 +67,7 @@ export function searchTrialsOf({ trials }: Pick<RaceResult, 'trials'>): readonly
 
 /** Each row was measured on top of those before it, so their factors multiply, and their errors add in squares. The largest gain first. */
 export function chainedEffects(rows: readonly RaceRow[]): readonly FigureEffect[] {
+  if (rows.some(({ unknownGain }) => unknownGain !== undefined)) return []
   const [first, ...later] = rows
   if (first === undefined || later.length === 0) return first?.effects ?? []
   const chained = first.effects.flatMap((start): FigureEffect | [] => {

@@ -6,8 +6,8 @@ import { listed } from '../../../base/kernel/list-text.ts'
 import { Prng } from '../../../base/kernel/prng.ts'
 import { THRESHOLDS } from '../../../base/stats/thresholds.ts'
 import { needsOtherJvm } from '../../../config/catalogue/catalogue.ts'
-import { bundleOf, isCalculated, isForSpeed, replacesOwnValue, type Candidate } from '../candidates/candidate.ts'
-import { withHiddenCost, type HiddenCost } from '../candidates/consent.ts'
+import { bundleOf, isCalculated, isForSpeed, type Candidate } from '../candidates/candidate.ts'
+import { UNSPLIT_BUNDLE, withHiddenCost, type HiddenCost } from '../candidates/consent.ts'
 import { valuesAfter } from '../facts/settings.ts'
 import { CAPACITY } from '../trials/latency-metrics.ts'
 import type { Survey } from '../trials/survey.ts'
@@ -23,6 +23,8 @@ interface RaceTask extends Pick<Track, 'log' | 'budget'> {
   readonly seed: number
   /** The trial of the start has failed, so a candidate gains if the trials work with it. */
   readonly doesStartFail?: boolean
+  /** The budget has little more time than the first candidate needs. */
+  readonly isShort?: boolean
   /** Called before the pairs of a candidate. */
   readonly onCandidate?: (candidate: Candidate) => void
   readonly onRows?: (rows: readonly RaceRow[]) => void
@@ -62,16 +64,20 @@ export class Race {
 
   /** @param base the changes on both sides */
   async judge(candidate: Candidate, base = this.made): Promise<RaceRow> {
+    return this.record(await this.#measure(candidate, base))
+  }
+
+  async #measure(candidate: Candidate, base: readonly Candidate[]): Promise<RaceRow> {
     const { obstacle, dismissal } = candidate
-    if (obstacle !== undefined && dismissal === undefined)
-      return this.record(rowWithoutPairs(candidate, 'not-measured', obstacle))
-    if (isCalculated(candidate)) return this.record(rowWithoutPairs(candidate, 'calculated'))
+    if (obstacle !== undefined && dismissal === undefined) return rowWithoutPairs(candidate, 'not-measured', obstacle)
+    if (isCalculated(candidate)) return rowWithoutPairs(candidate, 'calculated')
     const { tests, log } = this.#task
     const comparison = this.#open(candidate, base, [...base, candidate])
     const light = comparison.tests.find(({ name }) => name === 'light')
     // At a low rate, the compilers of the JVMs have free cores for the work that the warm-up has left.
     if (
       light !== undefined &&
+      this.#task.isShort !== true &&
       log.servers?.keepsJvms === true &&
       this.#rows.every(({ pairs }) => pairs.length === 0) &&
       !this.isFailing &&
@@ -83,10 +89,7 @@ export class Race {
       countsAnyGain: tests.countsAnyGainOf(candidate),
     })
     const endsFailure = this.isFailing && comparison.baselineFailure !== null && comparison.failure === null
-    return this.record({
-      ...(endsFailure ? rowWithoutPairs(candidate, 'gain') : row),
-      base: base.map(({ name }) => name),
-    })
+    return { ...(endsFailure ? rowWithoutPairs(candidate, 'gain') : row), base: base.map(({ name }) => name) }
   }
 
   /**
@@ -137,27 +140,53 @@ export class Race {
   }
 
   /**
-   * For changes that a search has found together. They race one by one if the budget allows it, and the rest as a bundle. No value of the
-   * user goes only because it was in a bundle.
+   * For changes that a search has found together, the most promising first. Each gets its own pairs. Those without a gain get one more
+   * chance as a bundle, because two limits can hide each other.
    */
   async judgeGroup(name: string, group: readonly Candidate[]): Promise<void> {
-    const trialsEach = 2 * (THRESHOLDS.pairs.verdict * this.#task.tests.ofSpeed.length + 1)
-    // A change with a question would make the whole bundle an offer.
-    const isFree = ({ hasHiddenCost }: Candidate): boolean => this.isFailing || !hasHiddenCost
-    const needsOwnPairs = (each: Candidate): boolean => !this.isFailing && replacesOwnValue(each)
-    const bundled = ([first, ...others]: readonly Candidate[]): Candidate | null =>
-      first === undefined || others.length === 0 ? null : bundleOf(name, [first, ...others])
-    const joinable = group.filter((each) => isFree(each) && !needsOwnPairs(each))
-    const whole = this.#task.budget.left < group.length * trialsEach ? bundled(joinable) : null
     const rows: RaceRow[] = []
-    for (const candidate of new Set(group.map((each) => (joinable.includes(each) ? (whole ?? each) : each))))
-      rows.push(await this.judge(candidate))
+    for (const candidate of group) rows.push(await this.judge(candidate))
+    // A change with a question would make the whole bundle optional.
     const open = rows.filter(
       ({ outcome, candidate }) =>
-        isFree(candidate) && (this.isFailing || outcome === 'no-gain' || outcome === 'unconfirmed'),
+        this.isFailing || (!candidate.hasHiddenCost && (outcome === 'no-gain' || outcome === 'unconfirmed')),
     )
-    const rest = bundled(open.map(({ candidate }) => candidate))
-    if (rest !== null) await this.#replace(open, needsOwnPairs(rest) ? withHiddenCost(rest, NOT_ONE_BY_ONE) : rest)
+    const [first, ...others] = open.map(({ candidate }) => candidate)
+    if (first === undefined || others.length === 0) return
+    const whole = await this.#measure(bundleOf(name, [first, ...others]), this.made)
+    if (whole.outcome !== 'gain') return
+    const row = (await this.#split(whole, [first, ...others])) ?? {
+      ...whole,
+      candidate: withHiddenCost(whole.candidate, UNSPLIT_BUNDLE),
+    }
+    const hasLines = ({ candidate }: RaceRow): boolean =>
+      Object.keys(candidate.settings).every((key) => key in row.candidate.settings)
+    this.#rows = this.#rows.filter((each) => !(open.includes(each) && hasLines(each)))
+    this.record(row)
+  }
+
+  /**
+   * Tests each member of a winning bundle on top of the others, the least promising first, and drops those that add nothing.
+   *
+   * @returns the row of the members that are needed; null: the trials could not tell which ones those are
+   */
+  async #split(whole: RaceRow, members: readonly Candidate[]): Promise<RaceRow | null> {
+    const { made } = this
+    let needed = members
+    for (const member of members.toReversed()) {
+      const others = needed.filter((each) => each !== member)
+      if (others.length === 0) break
+      const { outcome } = await this.#measure({ ...member, costTests: ['objective'] }, [...made, ...others])
+      if (outcome === 'no-gain' || outcome === 'loss') needed = others
+      else if (outcome !== 'gain') return null
+    }
+    const [first, ...others] = needed
+    if (first === undefined || needed.length === members.length) return whole
+    const row = await this.#measure(
+      others.length === 0 ? first : bundleOf(whole.candidate.name, [first, ...others]),
+      made,
+    )
+    return row.outcome === 'gain' ? row : null
   }
 
   /** Measures a candidate that needs no gain: a repair, which all trials have, or a faster disk. */
@@ -207,10 +236,11 @@ export class Race {
   }
 
   /** The earlier rows stay unless the new pairs confirm a gain. */
-  async #replace(earlier: readonly RaceRow[], candidate: Candidate, base = this.made): Promise<void> {
-    const row = await this.judge(candidate, base)
-    const dropped = row.outcome === 'gain' ? earlier : [row]
-    this.#rows = this.#rows.filter((each) => !dropped.includes(each))
+  async #replace(earlier: readonly RaceRow[], candidate: Candidate, base: readonly Candidate[]): Promise<void> {
+    const row = await this.#measure(candidate, base)
+    if (row.outcome !== 'gain') return
+    this.#rows = this.#rows.filter((each) => !earlier.includes(each))
+    this.record(row)
   }
 
   #open(candidate: Candidate, without: readonly Candidate[], withChange: readonly Candidate[]): Comparison {

@@ -27,7 +27,7 @@ export interface FigureEffect extends MetricEffect, Figure {
   readonly isRatioOnly?: true
 }
 
-/** A cost that the pairs show, or fail to exclude. Each of them needs consent, except a `small-loss`. */
+/** A cost that the pairs show, or fail to exclude. Each of them needs `--accept`, except a `small-loss`. */
 export type RowCost =
   | { readonly kind: 'stale-answers'; readonly comparison: StaleComparison }
   /** `possible-loss`: only the estimate shows it. `not-excluded`: only the interval has room for it. */
@@ -65,6 +65,8 @@ export interface RaceRow {
   readonly base: readonly string[]
   /** Absent without pairs at full load. */
   readonly staleAnswers?: StaleComparison
+  /** Present if no trial had the combination of changes in which this one is written. It says why, without a full stop. */
+  readonly unknownGain?: string
   /** Only for `failed` and `not-measured`: the cause, as a clause. */
   readonly why?: string
 }
@@ -73,9 +75,9 @@ export function rowWithoutPairs(candidate: Candidate, outcome: RaceRow['outcome'
   return { candidate, outcome, effects: [], costs: [], pairs: [], base: [], ...(why !== undefined && { why }) }
 }
 
-/** The confirmed gain; null: there is none, or it has no figure. */
-export function gainIn({ outcome, effects: [gain] }: RaceRow): FigureEffect | null {
-  return outcome === 'gain' ? (gain ?? null) : null
+/** The confirmed gain; null: there is none, it has no figure, or it belongs to another combination of changes. */
+export function gainIn({ outcome, effects: [gain], unknownGain }: RaceRow): FigureEffect | null {
+  return outcome === 'gain' && unknownGain === undefined ? (gain ?? null) : null
 }
 
 /** A size or an outage has the same meaning in every test. */

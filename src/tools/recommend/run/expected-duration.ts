@@ -38,11 +38,19 @@ export function newServersTrialMs(plan: RunPlan): number {
 /** The pairs of all changes together need the time of so many trials with failures. */
 export const ADVICE_SURVEYS = 2
 /** Measured on two cores, in the time of one usual trial. */
-const TRIAL_TIMES = { calibration: 3, warmJvms: 16, finalMeasurements: 3, choices: 10 }
+export const TRIAL_TIMES = { calibration: 3, warmJvms: 16, finalMeasurements: 3, choices: 10 }
 /** A trial of a pair is shorter than a usual one. */
 const PAIRED_SHARE = { builtin: 0.4, apache: 0.65 }
 /** A likely gain also gets the pairs that confirm it. */
 const TRIALS_FOR_GAIN = 20
+
+/** New JVMs need their warm-up, however short the load is. */
+export function pairedTrialMs(plan: RunPlan, task: RecommendTask): number {
+  const trialMs = expectedTrialMs(plan, task)
+  if (plan.engine === 'apache' && task.keepsJvms !== true) return trialMs
+  const startMs = stateStartMs(plan)
+  return startMs + PAIRED_SHARE[plan.engine === 'apache' ? 'apache' : 'builtin'] * (trialMs - startMs)
+}
 
 /** The duration of a trial with a crash, a hang and a restart. */
 export function surveyMsOf(plan: RunPlan): number {

@@ -11,7 +11,7 @@ import { REHEARSAL_LEAST_MS, whyNotRehearsed } from './rehearsal-time.ts'
 export interface RehearsalOptions extends Pick<RecommendOptions, 'disk' | 'folder' | 'signal' | 'onUnsaved'> {
   /** The rest of a time budget; Infinity without a limit. */
   readonly leftMs: number
-  /** The user has come back to accept an offer by its name, so a rehearsal that lacked time runs again. */
+  /** The user has come back after a short run, or to accept an offer by its name, so a rehearsal that lacked time runs again. */
   readonly isAskedAgain: boolean
   /** Rehearses the listed changes. The time limit is undefined for a budget of trials. */
   readonly rehearse: (timeLimitMs: number | undefined) => Promise<RehearsedChanges>

@@ -2,6 +2,7 @@
 import { THRESHOLDS } from '../../../base/stats/thresholds.ts'
 import type { Metrics } from '../../../harness/trial/trial.ts'
 import { bundleOf, needsPairs, settingsOfAll, type Candidate } from '../candidates/candidate.ts'
+import { UNSPLIT_BUNDLE, withHiddenCost } from '../candidates/consent.ts'
 import { entrantsOf, type FirstTrial } from '../candidates/entrants.ts'
 import { hasLoad } from '../facts/checked-load.ts'
 import { objectiveValue, type Objective } from '../facts/objective.ts'
@@ -67,6 +68,7 @@ export async function runRace(run: RaceRun): Promise<RaceResult> {
     tests,
     seed,
     doesStartFail: startFailure !== null,
+    isShort: run.isShort === true,
     ...(onRows && { onRows }),
     onCandidate: (candidate) => {
       const done = [candidate, ...race.rows.map((row) => row.candidate)].map(({ name }) => name)
@@ -170,8 +172,10 @@ async function judgeProposals(
     await race.judgeGroup(name, [first, ...others])
     // The trial of the search has worked with these values, and the budget has none left for pairs.
     const lacksTime = race.rows.some(({ outcome }) => outcome === 'no-time')
-    if (race.isFailing && lacksTime && search.model.winner !== null)
-      race.record(rowWithoutPairs(bundleOf(`${name}-all`, [first, ...others]), 'gain'))
+    if (race.isFailing && lacksTime && search.model.winner !== null) {
+      const all = bundleOf(`${name}-all`, [first, ...others])
+      race.record(rowWithoutPairs(others.length === 0 ? all : withHiddenCost(all, UNSPLIT_BUNDLE), 'gain'))
+    }
   }
 }
 

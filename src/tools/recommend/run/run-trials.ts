@@ -18,7 +18,7 @@ import {
 } from '../decision/measured-limits.ts'
 import { listedChanges, proposalOf, type Proposal } from '../decision/proposal.ts'
 import { withRows } from '../decision/row-proposals.ts'
-import { budgetText, isTooShort, largerBudget, lessTime } from '../facts/budget.ts'
+import { budgetText, largerBudget, lessTime } from '../facts/budget.ts'
 import { REHEARSAL_OVERRUN, rehearsalMsOf } from './rehearsal-time.ts'
 import { treeOf } from '../facts/tree-size.ts'
 import { headroomOf, isGeneratorFull } from '../race/headroom.ts'
@@ -38,6 +38,7 @@ import { ADVICE_SURVEYS, expectedTrialMs } from './expected-duration.ts'
 import { raceAdvice } from './race-advice.ts'
 import type { RecommendOptions, RecommendTask } from './recommend-task.ts'
 import { priceTargets } from './target-price.ts'
+import { reservedForRehearsalMs, scopeOf, wholeBudgetMs, planWithinBudget } from './time-plan.ts'
 import {
   calibratedLoad,
   checkTrials,
@@ -87,12 +88,17 @@ async function runStages(context: StageContext): Promise<DecisionInputs<TrialEvi
   const today = task.todayPlan
   const targetPrices = today === undefined ? [] : await priceTargets({ ...task, plan: today }, saved, context.options)
   const pricesMs = targetPrices.reduce((sum, { tookMs }) => sum + tookMs, 0)
-  const { level, tookMs } = await calibratedLoad(task.plan, saved, context)
-  const found = await runTrialStages(atLevel(task.plan, level), startedLater(context, pricesMs + tookMs))
+  const scope = scopeOf(task)
+  const start = planWithinBudget(task)
+  const { level, tookMs } = await calibratedLoad(start, saved, context)
+  const found = await runTrialStages(atLevel(start, level), startedLater(context, pricesMs + tookMs))
   const endMs = Math.min(performance.now() + found.leftMs, deadlineOf(context))
-  const leftMs = (): number => (isTooShort(task.budget) ? 0 : endMs - performance.now())
-  // The trials have used the budget when the user comes back to accept an offer.
-  const leftForChecksMs = (): number => (entries.length > 0 && task.facts.accepted.length > 0 ? Infinity : leftMs())
+  const leftMs = (): number => (scope === 'none' ? 0 : endMs - performance.now())
+  // The trials have used the budget when the user comes back to accept an offer, or for the rehearsal that a short run has left out.
+  const isBack = entries.length > 0 && (task.facts.accepted.length > 0 || scope === 'short')
+  const leftForChecksMs = (): number => (isBack ? Infinity : leftMs())
+  const leftForRehearsalMs = (): number =>
+    scope === 'short' && leftForChecksMs() < rehearsalMsOf(task) ? 0 : leftForChecksMs()
   const isFinished = task.finished !== undefined && task.finished.outlook === undefined
   const inputsWith = (afterwards: FinalMeasurements | null): DecisionInputs<TrialEvidence> => {
     const results = {
@@ -117,7 +123,7 @@ async function runStages(context: StageContext): Promise<DecisionInputs<TrialEvi
     }
   }
   const hasChanges = listedChanges(advised(inputsWith(null))).length > 0
-  const rehearsalMs = hasChanges ? rehearsalMsOf(task) : 0
+  const rehearsalMs = hasChanges ? reservedForRehearsalMs(task) : 0
   const reservedMs = rehearsalMs + (hasChanges ? ADVICE_SURVEYS * (found.today?.survey?.tookMs ?? 0) : 0)
   const inputs = inputsWith(await measureFinalConfiguration(found, saved, () => leftMs() - reservedMs, context))
   if (isFinished) return inputs
@@ -135,7 +141,7 @@ async function runStages(context: StageContext): Promise<DecisionInputs<TrialEvi
   const asMeasured = (plan: RunPlan): RunPlan => atLevel(plan, level)
   const results = await withChoices(checked.results, { asMeasured, leftMs, saved }, context)
   await jvms?.renew()
-  return { ...inputs, evidence: { ...checked, results, leftMs: leftForChecksMs() } }
+  return { ...inputs, evidence: { ...checked, results, leftMs: leftForRehearsalMs() } }
 }
 
 interface ChoiceConditions {
@@ -244,7 +250,8 @@ function resultsOf(task: RecommendTask, findings: Findings): TrialResults {
     objective,
     constraints: task.constraints.map(({ text }) => text),
     budget: budgetText(budget),
-    nextBudget: largerBudget(budget),
+    nextBudget: largerBudget(budget, wholeBudgetMs(task)),
+    ...(scopeOf(task) === 'short' && { isShortRun: true }),
     ...(today && { today }),
     race,
     tree: statedTree ?? treeOf(task.plan.workload),

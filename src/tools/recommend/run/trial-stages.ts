@@ -6,10 +6,9 @@ import { metricName } from '../../../harness/measure/metric.ts'
 import type { WarmJvms } from '../../../harness/trial/warm-jvms.ts'
 import { settingsOfAll, type Candidate } from '../candidates/candidate.ts'
 import type { TrialResults } from '../decision/evidence.ts'
-import { isTooShort, lessTime, type Budget } from '../facts/budget.ts'
+import { lessTime, type Budget } from '../facts/budget.ts'
 import type { RecommendingHost } from '../facts/host.ts'
 import { parseObjective, trialLoad, type Objective } from '../facts/objective.ts'
-import { rehearsalMsOf } from './rehearsal-time.ts'
 import { ownValueOf } from '../facts/settings.ts'
 import { calibrate, type CalibratedLoad } from '../race/pairs/calibrated-load.ts'
 import { costTest } from '../race/race-tests.ts'
@@ -22,6 +21,7 @@ import type { SavedMeasurements } from '../trials/final-measurements.ts'
 import type { Journal } from '../trials/journal.ts'
 import { isBusy, todaysFigures, todaysTrials } from '../trials/survey.ts'
 import type { CostTest } from '../trials/tests.ts'
+import { CLOSING_MS } from '../trials/trial-budget.ts'
 import {
   isCutByBudget,
   readRecord,
@@ -36,6 +36,7 @@ import { ADVICE_SURVEYS, expectedTrialMs, newServersTrialMs, shownCosts, surveyM
 import { candidatesForProduction, isOnlySlow, raceRemedies, surveyLoads, type Surveyor } from './for-production.ts'
 import type { RecommendOptions, RecommendTask } from './recommend-task.ts'
 import { runRace } from './run-race.ts'
+import { BESIDE_TRIALS_MS, reservedForRehearsalMs, scopeOf } from './time-plan.ts'
 
 export interface StageContext {
   readonly task: RecommendTask
@@ -57,10 +58,6 @@ export interface TrialFindings extends Pick<TrialResults, 'objective' | 'today' 
 const FIXED_COST = 0.3
 /** The same with Apache servers. Their trials vary too much to be short. */
 const FIXED_COST_APACHE = 0.85
-/** For stopping the last servers and writing the files. */
-const CLOSING_MS = 6_000
-/** For reading the inputs, stopping the servers and writing the files. */
-const BESIDE_TRIALS_MS = 15_000
 /** With fewer trials, a search cannot even compare two configurations. */
 const SEARCH_TRIALS_LEAST = 3
 
@@ -93,7 +90,7 @@ export async function runTrialStages(start: RunPlan, context: StageContext): Pro
   const leftForTodayMs = (): number =>
     Math.min(
       timeLeftIn(lessTime(rest(), reservedMsOf(task))),
-      deadlineOf(context) - rehearsalMsOf(task) - performance.now(),
+      deadlineOf(context) - reservedForRehearsalMs(task) - performance.now(),
     )
   const onToday = checkTrials(start, leftForTodayMs, context)
   const surveyLog = openLog(onToday, context)
@@ -115,10 +112,11 @@ export async function runTrialStages(start: RunPlan, context: StageContext): Pro
   const budget = rest()
   logs.push(log)
   const hasSlo = task.constraints.some(({ figure }) => figure !== 'errors')
-  const reservedMs =
-    reservedMsOf(task) + (isForProduction && !isOnlySlow(task) ? ADVICE_SURVEYS * surveyMsOf(start) : 0)
-  const leastMs =
-    surveyLog.all.length === 0 ? newServersTrialMs(start) : SEARCH_TRIALS_LEAST * expectedTrialMs(start, task)
+  const isShort = scopeOf(task) === 'short'
+  const hasSurveys = isForProduction && !isOnlySlow(task) && !isShort
+  const reservedMs = reservedMsOf(task) + (hasSurveys ? ADVICE_SURVEYS * surveyMsOf(start) : 0)
+  const firstTrialMs = start.fullLoad?.kind === 'calibrated' ? expectedTrialMs(start, task) : newServersTrialMs(start)
+  const leastMs = surveyLog.all.length === 0 ? firstTrialMs : SEARCH_TRIALS_LEAST * expectedTrialMs(start, task)
   const hasTime = timeLeftIn(budget) >= leastMs + reservedMs && !surveyLog.all.some(isCutByBudget)
   // The trial of the start also reports why it fails, and the wide search may repair that.
   const needsStart =
@@ -131,6 +129,7 @@ export async function runTrialStages(start: RunPlan, context: StageContext): Pro
     budget,
     log,
     hasSlo,
+    isShort,
     seed: task.seed,
     plan: task.transfer === undefined && !isForProduction ? null : starting.plan,
     costs: shownCosts(start),
@@ -206,8 +205,8 @@ export function deadlineOf({ task: { budget }, options: { startMs = Infinity } }
 
 /** The time that no trial may use. */
 function reservedMsOf(task: RecommendTask): number {
-  if (isTooShort(task.budget)) return Infinity
-  const rehearsalMs = rehearsalMsOf(task)
+  if (scopeOf(task) === 'none') return Infinity
+  const rehearsalMs = reservedForRehearsalMs(task)
   return rehearsalMs === 0 && task.isForProduction !== true ? 0 : rehearsalMs + BESIDE_TRIALS_MS
 }
 
@@ -278,7 +277,7 @@ export async function calibratedLoad(
 ): Promise<CalibratedLoad> {
   const { task, options } = context
   const hasServers = checkTrials(start, () => Infinity, context).servers !== undefined
-  if (!needsCalibration(start) || !hasServers || isTooShort(task.budget)) return STATED
+  if (!needsCalibration(start) || !hasServers || scopeOf(task) === 'none') return STATED
   if (task.finished !== undefined && saved.find('calibration') === null) return STATED
   const outcome = await saved.once('calibration', options.signal, () => calibrate(withRepairs(start, task), context))
   return outcome.kind === 'measured' ? outcome.value : STATED

@@ -22,7 +22,9 @@ const LIMITS: Readonly<Partial<Record<BottleneckCause, Limit>>> = {
 /** `apache`: always on that engine, whose trials are too few to find these by chance. */
 const HINTS: Readonly<Partial<Record<BottleneckCause | 'apache', readonly SettingValues[]>>> = {
   apache: [
-    { 'nio.numWorkerThreads': '0', 'commitProcessor.numWorkerThreads': '0' },
+    { 'commitProcessor.numWorkerThreads': '0' },
+    // The range of this knob includes 0 only if --knobs names it.
+    { 'nio.numWorkerThreads': '0' },
     { 'jvm.collector': 'Serial' },
     SHORT_FLUSH_DELAY,
   ],

@@ -1,4 +1,5 @@
 /** Converts the configurations of a search space to points and back, for the search. */
+import { retiredLineOf } from '../facts/retired-lines.ts'
 import type { SettingValues } from '../facts/settings.ts'
 import { codedDimension, decodeText, encodeText, type CodedDimension } from './knob-range.ts'
 import type { SearchSpace } from './search-space.ts'
@@ -62,8 +63,13 @@ export class ConfigurationSpace {
    * @returns null when nothing changes, or when the combination is not allowed
    */
   withChange(configuration: Configuration, change: SettingValues): Configuration | null {
-    const point = this.pointOf(new Map([...configuration, ...Object.entries(change)]))
-    const changed = withKeysOf(configuration, this.configurationOf(point), Object.keys(change))
+    const values = Object.entries(change).filter(([key, text]) => this.mayPropose(key, text))
+    const point = this.pointOf(new Map([...configuration, ...values]))
+    const changed = withKeysOf(
+      configuration,
+      this.configurationOf(point),
+      values.map(([key]) => key),
+    )
     return this.isFeasible(point) && changedKeys(configuration, changed).length > 0 ? changed : null
   }
 
@@ -77,13 +83,16 @@ export class ConfigurationSpace {
     return range?.kind === 'whole' && Number(text) >= range.low && Number(text) <= range.high
   }
 
-  /** Groups keys that have no effect without each other, or that belong to one promising change. */
+  /** False for a retired line outside the range, which the trials of an earlier release can have. */
+  mayPropose(key: string, text: string): boolean {
+    return retiredLineOf(key, text) === null || this.allows(key, text)
+  }
+
+  /** Groups keys that have no effect without each other. */
   dependentGroups(keys: readonly string[]): readonly (readonly string[])[] {
     const leaderOf = (key: string): string => {
       const needed = this.#space.dimensions.find((dimension) => dimension.key === key)?.knob.needs?.key
-      if (needed !== undefined && keys.includes(needed)) return needed
-      const change = this.promising.find((each) => key in each) ?? {}
-      return Object.keys(change).find((other) => keys.includes(other)) ?? key
+      return needed !== undefined && keys.includes(needed) ? needed : key
     }
     const groups = new Map<string, string[]>()
     for (const key of keys) groups.set(leaderOf(key), [...(groups.get(leaderOf(key)) ?? []), key])

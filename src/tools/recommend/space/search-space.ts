@@ -18,11 +18,13 @@ import { noFindings, type Setting } from '../../../config/zoocfg/findings.ts'
 import { javaDecodedInt, javaLong } from '../../../config/zoocfg/java-number.ts'
 import { hideSecrets, shownValue } from '../../../config/zoocfg/secrets.ts'
 import { checkSetting } from '../../../config/zoocfg/setting-check.ts'
-import { READ_BATCH } from '../facts/settings.ts'
+import { RETIRED_LINES, retiredLineOf } from '../facts/retired-lines.ts'
 import { jvmChoice, jvmKnobs, type JvmKnob } from './jvm-knobs.ts'
 import { rangeOf, type KnobRange } from './knob-range.ts'
 import { CHOICE_TRADES, type PlanChoice } from './plan-choice.ts'
 import { activitiesOf } from './workload-activities.ts'
+
+const LEFT_TO_LINT = { isSearched: false, because: 'your value harms clients, so it is removed' }
 
 export interface SearchDimension {
   readonly key: string
@@ -110,15 +112,18 @@ export function searchSpaceOf(plan: RunPlan, options: SpaceOptions, cores: numbe
     const start = given.get(key)?.value ?? fallback
     assert(start !== null, 'every searched knob must have a default')
     const line = given.get(key)
-    // Lint removes the read batch, and a search would only find another value for it.
-    const isOdd =
-      key !== READ_BATCH && line !== undefined && line.value !== fallback && settingOrigin(line).kind === 'line'
-    const chosen = reasonFor(knob, options, isOdd ? line.origin : null, active)
+    const isAsked = options.knobs?.includes(key) === true
+    const isOdd = line !== undefined && line.value !== fallback && settingOrigin(line).kind === 'line'
+    const chosen =
+      retiredLineOf(key, start) !== null && !isAsked
+        ? LEFT_TO_LINT
+        : reasonFor(knob, options, isOdd ? line.origin : null, active)
+    const retiredValues = RETIRED_LINES.flatMap((retired) => (isAsked && retired.key === key ? retired.value : []))
     if (isResumed ?? chosen.isSearched) {
       dimensions.push({
         key,
         knob,
-        range: rangeOf(knob.range, cores, [start, fallback]),
+        range: rangeOf(knob.range, cores, [start, fallback, ...retiredValues]),
         start,
         fallback,
         because: chosen.because,

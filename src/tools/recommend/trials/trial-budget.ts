@@ -10,12 +10,16 @@ export interface BudgetInput {
   readonly fixedCost: number
   /** The expected duration of a trial, if only the first one has a long warm-up. Absent: all take about the same time. */
   readonly laterTrialMs?: number | undefined
+  /** No time is kept for the measurements after the search. */
+  readonly isShort?: boolean
   /** The trials leave at least this much of a time budget. */
   readonly rehearsalMs?: number | undefined
 }
 
 /** Enough to confirm a gain of about 30 % when trials vary by 10 %. */
 export const PAIRS_FOR_PROMISING = 6
+/** For stopping the last servers and writing the files. */
+export const CLOSING_MS = 6_000
 const RECENT_TRIALS = 7
 /** Time for the measurements after the search, as a share of a time budget. */
 const FINAL_MEASUREMENTS_SHARE = 0.15
@@ -47,8 +51,9 @@ export class TrialBudget {
 
   /** The time for trials; Infinity for a budget of trials. */
   get limitMs(): number {
-    const { budget, laterTrialMs, rehearsalMs = 0 } = this.#input
+    const { budget, laterTrialMs, rehearsalMs = 0, isShort = false } = this.#input
     if (budget.kind === 'trials') return Infinity
+    if (isShort) return budget.ms - Math.max(rehearsalMs, CLOSING_MS)
     const finalShare = laterTrialMs === undefined ? FINAL_MEASUREMENTS_SHARE : FINAL_MEASUREMENTS_SHARE_WARM
     return Math.min((1 - finalShare) * budget.ms, budget.ms - rehearsalMs)
   }

@@ -108,6 +108,7 @@ const DISTRIBUTED: readonly FixCase[] = [
   ['initLimit=-1', 'initlimit-or-synclimit-negative', set('initLimit=10')],
   ['initLimit=4', 'init-below-sync'],
   ['commitProcessor.maxReadBatchSize=0', 'read-batch-stale-reads'],
+  ['nio.numWorkerThreads=0', 'nio-workers-too-few'],
   ['tickTime=300\ninitLimit=100\nmaxSessionTimeout=60000', 'sync-window-too-short'],
   ['syncLimit=20\ninitLimit=40', 'sync-window-too-long'],
   ['server.2=zk2:2888:3888 ', 'server-line-trailing-blank'],

@@ -1,73 +1,31 @@
 /** Each caller of the experiment with its whole rule, on seeded noise instead of servers. */
 import { describe, expect, test } from 'vitest'
-import { Prng } from '../../../../src/base/kernel/prng.ts'
+import type { Prng } from '../../../../src/base/kernel/prng.ts'
 import type { RunPlan } from '../../../../src/config/profile/plan.ts'
 import { judgeMetrics } from '../../../../src/tools/compare/compare-judge.ts'
-import { usualMetrics } from '../../../../src/tools/compare/compared-metric.ts'
 import { curveShape } from '../../../../src/tools/compare/sweep/curve-shape.ts'
 import { layoutOf } from '../../../../src/tools/compare/sweep/point-pairs.ts'
 import { roundsOf, sweepResultOf } from '../../../../src/tools/compare/sweep/sweep-points.ts'
 import type { Configuration } from '../../../../src/tools/recommend/space/configuration-space.ts'
 import type { TrialRequest } from '../../../../src/tools/recommend/trials/trial-log.ts'
 import { normal } from '../../../base/stats/simulated-boots.ts'
-import { arm, request, storage } from '../../../harness/trial/simulated-trial.ts'
+import { arm, request } from '../../../harness/trial/simulated-trial.ts'
 import { armsOf } from '../../../tools/compare/simulated-machine.ts'
 import { exactRace } from '../../../tools/recommend/race/exact-race.ts'
+import {
+  arms,
+  comparison,
+  differs,
+  expectSound,
+  OPS,
+  tally,
+  type Run,
+} from '../../../tools/experiment/noisy-comparisons.ts'
 import { steppedTrials } from '../../../tools/experiment/stepped-comparison.ts'
 
-const OPS = 'all.opsPerSecond'
 const CLOSED = armsOf(['open', 'open'], { closed: true })[0]?.plan
 
-interface Run {
-  readonly hasVerdict: boolean
-  readonly intervals: readonly ({ readonly low: number | null; readonly high: number | null } | null | undefined)[]
-}
-
-/** @returns the share of runs with a verdict, and the share of each interval that includes 1 */
-async function tally(count: number, run: (prng: Prng, seed: number) => Run | Promise<Run>) {
-  const prng = new Prng(1)
-  const runs: Run[] = []
-  while (runs.length < count) runs.push(await run(prng, runs.length))
-  const share = (has: (run: Run) => boolean) => runs.filter(has).length / count
-  return {
-    verdicts: share(({ hasVerdict }) => hasVerdict),
-    coverages: (runs[0]?.intervals ?? []).map((_, at) =>
-      share(({ intervals }) => (intervals[at]?.low ?? 2) <= 1 && (intervals[at]?.high ?? 0) >= 1),
-    ),
-  }
-}
-
-function expectSound({ verdicts, coverages }: Awaited<ReturnType<typeof tally>>): void {
-  expect(verdicts).toBeLessThanOrEqual(0.02)
-  expect(coverages).not.toEqual([])
-  expect(coverages.filter((share) => share < 0.93)).toEqual([])
-}
-
-const differs = ({ verdict }: { readonly verdict?: string }): boolean => verdict === 'better' || verdict === 'worse'
-
 describe('compare', () => {
-  const arms = [arm('A', 'old'), arm('B', 'new', storage('other'))]
-  const metrics = usualMetrics(arm('A', '').plan.load, { get: 1, set: 1 })
-
-  /** @param noise of a pair @param stalls the share of trials that lose 30 % */
-  const comparison =
-    (kind: 'decided' | 'gate', noise: number, stalls: number, ratio = 1) =>
-    (prng: Prng): Run => {
-      const error = (size: number): number =>
-        Math.exp((size / Math.SQRT2) * normal(prng)) * (prng.float() < stalls ? 0.7 : 1)
-      const asked = request(arms, { metrics, length: { kind, pairs: 10 } })
-      const trials = steppedTrials(asked, () => ({ plan }) => ({
-        [OPS]: 20_000 * (plan.profiles.storage === 'other' ? ratio : 1) * error(noise),
-        ...Object.fromEntries(['all', 'read', 'write'].map((name) => [`${name}.p50`, 500 / error(noise)])),
-        'all.p99': 3_000 / error(0.4),
-      }))
-      const [figures = []] = judgeMetrics(asked, trials)
-      return {
-        hasVerdict: figures.slice(0, ratio === 1 ? Infinity : 1).some(differs),
-        intervals: figures.map(({ interval }) => interval),
-      }
-    }
-
   test.each([
     ['decided', 0.046, 0],
     ['decided', 0.12, 0],
@@ -118,8 +76,8 @@ test.each([
   const ends = [0, lines - 1].map((line) => labels.filter((_, at) => at % lines === line))
   const curves = lines === 1 ? [labels] : [...ends, labels.slice(0, lines), labels.slice(-lines)]
   const run = (prng: Prng, seed: number): Run => {
-    const arms = labels.map((label) => arm(label, label, { ...CLOSED, seed }))
-    const asked = request(arms, { sweep, length: { kind: 'pairs', pairs } })
+    const points = labels.map((label) => arm(label, label, { ...CLOSED, seed }))
+    const asked = request(points, { sweep, length: { kind: 'pairs', pairs } })
     const trials = steppedTrials(asked, () => {
       // Points that share their slices share the speed of the machine.
       const speed = 0.11 * normal(prng)
@@ -129,7 +87,7 @@ test.each([
     return {
       hasVerdict: curves.some(
         (curve) =>
-          curveShape(roundsOf(OPS, trials), curve, 'throughput', true, layoutOf(sweep, arms, false)).kind !== 'flat',
+          curveShape(roundsOf(OPS, trials), curve, 'throughput', true, layoutOf(sweep, points, false)).kind !== 'flat',
       ),
       intervals: sweepResultOf(sweep, asked, trials, true)
         .points.slice(1)

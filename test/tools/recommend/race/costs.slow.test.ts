@@ -1,9 +1,11 @@
+import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
 import { editItem } from '../../../../src/report/recommend/screen/edit-item.ts'
-import { READ_BATCH } from '../../../../src/tools/recommend/facts/settings.ts'
+import { folderWith } from '../../doctor/diagnosis-of.ts'
 import { APACHE, NO_WORKERS, raced, type Effects } from './raced.ts'
 
+const READ_BATCH = 'commitProcessor.maxReadBatchSize'
 const OWN = 'maxBatchSize=20'
 const DEFAULT = 'maxBatchSize=1000'
 
@@ -38,8 +40,8 @@ test('a tail that only varies vetoes nothing', async () => {
 })
 
 test.each([
-  [{ slo: ['write.p99<30ms'] }, /no worker threads: a trial with it failed \(write.p99<30ms/],
-  [{ objective: 'p99 at 2000/s' }, /no worker threads .*p99 (\+9\d\d %|x10)/],
+  [{ slo: ['write.p99<30ms'] }, /no commit workers: a trial with it failed \(write.p99<30ms/],
+  [{ objective: 'p99 at 2000/s' }, /no commit workers .*p99 (\+9\d\d %|x10)/],
 ])('a change that multiplies the p99 is no offer with %j, even if accepted', async (flags, words) => {
   const effects = { [NO_WORKERS]: [1.6, 1, { tail: 0.1 }] } as const
   const { made, offered, screen } = await raced(
@@ -90,6 +92,32 @@ test.each([
   expect(screen).toMatch(/maxReadBatchSize=10 same -20 %/)
 })
 
+test.each([
+  ['# Added by zktune recommend.', ['remove nio.numWorkerThreads'], []],
+  ['# For more speed.', [], ['nio-workers-too-few']],
+])('no NIO workers below "%s" give the changes %j and the offers %j', async (comment, changes, offers) => {
+  const line = 'nio.numWorkerThreads=0'
+  const { made, offered, screen } = await raced([comment, line], { effects: { [line]: [1.25] }, noise: 0 }, APACHE)
+  expect([made, offered]).toEqual([changes, offers])
+  expect(screen).toMatch(/nio.numWorkerThreads=0 same -20 %/)
+})
+
+test.each([
+  ['compose.yml', 'cpus: 0.5', 'cpus: 1'],
+  ['compose.yml', 'deploy: { resources: { limits: { cpus: "0.5" } } }', 'cpus: "1"'],
+  ['compose.yml', 'cpu_period: 50000\n    cpu_quota: 25000', 'cpu_quota: 50000'],
+  ['zk.service', 'CPUQuota=50%', 'CPUQuota=100%'],
+])('an accepted CPU limit is written into %s with %j', async (name, limit, written) => {
+  const files = {
+    'compose.yml': `services:\n  zk:\n    image: zookeeper:3.9.3\n    ${limit}\n`,
+    'zk.service': `[Service]\nExecStart=/opt/zk/bin/zkServer.sh start-foreground /etc/zk/zoo.cfg\n${limit}\n`,
+    'zoo.cfg': 'dataDir=/srv/zk\nclientPort=2181\nautopurge.purgeInterval=1\n',
+  }
+  const flags = { ...APACHE, config: join(folderWith(files), name), accept: ['cpu-limit'] }
+  const { file } = await raced([], { effects: { 'container.cores=1': [1.8] }, cause: 'cpu-limit', noise: 0 }, flags)
+  expect(file).toContain(written)
+})
+
 test('a heap and a collector race only after much time in collections', async () => {
   const effects = { 'jvm.heapMiB=2000': [1.5] } as const
   const quiet = await raced([], { effects, gcShare: 0.02 }, APACHE)
@@ -103,7 +131,7 @@ test('a CPU limit answers the question about the cores, and a higher one is offe
   const config = fileURLToPath(new URL('../../../../bench/deployments/bitnami/zookeeper.yaml', import.meta.url))
   const effects = { [NO_WORKERS]: [1.25], 'container.cores=0.5': [1.33] } as const
   const { screen } = await raced([], { effects, cause: 'cpu-limit', noise: 0 }, { ...APACHE, config })
-  expect(screen).toContain('no worker threads same +25 % recommended CPU limit of 0.5 cores same +33 % your choice')
+  expect(screen).toContain('no commit workers same +25 % recommended CPU limit of 0.5 cores same +33 % your choice')
   const full = await raced([], { cause: 'cpu-limit', noise: 0 }, { ...APACHE, config })
   expect([screen, full.screen].map((text) => text.includes('can gain more on your nodes'))).toEqual([false, true])
 })

@@ -13,7 +13,7 @@ const HARMLESS = ['preAllocSize=32768', 'globalOutstandingLimit=2000']
 const FLUSHES = 'maxBatchSize=5000'
 /** One known change without a question, and one with a question. */
 const KNOWN = { cause: 'disk-syncs', effects: { [FLUSHES]: [1.3], [NO_WORKERS]: [1.6] }, noise: 0 } as const
-const WORKER_LINES = ['commitProcessor.maxCommitBatchSize=10', 'commitProcessor.numWorkerThreads=0', NO_WORKERS]
+const WORKER_LINES = ['commitProcessor.maxCommitBatchSize=10', NO_WORKERS]
 
 describe('a value of the user', () => {
   test('that harms only the latency is removed, and the answer opens with that gain', async () => {
@@ -149,7 +149,7 @@ describe('a known change', () => {
   test('is made, or offered if its gain depends on the cores', async () => {
     const { made, offered, screen, json } = await raced([], KNOWN, APACHE)
     expect([made, offered]).toEqual([[FLUSHES], ['no-worker-pools']])
-    expect(screen).toContain('no worker threads same +60 % your choice maxBatchSize=5000 same +30 % made')
+    expect(screen).toContain('no commit workers same +60 % your choice maxBatchSize=5000 same +30 % made')
     expect(screen).toMatch(/Measured on 2 shared cores: .* only one or two cores\?/)
     expect(json.alternatives).toMatchObject([
       { alternative: { kind: 'shared-cores' }, effect: { ratio: expect.closeTo(1.6) as unknown } },
@@ -188,12 +188,12 @@ describe('a known change', () => {
     expect(writtenFiles(recommendation, null).get('zoo.cfg')).toContain('changed the write p50 by -33 %')
   })
 
-  test('is accepted without another trial, and the prediction has both gains', async () => {
+  test('is measured together with a later change once it is accepted, and the prediction has both gains', async () => {
     const disk = new ManualDisk()
     await raced([], { ...KNOWN, disk }, APACHE)
     const { made, screen } = await raced(
       [],
-      { effects: () => 'fails', disk },
+      { ...KNOWN, disk },
       { ...APACHE, accept: ['no-worker-pools', 'commit-batches'] },
     )
     expect(made).toEqual([...WORKER_LINES, FLUSHES].sort())
@@ -204,7 +204,7 @@ describe('a known change', () => {
     const { json, screen } = await raced([], {})
     expect(json.trials).toBe(2)
     expect(screen).toMatch(
-      /^No change was tried.*Known gains on Apache ZooKeeper: no worker threads\..*--engine apache/,
+      /^No change was tried.*Known gains on Apache ZooKeeper: no commit workers\..*--engine apache/,
     )
   })
 

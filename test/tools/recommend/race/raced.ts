@@ -1,8 +1,9 @@
 /** A whole recommendation for a file, with invented trials. */
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { basename, join } from 'node:path'
 import { onTestFinished } from 'vitest'
+import { OutputFolder } from '../../../../src/base/io/output-folder.ts'
 import { ZktuneError } from '../../../../src/base/kernel/errors.ts'
 import type { Disk } from '../../../../src/base/kernel/ports.ts'
 import { Prng } from '../../../../src/base/kernel/prng.ts'
@@ -11,6 +12,7 @@ import type { Caller } from '../../../../src/library/call/caller.ts'
 import type { RecommendFlags } from '../../../../src/library/call/options.ts'
 import { readFacts } from '../../../../src/library/recommend/read-facts.ts'
 import { readRequest } from '../../../../src/library/recommend/recommend-request.ts'
+import { writeResult } from '../../../../src/library/recommend/recommendation-output.ts'
 import { taskOf, withCandidates } from '../../../../src/library/recommend/search-task.ts'
 import { publishedTrials } from '../../../../src/report/recommend/published/publish.ts'
 import { signsOf } from '../../../../src/tools/experiment/trial-signs.ts'
@@ -24,6 +26,7 @@ import { normal } from '../../../../src/tools/recommend/search/coded-space.ts'
 import { isAtObjective } from '../../../../src/tools/recommend/trials/ensemble-trials.ts'
 import type { LoggedTrial, RunTrial } from '../../../../src/tools/recommend/trials/trial-log.ts'
 import { measured } from '../../../harness/trial/simulated-trial.ts'
+import { NEXT } from '../../../report/recommend/recommendation-example.ts'
 import { writtenFiles } from '../../../report/recommend/written-files.ts'
 import { ManualDisk } from '../../../support/manual-disk.ts'
 import { screenText } from '../recommended.ts'
@@ -76,7 +79,7 @@ export async function racing(own: readonly string[], flags: RecommendFlags = {})
   const refuse = () => Promise.reject(new ZktuneError('NotSupported', { where: 'test', what: 'no servers', mend: '' }))
   const measurements = { recovery: refuse, losses: refuse, saturation: refuse }
 
-  return async ({
+  const race = async ({
     effects = {},
     noise = 0.005,
     cause = 'all-cores',
@@ -153,15 +156,23 @@ export async function racing(own: readonly string[], flags: RecommendFlags = {})
       get page() {
         return this.files.get('RECOMMENDATION.md') ?? ''
       },
+      get file() {
+        const folder = mkdtempSync(join(tmpdir(), 'zktune-race-'))
+        onTestFinished(() => rmSync(folder, { recursive: true }))
+        using output = new OutputFolder(folder)
+        writeResult(recommendation, facts, output, NEXT)
+        return readFileSync(join(folder, basename(request.flags.config ?? '')), 'latin1')
+      },
       get screen() {
         return screenText(recommendation)
       },
     }
   }
+  return Object.assign(race, { task })
 }
 
 export const APACHE = { engine: 'apache' }
-export const NO_WORKERS = 'nio.numWorkerThreads=0'
+export const NO_WORKERS = 'commitProcessor.numWorkerThreads=0'
 
 type Run = Awaited<ReturnType<typeof racing>>
 

@@ -40,9 +40,8 @@ test.each([
   expect(madeSettings(race)).toEqual({ maxBatchSize: value })
 })
 
-test.each([6, 7, 9, 12, 80])(
-  'new lines that gain only together are confirmed in %i trials, without one that needs consent',
-  async (trials) => {
+describe('lines that gain only together', () => {
+  async function raced(trials: number) {
     const { race, changeOf } = exactRace(
       space.fallbacks,
       (values) => (values.get('preAllocSize') === '32768' && values.get('maxBatchSize') === '5000' ? 2 : 1),
@@ -50,14 +49,30 @@ test.each([6, 7, 9, 12, 80])(
     )
     await race.judgeGroup('all', [
       changeOf('preAllocSize', '32768'),
+      changeOf('snapSizeLimitInKb', '1048576'),
       changeOf('maxBatchSize', '5000'),
       changeOf('snapshot.compression.method', 'snappy'),
     ])
-    expect(madeSettings(race)).toEqual({ preAllocSize: '32768', maxBatchSize: '5000' })
-  },
-)
+    return race
+  }
 
-test('values of the user that gain only together are an offer', async () => {
+  test('are written without a further line of their bundle, and without one that needs --accept', async () => {
+    const race = await raced(80)
+    expect(madeSettings(race)).toEqual({ preAllocSize: '32768', maxBatchSize: '5000' })
+    expect(race.rows.map(({ outcome }) => outcome)).toEqual(['no-gain', 'no-gain', 'gain'])
+  })
+
+  test('are optional if the budget ends before each of them is tested', async () => {
+    const race = await raced(32)
+    expect(madeSettings(race)).toEqual({})
+    expect(race.rows.at(-1)).toMatchObject({
+      outcome: 'gain',
+      candidate: { name: 'all', cost: expect.stringContaining('measured only together') as unknown },
+    })
+  })
+})
+
+test('values of the user that limit the speed only together are both replaced', async () => {
   const { race, changeOf } = exactRace(
     space.start,
     (values) => (values.get('snapCount') === '500' || values.get('maxBatchSize') === '10' ? 1 : 2),
@@ -65,7 +80,7 @@ test('values of the user that gain only together are an offer', async () => {
   )
   await race.judgeGroup('all', [changeOf('snapCount', '50000'), changeOf('maxBatchSize', '500')])
   expect(race.rows).toMatchObject([{ outcome: 'gain', candidate: { name: 'all' } }])
-  expect(madeSettings(race)).toEqual({})
+  expect(madeSettings(race)).toEqual({ snapCount: '50000', maxBatchSize: '500' })
 })
 
 test.each([6, 12])('a harmless value of the user stays beside a harmful one, in %i trials', async (trials) => {

@@ -31,7 +31,8 @@ test.each([
 test('on shared cores, the defaults and the promising changes of these knobs are measured beside the search', () => {
   expect(held(PLAN, 2).onSharedCores).toEqual([
     { 'nio.numSelectorThreads': '1' },
-    expect.objectContaining({ 'nio.numWorkerThreads': '0' }),
+    { 'commitProcessor.numWorkerThreads': '0' },
+    { 'nio.numWorkerThreads': '0' },
     { 'jvm.collector': 'Serial' },
   ])
 })

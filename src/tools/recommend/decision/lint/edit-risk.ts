@@ -12,7 +12,7 @@ import type { ServerView } from '../../../../config/deployment/server-view.ts'
 import { javaLong } from '../../../../config/zoocfg/java-number.ts'
 import { isMemberKey } from '../../../../config/zoocfg/members.ts'
 import { hiddenCostOf } from '../../candidates/consent.ts'
-import { READ_BATCH } from '../../facts/settings.ts'
+import { removesRetiredLine } from '../../facts/retired-lines.ts'
 
 type EditRisk =
   /** The servers behave as before, or get what sizing would give them without a question. */
@@ -65,7 +65,7 @@ export function riskOf(change: ValueChange, view: ServerView): EditRisk {
   if (key === 'clientPort' && from === null && !showsWishForTls(view)) return CONSENT
   if (key === 'forceSync' && to !== 'no') return { kind: 'consent', price: 'each write waits for the disk' }
   if (key === '4lw.commands.whitelist' && addsOnlyProbes(change, view)) return CONSENT
-  if (key === READ_BATCH && to === null)
+  if (removesRetiredLine(change))
     return isWrittenByZktune(key, view) ? NONE : { kind: 'consent', price: 'less throughput at full load' }
   if (FILE_SIZES.includes(key) || (to === null && knob.search?.tier === 'usual')) {
     const hidden = hiddenCostOf(change)

@@ -1,6 +1,7 @@
 /** Every proposal passes the gate of `config/lint/edit-gate`, whatever its source. */
 import { ServerView } from '../../../../config/deployment/server-view.ts'
 import { clearanceOf } from '../../../../config/lint/edit-gate.ts'
+import { consentFor } from '../../candidates/consent.ts'
 import type { Proposal } from '../proposal.ts'
 import { releaseIn, type RecommendFacts } from '../../facts/recommend-facts.ts'
 
@@ -24,13 +25,7 @@ export function gated(proposal: Proposal, views: readonly ServerView[]): Proposa
     case 'question': {
       const own = price === null || (isAnswered && source === 'lint') ? '' : price.question
       const question = own.includes(clearance.question) ? own : `${clearance.question} ${own}`.trim()
-      return {
-        ...proposal,
-        name: name.toLowerCase(),
-        isAnswered: false,
-
-        price: { question, losses: price?.losses ?? [] },
-      }
+      return { ...proposal, name: name.toLowerCase(), ...consentFor([{ question, losses: price?.losses ?? [] }]) }
     }
   }
 }

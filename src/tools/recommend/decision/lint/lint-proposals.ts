@@ -1,28 +1,41 @@
 /** The warnings and errors of lint that have a definite edit, as proposals. */
 import type { ServerView } from '../../../../config/deployment/server-view.ts'
-import { wishesBeforeStart } from '../../../../config/lint/edit-gate.ts'
+import { isOfDataOrMembers, lastRunQuestion, wishesBeforeStart } from '../../../../config/lint/edit-gate.ts'
 import { harmOf, needsRepair } from '../../../../config/lint/harm.ts'
+import type { Wish } from '../../../../config/lint/wishes.ts'
+import { consentFor, type Concern } from '../../candidates/consent.ts'
 import { withoutDefaultLines } from '../../facts/default-values.ts'
 import { messageSentence, type LintEdit } from '../../facts/recommend-facts.ts'
 import type { ProposalParts } from '../proposal.ts'
 import { riskOf } from './edit-risk.ts'
 
+const ANY_CHANGE: Concern = { question: 'May the servers run with this change?', isAnswered: true }
+
 export function lintEditParts(edits: readonly LintEdit[], view: ServerView): readonly ProposalParts[] {
-  return edits.map(({ findings, changes }) => {
-    const [{ rule, message, effect, key }] = findings
+  const isRepair = ({ findings }: LintEdit): boolean => findings.some(needsRepair)
+  const corrects = ({ changes }: LintEdit, { key }: Wish): boolean => changes.some((change) => change.key === key)
+  // A repaired server must not start without these.
+  const vital = edits.some(isRepair) ? wishesBeforeStart(view).filter(isOfDataOrMembers) : []
+  return edits.map((edit) => {
+    const { findings, changes } = edit
+    const [{ message, effect }] = findings
     // The screen has the message of a danger as a warning.
     const reason = harmOf(findings[0]) === 'loses-data' ? effect : messageSentence(message)
-    const isOnlyOne = edits.filter((each) => each.findings[0].rule === rule).length === 1
-    const subject = (key ?? changes[0]?.key ?? '').toLowerCase().replaceAll(/[^a-z\d.]+/g, '-')
-    // The gate asks about these, and their files do not move.
-    const restored = findings.some(needsRepair) && wishesBeforeStart(view).length > 0 ? ['dataDir', 'dataLogDir'] : []
-    const risks = changes.filter((change) => !restored.includes(change.key)).map((change) => riskOf(change, view))
-    const questions = risks.flatMap((risk) => (risk.kind === 'question' ? risk.question : []))
+    const restored = vital.filter((wish) => corrects(edit, wish))
+    const lacking = isRepair(edit) ? vital.filter((wish) => !restored.includes(wish)) : []
+    const uncorrected = lacking.find((wish) => !edits.some((other) => corrects(other, wish)))
+    // A restored setting was in force when the servers last ran, so no files move.
+    const risks = changes
+      .filter(({ key }) => !restored.some((wish) => wish.key === key))
+      .map((change) => riskOf(change, view))
     const prices = new Set(risks.flatMap((risk) => (risk.kind === 'consent' ? (risk.price ?? []) : [])))
-    const isFree = risks.every(({ kind }) => kind === 'none') || (findings.some(needsRepair) && questions.length === 0)
-    const question = questions.join(' ') || 'May the servers run with this change?'
+    const concerns = risks.flatMap((risk): Concern | [] => {
+      if (risk.kind === 'question') return { question: risk.question }
+      // Without a repair, no server runs.
+      return risk.kind === 'none' || isRepair(edit) ? [] : ANY_CHANGE
+    })
     return {
-      name: isOnlyOne ? rule : `${rule}-${subject}`,
+      name: nameOf(edit, edits),
       source: 'lint',
       findings,
       changes: changes
@@ -35,9 +48,17 @@ export function lintEditParts(edits: readonly LintEdit[], view: ServerView): rea
         }),
       gain: `${reason}${prices.size === 0 ? '' : ` The cost: ${[...prices].join('; ')}.`}`,
       basis: 'calculated',
-      price: isFree ? null : { question, losses: [] },
-      isAnswered: questions.length === 0,
+      ...consentFor([...restored.map((wish) => ({ question: lastRunQuestion(wish) })), ...concerns]),
+      needs: edits
+        .filter((other) => lacking.some((wish) => corrects(other, wish)))
+        .map((other) => nameOf(other, edits)),
+      objection: uncorrected ? `the server would start without ${uncorrected.text}; correct that line first` : null,
       isRequired: true,
     }
   })
+}
+
+function nameOf({ findings: [{ rule, key }], changes }: LintEdit, all: readonly LintEdit[]): string {
+  if (all.filter(({ findings }) => findings[0].rule === rule).length === 1) return rule
+  return `${rule}-${(key ?? changes[0]?.key ?? '').toLowerCase().replaceAll(/[^a-z\d.]+/g, '-')}`
 }

@@ -4,7 +4,8 @@ import { engineSupport } from '../../../../config/catalogue/engine-support.ts'
 import type { RunPlan } from '../../../../config/profile/plan.ts'
 import { candidateOf, type Candidate } from '../../candidates/candidate.ts'
 import type { ProposedFix } from '../../facts/proposed-fix.ts'
-import { READ_BATCH, written } from '../../facts/settings.ts'
+import { removesRetiredLine } from '../../facts/retired-lines.ts'
+import { written } from '../../facts/settings.ts'
 import type { SearchSpace } from '../../space/search-space.ts'
 import type { Proposal } from '../proposal.ts'
 
@@ -14,8 +15,8 @@ export function repairsOf(
   plan: RunPlan,
   { dimensions, pinned }: SearchSpace,
 ): readonly Candidate[] {
-  const actsOnSpeed = ({ key }: ProposedFix): boolean =>
-    (findKnob(key)?.search?.tier === 'unsafe' || key === READ_BATCH) &&
+  const actsOnSpeed = ({ key, from, to }: ProposedFix): boolean =>
+    (findKnob(key)?.search?.tier === 'unsafe' || removesRetiredLine({ key, from, to })) &&
     ![...dimensions, ...pinned].some((each) => each.key === key) &&
     (plan.engine === 'apache' || engineSupport(key).honoured)
   return proposals.flatMap(({ name, source, fixes, isAnswered, reason }) => {

@@ -1,10 +1,10 @@
 /** The speed of today's files beside that of the decided ones, from the pairs of a race. */
 import { findCost } from '../../../../harness/measure/costs/cost-metrics.ts'
-import { isMade } from '../../race/cost-rule.ts'
 import { isClear, isConfirmedLoss, isTail, looksBetter, looksWorse } from '../../race/gain-rule.ts'
 import { chainedEffects } from '../../race/race-result.ts'
 import type { FigureEffect } from '../../race/row.ts'
-import { appliedGains, appliedRows, proposalFor, type MeasuredRecommendation } from '../recommendation.ts'
+import { areGainsKnown } from '../measured-combination.ts'
+import { appliedGains, proposalFor, type MeasuredRecommendation } from '../recommendation.ts'
 import { wholeAdviceOf } from '../whole-advice.ts'
 import { predictionOf, type Prediction } from './prediction.ts'
 
@@ -17,19 +17,15 @@ export function lacksRepair(recommendation: MeasuredRecommendation): boolean {
 
 /** @returns the largest gain first; none if the files have no measured change, or if no trial had their combination */
 function effectsOfFiles(recommendation: MeasuredRecommendation): readonly FigureEffect[] {
-  const gains = appliedGains(recommendation)
-  const repairs = recommendation.race.rows.filter(({ candidate }) => candidate.source === 'repair')
-  if (gains.filter((row) => !isMade(row)).length > 1)
+  if (!areGainsKnown(recommendation))
     return (
       wholeAdviceOf(recommendation)?.effects.filter(
         ({ metric, test }) => findCost(metric) === null && test !== 'failures',
       ) ?? []
     )
-  const applied = appliedRows(recommendation).map(({ candidate }) => candidate.name)
-  const hasBases =
-    gains.every(({ base }) => base.every((name) => applied.includes(name))) &&
-    repairs.every(({ base }) => base.length === 0)
-  return lacksRepair(recommendation) || !hasBases ? [] : chainedEffects([...repairs, ...gains])
+  const repairs = recommendation.race.rows.filter(({ candidate }) => candidate.source === 'repair')
+  const isFromStart = !lacksRepair(recommendation) && repairs.every(({ base }) => base.length === 0)
+  return isFromStart ? chainedEffects([...repairs, ...appliedGains(recommendation)]) : []
 }
 
 export function raceFigures(recommendation: MeasuredRecommendation): readonly Prediction[] {

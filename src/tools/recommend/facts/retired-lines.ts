@@ -1,0 +1,49 @@
+/** Lines that earlier releases recommended, and that turned out to harm clients. Only `--knobs` lets a search propose them. */
+import type { ValueChange } from '../../../config/deployment/fix.ts'
+
+interface RetiredLine {
+  readonly key: string
+  /** The value that those releases wrote. */
+  readonly value: string
+  readonly isHarmful: (value: number) => boolean
+  /** The name under which a finished journal still offers the line. */
+  readonly offer: string
+  readonly label: string
+}
+
+export const RETIRED_LINES: readonly RetiredLine[] = [
+  {
+    // Up to release 0.8.0. It makes reads after `sync` stale.
+    key: 'commitProcessor.maxReadBatchSize',
+    value: '10',
+    isHarmful: (value) => value >= 0,
+    offer: 'commit-batches',
+    label: 'read and commit batches',
+  },
+  {
+    // Up to release 0.9.0. One unread answer to a four-letter command blocks the server.
+    key: 'nio.numWorkerThreads',
+    value: '0',
+    isHarmful: (value) => value <= 1,
+    offer: 'no-nio-workers',
+    label: 'no NIO workers',
+  },
+]
+
+/** @returns null if the setting is not retired, or if this value does no harm */
+export function retiredLineOf(key: string, value: string | null): RetiredLine | null {
+  if (value === null || value === '') return null
+  return RETIRED_LINES.find((line) => line.key === key && line.isHarmful(Number(value))) ?? null
+}
+
+export function writesRetiredLine({ key, to }: Pick<ValueChange, 'key' | 'to'>): boolean {
+  return retiredLineOf(key, to) !== null
+}
+
+export function removesRetiredLine({ key, from, to }: ValueChange): boolean {
+  return to === null && retiredLineOf(key, from) !== null
+}
+
+export function isRetiredOffer(name: string): boolean {
+  return RETIRED_LINES.some(({ offer }) => offer === name)
+}

@@ -1,0 +1,60 @@
+/** Comparisons on seeded noise instead of servers, and the shares of their verdicts. */
+import { expect } from 'vitest'
+import { Prng } from '../../../src/base/kernel/prng.ts'
+import { judgeMetrics } from '../../../src/tools/compare/compare-judge.ts'
+import { usualMetrics } from '../../../src/tools/compare/compared-metric.ts'
+import { normal } from '../../base/stats/simulated-boots.ts'
+import { arm, request, storage } from '../../harness/trial/simulated-trial.ts'
+import { steppedTrials } from './stepped-comparison.ts'
+
+export const OPS = 'all.opsPerSecond'
+
+export interface Run {
+  readonly hasVerdict: boolean
+  readonly intervals: readonly ({ readonly low: number | null; readonly high: number | null } | null | undefined)[]
+}
+
+/** @returns the share of runs with a verdict, and the share of each interval that includes 1 */
+export async function tally(count: number, run: (prng: Prng, seed: number) => Run | Promise<Run>) {
+  const prng = new Prng(1)
+  const runs: Run[] = []
+  while (runs.length < count) runs.push(await run(prng, runs.length))
+  const share = (has: (run: Run) => boolean) => runs.filter(has).length / count
+  return {
+    verdicts: share(({ hasVerdict }) => hasVerdict),
+    coverages: (runs[0]?.intervals ?? []).map((_, at) =>
+      share(({ intervals }) => (intervals[at]?.low ?? 2) <= 1 && (intervals[at]?.high ?? 0) >= 1),
+    ),
+  }
+}
+
+export function expectSound({ verdicts, coverages }: Awaited<ReturnType<typeof tally>>): void {
+  expect(verdicts).toBeLessThanOrEqual(0.02)
+  expect(coverages).not.toEqual([])
+  expect(coverages.filter((share) => share < 0.93)).toEqual([])
+}
+
+export const differs = ({ verdict }: { readonly verdict?: string }): boolean =>
+  verdict === 'better' || verdict === 'worse'
+
+export const arms = [arm('A', 'old'), arm('B', 'new', storage('other'))]
+const metrics = usualMetrics(arm('A', '').plan.load, { get: 1, set: 1 })
+
+/** @param noise of a pair @param stalls the share of trials that lose 30 % */
+export const comparison =
+  (kind: 'decided' | 'gate', noise: number, stalls: number, ratio = 1) =>
+  (prng: Prng): Run => {
+    const error = (size: number): number =>
+      Math.exp((size / Math.SQRT2) * normal(prng)) * (prng.float() < stalls ? 0.7 : 1)
+    const asked = request(arms, { metrics, length: { kind, pairs: 10 } })
+    const trials = steppedTrials(asked, () => ({ plan }) => ({
+      [OPS]: 20_000 * (plan.profiles.storage === 'other' ? ratio : 1) * error(noise),
+      ...Object.fromEntries(['all', 'read', 'write'].map((name) => [`${name}.p50`, 500 / error(noise)])),
+      'all.p99': 3_000 / error(0.4),
+    }))
+    const [figures = []] = judgeMetrics(asked, trials)
+    return {
+      hasVerdict: figures.slice(0, ratio === 1 ? Infinity : 1).some(differs),
+      intervals: figures.map(({ interval }) => interval),
+    }
+  }

@@ -1,0 +1,50 @@
+import { expect, test } from 'vitest'
+import type { StaleComparison } from '../../../../src/tools/experiment/stale-answers.ts'
+import { consentFor } from '../../../../src/tools/recommend/candidates/consent.ts'
+import type { EnsembleFacts } from '../../../../src/tools/recommend/candidates/known-change.ts'
+import { largerHeap, reviewWorkers } from '../../../../src/tools/recommend/candidates/reviews.ts'
+import { costsIn } from '../../../../src/tools/recommend/race/cost-rule.ts'
+import { isConfirmedGain } from '../../../../src/tools/recommend/race/gain-rule.ts'
+import type { FigureEffect } from '../../../../src/tools/recommend/race/row.ts'
+import { plannedChange } from '../candidates/planned-change.ts'
+
+test.each([
+  [true, ['stale-answers']],
+  [false, []],
+])('stale answers without a verdict are a cost if they are suspected: %s', (isSuspected, kinds) => {
+  const staleAnswers = { verdict: 'unclear', ...(isSuspected && { isSuspected }) } as unknown as StaleComparison
+  const costs = costsIn({ candidate: plannedChange('delay'), effects: [], pairs: [], gain: null, staleAnswers })
+  expect(costs.map(({ kind }) => kind)).toEqual(kinds)
+})
+
+test.each([
+  [2, false],
+  [3, true],
+])('%i pairs with a clear lead confirm a gain: %s', (pairs, isConfirmed) => {
+  const effect = { metric: 'all.opsPerSecond', test: 'full', before: 100, after: 200, low: 1.8, high: 2.2 }
+  expect(isConfirmedGain({ ...effect, verdict: 'better', pairs, isSettled: true } as FigureEffect)).toBe(isConfirmed)
+})
+
+test.each([
+  [2, true],
+  [3, false],
+  [200, false],
+])('a CPU limit of %i cores answers the question about few cores: %s', (cores, isAnswered) => {
+  const { answer } = reviewWorkers({ cpuLimit: cores, hasOwnCores: false } as EnsembleFacts)
+  expect(answer !== undefined).toBe(isAnswered)
+})
+
+test.each([
+  [2_048, { 'jvm.heapMiB': '2048' }],
+  [2_047, null],
+])('a heap of 1 GiB is doubled only if the machine has room, here for %i MiB', (largestHeapMiB, values) => {
+  expect(largerHeap({ valueOf: () => '1024', largestHeapMiB } as unknown as EnsembleFacts)).toEqual(values)
+})
+
+test('a change needs --accept for any concern, and by its name for an open one', () => {
+  const answered = { question: 'Enough cores?', isAnswered: true }
+  const open = { question: 'Enough memory?', losses: ['heap'] }
+  expect(consentFor([]).price).toBeNull()
+  expect(consentFor([answered])).toEqual({ price: { question: 'Enough cores?', losses: [] }, isAnswered: true })
+  expect(consentFor([answered, open])).toEqual({ price: open, isAnswered: false })
+})
