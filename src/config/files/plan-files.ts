@@ -3,6 +3,8 @@ import { Secret } from '../../base/kernel/secret.ts'
 import type { Deployment } from '../deployment/deployment.ts'
 import { bitnamiValues, valuesPrefix, type BitnamiValues } from '../formats/bitnami-chart.ts'
 import { decodedText } from '../formats/configuration-format.ts'
+import { generatorOf, type FileGenerator } from '../formats/file-generator.ts'
+import { TEMPLATE_ENDING } from '../formats/template.ts'
 import type { ChangePlan, StagedPlan, StageServer } from '../rollout/change-plan.ts'
 import { idsOf, withId } from '../rollout/ensemble.ts'
 import { needsRestart } from '../rollout/server-values.ts'
@@ -28,7 +30,15 @@ export function writtenPlan(
 ): WrittenPlan {
   const isRollback = leadsToEarlierStage(deployments.before.name, deployments.after.name)
   const obstacles = obstaclesOf(plan, deployments, byHand)
-  const common = { plan, first, isRollback, obstacles, addedErrors: addedErrorsOf(plan, deployments) }
+  const generator = generatorOfFiles(deployments.before)
+  const common = {
+    plan,
+    first,
+    isRollback,
+    obstacles,
+    addedErrors: addedErrorsOf(plan, deployments),
+    ...(generator && { generator }),
+  }
   if (plan.kind === 'no-safe-order' || plan.stages.length === 0 || obstacles.length > 0)
     return { ...common, folders: [], chart: null }
   const states = [plan.servers, ...plan.stages.map(({ servers }) => servers)]
@@ -147,4 +157,13 @@ function chartValues(
 
 function mainTextOf({ servers: [first], texts }: Deployment): string {
   return decodedText((first && texts?.reveal().get(identityOf(mainFileOf(first)))) ?? '')
+}
+
+/** A user who names a template already edits the source of the tool. */
+function generatorOfFiles({ servers: [server], texts }: Deployment): FileGenerator | null {
+  if (server === undefined || TEMPLATE_ENDING.test(mainFileOf(server))) return null
+  if (server.made?.writer === 'Ambari') return { tool: 'Ambari', isCertain: true }
+  // A reader also opens the manifests beside a file, which mostly describe other programs.
+  const isOwn = (path: string): boolean => path === identityOf(mainFileOf(server)) || !/\.ya?ml$/i.test(path)
+  return generatorOf(new Map([...(texts?.reveal() ?? [])].filter(([path]) => isOwn(path))))
 }

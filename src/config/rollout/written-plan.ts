@@ -2,6 +2,7 @@
 import type { Secret } from '../../base/kernel/secret.ts'
 import type { ManagedPods } from '../deployment/pod-owner.ts'
 import type { HelmRelease } from '../formats/described-container.ts'
+import type { FileGenerator } from '../formats/file-generator.ts'
 import type { ChangePlan } from './change-plan.ts'
 
 export interface WrittenPlan {
@@ -12,6 +13,8 @@ export interface WrittenPlan {
   readonly chart: ChartValues | null
   /** Set if zktune cannot choose the order of the restarts, as with an operator. The plan then has no files. */
   readonly handover?: Handover
+  /** The tool that writes today's files; absent if none is known. */
+  readonly generator?: FileGenerator
   /** Sentences: work that comes before the first stage. */
   readonly first: readonly string[]
   /** The errors of lint that only the new files have, as sentences. */

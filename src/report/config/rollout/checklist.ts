@@ -14,6 +14,7 @@ import { markdownLine } from '../../document/markdown.ts'
 import { code, strong, words, type Text } from '../../document/text.ts'
 import { failingLint, reportedChecks, servingCommand } from './checks.ts'
 import { diskNote } from './disk-note.ts'
+import { generatorWarning, stepsAfterGenerator, stepsBeforeGenerator } from './generator-steps.ts'
 import { handoverSteps, handoverText, servingStep } from './handover.ts'
 import { otherPodsText } from './helm.ts'
 import { afterPods, beforePods, pods } from './pods.ts'
@@ -62,7 +63,7 @@ export function rolloutLine(written: WrittenPlan): string {
 }
 
 /** Sentences about files that the running servers may not read. */
-function placeNotes({ plan, chart, handover }: WrittenPlan): readonly string[] {
+function placeNotes({ plan, chart, handover, generator }: WrittenPlan): readonly string[] {
   if (plan.kind === 'no-safe-order') return handover === undefined ? [] : [ownerText(handover)]
   if (handover !== undefined) return [handoverText(handover, plan.stages)]
   const doubt = plan.stages.at(-1)?.servers[0]?.source.unit?.unreadScripts
@@ -70,6 +71,7 @@ function placeNotes({ plan, chart, handover }: WrittenPlan): readonly string[] {
   return [
     ...doubtTexts(...plan.servers.flatMap(({ source: { knowledge } }) => [knowledge.platform, knowledge.owner])),
     ...(doubt === undefined ? [] : [doubt]),
+    ...(generator === undefined ? [] : [generatorWarning(generator)]),
     ...traitWarnings(plan),
     ...(chart?.needsUpgrade !== true
       ? []
@@ -81,19 +83,21 @@ function placeNotes({ plan, chart, handover }: WrittenPlan): readonly string[] {
 
 function stagedBlocks(written: WrittenPlan, plan: StagedPlan): readonly string[] {
   if (isBlocked(written)) return ['## Before you start', stepsText([REPAIR]), markdownLine(WRONG_FINDING)]
-  const { folders, chart } = written
+  const { folders, chart, generator } = written
   const first = written.first.map((text) => ({ text }))
   if (written.handover !== undefined) return handoverBlocks(written.handover, plan, first)
   if (plan.stages.length === 0) return [stepsText(first)]
   if (traitsOf(plan).includes('no-client-port')) return blocksWithoutCommands(plan, first)
   const set = statefulSetOf(plan)
   const before = [
+    ...(generator === undefined ? [] : stepsBeforeGenerator(generator)),
     ...first,
     ...(written.isRollback === true ? [] : firstChecks(written, plan)),
     ...(set === null ? [] : beforePods(set, plan, written)),
   ]
   const resizesVolume = plan.stages.some(({ keys }) => keys.includes(VOLUME_KEY) || keys.includes(LOG_VOLUME_KEY))
   const afterwards = [
+    ...(generator === undefined ? [] : stepsAfterGenerator(generator)),
     ...(set === null ? [] : afterPods(set, written)),
     ...(chart?.needsUpgrade === true ? [{ text: OWN_VALUES }] : []),
     ...(chart !== null && set?.source !== undefined && resizesVolume ? [{ text: OWN_VOLUME }] : []),
