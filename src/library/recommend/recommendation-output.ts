@@ -24,6 +24,7 @@ import {
 import { PLAN_FOLDER } from '../../report/recommend/rollout-section.ts'
 import type { NextCommands } from '../../report/recommend/screen/next-steps.ts'
 import { trackedFindings } from '../../tools/recommend/decision/lint/finding-states.ts'
+import { sharedLogOf } from '../../tools/recommend/decision/lint/shared-log.ts'
 import { slowFindingsLeft } from '../../tools/recommend/decision/lint/slow-values.ts'
 import { listedChanges } from '../../tools/recommend/decision/proposal.ts'
 import { hasConfiguration, isMeasured, type Recommendation } from '../../tools/recommend/decision/recommendation.ts'
@@ -66,8 +67,14 @@ export function writeResult(
     decided.proposals,
     facts.server?.operator,
   )
+  const sharedLog = sharedLogOf(
+    changed === null ? facts.findings : findings,
+    changed?.after.servers[0] ?? facts.server,
+    decided.sizing?.production ?? {},
+  )
   const recommendation = {
     ...decided,
+    ...(sharedLog && { sharedLog }),
     lint: [...lint, ...(decided.remedies?.length ? [] : slowFindingsLeft(facts, decided.proposals))],
   }
   const files = configurationFiles(recommendation, { changed, server: facts.server }, withReadBack)

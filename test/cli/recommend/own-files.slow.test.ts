@@ -198,10 +198,11 @@ test('only the configuration files and their diff have secrets, with the mode of
 test('the page has the answer before the evidence, and side findings last', () => {
   const page = recommendFor({ 'zoo.cfg': START }).get('RECOMMENDATION.md') ?? ''
   const titles = page.match(/(?<=^## ).*/gm) ?? []
-  expect(titles.slice(0, 6)).toEqual([
+  expect(titles.slice(0, 7)).toEqual([
     'Changes',
     'Conditions',
     'Rollout and rollback',
+    'Next steps',
     'Diff',
     'Stages',
     'Other candidates',

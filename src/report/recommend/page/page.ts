@@ -37,7 +37,7 @@ import { checklistIn, openRehearsal, rehearsalText, stageBlocks, type Destinatio
 import { runningSections, runningSummary } from '../running-section.ts'
 import { clientLevers } from '../screen/client-levers.ts'
 import { demandText, notesOf } from '../screen/conditions.ts'
-import { leftFindings } from '../screen/dangers.ts'
+import { leftFindings, sharedLogText } from '../screen/dangers.ts'
 import { fileSpeedText } from '../screen/file-speed.ts'
 import { headlineGain, shownOutlook } from '../screen/headline.ts'
 import { setupBlocks } from '../screen/new-servers-screen.ts'
@@ -98,7 +98,7 @@ export function firstPage(recommendation: Recommendation, parts: PageParts): Doc
       rolloutSummary(recommendation, parts),
     ),
     offerSections(recommendation, accept, isAboutOffers ? relevance : null),
-    section('Next steps', steps),
+    section('Next steps', steps, paragraph(sharedLogText(recommendation))),
   ]
 }
 

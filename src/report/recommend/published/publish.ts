@@ -51,8 +51,10 @@ export function publishedRecommendation(recommendation: Recommendation): Publish
   }
 }
 
-function headOf(recommendation: Recommendation): Required<Omit<PublishedHead, 'folder'>> {
-  const { startedAt, line, releases, trouble, proposals } = recommendation
+function headOf(
+  recommendation: Recommendation,
+): Required<Omit<PublishedHead, 'folder' | 'sharedLog'>> & Pick<PublishedHead, 'sharedLog'> {
+  const { startedAt, line, releases, trouble, proposals, sharedLog } = recommendation
   return {
     schemaVersion: 1,
     command: 'recommend',
@@ -64,6 +66,7 @@ function headOf(recommendation: Recommendation): Required<Omit<PublishedHead, 'f
     remedies: recommendation.remedies ?? [],
     targets: recommendation.targets ?? [],
     lint: recommendation.lint ?? [],
+    ...(sharedLog && { sharedLog }),
     positions: proposals.flatMap(({ name, position, reason, failure, decision, fixes }) => {
       if (decision === 'no-edit') return []
       const changes = fixes.map(({ key, from, to }) => ({ key, from, to }))

@@ -5,6 +5,7 @@ import type { ExplainedLatency } from '../../../config/production/latency/cause.
 import type { ReleaseNotice } from '../../../config/releases/release-notice.ts'
 import type { RemoteMeasurement, TrialResults } from '../../../tools/recommend/decision/evidence.ts'
 import type { TrackedFinding } from '../../../tools/recommend/decision/lint/finding-states.ts'
+import type { SharedLog } from '../../../tools/recommend/decision/lint/shared-log.ts'
 import type { Outlook, Prediction } from '../../../tools/recommend/decision/outlook/prediction.ts'
 import type { ValueSource } from '../../../tools/recommend/decision/outlook/value-source.ts'
 import type { DecidedProposal } from '../../../tools/recommend/decision/proposal.ts'
@@ -56,6 +57,8 @@ export interface PublishedHead {
   readonly predictions?: readonly Prediction[]
   /** One for each security profile beside the user's files. Absent in earlier releases. */
   readonly targets?: readonly SecurityTarget[]
+  /** Present if the user should check whether the transaction log needs its own disk. */
+  readonly sharedLog?: SharedLog
   /** Proposed values that are not recommended. */
   readonly withheld?: readonly WithheldSetting[]
 }

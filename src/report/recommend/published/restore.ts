@@ -126,6 +126,7 @@ function factsOf({
   targets = [],
   outlook,
   predictions,
+  sharedLog,
 }: PublishedHead): Pick<
   Recommendation,
   | 'startedAt'
@@ -139,6 +140,7 @@ function factsOf({
   | 'running'
   | 'outlook'
   | 'predictions'
+  | 'sharedLog'
 > {
   return {
     startedAt,
@@ -149,6 +151,7 @@ function factsOf({
     remedies,
     lint,
     running: null,
+    ...(sharedLog && { sharedLog }),
     ...(targets.length > 0 && { targets }),
     ...(outlook && {
       outlook: {

@@ -4,10 +4,11 @@ import { compareHarms, HARM_TEXTS, isDanger, type Harm } from '../../../config/l
 import type { ReleaseNotice } from '../../../config/releases/release-notice.ts'
 import { incidentHarm } from '../../../tools/doctor/incident-harm.ts'
 import type { TrackedFinding } from '../../../tools/recommend/decision/lint/finding-states.ts'
+import { SLOW_SYNC_MS } from '../../../tools/recommend/decision/lint/shared-log.ts'
 import type { Recommendation } from '../../../tools/recommend/decision/recommendation.ts'
 import { isAcute, messageSentence } from '../../../tools/recommend/facts/recommend-facts.ts'
 import { indented, list, titled, type Document } from '../../document/document.ts'
-import { capitalised } from '../../document/text.ts'
+import { capitalised, marked, words, type Text } from '../../document/text.ts'
 import { troubleHeadline, troubleText } from '../trouble-section.ts'
 
 type Known = Pick<Recommendation, 'trouble' | 'releases' | 'lint'>
@@ -39,17 +40,22 @@ export function dangersOf({ trouble, releases, lint = [] }: Known, hasFixes = tr
   ]
 }
 
-export function leftFindings({ lint = [] }: Known, hasFixes: boolean): Document {
+/** Empty if there is nothing to check, or if a remedy for slow syncs already covers the disk. */
+export function sharedLogText({ sharedLog, remedies = [] }: Pick<Recommendation, 'sharedLog' | 'remedies'>): Text {
+  if (sharedLog === undefined || remedies.some(({ name }) => name === 'faster-disk')) return ''
+  const { folder, isHere } = sharedLog
+  const check = isHere
+    ? [marked('command', `zktune disk ${folder}`), ' under load']
+    : [marked('command', 'zktune disk .'), ` in ${folder ?? 'the data folder'} on a busy server`]
+  return words`The transaction log shares a disk with the snapshots. Run ${check}. If the p99 is above ${String(SLOW_SYNC_MS)} ms, move dataLogDir to its own disk.`
+}
+
+/** @param further follows the findings */
+export function leftFindings({ lint = [] }: Known, hasFixes: boolean, further: Text = ''): Document {
   const left = lint.filter((each) => each.state === 'open' && !isDanger(each))
   return titled(
     'Left to you',
-    indented(
-      2,
-      list(
-        left.map((each) => findingText(each, hasFixes)),
-        2,
-      ),
-    ),
+    indented(2, list([...left.map((each) => findingText(each, hasFixes)), further !== '' && further], 2)),
   )
 }
 

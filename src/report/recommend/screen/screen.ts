@@ -33,7 +33,7 @@ import { isGuess } from '../sizing/sizing-section.ts'
 import { SERVER_GROUPS, type ServerGroup } from '../source-labels.ts'
 import { clientLevers } from './client-levers.ts'
 import { demandText, evidenceLines, jvmText, notesOf, titleOf, treeFitText, warningsOf } from './conditions.ts'
-import { dangersOf, leftFindings } from './dangers.ts'
+import { dangersOf, leftFindings, sharedLogText } from './dangers.ts'
 import { fileSpeedOf, fileSpeedText, withoutFileSpeed } from './file-speed.ts'
 import { headlineGain, shownOutlook } from './headline.ts'
 import { needsOf, newServersScreen } from './new-servers-screen.ts'
@@ -141,7 +141,7 @@ function screenWith(recommendation: Recommendation, parts: ScreenParts, detail: 
     sizesOf(recommendation, detail),
     measured && pricedChoices(measured),
     paragraph(doubtTexts(...(changed?.before.servers ?? []).map(({ knowledge }) => knowledge.image)).join(' ')),
-    leftFindings(recommendation, detail.hasFixes),
+    leftFindings(recommendation, detail.hasFixes, sharedLogText(recommendation)),
     measured && detail.hasLevers ? titled('In your clients', indented(2, list(clientLevers(measured), 2))) : null,
     group(
       running && runningSummary(recommendation, running),

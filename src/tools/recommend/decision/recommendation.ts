@@ -9,6 +9,7 @@ import type { RaceRow } from '../race/row.ts'
 import type { Measured } from '../trials/final-measurements.ts'
 import type { RemoteMeasurement, TrialResults } from './evidence.ts'
 import type { TrackedFinding } from './lint/finding-states.ts'
+import type { SharedLog } from './lint/shared-log.ts'
 import type { Outlook, Prediction } from './outlook/prediction.ts'
 import { hasEditsOf, type DecidedProposal } from './proposal.ts'
 import type { Remedy } from './remedy.ts'
@@ -51,6 +52,8 @@ export interface Recommendation extends Pick<
   readonly newServers?: NewServers
   /** The findings of lint, once the files are made. Absent in a saved result of an earlier release. */
   readonly lint?: readonly TrackedFinding[]
+  /** Present if the user should check whether the transaction log needs its own disk. */
+  readonly sharedLog?: SharedLog
   /** Only for running servers that may be written to. */
   readonly load?: RemoteMeasurement
 }
