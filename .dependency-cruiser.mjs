@@ -210,7 +210,7 @@ export const mayImport = {
     inspect: question('tools/fsck', 'tools/access', 'tools/doctor', 'tools/production', 'library/config'),
     lint: question('library/config', 'tools/inputs'),
     bench: question(),
-    compare: question('tools/compare', 'tools/production'),
+    compare: question('tools/compare', 'tools/production', 'tools/verify'),
     recommend: question(
       'tools/experiment',
       'tools/recommend',

@@ -6,7 +6,7 @@ import { findKnob } from '../../config/catalogue/catalogue.ts'
 import { parseRelease } from '../../config/catalogue/release.ts'
 import type { Deployment } from '../../config/deployment/deployment.ts'
 import { ServerView } from '../../config/deployment/server-view.ts'
-import { unknownValues } from '../../config/explain/value-diff.ts'
+import { unknownValues, unreadValue } from '../../config/explain/value-diff.ts'
 import { planErrorsOf } from '../../config/files/plan-errors.ts'
 import { STDIN } from '../../config/files/profile-files.ts'
 import { readOneServer } from '../../config/files/server-files.ts'
@@ -32,6 +32,7 @@ import { refuseOutput, savePlan } from './diff-plan.ts'
 import { diffRecords, recordAt } from './diff-records.ts'
 import { diffReleases, namesRelease } from './diff-releases.ts'
 import { suggestedComparison } from '../../library/compare/suggested-comparison.ts'
+import { unreadDifferences } from '../../library/compare/unread-differences.ts'
 import { RESULT_FILE } from '../../harness/measure/run-record.ts'
 import { areFellowMembers } from '../../config/files/one-ensemble.ts'
 import { stageFilesAt } from '../../config/files/stage-folder.ts'
@@ -85,7 +86,7 @@ async function diffFiles(paths: readonly [string, string], flags: DiffFlags, she
   const errors = planErrorsOf(plan, { before, after })
   const checklist = flags.output === undefined ? null : savePlan(plan, before, after, flags.output)
   const differences = deployedDifferences(one, other, plan)
-  const unknown = unknownValues(one, other)
+  const unknown = [...unknownValues(one, other), ...unreadDifferences(before, after).map(unreadValue)]
   const count = differenceCountText(differences.length, unknown.length)
   const isSame =
     differences.length + unknown.length === 0 && [before, after].every(({ servers }) => servers.length === 1)

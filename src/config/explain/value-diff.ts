@@ -73,6 +73,12 @@ export function unknownValues(one: ServerView, other: ServerView): readonly Valu
   return sortedByGroup(pairsOf(one, other).filter(hasUnknown).map(differenceOf))
 }
 
+/** A file or a line that differs, and that zktune cannot interpret. @param why a clause */
+export function unreadValue({ name, why }: { readonly name: string; readonly why: string }): ValueDifference {
+  const value: DifferingValue = { value: null, origin: { kind: 'unknown', why, isSet: true } }
+  return { key: name, group: 'files', unit: null, values: [value, value], effect: 'The two sides differ here.' }
+}
+
 function pairsOf(one: ServerView, other: ServerView): readonly Pair[] {
   const valuesOf = (server: ServerView): ReadonlyMap<string, EffectiveValue> =>
     new Map([...effectiveValues(server), ...effectiveJvm(server.files)].map((value) => [value.key, value]))

@@ -25,6 +25,7 @@ import { checkedText, readProfileFile, readShippedProfiles } from '../../config/
 import { isConfigurationName, jvmFileBeside } from '../../config/files/server-files.ts'
 import { checkSessionRoom } from '../../harness/measure/session-room.ts'
 import { installationIn } from '../../harness/ensemble/apache/find-zookeeper.ts'
+import { withUnreadDifferences } from './unread-differences.ts'
 import { withEqualConditions } from './equal-conditions.ts'
 import { planFor, type PlanContext } from '../plan/planner.ts'
 
@@ -80,7 +81,7 @@ export function readArms(typed: readonly string[], given: ArmFlags, problems: Pr
     names.map((name) => ({ name, argument: name, flags })),
     problems,
   )
-  return withEvenSessions(withCommonCalibration(withEqualState(arms)))
+  return withEvenSessions(withCommonCalibration(withEqualState(withUnreadDifferences(arms))))
 }
 
 /** The fix for arguments that are values, saved runs or engines; null for others. */

@@ -67,15 +67,16 @@ export function sideValue(gaps: readonly SideGap[], key: string, label: string):
 /** One sentence for each group of sides that get the same servers and load. @param all each against the first side */
 export function equalSentences(arms: readonly Arm[], all: readonly DifferingArm[]): readonly string[] {
   // The differences in the results of earlier releases lack the load.
-  const identityOf = (label: string, differences: Differing['differences']): string => {
+  const identityOf = (label: string, { differences, gaps = [] }: Pick<Differing, 'differences' | 'gaps'>): string => {
     const plan = arms.find((arm) => arm.label === label)?.plan
     const load = plan === undefined ? [] : [...loadValues(plan)].map(([key, { value }]) => `${key}=${value}`)
-    return JSON.stringify([differences.map(({ key, arm }) => [key, arm.value]), load.toSorted()])
+    const untested = gaps.flatMap(({ kind, key, value }) => (kind === 'stand-in' ? `${key}=${value}` : []))
+    return JSON.stringify([differences.map(({ key, arm }) => [key, arm.value]), load.toSorted(), untested])
   }
   const first = arms[0]?.label ?? ''
-  const groups = new Map([[identityOf(first, []), [first]]])
-  for (const { arm, differences } of all.filter((each) => !isUntested(each))) {
-    const values = identityOf(arm, differences)
+  const groups = new Map([[identityOf(first, { differences: [] }), [first]]])
+  for (const { arm, ...differing } of all.filter((each) => !isUntested(each))) {
+    const values = identityOf(arm, differing)
     groups.set(values, [...(groups.get(values) ?? []), arm])
   }
   return [...groups.values()]

@@ -152,10 +152,10 @@ export function diffDocument(
   rollout: Document,
 ): Document {
   const part = (title: string, all: readonly ValueDifference[], hasEffect: boolean): Document => {
-    const rows = all.map(({ key, unit, values, effect }) => [
+    const rows = all.map(({ key, group, unit, values, effect }) => [
       key,
       ...values.map((each, index) => `${valueText(each, unit)}  (${originText(each.origin, names[index])})`),
-      hasEffect && effect !== null ? capitalised(effect).replace(/\.?$/, '.') : '',
+      (hasEffect || group === 'files') && effect !== null ? capitalised(effect).replace(/\.?$/, '.') : '',
     ])
     return titled(strong(title), indented(2, table(['setting', ...names, 'meaning'], rows, 'records')))
   }

@@ -29,6 +29,7 @@ interface SourceLine {
   readonly offset: number
   /** Without a comment. */
   readonly text: string
+  readonly headings: readonly string[]
 }
 
 /** The lines that replace each other at one place. */
@@ -37,7 +38,14 @@ interface Hunk {
   readonly added: SourceLine[]
 }
 
-export function unreadLines(before: Deployment, after: Deployment): readonly Difference[] {
+/** Whether a line matters. `headings` are the lines above it with less indentation, which in YAML are its parent keys. */
+type LineFilter = (text: string, headings: readonly string[]) => boolean
+
+export function unreadLines(
+  before: Deployment,
+  after: Deployment,
+  matters: LineFilter = () => true,
+): readonly Difference[] {
   const old = new DeploymentFiles(before, after)
   const next = new DeploymentFiles(after, before)
   const hasOtherSize = before.servers.length !== after.servers.length
@@ -50,10 +58,16 @@ export function unreadLines(before: Deployment, after: Deployment): readonly Dif
     return hunks.flatMap(({ removed, added }) => {
       const isOnlyMoved = wordsOf(removed).toSorted().join() === wordsOf(added).toSorted().join()
       const gone = removed.filter(
-        (line) => !isRepeated(line, next) && !old.understands(role, line, isOnlyMoved ? [] : wordsOf(added)),
+        (line) =>
+          matters(line.text, line.headings) &&
+          !isRepeated(line, next) &&
+          !old.understands(role, line, isOnlyMoved ? [] : wordsOf(added)),
       )
       const come = added.filter(
-        (line) => !isRepeated(line, old) && !next.understands(role, line, isOnlyMoved ? [] : wordsOf(removed)),
+        (line) =>
+          matters(line.text, line.headings) &&
+          !isRepeated(line, old) &&
+          !next.understands(role, line, isOnlyMoved ? [] : wordsOf(removed)),
       )
       const first = come[0] ?? gone[0]
       if (first === undefined) return []
@@ -97,6 +111,8 @@ class DeploymentFiles {
 
   linesOf(role: string): readonly SourceLine[] {
     const lines = [...this.#textOf(role).matchAll(/([^\r\n]*)(?:\r\n|\n|\r|$)/g)]
+    const indentOf = (text: string): number => text.search(/[^\s-]|$/)
+    let open: readonly string[] = []
     return lines
       .map(({ 1: text = '', index: offset }, index) => ({
         number: index + 1,
@@ -104,6 +120,11 @@ class DeploymentFiles {
         text: withoutComment(text).trimEnd(),
       }))
       .filter(({ text }) => text !== '')
+      .map((line) => {
+        const headings = open.filter((text) => indentOf(text) < indentOf(line.text))
+        open = [...headings, line.text]
+        return { ...line, headings }
+      })
   }
 
   /** @param kept the words that the other side has too */
