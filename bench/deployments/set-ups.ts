@@ -26,6 +26,9 @@ export const SET_UPS: readonly SetUp[] = [
   { name: 'bitnami', input: 'zookeeper.yaml', edit: ['zookeeper.yaml', 'cpu: 375m', 'cpu: 500m'] },
   { name: 'pravega', input: 'conf', edit: ['conf/zoo.cfg', 'snapCount=10000', 'snapCount=100000'] },
   { name: 'stackable', input: 'conf', edit: ['conf/zoo.cfg', 'sslQuorum=true', 'sslQuorum=false'] },
+  { name: 'hadoop', input: 'conf', edit: ['conf/zookeeper-env.sh', '-Xmx1024m', '-Xmx1024m -XX:+UseG1GC'] },
+  { name: 'hbase', input: 'conf', edit: ['conf/hbase-env.sh', '-Xmx512m', '-Xmx1g'] },
+  { name: 'druid', input: 'conf', edit: ['conf/zk/jvm.config', '128m', '512m'] },
 ]
 
 const SHORT = ['--duration', '1s', '--warmup', '500ms']

@@ -144,7 +144,9 @@ export function jvmOptionsOf(file: string, script: StartScript, shell: ShellVari
   const optionFor = (word: Word): JvmOption => options.get(word) ?? concealed(word)
   const ofClient = tracedWords(shell.expanded('$CLIENT_JVMFLAGS')).map((word) => optionOf(word, file))
   const javaHome = shell.values.get('JAVA_HOME') ?? []
-  const losses = [...overridden(own, last, script), ...unused(shell, all, script, file)]
+  const losses = [...overridden(own, last, script), ...unused(shell, all, script, file)].filter(
+    ({ option }) => !isForOtherPrograms(option, script),
+  )
   return {
     file,
     script,
@@ -166,6 +168,16 @@ export function jvmOptionsOf(file: string, script: StartScript, shell: ShellVari
     refused: refusedIn(all, script),
     faults: shell.faults,
   }
+}
+
+/** HBase's file also has the options of masters and region servers, and general ones that a single process may override. */
+export function isShared({ variable }: Pick<JvmOption, 'variable'>, script: StartScript): boolean {
+  return script.sharesVariables === true && variable !== script.optionVariable
+}
+
+/** The variables of zkServer.sh can only be meant for ZooKeeper. */
+function isForOtherPrograms(option: Word, script: StartScript): boolean {
+  return isShared(option, script) && !variablesOf(ZK_SERVER).includes(option.variable ?? '')
 }
 
 function heapWith(heap: Heap<Word>, optionFor: (word: Word) => JvmOption): Heap {

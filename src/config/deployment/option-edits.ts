@@ -2,10 +2,10 @@
 import { bytesOf } from '../../base/kernel/quantity.ts'
 import { MIB } from '../../base/kernel/units.ts'
 import { lineAfter } from '../formats/container.ts'
-import { variablesOf, ZK_SERVER } from '../formats/start-script.ts'
+import { DRUID, variablesOf, ZK_SERVER } from '../formats/start-script.ts'
 import { plainText } from '../formats/traced-text.ts'
 import type { DeployedServer } from './deployment.ts'
-import { COLLECTOR, optionName } from './jvm-options.ts'
+import { COLLECTOR, isShared, optionName } from './jvm-options.ts'
 import type { JvmOption, JvmOptions } from './jvm-options.ts'
 import { impossible, PLAIN_TEXT, variableEdit } from './variable-edits.ts'
 import type { Edit, EditedFiles } from './variable-edits.ts'
@@ -22,7 +22,8 @@ export function nextOptionEdit(server: DeployedServer, change: OptionChange, fil
     return impossible('the start script would split or expand the option')
   if (jvm === null) return firstOption(server, text, files)
   const [fault] = jvm.faults
-  if (fault !== undefined)
+  // A shell can skip whole lines of such a file. The words of jvm.config are known all the same.
+  if (fault !== undefined && jvm.script !== DRUID)
     return impossible(`${fault.file} must first be saved as UTF-8 without BOM, with LF line ends`)
   const doubtful = jvm.unknown.find((option) => optionName(option.shown) === optionName(text))?.why ?? null
   if (doubtful !== null) return impossible(`its value is unknown, because ${doubtful}`)
@@ -31,7 +32,7 @@ export function nextOptionEdit(server: DeployedServer, change: OptionChange, fil
   const old = collector ?? lastOption(jvm, optionName(text))
   if (old?.text.reveal() === text) return null
   // Java refuses to start with two collectors.
-  if (collector?.isOfScript === true)
+  if (collector !== undefined && (collector.isOfScript || isShared(collector, jvm.script)))
     return addingEdit(server, jvm, null, `${collector.shown.replace('+', '-')} ${text}`, files)
   return replacingEdit(server, old, text, files) ?? addingEdit(server, jvm, old?.variable ?? null, text, files)
 }
@@ -64,6 +65,7 @@ export function replacingEdit(
   text: string,
   files: EditedFiles,
 ): Edit | null {
+  if (old !== undefined && server.jvm && isShared(old, server.jvm.script)) return null
   const pieces = old?.pieces.reveal().filter((each) => each.text !== '') ?? []
   const index = pieces.findLastIndex(({ origin }) => origin !== null)
   const { text: written = '', origin = null } = pieces[index] ?? {}
@@ -88,6 +90,10 @@ function addingEdit(
   files: EditedFiles,
 ): Edit {
   const { script, options } = jvm
+  if (script === DRUID) return lastLine(jvm.file, text, files)
+  // HBase's scripts start the server in a child process, which sees only exported variables.
+  if (script.sharesVariables === true)
+    return lastLine(jvm.file, `export ${assignment(script.optionVariable, text)}`, files)
   const lists = variablesOf(script).filter((name) => /FLAGS$|_OPTS$/.test(name))
   const usual = script.optionVariable === 'JAVA_OPTS' || script === ZK_SERVER ? options.at(-1)?.variable : null
   const name = [preferred, usual].find((each) => lists.includes(each ?? '')) ?? script.optionVariable
@@ -96,16 +102,20 @@ function addingEdit(
   )
   if (server.environment !== undefined && inScript === undefined)
     return variableEdit(server, name, { word: text, old: null }, files)
-  return lineFor(inScript?.file ?? jvm.file, name, text, files)
+  return lastLine(inScript?.file ?? jvm.file, assignment(name, text), files)
 }
 
 function firstOption({ file, made }: DeployedServer, text: string, files: EditedFiles): Edit {
   if (made !== undefined || !/\.cfg$/i.test(file))
     return impossible('the file with the options of the JVM is not known')
-  return lineFor(files.beside(file, 'java.env'), ZK_SERVER.optionVariable, text, files)
+  return lastLine(files.beside(file, 'java.env'), assignment(ZK_SERVER.optionVariable, text), files)
 }
 
-function lineFor(file: string, name: string, option: string, files: EditedFiles): Edit {
+function assignment(name: string, option: string): string {
+  return `${name}="$${name} ${option}"`
+}
+
+function lastLine(file: string, line: string, files: EditedFiles): Edit {
   const text = files.textOf(file) ?? ''
   const { offset, before } = lineAfter(text, text.length)
   return {
@@ -113,6 +123,6 @@ function lineFor(file: string, name: string, option: string, files: EditedFiles)
     file,
     start: offset,
     end: offset,
-    text: `${before}${name}="$${name} ${option}"${text === '' ? '\n' : ''}`,
+    text: `${before}${line}${text === '' ? '\n' : ''}`,
   }
 }

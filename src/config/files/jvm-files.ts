@@ -1,15 +1,26 @@
-/** The shell files beside a zoo.cfg, from which the start script takes the options of the JVM. */
+/** The files beside a zoo.cfg or an hbase-site.xml, from which the start script takes the options of the JVM. */
 import { basename } from 'node:path'
 
 import { shellWith } from '../deployment/container-jvm.ts'
 import type { TextFile } from '../deployment/deployment.ts'
 import { jvmOptionsOf, readJvmOptions, shellFor } from '../deployment/jvm-options.ts'
 import type { JvmOptions } from '../deployment/jvm-options.ts'
+import { readJvmConfig } from '../formats/druid-jvm-config.ts'
 import { NIFI_BOOTSTRAP, readBootstrap } from '../formats/nifi-bootstrap.ts'
 import type { ShellFile } from '../formats/shell-file.ts'
-import { DEBIAN, JVM_FILES, ZK_SERVER } from '../formats/start-script.ts'
+import {
+  DEBIAN,
+  DRUID,
+  DRUID_JVM_FILE,
+  DRUID_WORDS,
+  HBASE_JVM_FILE,
+  hbaseScript,
+  JVM_FILES,
+  ZK_SERVER,
+} from '../formats/start-script.ts'
 import type { StartScript } from '../formats/start-script.ts'
 import { isTemplate, maskedScript, TEMPLATE_ENDING } from '../formats/template.ts'
+import { plainText } from '../formats/traced-text.ts'
 import { besidePath } from './user-files.ts'
 import type { UserFiles } from './user-files.ts'
 import { pulsarScript } from '../formats/pulsar-image.ts'
@@ -38,6 +49,8 @@ export function scriptsBeside(
 export function jvmBeside(file: string, files: UserFiles, named: string | null = null): JvmOptions | null {
   const ofNifi = named === null ? nifiOptions(file, files) : null
   if (ofNifi !== null) return ofNifi
+  const ofDruid = named === null || basename(named).startsWith(DRUID_JVM_FILE) ? druidOptions(file, files, named) : null
+  if (ofDruid !== null) return ofDruid
   const { script, read } = scriptsBeside(named ?? file, files)
   const own =
     named === null || read.some((each) => basename(each.file) === basename(named))
@@ -49,13 +62,57 @@ export function jvmBeside(file: string, files: UserFiles, named: string | null =
   const shell = shellFor(script, (path) => shellFile(last.file, path, files))
   for (const each of all) shell.read(each)
   const jvm = jvmOptionsOf(last.file, script, shell)
+  return script === DEBIAN ? withIgnoredScripts(jvm, 'environment', files) : jvm
+}
+
+/** Adds the options in the files of zkServer.sh, which another start script does not read. @param read the file that it reads instead */
+function withIgnoredScripts(jvm: JvmOptions, read: string, files: UserFiles): JvmOptions {
   const used = new Set(jvm.options.map((option) => option.file))
-  const ignored = (script === DEBIAN ? JVM_FILES : []).flatMap((name) => {
-    const found = shellFile(last.file, name, files)
+  const ignored = JVM_FILES.flatMap((name) => {
+    const found = shellFile(jvm.file, name, files)
     const options = found === null || used.has(found.file) ? [] : readJvmOptions(found.file, found.text).options
-    return options.map((option) => ({ option, why: `${script.name} reads environment, and not ${name}` }))
+    return options.map((option) => ({ option, why: `${jvm.script.name} reads ${read}, and not ${name}` }))
   })
   return { ...jvm, ineffective: [...jvm.ineffective, ...ignored] }
+}
+
+function druidOptions(file: string, files: UserFiles, named: string | null): JvmOptions | null {
+  const ending = TEMPLATE_ENDING.exec(file)?.[0] ?? ''
+  const found = shellFile(named ?? file, named ?? DRUID_JVM_FILE + ending, files)
+  if (found === null) return null
+  const { words, faults } = readJvmConfig(found)
+  const shell = shellFor(DRUID)
+  shell.values.set(DRUID_WORDS, words)
+  shell.faults.push(...faults)
+  return withIgnoredScripts(jvmOptionsOf(found.file, DRUID, shell), DRUID_JVM_FILE, files)
+}
+
+interface HbaseEnvironment {
+  readonly jvm: JvmOptions
+  /** The value of HBASE_MANAGES_ZK; null if the file does not set it. */
+  readonly startsServers: boolean | null
+}
+
+/**
+ * @param site the path of hbase-site.xml
+ * @param isStandalone true if the master runs ZooKeeper in its own JVM
+ * @returns null without an hbase-env.sh
+ */
+export function hbaseEnvironment(site: string, files: UserFiles, isStandalone: boolean): HbaseEnvironment | null {
+  const found = shellFile(site, HBASE_JVM_FILE, files)
+  if (found === null) return null
+  const script = hbaseScript(isStandalone ? 'HBASE_MASTER_OPTS' : 'HBASE_ZOOKEEPER_OPTS')
+  const shell = shellFor(script, (path) => shellFile(site, path, files))
+  shell.read(found)
+  const heap = shell.values.get('HBASE_HEAPSIZE') ?? []
+  // HBase reads a size without a unit as MiB.
+  if (/^\d+$/.test(plainText(heap)))
+    shell.values.set('HBASE_HEAPSIZE', [...heap, { text: 'm', origin: null, doubt: null }])
+  const manages = plainText(shell.values.get('HBASE_MANAGES_ZK') ?? []).trim()
+  return {
+    jvm: jvmOptionsOf(found.file, script, shell),
+    startsServers: /^(true|false)$/.test(manages) ? manages === 'true' : null,
+  }
 }
 
 function nifiOptions(file: string, files: UserFiles): JvmOptions | null {

@@ -6,15 +6,16 @@ import { CONFIGURATION_BYTES_MAX, readInputFile } from '../../base/io/input-file
 import { Secret } from '../../base/kernel/secret.ts'
 import { ALL_KNOWN } from '../catalogue/knowledge.ts'
 import { relevantObjects } from '../formats/large-manifest.ts'
-import { jvmBeside } from './jvm-files.ts'
+import { hbaseEnvironment, jvmBeside } from './jvm-files.ts'
 import { ZktuneError, shownFacts } from '../../base/kernel/errors.ts'
 import { whyElsewhere } from './own-server.ts'
 import { decodedText, formatOf, isOtherFormat } from '../formats/configuration-format.ts'
 import { readHadoopXml, rootElement } from '../formats/hadoop-xml.ts'
-import { hasServerSettings, hbaseLines } from '../formats/hbase-site.ts'
+import { hasServerSettings, HBASE_SITE, hbaseLines, isStandalone } from '../formats/hbase-site.ts'
 import { secretFile, type DeployedServer, type Deployment, type TextFile } from '../deployment/deployment.ts'
 import { findEntry, javaTrim, readProperties } from '../zoocfg/properties.ts'
 import type { StartingServer } from '../profile/deployed-settings.ts'
+import { DRUID, HBASE_JVM_FILE } from '../formats/start-script.ts'
 import { isSolrFile, solrLines } from '../formats/solr-defaults.ts'
 import { unknownName, variableServer, yamlServers } from './container-files.ts'
 import type { NamedServer } from './container-files.ts'
@@ -51,8 +52,10 @@ export function isConfigurationName(argument: string): boolean {
  */
 export function configurationsAt(path: string): readonly string[] {
   if (!isFolder(path)) return [path]
-  const found = [...configurationsBelow(path, FOLDER_DEPTH_MAX)].sort()
-  if (found.length > 0) return found
+  const all = [...configurationsBelow(path, FOLDER_DEPTH_MAX)].sort()
+  // Clients of HBase have an hbase-site.xml too, so it counts only in a folder without any zoo.cfg.
+  const own = all.filter((file) => basename(file) !== HBASE_SITE)
+  if (all.length > 0) return own.length > 0 ? own : all
   throw new ZktuneError('BadConfigValue', {
     where: path,
     what: 'no configuration file such as *.cfg found in this folder or below',
@@ -221,7 +224,7 @@ function namedServers(path: string, files: UserFiles, named: string | null): rea
   if (isMasked && (format === 'xml' || format === 'variables')) throw template(file)
   const readers = {
     variables: () => variableServer(file, text),
-    xml: () => hbaseServer(file, text),
+    xml: () => hbaseServer(file, text, files),
     unit: () =>
       unitServer(
         file,
@@ -254,16 +257,21 @@ function checkedServer(server: DeployedServer, file: string): DeployedServer {
 
 /** @throws ZktuneError BadConfigValue if there is no zoo.cfg for it */
 function serverOfScript(file: string, files: UserFiles, named: string | null): DeployedServer {
+  const site = basename(file) === HBASE_JVM_FILE ? files.decoded(besidePath(file, HBASE_SITE)) : null
+  if (site !== null) return hbaseServer(site.file, site.text, files)
+  if (basename(file) === HBASE_JVM_FILE) throw withoutConfiguration(file, HBASE_SITE)
   const names = [`zoo.cfg${TEMPLATE_ENDING.exec(file)?.[0] ?? ''}`, 'zoo.cfg']
   const configuration = named ?? names.map((name) => besidePath(file, name)).find((each) => files.bytes(each) !== null)
-  if (configuration === undefined) {
-    throw new ZktuneError('BadConfigValue', {
-      where: file,
-      what: 'this is a shell file with options of the JVM, and there is no zoo.cfg next to it',
-      mend: `Copy the zoo.cfg of the server next to ${file}.`,
-    })
-  }
+  if (configuration === undefined) throw withoutConfiguration(file, 'zoo.cfg')
   return { ...readServerFiles(configuration, files), jvm: jvmBeside(configuration, files, file) }
+}
+
+function withoutConfiguration(file: string, name: string): ZktuneError {
+  return new ZktuneError('BadConfigValue', {
+    where: file,
+    what: `this is a file with options of the JVM, and there is no ${name} next to it`,
+    mend: `Copy the ${name} of the server next to ${file}.`,
+  })
 }
 
 /** @param text decoded as latin1 */
@@ -296,15 +304,16 @@ function serverFilesOf(file: string, text: string, files: UserFiles): DeployedSe
   const host = isHere && why === null ? hostFactsOf(dataDir, valueOf('dataLogDir')) : null
   const myid = host === null || dataDir === null ? undefined : secretFile(textFile(join(dataDir, 'myid')))
   const name = isStdin ? 'stdin' : file
+  const jvm = isStdin ? null : jvmBeside(file, files)
   return {
     file: name,
     text: new Secret(text),
     ...(why === null ? {} : { note: `${name}: ${why}, so its folders, myid and limits are not checked.` }),
     knowledge: ALL_KNOWN,
     host,
-    jvm: isStdin ? null : jvmBeside(file, files),
-    // Pulsar's start script changes to the folder of Pulsar.
-    ...(/^zookeeper\.conf$/i.test(basename(file)) ? { hasFixedFolder: true } : {}),
+    jvm,
+    // The start scripts of Pulsar and Druid change to the folder of their installation.
+    ...(/^zookeeper\.conf$/i.test(basename(file)) || jvm?.script === DRUID ? { hasFixedFolder: true } : {}),
     ...(dynamic === null ? {} : { dynamic: secretFile(members) }),
     ...(myid === undefined ? {} : { myid }),
   }
@@ -325,18 +334,24 @@ function solrServer(file: string, text: string): DeployedServer {
 }
 
 /** @throws ZktuneError BadConfigValue for XML without settings of ZooKeeper servers */
-function hbaseServer(file: string, text: string): DeployedServer {
+function hbaseServer(file: string, text: string, files: UserFiles): DeployedServer {
   const properties = readHadoopXml(text)
-  if (hasServerSettings(properties)) {
+  const isOfHbase = file !== STDIN && properties.some(({ name }) => name.startsWith('hbase.'))
+  const environment = isOfHbase ? hbaseEnvironment(file, files, isStandalone(properties)) : null
+  if (hasServerSettings(properties) || environment?.startsServers === true) {
     const lines = hbaseLines(properties)
     const made = { writer: 'HBase', lines: new Secret(lines), place: { line: 1, column: 1 }, name: null } as const
-    const note = `${file}: these are the settings of ZooKeeper servers that HBase starts (HBASE_MANAGES_ZK=true). For other servers, name their zoo.cfg.`
+    const isUnused = environment?.startsServers === false
+    const note = isUnused
+      ? `${file}: ${HBASE_JVM_FILE} sets HBASE_MANAGES_ZK=false, so no ZooKeeper server uses these settings. Name the zoo.cfg of your servers.`
+      : `${file}: these are the settings of ZooKeeper servers that HBase starts (HBASE_MANAGES_ZK=true). For other servers, name their zoo.cfg.`
     return {
       file,
       text: new Secret(`${lines.map((line) => line.text).join('\n')}\n`),
       knowledge: ALL_KNOWN,
       made,
       note,
+      ...(environment !== null && !isUnused && { jvm: environment.jvm }),
     }
   }
   throw new ZktuneError('BadConfigValue', {
@@ -402,6 +417,6 @@ function* configurationsBelow(folder: string, depth: number): Iterable<string> {
   for (const entry of readdirSync(folder, { withFileTypes: true })) {
     const path = join(folder, entry.name)
     if (entry.isDirectory() && depth > 1 && entry.name !== 'node_modules') yield* configurationsBelow(path, depth - 1)
-    else if (entry.isFile() && CONFIGURATION_NAME.test(entry.name)) yield path
+    else if (entry.isFile() && (CONFIGURATION_NAME.test(entry.name) || entry.name === HBASE_SITE)) yield path
   }
 }

@@ -11,7 +11,7 @@ type ConfigurationFormat =
   | 'xml'
   /** A systemd unit, or a drop-in for one. */
   | 'unit'
-  /** `java.env` and other scripts with the options of the JVM. */
+  /** `java.env` and other files with the options of the JVM. */
   | 'shell'
 
 const YAML_NAME = /\.(ya?ml|json)$/i
@@ -22,7 +22,7 @@ const VARIABLE = /^[ \t]*(?:export[ \t]+)?ZOO(?:KEEPER)?_[A-Z0-9_]+[ \t]*=/m
 const DOCUMENT_NAME = /\.(md|log)$/i
 const UNIT_NAME = /\.service$/i
 const UNIT = /^[ \t]*\[Service\][ \t]*\r?$/m
-const SHELL_NAME = /(^|[\\/])(java\.env|zookeeper-env\.sh|environment)$/i
+const SHELL_NAME = /(^|[\\/])(java\.env|zookeeper-env\.sh|environment|hbase-env\.sh|jvm\.config)$/i
 const FLAGS = /^[ \t]*(?:export[ \t]+)?(?:(?:SERVER_)?JVMFLAGS|ZK_SERVER_HEAP)\+?=/m
 const SETTING = /^[ \t]*(?:dataDir|clientPort|tickTime)[ \t]*=/m
 

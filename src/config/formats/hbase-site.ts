@@ -7,6 +7,8 @@ import type { MadeLine } from './container.ts'
 import type { XmlProperty } from './hadoop-xml.ts'
 import { propertyLine } from '../zoocfg/properties.ts'
 
+export const HBASE_SITE = 'hbase-site.xml'
+
 const PREFIX = 'hbase.zookeeper.property.'
 const SESSION_TIMEOUT = 'zookeeper.session.timeout'
 const DEFAULTS: ReadonlyMap<string, string> = new Map([
@@ -33,6 +35,11 @@ export function hbasePropertyFor(key: string): string {
 /** Whether the file has settings for servers. Clients need the port and the quorum too. */
 export function hasServerSettings(properties: readonly XmlProperty[]): boolean {
   return properties.some(({ name }) => name.startsWith(PREFIX) && name !== `${PREFIX}clientPort`)
+}
+
+/** Whether the file says that the master runs ZooKeeper in its own JVM. */
+export function isStandalone(properties: readonly XmlProperty[]): boolean {
+  return properties.findLast(({ name }) => name === 'hbase.cluster.distributed')?.value.trim() === 'false'
 }
 
 /** The zoo.cfg lines that HBase makes. */

@@ -13,6 +13,8 @@ export interface StartScript {
   readonly collectorVariable?: string
   /** True if a blank in a variable need not end an option. */
   readonly keepsBlanks?: boolean
+  /** True if other programs read all variables except `optionVariable` too. An edit must then leave those variables alone. */
+  readonly sharesVariables?: boolean
 }
 
 /** In the order in which zkEnv.sh reads them from the folder of zoo.cfg. */
@@ -50,6 +52,33 @@ export const DEBIAN: StartScript = {
   name: "Debian's start script",
   options: `$JAVA_OPTS $SERVER_JVMFLAGS $JVMFLAGS ${ZK_JMX}`,
   optionVariable: 'JAVA_OPTS',
+}
+
+export const DRUID_JVM_FILE = 'jvm.config'
+/** Stands for the words of that file, because Druid's script has no variable for them. */
+export const DRUID_WORDS = 'DRUID_JVM_CONFIG'
+
+/** Source: bin/run-zk of Apache Druid. It passes each word of conf/zk/jvm.config to Java, and sets no heap itself. */
+export const DRUID: StartScript = {
+  name: "Druid's start script",
+  options: `$${DRUID_WORDS}`,
+  optionVariable: DRUID_JVM_FILE,
+}
+
+export const HBASE_JVM_FILE = 'hbase-env.sh'
+
+/**
+ * Source: bin/hbase of Apache HBase 2.
+ *
+ * @param optionVariable has the options of the process that runs ZooKeeper
+ */
+export function hbaseScript(optionVariable: 'HBASE_ZOOKEEPER_OPTS' | 'HBASE_MASTER_OPTS'): StartScript {
+  return {
+    name: "HBase's start script",
+    options: `\${HBASE_HEAPSIZE:+-Xmx$HBASE_HEAPSIZE} $HBASE_OPTS $SERVER_GC_OPTS $${optionVariable}`,
+    optionVariable,
+    sharesVariables: true,
+  }
 }
 
 /** With the variables that Java itself reads. */

@@ -3,7 +3,7 @@ import { listed } from '../../base/kernel/list-text.ts'
 import { bytesOf } from '../../base/kernel/quantity.ts'
 import { MIB } from '../../base/kernel/units.ts'
 import { sizeText } from '../../base/text/numbers.ts'
-import { COLLECTOR, optionName } from '../deployment/jvm-options.ts'
+import { COLLECTOR, isShared, optionName } from '../deployment/jvm-options.ts'
 import type { JvmOption, JvmOptions } from '../deployment/jvm-options.ts'
 import type { ServerView } from '../deployment/server-view.ts'
 import type { Site } from '../deployment/site.ts'
@@ -105,7 +105,7 @@ function meantHeap(option: string, { files }: ServerView): number | null {
 
 /** The way to set the heap in the place whose value wins. @param bytes null: the user must choose */
 function heapOption({ heap, script }: JvmOptions, bytes: number | null): string {
-  const winner = heap.kind === 'known' && !heap.option.isOfScript ? heap.option : null
+  const winner = heap.kind === 'known' && !heap.option.isOfScript && !isShared(heap.option, script) ? heap.option : null
   const variable = winner?.variable ?? script.heapVariable ?? script.optionVariable
   const sizeMib = bytes === null ? null : Math.floor(bytes / MIB)
   // Such a variable holds only the number.

@@ -9,6 +9,7 @@ import type { ServerView } from '../deployment/server-view.ts'
 import type { Site } from '../deployment/site.ts'
 import { tagOf } from '../formats/container-image.ts'
 import type { FormatFault } from '../formats/shell-file.ts'
+import { DRUID } from '../formats/start-script.ts'
 import { isSecret, shownValue } from '../zoocfg/secrets.ts'
 import type { Checks } from './check.ts'
 
@@ -47,7 +48,7 @@ export const JVM_CHECKS: Checks = {
   'shell-file-format': function* ({ jvm }) {
     const refused = jvm?.options.filter(({ text }) => isRefusedWithReturn(text.reveal())) ?? []
     for (const { file, line, cause } of jvm?.faults ?? []) {
-      const { what, effect } = FAULT_TEXTS[cause]
+      const { what, effect } = jvm?.script === DRUID ? druidFault(cause) : FAULT_TEXTS[cause]
       const option = cause === 'line-ends' ? refused.find((each) => each.file === file) : undefined
       const edits = { [encodingKey(file)]: PLAIN_TEXT }
       const site = { entry: null, key: null, file, at: { line: option?.line ?? line, column: 1 }, what, edits }
@@ -188,4 +189,12 @@ function meantBy(name: string): Meant | 'nothing' | null {
 function keyOf(property: string): string {
   const bare = property.startsWith(PREFIX) ? property.slice(PREFIX.length) : property
   return findKnob(bare) === null ? property : bare
+}
+
+function druidFault(cause: keyof typeof FAULT_TEXTS): { readonly what: string; readonly effect: string } {
+  return {
+    what:
+      cause === 'line-ends' ? 'a line ends with a carriage return (CR LF)' : 'the file starts with a byte order mark',
+    effect: "Druid's start script passes this character to Java as a part of an option, so Java can refuse to start.",
+  }
 }

@@ -147,6 +147,8 @@ export const MEMBER_CHECKS: Checks = {
     if (server.voters.length !== 1 || server.observers.length > 0 || !server.isTrue('standaloneEnabled')) return
     // The container image writes this line if no variable sets the servers.
     if (server.listLines[0]?.variable === null) return
+    // HBase makes the line from hbase.zookeeper.quorum, through which all its processes find ZooKeeper.
+    if (server.files.made?.writer === 'HBase') return
     const what = 'there is only one server line, which Apache ignores'
     const port = server.line('clientPort') === null ? (voter?.client?.port ?? null) : null
     const edits = { [`server.${voter?.id}`]: null, ...(port !== null && { clientPort: String(port) }) }

@@ -28,7 +28,7 @@ export const REPORT_FILE = 'report.html'
 export const PAGE_FILE = 'RECOMMENDATION.md'
 export const RESULT_FILE = 'result.json'
 /** The files that a start script reads instead of java.env, or in addition to it. */
-const OTHER_JVM_FILES = ['zookeeper-env.sh', 'environment']
+const OTHER_JVM_FILES = ['zookeeper-env.sh', 'environment', 'jvm.config']
 const ONLY_TO_ADD = 'only the JVM options to add; it does not replace your java.env'
 
 export interface OutputFile {

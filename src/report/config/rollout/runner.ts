@@ -2,7 +2,7 @@
 import { shellWord } from '../../../base/text/command-line.ts'
 import type { DeployedServer } from '../../../config/deployment/deployment.ts'
 import { knowsCommands } from '../../../config/catalogue/knowledge.ts'
-import { DEBIAN } from '../../../config/formats/start-script.ts'
+import { DEBIAN, DRUID } from '../../../config/formats/start-script.ts'
 import { TEMPLATE_ENDING } from '../../../config/formats/template.ts'
 
 type Shape = 'script' | 'unit' | 'debian' | 'compose' | 'stack' | 'template' | 'kubernetes' | 'other'
@@ -47,6 +47,7 @@ export function shapeOf({ container, unit, made, jvm, file, isRunning, knowledge
     return container.platform === 'compose' && !knowsCommands(knowledge) ? 'stack' : container.platform
   if (unit !== undefined) return 'unit'
   if (jvm?.script === DEBIAN) return 'debian'
+  if (jvm?.script === DRUID) return 'other'
   return made !== undefined || isRunning === true || /\.(properties|conf)\b[^/]*$/.test(file) ? 'other' : 'script'
 }
 

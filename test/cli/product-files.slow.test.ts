@@ -1,0 +1,177 @@
+/** The files of Druid and HBase, files that another tool generates, and differences that zktune cannot interpret. */
+import { readFileSync } from 'node:fs'
+import { dirname, join } from 'node:path'
+import { describe, expect, test } from 'vitest'
+import { readDeployment } from '../../src/config/files/server-files.ts'
+import { stated } from '../../src/config/production/production.ts'
+import type { LintFinding } from '../../src/config/lint/lint-rule.ts'
+import { readArms } from '../../src/library/compare/arm-source.ts'
+import { equalSentences } from '../../src/report/compare/side-gaps.ts'
+import { differingArms } from '../../src/tools/compare/arm.ts'
+import { sharedLogOf } from '../../src/tools/recommend/decision/lint/shared-log.ts'
+import { written, ZOO_CFG, type Texts } from '../config/files/folder.ts'
+import { zktune } from './zktune.ts'
+
+const MIB = 2 ** 20
+const LARGE_TREE = ['--tree', '1000000x1KiB']
+const folderOf = (texts: Texts): string => dirname(written({ '.keep': '', ...texts }))
+const siteOf = (properties: Readonly<Record<string, string>> = {}): string =>
+  `<configuration>\n${Object.entries({
+    'hbase.zookeeper.quorum': 'master.example',
+    'hbase.zookeeper.property.dataDir': '/srv/zktune-absent',
+    ...properties,
+  })
+    .map(([name, value]) => `<property><name>${name}</name><value>${value}</value></property>\n`)
+    .join('')}</configuration>\n`
+const hbase = (...lines: readonly string[]): string => folderOf({ 'hbase-site.xml': siteOf(), 'hbase-env.sh': lines })
+const druid = (options: string): string => folderOf({ 'zk/zoo.cfg': ZOO_CFG, 'zk/jvm.config': options })
+const heapMiBOf = (path: string): number => (readDeployment(path).servers[0]?.jvm?.heapMaxBytes ?? NaN) / MIB
+
+async function said(...words: readonly string[]): Promise<string> {
+  const { stdout, stderr } = await zktune(...words)
+  return (stdout + stderr).replaceAll(/\s+/g, ' ')
+}
+
+async function advice(input: string, ...flags: readonly string[]) {
+  const output = join(folderOf({}), 'advice')
+  const screen = await said('recommend', input, '--quick', '--output', output, ...flags)
+  return { screen, output, read: (name: string) => readFileSync(join(output, name), 'utf8') }
+}
+
+describe("Druid's jvm.config", () => {
+  test.each([
+    ['one option in each line', '-server\n-Xms128m\n-Xmx128m\n', '-server\n-Xms4352m\n-Xmx4352m\n'],
+    ['blanks and quotes', '\n  -Xms64m\t"-Xmx128m" \n', '\n  -Xms64m\t"-Xmx4352m" \n'],
+    ['a BOM and CRLF', '\ufeff-Xmx128m\r\n#-Xmx9g\r\n', '\ufeff-Xmx4352m\r\n#-Xmx9g\r\n'],
+  ])('gives the heap, and gets a larger one, with %s', async (_, before, after) => {
+    const folder = druid(before)
+    expect([folder, join(folder, 'zk/jvm.config')].map(heapMiBOf)).toEqual([128, 128])
+    const { read } = await advice(folder, ...LARGE_TREE)
+    expect(read('jvm.config')).toBe(after)
+    expect(read('plan/CHECKLIST.md')).not.toContain('zkServer.sh')
+  })
+
+  test('gets a new line if it has no heap', async () => {
+    const { read } = await advice(druid('-server\n'), ...LARGE_TREE, '--memory', '8GiB')
+    expect(read('jvm.config')).toBe('-server\n-Xmx4352m\n')
+  })
+
+  test('makes a java.env beside it ineffective', async () => {
+    const folder = folderOf({ 'zoo.cfg': ZOO_CFG, 'jvm.config': '-Xmx128m', 'java.env': 'JVMFLAGS=-Xmx2g' })
+    expect(await said('lint', folder)).toContain('reads jvm.config, and not java.env')
+  })
+})
+
+describe("HBase's hbase-env.sh", () => {
+  test.each([
+    [['export HBASE_HEAPSIZE=512'], 512],
+    [['export HBASE_HEAPSIZE=2G', 'export HBASE_MASTER_OPTS=-Xmx8g'], 2_048],
+    [['export HBASE_ZOOKEEPER_OPTS=-Xmx1g', 'export HBASE_OPTS=-Xmx3g HBASE_HEAPSIZE=2G'], 1_024],
+  ])('with %j gives ZooKeeper %d MiB, and lint accepts the options of other processes', async (lines, heapMiB) => {
+    const folder = hbase(...lines)
+    expect([folder, join(folder, 'hbase-env.sh')].map(heapMiBOf)).toEqual([heapMiB, heapMiB])
+    expect(await said('lint', folder, '--verbose')).not.toMatch(/no effect|single-server-line/)
+  })
+
+  test('gives a standalone HBase the options of its master', () => {
+    const site = siteOf({ 'hbase.cluster.distributed': 'false' })
+    const script = ['export HBASE_MASTER_OPTS=-Xmx3g HBASE_ZOOKEEPER_OPTS=-Xmx1g']
+    expect(heapMiBOf(folderOf({ 'hbase-site.xml': site, 'hbase-env.sh': script }))).toBe(3_072)
+  })
+
+  test('gets a larger heap for ZooKeeper alone', async () => {
+    const { read } = await advice(hbase('export HBASE_HEAPSIZE=1G'), ...LARGE_TREE)
+    expect(read('hbase-env.sh')).toBe(
+      'export HBASE_HEAPSIZE=1G\nexport HBASE_ZOOKEEPER_OPTS="$HBASE_ZOOKEEPER_OPTS -Xmx4352m"\n',
+    )
+  })
+
+  test('says if HBase starts no ZooKeeper', async () => {
+    expect(await said('lint', hbase('export HBASE_MANAGES_ZK=false'))).toContain('no ZooKeeper server uses')
+  })
+})
+
+describe('a difference that zktune cannot interpret', () => {
+  const unit = (line: string): Texts => ({
+    'zk.service': ['[Service]', 'ExecStart=/opt/zk/bin/zkServer.sh start-foreground', line],
+    'zoo.cfg': ZOO_CFG,
+  })
+  const service = (...lines: readonly string[]): Texts => ({
+    'compose.yml': ['services:', '  zk:', '    image: zookeeper:3.9', ...lines.map((line) => `    ${line}`)],
+  })
+  const beside = (text: string): Texts => ({ 'zoo.cfg': ZOO_CFG, 'wrapper.conf': text })
+  const equalities = (paths: readonly string[]): readonly string[] => {
+    const arms = readArms(paths, {}, [])
+    return equalSentences(arms, differingArms(arms))
+  }
+
+  test.each<[string, Texts, Texts]>([
+    ['wrapper.conf', beside('maxmemory=128'), beside('maxmemory=1024')],
+    ['IOWeight', unit('IOWeight=50'), unit('IOWeight=500')],
+    ['weight', service('blkio_config:', '  weight: 100'), service('blkio_config:', '  weight: 900')],
+  ])('in %s is listed by diff and compare', async (name, ...sides) => {
+    const paths = sides.map(written)
+    expect(await said('diff', ...paths)).toMatch(new RegExp(`not compared ${name} .*cannot be compared`))
+    expect((await zktune('diff', ...paths, '--exit-code')).code).toBe(1)
+    expect(await said('compare', ...paths, '--print-config')).toContain(`lack the difference in ${name}`)
+    expect(equalities(paths)).toEqual([])
+  })
+
+  test.each<[string, Texts, Texts]>([
+    ['comments and line ends', beside('a=1\n'), beside('# new\r\na=1\r\n')],
+    ['a line that is no resource', unit('Restart=always'), unit('Restart=no')],
+  ])('does not include %s', async (_, ...sides) => {
+    const paths = sides.map(written)
+    expect(await said('diff', ...paths)).toContain('No effective setting differs')
+    expect(equalities(paths)).toHaveLength(1)
+  })
+})
+
+describe('the checklist for generated files', () => {
+  const MEMBERS = [1, 2, 3].map((id) => `server.${id}=zk${id}:3181:4181`)
+  const checklistOf = async (...lines: readonly string[]): Promise<string> =>
+    (await advice(written({ 'zoo.cfg': [...lines, ...ZOO_CFG, 'initLimit=10', 'syncLimit=5', ...MEMBERS] }))).read(
+      'plan/CHECKLIST.md',
+    )
+
+  test.each([
+    ['# Generated by Chef', /Pause Chef[^]*same change in your Chef cookbook/],
+    ['# This file is managed by Puppet.', /Pause Puppet/],
+    ['# Ansible managed', /Pause Ansible/],
+    ['dataDir=/hadoop/zookeeper', /If Ambari manages the servers, make the edits of each stage in Ambari/],
+    ['tickTime=2000\ndataLogDir=/var/lib/zookeeper', /make the edits of each stage in Cloudera Manager/],
+  ])('recognises "%s"', async (line, step) => {
+    expect(await checklistOf(line)).toMatch(step)
+  })
+
+  test('names no tool because of a host name or a port', async () => {
+    expect(await checklistOf('# the server for chef.example.com')).not.toMatch(/Chef|Cloudera/)
+  })
+})
+
+describe('a log on the disk of the snapshots', () => {
+  test('has a line on the screen and in the saved result, with a command that runs', async () => {
+    const dataDir = folderOf({})
+    const { screen, output } = await advice(written({ 'zoo.cfg': [`dataDir=${dataDir}`, 'clientPort=2181'] }))
+    expect(screen).toContain(`Run zktune disk ${dataDir} under load`)
+    expect(await said('report', output)).toContain('shares a disk with the snapshots')
+    expect(await said('disk', dataDir, '--duration', '200ms')).toContain('p99')
+  })
+
+  test.each(['dataLogDir=/srv/zktune-absent-log', '# zktune: ignore log-dir-shared'])(
+    'has no line with "%s"',
+    async (line) => {
+      expect((await advice(written({ 'zoo.cfg': [...ZOO_CFG, line] }))).screen).not.toContain('zktune disk')
+    },
+  )
+
+  test.each([
+    [{ syncP99Ms: stated(2, '') }, false],
+    [{ syncP99Ms: stated(30, '') }, true],
+    [{ syncP99Ms: stated(2, ''), longestSyncMs: stated(900, '') }, true],
+    [{ syncMs: stated(0.2, '') }, true],
+  ])("with production's %j needs a check: %s", (production, isOpen) => {
+    const [server = null] = readDeployment(written({ 'zoo.cfg': ZOO_CFG })).servers
+    expect(sharedLogOf([{ rule: 'log-dir-shared' } as LintFinding], server, production) !== null).toBe(isOpen)
+  })
+})
