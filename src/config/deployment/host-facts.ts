@@ -1,4 +1,5 @@
 /** Facts about the machine of a server: folders and limits that the configuration depends on. */
+import type { CpuPlacement } from '../formats/cpu-placement.ts'
 
 export interface FolderFacts {
   /** Device number, to detect folders on the same device. */
@@ -21,7 +22,7 @@ export interface FolderFacts {
 }
 
 /** Null fields are unknown; rules that need them report nothing. */
-export interface HostFacts {
+export interface HostFacts extends CpuPlacement {
   readonly dataDir: FolderFacts | null
   readonly dataLogDir: FolderFacts | null
   /** The smaller of the machine's memory and the cgroup limit. */

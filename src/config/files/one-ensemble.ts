@@ -54,6 +54,7 @@ function resourcesOf(server: DeployedServer): Values {
   return new Map<string, string | number | null>([
     ...effectiveJvm(server).map(({ key, value }) => [key, value] as const),
     ['the CPU limit', cpuLimitOf(server)?.cores ?? null],
+    ['the number of pinned cores', server.host?.pinnedCores ?? null],
   ])
 }
 

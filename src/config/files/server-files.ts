@@ -196,6 +196,7 @@ function distinctServers(path: string, files = new UserFiles(), named: string | 
       jvm?.options.map(({ text }) => text.reveal()),
       host?.memoryBytes,
       host?.cores,
+      host?.pinnedCores,
       container?.volumes.map((each) => each.path),
     ]
     const identity = made === undefined ? JSON.stringify(facts) : server

@@ -104,7 +104,13 @@ export function unitServer(
       ...(isJava && { java: javaNamedIn(words.find((word) => word.endsWith('/java')) ?? '') }),
     },
     // The limit of this process says nothing about a service.
-    host: { ...host, openFiles, memoryBytes: memoryBytes ?? host.memoryBytes, cores: cores ?? host.cores },
+    host: {
+      ...host,
+      ...unit.cpuPlacement,
+      openFiles,
+      memoryBytes: memoryBytes ?? host.memoryBytes,
+      cores: cores ?? host.cores,
+    },
     ...(isMasked ? {} : { limits: { ...unit.limits, file } }),
     ...(unit.workingFolder === null ? {} : { hasFixedFolder: true }),
     ...(note.length > 0 && { note: note.join(' ') }),

@@ -14,6 +14,7 @@ import { composeHealthCheck, type HealthCheck } from './health-check.ts'
 import { KNOWN } from '../catalogue/knowledge.ts'
 import { writtenLimits } from './yaml-limits.ts'
 import type { YamlNode } from './yaml-node.ts'
+import { cpuPlacement } from './cpu-placement.ts'
 
 const IGNORED_RESET = 'Compose can ignore !reset for a variable in a list, or in variables that it has merged'
 const IGNORED_RETURN = 'Compose can ignore a value that returns to that of an earlier service in a chain of extends'
@@ -121,6 +122,7 @@ class ComposeReader {
       memoryBytes: bytesOf(limit('mem_limit', 'deploy.resources.limits.memory', 'memory') ?? '', 'docker'),
       cores:
         Number(limit('cpus', 'deploy.resources.limits.cpus')) || coresOfQuota(limit('cpu_quota'), limit('cpu_period')),
+      cpuPlacement: cpuPlacement([limit('cpuset') ?? ''], Number(limit('cpu_period')) / 1_000),
       openFiles: this.#openFilesOf(layers),
       limits: {
         memory: isMerged ? [] : writtenLimits(own, MEMORY_ROLES, (text) => bytesOf(text, 'docker')),

@@ -3,6 +3,7 @@ import type { ClusterAddress } from './cluster-address.ts'
 import type { Environment, MissingVariable, Place, ValueSlot, Variable, WrittenLimits } from './container.ts'
 import type { HealthCheck } from './health-check.ts'
 import type { ServerKnowledge } from '../catalogue/knowledge.ts'
+import type { CpuPlacement } from './cpu-placement.ts'
 
 export interface DescribedContainer extends ContainerFacts, Environment {
   readonly knowledge: Pick<ServerKnowledge, 'platform' | 'owner'>
@@ -18,6 +19,7 @@ export interface DescribedContainer extends ContainerFacts, Environment {
   readonly memoryBytes: number | null
   /** CPU limit; null if there is none. */
   readonly cores: number | null
+  readonly cpuPlacement?: CpuPlacement
   /** The hard limit of open files, to which the JVM raises its soft limit; null if it is not set. */
   readonly openFiles: number | null
   readonly limits: WrittenLimits

@@ -11,6 +11,7 @@ import type {
 } from './container.ts'
 import { readSystemdEnvFile, VARIABLE_NAME } from './systemd-env-file.ts'
 import { KEPT_BLANK, PLACEHOLDER } from './traced-text.ts'
+import { cpuPlacement, type CpuPlacement } from './cpu-placement.ts'
 
 export interface SystemdUnit extends Environment {
   /** `ExecStart` without quotes, and with `KEPT_BLANK` for the blanks within a word; null: not set. */
@@ -20,6 +21,7 @@ export interface SystemdUnit extends Environment {
   readonly memoryBytes: number | null
   readonly limits: WrittenLimits
   readonly cores: number | null
+  readonly cpuPlacement: CpuPlacement
   readonly workingFolder: string | null
   /** The way in which the command must run the server, or systemd ends it; null: both work, or unknown. */
   readonly expects: 'foreground' | 'background' | null
@@ -58,6 +60,7 @@ const ESCAPED: Readonly<Record<string, string>> = {
 /** Those that systemd 252 replaces. It drops an assignment with any other letter or digit after a `%`. */
 const SPECIFIERS = 'aAbBcCdEfgGhHiIjJlLmMnNopPqrRsStTuUvVwWyY'
 const SIZE_PART = /(\d+(?:\.\d*)?)\s*([KMGTPEB]?)\s*/gy
+const PINNING_COMMAND = /\b(?:taskset +(?:-a?c|--cpu-list)|numactl +(?:\S+ +)*?(?:-C|--physcpubind))[ =]*([\d,-]+)/
 const SIZE_UNITS = 'BKMGTPE'
 
 /** @param dropIns in the order of their names; @param read finds an `EnvironmentFile` */
@@ -116,6 +119,17 @@ export function readUnit(
       cores: limitIn(quota, coresIn).map((limit) => ({ ...limit, quota: { perCore: 100, suffix: '%' } })),
     },
     cores: coresIn(quota?.value ?? ''),
+    cpuPlacement: cpuPlacement(
+      [
+        ...['CPUAffinity', 'AllowedCPUs'].map((name) =>
+          listOf(name)
+            .map(({ value }) => value)
+            .join(' '),
+        ),
+        PINNING_COMMAND.exec(command?.value ?? '')?.[1] ?? '',
+      ],
+      periodMsIn(valueOf('CPUQuotaPeriodSec')),
+    ),
     workingFolder: valueOf('WorkingDirectory').replace(/^-/, '') || null,
     expects: expectedBy(valueOf),
   }
@@ -151,6 +165,12 @@ function hardLimitIn(text: string): number | null {
   if (!/^([1-9]\d*|infinity)(:([1-9]\d*|infinity))?$/.test(text)) return null
   const [soft = 0, hard = soft] = text.split(':').map((part) => (part === 'infinity' ? Infinity : Number(part)))
   return soft <= hard ? hard : null
+}
+
+/** A time without a unit is in seconds. */
+function periodMsIn(text: string): number | null {
+  const [, number, unit = 's'] = /^(\d+(?:\.\d+)?) *(us|ms|s)?(?:ec)?$/.exec(text) ?? []
+  return number === undefined ? null : Number(number) * ({ us: 0.001, ms: 1 }[unit] ?? 1_000)
 }
 
 function coresIn(text: string): number | null {

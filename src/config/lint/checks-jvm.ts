@@ -2,16 +2,16 @@
 import { HIDDEN } from '../../base/kernel/secret.ts'
 import { allKnobs, findKnob, suggestKey, keyOfHeading, valueMeant } from '../catalogue/catalogue.ts'
 import { say, setting } from '../catalogue/instruction.ts'
-import { javasAccepting, TESTED_JAVAS, javaNamedIn } from '../catalogue/java-options.ts'
+import { javasAccepting, TESTED_JAVAS } from '../catalogue/java-options.ts'
 import { barePropertyOf } from '../catalogue/jvm-property.ts'
 import { encodingKey, partKey, PLAIN_TEXT, wordsKey } from '../deployment/change-keys.ts'
 import type { ServerView } from '../deployment/server-view.ts'
 import type { Site } from '../deployment/site.ts'
-import { tagOf } from '../formats/container-image.ts'
 import type { FormatFault } from '../formats/shell-file.ts'
 import { DRUID } from '../formats/start-script.ts'
 import { isSecret, shownValue } from '../zoocfg/secrets.ts'
 import type { Checks } from './check.ts'
+import { javaReleaseOf } from '../deployment/java-release.ts'
 
 const PREFIX = 'zookeeper.'
 /** Options of the start scripts and of their logging configuration. */
@@ -88,7 +88,7 @@ export const JVM_CHECKS: Checks = {
     }
   },
   'jvm-option-needs-other-java': function* (server) {
-    const java = javaOf(server)
+    const java = javaReleaseOf(server.files)
     for (const { shown, place, javas } of optionsOfSomeJavas(server)) {
       if (java !== null && !javas.includes(java.major)) continue
       const refusing = TESTED_JAVAS.filter((each) => !javas.includes(each) && each > (java?.major ?? 0))
@@ -129,13 +129,6 @@ export const JVM_CHECKS: Checks = {
   },
 }
 
-function javaOf({ jvm, files }: ServerView): { readonly major: number; readonly source: string } | null {
-  const ofPath = jvm?.java ?? null
-  if (ofPath !== null) return { major: ofPath, source: 'the start command' }
-  const ofImage = javaNamedIn(tagOf(files.container?.image ?? ''))
-  return ofImage === null ? null : { major: ofImage, source: 'the image' }
-}
-
 function optionsOfSomeJavas({ jvm }: ServerView) {
   if (jvm === null || jvm.effective.some(({ shown }) => shown === '-XX:+IgnoreUnrecognizedVMOptions')) return []
   return jvm.options.flatMap(({ shown, file, line }) => {
@@ -145,7 +138,7 @@ function optionsOfSomeJavas({ jvm }: ServerView) {
 }
 
 function* refusedByOwnJava(server: ServerView): Iterable<Site> {
-  const java = javaOf(server)
+  const java = javaReleaseOf(server.files)
   for (const { shown, place, javas } of optionsOfSomeJavas(server)) {
     if (java === null || javas.includes(java.major)) continue
     const what = `Java ${java.major} of ${java.source} does not start with ${shown}`

@@ -1,7 +1,6 @@
 /** The garbage collector of the user's servers, and their options for speed and memory. Every run on Apache ZooKeeper applies them. */
 import { withRemarkedGap } from './gaps/plan-gaps.ts'
 import { optionName, type JvmOptions } from '../deployment/jvm-options.ts'
-import type { HostFacts } from '../deployment/host-facts.ts'
 import { ALL_COLLECTORS, COLLECTORS, HEAP_DEFAULT_MIB, jvmFlags, jvmOptionProblem } from './jvm-options.ts'
 import type { RunPlan } from './plan.ts'
 import type { PlannedJvm } from './planned-jvm.ts'
@@ -9,12 +8,18 @@ import { isMeasuredOption, isPreTouch } from './harmless-options.ts'
 import { initialHeapBytesOf } from '../deployment/tuning-options.ts'
 
 interface UserJvm {
-  /** The name of the user's file; null: there is none. */
+  /** The file with the limits of the user's servers; null: there is none. */
   readonly file: string | null
   readonly jvm: JvmOptions | null
-  readonly host: Pick<HostFacts, 'cores' | 'memoryBytes'> | null
+  /** The cores of this machine, if the user's server runs on it. */
+  readonly ownCores?: number | null
   /** The largest heap that the test servers may take at their start. Default: any. */
   readonly roomBytes?: number
+}
+
+interface JvmMachine {
+  readonly cores: number
+  readonly memoryBytes: number
 }
 
 interface FoundCollector {
@@ -24,19 +29,31 @@ interface FoundCollector {
 
 /** Source: is_server_class_machine in HotSpot's os.cpp. */
 const SERVER_CLASS = { cores: 2, memoryBytes: 1_792 * 2 ** 20 } as const
+const FIRST_JAVA_WITH_G1 = 9
 const THREADS = '-XX:ParallelGCThreads'
 /** Their values fit only the user's heap. */
 const PARTS_OF_HEAP: readonly string[] = ['-Xms', '-XX:InitialHeapSize', '-Xmn', '-XX:NewSize', '-XX:MaxNewSize']
 
-/** The collector that HotSpot chooses without an option. It rounds a CPU limit up. */
-function defaultCollector(machine: { readonly cores: number; readonly memoryBytes: number }): 'G1' | 'Serial' {
-  const isServer = Math.ceil(machine.cores) >= SERVER_CLASS.cores && machine.memoryBytes >= SERVER_CLASS.memoryBytes
-  return isServer ? 'G1' : 'Serial'
+/** The collector that HotSpot chooses without an option. G1 is the default from Java 9 on (JEP 248). */
+function defaultCollector({ cores, memoryBytes }: JvmMachine, { runtime }: RunPlan): 'G1' | 'Parallel' | 'Serial' {
+  if (Math.ceil(cores) < SERVER_CLASS.cores || memoryBytes < SERVER_CLASS.memoryBytes) return 'Serial'
+  return (runtime?.java?.major ?? FIRST_JAVA_WITH_G1) < FIRST_JAVA_WITH_G1 ? 'Parallel' : 'G1'
 }
 
 /** The collector of the plan, or else the one that the JVM chooses on the test machine. */
-export function collectorOn(plan: RunPlan, machine: { readonly cores: number; readonly memoryBytes: number }): string {
-  return plan.apache?.jvm?.['jvm.collector'] ?? defaultCollector(machine)
+export function collectorOn(plan: RunPlan, { cores, memoryBytes }: JvmMachine): string {
+  return (
+    plan.apache?.jvm?.['jvm.collector'] ?? defaultCollector({ cores: plan.cores?.count ?? cores, memoryBytes }, plan)
+  )
+}
+
+/** Chooses the collector again after the cores or the memory have changed. A collector that an option selects stays. */
+export function withDerivedCollector(plan: RunPlan): RunPlan {
+  const { apache, runtime } = plan
+  if (apache === null || runtime?.hasDefaultCollector !== true) return plan
+  const { name, from } = collectorOfRuntime(plan, null)
+  if (name === (apache.jvm?.['jvm.collector'] ?? 'G1')) return plan
+  return { ...plan, apache: { ...apache, jvm: { ...apache.jvm, 'jvm.collector': name }, collectorFrom: from } }
 }
 
 /**
@@ -51,8 +68,12 @@ export function withUserCollector(
 ): RunPlan {
   const { apache } = plan
   if (apache === null || user.jvm?.collector.kind === 'unknown') return plan
-  const found = chosenCollector(plan, user) ?? collectorOfLimits(plan, user)
-  if (found === null && user.jvm === null) return plan
+  const chosen = chosenCollector(plan, user)
+  const derived = collectorOfRuntime(plan, user)
+  const found = chosen ?? (derived.isCertain ? derived : null)
+  const isDerived = chosen === null && (plan.cores ?? plan.runtime) !== undefined
+  const marked: RunPlan = isDerived ? { ...plan, runtime: { ...plan.runtime, hasDefaultCollector: true } } : plan
+  if (found === null && user.jvm === null) return marked
   if (found !== null && !ALL_COLLECTORS.includes(found.name)) return plan
   const words = optionsOf(user, apache.heapBytes)
   const threads = words.find((word) => optionName(word) === THREADS)?.slice(THREADS.length + 1)
@@ -71,7 +92,7 @@ export function withUserCollector(
     what: `the Java of this machine does not start with ${jvmFlags(jvm).join(' ')}`,
     mend: 'Set JAVA_HOME to the Java of your servers.',
   }
-  const started = { ...plan, apache: accepted === undefined ? apache : { ...apache, jvm: accepted, collectorFrom } }
+  const started = { ...marked, apache: accepted === undefined ? apache : { ...apache, jvm: accepted, collectorFrom } }
   const about = { kind: 'stand-in', key: 'jvm.collector', value: jvmFlags(jvm).join(' ') } as const
   return accepted === jvm ? started : withRemarkedGap(started, about, remark)
 }
@@ -100,19 +121,21 @@ function chosenCollector({ production }: RunPlan, { jvm }: UserJvm): FoundCollec
   return seen === undefined ? null : { name: seen.value === 'ZGC' ? 'Z' : seen.value, from: seen.source }
 }
 
-function collectorOfLimits({ production }: RunPlan, { file, jvm, host }: UserJvm): FoundCollector | null {
-  const stated = jvm?.options.findLast(({ shown }) => optionName(shown) === '-XX:ActiveProcessorCount')
-  const statedCores = Number(stated?.text.reveal().replace(/^.*=/, ''))
-  const ownCores = statedCores > 0 ? statedCores : (host?.cores ?? null)
-  const ownMemoryBytes = host?.memoryBytes ?? null
-  const cores = ownCores ?? production?.cores?.value
-  const memoryBytes = ownMemoryBytes ?? production?.memoryBytes?.value
-  const isOfFile = ownCores !== null || ownMemoryBytes !== null
-  const from = `the limits in ${(isOfFile ? file : (production?.cores ?? production?.memoryBytes)?.source) ?? ''}`
-  const name = defaultCollector({ cores: cores ?? Infinity, memoryBytes: memoryBytes ?? Infinity })
-  if (name === 'Serial') return { name, from }
-  if (cores === undefined || memoryBytes === undefined) return null
-  return { name: production?.java?.value.startsWith('1.8') === true ? 'Parallel' : name, from }
+/** The default collector of the user's servers. Unknown cores and memory count as large. */
+function collectorOfRuntime(plan: RunPlan, user: UserJvm | null): FoundCollector & { readonly isCertain: boolean } {
+  const { runtime, hardware, production } = plan
+  const cores = plan.cores?.count ?? user?.ownCores ?? null
+  const memoryBytes = runtime?.memoryBytes ?? production?.memoryBytes?.value ?? null
+  const machine = {
+    cores: cores ?? Infinity,
+    memoryBytes: runtime?.memoryBytes ?? hardware?.memoryBytes ?? memoryBytes ?? Infinity,
+  }
+  const name = defaultCollector(machine, plan)
+  if (name !== 'Serial' && runtime?.java !== undefined)
+    return { name, from: `the default of Java ${runtime.java.major}`, isCertain: true }
+  const ofMemory = runtime?.memoryBytes === undefined ? production?.memoryBytes?.source : user?.file
+  const from = `the limits in ${plan.cores?.origin ?? ofMemory ?? user?.file ?? `profile ${hardware?.name ?? ''}`}`
+  return { name, from, isCertain: name === 'Serial' || (cores !== null && memoryBytes !== null) }
 }
 
 /** Those of the start script too. Of two with the same name, the later one counts. */

@@ -12,7 +12,7 @@ export { CPU_LIMIT, cpuLimitText, QUOTA_PERIOD_MS }
 
 /** The key in `--set`, `--sweep` and `overlaidPlan`. */
 export const CORES = 'cores'
-const PROCESSOR_COUNT = '-XX:ActiveProcessorCount'
+export const PROCESSOR_COUNT = '-XX:ActiveProcessorCount'
 
 export interface LimitingMachine {
   readonly cores: number
@@ -30,7 +30,7 @@ interface LimitObstacle {
 const SERVERS_SHARE_MAX = 0.75
 /** The smallest quota of Linux is 1 ms of a period. */
 const CORES_MIN = 0.01
-const ON_RUNNING_SERVERS = 'To include it, measure running servers with bench --engine remote.'
+export const ON_RUNNING_SERVERS = 'To include it, measure running servers with bench --engine remote.'
 
 /** @returns null for `none` @throws ZktuneError BadConfigValue */
 export function parseCpuLimit(text: string, where: string): number | null {
@@ -86,15 +86,16 @@ export function withCpuLimit(plan: RunPlan, limit: PlannedCpuLimit | null): RunP
   return limit === null ? changed : { ...changed, cpuLimit: limit }
 }
 
-/** For a run that must not have the limit on any machine. */
+/** For a run that must not have the limit on any machine. Its servers still size their thread pools for the limit. */
 export function withLiftedCpuLimit(plan: RunPlan, obstacle: LimitObstacle): RunPlan {
   return plan.cpuLimit === undefined ? plan : withGaps(withCpuLimit(plan, null), [gapOf(plan.cpuLimit, obstacle)])
 }
 
-/** The options of a fitted plan. In a container, HotSpot rounds the limit up, and sizes its pools and chooses its collector by that. */
+/** The options with which the JVMs of a fitted plan start. They see the cores of the user's servers, even without throttling. */
 export function runningJvm(plan: RunPlan): PlannedJvm | undefined {
   const jvm = plan.apache?.jvm
-  const cores = plan.apache === null ? null : appliedCores(plan)
+  // The saved plans of earlier releases have a limit, but no cores.
+  const cores = plan.apache === null ? null : (plan.cores?.count ?? appliedCores(plan))
   const isStated = jvm?.options?.some((word) => optionName(word) === PROCESSOR_COUNT) === true
   return cores === null || isStated ? jvm : { ...jvm, processors: Math.ceil(cores) }
 }

@@ -4,6 +4,7 @@ import { grouped, rounded, sizeText } from '../../base/text/numbers.ts'
 import { hasHardwareLinks } from './plan-hardware.ts'
 import { layoutIn } from './plan-layout.ts'
 import type { RunPlan } from './plan.ts'
+import { cpuLimitText } from './cpu-limit.ts'
 
 /** A sync here may take this multiple of the target's before it counts as slower. */
 const SLOWER = 1.2
@@ -25,6 +26,12 @@ export function hardwareText(plan: RunPlan): string | null {
       true,
     ],
     [heapBytes === null ? null : `heap ${sizeText(heapBytes)}`, plan.apache?.heapBytes === heapBytes],
+    [
+      cores === null || plan.cores === undefined || plan.apache === null
+        ? null
+        : `thread pools for ${cpuLimitText(plan.cores.count)}`,
+      true,
+    ],
     [cores === null ? null : `${cores} ${cores === 1 ? 'core' : 'cores'}`, false],
     [memoryBytes === null ? null : `${sizeText(memoryBytes)} of memory`, false],
   ]

@@ -14,7 +14,7 @@ export interface PlannedHardware {
   readonly disk: DiskModel | null
   /** Between two servers. The `links` of the plan say what the run emulates. */
   readonly roundTripMs: number | null
-  /** Not emulated. */
+  /** The JVMs size their thread pools for them, but can use all cores of the test machine. */
   readonly cores: number | null
   /** Not emulated. */
   readonly memoryBytes: number | null

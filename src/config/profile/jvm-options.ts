@@ -33,13 +33,19 @@ export function isJvmKey(key: string): key is JvmKey {
   return JVM_KEYS.some((known) => known === key)
 }
 
-/** The plan with another value of a JVM option. Has no effect with other engines. */
-export function withJvmOption(plan: RunPlan, key: JvmKey, value: string): RunPlan {
-  const { apache } = plan
+/** The plan with another value of a JVM option. Has no effect with other engines. @param value null removes the option */
+export function withJvmOption(plan: RunPlan, key: JvmKey, value: string | null): RunPlan {
+  const { apache, runtime } = plan
   if (apache === null) return plan
-  return key === 'jvm.heapMiB'
-    ? { ...plan, apache: { ...apache, heapBytes: Number(value) * MIB } }
-    : { ...plan, apache: { ...apache, jvm: { ...apache.jvm, [key]: value } } }
+  if (key === 'jvm.heapMiB')
+    return { ...plan, apache: { ...apache, heapBytes: value === null ? null : Number(value) * MIB } }
+  const jvm = { ...apache.jvm, [key]: value }
+  if (value === null) Reflect.deleteProperty(jvm, key)
+  const changed = { ...plan, apache: { ...apache, jvm } }
+  if (key !== 'jvm.collector' || runtime === undefined) return changed
+  const facts = { ...runtime }
+  delete facts.hasDefaultCollector
+  return { ...changed, runtime: value === null ? { ...facts, hasDefaultCollector: true } : facts }
 }
 
 /** The value of an option with its source: a file, `--heap`, `recommend` or `default`. */

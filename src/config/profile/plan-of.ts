@@ -24,7 +24,7 @@ import { withHardware } from './plan-hardware.ts'
 import { PlanLayers } from './plan-layers.ts'
 import { withState } from './planned-state.ts'
 import { withHosts } from './planned-hosts.ts'
-import type { PlannedCpuLimit, RunPlan, SweptKey } from './plan.ts'
+import type { RunPlan, SweptKey } from './plan.ts'
 import { PRODUCTION_PROFILE, productionProfiles, withProduction } from './production-profiles.ts'
 import { CONCERNS, DEFAULT_PROFILES } from './profile.ts'
 import { atRecordedRate, type ReplayedTrace } from './recorded-load.ts'
@@ -43,7 +43,7 @@ import { withClientLimit } from './client-buffer.ts'
 import { unusedKeys } from './gaps/unused-keys.ts'
 import { serverGaps } from './gaps/server-gaps.ts'
 import { cpuLimitOf } from '../deployment/cpu-limit.ts'
-import type { HostFacts } from '../deployment/host-facts.ts'
+import { withRuntime } from './server-cores.ts'
 
 export interface ProfileChoice {
   /** `--workload` takes workload profiles only. */
@@ -166,7 +166,11 @@ export function planOf(inputs: PlanInputs): RunPlan {
     ...layers.gaps(),
     ...(deployed === null ? [] : serverGaps(plan, deployed)),
   ])
-  const started = withUserJvm(withFiles, inputs, recorded.includes('hardware') && flags.heapBytes === null)
+  const started = withUserJvm(
+    withRuntime(withFiles, inputs.config),
+    inputs,
+    recorded.includes('hardware') && flags.heapBytes === null,
+  )
   const jvm = inputs.config?.jvm ?? null
   return jvm === null ? started : withUnappliedOptions(started, jvm, deployed?.options ?? [])
 }
@@ -182,17 +186,8 @@ function withUserJvm(plan: RunPlan, inputs: PlanInputs, isRecordedHeap: boolean)
   const sized =
     config === null || isRehearsal ? flagged : withUserHeap(flagged, config, roomBytes, isRecordedHeap && !javaEnv)
   const file = config?.limits?.file ?? config?.file ?? plan.cpuLimit?.origin ?? null
-  return withUserCollector(sized, { file, jvm, roomBytes, host: limitsOf(config, plan.cpuLimit ?? null) }, javaAccepts)
-}
-
-/** `--set` can change or remove the CPU limit of the files. */
-function limitsOf(
-  server: StartingServer | null,
-  limit: PlannedCpuLimit | null,
-): Pick<HostFacts, 'cores' | 'memoryBytes'> {
-  const { cores = null, memoryBytes = null } = server?.host ?? {}
-  const isOfMachine = server === null || cpuLimitOf(server) === null
-  return { cores: limit?.cores ?? (isOfMachine ? cores : null), memoryBytes }
+  const ownCores = config !== null && cpuLimitOf(config) === null ? (config.host?.cores ?? null) : null
+  return withUserCollector(sized, { file, jvm, roomBytes, ownCores }, javaAccepts)
 }
 
 function assignedValues(

@@ -1,4 +1,4 @@
-/** Changes settings of a plan, for searches and comparisons. */
+/** Applies edits to a plan, for the trials of a search and the rounds of a rehearsal. */
 import { shownFacts } from '../../base/kernel/errors.ts'
 import { plannedSetting, revealedSettings } from './planned-setting.ts'
 import { throwProblems, type Problem, gather } from '../../base/kernel/problems.ts'
@@ -11,50 +11,78 @@ import { checkSetting } from '../zoocfg/setting-check.ts'
 import { refuseUnlessCan } from './engine.ts'
 import { checkLocalMembers } from './local-members.ts'
 import { isPlacement, placementReason, withTlsPort } from './placement.ts'
-import type { RunPlan, PlannedSetting } from './plan.ts'
+import type { Origin, PlannedCpuLimit, PlannedSetting, RunPlan } from './plan.ts'
 import { CORES, parseCpuLimit, withCpuLimit } from './cpu-limit.ts'
-
-/** By key; null removes the setting, so that the engine uses its default. `cores` is the CPU limit. */
-type SettingOverlay = Readonly<Record<string, string | null>>
+import { isJvmKey, withJvmOption } from './jvm-options.ts'
+import { withDerivedCores } from './server-cores.ts'
+import { withDerivedCollector } from './collector.ts'
+import { originText } from './origin.ts'
+import { CORES_KEY } from '../deployment/limit-edits.ts'
 
 /**
- * Adds a layer of settings with the highest priority. forceSync=no marks the plan as unsafe; an unsafe plan stays unsafe.
+ * Values by key: settings, JVM options such as `jvm.heapMiB`, and the CPU limit as `cores` or `container.cores`. Null removes a value,
+ * so that its default applies.
+ */
+type PlanEdits = Readonly<Record<string, string | null>>
+
+/**
+ * Applies edits to a plan, and derives the cores and the default collector again. The result is the plan that files with the same edits
+ * would get. forceSync=no marks the plan as unsafe; an unsafe plan stays unsafe. It does not check the values.
+ */
+export function editedPlan(plan: RunPlan, edits: PlanEdits, origin: Origin): RunPlan {
+  const settings = new Map(plan.settings.map((setting) => [setting.key, setting]))
+  let edited = plan
+  for (const [key, value] of Object.entries(edits)) {
+    if (isJvmKey(key)) edited = withJvmOption(edited, key, value)
+    else if (isCpuLimit(key)) edited = withDerivedCores(withCpuLimit(edited, limitOf(value, originText(origin))))
+    else if (value === null) settings.delete(key)
+    else settings.set(key, plannedSetting(key, value, origin))
+  }
+  const affectsCollector = Object.keys(edits).some((key) => isCpuLimit(key) || key === 'jvm.collector')
+  return {
+    ...(affectsCollector ? withDerivedCollector(edited) : edited),
+    settings: [...settings.values()],
+    isUnsafe: plan.isUnsafe || settings.get('forceSync')?.value === 'no',
+  }
+}
+
+/**
+ * `editedPlan` for values that the engine may reject.
  *
  * @param step for reports and errors, such as `trial 7`
  * @throws InvalidInput with all errors: invalid values, settings that the engine ignores, and folders, ports and hosts
  */
-export function overlaidPlan(plan: RunPlan, overlay: SettingOverlay, step: string): RunPlan {
+export function overlaidPlan(plan: RunPlan, edits: PlanEdits, step: string): RunPlan {
   const problems: Problem[] = []
   const findings: Findings = { problems, remarks: [] }
   refuseUnlessCan(plan.engine, 'settings', step, problems)
-  const settings = new Map<string, PlannedSetting>(plan.settings.map((setting) => [setting.key, setting]))
-  const { [CORES]: limit, ...values } = overlay
-  const cores = gather(problems, () => parseCpuLimit(limit ?? 'none', step))
-  for (const [key, value] of Object.entries(values)) {
-    if (value === null) {
-      settings.delete(key)
+  for (const [key, value] of Object.entries(edits)) {
+    if (value === null || isJvmKey(key)) continue
+    if (isCpuLimit(key)) {
+      gather(problems, () => parseCpuLimit(value, step))
       continue
     }
-    const setting: Setting = { key, value, where: step }
     const reason = refusal(plan, key)
-    if (reason !== null) {
+    if (reason === null) checkSetting({ key, value, where: step }, findings)
+    else {
       const mend = 'Remove the setting.'
       problems.push({ code: 'NotSupported', where: step, what: `${key} cannot be changed: ${reason}`, mend })
-      continue
     }
-    checkSetting(setting, findings)
-    settings.set(key, plannedSetting(key, value, { kind: 'step', name: step }))
   }
   throwProblems(problems)
-  const all = [...settings.values()]
-  checkTogether(plan, revealedSettings(all), findings)
+  const edited = editedPlan(plan, edits, { kind: 'step', name: step })
+  checkTogether(plan, revealedSettings(edited.settings), findings)
   throwProblems(problems)
-  return {
-    ...(limit === undefined ? plan : withCpuLimit(plan, cores === null ? null : { cores, origin: step })),
-    settings: all,
-    isUnsafe: plan.isUnsafe || settings.get('forceSync')?.value === 'no',
-    remarks: [...plan.remarks, ...findings.remarks.map(shownFacts)],
-  }
+  return { ...edited, remarks: [...plan.remarks, ...findings.remarks.map(shownFacts)] }
+}
+
+function isCpuLimit(key: string): boolean {
+  return key === CORES || key === CORES_KEY
+}
+
+function limitOf(text: string | null, origin: string): PlannedCpuLimit | null {
+  const cores = parseCpuLimit(text ?? 'none', origin)
+  return cores === null ? null : { cores, origin }
 }
 
 /** @returns why the setting cannot be changed; null if it can */

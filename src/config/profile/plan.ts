@@ -294,6 +294,28 @@ export interface PlannedCpuLimit {
   readonly origin: string
 }
 
+/** The number of cores that a server sees. Java and ZooKeeper size their thread pools by it. */
+export interface PlannedCores {
+  /** A whole number, because Java rounds a CPU limit up. */
+  readonly count: number
+  /** A file, a profile, `--set`, or a step such as `trial 7`. */
+  readonly origin: string
+}
+
+/** Facts about the user's servers from which the cores and the default collector are derived, also after an edit. */
+export interface PlannedRuntime {
+  /** The cores to which the servers are pinned. */
+  readonly pinnedCores?: PlannedCores
+  /** The user's own `-XX:ActiveProcessorCount`. */
+  readonly processorCount?: PlannedCores
+  /** The memory that Java sees. */
+  readonly memoryBytes?: number
+  /** The major release of Java, such as 8 or 17. */
+  readonly java?: { readonly major: number; readonly origin: string }
+  /** No option selects the collector, so Java chooses it. */
+  readonly hasDefaultCollector?: true
+}
+
 /** The network between two servers of a local ensemble. */
 export interface PlannedLink {
   /** Ids of the two servers, the lower one first. */
@@ -441,6 +463,10 @@ export interface RunPlan {
   readonly hardware?: PlannedHardware
   /** The CPU limit of each server. `appliedCores` says whether the run has it. Absent: none. */
   readonly cpuLimit?: PlannedCpuLimit
+  /** Absent: the cores of the user's servers are unknown, and the test servers see those of their machine. */
+  readonly cores?: PlannedCores
+  /** Absent: the inputs tell none of these facts. */
+  readonly runtime?: PlannedRuntime
   /** The servers open the ports that their settings state. Absent: all ports are free ones. */
   readonly keepsPorts?: true
   /** The originals of the test servers. Absent: all servers are alike, and any of them leads. */

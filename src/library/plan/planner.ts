@@ -20,6 +20,7 @@ const STEPS: readonly Step[] = [
   ['report TLS and logins that are not measured', 'all', servers.reportProtection],
   ['fit the state into this machine', 'all', servers.fitState],
   ['choose the release of Apache ZooKeeper', 'all', servers.chooseInstallation],
+  ['report another release of Java', 'all', servers.reportOtherJava],
   ['check for the jar of the metrics provider', 'all', servers.checkProvider],
   ['allow only the four-letter words of the file', ['up'], servers.useWordsOfFile],
   ['report errors that test servers hide', ['bench', 'compare'], lint.reportHiddenErrors],

@@ -45,6 +45,8 @@ export interface SearchDecisions {
   readonly jvm?: PlannedJvm
   /** Present if the trials start from the heap and the collector of the user's servers. Null: they have set no heap. */
   readonly heapBytes?: number | null
+  /** The JVMs and the search ranges use the cores of the user's servers. Absent: they use those of the test machine. */
+  readonly seesServerCores?: true
   /** All trials share their JVMs. */
   readonly keepsJvms?: true
   /** Absent: the wide search. */

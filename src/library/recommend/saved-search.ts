@@ -63,6 +63,7 @@ export interface SavedSearch extends Pick<
   readonly pricesTargets: boolean
   readonly calibrates: boolean
   readonly hasCpuLimit: boolean
+  readonly seesServerCores: boolean
   readonly promising: NonNullable<SearchDecisions['promising']>
   readonly repairs: NonNullable<SearchDecisions['repairs']>
   /** See `RecommendTask`. */
@@ -213,6 +214,7 @@ function migrated(session: StoredSession, entries: readonly unknown[]): Omit<Sav
     onSharedCores: recorded.onSharedCores ?? [],
     isRaceOnly: recorded.isGuided === true,
     hasCpuLimit: firstVersion >= FIRST_WITH_CPU_LIMIT,
+    seesServerCores: recorded.seesServerCores === true,
     calibrates: recorded.calibrates === true,
     pricesTargets: recorded.pricesTargets === true,
     promising: recorded.promising ?? [],

@@ -297,6 +297,7 @@ export function decisionsOf({
   return {
     keepsBudget: true,
     ...(needsCalibration(plan) && { calibrates: true }),
+    ...((plan.cores ?? plan.runtime) !== undefined && { seesServerCores: true }),
     ...(todayPlan && { pricesTargets: true }),
     ...(plan.clients.tls === 'none' ? {} : { hasDemandedTls: true }),
     ...(keepsJvms === true ? { keepsJvms: true } : {}),

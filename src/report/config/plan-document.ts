@@ -89,15 +89,24 @@ export function planDocument(plan: RunPlan, sourceOf: (flag: string) => string =
 }
 
 function limitRows(plan: RunPlan): [string, string, string][] {
-  const cores = appliedCores(plan)
-  return cores === null ? [] : [[CPU_LIMIT, `${cpuLimitText(cores)} per server`, plan.cpuLimit?.origin ?? '']]
+  const { cores, cpuLimit, apache } = plan
+  const limit = appliedCores(plan)
+  const rows: [string, string, string][] = []
+  if (limit !== null) rows.push([CPU_LIMIT, `${cpuLimitText(limit)} per server`, cpuLimit?.origin ?? ''])
+  if (cores !== undefined && apache !== null) rows.push(['visible cores', String(cores.count), cores.origin])
+  return rows
 }
 
 /** Empty for the built-in engine, which the title names. */
 function engineRows(plan: RunPlan, sourceOf: (flag: string) => string): [string, string, string][] {
   const { apache, origins } = plan
   if (apache === null) return []
-  const { zookeeperHome, heapBytes, wanted, collectorFrom = 'recommend' } = apache
+  const {
+    zookeeperHome,
+    heapBytes,
+    wanted,
+    collectorFrom = apache.jvm === undefined ? (plan.cores?.origin ?? 'default') : 'recommend',
+  } = apache
   const flags = jvmFlags(runningJvm(plan)).join(' ')
   const home = zookeeperHome ?? '$ZOOKEEPER_HOME, or the first installation found'
   const homeSource = zookeeperHome === null ? 'default' : sourceOf('--zookeeper-home')

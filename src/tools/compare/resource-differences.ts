@@ -2,7 +2,7 @@
 import { MIB } from '../../base/kernel/units.ts'
 import { isOtherTuning, tuningOf } from '../../config/deployment/tuning-options.ts'
 import { collectorEffect, cpuLimitEffect, heapEffect, tuningEffect } from '../../config/explain/resource-effects.ts'
-import { appliedCores, CPU_LIMIT, cpuLimitText } from '../../config/profile/cpu-limit.ts'
+import { appliedCores, CPU_LIMIT, cpuLimitText, runningJvm } from '../../config/profile/cpu-limit.ts'
 import { HEAP_DEFAULT_MIB, jvmFlags, jvmOptionOf } from '../../config/profile/jvm-options.ts'
 import type { RunPlan } from '../../config/profile/plan.ts'
 
@@ -25,7 +25,22 @@ export function resourceDifferences(one: RunPlan, other: RunPlan): readonly Reso
     arm: limitOf(other),
     effect: cpuLimitEffect(appliedCores(one), appliedCores(other)),
   }
-  return [...[limit].filter(differs), ...jvmDifferences(one, other)]
+  const cores = {
+    key: 'visible cores',
+    baseline: visibleCoresOf(one),
+    arm: visibleCoresOf(other),
+    effect: 'Java and ZooKeeper size their thread pools by the number of cores that they see.',
+  }
+  // Another limit explains other cores.
+  return [...[limit, cores].filter(differs).slice(0, 1), ...jvmDifferences(one, other)]
+}
+
+/** The user's own option is compared with the other JVM options. */
+function visibleCoresOf(plan: RunPlan): Value {
+  const count = runningJvm(plan)?.processors
+  return count === undefined
+    ? { value: 'those of the test machine', from: 'default' }
+    : { value: String(count), from: plan.cores?.origin ?? 'default' }
 }
 
 function jvmDifferences(one: RunPlan, other: RunPlan): readonly ResourceDifference[] {

@@ -79,7 +79,7 @@ test.each([
 test('takes the collector that was seen in production, which wins over the limits', () => {
   const production = { ...UNKNOWN_PRODUCTION, collector: stated('ZGC', 'gc.log'), cores: stated(1, 'gc.log') }
   const plan = { ...planFor({ 'zoo.cfg': withFlags('')['zoo.cfg'] ?? '' }), production }
-  const { apache } = withUserCollector(plan, { file: null, jvm: null, host: null }, () => true)
+  const { apache } = withUserCollector(plan, { file: null, jvm: null }, () => true)
   expect(apache).toMatchObject({ jvm: { 'jvm.collector': 'Z' }, collectorFrom: 'gc.log' })
 })
 

@@ -1,4 +1,4 @@
-/** The parts of the user's servers that no test server has: a memory limit, a release, and the errors of folders and ports. */
+/** The parts of the user's servers that no test server has: a memory limit, CPU pinning, a release, and the errors of folders and ports. */
 import { commandLine } from '../../../base/text/command-line.ts'
 import { sizeText } from '../../../base/text/numbers.ts'
 import { releaseOfVersion, versionText, type Release } from '../../catalogue/release.ts'
@@ -9,6 +9,7 @@ import { findKnob } from '../../catalogue/catalogue.ts'
 import { leavesServerWorking } from '../../lint/harm.ts'
 import { settingOrigin } from '../origin.ts'
 import { MEMORY_LIMIT, memoryLimitOf } from '../../deployment/cpu-limit.ts'
+import { cpuLimitText, ON_RUNNING_SERVERS, QUOTA_PERIOD_MS } from '../cpu-limit.ts'
 
 export const RELEASE_KEY = 'release'
 
@@ -17,9 +18,22 @@ export function plannedRelease({ apache, gaps = [] }: RunPlan): Release | null {
   return releaseOfVersion(apache?.version ?? gaps.find(({ key }) => key === RELEASE_KEY)?.value ?? null)
 }
 
-export function serverGaps({ engine }: RunPlan, { server, cfg }: DeployedSettings): readonly PlanGap[] {
+export function serverGaps({ engine, cpuLimit }: RunPlan, { server, cfg }: DeployedSettings): readonly PlanGap[] {
   const { container, release } = server
   const gaps: PlanGap[] = []
+  const where = container?.file ?? server.unit?.file ?? cfg.file
+  const { pinnedCores, quotaPeriodMs = QUOTA_PERIOD_MS } = server.host ?? {}
+  if (pinnedCores !== undefined) {
+    const value = cpuLimitText(pinnedCores)
+    const pools = engine === 'apache' ? ', although their thread pools have the same size as yours' : ''
+    const what = `the test servers are not pinned to ${value}${pools}`
+    gaps.push({ kind: 'resource-limit', key: 'CPU pinning', value, where, what, mend: ON_RUNNING_SERVERS })
+  }
+  if (cpuLimit !== undefined && quotaPeriodMs !== QUOTA_PERIOD_MS) {
+    const value = `${quotaPeriodMs} ms`
+    const what = `the CPU quota has a period of ${value}, but zktune throttles only in periods of ${QUOTA_PERIOD_MS} ms`
+    gaps.push({ kind: 'resource-limit', key: 'CPU quota period', value, where, what, mend: ON_RUNNING_SERVERS })
+  }
   const memoryBytes = memoryLimitOf(server)
   if (memoryBytes !== null) {
     const value = sizeText(memoryBytes)
@@ -27,9 +41,9 @@ export function serverGaps({ engine }: RunPlan, { server, cfg }: DeployedSetting
       kind: 'resource-limit',
       key: MEMORY_LIMIT,
       value,
-      where: container?.file ?? server.unit?.file ?? cfg.file,
+      where,
       what: `the test servers run without the memory limit of ${value}`,
-      mend: 'To include it, measure running servers with bench --engine remote.',
+      mend: ON_RUNNING_SERVERS,
     })
   }
   if (release !== undefined && engine === 'builtin') {

@@ -11,18 +11,33 @@ export function dependsOnCores(key: string): boolean {
   return OF_JVM.some((each) => each === key) || findKnob(key)?.search?.dependsOnCores === true
 }
 
-/** False if each server has a machine of its own, its CPU limit, or the cores that the hardware profile states. */
+/** Whether the test servers compete for CPU time. They do not if each has its own machine or its CPU limit, or if the stated cores fit. */
 export function sharesCores(plan: RunPlan, cores: number): boolean {
   const servers = serversPerMachine(plan)
   if (plan.hosts !== undefined && servers === 1) return false
-  if (appliedCores(plan) !== null && cpuLimitObstacle(plan, { cores, canThrottle: true }) === null) return false
-  const stated = plan.hardware?.cores ?? null
+  if (isThrottled(plan, cores)) return false
+  const stated = plan.cores?.count ?? plan.hardware?.cores ?? null
   return stated === null || cores < servers * stated + (plan.hosts === undefined ? plan.generators : 0)
+}
+
+/**
+ * Whether each test server can use exactly the cores of the user's servers. A processor count is not enough: it sizes the thread pools,
+ * but the threads still run on all cores of the machine.
+ *
+ * @param cores of the machine that runs the test servers
+ */
+export function hasServerCores(plan: RunPlan, cores: number): boolean {
+  if (plan.hosts !== undefined) return serversPerMachine(plan) === 1 && (plan.cores?.count ?? cores) === cores
+  return isThrottled(plan, cores) && (plan.cpuLimit?.cores ?? 0) <= (plan.runtime?.pinnedCores?.count ?? Infinity)
+}
+
+function isThrottled(plan: RunPlan, cores: number): boolean {
+  return appliedCores(plan) !== null && cpuLimitObstacle(plan, { cores, canThrottle: true }) === null
 }
 
 /** @param cores of this machine */
 export function sharedCoresGaps(plan: RunPlan, cores: number): readonly PlanGap[] {
-  if (!sharesCores(plan, cores)) return []
+  if (plan.hosts === undefined ? hasServerCores(plan, cores) : !sharesCores(plan, cores)) return []
   const ofJvm = OF_JVM.flatMap((key) => {
     const value = plan.apache?.jvm?.[key]
     return value === undefined ? [] : { key, value, origin: plan.apache?.collectorFrom ?? 'the JVM' }

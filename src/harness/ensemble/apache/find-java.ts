@@ -2,6 +2,7 @@ import { execFile, spawnSync } from 'node:child_process'
 import { accessSync, constants } from 'node:fs'
 import { delimiter, join } from 'node:path'
 import { ZktuneError } from '../../../base/kernel/errors.ts'
+import { gather } from '../../../base/kernel/problems.ts'
 
 const ASK_TIMEOUT_MS = 20_000
 const INSTALLS: Partial<Record<NodeJS.Platform, string>> = {
@@ -46,6 +47,19 @@ export function javaAccepts(words: readonly string[], environment: NodeJS.Proces
     if (error instanceof ZktuneError) return true
     throw error
   }
+}
+
+const majorsByPath = new Map<string, number | null>()
+
+/** The major release of the Java that starts test servers; null without a working Java, which the start of a server reports. */
+export function installedJavaMajor(environment: NodeJS.ProcessEnv): number | null {
+  const path = gather([], () => pathOfJava(environment))
+  if (path === null) return null
+  if (!majorsByPath.has(path)) {
+    const { stderr, stdout } = spawnSync(path, ['-version'], { timeout: ASK_TIMEOUT_MS, env: environment })
+    majorsByPath.set(path, versionOfJava(`${String(stderr)}${String(stdout)}`)?.major ?? null)
+  }
+  return majorsByPath.get(path) ?? null
 }
 
 /** Before Java 15, these two collectors are experimental. */

@@ -28,7 +28,7 @@ import type { Environment } from '../../measure/bench-result.ts'
 import type { DiskResult, ProbedWrites } from '../../measure/disk-probe.ts'
 
 /** Raise it with each change of these messages or of the plan. Builds with the same version of zktune can differ in them. */
-export const AGENT_PROTOCOL = 7
+export const AGENT_PROTOCOL = 8
 
 export interface AgentHello {
   readonly kind: 'zktune-agent'

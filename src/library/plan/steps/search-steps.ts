@@ -6,12 +6,11 @@ import { collectorOn } from '../../../config/profile/collector.ts'
 import { withLiftedCpuLimit } from '../../../config/profile/cpu-limit.ts'
 import { withCalibration } from '../../../config/profile/full-load.ts'
 import { withGaps, withRemarkedGap } from '../../../config/profile/gaps/plan-gaps.ts'
-import { isJvmKey, largestHeapMiB, withJvmOption } from '../../../config/profile/jvm-options.ts'
+import { largestHeapMiB, withJvmOption } from '../../../config/profile/jvm-options.ts'
 import { byFlag } from '../../../config/profile/origin.ts'
 import { withoutLayout } from '../../../config/profile/plan-layout.ts'
-import { overlaidPlan } from '../../../config/profile/plan-overlay.ts'
+import { overlaidPlan, editedPlan } from '../../../config/profile/plan-overlay.ts'
 import type { RunPlan } from '../../../config/profile/plan.ts'
-import { plannedSetting } from '../../../config/profile/planned-setting.ts'
 import { PRODUCTION_PROFILE } from '../../../config/profile/production-profiles.ts'
 import { raisedConnectionLimit } from '../../../config/sizing/connections.ts'
 import { isProductionCrowded, sessionsOfOneServer } from '../../../harness/measure/session-room.ts'
@@ -22,7 +21,13 @@ const BEGUN_WITHOUT_LIMIT = { because: 'this search began without it', mend: 'St
 
 /** New trials must be comparable with those in the journal. */
 export function keepResumedCores(plan: RunPlan, { search }: StepInputs): RunPlan {
-  return search?.resumed?.hasCpuLimit === false ? withLiftedCpuLimit(plan, BEGUN_WITHOUT_LIMIT) : plan
+  const { hasCpuLimit = true, seesServerCores = true } = search?.resumed ?? {}
+  const kept = { ...(hasCpuLimit ? plan : withLiftedCpuLimit(plan, BEGUN_WITHOUT_LIMIT)) }
+  if (!seesServerCores) {
+    delete kept.cores
+    delete kept.runtime
+  }
+  return kept
 }
 
 /** With a heap that is too small for the data, no trial would show anything else. */
@@ -78,10 +83,8 @@ export function fitSearchSpace(plan: RunPlan, { trials }: StepInputs): RunPlan {
   const { pins, variesSize, mostServers } = trials
   // Ensembles of other sizes have no originals, so a fair comparison makes all servers alike.
   const alike = variesSize ? withoutLayout(plan) : plan
-  const others = plan.settings.filter(({ key }) => !pins.some((pin) => pin.key === key))
-  const own = pins.flatMap(({ key, value }) => (isJvmKey(key) ? [] : [plannedSetting(key, value, byFlag('--pin'))]))
-  const started = pins.reduce((each, { key, value }) => (isJvmKey(key) ? withJvmOption(each, key, value) : each), alike)
-  return fittedHere({ ...started, settings: [...others, ...own] }, mostServers)
+  const values = Object.fromEntries(pins.map(({ key, value }) => [key, value]))
+  return fittedHere(editedPlan(alike, values, byFlag('--pin')), mostServers)
 }
 
 export function chooseTrialLoad(plan: RunPlan, { trials }: StepInputs): RunPlan {

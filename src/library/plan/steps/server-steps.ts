@@ -18,6 +18,7 @@ import { WORDS_KEY } from '../../../config/deployment/four-letter-words.ts'
 import { DEFAULT_PROFILES } from '../../../config/profile/profile.ts'
 import { assignedSettings } from '../plan-source.ts'
 import type { StepInputs } from './step.ts'
+import { installedJavaMajor } from '../../../harness/ensemble/apache/find-java.ts'
 
 const NO_MEASUREMENT = {
   because: 'only a measurement of speed applies it',
@@ -76,6 +77,22 @@ export function chooseInstallation(plan: RunPlan, { flags, release = null }: Ste
   }
   if (warning === null) return chosen
   return withRemarkedGap(chosen, { kind: 'stand-in', key: RELEASE_KEY, value: wanted.version }, warning)
+}
+
+/** The default collector of the user's release is applied, but the compiler and the collectors themselves differ between releases. */
+export function reportOtherJava(plan: RunPlan): RunPlan {
+  const java = plan.runtime?.java
+  if (java === undefined) return plan
+  const about = { kind: 'stand-in', key: 'Java', value: String(java.major), where: java.origin } as const
+  const yours = `your servers run Java ${java.major}`
+  if (plan.hosts !== undefined) {
+    const what = `${yours}, and the test servers use the Java of their hosts`
+    return withGaps(plan, [{ ...about, what, mend: `Check that the hosts have Java ${java.major}.` }])
+  }
+  const installed = installedJavaMajor(process.env)
+  if (installed === null || installed === java.major) return plan
+  const what = `${yours}, but the test servers run Java ${installed}`
+  return withGaps(plan, [{ ...about, what, mend: `Set JAVA_HOME to an installation of Java ${java.major}.` }])
 }
 
 export function checkProvider(plan: RunPlan): RunPlan {

@@ -62,6 +62,7 @@ interface ResumedPlan {
   readonly jvm: PlannedJvm | undefined
   readonly heapBytes: number | null | undefined
   readonly hasCpuLimit: boolean
+  readonly seesServerCores: boolean
 }
 
 /** The decisions of `recommend` that follow from its search space and its objective. */

@@ -12,7 +12,7 @@ import { ServerView } from '../../../config/deployment/server-view.ts'
 import { stated } from '../../../config/production/production.ts'
 import { largestCpuLimit } from '../../../config/profile/cpu-limit.ts'
 import { gapsOf } from '../../../config/profile/gaps/plan-gaps.ts'
-import { sharesCores } from '../../../config/profile/gaps/shared-cores.ts'
+import { hasServerCores } from '../../../config/profile/gaps/shared-cores.ts'
 import { isJvmKey, jvmOptionOf, largestHeapMiB } from '../../../config/profile/jvm-options.ts'
 import type { RunPlan } from '../../../config/profile/plan.ts'
 import { snapshotBytesOf } from '../../../config/profile/state-fit.ts'
@@ -35,6 +35,7 @@ import { candidateOf, NEEDS_APACHE, type Candidate } from './candidate.ts'
 import { withCostsOfEdits } from './consent.ts'
 import type { EnsembleFacts } from './known-change.ts'
 import { KNOWN_CHANGES } from './known-changes.ts'
+import { coresWithFraction } from '../../../config/profile/server-cores.ts'
 
 export interface FittingOptions {
   /** The release that will use the recommended files. */
@@ -209,7 +210,8 @@ function factsOf(plan: RunPlan, { syncMs, server, release, host }: FittingOption
     valueOf,
     knows: (key) => isKnownTo(key, release),
     cpuLimit: (server && cpuLimitOf(server))?.cores ?? null,
-    hasOwnCores: !sharesCores(plan, host.cores),
+    serverCores: coresWithFraction(plan) ?? (server && cpuLimitOf(server))?.cores ?? null,
+    hasOwnCores: hasServerCores(plan, host.cores),
     largestCpuLimit: largestCpuLimit(plan, { ...host, canThrottle: true }),
     largestHeapMiB: largestHeapMiB(plan, host),
     workload,
@@ -222,7 +224,7 @@ function factsOf(plan: RunPlan, { syncMs, server, release, host }: FittingOption
     watches,
     watchesPerPath: watchesPerServer / Math.max(1, full?.watchedPaths ?? 0),
     usesAddWatch: (full?.persistentWatches ?? 0) + (full?.treeWatchers ?? 0) > 0,
-    java: java === undefined ? null : Number(java),
+    java: plan.runtime?.java?.major ?? (java === undefined ? null : Number(java)),
     longestStallMs: Math.max(production?.longestPauseMs?.value ?? 0, production?.longestSyncMs?.value ?? 0),
     production: production ?? {},
     transactionBytes: transactionBytesIn(

@@ -90,7 +90,9 @@ export interface EnsembleFacts {
   readonly knows: (key: string) => boolean
   /** The CPU limit of each server in the user's files, in cores; null: none is known. */
   readonly cpuLimit: number | null
-  /** The test servers have the cores of the user's servers: their hosts, or their stated hardware. */
+  /** The cores of each server from any input, such as a limit, a hardware profile or production; null: unknown. */
+  readonly serverCores: number | null
+  /** The test servers have the cores of the user's servers: their hosts, or their CPU limit. */
   readonly hasOwnCores: boolean
   /** The largest CPU limit and heap that a trial can have. */
   readonly largestCpuLimit: number

@@ -144,13 +144,13 @@ export function withoutWorkers({ voters, knows }: EnsembleFacts): Values {
   return voters > 1 ? { 'commitProcessor.numWorkerThreads': '0', ...(knows(batch) && { [batch]: '10' }) } : null
 }
 
-/** A CPU limit answers the question about the cores, and so do trials on the user's own. */
-export function reviewWorkers({ cpuLimit, hasOwnCores }: EnsembleFacts): Review {
+/** Few known cores answer the question, and so do trials that had the cores of the user's servers. */
+export function reviewWorkers({ serverCores, hasOwnCores }: EnsembleFacts): Review {
   const answered = { cost: 'a slow read delays the other requests', question: COST_QUESTION }
-  if (cpuLimit !== null && cpuLimit <= FEW_CORES)
-    return { ...answered, answer: `Each server has only ${cpuLimitText(cpuLimit)}.` }
+  if (serverCores !== null && serverCores <= FEW_CORES)
+    return { ...answered, answer: `Each server has only ${cpuLimitText(serverCores)}.` }
   if (hasOwnCores) return { ...answered, answer: 'The trials had the cores of your servers.' }
-  return cpuLimit === null ? {} : { question: `Have you measured the reads with your ${cpuLimitText(cpuLimit)}?` }
+  return serverCores === null ? {} : { question: `Have you measured the reads with your ${cpuLimitText(serverCores)}?` }
 }
 
 export function largerHeap({ valueOf, largestHeapMiB }: EnsembleFacts): Values {

@@ -2,7 +2,7 @@
  * Knobs that a search leaves as they are, unless `--knobs` names them. Cores cannot be emulated, so the best number of threads on shared
  * cores says little about the user's servers. If such a knob varied, all other gains would also be measured on top of it.
  */
-import { dependsOnCores, sharesCores } from '../../../config/profile/gaps/shared-cores.ts'
+import { dependsOnCores, sharesCores, hasServerCores } from '../../../config/profile/gaps/shared-cores.ts'
 import type { RunPlan } from '../../../config/profile/plan.ts'
 import type { SettingValues } from '../facts/settings.ts'
 import type { PlanChoice } from './plan-choice.ts'
@@ -19,6 +19,8 @@ export interface HeldMembers {
 
 export const FOR_COMPARE = 'the servers share their cores here, so measure it with zktune compare'
 const ON_SHARED_CORES = 'its effect depends on the cores, which the servers share here; add it with --knobs'
+const ON_OTHER_CORES =
+  'its effect depends on the cores, and the test servers can use other cores than yours; add it with --knobs'
 const OTHER_JVMS = 'each value needs other JVMs and their warm-up; add it with --knobs'
 const SILENT_LEADER =
   'with no, the leader of Apache ZooKeeper tells neither its counters nor its tree, so no rehearsal can check it'
@@ -47,15 +49,16 @@ export function isOfMembersOnSharedCores({ key, words, apply }: PlanChoice, plan
 
 export function withoutHeldKnobs(whole: SearchSpace, plan: RunPlan, options: HoldOptions): HeldSpace {
   const { cores, asked, keepsJvms, promising } = options
+  const onOtherCores = sharesCores(plan, cores) ? ON_SHARED_CORES : ON_OTHER_CORES
   const reasonFor = (key: string): string | null => {
     if (asked.includes(key)) return null
     if (key === 'leaderServes' && plan.engine === 'apache') return SILENT_LEADER
     if (key === 'leaderServes' && sharesCores(plan, cores)) return FOR_COMPARE
-    if (dependsOnCores(key) && sharesCores(plan, cores)) return ON_SHARED_CORES
+    if (dependsOnCores(key) && !hasServerCores(plan, cores)) return onOtherCores
     return keepsJvms && NEEDS_OTHER_JVMS.includes(key) ? OTHER_JVMS : null
   }
   const isSearched = ({ key }: { readonly key: string }): boolean => reasonFor(key) === null
-  const shared = whole.dimensions.filter(({ key }) => reasonFor(key) === ON_SHARED_CORES)
+  const shared = whole.dimensions.filter(({ key }) => reasonFor(key) === onOtherCores)
   const defaults = Object.fromEntries(shared.map(({ key, start, fallback }) => [key, fallback ?? start]))
   const changes = [defaults, ...promising].map((change) =>
     Object.entries(change).filter(([key, text]) => shared.some((each) => each.key === key && each.start !== text)),

@@ -76,8 +76,12 @@ export interface SpaceOptions {
   readonly memoryBytes?: number
 }
 
-/** @throws InvalidInput with every unknown knob, every unsafe one that was not allowed, and every invalid pin */
-export function searchSpaceOf(plan: RunPlan, options: SpaceOptions, cores: number): SearchSpace {
+/**
+ * @param machineCores count only if the cores of the user's servers are unknown
+ * @throws InvalidInput with every unknown knob, every unsafe one that was not allowed, and every invalid pin
+ */
+export function searchSpaceOf(plan: RunPlan, options: SpaceOptions, machineCores: number): SearchSpace {
+  const cores = plan.cores?.count ?? machineCores
   const problems: Problem[] = []
   checkNames('--knobs', options.knobs ?? [], problems)
   checkNames('--allow-unsafe', options.allowUnsafe, problems)

@@ -1,11 +1,10 @@
-import { CORES_KEY } from '../../../config/deployment/limit-edits.ts'
-import { CORES } from '../../../config/profile/cpu-limit.ts'
-import { isJvmKey, withJvmOption } from '../../../config/profile/jvm-options.ts'
 import { overlaidPlan } from '../../../config/profile/plan-overlay.ts'
 import type { RunPlan } from '../../../config/profile/plan.ts'
 import type { SettingValues } from '../facts/settings.ts'
 import { changedKeys, type Configuration } from '../space/configuration-space.ts'
 import { chosenPlan, type PlanChoice } from '../space/plan-choice.ts'
+import { dependsOnCores } from '../../../config/profile/gaps/shared-cores.ts'
+import { defaultText } from '../../../config/catalogue/catalogue.ts'
 
 /** The starting plan of a tuning, and the choices besides settings that a configuration may change. */
 export interface StartingPlan {
@@ -29,17 +28,20 @@ export function configuredPlan(
   const isChoice = (key: string): boolean => choices.some((choice) => choice.key === key)
   const booted = chosenPlan(plan, choices, (key) => (changed.includes(key) ? configuration.get(key) : undefined))
   const overlay = changed.filter((key) => !isChoice(key)).map((key) => [key, configuration.get(key) ?? ''] as const)
-  return overlaidPlan(booted, Object.fromEntries(overlay), origin)
+  return overlaidPlan(booted, editsOf(plan, Object.fromEntries(overlay)), origin)
 }
 
 /** @param values of settings and JVM options, by key. An empty text removes a setting */
 export function withSettings(plan: RunPlan, values: Readonly<Record<string, string>>): RunPlan {
-  return Object.entries(values).reduce(
-    (changed, [key, text]) =>
-      isJvmKey(key)
-        ? withJvmOption(changed, key, text)
-        : overlaidPlan(changed, { [key === CORES_KEY ? CORES : key]: text === '' ? null : text }, 'recommend'),
-    plan,
+  return Object.keys(values).length === 0 ? plan : overlaidPlan(plan, editsOf(plan, values), 'recommend')
+}
+
+/** A thread count that equals its default stands for a removed line, so it must follow a later change of the cores. */
+function editsOf({ cores }: RunPlan, values: SettingValues): Readonly<Record<string, string | null>> {
+  const isDefault = (key: string, text: string): boolean =>
+    cores !== undefined && dependsOnCores(key) && text === defaultText(key, cores.count, () => null)
+  return Object.fromEntries(
+    Object.entries(values).map(([key, text]) => [key, text === '' || isDefault(key, text) ? null : text]),
   )
 }
 

@@ -97,6 +97,8 @@ const LIMITS: Readers<HostFacts> = {
   programAt: THIS_MACHINE,
   memoryBytes: (bytes) => [fact(MEMORY_LIMIT, String(bytes / MIB), { kind: 'memory-limit' })],
   cores: untestable('container.cores', NO_CONTAINERS),
+  pinnedCores: untestable('pinned cores', NO_CONTAINERS),
+  quotaPeriodMs: untestable('period of the CPU quota', NO_CONTAINERS, (ms) => `${ms} ms`),
   openFiles: untestable('container.openFiles', NO_CONTAINERS),
 }
 

@@ -6,8 +6,8 @@ import type { ServerView } from '../../../config/deployment/server-view.ts'
 import { isHarmlessOption } from '../../../config/profile/harmless-options.ts'
 import { HEAP_DEFAULT_MIB } from '../../../config/profile/jvm-options.ts'
 import type { RunPlan, PlannedSetting } from '../../../config/profile/plan.ts'
-import { plannedSetting } from '../../../config/profile/planned-setting.ts'
 import { effectiveOptions, memoryLimitBytes } from './deployment-facts.ts'
+import { editedPlan } from '../../../config/profile/plan-overlay.ts'
 
 const CLASS_KEYS =
   /^(authProvider\..*|serverCnxnFactory|watchManagerName|metricsProvider\.className|audit\.impl\.class|.*\.supplier\.class)$/
@@ -53,10 +53,7 @@ export function testPlan(plan: RunPlan, view: ServerView | null): RunPlan {
 
 /** @param values null removes a setting */
 export function withSettings(plan: RunPlan, values: ReadonlyMap<string, string | null>): RunPlan {
-  const added = [...values].flatMap(([key, value]) =>
-    value === null ? [] : plannedSetting(key, value, { kind: 'step', name: 'rehearsal' }),
-  )
-  return { ...plan, settings: [...plan.settings.filter(({ key }) => !values.has(key)), ...added] }
+  return editedPlan(plan, Object.fromEntries(values), { kind: 'step', name: 'rehearsal' })
 }
 
 export function plannedValue(key: string, { settings }: RunPlan): string | undefined {
