@@ -7,6 +7,23 @@ import path from 'node:path'
  * @returns null when the type is unknown, for example without /proc
  */
 export function fileSystemType(file: string): string | null {
+  return mountOf(file)?.type ?? null
+}
+
+/** The device that contains a path, for people: `/dev/nvme1n1`, or `tmpfs at /dev/shm`; null when it is unknown. */
+export function deviceName(file: string): string | null {
+  const mount = mountOf(file)
+  if (mount === null) return null
+  return mount.source.includes('/') ? mount.source : `${mount.type} at ${mount.point}`
+}
+
+interface Mount {
+  readonly point: string
+  readonly type: string
+  readonly source: string
+}
+
+function mountOf(file: string): Mount | null {
   let mountTable: string
   try {
     mountTable = fs.readFileSync('/proc/self/mountinfo', 'utf8')
@@ -16,7 +33,7 @@ export function fileSystemType(file: string): string | null {
   let existing = path.resolve(file)
   while (!fs.existsSync(existing) && existing !== path.dirname(existing)) existing = path.dirname(existing)
   try {
-    return fileSystemTypeIn(mountTable, fs.realpathSync(existing))
+    return mountIn(mountTable, fs.realpathSync(existing))
   } catch {
     return null // removed in the meantime, or not accessible
   }
@@ -24,25 +41,22 @@ export function fileSystemType(file: string): string | null {
 
 /**
  * @param mountTable content of /proc/self/mountinfo. Source: proc_pid_mountinfo(5): field 5 is the mount point, the
- * type follows the separator `-`
+ * type and the source follow the separator `-`
  * @param realPath absolute, without symbolic links
  */
-export function fileSystemTypeIn(mountTable: string, realPath: string): string | null {
-  let longest = -1
-  let type: string | null = null
+export function mountIn(mountTable: string, realPath: string): Mount | null {
+  let mount: Mount | null = null
   for (const line of mountTable.split('\n')) {
     const fields = line.split(' ')
     const mountPoint = unescapeOctal(fields[4] ?? '')
-    const found = fields[fields.indexOf('-', 6) + 1]
-    if (mountPoint === '' || found === undefined || fields.indexOf('-', 6) === -1) continue
+    const [type, source = ''] = fields.slice(fields.indexOf('-', 6) + 1)
+    if (mountPoint === '' || type === undefined || fields.indexOf('-', 6) === -1) continue
     const isBelow = mountPoint === '/' || realPath === mountPoint || realPath.startsWith(`${mountPoint}/`)
     // A later mount on the same mount point hides the earlier one.
-    if (isBelow && mountPoint.length >= longest) {
-      longest = mountPoint.length
-      type = found
-    }
+    if (isBelow && mountPoint.length >= (mount?.point.length ?? 0))
+      mount = { point: mountPoint, type, source: unescapeOctal(source) }
   }
-  return type
+  return mount
 }
 
 /** The mount table escapes space, tab, newline and backslash in octal, `\040` for example. */

@@ -4,6 +4,7 @@ import { isMemberKey, readMembers } from '../zoocfg/members.ts'
 import type { Members } from '../zoocfg/members.ts'
 import { QUORUM_KEY, quorumRuleOf } from '../zoocfg/quorum-rule.ts'
 import type { CountedQuorum } from '../zoocfg/quorum-rule.ts'
+import type { Problem } from '../../base/kernel/problems.ts'
 
 interface LocalSize {
   readonly voters: number
@@ -22,6 +23,14 @@ export function groupSettings(members: Members, settings: ReadonlyMap<string, Se
   })
 }
 
+/** Apache starts a single voter with observers only if the file has `standaloneEnabled=false`. */
+export function loneVoterProblems({ voters, observers }: LocalSize, where: string): readonly Problem[] {
+  if (voters !== 1 || observers === 0) return []
+  const what = `there ${observers === 1 ? 'is 1 observer' : `are ${observers} observers`}, but only one voter, which starts in standalone mode`
+  const mend = 'Use at least two voters, or a zoo.cfg with standaloneEnabled=false.'
+  return [{ code: 'BadConfigValue', where, what, mend }]
+}
+
 /** Checks that groups and quorums fit the size of the ensemble. */
 export function checkLocalMembers(
   { voters, observers }: LocalSize,
@@ -30,11 +39,6 @@ export function checkLocalMembers(
   where: string,
   findings: Findings,
 ): void {
-  if (voters === 1 && observers > 0) {
-    const what = `there are ${observers} observers, but only one voter, which zktune runs in standalone mode`
-    findings.problems.push({ code: 'BadConfigValue', where, what, mend: 'Use at least two voters.' })
-    return
-  }
   const lines = new Map<string, Setting>([...settings].filter(([key]) => isMemberKey(key)))
   for (let id = 1; id <= voters + observers; id++) {
     const key = `server.${id}`

@@ -9,7 +9,7 @@ import type { HostsFile } from './hosts-file.ts'
 import type { ProfileLibrary } from './library.ts'
 import { plannedLinks } from './links.ts'
 import { checkCountable, checkDetail } from './load/check-detail.ts'
-import { checkLocalMembers } from './local-members.ts'
+import { checkLocalMembers, loneVoterProblems } from './local-members.ts'
 import { BY_DEFAULT, byAll, byFlag, originText, plannedOrigins } from './origin.ts'
 import { withTlsPort } from './placement.ts'
 import { readFlags, usualDurationMsOf } from './plan-flags.ts'
@@ -132,6 +132,10 @@ export function planOf(inputs: PlanInputs): RunPlan {
   throwProblems(problems)
 
   const settings = checkTogether(layers, setsEnsemble ? cfg.file : null, problems)
+  if (cfg?.settings.get('standaloneEnabled')?.value.trim().toLowerCase() !== 'false') {
+    const size = { voters: layers.voters.value, observers: layers.observers.value }
+    problems.push(...loneVoterProblems(size, setsEnsemble ? cfg.file : originText(layers.voters.origin)))
+  }
   const last = chosen.findLast(({ profile }) => profile.concern === 'workload')
   const workloadFile = last?.isOwn === true ? last.profile.file : null
   const isRecordedLoad = recorded.includes('workload') && flags.load.value.kind === 'capacity'
@@ -305,12 +309,12 @@ function checkTogether(layers: PlanLayers, ensembleFile: string | null, problems
     remarks: layers.remarks,
   })
   const between = layers.settings.get('sslQuorum')
-  if (layers.voters.value === 1 && between !== undefined && settings.peers.tls !== null) {
+  if (size.voters + size.observers === 1 && between !== undefined && settings.peers.tls !== null) {
     const what = 'TLS between servers has no effect, because there is only one server'
     const mend = 'Use a cluster profile with several servers, for example small-cluster.'
     layers.remarks.push({ kind: 'members', key: between.key, where: between.where, what, mend })
   }
-  if (layers.voters.value > 1) {
+  if (size.voters + size.observers > 1) {
     const where = ensembleFile ?? originText(layers.voters.origin)
     const missing = (key: string, value: number): Problem => ({
       code: 'BadConfigValue',

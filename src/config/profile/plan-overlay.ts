@@ -104,7 +104,7 @@ function checkTogether(plan: RunPlan, settings: readonly PlannedSetting[], findi
   })
   const size = { voters: plan.voters, observers: plan.observers }
   checkLocalMembers(size, cluster.quorum, byKey, plan.origins.voters, { problems: findings.problems, remarks: [] })
-  if (plan.voters === 1) return
+  if (plan.voters + plan.observers === 1) return
   const needed = { initLimit: cluster.initLimitTicks, syncLimit: cluster.syncLimitTicks }
   for (const [key, value] of Object.entries(needed)) {
     if (value !== null) continue

@@ -247,7 +247,7 @@ interface PlannedClients {
 export type ProtectionGap =
   /** The servers offer it, and the clients of the run do without it. With `profile`, they use it. */
   | { readonly kind: 'unused-tls' | 'unused-login'; readonly profile: string }
-  /** The run has logins with passwords. `unread-logins`: the JAAS file is elsewhere, and may use Kerberos. */
+  /** The run has no logins with Kerberos, at most with passwords. `unread-logins`: the JAAS file is elsewhere, and may use Kerberos. */
   | { readonly kind: 'replaced-kerberos' | 'unread-logins' }
 
 /** The release of the user's servers. */

@@ -18,10 +18,13 @@ export function withProtectionGaps(plan: RunPlan, server: DeployedServer | null,
   const gaps: ProtectionGap[] = []
   if (tls === 'none' && offersTls(view))
     gaps.push({ kind: 'unused-tls', profile: requiresCertificate(view) ? 'mtls-client' : 'tls-client' })
-  if (auth !== 'sasl' && hasSasl(view)) gaps.push({ kind: 'unused-login', profile: 'sasl-client' })
+  // A profile would measure logins with passwords, so it is no fix for Kerberos.
+  if (auth !== 'sasl' && hasSasl(view) && mechanism !== 'kerberos')
+    gaps.push({ kind: 'unused-login', profile: 'sasl-client' })
   const hasOwnLogins = hasSasl(view) || view.written(JAAS_KEY) !== null
-  if (mechanism !== 'passwords' && (hasPeerLogins || (auth === 'sasl' && hasOwnLogins)))
-    gaps.push({ kind: mechanism === 'kerberos' ? 'replaced-kerberos' : 'unread-logins' })
+  if (mechanism === 'kerberos') gaps.push({ kind: 'replaced-kerberos' })
+  if (mechanism === 'unknown' && (hasPeerLogins || (auth === 'sasl' && hasOwnLogins)))
+    gaps.push({ kind: 'unread-logins' })
   if (gaps.length === 0) return plan
   const where = plan.named?.config ?? server.file
   return withGaps(

@@ -58,6 +58,7 @@ export function serverConfig(
     ...commonLines(paths, own, paths.id - 1, settings),
     ...clientLines(own, tls),
     ...(peers === null ? [] : storeLines('ssl.quorum', peers)),
+    ...(voters === 1 && ports.length > 1 ? [{ key: 'standaloneEnabled', value: 'false' }] : []),
     ...(ports.length === 1 ? [] : ports.map((peer, index) => memberLine(peer, index, voters, tls === null))),
   ])
 }

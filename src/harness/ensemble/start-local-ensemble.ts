@@ -26,11 +26,11 @@ export async function startLocalEnsemble(
   const observers = options.observers ?? 0
   const replicas = voters + observers
   const isNumber = Number.isInteger(voters) && Number.isInteger(observers) && voters >= 1 && observers >= 0
-  if (!isNumber || replicas > SERVERS_MAX || (voters === 1 && observers > 0)) {
+  if (!isNumber || replicas > SERVERS_MAX) {
     throw new ZktuneError('BadConfigValue', {
       where: 'replicas',
       what: `an ensemble cannot have ${voters} voters and ${observers} observers`,
-      mend: `Use 1 to ${SERVERS_MAX} servers, typically 3 or 5 voters. Observers require at least two voters.`,
+      mend: `Use 1 to ${SERVERS_MAX} servers, typically 3 or 5 voters.`,
     })
   }
   const folders = await RunFolders.make({

@@ -1,6 +1,6 @@
 import { statSync } from 'node:fs'
 import os from 'node:os'
-import { fileSystemType } from '../../base/io/file-system-type.ts'
+import { fileSystemType, deviceName } from '../../base/io/file-system-type.ts'
 import { exactCores, usableMemoryBytes } from '../../base/io/machine-room.ts'
 import { ownVersion } from '../../base/io/own-version.ts'
 import type { RunPlan } from '../../config/profile/plan.ts'
@@ -37,6 +37,16 @@ export function environmentOf({ dataFolder, logFolder }: DataFolders): Omit<Envi
     logFileSystem: fileSystemType(logFolder ?? dataFolder),
     isLogApart: logFolder === null ? null : isOnOtherDevice(dataFolder, logFolder),
   }
+}
+
+/** The device on which the test servers write their log; null if it is unknown, or on another machine. */
+export function logDeviceOf(plan: RunPlan): string | null {
+  if (plan.remote !== null || plan.hosts !== undefined) return null
+  const { dataFolder, logFolder } = foldersOf(plan)
+  const folder = logFolder ?? dataFolder
+  // Systems without a mount table tell only a number.
+  const number = statSync(folder, { throwIfNoEntry: false })?.dev
+  return deviceName(folder) ?? (number === undefined ? null : `device ${number}`)
 }
 
 /** @returns null when a folder cannot be read */

@@ -11,6 +11,6 @@ const SESSION_TICKS_MAX = 20
 export function shortestTimeoutMs(plan: RunPlan): number {
   const tickMs = tickTimeMs(plan)
   const statedMs = Number(settingOf(plan, 'maxSessionTimeout'))
-  const silenceMs = plan.voters === 1 ? Infinity : tickMs * ticksOf(plan, 'syncLimit')
+  const silenceMs = plan.voters + plan.observers === 1 ? Infinity : tickMs * ticksOf(plan, 'syncLimit')
   return Math.min(SESSION_TIMEOUT_MS, statedMs > 0 ? statedMs : SESSION_TICKS_MAX * tickMs, silenceMs)
 }

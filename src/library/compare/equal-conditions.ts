@@ -1,11 +1,25 @@
-/** If one side must run without a part of its deployment, the other sides must not pay for that part. */
+/** The changes to a side that depend on the other sides. If one must run without a part of its deployment, the others must not pay for that part. */
 import type { Problem } from '../../base/kernel/problems.ts'
 import { appliedCores, unappliedCpuLimit, withLiftedCpuLimit } from '../../config/profile/cpu-limit.ts'
 import { providerGapOf, withoutProvider } from '../../config/profile/gaps/withheld-settings.ts'
 import { armDifferences, type Arm } from '../../tools/compare/arm.ts'
+import { BY_DEFAULT, withOrigins } from '../../config/profile/origin.ts'
 
 export function withEqualConditions(arms: readonly Arm[], problems: Problem[]): readonly Arm[] {
-  return withEqualProviders(withEqualLimits(arms), problems)
+  return withEqualProviders(withEqualLimits(withOwnLogDevices(arms)), problems)
+}
+
+/**
+ * If only some sides have a folder of their own for the log, `--log-dir` is the device of that folder. Moving the log of the other sides
+ * too would erase the difference that the user asks about.
+ */
+function withOwnLogDevices(arms: readonly Arm[]): readonly Arm[] {
+  if (!arms.some(({ plan }) => plan.splitsLog)) return arms
+  return arms.map((arm) => {
+    const { plan } = arm
+    if (plan.splitsLog || plan.logParent === null) return arm
+    return { ...arm, plan: withOrigins({ ...plan, logParent: null }, { logParent: BY_DEFAULT }) }
+  })
 }
 
 /** A limit can fit three servers into the machine, and not five. */

@@ -6,7 +6,7 @@ import { findKnob } from '../../config/catalogue/catalogue.ts'
 import { ALL_KNOWN } from '../../config/catalogue/knowledge.ts'
 import { diskValues } from '../../config/profile/hardware-text.ts'
 import { revealedSettings } from '../../config/profile/planned-setting.ts'
-import { plannedDurability } from '../../harness/measure/environment.ts'
+import { plannedDurability, logDeviceOf } from '../../harness/measure/environment.ts'
 import type { RunPlan, PlannedSetting, GapKind, PlanGap } from '../../config/profile/plan.ts'
 import { effectiveValues } from '../../config/explain/effective.ts'
 import { RELEASE_DEFAULT } from '../../config/lint/lint.ts'
@@ -90,13 +90,28 @@ function allDifferences(baseline: Arm, arm: Arm): readonly ArmDifference[] {
   })
   const judged = new Set([one, other].flatMap((view) => effectiveValues(view).map(({ key }) => key)))
   const all = [
-    ...planDifferences(baseline.plan, arm.plan),
+    ...planDifferences(baseline.plan, arm.plan).map((each) => withLogDevices(each, baseline.plan, arm.plan)),
     ...resourceDifferences(baseline.plan, arm.plan).map((each) => ({ ...each, group: 'run', unit: null })),
     ...otherSettings(baseline.plan, arm.plan, judged),
     ...settings,
     ...ofLoad,
   ]
   return arm.plan.engine === 'builtin' ? all.map(withApacheEffect) : all
+}
+
+/** With `--log-dir`, the row of the log says which device each side uses. */
+function withLogDevices(difference: ArmDifference, baseline: RunPlan, arm: RunPlan): ArmDifference {
+  if (difference.key !== 'log' || (baseline.logParent ?? arm.logParent) === null) return difference
+  const [one = null, other = null] = [baseline, arm].map(logDeviceOf)
+  const on = ({ value, from }: ArmValue, device: string | null): ArmValue => ({
+    value: device === null ? value : `${value}, on ${device}`,
+    from,
+  })
+  const effect =
+    one !== null && one === other
+      ? 'Both logs are on the same device, so this does not measure a separate disk. Give --log-dir a folder on another device.'
+      : 'On a device of its own, the log does not wait for the writes of snapshots.'
+  return { ...difference, baseline: on(difference.baseline, one), arm: on(difference.arm, other), effect }
 }
 
 function loadDifferences(baseline: RunPlan, arm: RunPlan): readonly ArmDifference[] {
@@ -342,7 +357,7 @@ const PLAN_PARTS: readonly PlanPart[] = [
       from: origins.logParent,
     }),
     effect:
-      'A log on its own device is faster. Use --log-dir to measure that: the run does not use the paths in the files.',
+      'A log on its own device can be faster. To measure that, add --log-dir with a folder on that device: the run does not use the paths in the files.',
   },
   {
     key: 'durability',

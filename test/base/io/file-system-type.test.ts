@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { fileSystemType, fileSystemTypeIn } from '../../../src/base/io/file-system-type.ts'
+import { fileSystemType, mountIn } from '../../../src/base/io/file-system-type.ts'
 import { has } from '../../support/machine.ts'
 
 const TABLE = [
@@ -13,19 +13,19 @@ const TABLE = [
 ].join('\n')
 
 test('returns the file system of the longest matching mount point', () => {
-  expect(fileSystemTypeIn(TABLE, '/home/user')).toBe('ext4')
-  expect(fileSystemTypeIn(TABLE, '/data')).toBe('xfs')
-  expect(fileSystemTypeIn(TABLE, '/data/zookeeper')).toBe('xfs')
-  expect(fileSystemTypeIn(TABLE, '/database')).toBe('ext4')
-  expect(fileSystemTypeIn(TABLE, '/data/with space/x')).toBe('btrfs')
+  expect(mountIn(TABLE, '/home/user')?.type ?? null).toBe('ext4')
+  expect(mountIn(TABLE, '/data')?.type ?? null).toBe('xfs')
+  expect(mountIn(TABLE, '/data/zookeeper')?.type ?? null).toBe('xfs')
+  expect(mountIn(TABLE, '/database')?.type ?? null).toBe('ext4')
+  expect(mountIn(TABLE, '/data/with space/x')?.type ?? null).toBe('btrfs')
 })
 
 test('prefers the later of two mounts on the same mount point', () => {
-  expect(fileSystemTypeIn(TABLE, '/mnt/x')).toBe('tmpfs')
+  expect(mountIn(TABLE, '/mnt/x')?.type ?? null).toBe('tmpfs')
 })
 
 test('returns null for an empty mount table', () => {
-  expect(fileSystemTypeIn('', '/x')).toBeNull()
+  expect(mountIn('', '/x')?.type ?? null).toBeNull()
 })
 
 test.runIf(has('Linux'))('finds the file system of /proc and of a path that does not exist yet', () => {

@@ -22,7 +22,7 @@ function textsOf(gap: ProtectionGap): Pick<PlanGap, 'key' | 'what' | 'mend'> {
     case 'replaced-kerberos':
       return {
         key: 'Kerberos',
-        what: 'the file uses Kerberos, but the test servers use passwords. The cost of Kerberos is not measured',
+        what: 'Kerberos logins are not measured, because the test servers cannot use Kerberos',
         mend: '',
       }
     case 'unread-logins':

@@ -12,6 +12,7 @@ import type { JvmKey } from '../../../config/profile/planned-jvm.ts'
 import { overlaidPlan } from '../../../config/profile/plan-overlay.ts'
 import { missingHosts } from '../../../config/profile/planned-hosts.ts'
 import type { RunPlan } from '../../../config/profile/plan.ts'
+import { loneVoterProblems } from '../../../config/profile/local-members.ts'
 
 /** Valid names for `--search`. */
 export const SEARCHED_CHOICES = ['size', 'observers', 'security'] as const
@@ -188,6 +189,7 @@ function checkEach(plan: RunPlan, choices: readonly PlanChoice[], problems: Prob
       // A single server cannot have observers. When both are searched, the search excludes that combination.
       const isPair = choices.some((other) => other.key === (key === 'size' ? 'observers' : 'size'))
       if (booted.voters === 1 && booted.observers > 0 && isPair) continue
+      if (key === 'size' || key === 'observers') problems.push(...loneVoterProblems(booted, `--search ${key}=${word}`))
       problems.push(...missingHosts(booted))
       gather(problems, () => overlaidPlan(needed(booted), {}, `--search ${key}=${word}`))
     }

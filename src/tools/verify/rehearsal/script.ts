@@ -167,7 +167,8 @@ function sized(side: DeployedSide): Deployment {
   const isSame = Math.max(1, view.voters.length) === plan.voters && view.observers.length === plan.observers
   if (isSame && view.whyListUnknown === null) return deployment
   const isKept = (key: string): boolean => !isMemberKey(key) && key !== 'dynamicConfigFile'
-  const members = Array.from({ length: plan.voters === 1 ? 0 : plan.voters + plan.observers }, (_, index) => ({
+  const servers = plan.voters + plan.observers
+  const members = Array.from({ length: servers === 1 ? 0 : servers }, (_, index) => ({
     key: `server.${index + 1}`,
     value: `server-${index + 1}.invalid:2888:3888${index < plan.voters ? '' : ':observer'}`,
   }))
