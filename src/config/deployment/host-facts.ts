@@ -23,6 +23,8 @@ export interface FolderFacts {
 
 /** Null fields are unknown; rules that need them report nothing. */
 export interface HostFacts extends CpuPlacement {
+  /** The user has stated these facts, and zktune has not read them on this machine. */
+  readonly isStated?: true
   readonly dataDir: FolderFacts | null
   readonly dataLogDir: FolderFacts | null
   /** The smaller of the machine's memory and the cgroup limit. */

@@ -62,7 +62,8 @@ export function variableEdit(server: DeployedServer, name: string, change: NewTe
   if (value === null) return impossible(`${name} takes the old value from another variable`)
   // YAML would take a bare number or `true` for another type than text.
   const isBare = /^\d+$/.test(value) ? /^\d+$/.test(written) : 'word' in change && change.old !== null
-  const needsQuotes = slot.needsQuotes && !isBare
+  // An empty value without quotes is null, which Compose replaces with a variable of the shell.
+  const needsQuotes = slot.needsQuotes && (!isBare || value === '')
   if (needsQuotes && /["\\]/.test(value)) return impossible(`the value would need escapes in ${name}`)
   return { kind: 'text', file, start: slot.start, end: slot.end, text: needsQuotes ? `"${value}"` : value }
 }

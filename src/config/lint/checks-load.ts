@@ -36,8 +36,9 @@ export const LOAD_CHECKS: Checks = {
       : null
   }),
   'threads-above-cores': function* (server) {
-    const cores = server.files.host?.cores ?? null
-    if (cores === null) return
+    const { host } = server.files
+    const cores = Math.min(host?.cores ?? Infinity, host?.pinnedCores ?? Infinity)
+    if (cores === Infinity) return
     for (const [key, factor] of server.each([
       ['nio.numWorkerThreads', 4],
       ['commitProcessor.numWorkerThreads', 2],

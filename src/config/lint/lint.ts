@@ -96,7 +96,11 @@ export function lintConclusions(
 /** The facts about a container come from its own description. */
 function isOnThisMachine({ host, made, environment }: DeployedServer): boolean {
   return (
-    host !== undefined && host !== null && made === undefined && (environment === undefined || host.dataDir !== null)
+    host !== undefined &&
+    host !== null &&
+    host.isStated !== true &&
+    made === undefined &&
+    (environment === undefined || host.dataDir !== null)
   )
 }
 

@@ -18,6 +18,7 @@ import { withDerivedCores } from './server-cores.ts'
 import { withDerivedCollector } from './collector.ts'
 import { originText } from './origin.ts'
 import { CORES_KEY } from '../deployment/limit-edits.ts'
+import { fitsMemory, memoryFor } from '../sizing/memory.ts'
 
 /**
  * Values by key: settings, JVM options such as `jvm.heapMiB`, and the CPU limit as `cores` or `container.cores`. Null removes a value,
@@ -33,12 +34,13 @@ export function editedPlan(plan: RunPlan, edits: PlanEdits, origin: Origin): Run
   const settings = new Map(plan.settings.map((setting) => [setting.key, setting]))
   let edited = plan
   for (const [key, value] of Object.entries(edits)) {
-    if (isJvmKey(key)) edited = withJvmOption(edited, key, value)
+    if (key === 'jvm.heapMiB') edited = withMemoryForHeap(withJvmOption(edited, key, value))
+    else if (isJvmKey(key)) edited = withJvmOption(edited, key, value)
     else if (isCpuLimit(key)) edited = withDerivedCores(withCpuLimit(edited, limitOf(value, originText(origin))))
     else if (value === null) settings.delete(key)
     else settings.set(key, plannedSetting(key, value, origin))
   }
-  const affectsCollector = Object.keys(edits).some((key) => isCpuLimit(key) || key === 'jvm.collector')
+  const affectsCollector = edited.runtime !== plan.runtime || Object.keys(edits).some(isCpuLimit)
   return {
     ...(affectsCollector ? withDerivedCollector(edited) : edited),
     settings: [...settings.values()],
@@ -74,6 +76,15 @@ export function overlaidPlan(plan: RunPlan, edits: PlanEdits, step: string): Run
   checkTogether(plan, revealedSettings(edited.settings), findings)
   throwProblems(problems)
   return { ...edited, remarks: [...plan.remarks, ...findings.remarks.map(shownFacts)] }
+}
+
+/** A recommendation raises the memory limit together with a heap that does not fit into it. */
+function withMemoryForHeap(plan: RunPlan): RunPlan {
+  const { runtime, apache } = plan
+  const heapBytes = apache?.heapBytes ?? null
+  if (runtime?.memoryBytes === undefined || heapBytes === null || fitsMemory(heapBytes, runtime.memoryBytes))
+    return plan
+  return { ...plan, runtime: { ...runtime, memoryBytes: memoryFor(heapBytes) } }
 }
 
 function isCpuLimit(key: string): boolean {

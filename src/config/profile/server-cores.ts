@@ -6,23 +6,34 @@ import { SET } from './assignments.ts'
 import { PROCESSOR_COUNT } from './cpu-limit.ts'
 import type { PlannedCores, PlannedRuntime, RunPlan } from './plan.ts'
 import { PRODUCTION_PROFILE } from './production-profiles.ts'
+import { cpuLimitOf } from '../deployment/cpu-limit.ts'
+import type { Production } from '../production/production.ts'
+
+type CoreSources = { readonly [Key in 'runtime' | 'cpuLimit' | 'hardware' | 'production']?: RunPlan[Key] | undefined }
 
 /** Adds the facts of the user's files and of production, and derives the cores. */
 export function withRuntime(plan: RunPlan, server: DeployedServer | null): RunPlan {
   if (plan.remote !== null) return plan
-  const origin = server?.container?.file ?? server?.unit?.file ?? ''
-  const { pinnedCores, memoryBytes = null } = server?.host ?? {}
-  const option = server?.jvm?.options.findLast(({ shown }) => optionName(shown) === PROCESSOR_COUNT)
-  const count = Number(option?.text.reveal().replace(/^.*=/, ''))
+  const memoryBytes = server?.host?.memoryBytes ?? null
   const java = javaOf(server, plan)
   const runtime: PlannedRuntime = {
-    ...(pinnedCores !== undefined && { pinnedCores: { count: pinnedCores, origin } }),
-    ...(option !== undefined && count > 0 && { processorCount: { count, origin: option.file } }),
+    ...coreFactsOf(server),
     // On the server's own machine, the files can also give the memory of that machine.
     ...(memoryBytes !== null && plan.apache !== null && { memoryBytes }),
     ...(java !== null && plan.apache !== null && { java }),
   }
   return withDerivedCores(Object.keys(runtime).length === 0 ? plan : { ...plan, runtime })
+}
+
+function coreFactsOf(server: DeployedServer | null): PlannedRuntime {
+  const origin = server?.container?.file ?? server?.unit?.file ?? ''
+  const pinnedCores = server?.host?.pinnedCores
+  const option = server?.jvm?.options.findLast(({ shown }) => optionName(shown) === PROCESSOR_COUNT)
+  const count = Number(option?.text.reveal().replace(/^.*=/, ''))
+  return {
+    ...(pinnedCores !== undefined && { pinnedCores: { count: pinnedCores, origin } }),
+    ...(option !== undefined && count > 0 && { processorCount: { count, origin: option.file } }),
+  }
 }
 
 /** The files win, because they can describe a change that production does not have yet. */
@@ -46,7 +57,7 @@ export function withDerivedCores(plan: RunPlan): RunPlan {
  * Java sees the smallest of the CPU limit, the pinned cores and the cores of the machine. Production counts only if the other inputs
  * state none of these, because its value may come from a limit that the files are about to change.
  */
-function visibleCores({ runtime, cpuLimit, hardware, production }: RunPlan): PlannedCores | undefined {
+function visibleCores({ runtime, cpuLimit, hardware, production }: CoreSources): PlannedCores | undefined {
   if (runtime?.processorCount !== undefined) return runtime.processorCount
   const whole = (cores: number | null | undefined, origin = ''): readonly PlannedCores[] =>
     cores ? [{ count: Math.ceil(cores), origin }] : []
@@ -61,6 +72,28 @@ function visibleCores({ runtime, cpuLimit, hardware, production }: RunPlan): Pla
 }
 
 /** The cores as the user would state them, so a limit of half a core is 0.5; null: unknown. */
-export function coresWithFraction({ cores, cpuLimit }: RunPlan): number | null {
+export function coresWithFraction({
+  cores,
+  cpuLimit,
+}: CoreSources & { readonly cores?: PlannedCores | undefined }): number | null {
   return cores === undefined ? null : Math.min(cores.count, cpuLimit?.cores ?? Infinity)
+}
+
+/**
+ * The same value for a calculation, which has no plan of test servers.
+ *
+ * @param limit of `--set cores`; null: none; undefined: as in the files
+ */
+export function coresWithoutPlan(
+  server: DeployedServer | null,
+  production: Production | null,
+  limit: number | null | undefined,
+): number | null {
+  const cores = limit === undefined ? (server && cpuLimitOf(server))?.cores : limit
+  const sources = {
+    runtime: coreFactsOf(server),
+    cpuLimit: cores ? { cores, origin: '' } : undefined,
+    production: production ?? undefined,
+  }
+  return coresWithFraction({ ...sources, cores: visibleCores(sources) })
 }

@@ -4,11 +4,12 @@ import { STDIN } from '../../config/files/profile-files.ts'
 import { withoutDefaults, type Caller } from '../call/caller.ts'
 import type { RecommendFlags } from '../call/options.ts'
 import { dashed, givenNames } from './recommendation-folder.ts'
+import { CORES } from '../../config/profile/cpu-limit.ts'
 
 /** In a settings file or a variable, these describe test servers and not production. */
-const ONLY_TYPED = ['heap', 'servers', 'sessions', 'engine', 'profile']
+const ONLY_TYPED = ['heap', 'servers', 'sessions', 'engine', 'profile', 'set']
 const OF_PRODUCTION = ['config', 'zookeeperVersion', 'from', 'grow', 'tree', 'watches', 'idleSessions', 'averageWrites']
-const OF_SIZING = ['quick', 'accept', 'tolerate', 'memory', 'volume']
+const OF_SIZING = ['quick', 'accept', 'tolerate', 'memory', 'volume', 'set']
 const OF_ACCESS = [
   'adminPort',
   'metricsPort',
@@ -28,7 +29,10 @@ export function calculationFlags(given: RecommendFlags, caller: Caller): Recomme
   const typed = givenNames(withoutDefaults(given, caller.settings))
   const refuse = (where: string, what: string, mend: string): void =>
     void problems.push({ code: 'UsageConflict', where, what, mend })
-  for (const name of typed.filter((each) => !OF_A_CALCULATION.includes(each))) {
+  // The cores describe the user's existing servers. Any other value of --set is for a measurement.
+  const hasServers = (given.config ?? given.from) !== undefined && !typed.includes('profile')
+  const setsOnlyCores = hasServers && given.set?.every((text) => text.startsWith(`${CORES}=`)) === true
+  for (const name of typed.filter((each) => !OF_A_CALCULATION.includes(each) || (each === 'set' && !setsOnlyCores))) {
     const edit =
       'Write that setting into a copy of your zoo.cfg. zktune diff OLD NEW --output plan has the steps for it.'
     const mends: Readonly<Record<string, string>> = {

@@ -18,7 +18,6 @@ import { withReports } from '../../tools/inputs/data-files.ts'
 import { clientFacts } from '../../tools/production/clients/client-facts.ts'
 import { withLoadSources } from '../../tools/production/clients/load-sources.ts'
 import { positionOnSize, whyNotForAll } from '../../tools/recommend/decision/fact-proposals.ts'
-import { isSlowValue } from '../../tools/recommend/decision/lint/slow-values.ts'
 import { isLineOfZooCfg } from '../../tools/recommend/facts/proposed-fix.ts'
 import { type RecommendFacts, type RunningEnsemble, troubleIn } from '../../tools/recommend/facts/recommend-facts.ts'
 import { provisionOf, serverCountIn, type StatedSizes } from '../../tools/sizing/provision-of.ts'
@@ -26,7 +25,7 @@ import { type Sizing, sizingOf } from '../../tools/sizing/sizing.ts'
 import type { Caller } from '../call/caller.ts'
 import type { RecommendFlags } from '../call/options.ts'
 import { inspectedOf } from '../config/inspected.ts'
-import { allFindingsIn, findingsIn, findingsInAssumed } from '../config/lint-findings.ts'
+import { findingsIn, findingsInAssumed } from '../config/lint-findings.ts'
 import { releaseNotices } from '../config/release-notices.ts'
 import { installedFor } from '../plan/plan-source.ts'
 import { readAgain } from '../plan/production-again.ts'
@@ -45,6 +44,8 @@ import { keptRelease } from './search-task.ts'
 import { securityTargets } from './security-targets.ts'
 import { statedSizes } from './stated-sizes.ts'
 import { readPlan } from '../plan/planner.ts'
+import { knownCores, slowFindingsIn } from './known-cores.ts'
+import { coresWithFraction } from '../../config/profile/server-cores.ts'
 
 /** It changes no file and no server. @throws ZktuneError or InvalidInput */
 export async function readFacts(request: RecommendRequest, caller: Caller): Promise<RecommendFacts> {
@@ -66,6 +67,9 @@ export async function readFacts(request: RecommendRequest, caller: Caller): Prom
   const targets = securityTargets(request, files && fixed, release)
   const profilePlan = method === 'quick' && files === null ? profilePlanOf(flags, release, today) : null
   const planned = method === 'trials' && files === null ? testPlan(flags, production) : profilePlan
+  // Only trials take a hardware profile.
+  const profiled = method === 'trials' && flags.profile !== undefined ? (planned ?? testPlan(flags, production)) : null
+  const cores = (profiled && coresWithFraction(profiled)) ?? knownCores(flags, first, production)
   const provision = planned === null ? today : withPlanned(today, planned)
   const sizing = sizingOf(sized, provision, accepted, [], positionOnSize)
   const isReleaseKnown = (flags.zookeeperVersion ?? production?.release ?? first?.release) !== undefined
@@ -84,7 +88,8 @@ export async function readFacts(request: RecommendRequest, caller: Caller): Prom
     server,
     mends,
     findings: files === null ? (inspected?.inspection.findings ?? []) : findingsOf(files, release),
-    slowFindings: files === null ? [] : allFindingsIn(files, release).filter(isSlowValue),
+    slowFindings: files === null ? [] : slowFindingsIn(files, release, cores),
+    ...(cores !== null && { cores }),
     lintEdits: mended === null ? [] : lintEditsIn(mended, release, findingsOf(mended, release)),
     zookeeperVersion: version,
     trouble: resumed?.trouble ?? troubleIn(incidents),

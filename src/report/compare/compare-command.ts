@@ -51,6 +51,8 @@ export function compareCommand(
     {
       ...(plan === undefined ? {} : planFlags(plan)),
       '--config': null,
+      // Only the sides with a folder of their own for the log may have it.
+      '--log-dir': arms.map((arm) => planFlags(arm.plan)['--log-dir']).find(Boolean),
       ...(plan?.remote && {
         ...connectFlags(plan.remote),
         '--engine': null,

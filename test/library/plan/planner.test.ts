@@ -1,9 +1,14 @@
-import { expect, test } from 'vitest'
+import { chmodSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { dirname } from 'node:path'
+import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import { startNotes } from '../../../src/config/profile/gaps/plan-gaps.ts'
 import { gapWarnings } from '../../../src/report/config/gap-text.ts'
-import { written } from '../../config/files/folder.ts'
+import { written, ZOO_CFG } from '../../config/files/folder.ts'
 import { zktune } from '../../cli/zktune.ts'
 import { planFor } from '../../../src/library/plan/planner.ts'
+import { readArms } from '../../../src/library/compare/arm-source.ts'
+import { differingArms } from '../../../src/tools/compare/arm.ts'
 
 function planWith(lines: string) {
   return planFor('compare', { config: written({ 'zoo.cfg': `dataDir=/srv/zk\nclientPort=2181\n${lines}\n` }) })
@@ -36,4 +41,68 @@ test('recommend --print-config shows the connection limit and the pins with whic
   expect(stdout).toMatch(/^maxClientCnxns +40 +recommend$/m)
   expect(stdout).toMatch(/^snapCount +5000 +--pin$/m)
   expect(stdout).toContain('maxClientCnxns is 40 instead of 2')
+})
+
+describe('the release of Java', () => {
+  /** Plans with a `java` that only prints its version. */
+  function planOn(installed: string, javaHome: string, flags = '-Xmx1g') {
+    const java = written({ 'bin/java': ['#!/bin/sh', `echo 'openjdk version "${installed}"' >&2`] })
+    chmodSync(java, 0o755)
+    vi.stubEnv('JAVA_HOME', dirname(dirname(java)))
+    onTestFinished(() => void vi.unstubAllEnvs())
+    const script = [`JAVA_HOME=${javaHome}`, `SERVER_JVMFLAGS="${flags}"`]
+    return planFor('bench', { engine: 'apache', config: written({ 'zoo.cfg': ZOO_CFG, 'zookeeper-env.sh': script }) })
+  }
+
+  test.for([
+    ['17.0.9', '/opt/jdk1.8.0_392', '-Xmx1g', 'Parallel'],
+    ['17.0.9', '/opt/jdk1.8.0_392', '-XX:+UseG1GC', 'G1'],
+    ['1.8.0_392', '/usr/lib/jvm/java-17', '-Xmx1g', 'G1'],
+  ] as const)('on Java %s, the servers of %s with %s get the collector %s', ([installed, home, flags, collector]) => {
+    expect(planOn(installed, home, flags).apache?.jvm?.['jvm.collector']).toBe(collector)
+  })
+
+  test('is reported only if the test servers use another one', () => {
+    expect(gapWarnings(planOn('17.0.9', '/opt/jdk1.8.0_392')).join()).toContain(
+      'your servers run Java 8, but the test servers run Java 17',
+    )
+    expect(gapWarnings(planOn('1.8.0_472', '/opt/jdk1.8.0_392')).join()).not.toContain('run Java')
+  })
+})
+
+test('says that Kerberos logins are not measured, even if clients need not log in', () => {
+  const plan = planWith(
+    'authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider\nkerberos.removeHostFromPrincipal=true',
+  )
+  expect(gapWarnings(plan).join()).toContain('Kerberos logins are not measured')
+})
+
+test('accepts one voter with observers only if the file disables standalone mode', () => {
+  const members = 'initLimit=10\nsyncLimit=5\nserver.1=a:2888:3888\nserver.2=b:2888:3888:observer'
+  expect(planWith(`${members}\nstandaloneEnabled=false`)).toMatchObject({ voters: 1, observers: 1 })
+  expect(() => planWith(members)).toThrow('only one voter')
+})
+
+describe('--log-dir in a comparison', () => {
+  const logDir = tmpdir()
+  const armsOf = (...names: readonly string[]) => readArms(names, { logDir }, [])
+
+  test.for([
+    ['durable', 'split-log-device', [null, logDir]],
+    ['durable', 'batched-sync', [logDir, logDir]],
+    ['split-log-device', 'split-log-device', [logDir, logDir]],
+  ] as const)('of %s and %s moves the logs to %j', ([one, other, folders]) => {
+    expect(armsOf(one, other).map(({ plan }) => plan.logParent)).toEqual(folders)
+  })
+
+  test('shows the device of each side, and warns if it is the same one', () => {
+    const arms = readArms(['durable', 'split-log-device'], { logDir, dataDir: logDir }, [])
+    expect(differingArms(arms)[0]?.differences).toMatchObject([
+      {
+        baseline: { value: expect.stringMatching(/^same folder as the data, on \S/) as string },
+        arm: { value: expect.stringContaining(`${logDir}, on `) as string },
+        effect: expect.stringContaining('Both logs are on the same device') as string,
+      },
+    ])
+  })
 })

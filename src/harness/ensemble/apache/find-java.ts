@@ -41,7 +41,7 @@ export async function findJava(environment: Readonly<Record<string, string | und
 export function javaAccepts(words: readonly string[], environment: NodeJS.ProcessEnv): boolean {
   try {
     const all = [...unlocked(words), '-version']
-    const { status } = spawnSync(pathOfJava(environment), all, { timeout: ASK_TIMEOUT_MS, env: environment })
+    const { status } = answerOf(pathOfJava(environment), all, environment)
     return status === 0 || status === null
   } catch (error) {
     if (error instanceof ZktuneError) return true
@@ -49,17 +49,24 @@ export function javaAccepts(words: readonly string[], environment: NodeJS.Proces
   }
 }
 
-const majorsByPath = new Map<string, number | null>()
-
 /** The major release of the Java that starts test servers; null without a working Java, which the start of a server reports. */
 export function installedJavaMajor(environment: NodeJS.ProcessEnv): number | null {
   const path = gather([], () => pathOfJava(environment))
-  if (path === null) return null
-  if (!majorsByPath.has(path)) {
-    const { stderr, stdout } = spawnSync(path, ['-version'], { timeout: ASK_TIMEOUT_MS, env: environment })
-    majorsByPath.set(path, versionOfJava(`${String(stderr)}${String(stdout)}`)?.major ?? null)
+  return path === null ? null : (versionOfJava(answerOf(path, ['-version'], environment).output)?.major ?? null)
+}
+
+const answers = new Map<string, { readonly status: number | null; readonly output: string }>()
+
+/** A command can plan many times, and each question would start a JVM, so the answers are kept. */
+function answerOf(path: string, words: readonly string[], environment: NodeJS.ProcessEnv) {
+  const question = JSON.stringify([path, words, environment])
+  let answer = answers.get(question)
+  if (answer === undefined) {
+    const { status, stderr, stdout } = spawnSync(path, words, { timeout: ASK_TIMEOUT_MS, env: environment })
+    answer = { status, output: `${String(stderr)}${String(stdout)}` }
+    answers.set(question, answer)
   }
-  return majorsByPath.get(path) ?? null
+  return answer
 }
 
 /** Before Java 15, these two collectors are experimental. */

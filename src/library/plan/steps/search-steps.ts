@@ -6,7 +6,7 @@ import { collectorOn } from '../../../config/profile/collector.ts'
 import { withLiftedCpuLimit } from '../../../config/profile/cpu-limit.ts'
 import { withCalibration } from '../../../config/profile/full-load.ts'
 import { withGaps, withRemarkedGap } from '../../../config/profile/gaps/plan-gaps.ts'
-import { largestHeapMiB, withJvmOption } from '../../../config/profile/jvm-options.ts'
+import { largestHeapMiB } from '../../../config/profile/jvm-options.ts'
 import { byFlag } from '../../../config/profile/origin.ts'
 import { withoutLayout } from '../../../config/profile/plan-layout.ts'
 import { overlaidPlan, editedPlan } from '../../../config/profile/plan-overlay.ts'
@@ -35,7 +35,7 @@ export function raiseHeap(plan: RunPlan, { flags, search }: StepInputs): RunPlan
   const heapMiB = search?.neededHeapMiB ?? null
   return heapMiB === null || flags.heap !== undefined || plan.apache?.javaEnv === undefined
     ? plan
-    : withJvmOption(plan, 'jvm.heapMiB', String(heapMiB))
+    : editedPlan(plan, { 'jvm.heapMiB': String(heapMiB) }, { kind: 'step', name: 'recommend' })
 }
 
 /** A resumed search keeps the heap that it began with. */

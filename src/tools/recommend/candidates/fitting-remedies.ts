@@ -1,7 +1,6 @@
 /** Selects the remedies for the causes of slow requests, and puts them in the order of their trials. */
 import { listed } from '../../../base/kernel/list-text.ts'
 import { isKnownTo } from '../../../config/catalogue/known-since.ts'
-import { cpuLimitOf } from '../../../config/deployment/cpu-limit.ts'
 import type { ValueChange } from '../../../config/deployment/fix.ts'
 import { CORES_KEY } from '../../../config/deployment/limit-edits.ts'
 import { ServerView } from '../../../config/deployment/server-view.ts'
@@ -42,7 +41,7 @@ export function fittingRemedies(facts: RecommendFacts, localSyncMs = 0): readonl
     layout: provision.hasQuorumGroups ? null : layoutOf(latency, size),
     production,
     view: server && new ServerView(server, releaseIn(facts)),
-    cores: (server && cpuLimitOf(server))?.cores ?? production.cores?.value ?? null,
+    cores: facts.cores ?? null,
     podCores: podCoresOf(facts),
     heapVerdict: sizing.sizes.find(({ key }) => key === 'jvm.heapMiB')?.verdict ?? 'unknown',
     tolerate: provision.tolerate,

@@ -36,6 +36,8 @@ export interface RecommendFacts {
   readonly mends: readonly AppliedFix[]
   /** The warnings and errors of lint in the files as they are. */
   readonly findings: readonly LintFinding[]
+  /** The cores that each server sees, from any input. A CPU limit can be a fraction. Absent: unknown. */
+  readonly cores?: number
   /** The information of lint about values that are known to be slow. Absent: none. */
   readonly slowFindings?: readonly LintFinding[]
   /** For the findings that remain after `mends`. */

@@ -1,6 +1,6 @@
 /** The options of the JVM as knobs of a search: garbage collector, heap and threads of the collector. Only for Apache ZooKeeper. */
 import { collectorOn } from '../../../config/profile/collector.ts'
-import { COLLECTORS, HEAP_DEFAULT_MIB, withJvmOption, largestHeapMiB } from '../../../config/profile/jvm-options.ts'
+import { COLLECTORS, HEAP_DEFAULT_MIB, largestHeapMiB } from '../../../config/profile/jvm-options.ts'
 import type { RunPlan } from '../../../config/profile/plan.ts'
 import { JVM_KEYS } from '../../../config/profile/planned-jvm.ts'
 import type { JvmKey } from '../../../config/profile/planned-jvm.ts'
@@ -8,6 +8,7 @@ import type { JvmOptions } from '../../../config/deployment/jvm-options.ts'
 import { CHOICE_TRADES } from './plan-choice.ts'
 import type { PlanChoice } from './plan-choice.ts'
 import type { SearchKnob } from '../../../config/catalogue/search-knob.ts'
+import { editedPlan } from '../../../config/profile/plan-overlay.ts'
 
 /** The pauses of other collectors than G1 grow with the heap: above this size they approach the time limits of an ensemble. */
 const LONG_PAUSES_MIB = 4_096
@@ -46,7 +47,12 @@ export function jvmKnobs(plan: RunPlan, machine: JvmMachine): readonly JvmKnob[]
 
 /** A JVM knob as a choice that changes the plan. */
 export function jvmChoice({ knob: { key }, words: [start = '', ...others] }: JvmKnob, because: string): PlanChoice {
-  return { key, words: [start, ...others], because, apply: (plan, word) => withJvmOption(plan, key, word) }
+  return {
+    key,
+    words: [start, ...others],
+    because,
+    apply: (plan, word) => editedPlan(plan, { [key]: word }, { kind: 'step', name: 'recommend' }),
+  }
 }
 
 /**

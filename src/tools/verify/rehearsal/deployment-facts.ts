@@ -95,6 +95,7 @@ const LIMITS: Readers<HostFacts> = {
   dataLogDir: THIS_MACHINE,
   somaxconn: THIS_MACHINE,
   programAt: THIS_MACHINE,
+  isStated: LABEL,
   memoryBytes: (bytes) => [fact(MEMORY_LIMIT, String(bytes / MIB), { kind: 'memory-limit' })],
   cores: untestable('container.cores', NO_CONTAINERS),
   pinnedCores: untestable('pinned cores', NO_CONTAINERS),

@@ -30,7 +30,7 @@ test.each([
   [3, false],
   [200, false],
 ])('a CPU limit of %i cores answers the question about few cores: %s', (cores, isAnswered) => {
-  const { answer } = reviewWorkers({ cpuLimit: cores, hasOwnCores: false } as EnsembleFacts)
+  const { answer } = reviewWorkers({ serverCores: cores, hasOwnCores: false } as EnsembleFacts)
   expect(answer !== undefined).toBe(isAnswered)
 })
 

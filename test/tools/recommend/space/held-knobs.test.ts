@@ -18,7 +18,8 @@ function held(plan: RunPlan, cores: number, asked: readonly string[] = []): Retu
 test.each([
   ['many cores without a hardware profile', PLAN, 64, [], false],
   ['no core left for the load', { ...PLAN, hardware }, 12, [], false],
-  ['the cores of the profile for each server', { ...PLAN, hardware }, 13, [], true],
+  ['enough cores for the profile, but no limit', { ...PLAN, hardware }, 13, [], false],
+  ['a CPU limit for each server', { ...PLAN, cpuLimit: { cores: 4, origin: '--set' } }, 16, [], true],
   ['a host for each server', onHosts('a', 'b', 'c'), 2, [], true],
   ['two servers on one host', onHosts('a', 'a', 'b'), 2, [], false],
   ['--knobs', PLAN, 2, ['nio.numWorkerThreads', 'jvm.collector'], true],

@@ -1,0 +1,42 @@
+/** The cores of the user's servers for the advice that needs no trial. */
+import type { Release } from '../../config/catalogue/release.ts'
+import type { DeployedServer, Deployment } from '../../config/deployment/deployment.ts'
+import type { LintFinding } from '../../config/lint/lint-rule.ts'
+import type { Production } from '../../config/production/production.ts'
+import { SET } from '../../config/profile/assignments.ts'
+import { CORES, parseCpuLimit } from '../../config/profile/cpu-limit.ts'
+import { coresWithoutPlan } from '../../config/profile/server-cores.ts'
+import { isSlowValue } from '../../tools/recommend/decision/lint/slow-values.ts'
+import type { RecommendFlags } from '../call/options.ts'
+import { allFindingsIn } from '../config/lint-findings.ts'
+
+const STATED_HOST = {
+  isStated: true,
+  dataDir: null,
+  dataLogDir: null,
+  somaxconn: null,
+  memoryBytes: null,
+  openFiles: null,
+} as const
+
+/** @returns null if no input tells them @throws ZktuneError BadConfigValue for a wrong value of `--set cores` */
+export function knownCores(
+  { set = [] }: RecommendFlags,
+  server: DeployedServer | null,
+  production: Production | null,
+): number | null {
+  const text = set.findLast((each) => each.startsWith(`${CORES}=`))?.slice(CORES.length + 1)
+  return coresWithoutPlan(server, production, text === undefined ? undefined : parseCpuLimit(text, `${SET} ${CORES}`))
+}
+
+/** The findings of lint about slow values. Thread counts are judged by `cores`, which can come from other inputs than the files. */
+export function slowFindingsIn(files: Deployment, release: Release, cores: number | null): readonly LintFinding[] {
+  const findings = allFindingsIn(files, release).filter(isSlowValue)
+  if (cores === null || files.servers.every(({ host }) => host?.cores === cores)) return findings
+  const isOfThreads = ({ rule }: LintFinding): boolean => rule === 'threads-above-cores'
+  const servers = files.servers.map((server) => ({ ...server, host: { ...STATED_HOST, cores } }))
+  return [
+    ...findings.filter((finding) => !isOfThreads(finding)),
+    ...allFindingsIn({ ...files, servers }, release).filter(isOfThreads),
+  ]
+}
