@@ -32,7 +32,10 @@ const COMMON_MISTAKES: ReadonlyMap<string, string> = new Map([
   ['sslClientPort', 'secureClientPort'],
 ])
 
-const byKey = new Map([...APACHE_SETTINGS, ...BUILTIN_SETTINGS].map((knob) => [knob.key, knob]))
+/** The key of any setting in the catalogue. */
+export type SettingKey = (typeof APACHE_SETTINGS | typeof BUILTIN_SETTINGS)[number]['key']
+
+const byKey = new Map<string, KnobRecord>([...APACHE_SETTINGS, ...BUILTIN_SETTINGS].map((knob) => [knob.key, knob]))
 const byAlias = new Map(
   APACHE_SETTINGS.flatMap((knob) => (knob.alias === undefined ? [] : [[knob.alias, knob] as const])),
 )

@@ -97,3 +97,10 @@ export function publishedKnob(record: KnobRecord): Knob {
   const { key, group, type } = record
   return { key, group, type, ...Object.fromEntries(Object.entries(record).filter(([name]) => name in PUBLISHED)) }
 }
+
+/** Returns the list unchanged. Its type keeps the keys, from which `SettingKey` is derived. */
+export function knobRecords<Key extends string>(
+  records: readonly (KnobRecord & { readonly key: Key })[],
+): readonly (KnobRecord & { readonly key: Key })[] {
+  return records
+}

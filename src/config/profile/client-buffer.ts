@@ -1,6 +1,7 @@
 import { defaultNumber } from '../catalogue/catalogue.ts'
 import type { RunPlan } from './plan.ts'
 import { ownZnodesOf } from './load/own-znodes.ts'
+import { settingsOf } from './plan-settings.ts'
 
 /** The error for a longer reply, over which the Java client loses its connection. Its code follows those of the recipes. */
 export const REPLY_TOO_LONG = { code: 6, name: 'REPLYTOOLONG' } as const
@@ -27,6 +28,6 @@ export function withClientLimit(plan: RunPlan): RunPlan {
 }
 
 function usualLimit(settings: RunPlan['settings']): number {
-  const ofServers = Number(settings.findLast(({ key }) => key === 'jute.maxbuffer')?.value)
-  return Math.max(defaultNumber('jute.maxbuffer'), ofServers || 0)
+  const ofServers = settingsOf({ settings }).number('jute.maxbuffer')
+  return Math.max(defaultNumber('jute.maxbuffer'), ofServers ?? 0)
 }

@@ -5,6 +5,7 @@ import { hasHardwareLinks } from './plan-hardware.ts'
 import { layoutIn } from './plan-layout.ts'
 import type { RunPlan } from './plan.ts'
 import { cpuLimitText } from './cpu-limit.ts'
+import { settingsOf } from './plan-settings.ts'
 
 /** A sync here may take this multiple of the target's before it counts as slower. */
 const SLOWER = 1.2
@@ -13,7 +14,7 @@ const SLOWER = 1.2
 export function hardwareText(plan: RunPlan): string | null {
   if (plan.hardware === undefined) return null
   const { name, disk, roundTripMs, cores, memoryBytes, heapBytes } = plan.hardware
-  const hasSyncs = !plan.settings.some(({ key, value }) => key === 'forceSync' && value === 'no')
+  const hasSyncs = settingsOf(plan).written('forceSync') !== 'no'
   const parts: readonly (readonly [text: string | null, isEmulated: boolean])[] = [
     [disk && diskValues(disk).join(', '), hasSyncs],
     [
@@ -57,7 +58,7 @@ export function diskValues({ syncMs, syncP99Ms, syncsPerSecond, bytesPerSecond }
 export function slowerDiskText({ hardware, settings }: RunPlan, syncUs: number | null): string | null {
   const targetMs = hardware?.disk?.syncMs ?? 0
   if (hardware === undefined || syncUs === null || targetMs === 0 || syncUs / 1_000 <= SLOWER * targetMs) return null
-  if (settings.some(({ key, value }) => key === 'forceSync' && value === 'no')) return null
+  if (settingsOf({ settings }).written('forceSync') === 'no') return null
   return (
     `this machine is slower than ${hardware.name}: a sync takes ${rounded(syncUs / 1_000)} ms instead of ${targetMs} ms, ` +
     'and zktune can only add delay. Fix: put the log on a faster disk, or in memory.'

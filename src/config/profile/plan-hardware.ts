@@ -7,6 +7,7 @@ import { byAll, byFlag, originOf, originParts, withOrigins } from './origin.ts'
 import type { RunPlan } from './plan.ts'
 import { withGaps, withRemarkedGap } from './gaps/plan-gaps.ts'
 import { SET } from './assignments.ts'
+import { settingsOf } from './plan-settings.ts'
 
 const NO_FLAGS: CheckedLinkFlags = { delayMs: null, jitterMs: null, lossPercent: null, names: [] }
 
@@ -59,7 +60,7 @@ function linksOf({ voters, observers }: RunPlan, roundTripMs: number, flags: Che
 function obstacleOf({ hosts, engine, settings }: RunPlan): { readonly because: string; readonly mend: string } | null {
   if (hosts !== undefined)
     return { because: 'the hosts have a network of their own', mend: 'Compare it with the round trips in the result.' }
-  const reconfigures = settings.some(({ key, value }) => key === 'reconfigEnabled' && /^true$/i.test(value.trim()))
+  const reconfigures = settingsOf({ settings }).isTrue('reconfigEnabled')
   if (engine !== 'apache' || !reconfigures) return null
   const because = 'Apache servers with reconfigEnabled=true bypass the simulated network'
   return { because, mend: 'Measure a copy of the file without reconfigEnabled.' }

@@ -1,5 +1,6 @@
 /** Questions about a plan that decide which advice is true for it. */
 import type { RunPlan } from './plan.ts'
+import { settingsOf } from './plan-settings.ts'
 
 /** False if the plan uses something that only the built-in engine has. */
 export function runsOnApache({ settings, workload }: RunPlan): boolean {
@@ -23,7 +24,7 @@ export function hasClosedCopy(plan: RunPlan): boolean {
 
 /** Whether the leader accepts no clients. */
 export function hasSilentLeader({ settings, voters }: Pick<RunPlan, 'settings' | 'voters'>): boolean {
-  return voters > 1 && settings.findLast(({ key }) => key === 'leaderServes')?.value === 'no'
+  return voters > 1 && settingsOf({ settings }).written('leaderServes') === 'no'
 }
 
 /** The number of servers that accept clients. */

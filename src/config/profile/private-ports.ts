@@ -1,5 +1,6 @@
 /** The listeners that a setting opens belong to the run, so that test servers can share a machine with any other server. */
 import type { RunPlan } from './plan.ts'
+import { settingsOf } from './plan-settings.ts'
 
 interface Line {
   readonly key: string
@@ -18,7 +19,7 @@ const PRIVATE_VALUES: ReadonlyMap<string, string> = new Map([
 /** @param settings those of the plan, with their secrets */
 export function withPrivatePorts(settings: readonly Line[], { keepsPorts, hosts }: RunPlan): readonly Line[] {
   if (keepsPorts === true) return settings
-  const hasProvider = settings.some(({ key }) => key === PROVIDER_KEY)
+  const hasProvider = settingsOf({ settings }).written(PROVIDER_KEY) !== null
   const isReplaced = (key: string): boolean =>
     PRIVATE_VALUES.has(key) || key === GATEWAY_KEY || (key === 'quorumListenOnAllIPs' && hosts === undefined)
   const added = hasProvider ? [...PRIVATE_VALUES].map(([key, value]) => ({ key, value })) : []
@@ -27,6 +28,6 @@ export function withPrivatePorts(settings: readonly Line[], { keepsPorts, hosts 
 
 /** Whether the servers get a REST gateway on a free port. */
 export function hasPrivateGateway({ workload, settings, keepsPorts, hosts }: RunPlan): boolean {
-  const isStated = settings.some(({ key, value }) => key === GATEWAY_KEY && Number(value) > 0)
+  const isStated = (settingsOf({ settings }).number(GATEWAY_KEY) ?? 0) > 0
   return workload.shape.via === 'gateway' || (isStated && keepsPorts !== true && hosts === undefined)
 }

@@ -1,6 +1,5 @@
 /** The options, the engine and the time limit for the servers of a plan. */
 import { ZktuneError } from '../../base/kernel/errors.ts'
-import { defaultNumber } from '../../config/catalogue/catalogue.ts'
 import { serverDisks } from '../../config/profile/plan-layout.ts'
 import { hasUserData } from '../../config/profile/plan-traits.ts'
 import type { RunPlan } from '../../config/profile/plan.ts'
@@ -16,11 +15,12 @@ import type { StartingTree } from './prepared-tree.ts'
 import type { ConfigLine } from './server-config.ts'
 import { hasPrivateGateway, withPrivatePorts } from '../../config/profile/private-ports.ts'
 import { runningJvm } from '../../config/profile/cpu-limit.ts'
+import { settingsOf } from '../../config/profile/plan-settings.ts'
 
 /** A slow or busy machine needs several times the usual time to load a state. */
 const STATE_TIME_MARGIN = 10
 
-export function settingsOf(plan: RunPlan, { tree }: EnsembleOptions): readonly ConfigLine[] {
+export function configLinesOf(plan: RunPlan, { tree }: EnsembleOptions): readonly ConfigLine[] {
   const settings = withPrivatePorts(revealedSettings(plan.settings), plan)
   if ((tree?.login ?? null) === null) return settings
   return closedSettings(settings, plan.workload.shape.via === 'admin')
@@ -36,8 +36,7 @@ export function withTreeCause(error: ZktuneError, plan: RunPlan, { largestFieldB
   const { code, where } = error
   if (code !== 'ServerFailed' && code !== 'Timeout') return error
   const what = hasUserData(plan) ? withoutPaths(error.what) : error.what
-  const setting = plan.settings.findLast(({ key }) => key === 'jute.maxbuffer')
-  const limitBytes = setting === undefined ? defaultNumber('jute.maxbuffer') : Number(setting.value)
+  const limitBytes = settingsOf(plan).number('jute.maxbuffer') ?? Infinity
   if (plan.apache !== null && largestFieldBytes > limitBytes) {
     const mend = `The tree has a znode of ${largestFieldBytes} bytes. Set jute.maxbuffer above this size, as on the servers that wrote it.`
     return new ZktuneError(code, { where, what, mend })

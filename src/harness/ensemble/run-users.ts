@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import type { SaslLogin } from '../../protocol/sasl/digest-client.ts'
 import { SASL_PROVIDER } from '../../config/zoocfg/settings/sasl-settings.ts'
 import type { ConfigLine } from './server-config.ts'
+import { settingsOf } from '../../config/profile/plan-settings.ts'
 
 /** The SASL user of an ensemble, and the files that contain its password. */
 export interface EnsembleSasl {
@@ -62,8 +63,7 @@ export function makeRunUsers(runFolder: string, password = newRunPassword()): En
 
 /** Whether the servers log in to each other, for which they need a user, too. */
 export function hasQuorumSasl(settings: readonly ConfigLine[]): boolean {
-  const setting = settings.findLast(({ key }) => key === 'quorum.auth.enableSasl')
-  return setting?.value.trim().toLowerCase() === 'true'
+  return settingsOf({ settings }).isTrue('quorum.auth.enableSasl')
 }
 
 /** The settings of the run with its SASL user. @param isForClients clients log in, too, not only servers */

@@ -4,6 +4,7 @@ import { defaultNumber } from '../../config/catalogue/catalogue.ts'
 import { propertyLine } from '../../config/zoocfg/properties.ts'
 import { serverLineText } from '../../config/zoocfg/server-line.ts'
 import { GATEWAY_KEY, PROVIDER_KEY } from '../../config/profile/private-ports.ts'
+import { settingsOf } from '../../config/profile/plan-settings.ts'
 
 export const LOOPBACK = '127.0.0.1'
 
@@ -87,8 +88,8 @@ export function commonLines(
 
 /** Each server of a local ensemble has an AdminServer on its own port, unless the settings disable it. */
 export function hasAdminServer(settings: readonly ConfigLine[]): boolean {
-  const setting = settings.findLast(({ key }) => key === 'admin.enableServer')
-  return setting === undefined || setting.value.trim().toLowerCase() === 'true'
+  const { written, isTrue } = settingsOf({ settings })
+  return written('admin.enableServer') === null || isTrue('admin.enableServer')
 }
 
 function adminLines(port: number): ConfigLine[] {
@@ -101,15 +102,15 @@ function adminLines(port: number): ConfigLine[] {
 
 /** The provider would listen on port 7000 of all addresses, in each server. */
 function prometheusDefaults(settings: readonly ConfigLine[]): readonly ConfigLine[] {
-  const provider = settings.findLast(({ key }) => key === PROVIDER_KEY)
-  if (provider?.value.includes('Prometheus') !== true) return []
+  const { written } = settingsOf({ settings })
+  if (written(PROVIDER_KEY)?.includes('Prometheus') !== true) return []
   const defaults = [
     { key: 'metricsProvider.httpHost', value: LOOPBACK },
     { key: 'metricsProvider.httpPort', value: String(defaultNumber('metricsProvider.httpPort')) },
   ]
   const hasOnlyHttps = (key: string): boolean =>
-    key === 'metricsProvider.httpPort' && settings.some((each) => each.key === 'metricsProvider.httpsPort')
-  return defaults.filter(({ key }) => !settings.some((each) => each.key === key) && !hasOnlyHttps(key))
+    key === 'metricsProvider.httpPort' && written('metricsProvider.httpsPort') !== null
+  return defaults.filter(({ key }) => written(key) === null && !hasOnlyHttps(key))
 }
 
 /** The first server gets the configured port, the others the ports after it. */
@@ -132,17 +133,12 @@ function memberLine(ports: ServerPorts, index: number, voters: number, hasClient
 
 /** Whether the settings enable TLS between servers, or allow it (`portUnification`). */
 export function hasPeerTls(settings: readonly ConfigLine[]): boolean {
-  return connectsWithTls(settings) || isTrue(settings, 'portUnification')
+  return connectsWithTls(settings) || settingsOf({ settings }).isTrue('portUnification')
 }
 
 /** Whether servers connect to each other with TLS. */
 export function connectsWithTls(settings: readonly ConfigLine[]): boolean {
-  return isTrue(settings, 'sslQuorum')
-}
-
-function isTrue(settings: readonly ConfigLine[], name: string): boolean {
-  const setting = settings.findLast(({ key }) => key === name)
-  return setting?.value.trim().toLowerCase() === 'true'
+  return settingsOf({ settings }).isTrue('sslQuorum')
 }
 
 export function storeLines(prefix: string, stores: PeerStores): readonly ConfigLine[] {

@@ -6,7 +6,7 @@ import type { EnsembleOptions, RunOptions, EnsemblePart } from './ensemble-optio
 import type { LocalEnsemble } from './local-ensemble.ts'
 import { optionWarnings } from './option-warnings.ts'
 import { electLastVoter } from './planned-leader.ts'
-import { settingsOf, readyTimeoutOf, withTreeCause, optionsOf, engineFor } from './planned-start.ts'
+import { configLinesOf, readyTimeoutOf, withTreeCause, optionsOf, engineFor } from './planned-start.ts'
 import { preparedTree } from './prepared-tree.ts'
 import type { ConfigLine } from './server-config.ts'
 import { startLocalEnsemble } from './start-local-ensemble.ts'
@@ -55,7 +55,7 @@ export async function startPlannedEnsemble(
   const tree = part?.tree ?? prepared
   const withTree = { ...own, tree, hasUserData: hasUserData(plan), orphanRemoves: prepared?.folders ?? [] }
   try {
-    const ensemble = await startLocalEnsemble(plan.voters, settingsOf(plan, withTree), withTree, engine, part)
+    const ensemble = await startLocalEnsemble(plan.voters, configLinesOf(plan, withTree), withTree, engine, part)
     if (layoutIn(plan) !== null)
       await electLastVoter(ensemble, plan.voters, { timeoutMs: own.readyTimeoutMs, signal: own.signal })
     return ensemble

@@ -5,6 +5,7 @@ import type { RunPlan } from '../../config/profile/plan.ts'
 import { defaultNumber } from '../../config/catalogue/catalogue.ts'
 import { OWN_PATH_BYTES } from '../../config/profile/load/own-znodes.ts'
 import { meanBytes } from '../../config/profile/value-sizes.ts'
+import { settingsOf } from '../../config/profile/plan-settings.ts'
 
 export type ErrorCounts = Readonly<Record<string, number>>
 
@@ -63,8 +64,7 @@ export function tooLongCause(plan: RunPlan): string {
 export function largeRequestCause(errors: ErrorCounts, { workload, settings, remote }: RunPlan): string | null {
   const { mix, shape } = workload
   if (!('CONNECTIONLOSS' in errors) || !mix.multi || shape.detail !== undefined) return null
-  const limit =
-    Number(settings.findLast(({ key }) => key === 'jute.maxbuffer')?.value) || defaultNumber('jute.maxbuffer')
+  const limit = settingsOf({ settings }).number('jute.maxbuffer') || defaultNumber('jute.maxbuffer')
   const bytes = shape.multiSize * (Math.round(meanBytes(shape.valueSizes)) + OWN_PATH_BYTES + MULTI_PART_BYTES)
   if (bytes <= limit) return null
   return `a multi of about ${grouped(bytes)} bytes exceeds the ${remote === null ? '' : 'default '}jute.maxbuffer of the servers (${grouped(limit)} bytes)`

@@ -11,12 +11,12 @@ import { isQuorumOf } from '../../config/zoocfg/quorum-rule.ts'
 import type { Ensemble, ServerControl, ServerReturn } from '../ensemble/ensemble.ts'
 import { openEnsemble } from '../ensemble/open-ensemble.ts'
 import type { BenchProgress } from './bench-progress.ts'
-import { settingOf } from './bottleneck/signs.ts'
 import { watched, type DisturbanceWatch } from './disturbance-watch.ts'
 import { crowdingShare } from './machine-check.ts'
 import type { RunHosts } from './run-hosts.ts'
 import { openStandingSessions } from './standing-sessions.ts'
 import { clientOf, SteadyClients } from './steady-clients.ts'
+import { settingsOf } from '../../config/profile/plan-settings.ts'
 
 /** The size of the data tree during the restarts. */
 export interface TreeSize {
@@ -213,11 +213,11 @@ export async function settledServers(
 }
 
 export function tickTimeMs(plan: RunPlan): number {
-  return Number(settingOf(plan, 'tickTime') ?? defaultNumber('tickTime'))
+  return settingsOf(plan).number('tickTime') ?? defaultNumber('tickTime')
 }
 
 export function ticksOf(plan: RunPlan, key: 'initLimit' | 'syncLimit'): number {
-  return Number(settingOf(plan, key) ?? 0)
+  return settingsOf(plan).number(key) ?? 0
 }
 
 function patient(plan: RunPlan): RunPlan {

@@ -1,12 +1,10 @@
-import { defaultNumber } from '../../config/catalogue/catalogue.ts'
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import type { OperationKind, RunPlan } from '../../config/profile/plan.ts'
 import { servingServers } from '../../config/profile/plan-traits.ts'
 import { hasNotifications } from '../../config/profile/load/workload-detail.ts'
 import { hasOwnAddresses } from './standing-sessions.ts'
+import { settingsOf } from '../../config/profile/plan-settings.ts'
 
-/** ZooKeeper's default. Source: QuorumPeerConfig, ServerCnxnFactory. */
-const MAX_CLIENT_CNXNS_DEFAULT = defaultNumber('maxClientCnxns')
 /** Times the duration of an average request. */
 const VISIT_LENGTH = 10
 const SPARE_VISITS = 5
@@ -56,13 +54,13 @@ export function hasSpareConnections(plan: RunPlan, count: number): boolean {
   const fits = (sessions: number, limit: number): boolean =>
     limit <= 0 || sessions / servingServers(plan) + count <= limit
   const ofLoad = sessionsFromOneAddress(plan)
-  const maxCnxns = Number(plan.settings.findLast(({ key }) => key === 'maxCnxns')?.value ?? 0)
+  const maxCnxns = settingsOf(plan).number('maxCnxns') ?? 0
   return fits(ofLoad / Math.max(1, plan.hosts?.load.length ?? 1), limitOf(plan)) && fits(ofLoad, maxCnxns)
 }
 
 /** 0: no limit. */
 function limitOf({ settings }: Pick<RunPlan, 'settings'>): number {
-  return Number(settings.findLast(({ key }) => key === 'maxClientCnxns')?.value ?? MAX_CLIENT_CNXNS_DEFAULT)
+  return settingsOf({ settings }).number('maxClientCnxns') ?? 0
 }
 
 /** The clients of production run on many machines, so its load does not share an address either. */

@@ -6,6 +6,7 @@ import { gapText } from '../../config/profile/gaps/plan-gaps.ts'
 import { scaleGap } from '../../config/profile/state-text.ts'
 import type { Caller } from '../call/caller.ts'
 import { scratchFolder } from '../../base/io/own-folders.ts'
+import { settingsOf } from '../../config/profile/plan-settings.ts'
 
 /**
  * Scales the state down to what this machine can hold. Hosts do that when they are connected.
@@ -36,7 +37,7 @@ export function noteState(plan: RunPlan, isKept: boolean, { progress }: Pick<Cal
 
 /** Warns if the login of the run cannot protect the user's znodes. */
 export function noteOpenCopy(plan: RunPlan, { progress }: Pick<Caller, 'progress'>): void {
-  const skipsAcl = plan.settings.findLast(({ key }) => key === 'skipACL')?.value === 'yes'
+  const skipsAcl = settingsOf(plan).written('skipACL') === 'yes'
   if (!hasUserData(plan) || (hasClosedCopy(plan) && !skipsAcl)) return
   const cause = skipsAcl ? 'skipACL=yes' : 'a workload for the REST gateway'
   progress.note(`Warning: with ${cause}, every client that reaches the test servers can read your znodes.`)

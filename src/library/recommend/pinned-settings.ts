@@ -13,6 +13,7 @@ import type { RecommendTask } from '../../tools/recommend/run/recommend-task.ts'
 import { shownPin } from '../../tools/recommend/space/search-space.ts'
 import { RECOMMEND_FLAGS } from '../call/flags/tune-flags.ts'
 import type { RecommendFlags } from '../call/options.ts'
+import { settingsOf } from '../../config/profile/plan-settings.ts'
 
 /** A setting of `--set` is a pin, so that the recommended files have what the trials had. @throws InvalidInput */
 export function withAssignments(given: RecommendFlags): RecommendFlags {
@@ -54,7 +55,7 @@ export function pinnedChanges(
     pin.map((text) => [text.slice(0, text.indexOf('=')).trim(), text.slice(text.indexOf('=') + 1).trim()]),
   )
   return [...values].flatMap(([key, value]) => {
-    const planned = plan.settings.findLast((setting) => setting.key === key)?.value ?? null
+    const planned = settingsOf(plan).written(key)
     const written = view === null ? planned : (view.whole(key)?.reveal() ?? null)
     const from = isJvmKey(key) ? jvmValueOf(server?.jvm ?? null, key) : written
     const isDefault = from === null && view?.setting(key).kind === 'default' && String(view.defaultOf(key)) === value

@@ -12,6 +12,7 @@ import type { Profile } from '../../config/profile/profile.ts'
 import { SIZED_SETTINGS, withValues, type Provision } from '../../config/sizing/provision.ts'
 import type { RecommendFlags } from '../call/options.ts'
 import { withGaps } from '../../config/profile/gaps/plan-gaps.ts'
+import { settingsOf } from '../../config/profile/plan-settings.ts'
 
 /**
  * @param today gives the number of voters if no profile does
@@ -58,7 +59,7 @@ function asksForNewServers({
 
 /** The files of a single server have no stores for other servers. */
 function withoutLonePeerTls(plan: RunPlan): RunPlan {
-  const setting = plan.settings.find(({ key }) => key === 'sslQuorum')
+  const setting = settingsOf(plan).entry('sslQuorum')
   if (setting === undefined || plan.voters + plan.observers > 1) return plan
   const { key, value, origin: where } = setting
   const what = `zoo.cfg has no ${key}, because there is only one server`
@@ -100,7 +101,7 @@ export function withPlanned(provision: Provision, { voters, observers, settings 
   const values = Object.fromEntries(sized.map(({ key, value }) => [key, Number(value)]))
   return {
     ...withValues(provision, { ...values, size: voters, observers }),
-    leaderServes: !settings.some(({ key, value }) => key === 'leaderServes' && value === 'no'),
+    leaderServes: settingsOf({ settings }).written('leaderServes') !== 'no',
     hasQuorumGroups: settings.some(({ key }) => key.startsWith('group.')),
   }
 }

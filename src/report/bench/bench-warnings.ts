@@ -18,6 +18,7 @@ import { otherProgramsText, otherShareOf } from '../../harness/measure/machine-f
 import { disturbanceWarnings, endWarning, isPassing } from '../../base/kernel/disturbance.ts'
 import { summedAnswers } from '../../config/profile/load/answer-counts.ts'
 import { staleCountText } from '../../config/profile/load/answer-text.ts'
+import { settingsOf } from '../../config/profile/plan-settings.ts'
 
 /** The errors that the load generator counts itself: no server answered these requests. */
 const UNSENT = 'UNSENT'
@@ -262,7 +263,8 @@ function steadyFix(result: BenchResult): string {
 /** The log lost its sync by a setting or by its file system. */
 function syncFix({ isUnsafe, settings }: RunPlan): string {
   if (!isUnsafe) return '--log-dir on a disk instead of a file system in memory'
-  const off = settings.find(({ key, value }) => key === 'forceSync' && value === 'no')
+  const off =
+    settingsOf({ settings }).written('forceSync') === 'no' ? settingsOf({ settings }).entry('forceSync') : undefined
   // A file overrides every profile.
   return off !== undefined && settingOrigin(off).kind === 'line'
     ? `forceSync=yes in ${off.origin}`

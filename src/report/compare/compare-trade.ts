@@ -9,6 +9,7 @@ import type { ArmComparison, ComparedArm, ComparedFigure, CompareResult } from '
 import { costText } from '../bench/costs-text.ts'
 import { baselineName, betweenText, hasTooFewPairs, sideTexts } from './compare-figures.ts'
 import { saysNothing } from './method-text.ts'
+import { settingsOf } from '../../config/profile/plan-settings.ts'
 
 /** From this ratio on, people say "times". */
 const TIMES_MIN = 2
@@ -101,10 +102,7 @@ function metricClause(
 }
 
 function hasGzipForSnappy({ plan }: ComparedArm): boolean {
-  return (
-    plan.engine === 'builtin' &&
-    plan.settings.some(({ key, value }) => key === 'snapshot.compression.method' && value === 'snappy')
-  )
+  return plan.engine === 'builtin' && settingsOf(plan).written('snapshot.compression.method') === 'snappy'
 }
 
 function sessionClause({ securityCosts = [] }: CompareResult, { arm }: ArmComparison): string | null {

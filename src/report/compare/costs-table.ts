@@ -16,6 +16,7 @@ import { group, list, right, table, warnings, type Document } from '../document/
 import { hasGeneratedData } from './compare-trade.ts'
 import { THRESHOLDS } from '../../base/stats/thresholds.ts'
 import { haveOtherJvms } from '../../tools/compare/resource-differences.ts'
+import { settingsOf } from '../../config/profile/plan-settings.ts'
 
 /** The costs of each configuration, with the change from the first one. One trial gives no verdict. */
 export function costsTable({ costs = [], arms }: Pick<CompareResult, 'costs' | 'arms'>): Document {
@@ -44,9 +45,7 @@ export function costsTable({ costs = [], arms }: Pick<CompareResult, 'costs' | '
 function conditions(costs: readonly CostResult[], arms: CompareResult['arms']): readonly string[] {
   const measured = costs.filter(({ value }) => value !== null)
   const rate = measured.find(({ metric }) => findCost(metric)?.needsRate === true)?.ratePerSecond ?? null
-  const isCompressed = arms.some(({ plan }) =>
-    plan.settings.some(({ key, value }) => key === 'snapshot.compression.method' && value !== ''),
-  )
+  const isCompressed = arms.some(({ plan }) => (settingsOf(plan).written('snapshot.compression.method') ?? '') !== '')
   const isGenerated =
     isCompressed && hasGeneratedData({ arms }) && measured.some(({ metric }) => metric === 'snapshot.size')
   return [

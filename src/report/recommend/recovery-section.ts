@@ -7,10 +7,10 @@ import type { RecoveryResult } from '../../harness/measure/recovery.ts'
 import { slowestSyncMs, SYNC_MARGIN, tickOf } from '../../tools/recommend/decision/measured-limits.ts'
 import { listedChanges } from '../../tools/recommend/decision/proposal.ts'
 import type { MeasuredRecommendation } from '../../tools/recommend/decision/recommendation.ts'
-import { written } from '../../tools/recommend/facts/settings.ts'
 import { treeText } from '../../tools/recommend/facts/tree-size.ts'
 import { list, paragraph, table, type Document } from '../document/document.ts'
 import { code } from '../document/text.ts'
+import { settingsOf } from '../../config/profile/plan-settings.ts'
 
 export function recoverySection(recommendation: MeasuredRecommendation): Document {
   const { afterwards } = recommendation
@@ -41,7 +41,9 @@ function limitList(recommendation: MeasuredRecommendation, recovery: RecoveryRes
     { key: 'initLimit', ms: slowestSyncMs(recovery, 'data'), margin: INIT_MARGIN, what: 'without data' },
     { key: 'syncLimit', ms: slowestSyncMs(recovery, 'nothing'), margin: SYNC_MARGIN, what: 'with its data' },
   ].flatMap(({ key, ms, margin, what }) => {
-    const ticks = Number(listedChanges(recommendation).find((each) => each.key === key)?.to ?? written(plan, key))
+    const ticks = Number(
+      listedChanges(recommendation).find((each) => each.key === key)?.to ?? settingsOf(plan).written(key),
+    )
     if (ms === null || !(ticks > 0)) return []
     const limitMs = ticks * tickOf(plan)
     return [

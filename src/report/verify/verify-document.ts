@@ -22,6 +22,7 @@ import {
 import { marked } from '../document/text.ts'
 import { rehearsalDocument, rehearsalHeadline } from './rehearsal-document.ts'
 import { fullLoadPart, staleSentence } from './full-load-text.ts'
+import { settingsOf } from '../../config/profile/plan-settings.ts'
 
 export const PROMISE_TEXTS: Readonly<Record<PromiseName, string>> = {
   'writes-present': 'Acknowledged writes are present at the end',
@@ -58,7 +59,7 @@ export function verifyDocument(result: VerifyResult): Document {
   const { promises, faults, differences, historyFile, settings, partial, rehearsal } = result
   const smallest = smallestOf(promises)
   const reasons = [...new Set(promises.flatMap(({ reason }) => reason ?? []))]
-  const isUnsafe = settings.some(({ key, value }) => key === 'forceSync' && value === 'no')
+  const isUnsafe = settingsOf({ settings }).written('forceSync') === 'no'
   return [
     {
       kind: 'title',

@@ -23,6 +23,7 @@ import { WORDS_KEY } from '../../config/deployment/four-letter-words.ts'
 import { DEFAULT_PROFILES } from '../../config/profile/profile.ts'
 import { RELEASE_KEY } from '../../config/profile/gaps/server-gaps.ts'
 import { resourceDifferences } from './resource-differences.ts'
+import { settingsOf } from '../../config/profile/plan-settings.ts'
 
 /** One of the compared configurations. The first one, A, is the baseline. */
 export interface Arm {
@@ -224,7 +225,7 @@ function ignoredSettings(baseline: Arm, arm: Arm): readonly IgnoredSetting[] {
 
 /** See `survivedFailures`. */
 export function survivedFailuresOf(plan: RunPlan): number {
-  const counted = countedQuorumOf(settingOf(plan, QUORUM_KEY)?.value ?? '') ?? { kind: 'majority' }
+  const counted = countedQuorumOf(revealedSetting(plan, QUORUM_KEY)?.value ?? '') ?? { kind: 'majority' }
   return survivedFailures(planView(plan).members, counted)
 }
 
@@ -244,7 +245,7 @@ function isMember(key: string): boolean {
 }
 
 function valueOf(key: string, { value, origin }: DifferingValue, plan: RunPlan): ArmValue {
-  const setting = settingOf(plan, key)
+  const setting = revealedSetting(plan, key)
   switch (origin.kind) {
     case 'default':
       return { value, from: 'default' }
@@ -260,16 +261,16 @@ function valueOf(key: string, { value, origin }: DifferingValue, plan: RunPlan):
   }
 }
 
-function settingOf({ settings }: RunPlan, key: string): PlannedSetting | undefined {
-  return revealedSettings(settings).findLast((setting) => setting.key === key)
+function revealedSetting({ settings }: RunPlan, key: string): PlannedSetting | undefined {
+  return settingsOf({ settings: revealedSettings(settings) }).entry(key)
 }
 
 /** Settings that Apache's zoo.cfg does not have, passed to the servers of a run in other ways. */
 function otherSettings(baseline: RunPlan, arm: RunPlan, judged: ReadonlySet<string>): readonly ArmDifference[] {
   const keys = new Set([...baseline.settings, ...arm.settings].map(({ key }) => key))
   return [...keys].flatMap((key) => {
-    const left = settingOf(baseline, key)
-    const right = settingOf(arm, key)
+    const left = revealedSetting(baseline, key)
+    const right = revealedSetting(arm, key)
     if (judged.has(key) || isMember(key) || left?.value === right?.value) return []
     const of = (setting: PlannedSetting | undefined): ArmValue => ({
       value: setting === undefined ? null : shownValue(key, setting.value),

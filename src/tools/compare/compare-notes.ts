@@ -5,7 +5,6 @@ import { counted, percent } from '../../base/text/numbers.ts'
 import { durationArgument } from '../../base/kernel/quantity.ts'
 import { listed } from '../../base/kernel/list-text.ts'
 import { defaultNumber, findKnob } from '../../config/catalogue/catalogue.ts'
-import { settingOf } from '../../harness/measure/bottleneck/signs.ts'
 import { stateText } from '../../config/profile/state-text.ts'
 import { hardwareText } from '../../config/profile/hardware-text.ts'
 import { servingServers } from '../../config/profile/plan-traits.ts'
@@ -21,6 +20,7 @@ import { plannedDurability } from '../../harness/measure/environment.ts'
 import { haveOtherJvms } from './resource-differences.ts'
 import { liveHeapOf, SMALL_LIVE_BYTES } from '../../config/profile/state-fit.ts'
 import { meanBytes } from '../../config/profile/value-sizes.ts'
+import { settingsOf } from '../../config/profile/plan-settings.ts'
 
 /** Fewer blocks do not show a drift. */
 const DRIFT_BLOCKS_MIN = 6
@@ -275,7 +275,7 @@ function missingSnapshotNotes(
   if (keys.length === 0 || !hasSpeed || measured.length === 0 || measured.some(({ snapshots }) => snapshots > 0))
     return []
   const writesPerSecond = mean(measured.map((trial) => trial.metrics['write.opsPerSecond'] ?? 0))
-  const writes = Math.min(...arms.map(({ plan }) => Number(settingOf(plan, 'snapCount') ?? defaultNumber('snapCount'))))
+  const writes = Math.min(...arms.map(({ plan }) => settingsOf(plan).number('snapCount') ?? defaultNumber('snapCount')))
   // Only half of such a trial has the full load.
   const seconds = (writes / writesPerSecond) * (arms[0]?.plan.load.kind === 'capacity' ? 2 : 1)
   const isInReach =

@@ -11,6 +11,7 @@ import type { CompareLength } from './compare-length.ts'
 import type { ComparedMetric } from './compared-metric.ts'
 import type { SweepPlan } from './sweep/sweep-result.ts'
 import type { CalculatedChange } from './calculated-change.ts'
+import { settingsOf } from '../../config/profile/plan-settings.ts'
 
 export interface CompareRequest {
   /** At least two, with plans that have the same seed and load. */
@@ -44,7 +45,7 @@ export function checkRequest(request: CompareRequest): void {
   for (const { plan } of arms) checkCosts(costsIn(request.metrics), atRate(plan, 1))
   if (failover) for (const { plan } of arms) checkCanFailOver(plan)
   const classes = arms.map(({ name, plan }) => {
-    const off = plan.settings.find(({ key, value }) => key === 'forceSync' && value === 'no')
+    const off = settingsOf(plan).written('forceSync') === 'no' ? settingsOf(plan).entry('forceSync') : undefined
     return { name, durability: plannedDurability(plan), why: off === undefined ? '' : ` (forceSync=no, ${off.origin})` }
   })
   if (acrossDurability || new Set(classes.map(({ durability }) => durability)).size === 1) return

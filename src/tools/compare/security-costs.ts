@@ -2,6 +2,7 @@ import type { BenchResult } from '../../harness/measure/bench-result.ts'
 import type { RunPlan } from '../../config/profile/plan.ts'
 import { median } from '../../base/stats/quantile.ts'
 import type { Arm } from './arm.ts'
+import { settingsOf } from '../../config/profile/plan-settings.ts'
 
 /** The costs of encryption and logins besides throughput and latency. Medians over the trials, null where nothing was measured. */
 export interface SecurityCosts {
@@ -23,9 +24,7 @@ export function differInSecurity(arms: readonly Arm[]): boolean {
 }
 
 function protectionOf({ clients, settings }: RunPlan): string {
-  const between = BETWEEN_SERVERS.map(
-    (key) => settings.findLast((setting) => setting.key === key)?.value.toLowerCase() === 'true',
-  )
+  const between = BETWEEN_SERVERS.map((key) => settingsOf({ settings }).isTrue(key))
   return JSON.stringify([clients.tls, clients.auth, ...between])
 }
 

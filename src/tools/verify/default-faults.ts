@@ -1,6 +1,7 @@
 import { defaultNumber } from '../../config/catalogue/catalogue.ts'
 import { durationArgument } from '../../base/kernel/quantity.ts'
 import type { RunPlan } from '../../config/profile/plan.ts'
+import { settingsOf } from '../../config/profile/plan-settings.ts'
 
 const TICK_TIME_MS = defaultNumber('tickTime')
 const SYNC_LIMIT_TICKS = 5
@@ -47,7 +48,6 @@ export function defaultFaults(plan: Pick<RunPlan, 'voters' | 'settings' | 'durat
 
 /** How long followers wait for a silent leader. */
 function leaderTimeoutMs({ settings }: Pick<RunPlan, 'settings'>): number {
-  const numberOf = (key: string, fallback: number): number =>
-    Number(settings.findLast((setting) => setting.key === key)?.value ?? fallback)
-  return numberOf('tickTime', TICK_TIME_MS) * numberOf('syncLimit', SYNC_LIMIT_TICKS)
+  const { number } = settingsOf({ settings })
+  return (number('tickTime') ?? TICK_TIME_MS) * (number('syncLimit') ?? SYNC_LIMIT_TICKS)
 }

@@ -1,5 +1,4 @@
 /** Logins and access control. */
-import type { KnobRecord } from '../knob-record.ts'
 import { after } from '../precautions.ts'
 import {
   bySwitch,
@@ -14,8 +13,9 @@ import {
 import { honoured, KERBEROS, notApplicable, notYet } from '../setting-support.ts'
 import { undoDigestAlgorithm } from '../undo.ts'
 import { becomes, leaves } from '../change-rule.ts'
+import { knobRecords } from '../knob-record.ts'
 
-export const ACCESS_SETTINGS: readonly KnobRecord[] = [
+export const ACCESS_SETTINGS = knobRecords([
   {
     key: 'skipACL',
     group: 'security',
@@ -596,4 +596,4 @@ export const ACCESS_SETTINGS: readonly KnobRecord[] = [
     builtin: notApplicable('by-design', KERBEROS),
     rollout: changeQuorumLogin,
   },
-]
+])

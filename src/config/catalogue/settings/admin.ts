@@ -1,12 +1,12 @@
 /** Four-letter words, the AdminServer and the audit log. */
 import { SIMILAR } from '../apache-effect.ts'
-import type { KnobRecord } from '../knob-record.ts'
 import { after, storesStep } from '../precautions.ts'
 import { bySwitch, isTrue, moveMonitoring, ordered, rolling } from '../procedures.ts'
 import { honoured, notApplicable } from '../setting-support.ts'
 import { turnedOff, turnedOn } from '../change-rule.ts'
+import { knobRecords } from '../knob-record.ts'
 
-export const ADMIN_SETTINGS: readonly KnobRecord[] = [
+export const ADMIN_SETTINGS = knobRecords([
   {
     key: '4lw.commands.whitelist',
     group: 'admin',
@@ -344,4 +344,4 @@ export const ADMIN_SETTINGS: readonly KnobRecord[] = [
     builtin: notApplicable('jvm'),
     rollout: rolling,
   },
-]
+])

@@ -1,5 +1,4 @@
 /** Source: QuorumPeerConfig and the classes that read the `zookeeper.*` properties (release 3.10.0). */
-import type { KnobRecord } from '../knob-record.ts'
 import { ACCESS_SETTINGS } from './access.ts'
 import { ADMIN_SETTINGS } from './admin.ts'
 import { CLIENT_SIDE_SETTINGS } from './client-side.ts'
@@ -15,9 +14,10 @@ import { STORAGE_SETTINGS } from './storage.ts'
 import { THREADS_SETTINGS } from './threads.ts'
 import { THROTTLING_SETTINGS } from './throttling.ts'
 import { TLS_SETTINGS } from './tls.ts'
+import { knobRecords } from '../knob-record.ts'
 
 /** In the order in which `explain` lists them. */
-export const APACHE_SETTINGS: readonly KnobRecord[] = [
+export const APACHE_SETTINGS = knobRecords([
   ...ENSEMBLE_SETTINGS,
   ...PEERS_SETTINGS,
   ...STORAGE_SETTINGS,
@@ -33,4 +33,4 @@ export const APACHE_SETTINGS: readonly KnobRecord[] = [
   ...ADMIN_SETTINGS,
   ...METRICS_SETTINGS,
   ...CLIENT_SIDE_SETTINGS,
-]
+])

@@ -1,9 +1,9 @@
 /** Settings that only the built-in engine has. Apache ignores unknown keys, so a file with them works with both. */
-import type { KnobRecord } from '../knob-record.ts'
 import { changeClientIdentity, changeVotes, moveMonitoring, rolling } from '../procedures.ts'
 import { honoured } from '../setting-support.ts'
+import { knobRecords } from '../knob-record.ts'
 
-export const BUILTIN_SETTINGS: readonly KnobRecord[] = [
+export const BUILTIN_SETTINGS = knobRecords([
   {
     key: 'zktune.gatewayPort',
     group: 'zktune',
@@ -87,4 +87,4 @@ export const BUILTIN_SETTINGS: readonly KnobRecord[] = [
     ),
     rollout: changeClientIdentity,
   },
-]
+])

@@ -1,9 +1,9 @@
 /** Settings of the Java client, which people put into zoo.cfg by mistake. */
-import type { KnobRecord } from '../knob-record.ts'
 import { rolling } from '../procedures.ts'
 import { notApplicable } from '../setting-support.ts'
+import { knobRecords } from '../knob-record.ts'
 
-export const CLIENT_SIDE_SETTINGS: readonly KnobRecord[] = [
+export const CLIENT_SIDE_SETTINGS = knobRecords([
   {
     key: 'client.secure',
     group: 'client-side',
@@ -207,4 +207,4 @@ export const CLIENT_SIDE_SETTINGS: readonly KnobRecord[] = [
     builtin: notApplicable('client-side'),
     rollout: rolling,
   },
-]
+])

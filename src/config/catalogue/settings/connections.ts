@@ -11,12 +11,12 @@ import {
   needsClientTls,
   rolling,
 } from '../procedures.ts'
-import type { KnobRecord } from '../knob-record.ts'
 import { honoured, notApplicable } from '../setting-support.ts'
 import { inStaticField, readAtStart, wholeFrom } from '../warm-jvm.ts'
 import { becomes, leaves, limitLowered, limitRaised, lowered, pastDefault, raised, turnedOff } from '../change-rule.ts'
+import { knobRecords } from '../knob-record.ts'
 
-export const CONNECTIONS_SETTINGS: readonly KnobRecord[] = [
+export const CONNECTIONS_SETTINGS = knobRecords([
   {
     key: 'clientPort',
     group: 'network',
@@ -466,4 +466,4 @@ export const CONNECTIONS_SETTINGS: readonly KnobRecord[] = [
       ),
     ),
   },
-]
+])

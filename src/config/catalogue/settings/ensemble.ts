@@ -10,13 +10,13 @@ import {
   rolling,
   useLocalSessions,
 } from '../procedures.ts'
-import type { KnobRecord } from '../knob-record.ts'
 import { honoured, notApplicable } from '../setting-support.ts'
 import { undoReconfig } from '../undo.ts'
 import { readAtStart, trueOrFalse, wholeFrom } from '../warm-jvm.ts'
 import { lowered, turnedOff, turnedOn } from '../change-rule.ts'
+import { knobRecords } from '../knob-record.ts'
 
-export const ENSEMBLE_SETTINGS: readonly KnobRecord[] = [
+export const ENSEMBLE_SETTINGS = knobRecords([
   {
     key: 'tickTime',
     group: 'cluster',
@@ -466,4 +466,4 @@ export const ENSEMBLE_SETTINGS: readonly KnobRecord[] = [
     ],
     rollout: rolling,
   },
-]
+])

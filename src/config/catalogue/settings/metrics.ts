@@ -1,15 +1,15 @@
 /** Metrics, the pause monitor and statistics. */
-import type { KnobRecord } from '../knob-record.ts'
 import { after } from '../precautions.ts'
 import { ifWasSet, moveMonitoring, rolling } from '../procedures.ts'
 import { honoured, notApplicable } from '../setting-support.ts'
 import { leaves, lowered, raised, turnedOff } from '../change-rule.ts'
 import { oneOf, passedByHost, readAtStart } from '../warm-jvm.ts'
+import { knobRecords } from '../knob-record.ts'
 
 const DEFAULT_PROVIDER = 'org.apache.zookeeper.metrics.impl.DefaultMetricsProvider'
 const PROMETHEUS_PROVIDER = 'org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider'
 
-export const METRICS_SETTINGS: readonly KnobRecord[] = [
+export const METRICS_SETTINGS = knobRecords([
   {
     key: 'metricsProvider.className',
     group: 'metrics',
@@ -618,4 +618,4 @@ export const METRICS_SETTINGS: readonly KnobRecord[] = [
     builtin: honoured('sets how many messages are kept in total, sent and received, on both sides of a connection'),
     rollout: rolling,
   },
-]
+])

@@ -1,13 +1,13 @@
 /** Elections, and the connections between servers. */
 import { after } from '../precautions.ts'
 import { bySwitch, changeQuorumLogin, changeVotes, rolling, setTestSetting } from '../procedures.ts'
-import type { KnobRecord } from '../knob-record.ts'
 import { honoured, KERBEROS, notApplicable } from '../setting-support.ts'
 import { undoSeveralAddresses } from '../undo.ts'
 import { inStaticField, trueOrFalse } from '../warm-jvm.ts'
 import { becomes, leaves, raised, turnedOff, turnedOn } from '../change-rule.ts'
+import { knobRecords } from '../knob-record.ts'
 
-export const PEERS_SETTINGS: readonly KnobRecord[] = [
+export const PEERS_SETTINGS = knobRecords([
   {
     key: 'observer.reconnectDelayMs',
     group: 'cluster',
@@ -751,4 +751,4 @@ export const PEERS_SETTINGS: readonly KnobRecord[] = [
     builtin: notApplicable('apache-internal', 'it is only for tests of Apache ZooKeeper'),
     rollout: rolling,
   },
-]
+])

@@ -1,9 +1,9 @@
 /** TLS between servers. */
-import type { KnobRecord } from '../knob-record.ts'
 import { changeTlsOf } from '../procedures.ts'
 import { honoured, notApplicable, notYet } from '../setting-support.ts'
+import { knobRecords } from '../knob-record.ts'
 
-export const QUORUM_TLS_SETTINGS: readonly KnobRecord[] = [
+export const QUORUM_TLS_SETTINGS = knobRecords([
   {
     key: 'ssl.quorum.protocol',
     group: 'security',
@@ -439,4 +439,4 @@ export const QUORUM_TLS_SETTINGS: readonly KnobRecord[] = [
     builtin: honoured('with portUnification, a connection that is silent for this time is treated as one without TLS'),
     rollout: changeTlsOf('server'),
   },
-]
+])

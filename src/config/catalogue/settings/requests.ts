@@ -1,13 +1,13 @@
 /** Group commit, response caches and quotas. */
 import { differs } from '../apache-effect.ts'
-import type { KnobRecord } from '../knob-record.ts'
 import { after } from '../precautions.ts'
 import { bySwitch, rolling } from '../procedures.ts'
 import { honoured, notApplicable } from '../setting-support.ts'
 import { inStaticField, readAtStart, wholeFrom } from '../warm-jvm.ts'
 import { raised, turnedOff } from '../change-rule.ts'
+import { knobRecords } from '../knob-record.ts'
 
-export const REQUESTS_SETTINGS: readonly KnobRecord[] = [
+export const REQUESTS_SETTINGS = knobRecords([
   {
     key: 'flushDelay',
     group: 'storage',
@@ -218,4 +218,4 @@ export const REQUESTS_SETTINGS: readonly KnobRecord[] = [
       ),
     ),
   },
-]
+])

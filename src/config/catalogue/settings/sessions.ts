@@ -1,5 +1,4 @@
 /** Sessions, watches and special znodes. */
-import type { KnobRecord } from '../knob-record.ts'
 import { after } from '../precautions.ts'
 import { changeWatchManager, ifLowered, rolling, switchTtlNodes } from '../procedures.ts'
 import { honoured, notApplicable } from '../setting-support.ts'
@@ -8,8 +7,9 @@ import { DATABASE, oneOf, readAtStart, wholeFrom } from '../warm-jvm.ts'
 import { CONS } from '../rollout-steps.ts'
 import { say } from '../instruction.ts'
 import { becomes, leaves, limitRaised, raised, turnedOn } from '../change-rule.ts'
+import { knobRecords } from '../knob-record.ts'
 
-export const SESSIONS_SETTINGS: readonly KnobRecord[] = [
+export const SESSIONS_SETTINGS = knobRecords([
   {
     key: 'minSessionTimeout',
     group: 'session',
@@ -367,4 +367,4 @@ export const SESSIONS_SETTINGS: readonly KnobRecord[] = [
     rollout: rolling,
     isSpeedNeutral: true,
   },
-]
+])

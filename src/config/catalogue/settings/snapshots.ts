@@ -1,13 +1,13 @@
 /** Snapshots, and the transactions that a server keeps for others. */
 import { differs } from '../apache-effect.ts'
-import type { KnobRecord } from '../knob-record.ts'
 import { changeCompression, COMPRESSION_HARM, rolling } from '../procedures.ts'
 import { honoured } from '../setting-support.ts'
 import { undoCompression } from '../undo.ts'
 import { DATABASE, inStaticField, readAtStart, translated, wholeFrom } from '../warm-jvm.ts'
 import { becomes, leaves, limitLowered, limitRaised, lowered, pastDefault, raised } from '../change-rule.ts'
+import { knobRecords } from '../knob-record.ts'
 
-export const SNAPSHOT_SETTINGS: readonly KnobRecord[] = [
+export const SNAPSHOT_SETTINGS = knobRecords([
   {
     key: 'snapCount',
     group: 'snapshot',
@@ -227,4 +227,4 @@ export const SNAPSHOT_SETTINGS: readonly KnobRecord[] = [
     },
     metrics: ['snapshot.size', 'snapshot.duration'],
   },
-]
+])

@@ -2,7 +2,6 @@
 import { SIMILAR } from '../apache-effect.ts'
 import { after } from '../precautions.ts'
 import { bySwitch, changeRecordLimit, moveData, moveLogs, ordered, purge, rolling } from '../procedures.ts'
-import type { KnobRecord } from '../knob-record.ts'
 import { honoured, notApplicable } from '../setting-support.ts'
 import {
   undoCloseSessionFormat,
@@ -14,8 +13,9 @@ import {
 } from '../undo.ts'
 import { DATABASE, inStaticField, passedByHost, readAtStart, translated, trueOrFalse, wholeFrom } from '../warm-jvm.ts'
 import { becomes, limitLowered, lowered, pastDefault, raised, turnedOff, turnedOn } from '../change-rule.ts'
+import { knobRecords } from '../knob-record.ts'
 
-export const STORAGE_SETTINGS: readonly KnobRecord[] = [
+export const STORAGE_SETTINGS = knobRecords([
   {
     key: 'dataDir',
     group: 'storage',
@@ -493,4 +493,4 @@ export const STORAGE_SETTINGS: readonly KnobRecord[] = [
     rollout: changeRecordLimit,
     undo: undoRecordLimit,
   },
-]
+])

@@ -1,11 +1,11 @@
 /** Thread pools and the commit processor. */
-import type { KnobRecord } from '../knob-record.ts'
 import { rolling } from '../procedures.ts'
 import { notApplicable } from '../setting-support.ts'
 import { COMMIT_PROCESSOR, readAtStart, wholeFrom } from '../warm-jvm.ts'
 import { becomes } from '../change-rule.ts'
+import { knobRecords } from '../knob-record.ts'
 
-export const THREADS_SETTINGS: readonly KnobRecord[] = [
+export const THREADS_SETTINGS = knobRecords([
   {
     key: 'nio.numSelectorThreads',
     group: 'threads',
@@ -240,4 +240,4 @@ export const THREADS_SETTINGS: readonly KnobRecord[] = [
     builtin: notApplicable('apache-internal', 'it is a timeout for threads that the built-in engine does not have'),
     rollout: rolling,
   },
-]
+])

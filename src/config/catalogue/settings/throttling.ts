@@ -1,13 +1,13 @@
 /** Limits on requests and new connections. */
 import { differs } from '../apache-effect.ts'
-import type { KnobRecord } from '../knob-record.ts'
 import { after } from '../precautions.ts'
 import { ifLowered, rolling } from '../procedures.ts'
 import { honoured, notApplicable, notYet } from '../setting-support.ts'
 import { inStaticField, readAtStart, wholeFrom } from '../warm-jvm.ts'
 import { limitLowered, limitRaised, lowered, raised, turnedOff, turnedOn } from '../change-rule.ts'
+import { knobRecords } from '../knob-record.ts'
 
-export const THROTTLING_SETTINGS: readonly KnobRecord[] = [
+export const THROTTLING_SETTINGS = knobRecords([
   {
     key: 'globalOutstandingLimit',
     group: 'throttling',
@@ -560,4 +560,4 @@ export const THROTTLING_SETTINGS: readonly KnobRecord[] = [
     builtin: honoured('sets the tokens for a client that reconnects, if weights are enabled'),
     rollout: rolling,
   },
-]
+])

@@ -1,11 +1,11 @@
 /** Switches for TLS, and TLS for clients. */
-import type { KnobRecord } from '../knob-record.ts'
 import { after } from '../precautions.ts'
 import { changeClientIdentity, changeClientCertificates, changeTlsOf, ordered, rolling } from '../procedures.ts'
 import { honoured, notApplicable, notYet } from '../setting-support.ts'
 import { becomes, turnedOff } from '../change-rule.ts'
+import { knobRecords } from '../knob-record.ts'
 
-export const TLS_SETTINGS: readonly KnobRecord[] = [
+export const TLS_SETTINGS = knobRecords([
   {
     key: 'sslQuorum',
     group: 'security',
@@ -561,4 +561,4 @@ export const TLS_SETTINGS: readonly KnobRecord[] = [
     ),
     rollout: changeTlsOf('client'),
   },
-]
+])

@@ -4,6 +4,7 @@ import { CREATIONS, weightIn } from '../load/split-mix.ts'
 import { originText } from '../origin.ts'
 import type { OperationKind, PlanGap, RunPlan } from '../plan.ts'
 import type { Statement } from './lost-values.ts'
+import { settingsOf } from '../plan-settings.ts'
 
 interface Need {
   readonly keys: RegExp
@@ -37,7 +38,7 @@ const NEEDS: readonly Need[] = [
   },
   {
     keys: /^ssl\.quorum\./,
-    isMet: ({ settings }) => settings.some(({ key, value }) => key === 'sslQuorum' && /true/i.test(value)),
+    isMet: (plan) => settingsOf(plan).isTrue('sslQuorum'),
     what: 'TLS between servers',
     mend: 'Add --profile tls-quorum.',
   },

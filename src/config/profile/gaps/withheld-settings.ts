@@ -3,6 +3,7 @@ import type { PlanGap, PlannedSetting, RunPlan } from '../plan.ts'
 import { serversPerMachine } from '../planned-hosts.ts'
 import { PROVIDER_KEY } from '../private-ports.ts'
 import { gapValue, withGaps } from './plan-gaps.ts'
+import { settingsOf } from '../plan-settings.ts'
 
 /** Leaves out the port and the file that the servers of a run would have to share. */
 export function withoutSharedPlaces(plan: RunPlan): RunPlan {
@@ -29,7 +30,7 @@ export type MissingProvider = Pick<PlanGap, 'what' | 'mend'>
 
 /** The `value` of the gap has the settings that can act on the cost of the provider. */
 export function withoutProvider(plan: RunPlan, { what, mend }: MissingProvider): RunPlan {
-  const provider = plan.settings.find(({ key }) => key === PROVIDER_KEY)
+  const provider = settingsOf(plan).entry(PROVIDER_KEY)
   if (provider === undefined) return plan
   const settings = plan.settings.filter(({ key }) => !key.startsWith('metricsProvider.'))
   const gap = { kind: 'stand-in', key: PROVIDER_KEY, value: providerText(plan), where: provider.origin } as const

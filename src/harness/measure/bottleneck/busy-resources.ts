@@ -2,9 +2,10 @@
 import { mean } from 'simple-statistics'
 import { coresText, counted, percent } from '../../../base/text/numbers.ts'
 import type { ServerEvent } from '../bench-result.ts'
-import { settingOf, type Finding, type Signs } from './signs.ts'
+import type { Finding, Signs } from './signs.ts'
 import { busiestShare } from '../client-limit.ts'
 import { appliedCores, cpuLimitText } from '../../../config/profile/cpu-limit.ts'
+import { settingsOf } from '../../../config/profile/plan-settings.ts'
 
 /** Share of a core, or of all cores, from which on it is the limit. Servers that wait for each other never reach 100 %. */
 const FULL = 0.85
@@ -33,7 +34,7 @@ export function snapshots(signs: Signs): Finding | null {
   const share = shares.reduce((sum, each) => sum + each.share, 0) / Math.max(1, signs.servers.length)
   const count = shares.reduce((sum, each) => sum + each.count, 0)
   const every = ['snapCount', 'snapSizeLimitInKb'].flatMap((key) => {
-    const value = settingOf(signs.plan, key)
+    const value = settingsOf(signs.plan).written(key)
     return value === null ? [] : [`${key}=${value}`]
   })
   const found = (text: string): Finding => ({

@@ -2,7 +2,8 @@
 import { defaultNumber } from '../../../config/catalogue/catalogue.ts'
 import { counted, grouped, rounded } from '../../../base/text/numbers.ts'
 import { outstandingLimitPerServer } from '../../../config/zoocfg/settings/limit-settings.ts'
-import { settingOf, type Finding, type Signs } from './signs.ts'
+import type { Finding, Signs } from './signs.ts'
+import { settingsOf } from '../../../config/profile/plan-settings.ts'
 
 /** The clients must offer this multiple of a limit. */
 const OFFERED_MIN = 1.5
@@ -30,7 +31,7 @@ interface Limit {
 }
 
 function batchLimit({ plan, syncs, writesPerSecond, writeMs }: Signs): Limit | null {
-  const limit = Number(settingOf(plan, 'maxBatchSize') ?? defaultNumber('maxBatchSize'))
+  const limit = settingsOf(plan).number('maxBatchSize') ?? defaultNumber('maxBatchSize')
   const waiting = (writesPerSecond * (writeMs ?? 0)) / 1_000
   if (!(limit > 0) || syncs.perSecond === null || waiting < 2 * OFFERED_MIN * limit) return null
   const perSync = writesPerSecond / syncs.perSecond
@@ -41,7 +42,7 @@ function batchLimit({ plan, syncs, writesPerSecond, writeMs }: Signs): Limit | n
 
 function throttleLimit({ plan, servers, inFlight }: Signs): Limit | null {
   const setting = 'request_throttle_max_requests'
-  const limit = Number(settingOf(plan, setting) ?? 0)
+  const limit = settingsOf(plan).number(setting) ?? 0
   const waits = servers.reduce((sum, { throttleWaits }) => sum + (throttleWaits ?? 0), 0)
   const offered = inFlight / Math.max(1, servers.length)
   if (!(limit > 0) || waits === 0 || offered < OFFERED_MIN * limit) return null
@@ -56,7 +57,7 @@ function throttleLimit({ plan, servers, inFlight }: Signs): Limit | null {
 function outstandingLimit({ plan, servers, inFlight, phase }: Signs): Limit | null {
   const setting = 'globalOutstandingLimit'
   const limit = outstandingLimitPerServer(
-    Number(settingOf(plan, setting) ?? defaultNumber(setting)),
+    settingsOf(plan).number(setting) ?? defaultNumber(setting),
     plan.voters,
     false,
   )

@@ -14,6 +14,7 @@ import type {
   ServerResult,
 } from '../bench-result.ts'
 import type { MachineUse, PhaseUse, ServerPhaseUse } from '../phase-use.ts'
+import { settingsOf } from '../../../config/profile/plan-settings.ts'
 
 export interface Finding {
   readonly cause: BottleneckCause
@@ -108,7 +109,8 @@ function syncsOf(
   servers: Signs['servers'],
   spanMs: number,
 ): Syncs {
-  if (settingOf(plan, 'forceSync') === 'no') return { unloadedMs: 0, meanMs: 0, perSecond: null, busyShare: null }
+  if (settingsOf(plan).written('forceSync') === 'no')
+    return { unloadedMs: 0, meanMs: 0, perSecond: null, busyShare: null }
   const probes = [disk, ...hosts.map((host) => host.disk)].flatMap((each) => each?.log.alone.syncUs.p50 ?? [])
   const model = plan.hardware?.disk ?? null
   const unloadedMs = Math.max(
@@ -123,10 +125,6 @@ function syncsOf(
   // A majority suffices for a write, so one slow disk does not count.
   const typical = counted.sort((one, other) => one.meanMs - other.meanMs)[counted.length >> 1]
   return { unloadedMs, ...(typical ?? { meanMs: unloadedMs, perSecond: null, busyShare: null }) }
-}
-
-export function settingOf({ settings }: RunPlan, key: string): string | null {
-  return settings.findLast((setting) => setting.key === key)?.value.trim() ?? null
 }
 
 export function msText(ms: number): string {

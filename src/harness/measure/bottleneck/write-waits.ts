@@ -2,7 +2,8 @@
 import { mean } from 'simple-statistics'
 import { percent, rounded, sizeText } from '../../../base/text/numbers.ts'
 import { writesOf } from '../disk-probe.ts'
-import { msText, settingOf, type Finding, type Signs } from './signs.ts'
+import { msText, type Finding, type Signs } from './signs.ts'
+import { settingsOf } from '../../../config/profile/plan-settings.ts'
 
 interface Wait extends Finding {
   /** The part of the time of a write that this wait explains. */
@@ -76,8 +77,8 @@ function roundTripWait({ plan, servers, hosts }: Signs, writeMs: number): Wait |
 
 /** The log waits `flushDelay` between syncs, or `maxWriteQueuePollTime` after the last write. Source: SyncRequestProcessor. */
 function flushWait({ plan, syncs }: Signs, writeMs: number): Wait | null {
-  const delayMs = Number(settingOf(plan, 'flushDelay') ?? 0)
-  const pollMs = Math.min(delayMs, Number(settingOf(plan, 'maxWriteQueuePollTime') ?? Math.floor(delayMs / 3)))
+  const delayMs = settingsOf(plan).number('flushDelay') ?? 0
+  const pollMs = Math.min(delayMs, settingsOf(plan).number('maxWriteQueuePollTime') ?? Math.floor(delayMs / 3))
   if (!(pollMs > 0)) return null
   const { perSecond, meanMs } = syncs
   const betweenMs = perSecond === null ? pollMs : Math.max(0, 1_000 / perSecond - meanMs)

@@ -1,10 +1,9 @@
 /** The clients that stand for those of production in a crash or a hang. */
-import { defaultNumber } from '../../../config/catalogue/catalogue.ts'
 import type { RunPlan } from '../../../config/profile/plan.ts'
-import { settingOf } from '../bottleneck/signs.ts'
 import { tickTimeMs } from '../recovery.ts'
 import { hasOwnAddresses } from '../standing-sessions.ts'
 import { STEADY_CLIENTS } from '../steady-clients.ts'
+import { settingsOf } from '../../../config/profile/plan-settings.ts'
 
 export interface PlannedClient {
   /** As requested. */
@@ -68,8 +67,8 @@ export function clientOnEachServer(plan: RunPlan): readonly PlannedClient[] {
 
 /** The longest timeout that the servers will grant to these clients. */
 export function longestTimeoutMs(plan: RunPlan): number {
-  const leastMs = Number(settingOf(plan, 'minSessionTimeout') ?? 0)
-  const mostMs = Number(settingOf(plan, 'maxSessionTimeout') ?? 0)
+  const leastMs = settingsOf(plan).number('minSessionTimeout') ?? 0
+  const mostMs = settingsOf(plan).number('maxSessionTimeout') ?? 0
   const askedMs = Math.max(timeoutsOf(plan).longestMs, leastMs)
   return Math.min(askedMs, mostMs > 0 ? mostMs : TIMEOUT_TICKS_MAX * tickTimeMs(plan))
 }
@@ -106,9 +105,9 @@ function connectionRoom(plan: RunPlan): number {
   const idle = plan.state?.idleSessions ?? 0
   const roomUnder = (limit: number, taken: number): number =>
     limit > 0 ? USED_ROOM * ((plan.voters + plan.observers - 1) * limit - taken - STEADY_CLIENTS) : Infinity
-  const perAddress = hasOwnAddresses(plan) ? 0 : (settingOf(plan, 'maxClientCnxns') ?? defaultNumber('maxClientCnxns'))
+  const perAddress = hasOwnAddresses(plan) ? 0 : (settingsOf(plan).number('maxClientCnxns') ?? 0)
   return Math.min(
-    roomUnder(Number(settingOf(plan, 'maxCnxns') ?? 0), idle),
-    roomUnder(Number(perAddress), idle / Math.max(1, plan.hosts?.load.length ?? 1)),
+    roomUnder(settingsOf(plan).number('maxCnxns') ?? 0, idle),
+    roomUnder(perAddress, idle / Math.max(1, plan.hosts?.load.length ?? 1)),
   )
 }

@@ -1,10 +1,10 @@
 /** A server keeps its latest transactions in memory, for followers that fall behind. Source: ZKDatabase.committedLog. */
 import { defaultNumber } from '../../../config/catalogue/catalogue.ts'
 import type { RunPlan } from '../../../config/profile/plan.ts'
-import { settingOf } from '../bottleneck/signs.ts'
 import type { GeneratorPool } from '../generator-pool.ts'
 import { PhaseFigures } from '../phase-figures.ts'
 import { isWrite } from '../../../config/profile/read-or-write.ts'
+import { settingsOf } from '../../../config/profile/plan-settings.ts'
 
 const KEY = 'commitLogCount'
 /** Fewer bytes do not show in a heap. */
@@ -14,7 +14,7 @@ const STEPS_MAX = 25
 
 /** Sends as many writes as a server keeps, because a short run at the rate of production has fewer. */
 export async function fillRecentTransactions(plan: RunPlan, pool: GeneratorPool, name: string): Promise<void> {
-  const kept = Number(settingOf(plan, KEY) ?? defaultNumber(KEY))
+  const kept = settingsOf(plan).number(KEY) ?? defaultNumber(KEY)
   if (plan.engine !== 'apache' || kept * (plan.production?.transactionBytes?.value ?? 0) < KEPT_BYTES_MIN) return
   for (let step = 0, writes = 0; step < STEPS_MAX && writes < kept; step++) {
     const recorded = await pool.run({ name, load: { kind: 'closed' }, durationMs: STEP_MS })

@@ -10,6 +10,7 @@ import { STEADY_WARMUP } from '../../../config/profile/steady-warmup.ts'
 import { withGatedLoad } from '../../../harness/measure/calibration/gated-load.ts'
 import { hasSessionRoom, isProductionCrowded } from '../../../harness/measure/session-room.ts'
 import type { StepInputs } from './step.ts'
+import { settingsOf } from '../../../config/profile/plan-settings.ts'
 
 const COMPARE_PHASE_MS = 3_000
 const RECOMMEND_TRIAL_MS = 6_000
@@ -21,7 +22,7 @@ const VERIFY_MS = 60_000
  */
 export function liftConnectionLimit(plan: RunPlan): RunPlan {
   const key = 'maxClientCnxns'
-  const limit = plan.settings.findLast((setting) => setting.key === key)
+  const limit = settingsOf(plan).entry(key)
   const mayLift = limit === undefined ? plan.production !== undefined : settingOrigin(limit).kind === 'line'
   if (!mayLift || (hasSessionRoom(plan) && !isProductionCrowded(plan))) return plan
   const { value, origin: where } = limit ?? { value: String(defaultNumber(key)), origin: 'test servers' }

@@ -16,6 +16,7 @@ import { raisedConnectionLimit } from '../../../config/sizing/connections.ts'
 import { isProductionCrowded, sessionsOfOneServer } from '../../../harness/measure/session-room.ts'
 import { fittedHere } from '../plan-state.ts'
 import type { StepInputs } from './step.ts'
+import { settingsOf } from '../../../config/profile/plan-settings.ts'
 
 const BEGUN_WITHOUT_LIMIT = { because: 'this search began without it', mend: 'Start again without --resume.' }
 
@@ -98,7 +99,7 @@ export function chooseTrialLoad(plan: RunPlan, { trials }: StepInputs): RunPlan 
  */
 export function raiseConnectionLimit(plan: RunPlan): RunPlan {
   const key = 'maxClientCnxns'
-  const value = plan.settings.findLast((setting) => setting.key === key)?.value ?? null
+  const value = settingsOf(plan).written(key)
   const limit = isProductionCrowded(plan) ? 0 : raisedConnectionLimit(value, sessionsOfOneServer(plan))
   if (limit === null) return plan
   const what = `${key} is ${limit} instead of ${value ?? 'its default'}, because all test sessions come from one address`

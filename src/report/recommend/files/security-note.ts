@@ -1,9 +1,10 @@
 import type { MeasuredRecommendation } from '../../../tools/recommend/decision/recommendation.ts'
+import { settingsOf } from '../../../config/profile/plan-settings.ts'
 
 /** The security settings that need the user's own keys and certificates. Empty when the security is unchanged. */
 export function securityNote({ plan, recommendedPlan }: MeasuredRecommendation): readonly string[] {
   const { clients, profiles, settings } = recommendedPlan
-  const hasPeerTls = settings.findLast(({ key }) => key === 'sslQuorum')?.value === 'true'
+  const hasPeerTls = settingsOf({ settings }).isTrue('sslQuorum')
   if (plan.profiles.security === profiles.security) return []
   const forClients =
     clients.tls === 'none'

@@ -26,7 +26,7 @@ import type { Sizing } from '../../sizing/sizing.ts'
 import { recordedRate } from '../facts/checked-load.ts'
 import { keysThatNeed } from '../facts/default-values.ts'
 import type { RecommendingHost } from '../facts/host.ts'
-import { ownValueOf, valuesAfter, written } from '../facts/settings.ts'
+import { ownValueOf, valuesAfter } from '../facts/settings.ts'
 import { heapMiBOf } from '../space/jvm-knobs.ts'
 import { shareOf } from '../space/workload-activities.ts'
 import type { Survey } from '../trials/survey.ts'
@@ -36,6 +36,7 @@ import { withCostsOfEdits } from './consent.ts'
 import type { EnsembleFacts } from './known-change.ts'
 import { KNOWN_CHANGES } from './known-changes.ts'
 import { coresWithFraction } from '../../../config/profile/server-cores.ts'
+import { settingsOf } from '../../../config/profile/plan-settings.ts'
 
 export interface FittingOptions {
   /** The release that will use the recommended files. */
@@ -178,7 +179,8 @@ export function obstacleOf(
   }
   if (
     gapsOf(plan).some(
-      ({ key }) => key !== null && settings.includes(key) && findKnob(key) !== null && written(plan, key) === null,
+      ({ key }) =>
+        key !== null && settings.includes(key) && findKnob(key) !== null && settingsOf(plan).written(key) === null,
     )
   )
     return { obstacle: 'the test servers run without this setting' }
@@ -196,7 +198,7 @@ function factsOf(plan: RunPlan, { syncMs, server, release, host }: FittingOption
     if (isJvmKey(key)) return jvmOptionOf(plan, key).value
     // The plan lacks the settings that its engine ignores.
     const own = server === null || findKnob(key) === null ? null : new ServerView(server, release).written(key)
-    return written(plan, key) ?? own ?? defaultText(key, 1, valueOf) ?? ''
+    return settingsOf(plan).written(key) ?? own ?? defaultText(key, 1, valueOf) ?? ''
   }
   const full = state === undefined ? null : { ...state, ...state.scale?.full }
   const tree = full?.tree ?? { znodes: workload.keyCount, pathBytes: 0, valueBytes: workload.valueSizeBytes }

@@ -9,11 +9,12 @@ import type { RunPlan } from '../../../config/profile/plan.ts'
 import { withoutDefaultLines } from '../facts/default-values.ts'
 import { messageSentence, type RecommendFacts } from '../facts/recommend-facts.ts'
 import { retiredLineOf } from '../facts/retired-lines.ts'
-import { ownValueOf, written, type SettingValues } from '../facts/settings.ts'
+import { ownValueOf, type SettingValues } from '../facts/settings.ts'
 import { changedKeys, ConfigurationSpace } from '../space/configuration-space.ts'
 import type { SearchSpace } from '../space/search-space.ts'
 import { candidateOf, NEEDS_APACHE, returnName, type Candidate } from './candidate.ts'
 import { withCostsOfEdits, withHiddenCost, type HiddenCost } from './consent.ts'
+import { settingsOf } from '../../../config/profile/plan-settings.ts'
 
 interface OwnSources {
   readonly plan: RunPlan
@@ -42,7 +43,11 @@ export function ownCandidates(sources: OwnSources): readonly Candidate[] {
     .map((keys) => removal(Object.fromEntries(keys.map((key) => [key, fallbacks.get(key) ?? ''])), sources))
   // A value of 0 is the known gain, and lint removes a retired line. The others race before that gain, which would replace them.
   const threads = [...new Set(onSharedCores.flatMap(Object.keys))]
-    .filter((key) => ![null, '0'].includes(written(plan, key)) && retiredLineOf(key, written(plan, key)) === null)
+    .filter(
+      (key) =>
+        ![null, '0'].includes(settingsOf(plan).written(key)) &&
+        retiredLineOf(key, settingsOf(plan).written(key)) === null,
+    )
     .map((key) => withHiddenCost({ ...removal({ [key]: '' }, sources), isLikely: true }, OTHER_CORES))
   const ignored = ignoredKeys(sources).map((key) => ({ ...removal({ [key]: '' }, sources), ...NEEDS_APACHE }))
   return [...searched, ...threads, ...ignored]
@@ -66,12 +71,16 @@ function tightness(value: number, fallback: number): number {
 
 function removal(settings: SettingValues, { plan, facts }: OwnSources): Candidate {
   const [key = ''] = Object.keys(settings)
-  const setting = plan.settings.findLast((each) => each.key === key)
+  const setting = settingsOf(plan).entry(key)
   const ownValue = (each: string): string | null => ownValueOf(each, facts, plan)
   // A default can depend on the cores, so a line with it would describe the test machine. Only the value of a profile needs one.
   const edits = Object.entries(settings).map(([each, fallback]) => {
     const hasLine = facts.server !== null && ownValue(each) !== null
-    return { key: each, from: ownValue(each) ?? written(plan, each), to: hasLine || fallback === '' ? null : fallback }
+    return {
+      key: each,
+      from: ownValue(each) ?? settingsOf(plan).written(each),
+      to: hasLine || fallback === '' ? null : fallback,
+    }
   })
   const finding = [...facts.findings, ...(facts.slowFindings ?? [])].find(
     (each) => each.key !== null && each.key in settings,

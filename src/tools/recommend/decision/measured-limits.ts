@@ -7,9 +7,9 @@ import { INIT_MARGIN, initLimitMsFor } from '../../../config/sizing/full-sync.ts
 import type { RecoveryResult } from '../../../harness/measure/recovery.ts'
 import { viewOf } from '../../sizing/provision-of.ts'
 import type { RecommendFacts } from '../facts/recommend-facts.ts'
-import { written, type WrittenSettings } from '../facts/settings.ts'
 import { treeText } from '../facts/tree-size.ts'
 import type { Proposal, ProposalParts } from './proposal.ts'
+import { settingsOf, type WrittenSettings } from '../../../config/profile/plan-settings.ts'
 
 const TICK_DEFAULT_MS = defaultNumber('tickTime')
 /**
@@ -69,7 +69,7 @@ export function connectionLimit(
   sessions: number,
 ): readonly RaisedLimit[] {
   const lifted = plan.gaps?.find(({ kind, key }) => kind === 'lifted-limit' && key === 'maxClientCnxns')
-  const from = lifted === undefined ? written(plan, 'maxClientCnxns') : lifted.value
+  const from = lifted === undefined ? settingsOf(plan).written('maxClientCnxns') : lifted.value
   const needed = raisedConnectionLimit(from, sessions)
   if (needed === null) return []
   return [
@@ -89,7 +89,7 @@ function sessionBounds(server: WrittenSettings, { failoverMs }: MeasuredTimes): 
   const tickMs = tickOf(server)
   const settings: RaisedLimit[] = []
   const bound = (key: string, ticks: number, margin: number): void => {
-    const from = written(server, key)
+    const from = settingsOf(server).written(key)
     const current = from === null || Number(from) < 0 ? ticks * tickMs : Number(from)
     const needed = Math.ceil((failoverMs * margin) / tickMs) * tickMs
     if (current >= needed) return
@@ -109,7 +109,7 @@ export function slowestSyncMs(recovery: RecoveryResult | null, lost: 'nothing' |
 
 /** A new leader that needs a follower for its quorum waits for its sync only for initLimit, and then the election repeats. */
 function initLimit(server: WrittenSettings, { recovery = null }: MeasuredTimes): readonly RaisedLimit[] {
-  const from = written(server, 'initLimit')
+  const from = settingsOf(server).written('initLimit')
   const syncMs = slowestSyncMs(recovery, 'data')
   // A single server does not need the setting.
   if (from === null || recovery === null || syncMs === null) return []
@@ -127,7 +127,7 @@ function syncLimit(
   server: WrittenSettings,
   { stallMs = null, recovery = null }: MeasuredTimes,
 ): readonly RaisedLimit[] {
-  const from = written(server, 'syncLimit')
+  const from = settingsOf(server).written('syncLimit')
   if (from === null) return []
   const tickMs = tickOf(server)
   const missedMs = slowestSyncMs(recovery, 'nothing')
@@ -152,5 +152,5 @@ function syncLimit(
 }
 
 export function tickOf(server: WrittenSettings): number {
-  return Number(written(server, 'tickTime') ?? TICK_DEFAULT_MS)
+  return Number(settingsOf(server).written('tickTime') ?? TICK_DEFAULT_MS)
 }

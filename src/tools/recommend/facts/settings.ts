@@ -8,6 +8,7 @@ import { ServerView } from '../../../config/deployment/server-view.ts'
 import { isJvmKey } from '../../../config/profile/jvm-options.ts'
 import type { JvmKey } from '../../../config/profile/planned-jvm.ts'
 import { releaseIn, type RecommendFacts } from './recommend-facts.ts'
+import { settingsOf, type WrittenSettings } from '../../../config/profile/plan-settings.ts'
 
 /** Values by key. In a trial, an empty text removes a setting. */
 export type SettingValues = Readonly<Record<string, string>>
@@ -25,15 +26,6 @@ export function settingsText(settings: SettingValues | null): string {
     .join(' ')
 }
 
-/** The part of a server's configuration that the rules use. */
-export interface WrittenSettings {
-  readonly settings: readonly { readonly key: string; readonly value: string }[]
-}
-
-export function written({ settings }: WrittenSettings, key: string): string | null {
-  return settings.findLast((setting) => setting.key === key)?.value ?? null
-}
-
 /** @returns the value in the user's files, or in the plan if there are none; null: not set */
 export function ownValueOf(
   key: string,
@@ -42,7 +34,7 @@ export function ownValueOf(
 ): string | null {
   const { server } = facts
   if (isJvmKey(key)) return jvmValueOf(server?.jvm ?? null, key)
-  if (server === null) return written(plan, key)
+  if (server === null) return settingsOf(plan).written(key)
   if (key === CORES_KEY) return cpuLimitOf(server)?.cores.toString() ?? null
   return findKnob(key) === null ? null : new ServerView(server, releaseIn(facts)).written(key)
 }

@@ -1,6 +1,7 @@
 import { ZktuneError } from '../../../base/kernel/errors.ts'
 import { hasServerLines } from '../../../config/profile/plan-traits.ts'
 import type { RunPlan } from '../../../config/profile/plan.ts'
+import { settingsOf } from '../../../config/profile/plan-settings.ts'
 
 /**
  * Checks that the ensemble keeps its quorum when `tolerate` voters fail. The size is a requirement of the user, not a knob.
@@ -9,7 +10,7 @@ import type { RunPlan } from '../../../config/profile/plan.ts'
  */
 export function checkTolerance(plan: RunPlan, tolerate: number): void {
   const { voters, settings, origins } = plan
-  const quorum = settings.find(({ key }) => key === 'zktune.quorum')?.value ?? 'majority'
+  const quorum = settingsOf({ settings }).written('zktune.quorum') ?? 'majority'
   let needed = voters
   if (quorum === 'majority') needed = Math.floor(voters / 2) + 1
   else if (quorum !== 'unanimous') needed = largestOf(quorum)

@@ -15,6 +15,7 @@ import type { SavedMeasurements } from '../trials/final-measurements.ts'
 import { comparePrices } from '../race/pairs/price-comparison.ts'
 import type { RecommendOptions, RecommendTask } from './recommend-task.ts'
 import type { SecurityTarget, TargetPrice } from '../facts/security-target.ts'
+import { settingsOf } from '../../../config/profile/plan-settings.ts'
 
 /**
  * The journal keeps each price, also one that an interruption has cut short after enough pairs for a verdict. Together they get at
@@ -115,9 +116,7 @@ function protectedPlan(plan: RunPlan, { name, changes, clientTls, hasClientLogin
     Object.fromEntries(changes.filter(({ key }) => isRun(key)).map(({ key, to }) => [key, to])),
     name,
   )
-  const tls = changed.settings.some(({ key, value }) => key === 'ssl.clientAuth' && value.toLowerCase() === 'none')
-    ? 'server'
-    : 'mutual'
+  const tls = settingsOf(changed).written('ssl.clientAuth')?.toLowerCase() === 'none' ? 'server' : 'mutual'
   return {
     ...changed,
     clients: { tls: clientTls === 'none' ? plan.clients.tls : tls, auth: hasClientLogins ? 'sasl' : plan.clients.auth },

@@ -13,6 +13,7 @@ import { overlaidPlan } from '../../../config/profile/plan-overlay.ts'
 import { missingHosts } from '../../../config/profile/planned-hosts.ts'
 import type { RunPlan } from '../../../config/profile/plan.ts'
 import { loneVoterProblems } from '../../../config/profile/local-members.ts'
+import { settingsOf } from '../../../config/profile/plan-settings.ts'
 
 /** Valid names for `--search`. */
 export const SEARCHED_CHOICES = ['size', 'observers', 'security'] as const
@@ -158,8 +159,7 @@ function wordsFrom(start: string, words: readonly string[], where: string): Plan
 
 /** @param start the starting plan; `profiled` is the same plan with another security profile */
 function securedPlan(plan: RunPlan, start: RunPlan, profiled: RunPlan): RunPlan {
-  const valueIn = ({ settings }: RunPlan, key: string): string | undefined =>
-    settings.findLast((setting) => setting.key === key)?.value
+  const valueIn = (each: RunPlan, key: string): string | undefined => settingsOf(each).entry(key)?.value
   const its = profiled.settings.filter(({ key, value }) => valueIn(start, key) !== value)
   const others = plan.settings.filter(({ key }) => {
     const isOfStart = valueIn(start, key) !== undefined && valueIn(profiled, key) === undefined
@@ -198,7 +198,7 @@ function checkEach(plan: RunPlan, choices: readonly PlanChoice[], problems: Prob
 
 /** @throws ZktuneError BadConfigValue when an ensemble lacks settings that a single server does not need */
 function needed(plan: RunPlan): RunPlan {
-  const missing = ['initLimit', 'syncLimit'].filter((key) => !plan.settings.some((setting) => setting.key === key))
+  const missing = ['initLimit', 'syncLimit'].filter((key) => settingsOf(plan).written(key) === null)
   if (plan.voters === 1 || missing.length === 0) return plan
   throw new ZktuneError('BadConfigValue', {
     where: plan.origins.voters,

@@ -13,7 +13,7 @@ import { oldServer } from './script.ts'
 import { failureOfSession } from './session-check.ts'
 import { tryOnSpare } from './spare-server.ts'
 import type { TestServer } from './test-servers.ts'
-import { plannedValue } from './test-setup.ts'
+import { settingsOf } from '../../../config/profile/plan-settings.ts'
 
 type Compression = ReturnType<typeof compressionOf>
 
@@ -94,7 +94,7 @@ export class BackupCheck {
         host: LOOPBACK,
         port,
         agent: false,
-        path: `${plannedValue('admin.commandURL', plan) ?? '/commands'}/${command}`,
+        path: `${settingsOf(plan).written('admin.commandURL') ?? '/commands'}/${command}`,
         method: body === null ? 'GET' : 'POST',
         headers: {
           authorization: hasDigest ? `digest ${ensemble.digest ?? 'zktune:backup'}` : 'ip',
@@ -122,7 +122,7 @@ export class BackupCheck {
 }
 
 function methodOf({ plan }: TestServer): Compression {
-  return compressionOf(`.${plannedValue('snapshot.compression.method', plan) ?? ''}`)
+  return compressionOf(`.${settingsOf(plan).written('snapshot.compression.method') ?? ''}`)
 }
 
 function lost(name: string, subject: string, why: string): StepProblem {

@@ -5,7 +5,7 @@ import type { RunPlan } from '../../../config/profile/plan.ts'
 import { ZooKeeperError } from '../../../protocol/client/zookeeper-error.ts'
 import { pause } from '../recording.ts'
 import { openClient, PATIENT_TIMEOUT_MS, type ClientAccess } from '../session-client.ts'
-import { plannedValue } from './test-setup.ts'
+import { settingsOf } from '../../../config/profile/plan-settings.ts'
 
 /** For the last writes before the period. */
 const MARGIN_MS = 500
@@ -23,11 +23,11 @@ export function quietMs(before: RunPlan, after: RunPlan): number {
 }
 
 export function hasSameTiming(before: RunPlan, after: RunPlan): boolean {
-  return ['tickTime', 'syncLimit'].every((key) => plannedValue(key, before) === plannedValue(key, after))
+  return ['tickTime', 'syncLimit'].every((key) => settingsOf(before).written(key) === settingsOf(after).written(key))
 }
 
 export function longestTickMs(...plans: readonly RunPlan[]): number {
-  return Math.max(...plans.map((plan) => Number(plannedValue('tickTime', plan) ?? defaultNumber('tickTime'))))
+  return Math.max(...plans.map((plan) => settingsOf(plan).number('tickTime') ?? defaultNumber('tickTime')))
 }
 
 /**

@@ -7,11 +7,12 @@ import { OpCode } from '../../../protocol/wire/op-code.ts'
 import { writeReconfigRequest } from '../../../protocol/wire/reconfig.ts'
 import { WireError } from '../../../protocol/wire/wire-error.ts'
 import type { TestServer } from './test-servers.ts'
-import { plannedValue, withSettings } from './test-setup.ts'
+import { withSettings } from './test-setup.ts'
+import { settingsOf } from '../../../config/profile/plan-settings.ts'
 
 /** @param login `user:password` */
 export function withSuperuser(server: TestServer, login: string): TestServer {
-  const algorithm = findDigestAlgorithm(plannedValue('DigestAuthenticationProvider.digestAlg', server.plan) ?? '')
+  const algorithm = findDigestAlgorithm(settingsOf(server.plan).written('DigestAuthenticationProvider.digestAlg') ?? '')
   const hash = createHash(algorithm?.inNode ?? 'sha1')
     .update(login)
     .digest('base64')

@@ -12,7 +12,7 @@ import { EXAMPLES, REQUESTS_ROOT, WrongAnswer } from './client-requests.ts'
 import { CLIENT_REQUESTS, REQUEST_NAMES, type ClientRequestName, type RequestName } from './request-names.ts'
 import type { TestClients } from './test-clients.ts'
 import type { TestEnsemble } from './test-servers.ts'
-import { plannedValue } from './test-setup.ts'
+import { settingsOf } from '../../../config/profile/plan-settings.ts'
 
 /** A busy machine can cost a connection, so a request counts as lost only if it also fails on its own, this often. */
 const RETRIES = 2
@@ -43,12 +43,12 @@ export class RequestCheck {
 
   /** @param plan of the old deployment */
   constructor(ensemble: TestEnsemble, plan: RunPlan, clients: TestClients, signal: AbortSignal) {
-    const limitBytes = Number(plannedValue('jute.maxbuffer', plan)) || defaultNumber('jute.maxbuffer')
+    const limitBytes = settingsOf(plan).number('jute.maxbuffer') || defaultNumber('jute.maxbuffer')
     this.#ensemble = ensemble
     this.#clients = clients
     this.#signal = signal
     this.#largeValue = randomBytes(Math.max(0, Math.min(LARGE_VALUE_MAX_BYTES, limitBytes - REQUEST_OVERHEAD_BYTES)))
-    this.#adminPath = `${plannedValue('admin.commandURL', plan) ?? '/commands'}/ruok`
+    this.#adminPath = `${settingsOf(plan).written('admin.commandURL') ?? '/commands'}/ruok`
   }
 
   /** The requests that work on at least one old server. */

@@ -7,7 +7,7 @@ import type { PlannedChange } from './planned-change.ts'
 import { actionsOf } from './script.ts'
 import { profileClients } from './test-security.ts'
 import type { TestEnsemble, TestServer } from './test-servers.ts'
-import { plannedValue } from './test-setup.ts'
+import { settingsOf } from '../../../config/profile/plan-settings.ts'
 
 /** The configuration of the clients. It changes only where the plan says so. */
 export interface ClientSetup extends Clients {
@@ -112,5 +112,7 @@ export class TestClients {
 }
 
 function asksForCertificate({ plan, stores }: TestServer): boolean {
-  return stores.ssl !== null && !['none', 'want'].includes(plannedValue('ssl.clientAuth', plan)?.toLowerCase() ?? '')
+  return (
+    stores.ssl !== null && !['none', 'want'].includes(settingsOf(plan).written('ssl.clientAuth')?.toLowerCase() ?? '')
+  )
 }

@@ -56,10 +56,6 @@ export function withSettings(plan: RunPlan, values: ReadonlyMap<string, string |
   return editedPlan(plan, Object.fromEntries(values), { kind: 'step', name: 'rehearsal' })
 }
 
-export function plannedValue(key: string, { settings }: RunPlan): string | undefined {
-  return settings.findLast((setting) => setting.key === key)?.value
-}
-
 /** @returns why test servers do not get a setting of their plan; null: they get it */
 export function whyWithheld({ key, value }: Pick<PlannedSetting, 'key' | 'value'>): string | null {
   // Such a leader tells neither its role nor its tree.

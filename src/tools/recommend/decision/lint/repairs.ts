@@ -5,9 +5,9 @@ import type { RunPlan } from '../../../../config/profile/plan.ts'
 import { candidateOf, type Candidate } from '../../candidates/candidate.ts'
 import type { ProposedFix } from '../../facts/proposed-fix.ts'
 import { removesRetiredLine } from '../../facts/retired-lines.ts'
-import { written } from '../../facts/settings.ts'
 import type { SearchSpace } from '../../space/search-space.ts'
 import type { Proposal } from '../proposal.ts'
+import { settingsOf } from '../../../../config/profile/plan-settings.ts'
 
 /** A value that the search may vary is a candidate like the user's others. */
 export function repairsOf(
@@ -20,7 +20,9 @@ export function repairsOf(
     ![...dimensions, ...pinned].some((each) => each.key === key) &&
     (plan.engine === 'apache' || engineSupport(key).honoured)
   return proposals.flatMap(({ name, source, fixes, isAnswered, reason }) => {
-    const own = fixes.filter((fix) => actsOnSpeed(fix) && fix.from !== null && written(plan, fix.key) === fix.from)
+    const own = fixes.filter(
+      (fix) => actsOnSpeed(fix) && fix.from !== null && settingsOf(plan).written(fix.key) === fix.from,
+    )
     if (source !== 'lint' || !isAnswered || own.length === 0) return []
     return candidateOf({
       name,
