@@ -15,6 +15,7 @@ export function hardwareText(plan: RunPlan): string | null {
   if (plan.hardware === undefined) return null
   const { name, disk, roundTripMs, cores, memoryBytes, heapBytes } = plan.hardware
   const hasSyncs = settingsOf(plan).written('forceSync') !== 'no'
+  const pools = cores === null || plan.apache === null ? null : (plan.cores?.count ?? null)
   const parts: readonly (readonly [text: string | null, isEmulated: boolean])[] = [
     [disk && diskValues(disk).join(', '), hasSyncs],
     [
@@ -27,13 +28,8 @@ export function hardwareText(plan: RunPlan): string | null {
       true,
     ],
     [heapBytes === null ? null : `heap ${sizeText(heapBytes)}`, plan.apache?.heapBytes === heapBytes],
-    [
-      cores === null || plan.cores === undefined || plan.apache === null
-        ? null
-        : `thread pools for ${cpuLimitText(plan.cores.count)}`,
-      true,
-    ],
-    [cores === null ? null : `${cores} ${cores === 1 ? 'core' : 'cores'}`, false],
+    [pools === null ? null : `thread pools for ${cpuLimitText(pools)}`, true],
+    [cores === null ? null : `${pools === null ? '' : 'the CPU time of '}${cpuLimitText(cores)}`, false],
     [memoryBytes === null ? null : `${sizeText(memoryBytes)} of memory`, false],
   ]
   const listed = (label: string, wanted: boolean): readonly string[] => {

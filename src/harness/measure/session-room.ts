@@ -69,7 +69,7 @@ export function isLoadSpread(plan: Pick<RunPlan, 'remote' | 'hosts' | 'productio
 }
 
 /** The most that the load has open at the same time. */
-export function sessionsFromOneAddress(plan: Parameters<typeof checkSessionRoom>[0]): number {
+function sessionsFromOneAddress(plan: Parameters<typeof checkSessionRoom>[0]): number {
   // The sessions of `verify` always share an address. Only a load has watchers, or sessions that wait.
   const { shape } = plan.workload
   const isLoad = hasNotifications(shape) || shape.detail?.requestsInRow !== undefined
