@@ -37,6 +37,10 @@ const BENCHES: Readonly<Record<string, { readonly about: string; readonly load: 
     about: 'the gain of a recommended file on plain Apache servers, by the generator in C',
     load: () => import('./gains/main.ts'),
   },
+  'snapshot-cycle': {
+    about: 'the latency over a snapshot cycle, beside whole cycles on plain Apache servers',
+    load: () => import('./snapshot-cycle.ts'),
+  },
   'stale-reads': {
     about: 'stale reads after sync on plain Apache servers, counted with kazoo',
     load: () => import('./stale-reads/main.ts'),

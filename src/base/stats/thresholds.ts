@@ -16,6 +16,7 @@ const GAINS: Limits = {
   'wait.hang': { amount: 2_000, share: 0.2 },
   'outage.hang': { amount: 2_000, share: 0.2 },
   'all.p99': { amount: 5_000, share: 0.2 },
+  'cycle.p99': { amount: 20_000, share: 0.3 },
   'all.mean': { amount: 1_000, share: 0.2 },
   'read.mean': { amount: 1_000, share: 0.2 },
   'write.mean': { amount: 1_000, share: 0.2 },
@@ -69,6 +70,8 @@ export const THRESHOLDS = {
   worstNoise: { size: 0.1, timeout: 0.15, throughput: 0.45, time: 1.5 },
   /** The standard deviation of the log ratio between two equal sets of JVMs. They can differ by a steady 6 %. */
   jvmBias: 0.03,
+  /** The same for two equal ensembles that keep running, each with its own heap and files. It is an assumption. */
+  keptServersBias: 0.1,
   /** Factors by which `recommend` acts on an effect. */
   factors: {
     /** A smaller loss needs no question, and a smaller gain is worth no more pairs. */

@@ -4,9 +4,9 @@ export const WORDS_KEY = '4lw.commands.whitelist'
 /** Their answers grow with the connections, sessions or watches, until they exceed the buffers of a socket. */
 const LONG_ANSWERS = ['cons', 'dump', 'stat', 'wchc', 'wchp']
 
-/** The allowed commands whose answers can be long. Empty also if the whitelist is unknown. */
-export function wordsWithLongAnswers(view: ServerView): readonly string[] {
-  const allowed = (view.written(WORDS_KEY) ?? '').split(',').map((word) => word.trim())
+/** The allowed commands whose answers can be long. @param whitelist null: unknown or not set */
+export function wordsWithLongAnswers(whitelist: string | null): readonly string[] {
+  const allowed = (whitelist ?? '').split(',').map((word) => word.trim())
   return LONG_ANSWERS.filter((word) => allowed.includes(word) || allowed.includes('*'))
 }
 

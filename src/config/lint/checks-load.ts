@@ -4,7 +4,7 @@ import { say, setting } from '../catalogue/instruction.ts'
 import { onKey, onNumber } from './check.ts'
 import type { Checks } from './check.ts'
 import { costsOfChange } from '../catalogue/change-costs.ts'
-import { wordsWithLongAnswers } from '../deployment/four-letter-words.ts'
+import { WORDS_KEY, wordsWithLongAnswers } from '../deployment/four-letter-words.ts'
 
 /** Files, jars and listeners of the server itself. */
 const DESCRIPTORS_OF_SERVER = 200
@@ -52,7 +52,7 @@ export const LOAD_CHECKS: Checks = {
   'nio-workers-too-few': function* (server) {
     const workers = server.written(NIO_WORKERS) === null ? null : server.number(NIO_WORKERS)
     if (workers === null || workers > 1 || (server.written('serverCnxnFactory') ?? '').includes('Netty')) return
-    const words = wordsWithLongAnswers(server)
+    const words = wordsWithLongAnswers(server.written(WORDS_KEY))
     if (words.length === 0)
       yield server.at(NIO_WORKERS, `${NIO_WORKERS} is ${workers}, so one slow client can delay all others`)
     else

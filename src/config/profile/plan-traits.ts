@@ -1,4 +1,5 @@
 /** Questions about a plan that decide which advice is true for it. */
+import { isByFlag, originOf } from './origin.ts'
 import type { RunPlan } from './plan.ts'
 import { settingsOf } from './plan-settings.ts'
 
@@ -30,4 +31,9 @@ export function hasSilentLeader({ settings, voters }: Pick<RunPlan, 'settings' |
 /** The number of servers that accept clients. */
 export function servingServers(plan: Pick<RunPlan, 'settings' | 'voters' | 'observers'>): number {
   return plan.voters + plan.observers - Number(hasSilentLeader(plan))
+}
+
+/** Whether the request rate follows from `--average-writes`. */
+export function hasStatedLoad(plan: RunPlan): boolean {
+  return isByFlag(originOf(plan, 'load'), '--average-writes')
 }

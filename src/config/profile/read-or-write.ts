@@ -25,6 +25,12 @@ export function isWrite(kind: OperationKind): boolean {
   return isRequest(kind) && !isRead(kind)
 }
 
+/** The part of the operations that change the data, from 0 to 1. */
+export function writeShareOf(mix: Workload['mix']): number {
+  const weightOf = (kinds: readonly OperationKind[]): number => kinds.reduce((sum, kind) => sum + (mix[kind] ?? 0), 0)
+  return weightOf(OPERATION_KINDS.filter((kind) => !isRead(kind))) / weightOf(OPERATION_KINDS)
+}
+
 export function hasReadsAndWrites(mix: Workload['mix']): boolean {
   const used = OPERATION_KINDS.filter((kind) => (mix[kind] ?? 0) > 0)
   return used.some(isRead) && used.some(isWrite)

@@ -4,7 +4,7 @@ import { defaultNumber } from '../catalogue/catalogue.ts'
 import { parseRelease } from '../catalogue/release.ts'
 import { clientCount, meanPathBytes } from '../production/derived-figures.ts'
 import type { Facts } from '../production/production.ts'
-import { diskUse } from './disk-use.ts'
+import { diskUse, type SnapshotLimits, type WrittenData } from './disk-use.ts'
 import { fullSyncMs, snapshotBytesOf, SNAPSHOT_ZNODE_BYTES } from './full-sync.ts'
 import { LARGE_POINTERS_FROM_BYTES, liveHeapBytes, liveHeapOfSnapshot, type ServerState } from './live-heap.ts'
 import { LIVE_SHARE_MAX } from './memory.ts'
@@ -184,14 +184,9 @@ interface DiskDemand {
 export function diskDemand(facts: Facts, provision: Provision): DiskDemand {
   const tree = treeIn(facts)
   const snapshotBytes = facts.snapshotBytes?.value ?? (tree === null ? 0 : snapshotBytesOf(tree))
-  const sizeLimitKib = settingIn(provision, 'snapSizeLimitInKb')
-  const written = {
-    transactionsPerSecond: dailyWriteRate(facts) ?? 0,
-    transactionBytes: transactionBytesIn(facts),
-  }
+  const written = writtenDataIn(facts)
   const settings = {
-    snapCount: Math.max(2, settingIn(provision, 'snapCount')),
-    snapSizeLimitBytes: sizeLimitKib > 0 ? sizeLimitKib * 1_024 : null,
+    ...snapshotLimitsIn(provision),
     snapRetainCount: Math.max(
       defaultNumber('autopurge.snapRetainCount'),
       settingIn(provision, 'autopurge.snapRetainCount'),
@@ -206,6 +201,18 @@ export function diskDemand(facts: Facts, provision: Provision): DiskDemand {
   const logsBytes = diskUse({ ...busiest, snapshotBytes: 0 }, settings).spaceBytes ?? 0
   const kept = all.spaceBytes === null ? null : { snapshotsBytes: all.spaceBytes - logsBytes, logsBytes }
   return { snapshotBytes, dailyBytes: diskUse({ ...written, snapshotBytes }, settings).writtenBytesPerDay, kept }
+}
+
+export function writtenDataIn(facts: Facts): Pick<WrittenData, 'transactionsPerSecond' | 'transactionBytes'> {
+  return { transactionsPerSecond: dailyWriteRate(facts) ?? 0, transactionBytes: transactionBytesIn(facts) }
+}
+
+export function snapshotLimitsIn(provision: Provision): SnapshotLimits {
+  const sizeLimitKib = settingIn(provision, 'snapSizeLimitInKb')
+  return {
+    snapCount: Math.max(2, settingIn(provision, 'snapCount')),
+    snapSizeLimitBytes: sizeLimitKib > 0 ? sizeLimitKib * 1_024 : null,
+  }
 }
 
 /** An unknown setting counts with its default. */

@@ -1,5 +1,5 @@
 /** `snapCount` trades the bytes of snapshots for a longer log, which each restart replays and each election reads. */
-import { diskUse, meanLogTransactions, type SnapshotLimits, type WrittenData } from './disk-use.ts'
+import { diskUse, fullLogTransactions, meanLogTransactions, type SnapshotLimits, type WrittenData } from './disk-use.ts'
 
 export interface LogSpeed {
   /** For one transaction. */
@@ -10,6 +10,8 @@ export interface LogSpeed {
 interface SnapCountEffect {
   readonly snapCount: number
   readonly writtenBytesPerDay: number
+  /** The time between two snapshots, as a multiple of today's. */
+  readonly intervalFactor: number
   /** In addition to today's, at a random moment. */
   readonly restartMs: number
   readonly electionMs: number
@@ -31,19 +33,32 @@ export function assumedLogSpeed(transactionBytes: number): LogSpeed {
  * The lowest round value with most of the saving that the time of a replay allows.
  *
  * @param hasRoom whether the volumes hold the logs of a value
- * @returns `chosen` is null if no higher value is within the limits
+ * @returns `allowed` has the higher values in rising order. `chosen` is null if no higher value is within the limits
  */
 export function snapCountFor(
   data: WrittenData,
   limits: SnapshotLimits,
   speed: LogSpeed,
   hasRoom: (snapCount: number) => boolean,
-): { readonly today: SnapCountEffect; readonly chosen: SnapCountEffect | null } {
+): {
+  readonly today: SnapCountEffect
+  readonly chosen: SnapCountEffect | null
+  readonly allowed: readonly SnapCountEffect[]
+} {
   const logOf = (snapCount: number): number => meanLogTransactions(data.transactionBytes, { ...limits, snapCount })
   const effectOf = (snapCount: number): SnapCountEffect => {
     const added = logOf(snapCount) - logOf(limits.snapCount)
     const { writtenBytesPerDay } = diskUse(data, { ...limits, snapCount, snapRetainCount: 0, purgeIntervalMs: 0 })
-    return { snapCount, writtenBytesPerDay, restartMs: added * speed.restartMs, electionMs: added * speed.electionMs }
+    const intervalFactor =
+      fullLogTransactions(data.transactionBytes, { ...limits, snapCount }) /
+      fullLogTransactions(data.transactionBytes, limits)
+    return {
+      snapCount,
+      writtenBytesPerDay,
+      intervalFactor,
+      restartMs: added * speed.restartMs,
+      electionMs: added * speed.electionMs,
+    }
   }
   const today = effectOf(limits.snapCount)
   const allowed = ROUND_COUNTS.filter((count) => count > limits.snapCount && hasRoom(count))
@@ -51,5 +66,5 @@ export function snapCountFor(
     .filter(({ restartMs, electionMs }) => restartMs <= ADDED_MS_MAX.restart && electionMs <= ADDED_MS_MAX.election)
   const savingOf = (effect: SnapCountEffect): number => today.writtenBytesPerDay - effect.writtenBytesPerDay
   const most = Math.max(...allowed.map(savingOf))
-  return { today, chosen: allowed.find((effect) => savingOf(effect) >= SHARE_OF_SAVING * most) ?? null }
+  return { today, allowed, chosen: allowed.find((effect) => savingOf(effect) >= SHARE_OF_SAVING * most) ?? null }
 }

@@ -1,7 +1,7 @@
 /** Where and how often a run checks the answers that clients get. */
 import { hasSilentLeader } from '../../config/profile/plan-traits.ts'
-import { OPERATION_KINDS, type OperationKind, type RunPlan } from '../../config/profile/plan.ts'
-import { isRead } from '../../config/profile/read-or-write.ts'
+import type { RunPlan } from '../../config/profile/plan.ts'
+import { writeShareOf } from '../../config/profile/read-or-write.ts'
 import type { RunningServer } from '../ensemble/ensemble.ts'
 import type { CheckPace, CheckTask } from '../load/generator-message.ts'
 import { hasSpareConnections } from './session-room.ts'
@@ -26,7 +26,7 @@ const RARE_WRITES_SHARE = 0.2
  */
 export function checkTaskOf(plan: RunPlan, servers: readonly RunningServer[], pace: CheckPace): CheckTask | null {
   const hasFullLoad = plan.load.kind !== 'open' && plan.load.kind !== 'replay'
-  const writeShare = writeShareOf(plan)
+  const writeShare = writeShareOf(plan.workload.mix)
   if (!hasFullLoad || writeShare === 0 || plan.remote !== null || !hasSpareConnections(plan, SESSIONS_PER_SERVER))
     return null
   const roles = servers.map(({ role }) => (role === 'leader' && hasSilentLeader(plan) ? null : role))
@@ -37,9 +37,4 @@ export function checkTaskOf(plan: RunPlan, servers: readonly RunningServer[], pa
   const writer = roles.includes('follower') ? roles.lastIndexOf('follower') : readers[0]?.server
   const operationsPerRound = pace.operationsPerRound * Math.max(1, RARE_WRITES_SHARE / writeShare)
   return writer === undefined ? null : { ...pace, operationsPerRound, writer, readers }
-}
-
-function writeShareOf({ workload: { mix } }: RunPlan): number {
-  const weightOf = (kinds: readonly OperationKind[]): number => kinds.reduce((sum, kind) => sum + (mix[kind] ?? 0), 0)
-  return weightOf(OPERATION_KINDS.filter((kind) => !isRead(kind))) / weightOf(OPERATION_KINDS)
 }

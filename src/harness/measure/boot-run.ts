@@ -214,19 +214,17 @@ export class BootRun {
   async measureCosts(loaded: LoadedCosts): Promise<readonly CostResult[]> {
     const { pool, phases } = this
     const { onPhase, signal } = this.#options
-    const latency = headlineOf({ phases, boots: [] }).find(({ unit }) => unit === 'us')
-    const phase = phases.find(({ name }) => name === latency?.phase)
+    const latencies = headlineOf({ phases, boots: [] }).filter(({ unit }) => unit === 'us')
+    const [phase, shown] = [latencies[0], latencies.at(-1)].map((each) =>
+      phases.find(({ name }) => name === each?.phase),
+    )
     if (pool === null || phase === undefined) return []
-    const { ratePerSecond, arrivals } = phase
-    const load: PoolPhase['load'] =
-      ratePerSecond === null
-        ? { kind: 'closed' }
-        : { kind: 'open', ratePerSecond, arrivals: arrivals === 'constant' ? arrivals : 'poisson' }
     try {
       signal?.throwIfAborted()
       return await loaded.measure({
         pool,
-        load,
+        load: openLoadOf(phase) ?? { kind: 'closed' },
+        shownLoad: openLoadOf(shown ?? phase),
         onPhase: (name) => onPhase({ name, durationMs: null }),
         signal: signal ?? new AbortController().signal,
       })
@@ -281,6 +279,12 @@ export class BootRun {
       resume()
     }
   }
+}
+
+function openLoadOf({ ratePerSecond, arrivals }: BootPhase): OpenPoolLoad | null {
+  return ratePerSecond === null
+    ? null
+    : { kind: 'open', ratePerSecond, arrivals: arrivals === 'constant' ? arrivals : 'poisson' }
 }
 
 /** Includes the warm-up that was cut, because CPU time includes it too. */

@@ -1,6 +1,6 @@
 import { MIB } from '../../base/kernel/units.ts'
 import { writesOf } from './disk-probe.ts'
-import { plannedStorage } from './costs/planned-storage.ts'
+import { plannedStorage } from '../../config/profile/planned-storage.ts'
 import { weightIn, CREATIONS } from '../../config/profile/load/split-mix.ts'
 import { meanBytes } from '../../config/profile/value-sizes.ts'
 import { writtenSizes } from '../../config/profile/load/workload-detail.ts'

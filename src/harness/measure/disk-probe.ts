@@ -6,8 +6,7 @@ import { fileSystemType } from '../../base/io/file-system-type.ts'
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import type { Workload } from '../../config/profile/plan.ts'
 import { LatencyHistogram, type LatencySummary } from '../../base/stats/latency-histogram.ts'
-import { writtenSizes } from '../../config/profile/load/workload-detail.ts'
-import { meanBytes } from '../../config/profile/value-sizes.ts'
+import { loggedWriteBytes } from '../../config/profile/load/workload-detail.ts'
 import { isWrite } from '../../config/profile/read-or-write.ts'
 
 /** Results for writes of one size, each followed by a sync. */
@@ -53,8 +52,6 @@ export interface ProbedWrites {
   readonly inFlight: number
 }
 
-/** Added to the size of the value: record header, request header and path. */
-const RECORD_OVERHEAD_BYTES = 128
 const GROUP_BYTES_MAX = 4 * 2 ** 20
 /** Preallocated size, as a server's preAllocSize. */
 const GROWN_BYTES = 64 * 2 ** 20
@@ -65,12 +62,11 @@ const SYNCS_MIN = 3
 
 /** Mean size of a workload's writes in the log, and the number of writes in flight. */
 export function writesOf({ mix, sessions, inFlight, shape }: Workload): ProbedWrites {
-  const valueBytes = meanBytes(writtenSizes(shape))
   const kinds = Object.entries(mix) as [keyof typeof mix, number][]
   const all = kinds.reduce((sum, [, weight]) => sum + weight, 0)
   const writing = kinds.reduce((sum, [kind, weight]) => sum + (isWrite(kind) ? weight : 0), 0)
   return {
-    bytes: Math.round(valueBytes) + RECORD_OVERHEAD_BYTES,
+    bytes: loggedWriteBytes(shape),
     inFlight: Math.max(1, Math.round((sessions * inFlight * writing) / all)),
   }
 }

@@ -12,6 +12,7 @@ import {
   type ReferenceRate,
 } from '../../config/profile/phase-name.ts'
 import type { Arrivals, OperationKind, RunPlan, PlannedLoad } from '../../config/profile/plan.ts'
+import { hasCostlySnapshots } from '../../config/profile/planned-cycle.ts'
 import type { BootPhase, Threshold } from './bench-result.ts'
 import { intervalMsOf, type OpenPoolLoad, type PoolPhase } from './generator-pool.ts'
 import { inTurn } from './pacing/turns.ts'
@@ -116,7 +117,9 @@ export async function runLoad(
   known: Pick<BootOptions, 'capacity' | 'knee' | 'pacing'>,
 ): Promise<number | null> {
   const { load, warmupMs, warmupLimitMs } = plan
-  const warmup = load.kind === 'open' ? load : ({ kind: 'closed', inFlight: levelOf(plan).inFlight } as const)
+  // At a moderate rate, a JVM still compiles for minutes, and its compilers would compete with the snapshots for the cores.
+  const warmsAtRate = load.kind === 'open' && !(warmupLimitMs !== undefined && hasCostlySnapshots(plan))
+  const warmup = warmsAtRate ? load : ({ kind: 'closed', inFlight: levelOf(plan).inFlight } as const)
   await run.warmUp({ name: WARMING, load: warmup, durationMs: warmupMs }, warmupLimitMs)
   if (load.kind !== 'sweep') return await inTurn(known.pacing?.turn, () => measurePhases(plan, run, known))
   const durationMs = plan.durationMs / load.values.length

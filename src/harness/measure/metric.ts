@@ -25,7 +25,7 @@ import {
 } from './costs/cost-metrics.ts'
 
 export { findCost }
-export { clientCostsOf, measuredCost } from './costs/cost-metrics.ts'
+export { clientCostsOf, CYCLE_COSTS, measuredCost } from './costs/cost-metrics.ts'
 export type { CostName, CostResult, Metric, MetricUnit }
 
 const SUBJECTS: readonly MetricSubject[] = [...OPERATION_KINDS, 'read', 'write', 'all']

@@ -3,7 +3,7 @@ import { parseFault, plannedFaults } from '../../harness/fault/fault-plan.ts'
 import { gather } from '../../base/kernel/problems.ts'
 import type { Problem } from '../../base/kernel/problems.ts'
 import type { BenchResult } from '../../harness/measure/bench-result.ts'
-import { checkCosts, costsForFlag } from '../../harness/measure/costs/planned-costs.ts'
+import { checkCosts, costsForFlag, usualCycleCosts } from '../../harness/measure/costs/planned-costs.ts'
 import { costsAmong } from '../../harness/measure/metric.ts'
 import { parseRateObjective, parseThreshold } from '../../harness/measure/threshold.ts'
 import type { RunPlan } from '../../config/profile/plan.ts'
@@ -51,7 +51,7 @@ export async function planBench(given: BenchFlags, caller: Caller, problems: Pro
   const plan = planFor('bench', source, { problems, settings: caller.settings, thresholds })
   plannedFaults(plan)
   checkReleaseFlag(flags.zookeeperVersion, plan.engine, caller.settings)
-  const costs = costsForFlag(flags.costs, plan)
+  const costs = [...costsForFlag(flags.costs, plan), ...usualCycleCosts(flags.costs, plan)]
   checkCosts(costsAmong(thresholds), plan)
   return { plan, options: { thresholds, costs } }
 }

@@ -34,14 +34,18 @@ const REPEATS: Readonly<Record<VoidReason, string>> = {
 
 /** The expected duration of so many trials of each configuration, before any has run. Warm JVMs need the whole warm-up only once. */
 export function plannedMs(request: CompareRequest, blocks: number): number {
-  const { arms, metrics, keepsJvms = false } = request
+  const { arms, metrics, keepsJvms = false, keepsEnsembles = false } = request
   const costs = metrics.flatMap(({ name }) => findCost(name) ?? [])
   const isWarm = keepsJvms && !costs.some(({ needsNewJvms }) => needsNewJvms === true)
   const steadyMs = (plan: RunPlan): number => expectedWarmupMs(metrics.every(isSize) ? withoutSteadyWarmup(plan) : plan)
   const names = costs.map(({ name }) => name)
+  const startMs = (plan: RunPlan): number => (keepsEnsembles ? stateStartMs(plan) + steadyMs(plan) - plan.warmupMs : 0)
   const trialMs = (plan: RunPlan): number =>
-    baseMs(plan) + (isWarm ? plan.warmupMs : steadyMs(plan)) + costsMs(names, plan)
-  const onceMs = (isWarm && arms[0] !== undefined ? steadyMs(arms[0].plan) : 0) + costTrialsMs(request)
+    baseMs(plan) + (isWarm ? plan.warmupMs : steadyMs(plan)) + costsMs(names, plan) - startMs(plan)
+  const onceMs =
+    (isWarm && arms[0] !== undefined ? steadyMs(arms[0].plan) : 0) +
+    arms.reduce((sum, { plan }) => sum + startMs(plan), 0) +
+    costTrialsMs(request)
   const treeMs = arms[0] === undefined ? 0 : statePreparationMs(arms[0].plan)
   return onceMs + treeMs + blocks * arms.reduce((sum, { plan }) => sum + trialMs(plan), 0)
 }

@@ -3,7 +3,11 @@ import { withAssignedLoad } from '../plan/assigned-flags.ts'
 import { DAY_MS } from '../../base/kernel/units.ts'
 import { THRESHOLDS } from '../../base/stats/thresholds.ts'
 import type { CompareLength } from '../../tools/compare/compare-length.ts'
-import { costsForFlag } from '../../harness/measure/costs/planned-costs.ts'
+import { costsForFlag, usualCycleCosts } from '../../harness/measure/costs/planned-costs.ts'
+import { CYCLE_COSTS, CYCLE_TAIL } from '../../harness/measure/costs/cost-metrics.ts'
+import { hasCostlySnapshots } from '../../config/profile/planned-cycle.ts'
+import { thisMachine } from '../../harness/measure/machine-check.ts'
+import { canKeepEnsembles } from '../../harness/trial/kept-ensembles.ts'
 import { checkReleaseFlag } from '../plan/chosen-release.ts'
 import { gather, throwProblems } from '../../base/kernel/problems.ts'
 import type { Problem } from '../../base/kernel/problems.ts'
@@ -27,6 +31,7 @@ import {
   FAILOVER,
   isOfSpeed,
   usualMetrics,
+  withCycle,
   type ComparedMetric,
 } from '../../tools/compare/compared-metric.ts'
 import type { CompareRequest } from '../../tools/compare/run-compare.ts'
@@ -184,10 +189,19 @@ function readRequest(arms: readonly Arm[], flags: CompareFlags, problems: Proble
     length.kind === 'decided' &&
     calculated.length > 0 &&
     calculated.every(({ isSpeedNeutral }) => isSpeedNeutral) &&
-    metrics.every(({ name }) => isOfSpeed(name))
+    metrics.every(({ name }) => isOfSpeed(name) || (name === CYCLE_TAIL && flags.metric === undefined))
+  const plans = arms.map(({ plan }) => plan)
+  // Faults and the other costs change the servers, or need new ones.
+  const keepsEnsembles =
+    !isAnswered &&
+    flags.freshJvm !== true &&
+    flags.sweep === undefined &&
+    plans.some(hasCostlySnapshots) &&
+    metrics.every(({ name }) => isOfSpeed(name) || CYCLE_COSTS.some((each) => each === name)) &&
+    canKeepEnsembles(plans, thisMachine())
   return {
     arms: isAnswered ? arms.map(withCheckLoad) : arms,
-    metrics,
+    metrics: isAnswered ? metrics.filter(({ name }) => name !== CYCLE_TAIL) : metrics,
     calculated,
     length: isNoise || isAnswered ? { kind: 'pairs', pairs: 1 } : length,
     minEffect: readShare(flags.minEffect, problems),
@@ -202,7 +216,8 @@ function readRequest(arms: readonly Arm[], flags: CompareFlags, problems: Proble
           )
         : [],
     acrossDurability: flags.acrossDurability === true,
-    keepsJvms: arms[0]?.plan.engine === 'apache' && flags.freshJvm !== true,
+    keepsJvms: arms[0]?.plan.engine === 'apache' && flags.freshJvm !== true && !keepsEnsembles,
+    ...(keepsEnsembles && { keepsEnsembles }),
   }
 }
 
@@ -216,14 +231,17 @@ function calculatedChanges([first, ...others]: readonly Arm[]): readonly Calcula
 }
 
 function readMetrics(
-  [first]: readonly Arm[],
-  { metric, failover }: CompareFlags,
+  arms: readonly Arm[],
+  { metric, failover, costs }: CompareFlags,
   problems: Problem[],
 ): readonly ComparedMetric[] {
   const asked = (metric ?? []).flatMap((name) => gather(problems, () => comparedMetric(name, '--metric')) ?? [])
+  const [first] = arms
   const load = first?.plan.load
   const usual = first === undefined ? [] : usualMetrics(first.plan.load, first.plan.workload.mix)
-  const ofLoad = metric === undefined ? usual : asked
+  const hasCycle = arms.some(({ plan }) => usualCycleCosts(costs, plan).length > 0)
+  const byDefault = hasCycle ? withCycle(usual) : usual
+  const ofLoad = metric === undefined ? byDefault : asked
   for (const { name, unit } of asked) {
     if (unit !== 'us' || load?.kind !== 'closed') continue
     const what = `${name} cannot be compared with --closed: a closed loop at full load measures the queue that it creates`

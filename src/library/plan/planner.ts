@@ -31,6 +31,7 @@ const STEPS: readonly Step[] = [
   ['fit the heap into the test machine', ['recommend', 'knobs', 'rehearsal'], search.fitHeap],
   ['state the collector', ['recommend', 'knobs'], search.stateCollector],
   ['use the state of the trials', ['rehearsal'], search.useTrialState],
+  ['send the stated writes to a large tree', ['recommend'], load.useStatedWrites],
   ['choose the duration', ['compare', 'recommend', 'verify'], load.chooseDuration],
   ['warm up until the servers are steady', ['bench', 'compare', 'recommend'], load.chooseWarmup],
   ['name the settings file behind each flag', 'all', servers.nameSources],

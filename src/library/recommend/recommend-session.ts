@@ -49,6 +49,10 @@ export interface SearchDecisions {
   readonly seesServerCores?: true
   /** All trials share their JVMs. */
   readonly keepsJvms?: true
+  /** See `RecommendTask`. */
+  readonly keepsEnsembles?: true
+  /** The trials send the writes of `--average-writes`. */
+  readonly hasStatedLoad?: true
   /** Absent: the wide search. */
   readonly isGuided?: true
   /** See `TransferOptions`. */

@@ -58,6 +58,8 @@ export interface SavedSearch extends Pick<
   readonly jvm: SearchDecisions['jvm']
   readonly heapBytes: SearchDecisions['heapBytes']
   readonly keepsJvms: boolean
+  readonly keepsEnsembles: boolean
+  readonly hasStatedLoad: boolean
   readonly onSharedCores: SearchDecisions['onSharedCores']
   readonly isRaceOnly: boolean
   readonly pricesTargets: boolean
@@ -211,6 +213,8 @@ function migrated(session: StoredSession, entries: readonly unknown[]): Omit<Sav
     jvm: recorded.jvm,
     heapBytes: recorded.heapBytes,
     keepsJvms: (recorded.keepsJvms ?? recorded.keepsServers) === true,
+    keepsEnsembles: recorded.keepsEnsembles === true,
+    hasStatedLoad: recorded.hasStatedLoad === true,
     onSharedCores: recorded.onSharedCores ?? [],
     isRaceOnly: recorded.isGuided === true,
     hasCpuLimit: firstVersion >= FIRST_WITH_CPU_LIMIT,

@@ -4,6 +4,9 @@ import { readShippedProfiles } from '../../config/files/profile-files.ts'
 import { plannedHardware } from '../../config/profile/hardware.ts'
 import { ProfileLibrary } from '../../config/profile/library.ts'
 import type { RunPlan } from '../../config/profile/plan.ts'
+import { hasLargeSnapshots } from '../../config/profile/planned-cycle.ts'
+import { canKeepEnsembles } from '../../harness/trial/kept-ensembles.ts'
+import type { RecommendingHost } from '../../tools/recommend/facts/host.ts'
 import type { SettingValues } from '../../tools/recommend/facts/settings.ts'
 import type { RecommendTask } from '../../tools/recommend/run/recommend-task.ts'
 import { withoutHeldKnobs } from '../../tools/recommend/space/held-knobs.ts'
@@ -18,7 +21,9 @@ interface ConditionInputs {
   readonly flags: Pick<RecommendFlags, 'knobs' | 'freshJvm'>
   /** Null: a new search. */
   readonly resumed: SavedSearch | null
-  readonly cores: number
+  readonly host: Pick<RecommendingHost, 'cores' | 'memoryBytes'>
+  /** False for the wide search, whose trials each have another configuration. */
+  readonly isRaceOnly: boolean
   readonly promising: readonly SettingValues[]
 }
 
@@ -26,21 +31,23 @@ interface ConditionInputs {
 export function conditionsOf(
   whole: SearchSpace,
   plan: RunPlan,
-  { flags, resumed, cores, promising }: ConditionInputs,
-): Pick<RecommendTask, 'space' | 'keepsJvms' | 'transfer'> {
+  { flags, resumed, host, isRaceOnly, promising }: ConditionInputs,
+): Pick<RecommendTask, 'space' | 'keepsJvms' | 'keepsEnsembles' | 'transfer'> {
   const fasterDisk = fasterDiskThan(plan)
   if (resumed !== null) {
-    const { keepsJvms, onSharedCores } = resumed
-    return { space: whole, keepsJvms, transfer: { onSharedCores, fasterDisk } }
+    const { keepsJvms, keepsEnsembles, onSharedCores } = resumed
+    return { space: whole, keepsJvms, keepsEnsembles, transfer: { onSharedCores, fasterDisk } }
   }
   const keepsJvms = plan.engine === 'apache' && flags.freshJvm !== true
   const { space, onSharedCores } = withoutHeldKnobs(whole, plan, {
-    cores,
+    cores: host.cores,
     asked: flags.knobs ?? [],
     keepsJvms,
     promising,
   })
-  return { space, keepsJvms, transfer: { onSharedCores, fasterDisk } }
+  const keepsEnsembles =
+    isRaceOnly && flags.freshJvm !== true && hasLargeSnapshots(plan) && canKeepEnsembles([plan, plan], host)
+  return { space, keepsJvms: keepsJvms && !keepsEnsembles, keepsEnsembles, transfer: { onSharedCores, fasterDisk } }
 }
 
 /** Null unless the plan emulates a slower disk, and writes to it. */

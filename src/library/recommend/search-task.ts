@@ -10,8 +10,9 @@ import type { Production } from '../../config/production/production.ts'
 import type { StartingServer } from '../../config/profile/deployed-settings.ts'
 import { refuseFlags } from '../../config/profile/engine-flags.ts'
 import { needsCalibration } from '../../config/profile/full-load.ts'
-import { hasServerLines } from '../../config/profile/plan-traits.ts'
+import { hasServerLines, hasStatedLoad } from '../../config/profile/plan-traits.ts'
 import type { RunPlan } from '../../config/profile/plan.ts'
+import { dailyWriteRate } from '../../config/sizing/demand.ts'
 import type { ConnectedHosts } from '../../harness/hosts/connected-hosts.ts'
 import { costsAmong } from '../../harness/measure/metric.ts'
 import { parseThreshold } from '../../harness/measure/threshold.ts'
@@ -112,7 +113,12 @@ export function taskOf(sources: SearchSources, machine: RecommendingHost | null 
     {
       problems,
       server: measured,
-      search: { machine: host, neededHeapMiB: neededHeapMiB(facts), resumed },
+      search: {
+        machine: host,
+        neededHeapMiB: neededHeapMiB(facts),
+        statedWritesPerSecond: statedWritesOf(sources),
+        resumed,
+      },
       ...(sources.settings && { settings: sources.settings }),
     },
   )
@@ -135,12 +141,13 @@ export function taskOf(sources: SearchSources, machine: RecommendingHost | null 
   const whole = gather(problems, () => wholeSpace(plan, choices, host, sources))
   throwProblems(problems)
   assert(stated !== null && budget !== null && whole !== null, 'there are no errors, so all parts of the task exist')
-  const isForProduction = flags.objective === undefined && (production?.inputs.length ?? 0) > 0
+  const isForProduction = flags.objective === undefined && ((production?.inputs.length ?? 0) > 0 || hasStatedLoad(plan))
   const objective = isForProduction && !isRecorded(flags) ? productionObjective(plan) : stated
   const promising = resumed?.promising ?? [...otherSizes(choices), ...promisingChanges(plan)]
-  const { space, ...conditions } = conditionsOf(whole, plan, { flags, resumed, cores: host.cores, promising })
   const hasAskedKnobs =
     [flags.knobs, flags.search, flags.allowUnsafe].some((flag) => flag !== undefined) || choices.length > 0
+  const isRaceOnly = resumed?.isRaceOnly ?? (!hasAskedKnobs && flags.objective === undefined)
+  const { space, ...conditions } = conditionsOf(whole, plan, { flags, resumed, host, isRaceOnly, promising })
   const load = trialLoad(plan, objective, constraints)
   // A latency without a rate, and a cost, are judged with the open requests of the workload.
   const keepsLoad =
@@ -173,7 +180,7 @@ export function taskOf(sources: SearchSources, machine: RecommendingHost | null 
     promising,
     isForProduction,
     hasAskedKnobs,
-    isRaceOnly: resumed?.isRaceOnly ?? (!hasAskedKnobs && flags.objective === undefined),
+    isRaceOnly,
     seed: plan.seed,
     pinned: pinnedChanges(flags, plan, facts.server),
     statedTree: treeIn(facts.sizing.production),
@@ -208,6 +215,12 @@ function goalsOf({ request: { flags, resumed }, facts }: SearchSources, problems
     budget: gather(problems, () => parseBudget(budget, facts.production !== null)),
     tolerate: facts.sizing.recommended.tolerate,
   }
+}
+
+/** @returns null if the trials have another load: that of production, of a recording, or of an objective */
+function statedWritesOf({ request: { flags, resumed }, facts }: SearchSources): number | null {
+  const hasOtherLoad = flags.objective !== undefined || isRecorded(flags) || (facts.production?.inputs.length ?? 0) > 0
+  return hasOtherLoad || resumed?.hasStatedLoad === false ? null : dailyWriteRate(facts.sizing.production)
 }
 
 function isRecorded({ replay, speed }: RecommendFlags): boolean {
@@ -291,7 +304,7 @@ export function withCandidates(task: RecommendTask, { flags, resumed }: Recommen
 }
 
 export function decisionsOf({
-  task: { space, plan, todayPlan, keepsJvms, isRaceOnly, transfer, repairs = [], promising = [] },
+  task: { space, plan, todayPlan, keepsJvms, keepsEnsembles, isRaceOnly, transfer, repairs = [], promising = [] },
   startFixes,
 }: PreparedSearch): SearchDecisions {
   return {
@@ -301,6 +314,8 @@ export function decisionsOf({
     ...(todayPlan && { pricesTargets: true }),
     ...(plan.clients.tls === 'none' ? {} : { hasDemandedTls: true }),
     ...(keepsJvms === true ? { keepsJvms: true } : {}),
+    ...(keepsEnsembles === true && { keepsEnsembles }),
+    ...(hasStatedLoad(plan) && { hasStatedLoad: true }),
     ...(isRaceOnly === true ? { isGuided: true } : {}),
     onSharedCores: transfer?.onSharedCores ?? [],
     ...(promising.length === 0 ? {} : { promising }),

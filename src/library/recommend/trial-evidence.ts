@@ -167,7 +167,8 @@ async function search(
   const noted = { ...task.plan, remarks: task.plan.remarks.map(short), gaps: gapsOf(task.plan).map(short) }
   for (const text of startNotes(noted)) progress.note(text)
   if (task.plan.warmupLimitMs !== undefined && scopeOf(task) === 'whole') {
-    const who = task.keepsJvms === true ? 'The first trial warms up the JVMs' : 'Each trial warms up the servers'
+    const each = task.keepsEnsembles === true ? 'The first trial of each configuration' : 'Each trial'
+    const who = task.keepsJvms === true ? 'The first trial warms up the JVMs' : `${each} warms up the servers`
     progress.note(`${who} until they are steady, usually for 30 to 60 s. The budget includes this time.`)
   }
   const noteOthers = lateProgramsNote(machineFindings, caller)
@@ -183,6 +184,7 @@ async function search(
       startMs,
       onRows: (all) => {
         rows = all
+        shown.onRows(all)
         onRows(all)
       },
       disturbances,

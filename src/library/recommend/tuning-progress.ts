@@ -8,6 +8,7 @@ import { trialName } from '../../report/recommend/trial-name.ts'
 import { minutesArgument, wholeMs, type Budget } from '../../tools/recommend/facts/budget.ts'
 import { scopeOf, usefulBudgetMs, wholeBudgetMs } from '../../tools/recommend/run/time-plan.ts'
 import type { PricingStep } from '../../tools/recommend/facts/security-target.ts'
+import { gainIn, type RaceRow } from '../../tools/recommend/race/row.ts'
 import { expectedRunMs } from '../../tools/recommend/run/expected-duration.ts'
 import type { RecommendTask, TuningStage } from '../../tools/recommend/run/recommend-task.ts'
 import { changedKeys, type Configuration } from '../../tools/recommend/space/configuration-space.ts'
@@ -15,6 +16,7 @@ import { valueText } from '../../tools/recommend/trials/metric-effect.ts'
 import { MEDIANS, METRICS_OF } from '../../tools/recommend/trials/tests.ts'
 import { timeBudgetMs, USEFUL_TRIALS_MIN } from '../../tools/recommend/trials/trial-budget.ts'
 import type { LoggedTrial, TrialRequest } from '../../tools/recommend/trials/trial-log.ts'
+import { figuresText } from '../../tools/recommend/trials/worth.ts'
 import type { ProgressListener } from '../call/caller.ts'
 
 const SHOWN_FOR = {
@@ -28,7 +30,6 @@ const SHOWN_FOR = {
 const RECENT_TRIALS = 8
 const TRIALS_AT_LEAST = 4
 
-/** The first line of a search. */
 /** The expected time. A time budget that is too short is reported here, before any server starts. */
 export function openingNote(task: RecommendTask): string {
   const usefulMs = usefulBudgetMs(task)
@@ -53,6 +54,8 @@ export class TuningProgress {
   /** The trials of the later stages. */
   #laterTrials = 0
   readonly #closingMs: () => number
+  /** The time of all trials before the closing steps; null until these begin. */
+  #closingFromMs: number | null = null
   readonly #limitMs: number
   /** The number of trials in the budget; null for a budget of time. */
   #limit: number | null = null
@@ -88,6 +91,7 @@ export class TuningProgress {
         this.#stage = stage.label
         this.#expected = this.trials + stage.trials
         this.#laterTrials = stage.laterTrials
+        if (stage.isClosing === true) this.#closingFromMs ??= this.#tookMs
         return
       case 'search':
         this.#stage = 'search'
@@ -103,6 +107,14 @@ export class TuningProgress {
         if (stage.trials < USEFUL_TRIALS_MIN && this.trials > 0 && this.#beforeSearch === 0)
           this.#progress.note(this.#shortBudgetText())
     }
+  }
+
+  /** Reports each confirmed gain as soon as its pairs have ended. */
+  onRows(rows: readonly RaceRow[]): void {
+    const last = rows.at(-1)
+    const gain = last?.outcome === 'gain' ? gainIn(last) : null
+    if (last && gain && this.#replayed === 0)
+      this.#progress.note(`Confirmed: with ${last.candidate.label}, ${figuresText(gain)}.`)
   }
 
   /** The time of so many trials, those so far included, in milliseconds. */
@@ -156,7 +168,12 @@ export class TuningProgress {
     )
     // At first the shortest, because a trial with a warm-up takes ten times as long.
     const trialMs = this.#recentMs.length < RECENT_TRIALS ? Math.min(...this.#recentMs) : median([...this.#recentMs])
-    const leftMs = Math.min(trials * trialMs + this.#closingMs(), Math.max(trialMs, this.#limitMs - this.#tookMs))
+    // The time of the closing steps includes their trials.
+    const expectedMs =
+      this.#closingFromMs === null
+        ? trials * trialMs + this.#closingMs()
+        : Math.max(trials * trialMs, this.#closingMs() - (this.#tookMs - this.#closingFromMs))
+    const leftMs = Math.min(expectedMs, Math.max(trialMs, this.#limitMs - this.#tookMs))
     return `, about ${estimateText(leftMs)} left`
   }
 

@@ -9,6 +9,7 @@ import type { Tile } from '../document/document.ts'
 import { capitalised } from '../document/text.ts'
 import { throughputParts } from './bench-headline.ts'
 import { errorCount, failedCount, hasFaults, failuresOf, hasOutsideErrors } from './bench-warnings.ts'
+import { cycleSentence } from './cycle-text.ts'
 import { hasWholeMs, latencyRows, leadingPhase } from './latency-table.ts'
 import { loadOf, placeOf } from './load-words.ts'
 import { foundText, hasFoundLimit, scalabilitySummary } from './search-text.ts'
@@ -37,7 +38,7 @@ export function benchAnswer(result: BenchResult, subject: string): string {
     ...(failed === 0 ? [] : [`${counted(failed, 'request')} failed${cause}`]),
   ]
   const but = faults.length === 0 ? '' : `, but ${faults.join(' and ')}`
-  return `${partial ? 'Interrupted: until then, ' : lead}${subject} ${speedText(result)}${conditionsText(result)}${beside}${but}${latencySentence(result)}`
+  return `${partial ? 'Interrupted: until then, ' : lead}${subject} ${speedText(result)}${conditionsText(result)}${beside}${but}${latencySentence(result)}${cycleSentence(result)}`
 }
 
 /** The parts of a deployment that change its throughput by a large factor. */

@@ -10,6 +10,7 @@ import { headlineRows, type HeadlineRow } from './bench-headline.ts'
 import { withMeansOfRuns } from './shown-phases.ts'
 import { caveatsOf } from './bench-warnings.ts'
 import { nextCommand } from './next-command.ts'
+import { cycleParagraph, emptyEnsembleText } from './cycle-text.ts'
 import { costFacts } from './costs-text.ts'
 import { faultTable } from './faults-text.ts'
 import { calibrationChart } from './charts/calibration-chart.ts'
@@ -44,13 +45,22 @@ export function benchSummary(result: BenchResult, savedIn: string | null, style:
   const end = [faultTable(result, false), thresholds, group(details, nextStep(result, hasApache))]
   // Every point of a sweep stays, however long the summary gets.
   const steps = scalingChart(result)
-  const textWith = (bars: Document, count: number): string => {
+  const textWith = (bars: Document, count: number, emptyText = ''): string => {
     const more =
       count === causes.length
         ? ''
         : marked('alert', `${counted(causes.length - count, 'more warning')}: see the details`)
     return terminalText(
-      [title, steps, latencies, bars, plain, costs, group(warnings(causes.slice(0, count)), line(more)), end],
+      [
+        title,
+        steps,
+        latencies,
+        bars,
+        group(plain, paragraph(emptyText)),
+        costs,
+        group(warnings(causes.slice(0, count)), line(more)),
+        end,
+      ],
       style,
       COLUMNS_MAX,
     )
@@ -58,8 +68,9 @@ export function benchSummary(result: BenchResult, savedIn: string | null, style:
   const linesOf = (text: string): number => text.trimEnd().split('\n').length
   const costLines = costs === null && steps === null ? 0 : linesOf(terminalText([costs, steps], style, COLUMNS_MAX))
   const fits = (text: string): boolean => linesOf(text) <= LINES_MAX + costLines
-  // The bars go first when the lines run out, then the last warnings.
+  // When the lines run out, the note on an empty ensemble goes first, then the bars, and then the last warnings.
   const texts = [
+    textWith(calibrationChart(withMeansOfRuns(result), Infinity), causes.length, emptyEnsembleText(result.plan)),
     ...BAR_COUNTS.map((count) => textWith(calibrationChart(withMeansOfRuns(result), count), causes.length)),
     ...causes.map((_, cut) => textWith(null, causes.length - cut)),
   ]
@@ -100,7 +111,7 @@ export function summaryParts(
       version: result.environment.zktune,
     },
     headline: group(tiles(benchTiles(result), factsOf(tiled)), factsOf(rows.filter((row) => !tiled.includes(row)))),
-    latencies: latencyTable(result),
+    latencies: [latencyTable(result), cycleParagraph(result)],
     rows,
     costs: costFacts(result),
     causes,

@@ -3,6 +3,7 @@ import { counted, grouped, rateText, seconds } from '../../base/text/numbers.ts'
 import type { BenchResult } from '../../harness/measure/bench-result.ts'
 import type { LeaderFault } from '../../harness/measure/costs/cost-metrics.ts'
 import {
+  CYCLE_COSTS,
   costsOf,
   metricName,
   metricText,
@@ -53,7 +54,8 @@ function faultParts(fault: LeaderFault): Parts {
 
 /** Null when the run has no costs, or only those that its thresholds show. */
 export function costFacts(result: BenchResult): Document {
-  const costs = costsOf(result)
+  // The table of latencies has the cycle.
+  const costs = costsOf(result).filter(({ metric }) => !CYCLE_COSTS.includes(metric))
   const judged = result.thresholds.map(({ threshold }) => metricName(threshold))
   if (costs.every(({ metric }) => judged.includes(metric))) return null
   const rate = costs.find(({ metric }) => metric === 'disk.writtenPerDay')?.ratePerSecond ?? null

@@ -45,6 +45,8 @@ import {
   sideTexts,
 } from './compare-figures.ts'
 import { clientRows, costsTable, outageNote, pauseRows } from './costs-table.ts'
+import { emptyEnsembleText } from '../bench/cycle-text.ts'
+import { cycleNote } from './cycle-note.ts'
 import { figureLines, limitLines } from './method-text.ts'
 import { securityCostsTable } from './security-costs-table.ts'
 import { sweepChart } from './sweep/sweep-chart.ts'
@@ -123,6 +125,7 @@ export function compareDocument(result: CompareResult, isVerbose = false): Docum
               outcome(result, comparison, isVerbose),
             ),
       ),
+    cycleNote(result),
     outageNote(result),
     isCalculated(result) ? details(costsTable(result)) : costsTable(result),
     copyPart(result, isVerbose),
@@ -134,6 +137,7 @@ export function compareDocument(result: CompareResult, isVerbose = false): Docum
         details(ratioChart(result, comparison), stageChanges(result, comparison)),
       ]),
       securityCostsTable(result, arms),
+      paragraph(arms[0] === undefined || isCalculated(result) ? '' : emptyEnsembleText(arms[0].plan)),
       warnings(gapWarnings(...arms.map(({ plan }) => plan))),
       inDepth(gapList(...arms.map(({ plan }) => plan))),
     ),

@@ -1,5 +1,6 @@
 /** Settings for people: one setting, a file, or the differences between two files. */
 import { durationText } from '../../base/kernel/duration-text.ts'
+import { listed } from '../../base/kernel/list-text.ts'
 import type { Consequence, EffectiveValue, ValueOrigin } from '../../config/explain/effective.ts'
 import type { KnobExplanation } from '../../config/explain/explain.ts'
 import type { DifferingValue, ValueDifference } from '../../config/explain/value-diff.ts'
@@ -21,6 +22,7 @@ import {
 import { rolloutDocument } from './rollout-document.ts'
 import type { NameExplanation } from '../../config/explain/explain-rule.ts'
 import { costsOfChange } from '../../config/catalogue/change-costs.ts'
+import { WORDS_KEY, wordsWithLongAnswers } from '../../config/deployment/four-letter-words.ts'
 import type { ChangeCost } from '../../config/catalogue/change-rule.ts'
 import { strong, capitalised } from '../document/text.ts'
 
@@ -109,7 +111,14 @@ export function effectiveDocument(
   consequences: readonly Consequence[],
 ): Document {
   const shown = values.filter(({ origin }) => isSetByUser(origin))
-  const costs = shown.flatMap((each) => costsOfValue(each).map(({ text }) => `${each.key}: ${text}`))
+  const words = wordsWithLongAnswers(shown.find(({ key }) => key === WORDS_KEY)?.value ?? null)
+  const urgency = (key: string): string =>
+    key === 'nio.numWorkerThreads' && words.length > 0
+      ? ` Your whitelist allows ${listed(words)}, so any client can cause this. Delete the line.`
+      : ''
+  const costs = shown.flatMap((each) =>
+    costsOfValue(each).map(({ text }) => `${each.key}: ${text}${urgency(each.key)}`),
+  )
   const defaults = values.filter(({ origin }) => origin.kind === 'default').length
   const part = (title: string, rows: Table['rows']): Document =>
     rows.length === 0

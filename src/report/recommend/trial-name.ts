@@ -14,6 +14,7 @@ const TESTS: Readonly<Record<CostTest, string>> = {
   full: 'full load',
   ordinary: 'ordinary load',
   latency: 'your load',
+  cycle: 'snapshot cycle',
   hang: 'the leader hangs',
   failures: 'crash, hang and restart',
   'short-lists': 'shorter lists',

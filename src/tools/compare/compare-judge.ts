@@ -24,13 +24,15 @@ export interface Compared {
   readonly settingMetrics?: readonly string[]
   /** The labels of the configurations that never ran in the JVMs of the baseline. */
   readonly inOtherJvms?: readonly string[]
+  /** See `CompareRequest`. */
+  readonly keepsEnsembles?: boolean
 }
 
 type JudgedFigure = ComparedMetric & PairedJudgement & { readonly values: readonly Pair[] }
 
 /** The metrics of each configuration besides the baseline. All of them are judged together. */
 export function judgeMetrics(
-  { arms: [first, ...others], metrics, minEffect, inOtherJvms = [] }: Compared,
+  { arms: [first, ...others], metrics, minEffect, inOtherJvms = [], keepsEnsembles = false }: Compared,
   trials: readonly TrialRecord[],
 ): readonly (readonly JudgedFigure[])[] {
   assert(first !== undefined, 'a comparison has a baseline')
@@ -38,7 +40,7 @@ export function judgeMetrics(
     metrics.map((metric) => ({
       ...metric,
       values: pairsOf(trials, first, arm, metric),
-      conditions: conditionsOf([first, arm], trials, inOtherJvms),
+      conditions: { ...conditionsOf([first, arm], trials, inOtherJvms), hasKeptServers: keepsEnsembles },
     })),
   )
   const judged = judgePairs(

@@ -129,7 +129,7 @@ export class CompareLog {
           : [{ kind: 'lost-host', text: `The comparison ended early. ${run.lostHost}` } as const]),
         ...compareNotes(arms, metrics, this.#trials, pairs),
         ...voidNotes(this.#voided),
-        ...this.#jvmUse.notes(arms, run.jvmProblems),
+        ...this.#jvmUse.notes(arms, run.jvmProblems, this.#request.keepsEnsembles === true),
       ],
       trials: this.#trials,
       ...(this.#voided.length > 0 && { voided: this.#voided }),

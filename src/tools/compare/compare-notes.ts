@@ -254,7 +254,7 @@ function eventNotes(arms: readonly Arm[], trials: readonly TrialRecord[]): reado
   return [
     ...note(
       'Snapshots were taken',
-      ({ snapshots }) => snapshots,
+      ({ snapshots, cycle }) => (cycle === undefined ? snapshots : 0),
       'Use a longer --duration to include snapshots in all trials.',
     ),
     ...note('Elections took place', ({ elections }) => elections, 'They affect its results.'),
@@ -272,7 +272,12 @@ function missingSnapshotNotes(
     (key) => findKnob(key)?.metrics?.some((name) => name.startsWith('snapshot.')) === true,
   )
   const hasSpeed = metrics.some(({ name }) => findCost(name) === null)
-  if (keys.length === 0 || !hasSpeed || measured.length === 0 || measured.some(({ snapshots }) => snapshots > 0))
+  if (
+    keys.length === 0 ||
+    !hasSpeed ||
+    measured.length === 0 ||
+    measured.some(({ snapshots, cycle }) => snapshots > 0 || cycle !== undefined)
+  )
     return []
   const writesPerSecond = mean(measured.map((trial) => trial.metrics['write.opsPerSecond'] ?? 0))
   const writes = Math.min(...arms.map(({ plan }) => settingsOf(plan).number('snapCount') ?? defaultNumber('snapCount')))

@@ -1,4 +1,5 @@
 /** The document that `compare --json` prints. */
+import type { SnapshotCycle } from '../../harness/measure/costs/cost-metrics.ts'
 import type { RequestTime, Stage } from '../../config/production/latency/breakdown.ts'
 import type { CopyCheck } from '../../config/profile/load/copy-check.ts'
 import type {
@@ -260,6 +261,8 @@ export interface TrialRecord {
   readonly elections: number
   /** Present if its JVMs collected too rarely for a judgement of the collector or the heap. */
   readonly isTooShortForGc?: true
+  /** Present if the trial has measured the latency over a snapshot cycle. */
+  readonly cycle?: SnapshotCycle
   /** The longest GC pause of any server under load. Absent without JVMs or pauses. */
   readonly longestPauseMs?: number
   /** Present if costs have no value, or were measured with a part of the state. */

@@ -32,6 +32,8 @@ export interface CompareRequest {
   readonly acrossDurability: boolean
   /** Restarts Apache ZooKeeper inside warm JVMs. Default false. */
   readonly keepsJvms?: boolean
+  /** Each configuration keeps one running ensemble for all its trials. Default false. */
+  readonly keepsEnsembles?: boolean
   /** Present if the configurations are the points of a sweep. A failed one then does not end the others. */
   readonly sweep?: SweepPlan
   /** Judged for each trial. Default: none. */

@@ -9,6 +9,7 @@ import {
 } from '../../harness/measure/metric.ts'
 import { SPLIT_MEDIANS, usualMetricNames } from '../../config/profile/comparison-defaults.ts'
 import type { PlannedLoad, Workload } from '../../config/profile/plan.ts'
+import { CYCLE_TAIL } from '../../harness/measure/costs/cost-metrics.ts'
 import type { FigureUnit } from './compare-result.ts'
 
 /** A metric that configurations are compared by. */
@@ -55,6 +56,14 @@ export function usualMetrics(load: PlannedLoad, mix: Workload['mix'] = {}): read
     ...comparedMetric(name, 'zktune compare'),
     ...(secondary.includes(name) && { isSecondary: true }),
   }))
+}
+
+/** Snapshots decide the tail of a large ensemble, so the short latencies between them get no pairs of their own. */
+export function withCycle(usual: readonly ComparedMetric[]): readonly ComparedMetric[] {
+  const latencies = usual
+    .filter(({ unit }) => unit === 'us')
+    .map((metric) => ({ ...metric, isSecondary: true }) as const)
+  return [...usual.filter(({ unit }) => unit !== 'us'), comparedMetric(CYCLE_TAIL, 'zktune compare'), ...latencies]
 }
 
 export const FAILOVER: ComparedMetric = { name: FAILOVER_METRIC, unit: 'ms', isHigherBetter: false }

@@ -4,6 +4,9 @@ import { armName, compareLabels } from './arm-name.ts'
 import type { CompareNote } from './compare-result.ts'
 
 /** Which processes have run the trials of a comparison. */
+const KEPT_ENSEMBLES =
+  'Each side kept its servers running for all pairs. Two equal ensembles can differ by chance for as long as they run, so the intervals are wider. Fix: confirm a small difference with --fresh-jvm.'
+
 export class JvmUse {
   /** By the label of a configuration, one entry for each server of each trial. */
   readonly #processes = new Map<string, readonly string[]>()
@@ -28,7 +31,8 @@ export class JvmUse {
   }
 
   /** @param problems see `WarmJvms` */
-  notes(arms: readonly Arm[], problems: Iterable<string>): readonly CompareNote[] {
+  notes(arms: readonly Arm[], problems: Iterable<string>, keepsEnsembles: boolean): readonly CompareNote[] {
+    if (keepsEnsembles) return [{ kind: 'jvms', text: KEPT_ENSEMBLES }]
     const names = this.apart.map((label) => armName(arms, label))
     const text =
       `${names.join(', ')} ran in other JVMs than ${armName(arms, arms[0]?.label ?? '')}, because of JVM options or of settings that a JVM reads only once. ` +

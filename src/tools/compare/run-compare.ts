@@ -7,6 +7,7 @@ import { thisMachine, type Machine } from '../../harness/measure/machine-check.t
 import { costsAmong, costsOf, type CostName } from '../../harness/measure/metric.ts'
 import type { RunHosts } from '../../harness/measure/run-hosts.ts'
 import { judge } from '../../harness/measure/threshold.ts'
+import { KeptEnsembles } from '../../harness/trial/kept-ensembles.ts'
 import { WarmJvms } from '../../harness/trial/warm-jvms.ts'
 import type { Block, Experiment, Look, TrialResult } from '../experiment/experiment.ts'
 import type { PlannedTrial } from '../experiment/pair-method.ts'
@@ -82,6 +83,12 @@ interface Outcome extends TrialResult {
   readonly record: TrialRecord
 }
 
+/** Null: each trial gets new ones. */
+interface ReusedServers {
+  readonly jvms: WarmJvms | null
+  readonly kept: KeptEnsembles | null
+}
+
 /** New sessions get a median and no verdict, so only the first pairs measure them. */
 const CONNECTION_PAIRS = 2
 
@@ -96,8 +103,9 @@ export async function runCompare(
   checkRequest(request)
   await using own = request.keepsJvms === true && !options.jvms ? new WarmJvms(options.hosts, options.onNewJvms) : null
   const jvms = options.jvms ?? own
+  await using kept = request.keepsEnsembles === true ? new KeptEnsembles() : null
   const notes = await hardwareNotes(request.arms)
-  const result = await new Comparison(request, options, tryOnce, jvms).run()
+  const result = await new Comparison(request, options, tryOnce, { jvms, kept }).run()
   return { ...result, notes: [...notes, ...result.notes] }
 }
 
@@ -106,6 +114,7 @@ class Comparison {
   readonly #options: CompareOptions
   readonly #tryOnce: TrialRunner
   readonly #jvms: WarmJvms | null
+  readonly #kept: KeptEnsembles | null
   readonly #experiment: Experiment<Arm, Outcome>
   readonly #log: CompareLog
   readonly #disturbances: DisturbanceLog
@@ -123,12 +132,13 @@ class Comparison {
   /** Why the comparison ended early. */
   #lostHost: string | null = null
 
-  constructor(request: CompareRequest, options: CompareOptions, tryOnce: TrialRunner, jvms: WarmJvms | null) {
+  constructor(request: CompareRequest, options: CompareOptions, tryOnce: TrialRunner, { jvms, kept }: ReusedServers) {
     const { length } = request
     this.#request = request
     this.#options = options
     this.#tryOnce = tryOnce
     this.#jvms = jvms
+    this.#kept = kept
     this.#disturbances = options.disturbances ?? new DisturbanceLog(options.signal)
     this.#nowMs = options.nowMs ?? (() => performance.now())
     this.#startMs = this.#nowMs()
@@ -163,6 +173,8 @@ class Comparison {
       if (!(error instanceof Disturbed) || !this.#hasResult) throw error
       this.#keep(this.#unkept, this.#experiment.blocks.length + 1)
     })
+    // The costs include restarts and the peak of the memory, so they need new servers.
+    await this.#kept?.keepOnly([])
     const costs = await this.#measureCosts()
     const result = this.#log.result({
       startedAt,
@@ -273,7 +285,8 @@ class Comparison {
       ...(failover ? clientCostsOf('crash') : []),
     ]
     // Sizes do not depend on compiled code.
-    return this.#runTrial(arm, block, this.#request.metrics.every(isSize) ? withoutSteadyWarmup(plan) : plan, {
+    const warmed = this.#request.metrics.every(isSize) ? withoutSteadyWarmup(plan) : plan
+    const options: TrialOptions = {
       ...this.#trialOptions(
         block === 0 ? 'calibration' : `${this.#request.sweep?.kind === 'curve' ? 'round' : 'pair'} ${block}${of}`,
         arm,
@@ -283,7 +296,8 @@ class Comparison {
       failover,
       connections:
         this.#request.skipsConnections !== true && this.#log.differInSecurity && block > 0 && block <= CONNECTION_PAIRS,
-    })
+    }
+    return this.#kept?.run(arm.label, warmed, options, this.#tryOnce) ?? this.#runTrial(arm, block, warmed, options)
   }
 
   #runTrial(arm: Arm, block: number, plan: RunPlan, options: TrialOptions): Promise<Trial> {

@@ -34,6 +34,7 @@ export function recordOf(block: number, arm: Arm, trial: Trial, sliceMs: number 
     const { rateSearch, phases } = trial.result
     const missed = phases.find(hasMissedRate)
     const longestPauseMs = trial.result.boots[0]?.gc?.longestMs ?? null
+    const cycle = costsOf(trial.result).find((cost) => cost.cycle !== undefined)?.cycle
     const latencyMarks = marksOf(trial.result)
     const count = (kind: string): number => events.filter((event) => event.kind === kind).length
     return {
@@ -45,6 +46,7 @@ export function recordOf(block: number, arm: Arm, trial: Trial, sliceMs: number 
       metrics: rateSearch === null ? trial.metrics : { 'all.opsPerSecond': rateSearch.ratePerSecond ?? 0 },
       ...(rateSearch === null && limitOf(trial.result)),
       ...(missed && { missedRate: { ratePerSecond: missed.ratePerSecond, opsPerSecond: missed.opsPerSecond } }),
+      ...(cycle && { cycle }),
       ...(trial.answers && { answers: trial.answers }),
       ...(latencyMarks && { latencyMarks }),
       ...(trial.result.breakdown?.write && { write: trial.result.breakdown.write }),

@@ -32,6 +32,8 @@ export interface ExperimentTask<Side, Result extends TrialResult> extends Method
   /** One for each side. Empty: the trials run one after the other, as they are. */
   readonly plans: readonly RunPlan[]
   readonly order: Prng
+  /** Each side keeps its running servers for all pairs. Default false. */
+  readonly keepsEnsembles?: boolean
   /** Absent: the plans have their final load. */
   readonly calibration?: {
     readonly nameOf: (side: Side) => string
@@ -93,6 +95,7 @@ export class Experiment<Side, Result extends TrialResult> {
     return {
       inOtherJvms: this.#task.keepsJvms && new Set(plans.map(jvmKindOf)).size > 1,
       isSerial: plans.some(({ remote }) => remote !== null),
+      ...(this.#task.keepsEnsembles === true && { hasKeptServers: true }),
       fullGenerators: { baseline: isFull(baseline), other: isFull(other) },
       failing: failingSide(failed(baseline), failed(other)),
     }

@@ -8,6 +8,8 @@ export interface PairConditions {
   readonly inOtherJvms: boolean
   /** All pairs ran on the same running servers. */
   readonly isSerial: boolean
+  /** Each side has kept its own test servers, with their heap and their files. Absent: it has not. */
+  readonly hasKeptServers?: boolean
   /** The sides for which the load generator was the limit. */
   readonly fullGenerators: LowerBounds
   /** The side with far more failed requests. */
@@ -23,14 +25,16 @@ export const PLAIN_CONDITIONS: PairConditions = {
 
 export function underConditions(
   figure: PairedFigure,
-  { inOtherJvms, isSerial, fullGenerators }: PairConditions,
+  { inOtherJvms, isSerial, hasKeptServers = false, fullGenerators }: PairConditions,
 ): PairedFigure {
   const isBounded = figure.kind === 'throughput' && (fullGenerators.baseline || fullGenerators.other)
   const isOfSpeed = figure.kind === 'throughput' || figure.kind === 'time'
+  const ofJvms = inOtherJvms ? THRESHOLDS.jvmBias : 0
+  const bias = hasKeptServers ? THRESHOLDS.keptServersBias : ofJvms
   return {
     ...figure,
-    bias: inOtherJvms && isOfSpeed ? THRESHOLDS.jvmBias : 0,
-    isSerial,
+    bias: isOfSpeed ? bias : 0,
+    isSerial: isSerial || hasKeptServers,
     ...(isBounded && { lowerBounds: fullGenerators }),
   }
 }

@@ -103,3 +103,17 @@ test('explain and diff show the steps of a change that a rolling restart would b
   expect(stdout.match(/Stage \d.*/g)).toEqual(['Stage 1: Change dataLogDir and snapCount'])
   expect(stdout).toContain('Move the log.* files from "/data/version-2" to "/log/version-2".')
 })
+
+test.each([
+  ['ruok', false],
+  ['ruok, dump', true],
+])(
+  'explain warns about a file without NIO workers, and urges a fix with the whitelist %s: %s',
+  async (words, urges) => {
+    const file = join(folder, 'no-workers.cfg')
+    writeFileSync(file, `dataDir=/data\nnio.numWorkerThreads=0\n4lw.commands.whitelist=${words}\n`)
+    const text = (await zktune('explain', file)).stdout.replaceAll(/\s+/g, ' ')
+    expect(text).toContain('stops serving all clients')
+    expect(text.includes('Your whitelist allows dump')).toBe(urges)
+  },
+)

@@ -233,3 +233,12 @@ test('a file with 301 voters gets its advice, and a checklist that says why it h
   expect(changes.map(({ key }) => key)).toContain('autopurge.purgeInterval')
   expect(read('plan/CHECKLIST.md')).toContain('zktune plans a rollout for at most 62')
 })
+
+test('a large tree gets the frequency of its snapshots, and the saving and the cost of a higher snapCount', async () => {
+  const folder = folderWith({ 'zoo.cfg': PURGED })
+  const flags = ['--tree', '1000000x200B', '--average-writes', '1500', '--output', join(folder, 'out')]
+  const { stdout } = await zktune('recommend', join(folder, 'zoo.cfg'), '--quick', ...flags)
+  expect(stdout.replaceAll(/\s+/g, ' ')).toMatch(
+    /snapshot of about \d+ MiB every 50 s.* With snapCount=500000, .* instead of 548 GiB a day\. A restart would take about 2 s longer/,
+  )
+})

@@ -29,6 +29,7 @@ describe('the summary of a bench', () => {
 
       Requests    2,469,134 in 12.0 s, none failed
       Precision   single run, no confidence interval; use --repeat 5
+      The test ensemble was almost empty. Use --tree or --from to test at your size.
 
       Details: zktune report /runs/2026-11-22T20-00-00-mixed-42
       Next: zktune bench --profile small-cluster --repeat 5
@@ -162,7 +163,7 @@ test('says in two lines what the machine has done to the figures', () => {
   const text = summaryOf(result).replaceAll(/\s+/g, ' ')
   expect(text).toMatch(/\* includes delays from shared cores; .*overloaded.*unstable/)
   expect(text.match(/shared cores|Warning|Fix/g)).toEqual(['shared cores'])
-  expect(summaryOf(result)).toMatch(/^Caution .*\n .*\n\n/m)
+  expect(summaryOf(result)).toMatch(/^Caution .*\n .*\n(?! )/m)
 })
 
 test('calls a very wide interval too few runs', () => {

@@ -1,6 +1,6 @@
 /** The long test of the same name has more runs, and the other callers of the experiment. */
 import { expect, test } from 'vitest'
-import { comparison, expectSound, tally } from './noisy-comparisons.ts'
+import { comparison, expectSound, keptComparison, tally } from './noisy-comparisons.ts'
 
 test.each([
   ['decided', 0.12, 0],
@@ -13,4 +13,11 @@ test.each([
 
 test('compare finds a loss of a tenth in many runs, despite a noise of 12 %', async () => {
   expect((await tally(300, comparison('decided', 0.12, 0, 0.9))).verdicts).toBeGreaterThanOrEqual(0.4)
+})
+
+test('equal ensembles that keep running rarely get a verdict, despite a steady difference of 10 %', async () =>
+  expectSound(await tally(400, keptComparison(0.1))))
+
+test('ensembles that keep running show a p99 that is three times lower', async () => {
+  expect((await tally(60, keptComparison(0.1, 1 / 3))).verdicts).toBeGreaterThanOrEqual(0.9)
 })

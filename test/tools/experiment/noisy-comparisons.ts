@@ -2,7 +2,7 @@
 import { expect } from 'vitest'
 import { Prng } from '../../../src/base/kernel/prng.ts'
 import { judgeMetrics } from '../../../src/tools/compare/compare-judge.ts'
-import { usualMetrics } from '../../../src/tools/compare/compared-metric.ts'
+import { usualMetrics, withCycle } from '../../../src/tools/compare/compared-metric.ts'
 import { normal } from '../../base/stats/simulated-boots.ts'
 import { arm, request, storage } from '../../harness/trial/simulated-trial.ts'
 import { steppedTrials } from './stepped-comparison.ts'
@@ -55,6 +55,33 @@ export const comparison =
     const [figures = []] = judgeMetrics(asked, trials)
     return {
       hasVerdict: figures.slice(0, ratio === 1 ? Infinity : 1).some(differs),
+      intervals: figures.map(({ interval }) => interval),
+    }
+  }
+
+/** Each side keeps its servers, and with them a steady difference of its own. @param tailRatio of the p99 with snapshots */
+export const keptComparison =
+  (bias: number, tailRatio = 1) =>
+  (prng: Prng): Run => {
+    const error = (size: number): number => Math.exp((size / Math.SQRT2) * normal(prng))
+    const ofServers = new Map(arms.map(({ plan }) => [plan.profiles.storage, error(bias)]))
+    const atRate = usualMetrics({ kind: 'open', ratePerSecond: 3_000, arrivals: 'poisson' }, { get: 1, set: 1 })
+    const asked = request(arms, {
+      metrics: withCycle(atRate),
+      length: { kind: 'decided', pairs: 10 },
+      keepsEnsembles: true,
+    })
+    const trials = steppedTrials(asked, () => ({ plan: { profiles } }) => {
+      const own = ofServers.get(profiles.storage) ?? 1
+      return {
+        ...Object.fromEntries(['all', 'read', 'write'].map((name) => [`${name}.p50`, 2_000 * own * error(0.12)])),
+        'all.p99': 20_000 * own * error(0.4),
+        'cycle.p99': 500_000 * own * error(0.4) * (profiles.storage === 'other' ? tailRatio : 1),
+      }
+    })
+    const [figures = []] = judgeMetrics(asked, trials)
+    return {
+      hasVerdict: figures.slice(0, tailRatio === 1 ? Infinity : 1).some(differs),
       intervals: figures.map(({ interval }) => interval),
     }
   }

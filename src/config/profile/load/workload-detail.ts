@@ -5,7 +5,10 @@ import { ZktuneError } from '../../../base/kernel/errors.ts'
 import type { Setting } from '../../zoocfg/findings.ts'
 import type { ValueSizes, WorkloadDetail, WorkloadShape } from '../plan.ts'
 import { WORKLOAD_LIMITS } from '../profile.ts'
-import { parseValueSizes, valueSizesText } from '../value-sizes.ts'
+import { meanBytes, parseValueSizes, valueSizesText } from '../value-sizes.ts'
+
+/** Added to the size of the value: record header, request header and path. */
+const RECORD_OVERHEAD_BYTES = 128
 
 export const DETAIL_LIMITS = {
   znodes: 100_000,
@@ -93,6 +96,11 @@ export function hasNotifications({ detail }: WorkloadShape): boolean {
 /** The sizes of the values that the load writes. */
 export function writtenSizes({ detail, valueSizes }: WorkloadShape): readonly ValueSizes[] {
   return detail?.writeSize ?? valueSizes
+}
+
+/** The mean size of a write in the transaction log. */
+export function loggedWriteBytes(shape: WorkloadShape): number {
+  return Math.round(meanBytes(writtenSizes(shape))) + RECORD_OVERHEAD_BYTES
 }
 
 function count(min: number, max: number): Parse<number> {

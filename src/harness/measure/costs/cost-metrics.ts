@@ -10,6 +10,9 @@ export type CostName =
   | 'snapshot.duration'
   | 'snapshot.latency'
   | 'snapshot.perDay'
+  | 'cycle.p50'
+  | 'cycle.p99'
+  | 'cycle.p999'
   | 'wait.crash'
   | 'wait.hang'
   | 'meanWait.crash'
@@ -27,6 +30,7 @@ export type CostSubject =
   | 'cpu'
   | 'disk'
   | 'snapshot'
+  | 'cycle'
   | 'wait'
   | 'meanWait'
   | 'expired'
@@ -43,6 +47,9 @@ export type CostFigure =
   | 'duration'
   | 'latency'
   | 'perDay'
+  | 'p50'
+  | 'p99'
+  | 'p999'
   | 'crash'
   | 'hang'
   | 'withData'
@@ -98,6 +105,9 @@ export const COSTS: readonly Cost[] = [
     isSize: true,
     needsRate: true,
   },
+  { name: 'cycle.p50', unit: 'us', words: 'p50 with snapshots', otherNames: [] },
+  { name: 'cycle.p99', unit: 'us', words: 'p99 with snapshots', otherNames: [] },
+  { name: 'cycle.p999', unit: 'us', words: 'p99.9 with snapshots', otherNames: [] },
   { name: 'wait.crash', unit: 'ms', words: 'longest client wait in a crash', otherNames: [], needsThreeVoters: true },
   { name: 'wait.hang', unit: 'ms', words: 'longest client wait in a hang', otherNames: [], needsThreeVoters: true },
   { name: 'meanWait.crash', unit: 'ms', words: 'mean client wait in a crash', otherNames: [], needsThreeVoters: true },
@@ -167,6 +177,27 @@ export interface LogParts {
   readonly transactionBytes: number
 }
 
+export const CYCLE_TAIL = 'cycle.p99'
+export const CYCLE_COSTS: readonly CostName[] = ['cycle.p50', CYCLE_TAIL, 'cycle.p999']
+
+/** The time from one snapshot of a server to its next. */
+export interface SnapshotCycle {
+  /** Its mean length, calculated from the measured write rate, `snapCount` and `snapSizeLimitInKb`. */
+  readonly intervalMs: number
+  /** The time that one snapshot takes under the load. */
+  readonly snapshotMs: number
+  /** Present if `snapshotMs` is the longest snapshot of production, and not that of the test servers. */
+  readonly isOfProduction?: true
+  /** The part of the time in which a server writes a snapshot, from 0 to 1, if no two do so together. */
+  readonly share: number
+  /** Null with too few requests between snapshots. */
+  readonly betweenP99Us: number | null
+  /** True: latencies during and between forced snapshots are weighted. False: the run had whole cycles. */
+  readonly isEstimate: boolean
+  /** The estimated p99 if the same snapshots came less often, for rising multiples of `intervalMs`. */
+  readonly withFewerSnapshots: readonly { readonly intervalFactor: number; readonly p99Us: number }[]
+}
+
 /** One cost of one run. */
 export interface CostResult {
   readonly metric: CostName
@@ -187,6 +218,8 @@ export interface CostResult {
   readonly shorterTimeout?: ShorterTimeout
   /** For `restart.withData`, and on Apache for the waits in a crash. Absent: the value holds for the log of the trial. */
   readonly log?: LogParts
+  /** For the latencies over a snapshot cycle. */
+  readonly cycle?: SnapshotCycle
 }
 
 export type LeaderFault = 'crash' | 'hang'

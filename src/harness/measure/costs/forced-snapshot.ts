@@ -1,12 +1,11 @@
 /** At an ordinary rate, a trial would end long before the next snapshot. So it forces one, under load. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { untilAborted } from '../../../base/io/until-aborted.ts'
-import { LatencyHistogram } from '../../../base/stats/latency-histogram.ts'
 import type { ServerControl } from '../../ensemble/ensemble.ts'
 import type { RecordedPhase } from '../../load/generator-message.ts'
 import { machineMs } from '../../load/machine-clock.ts'
 import type { GeneratorPool, PoolPhase } from '../generator-pool.ts'
-import { isRequest } from '../../../config/profile/read-or-write.ts'
+import { latencyWhere, type Recording } from './cycle-latency.ts'
 
 export interface ForcedSnapshot {
   /** Null: the server has no snapshot file afterwards. */
@@ -44,18 +43,9 @@ export async function forceSnapshot(
 }
 
 /** An interval has the replies that arrived in it, so the one after the end has the requests that waited until then. */
-export function latencyBetween(
-  recorded: readonly Pick<RecordedPhase, 'startMs' | 'intervalMs' | 'intervals'>[],
-  fromMs: number,
-  toMs: number,
-): number | null {
-  const latencies = new LatencyHistogram()
-  for (const { startMs, intervalMs, intervals } of recorded) {
-    for (const { index, operations } of intervals) {
-      const beginMs = startMs + index * intervalMs
-      if (beginMs + intervalMs < fromMs || beginMs > toMs + intervalMs) continue
-      for (const { kind, response } of operations) if (isRequest(kind)) latencies.addSparse(response)
-    }
-  }
-  return latencies.nearestRankUs(990)
+export function latencyBetween(recorded: Recording, fromMs: number, toMs: number): number | null {
+  const intervalMs = recorded[0]?.intervalMs ?? 0
+  const isWithin = (atMs: number): boolean =>
+    atMs + intervalMs / 2 >= fromMs && atMs - intervalMs / 2 <= toMs + intervalMs
+  return latencyWhere(recorded, isWithin).nearestRankUs(990)
 }

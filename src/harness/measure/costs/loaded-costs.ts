@@ -3,21 +3,24 @@ import { untilAborted } from '../../../base/io/until-aborted.ts'
 import type { RunPlan } from '../../../config/profile/plan.ts'
 import { diskUse } from '../../../config/sizing/disk-use.ts'
 import type { Ensemble, ServerControl } from '../../ensemble/ensemble.ts'
-import type { GeneratorPool, PoolPhase } from '../generator-pool.ts'
+import type { GeneratorPool, OpenPoolLoad, PoolPhase } from '../generator-pool.ts'
 import { settledServers } from '../recovery.ts'
-import { measuredCost, missingCost, type CostName, type CostResult } from './cost-metrics.ts'
+import { CYCLE_COSTS, measuredCost, missingCost, type CostName, type CostResult } from './cost-metrics.ts'
 import { FootprintWatch } from './footprint-watch.ts'
 import { forceSnapshot, type ForcedSnapshot } from './forced-snapshot.ts'
 import { measureLogGrowth, type LogGrowth } from './log-growth.ts'
 import { dailyRate, dependsOnLog } from './planned-costs.ts'
-import { plannedStorage } from './planned-storage.ts'
+import { plannedStorage } from '../../../config/profile/planned-storage.ts'
 import { fillRecentTransactions } from './recent-transactions.ts'
 import { snapshotFactor } from './scaled-costs.ts'
+import { CYCLE_PHASE, measureCycle } from './snapshot-cycle.ts'
 
 interface CostLoad {
   readonly pool: GeneratorPool
   /** The load during the snapshot. */
   readonly load: PoolPhase['load']
+  /** The load of the latencies that the result shows first; null: the run has no fixed rate. */
+  readonly shownLoad: OpenPoolLoad | null
   readonly onPhase: (name: string) => void
   readonly signal: AbortSignal
 }
@@ -50,14 +53,21 @@ export class LoadedCosts implements AsyncDisposable {
 
   /** Call it before the load. @returns null when none of the costs needs the load */
   static begin(plan: RunPlan, ensemble: Ensemble, names: readonly CostName[]): LoadedCosts | null {
-    const own = names.filter((name) => name === 'heap.live' || WITH_SNAPSHOT.includes(name) || dependsOnLog(name, plan))
+    const own = names.filter(
+      (name) => ['heap.live', ...WITH_SNAPSHOT, ...CYCLE_COSTS].includes(name) || dependsOnLog(name, plan),
+    )
     if (own.length === 0 || ensemble.control === null) return null
     return new LoadedCosts(plan, ensemble, ensemble.control, own)
   }
 
   /** Call it after the measured phases. @throws ZktuneError ServerFailed, Timeout or Interrupted */
-  async measure({ pool, load, onPhase, signal }: CostLoad): Promise<readonly CostResult[]> {
+  async measure({ pool, load, shownLoad, onPhase, signal }: CostLoad): Promise<readonly CostResult[]> {
     const costs: CostResult[] = []
+    if (shownLoad !== null && this.#names.some((name) => CYCLE_COSTS.includes(name))) {
+      onPhase(CYCLE_PHASE)
+      const servers = { plan: this.#plan, ensemble: this.#ensemble, control: this.#control }
+      costs.push(...(await measureCycle({ ...servers, pool, load: shownLoad, signal })))
+    }
     const { leader } = await settledServers(this.#ensemble, signal)
     let snapshot: ForcedSnapshot | null = null
     if (this.#names.some((name) => WITH_SNAPSHOT.includes(name))) {

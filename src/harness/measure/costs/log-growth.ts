@@ -31,16 +31,15 @@ export async function measureLogGrowth(
   await using watch = new FootprintWatch(control, [server], WATCH_MS)
   await watch.read()
   const bytesBefore = watch.logBytes
-  const first = await zxidOf(control, server)
+  const countTransactions = await transactionsSince(control, server)
   let operations = 0
   let transactions = 0
   for (let step = 0; step < STEPS_MAX && transactions < TRANSACTIONS_MIN; step++) {
     const recorded = await pool.run({ name, load: { kind: 'closed' }, durationMs: STEP_MS })
-    const last = await zxidOf(control, server)
-    if (recorded.length === 0 || first === null || last === null) return null
-    if (first >> EPOCH_SHIFT !== last >> EPOCH_SHIFT) return null
+    const count = await countTransactions()
+    if (recorded.length === 0 || count === null) return null
     operations += PhaseFigures.operationsIn(recorded)
-    transactions = Number(last - first)
+    transactions = count
     if (watch.logBytes - bytesBefore > BYTES_MAX) break
   }
   await watch.read()
@@ -48,6 +47,15 @@ export async function measureLogGrowth(
   return {
     transactionsPerOperation: transactions / operations,
     transactionBytes: transactions === 0 ? 0 : (watch.logBytes - bytesBefore) / transactions,
+  }
+}
+
+/** @returns a function that counts the transactions since this call. It gives null after an election */
+export async function transactionsSince(control: ServerControl, server: number): Promise<() => Promise<number | null>> {
+  const first = await zxidOf(control, server)
+  return async () => {
+    const last = await zxidOf(control, server)
+    return first === null || last === null || first >> EPOCH_SHIFT !== last >> EPOCH_SHIFT ? null : Number(last - first)
   }
 }
 

@@ -1,12 +1,14 @@
 /** The costs that a plan allows to measure. */
 import { ZktuneError } from '../../../base/kernel/errors.ts'
 import type { RunPlan } from '../../../config/profile/plan.ts'
-import { originOf } from '../../../config/profile/origin.ts'
+import { isByFlag, originOf } from '../../../config/profile/origin.ts'
 import { stateStartMs } from '../../../config/profile/state-time.ts'
 import { pauseObstacle } from '../../ensemble/process-pauses.ts'
 import { RECOVERY_VOTERS_MIN, tickTimeMs, ticksOf } from '../recovery.ts'
 import { longestTimeoutMs } from './client-mix.ts'
-import { clientCostsOf, costNamed, COSTS, faultCostsOf, type Cost, type CostName } from './cost-metrics.ts'
+import { CYCLE_COSTS, clientCostsOf, costNamed, COSTS, faultCostsOf, type Cost, type CostName } from './cost-metrics.ts'
+import { hasCostlySnapshots, hasFixedRate } from '../../../config/profile/planned-cycle.ts'
+import { cycleMeasurementMs } from './snapshot-cycle.ts'
 
 const LOADED_MS = 700
 const OUTAGE_MS = 2_000
@@ -50,8 +52,22 @@ export function dependsOnLog(name: CostName, { engine }: Pick<RunPlan, 'engine'>
   return name === 'restart.withData' || (engine === 'apache' && WAITS.includes(name))
 }
 
+/** Without the latencies over a snapshot cycle, which have their own condition: see `usualCycleCosts`. */
 export function possibleCosts(plan: RunPlan): readonly CostName[] {
-  return COSTS.filter((cost) => obstacleOf(cost, plan) === null).map(({ name }) => name)
+  return COSTS.filter((cost) => obstacleOf(cost, plan) === null && !CYCLE_COSTS.includes(cost.name)).map(
+    ({ name }) => name,
+  )
+}
+
+/**
+ * The latencies over a snapshot cycle, if snapshots matter for this plan. A run that the user has limited, by its duration or its
+ * number of requests, gets them only with `--costs`.
+ *
+ * @param flag undefined: neither `--costs` nor `--no-costs`
+ */
+export function usualCycleCosts(flag: boolean | undefined, plan: RunPlan): readonly CostName[] {
+  const isLimited = isByFlag(originOf(plan, 'durationMs'), '--duration') || (plan.requests ?? plan.faults) !== undefined
+  return (flag ?? !isLimited) && hasCostlySnapshots(plan) ? CYCLE_COSTS : []
 }
 
 /**
@@ -78,6 +94,7 @@ export function costsMs(names: readonly CostName[], plan: RunPlan): number {
     [faultCostsOf('hang'), OUTAGE_MS + silenceMs],
     [clientCostsOf('hang'), RECONNECT_MS + lateMs],
     [['cpu.perRequest'], 0],
+    [CYCLE_COSTS, cycleMeasurementMs(plan)],
     [['restart.withData'], restartMs],
     [['restart.withoutData'], restartMs],
     [names.filter((name) => dependsOnLog(name, plan)), LOG_MS],
@@ -106,6 +123,12 @@ function obstacleOf(cost: Cost, plan: RunPlan): { readonly what: string; readonl
     return {
       what: `it needs at least ${RECOVERY_VOTERS_MIN} voters, and the ensemble has ${plan.voters}`,
       mend: `Remove the metric, or use --servers ${RECOVERY_VOTERS_MIN}.`,
+    }
+  }
+  if (CYCLE_COSTS.includes(cost.name) && !hasFixedRate(plan)) {
+    return {
+      what: 'it is a latency at a fixed request rate, and this run has none',
+      mend: 'Use --rate, such as --rate 1000.',
     }
   }
   if (cost.needsRate === true && dailyRate(plan) === null) {

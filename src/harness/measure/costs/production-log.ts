@@ -10,7 +10,7 @@ import { fullLogTransactions, meanLogTransactions } from '../../../config/sizing
 import type { Ensemble, ProbeKind, ServerControl } from '../../ensemble/ensemble.ts'
 import { numberOf } from '../../ensemble/server-figures.ts'
 import type { LogParts } from './cost-metrics.ts'
-import { plannedStorage } from './planned-storage.ts'
+import { plannedStorage } from '../../../config/profile/planned-storage.ts'
 
 export type ElectionLog = Omit<LogParts, 'withoutLogMs'>
 

@@ -2,12 +2,14 @@
 import { defaultNumber } from '../../../config/catalogue/catalogue.ts'
 import { withCalibration } from '../../../config/profile/full-load.ts'
 import { withGaps } from '../../../config/profile/gaps/plan-gaps.ts'
-import { isByFlag, originOf, settingOrigin, withOrigins } from '../../../config/profile/origin.ts'
+import { byFlag, isByFlag, originOf, settingOrigin, withOrigins } from '../../../config/profile/origin.ts'
 import type { RunPlan } from '../../../config/profile/plan.ts'
 import { plannedSetting } from '../../../config/profile/planned-setting.ts'
+import { writeShareOf } from '../../../config/profile/read-or-write.ts'
 import { replayTrialMs } from '../../../config/profile/recorded-load.ts'
 import { STEADY_WARMUP } from '../../../config/profile/steady-warmup.ts'
 import { withGatedLoad } from '../../../harness/measure/calibration/gated-load.ts'
+import { hasLargeSnapshots } from '../../../config/profile/planned-cycle.ts'
 import { hasSessionRoom, isProductionCrowded } from '../../../harness/measure/session-room.ts'
 import type { StepInputs } from './step.ts'
 import { settingsOf } from '../../../config/profile/plan-settings.ts'
@@ -15,6 +17,8 @@ import { settingsOf } from '../../../config/profile/plan-settings.ts'
 const COMPARE_PHASE_MS = 3_000
 const RECOMMEND_TRIAL_MS = 6_000
 const VERIFY_MS = 60_000
+/** Requests per second. Fewer give a trial no usable latency. */
+const STATED_RATE_MIN = 10
 
 /**
  * Lifts a limit of the user's file, and the default for the sessions of production, because real clients have their own addresses.
@@ -34,6 +38,16 @@ export function liftConnectionLimit(plan: RunPlan): RunPlan {
       ? [...plan.settings, lifted]
       : plan.settings.map((setting) => (setting === limit ? lifted : setting))
   return withGaps({ ...plan, settings }, [{ kind: 'lifted-limit', key, value, where, what, mend }])
+}
+
+/** The spikes of a large ensemble depend on its write rate. The workload adds its other requests to the stated writes. */
+export function useStatedWrites(plan: RunPlan, { search }: StepInputs): RunPlan {
+  const { workload } = plan
+  const ratePerSecond = Math.round((search?.statedWritesPerSecond ?? 0) / writeShareOf(workload.mix))
+  const hasRate = ratePerSecond >= STATED_RATE_MIN && Number.isFinite(ratePerSecond)
+  if (!hasRate || !hasLargeSnapshots(plan) || workload.shape.via !== 'sessions') return plan
+  const load = { kind: 'open', ratePerSecond, arrivals: 'poisson' } as const
+  return withOrigins({ ...plan, load, workload: { ...workload, ratePerSecond } }, { load: byFlag('--average-writes') })
 }
 
 /** Without `--duration`, each command has its own default. */

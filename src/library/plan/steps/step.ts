@@ -51,6 +51,8 @@ interface SearchContext {
   readonly machine: { readonly cores: number; readonly memoryBytes: number }
   /** The calculated heap, if the user's heap is too small for the data of production. */
   readonly neededHeapMiB?: number | null
+  /** The writes of production, if the trials should send them. */
+  readonly statedWritesPerSecond?: number | null
   readonly resumed?: ResumedPlan | null
   /** The state of the trials, for their rehearsal. */
   readonly state?: RunPlan['state']

@@ -1,6 +1,7 @@
 /** Sentences on the conditions of an answer, for the screen and the report. */
 import { disturbanceWarnings } from '../../../base/kernel/disturbance.ts'
-import { counted, dateText, percent, rounded, sizeText } from '../../../base/text/numbers.ts'
+import { durationText } from '../../../base/kernel/duration-text.ts'
+import { counted, dateText, insteadOf, percent, rounded, sizeText } from '../../../base/text/numbers.ts'
 import { costsOfChange } from '../../../config/catalogue/change-costs.ts'
 import { CORES_KEY } from '../../../config/deployment/limit-edits.ts'
 import type { Facts } from '../../../config/production/production.ts'
@@ -21,9 +22,11 @@ import {
 } from '../../../tools/recommend/decision/recommendation.ts'
 import { messageSentence } from '../../../tools/recommend/facts/recommend-facts.ts'
 import { writesRetiredLine } from '../../../tools/recommend/facts/retired-lines.ts'
+import { snapshotPaceOf } from '../../../tools/sizing/fewer-snapshots.ts'
 import { sizeValue } from '../../../tools/sizing/size-text.ts'
 import { UNSEEN_SETTINGS, type Sizing } from '../../../tools/sizing/sizing.ts'
 import { copyCaveat, copyLine } from '../../bench/copy-text.ts'
+import { emptyEnsembleText } from '../../bench/cycle-text.ts'
 import { paragraph, warnings, type Document } from '../../document/document.ts'
 import { capitalised } from '../../document/text.ts'
 import type { RecommendedDeployment } from '../files/recommended-deployment.ts'
@@ -120,14 +123,27 @@ export function treeFitText(sizing: Sizing | null): string {
   return `The tree fits ${own}${heap.verdict === 'unknown' && heap.today < heap.calculated ? ' with little headroom' : ''}: ${live}.`
 }
 
+/** Empty for a small tree, without a write rate, and where trials have judged the snapshots. */
+export function snapshotPaceText(recommendation: Recommendation): string {
+  const { sizing } = recommendation
+  const pace =
+    sizing === null || (isMeasured(recommendation) && recommendation.race.trialCount > 0)
+      ? null
+      : snapshotPaceOf(sizing)
+  if (pace === null) return ''
+  const { snapshotBytes, intervalMs, today, chosen } = pace
+  const often = `Each server writes a snapshot of about ${sizeText(snapshotBytes)} every ${durationText(intervalMs, 2)}`
+  if (chosen === null) return `${often}.`
+  const written = insteadOf(sizeText(chosen.writtenBytesPerDay), sizeText(today.writtenBytesPerDay))
+  return `${often}, which can delay requests. With snapCount=${chosen.snapCount}, that would happen every ${durationText(chosen.intervalFactor * intervalMs, 2)}, and it would write ${written} a day. A restart would take about ${durationText(chosen.restartMs, 1)} longer, at an assumed speed. Trials with --engine apache measure both effects.`
+}
+
 /** Empty if a heap or a collector has raced, and without JVMs. */
-export function jvmText({ race: { gcShare, rows }, plan }: MeasuredRecommendation): string {
+export function jvmText({ race: { gcShare, rows } }: MeasuredRecommendation): string {
   const hasRaced = rows.some(({ candidate }) => Object.keys(candidate.settings).some(isJvmKey))
   if (gcShare === undefined || hasRaced) return ''
   const pauses = `GC pauses took ${percent(gcShare, 2)} of the time`
-  return gcShare < MUCH_GC_SHARE
-    ? `The JVM was no limit ${plan.state === undefined ? 'with this small tree' : 'at this size'}: ${pauses}.`
-    : `${pauses}.`
+  return gcShare < MUCH_GC_SHARE ? `Garbage collection was not a bottleneck: ${pauses}.` : `${pauses}.`
 }
 
 /** Failures, and the ways in which the test servers differ from the user's. */
@@ -152,6 +168,7 @@ export function evidenceLines(recommendation: MeasuredRecommendation, hasFixes =
         .map((gap) => (hasFixes ? `${messageSentence(gap.what)} ${gap.mend}`.trim() : messageSentence(gap.what)))
         .join(' '),
     ),
+    paragraph(race.trialCount > 0 ? emptyEnsembleText(plan) : ''),
     paragraph(shortRunCaveat(recommendation)),
     paragraph(cpuLimitCaveat(recommendation)),
     memberComparisons(recommendation),

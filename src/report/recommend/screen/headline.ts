@@ -1,6 +1,6 @@
 /** The verdict of a recommendation. */
 import { listed } from '../../../base/kernel/list-text.ts'
-import { counted, insteadOf } from '../../../base/text/numbers.ts'
+import { counted, insteadOf, latencyText } from '../../../base/text/numbers.ts'
 import { isJvmKey } from '../../../config/profile/jvm-options.ts'
 import { USED_CAPACITY } from '../../../harness/measure/metric.ts'
 import { isForSpeed, needsPairs } from '../../../tools/recommend/candidates/candidate.ts'
@@ -27,7 +27,7 @@ import { largestFirst } from '../../../tools/recommend/race/gain-rule.ts'
 import { gainIn } from '../../../tools/recommend/race/row.ts'
 import { valueText } from '../../../tools/recommend/trials/metric-effect.ts'
 import { BUSY_SHARE } from '../../../tools/recommend/trials/survey.ts'
-import { MEDIANS } from '../../../tools/recommend/trials/tests.ts'
+import { MEDIANS, SPIKES } from '../../../tools/recommend/trials/tests.ts'
 import { figuresText } from '../../../tools/recommend/trials/worth.ts'
 import { memoryShortage, shortageText } from '../../../tools/sizing/memory-shortage.ts'
 import { slowAnswer } from '../../config/latency/latency-document.ts'
@@ -68,10 +68,18 @@ export function headlineOf(recommendation: Recommendation, changed: RecommendedD
     shortage === null ? '' : shortageText(shortage),
     ...dangers,
     untriedText(recommendation),
-    ...(asked.length > 0 ? [forTargets, advice, sizes, slow] : [sizes, slow, advice]),
+    ...(asked.length > 0 ? [forTargets, advice, sizes, slow] : [sizes, slow, spikesText(recommendation), advice]),
   ]
     .filter((sentence) => sentence !== '')
     .join('. ')
+}
+
+/** Empty unless snapshots at least double the p99 of the test servers, and the gain of the advice is another one. */
+function spikesText(recommendation: Recommendation): string {
+  const { value = null, cycle } = (isMeasured(recommendation) ? recommendation.today?.cycle : undefined) ?? {}
+  const betweenUs = cycle?.betweenP99Us ?? Infinity
+  if (value === null || value < 2 * betweenUs || headlineGain(recommendation)?.metric === SPIKES.metric) return ''
+  return `Snapshots raise the p99 of the test servers from ${latencyText(betweenUs)} to about ${latencyText(value)}`
 }
 
 function adviceText(recommendation: Recommendation, hasDoubt: boolean, changed: RecommendedDeployment | null): string {

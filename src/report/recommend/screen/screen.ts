@@ -32,7 +32,16 @@ import { runningSummary } from '../running-section.ts'
 import { isGuess } from '../sizing/sizing-section.ts'
 import { SERVER_GROUPS, type ServerGroup } from '../source-labels.ts'
 import { clientLevers } from './client-levers.ts'
-import { demandText, evidenceLines, jvmText, notesOf, titleOf, treeFitText, warningsOf } from './conditions.ts'
+import {
+  demandText,
+  evidenceLines,
+  jvmText,
+  notesOf,
+  snapshotPaceText,
+  titleOf,
+  treeFitText,
+  warningsOf,
+} from './conditions.ts'
 import { dangersOf, leftFindings, sharedLogText } from './dangers.ts'
 import { fileSpeedOf, fileSpeedText, withoutFileSpeed } from './file-speed.ts'
 import { headlineGain, shownOutlook } from './headline.ts'
@@ -171,7 +180,7 @@ export function sizesOf(
   return groups.map((servers) =>
     group(
       outlookTable(withoutGuesses(outlook, sizing), outlookRows, measured, [servers]),
-      servers === 'your servers' ? paragraph(treeFitText(sizing)) : null,
+      servers === 'your servers' ? [paragraph(treeFitText(sizing)), paragraph(snapshotPaceText(recommendation))] : null,
     ),
   )
 }

@@ -4,6 +4,7 @@ import { rounded } from '../../../base/text/numbers.ts'
 import { defaultNumber } from '../../../config/catalogue/catalogue.ts'
 import type { RunPlan } from '../../../config/profile/plan.ts'
 import { snapshotBytesOf } from '../../../config/profile/state-fit.ts'
+import { hasLargeSnapshots } from '../../../config/profile/planned-cycle.ts'
 import { writesOf } from '../../../harness/measure/disk-probe.ts'
 import { recordedRate } from '../facts/checked-load.ts'
 import { shareOf } from '../space/workload-activities.ts'
@@ -30,12 +31,16 @@ const LOG_LIMITS: Readonly<
 }
 
 /**
- * In the order of their expected gain: findings of lint, known gains, the user's other values, and the rest.
+ * In the order of their expected gain: findings of lint, known gains, the user's other values, and the rest. The users of a large
+ * tree notice spikes, memory and recovery first, so its changes for peak throughput come last.
  *
  * @param first null before that trial, and if it has failed
  */
 export function entrantsOf(all: readonly Candidate[], plan: RunPlan, first: FirstTrial | null): readonly Candidate[] {
-  const rankOf = ({ isLikely, source }: Candidate): number => (isLikely === true ? 0 : 2) + (source === 'own' ? 0 : 1)
+  const rankOf = ({ isLikely, source, isOnlyForCapacity }: Candidate): number =>
+    (isLikely === true ? 0 : 2) +
+    (source === 'own' ? 0 : 1) +
+    (isOnlyForCapacity === true && hasLargeSnapshots(plan) ? 4 : 0)
   return all
     .filter((candidate) => fitsBottleneck(candidate, plan, first))
     .filter((candidate, _, fitting) => candidate === fitting.find(({ name }) => name === candidate.name))

@@ -1,5 +1,4 @@
 /** Selects the known changes that fit the facts of an ensemble. */
-import { GIB } from '../../../base/kernel/units.ts'
 import { apacheSupport } from '../../../config/catalogue/apache-support.ts'
 import { defaultText, findKnob } from '../../../config/catalogue/catalogue.ts'
 import { engineSupport } from '../../../config/catalogue/engine-support.ts'
@@ -17,13 +16,12 @@ import { isJvmKey, jvmOptionOf, largestHeapMiB } from '../../../config/profile/j
 import type { RunPlan } from '../../../config/profile/plan.ts'
 import { snapshotBytesOf } from '../../../config/profile/state-fit.ts'
 import { dailyWriteRate, transactionBytesIn } from '../../../config/sizing/demand.ts'
-import { DISK_SHARE_FULL } from '../../../config/sizing/disk.ts'
 import { liveHeapBytes } from '../../../config/sizing/live-heap.ts'
-import { LOG_VOLUME_KEY, VOLUME_KEY, withValues } from '../../../config/sizing/provision.ts'
-import { keptBytesOn } from '../../../config/sizing/room.ts'
 import { findCost, type CostName, type CostResult } from '../../../harness/measure/costs/cost-metrics.ts'
+import { hasCostlySnapshots } from '../../../config/profile/planned-cycle.ts'
+import { hasRoomFor } from '../../sizing/fewer-snapshots.ts'
 import type { Sizing } from '../../sizing/sizing.ts'
-import { recordedRate } from '../facts/checked-load.ts'
+import { planAtLoad, recordedRate } from '../facts/checked-load.ts'
 import { keysThatNeed } from '../facts/default-values.ts'
 import type { RecommendingHost } from '../facts/host.ts'
 import { ownValueOf, valuesAfter } from '../facts/settings.ts'
@@ -121,7 +119,7 @@ function isSameTopic(objective: string, benefit: string): boolean {
 export function recalculated(
   change: Candidate,
   plan: RunPlan,
-  { costs, otherShare }: Survey & { readonly otherShare: number | null },
+  { costs, otherShare, cycle }: Survey & Pick<EnsembleFacts, 'cycle'> & { readonly otherShare: number | null },
   sizing: Sizing,
   options: FittingOptions,
 ): Candidate {
@@ -140,6 +138,7 @@ export function recalculated(
     ...assumed,
     snapshotBytes: (plan.engine === 'apache' ? cost('snapshot.size')?.value : null) ?? assumed.snapshotBytes,
     hangWaitMs: cost('wait.hang')?.value ?? null,
+    cycle,
     ...(replay !== undefined && otherShare !== null && { otherShare }),
     // A disturbed time would go into snapCount.
     logSpeed:
@@ -155,14 +154,6 @@ export function recalculated(
   const values = known.valuesFor(facts) ?? {}
   const changes = change.changes.map((each) => ({ ...each, to: values[each.key] ?? each.to }))
   return { ...fixed, changes, settings: valuesAfter(changes), question, ...known.review(facts) }
-}
-
-function hasRoomFor(snapCount: number, { production, recommended }: Sizing): boolean {
-  const changed = withValues(recommended, { snapCount })
-  return ([VOLUME_KEY, LOG_VOLUME_KEY] as const).every((key) => {
-    const roomBytes = DISK_SHARE_FULL * GIB * (recommended.values[key] ?? Infinity)
-    return (keptBytesOn(key, production, changed) ?? 0) <= roomBytes
-  })
 }
 
 /** @returns nothing if the test servers can measure a change of these keys */
@@ -234,6 +225,7 @@ function factsOf(plan: RunPlan, { syncMs, server, release, host }: FittingOption
     ),
     logSpeed: null,
     hangWaitMs: null,
+    measuresCycle: hasCostlySnapshots(planAtLoad(plan, 'ordinary')),
     hasRoomFor: () => true,
   }
 }

@@ -5,12 +5,13 @@ import type { Layout } from '../../../config/production/latency/layout.ts'
 import type { Facts } from '../../../config/production/production.ts'
 import type { Workload } from '../../../config/profile/plan.ts'
 import type { LogSpeed } from '../../../config/sizing/snap-count.ts'
+import type { CostResult } from '../../../harness/measure/costs/cost-metrics.ts'
 import type { CalculatedSize } from '../../sizing/advice.ts'
 import type { Candidate, PlannedRemedy } from './candidate.ts'
 
 /** The parts of a change that depend on the ensemble. */
 export type Review = Partial<
-  Pick<Candidate, 'label' | 'obstacle' | 'estimate' | 'answer' | 'dismissal' | 'cost' | 'question'>
+  Pick<Candidate, 'label' | 'aims' | 'obstacle' | 'estimate' | 'answer' | 'dismissal' | 'cost' | 'question'>
 >
 
 /** An entry of the table. It fits through the facts of the servers, through a cause of slow requests, or in both ways. */
@@ -120,6 +121,10 @@ export interface EnsembleFacts {
   readonly otherShare?: number
   /** The longest wait of a client in a hang, as measured; null: it is not. */
   readonly hangWaitMs: number | null
+  /** Whether the trials measure the latency over a snapshot cycle. */
+  readonly measuresCycle: boolean
+  /** Today's p99 over a snapshot cycle; absent until it is measured. */
+  readonly cycle?: CostResult | undefined
   /** Whether the volumes hold the logs of this `snapCount`. */
   readonly hasRoomFor: (snapCount: number) => boolean
 }

@@ -5,6 +5,7 @@ import { CORES_KEY } from '../../../config/deployment/limit-edits.ts'
 import { STAGES, type Stage } from '../../../config/production/latency/breakdown.ts'
 import { CAUSE_FIXES } from '../../../config/production/latency/cause-fixes.ts'
 import { waitingClients } from '../../../config/production/latency/waiting-clients.ts'
+import { LARGE_SNAPSHOT_BYTES } from '../../../config/profile/planned-cycle.ts'
 import type { BottleneckCause } from '../../../harness/measure/bench-result.ts'
 import { returnName } from './candidate.ts'
 import type { FactsUse, KnownChange } from './known-change.ts'
@@ -37,7 +38,6 @@ const COMPACT_WATCHES = 'org.apache.zookeeper.server.watch.WatchManagerOptimized
 const SHORT_SESSIONS_SHARE = 0.05
 /** Below it, the heap causes the pauses, with any collector. */
 const TINY_HEAP_MIB = 256
-const LARGE_SNAPSHOT_BYTES = 16 * MIB
 /** Earlier releases of Java have ZGC only as an experiment. */
 const JAVA_WITH_ZGC = 15
 const LOG: readonly Stage[] = ['logWait', 'sync']

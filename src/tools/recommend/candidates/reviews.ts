@@ -12,8 +12,9 @@ import { assumedLogSpeed, snapCountFor } from '../../../config/sizing/snap-count
 import { ASSUMED_TIMEOUT_MS } from '../../../harness/measure/costs/client-mix.ts'
 import { otherProgramsText } from '../../../harness/measure/machine-finding.ts'
 import { evidenceOf } from '../../sizing/size-evidence.ts'
+import { SPIKES } from '../trials/tests.ts'
 import { isWorthwhile } from '../trials/worth.ts'
-import { COST_QUESTION } from './candidate.ts'
+import { COST_QUESTION, type Candidate } from './candidate.ts'
 import type { EnsembleFacts, Review } from './known-change.ts'
 
 type Values = Readonly<Record<string, string>> | null
@@ -26,6 +27,8 @@ const SYNC_LEAST_TICKS = 2
 const PING_TICKS = 0.5
 /** A Java client leaves a silent server after this share of its session timeout. */
 const READ_TIMEOUT_SHARE = 2 / 3
+/** A p99 within this factor of the lowest one is not worth a longer log. */
+const NEAR_LOWEST_P99 = 1.3
 /** Snappy leaves about this share of a snapshot with text values. */
 const COMPRESSED_SHARE = 0.3
 /** Shorter GC pauses stay below the usual tail of a synced write. */
@@ -36,11 +39,12 @@ const CPU_STEP_LEAST = 1.25
 /** Twice a tiny heap is still too small for a full load. */
 const HEAP_LEAST_MIB = 512
 
+/** The value that saves most of the writing, or a higher one if that lowers the p99 clearly more. */
 function snapCountChoice(facts: EnsembleFacts): ReturnType<typeof snapCountFor> {
   const { writesPerSecond, transactionBytes, snapshotBytes, valueOf, logSpeed, hasRoomFor } = facts
   const release = releaseOfVersion(facts.production.release?.value ?? null)
   const limitKib = limitsLogSize(release) ? Number(valueOf('snapSizeLimitInKb')) : 0
-  return snapCountFor(
+  const forDisk = snapCountFor(
     { transactionsPerSecond: writesPerSecond, transactionBytes, snapshotBytes },
     {
       snapCount: Math.max(2, Number(valueOf('snapCount'))),
@@ -49,6 +53,13 @@ function snapCountChoice(facts: EnsembleFacts): ReturnType<typeof snapCountFor> 
     logSpeed ?? assumedLogSpeed(transactionBytes),
     hasRoomFor,
   )
+  const p99With = ({ intervalFactor }: { readonly intervalFactor: number }): number =>
+    spikesWith(facts, intervalFactor)?.after ?? Infinity
+  const lowestUs = Math.min(...forDisk.allowed.map(p99With))
+  const forTail = forDisk.allowed.find(
+    (each) => each.snapCount >= (forDisk.chosen?.snapCount ?? 0) && p99With(each) <= NEAR_LOWEST_P99 * lowestUs,
+  )
+  return { ...forDisk, chosen: forTail ?? forDisk.chosen }
 }
 
 export function higherSnapCount(facts: EnsembleFacts): Values {
@@ -59,16 +70,32 @@ export function higherSnapCount(facts: EnsembleFacts): Values {
 export function reviewSnapCount(facts: EnsembleFacts): Review {
   const { today, chosen } = snapCountChoice(facts)
   if (chosen === null) return { dismissal: 'A longer log would take too long to replay, or would not fit the volume.' }
-  const estimate = { before: today.writtenBytesPerDay, after: chosen.writtenBytesPerDay }
+  const spikes = spikesWith(facts, chosen.intervalFactor)
+  const gain = spikes
+    ? { aims: [SPIKES], estimate: spikes }
+    : { estimate: { before: today.writtenBytesPerDay, after: chosen.writtenBytesPerDay } }
   const { kind, helps } = evidenceOf(VOLUME_KEY, { ...UNKNOWN_PRODUCTION, ...facts.production })
-  if (facts.logSpeed !== null && kind !== 'guess')
-    return { estimate, answer: 'Snapshots cause much of the writing to the disk.' }
+  if (facts.logSpeed !== null && (kind !== 'guess' || spikes))
+    return {
+      ...gain,
+      answer: spikes
+        ? 'Snapshots caused the slowest requests of the trials.'
+        : 'Snapshots cause much of the writing to the disk.',
+    }
   const help = facts.logSpeed === null ? replayHelp(facts) : (helps ?? '')
   const added = `about ${seconds(chosen.restartMs)} s`
   return {
-    estimate,
+    ...gain,
     question: `May a restart take ${added} longer? That figure rests on an assumption. ${help}`.trim(),
   }
+}
+
+/** The p99 over a cycle, today and with snapshots that are so much rarer. Null if it is unknown, or if the gain is too small. */
+function spikesWith({ cycle }: EnsembleFacts, intervalFactor: number): Candidate['estimate'] | null {
+  const before = cycle?.value ?? null
+  const after = cycle?.cycle?.withFewerSnapshots.findLast((each) => each.intervalFactor <= 1.01 * intervalFactor)?.p99Us
+  if (before === null || after === undefined) return null
+  return isWorthwhile({ metric: SPIKES.metric, before, after }) ? { before, after } : null
 }
 
 function replayHelp({ otherShare }: EnsembleFacts): string {
@@ -129,13 +156,17 @@ export function reviewCompression({ snapshotBytes, production }: EnsembleFacts):
   return withLibrary(production, 'snappy', question)
 }
 
-export function reviewZgc({ java, production: { longestPauseMs } }: EnsembleFacts): Review {
+export function reviewZgc({ java, measuresCycle, production: { longestPauseMs } }: EnsembleFacts): Review {
   const period = observedPeriod(longestPauseMs)
   // The pause monitor of a server reports 0 for all pauses below its threshold.
   const pauseMs = longestPauseMs?.value ?? 0
   if (period !== null && pauseMs > 0 && pauseMs < NOTICED_PAUSE_MS)
     return { dismissal: `The longest pause in ${period} took only ${durationText(pauseMs, 2)}.` }
-  return java === null ? {} : { question: 'Does each server have a spare core, and memory for the whole heap?' }
+  return {
+    // A snapshot allocates as much as the tree holds, so a whole cycle has the collections that a short trial lacks.
+    ...(measuresCycle && { aims: [SPIKES] }),
+    ...(java !== null && { question: 'Does each server have a spare core, and memory for the whole heap?' }),
+  }
 }
 
 /** A single server has no commit processor. */

@@ -11,7 +11,7 @@ import { settingsText, type SettingValues } from '../facts/settings.ts'
 import { isMade } from '../race/cost-rule.ts'
 import { estimateOf, type RaceRow } from '../race/row.ts'
 import { CAPACITY } from '../trials/latency-metrics.ts'
-import type { Figure } from '../trials/tests.ts'
+import { SPIKES, type Figure } from '../trials/tests.ts'
 import type { BeforeAndAfter } from '../trials/worth.ts'
 import { listedChanges } from './proposal.ts'
 import { appliedGains, appliedRows, type MeasuredRecommendation } from './recommendation.ts'
@@ -62,7 +62,7 @@ export function gainOfAdvice(
   metric: string,
 ): (BeforeAndAfter & { readonly isConfirmed: boolean }) | null {
   const effect = effects.find((each) => each.metric === metric)
-  const figures = effect ?? estimateOf({ metric, test: 'failures' }, pairs)
+  const figures = effect ?? estimateOf(metric === SPIKES.metric ? SPIKES : { metric, test: 'failures' }, pairs)
   return figures && { ...figures, isConfirmed: effect?.verdict === 'better' }
 }
 

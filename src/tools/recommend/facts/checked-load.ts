@@ -1,6 +1,7 @@
 /** The loads at which a result is checked, besides the load of the search. */
 import { requestsPerSecond } from '../../../config/production/derived-figures.ts'
 import { atLevel } from '../../../config/profile/full-load.ts'
+import { hasStatedLoad } from '../../../config/profile/plan-traits.ts'
 import type { RunPlan } from '../../../config/profile/plan.ts'
 
 /**
@@ -17,7 +18,9 @@ export function recordedRate({ load, workload }: LoadedPlan): number | null {
 }
 
 /** The same from the record of production, if there is one. The load of the trials has a lower and an upper limit. */
-export function productionRate(plan: LoadedPlan & Pick<RunPlan, 'production'>): number | null {
+export function productionRate(plan: RunPlan): number | null {
+  // The record then has only the writes.
+  if (hasStatedLoad(plan)) return recordedRate(plan)
   return (plan.production && requestsPerSecond(plan.production)) ?? recordedRate(plan)
 }
 

@@ -195,7 +195,9 @@ export function costTest(
   const isAsked = (name: string): boolean => test !== 'hang' || aims.some(({ metric }) => metric === name)
   const costs = possible.filter((name) => METRICS_OF[test].includes(name) && isAsked(name))
   const writes = ((plan?.production?.writesPerSecond?.value ?? 0) * (plan?.durationMs ?? 0)) / 1_000
-  const fraction = test === 'latency' && writes >= 2 * WRITES_FOR_MEAN ? 0.5 : 1
+  const ofLoad = test === 'latency' && writes >= 2 * WRITES_FOR_MEAN ? 0.5 : 1
+  // The measurement of a cycle brings its own load.
+  const fraction = test === 'cycle' ? FRACTION_MIN : ofLoad
   const requestOf = (all: readonly Candidate[]): TrialRequest => {
     // A choice of the search, such as another size, is no setting.
     const side = all.filter(({ source }) => source !== 'search')

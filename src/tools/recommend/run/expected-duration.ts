@@ -2,7 +2,7 @@
 import type { RunPlan } from '../../../config/profile/plan.ts'
 import { stateStartMs } from '../../../config/profile/state-time.ts'
 import type { CostName } from '../../../harness/measure/costs/cost-metrics.ts'
-import { costsMs, possibleCosts } from '../../../harness/measure/costs/planned-costs.ts'
+import { costsMs, possibleCosts, usualCycleCosts } from '../../../harness/measure/costs/planned-costs.ts'
 import { isForSpeed, needsPairs, type Candidate } from '../candidates/candidate.ts'
 import { entrantsOf } from '../candidates/entrants.ts'
 import { planAtLoad } from '../facts/checked-load.ts'
@@ -21,11 +21,16 @@ const WARMUP_AGAIN_MS = 1_000
 /** The memory and the CPU time of the built-in engine say nothing about a JVM. */
 export function shownCosts(plan: RunPlan): readonly CostName[] {
   const isOfJvm = (name: string): boolean => ['heap.live', 'memory.peak', 'cpu.perRequest'].includes(name)
-  return possibleCosts(planAtLoad(plan, 'ordinary')).filter((name) => plan.engine === 'apache' || !isOfJvm(name))
+  const loaded = planAtLoad(plan, 'ordinary')
+  return [
+    ...possibleCosts(loaded).filter((name) => plan.engine === 'apache' || !isOfJvm(name)),
+    ...usualCycleCosts(true, loaded),
+  ]
 }
 
 /** The duration of a trial after the first one. */
-export function expectedTrialMs(plan: RunPlan, { keepsJvms }: RecommendTask): number {
+export function expectedTrialMs(plan: RunPlan, { keepsJvms, keepsEnsembles }: RecommendTask): number {
+  if (keepsEnsembles === true) return RESTART_MS + WARMUP_AGAIN_MS + plan.durationMs + costsMs(['snapshot.size'], plan)
   if (keepsJvms !== true) return newServersTrialMs(plan)
   const { durationMs, warmupMs, warmupLimitMs } = plan
   return RESTART_MS + stateStartMs(plan) + (warmupLimitMs === undefined ? warmupMs : WARMUP_AGAIN_MS) + durationMs
@@ -47,7 +52,7 @@ const TRIALS_FOR_GAIN = 20
 /** New JVMs need their warm-up, however short the load is. */
 export function pairedTrialMs(plan: RunPlan, task: RecommendTask): number {
   const trialMs = expectedTrialMs(plan, task)
-  if (plan.engine === 'apache' && task.keepsJvms !== true) return trialMs
+  if (task.keepsEnsembles === true || (plan.engine === 'apache' && task.keepsJvms !== true)) return trialMs
   const startMs = stateStartMs(plan)
   return startMs + PAIRED_SHARE[plan.engine === 'apache' ? 'apache' : 'builtin'] * (trialMs - startMs)
 }
@@ -78,8 +83,10 @@ export function expectedRunMs(task: RecommendTask): number {
   )
   const isOnApache = plan.engine === 'apache'
   const share = isRaceOnly === true && !isForProduction ? PAIRED_SHARE[isOnApache ? 'apache' : 'builtin'] : 1
+  const warmJvmsMs = isOnApache ? TRIAL_TIMES.warmJvms * trialMs : 0
   const beforeMs =
-    (TRIAL_TIMES.calibration + (isOnApache ? TRIAL_TIMES.warmJvms : 0)) * trialMs +
+    TRIAL_TIMES.calibration * trialMs +
+    (task.keepsEnsembles === true ? (1 + entrants.filter(needsPairs).length) * newServersTrialMs(plan) : warmJvmsMs) +
     (isForProduction ? surveyMsOf(plan) : 0)
   return Math.min(
     budget.kind === 'time' ? budget.ms : Infinity,

@@ -33,6 +33,7 @@ export interface Surveyor {
 export async function surveyLoads({ plan, measure, trials }: Surveyor): Promise<TodaysFigures> {
   await measure('full')
   await measure('ordinary')
+  await measure('cycle')
   // The first trial alone underestimates the capacity, by up to half.
   if (isBusy(todaysFigures(trials(), plan))) await measure('full')
   return todaysFigures(trials(), plan)
@@ -94,12 +95,12 @@ export async function raceRemedies(
     race.rows.some(({ outcome, candidate }) => outcome === 'gain' && candidate.source === 'own')
   if (!isOnlySlow(task) || canAffectFailures) await measure('failures')
   if (watchedLists(plan.workload) !== null) await measure('short-lists')
-  const { survey } = todaysFigures(trials(), plan)
+  const { survey, cycle } = todaysFigures(trials(), plan)
   const [otherShare = null] = todaysTrials(trials(), 'failures').flatMap((trial) => crowdingOf(trial) ?? [])
   return others.map((each) =>
     survey === undefined || isForSpeed(each)
       ? each
-      : recalculated(each, plan, { ...survey, otherShare }, task.facts.sizing, fittingOptionsOf(task)),
+      : recalculated(each, plan, { ...survey, otherShare, cycle }, task.facts.sizing, fittingOptionsOf(task)),
   )
 }
 

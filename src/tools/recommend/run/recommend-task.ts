@@ -40,6 +40,8 @@ export interface RecommendTask {
   readonly budget: Budget
   /** The trials restart Apache ZooKeeper in the same JVMs, so only the first has a long warm-up. */
   readonly keepsJvms?: boolean
+  /** With a large tree, the ensembles of the baseline and of one candidate keep running between their trials. */
+  readonly keepsEnsembles?: boolean
   /** The verdicts of an earlier release on all its trials. They stand, and no trial runs. */
   readonly finished?: MeasuredRecommendation
   /** Absent: the result is not checked under other conditions. */
@@ -83,7 +85,14 @@ export type TuningStage =
   /** The race begins, with the metric of its objective. */
   | { readonly kind: 'objective'; readonly metric: string }
   /** About how many trials this candidate and the later ones need. */
-  | { readonly kind: 'candidate'; readonly label: string; readonly trials: number; readonly laterTrials: number }
+  | {
+      readonly kind: 'candidate'
+      readonly label: string
+      readonly trials: number
+      readonly laterTrials: number
+      /** Present for all changes together, after the race. */
+      readonly isClosing?: true
+    }
   /** About how many trials the budget allows, and how many of them are kept for the race. */
   | {
       readonly kind: 'search'

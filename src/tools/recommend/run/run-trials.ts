@@ -5,6 +5,7 @@ import type { RunPlan } from '../../../config/profile/plan.ts'
 import { findingFields, usualShare } from '../../../harness/measure/machine-finding.ts'
 import { FAILOVER_METRIC } from '../../../harness/measure/metric.ts'
 import { sessionsOfOneServer } from '../../../harness/measure/session-room.ts'
+import { KeptEnsembles } from '../../../harness/trial/kept-ensembles.ts'
 import { WarmJvms } from '../../../harness/trial/warm-jvms.ts'
 import { advised, type DecisionInputs } from '../decision/conclusion.ts'
 import type { TrialEvidence, TrialResults } from '../decision/evidence.ts'
@@ -57,12 +58,13 @@ export async function runTrials(
   const { disk, folder, session, hosts, onUnsaved } = options
   const { journal, entries } = Journal.open(disk, folder)
   await using jvms = task.keepsJvms !== true ? null : new WarmJvms(hosts, options.onNewJvms)
+  await using kept = task.keepsEnsembles === true ? new KeptEnsembles() : null
   const repeated = (): readonly Disturbance[] =>
     options.disturbances?.fields().disturbances?.filter(({ effect }) => effect === 'repeated') ?? []
   try {
     if (entries.length === 0) journal.append({ kind: 'session', ...session })
     if (onUnsaved !== undefined) journal.onFailure(onUnsaved)
-    const { evidence, ...inputs } = await runStages({ task, options, journal, entries, jvms })
+    const { evidence, ...inputs } = await runStages({ task, options, journal, entries, jvms, kept })
     const disturbances = [
       ...entries.flatMap((entry) => (entry as { disturbance?: Disturbance }).disturbance ?? []),
       ...repeated(),
@@ -135,9 +137,16 @@ async function runStages(context: StageContext): Promise<DecisionInputs<TrialEvi
     hasTimeToSpare: (trials) =>
       leftForAdviceMs() >= trials * expectedTrialMs(found.starting.plan, task) + REHEARSAL_OVERRUN * rehearsalMs,
     onCandidate: (candidate) =>
-      context.options.onStage?.({ kind: 'candidate', label: candidate.label, trials: 0, laterTrials: 0 }),
+      context.options.onStage?.({
+        kind: 'candidate',
+        label: candidate.label,
+        trials: 0,
+        laterTrials: 0,
+        isClosing: true,
+      }),
     onRecord: (record) => context.options.onRecord?.(record, false),
   })
+  await context.kept?.keepOnly([])
   const asMeasured = (plan: RunPlan): RunPlan => atLevel(plan, level)
   const results = await withChoices(checked.results, { asMeasured, leftMs, saved }, context)
   await jvms?.renew()
@@ -205,11 +214,12 @@ async function measureFinalConfiguration(
   { race, starting }: TrialFindings,
   saved: SavedMeasurements,
   leftMs: () => number,
-  { task, options, jvms }: StageContext,
+  { task, options, jvms, kept }: StageContext,
 ): Promise<FinalMeasurements | null> {
   if (task.finished !== undefined) return task.finished.afterwards
   if (searchTrialsOf(race).length === 0 || !hasWorked(race)) return null
   const { signal, hosts } = options
+  await kept?.keepOnly([])
   return await runFinalMeasurements(
     {
       plan: withRepairs(changedPlan(starting, madeSettings(race)), task),

@@ -3,7 +3,7 @@ import { THRESHOLDS } from '../../../base/stats/thresholds.ts'
 import { needsCalibration } from '../../../config/profile/full-load.ts'
 import type { RunPlan } from '../../../config/profile/plan.ts'
 import { isTooShort, wholeMs } from '../facts/budget.ts'
-import { expectedTrialMs, pairedTrialMs, TRIAL_TIMES } from './expected-duration.ts'
+import { expectedTrialMs, newServersTrialMs, pairedTrialMs, TRIAL_TIMES } from './expected-duration.ts'
 import type { RecommendTask } from './recommend-task.ts'
 import { rehearsalMsOf } from './rehearsal-time.ts'
 
@@ -68,6 +68,7 @@ function firstEffectMs(task: RecommendTask, plan: RunPlan): number {
 }
 
 /** 0 if each trial has its own warm-up. */
-function newJvmsMs({ keepsJvms }: RecommendTask, { warmupLimitMs = 0 }: RunPlan): number {
-  return keepsJvms === true ? JVM_START_MS + warmupLimitMs : 0
+function newJvmsMs({ keepsJvms, keepsEnsembles }: RecommendTask, plan: RunPlan): number {
+  if (keepsEnsembles === true) return newServersTrialMs(plan)
+  return keepsJvms === true ? JVM_START_MS + (plan.warmupLimitMs ?? 0) : 0
 }

@@ -3,6 +3,7 @@ import { findKnob } from '../../../config/catalogue/catalogue.ts'
 import { needsCalibration } from '../../../config/profile/full-load.ts'
 import type { RunPlan } from '../../../config/profile/plan.ts'
 import { metricName } from '../../../harness/measure/metric.ts'
+import type { KeptEnsembles } from '../../../harness/trial/kept-ensembles.ts'
 import type { WarmJvms } from '../../../harness/trial/warm-jvms.ts'
 import { settingsOfAll, type Candidate } from '../candidates/candidate.ts'
 import type { TrialResults } from '../decision/evidence.ts'
@@ -45,6 +46,7 @@ export interface StageContext {
   /** The entries of the journal when it was opened. */
   readonly entries: readonly unknown[]
   readonly jvms: WarmJvms | null
+  readonly kept: KeptEnsembles | null
 }
 
 export interface TrialFindings extends Pick<TrialResults, 'objective' | 'today' | 'race'> {
@@ -142,7 +144,10 @@ export async function runTrialStages(start: RunPlan, context: StageContext): Pro
       before: (own: Race, entrants: readonly Candidate[]) => raceRemedies(own, entrants, surveyor, task),
     }),
     fixedCost: start.engine === 'apache' ? FIXED_COST_APACHE : FIXED_COST,
-    laterTrialMs: task.keepsJvms === true || isForProduction ? expectedTrialMs(start, task) : undefined,
+    laterTrialMs:
+      (task.keepsJvms ?? false) || (task.keepsEnsembles ?? false) || isForProduction
+        ? expectedTrialMs(start, task)
+        : undefined,
     rehearsalMs: hasTime || isForProduction ? reservedMs : Infinity,
     onStage: options.onStage,
     onRows: options.onRows,
@@ -180,7 +185,7 @@ function surveyorOf(plan: RunPlan, logs: readonly TrialLog[], task: RecommendTas
     const rest = lessTime(restOf(task.budget, done), reservedMsOf(task))
     const usualMs = done.length === 0 ? newServersTrialMs(plan) : expectedTrialMs(plan, task)
     const fits = rest.kind === 'trials' ? rest.count > 0 : rest.ms >= (test === 'failures' ? surveyMsOf(plan) : usualMs)
-    const isEmpty = (test === 'ordinary' || test === 'failures') && request.check?.known?.costs.length === 0
+    const isEmpty = ['ordinary', 'cycle', 'failures'].includes(test) && request.check?.known?.costs.length === 0
     if (fits && !isEmpty && !done.some(isCutByBudget)) await logs.at(-1)?.trial(request)
   }
   return { plan, measure, trials: () => logs.flatMap(({ valid }) => valid) }
@@ -224,7 +229,7 @@ function trialsOf(
   starting: StartingPlan,
   objective: Objective,
   limits: { readonly best: () => number | null; readonly leftMs: () => number },
-  { task, options, jvms }: StageContext,
+  { task, options, jvms, kept }: StageContext,
 ): RunTrial {
   const { constraints, transfer } = task
   if (options.run !== undefined) return options.run
@@ -239,6 +244,7 @@ function trialsOf(
     onLeftBehind: (error) => options.onLeftBehind?.(error),
     ...limits,
     jvms,
+    kept,
     fasterDisk: transfer?.fasterDisk ?? null,
     hosts: options.hosts ?? null,
   })

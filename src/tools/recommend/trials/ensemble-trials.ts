@@ -12,6 +12,7 @@ import { otherShareOf } from '../../../harness/measure/machine-finding.ts'
 import { allMetrics, costsAmong, costsOf, metricName, type CostName } from '../../../harness/measure/metric.ts'
 import type { RunHosts } from '../../../harness/measure/run-hosts.ts'
 import type { Threshold } from '../../../harness/measure/threshold.ts'
+import { serversKeyOf, sparesServers, type KeptEnsembles } from '../../../harness/trial/kept-ensembles.ts'
 import { runTrial, type Trial, type TrialOptions, type TrialProgress } from '../../../harness/trial/trial.ts'
 import type { WarmJvms } from '../../../harness/trial/warm-jvms.ts'
 import { signsOf } from '../../experiment/trial-signs.ts'
@@ -39,6 +40,8 @@ interface EnsembleTrialOptions extends StartingPlan {
   readonly leftMs: () => number
   /** Null: every trial has new processes. */
   readonly jvms: WarmJvms | null
+  /** Null: every trial starts its own servers. */
+  readonly kept: KeptEnsembles | null
   /** The disk of the alternative `faster-disk`. */
   readonly fasterDisk: DiskModel | null
   /** The machines of a plan with hosts; null: this one. */
@@ -60,7 +63,7 @@ const HOPELESS_AFTER_MS = 1_000
 export const FAILOVER_VOTERS_MIN = 3
 
 export function ensembleTrials(options: EnsembleTrialOptions): RunTrial {
-  const { objective, constraints, signal, keep, onProgress, onLeftBehind, best, jvms, hosts } = options
+  const { objective, constraints, signal, keep, onProgress, onLeftBehind, best, jvms, kept, hosts } = options
   const setupOf = (request: TrialRequest, step: string): TrialSetup => {
     const { configuration, check } = request
     const configured = configuredPlan(options, configuration, step)
@@ -102,7 +105,10 @@ export function ensembleTrials(options: EnsembleTrialOptions): RunTrial {
         onLeftBehind,
       }
       const { set, ...next } = place?.jvms ?? { set: 0 }
-      const measure = (): Promise<Trial> => jvms?.run(set, plan, { ...own, ...next }) ?? runTrial(plan, own)
+      const measure = (): Promise<Trial> =>
+        kept === null
+          ? (jvms?.run(set, plan, { ...own, ...next }) ?? runTrial(plan, own))
+          : runBesideKept(kept, { plan: configured, failover, costs }, plan, own, place !== undefined)
       // The experiment repeats the whole round of a paired trial.
       const trial = await (place === undefined && options.disturbances
         ? options.disturbances.undisturbed(measure)
@@ -129,12 +135,30 @@ export function ensembleTrials(options: EnsembleTrialOptions): RunTrial {
     disturbances: options.disturbances,
     keepsJvms: jvms !== null,
     renewJvms: jvms?.renew.bind(jvms),
+    keepOnly: kept === null ? undefined : (plans) => kept.keepOnly(plans.map(serversKeyOf)),
     setupOf: (request) => {
       const setup = gather([], () => setupOf(request, 'trial'))
       return setup && { plan: setup.plan, costs: [...setup.costs, ...costsAmong(constraints)] }
     },
   }
   return Object.assign(run, { servers })
+}
+
+/**
+ * The machine has room for two ensembles. A pair has made room for its own two, and any other trial shares the machine with the oldest
+ * ensemble, which is usually the baseline.
+ */
+async function runBesideKept(
+  kept: KeptEnsembles,
+  setup: TrialSetup,
+  plan: RunPlan,
+  options: TrialOptions,
+  isPaired: boolean,
+): Promise<Trial> {
+  const name = serversKeyOf(setup.plan)
+  const mayKeep = !setup.failover && sparesServers([...setup.costs, ...costsAmong(options.constraints ?? [])])
+  if (!mayKeep || !isPaired) await kept.keepOnly([...kept.names.slice(0, 1), ...(mayKeep ? [name] : [])])
+  return mayKeep ? await kept.run(name, plan, options) : await runTrial(plan, options)
 }
 
 export function isAtObjective({ check }: TrialRequest): boolean {

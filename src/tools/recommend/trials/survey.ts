@@ -6,7 +6,7 @@ import type { Metrics } from '../../../harness/trial/trial.ts'
 import { productionRate } from '../facts/checked-load.ts'
 import { CAPACITY, LATENCY_METRICS, mediansOf } from './latency-metrics.ts'
 import { copiesOf, shortListsOf, type ShortLists } from './short-lists.ts'
-import { METRICS_OF, type CostTest } from './tests.ts'
+import { METRICS_OF, SPIKES, type CostTest } from './tests.ts'
 import type { LoggedTrial } from './trial-log.ts'
 
 export interface TodaysFigures {
@@ -21,6 +21,8 @@ export interface TodaysFigures {
   /** The test servers beside production. */
   readonly copy?: CopyCheck
   readonly shortLists?: ShortLists
+  /** The p99 over a snapshot cycle. Absent if snapshots do not matter, and without the time for that trial. */
+  readonly cycle?: CostResult
 }
 
 /** One trial with all costs. */
@@ -37,7 +39,7 @@ export function todaysFigures(trials: readonly LoggedTrial[], plan: RunPlan): To
   const metricsIn = (test: CostTest): readonly Metrics[] =>
     todaysTrials(trials, test).flatMap(({ outcome }) => (outcome.kind === 'measured' ? [outcome.metrics] : []))
   const full = metricsIn('full')
-  const ofCosts = (['ordinary', 'latency', 'failures', 'hang'] as const).flatMap((test) =>
+  const ofCosts = (['ordinary', 'latency', 'cycle', 'failures', 'hang'] as const).flatMap((test) =>
     Object.entries(mediansOf(metricsIn(test), METRICS_OF[test])),
   )
   const metrics = {
@@ -50,6 +52,9 @@ export function todaysFigures(trials: readonly LoggedTrial[], plan: RunPlan): To
   const capacity = metrics[CAPACITY]
   const { outcome, tookMs = 0 } = todaysTrials(trials, 'failures')[0] ?? {}
   const copy = leadingCopy(copiesOf(trials, 'ordinary')) ?? leadingCopy(copiesOf(trials, 'full'))
+  const cycle = todaysTrials(trials, 'cycle')
+    .flatMap((trial) => (trial.outcome.kind === 'measured' ? (trial.outcome.costs ?? []) : []))
+    .find(({ metric, value }) => metric === SPIKES.metric && value !== null)
   const shortLists = shortListsOf(plan.workload, trials)
   return {
     metrics,
@@ -58,6 +63,7 @@ export function todaysFigures(trials: readonly LoggedTrial[], plan: RunPlan): To
     ...(outcome?.kind === 'failed' && { surveyFailure: outcome.what }),
     ...(copy && { copy }),
     ...(shortLists && { shortLists }),
+    ...(cycle && { cycle }),
   }
 }
 

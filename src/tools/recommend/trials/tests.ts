@@ -1,5 +1,5 @@
 /** The conditions under which a trial runs, and the figures that it gives. */
-import { faultCostsOf } from '../../../harness/measure/costs/cost-metrics.ts'
+import { CYCLE_TAIL, faultCostsOf } from '../../../harness/measure/costs/cost-metrics.ts'
 import { IN_SERVER } from '../../../harness/measure/metric.ts'
 import { CAPACITY } from './latency-metrics.ts'
 
@@ -8,12 +8,13 @@ import { CAPACITY } from './latency-metrics.ts'
  * - `full`: full load
  * - `ordinary`: ordinary load, with a snapshot and a full collection
  * - `latency`: ordinary load alone
+ * - `cycle`: ordinary load, during and between snapshots
  * - `hang`: ordinary load, and the leader hangs
  * - `failures`: ordinary load in new JVMs, with a snapshot, a crash, a hang and a restart
  * - `short-lists`: ordinary load, with lists of children that are a tenth as long
  * - `memory`: ordinary load in new JVMs
  */
-export type CostTest = 'full' | 'ordinary' | 'latency' | 'hang' | 'failures' | 'short-lists' | 'memory'
+export type CostTest = 'full' | 'ordinary' | 'latency' | 'cycle' | 'hang' | 'failures' | 'short-lists' | 'memory'
 
 /**
  * Two more tests have figures that depend on the run:
@@ -29,6 +30,7 @@ export interface Figure {
 }
 
 export const THROUGHPUT: Figure = { metric: CAPACITY, test: 'full' }
+export const SPIKES: Figure = { metric: CYCLE_TAIL, test: 'cycle' }
 export const MEDIANS: readonly string[] = ['write.p50', 'read.p50']
 export const TAIL = 'all.p99'
 
@@ -47,6 +49,7 @@ export const METRICS_OF: Readonly<Record<CostTest, readonly string[]>> = {
     'disk.space',
   ],
   latency: [IN_SERVER.write, IN_SERVER.read, 'write.mean', 'read.mean'],
+  cycle: ['cycle.p50', CYCLE_TAIL],
   hang: ['wait.hang', 'meanWait.hang', 'outage.hang'],
   failures: [
     'heap.live',

@@ -119,6 +119,8 @@ export interface RunTrial {
     readonly keepsJvms: boolean
     /** Ends the kept JVMs, so that the next trials warm up new ones. */
     readonly renewJvms?: (() => Promise<void>) | undefined
+    /** Present if ensembles keep running between their trials. It stops those of other plans. */
+    readonly keepOnly?: ((plans: readonly RunPlan[]) => Promise<void>) | undefined
     /** @returns null for settings that a server would refuse */
     readonly setupOf: (request: TrialRequest) => { readonly plan: RunPlan; readonly costs: readonly CostName[] } | null
   }

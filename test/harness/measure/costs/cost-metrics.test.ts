@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { stated, UNKNOWN_PRODUCTION } from '../../../../src/config/production/production.ts'
 import type { RunPlan } from '../../../../src/config/profile/plan.ts'
 import { LatencyHistogram } from '../../../../src/base/stats/latency-histogram.ts'
-import { COSTS, measuredCost, missingCost } from '../../../../src/harness/measure/costs/cost-metrics.ts'
+import { COSTS, CYCLE_COSTS, measuredCost, missingCost } from '../../../../src/harness/measure/costs/cost-metrics.ts'
 import { latencyBetween } from '../../../../src/harness/measure/costs/forced-snapshot.ts'
 import { diskCosts } from '../../../../src/harness/measure/costs/loaded-costs.ts'
 import { checkCosts, costsForFlag, possibleCosts } from '../../../../src/harness/measure/costs/planned-costs.ts'
@@ -68,7 +68,7 @@ describe('names and thresholds', () => {
 
 describe('what a plan can measure', () => {
   test('refuses figures per day without a rate, and outages without a quorum', () => {
-    expect(possibleCosts(AT_RATE)).toHaveLength(COSTS.length)
+    expect(possibleCosts(AT_RATE)).toHaveLength(COSTS.length - CYCLE_COSTS.length)
     expect(() => checkCosts(['disk.space'], { ...AT_RATE, load: { kind: 'closed' } })).toThrow('--rate')
     expect(() => checkCosts(['outage.hang'], { ...AT_RATE, voters: 2 })).toThrow('at least 3 voters')
     expect(possibleCosts({ ...AT_RATE, voters: 1 })).toContain('restart.withData')
@@ -76,7 +76,7 @@ describe('what a plan can measure', () => {
 
   test('--from asks for all costs, unless --no-costs is given', () => {
     const from = { ...AT_RATE, production: { ...UNKNOWN_PRODUCTION, inputs: ['mntr.txt'] } }
-    expect(costsForFlag(undefined, from)).toHaveLength(COSTS.length)
+    expect(costsForFlag(undefined, from)).toHaveLength(COSTS.length - CYCLE_COSTS.length)
     expect([costsForFlag(false, from), costsForFlag(undefined, AT_RATE)]).toEqual([[], []])
   })
 })

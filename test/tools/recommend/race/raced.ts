@@ -8,6 +8,7 @@ import { ZktuneError } from '../../../../src/base/kernel/errors.ts'
 import type { Disk } from '../../../../src/base/kernel/ports.ts'
 import { Prng } from '../../../../src/base/kernel/prng.ts'
 import type { BottleneckCause } from '../../../../src/harness/measure/bench-result.ts'
+import type { CostResult } from '../../../../src/harness/measure/costs/cost-metrics.ts'
 import type { Caller } from '../../../../src/library/call/caller.ts'
 import type { RecommendFlags } from '../../../../src/library/call/options.ts'
 import { readFacts } from '../../../../src/library/recommend/read-facts.ts'
@@ -51,6 +52,8 @@ interface Servers {
   readonly noise?: number
   readonly cause?: BottleneckCause
   readonly gcShare?: number
+  /** The costs of servers with these lines. A trial has those that it asks for. */
+  readonly costsOf?: (lines: readonly string[]) => readonly CostResult[]
   readonly seed?: number
   /** The number of the trial in which zktune is killed. */
   readonly diesIn?: number
@@ -85,6 +88,7 @@ export async function racing(own: readonly string[], flags: RecommendFlags = {})
     cause = 'all-cores',
     seed = 1,
     gcShare,
+    costsOf = () => [],
     diesIn,
     disk = new ManualDisk(),
   }: Servers = {}) => {
@@ -108,7 +112,9 @@ export async function racing(own: readonly string[], flags: RecommendFlags = {})
       const seen = (value: number) => value * Math.exp(noise * normal(prng))
       const other = (name: keyof Others) => lines.reduce((all, line) => all * (factors[line]?.[2]?.[name] ?? 1), 1)
       const tailUs = (12_000 / other('tail')) * Math.exp(3 * noise * normal(prng.fork('tail')))
+      const costs = costsOf(lines).filter(({ metric }) => check?.known?.costs.includes(metric))
       const metrics = {
+        ...Object.fromEntries(costs.map(({ metric, value }) => [metric, seen(value ?? 0)])),
         'all.opsPerSecond': isOrdinary ? 200 : seen(10_000 * speed),
         'write.p50': seen((isOrdinary ? 3_000 : 30_000) / speed),
         'read.p50': seen(500 / other('read')),
@@ -130,6 +136,7 @@ export async function racing(own: readonly string[], flags: RecommendFlags = {})
           steady: true,
           bottleneck: { cause, setting: null },
           ...(gcShare !== undefined && { gcShare }),
+          ...(costs.length > 0 && { costs }),
         },
         signs,
       )

@@ -6,6 +6,7 @@ import type { LoadLevel, RunPlan } from '../../../../config/profile/plan.ts'
 import type { BenchProgress } from '../../../../harness/measure/bench-progress.ts'
 import type { Calibration } from '../../../../harness/measure/calibration/plateau-search.ts'
 import { thisMachine } from '../../../../harness/measure/machine-check.ts'
+import { serversKeyOf, type KeptEnsembles } from '../../../../harness/trial/kept-ensembles.ts'
 import { runTrial, type TrialOptions } from '../../../../harness/trial/trial.ts'
 import type { WarmJvms } from '../../../../harness/trial/warm-jvms.ts'
 import { Experiment, type TrialResult } from '../../../experiment/experiment.ts'
@@ -26,10 +27,14 @@ interface CalibrationContext {
   readonly task: { readonly space: SearchSpace; readonly seed: number }
   readonly options: PairOptions & { readonly onCalibration?: (progress: BenchProgress) => void }
   readonly jvms: WarmJvms | null
+  readonly kept: KeptEnsembles | null
 }
 
 /** A tight limit in the user's file has an early plateau, so the load must be enough for the defaults too. */
-export async function calibrate(start: RunPlan, { task, options, jvms }: CalibrationContext): Promise<CalibratedLoad> {
+export async function calibrate(
+  start: RunPlan,
+  { task, options, jvms, kept }: CalibrationContext,
+): Promise<CalibratedLoad> {
   const startMs = performance.now()
   const plan: RunPlan = { ...start, load: { kind: 'closed' } }
   const space = new ConfigurationSpace(task.space)
@@ -63,11 +68,14 @@ export async function calibrate(start: RunPlan, { task, options, jvms }: Calibra
         onProgress: (progress) => options.onCalibration?.(progress),
         onLeftBehind: (error) => options.onLeftBehind?.(error),
       }
-      const trial = await (jvms?.run(0, pilot.plan, own) ?? runTrial(pilot.plan, own))
+      const trial = await (kept?.run(serversKeyOf(side), pilot.plan, own) ??
+        jvms?.run(0, pilot.plan, own) ??
+        runTrial(pilot.plan, own))
       if (trial.kind === 'measured' && trial.result.calibration) found.push(trial.result.calibration)
       return { trial }
     },
   })
+  await kept?.keepOnly([serversKeyOf(plan)])
   const { inFlight, generators } = levelOf(experiment.method.loadedPlan(plan))
   const ends = found.map((each) => (each.inFlight > inFlight ? 'bound' : each.end))
   const end = ends.find((each) => each !== 'plateau') ?? ends[0]

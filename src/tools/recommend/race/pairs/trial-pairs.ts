@@ -23,6 +23,7 @@ export async function runPairs<Side>(source: TrialLog, task: PairsTask<Side>): P
   const { sides, requestOf, order, nextSides, onBlock, maySlice = true } = task
   const { servers } = source
   const setups = sides.flatMap((side) => servers?.setupOf(requestOf(side)) ?? [])
+  await servers?.keepOnly?.(setups.map(({ plan }) => plan))
   const experiment = new Experiment<Side, LoggedTrial>({
     sides,
     order,
@@ -32,6 +33,7 @@ export async function runPairs<Side>(source: TrialLog, task: PairsTask<Side>): P
     metrics: setups.flatMap(({ costs }) => costs.map(costNamed)),
     machine: thisMachine(),
     keepsJvms: servers?.keepsJvms === true,
+    keepsEnsembles: servers?.keepOnly !== undefined,
     rule: (soFar) => ({ sides: nextSides(soFar) }),
   })
   await runExperiment(experiment, {

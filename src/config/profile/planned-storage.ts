@@ -1,9 +1,9 @@
-import { limitsLogSize } from '../../../config/catalogue/known-since.ts'
-import { plannedRelease } from '../../../config/profile/gaps/server-gaps.ts'
-import type { RunPlan } from '../../../config/profile/plan.ts'
-import { revealedSettings } from '../../../config/profile/planned-setting.ts'
-import { SettingReader } from '../../../config/zoocfg/setting-reader.ts'
-import { readStorageSettings, type StorageSettings } from '../../../config/zoocfg/settings/storage-settings.ts'
+import { limitsLogSize } from '../catalogue/known-since.ts'
+import { plannedRelease } from './gaps/server-gaps.ts'
+import type { RunPlan } from './plan.ts'
+import { revealedSettings } from './planned-setting.ts'
+import { SettingReader } from '../zoocfg/setting-reader.ts'
+import { readStorageSettings, type StorageSettings } from '../zoocfg/settings/storage-settings.ts'
 
 /** The settings of a plan, by Apache's rules on either engine, because a user's file is for Apache. */
 export function plannedStorage(plan: RunPlan): StorageSettings {

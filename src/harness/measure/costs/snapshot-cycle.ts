@@ -1,0 +1,197 @@
+/** Measures the latency over a snapshot cycle: short cycles whole, and long ones by forcing snapshots under the same load. */
+import { setTimeout as sleep } from 'node:timers/promises'
+import { mean } from 'simple-statistics'
+import { untilAborted } from '../../../base/io/until-aborted.ts'
+import type { LatencyHistogram } from '../../../base/stats/latency-histogram.ts'
+import type { RunPlan } from '../../../config/profile/plan.ts'
+import type { Ensemble, ServerControl } from '../../ensemble/ensemble.ts'
+import type { RecordedPhase } from '../../load/generator-message.ts'
+import { machineMs, machineOffsetMs } from '../../load/machine-clock.ts'
+import type { GeneratorPool, OpenPoolLoad } from '../generator-pool.ts'
+import { PhaseFigures } from '../phase-figures.ts'
+import { settledServers } from '../recovery.ts'
+import { CYCLE_COSTS, measuredCost, missingCost, type CostResult, type SnapshotCycle } from './cost-metrics.ts'
+import { cycleLatency, latencyWhere, type SnapshotWindow } from './cycle-latency.ts'
+import { transactionsSince } from './log-growth.ts'
+import { expectedSnapshotMs, snapshotIntervalMs } from '../../../config/profile/planned-cycle.ts'
+
+interface CycleRun {
+  readonly plan: RunPlan
+  readonly ensemble: Ensemble
+  readonly control: ServerControl
+  readonly pool: GeneratorPool
+  readonly load: OpenPoolLoad
+  readonly signal: AbortSignal
+}
+
+/** By `machineMs`. */
+interface Snapshot {
+  readonly server: number
+  readonly startMs: number
+  readonly durationMs: number
+}
+
+export const CYCLE_PHASE = 'measuring a snapshot cycle'
+/** Gives the write rate, and the latency between snapshots. */
+const BETWEEN_MS = 4_000
+/** A snapshot of the servers' own can fill that time, so it is repeated up to so often. */
+const BETWEEN_TRIES = 3
+/** Two cycles up to this length take no longer than the forced snapshots of an estimate. */
+const WHOLE_CYCLE_MAX_MS = 10_000
+const INTERVAL_MS = 100
+/** The load is flowing by then. */
+const LEAD_MS = 300
+/** The requests that a snapshot has delayed are answered within this time after its end. */
+const TAIL_MS = 700
+const INTERVAL_FACTORS = [2, 3, 4, 5, 7.5, 10, 15, 20]
+const PER_MILLE = { 'cycle.p50': 500, 'cycle.p99': 990, 'cycle.p999': 999 } as const
+
+/** About how long `measureCycle` takes. */
+export function cycleMeasurementMs(plan: RunPlan): number {
+  return BETWEEN_MS + Math.min(2, plan.voters + plan.observers) * (LEAD_MS + expectedSnapshotMs(plan) + TAIL_MS)
+}
+
+/** @throws ZktuneError ServerFailed, Timeout or Interrupted */
+export async function measureCycle(run: CycleRun): Promise<readonly CostResult[]> {
+  const { plan, ensemble, control, load, signal } = run
+  const { leader, followers } = await settledServers(ensemble, signal)
+  // The first snapshot of a JVM takes several times as long: it compiles its code, and takes the pages of its heap from the system.
+  if (ensemble.kind === 'apache' && ensemble.jvms?.areWarm !== true)
+    await untilAborted(Promise.all([leader, ...followers].map((server) => control.probe(server, 'snapshot'))), signal)
+  const recording = new CycleRecording(run, leader)
+  const countTransactions = await transactionsSince(control, leader)
+  await recording.load(BETWEEN_MS)
+  const transactions = await countTransactions()
+  if (transactions === null) return missing('the ensemble did not keep its leader')
+  if (transactions === 0) return missing('the load has no writes, so the servers write no snapshot')
+  const perSecond = (load.ratePerSecond * transactions) / Math.max(1, PhaseFigures.operationsIn(recording.phases))
+  const intervalMs = snapshotIntervalMs(plan, perSecond)
+  if (intervalMs <= WHOLE_CYCLE_MAX_MS) await recording.load(2 * Math.max(intervalMs, expectedSnapshotMs(plan)))
+  else for (const server of [leader, ...followers.slice(0, 1)]) await recording.forceSnapshot(server)
+  for (let tries = 1; ; tries++) {
+    signal.throwIfAborted()
+    const costs = await recording.costs(intervalMs, tries === BETWEEN_TRIES)
+    if (costs !== null) return costs
+    await recording.load(BETWEEN_MS)
+  }
+}
+
+function missing(problem: string): readonly CostResult[] {
+  return CYCLE_COSTS.map((name) => missingCost(name, problem))
+}
+
+class CycleRecording {
+  readonly phases: RecordedPhase[] = []
+  readonly #run: CycleRun
+  readonly #leader: number
+  readonly #forced: Snapshot[] = []
+  readonly #startMs = machineMs()
+
+  constructor(run: CycleRun, leader: number) {
+    this.#run = run
+    this.#leader = leader
+  }
+
+  async load(durationMs: number): Promise<void> {
+    const { pool, load } = this.#run
+    const wholeMs = Math.ceil(durationMs / INTERVAL_MS) * INTERVAL_MS
+    this.phases.push(...(await pool.run({ name: CYCLE_PHASE, load, durationMs: wholeMs, intervalMs: INTERVAL_MS })))
+  }
+
+  /** A pause of the load would let the queues drain, so one step should cover the whole snapshot. */
+  async forceSnapshot(server: number): Promise<void> {
+    const { plan, control, signal } = this.#run
+    let endMs = Infinity
+    const write = async (): Promise<void> => {
+      await sleep(LEAD_MS)
+      const durationMs = await untilAborted(control.probe(server, 'snapshot'), signal).finally(
+        () => (endMs = machineMs()),
+      )
+      if (durationMs === null) throw signal.reason
+      this.#forced.push({ server, startMs: endMs - durationMs, durationMs })
+    }
+    const keepLoading = async (): Promise<void> => {
+      const expectedMs = this.#forced.at(-1)?.durationMs ?? expectedSnapshotMs(plan)
+      await this.load(LEAD_MS + expectedMs + TAIL_MS)
+      while (machineMs() < endMs + TAIL_MS && !signal.aborted)
+        await this.load(Math.min(expectedMs / 2 + TAIL_MS, endMs + TAIL_MS - machineMs()))
+    }
+    await Promise.all([write(), keepLoading()])
+  }
+
+  /** @returns null if more time between snapshots is needed, unless it is the last try */
+  async costs(intervalMs: number, isLastTry: boolean): Promise<readonly CostResult[] | null> {
+    const { plan, load } = this.#run
+    const endMs = machineMs()
+    const snapshots = await this.#snapshots()
+    const windows = snapshots.map(({ server, startMs, durationMs }): SnapshotWindow => ({
+      role: server === this.#leader ? 'leader' : 'other',
+      fromMs: startMs,
+      toMs: startMs + durationMs + TAIL_MS,
+      isWhole: startMs >= this.#startMs && startMs + durationMs <= endMs,
+    }))
+    const durations = snapshots.filter((_, at) => windows[at]?.isWhole === true).map(({ durationMs }) => durationMs)
+    if (durations.length === 0) return missing('the servers have reported no snapshot')
+    const servers = plan.voters + plan.observers
+    const measuredMs = mean(durations)
+    const productionMs = plan.production?.longestSnapshotMs?.value ?? 0
+    const isOfProduction = productionMs > 0 && this.#forced.length > 0
+    const snapshotMs = isOfProduction ? productionMs : measuredMs
+    // A longer snapshot delays as many requests as several of the measured ones.
+    const each = snapshotMs / measuredMs
+    const hasOthers = windows.some(({ role, isWhole }) => role === 'other' && isWhole)
+    const latencies = cycleLatency(this.phases, windows, { leader: each, other: hasOthers ? each * (servers - 1) : 0 })
+    const requests = (load.ratePerSecond * intervalMs) / 1_000
+    const cycle = {
+      intervalMs,
+      snapshotMs,
+      share: Math.min(1, (servers * snapshotMs) / intervalMs),
+      ...(isOfProduction && { isOfProduction }),
+      betweenP99Us: latencies?.between.percentileUs(990) ?? null,
+      withFewerSnapshots: INTERVAL_FACTORS.flatMap((intervalFactor) => {
+        const p99Us = latencies?.ofCycle(intervalFactor * requests).nearestRankUs(990) ?? null
+        return p99Us === null ? [] : { intervalFactor, p99Us }
+      }),
+    } as const
+    if (this.#forced.length === 0)
+      return this.#results(
+        latencyWhere(this.phases, () => true),
+        { ...cycle, isEstimate: false },
+      )
+    const betweenMs = (1_000 * (latencies?.between.count ?? 0)) / load.ratePerSecond
+    if (betweenMs < BETWEEN_MS / 2 && !isLastTry) return null
+    if (latencies === null) return missing('the servers were writing snapshots all the time')
+    return this.#results(latencies.ofCycle(requests), { ...cycle, isEstimate: true })
+  }
+
+  /** A percentile needs ten requests above it, which the weights of an estimate must not pretend. */
+  #results(latencies: LatencyHistogram, cycle: SnapshotCycle): readonly CostResult[] {
+    const recorded = latencyWhere(this.phases, () => true)
+    return (Object.keys(PER_MILLE) as (keyof typeof PER_MILLE)[]).map((name) => {
+      const value = recorded.percentileUs(PER_MILLE[name]) === null ? null : latencies.nearestRankUs(PER_MILLE[name])
+      return value === null
+        ? missingCost(name, 'the load had too few requests')
+        : { ...measuredCost(name, value, this.#run.load.ratePerSecond), cycle }
+    })
+  }
+
+  /** The forced snapshots, and those that the servers have begun by themselves. */
+  async #snapshots(): Promise<readonly Snapshot[]> {
+    const { plan, ensemble } = this.#run
+    const logged = (await ensemble.events()).flatMap(({ kind, server, atMs, durationMs }) =>
+      kind === 'snapshot'
+        ? {
+            server,
+            startMs: atMs + machineOffsetMs(),
+            durationMs: durationMs ?? this.#forced.at(-1)?.durationMs ?? expectedSnapshotMs(plan),
+          }
+        : [],
+    )
+    const endOf = ({ startMs, durationMs }: Snapshot): number => startMs + durationMs
+    const isForced = (one: Snapshot): boolean =>
+      this.#forced.some(
+        (other) => one.server === other.server && one.startMs < endOf(other) && other.startMs < endOf(one),
+      )
+    return [...this.#forced, ...logged.filter((each) => endOf(each) + TAIL_MS >= this.#startMs && !isForced(each))]
+  }
+}

@@ -1,0 +1,43 @@
+/** Explains the p99 with snapshots: how often each configuration writes one. */
+import { durationText } from '../../base/kernel/duration-text.ts'
+import { median } from '../../base/stats/quantile.ts'
+import { hasCostlySnapshots } from '../../config/profile/planned-cycle.ts'
+import { armName } from '../../tools/compare/arm-name.ts'
+import type { CompareResult } from '../../tools/compare/compare-result.ts'
+import { sharedMachineText } from '../bench/cycle-text.ts'
+import { paragraph, type Document } from '../document/document.ts'
+
+export function cycleNote({ arms, trials, comparisons }: CompareResult): Document {
+  const [first] = arms
+  if (first === undefined) return null
+  const measured = trials.flatMap(({ cycle }) => cycle ?? [])
+  if (measured.length === 0) {
+    const hasTail = comparisons.some(({ figures }) =>
+      figures.some(({ metric, ratio }) => metric === 'all.p99' && ratio !== null),
+    )
+    const isMissed =
+      hasTail && arms.some(({ plan }) => hasCostlySnapshots(plan)) && trials.some(({ snapshots }) => snapshots === 0)
+    return paragraph(
+      isMissed
+        ? 'The trials were too short for a snapshot cycle, so the real p99 can be much higher. Add --metric cycle.p99 to measure it.'
+        : '',
+    )
+  }
+  const sides = arms.flatMap(({ label }) => {
+    const own = trials.flatMap(({ arm, cycle }) => (arm === label ? (cycle ?? []) : []))
+    const timeOf = (field: 'intervalMs' | 'snapshotMs'): string =>
+      durationText(median(own.map((cycle) => cycle[field])), 2)
+    return own.length === 0
+      ? []
+      : `With ${armName(arms, label)}, each server writes a snapshot every ${timeOf('intervalMs')}, which takes ${timeOf('snapshotMs')}.`
+  })
+  const sentences = [
+    ...sides,
+    measured.some(({ isOfProduction }) => isOfProduction === true)
+      ? 'That is the time of the longest snapshot in production.'
+      : '',
+    measured.some(({ isEstimate }) => isEstimate) ? 'The p99 with snapshots is an estimate for a whole cycle.' : '',
+    sharedMachineText(first.plan),
+  ]
+  return paragraph(sentences.filter((text) => text !== '').join(' '))
+}

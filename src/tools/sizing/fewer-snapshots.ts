@@ -1,0 +1,40 @@
+/** Calculates how often a large tree is written, and what a higher `snapCount` would save and cost. */
+import { GIB } from '../../base/kernel/units.ts'
+import { diskDemand, snapshotLimitsIn, writtenDataIn } from '../../config/sizing/demand.ts'
+import { fullLogTransactions } from '../../config/sizing/disk-use.ts'
+import { DISK_SHARE_FULL } from '../../config/sizing/disk.ts'
+import { LOG_VOLUME_KEY, VOLUME_KEY, withValues } from '../../config/sizing/provision.ts'
+import { keptBytesOn } from '../../config/sizing/room.ts'
+import { assumedLogSpeed, snapCountFor } from '../../config/sizing/snap-count.ts'
+import { LARGE_SNAPSHOT_BYTES } from '../../config/profile/planned-cycle.ts'
+import type { Sizing } from './sizing.ts'
+
+interface SnapshotPace extends Omit<ReturnType<typeof snapCountFor>, 'allowed'> {
+  readonly snapshotBytes: number
+  readonly intervalMs: number
+}
+
+/** With snapshots this rare, a higher `snapCount` saves too little to mention. */
+const RARE_MS = 15 * 60_000
+
+/** @returns null for a small tree, and without a write rate. `chosen` is also null if snapshots are already rare */
+export function snapshotPaceOf(sizing: Sizing): SnapshotPace | null {
+  const { production, recommended } = sizing
+  const data = { ...writtenDataIn(production), snapshotBytes: diskDemand(production, recommended).snapshotBytes }
+  if (data.snapshotBytes < LARGE_SNAPSHOT_BYTES || data.transactionsPerSecond === 0) return null
+  const limits = snapshotLimitsIn(recommended)
+  const intervalMs = (1_000 * fullLogTransactions(data.transactionBytes, limits)) / data.transactionsPerSecond
+  const { today, chosen } = snapCountFor(data, limits, assumedLogSpeed(data.transactionBytes), (count) =>
+    hasRoomFor(count, sizing),
+  )
+  return { snapshotBytes: data.snapshotBytes, intervalMs, today, chosen: intervalMs < RARE_MS ? chosen : null }
+}
+
+/** Whether the volumes hold the logs of this `snapCount`. */
+export function hasRoomFor(snapCount: number, { production, recommended }: Sizing): boolean {
+  const changed = withValues(recommended, { snapCount })
+  return ([VOLUME_KEY, LOG_VOLUME_KEY] as const).every((key) => {
+    const roomBytes = DISK_SHARE_FULL * GIB * (recommended.values[key] ?? Infinity)
+    return (keptBytesOn(key, production, changed) ?? 0) <= roomBytes
+  })
+}

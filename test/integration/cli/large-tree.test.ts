@@ -1,0 +1,51 @@
+/** A tree whose snapshots are large enough to delay requests, on the built-in engine. */
+import { expect, test } from 'vitest'
+import type { BenchResult } from '../../../src/harness/measure/bench-result.ts'
+import { costsOf } from '../../../src/harness/measure/metric.ts'
+import type { CompareResult } from '../../../src/tools/compare/compare-result.ts'
+import { zktune } from '../../cli/zktune.ts'
+import { written, ZOO_CFG } from '../../config/files/folder.ts'
+
+const LOAD = ['--tree', '20000x1KiB', '--size', '200B', '--rate', '1000', '--warmup', '200ms']
+const TIMEOUT_MS = 120_000
+
+const cfg = (snapCount: number): string => written({ 'zoo.cfg': [...ZOO_CFG, `snapCount=${snapCount}`] })
+
+test('a run that is too short for a snapshot says so, and measures no cycle', async () => {
+  const { code, stdout } = await zktune('bench', cfg(20_000), ...LOAD, '--duration', '500ms')
+  expect(code).toBe(0)
+  expect(stdout.replaceAll(/\s+/g, ' ')).toMatch(/too short for a snapshot cycle, which takes about [23]\d s/)
+})
+
+test(
+  'a short cycle is measured whole, for a threshold',
+  async () => {
+    const flags = ['--duration', '500ms', '--threshold', 'cycle.p99<1us', '--json']
+    const { code, stdout } = await zktune('bench', cfg(1_000), ...LOAD, ...flags)
+    expect(code).toBe(99)
+    const { value, cycle } =
+      costsOf(JSON.parse(stdout) as BenchResult).find(({ metric }) => metric === 'cycle.p99') ?? {}
+    expect(value).toBeGreaterThan(1)
+    expect(cycle?.isEstimate).toBe(false)
+    // A server draws its limit from 500 to 1,000 writes, and half of the requests write.
+    expect(cycle?.intervalMs).toBeGreaterThan(1_200)
+    expect(cycle?.intervalMs).toBeLessThan(1_800)
+  },
+  TIMEOUT_MS,
+)
+
+test(
+  'compare judges long cycles by an estimate, on servers that keep running',
+  async () => {
+    const { code, stdout } = await zktune('compare', cfg(20_000), cfg(200_000), ...LOAD, '--pairs', '2', '--json')
+    expect(code).toBe(0)
+    const { comparisons, trials, notes } = JSON.parse(stdout) as CompareResult
+    expect(comparisons[0]?.figures[0]).toMatchObject({ metric: 'cycle.p99' })
+    expect(comparisons[0]?.figures[0]?.ratio).toBeGreaterThan(0)
+    const intervalOf = (label: string) => trials.find(({ arm }) => arm === label)?.cycle?.intervalMs ?? NaN
+    expect(intervalOf('B') / intervalOf('A')).toBeCloseTo(10, -1)
+    expect(trials.map(({ cycle }) => cycle?.isEstimate)).toEqual([true, true, true, true])
+    expect(notes.map(({ text }) => text).join()).toContain('kept its servers running')
+  },
+  2 * TIMEOUT_MS,
+)

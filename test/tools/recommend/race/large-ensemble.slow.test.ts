@@ -1,0 +1,62 @@
+/** The advice for a stated large tree and write rate, with invented trials. */
+import { expect, test } from 'vitest'
+import { measuredCost, type CostResult } from '../../../../src/harness/measure/costs/cost-metrics.ts'
+import { APACHE, NO_WORKERS, raced, racing } from './raced.ts'
+
+const LARGE = { ...APACHE, tree: '1000000x200B', averageWrites: '1500', volume: '200GiB' }
+const GIB = 2 ** 30
+
+/** @param spikeMs the p99 at the default `snapCount`. It is 20 ms between snapshots */
+const costsWith =
+  (spikeMs: number) =>
+  (lines: readonly string[]): readonly CostResult[] => {
+    const factor = Number(lines.find((line) => line.startsWith('snapCount='))?.slice(10) ?? 100_000) / 100_000
+    const p99Us = (intervalFactor: number): number => 1_000 * Math.max(20, spikeMs / intervalFactor)
+    const cycle = {
+      intervalMs: 50_000 * factor,
+      snapshotMs: 4_000,
+      share: 0.24 / factor,
+      betweenP99Us: 20_000,
+      isEstimate: true,
+      withFewerSnapshots: [2, 5, 10].map((each) => ({ intervalFactor: each, p99Us: p99Us(each * factor) })),
+    }
+    const log = { transactions: 38_889 * factor, msPerTransaction: 0.01, transactionBytes: 328 }
+    return [
+      { ...measuredCost('cycle.p99', p99Us(factor)), cycle },
+      measuredCost('snapshot.size', 0.29 * GIB),
+      measuredCost('disk.writtenPerDay', (40 + 500 / factor) * GIB),
+      { ...measuredCost('wait.crash', 3_000), log: { ...log, msPerTransaction: 0.002 } } as CostResult,
+      measuredCost('wait.hang', 22_000),
+      { ...measuredCost('restart.withData', 6_000 + log.transactions * log.msPerTransaction), log } as CostResult,
+    ]
+  }
+
+test('the trials send the stated writes with the reads of the workload, unless the tree is small', async () => {
+  const loadOf = async (flags: object) => (await racing([], flags)).task.plan.load
+  expect(await loadOf(LARGE)).toMatchObject({ kind: 'open', ratePerSecond: 3_000 })
+  expect(await loadOf({ ...LARGE, tree: '1000x200B' })).toEqual({ kind: 'closed' })
+  expect(await loadOf({ ...LARGE, objective: 'throughput' })).toEqual({ kind: 'closed' })
+})
+
+test('the answer opens with the spikes of snapshots, and not with a peak throughput that the load does not need', async () => {
+  const { made, screen, recommendation } = await raced(
+    [],
+    { costsOf: costsWith(600), effects: { [NO_WORKERS]: [2] } },
+    LARGE,
+  )
+  expect(made.filter((line) => line.startsWith('snapCount='))).toHaveLength(1)
+  expect(screen).toMatch(/^[^:]*: p99 with snapshots [\d.]+ instead of \d+ ms/)
+  expect(screen).toMatch(/restart time/)
+  expect(recommendation.race.rows.find(({ candidate }) => candidate.name === 'no-worker-pools')?.pairs).toEqual([])
+})
+
+test('snapshots that cause no spikes are judged by the bytes that they write', async () => {
+  const { screen } = await raced([], { costsOf: costsWith(25) }, LARGE)
+  expect(screen).toMatch(/fewer-snapshots: By calculation, bytes written per day/)
+  expect(screen).not.toContain('Snapshots raise')
+})
+
+test('another collector is judged over whole cycles, which contain its collections', async () => {
+  const { task } = await racing([], LARGE)
+  expect(task.candidates?.find(({ name }) => name === 'zgc')?.aims).toEqual([{ metric: 'cycle.p99', test: 'cycle' }])
+})
