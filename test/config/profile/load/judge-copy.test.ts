@@ -14,7 +14,10 @@ function check(copy: SomeFigures, production: SomeFigures = {}): CopyCheck {
 
 test('an equal copy matches, whatever its latency', () => {
   const equal = check({ readLatencyMs: 50 }, { readLatencyMs: 1 })
-  expect([equal.verdict, copyLine(equal)]).toEqual(['matches', 'matches production within 20 %'])
+  expect([equal.verdict, copyLine(equal)]).toEqual([
+    'matches',
+    'matches production within 20 % in load and data; latency was not compared',
+  ])
   expect(equal.figures.cpuUsPerRequest).toMatchObject({ copy: 500, verdict: null })
   expect(copyCaveat(equal, ['all.p99', 'heap.live'])).toBeNull()
 })
@@ -22,7 +25,7 @@ test('an equal copy matches, whatever its latency', () => {
 test('allows for another rate, and names it', () => {
   const rates = { readsPerSecond: 300, writesPerSecond: 300, notificationsPerSecond: 300 }
   const faster = check({ ...rates, sentBytesPerSecond: 3 * TABLES.sentBytesPerSecond })
-  expect(copyLine(faster)).toMatch(/^matches .* at 3(\.0)? times its rate$/)
+  expect(copyLine(faster)).toMatch(/^matches .* at 3(\.0)? times its rate;/)
 })
 
 test('only the metrics that depend on a different part have a doubt', () => {
