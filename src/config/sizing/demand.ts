@@ -149,7 +149,7 @@ export function transactionBytesIn(facts: Facts): number {
 }
 
 /** A global session opens and closes with a write, and a local one without. */
-function sessionShareOfWrites({ newSessionsPerSecond, writesPerSecond, localSessions }: Facts): number {
+export function sessionShareOfWrites({ newSessionsPerSecond, writesPerSecond, localSessions }: Facts): number {
   const writes = writesPerSecond?.value ?? 0
   if (writes === 0 || (localSessions?.value ?? 0) > 0) return 0
   return Math.min(1, (2 * (newSessionsPerSecond?.value ?? 0)) / writes)

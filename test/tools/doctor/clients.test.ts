@@ -129,10 +129,23 @@ describe('lost connections', () => {
   })
 })
 
-test('a wait before the first attempt is a slow name lookup, and an incident if the client gives up', async () => {
+test('a wait before the first attempt is a slow name lookup, even if the client connects in the end', async () => {
   expect(await answerTo([asks(0), app(5, 'zookeeper not connected'), opens(20)])).toMatch(/^A slow name lookup[^;]*$/)
   expect(await answerTo([asks(0), opens(0.1), app(5, 'zookeeper not connected')])).toMatch(/no session in time$/)
-  expect(await answerTo([asks(0), opens(5), session(5.1)])).toBe('healthy')
+  expect(await answerTo([asks(0), opens(1), session(1.1)])).toBe('healthy')
+  const { incidents } = await pasted([asks(0), opens(5), session(5.1)])
+  expect(incidents[0]?.fix.join(' ')).toMatch(/\/etc\/hosts.*-Dzookeeper\.sasl\.client=false/)
+})
+
+test.each([
+  [2_668, 'The session timeout of the client is very short', /^Raise the session timeout in the client to 30,000 ms/],
+  [26_670, 'The client hears nothing from its server', /^Find out which side/],
+])('a silence of %d ms gives "%s"', async (ms, title, firstStep) => {
+  const silence = `Client session timed out, have not heard from server in ${ms}ms for sessionid 0x1`
+  const [incident] = (await pasted([java(0, silence), opens(1)])).incidents
+  expect(incident?.title).toBe(title)
+  expect(incident?.fix[0]).toMatch(firstStep)
+  expect(incident?.happened.includes('probably 4 s')).toBe(ms < 4_000)
 })
 
 test.each([

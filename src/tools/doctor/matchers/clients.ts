@@ -121,8 +121,7 @@ export function slowLookup({ evidence, rule, open, note }: RuleInput): RuleMatch
   const causes = waits.flatMap(({ lines }) => lines)
   const facts = { delay: secondsText(Math.max(...waits.map(({ ms }) => ms))) }
   const failures = ofSame(evidence, causes, evidence.around(causes, [...(rule.effects ?? []), 'client-refused']))
-  if (failures.length > 0 && only(failures, 'client-refused').length === 0)
-    return { causes, effects: evidence.explain(failures), facts }
+  if (only(failures, 'client-refused').length === 0) return { causes, effects: evidence.explain(failures), facts }
   note(facts)
   return null
 }

@@ -13,6 +13,9 @@ const secondsText = (ms: number): string => durationText(ms, 3)
 const MASS_EXPIRY = 10
 const PASTE_TAIL_MS = 30_000
 const CUT_OFF_MS = 45_000
+/** An ordinary GC pause or election outlasts a timeout of this length. */
+const SHORT_TIMEOUT_MS = 6_000
+const USEFUL_TIMEOUT_MS = 30_000
 const STALLS = ['gc-pause', 'outside-pause', 'pause', 'out-of-memory', 'heap-nearly-full'] as const
 
 type CapFact = 'hasHurt' | 'asked' | 'askedMs' | 'given' | 'silence'
@@ -51,8 +54,8 @@ export function cappedTimeout({ evidence, rule, open }: RuleInput): RuleMatch<Ca
   }
 }
 
-type ExpiryKind = 'hasExpired' | 'isOfClient' | 'isPausedToExpiry' | 'isMass' | 'isCapped' | 'hasLeft'
-type ExpiryFigure = 'sessions' | 'timeout' | 'silence' | 'clients' | 'wanted'
+type ExpiryKind = 'hasExpired' | 'isOfClient' | 'isPausedToExpiry' | 'isMass' | 'isCapped' | 'hasLeft' | 'isShort'
+type ExpiryFigure = 'sessions' | 'timeout' | 'silence' | 'clients' | 'wanted' | 'likelyTimeout'
 
 export function sessionExpiry({
   evidence,
@@ -82,7 +85,12 @@ export function sessionExpiry({
     timeoutMs !== undefined && silenceMs > 0.8 * timeoutMs && Math.abs(silenceMs / timeoutMs - 4 / 3) > 0.1
   const isOfClient = stalls.length > 0 || isOverdue
   const isCapped = timeoutMs !== undefined && timeoutMs === evidence.setting('maxSessionTimeout')
-  const wantedMs = roundedUp(Math.max(1.5 * silenceMs, 2 * (timeoutMs ?? 0)))
+  // Without a logged timeout, the silence after which a running client gave up tells it.
+  const likelyMs = timeoutMs === undefined && !isOfClient ? 500 * Math.round((1.5 * silenceMs) / 500) : 0
+  const hasLeft = !hasComeBack && !isMass && evidence.lineCount('closed-by-client') > 0
+  const isShort = !hasLeft && (timeoutMs ?? (likelyMs || Infinity)) <= SHORT_TIMEOUT_MS
+  const longerMs = roundedUp(Math.max(1.5 * silenceMs, 2 * (timeoutMs ?? likelyMs)))
+  const wantedMs = isShort ? Math.max(USEFUL_TIMEOUT_MS, longerMs) : longerMs
   const hasExpired = all.some(({ signal }) => signal !== 'client-timeout')
   // A closed connection adds nothing to the evidence of an expiry.
   follow(all)
@@ -95,7 +103,9 @@ export function sessionExpiry({
       isOfClient,
       isPausedToExpiry: isOfClient && hasExpired,
       isMass,
-      hasLeft: !hasComeBack && !isMass && evidence.lineCount('closed-by-client') > 0,
+      hasLeft,
+      isShort,
+      likelyTimeout: isShort && likelyMs > 0 && secondsText(likelyMs),
       isCapped,
       sessions: expiries.length > 0 && counted(countOf(expiries), 'session'),
       timeout: timeoutMs !== undefined && secondsText(timeoutMs),

@@ -104,10 +104,11 @@ export const CLIENT_CAUSE_RULES: readonly Rule[] = [
       'The Java client first looks up the name of the server, also in reverse for an IP address, and DNS does not answer. A slow Kerberos login or a pause of the client looks the same.',
     fix: [
       'On the machine of the client, run time getent hosts with the name and with the address of each server. If that is slow, correct DNS, or add the servers to /etc/hosts.',
-      'If it is fast, time kinit for a client with Kerberos, and look for a pause in its GC log.',
+      'A client that does not log in with SASL can skip the reverse lookup: start its JVM with -Dzookeeper.sasl.client=false.',
+      'If the lookup is fast, time kinit for a client with Kerberos, and look for a pause in its GC log.',
       'Until then, raise the connection timeout of the application well above {delay}.',
     ],
-    note: 'A client needed {delay} before it first tried to connect. A slow name lookup does that.',
+    note: 'A client needed {delay} before it first tried to connect. This usually means a slow name lookup. Check DNS on its machine, or add the servers to /etc/hosts.',
   }),
   rule({
     kind: 'client-connection',

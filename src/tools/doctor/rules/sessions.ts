@@ -39,6 +39,7 @@ export const SESSION_RULES: readonly Rule[] = [
       isOfClient: 'The client was paused',
       isMass: 'Many sessions expired at once',
       hasExpired: 'Sessions expire',
+      isShort: 'The session timeout of the client is very short',
       else: 'The client hears nothing from its server',
     },
     happened: [
@@ -52,6 +53,7 @@ export const SESSION_RULES: readonly Rule[] = [
         else: 'The session timeout is {timeout}.',
       },
       'The longest silence was {silence}.',
+      'A client gives up after two thirds of its session timeout, so that timeout is probably {likelyTimeout}.',
       'The client at {clients} came back too late.',
     ],
     cause: {
@@ -63,6 +65,10 @@ export const SESSION_RULES: readonly Rule[] = [
       else: 'The client was paused or died, its server stood still, or the network between them failed.',
     },
     fix: [
+      {
+        isShort:
+          'Raise the session timeout in the client to {wanted} ms, because an ordinary GC pause or election outlasts a few seconds. maxSessionTimeout of the servers must allow it. The locks of a dead client then stay that long.',
+      },
       {
         hasLeft:
           'Check whether a short-lived program, such as a monitor, ends at these times. Then let it close its session; nothing else is needed.',
@@ -77,7 +83,10 @@ export const SESSION_RULES: readonly Rule[] = [
         isOfClient: null,
         else: 'If only one client is hit, check whether it restarted, was blocked or lacked CPU. If all clients of a server are hit, check its disk and its pauses. If neither stood still, look for packet loss between them.',
       },
-      'If the pauses cannot be avoided, raise the session timeout in the client[ to {wanted} ms]. maxSessionTimeout of the servers must allow it.',
+      {
+        isShort: null,
+        else: 'If the pauses cannot be avoided, raise the session timeout in the client[ to {wanted} ms]. maxSessionTimeout of the servers must allow it.',
+      },
     ],
     collect: [
       { hasGcLog: null, else: 'the pauses of the client, for Java from its GC log' },
