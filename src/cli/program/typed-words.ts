@@ -4,6 +4,7 @@ import type { Command, Option } from 'commander'
 
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import { commandLine } from '../../base/text/command-line.ts'
+import { resemblesProfile } from '../../config/files/profile-files.ts'
 import { FORMATS } from '../shell/output-form.ts'
 
 /** The flag that an operand stands for, in commands that have no operands and no `--config`. */
@@ -143,9 +144,9 @@ function operandFlag(command: Command): string | null {
   return optionOf(command, '--config') === undefined ? (OPERAND_FLAGS[command.name()] ?? null) : '--config'
 }
 
-/** A profile file, or a plain name that no file has. */
+/** A profile file, or a name that no file has and that resembles a profile. */
 function isProfile(operand: string): boolean {
-  return /\.ini$/i.test(operand) || (/^\w[\w-]*$/.test(operand) && !existsSync(operand))
+  return /\.ini$/i.test(operand) || (/^\w[\w-]*$/.test(operand) && !existsSync(operand) && resemblesProfile(operand))
 }
 
 /** Takes the unit from `rest` if the shell has split it from its number. */

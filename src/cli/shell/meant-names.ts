@@ -47,7 +47,7 @@ const LOAD_FLAGS = {
   '--duration': 'time seconds t',
   '--size': 'value-size val-size payload node-size znode_size record-size',
   '--set reads=90%': 'read-ratio write-ratio read-percent read-percentage reads writes ratio',
-  '--heap': 'xmx memory',
+  '--heap': 'xmx memory ram mem',
 }
 
 /** By command, then by its flag. */
@@ -55,7 +55,8 @@ const OTHER_FLAGS: Readonly<Record<string, Readonly<Record<string, string>>>> = 
   bench: {
     ...LOAD_FLAGS,
     '--duration 5s': `${QUICK} ${TIME_LIMIT}`,
-    '--repeat': 'runs iterations trials pairs',
+    '--repeat': 'runs trials pairs',
+    '--requests': 'iterations',
     '--rate': 'qps rps throughput',
     '--threshold': 'slo',
     ...EXPORT_FLAGS,
@@ -64,7 +65,8 @@ const OTHER_FLAGS: Readonly<Record<string, Readonly<Record<string, string>>>> = 
   },
   compare: {
     ...LOAD_FLAGS,
-    '--pairs': 'repeat runs iterations trials',
+    '--pairs': 'repeat runs trials',
+    '--requests': 'iterations',
     '--pairs 3, or `zktune diff`, which measures nothing': QUICK,
     '--max-time': TIME_LIMIT,
     '--fail-on worse': 'threshold slo',
@@ -73,6 +75,7 @@ const OTHER_FLAGS: Readonly<Record<string, Readonly<Record<string, string>>>> = 
     ...EXPORT_FLAGS,
   },
   recommend: {
+    '--memory': 'ram mem',
     ...LOAD_FLAGS,
     '--budget': `trials ${TIME_LIMIT}`,
     '--quick': QUICK,
@@ -97,7 +100,7 @@ export function meantFlag(flag: string, command: string): string | null {
 /** Sentences for a flag that has no counterpart. */
 export function missingFlagText(flag: string, command: string): string | null {
   if (!/^--(v?cpus?|cores?)$/i.test(flag) || !['bench', 'compare', 'recommend'].includes(command)) return null
-  return 'Test servers use the cores of their machine. For fewer, run zktune in a container or with taskset. For other machines, use --hosts.'
+  return 'State the cores of each server with --set cores=N. To measure on other machines, use --hosts.'
 }
 
 function usualName(name: string, others: Readonly<Record<string, string>>): string | null {

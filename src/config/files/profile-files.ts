@@ -3,6 +3,7 @@ import { basename, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
 import { CONFIGURATION_BYTES_MAX, FileTooLarge, readInputFile } from '../../base/io/input-file.ts'
+import { closestName } from '../../base/kernel/did-you-mean.ts'
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import { commandLine } from '../../base/text/command-line.ts'
 import { CONCERNS } from '../profile/profile.ts'
@@ -13,11 +14,21 @@ const SHIPPED = fileURLToPath(new URL('../../../profiles', import.meta.url))
 
 /** The built-in profiles: `profiles/<concern>/<name>.ini`. */
 export function readShippedProfiles(): readonly ProfileText[] {
+  return shippedFiles().map(readProfileFile)
+}
+
+function shippedFiles(): readonly string[] {
   return CONCERNS.flatMap((concern) =>
     readdirSync(join(SHIPPED, concern))
       .filter((file) => file.endsWith('.ini'))
-      .map((file) => readProfileFile(join(SHIPPED, concern, file))),
+      .map((file) => join(SHIPPED, concern, file)),
   )
+}
+
+/** Whether a word is the name of a built-in profile, a part of one, or a misspelling. Any other word is taken for a path. */
+export function resemblesProfile(word: string): boolean {
+  const names = shippedFiles().map((file) => basename(file, '.ini'))
+  return names.some((name) => `-${name}-`.includes(`-${word.toLowerCase()}-`)) || closestName(word, names) !== null
 }
 
 /** @throws ZktuneError BadConfigValue when it cannot be read */
@@ -106,6 +117,10 @@ function readText(file: string, kind: 'profile' | 'configuration', bytesMax = CO
       })
     }
     const isMissing = error instanceof Error && 'code' in error && error.code === 'ENOENT'
+    if (isMissing && /^[\w-]+$/.test(file)) {
+      const mend = 'Check the path. If you mean a profile, zktune profiles lists them.'
+      throw new ZktuneError('BadConfigValue', { where: file, what: 'file or folder not found', mend, cause: error })
+    }
     throw new ZktuneError('BadConfigValue', {
       where: file,
       what: isMissing ? 'file not found' : `the file cannot be read: ${message}`,

@@ -21,7 +21,12 @@ import { isClusterAddress } from '../../config/formats/cluster-address.ts'
 import { isAddress } from '../plan/production-source.ts'
 import type { PlanSource } from '../plan/plan-source.ts'
 import { expandedArguments, readArmArgument, type ArmArgument } from './release-arms.ts'
-import { checkedText, readProfileFile, readShippedProfiles } from '../../config/files/profile-files.ts'
+import {
+  checkedText,
+  readProfileFile,
+  readShippedProfiles,
+  resemblesProfile,
+} from '../../config/files/profile-files.ts'
 import { isConfigurationName, jvmFileBeside } from '../../config/files/server-files.ts'
 import { checkSessionRoom } from '../../harness/measure/session-room.ts'
 import { installationIn } from '../../harness/ensemble/apache/find-zookeeper.ts'
@@ -32,10 +37,12 @@ import { planFor, type PlanContext } from '../plan/planner.ts'
 const ARMS_MAX = 8
 const FRESH_SEED_END = 1_000_000_000
 
-/** A path is recognized by its form, or because the file exists. Anything else is a profile name. */
+/** A path is recognized by its form, or because the file exists. A word that resembles no profile is a missing path. */
 function armKind(argument: string): 'zoo.cfg' | 'profile-file' | 'profile' {
   if (/\.ini$/i.test(argument)) return 'profile-file'
-  return /[/\\]/.test(argument) || isConfigurationName(argument) || existsSync(argument) ? 'zoo.cfg' : 'profile'
+  return /[/\\]/.test(argument) || isConfigurationName(argument) || existsSync(argument) || !resemblesProfile(argument)
+    ? 'zoo.cfg'
+    : 'profile'
 }
 
 /** One configuration, before its plan is made. */
