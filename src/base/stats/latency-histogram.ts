@@ -1,16 +1,13 @@
+import { byPercentile, PERCENTILES, type Percentile } from './percentiles.ts'
+
 /**
  * Microseconds. Minimum, mean and maximum are exact, and null when nothing was recorded. A percentile has three significant digits and is
  * null when fewer than ten samples lie above it.
  */
-export interface LatencySummary {
+export interface LatencySummary extends Readonly<Record<Percentile, number | null>> {
   readonly count: number
   readonly min: number | null
   readonly mean: number | null
-  readonly p50: number | null
-  readonly p90: number | null
-  readonly p95: number | null
-  readonly p99: number | null
-  readonly p999: number | null
   readonly max: number | null
 }
 
@@ -25,7 +22,7 @@ export interface SparseHistogram {
 }
 
 /** With fewer samples above it, a percentile depends mostly on chance. */
-const SAMPLES_ABOVE_MIN = 10
+export const SAMPLES_ABOVE_MIN = 10
 
 /**
  * The buckets of HdrHistogram for three significant digits: 1 µs wide below 2,048 µs, then 1,024 buckets for each doubling of the value,
@@ -128,11 +125,7 @@ export class LatencyHistogram {
       count,
       min: count === 0 ? null : this.#minUs,
       mean: count === 0 ? null : this.#sumUs / count,
-      p50: this.percentileUs(500),
-      p90: this.percentileUs(900),
-      p95: this.percentileUs(950),
-      p99: this.percentileUs(990),
-      p999: this.percentileUs(999),
+      ...byPercentile((name) => this.percentileUs(PERCENTILES[name].perMille)),
       max: count === 0 ? null : this.#maxUs,
     }
   }

@@ -36,6 +36,9 @@ const JVM_FILES = ['java.env', 'zookeeper-env.sh', 'environment']
 const USUAL_NAME = /^(zoo\.cfg|zookeeper\.(properties|conf))$/i
 const CONFIGURATION_NAME = /\.cfg$|^zookeeper\.(properties|conf)$/i
 
+/** The formats that can describe the same zoo.cfg. A later one knows more about its server. */
+const BY_COMPLETENESS = ['properties', 'shell', 'unit']
+
 /** A text that is no configuration, and of no other kind that zktune knows. */
 export class UnknownContent extends ZktuneError {}
 
@@ -81,12 +84,12 @@ export function readDeployment(path: string, files = new UserFiles()): Deploymen
   }
 }
 
-/** Also the containers that mount the same zoo.cfg. */
+/** Each server that a path describes, even if several containers mount the same zoo.cfg. */
 export function everyServer(path: string, files: UserFiles): readonly DeployedServer[] {
   return namedServers(path, files, null).map((server) => server.files)
 }
 
-/** As `everyServer`, but the rest of its ensemble follows a selected container. */
+/** As `everyServer`. If `FILE#NAME` selects a container, the other members of its ensemble follow it in the list. */
 export function everyMember(path: string, files: UserFiles): readonly DeployedServer[] {
   const named = namedServers(path, files, null)
   const [first] = named
@@ -100,20 +103,23 @@ export function everyMember(path: string, files: UserFiles): readonly DeployedSe
   return [...named, ...others.filter(isFellow)].map((server) => server.files)
 }
 
-/** The servers of several files. A unit or a `java.env` and its zoo.cfg are one server. */
+/** The servers of several files. A unit or a `java.env` and its zoo.cfg describe one server, which is listed once. */
 export function readServers(paths: readonly string[], files = new UserFiles()): readonly DeployedServer[] {
   const formats = paths.map((path) => (existsSync(path) ? formatOf(path, decodedText(files.given(path))) : null))
-  const [named = null, ...more] = paths.filter((_, index) => formats[index] === 'properties')
-  const isPair = more.length === 0 && formats.filter((format) => format === 'unit').length <= 1
-  const read = paths.map((path) => distinctServers(path, files, isPair ? named : null).map((server) => server.files))
-  const rankOf = (index: number): number => ['properties', 'shell', 'unit'].indexOf(formats[index] ?? '')
-  const best = new Map<string, number>()
-  for (const [index, servers] of read.entries()) {
-    for (const { file } of servers) best.set(resolve(file), Math.max(best.get(resolve(file)) ?? 0, rankOf(index)))
-  }
-  return read.flatMap((servers, index) =>
-    servers.filter(({ file }) => rankOf(index) < 0 || best.get(resolve(file)) === rankOf(index)),
+  const configurations = paths.filter((_, index) => formats[index] === 'properties')
+  const units = formats.filter((format) => format === 'unit')
+  // With several files of one kind, it would be a guess which ones belong together.
+  const shared = configurations.length === 1 && units.length <= 1 ? (configurations[0] ?? null) : null
+  const read = paths.flatMap((path, index) =>
+    distinctServers(path, files, shared).map(({ files: server }) => ({
+      server,
+      rank: BY_COMPLETENESS.indexOf(formats[index] ?? ''),
+    })),
   )
+  const bestRanks = new Map<string, number>()
+  for (const { server, rank } of read)
+    bestRanks.set(resolve(server.file), Math.max(bestRanks.get(resolve(server.file)) ?? 0, rank))
+  return read.flatMap(({ server, rank }) => (rank < 0 || rank === bestRanks.get(resolve(server.file)) ? server : []))
 }
 
 /**
@@ -141,9 +147,9 @@ export function readStart(path: string, read = new UserFiles()): StartingServer 
   const servers = distinctServers(path, read)
   const [first, ...others] = servers
   if (first === undefined) throw new TypeError('a file has at least one server')
-  const isStranger = ({ files }: NamedServer): boolean =>
-    !areFellowMembers(first.files, files) || (isFolder(path) && hasSameData(first.files, files))
-  const [different] = others.filter(isStranger).flatMap(({ files }) => differentSettings(first.files, files))
+  const isOtherVersion = (files: DeployedServer): boolean => isFolder(path) && hasSameData(first.files, files)
+  const isOutsideEnsemble = ({ files }: NamedServer): boolean => !areFellowMembers(first.files, files) || isOtherVersion(files)
+  const [different] = others.filter(isOutsideEnsemble).flatMap(({ files }) => differentSettings(first.files, files))
   if (different !== undefined)
     throw severalServers(path, `its servers differ in ${different}, and are not one ensemble`, servers)
   const keysOf = ({ files }: NamedServer): readonly string[] => [
@@ -159,7 +165,7 @@ export function readStart(path: string, read = new UserFiles()): StartingServer 
   return { ...start, unequal: shownFacts({ where: path, what, mend }) }
 }
 
-/** Two such files in one folder are versions of one server's file. */
+/** Whether two files share their folder and their dataDir. They are then two versions of one server's file, and not two servers. */
 function hasSameData(one: DeployedServer, other: DeployedServer): boolean {
   const dataDirOf = ({ text }: DeployedServer): string | undefined =>
     findEntry(readProperties(text.reveal()), 'dataDir')?.value
@@ -185,7 +191,7 @@ export function readServerFiles(file: string, files = new UserFiles()): Deployed
   return isTemplate(file, bytes) ? templateServer(file, bytes, files) : serverFilesOf(file, bytes, files)
 }
 
-/** Containers that mount the same file count once, unless they differ in their JVM, their limits or their volumes. */
+/** The servers of a path without repetitions. Containers with the same file count once, unless their JVM, limits or volumes differ. */
 function distinctServers(path: string, files = new UserFiles(), named: string | null = null): readonly NamedServer[] {
   const distinct = new Map<unknown, NamedServer>()
   for (const server of namedServers(path, files, named)) {
@@ -205,7 +211,11 @@ function distinctServers(path: string, files = new UserFiles(), named: string | 
   return [...distinct.values()]
 }
 
-/** @param named the zoo.cfg for a unit or a shell file; null: the one that it names, or the one beside it */
+/**
+ * Reads a file or a folder with the reader for its format.
+ *
+ * @param named the zoo.cfg for a unit or a shell file; null: the one that it names, or the one beside it
+ */
 function namedServers(path: string, files: UserFiles, named: string | null): readonly NamedServer[] {
   if (isFolder(path)) return runningConfigurationsAt(path).flatMap((each) => namedServers(each, files, named))
   const { file, name } = selectionIn(path)
@@ -275,7 +285,7 @@ function withoutConfiguration(file: string, name: string): ZktuneError {
   })
 }
 
-/** @param text decoded as latin1 */
+/** The server of a template, whose placeholders leave some values unknown. @param text decoded as latin1 */
 function templateServer(path: string, text: string, files: UserFiles): DeployedServer {
   const file = path === STDIN ? 'stdin' : path
   const { lines, unknown } = templateSettings(text)
@@ -290,7 +300,7 @@ function templateServer(path: string, text: string, files: UserFiles): DeployedS
   }
 }
 
-/** @param text decoded as latin1 */
+/** A zoo.cfg with the files that belong to it. Its folders count only if it is the file of a server on this machine. @param text as latin1 */
 function serverFilesOf(file: string, text: string, files: UserFiles): DeployedServer {
   const properties = readProperties(text)
   const isStdin = file === STDIN
@@ -383,7 +393,7 @@ function xmlContent(text: string): string {
     : 'it is a Hadoop configuration without hbase.zookeeper.property.*'
 }
 
-/** Apache opens the path as written; next to a copied zoo.cfg, only the name is right. */
+/** Finds the `dynamicConfigFile`: at its path, as Apache does, or else by its name beside a zoo.cfg that was copied here. */
 function dynamicFile(path: string, configuration: string): TextFile | null {
   const beside = join(dirname(configuration), isAbsolute(path) ? basename(path) : path)
   return textFile(path) ?? textFile(beside)

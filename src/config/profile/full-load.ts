@@ -1,22 +1,10 @@
 /** The load with which a run measures the throughput: as stated, or raised until the throughput stops growing. */
+import { OPERATIONS } from './operations.ts'
 import { isByFlag, originOf } from './origin.ts'
-import { OPERATION_KINDS, type LoadLevel, type OperationKind, type RunPlan } from './plan.ts'
+import { OPERATION_KINDS, type LoadLevel, type RunPlan } from './plan.ts'
 
 /** The clients of the other shipped workloads model an application or a recipe. */
 const GENERIC_WORKLOADS: readonly string[] = ['mixed', 'read-heavy', 'write-heavy', 'large-znodes', 'transactions']
-/** More of the others would also open more sessions, or set more watches. */
-const PLAIN_OPERATIONS: readonly OperationKind[] = [
-  'get',
-  'set',
-  'exists',
-  'children',
-  'create',
-  'delete',
-  'ephemeral',
-  'sequential',
-  'multi',
-  'sync',
-]
 /** A shorter run only checks that the servers work. */
 const DURATION_MIN_MS = 1_000
 
@@ -75,7 +63,7 @@ function isLoadStated(plan: RunPlan): boolean {
     shape.via === 'sessions' &&
     shape.keepCreated !== true &&
     shape.detail === undefined &&
-    OPERATION_KINDS.every((kind) => (mix[kind] ?? 0) === 0 || PLAIN_OPERATIONS.includes(kind))
+    OPERATION_KINDS.every((kind) => (mix[kind] ?? 0) === 0 || OPERATIONS[kind].calibrates)
   return (
     !isGeneric ||
     !isShipped ||

@@ -18,7 +18,7 @@ import { sizeText } from '../../base/text/numbers.ts'
 const REASON = 'only the heap, the collector and the usual options for speed and memory are applied'
 
 /**
- * `--java-env`. Has no effect with other engines than Apache ZooKeeper.
+ * Applies `--java-env`: the test servers get the whole heap of the user's file. It has no effect with other engines than Apache ZooKeeper.
  *
  * @param jvm null: the configuration has no options
  * @throws InvalidInput for options with which Java does not start
@@ -34,22 +34,23 @@ export function withJavaEnv(plan: RunPlan, jvm: JvmOptions | null): RunPlan {
 }
 
 /**
- * The heap of the user's servers, unless a flag or a profile has given the plan one.
+ * Gives the test servers the heap of the user's servers, as far as it fits the machine. A heap from a flag or a profile stays.
  *
  * @param roomBytes the largest heap that fits the machine
- * @param isRecorded the plan has the heap of today's servers, which one that the files state replaces
+ * @param planned `recorded`: the plan has the heap that production reported, which a heap in the files replaces
  */
-export function withUserHeap(plan: RunPlan, server: DeployedServer, roomBytes: number, isRecorded: boolean): RunPlan {
+export function withUserHeap(plan: RunPlan, server: DeployedServer, roomBytes: number, planned: 'recorded' | 'chosen'): RunPlan {
   const { apache, state } = plan
   const { jvm = null } = server
   if (apache === null || jvm === null) return plan
-  if (apache.heapBytes !== null && !(isRecorded && jvm.heapMaxBytes !== null)) return plan
-  const ofLimit = jvm.heap.kind === 'share' ? (jvm.heap.percent / 100) * (memoryLimitOf(server) ?? 0) : 0
-  const bytes = heapBytesOf(jvm) ?? ofLimit
+  const mayReplace = apache.heapBytes === null || (planned === 'recorded' && jvm.heapMaxBytes !== null)
+  if (!mayReplace) return plan
+  const ofMemoryLimit = jvm.heap.kind === 'share' ? (jvm.heap.percent / 100) * (memoryLimitOf(server) ?? 0) : 0
+  const bytes = heapBytesOf(jvm) ?? ofMemoryLimit
   const heapMiB = Math.floor(Math.min(bytes, roomBytes) / MIB)
-  // Without a state, the default of a run is this heap.
-  const isDefault = bytes === HEAP_DEFAULT_MIB * MIB && state === undefined && apache.heapBytes === null
-  if (isDefault || jvmOptionProblem('jvm.heapMiB', String(heapMiB)) !== null) return plan
+  const isDefaultOfRun = bytes === HEAP_DEFAULT_MIB * MIB && state === undefined && apache.heapBytes === null
+  const isUsable = jvmOptionProblem('jvm.heapMiB', String(heapMiB)) === null
+  if (isDefaultOfRun || !isUsable) return plan
   return { ...plan, apache: { ...apache, heapBytes: heapMiB * MIB, heapFrom: jvm.file } }
 }
 
@@ -62,12 +63,14 @@ export function withUnappliedOptions(plan: RunPlan, jvm: JvmOptions, settings: r
     ({ isOfScript }) => isOfScript,
   )
   const hasOtherHeap = heapMaxBytes !== null && heapMaxBytes !== (plan.apache?.heapBytes ?? HEAP_DEFAULT_MIB * MIB)
-  const known = [...ofScript, ...options].filter((option) => {
-    const { shown, text } = option
-    if (shown === HIDDEN || ineffective.some((each) => each.option === option)) return false
+  const isWorthNaming = (option: JvmOption): boolean =>
+    option.shown !== HIDDEN && !ineffective.some((each) => each.option === option)
+  const isMissing = ({ shown, text }: JvmOption): boolean => {
     if (shown.startsWith('-D')) return !applied.some(({ property }) => `-D${property}` === shown)
-    return optionName(shown) === '-Xmx' && heap.kind === 'known' ? hasOtherHeap : !isApplied(text.reveal(), plan)
-  })
+    const isHeap = optionName(shown) === '-Xmx' && heap.kind === 'known'
+    return isHeap ? hasOtherHeap : !isApplied(text.reveal(), plan)
+  }
+  const known = [...ofScript, ...options].filter((option) => isWorthNaming(option) && isMissing(option))
   const unapplied = [...known, ...unknown]
   const names = [...new Set(unapplied.map(({ shown }) => shown))]
   if (names.length === 0) return plan
@@ -75,7 +78,7 @@ export function withUnappliedOptions(plan: RunPlan, jvm: JvmOptions, settings: r
   const remark = {
     where: [...new Set(unapplied.map(({ file }) => file))].join(', '),
     what: `the run does not apply these JVM options: ${names.join(' ')}`,
-    mend: fixOf(plan, hasOtherHeap && !isRequested ? heapMaxBytes : null, known.some(isOfSpeed)),
+    mend: fixOf(plan, { heapBytes: hasOtherHeap && !isRequested ? heapMaxBytes : null, hasOptionsForSpeed: known.some(isOfSpeed) }),
     isAboutJvm: true,
   } as const
   const ignored = isRequested ? names.map((key) => ({ key, reason: REASON })) : []
@@ -87,9 +90,15 @@ function isOfSpeed({ text }: JvmOption): boolean {
   return COLLECTOR.test(text.reveal()) || isMeasuredOption(text.reveal())
 }
 
-/** @param heapBytes the user's heap, if a flag would apply it */
-function fixOf({ apache }: RunPlan, heapBytes: number | null, lacksOptions: boolean): string {
-  if (apache === null && (heapBytes !== null || lacksOptions)) return 'Measure with --engine apache.'
+interface Unapplied {
+  /** The user's heap, if a flag would apply it. */
+  readonly heapBytes: number | null
+  readonly hasOptionsForSpeed: boolean
+}
+
+/** Says how the user can get the missing options into a run. */
+function fixOf({ apache }: RunPlan, { heapBytes, hasOptionsForSpeed }: Unapplied): string {
+  if (apache === null && (heapBytes !== null || hasOptionsForSpeed)) return 'Measure with --engine apache.'
   if (heapBytes !== null) {
     const reason =
       apache?.heapFrom === undefined
@@ -100,7 +109,7 @@ function fixOf({ apache }: RunPlan, heapBytes: number | null, lacksOptions: bool
   return 'Check that the result does not depend on them.'
 }
 
-/** Null if it is unknown, or the default of a run. An image can have another default. */
+/** The heap that the files state, or else the default of their image. Null if it is unknown, or the same as the default of a run. */
 function heapBytesOf({ heap, heapMaxBytes }: JvmOptions): number | null {
   return heap.kind === 'known' && heap.bytes !== HEAP_DEFAULT_MIB * 2 ** 20 ? heap.bytes : heapMaxBytes
 }
@@ -110,7 +119,7 @@ function heapMiBOf(jvm: JvmOptions): string | null {
   return heapBytes === null ? null : String(Math.round(heapBytes / 2 ** 20))
 }
 
-/** @throws InvalidInput */
+/** Refuses options with which Java would not start, before any server does. @throws InvalidInput */
 function checkOptions(jvm: JvmOptions): void {
   const { file, faults, refused, effective } = jvm
   const heapMiB = heapMiBOf(jvm)
@@ -145,6 +154,7 @@ function checkOptions(jvm: JvmOptions): void {
   throwProblems(problems.map((problem): Problem => ({ code: 'BadConfigValue', where: file, ...problem })))
 }
 
+/** Whether the test servers start with this option, or with one that means the same. */
 function isApplied(option: string, { apache }: RunPlan): boolean {
   const words = apache === null ? [] : commandOptions(apache.heapBytes, apache.jvm)
   const used = words.findLast((word) => optionName(word) === optionName(option))

@@ -3,70 +3,11 @@ import type { Layout } from '../production/latency/layout.ts'
 import type { Production } from '../production/production.ts'
 import type { EngineKind, PlannedRemote } from './engine.ts'
 import type { PlannedHardware } from './hardware.ts'
+import type { OperationKind } from './operations.ts'
 import type { PlannedJvm } from './planned-jvm.ts'
 import type { PlannedState } from './server-state.ts'
 
-/**
- * The kinds of operation in a workload. Profiles, results and metrics use the same names.
- *
- * `delete` alternates with `create`, `ephemeral` and `sequential`, and `close` with `connect`, so that the number of
- * znodes and sessions stays constant. `sync` is a sync followed by a get. `multi` sets several znodes at once. In `watch`,
- * one session sets a znode that several others watch; the latency is the time from the reply to the write until an event
- * arrives. Each event also counts as `notification`, from the start of the write; no mix has that kind.
- *
- * The following ones are recipes with several requests. Their latencies are: `lock` from the release to the next holder,
- * `election` from the end of a leader to the next one, `queue` from adding an item to taking it, `barrier` from the last
- * arrival until all continue, and `storm` from the loss of several connections until all sessions are back. Each of these
- * sessions also counts as `reconnect`.
- *
- * `admin` is a command sent to an AdminServer.
- */
-export type OperationKind =
-  | 'get'
-  | 'set'
-  | 'exists'
-  | 'children'
-  | 'create'
-  | 'delete'
-  | 'ephemeral'
-  | 'sequential'
-  | 'multi'
-  | 'sync'
-  | 'connect'
-  | 'close'
-  | 'watch'
-  | 'notification'
-  | 'lock'
-  | 'election'
-  | 'queue'
-  | 'barrier'
-  | 'storm'
-  | 'reconnect'
-  | 'admin'
-
-export const OPERATION_KINDS: readonly OperationKind[] = [
-  'get',
-  'set',
-  'exists',
-  'children',
-  'create',
-  'delete',
-  'ephemeral',
-  'sequential',
-  'multi',
-  'sync',
-  'connect',
-  'close',
-  'watch',
-  'notification',
-  'lock',
-  'election',
-  'queue',
-  'barrier',
-  'storm',
-  'reconnect',
-  'admin',
-]
+export { OPERATION_KINDS, type OperationKind } from './operations.ts'
 
 /** Distribution of the requests over the znodes: all equally often, a few much more often, or in order. */
 export type KeyOrder = 'uniform' | 'zipf' | 'sequential'

@@ -1,12 +1,8 @@
+import { OPERATIONS } from './operations.ts'
 import { OPERATION_KINDS, type OperationKind, type Workload } from './plan.ts'
 
-const READS: readonly OperationKind[] = ['get', 'exists', 'children', 'sync', 'admin']
-
-/**
- * Neither reads nor writes: a watch notification is not a request, and a reconnect is part of its storm. They have their own
- * results.
- */
-export const PARTS: readonly OperationKind[] = ['watch', 'notification', 'reconnect']
+/** Neither reads nor writes. They have their own results. */
+export const PARTS: readonly OperationKind[] = OPERATION_KINDS.filter((kind) => OPERATIONS[kind].countsAs === 'part')
 
 export const MIX_KINDS: readonly OperationKind[] = OPERATION_KINDS.filter((kind) => kind !== 'notification')
 
@@ -18,11 +14,11 @@ export function isRequest(kind: OperationKind): boolean {
 
 /** Whether the operation leaves the data unchanged. */
 export function isRead(kind: OperationKind): boolean {
-  return READS.includes(kind)
+  return OPERATIONS[kind].countsAs === 'read'
 }
 
 export function isWrite(kind: OperationKind): boolean {
-  return isRequest(kind) && !isRead(kind)
+  return OPERATIONS[kind].countsAs === 'write'
 }
 
 /** The part of the operations that change the data, from 0 to 1. */

@@ -37,6 +37,9 @@ interface PlanOptions {
   readonly downIds?: readonly number[]
 }
 
+/** `final`: a server line that keeps its role and its address is written at once as in the new files. */
+type Spelling = 'as-listed' | 'final'
+
 const RECONFIG_ACCESS = 'Check that your login may write to /zookeeper/config. By default only the superuser may.'
 
 /** Both deployments need every container, also those that mount the same zoo.cfg. */
@@ -48,9 +51,10 @@ export function planChange(
   const sides = readSides(before, after, releases)
   return 'kind' in sides
     ? sides
-    : planSides({ ...withOwnValues(withOwnPlaces(withValues(sides, unwritten))), downIds }, true)
+    : planSides({ ...withOwnValues(withOwnPlaces(withValues(sides, unwritten))), downIds }, { hasChecks: true })
 }
 
+/** Applies changes that the files do not show to both sides: the old value before, and the new one after. */
 export function withValues({ before, after }: Sides, changes: readonly ValueChange[]): Sides {
   const changed = ({ servers: [first, ...rest], ...ensemble }: Ensemble, end: 'from' | 'to'): Ensemble => {
     const lines = changes.flatMap(({ key, [end]: value }) =>
@@ -74,8 +78,8 @@ export function withValues({ before, after }: Sides, changes: readonly ValueChan
   return { before: changed(before, 'from'), after: changed(after, 'to') }
 }
 
-/** @param hasChecks false for the short steps of a single fix */
-export function planSides(sides: Sides, hasChecks = false): ChangePlan {
+/** Orders the change into stages that keep the quorum. Only a whole checklist has checks; the short steps of a single fix have none. */
+export function planSides(sides: Sides, { hasChecks = false } = {}): ChangePlan {
   const { before, after, downIds = [] } = sides
   const members = quorumRefusal(sides) ?? releaseRefusal(sides) ?? securityRefusal(after) ?? memberChangeOf(sides)
   if (members.kind === 'no-safe-order') return members
@@ -105,15 +109,15 @@ export function planSides(sides: Sides, hasChecks = false): ChangePlan {
     builder.add(...(round.checks ?? []))
     if (index === 0 && members.kind !== 'none') {
       const serverWith: MemberWork['serverWith'] = (id, list) =>
-        serverIn(sides, round, id, list, members.kind === 'reconfig')
-      runMembers({ ...sides, builder, serverWith }, members, round.title, touchesData)
+        serverIn(sides, round, id, list, members.kind === 'reconfig' ? 'as-listed' : 'final')
+      runMembers({ ...sides, builder, serverWith }, members, { title: round.title, touchesData })
     } else {
       if (index === 0) replaceInPlace(sides, builder, round)
       const list = round.holdsList && members.kind === 'none' ? before.members : after.members
       runRound(
         builder,
         round,
-        after.servers.map(({ id }) => serverIn(sides, round, id, list, true)),
+        after.servers.map(({ id }) => serverIn(sides, round, id, list, 'as-listed')),
       )
       builder.finish(round.title, isPlain && round.outage === null)
     }
@@ -133,7 +137,7 @@ export function planSides(sides: Sides, hasChecks = false): ChangePlan {
 function replaceInPlace(sides: Sides, builder: StageBuilder, round: SharedRound): void {
   const agreeing = { ...round, holds: { ...round.holds, ...oldValues(AGREED_KEYS) } }
   const serverWith: MemberWork['serverWith'] = (id, list) =>
-    (round.outage === null ? undefined : withId(sides.before.servers, id)) ?? serverIn(sides, agreeing, id, list, true)
+    (round.outage === null ? undefined : withId(sides.before.servers, id)) ?? serverIn(sides, agreeing, id, list, 'as-listed')
   replaceDead({ ...sides, builder, serverWith }, 'restarts')
 }
 
@@ -151,12 +155,11 @@ function runRound(builder: StageBuilder, { outage }: SharedRound, servers: reado
   builder.start(servers)
 }
 
-/** @param touchesData a new release or a move of files gets a round of its own, so that a failure has one cause */
+/** Changes the members. A new release or a move of files gets a round of its own before that, so that a failure has only one cause. */
 function runMembers(
   work: MemberWork,
   change: Exclude<MemberChange, { kind: 'none' }>,
-  title: string,
-  touchesData: boolean,
+  { title, touchesData }: { readonly title: string; readonly touchesData: boolean },
 ): void {
   const { builder, serverWith, downIds = [] } = work
   if (change.kind === 'all-at-once') return changeAllAtOnce(work, change.why)
@@ -172,36 +175,22 @@ function runMembers(
 }
 
 /**
- * A server that leaves keeps its settings.
+ * The configuration with which one server runs during a round. It has its new settings, except for those that the round holds back. A
+ * server that leaves the ensemble keeps its old settings.
  *
- * @param isListExact false: a line that keeps its role and its address gets its new spelling at once
+ * @param list the members during this step
  */
-function serverIn(
-  { before, after }: Sides,
-  { holds }: SharedRound,
-  id: number,
-  list: Members,
-  isListExact: boolean,
-): Server {
-  const old = withId(before.servers, id) ?? before.servers[0]
-  const next = withId(after.servers, id)
-  const spelled = (line: ServerLine): ServerLine => {
-    const final = withId(after.members.servers, line.id)
-    const isFinal = isListExact ? final === line : final?.role === line.role && hasSameAddress(final, line)
-    if (isFinal && next !== undefined) return withId(next.members.servers, line.id) ?? line
-    const isOld = old.id === id && before.members.servers.includes(line)
-    return (isOld ? withId(old.members.servers, line.id) : undefined) ?? line
-  }
-  const members = { ...list, servers: list.servers.map(spelled) }
+function serverIn(sides: Sides, { holds }: SharedRound, id: number, list: Members, spelling: Spelling): Server {
+  // A new server has no old settings, so those of any other server stand for them.
+  const old = withId(sides.before.servers, id) ?? sides.before.servers[0]
+  const next = withId(sides.after.servers, id)
+  const members = { ...list, servers: list.servers.map((line) => lineOnServer(sides, id, line, spelling)) }
   if (next === undefined) return { ...old, members }
-  const values = new Map(next.values)
   const hasOldRole = isObserver({ id, members }) !== isObserver(next)
-  const all = {
-    ...holds,
-    ...oldValues(hasOldRole ? ['peerType'] : []),
-    ...oldValues(old.id === id ? portsOfOldLine(withId(members.servers, id), withId(next.members.servers, id)) : []),
-  }
-  for (const [key, hold] of Object.entries(all)) {
+  const movingPorts = old.id === id ? portsOfOldLine(withId(members.servers, id), withId(next.members.servers, id)) : []
+  const heldBack = { ...holds, ...oldValues(hasOldRole ? ['peerType'] : []), ...oldValues(movingPorts) }
+  const values = new Map(next.values)
+  for (const [key, hold] of Object.entries(heldBack)) {
     const value = hold(old, next)
     if (value === undefined) values.delete(key)
     else values.set(key, value)
@@ -209,7 +198,18 @@ function serverIn(
   return { ...next, values, members }
 }
 
-/** A client port can move between zoo.cfg and the server line. Without it in either, a server serves no clients. */
+/** A line of the shared list as one server's own file writes it, for example with 0.0.0.0 for its own address. */
+function lineOnServer({ before, after }: Sides, id: number, line: ServerLine, spelling: Spelling): ServerLine {
+  const final = withId(after.members.servers, line.id)
+  const meansSame = final?.role === line.role && hasSameAddress(final, line)
+  const isFinal = spelling === 'as-listed' ? final === line : meansSame
+  const next = withId(after.servers, id)
+  if (isFinal && next !== undefined) return withId(next.members.servers, line.id) ?? line
+  const old = before.members.servers.includes(line) ? withId(before.servers, id) : undefined
+  return withId(old?.members.servers ?? [], line.id) ?? line
+}
+
+/** The settings that must keep their old value while a client port moves between zoo.cfg and the server line. Else no port would be open. */
 function portsOfOldLine(line: ServerLine | undefined, final: ServerLine | undefined): readonly string[] {
   return (['client', 'secureClient'] as const)
     .filter((part) => line?.[part]?.port !== final?.[part]?.port)

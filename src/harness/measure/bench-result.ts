@@ -1,3 +1,4 @@
+import type { Percentile } from '../../base/stats/percentiles.ts'
 import type { Calibration } from './calibration/plateau-search.ts'
 import type { Traffic } from '../load/generator-message.ts'
 import type { Breakdown } from '../../config/production/latency/breakdown.ts'
@@ -228,7 +229,7 @@ export interface HostUse {
 /** The operations of a metric: one kind, all reads, all writes, or all. */
 export type MetricSubject = OperationKind | 'read' | 'write' | 'all'
 
-type MetricFigure = 'p50' | 'p90' | 'p95' | 'p99' | 'p999' | 'mean' | 'max' | 'opsPerSecond' | 'errors' | 'time'
+type MetricFigure = Percentile | 'mean' | 'max' | 'opsPerSecond' | 'errors' | 'time'
 
 /** Its name is `subject.figure`. The subject is a kind of request, or a cost such as `heap`. */
 export interface Metric {

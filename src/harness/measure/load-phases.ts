@@ -1,4 +1,6 @@
 /** The phases of each kind of load, and their shares of the duration. */
+import { SAMPLES_ABOVE_MIN } from '../../base/stats/latency-histogram.ts'
+import { isPercentile, PERCENTILES } from '../../base/stats/percentiles.ts'
 import { levelOf, needsCalibration } from '../../config/profile/full-load.ts'
 import { calibrate, expectedCalibrationMs, hasLongSteps } from './calibration/calibrate.ts'
 import { findLightRate } from './core-search.ts'
@@ -12,7 +14,6 @@ import {
   type ReferenceRate,
 } from '../../config/profile/phase-name.ts'
 import type { Arrivals, OperationKind, RunPlan, PlannedLoad } from '../../config/profile/plan.ts'
-import { hasCostlySnapshots } from '../../config/profile/planned-cycle.ts'
 import type { BootPhase, Threshold } from './bench-result.ts'
 import { intervalMsOf, type OpenPoolLoad, type PoolPhase } from './generator-pool.ts'
 import { inTurn } from './pacing/turns.ts'
@@ -106,8 +107,7 @@ function subjectShare({ subject }: Threshold, phases: readonly BootPhase[]): num
 
 /** Enough samples for ten above the percentile. */
 export function samplesNeeded({ figure }: Pick<Threshold, 'figure'>): number {
-  const needed: Partial<Record<Threshold['figure'], number>> = { p50: 20, p90: 100, p95: 200, p99: 1_000, p999: 10_000 }
-  return needed[figure] ?? 1
+  return isPercentile(figure) ? Math.ceil((1_000 * SAMPLES_ABOVE_MIN) / (1_000 - PERCENTILES[figure].perMille)) : 1
 }
 
 /** @returns the capacity that this run used */
@@ -117,9 +117,7 @@ export async function runLoad(
   known: Pick<BootOptions, 'capacity' | 'knee' | 'pacing'>,
 ): Promise<number | null> {
   const { load, warmupMs, warmupLimitMs } = plan
-  // At a moderate rate, a JVM still compiles for minutes, and its compilers would compete with the snapshots for the cores.
-  const warmsAtRate = load.kind === 'open' && !(warmupLimitMs !== undefined && hasCostlySnapshots(plan))
-  const warmup = warmsAtRate ? load : ({ kind: 'closed', inFlight: levelOf(plan).inFlight } as const)
+  const warmup = load.kind === 'open' ? load : ({ kind: 'closed', inFlight: levelOf(plan).inFlight } as const)
   await run.warmUp({ name: WARMING, load: warmup, durationMs: warmupMs }, warmupLimitMs)
   if (load.kind !== 'sweep') return await inTurn(known.pacing?.turn, () => measurePhases(plan, run, known))
   const durationMs = plan.durationMs / load.values.length

@@ -1,4 +1,5 @@
 /** Metric names: `<operation | read | write | all>.<p50 … p999 | mean | max | opsPerSecond | errors>`, and those of the costs. */
+import { byPercentile, PERCENTILE_NAMES, PERCENTILES } from '../../base/stats/percentiles.ts'
 import { mean } from 'simple-statistics'
 import type { MetricKind } from '../../base/stats/thresholds.ts'
 import { didYouMean } from '../../base/kernel/did-you-mean.ts'
@@ -29,7 +30,7 @@ export { clientCostsOf, CYCLE_COSTS, measuredCost } from './costs/cost-metrics.t
 export type { CostName, CostResult, Metric, MetricUnit }
 
 const SUBJECTS: readonly MetricSubject[] = [...OPERATION_KINDS, 'read', 'write', 'all']
-const LATENCIES = ['p50', 'p90', 'p95', 'p99', 'p999', 'mean', 'max'] as const
+const LATENCIES = [...PERCENTILE_NAMES, 'mean', 'max'] as const
 const FIGURES = [...LATENCIES, 'opsPerSecond', 'errors', 'time'] as const
 const SCALED_WORDS = {
   extrapolated: 'extrapolated to the full state',
@@ -77,7 +78,7 @@ export function parseMetric(name: string, where: string): Metric {
     .trim()
     .toLowerCase()
     .replace(/p\((\d[\d.]*)\)/, 'p$1')
-    .replace('p99.9', 'p999')
+    .replace(/p\d+\.\d+/, (label) => PERCENTILE_NAMES.find((each) => PERCENTILES[each].label === label) ?? label)
     .split(/[\s._-]+/)
     .filter((word, _, all) => word !== 'latency' || all.length === 1)
     .map(
@@ -136,7 +137,7 @@ const FIGURE_WORDS: Readonly<Record<string, string>> = {
   opsPerSecond: 'throughput',
   inServer: 'latency',
   used: 'in use',
-  p999: 'p99.9',
+  ...byPercentile((name) => PERCENTILES[name].label),
   mean: 'mean latency',
   max: 'maximum latency',
 }

@@ -4,6 +4,7 @@ import { FileTooLarge, readInputFile } from '../../base/io/input-file.ts'
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import type { BenchResult } from './bench-result.ts'
 import { RESULT_FILE } from './run-record.ts'
+import { upgradeResult } from './upgrade-result.ts'
 
 /** The intervals of a run of several days have less. */
 const RESULT_BYTES_MAX = 400 * 2 ** 20
@@ -75,7 +76,7 @@ function parsed(text: string): BenchResult | null {
   try {
     const document = JSON.parse(text) as Partial<BenchResult> | null
     const isOurs = document?.command === 'bench' && document.schemaVersion === 1 && Array.isArray(document.boots)
-    return isOurs && WRITTEN_ALWAYS.every((key) => key in document) ? (document as BenchResult) : null
+    return isOurs && WRITTEN_ALWAYS.every((key) => key in document) ? upgradeResult(document as BenchResult) : null
   } catch {
     return null
   }

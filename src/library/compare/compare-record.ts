@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { makeFolders } from '../../base/io/make-folders.ts'
 import { writeOutputFile } from '../../base/io/output-file.ts'
 import { resultText } from '../../harness/measure/read-run.ts'
+import { upgradeResult } from '../../harness/measure/upgrade-result.ts'
 import { onDisk, RESULT_FILE } from '../../harness/measure/run-record.ts'
 import type { CompareResult, TrialRecord } from '../../tools/compare/compare-result.ts'
 
@@ -68,7 +69,7 @@ export function readComparison(path: string): CompareResult | null {
       (document?.command === 'compare' || document?.command === 'sweep') &&
       document.schemaVersion === 1 &&
       Array.isArray(document.comparisons)
-    return isOurs ? (document as CompareResult) : null
+    return isOurs ? upgradeResult(document as CompareResult) : null
   } catch {
     return null
   }

@@ -1,4 +1,5 @@
 /** A benchmark run: the answer, the evidence, how it was measured, and the results of all phases and operations. */
+import { PERCENTILE_NAMES, PERCENTILES, type Percentile } from '../../base/stats/percentiles.ts'
 import { runCommand } from './next-command.ts'
 import type { BenchResult, OperationResult, PhaseResult } from '../../harness/measure/bench-result.ts'
 import { grouped, milliseconds, rounded, seconds, wholeMilliseconds } from '../../base/text/numbers.ts'
@@ -42,16 +43,20 @@ interface Figure<T> {
   readonly keep?: number
 }
 
+/** A narrow terminal drops the columns with the lowest numbers first. */
+const KEPT: Readonly<Partial<Record<Percentile, number>>> = { p50: 7, p90: 2, p99: 6, p999: 4 }
+
+function percentileColumn(name: Percentile, ms: (us: number | null) => string, keep = 0): Figure<OperationResult> {
+  return { title: PERCENTILES[name].label, cell: (result) => ms(result.latencyUs[name]), keep }
+}
+
 /** @param ms formats a latency in microseconds */
 function operationColumns(ms: (us: number | null) => string): readonly Figure<OperationResult>[] {
   return [
     { title: 'count', cell: (result) => grouped(result.operations), keep: 3 },
     { title: 'ops/s', cell: (result) => rounded(result.opsPerSecond) },
     { title: 'errors', cell: (result) => grouped(errorCount(result)), keep: 8 },
-    { title: 'p50', cell: (result) => ms(result.latencyUs.p50), keep: 7 },
-    { title: 'p90', cell: (result) => ms(result.latencyUs.p90), keep: 2 },
-    { title: 'p99', cell: (result) => ms(result.latencyUs.p99), keep: 6 },
-    { title: 'p99.9', cell: (result) => ms(result.latencyUs.p999), keep: 4 },
+    ...(['p50', 'p90', 'p99', 'p999'] as const).map((name) => percentileColumn(name, ms, KEPT[name])),
     { title: 'max', cell: (result) => ms(result.latencyUs.max), keep: 5 },
   ]
 }
@@ -62,13 +67,9 @@ const WHOLE_COLUMNS = operationColumns(wholeMilliseconds)
 
 const PHASE_COLUMNS: readonly Figure<PhaseResult>[] = [
   { title: 'target/s', cell: ({ ratePerSecond }) => (ratePerSecond === null ? '-' : rounded(ratePerSecond)), keep: 3 },
-  ...COLUMNS.filter(({ title }) => ['ops/s', 'errors', 'p50'].includes(title)),
-  ...(['p90', 'p95'] as const).map((title) => ({
-    title,
-    cell: (row: PhaseResult) => milliseconds(row.latencyUs[title]),
-    keep: 0,
-  })),
-  ...COLUMNS.filter(({ title }) => ['p99', 'p99.9', 'max'].includes(title)),
+  ...COLUMNS.filter(({ title }) => ['ops/s', 'errors'].includes(title)),
+  ...PERCENTILE_NAMES.map((name) => percentileColumn(name, milliseconds, name === 'p90' ? 0 : KEPT[name])),
+  ...COLUMNS.filter(({ title }) => title === 'max'),
   { title: 'svc p50', cell: ({ serviceUs }) => milliseconds(serviceUs?.p50 ?? null), keep: 1 },
   { title: 'svc p99', cell: ({ serviceUs }) => milliseconds(serviceUs?.p99 ?? null), keep: 2 },
 ]

@@ -19,7 +19,7 @@ export function cycleParagraph(result: BenchResult): Document {
     return paragraph(`The p99 over a whole snapshot cycle is unknown: ${problem}.`)
   const between = cycle.betweenP99Us === null ? '' : `, and ${latencyText(cycle.betweenP99Us)} between snapshots`
   const tail = `The p99 is ${cycle.isEstimate ? 'an estimated ' : ''}${latencyText(value)} over a whole snapshot cycle${between}.`
-  return paragraph([tail, cycleText(cycle), sharedMachineText(plan)].join(' ').trim())
+  return paragraph([tail, cycleText(cycle), sharedMachineText(plan, [cycle])].join(' ').trim())
 }
 
 /** With the full stop before it. Empty unless snapshots at least double the p99. */
@@ -41,12 +41,10 @@ export function emptyEnsembleText({ state, remote }: Pick<RunPlan, 'state' | 're
     : ''
 }
 
-/** Empty for a single server, and for servers on their own machines. */
-export function sharedMachineText({
-  voters,
-  observers,
-  hosts,
-}: Pick<RunPlan, 'voters' | 'observers' | 'hosts'>): string {
+/** Empty for servers on their own machines, and for a single one with a free core. */
+export function sharedMachineText({ voters, observers, hosts }: RunPlan, cycles: readonly SnapshotCycle[]): string {
+  if (cycles.some(({ hasBusyCores }) => hasBusyCores === true))
+    return 'The load kept all cores of the test machine busy, so snapshots took longer and delayed requests more than on servers with a free core.'
   return voters + observers > 1 && hosts === undefined
     ? "The test servers share their cores and disk, so they suffer more from each other's snapshots than separate machines do."
     : ''

@@ -1,9 +1,8 @@
 /** The phases of a result as people see them. */
 import { meanInterval } from '../../base/stats/mean-interval.ts'
+import { byPercentile } from '../../base/stats/percentiles.ts'
 import type { BenchResult, LatencySummary, OperationResult } from '../../harness/measure/bench-result.ts'
 import { OPERATION_KINDS } from '../../config/profile/plan.ts'
-
-const AVERAGED = ['p50', 'p90', 'p95', 'p99', 'p999'] as const
 
 /**
  * Several runs have two values for a figure: that of all requests together in `phases`, and the mean over the runs in `headline`.
@@ -35,8 +34,7 @@ function averaged<T extends OperationResult>(all: T, runs: readonly OperationRes
 }
 
 function averagedLatency(all: LatencySummary, runs: readonly LatencySummary[]): LatencySummary {
-  const means = AVERAGED.map((name) => [name, meanOf(runs.flatMap((run) => run[name] ?? [])) ?? all[name]] as const)
-  return { ...all, ...Object.fromEntries(means) }
+  return { ...all, ...byPercentile((name) => meanOf(runs.flatMap((run) => run[name] ?? [])) ?? all[name]) }
 }
 
 /** As `headlineOf` takes it. */

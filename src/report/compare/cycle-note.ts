@@ -37,7 +37,7 @@ export function cycleNote({ arms, trials, comparisons }: CompareResult): Documen
       ? 'That is the time of the longest snapshot in production.'
       : '',
     measured.some(({ isEstimate }) => isEstimate) ? 'The p99 with snapshots is an estimate for a whole cycle.' : '',
-    sharedMachineText(first.plan),
+    sharedMachineText(first.plan, measured),
   ]
   return paragraph(sentences.filter((text) => text !== '').join(' '))
 }

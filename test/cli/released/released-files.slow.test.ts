@@ -2,8 +2,11 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
+import { milliseconds, rounded } from '../../../src/base/text/numbers.ts'
 import { checkPlanOf } from '../../../src/cli/runs/damaged-result.ts'
 import { readTrace } from '../../../src/harness/load/trace/trace-reader.ts'
+import type { BenchResult } from '../../../src/harness/measure/bench-result.ts'
+import type { CompareResult } from '../../../src/tools/compare/compare-result.ts'
 import { zktune } from '../zktune.ts'
 import { releasedText } from './released-file.ts'
 
@@ -17,15 +20,38 @@ function saved(name: string, text: string): string {
   return file
 }
 
-test.each(['a5a9529-bench', '2d1efc8-bench', 'a5a9529-compare', '2d1efc8-compare'])('%s is reported', async (name) => {
-  const text = releasedText(`${name}.json`)
+const RELEASES = 'a5a9529 2d1efc8 b6def575 7915622d 7130f050 0e755e2a 718d04d7 4ffe030f f2bd55a4 9af4017a c85dd196'.split(' ')
+
+/** @returns the report in a terminal, after a check of the other formats */
+async function reportOf(name: string, text: string): Promise<string> {
   const file = saved(name, text)
-  for (const form of [[], ['--markdown']])
-    expect(await zktune('report', file, ...form)).toMatchObject({
-      code: 0,
-      stdout: expect.stringContaining('standalone') as string,
-    })
-  if (name.endsWith('bench')) checkPlanOf(file, JSON.parse(text) as object)
+  const [plain, ...others] = await Promise.all([['--verbose'], ['--markdown'], ['--json']].map((form) => zktune('report', file, ...form)))
+  for (const each of [plain, ...others]) expect([each?.code, each?.stdout.match(/NaN|undefined/)]).toEqual([0, null])
+  expect(JSON.parse(others[1]?.stdout ?? '')).toMatchObject(JSON.parse(text) as object)
+  return plain?.stdout.replaceAll(folder, 'FOLDER') ?? ''
+}
+
+test.each(RELEASES)('the run that %s saved is reported with its values', async (release) => {
+  const text = releasedText(`${release}-bench.json`)
+  const report = await reportOf(`${release}-bench`, text)
+  for (const { opsPerSecond, latencyUs } of (JSON.parse(text) as BenchResult).phases)
+    expect(report).toMatch(new RegExp(`${rounded(opsPerSecond)} .* ${milliseconds(latencyUs.p50)}`))
+  await expect(report).toMatchFileSnapshot(`reports/${release}-bench.txt`)
+  checkPlanOf(release, JSON.parse(text) as object)
+})
+
+test.each(RELEASES)('the comparison that %s saved is reported with its values', async (release) => {
+  const text = releasedText(`${release}-compare.json`)
+  const report = await reportOf(`${release}-compare`, text)
+  const [throughput] = (JSON.parse(text) as CompareResult).comparisons[0]?.figures ?? []
+  expect(report).toMatch(new RegExp(`${rounded(throughput?.baseline ?? NaN)} ops/s +${rounded(throughput?.value ?? NaN)} ops/s`))
+  await expect(report).toMatchFileSnapshot(`reports/${release}-compare.txt`)
+})
+
+test('a percentile that a saved run lacks is unknown', async () => {
+  const text = releasedText('a5a9529-bench.json').replaceAll(/"p95": ?[\d.]+,/g, '')
+  expect(text).not.toMatch(/"p95": ?\d/)
+  expect(await reportOf('without-p95', text)).toContain('p95')
 })
 
 test('a damaged run is named with its field, and does not hide the others', async () => {

@@ -188,6 +188,8 @@ export interface SnapshotCycle {
   readonly snapshotMs: number
   /** Present if `snapshotMs` is the longest snapshot of production, and not that of the test servers. */
   readonly isOfProduction?: true
+  /** Present if the load alone left no core of the test machine free, which makes a snapshot take several times as long. */
+  readonly hasBusyCores?: true
   /** The part of the time in which a server writes a snapshot, from 0 to 1, if no two do so together. */
   readonly share: number
   /** Null with too few requests between snapshots. */

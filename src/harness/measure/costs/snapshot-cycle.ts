@@ -3,10 +3,12 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { mean } from 'simple-statistics'
 import { untilAborted } from '../../../base/io/until-aborted.ts'
 import type { LatencyHistogram } from '../../../base/stats/latency-histogram.ts'
+import { PERCENTILES } from '../../../base/stats/percentiles.ts'
 import type { RunPlan } from '../../../config/profile/plan.ts'
 import type { Ensemble, ServerControl } from '../../ensemble/ensemble.ts'
 import type { RecordedPhase } from '../../load/generator-message.ts'
 import { machineMs, machineOffsetMs } from '../../load/machine-clock.ts'
+import { CoreUse } from '../core-search.ts'
 import type { GeneratorPool, OpenPoolLoad } from '../generator-pool.ts'
 import { PhaseFigures } from '../phase-figures.ts'
 import { settledServers } from '../recovery.ts'
@@ -38,13 +40,15 @@ const BETWEEN_MS = 4_000
 const BETWEEN_TRIES = 3
 /** Two cycles up to this length take no longer than the forced snapshots of an estimate. */
 const WHOLE_CYCLE_MAX_MS = 10_000
+/** From this use of the cores on, a snapshot has to share its core with the load. */
+const BUSY_CORES_SHARE = 0.75
 const INTERVAL_MS = 100
 /** The load is flowing by then. */
 const LEAD_MS = 300
 /** The requests that a snapshot has delayed are answered within this time after its end. */
 const TAIL_MS = 700
 const INTERVAL_FACTORS = [2, 3, 4, 5, 7.5, 10, 15, 20]
-const PER_MILLE = { 'cycle.p50': 500, 'cycle.p99': 990, 'cycle.p999': 999 } as const
+const REPORTED = ['p50', 'p99', 'p999'] as const
 
 /** About how long `measureCycle` takes. */
 export function cycleMeasurementMs(plan: RunPlan): number {
@@ -55,12 +59,12 @@ export function cycleMeasurementMs(plan: RunPlan): number {
 export async function measureCycle(run: CycleRun): Promise<readonly CostResult[]> {
   const { plan, ensemble, control, load, signal } = run
   const { leader, followers } = await settledServers(ensemble, signal)
-  // The first snapshot of a JVM takes several times as long: it compiles its code, and takes the pages of its heap from the system.
-  if (ensemble.kind === 'apache' && ensemble.jvms?.areWarm !== true)
-    await untilAborted(Promise.all([leader, ...followers].map((server) => control.probe(server, 'snapshot'))), signal)
   const recording = new CycleRecording(run, leader)
   const countTransactions = await transactionsSince(control, leader)
+  const cores = new CoreUse()
   await recording.load(BETWEEN_MS)
+  // The cores of this machine say nothing about servers elsewhere.
+  recording.hasBusyCores = plan.hosts === undefined && cores.read() >= BUSY_CORES_SHARE
   const transactions = await countTransactions()
   if (transactions === null) return missing('the ensemble did not keep its leader')
   if (transactions === 0) return missing('the load has no writes, so the servers write no snapshot')
@@ -82,6 +86,7 @@ function missing(problem: string): readonly CostResult[] {
 
 class CycleRecording {
   readonly phases: RecordedPhase[] = []
+  hasBusyCores = false
   readonly #run: CycleRun
   readonly #leader: number
   readonly #forced: Snapshot[] = []
@@ -147,6 +152,7 @@ class CycleRecording {
       snapshotMs,
       share: Math.min(1, (servers * snapshotMs) / intervalMs),
       ...(isOfProduction && { isOfProduction }),
+      ...(this.hasBusyCores && { hasBusyCores: true as const }),
       betweenP99Us: latencies?.between.percentileUs(990) ?? null,
       withFewerSnapshots: INTERVAL_FACTORS.flatMap((intervalFactor) => {
         const p99Us = latencies?.ofCycle(intervalFactor * requests).nearestRankUs(990) ?? null
@@ -167,8 +173,10 @@ class CycleRecording {
   /** A percentile needs ten requests above it, which the weights of an estimate must not pretend. */
   #results(latencies: LatencyHistogram, cycle: SnapshotCycle): readonly CostResult[] {
     const recorded = latencyWhere(this.phases, () => true)
-    return (Object.keys(PER_MILLE) as (keyof typeof PER_MILLE)[]).map((name) => {
-      const value = recorded.percentileUs(PER_MILLE[name]) === null ? null : latencies.nearestRankUs(PER_MILLE[name])
+    return REPORTED.map((percentile) => {
+      const name = `cycle.${percentile}` as const
+      const { perMille } = PERCENTILES[percentile]
+      const value = recorded.percentileUs(perMille) === null ? null : latencies.nearestRankUs(perMille)
       return value === null
         ? missingCost(name, 'the load had too few requests')
         : { ...measuredCost(name, value, this.#run.load.ratePerSecond), cycle }

@@ -1,7 +1,8 @@
 /** Latency by percentile, and latency against load. */
 import { listed } from '../../../base/kernel/list-text.ts'
+import { PERCENTILE_NAMES, PERCENTILES } from '../../../base/stats/percentiles.ts'
 import { phaseWords } from '../../../config/profile/phase-name.ts'
-import type { BenchResult, LatencySummary, PhaseResult } from '../../../harness/measure/bench-result.ts'
+import type { BenchResult, PhaseResult } from '../../../harness/measure/bench-result.ts'
 import { grouped, milliseconds, rateText, rounded } from '../../../base/text/numbers.ts'
 import { hasMissedRate } from '../../../harness/measure/missed-rate.ts'
 import { leadingPhase } from '../latency-table.ts'
@@ -11,13 +12,7 @@ import { linearAxis, logAxis, stepAxis, tickText } from '../../document/axis.ts'
 import { plot, type Plot, type PlotLine } from '../../document/chart.ts'
 import { chart, type Chart } from '../../document/document.ts'
 
-const PERCENTILES = [
-  ['p50', 50],
-  ['p90', 90],
-  ['p95', 95],
-  ['p99', 99],
-  ['p999', 99.9],
-] as const satisfies readonly (readonly [keyof LatencySummary, number])[]
+const POINTS = PERCENTILE_NAMES.map((name) => [name, PERCENTILES[name].perMille / 10] as const)
 
 /** One colour for each step of the load. */
 const LOOKS = ['series-1', 'series-2', 'series-4', 'series-5', 'series-6', 'series-7', 'baseline', 'series-3']
@@ -29,15 +24,15 @@ export function percentileChart(result: BenchResult): Chart | null {
   const phases = result.phases.filter(({ latencyUs }) => latencyUs.p50 !== null)
   const headline = leadingPhase({ phases, headline: result.headline })
   if (headline === undefined) return null
-  const values = phases.flatMap(({ latencyUs }) => PERCENTILES.flatMap(([name]) => latencyUs[name] ?? []))
+  const values = phases.flatMap(({ latencyUs }) => POINTS.flatMap(([name]) => latencyUs[name] ?? []))
   const x = stepAxis(
-    PERCENTILES.map(([, percentile]) => percentile),
+    POINTS.map(([, percentile]) => percentile),
     (value) => `p${value}`,
   )
   const lines = phases.map((phase, index) => ({
     look: LOOKS[index % LOOKS.length] ?? 'series-1',
     name: phaseWords(phase.name),
-    points: PERCENTILES.flatMap(([name, percentile]) => {
+    points: POINTS.flatMap(([name, percentile]) => {
       const us = phase.latencyUs[name]
       return us === null
         ? []

@@ -14,49 +14,68 @@ const STALL_LEAST_MS = 2_000
 const MIDDLE_SHARE = 0.35
 /** The threads of a process that wakes log within this time. */
 const WAKING_MS = 1_000
+const BEARABLE_LIMIT_MS = 60_000
+/** The signals with which a server gives up another one. */
+const LINK_LOSS = /silent$|^majority|^leader-closed|^join/
 
 const secondsText = (ms: number): string => durationText(ms, 2)
 
 type StallFact = 'hasHurt' | 'longest' | 'limit' | 'ticks'
 
-/** Only a stall that is long enough for a timeout explains that timeout. */
+/** Finds the timeouts that some stalls explain, and the `syncLimit` that would have survived them. */
 function aftermathOf(
   evidence: EvidenceSet,
   stalls: readonly SignalEvent[],
 ): Required<Omit<RuleMatch<StallFact>, 'causes' | 'isOver'>> {
   const limitMs = evidence.limitMs('syncLimit')
   const longestMs = largest(stalls)?.amount ?? 0
-  const long = stalls.filter(({ amount }) => amount >= (limitMs === null ? STALL_LEAST_MS : SHARE_OF_LIMIT * limitMs))
-  const nearby = evidence.around(long, [...LINK_EFFECTS, 'join-timeout', 'election-unanswered'])
-  const loss = nearby.find(({ signal }) => /silent$|^majority|^leader-closed|^join/.test(signal))
-  const isLinkLost = loss !== undefined
-  const links = evidence.explain(nearby.filter(({ lastMs }) => isLinkLost && lastMs >= loss.firstMs))
-  // A client gives its server up after 2/3 of the session timeout.
-  const sessions = evidence
-    .around(isLinkLost ? long : stalls, SESSION_EFFECTS)
-    .filter(
-      ({ signal, amount, period }) =>
-        isLinkLost ||
-        (signal !== 'session-expired' ? longestMs >= STALL_LEAST_MS : period === undefined && longestMs >= amount / 3),
-    )
+  // Only a stall that is long enough for a timeout explains that timeout.
+  const leastMs = limitMs === null ? STALL_LEAST_MS : SHARE_OF_LIMIT * limitMs
+  const long = stalls.filter(({ amount }) => amount >= leastMs)
+  const { isLinkLost, links } = lostLinksAround(evidence, long)
+  const sessions = isLinkLost
+    ? evidence.around(long, SESSION_EFFECTS)
+    : evidence.around(stalls, SESSION_EFFECTS).filter((event) => canHurtSession(longestMs, event))
   const tickMs = evidence.setting('tickTime')
-  const isOver = limitMs !== null && tickMs !== null && (longestMs > limitMs || isLinkLost)
-  const ticks = isOver ? Math.ceil((2 * Math.max(longestMs, limitMs)) / tickMs) : 0
-  // A longer limit also delays the failover after a real crash.
-  const isBearable = isOver && ticks * tickMs <= 60_000
+  const hasBrokenLimit = limitMs !== null && tickMs !== null && (longestMs > limitMs || isLinkLost)
+  const raiseTo = hasBrokenLimit ? ticksToSurvive(Math.max(longestMs, limitMs), tickMs) : null
   return {
     effects: [...links, ...evidence.explain(sessions)],
-    raiseTo: isBearable ? ticks : null,
+    raiseTo,
     facts: {
-      hasHurt: isLinkLost || sessions.length > 0 || isOver,
+      hasHurt: isLinkLost || sessions.length > 0 || hasBrokenLimit,
       longest: stalls.length > 0 && secondsText(longestMs),
       limit: limitMs !== null && secondsText(limitMs),
-      ticks: isBearable && ticks,
+      ticks: raiseTo ?? false,
     },
   }
 }
 
-/** A pause in the middle of a sync makes the sync look slow. */
+/** The first loss of a connection between servers near these stalls, with the events that follow it. */
+function lostLinksAround(
+  evidence: EvidenceSet,
+  stalls: readonly SignalEvent[],
+): { readonly isLinkLost: boolean; readonly links: readonly SignalEvent[] } {
+  const nearby = evidence.around(stalls, [...LINK_EFFECTS, 'join-timeout', 'election-unanswered'])
+  const loss = nearby.find(({ signal }) => LINK_LOSS.test(signal))
+  const after = loss === undefined ? [] : nearby.filter(({ lastMs }) => lastMs >= loss.firstMs)
+  return { isLinkLost: loss !== undefined, links: evidence.explain(after) }
+}
+
+/** A client gives up its server after 2/3 of the session timeout, so a stall of the remaining third can end its session. */
+function canHurtSession(stallMs: number, { signal, amount: timeoutMs, period }: SignalEvent): boolean {
+  if (signal !== 'session-expired') return stallMs >= STALL_LEAST_MS
+  const isLogged = period === undefined
+  return isLogged && stallMs >= timeoutMs / 3
+}
+
+/** @returns twice the stall in ticks; null if that limit would delay the failover after a real crash too much */
+function ticksToSurvive(stallMs: number, tickMs: number): number | null {
+  const ticks = Math.ceil((2 * stallMs) / tickMs)
+  return ticks * tickMs <= BEARABLE_LIMIT_MS ? ticks : null
+}
+
+/** Whether a pause of the same server explains a slow sync: it ended at the same time, and lasted for most of the sync. */
 function isPaused(evidence: EvidenceSet, sync: SignalEvent): boolean {
   return evidence
     .open('gc-pause', 'outside-pause')
@@ -64,12 +83,12 @@ function isPaused(evidence: EvidenceSet, sync: SignalEvent): boolean {
       (pause) =>
         !evidence.isOfClient(pause) &&
         evidence.nameOf(pause) === evidence.nameOf(sync) &&
-        Math.abs(pause.atMs - sync.atMs) < 1_000 &&
+        Math.abs(pause.atMs - sync.atMs) < WAKING_MS &&
         pause.amount > 0.7 * sync.amount,
     )
 }
 
-/** Another thread has logged in the middle of the sync, or the monitor would have logged a pause. */
+/** Whether the process was running during a slow sync. Another thread has logged meanwhile, or its pause monitor would have. */
 function hasRunDuring(evidence: EvidenceSet, sync: SignalEvent): boolean {
   const name = evidence.nameOf(sync)
   if (evidence.all('pause-monitor').some((each) => evidence.nameOf(each) === name)) return true
@@ -85,7 +104,7 @@ function hasRunDuring(evidence: EvidenceSet, sync: SignalEvent): boolean {
   )
 }
 
-/** Timers run beside a slow disk. If one is far overdue at the end of a sync, the whole process has stood still. */
+/** Tells a frozen process from a slow disk. Timers keep running beside a slow disk, so one that is far overdue after a sync was frozen too. */
 export function frozenSync({ evidence, rule, open }: RuleInput): RuleMatch<'longest'> | null {
   const timeouts = evidence.all(...(rule.effects ?? [])).filter(({ atMs }) => atMs !== NO_TIME)
   const isOverdue = (sync: SignalEvent, { signal, source, firstMs, amount }: SignalEvent): boolean => {
@@ -133,7 +152,7 @@ export function pause({ evidence, open }: RuleInput): RuleMatch<StallFact | 'who
   return { ...aftermath, causes: [...open, ...same], facts: { ...facts, who: who(evidence, open) } }
 }
 
-/** The queue of such a server is no overload. */
+/** A server that has stopped working collects requests, so its long queue is an effect and not an overload. */
 export function standstill({ evidence, open }: RuleInput): RuleMatch<never> {
   return { causes: evidence.explain(open), effects: evidence.take('request-queue'), facts: {} }
 }
