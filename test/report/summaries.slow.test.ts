@@ -51,7 +51,7 @@ describe('a benchmark', () => {
         expect(claim === 'up to').toBe(end === 'plateau' && stepsAbove > 0 && Math.max(...rates) === opsPerSecond)
         const chart = calibrationChart(result)
         expect(JSON.stringify(chart)).toContain(`${value} ops/s`)
-        if (stepsAbove === 0) expect(chart?.finding).not.toContain('more open requests gave')
+        if (stepsAbove === 0) expect(chart?.finding).not.toContain('more requests in flight gave')
       }),
       { numRuns: 150 },
     )
@@ -131,13 +131,13 @@ describe('a recommendation', () => {
             const advice = adviceOn(row, recommendation)
             if (/^(no gain found|unconfirmed|no time)$/.test(advice)) expect(row.valueSource).toBe('test-servers')
             if (advice.startsWith('not measured')) expect(row.valueSource).toBe('not-measured')
-            if (advice !== 'made') continue
+            if (advice !== 'included') continue
             for (const { key, to } of row.candidate.changes)
               expect(lines.filter((line) => line.startsWith(`${key}=`))).toEqual(to === null ? [] : [`${key}=${to}`])
           }
           const [, after, before] = /throughput (\S+) instead of (\S+) ops\/s on the test servers/.exec(headline) ?? []
           const shown = json.outlook?.figures.find(({ metric }) => metric === 'all.opsPerSecond')
-          if (after !== undefined && headline.startsWith('Make')) {
+          if (after !== undefined && /^(Make|Set|Change|Remove) /.test(headline)) {
             expect([before, after]).toEqual([rounded(shown?.today ?? 0), rounded(shown?.promised ?? 0)])
             expect(shown?.sources).toEqual({ today: 'test-servers', recommended: 'test-servers' })
           }

@@ -123,6 +123,6 @@ export function disturbanceWarnings(disturbances: readonly Disturbance[] | undef
       [...kinds.values()].join(', and ') + (events.length > kinds.size ? ` (${events.length} events in all)` : '')
     if (kinds.has('resume')) return `${what}. No pair spans a break, but the machine may have changed its speed.`
     if (effect === 'repeated') return `${what}; the unfinished ${unit} was measured again.`
-    return `${what}, so the figures are disturbed. Fix: ${eventFix(first)}`
+    return `${what}, so the results are disturbed. Fix: ${eventFix(first)}`
   })
 }

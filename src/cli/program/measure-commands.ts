@@ -23,8 +23,8 @@ export function addMeasureCommands({ program, shell, onDone }: ProgramContext): 
     .command('compare')
     .summary('Measure which of several configurations is better.')
     .description(
-      'Measure which of several configurations is better. Every trial starts a fresh ensemble, and the order within ' +
-        'each pair is random.',
+      'Measure which of several configurations is better. They take turns under the same load, until their ' +
+        'difference stands out from the noise.',
     )
     .argument('<baseline>', 'zoo.cfg, profile, release (3.9.7, zoo.cfg@3.9.7), build (zoo.cfg@./build) or host:port')
     .argument('[other...]', 'configurations to compare with the baseline; none with --sweep')

@@ -80,7 +80,7 @@ const OTHER_FLAGS: Readonly<Record<string, Readonly<Record<string, string>>>> = 
     '--budget': `trials ${TIME_LIMIT}`,
     '--quick': QUICK,
     '--slo': 'threshold',
-    '--accept NAME, which adds an offer to the new files in --output': 'apply fix write in-place yes y',
+    '--accept NAME, which adds an optional change to the new files in --output': 'apply fix write in-place yes y',
     '--output': 'export out export-json export-html html',
   },
   report: EXPORT_FLAGS,

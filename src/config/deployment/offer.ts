@@ -74,7 +74,7 @@ export function checkAccepted(offers: readonly Offer[], names: readonly string[]
   if (unknown === undefined) return
   throw new ZktuneError('UsageConflict', {
     where: ACCEPT_FLAG,
-    what: `this result has no offer "${unknown}"`,
+    what: `this result has no optional change "${unknown}"`,
     mend: offers.length === 0 ? 'Remove the flag.' : `Use one of: ${offers.map(({ name }) => name).join(', ')}.`,
   })
 }

@@ -148,7 +148,8 @@ export function readStart(path: string, read = new UserFiles()): StartingServer 
   const [first, ...others] = servers
   if (first === undefined) throw new TypeError('a file has at least one server')
   const isOtherVersion = (files: DeployedServer): boolean => isFolder(path) && hasSameData(first.files, files)
-  const isOutsideEnsemble = ({ files }: NamedServer): boolean => !areFellowMembers(first.files, files) || isOtherVersion(files)
+  const isOutsideEnsemble = ({ files }: NamedServer): boolean =>
+    !areFellowMembers(first.files, files) || isOtherVersion(files)
   const [different] = others.filter(isOutsideEnsemble).flatMap(({ files }) => differentSettings(first.files, files))
   if (different !== undefined)
     throw severalServers(path, `its servers differ in ${different}, and are not one ensemble`, servers)

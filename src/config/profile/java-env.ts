@@ -39,7 +39,12 @@ export function withJavaEnv(plan: RunPlan, jvm: JvmOptions | null): RunPlan {
  * @param roomBytes the largest heap that fits the machine
  * @param planned `recorded`: the plan has the heap that production reported, which a heap in the files replaces
  */
-export function withUserHeap(plan: RunPlan, server: DeployedServer, roomBytes: number, planned: 'recorded' | 'chosen'): RunPlan {
+export function withUserHeap(
+  plan: RunPlan,
+  server: DeployedServer,
+  roomBytes: number,
+  planned: 'recorded' | 'chosen',
+): RunPlan {
   const { apache, state } = plan
   const { jvm = null } = server
   if (apache === null || jvm === null) return plan
@@ -78,7 +83,10 @@ export function withUnappliedOptions(plan: RunPlan, jvm: JvmOptions, settings: r
   const remark = {
     where: [...new Set(unapplied.map(({ file }) => file))].join(', '),
     what: `the run does not apply these JVM options: ${names.join(' ')}`,
-    mend: fixOf(plan, { heapBytes: hasOtherHeap && !isRequested ? heapMaxBytes : null, hasOptionsForSpeed: known.some(isOfSpeed) }),
+    mend: fixOf(plan, {
+      heapBytes: hasOtherHeap && !isRequested ? heapMaxBytes : null,
+      hasOptionsForSpeed: known.some(isOfSpeed),
+    }),
     isAboutJvm: true,
   } as const
   const ignored = isRequested ? names.map((key) => ({ key, reason: REASON })) : []

@@ -188,8 +188,7 @@ function withUserJvm(plan: RunPlan, inputs: PlanInputs, isRecordedHeap: boolean)
   const isRehearsal = inputs.hasOwnLoad === true && javaEnv
   const flagged = javaEnv ? withJavaEnv(plan, jvm) : plan
   const plannedHeap = isRecordedHeap && !javaEnv ? 'recorded' : 'chosen'
-  const sized =
-    config === null || isRehearsal ? flagged : withUserHeap(flagged, config, roomBytes, plannedHeap)
+  const sized = config === null || isRehearsal ? flagged : withUserHeap(flagged, config, roomBytes, plannedHeap)
   const file = config?.limits?.file ?? config?.file ?? plan.cpuLimit?.origin ?? null
   const ownCores = config !== null && cpuLimitOf(config) === null ? (config.host?.cores ?? null) : null
   return withUserCollector(sized, { file, jvm, roomBytes, ownCores }, javaAccepts)

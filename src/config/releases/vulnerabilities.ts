@@ -9,7 +9,7 @@ export const VULNERABILITIES: readonly KnownBug[] = [
     harm: 'security',
     title: 'A Kerberos principal without a host part can join the ensemble.',
     about:
-      'The server skips the check against its server list for such a principal. The stranger can then read and change all data.',
+      'The server skips the check against its server list for such a principal. That peer can then read and change all data.',
     since: ['3.4.14'],
     isFirstKnown: false,
     fixed: ['3.7.2', '3.8.3', '3.9.1'],
@@ -39,7 +39,7 @@ export const VULNERABILITIES: readonly KnownBug[] = [
     harm: 'security',
     title: 'A forged header passes the address check of the AdminServer.',
     about:
-      'The AdminServer believes X-Forwarded-For. With ip ACLs, a stranger can then take a snapshot or restore one.',
+      'The AdminServer believes X-Forwarded-For. With ip ACLs, any client can then take a snapshot or restore one.',
     since: ['3.9.0'],
     isFirstKnown: true,
     fixed: ['3.9.3'],

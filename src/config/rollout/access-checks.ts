@@ -26,7 +26,7 @@ const ZNODES = check(
   'znodes',
   'Check which znodes stay open, in the data of one server: zktune inspect --access znodes.',
 )
-const STRANGER = check('stranger', 'Check that a stranger is refused: zktune inspect --access stranger.')
+const STRANGER = check('stranger', 'Check that an unauthenticated client is refused: zktune inspect --access stranger.')
 const ONE_PORT = manual(
   null,
   'Stop here until you know from each client that it uses TLS. Apache does not show that on a port that also accepts plain clients. zktune can check it if TLS has a separate port.',

@@ -8,7 +8,16 @@ import { voterCount, type Members } from '../zoocfg/members.ts'
 import { isQuorumOf } from '../zoocfg/quorum-rule.ts'
 import type { ServerLine } from '../zoocfg/server-line.ts'
 import type { NoPlan } from './change-plan.ts'
-import { changedLines, idsOf, listOf, noPlan, serversText, withId, type Ensemble, type Sides } from './ensemble.ts'
+import {
+  changedLines,
+  idsOf,
+  listOf,
+  noPlan,
+  serversText,
+  withId,
+  type ConfiguredEnsemble,
+  type Sides,
+} from './ensemble.ts'
 import { hasSameAddress, isRefusedHost } from './member-change.ts'
 import { joinByReconfig, type MemberWork } from './member-stages.ts'
 import { isDispensable } from './stage-builder.ts'
@@ -23,7 +32,7 @@ export function quorumRefusal({ before, downIds = [] }: Sides): NoPlan | null {
 }
 
 /** @returns the ensemble afterwards, in which all members run */
-export function replaceDead(work: MemberWork, way: 'restarts' | 'reconfig'): Ensemble {
+export function replaceDead(work: MemberWork, way: 'restarts' | 'reconfig'): ConfiguredEnsemble {
   const { builder, before, after, downIds = [] } = work
   if (downIds.length === 0) return before
   const lines = before.members.servers.flatMap((line) => {

@@ -30,7 +30,7 @@ export interface Server {
   readonly mounts?: DeployedServer
 }
 
-export interface Ensemble {
+export interface ConfiguredEnsemble {
   /** By id. */
   readonly servers: readonly [Server, ...Server[]]
   /** Each line as the other servers have it. */
@@ -40,8 +40,8 @@ export interface Ensemble {
 }
 
 export interface Sides {
-  readonly before: Ensemble
-  readonly after: Ensemble
+  readonly before: ConfiguredEnsemble
+  readonly after: ConfiguredEnsemble
   /** The members of `before` that do not run. Absent: none. */
   readonly downIds?: readonly number[]
 }

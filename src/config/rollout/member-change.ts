@@ -4,7 +4,16 @@ import { isWildcard } from '../zoocfg/host-name.ts'
 import { voterCount } from '../zoocfg/members.ts'
 import type { ServerLine } from '../zoocfg/server-line.ts'
 import type { NoPlan } from './change-plan.ts'
-import { changedLines, clientPortOf, isOn, noPlan, withId, type Ensemble, type Server, type Sides } from './ensemble.ts'
+import {
+  changedLines,
+  clientPortOf,
+  isOn,
+  noPlan,
+  withId,
+  type ConfiguredEnsemble,
+  type Server,
+  type Sides,
+} from './ensemble.ts'
 import { admitsOnlyListedHosts } from './peer-security.ts'
 import { hasListBug, LIST_BUG } from './release-change.ts'
 import { hasSeveralAddresses } from './setting-sequences.ts'
@@ -81,7 +90,7 @@ function wayOf(sides: Sides): MemberChange | NoPlan {
     : { kind: 'restarts' }
 }
 
-function isDistributed({ members, servers }: Ensemble): boolean {
+function isDistributed({ members, servers }: ConfiguredEnsemble): boolean {
   return voterCount(members) > (isOn(servers[0], 'standaloneEnabled') ? 1 : 0)
 }
 

@@ -7,7 +7,7 @@ import { ServerView } from '../deployment/server-view.ts'
 import { isLoopback, isSameHost, isWildcard } from '../zoocfg/host-name.ts'
 import type { ServerLine } from '../zoocfg/server-line.ts'
 import type { OwnPlace } from './change-plan.ts'
-import { plainValue, textOf, withId, type Ensemble, type Server, type Sides } from './ensemble.ts'
+import { plainValue, textOf, withId, type ConfiguredEnsemble, type Server, type Sides } from './ensemble.ts'
 
 /** The setting with the address of each port. */
 export const ADDRESS_KEYS: Readonly<Record<string, string>> = {
@@ -31,7 +31,7 @@ export function isOwnAddress(address: string | null, lines: readonly ServerLine[
 }
 
 export function withOwnPlaces({ before, after }: Sides): Sides {
-  const placed = ({ servers: [first, ...rest], ...ensemble }: Ensemble): Ensemble => ({
+  const placed = ({ servers: [first, ...rest], ...ensemble }: ConfiguredEnsemble): ConfiguredEnsemble => ({
     ...ensemble,
     servers: [withDerivedValues(first), ...rest.map(withDerivedValues)],
   })

@@ -3,13 +3,13 @@
  * the others keep too, with their own values and volumes.
  */
 import type { DeployedServer } from '../deployment/deployment.ts'
-import { changedKeys, textOf, withId, type Ensemble, type Server, type Sides } from './ensemble.ts'
+import { changedKeys, textOf, withId, type ConfiguredEnsemble, type Server, type Sides } from './ensemble.ts'
 
 export function withOwnValues({ before, after }: Sides): Sides {
   return { before: completed(before, after), after: completed(after, before) }
 }
 
-function completed(side: Ensemble, other: Ensemble): Ensemble {
+function completed(side: ConfiguredEnsemble, other: ConfiguredEnsemble): ConfiguredEnsemble {
   const complete = (server: Server): Server => {
     const own = withId(other.servers, server.id)
     if (server.isStandIn !== true || own === undefined || own.isStandIn === true) return server
@@ -27,7 +27,7 @@ function completed(side: Ensemble, other: Ensemble): Ensemble {
 }
 
 /** The server whose files stand in, as the other side has it. */
-function counterpartOf(standIn: Server, side: Ensemble, other: Ensemble): Server | undefined {
+function counterpartOf(standIn: Server, side: ConfiguredEnsemble, other: ConfiguredEnsemble): Server | undefined {
   const owner = side.servers.find(({ source, isStandIn }) => source === standIn.source && isStandIn !== true)
   if (owner !== undefined) return withId(other.servers, owner.id)
   const distance = (server: Server): number => changedKeys(server, standIn).length

@@ -11,7 +11,7 @@ import type { ChangePlan, Hazard, NoPlan } from './change-plan.ts'
 import { firstClients } from './client-security.ts'
 import { quorumRefusal, replaceDead } from './dead-servers.ts'
 import { changedLines, isObserver, isOn, noPlan, plainValue, serversText, withId } from './ensemble.ts'
-import type { Ensemble, Server, Sides } from './ensemble.ts'
+import type { ConfiguredEnsemble, Server, Sides } from './ensemble.ts'
 import { hasSameAddress, memberChangeOf, type MemberChange } from './member-change.ts'
 import { changeMembers, type MemberWork } from './member-stages.ts'
 import { changeAllAtOnce, growFromOne } from './outage-stages.ts'
@@ -56,7 +56,10 @@ export function planChange(
 
 /** Applies changes that the files do not show to both sides: the old value before, and the new one after. */
 export function withValues({ before, after }: Sides, changes: readonly ValueChange[]): Sides {
-  const changed = ({ servers: [first, ...rest], ...ensemble }: Ensemble, end: 'from' | 'to'): Ensemble => {
+  const changed = (
+    { servers: [first, ...rest], ...ensemble }: ConfiguredEnsemble,
+    end: 'from' | 'to',
+  ): ConfiguredEnsemble => {
     const lines = changes.flatMap(({ key, [end]: value }) =>
       value !== null && key.startsWith('server.') ? [[key, { key, value, where: '' }] as const] : [],
     )
@@ -137,7 +140,8 @@ export function planSides(sides: Sides, { hasChecks = false } = {}): ChangePlan 
 function replaceInPlace(sides: Sides, builder: StageBuilder, round: SharedRound): void {
   const agreeing = { ...round, holds: { ...round.holds, ...oldValues(AGREED_KEYS) } }
   const serverWith: MemberWork['serverWith'] = (id, list) =>
-    (round.outage === null ? undefined : withId(sides.before.servers, id)) ?? serverIn(sides, agreeing, id, list, 'as-listed')
+    (round.outage === null ? undefined : withId(sides.before.servers, id)) ??
+    serverIn(sides, agreeing, id, list, 'as-listed')
   replaceDead({ ...sides, builder, serverWith }, 'restarts')
 }
 
@@ -232,7 +236,7 @@ function listHazards({ before, after }: Sides, change: MemberChange): readonly H
   return changedLines(before.members, after.members).map((key) => caution(key, text))
 }
 
-function securityRefusal({ servers }: Ensemble): NoPlan | null {
+function securityRefusal({ servers }: ConfiguredEnsemble): NoPlan | null {
   if (servers.length === 1) return null
   const hasGap = servers.some((server) => SASL_FLAGS.slice(saslLevel(server)).some((key) => isOn(server, key)))
   return hasGap

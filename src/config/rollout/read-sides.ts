@@ -7,7 +7,7 @@ import type { Members } from '../zoocfg/members.ts'
 import type { ServerLine } from '../zoocfg/server-line.ts'
 import type { NoPlan } from './change-plan.ts'
 import { changedLines, idsOf, noPlan, standInList, withId } from './ensemble.ts'
-import type { Ensemble, Server, Sides } from './ensemble.ts'
+import type { ConfiguredEnsemble, Server, Sides } from './ensemble.ts'
 import { serverValues } from './server-values.ts'
 
 type Views = readonly [ServerView, ...ServerView[]]
@@ -22,7 +22,7 @@ export function hasWholeList({ whyListUnknown, effectiveListLines, members }: Se
   return whyListUnknown === null && lines.length === members.servers.length
 }
 
-export function hasKnownList({ members }: Ensemble): boolean {
+export function hasKnownList({ members }: ConfiguredEnsemble): boolean {
   return members !== UNKNOWN_LIST
 }
 
@@ -62,7 +62,7 @@ export function readSides(
   }
   // A release that only one side states is no change.
   const hasReleases = releases !== undefined || [old, next].every(([{ files }]) => files.release !== undefined)
-  const ensembleOf = (side: Server['side'], views: Views, others: Views): Ensemble => {
+  const ensembleOf = (side: Server['side'], views: Views, others: Views): ConfiguredEnsemble => {
     const members = isKnown ? commonList(views) : UNKNOWN_LIST
     const serverOf = (id: number): Server => {
       const own = ownView(views, id, members)

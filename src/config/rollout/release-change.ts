@@ -6,7 +6,7 @@ import { KNOWN_BUGS } from '../releases/known-bugs.ts'
 import { releaseDifferences } from '../releases/release-diff.ts'
 import { openConditions } from '../releases/exposure.ts'
 import type { Hazard, NoPlan } from './change-plan.ts'
-import { isOn, noPlan, textOf, type Ensemble, type Sides } from './ensemble.ts'
+import { isOn, noPlan, textOf, type ConfiguredEnsemble, type Sides } from './ensemble.ts'
 import { fixedValues, type Sequence } from './sequence.ts'
 
 export const LIST_BUG = 'ZOOKEEPER-3829'
@@ -93,7 +93,7 @@ export function releaseHazards({ before, after }: Sides): readonly Hazard[] {
 }
 
 /** The bugs of elections and catch-ups, which each restart causes. */
-function restartBugs({ release, servers }: Ensemble): readonly Hazard[] {
+function restartBugs({ release, servers }: ConfiguredEnsemble): readonly Hazard[] {
   if (release === null || servers.length === 1) return []
   const setup = { servers: [new ServerView(servers[0].source, release)] }
   return KNOWN_BUGS.filter(

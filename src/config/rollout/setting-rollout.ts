@@ -11,7 +11,7 @@ import type { ServerView } from '../deployment/server-view.ts'
 import { ALL_KNOWN } from '../catalogue/knowledge.ts'
 import { isMemberKey, type Members } from '../zoocfg/members.ts'
 import type { ChangePlan } from './change-plan.ts'
-import { idsOf, plainValue, standInList, type Ensemble, type Server, type Value } from './ensemble.ts'
+import { idsOf, plainValue, standInList, type ConfiguredEnsemble, type Server, type Value } from './ensemble.ts'
 import { SASL_FLAGS } from './peer-security.ts'
 import { planSides, withValues } from './plan-change.ts'
 import { rolloutFor } from './short-steps.ts'
@@ -41,7 +41,7 @@ export function planValues(
   if (!changes.some(({ key }) => SASL_FLAGS.includes(key))) for (const key of SASL_FLAGS) values.delete(key)
   const usual = usualList(changes, other)
   const [old, next] = lists ?? [usual, usual]
-  const ensembleOf = (side: Server['side'], members: Members, counterpart: Members): Ensemble => {
+  const ensembleOf = (side: Server['side'], members: Members, counterpart: Members): ConfiguredEnsemble => {
     const source = { file: 'zoo.cfg', knowledge: ALL_KNOWN, text: new Secret('') }
     const serverOf = (id: number): Server => ({ id, side, source, values, members, written: { values, members } })
     const [first = counterpart.servers[0]?.id ?? 1, ...rest] = idsOf(members.servers)

@@ -3,7 +3,7 @@ import { defaultNumber } from '../catalogue/catalogue.ts'
 import { isWithin } from '../catalogue/release.ts'
 import { newAuthority, storesAction } from './certificates.ts'
 import { clientSasl, clientTls } from './client-security.ts'
-import { isObserver, isOn, textOf, type Ensemble, type Server } from './ensemble.ts'
+import { isObserver, isOn, textOf, type ConfiguredEnsemble, type Server } from './ensemble.ts'
 import { quorumSasl, quorumTls, tlsVersions } from './peer-security.ts'
 import { firstSnapshots } from './release-change.ts'
 import { fixedValues, manual, oldValues, type Holds, type Round, type Sequence, type Situation } from './sequence.ts'
@@ -44,7 +44,8 @@ function digest({ before, after }: Situation): Sequence | null {
 }
 
 function tick({ before, after, isMixed }: Situation): Sequence | null {
-  const tickOf = ({ servers }: Ensemble): number => Number(textOf(servers[0], 'tickTime') ?? defaultNumber('tickTime'))
+  const tickOf = ({ servers }: ConfiguredEnsemble): number =>
+    Number(textOf(servers[0], 'tickTime') ?? defaultNumber('tickTime'))
   const from = tickOf(before)
   const to = tickOf(after)
   if (!isMixed || ![from, to].every((ms) => Number.isSafeInteger(ms) && ms > 0)) return null
@@ -108,7 +109,7 @@ function observerMasters({ before, after, keys, isMixed }: Situation): Sequence 
   const onlyVoters = (side: 'old' | 'next'): Holds => ({
     [key]: (old, next) => (isObserver(next) ? undefined : { old, next }[side].values.get(key)),
   })
-  const isSet = ({ servers }: Ensemble): boolean => servers.some(({ values }) => values.has(key))
+  const isSet = ({ servers }: ConfiguredEnsemble): boolean => servers.some(({ values }) => values.has(key))
   const open = {
     title: 'Serve observers from the followers',
     holds: onlyVoters('next'),
@@ -124,7 +125,7 @@ function observerMasters({ before, after, keys, isMixed }: Situation): Sequence 
   }
 }
 
-export function hasSeveralAddresses({ members }: Ensemble): boolean {
+export function hasSeveralAddresses({ members }: ConfiguredEnsemble): boolean {
   return members.servers.some(({ endpoints }) => endpoints.length > 1)
 }
 

@@ -71,7 +71,7 @@ export interface OpenOptions extends RunOptions {
   readonly needsNewJvms?: boolean
 }
 
-export interface BenchOptions extends Pick<RunOptions, 'keep' | 'onServerExit' | 'onLeftBehind' | 'onHostLost'> {
+export interface RunBenchOptions extends Pick<RunOptions, 'keep' | 'onServerExit' | 'onLeftBehind' | 'onHostLost'> {
   /** The machines of a plan with hosts. */
   readonly hosts?: RunHosts
   /** With it, a disturbed run is repeated or gives a partial result. Absent: it rejects with `Disturbed`. */
@@ -129,7 +129,7 @@ export interface BenchOptions extends Pick<RunOptions, 'keep' | 'onServerExit' |
  *   errors of a missing engine, of the start of the ensemble
  *   and of the load generators
  */
-export async function runBench(planned: RunPlan, given: BenchOptions = {}): Promise<BenchResult> {
+export async function runBench(planned: RunPlan, given: RunBenchOptions = {}): Promise<BenchResult> {
   const plan = withFittedCpuLimit(planned, limitingMachine())
   const costs = [...new Set([...(given.costs ?? []), ...costsAmong(given.thresholds ?? [])])]
   const options = { ...given, costs }
@@ -183,7 +183,7 @@ interface EndedRun {
 /** @param save called when the servers have freed their disk space */
 async function measureRuns(
   plan: RunPlan,
-  options: BenchOptions,
+  options: RunBenchOptions,
   save: (repeat: number, run: EndedRun) => void,
 ): Promise<readonly MeasuredBoot[]> {
   const { disturbances, signal } = options
@@ -223,7 +223,7 @@ async function measureRun(
   plan: RunPlan,
   earlier: readonly MeasuredBoot[],
   watch: DisturbanceWatch,
-  options: BenchOptions,
+  options: RunBenchOptions,
 ): Promise<EndedRun> {
   const { disturbances } = options
   const repeat = earlier.length + 1
@@ -234,7 +234,7 @@ async function measureRun(
   const killed = new Set<number>()
   const lost = new LostServers(plan, options.losses ?? 0)
   const endings: DisturbingEvent[] = []
-  const onServerExit: BenchOptions['onServerExit'] = (id, code, killedBy, hasMemoryKill) => {
+  const onServerExit: RunBenchOptions['onServerExit'] = (id, code, killedBy, hasMemoryKill) => {
     // A signal to the process group ends the servers too.
     if (killed.has(id) || options.signal?.aborted === true || watch.found() !== null) return
     const event = watch.endingOf(id, { code, signal: killedBy, hasMemoryKill })
@@ -245,7 +245,7 @@ async function measureRun(
     if (goesOn) options.onServerExit?.(id, code, killedBy)
     else if (isKilled) watch.report(event)
   }
-  const onHostLost: BenchOptions['onHostLost'] = (host) => {
+  const onHostLost: RunBenchOptions['onHostLost'] = (host) => {
     if (lost.addHost(host)) options.onHostLost?.(host)
   }
   const signal = AbortSignal.any([options.signal ?? [], watch.signal, lost.signal].flat())
@@ -292,7 +292,7 @@ function atCalibratedLevel(plan: RunPlan, [first]: readonly MeasuredBoot[]): Run
 }
 
 /** @returns a function that writes a part of the saved run. It returns null after a failure, and reports only the first */
-function saverOf({ onUnsaved }: BenchOptions): <T>(write: () => T) => T | null {
+function saverOf({ onUnsaved }: RunBenchOptions): <T>(write: () => T) => T | null {
   let hasFailed = false
   return (write) => {
     try {
@@ -307,7 +307,11 @@ function saverOf({ onUnsaved }: BenchOptions): <T>(write: () => T) => T | null {
 }
 
 /** Each machine checks its part of the plan. */
-async function checkMachines(plan: RunPlan, faults: readonly PlannedFault[], { hosts }: BenchOptions): Promise<void> {
+async function checkMachines(
+  plan: RunPlan,
+  faults: readonly PlannedFault[],
+  { hosts }: RunBenchOptions,
+): Promise<void> {
   if (hosts !== undefined) return await hosts.check(plan)
   checkBeforeTrial(plan)
   await requireEngine(plan)
@@ -315,7 +319,7 @@ async function checkMachines(plan: RunPlan, faults: readonly PlannedFault[], { h
 }
 
 /** Measures the disks before any server uses them. */
-async function probe(plan: RunPlan, options: BenchOptions): Promise<DiskResult | null> {
+async function probe(plan: RunPlan, options: RunBenchOptions): Promise<DiskResult | null> {
   if (plan.remote !== null || options.probesDisks === false) return null
   report(options, { phase: 'measuring the disk', totalMs: null })
   if (options.hosts !== undefined) {
@@ -328,7 +332,7 @@ async function probe(plan: RunPlan, options: BenchOptions): Promise<DiskResult |
 async function boot(
   plan: RunPlan,
   repeat: number,
-  options: BenchOptions & Pick<RunOptions, 'hasRelays'>,
+  options: RunBenchOptions & Pick<RunOptions, 'hasRelays'>,
 ): Promise<Ensemble> {
   const { keep, hasRelays, onServerExit, onHostLost, onLeftBehind, signal, hosts } = options
   const opens = options.opens ?? hosts?.open.bind(hosts) ?? openEnsemble
@@ -383,7 +387,7 @@ function urlsOf({ workload: { shape, name } }: RunPlan, servers: readonly Runnin
 async function measureEnd(
   measured: MeasuredBoot,
   { plan, task, ensemble }: { readonly plan: RunPlan; readonly task: PoolTask; readonly ensemble: Ensemble },
-  options: BenchOptions & { readonly signal: AbortSignal },
+  options: RunBenchOptions & { readonly signal: AbortSignal },
   onKill: (id: number) => void,
 ): Promise<MeasuredBoot> {
   const { signal, costs: names = [], failover = false } = options
@@ -461,7 +465,7 @@ async function measure(
     readonly repeat: number
     readonly faultRun: FaultRun | null
   },
-  options: BenchOptions,
+  options: RunBenchOptions,
 ): Promise<MeasuredBoot> {
   const nth = nthText(plan, repeat)
   let current: { readonly name: string; readonly totalMs: number | null } | null = null
@@ -572,7 +576,7 @@ function nthText(plan: RunPlan, repeat: number): string {
 }
 
 function report(
-  options: BenchOptions,
+  options: RunBenchOptions,
   progress: Partial<BenchProgress> & Pick<BenchProgress, 'phase' | 'totalMs'>,
 ): void {
   options.onProgress?.({ operations: 0, errors: 0, opsPerSecond: null, p99Us: null, ...progress })

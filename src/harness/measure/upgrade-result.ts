@@ -9,7 +9,11 @@ export function upgradeResult<Saved extends object>(saved: Saved): Saved {
   for (const [name, value] of Object.entries(saved) as [string, unknown][]) {
     if (typeof value !== 'object' || value === null) continue
     const fields: Partial<Record<string, unknown>> = value
-    if (SUMMARIES.has(name) && 'count' in value) Object.assign(value, byPercentile((each) => fields[each] ?? null))
+    if (SUMMARIES.has(name) && 'count' in value)
+      Object.assign(
+        value,
+        byPercentile((each) => fields[each] ?? null),
+      )
     else if (typeof fields[0] !== 'number') upgradeResult(value)
   }
   return saved

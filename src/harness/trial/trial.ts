@@ -18,7 +18,7 @@ import { plannedDurability } from '../measure/environment.ts'
 import { faultCostsOf } from '../measure/costs/cost-metrics.ts'
 import { checkCosts } from '../measure/costs/planned-costs.ts'
 import { allMetrics, costsAmong, costsOf, type CostName } from '../measure/metric.ts'
-import { runBench, type BenchOptions } from '../measure/run-bench.ts'
+import { runBench, type RunBenchOptions } from '../measure/run-bench.ts'
 import { judge, type Threshold, type Verdict } from '../measure/threshold.ts'
 import { phaseWords } from '../../config/profile/phase-name.ts'
 import type { RunPlan } from '../../config/profile/plan.ts'
@@ -120,7 +120,7 @@ export interface TrialProgress {
 }
 
 export interface TrialOptions extends Pick<
-  BenchOptions,
+  RunBenchOptions,
   | 'keep'
   | 'results'
   | 'onUnsaved'
@@ -249,7 +249,7 @@ export function isUnreachableHost({ code, host }: ZktuneError): boolean {
 /** Records events of a running trial, and holds the signal that ends it early. */
 class TrialWatch {
   readonly startedAt = new Date().toISOString()
-  readonly benchOptions: BenchOptions
+  readonly benchOptions: RunBenchOptions
   folder: string | null = null
   isBooted = false
   /** Null while all servers run and can be reached. */

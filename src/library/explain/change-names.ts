@@ -11,7 +11,7 @@ import { sizeName, sizeOfferNames } from '../../tools/sizing/size-text.ts'
 const CHANGE = 'change of recommend'
 
 const OFFERS = {
-  recommended: 'All offers that the result recommends.',
+  recommended: 'All changes that the result recommends.',
   'search-result': 'The values that the wide search has found. The report lists their lines.',
   'smaller-heap': 'Lowers the heap to the calculated size. That frees memory, and leaves less headroom for growth.',
   'smaller-memory-limit':
@@ -90,7 +90,7 @@ function sizeOffers(): readonly Entry[] {
     const { plain, larger, same } = sizeOfferNames(key)
     return [
       [plain, `Sets ${sizeName(key)} to the calculated value.`],
-      [larger, `Raises ${sizeName(key)}. It needs your consent, because the calculation assumes a figure.`],
+      [larger, `Raises ${sizeName(key)}. It needs --accept, because the calculation rests on an assumption.`],
       [same, `Gives all servers the same value for ${sizeName(key)}, which lowers it for one of them.`],
     ]
   })

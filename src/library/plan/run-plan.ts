@@ -1,7 +1,7 @@
 import { expectedLoadMs } from '../../harness/measure/load-phases.ts'
 import type { ConnectedHosts } from '../../harness/hosts/connected-hosts.ts'
 import type { BenchResult } from '../../harness/measure/bench-result.ts'
-import type { BenchOptions } from '../../harness/measure/run-bench.ts'
+import type { RunBenchOptions } from '../../harness/measure/run-bench.ts'
 import type { RunPlan } from '../../config/profile/plan.ts'
 import { expectedWarmupMs } from '../../config/profile/steady-warmup.ts'
 import { statePreparationMs, stateStartMs } from '../../config/profile/state-time.ts'
@@ -34,7 +34,7 @@ export interface FinishedRun<Result> {
 
 type PlanRunFlags = Pick<BenchFlags, 'keep' | 'results'>
 
-export type PlanRunOptions = Pick<BenchOptions, 'thresholds' | 'costs' | 'capacity' | 'knee'>
+export type PlanRunOptions = Pick<RunBenchOptions, 'thresholds' | 'costs' | 'capacity' | 'knee'>
 
 /** Runs a plan and reports its progress and events. */
 export async function runPlan(

@@ -118,7 +118,8 @@ function checkConsent(recommendation: Recommendation, accepted: readonly string[
       !made.some(({ name }) => name === each || (each === SEARCH_OFFER && name.startsWith(each))),
   )) {
     const { needs = [] } = recommendation.proposals.find((each) => each.name === name) ?? {}
-    const why = needs.length > 0 ? `it also needs ${ACCEPT_FLAG} ${needs.join(',')}` : 'the result has no such offer'
+    const why =
+      needs.length > 0 ? `it also needs ${ACCEPT_FLAG} ${needs.join(',')}` : 'the result has no such optional change'
     progress.note(`Warning: ${ACCEPT_FLAG} ${name} has no effect, because ${why}.`)
   }
 }

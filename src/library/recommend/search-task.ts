@@ -298,7 +298,7 @@ export function withCandidates(task: RecommendTask, { flags, resumed }: Recommen
     return { ...task, candidates, budget: hasOwnBudget ? task.budget : { kind: 'trials', count } }
   throw new ZktuneError('UsageConflict', {
     where: ACCEPT_FLAG,
-    what: `"${unknown}" is no offer for these servers`,
+    what: `"${unknown}" is not a change that you can accept for these servers`,
     mend: names.length === 0 ? 'Remove the flag.' : `Use one of: ${[ALL_RECOMMENDED, ...new Set(names)].join(', ')}.`,
   })
 }

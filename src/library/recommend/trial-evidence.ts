@@ -81,9 +81,7 @@ export async function measureInTrials(inputs: TrialInputs, caller: Caller): Prom
       ? searchOnApache(flags, folder)
       : null
   if (onApache !== null)
-    caller.progress.note(
-      `These trials run on the built-in engine. For figures of your Apache ZooKeeper, run: ${onApache}`,
-    )
+    caller.progress.note(`These trials run on the built-in engine. To measure Apache ZooKeeper, run: ${onApache}`)
   for (const what of dropped) caller.progress.note(`Skipped: ${what}.`)
   const host = resumed?.host ?? {
     ...task.host,

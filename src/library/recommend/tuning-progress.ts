@@ -57,6 +57,7 @@ export class TuningProgress {
   /** The time of all trials before the closing steps; null until these begin. */
   #closingFromMs: number | null = null
   readonly #limitMs: number
+  readonly #startMs = performance.now()
   /** The number of trials in the budget; null for a budget of time. */
   #limit: number | null = null
   #tookMs = 0
@@ -168,12 +169,14 @@ export class TuningProgress {
     )
     // At first the shortest, because a trial with a warm-up takes ten times as long.
     const trialMs = this.#recentMs.length < RECENT_TRIALS ? Math.min(...this.#recentMs) : median([...this.#recentMs])
+    // The calibration and the warm-up use the budget too, although they are no trials.
+    const spentMs = Math.max(this.#tookMs, performance.now() - this.#startMs)
     // The time of the closing steps includes their trials.
     const expectedMs =
       this.#closingFromMs === null
         ? trials * trialMs + this.#closingMs()
         : Math.max(trials * trialMs, this.#closingMs() - (this.#tookMs - this.#closingFromMs))
-    const leftMs = Math.min(expectedMs, Math.max(trialMs, this.#limitMs - this.#tookMs))
+    const leftMs = Math.min(expectedMs, Math.max(trialMs, this.#limitMs - spentMs))
     return `, about ${estimateText(leftMs)} left`
   }
 

@@ -68,10 +68,12 @@ export function benchSummary(result: BenchResult, savedIn: string | null, style:
   const linesOf = (text: string): number => text.trimEnd().split('\n').length
   const costLines = costs === null && steps === null ? 0 : linesOf(terminalText([costs, steps], style, COLUMNS_MAX))
   const fits = (text: string): boolean => linesOf(text) <= LINES_MAX + costLines
-  // When the lines run out, the note on an empty ensemble goes first, then the bars, and then the last warnings.
+  const withAndWithoutNote = (bars: Document): readonly string[] =>
+    [emptyEnsembleText(result.plan), ''].map((note) => textWith(bars, causes.length, note))
+  // The bars go first when the lines run out, then the last warnings.
   const texts = [
-    textWith(calibrationChart(withMeansOfRuns(result), Infinity), causes.length, emptyEnsembleText(result.plan)),
-    ...BAR_COUNTS.map((count) => textWith(calibrationChart(withMeansOfRuns(result), count), causes.length)),
+    ...BAR_COUNTS.flatMap((count) => withAndWithoutNote(calibrationChart(withMeansOfRuns(result), count))),
+    ...withAndWithoutNote(null),
     ...causes.map((_, cut) => textWith(null, causes.length - cut)),
   ]
   // A harmful value explains the figures, so its warning stays.

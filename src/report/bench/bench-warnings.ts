@@ -101,7 +101,7 @@ function distortionsOf(result: BenchResult): readonly Distortion[] {
     },
     unsteady.length > 0 &&
       !hasFaults(plan) && {
-        brief: 'the figures were unstable',
+        brief: 'the results were unstable',
         what: `throughput or latency was unstable ${placesText(unsteady, phases)}`,
         fix: steadyFix(result),
       },

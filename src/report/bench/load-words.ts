@@ -26,7 +26,7 @@ export function placeOf(name: string): string {
 
 /** `at 1,000 ops/s`, `with 256 open requests`. A rate is always the offered one. */
 export function loadOf(name: string, result: BenchResult): string {
-  if (name === CAPACITY) return `with ${counted(throughputClaim(result).openRequests, 'open request')}`
+  if (name === CAPACITY) return `with ${counted(throughputClaim(result).openRequests, 'request')} in flight`
   const phase = result.phases.find((each) => each.name === name)
   if (!phase?.ratePerSecond || phaseNamed(name).kind === 'replay') return placeOf(name)
   return `at ${rateText(phase.ratePerSecond)}${hasMissedRate(phase) ? ' (missed)' : ''}`

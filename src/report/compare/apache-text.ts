@@ -16,14 +16,14 @@ export function apacheSentences(differences: readonly ArmDifference[]): readonly
 export function blindSentence(comparison: Pick<ArmComparison, 'differences' | 'unheeded'>): string | null {
   if (!isBlind(comparison)) return null
   const keys = listed(settingsOnlyApacheHas(comparison), 'and')
-  return `The built-in engine cannot show the effect of ${keys}, so its figures say nothing about that change`
+  return `The built-in engine cannot show the effect of ${keys}, so its results say nothing about that change`
 }
 
 /** For a difference beside others that the engine does show; null without one. */
 export function omissionSentence(comparison: Pick<ArmComparison, 'differences' | 'unheeded'>): string | null {
   const keys = settingsOnlyApacheHas(comparison)
   if (keys.length === 0 || isBlind(comparison)) return null
-  return `The figures lack the effect of ${listed(keys, 'and')}, which only Apache ZooKeeper has`
+  return `The results leave out the effect of ${listed(keys, 'and')}, which only Apache ZooKeeper has`
 }
 
 /** For the list of differences, with its full stop. Empty unless the built-in engine has measured. */

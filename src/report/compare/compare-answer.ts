@@ -86,7 +86,7 @@ export function answerOf(result: CompareResult, comparison: ArmComparison): stri
   if (isDecidedByErrors(result, comparison) || isBlind(comparison))
     return [...failures, ...gaps, ...calculated].join('. ')
   if (isUntested(comparison))
-    return [...failures, ...gaps, 'So the figures say nothing about this change', ...calculated].join('. ')
+    return [...failures, ...gaps, 'So the results say nothing about this change', ...calculated].join('. ')
   const own = comparison === leadingComparison(result) ? result.comparisons : [comparison]
   const equal = equalSentences(result.arms, own)
   const trade = hasFigures ? tradeOf(result, comparison) : speedSentence(result, comparison)
@@ -169,7 +169,7 @@ function speedSentence(result: CompareResult, comparison: ArmComparison, follows
   const name = armName(result.arms, arm)
   const measured = figures.filter(({ ratio }) => ratio !== null)
   const [first] = measured
-  if (first === undefined) return `Inconclusive: no pair has figures for ${name}`
+  if (first === undefined) return `Inconclusive: no pair has results for ${name}`
   const [largest, opposite] = largestEffects(comparison)
   if (largest !== undefined && opposite !== undefined)
     return `${name} ${speedOf(largest)} (${bothOf(largest)}), but ${speedOf(opposite)} (${bothOf(opposite)})`
@@ -223,7 +223,7 @@ export function verdictWord({ verdict }: ArmComparison): string {
 /** ` (worse in p50; better in p99)`; empty if all metrics have the verdict of the whole. */
 export function verdictReason(result: CompareResult, comparison: ArmComparison): string {
   const { verdict } = comparison
-  if (isDecidedByErrors(result, comparison)) return ' (by failed requests; the figures cover only the others)'
+  if (isDecidedByErrors(result, comparison)) return ' (by failed requests; the results cover only the others)'
   if (verdict === 'inconclusive' && isUntested(comparison)) return ' (the test servers lack the difference)'
   const stale = staleName(result, comparison)
   if (stale !== null) return ` (${stale} gives stale answers; the table has only the speed)`

@@ -12,7 +12,7 @@ export function failedTrialsSentence({ arms, trials }: CompareResult, { arm }: A
     const all = trials.filter((trial) => trial.arm === label)
     const failed = all.filter(({ kind }) => kind === 'failed')
     const [first] = failed
-    const verb = first?.why === 'too-short' ? 'had no figures' : 'failed'
+    const verb = first?.why === 'too-short' ? 'had no results' : 'failed'
     const cause = first?.what?.split(/; last output|\n/)[0] ?? ''
     return (
       first && { name: armName(arms, label), verb, cause, count: `${failed.length} of ${counted(all.length, 'trial')}` }

@@ -121,5 +121,5 @@ function openRequestsText(sides: readonly ComparedArm[]): string {
   const counts = sides.map(({ plan }) => openRequestsOf(plan))
   const least = Math.min(...counts)
   const most = Math.max(...counts)
-  return `${least === most ? '' : `${grouped(least)} to `}${counted(most, 'open request')}`
+  return `${least === most ? '' : `${grouped(least)} to `}${counted(most, 'request')} in flight`
 }

@@ -45,6 +45,6 @@ function choiceText(recommendation: MeasuredRecommendation, start: string, tried
   const { name, decision, objection = null } = proposalFor(row, recommendation) ?? {}
   if (decision === 'applied')
     return `The ensemble gets ${to} voters instead of ${start}, because ${gain === null ? `trials with ${start} fail` : `that gives ${changeText(gain.after / gain.before)}`}.`
-  if (decision === 'offered') return `${stays}: ${to} measured better, and are in the offer ${name}.`
+  if (decision === 'offered') return `${stays}: ${to} measured better, and are in the optional change ${name}.`
   return `${stays}, because ${objection ?? `the gain of ${to} is not confirmed`}.`
 }

@@ -1,4 +1,4 @@
-/** The words for a throughput at full load. It is a capacity only if more open requests gave no more. */
+/** The words for a throughput at full load. It is a capacity only if more requests in flight gave no more. */
 import { counted, rateText } from '../../base/text/numbers.ts'
 import { openRequestsOf } from '../../config/profile/full-load.ts'
 import type { TrialResults } from '../../tools/recommend/decision/evidence.ts'
@@ -19,7 +19,7 @@ export function isLowerBound({ calibrationEnd = 'plateau', isGeneratorFull, ...l
 
 /** `with 256 open requests` */
 export function openRequestsText({ plan }: FullLoad): string {
-  return `with ${counted(openRequestsOf(plan), 'open request')}`
+  return `with ${counted(openRequestsOf(plan), 'request')} in flight`
 }
 
 /** `36,100 ops/s`, or `at least 36,100 ops/s` */

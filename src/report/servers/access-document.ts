@@ -62,7 +62,7 @@ function clientsPart(answer: Answer<PlainClient>): Document {
 }
 
 function strangerPart(answer: Answer<TriedPort>): Document {
-  return part('Can a stranger get in?', answer, { good: 'Not on these ports.', bad: 'Yes.' }, (shown) =>
+  return part('Can an unauthenticated client connect?', answer, { good: 'Not on these ports.', bad: 'Yes.' }, (shown) =>
     table(
       ['port', 'TLS', 'without certificate and login'],
       shown.map(({ endpoint, hasTls, outcome }) => [endpoint, hasTls ? 'yes' : 'no', OUTCOMES[outcome]]),

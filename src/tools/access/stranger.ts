@@ -1,4 +1,4 @@
-/** Can a stranger get in? One read of the root on each client port, without certificate and login. */
+/** Can an unauthenticated client connect? One read of the root on each client port, without certificate and login. */
 import { readClientTls } from '../../base/io/client-tls.ts'
 import { errnoOf } from '../../base/io/system-error.ts'
 import { alertOf } from '../../base/io/tls-error.ts'

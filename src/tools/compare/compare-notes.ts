@@ -219,7 +219,7 @@ function driftNotes(
   const change = trendOf(points)
   if (change === null || Math.abs(change) < DRIFT_LEAST) return []
   const moved = `${change > 0 ? 'rose' : 'fell'} by ${percent(Math.abs(change), 'whole')}`
-  const text = `The machine drifted: ${metricWords(metric.name)} ${moved} for all configurations from the first pair to the last. This affects the absolute figures, but not the change within each pair.`
+  const text = `The machine drifted: ${metricWords(metric.name)} ${moved} for all configurations from the first pair to the last. This affects the absolute values, but not the change within each pair.`
   return [{ kind: 'drift', text }]
 }
 

@@ -1,5 +1,6 @@
 /** Calculates how often a large tree is written, and what a higher `snapCount` would save and cost. */
 import { GIB } from '../../base/kernel/units.ts'
+import { defaultNumber } from '../../config/catalogue/catalogue.ts'
 import { diskDemand, snapshotLimitsIn, writtenDataIn } from '../../config/sizing/demand.ts'
 import { fullLogTransactions } from '../../config/sizing/disk-use.ts'
 import { DISK_SHARE_FULL } from '../../config/sizing/disk.ts'
@@ -17,7 +18,7 @@ interface SnapshotPace extends Omit<ReturnType<typeof snapCountFor>, 'allowed'> 
 /** With snapshots this rare, a higher `snapCount` saves too little to mention. */
 const RARE_MS = 15 * 60_000
 
-/** @returns null for a small tree, and without a write rate. `chosen` is also null if snapshots are already rare */
+/** @returns null for a small tree, and without a write rate. `chosen` is also null if it is not worth a sentence */
 export function snapshotPaceOf(sizing: Sizing): SnapshotPace | null {
   const { production, recommended } = sizing
   const data = { ...writtenDataIn(production), snapshotBytes: diskDemand(production, recommended).snapshotBytes }
@@ -27,7 +28,9 @@ export function snapshotPaceOf(sizing: Sizing): SnapshotPace | null {
   const { today, chosen } = snapCountFor(data, limits, assumedLogSpeed(data.transactionBytes), (count) =>
     hasRoomFor(count, sizing),
   )
-  return { snapshotBytes: data.snapshotBytes, intervalMs, today, chosen: intervalMs < RARE_MS ? chosen : null }
+  // A value below the default has its own advice.
+  const isWorthMentioning = intervalMs < RARE_MS && limits.snapCount >= defaultNumber('snapCount')
+  return { snapshotBytes: data.snapshotBytes, intervalMs, today, chosen: isWorthMentioning ? chosen : null }
 }
 
 /** Whether the volumes hold the logs of this `snapCount`. */

@@ -41,8 +41,8 @@ test.each(PROFILES)('lint finds only what %s asks for, and the answer names it',
       file,
     ).toEqual([])
     const { screen } = await quick(file)
-    expect(screen, file).toMatch(/No change|1 change for \S+ is your choice/)
-    expect(screen, file).not.toMatch(/Recommended|Left to you|Upgrade to/)
+    expect(screen, file).toMatch(/No change|One change to \S+ is optional/)
+    expect(screen, file).not.toMatch(/Recommended|Also check|Upgrade to/)
     const first = readFileSync(join(output, 'RECOMMENDATION.md'), 'utf8')
     for (const warning of screen.match(/(?<=Warning: ).{30}/g) ?? []) expect(first).toContain(warning)
   }

@@ -45,8 +45,8 @@ test('names a log level that slows each request', async () => {
 })
 
 test.each([
-  ['forceSync=no', 'zoo.cfg, unchanged: 1 change needs your consent'],
-  ['', 'zoo.cfg, unchanged: you have accepted no offer'],
+  ['forceSync=no', 'zoo.cfg, unchanged: 1 change needs --accept'],
+  ['', 'zoo.cfg, unchanged: you have accepted no optional change'],
   ['preAllocSize=64M', 'zoo.cfg Next'],
 ])('says whether the file with "%s" has changed', async (line, words) => {
   expect((await quick([line])).screen).toContain(words)
@@ -71,5 +71,5 @@ test('prints no size without data, and the report does not point to itself', asy
 
 test('gives the harm of forceSync=no as the reason, and does not place an option of java.env in zoo.cfg', async () => {
   const { screen } = await quick([], [], { 'java.env': ['SERVER_JVMFLAGS=-Dzookeeper.forceSync=no'] })
-  expect(screen).toMatch(/Make 1 change \(1 needs your consent\).*A power failure can lose them/)
+  expect(screen).toMatch(/Remove forceSync \(1 needs --accept\).*A power failure can lose them/)
 })

@@ -158,7 +158,7 @@ test('a heap for test servers in the environment is not taken for that of produc
 
 test.each([
   ['--tree 10x1B --budget 5m', /--budget: this flag is for a measurement/],
-  ['--tree 10x1B --accept smaller-heap', /no offer "smaller-heap"/],
+  ['--tree 10x1B --accept smaller-heap', /no optional change "smaller-heap"/],
   ['- --tree 10x1B', /a diff needs a file/],
   ['--tree 10x1B --memory lots', /--memory/],
   ['zoo.cfg --tree 10x1B --servers 5', /--servers: .* has 3, not 5/],

@@ -24,9 +24,9 @@ test.each([1, 5])('counts %i server lines of a template, and asks about the purg
   const lines = ['initLimit=10', 'syncLimit=5', 'autopurge.purgeInterval=0', ...members(count, '{{ hosts[N] }}')]
   const page = await pageFor('zoo.cfg.j2', lines)
   expect(page).toContain(`| voters | ${count} |`)
-  expect(page).not.toMatch(/assumes 3|Left to you/)
+  expect(page).not.toMatch(/assumes 3|Also check/)
 })
 
 test('the headline counts the changes that the written file lacks', async () => {
-  expect(await pageFor('zoo.cfg', ['maxClientCnxn=300'])).toContain('Make 2 changes to zoo.cfg (1 needs your consent)')
+  expect(await pageFor('zoo.cfg', ['maxClientCnxn=300'])).toContain('Make 2 changes to zoo.cfg (1 needs --accept)')
 })

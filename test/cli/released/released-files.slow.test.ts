@@ -20,12 +20,15 @@ function saved(name: string, text: string): string {
   return file
 }
 
-const RELEASES = 'a5a9529 2d1efc8 b6def575 7915622d 7130f050 0e755e2a 718d04d7 4ffe030f f2bd55a4 9af4017a c85dd196'.split(' ')
+const RELEASES =
+  'a5a9529 2d1efc8 b6def575 7915622d 7130f050 0e755e2a 718d04d7 4ffe030f f2bd55a4 9af4017a c85dd196'.split(' ')
 
 /** @returns the report in a terminal, after a check of the other formats */
 async function reportOf(name: string, text: string): Promise<string> {
   const file = saved(name, text)
-  const [plain, ...others] = await Promise.all([['--verbose'], ['--markdown'], ['--json']].map((form) => zktune('report', file, ...form)))
+  const [plain, ...others] = await Promise.all(
+    [['--verbose'], ['--markdown'], ['--json']].map((form) => zktune('report', file, ...form)),
+  )
   for (const each of [plain, ...others]) expect([each?.code, each?.stdout.match(/NaN|undefined/)]).toEqual([0, null])
   expect(JSON.parse(others[1]?.stdout ?? '')).toMatchObject(JSON.parse(text) as object)
   return plain?.stdout.replaceAll(folder, 'FOLDER') ?? ''
@@ -44,7 +47,9 @@ test.each(RELEASES)('the comparison that %s saved is reported with its values', 
   const text = releasedText(`${release}-compare.json`)
   const report = await reportOf(`${release}-compare`, text)
   const [throughput] = (JSON.parse(text) as CompareResult).comparisons[0]?.figures ?? []
-  expect(report).toMatch(new RegExp(`${rounded(throughput?.baseline ?? NaN)} ops/s +${rounded(throughput?.value ?? NaN)} ops/s`))
+  expect(report).toMatch(
+    new RegExp(`${rounded(throughput?.baseline ?? NaN)} ops/s +${rounded(throughput?.value ?? NaN)} ops/s`),
+  )
   await expect(report).toMatchFileSnapshot(`reports/${release}-compare.txt`)
 })
 

@@ -49,5 +49,5 @@ test('only an accepted offer has changes and losses, and only an open one is sho
 })
 
 test('refuses a name that is no offer, and lists the offers', () => {
-  expect(() => checkAccepted(OFFERS, ['heap'])).toThrow(/no offer "heap".*smaller-heap, faster-failover/s)
+  expect(() => checkAccepted(OFFERS, ['heap'])).toThrow(/no optional change "heap".*smaller-heap, faster-failover/s)
 })

@@ -79,7 +79,7 @@ describe.runIf(has('private platforms'))('the plan from an open ensemble', () =>
     expect([early.code, early.stdout]).toEqual([1, expect.stringMatching(/zk1:2181 +no +read the root/)])
     await terminal.must('kill "$(cat left.pid)"')
     await operator.follow(2)
-    expect(operator.done).toContain('Check that a stranger is refused')
+    expect(operator.done).toContain('Check that an unauthenticated client is refused')
 
     const read = "print(len(zk.get_children('/stock')))"
     const trust = "use_ssl=True, ca='certs/servers-ca.pem'"
@@ -119,7 +119,7 @@ describe.runIf(has('private platforms'))('the plan from an open ensemble', () =>
     }
     const operator = new Operator({ ...site, byHand })
     await operator.follow(1)
-    expect(operator.done).toContain('Check that a stranger is refused')
+    expect(operator.done).toContain('Check that an unauthenticated client is refused')
 
     const read = "print(len(zk.get_children_async('/zookeeper').get(timeout=8)))"
     expect(

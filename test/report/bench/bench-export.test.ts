@@ -24,7 +24,7 @@ test('Markdown marks phases with weak figures', () => {
       resultWith([{ ...CAPACITY, steady: false, unsteadyBecause: 'it fell', clientLimited: 'busy' }, OPEN]),
     ),
   )
-  expect(text).toContain('- Throughput: **123,000 ops/s with 256 open requests**\n')
+  expect(text).toContain('- Throughput: **123,000 ops/s with 256 requests in flight**\n')
   expect(text).toContain('| full load | - | 123,000 | 0 | 0.213 | 0.812 | 0.902 | 12.4 | 123 | 1,230 |')
   expect(text).toContain('- full load: unstable: it fell; load generator overloaded: busy\n')
   expect(text.match(/^\| get \|/gm)).toHaveLength(2)

@@ -18,8 +18,8 @@ const summaryOf = (result: BenchResult): string => benchSummary(result, SAVED_IN
 describe('the summary of a bench', () => {
   test('begins with the answer, then the subject, throughput, latency and precision', () => {
     expect(summaryOf(RESULT)).toMatchInlineSnapshot(`
-      "small-cluster handles 123,000 ops/s with 256 open requests. At 86,400 ops/s, a
-      write takes 0.21 ms.
+      "small-cluster handles 123,000 ops/s with 256 requests in flight. At
+      86,400 ops/s, a write takes 0.21 ms.
       small-cluster: 3 servers · built-in engine · 90 % reads, 10 % writes of 1 MiB
 
       at 86,400 ops/s       p50      p99       max
@@ -65,7 +65,7 @@ describe('the summary of a bench', () => {
   test('shows confidence intervals', () => {
     const boots = [120_000, 124_000, 128_000].map((opsPerSecond) => bootOf([{ ...CAPACITY, opsPerSecond }]))
     const text = summaryOf(resultWith([CAPACITY], { boots }))
-    expect(text).toContain('124,000 ops/s (114,000–134,000) with 256 open requests')
+    expect(text).toContain('124,000 ops/s (114,000–134,000) with 256 requests in flight')
     expect(text).toContain('means of 3 runs, with 95 % confidence intervals')
   })
 

@@ -62,5 +62,5 @@ test('warns about the problem of a fault, but not about the errors that it cause
   expect(text).toContain('Warning: fault kill-leader@10s: not back')
   expect(text).toContain('never')
   expect(text).toContain('--fault kill-leader@10s')
-  expect(text).not.toContain('requests failed')
+  expect(text).not.toMatch(/Warning: [\d,]+ requests failed/)
 })

@@ -66,7 +66,7 @@ test('says "at least" if a step gave clearly more than the full load', () => {
 
 test('calls the throughput of a stated load no capacity', () => {
   const text = benchText(resultWith(PHASES), STYLE)
-  expect(text).toContain('handles 40,000 ops/s with 256 open requests')
+  expect(text).toContain('handles 40,000 ops/s with 256 requests in flight')
   expect(text).not.toContain('capacity')
 })
 

@@ -160,7 +160,7 @@ test('a change measured on the built-in engine says how its effect differs on Ap
 
 test('the page has changes, rejected changes, capacity and risks', () => {
   const page = filesOf(recommendationWith()).get('RECOMMENDATION.md') ?? ''
-  expect(page).toMatch(/^# Make 2 changes to start.cfg: throughput 9,000 instead of 6,000/)
+  expect(page).toMatch(/^# Change \w+ and [\w.]+ in start.cfg: throughput 9,000 instead of 6,000/)
   expect(page).toContain('Gain: throughput +50 % (95 % interval +30 % to +70 %)')
   expect(page).toContain('`maxBatchSize=900` (was 20)')
   expect(page).toContain('| snapCount=300000 | not measured: too few trials |')

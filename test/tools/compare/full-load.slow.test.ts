@@ -14,7 +14,7 @@ const behave = ({ profiles }: RunPlan) => ({ plateau: profiles.storage === 'dura
 test('both sides get the load that the later plateau needs, and a saved plan keeps it', async () => {
   const { calls, text, result } = await simulate(SIDES, { behave })
   expect(new Set(calls.slice(2).map(({ plan }) => openRequestsOf(plan)))).toEqual(new Set([4_096]))
-  expect(text).toContain('the capacity, measured with 4,096 open requests')
+  expect(text).toContain('the capacity, measured with 4,096 requests in flight')
   const again = await simulate(SIDES, { changes: { arms: result.arms } })
   expect(new Set(again.calls.map(({ plan }) => openRequestsOf(plan)))).toEqual(new Set([4_096]))
 })
@@ -35,7 +35,7 @@ test.each([
 
 test('a stated load is called no capacity', async () => {
   const { text } = await simulate(SIDES, { flags: { sessions: '4' }, behave })
-  expect(text).toContain('measured with 64 open requests')
+  expect(text).toContain('measured with 64 requests in flight')
   expect(text).not.toContain('capacity')
 })
 

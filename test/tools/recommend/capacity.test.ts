@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 
-import type { BenchOptions } from '../../../src/harness/measure/run-bench.ts'
+import type { RunBenchOptions } from '../../../src/harness/measure/run-bench.ts'
 import { parseThreshold } from '../../../src/harness/measure/threshold.ts'
 import type { RunPlan } from '../../../src/config/profile/plan.ts'
 import { inFlightValues, measureLosses, measureSaturation } from '../../../src/tools/recommend/trials/capacity.ts'
@@ -12,7 +12,7 @@ const PLAN = { ...planWith('tickTime=2000\n'), durationMs: 3_000, repeats: 4 }
 
 /** A fake bench that records its arguments. */
 function benchOf(answer: Parameters<typeof resultWith>[1], rates: readonly number[] = [9_000]) {
-  const asked: { readonly plan: RunPlan; readonly options: BenchOptions | undefined }[] = []
+  const asked: { readonly plan: RunPlan; readonly options: RunBenchOptions | undefined }[] = []
   const bench: Bench = (plan, options) => {
     asked.push({ plan, options })
     return Promise.resolve(

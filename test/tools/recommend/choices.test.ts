@@ -71,7 +71,7 @@ test('shows another size as an estimate without a latency, and marks an unconfir
   const { screen, choices } = await priced({ kind: 'cpu-shares', cores: 0.2 })
   expect(screen).toContain('survives 1 failure 6,000 ops/s 1.00 ms')
   expect(screen).toContain('survives 2 failures about -20 % --profile tls-client encrypts clients -20 %? 1.50 ms')
-  expect(screen).toContain('keeps strangers out -20 % 1.50 ms The latency is at 200 ops/s.')
+  expect(screen).toContain('keeps unauthenticated clients out -20 % 1.50 ms The latency is at 200 ops/s.')
   expect(markdownText(priceChart({ ...EXAMPLE, choices }))).toContain('-20 % (-30 % to -10 %)')
 })
 

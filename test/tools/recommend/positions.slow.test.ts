@@ -192,7 +192,7 @@ describe('snapCount', () => {
   test('goes into the files, with one figure in headline, table and predictions', async () => {
     const { screen, written, recommendation, on } = await adviceFor({ figures: BUSY, replayMs: 0.01 })
     expect(written).toEqual({ snapCount: 500_000 })
-    expect(screen).toMatch(/^Make 1 change to zoo.cfg.*: bytes written per day\s39\sinstead\sof\s116 GiB/)
+    expect(screen).toMatch(/^(Remove|Set) [^:]+ zoo.cfg.*: bytes written per day\s39\sinstead\sof\s116 GiB/)
     expect(screen).toMatch(/^bytes written per day +116 GiB +39 GiB/m)
     expect(screen).toMatch(/^restart time .* cost/m)
     expect(recommendation.predictions).toEqual(recommendation.outlook?.figures)
@@ -274,7 +274,7 @@ describe('a lower syncLimit', () => {
   test('is recommended after two weeks of short pauses, and waits for consent', async () => {
     const world = { figures: SHORT_SESSIONS, seconds: DAYS }
     const { screen, written, folder, recommendation } = await adviceFor(world)
-    expect(screen).toMatch(/, needs your consent[^]*in a hang +11\S* s +5\S* s[^]*Next: .*--accept recommended/)
+    expect(screen).toMatch(/, needs --accept[^]*in a hang +11\S* s +5\S* s[^]*Next: .*--accept recommended/)
     expect(written).toEqual({})
     expect(recommendation.predictions).toContainEqual(
       expect.objectContaining({ metric: 'wait.hang', promised: 11_000 }),

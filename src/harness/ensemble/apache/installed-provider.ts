@@ -28,5 +28,10 @@ export function missingProvider(plan: RunPlan): MissingProvider | null {
     findZooKeeper({ home: plan.apache?.zookeeperHome ?? null, environment: process.env }),
   )
   const missing = installation && missingClass([provider], installation)
-  return missing && { what: `the figures lack the cost of the metrics provider: ${missing.what}`, mend: missing.mend }
+  return (
+    missing && {
+      what: `the results leave out the overhead of the metrics provider: ${missing.what}`,
+      mend: missing.mend,
+    }
+  )
 }

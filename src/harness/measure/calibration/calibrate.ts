@@ -58,7 +58,7 @@ export async function calibrate(
     const durationMs = Math.min(STEP.maxMs, Math.max(isLong ? longMs : stepMsOf(plan), WAITS_PER_STEP * step.waitMs))
     usedMs += durationMs
     const probed = await run.probe({
-      name: `trying ${counted(limits.sessions * inFlight, 'open request')}`,
+      name: `trying ${counted(limits.sessions * inFlight, 'request')} in flight`,
       load: { kind: 'closed', inFlight },
       durationMs,
     })

@@ -33,7 +33,7 @@ export interface SearchLimits {
 /** The chosen load. */
 export interface Calibration extends LoadLevel {
   /**
-   * - `plateau`: more open requests gave no more throughput
+   * - `plateau`: more requests in flight gave no more throughput
    * - `load-generator`: a load generator was full, and no core was free for another
    * - `errors`: requests failed under more load
    * - `bound`: more open requests could have filled a heap, or expired sessions

@@ -42,7 +42,7 @@ export const RECOMMEND_FLAGS = [
   ),
   commandLineOnly(
     flag(
-      '--accept <offer>',
+      '--accept <change>',
       'put an offered change into the files, or all with "recommended"; repeatable',
       'repeatable',
     ),

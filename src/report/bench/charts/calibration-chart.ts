@@ -8,7 +8,7 @@ import { linearAxis } from '../../document/axis.ts'
 import { chart, right, table, type Chart } from '../../document/document.ts'
 
 export const CALIBRATION_ENDS: Readonly<Record<Calibration['end'], string>> = {
-  plateau: 'more open requests gave no clear gain',
+  plateau: 'more requests in flight gave no clear gain',
   'load-generator': 'the load generator was full',
   errors: 'requests failed under more load',
   bound: 'more could fill a heap or expire sessions',
@@ -35,10 +35,10 @@ export function calibrationChart(result: BenchResult, rowsMax = Infinity): Chart
     }
   })
   const end = Math.max(rowsMax, calibration.steps.findIndex(({ openRequests }) => openRequests === chosen) + 2)
-  const heads = { name: 'open requests', beside: `${full.write === null ? 'read' : 'write'} p50` }
+  const heads = { name: 'in flight', beside: `${full.write === null ? 'read' : 'write'} p50` }
   return chart({
-    finding: `Full load is ${counted(chosen, 'open request')}: ${whyChosen(calibration, chosen)}`,
-    how: 'Throughput by open requests. The other steps are short, so their figures are rough.',
+    finding: `Full load is ${counted(chosen, 'request')} in flight: ${whyChosen(calibration, chosen)}`,
+    how: 'Throughput by the number of requests in flight. The other steps are short, so their values are rough.',
     drawing: {
       kind: 'rows',
       name: 'calibration',

@@ -38,7 +38,7 @@ export function accessStep(question: AccessCheck, running: readonly StageServer[
       )
       const files = needsFiles ? ` --from ${stageFile(context, String(running[0]?.id))}` : ''
       return {
-        text: `Check that a stranger is refused${warning ? ` on the client ports. ${warning.slice(0, -1)}` : ''}`,
+        text: `Check that an unauthenticated client is refused${warning ? ` on the client ports. ${warning.slice(0, -1)}` : ''}`,
         command: `${inspect} ${fromFlags([running], plan, true)}${files}${adminFlag(running)}`,
       }
     }

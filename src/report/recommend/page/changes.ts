@@ -118,7 +118,7 @@ function measuredChange(
   const remedy = recommendation.remedies?.find(({ name }) => name === proposal.name)
   const onApache = lines.flatMap(({ key }) => apacheNote(key, recommendation.plan) ?? [])
   return titled(
-    `${capitalisedLabel(candidate)}${awaitingConsent(recommendation).includes(proposal) ? ' (needs your consent)' : ''}`,
+    `${capitalisedLabel(candidate)}${awaitingConsent(recommendation).includes(proposal) ? ' (needs --accept)' : ''}`,
     pairsChart(row, gain, gainSentence(gain, row, recommendation)),
     facts([
       ['Lines', [joined(lines.map(lineOf)), manual === undefined ? '' : `. Change them by hand: ${manual.why}.`]],

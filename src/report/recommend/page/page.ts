@@ -146,7 +146,7 @@ function rolloutSummary(recommendation: Recommendation, { rollout, changed, dest
     list(rollout.first),
     paragraph([rolloutLine(rollout), ...(stages.length === 0 ? [] : [usual]), ...limits].join(' ')),
     awaitingConsent(recommendation).length > 0
-      ? paragraph('The files and the checklist get the remaining changes after your consent.')
+      ? paragraph('The files and the checklist get the remaining changes once you accept them.')
       : null,
     commandAfter(stages.length === 0 ? 'Checklist:' : 'Commands and checks for both:', checklistIn(destination.folder)),
   ]
@@ -170,7 +170,7 @@ export function appendix(
     otherCandidates(recommendation),
     section('Other profiles', measured && priceChart(measured)),
     section(
-      'Further figures',
+      'Further results',
       hasCopy(recommendation) ? outlookTable({ ...shownOutlook(recommendation), sizes: [] }, 'others', measured) : null,
     ),
     troubleSection(recommendation),

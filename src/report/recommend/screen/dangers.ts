@@ -54,7 +54,7 @@ export function sharedLogText({ sharedLog, remedies = [] }: Pick<Recommendation,
 export function leftFindings({ lint = [] }: Known, hasFixes: boolean, further: Text = ''): Document {
   const left = lint.filter((each) => each.state === 'open' && !isDanger(each))
   return titled(
-    'Left to you',
+    'Also check',
     indented(2, list([...left.map((each) => findingText(each, hasFixes)), further !== '' && further], 2)),
   )
 }

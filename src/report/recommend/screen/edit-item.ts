@@ -69,7 +69,7 @@ function labelText(
 }
 
 function markOf({ decision, position }: DecidedProposal, isByHand: boolean): string {
-  if (decision === 'offered') return ', needs your consent'
+  if (decision === 'offered') return ', needs --accept'
   if (isByHand) return ', by hand'
   return position === 'recommended' ? '' : ', at your request'
 }

@@ -1,6 +1,8 @@
 /** The verdict of a recommendation. */
 import { listed } from '../../../base/kernel/list-text.ts'
 import { counted, insteadOf, latencyText } from '../../../base/text/numbers.ts'
+import { findKnob } from '../../../config/catalogue/catalogue.ts'
+import { ACCEPT_FLAG } from '../../../config/deployment/offer.ts'
 import { isJvmKey } from '../../../config/profile/jvm-options.ts'
 import { USED_CAPACITY } from '../../../harness/measure/metric.ts'
 import { isForSpeed, needsPairs } from '../../../tools/recommend/candidates/candidate.ts'
@@ -23,7 +25,7 @@ import {
   type Recommendation,
 } from '../../../tools/recommend/decision/recommendation.ts'
 import { isDeadLine, type ListedChange } from '../../../tools/recommend/facts/proposed-fix.ts'
-import { largestFirst } from '../../../tools/recommend/race/gain-rule.ts'
+import { isClear, largestFirst, looksBetter } from '../../../tools/recommend/race/gain-rule.ts'
 import { gainIn } from '../../../tools/recommend/race/row.ts'
 import { valueText } from '../../../tools/recommend/trials/metric-effect.ts'
 import { BUSY_SHARE } from '../../../tools/recommend/trials/survey.ts'
@@ -37,6 +39,8 @@ import { sourceSuffix } from '../source-labels.ts'
 import { isCapacity, USED_THROUGHPUT } from '../throughput-text.ts'
 import { dangerHeadlines, dangersOf } from './dangers.ts'
 import { newServersAnswer } from './new-servers-screen.ts'
+
+const NAMED_KEYS_MAX = 3
 
 /** A saved result of an earlier release has none of its own. */
 export function shownOutlook(recommendation: Recommendation): Outlook {
@@ -91,7 +95,7 @@ function adviceText(recommendation: Recommendation, hasDoubt: boolean, changed: 
   const name = (startFile && fileName(startFile)) ?? measured?.plan.profiles.cluster ?? (running && 'your servers')
   if (name === null) return ''
   const { changes } = shownOutlook(recommendation)
-  const count = `Make ${counted(changes.length - renamedCount(recommendation, changes) - furtherLines(recommendation, changes), 'change')}`
+  const count = changes.length - renamedCount(recommendation, changes) - furtherLines(recommendation, changes)
   const files = [...new Set(changed?.patched.map(({ source }) => fileName(source)))]
   const elsewhere = awaitingConsent(recommendation)
     .flatMap(({ findings }) => findings)
@@ -101,21 +105,22 @@ function adviceText(recommendation: Recommendation, hasDoubt: boolean, changed: 
     name.endsWith('.cfg') &&
     files.every((each) => each === name) &&
     changes.some(({ key }) => isJvmKey(key) || elsewhere.includes(key))
-  const make = (lacksFile ? count : `${count} to ${listed(files) || name}`) + consentText(recommendation, changes)
+  const make =
+    actionText(changes, count, lacksFile ? null : listed(files) || name) + consentText(recommendation, changes)
   const gain = headlineGain(recommendation)
   if (measured !== null && measured.race.startFailure !== null && changes.length > 0)
-    return `${count} to ${name}, which fails in the trials`
+    return `${actionText(changes, count, name)}, which fails in the trials`
   if (changes.length > 0 && gain !== undefined) return `${make}: ${gainClause(gain, recommendation)}`
   const ending = measured && endingOf(measured).kind
   if (ending === 'not-enough-time')
-    return `${changes.length === 0 ? '' : `${make}. `}Not enough time to confirm or exclude a gain`
+    return `${changes.length === 0 ? '' : `${make}. `}Not enough time to confirm or exclude a gain${unconfirmedText(recommendation)}`
   if (changes.length > 0) return make
   // The remedies for slow requests are the advice.
   if (slowAnswer(recommendation.latency) !== null) return ''
   const open = proposals.filter(({ decision, position }) => decision === 'offered' && position === 'your-choice').length
   const best = bestOffer(recommendation)
   if (open > 0)
-    return `${counted(open, 'change')} for ${name} ${open === 1 ? 'is' : 'are'} your choice${best === null ? '' : `. With ${best.label}: ${gainClause(best.gain, recommendation)}`}`
+    return `${hasDoubt ? '' : 'No change is required. '}${open === 1 ? 'One change' : `${open} changes`} to ${name} ${open === 1 ? 'is' : 'are'} optional${best === null ? '' : `. With ${best.label}: ${gainClause(best.gain, recommendation)}`}`
   if (measured !== null && measured.today === undefined && untriedText(measured) !== '') return ''
   if (measured === null || ending !== 'fine' || hasDoubt || !isProven(measured))
     return `No change to ${name} is recommended`
@@ -192,12 +197,35 @@ function newServersText(recommendation: MeasuredRecommendation): string {
     : answer
 }
 
+/** With the full stop before it. Empty unless the budget has ended pairs that point to a gain. */
+function unconfirmedText(recommendation: Recommendation): string {
+  const [first] = rowsOf(recommendation).flatMap(({ outcome, candidate, effects: [effect] }) =>
+    outcome === 'no-time' && effect !== undefined && isClear(effect) && looksBetter(effect)
+      ? { label: candidate.label, effect }
+      : [],
+  )
+  return first === undefined ? '' : `. So far, with ${first.label}: ${figuresText(first.effect)}`
+}
+
+/** Names a few settings of zoo.cfg, and counts any other changes. @param file null: the changes are in several places */
+function actionText(changes: Outlook['changes'], count: number, file: string | null): string {
+  const place = (word: string): string => (file === null ? '' : ` ${word} ${file}`)
+  const [first] = changes
+  const keys = changes.map(({ key }) => key)
+  if (first === undefined || keys.length > NAMED_KEYS_MAX || keys.some((key) => findKnob(key) === null))
+    return `Make ${counted(count, 'change')}${place('to')}`
+  if (changes.every(({ to }) => to === null)) return `Remove ${listed(keys)}${place('from')}`
+  // Any other value can be long, or a password.
+  const isNumber = keys.length === 1 && /^\d+$/.test(first.to ?? '') && findKnob(first.key)?.unit !== undefined
+  return isNumber ? `Set ${first.key}=${first.to}${place('in')}` : `Change ${listed(keys)}${place('in')}`
+}
+
 /** The written files lack these changes. */
 function consentText(recommendation: Recommendation, changes: Outlook['changes']): string {
   const asked = awaitingConsent(recommendation).flatMap(({ fixes }) => fixes)
   const waiting = changes.filter(({ key }) => asked.some((fix) => fix.key === key))
   const count = waiting.length - renamedCount(recommendation, waiting) - furtherLines(recommendation, waiting)
-  return count === 0 ? '' : ` (${count} ${count === 1 ? 'needs' : 'need'} your consent)`
+  return count === 0 ? '' : ` (${count} ${count === 1 ? 'needs' : 'need'} ${ACCEPT_FLAG})`
 }
 
 function fileName(path: string): string {

@@ -80,7 +80,7 @@ export function nextSteps(
     trouble.some(isAcute) ? doctor : null,
     needsRepair ? repairStep(recommendation, next) : null,
     step('Secure the servers:', choice?.source === 'target' ? next.accept(choice.name) : null),
-    step('Give your consent:', awaitingConsent(recommendation).length > 0 ? next.accept(ALL_RECOMMENDED) : null),
+    step('Accept them:', awaitingConsent(recommendation).length > 0 ? next.accept(ALL_RECOMMENDED) : null),
     step('Rehearse:', isMeasured(recommendation) ? rehearseCommand(recommendation, folder) : null),
     checklist === null
       ? null
@@ -123,11 +123,11 @@ function writtenFile(recommendation: Recommendation, { folder, config }: Destina
 
 function whyUnchanged(recommendation: Recommendation): string {
   const { length } = awaitingConsent(recommendation)
-  if (length > 0) return `${counted(length, 'change')} ${length === 1 ? 'needs' : 'need'} your consent`
+  if (length > 0) return `${counted(length, 'change')} ${length === 1 ? 'needs' : 'need'} --accept`
   if (isWithdrawn(recommendation)) return 'the rehearsal failed'
   if (listedChanges(recommendation).length > 0) return 'the changes are outside this file'
   return recommendation.proposals.some(({ decision, position }) => decision === 'offered' && position === 'your-choice')
-    ? 'you have accepted no offer'
+    ? 'you have accepted no optional change'
     : 'no change is recommended'
 }
 

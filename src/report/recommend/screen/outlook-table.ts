@@ -110,7 +110,7 @@ function isShown({ key, recommended, verdict, today }: OutlookSize): boolean {
 function sizeRow(size: OutlookSize): Row {
   const { key, today, recommended, isLowerBound, verdict, sources } = size
   const least = isLowerBound === true && today === null ? 'at least ' : ''
-  const unchanged = verdict === 'too-small' ? 'your choice' : 'same'
+  const unchanged = verdict === 'too-small' ? 'optional' : 'same'
   return {
     name: sizeName(key),
     today: sizeValue(key, today),

@@ -49,7 +49,7 @@ export function positionLists(
       ({ proposal }) => ownRowOf(proposal)?.outcome === 'gain',
     ),
     listOf(
-      ['Your choice, with ', code(`${ACCEPT_FLAG} NAME`)],
+      ['Optional, with ', code(`${ACCEPT_FLAG} NAME`)],
       offered('your-choice'),
       detail.choices,
       (proposal, isShort) => editItem(proposal, changed, { label: 'name', detail: isShort ? 'label' : choice }),

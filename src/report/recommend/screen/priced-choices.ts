@@ -87,7 +87,7 @@ export function priceChart(recommendation: MeasuredRecommendation): Document {
   return chart({
     finding: `The throughput of each choice, compared with ${baselineName(recommendation)}`,
     how: 'One row for each profile.',
-    note: `Each figure has its 95 % interval.${hasShares ? ' The figure for more servers is an estimate for servers with their own CPUs.' : ''}`,
+    note: `Each value has its 95 % interval.${hasShares ? ' The value for more servers is an estimate for servers with their own CPUs.' : ''}`,
     drawing: {
       kind: 'rows',
       name: 'choices',

@@ -20,9 +20,10 @@ import { code } from '../../document/text.ts'
 import type { RecommendedDeployment } from '../files/recommended-deployment.ts'
 
 const WRITES = ['write.p50', IN_SERVER.write, 'write.mean']
+const POSITIONS: Readonly<Record<string, string>> = { 'your-choice': 'optional', recommended: 'needs --accept' }
 const WITHOUT_GAIN: Readonly<Record<RaceRow['outcome'], string>> = {
-  gain: 'not made',
-  priced: 'not made',
+  gain: 'not included',
+  priced: 'not included',
   'no-gain': 'no gain found',
   loss: 'no gain found',
   unconfirmed: 'unconfirmed',
@@ -160,8 +161,8 @@ function otherText(row: RaceRow): string {
 export function adviceOn(row: RaceRow, recommendation: MeasuredRecommendation): string {
   const { candidate, outcome } = row
   const { decision, position = '' } = proposalFor(row, recommendation) ?? {}
-  if (decision === 'applied') return 'made'
-  if (decision === 'offered') return position.replaceAll('-', ' ')
+  if (decision === 'applied') return 'included'
+  if (decision === 'offered') return POSITIONS[position] ?? position.replaceAll('-', ' ')
   if (appliedRows(recommendation).includes(row)) return 'replaced'
   if (candidate.needsApache === true) return 'needs Apache'
   const isByHand = isChange(row) && candidate.changes.length === 0

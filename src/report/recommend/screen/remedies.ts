@@ -10,7 +10,11 @@ import { indented, list, titled, type Document } from '../../document/document.t
 import type { RecommendedDeployment } from '../files/recommended-deployment.ts'
 import { editItem } from './edit-item.ts'
 
-const STATES = { applied: 'among the changes below', offered: 'among the offers below', 'by-hand': 'by hand' } as const
+const STATES = {
+  applied: 'among the changes below',
+  offered: 'among the optional changes below',
+  'by-hand': 'by hand',
+} as const
 
 /**
  * All remedies, the largest saving first.

@@ -51,7 +51,7 @@ export function targetSections(recommendation: Recommendation, changed: Recommen
         [
           'Security: ',
           code(name),
-          `, ${counted(changes.length, 'setting')}, ${isMade ? 'at your request' : 'your choice'}`,
+          `, ${counted(changes.length, 'setting')}, ${isMade ? 'at your request' : 'optional'}`,
         ],
         indented(2, list(lines, HANG)),
       ),

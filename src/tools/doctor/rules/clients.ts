@@ -28,7 +28,7 @@ export const CLIENT_CAUSE_RULES: readonly Rule[] = [
     impact: 'errors',
     certainty: 'certain',
     title: 'The request counter of {who} ran out',
-    happened: ['The session ended after about two billion requests, and its open requests failed.'],
+    happened: ['The session ended after about two billion requests, and its requests in flight failed.'],
     cause: SIGNALS['xid-overflow'].meaning,
     fix: [
       'Let the application repeat the failed requests. No timeout and no setting of the servers helps.',

@@ -46,7 +46,11 @@ export function nearestChoices({ workload, voters }: RunPlan, syncMs: number): r
     hasWrites && syncMs >= SLOW_SYNC_MS && { concern: 'storage', profile: 'batched-sync', gives: 'fewer syncs' },
     hasWrites && isLarge && { concern: 'storage', profile: 'compressed-snapshots', gives: 'smaller snapshots' },
     { concern: 'security', profile: 'tls-client', gives: 'encrypts clients' },
-    { concern: 'security', profile: voters === 1 ? 'mtls-client' : 'mtls-everything', gives: 'keeps strangers out' },
+    {
+      concern: 'security',
+      profile: voters === 1 ? 'mtls-client' : 'mtls-everything',
+      gives: 'keeps unauthenticated clients out',
+    },
   ]
   return all.filter((choice) => choice !== false)
 }

@@ -86,7 +86,7 @@ export function reviewSnapCount(facts: EnsembleFacts): Review {
   const added = `about ${seconds(chosen.restartMs)} s`
   return {
     ...gain,
-    question: `May a restart take ${added} longer? That figure rests on an assumption. ${help}`.trim(),
+    question: `May a restart take ${added} longer? That time rests on an assumption. ${help}`.trim(),
   }
 }
 

@@ -4,7 +4,7 @@ import type { ScalabilityResult } from '../../../harness/measure/bench-result.ts
 import { isLatency } from '../../../harness/measure/metric.ts'
 import { isWrite } from '../../../config/profile/read-or-write.ts'
 import { runBench } from '../../../harness/measure/run-bench.ts'
-import type { BenchOptions } from '../../../harness/measure/run-bench.ts'
+import type { RunBenchOptions } from '../../../harness/measure/run-bench.ts'
 import type { Threshold } from '../../../harness/measure/threshold.ts'
 import type { RunPlan, Workload } from '../../../config/profile/plan.ts'
 import { saturationPoint } from '../../../base/stats/saturation.ts'
@@ -33,7 +33,7 @@ export interface CarriedLoad {
   readonly p99Ms: number | null
 }
 
-type CapacityOptions = Pick<BenchOptions, 'signal' | 'onProgress' | 'onLeftBehind' | 'hosts' | 'opens'>
+type CapacityOptions = Pick<RunBenchOptions, 'signal' | 'onProgress' | 'onLeftBehind' | 'hosts' | 'opens'>
 
 /** Duration in trial lengths; longer than a trial because it is split into several parts. */
 const LENGTHS_OF_TRIAL = 2

@@ -14,7 +14,7 @@ import {
   type RecoveryResult,
   type TreeSize,
 } from '../../../harness/measure/recovery.ts'
-import type { BenchOptions } from '../../../harness/measure/run-bench.ts'
+import type { RunBenchOptions } from '../../../harness/measure/run-bench.ts'
 import type { RunHosts } from '../../../harness/measure/run-hosts.ts'
 import type { Threshold } from '../../../harness/measure/threshold.ts'
 import { TIME_OVER } from '../facts/budget.ts'
@@ -75,8 +75,8 @@ export interface FinalMeasurementsOptions {
   readonly onLeftBehind: (error: Error) => void
   /** The machines of a plan with hosts. */
   readonly hosts?: RunHosts
-  /** See `BenchOptions`. The recovery is always measured with new processes. */
-  readonly opens?: NonNullable<BenchOptions['opens']>
+  /** See `RunBenchOptions`. The recovery is always measured with new processes. */
+  readonly opens?: NonNullable<RunBenchOptions['opens']>
 }
 
 /** Tests pass fakes. */

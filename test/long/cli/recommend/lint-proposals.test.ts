@@ -29,7 +29,7 @@ async function adviceFor(text: string, flags: string[] = ACCEPT, name = 'zoo.cfg
 test('corrects a misspelled key only with consent', async () => {
   const text = `${PLAIN}maxClientCnxn=200\n`
   const first = await adviceFor(text, [])
-  expect(first.screen).toMatch(/maxClientCnxns=200.*needs your consent.*Next: .*--accept recommended/)
+  expect(first.screen).toMatch(/maxClientCnxns=200.*needs --accept.*Next: .*--accept recommended/)
   expect(first.written).not.toContain('maxClientCnxns')
   const { written, left } = await adviceFor(text)
   expect([written.match(/^maxClient.*/gm), left]).toEqual([['maxClientCnxns=200'], []])
@@ -37,13 +37,13 @@ test('corrects a misspelled key only with consent', async () => {
 
 test('names the limit in force if the correction of a misspelled key would be a risk', async () => {
   const { screen } = await adviceFor(`${PLAIN}maxClientCnxn=0\n`, [])
-  expect(screen).toMatch(/Your choice.*Do you want maxClientCnxns=60/)
+  expect(screen).toMatch(/Optional.*Do you want maxClientCnxns=60/)
 })
 
 test('removes a long flush delay with consent, also without a measured gain', async () => {
   const text = `${PLAIN}flushDelay=400\nmaxWriteQueuePollTime=400\n`
   expect((await adviceFor(text, [])).screen).toMatch(
-    /Recommended.*remove flushDelay, remove maxWriteQueuePollTime, needs your consent/,
+    /Recommended.*remove flushDelay, remove maxWriteQueuePollTime, needs --accept/,
   )
   const { written, left } = await adviceFor(text)
   expect([written.match(/^flushDelay/m), left]).toEqual([null, []])
@@ -53,7 +53,7 @@ test('the headline names the file that changes', async () => {
   const unit = '[Service]\nExecStart=/opt/zk/bin/zkServer.sh start-foreground /etc/zk/zoo.cfg\n'
   const home = folderWith({ 'zk.service': unit, 'zoo.cfg': PLAIN })
   const { stdout } = await zktune('recommend', join(home, 'zk.service'), '--quick', '--output', join(home, 'advice'))
-  expect(stdout.replaceAll(/\s+/g, ' ')).toContain('Make 1 change to zoo.cfg')
+  expect(stdout.replaceAll(/\s+/g, ' ')).toMatch(/(Set|Remove|Change|Make 1 change) .*zoo.cfg/)
 })
 
 test('takes the purge interval of a misspelled line', async () => {
@@ -68,7 +68,7 @@ test.each([
 ])('asks before a purge that goes against %j', async (lines) => {
   const { written, screen } = await adviceFor(PLAIN + lines)
   expect(written).not.toMatch(/purgeInterval=[1-9]/)
-  expect(screen).toMatch(/Your choice.*Your files (also )?ask for autopurge/s)
+  expect(screen).toMatch(/Optional.*Your files (also )?ask for autopurge/s)
 })
 
 test('turns the purge on if the last of two lines keeps more snapshots', async () => {

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import type { LocalEnsemble } from '../../../../src/harness/ensemble/local-ensemble.ts'
 import { startEnsemble } from '../../../../src/harness/ensemble/start-ensemble.ts'
-import { runBench, type BenchOptions } from '../../../../src/harness/measure/run-bench.ts'
+import { runBench, type RunBenchOptions } from '../../../../src/harness/measure/run-bench.ts'
 import { WarmJvms } from '../../../../src/harness/trial/warm-jvms.ts'
 import type { PlanFlags } from '../../../../src/config/profile/run-flags.ts'
 import { smallPlan, WORKLOADS, znodesInHand } from '../../../integration/harness/measure/shipped-workloads.ts'
@@ -14,7 +14,7 @@ async function runs(
   workload: string,
   flags: PlanFlags,
   cluster: string | null,
-  options: BenchOptions = {},
+  options: RunBenchOptions = {},
 ): Promise<void> {
   const plan = smallPlan(workload, { closed: true, duration: '2s', warmup: '500ms', ...flags }, cluster)
   const { phases, boots, partial } = await runBench(plan, options)

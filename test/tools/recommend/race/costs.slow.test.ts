@@ -10,10 +10,10 @@ const OWN = 'maxBatchSize=20'
 const DEFAULT = 'maxBatchSize=1000'
 
 test.each([
-  ['ten times the p99', { tail: 0.1 }, {}, /p99 .* your choice .*The cost: p99 120 instead of 12/],
-  ['slower reads', { read: 0.4 }, {}, /read p50 .* your choice .*The cost: read p50 1.25/],
+  ['ten times the p99', { tail: 0.1 }, {}, /p99 .* optional .*The cost: p99 120 instead of 12/],
+  ['slower reads', { read: 0.4 }, {}, /read p50 .* optional .*The cost: read p50 1.25/],
   ['slower notifications', { notification: 0.2 }, { workload: 'config-fanout' }, /The cost: watch p50 5/],
-  ['stale reads', { stale: 0.4 }, {}, /stale reads your choice .*The cost: 40 % of \d+ reads after sync/],
+  ['stale reads', { stale: 0.4 }, {}, /stale reads optional .*The cost: 40 % of \d+ reads after sync/],
 ])('a gain with %s is not made, and names that cost', async (_, others, flags, words) => {
   const { made, screen } = await raced([OWN], { effects: { [DEFAULT]: [1.3, 1, others] }, noise: 0 }, flags)
   expect(made).toEqual([])
@@ -29,7 +29,7 @@ test('a read that takes 0.2 ms longer is no cost', async () => {
 test('a value that only multiplies the p99 is removed', async () => {
   const { made, screen } = await raced([OWN], { effects: { [OWN]: [1, 1, { tail: 0.1 }] }, noise: 0 })
   expect(made).toEqual(['remove maxBatchSize'])
-  expect(screen).toMatch(/^Make 1 change to zoo.cfg: p99 12.0 instead of 120 ms/)
+  expect(screen).toMatch(/^(Remove|Set) [^:]+ zoo.cfg: p99 12.0 instead of 120 ms/)
 })
 
 test('a tail that only varies vetoes nothing', async () => {
@@ -131,7 +131,7 @@ test('a CPU limit answers the question about the cores, and a higher one is offe
   const config = fileURLToPath(new URL('../../../../bench/deployments/bitnami/zookeeper.yaml', import.meta.url))
   const effects = { [NO_WORKERS]: [1.25], 'container.cores=0.5': [1.33] } as const
   const { screen } = await raced([], { effects, cause: 'cpu-limit', noise: 0 }, { ...APACHE, config })
-  expect(screen).toContain('no commit workers same +25 % recommended CPU limit of 0.5 cores same +33 % your choice')
+  expect(screen).toContain('no commit workers same +25 % needs --accept CPU limit of 0.5 cores same +33 % optional')
   const full = await raced([], { cause: 'cpu-limit', noise: 0 }, { ...APACHE, config })
   expect([screen, full.screen].map((text) => text.includes('can gain more on your nodes'))).toEqual([false, true])
 })

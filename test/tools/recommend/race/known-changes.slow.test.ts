@@ -137,7 +137,7 @@ describe('for the load of production', () => {
     async (rate, hasAskedKnobs, search, outcomes) => {
       const found = await staged([BATCHES, SMALLER], factors, { ...at(rate), hasAskedKnobs })
       expect(found).toMatchObject({ search, outcomes })
-      expect(screenText(found.recommendation)).toMatch(/ advice -+ .*snapshot size -\d\d % your choice/)
+      expect(screenText(found.recommendation)).toMatch(/ advice -+ .*snapshot size -\d\d % optional/)
     },
   )
 

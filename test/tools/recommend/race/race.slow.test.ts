@@ -22,8 +22,12 @@ describe('a value of the user', () => {
       noise: 0,
     })
     expect(made).toEqual(['remove flushDelay', 'remove maxWriteQueuePollTime'])
-    expect(screen).toMatch(/^Make 1 change to zoo.cfg: a write takes 3.00 ms instead of 15.0 ms on the test servers\./)
-    expect(screen).toMatch(/change write at 200\/s throughput advice -+ remove flushDelay=20 -80 % (same|unclear) made/)
+    expect(screen).toMatch(
+      /^Remove flushDelay from zoo.cfg: a write takes 3.00 ms instead of 15.0 ms on the test servers\./,
+    )
+    expect(screen).toMatch(
+      /change write at 200\/s throughput advice -+ remove flushDelay=20 -80 % (same|unclear) included/,
+    )
     expect(screen).toContain(
       'remove flushDelay, remove maxWriteQueuePollTime: Measured: write p50 3.00 instead of 15.0 ms at 200 ops/s (-80 %, 95 % interval',
     )
@@ -93,17 +97,17 @@ describe('a value of the user', () => {
   })
 
   test.each([
-    [5, 0.8, 'your choice'],
-    [1.15, 1, 'made'],
-    [5, 0.5, 'your choice'],
-    [1.6, 0.8, 'your choice'],
-    [0.8, 5, 'made'],
-    [0.5, 5, 'your choice'],
+    [5, 0.8, 'optional'],
+    [1.15, 1, 'included'],
+    [5, 0.5, 'optional'],
+    [1.6, 0.8, 'optional'],
+    [0.8, 5, 'included'],
+    [0.5, 5, 'optional'],
   ])('whose default has x%d at full and x%d at ordinary load is: %s', async (full, ordinary, advice) => {
     const { screen, made } = await raced(['maxBatchSize=20'], { effects: { 'maxBatchSize=1000': [full, ordinary] } })
     expect(screen).toMatch(new RegExp(`remove maxBatchSize=20 .{9,16} ${advice}`))
     expect([made.length, screen.includes('Is the gain worth that cost?')]).toEqual(
-      advice === 'made' ? [1, false] : [0, true],
+      advice === 'included' ? [1, false] : [0, true],
     )
   })
 
@@ -149,7 +153,7 @@ describe('a known change', () => {
   test('is made, or offered if its gain depends on the cores', async () => {
     const { made, offered, screen, json } = await raced([], KNOWN, APACHE)
     expect([made, offered]).toEqual([[FLUSHES], ['no-worker-pools']])
-    expect(screen).toContain('no commit workers same +60 % your choice maxBatchSize=5000 same +30 % made')
+    expect(screen).toContain('no commit workers same +60 % optional maxBatchSize=5000 same +30 % included')
     expect(screen).toMatch(/Measured on 2 shared cores: .* only one or two cores\?/)
     expect(json.alternatives).toMatchObject([
       { alternative: { kind: 'shared-cores' }, effect: { ratio: expect.closeTo(1.6) as unknown } },
@@ -178,7 +182,7 @@ describe('a known change', () => {
     const effects = ({ check }: TrialRequest, lines: readonly string[]): Effects =>
       lines.includes(FLUSHES) ? { [FLUSHES]: [1.3, check?.load === 'ordinary' ? (first.shift() ?? 1) : 1] } : {}
     expect((await raced([], { ...KNOWN, effects }, APACHE)).screen).toMatch(
-      /5000 unclear \+\d+ % your choice .* The cost: perhaps write p50/,
+      /5000 unclear \+\d+ % optional .* The cost: perhaps write p50/,
     )
   })
 
@@ -197,7 +201,7 @@ describe('a known change', () => {
       { ...APACHE, accept: ['no-worker-pools', 'commit-batches'] },
     )
     expect(made).toEqual([...WORKER_LINES, FLUSHES].sort())
-    expect(screen).toContain('Make 2 changes to zoo.cfg: throughput 20,800 instead of 10,000 ops/s')
+    expect(screen).toMatch(/^Change [^:]+ in zoo.cfg: throughput 20,800 instead of 10,000 ops\/s/)
   })
 
   test('gets no trial on the built-in engine, which says that first', async () => {
@@ -224,7 +228,7 @@ describe('a known change', () => {
       APACHE,
     )
     expect(made).toEqual([FLUSHES])
-    expect(screen).toMatch(/^Make 1 change to zoo.cfg: throughput 13,000 instead of 5,000/)
+    expect(screen).toMatch(/^(Remove|Set) [^:]+ zoo.cfg: throughput 13,000 instead of 5,000/)
   })
 
   test('has a report of at most 450 words above its appendix, with a dot for each pair', async () => {
@@ -284,7 +288,7 @@ describe('the confirmation', () => {
       noise: 0,
       effects: ({ number }) => ({ 'maxBatchSize=20': [0.2, number < 10 ? 0.02 : 0.7] }),
     })
-    expect(screen).toMatch(/^Make 1 change to zoo.cfg: throughput 10,000 instead of 2,000 ops\/s/)
+    expect(screen).toMatch(/^(Remove|Set) [^:]+ zoo.cfg: throughput 10,000 instead of 2,000 ops\/s/)
   })
 
   test('of large gains leaves trials for the other values', async () => {
@@ -304,7 +308,7 @@ describe('the confirmation', () => {
   })
 
   test('gives the figure of the row', async () => {
-    expect((await raced(['maxBatchSize=20'], lucky(1.25))).screen).toContain('same +25 % made')
+    expect((await raced(['maxBatchSize=20'], lucky(1.25))).screen).toContain('same +25 % included')
   })
 
   test('gives a likely gain more than ten pairs', async () => {
@@ -365,7 +369,7 @@ test.each([
 ])('the screen has a measured speed beside an untested %s', async (key, to, lead) => {
   const changed = { ...(await raced([], { noise: 0 })).recommendation, proposals: [ruled(key, to, 'a repair')] }
   expect(screenText({ ...changed, outlook: outlookOf(changed, null) })).toContain(
-    `${lead}, on the test servers: 10,000 ops/s with 256 open requests`,
+    `${lead}, on the test servers: 10,000 ops/s with 256 requests in flight`,
   )
 })
 

@@ -211,7 +211,7 @@ describe('the return from a low snapCount', () => {
     const others: Run['others'] = (has) => (has('snapCount') ? changed : costs(4_000, 0))
     const found = await measured(endless(), () => ({}), ['recommended'], { others })
     expect(found.edits).toEqual([])
-    expect(screenText(found).split('fewer-snapshots (your choice')[1]).toMatch(words)
+    expect(screenText(found).split('fewer-snapshots (optional')[1]).toMatch(words)
   })
 
   test('goes into the files at a small cost', async () => {
@@ -249,7 +249,7 @@ test('the screen and a saved result name the crashed trial of an edit', async ()
   const others: Run['others'] = (has) => (has('flushDelay') ? null : {})
   const found = await measured(slowInputs({ batchMs: 16 }, {}, DELAY), () => ({ logWait: 14 }), [], { others })
   for (const each of [found, restoredTrials(publishedTrials(found), [])])
-    expect(screenText(each)).toMatch(/no-flush-delay \(your choice.*a trial with it failed \(server 2 ended\)/)
+    expect(screenText(each)).toMatch(/no-flush-delay \(optional.*a trial with it failed \(server 2 ended\)/)
 })
 
 test('the screen names the crashed trial of a return to a default', async () => {
@@ -315,7 +315,7 @@ describe('the trials of remedies', () => {
   ])('need consent if they %s', async (_, readsMs, price) => {
     const found = await measured(slowInputs(SLOW_DISK), withReads(readsMs), ['recommended'])
     expect(found.edits).toEqual([])
-    expect(screenText(found).split('group-commit (your choice')[1]).toMatch(price)
+    expect(screenText(found).split('group-commit (optional')[1]).toMatch(price)
   })
 
   test('mark slower reads as the cost of an accepted edit', async () => {

@@ -1,0 +1,30 @@
+/** Runs the README's commands in their order, in a folder that has only the examples. Further flags make the trials short. */
+import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { expect, onTestFinished, test } from 'vitest'
+import { beginTutorial } from '../tutorial-steps.ts'
+
+const ROOT = fileURLToPath(new URL('../../..', import.meta.url))
+const SHORT = '--duration 300ms --warmup 0s'
+
+/** @returns null for the download, which needs the network */
+function shortened(command: string): string | null {
+  if (command.startsWith('zktune install')) return null
+  if (command.includes('--engine apache')) return `${command} --print-config`
+  if (command.includes('--quick')) return command
+  return `${command} ${SHORT}${command.startsWith('zktune compare') ? ' --pairs 1' : ''}`
+}
+
+test('the commands of the README run as they are written', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'readme-'))
+  onTestFinished(() => rmSync(folder, { recursive: true }))
+  cpSync(join(ROOT, 'examples'), join(folder, 'examples'), { recursive: true })
+  const commands = readFileSync(join(ROOT, 'README.md'), 'utf8').match(/(?<=npx )zktune .*/g) ?? []
+  expect(commands.map((command) => command.split(' ')[1])).toEqual(
+    expect.arrayContaining(['bench', 'compare', 'recommend']),
+  )
+  const { run } = await beginTutorial()
+  for (const command of commands.flatMap((each) => shortened(each) ?? [])) await run(`cd '${folder}'\n${command}`)
+}, 180_000)
