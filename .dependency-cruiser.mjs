@@ -1,7 +1,10 @@
+/** The folders that read the user's files and flags, judge them, and plan a run from them. */
+const OF_THE_USER = ['config', 'advice', 'plan', 'files']
+
 /**
  * The import map of src/, on two levels. Folders and their subfolders are listed lowest first. A subfolder may import
  * `base/kernel`, `base/text` and the entries of its list. An entry is a whole lower folder, or a subfolder that stands
- * earlier in the map. A new entry is a reviewed change to this file.
+ * earlier in the map. A folder with a single list has no order among its subfolders. A new entry is a reviewed change to this file.
  */
 export const mayImport = {
   base: {
@@ -22,39 +25,34 @@ export const mayImport = {
     zoocfg: ['config/catalogue'],
     formats: ['config/catalogue', 'config/zoocfg'],
     deployment: ['config/catalogue', 'config/zoocfg', 'config/formats'],
+  },
+  advice: {
     sizing: ['config/catalogue', 'config/production'],
     releases: ['config/catalogue', 'config/zoocfg', 'config/deployment'],
-    rollout: ['config/catalogue', 'config/zoocfg', 'config/formats', 'config/deployment', 'config/releases'],
+    rollout: ['config/catalogue', 'config/zoocfg', 'config/formats', 'config/deployment', 'advice/releases'],
     lint: [
-      'config/rollout',
-      'config/releases',
+      'advice/rollout',
+      'advice/releases',
       'config/catalogue',
       'config/zoocfg',
       'config/formats',
       'config/deployment',
-      'config/sizing',
+      'advice/sizing',
       'config/production',
     ],
     explain: [
-      'config/rollout',
-      'config/releases',
+      'advice/rollout',
+      'advice/releases',
       'config/catalogue',
       'config/signals',
       'config/zoocfg',
       'config/deployment',
-      'config/lint',
+      'advice/lint',
       'config/production',
     ],
-    profile: [
-      'config/catalogue',
-      'config/zoocfg',
-      'config/deployment',
-      'config/sizing',
-      'config/lint',
-      'config/production',
-    ],
-    files: ['base/io', 'config'],
   },
+  plan: ['config/catalogue', 'config/zoocfg', 'config/deployment', 'advice/sizing', 'advice/lint', 'config/production'],
+  files: ['base/io', 'config', 'advice', 'plan'],
   engine: {
     paxos: [],
     tree: ['protocol/wire'],
@@ -64,31 +62,31 @@ export const mayImport = {
   },
   harness: {
     snapshot: ['base/io', 'protocol/wire', 'engine/tree', 'engine/storage', 'config/production'],
-    state: ['protocol/wire', 'config/profile', 'harness/snapshot'],
+    state: ['protocol/wire', 'plan', 'harness/snapshot'],
     ensemble: [
       'base/io',
       'protocol',
       'config/catalogue',
       'config/signals',
       'config/zoocfg',
-      'config/sizing',
-      'config/profile',
+      'advice/sizing',
+      'plan',
       'engine/process',
       'config/production',
       'harness/snapshot',
       'harness/state',
     ],
     kubernetes: ['base/io', 'protocol/client', 'config/zoocfg', 'config/formats', 'harness/ensemble'],
-    fault: ['base/io', 'config/profile', 'harness/ensemble'],
-    load: ['base', 'protocol', 'config/catalogue', 'config/profile', 'config/production', 'harness/state'],
+    fault: ['base/io', 'plan', 'harness/ensemble'],
+    load: ['base', 'protocol', 'config/catalogue', 'plan', 'config/production', 'harness/state'],
     measure: [
       'base',
       'protocol/client',
       'config/catalogue',
       'config/production',
       'config/zoocfg',
-      'config/sizing',
-      'config/profile',
+      'advice/sizing',
+      'plan',
       'engine/process',
       'harness/ensemble',
       'harness/fault',
@@ -98,8 +96,8 @@ export const mayImport = {
     trial: [
       'base',
       'config/catalogue',
-      'config/sizing',
-      'config/profile',
+      'advice/sizing',
+      'plan',
       'harness/ensemble',
       'harness/measure',
       'config/production',
@@ -108,7 +106,7 @@ export const mayImport = {
       'base',
       'protocol/sasl',
       'config/zoocfg',
-      'config/profile',
+      'plan',
       'harness/ensemble',
       'harness/fault',
       'harness/load',
@@ -117,13 +115,13 @@ export const mayImport = {
     ],
   },
   tools: {
-    experiment: ['base/stats', 'config', 'harness/measure', 'harness/trial'],
-    compare: ['base/stats', 'config', 'harness/measure', 'harness/trial', 'tools/experiment'],
-    sizing: ['config'],
+    experiment: ['base/stats', ...OF_THE_USER, 'harness/measure', 'harness/trial'],
+    compare: ['base/stats', ...OF_THE_USER, 'harness/measure', 'harness/trial', 'tools/experiment'],
+    sizing: [...OF_THE_USER],
     verify: [
       'base',
       'protocol',
-      'config',
+      ...OF_THE_USER,
       'harness/snapshot',
       'harness/state',
       'harness/ensemble',
@@ -131,24 +129,32 @@ export const mayImport = {
       'harness/measure',
       'tools/experiment',
     ],
-    fsck: ['base', 'protocol/wire', 'config', 'engine', 'harness/snapshot'],
+    fsck: ['base', 'protocol/wire', ...OF_THE_USER, 'engine', 'harness/snapshot'],
     learn: [
       'base',
       'protocol',
-      'config/profile',
+      'plan',
       'engine/tree',
       'harness/snapshot',
       'harness/load',
       'tools/fsck',
       'config/production',
     ],
-    inputs: ['base', 'config', 'harness/ensemble', 'harness/kubernetes', 'tools/fsck'],
-    access: ['base', 'protocol', 'config', 'harness/snapshot', 'harness/ensemble', 'tools/fsck'],
-    production: ['base', 'config', 'harness/ensemble', 'tools/fsck', 'tools/learn', 'tools/inputs'],
-    doctor: ['base', 'config', 'harness/ensemble', 'tools/sizing', 'tools/fsck', 'tools/inputs', 'tools/production'],
+    inputs: ['base', ...OF_THE_USER, 'harness/ensemble', 'harness/kubernetes', 'tools/fsck'],
+    access: ['base', 'protocol', ...OF_THE_USER, 'harness/snapshot', 'harness/ensemble', 'tools/fsck'],
+    production: ['base', ...OF_THE_USER, 'harness/ensemble', 'tools/fsck', 'tools/learn', 'tools/inputs'],
+    doctor: [
+      'base',
+      ...OF_THE_USER,
+      'harness/ensemble',
+      'tools/sizing',
+      'tools/fsck',
+      'tools/inputs',
+      'tools/production',
+    ],
     recommend: [
       'base/stats',
-      'config',
+      ...OF_THE_USER,
       'harness/measure',
       'harness/trial',
       'tools/experiment',
@@ -160,12 +166,12 @@ export const mayImport = {
   },
   report: {
     document: [],
-    config: ['config', 'report/document'],
-    doctor: ['config', 'tools/fsck', 'tools/inputs', 'tools/doctor', 'report/document', 'report/config'],
-    bench: ['base/stats', 'config', 'harness/measure', 'report/document', 'report/config'],
+    config: [...OF_THE_USER, 'report/document'],
+    doctor: [...OF_THE_USER, 'tools/fsck', 'tools/inputs', 'tools/doctor', 'report/document', 'report/config'],
+    bench: ['base/stats', ...OF_THE_USER, 'harness/measure', 'report/document', 'report/config'],
     compare: [
       'base/stats',
-      'config',
+      ...OF_THE_USER,
       'harness/measure',
       'tools/experiment',
       'tools/compare',
@@ -175,7 +181,7 @@ export const mayImport = {
     ],
     recommend: [
       'base/stats',
-      'config',
+      ...OF_THE_USER,
       'harness/measure',
       'harness/trial',
       'tools/sizing',
@@ -189,7 +195,7 @@ export const mayImport = {
       'report/compare',
     ],
     runs: [
-      'config',
+      ...OF_THE_USER,
       'harness/measure',
       'tools/compare',
       'tools/recommend',
@@ -199,13 +205,13 @@ export const mayImport = {
       'report/recommend',
     ],
     servers: ['harness/ensemble', 'tools/access', 'report/document', 'report/config'],
-    verify: ['config', 'tools/verify', 'report/document'],
-    fsck: ['config', 'tools/fsck', 'report/document'],
+    verify: [...OF_THE_USER, 'tools/verify', 'report/document'],
+    fsck: [...OF_THE_USER, 'tools/fsck', 'report/document'],
     workload: ['tools/learn', 'report/document'],
   },
   library: {
-    call: ['base', 'config', 'harness', 'tools', 'report'],
-    plan: ['base', 'protocol/client', 'config', 'harness', 'tools/inputs', 'tools/production', 'library/call'],
+    call: ['base', ...OF_THE_USER, 'harness', 'tools', 'report'],
+    plan: ['base', 'protocol/client', ...OF_THE_USER, 'harness', 'tools/inputs', 'tools/production', 'library/call'],
     config: question('tools/inputs', 'tools/doctor', 'tools/production'),
     inspect: question('tools/fsck', 'tools/access', 'tools/doctor', 'tools/production', 'library/config'),
     lint: question('library/config', 'tools/inputs'),
@@ -225,7 +231,7 @@ export const mayImport = {
     package: question('tools', 'library'),
   },
   cli: {
-    shell: ['base', 'config', 'harness', 'tools', 'report', 'library/call'],
+    shell: ['base', ...OF_THE_USER, 'harness', 'tools', 'report', 'library/call'],
     config: command(),
     bench: command(),
     compare: command('tools/compare'),
@@ -256,17 +262,19 @@ export const mayImport = {
 }
 
 function command(...more) {
-  return ['base', 'config', 'harness', 'tools/sizing', 'report', 'library', 'cli/shell', ...more]
+  return ['base', ...OF_THE_USER, 'harness', 'tools/sizing', 'report', 'library', 'cli/shell', ...more]
 }
 
 function question(...more) {
-  return ['base', 'config', 'harness', 'tools/sizing', 'report', 'library/call', 'library/plan', ...more]
+  return ['base', ...OF_THE_USER, 'harness', 'tools/sizing', 'report', 'library/call', 'library/plan', ...more]
 }
 
 const within = (paths) => `^src/(${paths.join('|')})/`
 const folders = Object.keys(mayImport)
 const subfolders = folders.flatMap((folder) =>
-  Object.entries(mayImport[folder]).map(([name, entries]) => ({ path: `${folder}/${name}`, entries })),
+  Array.isArray(mayImport[folder])
+    ? [{ path: folder, entries: mayImport[folder] }]
+    : Object.entries(mayImport[folder]).map(([name, entries]) => ({ path: `${folder}/${name}`, entries })),
 )
 const paths = subfolders.map(({ path }) => path)
 
@@ -277,7 +285,7 @@ const ofRecommend = ['facts', 'space', 'trials', 'candidates', 'search', 'race',
 
 const mayUseNode = [
   'base/io',
-  'config/files',
+  'files',
   'engine/process',
   'harness',
   'tools/(verify|fsck|learn|inputs|access|doctor|production)',
@@ -327,7 +335,7 @@ export default {
       // `recommend --quick` only describes new servers, so its plan must not depend on this machine.
       name: 'only-the-planner-combines-profiles-and-flags',
       from: { pathNot: '^src/library/(plan/steps/read-inputs|recommend/profile-plan)\\.ts$' },
-      to: { path: '^src/config/profile/plan-of\\.ts$', dependencyTypesNot: ['type-only'] },
+      to: { path: '^src/plan/steps/plan-of\\.ts$', dependencyTypesNot: ['type-only'] },
     },
     {
       name: 'only-the-race-opens-a-comparison',
@@ -373,14 +381,14 @@ export default {
       to: {
         path: within(mayUseNode),
         pathNot:
-          '^src/(harness/measure/(calibration/throughput-claim|machine-finding|missed-rate|metric|disk-probe|failed-requests)|tools/doctor/incident-harm)\\.ts$',
+          '^src/(harness/measure/(calibration/throughput-claim|machine/(machine-finding|disk-probe)|result/(missed-rate|metric|failed-requests))|tools/doctor/incident-harm)\\.ts$',
         dependencyTypesNot: ['type-only'],
       },
     },
     {
       name: 'server-takes-only-the-shape-of-settings',
       from: { path: within(['engine/server']) },
-      to: { path: within(['config']), dependencyTypesNot: ['type-only'] },
+      to: { path: within(OF_THE_USER), dependencyTypesNot: ['type-only'] },
     },
     {
       name: 'connect-does-not-wait-for-the-other-functions',

@@ -6,14 +6,14 @@
  * Expected: agreement in at least 9 of 10 pairs. On a busy machine, disagreement may come from the machine.
  */
 import { parseArgs } from 'node:util'
-import type { BenchResult } from '../src/harness/measure/bench-result.ts'
-import { runBench } from '../src/harness/measure/run-bench.ts'
+import type { BenchResult } from '../src/harness/measure/result/bench-result.ts'
+import { runBench } from '../src/harness/measure/run/run-bench.ts'
 import {
   REPRODUCTION_RULE,
   reproductionOf,
   reproducedFigures,
   type Reproduction,
-} from '../src/harness/measure/reproduction.ts'
+} from '../src/harness/measure/result/reproduction.ts'
 import { readPlan } from '../src/library/plan/planner.ts'
 
 const { values } = parseArgs({

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import type { BenchResult } from '../src/harness/measure/bench-result.ts'
+import type { BenchResult } from '../src/harness/measure/result/bench-result.ts'
 
 export const MAIN = fileURLToPath(new URL('../dist/cli/main.js', import.meta.url))
 

@@ -5,15 +5,15 @@
  * Compare the CPU time per operation, which varies least on a busy machine. Below a few thousand operations per second, most of it comes
  * from waking up: the `waking` rows show an event loop that wakes equally often but sends nothing.
  */
-import { plainShape } from '../src/config/profile/workload-shape.ts'
+import { plainShape } from '../src/plan/workload/workload-shape.ts'
 import { parseArgs } from 'node:util'
 import { Worker } from 'node:worker_threads'
-import type { BootPhase } from '../src/harness/measure/bench-result.ts'
-import { GeneratorPool } from '../src/harness/measure/generator-pool.ts'
+import type { BootPhase } from '../src/harness/measure/result/bench-result.ts'
+import { GeneratorPool } from '../src/harness/measure/generators/generator-pool.ts'
 import { scheduleOf, type Schedule } from '../src/harness/load/arrivals.ts'
 import type { FollowedSchedule } from '../src/harness/load/due-waker.ts'
 import { MachineClock } from '../src/harness/load/machine-clock.ts'
-import { PhaseFigures } from '../src/harness/measure/phase-figures.ts'
+import { PhaseFigures } from '../src/harness/measure/result/phase-figures.ts'
 import { Prng } from '../src/base/kernel/prng.ts'
 import { LatencyHistogram } from '../src/base/stats/latency-histogram.ts'
 

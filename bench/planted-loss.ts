@@ -1,5 +1,5 @@
 /** Makes the servers of one configuration slower by a known share, for `compare-truth`. */
-import type { RunPlan } from '../src/config/profile/plan.ts'
+import type { RunPlan } from '../src/plan/model/plan.ts'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { openEnsemble } from '../src/harness/ensemble/open-ensemble.ts'
 import type { TrialRunner } from '../src/harness/trial/trial.ts'

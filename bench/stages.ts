@@ -6,7 +6,7 @@
 import { parseArgs } from 'node:util'
 import { percent } from '../src/base/text/numbers.ts'
 import type { Stage } from '../src/config/production/latency/breakdown.ts'
-import type { BenchResult } from '../src/harness/measure/bench-result.ts'
+import type { BenchResult } from '../src/harness/measure/result/bench-result.ts'
 import { benchRun, type BenchRun } from './bench-run.ts'
 import { ENGINES, prepareEngines } from './engines.ts'
 

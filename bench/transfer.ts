@@ -6,7 +6,7 @@ import { parseArgs } from 'node:util'
 
 import { throwProblems, type Problem } from '../src/base/kernel/problems.ts'
 import { THRESHOLDS } from '../src/base/stats/thresholds.ts'
-import { overlaidPlan } from '../src/config/profile/plan-overlay.ts'
+import { overlaidPlan } from '../src/plan/steps/plan-overlay.ts'
 import { needsApache } from '../src/config/catalogue/apache-support.ts'
 import { WarmJvms } from '../src/harness/trial/warm-jvms.ts'
 import { readArms } from '../src/library/compare/arm-source.ts'

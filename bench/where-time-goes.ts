@@ -6,16 +6,16 @@
  * Self time of V8's sampling profiler. `node` is JavaScript inside Node (streams, timers, buffers), `native` is what it calls (socket and
  * file system calls, transfer to the thread pool), `gc` is the garbage collector.
  */
-import { plainShape } from '../src/config/profile/workload-shape.ts'
+import { plainShape } from '../src/plan/workload/workload-shape.ts'
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
 import { startEnsemble } from '../src/harness/ensemble/start-ensemble.ts'
-import { GeneratorPool } from '../src/harness/measure/generator-pool.ts'
-import { PhaseFigures } from '../src/harness/measure/phase-figures.ts'
+import { GeneratorPool } from '../src/harness/measure/generators/generator-pool.ts'
+import { PhaseFigures } from '../src/harness/measure/result/phase-figures.ts'
 import { cpuSecondsOf } from '../src/base/io/process-totals.ts'
-import type { OperationKind } from '../src/config/profile/plan.ts'
+import type { OperationKind } from '../src/plan/model/plan.ts'
 
 interface Load {
   readonly operations: number

@@ -5,7 +5,7 @@ import { readClientTls, type ClientTlsOptions } from './base/io/client-tls.ts'
 import { RealClock } from './base/io/real-clock.ts'
 import { RealEntropy } from './base/io/real-entropy.ts'
 import { RealNetwork } from './base/io/real-network.ts'
-import type { BenchResult } from './harness/measure/bench-result.ts'
+import type { BenchResult } from './harness/measure/result/bench-result.ts'
 import type {
   BenchOptions,
   CompareOptions,

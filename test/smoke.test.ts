@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
-import type { BenchResult } from '../src/harness/measure/bench-result.ts'
+import type { BenchResult } from '../src/harness/measure/result/bench-result.ts'
 import type { CompareResult } from '../src/tools/compare/compare-result.ts'
 import { zktune } from './cli/zktune.ts'
 

@@ -1,4 +1,4 @@
-import type { BottleneckCause } from '../../src/harness/measure/bench-result.ts'
+import type { BottleneckCause } from '../../src/harness/measure/result/bench-result.ts'
 import type { BenchRun } from '../bench-run.ts'
 import type { Engine } from '../engines.ts'
 

@@ -7,7 +7,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { Prng } from '../../src/base/kernel/prng.ts'
 import { judgePairs, type LogPair, type PairedFigure } from '../../src/base/stats/paired-verdict.ts'
 import type { PairedJudgement, PairedVerdict } from '../../src/base/stats/paired-verdict.ts'
-import { metricKind } from '../../src/harness/measure/metric.ts'
+import { metricKind } from '../../src/harness/measure/result/metric.ts'
 import { endsEarly, pairsLimit, type CompareLength } from '../../src/tools/compare/compare-length.ts'
 
 type Noise = Readonly<Record<string, readonly number[]>>

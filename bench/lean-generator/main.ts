@@ -11,10 +11,10 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
-import type { PoolPhase, GeneratorPool } from '../../src/harness/measure/generator-pool.ts'
-import { PhaseFigures } from '../../src/harness/measure/phase-figures.ts'
-import type { Workload } from '../../src/config/profile/plan.ts'
-import { plainShape } from '../../src/config/profile/workload-shape.ts'
+import type { PoolPhase, GeneratorPool } from '../../src/harness/measure/generators/generator-pool.ts'
+import { PhaseFigures } from '../../src/harness/measure/result/phase-figures.ts'
+import type { Workload } from '../../src/plan/model/plan.ts'
+import { plainShape } from '../../src/plan/workload/workload-shape.ts'
 import { median } from '../../src/base/stats/quantile.ts'
 import { hodgesLehmann, signedRankInterval } from '../signed-rank.ts'
 import { built, ENGINES, prepareEngines, startEngine, type ComparedEnsemble, type Engine } from '../engines.ts'
@@ -168,7 +168,7 @@ async function poolOf({ hosts }: ComparedEnsemble, { name, get, set }: Mix): Pro
     shape: plainShape(1_024),
   }
   const task = { hosts, chroot: '', workload, seed: 1, sessionTimeoutMs: 10_000, tls: null, digest: null, urls: [] }
-  const pools = (await built('harness/measure/generator-pool')) as { GeneratorPool: typeof GeneratorPool }
+  const pools = (await built('harness/measure/generators/generator-pool')) as { GeneratorPool: typeof GeneratorPool }
   return pools.GeneratorPool.start(task, 1)
 }
 

@@ -1,5 +1,5 @@
-import { plainShape } from '../../src/config/profile/workload-shape.ts'
-import type { OperationKind, Workload } from '../../src/config/profile/plan.ts'
+import { plainShape } from '../../src/plan/workload/workload-shape.ts'
+import type { OperationKind, Workload } from '../../src/plan/model/plan.ts'
 
 /** A load under which the engines are compared. */
 export interface Cell {

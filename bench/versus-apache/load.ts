@@ -1,5 +1,5 @@
-import { GeneratorPool } from '../../src/harness/measure/generator-pool.ts'
-import { PhaseFigures } from '../../src/harness/measure/phase-figures.ts'
+import { GeneratorPool } from '../../src/harness/measure/generators/generator-pool.ts'
+import { PhaseFigures } from '../../src/harness/measure/result/phase-figures.ts'
 import { cpuSecondsOf } from '../../src/base/io/process-totals.ts'
 import type { ComparedEnsemble } from '../engines.ts'
 import type { Cell } from './cells.ts'

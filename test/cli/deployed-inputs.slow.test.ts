@@ -1,12 +1,12 @@
 /** The JVM, the limits and the unusual values of a deployment, in the commands that start no server. */
 import { expect, test } from 'vitest'
-import { commandOptions } from '../../src/config/profile/jvm-options.ts'
-import { compose, written, ZOO_CFG } from '../config/files/folder.ts'
+import { commandOptions } from '../../src/plan/model/jvm-options.ts'
+import { compose, written, ZOO_CFG } from '../files/folder.ts'
 import { zktune } from './zktune.ts'
 import { readArms } from '../../src/library/compare/arm-source.ts'
 import type { Arm } from '../../src/tools/compare/arm.ts'
 import { lintedSideOf } from '../../src/library/plan/linted-side.ts'
-import type { LintedSide } from '../../src/config/lint/added-findings.ts'
+import type { LintedSide } from '../../src/advice/lint/added-findings.ts'
 import { calculatedChange } from '../../src/tools/compare/calculated-change.ts'
 import { readPlan } from '../../src/library/plan/planner.ts'
 

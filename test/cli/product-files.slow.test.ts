@@ -2,14 +2,14 @@
 import { readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { readDeployment } from '../../src/config/files/server-files.ts'
+import { readDeployment } from '../../src/files/server-files.ts'
 import { stated } from '../../src/config/production/production.ts'
-import type { LintFinding } from '../../src/config/lint/lint-rule.ts'
+import type { LintFinding } from '../../src/advice/lint/lint-rule.ts'
 import { readArms } from '../../src/library/compare/arm-source.ts'
 import { equalSentences } from '../../src/report/compare/side-gaps.ts'
 import { differingArms } from '../../src/tools/compare/arm.ts'
 import { sharedLogOf } from '../../src/tools/recommend/decision/lint/shared-log.ts'
-import { written, ZOO_CFG, type Texts } from '../config/files/folder.ts'
+import { written, ZOO_CFG, type Texts } from '../files/folder.ts'
 import { zktune } from './zktune.ts'
 
 const MIB = 2 ** 20

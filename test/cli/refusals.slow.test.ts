@@ -3,10 +3,10 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { readServerFiles } from '../../src/config/files/server-files.ts'
-import { lint } from '../../src/config/lint/lint.ts'
-import { RULE_TEXTS } from '../../src/config/lint/rule-texts.ts'
-import { OF_LATER_RELEASES, portsOf, REFUSALS, writeRefusal } from '../config/lint/refusals.ts'
+import { readServerFiles } from '../../src/files/server-files.ts'
+import { lint } from '../../src/advice/lint/lint.ts'
+import { RULE_TEXTS } from '../../src/advice/lint/rule-texts.ts'
+import { OF_LATER_RELEASES, portsOf, REFUSALS, writeRefusal } from '../advice/lint/refusals.ts'
 import { freePorts } from '../releases/free-ports.ts'
 
 // Lint also reports a port on which a program of this machine listens.

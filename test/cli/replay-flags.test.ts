@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import type { RunPlan } from '../../src/config/profile/plan.ts'
+import type { RunPlan } from '../../src/plan/model/plan.ts'
 import { TraceWriter } from '../../src/harness/load/trace/trace-writer.ts'
 import { zktune } from './zktune.ts'
 

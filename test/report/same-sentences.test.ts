@@ -17,7 +17,7 @@ import { CAPACITY, OPEN, RESULT, resultWith } from './bench/bench-example.ts'
 import { comparisonExample } from './compare/compare-example.ts'
 import { ASSETS, readHtml, readMarkdown, squeezed, STYLE } from './document/read-back.ts'
 import { changedDeployment } from '../../src/library/recommend/changed-deployment.ts'
-import { readDeployment } from '../../src/config/files/server-files.ts'
+import { readDeployment } from '../../src/files/server-files.ts'
 import { describedRecommendation, recommendationWith, START } from './recommend/recommendation-example.ts'
 
 /** @param isDeep with the details that a terminal leaves out */

@@ -2,7 +2,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { rounded } from '../../src/base/text/numbers.ts'
-import type { BenchResult } from '../../src/harness/measure/bench-result.ts'
+import type { BenchResult } from '../../src/harness/measure/result/bench-result.ts'
 import { benchAnswer } from '../../src/report/bench/bench-answer.ts'
 import { calibrationChart } from '../../src/report/bench/charts/calibration-chart.ts'
 import { answerOf, headlineOf } from '../../src/report/compare/compare-answer.ts'

@@ -1,4 +1,4 @@
-import type { BenchResult } from '../../harness/measure/bench-result.ts'
+import type { BenchResult } from '../../harness/measure/result/bench-result.ts'
 import { warningsOf } from '../../report/bench/bench-warnings.ts'
 import { sentenceOf } from '../../report/bench/threshold-text.ts'
 import { annotation } from '../shell/github.ts'

@@ -1,6 +1,6 @@
 import { exactCores, usableMemoryBytes } from '../../base/io/machine-room.ts'
 import { counted, sizeText } from '../../base/text/numbers.ts'
-import { probeFolder, type DiskFigures } from '../../harness/measure/disk-probe.ts'
+import { probeFolder, type DiskFigures } from '../../harness/measure/machine/disk-probe.ts'
 import type { HardwareValue, MeasuredHardware } from '../../report/config/hardware-profile.ts'
 
 /** Large enough that the time of a sync hardly counts. */

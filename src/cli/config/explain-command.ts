@@ -2,9 +2,9 @@ import { existsSync } from 'node:fs'
 
 import { hint, ZktuneError } from '../../base/kernel/errors.ts'
 import { commandLine } from '../../base/text/command-line.ts'
-import { stopsServer } from '../../config/lint/harm.ts'
-import { lintConclusions } from '../../config/lint/lint.ts'
-import { looksLikePath } from '../../config/profile/library.ts'
+import { stopsServer } from '../../advice/lint/harm.ts'
+import { lintConclusions } from '../../advice/lint/lint.ts'
+import { looksLikePath } from '../../plan/profiles/library.ts'
 import {
   effectiveDocument,
   knobRecords,
@@ -14,26 +14,26 @@ import {
   costsOfValue,
   namesDocument,
 } from '../../report/config/explain-document.ts'
-import { consequencesOf, effectiveValues } from '../../config/explain/effective.ts'
-import type { EffectiveValue } from '../../config/explain/effective.ts'
+import { consequencesOf, effectiveValues } from '../../advice/explain/effective.ts'
+import type { EffectiveValue } from '../../advice/explain/effective.ts'
 import { suggestKey } from '../../config/catalogue/catalogue.ts'
-import { explainKnob } from '../../config/explain/explain.ts'
-import { explainJvmOption } from '../../config/explain/explain-jvm.ts'
-import { explainSignal, type SignalExplanation } from '../../config/explain/explain-signal.ts'
+import { explainKnob } from '../../advice/explain/explain.ts'
+import { explainJvmOption } from '../../advice/explain/explain-jvm.ts'
+import { explainSignal, type SignalExplanation } from '../../advice/explain/explain-signal.ts'
 import { signalDocument } from '../../report/doctor/signal-document.ts'
 import { ServerView } from '../../config/deployment/server-view.ts'
-import { effectiveJvm } from '../../config/explain/effective-jvm.ts'
+import { effectiveJvm } from '../../advice/explain/effective-jvm.ts'
 import type { ExitCode } from '../shell/failure.ts'
 import { EXIT } from '../shell/failure.ts'
 import type { ExplainFlags } from '../../library/call/options.ts'
 import { documentOf, recordsText } from '../shell/output-form.ts'
-import { STDIN } from '../../config/files/profile-files.ts'
+import { STDIN } from '../../files/profile-files.ts'
 import { releaseFor } from '../../library/plan/release-flag.ts'
-import { isConfigurationName, readOneServer } from '../../config/files/server-files.ts'
+import { isConfigurationName, readOneServer } from '../../files/server-files.ts'
 import type { Shell } from '../shell/shell.ts'
 import { terminalText } from '../../report/document/terminal.ts'
 import { bugIdIn, checkRelease, explainBug, explainRelease, releaseNamed } from './explain-release.ts'
-import type { NameExplanation } from '../../config/explain/explain-rule.ts'
+import type { NameExplanation } from '../../advice/explain/explain-rule.ts'
 
 /** @param subject a key, a name from a screen, the path of a configuration file, a log message, a metric, a release or the id of a bug */
 export async function explain(subject: string, flags: ExplainFlags, shell: Shell): Promise<ExitCode> {

@@ -2,7 +2,7 @@
 import { statSync } from 'node:fs'
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import { gather } from '../../base/kernel/problems.ts'
-import { readGivenFile } from '../../config/files/profile-files.ts'
+import { readGivenFile } from '../../files/profile-files.ts'
 import type { Facts } from '../../config/production/production.ts'
 import { factChanges } from '../../config/production/record-diff.ts'
 import { isRecordText, readRecord } from '../../config/production/record-file.ts'

@@ -12,7 +12,7 @@ export function addMeasureCommands({ program, shell, onDone }: ProgramContext): 
         'measures latency at 50, 70 and 90 % of it, and at a light load, usually 1,000 ops/s.',
     )
   withFlags(bench, BENCH_FLAGS).action(async (flags: BenchFlags) => {
-    const { hasPoints } = await import('../../config/profile/sweep.ts')
+    const { hasPoints } = await import('../../plan/profiles/sweep.ts')
     const command = hasPoints(flags)
       ? (await import('../compare/compare-command.ts')).sweepCommand
       : (await import('../bench/bench-command.ts')).benchCommand

@@ -4,7 +4,7 @@ import type { Command, Option } from 'commander'
 
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import { commandLine } from '../../base/text/command-line.ts'
-import { resemblesProfile } from '../../config/files/profile-files.ts'
+import { resemblesProfile } from '../../files/profile-files.ts'
 import { FORMATS } from '../shell/output-form.ts'
 
 /** The flag that an operand stands for, in commands that have no operands and no `--config`. */

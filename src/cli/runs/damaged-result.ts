@@ -4,7 +4,7 @@
  */
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import { fields, jsonRecordIn, type Shape } from '../../base/kernel/shape.ts'
-import { resultText } from '../../harness/measure/read-run.ts'
+import { resultText } from '../../harness/measure/result/read-run.ts'
 import { publishedMisfitIn, publishedShape } from '../../library/call/published-shape.ts'
 
 /** @param paths of saved runs or comparisons. @returns the damage of the first one that has any, or else the error */

@@ -1,6 +1,6 @@
 import { throwProblems, type Problem } from '../../base/kernel/problems.ts'
 import { HIDDEN } from '../../base/kernel/secret.ts'
-import type { RunPlan } from '../../config/profile/plan.ts'
+import type { RunPlan } from '../../plan/model/plan.ts'
 import type { Shell } from '../shell/shell.ts'
 import { readPlan } from '../../library/plan/planner.ts'
 

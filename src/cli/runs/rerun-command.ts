@@ -1,20 +1,20 @@
 import { resolve } from 'node:path'
 
 import { parseCount } from '../../base/kernel/quantity.ts'
-import type { BenchResult } from '../../harness/measure/bench-result.ts'
-import { atLevel } from '../../config/profile/full-load.ts'
-import { CAPACITY, GATE_PERCENT, KNEE, shareName } from '../../config/profile/phase-name.ts'
-import { readRun } from '../../harness/measure/read-run.ts'
+import type { BenchResult } from '../../harness/measure/result/bench-result.ts'
+import { atLevel } from '../../plan/workload/full-load.ts'
+import { CAPACITY, GATE_PERCENT, KNEE, shareName } from '../../plan/model/phase-name.ts'
+import { readRun } from '../../harness/measure/result/read-run.ts'
 import {
   REPRODUCTION_RULE,
   reproductionOf,
   reproducedFigures,
   surroundingsChanged,
-} from '../../harness/measure/reproduction.ts'
+} from '../../harness/measure/result/reproduction.ts'
 import { throwProblems } from '../../base/kernel/problems.ts'
-import { costsOf } from '../../harness/measure/metric.ts'
-import { parseThreshold } from '../../harness/measure/threshold.ts'
-import type { RunPlan } from '../../config/profile/plan.ts'
+import { costsOf } from '../../harness/measure/result/metric.ts'
+import { parseThreshold } from '../../harness/measure/result/threshold.ts'
+import type { RunPlan } from '../../plan/model/plan.ts'
 import { rerunDocument } from '../../report/bench/rerun-document.ts'
 import { withSourceAgain } from '../../library/plan/production-again.ts'
 import { runPlan } from '../../library/plan/run-plan.ts'

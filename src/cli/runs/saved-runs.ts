@@ -4,7 +4,7 @@ import { join } from 'node:path'
 
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import { commandLine } from '../../base/text/command-line.ts'
-import { RESULT_FILE } from '../../harness/measure/run-record.ts'
+import { RESULT_FILE } from '../../harness/measure/result/run-record.ts'
 import { resultsParent } from '../../library/call/results-place.ts'
 import type { Shell } from '../shell/shell.ts'
 

@@ -8,7 +8,7 @@ import { gather } from '../../base/kernel/problems.ts'
 import type { ExitCode } from '../shell/failure.ts'
 import { EXIT } from '../shell/failure.ts'
 import type { ServerFlags } from '../../library/call/options.ts'
-import { readGivenFile } from '../../config/files/profile-files.ts'
+import { readGivenFile } from '../../files/profile-files.ts'
 import type { Remark } from '../../config/zoocfg/findings.ts'
 import type { Shell } from '../shell/shell.ts'
 
@@ -34,7 +34,7 @@ export async function server(file: string, flags: ServerFlags, shell: Shell): Pr
 /** Loading lint delays the start, so only a file with a mistake pays for it. */
 async function cautioned(remarks: readonly Remark[], file: string): Promise<readonly Remark[]> {
   if (remarks.length === 0) return remarks
-  const { withCautions } = await import('../../config/lint/cautions.ts')
-  const { readOneServer } = await import('../../config/files/server-files.ts')
+  const { withCautions } = await import('../../advice/lint/cautions.ts')
+  const { readOneServer } = await import('../../files/server-files.ts')
   return gather([], () => withCautions(remarks, readOneServer(file))) ?? remarks
 }

@@ -1,6 +1,12 @@
 /** `--plain`: one metric per line, for grep and awk. Numbers have no thousands separators; the unit is a separate field. */
-import type { BenchResult } from '../../harness/measure/bench-result.ts'
-import { allMetrics, FAILOVER_METRIC, metricUnit, parseMetric, readMetric } from '../../harness/measure/metric.ts'
+import type { BenchResult } from '../../harness/measure/result/bench-result.ts'
+import {
+  allMetrics,
+  FAILOVER_METRIC,
+  metricUnit,
+  parseMetric,
+  readMetric,
+} from '../../harness/measure/result/metric.ts'
 import { isThrottled } from '../../report/compare/compare-figures.ts'
 import type { CompareResult } from '../../tools/compare/compare-result.ts'
 import type { StaleSide } from '../../tools/compare/side-answers.ts'

@@ -1,4 +1,4 @@
-import { readOneServer } from '../../config/files/server-files.ts'
+import { readOneServer } from '../../files/server-files.ts'
 import { releaseOf } from '../../library/plan/release-flag.ts'
 import { checkData } from '../../tools/fsck/fsck.ts'
 import { fsckDocument, fsckVerdicts } from '../../report/fsck/fsck-document.ts'

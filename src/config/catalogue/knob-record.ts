@@ -21,7 +21,7 @@ export interface KnobRecord extends Knob {
   readonly builtin: SettingSupport
   /** How its effect on the speed of Apache ZooKeeper compares with that on the built-in engine. Absent: not measured. */
   readonly onApache?: MeasuredEffect
-  /** The effect of a higher and of a lower value. Absent: `config/explain/operator-effects` calculates it, or the summary must do. */
+  /** The effect of a higher and of a lower value. Absent: `advice/explain/operator-effects` calculates it, or the summary must do. */
   readonly directions?: Directions
   /** The costs of a change besides speed. Absent: none is known. */
   readonly costs?: readonly CostRule[]

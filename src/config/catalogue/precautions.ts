@@ -1,4 +1,4 @@
-/** Facts about the change of one setting. `config/rollout` puts them in order, with the edits and the restarts. */
+/** Facts about the change of one setting. `advice/rollout` puts them in order, with the edits and the restarts. */
 import { say, setting, type Change, type Instruction } from './instruction.ts'
 
 export interface Precautions {

@@ -6,7 +6,7 @@ import { CONS, ROOM_FOR_OTHERS } from './rollout-steps.ts'
 
 export const isTrue = (value: string): boolean => ['true', 'yes'].includes(value.toLowerCase())
 export const rolling: Procedure = () => null
-/** `config/rollout` has an order of its own for the setting. */
+/** `advice/rollout` has an order of its own for the setting. */
 export const ordered: Procedure = () => null
 
 export function bySwitch(on: Procedure, off: Procedure = rolling): Procedure {

@@ -1,4 +1,4 @@
-/** A rollout as sentences. `config/rollout` fills it from a plan; lint words only its repairs. */
+/** A rollout as sentences. `advice/rollout` fills it from a plan; lint words only its repairs. */
 import { say, type Instruction } from './instruction.ts'
 
 /** `rolling`: change the file and restart one server at a time. `steps`: that alone can lose data or lock clients out. */

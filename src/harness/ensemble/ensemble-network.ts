@@ -1,5 +1,5 @@
 /** The ports, relays, certificates and logins through which servers and clients reach each other. */
-import type { PlannedLink } from '../../config/profile/plan.ts'
+import type { PlannedLink } from '../../plan/model/plan.ts'
 import type { EnsembleOptions, EnsemblePart } from './ensemble-options.ts'
 import { LinkRelays } from './link-relay.ts'
 import { makeRunCertificates, writeRunCertificates, type RunCertificates } from './run-certificates.ts'

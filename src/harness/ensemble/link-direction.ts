@@ -3,7 +3,7 @@ import type { ElectionGreeting } from './apache/election-greeting.ts'
 import type { PreciseTimers } from '../../base/io/precise-timers.ts'
 import type { Timer } from '../../base/kernel/ports.ts'
 import type { Prng } from '../../base/kernel/prng.ts'
-import type { PlannedLink } from '../../config/profile/plan.ts'
+import type { PlannedLink } from '../../plan/model/plan.ts'
 import type { RelayedLink } from './relayed-link.ts'
 
 /** TCP payload of an Ethernet packet with TCP timestamps (RFC 879, RFC 7323). */

@@ -1,4 +1,4 @@
-import type { RunPlan } from '../../config/profile/plan.ts'
+import type { RunPlan } from '../../plan/model/plan.ts'
 import { apacheEngine } from './apache/apache-engine.ts'
 import { findZooKeeper } from './apache/find-zookeeper.ts'
 import { requireClasses } from './apache/required-classes.ts'

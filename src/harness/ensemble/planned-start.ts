@@ -1,11 +1,11 @@
 /** The options, the engine and the time limit for the servers of a plan. */
 import { ZktuneError } from '../../base/kernel/errors.ts'
-import { serverDisks } from '../../config/profile/plan-layout.ts'
-import { hasUserData } from '../../config/profile/plan-traits.ts'
-import type { RunPlan } from '../../config/profile/plan.ts'
-import { revealedSettings } from '../../config/profile/planned-setting.ts'
-import { stateHeapBytes } from '../../config/profile/state-fit.ts'
-import { stateStartMs } from '../../config/profile/state-time.ts'
+import { serverDisks } from '../../plan/model/plan-layout.ts'
+import { hasUserData } from '../../plan/model/plan-traits.ts'
+import type { RunPlan } from '../../plan/model/plan.ts'
+import { revealedSettings } from '../../plan/model/planned-setting.ts'
+import { stateHeapBytes } from '../../plan/steps/state-fit.ts'
+import { stateStartMs } from '../../plan/model/state-time.ts'
 import { withoutPaths } from '../state/hidden-paths.ts'
 import type { JvmExtras } from './apache/apache-engine.ts'
 import { closedSettings } from './closed-copy.ts'
@@ -13,9 +13,9 @@ import { READY_TIMEOUT_MS, APACHE_READY_TIMEOUT_MS, type EnsembleOptions } from 
 import { builtinEngine, type LocalEngine } from './local-engine.ts'
 import type { StartingTree } from './prepared-tree.ts'
 import type { ConfigLine } from './server-config.ts'
-import { hasPrivateGateway, withPrivatePorts } from '../../config/profile/private-ports.ts'
-import { runningJvm } from '../../config/profile/cpu-limit.ts'
-import { settingsOf } from '../../config/profile/plan-settings.ts'
+import { hasPrivateGateway, withPrivatePorts } from '../../plan/steps/private-ports.ts'
+import { runningJvm } from '../../plan/steps/cpu-limit.ts'
+import { settingsOf } from '../../plan/steps/plan-settings.ts'
 
 /** A slow or busy machine needs several times the usual time to load a state. */
 const STATE_TIME_MARGIN = 10

@@ -1,4 +1,4 @@
-import type { PlannedLink } from '../../config/profile/plan.ts'
+import type { PlannedLink } from '../../plan/model/plan.ts'
 
 /** The current state of a simulated link: the planned one, changed by faults. */
 export class RelayedLink implements PlannedLink {

@@ -3,8 +3,8 @@ import type { ServerPaths } from './run-folders.ts'
 import { defaultNumber } from '../../config/catalogue/catalogue.ts'
 import { propertyLine } from '../../config/zoocfg/properties.ts'
 import { serverLineText } from '../../config/zoocfg/server-line.ts'
-import { GATEWAY_KEY, PROVIDER_KEY } from '../../config/profile/private-ports.ts'
-import { settingsOf } from '../../config/profile/plan-settings.ts'
+import { GATEWAY_KEY, PROVIDER_KEY } from '../../plan/steps/private-ports.ts'
+import { settingsOf } from '../../plan/steps/plan-settings.ts'
 
 export const LOOPBACK = '127.0.0.1'
 

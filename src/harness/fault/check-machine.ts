@@ -1,5 +1,5 @@
 import { ZktuneError } from '../../base/kernel/errors.ts'
-import type { RunPlan } from '../../config/profile/plan.ts'
+import type { RunPlan } from '../../plan/model/plan.ts'
 import { requireSmallDisk } from '../ensemble/disk-filler.ts'
 import { pauseObstacle } from '../ensemble/process-pauses.ts'
 import type { PlannedFault } from './fault-plan.ts'

@@ -3,7 +3,7 @@ import { didYouMean } from '../../base/kernel/did-you-mean.ts'
 import { durationText } from '../../base/kernel/duration-text.ts'
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import { durationArgument, parseDurationMs } from '../../base/kernel/quantity.ts'
-import type { RunPlan } from '../../config/profile/plan.ts'
+import type { RunPlan } from '../../plan/model/plan.ts'
 
 /**
  * - `kill`: SIGKILL; the server is started again after the duration

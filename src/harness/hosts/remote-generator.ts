@@ -1,7 +1,7 @@
 import type { AgentEvent } from './agent/agent-message.ts'
 import type { FromGenerator, RecordedPhase, ToGenerator } from '../load/generator-message.ts'
 import { machineMs } from '../load/machine-clock.ts'
-import type { StartGenerator } from '../measure/generator-channel.ts'
+import type { StartGenerator } from '../measure/generators/generator-channel.ts'
 import type { AgentConnection } from './agent-connection.ts'
 import type { FileCopies } from './file-copies.ts'
 

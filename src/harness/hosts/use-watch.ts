@@ -1,6 +1,6 @@
 import type { MachineUse } from './agent/agent-message.ts'
-import type { HostUse } from '../measure/bench-result.ts'
-import type { HostUseWatch } from '../measure/run-hosts.ts'
+import type { HostUse } from '../measure/result/bench-result.ts'
+import type { HostUseWatch } from '../measure/run/run-hosts.ts'
 import type { AgentConnection } from './agent-connection.ts'
 
 interface Sum {

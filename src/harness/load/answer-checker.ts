@@ -9,7 +9,7 @@ import { writeSetDataRequest } from '../../protocol/wire/set-data.ts'
 import { readStat } from '../../protocol/wire/stat.ts'
 import { writeSyncRequest } from '../../protocol/wire/sync.ts'
 import { WireError } from '../../protocol/wire/wire-error.ts'
-import type { AnswerCheck, AnswerTally } from '../../config/profile/load/answer-counts.ts'
+import type { AnswerCheck, AnswerTally } from '../../plan/workload/load/answer-counts.ts'
 import type { CheckTask } from './generator-message.ts'
 import type { GeneratorWorld, LoadSession } from './generator-world.ts'
 

@@ -1,5 +1,5 @@
 import type { Prng } from '../../base/kernel/prng.ts'
-import type { Arrivals } from '../../config/profile/plan.ts'
+import type { Arrivals } from '../../plan/model/plan.ts'
 
 /** The times at which the requests of a phase are due, independent of the replies. */
 export interface Schedule {

@@ -1,4 +1,4 @@
-import type { OperationKind } from '../../config/profile/plan.ts'
+import type { OperationKind } from '../../plan/model/plan.ts'
 import { WireError } from '../../protocol/wire/wire-error.ts'
 import type { RequestPool, RequestOwner, SentRequest } from './load-request.ts'
 import type { PhaseRecorder } from './phase-recorder.ts'

@@ -17,7 +17,7 @@ import { prepareAll } from './prepare.ts'
 import { RecipeBook } from './recipes/recipe-book.ts'
 import { runPhase, UNANSWERED_MAX, type LoopTimes } from './run-phase.ts'
 import { ShortSessions } from './short-session.ts'
-import { AnswerTally } from '../../config/profile/load/answer-counts.ts'
+import { AnswerTally } from '../../plan/workload/load/answer-counts.ts'
 import { AnswerChecker } from './answer-checker.ts'
 
 export type { CostMeter, GeneratorWorld, LoadSession } from './generator-world.ts'

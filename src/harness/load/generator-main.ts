@@ -11,7 +11,7 @@ import { LoadGenerator, type Generator, type GeneratorWorld } from './generate.t
 import type { FromGenerator, GeneratorTask, ToGenerator } from './generator-message.ts'
 import { MachineClock } from './machine-clock.ts'
 import { ProcessCosts } from './process-costs.ts'
-import { REPLY_TOO_LONG } from '../../config/profile/client-buffer.ts'
+import { REPLY_TOO_LONG } from '../../plan/workload/client-buffer.ts'
 import type { StandingWorld } from './standing-generator.ts'
 
 /** Time to react to the closed IPC channel after the parent has ended. */

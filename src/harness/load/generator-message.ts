@@ -1,13 +1,13 @@
 import type { ErrorFacts, ErrorCode } from '../../base/kernel/errors.ts'
 import type { TlsClientOptions } from '../../base/kernel/ports.ts'
-import type { Arrivals, Workload } from '../../config/profile/plan.ts'
-import type { StandingClients } from '../../config/profile/server-state.ts'
+import type { Arrivals, Workload } from '../../plan/model/plan.ts'
+import type { StandingClients } from '../../plan/model/server-state.ts'
 import type { ZnodeList } from '../state/znode-list.ts'
 import type { SaslLogin } from '../../protocol/sasl/digest-client.ts'
 import type { SparseHistogram } from '../../base/stats/latency-histogram.ts'
 import type { RecordedInterval } from './phase-recorder.ts'
 import type { RecordedReplay } from './replay/replay-tally.ts'
-import type { AnswerCheck, AnswerCounts } from '../../config/profile/load/answer-counts.ts'
+import type { AnswerCheck, AnswerCounts } from '../../plan/workload/load/answer-counts.ts'
 
 /** Negotiated TLS parameters. */
 export interface AgreedTls {

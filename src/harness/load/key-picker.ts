@@ -1,5 +1,5 @@
 import type { Prng } from '../../base/kernel/prng.ts'
-import type { KeyOrder } from '../../config/profile/plan.ts'
+import type { KeyOrder } from '../../plan/model/plan.ts'
 
 /** Selects the key of each request. */
 export interface KeyPicker {

@@ -5,7 +5,7 @@ import type { OperationMix } from './operation-mix.ts'
 import type { RecipeBook } from './recipes/recipe-book.ts'
 import type { DetailedLoad } from './detail/detailed-load.ts'
 import type { WatchingSession } from './watching-session.ts'
-import type { AnswerTally } from '../../config/profile/load/answer-counts.ts'
+import type { AnswerTally } from '../../plan/workload/load/answer-counts.ts'
 
 /** A session that is opened and closed as part of the load. */
 export interface TemporarySession {

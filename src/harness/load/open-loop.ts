@@ -1,4 +1,4 @@
-import type { OperationKind } from '../../config/profile/plan.ts'
+import type { OperationKind } from '../../plan/model/plan.ts'
 import { LatencyHistogram } from '../../base/stats/latency-histogram.ts'
 import type { Schedule } from './arrivals.ts'
 import type { FollowedSchedule } from './due-waker.ts'

@@ -1,5 +1,5 @@
-import { OPERATION_KINDS, type OperationKind } from '../../config/profile/plan.ts'
-import type { NotifyingWrite } from '../../config/profile/load/split-mix.ts'
+import { OPERATION_KINDS, type OperationKind } from '../../plan/model/plan.ts'
+import type { NotifyingWrite } from '../../plan/workload/load/split-mix.ts'
 import type { Prng } from '../../base/kernel/prng.ts'
 
 /**

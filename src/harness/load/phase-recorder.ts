@@ -1,4 +1,4 @@
-import { OPERATION_KINDS, type OperationKind } from '../../config/profile/plan.ts'
+import { OPERATION_KINDS, type OperationKind } from '../../plan/model/plan.ts'
 import { LatencyHistogram, type SparseHistogram } from '../../base/stats/latency-histogram.ts'
 import { errorName } from './recipes/recipe-error.ts'
 

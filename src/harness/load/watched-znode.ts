@@ -1,6 +1,6 @@
 import type { ClientRequest } from '../../protocol/client/client-request.ts'
 import type { ByteWriter } from '../../base/kernel/bytes.ts'
-import type { OperationKind } from '../../config/profile/plan.ts'
+import type { OperationKind } from '../../plan/model/plan.ts'
 import { CreateMode } from '../../protocol/wire/create-mode.ts'
 import { writeGetDataRequest } from '../../protocol/wire/get-data.ts'
 import { OpCode } from '../../protocol/wire/op-code.ts'

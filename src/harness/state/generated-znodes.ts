@@ -5,8 +5,8 @@
  */
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { Prng } from '../../base/kernel/prng.ts'
-import type { ValueSizes } from '../../config/profile/plan.ts'
-import { largestBytes, sizeAt } from '../../config/profile/value-sizes.ts'
+import type { ValueSizes } from '../../plan/model/plan.ts'
+import { largestBytes, sizeAt } from '../../plan/workload/value-sizes.ts'
 import type { StoredStat } from '../snapshot/stored-znode.ts'
 import type { TreeOutput } from './tree-output.ts'
 import { ValueText } from './value-text.ts'

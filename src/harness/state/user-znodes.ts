@@ -1,7 +1,7 @@
 /** Copies the znodes of the user's snapshot into the tree of test servers. Messages never name a znode. */
 import { damagedSnapshot, readZnodes, type SnapshotFile } from '../snapshot/read-znodes.ts'
 import type { StoredZnode } from '../snapshot/stored-znode.ts'
-import { GENERATED_ROOT } from '../../config/profile/server-state.ts'
+import { GENERATED_ROOT } from '../../plan/model/server-state.ts'
 import { parentPath, validatePath } from '../../protocol/wire/path.ts'
 import { SYSTEM_PATHS, type TreeOutput } from './tree-output.ts'
 

@@ -3,13 +3,13 @@
  * can run in the same JVMs change their sets with every block.
  */
 import { exactRelease } from '../../config/catalogue/release.ts'
-import type { RunPlan } from '../../config/profile/plan.ts'
-import { revealedSettings } from '../../config/profile/planned-setting.ts'
+import type { RunPlan } from '../../plan/model/plan.ts'
+import { revealedSettings } from '../../plan/model/planned-setting.ts'
 import { splitSettings } from '../ensemble/apache/restart-settings.ts'
-import type { Machine } from '../measure/machine-check.ts'
-import { runningJvm, withFittedCpuLimit } from '../../config/profile/cpu-limit.ts'
+import type { Machine } from '../measure/machine/machine-check.ts'
+import { runningJvm, withFittedCpuLimit } from '../../plan/steps/cpu-limit.ts'
 import { limitingMachine } from '../measure/pacing/limiting-machine.ts'
-import { withPrivatePorts } from '../../config/profile/private-ports.ts'
+import { withPrivatePorts } from '../../plan/steps/private-ports.ts'
 
 /** Equal for plans whose servers can follow each other in the same JVMs. */
 export function jvmKindOf(plan: RunPlan): string {

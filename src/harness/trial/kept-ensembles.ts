@@ -4,15 +4,15 @@
  */
 import { sum } from 'simple-statistics'
 import { MIB } from '../../base/kernel/units.ts'
-import { HEAP_DEFAULT_MIB } from '../../config/profile/jvm-options.ts'
-import type { PlannedSetting, RunPlan } from '../../config/profile/plan.ts'
-import { liveHeapOf, stateHeapBytes } from '../../config/profile/state-fit.ts'
-import { heapFor, memoryFor } from '../../config/sizing/memory.ts'
+import { HEAP_DEFAULT_MIB } from '../../plan/model/jvm-options.ts'
+import type { PlannedSetting, RunPlan } from '../../plan/model/plan.ts'
+import { liveHeapOf, stateHeapBytes } from '../../plan/steps/state-fit.ts'
+import { heapFor, memoryFor } from '../../advice/sizing/memory.ts'
 import type { Ensemble } from '../ensemble/ensemble.ts'
 import { openEnsemble } from '../ensemble/open-ensemble.ts'
 import type { CostName, CostSubject } from '../measure/costs/cost-metrics.ts'
-import type { Machine } from '../measure/machine-check.ts'
-import type { OpenOptions } from '../measure/run-bench.ts'
+import type { Machine } from '../measure/machine/machine-check.ts'
+import type { OpenOptions } from '../measure/run/run-bench.ts'
 import { runTrial, type Trial, type TrialOptions, type TrialRunner } from './trial.ts'
 
 /** The rest is for the load generators and the page cache. */

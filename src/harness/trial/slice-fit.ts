@@ -1,14 +1,14 @@
 /** Whether the ensembles of a pair can run at the same time, and take turns in slices. */
 import { sum } from 'simple-statistics'
 import { MIB } from '../../base/kernel/units.ts'
-import { HEAP_DEFAULT_MIB } from '../../config/profile/jvm-options.ts'
-import type { OperationKind, RunPlan } from '../../config/profile/plan.ts'
-import { meanBytes } from '../../config/profile/value-sizes.ts'
-import { ZNODE_BYTES } from '../../config/sizing/live-heap.ts'
-import type { Machine } from '../measure/machine-check.ts'
+import { HEAP_DEFAULT_MIB } from '../../plan/model/jvm-options.ts'
+import type { OperationKind, RunPlan } from '../../plan/model/plan.ts'
+import { meanBytes } from '../../plan/workload/value-sizes.ts'
+import { ZNODE_BYTES } from '../../advice/sizing/live-heap.ts'
+import type { Machine } from '../measure/machine/machine-check.ts'
 import { turnMs } from '../measure/pacing/paced-phase.ts'
-import { shortestTimeoutMs } from '../measure/timeouts.ts'
-import { appliedCores } from '../../config/profile/cpu-limit.ts'
+import { shortestTimeoutMs } from '../measure/run/timeouts.ts'
+import { appliedCores } from '../../plan/steps/cpu-limit.ts'
 import { KERNEL_QUOTA } from '../measure/pacing/cpu-shares.ts'
 
 const SLICES_MS: readonly number[] = [250, 500, 1_000]

@@ -13,20 +13,20 @@
  * ```
  */
 import { ZktuneError, type ErrorCode } from '../../base/kernel/errors.ts'
-import type { BenchResult, Durability, PhaseResult, ServerEvent } from '../measure/bench-result.ts'
-import { plannedDurability } from '../measure/environment.ts'
+import type { BenchResult, Durability, PhaseResult, ServerEvent } from '../measure/result/bench-result.ts'
+import { plannedDurability } from '../measure/result/environment.ts'
 import { faultCostsOf } from '../measure/costs/cost-metrics.ts'
 import { checkCosts } from '../measure/costs/planned-costs.ts'
-import { allMetrics, costsAmong, costsOf, type CostName } from '../measure/metric.ts'
-import { runBench, type RunBenchOptions } from '../measure/run-bench.ts'
-import { judge, type Threshold, type Verdict } from '../measure/threshold.ts'
-import { phaseWords } from '../../config/profile/phase-name.ts'
-import type { RunPlan } from '../../config/profile/plan.ts'
-import type { BenchProgress } from '../measure/bench-progress.ts'
-import { errorsClause, failedRequestsText, summedErrors } from '../measure/failed-requests.ts'
+import { allMetrics, costsAmong, costsOf, type CostName } from '../measure/result/metric.ts'
+import { runBench, type RunBenchOptions } from '../measure/run/run-bench.ts'
+import { judge, type Threshold, type Verdict } from '../measure/result/threshold.ts'
+import { phaseWords } from '../../plan/model/phase-name.ts'
+import type { RunPlan } from '../../plan/model/plan.ts'
+import type { BenchProgress } from '../measure/result/bench-progress.ts'
+import { errorsClause, failedRequestsText, summedErrors } from '../measure/result/failed-requests.ts'
 import { Disturbed } from '../../base/kernel/disturbance.ts'
-import { summedAnswers, type AnswerCounts } from '../../config/profile/load/answer-counts.ts'
-import { BESIDE_MEASUREMENT } from '../measure/answer-checks.ts'
+import { summedAnswers, type AnswerCounts } from '../../plan/workload/load/answer-counts.ts'
+import { BESIDE_MEASUREMENT } from '../measure/generators/answer-checks.ts'
 
 /**
  * Values by metric name, as in thresholds and objectives: `all.opsPerSecond`, `set.p99`, `heap.live`. See `metricUnit`.

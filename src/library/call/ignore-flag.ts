@@ -5,7 +5,7 @@
 import { didYouMean } from '../../base/kernel/did-you-mean.ts'
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import { findKnob } from '../../config/catalogue/catalogue.ts'
-import { RULE_IDS } from '../../config/lint/ignore-comments.ts'
+import { RULE_IDS } from '../../advice/lint/ignore-comments.ts'
 import { ALL_PROMISES, type PromiseName } from '../../tools/verify/audit/audit-history.ts'
 import { ignoreName, REHEARSAL_PARTS } from '../../tools/verify/rehearsal/request-names.ts'
 import type { Caller } from './caller.ts'

@@ -2,7 +2,7 @@ import { join, resolve } from 'node:path'
 
 import { commandLine } from '../../base/text/command-line.ts'
 import { ZktuneError } from '../../base/kernel/errors.ts'
-import { whatIsAt } from '../../config/files/profile-files.ts'
+import { whatIsAt } from '../../files/profile-files.ts'
 import type { Environment, Caller } from './caller.ts'
 import { homeFolder } from '../../base/io/own-folders.ts'
 import { makeFolders } from '../../base/io/make-folders.ts'

@@ -3,9 +3,9 @@ import { join } from 'node:path'
 
 import { makeFolders } from '../../base/io/make-folders.ts'
 import { writeOutputFile } from '../../base/io/output-file.ts'
-import { resultText } from '../../harness/measure/read-run.ts'
-import { upgradeResult } from '../../harness/measure/upgrade-result.ts'
-import { onDisk, RESULT_FILE } from '../../harness/measure/run-record.ts'
+import { resultText } from '../../harness/measure/result/read-run.ts'
+import { upgradeResult } from '../../harness/measure/result/upgrade-result.ts'
+import { onDisk, RESULT_FILE } from '../../harness/measure/result/run-record.ts'
 import type { CompareResult, TrialRecord } from '../../tools/compare/compare-result.ts'
 
 /**

@@ -1,9 +1,9 @@
 /** The changes to a side that depend on the other sides. If one must run without a part of its deployment, the others must not pay for that part. */
 import type { Problem } from '../../base/kernel/problems.ts'
-import { appliedCores, unappliedCpuLimit, withLiftedCpuLimit } from '../../config/profile/cpu-limit.ts'
-import { providerGapOf, withoutProvider } from '../../config/profile/gaps/withheld-settings.ts'
+import { appliedCores, unappliedCpuLimit, withLiftedCpuLimit } from '../../plan/steps/cpu-limit.ts'
+import { providerGapOf, withoutProvider } from '../../plan/gaps/withheld-settings.ts'
 import { armDifferences, type Arm } from '../../tools/compare/arm.ts'
-import { BY_DEFAULT, withOrigins } from '../../config/profile/origin.ts'
+import { BY_DEFAULT, withOrigins } from '../../plan/model/origin.ts'
 
 export function withEqualConditions(arms: readonly Arm[], problems: Problem[]): readonly Arm[] {
   return withEqualProviders(withEqualLimits(withOwnLogDevices(arms)), problems)

@@ -1,13 +1,13 @@
 /** The points of a sweep as the sides of a comparison. */
-import { withCommonCalibration } from '../../config/profile/full-load.ts'
+import { withCommonCalibration } from '../../plan/workload/full-load.ts'
 import { withAssignedLoad, impliedLoad } from '../plan/assigned-flags.ts'
 import { errorText } from '../../base/kernel/errors.ts'
 import { throwProblems, type Problem } from '../../base/kernel/problems.ts'
 import { publicInput } from '../../base/kernel/secret.ts'
 import type { Flags } from '../../base/text/command-line.ts'
 import { valueNameOf, type FlagList } from '../../base/text/flag.ts'
-import { assignmentText, readAssignment, SET, type Assignment } from '../../config/profile/assignments.ts'
-import { pointsOf, SWEEP, type SweepAxis } from '../../config/profile/sweep.ts'
+import { assignmentText, readAssignment, SET, type Assignment } from '../../plan/profiles/assignments.ts'
+import { pointsOf, SWEEP, type SweepAxis } from '../../plan/profiles/sweep.ts'
 import { shownValue } from '../../config/zoocfg/secrets.ts'
 import type { Arm } from '../../tools/compare/arm.ts'
 import { withEvenSessions } from '../../tools/compare/even-sessions.ts'
@@ -15,8 +15,8 @@ import type { SweepPlan } from '../../tools/compare/sweep/sweep-result.ts'
 import type { Caller } from '../call/caller.ts'
 import { withProduction } from '../plan/production-source.ts'
 import { armsOf, withEqualState, type ArmFlags, type ArmSource } from './arm-source.ts'
-import { BASE_PROFILES } from '../../config/profile/profile.ts'
-import { appliedCores, CORES, unappliedCpuLimit } from '../../config/profile/cpu-limit.ts'
+import { BASE_PROFILES } from '../../plan/profiles/profile.ts'
+import { appliedCores, CORES, unappliedCpuLimit } from '../../plan/steps/cpu-limit.ts'
 
 interface SweptConfiguration {
   readonly axes: readonly SweepAxis[]

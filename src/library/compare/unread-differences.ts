@@ -3,9 +3,9 @@ import { existsSync } from 'node:fs'
 
 import { gather } from '../../base/kernel/problems.ts'
 import type { Deployment } from '../../config/deployment/deployment.ts'
-import { readDeployment } from '../../config/files/server-files.ts'
-import { differingUnreadFiles } from '../../config/files/unread-files.ts'
-import { withGaps } from '../../config/profile/gaps/plan-gaps.ts'
+import { readDeployment } from '../../files/server-files.ts'
+import { differingUnreadFiles } from '../../files/unread-files.ts'
+import { withGaps } from '../../plan/gaps/plan-gaps.ts'
 import type { Arm } from '../../tools/compare/arm.ts'
 import { unreadLines } from '../../tools/verify/rehearsal/unread-lines.ts'
 

@@ -1,5 +1,5 @@
 /** The folder of a plan: its checklist, and the files of each stage. */
-import type { StageFile, WrittenPlan } from '../../config/rollout/written-plan.ts'
+import type { StageFile, WrittenPlan } from '../../advice/rollout/written-plan.ts'
 import { CHECKLIST_FILE, checklistText } from '../../report/config/rollout/checklist.ts'
 import { openFile, type ConfigurationFile } from '../../report/recommend/files/configuration-file.ts'
 

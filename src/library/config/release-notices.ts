@@ -1,8 +1,8 @@
 import { parseRelease } from '../../config/catalogue/release.ts'
 import type { DeployedServer } from '../../config/deployment/deployment.ts'
 import { ServerView } from '../../config/deployment/server-view.ts'
-import { versionText } from '../../config/releases/release-lines.ts'
-import { isWorthTelling, releaseNotice, type ReleaseNotice } from '../../config/releases/release-notice.ts'
+import { versionText } from '../../advice/releases/release-lines.ts'
+import { isWorthTelling, releaseNotice, type ReleaseNotice } from '../../advice/releases/release-notice.ts'
 
 /**
  * The known bugs for these servers, one notice for each release. A server whose release is only assumed gets none.

@@ -1,8 +1,8 @@
 /** The changed settings of a diagnosis in the user's own files, and the steps that apply them. */
 import { join, resolve } from 'node:path'
 import { commandLine } from '../../base/text/command-line.ts'
-import { STDIN } from '../../config/files/profile-files.ts'
-import { clearanceOf } from '../../config/lint/edit-gate.ts'
+import { STDIN } from '../../files/profile-files.ts'
+import { clearanceOf } from '../../advice/lint/edit-gate.ts'
 import { commands, listing, paragraph, type Document } from '../../report/document/document.ts'
 import { changesDiff, DIFF_FILE, shownDiff } from '../../report/recommend/files/changes-diff.ts'
 import type { ConfigurationFile } from '../../report/recommend/files/configuration-file.ts'

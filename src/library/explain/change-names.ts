@@ -1,9 +1,9 @@
 /** The names that `recommend` prints, and that `--accept` takes. */
 import { allKnobs, ownKnobs } from '../../config/catalogue/catalogue.ts'
-import { explainedAs, factsOf, type NameExplanation } from '../../config/explain/explain-rule.ts'
-import { readShippedProfiles } from '../../config/files/profile-files.ts'
-import { ProfileLibrary } from '../../config/profile/library.ts'
-import { SIZED_SETTINGS } from '../../config/sizing/provision.ts'
+import { explainedAs, factsOf, type NameExplanation } from '../../advice/explain/explain-rule.ts'
+import { readShippedProfiles } from '../../files/profile-files.ts'
+import { ProfileLibrary } from '../../plan/profiles/library.ts'
+import { SIZED_SETTINGS } from '../../advice/sizing/provision.ts'
 import { FIRST_RULES, LATER_RULES } from '../../tools/doctor/rules/rules.ts'
 import { KNOWN_CHANGES } from '../../tools/recommend/candidates/known-changes.ts'
 import { sizeName, sizeOfferNames } from '../../tools/sizing/size-text.ts'

@@ -1,6 +1,6 @@
 /** The names in the results of `fsck` and `verify`. */
-import { explainedAs, type NameExplanation } from '../../config/explain/explain-rule.ts'
-import { HARD_LIMITS } from '../../config/sizing/hard-limits.ts'
+import { explainedAs, type NameExplanation } from '../../advice/explain/explain-rule.ts'
+import { HARD_LIMITS } from '../../advice/sizing/hard-limits.ts'
 import { PROMISE_TEXTS } from '../../report/verify/verify-document.ts'
 import { FOUR_LETTER_WORDS } from '../../tools/verify/rehearsal/request-names.ts'
 

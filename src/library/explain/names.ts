@@ -1,6 +1,6 @@
 /** Finds the names that screens print besides settings. */
 import { meantName } from '../../base/kernel/did-you-mean.ts'
-import { ruleExplanations, type NameExplanation } from '../../config/explain/explain-rule.ts'
+import { ruleExplanations, type NameExplanation } from '../../advice/explain/explain-rule.ts'
 import { changeExplanations } from './change-names.ts'
 import { checkExplanations } from './check-names.ts'
 

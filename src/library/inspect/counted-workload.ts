@@ -1,9 +1,9 @@
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import { clientCount } from '../../config/production/derived-figures.ts'
 import type { Production } from '../../config/production/production.ts'
-import { estimatedLoad } from '../../config/profile/load/estimated-load.ts'
-import { modelEntries, within } from '../../config/profile/load/load-model.ts'
-import { WORKLOAD_LIMITS } from '../../config/profile/profile.ts'
+import { estimatedLoad } from '../../plan/workload/load/estimated-load.ts'
+import { modelEntries, within } from '../../plan/workload/load/load-model.ts'
+import { WORKLOAD_LIMITS } from '../../plan/profiles/profile.ts'
 import type { CountedWorkload } from '../../report/workload/counted-workload-text.ts'
 import type { CounterReadings } from '../plan/read-servers.ts'
 

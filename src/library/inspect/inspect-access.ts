@@ -2,7 +2,7 @@
 import { untilAborted } from '../../base/io/until-aborted.ts'
 import { throwProblems, type Problem } from '../../base/kernel/problems.ts'
 import { isClusterAddress } from '../../config/formats/cluster-address.ts'
-import { readAccessFlags } from '../../config/profile/remote-flags.ts'
+import { readAccessFlags } from '../../plan/profiles/remote-flags.ts'
 import { readAccess } from '../../harness/ensemble/remote/remote-access.ts'
 import { reportsOf, type AskOptions, type ServerReport } from '../../harness/ensemble/remote/server-report.ts'
 import { Forwards } from '../../harness/kubernetes/forwards.ts'

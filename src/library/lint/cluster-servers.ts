@@ -1,7 +1,7 @@
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import type { DeployedServer } from '../../config/deployment/deployment.ts'
 import { ownerText } from '../../config/deployment/pod-owner.ts'
-import type { UserFiles } from '../../config/files/user-files.ts'
+import type { UserFiles } from '../../files/user-files.ts'
 import { clusterAddressText } from '../../config/formats/cluster-address.ts'
 import { clusterFiles } from '../../tools/inputs/cluster-files.ts'
 import { gapNotes } from '../../tools/inputs/cluster-notes.ts'

@@ -1,5 +1,5 @@
 /** The exported functions. Each loads only its own code, and calls the same function as its command. */
-import type { BenchResult } from '../../harness/measure/bench-result.ts'
+import type { BenchResult } from '../../harness/measure/result/bench-result.ts'
 import type { LintResult } from '../../report/config/lint-exchange.ts'
 import type { CompareResult } from '../../tools/compare/compare-result.ts'
 import type { DoctorDocument } from '../../tools/doctor/diagnosis.ts'

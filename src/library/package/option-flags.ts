@@ -5,7 +5,7 @@ import { didYouMean } from '../../base/kernel/did-you-mean.ts'
 import { hint, shownFacts, ZktuneError } from '../../base/kernel/errors.ts'
 import { InvalidInput, throwProblems, type Problem } from '../../base/kernel/problems.ts'
 import { valueNameOf } from '../../base/text/flag.ts'
-import { STDIN } from '../../config/files/profile-files.ts'
+import { STDIN } from '../../files/profile-files.ts'
 import { isRecord, TEXTS, type OptionKind } from './option-kinds.ts'
 import type { CallOptions } from './options.ts'
 

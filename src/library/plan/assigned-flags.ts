@@ -1,10 +1,10 @@
 import { gather, type Problem } from '../../base/kernel/problems.ts'
 import type { FlagList } from '../../base/text/flag.ts'
-import { readProfileFile, readShippedProfiles } from '../../config/files/profile-files.ts'
-import { withAssignedFlags } from '../../config/profile/assignments.ts'
-import { impliedAssignments } from '../../config/profile/implied-load.ts'
-import { looksLikePath, ProfileLibrary } from '../../config/profile/library.ts'
-import { readProfile } from '../../config/profile/profile-text.ts'
+import { readProfileFile, readShippedProfiles } from '../../files/profile-files.ts'
+import { withAssignedFlags } from '../../plan/profiles/assignments.ts'
+import { impliedAssignments } from '../../plan/workload/implied-load.ts'
+import { looksLikePath, ProfileLibrary } from '../../plan/profiles/library.ts'
+import { readProfile } from '../../plan/profiles/profile-text.ts'
 
 /** `withAssignedFlags` for a command with a load, which also gets the operations that its assignments need. */
 export function withAssignedLoad<Flags extends Parameters<typeof impliedAssignments>[0]>(

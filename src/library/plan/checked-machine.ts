@@ -1,6 +1,6 @@
-import type { RunPlan } from '../../config/profile/plan.ts'
-import { machineFindings } from '../../harness/measure/machine-check.ts'
-import { findingNote, type MachineFinding } from '../../harness/measure/machine-finding.ts'
+import type { RunPlan } from '../../plan/model/plan.ts'
+import { machineFindings } from '../../harness/measure/machine/machine-check.ts'
+import { findingNote, type MachineFinding } from '../../harness/measure/machine/machine-finding.ts'
 import type { Caller } from '../call/caller.ts'
 
 /** Checks this machine, and names the findings before the first trial. @throws InvalidInput if no plan can finish */

@@ -1,9 +1,9 @@
 import { exactRelease } from '../../config/catalogue/release.ts'
-import { readDeployment } from '../../config/files/server-files.ts'
-import { onAnyMachine, type LintedSide } from '../../config/lint/added-findings.ts'
-import type { RunPlan } from '../../config/profile/plan.ts'
+import { readDeployment } from '../../files/server-files.ts'
+import { onAnyMachine, type LintedSide } from '../../advice/lint/added-findings.ts'
+import type { RunPlan } from '../../plan/model/plan.ts'
 import { statSync } from 'node:fs'
-import { STDIN } from '../../config/files/profile-files.ts'
+import { STDIN } from '../../files/profile-files.ts'
 
 /** The user's file, without facts of this machine; null for a profile or a stream. */
 export function lintedSideOf({ named, apache }: RunPlan): LintedSide | null {

@@ -1,11 +1,11 @@
 /** The machines of `--hosts`. */
 import type { ConnectedHosts, HostsOptions } from '../../harness/hosts/connected-hosts.ts'
 import { nodeArguments } from '../../harness/ensemble/local-process.ts'
-import { readHostsFile, type HostsFile } from '../../config/profile/hosts-file.ts'
-import { hasUserData } from '../../config/profile/plan-traits.ts'
-import type { RunPlan } from '../../config/profile/plan.ts'
+import { readHostsFile, type HostsFile } from '../../plan/profiles/hosts-file.ts'
+import { hasUserData } from '../../plan/model/plan-traits.ts'
+import type { RunPlan } from '../../plan/model/plan.ts'
 import { counted } from '../../base/text/numbers.ts'
-import { readGivenFile } from '../../config/files/profile-files.ts'
+import { readGivenFile } from '../../files/profile-files.ts'
 import type { Caller } from '../call/caller.ts'
 
 /** @throws InvalidInput; ZktuneError BadConfigValue when the file cannot be read */

@@ -1,12 +1,12 @@
 import { freeBytesAt, openFilesLimit, usableMemoryBytes } from '../../base/io/machine-room.ts'
-import type { RunPlan } from '../../config/profile/plan.ts'
-import { hasUserData, hasClosedCopy } from '../../config/profile/plan-traits.ts'
-import { fittedState, roomOfOne } from '../../config/profile/state-fit.ts'
-import { gapText } from '../../config/profile/gaps/plan-gaps.ts'
-import { scaleGap } from '../../config/profile/state-text.ts'
+import type { RunPlan } from '../../plan/model/plan.ts'
+import { hasUserData, hasClosedCopy } from '../../plan/model/plan-traits.ts'
+import { fittedState, roomOfOne } from '../../plan/steps/state-fit.ts'
+import { gapText } from '../../plan/gaps/plan-gaps.ts'
+import { scaleGap } from '../../plan/model/state-text.ts'
 import type { Caller } from '../call/caller.ts'
 import { scratchFolder } from '../../base/io/own-folders.ts'
-import { settingsOf } from '../../config/profile/plan-settings.ts'
+import { settingsOf } from '../../plan/steps/plan-settings.ts'
 
 /**
  * Scales the state down to what this machine can hold. Hosts do that when they are connected.

@@ -1,6 +1,6 @@
 /** Turns flags, profiles and files into the plan of a command. Only the values of a trial and the calibrated load come later. */
 import type { Problem } from '../../base/kernel/problems.ts'
-import type { RunPlan } from '../../config/profile/plan.ts'
+import type { RunPlan } from '../../plan/model/plan.ts'
 import type { PlanSource } from './plan-source.ts'
 import * as lint from './steps/lint-steps.ts'
 import * as load from './steps/load-steps.ts'

@@ -2,11 +2,11 @@
 import { existsSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { ZktuneError } from '../../base/kernel/errors.ts'
-import { STDIN } from '../../config/files/profile-files.ts'
+import { STDIN } from '../../files/profile-files.ts'
 import { FACT_KINDS } from '../../config/production/fact-kinds.ts'
 import { isUrl, locationOf } from '../../config/production/history-input.ts'
 import type { Facts, Production, SourceSnapshot } from '../../config/production/production.ts'
-import type { RunPlan } from '../../config/profile/plan.ts'
+import type { RunPlan } from '../../plan/model/plan.ts'
 import type { Caller } from '../call/caller.ts'
 import { isAddress, readProduction } from './production-source.ts'
 

@@ -2,7 +2,7 @@
 import { untilAborted } from '../../base/io/until-aborted.ts'
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import { isClusterAddress } from '../../config/formats/cluster-address.ts'
-import type { RemoteAccess } from '../../config/profile/engine.ts'
+import type { RemoteAccess } from '../../plan/model/engine.ts'
 import type { Counters } from '../../harness/ensemble/answers/server-answer.ts'
 import { readAccess } from '../../harness/ensemble/remote/remote-access.ts'
 import {

@@ -1,5 +1,5 @@
 import { ZktuneError } from '../../base/kernel/errors.ts'
-import { RELEASE_DEFAULT } from '../../config/lint/lint.ts'
+import { RELEASE_DEFAULT } from '../../advice/lint/lint.ts'
 import {
   isBefore,
   KNOWN_RELEASES,

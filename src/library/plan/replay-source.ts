@@ -1,7 +1,7 @@
 import { basename, resolve } from 'node:path'
-import type { Profile } from '../../config/profile/profile.ts'
-import { readProfile } from '../../config/profile/profile-text.ts'
-import type { ReplayedTrace } from '../../config/profile/recorded-load.ts'
+import type { Profile } from '../../plan/profiles/profile.ts'
+import { readProfile } from '../../plan/profiles/profile-text.ts'
+import type { ReplayedTrace } from '../../plan/workload/recorded-load.ts'
 import { readTraceHeader } from '../../harness/load/trace/trace-reader.ts'
 
 /** The file of `--replay`, and the workload that resembles it. */

@@ -1,13 +1,13 @@
-import { expectedLoadMs } from '../../harness/measure/load-phases.ts'
+import { expectedLoadMs } from '../../harness/measure/run/load-phases.ts'
 import type { ConnectedHosts } from '../../harness/hosts/connected-hosts.ts'
-import type { BenchResult } from '../../harness/measure/bench-result.ts'
-import type { RunBenchOptions } from '../../harness/measure/run-bench.ts'
-import type { RunPlan } from '../../config/profile/plan.ts'
-import { expectedWarmupMs } from '../../config/profile/steady-warmup.ts'
-import { statePreparationMs, stateStartMs } from '../../config/profile/state-time.ts'
+import type { BenchResult } from '../../harness/measure/result/bench-result.ts'
+import type { RunBenchOptions } from '../../harness/measure/run/run-bench.ts'
+import type { RunPlan } from '../../plan/model/plan.ts'
+import { expectedWarmupMs } from '../../plan/workload/steady-warmup.ts'
+import { statePreparationMs, stateStartMs } from '../../plan/model/state-time.ts'
 import type { Problem } from '../../base/kernel/problems.ts'
 import { costsMs } from '../../harness/measure/costs/planned-costs.ts'
-import { costsAmong } from '../../harness/measure/metric.ts'
+import { costsAmong } from '../../harness/measure/result/metric.ts'
 import { errorText } from '../../base/kernel/errors.ts'
 import type { Caller } from '../call/caller.ts'
 import { noteState } from './plan-state.ts'
@@ -15,8 +15,8 @@ import { openHosts } from './plan-hosts.ts'
 import { savingParent } from '../call/results-place.ts'
 import type { BenchFlags } from '../call/options.ts'
 import { checkedMachine } from './checked-machine.ts'
-import { DisturbanceLog, repeatText } from '../../harness/measure/disturbance-log.ts'
-import { checkSessionRoom } from '../../harness/measure/session-room.ts'
+import { DisturbanceLog, repeatText } from '../../harness/measure/machine/disturbance-log.ts'
+import { checkSessionRoom } from '../../harness/measure/generators/session-room.ts'
 import { requireEngine } from '../../harness/ensemble/open-ensemble.ts'
 
 /** Usual time to measure the disk, start an ensemble and create the znodes. */
@@ -64,7 +64,7 @@ async function runOn(
   const leftBehind: Problem[] = []
   let kept: string | null = null
   const unsaved: Problem[] = []
-  const { runBench } = await import('../../harness/measure/run-bench.ts')
+  const { runBench } = await import('../../harness/measure/run/run-bench.ts')
   const { copyFacts } = await import('../../tools/production/copy-facts.ts')
   noteState(plan, flags.keep === true, { progress })
   checkSessionRoom(plan)

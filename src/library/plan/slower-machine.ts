@@ -1,5 +1,5 @@
-import type { RunPlan } from '../../config/profile/plan.ts'
-import { slowerMachineWarning } from '../../harness/measure/slower-machine.ts'
+import type { RunPlan } from '../../plan/model/plan.ts'
+import { slowerMachineWarning } from '../../harness/measure/machine/slower-machine.ts'
 import type { Caller } from '../call/caller.ts'
 
 /** For commands that do not measure the disk anyway. */

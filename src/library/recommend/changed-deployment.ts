@@ -11,12 +11,12 @@ import type { Change } from '../../config/deployment/edits.ts'
 import { limitChange } from '../../config/deployment/limit-edits.ts'
 import { withCommentOf } from '../../config/deployment/line-edit.ts'
 import { ServerView } from '../../config/deployment/server-view.ts'
-import { withChanges } from '../../config/files/changed-files.ts'
-import { everyServer } from '../../config/files/server-files.ts'
-import { UserFiles } from '../../config/files/user-files.ts'
-import { needsRepair, stopsServer } from '../../config/lint/harm.ts'
-import { RELEASE_DEFAULT } from '../../config/lint/lint.ts'
-import { isJvmKey } from '../../config/profile/jvm-options.ts'
+import { withChanges } from '../../files/changed-files.ts'
+import { everyServer } from '../../files/server-files.ts'
+import { UserFiles } from '../../files/user-files.ts'
+import { needsRepair, stopsServer } from '../../advice/lint/harm.ts'
+import { RELEASE_DEFAULT } from '../../advice/lint/lint.ts'
+import { isJvmKey } from '../../plan/model/jvm-options.ts'
 import type {
   ManualChange,
   PatchedFile,

@@ -2,10 +2,10 @@
 import { Secret } from '../../base/kernel/secret.ts'
 import type { Release } from '../../config/catalogue/release.ts'
 import type { DeployedServer } from '../../config/deployment/deployment.ts'
-import type { LintFinding } from '../../config/lint/lint-rule.ts'
+import type { LintFinding } from '../../advice/lint/lint-rule.ts'
 import { repairedStart, type AppliedFix, type FixedStart } from '../../tools/recommend/facts/fixed-start.ts'
 import type { RecommendFacts } from '../../tools/recommend/facts/recommend-facts.ts'
-import { lint } from '../../config/lint/lint.ts'
+import { lint } from '../../advice/lint/lint.ts'
 import { otherStart } from './input-hashes.ts'
 import type { SavedSearch } from './saved-search.ts'
 

@@ -1,8 +1,8 @@
 /** A search can go on only with the files that it began with. */
 import { createHash } from 'node:crypto'
 import { ZktuneError } from '../../base/kernel/errors.ts'
-import { readStart } from '../../config/files/server-files.ts'
-import { deployedSettings, type StartingServer } from '../../config/profile/deployed-settings.ts'
+import { readStart } from '../../files/server-files.ts'
+import { deployedSettings, type StartingServer } from '../../plan/steps/deployed-settings.ts'
 import { readTraceHeader } from '../../harness/load/trace/trace-reader.ts'
 import type { RecommendRequest } from './recommend-request.ts'
 import type { Session } from './recommend-session.ts'

@@ -1,7 +1,7 @@
 /** Measures running servers as they are, below a temporary znode. */
 import { ZktuneError } from '../../base/kernel/errors.ts'
-import type { RunPlan } from '../../config/profile/plan.ts'
-import { allMetrics } from '../../harness/measure/metric.ts'
+import type { RunPlan } from '../../plan/model/plan.ts'
+import { allMetrics } from '../../harness/measure/result/metric.ts'
 import type { Evidence } from '../../tools/recommend/decision/evidence.ts'
 import type { Caller } from '../call/caller.ts'
 import { runPlan } from '../plan/run-plan.ts'

@@ -1,7 +1,7 @@
 import { ALL_KNOWN } from '../../config/catalogue/knowledge.ts'
 import { exactRelease } from '../../config/catalogue/release.ts'
 import { NEW_SERVERS_RELEASE } from '../../config/catalogue/tested-releases.ts'
-import { dataLossIn } from '../../config/releases/release-notice.ts'
+import { dataLossIn } from '../../advice/releases/release-notice.ts'
 import { newServerFiles } from '../../report/recommend/files/new-server-files.ts'
 import { newEnsembleOf } from '../../report/recommend/recommendation-files.ts'
 import {

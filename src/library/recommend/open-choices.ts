@@ -1,8 +1,8 @@
 /** The alternatives for each concern that a command for new servers leaves open. */
 import { gather } from '../../base/kernel/problems.ts'
-import { readShippedProfiles } from '../../config/files/profile-files.ts'
-import { ProfileLibrary } from '../../config/profile/library.ts'
-import type { RunPlan } from '../../config/profile/plan.ts'
+import { readShippedProfiles } from '../../files/profile-files.ts'
+import { ProfileLibrary } from '../../plan/profiles/library.ts'
+import type { RunPlan } from '../../plan/model/plan.ts'
 import { nearestChoices, type PlannedChoice } from '../../tools/recommend/candidates/open-choice.ts'
 import type { RecommendTask } from '../../tools/recommend/run/recommend-task.ts'
 import { syncMsOf } from '../../tools/recommend/space/disk-bounds.ts'

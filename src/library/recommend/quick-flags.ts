@@ -1,10 +1,10 @@
 /** The flags of `zktune recommend --quick`. */
 import { throwProblems, type Problem } from '../../base/kernel/problems.ts'
-import { STDIN } from '../../config/files/profile-files.ts'
+import { STDIN } from '../../files/profile-files.ts'
 import { withoutDefaults, type Caller } from '../call/caller.ts'
 import type { RecommendFlags } from '../call/options.ts'
 import { dashed, givenNames } from './recommendation-folder.ts'
-import { CORES } from '../../config/profile/cpu-limit.ts'
+import { CORES } from '../../plan/steps/cpu-limit.ts'
 
 /** In a settings file or a variable, these describe test servers and not production. */
 const ONLY_TYPED = ['heap', 'servers', 'sessions', 'engine', 'profile', 'set']

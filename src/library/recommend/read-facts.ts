@@ -4,11 +4,11 @@ import { parseRelease, releaseOfVersion, releaseText } from '../../config/catalo
 import { NEW_SERVERS_RELEASE } from '../../config/catalogue/tested-releases.ts'
 import type { DeployedServer, Deployment } from '../../config/deployment/deployment.ts'
 import { acceptedNames } from '../../config/deployment/offer.ts'
-import { readDeployment } from '../../config/files/server-files.ts'
+import { readDeployment } from '../../files/server-files.ts'
 import { type Production, UNKNOWN_PRODUCTION } from '../../config/production/production.ts'
 import { readStatedFlags, withStatedValues } from '../../config/production/stated-facts.ts'
-import type { RunPlan } from '../../config/profile/plan.ts'
-import { isWorthTelling, releaseNotice, type ReleaseNotice } from '../../config/releases/release-notice.ts'
+import type { RunPlan } from '../../plan/model/plan.ts'
+import { isWorthTelling, releaseNotice, type ReleaseNotice } from '../../advice/releases/release-notice.ts'
 import type { Inspection } from '../../report/config/inspect-document.ts'
 import { diagnose } from '../../tools/doctor/diagnose.ts'
 import type { Incident } from '../../tools/doctor/diagnosis.ts'
@@ -45,7 +45,7 @@ import { securityTargets } from './security-targets.ts'
 import { statedSizes } from './stated-sizes.ts'
 import { readPlan } from '../plan/planner.ts'
 import { knownCores, slowFindingsIn } from './known-cores.ts'
-import { coresWithFraction } from '../../config/profile/server-cores.ts'
+import { coresWithFraction } from '../../plan/model/server-cores.ts'
 
 /** It changes no file and no server. @throws ZktuneError or InvalidInput */
 export async function readFacts(request: RecommendRequest, caller: Caller): Promise<RecommendFacts> {

@@ -1,5 +1,5 @@
 import type { Production } from '../../config/production/production.ts'
-import type { PlannedJvm } from '../../config/profile/planned-jvm.ts'
+import type { PlannedJvm } from '../../plan/model/planned-jvm.ts'
 import type { AppliedFix } from '../../tools/recommend/facts/fixed-start.ts'
 import type { Trouble } from '../../tools/recommend/facts/recommend-facts.ts'
 import type { SettingValues } from '../../tools/recommend/facts/settings.ts'

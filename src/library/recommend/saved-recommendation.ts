@@ -8,7 +8,7 @@ import { dirname, join, resolve, basename } from 'node:path'
 import { makeFolders } from '../../base/io/make-folders.ts'
 import { writeOutputFile } from '../../base/io/output-file.ts'
 import { commandLine } from '../../base/text/command-line.ts'
-import { onDisk } from '../../harness/measure/run-record.ts'
+import { onDisk } from '../../harness/measure/result/run-record.ts'
 import type { Document } from '../../report/document/document.ts'
 import { htmlText } from '../../report/document/html.ts'
 import { markdownText } from '../../report/document/markdown.ts'
@@ -19,7 +19,7 @@ import { PAGE_FILE, REPORT_FILE, RESULT_FILE } from '../../report/recommend/reco
 import { JOURNAL_FILE } from '../../tools/recommend/trials/journal.ts'
 import { recordsIn } from '../../tools/recommend/trials/trial-log.ts'
 import { pageAssets } from '../call/page-assets.ts'
-import { resultText } from '../../harness/measure/read-run.ts'
+import { resultText } from '../../harness/measure/result/read-run.ts'
 
 export const RECOMMENDATION_ENDINGS = ['.json', '.md', '.html'] as const
 

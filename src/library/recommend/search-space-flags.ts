@@ -2,15 +2,15 @@
 import { assert } from '../../base/kernel/assert.ts'
 import { gather, throwProblems } from '../../base/kernel/problems.ts'
 import type { Problem } from '../../base/kernel/problems.ts'
-import type { StartingServer } from '../../config/profile/deployed-settings.ts'
-import type { RunPlan } from '../../config/profile/plan.ts'
+import type { StartingServer } from '../../plan/steps/deployed-settings.ts'
+import type { RunPlan } from '../../plan/model/plan.ts'
 import { planChoices } from '../../tools/recommend/space/plan-choice.ts'
 import type { PlanChoice } from '../../tools/recommend/space/plan-choice.ts'
 import type { SpaceOptions } from '../../tools/recommend/space/search-space.ts'
 import type { Release } from '../../config/catalogue/release.ts'
 import type { RecommendFlags, SpaceFlags } from '../call/options.ts'
 import type { PlanSource } from '../plan/plan-source.ts'
-import { requireFolder } from '../../config/files/profile-files.ts'
+import { requireFolder } from '../../files/profile-files.ts'
 import { planFor } from '../plan/planner.ts'
 
 export function spaceOptionsOf(

@@ -1,10 +1,10 @@
 /** A benchmark run: the answer, the evidence, how it was measured, and the results of all phases and operations. */
 import { PERCENTILE_NAMES, PERCENTILES, type Percentile } from '../../base/stats/percentiles.ts'
 import { runCommand } from './next-command.ts'
-import type { BenchResult, OperationResult, PhaseResult } from '../../harness/measure/bench-result.ts'
+import type { BenchResult, OperationResult, PhaseResult } from '../../harness/measure/result/bench-result.ts'
 import { grouped, milliseconds, rounded, seconds, wholeMilliseconds } from '../../base/text/numbers.ts'
 import { setupFacts } from './bench-facts.ts'
-import { phaseWords } from '../../config/profile/phase-name.ts'
+import { phaseWords } from '../../plan/model/phase-name.ts'
 import { calibrationChart } from './charts/calibration-chart.ts'
 import { hasWholeMs, leadingPhase } from './latency-table.ts'
 import { placeOf } from './load-words.ts'

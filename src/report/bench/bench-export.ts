@@ -1,6 +1,6 @@
 /** A result as the text of a file, and two results next to each other. */
-import { phaseWords } from '../../config/profile/phase-name.ts'
-import type { BenchResult, OperationResult, PhaseResult } from '../../harness/measure/bench-result.ts'
+import { phaseWords } from '../../plan/model/phase-name.ts'
+import type { BenchResult, OperationResult, PhaseResult } from '../../harness/measure/result/bench-result.ts'
 import {
   changeText,
   dateText,

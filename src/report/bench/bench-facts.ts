@@ -1,14 +1,14 @@
 /** How a run was measured, and what it cost the servers. */
-import { levelOf } from '../../config/profile/full-load.ts'
+import { levelOf } from '../../plan/workload/full-load.ts'
 import type {
   BenchResult,
   BootResult,
   Durability,
   ServerEvent,
   ServerResult,
-} from '../../harness/measure/bench-result.ts'
-import { jvmFlags } from '../../config/profile/jvm-options.ts'
-import type { RunPlan } from '../../config/profile/plan.ts'
+} from '../../harness/measure/result/bench-result.ts'
+import { jvmFlags } from '../../plan/model/jvm-options.ts'
+import type { RunPlan } from '../../plan/model/plan.ts'
 import { coresText, counted, grouped, sizeText } from '../../base/text/numbers.ts'
 import { hasWholeMs } from './latency-table.ts'
 import { pausesText } from './bottleneck-text.ts'
@@ -19,7 +19,7 @@ import { linksText } from '../config/links-text.ts'
 import { loadText, plannedLoadText } from '../config/plan-document.ts'
 import { facts, type Document } from '../document/document.ts'
 import type { Text } from '../document/text.ts'
-import { allProfileNames } from '../../config/profile/profile-names.ts'
+import { allProfileNames } from '../../plan/profiles/profile-names.ts'
 
 const LABEL_WIDTH = 14
 

@@ -1,9 +1,9 @@
 /** The default output of `zktune bench`: the answer, its precision, warnings, and the next command. */
 import { workloadText } from '../config/plan-document.ts'
 import { reportCommand } from '../../base/text/command-line.ts'
-import type { BenchResult, BootResult } from '../../harness/measure/bench-result.ts'
-import { namedBy } from '../../config/profile/command-flags.ts'
-import type { RunPlan } from '../../config/profile/plan.ts'
+import type { BenchResult, BootResult } from '../../harness/measure/result/bench-result.ts'
+import { namedBy } from '../../plan/profiles/command-flags.ts'
+import type { RunPlan } from '../../plan/model/plan.ts'
 import { counted, dateText, exactSizeText, percent } from '../../base/text/numbers.ts'
 import { benchAnswer, benchTiles, NO_RESULTS } from './bench-answer.ts'
 import { headlineRows, type HeadlineRow } from './bench-headline.ts'
@@ -22,7 +22,7 @@ import { commandAfter, facts, group, line, paragraph, tiles, warnings, type Docu
 import { marked, strong } from '../document/text.ts'
 import { terminalText } from '../document/terminal.ts'
 import type { Style } from '../document/style.ts'
-import { commonProfilesText } from '../../config/profile/profile-names.ts'
+import { commonProfilesText } from '../../plan/profiles/profile-names.ts'
 
 const LINES_MAX = 24
 const COLUMNS_MAX = 80

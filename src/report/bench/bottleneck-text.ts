@@ -1,9 +1,14 @@
 /** The bottleneck of a run, and the figures that belong to the measuring machine. */
 import { meanSyncMs } from '../../base/kernel/disk-model.ts'
 import { counted, percent, rounded } from '../../base/text/numbers.ts'
-import { slowerDiskText } from '../../config/profile/hardware-text.ts'
-import type { BenchResult, Bottleneck, BottleneckCause, LatencyMark } from '../../harness/measure/bench-result.ts'
-import type { MachinePauses } from '../../harness/measure/pause-meter.ts'
+import { slowerDiskText } from '../../plan/model/hardware-text.ts'
+import type {
+  BenchResult,
+  Bottleneck,
+  BottleneckCause,
+  LatencyMark,
+} from '../../harness/measure/result/bench-result.ts'
+import type { MachinePauses } from '../../harness/measure/machine/pause-meter.ts'
 
 const CAUSES: Readonly<Record<BottleneckCause, string>> = {
   'disk-syncs': 'disk syncs',

@@ -1,5 +1,5 @@
 import { rateText } from '../../base/text/numbers.ts'
-import type { BenchResult } from '../../harness/measure/bench-result.ts'
+import type { BenchResult } from '../../harness/measure/result/bench-result.ts'
 import { msText, serverTimes, stageChart, stagesText } from '../config/latency/stage-text.ts'
 import type { Document } from '../document/document.ts'
 

@@ -10,7 +10,7 @@ import {
   type CopyCheck,
   type CopyPart,
   type CopyTime,
-} from '../../config/profile/load/copy-check.ts'
+} from '../../plan/workload/load/copy-check.ts'
 import { msText, STAGE_LABELS } from '../config/latency/stage-text.ts'
 import { list, right, table, titled, type Document } from '../document/document.ts'
 import { strong } from '../document/text.ts'

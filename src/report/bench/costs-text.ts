@@ -1,6 +1,6 @@
 /** Memory, disk, snapshots and outages of a run, in a few lines. */
 import { counted, grouped, rateText, seconds } from '../../base/text/numbers.ts'
-import type { BenchResult } from '../../harness/measure/bench-result.ts'
+import type { BenchResult } from '../../harness/measure/result/bench-result.ts'
 import type { LeaderFault } from '../../harness/measure/costs/cost-metrics.ts'
 import {
   CYCLE_COSTS,
@@ -11,7 +11,7 @@ import {
   sessionTimeoutText,
   type CostName,
   type CostResult,
-} from '../../harness/measure/metric.ts'
+} from '../../harness/measure/result/metric.ts'
 import { facts, type Document, type Fact } from '../document/document.ts'
 
 const LABEL_WIDTH = 14

@@ -1,11 +1,11 @@
 /** The latency over a snapshot cycle, and the warning for a run that has missed the snapshots. */
 import { durationText } from '../../base/kernel/duration-text.ts'
 import { latencyText, percent } from '../../base/text/numbers.ts'
-import type { RunPlan } from '../../config/profile/plan.ts'
-import type { BenchResult } from '../../harness/measure/bench-result.ts'
+import type { RunPlan } from '../../plan/model/plan.ts'
+import type { BenchResult } from '../../harness/measure/result/bench-result.ts'
 import type { SnapshotCycle } from '../../harness/measure/costs/cost-metrics.ts'
-import { hasCostlySnapshots, snapshotIntervalMs } from '../../config/profile/planned-cycle.ts'
-import { costsOf } from '../../harness/measure/metric.ts'
+import { hasCostlySnapshots, snapshotIntervalMs } from '../../plan/model/planned-cycle.ts'
+import { costsOf } from '../../harness/measure/result/metric.ts'
 import { paragraph, type Document } from '../document/document.ts'
 import { leadingPhase } from './latency-table.ts'
 

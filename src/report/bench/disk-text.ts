@@ -1,5 +1,5 @@
 /** The cost of a sync on a disk, in words and as a table. */
-import type { DiskFigures, DiskResult, SyncFigures } from '../../harness/measure/disk-probe.ts'
+import type { DiskFigures, DiskResult, SyncFigures } from '../../harness/measure/machine/disk-probe.ts'
 import { commandLine } from '../../base/text/command-line.ts'
 import { grouped, milliseconds, rounded } from '../../base/text/numbers.ts'
 import { commandAfter, group, line, right, table, titled, warnings, type Document } from '../document/document.ts'

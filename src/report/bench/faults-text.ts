@@ -1,5 +1,5 @@
 /** The effects of the planned faults of a run, as a table. */
-import type { BenchResult, FaultResult } from '../../harness/measure/bench-result.ts'
+import type { BenchResult, FaultResult } from '../../harness/measure/result/bench-result.ts'
 import { grouped, seconds } from '../../base/text/numbers.ts'
 import { errorCount, errorsText } from './bench-warnings.ts'
 import { list, table, titled, type Document } from '../document/document.ts'

@@ -1,6 +1,6 @@
 /** The machines of a run with `--hosts`. */
 import { mean } from 'simple-statistics'
-import type { BenchResult, HostResult } from '../../harness/measure/bench-result.ts'
+import type { BenchResult, HostResult } from '../../harness/measure/result/bench-result.ts'
 import { coresText, counted, milliseconds, percent, sizeText } from '../../base/text/numbers.ts'
 import type { Fact } from '../document/document.ts'
 

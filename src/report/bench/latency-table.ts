@@ -1,9 +1,9 @@
 /** The latency of reads and of writes. The median of both together would describe neither. */
 import { meanInterval } from '../../base/stats/mean-interval.ts'
 import { milliseconds, valueRange, wholeMilliseconds } from '../../base/text/numbers.ts'
-import type { OperationKind, RunPlan } from '../../config/profile/plan.ts'
-import { mainOperationOf } from '../../config/profile/read-or-write.ts'
-import type { BenchResult, OperationResult, PhaseResult } from '../../harness/measure/bench-result.ts'
+import type { OperationKind, RunPlan } from '../../plan/model/plan.ts'
+import { mainOperationOf } from '../../plan/model/read-or-write.ts'
+import type { BenchResult, OperationResult, PhaseResult } from '../../harness/measure/result/bench-result.ts'
 import { right, table, type Document } from '../document/document.ts'
 import { loadOf } from './load-words.ts'
 

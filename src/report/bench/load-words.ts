@@ -1,8 +1,8 @@
 /** The load of a phase, in a sentence. */
 import { counted, rateText } from '../../base/text/numbers.ts'
-import { CAPACITY, phaseNamed, phaseWords } from '../../config/profile/phase-name.ts'
-import type { BenchResult } from '../../harness/measure/bench-result.ts'
-import { hasMissedRate } from '../../harness/measure/missed-rate.ts'
+import { CAPACITY, phaseNamed, phaseWords } from '../../plan/model/phase-name.ts'
+import type { BenchResult } from '../../harness/measure/result/bench-result.ts'
+import { hasMissedRate } from '../../harness/measure/result/missed-rate.ts'
 import { throughputClaim } from '../../harness/measure/calibration/throughput-claim.ts'
 
 /** From the name alone: `at 70 % of full load`, `with 16 sessions`. */

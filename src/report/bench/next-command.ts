@@ -1,12 +1,12 @@
 import { durationArgument } from '../../base/kernel/quantity.ts'
 import { commandLine, type Flags } from '../../base/text/command-line.ts'
-import { benchCommand, connectFlags, namedBy, planFlags } from '../../config/profile/command-flags.ts'
-import { hasServerLines, runsOnApache } from '../../config/profile/plan-traits.ts'
-import type { RunPlan } from '../../config/profile/plan.ts'
-import { DURATION_DEFAULT_MS } from '../../config/profile/run-flags.ts'
-import type { BenchResult } from '../../harness/measure/bench-result.ts'
+import { benchCommand, connectFlags, namedBy, planFlags } from '../../plan/profiles/command-flags.ts'
+import { hasServerLines, runsOnApache } from '../../plan/model/plan-traits.ts'
+import type { RunPlan } from '../../plan/model/plan.ts'
+import { DURATION_DEFAULT_MS } from '../../plan/profiles/run-flags.ts'
+import type { BenchResult } from '../../harness/measure/result/bench-result.ts'
 import { failedCount, hasFaults, hasOutsideErrors } from './bench-warnings.ts'
-import { otherShareOf } from '../../harness/measure/machine-finding.ts'
+import { otherShareOf } from '../../harness/measure/machine/machine-finding.ts'
 
 /** The command of a run, with its thresholds. @param changes flags to add, replace or remove */
 export function runCommand({ plan, thresholds }: BenchResult, changes: Flags): string {

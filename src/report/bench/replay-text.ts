@@ -1,5 +1,5 @@
-import type { BenchResult } from '../../harness/measure/bench-result.ts'
-import type { ReplayResult, ReplayShape } from '../../harness/measure/replay-result.ts'
+import type { BenchResult } from '../../harness/measure/result/bench-result.ts'
+import type { ReplayResult, ReplayShape } from '../../harness/measure/result/replay-result.ts'
 import { counted, grouped, percent } from '../../base/text/numbers.ts'
 
 /** More of them mean that the load was another one. */

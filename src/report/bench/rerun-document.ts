@@ -1,6 +1,6 @@
-import { phaseWords } from '../../config/profile/phase-name.ts'
-import type { ReproducedFigure, Reproduction, SurroundingsChange } from '../../harness/measure/reproduction.ts'
-import { metricWords } from '../../harness/measure/metric.ts'
+import { phaseWords } from '../../plan/model/phase-name.ts'
+import type { ReproducedFigure, Reproduction, SurroundingsChange } from '../../harness/measure/result/reproduction.ts'
+import { metricWords } from '../../harness/measure/result/metric.ts'
 import {
   changeRange,
   changeText,

@@ -1,8 +1,8 @@
 /** Results of a search for the highest rate, and of a sweep over concurrencies. */
-import type { RateSearchResult, ScalabilityResult } from '../../harness/measure/bench-result.ts'
+import type { RateSearchResult, ScalabilityResult } from '../../harness/measure/result/bench-result.ts'
 import type { Estimate } from '../../base/stats/scalability-law.ts'
 import { grouped, milliseconds, percent, percentNumber, rounded, valueRange } from '../../base/text/numbers.ts'
-import { metricName, metricWords } from '../../harness/measure/metric.ts'
+import { metricName, metricWords } from '../../harness/measure/result/metric.ts'
 import { facts, paragraph, right, table, titled, type Document } from '../document/document.ts'
 import { strong } from '../document/text.ts'
 

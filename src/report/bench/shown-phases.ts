@@ -1,8 +1,8 @@
 /** The phases of a result as people see them. */
 import { meanInterval } from '../../base/stats/mean-interval.ts'
 import { byPercentile } from '../../base/stats/percentiles.ts'
-import type { BenchResult, LatencySummary, OperationResult } from '../../harness/measure/bench-result.ts'
-import { OPERATION_KINDS } from '../../config/profile/plan.ts'
+import type { BenchResult, LatencySummary, OperationResult } from '../../harness/measure/result/bench-result.ts'
+import { OPERATION_KINDS } from '../../plan/model/plan.ts'
 
 /**
  * Several runs have two values for a figure: that of all requests together in `phases`, and the mean over the runs in `headline`.

@@ -1,6 +1,6 @@
 /** The words of a first sentence that compares two figures. */
 import { changeText } from '../../base/text/numbers.ts'
-import { metricWords } from '../../harness/measure/metric.ts'
+import { metricWords } from '../../harness/measure/result/metric.ts'
 
 /** From this ratio on, people say "times". */
 const TIMES_MIN = 1.85

@@ -1,7 +1,7 @@
 import { rateText } from '../../base/text/numbers.ts'
-import { phaseNamed, phaseWords, CAPACITY } from '../../config/profile/phase-name.ts'
-import type { Verdict } from '../../harness/measure/threshold.ts'
-import { costsAmong, metricText, type Metric } from '../../harness/measure/metric.ts'
+import { phaseNamed, phaseWords, CAPACITY } from '../../plan/model/phase-name.ts'
+import type { Verdict } from '../../harness/measure/result/threshold.ts'
+import { costsAmong, metricText, type Metric } from '../../harness/measure/result/metric.ts'
 import { facts, type Document, group, paragraph } from '../document/document.ts'
 import { marked } from '../document/text.ts'
 

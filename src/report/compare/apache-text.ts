@@ -1,6 +1,6 @@
 /** Where the built-in engine cannot speak for Apache ZooKeeper. The sentences have no full stop. */
-import { OPERATION_KINDS, type RunPlan } from '../../config/profile/plan.ts'
-import { isRead } from '../../config/profile/read-or-write.ts'
+import { OPERATION_KINDS, type RunPlan } from '../../plan/model/plan.ts'
+import { isRead } from '../../plan/model/read-or-write.ts'
 import { listed } from '../../base/kernel/list-text.ts'
 import { isBlind, settingsOnlyApacheHas, type ArmDifference } from '../../tools/compare/arm.ts'
 import type { ArmComparison } from '../../tools/compare/compare-result.ts'

@@ -1,5 +1,5 @@
 /** The differences, gains and losses that need no trial. The sentences have no last full stop. */
-import { harmOf, isDanger, needsAttention, type Harm } from '../../config/lint/harm.ts'
+import { harmOf, isDanger, needsAttention, type Harm } from '../../advice/lint/harm.ts'
 import { armName } from '../../tools/compare/arm-name.ts'
 import type { CalculatedChange, ChangeRow, SideFinding } from '../../tools/compare/calculated-change.ts'
 import type { ArmComparison, CompareResult } from '../../tools/compare/compare-result.ts'

@@ -1,7 +1,7 @@
 /** The verdicts of a comparison in plain words. */
 import { changeText, counted, grouped, insteadOf, percent } from '../../base/text/numbers.ts'
-import { SUGGESTED_PAIRS_MAX } from '../../config/profile/comparison-defaults.ts'
-import { findCost, metricWords } from '../../harness/measure/metric.ts'
+import { SUGGESTED_PAIRS_MAX } from '../../plan/profiles/comparison-defaults.ts'
+import { findCost, metricWords } from '../../harness/measure/result/metric.ts'
 import { isUntested, isBlind } from '../../tools/compare/arm.ts'
 import { armName } from '../../tools/compare/arm-name.ts'
 import { isOutOfReach, mostPairs } from '../../tools/compare/compare-length.ts'

@@ -2,11 +2,11 @@ import { THRESHOLDS } from '../../base/stats/thresholds.ts'
 import { durationArgument } from '../../base/kernel/quantity.ts'
 import { commandLine, type Flags } from '../../base/text/command-line.ts'
 import { percentNumber } from '../../base/text/numbers.ts'
-import { connectFlags, namedBy, planFlags, releaseFlags } from '../../config/profile/command-flags.ts'
-import { areUsualMetrics } from '../../config/profile/comparison-defaults.ts'
-import { FAILOVER_METRIC } from '../../harness/measure/metric.ts'
+import { connectFlags, namedBy, planFlags, releaseFlags } from '../../plan/profiles/command-flags.ts'
+import { areUsualMetrics } from '../../plan/profiles/comparison-defaults.ts'
+import { FAILOVER_METRIC } from '../../harness/measure/result/metric.ts'
 import type { CompareResult } from '../../tools/compare/compare-result.ts'
-import { BASE_PROFILES } from '../../config/profile/profile.ts'
+import { BASE_PROFILES } from '../../plan/profiles/profile.ts'
 
 /** The command that repeats a comparison, with its length and seed. */
 export function repeatedComparison(result: CompareResult): string {

@@ -17,7 +17,7 @@ import type {
 import { isSize } from '../../tools/compare/compared-metric.ts'
 import { armName } from '../../tools/compare/arm-name.ts'
 import { changeText, coresText, counted, dateText, grouped, percent, TOO_FEW_PAIRS } from '../../base/text/numbers.ts'
-import { FAILOVER_METRIC, metricWords } from '../../harness/measure/metric.ts'
+import { FAILOVER_METRIC, metricWords } from '../../harness/measure/result/metric.ts'
 import {
   answerOf,
   comparisonTiles,
@@ -79,7 +79,7 @@ import { terminalText } from '../document/terminal.ts'
 import type { Style } from '../document/style.ts'
 import { gapList, gapWarnings } from '../config/gap-text.ts'
 import { sideValue } from './side-gaps.ts'
-import { commonProfilesText } from '../../config/profile/profile-names.ts'
+import { commonProfilesText } from '../../plan/profiles/profile-names.ts'
 import { runWarnings } from './run-warnings.ts'
 
 const COLUMNS_MAX = 80

@@ -3,7 +3,7 @@ import type { ArmComparison, ComparedFigure, CompareResult, FigureUnit } from '.
 import type { ArmDifference, ArmValue } from '../../tools/compare/arm.ts'
 import { armName } from '../../tools/compare/arm-name.ts'
 import { isNarrow, isOutOfReach } from '../../tools/compare/compare-length.ts'
-import { SPLIT_MEDIANS } from '../../config/profile/comparison-defaults.ts'
+import { SPLIT_MEDIANS } from '../../plan/profiles/comparison-defaults.ts'
 import { durationText } from '../../base/kernel/duration-text.ts'
 import {
   changeRange,
@@ -16,7 +16,7 @@ import {
   TOO_FEW_PAIRS,
 } from '../../base/text/numbers.ts'
 import { median } from '../../base/stats/quantile.ts'
-import { metricText } from '../../harness/measure/metric.ts'
+import { metricText } from '../../harness/measure/result/metric.ts'
 
 /** A reader notices a larger gap between the change and the two medians. */
 const APART_SHARE = 0.05

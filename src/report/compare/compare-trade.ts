@@ -2,14 +2,14 @@
 import { changeText, counted, insteadOf, percent, rateText, rounded } from '../../base/text/numbers.ts'
 import { THRESHOLDS } from '../../base/stats/thresholds.ts'
 import { findKnob } from '../../config/catalogue/catalogue.ts'
-import { hasUserData } from '../../config/profile/plan-traits.ts'
-import { metricWords } from '../../harness/measure/metric.ts'
+import { hasUserData } from '../../plan/model/plan-traits.ts'
+import { metricWords } from '../../harness/measure/result/metric.ts'
 import { armName } from '../../tools/compare/arm-name.ts'
 import type { ArmComparison, ComparedArm, ComparedFigure, CompareResult } from '../../tools/compare/compare-result.ts'
 import { costText } from '../bench/costs-text.ts'
 import { baselineName, betweenText, hasTooFewPairs, sideTexts } from './compare-figures.ts'
 import { saysNothing } from './method-text.ts'
-import { settingsOf } from '../../config/profile/plan-settings.ts'
+import { settingsOf } from '../../plan/steps/plan-settings.ts'
 
 /** From this ratio on, people say "times". */
 const TIMES_MIN = 2

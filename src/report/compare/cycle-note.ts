@@ -1,7 +1,7 @@
 /** Explains the p99 with snapshots: how often each configuration writes one. */
 import { durationText } from '../../base/kernel/duration-text.ts'
 import { median } from '../../base/stats/quantile.ts'
-import { hasCostlySnapshots } from '../../config/profile/planned-cycle.ts'
+import { hasCostlySnapshots } from '../../plan/model/planned-cycle.ts'
 import { armName } from '../../tools/compare/arm-name.ts'
 import type { CompareResult } from '../../tools/compare/compare-result.ts'
 import { sharedMachineText } from '../bench/cycle-text.ts'

@@ -1,7 +1,7 @@
 /** The differences that a comparison could not have seen. The sentences have no last full stop. */
 import { listed } from '../../base/kernel/list-text.ts'
 import { counted, percent } from '../../base/text/numbers.ts'
-import { metricWords } from '../../harness/measure/metric.ts'
+import { metricWords } from '../../harness/measure/result/metric.ts'
 import { armName } from '../../tools/compare/arm-name.ts'
 import type { ArmComparison, ComparedFigure, CompareResult } from '../../tools/compare/compare-result.ts'
 import { baselineName, shownFigures } from './compare-figures.ts'

@@ -1,6 +1,6 @@
 /** How the figures of a comparison were measured, and what limits them. */
 import { coresText, counted, grouped } from '../../base/text/numbers.ts'
-import { levelOf, openRequestsOf } from '../../config/profile/full-load.ts'
+import { levelOf, openRequestsOf } from '../../plan/workload/full-load.ts'
 import { armName } from '../../tools/compare/arm-name.ts'
 import type {
   ArmComparison,
@@ -10,7 +10,7 @@ import type {
   ShareObstacle,
 } from '../../tools/compare/compare-result.ts'
 import { bottleneckText, marksText } from '../bench/bottleneck-text.ts'
-import { otherShareOf } from '../../harness/measure/machine-finding.ts'
+import { otherShareOf } from '../../harness/measure/machine/machine-finding.ts'
 
 const OWN_HOSTS = 'Fix: --hosts, with a machine for each server.'
 const OBSTACLES: Readonly<Record<ShareObstacle, string>> = {

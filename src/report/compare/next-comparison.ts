@@ -1,17 +1,17 @@
 /** The command to run after a comparison. */
 import { durationArgument } from '../../base/kernel/quantity.ts'
 import { commandLine, type Flags } from '../../base/text/command-line.ts'
-import { RELEASE_DEFAULT } from '../../config/lint/lint.ts'
+import { RELEASE_DEFAULT } from '../../advice/lint/lint.ts'
 import { releaseText } from '../../config/catalogue/release.ts'
 import { isUntested } from '../../tools/compare/arm.ts'
-import { benchCommand, connectFlags, ON_APACHE } from '../../config/profile/command-flags.ts'
-import { runsOnApache } from '../../config/profile/plan-traits.ts'
+import { benchCommand, connectFlags, ON_APACHE } from '../../plan/profiles/command-flags.ts'
+import { runsOnApache } from '../../plan/model/plan-traits.ts'
 import {
   CONCLUSIVE_PAIRS_MAX,
   MAX_TIME_DEFAULT_MS,
   SUGGESTED_PAIRS_MAX,
-} from '../../config/profile/comparison-defaults.ts'
-import { findCost } from '../../harness/measure/metric.ts'
+} from '../../plan/profiles/comparison-defaults.ts'
+import { findCost } from '../../harness/measure/result/metric.ts'
 import type { ComparedFigure, CompareResult } from '../../tools/compare/compare-result.ts'
 import { blocksMs, isOutOfReach } from '../../tools/compare/compare-length.ts'
 import { commandAfter, commands, titled, type Document } from '../document/document.ts'
@@ -19,9 +19,9 @@ import { compareCommand, repeatedComparison } from './compare-command.ts'
 import { excludesNoChange, hasSmallEffect, shownFigures } from './compare-figures.ts'
 import { saysNothing } from './method-text.ts'
 import { isDecidedByErrors } from './failure-text.ts'
-import { isDanger, needsAttention } from '../../config/lint/harm.ts'
+import { isDanger, needsAttention } from '../../advice/lint/harm.ts'
 import { mainClause, needsNoVerdict } from './calculated-text.ts'
-import { CALCULATED_KEYS } from '../../config/explain/operator-effects.ts'
+import { CALCULATED_KEYS } from '../../advice/explain/operator-effects.ts'
 import { isOfSpeed } from '../../tools/compare/compared-metric.ts'
 
 /** An early end needs stronger evidence than a verdict at the limit, and the number of pairs is an estimate. */

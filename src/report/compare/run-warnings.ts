@@ -1,5 +1,5 @@
 import { disturbanceWarnings, endWarning } from '../../base/kernel/disturbance.ts'
-import { findingWarnings } from '../../harness/measure/machine-finding.ts'
+import { findingWarnings } from '../../harness/measure/machine/machine-finding.ts'
 import type { CompareResult } from '../../tools/compare/compare-result.ts'
 import { staleSideOf } from '../../tools/compare/side-answers.ts'
 import { staleAnswersText } from '../../tools/experiment/stale-text.ts'

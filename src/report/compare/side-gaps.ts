@@ -1,6 +1,6 @@
 /** The differences between sides that the test lacks, and sides with equal plans. The sentences have no last full stop. */
 import { listed } from '../../base/kernel/list-text.ts'
-import type { GapKind } from '../../config/profile/plan.ts'
+import type { GapKind } from '../../plan/model/plan.ts'
 import { armName } from '../../tools/compare/arm-name.ts'
 import { isUntested, settingsOnlyApacheHas, type Arm, type Differing, type SideGap } from '../../tools/compare/arm.ts'
 import { keysText } from '../config/gap-text.ts'

@@ -1,6 +1,6 @@
 import { grouped, percent, sizeText } from '../../base/text/numbers.ts'
 import type { ClientLoad, ClientName, LoadRanking } from '../../config/production/client-load.ts'
-import { roughTime } from '../../config/sizing/hard-limits.ts'
+import { roughTime } from '../../advice/sizing/hard-limits.ts'
 import { right, table, type Document } from '../document/document.ts'
 import { code, type Text } from '../document/text.ts'
 

@@ -1,7 +1,7 @@
 /** `zktune diff` with running servers. */
 import { counted } from '../../base/text/numbers.ts'
-import { driftValueText } from '../../config/explain/drift-text.ts'
-import type { Drift, DriftReport } from '../../config/explain/drift.ts'
+import { driftValueText } from '../../advice/explain/drift-text.ts'
+import type { Drift, DriftReport } from '../../advice/explain/drift.ts'
 import { group, paragraph, table, type Document } from '../document/document.ts'
 import { rolloutsDocument } from './rollout-document.ts'
 

@@ -1,9 +1,9 @@
 /** Settings for people: one setting, a file, or the differences between two files. */
 import { durationText } from '../../base/kernel/duration-text.ts'
 import { listed } from '../../base/kernel/list-text.ts'
-import type { Consequence, EffectiveValue, ValueOrigin } from '../../config/explain/effective.ts'
-import type { KnobExplanation } from '../../config/explain/explain.ts'
-import type { DifferingValue, ValueDifference } from '../../config/explain/value-diff.ts'
+import type { Consequence, EffectiveValue, ValueOrigin } from '../../advice/explain/effective.ts'
+import type { KnobExplanation } from '../../advice/explain/explain.ts'
+import type { DifferingValue, ValueDifference } from '../../advice/explain/value-diff.ts'
 import { counted } from '../../base/text/numbers.ts'
 import {
   commandAfter,
@@ -20,7 +20,7 @@ import {
   list,
 } from '../document/document.ts'
 import { rolloutDocument } from './rollout-document.ts'
-import type { NameExplanation } from '../../config/explain/explain-rule.ts'
+import type { NameExplanation } from '../../advice/explain/explain-rule.ts'
 import { costsOfChange } from '../../config/catalogue/change-costs.ts'
 import { WORDS_KEY, wordsWithLongAnswers } from '../../config/deployment/four-letter-words.ts'
 import type { ChangeCost } from '../../config/catalogue/change-rule.ts'

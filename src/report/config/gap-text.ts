@@ -1,9 +1,9 @@
 /** The ways in which a run differs from the user's input, as every result prints them. */
 import { needsApache } from '../../config/catalogue/apache-support.ts'
 import { findKnob } from '../../config/catalogue/catalogue.ts'
-import { gapsOf, gapText, isQuiet } from '../../config/profile/gaps/plan-gaps.ts'
-import { runsOnApache } from '../../config/profile/plan-traits.ts'
-import type { RunPlan, GapKind } from '../../config/profile/plan.ts'
+import { gapsOf, gapText, isQuiet } from '../../plan/gaps/plan-gaps.ts'
+import { runsOnApache } from '../../plan/model/plan-traits.ts'
+import type { RunPlan, GapKind } from '../../plan/model/plan.ts'
 import { indented, list, titled, type Document } from '../document/document.ts'
 import { commandLine } from '../../base/text/command-line.ts'
 

@@ -2,9 +2,9 @@
 import { sizeArgument } from '../../base/kernel/quantity.ts'
 import { MIB } from '../../base/kernel/units.ts'
 import { wrapped } from '../../base/text/wrap.ts'
-import { hardwareText, slowerDiskText } from '../../config/profile/hardware-text.ts'
-import { HARDWARE_KEYS, type HardwareKey } from '../../config/profile/hardware.ts'
-import type { RunPlan } from '../../config/profile/plan.ts'
+import { hardwareText, slowerDiskText } from '../../plan/model/hardware-text.ts'
+import { HARDWARE_KEYS, type HardwareKey } from '../../plan/model/hardware.ts'
+import type { RunPlan } from '../../plan/model/plan.ts'
 import { commandAfter, group, paragraph, warnings, type Document } from '../document/document.ts'
 
 /** `how` says where the value comes from, or why it is missing and where the user finds it. */

@@ -1,6 +1,6 @@
 import { durationText } from '../../base/kernel/duration-text.ts'
-import type { LintFinding } from '../../config/lint/lint-rule.ts'
-import type { RunningSetting } from '../../config/explain/running-settings.ts'
+import type { LintFinding } from '../../advice/lint/lint-rule.ts'
+import type { RunningSetting } from '../../advice/explain/running-settings.ts'
 import { PERIODS, type Period } from '../../config/signals/metric-signals.ts'
 import { grouped, percent } from '../../base/text/numbers.ts'
 import { severityText } from './lint-document.ts'

@@ -1,4 +1,4 @@
-import type { PlannedLink } from '../../config/profile/plan.ts'
+import type { PlannedLink } from '../../plan/model/plan.ts'
 
 /** `20 ms each way, up to 5 ms jitter, 0.1 % loss`, with a range where links differ; null without links. */
 export function linksText(links: readonly PlannedLink[]): string | null {

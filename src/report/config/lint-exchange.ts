@@ -1,6 +1,6 @@
 /** Findings for programs: JSON, SARIF 2.1.0 and workflow commands of GitHub Actions. */
 import { instructionText } from '../../config/catalogue/instruction.ts'
-import type { LintFinding, RuleText } from '../../config/lint/lint-rule.ts'
+import type { LintFinding, RuleText } from '../../advice/lint/lint-rule.ts'
 import type { Severity } from '../../config/deployment/site.ts'
 import type { LintedFiles } from './lint-document.ts'
 import { fixParagraph } from './rollout-document.ts'

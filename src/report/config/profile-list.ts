@@ -1,4 +1,4 @@
-import type { Profile } from '../../config/profile/profile.ts'
+import type { Profile } from '../../plan/profiles/profile.ts'
 import { commandAfter, facts, group, indented, titled, type Document, type Fact } from '../document/document.ts'
 import { marked, strong } from '../document/text.ts'
 

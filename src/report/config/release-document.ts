@@ -1,9 +1,9 @@
 /** Known bugs for people: a few lines beside another result, one release, one bug, or two releases. */
 import { counted } from '../../base/text/numbers.ts'
-import type { ReleaseDifferences } from '../../config/releases/release-diff.ts'
-import { conditionsText } from '../../config/releases/exposure.ts'
-import { HARMS, type Harm, type KnownBug } from '../../config/releases/known-bug.ts'
-import type { ListedBug, ReleaseNotice } from '../../config/releases/release-notice.ts'
+import type { ReleaseDifferences } from '../../advice/releases/release-diff.ts'
+import { conditionsText } from '../../advice/releases/exposure.ts'
+import { HARMS, type Harm, type KnownBug } from '../../advice/releases/known-bug.ts'
+import type { ListedBug, ReleaseNotice } from '../../advice/releases/release-notice.ts'
 import {
   commandAfter,
   commands,

@@ -1,7 +1,7 @@
 /** The dangers that lint finds in the configuration. */
 import { commandLine } from '../../base/text/command-line.ts'
 import { isClusterAddress } from '../../config/formats/cluster-address.ts'
-import { compareHarms, HARM_TEXTS } from '../../config/lint/harm.ts'
+import { compareHarms, HARM_TEXTS } from '../../advice/lint/harm.ts'
 import type { Diagnosis } from '../../tools/doctor/diagnosis.ts'
 import { incidentHarm } from '../../tools/doctor/incident-harm.ts'
 import { commandAfter, list, paragraph, section, type Document } from '../document/document.ts'

@@ -1,4 +1,4 @@
-import type { SignalExplanation } from '../../config/explain/explain-signal.ts'
+import type { SignalExplanation } from '../../advice/explain/explain-signal.ts'
 import { commandAfter, facts, list, titled, type Document } from '../document/document.ts'
 import { strong } from '../document/text.ts'
 

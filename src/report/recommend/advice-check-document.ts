@@ -1,10 +1,10 @@
 /** `zktune diff` with a recommendation: the settings that have arrived, and promised beside observed. */
 import { counted } from '../../base/text/numbers.ts'
 import { propertyOf } from '../../config/catalogue/jvm-property.ts'
-import type { Arrival } from '../../config/explain/arrival.ts'
+import type { Arrival } from '../../advice/explain/arrival.ts'
 import { FACT_KINDS } from '../../config/production/fact-kinds.ts'
 import type { FactName } from '../../config/production/production.ts'
-import { metricText, metricWords } from '../../harness/measure/metric.ts'
+import { metricText, metricWords } from '../../harness/measure/result/metric.ts'
 import { isInServer } from '../../tools/recommend/trials/metric-effect.ts'
 import type { AdviceCheck, Lack, Outcome } from '../../tools/recommend/decision/outlook/outcome.ts'
 import { sizeName, sizeValue } from '../../tools/sizing/size-text.ts'

@@ -1,8 +1,8 @@
 /** The capacity of the recommended configuration: the saturation point, the loss of servers, and log growth. */
 import { DAY_SECONDS } from '../../base/kernel/units.ts'
 import { latencyText, percent, rounded, sizeText } from '../../base/text/numbers.ts'
-import { writesOf } from '../../harness/measure/disk-probe.ts'
-import { FAILOVER_METRIC } from '../../harness/measure/metric.ts'
+import { writesOf } from '../../harness/measure/machine/disk-probe.ts'
+import { FAILOVER_METRIC } from '../../harness/measure/result/metric.ts'
 import type { MeasuredRecommendation } from '../../tools/recommend/decision/recommendation.ts'
 import type { CarriedLoad, SaturationSweep } from '../../tools/recommend/trials/capacity.ts'
 import type { Measured } from '../../tools/recommend/trials/final-measurements.ts'

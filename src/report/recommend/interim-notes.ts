@@ -2,7 +2,7 @@
 import { counted } from '../../base/text/numbers.ts'
 import { STAGES } from '../../config/production/latency/breakdown.ts'
 import type { ExplainedLatency } from '../../config/production/latency/cause.ts'
-import { metricWords } from '../../harness/measure/metric.ts'
+import { metricWords } from '../../harness/measure/result/metric.ts'
 import type { TargetPrice } from '../../tools/recommend/facts/security-target.ts'
 import { costsText, figureText } from '../../tools/recommend/race/row-text.ts'
 import { gainIn, type RaceRow } from '../../tools/recommend/race/row.ts'

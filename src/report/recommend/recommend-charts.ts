@@ -1,6 +1,6 @@
 /** The evidence of a recommendation: the effect of each change, the search, and the saturation point. */
 import { changeText, counted, grouped, latencyText, percent, rateText } from '../../base/text/numbers.ts'
-import { metricName, metricUnit, metricWords, type MetricUnit } from '../../harness/measure/metric.ts'
+import { metricName, metricUnit, metricWords, type MetricUnit } from '../../harness/measure/result/metric.ts'
 import type { MeasuredRecommendation } from '../../tools/recommend/decision/recommendation.ts'
 import { madeSettings, searchTrialsOf } from '../../tools/recommend/race/race-result.ts'
 import { pairsFor, type FigureEffect, type RaceRow } from '../../tools/recommend/race/row.ts'

@@ -2,7 +2,7 @@
 import { Secret } from '../../base/kernel/secret.ts'
 import { findKnob } from '../../config/catalogue/catalogue.ts'
 import type { DeployedServer } from '../../config/deployment/deployment.ts'
-import { VOLUME_KEY } from '../../config/sizing/provision.ts'
+import { VOLUME_KEY } from '../../advice/sizing/provision.ts'
 import { JOURNAL_FILE } from '../../tools/recommend/trials/journal.ts'
 import { listedChanges } from '../../tools/recommend/decision/proposal.ts'
 import {

@@ -1,16 +1,16 @@
 /** Restart times of servers, and how they compare with initLimit and syncLimit. */
 import { durationText } from '../../base/kernel/duration-text.ts'
 import { rounded, significant } from '../../base/text/numbers.ts'
-import { INIT_MARGIN } from '../../config/sizing/full-sync.ts'
-import { otherProgramsText } from '../../harness/measure/machine-finding.ts'
-import type { RecoveryResult } from '../../harness/measure/recovery.ts'
+import { INIT_MARGIN } from '../../advice/sizing/full-sync.ts'
+import { otherProgramsText } from '../../harness/measure/machine/machine-finding.ts'
+import type { RecoveryResult } from '../../harness/measure/run/recovery.ts'
 import { slowestSyncMs, SYNC_MARGIN, tickOf } from '../../tools/recommend/decision/measured-limits.ts'
 import { listedChanges } from '../../tools/recommend/decision/proposal.ts'
 import type { MeasuredRecommendation } from '../../tools/recommend/decision/recommendation.ts'
 import { treeText } from '../../tools/recommend/facts/tree-size.ts'
 import { list, paragraph, table, type Document } from '../document/document.ts'
 import { code } from '../document/text.ts'
-import { settingsOf } from '../../config/profile/plan-settings.ts'
+import { settingsOf } from '../../plan/steps/plan-settings.ts'
 
 export function recoverySection(recommendation: MeasuredRecommendation): Document {
   const { afterwards } = recommendation

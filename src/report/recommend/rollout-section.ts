@@ -2,8 +2,8 @@
 import { commandLine, shellWord } from '../../base/text/command-line.ts'
 import { outageText } from '../document/outage-text.ts'
 import { acceptedLosses } from '../../config/deployment/offer.ts'
-import { productionFlags } from '../../config/profile/command-flags.ts'
-import { isBlocked, type WrittenPlan } from '../../config/rollout/written-plan.ts'
+import { productionFlags } from '../../plan/profiles/command-flags.ts'
+import { isBlocked, type WrittenPlan } from '../../advice/rollout/written-plan.ts'
 import { isWithdrawn, listedChanges, offersIn } from '../../tools/recommend/decision/proposal.ts'
 import { isOfMembers } from '../../tools/recommend/facts/proposed-fix.ts'
 import {

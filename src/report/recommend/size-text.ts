@@ -1,6 +1,6 @@
 /** Why a search over sizes chose its number of voters. */
 import { changeText, counted } from '../../base/text/numbers.ts'
-import { metricName } from '../../harness/measure/metric.ts'
+import { metricName } from '../../harness/measure/result/metric.ts'
 import { proposalFor, type MeasuredRecommendation } from '../../tools/recommend/decision/recommendation.ts'
 import { hasWorked, searchTrialsOf } from '../../tools/recommend/race/race-result.ts'
 import { gainIn } from '../../tools/recommend/race/row.ts'

@@ -1,8 +1,8 @@
 /** The words for a throughput at full load. It is a capacity only if more requests in flight gave no more. */
 import { counted, rateText } from '../../base/text/numbers.ts'
-import { openRequestsOf } from '../../config/profile/full-load.ts'
+import { openRequestsOf } from '../../plan/workload/full-load.ts'
 import type { TrialResults } from '../../tools/recommend/decision/evidence.ts'
-import { otherShareOf } from '../../harness/measure/machine-finding.ts'
+import { otherShareOf } from '../../harness/measure/machine/machine-finding.ts'
 
 /** The name of the used share, unless the trials have found the capacity. */
 export const USED_THROUGHPUT = 'throughput in use'

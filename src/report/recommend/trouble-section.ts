@@ -1,8 +1,8 @@
 /** The trouble that `doctor` finds in the inputs of a recommendation. */
 import { counted } from '../../base/text/numbers.ts'
-import { isDanger } from '../../config/lint/harm.ts'
+import { isDanger } from '../../advice/lint/harm.ts'
 import { loadSourceText } from '../../config/production/client-load.ts'
-import { HARD_LIMITS, precautionOf, riskText } from '../../config/sizing/hard-limits.ts'
+import { HARD_LIMITS, precautionOf, riskText } from '../../advice/sizing/hard-limits.ts'
 import { isAcute, type Trouble } from '../../tools/recommend/facts/recommend-facts.ts'
 import type { Recommendation } from '../../tools/recommend/decision/recommendation.ts'
 import { incidentBlocks } from '../doctor/incident-blocks.ts'

@@ -2,7 +2,7 @@ import { rateText, counted, dateText } from '../../base/text/numbers.ts'
 import { warnings, table, commandAfter, type Document } from '../document/document.ts'
 import { commandLine } from '../../base/text/command-line.ts'
 import { endWarning, disturbanceWarnings, type Disturbance } from '../../base/kernel/disturbance.ts'
-import { findingWarnings, type MachineFinding } from '../../harness/measure/machine-finding.ts'
+import { findingWarnings, type MachineFinding } from '../../harness/measure/machine/machine-finding.ts'
 import type { Metrics } from '../../harness/trial/trial.ts'
 
 /** The saved run of a recommendation that has ended before its advice. */

@@ -1,5 +1,5 @@
 import { commandLine } from '../../base/text/command-line.ts'
-import type { BenchResult } from '../../harness/measure/bench-result.ts'
+import type { BenchResult } from '../../harness/measure/result/bench-result.ts'
 import type { CompareResult } from '../../tools/compare/compare-result.ts'
 import { armName } from '../../tools/compare/arm-name.ts'
 import { milliseconds, rounded } from '../../base/text/numbers.ts'
@@ -8,7 +8,7 @@ import { configurationText } from '../bench/bench-summary.ts'
 import { commandAfter, group, line, paragraph, table, type Document } from '../document/document.ts'
 import { strong } from '../document/text.ts'
 import { historyAnswer, P50, P99, shownFigure } from './trends.ts'
-import { commonProfilesText } from '../../config/profile/profile-names.ts'
+import { commonProfilesText } from '../../plan/profiles/profile-names.ts'
 
 interface ListedRun {
   readonly folder: string

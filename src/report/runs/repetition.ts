@@ -1,5 +1,5 @@
 /** Whether a repeated comparison or search has come to the same result. */
-import type { Reproduction } from '../../harness/measure/reproduction.ts'
+import type { Reproduction } from '../../harness/measure/result/reproduction.ts'
 import type { CompareResult } from '../../tools/compare/compare-result.ts'
 import type { ReleasedFields } from '../recommend/published/released-shapes.ts'
 

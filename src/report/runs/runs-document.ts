@@ -1,5 +1,5 @@
 /** Several runs on one page: beside each other, or as a history of each workload. */
-import type { BenchResult, HeadlineFigure } from '../../harness/measure/bench-result.ts'
+import type { BenchResult, HeadlineFigure } from '../../harness/measure/result/bench-result.ts'
 import { counted, dateText, grouped, rateText } from '../../base/text/numbers.ts'
 import { placeOf } from '../bench/load-words.ts'
 import { engineText, configurationText, titleText } from '../bench/bench-summary.ts'

@@ -8,11 +8,11 @@ import {
   rateText,
   rounded,
 } from '../../base/text/numbers.ts'
-import type { BenchResult, HeadlineFigure, PhaseResult } from '../../harness/measure/bench-result.ts'
+import type { BenchResult, HeadlineFigure, PhaseResult } from '../../harness/measure/result/bench-result.ts'
 import { placeOf } from '../bench/load-words.ts'
 import { configurationText, titleText } from '../bench/bench-summary.ts'
 import { withMeansOfRuns } from '../bench/shown-phases.ts'
-import { stateText } from '../../config/profile/state-text.ts'
+import { stateText } from '../../plan/model/state-text.ts'
 import { loadText, plannedLoadText } from '../config/plan-document.ts'
 
 export interface Measure {

@@ -1,10 +1,10 @@
 /** The answers that `verify` has checked under full load. */
 import { grouped, percent } from '../../base/text/numbers.ts'
 import { costsOfChange } from '../../config/catalogue/change-costs.ts'
-import { ANSWER_CHECKS, countsOf, staleShare, summedCount } from '../../config/profile/load/answer-counts.ts'
+import { ANSWER_CHECKS, countsOf, staleShare, summedCount } from '../../plan/workload/load/answer-counts.ts'
 import type { VerifyResult } from '../../tools/verify/verify-result.ts'
 import { group, list, right, table, warnings, type Document } from '../document/document.ts'
-import { CHECK_WORDS, staleCountText } from '../../config/profile/load/answer-text.ts'
+import { CHECK_WORDS, staleCountText } from '../../plan/workload/load/answer-text.ts'
 
 /** Without the full stop; null unless a check has failed. */
 export function staleSentence(result: VerifyResult): string | null {

@@ -22,7 +22,7 @@ import {
 import { marked } from '../document/text.ts'
 import { rehearsalDocument, rehearsalHeadline } from './rehearsal-document.ts'
 import { fullLoadPart, staleSentence } from './full-load-text.ts'
-import { settingsOf } from '../../config/profile/plan-settings.ts'
+import { settingsOf } from '../../plan/steps/plan-settings.ts'
 
 export const PROMISE_TEXTS: Readonly<Record<PromiseName, string>> = {
   'writes-present': 'Acknowledged writes are present at the end',

@@ -1,6 +1,6 @@
 /** The answers of `inspect --access`; also its JSON document. */
 import type { CertificateDate } from '../../base/kernel/certificate-date.ts'
-import type { AccessCheck } from '../../config/rollout/change-plan.ts'
+import type { AccessCheck } from '../../advice/rollout/change-plan.ts'
 
 export type AccessQuestion = AccessCheck | 'certificates'
 

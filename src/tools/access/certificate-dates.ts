@@ -1,7 +1,7 @@
 /** When do certificates expire? */
 import { byExpiry, expiresSoon, type CertificateDate } from '../../base/kernel/certificate-date.ts'
 import type { ServerView } from '../../config/deployment/server-view.ts'
-import { storeDates, storesOf } from '../../config/files/server-stores.ts'
+import { storeDates, storesOf } from '../../files/server-stores.ts'
 import type { AskOptions, ServerReport } from '../../harness/ensemble/remote/server-report.ts'
 import { shownCertificates } from '../../harness/ensemble/remote/shown-certificates.ts'
 import { answerOf, unanswered, type Answer } from './access-answer.ts'

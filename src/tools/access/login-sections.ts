@@ -1,8 +1,8 @@
 /** Has the JAAS file the sections that a server needs? */
 import { gather, type Problem } from '../../base/kernel/problems.ts'
 import type { ServerView } from '../../config/deployment/server-view.ts'
-import { LOCAL_FILES } from '../../config/files/local-files.ts'
-import { hasSasl } from '../../config/lint/security/client-ports.ts'
+import { LOCAL_FILES } from '../../files/local-files.ts'
+import { hasSasl } from '../../advice/lint/security/client-ports.ts'
 import { loginOf, readLoginFile, usersOf, usesKerberos, type LoginModule } from '../../protocol/sasl/login-file.ts'
 
 interface Section {

@@ -6,7 +6,7 @@ import { declaredType, passwordOf, storeFormatOf } from '../../base/io/key-store
 import { readPkcs12 } from '../../base/io/pkcs12.ts'
 import { DerError } from '../../base/kernel/der.ts'
 import { shellWord } from '../../base/text/command-line.ts'
-import type { ServerStore } from '../../config/files/server-stores.ts'
+import type { ServerStore } from '../../files/server-stores.ts'
 import { doubt, problem, type StoreFinding } from './store-finding.ts'
 
 const USUAL_CURVES = ['prime256v1', 'secp384r1', 'secp521r1']

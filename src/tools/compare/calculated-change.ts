@@ -6,20 +6,20 @@ import {
   operatorEffects,
   plainEffect,
   type OperatorEffect,
-} from '../../config/explain/operator-effects.ts'
-import { addedFindings, type LintedSide } from '../../config/lint/added-findings.ts'
-import { byHarm } from '../../config/lint/harm.ts'
-import type { LintFinding } from '../../config/lint/lint-rule.ts'
-import { RELEASE_DEFAULT } from '../../config/lint/lint.ts'
-import { gapsOf } from '../../config/profile/gaps/plan-gaps.ts'
-import { isPlacement } from '../../config/profile/placement.ts'
-import type { GapKind, RunPlan } from '../../config/profile/plan.ts'
-import { plannedSetting } from '../../config/profile/planned-setting.ts'
+} from '../../advice/explain/operator-effects.ts'
+import { addedFindings, type LintedSide } from '../../advice/lint/added-findings.ts'
+import { byHarm } from '../../advice/lint/harm.ts'
+import type { LintFinding } from '../../advice/lint/lint-rule.ts'
+import { RELEASE_DEFAULT } from '../../advice/lint/lint.ts'
+import { gapsOf } from '../../plan/gaps/plan-gaps.ts'
+import { isPlacement } from '../../plan/model/placement.ts'
+import type { GapKind, RunPlan } from '../../plan/model/plan.ts'
+import { plannedSetting } from '../../plan/model/planned-setting.ts'
 import { differingOf, planView, type Arm, type Differing } from './arm.ts'
-import { settingOrigin } from '../../config/profile/origin.ts'
+import { settingOrigin } from '../../plan/model/origin.ts'
 import { costsOfChange, effectOfChange } from '../../config/catalogue/change-costs.ts'
 import type { ChangeCost } from '../../config/catalogue/change-rule.ts'
-import { deployedDifferences, isOfResources } from '../../config/explain/resource-diff.ts'
+import { deployedDifferences, isOfResources } from '../../advice/explain/resource-diff.ts'
 
 export interface ChangeRow {
   readonly key: string

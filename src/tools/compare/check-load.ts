@@ -1,5 +1,5 @@
 /** The load of a pair that only shows that its sides work. It needs no capacity, and so no calibration. */
-import { atLevel, needsCalibration } from '../../config/profile/full-load.ts'
+import { atLevel, needsCalibration } from '../../plan/workload/full-load.ts'
 import { atRate } from '../experiment/pair-method.ts'
 import type { Arm } from './arm.ts'
 

@@ -1,6 +1,6 @@
 /** Judges each configuration against the baseline from the recorded trials. */
 import { assert } from '../../base/kernel/assert.ts'
-import { findCost, metricKind } from '../../harness/measure/metric.ts'
+import { findCost, metricKind } from '../../harness/measure/result/metric.ts'
 import { judgePairs, type PairedJudgement } from '../../base/stats/paired-verdict.ts'
 import { despiteFailures, isUsual, underConditions, type PairConditions } from '../experiment/pair-conditions.ts'
 import { median } from '../../base/stats/quantile.ts'

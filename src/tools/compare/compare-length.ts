@@ -1,7 +1,7 @@
 /** When a comparison ends. */
 import type { PairedJudgement } from '../../base/stats/paired-verdict.ts'
 import { THRESHOLDS } from '../../base/stats/thresholds.ts'
-import { CONCLUSIVE_PAIRS_MAX } from '../../config/profile/comparison-defaults.ts'
+import { CONCLUSIVE_PAIRS_MAX } from '../../plan/profiles/comparison-defaults.ts'
 import type { ComparedMetric } from './compared-metric.ts'
 import type { TrialRecord } from './compare-result.ts'
 

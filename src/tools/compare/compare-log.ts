@@ -1,8 +1,8 @@
 /** Collects the trials of a comparison, and makes its result. */
 import { THRESHOLDS } from '../../base/stats/thresholds.ts'
-import { leadingCopy, type CopyCheck } from '../../config/profile/load/copy-check.ts'
+import { leadingCopy, type CopyCheck } from '../../plan/workload/load/copy-check.ts'
 import type { Calibration } from '../../harness/measure/calibration/plateau-search.ts'
-import { plannedDurability } from '../../harness/measure/environment.ts'
+import { plannedDurability } from '../../harness/measure/result/environment.ts'
 import type { Trial } from '../../harness/trial/trial.ts'
 import type { PairMethod } from '../experiment/pair-method.ts'
 import { survivedFailuresOf, type Arm } from './arm.ts'

@@ -1,7 +1,7 @@
 /** The document that `compare --json` prints. */
 import type { SnapshotCycle } from '../../harness/measure/costs/cost-metrics.ts'
 import type { RequestTime, Stage } from '../../config/production/latency/breakdown.ts'
-import type { CopyCheck } from '../../config/profile/load/copy-check.ts'
+import type { CopyCheck } from '../../plan/workload/load/copy-check.ts'
 import type {
   BootResult,
   Bottleneck,
@@ -11,9 +11,9 @@ import type {
   LatencyMarks,
   MetricUnit,
   Verdict,
-} from '../../harness/measure/bench-result.ts'
-import type { CostResult } from '../../harness/measure/metric.ts'
-import type { RunPlan } from '../../config/profile/plan.ts'
+} from '../../harness/measure/result/bench-result.ts'
+import type { CostResult } from '../../harness/measure/result/metric.ts'
+import type { RunPlan } from '../../plan/model/plan.ts'
 import type { LowerBounds, PairedVerdict } from '../../base/stats/paired-verdict.ts'
 import type { Differing } from './arm.ts'
 import type { CalculatedChange } from './calculated-change.ts'
@@ -25,8 +25,8 @@ import type { VoidReason } from '../experiment/pair-method.ts'
 import type { ShareObstacle, ThroughputBasis } from '../experiment/throughput-basis.ts'
 import type { Stalls } from '../../base/stats/stalled-pairs.ts'
 import type { Disturbance } from '../../base/kernel/disturbance.ts'
-import type { MachineFinding } from '../../harness/measure/machine-finding.ts'
-import type { AnswerCounts } from '../../config/profile/load/answer-counts.ts'
+import type { MachineFinding } from '../../harness/measure/machine/machine-finding.ts'
+import type { AnswerCounts } from '../../plan/workload/load/answer-counts.ts'
 import type { StaleSide } from './side-answers.ts'
 
 export type { ShareObstacle, ThroughputBasis, VoidReason }

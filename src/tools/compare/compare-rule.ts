@@ -1,8 +1,8 @@
 /** A comparison as an experiment, and its look before each block: which sides go on, and what their trials still measure. */
 import { Prng } from '../../base/kernel/prng.ts'
 import { THRESHOLDS } from '../../base/stats/thresholds.ts'
-import { areUsualMetrics } from '../../config/profile/comparison-defaults.ts'
-import { costsAmong, type CostName } from '../../harness/measure/metric.ts'
+import { areUsualMetrics } from '../../plan/profiles/comparison-defaults.ts'
+import { costsAmong, type CostName } from '../../harness/measure/result/metric.ts'
 import { Experiment, type ExperimentTask, type Look, type TrialResult } from '../experiment/experiment.ts'
 import type { PairMethod } from '../experiment/pair-method.ts'
 import type { Arm } from './arm.ts'

@@ -1,17 +1,17 @@
 /** The question of a comparison. */
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import { checkCosts } from '../../harness/measure/costs/planned-costs.ts'
-import { plannedDurability } from '../../harness/measure/environment.ts'
-import { checkCanFailOver } from '../../harness/measure/failover.ts'
-import { findCost, type CostName } from '../../harness/measure/metric.ts'
-import type { Threshold } from '../../harness/measure/threshold.ts'
+import { plannedDurability } from '../../harness/measure/result/environment.ts'
+import { checkCanFailOver } from '../../harness/measure/run/failover.ts'
+import { findCost, type CostName } from '../../harness/measure/result/metric.ts'
+import type { Threshold } from '../../harness/measure/result/threshold.ts'
 import { atRate } from '../experiment/pair-method.ts'
 import type { Arm } from './arm.ts'
 import type { CompareLength } from './compare-length.ts'
 import type { ComparedMetric } from './compared-metric.ts'
 import type { SweepPlan } from './sweep/sweep-result.ts'
 import type { CalculatedChange } from './calculated-change.ts'
-import { settingsOf } from '../../config/profile/plan-settings.ts'
+import { settingsOf } from '../../plan/steps/plan-settings.ts'
 
 export interface CompareRequest {
   /** At least two, with plans that have the same seed and load. */

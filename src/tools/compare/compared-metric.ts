@@ -6,9 +6,9 @@ import {
   metricName,
   metricUnit,
   parseMetric,
-} from '../../harness/measure/metric.ts'
-import { SPLIT_MEDIANS, usualMetricNames } from '../../config/profile/comparison-defaults.ts'
-import type { PlannedLoad, Workload } from '../../config/profile/plan.ts'
+} from '../../harness/measure/result/metric.ts'
+import { SPLIT_MEDIANS, usualMetricNames } from '../../plan/profiles/comparison-defaults.ts'
+import type { PlannedLoad, Workload } from '../../plan/model/plan.ts'
 import { CYCLE_TAIL } from '../../harness/measure/costs/cost-metrics.ts'
 import type { FigureUnit } from './compare-result.ts'
 

@@ -1,6 +1,6 @@
 import { judgePairs } from '../../base/stats/paired-verdict.ts'
 import { joinedTime, STAGES, type RequestTime, type Stage } from '../../config/production/latency/breakdown.ts'
-import { metricKind } from '../../harness/measure/metric.ts'
+import { metricKind } from '../../harness/measure/result/metric.ts'
 import type { ArmComparison, TrialRecord } from './compare-result.ts'
 
 /** The precision of the counters. It also gives an empty stage a logarithm. */

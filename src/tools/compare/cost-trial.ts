@@ -1,11 +1,11 @@
 /** The trial after the pairs that measures the costs of one configuration. */
-import { atLevel } from '../../config/profile/full-load.ts'
-import type { RunPlan } from '../../config/profile/plan.ts'
-import { withoutSteadyWarmup } from '../../config/profile/steady-warmup.ts'
+import { atLevel } from '../../plan/workload/full-load.ts'
+import type { RunPlan } from '../../plan/model/plan.ts'
+import { withoutSteadyWarmup } from '../../plan/workload/steady-warmup.ts'
 import { possibleCosts } from '../../harness/measure/costs/planned-costs.ts'
 import type { TrialRecord } from './compare-result.ts'
 import { atRate, type PlannedTrial } from '../experiment/pair-method.ts'
-import { withoutRequestCount } from '../../config/profile/request-count.ts'
+import { withoutRequestCount } from '../../plan/workload/request-count.ts'
 
 /** For the figures per day, if the comparison has no rate. The table names it. */
 const ASSUMED_RATE = 1_000

@@ -1,8 +1,8 @@
-import { needsCalibration } from '../../config/profile/full-load.ts'
-import { originOf, withOrigins } from '../../config/profile/origin.ts'
-import { servingServers } from '../../config/profile/plan-traits.ts'
-import type { RunPlan } from '../../config/profile/plan.ts'
-import { hasSessionRoom } from '../../harness/measure/session-room.ts'
+import { needsCalibration } from '../../plan/workload/full-load.ts'
+import { originOf, withOrigins } from '../../plan/model/origin.ts'
+import { servingServers } from '../../plan/model/plan-traits.ts'
+import type { RunPlan } from '../../plan/model/plan.ts'
+import { hasSessionRoom } from '../../harness/measure/generators/session-room.ts'
 import type { Arm } from './arm.ts'
 import { divideDifferently } from '../experiment/throughput-basis.ts'
 

@@ -1,5 +1,5 @@
 /** How a figure was measured, from the trials of its two configurations. */
-import type { Bottleneck, LatencyMark } from '../../harness/measure/bench-result.ts'
+import type { Bottleneck, LatencyMark } from '../../harness/measure/result/bench-result.ts'
 import type { Arm } from './arm.ts'
 import type { ComparedFigure, ThroughputBasis, TrialRecord } from './compare-result.ts'
 import { comparedMetric, type ComparedMetric } from './compared-metric.ts'

@@ -1,4 +1,4 @@
-import type { BenchResult } from '../../harness/measure/bench-result.ts'
+import type { BenchResult } from '../../harness/measure/result/bench-result.ts'
 import type { Arm } from './arm.ts'
 import { armName, compareLabels } from './arm-name.ts'
 import type { CompareNote } from './compare-result.ts'

@@ -1,8 +1,8 @@
 /** The load of a plan and the state that it meets, as values that two sides can differ in. */
-import type { OriginPath, RunPlan } from '../../config/profile/plan.ts'
-import { stateText } from '../../config/profile/state-text.ts'
-import { workloadPartOf, workloadTexts } from '../../config/profile/value-texts.ts'
-import { isUnused } from '../../config/profile/gaps/plan-gaps.ts'
+import type { OriginPath, RunPlan } from '../../plan/model/plan.ts'
+import { stateText } from '../../plan/model/state-text.ts'
+import { workloadPartOf, workloadTexts } from '../../plan/profiles/value-texts.ts'
+import { isUnused } from '../../plan/gaps/plan-gaps.ts'
 
 const ORIGINS: Readonly<Record<string, OriginPath>> = {
   mix: 'workload.mix',

@@ -1,10 +1,10 @@
 /** How the JVMs and the CPU limits of the test servers differ between two plans. */
 import { MIB } from '../../base/kernel/units.ts'
 import { isOtherTuning, tuningOf } from '../../config/deployment/tuning-options.ts'
-import { collectorEffect, cpuLimitEffect, heapEffect, tuningEffect } from '../../config/explain/resource-effects.ts'
-import { appliedCores, CPU_LIMIT, cpuLimitText, runningJvm } from '../../config/profile/cpu-limit.ts'
-import { HEAP_DEFAULT_MIB, jvmFlags, jvmOptionOf } from '../../config/profile/jvm-options.ts'
-import type { RunPlan } from '../../config/profile/plan.ts'
+import { collectorEffect, cpuLimitEffect, heapEffect, tuningEffect } from '../../advice/explain/resource-effects.ts'
+import { appliedCores, CPU_LIMIT, cpuLimitText, runningJvm } from '../../plan/steps/cpu-limit.ts'
+import { HEAP_DEFAULT_MIB, jvmFlags, jvmOptionOf } from '../../plan/model/jvm-options.ts'
+import type { RunPlan } from '../../plan/model/plan.ts'
 
 interface Value {
   readonly value: string | null

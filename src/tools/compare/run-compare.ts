@@ -1,12 +1,12 @@
 /** Compares configurations: each is a side of an experiment, and this file adds the servers and the clock. */
 import { ZktuneError } from '../../base/kernel/errors.ts'
-import type { RunPlan } from '../../config/profile/plan.ts'
-import { withoutSteadyWarmup } from '../../config/profile/steady-warmup.ts'
+import type { RunPlan } from '../../plan/model/plan.ts'
+import { withoutSteadyWarmup } from '../../plan/workload/steady-warmup.ts'
 import { clientCostsOf } from '../../harness/measure/costs/cost-metrics.ts'
-import { thisMachine, type Machine } from '../../harness/measure/machine-check.ts'
-import { costsAmong, costsOf, type CostName } from '../../harness/measure/metric.ts'
-import type { RunHosts } from '../../harness/measure/run-hosts.ts'
-import { judge } from '../../harness/measure/threshold.ts'
+import { thisMachine, type Machine } from '../../harness/measure/machine/machine-check.ts'
+import { costsAmong, costsOf, type CostName } from '../../harness/measure/result/metric.ts'
+import type { RunHosts } from '../../harness/measure/run/run-hosts.ts'
+import { judge } from '../../harness/measure/result/threshold.ts'
 import { KeptEnsembles } from '../../harness/trial/kept-ensembles.ts'
 import { WarmJvms } from '../../harness/trial/warm-jvms.ts'
 import type { Block, Experiment, Look, TrialResult } from '../experiment/experiment.ts'
@@ -32,8 +32,8 @@ import {
   type TrialRunner,
 } from '../../harness/trial/trial.ts'
 import { Disturbed } from '../../base/kernel/disturbance.ts'
-import { DisturbanceLog } from '../../harness/measure/disturbance-log.ts'
-import { findingFields, type MachineFinding } from '../../harness/measure/machine-finding.ts'
+import { DisturbanceLog } from '../../harness/measure/machine/disturbance-log.ts'
+import { findingFields, type MachineFinding } from '../../harness/measure/machine/machine-finding.ts'
 
 export { checkRequest, type CompareRequest }
 

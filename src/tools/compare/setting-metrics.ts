@@ -1,6 +1,6 @@
 import { findKnob } from '../../config/catalogue/catalogue.ts'
 import type { SettingMetric } from '../../config/catalogue/knob-record.ts'
-import { findCost } from '../../harness/measure/metric.ts'
+import { findCost } from '../../harness/measure/result/metric.ts'
 import { armDifferences, survivedFailuresOf, type Arm } from './arm.ts'
 import { haveOtherJvms } from './resource-differences.ts'
 

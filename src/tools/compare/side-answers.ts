@@ -1,6 +1,6 @@
 /** The stale answers in the records of two sides. */
 import { compareStaleAnswers, type StaleComparison } from '../experiment/stale-answers.ts'
-import type { AnswerCounts } from '../../config/profile/load/answer-counts.ts'
+import type { AnswerCounts } from '../../plan/workload/load/answer-counts.ts'
 
 interface CheckedTrial {
   readonly arm: string

@@ -1,6 +1,6 @@
 /** The failed requests in the records of one side. */
 import { counted } from '../../base/text/numbers.ts'
-import { errorsClause, summedErrors } from '../../harness/measure/failed-requests.ts'
+import { errorsClause, summedErrors } from '../../harness/measure/result/failed-requests.ts'
 import { failingSide, type FailingSide } from '../experiment/failed-requests.ts'
 import type { Arm } from './arm.ts'
 import type { TrialRecord } from './compare-result.ts'

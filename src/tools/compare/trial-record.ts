@@ -1,15 +1,15 @@
 /** The part of a trial that a comparison keeps. */
-import { THROTTLED } from '../../config/profile/phase-name.ts'
-import type { BenchResult } from '../../harness/measure/bench-result.ts'
-import { costsOf, isLatency, parseMetric } from '../../harness/measure/metric.ts'
-import { hasMissedRate } from '../../harness/measure/missed-rate.ts'
+import { THROTTLED } from '../../plan/model/phase-name.ts'
+import type { BenchResult } from '../../harness/measure/result/bench-result.ts'
+import { costsOf, isLatency, parseMetric } from '../../harness/measure/result/metric.ts'
+import { hasMissedRate } from '../../harness/measure/result/missed-rate.ts'
 import type { Trial } from '../../harness/trial/trial.ts'
 import type { Arm } from './arm.ts'
 import type { TrialRecord } from './compare-result.ts'
 import { marksOf } from '../experiment/trial-signs.ts'
 import { hasReachedShare } from '../experiment/throughput-basis.ts'
-import { summedErrors } from '../../harness/measure/failed-requests.ts'
-import { otherShareOf, usualShare } from '../../harness/measure/machine-finding.ts'
+import { summedErrors } from '../../harness/measure/result/failed-requests.ts'
+import { otherShareOf, usualShare } from '../../harness/measure/machine/machine-finding.ts'
 
 /** @param sliceMs null: the trial had the machine to itself */
 export function recordOf(block: number, arm: Arm, trial: Trial, sliceMs: number | null): TrialRecord {

@@ -1,7 +1,7 @@
 /** Certificates near their end, from handshakes and from readable stores. */
 import { byExpiry, expiresSoon, expiryText } from '../../base/kernel/certificate-date.ts'
 import { fixOf } from '../../config/deployment/fix.ts'
-import { storeDates } from '../../config/files/server-stores.ts'
+import { storeDates } from '../../files/server-stores.ts'
 import type { Inputs } from '../inputs/read-inputs.ts'
 import { viewOf } from '../sizing/provision-of.ts'
 import type { Finding } from './finding.ts'

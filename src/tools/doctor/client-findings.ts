@@ -14,7 +14,7 @@ import {
   roughTime,
   type LimitKind,
   type LimitRisk,
-} from '../../config/sizing/hard-limits.ts'
+} from '../../advice/sizing/hard-limits.ts'
 import type { ClientFacts } from '../production/clients/client-facts.ts'
 import {
   heavyLoad,

@@ -1,7 +1,7 @@
 /** The hard limits that a client or a path is close to, from all inputs. */
 import { MIB } from '../../base/kernel/units.ts'
 import type { ServerView } from '../../config/deployment/server-view.ts'
-import { RELEASE_DEFAULT } from '../../config/lint/lint.ts'
+import { RELEASE_DEFAULT } from '../../advice/lint/lint.ts'
 import {
   CLOSE_SHARE,
   compareRisks,
@@ -10,8 +10,8 @@ import {
   type KnownLimits,
   type LimitRisk,
   type LimitUse,
-} from '../../config/sizing/hard-limits.ts'
-import { LIVE_SHARE_MAX } from '../../config/sizing/memory.ts'
+} from '../../advice/sizing/hard-limits.ts'
+import { LIVE_SHARE_MAX } from '../../advice/sizing/memory.ts'
 import { viewOrDefaults } from '../fsck/apache-settings.ts'
 import { bufferLimits, dataUses } from '../fsck/sizes/data-limits.ts'
 import type { ClientFacts, ServerTraffic } from '../production/clients/client-facts.ts'

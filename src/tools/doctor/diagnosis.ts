@@ -1,10 +1,10 @@
 /** The result of `zktune doctor`. These types are also its JSON document. Times are as in the logs, without a zone. */
 import type { Rollout } from '../../config/catalogue/rollout.ts'
-import type { Harm } from '../../config/lint/harm.ts'
+import type { Harm } from '../../advice/lint/harm.ts'
 import type { LoadSource } from '../../config/production/client-load.ts'
 import type { ExplainedLatency } from '../../config/production/latency/cause.ts'
-import type { ReleaseNotice } from '../../config/releases/release-notice.ts'
-import type { LimitRisk } from '../../config/sizing/hard-limits.ts'
+import type { ReleaseNotice } from '../../advice/releases/release-notice.ts'
+import type { LimitRisk } from '../../advice/sizing/hard-limits.ts'
 import type { DataSizes } from '../fsck/data-sizes.ts'
 import type { DiagnosedInput } from '../inputs/diagnosed-input.ts'
 import type { CalculatedSize } from '../sizing/advice.ts'

@@ -1,7 +1,7 @@
 /** The observations of all inputs on one timeline. A rule takes the events that it explains, so that each counts once. */
 import { parseRelease, type Release } from '../../config/catalogue/release.ts'
 import type { Facts } from '../../config/production/production.ts'
-import type { Provision } from '../../config/sizing/provision.ts'
+import type { Provision } from '../../advice/sizing/provision.ts'
 import { SIGNALS, type SignalId } from '../../config/signals/log-signals.ts'
 import {
   NO_TIME,

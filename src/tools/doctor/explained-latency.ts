@@ -1,7 +1,7 @@
 import { cpuLimitOf } from '../../config/deployment/cpu-limit.ts'
 import type { Deployment } from '../../config/deployment/deployment.ts'
 import { ServerView } from '../../config/deployment/server-view.ts'
-import { RELEASE_DEFAULT } from '../../config/lint/lint.ts'
+import { RELEASE_DEFAULT } from '../../advice/lint/lint.ts'
 import type { DelayingValues, ExplainedLatency, PlacedValue } from '../../config/production/latency/cause.ts'
 import { explainLatency } from '../../config/production/latency/explain-latency.ts'
 import type { Observed } from '../../config/production/production.ts'

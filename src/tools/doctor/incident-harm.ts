@@ -1,5 +1,5 @@
 /** The place of an incident in the ranking that `lint`, `doctor` and `recommend` share. */
-import { compareHarms, type Harm } from '../../config/lint/harm.ts'
+import { compareHarms, type Harm } from '../../advice/lint/harm.ts'
 import type { Incident } from './diagnosis.ts'
 
 type Ranked = Pick<Incident, 'kind' | 'impact' | 'harm'>

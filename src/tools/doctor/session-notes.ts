@@ -1,7 +1,7 @@
 /** Clients that open a new session for each request. Each session costs the ensemble two writes. */
 import { percent, rounded } from '../../base/text/numbers.ts'
 import type { Facts } from '../../config/production/production.ts'
-import { sessionShareOfWrites } from '../../config/sizing/demand.ts'
+import { sessionShareOfWrites } from '../../advice/sizing/demand.ts'
 
 const SHARE_MIN = 0.5
 /** Health checks and monitors open fewer sessions, and on an idle ensemble these are all the writes. */

@@ -1,6 +1,6 @@
 /** The full load of the pairs. */
-import { atLevel, needsCalibration } from '../../config/profile/full-load.ts'
-import type { LoadLevel, RunPlan } from '../../config/profile/plan.ts'
+import { atLevel, needsCalibration } from '../../plan/workload/full-load.ts'
+import type { LoadLevel, RunPlan } from '../../plan/model/plan.ts'
 import { searchLimitsOf } from '../../harness/measure/calibration/calibrate.ts'
 
 /** Throttled servers answer a longer queue in bursts, and their pairs then vary by up to a third. */

@@ -1,8 +1,8 @@
 /** The request rate at which the latency of all configurations is measured, if the user has stated none. */
 import { grouped } from '../../base/text/numbers.ts'
-import { KNEE } from '../../config/profile/phase-name.ts'
-import { samplesNeeded } from '../../harness/measure/load-phases.ts'
-import { findCost, parseMetric } from '../../harness/measure/metric.ts'
+import { KNEE } from '../../plan/model/phase-name.ts'
+import { samplesNeeded } from '../../harness/measure/run/load-phases.ts'
+import { findCost, parseMetric } from '../../harness/measure/result/metric.ts'
 import type { MeasuredTrial } from '../../harness/trial/trial.ts'
 import type { MeasuredMetric } from './trial-signs.ts'
 

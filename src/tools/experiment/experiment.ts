@@ -9,7 +9,7 @@
  * ```
  */
 import type { Prng } from '../../base/kernel/prng.ts'
-import type { RunPlan } from '../../config/profile/plan.ts'
+import type { RunPlan } from '../../plan/model/plan.ts'
 import { jvmKindOf } from '../../harness/trial/jvm-sets.ts'
 import type { Trial } from '../../harness/trial/trial.ts'
 import { failingSide } from './failed-requests.ts'

@@ -2,7 +2,7 @@
 import { Turns, type Turn } from '../../harness/measure/pacing/turns.ts'
 import type { Block, Experiment, TrialResult } from './experiment.ts'
 import type { VoidReason } from './pair-method.ts'
-import type { DisturbanceLog } from '../../harness/measure/disturbance-log.ts'
+import type { DisturbanceLog } from '../../harness/measure/machine/disturbance-log.ts'
 
 export interface TrialPlace {
   /** 0 is the calibration. */

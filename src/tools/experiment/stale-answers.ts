@@ -9,7 +9,7 @@ import {
   type AnswerCount,
   type AnswerCounts,
   countsOf,
-} from '../../config/profile/load/answer-counts.ts'
+} from '../../plan/workload/load/answer-counts.ts'
 
 interface StaleRate extends AnswerCount {
   /** From 0 to 1; 0 without a check. */

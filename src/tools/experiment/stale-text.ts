@@ -1,5 +1,5 @@
 import type { StaleComparison } from './stale-answers.ts'
-import { shareText, staleCountText } from '../../config/profile/load/answer-text.ts'
+import { shareText, staleCountText } from '../../plan/workload/load/answer-text.ts'
 
 /** A clause about the other side: `41 % of 212 reads after sync on the leader were stale, instead of 0 of 198`. */
 export function staleAnswersText({ verdict, isSuspected, check, baseline, other }: StaleComparison): string {

@@ -3,10 +3,10 @@
  * brings its own.
  */
 import { sum } from 'simple-statistics'
-import { hasSilentLeader } from '../../config/profile/plan-traits.ts'
-import type { RunPlan } from '../../config/profile/plan.ts'
-import type { BenchResult, BootPhase, BottleneckCause } from '../../harness/measure/bench-result.ts'
-import { busiestShare } from '../../harness/measure/client-limit.ts'
+import { hasSilentLeader } from '../../plan/model/plan-traits.ts'
+import type { RunPlan } from '../../plan/model/plan.ts'
+import type { BenchResult, BootPhase, BottleneckCause } from '../../harness/measure/result/bench-result.ts'
+import { busiestShare } from '../../harness/measure/generators/client-limit.ts'
 
 /**
  * - `capacity`: as measured; the configurations divide the work alike, or each server had CPU of its own

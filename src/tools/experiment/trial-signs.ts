@@ -1,9 +1,9 @@
 /** All that an experiment needs to know about a trial besides its figures. A journal keeps it, so a resumed experiment decides alike. */
-import type { BenchResult, LatencyMark, LatencyMarks, MetricUnit } from '../../harness/measure/bench-result.ts'
-import { findCost } from '../../harness/measure/metric.ts'
+import type { BenchResult, LatencyMark, LatencyMarks, MetricUnit } from '../../harness/measure/result/bench-result.ts'
+import { findCost } from '../../harness/measure/result/metric.ts'
 import type { Trial } from '../../harness/trial/trial.ts'
 import { hasReachedShare } from './throughput-basis.ts'
-import type { AnswerCounts } from '../../config/profile/load/answer-counts.ts'
+import type { AnswerCounts } from '../../plan/workload/load/answer-counts.ts'
 
 export interface MeasuredMetric {
   readonly name: string

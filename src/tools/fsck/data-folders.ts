@@ -4,9 +4,9 @@ import { ZktuneError } from '../../base/kernel/errors.ts'
 import { commandLine } from '../../base/text/command-line.ts'
 import type { DeployedServer } from '../../config/deployment/deployment.ts'
 import { ServerView } from '../../config/deployment/server-view.ts'
-import { everyServer, isConfigurationName } from '../../config/files/server-files.ts'
-import { UserFiles } from '../../config/files/user-files.ts'
-import { RELEASE_DEFAULT } from '../../config/lint/lint.ts'
+import { everyServer, isConfigurationName } from '../../files/server-files.ts'
+import { UserFiles } from '../../files/user-files.ts'
+import { RELEASE_DEFAULT } from '../../advice/lint/lint.ts'
 import { namesIn } from './apache-files.ts'
 
 /** Where the data of one server is. */

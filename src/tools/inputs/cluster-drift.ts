@@ -2,8 +2,8 @@
 import { findKnob } from '../../config/catalogue/catalogue.ts'
 import type { DeployedServer } from '../../config/deployment/deployment.ts'
 import { ServerView } from '../../config/deployment/server-view.ts'
-import { isSame } from '../../config/explain/drift.ts'
-import { RELEASE_DEFAULT } from '../../config/lint/lint.ts'
+import { isSame } from '../../advice/explain/drift.ts'
+import { RELEASE_DEFAULT } from '../../advice/lint/lint.ts'
 import { isMemberKey } from '../../config/zoocfg/members.ts'
 
 const HEAP = 'the heap'

@@ -4,8 +4,8 @@ import { ZktuneError } from '../../base/kernel/errors.ts'
 import { Secret } from '../../base/kernel/secret.ts'
 import type { DeployedServer, Deployment, SecretFile } from '../../config/deployment/deployment.ts'
 import { HELM_RELEASE, isOperator, type ManagedPods } from '../../config/deployment/pod-owner.ts'
-import { UserFiles } from '../../config/files/user-files.ts'
-import { runningConfigurationsAt } from '../../config/files/server-files.ts'
+import { UserFiles } from '../../files/user-files.ts'
+import { runningConfigurationsAt } from '../../files/server-files.ts'
 
 const FILE = '.zktune-pods'
 

@@ -1,6 +1,6 @@
 /** The client port in the settings of pods. */
 import type { DeployedServer } from '../../config/deployment/deployment.ts'
-import { ownView } from '../../config/files/stage-files.ts'
+import { ownView } from '../../files/stage-files.ts'
 import { whyNotRunning, type PodEnsemble } from '../../harness/kubernetes/find-ensemble.ts'
 import { readInside } from '../../harness/kubernetes/pod-inside.ts'
 import type { ClusterReading } from '../../harness/kubernetes/read-cluster.ts'

@@ -1,5 +1,5 @@
 /** The fixed texts for which a log is searched, each with the messages and the traces of bugs that have it. */
-import { KNOWN_BUGS } from '../../config/releases/known-bugs.ts'
+import { KNOWN_BUGS } from '../../advice/releases/known-bugs.ts'
 import type { EntryTrace } from '../../config/signals/log-entry.ts'
 import { MESSAGES, type KnownMessage } from '../../config/signals/log-signals.ts'
 import { KeywordSearch } from './keyword-search.ts'

@@ -1,4 +1,4 @@
-import type { RunningServer } from '../../config/explain/drift.ts'
+import type { RunningServer } from '../../advice/explain/drift.ts'
 import { heapBytesIn, releaseIn } from '../../harness/ensemble/answers/answer-values.ts'
 import type { InputAnswer } from './read-inputs.ts'
 

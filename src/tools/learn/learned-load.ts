@@ -4,12 +4,12 @@ import {
   withPossibleWatches,
   type LoadModel,
   type Notifications,
-} from '../../config/profile/load/load-model.ts'
-import { loadBytes, valueBytesMax } from '../../config/profile/load/load-bytes.ts'
-import { OWN_PATH_BYTES } from '../../config/profile/load/own-znodes.ts'
-import { weightIn, type Mix } from '../../config/profile/load/split-mix.ts'
-import type { ValueSizes } from '../../config/profile/plan.ts'
-import { largestBytes, meanBytes } from '../../config/profile/value-sizes.ts'
+} from '../../plan/workload/load/load-model.ts'
+import { loadBytes, valueBytesMax } from '../../plan/workload/load/load-bytes.ts'
+import { OWN_PATH_BYTES } from '../../plan/workload/load/own-znodes.ts'
+import { weightIn, type Mix } from '../../plan/workload/load/split-mix.ts'
+import type { ValueSizes } from '../../plan/model/plan.ts'
+import { largestBytes, meanBytes } from '../../plan/workload/value-sizes.ts'
 import type { RequestStatistics } from './request-statistics.ts'
 import type { SizeCounts } from './size-counts.ts'
 import type { WatchTotals } from './watch-counts.ts'

@@ -1,6 +1,6 @@
 import { OpCode } from '../../protocol/wire/op-code.ts'
 import type { ByteReader } from '../../base/kernel/bytes.ts'
-import type { LoadModel } from '../../config/profile/load/load-model.ts'
+import type { LoadModel } from '../../plan/workload/load/load-model.ts'
 import { SizeCounts } from './size-counts.ts'
 
 const STAT_BYTES = 68

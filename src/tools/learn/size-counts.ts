@@ -1,5 +1,5 @@
 import { percentNumber } from '../../base/text/numbers.ts'
-import type { ValueSizes } from '../../config/profile/plan.ts'
+import type { ValueSizes } from '../../plan/model/plan.ts'
 
 /** Larger sizes are counted with three digits, which limits the number of counters. */
 const EXACT_MAX = 4096

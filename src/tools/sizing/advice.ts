@@ -3,7 +3,7 @@ import { durationText } from '../../base/kernel/duration-text.ts'
 import type { ValueChange } from '../../config/deployment/fix.ts'
 import type { Offer, Stance } from '../../config/deployment/offer.ts'
 import type { Fact, FigureName, Production } from '../../config/production/production.ts'
-import type { Provision, SizedKey } from '../../config/sizing/provision.ts'
+import type { Provision, SizedKey } from '../../advice/sizing/provision.ts'
 import type { SizeEvidence } from './size-evidence.ts'
 
 export interface CalculatedSize {

@@ -2,11 +2,11 @@
 import { GIB } from '../../base/kernel/units.ts'
 import { counted, rounded, sizeText } from '../../base/text/numbers.ts'
 import { stated } from '../../config/production/production.ts'
-import { dailyRateName, dailyWriteRate, diskDemand, transactionBytesIn, treeIn } from '../../config/sizing/demand.ts'
-import { DISK_SHARE_FULL, purgeHoursFor, volumeFor } from '../../config/sizing/disk.ts'
-import { isFarTooLarge } from '../../config/sizing/memory.ts'
-import { LOG_VOLUME_KEY, VOLUME_KEY, withValues, type SizedKey } from '../../config/sizing/provision.ts'
-import { keptBytesOn } from '../../config/sizing/room.ts'
+import { dailyRateName, dailyWriteRate, diskDemand, transactionBytesIn, treeIn } from '../../advice/sizing/demand.ts'
+import { DISK_SHARE_FULL, purgeHoursFor, volumeFor } from '../../advice/sizing/disk.ts'
+import { isFarTooLarge } from '../../advice/sizing/memory.ts'
+import { LOG_VOLUME_KEY, VOLUME_KEY, withValues, type SizedKey } from '../../advice/sizing/provision.ts'
+import { keptBytesOn } from '../../advice/sizing/room.ts'
 import {
   changeTo,
   offerOf,

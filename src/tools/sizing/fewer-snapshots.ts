@@ -1,13 +1,13 @@
 /** Calculates how often a large tree is written, and what a higher `snapCount` would save and cost. */
 import { GIB } from '../../base/kernel/units.ts'
 import { defaultNumber } from '../../config/catalogue/catalogue.ts'
-import { diskDemand, snapshotLimitsIn, writtenDataIn } from '../../config/sizing/demand.ts'
-import { fullLogTransactions } from '../../config/sizing/disk-use.ts'
-import { DISK_SHARE_FULL } from '../../config/sizing/disk.ts'
-import { LOG_VOLUME_KEY, VOLUME_KEY, withValues } from '../../config/sizing/provision.ts'
-import { keptBytesOn } from '../../config/sizing/room.ts'
-import { assumedLogSpeed, snapCountFor } from '../../config/sizing/snap-count.ts'
-import { LARGE_SNAPSHOT_BYTES } from '../../config/profile/planned-cycle.ts'
+import { diskDemand, snapshotLimitsIn, writtenDataIn } from '../../advice/sizing/demand.ts'
+import { fullLogTransactions } from '../../advice/sizing/disk-use.ts'
+import { DISK_SHARE_FULL } from '../../advice/sizing/disk.ts'
+import { LOG_VOLUME_KEY, VOLUME_KEY, withValues } from '../../advice/sizing/provision.ts'
+import { keptBytesOn } from '../../advice/sizing/room.ts'
+import { assumedLogSpeed, snapCountFor } from '../../advice/sizing/snap-count.ts'
+import { LARGE_SNAPSHOT_BYTES } from '../../plan/model/planned-cycle.ts'
 import type { Sizing } from './sizing.ts'
 
 interface SnapshotPace extends Omit<ReturnType<typeof snapCountFor>, 'allowed'> {

@@ -3,12 +3,12 @@ import { durationText } from '../../base/kernel/duration-text.ts'
 import { counted, grouped } from '../../base/text/numbers.ts'
 import { defaultNumber } from '../../config/catalogue/catalogue.ts'
 import { clientCount } from '../../config/production/derived-figures.ts'
-import { connectionLimitFor } from '../../config/sizing/connections.ts'
-import { clientsPerServer, fullSyncMsIn, openFilesPerServer } from '../../config/sizing/demand.ts'
-import { INIT_MARGIN, initLimitMsFor } from '../../config/sizing/full-sync.ts'
-import { fileLimitFor } from '../../config/sizing/open-files.ts'
-import { serverCount } from '../../config/sizing/provision.ts'
-import { isExceeded } from '../../config/sizing/room.ts'
+import { connectionLimitFor } from '../../advice/sizing/connections.ts'
+import { clientsPerServer, fullSyncMsIn, openFilesPerServer } from '../../advice/sizing/demand.ts'
+import { INIT_MARGIN, initLimitMsFor } from '../../advice/sizing/full-sync.ts'
+import { fileLimitFor } from '../../advice/sizing/open-files.ts'
+import { serverCount } from '../../advice/sizing/provision.ts'
+import { isExceeded } from '../../advice/sizing/room.ts'
 import {
   changeTo,
   CLIENT_FACTS,

@@ -3,7 +3,7 @@ import { MIB } from '../../base/kernel/units.ts'
 import { counted, grouped, sizeText } from '../../base/text/numbers.ts'
 import { hasLongPauses } from '../../config/production/latency/observed-latency.ts'
 import type { Facts } from '../../config/production/production.ts'
-import { HEAP_DEFAULT_MIB } from '../../config/profile/jvm-options.ts'
+import { HEAP_DEFAULT_MIB } from '../../plan/model/jvm-options.ts'
 import {
   ASSUMED_ZNODE_DATA_BYTES,
   clientsPerServer,
@@ -11,7 +11,7 @@ import {
   treeIn,
   watchesPerServer,
   znodesWithin,
-} from '../../config/sizing/demand.ts'
+} from '../../advice/sizing/demand.ts'
 import {
   fitsMemory,
   HEAP_PER_LIVE,
@@ -23,8 +23,8 @@ import {
   memoryFor,
   memoryNeed,
   WORKING_BYTES,
-} from '../../config/sizing/memory.ts'
-import { withValues, type Provision } from '../../config/sizing/provision.ts'
+} from '../../advice/sizing/memory.ts'
+import { withValues, type Provision } from '../../advice/sizing/provision.ts'
 import { changeTo, CLIENT_FACTS, offerOf, periodsOf, TREE_FACTS } from './advice.ts'
 import type { Advice, AdviceInput, SizeChange } from './advice.ts'
 import { sizeValue } from './size-text.ts'

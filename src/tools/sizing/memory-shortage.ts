@@ -1,6 +1,6 @@
 /** Machines whose memory is too small. No edit of a file can fix this, so it comes before all other advice. */
 import { MIB } from '../../base/kernel/units.ts'
-import { memoryFor } from '../../config/sizing/memory.ts'
+import { memoryFor } from '../../advice/sizing/memory.ts'
 import { MORE_MEMORY } from './memory-advice.ts'
 import { sizeValue } from './size-text.ts'
 import type { Sizing } from './sizing.ts'

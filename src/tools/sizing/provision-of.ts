@@ -7,11 +7,11 @@ import type { DeployedServer, Deployment } from '../../config/deployment/deploym
 import { forcedHeapShare } from '../../config/deployment/pod-owner.ts'
 import { ServerView } from '../../config/deployment/server-view.ts'
 import { ALL_KNOWN } from '../../config/catalogue/knowledge.ts'
-import { RELEASE_DEFAULT } from '../../config/lint/lint.ts'
+import { RELEASE_DEFAULT } from '../../advice/lint/lint.ts'
 import type { Facts } from '../../config/production/production.ts'
-import { sharesMachine } from '../../config/rollout/own-places.ts'
-import { LOG_VOLUME_KEY, SIZED_SETTINGS, VOLUME_KEY } from '../../config/sizing/provision.ts'
-import type { Provision, SizedKey, SizedSetting } from '../../config/sizing/provision.ts'
+import { sharesMachine } from '../../advice/rollout/own-places.ts'
+import { LOG_VOLUME_KEY, SIZED_SETTINGS, VOLUME_KEY } from '../../advice/sizing/provision.ts'
+import type { Provision, SizedKey, SizedSetting } from '../../advice/sizing/provision.ts'
 
 /** Null: the flag is not given. */
 export interface StatedSizes {

@@ -2,10 +2,10 @@
 import { DAY_SECONDS } from '../../base/kernel/units.ts'
 import { DAILY_GROWTH, grown } from '../../config/production/growth.ts'
 import { factsFrom, type Fact, type FigureName, type Production } from '../../config/production/production.ts'
-import { liveHeapPerServer, treeIn } from '../../config/sizing/demand.ts'
-import { snapshotBytesOf } from '../../config/sizing/full-sync.ts'
-import type { Provision } from '../../config/sizing/provision.ts'
-import { isExceeded, roomOf, type Room } from '../../config/sizing/room.ts'
+import { liveHeapPerServer, treeIn } from '../../advice/sizing/demand.ts'
+import { snapshotBytesOf } from '../../advice/sizing/full-sync.ts'
+import type { Provision } from '../../advice/sizing/provision.ts'
+import { isExceeded, roomOf, type Room } from '../../advice/sizing/room.ts'
 
 /** Two weeks give dates within a year. */
 const HORIZON_PER_HISTORY = 26

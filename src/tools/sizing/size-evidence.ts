@@ -1,8 +1,8 @@
 /** How well the record of production supports a size. */
 import { clientCount } from '../../config/production/derived-figures.ts'
 import type { Fact, FigureName, Production } from '../../config/production/production.ts'
-import { dailyRateName } from '../../config/sizing/demand.ts'
-import { LOG_VOLUME_KEY, VOLUME_KEY, type SizedKey } from '../../config/sizing/provision.ts'
+import { dailyRateName } from '../../advice/sizing/demand.ts'
+import { LOG_VOLUME_KEY, VOLUME_KEY, type SizedKey } from '../../advice/sizing/provision.ts'
 
 export interface SizeEvidence {
   /**

@@ -1,9 +1,9 @@
 import { durationText } from '../../base/kernel/duration-text.ts'
 import { MIB } from '../../base/kernel/units.ts'
 import { sizeText } from '../../base/text/numbers.ts'
-import { fullSyncMsIn, treeIn } from '../../config/sizing/demand.ts'
-import { LOG_VOLUME_KEY, VOLUME_KEY, type SizedKey } from '../../config/sizing/provision.ts'
-import { keptBytesOn } from '../../config/sizing/room.ts'
+import { fullSyncMsIn, treeIn } from '../../advice/sizing/demand.ts'
+import { LOG_VOLUME_KEY, VOLUME_KEY, type SizedKey } from '../../advice/sizing/provision.ts'
+import { keptBytesOn } from '../../advice/sizing/room.ts'
 import type { Sizing } from './sizing.ts'
 
 /** Why a change needs no question. */

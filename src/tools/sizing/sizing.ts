@@ -4,12 +4,12 @@ import { sizeText } from '../../base/text/numbers.ts'
 import { defaultNumber, findKnob } from '../../config/catalogue/catalogue.ts'
 import type { ValueChange } from '../../config/deployment/fix.ts'
 import { hasConsent, mustBeOffer, type Offer, type Stance } from '../../config/deployment/offer.ts'
-import type { Clearance } from '../../config/lint/edit-gate.ts'
+import type { Clearance } from '../../advice/lint/edit-gate.ts'
 import { clientCount } from '../../config/production/derived-figures.ts'
 import { FACT_KINDS } from '../../config/production/fact-kinds.ts'
 import type { Production } from '../../config/production/production.ts'
-import { ASSUMED_ZNODE_DATA_BYTES, diskDemand, liveHeapPerServer, treeIn } from '../../config/sizing/demand.ts'
-import { PURGE_HOURS, volumeFor } from '../../config/sizing/disk.ts'
+import { ASSUMED_ZNODE_DATA_BYTES, diskDemand, liveHeapPerServer, treeIn } from '../../advice/sizing/demand.ts'
+import { PURGE_HOURS, volumeFor } from '../../advice/sizing/disk.ts'
 import {
   downCount,
   LOG_VOLUME_KEY,
@@ -19,8 +19,8 @@ import {
   withValues,
   type Provision,
   type SizedKey,
-} from '../../config/sizing/provision.ts'
-import { keptBytesOn, type Room } from '../../config/sizing/room.ts'
+} from '../../advice/sizing/provision.ts'
+import { keptBytesOn, type Room } from '../../advice/sizing/room.ts'
 import { offerOf, todayOf } from './advice.ts'
 import type { Advice, Adviser, CalculatedSize, OfferFacts, SizeChange, SizeOffer } from './advice.ts'
 import { logVolumeAdvice, purgeAdvice, volumeAdvice } from './disk-advice.ts'

@@ -6,7 +6,7 @@ import {
   SYNC_CHECKS,
   type AnswerCheck,
   countsOf,
-} from '../../config/profile/load/answer-counts.ts'
+} from '../../plan/workload/load/answer-counts.ts'
 import { areOftenStale } from '../experiment/stale-answers.ts'
 import { UNDER_LOAD, verdictOf, type AuditResult, type PromiseResult } from './audit/audit-history.ts'
 import type { VerifiedRun } from './verify-result.ts'

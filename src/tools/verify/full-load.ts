@@ -1,13 +1,13 @@
 /** The last phase of `verify`. Some settings give stale answers only while requests queue up in the servers. */
 import { untilAborted } from '../../base/io/until-aborted.ts'
 import { ZktuneError } from '../../base/kernel/errors.ts'
-import { servingServers } from '../../config/profile/plan-traits.ts'
-import type { RunPlan } from '../../config/profile/plan.ts'
-import { plainShape } from '../../config/profile/workload-shape.ts'
+import { servingServers } from '../../plan/model/plan-traits.ts'
+import type { RunPlan } from '../../plan/model/plan.ts'
+import { plainShape } from '../../plan/workload/workload-shape.ts'
 import type { Ensemble } from '../../harness/ensemble/ensemble.ts'
-import { summedAnswers, type AnswerCounts } from '../../config/profile/load/answer-counts.ts'
-import { GeneratorPool } from '../../harness/measure/generator-pool.ts'
-import { taskOf } from '../../harness/measure/run-bench.ts'
+import { summedAnswers, type AnswerCounts } from '../../plan/workload/load/answer-counts.ts'
+import { GeneratorPool } from '../../harness/measure/generators/generator-pool.ts'
+import { taskOf } from '../../harness/measure/run/run-bench.ts'
 import type { FullLoadChecks } from './verify-result.ts'
 
 /** The speed is not measured, so the checks can be frequent. */

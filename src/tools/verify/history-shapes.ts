@@ -12,7 +12,7 @@ import {
   wholeFrom,
   type Shape,
 } from '../../base/kernel/shape.ts'
-import { ANSWER_CHECKS } from '../../config/profile/load/answer-counts.ts'
+import { ANSWER_CHECKS } from '../../plan/workload/load/answer-counts.ts'
 
 const SERVERS_MAX = 255
 const LIST_MAX = 100_000

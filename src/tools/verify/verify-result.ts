@@ -1,6 +1,6 @@
 import type { AuditResult, PromiseName } from './audit/audit-history.ts'
 import type { Rehearsal } from './rehearsal/rehearsal.ts'
-import type { AnswerCounts } from '../../config/profile/load/answer-counts.ts'
+import type { AnswerCounts } from '../../plan/workload/load/answer-counts.ts'
 
 /** The facts about a run that its history file keeps. Times are milliseconds since the start of the load. */
 export interface VerifiedRun {

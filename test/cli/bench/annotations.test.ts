@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { annotationsOf } from '../../../src/cli/bench/annotations.ts'
 import { annotation, isOnGitHub } from '../../../src/cli/shell/github.ts'
-import { judge, parseThreshold } from '../../../src/harness/measure/threshold.ts'
+import { judge, parseThreshold } from '../../../src/harness/measure/result/threshold.ts'
 import { CAPACITY, OPEN, RESULT, resultWith } from '../../report/bench/bench-example.ts'
 
 test('an annotation is a workflow command on one line, with special characters escaped', () => {

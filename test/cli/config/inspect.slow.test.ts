@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { inspectCommand } from '../../../src/cli/config/inspect-command.ts'
 import { Progress } from '../../../src/cli/shell/progress.ts'
-import { readProfile } from '../../../src/config/profile/profile-text.ts'
+import { readProfile } from '../../../src/plan/profiles/profile-text.ts'
 import { zktune } from '../zktune.ts'
 
 /** A port without a listener. */

@@ -2,8 +2,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, describe, expect, test } from 'vitest'
-import type { ReleaseDifferences } from '../../../src/config/releases/release-diff.ts'
-import type { ReleaseNotice } from '../../../src/config/releases/release-notice.ts'
+import type { ReleaseDifferences } from '../../../src/advice/releases/release-diff.ts'
+import type { ReleaseNotice } from '../../../src/advice/releases/release-notice.ts'
 import { zktune } from '../zktune.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'releases-test-'))

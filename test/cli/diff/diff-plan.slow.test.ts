@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, statSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { parse } from 'yaml'
-import { fileWith, PEER_TLS, THREE } from '../../config/rollout/deployments.ts'
+import { fileWith, PEER_TLS, THREE } from '../../advice/rollout/deployments.ts'
 import { upTo } from '../../platforms/operator.ts'
 import { commandsOf } from '../../platforms/checklist.ts'
 import { zktune } from '../zktune.ts'

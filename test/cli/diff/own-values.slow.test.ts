@@ -1,6 +1,6 @@
 import { dirname, join } from 'node:path'
 import { expect, test } from 'vitest'
-import { written, ZOO_CFG, type Texts } from '../../config/files/folder.ts'
+import { written, ZOO_CFG, type Texts } from '../../files/folder.ts'
 import { zktune } from '../zktune.ts'
 
 const MEMBERS = [1, 2, 3].map((id) => `server.${id}=zk${id}:2888:3888;2181`)

@@ -1,6 +1,6 @@
 import { chmodSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { written, type Texts } from '../../config/files/folder.ts'
+import { written, type Texts } from '../../files/folder.ts'
 import { upTo } from '../../platforms/operator.ts'
 import { zktune } from '../zktune.ts'
 

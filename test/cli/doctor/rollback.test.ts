@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { expect, test } from 'vitest'
-import { written, ZOO_CFG } from '../../config/files/folder.ts'
-import type { Texts } from '../../config/files/folder.ts'
+import { written, ZOO_CFG } from '../../files/folder.ts'
+import type { Texts } from '../../files/folder.ts'
 import { zktune } from '../zktune.ts'
 
 const LARGE_REQUEST =

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
-import type { RunPlan } from '../../../src/config/profile/plan.ts'
+import type { RunPlan } from '../../../src/plan/model/plan.ts'
 import { zktune } from '../zktune.ts'
 
 const root = mkdtempSync(join(tmpdir(), 'jvm-settings-test-'))

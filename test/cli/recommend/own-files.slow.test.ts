@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 
-import { readDeployment } from '../../../src/config/files/server-files.ts'
+import { readDeployment } from '../../../src/files/server-files.ts'
 import { knownBugs } from '../../../src/library/recommend/read-facts.ts'
 import { markdownText } from '../../../src/report/document/markdown.ts'
 import type { MeasuredRecommendation } from '../../../src/tools/recommend/decision/recommendation.ts'

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import type { BenchResult } from '../../../src/harness/measure/bench-result.ts'
+import type { BenchResult } from '../../../src/harness/measure/result/bench-result.ts'
 import { RESULT } from '../../report/bench/bench-example.ts'
 import { zktune, type Ran } from '../zktune.ts'
 

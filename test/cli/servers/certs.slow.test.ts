@@ -5,8 +5,8 @@ import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { Secret } from '../../../src/base/kernel/secret.ts'
 import { ALL_KNOWN } from '../../../src/config/catalogue/knowledge.ts'
-import { lint } from '../../../src/config/lint/lint.ts'
-import { securityRisks } from '../../../src/config/lint/security/security-risks.ts'
+import { lint } from '../../../src/advice/lint/lint.ts'
+import { securityRisks } from '../../../src/advice/lint/security/security-risks.ts'
 import { zktune } from '../zktune.ts'
 
 let folder: string

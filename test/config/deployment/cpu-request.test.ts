@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { parseAllDocuments } from 'yaml'
-import { withChanges } from '../../../src/config/files/changed-files.ts'
-import { readDeployment } from '../../../src/config/files/server-files.ts'
-import { identityOf, UserFiles } from '../../../src/config/files/user-files.ts'
+import { withChanges } from '../../../src/files/changed-files.ts'
+import { readDeployment } from '../../../src/files/server-files.ts'
+import { identityOf, UserFiles } from '../../../src/files/user-files.ts'
 import { manifestOf } from '../../platforms/manifest.ts'
 
 test.each([

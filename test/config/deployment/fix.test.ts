@@ -6,11 +6,11 @@ import { fixOf } from '../../../src/config/deployment/fix.ts'
 import { ServerView } from '../../../src/config/deployment/server-view.ts'
 import { inUserFormat } from '../../../src/config/deployment/user-format.ts'
 import { wordedFix } from '../../../src/config/deployment/worded-fix.ts'
-import { readOneServer } from '../../../src/config/files/server-files.ts'
-import { RELEASE_DEFAULT } from '../../../src/config/lint/lint.ts'
-import { settingFix } from '../../../src/config/rollout/setting-rollout.ts'
-import { compose, written, ZOO_CFG } from '../files/folder.ts'
-import type { Texts } from '../files/folder.ts'
+import { readOneServer } from '../../../src/files/server-files.ts'
+import { RELEASE_DEFAULT } from '../../../src/advice/lint/lint.ts'
+import { settingFix } from '../../../src/advice/rollout/setting-rollout.ts'
+import { compose, written, ZOO_CFG } from '../../files/folder.ts'
+import type { Texts } from '../../files/folder.ts'
 
 const OFFICIAL = { 'c.yml': compose('zookeeper') }
 

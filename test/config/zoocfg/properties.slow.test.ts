@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { readCorpus } from '../lint/corpus.ts'
+import { readCorpus } from '../../advice/lint/corpus.ts'
 import {
   findEntry,
   javaTrim,

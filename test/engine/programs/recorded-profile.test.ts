@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { readProfile } from '../../../src/config/profile/profile-text.ts'
+import { readProfile } from '../../../src/plan/profiles/profile-text.ts'
 import { PROGRAMS } from './programs.ts'
 import { recordedProfile, type Recording } from './recorded-profile.ts'
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { ByteReader } from '../../../src/base/kernel/bytes.ts'
 import { AnswerChecker } from '../../../src/harness/load/answer-checker.ts'
-import { AnswerTally, type AnswerCheck, type AnswerCounts } from '../../../src/config/profile/load/answer-counts.ts'
+import { AnswerTally, type AnswerCheck, type AnswerCounts } from '../../../src/plan/workload/load/answer-counts.ts'
 import type { LoadSession } from '../../../src/harness/load/generator-world.ts'
 import type { ClientRequest } from '../../../src/protocol/client/client-request.ts'
 import { OpCode } from '../../../src/protocol/wire/op-code.ts'

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { ClosedLoop } from '../../../src/harness/load/closed-loop.ts'
 import { PhaseRecorder, type RecordedOperation } from '../../../src/harness/load/phase-recorder.ts'
-import type { Workload } from '../../../src/config/profile/plan.ts'
+import type { Workload } from '../../../src/plan/model/plan.ts'
 import { WireError } from '../../../src/protocol/wire/wire-error.ts'
 import { LatencyHistogram } from '../../../src/base/stats/latency-histogram.ts'
 import { lanesTo, workloadOf } from './fake-load.ts'

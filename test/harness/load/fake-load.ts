@@ -1,4 +1,4 @@
-import { plainShape } from '../../../src/config/profile/workload-shape.ts'
+import { plainShape } from '../../../src/plan/workload/workload-shape.ts'
 import type { LoadClient } from '../../../src/harness/load/watching-session.ts'
 import type { ClientRequest } from '../../../src/protocol/client/client-request.ts'
 import { ByteReader, ByteWriter } from '../../../src/base/kernel/bytes.ts'
@@ -13,9 +13,9 @@ import type { SendClock } from '../../../src/harness/load/open-loop.ts'
 import { RecipeBook } from '../../../src/harness/load/recipes/recipe-book.ts'
 import { ShortSessions } from '../../../src/harness/load/short-session.ts'
 import { OperationMix } from '../../../src/harness/load/operation-mix.ts'
-import type { Workload } from '../../../src/config/profile/plan.ts'
+import type { Workload } from '../../../src/plan/model/plan.ts'
 import { ManualClock } from '../../support/manual-clock.ts'
-import { AnswerTally } from '../../../src/config/profile/load/answer-counts.ts'
+import { AnswerTally } from '../../../src/plan/workload/load/answer-counts.ts'
 
 const NOTHING = new ByteReader(Buffer.alloc(0))
 

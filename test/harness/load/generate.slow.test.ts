@@ -1,4 +1,4 @@
-import { plainShape } from '../../../src/config/profile/workload-shape.ts'
+import { plainShape } from '../../../src/plan/workload/workload-shape.ts'
 import { expect, test } from 'vitest'
 import { ZktuneError } from '../../../src/base/kernel/errors.ts'
 import { LoadGenerator, type GeneratorWorld, type LoadSession } from '../../../src/harness/load/generate.ts'

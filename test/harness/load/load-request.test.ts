@@ -7,14 +7,14 @@ import { KeySet } from '../../../src/harness/load/key-set.ts'
 import type { RequestPool } from '../../../src/harness/load/load-request.ts'
 import type { TemporarySession } from '../../../src/harness/load/load-source.ts'
 import { PhaseRecorder } from '../../../src/harness/load/phase-recorder.ts'
-import type { Workload, WorkloadShape } from '../../../src/config/profile/plan.ts'
-import { plainShape } from '../../../src/config/profile/workload-shape.ts'
+import type { Workload, WorkloadShape } from '../../../src/plan/model/plan.ts'
+import { plainShape } from '../../../src/plan/workload/workload-shape.ts'
 import { WireError } from '../../../src/protocol/wire/wire-error.ts'
 import { ShortSessions } from '../../../src/harness/load/short-session.ts'
 import { lanesTo, workloadOf } from './fake-load.ts'
 import { ScriptedConnection } from './scripted-connection.ts'
 import { ManualClock } from '../../support/manual-clock.ts'
-import { AnswerTally } from '../../../src/config/profile/load/answer-counts.ts'
+import { AnswerTally } from '../../../src/plan/workload/load/answer-counts.ts'
 
 interface Setup {
   readonly connections?: number

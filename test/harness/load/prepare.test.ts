@@ -1,4 +1,4 @@
-import { plainShape } from '../../../src/config/profile/workload-shape.ts'
+import { plainShape } from '../../../src/plan/workload/workload-shape.ts'
 import { expect, test } from 'vitest'
 import { Prng } from '../../../src/base/kernel/prng.ts'
 import { KeySet } from '../../../src/harness/load/key-set.ts'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { Prng } from '../../../src/base/kernel/prng.ts'
-import { plainShape } from '../../../src/config/profile/workload-shape.ts'
+import { plainShape } from '../../../src/plan/workload/workload-shape.ts'
 import { DetailedLoad } from '../../../src/harness/load/detail/detailed-load.ts'
 import { DetailedRequests } from '../../../src/harness/load/detail/detailed-requests.ts'
 import { KeySet } from '../../../src/harness/load/key-set.ts'

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import type { RunPlan } from '../../../src/config/profile/plan.ts'
+import type { RunPlan } from '../../../src/plan/model/plan.ts'
 import type { RunningServer } from '../../../src/harness/ensemble/ensemble.ts'
-import { BESIDE_MEASUREMENT, checkTaskOf } from '../../../src/harness/measure/answer-checks.ts'
+import { BESIDE_MEASUREMENT, checkTaskOf } from '../../../src/harness/measure/generators/answer-checks.ts'
 import { RESULT } from '../../report/bench/bench-example.ts'
 
 const SERVERS = [{ role: 'follower' }, { role: 'leader' }, { role: 'follower' }] as RunningServer[]

@@ -1,11 +1,16 @@
 import { warningsOf } from '../../../src/report/bench/bench-warnings.ts'
 import { describe, expect, test } from 'vitest'
-import type { RunPlan } from '../../../src/config/profile/plan.ts'
-import type { BenchResult, BootPhase, BootResult, ServerEvent } from '../../../src/harness/measure/bench-result.ts'
+import type { RunPlan } from '../../../src/plan/model/plan.ts'
+import type {
+  BenchResult,
+  BootPhase,
+  BootResult,
+  ServerEvent,
+} from '../../../src/harness/measure/result/bench-result.ts'
 import { bottleneckOf } from '../../../src/harness/measure/bottleneck/bottleneck.ts'
 import { withCounters } from '../../../src/harness/measure/bottleneck/with-counters.ts'
-import { latencyMarks } from '../../../src/harness/measure/latency-marks.ts'
-import type { MachineUse } from '../../../src/harness/measure/phase-use.ts'
+import { latencyMarks } from '../../../src/harness/measure/result/latency-marks.ts'
+import type { MachineUse } from '../../../src/harness/measure/run/phase-use.ts'
 import { benchSummary } from '../../../src/report/bench/bench-summary.ts'
 import { loadChart } from '../../../src/report/bench/charts/latency-charts.ts'
 import {

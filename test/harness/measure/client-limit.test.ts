@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 
-import { clientLimit } from '../../../src/harness/measure/client-limit.ts'
+import { clientLimit } from '../../../src/harness/measure/generators/client-limit.ts'
 import { LatencyHistogram } from '../../../src/base/stats/latency-histogram.ts'
 
 const latency = (p50Us: number, p99Us = p50Us) => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { isCompiled } from '../../../src/harness/measure/compiler-warm-up.ts'
+import { isCompiled } from '../../../src/harness/measure/run/compiler-warm-up.ts'
 
 /** Milliseconds of compilation for each burst, in three servers of Apache ZooKeeper 3.9.7 on two cores. */
 test.each([

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { logDemand } from '../../../src/harness/measure/disk-demand.ts'
+import { logDemand } from '../../../src/harness/measure/machine/disk-demand.ts'
 import { readPlan } from '../../../src/library/plan/planner.ts'
 
 test.each(['config-fanout', 'locks', 'session-storm'])('the workload %s needs space for its log', (workload) => {

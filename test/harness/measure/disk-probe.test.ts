@@ -2,9 +2,9 @@ import { mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { probeDisks, probeFolder, writesOf } from '../../../src/harness/measure/disk-probe.ts'
-import type { Workload } from '../../../src/config/profile/plan.ts'
-import { plainShape } from '../../../src/config/profile/workload-shape.ts'
+import { probeDisks, probeFolder, writesOf } from '../../../src/harness/measure/machine/disk-probe.ts'
+import type { Workload } from '../../../src/plan/model/plan.ts'
+import { plainShape } from '../../../src/plan/workload/workload-shape.ts'
 
 let folder: string
 

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
 import { Disturbed } from '../../../src/base/kernel/disturbance.ts'
-import type { RunPlan } from '../../../src/config/profile/plan.ts'
+import type { RunPlan } from '../../../src/plan/model/plan.ts'
 import { EndedEarly } from '../../../src/harness/ensemble/local-process.ts'
 import { onHost } from '../../../src/harness/hosts/hosts-ensemble.ts'
-import { DisturbanceLog } from '../../../src/harness/measure/disturbance-log.ts'
-import { DisturbanceWatch } from '../../../src/harness/measure/disturbance-watch.ts'
-import { isCrowded, usualShare } from '../../../src/harness/measure/machine-finding.ts'
+import { DisturbanceLog } from '../../../src/harness/measure/machine/disturbance-log.ts'
+import { DisturbanceWatch } from '../../../src/harness/measure/machine/disturbance-watch.ts'
+import { isCrowded, usualShare } from '../../../src/harness/measure/machine/machine-finding.ts'
 
 test.each([
   ['builtin', 0, null, 'killed-server'],

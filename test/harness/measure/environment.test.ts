@@ -1,6 +1,6 @@
 import { tmpdir } from 'node:os'
 import { expect, test } from 'vitest'
-import { durabilityOf, environmentOf } from '../../../src/harness/measure/environment.ts'
+import { durabilityOf, environmentOf } from '../../../src/harness/measure/result/environment.ts'
 
 test('durability depends on forceSync, file system and platform', () => {
   expect(durabilityOf({ isUnsafe: false, engine: 'builtin' }, 'ext4', 'linux')).toBe('synced')

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { machineOffsetMs } from '../../../src/harness/load/machine-clock.ts'
 import type { RecordedPhase } from '../../../src/harness/load/generator-message.ts'
-import { errorsIn, longestGapMs } from '../../../src/harness/measure/fault-run.ts'
+import { errorsIn, longestGapMs } from '../../../src/harness/measure/run/fault-run.ts'
 
 test.each([
   ['between two operations', [100, 110, 400, 410], 290],

@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { build, decodeFromCompressedBase64 } from 'hdr-histogram-js'
 import { inflateSync } from 'node:zlib'
 import { expect, test } from 'vitest'
-import { encodeHistogram } from '../../../src/harness/measure/histogram-encoding.ts'
+import { encodeHistogram } from '../../../src/harness/measure/result/histogram-encoding.ts'
 import { LatencyHistogram } from '../../../src/base/stats/latency-histogram.ts'
 
 function histogramOf(values: readonly number[]): LatencyHistogram {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { Ensemble } from '../../../src/harness/ensemble/ensemble.ts'
-import { LostServers } from '../../../src/harness/measure/lost-servers.ts'
+import { LostServers } from '../../../src/harness/measure/run/lost-servers.ts'
 
 test('a run continues without a server that was killed from outside, as long as a majority is left', () => {
   const lost = new LostServers({ voters: 3 }, 0)

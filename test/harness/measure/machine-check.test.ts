@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { checkMachine, type MachineRoom } from '../../../src/harness/measure/machine-check.ts'
-import type { RunPlan, Workload } from '../../../src/config/profile/plan.ts'
-import { plainShape } from '../../../src/config/profile/workload-shape.ts'
+import { checkMachine, type MachineRoom } from '../../../src/harness/measure/machine/machine-check.ts'
+import type { RunPlan, Workload } from '../../../src/plan/model/plan.ts'
+import { plainShape } from '../../../src/plan/workload/workload-shape.ts'
 
 const GIB = 2 ** 30
 const ROOM: MachineRoom = {

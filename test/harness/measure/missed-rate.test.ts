@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { hasMissedRate } from '../../../src/harness/measure/missed-rate.ts'
+import { hasMissedRate } from '../../../src/harness/measure/result/missed-rate.ts'
 import { CAPACITY } from '../../report/bench/bench-example.ts'
 
 test.each([

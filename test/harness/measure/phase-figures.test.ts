@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { PhaseFigures } from '../../../src/harness/measure/phase-figures.ts'
+import { PhaseFigures } from '../../../src/harness/measure/result/phase-figures.ts'
 import type { Load, RecordedPhase } from '../../../src/harness/load/generator-message.ts'
 import { PhaseRecorder } from '../../../src/harness/load/phase-recorder.ts'
 import { WireError } from '../../../src/protocol/wire/wire-error.ts'

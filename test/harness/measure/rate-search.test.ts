@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { Prng } from '../../../src/base/kernel/prng.ts'
-import { rateSearch } from '../../../src/harness/measure/rate-search.ts'
+import { rateSearch } from '../../../src/harness/measure/run/rate-search.ts'
 
 /** Runs a search. @param keeps whether a try at this rate meets the objective */
 function searched(

@@ -1,7 +1,11 @@
 import { describe, expect, test } from 'vitest'
-import type { BenchResult } from '../../../src/harness/measure/bench-result.ts'
-import { reproductionOf, reproducedFigures, surroundingsChanged } from '../../../src/harness/measure/reproduction.ts'
-import { parseThreshold } from '../../../src/harness/measure/threshold.ts'
+import type { BenchResult } from '../../../src/harness/measure/result/bench-result.ts'
+import {
+  reproductionOf,
+  reproducedFigures,
+  surroundingsChanged,
+} from '../../../src/harness/measure/result/reproduction.ts'
+import { parseThreshold } from '../../../src/harness/measure/result/threshold.ts'
 import { Prng } from '../../../src/base/kernel/prng.ts'
 import { rerunDocument } from '../../../src/report/bench/rerun-document.ts'
 import { bootOf, CAPACITY, OPEN, RESULT, resultWith } from '../../report/bench/bench-example.ts'

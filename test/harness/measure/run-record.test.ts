@@ -4,10 +4,10 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import type { RecordedPhase } from '../../../src/harness/load/generator-message.ts'
-import { PhaseFigures } from '../../../src/harness/measure/phase-figures.ts'
+import { PhaseFigures } from '../../../src/harness/measure/result/phase-figures.ts'
 import { PhaseRecorder } from '../../../src/harness/load/phase-recorder.ts'
-import { keptRuns, readRun } from '../../../src/harness/measure/read-run.ts'
-import { histogramLog, RunRecord } from '../../../src/harness/measure/run-record.ts'
+import { keptRuns, readRun } from '../../../src/harness/measure/result/read-run.ts'
+import { histogramLog, RunRecord } from '../../../src/harness/measure/result/run-record.ts'
 import { RESULT } from '../../report/bench/bench-example.ts'
 
 let folder: string

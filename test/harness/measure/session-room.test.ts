@@ -1,7 +1,7 @@
-import { plainShape } from '../../../src/config/profile/workload-shape.ts'
-import type { Workload } from '../../../src/config/profile/plan.ts'
+import { plainShape } from '../../../src/plan/workload/workload-shape.ts'
+import type { Workload } from '../../../src/plan/model/plan.ts'
 import { expect, test } from 'vitest'
-import { checkSessionRoom } from '../../../src/harness/measure/session-room.ts'
+import { checkSessionRoom } from '../../../src/harness/measure/generators/session-room.ts'
 
 function check(sessions: number, voters: number, maxClientCnxns: string | null): void {
   const setting = { key: 'maxClientCnxns', value: maxClientCnxns ?? '', origin: 'test' }

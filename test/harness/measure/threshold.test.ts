@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { judge, judgeSteps, parseThreshold } from '../../../src/harness/measure/threshold.ts'
+import { judge, judgeSteps, parseThreshold } from '../../../src/harness/measure/result/threshold.ts'
 import { CAPACITY, OPEN, OPERATION, resultWith } from '../../report/bench/bench-example.ts'
 
 const RESULT = resultWith([

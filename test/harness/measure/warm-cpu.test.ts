@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { ServerUse } from '../../../src/harness/ensemble/ensemble.ts'
-import { warmCpuSeconds } from '../../../src/harness/measure/phase-use.ts'
+import { warmCpuSeconds } from '../../../src/harness/measure/run/phase-use.ts'
 
 function usage(cpuSeconds: number | null, threadMs: Readonly<Record<string, number>>): Map<number, ServerUse> {
   const threads = Object.entries(threadMs).map(([name, cpuMs], id) => ({ id, name, cpuMs, waitMs: 0, runs: 1 }))

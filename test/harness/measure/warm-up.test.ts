@@ -1,6 +1,11 @@
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import type { Ensemble, ServerUse } from '../../../src/harness/ensemble/ensemble.ts'
-import { isWarm, warmUntilSteady, withCounterQueries, type WarmupStep } from '../../../src/harness/measure/warm-up.ts'
+import {
+  isWarm,
+  warmUntilSteady,
+  withCounterQueries,
+  type WarmupStep,
+} from '../../../src/harness/measure/run/warm-up.ts'
 
 /**
  * Three Apache ZooKeeper 3.8.0 servers after their start: Java 17, two cores that other programs use too, workload read-heavy. Operations

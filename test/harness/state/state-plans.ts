@@ -4,14 +4,14 @@ import {
   type Figures,
   type Production,
 } from '../../../src/config/production/production.ts'
-import { ProfileLibrary } from '../../../src/config/profile/library.ts'
-import { planOf } from '../../../src/config/profile/plan-of.ts'
-import type { RunPlan } from '../../../src/config/profile/plan.ts'
-import { withState } from '../../../src/config/profile/planned-state.ts'
-import { readProfile } from '../../../src/config/profile/profile-text.ts'
-import type { PlanFlags } from '../../../src/config/profile/run-flags.ts'
+import { ProfileLibrary } from '../../../src/plan/profiles/library.ts'
+import { planOf } from '../../../src/plan/steps/plan-of.ts'
+import type { RunPlan } from '../../../src/plan/model/plan.ts'
+import { withState } from '../../../src/plan/steps/planned-state.ts'
+import { readProfile } from '../../../src/plan/profiles/profile-text.ts'
+import type { PlanFlags } from '../../../src/plan/profiles/run-flags.ts'
 import { readZnodes, type SnapshotFile } from '../../../src/harness/snapshot/read-znodes.ts'
-import { shippedProfiles } from '../../config/profile/shipped-profiles.ts'
+import { shippedProfiles } from '../../plan/shipped-profiles.ts'
 
 const library = new ProfileLibrary(shippedProfiles())
 

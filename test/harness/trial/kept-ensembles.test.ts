@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import type { RunPlan } from '../../../src/config/profile/plan.ts'
-import { plannedSetting } from '../../../src/config/profile/planned-setting.ts'
+import type { RunPlan } from '../../../src/plan/model/plan.ts'
+import { plannedSetting } from '../../../src/plan/model/planned-setting.ts'
 import type { Ensemble } from '../../../src/harness/ensemble/ensemble.ts'
 import { KeptEnsembles, serversKeyOf, sparesServers } from '../../../src/harness/trial/kept-ensembles.ts'
 import type { Trial, TrialOptions, TrialRunner } from '../../../src/harness/trial/trial.ts'

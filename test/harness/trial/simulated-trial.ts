@@ -1,5 +1,5 @@
 import { Prng } from '../../../src/base/kernel/prng.ts'
-import type { RunPlan } from '../../../src/config/profile/plan.ts'
+import type { RunPlan } from '../../../src/plan/model/plan.ts'
 import type { Arm } from '../../../src/tools/compare/arm.ts'
 import { comparedMetric } from '../../../src/tools/compare/compared-metric.ts'
 import type { CompareRequest } from '../../../src/tools/compare/run-compare.ts'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { ZktuneError, type ErrorCode } from '../../../src/base/kernel/errors.ts'
-import { parseThreshold } from '../../../src/harness/measure/threshold.ts'
+import { parseThreshold } from '../../../src/harness/measure/result/threshold.ts'
 import { runTrial, type Bench } from '../../../src/harness/trial/trial.ts'
 import { CAPACITY, OPEN, RESULT, resultWith } from '../../report/bench/bench-example.ts'
 

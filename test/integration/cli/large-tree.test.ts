@@ -1,10 +1,10 @@
 /** A tree whose snapshots are large enough to delay requests, on the built-in engine. */
 import { expect, test } from 'vitest'
-import type { BenchResult } from '../../../src/harness/measure/bench-result.ts'
-import { costsOf } from '../../../src/harness/measure/metric.ts'
+import type { BenchResult } from '../../../src/harness/measure/result/bench-result.ts'
+import { costsOf } from '../../../src/harness/measure/result/metric.ts'
 import type { CompareResult } from '../../../src/tools/compare/compare-result.ts'
 import { zktune } from '../../cli/zktune.ts'
-import { written, ZOO_CFG } from '../../config/files/folder.ts'
+import { written, ZOO_CFG } from '../../files/folder.ts'
 
 const LOAD = ['--tree', '20000x1KiB', '--size', '200B', '--rate', '1000', '--warmup', '200ms']
 const TIMEOUT_MS = 120_000

@@ -1,8 +1,8 @@
 /** A cross-section of test/long/config/fixes.test.ts. */
 import { beforeAll, test } from 'vitest'
-import { CLEAN_STANDALONE } from '../../config/lint/cases.ts'
-import { followFixes } from '../../config/lint/following/fix-cases.ts'
-import type { FixCase } from '../../config/lint/following/fix-cases.ts'
+import { CLEAN_STANDALONE } from '../../advice/lint/cases.ts'
+import { followFixes } from '../../advice/lint/following/fix-cases.ts'
+import type { FixCase } from '../../advice/lint/following/fix-cases.ts'
 import { LiveApache } from '../../releases/live-apache.ts'
 import { homeOf, RELEASE_3_9 } from '../../releases/releases.ts'
 import { requirePackages } from '../servers-under-test.ts'

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { beforeAll, expect, test } from 'vitest'
-import { readCorpus } from '../../config/lint/corpus.ts'
+import { readCorpus } from '../../advice/lint/corpus.ts'
 import type { Values } from '../../config/zoocfg/java/java-properties.ts'
 import { generatedTexts, readByJava, readByUs } from '../../config/zoocfg/java/java-properties.ts'
 

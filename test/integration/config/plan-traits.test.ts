@@ -7,7 +7,7 @@ import { findKnob } from '../../../src/config/catalogue/catalogue.ts'
 import { readProperties, setProperty } from '../../../src/config/zoocfg/properties.ts'
 import { apacheRefusals } from '../../../src/harness/ensemble/apache/apache-parser.ts'
 import { zktune } from '../../cli/zktune.ts'
-import { written } from '../../config/files/folder.ts'
+import { written } from '../../files/folder.ts'
 import {
   afterStart,
   ALL_TRAITS,
@@ -16,9 +16,9 @@ import {
   firstFile,
   idsOf,
   settingsIn,
-} from '../../config/rollout/drawn-ensemble.ts'
-import type { DrawnEnsemble, ServerFiles } from '../../config/rollout/drawn-ensemble.ts'
-import { PaperOperator } from '../../config/rollout/paper-operator.ts'
+} from '../../advice/rollout/drawn-ensemble.ts'
+import type { DrawnEnsemble, ServerFiles } from '../../advice/rollout/drawn-ensemble.ts'
+import { PaperOperator } from '../../advice/rollout/paper-operator.ts'
 
 /** A profile for `recommend`, none for its usual advice, or a line for `diff`. */
 const CHANGES = [

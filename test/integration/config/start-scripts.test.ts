@@ -4,7 +4,7 @@ import { chmodSync, copyFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { expect, test } from 'vitest'
 import { SCRIPTS } from '../../config/deployment/shell-scripts.ts'
-import { written } from '../../config/files/folder.ts'
+import { written } from '../../files/folder.ts'
 
 test.each(SCRIPTS)('zkServer.sh gives Java the expected options for %s', (_, text, options) => {
   const java = written({

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
 import { Prng } from '../../../src/base/kernel/prng.ts'
 import { allKnobs, findKnob } from '../../../src/config/catalogue/catalogue.ts'
-import { CALCULATED_KEYS } from '../../../src/config/explain/operator-effects.ts'
-import { valueDifferences } from '../../../src/config/explain/value-diff.ts'
-import { readDeployment } from '../../../src/config/files/server-files.ts'
-import { diskDemand, transactionBytesIn } from '../../../src/config/sizing/demand.ts'
+import { CALCULATED_KEYS } from '../../../src/advice/explain/operator-effects.ts'
+import { valueDifferences } from '../../../src/advice/explain/value-diff.ts'
+import { readDeployment } from '../../../src/files/server-files.ts'
+import { diskDemand, transactionBytesIn } from '../../../src/advice/sizing/demand.ts'
 import { diskCosts } from '../../../src/harness/measure/costs/loaded-costs.ts'
 import type { Caller } from '../../../src/library/call/caller.ts'
 import type { CompareFlags } from '../../../src/library/call/options.ts'
@@ -15,7 +15,7 @@ import { compareDocument, compareText } from '../../../src/report/compare/compar
 import { htmlText } from '../../../src/report/document/html.ts'
 import { runCompare } from '../../../src/tools/compare/run-compare.ts'
 import { provisionOf, viewOf } from '../../../src/tools/sizing/provision-of.ts'
-import { written } from '../../config/files/folder.ts'
+import { written } from '../../files/folder.ts'
 import { measured } from '../../harness/trial/simulated-trial.ts'
 
 type Values = Readonly<Record<string, string | number>>

@@ -7,10 +7,10 @@ import { parse } from 'ini'
 import { afterAll, expect, test } from 'vitest'
 import { allKnobs } from '../../../src/config/catalogue/catalogue.ts'
 import type { Knob } from '../../../src/config/catalogue/knob.ts'
-import { assignableKeys } from '../../../src/config/profile/assignments.ts'
-import type { PlanGap, RunPlan } from '../../../src/config/profile/plan.ts'
+import { assignableKeys } from '../../../src/plan/profiles/assignments.ts'
+import type { PlanGap, RunPlan } from '../../../src/plan/model/plan.ts'
 import { zktune } from '../../cli/zktune.ts'
-import { shippedProfiles } from '../../config/profile/shipped-profiles.ts'
+import { shippedProfiles } from '../../plan/shipped-profiles.ts'
 import { runs } from '../../support/test-seed.ts'
 
 type Stated = readonly [key: string, value: string]

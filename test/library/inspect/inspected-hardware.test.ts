@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { hardwareOf, type CountedServer } from '../../../src/library/inspect/inspected-hardware.ts'
-import { readProfile } from '../../../src/config/profile/profile-text.ts'
+import { readProfile } from '../../../src/plan/profiles/profile-text.ts'
 import { hardwareProfile } from '../../../src/report/config/hardware-profile.ts'
 
 const JVM = new Map(

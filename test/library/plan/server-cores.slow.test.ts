@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import type { RecommendFlags } from '../../../src/library/call/options.ts'
 import { readFacts } from '../../../src/library/recommend/read-facts.ts'
 import { readRequest } from '../../../src/library/recommend/recommend-request.ts'
-import { compose, written, ZOO_CFG } from '../../config/files/folder.ts'
+import { compose, written, ZOO_CFG } from '../../files/folder.ts'
 import { CALLER, expectPlansOfWrittenFiles, searchOn, started } from './planned-search.ts'
 import { returnName } from '../../../src/tools/recommend/candidates/candidate.ts'
 

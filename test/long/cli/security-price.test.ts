@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import type { RecommendDocument } from '../../../src/report/recommend/published/published-result.ts'
 import { zktune } from '../../cli/zktune.ts'
-import { fileWith, THREE } from '../../config/rollout/deployments.ts'
+import { fileWith, THREE } from '../../advice/rollout/deployments.ts'
 
 test('a security target has a measured cost, which a resumed search keeps', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'zktune-price-'))

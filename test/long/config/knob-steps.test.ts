@@ -1,9 +1,9 @@
 /** The steps of changes that no fix of lint makes, followed on Apache 3.9 with data and a connected client. */
 import { expect, test } from 'vitest'
-import { rolloutOf } from '../../../src/config/rollout/setting-rollout.ts'
-import { CLEAN_STANDALONE, withLines } from '../../config/lint/cases.ts'
-import { followSteps } from '../../config/lint/following/operator.ts'
-import { Production } from '../../config/lint/following/production.ts'
+import { rolloutOf } from '../../../src/advice/rollout/setting-rollout.ts'
+import { CLEAN_STANDALONE, withLines } from '../../advice/lint/cases.ts'
+import { followSteps } from '../../advice/lint/following/operator.ts'
+import { Production } from '../../advice/lint/following/production.ts'
 import { LiveApache } from '../../releases/live-apache.ts'
 import { homeOf, RELEASE_3_9 } from '../../releases/releases.ts'
 import { loginIn } from './surroundings.ts'

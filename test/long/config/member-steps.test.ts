@@ -1,8 +1,8 @@
 /** The plan for another server list, followed on Apache 3.9 with data. */
 import { expect, test } from 'vitest'
-import { followMemberPlan } from '../../config/lint/following/member-plan.ts'
-import { fileWith, THREE } from '../../config/rollout/deployments.ts'
-import { Production } from '../../config/lint/following/production.ts'
+import { followMemberPlan } from '../../advice/lint/following/member-plan.ts'
+import { fileWith, THREE } from '../../advice/rollout/deployments.ts'
+import { Production } from '../../advice/lint/following/production.ts'
 import { LiveApache } from '../../releases/live-apache.ts'
 import { homeOf, RELEASE_3_9 } from '../../releases/releases.ts'
 

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 
 import { afterEach, beforeAll, beforeEach, expect, test } from 'vitest'
-import { PORT_COUNT, portsOf, REFUSALS, writeRefusal } from '../../config/lint/refusals.ts'
+import { PORT_COUNT, portsOf, REFUSALS, writeRefusal } from '../../advice/lint/refusals.ts'
 import { LiveApache } from '../../releases/live-apache.ts'
 import { freePorts } from '../../releases/free-ports.ts'
 

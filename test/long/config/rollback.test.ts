@@ -2,9 +2,9 @@
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeAll, expect, test } from 'vitest'
-import { rolloutOf } from '../../../src/config/rollout/setting-rollout.ts'
-import { CLEAN_STANDALONE, withLines } from '../../config/lint/cases.ts'
-import { Production } from '../../config/lint/following/production.ts'
+import { rolloutOf } from '../../../src/advice/rollout/setting-rollout.ts'
+import { CLEAN_STANDALONE, withLines } from '../../advice/lint/cases.ts'
+import { Production } from '../../advice/lint/following/production.ts'
 import { LiveApache } from '../../releases/live-apache.ts'
 import { homeOf, RELEASE_3_9 } from '../../releases/releases.ts'
 

@@ -1,6 +1,6 @@
 /** For each trait of a deployment, Apache's servers follow the checklist that `recommend` writes from the file of one server. */
 import { describe, expect, test, type TestContext } from 'vitest'
-import type { Trait } from '../../../src/config/rollout/traits.ts'
+import type { Trait } from '../../../src/advice/rollout/traits.ts'
 import { sectionsOf } from '../../platforms/checklist.ts'
 import { hostsAt, machinesCommand, onServer, restartWriter, TLS_CLIENT } from '../../platforms/machines.ts'
 import { Operator, QUICK_JVM, upTo, ZK_CLI, type Site } from '../../platforms/operator.ts'

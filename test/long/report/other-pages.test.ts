@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { changeText } from '../../../src/base/text/numbers.ts'
-import type { BenchResult } from '../../../src/harness/measure/bench-result.ts'
+import type { BenchResult } from '../../../src/harness/measure/result/bench-result.ts'
 import { pageAssets } from '../../../src/library/call/page-assets.ts'
 import { benchDocument } from '../../../src/report/bench/bench-document.ts'
 import { compareDocument } from '../../../src/report/compare/compare-document.ts'

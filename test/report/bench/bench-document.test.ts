@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 
-import type { BenchResult } from '../../../src/harness/measure/bench-result.ts'
+import type { BenchResult } from '../../../src/harness/measure/result/bench-result.ts'
 import { benchText } from '../../../src/report/bench/bench-document.ts'
 import type { Style } from '../../../src/report/document/style.ts'
 import { CAPACITY, LATENCY, OPEN, OPERATION, RESULT, resultWith } from './bench-example.ts'

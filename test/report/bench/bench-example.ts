@@ -1,4 +1,4 @@
-import { plainShape } from '../../../src/config/profile/workload-shape.ts'
+import { plainShape } from '../../../src/plan/workload/workload-shape.ts'
 import type {
   BenchResult,
   BootPhase,
@@ -6,9 +6,9 @@ import type {
   LatencySummary,
   OperationResult,
   PhaseResult,
-} from '../../../src/harness/measure/bench-result.ts'
-import type { DiskFigures } from '../../../src/harness/measure/disk-probe.ts'
-import { headlineOf } from '../../../src/harness/measure/headline.ts'
+} from '../../../src/harness/measure/result/bench-result.ts'
+import type { DiskFigures } from '../../../src/harness/measure/machine/disk-probe.ts'
+import { headlineOf } from '../../../src/harness/measure/result/headline.ts'
 
 export const LATENCY: LatencySummary = {
   count: 1_234_567,

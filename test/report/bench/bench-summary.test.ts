@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { judge, parseThreshold } from '../../../src/harness/measure/threshold.ts'
-import type { BenchResult } from '../../../src/harness/measure/bench-result.ts'
+import { judge, parseThreshold } from '../../../src/harness/measure/result/threshold.ts'
+import type { BenchResult } from '../../../src/harness/measure/result/bench-result.ts'
 import { benchBrief, benchSummary } from '../../../src/report/bench/bench-summary.ts'
 import { benchText } from '../../../src/report/bench/bench-document.ts'
 import { nextCommand } from '../../../src/report/bench/next-command.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { COPY_PARTS, type CopyCheck } from '../../../src/config/profile/load/copy-check.ts'
+import { COPY_PARTS, type CopyCheck } from '../../../src/plan/workload/load/copy-check.ts'
 import { copyTable } from '../../../src/report/bench/copy-text.ts'
 import { terminalText } from '../../../src/report/document/terminal.ts'
 

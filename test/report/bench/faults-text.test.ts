@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { benchRecords } from '../../../src/cli/shell/plain-records.ts'
-import type { FaultResult } from '../../../src/harness/measure/bench-result.ts'
+import type { FaultResult } from '../../../src/harness/measure/result/bench-result.ts'
 import { benchSummary } from '../../../src/report/bench/bench-summary.ts'
 import { faultTable } from '../../../src/report/bench/faults-text.ts'
 import { timeRuns } from '../../../src/report/bench/charts/time-chart.ts'

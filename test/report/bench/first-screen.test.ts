@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { BenchResult } from '../../../src/harness/measure/bench-result.ts'
+import type { BenchResult } from '../../../src/harness/measure/result/bench-result.ts'
 import { benchText } from '../../../src/report/bench/bench-document.ts'
 import { benchSummary } from '../../../src/report/bench/bench-summary.ts'
 import { loadChart } from '../../../src/report/bench/charts/latency-charts.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { HostResult } from '../../../src/harness/measure/bench-result.ts'
+import type { HostResult } from '../../../src/harness/measure/result/bench-result.ts'
 import { benchText } from '../../../src/report/bench/bench-document.ts'
 import { hostRows } from '../../../src/report/bench/hosts-text.ts'
 import { DISK, RESULT } from './bench-example.ts'

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
 import { lineDiff } from '../../../src/report/document/line-diff.ts'
 import { githubAnnotations, lintJson, lintSarif } from '../../../src/report/config/lint-exchange.ts'
-import { ROLLING } from '../../../src/config/lint/fix-class.ts'
+import { ROLLING } from '../../../src/advice/lint/fix-class.ts'
 import { lintDocument } from '../../../src/report/config/lint-document.ts'
-import type { LintFinding } from '../../../src/config/lint/lint-rule.ts'
+import type { LintFinding } from '../../../src/advice/lint/lint-rule.ts'
 import { terminalText } from '../../../src/report/document/terminal.ts'
 
 const FINDING: LintFinding = {

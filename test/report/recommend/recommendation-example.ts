@@ -1,5 +1,5 @@
 import type { DeployedServer } from '../../../src/config/deployment/deployment.ts'
-import type { RecoveryResult } from '../../../src/harness/measure/recovery.ts'
+import type { RecoveryResult } from '../../../src/harness/measure/run/recovery.ts'
 import { recommendedRollout } from '../../../src/library/recommend/recommended-rollout.ts'
 import type { Document } from '../../../src/report/document/document.ts'
 import type { RecommendedDeployment } from '../../../src/report/recommend/files/recommended-deployment.ts'

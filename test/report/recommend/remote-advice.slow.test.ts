@@ -8,7 +8,7 @@ import { writeResult } from '../../../src/library/recommend/recommendation-outpu
 import type { RemoteAdvice } from '../../../src/report/recommend/published/published-result.ts'
 import { restoredRecommendation } from '../../../src/report/recommend/published/restore.ts'
 import { faultsOf } from '../../cli/schema/published-schema.ts'
-import { lint } from '../../../src/config/lint/lint.ts'
+import { lint } from '../../../src/advice/lint/lint.ts'
 import { readZooCfg } from '../../../src/config/zoocfg/zoo-cfg.ts'
 import { folderWith } from '../../tools/doctor/diagnosis-of.ts'
 import { factsWith } from '../../tools/recommend/facts-with.ts'

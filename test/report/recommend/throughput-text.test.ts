@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { atLevel } from '../../../src/config/profile/full-load.ts'
+import { atLevel } from '../../../src/plan/workload/full-load.ts'
 import { isCapacity, throughputText } from '../../../src/report/recommend/throughput-text.ts'
 import { recommendationWith } from './recommendation-example.ts'
 

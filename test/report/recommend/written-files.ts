@@ -4,7 +4,7 @@ import { dirname, join, relative } from 'node:path'
 
 import { OutputFolder } from '../../../src/base/io/output-folder.ts'
 import { Secret } from '../../../src/base/kernel/secret.ts'
-import { readDeployment } from '../../../src/config/files/server-files.ts'
+import { readDeployment } from '../../../src/files/server-files.ts'
 import { writeResult } from '../../../src/library/recommend/recommendation-output.ts'
 import type { Document } from '../../../src/report/document/document.ts'
 import type { MeasuredRecommendation } from '../../../src/tools/recommend/decision/recommendation.ts'

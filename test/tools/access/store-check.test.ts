@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { readDeployment } from '../../../src/config/files/server-files.ts'
-import { storesOf } from '../../../src/config/files/server-stores.ts'
+import { readDeployment } from '../../../src/files/server-files.ts'
+import { storesOf } from '../../../src/files/server-stores.ts'
 import { checkStore } from '../../../src/tools/access/store-check.ts'
 import { viewOf } from '../../../src/tools/sizing/provision-of.ts'
-import { written } from '../../config/files/folder.ts'
+import { written } from '../../files/folder.ts'
 import { serverIdentity } from '../../support/tls-certificates.ts'
 import { checkFiles } from '../../../src/tools/access/server-files.ts'
 

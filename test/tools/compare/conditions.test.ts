@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { RunPlan } from '../../../src/config/profile/plan.ts'
+import type { RunPlan } from '../../../src/plan/model/plan.ts'
 import { judgeArms, judgeMetrics } from '../../../src/tools/compare/compare-judge.ts'
 import { sweepResultOf } from '../../../src/tools/compare/sweep/sweep-points.ts'
 import { recordOf } from '../../../src/tools/compare/trial-record.ts'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import type { RunPlan } from '../../../src/config/profile/plan.ts'
-import { judge, parseThreshold } from '../../../src/harness/measure/threshold.ts'
+import type { RunPlan } from '../../../src/plan/model/plan.ts'
+import { judge, parseThreshold } from '../../../src/harness/measure/result/threshold.ts'
 import type { TrialRecord } from '../../../src/tools/compare/compare-result.ts'
 import { hasPassed, limitCause } from '../../../src/tools/compare/sweep/limit-cause.ts'
 import { recordOf } from '../../../src/tools/compare/trial-record.ts'

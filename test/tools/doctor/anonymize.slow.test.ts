@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { lint } from '../../../src/config/lint/lint.ts'
+import { lint } from '../../../src/advice/lint/lint.ts'
 import { MESSAGES } from '../../../src/config/signals/log-signals.ts'
 import { anonymized } from '../../../src/tools/doctor/anonymize/anonymized.ts'
 import { userNames } from '../../../src/tools/doctor/anonymize/user-names.ts'

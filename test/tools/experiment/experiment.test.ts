@@ -5,7 +5,7 @@ import { Experiment, type TrialResult } from '../../../src/tools/experiment/expe
 import type { MeasuredSigns } from '../../../src/tools/experiment/trial-signs.ts'
 import { measured } from '../../harness/trial/simulated-trial.ts'
 import { armsOf } from '../compare/simulated-machine.ts'
-import { KNEE } from '../../../src/config/profile/phase-name.ts'
+import { KNEE } from '../../../src/plan/model/phase-name.ts'
 import { CAPACITY, resultWith } from '../../report/bench/bench-example.ts'
 
 const QUIET: MeasuredSigns = {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { AnswerCounts } from '../../../src/config/profile/load/answer-counts.ts'
+import type { AnswerCounts } from '../../../src/plan/workload/load/answer-counts.ts'
 import { compareStaleAnswers } from '../../../src/tools/experiment/stale-answers.ts'
 import { staleAnswersText } from '../../../src/tools/experiment/stale-text.ts'
 

@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { SampledCounts } from '../../../src/tools/learn/sampled-counts.ts'
 import { SizeCounts } from '../../../src/tools/learn/size-counts.ts'
-import { parseValueSizes, valueSizesText } from '../../../src/config/profile/value-sizes.ts'
+import { parseValueSizes, valueSizesText } from '../../../src/plan/workload/value-sizes.ts'
 
 const countsOf = (sizes: readonly number[]): SizeCounts => {
   const counts = new SizeCounts()

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { Prng } from '../../../src/base/kernel/prng.ts'
 import { TreeShape } from '../../../src/tools/learn/tree-shape.ts'
 import { KeySet } from '../../../src/harness/load/key-set.ts'
-import { plainShape } from '../../../src/config/profile/workload-shape.ts'
+import { plainShape } from '../../../src/plan/workload/workload-shape.ts'
 
 function shapeOf(paths: Iterable<string>): TreeShape {
   const shape = new TreeShape()

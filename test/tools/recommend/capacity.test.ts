@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
 
-import type { RunBenchOptions } from '../../../src/harness/measure/run-bench.ts'
-import { parseThreshold } from '../../../src/harness/measure/threshold.ts'
-import type { RunPlan } from '../../../src/config/profile/plan.ts'
+import type { RunBenchOptions } from '../../../src/harness/measure/run/run-bench.ts'
+import { parseThreshold } from '../../../src/harness/measure/result/threshold.ts'
+import type { RunPlan } from '../../../src/plan/model/plan.ts'
 import { inFlightValues, measureLosses, measureSaturation } from '../../../src/tools/recommend/trials/capacity.ts'
 import type { Bench } from '../../../src/tools/recommend/trials/capacity.ts'
 import { CAPACITY, resultWith } from '../../report/bench/bench-example.ts'

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { Disturbed } from '../../../src/base/kernel/disturbance.ts'
 import { Prng } from '../../../src/base/kernel/prng.ts'
-import { DisturbanceLog } from '../../../src/harness/measure/disturbance-log.ts'
+import { DisturbanceLog } from '../../../src/harness/measure/machine/disturbance-log.ts'
 import { type MeasuredTimes, measuredTimeouts } from '../../../src/tools/recommend/decision/measured-limits.ts'
 import { recordJson, recordsIn, type RunTrial, TrialLog } from '../../../src/tools/recommend/trials/trial-log.ts'
 import { runPairs } from '../../../src/tools/recommend/race/pairs/trial-pairs.ts'

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 
 import { ZktuneError } from '../../../src/base/kernel/errors.ts'
-import { parseThreshold } from '../../../src/harness/measure/threshold.ts'
-import type { RecoveryResult } from '../../../src/harness/measure/recovery.ts'
+import { parseThreshold } from '../../../src/harness/measure/result/threshold.ts'
+import type { RecoveryResult } from '../../../src/harness/measure/run/recovery.ts'
 import { SavedMeasurements, runFinalMeasurements } from '../../../src/tools/recommend/trials/final-measurements.ts'
 import type { Measurements } from '../../../src/tools/recommend/trials/final-measurements.ts'
 import type { CarriedLoad } from '../../../src/tools/recommend/trials/capacity.ts'

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { Secret } from '../../../src/base/kernel/secret.ts'
 import { ALL_KNOWN } from '../../../src/config/catalogue/knowledge.ts'
 import { fixedStart, appliedFixText } from '../../../src/tools/recommend/facts/fixed-start.ts'
-import { lint } from '../../../src/config/lint/lint.ts'
+import { lint } from '../../../src/advice/lint/lint.ts'
 import { readProperties } from '../../../src/config/zoocfg/properties.ts'
 
 const RELEASE = { major: 3, minor: 8 }

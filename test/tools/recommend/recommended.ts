@@ -1,6 +1,6 @@
 import type { Disk } from '../../../src/base/kernel/ports.ts'
 import { Prng } from '../../../src/base/kernel/prng.ts'
-import { parseThreshold } from '../../../src/harness/measure/threshold.ts'
+import { parseThreshold } from '../../../src/harness/measure/result/threshold.ts'
 import { terminalText } from '../../../src/report/document/terminal.ts'
 import { screenOf } from '../../../src/report/recommend/screen/screen.ts'
 import { advised, concluded } from '../../../src/tools/recommend/decision/conclusion.ts'

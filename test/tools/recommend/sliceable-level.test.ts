@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { GIB } from '../../../src/base/kernel/units.ts'
-import type { RunPlan } from '../../../src/config/profile/plan.ts'
-import { thisMachine } from '../../../src/harness/measure/machine-check.ts'
+import type { RunPlan } from '../../../src/plan/model/plan.ts'
+import { thisMachine } from '../../../src/harness/measure/machine/machine-check.ts'
 import { sliceableLevel } from '../../../src/tools/recommend/trials/sliceable-level.ts'
 import { armsOf } from '../compare/simulated-machine.ts'
 

@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
-import type { PlannedJvm } from '../../../config/profile/planned-jvm.ts'
+import type { PlannedJvm } from '../../../plan/model/planned-jvm.ts'
 import { ZktuneError } from '../../../base/kernel/errors.ts'
 import type { LocalEngine, ServerToStart } from '../local-engine.ts'
 import { PID_FILE } from '../../../engine/process/pid-file.ts'

@@ -1,9 +1,9 @@
 /** A run leaves out the metrics provider of the user's file if the installation lacks its jar. */
 import { gather } from '../../../base/kernel/problems.ts'
-import { withoutProvider, type MissingProvider } from '../../../config/profile/gaps/withheld-settings.ts'
-import { settingOrigin } from '../../../config/profile/origin.ts'
-import type { PlannedSetting, RunPlan } from '../../../config/profile/plan.ts'
-import { PROVIDER_KEY } from '../../../config/profile/private-ports.ts'
+import { withoutProvider, type MissingProvider } from '../../../plan/gaps/withheld-settings.ts'
+import { settingOrigin } from '../../../plan/model/origin.ts'
+import type { PlannedSetting, RunPlan } from '../../../plan/model/plan.ts'
+import { PROVIDER_KEY } from '../../../plan/steps/private-ports.ts'
 import { findZooKeeper } from './find-zookeeper.ts'
 import { missingClass } from './required-classes.ts'
 

@@ -1,7 +1,7 @@
 /** Finds a missing class before a server starts. Apache ZooKeeper would exit with a long stack trace. */
 import { readFileSync } from 'node:fs'
 import { ZktuneError, type ErrorFacts } from '../../../base/kernel/errors.ts'
-import type { PlannedSetting } from '../../../config/profile/plan.ts'
+import type { PlannedSetting } from '../../../plan/model/plan.ts'
 import type { ZooKeeperInstallation } from './find-zookeeper.ts'
 
 /** A server does not start without the class that one of these names. */

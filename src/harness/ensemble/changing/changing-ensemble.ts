@@ -1,9 +1,9 @@
 import { readFile } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import { ZktuneError } from '../../../base/kernel/errors.ts'
-import { hasUserData } from '../../../config/profile/plan-traits.ts'
-import type { RunPlan } from '../../../config/profile/plan.ts'
-import { revealedSettings } from '../../../config/profile/planned-setting.ts'
+import { hasUserData } from '../../../plan/model/plan-traits.ts'
+import type { RunPlan } from '../../../plan/model/plan.ts'
+import { revealedSettings } from '../../../plan/model/planned-setting.ts'
 import { withoutPaths } from '../../state/hidden-paths.ts'
 import { allServing, interrupted, type WaitOptions } from '../all-serving.ts'
 import { closedSettings } from '../closed-copy.ts'
@@ -23,7 +23,7 @@ import type { ServerSetup } from './server-setup.ts'
 import { setupConfig } from './setup-config.ts'
 import { SetupEngines } from './setup-engines.ts'
 import { TestKeys } from './test-keys.ts'
-import { withPrivatePorts } from '../../../config/profile/private-ports.ts'
+import { withPrivatePorts } from '../../../plan/steps/private-ports.ts'
 
 const STOP_DEADLINE_MS = 5_000
 const PORT_ATTEMPTS = 5

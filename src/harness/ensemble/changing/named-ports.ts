@@ -1,4 +1,4 @@
-import type { RunPlan } from '../../../config/profile/plan.ts'
+import type { RunPlan } from '../../../plan/model/plan.ts'
 import { serverLineText } from '../../../config/zoocfg/server-line.ts'
 import { LinkRelays, type PeerPorts } from '../link-relay.ts'
 import { holdFreePorts } from '../ports.ts'

@@ -1,4 +1,4 @@
-import type { RunPlan } from '../../../config/profile/plan.ts'
+import type { RunPlan } from '../../../plan/model/plan.ts'
 import type { ServerLine } from '../../../config/zoocfg/server-line.ts'
 
 /**

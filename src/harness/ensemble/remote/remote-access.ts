@@ -2,7 +2,7 @@ import { CONFIGURATION_BYTES_MAX, readInputFile } from '../../../base/io/input-f
 import { readClientTls, type ClientTlsNames } from '../../../base/io/client-tls.ts'
 import type { TlsClientOptions } from '../../../base/kernel/ports.ts'
 import { ZktuneError } from '../../../base/kernel/errors.ts'
-import type { RemoteAccess } from '../../../config/profile/engine.ts'
+import type { RemoteAccess } from '../../../plan/model/engine.ts'
 import { readClientLogin } from '../../../protocol/sasl/client-login.ts'
 import type { SaslLogin } from '../../../protocol/sasl/digest-client.ts'
 

@@ -6,9 +6,9 @@
  */
 import type { ErrorCode, ErrorFacts } from '../../../base/kernel/errors.ts'
 import type { ConnectTo, TlsSession } from '../../../base/kernel/ports.ts'
-import type { MissingProvider } from '../../../config/profile/gaps/withheld-settings.ts'
-import type { PortRange } from '../../../config/profile/hosts-file.ts'
-import type { RunPlan } from '../../../config/profile/plan.ts'
+import type { MissingProvider } from '../../../plan/gaps/withheld-settings.ts'
+import type { PortRange } from '../../../plan/profiles/hosts-file.ts'
+import type { RunPlan } from '../../../plan/model/plan.ts'
 import type { EnsemblePart } from '../../ensemble/ensemble-options.ts'
 import type {
   KeptJvms,
@@ -24,8 +24,8 @@ import type { Exit } from '../../ensemble/local-process.ts'
 import type { ServerPorts } from '../../ensemble/server-config.ts'
 import type { ServerEvent } from '../../ensemble/server-event.ts'
 import type { FromGenerator, ToGenerator } from '../../load/generator-message.ts'
-import type { Environment } from '../../measure/bench-result.ts'
-import type { DiskResult, ProbedWrites } from '../../measure/disk-probe.ts'
+import type { Environment } from '../../measure/result/bench-result.ts'
+import type { DiskResult, ProbedWrites } from '../../measure/machine/disk-probe.ts'
 
 /** Raise it with each change of these messages or of the plan. Builds with the same version of zktune can differ in them. */
 export const AGENT_PROTOCOL = 8

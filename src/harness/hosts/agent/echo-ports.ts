@@ -6,7 +6,7 @@ import { holdFreePorts, type HeldPorts } from '../../ensemble/ports.ts'
 import type { ServerPorts } from '../../ensemble/server-config.ts'
 import { explainSystemError } from '../../../base/io/system-error.ts'
 import { ZktuneError } from '../../../base/kernel/errors.ts'
-import type { PortRange } from '../../../config/profile/hosts-file.ts'
+import type { PortRange } from '../../../plan/profiles/hosts-file.ts'
 import type { HostEndpoint, Reached } from './agent-message.ts'
 
 /** Client, peer and election port, in addition to the AdminServer on the loopback address. */

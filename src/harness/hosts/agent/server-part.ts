@@ -6,7 +6,7 @@ import type { EnsemblePart } from '../../ensemble/ensemble-options.ts'
 import { EndedEarly } from '../../ensemble/local-process.ts'
 import { memoryKills } from '../../../base/io/machine-room.ts'
 import { ZktuneError } from '../../../base/kernel/errors.ts'
-import type { RunPlan } from '../../../config/profile/plan.ts'
+import type { RunPlan } from '../../../plan/model/plan.ts'
 import type { AgentEvent, PartOptions, StartedPart } from './agent-message.ts'
 
 /** The servers of one ensemble on this host, from their start until they are stopped. */

@@ -1,6 +1,6 @@
 import type { Prng } from '../../../base/kernel/prng.ts'
-import { splitMix, weightIn, type SplitMix, type Watched } from '../../../config/profile/load/split-mix.ts'
-import type { OperationKind, Workload } from '../../../config/profile/plan.ts'
+import { splitMix, weightIn, type SplitMix, type Watched } from '../../../plan/workload/load/split-mix.ts'
+import type { OperationKind, Workload } from '../../../plan/model/plan.ts'
 import { EvenPoints } from '../operation-mix.ts'
 import type { WatchingSession } from '../watching-session.ts'
 import type { DetailedRequests } from './detailed-requests.ts'

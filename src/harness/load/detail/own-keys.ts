@@ -1,6 +1,6 @@
 import type { Prng } from '../../../base/kernel/prng.ts'
-import type { OwnValues } from '../../../config/profile/load/own-znodes.ts'
-import { largestBytes } from '../../../config/profile/value-sizes.ts'
+import type { OwnValues } from '../../../plan/workload/load/own-znodes.ts'
+import { largestBytes } from '../../../plan/workload/value-sizes.ts'
 import { ValueText } from '../../state/value-text.ts'
 import { valuesOf } from '../key-set.ts'
 

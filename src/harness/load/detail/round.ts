@@ -1,6 +1,6 @@
 import type { Timer } from '../../../base/kernel/ports.ts'
-import type { Watched } from '../../../config/profile/load/split-mix.ts'
-import type { OperationKind } from '../../../config/profile/plan.ts'
+import type { Watched } from '../../../plan/workload/load/split-mix.ts'
+import type { OperationKind } from '../../../plan/model/plan.ts'
 import type { ClientRequest } from '../../../protocol/client/client-request.ts'
 import { OpCode } from '../../../protocol/wire/op-code.ts'
 import { WireError } from '../../../protocol/wire/wire-error.ts'

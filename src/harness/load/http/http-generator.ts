@@ -1,6 +1,6 @@
 import type { Instance, Options } from 'autocannon'
 import { Prng } from '../../../base/kernel/prng.ts'
-import type { OperationKind } from '../../../config/profile/plan.ts'
+import type { OperationKind } from '../../../plan/model/plan.ts'
 import { OPEN_ACL } from '../../../protocol/wire/acl.ts'
 import { WireError } from '../../../protocol/wire/wire-error.ts'
 import type { Generator, GeneratorWorld } from '../generate.ts'

@@ -1,6 +1,6 @@
 import type { Request } from 'autocannon'
 import type { Prng } from '../../../base/kernel/prng.ts'
-import type { OperationKind, Workload } from '../../../config/profile/plan.ts'
+import type { OperationKind, Workload } from '../../../plan/model/plan.ts'
 import { HttpErrorCode } from './http-error.ts'
 import type { KeySet } from '../key-set.ts'
 

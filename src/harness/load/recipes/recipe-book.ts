@@ -1,4 +1,4 @@
-import type { WorkloadShape } from '../../../config/profile/plan.ts'
+import type { WorkloadShape } from '../../../plan/model/plan.ts'
 import { BarrierRecipe } from './barrier-recipe.ts'
 import { ElectionRecipe } from './election-recipe.ts'
 import { LockRecipe } from './lock-recipe.ts'

@@ -1,5 +1,5 @@
 import { ZooKeeperError } from '../../../protocol/client/zookeeper-error.ts'
-import { REPLY_TOO_LONG } from '../../../config/profile/client-buffer.ts'
+import { REPLY_TOO_LONG } from '../../../plan/workload/client-buffer.ts'
 import { ZktuneError } from '../../../base/kernel/errors.ts'
 import { httpErrorName } from '../http/http-error.ts'
 import { WireError, wireErrorName } from '../../../protocol/wire/wire-error.ts'

@@ -2,7 +2,7 @@ import type { ZooKeeperClient } from '../../../protocol/client/zookeeper-client.
 import type { Timer } from '../../../base/kernel/ports.ts'
 import type { Prng } from '../../../base/kernel/prng.ts'
 import type { Acl } from '../../../protocol/wire/acl.ts'
-import type { OperationKind } from '../../../config/profile/plan.ts'
+import type { OperationKind } from '../../../plan/model/plan.ts'
 
 /** Client methods that recipes use. */
 export type RecipeClient = Pick<

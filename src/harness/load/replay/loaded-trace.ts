@@ -1,5 +1,5 @@
 import { grouped } from '../../../base/text/numbers.ts'
-import { WORKLOAD_LIMITS } from '../../../config/profile/profile.ts'
+import { WORKLOAD_LIMITS } from '../../../plan/profiles/profile.ts'
 import { ZktuneError } from '../../../base/kernel/errors.ts'
 import { parentPath } from '../../../protocol/wire/path.ts'
 import { WireError } from '../../../protocol/wire/wire-error.ts'

@@ -1,6 +1,6 @@
 import type { ClientRequest } from '../../../protocol/client/client-request.ts'
 import type { ByteReader, ByteWriter } from '../../../base/kernel/bytes.ts'
-import type { OperationKind } from '../../../config/profile/plan.ts'
+import type { OperationKind } from '../../../plan/model/plan.ts'
 import type { Acl } from '../../../protocol/wire/acl.ts'
 import { CreateMode } from '../../../protocol/wire/create-mode.ts'
 import { writeCreateRequest } from '../../../protocol/wire/create.ts'

@@ -1,4 +1,4 @@
-import type { OperationKind } from '../../../config/profile/plan.ts'
+import type { OperationKind } from '../../../plan/model/plan.ts'
 
 /** Length of the periods in which requests are counted, to show how bursty they are. */
 const BURST_MS = 100

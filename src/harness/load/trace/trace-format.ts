@@ -2,7 +2,7 @@
  * The trace of a workload: JSON Lines, one object for each znode at the start and for each request, ordered by time.
  * docs/reference/profiles.md describes the fields.
  */
-import type { OperationKind } from '../../../config/profile/plan.ts'
+import type { OperationKind } from '../../../plan/model/plan.ts'
 
 export const TRACE_FORMAT = 'zktune-trace'
 /** Files with a higher version have changes that older readers would misunderstand. New fields do not need one. */

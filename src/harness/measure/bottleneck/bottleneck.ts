@@ -1,6 +1,6 @@
 /** Names what limited the throughput of a run. The causes are listed in docs/reference/method.md. */
 import { percent, rounded } from '../../../base/text/numbers.ts'
-import type { BenchResult, Bottleneck, BootResult } from '../bench-result.ts'
+import type { BenchResult, Bottleneck, BootResult } from '../result/bench-result.ts'
 import { busyCores, busyProcess, collections, cpuLimit, plannedLimit, snapshots } from './busy-resources.ts'
 import { limitingSetting } from './limiting-setting.ts'
 import { msText, signsOf, type Finding, type Signs } from './signs.ts'

@@ -1,11 +1,11 @@
 /** Bottlenecks that use up a resource. Each rule returns null if it does not apply. */
 import { mean } from 'simple-statistics'
 import { coresText, counted, percent } from '../../../base/text/numbers.ts'
-import type { ServerEvent } from '../bench-result.ts'
+import type { ServerEvent } from '../result/bench-result.ts'
 import type { Finding, Signs } from './signs.ts'
-import { busiestShare } from '../client-limit.ts'
-import { appliedCores, cpuLimitText } from '../../../config/profile/cpu-limit.ts'
-import { settingsOf } from '../../../config/profile/plan-settings.ts'
+import { busiestShare } from '../generators/client-limit.ts'
+import { appliedCores, cpuLimitText } from '../../../plan/steps/cpu-limit.ts'
+import { settingsOf } from '../../../plan/steps/plan-settings.ts'
 
 /** Share of a core, or of all cores, from which on it is the limit. Servers that wait for each other never reach 100 %. */
 const FULL = 0.85

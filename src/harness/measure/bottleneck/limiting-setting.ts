@@ -3,7 +3,7 @@ import { defaultNumber } from '../../../config/catalogue/catalogue.ts'
 import { counted, grouped, rounded } from '../../../base/text/numbers.ts'
 import { outstandingLimitPerServer } from '../../../config/zoocfg/settings/limit-settings.ts'
 import type { Finding, Signs } from './signs.ts'
-import { settingsOf } from '../../../config/profile/plan-settings.ts'
+import { settingsOf } from '../../../plan/steps/plan-settings.ts'
 
 /** The clients must offer this multiple of a limit. */
 const OFFERED_MIN = 1.5

@@ -1,9 +1,9 @@
 /** The figures of one phase from which the rules find its bottleneck. */
-import { levelOf } from '../../../config/profile/full-load.ts'
+import { levelOf } from '../../../plan/workload/full-load.ts'
 import { meanSyncMs } from '../../../base/kernel/disk-model.ts'
 import { median } from '../../../base/stats/quantile.ts'
 import { significant } from '../../../base/text/numbers.ts'
-import type { RunPlan } from '../../../config/profile/plan.ts'
+import type { RunPlan } from '../../../plan/model/plan.ts'
 import type {
   BenchResult,
   BootPhase,
@@ -12,9 +12,9 @@ import type {
   HostResult,
   ServerEvent,
   ServerResult,
-} from '../bench-result.ts'
-import type { MachineUse, PhaseUse, ServerPhaseUse } from '../phase-use.ts'
-import { settingsOf } from '../../../config/profile/plan-settings.ts'
+} from '../result/bench-result.ts'
+import type { MachineUse, PhaseUse, ServerPhaseUse } from '../run/phase-use.ts'
+import { settingsOf } from '../../../plan/steps/plan-settings.ts'
 
 export interface Finding {
   readonly cause: BottleneckCause

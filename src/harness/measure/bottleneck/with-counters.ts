@@ -1,6 +1,6 @@
-import type { RunPlan } from '../../../config/profile/plan.ts'
-import { plannedSetting } from '../../../config/profile/planned-setting.ts'
-import { settingsOf } from '../../../config/profile/plan-settings.ts'
+import type { RunPlan } from '../../../plan/model/plan.ts'
+import { plannedSetting } from '../../../plan/model/planned-setting.ts'
+import { settingsOf } from '../../../plan/steps/plan-settings.ts'
 
 const KEY = '4lw.commands.whitelist'
 

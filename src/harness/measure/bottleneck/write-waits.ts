@@ -1,9 +1,9 @@
 /** Bottlenecks for which writes wait without using a core: syncs, round trips and `flushDelay`. */
 import { mean } from 'simple-statistics'
 import { percent, rounded, sizeText } from '../../../base/text/numbers.ts'
-import { writesOf } from '../disk-probe.ts'
+import { writesOf } from '../machine/disk-probe.ts'
 import { msText, type Finding, type Signs } from './signs.ts'
-import { settingsOf } from '../../../config/profile/plan-settings.ts'
+import { settingsOf } from '../../../plan/steps/plan-settings.ts'
 
 interface Wait extends Finding {
   /** The part of the time of a write that this wait explains. */

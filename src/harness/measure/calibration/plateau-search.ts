@@ -3,7 +3,7 @@
  * cost less for each request. This file only decides: measured steps go in, and the next one comes out.
  */
 import { mean } from 'simple-statistics'
-import type { LoadLevel } from '../../../config/profile/plan.ts'
+import type { LoadLevel } from '../../../plan/model/plan.ts'
 
 export interface MeasuredStep extends LoadLevel {
   readonly opsPerSecond: number

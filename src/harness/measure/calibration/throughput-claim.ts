@@ -1,7 +1,7 @@
-import { atLevel, openRequestsOf } from '../../../config/profile/full-load.ts'
-import { CAPACITY } from '../../../config/profile/phase-name.ts'
-import type { BenchResult } from '../bench-result.ts'
-import { otherShareOf } from '../machine-finding.ts'
+import { atLevel, openRequestsOf } from '../../../plan/workload/full-load.ts'
+import { CAPACITY } from '../../../plan/model/phase-name.ts'
+import type { BenchResult } from '../result/bench-result.ts'
+import { otherShareOf } from '../machine/machine-finding.ts'
 
 /** The meaning of a throughput at full load. */
 interface ThroughputClaim {

@@ -1,9 +1,9 @@
 /** The clients that stand for those of production in a crash or a hang. */
-import type { RunPlan } from '../../../config/profile/plan.ts'
-import { tickTimeMs } from '../recovery.ts'
-import { hasOwnAddresses } from '../standing-sessions.ts'
-import { STEADY_CLIENTS } from '../steady-clients.ts'
-import { settingsOf } from '../../../config/profile/plan-settings.ts'
+import type { RunPlan } from '../../../plan/model/plan.ts'
+import { tickTimeMs } from '../run/recovery.ts'
+import { hasOwnAddresses } from '../generators/standing-sessions.ts'
+import { STEADY_CLIENTS } from '../generators/steady-clients.ts'
+import { settingsOf } from '../../../plan/steps/plan-settings.ts'
 
 export interface PlannedClient {
   /** As requested. */

@@ -1,6 +1,6 @@
 /** Estimates the latencies of a whole snapshot cycle from a recording that has a few snapshots and some time between them. */
 import { LatencyHistogram } from '../../../base/stats/latency-histogram.ts'
-import { isRequest } from '../../../config/profile/read-or-write.ts'
+import { isRequest } from '../../../plan/model/read-or-write.ts'
 import type { RecordedPhase } from '../../load/generator-message.ts'
 
 export type Recording = readonly Pick<RecordedPhase, 'startMs' | 'intervalMs' | 'intervals'>[]

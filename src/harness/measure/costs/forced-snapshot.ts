@@ -4,7 +4,7 @@ import { untilAborted } from '../../../base/io/until-aborted.ts'
 import type { ServerControl } from '../../ensemble/ensemble.ts'
 import type { RecordedPhase } from '../../load/generator-message.ts'
 import { machineMs } from '../../load/machine-clock.ts'
-import type { GeneratorPool, PoolPhase } from '../generator-pool.ts'
+import type { GeneratorPool, PoolPhase } from '../generators/generator-pool.ts'
 import { latencyWhere, type Recording } from './cycle-latency.ts'
 
 export interface ForcedSnapshot {

@@ -3,8 +3,8 @@ import { parseZxid } from '../../../base/kernel/zxid.ts'
 import type { ServerControl } from '../../ensemble/ensemble.ts'
 import { LOCAL_ASK_TIMEOUT_MS } from '../../ensemble/four-letter-word.ts'
 import { answerOf } from '../../ensemble/answers/server-answer.ts'
-import type { GeneratorPool } from '../generator-pool.ts'
-import { PhaseFigures } from '../phase-figures.ts'
+import type { GeneratorPool } from '../generators/generator-pool.ts'
+import { PhaseFigures } from '../result/phase-figures.ts'
 import { FootprintWatch } from './footprint-watch.ts'
 
 export interface LogGrowth {

@@ -1,13 +1,13 @@
 /** The costs that a plan allows to measure. */
 import { ZktuneError } from '../../../base/kernel/errors.ts'
-import type { RunPlan } from '../../../config/profile/plan.ts'
-import { isByFlag, originOf } from '../../../config/profile/origin.ts'
-import { stateStartMs } from '../../../config/profile/state-time.ts'
+import type { RunPlan } from '../../../plan/model/plan.ts'
+import { isByFlag, originOf } from '../../../plan/model/origin.ts'
+import { stateStartMs } from '../../../plan/model/state-time.ts'
 import { pauseObstacle } from '../../ensemble/process-pauses.ts'
-import { RECOVERY_VOTERS_MIN, tickTimeMs, ticksOf } from '../recovery.ts'
+import { RECOVERY_VOTERS_MIN, tickTimeMs, ticksOf } from '../run/recovery.ts'
 import { longestTimeoutMs } from './client-mix.ts'
 import { CYCLE_COSTS, clientCostsOf, costNamed, COSTS, faultCostsOf, type Cost, type CostName } from './cost-metrics.ts'
-import { hasCostlySnapshots, hasFixedRate } from '../../../config/profile/planned-cycle.ts'
+import { hasCostlySnapshots, hasFixedRate } from '../../../plan/model/planned-cycle.ts'
 import { cycleMeasurementMs } from './snapshot-cycle.ts'
 
 const LOADED_MS = 700

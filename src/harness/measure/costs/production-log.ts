@@ -5,12 +5,12 @@
  * last snapshot, and then replays the newer one. Before an election, each server reads its current file (ZooKeeperServer.shutdown).
  */
 import { ZktuneError } from '../../../base/kernel/errors.ts'
-import type { RunPlan } from '../../../config/profile/plan.ts'
-import { fullLogTransactions, meanLogTransactions } from '../../../config/sizing/disk-use.ts'
+import type { RunPlan } from '../../../plan/model/plan.ts'
+import { fullLogTransactions, meanLogTransactions } from '../../../advice/sizing/disk-use.ts'
 import type { Ensemble, ProbeKind, ServerControl } from '../../ensemble/ensemble.ts'
 import { numberOf } from '../../ensemble/server-figures.ts'
 import type { LogParts } from './cost-metrics.ts'
-import { plannedStorage } from '../../../config/profile/planned-storage.ts'
+import { plannedStorage } from '../../../plan/model/planned-storage.ts'
 
 export type ElectionLog = Omit<LogParts, 'withoutLogMs'>
 

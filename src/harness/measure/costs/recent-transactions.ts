@@ -1,10 +1,10 @@
 /** A server keeps its latest transactions in memory, for followers that fall behind. Source: ZKDatabase.committedLog. */
 import { defaultNumber } from '../../../config/catalogue/catalogue.ts'
-import type { RunPlan } from '../../../config/profile/plan.ts'
-import type { GeneratorPool } from '../generator-pool.ts'
-import { PhaseFigures } from '../phase-figures.ts'
-import { isWrite } from '../../../config/profile/read-or-write.ts'
-import { settingsOf } from '../../../config/profile/plan-settings.ts'
+import type { RunPlan } from '../../../plan/model/plan.ts'
+import type { GeneratorPool } from '../generators/generator-pool.ts'
+import { PhaseFigures } from '../result/phase-figures.ts'
+import { isWrite } from '../../../plan/model/read-or-write.ts'
+import { settingsOf } from '../../../plan/steps/plan-settings.ts'
 
 const KEY = 'commitLogCount'
 /** Fewer bytes do not show in a heap. */

@@ -4,10 +4,10 @@
  */
 import { durationText } from '../../../base/kernel/duration-text.ts'
 import { ZktuneError } from '../../../base/kernel/errors.ts'
-import type { RunPlan } from '../../../config/profile/plan.ts'
+import type { RunPlan } from '../../../plan/model/plan.ts'
 import type { Ensemble } from '../../ensemble/ensemble.ts'
-import { comeBack, hasQuorumWithout, settledServers } from '../recovery.ts'
-import { STEADY_CLIENTS, SteadyClients } from '../steady-clients.ts'
+import { comeBack, hasQuorumWithout, settledServers } from '../run/recovery.ts'
+import { STEADY_CLIENTS, SteadyClients } from '../generators/steady-clients.ts'
 import { measuredCost, missingCost, type CostName, type CostResult, type LogParts } from './cost-metrics.ts'
 import type { ProductionLog } from './production-log.ts'
 

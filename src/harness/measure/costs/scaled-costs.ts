@@ -1,6 +1,6 @@
 /** The costs of servers that hold only a part of the state, because the whole does not fit the machine. */
-import type { RunPlan } from '../../../config/profile/plan.ts'
-import { liveHeapOf } from '../../../config/profile/state-fit.ts'
+import type { RunPlan } from '../../../plan/model/plan.ts'
+import { liveHeapOf } from '../../../plan/steps/state-fit.ts'
 import type { CostName, CostResult } from './cost-metrics.ts'
 
 /** They are calculated from the snapshot of the full state. */

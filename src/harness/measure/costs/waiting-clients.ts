@@ -8,7 +8,7 @@ import { untilAborted } from '../../../base/io/until-aborted.ts'
 import type { ZooKeeperClient } from '../../../protocol/client/zookeeper-client.ts'
 import { ZooKeeperError } from '../../../protocol/client/zookeeper-error.ts'
 import type { Ensemble } from '../../ensemble/ensemble.ts'
-import { clientOf } from '../steady-clients.ts'
+import { clientOf } from '../generators/steady-clients.ts'
 import type { PlannedClient } from './client-mix.ts'
 
 /** One client in one fault. Its timeout and its ephemeral are as the servers granted them. */

@@ -1,5 +1,5 @@
 import { closeSync, openSync, readdirSync, readFileSync, readSync } from 'node:fs'
-import { COMPILER_THREAD } from '../phase-use.ts'
+import { COMPILER_THREAD } from '../run/phase-use.ts'
 
 interface WatchedThread {
   readonly fd: number

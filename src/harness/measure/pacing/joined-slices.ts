@@ -2,7 +2,7 @@ import { median, sum } from 'simple-statistics'
 import { LatencyHistogram } from '../../../base/stats/latency-histogram.ts'
 import type { RecordedPhase } from '../../load/generator-message.ts'
 import type { RecordedInterval, RecordedOperation } from '../../load/phase-recorder.ts'
-import { summedAnswers } from '../../../config/profile/load/answer-counts.ts'
+import { summedAnswers } from '../../../plan/workload/load/answer-counts.ts'
 
 /**
  * The slices of one load generator as one phase. The first interval of each slice fills the queues, so only its errors count.

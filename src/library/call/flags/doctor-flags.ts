@@ -1,5 +1,5 @@
 import { commandLineOnly, flag, heading } from '../../../base/text/flag.ts'
-import { ADMIN_PORT_FLAG, TLS_FLAGS, METRICS_PORT_FLAG } from '../../../config/profile/run-flags.ts'
+import { ADMIN_PORT_FLAG, TLS_FLAGS, METRICS_PORT_FLAG } from '../../../plan/profiles/run-flags.ts'
 import { exportFlag, HTML_FLAG, JSON_FLAG, MARKDOWN_FLAG } from './shared-flags.ts'
 
 export const DOCTOR_FLAGS = [

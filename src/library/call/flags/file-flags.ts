@@ -1,5 +1,5 @@
 import { commandLineOnly, flag, heading } from '../../../base/text/flag.ts'
-import { DIFF_ACCESS_FLAGS } from '../../../config/profile/run-flags.ts'
+import { DIFF_ACCESS_FLAGS } from '../../../plan/profiles/run-flags.ts'
 import { JSON_FLAG, releaseFlag } from './shared-flags.ts'
 
 export const LINT_FLAGS = [

@@ -18,7 +18,7 @@ import {
   SET_FLAG,
   WORKLOAD_FLAGS,
   RUN_RELEASE_FLAG,
-} from '../../../config/profile/run-flags.ts'
+} from '../../../plan/profiles/run-flags.ts'
 import {
   CONFIGURATION_FLAGS,
   CSV_FLAG,

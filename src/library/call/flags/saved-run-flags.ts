@@ -1,5 +1,5 @@
 import { commandLineOnly, flag, heading } from '../../../base/text/flag.ts'
-import { KEEP_FLAG } from '../../../config/profile/run-flags.ts'
+import { KEEP_FLAG } from '../../../plan/profiles/run-flags.ts'
 import { CSV_FLAG, exportFlag, HTML_FLAG, JSON_FLAG, MARKDOWN_FLAG, RESULTS_FLAGS } from './shared-flags.ts'
 
 const RUNS_FOLDER_FLAG = flag(

@@ -10,7 +10,7 @@ import {
   METRICS_PORT_FLAG,
   PRODUCTION_FLAGS,
   RUN_RELEASE_FLAG,
-} from '../../../config/profile/run-flags.ts'
+} from '../../../plan/profiles/run-flags.ts'
 import { IMAGE_FLAGS, NODE_FLAGS } from '../../../harness/hosts/kubernetes/pod-flags.ts'
 import { HOSTS_FLAGS, JSON_FLAG, LOCAL_CONFIGURATION_FLAGS } from './shared-flags.ts'
 

@@ -1,6 +1,6 @@
 /** Flags that several commands take, besides those of a plan. */
 import { commandLineOnly, flag, heading, type Flag } from '../../../base/text/flag.ts'
-import { ENGINE_FLAG, LOCAL_ENGINE_FLAG, SERVERS_FLAG, SET_FLAG } from '../../../config/profile/run-flags.ts'
+import { ENGINE_FLAG, LOCAL_ENGINE_FLAG, SERVERS_FLAG, SET_FLAG } from '../../../plan/profiles/run-flags.ts'
 
 /** Commands with flags for output formats also get `--format`. */
 export const JSON_FLAG = commandLineOnly(flag('--json', 'print one JSON document'))

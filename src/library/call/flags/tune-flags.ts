@@ -10,7 +10,7 @@ import {
   REMOTE_FLAGS,
   REPLAY_FLAGS,
   WORKLOAD_FLAGS,
-} from '../../../config/profile/run-flags.ts'
+} from '../../../plan/profiles/run-flags.ts'
 import {
   CONFIGURATION_FLAGS,
   exportFlag,

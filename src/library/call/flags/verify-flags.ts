@@ -7,7 +7,7 @@ import {
   LINK_FLAGS,
   PRODUCTION_FLAGS,
   RUN_RELEASE_FLAG,
-} from '../../../config/profile/run-flags.ts'
+} from '../../../plan/profiles/run-flags.ts'
 import { exportFlag, JSON_FLAG, LOCAL_CONFIGURATION_FLAGS, releaseFlag } from './shared-flags.ts'
 
 export const VERIFY_FLAGS = [

@@ -1,5 +1,5 @@
 import { flag, heading } from '../../../base/text/flag.ts'
-import { TLS_FLAGS } from '../../../config/profile/run-flags.ts'
+import { TLS_FLAGS } from '../../../plan/profiles/run-flags.ts'
 import { JSON_FLAG } from './shared-flags.ts'
 
 /** The files of a derived workload. */

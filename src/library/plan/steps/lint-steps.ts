@@ -1,13 +1,13 @@
 /** The steps that add findings of lint to a plan. `recommend` and `verify` report such findings themselves. */
-import { certainFindings, certainErrors } from '../../../config/lint/added-findings.ts'
-import { harmsUnderLoad } from '../../../config/lint/harm.ts'
-import { settingOrigin } from '../../../config/profile/origin.ts'
-import type { RunPlan } from '../../../config/profile/plan.ts'
+import { certainFindings, certainErrors } from '../../../advice/lint/added-findings.ts'
+import { harmsUnderLoad } from '../../../advice/lint/harm.ts'
+import { settingOrigin } from '../../../plan/model/origin.ts'
+import type { RunPlan } from '../../../plan/model/plan.ts'
 import { lintedSideOf, isStream } from '../linted-side.ts'
-import { readDeployment } from '../../../config/files/server-files.ts'
+import { readDeployment } from '../../../files/server-files.ts'
 import { exactRelease } from '../../../config/catalogue/release.ts'
-import { withGaps } from '../../../config/profile/gaps/plan-gaps.ts'
-import { hiddenErrorGaps } from '../../../config/profile/gaps/server-gaps.ts'
+import { withGaps } from '../../../plan/gaps/plan-gaps.ts'
+import { hiddenErrorGaps } from '../../../plan/gaps/server-gaps.ts'
 import type { StepInputs } from './step.ts'
 
 export function reportHiddenErrors(plan: RunPlan, { linted }: StepInputs): RunPlan {

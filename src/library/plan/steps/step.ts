@@ -1,11 +1,11 @@
 /** The shape of a step of the planner, and the facts that it can read. */
 import type { Problem } from '../../../base/kernel/problems.ts'
-import type { StartingServer } from '../../../config/profile/deployed-settings.ts'
-import type { PlannedLoad, RunPlan } from '../../../config/profile/plan.ts'
-import type { PlannedJvm } from '../../../config/profile/planned-jvm.ts'
-import type { readStart } from '../../../config/files/server-files.ts'
-import type { LintFinding } from '../../../config/lint/lint-rule.ts'
-import type { Metric } from '../../../harness/measure/bench-result.ts'
+import type { StartingServer } from '../../../plan/steps/deployed-settings.ts'
+import type { PlannedLoad, RunPlan } from '../../../plan/model/plan.ts'
+import type { PlannedJvm } from '../../../plan/model/planned-jvm.ts'
+import type { readStart } from '../../../files/server-files.ts'
+import type { LintFinding } from '../../../advice/lint/lint-rule.ts'
+import type { Metric } from '../../../harness/measure/result/bench-result.ts'
 import type { AppliedSetting } from '../../call/caller.ts'
 import type { PlanSource, RunRelease } from '../plan-source.ts'
 

@@ -1,7 +1,7 @@
 /** The throughput by open requests. */
 import { counted, grouped, latencyText, rateText } from '../../../base/text/numbers.ts'
-import { CAPACITY } from '../../../config/profile/phase-name.ts'
-import type { BenchResult } from '../../../harness/measure/bench-result.ts'
+import { CAPACITY } from '../../../plan/model/phase-name.ts'
+import type { BenchResult } from '../../../harness/measure/result/bench-result.ts'
 import type { Calibration } from '../../../harness/measure/calibration/plateau-search.ts'
 import { fullLoadThroughput, throughputClaim } from '../../../harness/measure/calibration/throughput-claim.ts'
 import { linearAxis } from '../../document/axis.ts'

@@ -2,7 +2,7 @@
 import { median } from '../../../base/stats/quantile.ts'
 import { MIB } from '../../../base/kernel/units.ts'
 import { grouped, latencyText, sizeText } from '../../../base/text/numbers.ts'
-import type { BenchResult, BootResult } from '../../../harness/measure/bench-result.ts'
+import type { BenchResult, BootResult } from '../../../harness/measure/result/bench-result.ts'
 import { linearAxis, tickText } from '../../document/axis.ts'
 import { plot, type Point } from '../../document/chart.ts'
 import { chart, right, table, type Document } from '../../document/document.ts'

@@ -1,10 +1,10 @@
 /** Latency by percentile, and latency against load. */
 import { listed } from '../../../base/kernel/list-text.ts'
 import { PERCENTILE_NAMES, PERCENTILES } from '../../../base/stats/percentiles.ts'
-import { phaseWords } from '../../../config/profile/phase-name.ts'
-import type { BenchResult, PhaseResult } from '../../../harness/measure/bench-result.ts'
+import { phaseWords } from '../../../plan/model/phase-name.ts'
+import type { BenchResult, PhaseResult } from '../../../harness/measure/result/bench-result.ts'
 import { grouped, milliseconds, rateText, rounded } from '../../../base/text/numbers.ts'
-import { hasMissedRate } from '../../../harness/measure/missed-rate.ts'
+import { hasMissedRate } from '../../../harness/measure/result/missed-rate.ts'
 import { leadingPhase } from '../latency-table.ts'
 import { placeOf } from '../load-words.ts'
 import { marksText } from '../bottleneck-text.ts'

@@ -1,9 +1,9 @@
 /** The search for the highest rate, and throughput against concurrency. */
 import { geometricMean } from 'simple-statistics'
-import type { BenchResult, RateTryResult } from '../../../harness/measure/bench-result.ts'
+import type { BenchResult, RateTryResult } from '../../../harness/measure/result/bench-result.ts'
 import type { ScalabilityLaw } from '../../../base/stats/scalability-law.ts'
 import { grouped, milliseconds, rateText, rounded } from '../../../base/text/numbers.ts'
-import { metricName, metricWords } from '../../../harness/measure/metric.ts'
+import { metricName, metricWords } from '../../../harness/measure/result/metric.ts'
 import { foundText, scalabilitySummary } from '../search-text.ts'
 import { linearAxis, logAxis, tickText } from '../../document/axis.ts'
 import { plot } from '../../document/chart.ts'

@@ -1,6 +1,6 @@
 /** CPU, memory, syncs and written bytes of each server. */
 import { MIB } from '../../../base/kernel/units.ts'
-import type { BenchResult, ServerResult } from '../../../harness/measure/bench-result.ts'
+import type { BenchResult, ServerResult } from '../../../harness/measure/result/bench-result.ts'
 import { counted, grouped } from '../../../base/text/numbers.ts'
 import { costText } from '../bench-facts.ts'
 import { linearAxis, tickText } from '../../document/axis.ts'

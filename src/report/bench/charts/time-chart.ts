@@ -1,6 +1,6 @@
 /** Throughput and latency over time with the events of the servers. The page's script draws it with uPlot. */
-import { phaseWords } from '../../../config/profile/phase-name.ts'
-import type { BenchResult, BootResult } from '../../../harness/measure/bench-result.ts'
+import { phaseWords } from '../../../plan/model/phase-name.ts'
+import type { BenchResult, BootResult } from '../../../harness/measure/result/bench-result.ts'
 import { EVENT_TEXT, eventsText } from '../bench-facts.ts'
 import { capacityPercentOf, judgedPhases, placesText } from '../bench-warnings.ts'
 import type { TimeRun } from '../../document/html/time-run.ts'

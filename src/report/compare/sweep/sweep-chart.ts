@@ -1,7 +1,7 @@
 /** The figure of a sweep over its first key, with one line for each value of the second. */
 import { GIB, MIB } from '../../../base/kernel/units.ts'
-import { amountsOf } from '../../../config/profile/sweep.ts'
-import { metricName } from '../../../harness/measure/metric.ts'
+import { amountsOf } from '../../../plan/profiles/sweep.ts'
+import { metricName } from '../../../harness/measure/result/metric.ts'
 import { linearAxis, logAxis, tickText, type Axis } from '../../document/axis.ts'
 import { drawnInterval, plot } from '../../document/chart.ts'
 import { chart, type Chart } from '../../document/document.ts'

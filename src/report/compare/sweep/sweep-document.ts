@@ -9,8 +9,8 @@ import type { SweepPoint } from '../../../tools/compare/sweep/sweep-result.ts'
 import { usualMark } from '../../../tools/compare/figure-basis.ts'
 import { isGeneratorFull } from '../../../tools/compare/compare-judge.ts'
 import { fullLoadSentence } from '../method-text.ts'
-import { GATE_PERCENT } from '../../../config/profile/phase-name.ts'
-import { missedRateText } from '../../../harness/measure/missed-rate.ts'
+import { GATE_PERCENT } from '../../../plan/model/phase-name.ts'
+import { missedRateText } from '../../../harness/measure/result/missed-rate.ts'
 import { hasPassed } from '../../../tools/compare/sweep/limit-cause.ts'
 import { pointVerdicts } from '../../../tools/compare/sweep/sweep-points.ts'
 import { enginesText, engineText, subjectText } from '../../bench/bench-summary.ts'
@@ -45,9 +45,9 @@ import {
   type SweptResult,
 } from './sweep-figures.ts'
 import { gapList, gapWarnings } from '../../config/gap-text.ts'
-import { commonProfilesText } from '../../../config/profile/profile-names.ts'
+import { commonProfilesText } from '../../../plan/profiles/profile-names.ts'
 import { runWarnings } from '../run-warnings.ts'
-import { otherShareOf } from '../../../harness/measure/machine-finding.ts'
+import { otherShareOf } from '../../../harness/measure/machine/machine-finding.ts'
 
 /** These notes speak of pairs with a baseline, or the document says the same for each point. */
 const LEFT_OUT: readonly CompareNote['kind'][] = [

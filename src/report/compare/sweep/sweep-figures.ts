@@ -1,6 +1,12 @@
 /** The figures of a sweep, as its sentences, table and chart show them. */
 import { significant, valueRange } from '../../../base/text/numbers.ts'
-import { metricText, metricUnit, metricWords, parseMetric, type MetricUnit } from '../../../harness/measure/metric.ts'
+import {
+  metricText,
+  metricUnit,
+  metricWords,
+  parseMetric,
+  type MetricUnit,
+} from '../../../harness/measure/result/metric.ts'
 import type { CompareResult } from '../../../tools/compare/compare-result.ts'
 import type { PointFigure, SweepPoint, SweepResult } from '../../../tools/compare/sweep/sweep-result.ts'
 import { isThrottled } from '../compare-figures.ts'

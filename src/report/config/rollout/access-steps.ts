@@ -1,9 +1,9 @@
 /** The commands of `inspect --access` in a checklist. */
 import { shellWord } from '../../../base/text/command-line.ts'
-import { adminServerWarning } from '../../../config/lint/security/admin-server.ts'
-import { JAAS_KEY } from '../../../config/lint/security/protection.ts'
-import type { AccessCheck, StageServer } from '../../../config/rollout/change-plan.ts'
-import { idsOf } from '../../../config/rollout/ensemble.ts'
+import { adminServerWarning } from '../../../advice/lint/security/admin-server.ts'
+import { JAAS_KEY } from '../../../advice/lint/security/protection.ts'
+import type { AccessCheck, StageServer } from '../../../advice/rollout/change-plan.ts'
+import { idsOf } from '../../../advice/rollout/ensemble.ts'
 import { fromFlags, hasOnlyLocalPlainPort } from './addresses.ts'
 import { adminFlag, viewOf } from './checks.ts'
 import { folderName, labelOf, type StageContext, type Step } from './step.ts'

@@ -1,9 +1,9 @@
 /** The guards have no `--admin-port`: it turns a missing AdminServer into a no, and no file proves that one answers. */
 import { isWithin } from '../../../config/catalogue/release.ts'
 import { WORDS_KEY } from '../../../config/deployment/four-letter-words.ts'
-import { offersAdminServer } from '../../../config/rollout/admin-reach.ts'
-import type { StagedPlan } from '../../../config/rollout/change-plan.ts'
-import { allServers } from '../../../config/rollout/stateful-set.ts'
+import { offersAdminServer } from '../../../advice/rollout/admin-reach.ts'
+import type { StagedPlan } from '../../../advice/rollout/change-plan.ts'
+import { allServers } from '../../../advice/rollout/stateful-set.ts'
 import { code, words, type Text } from '../../document/text.ts'
 import { adminFlag, allowsWord, viewOf } from './checks.ts'
 

@@ -1,7 +1,7 @@
 /** The steps that tell Helm the new values. The pods have them by then, because an upgrade would restart them and wait only for their probes. */
 import { shellWord } from '../../../base/text/command-line.ts'
-import type { StatefulSet } from '../../../config/rollout/stateful-set.ts'
-import type { ChartValues, WrittenPlan } from '../../../config/rollout/written-plan.ts'
+import type { StatefulSet } from '../../../advice/rollout/stateful-set.ts'
+import type { ChartValues, WrittenPlan } from '../../../advice/rollout/written-plan.ts'
 import { code, words } from '../../document/text.ts'
 import { mainPath } from './checks.ts'
 import { kubectl, placeFlags } from './kubectl.ts'

@@ -1,6 +1,6 @@
 /** Commands for the cluster and the namespace of a StatefulSet. */
 import { shellWord } from '../../../base/text/command-line.ts'
-import type { StatefulSet } from '../../../config/rollout/stateful-set.ts'
+import type { StatefulSet } from '../../../advice/rollout/stateful-set.ts'
 import { WAIT_LIMIT } from './step.ts'
 
 export const TIMEOUT = `--timeout=${WAIT_LIMIT}`

@@ -1,16 +1,16 @@
 /** The pods of one StatefulSet. Kubernetes would restart them from the last to the first, whichever leads, so the operator does. */
 import { shellWord } from '../../../base/text/command-line.ts'
-import type { StagedPlan, StageServer } from '../../../config/rollout/change-plan.ts'
-import { idsOf, serversText } from '../../../config/rollout/ensemble.ts'
-import { moveSentences } from '../../../config/rollout/short-steps.ts'
+import type { StagedPlan, StageServer } from '../../../advice/rollout/change-plan.ts'
+import { idsOf, serversText } from '../../../advice/rollout/ensemble.ts'
+import { moveSentences } from '../../../advice/rollout/short-steps.ts'
 import {
   allIds,
   hasNewAddresses,
   needsParallelPods,
   podMoves,
   type StatefulSet,
-} from '../../../config/rollout/stateful-set.ts'
-import type { StageFolder, WrittenPlan } from '../../../config/rollout/written-plan.ts'
+} from '../../../advice/rollout/stateful-set.ts'
+import type { StageFolder, WrittenPlan } from '../../../advice/rollout/written-plan.ts'
 import { mainPath } from './checks.ts'
 import { podCopy } from './copy-steps.ts'
 import { helmAfter, helmBefore } from './helm.ts'

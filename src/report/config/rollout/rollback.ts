@@ -1,7 +1,7 @@
 /** The rollback of one stage, in a checklist. */
-import { serversText } from '../../../config/rollout/ensemble.ts'
-import { statefulSetOf } from '../../../config/rollout/stateful-set.ts'
-import type { WrittenPlan } from '../../../config/rollout/written-plan.ts'
+import { serversText } from '../../../advice/rollout/ensemble.ts'
+import { statefulSetOf } from '../../../advice/rollout/stateful-set.ts'
+import type { WrittenPlan } from '../../../advice/rollout/written-plan.ts'
 import { code, joined, strong, words, type Text } from '../../document/text.ts'
 import { limitTexts } from './stages-document.ts'
 import type { StageContext } from './step.ts'

@@ -1,13 +1,13 @@
 /** The actions of one stage as the lines of a checklist. */
-import type { Action, StageServer } from '../../../config/rollout/change-plan.ts'
-import { serversText, withId } from '../../../config/rollout/ensemble.ts'
+import type { Action, StageServer } from '../../../advice/rollout/change-plan.ts'
+import { serversText, withId } from '../../../advice/rollout/ensemble.ts'
 import {
   clientChanges,
   clientSentences,
   isStopOfAll,
   outsideStep,
   reconfigCommand,
-} from '../../../config/rollout/short-steps.ts'
+} from '../../../advice/rollout/short-steps.ts'
 import { code, joined, words } from '../../document/text.ts'
 import { accessStep } from './access-steps.ts'
 import { addressUpdate, connectString } from './addresses.ts'

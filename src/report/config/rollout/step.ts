@@ -1,7 +1,7 @@
 /** The parts of a checklist. */
-import type { Action, StagedPlan } from '../../../config/rollout/change-plan.ts'
-import type { StageInPlan } from '../../../config/rollout/short-steps.ts'
-import type { StageFolder } from '../../../config/rollout/written-plan.ts'
+import type { Action, StagedPlan } from '../../../advice/rollout/change-plan.ts'
+import type { StageInPlan } from '../../../advice/rollout/short-steps.ts'
+import type { StageFolder } from '../../../advice/rollout/written-plan.ts'
 import type { Text } from '../../document/text.ts'
 
 export interface Step {

@@ -1,6 +1,6 @@
 /** The sentences for the operator about each trait of a deployment. */
-import type { StagedPlan } from '../../../config/rollout/change-plan.ts'
-import { traitsOf, type Trait } from '../../../config/rollout/traits.ts'
+import type { StagedPlan } from '../../../advice/rollout/change-plan.ts'
+import { traitsOf, type Trait } from '../../../advice/rollout/traits.ts'
 
 interface TraitTexts {
   /** For the checklist. */

@@ -1,8 +1,8 @@
 /** Explains the variables that the commands of a checklist use. */
-import type { StagedPlan } from '../../../config/rollout/change-plan.ts'
-import { allIds, allServers, statefulSetOf } from '../../../config/rollout/stateful-set.ts'
-import { traitsOf } from '../../../config/rollout/traits.ts'
-import type { StageFolder } from '../../../config/rollout/written-plan.ts'
+import type { StagedPlan } from '../../../advice/rollout/change-plan.ts'
+import { allIds, allServers, statefulSetOf } from '../../../advice/rollout/stateful-set.ts'
+import { traitsOf } from '../../../advice/rollout/traits.ts'
+import type { StageFolder } from '../../../advice/rollout/written-plan.ts'
 import { code, words, type Text } from '../../document/text.ts'
 import { CLIENT_PORT, portOf } from './addresses.ts'
 import { installedVariable } from './checks.ts'

@@ -1,7 +1,7 @@
 import { isWithin, exactRelease } from '../../../config/catalogue/release.ts'
 import { variableFor } from '../../../config/formats/image-table.ts'
 import { officialImage } from '../../../config/formats/official-image.ts'
-import { RELEASE_DEFAULT } from '../../../config/lint/lint.ts'
+import { RELEASE_DEFAULT } from '../../../advice/lint/lint.ts'
 import { propertyLine } from '../../../config/zoocfg/properties.ts'
 import { effectiveValue, heldSettings, serverIds, serverLine, yamlFile } from './container-settings.ts'
 import type { ContainerFile, ContainerInput } from './container-settings.ts'

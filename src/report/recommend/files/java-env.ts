@@ -1,6 +1,6 @@
 import { MIB } from '../../../base/kernel/units.ts'
-import { HEAP_DEFAULT_MIB, jvmFlags } from '../../../config/profile/jvm-options.ts'
-import type { RunPlan } from '../../../config/profile/plan.ts'
+import { HEAP_DEFAULT_MIB, jvmFlags } from '../../../plan/model/jvm-options.ts'
+import type { RunPlan } from '../../../plan/model/plan.ts'
 import type { JvmOptions } from '../../../config/deployment/jvm-options.ts'
 import { findKnob } from '../../../config/catalogue/catalogue.ts'
 import type { MeasuredRecommendation } from '../../../tools/recommend/decision/recommendation.ts'

@@ -1,5 +1,5 @@
 /** The zoo.cfg for new servers, and the steps up to their first start. */
-import { SECURE_PORT } from '../../../config/profile/security-files.ts'
+import { SECURE_PORT } from '../../../plan/steps/security-files.ts'
 import { propertyLine } from '../../../config/zoocfg/properties.ts'
 import type { SetupStep } from '../../../tools/recommend/facts/new-servers.ts'
 import { moreMemoryStep } from '../../../tools/sizing/memory-shortage.ts'

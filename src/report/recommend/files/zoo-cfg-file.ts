@@ -1,8 +1,8 @@
 /** The recommended zoo.cfg: the user's file with commented changes. */
 import { HIDDEN } from '../../../base/kernel/secret.ts'
 import { changeText } from '../../../base/text/numbers.ts'
-import { isJvmKey } from '../../../config/profile/jvm-options.ts'
-import { metricWords } from '../../../harness/measure/metric.ts'
+import { isJvmKey } from '../../../plan/model/jvm-options.ts'
+import { metricWords } from '../../../harness/measure/result/metric.ts'
 import {
   appliedGains,
   isForNewServers,

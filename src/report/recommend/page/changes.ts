@@ -1,5 +1,5 @@
 /** Each change and each offer for the colleague who must approve it: its lines, why they help, the gain and the cost. */
-import { IN_SERVER, metricWords } from '../../../harness/measure/metric.ts'
+import { IN_SERVER, metricWords } from '../../../harness/measure/result/metric.ts'
 import { staleAnswersText } from '../../../tools/experiment/stale-text.ts'
 import type { Candidate } from '../../../tools/recommend/candidates/candidate.ts'
 import { awaitingConsent, type DecidedProposal } from '../../../tools/recommend/decision/proposal.ts'

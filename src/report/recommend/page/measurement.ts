@@ -1,8 +1,8 @@
 /** Whether the gain matters, and under which conditions it was measured. */
 import { percent, rateText, rounded } from '../../../base/text/numbers.ts'
 import { SEARCH_KNOBS } from '../../../config/catalogue/catalogue.ts'
-import { PRODUCTION_PROFILE } from '../../../config/profile/production-profiles.ts'
-import { stateText } from '../../../config/profile/state-text.ts'
+import { PRODUCTION_PROFILE } from '../../../plan/profiles/production-profiles.ts'
+import { stateText } from '../../../plan/model/state-text.ts'
 import { NO_FAILED_REQUESTS } from '../../../tools/experiment/failed-requests.ts'
 import { settingsOfAll } from '../../../tools/recommend/candidates/candidate.ts'
 import { appliedGains, type MeasuredRecommendation } from '../../../tools/recommend/decision/recommendation.ts'

@@ -1,7 +1,7 @@
 /** The report. Its first page is for a colleague who must approve the change, and the rest is a folded appendix. */
 import { doubtTexts } from '../../../config/catalogue/knowledge.ts'
-import type { LintFinding } from '../../../config/lint/lint-rule.ts'
-import { isBlocked, type WrittenPlan } from '../../../config/rollout/written-plan.ts'
+import type { LintFinding } from '../../../advice/lint/lint-rule.ts'
+import { isBlocked, type WrittenPlan } from '../../../advice/rollout/written-plan.ts'
 import { hideSecrets } from '../../../config/zoocfg/secrets.ts'
 import { awaitingConsent } from '../../../tools/recommend/decision/proposal.ts'
 import {

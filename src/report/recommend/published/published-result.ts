@@ -2,7 +2,7 @@
 import type { ValueChange } from '../../../config/deployment/fix.ts'
 import type { Offer, Stance } from '../../../config/deployment/offer.ts'
 import type { ExplainedLatency } from '../../../config/production/latency/cause.ts'
-import type { ReleaseNotice } from '../../../config/releases/release-notice.ts'
+import type { ReleaseNotice } from '../../../advice/releases/release-notice.ts'
 import type { RemoteMeasurement, TrialResults } from '../../../tools/recommend/decision/evidence.ts'
 import type { TrackedFinding } from '../../../tools/recommend/decision/lint/finding-states.ts'
 import type { SharedLog } from '../../../tools/recommend/decision/lint/shared-log.ts'

@@ -1,8 +1,8 @@
 /** Derives the released fields of the JSON from the rows of the race. */
 import { apacheEffectOf } from '../../../config/catalogue/apache-support.ts'
-import { dependsOnCores } from '../../../config/profile/gaps/shared-cores.ts'
-import type { RunPlan } from '../../../config/profile/plan.ts'
-import { findCost, metricName } from '../../../harness/measure/metric.ts'
+import { dependsOnCores } from '../../../plan/gaps/shared-cores.ts'
+import type { RunPlan } from '../../../plan/model/plan.ts'
+import { findCost, metricName } from '../../../harness/measure/result/metric.ts'
 import { isForSpeed, settingsOfAll, type Candidate } from '../../../tools/recommend/candidates/candidate.ts'
 import { appliedGains, type MeasuredRecommendation } from '../../../tools/recommend/decision/recommendation.ts'
 import type { Objective } from '../../../tools/recommend/facts/objective.ts'

@@ -4,7 +4,7 @@ import { THRESHOLDS } from '../../../base/stats/thresholds.ts'
 import { defaultText } from '../../../config/catalogue/catalogue.ts'
 import type { ValueChange } from '../../../config/deployment/fix.ts'
 import { ALL_RECOMMENDED } from '../../../config/deployment/offer.ts'
-import { findCost, metricName } from '../../../harness/measure/metric.ts'
+import { findCost, metricName } from '../../../harness/measure/result/metric.ts'
 import type { Metrics } from '../../../harness/trial/trial.ts'
 import {
   candidateOf,

@@ -1,7 +1,7 @@
 /** The dangers that come before any gain, and the other findings of lint that are left. */
 import { counted } from '../../../base/text/numbers.ts'
-import { compareHarms, HARM_TEXTS, isDanger, type Harm } from '../../../config/lint/harm.ts'
-import type { ReleaseNotice } from '../../../config/releases/release-notice.ts'
+import { compareHarms, HARM_TEXTS, isDanger, type Harm } from '../../../advice/lint/harm.ts'
+import type { ReleaseNotice } from '../../../advice/releases/release-notice.ts'
 import { incidentHarm } from '../../../tools/doctor/incident-harm.ts'
 import type { TrackedFinding } from '../../../tools/recommend/decision/lint/finding-states.ts'
 import { SLOW_SYNC_MS } from '../../../tools/recommend/decision/lint/shared-log.ts'

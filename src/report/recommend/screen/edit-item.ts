@@ -2,7 +2,7 @@
 import { changeRange } from '../../../base/text/numbers.ts'
 import { partOf } from '../../../config/deployment/change-keys.ts'
 import { ACCEPT_FLAG } from '../../../config/deployment/offer.ts'
-import { metricWords } from '../../../harness/measure/metric.ts'
+import { metricWords } from '../../../harness/measure/result/metric.ts'
 import { untestedText } from '../../../tools/recommend/decision/position.ts'
 import { ownRowOf, type DecidedProposal } from '../../../tools/recommend/decision/proposal.ts'
 import type { ListedChange } from '../../../tools/recommend/facts/proposed-fix.ts'

@@ -1,6 +1,6 @@
 /** The measured speed of the recommended files, for a search at full load. */
 import { latencyText, rounded } from '../../../base/text/numbers.ts'
-import { metricWords } from '../../../harness/measure/metric.ts'
+import { metricWords } from '../../../harness/measure/result/metric.ts'
 import {
   isUnclearLatency,
   type Outlook,

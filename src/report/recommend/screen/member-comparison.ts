@@ -1,7 +1,7 @@
 /** The comparison that can judge other members, which a search on shared cores cannot. */
 import { commandLine } from '../../../base/text/command-line.ts'
 import { counted } from '../../../base/text/numbers.ts'
-import { namedBy, planFlags } from '../../../config/profile/command-flags.ts'
+import { namedBy, planFlags } from '../../../plan/profiles/command-flags.ts'
 import type { MeasuredRecommendation } from '../../../tools/recommend/decision/recommendation.ts'
 import { MEMBER_KEYS, type HeldMembers } from '../../../tools/recommend/space/held-knobs.ts'
 import { commandAfter, paragraph, type Document } from '../../document/document.ts'

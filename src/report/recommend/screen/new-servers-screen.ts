@@ -1,6 +1,6 @@
 /** The opening of the answer to `--quick` for new servers. New servers have no values of today to compare with. */
 import { counted, dateText } from '../../../base/text/numbers.ts'
-import { VOLUME_KEY } from '../../../config/sizing/provision.ts'
+import { VOLUME_KEY } from '../../../advice/sizing/provision.ts'
 import type { NewServers, SetupStep } from '../../../tools/recommend/facts/new-servers.ts'
 import type { Recommendation } from '../../../tools/recommend/decision/recommendation.ts'
 import { neededMemoryMiB } from '../../../tools/sizing/memory-advice.ts'

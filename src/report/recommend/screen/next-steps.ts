@@ -1,8 +1,8 @@
 /** The commands that follow a recommendation. */
 import { counted } from '../../../base/text/numbers.ts'
 import { ALL_RECOMMENDED } from '../../../config/deployment/offer.ts'
-import { stopsServer } from '../../../config/lint/harm.ts'
-import { isBlocked, type WrittenPlan } from '../../../config/rollout/written-plan.ts'
+import { stopsServer } from '../../../advice/lint/harm.ts'
+import { isBlocked, type WrittenPlan } from '../../../advice/rollout/written-plan.ts'
 import { KNOWN_CHANGES } from '../../../tools/recommend/candidates/known-changes.ts'
 import {
   awaitingConsent,

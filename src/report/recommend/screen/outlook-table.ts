@@ -1,7 +1,7 @@
 /** Today beside the recommended configuration. */
 import { changeText } from '../../../base/text/numbers.ts'
-import { LOG_VOLUME_KEY, VOLUME_KEY } from '../../../config/sizing/provision.ts'
-import { metricWords, USED_CAPACITY } from '../../../harness/measure/metric.ts'
+import { LOG_VOLUME_KEY, VOLUME_KEY } from '../../../advice/sizing/provision.ts'
+import { metricWords, USED_CAPACITY } from '../../../harness/measure/result/metric.ts'
 import type { TrialResults } from '../../../tools/recommend/decision/evidence.ts'
 import {
   isUnclearLatency,

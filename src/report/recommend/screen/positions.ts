@@ -1,6 +1,6 @@
 /** The proposals by position: the changed lines, the open questions, and the changes to leave. */
 import { ACCEPT_FLAG, type Stance } from '../../../config/deployment/offer.ts'
-import { compareHarms, harmOf, type Harm } from '../../../config/lint/harm.ts'
+import { compareHarms, harmOf, type Harm } from '../../../advice/lint/harm.ts'
 import { awaitingConsent, ownRowOf, type DecidedProposal } from '../../../tools/recommend/decision/proposal.ts'
 import { isForNewServers, isMeasured, type Recommendation } from '../../../tools/recommend/decision/recommendation.ts'
 import type { ListedChange } from '../../../tools/recommend/facts/proposed-fix.ts'

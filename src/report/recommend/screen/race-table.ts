@@ -2,7 +2,7 @@
 import { listed } from '../../../base/kernel/list-text.ts'
 import { THRESHOLDS } from '../../../base/stats/thresholds.ts'
 import { changeText, counted, rounded } from '../../../base/text/numbers.ts'
-import { IN_SERVER, metricWords } from '../../../harness/measure/metric.ts'
+import { IN_SERVER, metricWords } from '../../../harness/measure/result/metric.ts'
 import { calculatedGainOf, isForSpeed, needsPairs } from '../../../tools/recommend/candidates/candidate.ts'
 import { sourceOfRow } from '../../../tools/recommend/decision/outlook/value-source.ts'
 import {

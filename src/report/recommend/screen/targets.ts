@@ -1,6 +1,6 @@
 /** The security targets: their settings, the files that they need, and their price. */
 import { counted, rounded } from '../../../base/text/numbers.ts'
-import { metricWords } from '../../../harness/measure/metric.ts'
+import { metricWords } from '../../../harness/measure/result/metric.ts'
 import { isMeasured, type Recommendation } from '../../../tools/recommend/decision/recommendation.ts'
 import type { SecurityTarget, TargetPrice } from '../../../tools/recommend/facts/security-target.ts'
 import { intervalText, ratioText, sideTexts } from '../../compare/compare-figures.ts'

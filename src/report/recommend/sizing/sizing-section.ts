@@ -1,8 +1,8 @@
 /** The calculated sizes and the room for growth. */
 import { listed } from '../../../base/kernel/list-text.ts'
 import { counted, rounded, significant } from '../../../base/text/numbers.ts'
-import { dailyWriteRate } from '../../../config/sizing/demand.ts'
-import { GROWTH_MAX, isExceeded, type Room } from '../../../config/sizing/room.ts'
+import { dailyWriteRate } from '../../../advice/sizing/demand.ts'
+import { GROWTH_MAX, isExceeded, type Room } from '../../../advice/sizing/room.ts'
 import type { CalculatedSize } from '../../../tools/sizing/advice.ts'
 import { memoryShortage } from '../../../tools/sizing/memory-shortage.ts'
 import { sizeName, sizeValue } from '../../../tools/sizing/size-text.ts'

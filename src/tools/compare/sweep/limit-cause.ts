@@ -1,13 +1,13 @@
 /** Why a value of a search has failed, and whether ZooKeeper or the test machine is the limit. */
-import { REPLY_TOO_LONG } from '../../../config/profile/client-buffer.ts'
-import type { RunPlan } from '../../../config/profile/plan.ts'
-import type { BottleneckCause, LatencyMark, Verdict } from '../../../harness/measure/bench-result.ts'
-import { costsAmong, isLatency, metricName, metricText, metricWords } from '../../../harness/measure/metric.ts'
-import { missedRateText } from '../../../harness/measure/missed-rate.ts'
+import { REPLY_TOO_LONG } from '../../../plan/workload/client-buffer.ts'
+import type { RunPlan } from '../../../plan/model/plan.ts'
+import type { BottleneckCause, LatencyMark, Verdict } from '../../../harness/measure/result/bench-result.ts'
+import { costsAmong, isLatency, metricName, metricText, metricWords } from '../../../harness/measure/result/metric.ts'
+import { missedRateText } from '../../../harness/measure/result/missed-rate.ts'
 import { markOf } from '../../experiment/trial-signs.ts'
 import type { TrialRecord } from '../compare-result.ts'
 import type { LimitCause } from './sweep-result.ts'
-import { largeRequestCause, tooLongCause } from '../../../harness/measure/failed-requests.ts'
+import { largeRequestCause, tooLongCause } from '../../../harness/measure/result/failed-requests.ts'
 
 /** An overload can cause these errors. All others are a decision of a server. */
 const OF_OVERLOAD: readonly string[] = ['UNANSWERED', 'UNSENT', 'CONNECTIONLOSS', 'SESSIONEXPIRED', 'OPERATIONTIMEOUT']

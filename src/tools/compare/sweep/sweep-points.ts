@@ -1,10 +1,10 @@
 /** The figures of the points of a sweep, from its trials. */
 import { mean, median } from 'simple-statistics'
 import { judgeAlone } from '../../../base/stats/paired-verdict.ts'
-import { metricKind } from '../../../harness/measure/metric.ts'
+import { metricKind } from '../../../harness/measure/result/metric.ts'
 import { layoutOf, pointPair, type PointLayout, type Rounds } from './point-pairs.ts'
-import { pointsOf } from '../../../config/profile/sweep.ts'
-import type { Verdict } from '../../../harness/measure/threshold.ts'
+import { pointsOf } from '../../../plan/profiles/sweep.ts'
+import type { Verdict } from '../../../harness/measure/result/threshold.ts'
 import { compareLabels } from '../arm-name.ts'
 import type { TrialRecord } from '../compare-result.ts'
 import type { CompareRequest } from '../compare-task.ts'

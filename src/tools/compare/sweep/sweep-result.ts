@@ -1,6 +1,6 @@
 /** The field `sweep` of a result. */
 import type { Flags } from '../../../base/text/command-line.ts'
-import type { SweepAxis } from '../../../config/profile/sweep.ts'
+import type { SweepAxis } from '../../../plan/profiles/sweep.ts'
 
 export interface SweepPlan {
   /** `curve`: `bench` measures the points. `against-baseline`: `compare` judges each against the first arm, which is no point. */

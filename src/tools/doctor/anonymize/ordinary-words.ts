@@ -1,6 +1,6 @@
 /** Tells the words that any ZooKeeper could log from those that belong to the user. */
 import { allKnobs, findKnob } from '../../../config/catalogue/catalogue.ts'
-import { RULE_TEXTS } from '../../../config/lint/rule-texts.ts'
+import { RULE_TEXTS } from '../../../advice/lint/rule-texts.ts'
 import { MESSAGES, SIGNALS } from '../../../config/signals/log-signals.ts'
 import { METRICS, PERIODS } from '../../../config/signals/metric-signals.ts'
 import { WORD_LIST } from './word-list.ts'

@@ -1,7 +1,7 @@
 /** Tells a link that a limit or a port breaks from one that a restart closes. */
 import { durationText } from '../../../base/kernel/duration-text.ts'
 import { counted, sizeText } from '../../../base/text/numbers.ts'
-import { fullSyncMs, initLimitMsFor, isInitLimitTooShort, snapshotBytesOf } from '../../../config/sizing/full-sync.ts'
+import { fullSyncMs, initLimitMsFor, isInitLimitTooShort, snapshotBytesOf } from '../../../advice/sizing/full-sync.ts'
 import { countOf, inOrder, largest, only, type EvidenceSet } from '../evidence-set.ts'
 import type { SignalEvent } from '../../inputs/observations.ts'
 import { who } from '../finding.ts'

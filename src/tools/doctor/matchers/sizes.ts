@@ -2,7 +2,7 @@
 import { MIB } from '../../../base/kernel/units.ts'
 import { grouped } from '../../../base/text/numbers.ts'
 import { MAX_BUFFER_BYTES } from '../../../config/signals/metric-signals.ts'
-import { bufferLimitFor } from '../../../config/sizing/hard-limits.ts'
+import { bufferLimitFor } from '../../../advice/sizing/hard-limits.ts'
 import { largest, only, subjectsOf, type EvidenceSet } from '../evidence-set.ts'
 import { listText } from '../finding.ts'
 import { NO_TIME, type SignalEvent } from '../../inputs/observations.ts'

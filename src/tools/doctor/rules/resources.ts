@@ -1,6 +1,6 @@
 /** A disk, the heap, the memory or the open files have run out. */
 import { CONS } from '../../../config/catalogue/rollout-steps.ts'
-import { PURGE_HOURS } from '../../../config/sizing/disk.ts'
+import { PURGE_HOURS } from '../../../advice/sizing/disk.ts'
 import { diskFull, fileLimit, heapFull, memoryLimit } from '../matchers/resources.ts'
 import { ATTEMPT_EFFECTS } from '../../inputs/client-effects.ts'
 import { EXIT_EFFECTS, LASTING_MS, rule, SESSION_EFFECTS, type Rule } from '../rule.ts'

@@ -1,9 +1,9 @@
 /** The sessions and paths that write, grow, and use up a limit. */
 import { highest, sumOf } from '../../../base/kernel/amounts.ts'
 import { sessionText } from '../../../base/kernel/session-id.ts'
-import { SET_REQUEST_BYTES, type LimitUse } from '../../../config/sizing/hard-limits.ts'
-import { liveHeapBytes, ZNODE_BYTES } from '../../../config/sizing/live-heap.ts'
-import type { SteadyGrowth, Trend } from '../../../config/sizing/trend.ts'
+import { SET_REQUEST_BYTES, type LimitUse } from '../../../advice/sizing/hard-limits.ts'
+import { liveHeapBytes, ZNODE_BYTES } from '../../../advice/sizing/live-heap.ts'
+import type { SteadyGrowth, Trend } from '../../../advice/sizing/trend.ts'
 import type { LogTotals, Owner, ReplayedTree } from './replayed-tree.ts'
 import { SessionTally, type SessionAmounts } from './session-map.ts'
 import { closeBytesOf, largestRows, replyBytesOf, type TreeSizes } from './tree-sizes.ts'

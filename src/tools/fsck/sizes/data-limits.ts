@@ -8,7 +8,7 @@ import {
   riskText,
   type KnownLimits,
   type LimitUse,
-} from '../../../config/sizing/hard-limits.ts'
+} from '../../../advice/sizing/hard-limits.ts'
 import { does } from '../apache-releases.ts'
 import { limitOf, settingsIn } from '../apache-settings.ts'
 import type { FsckFinding } from '../data-report.ts'

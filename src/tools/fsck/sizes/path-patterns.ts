@@ -1,4 +1,4 @@
-import { Trend } from '../../../config/sizing/trend.ts'
+import { Trend } from '../../../advice/sizing/trend.ts'
 import { SLASH } from './znode-table.ts'
 
 /** Further names below one parent count as ids. */

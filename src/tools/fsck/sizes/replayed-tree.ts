@@ -1,4 +1,4 @@
-import { Trend } from '../../../config/sizing/trend.ts'
+import { Trend } from '../../../advice/sizing/trend.ts'
 import { isSessionAt, type OnZnode } from '../../../harness/snapshot/apache-snapshot.ts'
 import { viewOfBytes } from '../../../harness/snapshot/byte-view.ts'
 import type { ApacheFile } from '../apache-files.ts'

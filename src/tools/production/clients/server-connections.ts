@@ -1,7 +1,7 @@
 /** Sorts lists of connections by server, and finds the addresses that fill their limit. */
 import { highest, sumOf } from '../../../base/kernel/amounts.ts'
-import type { LimitUse } from '../../../config/sizing/hard-limits.ts'
-import { Trend, type SteadyGrowth } from '../../../config/sizing/trend.ts'
+import type { LimitUse } from '../../../advice/sizing/hard-limits.ts'
+import { Trend, type SteadyGrowth } from '../../../advice/sizing/trend.ts'
 import type { Connection } from '../../../harness/ensemble/answers/connections.ts'
 import type { ConnectionList } from '../../inputs/read-inputs.ts'
 

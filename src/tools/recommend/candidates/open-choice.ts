@@ -1,6 +1,6 @@
 /** The profiles among which the user of new servers has yet to choose. */
 import { MIB } from '../../../base/kernel/units.ts'
-import type { RunPlan } from '../../../config/profile/plan.ts'
+import type { RunPlan } from '../../../plan/model/plan.ts'
 import type { ComparedFigure } from '../../compare/compare-result.ts'
 import { shareOf } from '../space/workload-activities.ts'
 import { counted } from '../../../base/text/numbers.ts'

@@ -3,9 +3,9 @@ import { findKnob } from '../../../config/catalogue/catalogue.ts'
 import { effectOfChange } from '../../../config/catalogue/change-costs.ts'
 import { isTrue } from '../../../config/catalogue/procedures.ts'
 import type { ValueChange } from '../../../config/deployment/fix.ts'
-import { gapsOf } from '../../../config/profile/gaps/plan-gaps.ts'
-import { settingOrigin } from '../../../config/profile/origin.ts'
-import type { RunPlan } from '../../../config/profile/plan.ts'
+import { gapsOf } from '../../../plan/gaps/plan-gaps.ts'
+import { settingOrigin } from '../../../plan/model/origin.ts'
+import type { RunPlan } from '../../../plan/model/plan.ts'
 import { withoutDefaultLines } from '../facts/default-values.ts'
 import { messageSentence, type RecommendFacts } from '../facts/recommend-facts.ts'
 import { retiredLineOf } from '../facts/retired-lines.ts'
@@ -14,7 +14,7 @@ import { changedKeys, ConfigurationSpace } from '../space/configuration-space.ts
 import type { SearchSpace } from '../space/search-space.ts'
 import { candidateOf, NEEDS_APACHE, returnName, type Candidate } from './candidate.ts'
 import { withCostsOfEdits, withHiddenCost, type HiddenCost } from './consent.ts'
-import { settingsOf } from '../../../config/profile/plan-settings.ts'
+import { settingsOf } from '../../../plan/steps/plan-settings.ts'
 
 interface OwnSources {
   readonly plan: RunPlan

@@ -1,7 +1,7 @@
 /** A setting of the user can be the reason for a large volume or heap. Its default is proposed before that hardware. */
 import { listed } from '../../../base/kernel/list-text.ts'
 import { defaultNumber } from '../../../config/catalogue/catalogue.ts'
-import { LOG_VOLUME_KEY, VOLUME_KEY, type SizedKey, type SizedSetting } from '../../../config/sizing/provision.ts'
+import { LOG_VOLUME_KEY, VOLUME_KEY, type SizedKey, type SizedSetting } from '../../../advice/sizing/provision.ts'
 import { sizeName, sizeValue } from '../../sizing/size-text.ts'
 import { sizingOf } from '../../sizing/sizing.ts'
 import type { ProposalParts } from './proposal.ts'

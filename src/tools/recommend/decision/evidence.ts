@@ -1,9 +1,9 @@
 /** The measurements behind a recommendation. */
 import type { Disturbance } from '../../../base/kernel/disturbance.ts'
-import type { RunPlan } from '../../../config/profile/plan.ts'
+import type { RunPlan } from '../../../plan/model/plan.ts'
 import type { Calibration } from '../../../harness/measure/calibration/plateau-search.ts'
-import type { MachineFinding } from '../../../harness/measure/machine-finding.ts'
-import type { TreeSize } from '../../../harness/measure/recovery.ts'
+import type { MachineFinding } from '../../../harness/measure/machine/machine-finding.ts'
+import type { TreeSize } from '../../../harness/measure/run/recovery.ts'
 import type { Metrics } from '../../../harness/trial/trial.ts'
 import type { PricedChoice } from '../candidates/open-choice.ts'
 import type { RecommendingHost } from '../facts/host.ts'

@@ -4,7 +4,7 @@ import type { DeployedServer, Deployment } from '../../../config/deployment/depl
 import type { ValueChange } from '../../../config/deployment/fix.ts'
 import { acceptedChanges, mustBeOffer, type Offer, type Stance } from '../../../config/deployment/offer.ts'
 import { ServerView } from '../../../config/deployment/server-view.ts'
-import { BUYS_TIME, HARD_LIMITS } from '../../../config/sizing/hard-limits.ts'
+import { BUYS_TIME, HARD_LIMITS } from '../../../advice/sizing/hard-limits.ts'
 import type { OfferFacts } from '../../sizing/advice.ts'
 import { viewOf } from '../../sizing/provision-of.ts'
 import { sizeReason } from '../../sizing/size-reason.ts'

@@ -1,15 +1,15 @@
 /** Limits and timeouts that the trials have shown to be too low. `tools/sizing` has those that follow from production. */
 import { defaultNumber } from '../../../config/catalogue/catalogue.ts'
 import type { ValueChange } from '../../../config/deployment/fix.ts'
-import type { RunPlan } from '../../../config/profile/plan.ts'
-import { raisedConnectionLimit } from '../../../config/sizing/connections.ts'
-import { INIT_MARGIN, initLimitMsFor } from '../../../config/sizing/full-sync.ts'
-import type { RecoveryResult } from '../../../harness/measure/recovery.ts'
+import type { RunPlan } from '../../../plan/model/plan.ts'
+import { raisedConnectionLimit } from '../../../advice/sizing/connections.ts'
+import { INIT_MARGIN, initLimitMsFor } from '../../../advice/sizing/full-sync.ts'
+import type { RecoveryResult } from '../../../harness/measure/run/recovery.ts'
 import { viewOf } from '../../sizing/provision-of.ts'
 import type { RecommendFacts } from '../facts/recommend-facts.ts'
 import { treeText } from '../facts/tree-size.ts'
 import type { Proposal, ProposalParts } from './proposal.ts'
-import { settingsOf, type WrittenSettings } from '../../../config/profile/plan-settings.ts'
+import { settingsOf, type WrittenSettings } from '../../../plan/steps/plan-settings.ts'
 
 const TICK_DEFAULT_MS = defaultNumber('tickTime')
 /**

@@ -1,7 +1,7 @@
 /** The position on one proposal. A doubt that later checks raise is a further concern for `consentFor`. */
 import { THRESHOLDS } from '../../../base/stats/thresholds.ts'
 import { sizeText } from '../../../base/text/numbers.ts'
-import { doubtsOf, type CopyCheck } from '../../../config/profile/load/copy-check.ts'
+import { doubtsOf, type CopyCheck } from '../../../plan/workload/load/copy-check.ts'
 import { calculatedGainOf } from '../candidates/candidate.ts'
 import { consentFor } from '../candidates/consent.ts'
 import { isWanted } from '../race/gain-rule.ts'

@@ -2,7 +2,7 @@
 import type { DeployedServer } from '../../../config/deployment/deployment.ts'
 import type { ValueChange } from '../../../config/deployment/fix.ts'
 import type { Offer, Stance } from '../../../config/deployment/offer.ts'
-import type { LintFinding } from '../../../config/lint/lint-rule.ts'
+import type { LintFinding } from '../../../advice/lint/lint-rule.ts'
 import type { Candidate, PlannedRemedy } from '../candidates/candidate.ts'
 import type { Consent } from '../candidates/consent.ts'
 import { proposedFix, type ProposedFix } from '../facts/proposed-fix.ts'

@@ -1,8 +1,8 @@
 /** The loads at which a result is checked, besides the load of the search. */
 import { requestsPerSecond } from '../../../config/production/derived-figures.ts'
-import { atLevel } from '../../../config/profile/full-load.ts'
-import { hasStatedLoad } from '../../../config/profile/plan-traits.ts'
-import type { RunPlan } from '../../../config/profile/plan.ts'
+import { atLevel } from '../../../plan/workload/full-load.ts'
+import { hasStatedLoad } from '../../../plan/model/plan-traits.ts'
+import type { RunPlan } from '../../../plan/model/plan.ts'
 
 /**
  * - `full`: as many requests as the servers take

@@ -1,4 +1,4 @@
-import type { DiskFigures } from '../../../harness/measure/disk-probe.ts'
+import type { DiskFigures } from '../../../harness/measure/machine/disk-probe.ts'
 
 /** The machine of the measurement. */
 export interface RecommendingHost {

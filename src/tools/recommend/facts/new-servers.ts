@@ -1,4 +1,4 @@
-import type { RunPlan } from '../../../config/profile/plan.ts'
+import type { RunPlan } from '../../../plan/model/plan.ts'
 
 /** The part of a plan that decides the files of new servers. */
 export type ServerPlan = Pick<RunPlan, 'voters' | 'observers' | 'settings' | 'clients' | 'splitsLog'>

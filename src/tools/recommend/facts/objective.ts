@@ -1,11 +1,11 @@
 /** The objective of a tuning: `throughput`, `p99 at 5000/s`, `set.p99`, `write.p99 at 2k/s`. */
 import { ZktuneError } from '../../../base/kernel/errors.ts'
 import { parseRate } from '../../../base/kernel/quantity.ts'
-import { isByFlag, originOf } from '../../../config/profile/origin.ts'
-import { isHigherBetter, metricName, metricUnit, parseMetric } from '../../../harness/measure/metric.ts'
-import type { Metric } from '../../../harness/measure/metric.ts'
-import type { Threshold } from '../../../harness/measure/threshold.ts'
-import type { RunPlan, PlannedLoad } from '../../../config/profile/plan.ts'
+import { isByFlag, originOf } from '../../../plan/model/origin.ts'
+import { isHigherBetter, metricName, metricUnit, parseMetric } from '../../../harness/measure/result/metric.ts'
+import type { Metric } from '../../../harness/measure/result/metric.ts'
+import type { Threshold } from '../../../harness/measure/result/threshold.ts'
+import type { RunPlan, PlannedLoad } from '../../../plan/model/plan.ts'
 import type { Metrics } from '../../../harness/trial/trial.ts'
 
 export interface Objective {

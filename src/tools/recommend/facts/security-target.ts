@@ -1,7 +1,7 @@
 /** A security profile as a goal for the user's own servers. */
 import type { ValueChange } from '../../../config/deployment/fix.ts'
-import type { RunPlan } from '../../../config/profile/plan.ts'
-import { type Profile, DEFAULT_PROFILES } from '../../../config/profile/profile.ts'
+import type { RunPlan } from '../../../plan/model/plan.ts'
+import { type Profile, DEFAULT_PROFILES } from '../../../plan/profiles/profile.ts'
 import { shownValue } from '../../../config/zoocfg/secrets.ts'
 import type { ComparedFigure } from '../../compare/compare-result.ts'
 import type { SecurityCosts } from '../../compare/security-costs.ts'

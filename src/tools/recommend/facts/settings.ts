@@ -5,10 +5,10 @@ import type { ValueChange } from '../../../config/deployment/fix.ts'
 import { optionName, type JvmOptions } from '../../../config/deployment/jvm-options.ts'
 import { CORES_KEY } from '../../../config/deployment/limit-edits.ts'
 import { ServerView } from '../../../config/deployment/server-view.ts'
-import { isJvmKey } from '../../../config/profile/jvm-options.ts'
-import type { JvmKey } from '../../../config/profile/planned-jvm.ts'
+import { isJvmKey } from '../../../plan/model/jvm-options.ts'
+import type { JvmKey } from '../../../plan/model/planned-jvm.ts'
 import { releaseIn, type RecommendFacts } from './recommend-facts.ts'
-import { settingsOf, type WrittenSettings } from '../../../config/profile/plan-settings.ts'
+import { settingsOf, type WrittenSettings } from '../../../plan/steps/plan-settings.ts'
 
 /** Values by key. In a trial, an empty text removes a setting. */
 export type SettingValues = Readonly<Record<string, string>>

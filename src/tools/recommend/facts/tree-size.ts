@@ -1,6 +1,6 @@
 /** Size of the tree in production, from `--tree`. It determines the duration of syncs and the heap size. */
-import type { TreeSize } from '../../../harness/measure/recovery.ts'
-import type { Workload } from '../../../config/profile/plan.ts'
+import type { TreeSize } from '../../../harness/measure/run/recovery.ts'
+import type { Workload } from '../../../plan/model/plan.ts'
 
 /** The tree of the trials, used without `--tree`. */
 export function treeOf({ keyCount, shape }: Pick<Workload, 'keyCount' | 'shape'>): TreeSize {

@@ -1,6 +1,6 @@
 /** The first half of the rule: when a gain is confirmed, and when further pairs may confirm it. */
 import { THRESHOLDS } from '../../../base/stats/thresholds.ts'
-import { metricKind } from '../../../harness/measure/metric.ts'
+import { metricKind } from '../../../harness/measure/result/metric.ts'
 import { isForSpeed, type Candidate } from '../candidates/candidate.ts'
 import { gainRange, isSteady } from '../trials/metric-effect.ts'
 import { TAIL, type Figure } from '../trials/tests.ts'

@@ -1,6 +1,6 @@
 /** How much room the recommended configuration has: the load of production beside the measured capacity. */
 
-import type { RunPlan } from '../../../config/profile/plan.ts'
+import type { RunPlan } from '../../../plan/model/plan.ts'
 import { isUsual } from '../../experiment/pair-conditions.ts'
 import { hasLoad, productionRate, recordedRate } from '../facts/checked-load.ts'
 import type { Objective } from '../facts/objective.ts'

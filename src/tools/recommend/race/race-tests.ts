@@ -1,9 +1,9 @@
 /** Turns a test and the candidates of one side into the request for a trial. */
 import { THRESHOLDS } from '../../../base/stats/thresholds.ts'
-import { hasNotifications } from '../../../config/profile/load/workload-detail.ts'
-import type { OperationKind, RunPlan } from '../../../config/profile/plan.ts'
+import { hasNotifications } from '../../../plan/workload/load/workload-detail.ts'
+import type { OperationKind, RunPlan } from '../../../plan/model/plan.ts'
 import type { CostName } from '../../../harness/measure/costs/cost-metrics.ts'
-import { metricName } from '../../../harness/measure/metric.ts'
+import { metricName } from '../../../harness/measure/result/metric.ts'
 import { isForSpeed, settingsOfAll, type Candidate } from '../candidates/candidate.ts'
 import { recordedRate } from '../facts/checked-load.ts'
 import type { Objective } from '../facts/objective.ts'

@@ -1,7 +1,7 @@
 /** The figures and the costs of a row in words. */
 import { listed } from '../../../base/kernel/list-text.ts'
 import { changeRange, changeText, isTooWide, rateText } from '../../../base/text/numbers.ts'
-import { metricWords } from '../../../harness/measure/metric.ts'
+import { metricWords } from '../../../harness/measure/result/metric.ts'
 import { staleAnswersText } from '../../experiment/stale-text.ts'
 import { CAPACITY } from '../trials/latency-metrics.ts'
 import { isSteady } from '../trials/metric-effect.ts'

@@ -1,6 +1,6 @@
 /** The prices of the open choices: one comparison for the ensembles of equal size and engine, and one for another size, which needs shares of CPU. */
 import { THRESHOLDS } from '../../../base/stats/thresholds.ts'
-import type { PlannedLoad, RunPlan } from '../../../config/profile/plan.ts'
+import type { PlannedLoad, RunPlan } from '../../../plan/model/plan.ts'
 import type { CompareResult } from '../../compare/compare-result.ts'
 import { comparedMetric } from '../../compare/compared-metric.ts'
 import type { OpenChoice, PlannedChoice, PricedChoice } from '../candidates/open-choice.ts'

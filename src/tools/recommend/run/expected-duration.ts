@@ -1,6 +1,6 @@
 /** How long the parts of a recommendation usually take. */
-import type { RunPlan } from '../../../config/profile/plan.ts'
-import { stateStartMs } from '../../../config/profile/state-time.ts'
+import type { RunPlan } from '../../../plan/model/plan.ts'
+import { stateStartMs } from '../../../plan/model/state-time.ts'
 import type { CostName } from '../../../harness/measure/costs/cost-metrics.ts'
 import { costsMs, possibleCosts, usualCycleCosts } from '../../../harness/measure/costs/planned-costs.ts'
 import { isForSpeed, needsPairs, type Candidate } from '../candidates/candidate.ts'

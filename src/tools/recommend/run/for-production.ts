@@ -1,7 +1,7 @@
 /** The steps of a race for the load of production: today's figures before it, and the remedies at its start. */
 import { THRESHOLDS } from '../../../base/stats/thresholds.ts'
 import { percent } from '../../../base/text/numbers.ts'
-import type { RunPlan } from '../../../config/profile/plan.ts'
+import type { RunPlan } from '../../../plan/model/plan.ts'
 import type { Metrics } from '../../../harness/trial/trial.ts'
 import { isForSpeed, needsPairs, settingsOfAll, type Candidate } from '../candidates/candidate.ts'
 import { recalculated } from '../candidates/fitting-changes.ts'

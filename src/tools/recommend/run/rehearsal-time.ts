@@ -1,6 +1,6 @@
 /** Whether a recommendation is rehearsed, and the time that it keeps for that. */
-import type { RunPlan } from '../../../config/profile/plan.ts'
-import { stateStartMs } from '../../../config/profile/state-time.ts'
+import type { RunPlan } from '../../../plan/model/plan.ts'
+import { stateStartMs } from '../../../plan/model/state-time.ts'
 import type { RecommendFacts } from '../facts/recommend-facts.ts'
 import type { RecommendTask } from './recommend-task.ts'
 

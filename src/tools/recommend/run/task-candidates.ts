@@ -1,5 +1,5 @@
 /** Collects the candidates of all sources. */
-import { metricName } from '../../../harness/measure/metric.ts'
+import { metricName } from '../../../harness/measure/result/metric.ts'
 import { candidateOf, type Candidate } from '../candidates/candidate.ts'
 import { fittingChanges, type FittingOptions } from '../candidates/fitting-changes.ts'
 import { testedRemedies } from '../candidates/fitting-remedies.ts'

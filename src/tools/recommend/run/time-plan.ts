@@ -1,7 +1,7 @@
 /** Decides before the first server starts how much of a recommendation fits into its time budget. */
 import { THRESHOLDS } from '../../../base/stats/thresholds.ts'
-import { needsCalibration } from '../../../config/profile/full-load.ts'
-import type { RunPlan } from '../../../config/profile/plan.ts'
+import { needsCalibration } from '../../../plan/workload/full-load.ts'
+import type { RunPlan } from '../../../plan/model/plan.ts'
 import { isTooShort, wholeMs } from '../facts/budget.ts'
 import { expectedTrialMs, newServersTrialMs, pairedTrialMs, TRIAL_TIMES } from './expected-duration.ts'
 import type { RecommendTask } from './recommend-task.ts'

@@ -1,8 +1,8 @@
 /** The trials of a recommendation: today's figures, and then the race. */
 import { findKnob } from '../../../config/catalogue/catalogue.ts'
-import { needsCalibration } from '../../../config/profile/full-load.ts'
-import type { RunPlan } from '../../../config/profile/plan.ts'
-import { metricName } from '../../../harness/measure/metric.ts'
+import { needsCalibration } from '../../../plan/workload/full-load.ts'
+import type { RunPlan } from '../../../plan/model/plan.ts'
+import { metricName } from '../../../harness/measure/result/metric.ts'
 import type { KeptEnsembles } from '../../../harness/trial/kept-ensembles.ts'
 import type { WarmJvms } from '../../../harness/trial/warm-jvms.ts'
 import { settingsOfAll, type Candidate } from '../candidates/candidate.ts'

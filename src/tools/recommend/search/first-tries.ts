@@ -1,7 +1,7 @@
 /** The changes that a search tries first. Each still needs a confirmed gain. */
 import type { Limit } from '../../../config/catalogue/search-knob.ts'
-import type { RunPlan } from '../../../config/profile/plan.ts'
-import type { BottleneckCause } from '../../../harness/measure/bench-result.ts'
+import type { RunPlan } from '../../../plan/model/plan.ts'
+import type { BottleneckCause } from '../../../harness/measure/result/bench-result.ts'
 import { SHORT_FLUSH_DELAY } from '../candidates/known-changes.ts'
 import type { SettingValues } from '../facts/settings.ts'
 import type { ConfigurationSpace } from '../space/configuration-space.ts'

@@ -1,5 +1,5 @@
 /** Limits for knobs and a starting point, derived from disk measurements. */
-import type { DiskFigures } from '../../../harness/measure/disk-probe.ts'
+import type { DiskFigures } from '../../../harness/measure/machine/disk-probe.ts'
 import type { Configuration } from './configuration-space.ts'
 import type { KnobRange } from './knob-range.ts'
 import type { SearchDimension, SearchSpace } from './search-space.ts'

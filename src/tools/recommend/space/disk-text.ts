@@ -1,4 +1,4 @@
-import type { DiskFigures } from '../../../harness/measure/disk-probe.ts'
+import type { DiskFigures } from '../../../harness/measure/machine/disk-probe.ts'
 import { syncMsOf } from './disk-bounds.ts'
 import { counted, rounded, significant } from '../../../base/text/numbers.ts'
 

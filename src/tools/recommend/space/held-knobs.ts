@@ -2,8 +2,8 @@
  * Knobs that a search leaves as they are, unless `--knobs` names them. Cores cannot be emulated, so the best number of threads on shared
  * cores says little about the user's servers. If such a knob varied, all other gains would also be measured on top of it.
  */
-import { dependsOnCores, sharesCores, hasServerCores } from '../../../config/profile/gaps/shared-cores.ts'
-import type { RunPlan } from '../../../config/profile/plan.ts'
+import { dependsOnCores, sharesCores, hasServerCores } from '../../../plan/gaps/shared-cores.ts'
+import type { RunPlan } from '../../../plan/model/plan.ts'
 import type { SettingValues } from '../facts/settings.ts'
 import type { PlanChoice } from './plan-choice.ts'
 import type { SearchSpace } from './search-space.ts'

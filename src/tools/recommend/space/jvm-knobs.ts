@@ -1,14 +1,14 @@
 /** The options of the JVM as knobs of a search: garbage collector, heap and threads of the collector. Only for Apache ZooKeeper. */
-import { collectorOn } from '../../../config/profile/collector.ts'
-import { COLLECTORS, HEAP_DEFAULT_MIB, largestHeapMiB } from '../../../config/profile/jvm-options.ts'
-import type { RunPlan } from '../../../config/profile/plan.ts'
-import { JVM_KEYS } from '../../../config/profile/planned-jvm.ts'
-import type { JvmKey } from '../../../config/profile/planned-jvm.ts'
+import { collectorOn } from '../../../plan/model/collector.ts'
+import { COLLECTORS, HEAP_DEFAULT_MIB, largestHeapMiB } from '../../../plan/model/jvm-options.ts'
+import type { RunPlan } from '../../../plan/model/plan.ts'
+import { JVM_KEYS } from '../../../plan/model/planned-jvm.ts'
+import type { JvmKey } from '../../../plan/model/planned-jvm.ts'
 import type { JvmOptions } from '../../../config/deployment/jvm-options.ts'
 import { CHOICE_TRADES } from './plan-choice.ts'
 import type { PlanChoice } from './plan-choice.ts'
 import type { SearchKnob } from '../../../config/catalogue/search-knob.ts'
-import { editedPlan } from '../../../config/profile/plan-overlay.ts'
+import { editedPlan } from '../../../plan/steps/plan-overlay.ts'
 
 /** The pauses of other collectors than G1 grow with the heap: above this size they approach the time limits of an ensemble. */
 const LONG_PAUSES_MIB = 4_096

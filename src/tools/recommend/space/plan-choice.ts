@@ -2,18 +2,18 @@
  * Choices that a search can vary besides settings: number of servers, security of client connections, folder of the log, options of the
  * JVM. They change how the ensemble is started; only dataLogDir is a line in zoo.cfg.
  */
-import { withOrigins } from '../../../config/profile/origin.ts'
-import { hasHardwareLinks, withHardwareLinks } from '../../../config/profile/plan-hardware.ts'
+import { withOrigins } from '../../../plan/model/origin.ts'
+import { hasHardwareLinks, withHardwareLinks } from '../../../plan/steps/plan-hardware.ts'
 import { ZktuneError } from '../../../base/kernel/errors.ts'
 import { gather, throwProblems } from '../../../base/kernel/problems.ts'
 import type { Problem } from '../../../base/kernel/problems.ts'
 import { parseCount } from '../../../base/kernel/quantity.ts'
-import type { JvmKey } from '../../../config/profile/planned-jvm.ts'
-import { overlaidPlan } from '../../../config/profile/plan-overlay.ts'
-import { missingHosts } from '../../../config/profile/planned-hosts.ts'
-import type { RunPlan } from '../../../config/profile/plan.ts'
-import { loneVoterProblems } from '../../../config/profile/local-members.ts'
-import { settingsOf } from '../../../config/profile/plan-settings.ts'
+import type { JvmKey } from '../../../plan/model/planned-jvm.ts'
+import { overlaidPlan } from '../../../plan/steps/plan-overlay.ts'
+import { missingHosts } from '../../../plan/model/planned-hosts.ts'
+import type { RunPlan } from '../../../plan/model/plan.ts'
+import { loneVoterProblems } from '../../../plan/steps/local-members.ts'
+import { settingsOf } from '../../../plan/steps/plan-settings.ts'
 
 /** Valid names for `--search`. */
 export const SEARCHED_CHOICES = ['size', 'observers', 'security'] as const

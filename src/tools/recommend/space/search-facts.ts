@@ -1,7 +1,7 @@
 import { findKnob } from '../../../config/catalogue/catalogue.ts'
 import type { SearchFacts } from '../../../config/catalogue/search-knob.ts'
-import { isJvmKey } from '../../../config/profile/jvm-options.ts'
-import type { JvmKey } from '../../../config/profile/planned-jvm.ts'
+import { isJvmKey } from '../../../plan/model/jvm-options.ts'
+import type { JvmKey } from '../../../plan/model/planned-jvm.ts'
 
 type Effects = Pick<SearchFacts, 'relieves' | 'unlimited'>
 

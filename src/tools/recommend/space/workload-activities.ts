@@ -1,6 +1,6 @@
-import { OPERATIONS } from '../../../config/profile/operations.ts'
-import type { OperationKind, Workload } from '../../../config/profile/plan.ts'
-import { hasNotifications } from '../../../config/profile/load/workload-detail.ts'
+import { OPERATIONS } from '../../../plan/model/operations.ts'
+import type { OperationKind, Workload } from '../../../plan/model/plan.ts'
+import { hasNotifications } from '../../../plan/workload/load/workload-detail.ts'
 import type { WorkloadActivity } from '../../../config/catalogue/search-knob.ts'
 
 const EVERYTHING: readonly WorkloadActivity[] = ['writes', 'reads', 'connections', 'watches']

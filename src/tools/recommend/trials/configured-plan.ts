@@ -1,9 +1,9 @@
-import { overlaidPlan } from '../../../config/profile/plan-overlay.ts'
-import type { RunPlan } from '../../../config/profile/plan.ts'
+import { overlaidPlan } from '../../../plan/steps/plan-overlay.ts'
+import type { RunPlan } from '../../../plan/model/plan.ts'
 import type { SettingValues } from '../facts/settings.ts'
 import { changedKeys, type Configuration } from '../space/configuration-space.ts'
 import { chosenPlan, type PlanChoice } from '../space/plan-choice.ts'
-import { dependsOnCores } from '../../../config/profile/gaps/shared-cores.ts'
+import { dependsOnCores } from '../../../plan/gaps/shared-cores.ts'
 import { defaultText } from '../../../config/catalogue/catalogue.ts'
 
 /** The starting plan of a tuning, and the choices besides settings that a configuration may change. */

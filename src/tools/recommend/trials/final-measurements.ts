@@ -4,23 +4,23 @@
  */
 import { ZktuneError } from '../../../base/kernel/errors.ts'
 import { counted } from '../../../base/text/numbers.ts'
-import type { RunPlan } from '../../../config/profile/plan.ts'
-import { serversPerMachine } from '../../../config/profile/planned-hosts.ts'
-import type { BenchProgress } from '../../../harness/measure/bench-progress.ts'
-import { isLatency } from '../../../harness/measure/metric.ts'
+import type { RunPlan } from '../../../plan/model/plan.ts'
+import { serversPerMachine } from '../../../plan/model/planned-hosts.ts'
+import type { BenchProgress } from '../../../harness/measure/result/bench-progress.ts'
+import { isLatency } from '../../../harness/measure/result/metric.ts'
 import {
   measureRecovery,
   RECOVERY_VOTERS_MIN,
   type RecoveryResult,
   type TreeSize,
-} from '../../../harness/measure/recovery.ts'
-import type { RunBenchOptions } from '../../../harness/measure/run-bench.ts'
-import type { RunHosts } from '../../../harness/measure/run-hosts.ts'
-import type { Threshold } from '../../../harness/measure/threshold.ts'
+} from '../../../harness/measure/run/recovery.ts'
+import type { RunBenchOptions } from '../../../harness/measure/run/run-bench.ts'
+import type { RunHosts } from '../../../harness/measure/run/run-hosts.ts'
+import type { Threshold } from '../../../harness/measure/result/threshold.ts'
 import { TIME_OVER } from '../facts/budget.ts'
 import { type CarriedLoad, measureLosses, measureSaturation, type SaturationSweep } from './capacity.ts'
 import type { Journal } from './journal.ts'
-import type { DisturbanceLog } from '../../../harness/measure/disturbance-log.ts'
+import type { DisturbanceLog } from '../../../harness/measure/machine/disturbance-log.ts'
 import { Disturbed } from '../../../base/kernel/disturbance.ts'
 
 /** The load generator counts as one process. With fewer cores, a stopped server gives its CPU time to the others. */

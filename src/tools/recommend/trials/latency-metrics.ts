@@ -10,7 +10,7 @@ import {
   type StageTimes,
 } from '../../../config/production/latency/breakdown.ts'
 import type { LatencyCause } from '../../../config/production/latency/cause.ts'
-import { IN_SERVER } from '../../../harness/measure/metric.ts'
+import { IN_SERVER } from '../../../harness/measure/result/metric.ts'
 import type { Metrics } from '../../../harness/trial/trial.ts'
 
 /** The mean times within the servers, in milliseconds. A kind of request without a figure has 0. */

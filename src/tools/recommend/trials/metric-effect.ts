@@ -9,7 +9,7 @@ import {
   metricUnit,
   parseMetric,
   USED_CAPACITY,
-} from '../../../harness/measure/metric.ts'
+} from '../../../harness/measure/result/metric.ts'
 import type { Metrics } from '../../../harness/trial/trial.ts'
 import { PLAIN_CONDITIONS, underConditions, type PairConditions } from '../../experiment/pair-conditions.ts'
 

@@ -1,6 +1,6 @@
 /** The effect of shorter lists of children, which only the application can make. */
-import type { CopyCheck } from '../../../config/profile/load/copy-check.ts'
-import type { RunPlan, Workload } from '../../../config/profile/plan.ts'
+import type { CopyCheck } from '../../../plan/workload/load/copy-check.ts'
+import type { RunPlan, Workload } from '../../../plan/model/plan.ts'
 import type { CostTest } from './tests.ts'
 import type { LoggedTrial } from './trial-log.ts'
 

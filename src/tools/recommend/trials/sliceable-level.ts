@@ -1,7 +1,7 @@
 /** Keeps the queues of a recommendation short enough for slices, without which noise hides even a large gain. */
-import type { LoadLevel, RunPlan } from '../../../config/profile/plan.ts'
+import type { LoadLevel, RunPlan } from '../../../plan/model/plan.ts'
 import type { Calibration } from '../../../harness/measure/calibration/plateau-search.ts'
-import type { Machine } from '../../../harness/measure/machine-check.ts'
+import type { Machine } from '../../../harness/measure/machine/machine-check.ts'
 import { sliceMsFor } from '../../../harness/trial/slice-fit.ts'
 
 type FoundLevel = Required<LoadLevel> & Pick<Calibration, 'end'>

@@ -1,6 +1,6 @@
 /** Single trials of today's servers under the load of production. They give facts, and judge no change. */
-import { leadingCopy, type CopyCheck } from '../../../config/profile/load/copy-check.ts'
-import type { RunPlan } from '../../../config/profile/plan.ts'
+import { leadingCopy, type CopyCheck } from '../../../plan/workload/load/copy-check.ts'
+import type { RunPlan } from '../../../plan/model/plan.ts'
 import type { CostResult } from '../../../harness/measure/costs/cost-metrics.ts'
 import type { Metrics } from '../../../harness/trial/trial.ts'
 import { productionRate } from '../facts/checked-load.ts'

@@ -1,6 +1,6 @@
 /** The conditions under which a trial runs, and the figures that it gives. */
 import { CYCLE_TAIL, faultCostsOf } from '../../../harness/measure/costs/cost-metrics.ts'
-import { IN_SERVER } from '../../../harness/measure/metric.ts'
+import { IN_SERVER } from '../../../harness/measure/result/metric.ts'
 import { CAPACITY } from './latency-metrics.ts'
 
 /**

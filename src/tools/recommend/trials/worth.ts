@@ -1,7 +1,7 @@
 /** Whether a gain matters for an ensemble. A percentage alone does not tell that. */
 import { THRESHOLDS, type Limit } from '../../../base/stats/thresholds.ts'
 import { insteadOf } from '../../../base/text/numbers.ts'
-import { metricWords } from '../../../harness/measure/metric.ts'
+import { metricWords } from '../../../harness/measure/result/metric.ts'
 import { valueText } from './metric-effect.ts'
 
 export interface BeforeAndAfter {

@@ -4,7 +4,7 @@ import { checkLedger } from './ledger.ts'
 import { searchOrder, type SpareWork } from './linearizability.ts'
 import { byPath, isAcknowledgedWrite, type RecordedOperation } from './recorded-operation.ts'
 import { checkSessionOrder } from './session-order.ts'
-import type { AnswerCheck } from '../../../config/profile/load/answer-counts.ts'
+import type { AnswerCheck } from '../../../plan/workload/load/answer-counts.ts'
 
 /**
  * A ZooKeeper ensemble promises its clients:

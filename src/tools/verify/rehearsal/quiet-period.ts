@@ -1,11 +1,11 @@
 /** Under load, every write tells a follower that its leader is alive. Only a quiet ensemble depends on heartbeats. */
 import { ZktuneError } from '../../../base/kernel/errors.ts'
 import { defaultNumber } from '../../../config/catalogue/catalogue.ts'
-import type { RunPlan } from '../../../config/profile/plan.ts'
+import type { RunPlan } from '../../../plan/model/plan.ts'
 import { ZooKeeperError } from '../../../protocol/client/zookeeper-error.ts'
 import { pause } from '../recording.ts'
 import { openClient, PATIENT_TIMEOUT_MS, type ClientAccess } from '../session-client.ts'
-import { settingsOf } from '../../../config/profile/plan-settings.ts'
+import { settingsOf } from '../../../plan/steps/plan-settings.ts'
 
 /** For the last writes before the period. */
 const MARGIN_MS = 500

@@ -1,7 +1,7 @@
 /** The known bugs that can break a promise in a rolling restart, whatever it changes. */
 import { exactRelease } from '../../../config/catalogue/release.ts'
-import { affects } from '../../../config/releases/known-bug.ts'
-import { KNOWN_BUGS } from '../../../config/releases/known-bugs.ts'
+import { affects } from '../../../advice/releases/known-bug.ts'
+import { KNOWN_BUGS } from '../../../advice/releases/known-bugs.ts'
 
 export interface ReleaseBugs {
   readonly version: string

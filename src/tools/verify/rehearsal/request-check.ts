@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto'
 import { untilAborted } from '../../../base/io/until-aborted.ts'
 import { ZktuneError } from '../../../base/kernel/errors.ts'
 import { defaultNumber } from '../../../config/catalogue/catalogue.ts'
-import type { RunPlan } from '../../../config/profile/plan.ts'
+import type { RunPlan } from '../../../plan/model/plan.ts'
 import { askServer } from '../../../harness/ensemble/four-letter-word.ts'
 import type { ZooKeeperClient } from '../../../protocol/client/zookeeper-client.ts'
 import { ZooKeeperError } from '../../../protocol/client/zookeeper-error.ts'
@@ -12,7 +12,7 @@ import { EXAMPLES, REQUESTS_ROOT, WrongAnswer } from './client-requests.ts'
 import { CLIENT_REQUESTS, REQUEST_NAMES, type ClientRequestName, type RequestName } from './request-names.ts'
 import type { TestClients } from './test-clients.ts'
 import type { TestEnsemble } from './test-servers.ts'
-import { settingsOf } from '../../../config/profile/plan-settings.ts'
+import { settingsOf } from '../../../plan/steps/plan-settings.ts'
 
 /** A busy machine can cost a connection, so a request counts as lost only if it also fails on its own, this often. */
 const RETRIES = 2

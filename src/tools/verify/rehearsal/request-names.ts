@@ -1,6 +1,6 @@
 /** The names of the things that clients try in a rehearsal. `--ignore` and offers accept a loss by these names. */
 
-import type { RunPlan } from '../../../config/profile/plan.ts'
+import type { RunPlan } from '../../../plan/model/plan.ts'
 
 export const FOUR_LETTER_WORDS = [
   'conf',

@@ -1,6 +1,6 @@
 import { durationText } from '../../../base/kernel/duration-text.ts'
 import { sizeText } from '../../../base/text/numbers.ts'
-import type { Stage } from '../../../config/rollout/change-plan.ts'
+import type { Stage } from '../../../advice/rollout/change-plan.ts'
 import { caughtUpMs, progressOf } from '../../../harness/fault/server-progress.ts'
 import { isAcknowledgedWrite } from '../audit/recorded-operation.ts'
 import { memoryLimitBytes } from './deployment-facts.ts'

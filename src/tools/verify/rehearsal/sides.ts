@@ -2,8 +2,8 @@ import { ZktuneError } from '../../../base/kernel/errors.ts'
 import { releaseOfVersion, versionText } from '../../../config/catalogue/release.ts'
 import type { DeployedServer, Deployment } from '../../../config/deployment/deployment.ts'
 import { ServerView } from '../../../config/deployment/server-view.ts'
-import { RELEASE_DEFAULT } from '../../../config/lint/lint.ts'
-import type { RunPlan } from '../../../config/profile/plan.ts'
+import { RELEASE_DEFAULT } from '../../../advice/lint/lint.ts'
+import type { RunPlan } from '../../../plan/model/plan.ts'
 
 /** The servers before or after a change. */
 export interface ChangeSide {

@@ -1,4 +1,4 @@
-import type { Clients } from '../../../config/rollout/change-plan.ts'
+import type { Clients } from '../../../advice/rollout/change-plan.ts'
 import type { Generation } from '../../../harness/ensemble/changing/server-setup.ts'
 import { LOOPBACK } from '../../../harness/ensemble/server-config.ts'
 import type { ServerAddress } from '../read-trees.ts'
@@ -7,7 +7,7 @@ import type { PlannedChange } from './planned-change.ts'
 import { actionsOf } from './script.ts'
 import { profileClients } from './test-security.ts'
 import type { TestEnsemble, TestServer } from './test-servers.ts'
-import { settingsOf } from '../../../config/profile/plan-settings.ts'
+import { settingsOf } from '../../../plan/steps/plan-settings.ts'
 
 /** The configuration of the clients. It changes only where the plan says so. */
 export interface ClientSetup extends Clients {

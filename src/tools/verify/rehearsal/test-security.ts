@@ -1,7 +1,7 @@
 /** Test keys and logins in place of the user's. Their files are not read, so only their paths say what changes. */
 import type { ServerView } from '../../../config/deployment/server-view.ts'
-import { originOf } from '../../../config/profile/origin.ts'
-import type { RunPlan } from '../../../config/profile/plan.ts'
+import { originOf } from '../../../plan/model/origin.ts'
+import type { RunPlan } from '../../../plan/model/plan.ts'
 import type { ServerSetup, StorePrefix, Stores } from '../../../harness/ensemble/changing/server-setup.ts'
 import { hasQuorumSasl } from '../../../harness/ensemble/run-users.ts'
 

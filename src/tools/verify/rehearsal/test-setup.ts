@@ -3,11 +3,11 @@ import { usableMemoryBytes } from '../../../base/io/machine-room.ts'
 import { MIB } from '../../../base/kernel/units.ts'
 import { COLLECTOR, optionName } from '../../../config/deployment/jvm-options.ts'
 import type { ServerView } from '../../../config/deployment/server-view.ts'
-import { isHarmlessOption } from '../../../config/profile/harmless-options.ts'
-import { HEAP_DEFAULT_MIB } from '../../../config/profile/jvm-options.ts'
-import type { RunPlan, PlannedSetting } from '../../../config/profile/plan.ts'
+import { isHarmlessOption } from '../../../plan/steps/harmless-options.ts'
+import { HEAP_DEFAULT_MIB } from '../../../plan/model/jvm-options.ts'
+import type { RunPlan, PlannedSetting } from '../../../plan/model/plan.ts'
 import { effectiveOptions, memoryLimitBytes } from './deployment-facts.ts'
-import { editedPlan } from '../../../config/profile/plan-overlay.ts'
+import { editedPlan } from '../../../plan/steps/plan-overlay.ts'
 
 const CLASS_KEYS =
   /^(authProvider\..*|serverCnxnFactory|watchManagerName|metricsProvider\.className|audit\.impl\.class|.*\.supplier\.class)$/

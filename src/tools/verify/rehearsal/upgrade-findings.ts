@@ -1,6 +1,6 @@
 /** The effects of another release that no step shows. */
 import { exactRelease } from '../../../config/catalogue/release.ts'
-import { releaseDifferences } from '../../../config/releases/release-diff.ts'
+import { releaseDifferences } from '../../../advice/releases/release-diff.ts'
 import { hasQuorumSasl } from '../../../harness/ensemble/run-users.ts'
 import type { FileFindings } from './new-findings.ts'
 import { isUpgrade, type PlannedChange } from './planned-change.ts'

@@ -3,7 +3,7 @@ import { dirname } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { expect, test } from 'vitest'
 import { purgeApacheFiles } from '../../../../src/harness/ensemble/apache/apache-purge.ts'
-import { written } from '../../../config/files/folder.ts'
+import { written } from '../../../files/folder.ts'
 
 /** @returns the files that stay */
 async function purged(names: readonly string[], unfinished: readonly string[] = []): Promise<readonly string[]> {

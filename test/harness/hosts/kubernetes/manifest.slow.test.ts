@@ -8,7 +8,7 @@ import { podManifest } from '../../../../src/harness/hosts/kubernetes/manifest.t
 import type { PackageSource } from '../../../../src/harness/hosts/kubernetes/package-source.ts'
 import type { PodFlags } from '../../../../src/harness/hosts/kubernetes/pod-flags.ts'
 import { planPods } from '../../../../src/harness/hosts/kubernetes/pod-plan.ts'
-import { readHostsFile } from '../../../../src/config/profile/hosts-file.ts'
+import { readHostsFile } from '../../../../src/plan/profiles/hosts-file.ts'
 
 const TARBALL: PackageSource = { kind: 'url', url: 'https://files.example/zktune-0.1.0.tgz', needsGit: false }
 const IN_IMAGE: PackageSource = { kind: 'image' }

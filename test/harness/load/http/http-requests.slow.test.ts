@@ -7,8 +7,8 @@ import { httpErrorName } from '../../../../src/harness/load/http/http-error.ts'
 import { httpRequests } from '../../../../src/harness/load/http/http-requests.ts'
 import { KeySet } from '../../../../src/harness/load/key-set.ts'
 import { errorName } from '../../../../src/harness/load/recipes/recipe-error.ts'
-import type { OperationKind, Workload } from '../../../../src/config/profile/plan.ts'
-import { plainShape } from '../../../../src/config/profile/workload-shape.ts'
+import type { OperationKind, Workload } from '../../../../src/plan/model/plan.ts'
+import { plainShape } from '../../../../src/plan/workload/workload-shape.ts'
 import { workloadOf } from '../fake-load.ts'
 
 const keys = new KeySet('/run', workloadOf(), new Prng(1))

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { Prng } from '../../../../src/base/kernel/prng.ts'
 import { stated, UNKNOWN_PRODUCTION } from '../../../../src/config/production/production.ts'
-import type { RunPlan } from '../../../../src/config/profile/plan.ts'
+import type { RunPlan } from '../../../../src/plan/model/plan.ts'
 import { clientCosts } from '../../../../src/harness/measure/costs/client-costs.ts'
 import { clientMix } from '../../../../src/harness/measure/costs/client-mix.ts'
 import { ProductionLog } from '../../../../src/harness/measure/costs/production-log.ts'

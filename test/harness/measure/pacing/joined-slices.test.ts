@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import type { RecordedPhase } from '../../../../src/harness/load/generator-message.ts'
 import { PhaseRecorder } from '../../../../src/harness/load/phase-recorder.ts'
 import { backlogShare, joinedSlices } from '../../../../src/harness/measure/pacing/joined-slices.ts'
-import { PhaseFigures } from '../../../../src/harness/measure/phase-figures.ts'
+import { PhaseFigures } from '../../../../src/harness/measure/result/phase-figures.ts'
 import { WireError } from '../../../../src/protocol/wire/wire-error.ts'
 
 /** 300 ms: an error and a slow reply at its start, a reply each 10 ms after 50 ms, and one after its end. */

@@ -6,7 +6,7 @@ import tls from 'node:tls'
 import { afterEach, expect, test } from 'vitest'
 import { LinkRelays } from '../../../../src/harness/ensemble/link-relay.ts'
 import { makeRunCertificates, type PeerStores } from '../../../../src/harness/ensemble/run-certificates.ts'
-import type { PlannedLink } from '../../../../src/config/profile/plan.ts'
+import type { PlannedLink } from '../../../../src/plan/model/plan.ts'
 
 const closing: (() => void)[] = []
 

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import type { BenchResult } from '../../../../src/harness/measure/bench-result.ts'
+import type { BenchResult } from '../../../../src/harness/measure/result/bench-result.ts'
 import { leftIn, processesIn, Run } from '../../command-line.ts'
 
 const LOAD = ['--rate', '200', '--duration', '3s', '--warmup', '0', '--no-results']

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { withCalibration } from '../../../../src/config/profile/full-load.ts'
+import { withCalibration } from '../../../../src/plan/workload/full-load.ts'
 import { withGatedLoad } from '../../../../src/harness/measure/calibration/gated-load.ts'
-import { runBench } from '../../../../src/harness/measure/run-bench.ts'
-import { parseThreshold } from '../../../../src/harness/measure/threshold.ts'
+import { runBench } from '../../../../src/harness/measure/run/run-bench.ts'
+import { parseThreshold } from '../../../../src/harness/measure/result/threshold.ts'
 import { readPlan } from '../../../../src/library/plan/planner.ts'
 
 test('a slow disk gets more open requests, and a threshold keeps the rate of the workload', async () => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { CoreUse, findLightRate } from '../../../../src/harness/measure/core-search.ts'
+import { CoreUse, findLightRate } from '../../../../src/harness/measure/machine/core-search.ts'
 
 /** Seven JVMs need about two cores for 1,000 single requests a second. */
 const busyOn = (cores: number) => (rate: number) => Promise.resolve(Math.min(1, rate / 500 / cores))

@@ -2,9 +2,9 @@ import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { expect, onTestFinished, test } from 'vitest'
-import type { MachinePauses } from '../../../../src/harness/measure/pause-meter.ts'
+import type { MachinePauses } from '../../../../src/harness/measure/machine/pause-meter.ts'
 
-const METER = new URL('../../../../src/harness/measure/pause-meter.ts', import.meta.url).href
+const METER = new URL('../../../../src/harness/measure/machine/pause-meter.ts', import.meta.url).href
 /** The first measurement waits for the start of the thread. */
 const SCRIPT = `
 const meter = new (await import('${METER}')).PauseMeter()

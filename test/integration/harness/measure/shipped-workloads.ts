@@ -1,9 +1,9 @@
-import { ProfileLibrary } from '../../../../src/config/profile/library.ts'
-import type { PlanFlags } from '../../../../src/config/profile/run-flags.ts'
-import { planOf } from '../../../../src/config/profile/plan-of.ts'
-import type { OperationKind, RunPlan, Workload } from '../../../../src/config/profile/plan.ts'
-import type { PlannedState } from '../../../../src/config/profile/server-state.ts'
-import { shippedProfiles } from '../../../config/profile/shipped-profiles.ts'
+import { ProfileLibrary } from '../../../../src/plan/profiles/library.ts'
+import type { PlanFlags } from '../../../../src/plan/profiles/run-flags.ts'
+import { planOf } from '../../../../src/plan/steps/plan-of.ts'
+import type { OperationKind, RunPlan, Workload } from '../../../../src/plan/model/plan.ts'
+import type { PlannedState } from '../../../../src/plan/model/server-state.ts'
+import { shippedProfiles } from '../../../plan/shipped-profiles.ts'
 
 const library = new ProfileLibrary(shippedProfiles())
 

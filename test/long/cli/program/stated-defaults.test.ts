@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import type { Command } from 'commander'
 import { afterAll, describe, expect, test } from 'vitest'
 
-import { readAccessFlags } from '../../../../src/config/profile/remote-flags.ts'
+import { readAccessFlags } from '../../../../src/plan/profiles/remote-flags.ts'
 import { TraceWriter } from '../../../../src/harness/load/trace/trace-writer.ts'
 import { planComparison } from '../../../../src/library/compare/compare-request.ts'
 import { metricsPortOf } from '../../../../src/library/plan/production-source.ts'

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import type { LocalEnsemble } from '../../../../src/harness/ensemble/local-ensemble.ts'
 import { startEnsemble } from '../../../../src/harness/ensemble/start-ensemble.ts'
-import type { BenchResult } from '../../../../src/harness/measure/bench-result.ts'
+import type { BenchResult } from '../../../../src/harness/measure/result/bench-result.ts'
 import { Run } from '../../../integration/command-line.ts'
 
 const MODULE = 'org.apache.zookeeper.server.auth.DigestLoginModule required'

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import type { BenchResult } from '../../../../src/harness/measure/bench-result.ts'
+import type { BenchResult } from '../../../../src/harness/measure/result/bench-result.ts'
 import { has } from '../../../support/machine.ts'
 import { benchOnHosts, expectNothingLeft, SHORT } from '../../../integration/harness/hosts/bench-on-hosts.ts'
 import { TestNetwork } from '../../../integration/harness/hosts/test-network.ts'

@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import type { BenchResult } from '../../../../src/harness/measure/bench-result.ts'
+import type { BenchResult } from '../../../../src/harness/measure/result/bench-result.ts'
 import { COSTS } from '../../../../src/harness/measure/costs/cost-metrics.ts'
 import { benchOnHosts, expectNothingLeft } from '../../../integration/harness/hosts/bench-on-hosts.ts'
 import { TestNetwork } from '../../../integration/harness/hosts/test-network.ts'

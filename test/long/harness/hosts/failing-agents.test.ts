@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
-import type { BenchResult } from '../../../../src/harness/measure/bench-result.ts'
+import type { BenchResult } from '../../../../src/harness/measure/result/bench-result.ts'
 import { Run } from '../../../integration/command-line.ts'
 import { benchOnHosts, expectNothingLeft, OUTPUT, SHORT } from '../../../integration/harness/hosts/bench-on-hosts.ts'
 import { TestNetwork } from '../../../integration/harness/hosts/test-network.ts'

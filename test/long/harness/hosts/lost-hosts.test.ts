@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import type { BenchResult } from '../../../../src/harness/measure/bench-result.ts'
+import type { BenchResult } from '../../../../src/harness/measure/result/bench-result.ts'
 import type { CompareResult } from '../../../../src/tools/compare/compare-result.ts'
 import { leftIn, processesIn, Run } from '../../../integration/command-line.ts'
 import { TestNetwork } from '../../../integration/harness/hosts/test-network.ts'

@@ -6,7 +6,7 @@ import { Run } from '../../../integration/command-line.ts'
 import { disagreements } from '../../../integration/harness/measure/stalling-server/agreement.ts'
 import { RunningServer } from '../../../integration/harness/measure/stalling-server/running-server.ts'
 import type { Delays } from '../../../integration/harness/measure/stalling-server/script.ts'
-import type { BenchResult, BootPhase } from '../../../../src/harness/measure/bench-result.ts'
+import type { BenchResult, BootPhase } from '../../../../src/harness/measure/result/bench-result.ts'
 
 /** Runs the complete command against a simulated server with known delays. */
 const SESSIONS = 20

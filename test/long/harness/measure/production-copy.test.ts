@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import type { RunPlan } from '../../../../src/config/profile/plan.ts'
-import { plainShape } from '../../../../src/config/profile/workload-shape.ts'
-import type { BenchResult } from '../../../../src/harness/measure/bench-result.ts'
-import { runBench } from '../../../../src/harness/measure/run-bench.ts'
+import type { RunPlan } from '../../../../src/plan/model/plan.ts'
+import { plainShape } from '../../../../src/plan/workload/workload-shape.ts'
+import type { BenchResult } from '../../../../src/harness/measure/result/bench-result.ts'
+import { runBench } from '../../../../src/harness/measure/run/run-bench.ts'
 import { copyFacts } from '../../../../src/tools/production/copy-facts.ts'
-import { CACHES, planFrom, REGISTRY, TABLES } from '../../../config/profile/load/recorded-programs.ts'
+import { CACHES, planFrom, REGISTRY, TABLES } from '../../../plan/load/recorded-programs.ts'
 
 const SHORT = { engine: 'apache', duration: '1500ms', warmup: '300ms' }
 

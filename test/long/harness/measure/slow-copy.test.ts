@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { BenchResult } from '../../../../src/harness/measure/bench-result.ts'
+import type { BenchResult } from '../../../../src/harness/measure/result/bench-result.ts'
 import { zktune } from '../../../cli/zktune.ts'
 import { slowInputs } from '../../../tools/recommend/known/slow-inputs.ts'
 

@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import type { LocalEnsemble } from '../../../../src/harness/ensemble/local-ensemble.ts'
 import { startEnsemble } from '../../../../src/harness/ensemble/start-ensemble.ts'
-import { runBench, type RunBenchOptions } from '../../../../src/harness/measure/run-bench.ts'
+import { runBench, type RunBenchOptions } from '../../../../src/harness/measure/run/run-bench.ts'
 import { WarmJvms } from '../../../../src/harness/trial/warm-jvms.ts'
-import type { PlanFlags } from '../../../../src/config/profile/run-flags.ts'
+import type { PlanFlags } from '../../../../src/plan/profiles/run-flags.ts'
 import { smallPlan, WORKLOADS, znodesInHand } from '../../../integration/harness/measure/shipped-workloads.ts'
 
 /**

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { Production } from '../../../../src/config/production/production.ts'
 import { startEnsemble, startPlannedEnsemble } from '../../../../src/harness/ensemble/start-ensemble.ts'
-import { openStandingSessions } from '../../../../src/harness/measure/standing-sessions.ts'
+import { openStandingSessions } from '../../../../src/harness/measure/generators/standing-sessions.ts'
 import { productionIn, productionOf, productionPlan } from '../../../harness/state/state-plans.ts'
 import { connectedClient } from '../../../integration/connected-client.ts'
 import { childrenRunning, until } from '../../../integration/processes.ts'
@@ -15,7 +15,7 @@ import {
   snapshotOf,
   writeUserData,
 } from '../../../integration/harness/state/user-data.ts'
-import { plannedSetting } from '../../../../src/config/profile/planned-setting.ts'
+import { plannedSetting } from '../../../../src/plan/model/planned-setting.ts'
 
 // test/long/harness/state has every release of Apache, the commands, and other hosts.
 const folder = mkdtempSync(join(tmpdir(), 'zktune-test-'))

@@ -1,7 +1,7 @@
 /** Each caller of the experiment with its whole rule, on seeded noise instead of servers. */
 import { describe, expect, test } from 'vitest'
 import type { Prng } from '../../../../src/base/kernel/prng.ts'
-import type { RunPlan } from '../../../../src/config/profile/plan.ts'
+import type { RunPlan } from '../../../../src/plan/model/plan.ts'
 import { judgeMetrics } from '../../../../src/tools/compare/compare-judge.ts'
 import { curveShape } from '../../../../src/tools/compare/sweep/curve-shape.ts'
 import { layoutOf } from '../../../../src/tools/compare/sweep/point-pairs.ts'

@@ -5,7 +5,7 @@ import { afterEach, beforeEach, expect, test } from 'vitest'
 import { startEnsemble } from '../../../../src/harness/ensemble/start-ensemble.ts'
 import type { WorkloadDocument } from '../../../../src/cli/shell/documents.ts'
 import type { ZooKeeperClient } from '../../../../src/protocol/client/zookeeper-client.ts'
-import type { BenchResult } from '../../../../src/harness/measure/bench-result.ts'
+import type { BenchResult } from '../../../../src/harness/measure/result/bench-result.ts'
 import { Run } from '../../../integration/command-line.ts'
 import { connectedClient } from '../../../integration/connected-client.ts'
 

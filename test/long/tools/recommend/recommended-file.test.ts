@@ -6,7 +6,7 @@ import { afterEach, beforeEach, expect, test } from 'vitest'
 
 import { Secret } from '../../../../src/base/kernel/secret.ts'
 import { ALL_KNOWN } from '../../../../src/config/catalogue/knowledge.ts'
-import { lint } from '../../../../src/config/lint/lint.ts'
+import { lint } from '../../../../src/advice/lint/lint.ts'
 import { Run } from '../../../integration/command-line.ts'
 import { freePorts } from '../../../releases/free-ports.ts'
 import { LiveApache } from '../../../releases/live-apache.ts'

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { DisturbanceLog } from '../../../../src/harness/measure/disturbance-log.ts'
+import { DisturbanceLog } from '../../../../src/harness/measure/machine/disturbance-log.ts'
 import { rehearseUndisturbed } from '../../../../src/tools/verify/rehearsal/rehearse.ts'
 import { has } from '../../../support/machine.ts'
 import { sideOf } from '../../../tools/verify/rehearsal/accounted.ts'

@@ -1,6 +1,6 @@
 /** Each kind of change by its plan. The rollback is a plan too, so each case also tests the opposite change. */
 import { describe, expect, test } from 'vitest'
-import { planChange } from '../../../../src/config/rollout/plan-change.ts'
+import { planChange } from '../../../../src/advice/rollout/plan-change.ts'
 import { rehearse } from '../../../../src/tools/verify/rehearsal/rehearse.ts'
 import { rehearseChange } from '../../../integration/tools/verify/rehearsed-change.ts'
 import { homeOf, RELEASE_3_9 } from '../../../releases/releases.ts'

@@ -1,7 +1,7 @@
 /** Plans with a planted fault. The rehearsal must find each one on real servers. */
 import { expect, test } from 'vitest'
-import type { Action, Stage } from '../../../../src/config/rollout/change-plan.ts'
-import { planChange } from '../../../../src/config/rollout/plan-change.ts'
+import type { Action, Stage } from '../../../../src/advice/rollout/change-plan.ts'
+import { planChange } from '../../../../src/advice/rollout/plan-change.ts'
 import { rehearse } from '../../../../src/tools/verify/rehearsal/rehearse.ts'
 import type { Planner } from '../../../../src/tools/verify/rehearsal/script.ts'
 import { homeOf, RELEASE_3_9 } from '../../../releases/releases.ts'

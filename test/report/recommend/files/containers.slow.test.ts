@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { parseAllDocuments } from 'yaml'
 
 import { withReadBack } from '../../../../src/library/recommend/container-read-back.ts'
-import type { RunPlan } from '../../../../src/config/profile/plan.ts'
+import type { RunPlan } from '../../../../src/plan/model/plan.ts'
 import type { ContainerInput } from '../../../../src/report/recommend/files/container-settings.ts'
 import { containerFiles } from '../../../../src/report/recommend/files/containers.ts'
 import { imageFiles } from '../../../../src/config/formats/image-table.ts'

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { readOneServer } from '../../../../src/config/files/server-files.ts'
+import { readOneServer } from '../../../../src/files/server-files.ts'
 import { copiedJavaEnv } from '../../../../src/report/recommend/files/java-env.ts'
-import { written, ZOO_CFG } from '../../../config/files/folder.ts'
+import { written, ZOO_CFG } from '../../../files/folder.ts'
 
 test('the java.env for a unit leaves out an option that the start script would split', () => {
   const command = 'ExecStart=java -Xmx1g -Da="b c" org.apache.zookeeper.server.ZooKeeperServerMain zoo.cfg'

@@ -4,11 +4,11 @@ import { Secret } from '../../../../src/base/kernel/secret.ts'
 import { findKnob } from '../../../../src/config/catalogue/catalogue.ts'
 import { ALL_KNOWN } from '../../../../src/config/catalogue/knowledge.ts'
 import { stated, UNKNOWN_PRODUCTION, type Figures } from '../../../../src/config/production/production.ts'
-import { ProfileLibrary } from '../../../../src/config/profile/library.ts'
-import { planOf } from '../../../../src/config/profile/plan-of.ts'
+import { ProfileLibrary } from '../../../../src/plan/profiles/library.ts'
+import { planOf } from '../../../../src/plan/steps/plan-of.ts'
 import type { Candidate } from '../../../../src/tools/recommend/candidates/candidate.ts'
 import { fittingChanges } from '../../../../src/tools/recommend/candidates/fitting-changes.ts'
-import { shippedProfiles } from '../../../config/profile/shipped-profiles.ts'
+import { shippedProfiles } from '../../../plan/shipped-profiles.ts'
 
 const library = new ProfileLibrary(shippedProfiles())
 const FILE = `tickTime=2000\ninitLimit=10\nsyncLimit=2\n${[1, 2, 3].map((id) => `server.${id}=zk${id}:2888:3888\n`).join('')}`

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 
-import type { DiskFigures } from '../../../../src/harness/measure/disk-probe.ts'
+import type { DiskFigures } from '../../../../src/harness/measure/machine/disk-probe.ts'
 import { ConfigurationSpace } from '../../../../src/tools/recommend/space/configuration-space.ts'
 import { boundedByDisk, fasterLog } from '../../../../src/tools/recommend/space/disk-bounds.ts'
 import { searchSpaceOf } from '../../../../src/tools/recommend/space/search-space.ts'

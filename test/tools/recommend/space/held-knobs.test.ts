@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { RunPlan } from '../../../../src/config/profile/plan.ts'
+import type { RunPlan } from '../../../../src/plan/model/plan.ts'
 import { promisingChanges } from '../../../../src/tools/recommend/search/first-tries.ts'
 import { withoutHeldKnobs } from '../../../../src/tools/recommend/space/held-knobs.ts'
 import { searchSpaceOf } from '../../../../src/tools/recommend/space/search-space.ts'

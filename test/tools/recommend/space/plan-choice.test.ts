@@ -1,16 +1,16 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 
-import { ProfileLibrary } from '../../../../src/config/profile/library.ts'
-import { planOf } from '../../../../src/config/profile/plan-of.ts'
-import type { RunPlan } from '../../../../src/config/profile/plan.ts'
+import { ProfileLibrary } from '../../../../src/plan/profiles/library.ts'
+import { planOf } from '../../../../src/plan/steps/plan-of.ts'
+import type { RunPlan } from '../../../../src/plan/model/plan.ts'
 import { configuredPlan } from '../../../../src/tools/recommend/trials/configured-plan.ts'
 import { checkTolerance } from '../../../../src/tools/recommend/facts/tolerance.ts'
 import { ConfigurationSpace } from '../../../../src/tools/recommend/space/configuration-space.ts'
 import { planChoices, tolerableChoices } from '../../../../src/tools/recommend/space/plan-choice.ts'
 import type { PlanChoice } from '../../../../src/tools/recommend/space/plan-choice.ts'
 import { searchSpaceOf } from '../../../../src/tools/recommend/space/search-space.ts'
-import { shippedProfiles } from '../../../config/profile/shipped-profiles.ts'
+import { shippedProfiles } from '../../../plan/shipped-profiles.ts'
 import { DEFAULT_SPACE_OPTIONS } from './default-options.ts'
 
 const library = new ProfileLibrary(shippedProfiles())

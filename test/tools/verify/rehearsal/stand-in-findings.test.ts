@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { fileWith, KERBEROS, PEER_SASL, THREE } from '../../../config/rollout/deployments.ts'
+import { fileWith, KERBEROS, PEER_SASL, THREE } from '../../../advice/rollout/deployments.ts'
 import { accounted } from './accounted.ts'
 
 test.each([

@@ -1,8 +1,8 @@
 /** The findings of lint in the user's files, and what a recommendation does about each. */
 import type { PodOwner } from '../../../../config/deployment/pod-owner.ts'
-import { underOperator } from '../../../../config/lint/forced-finding.ts'
-import { byHarm, harmOf, needsAttention, type Harm } from '../../../../config/lint/harm.ts'
-import type { LintFinding } from '../../../../config/lint/lint-rule.ts'
+import { underOperator } from '../../../../advice/lint/forced-finding.ts'
+import { byHarm, harmOf, needsAttention, type Harm } from '../../../../advice/lint/harm.ts'
+import type { LintFinding } from '../../../../advice/lint/lint-rule.ts'
 import type { DecidedProposal } from '../proposal.ts'
 
 export interface TrackedFinding extends Pick<LintFinding, 'rule' | 'severity' | 'message' | 'mend' | 'assumption'> {

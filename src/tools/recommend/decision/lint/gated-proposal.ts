@@ -1,6 +1,6 @@
-/** Every proposal passes the gate of `config/lint/edit-gate`, whatever its source. */
+/** Every proposal passes the gate of `advice/lint/edit-gate`, whatever its source. */
 import { ServerView } from '../../../../config/deployment/server-view.ts'
-import { clearanceOf } from '../../../../config/lint/edit-gate.ts'
+import { clearanceOf } from '../../../../advice/lint/edit-gate.ts'
 import { consentFor } from '../../candidates/consent.ts'
 import type { Proposal } from '../proposal.ts'
 import { releaseIn, type RecommendFacts } from '../../facts/recommend-facts.ts'

@@ -1,8 +1,8 @@
 /** The warnings and errors of lint that have a definite edit, as proposals. */
 import type { ServerView } from '../../../../config/deployment/server-view.ts'
-import { isOfDataOrMembers, lastRunQuestion, wishesBeforeStart } from '../../../../config/lint/edit-gate.ts'
-import { harmOf, needsRepair } from '../../../../config/lint/harm.ts'
-import type { Wish } from '../../../../config/lint/wishes.ts'
+import { isOfDataOrMembers, lastRunQuestion, wishesBeforeStart } from '../../../../advice/lint/edit-gate.ts'
+import { harmOf, needsRepair } from '../../../../advice/lint/harm.ts'
+import type { Wish } from '../../../../advice/lint/wishes.ts'
 import { consentFor, type Concern } from '../../candidates/consent.ts'
 import { withoutDefaultLines } from '../../facts/default-values.ts'
 import { messageSentence, type LintEdit } from '../../facts/recommend-facts.ts'

@@ -1,13 +1,13 @@
 /** The recommended edits of lint that act on speed. The race measures their cost, and all its other pairs have them. */
 import { findKnob } from '../../../../config/catalogue/catalogue.ts'
 import { engineSupport } from '../../../../config/catalogue/engine-support.ts'
-import type { RunPlan } from '../../../../config/profile/plan.ts'
+import type { RunPlan } from '../../../../plan/model/plan.ts'
 import { candidateOf, type Candidate } from '../../candidates/candidate.ts'
 import type { ProposedFix } from '../../facts/proposed-fix.ts'
 import { removesRetiredLine } from '../../facts/retired-lines.ts'
 import type { SearchSpace } from '../../space/search-space.ts'
 import type { Proposal } from '../proposal.ts'
-import { settingsOf } from '../../../../config/profile/plan-settings.ts'
+import { settingsOf } from '../../../../plan/steps/plan-settings.ts'
 
 /** A value that the search may vary is a candidate like the user's others. */
 export function repairsOf(

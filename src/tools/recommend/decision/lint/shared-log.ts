@@ -1,8 +1,8 @@
 /** A transaction log on the disk of the snapshots. No trial shows whether that matters, because it depends on the user's disks. */
 import type { DeployedServer } from '../../../../config/deployment/deployment.ts'
 import { ServerView } from '../../../../config/deployment/server-view.ts'
-import type { LintFinding } from '../../../../config/lint/lint-rule.ts'
-import { RELEASE_DEFAULT } from '../../../../config/lint/lint.ts'
+import type { LintFinding } from '../../../../advice/lint/lint-rule.ts'
+import { RELEASE_DEFAULT } from '../../../../advice/lint/lint.ts'
 import type { Facts } from '../../../../config/production/production.ts'
 
 export interface SharedLog {

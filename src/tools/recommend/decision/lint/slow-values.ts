@@ -2,7 +2,7 @@
 import { ignoredBy } from '../../../../config/catalogue/known-since.ts'
 import { CORES_KEY } from '../../../../config/deployment/limit-edits.ts'
 import { ServerView } from '../../../../config/deployment/server-view.ts'
-import type { LintFinding } from '../../../../config/lint/lint-rule.ts'
+import type { LintFinding } from '../../../../advice/lint/lint-rule.ts'
 import { returnName, settingsOfAll } from '../../candidates/candidate.ts'
 import { hiddenCostOf } from '../../candidates/consent.ts'
 import { withoutDefaultLines } from '../../facts/default-values.ts'

@@ -1,7 +1,7 @@
 /** Today beside one recommended configuration. The headline, the table and the predictions all take their figures from here. */
-import { diskDemand } from '../../../../config/sizing/demand.ts'
-import type { Provision } from '../../../../config/sizing/provision.ts'
-import { metricName } from '../../../../harness/measure/metric.ts'
+import { diskDemand } from '../../../../advice/sizing/demand.ts'
+import type { Provision } from '../../../../advice/sizing/provision.ts'
+import { metricName } from '../../../../harness/measure/result/metric.ts'
 import { isDiskUseKnown } from '../../../sizing/size-evidence.ts'
 import type { Sizing } from '../../../sizing/sizing.ts'
 import { isForSpeed } from '../../candidates/candidate.ts'

@@ -1,6 +1,6 @@
 /** The promises of a recommendation. `zktune diff` compares them with the servers after the rollout. */
 import { findCost } from '../../../../harness/measure/costs/cost-metrics.ts'
-import { USED_CAPACITY } from '../../../../harness/measure/metric.ts'
+import { USED_CAPACITY } from '../../../../harness/measure/result/metric.ts'
 import type { CalculatedSize } from '../../../sizing/advice.ts'
 import type { ListedChange } from '../../facts/proposed-fix.ts'
 import type { BeforeAndAfter } from '../../trials/worth.ts'

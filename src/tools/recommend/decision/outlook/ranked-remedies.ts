@@ -1,5 +1,5 @@
 /** The figures of the proposals for slow requests, the largest saving first. */
-import { IN_SERVER } from '../../../../harness/measure/metric.ts'
+import { IN_SERVER } from '../../../../harness/measure/result/metric.ts'
 import { whyUnmeasured } from '../../race/row-text.ts'
 import { meanMsOf } from '../../trials/latency-metrics.ts'
 import { ownRowOf, type DecidedProposal } from '../proposal.ts'

@@ -1,5 +1,5 @@
 /** The latencies at the rate of production, and the share of the capacity that this rate uses. */
-import { IN_SERVER, USED_CAPACITY } from '../../../../harness/measure/metric.ts'
+import { IN_SERVER, USED_CAPACITY } from '../../../../harness/measure/result/metric.ts'
 import { productionRate } from '../../facts/checked-load.ts'
 import { settingsText } from '../../facts/settings.ts'
 import { isConfirmedGain, isConfirmedLoss, isSame } from '../../race/gain-rule.ts'

@@ -1,8 +1,8 @@
 /** The one way to price other ensembles: a security target, or a choice for new servers. These need their own keys, users or servers. */
 import { Disturbed, endedByFailure } from '../../../../base/kernel/disturbance.ts'
 import { THRESHOLDS } from '../../../../base/stats/thresholds.ts'
-import { DisturbanceLog } from '../../../../harness/measure/disturbance-log.ts'
-import type { RunHosts } from '../../../../harness/measure/run-hosts.ts'
+import { DisturbanceLog } from '../../../../harness/measure/machine/disturbance-log.ts'
+import type { RunHosts } from '../../../../harness/measure/run/run-hosts.ts'
 import type { WarmJvms } from '../../../../harness/trial/warm-jvms.ts'
 import type { CompareResult } from '../../../compare/compare-result.ts'
 import type { CompareRequest } from '../../../compare/compare-task.ts'

@@ -1,7 +1,7 @@
 /** The paired trials of a recommendation, as an experiment. */
 import type { Prng } from '../../../../base/kernel/prng.ts'
 import { costNamed } from '../../../../harness/measure/costs/cost-metrics.ts'
-import { thisMachine } from '../../../../harness/measure/machine-check.ts'
+import { thisMachine } from '../../../../harness/measure/machine/machine-check.ts'
 import { Experiment, type Block } from '../../../experiment/experiment.ts'
 import { runExperiment } from '../../../experiment/run-experiment.ts'
 import type { LoggedTrial, TrialLog, TrialRequest } from '../../trials/trial-log.ts'

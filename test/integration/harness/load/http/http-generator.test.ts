@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { HttpGenerator } from '../../../../../src/harness/load/http/http-generator.ts'
 import { MachineClock } from '../../../../../src/harness/load/machine-clock.ts'
 import { ProcessCosts } from '../../../../../src/harness/load/process-costs.ts'
-import { plainShape } from '../../../../../src/config/profile/workload-shape.ts'
+import { plainShape } from '../../../../../src/plan/workload/workload-shape.ts'
 import { workloadOf } from '../../../../harness/load/fake-load.ts'
 
 test('records HTTP latencies of less than a millisecond', async () => {

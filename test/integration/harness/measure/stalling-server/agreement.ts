@@ -1,4 +1,4 @@
-import type { BootPhase } from '../../../../../src/harness/measure/bench-result.ts'
+import type { BootPhase } from '../../../../../src/harness/measure/result/bench-result.ts'
 import { Script, type ConstantLoad, type Delays } from './script.ts'
 
 const SHARES = { p50: 0.5, p90: 0.9, p95: 0.95, p99: 0.99, p999: 0.999, max: 1 } as const

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 
 import { expect, onTestFinished, test } from 'vitest'
 
-import type { BenchResult } from '../../../../../src/harness/measure/bench-result.ts'
+import type { BenchResult } from '../../../../../src/harness/measure/result/bench-result.ts'
 import { Run } from '../../../../integration/command-line.ts'
 import { has } from '../../../../support/machine.ts'
 import { StandInPods } from './stand-in-pods.ts'

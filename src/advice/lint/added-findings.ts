@@ -1,0 +1,63 @@
+import type { Release } from '../../config/catalogue/release.ts'
+import type { Deployment } from '../../config/deployment/deployment.ts'
+import { decodedText } from '../../config/formats/configuration-format.ts'
+import { ensemblesOf } from './ensembles.ts'
+import { ignoreComments } from './ignore-comments.ts'
+import type { LintFinding } from './lint-rule.ts'
+import { lintConclusions, RELEASE_DEFAULT, withoutMachine } from './lint.ts'
+
+export interface LintedSide {
+  readonly deployment: Deployment
+  /** Counts unless an image states one; null: unknown. */
+  readonly release: Release | null
+}
+
+/** The findings that only the new deployment has, and that no comment in it ignores. */
+export function addedFindings(before: LintedSide, after: LintedSide): readonly LintFinding[] {
+  const old = [...findingsOf(before)]
+  const ignored = rulesInComments(after.deployment)
+  return findingsOf(after).filter(({ rule, key, severity }) => {
+    const same = old.findIndex((each) => each.rule === rule && each.key === key && each.severity === severity)
+    // A further container repeats the findings of the others.
+    if (same >= 0 && after.deployment.servers.length <= before.deployment.servers.length) old.splice(same, 1)
+    return same < 0 && !ignored.includes(rule)
+  })
+}
+
+/** The findings that both deployments have, and that no comment in the new one ignores. */
+export function keptFindings(before: LintedSide, after: LintedSide): readonly LintFinding[] {
+  const old = findingsOf(before)
+  const ignored = rulesInComments(after.deployment)
+  return findingsOf(after).filter(
+    ({ rule, key }) => !ignored.includes(rule) && old.some((each) => each.rule === rule && each.key === key),
+  )
+}
+
+export function certainErrors(side: LintedSide): readonly LintFinding[] {
+  return certainFindings(side).filter(({ severity }) => severity === 'error')
+}
+
+/** The certain findings of a deployment on any machine, unless a comment ignores them. */
+export function certainFindings({ deployment, release }: LintedSide): readonly LintFinding[] {
+  const ignored = rulesInComments(deployment)
+  return findingsOf({ deployment: onAnyMachine(deployment), release }).filter(
+    ({ rule, assumption }) => assumption === undefined && !ignored.includes(rule),
+  )
+}
+
+export function onAnyMachine(deployment: Deployment): Deployment {
+  return { ...deployment, servers: deployment.servers.map(withoutMachine) }
+}
+
+function findingsOf({ deployment: { servers }, release: given }: LintedSide): readonly LintFinding[] {
+  const release = servers.find((server) => server.release !== undefined)?.release ?? given ?? RELEASE_DEFAULT
+  return ensemblesOf(servers, release).flatMap(
+    (ensemble, index, all) => lintConclusions(ensemble, release, all.slice(0, index).flat()).findings,
+  )
+}
+
+function rulesInComments({ texts }: Deployment): readonly string[] {
+  return [...(texts?.reveal().values() ?? [])].flatMap((text) =>
+    ignoreComments(decodedText(text)).map(({ rule }) => rule),
+  )
+}

@@ -1,0 +1,125 @@
+/** The one check between a reason for a change and an edit: it needs known facts, and must not go against a wish. */
+import { defaultNumber, findKnob } from '../../config/catalogue/catalogue.ts'
+import type { ValueChange } from '../../config/deployment/fix.ts'
+import { whyForced } from '../../config/deployment/pod-owner.ts'
+import type { ServerView } from '../../config/deployment/server-view.ts'
+import { isMemberKey } from '../../config/zoocfg/members.ts'
+import { needsRepair } from './harm.ts'
+import type { LintFinding } from './lint-rule.ts'
+import { wishedValue, wishesOf, type Wish } from './wishes.ts'
+
+export type Clearance =
+  | { readonly kind: 'clear' }
+  /** The answer yes allows the edit. */
+  | { readonly kind: 'question'; readonly question: string }
+  /** `why` is a clause. */
+  | { readonly kind: 'refused'; readonly why: string }
+
+type Edit = Pick<ValueChange, 'key' | 'to'>
+
+const PURGE = 'autopurge.purgeInterval'
+const RETAINED = 'autopurge.snapRetainCount'
+const OF_DATA_AND_MEMBERS = ['dataDir', 'dataLogDir', 'dynamicConfigFile', 'peerType']
+
+/** @param edits they are made together; @param findings the findings that they end */
+export function clearanceOf(
+  edits: readonly Edit[],
+  views: readonly ServerView[],
+  findings: readonly LintFinding[] = [],
+): Clearance {
+  const all = [
+    ...findings.flatMap(({ assumption }) => (assumption === undefined ? [] : askIf(assumption))),
+    ...views.flatMap((view) => [
+      ...edits.flatMap((edit) => ofOperator(edit, view)),
+      ...edits.flatMap(({ key }) => ofKnowledge(key, view)),
+      ...wishesOf(view).flatMap((wish) => ofWish(wish, edits, view)),
+      ...edits.flatMap((edit) => ofPurge(edit, view)),
+      ...(findings.some(needsRepair) ? wishesBeforeStart(view).map((wish) => ofStart(wish, edits)) : []),
+    ]),
+  ]
+  const question = [...new Set(all.flatMap((each) => (each.kind === 'question' ? each.question : [])))].join(' ')
+  return all.find(({ kind }) => kind === 'refused') ?? (question === '' ? { kind: 'clear' } : ask(question))
+}
+
+/** A repaired server would start without these: with a part of its data, with other members, or open to everyone. */
+export function wishesBeforeStart(view: ServerView): readonly Wish[] {
+  return wishesOf(view).filter(({ kind, key, value }) => {
+    const isVital = isOfDataOrMembers({ key }) || findKnob(key)?.group === 'security'
+    // No server starts without a dataDir.
+    const isRequired = key === 'dataDir' && view.written(key) === null
+    return kind === 'misspelled' && isVital && !isRequired && value !== valueAfter(key, [], view)
+  })
+}
+
+/** A start without such a setting can lose acknowledged writes. */
+export function isOfDataOrMembers({ key }: Pick<Wish, 'key'>): boolean {
+  return OF_DATA_AND_MEMBERS.includes(key) || isMemberKey(key)
+}
+
+export function lastRunQuestion({ key, value }: Wish): string {
+  return `Did the servers last run with ${key}=${value}, or are they new?`
+}
+
+function ofOperator({ key, to }: Edit, { files: { operator } }: ServerView): readonly Clearance[] {
+  const why = operator === undefined ? null : whyForced(operator, key, to)
+  return why === null ? [] : [{ kind: 'refused', why }]
+}
+
+function ofKnowledge(key: string, view: ServerView): readonly Clearance[] {
+  const knowledge = view.knowledgeOf(key)
+  switch (knowledge.kind) {
+    case 'known':
+      return []
+    case 'assumed':
+      return [askIf(knowledge.why)]
+    case 'unknown':
+      return view.files.knowledge.keys.has(key) || view.written(key) !== null
+        ? [{ kind: 'refused', why: `your value is unknown, because ${knowledge.why}` }]
+        : [ask(`${key} is unknown, because ${knowledge.why}. Does it have its default?`)]
+  }
+}
+
+function ofWish(
+  { kind, key, value, trace, text }: Wish,
+  edits: readonly Edit[],
+  view: ServerView,
+): readonly Clearance[] {
+  if (!edits.some((edit) => edit.key === key || edit.key === trace)) return []
+  if (value === null && kind !== 'repeated') return [{ kind: 'refused', why: `the meaning of ${text} is unknown` }]
+  const after = valueAfter(key, edits, view)
+  if (after === value) return []
+  return [
+    ask(
+      `Your files also ask for ${text}, which has no effect. Do you want ${after === null ? `no ${key}` : `${key}=${after}`} instead?`,
+    ),
+  ]
+}
+
+/** A purge obeys the effective number of snapshots, and deleted files do not come back. */
+function ofPurge({ key, to }: Edit, view: ServerView): readonly Clearance[] {
+  if (key !== PURGE || !(Number(to) > 0) || (view.number(PURGE) ?? 0) > 0) return []
+  const kept = Math.max(defaultNumber(RETAINED), view.number(RETAINED) ?? 0)
+  return wishesOf(view)
+    .filter((wish) => wish.key === RETAINED && (wish.value === null || Number(wish.value) > kept))
+    .map(({ text }) =>
+      ask(`Your files ask for ${text}, but today's servers would keep ${kept} snapshots. May the purge start?`),
+    )
+}
+
+function ofStart(wish: Wish, edits: readonly Edit[]): Clearance {
+  if (edits.some((edit) => edit.key === wish.key) || isOfDataOrMembers(wish)) return ask(lastRunQuestion(wish))
+  return ask(`The line ${wish.text} has no effect. May the server start without this protection?`)
+}
+
+function valueAfter(key: string, edits: readonly Edit[], view: ServerView): string | null {
+  const { to = view.written(key) } = edits.find((edit) => edit.key === key) ?? {}
+  return to === null ? (view.defaultOf(key)?.toString() ?? null) : (wishedValue(key, to) ?? to)
+}
+
+function askIf(assumption: string): Clearance {
+  return ask(`Is it true that ${assumption}?`)
+}
+
+function ask(question: string): Clearance {
+  return { kind: 'question', question }
+}

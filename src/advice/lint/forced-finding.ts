@@ -1,0 +1,12 @@
+import { whyForced, type PodOwner } from '../../config/deployment/pod-owner.ts'
+import type { LintFinding } from './lint-rule.ts'
+
+/** The usual fix has no effect on a setting that an operator forces. */
+export function underOperator(finding: LintFinding, operator: PodOwner | undefined): LintFinding {
+  if (operator === undefined || !finding.key || whyForced(operator, finding.key, null) === null) return finding
+  return {
+    ...finding,
+    message: `${finding.message}, as the operator sets it`,
+    mend: 'Its resource cannot change that.',
+  }
+}

@@ -1,0 +1,91 @@
+import { ZktuneError } from '../../../base/kernel/errors.ts'
+import type { OperationKind, RunPlan } from '../../../plan/model/plan.ts'
+import { servingServers } from '../../../plan/model/plan-traits.ts'
+import { hasNotifications } from '../../../plan/workload/load/workload-detail.ts'
+import { hasOwnAddresses } from './standing-sessions.ts'
+import { settingsOf } from '../../../plan/steps/plan-settings.ts'
+
+/** Times the duration of an average request. */
+const VISIT_LENGTH = 10
+const SPARE_VISITS = 5
+
+/**
+ * Checks that the servers accept all sessions: they come from one address, and each server limits those with `maxClientCnxns`.
+ *
+ * @throws ZktuneError UsageConflict for too many sessions
+ */
+export function checkSessionRoom(
+  plan: Pick<RunPlan, 'remote' | 'hosts' | 'settings' | 'voters' | 'observers' | 'workload' | 'state' | 'production'>,
+): void {
+  if (hasSessionRoom(plan)) return
+  const maxClientCnxns = limitOf(plan)
+  const sessions = sessionsFromOneAddress(plan)
+  const servers = servingServers(plan)
+  throw new ZktuneError('UsageConflict', {
+    where: 'workload.sessions',
+    what:
+      `the workload needs ${sessions} sessions, and ${servers} ` +
+      `${servers === 1 ? 'server accepts' : 'servers accept'} ${servers * maxClientCnxns} from one address (maxClientCnxns=${maxClientCnxns})`,
+    mend: 'Use fewer sessions, or --set maxClientCnxns=0 (no limit).',
+  })
+}
+
+/** The number of sessions for which `recommend` sizes `maxClientCnxns`. */
+export function sessionsOfOneServer(plan: RunPlan): number {
+  return Math.max(plan.workload.sessions, Math.ceil(sessionsFromOneAddress(plan) / (plan.voters + plan.observers)))
+}
+
+/** After restarts, one server can have all sessions, and must still answer zktune. */
+export function isProductionCrowded(plan: RunPlan): boolean {
+  if (plan.production === undefined || plan.remote !== null || plan.hosts !== undefined || hasOwnAddresses(plan))
+    return false
+  return limitOf(plan) > 0 && sessionsFromOneAddress(plan) + SPARE_VISITS > limitOf(plan)
+}
+
+/** True also for remote servers, because their settings are unknown. */
+export function hasSessionRoom(plan: Parameters<typeof checkSessionRoom>[0]): boolean {
+  if (plan.remote !== null || limitOf(plan) === 0) return true
+  const addresses = Math.max(1, plan.hosts?.load.length ?? 1)
+  return sessionsFromOneAddress(plan) <= addresses * servingServers(plan) * limitOf(plan)
+}
+
+/** Whether each server accepts so many connections besides its part of the load. */
+export function hasSpareConnections(plan: RunPlan, count: number): boolean {
+  const fits = (sessions: number, limit: number): boolean =>
+    limit <= 0 || sessions / servingServers(plan) + count <= limit
+  const ofLoad = sessionsFromOneAddress(plan)
+  const maxCnxns = settingsOf(plan).number('maxCnxns') ?? 0
+  return fits(ofLoad / Math.max(1, plan.hosts?.load.length ?? 1), limitOf(plan)) && fits(ofLoad, maxCnxns)
+}
+
+/** 0: no limit. */
+function limitOf({ settings }: Pick<RunPlan, 'settings'>): number {
+  return settingsOf({ settings }).number('maxClientCnxns') ?? 0
+}
+
+/** The clients of production run on many machines, so its load does not share an address either. */
+export function isLoadSpread(plan: Pick<RunPlan, 'remote' | 'hosts' | 'production'>): boolean {
+  return plan.production !== undefined && hasOwnAddresses(plan)
+}
+
+/** The most that the load has open at the same time. */
+function sessionsFromOneAddress(plan: Parameters<typeof checkSessionRoom>[0]): number {
+  // The sessions of `verify` always share an address. Only a load has watchers, or sessions that wait.
+  const { shape } = plan.workload
+  const isLoad = hasNotifications(shape) || shape.detail?.requestsInRow !== undefined
+  if (isLoadSpread(plan)) return isLoad ? 1 : plan.workload.sessions
+  const { inFlight, mix } = plan.workload
+  const { parties, stormSize } = shape
+  const has = (...kinds: readonly OperationKind[]): boolean => kinds.some((kind) => (mix[kind] ?? 0) > 0)
+  // These operations open additional sessions for each request in flight.
+  const own = (has('election') ? parties : 0) + (has('storm', 'reconnect') ? stormSize : 0)
+  const requests = plan.workload.sessions * inFlight
+  const idle = hasOwnAddresses(plan) ? 0 : (plan.state?.idleSessions ?? 0)
+  return plan.workload.sessions + idle + own * requests + visitsOf(mix, requests)
+}
+
+/** The most sessions that `connect` has open at the same time. Opening one takes longer than other requests. */
+function visitsOf(mix: RunPlan['workload']['mix'], requestsInFlight: number): number {
+  const share = ((mix.connect ?? 0) + (mix.close ?? 0)) / Object.values(mix).reduce((sum, weight) => sum + weight, 0)
+  return share === 0 ? 0 : Math.min(requestsInFlight, Math.ceil(VISIT_LENGTH * share * requestsInFlight) + SPARE_VISITS)
+}

@@ -1,0 +1,293 @@
+/** Runs single phases on one ensemble, and keeps their figures. */
+import type { CopyWatch } from './copy-watch.ts'
+import type { Ensemble, ServerCounters } from '../../ensemble/ensemble.ts'
+import type { BootPhase, RateTryResult, Threshold } from '../result/bench-result.ts'
+import type { CostName, CostResult } from '../costs/cost-metrics.ts'
+import type { LoadedCosts } from '../costs/loaded-costs.ts'
+import { machineMs } from '../../load/machine-clock.ts'
+import type { Calibration } from '../calibration/plateau-search.ts'
+import { CoreUse } from '../machine/core-search.ts'
+import type { GeneratorPool, PoolHooks, PoolPhase, OpenPoolLoad } from '../generators/generator-pool.ts'
+import { showsCompilers, warmUntilCompiled } from './compiler-warm-up.ts'
+import { hasMissedRate } from '../result/missed-rate.ts'
+import { headlineOf } from '../result/headline.ts'
+import { runPaced, type Pacing } from '../pacing/paced-phase.ts'
+import { inTurn } from '../pacing/turns.ts'
+import { PhaseFigures } from '../result/phase-figures.ts'
+import type { UseWatch } from './phase-use.ts'
+import type { HostUseWatch } from './run-hosts.ts'
+import type { KeptPhase } from '../result/run-record.ts'
+import type { ServerCosts } from './server-costs.ts'
+import { judge } from '../result/threshold.ts'
+import { warmupLimitOf, warmUntilSteady, watchCompilers, withCounterQueries, type WarmupResult } from './warm-up.ts'
+import type { RecordedPhase } from '../../load/generator-message.ts'
+
+export interface BootOptions extends PoolHooks {
+  /** Called before each phase. */
+  readonly onPhase: (phase: { readonly name: string; readonly durationMs: number | null }) => void
+  /** Operations per second of an earlier run, so that all runs use the same rates; null: use the capacity of this run. */
+  readonly capacity: number | null
+  /** The rate of the light load in an earlier run, for the same reason; null: find it. */
+  readonly knee: number | null
+  /** Those that need the load are measured after its phases. */
+  readonly costs?: readonly CostName[]
+  /** Called just before the load of each measured phase. The times of faults count from the first call. */
+  readonly onMeasuring?: () => void
+  /** Awaited after the load, before the final state of the servers is read. */
+  readonly untilSettled?: () => Promise<void>
+  /** Checks the copy of production in the first measured phase. */
+  readonly copy?: CopyWatch | undefined
+  /** Null or absent without `--hosts`. */
+  readonly hostUse?: HostUseWatch | null
+  readonly pacing?: Pacing | undefined
+  /** The CPU limit of each server after the warm-up. Null or absent: none. */
+  readonly limitCores?: number | null
+  /** Kept JVMs have run servers before, but only for a moment. */
+  readonly hasColdJvms?: boolean | undefined
+  /** When aborted, the result covers the part that was measured. */
+  readonly signal: AbortSignal | null
+}
+
+/** A load that only prepares a decision. */
+interface Probe {
+  readonly phase: BootPhase
+  /** Until the last reply, so that replies in large batches do not distort it. */
+  readonly opsPerSecond: number
+  /** The busy part of all cores of this machine. */
+  readonly busyShare: number
+}
+
+export class BootRun {
+  readonly figures: PhaseFigures[] = []
+  readonly phases: BootPhase[] = []
+  readonly kept: KeptPhase[] = []
+  readonly tries: RateTryResult[] = []
+  /** The load generators for the next phase. */
+  pool: GeneratorPool | null = null
+  /** Replaces them, unless they have this number. */
+  useGenerators: (count: number) => Promise<void> = () => Promise.resolve()
+  /** Null: this run has not raised its load. */
+  calibration: Calibration | null = null
+  /** See `MeasuredBoot`. */
+  knee: number | null = null
+  /** Null: a warm-up of fixed duration that was long enough. */
+  warmup: WarmupResult | null = null
+  /** Completed operations of all measured phases. */
+  operations = 0
+  readonly #costs: ServerCosts
+  readonly #use: UseWatch
+  readonly #ensemble: Ensemble
+  readonly #options: BootOptions
+  /** The times in which the servers were stopped for other trials, by `performance.now()`. */
+  readonly #away: { readonly fromMs: number; readonly toMs: number }[] = []
+  #countersBefore: ServerCounters | null = null
+  #fixedWarmupMs = 0
+
+  constructor(
+    { costs, use }: { readonly costs: ServerCosts; readonly use: UseWatch },
+    ensemble: Ensemble,
+    options: BootOptions,
+  ) {
+    this.#costs = costs
+    this.#use = use
+    this.#ensemble = ensemble
+    this.#options = options
+  }
+
+  /** The counters of the servers before the first measured phase; null: no phase has begun. */
+  get countersBefore(): ServerCounters | null {
+    return this.#countersBefore
+  }
+
+  /** @param limitMs the warm-up continues until the servers are steady, or until this limit; absent: it has a fixed duration */
+  async warmUp(phase: PoolPhase, limitMs?: number): Promise<void> {
+    const turn = this.#options.pacing?.slices?.turn ?? this.#options.pacing?.turn
+    const isByCompilers =
+      limitMs !== undefined && this.#ensemble.jvms !== undefined && (await showsCompilers(this.#ensemble))
+    const warm = (): Promise<void> =>
+      withCounterQueries(this.#ensemble, () =>
+        isByCompilers ? this.#loadUntilCompiled(phase, limitMs) : this.#loadUntilWarm(phase, limitMs),
+      )
+    // The load of another trial would hide whether the throughput is steady.
+    if (limitMs !== undefined && !isByCompilers) return await inTurn(turn, warm)
+    await turn?.meet()
+    await warm()
+  }
+
+  /** How long other trials had the machine between two times of `performance.now()`. */
+  awayMs(startMs: number, endMs: number): number {
+    return this.#away.reduce(
+      (sum, { fromMs, toMs }) => sum + Math.max(0, Math.min(endMs, toMs) - Math.max(startMs, fromMs)),
+      0,
+    )
+  }
+
+  get #areJvmsWarm(): boolean {
+    return this.#ensemble.jvms?.areWarm === true && this.#options.hasColdJvms !== true
+  }
+
+  async #prepare(phase: PoolPhase): Promise<readonly RecordedPhase[]> {
+    return (await this.pool?.run({ ...phase, isPreparation: true })) ?? []
+  }
+
+  async #loadUntilCompiled(phase: PoolPhase, mostMs: number): Promise<void> {
+    const limitMs = warmupLimitOf({ mostMs, isAgain: this.#areJvmsWarm })
+    this.#options.onPhase({ name: phase.name, durationMs: limitMs })
+    this.warmup = await warmUntilCompiled(this.#ensemble, limitMs, async (durationMs) => {
+      const recorded = await this.#prepare({ ...phase, durationMs })
+      return recorded.length > 0
+    })
+  }
+
+  async #loadUntilWarm(phase: PoolPhase, limitMs: number | undefined): Promise<void> {
+    if (limitMs === undefined) {
+      this.#fixedWarmupMs = phase.durationMs
+      if (phase.durationMs <= 0) return
+      this.#options.onPhase(phase)
+      await this.#prepare(phase)
+      return
+    }
+    this.#options.onPhase({ name: phase.name, durationMs: limitMs })
+    const limits = { leastMs: phase.durationMs, mostMs: limitMs, isAgain: this.#areJvmsWarm }
+    this.warmup = await warmUntilSteady(this.#ensemble, phase.load, limits, async (step) => {
+      const recorded = await this.#prepare(step)
+      if (recorded.length === 0) return null
+      const { boot } = PhaseFigures.ofBoot(recorded)
+      return operationsWith(boot) / (boot.seconds + boot.cutSeconds)
+    })
+  }
+
+  /** The result does not keep this phase. @returns null when the run was interrupted */
+  async probe(phase: PoolPhase): Promise<Probe | null> {
+    this.#options.onPhase(phase)
+    const use = new CoreUse()
+    if (this.pool === null) return null
+    const { recorded } = await this.#runPaced({ ...phase, isPreparation: true }, this.pool, {})
+    const [first] = recorded
+    if (first === undefined || this.#options.signal?.aborted === true) return null
+    const opsPerSecond = (1_000 * PhaseFigures.operationsIn(recorded)) / (machineMs() - first.startMs)
+    return { opsPerSecond, busyShare: use.read(), phase: PhaseFigures.ofBoot(recorded).boot }
+  }
+
+  /** @returns null when the run was interrupted before the phase */
+  async measure(phase: PoolPhase): Promise<BootPhase | null> {
+    const isUnchecked = this.#ensemble.kind === 'apache' && this.warmup === null && this.phases.length === 0
+    const wasCold = isUnchecked ? await watchCompilers(this.#ensemble) : null
+    const measured = await this.#run(phase)
+    if (measured === null) return null
+    if ((await wasCold?.()) === true) this.warmup = { seconds: this.#fixedWarmupMs / 1_000, isSteady: false }
+    this.figures.push(measured.figures)
+    this.phases.push(measured.boot)
+    return measured.boot
+  }
+
+  /** Tries are not phases of the result, because each run tries other rates. @returns null as `measure` */
+  async tryRate(
+    phase: PoolPhase & { readonly load: OpenPoolLoad },
+    objective: Threshold,
+    purpose: RateTryResult['purpose'],
+  ): Promise<RateTryResult | null> {
+    const measured = await this.#run(phase)
+    if (measured === null) return null
+    const { name, seconds, opsPerSecond, sending, errors, clientLimited } = measured.boot
+    const figure = { phase: name, metric: '', value: null, low: null, high: null, boots: 1 }
+    const headline = [{ ...figure, unit: 'us' } as const, { ...figure, unit: 'ops/s' } as const]
+    const [verdict] = judge([objective], { phases: [measured.boot], headline })
+    const { ratePerSecond } = phase.load
+    const failed = Object.values(errors).reduce((sum, count) => sum + count, 0)
+    const isAnswered =
+      !hasMissedRate(measured.boot) && sending?.unsent === 0 && (failed === 0 || objective.figure === 'errors')
+    const tried: RateTryResult = {
+      ratePerSecond,
+      purpose,
+      seconds,
+      value: verdict?.value ?? null,
+      opsPerSecond,
+      isKept: verdict?.isKept === true && isAnswered,
+      clientLimited,
+    }
+    this.tries.push(tried)
+    return tried
+  }
+
+  /** The snapshot is written under the load of the headline latency. @returns empty when the run was interrupted */
+  async measureCosts(loaded: LoadedCosts): Promise<readonly CostResult[]> {
+    const { pool, phases } = this
+    const { onPhase, signal } = this.#options
+    const latencies = headlineOf({ phases, boots: [] }).filter(({ unit }) => unit === 'us')
+    const [phase, shown] = [latencies[0], latencies.at(-1)].map((each) =>
+      phases.find(({ name }) => name === each?.phase),
+    )
+    if (pool === null || phase === undefined) return []
+    try {
+      signal?.throwIfAborted()
+      return await loaded.measure({
+        pool,
+        load: openLoadOf(phase) ?? { kind: 'closed' },
+        shownLoad: openLoadOf(shown ?? phase),
+        onPhase: (name) => onPhase({ name, durationMs: null }),
+        signal: signal ?? new AbortController().signal,
+      })
+    } catch (error) {
+      if (signal?.aborted === true) return []
+      throw error
+    }
+  }
+
+  async #run(phase: PoolPhase): Promise<{ readonly figures: PhaseFigures; readonly boot: BootPhase } | null> {
+    const { pool } = this
+    const { signal, pacing = {} } = this.#options
+    await pacing.slices?.turn.meet()
+    if (signal?.aborted === true || pool === null) return null
+    const givesThroughput = this.#countersBefore === null || phase.load.kind === 'closed'
+    const counters = await this.#ensemble.counters()
+    this.#countersBefore ??= counters
+    const endCopy = givesThroughput ? await this.#options.copy?.begin(counters) : null
+    this.#options.onPhase(phase.requests === undefined ? phase : { name: phase.name, durationMs: null })
+    await Promise.all([this.#costs.begin(), this.#options.hostUse?.begin()])
+    const endUse = await this.#use.begin(counters)
+    this.#options.onMeasuring?.()
+    const { recorded, whole, throttled, backlog } = await this.#runPaced(phase, pool, pacing)
+    const [use] = await Promise.all([
+      endUse(whole.reduce((sum, { costs }) => sum + costs.cpuSeconds, 0)),
+      this.#costs.end(),
+      this.#options.hostUse?.end(),
+    ])
+    await endCopy?.(recorded)
+    if (recorded.length === 0) return null
+    const isWhole = pacing.slices !== undefined || phase.requests !== undefined
+    const { figures, boot } = PhaseFigures.ofBoot(recorded, isWhole)
+    this.operations += isWhole ? PhaseFigures.operationsIn(whole) : operationsWith(boot)
+    this.kept.push({ phase: boot, recorded })
+    const servers = use.servers.map((server) => {
+      const own = throttled.get(server.id)
+      return own === undefined ? server : { ...server, throttled: own }
+    })
+    return { figures, boot: { ...boot, ...(backlog === undefined ? {} : { backlog }), use: { ...use, servers } } }
+  }
+
+  #runPaced(phase: PoolPhase, pool: GeneratorPool, pacing: Pacing): ReturnType<typeof runPaced> {
+    const { limitCores = null } = this.#options
+    return runPaced(phase, { pool, pacing, limitCores, ensemble: this.#ensemble, onAway: () => this.#beginAway() })
+  }
+
+  async #beginAway(): Promise<() => void> {
+    const fromMs = performance.now()
+    const resume = await this.#use.suspend()
+    return () => {
+      this.#away.push({ fromMs, toMs: performance.now() })
+      resume()
+    }
+  }
+}
+
+function openLoadOf({ ratePerSecond, arrivals }: BootPhase): OpenPoolLoad | null {
+  return ratePerSecond === null
+    ? null
+    : { kind: 'open', ratePerSecond, arrivals: arrivals === 'constant' ? arrivals : 'poisson' }
+}
+
+/** Includes the warm-up that was cut, because CPU time includes it too. */
+function operationsWith({ series }: BootPhase): number {
+  return series.points.reduce((sum, { operations }) => sum + operations, 0)
+}

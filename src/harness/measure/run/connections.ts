@@ -1,0 +1,67 @@
+import { PLAIN_SHAPE } from '../../../plan/workload/workload-shape.ts'
+import type { Workload } from '../../../plan/model/plan.ts'
+import { GeneratorPool, type PoolTask, type GeneratorPlaces } from '../generators/generator-pool.ts'
+import { PhaseFigures } from '../result/phase-figures.ts'
+import type { ConnectionsResult, PhaseResult } from '../result/bench-result.ts'
+
+const WARMUP_MS = 500
+const MEASURED_MS = 1_500
+const STORM_SIZE = 25
+const VALUE_BYTES = 100
+
+/** Few enough sessions for the default of maxClientCnxns. */
+const BASE: Omit<Workload, 'name' | 'mix'> = {
+  sessions: 2,
+  inFlight: 8,
+  valueSizeBytes: VALUE_BYTES,
+  keyCount: 100,
+  shape: {
+    ...PLAIN_SHAPE,
+    valueSizes: [{ weight: 1, minBytes: VALUE_BYTES, maxBytes: VALUE_BYTES }],
+    stormSize: STORM_SIZE,
+  },
+}
+
+/** @param task of the run; its workload is replaced @param places null: this machine */
+export async function measureConnections(
+  task: PoolTask,
+  signal: AbortSignal | null,
+  places: GeneratorPlaces | null = null,
+): Promise<ConnectionsResult> {
+  const opening = await measure(
+    { ...task, workload: { ...BASE, name: 'opening sessions', mix: { connect: 1 } } },
+    signal,
+    places,
+  )
+  const storms = { ...BASE, name: 'reconnecting', mix: { storm: 1 }, inFlight: 1 }
+  const returning = await measure({ ...task, workload: storms }, signal, places)
+  const { p50 = null, mean = null } = returning?.byOperation.storm?.latencyUs ?? {}
+  // Few storms fit into the time when connecting is slow.
+  const returnUs = p50 ?? mean
+  return {
+    opensPerSecond: opening?.byOperation.connect?.opsPerSecond ?? null,
+    returnMs: returnUs === null ? null : returnUs / 1_000,
+  }
+}
+
+async function measure(
+  task: PoolTask,
+  signal: AbortSignal | null,
+  places: GeneratorPlaces | null,
+): Promise<PhaseResult | null> {
+  await using pool = GeneratorPool.start({ ...task, urls: [] }, 1, { places })
+  const cut = (): void => pool.cut()
+  const isCut = (): boolean => signal?.aborted === true
+  signal?.addEventListener('abort', cut, { once: true })
+  try {
+    if (isCut()) return null
+    await pool.open()
+    const { name } = task.workload
+    await pool.run({ name, load: { kind: 'closed' }, durationMs: WARMUP_MS })
+    const recorded = await pool.run({ name, load: { kind: 'closed' }, durationMs: MEASURED_MS })
+    if (!isCut()) await pool.close()
+    return recorded.length === 0 ? null : PhaseFigures.ofBoot(recorded).boot
+  } finally {
+    signal?.removeEventListener('abort', cut)
+  }
+}

@@ -1,0 +1,22 @@
+import type { BootResult, GcPauses } from '../result/bench-result.ts'
+
+export const GC_PAUSES_MIN = 10
+
+export function gcPausesOf({ phases, events }: Pick<BootResult, 'phases' | 'events'>): GcPauses {
+  const periods = phases.map(({ startMs, seconds, cutSeconds }) => ({
+    fromMs: startMs + 1_000 * cutSeconds,
+    toMs: startMs + 1_000 * (cutSeconds + seconds),
+  }))
+  const pauses = events.filter(
+    ({ kind, atMs }) => kind === 'gc-pause' && periods.some(({ fromMs, toMs }) => atMs >= fromMs && atMs <= toMs),
+  )
+  const counts = new Map<number, number>()
+  for (const { server } of pauses) counts.set(server, (counts.get(server) ?? 0) + 1)
+  const count = Math.max(0, ...counts.values())
+  return {
+    count,
+    longestMs: count === 0 ? null : pauses.reduce((most, { durationMs }) => Math.max(most, durationMs ?? 0), 0),
+    seconds: phases.reduce((sum, { seconds }) => sum + seconds, 0),
+    isTooShort: count < GC_PAUSES_MIN,
+  }
+}

@@ -1,0 +1,51 @@
+/**
+ * A snapshot cycle lasts from one snapshot of a server to its next. A large snapshot delays requests, so a short run that falls between
+ * two of them reports a tail latency that clients never get. This file decides before the run whether that matters.
+ */
+import { MIB } from '../../base/kernel/units.ts'
+import type { RunPlan } from './plan.ts'
+import { writeShareOf } from './read-or-write.ts'
+import { snapshotBytesOf } from '../steps/state-fit.ts'
+import { fullLogTransactions } from '../../advice/sizing/disk-use.ts'
+import { loggedWriteBytes } from '../workload/load/workload-detail.ts'
+import { plannedStorage } from './planned-storage.ts'
+
+/** A smaller snapshot is written within the usual tail of a synced write. */
+export const LARGE_SNAPSHOT_BYTES = 16 * MIB
+/** Less time in snapshots cannot move the p99.9. */
+const SHARE_MIN = 0.001
+/** Apache ZooKeeper 3.9 under load, on two shared cores. */
+const SNAPSHOT = { msPerZnode: 0.002, msPerByte: 0.000_004 }
+
+/** Whether the snapshots of this plan can take enough of the time to move a reported percentile. */
+export function hasCostlySnapshots(plan: RunPlan): boolean {
+  const { remote, load, voters, observers, workload } = plan
+  const writeShare = writeShareOf(workload.mix)
+  if (!hasLargeSnapshots(plan) || remote !== null || !hasFixedRate(plan) || writeShare === 0) return false
+  // The other loads choose their rate during the run.
+  if (load.kind !== 'open') return true
+  const intervalMs = snapshotIntervalMs(plan, load.ratePerSecond * writeShare)
+  return ((voters + observers) * expectedSnapshotMs(plan)) / intervalMs >= SHARE_MIN
+}
+
+export function hasLargeSnapshots({ state }: Pick<RunPlan, 'state'>): boolean {
+  return state !== undefined && snapshotBytesOf(state) >= LARGE_SNAPSHOT_BYTES
+}
+
+/** The latency of a closed loop measures its own queue, and a trace can be sent only once. */
+export function hasFixedRate({ load }: RunPlan): boolean {
+  return load.kind === 'open' || load.kind === 'capacity' || load.kind === 'capacity-and-rate'
+}
+
+/** The mean time from one snapshot of a server to its next; Infinity without writes. */
+export function snapshotIntervalMs(plan: RunPlan, transactionsPerSecond: number): number {
+  return (
+    (1_000 * fullLogTransactions(loggedWriteBytes(plan.workload.shape), plannedStorage(plan))) / transactionsPerSecond
+  )
+}
+
+/** A rough time, which only plans a measurement. */
+export function expectedSnapshotMs({ state }: RunPlan): number {
+  if (state === undefined) return 0
+  return (state.tree?.znodes ?? 0) * SNAPSHOT.msPerZnode + snapshotBytesOf(state) * SNAPSHOT.msPerByte
+}

@@ -1,0 +1,25 @@
+/** Rough times for the progress of a run and the budget of a search. They are those of two cores; see `npm run bench -- state`. */
+import type { RunPlan } from './plan.ts'
+import { snapshotBytesOf } from '../steps/state-fit.ts'
+
+const WRITE = { msPerZnode: 0.002, msPerByte: 0.000_004 }
+/** For each server of one machine. */
+const LOAD = { msPerZnode: 0.003, msPerByte: 0.000_005 }
+const MS_PER_WATCH = 0.002
+const MS_PER_SESSION = 0.5
+
+/** The time to write the snapshot, once for each command. */
+export function statePreparationMs({ state }: Pick<RunPlan, 'state'>): number {
+  if (state === undefined) return 0
+  return (state.tree?.znodes ?? 0) * WRITE.msPerZnode + snapshotBytesOf(state) * WRITE.msPerByte
+}
+
+/** The time that the state adds to each start of an ensemble. */
+export function stateStartMs(plan: Pick<RunPlan, 'state' | 'voters' | 'observers' | 'hosts'>): number {
+  const { state } = plan
+  if (state === undefined) return 0
+  const servers = plan.hosts === undefined ? plan.voters + plan.observers : 1
+  const treeMs = (state.tree?.znodes ?? 0) * LOAD.msPerZnode + snapshotBytesOf(state) * LOAD.msPerByte
+  const watches = state.watches + state.persistentWatches
+  return servers * treeMs + watches * MS_PER_WATCH + state.idleSessions * MS_PER_SESSION
+}

@@ -1,0 +1,54 @@
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { planFlags } from '../../src/plan/profiles/command-flags.ts'
+import { originOf, settingOrigin } from '../../src/plan/model/origin.ts'
+import type { OriginPath } from '../../src/plan/model/plan.ts'
+import { checkCommand } from '../../src/report/recommend/check-command.ts'
+import { withTextsOnly } from './saved-plan.ts'
+import { planFor, readPlan } from '../../src/library/plan/planner.ts'
+
+const FOLDER = mkdtempSync(join(tmpdir(), 'origin-'))
+const START = process.cwd()
+const FILE = 'profile tests/zoo.cfg'
+
+beforeAll(() => {
+  process.chdir(FOLDER)
+  mkdirSync('profile tests')
+  writeFileSync(FILE, 'dataDir=/data\nclientPort=2181\nsnapCount=5000\n')
+  writeFileSync('profile tests/java.env', 'SERVER_JVMFLAGS="-Dzookeeper.globalOutstandingLimit=500"\n')
+})
+afterAll(() => {
+  process.chdir(START)
+  rmSync(FOLDER, { recursive: true })
+})
+
+test('a file whose path reads like a profile stays a file', () => {
+  const plan = readPlan({ config: FILE })
+  for (const each of [plan, withTextsOnly(plan)]) expect(checkCommand(each, FILE, 'new.cfg')).not.toContain('--profile')
+})
+
+test('a flag that zktune.ini sets stays in printed commands', () => {
+  const plan = planFor(
+    'bench',
+    { linkDelay: '2ms' },
+    { settings: [{ flag: '--link-delay', value: '2ms', origin: 'zktune.ini:2' }] },
+  )
+  expect(plan.origins.links).toBe('zktune.ini:2')
+  expect(planFlags(plan)['--link-delay']).toBe('2ms')
+})
+
+test.each([
+  { config: FILE, seed: '7' },
+  { profile: ['medium-cluster'], linkDelay: '2ms', linkLoss: '1%', sweep: ['sessions=1,2'] },
+  { servers: '5', thorough: true },
+])('a saved plan with only the texts has the same origins: %j', (flags) => {
+  const plan = readPlan(flags)
+  const saved = withTextsOnly(plan)
+  const paths = Object.keys(plan.origins) as OriginPath[]
+  expect(paths.map((path) => originOf(saved, path))).toEqual(paths.map((path) => plan.typedOrigins?.[path]))
+  expect(saved.settings.map((each) => settingOrigin(each).kind)).toEqual(
+    plan.settings.map((each) => each.typedOrigin?.kind),
+  )
+})
