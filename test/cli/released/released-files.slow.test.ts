@@ -56,7 +56,14 @@ test.each(RELEASES)('the comparison that %s saved is reported with its values', 
 test('a percentile that a saved run lacks is unknown', async () => {
   const text = releasedText('a5a9529-bench.json').replaceAll(/"p95": ?[\d.]+,/g, '')
   expect(text).not.toMatch(/"p95": ?\d/)
-  expect(await reportOf('without-p95', text)).toContain('p95')
+  await reportOf('without-p95', text)
+  const { stdout } = await zktune('report', saved('without-p95', text), '--json')
+  expect((JSON.parse(stdout) as BenchResult).phases.map(({ latencyUs }) => latencyUs.p95)).toEqual([
+    null,
+    null,
+    null,
+    null,
+  ])
 })
 
 test('a damaged run is named with its field, and does not hide the others', async () => {
