@@ -66,6 +66,8 @@ const OF_VALUES: Checks = {
     yield server.at('minSessionTimeout', what)
   },
   'max-session-below-failover-time': onKey('maxSessionTimeout', (server) => {
+    // HBase's region servers ask for this same timeout, so a longer one would delay the recovery of their regions.
+    if (server.files.made?.writer === 'HBase') return null
     const { max } = writtenBounds(server)
     const window = ticksMs(server, 'initLimit')
     return server.isDistributed &&
