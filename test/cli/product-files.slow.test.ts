@@ -175,3 +175,13 @@ describe('a log on the disk of the snapshots', () => {
     expect(sharedLogOf([{ rule: 'log-dir-shared' } as LintFinding], server, production) !== null).toBe(isOpen)
   })
 })
+
+test('a long initLimit gives HBase no longer session timeout, which its region servers would use too', async () => {
+  const site = siteOf({
+    'hbase.zookeeper.quorum': 'a.example,b.example,c.example',
+    'hbase.zookeeper.property.initLimit': '100',
+  })
+  const { stdout } = await zktune('lint', folderOf({ 'hbase-site.xml': site }), '--json')
+  expect(stdout).toContain('"findings"')
+  expect(stdout).not.toContain('max-session-below-failover-time')
+})

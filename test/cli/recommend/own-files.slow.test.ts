@@ -84,7 +84,9 @@ describe('java.env', () => {
     )
     expect(files.get('java.env')).toBe(JAVA_ENV.replace('3000000', '5'))
     expect(files.get('zoo.cfg')).not.toContain('jute')
-    expect(files.get('RECOMMENDATION.md')).toContain('Make 3 changes')
+    expect(files.get('RECOMMENDATION.md')).toContain(
+      'Change maxBatchSize, jute.maxbuffer and autopurge.purgeInterval in zoo.cfg and java.env',
+    )
   })
 
   test('keeps a setting that the user has as an option there', () => {

@@ -88,7 +88,7 @@ test.each([1, 2, 3, 4, 5, 6, 7, 8])(
     const derived = result.derived.map(({ key, from }) => ({ key, from }))
     const shown = await zktune('report', join(folder, 'adv'))
     expect(shown.stdout, shown.stderr).toMatch(
-      version < 3 ? /autopurge.purgeInterval/ : /Make\s\d\schanges?\sto[^]*throughput[^]*maxBatchSize/,
+      version < 3 ? /autopurge.purgeInterval/ : /(Make|Change|Remove|Set)\s[^]*throughput[^]*maxBatchSize/,
     )
     for (const round of ['first', 'second']) {
       const { code, stdout, stderr } = await zktune('recommend', '--resume', join(folder, 'adv'), '--json')
@@ -221,7 +221,7 @@ describe('a search that has made the read batch', () => {
       /Warning: This result has\s+commitProcessor.maxReadBatchSize/,
     )
     const { screen, file } = await resumed('--accept', 'recommended,search-result,no-worker-pools')
-    expect(screen).toMatch(/commit-batches .*misses an acknowledged write/)
+    expect(screen).toMatch(/commit-batches[: ].*misses an acknowledged write/)
     expect(file.match(/^.*numWorkerThreads=0$/gm)).toEqual(['commitProcessor.numWorkerThreads=0'])
     expect(file + (await resumed()).file).not.toContain('maxReadBatchSize')
     expect((await resumed('--accept', 'commit-batches')).file).toContain('maxReadBatchSize=10')

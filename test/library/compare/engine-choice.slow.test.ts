@@ -37,7 +37,7 @@ test.each([
 test('a setting whose effect differs on Apache gets a warning before the trials, and the second sentence', async () => {
   const { arms } = await planned('', 'snapCount=1000\ncommitProcessor.numWorkerThreads=0')
   expect(engineWarnings(arms).join('\n')).toMatch(
-    /lack the effect of commitProcessor[^]*On Apache ZooKeeper, frequent snapshots/,
+    /leave out the effect of commitProcessor[^]*On Apache ZooKeeper, frequent snapshots/,
   )
   const { text } = await simulate(['durable', 'durable'], { changes: { arms } })
   expect(text.slice(0, text.indexOf('Comparison of'))).toContain('On Apache ZooKeeper, frequent snapshots')

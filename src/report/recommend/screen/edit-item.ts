@@ -11,6 +11,7 @@ import { gainIn } from '../../../tools/recommend/race/row.ts'
 import { changeText, sizeName } from '../../../tools/sizing/size-text.ts'
 import { capitalised, code, joined, type Text } from '../../document/text.ts'
 import type { RecommendedDeployment } from '../files/recommended-deployment.ts'
+import { positionText } from './position-text.ts'
 
 interface ItemOptions {
   /** `lines` and `name` are for a list whose title has the position. `whole` has the name, the position and the lines. */
@@ -65,7 +66,7 @@ function labelText(
   if (decision === 'applied' && position !== 'recommended' && !isByHand) return [`${name} (at your request): `, edits]
   const isOpen = decision === 'offered' && position !== 'recommended'
   const mark = isOpen ? [', with ', code(`${ACCEPT_FLAG} ${name}`)] : markOf(proposal, isByHand)
-  return [`${name} (${position.replaceAll('-', ' ')}`, mark, '): ', edits]
+  return [`${name} (${positionText(position)}`, mark, '): ', edits]
 }
 
 function markOf({ decision, position }: DecidedProposal, isByHand: boolean): string {

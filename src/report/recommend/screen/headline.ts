@@ -3,6 +3,7 @@ import { listed } from '../../../base/kernel/list-text.ts'
 import { counted, insteadOf, latencyText } from '../../../base/text/numbers.ts'
 import { findKnob } from '../../../config/catalogue/catalogue.ts'
 import { ACCEPT_FLAG } from '../../../config/deployment/offer.ts'
+import { hasStatedLoad } from '../../../plan/model/plan-traits.ts'
 import { isJvmKey } from '../../../plan/model/jvm-options.ts'
 import { USED_CAPACITY } from '../../../harness/measure/result/metric.ts'
 import { isForSpeed, needsPairs } from '../../../tools/recommend/candidates/candidate.ts'
@@ -245,6 +246,8 @@ function isProven({ plan, today, sizing, race }: MeasuredRecommendation): boolea
   const hasRaced =
     race.importance === null && (today === undefined || race.rows.some(({ effects }) => effects.length > 0))
   if (hasRaced || race.rows.some(({ candidate }) => candidate.remedy !== undefined)) return false
+  // Only the writes of that load are known, and its other requests are an assumption.
+  if (hasStatedLoad(plan)) return false
   if ((plan.production?.inputs.length ?? 0) === 0) return race.trialCount > 0
   const { copy } = today ?? {}
   const isCopyChecked =

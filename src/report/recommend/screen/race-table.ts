@@ -18,9 +18,9 @@ import type { BeforeAndAfter } from '../../../tools/recommend/trials/worth.ts'
 import { commandAfter, paragraph, right, table, type Document } from '../../document/document.ts'
 import { code } from '../../document/text.ts'
 import type { RecommendedDeployment } from '../files/recommended-deployment.ts'
+import { positionText } from './position-text.ts'
 
 const WRITES = ['write.p50', IN_SERVER.write, 'write.mean']
-const POSITIONS: Readonly<Record<string, string>> = { 'your-choice': 'optional', recommended: 'needs --accept' }
 const WITHOUT_GAIN: Readonly<Record<RaceRow['outcome'], string>> = {
   gain: 'not included',
   priced: 'not included',
@@ -160,9 +160,9 @@ function otherText(row: RaceRow): string {
 
 export function adviceOn(row: RaceRow, recommendation: MeasuredRecommendation): string {
   const { candidate, outcome } = row
-  const { decision, position = '' } = proposalFor(row, recommendation) ?? {}
+  const { decision, position = 'recommended' } = proposalFor(row, recommendation) ?? {}
   if (decision === 'applied') return 'included'
-  if (decision === 'offered') return POSITIONS[position] ?? position.replaceAll('-', ' ')
+  if (decision === 'offered') return position === 'recommended' ? 'needs --accept' : positionText(position)
   if (appliedRows(recommendation).includes(row)) return 'replaced'
   if (candidate.needsApache === true) return 'needs Apache'
   const isByHand = isChange(row) && candidate.changes.length === 0

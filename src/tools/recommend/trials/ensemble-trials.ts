@@ -134,7 +134,7 @@ export function ensembleTrials(options: EnsembleTrialOptions): RunTrial {
   const servers: RunTrial['servers'] = {
     disturbances: options.disturbances,
     keepsJvms: jvms !== null,
-    renewJvms: jvms?.renew.bind(jvms),
+    renewJvms: kept === null ? jvms?.renew.bind(jvms) : () => kept.keepOnly([]),
     keepOnly: kept === null ? undefined : (plans) => kept.keepOnly(plans.map(serversKeyOf)),
     setupOf: (request) => {
       const setup = gather([], () => setupOf(request, 'trial'))

@@ -121,9 +121,9 @@ test.each([
 test('a heap and a collector race only after much time in collections', async () => {
   const effects = { 'jvm.heapMiB=2000': [1.5] } as const
   const quiet = await raced([], { effects, gcShare: 0.02 }, APACHE)
-  expect([quiet.offered, quiet.screen.includes('The JVM was no limit')]).toEqual([[], true])
+  expect([quiet.offered, quiet.screen.includes('was not a bottleneck')]).toEqual([[], true])
   const { offered, screen } = await raced([], { effects, gcShare: 0.15 }, APACHE)
-  expect([offered, screen.includes('The JVM was no limit')]).toEqual([['heap-for-speed'], false])
+  expect([offered, screen.includes('was not a bottleneck')]).toEqual([['heap-for-speed'], false])
   expect(screen).toMatch(/ParallelGC .* no gain found/)
 })
 

@@ -23,7 +23,7 @@ describe('a value of the user', () => {
     })
     expect(made).toEqual(['remove flushDelay', 'remove maxWriteQueuePollTime'])
     expect(screen).toMatch(
-      /^Remove flushDelay from zoo.cfg: a write takes 3.00 ms instead of 15.0 ms on the test servers\./,
+      /^Remove flushDelay and maxWriteQueuePollTime from zoo.cfg: a write takes 3.00 ms instead of 15.0 ms on the test servers\./,
     )
     expect(screen).toMatch(
       /change write at 200\/s throughput advice -+ remove flushDelay=20 -80 % (same|unclear) included/,
@@ -144,7 +144,7 @@ test('a repair gets its cost, and all other trials have it', async () => {
     },
   })
   expect(screen).toMatch(
-    /remove forceSync=no \+200 % -20 % recommended .* With the changes, on the test servers: 10,000 ops\/s/,
+    /remove forceSync=no \+200 % -20 % needs --accept .* With the changes, on the test servers: 10,000 ops\/s/,
   )
   expect([made, json.predictions, new Set(unsynced)]).toEqual([[], [], new Set(['50000'])])
 })

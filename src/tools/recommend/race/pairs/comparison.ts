@@ -147,6 +147,7 @@ export class Comparison {
 
   #sharesJvms(requests: readonly TrialRequest[]): boolean {
     const { servers } = this.#track.log
+    if (servers?.keepOnly !== undefined) return false
     if (servers?.keepsJvms !== true) return true
     const setups = requests.flatMap((request) => servers.setupOf(request) ?? [])
     return new Set(setups.map(({ plan }) => jvmKindOf(plan))).size <= 1
