@@ -88,7 +88,7 @@ describe('with the Prometheus provider of Apache', { timeout: TIMEOUT_MS }, () =
     const text = await said(...commandsFor('pulsar-chart').compare)
     expect(text).toMatch(/Apache ZooKeeper 3\.9\.3.*--tree.*jvm\.heapMiB 128 -> 512/)
     expect(text).toContain('longest GC pause')
-    expect(text).not.toMatch(/new JVMs|lack the cost/)
+    expect(text).not.toMatch(/new JVMs|leave out the overhead/)
   })
 
   test("measures Pulsar's chart, and recommends for it", async () => {
@@ -97,7 +97,7 @@ describe('with the Prometheus provider of Apache', { timeout: TIMEOUT_MS }, () =
     expect(await said(...bench, ...flags)).toMatch(/\d ops\/s/)
     const text = await said(...recommend, ...flags)
     expect(text).toMatch(/Measured on Apache ZooKeeper 3\.9\.3.*Prometheus provider/)
-    expect(text).not.toMatch(/new JVMs|lack the cost/)
+    expect(text).not.toMatch(/new JVMs|leave out the overhead/)
   })
 
   test('one JVM runs servers with and without the provider in turn', async () => {
