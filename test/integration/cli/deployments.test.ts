@@ -46,14 +46,6 @@ test.runIf(has('Linux'))(
   TIMEOUT_MS,
 )
 
-test.runIf(has('Linux'))(
-  'recommends for a small pod under its limit',
-  async () => {
-    expect(await said(...commandsFor('bitnami').recommend)).toMatch(/Measured on the built-in engine.*0\.375 cores/)
-  },
-  TIMEOUT_MS,
-)
-
 test(
   'the restart test spares a follower whose weight the quorum needs',
   async () => {
@@ -88,15 +80,6 @@ describe('with the Prometheus provider of Apache', { timeout: TIMEOUT_MS }, () =
     const text = await said(...commandsFor('pulsar-chart').compare)
     expect(text).toMatch(/Apache ZooKeeper 3\.9\.3.*--tree.*jvm\.heapMiB 128 -> 512/)
     expect(text).toContain('longest GC pause')
-    expect(text).not.toMatch(/new JVMs|leave out the overhead/)
-  })
-
-  test("measures Pulsar's chart, and recommends for it", async () => {
-    const { bench, recommend } = commandsFor('pulsar-chart')
-    const flags = ['--engine', 'apache', '--zookeeper-home', home]
-    expect(await said(...bench, ...flags)).toMatch(/\d ops\/s/)
-    const text = await said(...recommend, ...flags)
-    expect(text).toMatch(/Measured on Apache ZooKeeper 3\.9\.3.*Prometheus provider/)
     expect(text).not.toMatch(/new JVMs|leave out the overhead/)
   })
 

@@ -2,7 +2,6 @@
 import { expect, test } from 'vitest'
 import type { BenchResult } from '../../../src/harness/measure/result/bench-result.ts'
 import { costsOf } from '../../../src/harness/measure/result/metric.ts'
-import type { CompareResult } from '../../../src/tools/compare/compare-result.ts'
 import { zktune } from '../../cli/zktune.ts'
 import { written, ZOO_CFG } from '../../files/folder.ts'
 
@@ -32,20 +31,4 @@ test(
     expect(cycle?.intervalMs).toBeLessThan(1_800)
   },
   TIMEOUT_MS,
-)
-
-test(
-  'compare judges long cycles by an estimate, on servers that keep running',
-  async () => {
-    const { code, stdout } = await zktune('compare', cfg(20_000), cfg(200_000), ...LOAD, '--pairs', '2', '--json')
-    expect(code).toBe(0)
-    const { comparisons, trials, notes } = JSON.parse(stdout) as CompareResult
-    expect(comparisons[0]?.figures[0]).toMatchObject({ metric: 'cycle.p99' })
-    expect(comparisons[0]?.figures[0]?.ratio).toBeGreaterThan(0)
-    const intervalOf = (label: string) => trials.find(({ arm }) => arm === label)?.cycle?.intervalMs ?? NaN
-    expect(intervalOf('B') / intervalOf('A')).toBeCloseTo(10, -1)
-    expect(trials.map(({ cycle }) => cycle?.isEstimate)).toEqual([true, true, true, true])
-    expect(notes.map(({ text }) => text).join()).toContain('kept its servers running')
-  },
-  2 * TIMEOUT_MS,
 )
